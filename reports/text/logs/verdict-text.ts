@@ -66,6 +66,17 @@ const keptOutOf = ({ incident: { leaderless, outages } }: Analysis): Leaderless 
     )
     .sort((a, b) => spanMs(b) - spanMs(a))[0];
 
+/** The longest outage in which TLS or SASL kept servers apart, with the remedy. */
+function handshakesText(analysis: Analysis): string | undefined {
+  const { logs, incident } = analysis;
+  const [outage] = incident.outages
+    .filter(({ handshakes }) => handshakes)
+    .sort((a, b) => spanMs(b) - spanMs(a));
+  if (outage?.handshakes === undefined) return undefined;
+  const from = timeText(logs, outage.from, [incident.span.from, incident.span.to]);
+  return `In the outage from ${from}, ${outage.handshakes}. ${outage.advice ?? ''}`.trim();
+}
+
 /** What was seen, the gravest first. A short election that ends well comes after all trouble. */
 function seenWords(analysis: Analysis): Words {
   const { logs, incident } = analysis;
@@ -106,11 +117,11 @@ function seenWords(analysis: Analysis): Words {
 }
 
 /**
- * The title of the page, and the first paragraph of the text. It includes a server that TLS or SASL keeps out, warnings
- * of data loss, and known defects.
+ * The title of the page, and the first paragraph of the text. It includes servers that TLS or SASL keeps apart,
+ * warnings of data loss, and known defects.
  */
 export function verdictWords(analysis: Analysis): Words {
-  const { verdict, symptoms, findings } = analysis.incident;
+  const { verdict, symptoms, findings, outages, splitBrains } = analysis.incident;
   const { title, rest } = plainWords(analysis);
   const issues = verdict === 'unknown' ? findings.flatMap(({ issue }) => issue ?? []) : [];
   const keptOut = verdict === 'unknown' ? undefined : keptOutOf(analysis);
@@ -120,7 +131,10 @@ export function verdictWords(analysis: Analysis): Words {
     ...symptoms.map(({ warning }) => warning),
     ...issues.map((issue) => `This may be the known defect ${issue}.`),
   ]);
-  return { title, rest: [rest, ...cautions].filter(Boolean).join(' ') };
+  // Without anything else to say, the text begins with the only outage and its causes.
+  const isOnlyOutage = outages.length === 1 && splitBrains.length === 0 && ![...cautions].some(Boolean);
+  const handshakes = isOnlyOutage ? undefined : handshakesText(analysis);
+  return { title, rest: [rest, handshakes, ...cautions].filter(Boolean).join(' ') };
 }
 
 function plainWords(analysis: Analysis): Words {

@@ -83,7 +83,8 @@ export interface LoggedOutage extends Span {
   readonly firstWriteAt: number | undefined;
   /** A clause for people that follows "because". Code uses `causes` instead. Undefined if the cause is unknown. */
   readonly because: string | undefined;
-  /** What to do, if failures of TLS or SASL are among the causes. */
+  /** The part of `because` about failures of TLS or SASL, if they are among the causes, and what to do about them. */
+  readonly handshakes?: string | undefined;
   readonly advice?: string | undefined;
   /** First what began the outage, then what prolonged it. */
   readonly causes: readonly Cause[];

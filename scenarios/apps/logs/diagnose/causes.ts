@@ -13,7 +13,7 @@ import { lateRestartsOf } from './late-restarts.ts';
 import { obstaclesIn } from './leaderless.ts';
 import type { Term } from './term-index.ts';
 import { ELECTION_MS, LACKS_VOTES_TIMEOUT_MS, REJOIN_MS, SAME_EVENT_MS } from './thresholds.ts';
-import { becauseText, idsOf, type Reason } from './words.ts';
+import { becauseText, idsOf, type Reason, reasonClause } from './words.ts';
 
 /** Faults are looked for during at least this time, because the logs may end right after an outage begins. */
 const SHORTEST_SEARCH_MS = 100;
@@ -321,7 +321,7 @@ export function explain(
   diagnosis: Diagnosis,
   span: Span,
   term: Term | undefined,
-): Pick<LoggedOutage, 'because' | 'advice' | 'causes' | 'servers' | 'faults'> {
+): Pick<LoggedOutage, 'because' | 'handshakes' | 'advice' | 'causes' | 'servers' | 'faults'> {
   const hasEnded = term !== undefined && term.to <= span.to;
   const error = hasEnded ? errorOfLeader(diagnosis, term) : undefined;
   const blame = blameOf(diagnosis, span, term, error !== undefined);
@@ -349,6 +349,7 @@ export function explain(
     .filter((one, _, all) => one.id !== 'cannotFollow' || one === all.find(({ id }) => id === one.id));
   return {
     because: reasons.length === 0 ? undefined : becauseText(reasons, diagnosis.ensemble.isStandalone),
+    handshakes: handshakes && reasonClause(handshakes),
     advice: handshakes?.advice,
     causes: reasons.length === 0 ? ['unknown'] : distinct(reasons.map(({ id }) => id)),
     servers: idsOf(reasons.flatMap(({ who, blamed = who }) => blamed)),

@@ -19,16 +19,28 @@ const IN_STEP = { waits: 5, withinMs: 100 };
 
 const downAt = ({ faults }: Diagnosis, at: number): Sid[] => faults.during(at).map(({ sid }) => sid);
 
+/** The waits for votes in a span. If they are too few, the later ones of the same election count too. */
+function waitsOf({ facts }: Diagnosis, sid: Sid, { from, to }: Span): FactOf<'noVotes'>[] {
+  const logged = facts.of('noVotes', sid);
+  const waits = [...logged.between(from, to)];
+  for (let last = waits.at(-1); last !== undefined && waits.length < IN_STEP.waits; last = waits.at(-1)) {
+    // The line of a wait has the length of the next one.
+    const next = logged.first(last.at + 1, last.at + last.ms + IMMEDIATE_MS);
+    if (next?.ms !== 2 * last.ms) break;
+    waits.push(next);
+  }
+  return waits;
+}
+
 /**
  * A server may log no failure when the others refuse it: without TLS it expects no answer, and with TLS 1.3 its part
  * of the handshake is over before they check its certificate. But it connects after each wait for votes
  * (FastLeaderElection.lookForLeader), so their refusals are in step with its waits.
  */
-function refusalsOf({ facts }: Diagnosis, sid: Sid, { from, to }: Span): Failure[] {
+function refusalsOf(diagnosis: Diagnosis, sid: Sid, { from, to }: Span): Failure[] {
+  const { facts } = diagnosis;
   // A new JVM is slow in its first handshakes, and the refusals after many waits are only counted.
-  const waits = facts
-    .of('noVotes', sid)
-    .between(from, to)
+  const waits = waitsOf(diagnosis, sid, { from, to })
     .slice(0, 2 * IN_STEP.waits)
     .slice(-IN_STEP.waits);
   if (waits.length < IN_STEP.waits) return [];
@@ -49,7 +61,8 @@ function refusalsOf({ facts }: Diagnosis, sid: Sid, { from, to }: Span): Failure
       // A flood of connections meets every wait.
       const all = logged.between(refusals[0]?.at ?? from, refusals.at(-1)?.at ?? to);
       const isFlood = countOf(all) > facts.sids.length * waits.length;
-      return isFlood ? [] : refusals.map((refusal) => ({ ...refusal, sid, other }));
+      const during = refusals.filter((_, index) => (waits[index]?.at ?? to) <= to);
+      return isFlood ? [] : during.map((refusal) => ({ ...refusal, sid, other }));
     });
 }
 

@@ -59,6 +59,36 @@ describe('the first paragraph', () => {
     expect(first).toMatch(new RegExp(`no outage.*Server 1 had no leader.*with servers 2 and 3.*${reason}`));
   });
 
+  const LATER = [...RUNNING, ...each([1, 2], 50, lost(EOF), broken(3), 'LOOKING'), ...elect(51, 2, 2, 1)];
+  /** A further outage begins at 100 s. Servers 2 and 3 end it after four waits, and server 1 waits on. */
+  const withOutages = (failures: readonly Line[]) =>
+    analyze([
+      ...LATER,
+      ...start(60, 3),
+      ...each([1], 100, lost(EOF), broken(2), 'LOOKING'),
+      ...waiting(100, 1),
+      ...failures,
+      ...start(105, 2),
+      ...elect(105.5, 3, 2, 3),
+    ]);
+
+  it.each([
+    ['failures of its members', afterWaits(100, [1], noChannel(3, EXPIRED)), /had expired.*Renew/],
+    [
+      'refusals that go on after it',
+      afterWaits(100, [3], BLOCKED),
+      /only one side used TLS.*portUnification/,
+    ],
+  ])('has the cause and the remedy of one outage among several, by %s', (_, failures, words) => {
+    const [first] = paragraphsOf(withOutages(failures));
+    expect(first).toMatch(/^\d outages.*In the outage from .*failed in TLS handshakes/);
+    expect(first).toMatch(words);
+  });
+
+  it('does not blame TLS for an outage if the refusals are in step with only some of the waits', () => {
+    expect(paragraphsOf(withOutages(afterWaits(100, [3], BLOCKED).slice(0, 4)))[0]).not.toContain('TLS');
+  });
+
   it('blames FIPS mode, and no password, for a client that may not use DIGEST-MD5', () => {
     const log = [
       'WARN  ZooKeeperSaslClient - Client will not use DIGEST-MD5 as SASL mechanism, because FIPS mode is enabled.',
