@@ -13,11 +13,6 @@ export const OPERATION = {
   openFiles: down('A server has as many open files and connections as its process may have.'),
   wrongRuntime: down('The JVM or the class path does not fit the release.'),
   releasesDiffer: down('Servers do not understand each other, because their releases differ too much.'),
-  handshakeRefused: {
-    ...down('Real servers refused each other in TLS or SASL.'),
-    weight: 'decisive',
-    says: ({ who, detail }: Readonly<Record<'who' | 'detail', string>>) => `${who} refused ${detail}`,
-  },
   txnTooLong: down(
     'A txn or packet was longer than the jute.maxbuffer of the server that read it.',
     'raiseServerMaxBuffer',

@@ -1,5 +1,6 @@
 /** The part of the catalogue of causes that is about TLS and SASL, which only real servers have. */
 import { down } from './operation-causes.ts';
+import type { RefusalReason } from './refusals.ts';
 
 /** `who` tried to connect to `others`. `detail` says why that failed, such as `a certificate had expired`. */
 const failedIn =
@@ -19,3 +20,20 @@ export const SECURITY = {
     says: failedIn('SASL logins'),
   },
 } as const;
+
+export const isSecurityCause = (id: string | undefined): boolean => id !== undefined && id in SECURITY;
+
+/** A refusal in a run has the same cause as its lines in a log. */
+export const CAUSE_OF_REFUSAL: Readonly<Record<RefusalReason, keyof typeof SECURITY>> = {
+  expired: 'tlsFailed',
+  untrusted: 'tlsFailed',
+  names: 'tlsFailed',
+  hostName: 'tlsFailed',
+  ciphers: 'tlsFailed',
+  noTls: 'tlsFailed',
+  tls: 'tlsFailed',
+  mechanism: 'saslFailed',
+  password: 'saslFailed',
+  noSasl: 'saslFailed',
+  sasl: 'saslFailed',
+};

@@ -1,4 +1,5 @@
 /** The causes and next steps that findings of several kinds share. */
+import { isSecurityCause } from '../../../sim/catalogues/security-causes.ts';
 import { defined } from '../../../protocol/assert.ts';
 import { finderBy } from '../../../sim/kernel/get-or-add.ts';
 import { cutList, duration } from '../../../sim/kernel/numbers.ts';
@@ -105,7 +106,7 @@ export function outageReasons(
     ? becauseText(outage, 'own')
     : `${lackText(outage, result)} ${periodText(outage)}${becauseText(outage)}`;
   const hasSuspects = isNamed && outage.tested === undefined && result.faults.length > 1;
-  const refused = outage.cause?.id === 'handshakeRefused' ? refusalReasons(result) : undefined;
+  const refused = isSecurityCause(outage.cause?.id) ? refusalReasons(result) : undefined;
   const remedies = refused?.next ?? remedyText(outage);
   return {
     why: [

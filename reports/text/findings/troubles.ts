@@ -1,5 +1,6 @@
 /** What has happened to clients and servers, although ZooKeeper may have kept every promise. */
 import { remedyAction } from '../../../sim/catalogues/remedies.ts';
+import { isSecurityCause } from '../../../sim/catalogues/security-causes.ts';
 import { finderBy } from '../../../sim/kernel/get-or-add.ts';
 import { counted, duration, grouped } from '../../../sim/kernel/numbers.ts';
 import type { Expectation, RunPlan } from '../../../sim/plan/plan.ts';
@@ -87,7 +88,9 @@ function splitBrain(run: WholeRun): Trouble | undefined {
 function refusal(run: WholeRun): Trouble | undefined {
   const reasons = refusalReasons(run.result);
   if (reasons === undefined) return undefined;
-  const outage = longestOf(run.result.outages.filter(({ cause }) => cause?.id === 'handshakeRefused'));
+  const longest = longestOf(run.result.outages.filter(({ cause }) => isSecurityCause(cause?.id)));
+  // A long outage is a trouble of its own.
+  const outage = longest === ofLongOutages(run).outage ? undefined : longest;
   return {
     subject: 'refused handshakes',
     what: 'Servers refused each other.',
@@ -198,9 +201,13 @@ function lostSessions(run: WholeRun): Trouble | undefined {
 /** Many clients give up after so long. A shorter outage that has ended is no reason for a warning. */
 const LONG_OUTAGE_MS = 10_000;
 
-function longOutage(run: WholeRun): Trouble | undefined {
+function ofLongOutages(run: WholeRun): ReturnType<typeof ofOutages> {
   const long = run.result.outages.filter(({ ms, toMs }) => toMs !== undefined && ms >= LONG_OUTAGE_MS);
-  const { outage, isExpected } = ofOutages(long, run);
+  return ofOutages(long, run);
+}
+
+function longOutage(run: WholeRun): Trouble | undefined {
+  const { outage, isExpected } = ofLongOutages(run);
   if (outage === undefined) return undefined;
   const what = `${lackText(outage, run.result)} for ${duration(outage.ms)}.`;
   return { subject: 'a long outage', what, ...outageReasons(outage, run, true), isExpected };

@@ -12,6 +12,7 @@ import type { EventOf, TraceEvent } from '../../trace/trace-events.ts';
 import { disagreementOf } from './disagreement.ts';
 import { distinct, type FaultLog } from './fault-log.ts';
 import { REFUSALS } from '../../catalogues/refusals.ts';
+import { CAUSE_OF_REFUSAL } from '../../catalogues/security-causes.ts';
 
 const SUPERVISION_EVENTS = ['killed', 'heldBack', 'probeFailed', 'ready', 'notReady'] as const;
 
@@ -163,7 +164,7 @@ export class ServerCauses {
         record.phase = 'serving';
         return;
       case 'handshakeRefused':
-        this.#lastRefusal = sign('handshakeRefused', REFUSALS[event.reason].what);
+        this.#lastRefusal = sign(CAUSE_OF_REFUSAL[event.reason], `it refused ${REFUSALS[event.reason].what}`);
         return;
       case 'protocolError':
         record.signs.push(sign('cannotFollow', event.what));

@@ -3,11 +3,15 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { defined } from '../../../protocol/assert.ts';
 import { runFindings } from '../../../reports/text/findings/run-findings.ts';
+import { PLAIN } from '../../../reports/text/colours.ts';
+import { answerLines } from '../../../reports/text/logs/text.ts';
+import { incidentOf } from '../../../scenarios/apps/logs/diagnose/diagnose.ts';
 import { tlsNames } from '../../../scenarios/format/library.ts';
 import type { LockstepHost } from '../../../sim/java-servers/lockstep-host.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
 import { libraryPlan } from '../../support/scenarios/library-plan.ts';
+import { logsOf } from '../../support/scenarios/logs-of.ts';
 import { NETTY, planWith, SASL, TLS } from '../../support/sim/other-lines.ts';
 import { shareHost } from './shared-host.ts';
 
@@ -24,8 +28,21 @@ const logOf = (sid: number): string => readFileSync(join(folderOf(sid), 'zookeep
 const restart = (settings: object) => [{ at: '2s', restart: 'zk1', settings }];
 
 describe('real servers in lockstep', () => {
-  it.each(tlsNames())('meet the expectations of %s', (name) => {
-    expect(run(libraryPlan(name)).result.outcome).toBe('held');
+  it.each(tlsNames())('meet the expectations of %s, and report and logs tell the same cause once', (name) => {
+    const ended = run(libraryPlan(name), true);
+    const { outcome, outages, refusals } = ended.result;
+    const [{ what, why = [] }] = runFindings(ended);
+    const logs = logsOf(Object.fromEntries([1, 2, 3].map((sid) => [`zk${sid}.log`, logOf(sid)])));
+    const incident = incidentOf(logs);
+    const [first = ''] = answerLines({ logs, incident }, { columns: 5000, palette: PLAIN });
+    const blamesTls = [
+      outages.some(({ cause }) => cause?.id === 'tlsFailed'),
+      incident.outages.some(({ causes }) => causes.includes('tlsFailed')),
+      first.includes('TLS'),
+    ];
+    expect(outcome).toBe('held');
+    expect(blamesTls).toEqual(blamesTls.map(() => refusals !== undefined));
+    expect([what, ...why].join(' ').match(/No write was committed/g)).toHaveLength(1);
   });
 
   it('run TLS, SASL, Netty and an observer master, and leave the leader without clients', () => {
