@@ -4,8 +4,8 @@ import type { Value, Word } from './value.ts';
 
 /** This mirrors expansion.Expand: `$$` is a dollar sign, and `$(NAME)` stays if there is no such variable. */
 export const withReferences = (text: string, valueOf: (name: string) => string | undefined): string =>
-  text.replace(/\$\$|\$\(([^)]{0,1000})\)/g, (all, name?: string) =>
-    name === undefined ? '$' : (valueOf(name) ?? all),
+  text.replace(/\$\$|\$\(([^)]*)(\)?)/g, (all, name?: string, closer?: string) =>
+    name !== undefined && closer ? (valueOf(name) ?? all) : all.replaceAll('$$', '$'),
   );
 
 /** Reads `command` or `entrypoint`. A variable of the user's shell is renamed, as it is not that of the container. */

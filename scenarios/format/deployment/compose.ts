@@ -73,7 +73,9 @@ export function readCompose(
   return {
     containers: servers.slice(0, MOST_CONTAINERS + 1).map((server) => ({
       ...server,
-      helpers: helpers.filter((one) => writesTo(server, one)),
+      helpers: helpers
+        .filter((one) => writesTo(server, one))
+        .map((one) => ({ ...one, sharedFolders: sharedFolders(server, one) })),
     })),
     merged: [
       ...mergedFiles(project, servers, companions),
@@ -90,6 +92,13 @@ const writesTo = (server: Container, other: Container): boolean =>
     ({ path, shared }) =>
       shared && mayHoldData(path) && other.mounts.some((one) => one.shared === shared && !one.isReadOnly),
   );
+
+const sharedFolders = (server: Container, other: Container): readonly string[] =>
+  server.mounts
+    .filter(
+      ({ path, shared }) => shared && other.mounts.some((one) => one.shared === shared && one.path === path),
+    )
+    .map(({ path }) => path);
 
 /** Compose merges an override file into a file with a default name. Other files count if they lack an image. */
 function mergedFiles(

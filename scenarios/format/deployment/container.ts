@@ -23,7 +23,7 @@ export interface Container {
   /** The parts of its definition that are on no list of the reader, in words. */
   readonly unknown: readonly Word[];
   /** The other containers that can write to its volumes. */
-  readonly helpers: readonly Process[];
+  readonly helpers: readonly Helper[];
   /** The pod's own DNS name begins with this. That name gets another address when the pod is replaced. */
   readonly podHost?: string;
   readonly pod?: Pod | undefined;
@@ -62,6 +62,11 @@ export interface Container {
 
 /** What decides how the command of a container runs. */
 export type Process = Pick<Container, 'command' | 'script' | 'env' | 'files' | 'hostname'>;
+
+export interface Helper extends Process {
+  /** The folders that are the same in it and in the server. */
+  readonly sharedFolders: readonly string[];
+}
 
 export const textsOf = (env: Container['env']): ReadonlyMap<string, string> =>
   new Map([...env].map(([name, { text }]) => [name, text]));

@@ -22,6 +22,8 @@ export interface Image {
   idFolder?(env: Env): string;
   /** Docker gives each of these an anonymous volume, also below a folder that is mounted. */
   readonly volumes: readonly string[];
+  /** The variables that its Dockerfile sets. They are exported, and a default in a script does not count. */
+  readonly presets?: readonly string[];
   /** The variables that it reads, apart from those that `lines` and `flags` ask for. */
   readonly alsoReads: RegExp;
   /** The variable with the servers, if `lines` has none for a value that the file does not tell. */
@@ -70,6 +72,10 @@ const OFFICIAL: Image = {
   id: ['ZOO_MY_ID', '1'],
   idFolder: (env) => env('ZOO_DATA_DIR') ?? '/data',
   volumes: ['/data', '/datalog'],
+  presets: `CONF_DIR DATA_DIR DATA_LOG_DIR LOG_DIR TICK_TIME INIT_LIMIT SYNC_LIMIT AUTOPURGE_PURGEINTERVAL
+    AUTOPURGE_SNAPRETAINCOUNT MAX_CLIENT_CNXNS STANDALONE_ENABLED ADMINSERVER_ENABLED`
+    .split(/\s+/)
+    .map((name) => `ZOO_${name}`),
   alsoReads: new RegExp(`^(${SCRIPT_VARIABLES}|ZOO_(USER|DATA_DIR|DATA_LOG_DIR))$`),
   isUncertain: (assignment, release) =>
     CHANGES_START.test(assignment) ||

@@ -211,6 +211,16 @@ function unknownPartsOf(container: Value, workload: Value): readonly Word[] {
 const wordsOf = (container: Value): readonly string[] =>
   [...container.get('command').items, ...container.get('args').items].map(({ text }) => text);
 
+function sharedFolders(server: Value, other: Value): readonly string[] {
+  const keyOf = (mount: Value): string =>
+    ['name', 'subPath', 'subPathExpr', 'mountPath'].map((key) => normalPath(mount.get(key).text)).join('\n');
+  const others = new Set(other.get('volumeMounts').items.map(keyOf));
+  return server
+    .get('volumeMounts')
+    .items.filter((mount) => others.has(keyOf(mount)))
+    .map((mount) => mount.get('mountPath').text);
+}
+
 function containerOf(container: Value, workload: Value, manifest: Manifest, podName?: string): Container {
   const pod = templateOf(workload).get('spec');
   const volumes = new Map(pod.get('volumes').items.map((one) => [one.get('name').text, one]));
@@ -254,7 +264,7 @@ function containerOf(container: Value, workload: Value, manifest: Manifest, podN
     unknown: unknownPartsOf(container, workload),
     helpers: [...pod.get('initContainers').items, ...sidecars]
       .filter((one) => writtenBy(one).some((name) => written.has(name)))
-      .map((one) => processOf(one, one)),
+      .map((one) => ({ ...processOf(one, one), sharedFolders: sharedFolders(container, one) })),
     image: container.get('image'),
     countAt: workload.at,
     ...processOf(container, container.get(container.get('command').exists ? 'command' : 'args')),

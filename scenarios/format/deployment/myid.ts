@@ -22,9 +22,12 @@ export function myidOf(
 ): Myid | undefined {
   const path = normalPath(`${dataDir.trim()}/myid`);
   const written = [...container.helpers.map(idsOfHelper), startOf(container).ids];
-  const stored =
-    written.findLast((ids) => ids?.has(path))?.get(path) ?? container.files.get(path)?.text.trim();
-  if (stored !== undefined && !maker?.overwrites) return computed(stored, container);
+  const [stored = container.files.get(path)?.text.trim(), other] = new Set(
+    written.flatMap((ids) => ids?.get(path) ?? []),
+  );
+  // Each command is followed alone, so it is unknown which of two ids stays.
+  if (stored !== undefined && !maker?.overwrites)
+    return other === undefined ? computed(stored, container) : undefined;
   const id = maker && idInVariable(container, maker, path);
   const folder = maker?.idFolder?.(env);
   if (id === undefined || folder === undefined || normalPath(`${folder}/myid`) === path) return id;

@@ -7,7 +7,12 @@ const MISUSED: Ended = { status: 2, output: '', errors: UNKNOWN };
 
 /** No answer of a server is longer here, and no host name is. */
 const MOST_SEARCHED = 300;
-const searched = (text: string): string => (text.length > MOST_SEARCHED ? notUnderstood() : known(text));
+
+/** With two stars, the time of a search grows with the cube of the text. A step stands for 1,000 comparisons. */
+function searched(text: string, spend: Scope['spend']): string {
+  spend(text.length ** 3 / 1000);
+  return text.length > MOST_SEARCHED ? notUnderstood() : known(text);
+}
 
 /** An answer without quotes can become no word or several, with which `test` fails. */
 export function test({ args, dialect }: Call, system: System): Ended {
@@ -36,8 +41,8 @@ export function holds({ operator, left, right }: Condition, scope: Scope, system
   const text = textOf(left, scope);
   if (right === undefined) return has(operator, text, system);
   if (operator.startsWith('-')) return compares(text, operator, textOf(right, scope));
-  if (operator === '=~') return matches(searched(text), right, scope, system);
-  return fits(searched(text), right, scope, system) !== (operator === '!=');
+  if (operator === '=~') return matches(searched(text, scope.spend), right, scope, system);
+  return fits(searched(text, scope.spend), right, scope, system) !== (operator === '!=');
 }
 
 /** Only a star at the start or the end of a pattern is understood. */
@@ -73,7 +78,7 @@ function checkedPattern(text: string): string {
   return isSimple && isBalanced && text.split(/[*+]/).length <= 3 ? text : notUnderstood();
 }
 
-export function grep({ args, input }: Call, system: System): Ended {
+export function grep({ args, input }: Call, system: System, spend: Scope['spend']): Ended {
   const options = args.filter((word) => word.startsWith('-'));
   const patterns = args.filter((word) => !word.startsWith('-'));
   const named = args.filter((_, index) => /^-.*e$/.test(args[index - 1] ?? ''));
@@ -86,7 +91,7 @@ export function grep({ args, input }: Call, system: System): Ended {
   const asWord = uses('w') ? `(?<!\\w)${source}(?!\\w)` : source;
   const pattern = new RegExp(uses('x') ? `^${source}$` : asWord, uses('i') ? 'i' : '');
   if (!system.canSearch(pattern)) notUnderstood();
-  const lines = input === '' ? [] : searched(input).replace(/\n$/, '').split('\n');
+  const lines = input === '' ? [] : searched(input, spend).replace(/\n$/, '').split('\n');
   const found = lines.filter((line) => pattern.test(line) !== uses('v'));
   return ended(found.length > 0, uses('q') ? '' : found.map((line) => `${line}\n`).join(''));
 }

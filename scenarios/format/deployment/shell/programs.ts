@@ -13,9 +13,12 @@ import {
   type Variables,
 } from './system.ts';
 
-/** These limits end scripts that call themselves, and variables that double themselves. */
+/**
+ * These limits end scripts that call themselves, and variables that double themselves. A step is a character that is
+ * parsed or expanded, or a variable that is passed on.
+ */
 const MOST_DEPTH = 10;
-const MOST_CHARACTERS = 100_000;
+const MOST_STEPS = 100_000;
 
 /** This stands for a name or an address of the container itself that the files do not tell. */
 export const OWN_HOST = '${HOSTNAME}';
@@ -25,10 +28,12 @@ export const INHERITED_PATH = '${PATH}';
 
 /** Throws NotUnderstood. */
 export function endOfCommand(args: readonly string[], env: Variables, system: System): Ended {
-  let [depth, characters] = [0, 0];
+  let [depth, spent] = [0, 0];
   const around: Surroundings = {
     system,
-    counted: (text) => ((characters += text.length) > MOST_CHARACTERS ? notUnderstood() : text),
+    spend(steps) {
+      if ((spent += steps) > MOST_STEPS) notUnderstood();
+    },
     run(call) {
       if (++depth > MOST_DEPTH) notUnderstood();
       const end = endOfProgram(call, around);
@@ -71,8 +76,8 @@ const PROGRAMS = new Map(
     test: (call, { system }) => test(call, system),
     '[': ({ args, ...call }, { system }) =>
       args.at(-1) === ']' ? test({ ...call, args: args.slice(0, -1) }, system) : notUnderstood(),
-    grep: (call, { system }) => grep(call, system),
-    egrep: (call, { system }) => grep({ ...call, args: ['-E', ...call.args] }, system),
+    grep: (call, { system, spend }) => grep(call, system, spend),
+    egrep: (call, { system, spend }) => grep({ ...call, args: ['-E', ...call.args] }, system, spend),
   }),
 );
 
@@ -94,7 +99,8 @@ function startShell(dialect: Dialect, { args, variables, input }: Call, around: 
   );
   // A login shell reads a profile, which may set another PATH.
   if (options.some((option) => /^-\w*l/.test(option))) shell.variables.set('PATH', UNKNOWN);
-  return shell.follow(parseScript(around.counted(text), dialect));
+  around.spend(text.length);
+  return shell.follow(parseScript(text, dialect));
 }
 
 /** Shells differ in backslashes, and in all options but one `-n`. */

@@ -7,7 +7,7 @@ import { fieldsOf, isNumber, type Scope, SHELL_VARIABLE, textOf } from './words.
 export interface Surroundings {
   readonly system: System;
   readonly run: (call: Call) => Ended;
-  readonly counted: Scope['counted'];
+  readonly spend: Scope['spend'];
 }
 
 /** What a shell or a subshell begins with. */
@@ -28,7 +28,7 @@ export class Shell implements Scope {
   /** The status of the last pipeline is the variable `?`. */
   readonly variables: Map<string, string>;
   readonly options: Set<string>;
-  readonly counted: Scope['counted'];
+  readonly spend: Scope['spend'];
   readonly #exported: Set<string>;
   readonly #dialect: Dialect;
   readonly #around: Surroundings;
@@ -42,8 +42,9 @@ export class Shell implements Scope {
   constructor({ dialect, variables, exported, options, input }: Start, around: Surroundings) {
     this.variables = new Map([['?', '0'], ...variables]);
     this.options = new Set(options);
-    this.counted = around.counted;
+    this.spend = around.spend;
     this.#exported = new Set(exported);
+    this.spend(Math.max(this.variables.size, this.#exported.size));
     this.#dialect = dialect;
     this.#around = around;
     // The reader does not follow which of several commands takes the input.

@@ -19,6 +19,8 @@ export function ifUnderstood<Result>(read: () => Result): Result | undefined {
 
 /** A text that the files do not tell has the form `${NAME}`. A script may pass it on, but decide nothing by it. */
 export const UNKNOWN = '${…}';
+/** The value that a variable has from the image, if any. Unlike `${NAME}`, it is no variable for a further shell. */
+export const inherited = (name: string): string => `\${${name}…}`;
 export const known = (text: string): string => (text.includes('${') ? notUnderstood() : text);
 
 export type Variables = ReadonlyMap<string, string>;

@@ -1,19 +1,23 @@
 /** Expands the words of a command (POSIX, "Word Expansions"). */
 import type { Chain, Piece, ShellWord } from './syntax.ts';
-import { notUnderstood, UNKNOWN } from './system.ts';
+import { inherited, notUnderstood, UNKNOWN } from './system.ts';
 
 export interface Scope {
   readonly variables: Map<string, string>;
   /** The long names of the options that are on, such as `errexit`. */
   readonly options: Set<string>;
   outputOf(chain: Chain): string;
-  /** Counts a text against the limit of the whole command, and returns it. */
-  counted(text: string): string;
+  /** Counts work against the limit of the whole command. */
+  readonly spend: (steps: number) => void;
 }
 
 /** A shell sets these variables itself, or acts on them. */
 export const SHELL_VARIABLE =
   /^(_|IFS|E?UID|PPID|GROUPS|S?RANDOM|SECONDS|LINENO|OPTIND|PWD|SHLVL|SHELLOPTS|POSIXLY_CORRECT|BASH\w*)$/;
+
+/** Shells, container runtimes, base images or the kubelet set these variables, so a default may not count. */
+const USUAL_VARIABLE =
+  /^(HOME|USER|SHELL|TERM|LANG(UAGE)?|LC_ALL|OLDPWD|PS\d|(HOST|OS|MACH)TYPE|(JAVA|KUBERNETES)_\w+|\w+_SERVICE_(HOST|PORT))$/;
 
 /** Expands a word that is not split, as the value of an assignment. */
 export const textOf = (word: ShellWord, scope: Scope): string =>
@@ -36,15 +40,22 @@ export function fieldsOf(word: ShellWord, scope: Scope): readonly string[] {
 function expanded(piece: Piece, scope: Scope): string {
   if (piece.kind === 'text') return piece.text;
   if (piece.kind === 'sum') return sumOf(textOf(piece.terms, scope), scope);
-  if (piece.kind === 'variable') return scope.counted(valueOf(piece.name, piece.operation, scope));
-  return scope.counted(scope.outputOf(piece.chain).replace(/(?<!\n)\n+$/, ''));
+  const text =
+    piece.kind === 'variable'
+      ? valueOf(piece.name, piece.operation, scope)
+      : scope.outputOf(piece.chain).replace(/(?<!\n)\n+$/, '');
+  scope.spend(text.length);
+  return text;
 }
 
 /** The image may set a variable that the file lacks, so only one with a default has a known value. */
 function valueOf(name: string, operation: string, { variables, options }: Scope): string {
   const given = SHELL_VARIABLE.test(name) ? UNKNOWN : variables.get(name);
-  if (operation.startsWith(':-')) return given === undefined || given === '' ? operation.slice(2) : given;
-  if (given === undefined) return options.has('nounset') ? notUnderstood() : `\${${name}}`;
+  if (operation.startsWith(':-')) {
+    if (given === undefined && USUAL_VARIABLE.test(name)) return UNKNOWN;
+    return given === undefined || given === '' ? operation.slice(2) : given;
+  }
+  if (given === undefined) return options.has('nounset') ? notUnderstood() : inherited(name);
   if (operation === '') return given;
   return given.includes('${') || operation !== '##*-' ? UNKNOWN : given.slice(given.lastIndexOf('-') + 1);
 }

@@ -48,7 +48,8 @@ const command = fc.oneof(
   joined('[[ ', condition, ' ]]'),
   search,
   oneOf(`true · false · false · : · exit · exit 3 · exit 256 · exec true · set -e · set +e · set -u · set -a
-    A=\${HOSTNAME%-*} · B=\${A/o/0}
+    A=\${HOSTNAME%-*} · B=\${A/o/0} · A=\${OSTYPE:-no} · A=\${PS4:-no}
+    sh -c "C=5; echo $C" · sh -c "N=5; echo $N" · C=5 sh -c "exit $C"
     ZK_PORT=1 && unset ZK_PORT && echo \${ZK_PORT:-none}
     false | true · exit 2 | A=1 · nc localhost 2181 <<< ruok · [[ $HOSTNAME =~ (.*)-([0-9]+)$ ]] && N=\${BASH_REMATCH[2]}`),
 );
@@ -67,7 +68,7 @@ const otherwise = fc.oneof(
 const statement = fc.oneof(chain, chain, joined('if ', chain, end, 'then ', chain, end, otherwise, 'fi'));
 
 const whole = joined(
-  fc.constantFrom('', '', 'set -e\n', 'set -eu -o pipefail\n'),
+  fc.constantFrom('', '', 'set -e\n', 'set -a; C=1\n', 'set -eu -o pipefail\n'),
   statement,
   end,
   fc.oneof(statement, fc.constant('echo $?')),
