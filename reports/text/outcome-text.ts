@@ -7,7 +7,9 @@ export const OUTCOME_MARKS: Readonly<Record<Outcome, string>> = { held: '✔', n
 
 /** ``the fault `crash: zk1` (its targets were down)`` */
 export function partText({ kind, name, why = '' }: PartOutcome): string {
-  const subject = kind === 'clients' || kind === 'harm' ? name : `the ${kind} \`${name}\``;
+  // What a supervisor has not read of a deployment is named in words, such as `the livenessProbe`.
+  const isInWords = kind === 'clients' || kind === 'harm' || (kind === 'probe' && name.startsWith('the '));
+  const subject = isInWords ? name : `the ${kind} \`${name}\``;
   return printable(`${subject} (${why})`);
 }
 

@@ -2,12 +2,13 @@ import { nearestWord } from '../../sim/kernel/nearest-word.ts';
 import { versionIn } from '../../protocol/release/release.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import { deploymentKind } from './deployment-files.ts';
+import { launchOf } from './ensemble.ts';
 import { SourceLocation } from './source-location.ts';
 import { readScenario, scenarioSchema, type WrittenScenario } from './scenario.ts';
 import { type OpenFile, readZooCfgs, reviewZooCfgs } from './zoo-cfg-files.ts';
 import { besideFile, DISK, displayPath, type FileReader, type FileText, joinPath } from '../io/files.ts';
 import { libraryNames, defectNames, namedPath } from './library.ts';
-import { withProbesOf } from './manifest-supervisor.ts';
+import { withProbesOf, withUnreadCommand } from './manifest-supervisor.ts';
 import { replaceEnsemble } from './other-ensemble/replace-ensemble.ts';
 import { type Problem, sortProblems, toProblem } from '../io/problem.ts';
 import { whyJavaCannotRead } from './zoo-cfg/java-text.ts';
@@ -26,7 +27,13 @@ export type { Problem } from '../io/problem.ts';
  * `allMistakes` looks for the others.
  */
 export type LoadResult =
-  | { readonly ok: true; readonly plan: RunPlan; readonly warnings: readonly Problem[] }
+  | {
+      readonly ok: true;
+      readonly plan: RunPlan;
+      readonly warnings: readonly Problem[];
+      /** The `otherLines` that the scenario itself adds to its ensemble, without those of a zoo.cfg that it names. */
+      readonly addedLines?: string;
+    }
   | {
       readonly ok: false;
       readonly problems: readonly Problem[];
@@ -82,10 +89,10 @@ export function loadScenarioOn(
   const wholeFile = { file: config, line: 0, column: 0 };
   if (!loaded.ok || read.config === undefined)
     return refuse([...read.problems, ...(loaded.ok ? [] : loaded.problems)], read.warnings);
-  const replaced = replaceEnsemble(loaded.plan, read.config, config);
+  const replaced = replaceEnsemble(loaded.plan, read.config, config, loaded.addedLines);
   if ('needs' in replaced) return refuse([toProblem(wholeFile, `${nameOrPath} needs ${replaced.needs}`, '')]);
   const tagged = (version ?? replaced.plan.release) ? undefined : read.deployment?.servers[0]?.release;
-  const probed = withProbesOf(replaced.plan, read.deployment?.operation);
+  const probed = withUnreadCommand(withProbesOf(replaced.plan, read.deployment?.operation), read.deployment);
   const plan = tagged === undefined ? probed : { ...probed, release: tagged };
   return { ok: true, plan, warnings: [...read.warnings, ...read.notes, ...loaded.warnings] };
 }
@@ -170,7 +177,9 @@ export function loadText(path: string, text: string, files: FileReader = DISK): 
   if (plan === undefined || whole.problems.length > 0)
     return refuse(allMistakes(source, whole.problems, scenarioSchema, compile), whole.warnings);
   // Warnings are advice on how to write a file, which one that Zabsim has written does not need.
-  return { ok: true, plan, warnings: whole.isGenerated ? [] : sortProblems(whole.warnings) };
+  const addedLines = launchOf(written.ensemble).settings?.otherLines;
+  const warnings = whole.isGenerated ? [] : sortProblems(whole.warnings);
+  return { ok: true, plan, warnings, ...(addedLines && { addedLines }) };
 }
 
 const refuse = (problems: readonly Problem[], warnings: readonly Problem[] = []): LoadResult => ({

@@ -1,6 +1,7 @@
 /** Gives a scenario the probes and the policies of the manifest that has its ensemble. */
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import type { SupervisorPlan } from '../../sim/plan/environment-plan.ts';
+import type { Deployment } from './deployment/deployment.ts';
 import type { Operation } from './deployment/operation.ts';
 import { withWhitelists } from './whitelists.ts';
 import { type OpenFile, reviewZooCfgs } from './zoo-cfg-files.ts';
@@ -33,7 +34,25 @@ export const withSupervisorOfFiles: typeof withManifest = (written, open, launch
 function withManifest<Scenario extends Written>(written: Scenario, open: OpenFile, launch: Launch): Scenario {
   const { config } = written.ensemble as { readonly config?: string | readonly string[] };
   const read = config === undefined ? undefined : reviewZooCfgs(config, open, { ...launch, isLenient: true });
-  const operation = read && 'deployment' in read ? read.deployment.operation : undefined;
+  const deployment = read && 'deployment' in read ? read.deployment : undefined;
+  return withUnreadCommand(withOperation(written, deployment?.operation), deployment);
+}
+
+/** A run with settings that are only apparent gets no ✔. The supervisor that this may add does nothing. */
+export function withUnreadCommand<Scenario extends Pick<Written, 'supervisor'>>(
+  scenario: Scenario,
+  deployment: Deployment | undefined,
+): Scenario {
+  if (!deployment?.servers.some(({ hasApparentSettings }) => hasApparentSettings)) return scenario;
+  const supervisor: SupervisorPlan = scenario.supervisor ?? { onlyKilled: true };
+  const unread = [...(supervisor.unread ?? []), 'the command of the server'];
+  return { ...scenario, supervisor: { ...supervisor, unread } };
+}
+
+function withOperation<Scenario extends Written>(
+  written: Scenario,
+  operation: Operation | undefined,
+): Scenario {
   if (operation === undefined) return written;
   const { supervisor, dns, timeline = [] } = written;
   const { onlyReady, isNeverReady, update } = operation;

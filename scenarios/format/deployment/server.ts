@@ -11,6 +11,7 @@ import { type Image, imageNamed, scriptFlags } from './images.ts';
 import { HARMLESS_VARIABLE, KNOWN_FLAG, SETTING_VARIABLE, START_VARIABLE } from './known.ts';
 import { type Myid, myidOf } from './myid.ts';
 import { INHERITED_PATH } from './shell/programs.ts';
+import { apparentValues } from './apparent-values.ts';
 import { OWN_NAME_REPLACED, startOf } from './start-script.ts';
 import { linesOf, unknownIn, type Word } from './value.ts';
 
@@ -33,6 +34,8 @@ export interface Server {
   readonly ignored: readonly string[];
   /** Its `lines` lack the servers, because the file does not tell them. */
   readonly hasUnknownMembers?: boolean;
+  /** Some of its `lines` have the values that a command which is not read appears to assign. */
+  readonly hasApparentSettings?: boolean;
   /** Why the image does not start it. */
   readonly exits?: string | undefined;
   /** The start script of its image writes its zoo.cfg. */
@@ -58,14 +61,14 @@ export function serverIn(container: Container, version: string | undefined): Ser
   const maker = image && runsStartScript(container, image) ? image : undefined;
   const ownFile = mountedFile(container, image, maker);
   const own = container.files.get(ownFile ?? '');
-  const { valueOf, unread } = variablesOf(container);
+  const { valueOf, unread } = variablesOf(container, image);
   const placeOf = (name: string): Place => (container.env.get(name) ?? container.image).at;
   const assumed = version ?? release ?? NEWEST;
   const names = [...(startOf(container).variables ?? container.env).keys()];
   const all = own ? [] : lastOfEach(maker?.lines(valueOf, assumed, names) ?? []);
-  const untold = all.filter(
-    ([text, name]) => SECURITY_VARIABLE.test(name) && unknownIn(withoutSecrets(text)),
-  );
+  const mayLack = (name: string): boolean =>
+    SECURITY_VARIABLE.test(name) || (name.startsWith('ZOO_CFG_') && !container.env.has(name));
+  const untold = all.filter(([text, name]) => mayLack(name) && unknownIn(withoutSecrets(text)));
   const made = all.filter((line) => !untold.includes(line));
   const written = own ? linesOf(own) : made.map(([text, name]) => ({ text, at: placeOf(name) }));
   const shown = linesWithoutSecrets(written.map(({ text }) => text.replace(/[\r\n]/g, ' ')));
@@ -92,6 +95,9 @@ export function serverIn(container: Container, version: string | undefined): Ser
     ...server,
     lines,
     hasUnknownMembers,
+    hasApparentSettings:
+      !startOf(container).isUnderstood &&
+      made.some(([, name]) => valueOf(name) !== container.env.get(name)?.text),
     myid: myidOf(container, maker, settingOf({ lines }, 'dataDir')?.text ?? '', valueOf),
     heap: hasJvmFile(container) ? undefined : heapOf(flags, container.image.at),
     jvmFlags: flags
@@ -198,16 +204,20 @@ function mountedFile(container: Container, image?: Image, maker?: Image): string
 }
 
 /**
- * A variable that a script sets is known only if the reader can follow the whole script. `unread` lists those that
- * neither the image, a script nor a probe uses.
+ * A command that is not understood is named as not read, and its variables have the values that it appears to give
+ * them. `unread` lists those that neither the image, a script nor a probe uses.
  */
-function variablesOf(container: Container): {
+function variablesOf(
+  container: Container,
+  image: Image | undefined,
+): {
   readonly valueOf: Env;
   readonly unread: () => readonly string[];
 } {
   const { env, files, pod } = container;
   const scripts = scriptsOf(container);
-  const { variables } = startOf(container);
+  const { variables, isUnderstood } = startOf(container);
+  const apparent = isUnderstood ? undefined : apparentValues(container);
   const probes = PROBE_KINDS.map((kind) => pod?.container.get(`${kind}Probe`).canonical);
   const assigned = new Set(scripts.match(/\b\w+(?==)/g));
   const read = new Set(
@@ -218,9 +228,10 @@ function variablesOf(container: Container): {
   const valueOf: Env = (name) => {
     read.add(name).add(`${name}_FILE`);
     if ((variables ?? env).has(`${name}_FILE`)) return `\${${name}}`;
-    // An assignment without `export` counts if the image has exported that variable, so its effect is unknown.
     if (variables && (variables.has(name) || !assigned.has(name))) return variables.get(name);
-    return assigned.has(name) ? `\${${name}}` : env.get(name)?.text;
+    if (isUnderstood && image?.presets?.includes(name)) return undefined;
+    // An assignment without `export` counts if the image has exported that variable, so its effect is unknown.
+    return assigned.has(name) ? (apparent?.get(name) ?? `\${${name}}`) : env.get(name)?.text;
   };
   return { valueOf, unread: () => [...env.keys()].filter((name) => !read.has(name)) };
 }

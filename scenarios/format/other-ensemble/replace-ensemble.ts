@@ -1,5 +1,7 @@
 import { type EnsembleConfig, isStandalone, type ServerSpec } from '../../../protocol/config.ts';
 import type { Sid } from '../../../protocol/ids.ts';
+import { joinedLines, otherLinesOf, pairsIn } from '../../../protocol/other-lines.ts';
+import { zooCfgChangeOf } from '../../../sim/catalogues/zoo-cfg-change.ts';
 import { counted, duration } from '../../../sim/kernel/numbers.ts';
 import type { ClientPlan } from '../../../sim/plan/client-plan.ts';
 import type { Ending, Fault, Trigger } from '../../../sim/plan/fault-plan.ts';
@@ -19,6 +21,7 @@ import { moved } from '../../../sim/plan/move-times.ts';
  * - Every server gets a substitute. Roles such as `leader` need none.
  * - With a longer timeout the scenario takes proportionally longer, so that what is longer than the timeout stays
  *   longer.
+ * - The `otherLines` that the scenario adds are a part of its story, so they hold beside those of the zoo.cfg.
  * - Expectations describe what happens in the scenario's own ensemble, so they do not apply. Limits for
  *   outages and latencies do: they say what users accept.
  *
@@ -29,8 +32,10 @@ export function replaceEnsemble(
   plan: RunPlan,
   zooCfg: EnsembleConfig,
   config: string,
+  addedLines = '',
 ): { readonly plan: RunPlan } | { readonly needs: string } {
-  const ensemble = { ...zooCfg, servers: withShortHosts(zooCfg.servers) };
+  const otherLines = joinedLines(addedLines, zooCfg.otherLines);
+  const ensemble = { ...zooCfg, otherLines, servers: withShortHosts(zooCfg.servers) };
   const { ensemble: own, clocks, serverReleases, sites, startLater } = plan;
   const substitutes = matchServers(own.servers, ensemble.servers);
   /** The servers that the scenario names, apart from those that clients know. */
@@ -40,7 +45,9 @@ export function replaceEnsemble(
     return substitutes.get(sid) ?? sid;
   };
   const stretched = stretchTimes(plan, stretchFactor(plan, ensemble));
-  const timeline = stretched.timeline.map((entry) => withSubstitutes(entry, substituteOf));
+  const timeline = stretched.timeline
+    .map((entry) => withSubstitutes(entry, substituteOf))
+    .map((entry) => ({ ...entry, fault: withKeptLines(entry.fault, zooCfg.otherLines, addedLines) }));
   const missing = own.servers.findLast(
     ({ sid, learnerType }) => !substitutes.has(sid) && (needed.has(sid) || learnerType === 'OBSERVER'),
   );
@@ -70,8 +77,17 @@ export function replaceEnsemble(
     captions: undefined,
     recorded: undefined,
   };
-  const description = `${plan.description}\n${differences(plan, replaced)}`.trim();
+  const description = `${plan.description}\n${differences(plan, replaced, zooCfg)}`.trim();
   return { plan: withTimeline({ ...replaced, description }, timeline) };
+}
+
+/** A restart with `otherLines` replaces only the lines that the scenario has added, and keeps the others. */
+function withKeptLines(fault: Fault, ofFile: string, addedLines: string): Fault {
+  const { settings } = zooCfgChangeOf(fault);
+  if (settings?.otherLines === undefined) return fault;
+  const added = pairsIn(addedLines);
+  const kept = otherLinesOf([...pairsIn(ofFile)].filter(([key]) => !added.has(key)));
+  return { ...fault, settings: { ...settings, otherLines: joinedLines(kept, settings.otherLines) } } as Fault;
 }
 
 const isLimit = (expectation: Expectation): boolean =>
@@ -86,7 +102,13 @@ function countUpTo(last: ServerSpec, servers: readonly ServerSpec[]): string {
 }
 
 /** What readers of a report have to know besides the scenario's description. */
-function differences(own: RunPlan, { config = '', ensemble, expectations }: RunPlan): string {
+function differences(
+  own: RunPlan,
+  { config = '', ensemble, expectations }: RunPlan,
+  zooCfg: EnsembleConfig,
+): string {
+  const ofFile = pairsIn(zooCfg.otherLines);
+  const added = otherLinesOf([...pairsIn(ensemble.otherLines)].filter(([key]) => !ofFile.has(key)));
   const factor = stretchFactor(own, ensemble);
   const timeout = pacingTimeout(ensemble);
   const times = [ensemble, own.ensemble].map((one) => duration(PACING_MS[timeout](one))).join(' instead of ');
@@ -94,6 +116,7 @@ function differences(own: RunPlan, { config = '', ensemble, expectations }: RunP
     expectations.length === 0 ? 'do not apply' : 'do not apply, except for limits of outages and latencies';
   return [
     `Here it happens to the servers of ${config}.`,
+    ...(added === '' ? [] : [`The scenario adds ${added}.`]),
     ...(factor === 1
       ? []
       : [

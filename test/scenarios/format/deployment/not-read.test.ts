@@ -10,11 +10,13 @@ const mounting = (volume: string): string =>
   compose({}, (id) => ({ volumes: [`d${id}:/data`, `l${id}:/datalog`, volume] }));
 const inDomain = (domain: string): string =>
   manifest({ env: [{ name: 'ZOO_SERVERS', value: POD_LINES.join(' ').replaceAll('peers', domain) }] });
-const initContainers = (script: string): object[] => [
-  { name: 'init', command: ['sh', '-c', script], volumeMounts: [{ name: 'data', mountPath: '/data' }] },
+const initContainers = (script: string, mountPath = '/data'): object[] => [
+  { name: 'init', command: ['sh', '-c', script], volumeMounts: [{ name: 'data', mountPath }] },
 ];
-const starting = (script: string): string =>
+const WRITES_ID = 'echo $((${HOSTNAME##*-}+1)) > /data/myid';
+const starting = (script: string, pod = {}): string =>
   manifest({
+    pod,
     container: {
       command: ['bash', '-ec', `${script}\nexec /docker-entrypoint.sh zkServer.sh start-foreground`],
     },
@@ -47,6 +49,23 @@ describe('the reader of deployments', () => {
     ['the id', compose({ ZOO_CFG_EXTRA: 'dataDir=/zk' }, (id) => ({ volumes: [`./d${id}:/zk`] }))],
     ['the command', starting('exit 0')],
     ['the command', starting('unset ZOO_TICK_TIME')],
+    ['the command', starting('if ! ls /data/version-2; then export ZOO_TICK_TIME=500; fi')],
+    ['the command', starting('id zookeeper || rm -r /data')],
+    ['the command', starting('if [ -z "${KUBERNETES_SERVICE_HOST:-}" ]; then export ZOO_TICK_TIME=500; fi')],
+    ['the command', starting('export ZOO_MY_ID=1; echo 2 > $ZOO_DATA_DIR/myid')],
+    ['the command', starting('export ZOO_MY_ID=1; echo 2 > ./myid')],
+    [
+      'the id',
+      manifest({
+        pod: { initContainers: initContainers(WRITES_ID, '/mnt') },
+        container: { command: undefined },
+      }),
+    ],
+    [
+      'the id',
+      starting('[ -f /data/myid ] || echo 7 > /data/myid', { initContainers: initContainers(WRITES_ID) }),
+    ],
+    ['`ZOO_CFG_EXTRA`', starting('export ZOO_CFG_EXTRA=$MORE')],
     ['`PATH`', manifest().replace('- -c', '- -lc')],
     ['the command', starting('sleep infinity')],
     ['the command', starting('if [ -f /data/myid ]; then rm -r /data; fi')],
@@ -103,13 +122,17 @@ describe('the reader of deployments', () => {
         'F=/data/myid; if [[ -f $F ]]; then N=$(cat $F); else N=$((${HOSTNAME##*-}+1)); fi; export ZOO_MY_ID=$N',
       ),
     ],
+    [
+      'a list of files that decides nothing',
+      starting('ls -l /data; id; export ZOO_MY_ID=$((${HOSTNAME##*-} + 1))'),
+    ],
     ['full host names', inDomain('peers.prod.svc.cluster.local')],
     ['a change of owner', manifest({ pod: { initContainers: initContainers('chown -R 1000 /data') } })],
     [
       'an id from an init container',
       manifest({
         container: { command: undefined },
-        pod: { initContainers: initContainers('echo $((${HOSTNAME##*-}+1)) > /data/myid') },
+        pod: { initContainers: initContainers(WRITES_ID) },
       }),
     ],
     [
@@ -124,6 +147,14 @@ describe('the reader of deployments', () => {
 
   it('computes the id of a script, and finds that it is off by one', () => {
     expect(told(starting('export ZOO_MY_ID=${HOSTNAME##*-}'))[0]).toMatch(/^wrongId: zk-0 has the id 0/);
+  });
+
+  it.each([
+    ['export ZOO_TICK_TIME=${ZOO_TICK_TIME:-500}', 2000],
+    ['ZOO_TICK_TIME=500', 500],
+  ])('knows that the official image has exported the variable in `%s`', (line, tickTime) => {
+    const text = starting(`${line}; export ZOO_MY_ID=$((\${HOSTNAME##*-} + 1))`);
+    expect([notReadIn(text), read(text)?.config?.tickTime]).toEqual(['', tickTime]);
   });
 
   it('warns of a budget that lets a majority go', () => {

@@ -3,6 +3,7 @@ import { DISK, type FileReader } from '../../../../scenarios/io/files.ts';
 import { libraryNames } from '../../../../scenarios/format/library.ts';
 import { loadScenarioOn, type LoadResult } from '../../../../scenarios/format/loader.ts';
 import type { RunPlan } from '../../../../sim/plan/plan.ts';
+import { valuesOf } from '../../../../sim/plan/plan-settings.ts';
 import { memoryFiles } from '../../../support/scenarios/scenario-text.ts';
 
 const SCENARIO = `name: mine
@@ -153,5 +154,40 @@ describe('the library on the ensemble of a zoo.cfg', () => {
       return loaded.ok ? [] : loaded.problems;
     });
     expect(problems.map(({ message }) => message)).toEqual(refusals);
+  });
+});
+
+describe('the `otherLines` of a scenario on another ensemble', () => {
+  const SWITCHES_OFF = `ensemble: { servers: 3, otherLines: sslQuorum=true }
+timeline: [{ at: 1s, restart: all, settings: { otherLines: portUnification=true } }]
+duration: 10s`;
+
+  function planWithLines(scenario: string, ...lines: string[]): RunPlan {
+    const files = memoryFiles({
+      'zoo.cfg': zooCfg([...participants(3), ...lines]),
+      'own.cfg': zooCfg([...participants(3), 'sslQuorum=true']),
+      'mine.yaml': scenario,
+    });
+    const loaded = loadScenarioOn('zoo.cfg', 'mine.yaml', files);
+    if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
+    return loaded.plan;
+  }
+
+  it('are added to those of the file, and a restart replaces only them', () => {
+    const plan = planWithLines(SWITCHES_OFF, 'leaderServes=no');
+    expect([...valuesOf(plan, 'otherLines')]).toEqual([
+      'leaderServes=no sslQuorum=true',
+      'leaderServes=no portUnification=true',
+    ]);
+    expect(plan.description).toContain('The scenario adds sslQuorum=true.');
+  });
+
+  it('give way to a line of the file with the same key, as other settings do', () => {
+    expect(planWithLines(SWITCHES_OFF, 'sslQuorum=false').ensemble.otherLines).toBe('sslQuorum=false');
+  });
+
+  it('lack the lines of the zoo.cfg that is replaced', () => {
+    const plan = planWithLines('ensemble: { config: own.cfg, otherLines: leaderServes=no }\nduration: 10s');
+    expect(plan.ensemble.otherLines).toBe('leaderServes=no');
   });
 });
