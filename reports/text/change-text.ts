@@ -369,7 +369,7 @@ function notes({ change, given, moved, seeds, realRelease }: ChangeReport): read
         ]
       : []),
     ...(needsOwnRestart(change)
-      ? ['No container has a new definition, so nothing happens until you restart them.']
+      ? ['No container has a new definition, so no server restarts by itself. The runs restart each one.']
       : []),
     ...(moved.emptied.length > 0
       ? [

@@ -2,6 +2,7 @@
 import { defined } from '../../../../protocol/assert.ts';
 import { type EnsembleConfig, isStandalone, quorumAddress } from '../../../../protocol/config.ts';
 import type { Sid } from '../../../../protocol/ids.ts';
+import { SETTING_NAMES } from '../../../../protocol/settings.ts';
 import { FORMS } from '../../../format/deployment/deployment.ts';
 import { idOf } from '../../../format/deployment/findings.ts';
 import type { Server } from '../../../format/deployment/server.ts';
@@ -106,9 +107,31 @@ export function loadChange(path: string, newPath: string, options: ChangeOptions
 
 /** `--release` also holds after the change, unless the image changes. */
 function readNew(old: Input, path: string, options: ChangeOptions): Input {
-  const next = readInput(path, { ...options, release: options.toRelease ?? options.release });
-  const isTagged = options.toRelease === undefined && imageOf(old) !== imageOf(next);
-  return isTagged ? readInput(path, { ...options, release: undefined }) : next;
+  const read = (release: string | undefined): Input =>
+    ledByChangedServer(old, readInput(path, { ...options, release }), release);
+  const next = read(options.toRelease ?? options.release);
+  return options.toRelease === undefined && imageOf(old) !== imageOf(next) ? read(undefined) : next;
+}
+
+/**
+ * The first server of a file stands for all that the runs restart. If only some have a new definition, as when Compose
+ * is to replace one at a time, it must be one of those.
+ */
+function ledByChangedServer(old: Input, next: Input, release: string | undefined): Input {
+  const isChanged = ({ container }: Server): boolean =>
+    serversOf(old).some(
+      (one) => one.container.name === container.name && one.container.revision !== container.revision,
+    );
+  const server = serversOf(next).find(isChanged);
+  const file = next.files.find((one) => one.file === server?.container.name);
+  if (next.deployment === undefined || server === undefined || file === undefined) return next;
+  return {
+    ...next,
+    release: release ?? server.release,
+    config: { ...next.config, ...Object.fromEntries(SETTING_NAMES.map((name) => [name, file.config[name]])) },
+    files: [file, ...next.files.filter((one) => one !== file)],
+    deployment: { ...next.deployment, servers: [server, ...serversOf(next).filter((one) => one !== server)] },
+  };
 }
 
 export const imageOf = ({ deployment }: Input): string | undefined =>

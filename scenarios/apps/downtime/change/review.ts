@@ -1,5 +1,6 @@
 /** What the two files tell of a change without a run, and which parts of it no run has. */
 import { isStandalone, type ServerSpec } from '../../../../protocol/config.ts';
+import type { Sid } from '../../../../protocol/ids.ts';
 import { createVerifier } from '../../../../protocol/quorum.ts';
 import { versionIn } from '../../../../protocol/release/release.ts';
 import { compareVersions, lineOf, NEWEST } from '../../../../protocol/release/versions.ts';
@@ -10,12 +11,21 @@ import { isKind } from '../../../format/deployment/objects.ts';
 import { type Problem, toProblem } from '../../../io/problem.ts';
 import { hazard } from '../../../format/zoo-cfg/hazards.ts';
 import { separateQuorums } from '../../../format/zoo-cfg/separate-quorums.ts';
-import { placeOf } from '../../../format/zoo-cfg/own-file.ts';
+import { type OwnFile, placeOf } from '../../../format/zoo-cfg/own-file.ts';
 import { endsContainer, placed } from '../../../format/deployment/zoo-cfgs.ts';
-import { type Change, deployedAs, imageOf, onlyIn, serversOf, sidsOf, type Version } from './change.ts';
+import {
+  type Change,
+  deployedAs,
+  fileOf,
+  imageOf,
+  onlyIn,
+  serversOf,
+  sidsOf,
+  type Version,
+} from './change.ts';
 import { accountOf } from './differences/account.ts';
 import { movedData, type MovedData } from './moved-data.ts';
-import { heldBackIn, votersOf } from './routes.ts';
+import { heldBackIn, redefinedIn, votersOf } from './routes.ts';
 import { droppedLogs, sideEffectsOf } from './side-effects.ts';
 
 export interface Review {
@@ -69,7 +79,7 @@ export function review(change: Change): Review {
         ...twoQuorums(change),
         ...leavingQuorum(change),
         ...laterNames(change),
-        ...[before, after].flatMap(unequalServers),
+        ...unequalServers(change),
         ...[before, after]
           .flatMap(({ deployment }) => deployment?.notRead ?? [])
           .map(({ message }) => message),
@@ -228,10 +238,25 @@ const otherImage = ({ before, after }: Change): readonly string[] =>
     ? ['the new image, because a tag tells no release; give --release and --to-release']
     : [];
 
-function unequalServers({ path, files, deployment, warnings }: Version): readonly string[] {
-  const differ =
-    warnings.some(({ cause }) => cause === 'membersDiffer') ||
-    new Set(deployment?.servers.map(({ release }) => release)).size > 1 ||
-    files.some(({ config }) => SETTING_NAMES.some((name) => config[name] !== files[0].config[name]));
-  return differ ? [`the differences between the servers of ${path}; all run as the first one`] : [];
+/** In the runs, all old servers are alike, and so are all that get a new definition. The others stay as they were. */
+function unequalServers(change: Change): readonly string[] {
+  const { before, after } = change;
+  const redefined = redefinedIn(change);
+  const stays = (sid: Sid): boolean =>
+    redefined.length > 0 && !redefined.includes(sid) && sidsOf(before.ensemble).includes(sid);
+  const isLikeFirst = (version: Version, sid: Sid, model: Version): boolean =>
+    deployedAs(version, sid)?.release === serversOf(model)[0]?.release &&
+    haveSameSettings(fileOf(version, sid), model.files[0]);
+  const differs = (version: Version): boolean =>
+    version.warnings.some(({ cause }) => cause === 'membersDiffer') ||
+    (version === after && sidsOf(after.ensemble).some(stays)
+      ? !sidsOf(after.ensemble).every((sid) => isLikeFirst(after, sid, stays(sid) ? before : after))
+      : new Set(serversOf(version).map(({ release }) => release)).size > 1 ||
+        !version.files.every((file) => haveSameSettings(file, version.files[0])));
+  return [before, after]
+    .filter(differs)
+    .map(({ path }) => `the differences between the servers of ${path}; all run as the first one`);
 }
+
+const haveSameSettings = (one: OwnFile, other: OwnFile): boolean =>
+  SETTING_NAMES.every((name) => one.config[name] === other.config[name]);

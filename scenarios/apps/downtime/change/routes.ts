@@ -100,7 +100,7 @@ function wavesOf(change: Change): readonly (readonly Sid[])[] {
   return [...groupBy(redefined, placeOf).values()];
 }
 
-const redefinedIn = ({ before, after }: Change): readonly Sid[] =>
+export const redefinedIn = ({ before, after }: Change): readonly Sid[] =>
   keptIn(before.ensemble, after.ensemble).filter(
     (sid) => deployedAs(before, sid)?.container.revision !== deployedAs(after, sid)?.container.revision,
   );

@@ -2,7 +2,9 @@
 import type { BehaviourName } from '../../../../protocol/release/behaviours.ts';
 import { fixedIn, versionIn, versionsWith, releaseOf } from '../../../../protocol/release/release.ts';
 import { compareVersions, lineOf } from '../../../../protocol/release/versions.ts';
-import { listed } from '../../../../sim/kernel/numbers.ts';
+import type { EnsembleConfig } from '../../../../protocol/config.ts';
+import { definitionOf, type SettingName, zooCfgKey } from '../../../../protocol/settings.ts';
+import { duration, listed } from '../../../../sim/kernel/numbers.ts';
 import { PROBE_KINDS } from '../../../../sim/catalogues/health-probes.ts';
 import type { Pod } from '../../../format/deployment/container.ts';
 import { type OwnFile, placeOf, propertyOf } from '../../../format/zoo-cfg/own-file.ts';
@@ -125,6 +127,8 @@ export function sideEffectsOf(change: Change): readonly SideEffect[] {
     ...finders.flatMap((find) => filePairs(change).flatMap(([old, next]) => find(old, next))),
     ...leftOut(change),
     ...newRefusals(change),
+    ...shorterTimeouts(change),
+    ...largeSteps(change),
     ...endOfTrust(change),
     ...keptVolumes(change),
     ...newProxy(change),
@@ -195,6 +199,10 @@ function newRefusals({ before: { config: old }, after: { config: next } }: Chang
       `connections of one host beyond maxClientCnxns=${next.maxClientCnxns}`,
     next.juteMaxBuffer < old.juteMaxBuffer &&
       `requests and stored data beyond jute.maxbuffer=${next.juteMaxBuffer}`,
+    next.localSessionsEnabled &&
+      !next.localSessionsUpgradingEnabled &&
+      !(old.localSessionsEnabled && !old.localSessionsUpgradingEnabled) &&
+      'ephemeral znodes of new sessions',
     old.skipACL && !next.skipACL && 'requests that an ACL forbids',
     !old.enforceQuota && next.enforceQuota && 'writes beyond a hard quota',
     old.extendedTypesEnabled && !next.extendedTypesEnabled && 'TTL znodes',
@@ -208,6 +216,52 @@ function newRefusals({ before: { config: old }, after: { config: next } }: Chang
       doubt: `whether your clients need ${what}`,
     }));
 }
+
+/** The servers and clients of the runs never pause, and their disks and network are fast. */
+const TIMEOUTS: readonly (readonly [what: string, msOf: (config: EnsembleConfig) => number])[] = [
+  ['a server may be silent (syncLimit)', ({ syncLimit, tickTime }) => syncLimit * tickTime],
+  ['a server may take to synchronize (initLimit)', ({ initLimit, tickTime }) => initLimit * tickTime],
+  ['a client may be silent (maxSessionTimeout)', ({ maxSessionTimeout }) => maxSessionTimeout],
+  ['a connection for an election may take (cnxTimeout)', ({ cnxTimeout }) => cnxTimeout],
+];
+
+const shorterTimeouts = ({ before, after }: Change): readonly SideEffect[] =>
+  TIMEOUTS.flatMap(([what, msOf]) => {
+    const [old, next] = [msOf(before.config), msOf(after.config)];
+    if (next >= old) return [];
+    return {
+      text: `The time that ${what} falls from ${duration(old)} to ${duration(next)}.`,
+      doubt: 'whether the shorter timeouts are enough for your longest pauses and your slowest network',
+    };
+  });
+
+/** The harm of these shows only under load, or after a long time. Each has the direction in which it grows. */
+const OF_LOAD = {
+  snapCount: 'lower',
+  snapSizeLimit: 'lower',
+  txnLogSizeLimit: 'lower',
+  globalOutstandingLimit: 'lower',
+  maxBatchSize: 'lower',
+  preAllocSize: 'higher',
+  commitLogCount: 'higher',
+  flushDelay: 'higher',
+  snapRetainCount: 'higher',
+} as const satisfies Partial<Record<SettingName, string>>;
+
+/** Operators tune by smaller factors. A larger one may be a slip of a unit. */
+const LARGE_STEP = 10;
+
+const largeSteps = ({ before, after }: Change): readonly SideEffect[] =>
+  (Object.keys(OF_LOAD) as (keyof typeof OF_LOAD)[]).flatMap((name) => {
+    const [old, next] = [before.config[name], after.config[name]];
+    const isLarge = OF_LOAD[name] === 'lower' ? next > 0 && next * LARGE_STEP < old : next > old * LARGE_STEP;
+    if (!isLarge) return [];
+    const key = zooCfgKey(definitionOf(name).inZooKeeper) ?? name;
+    return {
+      text: `${key} is more than ${LARGE_STEP} times ${OF_LOAD[name]} than before, and the runs have little load.`,
+      doubt: `the new ${key} under your load`,
+    };
+  });
 
 const NO_SNAPSHOT = 'ZOOKEEPER-3781';
 const LOOK_FIRST = `Keep snapshot.trust.empty=true until each server has a file version-2/snapshot.* in its dataDir. A small snapCount brings that about, and so does a start with ${fixedIn(NO_SNAPSHOT).at(-1)} or later.`;

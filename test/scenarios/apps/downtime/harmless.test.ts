@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { parse, stringify } from 'yaml';
 import type { ChangeOptions } from '../../../../scenarios/apps/downtime/change/change.ts';
 import { review } from '../../../../scenarios/apps/downtime/change/review.ts';
+import { givenRoute } from '../../../../scenarios/apps/downtime/change/routes.ts';
 import {
   BUDGET,
   type Changes,
@@ -41,6 +42,20 @@ describe('in a zoo.cfg, it is harmless to', () => {
       `${PROMETHEUS} metricsProvider.httpHost=10.0.0.9`,
       `${PROMETHEUS}s`,
     ],
+    ['wait longer', '', 'maxSessionTimeout=60000', 'maxSessionTimeout=8000', 'cnxTimeout=100'],
+    [
+      'tune by a small factor',
+      '',
+      'snapCount=20000 preAllocSize=131072',
+      'snapCount=10',
+      'preAllocSize=67108864',
+    ],
+    [
+      'upgrade local sessions',
+      '',
+      'localSessionsEnabled=true localSessionsUpgradingEnabled=true',
+      'localSessionsEnabled=true',
+    ],
     ['move the AdminServer', '', 'admin.serverPort=9090', 'admin.serverPort=2888', 'admin.serverAddress=::1'],
     ['compress snapshots', '', 'snapshot.compression.method=gz', 'snapshot.compression.method=snappy'],
     ['listen on all addresses', 'clientPortAddress=10.0.0.1', '', 'clientPortAddress=127.0.0.1'],
@@ -54,6 +69,14 @@ describe('in a zoo.cfg, it is harmless to', () => {
       'nio.numSelectorThreads=9000',
     ],
   ]);
+
+  it.each([
+    ['tickTime=3000', ''],
+    ['tickTime=200', 'the shorter timeouts'],
+  ])('lengthen the tick, but %s leaves open: %j', (line, gap) => {
+    const gaps = gapsOf(changeOf(cfg(), cfg().replace('tickTime=2000', line)));
+    expect(/the shorter timeouts/.exec(gaps)?.[0] ?? gaps).toBe(gap);
+  });
 
   it('serve metrics only with the conditions that the report names', () => {
     expect(review(changeOf(cfg(), cfg(PROMETHEUS))).sideEffects).toEqual([
@@ -183,6 +206,33 @@ describe('for a server in Compose, it is harmless to', () => {
       ],
     ],
   );
+});
+
+describe('if only some servers in Compose change', () => {
+  const NEWER = { image: 'zookeeper:3.8.3' };
+  const withImages = (...images: readonly Fields[]): string =>
+    compose({}, (id) => ({ image: 'zookeeper:3.8.2', ...images[id - 1] }));
+
+  it('the runs give these their new release', () => {
+    const change = changeOf(withImages(), withImages({}, NEWER));
+    expect([gapsOf(change), change.after.release]).toEqual(['', '3.8.3']);
+    expect(givenRoute(change).steps).toMatchObject([{ servers: [2] }]);
+  });
+
+  it('the runs give these their new settings', () => {
+    const change = changeOf(
+      compose(),
+      compose().replace('ZOO_MY_ID: 3', '$&\n      ZOO_MAX_CLIENT_CNXNS: 99'),
+    );
+    expect([gapsOf(change), change.after.ensemble.maxClientCnxns]).toEqual(['', 99]);
+  });
+
+  it.each([
+    ['were not alike before', withImages(NEWER), withImages(NEWER, NEWER)],
+    ['change in two ways', withImages(), withImages(NEWER, { image: 'zookeeper:3.8.1' })],
+  ])('it is named that they %s', (_, before, after) => {
+    expect(gapsOf(changeOf(before, after))).toContain('the differences between the servers');
+  });
 });
 
 describe('beside the servers in Compose, it is harmless to', () => {

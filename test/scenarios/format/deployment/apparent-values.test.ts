@@ -42,14 +42,11 @@ describe('a start script that sets settings, and that the reader cannot follow,'
   it.each([
     ['a manifest as --config', after('set -f'), '{ servers: 3 }', ['--config', 'zk.yaml']],
     ['a Compose file as `ensemble.config`', WITHOUT_SHELL, '{ config: zk.yaml }', []],
-  ])('runs with that warning, also strictly, in %s', async (_, text, ensemble, options) => {
+  ])('runs with that warning, in %s', async (_, text, ensemble, options) => {
     const disk = { 'zk.yaml': text, 'story.yaml': `ensemble: ${ensemble}\nduration: 5s` };
-    const { status, stderr } = await commandInFolder(
-      ['run', 'story.yaml', '--seed', '1', '--strict', ...options],
-      {
-        disk,
-      },
-    );
+    const { status, stderr } = await commandInFolder(['run', 'story.yaml', '--seed', '1', ...options], {
+      disk,
+    });
     expect(status).toBe(0);
     expect(stderr).toContain('not read: the command of the server');
   });

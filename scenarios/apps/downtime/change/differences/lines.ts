@@ -89,7 +89,9 @@ function otherAddresses(change: Change): readonly string[] {
       ...([oldHost, '0.0.0.0'].includes(host)
         ? []
         : [`whether all clients reach the new client address ${host}`]),
-      ...(oldPort === port ? [] : [`the new client port ${port}`]),
+      ...(oldPort === port
+        ? []
+        : [port === 'none' ? 'the loss of the client port' : `the new client port ${port}`]),
     ];
   });
   return [...moves, ...ofClients];
