@@ -12,7 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import zabsim.scheduler.ClassState;
@@ -24,10 +24,36 @@ final class Models {
   private static final Map<String, String> MODULES = new HashMap<>();
 
   private final Function<String, URL> classPath;
-  private final Map<String, Optional<ClassModel>> parsed = new HashMap<>();
+  private final Map<String, Original> parsed;
+  /** If this is not null, it gets the name of each class that is looked up. */
+  private final Set<String> asked;
+
+  /** The checksum has the length of the class file and its CRC. */
+  record Original(ClassModel model, long checksum) {
+    static final Original MISSING = new Original(null, 0);
+
+    static Original of(byte[] bytes) {
+      return of(Redirects.FILES.parse(bytes), bytes);
+    }
+
+    static Original of(ClassModel model, byte[] bytes) {
+      return new Original(model, ((long) bytes.length << 32) | ClassPathHash.crcOf(bytes));
+    }
+  }
 
   Models(Function<String, URL> classPath) {
+    this(classPath, new HashMap<>(), null);
+  }
+
+  private Models(Function<String, URL> classPath, Map<String, Original> parsed, Set<String> asked) {
     this.classPath = classPath;
+    this.parsed = parsed;
+    this.asked = asked;
+  }
+
+  /** The same classes, but each one that is looked up is added to `names`. */
+  Models noting(Set<String> names) {
+    return new Models(classPath, parsed, names);
   }
 
   /** The module of a class of the JDK, or null. */
@@ -46,7 +72,12 @@ final class Models {
 
   /** Null if the class is missing or is not rewritten. The classes of the JDK hide those of a jar. */
   ClassModel get(String internalName) {
-    return parsed.computeIfAbsent(internalName + ".class", this::parse).orElse(null);
+    return original(internalName).model();
+  }
+
+  Original original(String internalName) {
+    if (asked != null) asked.add(internalName);
+    return parsed.computeIfAbsent(internalName, this::parse);
   }
 
   /** The declaration of a field, which the class may have inherited. Null if it is in none of these classes. */
@@ -59,9 +90,9 @@ final class Models {
     return null;
   }
 
-  private Optional<ClassModel> parse(String file) {
-    try (InputStream bytes = open(file)) {
-      return bytes == null ? Optional.empty() : Optional.of(Redirects.FILES.parse(bytes.readAllBytes()));
+  private Original parse(String internalName) {
+    try (InputStream bytes = open(internalName + ".class")) {
+      return bytes == null ? Original.MISSING : Original.of(bytes.readAllBytes());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -42,6 +42,14 @@ final class Probes implements CodeTransform {
     return lines;
   }
 
+  static boolean areIn(ClassModel type, Map<String, Line> lines) {
+    String start = sourceOf(type) + "\t";
+    return lines
+      .keySet()
+      .stream()
+      .anyMatch(line -> line.startsWith(start));
+  }
+
   @Override
   public void atStart(CodeBuilder code) {
     enter(code, firstLine);

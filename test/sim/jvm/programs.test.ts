@@ -2,6 +2,7 @@
 import * as fs from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
+import { defined } from '../../../protocol/assert.ts';
 import { Cache, REWRITTEN } from '../../../sim/jvm/cache.ts';
 import { javaFiles, runJava } from '../../../sim/jvm/jdk.ts';
 import {
@@ -149,6 +150,34 @@ describe('a class path', () => {
     expect(run(jvm, 'Draws.uuid', 1)).toEqual(first);
     jvm.close();
     expect(fs.readFileSync(file('Draws'))).toEqual(whole);
+  });
+
+  it('takes a rewritten class of a jar from another one, unless a class that it uses differs', async () => {
+    const withSetting = (field: string): Promise<string> => {
+      const folder = newFolder({
+        'Setting.java': `package programs; class Setting { ${field} }`,
+        'Library.java':
+          'package programs; public class Library { public static Object read() { return Setting.value; } }',
+      });
+      return compileFor(jdk, [join(folder, 'Setting.java'), join(folder, 'Library.java')]);
+    };
+    // A field moves into the state of its process, and a constant does not.
+    const ofField = await withSetting('static int value = 1;');
+    const ofConstant = await withSetting('static final int value = 2;');
+    const jar = join(newFolder(), 'library.jar');
+    runJdk('jar', 'cf', jar, '-C', ofField, 'programs/Library.class');
+    const shared = join(jdk.folder, REWRITTEN);
+    const readWith = (setting: string) => {
+      const folder = newFolder();
+      const jvm = newJvm({ ...program, folder, classPath: [jar, setting, classes] });
+      const [answer] = run(jvm, 'Library.read', 1);
+      jvm.close();
+      const file = fs.readdirSync(shared).find((name) => name.startsWith('programs.Library-'));
+      return { answer, writtenAt: fs.statSync(join(shared, defined(file, 'the shared class'))).mtimeMs };
+    };
+    const first = readWith(ofField);
+    expect(readWith(ofField)).toEqual(first);
+    expect([first.answer, readWith(ofConstant).answer]).toEqual(['1', '2']);
   });
 
   it.each([
