@@ -21,6 +21,8 @@ const COORDINATES = /^\w[\w.-]*:\w[\w.-]*:\w[\w.+-]*$/;
 /** These versions mean other jars tomorrow, so a printed command would not repeat its run. */
 const MOVING_VERSION = /:(?:LATEST|RELEASE)$/;
 const GOAL = 'org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath';
+/** Maven ends before the JVM's second compiler repays its work. The user's own options follow, so they win. */
+const QUICK_START = '-XX:TieredStopAtLevel=1';
 
 /**
  * Returns the jars of these artifacts and of all that they need at run time, in the order of Maven's class path. The
@@ -94,7 +96,7 @@ async function runMaven(words: readonly string[], { env, signal }: MavenOptions)
   const flags = ['--batch-mode', '--quiet', '--strict-checksums', '--update-snapshots'];
   try {
     await promisify(execFile)(maven, [...flags, ...words], {
-      env: withJava(env),
+      env: { ...withJava(env), MAVEN_OPTS: `${QUICK_START} ${env.MAVEN_OPTS ?? ''}` },
       signal,
       maxBuffer: Infinity,
     });

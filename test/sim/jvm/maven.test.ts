@@ -15,7 +15,7 @@ const HOME = newFolder({
 /** No earlier test run has this group in its cache. */
 const GROUP = basename(MIRROR);
 const cache = new Cache(newFolder());
-const WITH_MIRROR = { ...process.env, MAVEN_OPTS: `-Duser.home=${HOME} -XX:TieredStopAtLevel=1` };
+const WITH_MIRROR = { ...process.env, MAVEN_OPTS: `-Duser.home=${HOME}` };
 
 const jarsOf = (names: readonly string[], env: NodeJS.ProcessEnv = WITH_MIRROR) =>
   mavenJars(
