@@ -1,8 +1,8 @@
-import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { CURATOR_DEFECTS } from '../../../sim/java-clients/curator/defects.ts';
 import { commandInFolder, newFolder } from '../../support/reports/real-command-line.ts';
+import { runUsersJavac } from '../rounds/java-25.ts';
 import { CURATOR, SIM_SOURCE } from './class-paths.ts';
 
 const RECIPES = 'scenarios/history/curator';
@@ -12,14 +12,14 @@ const NAMED = `the known defect curator/counted-twice. ${title} ${workaround}`;
 
 describe('a campaign that meets a known defect of Curator', () => {
   const classes = newFolder();
-  execFileSync('javac', [
+  runUsersJavac(
     '-cp',
     `${RECIPES}:${CURATOR['5.9.0']}`,
     '-d',
     classes,
     `${RECIPES}/Counter.java`,
     SIM_SOURCE,
-  ]);
+  );
 
   async function fuzz(text: string, ...flags: readonly string[]) {
     const words = 'fuzz mine.yaml --seed 1 --runs 4 --jobs 1 --calm 0s --class-path'.split(' ');

@@ -1,18 +1,16 @@
 /** Random runs of Billing.java, for a test and for `npm run tool -- java-clients`. */
-import { execFileSync } from 'node:child_process';
-import { join } from 'node:path';
 import { assert } from '../../../protocol/assert.ts';
 import { loadText } from '../../../scenarios/format/loader.ts';
 import { addedFaults, withFaults } from '../../../scenarios/fuzz/aim/added-faults.ts';
 import type { ScenarioRun } from '../../../scenarios/fuzz/generator/scenarios.ts';
+import { runJdk } from '../rounds/java-25.ts';
 import { CURATOR, libraryJars } from './class-paths.ts';
 
 /** Returns the class path. */
 export function compileBilling(folder: string): string {
   const jars = libraryJars(/^(jackson-(core|databind|annotations)|log4j-(api|core|slf4j2-impl))-2/);
   const classPath = `${folder}:${CURATOR['5.9.0']}:${jars}`;
-  const javac = join(process.env.JAVA_25_HOME ?? '', 'bin/javac');
-  execFileSync(javac, ['-nowarn', '-cp', classPath, '-d', folder, 'test/real/clients/Billing.java']);
+  runJdk('javac', '-nowarn', '-cp', classPath, '-d', folder, 'test/real/clients/Billing.java');
   return classPath;
 }
 

@@ -1,8 +1,8 @@
-import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { FuzzJson } from '../../../reports/formats/fuzz-formats.ts';
 import { commandInFolder, type InFolder, newFolder } from '../../support/reports/real-command-line.ts';
+import { runUsersJavac } from '../rounds/java-25.ts';
 import { CURATOR, SIM_SOURCE } from './class-paths.ts';
 
 /** The program waits, takes a lock, waits again, and enters the section. Its arguments are the two waits. */
@@ -29,7 +29,7 @@ public class Turn {
   }
 }`;
 const classes = newFolder({ 'Turn.java': SOURCE });
-execFileSync('javac', ['-cp', CURATOR['5.4.0'], '-d', classes, join(classes, 'Turn.java'), SIM_SOURCE]);
+runUsersJavac('-cp', CURATOR['5.4.0'], '-d', classes, join(classes, 'Turn.java'), SIM_SOURCE);
 
 const withDelay = (ms: number): InFolder => ({
   disk: {

@@ -1,5 +1,4 @@
 /** `zabsim fuzz SCENARIO --class-path`. test/reports/cli/fuzz/scenario.test.ts has all that needs no Java. */
-import { execFileSync } from 'node:child_process';
 import { readFileSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
@@ -14,6 +13,7 @@ import {
   newFolder,
 } from '../../support/reports/real-command-line.ts';
 import { startServer } from '../../support/scenarios/queue-servers.ts';
+import { runUsersJavac } from '../rounds/java-25.ts';
 import { CURATOR, SIM_SOURCE } from './class-paths.ts';
 
 const SOURCE = readFileSync('test/real/clients/Poller.java', 'utf8');
@@ -21,7 +21,7 @@ const FUZZ = 'fuzz mine.yaml --seed 1 --jobs 1 --json';
 
 function classPathOf(source: string): string {
   const folder = newFolder({ 'Poller.java': source });
-  execFileSync('javac', ['-cp', CURATOR['5.4.0'], '-d', folder, join(folder, 'Poller.java'), SIM_SOURCE]);
+  runUsersJavac('-cp', CURATOR['5.4.0'], '-d', folder, join(folder, 'Poller.java'), SIM_SOURCE);
   rmSync(join(folder, 'Poller$Alarm.class'));
   return `${folder}:${CURATOR['5.4.0']}`;
 }

@@ -1,4 +1,3 @@
-import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
@@ -9,6 +8,7 @@ import { runSimulation } from '../../../sim/run/simulation.ts';
 import { isBroken, type RunResult } from '../../../sim/trace/result.ts';
 import { newFolder } from '../../support/reports/real-command-line.ts';
 import { planOf } from '../../support/scenarios/scenario-text.ts';
+import { runUsersJavac } from '../rounds/java-25.ts';
 import { CURATOR, SIM_SOURCE } from './class-paths.ts';
 
 const FOLDER = 'test/real/clients/repaired';
@@ -121,9 +121,7 @@ function compiledPrograms(): string {
   const sources = readdirSync(FOLDER)
     .filter((name) => name.endsWith('.java'))
     .map((name) => join(FOLDER, name));
-  execFileSync('javac', ['-proc:none', '-cp', CURATOR['5.4.0'], '-d', classes, SIM_SOURCE, ...sources], {
-    stdio: 'pipe',
-  });
+  runUsersJavac('-proc:none', '-cp', CURATOR['5.4.0'], '-d', classes, SIM_SOURCE, ...sources);
   return classes;
 }
 

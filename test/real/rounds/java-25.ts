@@ -1,7 +1,7 @@
 /** The JDK for the tests of lockstep. `.ci/run` installs it. */
 import { execFileSync } from 'node:child_process';
 import { cpSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { defined } from '../../../protocol/assert.ts';
 import { JVM_OPTIONS } from '../../../sim/jvm/jdk.ts';
 import { builtOnce } from '../../support/built-once.ts';
@@ -9,13 +9,16 @@ import { builtOnce } from '../../support/built-once.ts';
 export const JAVA_25 = defined(process.env.JAVA_25_HOME, 'JAVA_25_HOME, the folder of a JDK of version 25');
 export const DEBIANS_JAR = '/usr/share/java/zookeeper.jar';
 
-export function runJdk(program: string, ...words: readonly string[]): string {
-  const options = JVM_OPTIONS.map((option) => (program === 'java' ? option : `-J${option}`));
-  return execFileSync(join(JAVA_25, 'bin', program), [...options, ...words], {
-    encoding: 'utf8',
-    stdio: 'pipe',
-  });
+function runQuickly(path: string, words: readonly string[]): string {
+  const options = JVM_OPTIONS.map((option) => (basename(path) === 'java' ? option : `-J${option}`));
+  return execFileSync(path, [...options, ...words], { encoding: 'utf8', stdio: 'pipe' });
 }
+
+export const runJdk = (program: string, ...words: readonly string[]): string =>
+  runQuickly(join(JAVA_25, 'bin', program), words);
+
+/** Compiles with the older JDK on the PATH, as most users do. */
+export const runUsersJavac = (...words: readonly string[]): string => runQuickly('javac', words);
 
 /** Returns the folder with the classes that javac writes for these arguments. */
 const compiled = (...words: readonly string[]): string =>

@@ -51,15 +51,5 @@ export function compile(folder: string): void {
     writeFileSync(join(folder, name), text);
     files.push(join(folder, name));
   }
-  runJdk(
-    'javac',
-    '-J-XX:TieredStopAtLevel=1',
-    '-nowarn',
-    '-cp',
-    CURATOR['5.9.0'],
-    '-d',
-    folder,
-    SIM_SOURCE,
-    ...files,
-  );
+  runJdk('javac', '-nowarn', '-cp', CURATOR['5.9.0'], '-d', folder, SIM_SOURCE, ...files);
 }
