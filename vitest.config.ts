@@ -74,7 +74,7 @@ export default defineConfig(({ mode }) => {
           ),
       ),
       sequence: { sequencer: LongestFirst },
-      globalSetup: ['test/support/temporary-folder.ts'],
+      globalSetup: ['test/support/temporary-folder.ts', 'test/support/extra-certificates.ts'],
       teardownTimeout: HANGS_MS / 4,
       // Nobody waits for anything else meanwhile: on two cores the default leaves one idle.
       maxWorkers: '100%',

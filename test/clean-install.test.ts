@@ -7,6 +7,7 @@ import { BUILD_ID } from '../scenarios/io/build-id.ts';
 import { runSimulation } from '../sim/run/simulation.ts';
 import { VERSION } from '../sim/run/version.ts';
 import { JAVA_25 } from './real/rounds/java-25.ts';
+import { registryVariables } from './support/extra-certificates.ts';
 import { commandsToRun } from './support/manual/documented-commands.ts';
 import { exampleCommands, exampleFiles, exampleFolder, USER_PAGES } from './support/manual/examples.ts';
 import { newFolder } from './support/reports/real-command-line.ts';
@@ -78,9 +79,10 @@ function shell(folder: string, command: string): Promise<Ended> {
   const env = Object.fromEntries(
     Object.entries(process.env).filter(([name]) => !/^(VITEST|NODE_ENV|npm_|ZABSIM|GITHUB_)/i.test(name)),
   );
+  const ofRegistry = command.includes('npm ') ? registryVariables() : {};
   const child = spawn(command, {
     cwd: folder,
-    env: { ...env, JAVA_HOME: JAVA_25, ZABSIM_SEED: '7', ZABSIM_PROGRESS: '0' },
+    env: { ...env, ...ofRegistry, JAVA_HOME: JAVA_25, ZABSIM_SEED: '7', ZABSIM_PROGRESS: '0' },
     shell: true,
     stdio: ['ignore', 'pipe', 'pipe'],
   });
