@@ -19,6 +19,8 @@ export interface Problem {
   readonly isAssumption?: true;
   /** It says that the simulator lacks one of the `otherLines`, so it does not concern a run on real servers. */
   readonly isOfOtherLines?: true;
+  /** It says that servers differ in a simulated setting. A rehearsed change accounts for that itself. */
+  readonly isOfUnequalServers?: true;
 }
 
 /** With more mistakes than this, a file is not examined to its end. */

@@ -69,7 +69,10 @@ export function settingDifferences([first, ...others]: OwnFiles): readonly Probl
     );
     const isOn = ({ lines }: OwnFile, key: string): boolean => lines.get(key)?.value.toLowerCase() === 'true';
     const agreed = AGREED_KEYS.filter((key) => isOn(first, key) !== isOn(other, key));
-    return sortProblems([...simulated, ...agreed].flatMap(difference(first, other)));
+    const unequal = simulated
+      .flatMap(difference(first, other))
+      .map((one): Problem => ({ ...one, isOfUnequalServers: true }));
+    return sortProblems([...unequal, ...agreed.flatMap(difference(first, other))]);
   });
 }
 

@@ -97,7 +97,8 @@ export function loadChange(path: string, newPath: string, options: ChangeOptions
       return { ...server, host, clientPort, wildcard };
     });
     const ensemble = { ...config, servers };
-    return { ...input, ensemble, setup: setupOf(input, ensemble, options) };
+    const warnings = input.warnings.filter(({ isOfUnequalServers }) => !isOfUnequalServers);
+    return { ...input, warnings, ensemble, setup: setupOf(input, ensemble, options) };
   };
   const [first, last] = [versionOf(old, before), versionOf(next, after)];
   // A standalone server has no line that tells how it is found.
