@@ -19,6 +19,8 @@ interface PassedOn {
   /** The first release that Zabsim can run with it. */
   readonly since?: string;
   readonly needsNetty?: true;
+  /** The line concerns clients. Servers get it only if a Java client has `tls`, or for a demand also `sasl`. */
+  readonly forClients?: 'tls' | 'demand';
 }
 
 export interface ZooCfgKey {
@@ -53,6 +55,10 @@ const passed = (key: ZooCfgKey, how: Partial<PassedOn> = {}): ZooCfgKey => ({
 const SINCE_3_6 = { since: '3.6.0' };
 const SINCE_3_7 = { since: '3.7.0' };
 const QUORUM_TLS = { since: '3.5.5', needsNetty: true } as const;
+const CLIENT_TLS = { since: '3.6.0', needsNetty: true, forClients: 'tls' } as const;
+const DEMAND = { since: '3.7.0', forClients: 'demand' } as const;
+/** Any other scheme needs a class of the user. */
+const SCHEMES = { values: /^(sasl|x509|digest|ip)(,(sasl|x509|digest|ip))*$/ };
 const WORD = { values: /^\w+$/ };
 /** With any other value, a server would ask an authority, or watch files in real time. */
 const ONLY_OFF = { values: /^false$/i };
@@ -165,7 +171,7 @@ const OTHER_KEYS: Readonly<Record<string, ZooCfgKey>> & Partial<Record<OwnKey, n
   // clients
   clientPort: SIMULATED,
   clientPortAddress: NO_EFFECT,
-  secureClientPort: int(always(NO_TLS)),
+  secureClientPort: passed(int(always(NO_TLS)), { ...CLIENT_TLS, values: /^[1-9]\d{0,4}$/ }),
   secureClientPortAddress: NO_EFFECT,
   clientPortListenBacklog: int(unless('-1', '51 connections can wait to be accepted')),
   maxCnxns: passed(unless('0', 'only the connections of one host are limited'), SINCE_3_6),
@@ -188,9 +194,9 @@ const OTHER_KEYS: Readonly<Record<string, ZooCfgKey>> & Partial<Record<OwnKey, n
 
   // security
   enableEagerACLCheck: only('true', 'only the leader checks the ACLs of writes'),
-  sessionRequireClientSASLAuth: only('true', NO_AUTHENTICATION),
-  'enforce.auth.enabled': only('true', NO_AUTHENTICATION),
-  'enforce.auth.schemes': NO_EFFECT,
+  sessionRequireClientSASLAuth: passed(only('true', NO_AUTHENTICATION), DEMAND),
+  'enforce.auth.enabled': passed(only('true', NO_AUTHENTICATION), DEMAND),
+  'enforce.auth.schemes': passed(NO_EFFECT, { ...DEMAND, ...SCHEMES }),
   sslQuorum: passed(boolean(only('true', NO_TLS)), QUORUM_TLS),
   sslQuorumReloadCertFiles: passed(boolean(NO_EFFECT), ONLY_OFF),
   portUnification: passed(boolean(NO_EFFECT), QUORUM_TLS),
@@ -213,8 +219,21 @@ const OTHER_KEYS: Readonly<Record<string, ZooCfgKey>> & Partial<Record<OwnKey, n
   'ssl.quorum.handshakeDetectionTimeoutMillis': passed(NO_EFFECT),
   'ssl.quorum.crl': passed(NO_EFFECT, ONLY_OFF),
   'ssl.quorum.ocsp': passed(NO_EFFECT, ONLY_OFF),
+  'ssl.keyStore.*': replaced(NO_EFFECT),
+  'ssl.trustStore.*': replaced(NO_EFFECT),
+  'ssl.protocol': passed(NO_EFFECT, { ...CLIENT_TLS, ...PROTOCOLS }),
+  'ssl.enabledProtocols': passed(NO_EFFECT, { ...CLIENT_TLS, ...PROTOCOLS }),
+  'ssl.ciphersuites': passed(NO_EFFECT, { ...CLIENT_TLS, ...CIPHER_SUITES }),
+  'ssl.clientAuth': passed(NO_EFFECT, { ...CLIENT_TLS, ...WORD }),
+  'ssl.hostnameVerification': passed(NO_EFFECT, CLIENT_TLS),
+  // A server sees its clients come from addresses that have no names.
+  'ssl.clientHostnameVerification': passed(NO_EFFECT, { ...CLIENT_TLS, ...ONLY_OFF }),
+  'ssl.crl': passed(NO_EFFECT, { ...CLIENT_TLS, ...ONLY_OFF }),
+  'ssl.ocsp': passed(NO_EFFECT, { ...CLIENT_TLS, ...ONLY_OFF }),
   'ssl.*': NO_EFFECT,
+  'client.portUnification': passed(NO_EFFECT, CLIENT_TLS),
   'client.*': NO_EFFECT,
+  'sasl.serverconfig': replaced(NO_EFFECT),
   'sasl.*': NO_EFFECT,
   'kerberos.*': NO_EFFECT,
   'authProvider.*': passed(NO_EFFECT, classes('auth.SASLAuthenticationProvider')),

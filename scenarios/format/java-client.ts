@@ -1,6 +1,9 @@
 /** The keys of a client that is a Java program. */
 import { z } from 'zod';
+import { pairsIn } from '../../protocol/other-lines.ts';
+import { definitionOf, type TextValue } from '../../protocol/settings.ts';
 import type { ClientPlan, JavaMain, Texts } from '../../sim/plan/client-plan.ts';
+import type { Security } from '../../sim/plan/real-settings.ts';
 import { block, type Lines, pairs } from './lines.ts';
 import type { SourceLocation } from './source-location.ts';
 
@@ -10,6 +13,9 @@ const text = z.union([z.string(), z.int(), z.boolean()], {
 });
 const texts = (example: string) =>
   z.record(z.string(), text, { error: `names with texts, such as { ${example} }` }).optional();
+
+const USER = { error: 'the name of a user, such as alice' };
+const CREDENTIALS = definitionOf('credentials').value as TextValue;
 
 export const JAVA_KEYS = {
   java: z
@@ -30,6 +36,17 @@ export const JAVA_KEYS = {
     .enum(['shared', 'own'])
     .optional()
     .describe('own: its working folder is not shared, and nothing that it writes leaves its folder.'),
+  tls: z.boolean({ error: 'true or false' }).optional().describe('It connects to real servers with TLS.'),
+  sasl: z
+    .string(USER)
+    .regex(/^[A-Za-z][\w-]{0,63}$/, USER)
+    .optional()
+    .describe('It logs in to real servers as this user, with DIGEST-MD5.'),
+  credentials: z
+    .string({ error: CREDENTIALS.expected })
+    .regex(CREDENTIALS.pattern, { error: CREDENTIALS.expected })
+    .optional()
+    .describe('Its stand-in certificate and password, for `tls` and `sasl`.'),
 };
 
 type Written = z.output<z.ZodObject<typeof JAVA_KEYS>>;
@@ -92,8 +109,18 @@ export function readJava(
     const all = readTexts(written[key], REFUSALS[key], client.at(key));
     if (Object.keys(all).length > 0) java = { ...java, [key]: all };
   }
+  java = { ...java, ...readSecurity(written, client) };
   checkFolders(new Set(Object.keys(java.files ?? {})), client.at('files'));
   return { java, external: true, code: [] };
+}
+
+function readSecurity({ tls, sasl, credentials }: Written, client: SourceLocation): Security {
+  for (const fact of pairsIn(credentials ?? '').keys()) {
+    const isOfSasl = ['mechanism', 'login'].includes(fact);
+    if (isOfSasl ? sasl === undefined : tls !== true)
+      client.at('credentials').keyProblem(`\`${fact}\` has no effect`, isOfSasl ? '`sasl` too' : '`tls: true` too');
+  }
+  return { ...(tls && { tls }), ...(sasl && { sasl }), ...(credentials && { credentials }) };
 }
 
 function readTexts(written: Written['env'], refusals: readonly Refusal[], location: SourceLocation): Texts {
@@ -117,5 +144,6 @@ const textLines = (all: Texts = {}): Lines =>
 
 export const javaLines = (java: JavaMain): Lines => [
   ...pairs({ java: java.main, args: java.args.length > 0 ? java.args : undefined, folder: java.folder }),
+  ...pairs({ tls: java.tls, sasl: java.sasl, credentials: java.credentials }),
   ...KEYS_OF_TEXTS.flatMap((key) => block(key, textLines(java[key]))),
 ];

@@ -1,4 +1,4 @@
-/** The catalogue of the reasons for which a real server refuses TLS or SASL with another one. */
+/** The catalogue of the reasons for which a real server refuses TLS or SASL with another one, or with a client. */
 interface RefusalDefinition {
   /** The words of the JDK or of ZooKeeper. A server without TLS or SASL has none for what it cannot read. */
   readonly sign?: RegExp;
@@ -15,7 +15,7 @@ const TO_TLS =
 const TO_SASL =
   'Switch SASL on in three rollouts: enableSasl, then learnerRequireSasl, then serverRequireSasl.';
 
-export const REFUSALS = {
+const BETWEEN_SERVERS = {
   expired: {
     sign: /CertificateExpiredException/,
     what: 'an expired certificate',
@@ -67,20 +67,77 @@ export const REFUSALS = {
   sasl: { what: 'a connection with SASL', next: TO_SASL },
 } as const satisfies Record<string, RefusalDefinition>;
 
+/** A server or a Java client may be the one that refuses. */
+const WITH_CLIENTS = {
+  clientExpired: {
+    sign: BETWEEN_SERVERS.expired.sign,
+    what: 'a client connection with an expired certificate',
+    next: 'Renew the certificates before they expire. An open connection hides an expiry until its client connects again.',
+  },
+  clientUntrusted: {
+    sign: BETWEEN_SERVERS.untrusted.sign,
+    what: 'a client connection without a certificate of an authority that it trusts',
+    next: 'Let clients and servers trust the authorities of each other.',
+  },
+  clientNames: {
+    sign: BETWEEN_SERVERS.names.sign,
+    what: 'a client connection to a server whose certificate lacks its name',
+    next: 'Put the name or the address that clients dial into the certificate of each server.',
+  },
+  clientHostName: { ...BETWEEN_SERVERS.hostName, what: 'a client connection to a host name that TLS does not allow' },
+  clientCiphers: {
+    sign: BETWEEN_SERVERS.ciphers.sign,
+    what: 'a client connection without a common protocol and cipher suite',
+    next: 'Give clients and servers a common protocol and cipher suite.',
+  },
+  clientNoTls: {
+    what: 'a client without TLS at the secure port',
+    next: 'Give that client `tls: true`, or the servers a clientPort of its own.',
+  },
+  clientTls: {
+    what: 'a client with TLS at a port that has none',
+    next: 'Give all servers a secureClientPort or client.portUnification=true before clients use TLS, and dial that port.',
+  },
+  clientMechanism: {
+    sign: BETWEEN_SERVERS.mechanism.sign,
+    what: 'the login of a client, because FIPS mode allows no DIGEST-MD5',
+    next: 'Set fips-mode=false on servers and zookeeper.fips-mode=false on clients, or use Kerberos.',
+  },
+  clientPassword: {
+    what: 'the SASL password of a client',
+    next: 'Give the client the password that the servers have for its user.',
+  },
+  clientNoLogin: {
+    what: 'a client that has not logged in',
+    next: 'Let all clients log in, as with `sasl: alice`, before the servers demand it.',
+  },
+} as const satisfies Record<string, RefusalDefinition>;
+
+export const REFUSALS = { ...BETWEEN_SERVERS, ...WITH_CLIENTS };
+
 export type RefusalReason = keyof typeof REFUSALS;
 
 export const REFUSAL_REASONS = Object.keys(REFUSALS) as readonly RefusalReason[];
 
+export const concernsClients = (reason: RefusalReason): boolean => reason in WITH_CLIENTS;
+
 /** Undefined for any other failure of a handshake, such as a timeout, which has a cause of its own. */
 export const refusalIn = (text: string, doesPeerLack: (key: string) => boolean): RefusalReason | undefined =>
-  REFUSAL_REASONS.find((reason) => {
+  REFUSAL_REASONS.filter((reason) => !concernsClients(reason)).find((reason) => {
     const { sign, peerLacks }: RefusalDefinition = REFUSALS[reason];
     return sign?.test(text) === true && (peerLacks === undefined || doesPeerLack(peerLacks));
+  });
+
+export const clientRefusalIn = (text: string): RefusalReason | undefined =>
+  REFUSAL_REASONS.filter(concernsClients).find((reason) => {
+    const { sign }: RefusalDefinition = REFUSALS[reason];
+    return sign?.test(text);
   });
 
 /** The refusals of a run for one reason. */
 export interface HandshakeRefusal {
   readonly reason: RefusalReason;
+  /** Those who have refused. For a reason that concerns clients, they may be clients. */
   readonly servers: readonly string[];
   readonly firstMs: number;
   readonly lastMs: number;

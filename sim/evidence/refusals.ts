@@ -1,5 +1,9 @@
-import type { HandshakeRefusal, RefusalReason } from '../catalogues/refusals.ts';
+import { concernsClients, type HandshakeRefusal, type RefusalReason } from '../catalogues/refusals.ts';
+import type { RunPlan } from '../plan/plan.ts';
+import { partyNames } from '../plan/party-names.ts';
+import { lockstepSettingsOf } from '../plan/real-settings.ts';
 import { type Micros, toMs } from '../kernel/time.ts';
+import { LockOuts } from './lock-outs.ts';
 import { isServer, type Party, type PartyNames } from '../trace/party.ts';
 import { isBroken, type PromiseResult } from '../trace/result.ts';
 import type { TraceEvent, TraceEventType, TraceSink } from '../trace/trace-events.ts';
@@ -7,15 +11,19 @@ import type { TraceEvent, TraceEventType, TraceSink } from '../trace/trace-event
 /** The rules that servers break if they do not serve at the end. */
 export const NO_SERVICE: readonly string[] = ['no-write', 'no-leader', 'not-serving'];
 
-/** Collects the handshakes that real servers refuse. */
+/** Collects the handshakes that real servers and their Java clients refuse. */
 export class Refusals implements TraceSink {
   readonly #nameOf: PartyNames;
   readonly #byReason = new Map<RefusalReason, HandshakeRefusal>();
   /** A start may bring other credentials, so only a later refusal shows that they are still wrong. */
   #persists = false;
 
-  constructor(nameOf: PartyNames) {
-    this.#nameOf = nameOf;
+  /** Only a run in which clients use TLS or SASL pays for reading its packets. */
+  readonly #lockOuts: LockOuts | undefined;
+
+  constructor(plan: RunPlan) {
+    this.#nameOf = partyNames(plan);
+    this.#lockOuts = lockstepSettingsOf(plan).securesClients ? new LockOuts() : undefined;
   }
 
   get all(): readonly HandshakeRefusal[] {
@@ -23,22 +31,27 @@ export class Refusals implements TraceSink {
   }
 
   reads(type: TraceEventType): boolean {
-    return type === 'handshakeRefused' || type === 'started';
+    return type === 'handshakeRefused' || type === 'started' || this.#lockOuts?.reads(type) === true;
   }
 
   onEvent(at: Micros, party: Party, event: TraceEvent): void {
+    this.#lockOuts?.onEvent(at, party, event);
     if (event.type === 'started' && isServer(party)) this.#persists = false;
     if (event.type !== 'handshakeRefused') return;
     const { reason } = event;
     const { servers: earlier = [], firstMs = toMs(at) } = this.#byReason.get(reason) ?? {};
     const servers = [...new Set([...earlier, this.#nameOf(party)])].sort((a, b) => (a < b ? -1 : 1));
     this.#byReason.set(reason, { reason, servers, firstMs, lastMs: toMs(at) });
-    this.#persists = true;
+    this.#persists ||= !concernsClients(reason);
   }
 
-  /** Servers that refuse each other never recover. That fails the run, but is no defect of ZooKeeper. */
+  /**
+   * Servers that refuse each other never recover, and a client that is locked out cannot work. That fails the run, but
+   * is no defect of ZooKeeper or of the code.
+   */
   blamed(promise: PromiseResult): PromiseResult {
-    const isCause = this.#persists && isBroken(promise) && NO_SERVICE.includes(promise.rule ?? '');
+    const hasNoService = this.#persists && NO_SERVICE.includes(promise.rule ?? '');
+    const isCause = isBroken(promise) && (hasNoService || this.#lockOuts?.explains(promise) === true);
     return isCause ? { ...promise, givenUpBy: 'refused handshakes' } : promise;
   }
 }

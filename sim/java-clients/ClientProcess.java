@@ -134,6 +134,7 @@ public final class ClientProcess implements Machine.Listener {
 
   @Override
   public void onUncontrolled(String call, String place) {
+    if (Boolean.getBoolean("zookeeper.client.secure") && ServerProcess.isIdleReadOfNetty(call, place)) return;
     Link.report("uncontrolled: call, place", call, place);
   }
 

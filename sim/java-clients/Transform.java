@@ -20,6 +20,7 @@ import java.util.regex.Pattern;
 public final class Transform implements Function<ClassModel, List<ClassTransform>> {
 
   private static final ClassDesc PROCESS = ClassDesc.of("zabsim.ClientProcess");
+  private static final ClassDesc TLS = ClassDesc.of("zabsim.scheduler.Tls");
   private static final String ORIGIN = "zabsim$origin";
   private static final Pattern WAITS = Pattern.compile("(sleep|await)(Uninterruptibly)?|wait|park(Nanos|Until)?");
 
@@ -32,6 +33,7 @@ public final class Transform implements Function<ClassModel, List<ClassTransform
     if (name.startsWith("zabsim/")) return List.of();
     // A program may have its copy of ZooKeeper below another package.
     if (name.endsWith("zookeeper/proto/RequestHeader")) return places(type.thisClass().asSymbol());
+    if (name.endsWith("zookeeper/proto/ConnectRequest")) return List.of(tellSession());
     List<ClassTransform> changes = new ArrayList<>();
     if (!libraries.matcher(name.replace('/', '.')).find()) {
       changes.add(ClassTransform.transformingMethods(Transform::followErrors));
@@ -83,6 +85,14 @@ public final class Transform implements Function<ClassModel, List<ClassTransform
 
   static void reportUse(CodeBuilder code, String method) {
     code.ldc(method).invokestatic(PROCESS, "uses", MethodTypeDesc.of(CD_void, CD_String));
+  }
+
+  /** TLS hides the connect request until the handshake is over. The session is the fourth argument of the constructor. */
+  private static ClassTransform tellSession() {
+    return atStart(
+      method -> method.methodName().equalsString(INIT_NAME) && method.methodType().stringValue().startsWith("(IJIJ"),
+      code -> code.lload(code.parameterSlot(3)).invokestatic(TLS, "onConnectRequest", MethodTypeDesc.of(CD_void, CD_long))
+    );
   }
 
   /** The caller's thread sets the type of a request, and the SendThread later sets its xid. */

@@ -3,6 +3,7 @@ import type { Sid } from '../../protocol/ids.ts';
 import { getOrAdd } from '../kernel/get-or-add.ts';
 import { nearestWord } from '../kernel/nearest-word.ts';
 import type { RunPlan } from '../plan/plan.ts';
+import type { Security } from '../plan/real-settings.ts';
 import { clientParty, type Party, serverParty } from '../trace/party.ts';
 import { distinctAddresses, type UnreachableAddress } from '../trace/unreachable.ts';
 
@@ -25,6 +26,9 @@ export const portIn = (address: string): number => Number(address.slice(address.
 /** The hosts and ports that the Java processes of one run can reach, and those that they have tried in vain. */
 export class Addresses {
   readonly #servers: ReadonlyMap<string, Sid>;
+  readonly #securePort: number | undefined;
+  /** The same servers at their secureClientPort. */
+  readonly #secureServers: ReadonlyMap<string, Sid>;
   readonly #parties: ReadonlyMap<string, Party>;
   readonly #hosts: ReadonlyMap<Party, string>;
   /** Every port that a process has opened to others in this run. */
@@ -33,8 +37,15 @@ export class Addresses {
   readonly #localPorts = new Set<string>();
   readonly #attempts = new Map<string, Attempt & { readonly client: string }>();
 
-  constructor({ ensemble, clients }: RunPlan) {
+  constructor({ ensemble, clients }: RunPlan, securePort?: number) {
     this.#servers = new Map(ensemble.servers.map((server) => [clientAddress(server), server.sid]));
+    this.#securePort = securePort;
+    this.#secureServers = new Map(
+      [...(securePort === undefined ? [] : this.#servers)].map(([address, sid]) => [
+        address.replace(/\d+$/, String(securePort)),
+        sid,
+      ]),
+    );
     this.#parties = new Map([
       ...[...this.#servers].map(([address, sid]) => [hostIn(address), serverParty(sid)] as const),
       ...clients.flatMap(({ name, java }, index) => (java ? [[name, clientParty(index)] as const] : [])),
@@ -48,7 +59,19 @@ export class Addresses {
 
   /** The server that takes clients at this address. */
   serverAt(address: string): Sid | undefined {
-    return this.#servers.get(address);
+    return this.#servers.get(address) ?? this.#secureServers.get(address);
+  }
+
+  /** Undefined if this is not the secureClientPort of a server. */
+  securePortAt(address: string): number | undefined {
+    return this.#secureServers.has(address) ? this.#securePort : undefined;
+  }
+
+  /** Without a secureClientPort, TLS goes to the usual port, which client.portUnification opens to it. */
+  connectString(sids: readonly Sid[], { tls }: Security): string {
+    const servers = tls && this.#securePort !== undefined ? this.#secureServers : this.#servers;
+    const addressOf = new Map([...servers].map(([address, sid]) => [sid, address]));
+    return sids.map((sid) => addressOf.get(sid)).join();
   }
 
   partyAt(address: string): Party | undefined {
@@ -112,7 +135,8 @@ export class Addresses {
 
   #portsText(host: string): string {
     const server = [...this.#servers.keys()].find((address) => hostIn(address) === host);
-    if (server !== undefined) return `this server takes clients only at ${server}`;
+    const secure = this.#securePort === undefined ? '' : `, and with TLS at the port ${this.#securePort}`;
+    if (server !== undefined) return `this server takes clients only at ${server}${secure}`;
     const ports = [...(this.#ports.get(host) ?? [])];
     if (ports.length > 0) return `${host} has listened only on ${ports.join(', ')}`;
     return `${host} has opened no port to others; a port that is bound to localhost is not enough`;

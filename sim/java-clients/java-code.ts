@@ -1,8 +1,10 @@
+import { clientRefusalIn, REFUSALS } from '../catalogues/refusals.ts';
 import { JvmFailure, type SealedJvm } from '../jvm/sealed-jvm.ts';
 import { type Micros, toMs } from '../kernel/time.ts';
 import type { ClientCode, ClockReading, News, ProcessClock } from '../plan/client-code.ts';
 import type { CodeAction, JavaMain } from '../plan/client-plan.ts';
 import { AT_END, SETUP_MAIN } from '../plan/java-clients.ts';
+import type { Security } from '../plan/real-settings.ts';
 import {
   type JavaLogEntry,
   LIBRARY_CLASS,
@@ -71,6 +73,8 @@ type Report =
   | ({ readonly type: 'origin'; readonly xid: number } & Origin)
   | ({ readonly type: 'escaped'; readonly number: number } & SwallowedError)
   | { readonly type: 'received'; readonly number: number }
+  | { readonly type: 'sealed'; readonly tag: string; readonly plain: string }
+  | { readonly type: 'handshakeFailed'; readonly text: string }
   | { readonly type: 'missing'; readonly name: string }
   | { readonly type: 'failed'; readonly reason: string };
 
@@ -78,6 +82,7 @@ interface JavaCodeInit extends JavaMain, TurnsInit {
   readonly connectString: string;
   readonly classPath: readonly string[];
   readonly addresses: Addresses;
+  readonly security: Security;
   readonly onFinding: (finding: Finding) => void;
 }
 
@@ -226,6 +231,16 @@ export class JavaCode implements ClientCode {
   #onReport(report: Exclude<Report, SocketReport>): void {
     switch (report.type) {
       case 'log':
+        this.#init.onFinding(report);
+        if (this.#init.security.sasl !== undefined && REFUSALS.clientMechanism.sign.test(report.text))
+          this.#onRefusal(report.text);
+        break;
+      case 'handshakeFailed':
+        this.#onRefusal(report.text);
+        break;
+      case 'sealed':
+        this.sockets.sealed.add(report);
+        break;
       case 'uncontrolled':
       case 'statement':
       case 'linkage':
@@ -280,6 +295,11 @@ export class JavaCode implements ClientCode {
     const isSame = event.result !== undefined && answer === this.#poll.answer;
     this.#poll = { answer, times: isSame ? this.#poll.times + 1 : 1 };
     return this.#poll.times > QUICK_POLLS;
+  }
+
+  #onRefusal(text: string): void {
+    const reason = clientRefusalIn(text);
+    if (reason !== undefined) this.#actions.push({ do: 'emit', event: { type: 'handshakeRefused', reason } });
   }
 
   #emit(event: CodeEvent): void {

@@ -1,6 +1,5 @@
 import { assert } from '../../protocol/assert.ts';
 import type { RequestBody } from '../../protocol/client-packets.ts';
-import { clientAddress } from '../../protocol/config.ts';
 import { JUDGED_BY } from '../checkers/promise-names.ts';
 import type { SealedJvm } from '../jvm/sealed-jvm.ts';
 import { getOrAdd } from '../kernel/get-or-add.ts';
@@ -8,6 +7,7 @@ import { fromMs, type Micros, toMs } from '../kernel/time.ts';
 import type { CodeView } from '../plan/client-code.ts';
 import { AT_END, hasAtEnd, type JavaRun, type JavaRunInit, SETUP_MAIN } from '../plan/java-clients.ts';
 import type { EndCheckPlan, OperationLocations, RunPlan } from '../plan/plan.ts';
+import { lockstepSettingsOf } from '../plan/real-settings.ts';
 import { WALL_START_MS } from '../process/simulated-process.ts';
 import {
   type ClientThreads,
@@ -22,6 +22,7 @@ import { ClientWork } from './client-work.ts';
 import { History } from './curator/history.ts';
 import { curatorDefect } from './curator/signs.ts';
 import { type Finding, inOneLine, JavaCode } from './java-code.ts';
+import { secured } from './secured.ts';
 import type { Turns } from './turns.ts';
 import { Addresses } from './addresses.ts';
 
@@ -87,18 +88,19 @@ export class RunningClients implements JavaRun {
   ) {
     this.#plan = plan;
     this.#now = now;
-    this.addresses = new Addresses(plan);
+    const settings = lockstepSettingsOf(plan);
+    this.addresses = new Addresses(plan, settings.securePort);
     const jvm = (): SealedJvm => {
       assert(!this.#isOver, 'a later run has taken the Java clients');
       return sealed;
     };
     const allTurns = new Map<number, Turns>();
-    const addresses = new Map(plan.ensemble.servers.map((server) => [server.sid, clientAddress(server)]));
     for (const [id, { name, java, servers: own }] of plan.clients.entries()) {
       if (java === undefined) continue;
-      const connectString = own.map((sid) => addresses.get(sid)).join();
+      const security = settings.securityOf(java);
+      const connectString = this.addresses.connectString(own, security);
       const onFinding = (finding: Finding): void => this.#onFinding(clientParty(id), finding);
-      const init = { ...java, jvm, id, name, connectString, addresses: this.addresses, onFinding };
+      const init = { ...secured(java, name, security), security, jvm, id, name, connectString, addresses: this.addresses, onFinding };
       this.#work.set(name, new ClientWork(java));
       this.code.set(
         name,

@@ -1,16 +1,17 @@
 import { crc32 } from 'node:zlib';
 import { defined } from '../../protocol/assert.ts';
-import { type ConnectionId, connectionId, type Sid } from '../../protocol/ids.ts';
+import { type ConnectionId, connectionId, type SessionId, type Sid } from '../../protocol/ids.ts';
 import { JuteReader } from '../../protocol/wire/jute-reader.ts';
 import type { News } from '../plan/client-code.ts';
-import type { CodeAction } from '../plan/client-plan.ts';
+import type { CodeAction, SocketAction } from '../plan/client-plan.ts';
 import type { Command } from '../plan/real-recording.ts';
-import { ExternalConnection } from '../process/external/external-connection.ts';
-import { ServerStats } from '../process/external/server-stats.ts';
+import type { Security } from '../plan/real-settings.ts';
+import { Sealed } from '../process/tls-records.ts';
 import { commandLine } from '../java-servers/server-files.ts';
 import type { Origin } from './curator/history.ts';
 import type { StreamAction, StreamNews } from '../trace/streams.ts';
 import { type Addresses, type Attempt, portIn } from './addresses.ts';
+import { ServerConnection } from './server-connection.ts';
 
 interface Connect {
   readonly type: 'connect';
@@ -29,6 +30,8 @@ type ConnectionReport = { readonly id: ConnectionId } & (
 export type SocketReport =
   | Connect
   | ConnectionReport
+  /** The library begins TLS on this connection, for this session. */
+  | { readonly type: 'session'; readonly id: ConnectionId; readonly sessionId: SessionId }
   | { readonly type: 'listen' | 'listenLocally' | 'unlisten'; readonly id: number }
   | ({ readonly type: 'unreachable' } & Attempt);
 
@@ -38,6 +41,7 @@ export const isSocketReport = (report: { readonly type: string }): report is Soc
 interface JavaSocketsInit {
   readonly name: string;
   readonly addresses: Addresses;
+  readonly security: Security;
   /** Passes a command to the process, which reads it in its next turn. */
   readonly tell: (command: string) => void;
   readonly act: (action: CodeAction) => void;
@@ -46,9 +50,10 @@ interface JavaSocketsInit {
 
 /** The sockets of the Java processes of one client. Their reports become actions, and news becomes commands. */
 export class JavaSockets {
+  sealed = new Sealed();
   readonly #init: JavaSocketsInit;
   /** The connections to ZooKeeper. All others are streams. */
-  readonly #sockets = new Map<number, ExternalConnection>();
+  readonly #sockets = new Map<number, ServerConnection>();
   readonly #originOfXid = new Map<number, Origin>();
   readonly #originOfFrame = new WeakMap<Uint8Array, Origin | undefined>();
 
@@ -57,6 +62,7 @@ export class JavaSockets {
   }
 
   onStarted(): void {
+    this.sealed = new Sealed();
     this.#sockets.clear();
     this.#originOfXid.clear();
   }
@@ -78,7 +84,7 @@ export class JavaSockets {
   deliver(news: News): void {
     if (news.type === 'stream') this.#init.tell(this.#commandOf(news));
     if (news.type === 'connected') this.#send('connected', connectionId(news.connection));
-    if (news.type === 'received') this.#sockets.get(news.connection)?.onPacket(news.packet);
+    if (news.type === 'received' || news.type === 'handshake') this.#sockets.get(news.connection)?.onPacket(news.packet);
     if (news.type !== 'disconnected') return;
     // A connection that ends before its first request was refused or reset.
     const isNew = this.#sockets.get(news.connection)?.isNew === true;
@@ -111,6 +117,11 @@ export class JavaSockets {
         return act({ do: 'stream', call: report.type, port: report.id });
       case 'connect':
         return this.#connect(report);
+      case 'session': {
+        const socket = this.#sockets.get(report.id);
+        if (socket !== undefined) socket.sessionId = report.sessionId;
+        return;
+      }
       default:
         return this.#sockets.has(report.id) ? this.#toServer(report) : act(streamActionOf(report));
     }
@@ -139,27 +150,28 @@ export class JavaSockets {
   #connect({ id, address, port: localPort }: Connect): void {
     const { name, addresses, act } = this.#init;
     const [sid, to] = [addresses.serverAt(address), addresses.partyAt(address)];
-    if (sid !== undefined) return this.#connectToServer(id, sid);
+    if (sid !== undefined) return this.#connectToServer(id, sid, addresses.securePortAt(address));
     addresses.onAttempt(name, { why: to === undefined ? 'foreign' : 'otherHost', address });
     if (to === undefined) this.#send('reset', id);
     else act({ do: 'stream', call: 'connect', stream: id, to, port: portIn(address), localPort });
   }
 
-  #connectToServer(connection: ConnectionId, sid: Sid): void {
+  #connectToServer(connection: ConnectionId, sid: Sid, securePort: number | undefined): void {
     this.#init.act({ do: 'connect', connection, sid, isFurther: this.#sockets.size > 0 });
     const socket = {
       host: this.#init.name,
       write: (bytes: Uint8Array) => this.#send('data', connection, bytes),
       end: () => this.#closeByServer(connection),
     };
-    const packets = new ExternalConnection(connection, socket, {
+    const packets = new ServerConnection({
+      connection,
       sid,
-      stats: new ServerStats(),
-      clock: () => 0,
-      perform: (input) => {
-        if ('frame' in input) this.#sendFrame(connection, Uint8Array.from(input.frame));
-      },
-      answerFourLetterWord: (word) => {
+      securePort,
+      security: this.#init.security,
+      sealed: this.sealed,
+      socket,
+      act: (action) => this.#sendToServer(action),
+      onFourLetterWord: (word) => {
         throw this.#init.error(
           `it sends the command ${word}, which only \`zabsim serve\` and \`hunt\` answer`,
         );
@@ -168,11 +180,13 @@ export class JavaSockets {
     this.#sockets.set(connection, packets);
   }
 
-  #sendFrame(connection: number, frame: Uint8Array): void {
-    const xid = new JuteReader(frame).int();
-    this.#originOfFrame.set(frame, this.#originOfXid.get(xid));
-    this.#originOfXid.delete(xid);
-    this.#init.act({ do: 'send', connection, frame });
+  #sendToServer(action: SocketAction): void {
+    if (action.do === 'send') {
+      const xid = new JuteReader(action.frame).int();
+      this.#originOfFrame.set(action.frame, this.#originOfXid.get(xid));
+      this.#originOfXid.delete(xid);
+    }
+    this.#init.act(action);
   }
 }
 

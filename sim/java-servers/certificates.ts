@@ -101,11 +101,11 @@ function certificate(
 export const authorityPem = (name: string): string =>
   certificate(name, authorityKey(name), IS_AUTHORITY, { issuer: name });
 
-/** The key and the certificate. Its subject is no host name, because Java would accept that instead of the `names`. */
-export function serverPem(host: string, names: readonly string[], issue: Issue): string {
+/** The key and the certificate of a server or a client. */
+export function ownPem(host: string, subject: string, names: readonly string[], issue: Issue): string {
   const key = serverKey(host);
   const extension = sequence(ALTERNATIVE_NAMES, der('octets', sequence(...names.map(alternativeName))));
   return (
-    String(key.export({ type: 'pkcs8', format: 'pem' })) + certificate('a stand-in', key, extension, issue)
+    String(key.export({ type: 'pkcs8', format: 'pem' })) + certificate(subject, key, extension, issue)
   );
 }

@@ -2,6 +2,7 @@ import type { EnsembleConfig } from '../../protocol/config.ts';
 import type { Channel } from '../../protocol/host.ts';
 import type { ConnectionId, Sid } from '../../protocol/ids.ts';
 import type { Micros } from '../kernel/time.ts';
+import type { ClientPlan } from './client-plan.ts';
 import type { DnsPlan, StatedDataPlan } from './environment-plan.ts';
 import type { TimelineEntry } from './fault-plan.ts';
 
@@ -41,6 +42,7 @@ export interface ServerBuild {
 export interface ServersPlan {
   readonly ensemble: EnsembleConfig;
   readonly timeline: readonly TimelineEntry[];
+  readonly clients: readonly ClientPlan[];
   readonly data?: StatedDataPlan | undefined;
   readonly dns?: DnsPlan | undefined;
   readonly preempt?: readonly string[] | undefined;
@@ -81,7 +83,7 @@ export type Command =
   /** The IP address is −1 if the name does not resolve. */
   | readonly ['resolved', question: number, ip: number]
   | readonly ['diskFails' | 'slowCpu', boolean]
-  | readonly ['accept', ConnectionId, Channel, remoteHost: string]
+  | readonly ['accept', ConnectionId, Channel | 'secure', remoteHost: string]
   /** A `reset` before `connected` is a refusal. */
   | readonly ['connected' | 'timedOut' | 'closed' | 'reset' | 'writable' | 'partOfPacket', ConnectionId]
   | readonly ['data', ConnectionId, Uint8Array];

@@ -288,6 +288,7 @@ function unreadProbeParts(plan: RunPlan): readonly PartOutcome[] {
 }
 
 function credentialParts(plan: RunPlan): readonly PartOutcome[] {
-  const why = lockstepSettingsOf(plan).whyCredentialsAreIgnored;
-  return why === undefined ? [] : [{ kind: 'setting', name: 'credentials', ...notTested(why) }];
+  const { whyCredentialsAreIgnored, unmetWishes } = lockstepSettingsOf(plan);
+  const reasons = [['credentials', whyCredentialsAreIgnored] as const, ...unmetWishes];
+  return reasons.flatMap(([name, why]) => (why === undefined ? [] : { kind: 'setting', name, ...notTested(why) }));
 }

@@ -108,7 +108,7 @@ export class Simulation {
     );
     this.#observers = new ObserverLags(plan);
     this.#storms = new VoteStorms(plan);
-    this.#refusals = new Refusals(partyNames(plan));
+    this.#refusals = new Refusals(plan);
     const sinks = [
       this.#storms,
       this.#refusals,

@@ -42,7 +42,7 @@ interface Part extends Judged {
    * - `expectation`, `fault`: as the scenario has written it.
    * - `clients`: what the clients must do, so that the run tests anything.
    * - `probe`: a probe of the supervisor that is not simulated. It never holds.
-   * - `setting`: stated credentials that the servers have not used. It never holds.
+   * - `setting`: stated credentials, or the `tls` or `sasl` of a client, that the run has not used. It never holds.
    * - `harm`: harm after a fault outside the fault model, or an unfinished rollout or start, which the scenario does
    *   not expect. It never holds.
    */

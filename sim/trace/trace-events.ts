@@ -62,7 +62,7 @@ export type EnvironmentEvent =
   /** Threads of a real server wait for each other's locks. */
   | { readonly type: 'deadlock'; readonly threads: string }
   /** A real server refuses TLS or SASL with another one. */
-  | { readonly type: 'handshakeRefused'; readonly reason: RefusalReason }
+  | RefusalEvent
   /** All log records up to `zxid` are durable on this server. */
   | { readonly type: 'logFlushed'; readonly zxid: Zxid }
   /** This server's log now ends at `zxid`. */
@@ -213,6 +213,11 @@ export type CodeEvent =
   /** The code has returned, or has thrown `error`. */
   | { readonly type: 'codeEnded'; readonly error: string | undefined }
   | FakeEvent;
+
+export interface RefusalEvent {
+  readonly type: 'handshakeRefused';
+  readonly reason: RefusalReason;
+}
 
 interface FakeCall {
   /** Such as `Mailer.send`. */

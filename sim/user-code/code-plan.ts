@@ -3,7 +3,7 @@ import { isBuiltIn, JUDGED_BY, REPLACEABLE_PROMISES } from '../checkers/promise-
 import type { ClientPlan, CodeAction } from '../plan/client-plan.ts';
 import { CLIENT_NAME, isReserved, newClient } from '../plan/new-client.ts';
 import type { RunPlan } from '../plan/plan.ts';
-import type { CodeEvent } from '../trace/trace-events.ts';
+import type { CodeEvent, RefusalEvent } from '../trace/trace-events.ts';
 import { type ClientFunction, hasOwnLibrary } from './client-function.ts';
 import type { EndChecks } from './end-checks.ts';
 import type { OwnChecks } from './reports.ts';
@@ -71,7 +71,7 @@ export function refuseUnjudged({ ownChecks = [], endChecks = [] }: RunPlan, acti
     );
 }
 
-function replaceableCallOf(event: CodeEvent): keyof typeof JUDGED_BY | undefined {
+function replaceableCallOf(event: CodeEvent | RefusalEvent): keyof typeof JUDGED_BY | undefined {
   if (event.type === 'expected') return event.isShared ? 'somebodyWithin' : 'within';
   return event.type === 'reported' && event.isOnce ? 'once' : undefined;
 }

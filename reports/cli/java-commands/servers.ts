@@ -26,7 +26,7 @@ import type { OneRunOptions } from '../load.ts';
 import { whilePreparing } from '../progress.ts';
 import { givenSeed } from '../seeds.ts';
 import { LockstepSettings } from '../../../sim/plan/real-settings.ts';
-import { assumedTexts, withheldTexts } from '../../text/findings/setting-findings.ts';
+import { assumedTexts, unusedTexts, withheldTexts } from '../../text/findings/setting-findings.ts';
 
 /** The options that all commands have for real servers. */
 export interface RealOptions extends ServerOptions {
@@ -145,5 +145,5 @@ function releaseNote({ scenario, plan }: RunRequest, servers: RealServers): stri
 /** For commands whose reports are not those of rounds, which say this themselves. */
 export function settingNotes({ plan }: RunRequest, servers: RealServers): string {
   const { summary } = new LockstepSettings(plan, isInLockstep(servers) ? servers.runner.builds : undefined);
-  return [...withheldTexts(summary), ...assumedTexts(summary)].map((text) => `note: ${text}\n`).join('');
+  return [...withheldTexts(summary), ...unusedTexts(summary), ...assumedTexts(summary)].map((text) => `note: ${text}\n`).join('');
 }

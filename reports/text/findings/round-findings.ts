@@ -24,7 +24,7 @@ import { type Finding, ranked, rankOf, subjectsOf } from './finding.ts';
 import { defectReasons } from './promise-findings.ts';
 import { type Findings, runFindings } from './run-findings.ts';
 import type { Counted } from './tally.ts';
-import { assumedTexts, passedOnTexts, withheldTexts } from './setting-findings.ts';
+import { assumedTexts, passedOnTexts, unusedTexts, withheldTexts } from './setting-findings.ts';
 import { whyNoHandshakes } from '../../../sim/plan/real-settings.ts';
 import { valuesOf } from '../../../sim/plan/plan-settings.ts';
 
@@ -132,6 +132,7 @@ export function trialFindings(trial: Trial, all: readonly Counted[], untested: r
 /** The simulator tests nothing that depends on credentials. */
 export const isComparable = (plan: RunPlan, round: Round): boolean =>
   !hasRefusals(round) &&
+  !plan.clients.some(({ java }) => java?.tls ?? java?.sasl) &&
   whyNoHandshakes({ ...plan, real: undefined }) === undefined &&
   [...valuesOf(plan, 'credentials')].join('') === '';
 
@@ -156,7 +157,7 @@ export const caveatsOf = ({ plan, rounds, last }: Trial): readonly string[] => [
       ),
   ),
   ...unknownReleaseText(last),
-  ...(last.settings ? [...passedOnTexts(last.settings), ...assumedTexts(last.settings)] : []),
+  ...(last.settings ? [...passedOnTexts(last.settings), ...unusedTexts(last.settings), ...assumedTexts(last.settings)] : []),
 ];
 
 /** Whether the recorded failure or the known defect has shown. */

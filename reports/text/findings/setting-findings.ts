@@ -5,7 +5,7 @@ import { cutList, duration, listed } from '../../../sim/kernel/numbers.ts';
 import type { SettingsOfRun } from '../../../sim/plan/real-settings.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
 
-/** Undefined if no server has refused another one. The latest reason comes first. */
+/** Undefined if nobody has refused a handshake. The latest reason comes first. */
 export function refusalReasons({
   refusals,
 }: RunResult): Record<'why' | 'next', readonly string[]> | undefined {
@@ -24,6 +24,11 @@ export const withheldTexts = ({ withheld }: SettingsOfRun): string[] =>
   [...groupBy(withheld, ({ why }) => why)].map(
     ([why, lines]) => `The real servers run without ${listed(lines.map(({ key }) => key))} (${why}).`,
   );
+
+export const unusedTexts = ({ unused = [] }: SettingsOfRun): string[] =>
+  unused.length === 0
+    ? []
+    : [`The real servers run without ${listed(unused)}, because no Java client asks for that with \`tls\` or \`sasl\`.`];
 
 export const assumedTexts = ({ assumed }: SettingsOfRun): string[] =>
   assumed.length === 0

@@ -11,6 +11,7 @@ import { rolloutsText, supervisionTroubles, supervisorText } from '../supervisio
 import { WITHOUT_SERVICE } from './expectation-findings.ts';
 import type { Finding } from './finding.ts';
 import { faultsText, lackText, longestOf, outageReasons, sessionReasons, touches } from './reasons.ts';
+import { concernsClients } from '../../../sim/catalogues/refusals.ts';
 import { refusalReasons } from './setting-findings.ts';
 
 export interface WholeRun {
@@ -90,7 +91,9 @@ function refusal(run: WholeRun): Trouble | undefined {
   const outage = longestOf(run.result.outages.filter(({ cause }) => cause?.id === 'handshakeRefused'));
   return {
     subject: 'refused handshakes',
-    what: 'Servers refused each other.',
+    what: run.result.refusals?.every(({ reason }) => concernsClients(reason))
+      ? 'Clients and servers refused each other.'
+      : 'Servers refused each other.',
     why: [...reasons.why, ...(outage ? [`${lackText(outage, run.result)} ${periodText(outage)}.`] : [])],
     next: reasons.next,
     isExpected: expectsEvent(run, 'handshakeRefused'),

@@ -17,6 +17,7 @@ import { settingsObjection } from '../state/model/settings-rules.ts';
 import { WorkingTree } from '../state/model/working-tree.ts';
 import { expectedOutcome, type Outcome } from '../state/model/expected-outcome.ts';
 import * as rules from './atomicity.rules.ts';
+import { isStoredAsItIs } from '../state/model/acl-rules.ts';
 
 /**
  * Promise: an answered write happened exactly as answered, and once. A write that was never sent did not happen. A
@@ -194,13 +195,17 @@ export class Atomicity extends PromiseChecker {
   #expected(operation: Operation, txn: Txn): Outcome {
     const { tree } = this.context.model;
     const { authInfo, body } = operation;
-    if (authInfo === undefined) return { kind: 'unknown' };
+    // Where no identity is known, the server's word on the ACLs is taken, so that all else is still judged.
+    if (authInfo === undefined && !(this.context.clients.areIdentitiesHidden && hasFixedAcls(body)))
+      return { kind: 'unknown' };
     const outcome = expectedOutcome(body, txn.body, {
       tree,
       working: new WorkingTree(tree, txn.zxid, txn.time),
       sessionId: txn.sessionId,
-      authInfo,
-      permits: (acl, perm) => this.context.permits(operation, acl, perm, txn.zxid) === true,
+      ...(authInfo && {
+        authInfo,
+        permits: (acl, perm) => this.context.permits(operation, acl, perm, txn.zxid) === true,
+      }),
       mayLookBeforeAcl: () => hasBehaviour(this.context.plan, 'deleteLooksBeforeItsAcl'),
       exceedsQuota: (path, change) => this.context.quotas.isExceeded(txn.zxid, path, change),
     });
@@ -323,3 +328,6 @@ class SessionRequests {
     return this.#lastDone !== 0 && !isLaterXid(xid, this.#lastDone);
   }
 }
+
+const hasFixedAcls = (body: Operation['body']): boolean =>
+  (body.op === 'multi' ? body.ops : [body]).every((op) => !('acl' in op) || isStoredAsItIs(op.acl));

@@ -10,6 +10,7 @@ import type { RunPlan } from '../../plan/plan.ts';
 import { clientIndex, isClient, type Party } from '../../trace/party.ts';
 import { getOrAdd } from '../../kernel/get-or-add.ts';
 import { valuesOf } from '../../plan/plan-settings.ts';
+import { lockstepSettingsOf } from '../../plan/real-settings.ts';
 import { withIdentity } from './model/acl-rules.ts';
 import { type EventHandlers, TraceReader } from '../trace-reader.ts';
 
@@ -104,6 +105,11 @@ export class ClientRecord extends TraceReader {
     return this.#identities.of(client);
   }
 
+  /** Whether the identities of all clients are unknown in this run. */
+  get areIdentitiesHidden(): boolean {
+    return this.#identities.areHidden;
+  }
+
   /** Whether the client is connected to a read-only server, whose tree may contain txns that are never committed. */
   isReadOnly(client: Party): boolean {
     return this.#readOnly.has(client);
@@ -182,10 +188,13 @@ export class ClientIdentities {
   readonly #plan: RunPlan;
   readonly #clients = new Map<Party, Identities>();
   readonly #superDigests: ReadonlySet<string>;
+  /** With TLS and SASL, identities come from handshakes, which the checkers do not read. */
+  readonly areHidden: boolean;
 
   constructor(plan: RunPlan) {
     this.#plan = plan;
     this.#superDigests = valuesOf(plan, 'superDigest');
+    this.areHidden = lockstepSettingsOf(plan).securesClients;
   }
 
   /**
@@ -195,7 +204,7 @@ export class ClientIdentities {
   of(client: Party): readonly Id[] | undefined {
     const { ids, pending } = this.#identities(client);
     const isDisputed = this.#superDigests.size > 1 && ids.some(({ id }) => this.#superDigests.has(id));
-    return pending === 0 && !isDisputed ? ids : undefined;
+    return pending === 0 && !isDisputed && !this.areHidden ? ids : undefined;
   }
 
   onInvoked(client: Party): void {

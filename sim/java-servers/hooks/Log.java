@@ -85,7 +85,10 @@ final class Log {
   /** SaslQuorumAuthServer.authenticate only warns if it keeps the connection. */
   private static boolean isOfHandshake(String logger, String level, String message, Throwable cause) {
     if (logger.endsWith(".SaslQuorumAuthServer")) return level.equals("ERROR");
-    if (message != null && message.contains("will not use DIGEST-MD5")) return true;
+    if (message != null && message.contains("will not use DIGEST-MD5")) {
+      // A server says this for each client, also for one that never logs in.
+      return !VirtualSocket.isCalledBy("ZooKeeperSaslServer");
+    }
     return cause instanceof IOException && "Blocked insecure connection attempt".equals(cause.getMessage());
   }
 

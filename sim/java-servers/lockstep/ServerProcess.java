@@ -66,9 +66,13 @@ public final class ServerProcess implements Machine.Listener {
 
   @Override
   public void onUncontrolled(String call, String place) {
-    // From these files Netty takes its backlog and the name of its native code, and a server uses neither.
-    if (place.startsWith("io.netty.") && (call.endsWith("/somaxconn") || call.endsWith("/os-release"))) return;
+    if (isIdleReadOfNetty(call, place)) return;
     Link.report("uncontrolled: call, place", call, place.replace(Hooks.ORIGINAL, ""));
+  }
+
+  /** From these files Netty takes its backlog and the name of its native code, and ZooKeeper uses neither in a run. */
+  static boolean isIdleReadOfNetty(String call, String place) {
+    return place.startsWith("io.netty.") && (call.endsWith("/somaxconn") || call.endsWith("/os-release"));
   }
 
   @Override

@@ -11,6 +11,7 @@ final class ProcessWire implements Wire {
 
   /** The bytes of a TCP segment on Ethernet. No kernel splits less, and many programs rely on that. */
   private static final int SEGMENT = 1460;
+  private static final byte TLS_HANDSHAKE = 0x16;
   private static final String END_OF_TEXT = "\"}\n";
 
   private final Tcp tcp;
@@ -52,8 +53,24 @@ final class ProcessWire implements Wire {
 
   @Override
   public void onUnreachable(String why, String address, String place) {
-    String fields = field("why", why) + field("address", address) + field("place", place);
-    reports.append("{\"type\":\"unreachable\"").append(fields).append("}\n");
+    report("unreachable", field("why", why) + field("address", address) + field("place", place));
+  }
+
+  /** Only the TLS of ZooKeeper's library concerns the checkers. */
+  @Override
+  public boolean readsEngines() {
+    return Tls.session() != null;
+  }
+
+  @Override
+  public void onSealed(byte[] tag, byte[] plain) {
+    Base64.Encoder base64 = Base64.getEncoder();
+    report("sealed", field("tag", base64.encodeToString(tag)) + field("plain", base64.encodeToString(plain)));
+  }
+
+  @Override
+  public void onTlsFailure(String diagnostic, Throwable cause) {
+    if (readsEngines()) report("handshakeFailed", field("text", Tls.textOf(diagnostic, cause)));
   }
 
   @Override
@@ -88,6 +105,10 @@ final class ProcessWire implements Wire {
     return "{\"type\":\"" + type + "\",\"id\":" + id;
   }
 
+  private void report(String type, String fields) {
+    reports.append("{\"type\":\"").append(type).append('"').append(fields).append("}\n");
+  }
+
   private void report(String type, int id, String fields) {
     lastStart = reports.length();
     lastEnd = reports.append(headOf(type, id)).append(fields).append("}\n").length();
@@ -111,6 +132,7 @@ final class ProcessWire implements Wire {
     /** The bytes that the next `writable` confirms. */
     private int flushed;
     private boolean isFull;
+    private boolean hasSent;
 
     Remote(int id, TcpSocket socket) {
       this.id = id;
@@ -141,6 +163,10 @@ final class ProcessWire implements Wire {
     /** PERF: writes that follow each other become one packet, because each packet costs its reader a turn. */
     @Override
     public void send(byte[] bytes) {
+      if (!hasSent && bytes.length > 0 && bytes[0] == TLS_HANDSHAKE && Tls.session() instanceof Long session) {
+        report("session", id, field("sessionId", "0x" + Long.toHexString(session)));
+      }
+      hasSent = true;
       unconfirmed += bytes.length;
       if (isLast(headOfSend)) bytes = reopenLastSend(bytes);
       else {

@@ -38,7 +38,13 @@ public interface Wire {
   void onUnreachable(String why, String address, String place);
 
   /** This process ends a TLS connection with an alert. Each argument may be null. */
-  default void onTlsFailure(String diagnostic, Throwable cause) {}
+  void onTlsFailure(String diagnostic, Throwable cause);
+
+  /** Whether `onSealed` wants what this thread encrypts with an SSLEngine. */
+  boolean readsEngines();
+
+  /** An SSLEngine has encrypted these bytes into a record that ends with the tag. */
+  void onSealed(byte[] tag, byte[] plain);
 
   /** Is called before the threads of a turn. Returns false for a command that it leaves to them. */
   default boolean obey(String command) {

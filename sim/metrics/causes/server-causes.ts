@@ -11,7 +11,7 @@ import { type Party, partySid, serverParty, type PartyNames } from '../../trace/
 import type { EventOf, TraceEvent } from '../../trace/trace-events.ts';
 import { disagreementOf } from './disagreement.ts';
 import { distinct, type FaultLog } from './fault-log.ts';
-import { REFUSALS } from '../../catalogues/refusals.ts';
+import { concernsClients, REFUSALS } from '../../catalogues/refusals.ts';
 
 const SUPERVISION_EVENTS = ['killed', 'heldBack', 'probeFailed', 'ready', 'notReady'] as const;
 
@@ -163,7 +163,7 @@ export class ServerCauses {
         record.phase = 'serving';
         return;
       case 'handshakeRefused':
-        this.#lastRefusal = sign('handshakeRefused', REFUSALS[event.reason].what);
+        if (!concernsClients(event.reason)) this.#lastRefusal = sign('handshakeRefused', REFUSALS[event.reason].what);
         return;
       case 'protocolError':
         record.signs.push(sign('cannotFollow', event.what));

@@ -8,16 +8,17 @@ import type { ClientRequest, ClientProxy } from './client-proxy.ts';
 
 /**
  * Turns a frame that follows the connect request into a call to the client's proxy. A request without a complete header
- * ends the connection. `nextXid` returns an xid that no other request of the run has.
+ * ends the connection. `nextXid` returns an xid that no other request of the run has. With `records`, the
+ * server gets these bytes of TLS, so the request keeps the xid of its client.
  */
-export function requestIn(frame: Uint8Array, nextXid: () => number): (proxy: ClientProxy) => void {
+export function requestIn(frame: Uint8Array, nextXid: () => number, records?: Uint8Array): (proxy: ClientProxy) => void {
   const received = decoded(requestPacket, frame);
   if (received === undefined) return (proxy) => proxy.disconnect();
   const packet = { ...received, body: understood(received.body) };
   if (packet.body.op === 'createSession') return (proxy) => proxy.repeatConnectResponse();
-  if (!isSupported(packet)) return (proxy) => proxy.refuse(packet.xid);
-  const unusedXid = nextXid();
-  return (proxy) => proxy.send(packet, unusedXid);
+  if (!isSupported(packet)) return (proxy) => proxy.refuse(received.xid);
+  const unusedXid = records === undefined ? nextXid() : received.xid;
+  return (proxy) => proxy.send(packet, unusedXid, records);
 }
 
 /** Returns undefined if the frame is not a packet of this codec. */

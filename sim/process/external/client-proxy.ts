@@ -18,8 +18,9 @@ import { NO_TXN_ZXID } from '../../../protocol/database/watch-manager.ts';
 import { ErrorCode } from '../../../protocol/errors.ts';
 import type { ClientHost, ClientProcess } from '../../../protocol/host.ts';
 import { type ConnectionId, NO_SESSION, type SessionId } from '../../../protocol/ids.ts';
-import type { Packet } from '../../../protocol/packets.ts';
+import type { Handshake, Packet } from '../../../protocol/packets.ts';
 import { NO_TXNS, type Zxid } from '../../../protocol/zxid.ts';
+import { withBytes } from '../tls-records.ts';
 
 export type ConnectRequest = ClientPacket & { readonly type: 'connectRequest' };
 export type ClientRequest = ClientPacket & { readonly type: 'request' };
@@ -31,6 +32,7 @@ type WatcherEvent = ServerPacket & { readonly type: 'watcherEvent' };
 export interface ExternalPeer {
   onConnected?(): void;
   onPacket(packet: ServerPacket): void;
+  onHandshake?(packet: Handshake): void;
   /** The server has closed the connection, or it broke or could not be opened. */
   onClosed(): void;
 }
@@ -50,7 +52,7 @@ interface Connection {
   readonly address: string;
   readonly peer: ExternalPeer;
   /** These packets are sent as soon as the connection is open. */
-  readonly unsent: ClientPacket[];
+  readonly unsent: (ClientPacket | Handshake)[];
   isOpen: boolean;
 }
 
@@ -144,14 +146,18 @@ export class ClientProxy implements ClientProcess {
    * Servers get the unused xid instead of the client's, because checkers tell requests apart by session and xid, and
    * kazoo begins again at 1 on each connection.
    */
-  send({ body, xid: clientXid }: ClientRequest, unusedXid: number): void {
+  send({ body, xid: clientXid }: ClientRequest, unusedXid: number, records?: Uint8Array): void {
     if (this.#connection === undefined) return;
     const xid = RESERVED_XIDS[body.op] ?? unusedXid;
     this.#pending.push({ op: this.#invoke(body), xid, clientXid, body });
-    this.#transmit({ type: 'request', xid, body });
+    this.#transmit(withBytes({ type: 'request', xid, body }, records));
   }
 
-  #transmit(packet: ClientPacket): void {
+  sendHandshake(packet: Handshake): void {
+    this.#transmit(packet);
+  }
+
+  #transmit(packet: ClientPacket | Handshake): void {
     const connection = this.#connection;
     if (connection?.isOpen === true) this.#host.send(connection.id, packet);
     else connection?.unsent.push(packet);
@@ -218,8 +224,13 @@ export class ClientProxy implements ClientProcess {
       case 'watcherEvent':
         this.#onWatcherEvent(packet);
         return peer.onPacket(packet);
-      case 'reply':
-        return peer.onPacket({ ...packet, xid: this.#onReply(packet) });
+      case 'reply': {
+        // A copy would lose its bytes of TLS.
+        const xid = this.#onReply(packet);
+        return peer.onPacket(xid === packet.xid ? packet : { ...packet, xid });
+      }
+      case 'handshake':
+        return peer.onHandshake?.(packet);
       default:
     }
   }

@@ -1,10 +1,13 @@
 import { defined } from '../../../protocol/assert.ts';
 import type { ServerPacket } from '../../../protocol/client-packets.ts';
 import type { ClientHost } from '../../../protocol/host.ts';
-import { connectionId, type SessionId, type Sid } from '../../../protocol/ids.ts';
+import { connectionId, NO_SESSION, type SessionId, type Sid } from '../../../protocol/ids.ts';
+import type { Handshake } from '../../../protocol/packets.ts';
 import { connectRequest } from '../../../protocol/wire/client-codec.ts';
 import type { SocketAction } from '../../plan/client-plan.ts';
 import type { SocketNews } from '../../plan/client-code.ts';
+import { fromBase64 } from '../jvm-proxy/jvm.ts';
+import { handshakeOf, withBytes } from '../tls-records.ts';
 import { decoded, requestIn } from './client-frames.ts';
 import { ClientProxy } from './client-proxy.ts';
 
@@ -40,6 +43,8 @@ interface Socket {
   /** The id of the connection on the simulated network. */
   id?: number;
   isOpen?: true;
+  /** It is in the slot of its session, and stays there. */
+  isAtHome?: true;
   hasLoggedIn?: true;
 }
 
@@ -97,9 +102,18 @@ export class CodeSockets {
     }
     const slot = this.#slots.find(({ socket }) => socket?.connection === connection);
     if (slot?.socket === undefined) return;
-    if (action.do === 'disconnect') this.#disconnect(slot);
-    else if (slot.socket.hasLoggedIn === true) this.#send(slot, action.frame);
-    else this.#login(slot, slot.socket, action.frame);
+    if (action.do === 'disconnect') return this.#disconnect(slot);
+    if (action.do === 'handshake') return this.#shakeHands(slot, slot.socket, action);
+    const records = action.records === undefined ? undefined : fromBase64(action.records);
+    if (slot.socket.hasLoggedIn === true) this.#send(slot, action.frame, records);
+    else this.#login(slot, slot.socket, action.frame, records);
+  }
+
+  /** TLS would not survive a move to another slot, so that comes before its first bytes. */
+  #shakeHands(slot: SessionSlot, socket: Socket, action: SocketAction & { readonly do: 'handshake' }): void {
+    const { protocol, bytes, securePort, sessionId = NO_SESSION } = action;
+    const { number, proxy } = this.#bringHome(slot, socket, sessionId);
+    this.#init.runOnSlot(number, () => proxy.sendHandshake(handshakeOf(protocol, fromBase64(bytes), securePort)));
   }
 
   #vacant(): SessionSlot | undefined {
@@ -126,6 +140,7 @@ export class CodeSockets {
         socket.isOpen = true;
       },
       onPacket: (packet: ServerPacket) => onNews({ type: 'received', connection, packet }),
+      onHandshake: (packet: Handshake) => onNews({ type: 'handshake', connection, packet }),
       onClosed: () => {
         if (socket.id !== id) return; // The socket has moved to another slot.
         if (slot.socket === socket) slot.socket = undefined;
@@ -140,24 +155,32 @@ export class CodeSockets {
     this.#init.runOnSlot(slot.number, () => slot.proxy.disconnect());
   }
 
-  #send({ number, proxy }: SessionSlot, frame: Uint8Array): void {
+  #send({ number, proxy }: SessionSlot, frame: Uint8Array, records: Uint8Array | undefined): void {
     this.#init.runOnSlot(number, () => {
       proxy.operations = this.#operations;
-      requestIn(frame, () => ++this.#lastXid)(proxy);
+      requestIn(frame, () => ++this.#lastXid, records)(proxy);
       if (proxy.operations > this.#operations) this.#init.onOperation(proxy.operations, frame);
       this.#operations = proxy.operations;
     });
   }
 
+  #login(slot: SessionSlot, socket: Socket, frame: Uint8Array, records: Uint8Array | undefined): void {
+    const request = decoded(connectRequest, frame);
+    if (request === undefined) return this.#disconnect(slot);
+    const home = this.#bringHome(slot, socket, request.sessionId);
+    socket.hasLoggedIn = true;
+    this.sessionTimeoutMs = request.timeOut;
+    this.#init.runOnSlot(home.number, () => home.proxy.login(withBytes(request, records)));
+  }
+
   /**
-   * Sends the connect request from the slot of the session that it names. If that is not the slot on which the
+   * Returns the slot of the session that the connect request names. If that is not the slot on which the
    * connection was opened, the connection is opened again from there, and the code notices only the delay. The right
    * slot cannot be known earlier, because only the connect request names the session.
    */
-  #login(slot: SessionSlot, socket: Socket, frame: Uint8Array): void {
-    const request = decoded(connectRequest, frame);
-    if (request === undefined) return this.#disconnect(slot);
-    const home = socket.replacesSession ? slot : this.#slotFor(request.sessionId, slot);
+  #bringHome(slot: SessionSlot, socket: Socket, sessionId: SessionId): SessionSlot {
+    if (socket.isAtHome === true) return slot;
+    const home = socket.replacesSession ? slot : this.#slotFor(sessionId, slot);
     this.#lastHome = home;
     if (home !== slot) {
       const displaced = home.socket;
@@ -166,13 +189,12 @@ export class CodeSockets {
       else this.#connect(slot, displaced);
       this.#connect(home, socket);
     }
-    socket.hasLoggedIn = true;
-    this.sessionTimeoutMs = request.timeOut;
-    this.#init.runOnSlot(home.number, () => home.proxy.login(request));
+    socket.isAtHome = true;
+    return home;
   }
 
   #slotFor(sessionId: SessionId, current: SessionSlot): SessionSlot {
-    const idle = [current, ...this.#slots].filter(({ socket }) => socket?.hasLoggedIn !== true);
+    const idle = [current, ...this.#slots].filter(({ socket }) => socket?.isAtHome !== true);
     return (
       idle.find(({ proxy }) => proxy.session?.sessionId === sessionId) ??
       idle.find(({ proxy }) => proxy.session === undefined) ??

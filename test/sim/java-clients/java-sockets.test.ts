@@ -15,7 +15,7 @@ const send = (text: string): SocketReport => ({ type: 'send', id, bytes: btoa(te
 /** The store opens its port only after these reports of the shop. */
 function after(...reports: readonly SocketReport[]) {
   const [addresses, commands, actions] = [new Addresses(PLAN), [] as string[], [] as CodeAction[]];
-  const init = { addresses, error: Error, tell: (line: string) => commands.push(line) };
+  const init = { addresses, security: {}, error: Error, tell: (line: string) => commands.push(line) };
   const shop = new JavaSockets({ ...init, name: 'shop', act: (action) => actions.push(action) });
   for (const report of reports) shop.onReport(report);
   new JavaSockets({ ...init, name: 'store', act: () => undefined }).onReport({ type: 'listen', id: 9092 });

@@ -53,6 +53,10 @@ export function storedAcl(requested: readonly Acl[], identities: readonly Id[]):
   return stored.length === 0 ? undefined : stored;
 }
 
+/** Whether a node gets exactly this ACL, whoever asks for it, if it is valid. */
+export const isStoredAsItIs = (acl: readonly Acl[]): boolean =>
+  acl.every((entry, index) => entry.scheme !== 'auth' && acl.findIndex((other) => isSameEntry(entry, other)) === index);
+
 const isSameEntry = (a: Acl, b: Acl): boolean =>
   a.perms === b.perms && a.scheme === b.scheme && a.id === b.id;
 

@@ -12,11 +12,15 @@ import { fromMs } from '../../../../sim/kernel/time.ts';
 import { NO_JVM, type Report } from '../../../../sim/process/jvm-proxy/jvm.ts';
 import { Proposals } from '../../../../sim/process/jvm-proxy/proposals.ts';
 import { ClientStream, ServerStream } from '../../../../sim/process/jvm-proxy/streams.ts';
+import { Sealed } from '../../../../sim/process/tls-records.ts';
 import { JudgedRun } from '../../../../sim/run/judged-run.ts';
 import type { TraceEvent } from '../../../../sim/trace/trace-events.ts';
 import { planOf } from '../../../support/scenarios/scenario-text.ts';
 import { commit, txn, zxid } from '../../../support/sim/worlds.ts';
 import { writeQuorumPacket } from '../../../support/protocol/packet-writers.ts';
+
+const clientStream = (): ClientStream =>
+  new ClientStream({ statOfCreated: undefined, sealed: new Sealed(), onRefusal: () => undefined });
 
 function bytesOf(write: (to: JuteWriter) => void): Buffer {
   const to = new JuteWriter();
@@ -182,7 +186,7 @@ describe('the bytes of a JVM', () => {
 
   it('are the reply to a request with the xid of watch events, if no watch has fired', () => {
     const reply = { type: 'reply', xid: -1, zxid: zxid(7), err: 0 } as const;
-    const stream = new ClientStream(undefined);
+    const stream = clientStream();
     stream.write({ type: 'request', xid: -1, body: { op: 'delete', path: '/a', version: -1 } });
     stream.read(connectResponse);
     expect(stream.read(bytesOf((to) => to.withLength(() => writeReply(to, reply))))).toMatchObject([reply]);
@@ -199,7 +203,7 @@ describe('the bytes of a JVM', () => {
       .chain((reply) => fc.shuffledSubarray([bare, reply], { minLength: 2 }));
     fc.assert(
       fc.property(bodies, answers, (asked, replies) => {
-        const stream = new ClientStream(undefined);
+        const stream = clientStream();
         for (const body of asked) stream.write({ type: 'request', xid, body });
         stream.read(connectResponse);
         expect(replies.flatMap((reply) => stream.read(frameOf(reply)))).toEqual(replies);
@@ -210,7 +214,7 @@ describe('the bytes of a JVM', () => {
   it('are a reply with the xid of watch events, and then the event whose report has overtaken it', () => {
     const reply = { type: 'reply', xid: -1, zxid: zxid(6), err: 0, body: { path: '/a/long/path' } } as const;
     const event = { type: 'watcherEvent', eventType: 'NodeDeleted', path: '/a', zxid: zxid(7) } as const;
-    const stream = new ClientStream(undefined);
+    const stream = clientStream();
     stream.write({ type: 'request', xid: -1, body: { op: 'sync', ...reply.body } });
     stream.read(connectResponse);
     stream.watchZxids.push(event.zxid);
@@ -218,7 +222,7 @@ describe('the bytes of a JVM', () => {
   });
 
   it('cannot be read if an ordinary reply lacks its body', () => {
-    const stream = new ClientStream(undefined);
+    const stream = clientStream();
     stream.write({ type: 'request', xid: 1, body: { op: 'sync', path: '/a' } });
     stream.read(connectResponse);
     expect(() => stream.read(frameOf({ type: 'reply', xid: 1, zxid: zxid(7), err: 0 }))).toThrow('too early');
@@ -229,7 +233,7 @@ describe('the bytes of a JVM', () => {
     const bytes = bytesOf((to) => to.withLength(() => writeReply(to, { ...event, zxid: zxid(-1) })));
     fc.assert(
       fc.property(cuts, (ends) => {
-        const stream = new ClientStream(undefined);
+        const stream = clientStream();
         stream.watchZxids.push(zxid(7));
         const read = chunksOf(Buffer.concat([connectResponse, bytes]), ends).flatMap((chunk) =>
           stream.read(chunk),
