@@ -236,7 +236,10 @@ const OTHER_KEYS: Readonly<Record<string, ZooCfgKey>> & Partial<Record<OwnKey, n
   'sasl.serverconfig': replaced(NO_EFFECT),
   'sasl.*': NO_EFFECT,
   'kerberos.*': NO_EFFECT,
-  'authProvider.*': passed(NO_EFFECT, classes('auth.SASLAuthenticationProvider')),
+  'authProvider.*': passed(
+    NO_EFFECT,
+    classes('auth.SASLAuthenticationProvider', 'auth.X509AuthenticationProvider'),
+  ),
   authProvider: NO_EFFECT,
   'DigestAuthenticationProvider.enabled': only('false', 'clients can use the scheme digest'),
   'DigestAuthenticationProvider.digestAlg': unless('SHA1', 'digests are made with SHA1'),

@@ -118,7 +118,9 @@ function readSecurity({ tls, sasl, credentials }: Written, client: SourceLocatio
   for (const fact of pairsIn(credentials ?? '').keys()) {
     const isOfSasl = ['mechanism', 'login'].includes(fact);
     if (isOfSasl ? sasl === undefined : tls !== true)
-      client.at('credentials').keyProblem(`\`${fact}\` has no effect`, isOfSasl ? '`sasl` too' : '`tls: true` too');
+      client
+        .at('credentials')
+        .keyProblem(`\`${fact}\` has no effect`, isOfSasl ? '`sasl` too' : '`tls: true` too');
   }
   return { ...(tls && { tls }), ...(sasl && { sasl }), ...(credentials && { credentials }) };
 }

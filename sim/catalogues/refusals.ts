@@ -84,11 +84,20 @@ const WITH_CLIENTS = {
     what: 'a client connection to a server whose certificate lacks its name',
     next: 'Put the name or the address that clients dial into the certificate of each server.',
   },
-  clientHostName: { ...BETWEEN_SERVERS.hostName, what: 'a client connection to a host name that TLS does not allow' },
+  clientHostName: {
+    ...BETWEEN_SERVERS.hostName,
+    what: 'a client connection to a host name that TLS does not allow',
+  },
   clientCiphers: {
     sign: BETWEEN_SERVERS.ciphers.sign,
     what: 'a client connection without a common protocol and cipher suite',
     next: 'Give clients and servers a common protocol and cipher suite.',
+  },
+  // With only client.portUnification, 3.9.7 names this provider after ProviderRegistry.initialize has read them all.
+  clientProvider: {
+    sign: /X509 Auth provider not found/,
+    what: 'the certificate of a client for lack of the provider x509',
+    next: 'Add authProvider.x509=org.apache.zookeeper.server.auth.X509AuthenticationProvider to the zoo.cfg.',
   },
   clientNoTls: {
     what: 'a client without TLS at the secure port',
@@ -100,7 +109,7 @@ const WITH_CLIENTS = {
   },
   clientMechanism: {
     sign: BETWEEN_SERVERS.mechanism.sign,
-    what: 'the login of a client, because FIPS mode allows no DIGEST-MD5',
+    what: 'DIGEST-MD5 for the login of a client in FIPS mode',
     next: 'Set fips-mode=false on servers and zookeeper.fips-mode=false on clients, or use Kerberos.',
   },
   clientPassword: {

@@ -50,7 +50,8 @@ export class LockOuts implements TraceSink {
   explains({ name, atMs = Infinity }: PromiseResult): boolean {
     if (name === 'code-survives') return this.#wasFailedClientLockedOut === true;
     return (
-      OF_WAITING.includes(name) && this.#all.some(({ fromMs, toMs: end = Infinity }) => fromMs <= atMs && atMs <= end)
+      OF_WAITING.includes(name) &&
+      this.#all.some(({ fromMs, toMs: end = Infinity }) => fromMs <= atMs && atMs <= end)
     );
   }
 }

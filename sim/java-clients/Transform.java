@@ -91,7 +91,8 @@ public final class Transform implements Function<ClassModel, List<ClassTransform
   private static ClassTransform tellSession() {
     return atStart(
       method -> method.methodName().equalsString(INIT_NAME) && method.methodType().stringValue().startsWith("(IJIJ"),
-      code -> code.lload(code.parameterSlot(3)).invokestatic(TLS, "onConnectRequest", MethodTypeDesc.of(CD_void, CD_long))
+      code ->
+        code.lload(code.parameterSlot(3)).invokestatic(TLS, "onConnectRequest", MethodTypeDesc.of(CD_void, CD_long))
     );
   }
 

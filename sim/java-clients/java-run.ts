@@ -100,7 +100,16 @@ export class RunningClients implements JavaRun {
       const security = settings.securityOf(java);
       const connectString = this.addresses.connectString(own, security);
       const onFinding = (finding: Finding): void => this.#onFinding(clientParty(id), finding);
-      const init = { ...secured(java, name, security), security, jvm, id, name, connectString, addresses: this.addresses, onFinding };
+      const init = {
+        ...secured(java, name, security),
+        security,
+        jvm,
+        id,
+        name,
+        connectString,
+        addresses: this.addresses,
+        onFinding,
+      };
       this.#work.set(name, new ClientWork(java));
       this.code.set(
         name,

@@ -84,7 +84,8 @@ export class JavaSockets {
   deliver(news: News): void {
     if (news.type === 'stream') this.#init.tell(this.#commandOf(news));
     if (news.type === 'connected') this.#send('connected', connectionId(news.connection));
-    if (news.type === 'received' || news.type === 'handshake') this.#sockets.get(news.connection)?.onPacket(news.packet);
+    if (news.type === 'received' || news.type === 'handshake')
+      this.#sockets.get(news.connection)?.onPacket(news.packet);
     if (news.type !== 'disconnected') return;
     // A connection that ends before its first request was refused or reset.
     const isNew = this.#sockets.get(news.connection)?.isNew === true;

@@ -92,12 +92,20 @@ export class ServerConnection {
 
   /** Without `sasl`, the servers know no user, and the request is refused as an unknown one. */
   #isOfSasl(frame: Uint8Array): boolean {
-    if (this.#init.security.sasl === undefined || !this.#hasLoggedIn || frame.length < HEADER_BYTES) return false;
+    if (this.#init.security.sasl === undefined || !this.#hasLoggedIn || frame.length < HEADER_BYTES)
+      return false;
     return new JuteReader(frame.subarray(HEADER_BYTES / 2)).int() === OpCode.sasl;
   }
 
   #shakeHands(protocol: Handshake['protocol'], bytes: Uint8Array): void {
     const { connection, securePort, act } = this.#init;
-    act({ do: 'handshake', connection, protocol, bytes: base64Of(bytes), securePort, sessionId: this.sessionId });
+    act({
+      do: 'handshake',
+      connection,
+      protocol,
+      bytes: base64Of(bytes),
+      securePort,
+      sessionId: this.sessionId,
+    });
   }
 }

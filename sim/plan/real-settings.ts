@@ -167,7 +167,8 @@ export class LockstepSettings {
   #whyWithheld(key: string, value: string): string | undefined {
     const real = rowOf(key)?.real;
     if (typeof real !== 'object') return 'otherLines cannot set it';
-    if (real.forClients && !this.#wishes.some(({ tls }) => tls ?? real.forClients === 'demand')) return UNUSED;
+    const forClients = isProvider('X509', key, value) ? 'tls' : real.forClients;
+    if (forClients && !this.#wishes.some(({ tls }) => tls ?? forClients === 'demand')) return UNUSED;
     if (!isAllowed(key, value)) return 'Zabsim cannot run this value';
     const builds = this.#builds;
     if (builds === undefined) return ONLY_IN_LOCKSTEP;
@@ -178,8 +179,9 @@ export class LockstepSettings {
     const { servers } = this.#plan.ensemble;
     if (OWN_PORTS.includes(key) && new Set(servers.map(({ host }) => host)).size < servers.length)
       return 'several servers on one host would open this port';
-    if (real.forClients === 'tls') return this.#whyNoSecurePort();
-    if (real.forClients === 'demand') return this.#whyNoDemand();
+    if (isProvider('X509', key, value)) return this.#whyNoClientTls;
+    if (forClients === 'tls') return this.#whyNoSecurePort();
+    if (forClients === 'demand') return this.#whyNoDemand();
     return key.startsWith('quorum.auth.') ? this.#whyNoSasl(builds) : undefined;
   }
 
@@ -205,8 +207,7 @@ export class LockstepSettings {
    * A zoo.cfg does not tell the mechanism. DIGEST-MD5 is assumed only where that guess cannot be what fails the run.
    */
   #whyNoSasl(builds: readonly ServerBuild[]): string | undefined {
-    if (this.#credentials.some((stated) => stated.get('mechanism') === 'Kerberos'))
-      return NO_KERBEROS;
+    if (this.#credentials.some((stated) => stated.get('mechanism') === 'Kerberos')) return NO_KERBEROS;
     if (!this.#files.every(isWholeSasl)) return 'no server would start with these lines';
     if (this.#states('mechanism', 'login')) return undefined;
     // SecurityUtils.createSaslClient refuses DIGEST-MD5 in FIPS mode, which is then the default.
@@ -239,12 +240,22 @@ const isWholeSasl = (lines: Lines): boolean =>
     ? hasSasl(lines)
     : !isOn(lines, 'quorum.auth.serverRequireSasl');
 
+const isProvider = (kind: 'SASL' | 'X509', key: string, value: string): boolean =>
+  key.startsWith('authProvider.') &&
+  value === `org.apache.zookeeper.server.auth.${kind}AuthenticationProvider`;
+
 /** Otherwise AuthenticationHelper.validateConfiguredProperties ends the server. A secure port brings x509. */
 function knowsDemandedSchemes(lines: Lines, runsTls: boolean): boolean {
-  const hasProvider = [...lines].some(([key, value]) => key.startsWith('authProvider.') && isAllowed(key, value));
-  if (isOn(lines, 'sessionRequireClientSASLAuth')) return hasProvider;
+  const has = (kind: 'SASL' | 'X509'): boolean =>
+    [...lines].some(([key, value]) => isProvider(kind, key, value));
+  if (isOn(lines, 'sessionRequireClientSASLAuth')) return has('SASL');
   if (!isOn(lines, 'enforce.auth.enabled')) return true;
-  const known = ['ip', 'digest', hasProvider && 'sasl', runsTls && hasClientTls(lines) && 'x509'];
+  const known = [
+    'ip',
+    'digest',
+    has('SASL') && 'sasl',
+    runsTls && (has('X509') || lines.has('secureClientPort')) && 'x509',
+  ];
   return (lines.get('enforce.auth.schemes') ?? '').split(',').every((scheme) => known.includes(scheme));
 }
 

@@ -13,7 +13,11 @@ export function withBytes<Kind extends Packet>(packet: Kind, bytes: Uint8Array |
   return packet;
 }
 
-export const handshakeOf = (protocol: Handshake['protocol'], bytes: Uint8Array, securePort?: number): Handshake =>
+export const handshakeOf = (
+  protocol: Handshake['protocol'],
+  bytes: Uint8Array,
+  securePort?: number,
+): Handshake =>
   withBytes({ type: 'handshake', protocol, length: bytes.length, ...(securePort && { securePort }) }, bytes);
 
 /** A frame of ZooKeeper with its length in front. */
@@ -74,7 +78,7 @@ export class TlsRecords<Content> {
   read(bytes: Uint8Array): readonly Opened<Content>[] {
     this.#bytes.push(bytes);
     const opened: Opened<Content>[] = [];
-    for (let record; (record = this.#nextRecord()) !== undefined; ) {
+    for (let record; (record = this.#nextRecord()) !== undefined;) {
       const plain = this.#sealed.take(record);
       if (plain === undefined) {
         opened.push({ bytes: this.#takeHeld() });

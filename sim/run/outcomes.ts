@@ -290,5 +290,7 @@ function unreadProbeParts(plan: RunPlan): readonly PartOutcome[] {
 function credentialParts(plan: RunPlan): readonly PartOutcome[] {
   const { whyCredentialsAreIgnored, unmetWishes } = lockstepSettingsOf(plan);
   const reasons = [['credentials', whyCredentialsAreIgnored] as const, ...unmetWishes];
-  return reasons.flatMap(([name, why]) => (why === undefined ? [] : { kind: 'setting', name, ...notTested(why) }));
+  return reasons.flatMap(([name, why]) =>
+    why === undefined ? [] : { kind: 'setting', name, ...notTested(why) },
+  );
 }

@@ -145,5 +145,7 @@ function releaseNote({ scenario, plan }: RunRequest, servers: RealServers): stri
 /** For commands whose reports are not those of rounds, which say this themselves. */
 export function settingNotes({ plan }: RunRequest, servers: RealServers): string {
   const { summary } = new LockstepSettings(plan, isInLockstep(servers) ? servers.runner.builds : undefined);
-  return [...withheldTexts(summary), ...unusedTexts(summary), ...assumedTexts(summary)].map((text) => `note: ${text}\n`).join('');
+  return [...withheldTexts(summary), ...unusedTexts(summary), ...assumedTexts(summary)]
+    .map((text) => `note: ${text}\n`)
+    .join('');
 }

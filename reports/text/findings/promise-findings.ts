@@ -197,7 +197,9 @@ export function blameOf(promise: Broken, release: string | undefined, namedStep?
     };
   if (givenUpBy === 'refused handshakes')
     return {
-      why: [`${isPromise(name) ? 'The servers' : 'A client and a server'} refused each other in TLS or SASL.`],
+      why: [
+        `${isPromise(name) ? 'The servers' : 'A client and a server'} refused each other in TLS or SASL.`,
+      ],
       next: ['Repair their credentials. A replay names the reason.'],
     };
   if (givenUpBy !== undefined)

@@ -157,7 +157,9 @@ export const caveatsOf = ({ plan, rounds, last }: Trial): readonly string[] => [
       ),
   ),
   ...unknownReleaseText(last),
-  ...(last.settings ? [...passedOnTexts(last.settings), ...unusedTexts(last.settings), ...assumedTexts(last.settings)] : []),
+  ...(last.settings
+    ? [...passedOnTexts(last.settings), ...unusedTexts(last.settings), ...assumedTexts(last.settings)]
+    : []),
 ];
 
 /** Whether the recorded failure or the known defect has shown. */

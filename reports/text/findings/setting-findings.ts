@@ -28,7 +28,9 @@ export const withheldTexts = ({ withheld }: SettingsOfRun): string[] =>
 export const unusedTexts = ({ unused = [] }: SettingsOfRun): string[] =>
   unused.length === 0
     ? []
-    : [`The real servers run without ${listed(unused)}, because no Java client asks for that with \`tls\` or \`sasl\`.`];
+    : [
+        `The real servers run without ${listed(unused)}, because no Java client asks for that with \`tls\` or \`sasl\`.`,
+      ];
 
 export const assumedTexts = ({ assumed }: SettingsOfRun): string[] =>
   assumed.length === 0

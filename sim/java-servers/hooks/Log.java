@@ -74,6 +74,9 @@ final class Log {
     if (file != null) print(entry(logger, level, message, cause));
     if (cause != null) onException.run();
     if (isOfHandshake(logger, level, message, cause)) reportHandshake(message, cause);
+    if (message != null && message.startsWith("X509 Auth provider not found")) {
+      Link.report("clientHandshakeFailed: text", message);
+    }
     // A ZooKeeperThread only warns of the error that ends it.
     if (logger.endsWith(".ZooKeeperThread")) MissingJar.check(cause);
     // ServiceUtils logs an error of its own just before the process ends.

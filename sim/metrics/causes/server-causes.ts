@@ -163,7 +163,8 @@ export class ServerCauses {
         record.phase = 'serving';
         return;
       case 'handshakeRefused':
-        if (!concernsClients(event.reason)) this.#lastRefusal = sign('handshakeRefused', REFUSALS[event.reason].what);
+        if (!concernsClients(event.reason))
+          this.#lastRefusal = sign('handshakeRefused', REFUSALS[event.reason].what);
         return;
       case 'protocolError':
         record.signs.push(sign('cannotFollow', event.what));

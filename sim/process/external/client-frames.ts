@@ -11,7 +11,11 @@ import type { ClientRequest, ClientProxy } from './client-proxy.ts';
  * ends the connection. `nextXid` returns an xid that no other request of the run has. With `records`, the
  * server gets these bytes of TLS, so the request keeps the xid of its client.
  */
-export function requestIn(frame: Uint8Array, nextXid: () => number, records?: Uint8Array): (proxy: ClientProxy) => void {
+export function requestIn(
+  frame: Uint8Array,
+  nextXid: () => number,
+  records?: Uint8Array,
+): (proxy: ClientProxy) => void {
   const received = decoded(requestPacket, frame);
   if (received === undefined) return (proxy) => proxy.disconnect();
   const packet = { ...received, body: understood(received.body) };

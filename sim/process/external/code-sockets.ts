@@ -113,7 +113,9 @@ export class CodeSockets {
   #shakeHands(slot: SessionSlot, socket: Socket, action: SocketAction & { readonly do: 'handshake' }): void {
     const { protocol, bytes, securePort, sessionId = NO_SESSION } = action;
     const { number, proxy } = this.#bringHome(slot, socket, sessionId);
-    this.#init.runOnSlot(number, () => proxy.sendHandshake(handshakeOf(protocol, fromBase64(bytes), securePort)));
+    this.#init.runOnSlot(number, () =>
+      proxy.sendHandshake(handshakeOf(protocol, fromBase64(bytes), securePort)),
+    );
   }
 
   #vacant(): SessionSlot | undefined {

@@ -15,7 +15,16 @@ public class Secure {
       switch (step) {
         case "own" -> {
           zk.create("/secret", new byte[40_000], Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
-          Sim.report("owners", zk.getACL("/secret", null).stream().map(acl -> acl.getId().getScheme() + ":" + acl.getId().getId()).sorted().toList().toString());
+          Sim.report(
+            "owners",
+            zk
+              .getACL("/secret", null)
+              .stream()
+              .map(acl -> acl.getId().getScheme() + ":" + acl.getId().getId())
+              .sorted()
+              .toList()
+              .toString()
+          );
         }
         case "read" -> Sim.report("read", read(zk));
         case "watch" -> watch(zk, open());

@@ -3,12 +3,14 @@ import { describe, expect, it } from 'vitest';
 import { assert } from '../../../protocol/assert.ts';
 import { inLockstep, otherLinesOf, pairsIn } from '../../../protocol/other-lines.ts';
 import { tlsNames } from '../../../scenarios/format/library.ts';
+import { writeScenario } from '../../../scenarios/format/scenario.ts';
 import { parseZooCfg } from '../../../scenarios/format/zoo-cfg/zoo-cfg.ts';
 import { refusalIn } from '../../../sim/catalogues/refusals.ts';
 import { LockstepSettings } from '../../../sim/plan/real-settings.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
 import { libraryPlan } from '../../support/scenarios/library-plan.ts';
-import { NETTY, planWith, SASL, TLS } from '../../support/sim/other-lines.ts';
+import { planOf } from '../../support/scenarios/scenario-text.ts';
+import { DEMAND, NETTY, planWith, SASL, SECURE_PORT, TLS } from '../../support/sim/other-lines.ts';
 
 describe('a line of a zoo.cfg', () => {
   it.each([
@@ -22,7 +24,13 @@ describe('a line of a zoo.cfg', () => {
     ['ssl.quorum.ciphersuites', 'TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256', 'withheld'],
     ['ssl.quorum.protocol', 'TLSv1.3\ndataDir=a', 'withheld'],
     ['snapshot.compression.method', 'snappy', 'withheld'],
-    ['sessionRequireClientSASLAuth', 'true', 'withheld'],
+    ['sessionRequireClientSASLAuth', 'true', 'passedOn'],
+    ['secureClientPort', '2281', 'passedOn'],
+    ['ssl.keyStore.location', '/etc/key.jks', 'replaced'],
+    ['ssl.authProvider', 'own', 'withheld'],
+    ['ssl.crl', 'true', 'withheld'],
+    ['client.certReload', 'true', 'withheld'],
+    ['enforce.auth.schemes', 'sasl,own', 'withheld'],
     ['unknown', '1', 'withheld'],
   ])('with %s=%j is %s', (key, value, fate) => {
     expect(inLockstep(key, value, '3.9.6')).toBe(fate);
@@ -86,6 +94,61 @@ describe('the real servers of a run', () => {
   it('have refused nobody if a connection between servers with TLS has ended before its first byte', () => {
     const text = 'java.io.IOException: Blocked insecure connection attempt';
     expect([refusalIn(text, () => false), refusalIn(text, () => true)]).toEqual([undefined, 'noTls']);
+  });
+});
+
+describe('the lines for clients', () => {
+  const DEMANDS = 'sessionRequireClientSASLAuth';
+  const withClient = (otherLines: string, keys: object) =>
+    planWith({ otherLines }, { clients: { app: { java: 'App', ...keys } } });
+  const settingsWith = (otherLines: string, keys: object) =>
+    new LockstepSettings(withClient(otherLines, keys), [{ release: '3.9.6', hasNetty: true }]);
+
+  it('are left out without a doubt if no Java client has `tls` or `sasl`', () => {
+    expect(settingsWith(`${SECURE_PORT} ${DEMAND}`, {}).summary).toMatchObject({
+      withheld: [],
+      unused: ['secureClientPort', DEMANDS],
+      assumed: [],
+    });
+  });
+
+  it.each([
+    [`${SECURE_PORT} ${DEMAND}`, { tls: true, sasl: 'alice' }, [], []],
+    ['secureClientPort=2281', { tls: true }, ['secureClientPort'], ['tls']],
+    [DEMAND, { tls: true, sasl: 'alice' }, [DEMANDS], ['tls']],
+    [DEMAND, { sasl: 'alice', credentials: 'mechanism=Kerberos' }, [DEMANDS], ['sasl']],
+    [`${DEMANDS}=true`, { sasl: 'alice' }, [DEMANDS], []],
+    [
+      'enforce.auth.enabled=true enforce.auth.schemes=x509',
+      { sasl: 'alice' },
+      ['enforce.auth.enabled', 'enforce.auth.schemes'],
+      [],
+    ],
+  ])('`%s` with the client %j: %j is withheld, and it runs without %j', (lines, keys, withheld, unmet) => {
+    const { summary, unmetWishes } = settingsWith(lines, keys);
+    expect([summary.withheld.map(({ key }) => key), [...unmetWishes.keys()]]).toEqual([withheld, unmet]);
+  });
+
+  it('assume only what neither side states', () => {
+    const keys = { tls: true, sasl: 'alice', credentials: 'expires=1h login=B' };
+    expect(settingsWith(SECURE_PORT, keys).summary.assumed).toEqual([
+      'both host name and address in each certificate',
+      'one trusted authority',
+      'clients with DIGEST-MD5 and without FIPS mode',
+    ]);
+  });
+
+  it('have keys of the client that survive in a written scenario', () => {
+    const keys = { tls: true, sasl: 'alice', credentials: 'issuer=B login=C' };
+    expect(planOf(writeScenario(withClient('', keys))).clients[0]?.java).toMatchObject(keys);
+  });
+
+  it.each([
+    [{ credentials: 'login=B', tls: true }, '`login` has no effect'],
+    [{ credentials: 'issuer=B', sasl: 'alice' }, '`issuer` has no effect'],
+    [{ sasl: 'a" password="b' }, 'the name of a user'],
+  ])('refuse the client %j', (keys, message) => {
+    expect(() => withClient('', keys)).toThrow(message);
   });
 });
 

@@ -6,7 +6,8 @@ export const SASL =
   'quorum.auth.enableSasl=true quorum.auth.learnerRequireSasl=true quorum.auth.serverRequireSasl=true';
 export const NETTY = 'serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory';
 export const SECURE_PORT = `${NETTY} secureClientPort=2281`;
-export const SASL_PROVIDER = 'authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider fips-mode=false';
+export const SASL_PROVIDER =
+  'authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider fips-mode=false';
 export const DEMAND = `${SASL_PROVIDER} sessionRequireClientSASLAuth=true`;
 
 /** A short run of three servers with these settings, and of a client that writes. */

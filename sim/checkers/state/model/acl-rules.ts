@@ -55,7 +55,10 @@ export function storedAcl(requested: readonly Acl[], identities: readonly Id[]):
 
 /** Whether a node gets exactly this ACL, whoever asks for it, if it is valid. */
 export const isStoredAsItIs = (acl: readonly Acl[]): boolean =>
-  acl.every((entry, index) => entry.scheme !== 'auth' && acl.findIndex((other) => isSameEntry(entry, other)) === index);
+  acl.every(
+    (entry, index) =>
+      entry.scheme !== 'auth' && acl.findIndex((other) => isSameEntry(entry, other)) === index,
+  );
 
 const isSameEntry = (a: Acl, b: Acl): boolean =>
   a.perms === b.perms && a.scheme === b.scheme && a.id === b.id;
