@@ -57,7 +57,11 @@ export class ClientWork {
   }
 
   onLog({ logger = '', error }: Pick<JavaLogEntry, 'logger' | 'error'>): void {
-    if (this.#hadSession || error === undefined) return;
+    if (error === undefined) return;
+    // With Netty, another thread closes the socket, so the process may exit before the trace tells of the loss.
+    if (this.#connection === 'unbroken' && logger.endsWith('zookeeper.ClientCnxn'))
+      this.#connection = 'broken';
+    if (this.#hadSession) return;
     this.#logged[logger.includes('apache.zookeeper.') ? 'ofZooKeeper' : 'other'] = error
       .split('\n', 1)
       .join();

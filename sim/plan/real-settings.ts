@@ -63,6 +63,7 @@ export class LockstepSettings {
       if (why === UNUSED) unused.add(key);
       else withheld.set(key, why);
     }
+    const logins = this.#wishes.filter((java) => this.securityOf(java).sasl !== undefined);
     const [usesTls, usesSasl] = [this.#usesTls, this.#usesSasl];
     return {
       passedOn: [...new Set(this.#files.flatMap((lines) => [...this.passedOn(lines).keys()]))],
@@ -73,8 +74,9 @@ export class LockstepSettings {
         usesTls && !this.#anyoneStates('issuer', 'trusts') && 'one trusted authority',
         usesTls && !this.#anyoneStates('expires') && 'no expiry',
         this.runs(hasSasl) && !this.#states('mechanism') && 'DIGEST-MD5',
-        this.#wishes.some((java) => this.securityOf(java).sasl && !java.properties?.[FIPS_MODE]) &&
-          'clients with DIGEST-MD5 and without FIPS mode',
+        logins.some(({ credentials = '' }) => !pairsIn(credentials).has('mechanism')) &&
+          'DIGEST-MD5 for clients',
+        logins.some(({ properties }) => properties?.[FIPS_MODE] === undefined) && 'clients without FIPS mode',
         usesSasl && !this.#anyoneStates('login') && 'one password',
       ].filter((words) => words !== false),
     };

@@ -134,7 +134,8 @@ describe('the lines for clients', () => {
     expect(settingsWith(SECURE_PORT, keys).summary.assumed).toEqual([
       'both host name and address in each certificate',
       'one trusted authority',
-      'clients with DIGEST-MD5 and without FIPS mode',
+      'DIGEST-MD5 for clients',
+      'clients without FIPS mode',
     ]);
   });
 
