@@ -51,6 +51,8 @@ describe('the code of a Java client', () => {
     [['connect', 'peer', 'exit1', 'end'], EXITED],
     [['connect', 'peer', 'fault', 'exit1', 'end'], undefined],
     [['connect', 'read', 'fault', 'exit1', 'end'], EXITED],
+    [['connect', 'read', 'logOfClient', 'exit1', 'end'], undefined],
+    [['connect', 'read', 'logOfOther', 'exit1', 'end'], EXITED],
     [['connect', 'check'], undefined],
     [['connect', 'fail'], undefined],
     [['connect', 'end'], IDLE],

@@ -129,6 +129,13 @@ describe('the lines for clients', () => {
     expect([summary.withheld.map(({ key }) => key), [...unmetWishes.keys()]]).toEqual([withheld, unmet]);
   });
 
+  it('give no client a login on a release before 3.6', () => {
+    const { users, unmetWishes } = new LockstepSettings(withClient('', { sasl: 'alice' }), [
+      { release: '3.5.10', hasNetty: true },
+    ]);
+    expect([users, [...unmetWishes.keys()]]).toEqual([[], ['sasl']]);
+  });
+
   it('assume only what neither side states', () => {
     const keys = { tls: true, sasl: 'alice', credentials: 'expires=1h login=B' };
     expect(settingsWith(SECURE_PORT, keys).summary.assumed).toEqual([
