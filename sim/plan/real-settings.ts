@@ -163,7 +163,7 @@ export class LockstepSettings {
 
   #whyNoLogin({ credentials = '' }: JavaMain): string | undefined {
     if (this.#builds === undefined) return ONLY_IN_LOCKSTEP;
-    // Older servers do not tell why they close a connection, so a report could not name a wrong password.
+    // A server such as 3.4.14 does not tell why it closes a connection, so no report could name a wrong password.
     if (this.#builds.some(({ release }) => compareVersions(release, '3.6.0') < 0))
       return 'Zabsim runs it from ZooKeeper 3.6.0 on';
     return pairsIn(credentials).get('mechanism') === 'Kerberos' ? NO_KERBEROS : undefined;

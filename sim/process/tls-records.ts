@@ -55,7 +55,7 @@ export class Sealed {
 }
 
 /** One packet with its encrypted bytes. Those of TLS itself have no content. */
-export interface Opened<Content> {
+interface Opened<Content> {
   readonly content?: Content;
   readonly bytes: Uint8Array;
 }
