@@ -74,6 +74,9 @@ final class Log {
     if (file != null) print(entry(logger, level, message, cause));
     if (cause != null) onException.run();
     if (isOfHandshake(logger, level, message, cause)) reportHandshake(message, cause);
+    if (message != null && message.startsWith("X509 Auth provider not found")) {
+      Link.report("clientHandshakeFailed: text", message);
+    }
     // A ZooKeeperThread only warns of the error that ends it.
     if (logger.endsWith(".ZooKeeperThread")) MissingJar.check(cause);
     // ServiceUtils logs an error of its own just before the process ends.
@@ -85,7 +88,10 @@ final class Log {
   /** SaslQuorumAuthServer.authenticate only warns if it keeps the connection. */
   private static boolean isOfHandshake(String logger, String level, String message, Throwable cause) {
     if (logger.endsWith(".SaslQuorumAuthServer")) return level.equals("ERROR");
-    if (message != null && message.contains("will not use DIGEST-MD5")) return true;
+    if (message != null && message.contains("will not use DIGEST-MD5")) {
+      // A server says this for each client, also for one that never logs in.
+      return !VirtualSocket.isCalledBy("ZooKeeperSaslServer");
+    }
     return cause instanceof IOException && "Blocked insecure connection attempt".equals(cause.getMessage());
   }
 
