@@ -4,6 +4,7 @@ import {
   isBroken,
   stateOfPromise,
   type BrokenBy,
+  isOfOtherLines,
 } from '../../sim/trace/result.ts';
 import { assert } from '../../protocol/assert.ts';
 import { messageOf } from '../../sim/kernel/errors.ts';
@@ -95,7 +96,7 @@ export const brokenPromiseOf = ({
   ...(rule !== undefined && { rule }),
   shape,
   ...(libraryDefect && { libraryDefect }),
-  ...(givenUpBy === 'refused handshakes' && { givenUpBy }),
+  ...(isOfOtherLines(givenUpBy) && { givenUpBy }),
 });
 
 const reached = (coverage: Coverage): Readonly<Record<string, number>> =>

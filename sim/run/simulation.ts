@@ -34,6 +34,7 @@ import { valuesOf } from '../plan/plan-settings.ts';
 import { OutageLimits } from './expectations/outage-limits.ts';
 import { outcomesOf } from './outcomes.ts';
 import { VERSION } from './version.ts';
+import { LoneLeader } from '../evidence/lone-leader.ts';
 import { Refusals } from '../evidence/refusals.ts';
 import { whyNoHandshakes } from '../plan/real-settings.ts';
 
@@ -93,6 +94,7 @@ export class Simulation {
   readonly #storms: VoteStorms;
   readonly #unsynced = new UnsyncedLoss();
   readonly #refusals: Refusals;
+  readonly #loneLeader: LoneLeader;
   #result: RunResult | undefined = undefined;
 
   constructor(plan: RunPlan, seed: string, options: SimulationOptions = {}) {
@@ -109,9 +111,11 @@ export class Simulation {
     this.#observers = new ObserverLags(plan);
     this.#storms = new VoteStorms(plan);
     this.#refusals = new Refusals(plan);
+    this.#loneLeader = new LoneLeader(plan);
     const sinks = [
       this.#storms,
       this.#refusals,
+      this.#loneLeader,
       this.#watched,
       this.#summary,
       this.#sessions,
@@ -243,7 +247,7 @@ export class Simulation {
       this.#run.checkers === undefined ? [] : javaEvidenceOf(processes.servers, this.#run.settling);
     const judged = this.#run
       .judge((promise, scope) => this.#excerptOf(promise, scope))
-      .map((promise) => this.#refusals.blamed(promise))
+      .map((promise) => this.#refusals.blamed(this.#loneLeader.blamed(promise)))
       .map((promise) => this.#run.memberChanges.blamed(this.#unsynced.blamed(promise)));
     const { liveness } = this.#run.settling;
     const outages = this.#outages.of('writes');

@@ -185,7 +185,7 @@ export interface PromiseResult extends Partial<Meaning> {
   /** A fault that ZooKeeper does not promise to survive, and that came before: `wipe: zk3 at 12.000 s`. */
   readonly voidedBy?: string;
   /** The configuration with which the ensemble has given this promise up. */
-  readonly givenUpBy?: 'forceSync=no' | 'a disagreement about the voters' | 'refused handshakes';
+  readonly givenUpBy?: 'forceSync=no' | 'a disagreement about the voters' | OfOtherLines;
   /** The known defects of the release that have broken the promise. Missing if that was not examined. */
   readonly brokenBy?: BrokenBy;
   /** Only for Java clients: the known defect of Curator whose exact signs explain every contradiction. */
@@ -418,3 +418,10 @@ export type Obstacle =
   | 'refused'
   /** The client's session has ended, and it has opened no other. */
   | 'gaveUp';
+
+/** The reasons that only real servers have. No known defect is looked for behind these. */
+const OF_OTHER_LINES = ['refused handshakes', 'settings that need a follower'] as const;
+export type OfOtherLines = (typeof OF_OTHER_LINES)[number];
+
+export const isOfOtherLines = (givenUpBy: string | undefined): givenUpBy is OfOtherLines =>
+  OF_OTHER_LINES.some((reason) => reason === givenUpBy);

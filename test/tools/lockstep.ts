@@ -4,7 +4,7 @@
  * - `twice`: makes random runs, then again in new JVMs and in the reverse order, and compares the fingerprints.
  * - `agreement`: the share of random runs that differ stably from the simulator. It fails above `--most 0.01`.
  * - `settings`: makes random runs with TLS, SASL and the other lines that only real servers have, saves those with a
- *   failure that no known defect explains, and repeats every tenth run in new JVMs.
+ *   failure that neither a known defect nor a setting explains, and repeats every tenth run in new JVMs.
  *
  * Options: `--runs 200`, `--seed 1`, `--zookeeper PATH`.
  */
@@ -105,21 +105,21 @@ function withAllSettings({ plan, seed }: PlannedRun): PlannedRun {
 const REPEATS_EVERY = 10;
 
 async function settings(host: LockstepHost, releases: readonly string[]): Promise<void> {
-  const counts = { kept: 0, known: 0, unexplained: 0 };
+  const counts = { kept: 0, explained: 0, unexplained: 0 };
   const made = (await drawnRuns(host, releases)).map(withAllSettings).map((run) => {
     const [signs, plan] = [new Signs(run.plan), host.attach(run.plan)];
     const result = runSimulation(plan, run.seed, { slices: false, sinks: [signs] });
     const broken = besideSimulator({ plan, result, signs });
-    const open = broken.filter(({ origin }) => origin !== 'known');
-    const standing = open.length > 0 ? 'unexplained' : broken.length > 0 ? 'known' : 'kept';
+    const open = broken.filter(({ origin, givenUpBy }) => origin !== 'known' && givenUpBy === undefined);
+    const standing = open.length > 0 ? 'unexplained' : broken.length > 0 ? 'explained' : 'kept';
     counts[standing]++;
-    const details = broken.map(({ shape, defects }) => defects?.join() ?? shape);
+    const details = broken.map(({ shape, defects, givenUpBy }) => defects?.join() ?? givenUpBy ?? shape);
     const folder = open.length > 0 ? [keepScenario(run.plan, run.seed)] : [];
     print([run.seed, standing, ...details, ...folder].join('  '));
     return [run, result.fingerprint] as const;
   });
   print(
-    `${counts.kept} runs kept every promise, ${counts.known} met known defects, ${counts.unexplained} are left.`,
+    `${counts.kept} runs kept every promise, ${counts.explained} failed with an explanation, ${counts.unexplained} are left.`,
   );
   process.exitCode = Number(counts.unexplained > 0);
   repeat(

@@ -202,6 +202,13 @@ export function blameOf(promise: Broken, release: string | undefined, namedStep?
       ],
       next: ['Repair their credentials. A replay names the reason.'],
     };
+  if (givenUpBy === 'settings that need a follower')
+    return {
+      why: [
+        'The leader has no follower. With leaderServes=no it takes no clients, and with an observerMasterPort observers connect only to followers.',
+      ],
+      next: ['Remove these settings, or add voters.'],
+    };
   if (givenUpBy !== undefined)
     return {
       why: [`With ${givenUpBy}, the ensemble gives ${name} up.`],

@@ -110,7 +110,7 @@ function withoutFailureTexts(report: CampaignReport): readonly string[] {
 function knownText(report: CampaignReport): string {
   const others = failuresOf(report, 'unexplained');
   const refused = others.filter(({ givenUpBy }) => givenUpBy !== undefined).length;
-  const ofRefusals = refused === 0 ? '' : `, ${refused} because the servers refused each other`;
+  const ofRefusals = refused === 0 ? '' : `, ${refused} because of settings or credentials`;
   return `${counted(others.length - refused, 'unexplained failure')}${ofRefusals}, and ${failuresOf(report, 'known').length} that known defects of the release explain.`;
 }
 

@@ -1,7 +1,12 @@
 /** Gives each broken promise of a run on real servers its origin. */
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { JudgedRun } from '../../../sim/run/judged-run.ts';
-import { type BrokenBy, type PromiseResult, type RunResult } from '../../../sim/trace/result.ts';
+import {
+  type BrokenBy,
+  isOfOtherLines,
+  type PromiseResult,
+  type RunResult,
+} from '../../../sim/trace/result.ts';
 import { type BrokenPromise, brokenPromiseOf } from '../../fuzz/run-one.ts';
 import { shortRuns } from '../../fuzz/shrink/attempts.ts';
 import { shrinkPlan } from '../../fuzz/shrink/shrink.ts';
@@ -113,7 +118,7 @@ export function besideSimulator(run: RealRun, budget = SEEDS): readonly BrokenPr
   const harmful = new Map<PromiseResult, readonly string[]>();
   let areAllKnown = true;
   const defectsOf = (broken: PromiseResult): readonly string[] => {
-    if (run.signs.isOwnBug(broken) || broken.givenUpBy === 'refused handshakes') return [];
+    if (run.signs.isOwnBug(broken) || isOfOtherLines(broken.givenUpBy)) return [];
     const shown = run.signs.defectsOf(broken);
     if (shown.length > 0) return shown;
     const earlier = [...harmful]

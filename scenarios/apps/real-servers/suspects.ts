@@ -1,6 +1,6 @@
 import { setImmediate } from 'node:timers/promises';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
-import { isBroken, type PromiseResult, type RunResult } from '../../../sim/trace/result.ts';
+import { isBroken, isOfOtherLines, type PromiseResult, type RunResult } from '../../../sim/trace/result.ts';
 import { defectNames } from '../../format/library.ts';
 import { loadScenario } from '../../format/loader.ts';
 import { knownDefectsOf } from '../../history/responsible-defects.ts';
@@ -26,7 +26,7 @@ export async function suspectsOf(
   signal: AbortSignal,
 ): Promise<readonly string[]> {
   const [broken] = brokenInOrder(result);
-  if (broken === undefined || broken.givenUpBy === 'refused handshakes') return [];
+  if (broken === undefined || isOfOtherLines(broken.givenUpBy)) return [];
   const suspects: string[] = [];
   for (const issue of knownDefectsOf(plan)) {
     await setImmediate();

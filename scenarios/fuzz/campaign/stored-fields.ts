@@ -5,6 +5,7 @@
 import type { RecordedClasses, RecordedServers, RunPlan } from '../../../sim/plan/plan.ts';
 import type { LibraryDefect } from '../../../sim/trace/java-evidence.ts';
 import type { PartOutcome } from '../../../sim/trace/outcome.ts';
+import type { OfOtherLines } from '../../../sim/trace/result.ts';
 import type { ClientHabits } from '../aim/setting.ts';
 import { type Observation, STEP_KINDS } from '../aim/steps.ts';
 import type { Period } from '../generator/single-faults.ts';
@@ -112,7 +113,7 @@ export interface Attribution {
   readonly defects?: readonly string[];
   /** The same for the library of Java clients. */
   readonly libraryDefect?: LibraryDefect;
-  readonly givenUpBy?: 'refused handshakes';
+  readonly givenUpBy?: OfOtherLines;
 }
 
 /** For each build: with how many seeds it has run a shrunk scenario, and with how many of these it has failed. */

@@ -114,6 +114,21 @@ describe('real servers in lockstep', () => {
     expect(seed).toBeDefined();
   });
 
+  it.each([
+    ['leaderServes=no', 0, ['no-write']],
+    ['observerMasterPort=2191', 1, ['not-serving']],
+    ['leaderServes=no', 1, []],
+  ])(
+    'with one voter, %s and %i observers, break %j because of that setting',
+    (otherLines, observers, rules) => {
+      const ensemble = { otherLines, servers: 1, observers, standaloneEnabled: false };
+      const { promises } = run(planWith(ensemble, { duration: '2s', settling: '2s' })).result;
+      expect(promises.filter(isBroken).map(({ rule, givenUpBy }) => [rule, givenUpBy])).toEqual(
+        rules.map((rule) => [rule, 'settings that need a follower']),
+      );
+    },
+  );
+
   it('throttle connections', () => {
     const otherLines = 'connection_throttle_tokens=1 connection_throttle_fill_time=1000';
     run(planWith({ otherLines, servers: 1 }, { clients: { app: { count: 4, start: '1s' } } }), true);
