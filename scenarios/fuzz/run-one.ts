@@ -1,10 +1,10 @@
+import { isOfOtherLines } from '../../sim/catalogues/refusals.ts';
 import {
   type PromiseResult,
   type RunResult,
   isBroken,
   stateOfPromise,
   type BrokenBy,
-  isOfOtherLines,
 } from '../../sim/trace/result.ts';
 import { assert } from '../../protocol/assert.ts';
 import { messageOf } from '../../sim/kernel/errors.ts';

@@ -154,3 +154,10 @@ export interface HandshakeRefusal {
   readonly firstMs: number;
   readonly lastMs: number;
 }
+
+/** The values of `givenUpBy` that only real servers have. No known defect is looked for behind these. */
+const OF_OTHER_LINES = ['refused handshakes', 'settings that need a follower'] as const;
+export type OfOtherLines = (typeof OF_OTHER_LINES)[number];
+
+export const isOfOtherLines = (givenUpBy: string | undefined): givenUpBy is OfOtherLines =>
+  OF_OTHER_LINES.some((reason) => reason === givenUpBy);

@@ -20,7 +20,7 @@ import type {
   UncontrolledCall,
 } from './java-evidence.ts';
 import type { UnreachableAddress } from './unreachable.ts';
-import type { HandshakeRefusal } from '../catalogues/refusals.ts';
+import type { HandshakeRefusal, OfOtherLines } from '../catalogues/refusals.ts';
 
 /** The result of a run, as `--json` prints it. Fields may be added but not renamed. */
 export interface RunResult {
@@ -418,10 +418,3 @@ export type Obstacle =
   | 'refused'
   /** The client's session has ended, and it has opened no other. */
   | 'gaveUp';
-
-/** The reasons that only real servers have. No known defect is looked for behind these. */
-const OF_OTHER_LINES = ['refused handshakes', 'settings that need a follower'] as const;
-export type OfOtherLines = (typeof OF_OTHER_LINES)[number];
-
-export const isOfOtherLines = (givenUpBy: string | undefined): givenUpBy is OfOtherLines =>
-  OF_OTHER_LINES.some((reason) => reason === givenUpBy);

@@ -1,12 +1,8 @@
 /** Gives each broken promise of a run on real servers its origin. */
+import { isOfOtherLines } from '../../../sim/catalogues/refusals.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { JudgedRun } from '../../../sim/run/judged-run.ts';
-import {
-  type BrokenBy,
-  isOfOtherLines,
-  type PromiseResult,
-  type RunResult,
-} from '../../../sim/trace/result.ts';
+import { type BrokenBy, type PromiseResult, type RunResult } from '../../../sim/trace/result.ts';
 import { type BrokenPromise, brokenPromiseOf } from '../../fuzz/run-one.ts';
 import { shortRuns } from '../../fuzz/shrink/attempts.ts';
 import { shrinkPlan } from '../../fuzz/shrink/shrink.ts';

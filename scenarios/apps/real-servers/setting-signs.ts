@@ -12,7 +12,7 @@ export class SettingSigns {
   /** The servers that have logged in to one with a higher id, which then has to call back. */
   readonly #awaitingCall = new Set<Party>();
   readonly #haveElected = new Set<Party>();
-  /** For each observer, the last txn with which a follower has synchronized it, and whether the first INFORM has it too. */
+  /** For each observer, the last txn of its synchronization by a follower, and whether the first INFORM has it too. */
   readonly #endOfSync = new Map<Party, { readonly zxid: Zxid; isOpen: boolean; isRepeated: boolean }>();
 
   constructor(plan: RunPlan, server: (party: Party) => TracedServer) {

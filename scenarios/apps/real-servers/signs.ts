@@ -23,7 +23,7 @@ import {
   signsOfTruncation,
 } from './disk-signs.ts';
 import { SettingSigns } from './setting-signs.ts';
-import { appliedAgain, type Failure, type Sign, SignScopes, UNSETTLED, WRONG_TREE } from './sign-scopes.ts';
+import { appliedAgain, type Failure, type Sign, SignScopes, UNSETTLED } from './sign-scopes.ts';
 import { TracedRequests } from './traced-requests.ts';
 import { TracedServer } from './traced-server.ts';
 

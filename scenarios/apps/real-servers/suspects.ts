@@ -1,6 +1,7 @@
+import { isOfOtherLines } from '../../../sim/catalogues/refusals.ts';
 import { setImmediate } from 'node:timers/promises';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
-import { isBroken, isOfOtherLines, type PromiseResult, type RunResult } from '../../../sim/trace/result.ts';
+import { isBroken, type PromiseResult, type RunResult } from '../../../sim/trace/result.ts';
 import { defectNames } from '../../format/library.ts';
 import { loadScenario } from '../../format/loader.ts';
 import { knownDefectsOf } from '../../history/responsible-defects.ts';

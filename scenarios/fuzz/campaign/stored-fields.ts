@@ -5,7 +5,7 @@
 import type { RecordedClasses, RecordedServers, RunPlan } from '../../../sim/plan/plan.ts';
 import type { LibraryDefect } from '../../../sim/trace/java-evidence.ts';
 import type { PartOutcome } from '../../../sim/trace/outcome.ts';
-import type { OfOtherLines } from '../../../sim/trace/result.ts';
+import type { OfOtherLines } from '../../../sim/catalogues/refusals.ts';
 import type { ClientHabits } from '../aim/setting.ts';
 import { type Observation, STEP_KINDS } from '../aim/steps.ts';
 import type { Period } from '../generator/single-faults.ts';

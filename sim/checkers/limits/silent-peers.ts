@@ -32,7 +32,7 @@ const SEND_BUFFER_BYTES = 128 * 1024;
 
 /**
  * A server serves while it closes the TLS socket of a silent peer (Learner.closeSocket, LearnerHandler.ping), as
- * ZooKeeper's guide says. SSLSocketImpl.close waits for a write that a full buffer has stopped, however long that takes.
+ * ZooKeeper's guide says. SSLSocketImpl.close waits without a limit for a write that a full buffer has stopped.
  * Unless another thread is reading, as a LearnerHandler is, it then waits for one more timeout of the socket.
  */
 const closesSlowly = (plan: RunPlan, role: 'learner' | 'leader'): boolean =>

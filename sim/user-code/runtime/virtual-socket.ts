@@ -159,6 +159,9 @@ class VirtualSocket implements ProcessSocket {
         restartIdleTimer(this.#socket);
         this.#isExpired = isExpiredResponse(news.packet);
         return this.#packets.onPacket(news.packet);
+      case 'handshake':
+        // Only a Java client begins TLS or SASL.
+        return;
       case 'disconnected':
         if (this.#socket.connecting) this.#socket.destroy(connectError('ECONNREFUSED', this.#server.address));
         else this.#packets.onClosed();

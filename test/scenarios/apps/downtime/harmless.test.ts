@@ -22,7 +22,7 @@ function isHarmless(before: string, after: string, options?: ChangeOptions): boo
 type Row<Part> = readonly [title: string, before: Part, harmless: Part, ...others: readonly Part[]];
 
 function onlyTheFirstIsHarmless<Part>(fileWith: (part: Part) => string, rows: readonly Row<Part>[]): void {
-  it.each(rows)('%s', (_, before, harmless, ...others) => {
+  it.for(rows)('%s', ([, before, harmless, ...others]) => {
     expect(gapsOf(changeOf(fileWith(before), fileWith(harmless)))).toBe('');
     expect(others.filter((other) => isHarmless(fileWith(before), fileWith(other)))).toEqual([]);
   });
