@@ -138,9 +138,9 @@ describe('an example of a file', () => {
     const path = join(folder, name ?? 'profile.yaml');
     writeFileSync(path, block.text);
     const scenario = name === undefined ? loadFragment(block.text, folder) : loadText(path, block.text);
-    // A zoo.cfg that the block names may have warnings on purpose.
+    // A zoo.cfg that the block names may have warnings on purpose, and `otherLines` are meant for real servers.
     const problems = scenario.ok
-      ? scenario.warnings.filter(({ file }) => !file.endsWith('.cfg'))
+      ? scenario.warnings.filter(({ file, isOfOtherLines }) => !file.endsWith('.cfg') && !isOfOtherLines)
       : scenario.problems;
     const isScenario = problems.length === 0;
     expect(isScenario || loadProfile(path).ok, JSON.stringify(problems, undefined, 2)).toBe(true);

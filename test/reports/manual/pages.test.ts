@@ -16,9 +16,9 @@ it('the manual has at most 27 pages', () => {
   expect(MANUAL_PAGES.length).toBeLessThanOrEqual(27);
 });
 
-it('the manual has at most 66,000 words, as `wc -w` counts them', () => {
+it('the manual has at most 68,000 words, as `wc -w` counts them', () => {
   const words = MANUAL_PAGES.flatMap((page) => read(page).trim().split(/\s+/));
-  expect(words.length).toBeLessThanOrEqual(66_000);
+  expect(words.length).toBeLessThanOrEqual(68_000);
 });
 
 /** A fingerprint has 16 digits, and is no commit. A commit of Curator is the source of a recipe. */

@@ -32,7 +32,11 @@ describe('the catalogue of defects', () => {
   it('describes a sign for just those defects of servers that have one', () => {
     const described = CATALOGUE.filter(({ of, signs }) => of === 'ZooKeeper' && signs.length > 0);
     expect(new Set(described.map(({ id }) => id))).toEqual(
-      new Set(['signs', 'disk-signs'].flatMap((file) => namesIn(`scenarios/apps/real-servers/${file}.ts`))),
+      new Set(
+        ['signs', 'disk-signs', 'setting-signs'].flatMap((file) =>
+          namesIn(`scenarios/apps/real-servers/${file}.ts`),
+        ),
+      ),
     );
   });
 
