@@ -238,6 +238,15 @@ const otherImage = ({ before, after }: Change): readonly string[] =>
     ? ['the new image, because a tag tells no release; give --release and --to-release']
     : [];
 
+/** A server that differs in one of these accepts what the others cannot read, or drops them too soon. */
+const AGREED = [
+  'juteMaxBuffer',
+  'extendedTypesEnabled',
+  'tickTime',
+  'skipACL',
+  'localSessionsEnabled',
+] as const;
+
 /** In the runs, all old servers are alike, and so are all that get a new definition. The others stay as they were. */
 function unequalServers(change: Change): readonly string[] {
   const { before, after } = change;
@@ -249,6 +258,9 @@ function unequalServers(change: Change): readonly string[] {
     haveSameSettings(fileOf(version, sid), model.files[0]);
   const differs = (version: Version): boolean =>
     version.warnings.some(({ cause }) => cause === 'membersDiffer') ||
+    version.files.some(({ config }) =>
+      AGREED.some((name) => config[name] !== version.files[0].config[name]),
+    ) ||
     (version === after && sidsOf(after.ensemble).some(stays)
       ? !sidsOf(after.ensemble).every((sid) => isLikeFirst(after, sid, stays(sid) ? before : after))
       : new Set(serversOf(version).map(({ release }) => release)).size > 1 ||

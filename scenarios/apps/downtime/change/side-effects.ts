@@ -222,6 +222,10 @@ const TIMEOUTS: readonly (readonly [what: string, msOf: (config: EnsembleConfig)
   ['a server may be silent (syncLimit)', ({ syncLimit, tickTime }) => syncLimit * tickTime],
   ['a server may take to synchronize (initLimit)', ({ initLimit, tickTime }) => initLimit * tickTime],
   ['a client may be silent (maxSessionTimeout)', ({ maxSessionTimeout }) => maxSessionTimeout],
+  [
+    'a client with a short session may be silent (minSessionTimeout)',
+    ({ minSessionTimeout }) => minSessionTimeout,
+  ],
   ['a connection for an election may take (cnxTimeout)', ({ cnxTimeout }) => cnxTimeout],
 ];
 
@@ -235,30 +239,38 @@ const shorterTimeouts = ({ before, after }: Change): readonly SideEffect[] =>
     };
   });
 
-/** The harm of these shows only under load, or after a long time. Each has the direction in which it grows. */
-const OF_LOAD = {
-  snapCount: 'lower',
-  snapSizeLimit: 'lower',
-  txnLogSizeLimit: 'lower',
-  globalOutstandingLimit: 'lower',
-  maxBatchSize: 'lower',
-  preAllocSize: 'higher',
-  commitLogCount: 'higher',
-  flushDelay: 'higher',
-  snapRetainCount: 'higher',
-} as const satisfies Partial<Record<SettingName, string>>;
+/** The harm of these shows only under load, or after a long time, if they go too far in this direction. */
+const OF_LOAD: readonly (readonly [name: NumberOfLoad, direction: 'lower' | 'higher'])[] = [
+  ['snapCount', 'lower'],
+  ['snapSizeLimit', 'lower'],
+  ['txnLogSizeLimit', 'lower'],
+  ['globalOutstandingLimit', 'lower'],
+  ['maxBatchSize', 'lower'],
+  ['globalOutstandingLimit', 'higher'],
+  ['preAllocSize', 'higher'],
+  ['commitLogCount', 'higher'],
+  ['flushDelay', 'higher'],
+  ['snapRetainCount', 'higher'],
+];
+
+type NumberOfLoad = {
+  [Name in SettingName]: EnsembleConfig[Name] extends number ? Name : never;
+}[SettingName];
 
 /** Operators tune by smaller factors. A larger one may be a slip of a unit. */
 const LARGE_STEP = 10;
 
 const largeSteps = ({ before, after }: Change): readonly SideEffect[] =>
-  (Object.keys(OF_LOAD) as (keyof typeof OF_LOAD)[]).flatMap((name) => {
-    const [old, next] = [before.config[name], after.config[name]];
-    const isLarge = OF_LOAD[name] === 'lower' ? next > 0 && next * LARGE_STEP < old : next > old * LARGE_STEP;
+  OF_LOAD.flatMap(([name, direction]) => {
+    // Without a limit, a txn log still has the size of one block.
+    const old =
+      name === 'txnLogSizeLimit' ? before.config[name] || before.config.preAllocSize : before.config[name];
+    const next = after.config[name];
+    const isLarge = direction === 'lower' ? next > 0 && next * LARGE_STEP < old : next > old * LARGE_STEP;
     if (!isLarge) return [];
     const key = zooCfgKey(definitionOf(name).inZooKeeper) ?? name;
     return {
-      text: `${key} is more than ${LARGE_STEP} times ${OF_LOAD[name]} than before, and the runs have little load.`,
+      text: `${key} is more than ${LARGE_STEP} times ${direction} than before, and the runs have little load.`,
       doubt: `the new ${key} under your load`,
     };
   });

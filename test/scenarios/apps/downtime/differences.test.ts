@@ -183,6 +183,8 @@ describe('in a manifest', () => {
     ['4Gi', '-Xms3g -Xmx2g', false],
     ['4Gi', '-Xmx3900m', false],
     ['4Gi', '-Xmx512m', false],
+    ['64Gi', '-Xmx48g', false],
+    ['1400Mi', '-Xmx1g', false],
   ])('the step from 4Gi and -Xmx1g to %s and %s is harmless: %s', (memory, heap, isHarmless) => {
     expect(gapsOf(changeOf(sized('4Gi', '-Xmx1g'), sized(memory, heap))) === '').toBe(isHarmless);
   });

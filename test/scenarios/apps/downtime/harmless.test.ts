@@ -48,6 +48,8 @@ describe('in a zoo.cfg, it is harmless to', () => {
       '',
       'snapCount=20000 preAllocSize=131072',
       'snapCount=10',
+      'txnLogSizeLimitInKb=1',
+      'globalOutstandingLimit=9000000',
       'preAllocSize=67108864',
     ],
     [
@@ -156,7 +158,8 @@ describe('for a server in Compose, it is harmless to', () => {
   const mounting = (volume: string): Fields => ({ volumes: ['data1:/data', 'log1:/datalog', volume] });
 
   onlyTheFirstIsHarmless(
-    (keys: Fields) => compose({}, (id) => (id === 1 ? keys : { ports: [`218${id}:2181`] })),
+    (keys: Fields) =>
+      `${compose({}, (id) => (id === 1 ? keys : { ports: [`218${id}:2181`] }))}volumes: { text: }`,
     [
       ['rotate its log', {}, rotated('json-file', '1'), rotated('local', '1'), rotated('syslog', '3')],
       [
@@ -172,7 +175,7 @@ describe('for a server in Compose, it is harmless to', () => {
         { mem_limit: '2g', mem_reservation: '1g' },
         { mem_limit: '2g', mem_reservation: '3g' },
       ],
-      ['get more processors', { cpus: 1 }, { cpus: 2 }, { cpus: 0.1 }, { cpus: 64 }],
+      ['get more processors', { cpus: 1 }, { cpus: 2 }, { cpus: 0.1 }, { cpus: 64 }, { cpus: '1500m' }],
       [
         'publish a free port',
         { ports: ['2181:2181'] },
@@ -186,6 +189,18 @@ describe('for a server in Compose, it is harmless to', () => {
         { ulimits: { nofile: { soft: 65_536, hard: 65_536 } } },
         { ulimits: { nofile: 64 } },
         { ulimits: { nofile: { soft: 99_000, hard: 70_000 } } },
+      ],
+      [
+        'raise its open files',
+        { ulimits: { nofile: 99_000 } },
+        { ulimits: { nofile: 200_000 } },
+        { ulimits: { nofile: 70_000 } },
+      ],
+      [
+        'keep a bound on its log',
+        rotated('json-file', '3'),
+        rotated('json-file', '5'),
+        { logging: { driver: 'json-file' } },
       ],
       ['stop more slowly', {}, { stop_grace_period: '1m30s' }, { stop_grace_period: '1s' }],
       ['gain no privileges', {}, { security_opt: ['no-new-privileges:true'] }, { cap_drop: ['ALL'] }],
@@ -203,6 +218,7 @@ describe('for a server in Compose, it is harmless to', () => {
         mounting('text:/logs:ro'),
         mounting('data2:/logs'),
         mounting('text:/conf'),
+        mounting('undeclared:/logs'),
       ],
     ],
   );
@@ -228,6 +244,11 @@ describe('if only some servers in Compose change', () => {
   });
 
   it.each([
+    [
+      'differ in what they can read',
+      compose(),
+      compose().replace('ZOO_MY_ID: 3', '$&\n      JVMFLAGS: -Djute.maxbuffer=9999999'),
+    ],
     ['were not alike before', withImages(NEWER), withImages(NEWER, NEWER)],
     ['change in two ways', withImages(), withImages(NEWER, { image: 'zookeeper:3.8.1' })],
   ])('it is named that they %s', (_, before, after) => {
@@ -261,7 +282,9 @@ describe('beside the servers in Compose, it is harmless to', () => {
       client('ZK=zk1,zk2'),
       client('ZK=zk1,zk2', 'A=b'),
       client('ZK=zk9'),
+      app({ environment: ['ZK=zk1,zk2'], networks: ['back'] }),
     ],
+    ['keep a proxy', app({ ports: ['9:2181'] }), app({ ports: ['9:2181'], restart: 'always' }), {}],
   ]);
 
   it('change a health check only if no service waits for it', () => {
@@ -379,6 +402,9 @@ describe('beside the pods, it is harmless to', () => {
   const beside = (...others: Fields[]): Changes => ({ others: [BUDGET, ...others] });
   const service = (name: string, spec: Fields = {}): Changes =>
     beside(objectOf('Service', name, { spec: { selector: { app: 'zk' }, ports: [CLIENT], ...spec } }));
+  const settings = (data: Fields): Changes => beside(objectOf('ConfigMap', 'of-app', { data }));
+  const labelled = (kind: string, labels: Fields): Changes =>
+    beside({ apiVersion: 'v1', kind, metadata: { name: 'own', labels }, spec: { selector: { app: 'zk' } } });
   const deployment = (app: string, spec: Fields = {}): Changes =>
     beside(
       objectOf('Deployment', 'web', {
@@ -422,6 +448,25 @@ describe('beside the pods, it is harmless to', () => {
       { service: { publishNotReadyAddresses: false }, container: { readinessProbe: undefined } },
       { container: { readinessProbe: undefined } },
       { service: { clusterIP: undefined } },
+    ],
+    [
+      'change a ConfigMap that keeps its servers',
+      settings({ ZK: 'peers' }),
+      settings({ ZK: 'peers', A: 'b' }),
+      settings({ ZK: 'typo' }),
+      {},
+    ],
+    [
+      'label a Service',
+      labelled('Service', {}),
+      labelled('Service', { team: 'a' }),
+      labelled('Service', { 'service.kubernetes.io/service-proxy-name': 'a' }),
+    ],
+    [
+      'keep the labels of a Namespace',
+      labelled('Namespace', {}),
+      labelled('Namespace', {}),
+      labelled('Namespace', { 'istio-injection': 'enabled' }),
     ],
     [
       'add other pods',

@@ -1,4 +1,5 @@
 /** The fields of a Compose file that are known to be harmless. Each judge accepts only values that Docker does. */
+import { groupBy } from '../../../../../sim/kernel/get-or-add.ts';
 import { isIn, normalPath } from '../../../../format/deployment/container.ts';
 import type { Value } from '../../../../format/deployment/value.ts';
 import { serversOf } from '../change.ts';
@@ -15,6 +16,7 @@ const restartsMore: Judge = (field) =>
 const rotatesLog: Judge = (field) => {
   const logging = field.owner.next?.get('logging');
   if (!isAt(field, 'service', /^logging\./) || logging === undefined) return false;
+  if (field.next === undefined) return false;
   const driver = logging.get('driver').text;
   const options = {
     'max-size': /^[1-9]\d*[kmg]b?$/i,
@@ -28,11 +30,12 @@ const rotatesLog: Judge = (field) => {
   );
 };
 
-/** A health check kills nothing, unless a swarm runs the file. But another service may wait for its result. */
+/** A health check kills nothing, unless a swarm runs the file. But another service may wait for it, or act on it. */
 const isUnusedCheck: Judge = (field, { siblings }) => {
   const { next, key = '' } = field.owner;
   const awaits = (service: Value): boolean =>
-    service.get('depends_on').entries.get(key)?.get('condition').text === 'service_healthy';
+    service.get('depends_on').entries.get(key)?.get('condition').text === 'service_healthy' ||
+    service.canonical.includes('docker.sock');
   const TIME = /^(\d+(ms|s|m))+$/;
   const keys = { test: true, interval: TIME, timeout: TIME, start_period: TIME, retries: /^\d+$/ } as const;
   return (
@@ -68,7 +71,11 @@ const isOfRuntime: Judge = (field) => {
   if (path === 'security_opt')
     return onlyGets(field, path, ({ text }) => /^no-new-privileges([:=]true)?$/.test(text));
   if (/^ulimits\.nofile(\.|$)/.test(path))
-    return owner.next !== undefined && hasEnoughFiles(owner.next.get('ulimits.nofile'));
+    return (
+      owner.next !== undefined &&
+      hasEnoughFiles(owner.next.get('ulimits.nofile')) &&
+      Number(next?.text) >= Number(old?.text ?? 0)
+    );
   return /^(init=true|pull_policy=(missing|if_not_present))$/.test(`${path}=${next?.text}`);
 };
 
@@ -81,32 +88,47 @@ function publishedOf(port: Value): string | undefined {
   return found === null ? undefined : (found[1] ?? '');
 }
 
-function hasOwnPort(port: Value, { siblings }: Context): boolean {
-  const all = siblings.flatMap((service) => service.get('ports').items).map(publishedOf);
-  const own = publishedOf(port);
-  return own === '' || (!all.includes(undefined) && all.filter((one) => one === own).length === 1);
+function areOwnPorts(ports: readonly Value[], { siblings }: Context): boolean {
+  const all = groupBy(
+    siblings.flatMap((service) => service.get('ports').items),
+    publishedOf,
+  );
+  return ports
+    .map(publishedOf)
+    .every((own) => own === '' || (!all.has(undefined) && all.get(own)?.length === 1));
 }
 
 const publishesMore: Judge = (field, context) =>
   isAt(field, 'service', /^ports$/) &&
-  onlyGets(field, 'ports', (port) => hasOwnPort(port, context)) &&
+  onlyGets(field, 'ports', () => true) &&
+  areOwnPorts(field.next?.items ?? [], context) &&
   'The runs assume that the newly published ports are free on the machine. Otherwise a container does not start.';
 
+const haveOwnNames = (services: readonly Value[]): boolean =>
+  areDistinct(services.map((service) => service.get('container_name').text).filter(Boolean));
+
 /** A further name leads to a container, and no other service may have it. */
-const getsName: Judge = (field, { siblings, after }) =>
+const getsName: Judge = (field, { siblings, after, project }) =>
   isAt(field, 'service', /^container_name$/) &&
   field.old === undefined &&
   /^[a-z\d][\w.-]+$/i.test(field.next?.text ?? '') &&
-  areDistinct(siblings.map((service) => service.get('container_name').text).filter(Boolean)) &&
+  haveOwnNames(siblings) &&
+  (field.next?.text === field.owner.key ||
+    project?.get('services').entries.has(field.next?.text ?? '') === false) &&
   serversOf(after).filter(({ container }) => container.hosts.includes(field.next?.text ?? '')).length <= 1;
 
 /** A named volume for the text logs gets the owner of the image's folder. */
-const mountsLogs: Judge = (field, { after }) => {
+const mountsLogs: Judge = (field, { after, project }) => {
   const mounts = serversOf(after).flatMap(({ container }) => container.mounts);
   const isForLogs = ({ text }: Value): boolean => {
     const [source = '', path = '', ...mode] = text.split(':');
     const isOwn = mounts.filter(({ shared }) => shared === source).length === 1;
-    return /^\w[\w.-]*$/.test(source) && SCRATCH_FOLDER.test(path) && mode.length === 0 && isOwn;
+    return (
+      project?.get('volumes').entries.has(source) === true &&
+      SCRATCH_FOLDER.test(path) &&
+      mode.length === 0 &&
+      isOwn
+    );
   };
   return isAt(field, 'service', /^volumes$/) && onlyGets(field, 'volumes', isForLogs);
 };
@@ -135,14 +157,15 @@ function leavesServersAlone(service: Value, context: Context): boolean {
   return (
     [...service.entries.keys()].every((key) => NEIGHBOUR_KEYS.has(key)) &&
     !ACTS_ON_SERVERS.test(service.canonical) &&
+    haveOwnNames(context.siblings) &&
     [...service.get('networks').entries.values()].every(({ entries }) => entries.size === 0) &&
     !names.some((name) => isNamedByServers(name, context) || name.includes('$')) &&
-    service.get('ports').items.every((port) => hasOwnPort(port, context)) &&
+    areOwnPorts(service.get('ports').items, context) &&
     !service.get('volumes').items.some((volume) => writesToServer(volume, context))
   );
 }
 
-/** A client whose list of servers changes may no longer find them. */
+/** A client may no longer find the servers if its list or its networks change, or if a proxy goes. */
 const isOtherService: Judge = (field, context) => {
   const { old, next, key = '' } = field.owner;
   if (field.of !== 'neighbour' || isNamedByServers(key, context)) return false;
@@ -150,8 +173,11 @@ const isOtherService: Judge = (field, context) => {
     .flatMap(serversOf)
     .some(({ container }) => container.name === key);
   if (isServer || (old && ACTS_ON_SERVERS.test(old.canonical))) return false;
+  if (field.path.startsWith('networks') && next && namesServer(old, context)) return false;
   const isHarmless =
-    next === undefined || (leavesServersAlone(next, context) && !losesServers(field, context));
+    next === undefined
+      ? !namesServer(old?.get('ports'), context)
+      : leavesServersAlone(next, context) && !losesServers(field, context);
   return isHarmless && notRun(key);
 };
 

@@ -1,6 +1,6 @@
 /** The judges of changed fields that the runs have, or that only describe something. */
 import { type Change, serversOf } from '../change.ts';
-import { isAt, type Judge } from './field.ts';
+import { isAt, type Judge, PLAIN_KEY } from './field.ts';
 
 const warnsOf = ({ after }: Change, wanted: string): boolean =>
   after.warnings.some(({ cause }) => cause === wanted);
@@ -59,16 +59,15 @@ const isBookkeeping: Judge = (field) =>
   isAt(field, 'project', /^(version$|x-|volumes\.[^.]*$)/) ||
   isAt(field, 'service', /^((labels|annotations)(\.|$)|x-)/);
 
-/** A key without a prefix is private to the user, and no controller changes a pod for one of these prefixes. */
-const PLAIN_KEY =
-  /^((checksum|prometheus\.io|(app|kubectl)\.kubernetes\.io|(meta\.)?helm\.sh)\/.*|kubernetes\.io\/change-cause|[^/]*)$/;
-
-/** A selector that the file lacks may need the old value of a label, unless that changes with each release. */
-const isOnlyDescription: Judge = ({ of, path, old }, { selectors }) => {
+/**
+ * A selector that the file lacks may need the old value of a label, unless that changes with each release. The
+ * labels of a Namespace decide which pods are admitted, and which get a sidecar.
+ */
+const isOnlyDescription: Judge = ({ of, path, old, owner }, { selectors }) => {
   const [, ofPods, kind, key] = /^(spec\.template\.)?metadata\.(labels|annotations)\.(.+)/.exec(path) ?? [];
-  if (key === undefined) return false;
-  if (ofPods === undefined) return kind === 'labels' || PLAIN_KEY.test(key);
-  if (of !== 'workload' || !PLAIN_KEY.test(key)) return false;
+  if (key === undefined || !PLAIN_KEY.test(key)) return false;
+  if (ofPods === undefined) return owner.next?.get('kind').text !== 'Namespace';
+  if (of !== 'workload') return false;
   const isSelected = selectors.includes(JSON.stringify(key));
   return kind === 'annotations' || (!isSelected && (old === undefined || /(^|\/)(chart|version)$/.test(key)));
 };

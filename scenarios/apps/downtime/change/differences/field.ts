@@ -26,6 +26,8 @@ export interface Field {
 export interface Context extends Change {
   /** The objects of the new manifest, or the services of the new Compose file. */
   readonly siblings: readonly Value[];
+  /** The first document of the new file, which for Compose is the whole project. */
+  readonly project: Value | undefined;
   /** The text of all label selectors of the new file. */
   readonly selectors: string;
 }
@@ -42,12 +44,14 @@ export const fits = (value: Value, keys: Keys): boolean =>
 /** Whether the list at this path keeps all its items, and gets only harmless ones. */
 export function onlyGets({ owner }: Field, path: string, isHarmless: (item: Value) => boolean): boolean {
   const [olds = [], nexts = []] = [owner.old, owner.next].map((one) => one?.get(path).items);
-  const isAmong = (items: readonly Value[]) => (item: Value) =>
-    items.some(({ canonical }) => canonical === item.canonical);
+  const [had, has] = [
+    new Set(olds.map(({ canonical }) => canonical)),
+    new Set(nexts.map(({ canonical }) => canonical)),
+  ];
   return (
     owner.next?.get(path).isList === true &&
-    olds.every(isAmong(nexts)) &&
-    nexts.every((item) => isAmong(olds)(item) || isHarmless(item))
+    olds.every(({ canonical }) => has.has(canonical)) &&
+    nexts.every((item) => had.has(item.canonical) || isHarmless(item))
   );
 }
 
@@ -58,3 +62,7 @@ export const SCRATCH_FOLDER = /^\/(tmp|logs|var\/log\/(kafka|zookeeper)|opt\/bit
 
 /** A server also starts if such a file has a mistake. */
 export const LOG_SETTINGS = /\/(logback\.xml|log4j\.properties)$/;
+
+/** A key without a prefix is private to the user, and no controller changes a pod for one of these prefixes. */
+export const PLAIN_KEY =
+  /^((checksum|prometheus\.io|(app|kubectl)\.kubernetes\.io|(meta\.)?helm\.sh)\/.*|kubernetes\.io\/change-cause|[^/]*)$/;

@@ -10,7 +10,13 @@ import { OBJECT_JUDGES } from './object-judges.ts';
 import { POD_JUDGES } from './pod-judges.ts';
 import { RESOURCE_JUDGES } from './resources.ts';
 
-const JUDGES = [...FIELD_JUDGES, ...RESOURCE_JUDGES, ...POD_JUDGES, ...OBJECT_JUDGES, ...COMPOSE_JUDGES];
+const OF_HARMLESS = [...RESOURCE_JUDGES, ...POD_JUDGES, ...OBJECT_JUDGES, ...COMPOSE_JUDGES];
+
+/** These judges read the whole object or file for each field. Beyond the limits, a change is no everyday one. */
+const MOST = { fields: 200, charactersOfOwner: 32_000 };
+
+const hasSmallOwner = ({ owner: { old, next } }: Field): boolean =>
+  [old, next].every((one) => (one?.canonical.length ?? 0) <= MOST.charactersOfOwner);
 
 export function accountOfFields(change: Change): Account {
   const { before, after } = change;
@@ -23,10 +29,19 @@ export function accountOfFields(change: Change): Account {
     ? inProject(change, old.values[0], next.values[0])
     : inObjects(change, byTitle(old.values), byTitle(next.values));
   const siblings = isCompose ? [...servicesIn(next.values[0]).values()] : objectsIn(next.values);
-  const context = { ...change, siblings, selectors: siblings.flatMap(selectorsIn).join() };
+  const context = {
+    ...change,
+    siblings,
+    project: next.values[0],
+    selectors: siblings.flatMap(selectorsIn).join(),
+  };
+  const unrun = fields.filter((field) => !FIELD_JUDGES.some((judge) => judge(field, context)));
   const { left, conditions } = judged(
-    fields,
-    JUDGES.map((judge) => (field: Field) => judge(field, context)),
+    unrun,
+    OF_HARMLESS.map(
+      (judge) => (field: Field) =>
+        unrun.length <= MOST.fields && hasSmallOwner(field) && judge(field, context),
+    ),
   );
   return { open: left.map(({ name }) => name), conditions };
 }

@@ -30,7 +30,7 @@ const FLAG = /^(true|false)$/;
 
 const IN_ANY_RELEASE: Values = [
   // These only change what is logged or counted, or let the kernel probe idle connections.
-  [/^(fsync\.warningthresholdms|jvm\.pause\..+|leader\.ackLoggingFrequency)$/, /^(\d+|true|false|)$/],
+  [/^(fsync\.warningthresholdms|jvm\.pause\..+|leader\.ackLoggingFrequency)$/, /^([1-9]\d*|true|false|)$/],
   [/^(audit\.enable|(t|clientT)cpKeepAlive|(pathStats|messageTracker)\.enabled)$/, /^(\d+|true|false|)$/],
   [/^metricsProvider\.exportJvmInfo$/, FLAG],
   [/^admin\.idleTimeout$/, /^[1-9]\d{3,6}$/],

@@ -1,6 +1,8 @@
 /** Tells whether another service or workload of a file has to do with its servers. */
+import { hasLabels, isKind, labelsOf, nameOf } from '../../../../format/deployment/objects.ts';
 import type { Value } from '../../../../format/deployment/value.ts';
 import { type Change, serversOf } from '../change.ts';
+import type { Context } from './field.ts';
 
 /** Such a container may run a server, change znodes, or stop other containers. */
 export const ACTS_ON_SERVERS =
@@ -15,14 +17,21 @@ export const isNamedByServers = (name: string, { before, after }: Change): boole
     return texts.some((text) => wordsIn(text).includes(name));
   });
 
-/** Whether a value may tell a client where the servers are: it has a name of one, or their client port. */
-export function namesServer(value: Value | undefined, { before }: Change): boolean {
-  const words = wordsIn(value?.canonical ?? '');
-  return (
-    serversOf(before).some(({ container }) =>
-      container.hosts.some((host) => host !== '' && words.includes(host)),
-    ) || before.config.servers.some(({ clientPort }) => words.includes(String(clientPort)))
-  );
+/** Whether a value may tell a client where the servers are: it has a name of one or of a Service, or their port. */
+export function namesServer(value: Value | undefined, { before, siblings }: Context): boolean {
+  const words = new Set(wordsIn(value?.canonical ?? ''));
+  const servers = serversOf(before).map(({ container }) => container);
+  const leadsToServers = (object: Value): boolean =>
+    isKind(object, 'Service') &&
+    servers.some(
+      ({ pod, name }) => pod && hasLabels(object.get('spec.selector'), labelsOf(pod.workload, name)),
+    );
+  const names = [
+    ...servers.flatMap(({ hosts }) => hosts),
+    ...siblings.filter((object) => words.has(nameOf(object)) && leadsToServers(object)).map(nameOf),
+    ...before.config.servers.map(({ clientPort }) => String(clientPort)),
+  ];
+  return names.some((name) => name !== '' && words.has(name));
 }
 
 export const notRun = (name: string): string =>

@@ -62,18 +62,15 @@ function areValid(ports: readonly Value[], isOld: (port: Value) => boolean): boo
 const keepsPorts: Judge = (field, { before, after }) => {
   if (!isOfKind(field, /^Service$/) || !isAt(field, 'object', /^spec\.ports(\.|$)/)) return false;
   const [olds = [], nexts = []] = versionsOf(field).map((service) => service.get('spec.ports').items);
-  const isSame = (old: Value, next: Value): boolean =>
-    routeOf(old, before) === routeOf(next, after) &&
-    ['', next.get('name').text].includes(old.get('name').text);
-  return (
-    olds.every((old) => nexts.some((next) => isSame(old, next))) &&
-    areValid(
-      nexts,
-      (next) =>
-        olds.some((old) => isSame(old, next)) &&
-        fits(next, { ...SERVICE_PORT, nodePort: true, appProtocol: true }),
-    )
-  );
+  const oldNames = new Map(olds.map((port) => [routeOf(port, before), port.get('name').text]));
+  const isOld = (port: Value): boolean => {
+    const name = oldNames.get(routeOf(port, after));
+    return (
+      (name === '' || name === port.get('name').text) &&
+      fits(port, { ...SERVICE_PORT, nodePort: true, appProtocol: true })
+    );
+  };
+  return nexts.filter(isOld).length === olds.length && areValid(nexts, isOld);
 };
 
 /** A Service spells out a default, or gives the pods their names before they are ready. Clients use no such names. */
@@ -96,14 +93,15 @@ function setsVariable(service: Value, context: Context): boolean {
   );
 }
 
-/** Nobody can have used a new Service yet. An old one counts only if it leads to other pods. */
+/** Nobody can have used a new Service yet. An old one counts only if it leads to other pods, and to no proxy. */
 const isOtherService: Judge = (field, context) => {
   if (!isOfKind(field, /^Service$/)) return false;
   const services = versionsOf(field);
   if (services.some((one) => isNamedByServers(nameOf(one), context) || setsVariable(one, context)))
     return false;
   const { old, next } = field.owner;
-  if (old !== undefined || next === undefined) return services.every((one) => !selectsServer(one, context));
+  if (old !== undefined || next === undefined)
+    return services.every((one) => !selectsServer(one, context) && !namesServer(one.get('spec'), context));
   const keys = {
     selector: true,
     ports: true,
@@ -126,6 +124,8 @@ const isUnusedByServers: Judge = (field, context) => {
   if (isNew && isOfKind(field, /^(ServiceAccount|PriorityClass)$/))
     return !isTrue(field.next?.get('globalDefault'));
   if (!isOfKind(field, /^(ConfigMap|Secret)$/)) return false;
+  // A client may get its list of servers from it, and the values of a Secret are not read.
+  if (namesServer(field.old, context) || (field.old && isOfKind(field, /^Secret$/))) return false;
   const names = versionsOf(field).map((object) => JSON.stringify(nameOf(object)));
   const isUsed = (name: string) => (server: Server) =>
     server.container.pod?.workload.canonical.includes(name) ?? true;
@@ -153,11 +153,7 @@ function passesForServer(workload: Value, context: Context): boolean {
 }
 
 const isOtherWorkload: Judge = (field, context) => {
-  if (
-    !isOfKind(field, /^(Deployment|StatefulSet)$/) ||
-    (field.path !== '' && namesServer(field.old, context))
-  )
-    return false;
+  if (!isOfKind(field, /^(Deployment|StatefulSet)$/) || namesServer(field.old, context)) return false;
   const workloads = versionsOf(field);
   const isApart = (workload: Value): boolean =>
     !isNamedByServers(nameOf(workload), context) &&

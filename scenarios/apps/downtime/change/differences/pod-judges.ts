@@ -1,5 +1,5 @@
 /** The fields of a server's pod that are known to be harmless. Each judge accepts only values that Kubernetes does. */
-import { isKind, nameOf } from '../../../../format/deployment/objects.ts';
+import { isKind, nameOf, namespaceOf } from '../../../../format/deployment/objects.ts';
 import type { Value } from '../../../../format/deployment/value.ts';
 import { serversOf } from '../change.ts';
 import {
@@ -11,6 +11,7 @@ import {
   type Judge,
   LOG_SETTINGS,
   onlyGets,
+  PLAIN_KEY,
   SCRATCH_FOLDER,
 } from './field.ts';
 import { amountOf } from './resources.ts';
@@ -25,6 +26,7 @@ const setting = (field: Field): string => `${inPod(field)}=${field.next?.text ??
 
 const DEFAULTS = [
   /^(restartPolicy=Always|dnsPolicy=ClusterFirst|schedulerName=default-scheduler|hostNetwork=false)$/,
+  /^terminationMessagePolicy=(File|FallbackToLogsOnError)$/,
   /^(terminationMessagePath=\/dev\/termination-log|\w+Probe\.httpGet\.scheme=HTTP)$/,
 ];
 const EMPTY_MEANS_NOTHING = /^(securityContext|resources|nodeSelector|affinity|tolerations)=(\{\}|\[\])$/;
@@ -41,13 +43,12 @@ const isDefault: Judge = (field) => {
   );
 };
 
-/** The report already assumes that each new pod finds its image. A missing secret for that only gives a warning. */
-const isOfKubelet: Judge = (field) =>
-  /^(imagePullPolicy=(Always|IfNotPresent)|terminationMessagePolicy=(File|FallbackToLogsOnError))$/.test(
-    setting(field),
-  ) ||
-  (/^imagePullSecrets(\.|$)/.test(inPod(field)) &&
-    onlyGets(field, `${POD}imagePullSecrets`, (item) => fits(item, { name: /^[a-z\d.-]+$/ })));
+/** A pod with a secret of its own no longer gets those of its ServiceAccount. */
+const pullsImage: Judge = (field) =>
+  ((/^imagePullPolicy=(Always|IfNotPresent)$/.test(setting(field)) && field.old?.text !== 'Never') ||
+    (/^imagePullSecrets(\.|$)/.test(inPod(field)) &&
+      onlyGets(field, `${POD}imagePullSecrets`, (item) => fits(item, { name: /^[a-z\d.-]+$/ })))) &&
+  'The runs assume that each node can pull the image with the new policy and secrets.';
 
 const USUAL_GRACE_SECONDS = 30;
 
@@ -73,14 +74,15 @@ const namesMorePorts: Judge = (field) => {
   const keyOf = (port: Value): string =>
     ['name', 'containerPort', 'hostPort', 'hostIP'].map((key) => port.get(key).text).join() +
     (port.get('protocol').text || 'TCP');
-  const isNew = (port: Value): boolean => !olds.map(keyOf).includes(keyOf(port));
+  const [had, has] = [new Set(olds.map(keyOf)), new Set(nexts.map(keyOf))];
+  const isNew = (port: Value): boolean => !had.has(keyOf(port));
   const keys = {
     name: /^(?=.*[a-z])(?!.{16})[a-z\d]+(-[a-z\d]+)*$/,
     containerPort: true,
     protocol: /^TCP$/,
   } as const;
   return (
-    olds.every((port) => nexts.map(keyOf).includes(keyOf(port))) &&
+    [...had].every((key) => has.has(key)) &&
     nexts.filter(isNew).every((port) => fits(port, keys) && isPort(port.get('containerPort'))) &&
     areDistinct(nexts.map((port) => port.get('name').text).filter(Boolean))
   );
@@ -135,11 +137,18 @@ const haveOwnUser = ({ after }: Context): boolean =>
     return /^[1-9]\d*$/.test(users.find((user) => user?.exists)?.text ?? '');
   });
 
+/** A key with an unknown prefix may ask a webhook for a sidecar. */
+const mayHaveOtherContainers = (template: Value): boolean =>
+  template.get('spec.containers').items.length > 1 ||
+  template.get('spec.initContainers').items.length > 0 ||
+  ['labels', 'annotations'].some((kind) =>
+    [...template.get(`metadata.${kind}`).entries.keys()].some((key) => !PLAIN_KEY.test(key)),
+  );
+
 /** A server needs none of these rights. Another container of its pod may need those that the pod loses. */
 const dropsRights: Judge = (field, context) => {
-  const pod = field.of === 'workload' ? field.owner.next?.get('spec.template.spec') : undefined;
-  if (pod && (pod.get('containers').items.length > 1 || pod.get('initContainers').items.length > 0))
-    return false;
+  const template = field.of === 'workload' ? field.owner.next?.get('spec.template') : undefined;
+  if (template && mayHaveOtherContainers(template)) return false;
   const UNNEEDED =
     /^(automountServiceAccountToken=false|enableServiceLinks=false|securityContext\.(allowPrivilegeEscalation=false|privileged=false|seccompProfile\.type=RuntimeDefault|fsGroupChangePolicy=OnRootMismatch))$/;
   const hasOwnScript = serversOf(context.after).some(({ container }) =>
@@ -154,8 +163,16 @@ const dropsRights: Judge = (field, context) => {
   return needsUser && haveOwnUser(context);
 };
 
-const defines = ({ siblings }: Context, kind: string, name: string | undefined): boolean =>
-  siblings.some((object) => isKind(object, kind) && nameOf(object) === name);
+const defines = ({ siblings, after }: Context, kind: string, name: string | undefined): boolean =>
+  serversOf(after).every(({ container: { pod } }) =>
+    siblings.some(
+      (object) =>
+        isKind(object, kind) &&
+        nameOf(object) === name &&
+        pod &&
+        namespaceOf(object) === namespaceOf(pod.workload),
+    ),
+  );
 
 /** No pod is created while its class or its account is missing. An old one may have had rights that the pod needs. */
 const namesOwnObject: Judge = (field, context) => {
@@ -196,7 +213,7 @@ const mountsLogs: Judge = (field, context) =>
 
 export const POD_JUDGES: readonly Judge[] = [
   isDefault,
-  isOfKubelet,
+  pullsImage,
   stopsLater,
   namesMorePorts,
   onlyWishes,

@@ -33,7 +33,8 @@ export function judgeHeap(old: Server, next: Server): Judgement {
   const [had, has] = [old.heap?.bytes, next.heap?.bytes];
   if (had === has) return true;
   if (had === undefined || has === undefined || has < had) return false;
-  return next.container.memoryLimit === undefined ? ifMachinesHave('memory', had, has) : hasRoom(next);
+  // A limit reserves nothing.
+  return (next.container.memoryLimit === undefined || hasRoom(next)) && ifMachinesHave('memory', had, has);
 }
 
 const FACTORS: Readonly<Record<string, number>> = {
@@ -62,10 +63,15 @@ function amountsOf(container: Value | undefined, resource: Resource): { limit: n
   };
 }
 
-/** Without -Xmx, the heap follows the limit, and grows with the machine if there is none. */
+/**
+ * Without -Xmx, the heap follows the limit, and grows with the machine if there is none. A lower limit
+ * must leave as much again as the heap, because it also covers the cache of the files.
+ */
 function isMemoryLimitHarmless(old: number, next: number, servers: readonly Server[]): boolean {
   if (next === Infinity && old < next) return servers.every(({ heap }) => heap !== undefined);
-  return next >= old || servers.every(hasRoom);
+  return (
+    next >= old || servers.every((server) => hasRoom(server) && next >= 2 * (server.heap?.bytes ?? Infinity))
+  );
 }
 
 /** Fewer processors, or a lower request, may starve a busy server. Kubernetes refuses a request above its limit. */
@@ -90,7 +96,7 @@ const ofService: Judge = (field, { after }) => {
   const has = (...keys: readonly string[]): boolean => keys.every((key) => owner.next?.get(key).exists);
   if (isAt(field, 'service', /^(cpus|deploy\.resources\.limits\.cpus)$/)) {
     if (has('cpus', 'deploy.resources.limits.cpus')) return false;
-    const [was, is] = [amountOf(old), amountOf(next)];
+    const [was, is] = [Number(old?.text), Number(next?.text)];
     return next === undefined || (is >= was && ifMachinesHave('cpu', was, is));
   }
   const MEMORY = /^(mem_(limit|reservation)|deploy\.resources\.(limits|reservations)\.memory)$/;
