@@ -338,12 +338,17 @@ export const UNSIMULATED_DEFECTS: readonly Behaviour[] = [
   ),
   defect(
     'ZABSIM-45',
-    'With quorum SASL, members do not log in when they call back a server that is not yet in their configuration. So a new server with a lower id than theirs never finds the leader.',
+    'With quorum SASL, members do not log in when they call back a server that is not in their configuration. So a new or removed server with a lower id than theirs never finds the leader.',
     ['3.5.4', NEWEST],
   ),
   defect(
     'ZABSIM-46',
     'A follower applies a txn before its observer master passes it on. An observer that synchronizes in between gets the txn twice, and applies it twice.',
+    ['3.6.0', NEWEST],
+  ),
+  defect(
+    'ZABSIM-47',
+    'An observer master drops an observer as too far behind if that has a txn which the last election has discarded, as a former voter may. The observer stays out.',
     ['3.6.0', NEWEST],
   ),
 ];

@@ -230,7 +230,7 @@ const FACTS: Readonly<Record<string, Facts>> = {
   },
   'ZABSIM-45': {
     signs: [
-      'A server that joins has logged in by SASL to a member with a higher id, and never finds a leader. That explains that it does not serve.',
+      'A server that is no member has logged in by SASL to one with a higher id, and has found no leader since. That explains that it does not serve.',
     ],
     workaround: 'Give a new server a higher id than all members.',
   },
@@ -239,6 +239,12 @@ const FACTS: Readonly<Record<string, Facts>> = {
       'An observer applies the last txn of its SNAP or DIFF again, which a follower has sent once more. That explains a wrong tree until its next SNAP.',
     ],
     workaround: 'Remove observerMasterPort, so that observers connect to the leader.',
+  },
+  'ZABSIM-47': {
+    signs: [
+      'An observer tells a follower a last txn of an earlier epoch that this one lacks. That explains that it does not serve.',
+    ],
+    workaround: 'Start the observer once without observerMasterPort, so that the leader sends it a SNAP.',
   },
   'ZOOKEEPER-710': { reach: 'answers', workaround: NEW_CLIENT },
   'ZOOKEEPER-1154': { workaround: NEW_DATA },
@@ -386,7 +392,7 @@ const FACTS: Readonly<Record<string, Facts>> = {
   },
   'ZOOKEEPER-4886': {
     signs: [
-      'An observer has logged in by SASL to a member with a higher id, and never finds a leader. That explains that it does not serve.',
+      'An observer has logged in by SASL to a member with a higher id, and has found no leader since. That explains that it does not serve.',
     ],
     workaround: 'Give observers higher ids than all voters.',
   },

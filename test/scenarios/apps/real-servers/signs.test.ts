@@ -515,6 +515,25 @@ describe('the sign of a defect', () => {
     },
   );
 
+  it.each([
+    [z(6), false, ['ZABSIM-47']],
+    [z(6), true, []],
+    [z(5), false, []],
+    [makeZxid(2, 1), false, []],
+  ])(
+    'explains why an observer at %i does not serve, if it has served since: %s',
+    (zxid, hasServed, defects) => {
+      const signs = new Signs(PLAN);
+      const packet = { type: 'ACKEPOCH', zxid, currentEpoch: 1 } as const;
+      signs.onEvent(0, 1, NEW_ROLE);
+      signs.onEvent(0, 2, NEW_ROLE);
+      signs.onEvent(0, 2, { type: 'serving', epoch: 2, lastZxid: z(5), digest: 0 });
+      signs.onEvent(0, 2, { type: 'delivered', from: 1, connection: 1, packet });
+      if (hasServed) signs.onEvent(0, 1, SERVING);
+      expect(signs.defectsOf({ shape: 'servers-equal/not-serving(up)', atMs: 1000 })).toEqual(defects);
+    },
+  );
+
   it('explains a failed TRUNC only if it goes to before a SNAP', () => {
     const to = (counter: number) =>
       defectsOf(
