@@ -247,7 +247,7 @@ export const EVENT_MEANINGS: { readonly [Type in TraceEventType]: Meaning<Type> 
     "Threads of a real server wait for each other's locks.",
     { threads: 'who waits for what' },
   ],
-  handshakeRefused: ['server', 'A real server refuses TLS or SASL.', { reason: 'why' }],
+  handshakeRefused: ['server', 'A real server or its Java client refuses TLS or SASL.', { reason: 'why' }],
   dataLoaded: ['server', 'It has loaded these data.'],
   logFlushed: ['server', 'An fsync of the log has ended.', { zxid: 'the last durable txn' }],
   logTruncated: ['server', 'The log on the disk was truncated.', { zxid: 'its last txn now' }],

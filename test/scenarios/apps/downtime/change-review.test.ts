@@ -19,17 +19,18 @@ describe('a difference between two files', () => {
     ['securityContext.runAsUser', { pod: { securityContext: { runAsUser: 7 } } }],
     ['args', { container: { args: ['more'] } }],
     ['the image', { container: { image: 'zookeeper:3.8.4-jre-17' } }],
-    ['the variable JVMFLAGS', variable('JVMFLAGS', '-Xmx8m')],
+    ['the size of the heap', variable('JVMFLAGS', '-Xmx8m')],
+    ['the variable JVMFLAGS', variable('JVMFLAGS', '-Xss1k')],
     ['madeUp', variable('ZOO_CFG_EXTRA', 'madeUp=1')],
-    ['admin.serverPort', variable('ZOO_CFG_EXTRA', 'admin.serverPort=9090')],
-    ['ports.client.port of the Service', { service: { ports: [{ name: 'client', port: 1 }] } }],
+    ['admin.serverPort', variable('ZOO_CFG_EXTRA', 'admin.serverPort=80')],
+    ['selector.app of the Service', { service: { selector: { app: 'other' } } }],
     ['the NetworkPolicy deny', { others: [BUDGET, objectOf('NetworkPolicy', 'deny', {})] }],
   ])('is named if no run has it: %s', (part, changes) => {
     expect(reviewOf(manifest(), manifest(changes)).notRehearsed.join()).toContain(`the change of ${part}`);
   });
 
   it.each<Changes>([
-    variable('ZOO_TICK_TIME', '1000'),
+    variable('ZOO_TICK_TIME', '3000'),
     variable('JVMFLAGS', '-Djute.maxbuffer=2000000'),
     variable('TZ', 'UTC'),
     { container: { image: 'zookeeper:3.9.3' }, set: { minReadySeconds: 9 } },

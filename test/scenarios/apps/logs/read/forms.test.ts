@@ -208,7 +208,8 @@ describe.each(FORMS)('%s', (_, write) => {
   it('has an anonymized copy with the same outage, and no name', async () => {
     const [sources, folder] = [findSources([folderWith({ log: write(LINES.toReversed()) })]), folderWith({})];
     const [copy = ''] = (await writeAnonymizedCopies(sources, folder, new AbortController())) ?? [];
-    expect(/.{0,80}acme.{0,80}/.exec(readFileSync(copy, 'utf8'))?.[0]).toBeUndefined();
+    const lines = readFileSync(copy, 'utf8').split('\n');
+    expect(lines.find((line) => line.includes('acme'))).toBeUndefined();
     expect(outagesOf(await readLogs(findSources([copy])))).toEqual(outagesOf(logsOf(LOGS)));
   });
 });
