@@ -78,8 +78,8 @@ export class SettingSigns {
   }
 
   /**
-   * No TRUNC leads into an earlier epoch, so the observer needs a SNAP. But LearnerHandler.syncFollower first passes its
-   * position to ObserverMaster.startForwarding, which takes it for too far behind.
+   * No TRUNC leads into an earlier epoch, so the observer needs a SNAP. But LearnerHandler.syncFollower first passes
+   * its position to ObserverMaster.startForwarding, which takes it for too far behind.
    */
   #onPosition(observer: Party, master: Party, zxid: Zxid): void {
     const start = this.#starts.get(master);
