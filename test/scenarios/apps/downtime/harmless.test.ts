@@ -75,7 +75,7 @@ describe('in a zoo.cfg, it is harmless to', () => {
   it.each([
     ['tickTime=3000', ''],
     ['tickTime=200', 'the shorter timeouts'],
-  ])('lengthen the tick, but %s leaves open: %j', (line, gap) => {
+  ])('lengthen the tick, but not to shorten it: %s has the gap %j', (line, gap) => {
     const gaps = gapsOf(changeOf(cfg(), cfg().replace('tickTime=2000', line)));
     expect(/the shorter timeouts/.exec(gaps)?.[0] ?? gaps).toBe(gap);
   });
@@ -414,6 +414,20 @@ describe('beside the pods, it is harmless to', () => {
       }),
     );
 
+  it('label any object but a Namespace, whose labels can add sidecars', () => {
+    const isHarmlessOn = (kind: string): boolean =>
+      isHarmless(manifest(labelled(kind, {})), manifest(labelled(kind, { 'istio-injection': 'enabled' })));
+    expect(['Service', 'Namespace'].map(isHarmlessOn)).toEqual([true, false]);
+  });
+
+  it('add up to 200 objects, beyond which all are named', () => {
+    const accounts = (length: number): string =>
+      manifest(beside(...Array.from({ length }, (_, index) => objectOf('ServiceAccount', `a${index}`, {}))));
+    const named = (length: number): number =>
+      review(changeOf(manifest(), accounts(length))).notRehearsed.length;
+    expect([200, 201].map(named)).toEqual([0, 201]);
+  });
+
   onlyTheFirstIsHarmless(manifest, [
     [
       'spell out where a port leads',
@@ -461,12 +475,6 @@ describe('beside the pods, it is harmless to', () => {
       labelled('Service', {}),
       labelled('Service', { team: 'a' }),
       labelled('Service', { 'service.kubernetes.io/service-proxy-name': 'a' }),
-    ],
-    [
-      'keep the labels of a Namespace',
-      labelled('Namespace', {}),
-      labelled('Namespace', {}),
-      labelled('Namespace', { 'istio-injection': 'enabled' }),
     ],
     [
       'add other pods',

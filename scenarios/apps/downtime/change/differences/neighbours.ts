@@ -17,18 +17,26 @@ export const isNamedByServers = (name: string, { before, after }: Change): boole
     return texts.some((text) => wordsIn(text).includes(name));
   });
 
+export const selectsServer = (service: Value, { before, after }: Change): boolean =>
+  [before, after]
+    .flatMap(serversOf)
+    .some(
+      ({ container: { pod, name } }) =>
+        pod && hasLabels(service.get('spec.selector'), labelsOf(pod.workload, name)),
+    );
+
 /** Whether a value may tell a client where the servers are: it has a name of one or of a Service, or their port. */
-export function namesServer(value: Value | undefined, { before, siblings }: Context): boolean {
+export function namesServer(value: Value | undefined, context: Context): boolean {
+  const { before, siblings } = context;
   const words = new Set(wordsIn(value?.canonical ?? ''));
   const servers = serversOf(before).map(({ container }) => container);
-  const leadsToServers = (object: Value): boolean =>
-    isKind(object, 'Service') &&
-    servers.some(
-      ({ pod, name }) => pod && hasLabels(object.get('spec.selector'), labelsOf(pod.workload, name)),
-    );
   const names = [
     ...servers.flatMap(({ hosts }) => hosts),
-    ...siblings.filter((object) => words.has(nameOf(object)) && leadsToServers(object)).map(nameOf),
+    ...siblings
+      .filter(
+        (object) => words.has(nameOf(object)) && isKind(object, 'Service') && selectsServer(object, context),
+      )
+      .map(nameOf),
     ...before.config.servers.map(({ clientPort }) => String(clientPort)),
   ];
   return names.some((name) => name !== '' && words.has(name));

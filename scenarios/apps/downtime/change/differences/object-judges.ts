@@ -12,7 +12,7 @@ import {
 import type { Value } from '../../../../format/deployment/value.ts';
 import { serversOf, type Version } from '../change.ts';
 import { areDistinct, type Context, type Field, fits, isAt, type Judge } from './field.ts';
-import { ACTS_ON_SERVERS, isNamedByServers, namesServer, notRun } from './neighbours.ts';
+import { ACTS_ON_SERVERS, isNamedByServers, namesServer, notRun, selectsServer } from './neighbours.ts';
 import { isPort } from './pod-judges.ts';
 
 const allServers = ({ before, after }: Context): readonly Server[] => [before, after].flatMap(serversOf);
@@ -22,12 +22,6 @@ const versionsOf = ({ owner }: Field): readonly Value[] =>
 
 const isOfKind = (field: Field, kinds: RegExp): boolean =>
   field.of === 'object' && versionsOf(field).every((object) => kinds.test(object.get('kind').text));
-
-const selectsServer = (service: Value, context: Context): boolean =>
-  allServers(context).some(
-    ({ container: { pod, name } }) =>
-      pod && hasLabels(service.get('spec.selector'), labelsOf(pod.workload, name)),
-  );
 
 // ------------------------------------------------------------------------------------------------ services
 
