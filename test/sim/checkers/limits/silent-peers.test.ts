@@ -102,7 +102,7 @@ describe('a real server that closes the TLS socket of a silent peer', () => {
     [ASYNC, 11_000, 0, true],
     [ASYNC, 11_000, 200_000, true],
   ])(
-    'as a learner with %s, after %i ms and a request of %i bytes, is late: %s',
+    'as a learner with %s, after %i ms and a request of %i bytes, breaks syncLimit: %s',
     (lines, ms, bytes, isLate) => {
       const body = { op: 'setData', path: '/a', data: new Uint8Array(bytes), version: -1 } as const;
       const trace = serving(IN_LOCKSTEP, lines).wait(5000).emit(FOLLOWER, from(LEADER, PING));
@@ -115,9 +115,12 @@ describe('a real server that closes the TLS socket of a silent peer', () => {
     [TLS, 0, true],
     [TLS, 200_000, false],
     [ASYNC, 200_000, true],
-  ])('as a leader with %s, after a txn of %i bytes, is late as any other: %s', (lines, bytes, isLate) => {
-    const trace = serving(IN_LOCKSTEP, lines).wait(5000).emit(LEADER, from(FOLLOWER, PING));
-    trace.propose({ ...setDataTxn('/a', 1), data: new Uint8Array(bytes) });
-    expect(stop(trace.wait(13_000), LEADER).includes('heard from no quorum')).toBe(isLate);
-  });
+  ])(
+    'as a leader with %s, after 13 s and a txn of %i bytes, breaks syncLimit: %s',
+    (lines, bytes, isLate) => {
+      const trace = serving(IN_LOCKSTEP, lines).wait(5000).emit(LEADER, from(FOLLOWER, PING));
+      trace.propose({ ...setDataTxn('/a', 1), data: new Uint8Array(bytes) });
+      expect(stop(trace.wait(13_000), LEADER).includes('heard from no quorum')).toBe(isLate);
+    },
+  );
 });

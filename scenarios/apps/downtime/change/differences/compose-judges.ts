@@ -1,4 +1,4 @@
-/** The fields of a Compose file that are known to be harmless. Each judge accepts only values that Docker does. */
+/** The fields of a Compose file that are known to be harmless. The judges do not validate a file as Compose does. */
 import { groupBy } from '../../../../../sim/kernel/get-or-add.ts';
 import { isIn, normalPath } from '../../../../format/deployment/container.ts';
 import type { Value } from '../../../../format/deployment/value.ts';
@@ -52,7 +52,7 @@ const secondsOf = (value: Value | undefined): number => {
   return 60 * Number(minutes) + Number(seconds) || NaN;
 };
 
-/** The kernel refuses more than fs.nr_open. Few servers have so many connections that they need more than the least. */
+/** Few servers need more than `least` open files. By default, the kernel refuses more than `most` (fs.nr_open). */
 const OPEN_FILES = { least: 65_535, most: 1_048_576 };
 
 function hasEnoughFiles(limit: Value): boolean {
@@ -62,7 +62,7 @@ function hasEnoughFiles(limit: Value): boolean {
   return OPEN_FILES.least <= soft && soft <= hard && hard <= OPEN_FILES.most;
 }
 
-/** The images change their user without a program that gains privileges. */
+/** `no-new-privileges` is harmless, because the known images only drop privileges when they change their user. */
 const isOfRuntime: Judge = (field) => {
   if (field.of !== 'service') return false;
   const { path, old, next, owner } = field;

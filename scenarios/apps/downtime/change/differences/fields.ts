@@ -12,7 +12,7 @@ import { RESOURCE_JUDGES } from './resources.ts';
 
 const OF_HARMLESS = [...RESOURCE_JUDGES, ...POD_JUDGES, ...OBJECT_JUDGES, ...COMPOSE_JUDGES];
 
-/** These judges read the whole object or file for each field. Beyond the limits, a change is no everyday one. */
+/** These judges read the whole object or file for each field. The limits keep that time linear. */
 const MOST = { fields: 200, charactersOfOwner: 32_000 };
 
 const hasSmallOwner = ({ owner: { old, next } }: Field): boolean =>

@@ -50,7 +50,7 @@ const hasHarmlessValue: LineJudge = (line, { before, after }) =>
   isAmong(IN_ANY_RELEASE, line) ||
   (before.release === after.release && isChanged(line) && isAmong(IN_ONE_RELEASE, line));
 
-/** The limits with their defaults. 0 is none. */
+/** The limits with their defaults. */
 const LIMITS: ReadonlyMap<string, number> = new Map([
   ['maxCnxns', 0],
   ['request_throttle_max_requests', 0],
@@ -60,7 +60,7 @@ const LIMITS: ReadonlyMap<string, number> = new Map([
   ['leader.maxConcurrentDiffSyncs', 100],
 ]);
 
-/** A server refuses or holds back less. With a default above 0, it does not take 0 for no limit. */
+/** A higher limit refuses less. 0 means no limit only for the keys whose default is 0. */
 const raisesLimit: LineJudge = (line, { before, after }) => {
   const usual = LIMITS.get(line.key);
   if (usual === undefined || before.release !== after.release) return false;

@@ -71,7 +71,10 @@ function clientSideOf(
   ];
 }
 
-/** In the runs, a server keeps its name and its client port, and all clients reach it. They do at 0.0.0.0. */
+/**
+ * In the runs, a server keeps its name and its client port, and all clients reach it. A change to the address 0.0.0.0
+ * shuts no client out.
+ */
 function otherAddresses(change: Change): readonly string[] {
   const { before, after } = change;
   const haveHosts = !isStandalone(before.config) && !isStandalone(after.config);

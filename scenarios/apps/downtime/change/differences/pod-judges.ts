@@ -1,4 +1,4 @@
-/** The fields of a server's pod that are known to be harmless. Each judge accepts only values that Kubernetes does. */
+/** The fields of a server's pod that are known to be harmless. The judges check only a part of what Kubernetes does. */
 import { isKind, nameOf, namespaceOf } from '../../../../format/deployment/objects.ts';
 import type { Value } from '../../../../format/deployment/value.ts';
 import { serversOf } from '../change.ts';
@@ -128,7 +128,7 @@ const onlyWishes: Judge = (field) =>
     ([path, isWish]) => `${inPod(field)}.`.startsWith(`${path}.`) && onlyGets(field, POD + path, isWish),
   );
 
-/** Kubernetes checks only a number, and the official image needs its capabilities if it starts as root. */
+/** `runAsNonRoot` needs a numeric user, and the official image needs its capabilities if it starts as root. */
 const haveOwnUser = ({ after }: Context): boolean =>
   serversOf(after).every(({ container: { pod } }) => {
     const users = [pod?.container, pod?.workload.get('spec.template.spec')].map((one) =>

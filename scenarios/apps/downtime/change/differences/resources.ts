@@ -65,7 +65,7 @@ function amountsOf(container: Value | undefined, resource: Resource): { limit: n
 
 /**
  * Without -Xmx, the heap follows the limit, and grows with the machine if there is none. A lower limit
- * must leave as much again as the heap, because it also covers the cache of the files.
+ * must be at least twice the heap, because it also covers the cache of the files.
  */
 function isMemoryLimitHarmless(old: number, next: number, servers: readonly Server[]): boolean {
   if (next === Infinity && old < next) return servers.every(({ heap }) => heap !== undefined);
