@@ -119,7 +119,7 @@ const withOneGenerator = {
 const withoutDescriptions = {
   name: 'without-descriptions',
   transform: {
-    filter: { id: /(scenarios.format.[\w-]+|plan.fault-kinds|protocol.settings)\.ts$/ },
+    filter: { id: /(scenarios.format.[\w-]+|catalogues.\w+-faults|protocol.settings)\.ts$/ },
     handler: (code) =>
       code.replace(/(\.describe\(|\b(?:description|real):)\s*('[^'\\\n]*'|"[^"\\\n]*")/g, "$1''"),
   },

@@ -1,6 +1,6 @@
 /** The faults of a plan as sentences, for counterexamples and for the page. The words are those of the causes. */
 import { counted, listed } from '../../sim/kernel/numbers.ts';
-import { definitionOf, type FaultKind } from '../../sim/catalogues/fault-kinds.ts';
+import { definitionOf } from '../../sim/catalogues/fault-kinds.ts';
 import type { Target } from '../../sim/catalogues/targets.ts';
 import {
   isRestart,
@@ -41,15 +41,6 @@ function lostBy(
   return sender === 'thatProcess' ? 'request' : undefined;
 }
 
-/** No cause describes these faults. */
-const CLAUSES: Partial<Record<FaultKind, (who: string) => string>> = {
-  resume: (who) => `the pause of ${who} ended`,
-  release: (who) => `the held traffic of ${who} was released`,
-  backup: (who) => `the data of ${who} was backed up`,
-  ring: (who) => `the network of ${who} became a ring`,
-  heal: () => 'all lasting faults but pauses ended',
-};
-
 /** `struck` has the names on each side of the fault, if a run has resolved its roles. */
 export function faultWords({ fault, ending }: TimelineEntry, nameOf: NameOf, struck?: string[][]): string {
   const id = 'power' in fault && fault.power === 'lost' ? 'powerLoss' : definitionOf(fault.kind).cause;
@@ -58,7 +49,8 @@ export function faultWords({ fault, ending }: TimelineEntry, nameOf: NameOf, str
   const detail =
     fault.kind === 'partition' && rest.length > 1 ? `a split into ${rest.length + 1} groups` : undefined;
   const cause = { id: id ?? 'unknown', detail, who, others: rest.length > 0 ? rest.flat() : undefined };
-  const clause = (CLAUSES[fault.kind]?.(listed(who)) ?? causeClause(cause, isPlural)) + detailOf(fault);
+  const clause =
+    (definitionOf(fault.kind).clause?.(listed(who)) ?? causeClause(cause, isPlural)) + detailOf(fault);
   const restartMs = 'restartAfterMs' in fault ? fault.restartAfterMs : undefined;
   const restart = id === 'damagedData' ? 'with a restart' : 'and restarted';
   if (restartMs !== undefined) return `${clause}, ${restart} ${timeText(restartMs)} later`;

@@ -9,7 +9,7 @@ import {
   type ZooCfgChange,
 } from '../../sim/catalogues/zoo-cfg-change.ts';
 import type { Target } from '../../sim/catalogues/targets.ts';
-import type { Fault, FaultOf } from '../../sim/plan/fault-plan.ts';
+import type { Fault, FaultOf, FaultWith } from '../../sim/plan/fault-plan.ts';
 import { fileKey } from '../../sim/kernel/quantities.ts';
 import type { WrittenEntry, WrittenSides, WrittenTarget, WrittenTargets } from './timeline.ts';
 import {
@@ -47,7 +47,7 @@ export function readFault(entry: WrittenEntry, names: Names, location: SourceLoc
   if (fault.kind === 'crash') checkCrash(fault, 'lose' in entry, location);
   if (fault.kind === 'restart') checkRestart(fault, names, location);
   if (fault.kind === 'rollout') warnOfNewerRelease(fault.release, location.at('release'));
-  if (fault.kind === 'refuse' || fault.kind === 'fullBacklog') checkPorts(fault, names, location);
+  if ('port' in fault && definitionOf(fault.kind).cause === 'closedPort') checkPorts(fault, names, location);
   if (fault.kind === 'flood' && fault.sessions && fault.port !== 'client')
     location
       .at('sessions')
@@ -202,11 +202,7 @@ function checkCrash(crash: FaultOf<'crash'>, hasLose: boolean, location: SourceL
 const hasJava = (clients: readonly Target[], { javaClients }: Names): boolean =>
   clients.some((client) => (client.kind === 'client' ? javaClients.has(client.name) : javaClients.size > 0));
 
-function checkPorts(
-  { kind, target, port }: FaultOf<'refuse' | 'fullBacklog'>,
-  names: Names,
-  location: SourceLocation,
-): void {
+function checkPorts({ kind, target, port }: FaultWith<'port'>, names: Names, location: SourceLocation): void {
   const clients = target.filter(isOfClients);
   if (clients.some((client) => !hasJava([client], names)))
     location.at(kind).problem('only servers and Java clients have ports', 'a server or a Java client');

@@ -192,7 +192,7 @@ function checkProcessStates(
 }
 
 const changesState = ({ kind }: Fault): boolean =>
-  ['crash', 'deletePod', 'restart'].includes(kind) || mayExit(kind);
+  definitionOf(kind).effect === 'kills' || kind === 'restart' || mayExit(kind);
 const mayExit = (kind: Fault['kind']): boolean =>
   ['mayExit', 'damagesData'].includes(definitionOf(kind).harm);
 

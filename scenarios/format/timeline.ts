@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { assert } from '../../protocol/assert.ts';
 import { MOST_SERVERS } from '../../protocol/ids.ts';
 import type { FaultDefinition } from '../../sim/catalogues/fault-definition.ts';
-import { definitionOf, FAULT_KINDS, type FaultKind } from '../../sim/catalogues/fault-kinds.ts';
+import { definitionOf, FAULT_KINDS, hasParameter, type FaultKind } from '../../sim/catalogues/fault-kinds.ts';
 import type { Ending, Fault, TimelineEntry, Trigger, When } from '../../sim/plan/fault-plan.ts';
 import { optional, withDefault } from '../../sim/catalogues/parameters.ts';
 import { FOR_EVER } from '../../sim/plan/plan-defaults.ts';
@@ -134,7 +134,7 @@ const RESTART_WITH_FILE = {
 
 /** Whether a fault of this kind stops its targets, so that it ends when they start again. */
 const stops = (kind: FaultKind): boolean =>
-  kind === 'restart' || (kind !== 'rollout' && definitionOf(kind).parameters?.restartAfterMs !== undefined);
+  kind === 'restart' || (kind !== 'rollout' && hasParameter(kind, 'restartAfterMs'));
 
 /** An entry with a fault of this kind, whose key names the targets: `crash: leader`. */
 function faultSchema(kind: FaultKind): z.ZodObject<Timing, z.core.$strict> {
@@ -145,7 +145,7 @@ function faultSchema(kind: FaultKind): z.ZodObject<Timing, z.core.$strict> {
     // `disconnect: zk1` is refused, because people also mean `isolate` by it.
     [kind]: kind === 'disconnect' ? sides : TARGET_SCHEMAS[targetKind],
     ...parameterKeys(parameters),
-    ...((kind === 'restart' || kind === 'rollout') && RESTART_WITH_FILE),
+    ...(hasParameter(kind, 'settings') && RESTART_WITH_FILE),
   };
   return z.strictObject(shape as Timing).describe(description);
 }

@@ -4,7 +4,7 @@ import type { Party } from '../../sim/trace/party.ts';
 import { FAULT_KINDS } from '../../sim/catalogues/fault-kinds.ts';
 import type { Micros } from '../../sim/kernel/time.ts';
 import { isResult, outcomeOfAnswer } from '../../sim/trace/answers.ts';
-import { SINGLE_FAULTS } from './generator/faults.ts';
+import { DRAWN_KINDS } from './generator/faults.ts';
 import type { EventOf, TraceEvent, TraceEventType, TraceSink } from '../../sim/trace/trace-events.ts';
 
 /** An event shows the situation if it has this type and `holds`. */
@@ -80,9 +80,7 @@ export const SITUATION_NAMES: readonly string[] = [
 
 /** No plan is drawn with these faults, so they may stay at zero. */
 export const NEVER_DRAWN: ReadonlySet<string> = new Set(
-  FAULT_KINDS.filter((kind) => !SINGLE_FAULTS.some((drawn) => drawn === kind)).map(
-    (kind) => `fault: ${kind}`,
-  ),
+  FAULT_KINDS.filter((kind) => !DRAWN_KINDS.includes(kind)).map((kind) => `fault: ${kind}`),
 );
 
 type Test = readonly [name: string, holds: (event: never) => boolean];

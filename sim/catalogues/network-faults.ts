@@ -1,5 +1,6 @@
 /** The faults of the network in the catalogue of faults, `fault-kinds.ts`. */
-import { AS_SIMULATED, type Definition } from './fault-definition.ts';
+import { ALL_SERVERS } from './fault-choices.ts';
+import { AS_SIMULATED, defineFault } from './fault-definition.ts';
 import { change, required, withDefault } from './parameters.ts';
 
 const oneWay = withDefault(
@@ -7,91 +8,164 @@ const oneWay = withDefault(
   false,
   'Only the direction from the first side to the second is affected.',
 );
-const port = withDefault(['election', 'quorum', 'client', 'all'], 'all');
+const PORTS = ['election', 'quorum', 'client', 'all'] as const;
+const port = withDefault(PORTS, 'all');
 
 export const NETWORK_FAULTS = {
-  partition: {
+  partition: defineFault({
     description: 'Nothing passes between groups. With `oneWay` only what the first group sends is stopped.',
     real: AS_SIMULATED,
     cause: 'partition',
     targetKind: 'groups',
+    actsOn: 'network',
+    effect: 'cuts',
     lasts: 'always',
     harm: 'disables',
+    stopsServers: false,
     parameters: { oneWay: withDefault('flag', false) },
-  },
-  bridge: {
+    weight: 3,
+    draw: ({ random, serversOrClient }) => ({
+      groups: [serversOrClient(), [{ kind: 'rest' } as const]],
+      oneWay: random.chance(0.35),
+    }),
+    example: { fault: '[zk1, rest]', parameters: { oneWay: 'true' } },
+  }),
+  bridge: defineFault({
     description:
       'The other servers fall into two halves that cannot reach each other; the target reaches both.',
     real: AS_SIMULATED,
     cause: 'partition',
     targetKind: 'servers',
+    actsOn: 'network',
+    effect: 'cuts',
     lasts: 'always',
     harm: 'disables',
-  },
-  ring: {
+    stopsServers: false,
+    weight: 1,
+    draw: ({ random }) => ({ target: [{ kind: random.oneOf(['leader', 'anyServer']) }] }),
+    example: { fault: 'zk1' },
+  }),
+  ring: defineFault({
     description: 'In the order of their numbers, each target hears only the one before and the one after it.',
     real: AS_SIMULATED,
     cause: 'partition',
+    clause: (who) => `the network of ${who} became a ring`,
     targetKind: 'servers',
+    actsOn: 'network',
+    effect: 'cuts',
     lasts: 'always',
     harm: 'disables',
-  },
-  isolate: {
+    stopsServers: false,
+    weight: 1,
+    draw: () => ({ target: ALL_SERVERS }),
+    example: { fault: 'all' },
+  }),
+  isolate: defineFault({
     description: 'Each target is cut off from every other server and client.',
     real: AS_SIMULATED,
     cause: 'isolate',
     targetKind: 'processes',
+    actsOn: 'network',
+    effect: 'cuts',
     lasts: 'always',
     harm: 'disables',
-  },
-  flap: {
+    stopsServers: true,
+    weight: 3,
+    draw: ({ serversOrClient }) => ({ target: serversOrClient() }),
+    example: { fault: 'zk1' },
+  }),
+  flap: defineFault({
     description: 'Links are cut and restored in turn.',
     real: AS_SIMULATED,
     cause: 'partition',
     targetKind: 'links',
+    actsOn: 'network',
+    effect: 'slows',
     lasts: 'always',
     harm: 'disables',
+    stopsServers: false,
     parameters: { downMs: required('timeAboveZero'), upMs: required('timeAboveZero') },
-  },
-  hold: {
+    weight: 1,
+    draw: ({ random, tickTime, twoSides }) => ({
+      downMs: random.ms(20, 4 * tickTime),
+      upMs: random.ms(20, 4 * tickTime),
+      between: twoSides(),
+    }),
+    example: { fault: '[zk1, zk4], down: 130ms, up: 400ms', parameters: { downMs: '2s', upMs: '2s' } },
+  }),
+  hold: defineFault({
     description: 'Packets on these links are held back and arrive all at once when the fault ends.',
     real: AS_SIMULATED,
     cause: 'heldPackets',
     targetKind: 'links',
+    actsOn: 'network',
+    effect: 'suspends',
     lasts: 'always',
     harm: 'disables',
+    stopsServers: false,
     parameters: { oneWay },
-  },
-  release: {
+    weight: 2,
+    draw: ({ random, twoSides }) => ({ between: twoSides(), oneWay: random.chance(0.4) }),
+    example: { fault: '[zk1, zk4]', parameters: { oneWay: 'true' } },
+  }),
+  release: defineFault({
     description: 'Ends a `hold` of these links.',
     real: AS_SIMULATED,
     cause: undefined,
+    clause: (who) => `the held traffic of ${who} was released`,
     targetKind: 'links',
+    actsOn: 'network',
+    effect: 'repairs',
+    lasts: 'never',
+    harm: 'none',
+    stopsServers: false,
     needsEarlier: 'hold',
-  },
-  clog: {
+    weight: 1,
+    draw: () => ({ between: [ALL_SERVERS, ALL_SERVERS] as const }),
+    example: { fault: '[zk1, zk4]', with: ['at: 2900ms, hold: [zk1, zk4]'] },
+  }),
+  clog: defineFault({
     description: 'Holds every link from and to each target.',
     real: AS_SIMULATED,
     cause: 'heldPackets',
     targetKind: 'processes',
+    actsOn: 'network',
+    effect: 'suspends',
     lasts: 'always',
     harm: 'disables',
-  },
-  swizzle: {
+    stopsServers: true,
+    weight: 2,
+    draw: ({ serversOrClient }) => ({ target: serversOrClient() }),
+    example: { fault: 'zk1' },
+  }),
+  swizzle: defineFault({
     description: 'Clogs the targets one by one and, when it ends, frees them in another order.',
     real: AS_SIMULATED,
     cause: 'heldPackets',
     targetKind: 'processes',
+    actsOn: 'network',
+    effect: 'slows',
     lasts: 'always',
     harm: 'disables',
+    stopsServers: false,
     parameters: { withinMs: required('time', 'The time between the first target and the last.') },
-  },
-  link: {
+    weight: 1,
+    draw: ({ random, tickTime, servers }) => ({
+      withinMs: random.ms(50, 3 * tickTime),
+      target: random.chance(0.5) ? ALL_SERVERS : servers(),
+    }),
+    example: { fault: '[zk1, zk2], within: 100ms', parameters: { withinMs: '1s' } },
+  }),
+  link: defineFault({
     description: 'Changes the quality of links. What is absent stays as it was.',
     real: AS_SIMULATED,
     cause: 'slowLink',
     targetKind: 'links',
+    actsOn: 'network',
+    effect: 'slows',
     lasts: 'always',
+    harm: 'none',
+    stopsServers: false,
     parameters: {
       oneWay,
       latency: change('distribution', 'The time of a packet, one way.'),
@@ -100,32 +174,77 @@ export const NETWORK_FAULTS = {
       bursts: change('bursts'),
       bandwidth: change('rate', 'The rate of the link, which its connections share.'),
     },
-  },
-  disconnect: {
+    weight: 2,
+    draw: ({ random, tickTime, twoSides }) => ({
+      between: twoSides(),
+      oneWay: random.chance(0.3),
+      ...random.oneOf([
+        { latency: { kind: 'uniform', minMs: 1, maxMs: random.ms(5, tickTime) } },
+        { jitter: { kind: 'exponential', minMs: 0, meanMs: random.ms(2, 200) } },
+        { loss: random.oneOf([0.02, 0.1, 0.3, 0.7]) },
+        { bursts: { everyMs: 2 * tickTime, forMs: random.ms(20, tickTime), loss: 1 } },
+        { bandwidth: random.ms(2_000, 500_000) },
+      ]),
+    }),
+    example: {
+      fault: '[zk1, zk4], latency: 5ms',
+      parameters: {
+        oneWay: 'true',
+        latency: '9ms',
+        jitter: '5ms',
+        loss: '30%',
+        bursts: '{ every: 300ms, for: 200ms, loss: 90% }',
+        bandwidth: '10KiB/s',
+      },
+    },
+  }),
+  disconnect: defineFault({
     description:
       'Resets the connections between two sides. The side that gets no reset keeps a half-open connection.',
     real: AS_SIMULATED,
     cause: 'brokenConnection',
     targetKind: 'links',
+    actsOn: 'network',
+    effect: 'cuts',
     lasts: 'sometimes',
+    harm: 'none',
+    stopsServers: false,
     parameters: { told: withDefault(['both', 'first', 'nobody'], 'both', 'Who gets a reset.') },
-  },
-  refuse: {
+    weight: 3,
+    draw: ({ random, twoSides }) => ({
+      told: random.oneOf(['both', 'both', 'first', 'nobody']),
+      between: twoSides(),
+    }),
+    example: { fault: '[zk1, zk4]', parameters: { told: 'nobody' } },
+  }),
+  refuse: defineFault({
     description: 'New connections to the target are refused.',
     real: AS_SIMULATED,
     cause: 'closedPort',
     targetKind: 'processes',
+    actsOn: 'network',
+    effect: 'cuts',
     lasts: 'always',
     harm: 'disables',
+    stopsServers: false,
     parameters: { port },
-  },
-  fullBacklog: {
+    weight: 1,
+    draw: ({ random, servers }) => ({ target: servers(), port: random.oneOf(PORTS) }),
+    example: { fault: 'zk1', with: ['at: 3020ms, restart: zk2'], parameters: { port: 'election' } },
+  }),
+  fullBacklog: defineFault({
     description: 'New connections to the target get no answer, as from a full backlog.',
     real: AS_SIMULATED,
     cause: 'closedPort',
     targetKind: 'processes',
+    actsOn: 'network',
+    effect: 'cuts',
     lasts: 'always',
     harm: 'disables',
+    stopsServers: false,
     parameters: { port },
-  },
-} as const satisfies Record<string, Definition>;
+    weight: 1,
+    draw: ({ random, servers }) => ({ target: servers(), port: random.oneOf(PORTS) }),
+    example: { fault: 'zk1', with: ['at: 3020ms, restart: zk2'], parameters: { port: 'election' } },
+  }),
+};

@@ -1,3 +1,4 @@
+import type { ClockFaultKind } from '../catalogues/fault-kinds.ts';
 import type { Party } from '../trace/party.ts';
 import type { FaultOf } from '../plan/fault-plan.ts';
 import { fromMs } from '../kernel/time.ts';
@@ -11,7 +12,7 @@ import {
 } from './prepared-fault.ts';
 
 /** Clocks drift, jump and freeze, independently on each server and each Java client. */
-export function clockFaults({ processes }: FaultContext): FaultHandlers<'clock'> {
+export function clockFaults({ processes }: FaultContext): FaultHandlers<ClockFaultKind> {
   const drifts = new Overlay<number>((party, ppm) => {
     processes.withClock(party)?.adjustClock((clock, now) => clock.drift(now, ppm));
   });

@@ -1,8 +1,8 @@
 import type { Target } from '../catalogues/targets.ts';
 import type { Channel } from '../../protocol/host.ts';
 import type { TraceEventType } from '../trace/trace-events.ts';
-import type { FaultCatalogue, FaultKind } from '../catalogues/fault-kinds.ts';
-import type { FieldsOf } from '../catalogues/parameters.ts';
+import { type FaultCatalogue, type FaultKind, hasParameter } from '../catalogues/fault-kinds.ts';
+import type { FaultDefinition } from '../catalogues/fault-definition.ts';
 import type { Distribution } from '../kernel/distributions.ts';
 
 export interface TimelineEntry {
@@ -59,22 +59,16 @@ export type Loss = FaultOf<'crash'>['lose'];
 
 /** A fault of this kind. Its fields follow from the catalogue. */
 export type FaultOf<Kind extends FaultKind> = {
-  readonly [One in Kind]: { readonly kind: One } & TargetFields<FaultCatalogue[One]['targetKind']> &
-    Parameters<FaultCatalogue[One]>;
+  readonly [One in Kind]: { readonly kind: One } & FieldsOf<FaultCatalogue[One]>;
 }[Kind];
 export type Fault = FaultOf<FaultKind>;
 
-type TargetFields<What> = What extends 'everything'
-  ? unknown
-  : What extends 'links'
-    ? { readonly between: readonly [readonly Target[], readonly Target[]] }
-    : What extends 'groups'
-      ? { readonly groups: readonly (readonly Target[])[] }
-      : { readonly target: readonly Target[] };
+type FieldsOf<Definition> = Definition extends FaultDefinition<infer Fields> ? Fields : never;
 
-type Parameters<Definition> = Definition extends { readonly parameters: infer Parameters }
-  ? FieldsOf<Parameters>
-  : unknown;
+/** The faults that have this parameter. */
+export type FaultWith<Name extends string> = {
+  [Kind in FaultKind]: Name extends keyof FaultOf<Kind> ? FaultOf<Kind> : never;
+}[FaultKind];
 
 /** This takes the place of a fault in a run without it. */
 export const NO_FAULT: Fault = { kind: 'resume', target: [] };
@@ -87,5 +81,5 @@ export function sidesOf(fault: Fault): readonly (readonly Target[])[] {
 }
 
 /** Whether the fault can give servers another release or another zoo.cfg. */
-export const isRestart = (fault: Fault | undefined): fault is FaultOf<'restart' | 'rollout'> =>
-  fault?.kind === 'restart' || fault?.kind === 'rollout';
+export const isRestart = (fault: Fault | undefined): fault is FaultWith<'release'> =>
+  fault !== undefined && hasParameter(fault.kind, 'release');

@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { defined } from '../../protocol/assert.ts';
@@ -7,9 +6,10 @@ import type { FaultDefinition } from '../../sim/catalogues/fault-definition.ts';
 import { UNREPORTED_EVENTS } from '../../sim/plan/real-refusals.ts';
 import { definitionOf, FAULT_KINDS } from '../../sim/catalogues/fault-kinds.ts';
 import type { Parameter } from '../../sim/catalogues/parameters.ts';
+import { listed } from '../../sim/kernel/numbers.ts';
 import { fileKey } from '../../sim/kernel/quantities.ts';
 import { libraryPlan } from '../support/scenarios/library-plan.ts';
-import { code, merged, table, withTables } from '../support/manual/readme-table.ts';
+import { code, merged, table, withTables, wrapped } from '../support/manual/readme-table.ts';
 
 type Kind = (typeof FAULT_KINDS)[number];
 
@@ -89,17 +89,31 @@ const parameterRows = (kind: Kind): readonly (readonly string[])[] =>
     return [code(kind), code(key), valueText(parameter), meaning];
   });
 
+async function expectList(page: string, name: string, rows: readonly string[]): Promise<void> {
+  const expected = await withTables(page, [{ name, update: UPDATE, rows }]);
+  await expect(expected).toMatchFileSnapshot(join(process.cwd(), page));
+}
+
 describe('the library', () => {
   it.each(FAULT_KINDS)('has a scenario with the fault %s', (kind) => {
     expect(shownBy(kind).length).toBeGreaterThan(0);
   });
 });
 
-it('the manual lists the faults that set `last struck`', () => {
-  const page = readFileSync('reports/manual/scenario-format.md', 'utf8');
-  const [, list = ''] = /These faults set `last struck`:([^]*?)\n\n/.exec(page) ?? [];
-  const listed = [...list.matchAll(/`(\w+)`/g)].map(([, kind]) => kind);
-  expect(new Set(listed)).toEqual(new Set(FAULT_KINDS.filter((kind) => definitionOf(kind).harm !== 'none')));
+it(`the faults that set \`last struck\` stand in the documentation (otherwise run: ${UPDATE})`, async () => {
+  const harmful = FAULT_KINDS.filter((kind) => definitionOf(kind).harm !== 'none');
+  const sentence = `These faults set \`last struck\`: ${listed(harmful.map(code))}.`;
+  await expectList('reports/manual/scenario-format.md', 'last struck', [wrapped(sentence)]);
+});
+
+it(`the faults that are never drawn stand in the documentation (otherwise run: ${UPDATE})`, async () => {
+  const reasons = FAULT_KINDS.flatMap((kind) => {
+    const { weight } = definitionOf(kind);
+    return typeof weight === 'number'
+      ? []
+      : [wrapped(`The fuzzer never draws ${code(kind)}. ${weight.never}`)];
+  });
+  await expectList('reports/manual/fuzzing.md', 'never drawn', reasons);
 });
 
 it(`the catalogue of faults stands in the documentation (otherwise run: ${UPDATE})`, async () => {

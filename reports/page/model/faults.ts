@@ -1,3 +1,4 @@
+import { definitionOf } from '../../../sim/catalogues/fault-kinds.ts';
 import type { Party } from '../../../sim/trace/party.ts';
 import type { Lane } from './lanes.ts';
 import type { RecordedRun } from './recorded-run.ts';
@@ -23,7 +24,7 @@ export function faultSpans(run: RecordedRun, lanes: readonly Lane[]): readonly F
     const ending = endings.get(text)?.find((end) => end >= at);
     // Logs have only faults that last.
     const open = run.logs === undefined ? at : run.end;
-    const isDown = kind === 'crash' || kind === 'deletePod' || kind === 'rollout';
+    const isDown = definitionOf(kind).effect === 'kills';
     const recovery = isDown ? Math.max(at, ...targets.map((party) => restart(lanes, party, at))) : open;
     return { from: at, to: Math.min(run.end, ending ?? recovery), text, targets, ...run.faults?.[index] };
   });

@@ -1,4 +1,5 @@
 /** The causes and next steps that findings of several kinds share. */
+import { definitionOf } from '../../../sim/catalogues/fault-kinds.ts';
 import { isSecurityCause } from '../../../sim/catalogues/security-causes.ts';
 import { defined } from '../../../protocol/assert.ts';
 import { finderBy } from '../../../sim/kernel/get-or-add.ts';
@@ -33,8 +34,8 @@ export function faultsText({ result, plan }: Run, untilMs = Infinity): string {
   const faults = result.faults.filter(({ atMs, struck }) => atMs <= untilMs && struck.length > 0);
   const when = untilMs === Infinity ? 'in this run' : 'before it';
   if (faults.length === 0) return `There was no fault ${when}.`;
-  // A restart mostly ends a fault, so it is the first to be left out.
-  const harmful = faults.filter(({ kind }) => kind !== 'restart' && kind !== 'heal');
+  // What only ends another fault, as a restart mostly does, is the first to be left out.
+  const harmful = faults.filter(({ kind }) => definitionOf(kind).effect !== 'repairs');
   const clauses = mostTelling(faults.length > MOST_FAULTS && harmful.length > 0 ? harmful : faults).map(
     (fault) => `at ${duration(fault.atMs)}, ${clauseOf(fault, plan)}`,
   );

@@ -4,7 +4,7 @@
  * limit once for each fault that had a part in it. An outage that is longer still fails.
  */
 import { sum } from '../../../sim/kernel/numbers.ts';
-import { definitionOf, type FaultKind } from '../../../sim/catalogues/fault-kinds.ts';
+import { definitionOf } from '../../../sim/catalogues/fault-kinds.ts';
 import type { Fault } from '../../../sim/plan/fault-plan.ts';
 import type { Expectation, RunPlan } from '../../../sim/plan/plan.ts';
 import type { PartOutcome } from '../../../sim/trace/outcome.ts';
@@ -96,11 +96,9 @@ function* stretchesOf(period: Period, strikes: readonly Strike[]) {
   }
 }
 
-const STOPPING: readonly FaultKind[] = ['crash', 'pause', 'isolate', 'stallDisk'];
-
 /** Such a fault takes the quorum of an ensemble of any size. */
 function stopsQuorum({ fault }: Strike): boolean {
-  if (!STOPPING.includes(fault.kind)) return false;
+  if (!definitionOf(fault.kind).stopsServers) return false;
   return 'target' in fault && fault.target.some(({ kind }) => ['majority', 'allServers'].includes(kind));
 }
 
@@ -115,7 +113,7 @@ function stoppingAll(clients: readonly string[], active: readonly Strike[]): rea
 function onSeveralServers(active: readonly Strike[]): readonly Strike[] {
   const strikes = active
     .filter(({ isOfServer }) => isOfServer)
-    .filter(({ isAdded, fault }) => !isAdded || STOPPING.includes(fault.kind));
+    .filter(({ isAdded, fault }) => !isAdded || definitionOf(fault.kind).stopsServers);
   return processesOf(strikes) > 1 ? strikes : [];
 }
 

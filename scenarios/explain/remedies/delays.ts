@@ -1,5 +1,5 @@
 import type { Distribution } from '../../../sim/kernel/distributions.ts';
-import type { FaultKind } from '../../../sim/catalogues/fault-kinds.ts';
+import { definitionOf, FAULT_KINDS, type FaultKind } from '../../../sim/catalogues/fault-kinds.ts';
 import { NO_FAULT } from '../../../sim/plan/fault-plan.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import type { Delay } from '../../../sim/trace/load.ts';
@@ -8,15 +8,17 @@ import type { Delay } from '../../../sim/trace/load.ts';
 const HARDLY_ANY: Distribution = { kind: 'constant', ms: 0.1 };
 const NONE: Distribution = { kind: 'constant', ms: 0 };
 
-const FAULTS: Readonly<Record<Delay, readonly FaultKind[]>> = {
-  disks: ['slowDisk', 'stallDisk'],
-  network: ['link', 'hold', 'clog', 'swizzle', 'flap'],
-  cpu: ['slowCpu', 'pause'],
-};
+const PARTS = { disks: 'disk', network: 'network', cpu: 'process' } as const;
+
+const faultsThatCause = (delay: Delay): readonly FaultKind[] =>
+  FAULT_KINDS.filter((kind) => {
+    const { actsOn, effect } = definitionOf(kind);
+    return actsOn === PARTS[delay] && (effect === 'slows' || effect === 'suspends');
+  });
 
 /** The same plan with disks, links or CPUs that cost hardly any time, and that no fault slows down. */
 export function withoutDelay(plan: RunPlan, delay: Delay): RunPlan {
-  const { timeline } = withoutFaults(plan, FAULTS[delay]);
+  const { timeline } = withoutFaults(plan, faultsThatCause(delay));
   if (delay === 'disks') return { ...plan, timeline, disks: { fsync: HARDLY_ANY, throughput: undefined } };
   if (delay === 'cpu') return { ...plan, timeline, processes: { ...plan.processes, stage: NONE } };
   const links = { latency: HARDLY_ANY, jitter: NONE, pairOffset: NONE, loss: 0 };

@@ -1,5 +1,6 @@
 /** Short forms for the faults, triggers and endings that the generators put into timelines. */
 import type { Sid } from '../../../protocol/ids.ts';
+import { ALL_SERVERS } from '../../../sim/catalogues/fault-choices.ts';
 import type { Target } from '../../../sim/catalogues/targets.ts';
 import type { Ending, Fault, FaultOf, TimelineEntry, Trigger } from '../../../sim/plan/fault-plan.ts';
 import type { TraceEventType } from '../../../sim/trace/trace-events.ts';
@@ -7,7 +8,7 @@ import type { TraceEventType } from '../../../sim/trace/trace-events.ts';
 /** A fault with the time or event that starts it and the one that ends it. */
 export type TimedFault = Pick<TimelineEntry, 'trigger' | 'fault' | 'ending'>;
 
-export const ALL_SERVERS: readonly Target[] = [{ kind: 'allServers' }];
+export { ALL_SERVERS };
 
 export const LEADER: readonly Target[] = [{ kind: 'leader' }];
 

@@ -83,6 +83,7 @@ export function planOf(drawn: RunDraft, seed: string): RunPlan {
   const context: FaultContext = {
     durationMs,
     settings,
+    servers,
     clients,
     ...victims,
     // The name of a stream decides what is drawn, so it must not change.

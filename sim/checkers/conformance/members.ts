@@ -1,3 +1,4 @@
+import { definitionOf } from '../../catalogues/fault-kinds.ts';
 import type { Sid } from '../../../protocol/ids.ts';
 import { type ConfigurationFiles, initialConfiguration } from '../../../protocol/membership.ts';
 import type { Zxid } from '../../../protocol/zxid.ts';
@@ -62,7 +63,7 @@ export class KnownMembers extends TraceReader {
       if (zooCfg?.reconfigEnabled === !this.#isDynamic) this.#hasOtherFiles = true;
     },
     fault: (_party, { kind, struck }) => {
-      if (kind === 'fullDisk' || kind === 'failWrites') for (const party of struck) this.#doubt(party);
+      if (definitionOf(kind).effect === 'failsWrites') for (const party of struck) this.#doubt(party);
     },
     dataDamaged: (party) => this.#doubt(party),
   };

@@ -1,3 +1,4 @@
+import { definitionOf } from '../../catalogues/fault-kinds.ts';
 import { counterOf, MAX_COUNTER } from '../../../protocol/zxid.ts';
 import { fromMs, type Micros } from '../../kernel/time.ts';
 import type { Fault } from '../../plan/fault-plan.ts';
@@ -37,13 +38,8 @@ function natureOf(fault: Fault): 'visible' | 'delay' | 'other' {
       return fault.told === 'both' && fault.between[0].every(({ kind }) => CLIENTS.has(kind))
         ? 'visible'
         : 'other';
-    case 'pause':
-    case 'hold':
-    case 'clog':
-    case 'stallDisk':
-      return 'delay';
     default:
-      return 'other';
+      return definitionOf(fault.kind).effect === 'suspends' ? 'delay' : 'other';
   }
 }
 

@@ -1,3 +1,4 @@
+import { definitionOf } from '../../catalogues/fault-kinds.ts';
 import type { Sid } from '../../../protocol/ids.ts';
 import { epochOf, nextZxid, NO_TXNS, previousZxid, type Zxid } from '../../../protocol/zxid.ts';
 import { serverParty, type Party } from '../../trace/party.ts';
@@ -63,7 +64,7 @@ export class QuorumCommits extends PromiseChecker {
         this.#newestMembers.set(party, next.version);
     },
     fault: (_party, { kind, struck }) => {
-      if (kind === 'fullDisk' || kind === 'failWrites') for (const party of struck) this.#exempt.add(party);
+      if (definitionOf(kind).effect === 'failsWrites') for (const party of struck) this.#exempt.add(party);
     },
     dataDamaged: (party) => void this.#exempt.add(party),
   };

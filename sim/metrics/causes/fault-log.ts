@@ -1,5 +1,6 @@
 import type { Injection } from '../../faults/fault-runner.ts';
 import { type Micros, toMs } from '../../kernel/time.ts';
+import type { FaultDefinition } from '../../catalogues/fault-definition.ts';
 import { definitionOf } from '../../catalogues/fault-kinds.ts';
 import type { Cause } from '../../catalogues/causes.ts';
 import { isServer, type Party, type PartyNames } from '../../trace/party.ts';
@@ -10,10 +11,9 @@ interface LoggedFault {
   readonly isOfLinks: boolean;
 }
 
-/** These faults are aimed at processes, but work on their links. */
-const OF_LINKS = new Set(['ring', 'isolate', 'clog', 'swizzle', 'refuse', 'fullBacklog']);
-/** These faults are over at once, but their target is down, or has other data, for a long time afterwards. */
-const OUTLASTING = new Set(['crash', 'powerLoss', 'deletedPod', 'restart', 'rollout', 'wipe', 'damagedData']);
+/** Such a fault is over at once, but its target is down, or has other data, for a long time afterwards. */
+const isOutlasting = ({ actsOn, lasts, harm }: FaultDefinition): boolean =>
+  lasts === 'never' && (actsOn === 'process' || harm === 'damagesData');
 
 /** Tells which faults have worked on a process or on a link. */
 export class FaultLog {
@@ -51,8 +51,8 @@ export class FaultLog {
       fault: index,
     };
     this.#recent = this.#recent.filter((one) => one.injection.endedAt + this.#memory >= at);
-    if (!OUTLASTING.has(id))
-      this.#recent.push({ injection, cause, isOfLinks: sides !== undefined || OF_LINKS.has(fault.kind) });
+    if (!isOutlasting(definition))
+      this.#recent.push({ injection, cause, isOfLinks: definition.actsOn === 'network' });
     else for (const party of targets) this.#lastOutlasting.set(party, cause);
     if (definition.harm === 'damagesData') for (const party of targets) this.#lastDamage.set(party, cause);
   }

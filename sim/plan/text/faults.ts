@@ -12,11 +12,14 @@ import { timeText } from '../../kernel/quantities.ts';
  * saved to give the same run.
  */
 export const faultText = (fault: Fault, ending: Ending | undefined, nameOf: NameOf): string =>
-  flowPairs({
-    [fault.kind]: faultTargetWords(fault, nameOf),
-    ...parameterWords(definitionOf(fault.kind).parameters, { ...fault }, nameOf),
-    ...endingWords(ending, nameOf),
-  });
+  flowPairs(faultEntry(fault, ending, nameOf));
+
+/** The keys and values of that text. */
+export const faultEntry = (fault: Fault, ending: Ending | undefined, nameOf: NameOf): FlowMap => ({
+  [fault.kind]: faultTargetWords(fault, nameOf),
+  ...parameterWords(definitionOf(fault.kind).parameters, { ...fault }, nameOf),
+  ...endingWords(ending, nameOf),
+});
 
 /** The text of a fault for a generated file or a tape, where a `restart` stops nothing unless it says so. */
 export const generatedText = (fault: Fault, text: string): string =>

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import { DRAWN_KINDS } from '../../../scenarios/fuzz/generator/faults.ts';
 import { createVerifier } from '../../../protocol/quorum.ts';
 import { CLIENT_NAMES } from '../../../scenarios/fuzz/generator/clients.ts';
 import { drawSwarm } from '../../../scenarios/fuzz/swarm.ts';
-import { FAULT_KINDS } from '../../../sim/catalogues/fault-kinds.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
 
@@ -53,12 +53,7 @@ describe('The swarm', () => {
   it('draws every kind of fault in the fault model, every trigger and every ending', () => {
     const entries = PLANS.flatMap((plan) => plan.timeline);
     const kinds = new Set(entries.map(({ fault }) => fault.kind));
-    expect(FAULT_KINDS.filter((kind) => !kinds.has(kind))).toEqual([
-      'deletePod',
-      'rollout',
-      'loseLog',
-      'updateServerList',
-    ]);
+    expect(kinds).toEqual(new Set(DRAWN_KINDS));
     expect(new Set(entries.map(({ trigger }) => trigger.kind))).toEqual(
       new Set(['at', 'every', 'when', 'then']),
     );

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { loadText } from '../../../scenarios/format/loader.ts';
-import { definitionOf, FAULT_KINDS, type FaultKind } from '../../../sim/catalogues/fault-kinds.ts';
+import { definitionOf, FAULT_KINDS } from '../../../sim/catalogues/fault-kinds.ts';
 import { fileKey } from '../../../sim/kernel/quantities.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
 import type { IdleReason } from '../../../sim/trace/idle-fault.ts';
@@ -37,114 +37,11 @@ function behaviour(timeline: readonly string[], more = ''): string {
   return lines.join('\n');
 }
 
-interface Example {
-  /** The targets, and the parameters that the fault needs. */
-  readonly fault: string;
-  /** The entry without which the fault has no effect. */
-  readonly with?: string;
-  /** By parameter: values that are added to `fault`, or two that are compared with each other. */
-  readonly parameters?: Readonly<Record<string, string | readonly [string, string]>>;
-}
-
-const AGAIN = { restartAfter: '500ms' };
+/** Only probes notice a whitelist. */
 const PROBES = '{ readiness: { ask: ruok, period: 100ms } }';
-const CHANGES = {
-  release: '3.4.14',
-  members: '[zk1]',
-  observers: '[zk1]',
-  lines: '[{ name: zk1, electionPort: 4888 }]',
-  settings: '{ forceSync: false }',
-  whitelist: '[mntr]',
-};
-const SIDES = '[zk1, zk4]';
-
-const EXAMPLES: Readonly<Record<FaultKind, Example>> = {
-  crash: {
-    fault: 'zk1',
-    parameters: {
-      ...AGAIN,
-      power: 'lost',
-      lose: ['none, power: lost', 'all, power: lost'],
-      afterEffects: '5',
-      afterWrites: '5',
-      forGood: 'true',
-    },
-  },
-  deletePod: { fault: 'zk1', parameters: AGAIN },
-  restart: {
-    fault: '[zk1, any follower]',
-    with: 'at: 2s, crash: zk1',
-    parameters: { ...CHANGES, onlyIfDown: 'true' },
-  },
-  rollout: {
-    fault: '[zk4, zk1], waitFor: serving',
-    parameters: {
-      ...CHANGES,
-      ...AGAIN,
-      atOnce: '2',
-      waitFor: 'nothing',
-      minReady: '300ms',
-      leaderLast: 'true',
-      probes: PROBES,
-    },
-  },
-  pause: { fault: 'zk1' },
-  resume: { fault: 'zk1', with: 'at: 2s, pause: zk1' },
-  slowCpu: { fault: 'zk1, stage: 5ms', parameters: { stage: '9ms' } },
-  partition: { fault: '[zk1, rest]', parameters: { oneWay: 'true' } },
-  bridge: { fault: 'zk1' },
-  ring: { fault: 'all' },
-  isolate: { fault: 'zk1' },
-  flap: { fault: `${SIDES}, down: 130ms, up: 400ms`, parameters: { down: '2s', up: '2s' } },
-  hold: { fault: SIDES, parameters: { oneWay: 'true' } },
-  release: { fault: SIDES, with: `at: 2900ms, hold: ${SIDES}` },
-  clog: { fault: 'zk1' },
-  swizzle: { fault: '[zk1, zk2], within: 100ms', parameters: { within: '1s' } },
-  link: {
-    fault: `${SIDES}, latency: 5ms`,
-    parameters: {
-      oneWay: 'true',
-      latency: '9ms',
-      jitter: '5ms',
-      loss: '30%',
-      bursts: '{ every: 300ms, for: 200ms, loss: 90% }',
-      bandwidth: '10KiB/s',
-    },
-  },
-  disconnect: { fault: SIDES, parameters: { told: 'nobody' } },
-  refuse: { fault: 'zk1', with: 'at: 3020ms, restart: zk2', parameters: { port: 'election' } },
-  fullBacklog: { fault: 'zk1', with: 'at: 3020ms, restart: zk2', parameters: { port: 'election' } },
-  slowDisk: { fault: 'zk1, fsync: 50ms', parameters: { fsync: '90ms', throughput: '10KiB/s' } },
-  stallDisk: { fault: 'zk1' },
-  fullDisk: { fault: 'zk1' },
-  failWrites: { fault: 'zk1' },
-  flipBit: { fault: 'zk1', with: 'at: 3020ms, restart: zk1', parameters: { in: 'snapshot' } },
-  loseSnapshot: { fault: 'zk1', parameters: AGAIN },
-  loseLog: { fault: 'zk1', parameters: AGAIN },
-  wipe: { fault: 'zk1', parameters: AGAIN },
-  copyData: {
-    fault: 'zk1, source: zk2',
-    with: 'at: 2s, crash: zk2',
-    parameters: { ...AGAIN, source: 'zk3' },
-  },
-  backup: { fault: 'zk1', with: 'at: 1s, backup: zk1 }, { at: 4s, restore: zk1' },
-  restore: { fault: 'zk1', with: 'at: 2s, backup: zk1', parameters: AGAIN },
-  clock: {
-    fault: 'zk4, drift: 1000ppm, step: 5s, for: 2s',
-    parameters: { step: '1s', atEnd: 'stepBack', drift: '5000ppm', freeze: 'both' },
-  },
-  flood: {
-    fault: 'zk1, connections: 2',
-    parameters: { connections: '70', port: 'election', sessions: 'true' },
-  },
-  expire: { fault: 'app', parameters: { password: 'wrong' } },
-  updateServerList: { fault: 'app, servers: [zk4]', parameters: { servers: '[zk2]' } },
-  heal: { fault: 'all', with: 'at: 2s, isolate: zk1' },
-};
 
 describe.each(FAULT_KINDS)('the fault %s', (kind) => {
-  const { fault, with: other, parameters = {} } = EXAMPLES[kind];
-  const others = other === undefined ? [] : [other];
+  const { fault, with: others = [], parameters = {} } = definitionOf(kind).example;
   const behaviourWith = (text: string, more?: string): string =>
     behaviour([...others, `at: 3010ms, ${kind}: ${text}`], more);
 
@@ -152,9 +49,10 @@ describe.each(FAULT_KINDS)('the fault %s', (kind) => {
     expect(behaviourWith(fault) === behaviour(others)).toBe(false);
   });
 
-  for (const key of Object.keys(definitionOf(kind).parameters ?? {}).map(fileKey))
-    it(`obeys ${key}`, () => {
-      const values = parameters[key] ?? expect.unreachable('no example');
+  for (const name of Object.keys(definitionOf(kind).parameters ?? {}))
+    it(`obeys ${fileKey(name)}`, () => {
+      const key = fileKey(name);
+      const values = parameters[name] ?? expect.unreachable('no example');
       const withValue = (value: string): string =>
         `${fault.replace(new RegExp(`, ${key}: [^,]*`), '')}, ${key}: ${value}`;
       const [one = '', another = fault] = [values].flat().map(withValue);

@@ -3,12 +3,13 @@
  * of wrong client code. Each scenario that is reported is written to `.zabsim/alarms`.
  */
 import { mkdirSync, writeFileSync } from 'node:fs';
+import { FAULT_KINDS } from '../../../sim/catalogues/fault-kinds.ts';
 import { ExitStatus } from '../../../reports/cli/exit-status.ts';
 import { repeatCommand } from '../../../reports/text/reproduce.ts';
 import { counted, grouped } from '../../../sim/kernel/numbers.ts';
 import { print, rowPrinter } from '../print.ts';
 import { CLAIMS } from './claims.ts';
-import { FAULT_KINDS, textOf } from './draw.ts';
+import { textOf } from './draw.ts';
 import { type Trial, tryCode, tryExpectations } from './trials.ts';
 import { MISTAKES } from './wrong-code.ts';
 

@@ -1,4 +1,5 @@
 /** Bounds for the longest outage that begins before the end of a scenario, from the writes of a longer run. */
+import { definitionOf, type FaultKind } from '../../../sim/catalogues/fault-kinds.ts';
 import type { Party } from '../../../sim/trace/party.ts';
 import { FIRST_FAULT_MS } from './draw.ts';
 import type { Facts, Operation, Period } from './facts.ts';
@@ -109,9 +110,15 @@ function gaps(facts: Facts, parties: readonly Party[]): Period[] {
   return intersect(all, [{ fromMs: FIRST_FAULT_MS, toMs: Infinity }]);
 }
 
+/** The other faults that slow the network down do so by cutting or holding links for a while. */
+function isSteadilySlow(kind: FaultKind): boolean {
+  const { effect, actsOn, harm } = definitionOf(kind);
+  return effect === 'slows' && (actsOn !== 'network' || harm === 'none');
+}
+
 /** Slow replies are no outage as long as no server and no client loses a connection. */
 const isOnlySlow = (facts: Facts): boolean =>
-  facts.of(['fault']).every(({ event }) => ['slowDisk', 'slowCpu', 'link'].includes(event.kind)) &&
+  facts.of(['fault']).every(({ event }) => isSteadilySlow(event.kind)) &&
   facts
     .of(['state', 'keeperState', 'learnerDropped'])
     .every(({ atMs }) => atMs < FIRST_FAULT_MS || atMs >= facts.plan.durationMs);

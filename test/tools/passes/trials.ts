@@ -4,10 +4,10 @@ import { simulate } from '../../../reports/api/simulate.ts';
 import { isPromise } from '../../../sim/checkers/promise-names.ts';
 import { defined } from '../../../protocol/assert.ts';
 import { randomFor } from '../../../scenarios/fuzz/generator/random-source.ts';
-import type { FaultKind } from '../../../sim/catalogues/fault-kinds.ts';
+import { definitionOf, FAULT_KINDS, type FaultKind } from '../../../sim/catalogues/fault-kinds.ts';
 import type { ExpectationResult, RunResult } from '../../../sim/trace/result.ts';
 import { CLAIMS, type Truth } from './claims.ts';
-import { drawScenario, drawScenarioForCode, FAULT_KINDS, load, type Mapping, ms } from './draw.ts';
+import { drawScenario, drawScenarioForCode, load, type Mapping, ms } from './draw.ts';
 import { Facts } from './facts.ts';
 import { MISTAKES } from './wrong-code.ts';
 
@@ -25,16 +25,17 @@ export interface Trial {
 
 /** Most outages end within this time after the scenario. One that does not has no upper bound. */
 const LONGER_BY_MS = 4000;
-const DAMAGES: readonly FaultKind[] = ['wipe', 'restore', 'copyData', 'loseLog', 'loseSnapshot', 'flipBit'];
 
 function contradicts(result: ExpectationResult, truth: Truth): boolean {
   const hasHeld = result.met && !('notTested' in result);
   return { true: !hasHeld, absent: !result.met, false: result.met, nothing: hasHeld }[truth];
 }
 
-export function tryExpectations(seed: number): readonly Trial[] {
-  const random = randomFor('passes', seed);
-  const scenario = drawScenario(random);
+export function tryExpectations(
+  seed: number,
+  scenario = drawScenario(randomFor('passes', seed)),
+): readonly Trial[] {
+  const random = randomFor('passes/claims', seed);
   const plan = load(scenario);
   const facts = new Facts(plan, String(seed));
   const longerMs = plan.durationMs + LONGER_BY_MS;
@@ -69,7 +70,7 @@ function tryClaims(scenario: Mapping, seed: number, claims: readonly WrittenClai
 
 /** Whether a promise of ZooKeeper was contradicted after damage to data, and not later than the check. */
 function isExcused({ promises, faults }: RunResult, check: string): boolean {
-  const damagedMs = faults.find(({ kind }) => DAMAGES.includes(kind))?.atMs ?? Infinity;
+  const damagedMs = faults.find(({ kind }) => definitionOf(kind).harm === 'damagesData')?.atMs ?? Infinity;
   const failedMs = promises.find(({ name }) => name === check)?.atMs ?? -Infinity;
   return promises.some(
     ({ name, kept, atMs = Infinity }) => isPromise(name) && !kept && damagedMs <= atMs && atMs <= failedMs,
@@ -77,13 +78,17 @@ function isExcused({ promises, faults }: RunResult, check: string): boolean {
 }
 
 /** Consecutive seeds go through all pairs of a fault and a mistake. */
-export async function tryCode(seed: number): Promise<readonly Trial[]> {
+export function tryCode(seed: number): Promise<readonly Trial[]> {
   const fault = defined(FAULT_KINDS[seed % FAULT_KINDS.length], 'a fault');
-  const { name, check, code } = defined(
-    MISTAKES[Math.floor(seed / FAULT_KINDS.length) % MISTAKES.length],
-    'a mistake',
-  );
+  const mistake = defined(MISTAKES[Math.floor(seed / FAULT_KINDS.length) % MISTAKES.length], 'a mistake');
   const scenario = drawScenarioForCode(randomFor('passes/code', seed), fault);
+  return tryMistake(mistake, { scenario, fault, seed });
+}
+
+export async function tryMistake(
+  { name, check, code }: (typeof MISTAKES)[number],
+  { scenario, fault, seed }: { scenario: Mapping; fault: FaultKind; seed: number },
+): Promise<readonly Trial[]> {
   let mistakes = 0;
   const result = await simulate(load(scenario), { seed, ...code(() => `mistake ${++mistakes}`) });
   if (mistakes === 0 || !result.faults.some(({ kind }) => kind === fault)) return [];

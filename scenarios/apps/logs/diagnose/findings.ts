@@ -2,6 +2,7 @@
  * Finds what is worth a look besides the outages. All facts of one kind and server become one finding, so that the
  * number of findings does not grow with the logs.
  */
+import { definitionOf } from '../../../../sim/catalogues/fault-kinds.ts';
 import { groupBy } from '../../../../sim/kernel/get-or-add.ts';
 import { counted, cutList, duration } from '../../../../sim/kernel/numbers.ts';
 import { countOf, spanMs } from '../facts.ts';
@@ -80,7 +81,7 @@ function absences(
   // A server stayed away only if the logs go on for long enough to show its return.
   const lasting = faults.all.filter(
     ({ to, from, kind }) =>
-      to === undefined && kind !== 'fullDisk' && kind !== 'failWrites' && facts.span.to - from > REJOIN_MS,
+      to === undefined && definitionOf(kind).effect !== 'failsWrites' && facts.span.to - from > REJOIN_MS,
   );
   // The drops of a former leader are left out, because its followers have gone to the new one.
   const dropped = drops.all.filter(
@@ -116,7 +117,7 @@ function harmlessFaults({ facts, faults }: Diagnosis, outages: readonly LoggedOu
       !blamed.has(fault) &&
       (fault.kind === 'pause'
         ? facts.of('jvmPause', fault.sid).all.length === 0
-        : ['crash', 'isolate', 'partition'].includes(fault.kind)),
+        : definitionOf(fault.kind).actsOn !== 'disk'),
   );
   return [...groupBy(harmless, ({ sid, kind }) => `${sid} ${kind}`).values()].map(([first, ...more]) =>
     faultFinding(facts, first, more.length > 0 ? `, and ${counted(more.length, 'time')} more` : ''),

@@ -1,4 +1,5 @@
 /** Finds when nobody could write: there was no leader, the leader was paused, or its quorum was paused or stalled. */
+import { definitionOf } from '../../../../sim/catalogues/fault-kinds.ts';
 import type { Sid } from '../../../../protocol/ids.ts';
 import { NO_TXNS } from '../../../../protocol/zxid.ts';
 import { lastTimeOf, type Span } from '../facts.ts';
@@ -244,7 +245,7 @@ function underLeader({ faults, terms }: Diagnosis): Interruption[] {
     const present = faults
       .during(from)
       .filter(({ isGuess, isUnseen }) => isGuess !== true && isUnseen !== true);
-    const delays = present.filter(({ kind }) => kind === 'pause' || kind === 'stallDisk');
+    const delays = present.filter(({ kind }) => definitionOf(kind).effect === 'suspends');
     const isLeaderPaused = delays.some(({ kind, sid }) => kind === 'pause' && sid === term.leader);
     const isQuorumDelayed =
       delays.length > 0 && !term.members.hasQuorumWithout(new Set(present.map(({ sid }) => sid)));

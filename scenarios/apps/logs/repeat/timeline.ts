@@ -1,4 +1,5 @@
 /** Turns the faults of an episode into the timeline of a scenario, in which they target servers with the same roles. */
+import { definitionOf } from '../../../../sim/catalogues/fault-kinds.ts';
 import type { Sid } from '../../../../protocol/ids.ts';
 import { timeText } from '../../../../sim/kernel/quantities.ts';
 import type { Fact } from '../facts.ts';
@@ -34,7 +35,7 @@ export function timelineOf(incident: Incident, episode: Episode, facts: readonly
     const end = endOf(fault, episode, facts);
     const length = end === undefined ? undefined : timeText(Math.max(1, timeOf(end) - timeOf(from)));
     if (kind === 'crash') return { at, crash: target, restartAfter: length };
-    if (kind !== 'partition' && kind !== 'isolate') return { at, [kind]: target, for: length };
+    if (definitionOf(kind).actsOn !== 'network') return { at, [kind]: target, for: length };
     // A cut separates only servers, and clients still reach all of them, because the logs show only links between
     // servers.
     const others = [...new Set(peers)].filter((peer) => peer !== fault.sid).map(nameOf);

@@ -1,7 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { DRAWN_KINDS } from '../../../../scenarios/fuzz/generator/faults.ts';
 import { createVerifier } from '../../../../protocol/quorum.ts';
-import { FAULT_KINDS, type FaultKind } from '../../../../sim/catalogues/fault-kinds.ts';
+import { definitionOf } from '../../../../sim/catalogues/fault-kinds.ts';
 import { PROFILE, PROFILES } from '../../../../scenarios/fuzz/generator/profiles.ts';
 import { scenarios } from '../../../../scenarios/fuzz/generator/scenarios.ts';
 import type { Target } from '../../../../sim/catalogues/targets.ts';
@@ -19,19 +20,14 @@ const ALL_SERVERS = PROFILES.flatMap((profile) => plansOf(profile, 150));
 const DEFAULT = plansOf('default', 600);
 
 /** Faults that may cost a server data that it had flushed. */
-const COSTLY: ReadonlySet<FaultKind> = new Set<FaultKind>(['wipe', 'copyData', 'restore', 'loseSnapshot']);
+const COSTLY = new Set(DRAWN_KINDS.filter((kind) => definitionOf(kind).actsOn === 'data'));
 const targetsOf = (fault: Fault): readonly Target[] => ('target' in fault ? fault.target : []);
 
 describe('Drawn runs', () => {
   it('have every kind of fault in the fault model, every trigger and every ending', () => {
     const entries = DEFAULT.flatMap((plan) => plan.timeline);
     const kinds = new Set(entries.map(({ fault }) => fault.kind));
-    expect(FAULT_KINDS.filter((kind) => !kinds.has(kind))).toEqual([
-      'deletePod',
-      'rollout',
-      'loseLog',
-      'updateServerList',
-    ]);
+    expect(kinds).toEqual(new Set(DRAWN_KINDS));
     expect(new Set(entries.map(({ trigger }) => trigger.kind))).toEqual(
       new Set(['at', 'every', 'when', 'then']),
     );

@@ -151,7 +151,7 @@ function arbitraryFault(kind: FaultKind, roster: Roster): fc.Arbitrary<Fault> {
     { minLength: 1 },
   );
   // These plans have no Java clients, so only their servers have ports.
-  const isOfPort = kind === 'refuse' || kind === 'fullBacklog';
+  const isOfPort = definitionOf(kind).cause === 'closedPort';
   return fc
     .record({
       ...targetFields(roster)[isOfPort ? 'servers' : targetKind],

@@ -1,0 +1,72 @@
+/** The faults of clients and their sessions in the catalogue of faults, `fault-kinds.ts`. */
+import { AS_SIMULATED, defineFault } from './fault-definition.ts';
+import { optional, required, withDefault } from './parameters.ts';
+
+export const CLIENT_FAULTS = {
+  flood: defineFault({
+    description: 'One machine opens many connections to each target.',
+    real: AS_SIMULATED,
+    cause: 'flood',
+    targetKind: 'runningServers',
+    actsOn: 'clients',
+    effect: 'alters',
+    lasts: 'always',
+    harm: 'none',
+    stopsServers: false,
+    parameters: {
+      connections: required('count'),
+      port: withDefault(['client', 'quorum', 'election'], 'client'),
+      sessions: withDefault('flag', false, 'Each connection asks for a session.'),
+    },
+    weight: 1,
+    draw: ({ random }) =>
+      ({
+        target: [{ kind: 'anyServer' }],
+        connections: random.int(5, 90),
+        sessions: random.chance(0.5),
+        port: random.chance(0.8) ? 'client' : 'election',
+      }) as const,
+    example: {
+      fault: 'zk1, connections: 2',
+      parameters: { connections: '70', port: 'election', sessions: 'true' },
+    },
+  }),
+  expire: defineFault({
+    description: 'Another process takes over the client’s session and closes it.',
+    real: AS_SIMULATED,
+    cause: 'sessionTakenOver',
+    targetKind: 'clients',
+    actsOn: 'clients',
+    effect: 'alters',
+    lasts: 'never',
+    harm: 'none',
+    stopsServers: false,
+    parameters: {
+      password: optional(['wrong'], 'The other process guesses the password, and servers must refuse it.'),
+    },
+    weight: 2,
+    draw: ({ random, client }) => ({
+      target: client(),
+      ...(random.chance(0.2) && { password: 'wrong' as const }),
+    }),
+    example: { fault: 'app', parameters: { password: 'wrong' } },
+  }),
+  updateServerList: defineFault({
+    description:
+      'The client gets another connect string. It keeps its session, and leaves a server that is not listed.',
+    real: AS_SIMULATED,
+    cause: 'serverList',
+    targetKind: 'clients',
+    actsOn: 'clients',
+    effect: 'alters',
+    lasts: 'never',
+    harm: 'none',
+    stopsServers: false,
+    parameters: {
+      servers: required('members', 'The servers that it knows from now on, also after a restart.'),
+    },
+    weight: { never: 'No profile has it yet.' },
+    draw: ({ client, connectString }) => ({ target: client(), servers: connectString() }),
+    example: { fault: 'app, servers: [zk4]', parameters: { servers: '[zk2]' } },
+  }),
+};
