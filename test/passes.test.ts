@@ -39,8 +39,8 @@ describe('npm run tool -- passes', () => {
         MISTAKES.find((known) => known.name === name),
         name,
       );
-      const timeline = [{ at: '2900ms', [fault]: 'leader', restartAfter: '2s' }];
-      const scenario = { ...BASE, clients: { ...BASE.clients, one: {}, two: {} }, timeline };
+      const timeline = [{ at: '2900ms', [fault]: 'any follower', restartAfter: '2s' }];
+      const scenario = { ...BASE, clients: { ...BASE.clients, one: {}, two: {} }, timeline, duration: '8s' };
       expect(await tryMistake(mistake, { scenario, fault, seed: 1 })).toMatchObject([
         { truth: 'false', isWrong: false },
       ]);

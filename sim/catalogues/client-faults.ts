@@ -65,7 +65,7 @@ export const CLIENT_FAULTS = {
     parameters: {
       servers: required('members', 'The servers that it knows from now on, also after a restart.'),
     },
-    weight: { never: 'No profile has it yet.' },
+    weight: 1,
     draw: ({ client, connectString }) => ({ target: client(), servers: connectString() }),
     example: { fault: 'app, servers: [zk4]', parameters: { servers: '[zk2]' } },
   }),

@@ -98,7 +98,7 @@ export const PROCESS_FAULTS = {
     harm: 'disables',
     stopsServers: true,
     parameters: { restartAfterMs },
-    weight: { never: 'No profile has it yet.' },
+    weight: 1,
     draw: (choose) => ({ target: choose.servers(), restartAfterMs: drawRestart(choose) }),
     example: { fault: 'zk1', parameters: { restartAfterMs: '500ms' } },
   }),
@@ -155,7 +155,7 @@ export const PROCESS_FAULTS = {
       ...CHANGES,
       probes: optional('probes', 'The probes that the servers have from now on.'),
     },
-    weight: { never: 'No profile has it yet.' },
+    weight: 1,
     draw: ({ random, tickTime }) => ({
       target: ALL_SERVERS,
       atOnce: random.oneOf([1, 1, 2]),

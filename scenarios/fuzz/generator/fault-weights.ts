@@ -12,8 +12,7 @@ const weightsOf = (part: FaultDefinition['actsOn']): Readonly<Record<string, num
     }),
   );
 
-// The order of the keys decides what a seed draws, so `crash` keeps the first place.
-export const PROCESSES = { crash: 0, powerCut: 3, overthrow: 3, ...weightsOf('process'), lossForGood: 1 };
+export const PROCESSES = { ...weightsOf('process'), powerCut: 3, overthrow: 3, lossForGood: 1 };
 export const NETWORK = { ...weightsOf('network'), ...weightsOf('everything') };
 export const DISKS = weightsOf('disk');
 export const DATA_FAULTS = weightsOf('data');

@@ -38,15 +38,18 @@ const drawEnding = (random: RandomSource, kind: FaultKind): Ending | undefined =
     ? { kind: 'for', ms: random.ms(30, 4000) }
     : undefined;
 
-/** The record of `crash` loses no process for good, because that may take the quorum. */
-const atTimesForGood = (random: RandomSource, fault: Fault): Fault =>
-  'forGood' in fault && random.chance(0.2) ? { ...fault, forGood: true, restartAfterMs: undefined } : fault;
+/** A crash comes at its time, because the runs are short. Some are for good, although that may take the quorum. */
+function withPlainCrash(random: RandomSource, fault: Fault): Fault {
+  if (fault.kind !== 'crash') return fault;
+  const atOnce = { ...fault, afterEffects: undefined, afterWrites: undefined };
+  return random.chance(0.2) ? { ...atOnce, forGood: true, restartAfterMs: undefined } : atOnce;
+}
 
 /** The entries of a timeline for one fault, without their times. A fault that needs another one brings it along. */
 export function drawEntries(random: RandomSource, kind: FaultKind): readonly FlowMap[] {
   const choices = choicesOf(random);
   const entryOf = (drawn: FaultKind, ending?: Ending): FlowMap => {
-    const fault = atTimesForGood(random, defined(drawFromRecord(drawn, choices), 'a fault'));
+    const fault = withPlainCrash(random, defined(drawFromRecord(drawn, choices), 'a fault'));
     return faultEntry(fault, ending, (party) => `zk${party}`);
   };
   const { needsEarlier, actsOn, harm } = definitionOf(kind);
