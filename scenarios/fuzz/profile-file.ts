@@ -122,7 +122,7 @@ const profileSchema = z
     explorers: percent.exactOptional(),
     load: percent.exactOptional(),
     stories: weights(RUN_KINDS).exactOptional(),
-    steps: z.literal('judged', { error: '`judged`' }).exactOptional(),
+    steps: z.enum(['judged', 'ignored'], { error: '`judged` or `ignored`' }).exactOptional(),
   })
   .meta({ title: 'Zabsim profile', description: 'What the runs of a fuzzing campaign are like.' });
 

@@ -106,8 +106,10 @@ export interface FuzzWorker {
 /** A worker that cannot repeat its runs neither replays nor shrinks. */
 export type CampaignWorker = Pick<FuzzWorker, 'run' | 'close'> & Partial<FuzzWorker>;
 
+/** Step rules can accuse only Zabsim's model. So by default a campaign about another release goes without them. */
 export function drawnRun({ draws: { profile, strategy, seed, release }, index }: NumberedRun): PlannedRun {
-  const spec = drawRunSpec(profile, strategy, seed, index);
+  const { steps = (release ?? 'default') === 'default' ? 'judged' : 'ignored' } = profile;
+  const spec = drawRunSpec({ ...profile, steps }, strategy, seed, index);
   const plan = planOf(spec.draft, spec.seed);
   return { plan: release === undefined ? plan : { ...plan, release }, seed: spec.seed };
 }

@@ -11,6 +11,7 @@ import { drawOperation } from './operations.ts';
 import { type Cause, type Phase, PHASES } from './phases.ts';
 import { DATA_FAULTS } from './fault-weights.ts';
 import type { RandomSource } from './random-source.ts';
+import { drawLastOperation } from './refusals.ts';
 import type { RunSetup, Schedule } from './schedule.ts';
 import type { EnsembleSettings } from './settings.ts';
 import { drawSubtree, plantingOf, type Subtree } from './subtree.ts';
@@ -183,7 +184,7 @@ function drawVisit(
 const drawVisits = (values: Values): readonly OperationPlan[] =>
   Array.from({ length: values.random.int(2, 5) }, () => values.random.oneOf(OPERATIONS))
     .toSorted((a, b) => Number(a === 'close') - Number(b === 'close'))
-    .map((kind) => drawOperation(kind, values));
+    .map((kind) => (kind === 'close' ? drawLastOperation(values.random) : drawOperation(kind, values)));
 
 function clientOf(
   role: string,

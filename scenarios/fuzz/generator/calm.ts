@@ -7,7 +7,7 @@ import type { RandomSource } from './random-source.ts';
 import { create, once, remove } from './clients.ts';
 import { ALL_SERVERS, at, crashOf, dropOf, lasting, type TimedFault } from './builders.ts';
 import { CONTAINER_CHECK_MS, extraClient, repeated } from './extra-clients.ts';
-import { drawOutstandingLimit, type EnsembleSettings } from './settings.ts';
+import { drawUnusual, type EnsembleSettings } from './settings.ts';
 import type { RunSetup, Schedule } from './schedule.ts';
 import type { DrawnEnvironment } from './environment.ts';
 
@@ -19,7 +19,7 @@ const IDLE_TICKS = 23;
  * In some runs there are also delays below all timeouts, or processes crash and everybody is told.
  */
 export function calm(random: RandomSource, setup: RunSetup): Schedule {
-  const throttling = random.chance(0.2) && drawOutstandingLimit(random);
+  const throttling = random.chance(0.2) && drawUnusual(random, 'globalOutstandingLimit');
   const { settings, answerMs } = withRoom({ ...setup, settings: { ...setup.settings, ...throttling } });
   const durationMs = setup.durationMs + (random.chance(0.6) ? IDLE_TICKS * settings.tickTime : 0);
   const outline = { ...setup, settings, durationMs };

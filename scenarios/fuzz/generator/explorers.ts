@@ -10,6 +10,7 @@ import type { RunDraft } from './draft.ts';
 import { extraClient, repeated, type RunOutline } from './extra-clients.ts';
 import { CREDENTIALS, drawCreate, drawOperation, drawSetData } from './operations.ts';
 import { type RandomSource, randomFor, type Weights } from './random-source.ts';
+import { drawLastOperation, drawRefusal } from './refusals.ts';
 import type { EnsembleSettings } from './settings.ts';
 import { drawQuotaOperations, drawSubtree, plantingOf, type Subtree } from './subtree.ts';
 import { Values } from './values.ts';
@@ -37,11 +38,13 @@ export function explorersOf(
       ...drawIdentities(random),
       ...(index === 0 ? plantingOf(random, subtree) : []),
       ...scripts.flat(),
-      ...(random.chance(0.3) ? [once(closeMs, { op: 'close' })] : []),
+      ...(random.chance(0.4) ? [once(closeMs, drawLastOperation(random))] : []),
     ]);
     return { ...client, address: `10.0.0.${index + 1}`, reads: random.chance(0.2) ? 'synced' : 'local' };
   });
-  return { clients, settings: subtree.settings };
+  // Other run kinds decide themselves how the members change.
+  const reconfig = schedule.kind === 'tour' && random.chance(0.4) && { reconfigEnabled: true };
+  return { clients, settings: { ...subtree.settings, ...reconfig } };
 }
 
 const drawIdentities = (random: RandomSource): readonly Activity[] =>
@@ -94,6 +97,7 @@ function drawMenu(values: Values, subtree: Subtree): Menu {
   return [
     ...[...USUAL, ...rare].map(([weight, kind]) => [weight, () => [drawOperation(kind, values)]] as const),
     [9, () => drawIdiom(values, favourite)],
+    [5, () => drawRefusal(random)],
     [subtree.acls > 0.5 ? 12 : 3, () => drawProbe(random, subtree)],
     [subtree.longestPacket === undefined ? 0 : 4, () => drawLongData(values)],
     ...(quota === undefined ? [] : [[4, () => drawQuotaOperations(random, quota)] as const]),

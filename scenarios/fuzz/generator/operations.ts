@@ -8,7 +8,7 @@ export const CREDENTIALS = ['ann:secret', 'ann:guessed', 'ben:secret', 'super:te
 export const SUPER_DIGEST = 'super:D/InIHSb7yEEbrWz8b9l71RjZJU=';
 
 /** No drawn ensemble has a server with this number. */
-const UNUSED_SID = 99;
+export const UNUSED_SID = 99;
 
 /** This changes only the version of the configuration, whatever the members are. */
 export const EMPTY_RECONFIG: OperationPlan = { op: 'reconfig', remove: String(UNUSED_SID) };
@@ -80,7 +80,11 @@ const DRAW_OPERATION: Readonly<Record<OperationKind, (values: Values) => Operati
   checkWatches: watches('checkWatches'),
   getACL: (values) => ({ op: 'getACL', path: anyPath(values) }),
   setACL: drawSetAcl,
-  auth: ({ random }) => ({ op: 'auth', scheme: 'digest', credentials: random.oneOf(CREDENTIALS) }),
+  auth: ({ random }) => ({
+    op: 'auth',
+    scheme: random.chance(0.9) ? 'digest' : 'ip',
+    credentials: random.oneOf(CREDENTIALS),
+  }),
   whoAmI: () => ({ op: 'whoAmI' }),
   reconfig: ({ random }) => (random.chance(0.5) ? EMPTY_RECONFIG : random.oneOf(REFUSED_RECONFIGS)),
   close: () => ({ op: 'close' }),

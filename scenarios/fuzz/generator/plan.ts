@@ -18,7 +18,7 @@ import { explorersOf } from './explorers.ts';
 import { loadersOf } from './extra-clients.ts';
 import { fuzzy } from './fuzzy.ts';
 import { laggard } from './laggard.ts';
-import { constantsOf, settingsOf } from './settings.ts';
+import { constantsOf, forceSyncOf, settingsOf } from './settings.ts';
 import { faultsAtReconfigs, withOperator } from './operator.ts';
 import { prioritiesOf } from './priorities.ts';
 import { possibleConfigurations, reconfigsOf } from './reconfigs.ts';
@@ -108,6 +108,7 @@ export function planOf(drawn: RunDraft, seed: string): RunPlan {
       ...topology,
       servers: schedule.servers ?? servers,
       ...feature.settings,
+      ...forceSyncOf(draft, parts.flat()),
       ...(reconfigs.length > 0 && { reconfigEnabled: true, skipACL: true }),
     },
     ...lateStart.plan,
@@ -126,7 +127,7 @@ export function planOf(drawn: RunDraft, seed: string): RunPlan {
     expectations: [],
     durationMs: durationMs + (draft.lastRestart === undefined ? 0 : UNTIL_RESTART_MS),
     settlingMs: defaultSettlingMs(settings),
-    ...(draft.steps && { steps: draft.steps }),
+    ...(draft.steps === 'judged' && { steps: draft.steps }),
     ...(healthy && { healthy }),
     inspections: 1,
   };

@@ -103,8 +103,8 @@ export interface Profile {
   /** Share of runs with a further client that writes much. */
   readonly load: number;
   readonly stories: Readonly<Partial<Record<RunKind, number>>>;
-  /** No built-in profile has step rules, because they test Zabsim's model and not ZooKeeper. */
-  readonly steps?: 'judged';
+  /** Whether the runs have step rules. If the profile does not say, a campaign has them for the default release. */
+  readonly steps?: 'judged' | 'ignored';
 }
 
 const DEFAULT: Profile = {
@@ -196,6 +196,8 @@ export const PROFILE: Readonly<Record<ProfileName, Profile>> = {
       deposed: 5,
       stutter: 1,
       wanderer: 2,
+      fuzzy: 2,
+      rejoin: 1,
     },
   },
   quick: {

@@ -1,4 +1,6 @@
 import { DEFAULT_CONFIG, type Constants, type EnsembleConfig } from '../../../protocol/config.ts';
+import { definitionOf, SETTING_NAMES, type SettingName } from '../../../protocol/settings.ts';
+import type { TimedFault } from './builders.ts';
 import { type RandomSource, randomFor } from './random-source.ts';
 import type { SettingsDraft, RunDraft } from './draft.ts';
 import { LAST_WAY_MS } from './priorities.ts';
@@ -76,24 +78,28 @@ function drawSettings(draft: SettingsDraft, durationMs: number, slowWayMs: numbe
     maxBatchSize: random.oneOf([1, 1, 10, 1000]),
     maxNotificationInterval: random.oneOf([2000, 60_000]),
     initialCounter: random.chance(draft.lastZxids / 100) ? LAST_COUNTER - random.int(5, MOST_ZXIDS_LEFT) : 0,
-    ...drawRareSettings(randomFor('rare settings', draft.subSeed)),
+    ...drawUnusualSettings(draft.subSeed),
     ...drawGivingUp(randomFor('giving up', draft.subSeed), initLimit * tickTime),
     ...drawFlushing(randomFor('flushing', draft.subSeed)),
-    ...drawThrottling(randomFor('throttling', draft.subSeed)),
   };
 }
 
 /** Few ensembles change these settings. They have their own random sources, so that they change no other draw. */
 const RARE = 0.05;
 
-/** None of these takes time away that joining needs. */
-const drawRareSettings = (random: RandomSource): Partial<EnsembleSettings> => ({
-  ...(random.chance(RARE) && { snapSizeLimit: random.oneOf([0, 1024, 4096]) }),
-  ...(random.chance(RARE) && { connectToLearnerMasterLimit: random.oneOf([10, 20]) }),
-  ...(random.chance(RARE) && { leaderConnectDelayDuringRetryMs: random.oneOf([20, 300]) }),
-  ...(random.chance(RARE) && { observerElectionDelayMs: 0 }),
-  ...(random.chance(RARE) && { minNotificationInterval: random.oneOf([50, 1000]) }),
-  ...(random.chance(RARE) && { containerMaxPerMinute: 200 }),
+const WITH_UNUSUAL_VALUES = SETTING_NAMES.filter((name) => definitionOf(name).unusual !== undefined);
+
+function drawUnusualSettings(subSeed: number): Partial<EnsembleSettings> {
+  const settings = {};
+  for (const name of WITH_UNUSUAL_VALUES) {
+    const random = randomFor(`setting ${name}`, subSeed);
+    if (random.chance(RARE)) Object.assign(settings, drawUnusual(random, name));
+  }
+  return settings;
+}
+
+export const drawUnusual = (random: RandomSource, name: SettingName): Partial<EnsembleSettings> => ({
+  [name]: random.oneOf<number | boolean>(definitionOf(name).unusual ?? []),
 });
 
 function drawFlushing(random: RandomSource): Partial<EnsembleSettings> {
@@ -104,19 +110,20 @@ function drawFlushing(random: RandomSource): Partial<EnsembleSettings> {
 }
 
 /** Half of initLimit is still more than a voter needs to connect to its leader. */
-const drawGivingUp = (random: RandomSource, initLimitMs: number): Partial<EnsembleSettings> => ({
-  ...(random.chance(RARE) && { maxTimeToWaitForEpoch: Math.floor(initLimitMs / 2) }),
-  ...(random.chance(RARE) && { containerMaxNeverUsedIntervalMs: random.oneOf([1, 500, 3000]) }),
-  ...(random.chance(RARE) && { dbAutocreate: false }),
-});
+const drawGivingUp = (random: RandomSource, initLimitMs: number): Partial<EnsembleSettings> =>
+  random.chance(RARE) ? { maxTimeToWaitForEpoch: Math.floor(initLimitMs / 2) } : {};
 
-const drawThrottling = (random: RandomSource): Partial<EnsembleSettings> =>
-  random.chance(RARE) ? drawOutstandingLimit(random) : {};
-
-/** The limit is so low that a few clients reach it. */
-export const drawOutstandingLimit = (random: RandomSource): Partial<EnsembleSettings> => ({
-  globalOutstandingLimit: random.oneOf([1, 4, 15]),
-});
+/**
+ * With forceSync=no, a loss of power destroys acknowledged txns, and ZooKeeper promises nothing. So only runs in which
+ * every machine keeps its power have that setting.
+ */
+export function forceSyncOf(
+  { settings }: RunDraft,
+  faults: readonly TimedFault[],
+): Partial<EnsembleSettings> {
+  if (settings === undefined || !randomFor('forceSync', settings.subSeed).chance(RARE)) return {};
+  return { forceSync: faults.some(({ fault }) => 'power' in fault && fault.power === 'lost') };
+}
 
 export function constantsOf({ constants }: RunDraft): Pick<EnsembleSettings, 'constants'> {
   if (constants === undefined) return {};

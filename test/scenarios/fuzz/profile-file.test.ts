@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { defined } from '../../../protocol/assert.ts';
 import { loadProfile } from '../../../scenarios/fuzz/profile-file.ts';
+import { drawnRun } from '../../../scenarios/fuzz/campaign/worker-jobs.ts';
 import { drawDraft } from '../../../scenarios/fuzz/generator/draft.ts';
 import { planOf } from '../../../scenarios/fuzz/generator/plan.ts';
 import { PROFILE, PROFILES, type Profile } from '../../../scenarios/fuzz/generator/profiles.ts';
@@ -16,11 +17,20 @@ function profileOf(text: string): Profile {
   return defined(loaded.ok ? loaded.profile : undefined, JSON.stringify(loaded));
 }
 
-it('only a profile that asks for step rules has them, and its runs are the same otherwise', () => {
-  const drawn = (profile: Profile) => planOf(drawDraft(profile, '1'), '1');
-  expect(PROFILES.filter((name) => drawn(PROFILE[name]).steps !== undefined)).toEqual([]);
-  expect(drawn(profileOf('steps: judged'))).toEqual({ ...drawn(PROFILE.default), steps: 'judged' });
-});
+it.each([
+  ['extends: default', undefined, 'judged'],
+  ['extends: default', 'default', 'judged'],
+  ['extends: default', '3.9.4', undefined],
+  ['steps: judged', '3.9.4', 'judged'],
+  ['steps: ignored', undefined, undefined],
+])(
+  'with `%s` and the release %s, a campaign makes the same runs, whose steps are %s',
+  (text, release, steps) => {
+    const draws = { profile: profileOf(text), strategy: 'random', seed: '1', release } as const;
+    const { plan, seed } = drawnRun({ draws, index: 0 });
+    expect(plan).toEqual({ ...planOf(drawDraft(PROFILE.default, seed), seed), release, steps });
+  },
+);
 
 const MANUAL = readFileSync('reports/manual/fuzzing.md', 'utf8');
 

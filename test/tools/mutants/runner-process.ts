@@ -1,8 +1,7 @@
 /** The process that makes runs, in the normal build or in the copy with the mutants. It answers one job at a time. */
-import { planOf } from '../../../scenarios/fuzz/generator/plan.ts';
+import { drawnRun } from '../../../scenarios/fuzz/campaign/worker-jobs.ts';
 import { PROFILE } from '../../../scenarios/fuzz/generator/profiles.ts';
 import { runOne } from '../../../scenarios/fuzz/run-one.ts';
-import { drawRunSpec } from '../../../scenarios/fuzz/generator/run-spec.ts';
 import { DEFAULT_STRATEGY } from '../../../scenarios/fuzz/strategies.ts';
 import { messageOf } from '../../../sim/kernel/errors.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
@@ -24,9 +23,11 @@ const threw = (message: string): Outcome => ({
 });
 
 function outcomeOf({ index, wants, ...campaign }: RunnerMessage): Outcome {
-  const profile = { ...PROFILE[campaign.profile], ...(campaign.steps && { steps: 'judged' as const }) };
-  const { draft, seed } = drawRunSpec(profile, DEFAULT_STRATEGY, campaign.seed, index);
-  const plan = planOf(draft, seed);
+  const profile = { ...PROFILE[campaign.profile], ...(!campaign.steps && { steps: 'ignored' as const }) };
+  const { plan, seed } = drawnRun({
+    draws: { profile, strategy: DEFAULT_STRATEGY, seed: campaign.seed },
+    index,
+  });
   // The outcome of a campaign's run has no fingerprint.
   if (wants === 'fingerprint')
     return { failures: [], fingerprint: runSimulation(plan, seed, { slices: false }).fingerprint };
