@@ -13,6 +13,7 @@ import { exampleCommands, exampleFiles, exampleFolder, USER_PAGES } from './supp
 import { newFolder } from './support/reports/real-command-line.ts';
 import { libraryPlan } from './support/scenarios/library-plan.ts';
 import { startServer } from './support/scenarios/queue-servers.ts';
+import { DEFECT, TUNED } from './tools/seeds/tuned.ts';
 
 const { devDependencies } = JSON.parse(readFileSync('package.json', 'utf8')) as {
   readonly devDependencies: Readonly<Record<'typescript' | 'vitest' | '@types/node', string>>;
@@ -215,10 +216,14 @@ describe('the packed package', () => {
     });
 
     it('finds a defect with `fuzz`, and repeats it from its seed', async () => {
-      const options = '--profile quick --release ZOOKEEPER-4685';
-      const found = await shell(folder, `${exec} zabsim fuzz --runs 1 --seed 6 --shrink-time 1ms ${options}`);
-      expect([found.status, found.output]).toEqual([1, expect.stringContaining('zabsim replay 6/0')]);
-      const again = await shell(folder, `${exec} zabsim replay 6/0 ${options}`);
+      const seed = TUNED.failsAtOnce;
+      const options = `--profile quick --release ${DEFECT}`;
+      const found = await shell(
+        folder,
+        `${exec} zabsim fuzz --runs 1 --seed ${seed} --shrink-time 1ms ${options}`,
+      );
+      expect([found.status, found.output]).toEqual([1, expect.stringContaining(`zabsim replay ${seed}/0`)]);
+      const again = await shell(folder, `${exec} zabsim replay ${seed}/0 ${options}`);
       expect([again.status, again.output]).toEqual([1, expect.stringContaining('legal-packets is broken')]);
     });
 

@@ -5,6 +5,7 @@ import { EXAMPLE_LOGS } from './support/manual/examples.ts';
 import { commandInFolder, realCommandLine } from './support/reports/real-command-line.ts';
 import { PLANTED } from './support/sim/planted/index.ts';
 import { brokenOnes, promisesOf, runPlanted, SEEDS } from './support/sim/planted/planted.ts';
+import { TUNED } from './tools/seeds/tuned.ts';
 
 const zabsim = (line: string, options = {}) => commandInFolder(line.split(' '), options);
 
@@ -16,7 +17,7 @@ it('`init` writes a scenario whose leader crashes, and `run` passes it', async (
 
 it('`fuzz` finds a known defect, and `replay` repeats it from its file', async () => {
   const { status, folder, files } = await zabsim(
-    'fuzz --profile quick --seed 6 --runs 1 --release ZOOKEEPER-4685 --jobs 1 --shrink-time 1ms --run-timeout 20m',
+    `fuzz --profile quick --seed ${TUNED.failsAtOnce} --runs 1 --release ZOOKEEPER-4685 --jobs 1 --shrink-time 1ms --run-timeout 20m`,
   );
   expect(status).toBe(1);
   const file = [...files.keys()].find((name) => name.endsWith('legal-packets.yaml'));

@@ -42,6 +42,11 @@ export const TOOLS: Readonly<Record<string, Tool>> = {
     usage: '[A..B [JOBS]]',
     command: script('tools/alarms/main', 'files'),
   },
+  seeds: {
+    does: 'renews the tuned seeds of tests and documents after a change of the generator',
+    usage: '[NAME…] [--real]',
+    command: (words) => [...supportedFlags(), ...script('tools/seeds/main')(words)],
+  },
   passes: {
     does: 'looks for false passes of expectations and of wrong code, by default with the seeds 1..1000',
     usage: '[A..B]',

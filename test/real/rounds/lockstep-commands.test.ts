@@ -12,6 +12,7 @@ import { start } from '../../scenarios/fuzz/queue/commands.ts';
 import { startServer } from '../../support/scenarios/queue-servers.ts';
 import { MAIN, statesIn, zabsimIn } from './command.ts';
 import { DEBIANS_JAR, JAVA_25, planted } from './java-25.ts';
+import { SHORT_PROFILE, TUNED } from '../../tools/seeds/tuned.ts';
 
 const POWER = `name: power
 description: All servers lose power.
@@ -21,12 +22,9 @@ clients:
 timeline: [{ at: 2s, crash: all, power: lost, lose: all, restartAfter: 500ms }]
 duration: 4s
 `;
-/** Short runs without much load. */
-const PROFILE =
-  'participants: { 3: 1 }\nduration: 2s..3s\nclients: 3\nworkloads: [registers]\nfaults: { isolate: 1 }\nactions: 1\n';
 
 const inNewFolder = (): { folder: string; zabsim: (words: string) => Promise<Ended> } => {
-  const folder = newFolder({ 'power.yaml': POWER, 'short.yaml': PROFILE });
+  const folder = newFolder({ 'power.yaml': POWER, 'short.yaml': SHORT_PROFILE });
   return { folder, zabsim: (words) => zabsimIn({ folder, javaHome: JAVA_25 }, words) };
 };
 const EMPTY_COMMIT = 'persistence/FileTxnLog.commit=return';
@@ -37,7 +35,9 @@ const EMPTY_COMMIT = 'persistence/FileTxnLog.commit=return';
  */
 async function findAndShrink(words: string, promise: string, seconds = 10) {
   const { folder, zabsim } = inNewFolder();
-  const found = await zabsim(`fuzz ${words} --profile short.yaml --seed 1 --shrink-time ${seconds}s --json`);
+  const found = await zabsim(
+    `fuzz ${words} --profile short.yaml --seed ${TUNED.showsPlantedBugs} --shrink-time ${seconds}s --json`,
+  );
   const { failures } = JSON.parse(found.stdout) as FuzzJson;
   const { file = '' } = failures.find((failure) => failure.promise === promise) ?? {};
   const text = readFileSync(join(folder, file), 'utf8');
@@ -95,7 +95,7 @@ describe('in lockstep', () => {
   it('some fixed runs have no stable difference from the simulator', async () => {
     const count = seedCount({ always: 1, nightly: 5 });
     const { stdout } = await inNewFolder().zabsim(
-      `fuzz --real --seed 2 --runs ${count} --jobs 1 --shrink-time 1ms --json`,
+      `fuzz --real --seed ${TUNED.realServersAgree} --runs ${count} --jobs 1 --shrink-time 1ms --json`,
     );
     const { runs, real, failures, troubles } = JSON.parse(stdout) as FuzzJson;
     expect([runs, troubles, real?.differences.filter(({ stable }) => stable)]).toEqual([count, [], []]);
@@ -159,7 +159,7 @@ describe('in lockstep', () => {
 
 describe('a campaign on a patched ZooKeeper', () => {
   // In this run, the release itself meets none of its known defects.
-  const FUZZ = 'fuzz --real --profile short.yaml --seed 1 --only 0 --shrink-time 3s';
+  const FUZZ = `fuzz --real --profile short.yaml --seed ${TUNED.showsPlantedBugs} --only 0 --shrink-time 3s`;
   const standings = async (words: string): Promise<readonly unknown[]> => {
     const { status, stdout } = await inNewFolder().zabsim(`${FUZZ} --json ${words}`);
     return [status, ...new Set((JSON.parse(stdout) as FuzzJson).failures.map(({ standing }) => standing))];

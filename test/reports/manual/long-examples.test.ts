@@ -13,7 +13,7 @@ it.each(EXPECTED.longPages)('an example of output in %s is what the command prin
   await expect(withTodaysOutput(page)).toMatchFileSnapshot(resolve(page));
 });
 
-it('the fuzzer finds the mistake of change-the-protocol.md in a clone that was built with it', () => {
+it('the fuzzer finds the mistake of change-the-protocol.md in a clone that was built with it', async () => {
   const page = `${MANUAL}/change-the-protocol.md`;
   const [edit = '', commands = '', shown = ''] = blocksOf(page).map(({ text }) => text);
   const [right = '', wrong = ''] = edit.split('\n').map((line) => line.slice(1));
@@ -29,5 +29,7 @@ it('the fuzzer finds the mistake of change-the-protocol.md in a clone that was b
 
   const [, words = ''] = /^npx zabsim (.*)/m.exec(commands) ?? [];
   const { status, output } = nodeIn(clone, 'dist/reports/cli/main.js', ...words.split(' '));
-  expect([status, updatedExcerpt(shown, output)]).toEqual([1, shown]);
+  expect(status).toBe(1);
+  const updated = readFileSync(page, 'utf8').replace(shown, () => updatedExcerpt(shown, output));
+  await expect(updated).toMatchFileSnapshot(resolve(page));
 });

@@ -12,6 +12,7 @@ import { findingsText } from '../../support/reports/findings.ts';
 import { crashOfTheLeader, planOf, recordOf, resultOf } from '../../support/reports/report-runs.ts';
 import { planOfText, zabsim } from '../../support/reports/small-scenarios.ts';
 import { libraryPlan } from '../../support/scenarios/library-plan.ts';
+import { TUNED } from '../../tools/seeds/tuned.ts';
 
 const STYLE = { columns: 100, palette: PLAIN };
 const headlinesIn = (text: string): readonly string[] => text.match(/^[✘?!✔] .*/gm) ?? [];
@@ -57,7 +58,7 @@ describe('the findings of a run', () => {
   });
 
   it('are only the broken promise if the file was shrunk, without advice on that file', async () => {
-    const { stdout, stderr } = await zabsim('replay 20/3 --release 3.4.13');
+    const { stdout, stderr } = await zabsim(`replay ${TUNED.readme}/3 --release 3.4.13`);
     expect(stdout).toMatch(/^✘ .*quorum/);
     expect(stdout + stderr).not.toMatch(/^! |warning|no service|begin later|\w=\[/im);
     expect(lineCount(stdout)).toBeLessThanOrEqual(30);

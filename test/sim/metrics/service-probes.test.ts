@@ -14,8 +14,8 @@ const TOLERANCE_MS = 150;
 const SLOW: ReadonlySet<Fault['kind']> = new Set(['slowDisk', 'slowCpu', 'link', 'clock'] as const);
 /** The ensemble goes on to commit, but the writes of a probe wait behind those that create the sessions. */
 const fillsQueue = (fault: Fault): boolean => fault.kind === 'flood' && fault.sessions;
-/** These end the probes themselves. */
-const ENDS: ReadonlySet<Fault['kind']> = new Set(['crash', 'pause', 'expire'] as const);
+/** These end the probes themselves, or take their servers from them. */
+const ENDS: ReadonlySet<Fault['kind']> = new Set(['crash', 'pause', 'expire', 'updateServerList'] as const);
 
 const targetsAnyClient = (fault: Fault): boolean =>
   'target' in fault && fault.target.some(({ kind }) => kind === 'anyClient' || kind === 'clients');

@@ -38,6 +38,8 @@ const RUNS = [
   ['handshake-given-up-as-a-pause-ends', 's7-1-calm/992', 'keeperState'],
   ['closed-session-accepted-with-a-late-answer', '34b-3-default/568', 'sessionAttached'],
   ['attempt-outlasts-the-limit-by-rounding', '307931', 'clockChanged'],
+  ['flush-syncs-many-log-files', '900563', 'snapshotTaken'],
+  ['log-file-for-each-txn', '920336', 'snapshotTaken'],
 ] as const;
 
 const planOf = (name: string): RunPlan => ({

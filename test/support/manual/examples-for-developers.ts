@@ -1,5 +1,6 @@
 import { exampleCommands, MANUAL } from './examples.ts';
 import type { Expectations } from './expectations.ts';
+import { TUNED } from '../../tools/seeds/tuned.ts';
 
 const CODE_TEST = 'test/reports/manual/code-examples.test.ts';
 const API_TEST = 'test/reports/manual/api.test.ts';
@@ -33,7 +34,7 @@ export const FOR_DEVELOPERS: Expectations = {
     'npx zabsim fuzz --runs 20': { prints: /^✔ Every promise was kept in all 20 runs/m },
     'npx zabsim fuzz --profile disk --runs 20': { prints: /^✔ Every promise was kept in all 20 runs/m },
     'npx zabsim replay .zabsim/failures/*-crash-recovery.yaml --release 3.9.5': {
-      before: 'rm -rf .zabsim/failures; npx zabsim fuzz --seed 1 --only 116 --release 3.4.13; test $? = 1',
+      before: `rm -rf .zabsim/failures; npx zabsim fuzz --seed ${TUNED.singleRun} --only 116 --release 3.4.13; test $? = 1`,
       prints: /^fixed: crash-recovery/m,
     },
     'npx zabsim view ZOOKEEPER-2845': { prints: /zookeeper-2845.html$/m },

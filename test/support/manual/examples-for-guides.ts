@@ -1,5 +1,6 @@
 import { MANUAL } from './examples.ts';
 import type { Expectations } from './expectations.ts';
+import { TUNED } from '../../tools/seeds/tuned.ts';
 
 /** This test installs Zabsim in these ways, and runs the steps of the workflow that `init` writes. */
 const INSTALLATION = { testedBy: 'test/clean-install.test.ts' };
@@ -37,7 +38,7 @@ export const FOR_GUIDES: Expectations = {
     'npx vitest run': INSTALLATION,
     'npx zabsim fuzz --runs 50 --seed ${{ github.run_number }} --junit zabsim.xml --report html=zabsim.html':
       keptIn(50),
-    'npx zabsim fuzz --runs 4 --seed 75 --release 3.5.9,-ZABSIM-24': keptIn(4),
+    [`npx zabsim fuzz --runs 4 --seed ${TUNED.acceptedDefect} --release 3.5.9,-ZABSIM-24`]: keptIn(4),
     // repeat-a-failure.md
     'npx zabsim view failover.yaml --seed 7': { prints: /\.html$/m },
     'npx zabsim run failover.yaml --seed 7 --trace-only alice,5s..9s': { prints: /alice → zk\d/, status: 1 },
@@ -46,7 +47,7 @@ export const FOR_GUIDES: Expectations = {
     'npx zabsim run first --seed 1 --path /members': { prints: /creates \/members/ },
     // change-the-protocol.md
     'npm run build': IN_A_CHANGED_CLONE,
-    'npx zabsim fuzz --runs 30 --seed 1 --bail': IN_A_CHANGED_CLONE,
+    'npx zabsim fuzz --runs 300 --seed 1 --bail': IN_A_CHANGED_CLONE,
     'npx zabsim fuzz --runs 10 --seed 1 --profile steps.yaml': keptIn(10),
     // java.md
     'npx zabsim init --java ../billing': WITH_MAVEN,

@@ -26,6 +26,7 @@ import type { FuzzOutcome } from '../../../scenarios/fuzz/run-one.ts';
 import { nodeFiles, type Files } from '../../../scenarios/io/node-files.ts';
 import { CannotWrite } from '../../../scenarios/io/whole-file.ts';
 import { filesIn, newFolder } from '../reports/real-command-line.ts';
+import { BROKEN_PROMISE, DEFECT, RUNS, TUNED } from '../../tools/seeds/tuned.ts';
 
 export const JOURNAL = '.zabsim/campaign.jsonl';
 export const FAILURES = '.zabsim/failures';
@@ -72,12 +73,9 @@ export const timeless = <Report extends CampaignReport>(report: Report): Report 
   runsPerSecond: 0,
 });
 
-export const RUNS = 12;
-/** The defect of this release shows in many runs, and is quickly shrunk. */
-export const DEFECT = 'ZOOKEEPER-4685';
-export const BROKEN_PROMISE = 'legal-packets';
+export { BROKEN_PROMISE, DEFECT, RUNS };
 export const PASSING = { seed: '4', profile: 'quick', length: { runs: RUNS } } as const;
-export const FAILING = { ...PASSING, release: DEFECT } as const;
+export const FAILING = { ...PASSING, seed: TUNED.failsLater, release: DEFECT } as const;
 
 const results = new Map<string, unknown>();
 
@@ -94,7 +92,7 @@ export function brokenRuns(): readonly [number, ...number[]] {
   const [first = 0, ...others] = upTo(RUNS).filter(
     (index) => once(makeRun, { draws, index }).kind === 'broken',
   );
-  assert(first >= 3 && others.length > 0, 'the generator has changed, so FAILING needs another seed');
+  assert(first >= 3 && others.length > 0, 'the generator has changed, so run: npm run tool -- seeds');
   return [first, ...others];
 }
 

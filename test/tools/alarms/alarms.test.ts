@@ -36,18 +36,6 @@ describe('the search for false alarms', () => {
     });
   });
 
-  it('finds none if one flush has to sync dozens of log files, as with a snapCount of 4', () => {
-    const { plan } = SOURCES.random(900_563);
-    expect(plan).toMatchObject({ healthy: {}, ensemble: { snapCount: 4 } });
-    expect(runOne(0, '900563', plan)).toMatchObject({ kind: 'kept', broken: [] });
-  });
-
-  it('finds none if a small snapSizeLimit begins a log file for each txn', () => {
-    const { plan } = SOURCES.random(920_336);
-    expect(plan).toMatchObject({ healthy: {}, ensemble: { snapSizeLimit: 4096 } });
-    expect(runOne(0, '920336', plan)).toMatchObject({ kind: 'kept', broken: [] });
-  });
-
   it('refuses seeds that are no range', () => {
     expect(tool('files', '9..1').status).toBe(2);
   });

@@ -67,7 +67,7 @@ describe('zabsim fuzz with a failure', () => {
     [index] = brokenRuns();
     const env = { GITHUB_ACTIONS: 'true', GITHUB_STEP_SUMMARY: 'summary.md' };
     const disk = { 'summary.md': 'before\n', 'my profiles/x.yaml': 'extends: quick\n' };
-    const words = `--seed 4 --only ${index} --release ${DEFECT} --shrink-time 100ms`;
+    const words = `--seed ${FAILING.seed} --only ${index} --release ${DEFECT} --shrink-time 100ms`;
     run = await fuzz(`${words} --json --junit fuzz.xml --report html=found.html`, { env, disk }, [
       '--profile',
       'my profiles/x.yaml',
@@ -80,7 +80,11 @@ describe('zabsim fuzz with a failure', () => {
     expect(reportIn(run)).toMatchObject({
       profile: 'my profiles/x.yaml',
       failures: [
-        { seed: `4/${index}`, brokenBy: { defects: [DEFECT] }, reproduce: `npx zabsim replay ${file}` },
+        {
+          seed: `${FAILING.seed}/${index}`,
+          brokenBy: { defects: [DEFECT] },
+          reproduce: `npx zabsim replay ${file}`,
+        },
       ],
     });
     expect(run.status).toBe(1);
@@ -88,14 +92,14 @@ describe('zabsim fuzz with a failure', () => {
 
   it('says in the file how the failure was found, and which defect is responsible', () => {
     expect(text).toContain(
-      `npx zabsim fuzz --seed 4 --only ${index} --profile "my profiles/x.yaml" --release ${DEFECT}`,
+      `npx zabsim fuzz --seed ${FAILING.seed} --only ${index} --profile "my profiles/x.yaml" --release ${DEFECT}`,
     );
     expect(text).toContain(`legal-packets was broken by ${DEFECT}`);
   });
 
   it('writes a JUnit report, and a page with the shrunk failure', () => {
     expect(run.files.get('fuzz.xml')).toContain('tests="1" failures="1" errors="0"');
-    expect(seedsInPage(run)).toEqual([`4/${index}`]);
+    expect(seedsInPage(run)).toEqual([`${FAILING.seed}/${index}`]);
   });
 
   it('writes an annotation for GitHub, and appends to the summary of the job', () => {
@@ -188,14 +192,17 @@ describe('zabsim fuzz --resume', () => {
     const run = await fuzz('--resume --json', { disk, interrupt: AbortSignal.abort() });
     const [index] = brokenRuns();
     expect(reportIn(run).failures.map(({ file, reproduce }) => [file, reproduce])).toEqual([
-      [undefined, `npx zabsim fuzz --seed 4 --only ${index} --profile quick --release ${DEFECT}`],
+      [
+        undefined,
+        `npx zabsim fuzz --seed ${FAILING.seed} --only ${index} --profile quick --release ${DEFECT}`,
+      ],
     ]);
-    expect(run.stderr).toMatch(/^cannot save the run 4\/\d+: cannot write .*\nerror: cannot write .*\n$/);
+    expect(run.stderr).toMatch(/^cannot save the run \d+\/\d+: cannot write .*\nerror: cannot write .*\n$/);
     expect([run.status, savedRuns(run).size]).toEqual([2, 0]);
   });
 
   it.each([
-    ['--seed 8', 'another seed: 4, not 8'],
+    ['--seed other', `another seed: ${FAILING.seed}, not other`],
     ['--profile disk', 'another profile: quick, not disk'],
     ['--runs 11', '--runs 12, not --runs 11'],
     ['--journal none.jsonl', 'there is no journal none.jsonl'],
@@ -232,7 +239,9 @@ describe('a campaign with several runs that fail', () => {
 
   it.each([1, 3])('ends with --bail at the first of them, with %i jobs', async (jobs) => {
     const [first] = brokenRuns();
-    const run = await fuzz(`--seed 4 --runs 10000 ${draws} --shrink-time 1ms --bail --json --jobs ${jobs}`);
+    const run = await fuzz(
+      `--seed ${FAILING.seed} --runs 10000 ${draws} --shrink-time 1ms --bail --json --jobs ${jobs}`,
+    );
     const report = reportIn(run);
     expect(report).toMatchObject({ bailed: true, interrupted: false });
     expect(new Set(report.failures.map(({ index }) => index))).toEqual(new Set([first]));
@@ -242,13 +251,13 @@ describe('a campaign with several runs that fail', () => {
 
   it('has runs that `replay` repeats in an empty folder, from the seed in the log', async () => {
     const [first] = brokenRuns();
-    const run = await commandInFolder(`replay 4/${first} ${draws}`.split(' '));
+    const run = await commandInFolder(`replay ${FAILING.seed}/${first} ${draws}`.split(' '));
     expect(run.stdout).toMatch(/^reproduced bit for bit: legal-packets is broken/m);
     expect(run.status).toBe(1);
   });
 
   it('has runs that pass, of which `replay` says which options it assumed', async () => {
-    const run = await commandInFolder(`replay 4/0 ${draws}`.split(' '));
+    const run = await commandInFolder(`replay ${FAILING.seed}/0 ${draws}`.split(' '));
     expect(run.stderr).toContain('only with the same --release, --profile and --strategy');
     expect(run.status).toBe(0);
   });

@@ -4,13 +4,23 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { describe, expect, it } from 'vitest';
+import { DEFECT, TUNED } from '../../../tools/seeds/tuned.ts';
 
 /** The built program in its own process. */
 const MAIN = resolve('dist/reports/cli/main.js');
 const KILLER = pathToFileURL('test/testdata/killed-process.mjs').href;
 const RUNS = 8;
 // The defect shows in many runs and is quickly shrunk, so that failures are written before the process is killed.
-const CAMPAIGN = ['--runs', String(RUNS), '--seed', '6', '--profile', 'quick', '--release', 'ZOOKEEPER-4685'];
+const CAMPAIGN = [
+  '--runs',
+  String(RUNS),
+  '--seed',
+  TUNED.failsAtOnce,
+  '--profile',
+  'quick',
+  '--release',
+  DEFECT,
+];
 
 interface Ended {
   readonly status: number | null;

@@ -44,7 +44,7 @@ describe('zabsim merge', () => {
       'all.xml',
     );
     expect(merged.stdout).toMatch(
-      /^12 runs from the seed 4 .*[^]*\n✘ 1 failure, 1 run with an error: legal-packets .*\n$/m,
+      /^12 runs from the seed \d+ .*[^]*\n✘ 1 failure, 1 run with an error: legal-packets .*\n$/m,
     );
     expect(merged.files.get('all.xml')).toContain('failures="1" errors="1"');
     expect(merged.status).toBe(70);
@@ -61,7 +61,7 @@ describe('zabsim merge', () => {
     const files = [...savedRuns(await shard(1, 1)), ['a.json', await shardJson(1, 1)] as const];
     const disk = Object.fromEntries(files.map(([path, text]) => [`shards/${path}`, text]));
     const merged = await commandInFolder(['merge', 'shards/a.json', '--report', 'html=all.html'], { disk });
-    expect(merged.files.get('all.html')).toContain(`"seed":"4/${brokenRuns()[0]}"`);
+    expect(merged.files.get('all.html')).toContain(`"seed":"${FAILING.seed}/${brokenRuns()[0]}"`);
   });
 
   it('says so if its shards come from different builds', async () => {

@@ -137,7 +137,7 @@ describe('a campaign', () => {
     const { report, files } = await campaign(FAILING, { errors });
     expect(report).toMatchObject({ runs: RUNS, failures: [{ promise: BROKEN_PROMISE }] });
     expect(report.troubles).toMatchObject(
-      [...errors].map(([index, error]) => ({ index, seed: `4/${index}`, ...error })),
+      [...errors].map(([index, error]) => ({ index, seed: `${FAILING.seed}/${index}`, ...error })),
     );
     const { file = '' } = report.troubles[2] ?? {};
     expect(file).toMatch(/^\.zabsim\/troubles\/[0-9a-f]{8}-threw\.yaml$/);
@@ -151,7 +151,7 @@ describe('a failure', () => {
     const ended = await campaign(FAILING);
     const [index] = brokenRuns();
     const [file = ''] = savedRuns(ended).keys();
-    const first = { promise: BROKEN_PROMISE, seed: `4/${index}`, file };
+    const first = { promise: BROKEN_PROMISE, seed: `${FAILING.seed}/${index}`, file };
     expect(ended.report.failures).toMatchObject([
       {
         ...first,
@@ -206,7 +206,10 @@ describe('a failure', () => {
     expect(ended.report.failures.map(({ file }) => file)).toEqual([undefined]);
     expect(savedRuns(ended).size).toBe(0);
     expect(ended.error).toBeInstanceOf(CannotWrite);
-    expect(ended.notices[0]).toMatchObject({ kind: 'runNotSaved', seed: `4/${brokenRuns()[0]}` });
+    expect(ended.notices[0]).toMatchObject({
+      kind: 'runNotSaved',
+      seed: `${FAILING.seed}/${brokenRuns()[0]}`,
+    });
   });
 });
 

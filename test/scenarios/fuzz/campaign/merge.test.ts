@@ -74,7 +74,7 @@ describe('merging', () => {
     );
   });
 
-  it.each([{ seed: '8' }, { asked: { runs: 13 } }, { profile: 'disk' }, { release: '3.5.3' }])(
+  it.each([{ seed: 'other' }, { asked: { runs: 13 } }, { profile: 'disk' }, { release: '3.5.3' }])(
     'refuses shards of campaigns that differ in %j',
     (other) => {
       expect(() => merge({ a: madeUp(1, 2), b: madeUp(2, 2, other) })).toThrow(

@@ -12,6 +12,8 @@ import { runSimulation } from '../../../../sim/run/simulation.ts';
 import { writeScenario } from '../../../../scenarios/format/scenario.ts';
 import { loadText } from '../../../../scenarios/format/loader.ts';
 import { seedCount } from '../../../support/further-seeds.ts';
+import { TUNED } from '../../../tools/seeds/tuned.ts';
+import { shrunkByFastCheck } from '../../../tools/seeds/fast-check-shrinks.ts';
 
 const plansOf = (profile: (typeof PROFILES)[number], count: number): readonly RunPlan[] =>
   fc.sample(scenarios(profile), { seed: 7, numRuns: count }).map(({ plan }) => plan);
@@ -184,14 +186,7 @@ describe('Drawn runs', () => {
 
 describe('A failing run', () => {
   it('shrinks to a few faults and one client', () => {
-    const release = 'ZOOKEEPER-4685';
-    const breaks = ({ plan, seed }: { plan: RunPlan; seed: string }): boolean =>
-      runSimulation({ ...plan, release }, seed, { slices: false }).verdict === 'broken';
-    const { counterexample } = fc.check(
-      fc.property(scenarios('quick'), (run) => !breaks(run)),
-      { seed: 2, numRuns: 500 },
-    );
-    const plan = counterexample?.[0].plan;
+    const plan = shrunkByFastCheck(TUNED.shrunkByFastCheck);
     expect(plan?.timeline.length).toBeLessThanOrEqual(4);
     expect(plan?.clients).toHaveLength(1);
   });

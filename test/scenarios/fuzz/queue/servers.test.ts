@@ -19,14 +19,15 @@ import { start, until, type StartOptions, type Started } from './commands.ts';
 import { containerOf } from './manifests.ts';
 import type { CreateWorker } from '../../../../scenarios/fuzz/queue/worker-pool.ts';
 import { ProcessWorker } from '../../../../scenarios/fuzz/campaign/process-worker.ts';
+import { OWN_PROFILE, TUNED } from '../../../tools/seeds/tuned.ts';
 
 const RUNS = 24;
 const PLAIN = `--runs ${RUNS} --seed 6 --profile quick`;
 // The defect shows in several runs and is quickly shrunk.
-const FAILING = `--runs ${RUNS} --seed 8 --profile mine.yaml --release ZOOKEEPER-4685 --shrink-time 10m`;
+const FAILING = `--runs ${RUNS} --seed ${TUNED.failsWithOwnProfile} --profile mine.yaml --release ZOOKEEPER-4685 --shrink-time 10m`;
 
 function fuzz(words: string, { folder = newFolder(), ...options }: StartOptions = {}): Started {
-  writeFileSync(join(folder, 'mine.yaml'), 'extends: quick\nactions: 10\n');
+  writeFileSync(join(folder, 'mine.yaml'), OWN_PROFILE);
   return start(`zabsim fuzz --json --jobs 1 ${words}`.split(' '), { folder, ...options });
 }
 

@@ -2,9 +2,6 @@ import { describe, expect, it } from 'vitest';
 import { defined } from '../../../../protocol/assert.ts';
 import { loadText } from '../../../../scenarios/format/loader.ts';
 import { writeScenario } from '../../../../scenarios/format/scenario.ts';
-import { drawDraft } from '../../../../scenarios/fuzz/generator/draft.ts';
-import { planOf } from '../../../../scenarios/fuzz/generator/plan.ts';
-import { PROFILE } from '../../../../scenarios/fuzz/generator/profiles.ts';
 import { runOne } from '../../../../scenarios/fuzz/run-one.ts';
 import { shrinkFailure } from '../../../../scenarios/fuzz/shrink/failure.ts';
 import { responsibleFor } from '../../../../scenarios/history/responsible-defects.ts';
@@ -18,26 +15,18 @@ const evidenceOf = (plan: RunPlan, seed: string, promise: string): readonly stri
 const idleClients = ({ clients }: RunPlan): string[] =>
   clients.filter(({ activities }) => activities.length === 0).map(({ name }) => name);
 
-/** The first seed that finds the defect in an ensemble of more than three servers. */
-function found(issue: string, promise: string): { readonly plan: RunPlan; readonly seed: string } {
-  const drawn = (seed: string): RunPlan => ({
-    ...planOf(drawDraft(PROFILE.default, seed), seed),
-    release: issue,
-  });
-  const seeds = Array.from({ length: 500 }, (_, run) => `1/${String(run)}`);
-  const finds = (seed: string): boolean => evidenceOf(drawn(seed), seed, promise) !== undefined;
-  const seed = seeds.find((one) => drawn(one).ensemble.servers.length > 3 && finds(one));
-  return { plan: drawn(defined(seed, 'a seed that finds the defect')), seed: defined(seed, 'the same') };
-}
+/** A run in which the fuzzer has found the defect, as it was drawn. */
+const drawnFailure = (issue: string): RunPlan => libraryPlan(`test/testdata/drawn-failures/${issue}.yaml`);
 
 describe('A known defect that the fuzzer finds among more than three servers', () => {
   it.each([
-    ['ZOOKEEPER-335', 'one-leader-per-epoch'],
-    ['ZOOKEEPER-790', 'committed-logs-agree'],
-    ['ZOOKEEPER-4394', 'legal-packets'],
-    ['ZOOKEEPER-4685', 'legal-packets'],
-  ])('shrinks to a page with the same promise, seed and shape: %s', (issue, promise) => {
-    const { plan, seed } = found(issue, promise);
+    ['ZOOKEEPER-335', '1/0', 'one-leader-per-epoch'],
+    ['ZOOKEEPER-790', '1/18', 'committed-logs-agree'],
+    ['ZOOKEEPER-4394', '1/10', 'legal-packets'],
+    ['ZOOKEEPER-4685', '1/12', 'legal-packets'],
+  ])('shrinks to a page with the same promise, seed and shape: %s', (issue, seed, promise) => {
+    const plan = drawnFailure(issue);
+    expect(plan.ensemble.servers.length).toBeGreaterThan(3);
     const shrunk = shrinkFailure({ plan, seed, promise, hasTime: () => true });
     expect(shrunk.plan.ensemble.servers.length).toBeLessThanOrEqual(3);
     expect(shrunk.plan.timeline.length).toBeLessThanOrEqual(12);
@@ -56,7 +45,7 @@ describe('A known defect that the fuzzer finds among more than three servers', (
 
 it('a failure of a release with many defects shrinks to one for which the same defect is responsible', () => {
   const [seed, promise] = ['20/3', 'quorum-commits'];
-  const plan = { ...planOf(drawDraft(PROFILE.default, seed), seed), release: '3.4.13' };
+  const plan = drawnFailure('ZOOKEEPER-3911');
   const defects = responsibleFor(promise, plan, seed)?.defects ?? [];
   expect(defects).toEqual(['ZOOKEEPER-3911']);
   const shrunk = shrinkFailure({ plan, seed, promise, defects, hasTime: () => true });

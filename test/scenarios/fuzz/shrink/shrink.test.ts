@@ -5,6 +5,7 @@ import { writeScenario } from '../../../../scenarios/format/scenario.ts';
 import { keyOf, shrinkPlan } from '../../../../scenarios/fuzz/shrink/shrink.ts';
 import { drawSwarm } from '../../../../scenarios/fuzz/swarm.ts';
 import type { RunPlan } from '../../../../sim/plan/plan.ts';
+import { libraryPlan } from '../../../support/scenarios/library-plan.ts';
 
 const SEEDS = ['1', '2', '3', '4', '5', '6', '7', '8'];
 
@@ -78,7 +79,7 @@ describe('A failing plan is shrunk', () => {
   });
 
   it('in its first attempt to the faults that were injected, and to the second of the failure', () => {
-    const { plan } = drawSwarm('1');
+    const plan = libraryPlan('test/testdata/drawn-failures/ZOOKEEPER-4394.yaml');
     const injected = new Set(plan.timeline.slice(0, 1).map(({ text }) => text));
     const courseOf = () => ({ brokenAtMs: plan.durationMs - 2_000, injected });
     let left = 1;

@@ -1,0 +1,28 @@
+/** The tuned seeds, and what tests share with the checks in `table.ts`. `npm run tool -- seeds` renews the seeds. */
+import { readFileSync } from 'node:fs';
+
+export type SeedName =
+  | 'failsAtOnce'
+  | 'failsLater'
+  | 'failsWithOwnProfile'
+  | 'shrunkByFastCheck'
+  | 'readme'
+  | 'singleRun'
+  | 'acceptedDefect'
+  | 'realServersAgree'
+  | 'showsPlantedBugs';
+
+export const SEEDS_FILE = 'test/tools/seeds/seeds.json';
+export const TUNED = JSON.parse(readFileSync(SEEDS_FILE, 'utf8')) as Readonly<Record<SeedName, string>>;
+
+/** The defect of this release shows in many runs, and is quickly shrunk. */
+export const DEFECT = 'ZOOKEEPER-4685';
+export const BROKEN_PROMISE = 'legal-packets';
+export const RUNS = 12;
+
+/** The profile file of `failsWithOwnProfile`. */
+export const OWN_PROFILE = 'extends: quick\nactions: 10\n';
+
+/** The profile file of `showsPlantedBugs`. Its runs are short, and have little load. */
+export const SHORT_PROFILE =
+  'participants: { 3: 1 }\nduration: 2s..3s\nclients: 3\nworkloads: [registers]\nfaults: { isolate: 1 }\nactions: 1\n';
