@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { PLAIN } from '../../../reports/text/colours.ts';
 import type { RunRecord } from '../../../reports/text/run-record.ts';
@@ -12,7 +13,6 @@ import { findingsText } from '../../support/reports/findings.ts';
 import { crashOfTheLeader, planOf, recordOf, resultOf } from '../../support/reports/report-runs.ts';
 import { planOfText, zabsim } from '../../support/reports/small-scenarios.ts';
 import { libraryPlan } from '../../support/scenarios/library-plan.ts';
-import { TUNED } from '../../tools/seeds/tuned.ts';
 
 const STYLE = { columns: 100, palette: PLAIN };
 const headlinesIn = (text: string): readonly string[] => text.match(/^[✘?!✔] .*/gm) ?? [];
@@ -58,7 +58,8 @@ describe('the findings of a run', () => {
   });
 
   it('are only the broken promise if the file was shrunk, without advice on that file', async () => {
-    const { stdout, stderr } = await zabsim(`replay ${TUNED.readme}/3 --release 3.4.13`);
+    const disk = { 'shrunk.yaml': readFileSync('test/testdata/drawn-failures/shrunk.yaml', 'utf8') };
+    const { stdout, stderr } = await zabsim('replay shrunk.yaml', { disk });
     expect(stdout).toMatch(/^✘ .*quorum/);
     expect(stdout + stderr).not.toMatch(/^! |warning|no service|begin later|\w=\[/im);
     expect(lineCount(stdout)).toBeLessThanOrEqual(30);
