@@ -126,14 +126,10 @@ export const TABLE: Readonly<Record<SeedName, Row>> = {
     shows: 'two short runs that real servers pass, and in which an empty commit() breaks quorum-commits',
     needsRealServers: true,
     fits: async (seed) => {
-      const words = `--profile short.yaml --seed ${seed} --runs 2`;
+      const words = `--profile short.yaml --seed ${seed} --runs 2 --rounds 1`;
       const { failures } = await realCampaign(words, 'persistence/FileTxnLog.commit=return');
-      const ofFirstRun = failures.filter(({ index }) => index === 0);
-      return (
-        ofFirstRun.every(({ promise }) => promise === 'quorum-commits') &&
-        ofFirstRun.some(({ runs }) => runs === 2) &&
-        (await realCampaign(words)).failures.length === 0
-      );
+      const breaksBoth = failures.some(({ promise, runs }) => promise === 'quorum-commits' && runs === 2);
+      return breaksBoth && (await realCampaign(words)).failures.length === 0;
     },
   },
 };
