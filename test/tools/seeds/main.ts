@@ -48,7 +48,7 @@ async function renew(name: string, row: Row): Promise<void> {
   print(`✔ ${name}: ${seed === old ? `${seed} still shows` : `the new seed ${seed} shows`} ${row.shows}`);
 }
 
-// Campaigns on real servers and their planted builds leave their files in this folder.
+// Campaigns on real servers and changed builds leave their files in this folder.
 const temporary = mkdtempSync(join(tmpdir(), 'zabsim-seeds-'));
 process.env.TMPDIR = temporary;
 process.on('exit', () => rmSync(temporary, { recursive: true, force: true }));

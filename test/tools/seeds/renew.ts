@@ -5,7 +5,7 @@ export interface Row {
   /** The same as a check. */
   readonly fits: (seed: string) => boolean | Promise<boolean>;
   /** Whether tests with this seed are quick. A new seed must be cheap, but an old one that fits stays anyway. */
-  readonly isCheap?: (seed: string) => boolean;
+  readonly isCheap?: (seed: string) => boolean | Promise<boolean>;
   /** The document that shows the seed, and the phrases in which it does. */
   readonly document?: { readonly path: string; readonly phrases: (seed: string) => readonly string[] };
   readonly needsRealServers?: true;
@@ -20,7 +20,7 @@ export async function renewedSeed(
   if (old !== undefined && (await fits(old))) return old;
   for (let number = 1; number <= last; number++) {
     const seed = String(number);
-    if (seed !== old && (await fits(seed)) && isCheap(seed)) return seed;
+    if (seed !== old && (await fits(seed)) && (await isCheap(seed))) return seed;
   }
   return undefined;
 }

@@ -6,6 +6,7 @@ import { OTHER_SEEDS } from '../../../scenarios/explain/replay/other-seeds.ts';
 import { makeRun } from '../../../scenarios/fuzz/campaign/worker-tasks.ts';
 import { PROFILE } from '../../../scenarios/fuzz/generator/profiles.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
+import { GUIDE, withMistakeOfGuide } from './changed-build.ts';
 import { DrawnCampaign, profileIn } from './drawn-campaign.ts';
 import { shrunkByFastCheck } from './fast-check-shrinks.ts';
 import { realCampaign } from './real-campaign.ts';
@@ -108,6 +109,20 @@ export const TABLE: Readonly<Record<SeedName, Row>> = {
       );
     },
     document: { path: 'reports/manual/ci.md', phrases: (seed) => [`--seed ${seed} --release 3.5.9`] },
+  },
+  changedProtocol: {
+    shows: 'a leader without a quorum in run 9, after nine runs that pass, with the mistake of the guide',
+    fits: async (seed) => {
+      const campaign = await withMistakeOfGuide(seed);
+      const { broken } = campaign.outcome(9);
+      return (
+        broken[0]?.promise === 'one-leader-per-epoch' &&
+        broken.every(({ promise }) => promise !== 'liveness') &&
+        runsBelow(9).every((index) => campaign.keeps(index))
+      );
+    },
+    isCheap: async (seed) => (await withMistakeOfGuide(seed)).isQuicklyShrunk(9),
+    document: { path: GUIDE, phrases: (seed) => [`--seed ${seed} --bail`, `${seed}/9`] },
   },
   realServersAgree: {
     shows:

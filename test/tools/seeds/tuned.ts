@@ -9,6 +9,7 @@ export type SeedName =
   | 'readme'
   | 'singleRun'
   | 'acceptedDefect'
+  | 'changedProtocol'
   | 'realServersAgree'
   | 'showsPlantedBugs';
 
