@@ -49,10 +49,13 @@ const GOALS = new Map([
   ['further', 90],
   ['history/odd', 85],
   ['history/even', 65],
+  ['held-out', 75],
 ]);
 const OTHER_GOAL = 90;
 
-export const MUTANTS_FOLDER = 'test/tools/mutants';
+export const CATALOGUES = [...GOALS.keys()];
+
+const MUTANTS_FOLDER = 'test/tools/mutants';
 
 /** `name`: one of the catalogues in this folder, or the path of any folder. */
 export function catalogueNamed(name: string): { readonly folder: string; readonly goal: number } {

@@ -13,7 +13,7 @@ import { colourLevel, createPalette, detectedLevels, type TextStyle } from '../.
 import { printable, joinLines } from '../../../reports/text/display-width.ts';
 import { PROFILES } from '../../../scenarios/fuzz/generator/profiles.ts';
 import { counted } from '../../../sim/kernel/numbers.ts';
-import { catalogueNamed, readCatalogue, select, type Mutant } from './catalogue.ts';
+import { catalogueNamed, CATALOGUES, readCatalogue, select, type Mutant } from './catalogue.ts';
 import { writeMutatedBuild } from './mutated-build.ts';
 import {
   evidenceLines,
@@ -52,11 +52,7 @@ const command = new Command('npm run tool -- mutants')
   .option('--jobs <n>', 'how many mutants at a time', wholeNumber(1), availableParallelism())
   .option('--run-seconds <n>', 'the real time after which a run counts as hung', wholeNumber(1), 60)
   .option('--only <n>', 'print the evidence of the run with this number, from 0', wholeNumber(0))
-  .option(
-    '--catalogue <name>',
-    'further, history/odd, history/even, or a folder with .yaml files',
-    'catalogue',
-  )
+  .option('--catalogue <name>', `${CATALOGUES.join(', ')}, or a folder with .yaml files`, 'catalogue')
   .option('--list', 'compile the mutants and print them, without a run')
   .exitOverride(({ exitCode }) => process.exit(exitCode === 0 ? ExitStatus.PASSED : ExitStatus.USAGE))
   .parse();

@@ -1,10 +1,10 @@
-import { mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { runInNewContext } from 'node:vm';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { changesOf, locate, MUTANTS_FOLDER, readCatalogue, type Mutant } from './catalogue.ts';
+import { catalogueNamed, CATALOGUES, changesOf, locate, readCatalogue, type Mutant } from './catalogue.ts';
 import { instrument, lastMutantIn } from './instrument.ts';
 import { meetsGoal, scoreOf, type MutantResult } from './report.ts';
 import type { RunnerAnswer, RunnerJob, MutantRunner } from './runner.ts';
@@ -22,11 +22,8 @@ const mutantOf = (more: Partial<Mutant>): Mutant => ({
 });
 
 describe('the catalogue', () => {
-  const files = readdirSync(MUTANTS_FOLDER, { recursive: true, encoding: 'utf8' });
-  const names = [...new Set(files.filter((file) => file.endsWith('.yaml')).map((file) => dirname(file)))];
-
-  it.each(names)('in the folder %s has texts that each occur once in their files', (name) => {
-    for (const mutant of readCatalogue(join(MUTANTS_FOLDER, name)))
+  it.each(CATALOGUES)('in the folder %s has texts that each occur once in their files', (name) => {
+    for (const mutant of readCatalogue(catalogueNamed(name).folder))
       for (const change of changesOf(mutant)) {
         expect(() => locate(mutant.name, change, readFileSync(change.file, 'utf8'))).not.toThrow();
         expect(change.to).not.toBe(change.from);
