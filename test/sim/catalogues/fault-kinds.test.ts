@@ -10,7 +10,7 @@ const LISTS = [
   String.raw`${NAME},\s*${NAME}`,
   String.raw`=== ${NAME}\s*\|\|\s*[\w.?]+ === ${NAME}`,
   String.raw`!== ${NAME}\s*&&\s*[\w.?]+ !== ${NAME}`,
-  String.raw`kind\) \{[^}]*case ${NAME}:\s*case ${NAME}`,
+  String.raw`kind\) \{(?:(?!switch)[^])*?case ${NAME}:\s*case ${NAME}`,
   'Record<FaultKind,',
 ];
 
@@ -21,7 +21,7 @@ describe('a list of fault names', () => {
     "['crash',\n 'pause'].includes(kind)",
     "fault.kind === 'fullDisk' || fault.kind === 'failWrites'",
     "kind !== 'restart' && kind !== 'heal'",
-    "switch (fault.kind) { case 'hold':\n case 'clog': return; }",
+    "switch (fault.kind) { case 'crash': return {}; case 'hold':\n case 'clog': return; }",
     'const WORDS: Partial<Record<FaultKind, string>> = {};',
   ])('is recognized in %j', (source) => {
     expect(listsIn(source)).toHaveLength(1);
