@@ -48,12 +48,16 @@ export const someServerHas = (plan: RunPlan, behaviour: (typeof ASKED_BY_CHECKER
  * The same for a rule that only allows what servers with the behaviour do. Its verdict does not depend on the behaviour
  * unless a server has asked for it.
  */
-export function hasBehaviour(plan: RunPlan, behaviour: BehaviourName): boolean {
+export const hasBehaviour = (plan: RunPlan, behaviour: BehaviourName): boolean =>
+  releasesOfServers(plan).some((release) => release[behaviour]);
+
+/** The releases that servers run, at the start or after a restart. */
+export function releasesOfServers(plan: RunPlan): readonly Release[] {
   const begun = plan.ensemble.servers.map(({ sid }) => releaseOfServer(plan, sid));
   const restarted = plan.timeline.flatMap(({ fault }) =>
     isRestart(fault) && fault.release !== undefined ? [knownRelease(fault.release)] : [],
   );
-  return [...begun, ...restarted].some((release) => release[behaviour]);
+  return [...begun, ...restarted];
 }
 
 /** Whether the servers are real ones of 3.4, which prepares requests otherwise than all simulated releases. */

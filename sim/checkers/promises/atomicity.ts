@@ -2,6 +2,7 @@ import { type MultiOp, needsTxn, type RequestBody } from '../../../protocol/clie
 import { hasFailed, type Txn, type TxnBody } from '../../../protocol/database/txn.ts';
 import { ErrorCode } from '../../../protocol/errors.ts';
 import type { SessionId } from '../../../protocol/ids.ts';
+import { initialConfiguration } from '../../../protocol/membership.ts';
 import { NO_TXNS, type Zxid } from '../../../protocol/zxid.ts';
 import { hasBehaviour, isReal34 } from '../../plan/plan-release.ts';
 import { allFaults } from '../../plan/plan.ts';
@@ -11,7 +12,10 @@ import { type EventHandlers, PromiseChecker, type Scope } from '../checker.ts';
 import { isLaterXid, type Operation } from '../state/client-record.ts';
 import { getOrAdd } from '../../kernel/get-or-add.ts';
 import { ttlMsOf } from '../state/model/argument-rules.ts';
-import { replyDiffers, txnDiffers } from '../state/model/compare.ts';
+import { errorDiffers, replyDiffers, txnDiffers } from '../state/model/compare.ts';
+import { isConfigNodeKnown, isPerServer } from '../state/model/config-node.ts';
+import type { Difference } from '../state/model/differences.ts';
+import { reconfigDiffers } from '../state/model/reconfig-rules.ts';
 import { Change } from '../state/model/node-history.ts';
 import { settingsObjection } from '../state/model/settings-rules.ts';
 import { WorkingTree } from '../state/model/working-tree.ts';
@@ -31,13 +35,14 @@ import { isStoredAsItIs } from '../state/model/acl-rules.ts';
  * - CONNECTIONLOSS, or SESSIONEXPIRED without a reply, says nothing about a request that was sent: it may be
  *   committed later, or never.
  * Not looked at:
- * - Whether the leader was right to refuse a request with SESSIONEXPIRED or SESSIONMOVED.
+ * - Whether the leader was right to refuse a request with SESSIONMOVED.
  * - Whether the time in a txn is that of the leader's clock. It is only compared with ctime and mtime in the answers.
  * - Whether an unused container or a node with a TTL is ever deleted, and whether it was time if its path was
  *   used before.
- * - The members that a reconfig results in, and why one is refused.
- * - The result of a write that was open while its client added an identity, and the txn of a write whose client crashed
- *   before the answer.
+ * - The hosts, client ports and groups that a reconfig results in, and its members after a zoo.cfg was replaced.
+ * - Whether a reconfig was rightly refused for its arguments, for lack of a quorum, or because another was in progress.
+ * - The permission of a write that was open while its client added an identity, and the txn of a write whose client
+ *   crashed before the answer.
  * - The ACL checks of a user who is the super user only on some servers.
  * - Quotas whose counts depend on when the server started (see quota-rules.ts), and soft limits.
  * - The hashes of passwords and the ranges of IP addresses, which the checkers compute with the servers' code.
@@ -138,7 +143,10 @@ export class Atomicity extends PromiseChecker {
       );
     const expected = this.#expected(operation, txn);
     this.#checkTxn(operation, txn, expected);
-    const difference = replyDiffers(err, body, expected);
+    const isUnknown =
+      expected.kind === 'unknown' ||
+      ('path' in expected && isPerServer(expected.path) && !isConfigNodeKnown(this.context.plan));
+    const difference = isUnknown ? errorDiffers(err, txn.body) : replyDiffers(err, body, expected);
     if (difference === undefined) this.pass();
     else this.fail(scopeOf(operation, txn), rules.wrongReply.with({ operation, answer: event, difference }));
   }
@@ -187,18 +195,28 @@ export class Atomicity extends PromiseChecker {
         scopeOf(operation, txn),
         rules.txnAgainstSettings.with({ operation, txn, difference: objection }),
       );
-    const difference = txnDiffers(txn.body, expected);
+    const difference = txnDiffers(txn.body, expected) ?? this.#membersDiffer(operation, txn);
     if (difference === undefined) this.pass();
     else this.fail(scopeOf(operation, txn), rules.wrongTxn.with({ operation, txn, difference }));
+  }
+
+  /** A replaced zoo.cfg may bring members of which the trace does not tell. */
+  #membersDiffer({ body }: Operation, txn: Txn): Difference | undefined {
+    const { configurations, plan, zooCfgs } = this.context;
+    if (body.op !== 'reconfig' || zooCfgs.used.length > 1 || !isConfigNodeKnown(plan)) return undefined;
+    return reconfigDiffers(
+      body,
+      txn.body,
+      configurations.possibleBefore(txn.zxid, initialConfiguration(plan.ensemble)),
+    );
   }
 
   #expected(operation: Operation, txn: Txn): Outcome {
     const { tree } = this.context.model;
     const { authInfo, body } = operation;
     // Where no identity is known, the server's word on the ACLs is taken, so that all else is still judged.
-    if (authInfo === undefined && !(this.context.clients.areIdentitiesHidden && hasFixedAcls(body)))
-      return { kind: 'unknown' };
-    const outcome = expectedOutcome(body, txn.body, {
+    const request = authInfo === undefined ? withAclsOf(txn.body, body) : body;
+    const outcome = expectedOutcome(request, txn.body, {
       tree,
       working: new WorkingTree(tree, txn.zxid, txn.time),
       sessionId: txn.sessionId,
@@ -207,6 +225,7 @@ export class Atomicity extends PromiseChecker {
         permits: (acl, perm) => this.context.permits(operation, acl, perm, txn.zxid) === true,
       }),
       mayLookBeforeAcl: () => hasBehaviour(this.context.plan, 'deleteLooksBeforeItsAcl'),
+      knowsConfigNode: () => isConfigNodeKnown(this.context.plan),
       exceedsQuota: (path, change) => this.context.quotas.isExceeded(txn.zxid, path, change),
     });
     const isOld = isReal34(this.context.plan);
@@ -329,5 +348,10 @@ class SessionRequests {
   }
 }
 
-const hasFixedAcls = (body: Operation['body']): boolean =>
-  (body.op === 'multi' ? body.ops : [body]).every((op) => !('acl' in op) || isStoredAsItIs(op.acl));
+/** Puts the ACLs of the txn in the place of those that the leader completes or shortens. */
+function withAclsOf<Request extends RequestBody>(txn: TxnBody | undefined, request: Request): Request {
+  if (request.op === 'multi' && txn?.type === 'multi')
+    return { ...request, ops: request.ops.map((op, index) => withAclsOf(txn.txns[index], op)) };
+  const isReplaced = txn !== undefined && 'acl' in txn && 'acl' in request && !isStoredAsItIs(request.acl);
+  return isReplaced ? { ...request, acl: txn.acl } : request;
+}

@@ -35,6 +35,14 @@ export const operationForgotten = rule<{ operation: Operation; later: number }>(
   ],
 );
 
+export const unansweredAtDisconnection = rule<{ operation: Operation }>(
+  'unanswered-at-disconnection',
+  ({ operation }, { operationText, who, when }) => [
+    `${who(operation.client)} was told Disconnected ${when()}`,
+    `but ${operationText(operation)} had not failed`,
+  ],
+);
+
 export const secondReply = rule<{ client: Party; xid: number }>(
   'second-reply',
   ({ client, xid }, { who, when }) => [
@@ -96,4 +104,32 @@ export const answerAfterMove = rule<{ move: SessionMove; operation: Operation; e
   'answer-after-move',
   ({ move, operation, err }, words) =>
     butStillOpen(move, `${words.operationText(operation)} was answered ${errorName(err)}`, words),
+);
+
+export const impossibleCode = rule<{ operation: Operation; err: number; hasReply: boolean }>(
+  'impossible-code',
+  ({ operation, err, hasReply }, { operationText, when }) => [
+    `${operationText(operation)} was answered ${errorName(err)} ${when()}`,
+    hasReply
+      ? 'but its server had no reason to reply so'
+      : 'but no reply had come, and its library had no reason to say so',
+  ],
+  ({ err }) => ({ answer: errorName(err) }),
+);
+
+export const wrongAuthReply = rule<{ client: Party; scheme: string; err: number; expected: number }>(
+  'wrong-auth-reply',
+  ({ client, scheme, err, expected }, { who, when }) => [
+    `${who(client)} was told ${errorName(err)} ${when()} for an identity of the scheme ${scheme}`,
+    `but a server answers that request with ${errorName(expected)}`,
+  ],
+  ({ err }) => ({ answer: errorName(err) }),
+);
+
+export const wrongIdentities = rule<{ client: Party; seen: string; expected: string }>(
+  'wrong-identities',
+  ({ client, seen, expected }, { who, when }) => [
+    `whoAmI of ${who(client)} was answered [${seen}] ${when()}`,
+    `but its connection had the identities [${expected}]`,
+  ],
 );

@@ -1,5 +1,6 @@
 import {
   AUTH_XID,
+isRead,
   isSetWatches,
   PING_XID,
   type ReplyBody,
@@ -11,16 +12,20 @@ import { ErrorCode } from '../../../protocol/errors.ts';
 import { NO_SESSION, type SessionId } from '../../../protocol/ids.ts';
 import { NO_TXNS } from '../../../protocol/zxid.ts';
 import type { Micros } from '../../kernel/time.ts';
+import { libraryOf } from '../../plan/client-plan.ts';
 import { isClient, type Party } from '../../trace/party.ts';
 import type { EventOf } from '../../trace/trace-events.ts';
 import { type EventHandlers, PromiseChecker, type Scope } from '../checker.ts';
 import { isConnected, isLaterXid, type Operation } from '../state/client-record.ts';
+import { ErrorCodes } from './requests/error-codes.ts';
+import { Identities } from './requests/identities.ts';
 import * as rules from './requests-answered.rules.ts';
 
 /**
  * Promise: every request on a living connection is answered once and in order, and a client whose session is alive
  * makes progress. Operations that fail, or were never sent, keep that order, and their error says whether the session
- * has ended.
+ * has ended. No answer has a code for which server and library have no reason. A server accepts exactly the valid
+ * identities, and whoAmI names those of the connection.
  * Source: ClientCnxn: replies come in the order of the requests. FinalRequestProcessor: after SESSIONMOVED the
  * server closes the connection; otherwise client and leader might never agree on which server has the session.
  * Reads: requests and replies between clients and servers, answers to applications, and the state of connections.
@@ -29,27 +34,30 @@ import * as rules from './requests-answered.rules.ts';
  * There is no time limit that could be too short. A connected client pings, and the reply to a later ping, or to any
  * later request, proves that the request should have been answered. A client that gets no replies at all closes the
  * connection itself.
- * Allowed: when a connection ends, the server does not answer its outstanding requests. After a client restarts or
- * opens another session, its replies are not checked if its xids start again, because old requests may still arrive.
+ * Allowed: when a connection ends, the server does not answer its outstanding requests.
  * A client that is being closed refuses new operations at once, and so does the C client while it reports a lost
  * connection. The answer to auth overtakes others, and so does UNIMPLEMENTED, after which the server closes the
  * connection (ZooKeeperServer.submitRequestNow).
  * Not looked at: how long an answer takes; a ping without a reply; a connect request without a response; why a server
- * closes a connection; when and in which order a client tries the servers; what sync and whoAmI answer.
+ * closes a connection; when and in which order a client tries the servers; auth and whoAmI in runs with TLS or SASL
+ * for clients; the address in whoAmI with real servers or real clients.
  * Planted defects: 'lost reply', 'operation forgotten', 'unsent operations fail first'.
  */
 export class RequestsAnswered extends PromiseChecker {
   readonly name = 'requests-answered';
   readonly handlers: EventHandlers = {
-    packets: ['request', 'reply'],
-    delivered: (party, { from, packet }) => {
-      if (packet.type === 'reply') {
+    parts: [ErrorCodes, Identities].map((Part) => new Part(this.context, this.expect).handlers),
+    packets: ['request', 'reply', 'connectResponse'],
+    delivered: (party, { from, connection, packet }) => {
+      if (packet.type === 'connectResponse') this.#connections.set(party, connection);
+      else if (packet.type === 'reply') {
         if (packet.err === ErrorCode.SESSIONEXPIRED) this.#refusedAt.set(party, this.now);
         const requests = this.#connected.get(party);
         if (requests !== undefined && packet.err !== ErrorCode.UNIMPLEMENTED)
           this.#onReply(party, requests, packet.xid);
-      } else if (packet.type === 'request' && this.#isExpected(from, packet.body)) {
-        this.#connected.get(from)?.onRequest(this.now, party, packet.xid, packet.body);
+      } else if (packet.type === 'request' && isAnsweredInOrder(packet.body)) {
+        if (connection >= (this.#connections.get(from) ?? 0))
+          this.#connected.get(from)?.onRequest(this.now, party, packet.xid, packet.body);
       }
     },
     invoked: (client, { body }) => {
@@ -58,15 +66,16 @@ export class RequestsAnswered extends PromiseChecker {
     answered: (client, event) => this.#onAnswered(client, event),
     keeperState: (client, { state, sessionId }) => {
       if (isConnected(state)) {
-        if (!this.#ignored.has(client))
-          this.#connected.set(client, new OutstandingRequests(this.#disconnected.get(client)));
+        this.#connected.set(client, new OutstandingRequests(this.#disconnected.get(client)));
         return;
       }
+if (state === 'Disconnected') this.#checkAllFailed(client);
       this.#onDisconnected(client);
       if (!isSessionOver(state)) return;
       this.#closing.delete(client);
       this.#sessionEnds.set(client, { at: this.now, turn: this.context.clients.turn, sessionId, state });
-      if (!this.context.isExternal(client)) this.#ignored.add(client);
+      // The next handle of a simulated library begins with the first xid again.
+      if (!this.context.isExternal(client)) this.#disconnected.delete(client);
     },
     crashed: (party) => {
       if (isClient(party)) this.#onCrashed(party);
@@ -76,11 +85,8 @@ export class RequestsAnswered extends PromiseChecker {
   readonly #connected = new Map<Party, OutstandingRequests>();
   /** The last connection of clients that are disconnected. */
   readonly #disconnected = new Map<Party, OutstandingRequests>();
-  /**
-   * Clients that crashed or opened another session: an xid alone does not tell which process or session sent a
-   * request.
-   */
-  readonly #ignored = new Set<Party>();
+  /** The connection on which each client has got its session. Requests from its older ones may still arrive. */
+  readonly #connections = new Map<Party, number>();
   /** Clients that have been asked to close their session. */
   readonly #closing = new Set<Party>();
   /** When a server last told each client SESSIONEXPIRED in a reply. */
@@ -89,6 +95,8 @@ export class RequestsAnswered extends PromiseChecker {
   readonly #crashes = new Map<Party, number>();
   /** For each client, the last operation that was answered in its order. */
   readonly #lastAnswered = new Map<Party, number>();
+  /** For each client, the last operation that a server has answered. */
+  readonly #lastReplied = new Map<Party, number>();
   /** Clients that got SESSIONMOVED on their current connection. */
   readonly #moved = new Map<Party, rules.SessionMove>();
   /** When the last session of a client ended, also as the turn of the client history. */
@@ -97,11 +105,16 @@ export class RequestsAnswered extends PromiseChecker {
   readonly #syncing = this.context.clientsWith(({ reads }) => reads === 'synced');
   /** Clients with code may have other handles, and may continue a session with one of them. */
   readonly #withCode = this.context.clientsWith(({ code }) => code !== undefined);
+  readonly #failingWithEachAttempt = this.context.clientsWith((client) => libraryOf(client).waitingRequestsFail === 'with each attempt');
+  readonly #stopping = this.context.clientsWith(({ afterExpiry }) => afterExpiry === 'stop');
 
   /** When its session ends, a client must get an answer to all its operations. */
   override finish(): void {
-    for (const [client, { at, turn }] of this.#sessionEnds) {
-      const unanswered = this.context.clients.waitingSince(turn, client);
+    for (const [client, { at, turn, state }] of this.#sessionEnds) {
+      const unanswered = this.context.clients.waitingSince(
+        this.#isLastHandle(client, state) ? Infinity : turn,
+        client,
+      );
       this.expect(unanswered === 0, () => [
         { from: at, parties: [client] },
         rules.unansweredAtSessionEnd.with({ client, endedAt: at, unanswered }),
@@ -110,23 +123,32 @@ export class RequestsAnswered extends PromiseChecker {
     for (const { operation } of this.context.clients.unanswered()) this.#checkNotForgotten(operation);
   }
 
+  /** A handle that has ended refuses all later operations at once (ClientCnxn.queuePacket). A new one may wait. */
+  #isLastHandle(client: Party, state: KeeperState): boolean {
+return !this.#hasOwnHandles(client) && (state !== 'Expired' || this.#stopping.has(client));
+  }
+
+  /** An auth request outlives its connection, but on each one it is answered before all later requests. */
   #checkNotForgotten(operation: Operation): void {
     const { client, op, body, turn, invokedAt } = operation;
-    if (body.op === 'auth' || turn <= (this.#crashes.get(client) ?? 0)) return;
-    const last = this.#lastAnswered.get(client) ?? 0;
+    if (turn <= (this.#crashes.get(client) ?? 0)) return;
+    const last = (body.op === 'auth' ? this.#lastReplied : this.#lastAnswered).get(client) ?? 0;
     this.expect(op > last, () => [
       { from: invokedAt, parties: [client], operations: [operation] },
       rules.operationForgotten.with({ operation, later: last }),
     ]);
   }
 
-  /**
-   * Applications do not hear about the requests that the client library sends on its own. Pings are counted all the
-   * same.
-   */
-  #isExpected(client: Party, body: RequestBody): boolean {
-    const { op } = body;
-    return !isSetWatches(body) && op !== 'auth' && (op !== 'sync' || !this.#syncing.has(client));
+  /** ClientCnxn.cleanup fails all requests before the application hears of it. It may react with new ones at once. */
+  #checkAllFailed(client: Party): void {
+    const operation = this.context.clients.oldestOpen(client);
+    if (operation === undefined || operation.invokedAt === this.now || this.#hasOwnHandles(client)) return;
+    if (this.#connected.has(client) || this.#failingWithEachAttempt.has(client))
+      this.fail({ from: operation.invokedAt, parties: [client], operations: [operation] }, rules.unansweredAtDisconnection.with({ operation }));
+  }
+
+  #hasOwnHandles(client: Party): boolean {
+    return this.#withCode.has(client) || this.context.isExternal(client);
   }
 
   #onReply(client: Party, requests: OutstandingRequests, xid: number): void {
@@ -137,6 +159,8 @@ export class RequestsAnswered extends PromiseChecker {
     const skipped = requests.onReply(xid);
     if (skipped === undefined) this.pass();
     else this.#onSkipped(client, skipped, xid);
+// The application does not hear of the sync that its library sends before a read.
+if (this.#syncing.has(client) && requests.isSync(xid)) requests.finish(xid);
   }
 
   #onSkipped(client: Party, request: OutstandingRequest, replyXid: number): void {
@@ -158,6 +182,7 @@ export class RequestsAnswered extends PromiseChecker {
     if (event.sent || !this.#isRefusedAtOnce(operation)) this.#checkOrder(operation);
     if (event.sent) this.#connected.get(client)?.finish(event.xid);
     if (event.zxid === NO_TXNS) return this.#checkSessionEnd(operation, event);
+    this.#lastReplied.set(client, operation.op);
     const move = this.#takeMove(client);
     if (move !== undefined)
       this.fail(scopeOf(move), rules.answerAfterMove.with({ move, operation, err: event.err }));
@@ -176,11 +201,13 @@ export class RequestsAnswered extends PromiseChecker {
   #checkSessionEnd(operation: Operation, { err, sessionId }: EventOf<'answered'>): void {
     const { client } = operation;
     if (err !== ErrorCode.CONNECTIONLOSS && err !== ErrorCode.SESSIONEXPIRED) return;
-    // The xids of these clients go on in their next session.
-    if (sessionId === NO_SESSION || this.#withCode.has(client) || this.context.isExternal(client)) return;
+    if (this.#hasOwnHandles(client)) return;
+    // Two handles that never had a session cannot be told apart.
+    if (sessionId === NO_SESSION && err === ErrorCode.CONNECTIONLOSS) return;
     const end = this.#sessionEnds.get(client);
     const hasEnded = end?.sessionId === sessionId;
-    const isFromServer = this.#syncing.has(client) || this.#refusedAt.get(client) === this.now;
+    const since = this.#syncing.has(client) && isRead(operation.body) ? operation.invokedAt : this.now;
+const isFromServer = (this.#refusedAt.get(client) ?? -Infinity) >= since;
     this.expect(
       err === ErrorCode.CONNECTIONLOSS ? !hasEnded || end.state !== 'Expired' : hasEnded || isFromServer,
       () => [
@@ -217,12 +244,15 @@ export class RequestsAnswered extends PromiseChecker {
   /** The effects of a client's last step, such as answers, may be lost. */
   #onCrashed(client: Party): void {
     this.#onDisconnected(client);
-    this.#ignored.add(client);
+    this.#disconnected.delete(client);
     this.#sessionEnds.delete(client);
     this.#closing.delete(client);
     this.#crashes.set(client, this.context.clients.turn);
   }
 }
+
+/** The replies to setWatches and auth have reserved xids, which tell nothing about their order. */
+const isAnsweredInOrder = (body: RequestBody): boolean => !isSetWatches(body) && body.op !== 'auth';
 
 const scopeOf = ({ at, operation }: rules.SessionMove): Scope => ({
   from: at,
@@ -254,10 +284,6 @@ export interface OutstandingRequest {
  * The requests on one client connection, as they arrive at the server, and the replies, as they arrive at the
  * client. Both directions are FIFO and a server answers all requests of a session in order, pings included. So a
  * reply also proves that every earlier request has been answered.
- *
- * Requests from the client's previous connection may still arrive. Their xids show that the client has given them
- * up. Late pings have no such mark; they only make a request seem to be sent later than it was, so that a missing
- * reply is noticed later.
  */
 export class OutstandingRequests {
   readonly #requests = new Map<number, OutstandingRequest>();
@@ -293,6 +319,10 @@ export class OutstandingRequests {
     this.finish(oldest.xid);
     return oldest;
   }
+
+  isSync(xid: number): boolean {
+return this.#requests.get(xid)?.body.op === 'sync';
+}
 
   isDone(xid: number): boolean {
     return this.lastDone !== undefined && !isLaterXid(xid, this.lastDone);

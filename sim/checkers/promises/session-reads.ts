@@ -8,10 +8,10 @@ import type { Party } from '../../trace/party.ts';
 import type { EventOf } from '../../trace/trace-events.ts';
 import { PromiseChecker, type EventHandlers, type Scope } from '../checker.ts';
 import type { Operation } from '../state/client-record.ts';
-import { readDiffers } from '../state/model/compare-reads.ts';
-import { configDataDiffer, isPerServer } from '../state/model/config-node.ts';
+import { isTooLarge, readDiffers } from '../state/model/compare-reads.ts';
+import { configDataDiffer, isConfigNodeKnown, isPerServer } from '../state/model/config-node.ts';
 import * as rules from './session-reads.rules.ts';
-import type { Difference } from '../state/model/differences.ts';
+import { type Difference, otherError, otherPath } from '../state/model/differences.ts';
 
 /**
  * Promise: each session sees its own operations in order and never goes back in time; a read shows exactly the tree
@@ -29,10 +29,11 @@ import type { Difference } from '../state/model/differences.ts';
  * Not looked at:
  * - Znodes that no client reads, and the order of children.
  * - How old the tree of a read is, and the zxids in replies to pings.
- * - Whether SESSIONEXPIRED was the right answer, and what a read-only server shows of txns that are not committed.
- * - The Stat and the ACL of /zookeeper/config, and its data without reconfigEnabled. The checkers write the expected
- *   data with the servers' code.
- * - Whether the ACL permitted a read that was open while its client added an identity, and the answer to whoAmI.
+ * - What a read-only server shows of txns that are not committed.
+ * - What each server writes into /zookeeper/config itself: version, mzxid, mtime, and without reconfigEnabled the data.
+ *   The checkers write the expected data with the servers' code. On real servers before 3.5.3,
+ *   only the data count in a read of that znode.
+ * - Whether the ACL permitted a read that was open while its client added an identity.
  * Planted defects: 'read from a cache', 'client goes back in time', 'serves while it synchronizes',
  * 'quota that never frees'.
  */
@@ -42,11 +43,13 @@ export class SessionReads extends PromiseChecker {
     answered: (client, event) => {
       const { clients, log } = this.context;
       const operation = clients.answered;
-      if (operation === undefined || event.zxid <= NO_TXNS || log.isForked) return;
+      if (operation === undefined || log.isForked) return;
+      if (event.zxid <= NO_TXNS) return this.#onAnswerWithoutZxid(operation, event);
       this.#checkOrder(client, operation, event);
       if (isRead(operation.body)) this.#onRead(operation, operation.body, event);
       else if (operation.body.op === 'reconfig' && event.err === ErrorCode.OK)
         this.#onReconfig(operation, event);
+      else if (!this.context.hasTxn(operation, event)) this.#onOther(operation, event);
     },
     ...(this.context.plan.clients.some(({ external }) => external === true) && {
       delivered: (_server, { from, packet }) => {
@@ -88,17 +91,57 @@ export class SessionReads extends PromiseChecker {
     session.zxid = zxid;
   }
 
+  /** With local sessions, a server answers before there is any txn. */
+  #onAnswerWithoutZxid(operation: Operation, event: EventOf<'answered'>): void {
+    const { zooCfgs, horizon } = this.context;
+    if (event.zxid < NO_TXNS || ERRORS_OF_LIBRARY.includes(event.err)) return;
+    if (!zooCfgs.wasOn('localSessionsEnabled') || horizon.hasForgotten(NO_TXNS)) return;
+    if (isRead(operation.body)) this.#onRead(operation, operation.body, event);
+    else this.#onOther(operation, event);
+  }
+
   #onRead(operation: Operation, request: ReadRequest, event: EventOf<'answered'>): void {
     const { err } = event;
-    if (err === ErrorCode.OK || err === ErrorCode.NONODE || err === ErrorCode.NOAUTH) {
+    const refusal = refusalOf(request);
+    // sessions-and-ephemerals and requests-answered judge the last two.
+    if (err === refusal || err === ErrorCode.SESSIONEXPIRED || err === ErrorCode.NOTREADONLY)
+      this.#checkCommitted(operation, event);
+    else if (refusal !== undefined)
+      this.#judge(operation, event, otherError.with({ err, expected: refusal }));
+    else if (err === ErrorCode.OK || err === ErrorCode.NONODE || err === ErrorCode.NOAUTH)
       this.#checkTree(operation, request, event);
-    } else if (
-      !isAllowedError(err, request, this.context.zooCfgs.ofServerOf(operation.client).readOnlyModeEnabled)
-    )
+    else if (!this.#isOverLimit(request, event))
       this.fail(
         { operations: [operation], paths: pathsOf(request) },
         rules.impossibleError.with({ operation, answer: event }),
       );
+  }
+
+  #isOverLimit(request: ReadRequest, { err, zxid }: EventOf<'answered'>): boolean {
+    if (request.op !== 'multiRead' || err !== ErrorCode.BADARGUMENTS) return false;
+    return this.context.horizon.hasForgotten(zxid) || isTooLarge(this.context.model.tree, request, zxid);
+  }
+
+  /** The reply to a sync repeats its path, and the one to an addWatch has the code 0 in its body. */
+  #onOther(operation: Operation, event: EventOf<'answered'>): void {
+    this.#checkCommitted(operation, event);
+    if (event.body === undefined) return;
+    const { path, err = ErrorCode.OK } = event.body;
+    if (operation.body.op === 'sync' && path !== operation.body.path)
+      this.#judge(operation, event, otherPath.with({ seen: path, expected: operation.body.path }));
+    if (err !== ErrorCode.OK) this.#judge(operation, event, otherError.with({ err, expected: ErrorCode.OK }));
+  }
+
+  /** Returns whether the zxid of the reply is committed. Only a read-only server may show another. */
+  #checkCommitted(operation: Operation, event: EventOf<'answered'>): boolean {
+    const { log, clients } = this.context;
+    if (log.positionOf(event.zxid) !== undefined) return true;
+    if (!clients.isReadOnly(operation.client))
+      this.fail(
+        scopeOf(operation, event),
+        rules.uncommittedRead.with({ operation, answer: event, last: log.last }),
+      );
+    return false;
   }
 
   #onReconfig(operation: Operation, event: EventOf<'answered'>): void {
@@ -114,25 +157,41 @@ export class SessionReads extends PromiseChecker {
   }
 
   #checkTree(operation: Operation, request: ReadRequest, event: EventOf<'answered'>): void {
-    const { log, model, clients, horizon } = this.context;
-    const { zxid, err } = event;
-    const isCommitted = log.positionOf(zxid) !== undefined;
-    if (!isCommitted && clients.isReadOnly(operation.client)) return;
-    if (!isCommitted)
-      return this.fail(
-        scopeOf(operation, event),
-        rules.uncommittedRead.with({ operation, answer: event, last: log.last }),
-      );
-    if (horizon.hasForgotten(zxid)) return this.#cannotJudge(operation, event);
-    const showsConfiguration = request.op === 'getData' && isPerServer(request.path) && err === ErrorCode.OK;
-    const difference = showsConfiguration
-      ? configDataDiffer(this.context, event.body?.data, zxid)
-      : readDiffers(model.tree, request, event, (acl, perms) =>
-          request.op === 'exists' && this.#existsIgnoresAcl
-            ? undefined
-            : this.context.permits(operation, acl, perms),
-        );
+    if (!this.#checkCommitted(operation, event)) return;
+    if (this.context.horizon.hasForgotten(event.zxid)) return this.#cannotJudge(operation, event);
+    const difference = readsConfigNode(request)
+      ? this.#configReadDiffers(operation, request, event)
+      : this.#readDiffers(operation, request, event);
     this.#judge(operation, event, difference);
+  }
+
+  #configReadDiffers(
+    operation: Operation,
+    request: ReadRequest,
+    event: EventOf<'answered'>,
+  ): Difference | undefined {
+    const { body, zxid } = event;
+    const parts =
+      request.op === 'multiRead'
+        ? request.ops.map(({ path }, index) => (isPerServer(path) ? body?.results?.[index] : undefined))
+        : [body];
+    for (const part of parts) {
+      const difference = part && 'data' in part ? configDataDiffer(this.context, part.data, zxid) : undefined;
+      if (difference !== undefined) return difference;
+    }
+    return isConfigNodeKnown(this.context.plan) ? this.#readDiffers(operation, request, event) : undefined;
+  }
+
+  #readDiffers(
+    operation: Operation,
+    request: ReadRequest,
+    event: EventOf<'answered'>,
+  ): Difference | undefined {
+    return readDiffers(this.context.model.tree, request, event, (acl, perms) =>
+      request.op === 'exists' && this.#existsIgnoresAcl
+        ? undefined
+        : this.context.permits(operation, acl, perms),
+    );
   }
 
   #judge(operation: Operation, answer: EventOf<'answered'>, difference: Difference | undefined): void {
@@ -150,15 +209,23 @@ export class SessionReads extends PromiseChecker {
   }
 }
 
-/**
- * The leader may consider the session closed, and the request may be impossible to decode. Only exists looks at the
- * characters of its path. A synced read fails with its sync, which a read-only server refuses.
- */
-const isAllowedError = (err: number, request: ReadRequest, hasReadOnlyMode: boolean): boolean =>
-  err === ErrorCode.SESSIONEXPIRED ||
-  (err === ErrorCode.NOTREADONLY && hasReadOnlyMode) ||
-  (err === ErrorCode.BADARGUMENTS && request.op === 'exists' && request.path.includes('\0')) ||
-  (err === ErrorCode.MARSHALLINGERROR && 'malformed' in request && request.malformed);
+/** A library gives these errors without a reply, as it does SESSIONEXPIRED. SESSIONMOVED is that of a read's sync. */
+const ERRORS_OF_LIBRARY: readonly number[] = [
+  ErrorCode.CONNECTIONLOSS,
+  ErrorCode.AUTHFAILED,
+  ErrorCode.SESSIONMOVED,
+];
+
+/** The error that a read gets on every tree. Only exists looks at the characters of its path. */
+function refusalOf(request: ReadRequest): number | undefined {
+  if ('malformed' in request) return ErrorCode.MARSHALLINGERROR;
+  return request.op === 'exists' && request.path.includes('\0') ? ErrorCode.BADARGUMENTS : undefined;
+}
+
+const readsConfigNode = (request: ReadRequest): boolean =>
+  request.op === 'multiRead'
+    ? request.ops.some(readsConfigNode)
+    : 'path' in request && isPerServer(request.path);
 
 const pathsOf = (request: RequestBody): readonly string[] => ('path' in request ? [request.path] : []);
 

@@ -245,3 +245,11 @@ export const wrongState = rule<{ client: Party; state: KeeperState; expected: Ke
   ],
   ({ state, expected }) => ({ state, expected }),
 );
+
+export const livingSessionRefused = rule<{ operation: Operation; sessionId: SessionId }>(
+  'living-session-refused',
+  ({ operation, sessionId }, { operationText, when, session }) => [
+    `a server answered ${operationText(operation)} with SESSIONEXPIRED ${when()}`,
+    `but no leader had begun to close ${session(sessionId)}`,
+  ],
+);

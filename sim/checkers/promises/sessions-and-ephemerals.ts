@@ -1,7 +1,7 @@
 import { PING_XID } from '../../../protocol/client-packets.ts';
 import { ErrorCode } from '../../../protocol/errors.ts';
 import { NO_SESSION, type SessionId } from '../../../protocol/ids.ts';
-import type { Zxid } from '../../../protocol/zxid.ts';
+import { NO_TXNS, type Zxid } from '../../../protocol/zxid.ts';
 import type { Micros } from '../../kernel/time.ts';
 import type { Party } from '../../trace/party.ts';
 import type { EventOf } from '../../trace/trace-events.ts';
@@ -44,6 +44,7 @@ interface ClosedSession {
  * - A server with too many requests does not read from a client, so the session may expire although the client sends.
  * Not looked at:
  * - A local session that never expires; why a server closes a connection; a client that gives up its session too late.
+ * - Whether SESSIONEXPIRED was the right reply, with local sessions or with real servers outside lockstep.
  * - Without step rules: throttling; when a client pings.
  * - How long the end of an expired session waits for threads and disks; a client that is told too early that its local
  *   session has expired.
@@ -179,7 +180,9 @@ export class SessionsAndEphemerals extends PromiseChecker {
   /** No operation of a closed session may succeed. */
   #onAnswered({ sessionId, err, zxid }: EventOf<'answered'>): void {
     const operation = this.context.clients.answered;
-    if (operation === undefined || err !== ErrorCode.OK) return;
+    if (operation === undefined) return;
+    if (err === ErrorCode.SESSIONEXPIRED && zxid > NO_TXNS) this.#checkRefusal(operation, sessionId);
+    if (err !== ErrorCode.OK) return;
     if (operation.body.op === 'closeSession') return this.#onCloseAnswered(operation, sessionId);
     const closedBy = this.sessions.closed.get(sessionId);
     if (closedBy === undefined || zxid < closedBy || this.context.log.isForked) return;
@@ -187,6 +190,19 @@ export class SessionsAndEphemerals extends PromiseChecker {
       { zxids: [closedBy], sessions: [sessionId], operations: [operation] },
       rules.answerAfterClose.with({ operation, zxid, sessionId, closedBy }),
     );
+  }
+
+  /**
+   * SessionTrackerImpl.checkSession. A local session may have become a global one since it was refused. Real servers
+   * outside lockstep may report an expiry after the reply.
+   */
+  #checkRefusal(operation: Operation, sessionId: SessionId): void {
+    const { log, plan, zooCfgs } = this.context;
+    if (log.isForked || zooCfgs.wasOn('localSessionsEnabled') || (plan.real && !plan.real.lockstep)) return;
+    this.expect(this.closing.has(sessionId) || !this.sessions.open.has(sessionId), () => [
+      { sessions: [sessionId], operations: [operation] },
+      rules.livingSessionRefused.with({ operation, sessionId }),
+    ]);
   }
 
   /** A server answers the close of a global session when it applies the txn, so its ephemerals are gone by then. */

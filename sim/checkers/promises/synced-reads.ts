@@ -26,7 +26,7 @@ import * as rules from './synced-reads.rules.ts';
  * Not looked at:
  * - What a read shows. Only its zxid counts; session-reads compares the answer with the tree at that zxid.
  * - Writes that were committed, but not answered yet, when the sync was invoked.
- * - Whether a sync is answered at all (requests-answered), and the path in its answer.
+ * - Whether a sync is answered at all (requests-answered), and the path in its answer (session-reads).
  * Planted defects: 'sync not sent', 'sync not asked of the leader'.
  */
 export class SyncedReads extends PromiseChecker {

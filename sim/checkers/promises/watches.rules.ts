@@ -74,6 +74,11 @@ export const eventNotPassedOn = ofEvent<unknown>(
   () => 'its library has told the application nothing, although that has a watch there',
 );
 
+export const watcherLeftOut = ofEvent<{ watchers: number }>(
+  'watcher-left-out',
+  ({ event, watchers }) => `its library has told only ${event.watches} of the ${watchers} watchers there`,
+);
+
 /** The checker has removed the watch, which therefore no longer changes. */
 export const eventMissing = rule<{ watch: Watch; zxid: Zxid }>(
   'event-missing',
@@ -123,6 +128,6 @@ export const absentWatchFound = rule<{ client: Party; path: string }>(
   'absent-watch-found',
   ({ client, path }, { who, when }) => [
     `a server told ${who(client)} ${when()} that it had found a watch on ${path}`,
-    'but the client had asked for none of that type on that connection',
+    'but the client had asked for none of that type on that connection, or that watch had ended',
   ],
 );

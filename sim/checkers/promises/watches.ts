@@ -33,6 +33,7 @@ import {
   PersistentWatches,
   type Watch,
   type WatchEvent,
+  showsEmptyTree,
   watchSetBy,
   WatchTable,
   zxidShownBy,
@@ -56,15 +57,14 @@ import { when } from '../words.ts';
  * - An `exists` watch stays set if its node was created and deleted again during a disconnection.
  * - A client library that is not simulated decides which watches survive a disconnection. The servers owe it only
  *   what its setWatches asks for. If it asks twice or late, the report names the library, and the promise is kept.
- * - If not everyone may read a node, its changes need not cause events, because the client may have got the identity
- *   that may read it only afterwards.
+ * - A change need not cause an event if only an identity that the client has added since its last reply may read the
+ *   node, or if the client has lost the permission while it was disconnected.
  * - After an event, a server that is behind may show the old state, and the client may see the same change again.
  * - The empty path is another name of the root, but no change fires its watches. Nothing is promised for them.
  * - The data of /zookeeper/config change without a txn if a new leader completes a reconfiguration whose txn was lost.
  *   A watch on them may miss what a client has set, and a reconfiguration that a new leader has forgotten.
- * Not looked at: whether an event notifies all of an application's watches; whether checkWatches or removeWatches
- * succeed for a watch that has fired; the order of the events of one txn; watches that stay on a server after their
- * connection.
+ * Not looked at: the order of the events of one txn; watches that stay on a server after their connection; whether a
+ * library that is not simulated misses an event of a node that not everyone may read.
  * Planted defects: 'watch event after the reply', 'watch event twice', 'watch that misses a change',
  * 'fired watch is set again'.
  */
@@ -184,12 +184,13 @@ export class Watches extends PromiseChecker {
     this.#checkEventsCame(client, zxid);
     if (request.op === 'setWatches') return;
     for (const [mode, paths] of [request.persistentWatches, request.persistentRecursiveWatches].entries())
-      for (const path of paths) this.#persistent.add(client, { path, mode }, zxid);
+      for (const path of paths) this.#persistent.add(client, { path, mode }, zxid, false);
   }
 
   #removeAll(client: Party): void {
     this.#reconnecting.delete(client);
     this.#table.removeAll(client);
+    this.#permissions.forget(client);
     this.#persistent.removeAll(client);
   }
 
@@ -232,6 +233,7 @@ export class Watches extends PromiseChecker {
     if (this.#hasStopped) return;
     for (const missing of this.#persistent.onReply(client, zxid)) this.#onMissing(client, missing);
     this.#reconnecting.delete(client);
+    this.#permissions.onReply(client);
     if (zxid > NO_TXNS) this.#lastReply.set(client, zxid);
   }
 
@@ -247,7 +249,7 @@ export class Watches extends PromiseChecker {
   #checkNoneOverdue(client: Party, zxid: Zxid): void {
     const overdue = this.#table
       .overdue(client, zxid)
-      .filter((watch) => !this.#mayStaySet(watch, zxid) && !this.#mayBeSilent(watch));
+      .filter((watch) => !this.#mayStaySet(watch, zxid) && !this.#mayBeSilent(watch, zxid));
     if (overdue.length === 0) this.pass();
     for (const watch of overdue) {
       this.#table.remove(watch);
@@ -261,7 +263,7 @@ export class Watches extends PromiseChecker {
   /** A persistent watch has not triggered. */
   #onMissing(client: Party, event: WatchEvent): void {
     const { path, zxid } = event;
-    if (!this.#permissions.isForEveryone(path, zxid)) return;
+    if (!this.#permissions.isGranted(client, path, zxid)) return;
     this.fail(
       { zxids: [zxid], paths: [path], parties: [client] },
       rules.persistentEventMissing.with({ client, event }),
@@ -269,13 +271,17 @@ export class Watches extends PromiseChecker {
   }
 
   /** The server removes a watch that triggers even if the client may not get the event. */
-  #mayBeSilent(watch: Watch): boolean {
+  #mayBeSilent(watch: Watch, shown: Zxid): boolean {
     this.#stopIfForgotten(watch.client, watch.due);
     if (this.#hasStopped) return true;
     const isVisible = !configNode.mayHideChange(this.context, watch);
-    if (isVisible && this.#permissions.isForEveryone(watch.path, watch.due)) return false;
+    if (isVisible && this.#mayRead(watch, shown)) return false;
     watch.isRequired = false;
     return true;
+  }
+
+  #mayRead({ client, path, due }: Watch, until: Zxid): boolean {
+    return this.#permissions.staysGranted(client, path, due, this.#reconnecting.has(client) ? until : due);
   }
 
   /**
@@ -290,7 +296,7 @@ export class Watches extends PromiseChecker {
       if (this.#hasStopped) break;
       const deleted = history?.firstChange(Change.DELETED, previousZxid(watch.due), shown) ?? NO_TXNS;
       if (deleted === NO_TXNS) return false;
-      if (!this.#permissions.isForEveryone(watch.path, watch.due)) watch.isRequired = false;
+      if (!this.#mayRead(watch, deleted)) watch.isRequired = false;
       this.#table.postpone(watch, deleted, this.context.log.last);
     }
     return true;
@@ -320,7 +326,7 @@ export class Watches extends PromiseChecker {
     if (!triggered.some((watch) => this.#hasChanged(watch))) return rules.eventWithoutChange.with(received);
     const cause = triggered.find(({ kind }) => EVENTS_OF_SET_WATCHES[kind].includes(eventType));
     if (cause === undefined) return rules.eventUnlikeWatch.with(received);
-    const isUnknown = configNode.watchesMembers(cause) || this.#isOfUnknownState(cause);
+    const isUnknown = (eventType !== 'NodeDeleted' && configNode.watchesMembers(cause)) || this.#isOfUnknownState(cause);
     if (isUnknown || triggered.some(({ changes }) => (changes & CHANGES_SINCE[eventType]) !== 0))
       return undefined;
     return rules.eventUnlikeChange.with(received);
@@ -355,13 +361,15 @@ export class Watches extends PromiseChecker {
     return true;
   }
 
-  /** The client library passes an event on only to the watches that it has registered. */
+  /** The client library passes an event on to all watchers that it has registered. */
   #lostInLibrary(received: rules.ReceivedEvent): Violation | undefined {
     const { client, event, triggered } = received;
-    if (event.watches > 0) return undefined;
-    const isWatched =
-      triggered.some(({ isRequired }) => isRequired) || this.#persistent.requires(client, event);
-    return isWatched ? rules.eventNotPassedOn.with(received) : undefined;
+    let watchers = this.#persistent.watchersOf(client, event);
+    for (const watch of triggered) if (watch.isRequired) watchers += watch.watchers;
+    if (event.watches >= watchers) return undefined;
+    return event.watches === 0
+      ? rules.eventNotPassedOn.with(received)
+      : rules.watcherLeftOut.with({ ...received, watchers });
   }
 
   /** The reply that set the watch had no zxid, or a read-only server showed a txn that is not committed. */
@@ -399,7 +407,3 @@ export class Watches extends PromiseChecker {
     return undefined;
   }
 }
-
-/** With local sessions, a client can read before there is any txn. */
-const showsEmptyTree = ({ err }: EventOf<'answered'>, body: RequestBody | undefined): boolean =>
-  body !== undefined && isRead(body) && (err === ErrorCode.OK || err === ErrorCode.NONODE);

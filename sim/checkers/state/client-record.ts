@@ -149,6 +149,12 @@ export class ClientRecord extends TraceReader {
     return this.#waiting(client).filter(({ operation }) => operation.turn <= turn).length;
   }
 
+  /** The oldest operation that a client waits for. An auth request does not count, because it outlives connections. */
+  oldestOpen(client: Party): Operation | undefined {
+    for (const operation of this.#open.get(client)?.values() ?? []) if (operation.body.op !== 'auth') return operation;
+    return undefined;
+  }
+
   /** All operations without an answer, each client's in order, also those of clients that have crashed. */
   unanswered(): readonly UnansweredOperation[] {
     return [...this.#abandoned, ...[...this.#open.keys()].flatMap((client) => this.#waiting(client))];

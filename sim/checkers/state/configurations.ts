@@ -32,6 +32,7 @@ export class Configurations extends TraceReader {
   };
   #newestApplied = NO_TXNS;
   readonly #texts = new Map<Zxid, string>();
+  readonly #known: Configuration[] = [];
   readonly #forgotten = new Set<Zxid>();
   /** The zxids of the committed reconfigurations, in their order. */
   readonly #committed: Zxid[] = [];
@@ -48,6 +49,15 @@ export class Configurations extends TraceReader {
     const newest = this.lastCommittedAt(zxid);
     if (version < newest && !this.wasForgotten(newest)) return oldConfiguration.with({ version, newest });
     return sortedLines(text) === this.#texts.get(version) ? undefined : otherConfiguration.with({ version });
+  }
+
+  /**
+   * The configurations of which the leader has had one when it prepared this txn. `first` has the members of zoo.cfg.
+   * A leader refuses a reconfig until it has applied the one before, and may have completed one without its txn.
+   */
+  possibleBefore(zxid: Zxid, first: Configuration): readonly Configuration[] {
+    const oldest = this.#committed.findLast((one) => one < zxid && !this.wasForgotten(one)) ?? NO_TXNS;
+    return [first, ...this.#known].filter(({ version }) => oldest <= version && version < zxid);
   }
 
   /** The last reconfiguration in the committed history that ends in this zxid. */
@@ -79,7 +89,9 @@ export class Configurations extends TraceReader {
 
   #add(configuration: Configuration): void {
     const { version } = configuration;
-    if (!this.#texts.has(version)) this.#texts.set(version, sortedLines(configText(configuration)));
+    if (this.#texts.has(version)) return;
+    this.#texts.set(version, sortedLines(configText(configuration)));
+    this.#known.push(configuration);
   }
 }
 

@@ -11,14 +11,37 @@ import { permits, Perms } from '../../state/model/acl-rules.ts';
  */
 export class WatchPermissions {
   readonly #context: CheckerContext;
+  /** The identities that each client had at its last reply. Its server knows them at every later change. */
+  readonly #proven = new Map<Party, readonly Id[]>();
 
   constructor(context: CheckerContext) {
     this.#context = context;
   }
 
-  /** Each of these ACLs lets everyone read the node. */
-  isForEveryone(path: string, zxid: Zxid): boolean {
-    return this.#mayRead(path, zxid, []).every(Boolean);
+  /** A library that is not simulated may add its identities to a new connection only after its watches. */
+  onReply(client: Party): void {
+    const identities = this.#context.clients.identitiesOf(client);
+    if (identities !== undefined && !this.#context.isExternal(client)) this.#proven.set(client, identities);
+  }
+
+  /** The client has no session any more. */
+  forget(client: Party): void {
+    this.#proven.delete(client);
+  }
+
+  /** Each of these ACLs lets the client read the node. */
+  isGranted(client: Party, path: string, zxid: Zxid): boolean {
+    return this.#mayRead(path, zxid, this.#proven.get(client) ?? []).every(Boolean);
+  }
+
+  /**
+   * The same for every txn from `due` to `shown`. Since 3.9.6, DataTree.setWatches checks the ACL that the node has
+   * when the client returns, which may be at any of them.
+   */
+  staysGranted(client: Party, path: string, due: Zxid, shown: Zxid): boolean {
+    const { log } = this.#context;
+    const later = log.txns.slice(log.positionOf(due) ?? Infinity, log.positionOf(shown));
+    return [due, ...later.map(({ zxid }) => zxid)].every((zxid) => this.isGranted(client, path, zxid));
   }
 
   /** None of these ACLs lets the client read the node. */

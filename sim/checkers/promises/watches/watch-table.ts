@@ -1,8 +1,9 @@
-import type {
-  AddWatchRequest,
-  EventType,
-  RequestBody,
-  WatchesRequest,
+import {
+  type AddWatchRequest,
+  type EventType,
+  isRead,
+  type RequestBody,
+  type WatchesRequest,
 } from '../../../../protocol/client-packets.ts';
 import { hasFailed, type TxnBody } from '../../../../protocol/database/txn.ts';
 import { ErrorCode } from '../../../../protocol/errors.ts';
@@ -34,6 +35,8 @@ export interface Watch {
   changes: number;
   /** False if the server may have removed the watch without an event, or may still have it. */
   isRequired: boolean;
+  /** How many watchers the application has certainly registered for it. */
+  watchers: number;
   /** The client's connection has ended, and its library, which is not simulated, has not set it again. */
   isLeftBehind: boolean;
 }
@@ -82,6 +85,10 @@ export function zxidShownBy({ zxid, body }: EventOf<'answered'>): Zxid {
   return stat.pzxid > stat.mzxid ? stat.pzxid : stat.mzxid;
 }
 
+/** With local sessions, a client can read before there is any txn. */
+export const showsEmptyTree = ({ err }: EventOf<'answered'>, body: RequestBody | undefined): boolean =>
+  body !== undefined && isRead(body) && (err === ErrorCode.OK || err === ErrorCode.NONODE);
+
 /** All watches of all clients. Each triggers once. */
 export class WatchTable {
   readonly #byPath = new Map<string, Watch[]>();
@@ -108,6 +115,7 @@ export class WatchTable {
    */
   set(client: Party, path: string, kind: WatchKind, since: Zxid, last: Zxid): void {
     const watch = this.#find(client, path, [kind])[0] ?? this.#add(client, path, kind);
+    watch.watchers = watch.isRequired ? watch.watchers + 1 : 1;
     watch.isRequired = true;
     watch.isLeftBehind = false;
     this.postpone(watch, since, last);
@@ -134,13 +142,13 @@ export class WatchTable {
   }
 
   /**
-   * A request to remove watches was successful. checkWatches removes one watch of the client library. The library may
-   * have others, and the server keeps its own.
+   * A request to remove watches was successful. checkWatches removes one watcher in the client library. The others
+   * must still get their event, and the server keeps its watch.
    */
   removeType(client: Party, { op, path, type }: WatchesRequest): void {
     for (const watch of this.#find(client, path, KINDS_OF_TYPE[type] ?? [])) {
       if (op === 'removeWatches') this.remove(watch);
-      else watch.isRequired = false;
+      else if (--watch.watchers <= 0) watch.isRequired = false;
     }
   }
 
@@ -215,6 +223,7 @@ export class WatchTable {
       due: NO_TXNS,
       changes: 0,
       isRequired: true,
+      watchers: 0,
       isLeftBehind: false,
     };
     getOrAdd(this.#byPath, path, () => []).push(watch);
@@ -248,8 +257,8 @@ const MODES_OF_TYPE: Readonly<Record<number, readonly Mode[]>> = {
 
 /** The persistent watches of one client. */
 class ClientWatches {
-  /** The paths, and whether each change must cause an event. */
-  readonly paths: Readonly<Record<Mode, Map<string, boolean>>> = {
+  /** The paths, and how many watchers must get the event of each change. */
+  readonly paths: Readonly<Record<Mode, Map<string, number>>> = {
     persistent: new Map(),
     recursive: new Map(),
   };
@@ -258,13 +267,12 @@ class ClientWatches {
   /** The events since `seen`. */
   events: WatchEvent[] = [];
 
-  /** Whether the event must come (true) or may come (false). Undefined if the client has no watch for it. */
-  expects({ eventType, path }: WatchEvent): boolean | undefined {
+  /** How many watchers must get the event. With 0 it may still come. Undefined if the client has no watch for it. */
+  expects({ eventType, path }: WatchEvent): number | undefined {
     const { persistent, recursive } = this.paths;
     const above =
       eventType === 'NodeChildrenChanged' ? [] : [...recursive].filter(([top]) => isAtOrBelow(path, top));
-    const fired = [persistent.get(path), ...above.map(([, isRequired]) => isRequired)];
-    return fired.includes(true) || (fired.includes(false) ? false : undefined);
+    return above.reduce((sum, [, watchers]) => (sum ?? 0) + watchers, persistent.get(path));
   }
 }
 
@@ -280,9 +288,11 @@ export class PersistentWatches {
     this.#log = log;
   }
 
-  add(client: Party, { path, mode }: Pick<AddWatchRequest, 'path' | 'mode'>, zxid: Zxid): void {
+  /** A watch that a setWatches names is not new, and does not tell how many watchers it has. */
+  add(client: Party, { path, mode }: Pick<AddWatchRequest, 'path' | 'mode'>, zxid: Zxid, isNew = true): void {
     const watches = getOrAdd(this.#clients, client, () => new ClientWatches());
-    watches.paths[mode === 0 ? 'persistent' : 'recursive'].set(path, true);
+    const paths = watches.paths[mode === 0 ? 'persistent' : 'recursive'];
+    paths.set(path, isNew ? (paths.get(path) ?? 0) + 1 : 1);
     if (zxid > NO_TXNS) watches.seen = zxid;
   }
 
@@ -292,7 +302,7 @@ export class PersistentWatches {
     for (const mode of MODES_OF_TYPE[type] ?? []) {
       const paths = watches?.paths[mode];
       if (op === 'removeWatches') paths?.delete(path);
-      else if (paths?.has(path) === true) paths.set(path, false);
+      else if (paths?.has(path) === true) paths.set(path, Math.max(0, (paths.get(path) ?? 0) - 1));
     }
   }
 
@@ -303,7 +313,7 @@ export class PersistentWatches {
   /** See WatchTable.hasType. */
   hasType(client: Party, { path, type }: WatchesRequest): boolean {
     const paths = this.#clients.get(client)?.paths;
-    return (MODES_OF_TYPE[type] ?? []).some((mode) => paths?.[mode].get(path) === true);
+    return (MODES_OF_TYPE[type] ?? []).some((mode) => (paths?.[mode].get(path) ?? 0) > 0);
   }
 
   /** Whether the client may have a watch that its library passes this event to. */
@@ -311,9 +321,9 @@ export class PersistentWatches {
     return this.#clients.get(client)?.expects(event) !== undefined;
   }
 
-  /** Whether the client certainly has a watch for this event of a change. */
-  requires(client: Party, event: WatchEvent): boolean {
-    return event.zxid > NO_TXNS && this.#clients.get(client)?.expects(event) === true;
+  /** How many watchers the client certainly has for this event of a change. */
+  watchersOf(client: Party, event: WatchEvent): number {
+    return event.zxid > NO_TXNS ? (this.#clients.get(client)?.expects(event) ?? 0) : 0;
   }
 
   removeAll(client: Party): void {
@@ -323,7 +333,7 @@ export class PersistentWatches {
   /** See WatchTable.exempt. */
   exempt(client: Party): void {
     for (const paths of Object.values(this.#clients.get(client)?.paths ?? {}))
-      for (const path of paths.keys()) paths.set(path, false);
+      for (const path of paths.keys()) paths.set(path, 0);
   }
 
   onDisconnected(client: Party): void {
@@ -338,9 +348,9 @@ export class PersistentWatches {
     const watches = this.#clients.get(client);
     if (watches?.expects(event) === undefined) return false;
     watches.events.push(event);
-    if (watches.seen === undefined) return true;
     return (
-      event.zxid > watches.seen && count(watches.events, event) <= count(this.#eventsOf(event.zxid), event)
+      event.zxid > (watches.seen ?? NO_TXNS) &&
+      count(watches.events, event) <= count(this.#eventsOf(event.zxid), event)
     );
   }
 
@@ -358,8 +368,12 @@ export class PersistentWatches {
   #missing(watches: ClientWatches, after: Zxid, until: Zxid): readonly WatchEvent[] {
     return this.#log.txns
       .slice(this.#log.positionOf(after) ?? Infinity, this.#log.positionOf(until))
-      .flatMap(({ zxid }) => this.#eventsOf(zxid))
-      .filter((event) => watches.expects(event) === true && count(watches.events, event) === 0);
+      .flatMap(({ zxid }) =>
+        this.#eventsOf(zxid).filter(
+          (event, _, ofTxn) =>
+            (watches.expects(event) ?? 0) > 0 && count(watches.events, event) < count(ofTxn, event),
+        ),
+      );
   }
 
   #eventsOf(zxid: Zxid): readonly WatchEvent[] {

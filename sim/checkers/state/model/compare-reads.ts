@@ -10,8 +10,9 @@ import { ErrorCode } from '../../../../protocol/errors.ts';
 import type { SessionId } from '../../../../protocol/ids.ts';
 import type { Zxid } from '../../../../protocol/zxid.ts';
 import { Perms, withoutHashes } from './acl-rules.ts';
+import { parentOf } from './argument-rules.ts';
 import { sameAcl, statDiffers } from './compare.ts';
-import { isPerServer } from './config-node.ts';
+import { isPerServer, withOwnFields } from './config-node.ts';
 import { type NodeState, sameData } from './node-history.ts';
 import { isQuotaStats, quotaStats } from './quota-rules.ts';
 import type { ReferenceTree } from './reference-tree.ts';
@@ -41,6 +42,8 @@ export function readDiffers(
   answer: ReadAnswer,
   permits: Permits,
 ): Difference | undefined {
+  if (!('path' in request) && answer.err !== ErrorCode.OK)
+    return differences.otherError.with({ err: answer.err, expected: ErrorCode.OK });
   switch (request.op) {
     case 'getEphemerals':
       return ephemeralsDiffer(tree, request, answer);
@@ -59,8 +62,10 @@ function nodeReadDiffers(
 ): Difference | undefined {
   const { path } = request;
   const { zxid, err, body } = answer;
-  if (isPerServer(path)) return undefined;
-  const nodeAt = (other: string): NodeState | undefined => tree.at(other, zxid);
+  const nodeAt = (other: string): NodeState | undefined => {
+    const node = tree.at(other, zxid);
+    return node !== undefined && isPerServer(other) ? withOwnFields(node, body) : node;
+  };
   if (isQuotaStats(path)) {
     const node = nodeAt(path);
     const stats = node && quotaStats(tree, path, zxid);
@@ -152,11 +157,32 @@ function ephemeralsDiffer(
   { sessionId, zxid, body }: ReadAnswer,
 ): Difference | undefined {
   const owned = tree.pathsAt(zxid, ({ ephemeralOwner }) => ephemeralOwner === sessionId);
-  const expected = owned.filter((path) => path.startsWith(prefixPath));
-  const seen = new Set(body?.ephemerals);
-  return seen.size === expected.length && expected.every((path) => seen.has(path))
+  const isAll = ['', '/'].includes(prefixPath.trim());
+  const expected = owned.filter((path) => isAll || path.startsWith(prefixPath));
+  const seen = body?.ephemerals ?? [];
+  const named = new Set(seen);
+  return seen.length === expected.length && expected.every((path) => named.has(path))
     ? undefined
-    : differences.otherEphemerals.with({ seen: [...seen], expected });
+    : differences.otherEphemerals.with({ seen, expected });
+}
+
+/** The defaults of zookeeper.multiRead.maxOps and maxResponseBytes. */
+const MULTI_READ_LIMITS = { ops: 1000, bytes: 64 * 2 ** 20 };
+/** FinalRequestProcessor.childrenSizeInBytes adds this to the length of each name. */
+const BYTES_PER_CHILD = 4;
+
+/** Whether 3.9.7 may refuse this multiRead with BADARGUMENTS. */
+export function isTooLarge(tree: ReferenceTree, { ops }: MultiReadRequest, zxid: Zxid): boolean {
+  if (ops.length > MULTI_READ_LIMITS.ops) return true;
+  const paths = tree.pathsAt(zxid, () => true);
+  const sizes = ops.flatMap(({ op, path }) =>
+    op === 'getData'
+      ? [tree.at(path, zxid)?.data?.length ?? 0]
+      : paths
+          .filter((child) => parentOf(child) === path)
+          .map(({ length }) => length - prefixOf(path).length + BYTES_PER_CHILD),
+  );
+  return sizes.reduce((sum, size) => sum + size, 0) > MULTI_READ_LIMITS.bytes;
 }
 
 /** All results show the same tree. */

@@ -4,7 +4,7 @@ import type { Stat } from '../../../../protocol/database/stat.ts';
 import { ErrorCode } from '../../../../protocol/errors.ts';
 import { sessionId } from '../../../../protocol/ids.ts';
 import { isSession, ownerByTxn, ownerForClients } from './argument-rules.ts';
-import { isPerServer } from './config-node.ts';
+import { CONFIG_NODE, isPerServer, withOwnFields } from './config-node.ts';
 import type { MultiOutcome, OperationOutcome, Outcome } from './expected-outcome.ts';
 import { NO_LOG, type NodeState, sameData } from './node-history.ts';
 import * as differences from './differences.ts';
@@ -21,6 +21,10 @@ export function txnDiffers(txn: TxnBody, outcome: Outcome): Difference | undefin
       return undefined;
     case 'closed':
       return txn.type === 'closeSession' ? undefined : otherKind(txn, 'closeSession');
+    case 'reconfigured':
+      return txn.type === 'reconfig'
+        ? undefined
+        : differences.otherTxn.with({ txn, expected: { type: 'reconfig', path: CONFIG_NODE } });
     case 'multi':
       return multiTxnDiffers(txn, outcome);
     default:
@@ -114,6 +118,12 @@ export function replyDiffers(
   }
 }
 
+/** Even if the outcome of a request is unknown, its reply must have the error of its txn. */
+export function errorDiffers(err: number, txn: TxnBody): Difference | undefined {
+  const expected = txn.type === 'error' ? txn.err : ErrorCode.OK;
+  return err === expected || isRefusedLocalSession(err, expected) ? undefined : wrongError(err, expected);
+}
+
 /**
  * The leader takes the local session of a learner for an expired one. The learner knows better, and tells its client.
  */
@@ -121,8 +131,12 @@ const isRefusedLocalSession = (err: number, ofTxn: number): boolean =>
   err === ErrorCode.EPHEMERALONLOCALSESSION && ofTxn === ErrorCode.SESSIONEXPIRED;
 
 function okReplyDiffers(body: ReplyBody | undefined, outcome: Outcome): Difference | undefined {
+  if (outcome.kind === 'reconfigured') return statDiffers(body?.stat, outcome.state);
   if (outcome.kind === 'dataSet' || outcome.kind === 'aclSet')
-    return isPerServer(outcome.path) ? undefined : statDiffers(body?.stat, outcome.state);
+    return statDiffers(
+      body?.stat,
+      isPerServer(outcome.path) ? withOwnFields(outcome.state, body) : outcome.state,
+    );
   if (outcome.kind !== 'created') return undefined;
   if (body?.path !== outcome.path)
     return differences.otherPath.with({ seen: body?.path, expected: outcome.path });

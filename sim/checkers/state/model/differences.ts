@@ -241,3 +241,21 @@ export const otherConfiguration = rule<{ version: Zxid }>(
   'other-configuration',
   ({ version }) => `other servers have another configuration ${formatZxid(version)}`,
 );
+
+// ------------------------------------------------------------------------------------------ the txn of a reconfig
+
+export const otherMembers = rule<{ seen: string; expected: string }>(
+  'other-members',
+  ({ seen, expected }) => `the new members are [${seen}] instead of [${expected}]`,
+);
+
+export const otherVersionAccepted = rule<{ version: Zxid }>(
+  'other-version-accepted',
+  ({ version }) =>
+    `the configuration did not have the version ${formatZxid(version)}, which the request demands`,
+);
+
+export const currentVersionRefused = rule<NoFacts>(
+  'current-version-refused',
+  () => 'the request demands no other version than the configuration had',
+);

@@ -28,7 +28,7 @@ import {
   parentOf,
   sequenceSuffix,
 } from './argument-rules.ts';
-import { isPerServer } from './config-node.ts';
+import { CONFIG_NODE, isPerServer } from './config-node.ts';
 import type { WorkingTree } from './working-tree.ts';
 import { Change, type NodeState } from './node-history.ts';
 import { isInvalidQuota, isQuotaStats, type Usage } from './quota-rules.ts';
@@ -40,7 +40,11 @@ import { SYSTEM_NODES, type ReferenceTree } from './reference-tree.ts';
  * its outstanding changes contain all earlier proposals, and these are all committed before this one.
  */
 export type Outcome =
-  OperationOutcome | MultiOutcome | { readonly kind: 'closed' } | { readonly kind: 'unknown' };
+  | OperationOutcome
+  | MultiOutcome
+  | { readonly kind: 'reconfigured'; readonly state: NodeState }
+  | { readonly kind: 'closed' }
+  | { readonly kind: 'unknown' };
 
 export type OperationOutcome =
   | {
@@ -77,12 +81,14 @@ export interface RequestContext {
   permits?(acl: readonly Acl[], perm: number): boolean;
   /** Whether some server looks for a node before it checks the permission to delete it (ZOOKEEPER-2892). */
   mayLookBeforeAcl?(): boolean;
+  /** Whether the tree has the ACL and the Stat that /zookeeper/config has on the servers. */
+  knowsConfigNode?(): boolean;
   /** Whether the leader had to refuse this change because of a quota. */
   exceedsQuota?(path: string, change: Usage): boolean | undefined;
 }
 
-/** Txns that change no tree, and reconfigurations, which have checks of their own. */
-type Unjudged = 'createSession' | 'check' | 'reconfig';
+/** Txns that change no tree. */
+type Unjudged = 'createSession' | 'check';
 
 /**
  * `committed` is the request's txn, or has the errors in its answer. It tells only what the tree cannot: whether the
@@ -107,6 +113,10 @@ export function expectedOutcome(body: RequestBody, committed: TxnBody, context: 
       if (isRefusal(told)) return failed(told);
       if (body.malformed === true) return failed(ErrorCode.MARSHALLINGERROR);
       return isQuotaStats(body.path) ? { kind: 'unknown' } : expectedSetAcl(body, told, context);
+    case 'reconfig':
+      return context.knowsConfigNode?.() === true
+        ? expectedReconfig(committed, context)
+        : { kind: 'unknown' };
     case 'closeSession':
       return closeSession(context);
     case 'deleteContainer':
@@ -117,6 +127,26 @@ export function expectedOutcome(body: RequestBody, committed: TxnBody, context: 
       return { kind: 'unknown' };
   }
 }
+
+/** The leader checks the permission last. reconfig-rules.ts and settings-rules.ts judge its other decisions. */
+function expectedReconfig(committed: TxnBody, context: RequestContext): Outcome {
+  const told = errorIn(committed);
+  if (isRefusal(told) || REFUSALS_OF_RECONFIG.includes(told)) return failed(told);
+  const node = context.working.get(CONFIG_NODE);
+  if (node === undefined) return failed(ErrorCode.NONODE);
+  if (isForbidden(node, Perms.WRITE, told, context)) return failed(ErrorCode.NOAUTH);
+  const data = committed.type === 'reconfig' ? committed.data : null;
+  return { kind: 'reconfigured', state: context.working.setData(CONFIG_NODE, node, data, -1) };
+}
+
+const REFUSALS_OF_RECONFIG: readonly number[] = [
+  ErrorCode.RECONFIGDISABLED,
+  ErrorCode.RECONFIGINPROGRESS,
+  ErrorCode.BADVERSION,
+  ErrorCode.BADARGUMENTS,
+  ErrorCode.MARSHALLINGERROR,
+  ErrorCode.NEWCONFIGNOQUORUM,
+];
 
 function expectedMulti({ ops }: MultiRequest, committed: TxnBody, context: RequestContext): Outcome {
   const told = errorIn(committed);

@@ -1,0 +1,80 @@
+/** Judges the txn of a reconfig by its request (the case reconfig in PrepRequestProcessor.pRequest2Txn). */
+import type { ReconfigRequest } from '../../../../protocol/client-packets.ts';
+import type { ServerSpec } from '../../../../protocol/config.ts';
+import type { TxnBody } from '../../../../protocol/database/txn.ts';
+import { ConfigException, parseServer } from '../../../../protocol/dynamic-configuration.ts';
+import { ErrorCode } from '../../../../protocol/errors.ts';
+import { sid as sidOf } from '../../../../protocol/ids.ts';
+import { type Configuration, configurationIn } from '../../../../protocol/membership.ts';
+import { isEpochStart, NO_TXNS } from '../../../../protocol/zxid.ts';
+import * as differences from './differences.ts';
+import type { Difference } from './differences.ts';
+
+/** `bases`: the configurations of which the leader has had one. */
+export function reconfigDiffers(
+  request: ReconfigRequest,
+  txn: TxnBody,
+  bases: readonly Configuration[],
+): Difference | undefined {
+  const { curConfigId: version } = request;
+  if (txn.type === 'error' && txn.err === ErrorCode.BADVERSION) {
+    const isCurrent =
+      version === -1 || bases.every((base) => base.version === version && version !== NO_TXNS);
+    return isCurrent ? differences.currentVersionRefused.with({}) : undefined;
+  }
+  if (txn.type !== 'reconfig') return undefined;
+  // The first leader gives the members of zoo.cfg the start of its epoch as their version (Leader.lead).
+  const named = bases.filter(
+    (base) =>
+      version === -1 || base.version === version || (base.version === NO_TXNS && isEpochStart(version)),
+  );
+  if (named.length === 0) return differences.otherVersionAccepted.with({ version });
+  const added = serversIn(request.newMembers ?? request.joiningServers);
+  if (added === undefined) return undefined;
+  const seen = membersText(configurationIn(txn).servers);
+  const results = named.map((base) => membersText([...staying(base, request, added), ...added]));
+  return results.includes(seen)
+    ? undefined
+    : differences.otherMembers.with({ seen, expected: results.at(-1) ?? '' });
+}
+
+function staying(
+  { servers }: Configuration,
+  { newMembers, leavingServers }: ReconfigRequest,
+  added: readonly ServerSpec[],
+): readonly ServerSpec[] {
+  const gone = [...itemsOf(leavingServers).map(Number), ...added.map(({ sid }) => sid)];
+  return newMembers === null ? servers.filter(({ sid }) => !gone.includes(sid)) : [];
+}
+
+/** Undefined if Zabsim cannot read a line, such as one with several addresses. The last line of a server counts. */
+function serversIn(lines: string | null): readonly ServerSpec[] | undefined {
+  const servers = new Map<number, ServerSpec>();
+  for (const line of itemsOf(lines).filter((one) => !/^(?:group|weight|version)/.test(one))) {
+    const [, id, address] = /^server\.(\d+)\s*=\s*(\S+)$/.exec(line) ?? [];
+    if (address === undefined) return undefined;
+    try {
+      servers.set(Number(id), parseServer(sidOf(Number(id)), address));
+    } catch (error) {
+      if (error instanceof ConfigException) return undefined;
+      throw error;
+    }
+  }
+  return [...servers.values()];
+}
+
+const itemsOf = (text: string | null): readonly string[] =>
+  (text ?? '')
+    .split(/[,\n]/)
+    .map((item) => item.trim())
+    .filter((item) => item !== '');
+
+/** Hosts are left out, because a server may write one in another form, or have 0.0.0.0 for its own. */
+const membersText = (servers: readonly ServerSpec[]): string =>
+  servers
+    .toSorted((a, b) => a.sid - b.sid)
+    .map(
+      ({ sid, quorumPort, electionPort, learnerType }) =>
+        `${sid}=${quorumPort}:${electionPort}:${learnerType.toLowerCase()}`,
+    )
+    .join(', ');
