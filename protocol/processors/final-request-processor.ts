@@ -57,7 +57,7 @@ export class FinalRequestProcessor {
       case 'multi':
         return this.#multiReply(defined(applied?.results, 'the results of a multi'));
       case 'sync':
-        return ok({ path: body.path });
+        return 'malformed' in body ? { err: ErrorCode.MARSHALLINGERROR } : ok({ path: body.path });
       case 'whoAmI':
         return ok({ clientInfo: request.authInfo.map(clientInfo) });
       case 'addWatch':

@@ -47,6 +47,11 @@ export const TOOLS: Readonly<Record<string, Tool>> = {
     usage: '[A..B]',
     command: (words) => [...supportedFlags(), ...script('tools/passes/main')(words)],
   },
+  answers: {
+    does: 'alters one answer or watch event of a good run, and demands that a checker objects; by default 1..100',
+    usage: '[A..B] [--tries N] [--no-tour]',
+    command: script('tools/answers/main'),
+  },
   'wrong-programs': {
     does: 'counts the runs until added faults find each of 70 wrong programs, or runs their right twins',
     usage: '[PATTERN] [--seeds A..B] [--runs N] [--right]',

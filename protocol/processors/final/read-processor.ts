@@ -26,8 +26,8 @@ export class ReadProcessor {
 
   /** @param connection of the client */
   read(request: Request, body: ReadRequest, connection: ConnectionId): Reply {
+    if ('malformed' in body) return { err: ErrorCode.MARSHALLINGERROR };
     if (body.op === 'getEphemerals') return this.#getEphemerals(request, body);
-    if (body.malformed === true) return { err: ErrorCode.MARSHALLINGERROR };
     if (body.op === 'multiRead') return this.#multiRead(request, body, connection);
     return body.op === 'exists'
       ? this.#exists(request, body, connection)

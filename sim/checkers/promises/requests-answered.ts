@@ -1,6 +1,6 @@
 import {
   AUTH_XID,
-isRead,
+  isRead,
   isSetWatches,
   PING_XID,
   type ReplyBody,
@@ -16,7 +16,7 @@ import { libraryOf } from '../../plan/client-plan.ts';
 import { isClient, type Party } from '../../trace/party.ts';
 import type { EventOf } from '../../trace/trace-events.ts';
 import { type EventHandlers, PromiseChecker, type Scope } from '../checker.ts';
-import { isConnected, isLaterXid, type Operation } from '../state/client-record.ts';
+import { isConnected, isLaterXid, type Operation, type UnansweredOperation } from '../state/client-record.ts';
 import { ErrorCodes } from './requests/error-codes.ts';
 import { Identities } from './requests/identities.ts';
 import * as rules from './requests-answered.rules.ts';
@@ -69,7 +69,7 @@ export class RequestsAnswered extends PromiseChecker {
         this.#connected.set(client, new OutstandingRequests(this.#disconnected.get(client)));
         return;
       }
-if (state === 'Disconnected') this.#checkAllFailed(client);
+      if (state === 'Disconnected') this.#checkAllFailed(client);
       this.#onDisconnected(client);
       if (!isSessionOver(state)) return;
       this.#closing.delete(client);
@@ -93,6 +93,8 @@ if (state === 'Disconnected') this.#checkAllFailed(client);
   readonly #refusedAt = new Map<Party, Micros>();
   /** The turn of the client history at which each client last crashed. */
   readonly #crashes = new Map<Party, number>();
+  /** How many operations of crashed clients have been judged. */
+  #abandoned = 0;
   /** For each client, the last operation that was answered in its order. */
   readonly #lastAnswered = new Map<Party, number>();
   /** For each client, the last operation that a server has answered. */
@@ -105,27 +107,41 @@ if (state === 'Disconnected') this.#checkAllFailed(client);
   readonly #syncing = this.context.clientsWith(({ reads }) => reads === 'synced');
   /** Clients with code may have other handles, and may continue a session with one of them. */
   readonly #withCode = this.context.clientsWith(({ code }) => code !== undefined);
-  readonly #failingWithEachAttempt = this.context.clientsWith((client) => libraryOf(client).waitingRequestsFail === 'with each attempt');
+  readonly #failingWithEachAttempt = this.context.clientsWith(
+    (client) => libraryOf(client).waitingRequestsFail === 'with each attempt',
+  );
   readonly #stopping = this.context.clientsWith(({ afterExpiry }) => afterExpiry === 'stop');
 
   /** When its session ends, a client must get an answer to all its operations. */
   override finish(): void {
-    for (const [client, { at, turn, state }] of this.#sessionEnds) {
-      const unanswered = this.context.clients.waitingSince(
-        this.#isLastHandle(client, state) ? Infinity : turn,
-        client,
-      );
-      this.expect(unanswered === 0, () => [
-        { from: at, parties: [client] },
-        rules.unansweredAtSessionEnd.with({ client, endedAt: at, unanswered }),
-      ]);
-    }
-    for (const { operation } of this.context.clients.unanswered()) this.#checkNotForgotten(operation);
+    const open = this.context.clients.unanswered();
+    for (const [client, end] of this.#sessionEnds) this.#checkAllAnswered(client, end, open);
+    for (const { operation } of open) this.#checkNotForgotten(operation);
+  }
+
+  #checkAllAnswered(
+    client: Party,
+    { at, turn, state }: SessionEnd,
+    open: readonly UnansweredOperation[],
+  ): void {
+    const [from, until] = [
+      this.#crashes.get(client) ?? 0,
+      this.#isLastHandle(client, state) ? Infinity : turn,
+    ];
+    const unanswered = open.filter(
+      ({ operation: one }) => one.client === client && from < one.turn && one.turn <= until,
+    ).length;
+    this.expect(unanswered === 0, () => [
+      { from: at, parties: [client] },
+      rules.unansweredAtSessionEnd.with({ client, endedAt: at, unanswered }),
+    ]);
   }
 
   /** A handle that has ended refuses all later operations at once (ClientCnxn.queuePacket). A new one may wait. */
   #isLastHandle(client: Party, state: KeeperState): boolean {
-return !this.#hasOwnHandles(client) && (state !== 'Expired' || this.#stopping.has(client));
+    const hasNextSession = this.#connected.has(client) || this.#disconnected.has(client);
+    if (hasNextSession || this.#hasOwnHandles(client)) return false;
+    return state !== 'Expired' || this.#stopping.has(client);
   }
 
   /** An auth request outlives its connection, but on each one it is answered before all later requests. */
@@ -144,7 +160,10 @@ return !this.#hasOwnHandles(client) && (state !== 'Expired' || this.#stopping.ha
     const operation = this.context.clients.oldestOpen(client);
     if (operation === undefined || operation.invokedAt === this.now || this.#hasOwnHandles(client)) return;
     if (this.#connected.has(client) || this.#failingWithEachAttempt.has(client))
-      this.fail({ from: operation.invokedAt, parties: [client], operations: [operation] }, rules.unansweredAtDisconnection.with({ operation }));
+      this.fail(
+        { from: operation.invokedAt, parties: [client], operations: [operation] },
+        rules.unansweredAtDisconnection.with({ operation }),
+      );
   }
 
   #hasOwnHandles(client: Party): boolean {
@@ -159,8 +178,8 @@ return !this.#hasOwnHandles(client) && (state !== 'Expired' || this.#stopping.ha
     const skipped = requests.onReply(xid);
     if (skipped === undefined) this.pass();
     else this.#onSkipped(client, skipped, xid);
-// The application does not hear of the sync that its library sends before a read.
-if (this.#syncing.has(client) && requests.isSync(xid)) requests.finish(xid);
+    // The application does not hear of the sync that its library sends before a read.
+    if (this.#syncing.has(client) && requests.isSync(xid)) requests.finish(xid);
   }
 
   #onSkipped(client: Party, request: OutstandingRequest, replyXid: number): void {
@@ -207,7 +226,7 @@ if (this.#syncing.has(client) && requests.isSync(xid)) requests.finish(xid);
     const end = this.#sessionEnds.get(client);
     const hasEnded = end?.sessionId === sessionId;
     const since = this.#syncing.has(client) && isRead(operation.body) ? operation.invokedAt : this.now;
-const isFromServer = (this.#refusedAt.get(client) ?? -Infinity) >= since;
+    const isFromServer = (this.#refusedAt.get(client) ?? -Infinity) >= since;
     this.expect(
       err === ErrorCode.CONNECTIONLOSS ? !hasEnded || end.state !== 'Expired' : hasEnded || isFromServer,
       () => [
@@ -243,6 +262,12 @@ const isFromServer = (this.#refusedAt.get(client) ?? -Infinity) >= since;
 
   /** The effects of a client's last step, such as answers, may be lost. */
   #onCrashed(client: Party): void {
+    const end = this.#sessionEnds.get(client);
+    const { abandoned } = this.context.clients;
+    const older = abandoned.slice(this.#abandoned).filter(({ operation }) => operation.invokedAt < this.now);
+    this.#abandoned = abandoned.length;
+    for (const { operation } of older) this.#checkNotForgotten(operation);
+    if (end !== undefined && end.at < this.now) this.#checkAllAnswered(client, end, older);
     this.#onDisconnected(client);
     this.#disconnected.delete(client);
     this.#sessionEnds.delete(client);
@@ -321,8 +346,8 @@ export class OutstandingRequests {
   }
 
   isSync(xid: number): boolean {
-return this.#requests.get(xid)?.body.op === 'sync';
-}
+    return this.#requests.get(xid)?.body.op === 'sync';
+  }
 
   isDone(xid: number): boolean {
     return this.lastDone !== undefined && !isLaterXid(xid, this.lastDone);

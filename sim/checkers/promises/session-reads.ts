@@ -8,6 +8,7 @@ import type { Party } from '../../trace/party.ts';
 import type { EventOf } from '../../trace/trace-events.ts';
 import { PromiseChecker, type EventHandlers, type Scope } from '../checker.ts';
 import type { Operation } from '../state/client-record.ts';
+import { isValidPath } from '../state/model/argument-rules.ts';
 import { isTooLarge, readDiffers } from '../state/model/compare-reads.ts';
 import { configDataDiffer, isConfigNodeKnown, isPerServer } from '../state/model/config-node.ts';
 import * as rules from './session-reads.rules.ts';
@@ -103,8 +104,9 @@ export class SessionReads extends PromiseChecker {
   #onRead(operation: Operation, request: ReadRequest, event: EventOf<'answered'>): void {
     const { err } = event;
     const refusal = refusalOf(request);
+    const isReadOnly = err === ErrorCode.NOTREADONLY && this.context.zooCfgs.wasOn('readOnlyModeEnabled');
     // sessions-and-ephemerals and requests-answered judge the last two.
-    if (err === refusal || err === ErrorCode.SESSIONEXPIRED || err === ErrorCode.NOTREADONLY)
+    if (err === refusal || err === ErrorCode.SESSIONEXPIRED || isReadOnly)
       this.#checkCommitted(operation, event);
     else if (refusal !== undefined)
       this.#judge(operation, event, otherError.with({ err, expected: refusal }));
@@ -127,7 +129,8 @@ export class SessionReads extends PromiseChecker {
     this.#checkCommitted(operation, event);
     if (event.body === undefined) return;
     const { path, err = ErrorCode.OK } = event.body;
-    if (operation.body.op === 'sync' && path !== operation.body.path)
+    // A character that is forbidden in a path may not survive its encoding.
+    if (operation.body.op === 'sync' && path !== operation.body.path && isValidPath(operation.body.path))
       this.#judge(operation, event, otherPath.with({ seen: path, expected: operation.body.path }));
     if (err !== ErrorCode.OK) this.#judge(operation, event, otherError.with({ err, expected: ErrorCode.OK }));
   }

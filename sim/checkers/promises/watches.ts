@@ -64,7 +64,8 @@ import { when } from '../words.ts';
  * - The data of /zookeeper/config change without a txn if a new leader completes a reconfiguration whose txn was lost.
  *   A watch on them may miss what a client has set, and a reconfiguration that a new leader has forgotten.
  * Not looked at: the order of the events of one txn; watches that stay on a server after their connection; whether a
- * library that is not simulated misses an event of a node that not everyone may read.
+ * library that is not simulated misses an event of a node that not everyone may read; whether a library that removes
+ * a watch without a reply has had it.
  * Planted defects: 'watch event after the reply', 'watch event twice', 'watch that misses a change',
  * 'fired watch is set again'.
  */
@@ -326,7 +327,8 @@ export class Watches extends PromiseChecker {
     if (!triggered.some((watch) => this.#hasChanged(watch))) return rules.eventWithoutChange.with(received);
     const cause = triggered.find(({ kind }) => EVENTS_OF_SET_WATCHES[kind].includes(eventType));
     if (cause === undefined) return rules.eventUnlikeWatch.with(received);
-    const isUnknown = (eventType !== 'NodeDeleted' && configNode.watchesMembers(cause)) || this.#isOfUnknownState(cause);
+    const isUnknown =
+      (eventType !== 'NodeDeleted' && configNode.watchesMembers(cause)) || this.#isOfUnknownState(cause);
     if (isUnknown || triggered.some(({ changes }) => (changes & CHANGES_SINCE[eventType]) !== 0))
       return undefined;
     return rules.eventUnlikeChange.with(received);

@@ -144,14 +144,10 @@ export class ClientRecord extends TraceReader {
     return oldest;
   }
 
-  /** How many of the operations that a client had invoked by this turn it still waits for. */
-  waitingSince(turn: number, client: Party): number {
-    return this.#waiting(client).filter(({ operation }) => operation.turn <= turn).length;
-  }
-
   /** The oldest operation that a client waits for. An auth request does not count, because it outlives connections. */
   oldestOpen(client: Party): Operation | undefined {
-    for (const operation of this.#open.get(client)?.values() ?? []) if (operation.body.op !== 'auth') return operation;
+    for (const operation of this.#open.get(client)?.values() ?? [])
+      if (operation.body.op !== 'auth') return operation;
     return undefined;
   }
 

@@ -32,8 +32,10 @@ export function objectionTo({ plan, records, final }: GoodRun): string | undefin
   const suite = new CheckerSuite(plan);
   const [ofEvents, ofPackets] = [new Map<string, TraceSink>(), new Map<string, TraceSink>()];
   const objection = (): string | undefined =>
-    suite.checkers.find(({ contradictions }) => contradictions.length > 0)?.contradictions[0]?.violation.rule
-      .id;
+    suite.checkers
+      .find(({ violations }) => violations.size > 0)
+      ?.violations.keys()
+      .next().value;
   for (const { at, party, event } of records) {
     const packet = event.type === 'delivered' ? event.packet.type : undefined;
     const route = getOrAdd(packet ? ofPackets : ofEvents, packet ?? event.type, () =>

@@ -36,7 +36,7 @@ function report(
   }
 }
 
-const stops = values['no-tour'] === true ? [] : tourPlans();
+const stops = values['no-tour'] === true ? [] : tourPlans('all');
 for (const [index, plan] of stops.entries())
   report(`stop ${index + 1}`, recordGoodRun(plan, String(first)), (run) => survey.tryNew(run));
 for (let number = first; number <= last; number++) {

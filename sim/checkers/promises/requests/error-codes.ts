@@ -1,8 +1,10 @@
 import { isRead, needsTxn, type RequestBody } from '../../../../protocol/client-packets.ts';
 import { ErrorCode } from '../../../../protocol/errors.ts';
+import type { Release } from '../../../../protocol/release/release.ts';
 import { isKnownOperation } from '../../../../protocol/release/unknown-operations.ts';
+import { OLDEST } from '../../../../protocol/release/versions.ts';
 import { NO_TXNS } from '../../../../protocol/zxid.ts';
-import { hasBehaviour, isReal34, releasesOfServers } from '../../../plan/plan-release.ts';
+import { isReal34, knownRelease, releasesOfServers } from '../../../plan/plan-release.ts';
 import type { Party } from '../../../trace/party.ts';
 import type { EventOf } from '../../../trace/trace-events.ts';
 import { CheckerPart, type EventHandlers } from '../../checker.ts';
@@ -79,7 +81,7 @@ export class ErrorCodes extends CheckerPart {
 
   /** Other servers close the connection instead (ZOOKEEPER-710). */
   get #tellsOfMoves(): boolean {
-    return hasBehaviour(this.context.plan, 'movedSessionKeepsItsConnection');
+    return this.#releases.some((release) => release.movedSessionKeepsItsConnection);
   }
 
   #isOfServer(operation: Operation, { err, zxid }: Answer): boolean {
@@ -110,7 +112,7 @@ export class ErrorCodes extends CheckerPart {
   #mayBeUnknown({ body: { op } }: Operation): boolean {
     const { plan } = this.context;
     if (op === 'check' || op === 'deleteContainer' || (op === 'create2' && isReal34(plan))) return true;
-    return releasesOfServers(plan).some((release) => !isKnownOperation(op, release));
+    return this.#releases.some((release) => !isKnownOperation(op, release));
   }
 
   /** Real servers have further codes, with which they throttle requests or demand a login. */
@@ -136,8 +138,14 @@ export class ErrorCodes extends CheckerPart {
   }
 
   get #lacksPersistentTypes(): boolean {
+    return this.#releases.some((release) => release.persistentTypesAreUnknown || release.addWatchIsUnknown);
+  }
+
+  /** A program that uses a served ensemble may restart a server with a release that is not in the plan. */
+  get #releases(): readonly Release[] {
     const { plan } = this.context;
-    return hasBehaviour(plan, 'persistentTypesAreUnknown') || hasBehaviour(plan, 'addWatchIsUnknown');
+    const isServed = plan.clients.some(({ external, code }) => external === true && code === undefined);
+    return [...releasesOfServers(plan), ...(isServed ? [knownRelease(OLDEST)] : [])];
   }
 }
 

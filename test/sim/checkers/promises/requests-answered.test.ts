@@ -22,8 +22,11 @@ class Connection {
   readonly trace: TraceBuilder;
   readonly session: SessionId;
 
-  constructor(plan: Partial<ClientPlan> = {}) {
-    this.trace = new TraceBuilder({ clients: [{ afterExpiry: 'stop', ...plan }] }).lead(SERVER, 1);
+  constructor(plan: Partial<ClientPlan> = {}, release?: string) {
+    this.trace = new TraceBuilder({ clients: [{ afterExpiry: 'stop', ...plan }], plan: { release } }).lead(
+      SERVER,
+      1,
+    );
     this.session = this.trace.session(ALICE, 1);
   }
 
@@ -73,6 +76,13 @@ class Connection {
   state(state: KeeperState): this {
     this.trace.state(ALICE, state, this.session);
     return this;
+  }
+
+  /** Alice gets a session on another connection. The requests of the other methods then belong to her old one. */
+  connectAnew(): this {
+    const packet = { type: 'connectResponse', timeOut: 10_000, sessionId: this.session, passwd: '' } as const;
+    this.trace.emit(ALICE, { type: 'delivered', from: SERVER, connection: 2, packet });
+    return this.state('SyncConnected');
   }
 
   reconnect(): this {
@@ -162,7 +172,7 @@ describe(`${NAME} is kept`, () => {
     const alice = new Connection();
     alice.invoke();
     alice.trace.crash(ALICE);
-    alice.state('SyncConnected').request(7).ping().pingReply().reply(1);
+    alice.connectAnew().request(7).ping().pingReply().reply(1);
     expect(alice.end()).toBe('');
   });
 
@@ -175,7 +185,7 @@ describe(`${NAME} is kept`, () => {
   });
 
   it('when the server closes the connection after SESSIONMOVED', () => {
-    const alice = new Connection();
+    const alice = new Connection({}, 'ZOOKEEPER-710');
     const op = alice.invoke();
     alice.request(1).reply(1).answer(op, MOVED).reconnect().ping().pingReply();
     expect(alice.end()).toBe('');
@@ -196,7 +206,7 @@ describe(`${NAME} is kept`, () => {
   it('when requests of the last session arrive late in the next one', () => {
     const alice = new Connection();
     const [first, second] = [alice.invoke(), alice.invoke()];
-    alice.state('Closed').lose(first).lose(second).state('SyncConnected').request(1).request(2);
+    alice.state('Closed').lose(first).lose(second).connectAnew().request(1).request(2);
     const third = alice.invoke();
     expect(alice.request(3).reply(3).answer(third).end()).toBe('');
   });
@@ -292,7 +302,7 @@ describe(`${NAME} is broken`, () => {
     ['a request', MOVED],
     ['an operation of a multi', { body: { results: [{ type: 'error', err: ErrorCode.SESSIONMOVED }] } }],
   ] as const)('when %s is answered SESSIONMOVED and the connection stays open', (_, reply) => {
-    const alice = new Connection();
+    const alice = new Connection({}, 'ZOOKEEPER-710');
     const [first, second] = [alice.invoke(), alice.invoke()];
     alice.request(1).reply(1).answer(first, reply);
     expect(alice.trace.evidence(NAME)).toBe('');
@@ -330,7 +340,7 @@ describe(`${NAME} with operations that fail in the client library`, () => {
   });
 
   it.each([
-    ['SESSIONEXPIRED while its session lives', 'Disconnected', SESSIONEXPIRED, 'had not been told'],
+    ['SESSIONEXPIRED while its session lives', 'SyncConnected', SESSIONEXPIRED, 'had not been told'],
     ['CONNECTIONLOSS after the end of its session', 'Expired', CONNECTIONLOSS, 'had been told'],
   ] as const)('is broken when one fails with %s', (_, state, err, evidence) => {
     const alice = new Connection();

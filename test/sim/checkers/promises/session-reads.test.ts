@@ -53,7 +53,8 @@ describe(NAME, () => {
     trace.ask(ALICE, alice, getData, one.zxid, { body: before });
     trace.ask(ALICE, alice, getChildren, one.zxid, { body: { children: ['zookeeper', 'a'] } });
     trace.ask(ALICE, alice, { ...getData, op: 'exists' }, two.zxid, { body: { stat: after.stat } });
-    trace.ask(ALICE, alice, getDataRequest('/zookeeper/config'), two.zxid, { body: after });
+    const stat = statOf(makeZxid(0, 0), 0, { version: -1, aversion: -1, mtime: 7 });
+    trace.ask(ALICE, alice, getDataRequest('/zookeeper/config'), two.zxid, { body: { data: null, stat } });
     expect(trace.evidence(NAME)).toBe('');
     expect(trace.broken).toEqual([]);
     expect(trace.checker(NAME).checked).toBeGreaterThan(8);

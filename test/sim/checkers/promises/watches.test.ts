@@ -157,7 +157,7 @@ describe(NAME, () => {
         watchData()
           .watch('getChildren', '/a', z(2))
           .commit(deleteA)
-          .event('NodeDeleted', '/a', z(3))
+          .event('NodeDeleted', '/a', z(3), 2)
           .reply(z(3)),
     ],
     [
@@ -269,7 +269,7 @@ describe(`${NAME} across a reconnection`, () => {
   it('is kept when a deleted node with two kinds of watches causes two events', () => {
     const alice = watchData().watch('getChildren', '/a', z(2)).reconnect().commit(deleteA);
     alice.restore(z(2), { dataWatches: ['/a'], childWatches: ['/a'] });
-    alice.event('NodeDeleted', '/a', UNKNOWN).event('NodeDeleted', '/a', UNKNOWN, 0);
+    alice.event('NodeDeleted', '/a', UNKNOWN, 2).event('NodeDeleted', '/a', UNKNOWN, 0);
     expect(alice.reply(z(3)).isBroken).toBe(false);
     expect(alice.event('NodeDeleted', '/a', UNKNOWN, 0).evidence).toContain('it has no watch there');
   });
@@ -628,6 +628,7 @@ describe('a server that is asked to remove a watch on /a', () => {
     const delivered = { type: 'delivered', connection: 1 } as const;
     for (const [xid, body] of [watch, { op: 'removeWatches', path: '/a', type } as const].entries())
       trace.emit(1, { ...delivered, from: ALICE, packet: { type: 'request', xid, body } });
+    trace.emit(ALICE, { ...delivered, from: 1, packet: { type: 'reply', xid: 0, zxid: z(0), err: OK } });
     trace.emit(ALICE, { ...delivered, from: 1, packet: { type: 'reply', xid: 1, zxid: z(0), err } });
     expect(trace.broken.includes(NAME)).toBe(isBroken);
   });
