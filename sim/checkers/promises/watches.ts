@@ -26,11 +26,11 @@ import {
 } from './watches/restored-watches.ts';
 import { allOf } from '../trace-reader.ts';
 import { AskedWatches } from './watches/asked-watches.ts';
+import { PersistentWatches } from './watches/persistent-watches.ts';
 import { WatchPermissions } from './watches/watch-permissions.ts';
 import {
   CHANGE_OF,
   eventsOf,
-  PersistentWatches,
   type Watch,
   type WatchEvent,
   showsEmptyTree,
@@ -65,7 +65,7 @@ import { when } from '../words.ts';
  *   A watch on them may miss what a client has set, and a reconfiguration that a new leader has forgotten.
  * Not looked at: the order of the events of one txn; watches that stay on a server after their connection; whether a
  * library that is not simulated misses an event of a node that not everyone may read; whether a library that removes
- * a watch without a reply has had it.
+ * a watch without a reply has had it; the events of setWatches for a watch that may have ended silently.
  * Planted defects: 'watch event after the reply', 'watch event twice', 'watch that misses a change',
  * 'fired watch is set again'.
  */
@@ -206,6 +206,9 @@ export class Watches extends PromiseChecker {
     const { xid, zxid, err } = reply;
     if (this.context.zooCfgs.wasOn('readOnlyModeEnabled')) this.#replies.set(client, reply);
     const restored = xid === SET_WATCHES_XID ? this.#restored.onReply(client) : undefined;
+    const isKnown = zxid > NO_TXNS && !this.context.horizon.hasForgotten(zxid);
+    if (restored?.op === 'setWatches2' && err === ErrorCode.OK && isKnown)
+      this.#persistent.onSetAgain(client, restored, zxid);
     const isOfOwnLibrary = restored !== undefined && err === ErrorCode.OK && this.#withOwnLibrary.has(client);
     if (zxid <= NO_TXNS || (xid !== PING_XID && !isOfOwnLibrary)) return;
     if (this.#hasWatches(client)) this.#stopIfForgotten(client, zxid);

@@ -1,6 +1,8 @@
 /** The one list of the alterations that may pass, each with its reason. */
 import { PING_XID } from '../../../protocol/client-packets.ts';
+import type { TxnBody } from '../../../protocol/database/txn.ts';
 import { NO_TXNS } from '../../../protocol/zxid.ts';
+import { permits, Perms } from '../../../sim/checkers/state/model/acl-rules.ts';
 import { CONFIG_NODE } from '../../../sim/checkers/state/model/config-node.ts';
 import type { TraceEvent } from '../../../sim/trace/trace-events.ts';
 import type { Alteration } from './alterations.ts';
@@ -36,6 +38,16 @@ const NOT_JUDGED: Reasons = {
     field === 'err' &&
     event.zxid === NO_TXNS &&
     ['OK', 'NOWATCHER', 'CONNECTIONLOSS', 'SESSIONEXPIRED', 'AUTHFAILED'].includes(change),
+  'setWatches may revive a watch that had ended silently, because its client might not read the znode': ({
+    run,
+    event,
+    field,
+    change,
+  }) =>
+    event.type === 'watchEvent' &&
+    event.zxid < NO_TXNS &&
+    (change === 'dropped' || field === 'watches') &&
+    wasPrivate(run, event.path),
   'with local sessions, the trace does not show when a server may reply SESSIONEXPIRED': (one) =>
     one.change === 'SESSIONEXPIRED' &&
     one.packetIndex !== undefined &&
@@ -74,6 +86,12 @@ const isClosing = ({ run, index, event: answer }: Alteration): boolean =>
         ? event.txn.body.type === 'closeSession' && event.txn.sessionId === answer.sessionId
         : event.type === 'sessionExpired' && event.sessionId === answer.sessionId,
     );
+
+const wasPrivate = ({ records }: Alteration['run'], path: string): boolean =>
+  records
+    .flatMap(({ event }) => (event.type === 'proposed' ? [event.txn.body] : []))
+    .flatMap((txn): readonly TxnBody[] => (txn.type === 'multi' ? txn.txns : [txn]))
+    .some((txn) => 'acl' in txn && txn.path === path && !permits(txn.acl, Perms.READ, []));
 
 const isOfConfigNode = ({ request }: Alteration): boolean =>
   request !== undefined &&

@@ -188,6 +188,14 @@ describe('a reconfig', () => {
   });
 });
 
+it('a persistent watch must fire between its setWatches and the next reply', () => {
+  const more = `  bob: { servers: [zk3], does: [{ at: 5s, ${CREATE} }] }
+timeline: [{ at: 2500ms, crash: zk1, restartAfter: 100ms }]`;
+  expect(objection(runOf(['addWatch: /a'], { more }), 'NodeCreated: dropped')).toBe(
+    'persistent-event-missing',
+  );
+});
+
 it('a read that cannot be decoded must fail', () => {
   expect(objectionTo(asking(runOf([WATCH]), 'getData', { malformed: true }))).toBe('other-error');
 });
