@@ -1,8 +1,8 @@
-import type {
-  AddWatchRequest,
-  EventType,
-  RequestBody,
-  WatchesRequest,
+import {
+  type EventType,
+  isRead,
+  type RequestBody,
+  type WatchesRequest,
 } from '../../../../protocol/client-packets.ts';
 import { hasFailed, type TxnBody } from '../../../../protocol/database/txn.ts';
 import { ErrorCode } from '../../../../protocol/errors.ts';
@@ -10,7 +10,6 @@ import { addTo, type Multimap, removeFrom } from '../../../../protocol/multimap.
 import { NO_TXNS, type Zxid } from '../../../../protocol/zxid.ts';
 import type { Party } from '../../../trace/party.ts';
 import type { EventOf } from '../../../trace/trace-events.ts';
-import type { CommittedLog } from '../../state/committed-log.ts';
 import { getOrAdd } from '../../../kernel/get-or-add.ts';
 import { parentOf } from '../../state/model/argument-rules.ts';
 import { Change, CHILD_WATCH_CHANGES, DATA_WATCH_CHANGES } from '../../state/model/node-history.ts';
@@ -34,6 +33,8 @@ export interface Watch {
   changes: number;
   /** False if the server may have removed the watch without an event, or may still have it. */
   isRequired: boolean;
+  /** How many watchers the application has certainly registered for it. */
+  watchers: number;
   /** The client's connection has ended, and its library, which is not simulated, has not set it again. */
   isLeftBehind: boolean;
 }
@@ -82,6 +83,10 @@ export function zxidShownBy({ zxid, body }: EventOf<'answered'>): Zxid {
   return stat.pzxid > stat.mzxid ? stat.pzxid : stat.mzxid;
 }
 
+/** With local sessions, a client can read before there is any txn. */
+export const showsEmptyTree = ({ err }: EventOf<'answered'>, body: RequestBody | undefined): boolean =>
+  body !== undefined && isRead(body) && (err === ErrorCode.OK || err === ErrorCode.NONODE);
+
 /** All watches of all clients. Each triggers once. */
 export class WatchTable {
   readonly #byPath = new Map<string, Watch[]>();
@@ -108,6 +113,7 @@ export class WatchTable {
    */
   set(client: Party, path: string, kind: WatchKind, since: Zxid, last: Zxid): void {
     const watch = this.#find(client, path, [kind])[0] ?? this.#add(client, path, kind);
+    watch.watchers = watch.isRequired ? watch.watchers + 1 : 1;
     watch.isRequired = true;
     watch.isLeftBehind = false;
     this.postpone(watch, since, last);
@@ -134,13 +140,13 @@ export class WatchTable {
   }
 
   /**
-   * A request to remove watches was successful. checkWatches removes one watch of the client library. The library may
-   * have others, and the server keeps its own.
+   * A request to remove watches was successful. checkWatches removes one watcher in the client library. The others
+   * must still get their event, and the server keeps its watch.
    */
   removeType(client: Party, { op, path, type }: WatchesRequest): void {
     for (const watch of this.#find(client, path, KINDS_OF_TYPE[type] ?? [])) {
       if (op === 'removeWatches') this.remove(watch);
-      else watch.isRequired = false;
+      else if (--watch.watchers <= 0) watch.isRequired = false;
     }
   }
 
@@ -215,6 +221,7 @@ export class WatchTable {
       due: NO_TXNS,
       changes: 0,
       isRequired: true,
+      watchers: 0,
       isLeftBehind: false,
     };
     getOrAdd(this.#byPath, path, () => []).push(watch);
@@ -233,139 +240,6 @@ export interface WatchEvent {
   readonly eventType: EventType;
   readonly path: string;
   readonly zxid: Zxid;
-}
-
-/** AddWatchMode: a recursive watch is also for the nodes below its path, but not for changes of children. */
-type Mode = 'persistent' | 'recursive';
-const MODES: readonly Mode[] = ['persistent', 'recursive'];
-
-/** Watcher.WatcherType: the persistent watches that removeWatches removes. */
-const MODES_OF_TYPE: Readonly<Record<number, readonly Mode[]>> = {
-  3: MODES,
-  4: ['persistent'],
-  5: ['recursive'],
-};
-
-/** The persistent watches of one client. */
-class ClientWatches {
-  /** The paths, and whether each change must cause an event. */
-  readonly paths: Readonly<Record<Mode, Map<string, boolean>>> = {
-    persistent: new Map(),
-    recursive: new Map(),
-  };
-  /** The client has had the events of all changes up to here. Undefined until the first reply on a connection. */
-  seen: Zxid | undefined;
-  /** The events since `seen`. */
-  events: WatchEvent[] = [];
-
-  /** Whether the event must come (true) or may come (false). Undefined if the client has no watch for it. */
-  expects({ eventType, path }: WatchEvent): boolean | undefined {
-    const { persistent, recursive } = this.paths;
-    const above =
-      eventType === 'NodeChildrenChanged' ? [] : [...recursive].filter(([top]) => isAtOrBelow(path, top));
-    const fired = [persistent.get(path), ...above.map(([, isRequired]) => isRequired)];
-    return fired.includes(true) || (fired.includes(false) ? false : undefined);
-  }
-}
-
-/**
- * The watches of addWatch. While its client is connected, such a watch triggers for every change. Changes during a
- * disconnection cause no event.
- */
-export class PersistentWatches {
-  readonly #log: Readonly<CommittedLog>;
-  readonly #clients = new Map<Party, ClientWatches>();
-
-  constructor(log: Readonly<CommittedLog>) {
-    this.#log = log;
-  }
-
-  add(client: Party, { path, mode }: Pick<AddWatchRequest, 'path' | 'mode'>, zxid: Zxid): void {
-    const watches = getOrAdd(this.#clients, client, () => new ClientWatches());
-    watches.paths[mode === 0 ? 'persistent' : 'recursive'].set(path, true);
-    if (zxid > NO_TXNS) watches.seen = zxid;
-  }
-
-  /** See WatchTable.removeType. */
-  removeType(client: Party, { op, path, type }: WatchesRequest): void {
-    const watches = this.#clients.get(client);
-    for (const mode of MODES_OF_TYPE[type] ?? []) {
-      const paths = watches?.paths[mode];
-      if (op === 'removeWatches') paths?.delete(path);
-      else if (paths?.has(path) === true) paths.set(path, false);
-    }
-  }
-
-  hasWatches(client: Party): boolean {
-    return Object.values(this.#clients.get(client)?.paths ?? {}).some((paths) => paths.size > 0);
-  }
-
-  /** See WatchTable.hasType. */
-  hasType(client: Party, { path, type }: WatchesRequest): boolean {
-    const paths = this.#clients.get(client)?.paths;
-    return (MODES_OF_TYPE[type] ?? []).some((mode) => paths?.[mode].get(path) === true);
-  }
-
-  /** Whether the client may have a watch that its library passes this event to. */
-  covers(client: Party, event: WatchEvent): boolean {
-    return this.#clients.get(client)?.expects(event) !== undefined;
-  }
-
-  /** Whether the client certainly has a watch for this event of a change. */
-  requires(client: Party, event: WatchEvent): boolean {
-    return event.zxid > NO_TXNS && this.#clients.get(client)?.expects(event) === true;
-  }
-
-  removeAll(client: Party): void {
-    this.#clients.delete(client);
-  }
-
-  /** See WatchTable.exempt. */
-  exempt(client: Party): void {
-    for (const paths of Object.values(this.#clients.get(client)?.paths ?? {}))
-      for (const path of paths.keys()) paths.set(path, false);
-  }
-
-  onDisconnected(client: Party): void {
-    const watches = this.#clients.get(client);
-    if (watches === undefined) return;
-    watches.seen = undefined;
-    watches.events = [];
-  }
-
-  /** The client got an event of a change. Returns whether a persistent watch explains it. */
-  onEvent(client: Party, event: WatchEvent): boolean {
-    const watches = this.#clients.get(client);
-    if (watches?.expects(event) === undefined) return false;
-    watches.events.push(event);
-    if (watches.seen === undefined) return true;
-    return (
-      event.zxid > watches.seen && count(watches.events, event) <= count(this.#eventsOf(event.zxid), event)
-    );
-  }
-
-  /** The client got a reply that shows the tree at `zxid`. Returns the events that it should have had before. */
-  onReply(client: Party, zxid: Zxid): readonly WatchEvent[] {
-    const watches = this.#clients.get(client);
-    if (watches === undefined || zxid <= NO_TXNS) return [];
-    const { seen } = watches;
-    const missing = seen === undefined || !this.hasWatches(client) ? [] : this.#missing(watches, seen, zxid);
-    watches.seen = zxid;
-    watches.events = [];
-    return missing;
-  }
-
-  #missing(watches: ClientWatches, after: Zxid, until: Zxid): readonly WatchEvent[] {
-    return this.#log.txns
-      .slice(this.#log.positionOf(after) ?? Infinity, this.#log.positionOf(until))
-      .flatMap(({ zxid }) => this.#eventsOf(zxid))
-      .filter((event) => watches.expects(event) === true && count(watches.events, event) === 0);
-  }
-
-  #eventsOf(zxid: Zxid): readonly WatchEvent[] {
-    const txn = this.#log.committed(zxid);
-    return txn === undefined ? [] : eventsOf(txn.body, zxid);
-  }
 }
 
 /** The events that a txn causes (DataTree.createNode, deleteNode, setData). */
@@ -388,14 +262,7 @@ export function eventsOf(body: TxnBody, zxid: Zxid): readonly WatchEvent[] {
   }
 }
 
-const isAtOrBelow = (path: string, top: string): boolean =>
-  path === top || top === '/' || path.startsWith(`${top}/`);
-
 const nodeAndParent = (eventType: EventType, path: string, zxid: Zxid): readonly WatchEvent[] => [
   { eventType, path, zxid },
   { eventType: 'NodeChildrenChanged', path: parentOf(path), zxid },
 ];
-
-const count = (events: readonly WatchEvent[], { eventType, path, zxid }: WatchEvent): number =>
-  events.filter((event) => event.eventType === eventType && event.path === path && event.zxid === zxid)
-    .length;
