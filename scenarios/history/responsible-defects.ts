@@ -1,14 +1,11 @@
 import { behaviourOf, type BehaviourName } from '../../protocol/release/behaviours.ts';
-import { behavioursOf, ISSUES, versionIn, withoutDefects } from '../../protocol/release/release.ts';
-import { UNSIMULATED_DEFECTS } from '../../protocol/release/unsimulated-defects.ts';
-import { isInRange } from '../../protocol/release/versions.ts';
-import { knownRelease } from '../../sim/plan/plan-release.ts';
+import { behavioursOf, ISSUES, withoutDefects } from '../../protocol/release/release.ts';
+import { knownRelease, releasesIn, unsimulatedDefectsOf } from '../../sim/plan/plan-release.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import { JudgedRun } from '../../sim/run/judged-run.ts';
 import { isBroken, type BrokenBy, type PromiseResult } from '../../sim/trace/result.ts';
 import { canBreak, onlyDelays } from './possible-causes.ts';
 import { drive } from '../io/drive-search.ts';
-import { isRestart } from '../../sim/plan/fault-plan.ts';
 
 /** A search yields a plan, and gets the result of a run of that plan with the seed that `seedFor` gives. */
 export type Reruns<Found> = Generator<RerunPlan, Found, Rerun>;
@@ -28,18 +25,6 @@ export interface Rerun {
   readonly asked?: ReadonlySet<BehaviourName>;
 }
 
-function releasesIn({
-  release,
-  serverReleases = [],
-  clients,
-  timeline,
-}: RunPlan): readonly (string | undefined)[] {
-  const restarted = timeline.map(({ fault }) => (isRestart(fault) ? fault.release : undefined));
-  const ofServers = serverReleases.map((server) => server.release);
-  const ofClients = clients.map(({ library }) => library?.release);
-  return [...new Set([release, ...ofServers, ...ofClients, ...restarted])];
-}
-
 /** The simulated defects of all releases that a plan runs, by their issues. */
 export function knownDefectsOf(plan: RunPlan): readonly string[] {
   const issues = new Set(
@@ -50,14 +35,7 @@ export function knownDefectsOf(plan: RunPlan): readonly string[] {
   return ISSUES.filter((issue) => issues.has(issue));
 }
 
-/** Real servers also have the defects that the simulator lacks. Those of a client's release do not count. */
-export function defectsOfRealServers(plan: RunPlan): readonly string[] {
-  const versions = releasesIn({ ...plan, clients: [] }).flatMap((name) => versionIn(name) ?? []);
-  const unsimulated = UNSIMULATED_DEFECTS.filter((defect) =>
-    defect.in.some((range) => versions.some((version) => isInRange(version, range))),
-  );
-  return [...knownDefectsOf(plan), ...unsimulated.map(({ issue }) => issue)];
-}
+export const defectsOfRealServers = (plan: RunPlan): readonly string[] => [...knownDefectsOf(plan), ...unsimulatedDefectsOf(plan)];
 
 /** No run of real servers can be made without one of their defects. */
 export const removableDefectsOf = (plan: RunPlan): readonly string[] =>

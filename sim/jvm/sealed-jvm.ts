@@ -99,6 +99,11 @@ export class SealedJvm {
     this.#requests += `end ${id}\n`;
   }
 
+  /** The process finds the other one in Machine.observed. */
+  observe(id: number, other: number): void {
+    this.#requests += `observe ${id} ${other}\n`;
+  }
+
   /** The process gets the line from Machine.nextCommand. */
   send(id: number, line: string): void {
     this.#requests += `send ${id} ${line}\n`;

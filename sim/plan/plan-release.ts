@@ -2,7 +2,9 @@ import { assert } from '../../protocol/assert.ts';
 import { longestReply } from '../../protocol/client/libraries/client-library.ts';
 import type { Sid } from '../../protocol/ids.ts';
 import type { BehaviourName } from '../../protocol/release/behaviours.ts';
-import { DEFAULT_RELEASE, releaseNamed, type Release } from '../../protocol/release/release.ts';
+import { DEFAULT_RELEASE, releaseNamed, type Release, versionIn } from '../../protocol/release/release.ts';
+import { UNSIMULATED_DEFECTS } from '../../protocol/release/unsimulated-defects.ts';
+import { isInRange } from '../../protocol/release/versions.ts';
 import { type ClientPlan, libraryOf } from './client-plan.ts';
 import type { RunPlan } from './plan.ts';
 import { isRestart } from './fault-plan.ts';
@@ -54,6 +56,26 @@ export function hasBehaviour(plan: RunPlan, behaviour: BehaviourName): boolean {
     isRestart(fault) && fault.release !== undefined ? [knownRelease(fault.release)] : [],
   );
   return [...begun, ...restarted].some((release) => release[behaviour]);
+}
+
+export function releasesIn({
+  release,
+  serverReleases = [],
+  clients,
+  timeline,
+}: RunPlan): readonly (string | undefined)[] {
+  const restarted = timeline.map(({ fault }) => (isRestart(fault) ? fault.release : undefined));
+  const ofServers = serverReleases.map((server) => server.release);
+  const ofClients = clients.map(({ library }) => library?.release);
+  return [...new Set([release, ...ofServers, ...ofClients, ...restarted])];
+}
+
+/** Real servers also have the defects that the simulator lacks. Those of a client's release do not count. */
+export function unsimulatedDefectsOf(plan: RunPlan): readonly string[] {
+  const versions = releasesIn({ ...plan, clients: [] }).flatMap((name) => versionIn(name) ?? []);
+  return UNSIMULATED_DEFECTS.filter((defect) =>
+    defect.in.some((range) => versions.some((version) => isInRange(version, range))),
+  ).map(({ issue }) => issue);
 }
 
 /** Whether the servers are real ones of 3.4, which prepares requests otherwise than all simulated releases. */

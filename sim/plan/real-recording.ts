@@ -56,6 +56,7 @@ export type OnReached = (sid: Sid, probes: readonly number[], at: Micros) => voi
 export type AskServer = (sid: Sid, request: ServerRequest) => string;
 
 type ServerRequest =
+  | InspectionRequest
   | { readonly kind: 'change'; readonly change: FileChange; readonly setup: JvmSetup }
   /** With `setup`, a new process starts. Its threads run until all of them wait. */
   | {
@@ -64,6 +65,23 @@ type ServerRequest =
       readonly commands: readonly Command[];
       readonly turn: Turn;
     };
+
+/** A process beside the run carries it out. The answer begins with FINDINGS. */
+export type InspectionRequest = { readonly kind: 'inspect'; readonly seed: number } & InspectionTask;
+
+export type InspectionTask =
+  | { readonly of: 'memory' }
+  | { readonly of: 'disk'; readonly cuts: readonly Cut[]; readonly isStandalone: boolean }
+  | { readonly of: 'snapshots'; readonly txns: readonly TrialTxn[]; readonly areLast: boolean };
+
+/** A committed txn. Each trial snapshot that begins with it first reads up to its stop, or anywhere if that is `''`. */
+export interface TrialTxn {
+  readonly base64: string;
+  readonly stops: readonly string[];
+}
+
+/** A run without checkers makes no inspections, so it skips the recorded answers that begin with this line. */
+export const FINDINGS = 'findings\n';
 
 /** The clocks of the server, the seed of its scheduler, and what a preempted thread loses: −1 on a frozen clock. */
 export type Turn = readonly [elapsed: Micros, wall: Micros, seed: number, delay: Micros];
@@ -90,16 +108,15 @@ export type Command =
 
 /** What a crash or a fault does to the data folder. Each damage is answered with the report `damaged`. */
 export type FileChange =
-  /**
-   * A log keeps its length, and has zeros from `end` on. A file with `base64` gets that content back. One with neither
-   * is deleted, and one with the end 0 is emptied.
-   */
-  | {
-      readonly kind: 'cut';
-      readonly files: readonly Readonly<{ file: string; end?: number; base64?: string }>[];
-    }
+  | { readonly kind: 'cut'; readonly files: readonly Cut[] }
   | { readonly kind: 'backup' }
   | Damage;
+
+/**
+ * A log keeps its length, and has zeros from `end` on. A file with `base64` gets that content back. One with neither is
+ * deleted, and one with the end 0 is emptied.
+ */
+export type Cut = Readonly<{ file: string; end?: number; base64?: string }>;
 
 export type Damage =
   | { readonly kind: 'wipe' | 'restore' | 'loseSnapshot' | 'loseLog' | 'flipBit snapshot' }

@@ -23,6 +23,7 @@ import { Trace } from '../trace/trace.ts';
 import type { ClientCode, CodeView } from '../plan/client-code.ts';
 import { Cluster, type ClusterOptions } from './cluster.ts';
 import { Inspector } from './inspections/inspector.ts';
+import { RealInspector } from './inspections/real-inspector.ts';
 import { isBroken, type PromiseResult, type RunResult } from '../trace/result.ts';
 import { Settling } from './settling.ts';
 import { TurnLimit } from './turn-limit.ts';
@@ -94,7 +95,7 @@ export class JudgedRun {
   #busiest: string | undefined;
   readonly #checkEnd: RunOptions['checkEnd'];
   readonly #seed: string;
-  readonly #inspector: Inspector | undefined;
+  readonly #inspector: Inspector | RealInspector | undefined;
 
   constructor(
     plan: RunPlan,
@@ -135,10 +136,8 @@ export class JudgedRun {
     if (this.checkers !== undefined) trace.addSink(this.checkers);
     this.checkers?.watchWork(this.cluster.queue);
     this.checkers?.showTrees((party) => this.cluster.processes.serverOf(party)?.peer?.znodes);
-    if (this.checkers !== undefined && plan.inspections !== undefined && plan.real === undefined) {
-      this.#inspector = new Inspector(this.cluster, this.checkers, plan.inspections, seed);
-      trace.addSink(this.#inspector);
-    }
+    this.#inspector = this.#inspectorOf(plan, options);
+    if (this.#inspector !== undefined) trace.addSink(this.#inspector);
     trace.details = this.checkers?.details;
     if (FaultModel.concerns(plan)) trace.addSink(this.model);
     if (MemberChanges.concerns(plan)) trace.addSink(this.memberChanges);
@@ -147,6 +146,13 @@ export class JudgedRun {
     for (const sink of options.sinks ?? []) trace.addSink(sink);
     this.cluster.start();
     this.cluster.queue.schedule(fromMs(plan.durationMs), () => this.settling.begin());
+  }
+
+  #inspectorOf({ inspections: effort, real }: RunPlan, { sinks }: RunOptions): Inspector | RealInspector | undefined {
+    const { cluster, checkers } = this;
+    if (checkers === undefined || effort === undefined) return undefined;
+    if (real === undefined) return new Inspector(cluster, checkers, effort, this.#seed);
+    return real.lockstep && new RealInspector(cluster, checkers, { effort, seed: this.#seed }, sinks);
   }
 
   /** Undefined if the run is paused because the code of a client has to run. */
@@ -175,9 +181,11 @@ export class JudgedRun {
   runWhile(goesOn: () => boolean): boolean {
     const { cluster, settling } = this;
     const limit = this.#limit;
+    const inspector = this.#inspector instanceof RealInspector ? this.#inspector : undefined;
     this.guarded(() => {
       while (!settling.isOver && cluster.awaited === undefined && goesOn()) {
         if (!cluster.queue.runNext()) break;
+        inspector?.inspectWhatIsDue();
         if (limit !== undefined) this.#enforce(limit);
       }
     });

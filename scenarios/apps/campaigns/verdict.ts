@@ -1,5 +1,5 @@
 import { JUDGE } from './judge.ts';
-import { coverageOf } from '../real-servers/summary.ts';
+import { coverageOf, realOf } from '../real-servers/summary.ts';
 import { standingOf } from '../real-servers/standing.ts';
 import type { CampaignReport, Regression } from '../../fuzz/campaign/report.ts';
 import { isUnreached } from '../../../sim/jvm/changed-lines.ts';
@@ -29,7 +29,12 @@ export const withStrictness = (report: CampaignReport, isStrict = false): Campai
   failsStrictly(campaignOutcome(report), isStrict) ? { ...report, failsStrict: true } : report;
 
 export const neverTestedIn = (report: CampaignReport): readonly PartOutcome[] =>
-  untestedIn([...(report.tested?.parts ?? []), ...(report.around?.outOfReach ?? []), ...openOfPatch(report)]);
+  untestedIn([...(report.tested?.parts ?? []), ...(report.around?.outOfReach ?? []), ...openOfPatch(report), ...openInspections(report)]);
+
+function openInspections(report: CampaignReport): readonly PartOutcome[] {
+  const why = realOf(report)?.notInspected;
+  return why === undefined ? [] : [{ kind: 'check', name: 'the inspections', outcome: 'notTested', why }];
+}
 
 function openOfPatch(report: CampaignReport): readonly PartOutcome[] {
   const open = (name: string, why: string) => [{ kind: 'check', name, outcome: 'notTested', why }] as const;

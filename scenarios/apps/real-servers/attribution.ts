@@ -1,17 +1,19 @@
 /** Gives each broken promise of a run on real servers its origin. */
 import { isOfOtherLines } from '../../../sim/catalogues/refusals.ts';
+import { wasOnlyTried } from '../../../sim/checkers/promises/crash-recovery.rules.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { JudgedRun } from '../../../sim/run/judged-run.ts';
 import { type BrokenBy, type PromiseResult, type RunResult } from '../../../sim/trace/result.ts';
 import { type BrokenPromise, brokenPromiseOf } from '../../fuzz/run-one.ts';
 import { shortRuns } from '../../fuzz/shrink/attempts.ts';
+import { MANY_INSPECTIONS } from '../../fuzz/shrink/defaults.ts';
 import { shrinkPlan } from '../../fuzz/shrink/shrink.ts';
 import { factsOf } from '../../history/catalogue/facts.ts';
 import { canBreak } from '../../history/possible-causes.ts';
 import { knownDefectsOf, responsibleFor, withOnlyDefects } from '../../history/responsible-defects.ts';
 import { OTHER_SEEDS } from '../../explain/replay/other-seeds.ts';
 import type { Signs } from './signs.ts';
-import { brokenInOrder, scenarioThatBreaks } from './suspects.ts';
+import { brokenInOrder, isOfInspection, scenarioThatBreaks } from './suspects.ts';
 
 /** Each of these matches one reason, in the words of real servers and in those of the simulator. */
 const REASONS = [
@@ -92,9 +94,11 @@ export function smallerPlan(
 
 function simulatedDefects(run: RealRun, broken: PromiseResult, budget: typeof SEEDS): readonly string[] {
   const seeds = [run.result.seed, ...OTHER_SEEDS];
+  // An inspection of the model would end its run before a start can really fail.
+  const inspections = isOfInspection(broken) ? MANY_INSPECTIONS : undefined;
   const causeWith = (plan: RunPlan | undefined): BrokenBy | undefined =>
     plan &&
-    causeIn({ ...plan, real: undefined }, seeds, broken.name, (one) => failsAlike(one, broken), budget);
+    causeIn({ ...plan, real: undefined, inspections }, seeds, broken.name, (one) => failsAlike(one, broken), budget);
   return (causeWith(run.plan) ?? causeWith(smallerPlan(run, broken)))?.defects ?? [];
 }
 
@@ -102,7 +106,7 @@ function simulatedDefects(run: RealRun, broken: PromiseResult, budget: typeof SE
 function canFollow(defect: string, { name, rule, shape = '' }: PromiseResult): boolean {
   if (factsOf(defect).hasNoConsequences) return false;
   if (shape.includes('reason=')) return false;
-  return canBreak(defect, rule === 'trees-differ' ? 'committed-logs-agree' : name);
+  return canBreak(defect, rule === 'trees-differ' || isOfInspection({ rule }) ? 'committed-logs-agree' : name);
 }
 
 /**
@@ -126,10 +130,10 @@ export function besideSimulator(run: RealRun, budget = SEEDS): readonly BrokenPr
   return brokenInOrder(run.result).map((broken) => {
     const defects = defectsOf(broken);
     if (defects.length === 0) {
-      areAllKnown = false;
+      areAllKnown &&= wasOnlyTried(broken.rule);
       return brokenPromiseOf(broken);
     }
-    if (broken.harm !== 'none') harmful.set(broken, defects);
+    if (broken.harm !== 'none' && !wasOnlyTried(broken.rule)) harmful.set(broken, defects);
     return { ...brokenPromiseOf(broken), origin: 'known', defects };
   });
 }

@@ -8,6 +8,7 @@ import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { stateOfPromise, type RunResult } from '../../../sim/trace/result.ts';
 import { compareAnswers } from './calm-answers.ts';
 import type { Milestone, Observation } from './observation.ts';
+import { isOfInspection } from './suspects.ts';
 import type { FACT_KINDS } from './summary.ts';
 
 export type FactKind = (typeof FACT_KINDS)[number];
@@ -122,7 +123,8 @@ export function factsOf(plan: RunPlan, { result, milestones }: Observation): rea
   return [
     ...result.promises.map((promise) => {
       const outcome = stateOfPromise(promise);
-      return fact('promise', promise.name, outcome === 'unknown' ? NOT_JUDGED : outcome);
+      // Real servers and the simulator are inspected at other moments, and at other rates.
+      return fact('promise', promise.name, outcome === 'unknown' || isOfInspection(promise) ? NOT_JUDGED : outcome);
     }),
     ...result.expectations.map(({ text, met, notTested }) =>
       fact(

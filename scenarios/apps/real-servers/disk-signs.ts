@@ -2,6 +2,7 @@
 import { parentPath } from '../../../protocol/database/path.ts';
 import type { Txn, TxnBody } from '../../../protocol/database/txn.ts';
 import { isEpochStart, NO_TXNS, type Zxid } from '../../../protocol/zxid.ts';
+import type { DiskInspection } from '../../../sim/checkers/state/inspection.ts';
 import { serverParty } from '../../../sim/trace/party.ts';
 import type { EventOf } from '../../../sim/trace/trace-events.ts';
 import { type Sign, UNSETTLED, WRONG_TREE } from './sign-scopes.ts';
@@ -38,12 +39,12 @@ export function signsOfAck(zxid: Zxid, server: TracedServer): readonly Sign[] {
   if (unlogged.some((end) => zxid <= end)) return [['ZABSIM-4', /\/too-few-disks/]];
   return [
     ['ZABSIM-30', /\/too-few-disks/],
-    ['ZABSIM-30', /refused-to-start.*cached out of order/, 'untilSnap'],
+    ['ZABSIM-30', /refused?-to-start.*cached out of order/, 'untilSnap'],
   ];
 }
 
-export function* signsOfRecovery(recovered: EventOf<'recovered'>, server: TracedServer): Iterable<Sign> {
-  const { unlogged, cutAtRoll, beforeSync, replaying } = server;
+export function* signsOfRecovery(recovered: EventOf<'recovered'>, server: TracedServer, replaying: readonly Txn[] = server.replaying): Iterable<Sign> {
+  const { unlogged, cutAtRoll, beforeSync } = server;
   const isSkipped = (zxid: Zxid): boolean =>
     replays(recovered, zxid) && !replaying.some((txn) => txn.zxid === zxid);
   if (unlogged.some((end) => replays(recovered, end))) yield ['ZABSIM-4', WRONG_TREE, 'untilSnap'];
@@ -53,18 +54,35 @@ export function* signsOfRecovery(recovered: EventOf<'recovered'>, server: Traced
   if (replaying.some(({ zxid }) => server.buffered.has(zxid))) yield ['ZABSIM-42', WRONG_TREE, 'untilSnap'];
   for (const phase of server.strays.phasesIn(replaying))
     yield [phase === 'acked' ? 'ZABSIM-10' : 'ZOOKEEPER-4712', WRONG_TREE, 'untilSnap'];
-  if (refillsParent(recovered, server)) yield ['ZABSIM-13', WRONG_TREE, 'untilSnap'];
+  if (refillsParent(recovered, server, replaying)) yield ['ZABSIM-13', WRONG_TREE, 'untilSnap'];
   for (const file of server.files.staleEpochs)
-    yield ['ZOOKEEPER-4311', new RegExp(`/epoch-fell.*${file}AtStart`)];
+    yield ['ZOOKEEPER-4311', new RegExp(`/epoch-fell.*${file}AtStart|/would-have-other-epoch.*${file}`)];
   // FileTxnIterator.init begins at the empty file, so nothing is replayed.
   if (cutAtRoll !== undefined && cutAtRoll < recovered.snapshotZxid && recovered.replayed === 0)
-    yield ['ZABSIM-39', /\/lost-in-recovery/];
+    yield ['ZABSIM-39', /\/(lost-in-recovery|would-lose-txns)/];
 }
+
+/** A start that was only tried has the signs of a real one. It has changed nothing, so they end with that moment. */
+export function* signsOfTriedStart({ outcome }: DiskInspection, server: TracedServer): Iterable<Sign> {
+  if ('refusal' in outcome) {
+    const signs = [...signsOfError(outcome.refusal, server), ...signsOfExit(server)];
+    for (const [issue, shape] of signs) if (shape !== UNSETTLED) yield [issue, ofTriedStart(shape)];
+    if (server.files.mayLackHeader) yield ['ZOOKEEPER-2332', ofTriedStart(/EOFException/)];
+    return;
+  }
+  const { recovered, replayed } = outcome;
+  for (const [issue, shape] of signsOfRecovery(recovered, server, replayed)) yield [issue, ofTriedStart(shape)];
+  if ((server.snapshotEnds.get(recovered.snapshotZxid) ?? NO_TXNS) > recovered.lastZxid)
+    yield ['ZABSIM-7', ofTriedStart(WRONG_TREE)];
+}
+
+const ofTriedStart = ({ source }: RegExp): RegExp => new RegExp(`^(?=.*/would-).*(${source})`);
 
 /** While the loaded snapshot was being taken, a znode was deleted, and then got a child again. */
 function refillsParent(
   { snapshotZxid }: EventOf<'recovered'>,
-  { replaying, snapshotEnds }: TracedServer,
+  { snapshotEnds }: TracedServer,
+  replaying: readonly Txn[],
 ): boolean {
   const end = snapshotEnds.get(snapshotZxid) ?? snapshotZxid;
   const deleted = new Set<string>();

@@ -24,7 +24,7 @@ export function fitPlan(
     ensemble,
     release: releases[0],
     healthy: undefined,
-    inspections: undefined,
+    inspections: isInLockstep ? drawn.inspections : undefined,
     disks: { ...drawn.disks, halfWrittenFiles: undefined },
     steps: undefined,
     clocks: isInLockstep ? drawn.clocks : [],

@@ -180,10 +180,12 @@ export class Rounds {
 
   async simulateUntil(isEnough: () => boolean, onProgress?: OnProgress, most = MOST_SEEDS): Promise<void> {
     const seeds = [...new Set([this.#run.seed, ...OTHER_SEEDS])].slice(this.#simulated.length, most);
+    // What inspections find is not compared, and it would hide what is.
+    const plan = { ...this.#run.plan, inspections: undefined };
     for (const seed of seeds) {
       if (isEnough() || this.#simulated.filter(isEndless).length >= MOST_ENDLESS) break;
       onProgress?.({ seeds: this.#simulated.length + 1 });
-      this.#simulated.push(await observe({ ...this.#run, seed }, this.#signal));
+      this.#simulated.push(await observe({ ...this.#run, plan, seed }, this.#signal));
     }
   }
 }

@@ -24,7 +24,7 @@ export type Failure = Pick<PromiseResult, 'shape' | 'atMs' | 'concerns'>;
 export const UNSETTLED = /\/(no-write|no-leader|not-serving)/;
 /** The shapes of the failures by which a server with a wrong tree is first noticed. */
 export const WRONG_TREE =
-  /\/(digests-differ|digest-unlike-txn|delivered-out-of-order|trees-differ|impossible-txn|wrong-(read|reply|txn))/;
+  /\/(digests-differ|digest-unlike-txn|delivered-out-of-order|trees-differ|(serves|would-restore)-other-state|impossible-txn|wrong-(read|reply|txn))/;
 
 export const appliedAgain = (issue: string): readonly Sign[] => [
   [issue, /\/delivered-uncommitted/],

@@ -3,11 +3,13 @@ import { hasFailed, type Txn, type TxnBody } from '../../../protocol/database/tx
 import type { Sid } from '../../../protocol/ids.ts';
 import { createVerifier } from '../../../protocol/quorum.ts';
 import { sizeOfTxn } from '../../../protocol/storage/sizes.ts';
+import type { Inspection } from '../../../sim/checkers/state/inspection.ts';
 import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
 import { type Micros, toMs } from '../../../sim/kernel/time.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
+import type { InspectionSink } from '../../../sim/run/inspections/real-inspector.ts';
 import { type Party, serverParty } from '../../../sim/trace/party.ts';
-import type { EventOf, TraceEvent, TraceSink } from '../../../sim/trace/trace-events.ts';
+import type { EventOf, TraceEvent } from '../../../sim/trace/trace-events.ts';
 import { defectsOfRealServers } from '../../history/responsible-defects.ts';
 import { DataFlow } from './data-flow.ts';
 import {
@@ -20,6 +22,7 @@ import {
   signsOfExit,
   signsOfRecovery,
   signsOfSynchronization,
+  signsOfTriedStart,
   signsOfTruncation,
 } from './disk-signs.ts';
 import { SettingSigns } from './setting-signs.ts';
@@ -34,7 +37,7 @@ const OF_ENSEMBLE = /^(one-leader-per-epoch|quorum-commits|nothing-committed-los
 const EDGE_OF_FORBIDDEN = /[\u001f\u007f\u009f\uf8ff\ufff0\uffff]/;
 
 /** Finds the known defects whose preconditions the trace of real servers shows, so that no seed has to repeat them. */
-export class Signs implements TraceSink {
+export class Signs implements InspectionSink {
   readonly #plan: RunPlan;
   readonly #scopes = new SignScopes();
   readonly #flow = new DataFlow();
@@ -77,6 +80,12 @@ export class Signs implements TraceSink {
       server.wrongVotes = event.acks.flatMap((sid) => [
         ...defectsOfVote(this.#server(serverParty(sid)), server),
       ]);
+  }
+
+  onInspection(at: Micros, inspection: Inspection): void {
+    if (inspection.kind !== 'disk') return;
+    const { server } = inspection;
+    for (const sign of signsOfTriedStart(inspection, this.#server(server))) this.#scopes.add(toMs(at), server, sign);
   }
 
   #onSync(sync: EventOf<'syncDecision'>, leader: TracedServer): void {

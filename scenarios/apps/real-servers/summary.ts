@@ -108,6 +108,8 @@ export interface RealTotals extends Reach {
   readonly tallies?: readonly Tally[];
   readonly uncaught?: readonly Uncaught[];
   readonly uncontrolled?: readonly UncontrolledCall[];
+  /** Why the servers of some run were not inspected. */
+  readonly notInspected?: string | undefined;
 }
 
 export type Reported = Omit<RealSettings, 'releases' | 'rounds'>;
@@ -176,6 +178,7 @@ const TOTALS = {
   tallies: optional(listOf(objectWith({ situation: isText, more: listOf(isCount), fewer: listOf(isCount) }))),
   uncaught: optional(listOf(objectWith({ frame: isText, state: isText, index: isCount, runs: isCount }))),
   uncontrolled: optional(listOf(objectWith({ call: isText, place: isText }))),
+  notInspected: optional(isText),
 };
 
 export const areRealTotals = objectWith(TOTALS);
@@ -200,6 +203,7 @@ export function summarize(real: Reported, all: readonly RealTotals[]): RealRepor
     differences: all.flatMap(({ differences }) => differences).sort((a, b) => a.index - b.index),
     uncaught: joinUncaught(all.flatMap(({ uncaught = [] }) => uncaught)),
     uncontrolled: distinctCalls(all.flatMap(({ uncontrolled = [] }) => uncontrolled)),
+    notInspected: all.flatMap(({ notInspected }) => notInspected ?? []).sort()[0],
     ...(baseline && {
       baseline,
       changes: real.changes,
@@ -228,6 +232,7 @@ export const totalsOf = (result: RunResult, index: number): RealTotals => ({
   differences: [],
   uncontrolled: result.uncontrolled ?? [],
   uncaught: uncaughtIn(result, index),
+  notInspected: result.promises.find(({ name }) => name === 'servers-equal')?.notTested,
 });
 
 export function uncaughtIn({ java = [] }: RunResult, index: number): readonly Uncaught[] {

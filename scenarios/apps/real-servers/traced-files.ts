@@ -15,6 +15,11 @@ export class TracedFiles {
   /** After so many further syncs, the present file of the log has a header. */
   #syncsUntilHeader = 1;
 
+  /** A crash at this moment may leave an empty log. */
+  get mayLackHeader(): boolean {
+    return this.#syncsUntilHeader > 0;
+  }
+
   /** `isLogging`: the server has got txns that it has not synced. */
   follow(event: TraceEvent, isLogging: boolean): void {
     this.#followEpochs(event);

@@ -59,7 +59,7 @@ export function constants(plan: () => RunPlan, attempt: Attempt): void {
 }
 
 /** This many make a run about twice as slow. */
-const MANY_INSPECTIONS = 20;
+export const MANY_INSPECTIONS = 20;
 
 /**
  * No inspections, if the run fails without them. Otherwise many, so that they still meet the right

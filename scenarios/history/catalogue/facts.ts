@@ -73,6 +73,7 @@ const FACTS: Readonly<Record<string, Facts>> = {
   'ZABSIM-7': {
     signs: [
       'After a TRUNC, a server loads an earlier snapshot during which it had applied later txns. That explains a wrong tree.',
+      'An inspection loads a snapshot during which the server had applied txns that the log lacks. That explains the tree that it finds.',
     ],
     workaround: NEW_DATA,
   },

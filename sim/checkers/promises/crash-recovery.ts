@@ -1,5 +1,5 @@
 import { serverParty, type Party } from '../../trace/party.ts';
-import { PromiseChecker, type EventHandlers } from '../checker.ts';
+import { PromiseChecker, type EventHandlers, type Expect } from '../checker.ts';
 import { type ProcessEnd, refusedToStart } from './crash-recovery.rules.ts';
 import type { Inspection } from '../state/inspection.ts';
 import { allOf } from '../trace-reader.ts';
@@ -23,7 +23,15 @@ import { TrialRecoveries } from './trial-recoveries.ts';
  */
 export class CrashRecovery extends PromiseChecker {
   readonly name = 'crash-recovery';
-  readonly #trials = new TrialRecoveries(this.context, this.expect);
+  /** On real servers, a recovery that was only tried must not hide a later start that has really failed. */
+  readonly #expectOfTrial: Expect = (isKept, contradiction) => {
+    if (isKept || this.context.plan.real === undefined) return this.expect(isKept, contradiction);
+    const [scope, violation] = contradiction();
+    this.#reportTrial ??= this.failLater(scope, violation);
+  };
+  #reportTrial: (() => void) | undefined;
+  #notInspected: string | undefined;
+  readonly #trials = new TrialRecoveries(this.context, this.#expectOfTrial);
   readonly handlers: EventHandlers = allOf(this.#trials.handlers, {
     started: (party) => void this.#starting.add(party),
     recovered: (party) => {
@@ -55,8 +63,19 @@ export class CrashRecovery extends PromiseChecker {
   /** Servers that are not in the configuration that they have on their disk. */
   readonly #removed = new Set<Party>();
 
+  get notTested(): string | undefined {
+    const defects = [...this.#trials.knownDefects].sort().join(', ');
+    if (this.#notInspected !== undefined || defects === '') return this.#notInspected;
+    return `some tried recoveries have failed with the signs of known defects (${defects}), so they show nothing else`;
+  }
+
+  override finish(): void {
+    this.#reportTrial?.();
+  }
+
   override inspect(inspection: Inspection): void {
-    if (inspection.kind === 'snapshot') this.#trials.judgeSnapshot(inspection);
+    if (inspection.kind === 'impossible') this.#notInspected = inspection.why;
+    else if (inspection.kind === 'snapshot') this.#trials.judgeSnapshot(inspection);
     else if (inspection.kind === 'disk' && !this.#isExcused(inspection.server))
       this.#trials.judgeDisk(inspection);
   }

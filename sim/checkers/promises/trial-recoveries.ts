@@ -6,6 +6,7 @@ import type { EventOf } from '../../trace/trace-events.ts';
 import { CheckerPart, type EventHandlers, type Scope } from '../checker.ts';
 import type { Violation } from '../rule.ts';
 import * as rules from './crash-recovery.rules.ts';
+import { defectOfRefusal, defectOfReplay, defectOfTrial } from './known-recoveries.ts';
 import type { KnownHistory } from '../state/expected-states.ts';
 import type { DiskInspection, Restored, TrialSnapshot } from '../state/inspection.ts';
 import { digestReported } from '../state/model/state-differences.ts';
@@ -27,31 +28,49 @@ export class TrialRecoveries extends CheckerPart {
   /** A fault has changed the data of some server. It may have copied txns without their members. */
   #hasDamage = false;
 
-  judgeSnapshot({ zxid, first, last, outcome }: TrialSnapshot): void {
+  /** The known defects of real servers because of which some recoveries were not judged. */
+  readonly knownDefects = new Set<string>();
+
+  judgeSnapshot(inspection: TrialSnapshot): void {
+    const { zxid, first, last, outcome } = inspection;
+    const { plan, states } = this.context;
     const trial = { zxid, first, last };
     const scope = { zxids: [first.zxid, last.zxid] };
-    if ('refusal' in outcome) return this.#judge(scope, rules.snapshotRefused.with({ ...trial, ...outcome }));
-    const history = this.context.states.historyOf(last.zxid);
+    if ('refusal' in outcome) {
+      if (this.#setsAside(defectOfTrial(plan, inspection, outcome.refusal))) return;
+      return this.#judge(scope, rules.snapshotRefused.with({ ...trial, ...outcome }));
+    }
+    const history = states.historyOf(last.zxid);
     if (history === undefined) return;
     const { database, digestMismatch } = outcome;
     const difference =
-      this.context.states.differs(database, history) ??
+      states.differs(database, history) ??
       (digestMismatch === undefined ? undefined : digestReported.with({ zxid: digestMismatch }));
+    if (this.#setsAside(difference && defectOfTrial(plan, inspection, difference))) return;
     this.#judge(scope, difference && rules.snapshotRestoresOtherState.with({ ...trial, difference }));
   }
 
   judgeDisk(inspection: DiskInspection): void {
-    const { server, crash, outcome } = inspection;
-    const parties = [server];
-    if ('refusal' in outcome)
-      return this.#judge({ parties }, rules.wouldRefuse.with({ server, crash, ...outcome }));
+    const { server, outcome } = inspection;
+    if ('refusal' in outcome) return this.#judgeRefusal(inspection, outcome.refusal);
     const { recovered } = outcome;
     this.#judge(
-      { parties, zxids: [recovered.snapshotZxid, recovered.lastZxid] },
+      { parties: [server], zxids: [recovered.snapshotZxid, recovered.lastZxid] },
       this.#lostTxns(inspection, recovered) ??
         this.#wrongEpochs(inspection, recovered) ??
         this.#wrongContents(inspection, outcome, recovered),
     );
+  }
+
+  #judgeRefusal({ server, crash, newestEpochOnDisk }: DiskInspection, refusal: string): void {
+    const written = this.#epochs.get(server);
+    const defect = written && defectOfRefusal(this.context.plan, refusal, { ...written, newestEpochOnDisk });
+    if (!this.#setsAside(defect)) this.#judge({ parties: [server] }, rules.wouldRefuse.with({ server, crash, refusal }));
+  }
+
+  #setsAside(defect: string | undefined): boolean {
+    if (defect !== undefined) this.knownDefects.add(defect);
+    return defect !== undefined;
   }
 
   #judge(scope: Scope, violation: Violation | undefined): void {
@@ -99,6 +118,7 @@ export class TrialRecoveries extends CheckerPart {
     const history = this.context.states.historyOf(snapshotZxid, restored.replayed);
     if (history === undefined) return undefined;
     const difference = this.context.states.differs(restored.database, history);
+    if (this.#setsAside(difference && defectOfReplay(this.context.plan, restored.replayed, difference))) return undefined;
     if (difference !== undefined)
       return rules.wouldRestoreOtherState.with({ server, crash, snapshotZxid, lastZxid, difference });
     const reconfig = this.#hasDamage ? NO_TXNS : this.#lastReconfigIn(history);

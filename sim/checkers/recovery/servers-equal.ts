@@ -40,6 +40,8 @@ export class ServersEqual extends PromiseChecker {
       this.#settledAt = this.now;
     },
   };
+  /** Why real servers were not inspected. */
+  notTested: string | undefined;
   #settlingBegan: Micros | undefined;
   #settledAt: Micros | undefined;
 
@@ -70,6 +72,7 @@ export class ServersEqual extends PromiseChecker {
   }
 
   override inspect(inspection: Inspection): void {
+    if (inspection.kind === 'impossible') this.notTested = inspection.why;
     if (inspection.kind !== 'memory') return;
     const { server, database } = inspection;
     const zxid = database.lastProcessedZxid;

@@ -83,9 +83,9 @@ export class ExpectedStates extends TraceReader {
   }
 
   /** The first difference between a database and the state that its history gives. */
-  differs({ tree, sessionsWithTimeouts }: Database, history: KnownHistory): Difference | undefined {
+  differs(database: Database, history: KnownHistory): Difference | undefined {
     const expected = new TreeAfter(this.#sources.model.tree, history);
-    return treeDiffers(tree, expected) ?? sessionsDiffer(sessionsWithTimeouts, this.#sessionsAfter(history));
+    return treeDiffers(database.tree, expected) ?? sessionsDiffer(database, this.#sessionsAfter(history));
   }
 
   /**
@@ -135,10 +135,10 @@ const comparedTree = note<{ server: Party; zxid: Zxid; difference: Difference | 
 );
 
 function sessionsDiffer(
-  table: ReadonlyMap<SessionId, number>,
+  { sessionsWithTimeouts: table, entersSessionsEarly = false }: Database,
   open: ReadonlyMap<SessionId, number>,
 ): Difference | undefined {
-  for (const id of (table.size > open.size ? table : open).keys())
+  for (const id of (table.size > open.size && !entersSessionsEarly ? table : open).keys())
     if (table.get(id) !== open.get(id))
       return sessionEntry.with({ id, seen: table.get(id), expected: open.get(id) });
   return undefined;

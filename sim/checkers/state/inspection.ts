@@ -2,7 +2,9 @@
  * What the simulation finds when it looks into a server, or lets one recover aside. No trace event has these facts,
  * because they are no part of the run. A checker compares them at once, and keeps none of the databases.
  */
-import type { Txn } from '../../../protocol/database/txn.ts';
+import type { DataTree } from '../../../protocol/database/data-tree.ts';
+import type { Acl, Txn } from '../../../protocol/database/txn.ts';
+import type { SessionId } from '../../../protocol/ids.ts';
 import type { Configuration } from '../../../protocol/membership.ts';
 import type { ServerMain } from '../../../protocol/server-main.ts';
 import type { Zxid } from '../../../protocol/zxid.ts';
@@ -11,17 +13,38 @@ import type { Loss } from '../../plan/fault-plan.ts';
 import type { Party } from '../../trace/party.ts';
 import type { EventOf } from '../../trace/trace-events.ts';
 
-export type Database = ServerMain['database'];
+export type Tree = Pick<DataTree, 'getNode' | 'nodeCount' | 'containers' | 'sessionsWithEphemerals' | 'getEphemerals'> & {
+  readonly view: readonly { readonly path: string }[];
+};
+
+export interface Database {
+  readonly tree: Tree;
+  readonly sessionsWithTimeouts: ReadonlyMap<SessionId, number>;
+  readonly lastProcessedZxid: Zxid;
+  /** Before 3.6, a real server enters a session when it is asked for, so its table may have some that no txn has. */
+  readonly entersSessionsEarly?: boolean;
+}
+
+/** This very object is the ACL of a znode whose key the ReferenceCountedACLCache of a real server lacks. */
+export const LOST_ACL: readonly Acl[] = [];
+
 export type Znodes = ServerMain['znodes'];
 
-export type Inspection = MemoryInspection | DiskInspection | TrialSnapshot;
+export type Inspection = MemoryInspection | DiskInspection | TrialSnapshot | NoInspection;
+
+/** A build of real servers could not be inspected, and the run makes no further attempt. */
+interface NoInspection {
+  readonly kind: 'impossible';
+  readonly why: string;
+}
 
 /** The state of a server that serves. */
 export interface MemoryInspection {
   readonly kind: 'memory';
   readonly server: Party;
   readonly database: Database;
-  readonly configuration: Configuration;
+  /** The members of a real server are not inspected. */
+  readonly configuration: Configuration | undefined;
 }
 
 /**
@@ -50,6 +73,8 @@ export interface TrialSnapshot {
   readonly zxid: Zxid;
   readonly first: Txn;
   readonly last: Txn;
+  /** All of these txns. */
+  readonly txns: readonly Txn[];
   readonly outcome: Refusal | Restored;
 }
 

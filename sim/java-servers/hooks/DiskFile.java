@@ -4,6 +4,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -58,9 +59,17 @@ final class DiskFile {
   }
 
   /** The file is about to be opened for writing. */
-  static File opening(File path, boolean empties) {
+  static File opening(File path, boolean empties) throws IOException {
+    if (Link.isAside && isData(path) && path.exists()) replaceWithCopy(path.toPath());
     if (isData(path) && (empties || path.length() == 0)) of(path).create();
     return path;
+  }
+
+  /** The files of an inspection are hard links to those of a server, which must not change. */
+  private static void replaceWithCopy(Path link) throws IOException {
+    byte[] bytes = Files.readAllBytes(link);
+    Files.delete(link);
+    Files.write(link, bytes);
   }
 
   private void create() {

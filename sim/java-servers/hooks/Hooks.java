@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** The methods of ZooKeeper that Zabsim observes. Weaver makes each of them call its hook instead of its own code. */
 public final class Hooks {
@@ -15,6 +16,9 @@ public final class Hooks {
   static final List<Method> METHODS = new ArrayList<>();
   private static final List<Around> HOOKS = new ArrayList<>();
   private static final List<Method> ORIGINALS = new ArrayList<>();
+
+  /** Gets the ZKDatabase of the server, for the inspections in lockstep. */
+  static Consumer<Object> onDatabase = database -> {};
 
   interface Around {
     Object run(Call call) throws Throwable;
@@ -102,6 +106,17 @@ public final class Hooks {
       action.run(call);
       return result;
     });
+  }
+
+  /** Only the hook of the loggers stays. */
+  static void removeFromZooKeeper() {
+    for (Method method : METHODS) {
+      if (method.getDeclaringClass().getName().startsWith("org.apache.zookeeper.")) replace(method, Call::proceed);
+    }
+  }
+
+  static void replace(Method method, Around hook) {
+    HOOKS.set(METHODS.indexOf(method), hook);
   }
 
   /** Finds the original code in the woven classes. */

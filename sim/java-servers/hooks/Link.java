@@ -30,6 +30,8 @@ final class Link {
   /** In lockstep, ServerProcess collects the reports, and passes the commands on. */
   static Consumer<String> reports = Link::print;
   static Sockets sockets = Connection::obey;
+  /** The process only inspects servers. What it does is no part of the run, and succeeds at once. */
+  static boolean isAside;
 
   private static final OutputStream OUTPUT = Clock.IS_VIRTUAL ? null : new FileOutputStream(FileDescriptor.out);
   private static final AtomicInteger QUESTIONS = new AtomicInteger();
@@ -51,11 +53,12 @@ final class Link {
 
   /** The header has the type and the names of the values, as in "commit: zxid, acks". A null is left out. */
   static void report(String header, Object... values) {
-    reports.accept(object(header, values).append("}\n").toString());
+    if (!isAside) reports.accept(object(header, values).append("}\n").toString());
   }
 
   /** Reports what the thread is about to do, and waits for the answer. False means that it fails. */
   static boolean ask(String header, Object... values) {
+    if (isAside) return true;
     int question = QUESTIONS.incrementAndGet();
     CompletableFuture<Boolean> answer = new CompletableFuture<>();
     ANSWERS.put(question, answer);
@@ -147,7 +150,7 @@ final class Link {
     }
   }
 
-  private static StringBuilder object(String header, Object[] values) {
+  static StringBuilder object(String header, Object[] values) {
     String[] names = HEADERS.computeIfAbsent(header, key -> key.replace(":", "").replace(",", "").split(" "));
     StringBuilder text = new StringBuilder(USUAL_REPORT_LENGTH).append("{\"type\":\"").append(names[0]).append('"');
     for (int index = 0; index < values.length; index++) {

@@ -44,7 +44,7 @@ final class StatedData {
   private static final File UNFINISHED = new File(FOLDER, "unfinished.0");
 
   private static final String SNAPSHOTS = ".server.persistence.FileSnap";
-  private static final Constructor<?> NEW_TREE = constructor(".server.DataTree");
+  static final Constructor<?> NEW_TREE = constructor(".server.DataTree");
   private static final Constructor<?> NEW_SNAPSHOTS = constructor(SNAPSHOTS, File.class);
   private static final Method LOAD = method(SNAPSHOTS, "long deserialize(DataTree, Map)");
   static final Method SAVE = method(
@@ -52,19 +52,19 @@ final class StatedData {
     "void serialize(DataTree, Map, File, boolean)",
     "void serialize(DataTree, Map, File)"
   );
-  private static final Method SEND = method(
+  static final Method SEND = method(
     ".server.util.SerializeUtils",
     "void serializeSnapshot(DataTree, OutputArchive, Map)"
   );
-  private static final Method RECEIVE = method(
+  static final Method RECEIVE = method(
     ".server.util.SerializeUtils",
     "void deserializeSnapshot(DataTree, InputArchive, Map)"
   );
-  private static final Method OUTPUT = method(
+  static final Method OUTPUT = method(
     "org.apache.jute.BinaryOutputArchive",
     "BinaryOutputArchive getArchive(OutputStream)"
   );
-  private static final Method INPUT = method(
+  static final Method INPUT = method(
     "org.apache.jute.BinaryInputArchive",
     "BinaryInputArchive getArchive(InputStream)"
   );

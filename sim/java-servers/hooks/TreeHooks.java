@@ -29,9 +29,9 @@ final class TreeHooks {
   private static final String DATABASE = ".server.ZKDatabase";
   private static final String SNAPSHOTS = ".server.persistence.FileSnap";
   static final File DATA = new File(System.getProperty("zabsim.data"), "version-2");
-  private static final Method NODE = method(TREE, "DataNode getNode(String)");
-  private static final Method CHILDREN = method(".server.DataNode", "Set getChildren()");
-  private static final List<Method> CHANGES = List.of(
+  static final Method NODE = method(TREE, "DataNode getNode(String)");
+  static final Method CHILDREN = method(".server.DataNode", "Set getChildren()");
+  static final List<Method> CHANGES = List.of(
     method(
       TREE,
       "void createNode(String, byte[], List, long, int, long, long, Stat)",
@@ -42,8 +42,9 @@ final class TreeHooks {
     method(TREE, "Stat setACL(String, List, int)"),
     method(TREE, "void setCversionPzxid(String, int, long)")
   );
-  private static final Variable LAST_ZXID = field(TREE, "lastProcessedZxid");
-  private static final Variable TREE_OF = field(DATABASE, "dataTree");
+  static final Method APPLY = method(TREE, "ProcessTxnResult processTxn(TxnHeader, Record)");
+  static final Variable LAST_ZXID = field(TREE, "lastProcessedZxid");
+  static final Variable TREE_OF = field(DATABASE, "dataTree");
 
   /** The txn that this thread applies, or -1. */
   static final ThreadLocal<Long> APPLYING = ThreadLocal.withInitial(() -> -1L);
@@ -61,7 +62,7 @@ final class TreeHooks {
   static void register() {
     Txns.register();
     for (Method change : CHANGES) Hooks.before(change, call -> onChange(call.argument(0)));
-    Hooks.around(method(TREE, "ProcessTxnResult processTxn(TxnHeader, Record)"), call -> {
+    Hooks.around(APPLY, call -> {
       // Before 3.5, the method calls itself for the parts of a multi.
       if (APPLYING.get() >= 0) return call.proceed();
       byte[] txn = Txns.serialize(call.arguments[0], call.arguments[1]);
@@ -107,6 +108,7 @@ final class TreeHooks {
       reportTree(TREE_OF.of(call.self), "leader")
     );
     Hooks.around(method(DATABASE, "long loadDataBase()"), call -> {
+      Hooks.onDatabase.accept(call.self);
       TORN_LOGS.clear();
       snapshotsTried = 0;
       boolean hasServed = hasServed();

@@ -4,6 +4,7 @@ import java.io.FileOutputStream;
 import java.io.PrintStream;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Properties;
 import java.util.stream.Stream;
 import zabsim.scheduler.Machine;
 import zabsim.scheduler.Tcp;
@@ -12,11 +13,17 @@ import zabsim.scheduler.ThreadState;
 /** Runs ServerHooks.main in a Machine instead of a JVM of its own. */
 public final class ServerProcess implements Machine.Listener {
 
+  /** InspectorProcess reads these two. */
+  final Properties properties = System.getProperties();
+  Object database;
+
   private ServerProcess() {}
 
   public static void main(String[] arguments) throws Throwable {
     Machine machine = Machine.current();
-    machine.listener = new ServerProcess();
+    ServerProcess process = new ServerProcess();
+    machine.listener = process;
+    Hooks.onDatabase = database -> process.database = database;
     machine.tcp = new Tcp(System.getProperty("zabsim.name"), System.getProperty("zabsim.hosts").split(","));
     ServerWire.install(machine.tcp);
     Link.reports = machine.reports::append;

@@ -1,14 +1,16 @@
 import { defined } from '../../../protocol/assert.ts';
 import type { Micros } from '../../kernel/time.ts';
 import type { RunPlan } from '../../plan/plan.ts';
-import type { AskServer, Command, FileChange, JvmSetup, Lockstep, Turn } from '../../plan/real-recording.ts';
+import { type AskServer, type Command, type FileChange, FINDINGS, type InspectionRequest, type JvmSetup, type Lockstep, type Turn } from '../../plan/real-recording.ts';
 import type { Jvm, Report } from './jvm.ts';
 
 /** Begins a run on the servers that are at hand, or repeats their answers. */
 export function serversOf(lockstep: Lockstep, plan: RunPlan): AskServer {
   if ('open' in lockstep) return lockstep.open(plan);
-  let next = 0;
-  return () => defined(lockstep.answers[next++], 'the next answer in the recording of real servers');
+  const findings = lockstep.answers.filter((answer) => answer.startsWith(FINDINGS)).values();
+  const others = lockstep.answers.filter((answer) => !answer.startsWith(FINDINGS)).values();
+  return (_, { kind }) =>
+    defined((kind === 'inspect' ? findings : others).next().value, 'the next answer in the recording of real servers');
 }
 
 /** Machine.onReached puts these before a line. They get no step of their own, which would change the run. */
@@ -73,6 +75,16 @@ export class LockstepJvm implements Jvm {
   onAlarm(): void {
     if (!this.#isDue) this.#machine.scheduleTurn(this.#takeTurn);
     this.#isDue = true;
+  }
+
+  /** Otherwise the memory and the files of the server are ahead of the trace. */
+  get hasReportedAll(): boolean {
+    return this.#reports.length === 0;
+  }
+
+  /** Returns the reports. Probes are dropped, because no server has reached them. */
+  inspect(request: InspectionRequest): readonly string[] {
+    return this.#machine.ask(request).split('\n').slice(1, -1).map(withoutProbes);
   }
 
   dumpThreads(which: 'threads' | 'busy'): void {

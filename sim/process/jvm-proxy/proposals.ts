@@ -17,6 +17,8 @@ const MOST_DECODED = 1000;
  */
 export class Proposals {
   readonly #proposals = new Map<Zxid, Txn>();
+  /** Only in runs with trial snapshots: the bytes of the proposals that those have not taken yet. */
+  bytes: Map<Zxid, Base64> | undefined;
   /** PERF: all servers report the same bytes when they log a txn, and again when they apply it. */
   readonly #decoded = new Map<Base64, Txn>();
 
@@ -24,7 +26,12 @@ export class Proposals {
     const txn = decode(bytes);
     const proposal = paths === undefined ? txn : { ...txn, body: { type: 'closeSession', paths } as const };
     this.#proposals.set(txn.zxid, proposal);
+    this.bytes?.set(txn.zxid, bytes);
     return proposal;
+  }
+
+  at(zxid: Zxid): Txn | undefined {
+    return this.#proposals.get(zxid);
   }
 
   read(bytes: Base64): Txn {

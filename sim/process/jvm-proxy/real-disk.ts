@@ -7,7 +7,7 @@ import { type CrashDraw, WRITE_BACK } from '../../disk/log-files.ts';
 import { sum } from '../../kernel/numbers.ts';
 import type { Micros } from '../../kernel/time.ts';
 import type { Loss } from '../../plan/fault-plan.ts';
-import type { FileChange } from '../../plan/real-recording.ts';
+import type { Cut } from '../../plan/real-recording.ts';
 import type { EventOf, TraceEvent } from '../../trace/trace-events.ts';
 import type { Base64, DiskReport, Jvm } from './jvm.ts';
 import type { Proposals } from './proposals.ts';
@@ -29,7 +29,6 @@ interface UnflushedRecord {
 
 type Of<Type extends DiskReport['type']> = Extract<DiskReport, { readonly type: Type }>;
 type Writing = Omit<Operation, 'kind'>;
-type Cut = Extract<FileChange, { kind: 'cut' }>['files'][number];
 
 /**
  * The disk of a real server. ZooKeeper writes real files, and its threads wait here for as long as the plan's disk
@@ -245,6 +244,30 @@ export class RealDisk extends Device {
   crash(lose: Loss): Omit<EventOf<'crashed'>, 'type'> {
     const draw = this.cancelOperations();
     if (lose !== 'none') this.#losePageCache();
+    const { files, written, kept, surviving } = this.#lossOf(lose, draw);
+    this.#durableAt.clear();
+    this.#jvm.changeFiles({ kind: 'cut', files });
+    const result = {
+      lost: this.#unflushed.length - surviving.length,
+      durableZxid: Math.max(written[kept - 1]?.zxid ?? NO_TXNS, this.flushedZxid) as Zxid,
+      ...(this.#cutAfterZxid !== undefined && { cutAfterZxid: this.#cutAfterZxid }),
+    };
+    this.#forgetFiles();
+    this.#cutAfterZxid = undefined;
+    return result;
+  }
+
+  get isRemovingTxns(): boolean {
+    return this.#cutAfterZxid !== undefined;
+  }
+
+  /** What a crash would take from the files now, apart from the page cache with forceSync=no. Nothing changes. */
+  cutsOfCrash(lose: Loss, draw: CrashDraw): readonly Cut[] {
+    const takesNothing = ({ file, end = 0 }: Cut): boolean => end === this.#logFiles.get(file)?.written && end > 0;
+    return this.#lossOf(lose, draw).files.filter((cut) => !takesNothing(cut));
+  }
+
+  #lossOf(lose: Loss, draw: CrashDraw) {
     const written = this.#unflushed.filter((record) => this.#isWritten(record));
     const kept = lose === 'none' ? written.length : keptOf(written.length, lose, draw);
     const torn = lose === 'torn' ? written[kept] : undefined;
@@ -255,15 +278,7 @@ export class RealDisk extends Device {
     const logs = [...this.#logFiles].map(([file, { end }]) =>
       lose === 'none' ? { file, end } : this.#cutOf(file, end, surviving, torn),
     );
-    this.#jvm.changeFiles({ kind: 'cut', files: [...logs, ...this.#lostFiles(lose, draw)] });
-    const result = {
-      lost: this.#unflushed.length - surviving.length,
-      durableZxid: Math.max(written[kept - 1]?.zxid ?? NO_TXNS, this.flushedZxid) as Zxid,
-      ...(this.#cutAfterZxid !== undefined && { cutAfterZxid: this.#cutAfterZxid }),
-    };
-    this.#forgetFiles();
-    this.#cutAfterZxid = undefined;
-    return result;
+    return { files: [...logs, ...this.#lostFiles(lose, draw)], written, kept, surviving };
   }
 
   /** ZooKeeper has ended its own process, so every report has arrived, and the files stay as they are. */
@@ -288,7 +303,6 @@ export class RealDisk extends Device {
   /** A snapshot is lost as a whole. A small file keeps its name, as on ext4 and XFS, but not its bytes. */
   #lostFiles(lose: Loss, draw: CrashDraw): readonly Cut[] {
     const cached = [...this.#durableAt].filter(([, durableAt]) => durableAt > this.now);
-    this.#durableAt.clear();
     if (lose === 'none') return [];
     return cached
       .filter((_, index) => lose === 'all' || draw('snapshot', index) >= 0.5)

@@ -1,18 +1,13 @@
 import type { FuzzySnapshot } from '../../../protocol/database/fuzzy-snapshot.ts';
 import { parentPath, ROOT } from '../../../protocol/database/path.ts';
-import { hasFailed, type Txn, type TxnBody } from '../../../protocol/database/txn.ts';
+import type { Txn, TxnBody } from '../../../protocol/database/txn.ts';
 import type { ZKDatabase } from '../../../protocol/database/zk-database.ts';
 import type { Release } from '../../../protocol/release/release.ts';
 import type { TrialSnapshot } from '../../checkers/state/inspection.ts';
 import type { RandomStream } from '../../kernel/random.ts';
 import { emptyDatabase, restoreAside } from './recover-aside.ts';
+import { partsOf, TrialDraws } from './trial-draws.ts';
 
-/** The work that each txn pays for, in znodes of a trial. */
-const WORK_PER_TXN = 0.5;
-/** The first txn of its kind pays for this much more, the second for half of that, and so on. So rare kinds are met. */
-const WORK_FOR_FIRST = 8;
-/** A trial takes as long as this many znodes, however small the tree is. */
-const FIXED_WORK = 16;
 /** A snapshot spans up to 2 to the power of this many txns. Short ones are as likely as long ones. */
 const MOST_DOUBLINGS = 6;
 /** The usual txn has this many points at which a snapshot may read: see DataTree.betweenChanges. */
@@ -42,13 +37,11 @@ interface Trial {
  */
 export class TrialSnapshots {
   readonly #random: RandomStream;
-  readonly #effort: number;
+  readonly #draws: TrialDraws;
   readonly #release: () => Release;
   readonly #onTrial: (trial: TrialSnapshot) => void;
   readonly #database: ZKDatabase;
   #trials: Trial[] = [];
-  /** How many txns of each kind there were. */
-  readonly #counts = new Map<string, number>();
 
   /** `release` gives the release of some server. */
   constructor(
@@ -58,7 +51,7 @@ export class TrialSnapshots {
     onTrial: (trial: TrialSnapshot) => void,
   ) {
     this.#random = random;
-    this.#effort = effort;
+    this.#draws = new TrialDraws(random, effort);
     this.#release = release;
     this.#onTrial = onTrial;
     this.#database = emptyDatabase(release());
@@ -83,28 +76,20 @@ export class TrialSnapshots {
   }
 
   #addTrials(body: TxnBody): void {
-    if (hasFailed(body)) return;
-    const parts = partsOf(body);
-    const kind = parts > 0 ? `${body.type} with changes` : body.type;
-    const earlier = this.#counts.get(kind) ?? 0;
-    this.#counts.set(kind, earlier + 1);
-    const work = WORK_PER_TXN + (WORK_FOR_FIRST * (1 + Math.min(parts, 2))) / (1 + earlier);
-    const mean = (this.#effort * work) / (FIXED_WORK + this.#database.tree.nodeCount);
-    for (let count = Math.floor(mean + this.#random.unit()); count > 0; count--)
+    for (let count = this.#draws.countAt(body, this.#database.tree.nodeCount); count > 0; count--)
       this.#trials.push({
         snapshot: undefined,
-        stop: this.#random.chance(0.5) ? this.#drawStop(body) : undefined,
-        wait: this.#random.chance(0.5) ? 0 : this.#random.int(POINTS_PER_TXN + parts),
+        stop: this.#drawStop(body),
+        wait: this.#random.chance(0.5) ? 0 : this.#random.int(POINTS_PER_TXN + partsOf(body)),
         longestWait: POINTS_PER_TXN << this.#random.int(MOST_DOUBLINGS),
         isComplete: false,
         txns: [],
       });
   }
 
-  /** A znode that the txn changes. A snapshot that stops before it has read its parent, and not the znode itself. */
+  /** A snapshot that stops before a znode has read its parent, and not the znode itself. */
   #drawStop(body: TxnBody): string | undefined {
-    const paths = pathsOf(body);
-    const path = paths[this.#random.int(Math.max(1, paths.length))];
+    const path = this.#draws.stopIn(body);
     return path === undefined || this.#database.tree.getNode(path) !== undefined ? path : parentPath(path);
   }
 
@@ -138,21 +123,9 @@ export class TrialSnapshots {
       const { zxid } = snapshot;
       const logged = txns.filter((txn) => txn.zxid > zxid);
       const outcome = restoreAside(snapshot.snapshot(), logged, this.#release());
-      this.#onTrial({ kind: 'snapshot', zxid, first, last, outcome });
+      this.#onTrial({ kind: 'snapshot', zxid, first, last, txns, outcome });
     }
   }
 }
 
 const isComplete = (trial: Trial): boolean => trial.isComplete;
-
-/** The operations of a multi, or the ephemerals of a closed session. */
-function partsOf(body: TxnBody): number {
-  if (body.type === 'multi') return body.txns.length;
-  return body.type === 'closeSession' ? body.paths.length : 0;
-}
-
-function pathsOf(body: TxnBody): readonly string[] {
-  if (body.type === 'multi') return body.txns.flatMap(pathsOf);
-  if (body.type === 'closeSession') return body.paths;
-  return 'path' in body ? [body.path] : [];
-}

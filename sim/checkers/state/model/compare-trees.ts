@@ -1,9 +1,8 @@
 /** Comparisons of a server's tree with the reference model. Each returns the first difference, or undefined. */
 import type { DataNode } from '../../../../protocol/database/data-node.ts';
-import type { DataTree } from '../../../../protocol/database/data-tree.ts';
 import type { StatPersisted } from '../../../../protocol/database/stat.ts';
 import { NO_SESSION } from '../../../../protocol/ids.ts';
-import type { Znodes } from '../inspection.ts';
+import { LOST_ACL, type Tree, type Znodes } from '../inspection.ts';
 import { isContainerOrTtl, isSession, parentOf } from './argument-rules.ts';
 import { sameAcl } from './compare.ts';
 import { isPerServer } from './config-node.ts';
@@ -22,7 +21,7 @@ export interface ExpectedTree {
 }
 
 /** Compares all that a tree has. The time depends only on the number of its nodes. */
-export function treeDiffers(tree: DataTree, expected: ExpectedTree): Difference | undefined {
+export function treeDiffers(tree: Tree, expected: ExpectedTree): Difference | undefined {
   const containers = new Set(tree.containers);
   const paths = ['/'];
   for (const path of paths) {
@@ -68,6 +67,7 @@ function nodeDiffers(
   state: NodeState,
   tree: ExpectedTree,
 ): Difference | undefined {
+  if (node.acl === LOST_ACL) return differences.aclLost.with({ path });
   if (!sameAcl(node.acl, state.acl))
     return differences.znodeAcl.with({ path, seen: node.acl, expected: state.acl });
   if (isPerServer(path)) return undefined;
@@ -111,7 +111,7 @@ function differingField(a: StatPersisted, b: StatPersisted): keyof StatPersisted
   return a.ephemeralOwner === b.ephemeralOwner ? undefined : 'ephemeralOwner';
 }
 
-function missingChild(tree: DataTree, parent: string, expected: ExpectedTree): Difference | undefined {
+function missingChild(tree: Tree, parent: string, expected: ExpectedTree): Difference | undefined {
   const names = tree.getNode(parent)?.children;
   const isMissing = (path: string): boolean =>
     path !== '/' &&
@@ -126,7 +126,7 @@ function missingChild(tree: DataTree, parent: string, expected: ExpectedTree): D
 }
 
 /** A node that cannot be reached from the root. */
-function orphan(tree: DataTree, reached: readonly string[], expected: ExpectedTree): Difference | undefined {
+function orphan(tree: Tree, reached: readonly string[], expected: ExpectedTree): Difference | undefined {
   const known = new Set(reached);
   const path = tree.view.find((node) => !known.has(node.path))?.path;
   if (path === undefined) return undefined;
@@ -139,7 +139,7 @@ function orphan(tree: DataTree, reached: readonly string[], expected: ExpectedTr
 function unlisted(
   path: string,
   { ephemeralOwner }: DataNode,
-  tree: DataTree,
+  tree: Tree,
   containers: ReadonlySet<string>,
 ): Difference | undefined {
   if (ephemeralOwner === NO_SESSION) return undefined;
@@ -148,7 +148,7 @@ function unlisted(
   return list.has(path) ? undefined : differences.znodeListing.with({ path, owner, isListed: false });
 }
 
-function wronglyListed(tree: DataTree): Difference | undefined {
+function wronglyListed(tree: Tree): Difference | undefined {
   for (const owner of tree.sessionsWithEphemerals)
     for (const path of tree.getEphemerals(owner))
       if (tree.getNode(path)?.ephemeralOwner !== owner)

@@ -69,7 +69,7 @@ export function membersDiffer(
   server: MemoryInspection,
   zxid: Zxid,
 ): Difference | undefined {
-  if (!sharesMembers(sources)) return undefined;
+  if (!sharesMembers(sources) || server.configuration === undefined) return undefined;
   return (
     sources.configurations.textDiffers(configText(server.configuration), zxid) ??
     configDataDiffer(sources, server.database.tree.getNode(CONFIG_NODE)?.data, zxid)

@@ -22,3 +22,9 @@ it.each([
   const plan = planOfText(`ensemble: { servers: 3, purgeInterval: ${drawn} }\nduration: 1s`);
   expect(fitPlan(plan, ['3.9.4'], true)?.ensemble.purgeInterval).toBe(ms);
 });
+
+it('real servers keep their inspections in lockstep, and only there', () => {
+  const plan = planOfText('ensemble: { servers: 3 }\ninspections: 3\nduration: 1s');
+  expect(fitPlan(plan, ['3.9.4'], true)).toHaveProperty('inspections', 3);
+  expect(fitPlan(plan, ['3.9.4'], false)).toHaveProperty('inspections', undefined);
+});

@@ -4,11 +4,14 @@ import type { ApplyCause } from '../../../../protocol/events.ts';
 import { sessionId, sid } from '../../../../protocol/ids.ts';
 import { initialConfiguration } from '../../../../protocol/membership.ts';
 import type { Packet } from '../../../../protocol/packets.ts';
+import { DEFAULT_RELEASE } from '../../../../protocol/release/release.ts';
 import { makeZxid } from '../../../../protocol/zxid.ts';
 import { Signs } from '../../../../scenarios/apps/real-servers/signs.ts';
+import type { DiskInspection } from '../../../../sim/checkers/state/inspection.ts';
 import { fromMs } from '../../../../sim/kernel/time.ts';
+import { emptyDatabase } from '../../../../sim/run/inspections/recover-aside.ts';
 import { clientParty } from '../../../../sim/trace/party.ts';
-import type { TraceEvent } from '../../../../sim/trace/trace-events.ts';
+import type { EventOf, TraceEvent } from '../../../../sim/trace/trace-events.ts';
 import { libraryPlan } from '../../../support/scenarios/library-plan.ts';
 import { createTxn } from '../../../support/sim/trace-builder.ts';
 
@@ -54,7 +57,7 @@ const connected = (...connecting: number[]): TraceEvent => ({
   epoch: 2,
   connecting: connecting.map(sid),
 });
-const recovered = (snapshot: number, last: number): TraceEvent => ({
+const recovered = (snapshot: number, last: number): EventOf<'recovered'> => ({
   type: 'recovered',
   snapshotZxid: z(snapshot),
   lastZxid: z(last),
@@ -663,5 +666,42 @@ describe('the scope of a sign', () => {
     const skips = (counter: number, release: string): boolean =>
       isExplained([[3, proposed(counter)], ...snap(3, 1)], 'p/commit-out-of-order', 3, release);
     expect([skips(1, '3.4.14'), skips(2, '3.4.14'), skips(1, '3.5.10')]).toEqual([true, false, false]);
+  });
+});
+
+describe('the signs of a start that was only tried', () => {
+  const OTHER_STATE = 'p/would-restore-other-state';
+  const loads = (snapshot: number, last: number) => ({
+    database: emptyDatabase(DEFAULT_RELEASE),
+    replayed: [],
+    digestMismatch: undefined,
+    recovered: recovered(snapshot, last),
+  });
+
+  function after(events: readonly TraceEvent[], outcome: DiskInspection['outcome'], plan = PLAN) {
+    const signs = new Signs(plan);
+    for (const event of events) signs.onEvent(fromMs(1000), 1, event);
+    const disk = { isRemovingTxns: false, membersVersion: undefined, newestEpochOnDisk: 1 };
+    signs.onInspection(fromMs(2000), { kind: 'disk', server: 1, crash: 'all', ...disk, outcome });
+    return (shape: string, atMs = 2000) => signs.defectsOf({ shape, atMs });
+  }
+
+  it('explain that inspection, but neither a later one nor a failure of the run', () => {
+    const defects = after(LOST_WRITE, loads(0, 5));
+    expect(defects(OTHER_STATE)).toEqual(['ZABSIM-4']);
+    expect(defects(OTHER_STATE, 2001)).toEqual([]);
+    expect(defects(WRONG_TREE)).toEqual([]);
+  });
+
+  it('blame ZABSIM-7 only if the snapshot is ahead of the log', () => {
+    expect(after([applied(3), taken(1)], loads(1, 2))(OTHER_STATE)).toEqual(['ZABSIM-7']);
+    expect(after([applied(3), taken(1)], loads(1, 3))(OTHER_STATE)).toEqual([]);
+  });
+
+  it('blame ZOOKEEPER-2332 only before the first sync of a log', () => {
+    const [plan, outcome] = [{ ...PLAN, release: '3.8.0' }, { refusal: 'EOFException' }];
+    const shape = 'p/would-refuse-to-start(reason=EOFException)';
+    expect(after([], outcome, plan)(shape)).toEqual(['ZOOKEEPER-2332']);
+    expect(after([at('logFlushed', 1)], outcome, plan)(shape)).toEqual([]);
   });
 });

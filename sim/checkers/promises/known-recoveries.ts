@@ -1,0 +1,99 @@
+/**
+ * The signs of the defects that inspections meet in many runs of real servers. A result has only the first
+ * contradiction of a promise, so these would hide all others. Each sign is about one tried recovery, and ends with it.
+ */
+import { hasFailed, type Txn, type TxnBody } from '../../../protocol/database/txn.ts';
+import { hasBehaviour, unsimulatedDefectsOf } from '../../plan/plan-release.ts';
+import type { RunPlan } from '../../plan/plan.ts';
+import { violates } from '../rule.ts';
+import type { DiskInspection, TrialSnapshot } from '../state/inspection.ts';
+import { parentOf } from '../state/model/argument-rules.ts';
+import type { Difference } from '../state/model/differences.ts';
+import * as differences from '../state/model/state-differences.ts';
+
+/** What is wrong with a recovery: a difference of its state, or the reason of its refusal. */
+type Flaw = Difference | string;
+
+interface Change {
+  readonly kind: 'create' | 'delete' | 'closeSession' | 'setACL';
+  readonly path: string;
+}
+
+/** The known defect of real servers that explains this flaw of a trial snapshot. */
+export function defectOfTrial(plan: RunPlan, { zxid, txns }: Pick<TrialSnapshot, 'zxid' | 'txns'>, flaw: Flaw): string | undefined {
+  const isInsideMulti = txns.some((txn) => txn.zxid === zxid && txn.body.type === 'multi');
+  return (isInsideMulti ? ifInRelease(plan, 'ZOOKEEPER-3127') : undefined) ?? defectOfReplay(plan, txns, flaw);
+}
+
+/** The same for any snapshot over which these txns were replayed. */
+export function defectOfReplay(plan: RunPlan, txns: readonly Txn[], flaw: Flaw): string | undefined {
+  if (plan.real === undefined) return undefined;
+  const changes = txns.flatMap(({ body }) => changesIn(body));
+  if (isOfAcl(flaw)) return meetsStaleAcl(plan, changes) ? ifInRelease(plan, 'ZOOKEEPER-4689') : undefined;
+  if (typeof flaw === 'string') return undefined;
+  if (hasBehaviour(plan, 'replayedCreateLosesItsNode') && isOfRefilledParent(flaw, changes)) return 'ZABSIM-13';
+  if (!violates(flaw, differences.znodeField) || flaw.facts.field !== 'pzxid') return undefined;
+  const last = changes.findLast(({ kind, path }) => kind !== 'setACL' && parentOf(path) === flaw.facts.path);
+  if (last?.kind === 'closeSession') return ifInRelease(plan, 'ZOOKEEPER-3145');
+  return last?.kind === 'delete' ? ifInRelease(plan, 'ZOOKEEPER-3125') : undefined;
+}
+
+/** The same for a server that would not start. `epochs` are those that it has written. */
+export function defectOfRefusal(
+  plan: RunPlan,
+  refusal: string,
+  epochs: { readonly acceptedEpoch: number; readonly currentEpoch: number } & Pick<DiskInspection, 'newestEpochOnDisk'>,
+): string | undefined {
+  const isSynchronizing = epochs.currentEpoch < epochs.acceptedEpoch;
+  if (plan.real === undefined || !isSynchronizing || !/older than the last zxid|currentEpoch\.tmp/.test(refusal)) return undefined;
+  if (epochs.newestEpochOnDisk < epochs.acceptedEpoch)
+    return hasBehaviour(plan, 'dataNewerThanEpochIsRefused') ? 'ZOOKEEPER-1653' : undefined;
+  return hasBehaviour(plan, 'unrenamedEpochIsIgnored') ? 'ZOOKEEPER-4269' : undefined;
+}
+
+const ifInRelease = (plan: RunPlan, issue: string): string | undefined =>
+  plan.real !== undefined && unsimulatedDefectsOf(plan).includes(issue) ? issue : undefined;
+
+function changesIn(body: TxnBody): readonly Change[] {
+  if (hasFailed(body)) return [];
+  if (body.type === 'multi') return body.txns.flatMap(changesIn);
+  if (body.type === 'closeSession') return body.paths.map((path) => ({ kind: body.type, path }));
+  const kind = (['create', 'delete', 'setACL'] as const).find((one) => body.type.startsWith(one));
+  return kind !== undefined && 'path' in body ? [{ kind, path: body.path }] : [];
+}
+
+const isOfAcl = (flaw: Flaw): boolean =>
+  typeof flaw === 'string'
+    ? flaw.includes('Failed to fetch acls')
+    : violates(flaw, differences.aclLost) || violates(flaw, differences.znodeAcl);
+
+/** The paths that are removed, and then created again. */
+function recreatedIn(changes: readonly Change[]): readonly string[] {
+  const [removed, recreated] = [new Set<string>(), new Set<string>()];
+  for (const { kind, path } of changes) {
+    if (kind === 'delete' || kind === 'closeSession') removed.add(path);
+    else if (kind === 'create' && removed.has(path)) recreated.add(path);
+  }
+  return [...recreated];
+}
+
+/**
+ * DataTree.serialize writes the ACLs before the znodes, so a znode may have a later key. Since the repair of
+ * ZOOKEEPER-4846, a replayed create replaces that key. Only a setACL, or a txn before that create, still meets it.
+ */
+function meetsStaleAcl(plan: RunPlan, changes: readonly Change[]): boolean {
+  const has = (kind: Change['kind']): boolean => changes.some((change) => change.kind === kind);
+  if (has('setACL')) return true;
+  return hasBehaviour(plan, 'replayedCreateLosesItsNode') ? recreatedIn(changes).length > 0 : has('create');
+}
+
+/** The replay has deleted a parent whose later child is in the snapshot, and DataTree.createNode does not attach that. */
+function isOfRefilledParent(flaw: Difference, changes: readonly Change[]): boolean {
+  const refilled = recreatedIn(changes).filter((parent) =>
+    changes.some(({ kind, path }) => kind === 'create' && parentOf(path) === parent),
+  );
+  if (violates(flaw, differences.childUnlisted)) return refilled.includes(parentOf(flaw.facts.path));
+  if (violates(flaw, differences.znodeField))
+    return ['cversion', 'pzxid'].includes(flaw.facts.field) && refilled.includes(flaw.facts.path);
+  return violates(flaw, differences.quotaUsage) && refilled.length > 0;
+}
