@@ -207,6 +207,11 @@ export const UNSIMULATED_DEFECTS: readonly Behaviour[] = [
     ['3.1.0', '3.5.10'],
   ),
   defect(
+    3249,
+    'A create that is replayed over a snapshot may set the cversion and pzxid of the parent back.',
+    ['3.4.0', '3.5.10'],
+  ),
+  defect(
     3701,
     'A learner that could not truncate its log lives on, and silently writes no more snapshots. It can lose data.',
     ['3.3.6', '3.3.6'],
@@ -350,5 +355,11 @@ export const UNSIMULATED_DEFECTS: readonly Behaviour[] = [
     'ZABSIM-47',
     'An observer master drops an observer as too far behind if that has a txn which the last election has discarded, as a former voter may. The observer stays out.',
     ['3.6.0', NEWEST],
+  ),
+  defect(
+    'ZABSIM-48',
+    'A server replays the delete and the create of a znode over a snapshot that has its later children. A quota then counts these children twice.',
+    ['3.4.0', '3.8.4'],
+    ['3.9.0', '3.9.3'],
   ),
 ];

@@ -6,6 +6,7 @@ import { JudgedRun } from '../../sim/run/judged-run.ts';
 import { isBroken, type BrokenBy, type PromiseResult } from '../../sim/trace/result.ts';
 import { canBreak, onlyDelays } from './possible-causes.ts';
 import { drive } from '../io/drive-search.ts';
+import { isRestart } from '../../sim/plan/fault-plan.ts';
 
 /** A search yields a plan, and gets the result of a run of that plan with the seed that `seedFor` gives. */
 export type Reruns<Found> = Generator<RerunPlan, Found, Rerun>;
@@ -35,7 +36,10 @@ export function knownDefectsOf(plan: RunPlan): readonly string[] {
   return ISSUES.filter((issue) => issues.has(issue));
 }
 
-export const defectsOfRealServers = (plan: RunPlan): readonly string[] => [...knownDefectsOf(plan), ...unsimulatedDefectsOf(plan)];
+export const defectsOfRealServers = (plan: RunPlan): readonly string[] => [
+  ...knownDefectsOf(plan),
+  ...unsimulatedDefectsOf(plan),
+];
 
 /** No run of real servers can be made without one of their defects. */
 export const removableDefectsOf = (plan: RunPlan): readonly string[] =>

@@ -108,9 +108,7 @@ export type Command =
 
 /** What a crash or a fault does to the data folder. Each damage is answered with the report `damaged`. */
 export type FileChange =
-  | { readonly kind: 'cut'; readonly files: readonly Cut[] }
-  | { readonly kind: 'backup' }
-  | Damage;
+  { readonly kind: 'cut'; readonly files: readonly Cut[] } | { readonly kind: 'backup' } | Damage;
 
 /**
  * A log keeps its length, and has zeros from `end` on. A file with `base64` gets that content back. One with neither is

@@ -148,7 +148,10 @@ export class JudgedRun {
     this.cluster.queue.schedule(fromMs(plan.durationMs), () => this.settling.begin());
   }
 
-  #inspectorOf({ inspections: effort, real }: RunPlan, { sinks }: RunOptions): Inspector | RealInspector | undefined {
+  #inspectorOf(
+    { inspections: effort, real }: RunPlan,
+    { sinks }: RunOptions,
+  ): Inspector | RealInspector | undefined {
     const { cluster, checkers } = this;
     if (checkers === undefined || effort === undefined) return undefined;
     if (real === undefined) return new Inspector(cluster, checkers, effort, this.#seed);

@@ -29,7 +29,12 @@ export const withStrictness = (report: CampaignReport, isStrict = false): Campai
   failsStrictly(campaignOutcome(report), isStrict) ? { ...report, failsStrict: true } : report;
 
 export const neverTestedIn = (report: CampaignReport): readonly PartOutcome[] =>
-  untestedIn([...(report.tested?.parts ?? []), ...(report.around?.outOfReach ?? []), ...openOfPatch(report), ...openInspections(report)]);
+  untestedIn([
+    ...(report.tested?.parts ?? []),
+    ...(report.around?.outOfReach ?? []),
+    ...openOfPatch(report),
+    ...openInspections(report),
+  ]);
 
 function openInspections(report: CampaignReport): readonly PartOutcome[] {
   const why = realOf(report)?.notInspected;

@@ -98,7 +98,13 @@ function simulatedDefects(run: RealRun, broken: PromiseResult, budget: typeof SE
   const inspections = isOfInspection(broken) ? MANY_INSPECTIONS : undefined;
   const causeWith = (plan: RunPlan | undefined): BrokenBy | undefined =>
     plan &&
-    causeIn({ ...plan, real: undefined, inspections }, seeds, broken.name, (one) => failsAlike(one, broken), budget);
+    causeIn(
+      { ...plan, real: undefined, inspections },
+      seeds,
+      broken.name,
+      (one) => failsAlike(one, broken),
+      budget,
+    );
   return (causeWith(run.plan) ?? causeWith(smallerPlan(run, broken)))?.defects ?? [];
 }
 
@@ -106,7 +112,10 @@ function simulatedDefects(run: RealRun, broken: PromiseResult, budget: typeof SE
 function canFollow(defect: string, { name, rule, shape = '' }: PromiseResult): boolean {
   if (factsOf(defect).hasNoConsequences) return false;
   if (shape.includes('reason=')) return false;
-  return canBreak(defect, rule === 'trees-differ' || isOfInspection({ rule }) ? 'committed-logs-agree' : name);
+  return canBreak(
+    defect,
+    rule === 'trees-differ' || isOfInspection({ rule }) ? 'committed-logs-agree' : name,
+  );
 }
 
 /**

@@ -124,7 +124,11 @@ export function factsOf(plan: RunPlan, { result, milestones }: Observation): rea
     ...result.promises.map((promise) => {
       const outcome = stateOfPromise(promise);
       // Real servers and the simulator are inspected at other moments, and at other rates.
-      return fact('promise', promise.name, outcome === 'unknown' || isOfInspection(promise) ? NOT_JUDGED : outcome);
+      return fact(
+        'promise',
+        promise.name,
+        outcome === 'unknown' || isOfInspection(promise) ? NOT_JUDGED : outcome,
+      );
     }),
     ...result.expectations.map(({ text, met, notTested }) =>
       fact(

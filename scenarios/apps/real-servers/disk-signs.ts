@@ -43,7 +43,11 @@ export function signsOfAck(zxid: Zxid, server: TracedServer): readonly Sign[] {
   ];
 }
 
-export function* signsOfRecovery(recovered: EventOf<'recovered'>, server: TracedServer, replaying: readonly Txn[] = server.replaying): Iterable<Sign> {
+export function* signsOfRecovery(
+  recovered: EventOf<'recovered'>,
+  server: TracedServer,
+  replaying: readonly Txn[] = server.replaying,
+): Iterable<Sign> {
   const { unlogged, cutAtRoll, beforeSync } = server;
   const isSkipped = (zxid: Zxid): boolean =>
     replays(recovered, zxid) && !replaying.some((txn) => txn.zxid === zxid);
@@ -63,7 +67,7 @@ export function* signsOfRecovery(recovered: EventOf<'recovered'>, server: Traced
 }
 
 /** A start that was only tried has the signs of a real one. It has changed nothing, so they end with that moment. */
-export function* signsOfTriedStart({ outcome }: DiskInspection, server: TracedServer): Iterable<Sign> {
+export function* signsOfTriedStart({ crash, outcome }: DiskInspection, server: TracedServer): Iterable<Sign> {
   if ('refusal' in outcome) {
     const signs = [...signsOfError(outcome.refusal, server), ...signsOfExit(server)];
     for (const [issue, shape] of signs) if (shape !== UNSETTLED) yield [issue, ofTriedStart(shape)];
@@ -71,9 +75,14 @@ export function* signsOfTriedStart({ outcome }: DiskInspection, server: TracedSe
     return;
   }
   const { recovered, replayed } = outcome;
-  for (const [issue, shape] of signsOfRecovery(recovered, server, replayed)) yield [issue, ofTriedStart(shape)];
-  if ((server.snapshotEnds.get(recovered.snapshotZxid) ?? NO_TXNS) > recovered.lastZxid)
+  for (const [issue, shape] of signsOfRecovery(recovered, server, replayed))
+    yield [issue, ofTriedStart(shape)];
+  const { snapshotZxid, lastZxid } = recovered;
+  // A snapshot may also have a part of the txn that the server was applying at its end.
+  if ((server.snapshotEnds.get(snapshotZxid) ?? -1) >= lastZxid && server.tree > lastZxid)
     yield ['ZABSIM-7', ofTriedStart(WRONG_TREE)];
+  if (crash !== 'none' && snapshotZxid < server.installed && !server.files.wasLastSnapSynced)
+    yield ['ZOOKEEPER-2872', ofTriedStart(/other-state|lose-txns/)];
 }
 
 const ofTriedStart = ({ source }: RegExp): RegExp => new RegExp(`^(?=.*/would-).*(${source})`);

@@ -85,7 +85,8 @@ export class Signs implements InspectionSink {
   onInspection(at: Micros, inspection: Inspection): void {
     if (inspection.kind !== 'disk') return;
     const { server } = inspection;
-    for (const sign of signsOfTriedStart(inspection, this.#server(server))) this.#scopes.add(toMs(at), server, sign);
+    for (const sign of signsOfTriedStart(inspection, this.#server(server)))
+      this.#scopes.add(toMs(at), server, sign);
   }
 
   #onSync(sync: EventOf<'syncDecision'>, leader: TracedServer): void {
@@ -165,6 +166,9 @@ export class Signs implements InspectionSink {
 
   /** Whether the damage that these defects have done in the earlier failure can have reached the later one. */
   reaches(earlier: Failure, defects: readonly string[], later: Failure): boolean {
+    // A trial snapshot has the data of no server, so only a wrong txn can harm it.
+    if (later.shape?.includes('/trial-snapshot-'))
+      return /\/(impossible|wrong)-txn/.test(earlier.shape ?? '');
     const origins = this.#scopes.serversOf(earlier, defects);
     const accused = [...(later.concerns?.parties ?? []), ...this.#scopes.serversOf(later, [])];
     if (OF_ENSEMBLE.test(earlier.shape ?? '') || origins.length === 0 || accused.length === 0) return true;

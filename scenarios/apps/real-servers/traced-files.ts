@@ -12,6 +12,8 @@ export class TracedFiles {
   mayHaveEmptyLog = false;
   /** Its history ends in a SNAP that has had no sync. */
   isSnapUnsynced = false;
+  /** Unlike `isSnapUnsynced`, this stays when later txns are logged. */
+  wasLastSnapSynced = true;
   /** After so many further syncs, the present file of the log has a header. */
   #syncsUntilHeader = 1;
 
@@ -27,6 +29,8 @@ export class TracedFiles {
     if (event.type === 'snapshotInstalled') this.isSnapUnsynced = true;
     else if (event.type === 'snapshotWritten') this.isSnapUnsynced &&= !event.durable;
     else if (event.type === 'logFlushed' || event.type === 'started') this.isSnapUnsynced = false;
+    if (event.type === 'snapshotInstalled') this.wasLastSnapSynced = false;
+    else if (event.type === 'snapshotWritten') this.wasLastSnapSynced ||= event.durable;
   }
 
   #followEpochs(event: TraceEvent): void {

@@ -310,6 +310,7 @@ const FACTS: Readonly<Record<string, Facts>> = {
   'ZOOKEEPER-2872': {
     signs: [
       'The history of a server ends in a SNAP that it has not synced. That explains a leader that counts on it, and is established without a quorum of disks.',
+      'An inspection tries a loss of power, which takes such a SNAP. That explains the data that it misses.',
     ],
   },
   'ZOOKEEPER-2886': { reach: 'answers', workaround: NEW_CLIENT },

@@ -118,7 +118,15 @@ export const snapshotRestoresOtherState = rule<OfTrial & { difference: Differenc
   ({ difference }) => ({ state: difference }),
 );
 
-const OF_TRIALS = [wouldRefuse, wouldLose, wouldHaveOtherEpoch, wouldRestoreOtherState, wouldHaveOldMembers, snapshotRefused, snapshotRestoresOtherState];
+const OF_TRIALS = [
+  wouldRefuse,
+  wouldLose,
+  wouldHaveOtherEpoch,
+  wouldRestoreOtherState,
+  wouldHaveOldMembers,
+  snapshotRefused,
+  snapshotRestoresOtherState,
+];
 
 /** Whether the rule is about a recovery that did not happen in the run. */
 export const wasOnlyTried = (id: string | undefined): boolean => OF_TRIALS.some((one) => one.id === id);

@@ -64,7 +64,7 @@ export class CrashRecovery extends PromiseChecker {
   readonly #removed = new Set<Party>();
 
   get notTested(): string | undefined {
-    const defects = [...this.#trials.knownDefects].sort().join(', ');
+    const defects = [...this.#trials.knownDefects].join(', ');
     if (this.#notInspected !== undefined || defects === '') return this.#notInspected;
     return `some tried recoveries have failed with the signs of known defects (${defects}), so they show nothing else`;
   }

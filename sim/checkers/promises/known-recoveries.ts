@@ -14,15 +14,23 @@ import * as differences from '../state/model/state-differences.ts';
 /** What is wrong with a recovery: a difference of its state, or the reason of its refusal. */
 type Flaw = Difference | string;
 
+const FIELDS_OF_PARENT: readonly string[] = ['cversion', 'pzxid'];
+
 interface Change {
   readonly kind: 'create' | 'delete' | 'closeSession' | 'setACL';
   readonly path: string;
 }
 
 /** The known defect of real servers that explains this flaw of a trial snapshot. */
-export function defectOfTrial(plan: RunPlan, { zxid, txns }: Pick<TrialSnapshot, 'zxid' | 'txns'>, flaw: Flaw): string | undefined {
+export function defectOfTrial(
+  plan: RunPlan,
+  { zxid, txns }: Pick<TrialSnapshot, 'zxid' | 'txns'>,
+  flaw: Flaw,
+): string | undefined {
   const isInsideMulti = txns.some((txn) => txn.zxid === zxid && txn.body.type === 'multi');
-  return (isInsideMulti ? ifInRelease(plan, 'ZOOKEEPER-3127') : undefined) ?? defectOfReplay(plan, txns, flaw);
+  return (
+    (isInsideMulti ? ifInRelease(plan, 'ZOOKEEPER-3127') : undefined) ?? defectOfReplay(plan, txns, flaw)
+  );
 }
 
 /** The same for any snapshot over which these txns were replayed. */
@@ -31,21 +39,46 @@ export function defectOfReplay(plan: RunPlan, txns: readonly Txn[], flaw: Flaw):
   const changes = txns.flatMap(({ body }) => changesIn(body));
   if (isOfAcl(flaw)) return meetsStaleAcl(plan, changes) ? ifInRelease(plan, 'ZOOKEEPER-4689') : undefined;
   if (typeof flaw === 'string') return undefined;
-  if (hasBehaviour(plan, 'replayedCreateLosesItsNode') && isOfRefilledParent(flaw, changes)) return 'ZABSIM-13';
-  if (!violates(flaw, differences.znodeField) || flaw.facts.field !== 'pzxid') return undefined;
-  const last = changes.findLast(({ kind, path }) => kind !== 'setACL' && parentOf(path) === flaw.facts.path);
-  if (last?.kind === 'closeSession') return ifInRelease(plan, 'ZOOKEEPER-3145');
-  return last?.kind === 'delete' ? ifInRelease(plan, 'ZOOKEEPER-3125') : undefined;
+  if (isOfRefilledParent(flaw, changes)) {
+    if (hasBehaviour(plan, 'replayedCreateLosesItsNode')) return 'ZABSIM-13';
+    if (violates(flaw, differences.quotaUsage)) return ifInRelease(plan, 'ZABSIM-48');
+  }
+  const issues = violates(flaw, differences.znodeField) ? [...defectsOfParent(flaw.facts, changes)] : [];
+  return issues.find((issue) => ifInRelease(plan, issue) !== undefined);
+}
+
+/** These defects leave an old value in a parent whose children have changed during the snapshot. */
+function* defectsOfParent(
+  wrong: { readonly path: string; readonly field: string },
+  changes: readonly Change[],
+): Iterable<string> {
+  const ofChildren = changes.filter(({ kind, path }) => kind !== 'setACL' && parentOf(path) === wrong.path);
+  const last = ofChildren.at(-1)?.kind;
+  if (wrong.field === 'pzxid' && last === 'closeSession') yield 'ZOOKEEPER-3145';
+  if (wrong.field === 'pzxid' && last === 'delete') yield 'ZOOKEEPER-3125';
+  // DataTree.createNode takes the values of a create whose znode the snapshot lacks, and keeps them at a later create2.
+  const isRemoved = ({ path }: Change): boolean =>
+    ofChildren.some((one) => one.kind !== 'create' && one.path === path);
+  const creates = ofChildren.filter(({ kind }) => kind === 'create');
+  if (FIELDS_OF_PARENT.includes(wrong.field) && creates.slice(0, -1).some(isRemoved)) yield 'ZOOKEEPER-3249';
 }
 
 /** The same for a server that would not start. `epochs` are those that it has written. */
 export function defectOfRefusal(
   plan: RunPlan,
   refusal: string,
-  epochs: { readonly acceptedEpoch: number; readonly currentEpoch: number } & Pick<DiskInspection, 'newestEpochOnDisk'>,
+  epochs: { readonly acceptedEpoch: number; readonly currentEpoch: number } & Pick<
+    DiskInspection,
+    'newestEpochOnDisk'
+  >,
 ): string | undefined {
   const isSynchronizing = epochs.currentEpoch < epochs.acceptedEpoch;
-  if (plan.real === undefined || !isSynchronizing || !/older than the last zxid|currentEpoch\.tmp/.test(refusal)) return undefined;
+  if (
+    plan.real === undefined ||
+    !isSynchronizing ||
+    !/older than the last zxid|currentEpoch\.tmp/.test(refusal)
+  )
+    return undefined;
   if (epochs.newestEpochOnDisk < epochs.acceptedEpoch)
     return hasBehaviour(plan, 'dataNewerThanEpochIsRefused') ? 'ZOOKEEPER-1653' : undefined;
   return hasBehaviour(plan, 'unrenamedEpochIsIgnored') ? 'ZOOKEEPER-4269' : undefined;
@@ -94,6 +127,6 @@ function isOfRefilledParent(flaw: Difference, changes: readonly Change[]): boole
   );
   if (violates(flaw, differences.childUnlisted)) return refilled.includes(parentOf(flaw.facts.path));
   if (violates(flaw, differences.znodeField))
-    return ['cversion', 'pzxid'].includes(flaw.facts.field) && refilled.includes(flaw.facts.path);
+    return FIELDS_OF_PARENT.includes(flaw.facts.field) && refilled.includes(flaw.facts.path);
   return violates(flaw, differences.quotaUsage) && refilled.length > 0;
 }

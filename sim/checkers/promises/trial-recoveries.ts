@@ -65,7 +65,8 @@ export class TrialRecoveries extends CheckerPart {
   #judgeRefusal({ server, crash, newestEpochOnDisk }: DiskInspection, refusal: string): void {
     const written = this.#epochs.get(server);
     const defect = written && defectOfRefusal(this.context.plan, refusal, { ...written, newestEpochOnDisk });
-    if (!this.#setsAside(defect)) this.#judge({ parties: [server] }, rules.wouldRefuse.with({ server, crash, refusal }));
+    if (!this.#setsAside(defect))
+      this.#judge({ parties: [server] }, rules.wouldRefuse.with({ server, crash, refusal }));
   }
 
   #setsAside(defect: string | undefined): boolean {
@@ -118,7 +119,8 @@ export class TrialRecoveries extends CheckerPart {
     const history = this.context.states.historyOf(snapshotZxid, restored.replayed);
     if (history === undefined) return undefined;
     const difference = this.context.states.differs(restored.database, history);
-    if (this.#setsAside(difference && defectOfReplay(this.context.plan, restored.replayed, difference))) return undefined;
+    if (this.#setsAside(difference && defectOfReplay(this.context.plan, restored.replayed, difference)))
+      return undefined;
     if (difference !== undefined)
       return rules.wouldRestoreOtherState.with({ server, crash, snapshotZxid, lastZxid, difference });
     const reconfig = this.#hasDamage ? NO_TXNS : this.#lastReconfigIn(history);

@@ -13,7 +13,10 @@ import type { Loss } from '../../plan/fault-plan.ts';
 import type { Party } from '../../trace/party.ts';
 import type { EventOf } from '../../trace/trace-events.ts';
 
-export type Tree = Pick<DataTree, 'getNode' | 'nodeCount' | 'containers' | 'sessionsWithEphemerals' | 'getEphemerals'> & {
+export type Tree = Pick<
+  DataTree,
+  'getNode' | 'nodeCount' | 'containers' | 'sessionsWithEphemerals' | 'getEphemerals'
+> & {
   readonly view: readonly { readonly path: string }[];
 };
 

@@ -113,7 +113,8 @@ final class TrialSnapshots {
     Object archive = invoke(StatedData.INPUT, null, new ByteArrayInputStream(trial.bytes.toByteArray()));
     String refusal = TrialStart.refusalOf(StatedData.RECEIVE, null, restored, archive, open);
     TreeHooks.LAST_ZXID.set(restored, trial.zxid);
-    for (byte[] txn : trial.txns) if (refusal == null && zxidOf(txn) > trial.zxid) refusal = replay(txn, restored, open);
+    for (byte[] txn : trial.txns)
+      if (refusal == null && zxidOf(txn) > trial.zxid) refusal = replay(txn, restored, open);
     InspectorProcess.report(
       "snapshot: refusal, database, zxid, txns",
       refusal,

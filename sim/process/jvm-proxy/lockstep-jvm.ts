@@ -1,7 +1,16 @@
 import { defined } from '../../../protocol/assert.ts';
 import type { Micros } from '../../kernel/time.ts';
 import type { RunPlan } from '../../plan/plan.ts';
-import { type AskServer, type Command, type FileChange, FINDINGS, type InspectionRequest, type JvmSetup, type Lockstep, type Turn } from '../../plan/real-recording.ts';
+import {
+  type AskServer,
+  type Command,
+  type FileChange,
+  FINDINGS,
+  type InspectionRequest,
+  type JvmSetup,
+  type Lockstep,
+  type Turn,
+} from '../../plan/real-recording.ts';
 import type { Jvm, Report } from './jvm.ts';
 
 /** Begins a run on the servers that are at hand, or repeats their answers. */
@@ -10,7 +19,10 @@ export function serversOf(lockstep: Lockstep, plan: RunPlan): AskServer {
   const findings = lockstep.answers.filter((answer) => answer.startsWith(FINDINGS)).values();
   const others = lockstep.answers.filter((answer) => !answer.startsWith(FINDINGS)).values();
   return (_, { kind }) =>
-    defined((kind === 'inspect' ? findings : others).next().value, 'the next answer in the recording of real servers');
+    defined(
+      (kind === 'inspect' ? findings : others).next().value,
+      'the next answer in the recording of real servers',
+    );
 }
 
 /** Machine.onReached puts these before a line. They get no step of their own, which would change the run. */

@@ -263,7 +263,8 @@ export class RealDisk extends Device {
 
   /** What a crash would take from the files now, apart from the page cache with forceSync=no. Nothing changes. */
   cutsOfCrash(lose: Loss, draw: CrashDraw): readonly Cut[] {
-    const takesNothing = ({ file, end = 0 }: Cut): boolean => end === this.#logFiles.get(file)?.written && end > 0;
+    const takesNothing = ({ file, end = 0 }: Cut): boolean =>
+      end === this.#logFiles.get(file)?.written && end > 0;
     return this.#lossOf(lose, draw).files.filter((cut) => !takesNothing(cut));
   }
 

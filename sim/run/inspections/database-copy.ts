@@ -22,7 +22,9 @@ export function readDatabase(bytes: Base64): Database {
 /** The root has the two paths `''` and `/`. */
 function readTree(from: JuteReader): Tree {
   const nodes = new Map(Array.from({ length: from.int() }, () => readNode(from)));
-  const ephemerals = new Map(Array.from({ length: from.int() }, () => [session.read(from), new Set(strings.read(from))]));
+  const ephemerals = new Map(
+    Array.from({ length: from.int() }, () => [session.read(from), new Set(strings.read(from))]),
+  );
   return {
     containers: strings.read(from),
     nodeCount: nodes.size,

@@ -30,7 +30,11 @@ export type InspectorReport =
 /** No judge of an inspection reads these counts. */
 const UNCOUNTED = { tornRecords: 0, damagedSnapshots: 0, behindHole: 0 };
 
-export function outcomeOfStart(report: DiskReport, proposals: Proposals, isStandalone: boolean): DiskInspection['outcome'] {
+export function outcomeOfStart(
+  report: DiskReport,
+  proposals: Proposals,
+  isStandalone: boolean,
+): DiskInspection['outcome'] {
   if ('refusal' in report) return { refusal: report.refusal };
   const { snapshotZxid, acceptedEpoch, currentEpoch } = report;
   const database = readDatabase(report.database);
@@ -43,7 +47,7 @@ export function outcomeOfStart(report: DiskReport, proposals: Proposals, isStand
     acceptedEpoch,
     currentEpoch,
     ...UNCOUNTED,
-    ...(isStandalone && { standalone: true }),
+    ...(isStandalone && { standalone: true as const }),
   } as const;
   return { database, replayed, digestMismatch: undefined, recovered };
 }

@@ -58,7 +58,12 @@ export class RealInspector implements TraceSink {
   #isImpossible = false;
 
   /** `effort` is `RunPlan.inspections`. The checkers must get each event first. */
-  constructor(cluster: Cluster, checkers: CheckerSuite, { effort, seed }: { effort: number; seed: string }, sinks: readonly InspectionSink[] = []) {
+  constructor(
+    cluster: Cluster,
+    checkers: CheckerSuite,
+    { effort, seed }: { effort: number; seed: string },
+    sinks: readonly InspectionSink[] = [],
+  ) {
     this.#cluster = cluster;
     this.#checkers = checkers;
     this.#sinks = sinks;
@@ -98,12 +103,12 @@ export class RealInspector implements TraceSink {
 
   /** The run is over. */
   finish(): void {
-    this.#trySnapshots(true);
     for (const server of this.#servers) {
       this.#due.memory.add(server);
       this.#due.disk.add(server);
     }
     this.inspectWhatIsDue();
+    this.#trySnapshots(true);
   }
 
   /** The trials end when another release leads, because the first one may be unable to read its txns. */
@@ -158,12 +163,16 @@ export class RealInspector implements TraceSink {
   #ask(server: RealServer, task: InspectionTask): readonly InspectorReport[] {
     if (this.#isImpossible) return [];
     const lines = jvmOf(server).inspect({ kind: 'inspect', seed: this.#random.int(2 ** 31), ...task });
-    if (task.of !== 'snapshots') this.#schedule.charge(task.of, sum(lines, ({ length }) => length) / ZNODE_LENGTH);
+    if (task.of !== 'snapshots')
+      this.#schedule.charge(task.of, sum(lines, ({ length }) => length) / ZNODE_LENGTH);
     const reports = lines.map((line) => JSON.parse(line) as InspectorReport);
     const failure = reports.find((report) => report.type === 'impossible');
     if (failure === undefined && reports.at(-1)?.type === 'done') return reports;
     this.#isImpossible = true;
-    this.#show({ kind: 'impossible', why: `Zabsim could not inspect the servers: ${failure?.reason ?? NO_ANSWER}` });
+    this.#show({
+      kind: 'impossible',
+      why: `Zabsim could not inspect the servers: ${failure?.reason ?? NO_ANSWER}`,
+    });
     return [];
   }
 

@@ -54,12 +54,16 @@ export class Schedule {
     this.#effort = effort;
     this.#costs = costs;
     // Otherwise each run would spend its first inspections on empty servers.
-    for (const kind of ['disk', 'memory'] as const) this.#paidAt[kind] = random.unit() * this.#eventsFor(kind, 0);
+    for (const kind of ['disk', 'memory'] as const)
+      this.#paidAt[kind] = random.unit() * this.#eventsFor(kind, 0);
   }
 
   wantsMemory(server: Party, type: TraceEventType): boolean {
     if (type === 'serving') this.#fresh.add(server);
-    return type === 'logFlushed' && this.isDue('memory', MEMORY_CHANCE[this.#fresh.delete(server) ? 'first' : 'usual']);
+    return (
+      type === 'logFlushed' &&
+      this.isDue('memory', MEMORY_CHANCE[this.#fresh.delete(server) ? 'first' : 'usual'])
+    );
   }
 
   wantsDisk(type: TraceEventType): boolean {

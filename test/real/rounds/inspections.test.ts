@@ -13,7 +13,7 @@ const scenario = (ensemble: string, does: string, more = ''): RunPlan => ({
   ...planOf(`ensemble: { tickTime: 500ms, ${ensemble} }
 processes: { boot: 100ms }
 clients: { app: { does: [${does}] } }
-inspections: 20
+inspections: 50
 duration: 4s
 ${more}`),
   release: '3.8.0',
@@ -31,7 +31,7 @@ describe('inspections of a release', () => {
   it('find nothing in a right run, do not change it, and are repeated from its recording', () => {
     const plan = scenario(
       'servers: 3, snapCount: 10',
-      "{ every: 50ms, from: 1s, times: 40, create: '/n{n}', ephemeral: true }",
+      "{ every: 50ms, from: 1s, times: 25, create: '/n{n}', ephemeral: true }",
       'timeline: [{ at: 2s, crash: leader, restartAfter: 500ms }]',
     );
     const [answers, kinds] = [new Array<string>(), new Set<string>()];
@@ -48,7 +48,7 @@ describe('inspections of a release', () => {
   it('name the known defect that they meet, and give its promise no ✔', () => {
     const does = `{ at: 2s, create: /a }, { every: 50ms, from: 2100ms, times: 5, create: '/a/{n}' },
       { at: 3s, setAcl: /a, acl: ['world:anyone:cdrwa', 'ip:10.0.0.1:r'] }`;
-    const { outcomes } = runSimulation(host.attach({ ...scenario('servers: 1', does), inspections: 50 }), '1');
+    const { outcomes } = runSimulation(host.attach(scenario('servers: 1', does)), '1');
     expect(outcomes.find(({ name }) => name === 'crash-recovery')).toMatchObject({
       outcome: 'notTested',
       why: expect.stringContaining('ZOOKEEPER-4689') as string,
@@ -59,18 +59,26 @@ describe('inspections of a release', () => {
 describe('inspections of a patched build', () => {
   let host: LockstepHost;
   // Only the inspection of a member of an ensemble calls testingQuorumPeer.
-  const changes = ['DataTree.setupQuota=return', 'SessionTrackerImpl.removeSession=return', 'quorum/QuorumPeer.testingQuorumPeer=fail'];
+  const changes = [
+    'DataTree.setupQuota=return',
+    'SessionTrackerImpl.removeSession=return',
+    'quorum/QuorumPeer.testingQuorumPeer=fail',
+  ];
   shareHost([planted(...changes)], (opened) => (host = opened));
 
   const UNDER_QUOTA = `{ at: 2s, create: /a }, { at: 2s, create: /zookeeper/quota/a },
     { at: 2s, create: /zookeeper/quota/a/zookeeper_limits, data: 'count=99,bytes=-1' },
     { at: 2s, create: /zookeeper/quota/a/zookeeper_stats, data: 'count=0,bytes=0' },
-    { every: 100ms, from: 2500ms, times: 8, create: '/a/{n}' }`;
+    { every: 100ms, from: 2500ms, times: 6, create: '/a/{n}' }`;
 
   it.each([
-    ['crash-recovery/would-restore-other-state(state=quota-usage)', 'snapCount: 4', UNDER_QUOTA],
+    ['crash-recovery/would-restore-other-state(state=quota-usage)', 'snapCount: 10', UNDER_QUOTA],
     ['crash-recovery/trial-snapshot-differs(state=quota-usage)', 'snapCount: 1000', UNDER_QUOTA],
-    ['servers-equal/serves-other-state(state=session-entry(extra))', 'snapCount: 1000', '{ at: 2s, close: session }'],
+    [
+      'servers-equal/serves-other-state(state=session-entry(extra))',
+      'snapCount: 1000',
+      '{ at: 2s, close: session }',
+    ],
   ])('find %s in a run that passes without them', (shape, setting, does) => {
     const plan = scenario(`servers: 1, ${setting}`, does);
     expect(shapesIn(runSimulation(host.attach(plan), '1'))).toContain(shape);

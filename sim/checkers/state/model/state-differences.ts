@@ -62,7 +62,10 @@ export const znodeAcl = rule<OfPath & Values<readonly Acl[]>>(
   ({ path, seen, expected }) => `${path} has the ACL ${aclText(seen)} instead of ${aclText(expected)}`,
 );
 
-export const aclLost = rule<OfPath>('acl-lost', ({ path }) => `${path} refers to an ACL that the server lacks`);
+export const aclLost = rule<OfPath>(
+  'acl-lost',
+  ({ path }) => `${path} refers to an ACL that the server lacks`,
+);
 
 export const quotaUsage = rule<OfPath & Values<string>>(
   'quota-usage',

@@ -698,10 +698,25 @@ describe('the signs of a start that was only tried', () => {
     expect(after([applied(3), taken(1)], loads(1, 3))(OTHER_STATE)).toEqual([]);
   });
 
+  it('blame ZOOKEEPER-2872 only if the lost SNAP had no sync', () => {
+    const defects = (durable: boolean) =>
+      after([SNAP, { type: 'snapshotWritten', zxid: z(5), durable }], loads(0, 7), {
+        ...PLAN,
+        release: '3.4.13',
+      })(OTHER_STATE);
+    expect([false, true].map(defects)).toEqual([['ZOOKEEPER-2872'], []]);
+  });
+
   it('blame ZOOKEEPER-2332 only before the first sync of a log', () => {
     const [plan, outcome] = [{ ...PLAN, release: '3.8.0' }, { refusal: 'EOFException' }];
     const shape = 'p/would-refuse-to-start(reason=EOFException)';
     expect(after([], outcome, plan)(shape)).toEqual(['ZOOKEEPER-2332']);
     expect(after([at('logFlushed', 1)], outcome, plan)(shape)).toEqual([]);
   });
+});
+
+it('only a wrong txn can have harmed a trial snapshot', () => {
+  const reaches = (shape: string) =>
+    new Signs(PLAN).reaches({ shape }, [], { shape: 'p/trial-snapshot-differs' });
+  expect(['p/impossible-txn', WRONG_TREE].map(reaches)).toEqual([true, false]);
 });

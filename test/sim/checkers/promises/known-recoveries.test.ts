@@ -14,7 +14,13 @@ const on = (release: string) => ({ ...PLAN, release, real: { reports: [], lagMs:
 /** The txns have the counters from 1 on, and `name` is the counter of the snapshot. */
 const trialOf = (bodies: readonly TxnBody[], name = 0) => ({
   zxid: makeZxid(1, name),
-  txns: bodies.map((body, at) => ({ zxid: makeZxid(1, at + 1), sessionId: sessionId('0x1'), cxid: at, time: 0, body })),
+  txns: bodies.map((body, at) => ({
+    zxid: makeZxid(1, at + 1),
+    sessionId: sessionId('0x1'),
+    cxid: at,
+    time: 0,
+    body,
+  })),
 });
 
 const create = (path: string): TxnBody => createTxn(path, 1);
@@ -22,12 +28,24 @@ const remove = (path: string): TxnBody => ({ type: 'delete', path });
 const close = (path: string): TxnBody => ({ type: 'closeSession', paths: [path] });
 const SET_ACL: TxnBody = { type: 'setACL', path: '/a', acl: [], version: 1 };
 const REFILL = [remove('/a'), create('/a'), create('/a/b')];
+const BRIEF_CHILD = [create('/a/b'), remove('/a/b'), create('/a/c')];
 
+const USAGE = differences.quotaUsage.with({
+  path: '/zookeeper/quota/a/zookeeper_stats',
+  seen: '3',
+  expected: '2',
+});
 const LOST_ACL = differences.aclLost.with({ path: '/a' });
 const unlisted = (path: string) => differences.childUnlisted.with({ path });
 const wrong = (field: string) => differences.znodeField.with({ path: '/a', field, seen: 1, expected: 2 });
 
-type Case = readonly [what: string, release: string, issue: string | undefined, TxnBody[], Difference | string];
+type Case = readonly [
+  what: string,
+  release: string,
+  issue: string | undefined,
+  TxnBody[],
+  Difference | string,
+];
 
 it.each<Case>([
   ['a lost ACL after a setACL', '3.9.4', 'ZOOKEEPER-4689', [SET_ACL], LOST_ACL],
@@ -45,6 +63,11 @@ it.each<Case>([
   ['an old pzxid after a close elsewhere', '3.5.10', undefined, [close('/c/b')], wrong('pzxid')],
   ['an old pzxid after a delete', '3.4.14', 'ZOOKEEPER-3125', [remove('/a/b')], wrong('pzxid')],
   ['an old pzxid after a delete', '3.5.10', undefined, [remove('/a/b')], wrong('pzxid')],
+  ['an old cversion after a brief child', '3.5.10', 'ZOOKEEPER-3249', BRIEF_CHILD, wrong('cversion')],
+  ['an old cversion after a brief child', '3.6.0', undefined, BRIEF_CHILD, wrong('cversion')],
+  ['an old cversion after two creates', '3.5.10', undefined, ['/a/b', '/a/c'].map(create), wrong('cversion')],
+  ['a wrong usage with a refilled parent', '3.8.0', 'ZABSIM-48', REFILL, USAGE],
+  ['a wrong usage after a brief child', '3.8.0', undefined, BRIEF_CHILD, USAGE],
 ])('the known defect behind %s on %s is %s', (_, release, issue, bodies, flaw) => {
   expect(defectOfTrial(on(release), trialOf(bodies), flaw)).toBe(issue);
   expect(defectOfTrial({ ...PLAN, release }, trialOf(bodies), flaw)).toBeUndefined();
