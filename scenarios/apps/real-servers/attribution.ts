@@ -12,6 +12,7 @@ import { factsOf } from '../../history/catalogue/facts.ts';
 import { canBreak } from '../../history/possible-causes.ts';
 import { knownDefectsOf, responsibleFor, withOnlyDefects } from '../../history/responsible-defects.ts';
 import { OTHER_SEEDS } from '../../explain/replay/other-seeds.ts';
+import { isOfTrialSnapshot } from './sign-scopes.ts';
 import type { Signs } from './signs.ts';
 import { brokenInOrder, isOfInspection, scenarioThatBreaks } from './suspects.ts';
 
@@ -134,7 +135,8 @@ export function besideSimulator(run: RealRun, budget = SEEDS): readonly BrokenPr
       .flatMap(([failure, defects]) => (run.signs.reaches(failure, defects, broken) ? defects : []))
       .filter((defect) => canFollow(defect, broken));
     if (earlier.length > 0) return [...new Set(earlier)];
-    return areAllKnown ? simulatedDefects(run, broken, budget) : [];
+    // The checker knows the signs of trial snapshots, and a like shape in the model would be a coincidence.
+    return areAllKnown && !isOfTrialSnapshot(broken) ? simulatedDefects(run, broken, budget) : [];
   };
   return brokenInOrder(run.result).map((broken) => {
     const defects = defectsOf(broken);

@@ -9,6 +9,7 @@ import { type Sign, UNSETTLED, WRONG_TREE } from './sign-scopes.ts';
 import type { TracedServer } from './traced-server.ts';
 
 const HOLE = /cached out of order/;
+const DEFECT_OF_STRAY = { acked: 'ZABSIM-10', serving: 'ZOOKEEPER-4712' };
 
 export const changesOf = (txns: readonly Txn[]): readonly TxnBody[] =>
   txns.flatMap(({ body }): readonly TxnBody[] => (body.type === 'multi' ? body.txns : [body]));
@@ -57,7 +58,7 @@ export function* signsOfRecovery(
     yield ['ZABSIM-30', WRONG_TREE, 'untilSnap'];
   if (replaying.some(({ zxid }) => server.buffered.has(zxid))) yield ['ZABSIM-42', WRONG_TREE, 'untilSnap'];
   for (const phase of server.strays.phasesIn(replaying))
-    yield [phase === 'acked' ? 'ZABSIM-10' : 'ZOOKEEPER-4712', WRONG_TREE, 'untilSnap'];
+    yield [DEFECT_OF_STRAY[phase], WRONG_TREE, 'untilSnap'];
   if (refillsParent(recovered, server, replaying)) yield ['ZABSIM-13', WRONG_TREE, 'untilSnap'];
   for (const file of server.files.staleEpochs)
     yield ['ZOOKEEPER-4311', new RegExp(`/epoch-fell.*${file}AtStart|/would-have-other-epoch.*${file}`)];
@@ -83,6 +84,9 @@ export function* signsOfTriedStart({ crash, outcome }: DiskInspection, server: T
     yield ['ZABSIM-7', ofTriedStart(WRONG_TREE)];
   if (crash !== 'none' && snapshotZxid < server.installed && !server.files.wasLastSnapSynced)
     yield ['ZOOKEEPER-2872', ofTriedStart(/other-state|lose-txns/)];
+  // FileTxnLog.append empties a synced file if it begins a new one with the same txn.
+  for (const phase of server.strays.phasesOfResent(lastZxid))
+    yield [DEFECT_OF_STRAY[phase], /\/would-lose-txns/];
 }
 
 const ofTriedStart = ({ source }: RegExp): RegExp => new RegExp(`^(?=.*/would-).*(${source})`);

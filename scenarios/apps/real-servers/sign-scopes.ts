@@ -20,6 +20,8 @@ export type Sign = readonly [issue: string, shape: RegExp, end?: End, holder?: H
 
 export type Failure = Pick<PromiseResult, 'shape' | 'atMs' | 'concerns'>;
 
+export const isOfTrialSnapshot = ({ shape = '' }: Failure): boolean => shape.includes('/trial-snapshot-');
+
 /** A server that is stuck can keep all others from serving, so a sign with these shapes holds whoever is accused. */
 export const UNSETTLED = /\/(no-write|no-leader|not-serving)/;
 /** The shapes of the failures by which a server with a wrong tree is first noticed. */

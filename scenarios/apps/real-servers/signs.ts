@@ -26,7 +26,14 @@ import {
   signsOfTruncation,
 } from './disk-signs.ts';
 import { SettingSigns } from './setting-signs.ts';
-import { appliedAgain, type Failure, type Sign, SignScopes, UNSETTLED } from './sign-scopes.ts';
+import {
+  appliedAgain,
+  type Failure,
+  isOfTrialSnapshot,
+  type Sign,
+  SignScopes,
+  UNSETTLED,
+} from './sign-scopes.ts';
 import { TracedRequests } from './traced-requests.ts';
 import { TracedServer } from './traced-server.ts';
 
@@ -167,8 +174,7 @@ export class Signs implements InspectionSink {
   /** Whether the damage that these defects have done in the earlier failure can have reached the later one. */
   reaches(earlier: Failure, defects: readonly string[], later: Failure): boolean {
     // A trial snapshot has the data of no server, so only a wrong txn can harm it.
-    if (later.shape?.includes('/trial-snapshot-'))
-      return /\/(impossible|wrong)-txn/.test(earlier.shape ?? '');
+    if (isOfTrialSnapshot(later)) return /\/(impossible|wrong)-txn/.test(earlier.shape ?? '');
     const origins = this.#scopes.serversOf(earlier, defects);
     const accused = [...(later.concerns?.parties ?? []), ...this.#scopes.serversOf(later, [])];
     if (OF_ENSEMBLE.test(earlier.shape ?? '') || origins.length === 0 || accused.length === 0) return true;

@@ -29,6 +29,13 @@ export class StrayTxns {
     return txn?.cameAgain === false ? txn.phase : undefined;
   }
 
+  /** The phases of those after this zxid that a later leader has sent again. */
+  phasesOfResent(after: Zxid): readonly EndedPhase[] {
+    return [...this.#txns].flatMap(([zxid, { phase, cameAgain }]) =>
+      cameAgain && zxid > after ? [phase] : [],
+    );
+  }
+
   /** The phases of those that are replayed twice, or although no later leader has sent them. */
   phasesIn(replayed: readonly Txn[]): readonly EndedPhase[] {
     return [...this.#txns].flatMap(([zxid, { phase, cameAgain }]) =>

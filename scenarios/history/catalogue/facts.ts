@@ -41,6 +41,9 @@ const NEW_CLIENT = 'After SESSIONMOVED, close the client, and go on with a new o
 const EARLY_ACK =
   'A learner acknowledges NEWLEADER before it has synced the txns of its DIFF. That explains a leader that is established without a quorum of disks.';
 
+const RESENT_STRAY =
+  'The learner gets such a txn again, which may replace its log file. That explains an inspection that misses the txn.';
+
 const FACTS: Readonly<Record<string, Facts>> = {
   'ZABSIM-1': {
     signs: [
@@ -89,6 +92,7 @@ const FACTS: Readonly<Record<string, Facts>> = {
     signs: [
       'A learner has lost its leader before UPTODATE, and votes without the txns that it has logged. That explains what the elected leader lacks, or truncates.',
       'It replays such a txn twice, or although no later leader has sent it. That explains a wrong tree.',
+      RESENT_STRAY,
     ],
     sameHarmAs: ['ZOOKEEPER-3911'],
   },
@@ -380,6 +384,7 @@ const FACTS: Readonly<Record<string, Facts>> = {
     signs: [
       'A learner has ended a role with a txn that its tree lacks, and replays it twice, or although no later leader has sent it. That explains a wrong tree.',
       'It has logged such a txn behind later ones, and votes without the end of its log. That explains what the elected leader lacks, or truncates.',
+      RESENT_STRAY,
     ],
     workaround: NEW_DATA,
   },

@@ -120,7 +120,7 @@ function meetsStaleAcl(plan: RunPlan, changes: readonly Change[]): boolean {
   return hasBehaviour(plan, 'replayedCreateLosesItsNode') ? recreatedIn(changes).length > 0 : has('create');
 }
 
-/** The replay has deleted a parent whose later child is in the snapshot, and DataTree.createNode does not attach that. */
+/** The replay has deleted a parent whose later child is in the snapshot, so that child has no parent. */
 function isOfRefilledParent(flaw: Difference, changes: readonly Change[]): boolean {
   const refilled = recreatedIn(changes).filter((parent) =>
     changes.some(({ kind, path }) => kind === 'create' && parentOf(path) === parent),

@@ -72,7 +72,7 @@ describe('inspections of a patched build', () => {
     { every: 100ms, from: 2500ms, times: 6, create: '/a/{n}' }`;
 
   it.each([
-    ['crash-recovery/would-restore-other-state(state=quota-usage)', 'snapCount: 10', UNDER_QUOTA],
+    ['crash-recovery/would-restore-other-state(state=quota-usage)', 'snapCount: 4', UNDER_QUOTA],
     ['crash-recovery/trial-snapshot-differs(state=quota-usage)', 'snapCount: 1000', UNDER_QUOTA],
     [
       'servers-equal/serves-other-state(state=session-entry(extra))',

@@ -707,6 +707,14 @@ describe('the signs of a start that was only tried', () => {
     expect([false, true].map(defects)).toEqual([['ZOOKEEPER-2872'], []]);
   });
 
+  it('blame ZOOKEEPER-4712 only for the loss of a txn that is logged again', () => {
+    const defects = (...events: TraceEvent[]) =>
+      after([SERVING, proposed(1), NEW_ROLE, ...events], loads(0, 0), { ...PLAN, release: '3.8.0' })(
+        'p/would-lose-txns',
+      );
+    expect([defects(proposed(1)), defects()]).toEqual([['ZOOKEEPER-4712'], []]);
+  });
+
   it('blame ZOOKEEPER-2332 only before the first sync of a log', () => {
     const [plan, outcome] = [{ ...PLAN, release: '3.8.0' }, { refusal: 'EOFException' }];
     const shape = 'p/would-refuse-to-start(reason=EOFException)';
