@@ -41,6 +41,9 @@ const NEW_CLIENT = 'After SESSIONMOVED, close the client, and go on with a new o
 const EARLY_ACK =
   'A learner acknowledges NEWLEADER before it has synced the txns of its DIFF. That explains a leader that is established without a quorum of disks.';
 
+const RESENT_STRAY =
+  'The learner gets such a txn again, which may replace its log file. That explains an inspection that misses the txn.';
+
 const FACTS: Readonly<Record<string, Facts>> = {
   'ZABSIM-1': {
     signs: [
@@ -73,6 +76,7 @@ const FACTS: Readonly<Record<string, Facts>> = {
   'ZABSIM-7': {
     signs: [
       'After a TRUNC, a server loads an earlier snapshot during which it had applied later txns. That explains a wrong tree.',
+      'An inspection loads a snapshot during which the server had applied txns that the log lacks. That explains the tree that it finds.',
     ],
     workaround: NEW_DATA,
   },
@@ -88,6 +92,7 @@ const FACTS: Readonly<Record<string, Facts>> = {
     signs: [
       'A learner has lost its leader before UPTODATE, and votes without the txns that it has logged. That explains what the elected leader lacks, or truncates.',
       'It replays such a txn twice, or although no later leader has sent it. That explains a wrong tree.',
+      RESENT_STRAY,
     ],
     sameHarmAs: ['ZOOKEEPER-3911'],
   },
@@ -309,6 +314,7 @@ const FACTS: Readonly<Record<string, Facts>> = {
   'ZOOKEEPER-2872': {
     signs: [
       'The history of a server ends in a SNAP that it has not synced. That explains a leader that counts on it, and is established without a quorum of disks.',
+      'An inspection tries a loss of power, which takes such a SNAP. That explains the data that it misses.',
     ],
   },
   'ZOOKEEPER-2886': { reach: 'answers', workaround: NEW_CLIENT },
@@ -378,6 +384,7 @@ const FACTS: Readonly<Record<string, Facts>> = {
     signs: [
       'A learner has ended a role with a txn that its tree lacks, and replays it twice, or although no later leader has sent it. That explains a wrong tree.',
       'It has logged such a txn behind later ones, and votes without the end of its log. That explains what the elected leader lacks, or truncates.',
+      RESENT_STRAY,
     ],
     workaround: NEW_DATA,
   },
