@@ -1,6 +1,6 @@
 /**
- * `seeds [NAME…] [--real]`: renews tuned seeds after a change of the generator. It keeps each seed that still shows what
- * its row demands. Without names, it takes all rows, but those for real servers only with `--real`.
+ * `seeds [NAME…] [--real]`: renews tuned seeds after a change of the generator. It keeps each seed that still
+ * shows what its row demands. Without names, it takes all rows, but those for real servers only with `--real`.
  */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
