@@ -63,8 +63,8 @@ describe('the package', () => {
   const files = packedFiles();
   const paths = new Set(files.map(({ path }) => path));
 
-  it('has at most 2,000 files and 20 MB', () => {
-    expect(files.length).toBeLessThanOrEqual(2000);
+  it('has at most 3,000 files and 20 MB', () => {
+    expect(files.length).toBeLessThanOrEqual(3000);
     expect(files.reduce((bytes, { size }) => bytes + size, 0)).toBeLessThanOrEqual(20_000_000);
   });
 

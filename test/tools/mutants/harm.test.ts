@@ -25,7 +25,7 @@ it('each held-out mutant misses an expectation of its scenario, which passes wit
   const results = mutants.map(({ name }, at) => ({
     name,
     without: run(name, NO_MUTANT).outcome,
-    isHarmful: run(name, at).expectations.some(({ met }) => met === false),
+    isHarmful: run(name, at).expectations.some(({ outcome }) => outcome === 'failed'),
   }));
 
   expect(results).toEqual(mutants.map(({ name }) => ({ name, without: 'held', isHarmful: true })));

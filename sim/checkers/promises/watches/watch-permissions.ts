@@ -35,8 +35,8 @@ export class WatchPermissions {
   }
 
   /**
-   * The same for every txn from `due` to `shown`. Since 3.9.6, DataTree.setWatches checks the ACL that the node has
-   * when the client returns, which may be at any of them.
+   * The same for every txn from `due` to `shown`. A client may have returned at any of them, and a server owes it
+   * no event of a node that it may not read by then.
    */
   staysGranted(client: Party, path: string, due: Zxid, shown: Zxid): boolean {
     const { log } = this.#context;
