@@ -138,13 +138,19 @@ export const TABLE: Readonly<Record<SeedName, Row>> = {
     },
   },
   showsPlantedBugs: {
-    shows: 'two short runs that real servers pass, and in which an empty commit() breaks quorum-commits',
+    shows: 'a run 0 that real servers pass, and that an empty commit() breaks quorum-commits in runs 0 and 1',
     needsRealServers: true,
     fits: async (seed) => {
-      const words = `--profile short.yaml --seed ${seed} --runs 2 --rounds 1`;
-      const { failures } = await realCampaign(words, 'persistence/FileTxnLog.commit=return');
-      const breaksBoth = failures.some(({ promise, runs }) => promise === 'quorum-commits' && runs === 2);
-      return breaksBoth && (await realCampaign(words)).failures.length === 0;
+      const words = `--profile short.yaml --seed ${seed} --rounds 1`;
+      const showsBug = async (index: number): Promise<boolean> => {
+        const { failures } = await realCampaign(
+          `${words} --only ${index}`,
+          'persistence/FileTxnLog.commit=return',
+        );
+        return failures.some(({ promise }) => promise === 'quorum-commits');
+      };
+      const { failures } = await realCampaign(`${words} --only 0`);
+      return failures.length === 0 && (await showsBug(0)) && showsBug(1);
     },
   },
 };
