@@ -26,6 +26,8 @@ interface Entry {
   readonly issue: string;
   readonly hash: string;
   readonly release: string;
+  /** The test of ZooKeeper that passes on the release, and fails without the fix. */
+  readonly test?: string;
   /** These files stay as the release has them. */
   readonly keeps?: readonly string[];
 }
