@@ -24,7 +24,7 @@ import { findingsLines, SCREEN_LINES } from './findings/findings-text.ts';
 import { findingWords } from './harm-text.ts';
 import { causeLines } from './history/broken-by-text.ts';
 import { behaviourLines, behaviourWarnings } from './java-reports/behaviour-text.ts';
-import { differencesLines, uncaughtLines } from './java-reports/differences-text.ts';
+import { differencesLines, inspectionLines, uncaughtLines } from './java-reports/differences-text.ts';
 import { standingAnswerLines, standingTables, withoutKnown } from './java-reports/standing-text.ts';
 import { suspectsText } from './java-reports/words.ts';
 import { usable } from './layout.ts';
@@ -50,7 +50,11 @@ export function fuzzText(report: CampaignReport, given: TextStyle): string {
     regressionNotes(report).flatMap((note) => noteLines(note, style)),
     real === undefined
       ? []
-      : [...(report.around ? [] : differencesLines(real, report, style)), ...uncaughtLines(real, style)],
+      : [
+          ...(report.around ? [] : differencesLines(real, report, style)),
+          ...inspectionLines(real, style),
+          ...uncaughtLines(real, style),
+        ],
     builds === undefined ? [] : wrap(`${UNKNOWN} ${builds}`, width).map(palette.warning),
     verbose || campaignFailures(report).length === 0 ? testedLines(report, style) : [],
     verbose ? coverageLines(report, style) : [],

@@ -68,6 +68,14 @@ function realTimeTexts(
   ];
 }
 
+export const inspectionLines = ({ partlyInspected }: RealReport, { columns }: TextStyle): string[] =>
+  partlyInspected === undefined
+    ? []
+    : wrap(
+        `Not judged in ${counted(partlyInspected, 'run')}: inspections that met a known defect of this release.`,
+        columns,
+      );
+
 export function uncaughtLines(
   { uncaught = [] }: RealReport,
   { columns, verbose = false }: TextStyle,

@@ -12,9 +12,10 @@ import { factsOf } from '../../history/catalogue/facts.ts';
 import { canBreak } from '../../history/possible-causes.ts';
 import { knownDefectsOf, responsibleFor, withOnlyDefects } from '../../history/responsible-defects.ts';
 import { OTHER_SEEDS } from '../../explain/replay/other-seeds.ts';
+import { isOfInspection } from './comparison.ts';
 import { isOfTrialSnapshot } from './sign-scopes.ts';
 import type { Signs } from './signs.ts';
-import { brokenInOrder, isOfInspection, scenarioThatBreaks } from './suspects.ts';
+import { brokenInOrder, scenarioThatBreaks } from './suspects.ts';
 
 /** Each of these matches one reason, in the words of real servers and in those of the simulator. */
 const REASONS = [

@@ -8,7 +8,7 @@ import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { stateOfPromise, type RunResult } from '../../../sim/trace/result.ts';
 import { compareAnswers } from './calm-answers.ts';
 import type { Milestone, Observation } from './observation.ts';
-import { isOfInspection } from './suspects.ts';
+import { wasOnlyTried } from '../../../sim/checkers/promises/crash-recovery.rules.ts';
 import type { FACT_KINDS } from './summary.ts';
 
 export type FactKind = (typeof FACT_KINDS)[number];
@@ -207,3 +207,6 @@ function strandOf(milestone: Milestone): string {
 /** The differences that another comparison has too. */
 export const alsoIn = (again: Comparison, differences: readonly Difference[]): readonly Difference[] =>
   differences.filter((one) => again.differences.some((other) => isSameSubject(one, other)));
+
+export const isOfInspection = ({ rule }: { readonly rule?: string | undefined }): boolean =>
+  wasOnlyTried(rule) || rule === 'serves-other-state';

@@ -110,6 +110,8 @@ export interface RealTotals extends Reach {
   readonly uncontrolled?: readonly UncontrolledCall[];
   /** Why the servers of some run were not inspected. */
   readonly notInspected?: string | undefined;
+  /** In how many runs a tried recovery was not judged, because it had the sign of a known defect. */
+  readonly partlyInspected?: number | undefined;
 }
 
 export type Reported = Omit<RealSettings, 'releases' | 'rounds'>;
@@ -179,6 +181,7 @@ const TOTALS = {
   uncaught: optional(listOf(objectWith({ frame: isText, state: isText, index: isCount, runs: isCount }))),
   uncontrolled: optional(listOf(objectWith({ call: isText, place: isText }))),
   notInspected: optional(isText),
+  partlyInspected: optional(isCount),
 };
 
 export const areRealTotals = objectWith(TOTALS);
@@ -204,6 +207,7 @@ export function summarize(real: Reported, all: readonly RealTotals[]): RealRepor
     uncaught: joinUncaught(all.flatMap(({ uncaught = [] }) => uncaught)),
     uncontrolled: distinctCalls(all.flatMap(({ uncontrolled = [] }) => uncontrolled)),
     notInspected: all.flatMap(({ notInspected }) => notInspected ?? []).sort()[0],
+    partlyInspected: sum(all, ({ partlyInspected = 0 }) => partlyInspected) || undefined,
     ...(baseline && {
       baseline,
       changes: real.changes,
@@ -232,8 +236,16 @@ export const totalsOf = (result: RunResult, index: number): RealTotals => ({
   differences: [],
   uncontrolled: result.uncontrolled ?? [],
   uncaught: uncaughtIn(result, index),
-  notInspected: result.promises.find(({ name }) => name === 'servers-equal')?.notTested,
+  ...gapsOfInspections(result),
 });
+
+/** A build that cannot be inspected leaves both promises untested. A known defect does so only to `crash-recovery`. */
+function gapsOfInspections({ promises }: RunResult): Pick<RealTotals, 'notInspected' | 'partlyInspected'> {
+  const whyUntested = (promise: string) => promises.find(({ name }) => name === promise)?.notTested;
+  const notInspected = whyUntested('servers-equal');
+  if (notInspected !== undefined) return { notInspected };
+  return whyUntested('crash-recovery') === undefined ? {} : { partlyInspected: 1 };
+}
 
 export function uncaughtIn({ java = [] }: RunResult, index: number): readonly Uncaught[] {
   const threads = java.flatMap(({ kind, threads: ended }) => (kind === 'uncaught' ? ended : []));

@@ -1,6 +1,5 @@
 import { isOfOtherLines } from '../../../sim/catalogues/refusals.ts';
 import { setImmediate } from 'node:timers/promises';
-import { wasOnlyTried } from '../../../sim/checkers/promises/crash-recovery.rules.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { isBroken, type PromiseResult, type RunResult } from '../../../sim/trace/result.ts';
 import { defectNames } from '../../format/library.ts';
@@ -11,9 +10,6 @@ import { observe } from './observation.ts';
 /** The earliest is first. The others are often its consequences. */
 export const brokenInOrder = ({ promises, virtualMs }: RunResult): readonly PromiseResult[] =>
   promises.filter(isBroken).toSorted((a, b) => (a.atMs ?? virtualMs) - (b.atMs ?? virtualMs));
-
-export const isOfInspection = ({ rule }: { readonly rule?: string | undefined }): boolean =>
-  wasOnlyTried(rule) || rule === 'serves-other-state';
 
 /** The scenario of this defect, if it has one that breaks the promise. */
 export function scenarioThatBreaks(issue: string, promise: string): RunPlan | undefined {

@@ -298,6 +298,13 @@ describe('the reply', () => {
     expect(submit({ ...request, malformed: true })).toMatchObject({ err: ErrorCode.MARSHALLINGERROR });
   });
 
+  it.each([
+    { op: 'sync', path: '', malformed: true },
+    { op: 'getEphemerals', prefixPath: '', malformed: true },
+  ] as const)('to a $op that cannot be decoded is MARSHALLINGERROR', (body) => {
+    expect(submit(body)).toMatchObject({ err: ErrorCode.MARSHALLINGERROR });
+  });
+
   it('to a check outside of a multi is UNIMPLEMENTED', () => {
     expect(submit({ op: 'check', path: '/p', version: 0 })).toMatchObject({ err: ErrorCode.UNIMPLEMENTED });
   });

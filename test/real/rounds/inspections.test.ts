@@ -39,6 +39,7 @@ describe('inspections of a release', () => {
     const result = runSimulation(host.attach(plan, { answers }), '1', { sinks: [sink] });
     expect(kinds).toEqual(new Set(['memory', 'disk', 'snapshot']));
     expect(shapesIn(result)).toEqual([]);
+    expect(totalsOf(result, 0).partlyInspected).toBeUndefined();
     expect(uninspected(host, plan).fingerprint).toBe(result.fingerprint);
     const recorded = { ...plan, real: { reports: [], lagMs: 0, lockstep: { round: 1, answers } } };
     expect(runSimulation(recorded, '1').promises).toEqual(result.promises);
@@ -48,8 +49,9 @@ describe('inspections of a release', () => {
   it('name the known defect that they meet, and give its promise no ✔', () => {
     const does = `{ at: 2s, create: /a }, { every: 50ms, from: 2100ms, times: 5, create: '/a/{n}' },
       { at: 3s, setAcl: /a, acl: ['world:anyone:cdrwa', 'ip:10.0.0.1:r'] }`;
-    const { outcomes } = runSimulation(host.attach(scenario('servers: 1', does)), '1');
-    expect(outcomes.find(({ name }) => name === 'crash-recovery')).toMatchObject({
+    const result = runSimulation(host.attach(scenario('servers: 1', does)), '1');
+    expect(totalsOf(result, 0).partlyInspected).toBe(1);
+    expect(result.outcomes.find(({ name }) => name === 'crash-recovery')).toMatchObject({
       outcome: 'notTested',
       why: expect.stringContaining('ZOOKEEPER-4689') as string,
     });

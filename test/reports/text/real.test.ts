@@ -282,6 +282,15 @@ describe('the report of a campaign in real time', () => {
     `);
   });
 
+  it.each([
+    [{ partlyInspected: 2 }, 'Not judged in 2 runs: inspections that met a known defect of this release.'],
+    [{ notInspected: 'the build lacks a method' }, 'the build lacks a method'],
+  ])('names what its inspections have left out: %j', (gap, text) => {
+    expect(fuzzText(reportOf({ real: { ...real, differences: [], ...gap }, runs: 9 }), STYLE)).toContain(
+      text,
+    );
+  });
+
   it('lists the differences that chance may explain with --verbose', () => {
     expect(fuzzText(report, { ...STYLE, verbose: true })).toContain(
       'run 1: time without writes: 5.0 s on real servers, but 0.9 s to 1.2 s in the simulator',

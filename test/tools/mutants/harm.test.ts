@@ -22,11 +22,11 @@ it('each held-out mutant misses an expectation of its scenario, which passes wit
     return simulate(join(folder, 'harm', `${name}.yaml`), { seed: 1 });
   };
 
+  // The results have no names, so that a failure does not give the mutants away.
   const results = mutants.map(({ name }, at) => ({
-    name,
     without: run(name, NO_MUTANT).outcome,
-    isHarmful: run(name, at).expectations.some(({ outcome }) => outcome === 'failed'),
+    isHarmful: run(name, at).expectations.some(({ met }) => !met),
   }));
 
-  expect(results).toEqual(mutants.map(({ name }) => ({ name, without: 'held', isHarmful: true })));
+  expect(results).toEqual(mutants.map(() => ({ without: 'held', isHarmful: true })));
 });
