@@ -28,10 +28,11 @@ it('the model answers as real servers do at a sample of the stops', async () => 
 
 it('a campaign begins with the answer that a patch changes, and its command shows that answer', async () => {
   const place = { folder: newFolder(), javaHome: JAVA_25 };
-  const builds = `--zookeeper ${planted('ZKDatabase.removeWatch=fail')} --baseline ${DEBIANS_JAR}`;
+  // No promise says which reconfigs a leader must accept, so only the comparison shows this patch.
+  const builds = `--zookeeper ${planted('quorum/Leader.isQuorumSynced=fail')} --baseline ${DEBIANS_JAR}`;
   const { status, stdout } = await zabsimIn(place, `fuzz --real --runs 1 --seed 1 --jobs 1 ${builds}`);
   expect(stdout.replaceAll(/\s+/g, ' ')).toMatch(
-    /^The patch behaves differently.* They reached [1-9].*`removeWatches: .*MARSHALLINGERROR with the patch, but OK without it/,
+    /^The patch behaves differently.* They reached [1-9].*`reconfig: .*MARSHALLINGERROR with the patch, but OK without it/,
   );
   expect(status).toBe(0);
   const [, command = ''] = /^npx zabsim (run .*)/m.exec(stdout) ?? [];
