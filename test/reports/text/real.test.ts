@@ -286,9 +286,8 @@ describe('the report of a campaign in real time', () => {
     [{ partlyInspected: 2 }, 'Not judged in 2 runs: inspections that met a known defect of this release.'],
     [{ notInspected: 'the build lacks a method' }, 'the build lacks a method'],
   ])('names what its inspections have left out: %j', (gap, text) => {
-    expect(fuzzText(reportOf({ real: { ...real, differences: [], ...gap }, runs: 9 }), STYLE)).toContain(
-      text,
-    );
+    const withGap: RealReport = { ...real, differences: [], ...gap };
+    expect(fuzzText(reportOf({ real: withGap, runs: 9 }), STYLE)).toContain(text);
   });
 
   it('lists the differences that chance may explain with --verbose', () => {

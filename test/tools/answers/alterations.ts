@@ -45,7 +45,7 @@ const brings = (delivery: TraceEvent | undefined, event: Result['event']): boole
   (event.type === 'watchEvent' || (delivery.packet.type === 'reply' && delivery.packet.xid === event.xid));
 
 /** For example `getData NONODE`, or `NodeDeleted`. */
-export const subjectOf = ({ event, request }: Result): string =>
+const subjectOf = ({ event, request }: Result): string =>
   event.type === 'watchEvent' ? event.eventType : `${request?.op} ${errorName(event.err)}`;
 
 export const kindOf = (one: Alteration): string =>
