@@ -139,6 +139,18 @@ const OF_STEP_RULES: Readonly<Record<string, Consequence>> = {
     text: 'A client could not create an ephemeral znode, although the settings allow it.',
   },
   'too-many-watches-fired': { text: 'A watcher got an event that was not meant for it.' },
+  'closed-without-cause': NEEDLESS_LOSS,
+  'throttled-without-cause': { text: 'A server let requests wait although it had room for them.' },
+  'too-many-connections': { text: 'A server let one host have more connections than its limit allows.' },
+  'local-session-kept': { text: 'A local session outlived its timeout.' },
+  'reconfig-refused': { text: 'A leader refused a change of the members that it could have made.' },
+  'reconfig-without-quorum': {
+    text: 'A leader proposed members of which too few were connected, so writes may stop.',
+    interrupts: true,
+  },
+  'server-out-of-turn': CLIENT_TIMING,
+  'connected-late': CLIENT_TIMING,
+  'stayed-read-only': CLIENT_TIMING,
   'pinged-late': CLIENT_TIMING,
   'closing-client-reconnected': CLIENT_TIMING,
 };

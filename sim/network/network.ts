@@ -168,6 +168,7 @@ export class Network {
     const target = this.#ports.ownerOf(address);
     const dialling = new Socket(++this.#connections, machine, channel, address, 'connecting');
     this.#join(dialling, connection, target);
+    this.#transport.recordDialled(dialling);
     dialling.isToOldAddress = typeof ip === 'number' && ip !== target.boots;
     if (ip === 'unresolved') this.#transport.failAfter(dialling, FAILED_LOOKUP, 'unresolved');
     else if (dialling.isToOldAddress) this.#transport.failAfter(dialling, fromMs(timeoutMs), 'oldAddress');

@@ -10,7 +10,15 @@ import type { Party } from './party.ts';
  * `delivered` has.
  */
 export type DetailEvent =
-  | { readonly type: 'opened'; readonly peer: Party; readonly connection: number; readonly channel: Channel }
+  | { readonly type: 'dialled'; readonly address: string }
+  /** `address` is that of the peer. */
+  | {
+      readonly type: 'opened';
+      readonly peer: Party;
+      readonly address: string;
+      readonly connection: number;
+      readonly channel: Channel;
+    }
   | { readonly type: 'dialFailed'; readonly channel: Channel }
   | { readonly type: 'sent'; readonly connection: number; readonly packet: Packet }
   /** Some bytes of a large packet have arrived, but not the last ones. */

@@ -2,10 +2,13 @@ import type { ClientPacket, MultiOp, RequestBody, ServerPacket } from '../../../
 import { ErrorCode } from '../../../protocol/errors.ts';
 import { NO_SESSION, type SessionId } from '../../../protocol/ids.ts';
 import type { Packet } from '../../../protocol/packets.ts';
+import type { Micros } from '../../kernel/time.ts';
 import type { Party } from '../../trace/party.ts';
 import * as rules from './sessions-and-ephemerals.rules.ts';
 import { isEphemeral } from '../state/model/argument-rules.ts';
-import type { LeadershipProofs, PendingSync } from './leadership-proofs.ts';
+import { ConnectionLife, ConnectionLives } from './connection-lives.ts';
+import type { LeaderRole } from './leader-role.ts';
+import type { PendingSync } from './leadership-proofs.ts';
 import type { End } from './process.ts';
 import type { Server } from './roles.ts';
 
@@ -22,7 +25,8 @@ function createsEphemeral(body: RequestBody | MultiOp): boolean {
 /** Judges which sessions a server accepts, upgrades and throttles (NIOServerCnxn, processConnectRequest). */
 export class ClientPort {
   readonly server: Server;
-  readonly proofs: () => LeadershipProofs | undefined;
+  readonly leading: () => LeaderRole | undefined;
+  readonly lives: ConnectionLives;
   readonly localSessions = new Set<SessionId>();
   /** The open connections that have sent a connect request. */
   readonly connections = new Set<ClientConnection>();
@@ -34,14 +38,21 @@ export class ClientPort {
   outstanding = 0;
   /** How many it may have, at most. */
   limit = Infinity;
+  /** It has at most so many. The trace does not tell when it finishes those of a closed connection. */
+  unanswered = 0;
+  /** How many it must take, at least. */
+  #leastLimit = 0;
+  /** The local sessions without a connection, and when each must expire. */
+  readonly #deserted = new Map<SessionId, { readonly since: Micros; readonly limit: Micros }>();
 
-  constructor(server: Server, proofs: () => LeadershipProofs | undefined) {
+  constructor(server: Server, leading: () => LeaderRole | undefined) {
     this.server = server;
-    this.proofs = proofs;
+    this.leading = leading;
+    this.lives = new ConnectionLives(server);
   }
 
-  open(client: Party): End {
-    return new ClientConnection(this, client);
+  open(client: Party, host: string): End {
+    return new ClientConnection(this, client, host);
   }
 
   /** QuorumZooKeeperServer.getGlobalOutstandingLimit: the voters share the limit. */
@@ -50,14 +61,20 @@ export class ClientPort {
     const voters = members?.isObserver(party) === false ? members.committed.voters.length : 0;
     const isShared = voters > 2 && !config.reconfigEnabled;
     this.limit = Math.floor(config.globalOutstandingLimit / (isShared ? voters - 1 : 1));
+    this.#leastLimit = members === undefined || config.reconfigEnabled ? 0 : this.limit;
+    this.unanswered = 0;
+    this.lives.isServing = true;
   }
 
   onReadOnly(): void {
     this.readOnly = new Set();
     this.limit = Infinity;
+    this.lives.isServing = true;
   }
 
   onStopped(): void {
+    for (const session of this.#deserted.keys()) this.#checkDeserted(session);
+    this.lives.isServing = false;
     this.readOnly = undefined;
     this.localSessions.clear();
   }
@@ -79,7 +96,47 @@ export class ClientPort {
     this.newest?.setSession(session);
   }
 
+  /** The session has ended or moved, or a client asks for it. The server may close the connections that it has had. */
+  onSessionLeft(session: SessionId): void {
+    this.#checkDeserted(session);
+    for (const connection of this.connections)
+      if (connection.session === session) connection.life.onSessionLeft();
+  }
+
+  /** ExpiryQueue rounds the time of an expiry up to a whole tick. */
+  onDeserted(session: SessionId, timeout: Micros): void {
+    const { now, tick } = this.server;
+    if (this.localSessions.has(session) && ![...this.connections].some((one) => one.session === session))
+      this.#deserted.set(session, { since: now, limit: timeout + tick });
+  }
+
+  #checkDeserted(sessionId: SessionId): void {
+    const { server } = this;
+    const deserted = this.#deserted.get(sessionId);
+    this.#deserted.delete(sessionId);
+    if (deserted === undefined || !this.localSessions.has(sessionId)) return;
+    const { since, limit } = deserted;
+    server.expect(PROMISE, !server.isOverdue(since, limit), () =>
+      rules.localSessionKept.with({
+        server: server.party,
+        sessionId,
+        silence: server.runningSince(since),
+        limit,
+      }),
+    );
+  }
+
+  /** ZooKeeperServer.shouldThrottle. The request that the server has just read does not count yet. */
+  #checkOverloaded(sessionId: SessionId): void {
+    const { server } = this;
+    const [outstanding, limit] = [this.unanswered - 1, this.#leastLimit];
+    server.expect(PROMISE, outstanding > limit, () =>
+      rules.throttledWithoutCause.with({ server: server.party, sessionId, outstanding, limit }),
+    );
+  }
+
   onThrottled(session: SessionId, isThrottled: boolean): void {
+    if (isThrottled) this.#checkOverloaded(session);
     for (const connection of this.connections)
       if (connection.session === session) connection.onThrottled(isThrottled);
   }
@@ -92,6 +149,7 @@ export class ClientPort {
 
 class ClientConnection implements End {
   readonly client: Party;
+  readonly life: ConnectionLife;
   session: SessionId = NO_SESSION;
   readonly #port: ClientPort;
   readonly #server: Server;
@@ -106,7 +164,8 @@ class ClientConnection implements End {
   #upgradeXid: number | undefined;
   #sync: { readonly xid: number; readonly pending: PendingSync } | undefined;
 
-  constructor(port: ClientPort, client: Party) {
+  constructor(port: ClientPort, client: Party, host: string) {
+    this.life = new ConnectionLife(port.lives, client, host);
     this.#port = port;
     this.#server = port.server;
     this.client = client;
@@ -117,13 +176,16 @@ class ClientConnection implements End {
   }
 
   onRead(packet: Packet): void {
+    this.life.onRead(packet, packet.type === 'request' && (this.#isThrottled || !this.#isAccepted));
+    this.#port.unanswered++;
     if (packet.type === 'request') this.#onRequest(packet);
     else if (packet.type === 'connectRequest') this.#onConnectRequest(packet.sessionId);
   }
 
   #onConnectRequest(session: SessionId): void {
     this.#isResumed = session !== NO_SESSION;
-    if (this.#isResumed) this.setSession(session);
+    if (this.#isResumed) this.#port.onSessionLeft(session);
+    this.setSession(session);
     this.#port.connections.add(this);
     this.#port.newest = this;
   }
@@ -137,9 +199,10 @@ class ClientConnection implements End {
     const port = this.#port;
     const { xid, body } = request;
     if (body.op === 'sync' && this.#sync === undefined) {
-      const pending = port.proofs()?.onSync();
+      const pending = port.leading()?.proofs.onSync();
       this.#sync = pending && { xid, pending };
     }
+    port.leading()?.reconfigs.onRequest(this.session, xid, body);
     if (port.localSessions.has(this.session) && createsEphemeral(body)) this.#upgradeXid ??= xid;
     if (this.#overload !== undefined) this.#checkNotThrottled(this.#overload);
     if (this.#isAccepted && !this.#isThrottled && xid > 0) {
@@ -167,6 +230,8 @@ class ClientConnection implements End {
   }
 
   onSent(packet: Packet): void {
+    this.life.onSent(packet);
+    if (packet.type !== 'watcherEvent') this.#port.unanswered--;
     if (packet.type === 'reply') this.#onReply(packet);
     else if (packet.type === 'connectResponse' && packet.timeOut > 0) this.#onAccepted();
   }
@@ -178,7 +243,7 @@ class ClientConnection implements End {
     }
     if (xid === this.#upgradeXid) this.#checkUpgraded(err);
     if (xid !== this.#sync?.xid) return;
-    if (err === ErrorCode.OK) this.#port.proofs()?.onAnswered(this.#sync.pending);
+    if (err === ErrorCode.OK) this.#port.leading()?.proofs.onAnswered(this.#sync.pending);
     this.#sync = undefined;
   }
 
@@ -214,8 +279,10 @@ class ClientConnection implements End {
         );
   }
 
-  onClosed(): void {
+  onClosed(isOwn: boolean): void {
+    this.life.onClosed(isOwn);
     this.forgetRequests();
     this.#port.connections.delete(this);
+    if (this.#isAccepted) this.#port.onDeserted(this.session, this.life.timeout);
   }
 }

@@ -4,12 +4,14 @@ import { Reason } from '../../../protocol/reasons.ts';
 import { frameLength } from '../../../protocol/wire/frame-length.ts';
 import { fromMs, type Micros } from '../../kernel/time.ts';
 import type { ClientPlan } from '../../plan/client-plan.ts';
+import { allFaults } from '../../plan/plan.ts';
 import { releaseOfClient } from '../../plan/plan-release.ts';
 import type { EventOf } from '../../trace/trace-events.ts';
 import * as rules from './sessions-and-ephemerals.rules.ts';
 import { ApplicationWatches } from './client-watches.ts';
 import { TOLERANCE } from '../limits/process-clocks.ts';
 import { type End, Process, type ProcessInit } from './process.ts';
+import { ServerChoice } from './server-choice.ts';
 
 const PROMISE = 'sessions-and-ephemerals';
 /** ClientCnxn.SendThread.run: a client that is woken after a second without sending pings a second earlier. */
@@ -28,11 +30,16 @@ export class ClientProcess extends Process {
   /** The last reply that it has read. */
   reply: Extract<Packet, { type: 'reply' }> | undefined;
   readonly watches = new ApplicationWatches(this);
+  /** Undefined if its list of servers may change, or has a server twice. */
+  choice: ServerChoice | undefined;
   readonly #plan: ClientPlan;
 
   constructor(init: ProcessInit, plan: ClientPlan) {
     super(init);
     this.#plan = plan;
+    const { size } = new Set(plan.servers);
+    const mayChange = allFaults(this.context.plan).some(({ fault }) => fault.kind === 'updateServerList');
+    if (size === plan.servers.length && !mayChange) this.choice = new ServerChoice(this, size);
   }
 
   open(): End {
@@ -44,7 +51,9 @@ export class ClientProcess extends Process {
 
   onState({ state, reason }: EventOf<'keeperState'>): void {
     if (reason === Reason.REPLY_TOO_LONG) this.#onReplyRefused();
-    if (isSessionOver(state)) this.closedAt = undefined;
+    if (!isSessionOver(state)) return;
+    this.closedAt = undefined;
+    this.choice &&= new ServerChoice(this, this.#plan.servers.length);
   }
 
   /** ClientCnxnSocket.readLength accepts a reply that has exactly the greatest length. */
@@ -65,11 +74,16 @@ class Connection implements End {
   readonly #client: ClientProcess;
   /** A third of the session timeout. Undefined until a server has accepted the session. */
   #interval: Micros | undefined;
+  /** The client only asks whether this is a read-write server. */
+  #isQuestion = false;
+  /** That of the handle which has opened this connection. */
+  readonly #choice: ServerChoice | undefined;
   #sent: Micros = 0;
   #pingDue: Micros = Infinity;
 
   constructor(client: ClientProcess) {
     this.#client = client;
+    this.#choice = client.choice;
   }
 
   onRead(packet: Packet): void {
@@ -77,7 +91,9 @@ class Connection implements End {
     const { now } = client;
     this.#checkPinged(now);
     if (packet.type === 'reply') client.reply = packet;
+    else if (packet.type === 'isroAnswer' && packet.answer === 'rw') this.#choice?.onReadWriteServer();
     else if (packet.type === 'connectResponse' && packet.timeOut > 0) {
+      this.#choice?.onAccepted(packet.readOnly === true);
       this.#interval = fromMs(packet.timeOut) / 3;
       this.#pingDue = Math.max(now, this.#sent + this.#interval);
     }
@@ -96,10 +112,13 @@ class Connection implements End {
       this.#pingDue = now + this.#interval;
     }
     this.#sent = now;
+    this.#isQuestion ||= packet.type === 'isro';
+    this.#choice?.checkSearch();
   }
 
   onClosed(): void {
     this.#checkPinged(this.#client.now);
+    if (!this.#isQuestion) this.#choice?.onDisconnected();
   }
 
   #checkPinged(now: Micros): void {

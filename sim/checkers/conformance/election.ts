@@ -1,5 +1,6 @@
 import type { Notification, ServerState } from '../../../protocol/packets.ts';
 import { LOST_DATA } from '../../../protocol/zxid.ts';
+import { fromMs, type Micros } from '../../kernel/time.ts';
 import { type Party, partySid } from '../../trace/party.ts';
 import type { EventOf } from '../../trace/trace-events.ts';
 import * as rules from './one-leader-per-epoch.rules.ts';
@@ -7,6 +8,8 @@ import type { Members } from './members.ts';
 import type { Server } from './roles.ts';
 
 const PROMISE = 'one-leader-per-epoch';
+/** FastLeaderElection.finalizeWait. */
+const FINALIZE_WAIT = fromMs(200);
 
 /** A notification that has reached the server, also from itself. */
 interface Heard extends rules.Vote {
@@ -29,6 +32,7 @@ export class Election {
   #state: ServerState = 'LOOKING';
   /** What its notifications have to say. Undefined between two elections if that is not known. */
   #vote: rules.Vote | undefined;
+  #voteChanged: Micros = 0;
   #heard: Heard[] = [];
   #membersAtStart: Members | undefined;
   /** The voters to which it has not sent its vote yet. */
@@ -89,6 +93,7 @@ export class Election {
     if (before === undefined) this.#checkVoteCoversDisk(vote);
     else this.#checkCause(vote, before);
     this.ownVote ??= vote;
+    this.#voteChanged = this.#server.now;
     this.#vote = vote;
     this.#untold = this.#server.members?.voters.flat() ?? [];
   }
@@ -215,6 +220,7 @@ export class Election {
       return isSteady ? members.isQuorum(supporters) : members.isCommittedQuorum(supporters);
     });
     if (!hasQuorum) this.#failQuorum(vote, supporters, members, false);
+    else this.#server.checkWaited('vote', this.#voteChanged, FINALIZE_WAIT, 'a quorum has agreed');
   }
 
   /** A quorum names the leader, in this round or as members of its ensemble. */

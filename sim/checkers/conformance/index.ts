@@ -1,3 +1,5 @@
+import type { SessionId } from '../../../protocol/ids.ts';
+import { getOrAdd } from '../../kernel/get-or-add.ts';
 import type { Micros } from '../../kernel/time.ts';
 import type { DetailEvent, DetailOf, DetailSink } from '../../trace/detail-events.ts';
 import { clientIndex, isClient, isServer, type Party, serverParty } from '../../trace/party.ts';
@@ -60,7 +62,10 @@ export class Steps extends TraceReader implements DetailSink {
       case 'lost':
         this.#endOf(party, detail.connection)?.onClosed(detail.type === 'closed');
         return void this.#processOf(party)?.ends.delete(detail.connection);
+      case 'dialled':
+        return this.#clientOf(party)?.choice?.onDialled(detail.address);
       case 'dialFailed':
+        this.#clients.get(party)?.choice?.onDialFailed();
         return detail.channel === 'quorum' ? this.#servers.get(party)?.learning?.onDialFailed() : undefined;
       case 'roleEnded':
         return this.#servers.get(party)?.onRoleEnded(detail.reason);
@@ -96,16 +101,17 @@ export class Steps extends TraceReader implements DetailSink {
     this.#clients.delete(party);
   }
 
-  #onOpened(party: Party, { channel, peer, connection }: DetailOf<'opened'>): void {
-    const plan =
-      isClient(party) && !this.#clients.has(party)
-        ? this.#context.plan.clients[clientIndex(party)]
-        : undefined;
-    if (plan !== undefined && isJavaClient(plan))
-      this.#clients.set(party, new ClientProcess(this.#init(party), plan));
-    const process = this.#processOf(party);
-    const end = process?.open(channel, peer);
-    if (end !== undefined) process?.ends.set(connection, end);
+  #onOpened(party: Party, opened: DetailOf<'opened'>): void {
+    const process = this.#servers.get(party) ?? this.#clientOf(party);
+    const end = process?.open(opened);
+    if (end !== undefined) process?.ends.set(opened.connection, end);
+  }
+
+  /** A Java client is judged from its first attempt to connect. */
+  #clientOf(party: Party): ClientProcess | undefined {
+    const plan = isClient(party) ? this.#context.plan.clients[clientIndex(party)] : undefined;
+    if (plan === undefined || !isJavaClient(plan)) return undefined;
+    return getOrAdd(this.#clients, party, () => new ClientProcess(this.#init(party), plan));
   }
 
   #init(party: Party): ProcessInit {
@@ -128,7 +134,7 @@ export class Steps extends TraceReader implements DetailSink {
         const election = this.#servers.get(party)?.election;
         if (election !== undefined) election.hasInstalledSnapshot = true;
       },
-      roundStarted: (party) => this.#servers.get(party)?.election.onRoundStarted(),
+      roundStarted: (party) => this.#servers.get(party)?.onRoundStarted(),
       voteChanged: (party, vote) => this.#servers.get(party)?.election.onVoteChanged(vote),
       elected: (party, event) => this.#servers.get(party)?.onElected(event),
       state: (party, { to }) => this.#servers.get(party)?.onState(to),
@@ -167,6 +173,10 @@ export class Steps extends TraceReader implements DetailSink {
       proposed: (party, { txn }) => {
         const leader = this.#leader(party);
         if (leader !== undefined) leader.lastProposed = txn.zxid;
+        leader?.reconfigs.onProposed(txn);
+      },
+      zabState: (party, { to }) => {
+        if (to === 'SYNCHRONIZATION') this.#servers.get(party)?.learning?.onEpochAccepted();
       },
       newLeaderAcked: (party) => this.#servers.get(party)?.learning?.onNewLeaderAcked(),
       writeFailed: (party, { write }) => this.#servers.get(party)?.role?.onWriteFailed(write),
@@ -181,13 +191,22 @@ export class Steps extends TraceReader implements DetailSink {
   // ---------------------------------------------------------------------------------------- sessions
 
   #ofSessions(): EventHandlers {
+    const onLeft = (party: Party, { sessionId }: { readonly sessionId: SessionId }): void =>
+      this.#servers.get(party)?.clientPort.onSessionLeft(sessionId);
     return {
-      servingReadOnly: (party) => this.#servers.get(party)?.clientPort.onReadOnly(),
+      servingReadOnly: (party) => this.#servers.get(party)?.onReadOnly(),
+      stoppedServing: (party) => this.#servers.get(party)?.clientPort.onStopped(),
+      sessionRefused: onLeft,
+      sessionMovedRefused: onLeft,
+      applied: (party, { txn }) => {
+        if (txn.body.type === 'closeSession') onLeft(party, txn);
+      },
       sessionStep: (party, { sessionId, step }) => {
         const port = this.#servers.get(party)?.clientPort;
         if (step === 'created' || step === 'createdLocally')
           port?.onCreated(sessionId, step === 'createdLocally');
         else if (step === 'requestDropped') port?.onRequestDropped(sessionId);
+        else if (step === 'closed') port?.onSessionLeft(sessionId);
         if (step === 'upgraded' || step === 'expiring' || step === 'closed')
           port?.localSessions.delete(sessionId);
       },

@@ -8,6 +8,7 @@ import { LeadershipProofs } from './leadership-proofs.ts';
 import { LearnerLink, type LinkOwner } from './learner-link.ts';
 import { TOLERANCE } from '../limits/process-clocks.ts';
 import type { End } from './process.ts';
+import { type Followers, Reconfigs } from './reconfigs.ts';
 import type { History, Role, Server } from './roles.ts';
 
 /** Judges when a leader steps down, and when it must (Leader.lead). */
@@ -15,6 +16,7 @@ export class LeaderRole implements Role, LinkOwner {
   readonly server: Server;
   readonly discovery: Discovery;
   readonly proofs: LeadershipProofs;
+  readonly reconfigs: Reconfigs;
   established: Micros | undefined;
   isOver = false;
   /** What the leader has said about the learner that it dropped last. */
@@ -33,6 +35,7 @@ export class LeaderRole implements Role, LinkOwner {
     this.server = server;
     this.discovery = new Discovery(server, history);
     this.proofs = new LeadershipProofs(server);
+    this.reconfigs = new Reconfigs(server, () => this.#followers);
     this.#phaseBegan = this.#written = server.now;
   }
 
@@ -159,6 +162,16 @@ export class LeaderRole implements Role, LinkOwner {
     if (this.established === undefined) return plan.dns !== undefined;
     const counter = lastProposed === undefined ? plan.ensemble.initialCounter : counterOf(lastProposed);
     return counter >= MAX_COUNTER - 1 || server.mayLoseThread;
+  }
+
+  get #followers(): Followers {
+    const { party, now } = this.server;
+    const links = [...this.#links].filter(({ isFollower }) => isFollower);
+    const joining = links.filter(({ spoke }) => spoke === undefined).map(({ learner }) => learner);
+    return {
+      connected: [party, ...links.map(({ learner }) => learner)],
+      serving: this.#synced(this.established ?? now).filter((one) => !joining.includes(one)),
+    };
   }
 
   /** The leader and the followers that certainly count. A tick is two halves of whole milliseconds. */

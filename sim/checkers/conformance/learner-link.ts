@@ -7,6 +7,7 @@ import type { Discovery } from './discovery.ts';
 import type { LeadershipProofs, PendingSync } from './leadership-proofs.ts';
 import { TOLERANCE } from '../limits/process-clocks.ts';
 import type { End } from './process.ts';
+import type { Reconfigs } from './reconfigs.ts';
 import type { Server } from './roles.ts';
 
 /** What a link needs of its leader. */
@@ -14,6 +15,7 @@ export interface LinkOwner {
   readonly server: Server;
   readonly discovery: Discovery;
   readonly proofs: LeadershipProofs;
+  readonly reconfigs: Reconfigs;
   /** When the leader was established. */
   readonly established: Micros | undefined;
   readonly isOver: boolean;
@@ -73,6 +75,8 @@ export class LearnerLink implements End {
     else if (packet.type === 'PING') this.#leader.proofs.onAnswer(this.learner, this.#pings.shift());
     else if (packet.type === 'REQUEST' && packet.body.op === 'sync')
       this.#syncs.push(this.#leader.proofs.onSync());
+    else if (packet.type === 'REQUEST')
+      this.#leader.reconfigs.onRequest(packet.sessionId, packet.cxid, packet.body);
   }
 
   onPartRead(): void {

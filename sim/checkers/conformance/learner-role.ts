@@ -48,6 +48,7 @@ export class LearnerRole implements Role, End {
   /** A learner that had already accepted the leader's epoch reports −1 as its own (Learner.registerWithLeader). */
   #knewLeaderEpoch = false;
   #logFailure: LogFailure | undefined;
+  #hasLostConnection = false;
 
   constructor(server: Server, leader: Party, history: History | undefined) {
     this.#server = server;
@@ -69,6 +70,12 @@ export class LearnerRole implements Role, End {
 
   onClockChanged(): void {
     this.#beganAt = undefined;
+  }
+
+  /** The learner has accepted the epoch, and reads its socket again. */
+  onEpochAccepted(): void {
+    this.#mayWaitForDisk = false;
+    this.#waitingSince = this.#server.now;
   }
 
   onNewLeaderAcked(): void {
@@ -115,8 +122,7 @@ export class LearnerRole implements Role, End {
     this.#checkReportedEpoch('acceptedEpoch', this.#leaderEpoch, acceptedEpoch);
     this.#checkReportedEpoch('currentEpoch', packet.currentEpoch, this.#knewLeaderEpoch ? -1 : currentEpoch);
     this.#checkReportedHistory(packet.zxid);
-    this.#mayWaitForDisk = false;
-    this.#waitingSince = this.#server.now;
+    this.onEpochAccepted();
   }
 
   #checkReportedEpoch(field: 'acceptedEpoch' | 'currentEpoch', sent: number, due: number): void {
@@ -171,13 +177,16 @@ export class LearnerRole implements Role, End {
   }
 
   onClosed(isOwn: boolean): void {
-    this.#mayEndEarly ||= !isOwn;
+    if (isOwn) return;
+    this.onPartRead();
+    this.#mayEndEarly = this.#hasLostConnection = true;
   }
 
   /** Fails if the learner waits longer than its limit. */
   checkDeadlines(): void {
     if (this.#mayWaitForDisk) return;
     const server = this.#server;
+    if (this.#hasLostConnection) return server.checkInTime('lostLeader', this.#waitingSince, 0, this.leader);
     // The timeout of a single attempt is the kernel's, which does not follow a wrong clock of the process.
     // Learner.LeaderConnector gives an attempt the time that is left, in whole milliseconds.
     const isConnecting = this.#wait === 'connection';

@@ -6,6 +6,8 @@ import { roundedMs, setText, type Words } from '../words.ts';
 
 /** What a server waits for, and the name of its limit. */
 const WAITS = {
+  vote: ['a better vote', 'finalizeWait'],
+  election: ['a leader', 'the time until read-only mode'],
   quorum: ['a quorum of learners', 'its limit'],
   joiningLearner: ['a packet of the synchronizing', 'initLimit'],
   learner: ['a packet of', 'syncLimit'],
@@ -13,6 +15,7 @@ const WAITS = {
   connection: ['a connection to', 'the limit for connecting'],
   synchronization: ['the synchronization by', 'initLimit'],
   leader: ['a packet of its leader,', 'syncLimit'],
+  lostLeader: ['a packet on its closed connection to', 'the time to notice that'],
 } as const;
 
 export type Wait = keyof typeof WAITS;

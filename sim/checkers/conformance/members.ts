@@ -10,10 +10,10 @@ import { type EventHandlers, TraceReader } from '../trace-reader.ts';
 /** The committed and the proposed members that a server knows. A change makes a new object. */
 export class Members {
   readonly version: Zxid;
+  readonly files: ConfigurationFiles;
   readonly committed: Electorate;
   /** The committed ones first. */
   readonly #electorates: readonly Electorate[];
-  readonly #files: ConfigurationFiles;
   readonly #quorums: Quorums;
 
   constructor(files: ConfigurationFiles, quorums: Quorums) {
@@ -21,7 +21,7 @@ export class Members {
     this.committed = electorateOf(files.current);
     this.#electorates =
       files.next === undefined ? [this.committed] : [this.committed, electorateOf(files.next)];
-    this.#files = files;
+    this.files = files;
     this.#quorums = quorums;
   }
 
@@ -34,7 +34,7 @@ export class Members {
   }
 
   isObserver(server: Party): boolean {
-    return this.#files.current.servers.some(
+    return this.files.current.servers.some(
       ({ sid, learnerType }) => sid === server && learnerType === 'OBSERVER',
     );
   }

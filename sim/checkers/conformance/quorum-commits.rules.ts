@@ -1,3 +1,4 @@
+import { errorName } from '../../../protocol/errors.ts';
 import type { Sid } from '../../../protocol/ids.ts';
 import type { Micros } from '../../kernel/time.ts';
 import type { Party } from '../../trace/party.ts';
@@ -10,4 +11,21 @@ export const syncWithoutProof = rule<{ server: Party; askedAt: Micros; confirmed
     `${who(server)} got a sync ${when(askedAt)}, and answered it ${when()}`,
     `but only ${setText(confirmed)} had confirmed since then that it still leads, which is no quorum`,
   ],
+);
+
+export const reconfigWithoutQuorum = rule<{ server: Party; connected: readonly Sid[] }>(
+  'reconfig-without-quorum',
+  ({ server, connected }, { who, when }) => [
+    `${who(server)} accepted a reconfig ${when()}`,
+    `but only ${setText(connected)} got its proposals, which is no quorum of the new members`,
+  ],
+);
+
+export const reconfigRefused = rule<{ server: Party; err: number; but: string }>(
+  'reconfig-refused',
+  ({ server, err, but }, { who, when }) => [
+    `${who(server)} refused a reconfig with ${errorName(err)} ${when()}`,
+    `but ${but}`,
+  ],
+  ({ err }) => ({ err: errorName(err) }),
 );

@@ -1,6 +1,7 @@
-import type { Channel } from '../../../protocol/host.ts';
+import { hostIn } from '../../../protocol/config.ts';
 import type { ServerState } from '../../../protocol/packets.ts';
 import { fromMs, type Micros } from '../../kernel/time.ts';
+import type { DetailOf } from '../../trace/detail-events.ts';
 import { type Party, serverParty } from '../../trace/party.ts';
 import type { EventOf } from '../../trace/trace-events.ts';
 import { gaveUpEarly, gaveUpLate, type Wait } from './liveness.rules.ts';
@@ -15,6 +16,9 @@ import { TOLERANCE } from '../limits/process-clocks.ts';
 import { type End, Process, type ProcessInit } from './process.ts';
 import type { Role, Server } from './roles.ts';
 
+/** QuorumPeer.run: read-only mode begins after a tick without a leader, but no sooner than this. */
+const READ_ONLY_DELAY = fromMs(2000);
+
 /** The process of a server. It passes each step to the part that judges it. */
 export class ServerProcess extends Process implements Server {
   readonly tick: Micros;
@@ -27,6 +31,8 @@ export class ServerProcess extends Process implements Server {
   role: Role | undefined;
   readonly #electionPort: ElectionPort = new ElectionPort(this, this.election);
   readonly #known: KnownMembers;
+  /** Set while it waits to begin read-only mode. */
+  #lookingSince: Micros | undefined;
 
   constructor(init: ProcessInit, known: KnownMembers) {
     super(init);
@@ -35,7 +41,7 @@ export class ServerProcess extends Process implements Server {
     this.initLimit = initLimit * this.tick;
     this.syncLimit = syncLimit * this.tick;
     this.#known = known;
-    this.clientPort = new ClientPort(this, () => this.leading?.proofs);
+    this.clientPort = new ClientPort(this, () => this.leading);
   }
 
   get members(): Members | undefined {
@@ -50,15 +56,39 @@ export class ServerProcess extends Process implements Server {
     return this.role instanceof LearnerRole ? this.role : undefined;
   }
 
-  open(channel: Channel, peer: Party): End | undefined {
-    if (channel === 'client') return this.clientPort.open(peer);
+  open({ channel, peer, address }: DetailOf<'opened'>): End | undefined {
+    if (channel === 'client') return this.clientPort.open(peer, hostIn(address));
     return channel === 'election' ? this.#electionPort.open(peer) : this.role?.open(peer);
+  }
+
+  onRoundStarted(): void {
+    this.election.onRoundStarted();
+    if (this.config.readOnlyModeEnabled && this.clientPort.readOnly === undefined)
+      this.#lookingSince ??= this.now;
+  }
+
+  onReadOnly(): void {
+    if (this.#lookingSince !== undefined)
+      this.checkWaited('election', this.#lookingSince, this.#readOnlyDelay, 'it serves read-only clients');
+    this.#endWaitForReadOnly();
+    this.clientPort.onReadOnly();
+  }
+
+  get #readOnlyDelay(): Micros {
+    return Math.max(READ_ONLY_DELAY, this.tick);
+  }
+
+  #endWaitForReadOnly(): void {
+    if (this.#lookingSince !== undefined)
+      this.checkInTime('election', this.#lookingSince, this.#readOnlyDelay);
+    this.#lookingSince = undefined;
   }
 
   onElected(event: EventOf<'elected'>): void {
     const leader = serverParty(event.leader);
     const history = event.path === 'reconfig' ? undefined : this.election.ownVote;
     this.election.onElected(event);
+    this.#endWaitForReadOnly();
     this.clientPort.onStopped();
     this.role =
       leader === this.party ? new LeaderRole(this, history) : new LearnerRole(this, leader, history);
@@ -84,6 +114,8 @@ export class ServerProcess extends Process implements Server {
   /** The process or the run has ended. */
   finish(): void {
     this.role?.checkDeadlines();
+    this.#endWaitForReadOnly();
+    this.clientPort.onStopped();
   }
 
   checkWaited(wait: Wait, since: Micros, limit: Micros, reason: string, other?: Party): void {

@@ -70,3 +70,61 @@ export const closingClientReconnected = rule<{ client: Party; closedAt: Micros }
     `but it had sent its closeSession ${when(closedAt)}`,
   ],
 );
+
+export const throttledWithoutCause = rule<OfSession & { outstanding: number; limit: number }>(
+  'throttled-without-cause',
+  ({ server, sessionId, outstanding, limit }, { who, when, session }) => [
+    `${who(server)} stopped reading the requests of ${session(sessionId)} ${when()}`,
+    `but it had at most ${outstanding} others without a reply, and its share of globalOutstandingLimit is ${limit}`,
+  ],
+);
+
+export const tooManyConnections = rule<OfConnection & { limit: number }>(
+  'too-many-connections',
+  ({ server, client, limit }, { who, when }) => [
+    `${who(server)} read from a new connection of ${who(client)} ${when()}`,
+    `but that host had reached maxClientCnxns, which is ${limit}`,
+  ],
+);
+
+export const closedWithoutCause = rule<OfConnection & { idle: Micros }>(
+  'closed-without-cause',
+  ({ server, client, idle }, { who, when }) => [
+    `${who(server)} closed a connection of ${who(client)} ${when()}`,
+    `but it was serving, had refused nothing, and had used that connection ${roundedMs(idle)} before`,
+  ],
+);
+
+export const localSessionKept = rule<OfSession & { silence: Micros; limit: Micros }>(
+  'local-session-kept',
+  ({ server, sessionId, silence, limit }, { who, when }) => [
+    `${who(server)} still had the local session ${sessionId} ${when()}`,
+    `but its client had been away for ${roundedMs(silence)}, and its timeout and a tick are ${roundedMs(limit)}`,
+  ],
+);
+
+export const serverOutOfTurn = rule<{ client: Party; address: string; found: string | undefined }>(
+  'server-out-of-turn',
+  ({ client, address, found }, { who, when }) => [
+    `${who(client)} tried ${address} ${when()}`,
+    found === undefined
+      ? 'but it had not tried all other servers since its last attempt there'
+      : `but it had just found the read-write server ${found}`,
+  ],
+);
+
+export const connectedLate = rule<OfSilence>(
+  'connected-late',
+  ({ client, silence, limit }, { who, when }) => [
+    `${who(client)} had tried no server for ${roundedMs(silence)} ${when()}`,
+    `but its pause takes at most ${roundedMs(limit)}`,
+  ],
+);
+
+export const stayedReadOnly = rule<{ client: Party; hasFound: boolean }>(
+  'stayed-read-only',
+  ({ client, hasFound }, { who, when }) => [
+    `${who(client)} still had a read-only server ${when()}`,
+    hasFound ? 'but it had found a read-write server' : 'but it had stopped looking for a read-write server',
+  ],
+);

@@ -72,5 +72,5 @@ export const lateAnswer = whileHealthy<{ client: Party; waited: Micros; allowedM
 export const containerKept = whileHealthy<{ path: string; since: Micros }>(
   'container-kept',
   ({ path, since }, { when }) =>
-    `the container ${path} was unused ${when(since)}, and no check had deleted it ${when()}`,
+    `the container or TTL znode ${path} was unused ${when(since)}, and no check had deleted it ${when()}`,
 );

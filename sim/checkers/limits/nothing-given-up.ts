@@ -48,7 +48,7 @@ interface Connection {
 /**
  * Promise: while nothing fails, no leader steps down, no learner is dropped, no client is refused or disconnected, and
  * answers come within the time that the scenario states. If it states none, a client waits only while network, disks or
- * threads owe some work. The leader deletes unused containers in time.
+ * threads owe some work. The leader deletes unused containers and expired znodes in time.
  * Source: the meaning of syncLimit and of the session timeout in ZooKeeper's guides. Only a run that calls itself
  * `healthy` has this promise, because a slow network or too much load is a reason to give up.
  * Reads: the roles of servers, the connections and answers of clients, faults, and the work that is owed.
@@ -60,7 +60,7 @@ interface Connection {
  * Not looked at: anything after a timeout under too much work, a delay as long as a timeout, a reconfiguration, or a
  * fault other than a delay, a crash or a dropped client; how long servers take to come back after a crash; servers that
  * have served for less than `answersWithin`, or only since work last came to a rest; clients with code of their own;
- * znodes with a TTL; the containers of a server that has no learners.
+ * a TTL that ends after the last txn; the containers of a server that has no learners.
  * Planted defects: 'idle leader steps down', 'busy follower dropped', 'moved session refused', 'ping not answered',
  * 'commit waits for the next one'. They are in the test of this file.
  */
@@ -72,10 +72,14 @@ export class NothingGivenUp extends PromiseChecker {
       if (event.kind === 'disconnect') for (const party of event.struck) this.#exempt(party);
     },
     faultEnded: (_party, event) => this.#health.onFaultEnded(event),
-    established: (party, { epoch }) => this.#health.onEstablished(party, epoch),
+    established: (party, { epoch }) => {
+      this.#health.onEstablished(party, epoch);
+      this.#containers.wallMs = -Infinity;
+    },
     epochWritten: (_party, { epoch }) => this.#health.onEpochWritten(epoch),
     proposed: (_party, event) => {
       this.#health.onProposed(event);
+      this.#containers.wallMs = event.txn.time;
       this.#acks.onProposed(event.txn.zxid, this.now);
     },
     serving: (party, { lastZxid }) => void this.#trees.set(party, lastZxid),

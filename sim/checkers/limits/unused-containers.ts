@@ -1,20 +1,28 @@
 import { CONTAINER_EPHEMERAL_OWNER } from '../../../protocol/database/ephemeral-type.ts';
-import { NO_TXNS, type Zxid } from '../../../protocol/zxid.ts';
 import { fromMs, type Micros } from '../../kernel/time.ts';
 import type { CheckerContext } from '../state/context.ts';
+import { ttlMsOf } from '../state/model/argument-rules.ts';
 import type { NodeState } from '../state/model/node-history.ts';
 
 const MINUTE_MS = 60_000;
 
-const isUnused = ({ ephemeralOwner, cversion, numChildren }: NodeState): boolean =>
-  ephemeralOwner === CONTAINER_EPHEMERAL_OWNER && cversion > 0 && numChildren === 0;
+/** `wallMs`: a time that the leader's clock has reached. */
+function isUnused({ ephemeralOwner, cversion, numChildren, mtime }: NodeState, wallMs: number): boolean {
+  if (numChildren > 0) return false;
+  if (ephemeralOwner === CONTAINER_EPHEMERAL_OWNER) return cversion > 0;
+  return wallMs - mtime > (ttlMsOf(ephemeralOwner) ?? Infinity);
+}
 
-/** Knows which containers the leader should have deleted by now (ContainerManager.checkContainers). */
+const lastUseOf = (node: NodeState | undefined): number => Math.max(node?.pzxid ?? 0, node?.mzxid ?? 0);
+
+/** Knows which containers and znodes with a TTL the leader should have deleted (ContainerManager.checkContainers). */
 export class UnusedContainers {
+  /** The time in the last txn of the present leader. */
+  wallMs = -Infinity;
   readonly #context: CheckerContext;
   readonly #answersWithin: Micros;
-  /** The containers that were unused at the last look, each with the txn that had deleted their last child. */
-  #unused = new Map<string, Zxid>();
+  /** The znodes that were unused at the last look, each with the zxid of its last use. */
+  #unused = new Map<string, number>();
   #lookedAt: Micros = 0;
   #nextLook: Micros = 0;
 
@@ -31,8 +39,8 @@ export class UnusedContainers {
     const { now, log, model, plan } = this.#context;
     if (doneBefore < this.#nextLook || log.isForked) return undefined;
     const [before, since] = [this.#unused, this.#lookedAt];
-    const paths = model.tree.pathsAt(log.last, isUnused);
-    this.#unused = new Map(paths.map((path) => [path, model.tree.at(path, log.last)?.pzxid ?? NO_TXNS]));
+    const paths = model.tree.pathsAt(log.last, (node) => isUnused(node, this.wallMs));
+    this.#unused = new Map(paths.map((path) => [path, lastUseOf(model.tree.at(path, log.last))]));
     // The leader rests after each deletion, also after that of a znode with a TTL.
     const { containerCheckIntervalMs, containerMaxPerMinute } = plan.ensemble;
     const restsMs = ([...model.tree.paths].length * MINUTE_MS) / containerMaxPerMinute;

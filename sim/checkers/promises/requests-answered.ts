@@ -38,9 +38,8 @@ import * as rules from './requests-answered.rules.ts';
  * A client that is being closed refuses new operations at once, and so does the C client while it reports a lost
  * connection. The answer to auth overtakes others, and so does UNIMPLEMENTED, after which the server closes the
  * connection (ZooKeeperServer.submitRequestNow).
- * Not looked at: how long an answer takes; a ping without a reply; a connect request without a response; why a server
- * closes a connection; when and in which order a client tries the servers; auth and whoAmI in runs with TLS or SASL
- * for clients; the address in whoAmI with real servers or real clients.
+ * Not looked at: how long an answer takes; a ping without a reply; a connect request without a response; auth and
+ * whoAmI in runs with TLS or SASL for clients; the address in whoAmI with real servers or real clients.
  * Planted defects: 'lost reply', 'operation forgotten', 'unsent operations fail first'.
  */
 export class RequestsAnswered extends PromiseChecker {

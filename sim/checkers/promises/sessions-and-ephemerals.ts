@@ -43,12 +43,13 @@ interface ClosedSession {
  * - A local session cannot move. Another server says that it has expired, even if its upgrade is on its way.
  * - A server with too many requests does not read from a client, so the session may expire although the client sends.
  * Not looked at:
- * - A local session that never expires; why a server closes a connection; a client that gives up its session too late.
+ * - A client that gives up its session too late.
  * - Whether SESSIONEXPIRED was the right reply, with local sessions or with real servers outside lockstep.
- * - Without step rules: throttling; when a client pings.
+ * - Without step rules: throttling; maxClientCnxns; why a server closes a connection; a local session that never
+ *   expires; when a client pings; when and in which order it tries the servers.
  * - How long the end of an expired session waits for threads and disks; a client that is told too early that its local
  *   session has expired.
- * - Whether a server that says that it has too many requests has them; maxClientCnxns; idle connections that stay.
+ * - Whether a server still counts the requests of a closed connection as outstanding; idle connections that stay.
  * - The times of other libraries than the Java client and Curator; how ids and passwords are computed.
  * - Whether a server accepts a closing or closed session after it has left an earlier request for it unanswered.
  * Planted defects: 'expiry a tick early', 'session never expires', 'ephemeral kept', 'password not checked',

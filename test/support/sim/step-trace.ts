@@ -73,8 +73,20 @@ export class StepTrace {
   open(peer: Party, channel: Channel): this {
     this.#connection = this.#peers.size + 1;
     this.#peers.set(this.#connection, peer);
-    this.trace.detail(this.party, { type: 'opened', peer, channel, connection: this.#connection });
+    this.trace.detail(this.party, {
+      type: 'opened',
+      peer,
+      address: `host${peer}:1`,
+      channel,
+      connection: this.#connection,
+    });
     return this;
+  }
+
+  /** A client tries this server, and reaches it. */
+  dial(server: Party): this {
+    this.trace.detail(this.party, { type: 'dialled', address: `zk${server}:2181` });
+    return this.open(server, 'client');
   }
 
   read(packet: Packet, connection = this.#connection): this {

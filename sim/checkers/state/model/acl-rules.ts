@@ -1,7 +1,7 @@
 /**
  * The rules of access control (ZooKeeperServer.checkACL, PrepRequestProcessor.fixupACL, and the providers `digest` and
  * `ip`). The checkers have their own copy, so that a mistake in the protocol shows. They share only the hash of a
- * password and the reading of IP addresses with it.
+ * password, the syntax of IP addresses and the ranges of IPv6 with it.
  */
 import { generateDigest } from '../../../../protocol/auth/digest-authentication-provider.ts';
 import { ipAuthenticationProvider } from '../../../../protocol/auth/ip-authentication-provider.ts';
@@ -33,9 +33,19 @@ function isFor(entry: Acl, identities: readonly Id[]): boolean {
   if (entry.scheme === 'world') return entry.id === 'anyone';
   return identities.some(
     ({ scheme, id }) =>
-      scheme === entry.scheme &&
-      (scheme === 'ip' ? ipAuthenticationProvider.matches(id, entry.id) : id === entry.id),
+      scheme === entry.scheme && (scheme === 'ip' ? isInRange(id, entry.id) : id === entry.id),
   );
+}
+
+const IPV4 = /^\d+(?:\.\d+){3}$/;
+
+/** IPAuthenticationProvider.matches. */
+function isInRange(address: string, range: string): boolean {
+  const [network = '', bits = '32'] = range.split('/');
+  if (!IPV4.test(address) || !IPV4.test(network)) return ipAuthenticationProvider.matches(address, range);
+  const prefixOf = (text: string): number =>
+    Math.floor(text.split('.').reduce((sum, byte) => 256 * sum + Number(byte), 0) / 2 ** (32 - Number(bits)));
+  return prefixOf(address) === prefixOf(network);
 }
 
 /**

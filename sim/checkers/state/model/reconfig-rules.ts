@@ -1,6 +1,6 @@
 /** Judges the txn of a reconfig by its request (the case reconfig in PrepRequestProcessor.pRequest2Txn). */
 import type { ReconfigRequest } from '../../../../protocol/client-packets.ts';
-import type { ServerSpec } from '../../../../protocol/config.ts';
+import { electionAddress, quorumAddress, type ServerSpec } from '../../../../protocol/config.ts';
 import type { TxnBody } from '../../../../protocol/database/txn.ts';
 import { ConfigException, parseServer } from '../../../../protocol/dynamic-configuration.ts';
 import { ErrorCode } from '../../../../protocol/errors.ts';
@@ -36,6 +36,34 @@ export function reconfigDiffers(
   return results.includes(seen)
     ? undefined
     : differences.otherMembers.with({ seen, expected: results.at(-1) ?? '' });
+}
+
+/**
+ * The members after a reconfig whose arguments are certainly valid. Undefined for any other one: it has groups, a line
+ * that is no server with three ports of its own, or fewer than two voters.
+ */
+export function plainResultOf(request: ReconfigRequest, base: Configuration): Configuration | undefined {
+  const lines = request.newMembers ?? request.joiningServers;
+  const added = serversIn(lines);
+  if (added === undefined || added.length < itemsOf(lines).length || base.groups !== undefined)
+    return undefined;
+  // Only a whole list of members may have line breaks instead of commas.
+  if (`${request.joiningServers}${request.leavingServers}`.includes('\n')) return undefined;
+  const servers = [...staying(base, request, added), ...added];
+  const isValid =
+    itemsOf(request.leavingServers).every((id) => /^\d+$/.test(id)) &&
+    added.every((one) => hasOwnPorts(one, [...base.servers, ...added])) &&
+    servers.filter(({ learnerType }) => learnerType === 'PARTICIPANT').length >= 2;
+  return isValid ? { version: base.version, servers } : undefined;
+}
+
+/** QuorumServer.checkAddressDuplicate. Any number of servers may listen for clients on all their addresses. */
+function hasOwnPorts(server: ServerSpec, all: readonly ServerSpec[]): boolean {
+  const addressesOf = (one: ServerSpec) => [quorumAddress(one), electionAddress(one), one.clientAddress];
+  const taken = all.filter(({ sid }) => sid !== server.sid).flatMap(addressesOf);
+  return addressesOf(server).every(
+    (address) => address !== undefined && (address.startsWith('0.0.0.0:') || !taken.includes(address)),
+  );
 }
 
 function staying(

@@ -153,3 +153,8 @@ describe('a new election connection', () => {
     expect(again().read(vote(1)).broken).toEqual(['vote-not-repeated']);
   });
 });
+
+it('a server waits for a better vote before it ends its election', () => {
+  const after = (ms: number): StepTrace => looking().hear(1, vote(2)).wait(ms).elect(2);
+  expect([after(200).broken, after(100).broken]).toEqual([[], ['gave-up-early']]);
+});

@@ -1,9 +1,11 @@
 import { describe, expect, it } from 'vitest';
+import type { TxnBody } from '../../../../protocol/database/txn.ts';
+import { ErrorCode } from '../../../../protocol/errors.ts';
 import { NO_SESSION, sid } from '../../../../protocol/ids.ts';
 import type { Packet } from '../../../../protocol/packets.ts';
 import { makeZxid, NO_TXNS, type Zxid } from '../../../../protocol/zxid.ts';
 import { EPOCH_1, INIT_LIMIT, StepTrace, SYNC_LIMIT, TICK } from '../../../support/sim/step-trace.ts';
-import { setDataTxn } from '../../../support/sim/trace-builder.ts';
+import { errorTxn, setDataTxn } from '../../../support/sim/trace-builder.ts';
 
 const leader = (): StepTrace => new StepTrace().lead();
 const txn = { zxid: makeZxid(1, 1), sessionId: NO_SESSION, cxid: 0, time: 0, body: setDataTxn('/a', 1) };
@@ -194,5 +196,69 @@ describe('a learner', () => {
     const failed = (): StepTrace => serving().emit(LOG_FAILS).wait(100).read(PING);
     expect(failed().endRole().broken).toEqual([]);
     expect(failed().read(PING).broken).toEqual(['role-outlives-log']);
+  });
+});
+
+it('a learner notices a lost connection as soon as it does not wait for its disk', () => {
+  const written = (): StepTrace =>
+    new StepTrace()
+      .lose()
+      .open(3, 'quorum')
+      .read({ type: 'LEADERINFO', zxid: EPOCH_1 })
+      .close('lost')
+      .wait(TICK)
+      .emit({ type: 'zabState', to: 'SYNCHRONIZATION' });
+  expect(written().endRole().broken).toEqual([]);
+  expect(written().wait(TICK).endRole().broken).toEqual(['gave-up-late']);
+});
+
+describe('the leader 2, which only server 1 follows,', () => {
+  const decides = (
+    leavingServers: string,
+    body: TxnBody,
+    joiningServers: string | null = null,
+  ): readonly string[] => {
+    const request = {
+      op: 'reconfig',
+      leavingServers,
+      joiningServers,
+      newMembers: null,
+      curConfigId: -1 as Zxid,
+    } as const;
+    return leader()
+      .read({ type: 'REQUEST', sessionId: NO_SESSION, cxid: 0, body: request, authInfo: [] })
+      .emit({ type: 'proposed', epoch: 1, txn: { ...txn, body } }).broken;
+  };
+
+  it.each([
+    ['1', 'NEWCONFIGNOQUORUM'],
+    ['1,3', 'BADARGUMENTS'],
+    ['x', 'MARSHALLINGERROR'],
+  ] as const)('may refuse to remove %s with %s, but not so to remove 3', (leaving, error) => {
+    expect(decides(leaving, errorTxn(ErrorCode[error]))).toEqual([]);
+    expect(decides('3', errorTxn(ErrorCode[error]))).toEqual(['reconfig-refused']);
+  });
+
+  it.each([
+    ['zk4:2888:3888', []],
+    ['server1:2888:3889;2181', []],
+    ['zk4:2888:3888;2181', ['reconfig-refused']],
+  ])('that calls the new server %s a bad argument breaks %j', (address, broken) => {
+    expect(decides('', errorTxn(ErrorCode.BADARGUMENTS), `server.4=${address}`)).toEqual(broken);
+  });
+
+  it('does not say that a reconfig is in progress if none is', () => {
+    expect(decides('3', errorTxn(ErrorCode.RECONFIGINPROGRESS))).toEqual(['reconfig-refused']);
+  });
+
+  it.each([
+    [3, []],
+    [1, ['reconfig-without-quorum']],
+  ])('that removes %d breaks %j', (leaving, broken) => {
+    const lines = [1, 2, 3].filter((id) => id !== leaving).map((id) => `server.${id}=zk${id}:2888:3888`);
+    const data = new TextEncoder().encode(lines.join('\n'));
+    expect(
+      decides(String(leaving), { type: 'reconfig', path: '/zookeeper/config', data, version: -1 }),
+    ).toEqual(broken);
   });
 });

@@ -9,8 +9,8 @@ import { Reason } from '../../../../protocol/reasons.ts';
 import { frameLength } from '../../../../protocol/wire/frame-length.ts';
 import { NO_TXNS } from '../../../../protocol/zxid.ts';
 import type { TraceEvent } from '../../../../sim/trace/trace-events.ts';
-import { StepTrace } from '../../../support/sim/step-trace.ts';
-import { ALICE, createRequest, EPHEMERAL, setDataRequest } from '../../../support/sim/trace-builder.ts';
+import { StepTrace, TICK } from '../../../support/sim/step-trace.ts';
+import { ALICE, BOB, createRequest, EPHEMERAL, setDataRequest } from '../../../support/sim/trace-builder.ts';
 
 const sessionId = idOf('0x1');
 const TIMEOUT = 9000;
@@ -63,7 +63,9 @@ describe('a server', () => {
     const resume = (steps: StepTrace): StepTrace =>
       steps.open(ALICE, 'client').read({ ...REQUEST, readOnly: true });
     expect(resume(create(readOnly()).close('lost')).send(RESPONSE).broken).toEqual([]);
-    expect(resume(readOnly()).close().broken).toEqual([]);
+    expect(
+      resume(readOnly()).emit({ type: 'sessionRefused', sessionId, reason: 'expired' }).close().broken,
+    ).toEqual([]);
     expect(resume(readOnly()).send(RESPONSE).broken).toEqual(['read-only-server-took-session']);
   });
 
@@ -77,6 +79,54 @@ describe('a server', () => {
       [],
     );
     expect(overloaded().read(PING).broken).toEqual(['not-throttled']);
+  });
+
+  it('goes on reading up to that share', () => {
+    const steps = accept(new StepTrace({ globalOutstandingLimit: 2 }).serve());
+    for (const xid of [1, 2]) steps.read(request(setDataRequest('/a'), xid));
+    expect(steps.emit({ type: 'throttled', sessionId, isThrottled: true }).broken).toEqual([
+      'throttled-without-cause',
+    ]);
+  });
+
+  it('refuses exactly the connections of a host above maxClientCnxns', () => {
+    const full = (): StepTrace => accept(new StepTrace({ maxClientCnxns: 1 }).serve());
+    expect(full().open(ALICE, 'client').close().broken).toEqual([]);
+    expect(full().open(ALICE, 'client').read(REQUEST).broken).toEqual(['too-many-connections']);
+    expect(full().open(BOB, 'client').close().broken).toEqual(['closed-without-cause']);
+    expect(full().close('lost').open(ALICE, 'client').close().broken).toEqual(['closed-without-cause']);
+  });
+
+  it.each<[string, readonly string[], (steps: StepTrace) => StepTrace]>([
+    ['it was silent for its timeout', [], (steps) => steps.wait(TIMEOUT)],
+    ['it was silent for half of that', ['closed-without-cause'], (steps) => steps.wait(TIMEOUT / 2)],
+    ['its session has moved', [], (steps) => steps.emit({ type: 'sessionMovedRefused', sessionId })],
+    [
+      'another session has moved',
+      ['closed-without-cause'],
+      (steps) => steps.emit({ type: 'sessionMovedRefused', sessionId: idOf('0x2') }),
+    ],
+    ['it stops serving', [], (steps) => steps.emit({ type: 'stoppedServing', reason: '' })],
+  ])('that closes a connection when %s breaks %j', (_, broken, before) => {
+    expect(before(accept(serving())).close().broken).toEqual(broken);
+  });
+
+  it('expires a local session whose client stays away', () => {
+    const away = (): StepTrace =>
+      create(serving())
+        .close('lost')
+        .wait(TIMEOUT + TICK);
+    expect(away().emit(step('expiring')).wait(TICK).broken).toEqual([]);
+    expect(away().wait(TICK).broken).toEqual(['local-session-kept']);
+  });
+
+  it.each([
+    [1000, ['gave-up-early']],
+    [2000, []],
+    [3000, ['gave-up-late']],
+  ])('that begins read-only mode after %d ms breaks %j', (ms, broken) => {
+    const looking = new StepTrace({ readOnlyModeEnabled: true }).look().wait(ms);
+    expect(looking.emit({ type: 'servingReadOnly', lastZxid: NO_TXNS }).broken).toEqual(broken);
   });
 });
 
@@ -147,5 +197,41 @@ describe('a Java client', () => {
         .close('lost');
     expect(closing().emit(told('Closed')).open(2, 'client').broken).toEqual([]);
     expect(closing().open(2, 'client').broken).toEqual(['closing-client-reconnected']);
+  });
+});
+
+describe('a Java client that looks for a server', () => {
+  const refusedBy = (...servers: readonly number[]): StepTrace => {
+    const steps = new StepTrace({ party: ALICE });
+    for (const server of servers) steps.dial(server).close('lost');
+    return steps;
+  };
+  const readOnly = (): StepTrace =>
+    refusedBy()
+      .dial(1)
+      .send(REQUEST)
+      .read({ ...RESPONSE, readOnly: true });
+  const answered = (answer: 'ro' | 'rw'): StepTrace =>
+    readOnly().wait(100).dial(2).send({ type: 'isro' }).read({ type: 'isroAnswer', answer }).close();
+
+  it('tries its servers in turn', () => {
+    expect(refusedBy(2, 1, 3, 2, 1).broken).toEqual([]);
+    expect(refusedBy(2, 1, 2).broken).toEqual(['server-out-of-turn']);
+  });
+
+  it('takes its long pause only when it has tried all', () => {
+    expect(refusedBy(1, 2, 3).wait(2000).dial(1).broken).toEqual([]);
+    expect(refusedBy(1, 2).wait(2000).dial(3).broken).toEqual(['connected-late']);
+  });
+
+  it('keeps asking for a read-write server', () => {
+    expect(answered('ro').wait(100).send(PING, 1).broken).toEqual([]);
+    expect(answered('ro').wait(2000).send(PING, 1).broken).toEqual(['stayed-read-only']);
+  });
+
+  it('moves to the read-write server that it has found', () => {
+    expect(answered('rw').close('closed', 1).dial(2).broken).toEqual([]);
+    expect(answered('rw').close('closed', 1).dial(3).broken).toEqual(['server-out-of-turn']);
+    expect(answered('rw').wait(100).send(PING, 1).broken).toEqual(['stayed-read-only']);
   });
 });

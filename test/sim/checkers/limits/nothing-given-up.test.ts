@@ -126,12 +126,15 @@ describe.each([
     expect(evidenceWith(PLANTED['impatient leader'], delayed)).toMatch(/dropped server 2/);
   });
 
-  describe('with an unused container', () => {
+  describe.each([
+    ['an unused container', 'container: true'],
+    ['a znode whose TTL has passed', 'ttl: 100ms'],
+  ])('with %s', (_, mode) => {
     const plan = planWith('', {
-      ensemble: 'containerCheckInterval: 500ms',
+      ensemble: 'containerCheckInterval: 500ms, extendedTypesEnabled: true',
       clients: `carol:
     does:
-      - { at: 2s, create: /box, container: true }
+      - { at: 2s, create: /box, ${mode} }
       - { at: 2s, create: /box/x }
       - { at: 2s, delete: /box/x }`,
     });
@@ -147,7 +150,7 @@ describe.each([
     });
 
     it('is broken if the leader checks only once', () => {
-      expect(evidenceWith(checksOnce, plan)).toMatch(/^the container \/box was unused at /);
+      expect(evidenceWith(checksOnce, plan)).toMatch(/^the container or TTL znode \/box was unused at /);
     });
   });
 

@@ -27,7 +27,7 @@ const IDS = {
   world: ['anyone', 'somebody'],
   auth: [''],
   digest: [generateDigest('alice:a'), 'bob:wrong', 'bob', 'bob:', ':b', 'a:b::', 'a::b'],
-  ip: [remoteHost, '10.0.0.0/8', '11.0.0.0/8', 'host'],
+  ip: [remoteHost, '10.0.0.0/8', '11.0.0.0/8', '10.0.0.0/31', '10.0.0.2/31', '0.0.0.0/0', '::/0', 'host'],
   super: [''],
 };
 const ids = fc.constantFrom(
