@@ -49,6 +49,7 @@ const GOALS = new Map([
   ['further', 90],
   ['history/odd', 85],
   ['history/even', 65],
+  ['studied', 75],
   ['held-out', 75],
 ]);
 const OTHER_GOAL = 90;

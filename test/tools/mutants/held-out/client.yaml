@@ -1,17 +1,25 @@
-- name: found-server-never-forgotten
-  mistake: A read-only client that has found a read-write server tries only that server from then on.
-  file: protocol/client/send-thread.ts
+- name: read-only-session-is-presented
+  mistake: A client presents the session of a read-only server to a read-write one, which says that it has expired.
+  file: protocol/client/zookeeper-client.ts
   from: |-
-    const found = this.#readWriteServer;
-    this.#readWriteServer = undefined;
+    this.#seenRwServerBefore ||= !readOnly;
   to: |-
-    const found = this.#readWriteServer;
+    this.#seenRwServerBefore = true;
 
-- name: recursive-watches-alone-not-restored
-  mistake: >-
-    A client uses the old setWatches if it has no plain persistent watch, and so loses its recursive ones.
+- name: watch-lost-between-batches
+  mistake: When a client splits its watches over several setWatches, the one that did not fit is left out.
   file: protocol/client/watch-registrations.ts
   from: |-
-    persistentWatches.length + persistentRecursiveWatches.length === 0
+    batches.push(lists);
   to: |-
-    persistentWatches.length === 0
+    if (batches.push(lists) > 1) continue;
+
+- name: new-server-list-ignored
+  mistake: A client ignores a new list of servers if its present server is in it.
+  file: protocol/client/send-thread.ts
+  from: |-
+    this.#hostProvider = this.#library.hosts(servers, this.#random);
+    if (servers.includes(this.#server)) return;
+  to: |-
+    if (servers.includes(this.#server)) return;
+    this.#hostProvider = this.#library.hosts(servers, this.#random);

@@ -1,28 +1,16 @@
-- name: later-round-vote-adopted
-  mistake: >-
-    A server that joins a later round adopts the vote that it got, even if its own history is newer.
-  file: protocol/election/fast-leader-election.ts
+- name: failed-dial-stays-in-progress
+  mistake: A failed attempt to open an election connection still counts as running, so that peer is never dialled again.
+  file: protocol/election/quorum-cnx-manager.ts
   from: |-
-    vote !== undefined && this.#beats(vote, own) ? vote : own
+    peer.connecting = undefined;
+    this.#onConnectEnded();
   to: |-
-    vote ?? own
+    this.#onConnectEnded();
 
-- name: lost-data-votes-as-empty
-  mistake: >-
-    A vote never has a negative zxid, so a server that has lost its data votes despite db.autocreate=false.
+- name: vote-carries-accepted-epoch
+  mistake: A server stands for election with its acceptedEpoch instead of its currentEpoch.
   file: protocol/election/fast-leader-election.ts
   from: |-
-    return { leader, zxid: database.lastProcessedZxid, peerEpoch };
+    const peerEpoch = defined(storage.currentEpoch, 'currentEpoch');
   to: |-
-    return { leader, zxid: Math.max(0, database.lastProcessedZxid) as Candidate['zxid'], peerEpoch };
-
-- name: observer-told-last-proposal
-  mistake: >-
-    A server with a leader tells an observer its last proposal, which is itself if it has joined a running
-    ensemble.
-  file: protocol/election/fast-leader-election.ts
-  from: |-
-    if (!isNew) this.#answerNonVoter(received, currentVote);
-  to: |-
-    const answer = serverState === 'LOOKING' ? currentVote : { ...currentVote, leader: this.#proposal.leader };
-    if (!isNew) this.#answerNonVoter(received, answer);
+    const peerEpoch = defined(storage.acceptedEpoch, 'acceptedEpoch');

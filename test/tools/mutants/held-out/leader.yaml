@@ -1,35 +1,33 @@
-- name: longer-log-of-old-epoch-refused
-  mistake: >-
-    A new leader takes a follower with a higher zxid for more recent, even if its currentEpoch is lower.
-  file: protocol/leader/discovery.ts
+- name: observer-gets-open-proposals
+  mistake: An observer that joins gets the outstanding proposals, and then the same txns again as INFORM.
+  file: protocol/leader/proposals.ts
   from: |-
-    (learner.currentEpoch === currentEpoch && learner.zxid > zxid)
+    if (isParticipant) {
   to: |-
-    learner.zxid > zxid
+    if (this.#outstandingProposals.size > 0) {
 
-- name: diff-proposals-are-timed
-  mistake: >-
-    The leader also times the proposals of a DIFF, which get no ACK, and drops the follower after syncLimit.
+- name: forwarded-request-keeps-one-identity
+  mistake: The leader takes only the last identity of a request that a learner has forwarded.
+  file: protocol/leader/learner-handler.ts
+  from: |-
+    const owner = this.connection;
+  to: |-
+    const owner = this.connection;
+    authInfo = authInfo.slice(-1);
+
+- name: acked-proposal-stays-timed
+  mistake: The last of overlapping proposals is still timed after its ACK, so an idle follower is dropped.
   file: protocol/leader/sync-limit-check.ts
   from: |-
-    if (!this.#isStarted) return;
-  to: ''
+    this.#oldestSentMs = this.#newestSentMs;
+    this.#newest = NO_TXNS;
+  to: |-
+    this.#oldestSentMs = this.#newestSentMs;
 
-- name: observer-sync-unanswered
-  mistake: The leader sends SYNC only to a learner that still gets proposals, so never to an observer.
+- name: former-leader-keeps-learners
+  mistake: A leader that steps down does not close the connections of its learners, which wait for a timeout.
   file: protocol/leader/leader.ts
   from: |-
-    this.#learnerOn(request.owner)?.queuePacket({ type: 'SYNC' });
+    for (const learner of this.#learners) learner.shutdown();
   to: |-
-    const learner = this.#learnerOn(request.owner);
-    if (learner !== undefined && this.proposals.isForwardingTo(learner)) learner.queuePacket({ type: 'SYNC' });
-
-- name: snap-skips-unapplied-commits
-  mistake: >-
-    After a SNAP the leader forwards from its last commit, although its tree may not have the last commits
-    yet.
-  file: protocol/leader/sync-follower.ts
-  from: |-
-    currentZxid: leader.lastProcessedZxid
-  to: |-
-    currentZxid: leader.lastCommitted
+    this.#learners.clear();

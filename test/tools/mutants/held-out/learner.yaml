@@ -1,26 +1,25 @@
-- name: diff-over-empty-epoch-refused
-  mistake: >-
-    A learner takes it for a gap if the proposals of a DIFF skip an epoch, although an epoch may have no
-    txns.
-  file: protocol/learner/learner-sync.ts
+- name: open-proposals-dropped-at-uptodate
+  mistake: At UPTODATE a follower keeps only the proposals that are committed already, as an observer does.
+  file: protocol/learner/follower-zookeeper-server.ts
   from: |-
-    epochOf(zxid) > epochOf(last)
+    for (const txn of notLogged) this.logRequest(txn);
   to: |-
-    epochOf(zxid) === epochOf(last) + 1
+    for (const txn of notLogged) if (committed.includes(txn.zxid)) this.logRequest(txn);
 
-- name: discovery-waits-sync-limit
-  mistake: A learner that has just connected waits only syncLimit for its leader, and not initLimit.
+- name: slow-snapshot-counts-as-silence
+  mistake: The parts of a long packet do not restart the read timeout of a learner, so it gives up a slow SNAP.
   file: protocol/learner/learner.ts
   from: |-
-    this.readTimeout.start(initLimitMs);
+    this.readTimeout.heard();
+    this.#sync?.onPartOfPacket();
   to: |-
-    this.readTimeout.start(this.#context.syncLimitMs);
+    this.#sync?.onPartOfPacket();
 
-- name: close-during-disk-write-missed
-  mistake: >-
-    A learner forgets that its leader closed the connection while it waited for the disk, and waits for a
-    timeout.
-  file: protocol/learner/learner.ts
+- name: observer-skips-reconfig-txn
+  mistake: An observer takes the new members from INFORMANDACTIVATE, but neither logs nor applies the txn.
+  file: protocol/learner/observer-zookeeper-server.ts
   from: |-
-    if (!this.#isBlocked && this.#hasLostConnection) this.shutdown(CLOSED);
-  to: ''
+    this.#commitRequest(txn);
+    return;
+  to: |-
+    return;

@@ -1,37 +1,32 @@
-- name: close-deletes-successor-znode
-  mistake: >-
-    A closeSession also lists ephemeral znodes whose delete is outstanding, and so deletes a new znode with
-    that path.
-  file: protocol/processors/prep-request-processor.ts
-  from: |-
-    if (record.isDeleted) paths.delete(record.path);
-    else if (record.ephemeralOwner === sessionId) paths.add(record.path);
-  to: |-
-    if (!record.isDeleted && record.ephemeralOwner === sessionId) paths.add(record.path);
-
-- name: refilled-container-deleted
-  mistake: The leader does not check again that a container is empty when it prepares its deletion.
+- name: outstanding-setacl-hides-children
+  mistake: The record of an outstanding setACL has no children, so a znode with children can be deleted.
   file: protocol/processors/prep/prepare-op.ts
   from: |-
-    if (node.childCount > 0) return errorTxn(ErrorCode.NOTEMPTY);
-    if (hasSession(node.ephemeralOwner)) return errorTxn(ErrorCode.BADVERSION);
+    const changed = node.duplicate(context.zxid);
   to: |-
-    if (hasSession(node.ephemeralOwner)) return errorTxn(ErrorCode.BADVERSION);
+    const changed = new ChangeRecord(context.zxid, node.path, node, node);
 
-- name: closed-connection-leaks-requests
-  mistake: >-
-    A request whose connection has closed stays counted as in process, so the server ends up throttling for
-    good.
-  file: protocol/server/zookeeper-server.ts
+- name: sync-behind-write-passes-as-read
+  mistake: A sync that waits behind a write of its session is released with that write, like a read.
+  file: protocol/processors/commit-processor.ts
   from: |-
-    this.#requestsInProcess--;
+    for (let next = waiting.first; next !== undefined && !this.#needsCommit(next); next = waiting.first) {
   to: |-
-    if (this.context.cnxns.get(item.connection) !== undefined) this.#requestsInProcess--;
+    for (let next = waiting.first; next !== undefined && (next.body.op === 'sync' || !this.#needsCommit(next)); next = waiting.first) {
 
-- name: rollback-keeps-first-change
-  mistake: If a failed multi has changed a znode twice, the rollback undoes only the second change.
-  file: protocol/processors/prep/outstanding-changes.ts
+- name: counting-children-needs-no-permission
+  mistake: getAllChildrenNumber is answered without a look at the ACL.
+  file: protocol/processors/final/read-processor.ts
   from: |-
-    if (!this.#multi.before.has(path)) this.#multi.before.set(path, before);
+    if (!this.#permits(request, node, Perms.READ)) return { err: ErrorCode.NOAUTH };
   to: |-
-    this.#multi.before.set(path, before);
+    if (body.op !== 'getAllChildrenNumber' && !this.#permits(request, node, Perms.READ))
+      return { err: ErrorCode.NOAUTH };
+
+- name: empty-poll-does-not-flush
+  mistake: With flushDelay, a batch is not flushed when the wait for more txns ends without one.
+  file: protocol/processors/sync-request-processor.ts
+  from: |-
+    else timers.set(POLL_TIMER, pollMs, () => this.#flush());
+  to: |-
+    else timers.set(POLL_TIMER, pollMs, () => this.#step());

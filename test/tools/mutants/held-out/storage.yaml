@@ -1,32 +1,24 @@
-- name: loaded-ttl-znodes-never-expire
-  mistake: >-
-    A tree that is loaded from a snapshot lists its containers for the cleanup, but not its znodes with a
-    TTL.
-  file: protocol/database/data-tree.ts
-  from: |-
-    tree.lastProcessedZxid = snapshot.zxid;
-  to: |-
-    for (const { path, stat } of snapshot.nodes)
-      if (stat.ephemeralOwner.startsWith('0xff')) tree.#containers.delete(path);
-    tree.lastProcessedZxid = snapshot.zxid;
-
-- name: trunc-cuts-only-newest-file
-  mistake: >-
-    A TRUNC only changes the newest log file, so txns after its zxid stay if the log has rolled since.
-  file: protocol/storage/storage.ts
-  from: |-
-    const end = next?.zxid ?? zxid;
-  to: |-
-    const closedUpTo = this.log.files.at(-2)?.records.at(-1)?.zxid ?? NO_TXNS;
-    const end = next?.zxid ?? (closedUpTo > zxid ? closedUpTo : zxid);
-
-- name: torn-older-log-prevents-start
-  mistake: >-
-    An incomplete last record is tolerated only in the newest log file, so the second start after a power
-    loss fails.
+- name: unneeded-damaged-log-prevents-start
+  mistake: A server does not start if an old log file is damaged, although its snapshot has all txns of that file.
   file: protocol/storage/history.ts
   from: |-
-    if (files.some(hasBadRecord)) return
+    if (files.some(hasBadRecord)) return { refusal: 'CRC check failed in the log' };
   to: |-
-    if (files.some(hasBadRecord) || files.slice(0, -1).some(({ isTorn }) => isTorn === true))
-      return
+    if (logs.some(hasBadRecord)) return { refusal: 'CRC check failed in the log' };
+
+- name: replay-stops-at-unused-epoch
+  mistake: A restart takes an epoch without txns for a hole in the log, and drops all later txns.
+  file: protocol/storage/history.ts
+  from: |-
+    if (isEpochStart(zxid) && next === nextZxid(zxid)) return false;
+  to: |-
+    if (epochOf(next) > epochOf(zxid) + 1) return true;
+    if (isEpochStart(zxid) && next === nextZxid(zxid)) return false;
+
+- name: purge-keeps-one-snapshot
+  mistake: A purge deletes everything before the newest snapshot that is safely on disk, whatever snapRetainCount says.
+  file: protocol/storage/storage.ts
+  from: |-
+    const oldest = safe.zxid < kept.zxid ? safe.zxid : kept.zxid;
+  to: |-
+    const oldest = safe.zxid;
