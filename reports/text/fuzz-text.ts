@@ -74,7 +74,7 @@ const passOf = (report: CampaignReport): Finding => ({
   why: [
     report.around
       ? 'Zabsim added faults to the runs of the scenario.'
-      : 'Each run had a random ensemble, random clients and random faults.',
+      : 'Each run had a random ensemble, and the clients and faults that its profile draws.',
   ],
   next: ['That is no proof. More runs, or another seed, reach further situations.'],
 });

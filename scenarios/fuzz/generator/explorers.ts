@@ -47,7 +47,7 @@ export function explorersOf(
   return { clients, settings: { ...subtree.settings, ...reconfig } };
 }
 
-const drawIdentities = (random: RandomSource): readonly Activity[] =>
+export const drawIdentities = (random: RandomSource): readonly Activity[] =>
   random.some(random.chance(0.3) ? CREDENTIALS : CREDENTIALS.slice(0, -1), 0.4).map((credentials) => ({
     ...once(0, { op: 'auth', scheme: 'digest', credentials }),
     everySession: true,

@@ -31,7 +31,7 @@ export function featureOf(draft: RunDraft, clients: readonly ClientPlan[], outli
 const regularly = (operations: readonly OperationPlan[], { durationMs }: RunOutline): readonly Activity[] =>
   operations.map((operation) => repeated(operation, { startMs: 600, everyMs: 900, untilMs: durationMs }, 12));
 
-const drawLocalSessions = (random: RandomSource): Partial<EnsembleConfig> => ({
+export const drawLocalSessions = (random: RandomSource): Partial<EnsembleConfig> => ({
   localSessionsEnabled: true,
   localSessionsUpgradingEnabled: random.chance(0.8),
 });

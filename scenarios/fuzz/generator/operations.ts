@@ -6,6 +6,7 @@ import { ALL_PERMS, anyone, type Values } from './values.ts';
 /** The same user with two passwords, another user, and the one whom `SUPER_DIGEST` exempts from all ACLs. */
 export const CREDENTIALS = ['ann:secret', 'ann:guessed', 'ben:secret', 'super:test'];
 export const SUPER_DIGEST = 'super:D/InIHSb7yEEbrWz8b9l71RjZJU=';
+export const SUPER_USER: OperationPlan = { op: 'auth', scheme: 'digest', credentials: 'super:test' };
 
 /** No drawn ensemble has a server with this number. */
 export const UNUSED_SID = 99;

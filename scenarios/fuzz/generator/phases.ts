@@ -8,7 +8,7 @@ import type { Fault, When } from '../../../sim/plan/fault-plan.ts';
 import type { TraceEventType } from '../../../sim/trace/trace-events.ts';
 import { crashOf, cutOff, disconnectOf, dropOf, LEADER } from './builders.ts';
 import { create, remove } from './clients.ts';
-import { drawCreate, drawOperation, drawSetData, EMPTY_RECONFIG } from './operations.ts';
+import { drawCreate, drawOperation, drawSetData, EMPTY_RECONFIG, SUPER_USER } from './operations.ts';
 import type { EnsembleSettings } from './settings.ts';
 import { TEXT, type Values } from './values.ts';
 
@@ -217,7 +217,7 @@ const CATALOGUE = {
     ends: TXN_ENDS,
     settings: { reconfigEnabled: true },
     cause: () => ({
-      operations: [{ op: 'auth', scheme: 'digest', credentials: 'super:test' }, EMPTY_RECONFIG],
+      operations: [SUPER_USER, EMPTY_RECONFIG],
     }),
   },
 } as const satisfies Record<string, Phase>;

@@ -11,6 +11,7 @@ import { calm } from './calm.ts';
 import { churn } from './churn.ts';
 import { clientOf } from './clients.ts';
 import type { RunDraft } from './draft.ts';
+import { drill, drillDuration } from './drill.ts';
 import { ALL_SERVERS, at, crashOf, type TimedFault } from './builders.ts';
 import { featureOf } from './features.ts';
 import { lossForGood, type FaultContext } from './faults.ts';
@@ -130,7 +131,7 @@ export function planOf(drawn: RunDraft, seed: string): RunPlan {
     settlingMs: defaultSettlingMs(settings),
     ...(draft.steps === 'judged' && { steps: draft.steps }),
     ...(healthy && { healthy }),
-    inspections: 1,
+    inspections: schedule.inspections ?? 1,
   };
 }
 
@@ -151,6 +152,7 @@ const SCHEDULES: Readonly<Record<RunKind, (random: RandomSource, setup: RunSetup
   wanderer,
   fuzzy,
   rejoin,
+  drill,
 };
 
 /** The draft without the parts that would spoil its run kind. */
@@ -171,6 +173,15 @@ export function fitted(draft: RunDraft): RunDraft {
   if (schedule.kind === 'aimed') return bare;
   if (schedule.kind === 'fuzzy' || schedule.kind === 'rejoin')
     return { ...bare, lastRestart: undefined, feature: undefined };
+  if (schedule.kind === 'drill')
+    return {
+      ...bare,
+      clients: [],
+      feature: undefined,
+      lastRestart: undefined,
+      constants: draft.constants ?? (schedule.subSeed % 2 === 0 ? schedule.subSeed : undefined),
+      durationMs: drillDuration(draft.durationMs),
+    };
   const few = randomFor('few actions', schedule.subSeed).oneOf([0, 0, 1, 3]);
   // Among many faults, most requests of explorers find no server.
   if (schedule.kind === 'tour')

@@ -39,6 +39,7 @@ export const RUN_KINDS = [
   'wanderer',
   'fuzzy',
   'rejoin',
+  'drill',
 ] as const;
 export type RunKind = (typeof RUN_KINDS)[number];
 
@@ -198,6 +199,7 @@ export const PROFILE: Readonly<Record<ProfileName, Profile>> = {
       wanderer: 2,
       fuzzy: 2,
       rejoin: 1,
+      drill: 30,
     },
   },
   quick: {

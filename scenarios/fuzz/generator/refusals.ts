@@ -3,7 +3,7 @@ import { Perms } from '../../../protocol/auth/acl.ts';
 import type { ErrorName } from '../../../protocol/errors.ts';
 import type { OperationPlan } from '../../../sim/plan/client-plan.ts';
 import { create, remove } from './clients.ts';
-import { CREDENTIALS, EMPTY_RECONFIG, UNUSED_SID } from './operations.ts';
+import { CREDENTIALS, EMPTY_RECONFIG, SUPER_USER, UNUSED_SID } from './operations.ts';
 import type { RandomSource } from './random-source.ts';
 import { ALL_PERMS, anyone, TEXT } from './values.ts';
 
@@ -11,8 +11,6 @@ import { ALL_PERMS, anyone, TEXT } from './values.ts';
 type Refusal = (path: string, random: RandomSource) => readonly OperationPlan[];
 
 const set = (path: string, version = -1): OperationPlan => ({ op: 'setData', path, data: TEXT, version });
-
-const SUPER_USER: OperationPlan = { op: 'auth', scheme: 'digest', credentials: 'super:test' };
 
 /** No provider has these schemes (ZooKeeperServer.processPacket). */
 const drawRefusedIdentity = (random: RandomSource): OperationPlan => ({

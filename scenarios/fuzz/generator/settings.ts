@@ -89,11 +89,11 @@ const RARE = 0.05;
 
 const WITH_UNUSUAL_VALUES = SETTING_NAMES.filter((name) => definitionOf(name).unusual !== undefined);
 
-function drawUnusualSettings(subSeed: number): Partial<EnsembleSettings> {
+export function drawUnusualSettings(subSeed: number, share = RARE): Partial<EnsembleSettings> {
   const settings = {};
   for (const name of WITH_UNUSUAL_VALUES) {
     const random = randomFor(`setting ${name}`, subSeed);
-    if (random.chance(RARE)) Object.assign(settings, drawUnusual(random, name));
+    if (random.chance(share)) Object.assign(settings, drawUnusual(random, name));
   }
   return settings;
 }

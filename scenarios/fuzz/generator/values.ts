@@ -63,6 +63,8 @@ export const anyone = (perms: number): Acl => ({ perms, scheme: 'world', id: 'an
 const authenticated = (perms: number): Acl => ({ perms, scheme: 'auth', id: '' });
 export const ALL_PERMS = 31;
 const ADMIN = 16;
+/** Clients that use these values have the address 10.0.0.1 or 10.0.0.2. */
+const NETWORKS = ['10.0.0.1', '10.0.0.0/31', '10.0.0.3/31', '10.0.1.0/24', '10.9.9.9/8'];
 
 /** The arguments of operations: mostly usual ones, and at times an edge. */
 export class Values {
@@ -136,16 +138,23 @@ export class Values {
     const { random } = this;
     const own = authenticated(random.int(1, ALL_PERMS));
     const others = anyone(random.int(0, 15) + (random.chance(0.8) ? ADMIN : 0));
-    if (!random.chance(RARE_ARGUMENT_EDGES))
-      return random.oneOf([[others], [others], [own, others], [own, anyone(ADMIN)]]);
     const entry = (scheme: string, id: string): Acl => ({ perms: own.perms, scheme, id });
+    const network = entry('ip', random.oneOf(NETWORKS));
+    if (!random.chance(RARE_ARGUMENT_EDGES))
+      return random.oneOf([
+        [others],
+        [others],
+        [own, others],
+        [own, anyone(ADMIN)],
+        [network, anyone(ADMIN)],
+      ]);
     return random.oneOf([
       [],
       [others, others],
       [own, others, own],
       [others, anyone(ALL_PERMS), others],
       [own],
-      [entry('ip', random.oneOf(['10.0.0.1', '10.0.0.0/31', '0.0.0.0/0', '10.0.0.1/33', '10.0.0'])), others],
+      [entry('ip', random.oneOf(['0.0.0.0/0', '10.0.0.1/33', '10.0.0'])), others],
       [entry('digest', random.oneOf(['ann:hash', 'ann'])), others],
       [others, entry(random.oneOf(['world', 'unknown']), 'ann')],
     ]);

@@ -37,6 +37,7 @@ describe('a missed limit on outages', () => {
   it.each([
     ['the majority is down', [MAJORITY], {}],
     ['all disks stall', ['at: 3s, stallDisk: all, for: 6s'], {}],
+    ['the links of the majority are held', ['at: 3s, clog: majority, for: 6s'], {}],
     ['two added faults overlap', TWO, {}],
     ['an added fault overlaps with a written one', TWO, { ownFaults: 1 }],
     [
@@ -55,6 +56,7 @@ describe('a missed limit on outages', () => {
 
   it.each([
     ['the failover is too slow', [FAILOVER], SLOW],
+    ['only the links of the leader are held', [FAILOVER.replace('pause', 'clog')], SLOW],
     ['that failover is open at the end', ['at: 29s, pause: leader, for: 12s'], SLOW],
     ['the quorum was gone in another outage', [MAJORITY, FAILOVER], SLOW],
     ['the quorum was gone for a moment of it', [FAILOVER, 'at: 16s, stallDisk: all, for: 100ms'], SLOW],

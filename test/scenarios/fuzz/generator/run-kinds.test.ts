@@ -89,6 +89,15 @@ describe('Drawn runs', () => {
     expect(new Set(failed)).toEqual(new Set(['DIFF', 'TRUNC', 'SNAP']));
   });
 
+  it('of a drill fire watches after a reconnect, and lead a client from a read-only server to another one', () => {
+    const plans = plansOf({ stories: { drill: 1 } }, 60).filter(
+      ({ ensemble }) => ensemble.readOnlyModeEnabled,
+    );
+    const packets = eventsOf(plans).flatMap((event) => (event.type === 'delivered' ? event.packet : []));
+    expect(packets.some((packet) => packet.type === 'watcherEvent' && packet.zxid < 0)).toBe(true);
+    expect(packets.some((packet) => packet.type === 'isroAnswer' && packet.answer === 'rw')).toBe(true);
+  });
+
   it('of a churn leave holes in logs', () => {
     const events = eventsOf(plansOf({ stories: { churn: 1 } }, 24));
     expect(events.some((event) => event.type === 'recovered' && event.behindHole > 0)).toBe(true);
