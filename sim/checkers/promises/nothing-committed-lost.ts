@@ -36,10 +36,15 @@ export class NothingCommittedLost extends PromiseChecker {
       this.#committedBeforeSync.delete(party);
       this.#onEstablished(party, event);
     },
+    state: (party, { to }) => {
+      if (to === 'OBSERVING') this.#observers.add(party);
+      else this.#observers.delete(party);
+    },
     snapshotInstalled: (party) => void this.#withNewTree.add(party),
     serving: (party, { lastZxid }) => {
-      // Learner.syncWithLeader: a real learner may begin to serve before it applies the txns that a DIFF has logged.
-      const mayLag = !this.#withNewTree.delete(party) && this.context.plan.real !== undefined;
+      // Learner.syncWithLeader: observers and real followers may begin to serve before they apply the txns of a DIFF.
+      const appliesLate = this.#observers.has(party) || this.context.plan.real !== undefined;
+      const mayLag = !this.#withNewTree.delete(party) && appliesLate;
       if (!mayLag)
         this.#onSynchronized(party, this.context.disks.of(party), lastZxid, rules.lostInSynchronization);
     },
@@ -64,6 +69,7 @@ export class NothingCommittedLost extends PromiseChecker {
   readonly #committedBeforeSync = new Map<Party, Zxid>();
   /** The learners that have got a SNAP in their present synchronization. */
   readonly #withNewTree = new Set<Party>();
+  readonly #observers = new Set<Party>();
 
   override finish(): void {
     const { log, quorums } = this.context;

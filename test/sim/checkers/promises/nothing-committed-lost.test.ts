@@ -144,6 +144,21 @@ describe(NAME, () => {
     });
   });
 
+  it.each([
+    ['OBSERVING', 'DIFF', false],
+    ['OBSERVING', 'SNAP', true],
+    ['FOLLOWING', 'DIFF', true],
+  ] as const)(
+    'is broken when a server that is %s serves less than its log after a %s: %s',
+    (to, mode, isBroken) => {
+      const trace = setUp()
+        .emit(3, { type: 'state', from: 'LOOKING', to, reason: '' })
+        .emit(1, { ...SYNC_DECISION, mode });
+      if (mode === 'SNAP') trace.emit(3, { type: 'snapshotInstalled', zxid: makeZxid(1, 1) });
+      expect(trace.serve(3, makeZxid(1, 1)).broken.includes(NAME)).toBe(isBroken);
+    },
+  );
+
   it('is broken when a server deletes its logs without a durable snapshot of their txns', () => {
     const trace = setUp().emit(3, { type: 'logsDeleted' });
     expect(trace.broken).toEqual([NAME]);
