@@ -1,6 +1,7 @@
 /** Decides what each violated promise meant for users, from its rules and from what else the run shows. */
 import type { Checker } from '../checkers/checker.ts';
 import { isPromise } from '../checkers/promise-names.ts';
+import { wasOnlyTried } from '../checkers/promises/crash-recovery.rules.ts';
 import { userMessage } from '../checkers/user-code/messages.ts';
 import { wordsFor } from '../checkers/words.ts';
 import { counted } from '../kernel/numbers.ts';
@@ -114,6 +115,9 @@ function indirectHarm(checker: Checker, run: RunEvidence): Meaning {
   const timesMs = timesOf(checker);
   const [firstMs = 0] = timesMs;
   const harmful = ofZooKeeper(run).filter((other) => directHarm([other], run) !== undefined);
+  // A recovery that was only tried has caused nothing, but the same defect may be behind the other failures.
+  if (harmful.length > 0 && [...checker.violations.keys()].every(wasOnlyTried))
+    return { harm: 'unknown', meaning: 'Its other failures may have another cause.' };
   const later = harmful.filter((other) => timesOf(other).some((atMs) => atMs >= firstMs));
   const harm = directHarm(later, run);
   if (harm !== undefined) return { ...harm, meaning: `Then ${continued(harm.meaning)}` };

@@ -91,3 +91,13 @@ describe('the number of lost writes', () => {
 it('has consequences only for rules that exist', () => {
   expect(Object.keys(OF_RULES).filter((id) => !ALL_RULES.some((rule) => rule.id === id))).toEqual([]);
 });
+
+it('a crash that was only tried is not blamed for a later wrong answer', () => {
+  const tried = violated('crash-recovery', 'would-refuse-to-start', 1000);
+  const checkers = [tried, violated('session-reads', 'wrong-read', 2000)];
+  const run = { checkers, lostWrites: 0, isForked: false, cannotRecover: false, outages: [] };
+  expect(withHarm([{ name: tried.name, kept: false, checked: 1 }], run)).toMatchObject({
+    promises: [{ harm: 'unknown' }],
+    harm: 'wrongAnswer',
+  });
+});

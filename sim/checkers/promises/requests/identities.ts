@@ -72,9 +72,12 @@ export class Identities extends CheckerPart {
 
   /** AuthUtil.getClientInfos names users without their hashes, in the order of a set. */
   #checkWhoAmI(client: Party, added: readonly Id[], shown: readonly Id[]): void {
-    const address = this.#addressOf(client) ?? shown.find(({ scheme }) => scheme === 'ip')?.id ?? '';
+    const addresses = shown.filter(({ scheme }) => scheme === 'ip');
+    const known = this.#addressOf(client);
+    // After an auth with the scheme ip, a real server also has the address of the socket that Zabsim uses.
+    const own = known === undefined && addresses.length > 0 ? addresses : [{ scheme: 'ip', id: known ?? '' }];
     const users = added.map(({ scheme, id }) => ({ scheme, id: id.replace(/:.*/, '') }));
-    const [seen, expected] = [sortedText(shown), sortedText([{ scheme: 'ip', id: address }, ...users])];
+    const [seen, expected] = [sortedText(shown), sortedText([...own, ...users])];
     this.expect(seen === expected, () => [
       { parties: [client] },
       rules.wrongIdentities.with({ client, seen, expected }),

@@ -224,3 +224,11 @@ timeline: [{ at: 4s, crash: zk1, restartAfter: 2s }]`;
     expect(objection(asking(run, 'multiRead', { ops }), 'multiRead OK: err BADARGUMENTS')).toBe(rule);
   });
 });
+
+it('whoAmI may name a second address only on real servers, and must name one there too', () => {
+  const run = runOf(['whoAmI: session']);
+  const real = { ...run, plan: { ...run.plan, real: { reports: [], lagMs: 0 } } };
+  expect(objection(run, 'whoAmI OK: body.clientInfo longer')).toBe('wrong-identities');
+  expect(objection(real, 'whoAmI OK: body.clientInfo longer')).toBeUndefined();
+  expect(objection(real, 'whoAmI OK: body.clientInfo shorter')).toBe('wrong-identities');
+});
