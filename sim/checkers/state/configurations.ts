@@ -1,9 +1,10 @@
 import { configText } from '../../../protocol/config.ts';
-import { configurationIn, type Configuration } from '../../../protocol/membership.ts';
+import { configurationIn, type Configuration, initialConfiguration } from '../../../protocol/membership.ts';
 import { epochOf, NO_TXNS, type Zxid } from '../../../protocol/zxid.ts';
 import type { CommittedLog } from './committed-log.ts';
 import { TraceReader, type EventHandlers } from '../trace-reader.ts';
 import { type Difference, oldConfiguration, otherConfiguration } from './model/differences.ts';
+import type { ZooCfgs } from './zoo-cfgs.ts';
 
 /**
  * The configurations that were proposed, or that a server has had on its disk, by version. The version is the zxid of
@@ -37,10 +38,12 @@ export class Configurations extends TraceReader {
   /** The zxids of the committed reconfigurations, in their order. */
   readonly #committed: Zxid[] = [];
   readonly #log: Readonly<CommittedLog>;
+  readonly #zooCfgs: ZooCfgs;
 
-  constructor(log: Readonly<CommittedLog>) {
+  constructor(log: Readonly<CommittedLog>, zooCfgs: ZooCfgs) {
     super();
     this.#log = log;
+    this.#zooCfgs = zooCfgs;
   }
 
   /** A server has members of its own, so they may be newer than its zxid says, but never older. */
@@ -48,6 +51,7 @@ export class Configurations extends TraceReader {
     const version = versionIn(text);
     const newest = this.lastCommittedAt(zxid);
     if (version < newest && !this.wasForgotten(newest)) return oldConfiguration.with({ version, newest });
+    if (version === NO_TXNS && this.#isOfZooCfg(text)) return undefined;
     return sortedLines(text) === this.#texts.get(version) ? undefined : otherConfiguration.with({ version });
   }
 
@@ -77,6 +81,15 @@ export class Configurations extends TraceReader {
   /** Whether a server has applied a configuration that is newer than this zxid, with or without its txn. */
   hasChangedSince(zxid: Zxid): boolean {
     return this.#newestApplied > zxid;
+  }
+
+  /** Until a leader gives the members a version, a read-only server shows those of its own zoo.cfg. */
+  #isOfZooCfg(text: string): boolean {
+    return this.#zooCfgs.used.some((zooCfg) =>
+      zooCfg.servers.some(
+        ({ sid }) => sortedLines(configText(initialConfiguration(zooCfg, sid))) === sortedLines(text),
+      ),
+    );
   }
 
   #onCommitted(): void {

@@ -81,7 +81,7 @@ export class CheckerContext {
     this.model = new ReferenceModel(this.log, plan);
     this.clients = new ClientRecord(this.plan);
     this.lostWrites = new LostWrites(this.log, this.clients);
-    this.configurations = new Configurations(this.log);
+    this.configurations = new Configurations(this.log, this.zooCfgs);
     this.quotas = new QuotaDecisions(plan, this.zooCfgs, this.model.tree, this.log);
     this.codeView = codeView;
     this.applications = new Applications({ plan, log: this.log, clients: this.clients });

@@ -226,9 +226,17 @@ timeline: [{ at: 4s, crash: zk1, restartAfter: 2s }]`;
 });
 
 it('whoAmI may name a second address only on real servers, and must name one there too', () => {
-  const run = runOf(['whoAmI: session']);
+  const run = runOf(['whoAmI: true']);
   const real = { ...run, plan: { ...run.plan, real: { reports: [], lagMs: 0 } } };
   expect(objection(run, 'whoAmI OK: body.clientInfo longer')).toBe('wrong-identities');
   expect(objection(real, 'whoAmI OK: body.clientInfo longer')).toBeUndefined();
   expect(objection(real, 'whoAmI OK: body.clientInfo shorter')).toBe('wrong-identities');
+});
+
+it('a read-only server that never had a leader shows the members of its zoo.cfg, and no others', () => {
+  const ensemble = 'reconfigEnabled: true, readOnlyModeEnabled: true, localSessionsEnabled: true';
+  const reads = Array<string>(8).fill('get: /zookeeper/config');
+  const more = 'timeline: [{ at: 0s, partition: [zk1, zk2, zk3] }]';
+  const alone = runOf(reads, { ensemble, alice: 'canBeReadOnly: true', more });
+  expect(objection(alone, 'getData OK: body.data other')).toBe('other-configuration');
 });
