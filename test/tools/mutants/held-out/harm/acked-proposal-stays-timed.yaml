@@ -10,10 +10,4 @@ clients:
       - { at: 3s, create: /b }
 duration: 8s
 expect:
-  - {
-      session: Disconnected,
-      client: alice,
-      from: 3s,
-      times: 0,
-      text: alice stays connected,
-    }
+  - { session: Disconnected, client: alice, from: 3s, times: 0, text: alice stays connected }

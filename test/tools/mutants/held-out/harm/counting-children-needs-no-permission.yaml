@@ -6,7 +6,7 @@ clients:
     servers: [zk1]
     start: 2s
     does:
-      - { at: 3s, create: /inbox, acl: ["world:anyone:c"] }
+      - { at: 3s, create: /inbox, acl: ['world:anyone:c'] }
       - { at: 3500ms, getAllChildrenNumber: /inbox }
 duration: 4s
 expect:

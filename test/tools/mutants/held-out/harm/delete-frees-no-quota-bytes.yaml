@@ -11,13 +11,9 @@ clients:
       - {
           at: 3200ms,
           create: /zookeeper/quota/app/zookeeper_limits,
-          data: "count=-1,bytes=-1=;byteHardLimit=100",
+          data: 'count=-1,bytes=-1=;byteHardLimit=100',
         }
-      - {
-          at: 3300ms,
-          create: /zookeeper/quota/app/zookeeper_stats,
-          data: "count=0,bytes=0",
-        }
+      - { at: 3300ms, create: /zookeeper/quota/app/zookeeper_stats, data: 'count=0,bytes=0' }
       - { at: 3400ms, create: /app/a, size: 80B }
       - { at: 3500ms, delete: /app/a }
       - { at: 3600ms, create: /app/b, size: 80B }

@@ -6,7 +6,7 @@ clients:
     servers: [zk1]
     start: 2s
     does:
-      - { at: 3s, reconfig: { remove: "4" } }
+      - { at: 3s, reconfig: { remove: '4' } }
       - { at: 7500ms, create: /app }
 timeline:
   - { at: 8s, crash: leader }

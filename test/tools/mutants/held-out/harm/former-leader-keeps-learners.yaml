@@ -11,9 +11,4 @@ timeline:
   - { at: 3s, failWrites: leader, for: 150ms }
 duration: 7s
 expect:
-  - {
-      leader: any,
-      from: 3s,
-      until: 6s,
-      text: there is a new leader within three seconds,
-    }
+  - { leader: any, from: 3s, until: 6s, text: there is a new leader within three seconds }

@@ -6,9 +6,9 @@ clients:
     servers: [zk1]
     start: 2s
     does:
-      - { at: 3s, auth: "alice:secret" }
-      - { at: 3100ms, create: /vault, acl: ["auth::cdrwa"] }
-      - { at: 3200ms, auth: "team:secret" }
+      - { at: 3s, auth: 'alice:secret' }
+      - { at: 3100ms, create: /vault, acl: ['auth::cdrwa'] }
+      - { at: 3200ms, auth: 'team:secret' }
       - { at: 3300ms, set: /vault, data: x }
 duration: 4s
 expect:

@@ -3,12 +3,7 @@ description: The two groups of an ensemble are separated.
 ensemble:
   {
     servers:
-      [
-        { name: zk1, group: 1 },
-        { name: zk2, group: 1 },
-        { name: zk3, group: 2 },
-        { name: zk4, group: 2 },
-      ],
+      [{ name: zk1, group: 1 }, { name: zk2, group: 1 }, { name: zk3, group: 2 }, { name: zk4, group: 2 }],
     tickTime: 500ms,
   }
 clients:
@@ -16,15 +11,9 @@ clients:
     servers: [zk1]
     start: 2s
     does:
-      - { every: 500ms, from: 3s, create: "/item{n}" }
+      - { every: 500ms, from: 3s, create: '/item{n}' }
 timeline:
   - { at: 4s, partition: [[zk1, zk2], [zk3, zk4]] }
 duration: 12s
 expect:
-  - {
-      answers: ok,
-      client: alice,
-      from: 5s,
-      times: 0,
-      text: one group alone takes no writes,
-    }
+  - { answers: ok, client: alice, from: 5s, times: 0, text: one group alone takes no writes }

@@ -9,7 +9,7 @@ clients:
     does:
       - { at: 3s, create: /app }
       - { at: 3100ms, create: /app/child }
-      - { at: 3500ms, setAcl: /app, acl: ["world:anyone:cdrw"] }
+      - { at: 3500ms, setAcl: /app, acl: ['world:anyone:cdrw'] }
       - { at: 3501ms, delete: /app }
 duration: 4s
 expect:

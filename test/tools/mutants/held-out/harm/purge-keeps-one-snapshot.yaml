@@ -6,7 +6,7 @@ clients:
     servers: [zk3]
     start: 2s
     does:
-      - { every: 20ms, from: 3s, times: 50, create: "/item{n}" }
+      - { every: 20ms, from: 3s, times: 50, create: '/item{n}' }
   reader:
     servers: [zk1]
     start: 78s
@@ -17,8 +17,4 @@ timeline:
   - { at: 76s, restart: zk1 }
 duration: 80s
 expect:
-  - {
-      answers: ok,
-      client: reader,
-      text: the server starts from an older snapshot,
-    }
+  - { answers: ok, client: reader, text: the server starts from an older snapshot }

@@ -1,12 +1,6 @@
 name: read-only-session-is-presented
 description: A client begins at a read-only server. Then the quorum returns.
-ensemble:
-  {
-    servers: 3,
-    readOnlyModeEnabled: true,
-    localSessionsEnabled: true,
-    tickTime: 500ms,
-  }
+ensemble: { servers: 3, readOnlyModeEnabled: true, localSessionsEnabled: true, tickTime: 500ms }
 clients:
   alice:
     servers: [zk1]

@@ -10,7 +10,7 @@ clients:
           at: 3s,
           reconfig:
             {
-              members: "server.1=zk1:2888:3888;2181,server.2=zk2:2888:3888;2181,server.3=zk3:2888:3888;2181,group.1=1:2:3,weight.3=5",
+              members: 'server.1=zk1:2888:3888;2181,server.2=zk2:2888:3888;2181,server.3=zk3:2888:3888;2181,group.1=1:2:3,weight.3=5',
             },
         }
       - { at: 6s, create: /app }

@@ -1,12 +1,7 @@
 name: snapshot-sessions-are-merged
 description: A server misses the end of a session, gets a snapshot, and then leads. The client of that session returns.
 ensemble:
-  {
-    servers: 3,
-    snapshotSizeFactor: -1,
-    constants: { committedLog: 5, snapshotNodes: 1 },
-    tickTime: 500ms,
-  }
+  { servers: 3, snapshotSizeFactor: -1, constants: { committedLog: 5, snapshotNodes: 1 }, tickTime: 500ms }
 clients:
   alice:
     servers: [zk1]
@@ -17,7 +12,7 @@ clients:
     servers: [zk3]
     start: 2s
     does:
-      - { every: 20ms, from: 4s, times: 10, create: "/item{n}" }
+      - { every: 20ms, from: 4s, times: 10, create: '/item{n}' }
 timeline:
   - { at: 3s, crash: zk2, restartAfter: 2s }
   - { at: 3100ms, pause: alice, for: 5s }
@@ -25,9 +20,4 @@ timeline:
   - { at: 6500ms, crash: zk3 }
 duration: 12s
 expect:
-  - {
-      session: Expired,
-      client: alice,
-      heard: true,
-      text: alice learns that her session has ended,
-    }
+  - { session: Expired, client: alice, heard: true, text: alice learns that her session has ended }

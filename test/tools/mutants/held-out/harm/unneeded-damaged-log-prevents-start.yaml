@@ -6,7 +6,7 @@ clients:
     servers: [zk3]
     start: 2s
     does:
-      - { every: 20ms, from: 3s, times: 50, create: "/item{n}" }
+      - { every: 20ms, from: 3s, times: 50, create: '/item{n}' }
   reader:
     servers: [zk1]
     start: 7s

@@ -6,7 +6,7 @@ clients:
     servers: [zk1]
     start: 2s
     does:
-      - { every: 100us, from: 3s, times: 20, create: "/item{n}" }
+      - { every: 100us, from: 3s, times: 20, create: '/item{n}' }
 duration: 5s
 expect:
   - { answers: ok, times: 20, text: all writes are answered }

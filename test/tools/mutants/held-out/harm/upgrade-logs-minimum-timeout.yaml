@@ -1,12 +1,6 @@
 name: upgrade-logs-minimum-timeout
 description: A client with an upgraded session is away for a short time while the leader changes.
-ensemble:
-  {
-    servers: 3,
-    localSessionsEnabled: true,
-    localSessionsUpgradingEnabled: true,
-    tickTime: 500ms,
-  }
+ensemble: { servers: 3, localSessionsEnabled: true, localSessionsUpgradingEnabled: true, tickTime: 500ms }
 clients:
   alice:
     servers: [zk1]

@@ -14,9 +14,4 @@ timeline:
   - { when: { event: epochAcked, since: previous }, crash: zk3 }
 duration: 11s
 expect:
-  - {
-      leader: any,
-      from: 7s,
-      until: 10s,
-      text: the two servers have a leader within three seconds,
-    }
+  - { leader: any, from: 7s, until: 10s, text: the two servers have a leader within three seconds }

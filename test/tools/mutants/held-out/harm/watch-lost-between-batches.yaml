@@ -6,9 +6,9 @@ clients:
     servers: [zk1]
     start: 2s
     does:
-      - { every: 20ms, from: 3s, times: 6, create: "/item{n}" }
-      - { every: 20ms, from: 3500ms, times: 6, get: "/item{n}", watch: true }
-      - { every: 20ms, from: 7s, times: 6, delete: "/item{n}" }
+      - { every: 20ms, from: 3s, times: 6, create: '/item{n}' }
+      - { every: 20ms, from: 3500ms, times: 6, get: '/item{n}', watch: true }
+      - { every: 20ms, from: 7s, times: 6, delete: '/item{n}' }
 timeline:
   - { at: 4s, disconnect: [alice, zk1] }
 duration: 8s
