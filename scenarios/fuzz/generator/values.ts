@@ -63,7 +63,7 @@ export const anyone = (perms: number): Acl => ({ perms, scheme: 'world', id: 'an
 const authenticated = (perms: number): Acl => ({ perms, scheme: 'auth', id: '' });
 export const ALL_PERMS = 31;
 const ADMIN = 16;
-/** Clients that use these values have the address 10.0.0.1 or 10.0.0.2. */
+/** Explorers and the two main clients of a drill have the address 10.0.0.1 or 10.0.0.2. */
 const NETWORKS = ['10.0.0.1', '10.0.0.0/31', '10.0.0.3/31', '10.0.1.0/24', '10.9.9.9/8'];
 
 /** The arguments of operations: mostly usual ones, and at times an edge. */

@@ -38,9 +38,9 @@ export class ClientPort {
   outstanding = 0;
   /** How many it may have, at most. */
   limit = Infinity;
-  /** It has at most so many. The trace does not tell when it finishes those of a closed connection. */
+  /** The server has at most so many requests. Those of closed connections stay counted, as no reply ends them. */
   unanswered = 0;
-  /** How many it must take, at least. */
+  /** The server must not throttle while it has no more requests than this. */
   #leastLimit = 0;
   /** The local sessions without a connection, and when each must expire. */
   readonly #deserted = new Map<SessionId, { readonly since: Micros; readonly limit: Micros }>();

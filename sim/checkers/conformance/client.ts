@@ -76,7 +76,7 @@ class Connection implements End {
   #interval: Micros | undefined;
   /** The client only asks whether this is a read-write server. */
   #isQuestion = false;
-  /** That of the handle which has opened this connection. */
+  /** The client gets a new ServerChoice with each session, and this connection keeps the one that it began with. */
   readonly #choice: ServerChoice | undefined;
   #sent: Micros = 0;
   #pingDue: Micros = Infinity;

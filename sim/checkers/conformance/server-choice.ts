@@ -14,7 +14,7 @@ const SEARCH = { shortest: fromMs(100), longest: fromMs(60_000), answer: fromMs(
 export class ServerChoice {
   readonly #client: Process;
   readonly #size: number;
-  /** The addresses that it has tried last. They are one fewer than it has. */
+  /** With n servers, these are the last n − 1 that the client has tried. It must not try one of them next. */
   readonly #recent: string[] = [];
   /** It has tried all servers when it comes back to this one. */
   #firstOfRound: string | undefined;
@@ -22,7 +22,7 @@ export class ServerChoice {
   #hasFoundReadWriteServer = false;
   #pauseBegan: Micros | undefined;
   #searchPause = SEARCH.shortest;
-  /** While it has a read-only server: when it must ask for a better one, or leave for that. */
+  /** By this time, a read-only client must send its next `isro`, or move to the server that it has found. */
   #searchDue: Micros | undefined;
 
   constructor(client: Process, size: number) {
@@ -76,7 +76,7 @@ export class ServerChoice {
     this.#pauseBegan = this.#client.now;
   }
 
-  /** A question that reaches nobody leaves the client with its read-only server. */
+  /** If the connection for an `isro` fails, the client still has its read-only server. */
   onDialFailed(): void {
     if (this.#searchDue === undefined) this.onDisconnected();
   }
