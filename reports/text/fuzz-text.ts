@@ -94,10 +94,12 @@ export function markOf(
 ): readonly [string, (text: string) => string] {
   if (campaignFailures(report).length > 0 || report.failsStrict) return [BROKEN, palette.bad];
   if (campaignOutcome(report) !== 'held') return [UNKNOWN, palette.warning];
-  return hasDoubts(report) || behaviourWarnings(report).length > 0
+  return hasDoubts(report) || isPartlyInspected(report) || behaviourWarnings(report).length > 0
     ? [WARNING, palette.warning]
     : [KEPT, palette.good];
 }
+
+const isPartlyInspected = (report: CampaignReport): boolean => realOf(report)?.partlyInspected !== undefined;
 
 const hasDoubts = ({ tested }: CampaignReport): boolean =>
   tested?.repeatable === false ||
@@ -158,7 +160,7 @@ export function campaignVerdictText(report: CampaignReport): string {
   const all = runs === 1 ? 'the run' : `all ${grouped(runs)} runs`;
   const reservation =
     remarksOnFile(report.tested?.parts ?? []).length > 0 ? 'what was not tested' : 'the caution';
-  return report.notJudged === undefined && neverTestedIn(report).length === 0
+  return report.notJudged === undefined && neverTestedIn(report).length === 0 && !isPartlyInspected(report)
     ? `Every promise was kept in ${all}.${hasDoubts(report) ? ` But mind ${reservation}.` : ''}`
     : `No promise was broken in ${counted(runs, 'run')}.`;
 }

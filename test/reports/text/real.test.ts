@@ -287,7 +287,10 @@ describe('the report of a campaign in real time', () => {
     [{ notInspected: 'the build lacks a method' }, 'the build lacks a method'],
   ])('names what its inspections have left out: %j', (gap, text) => {
     const withGap: RealReport = { ...real, differences: [], ...gap };
-    expect(fuzzText(reportOf({ real: withGap, runs: 9 }), STYLE)).toContain(text);
+    const printed = fuzzText(reportOf({ real: withGap, runs: 9 }), STYLE);
+    expect(printed).toContain(text);
+    expect(printed).toContain('No promise was broken in 9 runs.');
+    expect(printed).not.toContain('✔');
   });
 
   it('lists the differences that chance may explain with --verbose', () => {
