@@ -59,7 +59,8 @@ export const CLIENT_EVENTS: Definitions<ClientEvent> = {
     },
     kind: 'clients',
     isFrequent: true,
-    sentence: ({ eventType, path }) => `is notified by a watch: ${eventType} ${path}`,
+    sentence: ({ eventType, path, watches }) =>
+      `${watches === 0 ? 'drops an event without a watch' : 'is notified by a watch'}: ${eventType} ${path}`,
   },
   keeperState: {
     fields: {

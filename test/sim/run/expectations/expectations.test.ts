@@ -200,6 +200,7 @@ describe('an expectation about watches and sessions', () => {
   const events: Recorded[] = [
     [10, BOB, fired('/a')],
     [11, BOB, fired('/b')],
+    [11, ALICE, { ...fired('/a'), watches: 0 } as TraceEvent],
     [12, ALICE, expired],
   ];
 
