@@ -19,8 +19,6 @@ import zabsim.scheduler.ThreadState;
  */
 public final class ClientLog implements InvocationHandler {
 
-  /** A chain of causes may be a circle. */
-  private static final int MOST_CAUSES = 10;
   private static final int LONGEST_ENTRY = 4000;
   private static final List<String> LEVELS = List.of("INFO", "WARN", "ERROR");
   /** Above 0 while a thread is in the appenders of an entry, which would report that entry a second time. */
@@ -156,19 +154,12 @@ public final class ClientLog implements InvocationHandler {
   /** The frames without those of Zabsim. Each cause follows with a line of its own. */
   static List<String> stackOf(Throwable error) {
     List<String> lines = new ArrayList<>();
-    for (Throwable one : causesOf(error)) {
+    for (Throwable one : ThreadState.causesOf(error)) {
       if (one != error) lines.add("Caused by: " + one);
       for (String frame : ThreadState.framesOf(one.getStackTrace())) {
         if (!ClientProcess.isProxy(frame)) lines.add(frame);
       }
     }
     return lines;
-  }
-
-  /** The error itself comes first. The list is empty for null. */
-  static List<Throwable> causesOf(Throwable error) {
-    List<Throwable> causes = new ArrayList<>();
-    for (Throwable one = error; one != null && causes.size() < MOST_CAUSES; one = one.getCause()) causes.add(one);
-    return causes;
   }
 }

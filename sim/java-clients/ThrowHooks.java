@@ -26,10 +26,15 @@ final class ThrowHooks {
   private static final MethodTypeDesc OF_WAIT = MethodTypeDesc.of(CD_void, CD_boolean);
   private static final Pattern TAKES_ASSERTION = Pattern.compile("java/lang/(AssertionError|Error|Throwable)");
   private static final Pattern TEST_NAME = Pattern.compile("(Tests?|Fakes?|(?<=[a-z])IT)(?![a-z])[^/]*$");
+  private static final String COVERAGE = "zabsim/scheduler/Coverage";
+  private static final int PROBE_LENGTH = 4;
 
   private final CodeModel old;
   private final MethodModel method;
   private final ClassModel type;
+  private final List<CodeElement> elements;
+  /** The indexes of the elements that are probes of JaCoCo. They must not hide a pattern of the user's code. */
+  private final BitSet probes = new BitSet();
   private final List<Instruction> instructions = new ArrayList<>();
   /** The line of each instruction, or −1 as in a stack trace. */
   private final List<Integer> lines = new ArrayList<>();
@@ -41,13 +46,27 @@ final class ThrowHooks {
     this.old = old;
     method = old.parent().orElseThrow();
     type = method.parent().orElseThrow();
+    elements = old.elementList();
+    findProbes();
     int line = -1;
-    for (CodeElement element : old) {
+    for (int at = 0; at < elements.size(); at = probes.nextClearBit(at + 1)) {
+      CodeElement element = elements.get(at);
       if (element instanceof LineNumber number) line = number.line();
       if (element instanceof LabelTarget target) positions.put(target.label(), instructions.size());
       if (!(element instanceof Instruction instruction)) continue;
       instructions.add(instruction);
       lines.add(line);
+    }
+  }
+
+  /** A method stores its probes in a variable first, and each probe begins with a load of that (ProbeInserter). */
+  private void findProbes() {
+    int slot = -1;
+    for (int at = 0; at < elements.size(); at++) {
+      if (elements.get(at) instanceof InvokeInstruction call && call.owner().name().equalsString(COVERAGE)) {
+        slot = ((StoreInstruction) elements.get(at + 1)).slot();
+      }
+      if (elements.get(at) instanceof LoadInstruction load && load.slot() == slot) probes.set(at, at + PROBE_LENGTH);
     }
   }
 
@@ -64,11 +83,12 @@ final class ThrowHooks {
     showParameters(code);
     Label start = code.newBoundLabel();
     int position = 0;
-    for (CodeElement element : old) {
+    for (int at = 0; at < elements.size(); at++) {
+      CodeElement element = elements.get(at);
       if (element instanceof ThrowInstruction && throwsNewAssertion(position) && !isOfTest()) {
         code.dup().invokestatic(VALIDATIONS, "onFailing", MethodTypeDesc.of(CD_void, CD_Throwable));
       }
-      if (element instanceof Instruction) hooks.getOrDefault(position++, _ -> {}).accept(code);
+      if (element instanceof Instruction && !probes.get(at)) hooks.getOrDefault(position++, _ -> {}).accept(code);
       boolean awaits = element instanceof InvokeInstruction call && call.name().equalsString("untilAsserted");
       if (awaits) code.iconst_0().invokestatic(THROWN, "onUntilAsserted", OF_WAIT);
       code.with(element);

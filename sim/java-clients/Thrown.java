@@ -9,6 +9,8 @@ import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.regex.Pattern;
 import zabsim.scheduler.Commons;
+import zabsim.scheduler.Overflows;
+import zabsim.scheduler.ThreadState;
 
 /**
  * Follows what is thrown through the user's code. A failed assertion is reported before anybody can swallow it,
@@ -37,10 +39,8 @@ public final class Thrown {
 
   private Thrown() {}
 
-  /** The JDK must not initialize its walker during a stack overflow, which would break it for all later runs. */
-  static void prepare() {
-    frames();
-  }
+  /** Runs the initializer of this class, which must not be left to a thread whose stack is full. */
+  static void prepare() {}
 
   // ---------------------------------------------------------------------------------------------- for ThrowHooks
 
@@ -51,8 +51,8 @@ public final class Thrown {
 
   /** Code of this class has caught the error, or has got it as an argument. */
   public static void onReceived(Throwable error, Class<?> type) {
-    if (ESCAPES.isEmpty()) return;
-    List<Throwable> causes = ClientLog.causesOf(error);
+    if (Overflows.leavesNoRoom(error) || ESCAPES.isEmpty()) return;
+    List<Throwable> causes = ThreadState.causesOf(error);
     boolean isOfProject = ClientProcess.isOfProject(type);
     for (Escape escape : List.copyOf(ESCAPES)) {
       if (escape.isOfProject && !isOfProject) continue;
@@ -93,6 +93,7 @@ public final class Thrown {
 
   /** The error ends a method of this class. */
   public static void onLeaving(Throwable error, Class<?> type) {
+    if (Overflows.leavesNoRoom(error)) return;
     onReceived(error, type);
     // A loader answers in this way when a library probes for an optional class.
     if (error instanceof ClassNotFoundException && ClassLoader.class.isAssignableFrom(type)) return;
@@ -111,9 +112,9 @@ public final class Thrown {
     if (Validations.includes(error) && Validations.reachesHandler(callers)) return;
     if (isAssertionOfUser(error)) ClientProcess.fail(error);
     // Awaitility gives up with an exception whose cause is the assertion.
-    else if (isOutermost && ClientLog.causesOf(error).stream().anyMatch(Thrown::isAssertionOfUser)) ClientProcess.fail(
-      error
-    );
+    else if (
+      isOutermost && ThreadState.causesOf(error).stream().anyMatch(Thrown::isAssertionOfUser)
+    ) ClientProcess.fail(error);
     else if (escapes(error, callers.getFirst())) addEscape(error, type);
   }
 
@@ -127,7 +128,7 @@ public final class Thrown {
     boolean isExcused = error == EXPECTED.get() || (!isAsError && Validations.includes(error));
     if (error instanceof AssertionError && !isExcused) ClientProcess.fail(error);
     // Libraries log a missing optional class below the level ERROR, and go on without it.
-    if (isAsError) ClientLog.causesOf(error)
+    if (isAsError) ThreadState.causesOf(error)
       .stream()
       .filter(LinkageError.class::isInstance)
       .findFirst()
@@ -182,7 +183,7 @@ public final class Thrown {
     if (caller.getMethodName().equals("callWithRetry")) return false;
     // Each coroutine of Kotlin that is cancelled ends in this way.
     if (error instanceof CancellationException && caller.getClassName().startsWith("kotlin")) return false;
-    return ClientLog.causesOf(error).stream().noneMatch(Thrown::isCancellation);
+    return ThreadState.causesOf(error).stream().noneMatch(Thrown::isCancellation);
   }
 
   /** These exceptions are the usual way to end a task or a leadership. */

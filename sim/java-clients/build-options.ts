@@ -1,5 +1,6 @@
 /** Reads what TestJvm.java has found in the JVM of a test. */
 import { JavaClientsError } from '../java-servers/errors.ts';
+import { COVERAGE_OPTION } from '../jvm/sealed-jvm.ts';
 
 const PROPERTY = /^-D[^=]+=/;
 const ACCESS_TO_JDK = /^--add-(opens|exports)=(java|jdk)\.[\w.]+\/[\w.]+=ALL-UNNAMED$/;
@@ -23,10 +24,12 @@ export function buildOptionsIn(text = ''): BuildOptions {
       `word ${wrong + 1} of ZABSIM_BUILD_OPTIONS cannot be read; only zabsim-junit sets this variable, so unset it`,
     );
   return {
-    properties: words.filter((word) => PROPERTY.test(word)),
-    access: words.filter((word) => ACCESS_TO_JDK.test(word)),
+    properties: words.filter((word) => !isOfJvm(word)),
+    access: words.filter(isOfJvm),
   };
 }
+
+const isOfJvm = (word: string): boolean => ACCESS_TO_JDK.test(word) || word.startsWith(COVERAGE_OPTION);
 
 /** A word with a wrong encoding becomes empty, which is no option. */
 function decoded(word: string): string {

@@ -5,6 +5,7 @@ import type { ClassOptions } from '../plan/java-clients.ts';
 import { Cache, stampsOf } from '../jvm/cache.ts';
 import { compile, JavaFailed } from '../jvm/jdk.ts';
 import { compileFor, prepareJdk, prepareProgram, type Program, type SealedJdk } from '../jvm/prepare.ts';
+import { COVERAGE_OPTION } from '../jvm/sealed-jvm.ts';
 import { LIBRARY_CLASS } from '../trace/java-evidence.ts';
 import { nearestWord } from '../kernel/nearest-word.ts';
 import { JavaClientsError } from '../java-servers/errors.ts';
@@ -23,6 +24,13 @@ const MOCKITO_PLUGINS = [
   ],
 ] as const;
 
+/** Zabsim's own classes come with these resources. */
+export const OWN_RESOURCES = [
+  ...MOCKITO_PLUGINS,
+  ['META-INF/services/javax.management.remote.JMXConnectorProvider', 'zabsim.LocalJmx'],
+  ['META-INF/services/javax.management.remote.JMXConnectorServerProvider', 'zabsim.LocalJmx'],
+] as const;
+
 /** All that a process needs to start a JVM for Java clients. It is plain data, so that workers can get it. */
 export interface ClientClasses extends ClassOptions {
   /** The version of the JDK. */
@@ -34,23 +42,28 @@ export interface ClientClasses extends ClassOptions {
   readonly program: Program;
 }
 
-/** `temporary` stands in for a cache that cannot be used. The jars of `libraries` follow the class path. */
+/**
+ * `temporary` stands in for a cache that cannot be used. The jars of `libraries` follow the class path, and the folder
+ * of `compileOwn` comes before it.
+ */
 export async function clientClasses(
   classPath: string | undefined,
   temporary: string,
   signal?: AbortSignal,
   libraries: readonly string[] = [],
+  compileOwn = (jdk: SealedJdk) => compileFor(jdk, ownSources(), signal, OWN_RESOURCES),
 ): Promise<ClientClasses> {
   const given = [...(classPath === undefined ? [] : entriesOf(classPath)), ...libraries];
   const { properties, access } = buildOptionsIn(process.env.ZABSIM_BUILD_OPTIONS);
   const jdk = await prepareJdk(new Cache(temporary), signal);
   if (typeof jdk === 'string') throw new JavaClientsError(`Java clients need a JDK 25, but ${jdk}`);
-  const own = await compileFor(jdk, ownSources(), signal, MOCKITO_PLUGINS);
+  const own = await compileOwn(jdk);
   const entries = await withSourcesCompiled(jdk, own, given, signal).catch(blameClassPath);
   const { hash } = await prepareProgram(jdk, entries, signal).catch(blameClassPath);
   // PERF: each check of a test adds a new folder without classes, and should find those that others have rewritten.
   const code = await prepareProgram(jdk, entries.filter(mayHaveClasses), signal);
-  const folder = await jdk.cache.folder([own, code.folder, code.hash, LIBRARY_CLASS.source], () =>
+  const jacoco = access.filter((word) => word.startsWith(`${COVERAGE_OPTION}agent=`));
+  const folder = await jdk.cache.folder([own, code.folder, code.hash, LIBRARY_CLASS.source, ...jacoco], () =>
     Promise.resolve(),
   );
   const program = { hash, folder, classPath: [own, ...entries] };

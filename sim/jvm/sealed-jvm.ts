@@ -38,7 +38,10 @@ export class JvmFailure extends Error {
   }
 }
 
-type ThreadDump = Readonly<{
+/** An option that begins so makes the JVM count coverage for JaCoCo. */
+export const COVERAGE_OPTION = '-Dzabsim.jacoco.';
+
+export type ThreadDump = Readonly<{
   name: string;
   state: string;
   holds: readonly string[];
@@ -119,6 +122,11 @@ export class SealedJvm {
     return this.#ask(`ring ${quietMicros} ${processes.map((numbers) => numbers.join()).join(' ')}`);
   }
 
+  /** Calls Host.advance with these numbers. */
+  advance(id: number, numbers: readonly number[]): string {
+    return this.#ask(`advance ${id} ${numbers.join(' ')}`);
+  }
+
   /** The threads of a process between two turns. None of them runs for this. */
   threads(id: number): readonly ThreadDump[] {
     const lines = this.#ask(`threads ${id}`).split('\n').slice(0, -1);
@@ -143,6 +151,7 @@ export class SealedJvm {
 
   /** A later run starts another JVM. */
   close(): void {
+    if (this.#words.some((word) => word.startsWith(COVERAGE_OPTION))) this.#pipes?.exchange('coverage\n');
     this.#pipes?.close();
     this.#pipes = undefined;
   }

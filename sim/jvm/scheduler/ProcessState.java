@@ -105,7 +105,7 @@ public final class ProcessState {
   private void startClient(Folder.Kind kind) {
     String name = properties.getProperty("zabsim.name");
     Map<String, String> given = takeFiles();
-    folder = FOLDERS.computeIfAbsent(name, _ -> new Folder(name, kind, given));
+    folder = FOLDERS.computeIfAbsent(name, _ -> new Folder(name, kind, properties.getProperty("user.dir"), given));
     pid = nextPid++;
     OpenPackages.openAll();
     if (properties.remove("zabsim.providers") instanceof String all) ModuleProviders.register(all, classes.ofClassPath);
@@ -183,7 +183,8 @@ public final class ProcessState {
 
   /** A test may pass a setting in a real variable. So a client without settings in its scenario can ask for those. */
   public static String variable(String name) {
-    if (current().variables.containsKey(name) || FileCalls.isConfined()) return current().variables.get(name);
+    boolean isHidden = FileCalls.isConfined() && current().folder.kind != Folder.Kind.PROJECT;
+    if (current().variables.containsKey(name) || isHidden) return current().variables.get(name);
     Outside.uncontrolled("java.lang.System.getenv", Outside.place());
     return Vm.outside(() -> System.getenv(name));
   }

@@ -48,6 +48,10 @@ final class Task extends Continuation {
   int exceptions;
   long owedNanos;
   boolean wasPreempted;
+  /** How often it has read a clock since that wait, and the time of its work since the last reading. */
+  long readings, workNanos;
+  /** How many threads its process has started before it. */
+  int number;
   /** How often it has been run. */
   long steps;
 
@@ -91,12 +95,18 @@ final class Task extends Continuation {
     if (Commons.isVisited()) Commons.refuse("waits");
     state = why;
     deadline = timeoutNanos >= NEVER / 2 ? NEVER : Vm.nanos + timeoutNanos;
-    if (why == State.READY) machine.ready.add(this);
-    else if (why != State.PREEMPTED && why != State.BLOCKED) {
-      points = owedNanos = exceptions = 0;
+    if (why != State.READY && why != State.PREEMPTED && why != State.BLOCKED) {
+      points = owedNanos = readings = workNanos = exceptions = 0;
       wasPreempted = false;
     }
-    Continuation.yield(SCOPE);
+    try {
+      Continuation.yield(SCOPE);
+    } catch (StackOverflowError error) {
+      // The thread goes on, so nothing may wake it.
+      state = State.READY;
+      deadline = NEVER;
+      throw error;
+    }
   }
 
   void wake() {

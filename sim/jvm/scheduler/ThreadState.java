@@ -10,6 +10,8 @@ import jdk.internal.misc.Unsafe;
 public record ThreadState(String name, String waitsFor, List<String> holds, StackTraceElement[] stack) {
   private static final Unsafe UNSAFE = Unsafe.getUnsafe();
   private static final long OWNER = UNSAFE.objectFieldOffset(AbstractOwnableSynchronizer.class, "exclusiveOwnerThread");
+  /** A chain of causes may be a circle. */
+  private static final int MOST_CAUSES = 10;
 
   static ThreadState of(Task task) {
     List<String> holds = new ArrayList<>();
@@ -28,6 +30,13 @@ public record ThreadState(String name, String waitsFor, List<String> holds, Stac
       if (!isOwn && !type.matches("(java.lang|jdk.internal).reflect..*")) frames.add(frame.toString());
     }
     return frames;
+  }
+
+  /** The error itself comes first. The list is empty for null. */
+  public static List<Throwable> causesOf(Throwable error) {
+    List<Throwable> causes = new ArrayList<>();
+    for (Throwable one = error; one != null && causes.size() < MOST_CAUSES; one = one.getCause()) causes.add(one);
+    return causes;
   }
 
   private static String waitOf(Task task) {

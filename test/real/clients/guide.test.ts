@@ -1,5 +1,4 @@
 /** Follows reports/manual/java.md with real Maven and real Gradle, and the build files as they are printed there. */
-import { spawnSync } from 'node:child_process';
 import * as fs from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -7,6 +6,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { defined } from '../../../protocol/assert.ts';
 import { blocksOf, exampleCommands, exampleFiles } from '../../support/manual/examples.ts';
 import { newFolder } from '../../support/reports/real-command-line.ts';
+import { gradleDaemon, QUICK_START, shell } from './build-tools.ts';
 import { CURATOR } from './class-paths.ts';
 
 const GUIDE = 'reports/manual/java.md';
@@ -15,22 +15,6 @@ const block = (has: string): string =>
     blocksOf(GUIDE).find(({ text }) => text.includes(has)),
     has,
   ).text.trim();
-
-const ENVIRONMENT = {
-  ...process.env,
-  PATH: `${defined(process.env.GRADLE_HOME, 'GRADLE_HOME, the folder of Gradle 9')}/bin:${process.env.PATH}`,
-  LC_ALL: 'C.UTF-8',
-  ZABSIM_SEED: '1',
-  npm_config_offline: 'true',
-};
-
-/** Expects this exit status, and returns all that the command has printed. */
-function shell(cwd: string, command: string, status = 0): string {
-  const ended = spawnSync(command, { cwd, env: ENVIRONMENT, shell: true, encoding: 'utf8' });
-  const output = ended.stdout + ended.stderr;
-  expect(ended.status, `${command}\n${output}`).toBe(status);
-  return output;
-}
 
 function link(target: string, path: string): void {
   fs.mkdirSync(dirname(path), { recursive: true });
@@ -42,19 +26,8 @@ function withZabsim(folder: string): string {
   return folder;
 }
 
-const QUICK_START = '-XX:TieredStopAtLevel=1 -XX:+UseSerialGC';
-
-/** The builds share a daemon of their own, as a user's do. If the tests are killed, it ends when it is idle. */
-const DAEMONS = newFolder();
-const GRADLE_PROPERTIES = `org.gradle.caching=true
-org.gradle.jvmargs=${QUICK_START}
-org.gradle.daemon.registry.base=${DAEMONS}
-org.gradle.daemon.idletimeout=60000`;
-
-afterAll(() => {
-  if (fs.readdirSync(DAEMONS).length > 0)
-    shell(newFolder({ 'gradle.properties': GRADLE_PROPERTIES }), 'gradle --stop');
-});
+const daemon = gradleDaemon();
+afterAll(daemon.stop);
 
 describe.each([
   {
@@ -72,7 +45,7 @@ describe.each([
     runs: 5,
     disk: {
       'build.gradle.kts': block('plugins {'),
-      'gradle.properties': GRADLE_PROPERTIES,
+      'gradle.properties': daemon.properties,
       'settings.gradle': 'buildCache { local { directory = file("cache") } }',
     },
   },

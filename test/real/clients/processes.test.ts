@@ -2,7 +2,7 @@
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { clientsWithLostSession } from '../../../reports/text/findings/troubles.ts';
 import { withJavaClients } from '../../../scenarios/apps/java-clients/with-java-clients.ts';
 import { writeScenario } from '../../../scenarios/format/scenario.ts';
@@ -15,6 +15,7 @@ import { planOf } from '../../support/scenarios/scenario-text.ts';
 import { unwrapped, zabsimIn } from '../rounds/command.ts';
 import { JAVA_25, runJdk } from '../rounds/java-25.ts';
 import { billingRuns, compileBilling } from './billing.ts';
+import { jacocoAgent } from './build-tools.ts';
 import { CURATOR, JUNIT, SIM_SOURCE } from './class-paths.ts';
 
 const CASES = 'test/real/clients/Cases.java';
@@ -25,6 +26,7 @@ const lineOf = (comment: string): string =>
       .findIndex((line) => line.endsWith(`// ${comment}`)) + 1
   }`;
 
+let classPath: string;
 let host: ClientHost;
 beforeAll(async () => {
   const folder = newFolder();
@@ -34,7 +36,8 @@ beforeAll(async () => {
   runJdk('jar', 'cf', jar, '-C', folder, 'elsewhere');
   rmSync(join(folder, 'elsewhere'), { recursive: true });
   rmSync(join(folder, 'Deleted.class'));
-  host = new ClientHost(await clientClasses(`${folder}:${jar}:${libraries}`, folder), newFolder());
+  classPath = `${folder}:${jar}:${libraries}`;
+  host = new ClientHost(await clientClasses(classPath, folder), newFolder());
 });
 afterAll(() => host.close());
 
@@ -322,6 +325,27 @@ describe('an assertion of production code', () => {
     const result = run([`Validating, args: [${how}]`]);
     expect(result.javaClients?.threads[0]?.threads[0]?.state).toContain('planted');
     expect([result.outcome, result.swallowed]).toEqual(['failed', undefined]);
+  });
+});
+
+describe('the probes of JaCoCo', () => {
+  let covered: ClientHost;
+  beforeAll(async () => {
+    vi.stubEnv('ZABSIM_BUILD_OPTIONS', encodeURIComponent(`-Dzabsim.jacoco.agent=${await jacocoAgent()}`));
+    const classes = await clientClasses(classPath, newFolder()).finally(() => vi.unstubAllEnvs());
+    covered = new ClientHost(classes, newFolder());
+  });
+  afterAll(() => covered.close());
+
+  it.each([
+    ...['retry', 'retryOfAnything', 'openRetry'].map((where) => `Throwing, args: [assert, ${where}]`),
+    ...['inline', 'catch', 'onlyResource', 'rethrow'].map((how) => `Validating, args: [${how}]`),
+  ])('change neither the run nor the verdict of %s', (client) => {
+    const { fingerprint, outcomes } = run([client]);
+    expect(runSimulation(covered.attach(planOf(scenario([client]))), '1')).toMatchObject({
+      fingerprint,
+      outcomes,
+    });
   });
 });
 
