@@ -202,6 +202,7 @@ async function initBuild(deps: CommandLineDeps, build: Build, module: Module): P
         ? []
         : [`The module ${pathFrom(build.root, module.folder)} has the dependency.`]),
       `Run the tests${place}: ${build.command}`,
+      `Run the tests that you already have from seeds: ${build.command} -Dzabsim.seeds=1..20`,
     ],
   ];
 }

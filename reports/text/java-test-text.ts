@@ -33,10 +33,12 @@ export type TestResult =
       readonly run?: string;
     };
 
+export const PREPARING = 'preparing Java, which takes longest the first time';
+
 /** With the headline, the two files and the command, a failure has about 30 lines. The log of the run has the rest. */
 const MOST = { lines: 25, columns: 500 };
 
-const cut = (line: string): string => truncate(printable(line), MOST.columns);
+export const cut = (line: string): string => truncate(printable(line), MOST.columns);
 const block = (lines: readonly string[]): string => lines.map((line) => `    ${cut(line)}\n`).join('');
 const linesOf = (findings: readonly Finding[], room?: number): readonly string[] =>
   findingsLines(

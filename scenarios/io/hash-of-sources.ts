@@ -24,7 +24,7 @@ const LEFT_OUT = [
 ];
 
 /** Code, and the files of library scenarios. */
-const SOURCES = /(?:\.ts|\.java|\.yaml|\.cfg|[/\\]myid|jdk-\w+\.txt)$/;
+const SOURCES = /(?:\.ts|\.java|\.yaml|\.cfg|[/\\]myid|(?:jdk|junit)-\w+\.txt)$/;
 
 /** Eight hex digits that change with everything that determines runs. `root`: the folder of package.json. */
 export function hashOfSources(root: string): string {

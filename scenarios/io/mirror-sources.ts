@@ -11,7 +11,8 @@ export function mirrorSources(root: string, generated: readonly string[]): void 
   const dist = join(root, 'dist');
   // Java is compiled on the machine that runs it, so that the build needs no JDK.
   for (const name of readdirSync(join(root, 'sim'), { recursive: true, encoding: 'utf8' }))
-    if (/\.java$|jdk-\w+\.txt$/.test(name)) cpSync(join(root, 'sim', name), join(dist, 'sim', name));
+    if (/\.java$|(?:jdk|junit)-\w+\.txt$/.test(name))
+      cpSync(join(root, 'sim', name), join(dist, 'sim', name));
   const isWanted = (path: string): boolean =>
     generated.some((one) => join(one) === path) ||
     ['.ts', '.tsx'].some((ending) => existsSync(join(root, path.replace(COMPILED, ending))));

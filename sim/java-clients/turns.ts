@@ -5,7 +5,7 @@ import type { ClockReading, ProcessClock } from '../plan/client-code.ts';
 import type { JavaRunInit } from '../plan/java-clients.ts';
 
 /** What a preempted thread loses. A race with an answer needs more than a round trip. */
-const DELAYS: readonly Micros[] = [50, 200, 1000, 5000, 20_000];
+export const DELAYS: readonly Micros[] = [50, 200, 1000, 5000, 20_000];
 export const NO_ALARM = -1;
 
 export interface TurnsInit extends Pick<JavaRunInit, 'quietTime'> {

@@ -1,4 +1,4 @@
-/** One check of the jar `zabsim-junit`: a campaign around a scenario, whose result Engine.java reads as JSON. */
+/** One check of the jar `zabsim-junit`: a campaign around a scenario. */
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -10,31 +10,26 @@ import { withJavaClients } from '../../../scenarios/apps/java-clients/with-java-
 import { loadScenario } from '../../../scenarios/format/loader.ts';
 import { runCampaign } from '../../../scenarios/fuzz/campaign/campaign.ts';
 import type { CampaignReport, ReportedFailure } from '../../../scenarios/fuzz/campaign/report.ts';
-import { BadInput, UsageError } from '../../../scenarios/io/errors.ts';
-import { RunCrashed, runToEnd } from '../../../scenarios/io/run-to-end.ts';
-import { STOP_SIGNALS } from '../../../scenarios/io/signals.ts';
-import { CannotWrite, writeWhole } from '../../../scenarios/io/whole-file.ts';
+import { BadInput } from '../../../scenarios/io/errors.ts';
+import { runToEnd } from '../../../scenarios/io/run-to-end.ts';
+import { writeWhole } from '../../../scenarios/io/whole-file.ts';
 import type { ClientHost } from '../../../sim/java-clients/client-host.ts';
 import type { ClassOptions } from '../../../sim/plan/java-clients.ts';
 import { pageWith, runRequest } from '../../formats/page-file.ts';
-import { printableLines } from '../../text/display-width.ts';
 import { progressText } from '../../text/fuzz-messages.ts';
-import { internalErrorText } from '../../text/internal-error-text.ts';
 import {
   failedTest,
+  PREPARING,
   type TestResult,
   testWithoutFailure,
   wholeLog,
   worstFailure,
 } from '../../text/java-test-text.ts';
-import { problemsText } from '../../text/problem-text.ts';
 import type { CommandLineDeps } from '../deps.ts';
 import { withAround } from '../fuzz/around.ts';
 import { fuzz as withFuzzOptions } from '../fuzz/command-options.ts';
 import { campaignOptions, type FuzzFlags } from '../fuzz/fuzz.ts';
 import { loadRun } from '../load.ts';
-import { nodeDeps } from '../node-deps.ts';
-import { PROGRAM } from '../program.ts';
 import { type Progress, withProgress } from '../progress.ts';
 
 interface Check {
@@ -44,18 +39,8 @@ interface Check {
   readonly java: ClientHost;
 }
 
-/** Writes `result.json` into the folder, unless it is interrupted. The words are those of `zabsim fuzz`. */
-export async function check(folder: string, words: readonly string[]): Promise<void> {
-  const deps = nodeDeps(STOP_SIGNALS);
-  const signal = deps.interruptSignal();
-  // The test's JVM holds standard input open for as long as it lives and waits.
-  process.stdin.on('end', () => process.kill(process.pid, 'SIGTERM')).resume();
-  const result = await resultOf(deps, folder, words).catch(refusal);
-  process.stdin.destroy();
-  if (!signal.aborted) writeWhole(join(folder, 'result.json'), JSON.stringify(result));
-}
-
-async function resultOf(
+/** The words are those of `zabsim fuzz`. */
+export async function check(
   deps: CommandLineDeps,
   folder: string,
   words: readonly string[],
@@ -68,7 +53,7 @@ async function resultOf(
   };
   // All steps share one progress, because each would otherwise begin with two silent seconds.
   const quiet = { ...deps, env: { ...deps.env, ZABSIM_PROGRESS: '0' } };
-  return withProgress(deps, 'preparing Java, which takes longest the first time', (progress) =>
+  return withProgress(deps, PREPARING, (progress) =>
     withJavaClients(flags, deps.interruptSignal(), async (java) => {
       const context = { deps: quiet, progress, folder, java };
       const report = await campaign(context, defined(command.args[0], 'a scenario'), { ...flags, java });
@@ -133,12 +118,4 @@ async function examined(
   writeWhole(page, pageWith(deps.pages.built(), [runRequest(run)]));
   writeWhole(log, wholeLog(result));
   return failedTest(report, failure, { plan, result }, { page: pathToFileURL(page).href, log });
-}
-
-const refusal = (error: unknown): TestResult => ({ outcome: 'refused', headline: reasonFor(error).trim() });
-
-function reasonFor(error: unknown): string {
-  if (error instanceof UsageError || error instanceof CannotWrite) return printableLines(error.message);
-  if (error instanceof BadInput) return problemsText(error.problems);
-  return internalErrorText(error instanceof RunCrashed ? error.cause : error, PROGRAM);
 }

@@ -6,7 +6,7 @@ export const main = (): Promise<number> => runCommandLine(nodeDeps(STOP_SIGNALS)
 
 export async function checkForJunit(): Promise<void> {
   const [folder = '', ...words] = process.argv.slice(2);
-  await (await import('../junit/check.ts')).check(folder, words);
+  await (await import('../junit/engine.ts')).serveJar(folder, words);
 }
 
 export async function serveCampaignJobs(): Promise<void> {

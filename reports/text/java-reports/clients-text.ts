@@ -37,7 +37,7 @@ const framesOfUser = (stack: readonly string[]): string[] =>
 export const placeInJava = ({ javaClients }: RunResult): string | undefined =>
   javaClients?.threads[0]?.threads.flatMap(({ stack }) => framesOfUser(stack))[0];
 
-const dumpLines = ({ threads }: ClientThreads): string[] =>
+export const dumpLines = ({ threads }: Pick<ClientThreads, 'threads'>): string[] =>
   threads.flatMap(({ name, state, holds, stack }) => [
     `  "${name}" ${state}${holds.length > 0 ? `, and holds ${holds.join(', ')}` : ''}`,
     ...stack.map(frameLine),

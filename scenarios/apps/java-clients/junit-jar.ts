@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
+import { junitApi } from '../../../sim/java-clients/seeded-tests/test-classes.ts';
 import { Cache } from '../../../sim/jvm/cache.ts';
 import { findJdk, GET_NEW_JDK, jdkProgram } from '../../../sim/jvm/find-jdk.ts';
 import { javaFiles, JVM_ENVIRONMENT, JVM_OPTIONS } from '../../../sim/jvm/jdk.ts';
@@ -45,9 +46,10 @@ export async function junitJar(signal?: AbortSignal): Promise<JunitJar> {
   const version = `${VERSION}-${hashOf(inputs)}`;
   const temporary = writing(tmpdir(), () => fs.mkdtempSync(join(tmpdir(), 'zabsim-jar-')));
   try {
-    const folder = await new Cache(temporary).folder(['zabsim-junit', version, tools.folder], (to) => {
+    const cache = new Cache(temporary);
+    const folder = await cache.folder(['zabsim-junit', version, tools.folder], async (to) => {
       writeAll(temporary, new Map([...inputs, ['jar/zabsim/version.txt', Buffer.from(version)]]));
-      return buildJars(tools, temporary, join(to, 'built'));
+      await buildJars(tools, temporary, join(to, 'built'), await junitApi(cache));
     });
     const name = `zabsim-junit-${version}`;
     const jars = JARS.map((end) => [name + end, fs.readFileSync(join(folder, `built${end}`))] as const);
@@ -85,6 +87,11 @@ const metaFiles = (): Contents =>
       'jar/META-INF/MANIFEST.MF',
       Buffer.from('Manifest-Version: 1.0\nAutomatic-Module-Name: zabsim.junit\n\n'),
     ],
+    ['jar/META-INF/services/org.junit.platform.engine.TestEngine', Buffer.from('zabsim.SeedEngine\n')],
+    [
+      'jar/META-INF/services/org.junit.platform.launcher.PostDiscoveryFilter',
+      Buffer.from('zabsim.SeedEngine$Takeover\n'),
+    ],
     ['jar/META-INF/LICENSE', built('../LICENSE')],
     ['jar/META-INF/THIRD-PARTY-LICENSES', built('command-line.licences.txt')],
   ]);
@@ -104,15 +111,15 @@ function writeAll(folder: string, files: Contents): void {
 }
 
 /** `work` has the folders `sources`, `engine` and `jar`. The path of each jar begins with `prefix`. */
-async function buildJars(tools: JdkTools, work: string, prefix: string): Promise<void> {
+async function buildJars(tools: JdkTools, work: string, prefix: string, junit: string): Promise<void> {
   const files = fs.readdirSync(join(work, 'sources/zabsim')).map((name) => `sources/zabsim/${name}`);
-  const sources = ['--release', '11', '-encoding', 'UTF-8', ...files.sort()];
+  const sources = ['--release', '11', '-encoding', 'UTF-8', '-sourcepath', junit, ...files.sort()];
   const plain = ['-quiet', '-Xdoclint:none', '-notimestamp', '-noindex', ...tools.ifNew('--no-fonts')];
   // With a fixed date, the same JDK builds the same bytes on each machine.
   const archive = ['--create', '--no-manifest', ...tools.ifNew('--date=2020-01-01T00:00:00Z')];
   const pack = (folder: string, file: string, ...options: string[]): Promise<void> =>
     tools.run(work, 'jar', [...archive, ...options, `--file=${file}`, '-C', folder, '.']);
-  await tools.run(work, 'javac', ['-g', '-parameters', '-d', 'jar', ...sources]);
+  await tools.run(work, 'javac', ['-g', '-parameters', '-implicit:none', '-d', 'jar', ...sources]);
   await tools.run(work, 'javadoc', [...plain, '-d', 'javadoc', ...sources]);
   // The jar compresses the engine as a whole, which needs less room than file by file.
   await pack('engine', 'jar/zabsim/engine.zip', '--no-compress');

@@ -22,21 +22,32 @@ export async function withJavaClients<Result>(
   work: (host: ClientHost) => Promise<Result>,
 ): Promise<Result | undefined> {
   const { classPath, maven }: ClassOptions = typeof given === 'string' ? { classPath: given } : given;
+  return withJavaFolder(signal, async (folder) => {
+    const jars = maven && (await mavenJars(maven, { cache: new Cache(folder), env: process.env, signal }));
+    const host = new ClientHost({ ...(await clientClasses(classPath, folder, signal, jars)), maven }, folder);
+    try {
+      return await work(host);
+    } finally {
+      host.close();
+    }
+  });
+}
+
+/** The same for work that starts its own JVMs below the folder. */
+export async function withJavaFolder<Result>(
+  signal: AbortSignal,
+  work: (folder: string) => Promise<Result>,
+): Promise<Result | undefined> {
   assertNewJdk();
   const folder = writing(tmpdir(), () => mkdtempSync(join(tmpdir(), 'zabsim-clients-')));
-  let host: ClientHost | undefined;
   try {
-    const jars = maven && (await mavenJars(maven, { cache: new Cache(folder), env: process.env, signal }));
-    const classes = await clientClasses(classPath, folder, signal, jars);
-    host = new ClientHost({ ...classes, maven }, folder);
-    return await work(host);
+    return await work(folder);
   } catch (thrown) {
     if (thrown instanceof MavenError) throw new UsageError(`--maven: ${thrown.message}`);
     const error = explained(thrown);
     if (signal.aborted && (error === signal.reason || error instanceof RealServersError)) return undefined;
     throw error instanceof RealServersError ? new UsageError(error.message) : error;
   } finally {
-    host?.close();
     rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
   }
 }

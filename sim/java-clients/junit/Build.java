@@ -71,7 +71,7 @@ final class Build {
   }
 
   /** Each check has a new folder, so neither an earlier check nor a parallel one changes its result. */
-  static Path newFolder(TestMethod test) throws IOException {
+  static Path newFolder(String test) throws IOException {
     Path parent = Files.createDirectories(MODULE.resolve(isMaven() ? "target/zabsim" : "build/zabsim"));
     String name = String.format("%.100s-", test).replaceAll("[^\\w.-]", "_");
     for (int number = 1; ; number++) {

@@ -6,6 +6,7 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -14,60 +15,92 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipal;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Scanner;
 import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
-/** Unpacks the simulator from this jar, and runs it with Node. Its side is reports/cli/junit/check.ts. */
-final class Engine {
+/** Unpacks the simulator from this jar, and runs it with Node. Its side is reports/cli/junit/engine.ts. */
+final class Engine implements AutoCloseable {
 
   private static final String MAIN = "dist/reports/cli/junit/main.js";
   private static final Set<PosixFilePermission> PRIVATE = PosixFilePermissions.fromString("rwx------");
 
-  private Engine() {}
+  private final Path folder;
+  private final Process process;
+  /** A thread of its own reads the lines, because a timeout of JUnit cannot interrupt that. The last one is empty. */
+  private final BlockingQueue<Optional<String>> lines = new LinkedBlockingQueue<>();
 
-  /** Returns the fields of the result. The engine writes into the folder, and prints its progress. */
-  static Map<String, String> run(
-    Path folder,
-    List<String> words,
-    Map<String, String> variables,
-    Consumer<String> progress
-  ) throws IOException {
+  /** The engine writes into the folder. Its processes get these system properties, besides those of the build. */
+  Engine(Path folder, List<String> words, Map<String, String> properties) throws IOException {
     if (File.separatorChar != '/') throw new IllegalStateException("Zabsim needs Linux or macOS; on Windows, use WSL.");
+    this.folder = folder;
+    Map<String, String> all = new HashMap<>(properties);
+    all.putAll(JacocoAgent.properties(folder));
+    Map<String, String> variables = TestJvm.environment(all);
     List<String> command = new ArrayList<>(List.of(Node.find(), unpacked(folder).resolve(MAIN).toString()));
     command.add(folder.toString());
     command.addAll(words);
     ProcessBuilder builder = Node.process(command);
     builder.environment().putAll(variables);
-    int status = await(builder.start(), progress);
-    Path result = folder.resolve("result.json");
-    if (Files.exists(result)) return Json.fieldsOf(Files.readString(result));
-    throw new IllegalStateException("Zabsim's engine has ended with status " + status + ", and without a result.");
-  }
-
-  /** The engine ends when its standard input is closed, which the system also does if this JVM is killed. */
-  private static int await(Process engine, Consumer<String> progress) throws IOException {
-    // A timeout of JUnit cannot interrupt a thread that reads from a pipe.
-    Scanner lines = new Scanner(engine.getInputStream(), UTF_8).useDelimiter("\n");
-    Thread reader = new Thread(() -> lines.forEachRemaining(progress), "zabsim-progress");
+    process = builder.start();
+    Thread reader = new Thread(this::read, "zabsim-progress");
     reader.setDaemon(true);
     reader.start();
+  }
+
+  private void read() {
+    new Scanner(process.getInputStream(), UTF_8)
+      .useDelimiter("\n")
+      .forEachRemaining(line -> lines.add(Optional.of(line)));
+    lines.add(Optional.empty());
+  }
+
+  /** Returns the fields of the next result, which is a line of JSON. All other lines are progress. */
+  Map<String, String> next(Consumer<String> progress) {
     try {
-      while (!engine.waitFor(1, TimeUnit.SECONDS)) {
-        if (Build.hasEnded()) throw new IllegalStateException("Zabsim has stopped, because the build has ended.");
-      }
-      reader.join();
-      return engine.exitValue();
+      String line = nextLine();
+      for (; !line.startsWith("{\""); line = nextLine()) progress.accept(line);
+      Map<String, String> result = Json.fieldsOf(line);
+      if (result.get("outcome").equals("refused")) throw new IllegalStateException(result.get("headline"));
+      return result;
     } catch (InterruptedException error) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("Zabsim was interrupted.", error);
-    } finally {
-      engine.getOutputStream().close();
+    }
+  }
+
+  private String nextLine() throws InterruptedException {
+    while (!Build.hasEnded()) {
+      Optional<String> line = lines.poll(1, TimeUnit.SECONDS);
+      if (line == null) continue;
+      if (line.isPresent()) return line.get();
+      throw new IllegalStateException(
+        "Zabsim's engine has ended with status " + process.waitFor() + ", and without a result."
+      );
+    }
+    throw new IllegalStateException("Zabsim has stopped, because the build has ended.");
+  }
+
+  /** The engine ends when its standard input is closed, which the system also does if this JVM is killed. */
+  @Override
+  public void close() {
+    try {
+      process.getOutputStream().close();
+      process.waitFor();
+      JacocoAgent.collect(folder);
+    } catch (InterruptedException error) {
+      Thread.currentThread().interrupt();
+    } catch (IOException error) {
+      throw new UncheckedIOException(error);
     }
   }
 

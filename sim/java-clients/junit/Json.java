@@ -3,6 +3,7 @@ package zabsim;
 import static java.util.stream.Collectors.joining;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -27,12 +28,28 @@ final class Json {
     throw new IllegalStateException("The result of Zabsim's engine is damaged after character " + end + ".");
   }
 
+  /** Writes maps, lists and numbers. Anything else becomes a text. */
+  static String textOf(Object value) {
+    if (value instanceof List) return ((List<?>) value)
+      .stream()
+      .map(Json::textOf)
+      .collect(joining(",", "[", "]"));
+    if (!(value instanceof Map)) return value instanceof Number ? value.toString() : quoted(value.toString());
+    return ((Map<?, ?>) value)
+      .entrySet()
+      .stream()
+      .map(field -> textOf(field.getKey()) + ":" + textOf(field.getValue()))
+      .collect(joining(",", "{", "}"));
+  }
+
   /** The result is ASCII, and YAML reads it too. */
   static String quoted(String text) {
-    return text
-      .chars()
-      .mapToObj(c -> c < ' ' || c > '~' || c == '"' || c == '\\' ? String.format("\\u%04x", c) : Character.toString(c))
-      .collect(joining("", "\"", "\""));
+    StringBuilder json = new StringBuilder("\"");
+    for (char one : text.toCharArray()) {
+      if (one >= ' ' && one <= '~' && one != '"' && one != '\\') json.append(one);
+      else json.append("\\u").append(Integer.toHexString(0x10000 | one), 1, 5);
+    }
+    return json.append('"').toString();
   }
 
   private static String unescaped(String text) {

@@ -2,6 +2,7 @@ package zabsim;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toList;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,6 +27,36 @@ final class Repeat {
 
   static {
     Build.setting("repeat").filter(VALUE.asMatchPredicate()).ifPresent(Repeat::warnAtExit);
+  }
+
+  /** Some methods of a class, or all if none is named. A name may have `*`. */
+  static final class Selection {
+
+    private final String type;
+    private final List<String> methods;
+
+    Selection(String type, List<String> methods) {
+      this.type = pattern(type);
+      this.methods = methods.stream().map(Selection::pattern).collect(toList());
+    }
+
+    /** A name in Kotlin may have signs such as `,` and `+`, which mean something in a filter. */
+    private static String pattern(String name) {
+      return name.replaceAll("[^\\w.$ ]+", "*");
+    }
+
+    List<String> forMaven() {
+      if (methods.isEmpty()) return type.equals("*") ? List.of() : List.of("-Dtest=" + type);
+      return List.of("-Dtest=" + type + "#" + String.join("+", methods));
+    }
+
+    List<String> forGradle() {
+      if (methods.isEmpty()) return List.of("--tests", type);
+      return methods
+        .stream()
+        .flatMap(method -> Stream.of("--tests", type + "." + method))
+        .collect(toList());
+    }
   }
 
   private Repeat() {}
@@ -59,6 +90,10 @@ final class Repeat {
     String title = run.isPresent() ? "To repeat this run" : "To repeat these runs";
     String setting = run.isPresent() ? "repeat" : "seed";
     String value = run.map(number -> test.id() + ":" + seed + "/" + number).orElse(seed);
+    return advice(title, test.selection(), setting, value);
+  }
+
+  static String advice(String title, Selection test, String setting, String value) throws IOException {
     String property = "-Dzabsim." + setting + "=" + value;
     if (!Build.isMaven() && !Build.isGradle()) return title + ", give the JVM of the test:\n  " + property;
     Path root = Build.isMaven() ? mavenRoot() : gradleRoot();
@@ -70,11 +105,11 @@ final class Repeat {
   }
 
   /** A module may need its siblings, which then have no such test. */
-  private static List<String> maven(TestMethod test, Path root, String property) {
+  private static List<String> maven(Selection test, Path root, String property) {
     List<String> words = new ArrayList<>(List.of(program(root, "mvn"), "test"));
     String module = root.relativize(Build.MODULE).toString();
     if (!module.isEmpty()) words.addAll(List.of("-pl", module, "-am", "-Dsurefire.failIfNoSpecifiedTests=false"));
-    if (test.isTest()) words.add("-Dtest=" + test.filter("#"));
+    words.addAll(test.forMaven());
     words.add(property);
     return words;
   }
@@ -83,13 +118,14 @@ final class Repeat {
    * A variable is no input of a task, so Gradle needs --rerun. The filter is an input, so a green repeat does not make
    * the whole test up to date. A module is named by its folder, because its project may have any name.
    */
-  private static List<String> gradle(TestMethod test, Path root, String variable) {
+  private static List<String> gradle(Selection test, Path root, String variable) {
     Matcher folder = TASK.matcher(System.getProperty("org.gradle.internal.worker.tmpdir", ""));
     String task = folder.matches() ? folder.group(1) : "test";
     String module = root.relativize(Build.MODULE).toString();
     List<String> words = new ArrayList<>(List.of(variable, program(root, "gradle")));
     words.addAll(module.isEmpty() ? List.of(":" + task) : List.of("-p", module, task));
-    words.addAll(List.of("--rerun", "--tests", test.isTest() ? test.filter(".") : "*"));
+    words.add("--rerun");
+    words.addAll(test.forGradle());
     return words;
   }
 

@@ -10,6 +10,7 @@ import java.io.InputStream;
 import java.lang.management.ManagementFactory;
 import java.lang.module.ModuleDescriptor.Provides;
 import java.lang.module.ModuleFinder;
+import java.net.URISyntaxException;
 import java.net.URLEncoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,6 +63,20 @@ final class TestJvm {
   private static final String SUREFIRE_CLASS_PATH = "surefire.test.class.path";
 
   private TestJvm() {}
+
+  /** Whether this is the sealed JVM, in which the test runs from a seed. */
+  static boolean isSealed() {
+    return Boolean.getBoolean("zabsim.isSealed");
+  }
+
+  /** The jar or folder of a class. */
+  static String entryOf(Class<?> type) {
+    try {
+      return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI()).toString();
+    } catch (URISyntaxException e) {
+      throw new IllegalStateException(e);
+    }
+  }
 
   /** Surefire's own class path is a temporary jar with a manifest. Builds also name folders that do not exist. */
   static String classPath() {

@@ -7,7 +7,6 @@ import java.lang.StackWalker.StackFrame;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Modifier;
-import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -62,11 +61,12 @@ final class TestMethod {
     }
   }
 
-  /** The pattern for a build tool. The stack does not tell which class has inherited a test, so any class fits then. */
-  String filter(String separator) {
+  /** The stack does not tell which class has inherited a test, so any class fits then. */
+  Repeat.Selection selection() {
+    if (!isTest()) return new Repeat.Selection("*", List.of());
     // A runner of JUnit 4 may add the parameters to the name.
     String end = annotationsOf(type).anyMatch(one -> one.getSimpleName().equals("RunWith")) ? "*" : "";
-    return (mayBeInherited() ? "*" : pattern(type.getName())) + separator + pattern(name) + end;
+    return new Repeat.Selection(mayBeInherited() ? "*" : type.getName(), List.of(name + end));
   }
 
   /** Drops the frames of the test framework, which would be longer than the report. */
@@ -83,11 +83,6 @@ final class TestMethod {
     return type.getName().replaceFirst(".*\\.", "") + "." + name;
   }
 
-  /** A name in Kotlin may have signs such as `,` and `+`, which mean something in a filter. */
-  private static String pattern(String name) {
-    return name.replaceAll("[^\\w.$ ]+", "*");
-  }
-
   private static boolean isMarked(AnnotatedElement element, int depth) {
     return (
       depth > 0 &&
@@ -102,11 +97,11 @@ final class TestMethod {
   private boolean mayBeInherited() {
     if (Modifier.isAbstract(type.getModifiers())) return true;
     try {
-      Path classes = Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
+      Path classes = Path.of(TestJvm.entryOf(type));
       try (Stream<Path> files = Files.walk(classes)) {
         return files.anyMatch(file -> isSubclass(classes.relativize(file).toString()));
       }
-    } catch (IOException | URISyntaxException | RuntimeException unknown) {
+    } catch (IOException | RuntimeException unknown) {
       return true;
     }
   }

@@ -126,11 +126,11 @@ describe('the project', () => {
     expectEnd(await maven(copyOf('module-service')), 0, PASSED);
   });
 
-  it('jacoco passes with its agent, and the runs add no coverage, as the manual says', async () => {
+  it('jacoco passes with its agent, which counts the runs', async () => {
     const project = copyOf('jacoco');
     expectEnd(await maven(project), 0, PASSED);
     expect(fs.readFileSync(join(project, 'target/site/jacoco/jacoco.csv'), 'utf8')).toMatch(
-      /,Billing,\d+,0,/,
+      /,Billing,\d+,[1-9]/,
     );
   });
 

@@ -9,6 +9,8 @@ const IN_A_CHANGED_CLONE = { testedBy: 'test/reports/manual/long-examples.test.t
 
 const WITH_MAVEN = { testedBy: 'test/real/clients/guide.test.ts' };
 
+const WITH_SEEDS = { testedBy: 'test/real/clients/seeded-builds.test.ts' };
+
 const WITH_JAVA = { testedBy: 'test/real/clients/readme.test.ts' };
 
 const keptIn = (runs: number) => ({
@@ -49,6 +51,9 @@ export const FOR_GUIDES: Expectations = {
     'npm run build': IN_A_CHANGED_CLONE,
     [`npx zabsim fuzz --runs 10 --seed ${TUNED.changedProtocol} --bail`]: IN_A_CHANGED_CLONE,
     'npx zabsim fuzz --runs 10 --seed 1 --profile steps.yaml': keptIn(10),
+    // existing-tests.md
+    'mvn test -Dtest=LeaderTest -Dzabsim.seeds=1..100': WITH_SEEDS,
+    'gradle test --tests LeaderTest -Dzabsim.seeds=1..100': WITH_SEEDS,
     // java.md
     'npx zabsim init --java ../billing': WITH_MAVEN,
     'mvn test': WITH_MAVEN,

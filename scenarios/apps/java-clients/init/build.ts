@@ -15,6 +15,8 @@ export interface Build {
   readonly modules: readonly Module[];
   /** All files that may name the version of the jar. */
   readonly files: readonly BuildFile[];
+  /** The texts of the files that this tool needs in REPOSITORY, by their names. */
+  readonly scripts?: Readonly<Record<string, string>>;
 }
 
 export interface Module {

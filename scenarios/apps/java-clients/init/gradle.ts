@@ -6,10 +6,10 @@ import { existsSync, readdirSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { UsageError } from '../../../io/errors.ts';
 import {
-  type Addition,
   type Build,
   type BuildFile,
   type Module,
+  REPOSITORY,
   USUAL_JDK,
   VERSIONS,
   isFile,
@@ -20,6 +20,7 @@ import {
   shown,
   upwardsFrom,
 } from './build.ts';
+import { SEEDS_SCRIPT, SEEDS_SCRIPT_TEXT } from './seeds.ts';
 
 const CATALOG = 'gradle/libs.versions.toml';
 /** These folders have the plugins in which a build states what its modules share. */
@@ -42,6 +43,7 @@ export function gradleBuild(folder: string): Build | undefined {
     command: `${programIn(root, 'gradle')} test`,
     modules: projects.filter((one) => hasSources(one) || !isParent(one)).map((one) => moduleOf(one, root)),
     files: [...scripts, join(root, CATALOG), join(root, 'gradle.properties')].map(readBuildFile),
+    scripts: { [SEEDS_SCRIPT]: SEEDS_SCRIPT_TEXT },
   };
 }
 
@@ -112,7 +114,17 @@ function moduleOf(folder: string, root: string): Module {
           `${shown(file.path)} applies no plugin; begin it with \`plugins { id("java") }\``,
         );
       const jar = join(root, VERSIONS, version, `zabsim-junit-${version}.jar`);
-      return hasJar ? [] : [dependencyOn(pathFrom(folder, jar), file)];
+      const script = pathFrom(folder, join(root, REPOSITORY, SEEDS_SCRIPT));
+      const lines = [
+        ...(hasJar ? [] : dependencyOn(pathFrom(folder, jar), file)),
+        ...(own.includes(script)
+          ? []
+          : [file.path.endsWith('.kts') ? `apply(from = "${script}")` : `apply from: "${script}"`]),
+      ];
+      const end = file.text.length;
+      return lines.length === 0
+        ? []
+        : [{ start: end, end, text: ['', ...lines, ''].join(lineEndOf(file.text)) }];
     },
   };
 }
@@ -146,12 +158,11 @@ function jdksOf(code: string): readonly number[] {
  * The jar is named as a file. A repository in a module would hide those of the settings, or be forbidden by them, and
  * coordinates would need entries in lock files.
  */
-function dependencyOn(jar: string, { path, text }: BuildFile): Addition {
+function dependencyOn(jar: string, { path, text }: BuildFile): readonly string[] {
   // Kotlin has no function for the configuration if the script itself applies the plugin with `apply`.
   const needsQuotes =
     path.endsWith('.kts') && /\bapply\b/.test(text) && !/\btestImplementation\(/.test(codeOf(path));
   const configuration = needsQuotes ? '"testImplementation"' : 'testImplementation';
   const step = /^[ \t]+(?=\w)/m.exec(text)?.[0] ?? '    ';
-  const lines = ['', 'dependencies {', `${step}${configuration}(files("${jar}"))`, '}', ''];
-  return { start: text.length, end: text.length, text: lines.join(lineEndOf(text)) };
+  return ['dependencies {', `${step}${configuration}(files("${jar}"))`, '}'];
 }

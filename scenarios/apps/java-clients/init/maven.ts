@@ -18,6 +18,7 @@ import {
   shown,
   upwardsFrom,
 } from './build.ts';
+import { FOR_JUNIT_4 } from './seeds.ts';
 
 interface Pom {
   readonly file: BuildFile;
@@ -127,10 +128,32 @@ function moduleOf(pom: Pom, root: string, mirrors: readonly string[]): Module {
       const additions = hasJar ? [] : [addToList(pom, 'dependencies', entry('dependency', dependency))];
       if (!has('repositories/repository/id', 'zabsim'))
         additions.push(addToList(pom, 'repositories', entry('repository', { id: 'zabsim', url })));
+      if (hasOnlyJunit4(lineage) && !has('profiles/profile/id', SEEDS_PROFILE))
+        additions.push(addToList(pom, 'profiles', seedsProfile()));
       return additions.sort((a, b) => a.start - b.start);
     },
   };
 }
+
+const SEEDS_PROFILE = 'zabsim-seeds';
+
+function hasOnlyJunit4(lineage: readonly Pom[]): boolean {
+  const names = inherited(lineage, DEPENDENCIES);
+  return (
+    names.includes('junit') &&
+    !names.some((name) => /junit-(jupiter|vintage|platform)|starter-test/.test(name))
+  );
+}
+
+const seedsProfile = (): readonly string[] =>
+  element('profile', [
+    `<id>${SEEDS_PROFILE}</id>`,
+    ...element('activation', entry('property', { name: 'zabsim.seeds' })),
+    ...element(
+      'dependencies',
+      FOR_JUNIT_4.flatMap((one) => entry('dependency', { ...one, scope: 'test' })),
+    ),
+  ]);
 
 const pluginsOf = (lineage: readonly Pom[], name: string): readonly XmlElement[] =>
   lineage
@@ -166,7 +189,7 @@ function oldSurefire(lineage: readonly Pom[]): readonly string[] {
   const knowsAllParents = inherited(lineage, 'parent').length < lineage.length;
   const mayBeOld = version === undefined ? knowsAllParents : /^2\.(?!22)/.test(valueOf(lineage, version));
   const advice =
-    'Name maven-surefire-plugin 2.22 or newer in pom.xml: an older one, as in Maven 3.8, passes without running any test of JUnit 5.';
+    'Name maven-surefire-plugin 2.22 or newer in pom.xml: an older one, as in Maven 3.8, passes without running any test of JUnit 5, and ignores zabsim.seeds.';
   return mayBeOld ? [advice] : [];
 }
 

@@ -55,7 +55,7 @@ export function javaSetup(build: Build, module: Module, jar: Jar): JavaSetup {
   const [copies, example] = [copiesIn(module), exampleFor(module)];
   const oldJars = older.map((version) => join(build.root, VERSIONS, version)).filter(hasOnlyJarFiles);
   return {
-    repository: repositoryOf(build.root, jar),
+    repository: repositoryOf(build, jar),
     edits,
     obsolete: [...oldJars, ...copies.obsolete],
     example: copies.needs.length === 0 ? example.example : [],
@@ -71,10 +71,10 @@ export function javaSetup(build: Build, module: Module, jar: Jar): JavaSetup {
 /** Many projects ignore `*.jar`, and a checkout that changed the line ends of the pom would break its checksum. */
 const FOR_GIT = { '.gitignore': '!*\n', '.gitattributes': '* -text\n' };
 
-const repositoryOf = (root: string, { version, files }: Jar): JavaSetup['repository'] =>
+const repositoryOf = ({ root, scripts }: Build, { version, files }: Jar): JavaSetup['repository'] =>
   [
     ...[...files].map(([name, bytes]) => [join(root, VERSIONS, version, name), bytes] as const),
-    ...Object.entries(FOR_GIT).map(
+    ...Object.entries({ ...FOR_GIT, ...scripts }).map(
       ([name, text]) => [join(root, REPOSITORY, name), Buffer.from(text)] as const,
     ),
   ].filter(([path, bytes]) => !existsSync(path) || !reading(path, () => readFileSync(path)).equals(bytes));

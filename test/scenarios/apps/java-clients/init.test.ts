@@ -108,6 +108,16 @@ describe('a pom.xml', () => {
     );
   });
 
+  it.each([
+    [['junit'], true],
+    [['junit', 'junit-vintage-engine'], false],
+    [['junit-jupiter'], false],
+  ])('with %j gets a profile that runs JUnit 4 from seeds: %s', (names, isNeeded) => {
+    const { edited } = setupOf({ 'pom.xml': pom(uses(...names)) });
+    expect(edited['pom.xml']?.includes('<name>zabsim.seeds</name>')).toBe(isNeeded);
+    expect(setupOf(edited).edited).toEqual({});
+  });
+
   it('is refused by name if it is cut off anywhere', () => {
     fc.assert(
       fc.property(fc.nat(READY['pom.xml'].length - 1), (end) => {
@@ -161,7 +171,13 @@ describe('a script of Gradle', () => {
       fc.property(lines, fc.constantFrom('\n', '\r\n'), (some, end) => {
         const text = [JAVA.trim(), '', ...some].join(end);
         const { edited } = setupOf({ 'build.gradle': text });
-        const block = ['dependencies {', `    testImplementation(files("${jarOf(NEW)}"))`, '}', ''];
+        const block = [
+          'dependencies {',
+          `    testImplementation(files("${jarOf(NEW)}"))`,
+          '}',
+          'apply from: "zabsim-repository/seeds.gradle"',
+          '',
+        ];
         expect(edited).toEqual({ 'build.gradle': [text, ...block].join(end) });
         expect(setupOf(edited).edited).toEqual({});
       }),

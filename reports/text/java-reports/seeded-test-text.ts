@@ -1,0 +1,166 @@
+/** The report of a JUnit test that ran from seeds. It stands in the log of a build. */
+import type { Attempt, Tally, Verdict } from '../../../scenarios/apps/java-clients/test-series.ts';
+import { inOneLine } from '../../../sim/java-clients/java-code.ts';
+import { counted, cutList, duration, grouped } from '../../../sim/kernel/numbers.ts';
+import { toMs } from '../../../sim/kernel/time.ts';
+import { joinLines } from '../display-width.ts';
+import { firstLines, withFullStop } from '../findings/finding.ts';
+import { findingLines } from '../findings/findings-text.ts';
+import { cut } from '../java-test-text.ts';
+import { KEPT, UNKNOWN, WARNING } from '../verdict-text.ts';
+import { UNWRAPPED } from '../znode-history-text.ts';
+import { briefLog, briefThreads, tellingFrames } from './seeded-evidence-text.ts';
+
+/** SeededTests.java reads this, and Json.java needs texts. */
+export interface SeededResult {
+  readonly outcome: Verdict['outcome'];
+  /** The message in the build's own report. */
+  readonly headline: string;
+  readonly report: string;
+  /** A failure has these, for its exception and for the command that repeats it. */
+  readonly stack?: string;
+  readonly title?: string;
+  readonly seeds?: string;
+  readonly selection?: 'method' | 'class';
+}
+
+type Failure = Extract<Verdict, { outcome: 'failed' | 'notRepeated' }>;
+
+const MOST_NAMED = 3;
+const WITH_CLASS = 'It cannot pass alone, so it ran with the other selected methods of its class.';
+
+const madeOf = ({ passed, failed, aborted }: Tally): number => passed + failed + aborted;
+
+export const seededProgress = (tally: Tally): string =>
+  `running ${tally.test.name}: ${grouped(madeOf(tally))} of ${counted(tally.seeds.count, 'seed')}, ${grouped(tally.failed)} failed`;
+
+/** `log` is the file with the evidence of the shown run. */
+export function seededResult(verdict: Verdict, log: string): SeededResult {
+  const { outcome, test, shown } = verdict;
+  const brief = (mark: string, what: string, ...more: readonly string[]): SeededResult => {
+    const headline = cut(withFullStop(`${test.name} ${what}`));
+    const details = [...more, ...(shown === undefined ? [] : [`Its log: ${log}`])];
+    return {
+      outcome,
+      headline,
+      report: joinLines([`${mark} ${headline}`, ...details.map((line) => cut(`  ${line}`))]),
+    };
+  };
+  switch (verdict.outcome) {
+    case 'passed':
+      return brief(
+        verdict.aborted > 0 ? WARNING : KEPT,
+        `passed with ${shareText(verdict.passed, verdict)} (fingerprint ${verdict.fingerprint})`,
+        ...(verdict.aborted > 0 ? ['With the other seeds, one of its assumptions did not hold.'] : []),
+        ...(verdict.isWithClass ? [WITH_CLASS] : []),
+      );
+    case 'cannotRun':
+      return brief(
+        UNKNOWN,
+        `cannot run here: ${verdict.reason}`,
+        ...framesOf(verdict.shown, verdict).slice(0, 1),
+      );
+    case 'skipped':
+    case 'callsZabsim':
+      return brief('-', `was skipped: ${verdict.reason}`);
+    default:
+      return failedResult(verdict, log);
+  }
+}
+
+function shareText(count: number, tally: Tally): string {
+  if (madeOf(tally) === 1) return `the seed ${tally.seeds.at(0)}`;
+  return `${count === madeOf(tally) ? 'all' : `${grouped(count)} of`} ${counted(madeOf(tally), 'seed')}`;
+}
+
+const framesOf = ({ result }: Attempt, { test }: Tally): readonly string[] =>
+  tellingFrames(result.errors?.[0]?.stack ?? [], test.type).map((frame) => `at ${frame}`);
+
+function failureText({ result: { status, text, errors = [] }, run }: Attempt): string {
+  if (status === 'HANGS') return 'It hangs: each of its threads waits without a timeout.';
+  if (status === 'TIMED_OUT')
+    return `It hangs: it has not ended after ${duration(toMs(run.dump?.at ?? 0))} of virtual time.`;
+  return `${text === '' ? '' : `${text}: `}${inOneLine(errors[0]?.text ?? '')}`;
+}
+
+function failedResult(verdict: Failure, log: string): SeededResult {
+  const { outcome, test, shown, failed, isWithClass } = verdict;
+  const { run, result } = shown;
+  const first = madeOf(verdict) === 1 ? '' : `, first with ${run.seed}`;
+  const rate = `failed with ${shareText(failed, verdict)}${first}${outcome === 'failed' ? '' : ', but that run does not repeat'}`;
+  const causes = (result.errors ?? [])
+    .slice(1)
+    .slice(-1)
+    .map(({ text }) => `Caused by: ${inOneLine(text)}`);
+  const lines = findingLines(
+    {
+      kind: 'failed',
+      subject: test.name,
+      what: `${test.name} ${rate}.`,
+      runs: repeatText(verdict),
+      why: [failureText(shown), ...framesOf(shown, verdict), ...causes],
+      next: adviceOf(verdict),
+      also: furtherSigns(verdict),
+      evidence: firstLines([...briefThreads(run, test.type), ...briefLog(run)], 0, true),
+    },
+    UNWRAPPED,
+  );
+  const stack = result.errors?.[0]?.stack ?? run.dump?.threads[0]?.stack ?? [];
+  return {
+    outcome,
+    headline: cut(`${rate}: ${failureText(shown)}`),
+    report: joinLines([...lines, `All its threads and its log: ${log}`].map(cut)),
+    stack: stack
+      .slice(0, stack.findLastIndex((frame) => frame.startsWith(test.type)) + 1 || Infinity)
+      .join('\n'),
+    title: outcome === 'failed' ? 'To repeat this run' : 'To try these seeds again',
+    seeds: outcome === 'failed' ? run.seed : verdict.seeds.text,
+    selection: isWithClass ? 'class' : 'method',
+  };
+}
+
+function repeatText({ outcome, isWithClass, shown: { run } }: Failure): string {
+  if (outcome === 'failed')
+    return `A new JVM has made the same run from the seed ${run.seed}.${isWithClass ? ` ${WITH_CLASS}` : ''}`;
+  const calls = [...new Set(run.uncontrolled.map(({ call }) => call).reverse())];
+  const suspects =
+    calls.length === 0
+      ? 'Zabsim does not know why.'
+      : `The seed does not control ${cutList(calls, MOST_NAMED)}.`;
+  return `A new JVM has made another run from the seed ${run.seed}, so the failure is not confirmed. ${suspects}`;
+}
+
+const adviceOf = ({ passed, failed, shown }: Failure): readonly string[] => [
+  ...(passed === 0 && failed > 1
+    ? ['No seed has passed. If the test passes without zabsim.seeds, it may not fit the sealed JVM.']
+    : []),
+  ...(shown.result.status === 'TIMED_OUT'
+    ? ['If it only needs more time, set zabsim.timeout, for example to 2h.']
+    : []),
+];
+
+function furtherSigns(verdict: Failure): readonly string[] {
+  const { uncaught, unreachable } = verdict.shown.run;
+  const addresses = verdict.passed > 0 ? [] : unreachable.map(({ address }) => address);
+  return [
+    ...[...verdict.failures.values()]
+      .slice(1)
+      .map(({ first, count }) =>
+        [
+          `${counted(count, 'seed')} failed otherwise, first ${first.run.seed}:`,
+          failureText(first),
+          ...framesOf(first, verdict).slice(0, 1),
+        ].join(' '),
+      ),
+    ...uncaught
+      .slice(0, 1)
+      .map(
+        ({ thread, errors }) => `The thread "${thread}" has ended with ${inOneLine(errors[0]?.text ?? '')}`,
+      ),
+    ...(addresses.length === 0
+      ? []
+      : [
+          `Nothing answered at ${cutList(addresses, MOST_NAMED)}. A test reaches only what it starts in its own JVM.`,
+        ]),
+  ];
+}
