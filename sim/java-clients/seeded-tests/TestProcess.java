@@ -8,6 +8,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeoutException;
 import zabsim.scheduler.Machine;
 import zabsim.scheduler.Tcp;
 import zabsim.scheduler.ThreadState;
@@ -62,8 +63,14 @@ public final class TestProcess implements Machine.Listener {
   private static List<?> errorsOf(Throwable error) {
     return ThreadState.causesOf(error)
       .stream()
-      .map(one -> Map.of("text", one.toString(), "stack", ThreadState.framesOf(one.getStackTrace())))
+      .map(one -> Map.of("text", one.toString(), "stack", ThreadState.framesOf(stackOf(one))))
       .toList();
+  }
+
+  /** For its @Timeout, JUnit 5 interrupts the test, and only that suppressed exception tells where the test has waited. */
+  private static StackTraceElement[] stackOf(Throwable error) {
+    boolean isTimeout = error instanceof TimeoutException && error.getSuppressed().length > 0;
+    return (isTimeout && error.getSuppressed()[0] instanceof InterruptedException wait ? wait : error).getStackTrace();
   }
 
   private static Map<String, ?> fieldsOf(ThreadState thread) {

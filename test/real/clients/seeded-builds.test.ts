@@ -98,6 +98,11 @@ describe.each([
   });
 });
 
+it('the guide shows the flaky lines of the test', () => {
+  const shown = blocksOf('reports/manual/existing-tests.md').find(({ text }) => text.includes('sleep'));
+  expect(SOURCES[TEST]?.replace(/^ +/gm, '')).toContain(defined(shown, 'the lines').text);
+});
+
 it('a flaky test of JUnit 4 is red with Surefire 2.22, whose launcher finds no filters', async () => {
   const project = await projectOf({ ...FOR_JUNIT_4, ...maven(JUNIT_4, '2.22.2') });
   expect(shell(project, `mvn test ${SEEDS}`, 1)).toMatch(

@@ -97,6 +97,7 @@ describe('a wrong test', () => {
     ['waitsForEver', /It hangs: each of[^]*"second" waits to lock .*, which main holds/],
     ['waitsBesideATimer', /after 600.0 s[^]*zabsim.timeout[^]*"main" waits on a CountDownLatch/],
     ['failsForOneValue', /\[2\] 3: .*expected: <0>[^]*may not fit/],
+    ['timesOut', /timed out after 30 seconds\n +at shop.Kinds\$Wrong.timesOut/],
     ['exits', /ended its JVM with the status 0/],
     ['failsAfterHarmlessObstacles', /failed with \d of 10 seeds/],
     ['readsTheRealMachine', /does not repeat[^]*does not control java.lang.ProcessHandle.info/],

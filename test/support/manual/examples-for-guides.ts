@@ -64,6 +64,9 @@ export const FOR_GUIDES: Expectations = {
     'npx zabsim doctor first --seed 1': { prints: /^The same in other processes/m },
   },
   blocks: [
+    ...['first.close()', 'LeaderTest.leadsAlone'].map((has) =>
+      block('existing-tests.md', has, WITH_SEEDS.testedBy),
+    ),
     { page: 'README.md', has: 'shop-unfenced.yaml', testedBy: 'test/real/clients/services.test.ts' },
     block('properties.md', '// lock.ts', 'test/reports/manual/code-examples.test.ts'),
     block('properties.md', 'repeat this run (', 'test/reports/api/log-of-a-test.test.ts'),

@@ -161,6 +161,12 @@ public class Kinds {
     }
 
     @Test
+    @Timeout(30)
+    void timesOut() throws InterruptedException {
+      closing.await();
+    }
+
+    @Test
     void exits() {
       System.exit(0);
     }
