@@ -34,17 +34,19 @@ const titleOf = ({ dump }: TestRun): string =>
 
 const logLine = ({ at, text }: TestRun['log'][number]): string => `  ${clockTime(at).padStart(9)}  ${text}`;
 
-/** The threads in the project's code come first, and then those that are at work. Servers have many idle ones. */
-export function briefThreads(run: TestRun, type: string): readonly string[] {
-  const rankOf = ({ state, stack }: ThreadDump): number =>
-    (ownFrames(stack, type).length > 0 ? 0 : 2) + (/^(is runnable|waits to lock)/.test(state) ? 0 : 1);
-  const all = (run.dump?.threads ?? []).toSorted((a, b) => rankOf(a) - rankOf(b));
+/** The threads in the project's code come first, and then those at work. Idle ones matter only if the test hangs. */
+export function briefThreads({ run, result }: Attempt, type: string): readonly string[] {
+  const weightOf = ({ state, stack }: ThreadDump): number =>
+    (ownFrames(stack, type).length > 0 ? 2 : 0) + (/^(is runnable|waits to lock)/.test(state) ? 1 : 0);
+  const all = (run.dump?.threads ?? []).toSorted((a, b) => weightOf(b) - weightOf(a));
   const threads = all
+    .filter((one) => weightOf(one) > 0 || result.status !== 'FAILED')
     .slice(0, MOST.threads)
     .map((one) => ({ ...one, stack: tellingFrames(one.stack, type).slice(0, 1) }));
+  if (threads.length === 0) return all.length === 0 ? [] : [`${titleOf(run)}: all others wait.`];
   const more =
     all.length > threads.length ? [`  and ${counted(all.length - threads.length, 'more thread')}`] : [];
-  return all.length === 0 ? [] : [titleOf(run), ...dumpLines({ threads }), ...more];
+  return [titleOf(run), ...dumpLines({ threads }), ...more];
 }
 
 export function briefLog({ log, dump }: TestRun): readonly string[] {

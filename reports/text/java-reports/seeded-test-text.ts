@@ -101,7 +101,7 @@ function failedResult(verdict: Failure, log: string): SeededResult {
       why: [failureText(shown), ...framesOf(shown, verdict), ...causes],
       next: adviceOf(verdict),
       also: furtherSigns(verdict),
-      evidence: firstLines([...briefThreads(run, test.type), ...briefLog(run)], 0, true),
+      evidence: firstLines([...briefThreads(shown, test.type), ...briefLog(run)], 0, true),
     },
     UNWRAPPED,
   );
@@ -140,8 +140,10 @@ const adviceOf = ({ passed, failed, shown }: Failure): readonly string[] => [
 ];
 
 function furtherSigns(verdict: Failure): readonly string[] {
-  const { uncaught, unreachable } = verdict.shown.run;
+  const { uncaught, unreachable, uncontrolled } = verdict.shown.run;
   const addresses = verdict.passed > 0 ? [] : unreachable.map(({ address }) => address);
+  const listing =
+    verdict.passed > 0 ? undefined : uncontrolled.find(({ call }) => call === 'the list of variables');
   return [
     ...[...verdict.failures.values()]
       .slice(1)
@@ -157,6 +159,7 @@ function furtherSigns(verdict: Failure): readonly string[] {
       .map(
         ({ thread, errors }) => `The thread "${thread}" has ended with ${inOneLine(errors[0]?.text ?? '')}`,
       ),
+    ...(listing ? [`System.getenv() lists no variable of the build, at ${listing.place}.`] : []),
     ...(addresses.length === 0
       ? []
       : [

@@ -1,6 +1,6 @@
 /** Runs each test of a build from many seeds, and confirms its failure in a new JVM. */
 import { createHash } from 'node:crypto';
-import { obstacleOf, obstacleOfThread } from '../../../sim/java-clients/seeded-tests/obstacles.ts';
+import { obstacleOf, possibleObstacleOf } from '../../../sim/java-clients/seeded-tests/obstacles.ts';
 import type { TestHost } from '../../../sim/java-clients/seeded-tests/test-host.ts';
 import type { MethodResult, TestRun } from '../../../sim/java-clients/seeded-tests/test-run.ts';
 import type { Seeds } from '../../io/seeds.ts';
@@ -27,7 +27,7 @@ export interface Tally {
   passed: number;
   failed: number;
   aborted: number;
-  /** The first seeds that have failed at each place, and how many have. */
+  /** For each kind of failure, the first run with it, and the number of such runs. */
   readonly failures: Map<string, { readonly first: Attempt; count: number }>;
 }
 
@@ -87,9 +87,9 @@ export class TestSeries {
       const last = await this.#attempt(test, isWithClass, this.#seeds.at(index));
       const ending = endingOf(last);
       if (ending !== undefined) return { ...tally, ...((await this.#failureOf(tally)) ?? ending) };
+      count(tally, last);
       if (index === 0 && !isWithClass && hasFailed(last.result) && (await this.#needsClass(test)))
         return this.judge(test, true);
-      count(tally, last);
       schedules.update(last.run.schedule);
       if (index + 1 === this.#seeds.count)
         return {
@@ -128,13 +128,16 @@ export class TestSeries {
   async #failureOf({ test, isWithClass, passed, failures }: Tally): Promise<Outcome | undefined> {
     const [first] = [...failures.values()].map((failure) => failure.first);
     if (first === undefined) return undefined;
-    const reason = obstacleOfThread(first.run);
+    const reason = possibleObstacleOf(first.run);
     if (reason !== undefined && passed === 0 && !(await this.#canPass(test, isWithClass)))
       return { outcome: 'cannotRun', reason, shown: first };
     const run = await this.#host.runInNewJvm(this.#idsOf(test, isWithClass), first.run.seed, first.result);
     const result = run.resultOf(test.id);
     const isSame = run.schedule === first.run.schedule && kindOf(result) === kindOf(first.result);
-    return isSame ? { outcome: 'failed', shown: { run, result } } : { outcome: 'notRepeated', shown: first };
+    if (isSame) return { outcome: 'failed', shown: { run, result } };
+    return reason === undefined
+      ? { outcome: 'notRepeated', shown: first }
+      : { outcome: 'cannotRun', reason, shown: first };
   }
 }
 

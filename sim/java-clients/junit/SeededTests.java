@@ -35,6 +35,13 @@ final class SeededTests implements AutoCloseable {
   );
   private static final Pattern FRAME = Pattern.compile("(?:.*/)?(.+)\\.([^.]+)\\((.+):(\\d{1,9})\\)");
 
+  private static final class Skipped extends RuntimeException {
+
+    Skipped(String reason) {
+      super(reason, null, false, false);
+    }
+  }
+
   /** A build tool may give a JVM its classes one by one. */
   private static boolean hasRunAny;
 
@@ -129,11 +136,12 @@ final class SeededTests implements AutoCloseable {
     String report = result.get("report") + (result.containsKey("seeds") ? advice(test, result) : "");
     Build.print(report.stripTrailing());
     if (outcome.equals("passed")) return TestExecutionResult.successful();
+    if (!result.containsKey("seeds")) return TestExecutionResult.aborted(new Skipped(result.get("headline")));
     // Maven prints a message twice, and keeps the printed report. Gradle does neither.
-    String message = Build.isMaven() || !result.containsKey("seeds") ? result.get("headline") : report;
+    String message = Build.isMaven() ? result.get("headline") : report;
     Throwable error = outcome.equals("failed") ? new AssertionError(message) : new IllegalStateException(message);
-    error.setStackTrace(framesIn(result.getOrDefault("stack", "")));
-    return result.containsKey("seeds") ? TestExecutionResult.failed(error) : TestExecutionResult.aborted(error);
+    error.setStackTrace(framesIn(result.get("stack")));
+    return TestExecutionResult.failed(error);
   }
 
   private String advice(SelectedTest test, Map<String, String> result) throws IOException {
@@ -153,7 +161,7 @@ final class SeededTests implements AutoCloseable {
     Launch.Result result = Launch.run(List.of(test.id()), configuration).get(0);
     if (result.status == Launch.Status.PASSED) return TestExecutionResult.successful();
     if (result.status == Launch.Status.FAILED) return TestExecutionResult.failed(result.error);
-    return TestExecutionResult.aborted(new IllegalStateException(result.text));
+    return TestExecutionResult.aborted(new Skipped(result.text));
   }
 
   private static StackTraceElement[] framesIn(String stack) {

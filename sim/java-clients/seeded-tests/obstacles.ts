@@ -37,9 +37,16 @@ export function obstacleOf({ status, text, errors = [] }: MethodResult, run: Tes
   return obstacleIn(errors, run) ?? (status === 'STOPPED' ? text : undefined);
 }
 
-/** Such an obstacle has ended another thread. It explains a failure only if no seed passes. */
-export const obstacleOfThread = (run: TestRun): string | undefined =>
-  run.uncaught.flatMap(({ errors }) => obstacleIn(errors, run) ?? [])[0];
+/** These calls throw nothing, but never have their effect, or only by chance. */
+const IDLE_CALLS: readonly (readonly [call: string, reason: string])[] = [
+  ['java.lang.System.gc', 'it calls System.gc, which clears no reference in the sealed JVM'],
+  ['java.nio.file.WatchService.', 'it needs a WatchService'],
+];
+
+/** The run has met this obstacle beside its failure. That explains only a test which never passes, or does not repeat. */
+export const possibleObstacleOf = (run: TestRun): string | undefined =>
+  run.uncaught.flatMap(({ errors }) => obstacleIn(errors, run) ?? [])[0] ??
+  IDLE_CALLS.find(([idle]) => run.uncontrolled.some(({ call }) => call.startsWith(idle)))?.[1];
 
 function obstacleIn(errors: Errors, run: TestRun): string | undefined {
   for (const { text, stack } of errors) {

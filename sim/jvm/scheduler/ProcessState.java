@@ -1,6 +1,7 @@
 package zabsim.scheduler;
 
 import java.io.File;
+import java.util.AbstractMap;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
+import java.util.Set;
 import java.util.TreeMap;
 import jdk.internal.misc.Signal;
 
@@ -178,7 +180,27 @@ public final class ProcessState {
   }
 
   public static Map<String, String> variables() {
-    return Collections.unmodifiableMap(current().variables);
+    return Collections.unmodifiableMap(Machine.current().isAlone ? new AskedVariables() : current().variables);
+  }
+
+  /** It finds each real variable, but lists none. Frameworks loop over them, and would make another run on each machine. */
+  private static final class AskedVariables extends AbstractMap<String, String> {
+
+    @Override
+    public String get(Object name) {
+      return variable((String) name);
+    }
+
+    @Override
+    public boolean containsKey(Object name) {
+      return get(name) != null;
+    }
+
+    @Override
+    public Set<Entry<String, String>> entrySet() {
+      Outside.uncontrolled("the list of variables", Outside.place());
+      return current().variables.entrySet();
+    }
   }
 
   /** A test may pass a setting in a real variable. So a client without settings in its scenario can ask for those. */

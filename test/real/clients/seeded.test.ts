@@ -62,6 +62,7 @@ const RIGHT = [
   'changesOnlyCopiesOfFiles',
   'getsTheSettingsOfTheBuild',
   'seesTheClockMove',
+  'knowsTheNamesOfThreads',
   'readsBeans',
   'outlivesAnotherThread',
   'isRepeated',
@@ -121,6 +122,8 @@ describe('a wrong test', () => {
 it.each([
   ['startsAProcess', 'cannot run here: it starts another process'],
   ['waitsForAProcess', 'cannot run here: it starts another process'],
+  ['waitsForTheCollector', 'cannot run here: it calls System.gc'],
+  ['watchesFiles', 'cannot run here: it needs a WatchService'],
   ['mocksAStaticMethod', "cannot run here: it needs Mockito's static mocks"],
   ['suspendsAThread', 'cannot run here: the JDK 25 has no method java.lang.Thread.suspend'],
   ['asksTheSecurityManager', 'cannot run here: the JDK 25 has no security manager'],

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.*;
 import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.lang.ref.WeakReference;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,6 +71,17 @@ public class Kinds {
     void getsTheSettingsOfTheBuild() {
       assertEquals("north", System.getProperty("shop.region"));
       assertEquals("3", System.getenv("SHOP_SHELVES"));
+      assertEquals("3", System.getenv().getOrDefault("SHOP_SHELVES", "0"));
+    }
+
+    @Test
+    void knowsTheNamesOfThreads() {
+      assertTrue(
+        Executors.defaultThreadFactory()
+          .newThread(() -> {})
+          .getName()
+          .matches("pool-\\d+-thread-1")
+      );
     }
 
     @Test
@@ -174,6 +186,7 @@ public class Kinds {
     @Test
     void failsAfterHarmlessObstacles() throws InterruptedException {
       assertThrows(AssertionError.class, Kinds::startProcess);
+      System.gc();
       started("probe", Kinds::startProcess).join();
       assertTrue(new Random().nextBoolean());
     }
@@ -201,6 +214,20 @@ public class Kinds {
         done.countDown();
       });
       done.await();
+    }
+
+    @Test
+    void waitsForTheCollector() {
+      WeakReference<Object> listener = new WeakReference<>(new Object());
+      System.gc();
+      assertNull(listener.get());
+    }
+
+    @Test
+    void watchesFiles() throws IOException {
+      try (var watcher = Path.of("").getFileSystem().newWatchService()) {
+        assertNotNull(watcher.poll());
+      }
     }
 
     @Test
