@@ -105,14 +105,14 @@ function failedResult(verdict: Failure, log: string): SeededResult {
     },
     UNWRAPPED,
   );
-  const stack = result.errors?.[0]?.stack ?? run.dump?.threads[0]?.stack ?? [];
+  const isOfTest = (frame: string): boolean => frame.startsWith(test.type);
+  const { stack = [] } =
+    result.errors?.[0] ?? run.dump?.threads.find((one) => one.stack.some(isOfTest)) ?? {};
   return {
     outcome,
     headline: cut(`${rate}: ${failureText(shown)}`),
     report: joinLines([...lines, `All its threads and its log: ${log}`].map(cut)),
-    stack: stack
-      .slice(0, stack.findLastIndex((frame) => frame.startsWith(test.type)) + 1 || Infinity)
-      .join('\n'),
+    stack: stack.slice(0, stack.findLastIndex(isOfTest) + 1 || Infinity).join('\n'),
     title: outcome === 'failed' ? 'To repeat this run' : 'To try these seeds again',
     seeds: outcome === 'failed' ? run.seed : verdict.seeds.text,
     selection: isWithClass ? 'class' : 'method',

@@ -15,7 +15,7 @@ const judge: Judge<WatchEvents> = (expectation, run) => {
   const counter = new EventCounter(expectation, run);
   const chance = whileWatching(expectation, run);
   run.onClient('watchEvent', expectation.client, ({ eventType, path, watches }, atMs) => {
-    // A server keeps its watch after checkWatches, but the client tells nobody of that event (ZKWatchManager.materialize).
+    // A server keeps its watch after checkWatches, but the client drops the event (ZKWatchManager.materialize).
     if (watches === 0 || eventType !== (expectation.eventType ?? eventType)) return;
     if (path === (expectation.path ?? path)) counter.add(atMs);
   });

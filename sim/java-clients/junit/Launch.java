@@ -65,9 +65,10 @@ final class Launch implements TestExecutionListener {
 
   /** The id of a class begins those of its methods, and the id of a method begins those of its invocations. */
   private void record(TestIdentifier test, Status status, String text, Throwable error) {
+    String id = test.getUniqueId().replaceAll("/\\[class-template-invocation:#\\d+]", "");
     for (int at = 0; at < ids.size(); at++) {
       Result result = results.get(at);
-      boolean concerns = ids.get(at).startsWith(test.getUniqueId()) || test.getUniqueId().startsWith(ids.get(at));
+      boolean concerns = ids.get(at).startsWith(id) || id.startsWith(ids.get(at));
       if (!concerns || status.compareTo(result.status) <= 0) continue;
       result.status = status;
       result.text = text;

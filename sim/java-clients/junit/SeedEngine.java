@@ -61,21 +61,21 @@ public final class SeedEngine implements TestEngine {
   }
 
   /**
-   * Moves the classes that the other engines have found to this one. They keep their ids, names and tags, so the filters
-   * and reports of the build treat them as always. Only the JUnit Platform calls it, after all engines have searched.
+   * Moves the classes that the other engines have found to this one. They keep their ids, names and tags, so the
+   * filters and reports of the build treat them as always. The JUnit Platform calls it after all engines have searched.
    */
   public static final class Takeover implements PostDiscoveryFilter {
 
     @Override
     public FilterResult apply(TestDescriptor test) {
-      if (takesTests()) move(test);
+      if (takesTests() && test.getChildren().isEmpty()) move(test);
       return FilterResult.includedIf(true);
     }
 
     private static void move(TestDescriptor test) {
       TestDescriptor parent = test.getParent().orElse(null);
       if (parent == null || parent == ROOT.get()) return;
-      if (parent.getParent().isPresent()) move(parent);
+      if (parent.getParent().isPresent()) move(StandIn.insteadOfTemplate(parent));
       else if (ROOT.get() == null) {
         throw new IllegalStateException(
           "zabsim.seeds needs the engine zabsim; add it to those that the build includes."

@@ -76,7 +76,7 @@ final class SeededTests implements AutoCloseable {
   /** The engine answers in the order of the leaves. */
   void run(TestDescriptor node) {
     listener.executionStarted(node);
-    if (node.getChildren().isEmpty() && !node.isTest()) listener.dynamicTestRegistered(tests.get(done).addInvocation());
+    if (node.getChildren().isEmpty() && !node.isTest()) listener.dynamicTestRegistered(StandIn.addTo(node));
     List<TestDescriptor> children = List.copyOf(node.getChildren());
     children.forEach(this::run);
     listener.executionFinished(
@@ -152,7 +152,8 @@ final class SeededTests implements AutoCloseable {
       .map(other -> other.method)
       .distinct()
       .collect(toList());
-    Repeat.Selection selection = new Repeat.Selection(test.type, methods.contains("") ? List.of() : methods);
+    boolean isWhole = methods.contains("") || test.suite().isPresent();
+    Repeat.Selection selection = new Repeat.Selection(test.suite().orElse(test.type), isWhole ? List.of() : methods);
     return Repeat.advice(result.get("title"), selection, "seeds", result.get("seeds"));
   }
 

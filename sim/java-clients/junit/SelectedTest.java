@@ -1,17 +1,21 @@
 package zabsim;
 
 import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.platform.engine.TestDescriptor;
 import org.junit.platform.engine.TestSource;
-import org.junit.platform.engine.support.descriptor.AbstractTestDescriptor;
 import org.junit.platform.engine.support.descriptor.ClassSource;
 import org.junit.platform.engine.support.descriptor.MethodSource;
 
 /** A test that the build has selected. It is a leaf of JUnit's tree, which nearly always is a method. */
 final class SelectedTest {
 
-  final TestDescriptor descriptor;
+  private static final Pattern RUNNER = Pattern.compile("\\[runner:([^\\]]+)");
+
+  private final TestDescriptor descriptor;
   /** The name of its class. */
   final String type;
   /** Empty if only its class can be selected. */
@@ -36,7 +40,7 @@ final class SelectedTest {
     return node.getParent().map(SelectedTest::typeOf).orElse("*");
   }
 
-  /** A test of a suite runs as if it were selected directly, which is what the command for a repeat does. */
+  /** A test of a @Suite runs as if it were selected directly, which is what the command for a repeat does. */
   String id() {
     String id = descriptor.getUniqueId().toString();
     return method.isEmpty() ? id : id.substring(id.lastIndexOf("[engine:"));
@@ -47,21 +51,10 @@ final class SelectedTest {
     return Map.of("id", id(), "type", type, "name", toString());
   }
 
-  /** A method with parameters is no test, and JUnit adds one for each invocation. Here one stands for all of them. */
-  TestDescriptor addInvocation() {
-    TestSource source = method.isEmpty() ? null : descriptor.getSource().orElse(null);
-    TestDescriptor all = new AbstractTestDescriptor(
-      descriptor.getUniqueId().append("zabsim", "all"),
-      descriptor.getLegacyReportingName(),
-      source
-    ) {
-      @Override
-      public Type getType() {
-        return Type.TEST;
-      }
-    };
-    descriptor.addChild(all);
-    return all;
+  /** A suite of JUnit 4 runs its own rules around each of its tests, so a repeat has to select it. */
+  Optional<String> suite() {
+    Matcher runner = RUNNER.matcher(id());
+    return runner.find() && !runner.group(1).equals(type) ? Optional.of(runner.group(1)) : Optional.empty();
   }
 
   /** JUnit 4 has a leaf for each set of parameters, and adds those to its name. */

@@ -67,7 +67,7 @@ public final class TestProcess implements Machine.Listener {
       .toList();
   }
 
-  /** For its @Timeout, JUnit 5 interrupts the test, and only that suppressed exception tells where the test has waited. */
+  /** A @Timeout interrupts its test, and only that suppressed exception tells where the test has waited. */
   private static StackTraceElement[] stackOf(Throwable error) {
     boolean isTimeout = error instanceof TimeoutException && error.getSuppressed().length > 0;
     return (isTimeout && error.getSuppressed()[0] instanceof InterruptedException wait ? wait : error).getStackTrace();
@@ -86,7 +86,7 @@ public final class TestProcess implements Machine.Listener {
     return System.nanoTime() / 1000;
   }
 
-  /** JUnit tells a failure after the teardown has ended all threads. So a second run shows them at this earlier step. */
+  /** JUnit tells a failure only after the teardown. So a second run shows the threads at this earlier step. */
   @Override
   public void onNewError(Throwable error) {
     if (moments.size() == MOST_MOMENTS) moments.removeFirst();
@@ -108,6 +108,8 @@ public final class TestProcess implements Machine.Listener {
 
   @Override
   public void onUncontrolled(String call, String place) {
+    // JUnit makes events for the flight recorder, which is off.
+    if (place.startsWith("org.junit.platform.")) return;
     report(Map.of("type", "uncontrolled", "call", call, "place", place));
   }
 

@@ -43,7 +43,7 @@ const IDLE_CALLS: readonly (readonly [call: string, reason: string])[] = [
   ['java.nio.file.WatchService.', 'it needs a WatchService'],
 ];
 
-/** The run has met this obstacle beside its failure. That explains only a test which never passes, or does not repeat. */
+/** Such an obstacle is no part of the failure. It explains only a test that never passes, or does not repeat. */
 export const possibleObstacleOf = (run: TestRun): string | undefined =>
   run.uncaught.flatMap(({ errors }) => obstacleIn(errors, run) ?? [])[0] ??
   IDLE_CALLS.find(([idle]) => run.uncontrolled.some(({ call }) => call.startsWith(idle)))?.[1];

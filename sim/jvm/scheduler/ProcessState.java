@@ -183,7 +183,7 @@ public final class ProcessState {
     return Collections.unmodifiableMap(Machine.current().isAlone ? new AskedVariables() : current().variables);
   }
 
-  /** It finds each real variable, but lists none. Frameworks loop over them, and would make another run on each machine. */
+  /** It finds each real variable, but lists none. A loop over them would make another run on each machine. */
   private static final class AskedVariables extends AbstractMap<String, String> {
 
     @Override

@@ -52,6 +52,7 @@ final class Task extends Continuation {
   long readings, workNanos;
   /** How many threads its process has started before it. */
   int number;
+  int lateWakes;
   /** How often it has been run. */
   long steps;
 
@@ -107,6 +108,14 @@ final class Task extends Continuation {
       deadline = NEVER;
       throw error;
     }
+  }
+
+  /** The thread was about to run, and does so only after this time. */
+  void holdBack(long nanos) {
+    lateWakes++;
+    wasPreempted = true;
+    state = State.PREEMPTED;
+    deadline = Vm.nanos + nanos;
   }
 
   void wake() {

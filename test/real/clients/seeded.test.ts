@@ -41,9 +41,9 @@ beforeAll(async () => {
   const [jar, classes] = [join(newFolder(), 'zabsim-junit.jar'), newFolder()];
   fs.writeFileSync(jar, defined(files.get(`zabsim-junit-${version}.jar`), 'the jar'));
   const junit = await jarsOf(
-    'org.junit.jupiter:junit-jupiter:5.11.4',
-    'org.junit.vintage:junit-vintage-engine:5.11.4',
-    'org.junit.platform:junit-platform-launcher:1.11.4',
+    'org.junit.jupiter:junit-jupiter:5.14.4',
+    'org.junit.vintage:junit-vintage-engine:5.14.4',
+    'org.junit.platform:junit-platform-launcher:1.14.4',
     MOCKITO,
   );
   classPath = [classes, jar, junit, CURATOR['5.9.0']].join(':');
@@ -51,7 +51,7 @@ beforeAll(async () => {
   await compile(['--release', '11', '-cp', classPath, '-d', classes, ...sources]);
   all = launch(
     '1..10',
-    ['Overflowing', 'Wrong', 'Right', 'Unfit', 'Story', 'Untidy', 'Old', 'Checking'],
+    ['Overflowing', 'Wrong', 'Right', 'Unfit', 'Story', 'Untidy', 'Sizes', 'OldSuite', 'Checking'],
     [],
     project,
   );
@@ -69,7 +69,7 @@ const RIGHT = [
 ];
 
 describe('a right test', () => {
-  it.each([...RIGHT, 'catchesOverflow', 'step2', 'sleeps[0]'])('%s passes', (method) => {
+  it.each([...RIGHT, 'catchesOverflow', 'step2', 'holdsForAll', 'sleeps[0]'])('%s passes', (method) => {
     expect(reportOf(method)).toMatch(/^✔ .* passed with all 10 seeds[^]* SUCCESSFUL$/m);
   });
 
@@ -104,10 +104,15 @@ describe('a wrong test', () => {
     ['readsTheRealMachine', /does not repeat[^]*does not control java.lang.ProcessHandle.info/],
     ['step3', /failed with \d of 10 seeds[^]*Story#step1\+step2\+step3' -Dzabsim.seeds=\d+\n/],
     ['passesByItself', /the door is open/],
-    ['sleeps[1]', /test timed out[^]*"Time-limited test" sleeps/],
+    ['sleeps[1]', /test timed out[^]*"Time-limited test" sleeps[^]*-Dtest=shop.Kinds\$OldSuite'/],
+    ['holdsForOne', /expected: <1> but was: <2>[^]*Sizes#holdsForOne/],
   ])('%s fails', (method, text) => {
     expect(reportOf(method)).toMatch(text);
     expect(reportOf(method)).toMatch(/ FAILED\n$/);
+  });
+
+  it('fails with some seeds if it only sleeps for a thread without any preemption point', () => {
+    expect(launch('1..200', ['Hasty'])).toMatch(/failed with \d+ of 200 seeds[^]*"worker" is runnable/);
   });
 
   it('shows the threads and the log from before its teardown, and has the rest in a file', () => {

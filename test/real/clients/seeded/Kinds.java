@@ -22,10 +22,13 @@ import javax.management.remote.*;
 import javax.security.auth.Subject;
 import org.junit.jupiter.api.*;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.runner.RunWith;
 import org.junit.runners.Parameterized;
+import org.junit.runners.Suite;
 import org.mockito.Mockito;
 import zabsim.Zabsim;
 
@@ -280,6 +283,40 @@ public class Kinds {
       assertTrue(isOpen && new Random().nextBoolean());
     }
   }
+
+  static class Hasty {
+
+    boolean isDone;
+
+    @Test
+    void onlySleepsForAThread() throws InterruptedException {
+      started("worker", () -> isDone = true);
+      Thread.sleep(1);
+      assertTrue(isDone);
+    }
+  }
+
+  @ParameterizedClass
+  @ValueSource(ints = { 1, 2 })
+  static class Sizes {
+
+    @Parameter
+    int size;
+
+    @Test
+    void holdsForAll() {
+      assertTrue(size > 0);
+    }
+
+    @Test
+    void holdsForOne() {
+      assertEquals(1, size);
+    }
+  }
+
+  @RunWith(Suite.class)
+  @Suite.SuiteClasses(Old.class)
+  public static class OldSuite {}
 
   static class Untidy {
 
