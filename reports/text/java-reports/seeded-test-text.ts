@@ -3,6 +3,7 @@ import type { Attempt, Tally, Verdict } from '../../../scenarios/apps/java-clien
 import { inOneLine } from '../../../sim/java-clients/java-code.ts';
 import { counted, cutList, duration, grouped } from '../../../sim/kernel/numbers.ts';
 import { toMs } from '../../../sim/kernel/time.ts';
+import { LIBRARY_CLASS } from '../../../sim/trace/java-evidence.ts';
 import { joinLines } from '../display-width.ts';
 import { firstLines, withFullStop } from '../findings/finding.ts';
 import { findingLines } from '../findings/findings-text.ts';
@@ -143,7 +144,11 @@ function furtherSigns(verdict: Failure): readonly string[] {
   const { uncaught, unreachable, uncontrolled } = verdict.shown.run;
   const addresses = verdict.passed > 0 ? [] : unreachable.map(({ address }) => address);
   const listing =
-    verdict.passed > 0 ? undefined : uncontrolled.find(({ call }) => call === 'the list of variables');
+    verdict.passed > 0
+      ? undefined
+      : uncontrolled.find(
+          ({ call, place }) => call === 'the list of variables' && !LIBRARY_CLASS.test(place),
+        );
   return [
     ...[...verdict.failures.values()]
       .slice(1)

@@ -62,6 +62,23 @@ public final class ClassFacts {
     }
   }
 
+  /** Class.getName returns this name from now on. */
+  static void rename(Class<?> type, String name) {
+    Unsafe.getUnsafe().putReference(type, Unsafe.getUnsafe().objectFieldOffset(Class.class, "name"), name);
+  }
+
+  /**
+   * The name of a lambda's class ends with its address, which reaches hashes through Method.hashCode. Here it ends with
+   * a hash of the method that it calls. `factory` is its InnerClassLambdaMetafactory.
+   */
+  public static Class<?> withSteadyName(Class<?> lambda, Object factory) {
+    if (!Vm.isInProcess() || !ClassState.isOfProgram(lambda)) return lambda;
+    long offset = Unsafe.getUnsafe().objectFieldOffset(factory.getClass().getSuperclass(), "implInfo");
+    String target = Unsafe.getUnsafe().getReference(factory, offset) + lambda.getInterfaces()[0].getName();
+    rename(lambda, lambda.getName().split("/")[0] + "/0x" + Integer.toHexString(target.hashCode()));
+    return lambda;
+  }
+
   /** The number in the name of a proxy class. The JVM's counter would show what earlier runs have done. */
   public static long numberOfProxy(long counted, Object context, List<Class<?>> interfaces) {
     long hash = 0;

@@ -8,7 +8,6 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import jdk.internal.access.SharedSecrets;
-import jdk.internal.misc.Unsafe;
 import jdk.internal.module.Modules;
 
 /**
@@ -115,7 +114,7 @@ public final class LateClasses {
     if (generated.putIfAbsent(one.name(), one.type()) != null) {
       throw new LinkageError("attempted duplicate class definition for " + one.name());
     }
-    Unsafe.getUnsafe().putReference(one.type(), Unsafe.getUnsafe().objectFieldOffset(Class.class, "name"), one.name());
+    ClassFacts.rename(one.type(), one.name());
     ClassFacts.of(one.type()).original = original;
     if (!program().isGenerated(one.name())) Outside.uncontrolled("a new definition of " + one.name(), Outside.place());
     return one.type();

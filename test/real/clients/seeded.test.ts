@@ -63,6 +63,7 @@ const RIGHT = [
   'getsTheSettingsOfTheBuild',
   'seesTheClockMove',
   'knowsTheNamesOfThreads',
+  'hashesTheMethodOfALambda',
   'readsBeans',
   'outlivesAnotherThread',
   'isRepeated',

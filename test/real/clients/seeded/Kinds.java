@@ -116,6 +116,12 @@ public class Kinds {
       started("careless", () -> fail()).join();
     }
 
+    @Test
+    void hashesTheMethodOfALambda() throws Exception {
+      Runnable lambda = () -> {};
+      Thread.sleep(lambda.getClass().getMethod("run").hashCode() & 0xffff);
+    }
+
     @RepeatedTest(3)
     void isRepeated() {}
   }
