@@ -6,7 +6,7 @@ const OBSTACLES: readonly (readonly [sign: RegExp, reason: string])[] = [
   [/Zabsim starts no process/, 'it starts another process'],
   [/Zabsim does not simulate ([\w -]+)/, 'the sealed JVM has no $1'],
   [/Could not find a valid Docker environment|Previous attempts to find a Docker/, 'it needs Docker'],
-  [/Native transport was explicitly disabled/, "it needs Netty's native transport"],
+  [/Native transport was explicit(?:ly)? disabled/, "it needs Netty's native transport"],
   [/does not support the creation of (static|construction) mocks/, "it needs Mockito's $1 mocks"],
   [/Mockito cannot mock\/spy because :\s+- final class/, "it needs Mockito's inline mocks for a final class"],
   [

@@ -9,7 +9,7 @@ import { jdkProgram } from '../../../sim/jvm/find-jdk.ts';
 import { compile, javaFiles, JVM_OPTIONS } from '../../../sim/jvm/jdk.ts';
 import { filesIn, newFolder } from '../../support/reports/real-command-line.ts';
 import { jacocoAgent } from './build-tools.ts';
-import { CURATOR, jarsOf, MOCKITO } from './class-paths.ts';
+import { CURATOR, jarsOf, libraryJars, MOCKITO } from './class-paths.ts';
 
 const DISK = { 'pom.xml': '', 'src/note.txt': 'as committed' };
 const project = newFolder(DISK);
@@ -46,7 +46,7 @@ beforeAll(async () => {
     'org.junit.platform:junit-platform-launcher:1.14.4',
     MOCKITO,
   );
-  classPath = [classes, jar, junit, CURATOR['5.9.0']].join(':');
+  classPath = [classes, jar, junit, CURATOR['5.9.0'], libraryJars(/epoll|unix-common/)].join(':');
   const sources = [...javaFiles(new URL('seeded/', import.meta.url)), 'test/real/clients/TimeSlots.java'];
   await compile(['--release', '11', '-cp', classPath, '-d', classes, ...sources]);
   all = launch(
@@ -130,6 +130,9 @@ it.each([
   ['waitsForAProcess', 'cannot run here: it starts another process'],
   ['waitsForTheCollector', 'cannot run here: it calls System.gc'],
   ['watchesFiles', 'cannot run here: it needs a WatchService'],
+  ['usesEpoll', "cannot run here: it needs Netty's native transport"],
+  ['mocksAnEnum', "cannot run here: it needs Mockito's inline mocks"],
+  ['stopsAThread', 'cannot run here: the JDK 25 refuses Thread.stop'],
   ['mocksAStaticMethod', "cannot run here: it needs Mockito's static mocks"],
   ['suspendsAThread', 'cannot run here: the JDK 25 has no method java.lang.Thread.suspend'],
   ['asksTheSecurityManager', 'cannot run here: the JDK 25 has no security manager'],

@@ -2,6 +2,7 @@ package shop;
 
 import static org.junit.jupiter.api.Assertions.*;
 
+import io.netty.channel.epoll.EpollEventLoopGroup;
 import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -237,6 +238,21 @@ public class Kinds {
       try (var watcher = Path.of("").getFileSystem().newWatchService()) {
         assertNotNull(watcher.poll());
       }
+    }
+
+    @Test
+    void usesEpoll() {
+      new EpollEventLoopGroup(1);
+    }
+
+    @Test
+    void mocksAnEnum() {
+      Mockito.mock(TimeUnit.class);
+    }
+
+    @Test
+    void stopsAThread() {
+      new Thread().stop();
     }
 
     @Test
