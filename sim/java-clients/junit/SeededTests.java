@@ -37,6 +37,8 @@ final class SeededTests implements AutoCloseable {
 
   private static final class Skipped extends RuntimeException {
 
+    private static final long serialVersionUID = 1;
+
     Skipped(String reason) {
       super(reason, null, false, false);
     }

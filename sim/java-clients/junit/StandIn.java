@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.platform.engine.TestDescriptor;
 import org.junit.platform.engine.TestSource;
+import org.junit.platform.engine.TestTag;
 import org.junit.platform.engine.UniqueId;
 import org.junit.platform.engine.support.descriptor.AbstractTestDescriptor;
 import org.junit.platform.engine.support.descriptor.MethodSource;
@@ -12,7 +13,7 @@ import org.junit.platform.engine.support.descriptor.MethodSource;
 final class StandIn extends AbstractTestDescriptor {
 
   private final Type type;
-  private final Set<?> tags;
+  private final Set<TestTag> tags;
 
   private StandIn(Type type, UniqueId id, TestDescriptor template, TestSource source) {
     super(id, template.getLegacyReportingName(), source);
@@ -28,7 +29,7 @@ final class StandIn extends AbstractTestDescriptor {
     return test;
   }
 
-  /** Replaces a @ParameterizedClass, which would hide its methods after discovery (ClassTemplateTestDescriptor.prune). */
+  /** Replaces a @ParameterizedClass, which hides its methods after discovery (ClassTemplateTestDescriptor.prune). */
   static TestDescriptor insteadOfTemplate(TestDescriptor node) {
     if (node instanceof StandIn || !node.getUniqueId().toString().matches(".*class-template:[^/]*")) return node;
     StandIn type = new StandIn(Type.CONTAINER, node.getUniqueId(), node, node.getSource().orElse(null));
@@ -45,7 +46,7 @@ final class StandIn extends AbstractTestDescriptor {
   }
 
   @Override
-  public Set<?> getTags() {
+  public Set<TestTag> getTags() {
     return tags;
   }
 }

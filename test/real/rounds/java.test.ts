@@ -8,13 +8,21 @@ import { DEBIANS_JAR, runJdk } from './java-25.ts';
 /**
  * The JUnit tests in scenarios/history are left out, because they compile only inside ZooKeeper's sources. So are the
  * copies of released classes, which must not change, the projects that have builds of their own, and the wrong
- * programs, which all have the same name.
+ * programs, which all have the same name. Kinds.java calls on purpose what the JDK 25 no longer has.
  */
 const SOURCES = ['sim', 'test', 'scenarios/history/curator'].flatMap((folder) =>
   readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .filter((name) => name.endsWith('.java') && !/^testdata\/(version-1|cases|wrong-programs)\//.test(name))
+    .filter((name) => name !== 'real/clients/seeded/Kinds.java')
     .map((name) => join(folder, name)),
 );
+/** The jar is built against junit-api.txt. With these, the compiler sees that it fits the real JUnit too. */
+const PLATFORM = [
+  'junit-platform-engine',
+  'junit-platform-launcher',
+  'junit-platform-commons',
+  'apiguardian-api',
+].map((name) => `/usr/share/java/${name}.jar`);
 const SCHEDULER = 'sim/jvm/scheduler';
 /** These are programs as users write them. */
 const isClient = (file: string): boolean =>
@@ -34,7 +42,9 @@ it('our Java compiles without a warning', () => {
     '--add-exports=java.base/zabsim.scheduler=ALL-UNNAMED',
   ];
   expect(compile(`--patch-module=java.base=${SCHEDULER}`, '-d', base, ...inBase)).toBe('');
-  expect(compile(...patched, '-cp', DEBIANS_JAR, '-d', newFolder(), ...others)).toBe('');
+  expect(compile(...patched, '-cp', [DEBIANS_JAR, ...PLATFORM].join(':'), '-d', newFolder(), ...others)).toBe(
+    '',
+  );
 });
 
 it('the Java clients compile without a warning', async () => {
@@ -42,6 +52,7 @@ it('the Java clients compile without a warning', async () => {
     CURATOR['5.9.0'],
     libraryJars(/^(jackson|log4j|metrics-core)-/),
     await jarsOf(MOCKITO),
+    ...PLATFORM,
     ...[
       'junit-jupiter-api',
       'junit-jupiter-params',
