@@ -16,6 +16,8 @@ export const OLDEST_JAVA = 25;
 
 export const GET_NEW_JDK = 'install a JDK 25, and set JAVA_25_HOME to its folder';
 
+const EXE = process.platform === 'win32' ? '.exe' : '';
+
 /** The packages of Linux, macOS and Homebrew put their JDKs into these folders. */
 const SYSTEM_FOLDERS = ['/usr/lib/jvm', '/Library/Java/JavaVirtualMachines', '/opt/homebrew/opt'];
 /** The same for SDKMAN, IntelliJ and Gradle, below the home folder. */
@@ -30,7 +32,7 @@ export function jdkProgram(
 ): string | undefined {
   const hasOwn = ownProgram('java', env) !== undefined && ownProgram('javac', env) !== undefined;
   const jdk = kind === 'own' && hasOwn ? undefined : findJdk(env);
-  if (jdk !== undefined) return resolve(jdk, 'bin', name);
+  if (jdk !== undefined) return resolve(jdk, 'bin', name + EXE);
   return hasOwn ? ownProgram(name, env) : undefined;
 }
 
@@ -43,7 +45,7 @@ function ownProgram(
   { JAVA_HOME: home = '', PATH: path = '' }: Environment,
 ): string | undefined {
   const folders = home === '' ? path.split(delimiter) : [join(home, 'bin')];
-  return folders.map((folder) => resolve(folder, name)).find((file) => fs.existsSync(file));
+  return folders.map((folder) => resolve(folder, name + EXE)).find((file) => fs.existsSync(file));
 }
 
 /**
@@ -59,12 +61,12 @@ export function findJdk(env: Environment): string | undefined {
   );
   return (named === '' ? [...inUse, ...ofActions, ...parents.flatMap(foldersIn)] : [named])
     .flatMap((folder) => BUNDLES.map((inner) => join(folder, inner)))
-    .filter((folder) => fs.existsSync(join(folder, 'bin', 'javac')) && versionOf(folder) >= OLDEST_JAVA)
+    .filter((folder) => fs.existsSync(join(folder, 'bin', `javac${EXE}`)) && versionOf(folder) >= OLDEST_JAVA)
     .sort((a, b) => versionOf(a) - versionOf(b))[0];
 }
 
 const jdkOfCommands = (folder: string): string =>
-  orElse('', () => dirname(dirname(fs.realpathSync(join(folder, 'java')))));
+  orElse('', () => dirname(dirname(fs.realpathSync(join(folder, `java${EXE}`)))));
 
 const foldersIn = (parent: string): readonly string[] =>
   orElse([], () => fs.readdirSync(parent).sort()).map((name) => join(parent, name));

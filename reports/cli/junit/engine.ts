@@ -20,7 +20,8 @@ export async function serveJar(folder: string, words: readonly string[]): Promis
     if (!signal.aborted) deps.stderr.write(`${JSON.stringify(result)}\n`);
   };
   // The test's JVM holds standard input open for as long as it lives and waits.
-  process.stdin.on('end', () => process.kill(process.pid, 'SIGTERM')).resume();
+  // On Windows a real signal would end this process at once, before it has removed its files.
+  process.stdin.on('end', () => process.emit('SIGTERM', 'SIGTERM')).resume();
   try {
     if (words[0] === 'seeds') await runSeededTests(deps, folder, send);
     else send(await check(deps, folder, words));

@@ -3,7 +3,7 @@ import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
-import { basename, dirname, join } from 'node:path';
+import { basename, dirname, join, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { junitApi } from '../../../sim/java-clients/seeded-tests/test-classes.ts';
@@ -72,8 +72,8 @@ function engineFiles(): Contents {
   const ofJvm = fs
     .readdirSync(new URL('sim', DIST), { recursive: true, encoding: 'utf8' })
     .filter((path) => /\.(java|txt)$/.test(path) && basename(dirname(path)) !== 'project')
-    .sort()
-    .map((path) => `sim/${path}`);
+    .map((path) => `sim/${path.replaceAll(sep, '/')}`)
+    .sort();
   return new Map([
     ...[...ENGINE_FILES, ...ofJvm].map((path) => [`engine/dist/${path}`, built(path)] as const),
     ['engine/dist/reports/cli/start/bundle.js', built('reports/cli/start/bundle-alone.js')],

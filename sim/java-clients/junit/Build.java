@@ -2,6 +2,7 @@ package zabsim;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.File;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -18,6 +19,8 @@ final class Build {
 
   /** Maven, Gradle and IDEs run a test in the folder of its module. */
   static final Path MODULE = Path.of("").toAbsolutePath();
+
+  static final boolean IS_ON_WINDOWS = File.separatorChar == '\\';
 
   /** Build tools replace System.err, but show what a test's JVM writes here. */
   static final PrintStream REAL_ERROR = new PrintStream(new FileOutputStream(FileDescriptor.err), true, UTF_8);
@@ -44,7 +47,7 @@ final class Build {
   }
 
   private static boolean isJava(ProcessHandle process) {
-    return process.info().command().orElse("").endsWith("/java");
+    return process.info().command().orElse("").matches("(?i).*(/java|\\\\javaw?\\.exe)");
   }
 
   /** In an IDE, only the files tell the tool. */

@@ -3,7 +3,6 @@ package zabsim;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -32,6 +31,7 @@ import java.util.zip.ZipInputStream;
 final class Engine implements AutoCloseable {
 
   private static final String MAIN = "dist/reports/cli/junit/main.js";
+  private static final String CACHE = "zabsim-engine";
   private static final Set<PosixFilePermission> PRIVATE = PosixFilePermissions.fromString("rwx------");
 
   private final Path folder;
@@ -41,7 +41,6 @@ final class Engine implements AutoCloseable {
 
   /** The engine writes into the folder. Its processes get these system properties, besides those of the build. */
   Engine(Path folder, List<String> words, Map<String, String> properties) throws IOException {
-    if (File.separatorChar != '/') throw new IllegalStateException("Zabsim needs Linux or macOS; on Windows, use WSL.");
     this.folder = folder;
     Map<String, String> all = new HashMap<>(properties);
     all.putAll(JacocoAgent.properties(folder));
@@ -51,6 +50,8 @@ final class Engine implements AutoCloseable {
     command.addAll(words);
     ProcessBuilder builder = Node.process(command);
     builder.environment().putAll(variables);
+    // A toolchain or an IDE may have chosen a JDK that find-jdk.ts would find nowhere else.
+    builder.environment().put("ZABSIM_TEST_JDK", System.getProperty("java.home"));
     process = builder.start();
     Thread reader = new Thread(this::read, "zabsim-progress");
     reader.setDaemon(true);
@@ -107,17 +108,24 @@ final class Engine implements AutoCloseable {
   /** The folder of the build stands in for a cache that cannot be used. */
   private static Path unpacked(Path folderOfCheck) throws IOException {
     try {
-      return unpackInto(cacheOf(Files.getOwner(folderOfCheck)));
+      return unpackInto(Build.IS_ON_WINDOWS ? cacheOnWindows() : cacheOf(Files.getOwner(folderOfCheck)));
     } catch (IOException unusable) {
       return unpackInto(folderOfCheck.resolveSibling("engine"));
     }
   }
 
+  /** Windows has no POSIX rights, and closes this folder to other users by itself. */
+  private static Path cacheOnWindows() throws IOException {
+    Path caches = Path.of(System.getenv().getOrDefault("LOCALAPPDATA", ""));
+    if (!caches.isAbsolute()) throw new IOException("LOCALAPPDATA names no folder");
+    return caches.resolve(CACHE);
+  }
+
   /** The cache holds code that will run, so this throws if another user could write it. */
   private static Path cacheOf(UserPrincipal user) throws IOException {
     Path given = Path.of(System.getenv().getOrDefault("XDG_CACHE_HOME", ""));
-    Path caches = given.isAbsolute() ? given : Node.HOME.resolve(".cache");
-    Path cache = caches.resolve("zabsim-engine");
+    Path caches = given.isAbsolute() ? given : Path.of(Node.HOME, ".cache");
+    Path cache = caches.resolve(CACHE);
     // Under sudo, the home folder may be that of another user.
     if (Files.getOwner(Files.exists(caches) ? caches : caches.getParent()).equals(user)) {
       if (!Files.exists(cache)) Files.createDirectories(cache, PosixFilePermissions.asFileAttribute(PRIVATE));
@@ -142,13 +150,20 @@ final class Engine implements AutoCloseable {
   }
 
   private static void restore(Path file, byte[] content) throws IOException {
-    if (Files.exists(file) && Arrays.equals(Files.readAllBytes(file), content)) return;
+    if (has(file, content)) return;
     Path draft = Files.createTempFile(Files.createDirectories(file.getParent()), "draft", null);
     try {
       Files.move(Files.write(draft, content), file, StandardCopyOption.ATOMIC_MOVE);
+    } catch (IOException error) {
+      // Windows replaces no open file, and a parallel test may just have written and opened this one.
+      if (!has(file, content)) throw error;
     } finally {
       Files.deleteIfExists(draft);
     }
+  }
+
+  private static boolean has(Path file, byte[] content) throws IOException {
+    return Files.exists(file) && Arrays.equals(Files.readAllBytes(file), content);
   }
 
   private static InputStream resource(String name) {

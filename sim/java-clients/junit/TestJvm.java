@@ -39,16 +39,16 @@ final class TestJvm {
   private static final Pattern NOT_OF_PROJECT = Pattern.compile(
     String.join(
       "|",
-      "(zabsim|os|java\\.(vm|runtime|specification|class)|jdk\\.module|sun\\.(arch|boot|cpu|io|java|management))\\..*",
+      "(zabsim|os|java\\.(vm|runtime|specification|class)|jdk\\.module|sun\\.(arch|boot|cpu|io|java|management|os))\\..*",
       "java\\.(home|io\\.tmpdir|library\\.path|security\\.manager|system\\.class\\.loader|vendor.*|version.*)",
       "(file|native|sun\\.jnu|(sun\\.)?std(in|out|err))\\.encoding|(file|line|path)\\.separator|user\\.(dir|home|name)",
       "(maven|aether|classworlds|surefire|failsafe|jacoco|junit|org\\.gradle|idea|intellij|debugger)\\..*",
-      "env\\.[A-Z_].*|(it\\.)?test|groups|excludedGroups|skip(Tests|ITs)|failIfNoTests|forkCount|reuseForks|argLine",
+      "env\\.[A-Z_=].*|(it\\.)?test|groups|excludedGroups|skip(Tests|ITs)|failIfNoTests|forkCount|reuseForks|argLine",
       "basedir|localRepository|style\\.color"
     )
   );
   /** Gradle gives each test the locale of the machine. */
-  private static final Pattern LOCALE = Pattern.compile("user\\.(country|language|variant)");
+  private static final Pattern LOCALE = Pattern.compile("user\\.(country|language|script|variant)");
 
   private static final Pattern DEFINITION = Pattern.compile("(?s)-D([^=]+)=?(.*)");
   private static final Pattern PATCH = Pattern.compile("--patch-module=[^=]+=(.*)");
@@ -84,7 +84,7 @@ final class TestJvm {
     Stream<String> patches = arguments(PATCH).map(patch -> patch.group(1));
     return Stream.concat(patches, Stream.of(System.getProperty("jdk.module.path", ""), classes))
       .flatMap(path -> Stream.of(path.split(File.pathSeparator)))
-      .filter(entry -> !entry.isEmpty() && Files.exists(Path.of(entry)))
+      .filter(entry -> !entry.isEmpty() && new File(entry).exists())
       .distinct()
       .collect(joining(File.pathSeparator));
   }

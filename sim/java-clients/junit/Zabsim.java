@@ -2,6 +2,7 @@ package zabsim;
 
 import static java.util.stream.Collectors.joining;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -159,7 +160,7 @@ public final class Zabsim {
     Path scenario = file != null ? file : Files.writeString(folder.resolve("scenario.yaml"), scenarioText(classes));
     List<String> words = new ArrayList<>(options);
     words.addAll(Repeat.optionsFor(test).orElse(List.of("--seed=" + seed, "--runs=" + runs, "--strict")));
-    String classPath = TestJvm.classPath() + (Files.exists(classes) ? ":" + classes : "");
+    String classPath = TestJvm.classPath() + (Files.exists(classes) ? File.pathSeparator + classes : "");
     words.add("--class-path=@" + Files.writeString(folder.resolve("class-path.txt"), classPath));
     words.addAll(List.of("--", scenario.toString()));
     return words;
