@@ -1,3 +1,4 @@
+import { JavaClientsError } from '../java-servers/errors.ts';
 import type { JavaMain, Texts } from '../plan/client-plan.ts';
 
 interface Client extends JavaMain {
@@ -18,6 +19,8 @@ export function startWords(client: Client, settings: Readonly<Record<string, unk
       .replaceAll(/\{(connectString|name|n)\}/g, (_, key: string) => values[key] ?? '')
       .replaceAll(/\p{Surrogate}/gu, '\uFFFD');
   const own = { ...settings, folder: folderOf(client) };
+  if (own.folder !== 'SHARED')
+    assertPrivateFolders(`the client ${name} has \`folder: own\`, properties, variables or files`);
   return [
     ...[
       ...definitions('', { ...(env.TZ !== undefined && { 'user.timezone': env.TZ }), ...properties }),
@@ -35,6 +38,12 @@ export function startWords(client: Client, settings: Readonly<Record<string, unk
 
 const definitions = (prefix: string, values: Readonly<Record<string, unknown>>): readonly string[] =>
   Object.entries(values).map(([key, value]) => `-D${prefix}${key}=${String(value)}`);
+
+/** jdk-windows.txt cannot keep a process from changing real files. */
+export function assertPrivateFolders(reason: string): void {
+  if (process.platform !== 'win32') return;
+  throw new JavaClientsError(`${reason}, which needs a private folder; on Windows, run it in WSL`);
+}
 
 /** A kind of Folder.java. Any setting may name a path, such as that of a log, so a client with settings is confined. */
 function folderOf({ folder, properties, env, files }: JavaMain): string {

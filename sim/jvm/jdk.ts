@@ -8,9 +8,12 @@ import { type JdkKind, jdkProgram } from './find-jdk.ts';
 
 /** These variables could give a JVM agents or open ports that belong to the user's own programs. */
 const JVM_VARIABLES = ['JAVA_TOOL_OPTIONS', '_JAVA_OPTIONS', 'JDK_JAVA_OPTIONS', 'CLASSPATH'];
-export const JVM_ENVIRONMENT = Object.fromEntries(
-  Object.entries(process.env).filter(([name]) => !JVM_VARIABLES.includes(name)),
-);
+export const JVM_ENVIRONMENT: NodeJS.ProcessEnv = {
+  ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !JVM_VARIABLES.includes(name))),
+  // On Linux, the locale decides which names a file can have, and the language of the system's errors.
+  LC_ALL: 'C.UTF-8',
+  LANGUAGE: undefined,
+};
 
 /** Most JVMs run for seconds, so they need less CPU with one compiler for hot code only, and one collector thread. */
 export const JVM_OPTIONS = [
@@ -60,7 +63,7 @@ export async function runJava(
     signal?.throwIfAborted();
     const { stderr = '', message } = error as Error & { readonly stderr?: string };
     // The compiler quotes the wrong line, and marks the place below it.
-    const [ofCompiler] = /^.*\n.*\n[ \t]*\^/.exec(stderr) ?? [];
+    const [ofCompiler] = /^.*\r?\n.*\r?\n[ \t]*\^/.exec(stderr) ?? [];
     throw new JavaFailed(ofCompiler ?? (stderr.trim() || message).split(/\s*\n\s*/, 2).join(' '));
   }
 }

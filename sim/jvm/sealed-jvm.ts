@@ -1,8 +1,9 @@
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import * as fs from 'node:fs';
-import { delimiter, join } from 'node:path';
+import { join } from 'node:path';
 import { REWRITTEN } from './cache.ts';
 import { jdkProgram } from './find-jdk.ts';
+import { Relay } from './relay.ts';
 import { JVM_ENVIRONMENT, JVM_OPTIONS } from './jdk.ts';
 import type { Program } from './prepare.ts';
 
@@ -53,7 +54,9 @@ export class SealedJvm {
   readonly #words: readonly string[];
   readonly #folder: string;
   readonly #properties: readonly string[];
-  #pipes: Pipes | undefined;
+  /** Each new JVM gets these requests first. */
+  readonly #programs: string;
+  #pipes: Pipes | Relay | undefined;
   /** Requests wait for the next turn, so that a turn needs one write. */
   #requests = '';
 
@@ -67,14 +70,16 @@ export class SealedJvm {
     folder: string,
     properties: readonly string[] = [],
   ) {
-    const paths = programs.map((one) => [join(one.folder, REWRITTEN), ...one.classPath].join(delimiter));
-    this.#words = [...OPTIONS, ...options, 'zabsim.host.Host', ...paths];
+    const paths = programs.map((one) => [join(one.folder, REWRITTEN), ...one.classPath]);
+    this.#programs = paths.map((all) => `program ${all.map(encodeURIComponent).join(' ')}\n`).join('');
+    this.#words = [...OPTIONS, ...options, 'zabsim.host.Host'];
     this.#folder = folder;
     this.#properties = properties;
   }
 
   /** Ends all processes. */
   beginRun(): void {
+    this.#closeFiles();
     fs.rmSync(join(this.#folder, TEMPORARY), { recursive: true, force: true });
     fs.mkdirSync(join(this.#folder, TEMPORARY));
     this.#requests = 'run\n';
@@ -82,8 +87,14 @@ export class SealedJvm {
 
   /** Removes what processes have written into the working folder, which a later run must not find. */
   removeFiles(): void {
+    this.#closeFiles();
     for (const name of fs.readdirSync(this.#folder))
       if (![ERRORS, TEMPORARY].includes(name)) fs.rmSync(join(this.#folder, name), { recursive: true });
+  }
+
+  /** Windows cannot remove a file that a process of the last run still has open. */
+  #closeFiles(): void {
+    if (process.platform === 'win32') this.#pipes?.exchange('release\n');
   }
 
   /** Replaces the process with this id. The words are `-D` properties, a main class and its arguments. */
@@ -137,7 +148,17 @@ export class SealedJvm {
   }
 
   #ask(request: string): string {
-    this.#pipes ??= new Pipes(this.#folder, this.#words);
+    if (this.#pipes === undefined) this.#requests = this.#programs + this.#requests;
+    this.#pipes ??=
+      process.platform === 'win32'
+        ? new Relay({
+            program: jdkProgram('java') ?? 'java',
+            words: [...JVM_OPTIONS, ...this.#words],
+            cwd: fs.realpathSync.native(this.#folder),
+            env: JVM_ENVIRONMENT,
+            errors: join(this.#folder, ERRORS),
+          })
+        : new Pipes(this.#folder, this.#words);
     const answer = this.#pipes.exchange(`${this.#requests}${request}\n`);
     this.#requests = '';
     if (answer.endsWith(';') && !answer.startsWith('!')) return answer;

@@ -6,6 +6,7 @@ import { withJavaFolder } from '../../../scenarios/apps/java-clients/with-java-c
 import { UsageError } from '../../../scenarios/io/errors.ts';
 import { parseSeedRange, type Seeds } from '../../../scenarios/io/seeds.ts';
 import { writeWhole } from '../../../scenarios/io/whole-file.ts';
+import { assertPrivateFolders } from '../../../sim/java-clients/process-start.ts';
 import { testClasses } from '../../../sim/java-clients/seeded-tests/test-classes.ts';
 import { TestHost } from '../../../sim/java-clients/seeded-tests/test-host.ts';
 import { messageOf } from '../../../sim/kernel/errors.ts';
@@ -35,6 +36,7 @@ export async function runSeededTests(
   const [seeds, timeoutMs, signal] = [seedsOf(job), timeoutOf(job), deps.interruptSignal()];
   await withProgress(deps, PREPARING, (progress) =>
     withJavaFolder(signal, async (parent) => {
+      assertPrivateFolders('with zabsim.seeds, a test changes only copies of files');
       const classes = await testClasses(job.classPath, parent, signal);
       const host = new TestHost({ classes, parent, project: process.cwd(), timeoutMs, signal });
       const series = new TestSeries(host, job.tests, seeds, (state) =>

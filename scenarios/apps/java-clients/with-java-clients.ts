@@ -53,8 +53,6 @@ export async function withJavaFolder<Result>(
 }
 
 function assertNewJdk(): void {
-  if (process.platform === 'win32')
-    throw new UsageError('Java clients need the named pipes of Linux or macOS; on Windows, use WSL');
   if (findJdk(process.env) !== undefined) return;
   const { JAVA_25_HOME: named = '' } = process.env;
   throw new UsageError(

@@ -24,7 +24,9 @@ final class CopyHooks {
   private static final Pattern TEST_FOLDER = Pattern.compile("test(-classes|Fixtures|s)?|\\w+Test");
   private static final Pattern TEST_CLASS = Pattern.compile(".*(Tests?|IT)\\.class");
 
-  private final List<File> folders = Stream.of(System.getProperty("zabsim.folders").split(":")).map(File::new).toList();
+  private final List<File> folders = Stream.of(System.getProperty("zabsim.folders").split(File.pathSeparator))
+    .map(File::new)
+    .toList();
   private final Map<String, Boolean> isOfTest = new HashMap<>();
 
   /** A field of this name is not meant to be shared. Those of compilers begin with $. */

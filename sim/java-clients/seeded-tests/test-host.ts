@@ -1,5 +1,5 @@
-import { mkdtempSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync, mkdtempSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { JvmFailure, SealedJvm } from '../../jvm/sealed-jvm.ts';
 import { Random } from '../../kernel/random.ts';
@@ -45,6 +45,7 @@ export class TestHost {
       ...classes.properties,
       `-Duser.dir=${project}`,
       `-Dbasedir=${project}`,
+      `-Dzabsim.checkout=${checkoutOf(project)}`,
       '-Dzabsim.name=test',
       '-Dzabsim.folder=PROJECT',
       '-Dzabsim.isSealed=true',
@@ -93,6 +94,21 @@ export class TestHost {
   close(): void {
     this.#jvm.close();
   }
+}
+
+/** The folder of the repository, or else that of the whole build. Tests often read the files of other modules. */
+function checkoutOf(module: string): string {
+  const folders: string[] = [];
+  for (let folder = module; folder !== dirname(folder); folder = dirname(folder)) folders.push(folder);
+  const has =
+    (...names: readonly string[]) =>
+    (folder: string): boolean =>
+      names.some((name) => existsSync(join(folder, name)));
+  return (
+    folders.find(has('.git')) ??
+    folders.findLast(has('pom.xml', 'settings.gradle', 'settings.gradle.kts')) ??
+    module
+  );
 }
 
 /** Returns the next alarm. */

@@ -1,5 +1,6 @@
 package zabsim.host;
 
+import java.io.File;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -21,8 +22,9 @@ import java.util.zip.CRC32;
 import java.util.zip.ZipException;
 
 /**
- * Prints a hash of all classes and resources of the class path in the arguments, and then its jars and folders. The first
- * file of each name counts, as in a JVM, and the same files have the same hash whichever jars hold them.
+ * Prints a hash of all classes and resources of a class path. The first file of each name counts, as in a JVM, and the
+ * same files have the same hash whichever jars hold them. The argument is a file with an entry in each line, which also
+ * gets the jars that manifests name.
  */
 public final class ClassPathHash {
 
@@ -39,11 +41,12 @@ public final class ClassPathHash {
     checksums.keySet().removeIf(OF_BUILD.asMatchPredicate());
   }
 
-  public static void main(String[] classPath) throws IOException {
-    ClassPathHash all = new ClassPathHash(List.of(classPath));
+  public static void main(String[] arguments) throws IOException {
+    Path list = Path.of(arguments[0]);
+    ClassPathHash all = new ClassPathHash(Files.readAllLines(list));
     byte[] hash = digest("SHA-256", all.checksums.toString().getBytes());
     System.out.println(HexFormat.of().formatHex(hash, 0, 8));
-    all.entries.forEach(System.out::println);
+    Files.writeString(list, String.join("\n", all.entries.stream().map(Path::toString).toList()));
   }
 
   /** A jar may name further ones in its manifest. */
@@ -54,7 +57,8 @@ public final class ClassPathHash {
       String ending = Path.of("").toRealPath().startsWith(entry.toRealPath()) ? ".class" : "";
       try (Stream<Path> files = Files.walk(entry.toRealPath()).filter(file -> file.toString().endsWith(ending))) {
         for (Path file : files.filter(Files::isRegularFile).filter(Files::isReadable).toList()) {
-          checksums.putIfAbsent(entry.toRealPath().relativize(file).toString(), crcOf(Files.readAllBytes(file)));
+          String name = entry.toRealPath().relativize(file).toString().replace(File.separatorChar, '/');
+          checksums.putIfAbsent(name, crcOf(Files.readAllBytes(file)));
         }
       }
       return;
@@ -73,7 +77,8 @@ public final class ClassPathHash {
   /** A manifest has URLs, which may be absolute, as those of Maven's Surefire are. */
   private static String pathOf(String url) {
     String path = url.replaceFirst("^file:", "").replaceAll("%(?!\\p{XDigit}{2})", "%25");
-    return URLDecoder.decode(path.replace("+", "%2B"), StandardCharsets.UTF_8);
+    // Unlike a Path, a File takes /C:/lib on Windows.
+    return new File(URLDecoder.decode(path.replace("+", "%2B"), StandardCharsets.UTF_8)).getPath();
   }
 
   static byte[] digest(String algorithm, byte[] bytes) {

@@ -6,7 +6,9 @@ import java.lang.classfile.*;
 import java.lang.classfile.instruction.*;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.MethodTypeDesc;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** A line of a list such as jdk-changes.txt, which explains the columns. */
@@ -18,7 +20,8 @@ final class JdkChange {
   private final List<String> members;
   private final String call, guard;
   /** Whether the line has changed any code. */
-  boolean isUsed;
+  private boolean isUsed;
+  private final Set<String> found = new HashSet<>();
 
   JdkChange(String line) {
     String[] words = line.split(" +");
@@ -45,7 +48,10 @@ final class JdkChange {
 
   boolean isOf(MethodModel method) {
     if (isOfFields() || kind.equals("value") || kind.equals("native")) return true;
-    return members.stream().anyMatch((method.methodName().stringValue() + method.methodType())::startsWith);
+    String signature = method.methodName().stringValue() + method.methodType();
+    List<String> fitting = members.stream().filter(signature::startsWith).toList();
+    found.addAll(fitting);
+    return !fitting.isEmpty();
   }
 
   CodeTransform in(MethodModel method) {
@@ -123,7 +129,8 @@ final class JdkChange {
   }
 
   private boolean isMember(CharSequence name) {
-    return members.contains(name.toString());
+    if (members.contains(name.toString())) found.add(name.toString());
+    return found.contains(name.toString());
   }
 
   private void changeNativeCall(CodeBuilder code, CodeElement element) {
@@ -196,8 +203,17 @@ final class JdkChange {
     to.withMethodBody(method.methodName(), method.methodType(), flags, code -> replace(code, method));
   }
 
-  @Override
-  public String toString() {
-    return owner + "." + String.join("|", members);
+  /** The members that the JDK lacks. A line that fits only in part would let the real machine into a run. */
+  List<String> missing() {
+    if (members.size() <= 1) return isUsed ? List.of() : List.of(nameOf(String.join("", members)));
+    return members
+      .stream()
+      .filter(member -> !isUsed || !found.contains(member))
+      .map(this::nameOf)
+      .toList();
+  }
+
+  private String nameOf(String member) {
+    return String.join(".", (owner + "/" + member.replaceFirst("\\(.*", "")).split("/+"));
   }
 }

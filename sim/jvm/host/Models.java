@@ -8,6 +8,8 @@ import java.lang.classfile.FieldModel;
 import java.lang.classfile.constantpool.ClassEntry;
 import java.net.URI;
 import java.net.URL;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -22,6 +24,7 @@ final class Models {
 
   /** The modules of the JDK, by the internal names of their packages. */
   private static final Map<String, String> MODULES = new HashMap<>();
+  private static final FileSystem IMAGE = image();
 
   private final Function<String, URL> classPath;
   private final Map<String, Original> parsed;
@@ -67,7 +70,20 @@ final class Models {
   }
 
   static Path folderOf(String module) {
-    return Path.of(URI.create("jrt:/" + module));
+    return IMAGE.getPath("/modules", module);
+  }
+
+  /** The property zabsim.image names the JDK of another system, so that a test can hold the rules against it. */
+  private static FileSystem image() {
+    String home = System.getProperty("zabsim.image");
+    URI root = URI.create("jrt:/");
+    try {
+      return home == null
+        ? FileSystems.getFileSystem(root)
+        : FileSystems.newFileSystem(root, Map.of("java.home", home));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** Null if the class is missing or is not rewritten. The classes of the JDK hide those of a jar. */

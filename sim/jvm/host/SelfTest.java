@@ -6,12 +6,14 @@ import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.Properties;
 import java.util.Random;
 import java.util.Timer;
 import java.util.TimerTask;
 import java.util.concurrent.*;
 import zabsim.scheduler.Machine;
+import zabsim.scheduler.Platform;
+import zabsim.scheduler.ThreadState;
+import zabsim.scheduler.Vm;
 
 /**
  * Fails unless the rewritten JDK runs threads in virtual time, in an order that depends only on the seed. It uses the
@@ -33,9 +35,9 @@ public final class SelfTest {
         } catch (InterruptedException e) {
           return;
         }
-        System.err.println("a thread waited in real time");
-        Runtime.getRuntime().halt(1);
+        fail("a thread waited in real time");
       });
+    checkMath();
     Host.seal();
     Class<?> program = new Loader(Path.of(arguments[0], "none"), List.of(arguments)).loadClass(Program.class.getName());
     List<String> first = run(program, 1);
@@ -51,8 +53,16 @@ public final class SelfTest {
     if (first.equals(run(program, 2))) throw new IllegalStateException("another seed gave the same run");
   }
 
+  private static void checkMath() {
+    for (double x = 0.01; x < 20; x += 0.01) {
+      if (Math.pow(1.6, x) == StrictMath.pow(1.6, x) && Math.sin(x) == StrictMath.sin(x)) continue;
+      throw new IllegalStateException("its Math depends on the processor");
+    }
+  }
+
   private static List<String> run(Class<?> program, long seed) throws Throwable {
-    Machine machine = Host.machineOf(program, new String[0], (Properties) System.getProperties().clone());
+    Machine machine = Host.machineOf(program, new String[0], Platform.newProperties());
+    machine.listener = new Failures();
     for (long at = 0; at >= 0; ) at = machine.turn(at, at, seed, 0);
     // The socket of the program adds reports in JSON to its notes.
     return machine.reports
@@ -60,6 +70,40 @@ public final class SelfTest {
       .lines()
       .filter(line -> !line.startsWith("{"))
       .toList();
+  }
+
+  private static void fail(String reason) {
+    Vm.leave();
+    System.err.println(reason);
+    Runtime.getRuntime().halt(1);
+  }
+
+  private static final class Failures implements Machine.Listener {
+
+    @Override
+    public void onUncaught(String thread, Throwable error) {
+      fail(error + " at " + ThreadState.framesOf(error.getStackTrace()).getFirst());
+    }
+
+    @Override
+    public void onDeadlock(List<ThreadState> threads) {
+      fail("its threads came to a deadlock");
+    }
+
+    @Override
+    public void onUncontrolled(String call, String place) {
+      fail("the seed does not control " + call);
+    }
+
+    @Override
+    public void onExit(int code) {
+      fail("a process has ended too early");
+    }
+
+    @Override
+    public void onFailure(String what, Throwable cause) {
+      fail(what + ": " + cause);
+    }
   }
 
   public static final class Program extends TimerTask {

@@ -85,6 +85,10 @@ public final class Defaults {
 
   // ---------------------------------------------------------------------------------------------- other defaults
 
+  public static String property(String value, String name) {
+    return Vm.isInProcess() ? Platform.forCaller(value, name) : value;
+  }
+
   public static Object beanServer() {
     if (current().beanServer == null) current().beanServer = LateClasses.program().newBeanServer();
     return current().beanServer;

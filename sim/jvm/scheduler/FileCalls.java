@@ -2,15 +2,22 @@ package zabsim.scheduler;
 
 import java.io.File;
 import java.io.IOException;
+import java.net.MalformedURLException;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.net.URL;
 import java.nio.charset.Charset;
 import java.nio.file.DirectoryStream;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import jdk.internal.misc.Unsafe;
 import jdk.internal.util.StaticProperty;
+import sun.net.www.ParseUtil;
 
 /** Leads the JDK's calls of the file system to the Folder of the process. A path changes just before the native call. */
 public final class FileCalls {
@@ -18,6 +25,11 @@ public final class FileCalls {
   /** O_WRONLY and O_RDWR of open(2), and RandomAccessFile.O_RDWR. */
   private static final int WRITING_FLAGS = 3;
   private static final int WRITING_MODE = 2;
+  /** WindowsPathParser.normalize refuses these, except in a drive and in the prefix of a long path. */
+  private static final String NOT_ON_WINDOWS =
+    "[<>\"|*\\x00-\\x1f]|(?<!^\\\\\\\\)\\?|(?<!^\\w|\\?\\\\\\w):| (?=$|\\\\)";
+  /** A longer path needs a prefix, as in WindowsPath.addPrefixIfNeeded. */
+  private static final int WINDOWS_MAX_PATH = 247;
 
   private static String lastPath, lastLocation;
 
@@ -43,11 +55,12 @@ public final class FileCalls {
   public static String locate(String path) {
     if (!(folder() instanceof Folder folder)) return path;
     lastPath = path;
-    // java.io replaces the characters that the JVM cannot encode, where a Path would refuse them.
     return (lastLocation = Vm.outside(() -> folder.locate(encodable(path)).toString()));
   }
 
+  /** java.io takes characters that a Path refuses: those that the JVM cannot encode, and those that Windows forbids. */
   private static String encodable(String path) {
+    if (Platform.IS_WINDOWS) return path.replaceAll(NOT_ON_WINDOWS, "_");
     return new String(path.getBytes(charset()), charset());
   }
 
@@ -57,6 +70,37 @@ public final class FileCalls {
 
   public static byte[] locateBytes(byte[] path) {
     return hasFolder() ? locate(new String(path, charset())).getBytes(charset()) : path;
+  }
+
+  public static String locateForWin32(String path) {
+    if (!hasFolder()) return path;
+    String location = Path.of(locate(path)).normalize().toString();
+    if (location.length() <= WINDOWS_MAX_PATH) return location;
+    return "\\\\?\\" + (location.startsWith("\\\\") ? "UNC" + location.substring(1) : location);
+  }
+
+  /** Windows would look for each name of the path in its parent. */
+  public static Path realPath(Path path, LinkOption[] options) throws IOException {
+    Folder folder = folder();
+    Object task = Vm.leave();
+    try {
+      return Path.of(folder.seen(folder.locate(path.toString()).toRealPath(options)));
+    } finally {
+      Vm.reenter(task);
+    }
+  }
+
+  /** A test finds its resources below the folder in which it works. */
+  public static URL seenResource(URL url) {
+    if (
+      url == null || !hasFolder() || folder().kind != Folder.Kind.PROJECT || !url.getProtocol().equals("file")
+    ) return url;
+    try {
+      String path = seen(url.toURI().getPath()) + (url.getPath().endsWith("/") ? "/" : "");
+      return URI.create("file:" + ParseUtil.encodePath(path)).toURL();
+    } catch (URISyntaxException | MalformedURLException e) {
+      return url;
+    }
   }
 
   /** Native code puts the real path into a FileNotFoundException. */
@@ -141,7 +185,8 @@ public final class FileCalls {
   @SuppressWarnings("unchecked")
   public static Iterator<Path> entries(Iterator<Path> entries, Object stream) throws IOException {
     if (!Vm.isInProcess()) return entries;
-    Set<Path> all = new TreeSet<>();
+    // The paths of Windows would ignore case.
+    Set<Path> all = new TreeSet<>(Comparator.comparing(Path::toString));
     while (entries.hasNext()) all.add(entries.next());
     Path listed = (Path) fieldOf(stream, "dir");
     var filter = (DirectoryStream.Filter<Path>) fieldOf(stream, "filter");

@@ -18,6 +18,7 @@ public final class FileTimes {
   private static final long OF_FOREIGN_MS = 946_684_800_000L;
   /** Some file systems round their times, or take them from another machine. */
   private static final long TOLERANCE_MS = 60_000;
+  private static final long WINDOWS_EPOCH_MS = -11_644_473_600_000L;
   private static final long REAL_START_MS = System.currentTimeMillis();
 
   private static final Set<Path> CHANGED = new HashSet<>();
@@ -28,6 +29,10 @@ public final class FileTimes {
   static void onChange(Path file) {
     if (file.normalize().startsWith(Folder.OF_JVM)) CHANGED.add(file);
     changedAtMs = Vm.wallMillis;
+  }
+
+  public static void onOpen(String location) {
+    onChange(Path.of(location));
   }
 
   /** Has to be called between two turns. */
@@ -59,11 +64,23 @@ public final class FileTimes {
   public static Object attributes(Object attributes, Path file) {
     if (attributes == null || !Vm.isInProcess()) return attributes;
     long ms = modified(((BasicFileAttributes) attributes).lastModifiedTime().toMillis(), file);
+    if (Platform.IS_WINDOWS) setForWindows(attributes, ms);
+    else setForUnix(attributes, ms);
+    return attributes;
+  }
+
+  /** WindowsFileAttributes counts in units of 100 ns. */
+  private static void setForWindows(Object attributes, long ms) {
+    for (String time : List.of("creationTime", "lastAccessTime", "lastWriteTime")) {
+      set(attributes, time, (ms - WINDOWS_EPOCH_MS) * 10_000);
+    }
+  }
+
+  private static void setForUnix(Object attributes, long ms) {
     for (String time : List.of("st_atime", "st_mtime", "st_ctime", "st_birthtime")) {
       set(attributes, time + "_sec", ms / 1000);
       set(attributes, time + "_nsec", (ms % 1000) * 1_000_000);
     }
-    return attributes;
   }
 
   private static void set(Object attributes, String field, long value) {

@@ -52,6 +52,10 @@ public final class OpenFiles {
   }
 
   public static FileDescriptor onChannel(FileDescriptor descriptor, int folder, Object path) {
+    return onHandle(descriptor, path);
+  }
+
+  public static FileDescriptor onHandle(FileDescriptor descriptor, Object path) {
     if (Vm.isInProcess()) current().add(descriptor, path.toString());
     return descriptor;
   }

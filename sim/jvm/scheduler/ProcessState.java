@@ -107,7 +107,8 @@ public final class ProcessState {
   private void startClient(Folder.Kind kind) {
     String name = properties.getProperty("zabsim.name");
     Map<String, String> given = takeFiles();
-    folder = FOLDERS.computeIfAbsent(name, _ -> new Folder(name, kind, properties.getProperty("user.dir"), given));
+    folder = FOLDERS.computeIfAbsent(name, _ -> new Folder(name, kind, properties, given));
+    properties.replaceAll((key, value) -> Platform.isOwn(key) ? value : folder.seenInSetting((String) value));
     pid = nextPid++;
     OpenPackages.openAll();
     if (properties.remove("zabsim.providers") instanceof String all) ModuleProviders.register(all, classes.ofClassPath);

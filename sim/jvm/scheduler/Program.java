@@ -10,6 +10,9 @@ public interface Program {
   /** Whether this file is an entry of the class path, or is below one. */
   boolean hasFile(Path file);
 
+  /** Whether the class comes from a jar with native libraries. */
+  boolean hasNativeLibraries(Class<?> type);
+
   /** Returns an MBeanServer for one process. java.base cannot name that type. */
   Object newBeanServer();
 

@@ -23,7 +23,13 @@ function launch(
   cwd = newFolder(DISK),
 ): string {
   const options = [...JVM_OPTIONS, '-ea', '-Dshop.region=north', `-Dzabsim.seeds=${seeds}`, ...flags];
-  const words = [...options, '-cp', classPath, 'Launcher', ...names.map((name) => `shop.Kinds$${name}`)];
+  const words = [
+    ...options,
+    '-cp',
+    `${classPath}:src`,
+    'Launcher',
+    ...names.map((name) => `shop.Kinds$${name}`),
+  ];
   const env = { ...process.env, LC_ALL: 'C.UTF-8', SHOP_SHELVES: '3', ZABSIM_PROGRESS: '0' };
   const ended = spawnSync(defined(jdkProgram('java', 'own'), 'java'), words, { cwd, env, encoding: 'utf8' });
   return ended.stdout + ended.stderr;
@@ -64,6 +70,7 @@ const RIGHT = [
   'seesTheClockMove',
   'knowsTheNamesOfThreads',
   'hashesTheMethodOfALambda',
+  'hashesItsFolder',
   'readsBeans',
   'outlivesAnotherThread',
   'isRepeated',

@@ -123,6 +123,15 @@ public class Kinds {
       Thread.sleep(lambda.getClass().getMethod("run").hashCode() & 0xffff);
     }
 
+    @Test
+    void hashesItsFolder() throws Exception {
+      Path note = Path.of("src/note.txt").toRealPath();
+      assertEquals(note, Path.of(System.getProperty("basedir"), "src/note.txt"));
+      assertEquals(note, Path.of(getClass().getResource("/note.txt").toURI()));
+      assertEquals(12, getClass().getResourceAsStream("/note.txt").readAllBytes().length);
+      Thread.sleep(note.toString().hashCode() & 0xffff);
+    }
+
     @RepeatedTest(3)
     void isRepeated() {}
   }
@@ -194,7 +203,11 @@ public class Kinds {
     }
 
     @Test
-    void failsAfterHarmlessObstacles() throws InterruptedException {
+    void failsAfterHarmlessObstacles() throws Exception {
+      assertThrows(IOException.class, () -> new Socket("stock.invalid", 80));
+      try (var watcher = Path.of("").getFileSystem().newWatchService()) {
+        watcher.poll();
+      }
       assertThrows(AssertionError.class, Kinds::startProcess);
       System.gc();
       started("probe", Kinds::startProcess).join();
