@@ -1,9 +1,9 @@
 /** The one place that decides which JDK runs. */
+import { execFileSync } from 'node:child_process';
 import * as fs from 'node:fs';
-import { homedir } from 'node:os';
-import { delimiter, dirname, join, resolve } from 'node:path';
-
-export type Environment = Readonly<Record<string, string | undefined>>;
+import { dirname, isAbsolute, join, resolve } from 'node:path';
+import { type Environment, IS_WINDOWS, orElse, pathFolders, variable } from './environment.ts';
+import { foldersIn, installedJdks, textOf } from './installed-jdks.ts';
 
 /**
  * The sealed JVM needs a `new` JDK. What runs on any JDK takes the user's `own`, from JAVA_HOME or else from the PATH,
@@ -16,12 +16,9 @@ export const OLDEST_JAVA = 25;
 
 export const GET_NEW_JDK = 'install a JDK 25, and set JAVA_25_HOME to its folder';
 
-const EXE = process.platform === 'win32' ? '.exe' : '';
+const EXE = IS_WINDOWS ? '.exe' : '';
 
-/** The packages of Linux, macOS and Homebrew put their JDKs into these folders. */
-const SYSTEM_FOLDERS = ['/usr/lib/jvm', '/Library/Java/JavaVirtualMachines', '/opt/homebrew/opt'];
-/** The same for SDKMAN, IntelliJ and Gradle, below the home folder. */
-const USER_FOLDERS = ['.sdkman/candidates/java', '.jdks', 'Library/Java/JavaVirtualMachines', '.gradle/jdks'];
+/** On macOS and in Homebrew, the JDK is inside of a bundle. */
 const BUNDLES = ['', 'Contents/Home', 'libexec/openjdk.jdk/Contents/Home'];
 
 /** The path of a program of the JDK of that kind. If there is none, the other kind stands in. */
@@ -40,47 +37,49 @@ export function jdkProgram(
 export const withJava = (env: Environment): Environment =>
   ownProgram('java', env) === undefined ? { ...env, JAVA_HOME: findJdk(env) ?? env.JAVA_HOME } : env;
 
-function ownProgram(
-  name: string,
-  { JAVA_HOME: home = '', PATH: path = '' }: Environment,
-): string | undefined {
-  const folders = home === '' ? path.split(delimiter) : [join(home, 'bin')];
-  return folders.map((folder) => resolve(folder, name + EXE)).find((file) => fs.existsSync(file));
+function ownProgram(name: string, env: Environment): string | undefined {
+  const home = variable(env, 'JAVA_HOME');
+  const folders = home === undefined ? pathFolders(env) : [join(home, 'bin')];
+  const program = folders.map((folder) => resolve(folder, name + EXE)).find((file) => fs.existsSync(file));
+  return program === undefined ? undefined : behindStub(program, name, env);
+}
+
+/** Every Mac has /usr/bin/java. It only starts the JDK that /usr/libexec/java_home names, and there may be none. */
+function behindStub(program: string, name: string, env: Environment): string | undefined {
+  const finder = join(program, '../../libexec/java_home');
+  if (!fs.existsSync(finder)) return program;
+  const home = orElse('', () => execFileSync(finder, { env, encoding: 'utf8', stdio: 'pipe' }).trim());
+  const real = join(home, 'bin', name);
+  return home !== '' && fs.existsSync(real) ? real : undefined;
 }
 
 /**
  * Returns the folder of a new JDK. JAVA_25_HOME decides if it is set. Otherwise the oldest usable version wins, because
- * Zabsim was tested with that one. GitHub's setup-java sets variables such as JAVA_HOME_25_X64.
+ * Zabsim was tested with that one.
  */
 export function findJdk(env: Environment): string | undefined {
-  const { JAVA_25_HOME: named = '', JAVA_HOME: own = '', PATH: path = '', HOME: home = homedir() } = env;
-  const inUse = [own, ...path.split(delimiter).map(jdkOfCommands)].filter((folder) => folder !== '');
-  const parents = [...inUse.map(dirname), ...USER_FOLDERS.map((one) => join(home, one)), ...SYSTEM_FOLDERS];
-  const ofActions = Object.entries(env).flatMap(([name, value]) =>
-    name.startsWith('JAVA_HOME_') ? (value ?? []) : [],
-  );
-  return (named === '' ? [...inUse, ...ofActions, ...parents.flatMap(foldersIn)] : [named])
+  const named = variable(env, 'JAVA_25_HOME');
+  return (named === undefined ? candidates(env) : [named])
     .flatMap((folder) => BUNDLES.map((inner) => join(folder, inner)))
     .filter((folder) => fs.existsSync(join(folder, 'bin', `javac${EXE}`)) && versionOf(folder) >= OLDEST_JAVA)
     .sort((a, b) => versionOf(a) - versionOf(b))[0];
 }
 
-const jdkOfCommands = (folder: string): string =>
-  orElse('', () => dirname(dirname(fs.realpathSync(join(folder, `java${EXE}`)))));
+/** Engine.java sets ZABSIM_TEST_JDK. GitHub's setup-java sets variables such as JAVA_HOME_25_X64. */
+function candidates(env: Environment): readonly string[] {
+  const valuesOf = (names: readonly string[]): string[] => names.flatMap((name) => variable(env, name) ?? []);
+  const inUse = [...valuesOf(['ZABSIM_TEST_JDK', 'JAVA_HOME']), ...pathFolders(env).flatMap(jdkOfCommands)];
+  return [
+    ...inUse,
+    ...valuesOf(Object.keys(env).filter((name) => /^JAVA(?:_HOME_|\d+_HOME$)/.test(name))),
+    ...inUse.map(dirname).flatMap(foldersIn),
+    ...installedJdks(env).filter(isAbsolute),
+  ];
+}
 
-const foldersIn = (parent: string): readonly string[] =>
-  orElse([], () => fs.readdirSync(parent).sort()).map((name) => join(parent, name));
+const jdkOfCommands = (folder: string): readonly string[] =>
+  orElse([], () => [dirname(dirname(fs.realpathSync(join(folder, `java${EXE}`))))]);
 
 /** Every JDK since 9 has the file `release`, so none has to be started. */
-function versionOf(jdk: string): number {
-  const release = orElse('', () => fs.readFileSync(join(jdk, 'release'), 'utf8'));
-  return Number(/^JAVA_VERSION="(\d+)/m.exec(release)?.[1] ?? 0);
-}
-
-function orElse<Value>(fallback: Value, read: () => Value): Value {
-  try {
-    return read();
-  } catch {
-    return fallback;
-  }
-}
+const versionOf = (jdk: string): number =>
+  Number(/^JAVA_VERSION="(\d+)/m.exec(textOf(join(jdk, 'release')))?.[1] ?? 0);

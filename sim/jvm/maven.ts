@@ -1,10 +1,11 @@
 /** Gets jars through the user's Maven, so that its mirrors, proxies and credentials apply. */
 import { execFile } from 'node:child_process';
 import * as fs from 'node:fs';
-import { delimiter, join, resolve } from 'node:path';
+import { delimiter, dirname, join, resolve } from 'node:path';
 import { promisify, stripVTControlCharacters } from 'node:util';
 import { type Cache, INPUTS } from './cache.ts';
-import { type Environment, withJava } from './find-jdk.ts';
+import { type Environment, IS_WINDOWS, pathFolders, variable } from './environment.ts';
+import { withJava } from './find-jdk.ts';
 
 /** The message says what is missing, and what to do. */
 export class MavenError extends Error {}
@@ -13,6 +14,8 @@ export interface MavenOptions {
   readonly cache: Cache;
   /** Maven runs with the user's own variables and JDK, because that JDK may have the certificate of a mirror. */
   readonly env: Environment;
+  /** The wrapper `mvnw` may be in this folder or above it. By default it is the working folder. */
+  readonly folder?: string;
   readonly signal?: AbortSignal | undefined;
 }
 
@@ -90,13 +93,19 @@ function jarsListedIn(file: string): readonly string[] {
   return jars;
 }
 
-async function runMaven(words: readonly string[], { env, signal }: MavenOptions): Promise<void> {
-  const maven = findMaven(env);
+async function runMaven(
+  words: readonly string[],
+  { env, signal, folder = process.cwd() }: MavenOptions,
+): Promise<void> {
   // By default Maven only warns of a wrong checksum, and remembers for a day that an artifact was missing.
   const flags = ['--batch-mode', '--quiet', '--strict-checksums', '--update-snapshots'];
+  const { script, cwd } = findMaven(env, folder);
+  const { program, args, variables } = commandOf(script, [...flags, ...words]);
   try {
-    await promisify(execFile)(maven, [...flags, ...words], {
-      env: { ...withJava(env), MAVEN_OPTS: `${QUICK_START} ${env.MAVEN_OPTS ?? ''}` },
+    await promisify(execFile)(program, args, {
+      cwd,
+      shell: IS_WINDOWS,
+      env: { ...withJava(env), ...variables, MAVEN_OPTS: `${QUICK_START} ${env.MAVEN_OPTS ?? ''}` },
       signal,
       maxBuffer: Infinity,
     });
@@ -109,13 +118,47 @@ async function runMaven(words: readonly string[], { env, signal }: MavenOptions)
   }
 }
 
-function findMaven({ PATH: path = '', MAVEN_HOME: home = '' }: Environment): string {
-  const folders = [...path.split(delimiter), home && join(home, 'bin')].filter((folder) => folder !== '');
-  const maven = folders.map((folder) => resolve(folder, 'mvn')).find((file) => fs.existsSync(file));
-  if (maven !== undefined) return maven;
+const SCRIPT_ENDING = IS_WINDOWS ? '.cmd' : '';
+
+/** An installed Maven comes first, because a wrapper may have to download one. Old wrappers run only in their project. */
+function findMaven(env: Environment, folder: string): { readonly script: string; readonly cwd: string } {
+  const home = variable(env, 'MAVEN_HOME');
+  const installed = [...pathFolders(env), ...(home === undefined ? [] : [join(home, 'bin')])]
+    .map((one) => resolve(one, `mvn${SCRIPT_ENDING}`))
+    .find((file) => fs.existsSync(file));
+  if (installed !== undefined) return { script: installed, cwd: folder };
+  const wrapper = wrapperFrom(folder, fs.statSync(folder).uid);
+  if (wrapper !== undefined) return { script: wrapper, cwd: dirname(wrapper) };
   throw new MavenError(
-    'mvn is not on the PATH; install Maven (Debian and Ubuntu: apt install maven; macOS: brew install maven), or set MAVEN_HOME',
+    'mvn is not on the PATH; install Maven (Debian and Ubuntu: apt install maven; macOS: brew install maven), set MAVEN_HOME, or work in a project that has mvnw',
   );
+}
+
+/** The wrapper must belong to the owner of the project, because anybody can put a script into a folder like /tmp. */
+function wrapperFrom(folder: string, owner: number): string | undefined {
+  const wrapper = join(folder, `mvnw${SCRIPT_ENDING}`);
+  if (fs.existsSync(wrapper) && fs.lstatSync(wrapper).uid === owner) return wrapper;
+  return dirname(folder) === folder ? undefined : wrapperFrom(dirname(folder), owner);
+}
+
+interface Command {
+  readonly program: string;
+  readonly args: readonly string[];
+  readonly variables?: Environment;
+}
+
+function commandOf(script: string, words: readonly string[]): Command {
+  if (IS_WINDOWS) return forCmd([script, ...words]);
+  // A wrapper that was committed on Windows is often not executable.
+  const isExecutable = (fs.statSync(script).mode & fs.constants.S_IXUSR) !== 0;
+  return isExecutable ? { program: script, args: words } : { program: '/bin/sh', args: [script, ...words] };
+}
+
+/** Only cmd.exe runs a .cmd file. No quotes keep it from expanding a `%` in a path, but it expands no value twice. */
+function forCmd(words: readonly string[]): Command {
+  const entries = words.map((word, index) => [`ZABSIM_WORD_${index}`, word] as const);
+  const program = entries.map(([name]) => `"%${name}%"`).join(' ');
+  return { program, args: [], variables: Object.fromEntries(entries) };
 }
 
 /** Maven's errors end with general advice, which is left out. Its start script fails without any `[ERROR]`. */

@@ -77,6 +77,27 @@ describe('the jars of Maven', () => {
   });
 });
 
+describe('without an installed Maven', () => {
+  it.each([0o755, 0o644])(
+    'the wrapper above the module runs in its own folder, with the mode %d',
+    async (mode) => {
+      const project = newFolder({
+        'my app/mvnw': '#!/bin/sh\nfor last; do :; done; echo "$PWD/a.jar" > "${last#*=}"',
+        'my app/a.jar': '',
+        'my app/module/pom.xml': '',
+      });
+      const root = fs.realpathSync(join(project, 'my app'));
+      fs.chmodSync(join(root, 'mvnw'), mode);
+      const jars = await mavenJars([`${GROUP}:wrapped:${mode}`], {
+        cache,
+        env: {},
+        folder: join(root, 'module'),
+      });
+      expect(jars).toEqual([join(root, 'a.jar')]);
+    },
+  );
+});
+
 describe('coordinates', () => {
   it.each(['', 'a:b', 'a::1', 'a:b:jar:1', 'a:b:LATEST', 'a:b:[1,2)', 'a:..:1', '-Da:b:1', 'a:b:1\n'])(
     '%j are refused',
