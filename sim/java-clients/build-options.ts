@@ -12,7 +12,15 @@ interface BuildOptions {
   readonly access: readonly string[];
 }
 
-/** `text` is the value of ZABSIM_BUILD_OPTIONS: words with spaces between them, each encoded as in a URL. */
+/** Windows limits the length of a variable, so a long text goes on in ZABSIM_BUILD_OPTIONS_2, and so on. */
+export const buildOptionsText = (env: NodeJS.ProcessEnv): string =>
+  Object.keys(env)
+    .filter((name) => /^ZABSIM_BUILD_OPTIONS(?:_\d)?$/.test(name))
+    .sort()
+    .map((name) => env[name])
+    .join('');
+
+/** `text` has words with spaces between them, each encoded as in a URL. */
 export function buildOptionsIn(text = ''): BuildOptions {
   const words = text
     .split(' ')

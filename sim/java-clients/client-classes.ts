@@ -10,7 +10,7 @@ import { LIBRARY_CLASS } from '../trace/java-evidence.ts';
 import { nearestWord } from '../kernel/nearest-word.ts';
 import { JavaClientsError } from '../java-servers/errors.ts';
 import { javaSources } from '../java-servers/installation.ts';
-import { buildOptionsIn } from './build-options.ts';
+import { buildOptionsIn, buildOptionsText } from './build-options.ts';
 
 /** Mockito 5 would attach an agent, which cannot change the classes of only one process. These plugins need none. */
 const MOCKITO_PLUGINS = [
@@ -54,7 +54,7 @@ export async function clientClasses(
   compileOwn = (jdk: SealedJdk) => compileFor(jdk, ownSources(), signal, OWN_RESOURCES),
 ): Promise<ClientClasses> {
   const given = [...(classPath === undefined ? [] : entriesOf(classPath)), ...libraries];
-  const { properties, access } = buildOptionsIn(process.env.ZABSIM_BUILD_OPTIONS);
+  const { properties, access } = buildOptionsIn(buildOptionsText(process.env));
   const jdk = await prepareJdk(new Cache(temporary), signal);
   if (typeof jdk === 'string') throw new JavaClientsError(`Java clients need a JDK 25, but ${jdk}`);
   const own = await compileOwn(jdk);

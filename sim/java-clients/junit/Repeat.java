@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toList;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +16,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Writes the command that repeats a failed run, and reads the setting in that command. */
+/**
+ * Writes the command that repeats a failed run, and reads the setting in that command. The command is the same on each
+ * system, and suits sh, cmd.exe and PowerShell, because people copy it from the log of another machine.
+ */
 final class Repeat {
 
   /** The test, the seed, and the number of the run. */
@@ -45,16 +49,21 @@ final class Repeat {
       return name.replaceAll("[^\\w.$ ]+", "*");
     }
 
+    /** sh and PowerShell expand the `$` of a nested class in double quotes, so a wildcard stands for it. */
+    private static String withoutDollar(String filter, char wildcard) {
+      return filter.replace('$', wildcard);
+    }
+
     List<String> forMaven() {
-      if (methods.isEmpty()) return type.equals("*") ? List.of() : List.of("-Dtest=" + type);
-      return List.of("-Dtest=" + type + "#" + String.join("+", methods));
+      String filter = methods.isEmpty() ? type : type + "#" + String.join("+", methods);
+      return filter.equals("*") ? List.of() : List.of("-Dtest=" + withoutDollar(filter, '?'));
     }
 
     List<String> forGradle() {
-      if (methods.isEmpty()) return List.of("--tests", type);
+      if (methods.isEmpty()) return List.of("--tests", withoutDollar(type, '*'));
       return methods
         .stream()
-        .flatMap(method -> Stream.of("--tests", type + "." + method))
+        .flatMap(method -> Stream.of("--tests", withoutDollar(type + "." + method, '*')))
         .collect(toList());
     }
   }
@@ -97,20 +106,25 @@ final class Repeat {
     String property = "-Dzabsim." + setting + "=" + value;
     if (!Build.isMaven() && !Build.isGradle()) return title + ", give the JVM of the test:\n  " + property;
     Path root = Build.isMaven() ? mavenRoot() : gradleRoot();
-    List<String> words = Build.isMaven()
-      ? maven(test, root, property)
-      : gradle(test, root, Build.variableOf(setting) + "=" + value);
+    List<String> words = Build.isMaven() ? maven(test, root) : gradle(test, root);
+    String program = words.get(0);
+    String notes = program.startsWith("./") ? "\nIn cmd.exe, write " + program.replace('/', '\\') + "." : "";
+    // Gradle passes a property on only with seeds.gradle, which then says so.
+    if (Build.isMaven() || Boolean.getBoolean("zabsim.hasScript")) words.add(property);
+    else {
+      words.add(0, Build.variableOf(setting) + "=" + value);
+      notes += "\nOn Windows, set the variable first, with `set` or `$env:`, and remove it afterwards.";
+    }
     String where = root.equals(Build.MODULE) ? "" : ", in " + root;
-    return title + where + ":\n  " + words.stream().map(Repeat::quoted).collect(joining(" "));
+    return title + where + ":\n  " + words.stream().map(Repeat::quoted).collect(joining(" ")) + notes;
   }
 
   /** A module may need its siblings, which then have no such test. */
-  private static List<String> maven(Selection test, Path root, String property) {
+  private static List<String> maven(Selection test, Path root) {
     List<String> words = new ArrayList<>(List.of(program(root, "mvn"), "test"));
-    String module = root.relativize(Build.MODULE).toString();
+    String module = withSlashes(root.relativize(Build.MODULE).toString());
     if (!module.isEmpty()) words.addAll(List.of("-pl", module, "-am", "-Dsurefire.failIfNoSpecifiedTests=false"));
     words.addAll(test.forMaven());
-    words.add(property);
     return words;
   }
 
@@ -118,11 +132,11 @@ final class Repeat {
    * A variable is no input of a task, so Gradle needs --rerun. The filter is an input, so a green repeat does not make
    * the whole test up to date. A module is named by its folder, because its project may have any name.
    */
-  private static List<String> gradle(Selection test, Path root, String variable) {
-    Matcher folder = TASK.matcher(System.getProperty("org.gradle.internal.worker.tmpdir", ""));
+  private static List<String> gradle(Selection test, Path root) {
+    Matcher folder = TASK.matcher(withSlashes(System.getProperty("org.gradle.internal.worker.tmpdir", "")));
     String task = folder.matches() ? folder.group(1) : "test";
-    String module = root.relativize(Build.MODULE).toString();
-    List<String> words = new ArrayList<>(List.of(variable, program(root, "gradle")));
+    String module = withSlashes(root.relativize(Build.MODULE).toString());
+    List<String> words = new ArrayList<>(List.of(program(root, "gradle")));
     words.addAll(module.isEmpty() ? List.of(":" + task) : List.of("-p", module, task));
     words.add("--rerun");
     words.addAll(test.forGradle());
@@ -140,7 +154,7 @@ final class Repeat {
       Path pom = folder.resolve("pom.xml");
       if (!Files.isReadable(pom)) continue;
       String text = new String(Files.readAllBytes(pom), UTF_8).replaceAll("(?s)<!--.*?-->", "");
-      String path = Pattern.quote(folder.relativize(root).toString());
+      String path = Pattern.quote(withSlashes(folder.relativize(root).toString()));
       if (text.matches("(?s).*<(module|subproject)>\\s*(\\./)?" + path + "(/|/pom\\.xml)?\\s*<.*")) root = folder;
     }
     return root;
@@ -154,7 +168,16 @@ final class Repeat {
       .orElse(Build.MODULE);
   }
 
+  private static String withSlashes(String path) {
+    return path.replace(File.separatorChar, '/');
+  }
+
+  /**
+   * PowerShell splits a bare -Da.b at its dot, and cmd.exe knows only double quotes. No form suits all shells if a folder
+   * has a sign that sh expands in those.
+   */
   private static String quoted(String word) {
-    return word.matches("[\\w./:=-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+    if (word.matches("(?!-D)[\\w./:=-]+")) return word;
+    return word.matches("[^\"$`\\\\!]*") ? '"' + word + '"' : "'" + word.replace("'", "'\\''") + "'";
   }
 }

@@ -29,8 +29,10 @@ final class TestJvm {
 
   /** build-options.ts reads this variable. */
   private static final String VARIABLE = "ZABSIM_BUILD_OPTIONS";
-  /** Linux starts no program with a variable of 128 KiB. */
-  private static final int LONGEST_VARIABLE = 120_000;
+  /** A variable of Windows has at most 32,767 characters, so a longer text goes on in VARIABLE_2, and so on. */
+  private static final int LONGEST_VARIABLE = 30_000;
+  /** Each system also limits all variables and arguments together. */
+  private static final int LONGEST_TEXT = 120_000;
 
   /**
    * These properties describe the JVM, the machine or the tool, or they choose the tests. They differ between a build
@@ -105,11 +107,20 @@ final class TestJvm {
       .stream()
       .map(word -> URLEncoder.encode(word, UTF_8).replace("+", "%20"))
       .collect(joining(" "));
-    if (text.length() <= LONGEST_VARIABLE) return Map.of(VARIABLE, text);
+    if (text.length() <= LONGEST_TEXT) return inVariables(text);
     String longest = words.stream().max(Comparator.comparing(String::length)).orElseThrow().split("=")[0];
     throw new IllegalStateException(
       "The system properties exceed 120 kB; move the text of " + longest + " into a resource."
     );
+  }
+
+  private static Map<String, String> inVariables(String text) {
+    Map<String, String> variables = new TreeMap<>();
+    for (int start = 0; start <= text.length(); start += LONGEST_VARIABLE) {
+      String name = start == 0 ? VARIABLE : VARIABLE + "_" + (variables.size() + 1);
+      variables.put(name, text.substring(start, Math.min(text.length(), start + LONGEST_VARIABLE)));
+    }
+    return variables;
   }
 
   /** What System.setProperty has added does not count, because it depends on the tests that ran before. */

@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { buildOptionsIn } from '../../../sim/java-clients/build-options.ts';
+import { buildOptionsIn, buildOptionsText } from '../../../sim/java-clients/build-options.ts';
 import { clientClasses } from '../../../sim/java-clients/client-classes.ts';
 import { ClientHost } from '../../../sim/java-clients/client-host.ts';
 import { compile, JVM_OPTIONS } from '../../../sim/jvm/jdk.ts';
@@ -20,14 +20,15 @@ let ofTest: string;
 let host: ClientHost;
 
 /** Starts a JVM with these options, and returns what TestJvm finds in it. */
-function settingsOf(options: readonly string[], env = {}): { classPath: string; variable: string } {
+function settingsOf(options: readonly string[], env = {}) {
   const words = [...JVM_OPTIONS, ...options, '-cp', `${ofTest}:/no/such/folder`, 'zabsim.Settings'];
-  const [classPath = '', variable = ''] = execFileSync(join(JAVA_25, 'bin/java'), words, {
+  const [classPath = '', ...lines] = execFileSync(join(JAVA_25, 'bin/java'), words, {
     encoding: 'utf8',
     stdio: 'pipe',
     env: { LC_ALL: 'C.UTF-8', ...env },
   }).split('\n');
-  return { classPath, variable };
+  const variables = Object.fromEntries(lines.map((line) => line.split('=') as [string, string]));
+  return { classPath, lines, variable: buildOptionsText(variables) };
 }
 
 const propertiesOf = (...given: Parameters<typeof settingsOf>): readonly string[] =>
@@ -111,7 +112,14 @@ describe('a property of the build', () => {
     expect(properties.filter((one) => /^-D(java|os|sun|user\.(dir|home))\b/.test(one))).toEqual([]);
   });
 
-  it('is refused by its name if it is too long for a variable', () => {
+  it('may be longer than a variable of Windows', () => {
+    const property = `-Dlong=${'a/'.repeat(20_000)}`;
+    const { lines, variable } = settingsOf([property]);
+    expect(Math.max(...lines.map(({ length }) => length))).toBeLessThan(32_767);
+    expect(buildOptionsIn(variable).properties).toEqual([property]);
+  });
+
+  it('is refused by its name if it is too long for the environment', () => {
     expect(() => settingsOf([`-Dlong=${'/'.repeat(41_000)}`])).toThrow(
       'move the text of -Dlong into a resource',
     );

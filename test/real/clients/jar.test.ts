@@ -198,15 +198,22 @@ describe('a check', () => {
     expect(found(/✘ Checks.isTooCalm: (.*)/, stderr)).toMatch(sentence);
   });
 
-  it('passes over an old Node in PATH, and finds that of nvm', () => {
-    const [old, ofNvm] = ['node', '.nvm/versions/node/v24.1.0/bin/node'];
+  it.each([
+    '.nvm/versions/node/v24.1.0',
+    'Library/Application Support/fnm/node-versions/v24.1.0/installation',
+    'moved/installs/nodejs/24.1.0',
+  ])('passes over an old Node in PATH, finds that in %s, and tells it the JDK of the test', (folder) => {
+    const [old, managed] = ['node', `${folder}/bin/node`];
     const home = newFolder({
       [old]: '#!/bin/sh\necho v20.18.3',
-      [ofNvm]: '#!/bin/sh\necho v24.1.0; exit 24',
+      [managed]: '#!/bin/sh\necho v24.1.0; test -x "${ZABSIM_TEST_JDK:?}/bin/java" && exit 24',
     });
-    for (const node of [old, ofNvm]) fs.chmodSync(join(home, node), 0o755);
-    const { stdout } = check('isTooShort', { env: { HOME: home, PATH: home } });
-    expect(stdout).toContain('engine has ended with status 24, and without a result');
+    for (const node of [old, managed]) fs.chmodSync(join(home, node), 0o755);
+    const ofMachine = { NVM_DIR: '', FNM_DIR: '', XDG_DATA_HOME: '' };
+    const env = { ...ofMachine, HOME: home, PATH: home, ASDF_DATA_DIR: join(home, 'moved') };
+    expect(check('isTooShort', { env }).stdout).toContain(
+      'engine has ended with status 24, and without a result',
+    );
   });
 });
 
@@ -221,13 +228,13 @@ describe('the command that repeats a run', () => {
 
   it('names each kind of test', () => {
     const { stdout } = junit(['-c', 'zabsim.Callers'], { cwd: newFolder({ 'pom.xml': '' }) });
-    expect(stdout.match(/(?<=mvn test '-Dtest=).*(?=' -Dzabsim.repeat=\w{8}:7\/3)/g)?.toSorted()).toEqual([
+    expect(stdout.match(/(?<=mvn test "-Dtest=).*(?=" "-Dzabsim.repeat=\w{8}:7\/3)/g)?.toSorted()).toEqual([
       '*#inherited',
       'zabsim.Callers#dynamic',
       'zabsim.Callers#inAnotherThread',
       'zabsim.Callers#parameterized',
       'zabsim.Callers#plain',
-      'zabsim.Callers$Inner#nested',
+      'zabsim.Callers?Inner#nested',
     ]);
   });
 
@@ -235,9 +242,9 @@ describe('the command that repeats a run', () => {
     const pom = "<module>all/Bob's</module><!-- <module>other</module> -->";
     const root = newFolder({ 'pom.xml': pom, mvnw: '', "all/Bob's/pom.xml": '', 'other/pom.xml': '' });
     fs.chmodSync(join(root, 'mvnw'), 0o755);
-    const end = "'-Dtest=zabsim.Callers#plain' -Dzabsim.repeat=ID:7/3";
+    const end = '"-Dtest=zabsim.Callers#plain" "-Dzabsim.repeat=ID:7/3"';
     expect(adviceIn(root, "all/Bob's")).toBe(
-      `To repeat this run, in ROOT:\n  ./mvnw test -pl 'all/Bob'\\''s' -am -Dsurefire.failIfNoSpecifiedTests=false ${end}`,
+      `To repeat this run, in ROOT:\n  ./mvnw test -pl "all/Bob's" -am "-Dsurefire.failIfNoSpecifiedTests=false" ${end}\nIn cmd.exe, write .\\mvnw.`,
     );
     expect(adviceIn(root, 'other')).toBe(`To repeat this run:\n  mvn test ${end}`);
   });
@@ -245,8 +252,11 @@ describe('the command that repeats a run', () => {
   it("names Gradle's module and task, also beside a pom", () => {
     const root = newFolder({ 'settings.gradle.kts': '', 'app/pom.xml': '' });
     const task = `-Dorg.gradle.internal.worker.tmpdir=${root}/app/build/tmp/slowTest/work`;
-    expect(adviceIn(root, 'app', [IN_GRADLE, task])).toBe(
-      'To repeat this run, in ROOT:\n  ZABSIM_REPEAT=ID:7/3 gradle -p app slowTest --rerun --tests zabsim.Callers.plain',
+    expect(adviceIn(root, 'app', [IN_GRADLE, task, '-Dzabsim.hasScript=true'])).toBe(
+      'To repeat this run, in ROOT:\n  gradle -p app slowTest --rerun --tests zabsim.Callers.plain "-Dzabsim.repeat=ID:7/3"',
+    );
+    expect(adviceIn(root, 'app', [IN_GRADLE, task])).toContain(
+      'To repeat this run, in ROOT:\n  ZABSIM_REPEAT=ID:7/3 gradle -p app slowTest --rerun --tests zabsim.Callers.plain\nOn Windows, set',
     );
   });
 });

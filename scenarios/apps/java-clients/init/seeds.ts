@@ -1,4 +1,4 @@
-/** What a build needs for `zabsim.seeds`. Without that setting, none of it has any effect. */
+/** What a build needs for `zabsim.seeds`. Without a setting of Zabsim, its tests run as before. */
 
 /**
  * Only the JUnit Platform lets the jar take tests over, and the first of these runs JUnit 4 there. From 5.12 on, it
@@ -14,6 +14,14 @@ export const SEEDS_SCRIPT = 'seeds.gradle';
 /** Gradle gives its tests no `-D`, and would take the result of other seeds for up to date. */
 export const SEEDS_SCRIPT_TEXT = `// With -Dzabsim.seeds=1..100, the tests run from these seeds. \`zabsim init --java\` writes this file.
 def setting = { name -> System.getProperty("zabsim.$name") ?: System.getenv("ZABSIM_\${name.toUpperCase(Locale.ROOT)}") }
+
+// The command that repeats a failure has one of these properties.
+afterEvaluate {
+  tasks.withType(Test).configureEach { task ->
+    task.systemProperty('zabsim.hasScript', 'true')
+    ['zabsim.seed', 'zabsim.repeat'].each { if (System.getProperty(it)) task.systemProperty(it, System.getProperty(it)) }
+  }
+}
 
 if (setting('seeds')) afterEvaluate {
   tasks.withType(Test).configureEach { task ->
