@@ -125,7 +125,8 @@ export const init = (command: Command): Command =>
     .option(
       '--java',
       'for Maven or Gradle instead: add or upgrade the test dependency in the build file, with an example and a workflow',
-    );
+    )
+    .option('--example', 'like --java, and write the example even if its libraries could not be seen');
 
 export const check = (command: Command): Command =>
   command

@@ -1,7 +1,7 @@
 /** `zabsim init`: the files with which a project starts. */
 import { existsSync, lstatSync, rmSync } from 'node:fs';
 import { homedir } from 'node:os';
-import { join } from 'node:path';
+import { join, sep } from 'node:path';
 import {
   type Build,
   type Module,
@@ -159,7 +159,11 @@ function javaWorkflow({ root, command }: Build, { jdks }: Module): Project['file
           java-version: |${[...versions].map((version) => `\n            ${version}`).join('')}`;
   const place = top === root ? '' : `\n        working-directory: ${JSON.stringify(pathFrom(top, root))}`;
   const text = workflow('zabsim-java', [setup, `run: ${command}${place}`]);
-  return [join(top, '.github/workflows/zabsim-java.yml'), text, 'runs the tests on GitHub'];
+  return [
+    join(top, '.github/workflows/zabsim-java.yml'),
+    text,
+    `runs the tests on GitHub, with Java ${[...versions].at(-1)}`,
+  ];
 }
 
 /** Nothing changes unless all build files can be written, and none of them ever names a jar that is not there. */
@@ -167,14 +171,19 @@ function carryOut({ repository, edits, obsolete }: JavaSetup): void {
   for (const { path } of edits) checkWritable(shown(path));
   for (const [path, bytes] of repository) writeWhole(shown(path), bytes);
   for (const { path, bytes } of edits) writeWhole(shown(path), bytes);
-  for (const path of obsolete) writing(shown(path), () => rmSync(path, { recursive: true }));
+  for (const path of obsolete) writing(shown(path), () => rmSync(path));
 }
 
 type Paragraphs = readonly (readonly string[])[];
 
-async function initBuild(deps: CommandLineDeps, build: Build, module: Module): Promise<Paragraphs> {
+async function initBuild(
+  deps: CommandLineDeps,
+  build: Build,
+  module: Module,
+  wantsExample: boolean,
+): Promise<Paragraphs> {
   const jar = await junitJar(deps.interruptSignal());
-  const setup = javaSetup(build, module, jar);
+  const setup = javaSetup(build, module, jar, wantsExample);
   carryOut(setup);
   // An upgrade does not bring back a workflow that the user has deleted.
   const created = [...setup.example, ...(module.hasJar ? [] : [javaWorkflow(build, module)])];
@@ -190,6 +199,7 @@ async function initBuild(deps: CommandLineDeps, build: Build, module: Module): P
     ...created.map(([path, text, purpose]) => create(deps, shown(path), text, purpose)),
   ];
   const place = shown(build.root) === '.' ? '' : ` in the folder ${shown(build.root)}`;
+  const command = build.command.replace('/', sep);
   return [
     tableLines(rows),
     ...setup.edits.map(({ path, lines }) => [
@@ -201,8 +211,8 @@ async function initBuild(deps: CommandLineDeps, build: Build, module: Module): P
       ...(module.folder === build.root
         ? []
         : [`The module ${pathFrom(build.root, module.folder)} has the dependency.`]),
-      `Run the tests${place}: ${build.command}`,
-      `Run the tests that you already have from seeds: ${build.command} -Dzabsim.seeds=1..20`,
+      `Run the tests${place}: ${command}`,
+      `Run the tests that you already have from seeds: ${command} "-Dzabsim.seeds=1..20"`,
     ],
   ];
 }
@@ -221,20 +231,23 @@ const initFiles = (deps: CommandLineDeps, folder: string, { files, needs }: Proj
   needs,
 ];
 
-async function initJava(deps: CommandLineDeps, given: string): Promise<Paragraphs> {
+async function initJava(deps: CommandLineDeps, given: string, wantsExample: boolean): Promise<Paragraphs> {
   const folder = realFolder(given);
   const build = mavenBuild(folder, deps.env.HOME ?? homedir()) ?? gradleBuild(folder);
   if (build === undefined) return initFiles(deps, given, javaWithoutBuild());
-  return initBuild(deps, build, chooseModule(build, folder));
+  return initBuild(deps, build, chooseModule(build, folder), wantsExample);
 }
 
 export async function initProject(
   deps: CommandLineDeps,
   folder: string,
-  { java }: { java?: true },
+  { java, example = false }: { java?: true; example?: boolean },
 ): Promise<ExitStatus> {
   const read: Read = (name) => filesOf(deps).read(join(folder, name));
-  const paragraphs = java ? await initJava(deps, folder) : initFiles(deps, folder, nodeProject(read));
+  const paragraphs =
+    java === true || example
+      ? await initJava(deps, folder, example)
+      : initFiles(deps, folder, nodeProject(read));
   const texts = paragraphs.map((lines) => lines.map(printable).join('\n')).filter((text) => text !== '');
   deps.stdout.write(`${texts.join('\n\n')}\n`);
   return ExitStatus.PASSED;

@@ -48,6 +48,11 @@ describe('zabsim init --java', () => {
     expect(git('ls-files', '--others', '--exclude-standard').match(/\.jar$/gm)).toHaveLength(3);
   });
 
+  it('writes the example on request', async () => {
+    const { files } = await commandInFolder(['init', '--example'], { disk: { 'build.gradle': SCRIPT } });
+    expect([...files.keys()]).toContain('src/test/java/example/BillingTest.java');
+  });
+
   it('changes nothing the second time, and brings back no deleted workflow', async () => {
     const { folder } = await init({ disk: { 'build.gradle': SCRIPT } });
     rmSync(join(folder, WORKFLOW));
@@ -57,7 +62,7 @@ describe('zabsim init --java', () => {
     expect([...files.keys()].filter((name) => files.get(name) !== before.get(name))).toEqual([]);
   });
 
-  it('replaces an older jar and the copies of 0.3.0', async () => {
+  it('adds its jar beside an older one, and removes the copies of 0.3.0', async () => {
     const old = 'zabsim-repository/zabsim/zabsim-junit/0.2.9-0123abcd/zabsim-junit-0.2.9-0123abcd.jar';
     const copy = 'src/test/java/zabsim/Zabsim.java';
     const { files } = await init({
@@ -68,7 +73,8 @@ describe('zabsim init --java', () => {
       },
     });
     const [named = ''] = /zabsim-repository.*\.jar/.exec(files.get('build.gradle') ?? '') ?? [];
-    expect([named, old, copy].map((path) => files.has(path))).toEqual([true, false, false]);
+    expect([named, old, copy].map((path) => files.has(path))).toEqual([true, true, false]);
+    expect(named).not.toBe(old);
   });
 
   it.each([

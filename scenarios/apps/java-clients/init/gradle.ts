@@ -33,7 +33,8 @@ const NO_MODULE = /^(?:\..*|src|build|buildSrc|target|node_modules)$/;
 export function gradleBuild(folder: string): Build | undefined {
   const root = upwardsFrom(folder).find((above) => scriptIn(above, 'settings') !== undefined) ?? folder;
   const settings = scriptIn(root, 'settings');
-  const projects = settings === undefined ? [] : projectsBelow(root, codeOf(settings));
+  const listed = settings === undefined ? '' : codeOf(settings);
+  const projects = settings === undefined ? [] : projectsBelow(root, listed);
   if (buildScriptIn(root) !== undefined) projects.unshift(root);
   if (!projects.some((project) => upwardsFrom(project).includes(folder))) return undefined;
   const isParent = (one: string): boolean => projects.some((other) => upwardsFrom(other).includes(one, 1));
@@ -41,7 +42,9 @@ export function gradleBuild(folder: string): Build | undefined {
   return {
     root,
     command: `${programIn(root, 'gradle')} test`,
-    modules: projects.filter((one) => hasSources(one) || !isParent(one)).map((one) => moduleOf(one, root)),
+    modules: projects
+      .filter((one) => hasSources(one) || !isParent(one))
+      .map((one) => moduleOf(one, root, listed)),
     files: [...scripts, join(root, CATALOG), join(root, 'gradle.properties')].map(readBuildFile),
     scripts: { [SEEDS_SCRIPT]: SEEDS_SCRIPT_TEXT },
   };
@@ -89,7 +92,7 @@ const STRING_OR_COMMENT =
 
 const codeOf = (path: string): string => readBuildFile(path).text.replace(STRING_OR_COMMENT, '$1');
 
-function moduleOf(folder: string, root: string): Module {
+function moduleOf(folder: string, root: string, settings: string): Module {
   const file = readBuildFile(buildScriptIn(folder) ?? join(folder, 'build.gradle'));
   const parents = upwardsFrom(folder)
     .filter((above) => above !== folder && upwardsFrom(above).includes(root))
@@ -103,11 +106,16 @@ function moduleOf(folder: string, root: string): Module {
     folder,
     file,
     dependencies: withCatalog(code, root),
+    isUnlisted:
+      folder !== root &&
+      !pathFrom(root, folder)
+        .split('/')
+        .every((name) => settings.includes(name)),
     hasJar,
     jdks: jdksOf(code),
     obstacles: /useJUnit(?:Platform|Jupiter)/.test(code)
       ? []
-      : ['Gradle runs tests of JUnit 5 only with `tasks.test { useJUnitPlatform() }`, which was not found.'],
+      : ['Zabsim could not see `tasks.test { useJUnitPlatform() }`. Gradle needs it for tests of JUnit 5.'],
     additions(version) {
       if (!/\b(?:plugins|apply)\b/.test(code))
         throw new UsageError(

@@ -5,7 +5,16 @@ import { basename, dirname, join } from 'node:path';
 import { withoutMark } from '../../../io/decode-text.ts';
 import { UsageError } from '../../../io/errors.ts';
 import { reading } from '../../../io/node-files.ts';
-import { type Build, type Module, REPOSITORY, VERSIONS, readBuildFile, shown, upwardsFrom } from './build.ts';
+import {
+  type Build,
+  type Module,
+  REPOSITORY,
+  VERSIONS,
+  pathFrom,
+  readBuildFile,
+  shown,
+  upwardsFrom,
+} from './build.ts';
 
 interface Jar {
   readonly version: string;
@@ -23,7 +32,7 @@ export interface JavaSetup {
   /** The files of the repository that are missing or differ, by their paths. */
   readonly repository: readonly (readonly [path: string, bytes: Buffer])[];
   readonly edits: readonly Edit[];
-  /** Zabsim has written these files and folders earlier, and the jar replaces them. */
+  /** Zabsim has written these sources earlier, and the jar replaces them. */
   readonly obsolete: readonly string[];
   readonly example: readonly (readonly [path: string, text: string, purpose: string])[];
   /** What the user has yet to do, as sentences. */
@@ -35,38 +44,75 @@ export function chooseModule({ modules }: Build, folder: string): Module {
   const below = modules.filter((module) => upwardsFrom(module.folder).includes(folder));
   const clients = below.filter(({ dependencies }) => /curator|zookeeper/i.test(dependencies));
   const candidates = clients.length > 0 ? clients : below;
+  const listed = candidates.filter(({ isUnlisted }) => isUnlisted !== true);
+  const choices = listed.length > 0 ? listed : below;
   const chosen =
     below.find(({ hasJar }) => hasJar) ??
-    candidates.find((module) => module.folder === folder || candidates.length === 1);
+    choices.find((module) => module.folder === folder || listed.length === 1);
   if (chosen !== undefined) return chosen;
-  const names = candidates.map((module) => shown(module.folder)).join(', ');
-  throw new UsageError(
-    names === ''
-      ? `the build in ${shown(folder)} has no module with code; add one, and run \`init\` again`
-      : `the test could go into several modules; write one of these folders after \`init --java\`: ${names}`,
-  );
+  if (choices.length === 0)
+    throw new UsageError(
+      `the build in ${shown(folder)} has no module with code; add one, and run \`init\` again`,
+    );
+  const reason =
+    listed.length > 0
+      ? 'the test could go into several modules'
+      : 'could not see which modules the settings include';
+  const names = choices.map((module) => shown(module.folder)).join(', ');
+  throw new UsageError(`${reason}; write one of these folders after \`init --java\`: ${names}`);
 }
 
-export function javaSetup(build: Build, module: Module, jar: Jar): JavaSetup {
-  const older = versionsIn(build).filter((version) => version !== jar.version);
-  const edits = editsOf(build, module, jar.version, older);
+export function javaSetup(build: Build, module: Module, jar: Jar, wantsExample = false): JavaSetup {
+  const others = versionsIn(build).filter((version) => version !== jar.version);
+  refuseDowngrade(others, jar);
+  const edits = editsOf(build, module, jar.version, others);
   const texts = [...build.files.map(({ text }) => text), ...edits.flatMap(({ lines }) => lines)];
   const isNamed = texts.some((text) => text.includes(jar.version));
-  const [copies, example] = [copiesIn(module), exampleFor(module)];
-  const oldJars = older.map((version) => join(build.root, VERSIONS, version)).filter(hasOnlyJarFiles);
+  const [copies, sources] = [copiesIn(module), sourcesOf(module)];
+  // An example that the user has replaced stays away.
+  const isOffered = !wantsExample && !sources.some(usesZabsim);
+  const doubts = isOffered ? unseenLibraries(build, module) : [];
+  const fits = isOffered && doubts.length === 0 && copies.needs.length === 0;
   return {
     repository: repositoryOf(build, jar),
     edits,
-    obsolete: [...oldJars, ...copies.obsolete],
-    example: copies.needs.length === 0 ? example.example : [],
+    obsolete: copies.obsolete,
+    example: wantsExample || fits ? exampleFor(module, sources) : [],
     needs: [
-      ...(isNamed ? [] : [`Your build names another version of zabsim-junit. Change it to ${jar.version}.`]),
+      ...(isNamed
+        ? []
+        : [
+            `Zabsim could not see which version of zabsim-junit your build names. Change it to ${jar.version}.`,
+          ]),
+      ...keptJars(build, others),
       ...copies.needs,
-      ...example.needs,
+      ...doubts,
       ...module.obstacles,
     ],
   };
 }
+
+/** The tests of the project may use what only the newer jar has. The hashes of one release have no order. */
+function refuseDowngrade(named: readonly string[], { version }: Jar): void {
+  const release = (one: string): string => one.replace(/-.*/, '');
+  const newer = named.find(
+    (one) => release(one).localeCompare(release(version), 'en', { numeric: true }) > 0,
+  );
+  if (newer !== undefined)
+    throw new UsageError(
+      `the build has zabsim-junit ${newer}, which is newer than this Zabsim; upgrade Zabsim, or write ${version} in its place and run \`init\` again`,
+    );
+}
+
+/** No jar is deleted: a build may name it in any file, also outside of the project, or compute its name. */
+const keptJars = ({ root }: Build, replaced: readonly string[]): readonly string[] =>
+  replaced
+    .map((version) => join(root, VERSIONS, version))
+    .filter(existsSync)
+    .map(
+      (folder) =>
+        `${shown(folder)} was kept, because a script that Zabsim could not see may name it. Search your build for ${basename(folder)}, and then delete the folder.`,
+    );
 
 /** Many projects ignore `*.jar`, and a checkout that changed the line ends of the pom would break its checksum. */
 const FOR_GIT = { '.gitignore': '!*\n', '.gitattributes': '* -text\n' };
@@ -95,9 +141,6 @@ const versionsIn = ({ root, files }: Build): readonly string[] => [
 
 const pathsBelow = (folder: string): readonly string[] =>
   existsSync(folder) ? reading(folder, () => readdirSync(folder, { recursive: true, encoding: 'utf8' })) : [];
-
-const hasOnlyJarFiles = (folder: string): boolean =>
-  existsSync(folder) && pathsBelow(folder).every((name) => name.startsWith('zabsim-junit-'));
 
 /** All modules are upgraded together, because they share the repository. */
 function editsOf(build: Build, module: Module, version: string, older: readonly string[]): readonly Edit[] {
@@ -150,6 +193,8 @@ function copiesIn({ folder }: Module): Pick<JavaSetup, 'obsolete' | 'needs'> {
   };
 }
 
+const TESTS = 'src/test/java';
+
 const EXAMPLE = Object.entries({
   'Billing.java': 'a program with a lock',
   'Mailer.java': 'the service that it calls',
@@ -165,28 +210,42 @@ const LIBRARIES = Object.entries({
     /junit-?jupiter|spring-boot-starter-(?:\w+-)*test|junit5|kotlin\("test"\)/i,
 });
 
-/** An example that does not compile would break all tests of the module. One that the user has replaced stays away. */
-function exampleFor({ folder, dependencies }: Module): Pick<JavaSetup, 'example' | 'needs'> {
-  const sources = pathsBelow(join(folder, 'src'))
+/** An example that does not compile would break all tests of the module, so in doubt the user decides. */
+function unseenLibraries(build: Build, module: Module): readonly string[] {
+  const seen = [module.dependencies, ...fromSiblings(build, module)].join('\n');
+  const unseen = LIBRARIES.flatMap(([name, pattern]) => (pattern.test(seen) ? [] : [name]));
+  if (unseen.length === 0) return [];
+  return [
+    `Zabsim could not see ${unseen.join(' and ')} among your dependencies, so it wrote no example. If your tests have what it needs, run \`init\` again with --example.`,
+  ];
+}
+
+/** In Gradle, a module also gets what the modules that it uses declare with `api`. */
+const fromSiblings = ({ root, modules }: Build, { dependencies }: Module): readonly string[] =>
+  [...dependencies.matchAll(/\b(?:api|implementation|testImplementation)\W+project\(['"]:([^'"]+)/g)]
+    .flatMap(([, name]) =>
+      modules.filter(({ folder }) => pathFrom(root, folder).replaceAll('/', ':') === name),
+    )
+    .flatMap((sibling) => sibling.dependencies.match(/\bapi[ (]+['"][^'"]+/g) ?? []);
+
+const sourcesOf = ({ folder }: Module): readonly string[] =>
+  pathsBelow(join(folder, 'src'))
     .filter((path) => /\.(?:java|kt|groovy|scala)$/.test(path))
     .map((path) => join(folder, 'src', path));
-  if (sources.some((path) => /\bzabsim\.(?:Zabsim|\*)/.test(readBuildFile(path).text)))
-    return { example: [], needs: [] };
-  const missing = LIBRARIES.flatMap(([name, pattern]) => (pattern.test(dependencies) ? [] : [name]));
-  if (missing.length > 0) {
-    const need = `The example needs ${missing.join(' and ')} among your dependencies. To get it, add that and run \`init\` again.`;
-    return { example: [], needs: [need] };
-  }
-  const isTaken = sources.some(
+
+const usesZabsim = (path: string): boolean => /\bzabsim\.(?:Zabsim|\*)/.test(readBuildFile(path).text);
+
+/** The example gives way to classes of the project with its names, but not to an earlier copy of itself. */
+function exampleFor({ folder }: Module, sources: readonly string[]): JavaSetup['example'] {
+  const namesakes = sources.filter(
     (path) => basename(dirname(path)) === 'example' && EXAMPLE.some(([name]) => name === basename(path)),
   );
-  const names = isTaken ? ['example', 'invoices'] : ['example'];
-  return {
-    example: EXAMPLE.map(([name, purpose]) => [
-      join(folder, 'src/test/java', ...names, name),
-      javaSource(`project/${name}`).replace('package example', `package ${names.join('.')}`),
-      purpose,
-    ]),
-    needs: [],
-  };
+  const isCopy =
+    namesakes.some(usesZabsim) && namesakes.every((path) => path.startsWith(join(folder, TESTS)));
+  const names = namesakes.length === 0 || isCopy ? ['example'] : ['example', 'invoices'];
+  return EXAMPLE.map(([name, purpose]) => [
+    join(folder, TESTS, ...names, name),
+    javaSource(`project/${name}`).replace('package example', `package ${names.join('.')}`),
+    purpose,
+  ]);
 }

@@ -15,12 +15,17 @@ const jarOf = (version: string): string =>
   `zabsim-repository/zabsim/zabsim-junit/${version}/zabsim-junit-${version}.jar`;
 
 /** What `init --java` would do, with paths from the project's folder. That folder is the user's home too. */
-function setupOf(project: Disk | string, at = '.') {
+function setupOf(project: Disk | string, at = '.', wantsExample = false) {
   const root = realpathSync(typeof project === 'string' ? project : newFolder(project));
   const folder = join(root, at);
   const build = defined(mavenBuild(folder, root) ?? gradleBuild(folder), 'a build');
   const module = chooseModule(build, folder);
-  const { edits, obsolete, example, needs } = javaSetup(build, module, { version: NEW, files: new Map() });
+  const { edits, obsolete, example, needs } = javaSetup(
+    build,
+    module,
+    { version: NEW, files: new Map() },
+    wantsExample,
+  );
   return {
     jdks: module.jdks,
     bytes: edits[0]?.bytes,
@@ -258,6 +263,20 @@ describe.each<{ name: string; disk: Disk }>([
   });
 });
 
+it("a folder that Gradle's settings do not name gets the jar only if the user names it", () => {
+  const client = `${JAVA}dependencies { implementation 'a:curator-recipes' }`;
+  const disk = {
+    'settings.gradle': "include 'app'",
+    'app/build.gradle': JAVA,
+    'vendor/app/build.gradle': client,
+  };
+  const editedIn = (more: Disk, at?: string) => Object.keys(setupOf({ ...disk, ...more }, at).edited);
+  expect(() => editedIn({})).toThrow('could not see which modules');
+  expect(editedIn({ 'app/build.gradle': client })).toEqual(['app/build.gradle']);
+  expect(editedIn({ 'build.gradle': JAVA, 'src/A.java': '' })).toEqual(['build.gradle']);
+  expect(editedIn({}, 'vendor/app')).toEqual(['vendor/app/build.gradle']);
+});
+
 describe('an upgrade', () => {
   const withVersion = (version: string): Disk => ({
     'pom.xml': pom(
@@ -267,9 +286,10 @@ describe('an upgrade', () => {
     ),
   });
 
-  it('finds the version in a property, and removes the old jar', () => {
-    const { edited, obsolete } = setupOf({ ...withVersion(OLD), [jarOf(OLD)]: '' });
-    expect([edited, obsolete]).toEqual([withVersion(NEW), [join(jarOf(OLD), '..')]]);
+  it('finds the version in a property, and says that the old jar stays', () => {
+    const { edited, obsolete, needs } = setupOf({ ...withVersion(OLD), [jarOf(OLD)]: '' });
+    expect([edited, obsolete]).toEqual([withVersion(NEW), []]);
+    expect(needs).toContain(`${OLD} was kept`);
   });
 
   it('keeps the old jar if it cannot find the version, and says what to change', () => {
@@ -277,8 +297,22 @@ describe('an upgrade', () => {
     expect([needs, obsolete]).toEqual([expect.stringContaining(`Change it to ${NEW}`), []]);
   });
 
-  it('keeps a folder with a file of the user', () => {
-    expect(setupOf({ ...withVersion(OLD), [join(jarOf(OLD), '../notes.txt')]: '' }).obsolete).toEqual([]);
+  it('keeps a jar that an applied script names', () => {
+    const dependency = `dependencies { testImplementation(files('../${jarOf(OLD)}')) }`;
+    const { edited, obsolete } = setupOf({
+      'settings.gradle': "include 'a', 'b'",
+      'a/build.gradle': JAVA + dependency,
+      'b/build.gradle': `${JAVA}apply from: '../gradle/sim.gradle'`,
+      'gradle/sim.gradle': dependency,
+      [jarOf(OLD)]: '',
+    });
+    expect([Object.keys(edited), obsolete]).toEqual([['a/build.gradle'], []]);
+  });
+
+  it('replaces another build of its release, but no newer release', () => {
+    const from = (version: string) => setupOf({ ...withVersion(version), [jarOf(version)]: '' });
+    expect(from('0.4.0-ffffffff').edited).toEqual(withVersion(NEW));
+    expect(() => from('0.10.0-0123abcd')).toThrow('newer than this Zabsim');
   });
 
   it.each(['Sim.java', 'Zabsim.java'])('removes the %s of 0.3.0, unless it was changed or moved', (name) => {
@@ -296,14 +330,34 @@ describe('an upgrade', () => {
 });
 
 describe('the example', () => {
-  it('is left out if it would not compile', () => {
+  it('is left out if it may not compile', () => {
     const { example, needs } = setupOf({
       'pom.xml': pom(uses('junit-jupiter'), xml('dependencyManagement', uses('curator-recipes'))),
     });
     expect([example.size, needs]).toEqual([
       0,
-      expect.stringContaining('needs org.apache.curator:curator-recipes among'),
+      expect.stringContaining('could not see org.apache.curator:curator-recipes among'),
     ]);
+  });
+
+  it.each([
+    ['api', "implementation project(':common')", 4],
+    ['implementation', "implementation project(':common')", 0],
+    ['api', "runtimeOnly project(':common')", 0],
+    ['api', '', 0],
+  ])('with Curator as %s of a sibling, and with %j, has %i files', (configuration, use, files) => {
+    const disk = {
+      'settings.gradle': "include 'common', 'app'",
+      'common/build.gradle': `${JAVA}dependencies { ${configuration} 'org.apache.curator:curator-recipes:5.9.0' }`,
+      'app/build.gradle': `${JAVA}dependencies { ${use}; testImplementation 'a:junit-jupiter:5.9.2' }`,
+    };
+    expect(setupOf(disk, 'app').example.size).toBe(files);
+  });
+
+  it('is written on request, and a second request makes no second copy', () => {
+    const { example, needs } = setupOf({ 'pom.xml': pom(PARENT) }, '.', true);
+    expect([example.size, needs]).toEqual([4, '']);
+    expect(setupOf({ ...READY, ...Object.fromEntries(example) }, '.', true).example).toEqual(example);
   });
 
   it('is left out if a test uses Zabsim already', () => {
