@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Scanner;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
@@ -151,7 +152,9 @@ final class Engine implements AutoCloseable {
 
   private static void restore(Path file, byte[] content) throws IOException {
     if (has(file, content)) return;
-    Path draft = Files.createTempFile(Files.createDirectories(file.getParent()), "draft", null);
+    // Files.createTempFile needs SecureRandom, which crashes the JVM under Wine 8.
+    String name = "draft-" + ProcessHandle.current().pid() + "-" + Long.toHexString(new Random().nextLong());
+    Path draft = Files.createFile(Files.createDirectories(file.getParent()).resolve(name));
     try {
       Files.move(Files.write(draft, content), file, StandardCopyOption.ATOMIC_MOVE);
     } catch (IOException error) {
