@@ -120,7 +120,7 @@ async function runMaven(
 
 const SCRIPT_ENDING = IS_WINDOWS ? '.cmd' : '';
 
-/** An installed Maven comes first, because a wrapper may have to download one. Old wrappers run only in their project. */
+/** An installed Maven comes first, because a wrapper may download one. Old wrappers run only in their project. */
 function findMaven(env: Environment, folder: string): { readonly script: string; readonly cwd: string } {
   const home = variable(env, 'MAVEN_HOME');
   const installed = [...pathFolders(env), ...(home === undefined ? [] : [join(home, 'bin')])]

@@ -173,8 +173,8 @@ final class Repeat {
   }
 
   /**
-   * PowerShell splits a bare -Da.b at its dot, and cmd.exe knows only double quotes. No form suits all shells if a folder
-   * has a sign that sh expands in those.
+   * PowerShell splits a bare -Da.b at its dot, and cmd.exe knows only double quotes. No form suits all shells if a
+   * folder has a sign that sh expands in those.
    */
   private static String quoted(String word) {
     if (word.matches("(?!-D)[\\w./:=-]+")) return word;
