@@ -195,7 +195,7 @@ async function writeLoader() {
 const asScript = {
   name: 'as-script',
   transform(code, id) {
-    const url = `new URL(${JSON.stringify(relative('dist', id))}, distUrl).href`;
+    const url = `new URL(${JSON.stringify(relative('dist', id).replaceAll(sep, '/'))}, distUrl).href`;
     return code.includes('import.meta.url') ? { code: `const moduleUrl = ${url}; ${code}`, map: null } : null;
   },
   renderChunk: (code) => ({ code: code.replaceAll('import("open")', 'importPackage("open")'), map: null }),

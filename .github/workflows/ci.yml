@@ -28,7 +28,7 @@ jobs:
       - run: git config --global --add safe.directory '*'
       # Node 20 comes with npm 10, and the project is tested with npm 11.
       - run: npm install --global npm@11
-      # .ci/run installs Java 25, Gradle, Docker Compose and actionlint with micromamba.
+      # .ci/run installs Java 25, Gradle, Docker Compose, actionlint and two other Nodes with micromamba.
       - uses: mamba-org/setup-micromamba@v3
       - run: .ci/run
         env:

@@ -1,4 +1,3 @@
-import { join } from 'node:path';
 import { type Change, type ChangeOptions, loadChange } from '../../scenarios/apps/downtime/change/change.ts';
 import { fixedPlan, worstOf } from '../../scenarios/apps/downtime/change/course.ts';
 import { newWarnings } from '../../scenarios/apps/downtime/change/new-warnings.ts';
@@ -28,6 +27,7 @@ import { ExitStatus } from './exit-status.ts';
 import { withProgress } from './progress.ts';
 import { type RealOptions, withServers } from './java-commands/servers.ts';
 import { tableStyle } from './terminal-output.ts';
+import { joinPath } from '../../scenarios/io/files.ts';
 
 export interface Options extends ChangeOptions, RealOptions {
   readonly seeds: Seeds;
@@ -114,8 +114,8 @@ function report(deps: CommandLineDeps, given: ChangeReport, options: Options): E
   const found: ChangeReport = failsStrictly(outcome, strict) ? { ...given, failsStrict: true } : given;
   deps.stdout.write(json ? changeJson(found) : changeText(found, tableStyle(deps)));
   if (save !== undefined) {
-    saveWorstRun(deps, found.given, join(save, 'change.yaml'), options);
-    if (found.offered) saveWorstRun(deps, found.offered, join(save, 'instead.yaml'), options);
+    saveWorstRun(deps, found.given, joinPath(save, 'change.yaml'), options);
+    if (found.offered) saveWorstRun(deps, found.offered, joinPath(save, 'instead.yaml'), options);
   }
   return outcome === 'failed' || found.failsStrict ? ExitStatus.FAILED : ExitStatus.PASSED;
 }

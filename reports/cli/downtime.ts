@@ -1,4 +1,3 @@
-import { join } from 'node:path';
 import type { Failure } from '../../scenarios/apps/downtime/failures.ts';
 import { checkRealPlan, withRealRounds } from '../../scenarios/apps/downtime/real-rows.ts';
 import { type LoadedSetup, loadSetup } from '../../scenarios/apps/downtime/setup.ts';
@@ -19,6 +18,7 @@ import { ExitStatus } from './exit-status.ts';
 import { showProgress, withProgress } from './progress.ts';
 import { withServers } from './java-commands/servers.ts';
 import { tableStyle } from './terminal-output.ts';
+import { joinPath } from '../../scenarios/io/files.ts';
 
 /** `zabsim downtime`: how long the clients of an ensemble wait after each of the usual failures. */
 export async function showDowntime(
@@ -128,7 +128,7 @@ function saveScenarios(deps: CommandLineDeps, { setup, rows }: DowntimeTable, fo
     const description = `From \`zabsim downtime\`: ${failureTitle(failure, setup)}.`;
     saveScenario(
       filesOf(deps),
-      join(folder, `${index + 1}-${failure.id}.yaml`),
+      joinPath(folder, `${index + 1}-${failure.id}.yaml`),
       writeScenario({ ...plan, description }),
     );
   }

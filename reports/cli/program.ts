@@ -14,6 +14,7 @@ import { COMMAND_GROUPS, type CommandDefinition } from './commands.ts';
 import { flagOf } from './option-values.ts';
 import type { CommandLineDeps } from './deps.ts';
 import { EXIT_STATUS_MEANINGS, ExitStatus } from './exit-status.ts';
+import { argumentsOf, optionsOf } from './given-paths.ts';
 import { shortHelp } from './short-help.ts';
 import { withPlacesInModules } from './start/bundle.ts';
 
@@ -32,7 +33,8 @@ export async function runCommandLine(deps: CommandLineDeps, words: readonly stri
         .addHelpText('after', () => `\nManual: ${manualPath(page)}`)
         // Commander passes the arguments, the options, and the command itself.
         .action(async (...given: unknown[]) => {
-          status = await runCommand(deps, code, given.slice(0, -2), given.at(-2) as object);
+          const command = given.at(-1) as Command;
+          status = await runCommand(deps, code, argumentsOf(command), optionsOf(command));
         });
   try {
     const help = shortHelp(program, words);

@@ -6,6 +6,7 @@ import type { RunRecord } from './run-record.ts';
 import { option, otherCommand, unicodeEscapes, zabsimCommand } from './shell-words.ts';
 import type { RecordedServers } from '../../sim/plan/plan.ts';
 import type { RealSettings } from '../../scenarios/apps/real-servers/summary.ts';
+import { withSlashes } from '../../scenarios/io/files.ts';
 
 /** What decides a run, by the names of the options. A RunResult has these fields. */
 interface NamedRun extends ClassOptions {
@@ -41,9 +42,9 @@ export function repeatCommand(verb: Verb, run: NamedRun, own: readonly string[] 
   const { scenario, real, program } = run;
   return zabsimCommand([
     verb,
-    ...(scenario === undefined ? [] : [scenario]),
-    ...option('--config', run.config),
-    ...option('--class-path', run.classPath),
+    ...(scenario === undefined ? [] : [campaignRunIn(scenario) ? scenario : withSlashes(scenario)]),
+    ...pathOption('--config', run.config),
+    ...pathOption('--class-path', run.classPath),
     ...repeated('--maven', run.maven),
     ...option('--seed', run.seed),
     ...own,
@@ -54,6 +55,9 @@ export function repeatCommand(verb: Verb, run: NamedRun, own: readonly string[] 
     ...(program === undefined ? [] : ['--', ...program]),
   ]);
 }
+
+const pathOption = (name: string, path: string | undefined): readonly string[] =>
+  option(name, path && withSlashes(path));
 
 const realWords = ({ realTime, zookeeper, property }: RealWords): readonly string[] => [
   realTime === true ? '--real-time' : '--real',
@@ -125,7 +129,7 @@ export const faultsCommand = (
   },
 ): string =>
   repeatCommand('hunt', { seed, config, release, program: round.command }, [
-    ...(repeat === undefined ? ['--faults', `[${round.faults.join(', ')}]`] : option('--repeat', repeat)),
+    ...(repeat === undefined ? ['--faults', `[${round.faults.join(', ')}]`] : pathOption('--repeat', repeat)),
     ...option('--round-timeout', `${Math.ceil(round.timeoutMs)}ms`),
     ...option('--servers', servers?.toString()),
   ]);
@@ -173,7 +177,7 @@ export function campaignCommand(campaign: CampaignWords, journal: string): strin
   const { length, shard } = campaign;
   const which = 'runs' in length ? ['--runs', String(length.runs)] : ['--time', `${length.timeMs}ms`];
   const part = option('--shard', shard && `${shard.part}/${shard.of}`);
-  const own = [...which, ...part, ...drawWords(campaign), ...option('--journal', journal)];
+  const own = [...which, ...part, ...drawWords(campaign), ...pathOption('--journal', journal)];
   return repeatCommand('fuzz', runsOf(campaign), own);
 }
 
@@ -201,13 +205,21 @@ const RUNNERS = {
   jest: ['npx', '--node-options=--experimental-vm-modules', 'jest'],
 };
 
+/** No way to set a variable is common to sh and the shells of Windows, so the command of a test has two forms. */
+export type Shell = 'sh' | 'windows';
+
 /** The shell command that runs one test, and no test with a longer name. */
 export function testCommand(
   file: string,
   name: string | undefined,
-  runner: keyof typeof RUNNERS = 'vitest',
+  runner: keyof typeof RUNNERS,
+  shell: Shell,
 ): string {
-  return otherCommand([...RUNNERS[runner], file, ...(name === undefined ? [] : ['-t', patternOf(name)])]);
+  return otherCommand([
+    ...RUNNERS[runner],
+    file,
+    ...(name === undefined ? [] : ['-t', patternOf(name, shell)]),
+  ]);
 }
 
 /**
@@ -215,8 +227,8 @@ export function testCommand(
  * and invisible characters are written as codes. Windows cannot pass quotes through `cmd /c`, so there the pattern
  * must need none.
  */
-function patternOf(name: string): string {
-  if (process.platform === 'win32') return name.replaceAll(' > ', ' ').replace(/\W/g, '.');
+function patternOf(name: string, shell: Shell): string {
+  if (shell === 'windows') return name.replace(/ > |\W/g, (found) => (found === ' > ' ? '.+' : '.'));
   const literal = name
     .replace(/[$()*+.?[\\\]^{|}]/g, '\\$&')
     .replace(/['‘’\p{C}\p{Zl}\p{Zp}]/gu, unicodeEscapes);

@@ -1,6 +1,6 @@
 import { constants } from 'node:buffer';
-import { closeSync, fstatSync, openSync, readdirSync, readSync } from 'node:fs';
-import { dirname, isAbsolute, join, relative, resolve } from 'node:path';
+import { closeSync, existsSync, fstatSync, openSync, readdirSync, readSync } from 'node:fs';
+import { dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { BEGINNING_BYTES, type DecodedText, decodeText } from './decode-text.ts';
 import { MOST_BYTES, tooLarge } from './text-file.ts';
@@ -111,14 +111,23 @@ export function reasonOf(error: unknown): string {
   return REASONS.get(code) ?? code;
 }
 
+/** Windows reads `/` too, so every path that Zabsim prints or stores has that separator. */
+export const withSlashes = (path: string): string => path.replaceAll(sep, '/');
+
+/** Reads a path that may have been written on Windows. Elsewhere, a name may really contain a backslash. */
+export function localPath(path: string): string {
+  const other = path.replaceAll('\\', '/');
+  return other !== path && !existsSync(path) && existsSync(other) ? other : withSlashes(path);
+}
+
 /** Resolves a path that is relative to the file `from`. */
 export const besideFile = (from: string, path: string): string =>
-  isAbsolute(path) ? path : join(dirname(from), path);
+  localPath(isAbsolute(path) ? path : join(dirname(from), path));
 
 /** The path relative to the working directory, or an absolute path for files outside of it. */
 export function displayPath(path: string): string {
   const fromHere = relative('', resolve(path));
-  return fromHere.startsWith('..') || isAbsolute(fromHere) ? resolve(path) : fromHere;
+  return withSlashes(fromHere.startsWith('..') || isAbsolute(fromHere) ? resolve(path) : fromHere);
 }
 
 /**
@@ -135,4 +144,4 @@ export function libraryFolder(files: FileReader): string {
 export const manualPath = (page: string): string =>
   displayPath(join(libraryFolder(DISK), '..', 'reports', 'manual', page));
 
-export const joinPath = (folder: string, name: string): string => join(folder, name);
+export const joinPath = (...parts: readonly string[]): string => withSlashes(join(...parts));

@@ -11,6 +11,7 @@ import { nearestWord } from '../kernel/nearest-word.ts';
 import { JavaClientsError } from '../java-servers/errors.ts';
 import { javaSources } from '../java-servers/installation.ts';
 import { buildOptionsIn } from './build-options.ts';
+import { splitClassPath } from '../jvm/class-path.ts';
 
 /** Mockito 5 would attach an agent, which cannot change the classes of only one process. These plugins need none. */
 const MOCKITO_PLUGINS = [
@@ -139,9 +140,10 @@ async function withSourcesCompiled(
  * file. Differs: the jars are sorted, an empty entry is ignored, and a missing one is an error.
  */
 export function entriesOf(classPath: string): readonly string[] {
-  const split = (text: string): readonly string[] => text.split(delimiter).filter((entry) => entry !== '');
-  const entries = split(classPath)
-    .flatMap((entry) => (entry.startsWith('@') ? split(read(entry.slice(1), textOf).trim()) : [entry]))
+  const entries = splitClassPath(classPath)
+    .flatMap((entry) =>
+      entry.startsWith('@') ? splitClassPath(read(entry.slice(1), textOf).trim()) : [entry],
+    )
     .flatMap((entry) => (basename(entry) === '*' ? read(dirname(entry), jarsIn) : [entry]));
   if (entries.length === 0)
     throw new JavaClientsError("--class-path has no jar or folder; expected one like 'target/classes:lib/*'");

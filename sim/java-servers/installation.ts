@@ -9,6 +9,7 @@ import { javaFiles, runJava } from '../jvm/jdk.ts';
 import type { MavenOptions } from '../jvm/maven.ts';
 import { INSTALL_JDK, RealServersError } from './errors.ts';
 import { assertRecentEnough, isReleaseNumber, releasedJars } from './released-jars.ts';
+import { splitClassPath } from '../jvm/class-path.ts';
 
 const DEBIAN_JAR = '/usr/share/java/zookeeper.jar';
 
@@ -62,7 +63,7 @@ export interface Jars {
 }
 
 async function jarsOf(path: string, maven: MavenOptions): Promise<Jars> {
-  const parts = existsSync(path) ? [path] : path.split(delimiter).filter((part) => part !== '');
+  const parts = existsSync(path) ? [path] : splitClassPath(path);
   const entries: string[] = [];
   for (const part of parts) {
     if (isReleaseNumber(part) && !existsSync(part)) entries.push(...(await releasedJars(part, maven)));

@@ -2,6 +2,7 @@
  * Shows that runs do not depend on the process or the version of Node. Exit status 1 if fingerprints differ.
  *
  * - `print`: the fingerprints of the library, of random runs and of runs with user code, one a line.
+ * - `few`: a few random runs and runs with user code, for a test.
  * - `twice [FIRST..LAST]`: compares random runs in two processes, one of which takes the seeds in reverse order.
  * - `nodes [VERSION…]`: compares that list on Node 20, 22 and 24, which it fetches as the npm package `node`.
  */
@@ -40,11 +41,20 @@ async function printAll(): Promise<void> {
   for (const plan of libraryNames().map(libraryPlan))
     for (const seed of LIBRARY_SEEDS) print(`${plan.name} ${seed} ${runSimulation(plan, seed).fingerprint}`);
   printRandomRuns(seedsIn(RANDOM_SEEDS));
+  await printCodeRuns(CODE_RUNS);
+}
+
+async function printFew(): Promise<void> {
+  printRandomRuns(seedsIn('1..10'));
+  await printCodeRuns(2);
+}
+
+async function printCodeRuns(numRuns: number): Promise<void> {
   const services = { name: 'service', clients: () => ({ alice: service, bob: service }) };
   for (const { name, clients } of [...RECIPES, services])
     for (const { plan, seed } of fc.sample(faultsAround(ENSEMBLE, clients('wrong')), {
       seed: 1,
-      numRuns: CODE_RUNS,
+      numRuns,
     }))
       print(`${name} ${seed} ${(await simulate(plan, { seed, clients: clients('wrong') })).fingerprint}`);
 }
@@ -81,4 +91,5 @@ else if (job === 'nodes')
   nodes(words.length > 1 ? words : ['20', ...(words.length > 0 ? words : ['22', '24'])]);
 else if (job === 'forwards') printRandomRuns(seedsIn(range));
 else if (job === 'backwards') printRandomRuns(seedsIn(range).toReversed());
+else if (job === 'few') await printFew();
 else await printAll();

@@ -28,6 +28,11 @@ export const OTHER_PROJECTS = [
     needs: "Java 25, Debian's JDK, ZooKeeper, Curator and Maven, Gradle, Redis and Chromium",
     files: ['test/real/{rounds,clients}/*.test.ts', 'test/sim/jvm/*.test.ts'],
   },
+  {
+    name: 'machines',
+    needs: "npm's registry, Wine, Node for Windows and the newest Node",
+    files: ['test/machines/*.test.ts'],
+  },
   { name: 'queue', needs: 'Redis and PostgreSQL', files: ['test/scenarios/fuzz/queue/servers.test.ts'] },
   {
     name: 'compose',

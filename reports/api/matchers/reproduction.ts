@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { mkdirSync } from 'node:fs';
-import { dirname, isAbsolute, join, relative } from 'node:path';
-import { nodeCommand, testCommand, repeatCommand } from '../../text/reproduce.ts';
+import { dirname, isAbsolute, relative } from 'node:path';
+import { nodeCommand, testCommand, repeatCommand, type Shell } from '../../text/reproduce.ts';
 import { writeScenario } from '../../../scenarios/format/scenario.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
@@ -10,6 +10,7 @@ import { originOf } from '../simulate.ts';
 import { type Draw, drawOf, noteTimeLimit, runningTask, type VitestTask } from './property.ts';
 import { REPEAT, tokenOf } from './repeat-token.ts';
 import { UsageError } from '../../../scenarios/io/errors.ts';
+import { joinPath, withSlashes } from '../../../scenarios/io/files.ts';
 
 const FAILURES = '.zabsim/failures';
 
@@ -52,7 +53,7 @@ export function reproduction(result: RunResult, test: RunningTest, promise?: str
   // The file repeats what the code of the test did. Only the test itself can run the code again.
   const file = { scenario: failureFilePath(fingerprint, test, promise), seed };
   const draw = drawOf(origin.plan);
-  const command = commandWithDraw(test, draw);
+  const command = commandWithDraw(test, draw, OWN_SHELL);
   const recorded =
     promise === undefined
       ? undefined
@@ -61,14 +62,25 @@ export function reproduction(result: RunResult, test: RunningTest, promise?: str
     savedLines({ ...origin.plan, ...(recorded && { recorded }) }, file, test),
     command === undefined
       ? `  again  ${repeatCommand('run', file)}  ${NEEDS_FILE}`
-      : againLines(command, result, draw),
+      : againLines(withOtherForm(command, test, draw), result, draw),
   ].join('\n');
 }
 
 /** The same for a drawn run whose property has failed over something else, such as an assertion of the test. */
 export function repetition(draw: Draw, test: RunningTest): readonly string[] {
-  const command = commandWithDraw(test, draw);
-  return command === undefined ? [] : [againLines(command, draw.attempt.result, draw)];
+  const command = commandWithDraw(test, draw, OWN_SHELL);
+  return command === undefined
+    ? []
+    : [againLines(withOtherForm(command, test, draw), draw.attempt.result, draw)];
+}
+
+const OWN_SHELL: Shell = process.platform === 'win32' ? 'windows' : 'sh';
+
+/** Adds the command for the other systems, because a failure from CI is often repeated on one of them. */
+function withOtherForm(command: string, test: RunningTest, draw: Draw | undefined): string {
+  const other = commandWithDraw(test, draw, OWN_SHELL === 'sh' ? 'windows' : 'sh');
+  const systems = OWN_SHELL === 'sh' ? 'Windows' : 'Linux and macOS';
+  return other === command ? command : `${command}\n  or on ${systems}:\n    ${other}`;
 }
 
 const NEEDS_FILE = '# needs the saved file';
@@ -98,25 +110,27 @@ function savedLines(plan: RunPlan, file: SavedRun, test: RunningTest): string {
   return `  saved  ${file.scenario}\n  view   ${view}  ${NEEDS_FILE}`;
 }
 
+const fromHere = (path: string): string => withSlashes(relative('', path));
+
 /** Another checkout is in another folder, so a path inside the project is written from the current folder. */
 function inProject(path: string): string {
-  const inside = isAbsolute(path) ? relative('', path) : path;
+  const inside = isAbsolute(path) ? fromHere(path) : path;
   return inside.startsWith('..') ? path : inside;
 }
 
 /** The command that runs the test again, with the variables that make it the same run. */
-function commandWithDraw(test: RunningTest, draw: Draw | undefined): string | undefined {
-  const command = commandOfTest(test);
+function commandWithDraw(test: RunningTest, draw: Draw | undefined, shell: Shell): string | undefined {
+  const command = commandOfTest(test, shell);
   if (draw !== undefined) draw.attempt.isExplained = true;
   const { ZABSIM_SEED = '' } = process.env;
   const variables = { ...(draw && { [REPEAT]: tokenOf(draw) }), ...(ZABSIM_SEED !== '' && { ZABSIM_SEED }) };
-  return command && withVariables(variables, command);
+  return command && withVariables(variables, command, shell);
 }
 
 /** The command with these environment variables. The form for Windows is the same in PowerShell and in cmd.exe. */
-function withVariables(variables: Readonly<Record<string, string>>, command: string): string {
+function withVariables(variables: Readonly<Record<string, string>>, command: string, shell: Shell): string {
   const entries = Object.entries(variables);
-  if (process.platform === 'win32' && entries.length > 0)
+  if (shell === 'windows' && entries.length > 0)
     return `cmd /c "${entries.map(([name, value]) => `set ${name}=${value}&& `).join('')}${command}"`;
   const quoted = (value: string): string =>
     /^[\w./:-]+$/.test(value) ? value : `'${value.replaceAll("'", `'\\''`)}'`;
@@ -124,7 +138,7 @@ function withVariables(variables: Readonly<Record<string, string>>, command: str
 }
 
 /** The command that runs the test again, with the runner that runs it now. */
-function commandOfTest({ testPath, currentTestName }: RunningTest): string | undefined {
+function commandOfTest({ testPath, currentTestName }: RunningTest, shell: Shell): string | undefined {
   const {
     env,
     execArgv,
@@ -136,9 +150,9 @@ function commandOfTest({ testPath, currentTestName }: RunningTest): string | und
     ? undefined
     : currentTestName;
   if (testPath !== undefined)
-    return testCommand(relative('', testPath), name, 'JEST_WORKER_ID' in env ? 'jest' : 'vitest');
+    return testCommand(fromHere(testPath), name, 'JEST_WORKER_ID' in env ? 'jest' : 'vitest', shell);
   if (script === undefined) return undefined;
-  const file = relative('', script);
+  const file = fromHere(script);
   if (!('NODE_TEST_CONTEXT' in env)) return nodeCommand([...execArgv, file, ...words]);
   // Only the options that load the code are kept, because Node's runner may pass dozens of others to its processes.
   const loads = /^(?:-r|--(?:experimental-)?(?:import|require|loader))(?:=|$)/;
@@ -157,9 +171,9 @@ function commandOfTest({ testPath, currentTestName }: RunningTest): string | und
  */
 function failureFilePath(run: string, test: RunningTest, promise = 'test'): string {
   const hash = createHash('sha256')
-    .update(JSON.stringify([test.testPath ?? process.argv[1], test.currentTestName ?? run]))
+    .update(JSON.stringify([fromHere(test.testPath ?? process.argv[1] ?? ''), test.currentTestName ?? run]))
     .digest('hex');
-  return join(test.folder ?? '', FAILURES, `${hash.slice(0, 8)}-${fileName(promise)}.yaml`);
+  return joinPath(test.folder ?? '', FAILURES, `${hash.slice(0, 8)}-${fileName(promise)}.yaml`);
 }
 
 /** The user's own checks may have any name, so characters that are unsafe in a file name are replaced. */

@@ -24,6 +24,7 @@ export const DISK: Files['DISK'] = {
 
 export const libraryFolder: Files['libraryFolder'] = () => FOLDER;
 export const displayPath: Files['displayPath'] = (path) => path;
-export const joinPath: Files['joinPath'] = (folder, name) => `${folder}/${name}`;
+export const joinPath: Files['joinPath'] = (...parts) => parts.join('/');
 export const besideFile: Files['besideFile'] = (from, path) =>
   path.startsWith('/') ? path : `${from.slice(0, from.lastIndexOf('/'))}/${path}`;
+export const withSlashes: Files['withSlashes'] = (path) => path;

@@ -1,9 +1,9 @@
-import { join } from 'node:path';
 import { VERSION } from '../../../sim/run/version.ts';
 import { writeScenario } from '../../format/scenario.ts';
 import { BUILD_ID } from '../../io/build-id.ts';
 import type { Files } from '../../io/node-files.ts';
 import type { HuntFinding } from './hunt.ts';
+import { joinPath } from '../../io/files.ts';
 
 /** The paths of the scenario with the faults, of the round's tape, and of the program's output. */
 export interface HuntFiles {
@@ -26,7 +26,7 @@ export function saveFinding(
 ): HuntFiles {
   const { plan, seed } = round;
   const { fingerprint } = round.result;
-  const path = join(folder, `${promise.replace(/[^\w-]/g, '-')}-${fingerprint.slice(0, 8)}`);
+  const path = joinPath(folder, `${promise.replace(/[^\w-]/g, '-')}-${fingerprint.slice(0, 8)}`);
   const saved = { file: `${path}.yaml`, tape: `${path}.tape`, log: `${path}.log` };
   const recorded = { seed, promise, version: VERSION, build: BUILD_ID, fingerprint };
   // The duration covers all faults, because the loader refuses a fault after the end of a scenario.

@@ -1,9 +1,8 @@
 /** Finds the scenarios in the folders that `run` and `check` are given. */
 import { readdirSync, statSync } from 'node:fs';
-import { join } from 'node:path';
 import { namedPath } from '../../format/library.ts';
 import { UsageError } from '../../io/errors.ts';
-import { DISK } from '../../io/files.ts';
+import { DISK, joinPath } from '../../io/files.ts';
 import { reading } from '../../io/node-files.ts';
 
 interface NamedScenarios {
@@ -48,7 +47,7 @@ const yamlFilesIn = (folder: string): readonly string[] =>
     .filter(({ name }) => !name.startsWith('.') && name !== 'node_modules')
     .toSorted((a, b) => (a.name < b.name ? -1 : 1))
     .flatMap((entry) => {
-      const path = join(folder, entry.name);
+      const path = joinPath(folder, entry.name);
       return entry.isDirectory() ? yamlFilesIn(path) : /\.ya?ml$/i.test(path) ? path : [];
     });
 

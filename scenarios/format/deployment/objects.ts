@@ -19,7 +19,7 @@ export const templateOf = (workload: Value): Value =>
   isKind(workload, 'Pod') ? workload : workload.get('spec.template');
 
 export const namespaceOf = (object: Value): string => object.get('metadata.namespace').text;
-const folderOf = ({ at }: Value): string => at.file.slice(0, at.file.lastIndexOf('/') + 1);
+const folderOf = ({ at }: Value): string => at.file.replace(/[^/\\]*$/, '');
 export const objectsIn = (documents: readonly Value[]): readonly Value[] =>
   documents.flatMap((one) => (one.get('items').exists ? one.get('items').items : one));
 

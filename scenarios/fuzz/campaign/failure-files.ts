@@ -1,5 +1,4 @@
 import { createHash } from 'node:crypto';
-import { join } from 'node:path';
 import { assert, defined } from '../../../protocol/assert.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { isBroken } from '../../../sim/trace/result.ts';
@@ -11,6 +10,7 @@ import type { CampaignSettings } from './settings.ts';
 import { needsJava, recordedCodeOf, type Subject, subjectOf } from './stored-fields.ts';
 import type { RecordedResult } from './worker-jobs.ts';
 import { failuresIn } from '../../explain/replay/failures.ts';
+import { joinPath } from '../../io/files.ts';
 
 /** A run that breaks a promise, after its plan was shrunk. */
 export interface FailureToSave extends DefectExplanation {
@@ -112,7 +112,7 @@ async function writePlan(
   const { writeScenario } = await import('../../format/scenario.ts');
   const body = writeScenario(plan, '');
   const hash = createHash('sha256').update(body).digest('hex');
-  const paths = HASH_LENGTHS.map((length) => join(folder, `${hash.slice(0, length)}-${plan.name}.yaml`));
+  const paths = HASH_LENGTHS.map((length) => joinPath(folder, `${hash.slice(0, length)}-${plan.name}.yaml`));
   // A file of the same plan contains its whole hash.
   const isFree = (path: string): boolean => {
     const text = files.read(path);

@@ -1,4 +1,3 @@
-import { join } from 'node:path';
 import { currentShape, shapeOfStoredEvidence } from '../../../sim/evidence/stored-shapes.ts';
 import type { Files } from '../../io/node-files.ts';
 import { CannotWrite, type OutputFile } from '../../io/whole-file.ts';
@@ -20,6 +19,7 @@ import { EXPLANATION, isOutcome, isRegression } from './outcome-schema.ts';
 import { withCurrentShape, type DefectExplanation, type Regression } from './report.ts';
 import type { CampaignSettings } from './settings.ts';
 import { type Subject, SUBJECT, subjectOf, isOrigin } from './stored-fields.ts';
+import { joinPath } from '../../io/files.ts';
 
 /** A line of the journal. `ms` is how long the campaign had been running. */
 type JournalEntry =
@@ -113,7 +113,7 @@ export class Journal {
 /** Each shard has its own journal, so that several shards can run in the same folder. */
 export function journalPath({ journal, shard }: Pick<CampaignOptions, 'journal' | 'shard'>): string {
   const part = shard === undefined ? '' : `-${shard.part}-of-${shard.of}`;
-  return journal ?? join('.zabsim', `campaign${part}.jsonl`);
+  return journal ?? joinPath('.zabsim', `campaign${part}.jsonl`);
 }
 
 /** Returns undefined if the default folder is read-only. Throws CannotWrite in all other cases that fail. */

@@ -22,6 +22,7 @@ import { cycleOf, WHOLE } from './shard.ts';
 import type { Judge } from './judge.ts';
 import { type Noted, notesOf, SUBJECT } from './stored-fields.ts';
 import { joinTested, isTested } from './tested.ts';
+import { localPath } from '../../io/files.ts';
 
 interface ShardFile {
   readonly path: string;
@@ -48,7 +49,7 @@ export function mergeShards(files: Files, paths: readonly string[], judge: Judge
  * folder in which it ran, and its report was written there too.
  */
 export function findFailureFile(files: Files, reportPaths: readonly string[], file: string): string {
-  const candidates = reportPaths.map((path) => join(dirname(path), file));
+  const candidates = reportPaths.map((path) => localPath(join(dirname(path), file)));
   return candidates.find((path) => files.read(path) !== undefined) ?? file;
 }
 

@@ -1,5 +1,4 @@
 /** What a caller gives to `runCampaign`, and what the callbacks receive while the campaign runs. */
-import { join } from 'node:path';
 import type { Guide } from './guide.ts';
 import type { Files } from '../../io/node-files.ts';
 import type { CannotWrite } from '../../io/whole-file.ts';
@@ -12,6 +11,7 @@ import type { CampaignWorker, Draws, NumberedRun, WorkerLimits } from './worker-
 import type { Judge } from './judge.ts';
 import type { CampaignReport } from './report.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
+import { joinPath } from '../../io/files.ts';
 
 export interface CampaignOptions extends GivenSettings {
   /** Makes only the run with this number. */
@@ -51,7 +51,7 @@ export interface CampaignOptions extends GivenSettings {
 export const isOneOff = (options: CampaignOptions): boolean => options.isOneOff ?? options.only !== undefined;
 
 export const failuresFolder = ({ failures, subfolder = '' }: CampaignOptions): string =>
-  join(failures, subfolder);
+  joinPath(failures, subfolder);
 
 export interface QueueOptions {
   readonly address: QueueAddress;

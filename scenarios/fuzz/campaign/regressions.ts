@@ -1,5 +1,4 @@
 /** A regression is a failure file of an earlier campaign. Each campaign runs the regressions again first. */
-import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { BUILD_ID } from '../../io/build-id.ts';
@@ -15,6 +14,7 @@ import { recordedCodeOf } from './stored-fields.ts';
 import { joinTested, type Tested } from './tested.ts';
 import { untestedIn } from '../../../sim/trace/outcome.ts';
 import { UsageError } from '../../io/errors.ts';
+import { joinPath } from '../../io/files.ts';
 
 /** Runs a plan where it can do no harm. Returns undefined if the campaign is aborted. */
 export type PlanRunner = (plan: RunPlan, seed: string) => Promise<FuzzOutcome | undefined>;
@@ -51,7 +51,7 @@ async function runRegression(
   campaign: Campaign,
   run: PlanRunner,
 ): Promise<Regression | undefined> {
-  const file = join(folder, name);
+  const file = joinPath(folder, name);
   const loaded = (await import('../../format/loader.ts')).loadScenario(file);
   const cutShort = isCutShort(files, file)
     ? ({ file, state: 'unusable', why: CUT_SHORT } as const)
@@ -100,7 +100,7 @@ async function runRegression(
       state: 'unusable',
       why: `none of its runs has tested \`${untested.name}\`: ${untested.why}`,
     };
-  const movedTo = join(folder, FIXED_FOLDER, name);
+  const movedTo = joinPath(folder, FIXED_FOLDER, name);
   files.move(file, movedTo);
   return { file, state: 'fixed', promise, movedTo, otherSeeds: others.length };
 }

@@ -1,9 +1,9 @@
 /** Decides what a failed assertion means if something has caught it. api.md has the rule under "Code that dies". */
 import { AssertionError } from 'node:assert';
 import { readFileSync } from 'node:fs';
-import { relative } from 'node:path';
 import { getOrAdd } from '../../kernel/get-or-add.ts';
 import { isInLibrary, locationsIn } from './source-locations.ts';
+import { isTestFile } from './project-paths.ts';
 
 /** The failed assertions of one client. */
 export class CaughtAssertions {
@@ -38,13 +38,10 @@ export class CaughtAssertions {
   }
 }
 
-/** The names by which Vitest, Jest and `node --test` find tests, and the folders of their helpers. */
-const TEST_FILE = /(^|[/._-])(test|spec)\.\w+$|(^|\/)(test-[^/]*$|(tests?|__tests__|__mocks__)\/)/;
-
 /** A test file may hold the code under test too, so `assert(value)` and `assert.ok` validate input there as well. */
 function isOfTest({ operator, expected }: AssertionError, location: string): boolean {
   const isPlain = operator === '==' && expected === true;
-  return !isPlain && TEST_FILE.test(relative('', partsOf(location).file));
+  return !isPlain && isTestFile(partsOf(location).file);
 }
 
 /** Node does not tell who catches an error. It is a library if one is on the stack and the user has no `catch`. */

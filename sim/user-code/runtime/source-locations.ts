@@ -2,7 +2,7 @@
  * Finds the source location (`/project/lock.ts:31:15`) of a call in user code. A call is kept as an `Error`, because V8
  * formats a stack only when it is read, and most stacks are never read.
  */
-import { fileURLToPath } from 'node:url';
+import { unescape } from 'node:querystring';
 import type { RequestBody } from '../../../protocol/client-packets.ts';
 import { getOrAdd } from '../../kernel/get-or-add.ts';
 import type { Micros } from '../../kernel/time.ts';
@@ -11,7 +11,7 @@ import type { Party, PartyNames } from '../../trace/party.ts';
 import type { TraceEvent, TraceSink } from '../../trace/trace-events.ts';
 
 /** The root of the package, whether this module runs from the sources or from `dist`. */
-const ROOT = fileURLToPath(new URL('../../..', import.meta.url)).replace(/(?<=\/)dist\/$/, '');
+const ROOT = pathOf(new URL('../../..', import.meta.url).href).replace(/(?<=\/)dist\/$/, '');
 const ZABSIM_FOLDERS = ['protocol', 'sim', 'scenarios', 'reports', 'dist'].map(
   (folder) => `${ROOT}${folder}/`,
 );
@@ -84,12 +84,25 @@ function byLocation(calls: ReadonlyMap<number, Error>): OperationLocations[strin
   return Object.fromEntries(operations);
 }
 
-/** A frame as V8 prints it: `at name (/path:1:2)` or `at async /path:1:2`. The path may be a `file://` URL. */
-const FRAME = /(?:\(|\bat (?:async )?)((?:file:\/\/)?\/[^()]+:\d+:\d+)\)?$/;
+/**
+ * A frame as V8 prints it: `at name (/path:1:2)` or `at async /path:1:2`. The path may be a `file://` URL, may begin
+ * with a drive or a share of Windows, and may contain parentheses. Code from `eval` has no file.
+ */
+const FRAME =
+  /^\s*at (?!.*\(eval at )(?:async )?(?:.*? \()??((?:file:\/\/|\/|\\\\|[a-z]:[/\\]).*:\d+:\d+)\)?$/i;
+
+/** One file has one path, whether Node or a test runner has loaded it: with `/`, and with a capital for its drive. */
+function pathOf(written: string): string {
+  const isUrl = written.startsWith('file://');
+  const path = isUrl ? unescape(written.replace(/^file:(?:\/\/(?=\/))?/, '')) : written;
+  const withSlashes = path.startsWith('/') ? path : path.replaceAll('\\', '/');
+  return withSlashes.replace(/^\/?([a-z]:\/)/i, (_, drive: string) => drive.toUpperCase());
+}
 
 /** The locations of all frames outside of Node and Zabsim, the innermost first. */
 export const locationsIn = ({ stack = '' }: Error): readonly string[] =>
-  stack.split('\n').flatMap((line) => {
-    const location = FRAME.exec(line)?.[1]?.replace(/^file:\/\//, '');
-    return location === undefined || ZABSIM_FOLDERS.some((own) => location.startsWith(own)) ? [] : [location];
-  });
+  stack
+    .split('\n')
+    .flatMap((line) => FRAME.exec(line)?.[1] ?? [])
+    .map(pathOf)
+    .filter((location) => !ZABSIM_FOLDERS.some((own) => location.startsWith(own)));

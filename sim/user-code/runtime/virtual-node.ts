@@ -3,6 +3,7 @@ import { createRequire, syncBuiltinESMExports } from 'node:module';
 import { Socket } from 'node:net';
 import { promisify } from 'node:util';
 import { dnsMethods } from './virtual-dns.ts';
+import { inUtc, localeMethods } from './virtual-locale.ts';
 import { socketMethods } from './virtual-socket.ts';
 import { nodeProcess, processMethods, rejectionsTo, type RunningCode } from './virtual-process.ts';
 
@@ -45,8 +46,8 @@ class VirtualTimer {
 }
 
 /**
- * Replaces Node's timers, clocks, random numbers, sockets and parts of `process` during a run. The replacements use
- * virtual time and draw from the seed. Other code in the process cannot see them, because a run never yields to the
+ * Replaces Node's timers, clocks, random numbers, locale, sockets and parts of `process` during a run. The replacements
+ * use virtual time and draw from the seed. Other code in the process cannot see them, because a run never yields to the
  * event loop.
  */
 export class VirtualNode {
@@ -70,6 +71,7 @@ export class VirtualNode {
       clearImmediate: clear,
     };
     const wait: (ms?: number, value?: unknown) => Promise<unknown> = promisify(setTimeout);
+    for (const [of, methods] of localeMethods()) this.#replace(of, methods);
     this.#replace(globalThis, {
       ...timerFunctions,
       Date: this.#date(),
@@ -109,7 +111,8 @@ export class VirtualNode {
   #replace(of: object, by: Readonly<Record<string, unknown>>): void {
     for (const [name, value] of Object.entries(by)) {
       const own = Object.getOwnPropertyDescriptor(of, name);
-      Object.defineProperty(of, name, { configurable: true, writable: true, enumerable: true, value });
+      const enumerable = own?.enumerable ?? true;
+      Object.defineProperty(of, name, { configurable: true, writable: true, enumerable, value });
       this.#restore.push(() => {
         if (own === undefined) Reflect.deleteProperty(of, name);
         else Object.defineProperty(of, name, own);
@@ -161,7 +164,7 @@ export class VirtualNode {
     const now = (): number => Math.floor(this.#context().wallMs);
     return new Proxy(Date, {
       construct: (real, args, target) =>
-        Reflect.construct(real, args.length === 0 ? [now()] : args, target) as Date,
+        Reflect.construct(real, args.length === 0 ? [now()] : inUtc(args), target) as Date,
       apply: (real) => new real(now()).toString(),
       get: (real, name, receiver) => (name === 'now' ? now : (Reflect.get(real, name, receiver) as unknown)),
     });

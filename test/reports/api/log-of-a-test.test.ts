@@ -56,12 +56,13 @@ describe.skipIf(process.platform === 'win32')('the log of a failed property in V
     log = inFreshCheckout('npx vitest run a.test.js');
   }, 300_000);
 
-  it('has the evidence once, above the lines of fast-check, with one command and one seed', () => {
+  it('has the evidence once, above the lines of fast-check, with one seed, and one command for each kind of shell', () => {
     const [first = ''] = log.split('[1/2]');
     expect(first).toMatch(/^Error: ✘ [^]*code-survives is broken[^]*^Property failed after/m);
     const withoutCode = first.replace(/^ +\d+\| .*/gm, '');
     expect(withoutCode.match(/is broken|\bseed\b|ZABSIM_REPEAT/g)).toEqual([
       'is broken',
+      'ZABSIM_REPEAT',
       'ZABSIM_REPEAT',
       'seed',
     ]);

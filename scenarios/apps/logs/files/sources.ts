@@ -1,12 +1,12 @@
 /** Finds the files that `zabsim logs` is given, and reads the logs among them. */
 import { readdirSync, realpathSync, type Stats, statSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { basename, dirname } from 'node:path';
 import { sum } from '../../../../sim/kernel/numbers.ts';
 import { reading } from '../../../io/node-files.ts';
 import type { Logs } from '../facts.ts';
 import { LogsReader } from '../read/logs.ts';
 import { UsageError } from '../../../io/errors.ts';
-import { STANDARD_INPUT } from '../../../io/files.ts';
+import { STANDARD_INPUT, joinPath } from '../../../io/files.ts';
 import { beginningOf, isFile, readText, statOf } from './file-text.ts';
 
 export interface Sources {
@@ -37,10 +37,10 @@ function pathsIn(folder: string): string[] | undefined {
     return readdirSync(folder)
       .filter(
         (name) =>
-          !NO_LOG.test(name) && (!OTHER_JSON.test(name) || OF_LOG.test(beginningOf(join(folder, name)))),
+          !NO_LOG.test(name) && (!OTHER_JSON.test(name) || OF_LOG.test(beginningOf(joinPath(folder, name)))),
       )
       .sort()
-      .map((name) => join(folder, name));
+      .map((name) => joinPath(folder, name));
   } catch {
     return undefined;
   }

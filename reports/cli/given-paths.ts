@@ -1,0 +1,56 @@
+/** Makes the paths of a command mean the same in every shell. cmd.exe and PowerShell leave wildcards to the program. */
+import { existsSync } from 'node:fs';
+import type { Command } from 'commander';
+import { UsageError } from '../../scenarios/io/errors.ts';
+import { DISK, localPath } from '../../scenarios/io/files.ts';
+
+/** The arguments and the options that name files to read. */
+const ARGUMENTS = new Set(['scenario', 'file', 'zoo.cfg']);
+const OPTIONS = ['config', 'to', 'repeat', 'profile'];
+
+export const argumentsOf = ({ registeredArguments, processedArgs }: Command): readonly unknown[] =>
+  registeredArguments.map((argument, index) => {
+    const given = processedArgs[index] as string | readonly string[] | undefined;
+    if (!ARGUMENTS.has(argument.name())) return given;
+    return typeof given === 'string' ? onePath(given) : given?.flatMap(pathsOf);
+  });
+
+export function optionsOf(command: Command): object {
+  const options = { ...command.opts<Record<string, unknown>>() };
+  for (const name of OPTIONS) if (typeof options[name] === 'string') options[name] = onePath(options[name]);
+  return options;
+}
+
+function onePath(word: string): string {
+  const [first = word, ...others] = pathsOf(word);
+  if (others.length > 0)
+    throw new UsageError(`${word} matches ${others.length + 1} files; name one of them, such as ${first}`);
+  return first;
+}
+
+const WILDCARD = /[*?]/;
+
+/** As in sh, the matches are sorted, and a pattern without a match stays as it is. */
+function pathsOf(word: string): readonly string[] {
+  const path = localPath(word);
+  if (existsSync(path)) return [path];
+  if (!WILDCARD.test(word)) return [word];
+  const found = matches('', word.split(/[/\\]/));
+  return found.length > 0 ? found : [word];
+}
+
+/** `folder` is empty, or ends with a slash. */
+function matches(folder: string, [part = '', ...below]: readonly string[]): readonly string[] {
+  const names = WILDCARD.test(part) ? DISK.list(folder || '.').filter(fits(part)) : [part];
+  const paths = names.toSorted().map((name) => folder + name);
+  return below.length > 0 ? paths.flatMap((path) => matches(`${path}/`, below)) : paths.filter(existsSync);
+}
+
+function fits(part: string): (name: string) => boolean {
+  const source = part
+    .replace(/[$()+.[\]^{|}]/g, '\\$&')
+    .replaceAll('?', '.')
+    .replace(/\*+/g, '.*');
+  const pattern = new RegExp(`^${source}$`, process.platform === 'win32' ? 'isu' : 'su');
+  return (name) => pattern.test(name) && (part.startsWith('.') || !name.startsWith('.'));
+}

@@ -1,0 +1,92 @@
+/**
+ * Gives user code the locale en-US and the time zone UTC on every machine, unless a call names others. The functions
+ * are replaced one by one, because Node cannot change its locale, and a worker thread cannot change its time zone.
+ */
+type Method = (this: unknown, ...args: unknown[]) => unknown;
+type Replacements = readonly [of: object, by: Readonly<Record<string, unknown>>];
+type Rewrite = (args: unknown[]) => unknown[];
+
+const LOCALE = 'en-US';
+const ZONE = 'UTC';
+
+/** The last of a list counts if Node knows none of the others, as in the usual `toLocaleString('default')`. */
+const withLocale: Rewrite = ([locales = LOCALE, ...rest]) => [
+  locales === LOCALE ? LOCALE : [locales, LOCALE].flat(),
+  ...rest,
+];
+
+const withLocaleAndZone: Rewrite = ([locales, options]) => {
+  const given = (options ?? {}) as Intl.DateTimeFormatOptions;
+  return withLocale([locales, Object.create(given, { timeZone: { value: given.timeZone ?? ZONE } })]);
+};
+
+/** The same functions or classes with other arguments. Those that this version of Node lacks are left out. */
+function rewritten(of: object, names: readonly string[], rewrite: Rewrite): Replacements {
+  const handler: ProxyHandler<Method> = {
+    apply: (real, self, args: unknown[]) => Reflect.apply(real, self, rewrite(args)),
+    construct: (real, args: unknown[], target) => Reflect.construct(real, rewrite(args), target) as object,
+  };
+  const entries = names
+    .filter((name) => name in of)
+    .map((name) => [name, new Proxy(Reflect.get(of, name) as Method, handler)] as const);
+  return [of, Object.fromEntries(entries)];
+}
+
+const INTL_CLASSES =
+  'Collator DisplayNames DurationFormat ListFormat NumberFormat PluralRules RelativeTimeFormat Segmenter';
+
+export const localeMethods = (): readonly Replacements[] => [
+  rewritten(Intl, INTL_CLASSES.split(' '), withLocale),
+  rewritten(Intl, ['DateTimeFormat'], withLocaleAndZone),
+  rewritten(Number.prototype, ['toLocaleString'], withLocale),
+  rewritten(BigInt.prototype, ['toLocaleString'], withLocale),
+  rewritten(String.prototype, ['toLocaleLowerCase', 'toLocaleUpperCase'], withLocale),
+  rewritten(String.prototype, ['localeCompare'], ([other, ...rest]) => [other, ...withLocale(rest)]),
+  rewritten(
+    Date.prototype,
+    ['toLocaleString', 'toLocaleDateString', 'toLocaleTimeString'],
+    withLocaleAndZone,
+  ),
+  rewritten(Date, ['parse'], ([text]) => [withZone(String(text))]),
+  [Date.prototype, DATE_METHODS],
+];
+
+const FIELDS = ['FullYear', 'Month', 'Date', 'Hours', 'Minutes', 'Seconds', 'Milliseconds'];
+const ACCESSORS = ['getDay', ...FIELDS.flatMap((field) => [`get${field}`, `set${field}`])];
+
+/** The groups of this pattern are the parts of `Thu, 01 Jan 2026 00:00:00 GMT`. */
+const UTC_TEXT = /^(\w+), (\d+) (\w+) (\S+) (\S+) GMT$/;
+const DAY = '$1 $3 $2 $4';
+const TIME = '$5 GMT+0000 (Coordinated Universal Time)';
+
+const writing = (form: string) =>
+  function (this: Date): string {
+    return this.toUTCString().replace(UTC_TEXT, form);
+  };
+
+const DATE_METHODS = {
+  ...Object.fromEntries(
+    ACCESSORS.map((name) => [name, Reflect.get(Date.prototype, name.replace(/^.et/, '$&UTC')) as Method]),
+  ),
+  getTimezoneOffset(this: Date): number {
+    return Number.isNaN(this.getTime()) ? NaN : 0;
+  },
+  toString: writing(`${DAY} ${TIME}`),
+  toDateString: writing(DAY),
+  toTimeString: writing(TIME),
+};
+
+/** The arguments of `new Date` that mean on every machine what these mean in UTC. */
+export function inUtc(args: readonly unknown[]): readonly unknown[] {
+  if (args.length > 1) return [Date.UTC(...(args as [number, number]))];
+  return args.map((value) => (typeof value === 'string' ? withZone(value) : value));
+}
+
+const HAS_ZONE = /(?<![a-z(])(?:Z|UTC?|GMT|[ECMP][SD]T)(?![a-z])|:[\d.]+\s*(?:[AP]M\s*)?[+-]\d/i;
+/** JavaScript reads such a day in UTC anyway. */
+const ISO_DAY = /^(?:[+-]\d\d)?\d{4}(?:-\d\d){0,2}$/;
+
+function withZone(text: string): string {
+  if (HAS_ZONE.test(text) || ISO_DAY.test(text)) return text;
+  return /\dT\d/i.test(text) ? `${text}Z` : `${text} ${ZONE}`;
+}
