@@ -12,8 +12,7 @@ const DRAWN_SEEDS = 2 ** 47;
 /** The dependencies of the command line in a real process. `signals` are those that interrupt a command. */
 export function nodeDeps(signals: readonly NodeJS.Signals[] = []): CommandLineDeps {
   const interrupt = new Interrupt(signals);
-  return {
-    env: process.env,
+  return depsWith({
     stdout: output(process.stdout, (error) => {
       interrupt.happened();
       if (hasNoReader(process.stdout, error)) return;
@@ -24,17 +23,27 @@ export function nodeDeps(signals: readonly NodeJS.Signals[] = []): CommandLineDe
     stderr: output(process.stderr, (error) => {
       if (!hasNoReader(process.stderr, error)) endAsUnwritten();
     }),
+    interruptSignal: () => interrupt.listen(),
+  });
+}
+
+/** Adds the dependencies that are the same in each thread. */
+export function depsWith(
+  given: Pick<CommandLineDeps, 'stdout' | 'stderr' | 'interruptSignal'>,
+): CommandLineDeps {
+  return {
+    ...given,
+    env: process.env,
     nowMs: () => performance.now(),
     pages: {
       built: builtPage,
       writeTemporary(name, text) {
         // A signal that ended the process now would leave a draft.
-        interrupt.listen();
+        given.interruptSignal();
         return writePage(name, text);
       },
       open: openInBrowser,
     },
-    interruptSignal: () => interrupt.listen(),
     drawSeed: () => String(randomInt(1, DRAWN_SEEDS)),
   };
 }

@@ -39,6 +39,7 @@ import { openOutputs, type OpenReport, type OutputOptions, type TextReporter } f
 import { showProgress, type Progress } from './progress.ts';
 import { givenSeed, type SeedOptions, seedsFor } from './seeds.ts';
 import { openTraces, traceFilter, type TraceOptions, type Traces } from './traces.ts';
+import { unlessStopped } from '../../sim/jvm/stopping.ts';
 
 export interface RunOptions extends SeedOptions, OutputOptions, SourceOptions, TraceOptions {
   readonly report?: readonly ReportFile[];
@@ -240,7 +241,8 @@ function examiner(context: RunContext, seeds: Seeds): (run: RunRecord) => Promis
     const tested = testsCauses ? await withTestedCauses(context, scenario, run) : run.result;
     // A new JVM takes seconds, so only the first failure and the first run with uncontrolled calls get one.
     const [hasFailed, hasCalls] = [verdict !== 'kept', uncontrolled !== undefined];
-    const repeated = (hasFailed && !hadFailure) || (hasCalls && !hadCalls) ? inNewJvm(run) : {};
+    const repeated =
+      (hasFailed && !hadFailure) || (hasCalls && !hadCalls) ? unlessStopped(() => inNewJvm(run)) : {};
     hadFailure ||= hasFailed;
     hadCalls ||= hasCalls;
     return { ...(tested ?? run.result), ...repeated, promises: explained ?? promises };

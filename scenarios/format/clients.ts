@@ -171,12 +171,22 @@ function readLibrary(written: z.output<typeof library>): LibraryPlan {
 }
 
 const MOST_CLIENTS = 100_000;
+/** All Java processes of a run share one JVM, with a heap of 2 GB. */
+const MOST_JAVA_PROCESSES = 4000;
 
-/** Says whether the counts of all clients together are within the limit. */
+/** Says whether the counts of all clients together are within the limits. */
 export function checkClientCount(written: WrittenClients, location: SourceLocation): boolean {
-  const total = sum(Object.values(written), ({ count = 1 }) => Number(count));
-  if (total > MOST_CLIENTS) location.keyProblem(`there are ${total} clients`, `at most ${MOST_CLIENTS}`);
-  return total <= MOST_CLIENTS;
+  const areWithin = (most: number, what: string, clients: readonly WrittenClient[]): boolean => {
+    const total = sum(clients, ({ count = 1 }) => Number(count));
+    if (total > most) location.keyProblem(`there are ${total} ${what}`, `at most ${most}`);
+    return total <= most;
+  };
+  const all = Object.values(written);
+  const inJava = all.filter(({ java }) => java !== undefined);
+  return (
+    areWithin(MOST_CLIENTS, 'clients', all) &&
+    areWithin(MOST_JAVA_PROCESSES, 'Java processes for one JVM', inJava)
+  );
 }
 
 /** The clients that each name of the file stands for: one, or `count` of them. */

@@ -13,9 +13,15 @@ import { BUILD_ID } from './build-id.ts';
 import { COMPILER_FLAGS } from './compiler-flags.ts';
 import { UsageError } from './errors.ts';
 import { CannotWrite } from './whole-file.ts';
+import { isCausedByStop } from '../../sim/jvm/stopping.ts';
 
 /** A slice takes at most about a tenth of a second, which is how long Ctrl-C may go unnoticed. */
 const EVENTS_PER_SLICE = 5_000;
+/** An event that gives a JVM a turn takes much longer, above all while processes start. */
+const JAVA_EVENTS_PER_SLICE = 100;
+
+const eventsPerSliceOf = ({ java, real }: RunPlan): number =>
+  (java ?? real?.lockstep) === undefined ? EVENTS_PER_SLICE : JAVA_EVENTS_PER_SLICE;
 
 const SLICES_OF_SHORT_COMMAND = 10;
 let slices = 0;
@@ -94,10 +100,11 @@ export async function runSideBySide(
         started[index] ??= new simulator.Simulation(run.plan, run.seed, run.options ?? {});
         const result = run.advance
           ? run.advance(started[index])
-          : started[index].advance(run.eventsPerSlice ?? EVENTS_PER_SLICE);
+          : started[index].advance(run.eventsPerSlice ?? eventsPerSliceOf(run.plan));
         if (result !== undefined) results.set(index, { ...result, build: BUILD_ID });
         run.onSlice?.();
       } catch (error) {
+        if (signal.aborted && isCausedByStop(error)) return undefined;
         throw callersErrorIn(error) ?? new RunCrashed(error, run);
       }
     }
@@ -115,13 +122,14 @@ export async function runWhatIf(
   try {
     const started = new ServiceRun(whatIf, run.seed);
     while (!signal.aborted) {
-      const service = started.advance(EVENTS_PER_SLICE);
+      const service = started.advance(eventsPerSliceOf(run.plan));
       run.onSlice?.();
       await setImmediate();
       if (service !== undefined) return service;
     }
     return undefined;
   } catch (error) {
+    if (isCausedByStop(error)) return undefined;
     throw new RunCrashed(error, run);
   }
 }

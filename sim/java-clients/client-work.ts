@@ -110,8 +110,8 @@ export class ClientWork {
   /** One client of a main class that works is enough, because the others may rightly stand by or give up. */
   whyIdle(all: readonly ClientWork[]): string | undefined {
     if (this.#wantsSession && !this.#hadSession) return `it never had a session${this.#loggedCause}`;
-    const peers = all.filter((other) => other.#main === this.#main);
-    return peers.some((peer) => peer.#whyVain === undefined) ? undefined : this.#whyVain;
+    const hasPeerWorked = all.some((other) => other.#main === this.#main && other.#whyVain === undefined);
+    return hasPeerWorked ? undefined : this.#whyVain;
   }
 
   get #whyVain(): string | undefined {

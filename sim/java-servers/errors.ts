@@ -1,5 +1,6 @@
 import { WireError } from '../../protocol/wire/wire-error.ts';
 import { JavaFailed } from '../jvm/jdk.ts';
+import { JvmStopped } from '../jvm/stopping.ts';
 
 export const INSTALL_JDK =
   'a JDK, version 11 or later (Debian and Ubuntu: apt install default-jdk-headless), or set JAVA_HOME';
@@ -30,6 +31,7 @@ export class ThreadNeverYields extends RealServersError {
 export function explained(error: unknown): unknown {
   for (let cause = error; cause instanceof Error; cause = cause.cause) {
     if (cause instanceof RealServersError) return cause;
+    if (cause instanceof JvmStopped) return new RealServersError(cause.message, { cause });
     // ClassPathHash.java names a damaged jar, which no other JDK would read either.
     if (cause instanceof JavaFailed && cause.message.includes(' is no jar '))
       return new RealServersError(cause.message);

@@ -5,6 +5,7 @@ import { REWRITTEN } from './cache.ts';
 import { jdkProgram } from './find-jdk.ts';
 import { JVM_ENVIRONMENT, JVM_OPTIONS } from './jdk.ts';
 import type { Program } from './prepare.ts';
+import { jvmStopper, throwIfStopped } from './stopping.ts';
 
 const [ERRORS, TEMPORARY] = ['jvm.log', 'tmp'];
 
@@ -137,11 +138,13 @@ export class SealedJvm {
   }
 
   #ask(request: string): string {
+    throwIfStopped();
     this.#pipes ??= new Pipes(this.#folder, this.#words);
     const answer = this.#pipes.exchange(`${this.#requests}${request}\n`);
     this.#requests = '';
     if (answer.endsWith(';') && !answer.startsWith('!')) return answer;
     this.close();
+    throwIfStopped();
     const [, id, kind, message = ''] = /^!(\S+) (\w+) (.*)/.exec(answer) ?? [];
     if (kind === 'stuck' || kind === 'refused')
       throw new JvmFailure(kind, message, answer.split('\n').slice(1, -1), Number(id));
@@ -171,14 +174,23 @@ class Pipes {
     const [requests, answers] = [namedPipe(folder), namedPipe(folder)];
     const errors = fs.openSync(join(folder, ERRORS), 'w');
     // A process group of its own keeps Ctrl-C from the JVM, so that Zabsim decides how the run ends.
-    this.#child = spawn(jdkProgram('java') ?? 'java', [...JVM_OPTIONS, ...words], {
-      cwd: folder,
-      env: JVM_ENVIRONMENT,
-      stdio: [requests.reader, answers.writer, errors],
-      detached: true,
-    });
+    this.#child = spawn(
+      jdkProgram('java') ?? 'java',
+      [...JVM_OPTIONS, `-Dzabsim.owner=${process.pid}`, ...words],
+      {
+        cwd: folder,
+        env: JVM_ENVIRONMENT,
+        stdio: [requests.reader, answers.writer, errors],
+        detached: true,
+      },
+    );
     // A JVM that could not be started gives no answer.
     this.#child.on('error', () => undefined).unref();
+    const { pid } = this.#child;
+    if (pid !== undefined) {
+      jvmStopper?.onStarted(pid);
+      this.#child.on('exit', () => jvmStopper?.onEnded(pid));
+    }
     for (const ofChild of [requests.reader, answers.writer, errors]) fs.closeSync(ofChild);
     this.#requests = requests.writer;
     this.#answers = answers.reader;

@@ -18,6 +18,7 @@ import type { LockstepHost } from '../../../sim/java-servers/lockstep-host.ts';
 import { printable } from '../../text/display-width.ts';
 import { runTimeoutMs } from '../option-values.ts';
 import type { FuzzFlags } from './fuzz.ts';
+import { unlessStopped } from '../../../sim/jvm/stopping.ts';
 
 type ShownRun = PlannedRun & { readonly scenario: string };
 
@@ -46,7 +47,10 @@ export async function campaignPage(
     const run = { ...one, plan: java?.attach(one.plan) ?? one.plan };
     const isOfBaseline = failures.some(({ file, origin }) => file === run.scenario && origin === 'baseline');
     const host = isOfBaseline ? builds?.baseline : builds?.host;
-    const request = host === undefined ? runRequest(run) : await recordedOn(host, deps, run, runTimeout);
+    const request =
+      host === undefined
+        ? unlessStopped(() => runRequest(run))
+        : await recordedOn(host, deps, run, runTimeout);
     if (request !== undefined) requests.push(request);
   }
   return pageWith(deps.pages.built(), requests);

@@ -1,33 +1,32 @@
 /** The process that the jar `zabsim-junit` starts. Engine.java reads each result as a line of JSON. */
 import { BadInput, UsageError } from '../../../scenarios/io/errors.ts';
 import { RunCrashed } from '../../../scenarios/io/run-to-end.ts';
-import { STOP_SIGNALS } from '../../../scenarios/io/signals.ts';
 import { CannotWrite } from '../../../scenarios/io/whole-file.ts';
 import { printableLines } from '../../text/display-width.ts';
 import { internalErrorText } from '../../text/internal-error-text.ts';
 import { problemsText } from '../../text/problem-text.ts';
-import { nodeDeps } from '../node-deps.ts';
+import type { CommandLineDeps } from '../deps.ts';
 import { PROGRAM } from '../program.ts';
 import { check } from './check.ts';
 import { runSeededTests } from './seeded-tests.ts';
 
 /** The words are `seeds` for the tests of a build, or else those of one check. */
-export async function serveJar(folder: string, words: readonly string[]): Promise<void> {
-  const deps = nodeDeps(STOP_SIGNALS);
+export async function serveJar(
+  deps: CommandLineDeps,
+  folder: string,
+  words: readonly string[],
+): Promise<void> {
   const signal = deps.interruptSignal();
   // Progress uses this stream too, so none of its lines can get into the middle of a long result.
   const send = (result: object | undefined): void => {
     if (!signal.aborted) deps.stderr.write(`${JSON.stringify(result)}\n`);
   };
-  // The test's JVM holds standard input open for as long as it lives and waits.
-  process.stdin.on('end', () => process.kill(process.pid, 'SIGTERM')).resume();
   try {
     if (words[0] === 'seeds') await runSeededTests(deps, folder, send);
     else send(await check(deps, folder, words));
   } catch (error) {
     send({ outcome: 'refused', headline: reasonFor(error).trim() });
   }
-  process.stdin.destroy();
 }
 
 function reasonFor(error: unknown): string {

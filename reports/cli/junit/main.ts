@@ -2,4 +2,4 @@
 import { loadBundle } from '../start/bundle.ts';
 
 const { checkForJunit } = (await loadBundle()) ?? (await import('../start/entry.ts'));
-await checkForJunit();
+await checkForJunit(import.meta.url);

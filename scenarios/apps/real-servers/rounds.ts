@@ -14,6 +14,7 @@ import { brokenInOrder, suspectsOf } from './suspects.ts';
 import type { TraceSink } from '../../../sim/trace/trace-events.ts';
 import { repeatRound, inNewJvm } from './repeat.ts';
 import { lockstepSettingsOf, type SettingsOfRun } from '../../../sim/plan/real-settings.ts';
+import { unlessStopped } from '../../../sim/jvm/stopping.ts';
 
 /** A run on real servers that has ended, and how it compares with the simulator. */
 export interface Round extends Comparison, Pick<RealServers, 'release' | 'simulatedRelease'> {
@@ -127,7 +128,7 @@ export class Rounds {
       const settings = lockstepSettingsOf(plan).summary;
       const lagMs = plan.real?.lagMs ?? 0;
       const isKept = observed.result.verdict !== 'kept' || comparison.differences.length > 0;
-      const repeatable = isKept ? this.#repeat(observed, number, folder) : undefined;
+      const repeatable = isKept ? unlessStopped(() => this.#repeat(observed, number, folder)) : undefined;
       const round = {
         ...comparison,
         release,

@@ -5,6 +5,7 @@ import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -31,17 +32,34 @@ public final class Hosts {
   /** Without one, each host keeps its first address. */
   public Resolver resolver;
 
-  private final Map<String, Host> byName = new HashMap<>();
-  private final Map<InetAddress, Host> byAddress = new HashMap<>();
+  /** PERF: the processes of a run share the tables, which never change. Their copies would fill the heap. */
+  private static Hosts last;
+  private static String[] lastNames;
+
+  private final Map<String, Host> byName;
+  private final Map<InetAddress, Host> byAddress;
   private final Host own;
   private int numbered;
 
   Hosts(String name, String[] names) {
+    boolean isListed = Arrays.asList(names).contains(name);
+    boolean shares = isListed && Arrays.equals(names, lastNames);
+    byName = shares ? last.byName : new HashMap<>();
+    byAddress = shares ? last.byAddress : new HashMap<>();
+    if (!shares) Vm.outside(() -> {
+      addAll(name, names);
+      return null;
+    });
+    own = byName.get(name);
+    last = this;
+    lastNames = isListed ? names : null;
+  }
+
+  private void addAll(String name, String[] names) {
     List<String> all = new ArrayList<>(List.of(names));
     all.add(name);
     for (String one : all) if (fixedAddressOf(one) instanceof InetAddress fixed) add(one, fixed);
     for (String one : all) if (!byName.containsKey(one)) add(one, nextAddress());
-    own = byName.get(name);
     for (String one : all) byName.putIfAbsent(one.toLowerCase(Locale.ROOT), byName.get(one));
   }
 

@@ -1,0 +1,92 @@
+/**
+ * A command waits for a sealed JVM without its event loop, so it can neither hear a signal nor show progress meanwhile.
+ * Such a command therefore runs in a worker thread, and the main thread does both for it.
+ */
+import { once } from 'node:events';
+import { SHARE_ENV, Worker } from 'node:worker_threads';
+import { STOP_SIGNALS } from '../../../scenarios/io/signals.ts';
+import type { Output } from '../deps.ts';
+import { nodeDeps } from '../node-deps.ts';
+import { showProgress } from '../progress.ts';
+import { Flag, type FromCommand, HEARTBEAT_MS, type ThreadData } from './messages.ts';
+
+/** After an interrupt, Java may work this long for the reports. The rest of five seconds is for cleaning up. */
+const GRACE_MS = 3000;
+
+/** Starts `program` again in a thread, with the same arguments, and returns its exit status. */
+export const runInThread = (program: string): Promise<number> => new MainThread(program).status();
+
+const withoutWrite = ({ isTty, columns }: Output): Omit<Output, 'write'> => ({ isTty, columns });
+
+class MainThread {
+  readonly #deps = nodeDeps();
+  readonly #flags = new Int32Array(new SharedArrayBuffer(Object.keys(Flag).length * Int32Array.BYTES_PER_ELEMENT));
+  readonly #command: Worker;
+  readonly #jvms = new Set<number>();
+  /** It begins anew with each message, so it shows only while the command cannot show its own. */
+  #progress = showProgress(this.#deps);
+  #grace: NodeJS.Timeout | undefined;
+
+  constructor(program: string) {
+    const { stdout, stderr } = this.#deps;
+    const zabsim: ThreadData = { flags: this.#flags, stdout: withoutWrite(stdout), stderr: withoutWrite(stderr) };
+    this.#command = new Worker(new URL(program), { argv: process.argv.slice(2), env: SHARE_ENV, workerData: { zabsim } });
+    this.#command.on('message', (message: FromCommand) => this.#onMessage(message));
+    for (const signal of STOP_SIGNALS) process.on(signal, () => this.#onSignal(signal));
+    // Here this aborts only if standard output fails.
+    this.#deps.interruptSignal().addEventListener('abort', () => this.#interrupt('SIGPIPE'));
+  }
+
+  async status(): Promise<number> {
+    const timer = setInterval(() => {
+      if (this.#jvms.size > 0) this.#progress.update(() => 'waiting for Java  (Ctrl-C: stop and report)');
+    }, HEARTBEAT_MS);
+    try {
+      const [status] = (await once(this.#command, 'exit')) as [number];
+      return status;
+    } finally {
+      clearInterval(timer);
+      clearTimeout(this.#grace);
+      this.#progress.clear();
+    }
+  }
+
+  #onMessage(message: FromCommand): void {
+    this.#progress.clear();
+    this.#progress = showProgress(this.#deps);
+    if (message.kind === 'write') this.#deps[message.stream].write(message.text);
+    if (message.kind === 'jvmEnded') this.#jvms.delete(message.pid);
+    if (message.kind === 'jvmStarted') this.#jvms.add(message.pid);
+    if (Atomics.load(this.#flags, Flag.JVMS_STOPPED) === 1) this.#killJvms();
+  }
+
+  /** Until the command listens, it has nothing to print or to remove, and the signal ends the process at once. */
+  #onSignal(signal: NodeJS.Signals): void {
+    if (Atomics.load(this.#flags, Flag.LISTENS) === 1) this.#interrupt(signal);
+    else process.removeAllListeners(signal).kill(process.pid, signal);
+  }
+
+  #interrupt(signal: NodeJS.Signals): void {
+    this.#command.postMessage(signal);
+    this.#grace ??= setTimeout(() => this.#stopJvms(), GRACE_MS).unref();
+  }
+
+  #stopJvms(): void {
+    Atomics.store(this.#flags, Flag.JVMS_STOPPED, 1);
+    if (this.#jvms.size === 0) return;
+    this.#progress.clear();
+    this.#deps.stderr.write('note: Java was stopped, so the reports lack what it had not finished\n');
+    this.#killJvms();
+  }
+
+  #killJvms(): void {
+    for (const pid of this.#jvms) {
+      try {
+        process.kill(pid, 'SIGKILL');
+      } catch {
+        // The JVM has just ended.
+      }
+    }
+    this.#jvms.clear();
+  }
+}
