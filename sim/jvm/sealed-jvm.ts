@@ -6,6 +6,7 @@ import { jdkProgram } from './find-jdk.ts';
 import { JVM_ENVIRONMENT, JVM_OPTIONS } from './jdk.ts';
 import type { Program } from './prepare.ts';
 import { jvmStopper, throwIfStopped } from './stopping.ts';
+import { removeUnlessStopped } from './remove-folder.ts';
 
 const [ERRORS, TEMPORARY] = ['jvm.log', 'tmp'];
 
@@ -76,7 +77,7 @@ export class SealedJvm {
 
   /** Ends all processes. */
   beginRun(): void {
-    fs.rmSync(join(this.#folder, TEMPORARY), { recursive: true, force: true });
+    removeUnlessStopped(join(this.#folder, TEMPORARY));
     fs.mkdirSync(join(this.#folder, TEMPORARY));
     this.#requests = 'run\n';
   }
@@ -84,7 +85,7 @@ export class SealedJvm {
   /** Removes what processes have written into the working folder, which a later run must not find. */
   removeFiles(): void {
     for (const name of fs.readdirSync(this.#folder))
-      if (![ERRORS, TEMPORARY].includes(name)) fs.rmSync(join(this.#folder, name), { recursive: true });
+      if (![ERRORS, TEMPORARY].includes(name)) removeUnlessStopped(join(this.#folder, name));
   }
 
   /** Replaces the process with this id. The words are `-D` properties, a main class and its arguments. */

@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { ClassOptions } from '../../../sim/plan/java-clients.ts';
@@ -10,6 +10,7 @@ import { ClientHost } from '../../../sim/java-clients/client-host.ts';
 import { explained, RealServersError } from '../../../sim/java-servers/errors.ts';
 import { UsageError } from '../../io/errors.ts';
 import { writing } from '../../io/whole-file.ts';
+import { removeFolder } from '../../../sim/jvm/remove-folder.ts';
 
 /**
  * Opens a JVM with these classes for `work`, and removes its files afterwards. Returns undefined if `signal` aborts the
@@ -48,7 +49,7 @@ export async function withJavaFolder<Result>(
     if (signal.aborted && (error === signal.reason || error instanceof RealServersError)) return undefined;
     throw error instanceof RealServersError ? new UsageError(error.message) : error;
   } finally {
-    rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
+    await removeFolder(folder, signal);
   }
 }
 

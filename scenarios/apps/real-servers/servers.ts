@@ -1,5 +1,5 @@
 /** Finds the real ZooKeeper of a command, and decides which scenarios it can carry out. */
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { defined } from '../../../protocol/assert.ts';
@@ -22,6 +22,7 @@ import { YamlSource } from '../../format/yaml/yaml-source.ts';
 import { checkFit } from './fit.ts';
 import { checkedProperties } from './properties.ts';
 import { isRestart } from '../../../sim/plan/fault-plan.ts';
+import { removeFolder } from '../../../sim/jvm/remove-folder.ts';
 
 export interface ServerOptions {
   /** The numbers or paths of the releases. The first is that of the ensemble. */
@@ -85,7 +86,7 @@ export async function withRealServers<Result>(
     throw error instanceof RealServersError ? new UsageError(error.message) : error;
   } finally {
     await runner?.close();
-    rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
+    await removeFolder(folder, signal);
   }
 }
 

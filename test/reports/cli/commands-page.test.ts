@@ -105,6 +105,7 @@ const pageText = (): string =>
     table(['exit status', 'meaning'], Object.entries(EXIT_STATUS_MEANINGS)),
     '[`zabsim fuzz`](fuzzing.md#exit-status) and [`zabsim hunt`](other-languages.md#exit-status-and-json) say which status applies if there are several results. `zabsim why` ends with 0 if it has explained a failure, and with 1 if the run breaks no promise. `zabsim history ISSUE` ends with 0 if the defect breaks its promise, and nothing is broken without it. `zabsim serve` ends with 0 after an interrupt, and `zabsim worker` after SIGTERM, because that is their normal end.',
     'After Ctrl-C, `SIGTERM` or `SIGHUP`, a command completes its reports; before the first run, and while `logs` reads, it ends at once. A closed pipe (`| head -1`) has the same effect, without a message.',
+    'Java gets three more seconds, and is then stopped, so that the command ends within five. The reports lack what it has not finished, such as a run in a page, or the file of a failure that was not shrunk yet. `fuzz --resume` writes that file. More than 1,000 temporary files are removed in the background.',
     '## Environment variables',
     table(['variable', 'meaning'], ENVIRONMENT),
   ].join('\n\n');

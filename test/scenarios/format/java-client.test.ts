@@ -51,3 +51,10 @@ describe('the settings of a Java client', () => {
     );
   });
 });
+
+it('limits the Java processes of all clients together, and counts no other client', () => {
+  const beside = (other: string) =>
+    problemsOf(`${HEAD}clients: { a: { count: 4000, java: A }, b: ${other} }`);
+  expect(beside('{ count: 1 }')).toEqual([]);
+  expect(JSON.stringify(beside('{ java: B }'))).toContain('there are 4001 Java processes');
+});

@@ -1,0 +1,57 @@
+/** Thousands of processes leave so many files that removing them takes longer than a user should wait after Ctrl-C. */
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import * as fs from 'node:fs';
+import { join } from 'node:path';
+import { throwIfStopped } from './stopping.ts';
+
+/** Even a slow disk removes so many files in about a second. */
+const MOST_AT_ONCE = 1000;
+const OPTIONS = { recursive: true, force: true, maxRetries: 3 };
+
+/** Yields all that is below a path, and then the path. It follows no link. */
+function* bottomUp(path: string): Generator<string> {
+  for (const name of namesIn(path)) yield* bottomUp(join(path, name));
+  yield path;
+}
+
+function namesIn(path: string): readonly string[] {
+  try {
+    return fs.lstatSync(path).isDirectory() ? fs.readdirSync(path) : [];
+  } catch {
+    // The path is gone, or its removal will report the error.
+    return [];
+  }
+}
+
+/** For the files of an earlier run. Throws JvmStopped. */
+export function removeUnlessStopped(path: string): void {
+  for (const entry of bottomUp(path)) {
+    throwIfStopped();
+    fs.rmSync(entry, OPTIONS);
+  }
+}
+
+function isLarge(folder: string): boolean {
+  const entries = bottomUp(folder);
+  for (let count = 0; count <= MOST_AT_ONCE; count++) if (entries.next().done === true) return false;
+  return true;
+}
+
+/** Another process removes a large folder. If `signal` aborts, that process finishes alone. */
+export async function removeFolder(folder: string, signal: AbortSignal): Promise<void> {
+  if (isLarge(folder)) {
+    const script = `require('node:fs').rmSync(process.argv[1], ${JSON.stringify(OPTIONS)})`;
+    const remover = spawn(process.execPath, ['-e', script, '--', folder], {
+      detached: true,
+      stdio: 'ignore',
+      windowsHide: true,
+    });
+    // If that process fails, this one tries again below.
+    remover.on('error', () => undefined);
+    await once(remover, 'exit', { signal }).catch(() => undefined);
+    remover.unref();
+    if (signal.aborted && remover.pid !== undefined) return;
+  }
+  fs.rmSync(folder, OPTIONS);
+}
