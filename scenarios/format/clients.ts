@@ -173,6 +173,7 @@ function readLibrary(written: z.output<typeof library>): LibraryPlan {
 const MOST_CLIENTS = 100_000;
 /** All Java processes of a run share one JVM, with a heap of 2 GB. */
 const MOST_JAVA_PROCESSES = 4000;
+export const JAVA_PROCESSES = 'Java processes for one JVM';
 
 /** Says whether the counts of all clients together are within the limits. */
 export function checkClientCount(written: WrittenClients, location: SourceLocation): boolean {
@@ -183,10 +184,7 @@ export function checkClientCount(written: WrittenClients, location: SourceLocati
   };
   const all = Object.values(written);
   const inJava = all.filter(({ java }) => java !== undefined);
-  return (
-    areWithin(MOST_CLIENTS, 'clients', all) &&
-    areWithin(MOST_JAVA_PROCESSES, 'Java processes for one JVM', inJava)
-  );
+  return areWithin(MOST_CLIENTS, 'clients', all) && areWithin(MOST_JAVA_PROCESSES, JAVA_PROCESSES, inJava);
 }
 
 /** The clients that each name of the file stands for: one, or `count` of them. */

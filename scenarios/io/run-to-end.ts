@@ -104,7 +104,7 @@ export async function runSideBySide(
         if (result !== undefined) results.set(index, { ...result, build: BUILD_ID });
         run.onSlice?.();
       } catch (error) {
-        if (signal.aborted && isCausedByStop(error)) return undefined;
+        if (isAbort(error, signal)) return undefined;
         throw callersErrorIn(error) ?? new RunCrashed(error, run);
       }
     }
@@ -129,10 +129,13 @@ export async function runWhatIf(
     }
     return undefined;
   } catch (error) {
-    if (isCausedByStop(error)) return undefined;
+    if (isAbort(error, signal)) return undefined;
     throw new RunCrashed(error, run);
   }
 }
+
+/** A caller whose signal has not aborted counts on a result, so it gets the error. */
+const isAbort = (error: unknown, signal: AbortSignal): boolean => signal.aborted && isCausedByStop(error);
 
 /** A sink of the caller may throw during the run: a trace file, for example, can be on a full disk. */
 function callersErrorIn(error: unknown): Error | undefined {

@@ -10,8 +10,8 @@ const FILES = {
   'Spin.java': 'public class Spin { public static void main(String[] words) { while (true); } }',
 };
 
-it.each(['check many.yaml', 'run many.yaml --class-path Spin.java', 'fuzz many.yaml --class-path Spin.java'])(
-  '`%s` refuses too many Java processes',
+it.each(['check many.yaml', 'run many.yaml --class-path None.java', 'fuzz many.yaml --class-path None.java'])(
+  '`%s` refuses too many Java processes, before it looks at any class',
   async (words) => {
     const { status, stderr } = await zabsimIn({ folder: newFolder(FILES), javaHome: JAVA_25 }, words);
     expect(stderr).toContain('there are 10000 Java processes');
