@@ -5,6 +5,7 @@
 import type * as Processes from 'node:child_process';
 import type * as Files from 'node:fs';
 import * as threads from 'node:worker_threads';
+import { jvmStopper } from './stopping.ts';
 
 export interface JvmCommand {
   readonly program: string;
@@ -17,7 +18,7 @@ export interface JvmCommand {
 
 interface RelayData {
   readonly command: JvmCommand;
-  /** Each message is a text. An empty one ends the JVM, or says that it has ended. */
+  /** Each message is a text, and the thread's first is the pid. An empty one ends the JVM, or says that it has ended. */
   readonly port: threads.MessagePort;
   /** The thread counts its messages here. */
   readonly sent: Int32Array;
@@ -26,6 +27,7 @@ interface RelayData {
 export class Relay {
   readonly #port: threads.MessagePort;
   readonly #sent = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
+  readonly #pid: number;
   #received = 0;
   #hasEnded = false;
 
@@ -36,6 +38,8 @@ export class Relay {
     const options = { eval: true, workerData, transferList: [port2], execArgv: [], env: {} };
     new threads.Worker(`(${relayThread.toString()})(require)`, options).unref();
     this.#port = port1;
+    this.#pid = Number(this.#read());
+    if (!this.#hasEnded) jvmStopper?.onStarted(this.#pid);
   }
 
   /** Returns the answer without its last line break, or a part of it if the JVM has ended. */
@@ -63,6 +67,7 @@ export class Relay {
   close(): void {
     this.#port.postMessage('');
     while (!this.#hasEnded) this.#read();
+    jvmStopper?.onEnded(this.#pid);
     this.#port.close();
   }
 }
@@ -82,6 +87,7 @@ function relayThread(load: (name: string) => unknown): void {
   const errors = fs.openSync(command.errors, 'w');
   const child = spawn(program, words, { cwd, env, stdio: ['pipe', 'pipe', errors], detached: true });
   fs.closeSync(errors);
+  send(String(child.pid ?? ''));
   child.on('error', () => send('')).on('close', () => send(''));
   child.stdout?.setEncoding('latin1').on('data', send);
   child.stdin?.on('error', () => child.kill('SIGKILL'));

@@ -3,9 +3,12 @@ import * as fs from 'node:fs';
 import { join } from 'node:path';
 import { REWRITTEN } from './cache.ts';
 import { jdkProgram } from './find-jdk.ts';
-import { Relay } from './relay.ts';
+import { IS_WINDOWS } from './environment.ts';
+import { type JvmCommand, Relay } from './relay.ts';
 import { JVM_ENVIRONMENT, JVM_OPTIONS } from './jdk.ts';
 import type { Program } from './prepare.ts';
+import { jvmStopper, throwIfStopped } from './stopping.ts';
+import { removeUnlessStopped } from './remove-folder.ts';
 
 const [ERRORS, TEMPORARY] = ['jvm.log', 'tmp'];
 
@@ -80,7 +83,7 @@ export class SealedJvm {
   /** Ends all processes. */
   beginRun(): void {
     this.#closeFiles();
-    fs.rmSync(join(this.#folder, TEMPORARY), { recursive: true, force: true });
+    removeUnlessStopped(join(this.#folder, TEMPORARY));
     fs.mkdirSync(join(this.#folder, TEMPORARY));
     this.#requests = 'run\n';
   }
@@ -89,12 +92,12 @@ export class SealedJvm {
   removeFiles(): void {
     this.#closeFiles();
     for (const name of fs.readdirSync(this.#folder))
-      if (![ERRORS, TEMPORARY].includes(name)) fs.rmSync(join(this.#folder, name), { recursive: true });
+      if (![ERRORS, TEMPORARY].includes(name)) removeUnlessStopped(join(this.#folder, name));
   }
 
   /** Windows cannot remove a file that a process of the last run still has open. */
   #closeFiles(): void {
-    if (process.platform === 'win32') this.#pipes?.exchange('release\n');
+    if (IS_WINDOWS) this.#pipes?.exchange('release\n');
   }
 
   /** Replaces the process with this id. The words are `-D` properties, a main class and its arguments. */
@@ -147,22 +150,27 @@ export class SealedJvm {
     });
   }
 
+  #startJvm(): Pipes | Relay {
+    this.#requests = this.#programs + this.#requests;
+    const command: JvmCommand = {
+      program: jdkProgram('java') ?? 'java',
+      words: [...JVM_OPTIONS, `-Dzabsim.owner=${process.pid}`, ...this.#words],
+      // Folder.java has to recognize this folder in a canonical path, so it must have no short name of Windows.
+      cwd: fs.realpathSync.native(this.#folder),
+      env: JVM_ENVIRONMENT,
+      errors: join(this.#folder, ERRORS),
+    };
+    return IS_WINDOWS ? new Relay(command) : new Pipes(command);
+  }
+
   #ask(request: string): string {
-    if (this.#pipes === undefined) this.#requests = this.#programs + this.#requests;
-    this.#pipes ??=
-      process.platform === 'win32'
-        ? new Relay({
-            program: jdkProgram('java') ?? 'java',
-            words: [...JVM_OPTIONS, ...this.#words],
-            cwd: fs.realpathSync.native(this.#folder),
-            env: JVM_ENVIRONMENT,
-            errors: join(this.#folder, ERRORS),
-          })
-        : new Pipes(this.#folder, this.#words);
+    throwIfStopped();
+    this.#pipes ??= this.#startJvm();
     const answer = this.#pipes.exchange(`${this.#requests}${request}\n`);
     this.#requests = '';
     if (answer.endsWith(';') && !answer.startsWith('!')) return answer;
     this.close();
+    throwIfStopped();
     const [, id, kind, message = ''] = /^!(\S+) (\w+) (.*)/.exec(answer) ?? [];
     if (kind === 'stuck' || kind === 'refused')
       throw new JvmFailure(kind, message, answer.split('\n').slice(1, -1), Number(id));
@@ -188,18 +196,18 @@ class Pipes {
   readonly #answers: number;
   readonly #buffer = Buffer.allocUnsafe(2 ** 16);
 
-  constructor(folder: string, words: readonly string[]) {
-    const [requests, answers] = [namedPipe(folder), namedPipe(folder)];
-    const errors = fs.openSync(join(folder, ERRORS), 'w');
+  constructor({ program, words, cwd, env, errors: log }: JvmCommand) {
+    const [requests, answers] = [namedPipe(cwd), namedPipe(cwd)];
+    const errors = fs.openSync(log, 'w');
     // A process group of its own keeps Ctrl-C from the JVM, so that Zabsim decides how the run ends.
-    this.#child = spawn(jdkProgram('java') ?? 'java', [...JVM_OPTIONS, ...words], {
-      cwd: folder,
-      env: JVM_ENVIRONMENT,
-      stdio: [requests.reader, answers.writer, errors],
-      detached: true,
-    });
+    this.#child = spawn(program, words, { cwd, env, stdio: [requests.reader, answers.writer, errors], detached: true });
     // A JVM that could not be started gives no answer.
     this.#child.on('error', () => undefined).unref();
+    const { pid } = this.#child;
+    if (pid !== undefined) {
+      jvmStopper?.onStarted(pid);
+      this.#child.on('exit', () => jvmStopper?.onEnded(pid));
+    }
     for (const ofChild of [requests.reader, answers.writer, errors]) fs.closeSync(ofChild);
     this.#requests = requests.writer;
     this.#answers = answers.reader;
