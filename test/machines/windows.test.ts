@@ -1,6 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { EXAMPLE_LOGS, exampleFiles } from '../support/manual/examples.ts';
+import { foreignRuntime, withCompiler } from './foreign-jdks.ts';
+import { addJavaProject } from './java-project.ts';
 import { PROGRAMS } from './programs.ts';
 import { windowsPath, WineProject } from './wine.ts';
 
@@ -61,5 +63,46 @@ describe('the package under Wine, in a folder with spaces and parentheses,', () 
     const place = /my app \(copy\)\/lib\/property\.mjs:6:3/;
     for (const pattern of [FINGERPRINT, place, /saved .*/, / {4}ZABSIM_REPEAT=.*/])
       expect(found(pattern, windows)).toBe(found(pattern, linux));
+  });
+
+  describe('with a JDK for Windows,', () => {
+    const observe = `${ZABSIM} run observer.yaml --class-path Observer.java`;
+    let jdk: string;
+    const cmd = (line: string) => project.cmd(line, { JAVA_25_HOME: jdk });
+    beforeAll(async () => {
+      jdk = windowsPath(withCompiler(foreignRuntime('win_amd64')));
+      await addJavaProject(project.folder);
+    });
+
+    it('shows a program the machine that Linux shows it, also in a second run', () => {
+      const runs = [project.sh(`${observe} --seeds 1..2 --json`), cmd(`${observe} --seeds 1..2 --json`)];
+      const [linux, windows] = runs.map(({ output }) => output.match(/"fingerprint":"\w+"/g) ?? output);
+      expect(linux).toHaveLength(2);
+      expect(windows).toEqual(linux);
+    });
+
+    it('repeats the failure of the Java guide from Linux through the jar, and replays its file', () => {
+      const linux = project.sh('java -Dzabsim.seed=1 -cp "classes:jars/*" example.Main', {
+        LC_ALL: 'C.UTF-8',
+      });
+      const repeat = found(/-Dzabsim\.repeat=\S+/, linux);
+      const windows = cmd(`"${jdk}\\bin\\java" ${repeat} -cp "classes;jars/*" example.Main`);
+      for (const pattern of [/invoice \S+ was sent twice/, /Added faults: .*/, /-Dzabsim\.repeat=\S+/])
+        expect(found(pattern, windows)).toBe(found(pattern, linux));
+      const folder = found(/build\/zabsim\/[^/]+/, linux);
+      const replayed = cmd(
+        `${ZABSIM} replay ${folder}/failures/*/*-code-survives.yaml --class-path "classes:jars/*:${folder}/classes"`,
+      );
+      expect(replayed.output).toContain('reproduced bit for bit');
+    });
+
+    it('refuses a private folder in one sentence that names WSL', () => {
+      expect(cmd(observe.replace('observer.yaml', 'private.yaml'))).toEqual({
+        status: 2,
+        output: expect.stringMatching(
+          /^error: the client app .* private folder; on Windows, run it in WSL\n/,
+        ) as string,
+      });
+    });
   });
 });

@@ -30,7 +30,8 @@ export const OTHER_PROJECTS = [
   },
   {
     name: 'machines',
-    needs: "npm's registry, Wine, Node for Windows and the newest Node",
+    needs:
+      "npm's registry, Wine, Node for Windows, the newest Node, Java 25 and its runtimes for other systems",
     files: ['test/machines/*.test.ts'],
   },
   { name: 'queue', needs: 'Redis and PostgreSQL', files: ['test/scenarios/fuzz/queue/servers.test.ts'] },
