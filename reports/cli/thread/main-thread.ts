@@ -20,7 +20,9 @@ const withoutWrite = ({ isTty, columns }: Output): Omit<Output, 'write'> => ({ i
 
 class MainThread {
   readonly #deps = nodeDeps();
-  readonly #flags = new Int32Array(new SharedArrayBuffer(Object.keys(Flag).length * Int32Array.BYTES_PER_ELEMENT));
+  readonly #flags = new Int32Array(
+    new SharedArrayBuffer(Object.keys(Flag).length * Int32Array.BYTES_PER_ELEMENT),
+  );
   readonly #command: Worker;
   readonly #jvms = new Set<number>();
   /** It begins anew with each message, so it shows only while the command cannot show its own. */
@@ -29,8 +31,16 @@ class MainThread {
 
   constructor(program: string) {
     const { stdout, stderr } = this.#deps;
-    const zabsim: ThreadData = { flags: this.#flags, stdout: withoutWrite(stdout), stderr: withoutWrite(stderr) };
-    this.#command = new Worker(new URL(program), { argv: process.argv.slice(2), env: SHARE_ENV, workerData: { zabsim } });
+    const zabsim: ThreadData = {
+      flags: this.#flags,
+      stdout: withoutWrite(stdout),
+      stderr: withoutWrite(stderr),
+    };
+    this.#command = new Worker(new URL(program), {
+      argv: process.argv.slice(2),
+      env: SHARE_ENV,
+      workerData: { zabsim },
+    });
     this.#command.on('message', (message: FromCommand) => this.#onMessage(message));
     for (const signal of STOP_SIGNALS) process.on(signal, () => this.#onSignal(signal));
     // Here this aborts only if standard output fails.
