@@ -1,5 +1,4 @@
 import type { SealedJvm } from '../jvm/sealed-jvm.ts';
-import type { Scheduled } from '../kernel/event-queue.ts';
 import type { RandomStream } from '../kernel/random.ts';
 import type { Micros } from '../kernel/time.ts';
 import type { ClockReading, ProcessClock } from '../plan/client-code.ts';
@@ -50,10 +49,10 @@ export class Turns {
   onAlarm(now: ClockReading): readonly string[] {
     // This timer has already run, together with that of another process.
     if (this.alarm === NO_ALARM || now.elapsed < this.alarm) return [];
-    const { jvm, quietTime } = this.#init;
-    const others = this.#othersByAlarm();
-    const quiet = now.isSteady ? quietTime(others) : 0;
-    const ringing = [this, ...[...others.values()].filter((other) => other.#isDueWithin(quiet))];
+    const { jvm, allTurns, quietTime } = this.#init;
+    const others = [...allTurns.values()].filter((other) => other !== this && other.clock.steadyAlarm());
+    const quiet = now.isSteady ? quietTime(others.map(({ clock }) => clock.steadyAlarm())) : 0;
+    const ringing = [this, ...others.filter((other) => other.#isDueWithin(quiet))];
     return reportsIn(
       jvm().ring(
         quiet,
@@ -61,15 +60,6 @@ export class Turns {
       ),
       ringing,
     );
-  }
-
-  #othersByAlarm(): ReadonlyMap<Scheduled, Turns> {
-    const others = new Map<Scheduled, Turns>();
-    for (const other of this.#init.allTurns.values()) {
-      const alarm = other.clock.steadyAlarm();
-      if (other !== this && alarm !== undefined) others.set(alarm, other);
-    }
-    return others;
   }
 
   #isDueWithin(time: Micros): boolean {

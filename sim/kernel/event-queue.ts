@@ -53,11 +53,11 @@ export class EventQueue {
   }
 
   /** How long it is until an entry runs that is none of these. */
-  quietTime(besides: Pick<ReadonlySet<Scheduled>, 'has'>): Micros {
+  quietTime(besides: readonly (Scheduled | undefined)[]): Micros {
     const earliestFrom = (index: number): Micros => {
       const entry = index < this.#heap.length ? this.#heap[index] : undefined;
       if (entry === undefined) return Infinity;
-      if (entry.run !== undefined && !besides.has(entry)) return entry.at;
+      if (entry.run !== undefined && !besides.includes(entry)) return entry.at;
       let earliest = Infinity;
       for (let child = 1; child <= 4; child++) earliest = Math.min(earliest, earliestFrom(4 * index + child));
       return earliest;

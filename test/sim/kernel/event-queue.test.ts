@@ -26,9 +26,7 @@ describe('the event queue', () => {
         const all = planned.map(([at]) => queue.schedule(at, () => undefined));
         const those = (kind: string): Scheduled[] => all.filter((_, index) => planned[index]?.[1] === kind);
         for (const entry of those('cancelled')) queue.cancel(entry);
-        expect(queue.quietTime(new Set(those('aside')))).toBe(
-          Math.min(...those('counts').map(({ at }) => at)),
-        );
+        expect(queue.quietTime(those('aside'))).toBe(Math.min(...those('counts').map(({ at }) => at)));
       }),
       { seed: 1 },
     );
