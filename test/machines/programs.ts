@@ -3,6 +3,7 @@ export const PROGRAMS = {
   'one.yaml': 'ensemble: { servers: 1 }\nclients: { alice: { session: 4s } }\nduration: 10s\n',
   'lib/node_modules/tiny-port/index.js':
     "module.exports = (n) => require('node:assert').ok(n > 0, 'bad port');",
+  'lib/both.mjs': "await import('./caught.mjs');\nawait import('./property.mjs');",
   // A library may check its arguments with node:assert, and its caller may catch that.
   'lib/caught.mjs': `import checkPort from 'tiny-port';
 import { simulate } from 'zabsim';
@@ -14,7 +15,7 @@ const { verdict, fingerprint } = await simulate('one.yaml', { seed: 1, clients: 
 console.log(verdict, fingerprint);`,
   // The client fails in line 6, with an error that names a file.
   'lib/property.mjs': `import { readFileSync } from 'node:fs';
-import { assertKept, simulate } from 'zabsim';
+import { explain, simulate } from 'zabsim';
 import { faultsAround, fc } from 'zabsim/fast-check';
 const alice = async (zk) => {
   await zk.create('/a', String(Math.random()), 0);
@@ -22,6 +23,6 @@ const alice = async (zk) => {
 };
 const clients = { alice };
 await fc.assert(fc.asyncProperty(faultsAround('one.yaml', clients), async ({ plan, seed }) => {
-  assertKept(await simulate(plan, { seed, clients }));
+  throw new Error(explain(await simulate(plan, { seed, clients })));
 }), { endOnFailure: true });`,
 };

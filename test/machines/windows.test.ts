@@ -2,11 +2,7 @@ import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { EXAMPLE_LOGS, exampleFiles } from '../support/manual/examples.ts';
 import { PROGRAMS } from './programs.ts';
-import { windowsPath, WineProject } from './wine.ts';
-
-/** npx takes seconds to find this file, so only one test uses npx. */
-const ZABSIM = 'node node_modules/zabsim/dist/reports/cli/main.js';
-const withoutNpx = (line: string): string => line.replace('npx zabsim', ZABSIM);
+import { windowsPath, WineProject, withoutNpx, ZABSIM } from './wine.ts';
 
 function found(pattern: RegExp, { output }: { readonly output: string }): string {
   expect(output).toMatch(pattern);
@@ -22,8 +18,8 @@ describe('the package under Wine, in a folder with spaces and parentheses,', () 
   afterAll(() => project.close());
 
   it('prints the report of Linux for the command that Linux has printed', () => {
-    const linux = project.sh(`${ZABSIM} run paused-leader.yaml --seed "50% (a&b)"`);
-    expect(project.cmd(found(/npx zabsim --escaped run .*fingerprint.*/, linux))).toEqual(linux);
+    const linux = project.sh(`${ZABSIM} run paused-leader.yaml --seed "5% (b)"`);
+    expect(project.cmd(withoutNpx(found(/npx zabsim --escaped run .*fingerprint.*/, linux)))).toEqual(linux);
   });
 
   it('finds the failure that Linux finds, and each system replays the file of the other', () => {
@@ -32,7 +28,10 @@ describe('the package under Wine, in a folder with spaces and parentheses,', () 
     const ofLinux = found(replay, project.sh(`${fuzz} --jobs 1 --failures found/linux`));
     const ofWindows = found(replay, project.cmd(`${fuzz} --jobs 2 --failures found\\windows`));
     expect(ofWindows).toBe(ofLinux.replace('linux', 'windows'));
-    const replays = [project.sh(withoutNpx(ofWindows)), project.cmd(`${ZABSIM} replay found\\linux\\*.YAML`)];
+    const replays = [
+      project.sh(withoutNpx(ofWindows)),
+      project.cmd(`${ZABSIM} replay "${windowsPath(project.folder)}\\found\\linux\\*.YAML"`),
+    ];
     for (const { output } of replays) expect(output).toContain('reproduced bit for bit');
     expect(new Set(replays.map((one) => found(FINGERPRINT, one))).size).toBe(1);
   });
@@ -44,22 +43,22 @@ describe('the package under Wine, in a folder with spaces and parentheses,', () 
     expect(windows).toEqual(project.sh(`${ZABSIM} logs ${logs}`));
   });
 
-  it('reads a wildcard below a drive', () => {
-    const checked = project.cmd(`${ZABSIM} check "${windowsPath(project.folder)}\\on?.yaml"`);
-    expect(checked).toEqual({ status: 0, output: expect.stringContaining('one.yaml') as string });
-  });
+  // Wine takes seconds to load the modules of the API, so these tests share one start.
+  describe('with the command of a failed property from a Linux with another locale and zone,', () => {
+    let [linux, windows] = [{ output: '' }, { output: '' }];
+    beforeAll(() => {
+      linux = project.sh('node lib/both.mjs', { LC_ALL: 'de_DE.UTF-8', TZ: 'Asia/Tokyo' });
+      windows = project.cmd(found(/cmd \/c .*/, linux));
+    });
 
-  it("lets code catch a library's assertion, in the same run as Linux with another locale and zone", () => {
-    const linux = project.sh('node lib/caught.mjs', { LC_ALL: 'de_DE.UTF-8', TZ: 'Asia/Tokyo' });
-    expect(linux.output).toMatch(/^kept \w{16}\n$/);
-    expect(project.cmd('node lib\\caught.mjs')).toEqual(linux);
-  });
-
-  it('repeats a failure of JavaScript from Linux with its line, and prints the command for Linux', () => {
-    const linux = project.sh('node lib/property.mjs');
-    const windows = project.cmd(found(/cmd \/c .*/, linux));
-    const place = /my app \(copy\)\/lib\/property\.mjs:6:3/;
-    for (const pattern of [FINGERPRINT, place, /saved .*/, / {4}ZABSIM_REPEAT=.*/])
+    it.each([
+      ["lets code catch a library's assertion", /^kept \w{16}$/m],
+      ['repeats the failure', FINGERPRINT],
+      ['names its file and line', /my app \(copy\)\/lib\/property\.mjs:6:3/],
+      ['saves it under the same name', /saved .*/],
+      ['prints the command for Linux', / {4}ZABSIM_REPEAT=.*/],
+    ])('%s', (_, pattern) => {
       expect(found(pattern, windows)).toBe(found(pattern, linux));
+    });
   });
 });

@@ -20,6 +20,10 @@ const HANGS_MS = 10 * 60_000;
 /** Wine shows the root of Linux as the drive Z. */
 export const windowsPath = (path: string): string => `Z:${path.replaceAll('/', '\\')}`;
 
+/** Wine 8's cmd.exe ends without a word in the batch files that npm writes for commands, so npx starts nothing. */
+export const ZABSIM = 'node node_modules/zabsim/dist/reports/cli/main.js';
+export const withoutNpx = (line: string): string => line.replace('npx zabsim', ZABSIM);
+
 const withoutTestRunner = (): Variables => ({
   ...Object.fromEntries(
     Object.entries(process.env).filter(
@@ -39,16 +43,15 @@ export class WineProject {
   /** Creates a Windows of its own, and a project with the package and these files. */
   install(files: Readonly<Record<string, string>>): void {
     if (!existsSync(join(this.#node, 'node.exe')))
-      throw new Error('Set WINDOWS_NODE_HOME to a folder with node.exe and npm, as .ci/run does.');
+      throw new Error('Set WINDOWS_NODE_HOME to a folder with node.exe, as .ci/run does.');
     renameSync(newFolder({ 'package.json': '{}', ...files }), this.folder);
     mkdirSync(join(this.#parent, 'wine'));
     // Node refuses Windows 7, which Wine 8 imitates by default.
     this.#wine(['wine', 'winecfg', '-v', 'win10']);
-    // npm cannot download under Wine 8, which lacks an option of TCP keep-alive. So it only writes zabsim.cmd there.
-    const install = `npm install --prefer-offline --no-audit --no-bin-links ./zabsim-${VERSION}.tgz`;
+    // npm cannot download under Wine 8, which lacks an option of TCP keep-alive.
+    const install = `npm install --prefer-offline --no-audit ./zabsim-${VERSION}.tgz`;
     const variables = { ...registryVariables(), CLONE: process.cwd() };
     succeed(this.sh(`npm pack --silent --ignore-scripts "$CLONE" && ${install}`, variables));
-    succeed(this.cmd('npm rebuild zabsim'));
   }
 
   /** Runs a line in cmd.exe, in the project. The line is in a batch file, so a literal `%` must be doubled. */

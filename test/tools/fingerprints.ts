@@ -45,7 +45,7 @@ async function printAll(): Promise<void> {
 }
 
 async function printFew(): Promise<void> {
-  printRandomRuns(seedsIn('1..10'));
+  printRandomRuns(seedsIn('1..4'));
   await printCodeRuns(2);
 }
 

@@ -24,7 +24,10 @@ await simulate('test/reports/api/recipes/ensemble.yaml', { seed: 1, clients: { a
 print();`;
 
 const linesOf = (code: string, env: Readonly<Record<string, string>>): readonly string[] =>
-  execFileSync(process.execPath, ['--input-type=module', '-e', code], { env, encoding: 'utf8' }).split('\n');
+  execFileSync(process.execPath, ['--no-warnings', '--input-type=module', '-e', code], {
+    env,
+    encoding: 'utf8',
+  }).split('\n');
 
 it('code sees a machine with en-US and UTC while a run lasts, and its own machine afterwards', () => {
   const [expected] = linesOf(`console.log((${PROBE})())`, { LC_ALL: 'en_US.UTF-8', TZ: 'UTC' });
