@@ -26,7 +26,7 @@ describe('the package under Wine, in a folder with spaces and parentheses,', () 
     const fuzz = `${ZABSIM} ${found(/fuzz --runs 4 --seed \d+ --release \S+/, { output: README })}`;
     const replay = /npx zabsim replay found\/\S+/;
     const ofLinux = found(replay, project.sh(`${fuzz} --jobs 1 --failures found/linux`));
-    const ofWindows = found(replay, project.cmd(`${fuzz} --jobs 2 --failures found\\windows`));
+    const ofWindows = found(replay, project.cmd(`${fuzz} --jobs 1 --failures found\\windows`));
     expect(ofWindows).toBe(ofLinux.replace('linux', 'windows'));
     const replays = [
       project.sh(withoutNpx(ofWindows)),

@@ -118,7 +118,9 @@ describe('a plan that does not come from a file', () => {
   it('is saved when it fails, and the printed command runs its test, which needs no file', () => {
     const message = failIn('stays whole', 5);
     const path = /saved {2}(\S+)$/m.exec(message)?.[1] ?? '';
-    expect(message).toMatch(/\n {4}npx vitest run \S+a.test.ts -t '\^stays whole\$'$/);
+    expect(message).toMatch(
+      /\n {4}npx vitest run \S+a.test.ts -t '\^stays whole\$'\n.*Windows:\n.* -t stays\.whole$/,
+    );
     const { recorded } = planAt(path);
     expect(recorded).toMatchObject({ seed: '5', promise: 'legal-packets' });
     expect(simulate(path)).toMatchObject({
