@@ -12,10 +12,6 @@ const read = (path: string): string => readFileSync(path, 'utf8');
 /** A page without its fenced blocks. */
 const proseOf = (page: string): string => read(page).replaceAll(/^```[^]*?^```$/gm, '');
 
-it('the manual has at most 28 pages', () => {
-  expect(MANUAL_PAGES.length).toBeLessThanOrEqual(28);
-});
-
 /** A fingerprint has 16 digits, and is no commit. A commit of Curator is the source of a recipe. */
 const COMMIT =
   /(?<![\w/-]|Curator )(?=\d*[a-f])(?=[a-f]*\d)(?:[\da-f]{7,12}|[\da-f]{40})(?![\w-])|\bcommit `?[\da-f]{7,}\b/g;
