@@ -1,9 +1,10 @@
 /** Runs the programs of the JDK. */
-import { execFile } from 'node:child_process';
+import { type ChildProcess, execFile } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
+import { IS_WINDOWS } from './environment.ts';
 import { type JdkKind, jdkProgram } from './find-jdk.ts';
 
 /** These variables could give a JVM agents or open ports that belong to the user's own programs. */
@@ -50,6 +51,15 @@ export const compile = (words: readonly string[], signal?: AbortSignal, jdk?: Jd
 /** A program of the JDK has failed. The message has the first lines of its own. */
 export class JavaFailed extends Error {}
 
+/** All output of a program is in its pipes when it exits. This is ample time to read it. */
+const DRAIN_MS = 2000;
+
+/** The first JVM under Wine starts Wine's desktop, which inherits the pipes and would keep them open for ever. */
+function closePipesAfterExit(child: ChildProcess): void {
+  const close = (): void => [child.stdout, child.stderr].forEach((pipe) => pipe?.destroy());
+  child.on('exit', () => setTimeout(close, DRAIN_MS).unref());
+}
+
 export async function runJava(
   words: readonly string[],
   signal?: AbortSignal,
@@ -57,8 +67,9 @@ export async function runJava(
 ): Promise<string> {
   try {
     const java = jdkProgram('java', jdk) ?? 'java';
-    return (await promisify(execFile)(java, [...JVM_OPTIONS, ...words], { env: JVM_ENVIRONMENT, signal }))
-      .stdout;
+    const running = promisify(execFile)(java, [...JVM_OPTIONS, ...words], { env: JVM_ENVIRONMENT, signal });
+    if (IS_WINDOWS) closePipesAfterExit(running.child);
+    return (await running).stdout;
   } catch (error) {
     signal?.throwIfAborted();
     const { stderr = '', message } = error as Error & { readonly stderr?: string };

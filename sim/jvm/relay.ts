@@ -18,7 +18,7 @@ export interface JvmCommand {
 
 interface RelayData {
   readonly command: JvmCommand;
-  /** Each message is a text, and the thread's first is the pid. An empty one ends the JVM, or says that it has ended. */
+  /** The thread first sends the pid. An empty message ends the JVM, or says that it has ended. */
   readonly port: threads.MessagePort;
   /** The thread counts its messages here. */
   readonly sent: Int32Array;

@@ -35,7 +35,7 @@ export function withCompiler(runtime: string): string {
   return jdk;
 }
 
-/** These attributes tie a module to its build and its system. A JVM ignores an attribute whose name it does not know. */
+/** These attributes tie a module to its build and its system. A JVM ignores one with an unknown name. */
 function hideAttribute(file: string, name: string): void {
   fs.writeFileSync(file, fs.readFileSync(file, 'latin1').replace(name, name.toUpperCase()), 'latin1');
 }

@@ -92,11 +92,11 @@ describe('the package under Wine, in a folder with spaces and parentheses,', () 
       const replayed = cmd(
         `${ZABSIM} replay ${folder}/failures/*/*-code-survives.yaml --class-path "classes:jars/*:${folder}/classes"`,
       );
-      expect(replayed.output).toContain('reproduced bit for bit');
+      expect(replayed.output).toContain('the same run as recorded');
     });
 
     it('refuses a private folder in one sentence that names WSL', () => {
-      expect(cmd(observe.replace('observer.yaml', 'private.yaml'))).toEqual({
+      expect(cmd(observe.replace('observer.yaml', 'private.yaml --seed 1'))).toEqual({
         status: 2,
         output: expect.stringMatching(
           /^error: the client app .* private folder; on Windows, run it in WSL\n/,
