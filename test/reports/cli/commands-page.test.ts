@@ -81,7 +81,10 @@ const ENVIRONMENT = [
   ['`ZABSIM_CONNECT`', 'the connect string, which `zabsim hunt` sets for its program'],
   ['`NO_COLOR`, `FORCE_COLOR`', 'switch colours off or on; by default only a terminal gets them'],
   ['`ZABSIM_PROGRESS`', '`0` switches off the progress that long work shows on standard error'],
-  ['`CI`', 'if it is not empty, no line of progress is rewritten in place'],
+  [
+    '`CI`',
+    'if this variable is not empty, Zabsim prints progress as new lines, instead of updating one line',
+  ],
   ['`GITHUB_ACTIONS`, `GITHUB_STEP_SUMMARY`', 'failures also become annotations, and the job gets a summary'],
 ];
 
@@ -103,9 +106,15 @@ const pageText = (): string =>
     ...COMMAND_GROUPS.flatMap(({ job, commands }) => [`## ${job}`, ...commands.flatMap(commandSection)]),
     '## Exit status',
     table(['exit status', 'meaning'], Object.entries(EXIT_STATUS_MEANINGS)),
-    '[`zabsim fuzz`](fuzzing.md#exit-status) and [`zabsim hunt`](other-languages.md#exit-status-and-json) say which status applies if there are several results. `zabsim why` ends with 0 if it has explained a failure, and with 1 if the run breaks no promise. `zabsim history ISSUE` ends with 0 if the defect breaks its promise, and nothing is broken without it. `zabsim serve` ends with 0 after an interrupt, and `zabsim worker` after SIGTERM, because that is their normal end.',
-    'After Ctrl-C, `SIGTERM` or `SIGHUP`, a command completes its reports; before the first run, and while `logs` reads, it ends at once. A closed pipe (`| head -1`) has the same effect, without a message.',
-    'Java gets three more seconds, and is then stopped, so that the command ends within five. The reports lack what it has not finished, such as a run in a page, or the file of a failure that was not shrunk yet. `fuzz --resume` writes that file. More than 1,000 temporary files are removed in the background.',
+    'Status 1 covers every negative answer. Beside a broken promise or a missed expectation, that is a run that was [not judged](output-formats.md#results), a change that `downtime --to` finds unsafe, or a statement that `notes` could not show. With `--strict`, it is also something that was not tested. Some commands have rules of their own:',
+    [
+      '- [`zabsim fuzz`](fuzzing.md#exit-status) and [`zabsim hunt`](other-languages.md#exit-status-and-json) make many runs. Their pages say which status applies if the runs have different results.',
+      '- `zabsim why` exits with 0 if it has explained a failure, and with 1 if the run breaks no promise.',
+      '- `zabsim history ISSUE` exits with 0 if the run with the defect breaks the expected promise, and the run without the defect breaks none.',
+      '- `zabsim serve` exits with 0 after an interrupt, and `zabsim worker` after SIGTERM, because that is the normal way to stop them.',
+    ].join('\n'),
+    'After Ctrl-C, `SIGTERM` or `SIGHUP`, a command writes its reports for the runs that have finished, and then exits. It exits at once if no run has begun, or if `zabsim logs` is still reading its files. A closed pipe, as in `zabsim run first | head -1`, stops a command in the same way, but without a message.',
+    'If a JVM is running when you interrupt a command, Zabsim gives the JVM three seconds and then stops it, so that the command exits within five seconds. Unfinished work is missing from the reports. For example, a failure that was still being shrunk has no failure file yet; `fuzz --resume` writes that file. If there are more than 1,000 temporary files, Zabsim deletes them in the background.',
     '## Environment variables',
     table(['variable', 'meaning'], ENVIRONMENT),
   ].join('\n\n');
