@@ -12,7 +12,7 @@ export type ExitStatus = (typeof ExitStatus)[keyof typeof ExitStatus];
 
 export const EXIT_STATUS_MEANINGS: Readonly<Record<ExitStatus, string>> = {
   0: 'no promise was broken, and no expectation was missed',
-  1: 'a promise was broken, an expectation was missed, or --strict has found something not tested',
+  1: 'a broken promise, a missed expectation, or another negative answer, such as an unsafe change',
   2: 'wrong usage, or input or output that cannot be read or written',
   3: 'a replay did not reproduce what was recorded',
   70: 'a defect of Zabsim itself, such as a failed assertion; please report it',
