@@ -63,7 +63,7 @@ export const CLIENT_FAULTS = {
     harm: 'none',
     stopsServers: false,
     parameters: {
-      servers: required('members', 'The servers that it knows from now on, also after a restart.'),
+      servers: required('members', 'The new connect string, which the client keeps after a restart.'),
     },
     weight: 1,
     draw: ({ client, connectString }) => ({ target: client(), servers: connectString() }),

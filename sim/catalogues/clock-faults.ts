@@ -4,7 +4,7 @@ import { change, optional } from './parameters.ts';
 
 export const CLOCK_FAULTS = {
   clock: defineFault({
-    description: 'The clocks of the targets are wrong. Of clients, only Java programs notice that.',
+    description: 'The clocks of the targets are wrong. A client is affected only if it is a Java program.',
     real: 'The same as to simulated servers, but only in lockstep.',
     cause: 'wrongClock',
     targetKind: 'runningProcesses',
@@ -17,7 +17,7 @@ export const CLOCK_FAULTS = {
       stepMs: change('signedTime', 'The wall clock jumps.'),
       atEnd: optional(
         ['stepBack'],
-        'The step ends with the fault. A lone `step` with an ending implies this.',
+        'Undoes the `step` when the fault ends. This is the default without `drift` and `freeze`.',
       ),
       driftPpm: change('drift', 'How much too fast both clocks run.'),
       freeze: change(['wall', 'both'], 'The wall clock is frozen, or both clocks are.'),

@@ -46,7 +46,7 @@ export const NETWORK_FAULTS = {
     example: { fault: 'zk1' },
   }),
   ring: defineFault({
-    description: 'In the order of their numbers, each target hears only the one before and the one after it.',
+    description: 'The targets form a ring in the order of their ids. Each reaches only its two neighbours.',
     real: AS_SIMULATED,
     cause: 'partition',
     clause: (who) => `the network of ${who} became a ring`,
@@ -125,7 +125,7 @@ export const NETWORK_FAULTS = {
     example: { fault: '[zk1, zk4]', with: ['at: 2900ms, hold: [zk1, zk4]'] },
   }),
   clog: defineFault({
-    description: 'Holds every link from and to each target.',
+    description: 'Holds back all packets from and to each target, as `hold` does.',
     real: AS_SIMULATED,
     cause: 'heldPackets',
     targetKind: 'processes',
@@ -139,7 +139,7 @@ export const NETWORK_FAULTS = {
     example: { fault: 'zk1' },
   }),
   swizzle: defineFault({
-    description: 'Clogs the targets one by one and, when it ends, frees them in another order.',
+    description: 'Applies `clog` to the targets one by one. At its end, it frees them in another order.',
     real: AS_SIMULATED,
     cause: 'heldPackets',
     targetKind: 'processes',
@@ -157,7 +157,7 @@ export const NETWORK_FAULTS = {
     example: { fault: '[zk1, zk2], within: 100ms', parameters: { withinMs: '1s' } },
   }),
   link: defineFault({
-    description: 'Changes the quality of links. What is absent stays as it was.',
+    description: 'Changes the latency, loss or bandwidth of links. Omitted parameters keep their values.',
     real: AS_SIMULATED,
     cause: 'slowLink',
     targetKind: 'links',
@@ -169,7 +169,7 @@ export const NETWORK_FAULTS = {
     parameters: {
       oneWay,
       latency: change('distribution', 'The time of a packet, one way.'),
-      jitter: change('distribution', 'Drawn for each segment and added to its latency.'),
+      jitter: change('distribution', 'A random time that is added to the latency of each packet.'),
       loss: change('share', 'Share of transmissions that are lost and sent again.'),
       bursts: change('bursts'),
       bandwidth: change('rate', 'The rate of the link, which its connections share.'),
@@ -209,7 +209,9 @@ export const NETWORK_FAULTS = {
     lasts: 'sometimes',
     harm: 'none',
     stopsServers: false,
-    parameters: { told: withDefault(['both', 'first', 'nobody'], 'both', 'Who gets a reset.') },
+    parameters: {
+      told: withDefault(['both', 'first', 'nobody'], 'both', 'Which of the two sides gets a TCP reset.'),
+    },
     weight: 3,
     draw: ({ random, twoSides }) => ({
       told: random.oneOf(['both', 'both', 'first', 'nobody']),

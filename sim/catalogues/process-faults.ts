@@ -13,7 +13,7 @@ export const restartAfterMs = optional(
 const CHANGES = {
   release: optional('release', 'The release that the servers run from now on.'),
   ...ZOO_CFG_CHANGE,
-  whitelist: optional('words', 'The four-letter words that they answer to probes from now on.'),
+  whitelist: optional('words', 'The four-letter words that the servers answer to probes from now on.'),
 };
 
 const CHANGE_EXAMPLES = {
@@ -55,7 +55,10 @@ export const PROCESS_FAULTS = {
         ({ power }) => (power === 'lost' ? 'some' : 'none'),
         'Which unflushed writes are lost; `torn` also leaves half a record. By default `some` if the power is lost.',
       ),
-      afterEffects: optional('count', 'The crash waits for this many more effects of the process.'),
+      afterEffects: optional(
+        'count',
+        'The crash waits for this many more actions, such as sending a packet.',
+      ),
       afterWrites: optional('count', 'The crash waits for this many more writes to the disk.'),
       restartAfterMs,
       forGood: withDefault('flag', false, 'The process never starts again, not even during settling.'),
@@ -88,7 +91,7 @@ export const PROCESS_FAULTS = {
   }),
   deletePod: defineFault({
     description:
-      'The process ends and its connections close. A second later its address is gone. The new pod has another one, and the same disk.',
+      'The process ends and its connections close. A second later its address is gone. The new pod has a new address and the same disk.',
     real: 'As SIGKILL. Then the machine answers nothing until the next start.',
     cause: 'deletedPod',
     targetKind: 'processes',
@@ -103,7 +106,7 @@ export const PROCESS_FAULTS = {
     example: { fault: 'zk1', parameters: { restartAfterMs: '500ms' } },
   }),
   restart: defineFault({
-    description: 'Starts a process again. One that is running is stopped first.',
+    description: 'Starts a process again. A running process is stopped first.',
     real: 'A crash if it runs. Then another process starts on the same data directory, with the jars of the release and the new zoo.cfg.',
     cause: 'restart',
     targetKind: 'processes',
@@ -130,7 +133,7 @@ export const PROCESS_FAULTS = {
   }),
   rollout: defineFault({
     description:
-      'Restarts the servers in this order, and waits for each. It starts new members, and stops for good those that are no members any more.',
+      'Restarts the servers in this order, and waits for each. It starts new members, and permanently stops removed members.',
     real: 'Each step is a `restart`, or with `dns` a `deletePod`.',
     cause: 'rollout',
     targetKind: 'servers',
@@ -140,18 +143,22 @@ export const PROCESS_FAULTS = {
     harm: 'disables',
     stopsServers: false,
     parameters: {
-      atOnce: withDefault('count', 1, 'How many servers may be away at a time.'),
+      atOnce: withDefault('count', 1, 'How many servers may be unavailable at a time.'),
       waitFor: withDefault(
         ['ready', 'serving', 'started', 'nothing'],
         'ready',
-        'When a server counts as back.',
+        'The state that a restarted server must reach before the rollout continues.',
       ),
-      minReadyMs: withDefault('time', 0, 'It must have been so for this long.'),
+      minReadyMs: withDefault(
+        'time',
+        0,
+        'How long a server must meet `waitFor` before the rollout continues.',
+      ),
       restartAfterMs: optional(
         'time',
         'How long each server is down. If absent, the supervisor’s `restartAfter`, or no time.',
       ),
-      leaderLast: withDefault('flag', false, 'The server that leads is left until all others are back.'),
+      leaderLast: withDefault('flag', false, 'The leader is restarted after all other servers are back.'),
       ...CHANGES,
       probes: optional('probes', 'The probes that the servers have from now on.'),
     },

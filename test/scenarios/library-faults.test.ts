@@ -60,7 +60,7 @@ const MEANINGS: Readonly<Record<string, string>> = {
   stage: 'The time from waking a thread until it runs.',
   oneWay: 'Only what the first group sends is stopped.',
   down: 'How long the links are cut each time.',
-  up: 'How long they work in between.',
+  up: 'How long the links work between two cuts.',
   bursts: 'Periods of loss.',
   port: 'The port of the server.',
   fsync: 'The time of an fsync.',

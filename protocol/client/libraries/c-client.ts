@@ -15,7 +15,7 @@ export const cClient: ClientLibrary = {
     pings: 'when it has sent nothing for T/3, and no request waits for its answer',
     watches: 'set again',
     afterExpiry: 'nothing: the application has to open another session',
-    requests: 'all fail, and later ones with the next failed attempt',
+    requests: 'pending requests fail; new requests fail at the next failed attempt to connect',
   },
   hosts: (servers, random) => new AddressVector(shuffle(servers, random), (timeoutMs) => timeoutMs / 60),
   timing: (sessionTimeoutMs, hosts) => new InterestTiming(sessionTimeoutMs, hosts),

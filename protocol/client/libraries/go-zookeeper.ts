@@ -14,7 +14,7 @@ export const goZookeeper: ClientLibrary = {
     pings: 'every T/3',
     watches: 'set again',
     afterExpiry: 'opens another session; the channels of the watches are closed',
-    requests: 'those that were sent fail; others when all servers were tried',
+    requests: 'sent requests fail at once; unsent requests fail when all servers were tried',
   },
   // DNSHostProvider is the same as StaticHostProvider.
   hosts: (servers, random) => new StaticHostProvider(servers, random),

@@ -6,7 +6,7 @@ import type { ClientLibrary } from './client-library.ts';
 export const java: ClientLibrary = {
   title: "ZooKeeper's Java client",
   facts: {
-    givesUp: 'after 4/3 T without a word from a server; never before 3.9.3',
+    givesUp: 'after 4/3 T without a packet from a server; never before 3.9.3',
     leaves: 'after ⅔ T',
     connects: 'T/H for the connection, and T/H for the answer',
     order: 'shuffled once, then in turn',
@@ -14,7 +14,7 @@ export const java: ClientLibrary = {
     pings: 'when it has sent nothing for T/3',
     watches: 'set again',
     afterExpiry: 'nothing: the application has to open another session',
-    requests: 'all fail, and later ones with the next failed attempt',
+    requests: 'pending requests fail; new requests fail at the next failed attempt to connect',
   },
   hosts: (servers, random) => new StaticHostProvider(servers, random),
   timing: (sessionTimeoutMs, hosts) => new ConnectionTiming(sessionTimeoutMs, hosts),

@@ -16,7 +16,7 @@ export const kazoo: ClientLibrary = {
     pings: 'when it has sent nothing for T/3, less up to 0.4 s',
     watches: '**lost**; each gets an event `NONE`. `DataWatch` and `ChildrenWatch` set theirs again',
     afterExpiry: 'opens another session',
-    requests: 'all fail; later ones wait for a connection',
+    requests: 'pending requests fail; new requests wait for a connection',
   },
   hosts: (servers, random) => new ConnectLoop(servers, random),
   timing: (sessionTimeoutMs, hosts, random) => new HeartbeatTiming(sessionTimeoutMs, hosts, random),

@@ -28,7 +28,7 @@ export const COMMON_FIELDS: Readonly<Record<string, string>> = {
   learner: 'the follower or observer',
   digest: 'the hash of the tree',
   lastZxid: 'the last txn that the server has',
-  reason: 'why',
+  reason: 'why it happened',
   sessionId: 'the session, in hex',
   timeOut: 'the session timeout, in ms',
   txn: 'the type of the txn',
@@ -105,7 +105,10 @@ export const EVENT_MEANINGS: { readonly [Type in TraceEventType]: Meaning<Type> 
   applied: [
     'server',
     'The server has applied a txn to its tree.',
-    { cause: 'in broadcast, in synchronization, at the start, or after a role' },
+    {
+      cause:
+        'in broadcast, in synchronization, at the start, or after the server has stopped leading or following',
+    },
   ],
   digestMismatch: [
     'server',
@@ -238,8 +241,8 @@ export const EVENT_MEANINGS: { readonly [Type in TraceEventType]: Meaning<Type> 
     'A server begins to load 1 MiB of data or more from its disk.',
     {
       bytes: 'the size of snapshot and txns',
-      znodes: 'those in the snapshot',
-      txns: 'those that it replays',
+      znodes: 'the number of znodes in the snapshot',
+      txns: 'the number of txns that the server replays',
     },
   ],
   deadlock: [
@@ -248,7 +251,7 @@ export const EVENT_MEANINGS: { readonly [Type in TraceEventType]: Meaning<Type> 
     { threads: 'who waits for what' },
   ],
   handshakeRefused: ['server', 'A real server or its Java client refuses TLS or SASL.', { reason: 'why' }],
-  dataLoaded: ['server', 'It has loaded these data.'],
+  dataLoaded: ['server', 'The server has finished the loading that `loadingData` announced.'],
   logFlushed: ['server', 'An fsync of the log has ended.', { zxid: 'the last durable txn' }],
   logTruncated: ['server', 'The log on the disk was truncated.', { zxid: 'its last txn now' }],
   logsDeleted: ['server', 'All log files were deleted.'],
@@ -277,9 +280,9 @@ export const EVENT_MEANINGS: { readonly [Type in TraceEventType]: Meaning<Type> 
   faultEnded: ['simulator', 'A fault ends.', FAULT],
   probeFailed: ['server', 'A probe of the supervisor has failed once.', PROBE],
   killed: ['server', 'A probe has failed too often, and the supervisor kills the process.', PROBE],
-  ready: ['server', 'A startup or readiness probe has made it ready.'],
-  notReady: ['server', 'Its readiness probe has failed too often.'],
-  heldBack: ['server', 'An ordered start does not create its pod yet.'],
+  ready: ['server', 'A startup or readiness probe has made the server ready.'],
+  notReady: ['server', 'The readiness probe of the server has failed too often.'],
+  heldBack: ['server', 'An ordered start delays the pod of this server until earlier pods are ready.'],
   startUnfinished: ['simulator', 'The fault phase ends while an ordered start holds a pod back.'],
   rolloutEnded: [
     'simulator',
@@ -288,7 +291,7 @@ export const EVENT_MEANINGS: { readonly [Type in TraceEventType]: Meaning<Type> 
   ],
   rolloutUnfinished: [
     'simulator',
-    'The fault phase ends, or another rollout begins, before the end of this one.',
+    'The fault phase ends, or another rollout begins, before this rollout has finished.',
     { text: FAULT.text },
   ],
   settlingBegan: ['simulator', 'The fault phase has ended. No trigger fires any more.'],
@@ -297,7 +300,7 @@ export const EVENT_MEANINGS: { readonly [Type in TraceEventType]: Meaning<Type> 
     'code',
     'The code enters a critical section.',
     {
-      overlapMs: 'how long another client may be in it too',
+      overlapMs: 'how long two clients may be in the section together',
       isOtherThread: 'another thread of its Java process is in it',
     },
   ],
@@ -316,14 +319,16 @@ export const EVENT_MEANINGS: { readonly [Type in TraceEventType]: Meaning<Type> 
   fakeCalling: ['code', 'Java code is about to call a shared fake.', FAKE_CALL],
   fakeCalled: [
     'code',
-    'A shared fake has done a call, but the caller does not know that yet.',
+    'A shared fake has executed a call, which has not returned to the caller yet.',
     { ...FAKE_CALL, result: 'what it returns', error: 'what it throws' },
   ],
   waitAllowed: ['code', 'The code calls `mayWait`.', { path: 'the znode' }],
   rested: [
     'code',
-    'The code waits in another way than before.',
-    { rest: 'for an answer or timer, for a watch, for nothing possible, or only in callbacks' },
+    'What the code is waiting for has changed.',
+    {
+      rest: 'the code waits for a reply or timer, for a watch, for something that cannot happen, or only in callbacks',
+    },
   ],
   contradicted: [
     'code',
