@@ -46,9 +46,9 @@ interface Connection {
 }
 
 /**
- * Promise: while nothing fails, no leader steps down, no learner is dropped, no client is refused or disconnected, and
- * answers come within the time that the scenario states. If it states none, a client waits only while network, disks or
- * threads owe some work. The leader deletes unused containers and expired znodes in time.
+ * Promise: in a healthy run, no leader steps down, no learner is dropped, and no client is refused or disconnected.
+ * Answers come within the time `answersWithin` of the scenario. Without that key, a client may wait only while the
+ * network, a disk or a thread has work in progress. The leader deletes unused containers and expired znodes in time.
  * Source: the meaning of syncLimit and of the session timeout in ZooKeeper's guides. Only a run that calls itself
  * `healthy` has this promise, because a slow network or too much load is a reason to give up.
  * Reads: the roles of servers, the connections and answers of clients, faults, and the work that is owed.
@@ -57,10 +57,16 @@ interface Connection {
  * that has seen a later zxid, or an operation that its release does not have. A delay that is shorter than all timeouts
  * permits only late answers. Without a stated time, a timeout may ring if work has gone on for that long without a
  * rest, but a follower that acknowledges in time is not dropped for its ACKs.
- * Not looked at: anything after a timeout under too much work, a delay as long as a timeout, a reconfiguration, or a
- * fault other than a delay, a crash or a dropped client; how long servers take to come back after a crash; servers that
- * have served for less than `answersWithin`, or only since work last came to a rest; clients with code of their own;
- * a TTL that ends after the last txn; the containers of a server that has no learners.
+ * Not looked at:
+ * - The rest of a run after overload has caused a timeout, after a delay as long as a timeout, or after a
+ *   reconfiguration.
+ * - The rest of a run after any fault other than a delay, a crash or a dropped client connection.
+ * - How long servers take to come back after a crash.
+ * - A server that has just begun to serve: less than `answersWithin` ago or, without that key, since the network, disks
+ *   and threads were last idle.
+ * - Clients that run your own code.
+ * - Whether a znode is deleted if its TTL ends after the last txn of the run.
+ * - Whether a server without learners deletes its containers.
  * Planted defects: 'idle leader steps down', 'busy follower dropped', 'moved session refused', 'ping not answered',
  * 'commit waits for the next one'. They are in the test of this file.
  */

@@ -37,16 +37,17 @@ import { isStoredAsItIs } from '../state/model/acl-rules.ts';
  * Not looked at:
  * - Whether the leader was right to refuse a request with SESSIONMOVED.
  * - Whether the time in a txn is that of the leader's clock. It is only compared with ctime and mtime in the answers.
- * - Whether an unused container or a node with a TTL is ever deleted (nothing-given-up), and whether it was time if its
- *   path was used before.
+ * - Whether an unused container or a node with a TTL is ever deleted (nothing-given-up), and whether it was deleted too
+ *   early if an earlier znode had the same path.
  * - The hosts, client ports and groups that a reconfig results in, and its members after a zoo.cfg was replaced.
  * - Without step rules: whether a reconfig was rightly refused for its arguments, for lack of a quorum, or because
  *   another was in progress.
- * - The permission of a write that was open while its client added an identity, and the txn of a write whose client
- *   crashed before the answer.
+ * - Whether the ACL permitted a write that was in flight while its client added an identity.
+ * - Whether a txn matches its request if the client crashed before the answer.
  * - The ACL checks of a user who is the super user only on some servers.
  * - Quotas whose counts depend on when the server started (see quota-rules.ts), and soft limits.
- * - The hashes of passwords and the ranges of IPv6 addresses, which the checkers compute with the servers' code.
+ * - The hashes of passwords and the ranges of IPv6 addresses, because the checkers compute them with the same code as
+ *   the simulated servers.
  * Planted defects: 'wrong result code', 'multi applied in part', 'request done twice', 'quota not enforced'.
  */
 export class Atomicity extends PromiseChecker {

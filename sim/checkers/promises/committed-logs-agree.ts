@@ -29,7 +29,7 @@ import * as rules from './committed-logs-agree.rules.ts';
  *   or in the digest, shows only in answers (atomicity, session-reads).
  * - What a digest leaves out: the entries of ACLs, the session table, the counts of quotas, /zookeeper/config.
  *   servers-equal compares these in runs with `inspections`.
- * - Snapshots and log files that no server loads, which crash-recovery tries in such runs.
+ * - Snapshots and log files that no server loads, except that crash-recovery loads them in runs with `inspections`.
  * - The txns in a leader's memory that it sends to no learner.
  * - Whether a learner is synchronized in the cheapest way (DIFF, TRUNC or SNAP), and when snapshots are taken.
  * Planted defects: 'commit out of order', 'txn applied twice', 'applied when proposed', 'TRUNC not done'.

@@ -7,8 +7,8 @@ import { TrialRecoveries } from './trial-recoveries.ts';
 
 /**
  * Promise: a server can start from what a crash left on its disk, whenever the crash happened. With `inspections`,
- * that is also tried at drawn moments without a crash, and with trial snapshots. The server must then recover its
- * durable txns, their state, their members and its epochs.
+ * Zabsim also loads what a crash would leave at random moments, and writes and loads test snapshots. Each such test
+ * must recover the durable txns, the tree and the members that result from them, and the epochs of the server.
  * Source: the failure model of the Zab paper: a process crashes and recovers with its disk.
  * Reads: starts, recoveries, exits and crashes of servers, their configurations, and faults that damage data; the
  * recoveries that were tried.
@@ -16,9 +16,11 @@ import { TrialRecoveries } from './trial-recoveries.ts';
  * Allowed: a server does not start because a fault has damaged or replaced its data; a server starts and exits
  * later because it cannot write; a reconfiguration has removed the server. Which txns a crash cost is checked by
  * other promises.
- * Not looked at: any start of a server whose data a fault has ever changed; how long a start takes; how many files
- * stay on the disk; when snapshots are taken; the state in a snapshot of uncommitted txns; a tried loss of power with
- * forceSync=no.
+ * Not looked at:
+ * - Any start of a server after a fault such as `flipBit` has changed its data.
+ * - How long a start takes, how many files stay on the disk, and when snapshots are taken.
+ * - The contents of a snapshot that includes uncommitted txns.
+ * - With forceSync=no: what a loss of power would leave at the moment of an inspection.
  * Planted defects: 'torn record refused', 'older snapshots deleted too early'.
  */
 export class CrashRecovery extends PromiseChecker {

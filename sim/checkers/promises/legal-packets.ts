@@ -23,7 +23,8 @@ const PACKET_EXIT_CODES: readonly ExitCode[] = [12, 13];
  * Allowed: refusals (an old epoch, a learner that is ahead of its leader), silence, broken connections, and an exit
  * because the disk failed to truncate the log, or because a fault has damaged the log that a TRUNC has to read.
  * Not looked at:
- * - Without step rules: packets that their receiver ignores or wrongly accepts; whether DIFF, TRUNC or SNAP was due.
+ * - Without step rules: packets that their receiver ignores or wrongly accepts; whether the leader has chosen rightly
+ *   between DIFF, TRUNC and SNAP.
  * - Whether a learner that is behind the leader's committed log gets the log on disk or a SNAP.
  * - The bytes on the wire.
  * Planted defects: 'no DIFF', 'COMMIT without its PROPOSAL'.

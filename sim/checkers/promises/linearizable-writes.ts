@@ -31,10 +31,10 @@ const LIMITS: Limits = { steps: 100_000, configurations: 50_000 };
  * - Reads of clients that do not sync show old data. So do synced reads if a server has ZOOKEEPER-1675 (see
  *   synced-reads.ts).
  * Not looked at:
- * - The zxids, times and aversion in a Stat; ACLs, quotas and reconfigurations. A refusal is taken as it is told
- *   (atomicity checks it).
+ * - The zxids, times and aversion in a Stat; ACLs, quotas and reconfigurations. If a server refuses a write because of
+ *   these, this checker accepts the refusal (atomicity).
  * - getACL, getAllChildrenNumber, getEphemerals and multiRead, even after a sync (session-reads, synced-reads).
- * - When a session ends or a container is deleted: any time will do.
+ * - The moment at which a session ends or a container is deleted.
  * - A lost write that no later answer depends on (nothing-committed-lost).
  * Planted defects: 'answer to another write', 'version used twice'.
  */

@@ -7,8 +7,8 @@ import { getOrAdd } from '../../kernel/get-or-add.ts';
 import * as rules from './one-leader-per-epoch.rules.ts';
 
 /**
- * Promise: an epoch has at most one leader, chosen by a quorum, and no server ever goes back to an older epoch, or
- * changes its vote to an older history.
+ * Promise: an epoch has at most one leader, chosen by a quorum. No server ever goes back to an older epoch, or changes
+ * its vote to a candidate with an older history.
  * Source: Zab paper, discovery phase; TLA+ Leadership1 and Leadership2; FastLeaderElection.totalOrderPredicate.
  * Reads: what leaders report about their epochs, the epoch files, LEADERINFO, and votes.
  * Cost: a few map operations per election, and a few entries per epoch.
@@ -22,7 +22,8 @@ import * as rules from './one-leader-per-epoch.rules.ts';
  *   quorum had voted for a server that tries to lead.
  * - The pauses between repeated votes, and whether a server ends its election as soon as it could.
  * - Whether a vote of an earlier election is still counted when a server joins an ensemble.
- * - The quorum of an election if the zoo.cfg files differ, or if a disk may have refused a configuration.
+ * - The quorum of an election if the zoo.cfg files differ, or if a disk fault may have kept a server from saving its
+ *   configuration.
  * Planted defects: 'epoch used again', 'epoch goes back', 'quorum of half'.
  */
 export class OneLeaderPerEpoch extends PromiseChecker {

@@ -8,8 +8,8 @@ import type { Violation } from '../rule.ts';
 
 /**
  * Promise: a leader is established, and a txn committed, only when a quorum has the history on disk. Proposals and
- * commits come in order and without gaps, and one reconfiguration after the other. A server acknowledges a
- * reconfiguration only when it has the new members on disk.
+ * commits come in order and without gaps, and reconfigurations do not overlap. A server acknowledges a reconfiguration
+ * only when it has the new members on disk.
  * Source: Zab paper, broadcast phase and local primary order; TLA+ commitInconsistent;
  * QuorumPeer.setLastSeenQuorumVerifier.
  * Reads: what leaders report about proposals and commits, and what disks report (DurablePositions).
@@ -19,12 +19,14 @@ import type { Violation } from '../rule.ts';
  * write the new members (ZooKeeper only logs that error). If it leads after a restart, it does not know them, and needs
  * only a quorum of the old members for a history that has the reconfiguration.
  * Not looked at:
- * - Whether the servers that a leader names have sent their ACKs. The checker looks at their disks instead.
+ * - Whether the servers that a leader counts towards a quorum have sent their ACKs. The checker looks at their disks
+ *   instead.
  * - What the records on a disk contain: a disk reports only its last zxid. After a start, that is the zxid that the
  *   server says it has recovered.
  * - Whether a txn that has its quorum is ever committed (liveness), and whether a COMMIT reaches every learner
  *   (committed-logs-agree, servers-equal).
- * - Without step rules, or while the members change: whether a quorum has confirmed a leader that answers a sync.
+ * - Without step rules, or while the members change: whether a leader makes sure that it still has a quorum before it
+ *   answers a sync.
  * Planted defects: 'acknowledged before the flush', 'vote counted twice', 'proposal left out',
  * 'quorum of the old members'.
  */

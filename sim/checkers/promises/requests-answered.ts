@@ -22,10 +22,10 @@ import { Identities } from './requests/identities.ts';
 import * as rules from './requests-answered.rules.ts';
 
 /**
- * Promise: every request on a living connection is answered once and in order, and a client whose session is alive
- * makes progress. Operations that fail, or were never sent, keep that order, and their error says whether the session
- * has ended. No answer has a code for which server and library have no reason. A server accepts exactly the valid
- * identities, and whoAmI names those of the connection.
+ * Promise: every request on an open connection is answered once and in order, and a client whose session is alive makes
+ * progress. Operations that fail, or were never sent, also complete in order, and their error says whether the session
+ * has ended. An answer has only an error code that the server or the client library has a reason to give. A server
+ * accepts valid credentials and refuses invalid ones, and whoAmI returns the identities of the connection.
  * Source: ClientCnxn: replies come in the order of the requests. FinalRequestProcessor: after SESSIONMOVED the
  * server closes the connection; otherwise client and leader might never agree on which server has the session.
  * Reads: requests and replies between clients and servers, answers to applications, and the state of connections.
@@ -38,8 +38,11 @@ import * as rules from './requests-answered.rules.ts';
  * A client that is being closed refuses new operations at once, and so does the C client while it reports a lost
  * connection. The answer to auth overtakes others, and so does UNIMPLEMENTED, after which the server closes the
  * connection (ZooKeeperServer.submitRequestNow).
- * Not looked at: how long an answer takes; a ping without a reply; a connect request without a response; auth and
- * whoAmI in runs with TLS or SASL for clients; the address in whoAmI with real servers or real clients.
+ * Not looked at:
+ * - How long an answer takes.
+ * - Whether pings and connect requests are answered.
+ * - The answers to auth and whoAmI, in runs with TLS or SASL for clients.
+ * - The IP address that whoAmI returns, with real servers or real clients.
  * Planted defects: 'lost reply', 'operation forgotten', 'unsent operations fail first'.
  */
 export class RequestsAnswered extends PromiseChecker {

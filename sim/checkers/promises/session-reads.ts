@@ -31,10 +31,10 @@ import { type Difference, otherError, otherPath } from '../state/model/differenc
  * - Znodes that no client reads, and the order of children.
  * - How old the tree of a read is, and the zxids in replies to pings.
  * - What a read-only server shows of txns that are not committed.
- * - What each server writes into /zookeeper/config itself: version, mzxid, mtime, and without reconfigEnabled the data.
- *   The checkers write the expected data with the servers' code. On real servers before 3.5.3,
- *   only the data count in a read of that znode.
- * - Whether the ACL permitted a read that was open while its client added an identity.
+ * - The fields of /zookeeper/config that each server sets without a txn: version, mzxid, mtime, and without
+ *   reconfigEnabled also the data. On real servers before 3.5.3, no field of its Stat is checked.
+ * - The format of the data in /zookeeper/config, which the checkers produce with the simulated servers' code.
+ * - Whether the ACL permitted a read that was in flight while its client added an identity.
  * Planted defects: 'read from a cache', 'client goes back in time', 'serves while it synchronizes',
  * 'quota that never frees'.
  */

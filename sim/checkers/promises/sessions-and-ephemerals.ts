@@ -26,8 +26,8 @@ interface ClosedSession {
 /**
  * Promise: a session has the timeout that its client asked for, within the servers' minimum and maximum. It lives until
  * it is closed, or its client is silent for that time. Its ephemerals live exactly as long, and its requests take
- * effect in order. Nobody can use a session without its password. An application hears when it loses its connection.
- * No server accepts a session that is closing, or a client that has seen more than the server has.
+ * effect in order. Nobody can use a session without its password. An application is notified when it loses its
+ * connection. No server accepts a session that is closing, or a client that has seen a later zxid than the server's.
  * Source: the documented session guarantees; ZooKeeperServer.processConnectRequest; ClientCnxn.SendThread.
  * Reads: committed txns; what reaches servers and clients; expired sessions; the terms of leaders; what clients are
  * told. The rules about timeouts are in `limits/`, and also read clocks and pauses.
@@ -49,8 +49,10 @@ interface ClosedSession {
  *   expires; when a client pings; when and in which order it tries the servers.
  * - How long the end of an expired session waits for threads and disks; a client that is told too early that its local
  *   session has expired.
- * - Whether a server still counts the requests of a closed connection as outstanding; idle connections that stay.
- * - The times of other libraries than the Java client and Curator; how ids and passwords are computed.
+ * - Whether a server still counts the requests of a closed connection as outstanding; whether it closes idle
+ *   connections.
+ * - The timeouts of client libraries other than the Java client and Curator; how session ids and passwords are
+ *   computed.
  * - Whether a server accepts a closing or closed session after it has left an earlier request for it unanswered.
  * Planted defects: 'expiry a tick early', 'session never expires', 'ephemeral kept', 'password not checked',
  * 'ephemeral of a local session', 'timeout without a maximum', 'learner reports silent sessions',

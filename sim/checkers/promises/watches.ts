@@ -63,9 +63,12 @@ import { when } from '../words.ts';
  * - The empty path is another name of the root, but no change fires its watches. Nothing is promised for them.
  * - The data of /zookeeper/config change without a txn if a new leader completes a reconfiguration whose txn was lost.
  *   A watch on them may miss what a client has set, and a reconfiguration that a new leader has forgotten.
- * Not looked at: the order of the events of one txn; watches that stay on a server after their connection; whether a
- * library that is not simulated misses an event of a node that not everyone may read; whether a library that removes
- * a watch without a reply has had it; the events of setWatches for a watch that may have ended silently.
+ * Not looked at:
+ * - The order of the watch events that one txn causes.
+ * - Whether a server removes the watches of a closed connection.
+ * - Whether a real client library misses an event for a znode that not everyone may read.
+ * - Whether a watch existed, if the client library removes it without a reply from the server.
+ * - The events that setWatches causes after a reconnect, for a watch that may have ended without an event.
  * Planted defects: 'watch event after the reply', 'watch event twice', 'watch that misses a change',
  * 'fired watch is set again'.
  */

@@ -12,10 +12,11 @@ import * as rules from './liveness.rules.ts';
 import type { Violation } from '../rule.ts';
 
 /**
- * Promise: when a quorum is up and connected for the stated time, there is a leader and writes complete.
- * Source: Zab paper, liveness; TLA+ Liveness of Zab and of fast leader election. "The stated time" is the settling
- * phase: all faults have ended, and a client of its own, the probe, must get an answer to a write. Its deadline counts
- * only the time in which network, disks and threads owe nothing. Threads of a real server must never be in a deadlock.
+ * Promise: once the faults have stopped and a quorum is up and connected, the ensemble has a leader and completes a
+ * write before the settling deadline.
+ * Source: Zab paper, liveness; TLA+ Liveness of Zab and of fast leader election. In the settling phase, all faults have
+ * ended, and a client of its own, the probe, must get an answer to a write. Its deadline counts only the time in which
+ * network, disks and threads owe nothing. Threads of a real server must never be in a deadlock.
  * Reads: the start of the settling phase, the probe's answers and the final states; the starts and ends of
  * processes, to verify exemptions; the packets between servers, to say what each of them waits for.
  * Cost: one comparison per answer, two map lookups per packet between servers.
@@ -23,10 +24,13 @@ import type { Violation } from '../rule.ts';
  * if ZooKeeper refused to start with the data that it found. If the other servers are not a quorum, the ensemble need
  * not serve.
  * Not looked at:
- * - Without step rules: anything before the settling phase, and a leader that is lost again after the probe's write.
- * - How soon within the settling phase the write completes, and how long a thread takes for its work.
- * - An ensemble that is overloaded, or still waits for TCP at the limit of events. It is not judged.
- * - The read timeout of a learner that may be waiting for its disk, and why a role ends after a failed write.
+ * - Without step rules: anything before the settling phase, and a leader that is lost again after Zabsim's test write
+ *   to /zabsim-settling.
+ * - How soon within the settling phase that test write completes, and how long a thread takes for its work.
+ * - An ensemble that is overloaded, or that still waits for a TCP retransmission when settling reaches its limit on
+ *   events. The promise is then not judged.
+ * - The read timeout of a learner that may be waiting for its disk, and why a server stops leading or following after a
+ *   failed write to its disk.
  * Planted defects: 'quorum of all', 'election without end', 'votes not sent'.
  */
 export class Liveness extends PromiseChecker {

@@ -11,9 +11,10 @@ import type { Stalls } from './stalls/stalls.ts';
 import * as rules from './servers-equal.rules.ts';
 
 /**
- * Promise: once the faults have stopped, every server that can run serves the same tree within the stated time. A
- * server that is cut off from its ensemble stops serving after syncLimit. With `inspections`, a server that serves
- * has at any time the znodes, ACLs, quota usage, sessions and members that the committed log gives.
+ * Promise: once the faults have stopped, every server that can run serves the same tree before the settling deadline. A
+ * server that is cut off from its ensemble stops serving after syncLimit. With `inspections`, Zabsim also checks at
+ * random moments that each serving server has the znodes, ACLs, quota usage, sessions and members that result from the
+ * committed txns.
  * Source: the documented guarantee "timeliness", made exact.
  * Reads: the state of every server at the end of the run, the voters that it knows, and when the settling phase began
  * and ended; the packets between servers, their clocks and pauses; the inspected memory of servers.
@@ -26,8 +27,11 @@ import * as rules from './servers-equal.rules.ts';
  * - A leader at (e, 0) equals followers that are at the end of its initial history.
  * - The settling phase ends as soon as all trees are equal. A deposed leader that has not noticed yet may then lack
  *   txns that changed nothing.
- * Not looked at: how far a server that is in touch lags in the fault phase; a learner that stops late while a large txn
- * is on its way to it; when a leader drops a single learner; an ensemble that is overloaded, which is not judged.
+ * Not looked at:
+ * - How far a connected server lags behind its leader during the fault phase.
+ * - Whether a learner that is cut off stops serving in time, if a large txn is on its way to it.
+ * - When a leader drops a single learner.
+ * - An ensemble that is too overloaded to settle. The promise is then not judged.
  * Planted defects: 'create left out by one server', 'follower stops applying', 'leader outlives its quorum'.
  */
 export class ServersEqual extends PromiseChecker {
