@@ -54,7 +54,7 @@ export const run = (command: Command): Command =>
         '--swarm',
         'instead of a scenario, draw the ensemble, the network, clients and faults from the seed',
       )
-      .option('--save <file>', 'with --swarm: also write what was drawn as a scenario file')
+      .option('--save <file>', 'with --swarm: also write the generated run as a scenario file')
       .option('--jobs <n>', 'with --seeds: how many processes make the runs; by default one', jobs)
       .option(...BAIL)
       .option(...STRICT),
@@ -138,7 +138,7 @@ export const check = (command: Command): Command =>
     .option('--release <version>', 'read a zoo.cfg as this release of ZooKeeper does')
     .option(...JVM_FLAGS)
     .option('--print', 'for a Compose file or a manifest: print the zoo.cfg of each server')
-    .option('--strict', 'also fail if a part was not read, or the ensemble may never start')
+    .option('--strict', 'also fail if a part of the file was not read, or the ensemble may never start')
     .option('--json', 'print one line of JSON per file, and nothing else');
 
 export const why = (command: Command): Command =>

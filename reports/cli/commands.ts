@@ -46,7 +46,7 @@ export const COMMAND_GROUPS: readonly CommandGroup[] = [
         name: 'fuzz',
         summary: 'run random scenarios, and shrink those that fail',
         description:
-          'Runs a campaign: many random scenarios that are drawn from one seed, or your own scenario with random faults. A run that breaks a promise is shrunk, and written as a failure file for `zabsim replay`.',
+          'Runs a campaign: many random scenarios that are generated from one seed, or your own scenario with random faults. A run that breaks a promise is shrunk, and written as a failure file for `zabsim replay`.',
         page: 'fuzzing.md',
         addOptions: campaignOptions.fuzz,
         load: async () => (await import('./fuzz/fuzz.ts')).fuzz,
@@ -56,7 +56,7 @@ export const COMMAND_GROUPS: readonly CommandGroup[] = [
         name: 'replay',
         summary: 'repeat a failure from its file, or from its seed in a log',
         description:
-          'Runs a failure file or a tape again, and compares the run with the recorded one. If the file is from another build, or with `--release` or `--config`, it tells whether the failure is fixed. A run of a campaign, such as 75/3, is first drawn and shrunk again.',
+          'Runs a failure file or a tape again, and compares the run with the recorded one. If the file is from another build, or with `--release` or `--config`, it tells whether the failure is fixed. A run of a campaign, such as 75/3, is first generated and shrunk again.',
         page: 'repeat-a-failure.md',
         addOptions: options.replay,
         load: async () => (await import('./replay.ts')).replayScenario,
@@ -194,7 +194,7 @@ export const COMMAND_GROUPS: readonly CommandGroup[] = [
         name: 'downtime',
         summary: 'tell how long an ensemble is down after the usual failures',
         description:
-          'Simulates the usual failures with the servers and settings of a zoo.cfg. For each, it shows how long clients wait, how many sessions end, and which setting decides the wait. With --to, it rehearses the change to another file, and looks for a safe route.',
+          'Simulates the usual failures with the servers and settings of a zoo.cfg. For each, it shows how long clients wait, how many sessions end, and which setting decides the wait. With --to, it rehearses the change to another file, and looks for a safe procedure.',
         page: 'your-ensemble.md',
         addOptions: options.downtime,
         load: async () => (await import('./downtime.ts')).showDowntime,

@@ -133,7 +133,7 @@ function credentialsText({ change, given: { real } }: ChangeReport): readonly st
   const sentences = tried.map((credentials) => {
     const runs = real.filter(({ plan }) => plan.ensemble.credentials === credentials);
     const troubles =
-      figuresOf(runs).troubles.length === 0 ? 'real servers had no trouble' : troublesText(runs);
+      figuresOf(runs).troubles.length === 0 ? 'real servers had no problem' : troublesText(runs);
     return `With the credentials \`${credentials}\`, ${runs.length === 0 ? 'the old ensemble does not start' : troubles}.`;
   });
   const { assumed = [] } = real[0] ? lockstepSettingsOf(real[0].plan).summary : {};
@@ -207,12 +207,12 @@ function figuresText(report: ChangeReport): readonly string[] {
 
 function offerText({ change, offered, rejected, hurdles, hasUnrunParts }: ChangeReport): readonly string[] {
   if (offered === undefined)
-    return rejected.length > 0 ? ['No other route that Zabsim has tried helps.'] : [];
+    return rejected.length > 0 ? ['No other procedure that Zabsim has tried helps.'] : [];
   const runs = allRuns(offered);
   const success =
     hasUnrunParts || hurdles.length + risksOf(change).length > 0
       ? `That helped in ${counted(runs.length, 'run')}, but it is safe only on the same conditions`
-      : `That had no trouble in ${counted(runs.length, 'run')}`;
+      : `That had no problem in ${counted(runs.length, 'run')}`;
   const outcome = figuresOf(runs).troubles.length === 0 ? success : `Even then, ${troublesText(runs)}`;
   return [
     `${hurdles.length > 0 ? 'Once the errors are dealt with' : 'Instead'}: ${routeText(offered.route)}. ${outcome}.`,
@@ -228,7 +228,7 @@ const TITLES = [
   'slowest client',
   'sessions ended',
   'no spare',
-  'worst trouble',
+  'worst problem',
 ];
 
 function leaderLines({ courses, real = [] }: Tried, change: Change, style: TableStyle): readonly string[] {

@@ -74,7 +74,7 @@ function conclusionLines(explanation: Explanation, { columns: width, palette }: 
   if (jump === undefined) {
     const text =
       shapeOf(explanation) === 'always'
-        ? `Whatever is drawn, ${promise} is nearly always broken. The plan and the release decide it, not chance.`
+        ? `Whatever the seed, ${promise} is nearly always broken. The plan and the release decide it, not chance.`
         : 'It became likely gradually: no single moment stands out. More --futures may show more.';
     return wrap(text, width);
   }

@@ -44,12 +44,12 @@ const SHAPES = '{uniform: …}, {exponential: …}, {logNormal: …}, {bimodal: 
 export const distribution = z
   .union([delay, ...drawn], { error: `a time such as 1ms, or ${SHAPES}` })
   .transform(toDistribution)
-  .meta({ id: 'distribution', description: 'A length of time, fixed or drawn.' });
+  .meta({ id: 'distribution', description: 'A length of time, fixed or random.' });
 
 export const interval = z
   .union([time, ...drawn], { error: `a time such as 1s, or ${SHAPES}` })
   .transform(toDistribution)
-  .meta({ id: 'interval', description: 'The time between repetitions, fixed or drawn.' });
+  .meta({ id: 'interval', description: 'The time between repetitions, fixed or random.' });
 
 type Written =
   | number

@@ -25,6 +25,6 @@ for (const build of process.argv.length > 2 ? process.argv.slice(2) : LINES)
       `${servers.release}: ${counted(differences.length, 'difference')} in ${counted(requests, 'request')}`,
     );
     for (const one of differences) print(`  ${tourDifferenceText(one, ['on real servers', 'in the model'])}`);
-    if (incomplete !== undefined) print(`  The tour is incomplete: ${incomplete}.`);
+    if (incomplete !== undefined) print(`  The API comparison is incomplete: ${incomplete}.`);
     if (differences.length > 0 || incomplete !== undefined) process.exitCode = 1;
   });

@@ -119,7 +119,7 @@ function tellVerdict({ parts, verdict, isStrict }: PropertyTotals['series'], run
 /** The last value of ZABSIM_REPEAT that a property has repeated. */
 let usedRepeat: string | undefined;
 
-const UNUSED_REPEAT = `no property has used ${REPEAT} so far, so new runs were drawn. It is for a property with another scenario or other clients`;
+const UNUSED_REPEAT = `no property has used ${REPEAT} so far, so new runs were generated. It is for a property with another scenario or other clients`;
 
 /** A later property may still use the variable. So `strict` fails only when Vitest's test or the process ends. */
 function checkRepeat(isStrict: boolean): void {

@@ -32,7 +32,7 @@ import {
 
 const STRICT = [
   '--strict',
-  'also fail if no run was made, if a promise was not judged in one, or if none tested a part of the scenario',
+  'also fail if no run was made, if a run left a promise not judged, or if something in the scenario, such as an expectation, was tested in no run',
 ] as const;
 
 const calmMs = (text: string): number => (/^0(m?s)?$/.test(text) ? 0 : Math.ceil(durationMs(text)));
@@ -105,7 +105,7 @@ const campaignOptions = (command: Command): Command =>
     .addOption(
       option(
         '--shard [i/n]',
-        'make only part i of n of the campaign, for `zabsim merge`. auto: the part of this parallel job in GitLab or Buildkite. auto/n: the same in a Kubernetes Indexed Job',
+        'make only shard i of n of the campaign, for `zabsim merge`. auto: the shard of this parallel job in GitLab or Buildkite. auto/n: the same in a Kubernetes Indexed Job',
         shard,
       ).preset('auto'),
     )

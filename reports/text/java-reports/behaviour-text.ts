@@ -34,7 +34,7 @@ export function behaviourWarnings(report: CampaignReport): readonly string[] {
   const ways = differences.length + Math.min(1, realOf(report)?.shifts?.length ?? 0);
   return [
     ...(ways === 0 ? [] : [`The patch behaves differently in ${counted(ways, 'way')}.`]),
-    ...(incomplete === undefined ? [] : ['The tour is incomplete.']),
+    ...(incomplete === undefined ? [] : ['The API comparison is incomplete.']),
   ];
 }
 
@@ -51,9 +51,11 @@ function tourLines(real: RealReport, style: Style): string[] {
   if (real.tour === undefined) return [];
   const { columns } = style;
   const { requests, differences, incomplete, file } = real.tour;
-  const tour = `a tour of ${counted(requests, 'request')}`;
+  const tour = `an API comparison of ${counted(requests, 'request')}`;
   const gap =
-    incomplete === undefined ? [] : wrap(printable(`The tour is incomplete: ${incomplete}.`), columns);
+    incomplete === undefined
+      ? []
+      : wrap(printable(`The API comparison is incomplete: ${incomplete}.`), columns);
   if (differences.length === 0)
     return gap.length > 0
       ? gap

@@ -139,7 +139,7 @@ export function standingTables(
     runs === undefined ? 'earlier' : counted(runs, 'run'),
     [
       ...(origin === 'patch' || origin === 'baseline'
-        ? [`first on the ${origin}`, trial === undefined ? 'no trial was finished' : trialText(trial)]
+        ? [`first on the ${origin}`, trial === undefined ? 'its reruns were not finished' : trialText(trial)]
         : []),
       ...(defects.length === 0 ? [] : [listed(defects)]),
     ].join('; '),

@@ -79,7 +79,7 @@ export function partingText(parting: Parting | undefined): string {
       ? 'that did not happen'
       : `${milestoneText(milestone)} (${timeText(milestone.atMs)})`;
   const sides = [`on real servers ${side(real)}`, `in the simulator with seed ${seed} ${side(simulated)}`];
-  return `The runs part at ${timeText(atMs)}: ${(real === undefined ? sides.toReversed() : sides).join('; ')}.`;
+  return `The runs diverge at ${timeText(atMs)}: ${(real === undefined ? sides.toReversed() : sides).join('; ')}.`;
 }
 
 const timeText = (ms: number): string => clockTime(fromMs(ms));

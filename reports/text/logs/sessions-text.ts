@@ -63,9 +63,9 @@ function fateClause(session: ExplainedSession): string {
   if (fate === 'reconnected')
     return `${client} lost its connection${timeWords(loss?.at)}, but ${loss?.doubt === undefined ? `kept ${named} and ` : ''}was back${lengthWords(session, 'after') || ' soon'}`;
   if (fate === 'closed' && loss === undefined)
-    return `${client} closed ${named}, and logged no trouble with it`;
+    return `${client} closed ${named}, and logged no problem with it`;
   return loss === undefined
-    ? `${client} had ${id === undefined ? 'a session' : named}, and logged no trouble with it`
+    ? `${client} had ${id === undefined ? 'a session' : named}, and logged no problem with it`
     : `${client} got ${named} only${lengthWords(session, 'after') || ' after failed attempts'}`;
 }
 

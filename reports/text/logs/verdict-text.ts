@@ -109,7 +109,7 @@ function seenWords(analysis: Analysis): Words {
   if (symptom === undefined)
     return {
       title: 'Zabsim cannot tell what happened',
-      rest: ': it knows no sign of trouble in these lines.',
+      rest: ': it knows no sign of a problem in these lines.',
     };
   return told(
     `${server(symptom.sid)} ${symptom.predicate}${symptom.severity === 'harmless' ? ', which is harmless' : ''}`,
@@ -150,7 +150,7 @@ function plainWords(analysis: Analysis): Words {
     );
     return {
       title: 'The logs show no outage',
-      rest: `: ${isStandalone ? 'the server' : 'a quorum'} served ${served}.${hadTrouble ? ` ${isStandalone ? 'But it' : 'Single servers'} had trouble.` : ''}`,
+      rest: `: ${isStandalone ? 'the server' : 'a quorum'} served ${served}.${hadTrouble ? ` ${isStandalone ? 'But it' : 'Single servers'} had problems.` : ''}`,
     };
   }
   const atLeast = outages.some(({ isCutOff }) => isCutOff) ? 'at least ' : '';

@@ -112,7 +112,7 @@ async function withRecoveries(
 
 function tooShortFor(sessionMs: number, calmMs: number): PartOutcome {
   const neededMs = Math.max(calmMs / MOST_CALM, calmMs + SESSIONS_BEFORE_CALM * sessionMs);
-  const name = `faults that outlast a session of ${timeText(sessionMs)}${calmMs > 0 ? `, and then ${timeText(calmMs)} of calm for deadlines` : ''}`;
+  const name = `faults that outlast a session of ${timeText(sessionMs)}${calmMs > 0 ? `, and then ${timeText(calmMs)} without faults for deadlines` : ''}`;
   const why = `that needs a duration of ${Math.ceil(neededMs / 1000)}s`;
   return { kind: 'clients', name, outcome: 'notTested', why };
 }

@@ -18,7 +18,7 @@ export function drawForLockstep({ draws, index }: NumberedRun): PlannedRun & { r
     const plan = fitPlan(planOf(draft, spec.seed), settingsOf(draws).releases, true);
     if (plan !== undefined) return { plan, draft, seed: spec.seed };
   }
-  throw new UsageError(`--profile: real servers can carry out none of ${MOST_DRAWS} drawn runs`);
+  throw new UsageError(`--profile: real servers can carry out none of ${MOST_DRAWS} generated runs`);
 }
 
 /** With shorter ticks, a JVM that loads its classes misses heartbeats. */
@@ -64,7 +64,7 @@ export async function drawRealPlan(
     if (result.virtualMs <= LONGEST_RUN_MS && starts <= MOST_STARTS) return plan;
   }
   throw new UsageError(
-    `--profile: none of ${MOST_DRAWS} drawn runs suits real servers; they need ${SERVERS.fewest} to ${SERVERS.most} servers, and faults that real servers can carry out`,
+    `--profile: none of ${MOST_DRAWS} generated runs suits real servers; they need ${SERVERS.fewest} to ${SERVERS.most} servers, and faults that real servers can carry out`,
   );
 }
 

@@ -68,7 +68,7 @@ describe('the explanation of a failure', () => {
       resultOf({ seed, ...BROKEN }),
     );
     expect(whyText(run, always ?? expect.fail('no explanation'), { columns: 100, palette: PLAIN })).toContain(
-      'Whatever is drawn, atomicity is nearly always broken',
+      'Whatever the seed, atomicity is nearly always broken',
     );
   });
 });

@@ -68,12 +68,12 @@ describe('the report about rounds on real servers', () => {
     ]);
   });
 
-  it('states a difference, side by side and with the moment at which the runs part', () => {
+  it('states a difference, side by side and with the moment at which the runs diverge', () => {
     const real = { ...LOST, milestones: [synchronization('zk1', 'SNAP', 4200)] };
     const simulated = observationOf({}, [synchronization('zk1', 'DIFF', 4100)]);
     const rounds = roundsOf([simulated, real], [simulated]);
     expect(reported(rounds)).toMatch(
-      /in 1 of 2 rounds, but in the simulator with 0 of 1 seed.*differ in promises or expectations.*part at 4\.100 s/s,
+      /in 1 of 2 rounds, but in the simulator with 0 of 1 seed.*differ in promises or expectations.*diverge at 4\.100 s/s,
     );
     const text = reported(rounds, PLAN, verbosely);
     expect(text.slice(text.indexOf('  Side by side'), text.indexOf('This is round 2')))
@@ -90,7 +90,7 @@ describe('the report about rounds on real servers', () => {
       Round 2 differs from all 1 simulated seed
         ≠ promise nothing-committed-lost: broken on real servers, but kept in the simulator
         ≠ synchronization of zk1 with zk3 in epoch 2: SNAP on real servers, but DIFF in the simulator
-        The runs part at 4.100 s: on real servers zk1 got a SNAP from zk3 in epoch 2 (4.200 s); in the simulator with seed 1
+        The runs diverge at 4.100 s: on real servers zk1 got a SNAP from zk3 in epoch 2 (4.200 s); in the simulator with seed 1
         zk1 got a DIFF from zk3 in epoch 2 (4.100 s).
       "
     `);

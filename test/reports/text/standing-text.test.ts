@@ -96,7 +96,7 @@ describe('the report of a campaign with a baseline', () => {
     [
       'a failure of the patch is undecided',
       { failures: OTHERS },
-      'first on the patch; no trial was finished',
+      'first on the patch; its reruns were not finished',
     ],
   ])('has no ✔ if %s', (_, change, words) => {
     const open = { ...report, failures: [], ...change };
@@ -139,7 +139,10 @@ describe('the report of a campaign with a baseline', () => {
       { differences: [difference] },
       /^The patch behaves differently in 1 way.*OK with the patch, but NOAUTH without it \(2 more/s,
     ],
-    [{ differences: [], incomplete: 'a thread never yields' }, /^The tour is incomplete.*never yields/s],
+    [
+      { differences: [], incomplete: 'a thread never yields' },
+      /^The API comparison is incomplete.*never yields/s,
+    ],
   ])('begins with what the tour has found, and passes without a ✔: %#', (tour, words) => {
     const real = { ...WITH_BASELINE, tour: { requests: 9, ...tour } };
     const toured = reportOf({ real });

@@ -145,7 +145,7 @@ function troubleOf(session: ExplainedSession, timeoutMs: number): Trouble | stri
   const fatal = fatalFailureOf(session);
   if (fatal !== undefined)
     return `no fault of the simulator makes a client fail because ${FAILURES[fatal].clause}`;
-  if (loss === undefined && fate !== 'expired') return 'the session has met no trouble';
+  if (loss === undefined && fate !== 'expired') return 'the session has had no problem';
   const { at = NaN, until = NaN, silentMs = 0, attempts = [] } = loss ?? {};
   const stillMs = evidence !== undefined && 'ms' in evidence ? evidence.ms : 0;
   const loggedMs = Math.min(LONGEST_MS, Math.max(silentMs, stillMs) + (until - at || 0));
