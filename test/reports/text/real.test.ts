@@ -78,22 +78,22 @@ describe('the report about rounds on real servers', () => {
     const text = reported(rounds, PLAN, verbosely);
     expect(text.slice(text.indexOf('  Side by side'), text.indexOf('This is round 2')))
       .toMatchInlineSnapshot(`
-      "  Side by side                    real, 2 rounds          simulated, 1 seed
-      ≠ promise nothing-committed-lost  kept in 1, broken in 1  kept
-        trigger of \`crash: leader\`      fired                   fired
-        time without writes             0.00 s                  0.00 s
-        expired sessions of alice       0                       0
-      ≠ synchronizations of zk1         DIFF in 1, SNAP in 1    DIFF
-        synchronizations of zk2         none                    none
-        synchronizations of zk3         none                    none
+        "  Side by side                    real, 2 rounds          simulated, 1 seed
+        ≠ promise nothing-committed-lost  kept in 1, broken in 1  kept
+          trigger of \`crash: leader\`      fired                   fired
+          time without writes             0.00 s                  0.00 s
+          expired sessions of alice       0                       0
+        ≠ synchronizations of zk1         DIFF in 1, SNAP in 1    DIFF
+          synchronizations of zk2         none                    none
+          synchronizations of zk3         none                    none
 
-      Round 2 differs from all 1 simulated seed
-        ≠ promise nothing-committed-lost: broken on real servers, but kept in the simulator
-        ≠ synchronization of zk1 with zk3 in epoch 2: SNAP on real servers, but DIFF in the simulator
-        The runs diverge at 4.100 s: on real servers zk1 got a SNAP from zk3 in epoch 2 (4.200 s); in the simulator with seed 1
-        zk1 got a DIFF from zk3 in epoch 2 (4.100 s).
-      "
-    `);
+        Round 2 differs from all 1 simulated seed
+          ≠ promise nothing-committed-lost: broken on real servers, but kept in the simulator
+          ≠ synchronization of zk1 with zk3 in epoch 2: SNAP on real servers, but DIFF in the simulator
+          The runs diverge at 4.100 s: on real servers zk1 got a SNAP from zk3 in epoch 2 (4.200 s); in the simulator with seed
+          1 zk1 got a DIFF from zk3 in epoch 2 (4.100 s).
+        "
+      `);
   });
 
   it('does not take a failure that did not show for one that does not exist', () => {
