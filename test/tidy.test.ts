@@ -56,8 +56,12 @@ const headingsOf = (file: string): readonly string[] =>
       .replaceAll(' ', '-'),
   );
 
+/** A row of a table has no heading, so a link to it names an HTML anchor. */
+const hasAnchor = (file: string, name: string): boolean =>
+  headingsOf(file).includes(name) || readFileSync(file, 'utf8').includes(`<a id="${name}">`);
+
 const leadsNowhere = ({ path, heading }: Link): boolean =>
-  !existsSync(path) || (heading !== undefined && !headingsOf(path).includes(heading));
+  !existsSync(path) || (heading !== undefined && !hasAnchor(path, heading));
 
 describe('the package', () => {
   const files = packedFiles();

@@ -34,6 +34,35 @@ it('the index links to every page of the manual', () => {
   expect(MANUAL_PAGES.filter((page) => !isListed(page))).toEqual([]);
 });
 
+it('the README links to the FAQ and to the index, so every page is within two clicks', () => {
+  expect(read('README.md')).toContain(`](${MANUAL}/faq.md)`);
+  expect(read('README.md')).toContain(`](${MANUAL}/README.md)`);
+});
+
+describe('the guides', () => {
+  /** A guide should take ten minutes to read, at 200 words a minute. */
+  const MAX_WORDS = 2000;
+  const section =
+    read(INDEX)
+      .split(/^## /m)
+      .find((text) => text.startsWith('Guides\n')) ?? '';
+  const guides = section.match(/(?<=\]\()[\w-]+\.md/g) ?? [];
+
+  /** The text in tables counts, but their bars and dashes do not. */
+  const wordsOf = (page: string): readonly string[] =>
+    proseOf(page)
+      .split(/\s+/)
+      .filter((word) => /\w/.test(word));
+
+  it('are listed in the index', () => {
+    expect(guides).toContain('getting-started.md');
+  });
+
+  it.each(guides)(`%s has at most ${MAX_WORDS} words of prose`, (guide) => {
+    expect(wordsOf(join(MANUAL, guide)).length).toBeLessThanOrEqual(MAX_WORDS);
+  });
+});
+
 it('the page of the scenario format has every top-level key, every key of a client, and every operation', () => {
   interface Mapping {
     readonly properties: object;
@@ -48,14 +77,14 @@ it('the page of the scenario format has every top-level key, every key of a clie
   expect(keys.filter((key) => !new RegExp(`\`${key}[\`:]`).test(page))).toEqual([]);
 });
 
-it('each figure in the README stands in the section of the measurements that it links to', () => {
-  const sections = read(join(MANUAL, 'measurements.md')).replaceAll('`', '').split(/^## /m);
+it('each figure in the README is the result in the row of the measurements that it links to', () => {
+  const rows = read(join(MANUAL, 'measurements.md')).split('\n');
+  const resultOf = (anchor: string): string =>
+    rows.find((row) => row.includes(`<a id="${anchor}">`))?.split('|')[2] ?? '';
   const links = [...read('README.md').matchAll(/\[([^\]]*\d[^\]]*)\]\(\S*measurements\.md#([\w-]+)\)/g)];
-  const missing = links.flatMap(([, text = '', anchor = '']) => {
-    const section = sections.find((one) => one.toLowerCase().startsWith(`${anchor.replaceAll('-', ' ')}\n`));
-    const figures = text.split(' to ');
-    return figures.filter((figure) => section?.replaceAll('\n', ' ').includes(figure) !== true);
-  });
+  const missing = links
+    .filter(([, figure = '', anchor = '']) => !resultOf(anchor).includes(figure))
+    .map(([link]) => link);
   expect(links.length).toBeGreaterThan(2);
   expect(missing).toEqual([]);
 });

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { defined } from '../../../protocol/assert.ts';
@@ -7,7 +8,6 @@ import {
   loadKnownDefects,
   recordNamed,
 } from '../../../scenarios/history/runs/load-defects.ts';
-import { table, withTables } from '../../support/manual/readme-table.ts';
 import { claimedReleases, type Standing, standingOf } from './claims.ts';
 import { measure, obstacleOn } from './measure.ts';
 import { pictureOf } from './picture.ts';
@@ -66,11 +66,11 @@ describe('the claims of a defect', () => {
 });
 
 const MEANINGS: Record<Standing, string> = {
-  present: 'confirmed: the release has the defect, and a seed shows it',
-  absent: 'confirmed: the release does not have it, and no seed shows it',
-  refuted: 'a seed shows a defect that the release should not have',
-  missed: 'no seed shows a defect that the source of the release has',
-  undecided: 'the scenario cannot run on the release, or cannot tell',
+  present: 'confirmed as present',
+  absent: 'confirmed as absent',
+  refuted: 'shown on a release that should lack the defect',
+  missed: 'not shown although the source has the defect',
+  undecided: 'not testable',
   unmeasured: 'not measured',
 };
 const UPDATE = 'npx vitest run test/tools/real-defects -u';
@@ -93,13 +93,14 @@ describe('the stored measurements', () => {
   });
 
   it(`are counted in the manual (otherwise run: ${UPDATE})`, async () => {
-    const counts = Object.entries(MEANINGS).map(([standing, meaning]) => [
-      meaning,
-      String(CLAIMS.filter((claim) => claim.standing === standing).length),
-    ]);
+    const counts = Object.entries(MEANINGS).map(
+      ([standing, meaning]) => `${CLAIMS.filter((claim) => claim.standing === standing).length} ${meaning}`,
+    );
     const page = resolve('reports/manual/measurements.md');
-    const rows = [table(['result', `of ${CLAIMS.length} claims`], counts)];
-    await expect(await withTables(page, [{ name: 'claims', update: UPDATE, rows }])).toMatchFileSnapshot(
+    const text = readFileSync(page, 'utf8');
+    const cell = /Of \d+ claims: [^.]+/;
+    expect(text).toMatch(cell);
+    await expect(text.replace(cell, `Of ${CLAIMS.length} claims: ${counts.join(', ')}`)).toMatchFileSnapshot(
       page,
     );
   });
