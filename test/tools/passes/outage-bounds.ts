@@ -116,8 +116,12 @@ function isSteadilySlow(kind: FaultKind): boolean {
   return effect === 'slows' && (actsOn !== 'network' || harm === 'none');
 }
 
-/** Slow replies are no outage as long as no server and no client loses a connection. */
+/**
+ * Slow replies are no outage as long as no server and no client loses a connection. A lost packet can cause one,
+ * because its connection is silent until TCP sends it again.
+ */
 const isOnlySlow = (facts: Facts): boolean =>
+  !facts.plan.timeline.some(({ fault }) => 'loss' in fault && Number(fault.loss) > 0) &&
   facts.of(['fault']).every(({ event }) => isSteadilySlow(event.kind)) &&
   facts
     .of(['state', 'keeperState', 'learnerDropped'])
