@@ -52,18 +52,22 @@ export function plainResultOf(request: ReconfigRequest, base: Configuration): Co
   const servers = [...staying(base, request, added), ...added];
   const isValid =
     itemsOf(request.leavingServers).every((id) => /^\d+$/.test(id)) &&
-    added.every((one) => hasOwnPorts(one, [...base.servers, ...added])) &&
+    added.every(({ clientAddress }) => clientAddress !== undefined) &&
+    added.every((server) => duplicateAddress(server, [...base.servers, ...added]) === undefined) &&
     servers.filter(({ learnerType }) => learnerType === 'PARTICIPANT').length >= 2;
   return isValid ? { version: base.version, servers } : undefined;
 }
 
-/** QuorumServer.checkAddressDuplicate. Any number of servers may listen for clients on all their addresses. */
-function hasOwnPorts(server: ServerSpec, all: readonly ServerSpec[]): boolean {
-  const addressesOf = (one: ServerSpec) => [quorumAddress(one), electionAddress(one), one.clientAddress];
+/** Any number of servers may have such an address (QuorumServer.excludedSpecialAddresses). */
+const SHARED_ADDRESS = /^(0\.0\.0\.0|\[?::1?\]?|127\..*|localhost):/;
+
+const addressesOf = (server: ServerSpec): readonly string[] =>
+  [quorumAddress(server), electionAddress(server), server.clientAddress ?? []].flat();
+
+/** Finds an address of this server that another server has too (QuorumServer.checkAddressDuplicate). */
+export function duplicateAddress(server: ServerSpec, all: readonly ServerSpec[]): string | undefined {
   const taken = all.filter(({ sid }) => sid !== server.sid).flatMap(addressesOf);
-  return addressesOf(server).every(
-    (address) => address !== undefined && (address.startsWith('0.0.0.0:') || !taken.includes(address)),
-  );
+  return addressesOf(server).find((address) => taken.includes(address) && !SHARED_ADDRESS.test(address));
 }
 
 function staying(

@@ -1,11 +1,11 @@
 import type { MultiOp, ReconfigRequest, RequestBody } from '../../../../protocol/client-packets.ts';
-import { electionAddress, quorumAddress, type ServerSpec } from '../../../../protocol/config.ts';
 import type { ReconfigTxn, TxnBody } from '../../../../protocol/database/txn.ts';
 import { ErrorCode } from '../../../../protocol/errors.ts';
 import { configurationIn } from '../../../../protocol/membership.ts';
 import type { ServerSettings } from '../../../../protocol/settings.ts';
 import { asksForTtl, isEphemeral } from './argument-rules.ts';
 import { isCreate } from './expected-outcome.ts';
+import { duplicateAddress } from './reconfig-rules.ts';
 import * as differences from './differences.ts';
 import type { Difference } from './differences.ts';
 
@@ -40,10 +40,7 @@ export function settingsObjection(
     : undefined;
 }
 
-/** Any number of servers may have such an address. */
-const SHARED_ADDRESS = /^(0\.0\.0\.0|\[?::1?\]?|127\..*|localhost):/;
-
-/** QuorumServer.checkAddressDuplicate. The leader does not check a whole list of new members. */
+/** The leader checks the addresses of joining servers, but not those in a whole list of new members. */
 function takenAddress(
   { joiningServers, newMembers }: ReconfigRequest,
   txn: ReconfigTxn,
@@ -51,10 +48,8 @@ function takenAddress(
   if (newMembers !== null) return undefined;
   const joiners = [...(joiningServers ?? '').matchAll(/\.(\d+)\s*=/g)].map(([, id]) => Number(id));
   const { servers } = configurationIn(txn);
-  const addressesOf = (server: ServerSpec): string[] => [quorumAddress(server), electionAddress(server)];
   for (const joiner of servers.filter(({ sid }) => joiners.includes(sid))) {
-    const taken = servers.filter((other) => other !== joiner).flatMap(addressesOf);
-    const address = addressesOf(joiner).find((one) => taken.includes(one) && !SHARED_ADDRESS.test(one));
+    const address = duplicateAddress(joiner, servers);
     if (address !== undefined) return differences.addressTaken.with({ address });
   }
   return undefined;
