@@ -1,27 +1,13 @@
+import type { Behaviour } from './behaviour.ts';
 import { CLIENT_BEHAVIOURS } from './client-behaviours.ts';
 import { DNS_BEHAVIOURS } from './dns-behaviours.ts';
 import { RECONFIG_BEHAVIOURS } from './reconfig-behaviours.ts';
 import { STORAGE_BEHAVIOURS } from './storage-behaviours.ts';
+import { SYNC_BEHAVIOURS } from './sync-behaviours.ts';
 import { UNKNOWN_OPERATIONS } from './unknown-operations.ts';
-import { ALL, NEWEST, OLDEST, type VersionRange } from './versions.ts';
+import { ALL, NEWEST, OLDEST } from './versions.ts';
 import { WATCH_BEHAVIOURS } from './watch-behaviours.ts';
-
-/**
- * A difference between some releases of ZooKeeper and the default, which is the newest release with its known defects
- * repaired. The protocol checks each behaviour where it makes the difference. A comment there explains it.
- */
-export interface Behaviour {
-  /** The ZooKeeper issue, or `ZABSIM-N` if the defect was found with Zabsim and has no ZooKeeper issue yet. */
-  readonly issue: string;
-  /** A description for users. */
-  readonly does: string;
-  /** The releases with this behaviour. */
-  readonly in: readonly VersionRange[];
-  /** The setting, such as a Java system property, without which these releases do not behave so. */
-  readonly onlyWith?: string;
-  /** It harms those who upgrade to the next releases, so these are no remedy. */
-  readonly harmsUpgrades?: true;
-}
+import { NEW_CLIENT, NEW_DATA, NO_LOCAL_SESSIONS, WITH_VERSION } from './workarounds.ts';
 
 const DIALLING_WILDCARDS = [
   { first: '3.5.0', last: '3.5.7' },
@@ -49,6 +35,8 @@ const BEHAVIOURS = {
       { first: '3.4.0', last: '3.4.5' },
       { first: '3.5.0', last: NEWEST },
     ],
+    reach: 'refusal',
+    workaround: NEW_DATA,
   },
   zxidCounterOverflows: {
     issue: 'ZOOKEEPER-1277',
@@ -57,6 +45,7 @@ const BEHAVIOURS = {
       { first: OLDEST, last: '3.3.4' },
       { first: '3.4.0', last: '3.4.3' },
     ],
+    workaround: 'Restart the leader before the lower 32 bits of the zxid are used up.',
   },
   leaderRaisesZxidBeforeQuorum: {
     issue: 'ZOOKEEPER-790',
@@ -75,16 +64,20 @@ const BEHAVIOURS = {
     issue: 'ZABSIM-2',
     does: 'A leader refuses a learner that has accepted a higher epoch, again and again, instead of stepping down.',
     in: [{ first: '3.4.0', last: NEWEST }],
+    reach: 'standstill',
+    workaround: 'Restart the leader, so that the next one chooses a higher epoch.',
   },
   bestVoteMayStaySilent: {
     issue: 'ZABSIM-22',
     does: 'A server that looks for a leader sends its vote again only after a silence. Servers that repeat worse votes can keep the one with the best vote silent.',
     in: ALL,
+    reach: 'standstill',
   },
   votesEchoWithoutEnd: {
     issue: 'ZABSIM-38',
     does: 'A server answers each notification of a server without a vote. An observer that is an election round ahead answers each answer, so they trade votes without a pause until there is a leader.',
     in: ALL,
+    reach: 'delay',
   },
   connectingBlocksElections: {
     issue: 'ZOOKEEPER-3756',
@@ -93,6 +86,7 @@ const BEHAVIOURS = {
       { first: OLDEST, last: '3.5.7' },
       { first: '3.6.0', last: '3.6.0' },
     ],
+    reach: 'delay',
   },
   // Whoever names the issue gets the setting too, for all servers. A version needs `wildcard` in a ServerSpec.
   allServersSendWildcards: {
@@ -100,6 +94,8 @@ const BEHAVIOURS = {
     does: 'A server whose own address is 0.0.0.0 sends this address to the others.',
     in: DIALLING_WILDCARDS,
     onlyWith: 'server.N=0.0.0.0:… in the zoo.cfg of server N',
+    reach: 'standstill',
+    workaround: 'Write the real address into the own line server.N, and set quorumListenOnAllIPs=true.',
   },
   wildcardAddressesAreDialled: {
     issue: 'ZOOKEEPER-2164',
@@ -107,107 +103,7 @@ const BEHAVIOURS = {
     in: DIALLING_WILDCARDS,
   },
   // ------------------------------------------------------------------------------------- synchronization
-  learnersRetryAfterASecond: {
-    issue: 'ZOOKEEPER-3188',
-    does: 'A learner that is faster than its leader tries to connect again after a second, not after 100 ms. This makes many outages a second longer.',
-    in: [{ first: OLDEST, last: '3.5.10' }],
-  },
-  syncsFromMemoryOnly: {
-    issue: 'ZOOKEEPER-1413',
-    does: 'A leader sends its whole tree to each learner that lacks more txns than it has in memory (500 by default). It never reads them from its log.',
-    in: [{ first: OLDEST, last: '3.4.14' }],
-  },
-  diffSkipsTheTailCheck: {
-    issue: 'ZOOKEEPER-1154',
-    does: 'A learner whose last zxid lies between the oldest and the newest committed txn gets a DIFF, even if its last txn is not one of them.',
-    in: [{ first: OLDEST, last: '3.3.3' }],
-  },
-  learnersAlwaysTakeSnapshots: {
-    issue: 'ZOOKEEPER-2678',
-    does: 'A learner writes its whole tree to the disk before it acknowledges a new leader, and not the missing txns. With much data, each election takes longer.',
-    in: [
-      { first: OLDEST, last: '3.4.9' },
-      { first: '3.5.0', last: '3.5.2' },
-    ],
-  },
-  treeIsLoadedAtEachElection: {
-    issue: 'ZOOKEEPER-2678',
-    does: 'A server clears its tree when its role ends, and loads it from the disk again before it votes.',
-    in: [
-      { first: OLDEST, last: '3.4.9' },
-      { first: '3.5.0', last: '3.5.2' },
-    ],
-  },
-  installedSnapshotsAreNotFsynced: {
-    issue: 'ZOOKEEPER-2872',
-    does: "A learner does not fsync the snapshot of its leader's tree. If it loses power soon after, it lacks txns that it has acknowledged.",
-    in: [{ first: OLDEST, last: '3.5.9' }],
-  },
-  newLeaderAckedBeforeLogging: {
-    issue: 'ZOOKEEPER-3911',
-    does: 'A learner acknowledges NEWLEADER when the txns of the DIFF are only in memory, and logs them after UPTODATE.',
-    in: [
-      { first: '3.4.10', last: '3.4.14' },
-      { first: '3.5.3', last: '3.5.9' },
-      { first: '3.6.0', last: '3.6.2' },
-    ],
-  },
-  newLeaderAckedBeforeFlush: {
-    issue: 'ZOOKEEPER-4646',
-    does: 'A learner acknowledges NEWLEADER when the txns of the DIFF are written but not flushed.',
-    in: [
-      { first: '3.5.10', last: '3.5.10' },
-      { first: '3.6.3', last: '3.6.4' },
-      { first: '3.7.0', last: '3.7.2' },
-      { first: '3.8.0', last: '3.8.4' },
-      { first: '3.9.0', last: '3.9.1' },
-    ],
-  },
-  epochWrittenBeforeHistory: {
-    issue: 'ZOOKEEPER-4643',
-    does: 'At NEWLEADER, a learner writes currentEpoch before the txns that belong to it.',
-    in: [
-      { first: '3.4.10', last: '3.4.14' },
-      { first: '3.5.3', last: '3.5.10' },
-      { first: '3.6.0', last: '3.8.4' },
-      { first: '3.9.0', last: '3.9.1' },
-    ],
-  },
-  pendingTxnsForgottenAtNewLeader: {
-    issue: 'ZOOKEEPER-4394',
-    does: 'At NEWLEADER, a learner clears its list of proposals. If the COMMIT of one of them arrives before UPTODATE, the learner fails.',
-    in: [
-      { first: '3.5.10', last: '3.5.10' },
-      { first: '3.6.3', last: '3.6.4' },
-      { first: '3.7.0', last: '3.8.7' },
-      { first: '3.9.0', last: '3.9.2' },
-    ],
-  },
-  syncedTxnsAreAppliedLate: {
-    issue: 'ZABSIM-10',
-    does: 'The txns that a learner logs at NEWLEADER get into its tree only after UPTODATE. If the learner loses its leader before, it votes as if it did not have them.',
-    in: [
-      { first: '3.5.10', last: '3.5.10' },
-      { first: '3.6.3', last: '3.6.4' },
-      { first: '3.7.0', last: '3.8.7' },
-      { first: '3.9.0', last: '3.9.2' },
-    ],
-  },
-  proposalAckedBeforeNewLeader: {
-    issue: 'ZOOKEEPER-4685',
-    does: 'A learner acknowledges the proposals that it logs at NEWLEADER before it acknowledges NEWLEADER.',
-    in: [
-      { first: '3.5.10', last: '3.5.10' },
-      { first: '3.6.3', last: '3.6.4' },
-      { first: '3.7.0', last: '3.8.4' },
-      { first: '3.9.0', last: '3.9.1' },
-    ],
-  },
-  syncedTxnsSkipTheCommittedLog: {
-    issue: 'ZOOKEEPER-4925',
-    does: 'The txns that a learner applies during synchronization are missing from the history that it sends when it becomes the leader.',
-    in: [{ first: '3.9.3', last: '3.9.3' }],
-  },
+  ...SYNC_BEHAVIOURS,
   // ------------------------------------------------------------------------------------- broadcast
   acksOutliveTheirConnection: {
     issue: 'ZABSIM-1',
@@ -218,17 +114,22 @@ const BEHAVIOURS = {
     issue: 'ZABSIM-5',
     does: 'The leader checks whether a session has moved when it prepares a request, not when the request arrives.',
     in: [{ first: '3.2.0', last: NEWEST }],
+    reach: 'answers',
+    workaround: WITH_VERSION,
   },
   revalidationOvertakesRequests: {
     issue: 'ZABSIM-8',
     does: 'A learner asks the leader to move a session before it forwards earlier requests of this session, which then take effect late.',
     in: ALL,
+    reach: 'answers',
+    workaround: WITH_VERSION,
   },
   learnerRequestsSkipTheCommitProcessor: {
     issue: 'ZABSIM-6',
     does: 'A leader may confuse a request of its own client with one from a learner that has the same session and the same cxid.',
     in: [{ first: '3.7.0', last: NEWEST }],
     onlyWith: 'zookeeper.forward_learner_requests_to_commit_processor_disabled=true',
+    workaround: 'Leave that property at its default.',
   },
   commitProcessorMissesWakeUps: {
     issue: 'ZOOKEEPER-4537',
@@ -243,32 +144,43 @@ const BEHAVIOURS = {
     issue: 'ZOOKEEPER-1675',
     does: 'A leader answers a sync without checking that it still leads. Its own clients get the answer at once, even if txns are outstanding.',
     in: ALL,
+    reach: 'answers',
+    workaround: 'Before a read that must be current, make a write instead of a sync.',
   },
   outstandingAclsAreIgnored: {
     issue: 'ZABSIM-11',
     does: 'Until a setACL is applied, the leader checks later requests against the ACL before it.',
     in: [{ first: OLDEST, last: '3.9.6' }],
+    reach: 'answers',
+    workaround: 'Rely on a new ACL only for requests that are sent after the answer to its setACL.',
   },
   persistentNodesGoAsContainers: {
     issue: 'ZABSIM-25',
     does: 'The leader deletes a persistent znode that has just replaced an unused container or a znode with a TTL.',
     in: [{ first: '3.5.3', last: NEWEST }],
+    workaround: 'Do not use the path of a container, or of a znode with a TTL, for a persistent znode.',
   },
   rootHasTwoChangeRecords: {
     issue: 'ZABSIM-27',
     does: 'If a change of the root and a create or delete below it are outstanding together, the leader expects a wrong digest. All servers report a digest mismatch, although their trees are right.',
     // Before, a txn has no digest.
     in: [{ first: '3.6.0', last: NEWEST }],
+    hasNoConsequences: true,
+    workaround: 'Change the data or the ACL of the root only while nobody creates or deletes its children.',
   },
   closeSessionKeepsChildCounts: {
     issue: 'ZABSIM-34',
     does: 'The leader still counts the ephemerals of a session that is being closed as children, and so refuses to delete their empty parent.',
     in: [{ first: '3.4.0', last: NEWEST }],
+    reach: 'answers',
+    workaround: 'Try the delete again after NOTEMPTY.',
   },
   readOnlyRefusalsOvertakeReads: {
     issue: 'ZABSIM-29',
     does: 'A read-only server refuses a write before it has answered earlier reads of that client, which then loses its connection.',
     in: [{ first: '3.4.0', last: NEWEST }],
+    reach: 'answers',
+    workaround: 'Send no write while the client is in the state ConnectedReadOnly.',
   },
   // ------------------------------------------------------------------------------------- reconfigurations
   ...RECONFIG_BEHAVIOURS,
@@ -283,11 +195,15 @@ const BEHAVIOURS = {
       { first: OLDEST, last: '3.4.10' },
       { first: '3.5.0', last: '3.5.0' },
     ],
+    reach: 'answers',
+    workaround: 'Let the clocks of servers slew, and never step.',
   },
   endedSessionsPassAsLocal: {
     issue: 'ZABSIM-35',
     does: 'With local sessions, the leader takes a global session that has ended for a local one of another server. So a late write of that session takes effect.',
     in: [{ first: '3.5.0', last: NEWEST }],
+    reach: 'answers',
+    workaround: NO_LOCAL_SESSIONS,
   },
   sessionIdsMayRepeat: {
     issue: 'ZABSIM-23',
@@ -314,26 +230,34 @@ const BEHAVIOURS = {
       { first: OLDEST, last: '3.3.4' },
       { first: '3.4.0', last: '3.4.3' },
     ],
+    reach: 'answers',
   },
   setWatchesConfusesEventTypes: {
     issue: 'ZOOKEEPER-1667',
     does: 'When a client registers its watches again, some of them fire with the wrong event type.',
     in: [{ first: OLDEST, last: '3.4.5' }],
+    reach: 'answers',
   },
   movedSessionKeepsItsConnection: {
     issue: 'ZOOKEEPER-710',
     does: 'If a session has moved, its old connection gets an error as the reply to a request, and stays open.',
     in: [{ first: '3.2.0', last: '3.2.2' }],
+    reach: 'answers',
+    workaround: NEW_CLIENT,
   },
   movedSessionInMultiKeepsItsConnection: {
     issue: 'ZOOKEEPER-2886',
     does: 'If a session has moved, its old connection gets errors as the reply to a multi, and stays open.',
     in: [{ first: '3.4.0', last: '3.5.10' }],
+    reach: 'answers',
+    workaround: NEW_CLIENT,
   },
   xidsReachReservedValues: {
     issue: 'ZOOKEEPER-3253',
     does: 'The xids of a client overflow into negative numbers, some of which have a special meaning.',
     in: [{ first: OLDEST, last: '3.5.4' }],
+    reach: 'answers',
+    workaround: 'Replace a client before it has sent two billion requests.',
   },
   ...CLIENT_BEHAVIOURS,
   ...DNS_BEHAVIOURS,
@@ -341,6 +265,7 @@ const BEHAVIOURS = {
     issue: 'ZABSIM-12',
     does: 'Any client that may write below /zookeeper/quota can set a quota for the root. Every server that applies it gives up its role, and does not start again after its next end.',
     in: [{ first: '3.2.0', last: '3.9.6' }],
+    workaround: 'Set no quota for the root, and protect /zookeeper/quota with an ACL.',
   },
   // ------------------------------------------------------------------------------------- replies
   ...UNKNOWN_OPERATIONS,
@@ -351,16 +276,19 @@ const BEHAVIOURS = {
       { first: OLDEST, last: '3.4.13' },
       { first: '3.5.0', last: '3.5.4' },
     ],
+    reach: 'answers',
   },
   deleteLooksBeforeItsAcl: {
     issue: 'ZOOKEEPER-2892',
     does: 'The delete of a missing znode fails with NONODE, even without the permission to delete.',
     in: [{ first: OLDEST, last: '3.5.10' }],
+    reach: 'answers',
   },
   clientsAcceptLongReplies: {
     issue: 'ZOOKEEPER-3593',
     does: 'A client accepts replies of up to 4 MiB, four times as much as a server accepts in a request.',
     in: [{ first: OLDEST, last: '3.5.10' }],
+    reach: 'answers',
   },
   create2InMultiAnswersCreate: {
     issue: 'ZOOKEEPER-4026',
@@ -386,6 +314,7 @@ const BEHAVIOURS = {
       { first: OLDEST, last: '3.8.3' },
       { first: '3.9.0', last: '3.9.1' },
     ],
+    reach: 'answers',
   },
 } as const satisfies Readonly<Record<string, Behaviour>>;
 

@@ -1,4 +1,6 @@
+import type { Behaviour } from './behaviour.ts';
 import { OLDEST } from './versions.ts';
+import { RESOLVE_FIRST } from './workarounds.ts';
 
 /** What servers do with host names that do not resolve yet, or that get another address. */
 export const DNS_BEHAVIOURS = {
@@ -9,11 +11,15 @@ export const DNS_BEHAVIOURS = {
       { first: OLDEST, last: '3.4.6' },
       { first: '3.5.0', last: '3.5.0' },
     ],
+    reach: 'standstill',
+    workaround: 'Give the servers fixed addresses, or restart the others when one has got a new address.',
   },
   serversOutliveTheirListener: {
     issue: 'ZOOKEEPER-3320',
     does: 'A server tries three times to open its election port. Then it runs on without the port, so no supervisor starts it again.',
     in: [{ first: OLDEST, last: '3.5.5' }],
+    reach: 'standstill',
+    workaround: RESOLVE_FIRST,
   },
   listenerKeepsUnresolvedName: {
     issue: 'ZOOKEEPER-3991',
@@ -22,6 +28,8 @@ export const DNS_BEHAVIOURS = {
       { first: OLDEST, last: '3.5.0' },
       { first: '3.6.0', last: '3.6.2' },
     ],
+    reach: 'standstill',
+    workaround: RESOLVE_FIRST,
   },
   leaderKeepsUnresolvedName: {
     issue: 'ZOOKEEPER-4728',
@@ -31,5 +39,7 @@ export const DNS_BEHAVIOURS = {
       { first: '3.6.0', last: '3.8.3' },
       { first: '3.9.0', last: '3.9.1' },
     ],
+    reach: 'standstill',
+    workaround: RESOLVE_FIRST,
   },
-} as const;
+} as const satisfies Readonly<Record<string, Behaviour>>;

@@ -1,4 +1,5 @@
-import { BEHAVIOUR_NAMES, behaviourOf, type Behaviour, type BehaviourName } from './behaviours.ts';
+import type { Behaviour, DefectFacts } from './behaviour.ts';
+import { BEHAVIOUR_NAMES, behaviourOf, type BehaviourName } from './behaviours.ts';
 import { UNSIMULATED_DEFECTS } from './unsimulated-defects.ts';
 import {
   compareVersions,
@@ -36,6 +37,8 @@ export const behavioursWith = (issue: string): readonly Behaviour[] =>
   [...BEHAVIOUR_NAMES.map(behaviourOf), ...UNSIMULATED_DEFECTS].filter(
     (behaviour) => behaviour.issue === issue,
   );
+
+export const factsOf = (issue: string): DefectFacts => behavioursWith(issue)[0] ?? {};
 
 /** The setting without which no release has the defect that this issue describes. */
 export const settingFor = (issue: string): string | undefined => behavioursWith(issue)[0]?.onlyWith;

@@ -1,4 +1,6 @@
+import type { Behaviour } from './behaviour.ts';
 import { ALL, NEWEST, OLDEST } from './versions.ts';
+import { AFTER_FAILED_WRITE, NEW_DATA } from './workarounds.ts';
 
 /** What releases do otherwise with their disks. */
 export const STORAGE_BEHAVIOURS = {
@@ -6,6 +8,7 @@ export const STORAGE_BEHAVIOURS = {
     issue: 'ZOOKEEPER-4306',
     does: 'If the paths of a session’s ephemeral nodes take more than 2 MiB, no server can read the txn that closes the session: followers leave their leader, and the leader can no longer read its log.',
     in: [{ first: '3.6.0', last: NEWEST }],
+    workaround: 'Spread the ephemeral znodes over more sessions, or raise jute.maxbuffer on all servers.',
   },
   treeStaysBehindItsLog: {
     issue: 'ZOOKEEPER-2845',
@@ -14,6 +17,7 @@ export const STORAGE_BEHAVIOURS = {
       { first: '3.4.10', last: '3.4.11' },
       { first: '3.5.3', last: '3.5.3' },
     ],
+    workaround: NEW_DATA,
   },
   logOutlivesItsRole: {
     issue: 'ZOOKEEPER-4712',
@@ -23,6 +27,7 @@ export const STORAGE_BEHAVIOURS = {
       { first: '3.5.4', last: '3.8.7' },
       { first: '3.9.0', last: '3.9.2' },
     ],
+    workaround: NEW_DATA,
   },
   unloggedTxnsAreDropped: {
     issue: 'ZOOKEEPER-4541',
@@ -31,16 +36,20 @@ export const STORAGE_BEHAVIOURS = {
       { first: '3.7.0', last: '3.8.7' },
       { first: '3.9.0', last: '3.9.2' },
     ],
+    workaround: NEW_DATA,
   },
   truncationKeepsNewerSnapshots: {
     issue: 'ZOOKEEPER-4837',
     does: 'TRUNC removes txns from the log, but keeps snapshots that include them.',
     in: ALL,
+    workaround: NEW_DATA,
   },
   snapshotKeepsTheOlderLog: {
     issue: 'ZOOKEEPER-2832',
     does: "After a server has received a leader's snapshot, it keeps its old log. When it restarts, it replays txns that the leader did not have.",
     in: ALL,
+    otherwise: { in: { first: '3.5.0', last: NEWEST }, harm: 'unknown' },
+    workaround: NEW_DATA,
   },
   emptyCommittedLogMeansSnap: {
     issue: 'ZOOKEEPER-2832',
@@ -51,11 +60,14 @@ export const STORAGE_BEHAVIOURS = {
     issue: 'ZOOKEEPER-2846',
     does: 'A leader synchronizes learners from its log on disk, even if txns are missing in the log because the leader has received a snapshot.',
     in: [{ first: '3.5.0', last: NEWEST }],
+    workaround: 'Set zookeeper.snapshotSizeFactor=-1, so that a leader never sends txns from its log.',
   },
   replayCrossesHoles: {
     issue: 'ZABSIM-3',
     does: 'When a server restarts, it also replays the txns after a hole in its log.',
     in: [{ first: OLDEST, last: '3.9.3' }],
+    otherwise: { in: { first: '3.9.4', last: NEWEST }, harm: 'serviceDown', promise: 'crash-recovery' },
+    workaround: NEW_DATA,
   },
   holesPreventTheStart: {
     issue: 'ZABSIM-3',
@@ -69,6 +81,7 @@ export const STORAGE_BEHAVIOURS = {
       { first: '3.4.10', last: '3.4.14' },
       { first: '3.5.3', last: NEWEST },
     ],
+    workaround: AFTER_FAILED_WRITE,
   },
   logContinuesAfterTornRecord: {
     issue: 'ZABSIM-9',
@@ -78,11 +91,13 @@ export const STORAGE_BEHAVIOURS = {
       { first: '3.4.9', last: '3.4.14' },
       { first: '3.5.3', last: NEWEST },
     ],
+    workaround: AFTER_FAILED_WRITE,
   },
   truncationKeepsTheNextTxn: {
     issue: 'ZABSIM-33',
     does: 'A TRUNC to a zxid that a server has only in a snapshot leaves the first txn after it in the log, and so in the tree.',
     in: [{ first: '3.4.0', last: NEWEST }],
+    workaround: NEW_DATA,
   },
   failedHeaderEndsFsyncs: {
     issue: 'ZABSIM-30',
@@ -91,11 +106,14 @@ export const STORAGE_BEHAVIOURS = {
       { first: '3.4.9', last: '3.4.14' },
       { first: '3.5.3', last: NEWEST },
     ],
+    workaround: AFTER_FAILED_WRITE,
   },
   zeroSnapSizeLimitIsFatal: {
     issue: 'ZABSIM-28',
     does: 'With snapSizeLimitInKb=0, which is to turn that limit off, the thread that logs txns divides by zero. The server never acknowledges a txn.',
     in: [{ first: '3.6.0', last: NEWEST }],
+    reach: 'standstill',
+    workaround: 'Give snapSizeLimitInKb a large value instead of 0.',
   },
   snapshotsOutliveTheirRole: {
     issue: 'ZABSIM-7',
@@ -104,6 +122,7 @@ export const STORAGE_BEHAVIOURS = {
       { first: '3.4.12', last: '3.4.14' },
       { first: '3.5.4', last: NEWEST },
     ],
+    workaround: NEW_DATA,
   },
   snapshotsOutrunTheLog: {
     issue: 'ZABSIM-7',
@@ -115,6 +134,7 @@ export const STORAGE_BEHAVIOURS = {
     does: 'A server writes no snapshot until it has logged snapCount txns. Without one, newer releases do not start: they find log entries only.',
     in: [{ first: '3.4.6', last: '3.4.14' }],
     harmsUpgrades: true,
+    workaround: 'Before the upgrade, run 3.4 with a small snapCount until each server has a snapshot.',
   },
   missingSnapshotsAreIgnored: {
     issue: 'ZOOKEEPER-2325',
@@ -125,16 +145,21 @@ export const STORAGE_BEHAVIOURS = {
     issue: 'ZOOKEEPER-2332',
     does: 'A server does not start if the newest file of its log is empty. Such a file is left if the disk is full, or the power fails, when a new file begins.',
     in: [{ first: OLDEST, last: '3.9.2' }],
+    reach: 'refusal',
+    workaround: 'Move the empty log file away, and start the server again.',
   },
   purgeTrustsThePageCache: {
     issue: 'ZABSIM-24',
     does: 'With autopurge, a server deletes its last snapshot that is on the disk while all newer ones are only in memory. If it loses power then, it does not start again.',
     in: [{ first: '3.4.0', last: NEWEST }],
+    reach: 'refusal',
+    workaround: NEW_DATA,
   },
   epochFilesAreOverwritten: {
     issue: 'ZOOKEEPER-1427',
     does: 'A server writes a new epoch into the file that has the old one. If it crashes or its disk is full at that moment, the file is empty, and the server does not start again.',
     in: [{ first: '3.4.0', last: '3.4.3' }],
+    workaround: NEW_DATA,
   },
   unrenamedEpochIsIgnored: {
     issue: 'ZOOKEEPER-4269',
@@ -146,6 +171,7 @@ export const STORAGE_BEHAVIOURS = {
       { first: '3.6.0', last: '3.6.2' },
       { first: '3.7.0', last: '3.7.0' },
     ],
+    workaround: NEW_DATA,
   },
   replayedCreateLosesItsNode: {
     issue: 'ZABSIM-13',
@@ -155,5 +181,6 @@ export const STORAGE_BEHAVIOURS = {
       { first: '3.8.5', last: '3.8.7' },
       { first: '3.9.4', last: NEWEST },
     ],
+    workaround: NEW_DATA,
   },
-} as const;
+} as const satisfies Readonly<Record<string, Behaviour>>;

@@ -1,5 +1,6 @@
-import type { Behaviour } from './behaviours.ts';
+import type { Behaviour } from './behaviour.ts';
 import { NEWEST, OLDEST } from './versions.ts';
+import { AFTER_FAILED_WRITE, NEW_DATA, NO_LOCAL_SESSIONS } from './workarounds.ts';
 
 type Releases = readonly [first: string, last: string];
 
@@ -51,12 +52,15 @@ export const UNSIMULATED_DEFECTS: readonly Behaviour[] = [
     ['3.4.0', '3.4.12'],
     ['3.5.0', '3.5.3'],
   ),
-  defect(
-    4886,
-    'With quorum SASL, voters do not log in when they call an observer. So one with a lower id than theirs never finds the leader.',
-    ['3.5.4', '3.8.4'],
-    ['3.9.0', '3.9.3'],
-  ),
+  {
+    issue: 'ZOOKEEPER-4886',
+    does: 'With quorum SASL, voters do not log in when they call an observer. So one with a lower id than theirs never finds the leader.',
+    in: [
+      { first: '3.5.4', last: '3.8.4' },
+      { first: '3.9.0', last: '3.9.3' },
+    ],
+    workaround: 'Give observers higher ids than all voters.',
+  },
   // ------------------------------------------------------------------------------------- leader and learners
   defect(
     87,
@@ -143,11 +147,12 @@ export const UNSIMULATED_DEFECTS: readonly Behaviour[] = [
     ['3.7.0', '3.9.2'],
   ),
   // ------------------------------------------------------------------------------------- storage
-  defect(
-    4311,
-    'A server ignores a failed fsync of an epoch file, and goes on. After a restart it has an older epoch, or does not start.',
-    ['3.5.0', '3.7.2'],
-  ),
+  {
+    issue: 'ZOOKEEPER-4311',
+    does: 'A server ignores a failed fsync of an epoch file, and goes on. After a restart it has an older epoch, or does not start.',
+    in: [{ first: '3.5.0', last: '3.7.2' }],
+    workaround: NEW_DATA,
+  },
   defect(367, 'A server does not start if its newest snapshot is damaged, although an older one is whole.', [
     OLDEST,
     '3.1.2',
@@ -180,12 +185,15 @@ export const UNSIMULATED_DEFECTS: readonly Behaviour[] = [
     'A server does not start if a create in its log finds no parent, because the snapshot already lacks it.',
     ['3.4.1', '3.4.5'],
   ),
-  defect(
-    2307,
-    'A server that could not write acceptedEpoch goes on as if it had. It does not start after its next end.',
-    ['3.4.0', '3.5.7'],
-    ['3.6.0', '3.6.2'],
-  ),
+  {
+    issue: 'ZOOKEEPER-2307',
+    does: 'A server that could not write acceptedEpoch goes on as if it had. It does not start after its next end.',
+    in: [
+      { first: '3.4.0', last: '3.5.7' },
+      { first: '3.6.0', last: '3.6.2' },
+    ],
+    workaround: NEW_DATA,
+  },
   defect(
     3125,
     'A delete that is replayed over a snapshot may leave an old pzxid in the parent. A client that moves there can miss a watch event.',
@@ -231,7 +239,13 @@ export const UNSIMULATED_DEFECTS: readonly Behaviour[] = [
   ),
   defect(433, 'getACL of the root fails.', [OLDEST, '3.1.2']),
   defect(1055, 'An ACL keeps duplicate entries.', [OLDEST, '3.3.6']),
-  defect(1628, 'A path may have some of the forbidden characters, such as U+001F.', ['3.1.0', '3.4.14']),
+  {
+    issue: 'ZOOKEEPER-1628',
+    does: 'A path may have some of the forbidden characters, such as U+001F.',
+    in: [{ first: '3.1.0', last: '3.4.14' }],
+    reach: 'answers',
+    hasNoConsequences: true,
+  },
   defect(
     1751,
     'An idle client pings so late that there is no time for a second ping before it leaves its server.',
@@ -259,11 +273,12 @@ export const UNSIMULATED_DEFECTS: readonly Behaviour[] = [
     '3.5.10',
   ]),
   defect(3793, 'A server goes on reading requests above globalOutstandingLimit.', ['3.6.0', '3.6.0']),
-  defect(
-    3863,
-    'A read-only server accepts global sessions, and applies txns of its own for them. Its zxid then stands for txns that it lacks.',
-    ['3.4.0', '3.6.4'],
-  ),
+  {
+    issue: 'ZOOKEEPER-3863',
+    does: 'A read-only server accepts global sessions, and applies txns of its own for them. Its zxid then stands for txns that it lacks.',
+    in: [{ first: '3.4.0', last: '3.6.4' }],
+    workaround: 'Leave readonlymode.enabled off.',
+  },
   defect(
     3988,
     'With Netty, a server without a quorum throws a NullPointerException at each new connection without TLS, so `ruok` probes fail.',
@@ -293,69 +308,88 @@ export const UNSIMULATED_DEFECTS: readonly Behaviour[] = [
     ['3.4.9', '3.4.14'],
     ['3.5.2', NEWEST],
   ),
-  defect(
-    'ZABSIM-31',
-    'A role ends without waiting for its CommitProcessor, which then applies a txn that the tree already has.',
-    ['3.4.12', '3.4.14'],
-    ['3.5.4', NEWEST],
-  ),
+  {
+    issue: 'ZABSIM-31',
+    does: 'A role ends without waiting for its CommitProcessor, which then applies a txn that the tree already has.',
+    in: [
+      { first: '3.4.12', last: '3.4.14' },
+      { first: '3.5.4', last: NEWEST },
+    ],
+    workaround: NEW_DATA,
+  },
   defect(
     'ZABSIM-36',
     'A leader forwards what follows the last zxid of a learner, whatever it has sent. So proposals are missing after a SNAP, and the last txn of a DIFF may come twice.',
     ['3.4.0', '3.4.14'],
   ),
-  defect(
-    'ZABSIM-37',
-    'A leader that could not write acceptedEpoch goes on, and writes a higher currentEpoch.',
-    ['3.4.0', NEWEST],
-  ),
-  defect(
-    'ZABSIM-39',
-    'A server reads its log from the last file whose name is below its snapshot, even if that file is empty.',
-    [OLDEST, NEWEST],
-  ),
-  defect(
-    'ZABSIM-40',
-    'An observer begins to serve before it has applied the txns of its DIFF.',
-    ['3.4.10', '3.4.14'],
-    ['3.5.3', NEWEST],
-  ),
-  defect(
-    'ZABSIM-41',
-    'With local sessions, a learner drops the requests of a global session whose creation it has not applied.',
-    ['3.5.0', NEWEST],
-  ),
-  defect(
-    'ZABSIM-42',
-    'A txn that a server could not write stays in the buffer of its log, and is written in its next role.',
-    ['3.4.9', '3.4.14'],
-    ['3.5.3', NEWEST],
-  ),
-  defect(
-    'ZABSIM-43',
-    'A leader that reads a damaged record of its log for a DIFF drops the learner, and sends no SNAP.',
-    ['3.9.2', NEWEST],
-  ),
-  defect(
-    'ZABSIM-44',
-    'While a rolling restart adds a server, a leader with the old zoo.cfg counts the acknowledgements of that server.',
-    ['3.4.0', '3.4.14'],
-  ),
-  defect(
-    'ZABSIM-45',
-    'With quorum SASL, members do not log in when they call back a server that is not in their configuration. So a new or removed server with a lower id than theirs never finds the leader.',
-    ['3.5.4', NEWEST],
-  ),
-  defect(
-    'ZABSIM-46',
-    'A follower applies a txn before its observer master passes it on. An observer that synchronizes in between gets the txn twice, and applies it twice.',
-    ['3.6.0', NEWEST],
-  ),
-  defect(
-    'ZABSIM-47',
-    'An observer master drops an observer as too far behind if that has a txn which the last election has discarded, as a former voter may. The observer stays out.',
-    ['3.6.0', NEWEST],
-  ),
+  {
+    issue: 'ZABSIM-37',
+    does: 'A leader that could not write acceptedEpoch goes on, and writes a higher currentEpoch.',
+    in: [{ first: '3.4.0', last: NEWEST }],
+    workaround: NEW_DATA,
+  },
+  {
+    issue: 'ZABSIM-39',
+    does: 'A server reads its log from the last file whose name is below its snapshot, even if that file is empty.',
+    in: [{ first: OLDEST, last: NEWEST }],
+    workaround: NEW_DATA,
+  },
+  {
+    issue: 'ZABSIM-40',
+    does: 'An observer begins to serve before it has applied the txns of its DIFF.',
+    in: [
+      { first: '3.4.10', last: '3.4.14' },
+      { first: '3.5.3', last: NEWEST },
+    ],
+    hasNoConsequences: true,
+    workaround: 'Call sync before the first read on a new connection to an observer.',
+  },
+  {
+    issue: 'ZABSIM-41',
+    does: 'With local sessions, a learner drops the requests of a global session whose creation it has not applied.',
+    in: [{ first: '3.5.0', last: NEWEST }],
+    hasNoConsequences: true,
+    workaround: NO_LOCAL_SESSIONS,
+  },
+  {
+    issue: 'ZABSIM-42',
+    does: 'A txn that a server could not write stays in the buffer of its log, and is written in its next role.',
+    in: [
+      { first: '3.4.9', last: '3.4.14' },
+      { first: '3.5.3', last: NEWEST },
+    ],
+    workaround: AFTER_FAILED_WRITE,
+  },
+  {
+    issue: 'ZABSIM-43',
+    does: 'A leader that reads a damaged record of its log for a DIFF drops the learner, and sends no SNAP.',
+    in: [{ first: '3.9.2', last: NEWEST }],
+    workaround: 'Let another server lead, and then replace the damaged data.',
+  },
+  {
+    issue: 'ZABSIM-44',
+    does: 'While a rolling restart adds a server, a leader with the old zoo.cfg counts the acknowledgements of that server.',
+    in: [{ first: '3.4.0', last: '3.4.14' }],
+    workaround: 'Start the new server only when all others have the new zoo.cfg.',
+  },
+  {
+    issue: 'ZABSIM-45',
+    does: 'With quorum SASL, members do not log in when they call back a server that is not in their configuration. So a new or removed server with a lower id than theirs never finds the leader.',
+    in: [{ first: '3.5.4', last: NEWEST }],
+    workaround: 'Give a new server a higher id than all members.',
+  },
+  {
+    issue: 'ZABSIM-46',
+    does: 'A follower applies a txn before its observer master passes it on. An observer that synchronizes in between gets the txn twice, and applies it twice.',
+    in: [{ first: '3.6.0', last: NEWEST }],
+    workaround: 'Remove observerMasterPort, so that observers connect to the leader.',
+  },
+  {
+    issue: 'ZABSIM-47',
+    does: 'An observer master drops an observer as too far behind if that has a txn which the last election has discarded, as a former voter may. The observer stays out.',
+    in: [{ first: '3.6.0', last: NEWEST }],
+    workaround: 'Start the observer once without observerMasterPort, so that the leader sends it a SNAP.',
+  },
   defect(
     'ZABSIM-48',
     'A server replays the delete and the create of a znode over a snapshot that has its later children. A quota then counts these children twice.',

@@ -1,3 +1,4 @@
+import type { Behaviour } from './behaviour.ts';
 import { OLDEST } from './versions.ts';
 
 /** Which watches the servers of a release keep, and who gets their events. */
@@ -6,6 +7,8 @@ export const WATCH_BEHAVIOURS = {
     issue: 'ZOOKEEPER-4466',
     does: 'A client has only one kind of watch on a znode. A read with a watch replaces a persistent watch, which is then gone after one event.',
     in: [{ first: '3.6.0', last: '3.8.7' }],
+    reach: 'answers',
+    workaround: 'Give persistent watches a client of their own.',
   },
   checkWatchesFindsOthers: {
     issue: 'ZOOKEEPER-4466',
@@ -16,11 +19,13 @@ export const WATCH_BEHAVIOURS = {
     issue: 'ZOOKEEPER-4471',
     does: 'removeWatches for data or for children removes this half of a persistent watch too.',
     in: [{ first: '3.6.0', last: '3.8.7' }],
+    reach: 'answers',
   },
   persistentTypesAreUnknown: {
     issue: 'ZOOKEEPER-4472',
     does: 'A client can remove a persistent watch only together with all its other watches on the znode.',
     in: [{ first: '3.6.0', last: '3.8.7' }],
+    reach: 'answers',
   },
   watchEventsIgnoreAcl: {
     issue: 'ZOOKEEPER-4799',
@@ -29,5 +34,7 @@ export const WATCH_BEHAVIOURS = {
       { first: OLDEST, last: '3.8.3' },
       { first: '3.9.0', last: '3.9.1' },
     ],
+    reach: 'answers',
+    workaround: 'Put no secret into the name of a znode.',
   },
-} as const;
+} as const satisfies Readonly<Record<string, Behaviour>>;

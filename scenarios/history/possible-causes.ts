@@ -2,7 +2,8 @@
  * Which defects can cause which failure. Repairing any defect may shift the timing of a seed, so that a fault misses
  * its moment and the run keeps its promises. Such a run alone does not show that the defect was a cause.
  */
-import { factsOf, type Reach } from './catalogue/facts.ts';
+import type { Reach } from '../../protocol/release/behaviour.ts';
+import { factsOf } from '../../protocol/release/release.ts';
 
 function reachesThatBreak(promise: string): readonly Reach[] {
   switch (promise) {

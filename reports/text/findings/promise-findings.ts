@@ -1,6 +1,6 @@
 /** The findings on promises of ZooKeeper and on checks of the user's code that have not held. */
+import { factsOf as factsOfDefect } from '../../../protocol/release/release.ts';
 import { compareVersions } from '../../../protocol/release/versions.ts';
-import { factsOf as factsOfDefect } from '../../../scenarios/history/catalogue/facts.ts';
 import { fixedText, repairsOf } from '../../../scenarios/history/defect-releases.ts';
 import { worstOf } from '../../../sim/catalogues/harm.ts';
 import { isBuiltIn, isPromise, promiseWords, RETURNED_FALSE } from '../../../sim/checkers/promise-names.ts';

@@ -1,4 +1,5 @@
 /** Gives each broken promise of a run on real servers its origin. */
+import { factsOf } from '../../../protocol/release/release.ts';
 import { isOfOtherLines } from '../../../sim/catalogues/refusals.ts';
 import { wasOnlyTried } from '../../../sim/checkers/promises/crash-recovery.rules.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
@@ -8,7 +9,6 @@ import { type BrokenPromise, brokenPromiseOf } from '../../fuzz/run-one.ts';
 import { shortRuns } from '../../fuzz/shrink/attempts.ts';
 import { MANY_INSPECTIONS } from '../../fuzz/shrink/defaults.ts';
 import { shrinkPlan } from '../../fuzz/shrink/shrink.ts';
-import { factsOf } from '../../history/catalogue/facts.ts';
 import { canBreak } from '../../history/possible-causes.ts';
 import { knownDefectsOf, responsibleFor, withOnlyDefects } from '../../history/responsible-defects.ts';
 import { OTHER_SEEDS } from '../../explain/replay/other-seeds.ts';

@@ -1,13 +1,13 @@
 /** One record for each known defect: of the simulated servers, of real servers only, and of Curator. */
-import { behavioursWith, settingFor, versionsWith } from '../../../protocol/release/release.ts';
+import { behavioursWith, factsOf, settingFor, versionsWith } from '../../../protocol/release/release.ts';
 import { isInRange, VERSIONS } from '../../../protocol/release/versions.ts';
 import { CURATOR_DEFECTS } from '../../../sim/java-clients/curator/defects.ts';
 import type { Meaning } from '../../../sim/catalogues/harm.ts';
 import { curatorFolder } from '../../format/library.ts';
 import { DEFECT_MESSAGES } from '../defect-messages.ts';
 import type { KnownDefect } from '../known-defect.ts';
-import { factsOf } from './facts.ts';
 import { type Measurements, measurementsOf } from './measured.ts';
+import { SIGN_TEXTS } from './sign-texts.ts';
 import { isRestart } from '../../../sim/plan/fault-plan.ts';
 
 /** What the scenario of a defect shows on these releases. */
@@ -39,7 +39,6 @@ export interface DefectRecord extends Pick<KnownDefect, 'id' | 'does' | 'version
 export const recordOf = (scenario: KnownDefect): DefectRecord => zooKeeperRecord(scenario.id, scenario);
 
 export function zooKeeperRecord(id: string, scenario?: KnownDefect): DefectRecord {
-  const { signs = [], workaround } = factsOf(id);
   const measured = measurementsOf(id);
   const reproduced = scenario?.reproduced?.releases ?? [];
   return {
@@ -50,9 +49,9 @@ export function zooKeeperRecord(id: string, scenario?: KnownDefect): DefectRecor
     onlyWith: settingFor(id),
     effects: scenario === undefined ? [] : effectsOf(scenario),
     scenario,
-    signs,
+    signs: SIGN_TEXTS[id] ?? [],
     messages: DEFECT_MESSAGES.filter(({ issues }) => issues.includes(id)).map(({ text }) => text),
-    workaround,
+    workaround: factsOf(id).workaround,
     shownOn: VERSIONS.filter(
       (version) => measured[version]?.result === 'shown' || reproduced.includes(version),
     ),

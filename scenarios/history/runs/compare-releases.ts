@@ -1,6 +1,5 @@
-import { behavioursWith, versionIn } from '../../../protocol/release/release.ts';
+import { behavioursWith, factsOf, versionIn } from '../../../protocol/release/release.ts';
 import type { Meaning } from '../../../sim/catalogues/harm.ts';
-import { factsOf } from '../catalogue/facts.ts';
 import { effectOn, recordOf } from '../catalogue/record.ts';
 import type { KnownDefect } from '../known-defect.ts';
 import { defectsOfRelease } from './load-defects.ts';

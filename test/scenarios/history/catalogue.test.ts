@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { defined } from '../../../protocol/assert.ts';
+import { behavioursWith, ISSUES } from '../../../protocol/release/release.ts';
 import { VERSIONS } from '../../../protocol/release/versions.ts';
 import { compareReleases } from '../../../scenarios/history/runs/compare-releases.ts';
 import {
@@ -27,6 +28,14 @@ describe('the catalogue of defects', () => {
     const names = new Set(files.filter((file) => file.endsWith('.ts')).flatMap(namesIn));
     expect(names).toContain('curator/null-path');
     expect([...names].filter((name) => recordNamed(CATALOGUE, name) === undefined)).toEqual([]);
+  });
+
+  it('has the facts of an issue only in its first behaviour, where reports look for them', () => {
+    const ownKeys = ['issue', 'does', 'in', 'onlyWith', 'harmsUpgrades'];
+    const later = ISSUES.flatMap((issue) => behavioursWith(issue).slice(1));
+    expect(later.filter((behaviour) => Object.keys(behaviour).some((key) => !ownKeys.includes(key)))).toEqual(
+      [],
+    );
   });
 
   it('describes a sign for just those defects of servers that have one', () => {

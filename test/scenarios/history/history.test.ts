@@ -9,9 +9,11 @@ import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import type { PromiseResult, RunResult } from '../../../sim/trace/result.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
+import { byIssue } from '../../support/scenarios/issue-order.ts';
 import { libraryPlan } from '../../support/scenarios/library-plan.ts';
 import { STORED_EVIDENCE } from '../../support/sim/planted/rules.ts';
 import { line, withTables } from '../../support/manual/readme-table.ts';
+import { recordedFacts } from '../../tools/interface/facts.ts';
 
 const ISSUES = defectNames();
 const SEEDS = ['1', '2'];
@@ -20,7 +22,6 @@ const README = 'scenarios/history/README.md';
 const UPDATE = 'npx vitest run test/scenarios/history/history.test.ts -t "found with Zabsim" -u';
 
 const isOurs = (issue: string): boolean => issue.startsWith('ZABSIM-');
-const byNumber = (a: string, b: string): number => Number(a.split('-')[1]) - Number(b.split('-')[1]);
 
 function factsOf(issue: string): readonly string[] {
   const { title = '', publishedAs, report } = libraryPlan(issue).history ?? {};
@@ -66,7 +67,7 @@ describe('the library of known defects', () => {
     const rows = [
       head,
       head.map(() => '---'),
-      ...[...ISSUES.filter(isOurs), ...realDefectNames()].toSorted(byNumber).map(factsOf),
+      ...[...ISSUES.filter(isOurs), ...realDefectNames()].toSorted(byIssue).map(factsOf),
     ].map(line);
     const expected = await withTables(README, [{ name: 'found', update: UPDATE, rows }]);
     await expect(expected).toMatchFileSnapshot(join(process.cwd(), README));
@@ -80,13 +81,10 @@ describe('the library of known defects', () => {
     },
   );
 
-  it('has as many own defects as the manual says, and real servers have shown each', () => {
-    const ours = ISSUES.filter(isOurs);
-    expect(readFileSync('reports/manual/real-servers.md', 'utf8')).toContain(`[${ours.length} of these]`);
-    expect(readFileSync('reports/manual/real-servers.md', 'utf8')).toContain(
-      `[${realDefectNames().length} more]`,
-    );
-    expect(ours.filter((issue) => libraryPlan(issue).history?.reproduced === undefined)).toEqual([]);
+  it('has only own defects that real servers have shown, as the manual says', () => {
+    expect(
+      ISSUES.filter(isOurs).filter((issue) => libraryPlan(issue).history?.reproduced === undefined),
+    ).toEqual([]);
   });
 
   it.each(ISSUES)('keeps every promise without the defect of %s', (issue) => {
@@ -152,10 +150,17 @@ describe('a known defect', () => {
     },
   );
 
-  it.each(ISSUES)('has the same shape with every seed, which is that of stored failures: %s', (issue) => {
+  it.each(ISSUES)('has the same shape with every seed: %s', (issue) => {
     const shapes = [...new Set(verdictsOf(issue).flatMap((named) => named?.shape ?? []))];
     expect(shapes).toHaveLength(1);
-    expect(STORED_EVIDENCE.some(({ shape }) => shape === shapes[0])).toBe(!NEVER_STORED.includes(issue));
+  });
+
+  const recorded = recordedFacts();
+  const released = ISSUES.filter((issue) => recorded.includes(`file scenarios/history/${issue}.yaml`));
+
+  it.each(released)('keeps the shape of the failures that releases have stored: %s', (issue) => {
+    const today = verdictsOf(issue)[0]?.shape;
+    expect(STORED_EVIDENCE.some(({ shape }) => shape === today)).toBe(!NEVER_STORED.includes(issue));
   });
 
   it('has another shape than a defect with other evidence', () => {

@@ -52,7 +52,7 @@ function row(
 /** `48 (10 in 480)`: the runs for each find, and what that rests on. */
 function cell(detections: Detections): string {
   const [found, runs] = [foundIn(detections), runsOf(detections)];
-  if (runs === 0) return '';
+  if (runs === 0) return 'not measured';
   return found === 0
     ? `none in ${grouped(runs)}`
     : `${grouped(Math.round(runs / found))} (${found} in ${grouped(runs)})`;

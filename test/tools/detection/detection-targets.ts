@@ -1,4 +1,6 @@
+import { defectNames } from '../../../scenarios/format/library.ts';
 import { PROFILE, type Profile, type ProfileName } from '../../../scenarios/fuzz/generator/profiles.ts';
+import { byIssue } from '../../support/scenarios/issue-order.ts';
 
 /** How the fuzzer looks for a known defect, and how long other tools needed to find it. */
 export interface DetectionTarget {
@@ -11,11 +13,11 @@ export interface DetectionTarget {
 }
 
 /**
- * Each defect has the built-in profile for the component or feature in which it lies.
+ * Each of these defects has the built-in profile for the component or feature in which it lies.
  * Sources of published results: SAMC (OSDI '14, table 2), FlyMC (EuroSys '19, table 1), MET (random traces of a
  * specification), Remix and SandTable (states).
  */
-export const DETECTION_TARGETS: readonly DetectionTarget[] = [
+const SPECIAL_TARGETS: readonly DetectionTarget[] = [
   {
     issue: 'ZOOKEEPER-335',
     profile: 'elections',
@@ -29,7 +31,6 @@ export const DETECTION_TARGETS: readonly DetectionTarget[] = [
   },
   { issue: 'ZOOKEEPER-1154', profile: 'recovery' },
   { issue: 'ZOOKEEPER-1208', profile: 'sessions' },
-  { issue: 'ZOOKEEPER-1277', profile: 'default' },
   { issue: 'ZOOKEEPER-1294', profile: 'elections', published: 'SAMC 576, FlyMC 13; random 200' },
   { issue: 'ZOOKEEPER-1366', profile: 'clocks' },
   { issue: 'ZOOKEEPER-1412', profile: 'sessions' },
@@ -60,7 +61,6 @@ export const DETECTION_TARGETS: readonly DetectionTarget[] = [
   { issue: 'ZOOKEEPER-4269', profile: 'recovery' },
   { issue: 'ZOOKEEPER-4306', profile: 'features' },
   { issue: 'ZOOKEEPER-4394', profile: 'recovery', published: 'Remix 14,264 states' },
-  { issue: 'ZOOKEEPER-4537', profile: 'default' },
   { issue: 'ZOOKEEPER-4466', profile: 'sessions' },
   { issue: 'ZOOKEEPER-4541', profile: 'recovery', published: 'Remix 73,293 states (as 4712)' },
   {
@@ -105,8 +105,12 @@ export const DETECTION_TARGETS: readonly DetectionTarget[] = [
   { issue: 'ZABSIM-32', profile: 'reconfig' },
   { issue: 'ZABSIM-33', profile: 'recovery' },
   { issue: 'ZABSIM-34', profile: 'features' },
-  { issue: 'ZABSIM-35', profile: 'default' },
 ];
+
+/** The fuzzer looks for each other defect with the default profile, so a new defect needs no entry. */
+export const DETECTION_TARGETS: readonly DetectionTarget[] = defectNames()
+  .toSorted(byIssue)
+  .map((issue) => SPECIAL_TARGETS.find((target) => target.issue === issue) ?? { issue, profile: 'default' });
 
 /** `3911` is ZOOKEEPER-3911. */
 export const issueNamed = (name: string): string => (/^\d+$/.test(name) ? `ZOOKEEPER-${name}` : name);

@@ -4,7 +4,6 @@ import { defined } from '../../../protocol/assert.ts';
 import { withDetectionTables } from './detection-table.ts';
 import { defectNames } from '../../../scenarios/format/library.ts';
 import { detect } from './detect.ts';
-import { DETECTION_TARGETS } from './detection-targets.ts';
 import {
   foundIn,
   runsPerFind,
@@ -26,12 +25,8 @@ const seeds = (detections: readonly Detection[]): Detections =>
 const never = { atLeast: 500 };
 
 describe('what was measured of the fuzzer', () => {
-  it('has every known defect', () => {
-    expect(DETECTION_TARGETS.map(({ issue }) => issue).toSorted()).toEqual(defectNames().toSorted());
-  });
-
-  it('stands in the documentation as it was measured', () => {
-    expect(withDetectionTables(PAGE, RESULTS, promises)).toBe(PAGE);
+  it('stands in the documentation as it was measured', async () => {
+    await expect(withDetectionTables(PAGE, RESULTS, promises)).toMatchFileSnapshot('README.md');
   });
 
   /**

@@ -1,8 +1,7 @@
 import { defined } from '../../../protocol/assert.ts';
-import { ISSUES, versionsWith } from '../../../protocol/release/release.ts';
+import { factsOf, ISSUES, versionsWith } from '../../../protocol/release/release.ts';
 import { defaultOf, type SettingName } from '../../../protocol/settings.ts';
 import { Signs } from '../../../scenarios/apps/real-servers/signs.ts';
-import { factsOf } from '../../../scenarios/history/catalogue/facts.ts';
 import type { Measurement } from '../../../scenarios/history/catalogue/measured.ts';
 import { type DefectRecord, effectOn, serversFor } from '../../../scenarios/history/catalogue/record.ts';
 import { knownDefectsOf } from '../../../scenarios/history/responsible-defects.ts';

@@ -1,0 +1,42 @@
+import type { VersionRange } from './versions.ts';
+
+/**
+ * A difference between some releases of ZooKeeper and the default, which is the newest release with its known defects
+ * repaired. The protocol checks each behaviour where it makes the difference. A comment there explains it.
+ */
+export interface Behaviour extends DefectFacts {
+  /** The ZooKeeper issue, or `ZABSIM-N` if the defect was found with Zabsim and has no ZooKeeper issue yet. */
+  readonly issue: string;
+  /** A description for users. */
+  readonly does: string;
+  /** The releases with this behaviour. */
+  readonly in: readonly VersionRange[];
+  /** The setting, such as a Java system property, without which these releases do not behave so. */
+  readonly onlyWith?: string;
+  /** It harms those who upgrade to the next releases, so these are no remedy. */
+  readonly harmsUpgrades?: true;
+}
+
+/**
+ * `delay`: something takes longer. `standstill`: servers may never find each other. `refusal`: a server does not start.
+ * `answers`: clients get wrong answers or events, or none, while the servers agree on their data.
+ */
+export type Reach = 'delay' | 'standstill' | 'refusal' | 'answers';
+
+/** These facts hold for a whole issue. If an issue has several behaviours, the first one states them. */
+export interface DefectFacts {
+  /** The worst that it can do. Without this limit, it may also damage the data. */
+  readonly reach?: Reach;
+  /** It nearly always leaves the data right, so it explains no later failure of the same run. */
+  readonly hasNoConsequences?: true;
+  /** A release with one of these defects suffers the same harm in the scenario of this one. */
+  readonly sameHarmAs?: readonly string[];
+  /** The releases on which the scenario ends otherwise than it states. Without `promise`, it shows nothing there. */
+  readonly otherwise?: {
+    readonly in: VersionRange;
+    readonly harm: 'dataLost' | 'wrongAnswer' | 'serviceDown' | 'none' | 'unknown';
+    readonly promise?: string;
+  };
+  /** What helps without an upgrade. It follows from the cause, and no run has tested it. */
+  readonly workaround?: string;
+}

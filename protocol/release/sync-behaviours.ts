@@ -1,0 +1,117 @@
+import type { Behaviour } from './behaviour.ts';
+import { OLDEST } from './versions.ts';
+import { NEW_DATA } from './workarounds.ts';
+
+/** What releases do otherwise while a learner synchronizes with its leader. */
+export const SYNC_BEHAVIOURS = {
+  learnersRetryAfterASecond: {
+    issue: 'ZOOKEEPER-3188',
+    does: 'A learner that is faster than its leader tries to connect again after a second, not after 100 ms. This makes many outages a second longer.',
+    in: [{ first: OLDEST, last: '3.5.10' }],
+    reach: 'delay',
+  },
+  syncsFromMemoryOnly: {
+    issue: 'ZOOKEEPER-1413',
+    does: 'A leader sends its whole tree to each learner that lacks more txns than it has in memory (500 by default). It never reads them from its log.',
+    in: [{ first: OLDEST, last: '3.4.14' }],
+    reach: 'delay',
+  },
+  diffSkipsTheTailCheck: {
+    issue: 'ZOOKEEPER-1154',
+    does: 'A learner whose last zxid lies between the oldest and the newest committed txn gets a DIFF, even if its last txn is not one of them.',
+    in: [{ first: OLDEST, last: '3.3.3' }],
+    workaround: NEW_DATA,
+  },
+  learnersAlwaysTakeSnapshots: {
+    issue: 'ZOOKEEPER-2678',
+    does: 'A learner writes its whole tree to the disk before it acknowledges a new leader, and not the missing txns. With much data, each election takes longer.',
+    in: [
+      { first: OLDEST, last: '3.4.9' },
+      { first: '3.5.0', last: '3.5.2' },
+    ],
+    reach: 'delay',
+  },
+  treeIsLoadedAtEachElection: {
+    issue: 'ZOOKEEPER-2678',
+    does: 'A server clears its tree when its role ends, and loads it from the disk again before it votes.',
+    in: [
+      { first: OLDEST, last: '3.4.9' },
+      { first: '3.5.0', last: '3.5.2' },
+    ],
+  },
+  installedSnapshotsAreNotFsynced: {
+    issue: 'ZOOKEEPER-2872',
+    does: "A learner does not fsync the snapshot of its leader's tree. If it loses power soon after, it lacks txns that it has acknowledged.",
+    in: [{ first: OLDEST, last: '3.5.9' }],
+  },
+  newLeaderAckedBeforeLogging: {
+    issue: 'ZOOKEEPER-3911',
+    does: 'A learner acknowledges NEWLEADER when the txns of the DIFF are only in memory, and logs them after UPTODATE.',
+    in: [
+      { first: '3.4.10', last: '3.4.14' },
+      { first: '3.5.3', last: '3.5.9' },
+      { first: '3.6.0', last: '3.6.2' },
+    ],
+  },
+  newLeaderAckedBeforeFlush: {
+    issue: 'ZOOKEEPER-4646',
+    does: 'A learner acknowledges NEWLEADER when the txns of the DIFF are written but not flushed.',
+    in: [
+      { first: '3.5.10', last: '3.5.10' },
+      { first: '3.6.3', last: '3.6.4' },
+      { first: '3.7.0', last: '3.7.2' },
+      { first: '3.8.0', last: '3.8.4' },
+      { first: '3.9.0', last: '3.9.1' },
+    ],
+    sameHarmAs: ['ZOOKEEPER-3911'],
+  },
+  epochWrittenBeforeHistory: {
+    issue: 'ZOOKEEPER-4643',
+    does: 'At NEWLEADER, a learner writes currentEpoch before the txns that belong to it.',
+    in: [
+      { first: '3.4.10', last: '3.4.14' },
+      { first: '3.5.3', last: '3.5.10' },
+      { first: '3.6.0', last: '3.8.4' },
+      { first: '3.9.0', last: '3.9.1' },
+    ],
+  },
+  pendingTxnsForgottenAtNewLeader: {
+    issue: 'ZOOKEEPER-4394',
+    does: 'At NEWLEADER, a learner clears its list of proposals. If the COMMIT of one of them arrives before UPTODATE, the learner fails.',
+    in: [
+      { first: '3.5.10', last: '3.5.10' },
+      { first: '3.6.3', last: '3.6.4' },
+      { first: '3.7.0', last: '3.8.7' },
+      { first: '3.9.0', last: '3.9.2' },
+    ],
+    workaround:
+      'The learner tries again by itself. Wait until it serves before you stop another server, and reduce the writes if it keeps failing.',
+  },
+  syncedTxnsAreAppliedLate: {
+    issue: 'ZABSIM-10',
+    does: 'The txns that a learner logs at NEWLEADER get into its tree only after UPTODATE. If the learner loses its leader before, it votes as if it did not have them.',
+    in: [
+      { first: '3.5.10', last: '3.5.10' },
+      { first: '3.6.3', last: '3.6.4' },
+      { first: '3.7.0', last: '3.8.7' },
+      { first: '3.9.0', last: '3.9.2' },
+    ],
+    sameHarmAs: ['ZOOKEEPER-3911'],
+  },
+  proposalAckedBeforeNewLeader: {
+    issue: 'ZOOKEEPER-4685',
+    does: 'A learner acknowledges the proposals that it logs at NEWLEADER before it acknowledges NEWLEADER.',
+    in: [
+      { first: '3.5.10', last: '3.5.10' },
+      { first: '3.6.3', last: '3.6.4' },
+      { first: '3.7.0', last: '3.8.4' },
+      { first: '3.9.0', last: '3.9.1' },
+    ],
+  },
+  syncedTxnsSkipTheCommittedLog: {
+    issue: 'ZOOKEEPER-4925',
+    does: 'The txns that a learner applies during synchronization are missing from the history that it sends when it becomes the leader.',
+    in: [{ first: '3.9.3', last: '3.9.3' }],
+    workaround: NEW_DATA,
+  },
+} as const satisfies Readonly<Record<string, Behaviour>>;
