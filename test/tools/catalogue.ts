@@ -22,6 +22,11 @@ const vitest = (...first: readonly string[]): Tool['command'] =>
 const ZABSIM_RUN = ['dist/reports/cli/main.js', 'run'];
 
 export const TOOLS: Readonly<Record<string, Tool>> = {
+  renew: {
+    does: 'writes all recordings anew: schema, tuned seeds, traces, tables, snapshots and examples',
+    usage: '[STEP…] [--help]',
+    command: script('tools/renew/main'),
+  },
   library: {
     does: 'runs the library with many seeds, by default 1..500',
     usage: '[A..B [SCENARIO…]]',
@@ -167,14 +172,6 @@ export const TOOLS: Readonly<Record<string, Tool>> = {
     does: "checks the log messages that Zabsim knows against ZooKeeper's releases",
     usage: 'CLONE',
     command: script('tools/zookeeper-messages'),
-  },
-  traces: {
-    does: 'updates test/testdata/traces',
-    command: vitest('test/protocol/traces.test.ts', '--update'),
-  },
-  defects: {
-    does: 'updates the tables of promises and planted defects',
-    command: vitest('test/sim/checkers/defects/table.test.ts', '--update'),
   },
   screenshots: { does: 'updates the pictures of the page', command: script('tools/screenshots') },
 };

@@ -13,18 +13,9 @@ describe('a random stream', () => {
     expect(words(new Random('42'), 'server/3/election')).toEqual(
       words(new Random('42'), 'server/3/election'),
     );
-    expect(words(new Random('42'), 'server/3/election')).toMatchInlineSnapshot(`
-      [
-        333829946,
-        177766360,
-        3444833134,
-        3409026853,
-        1087653775,
-        2627417163,
-        2157472505,
-        3486970676,
-      ]
-    `);
+    expect(words(new Random('42'), 'server/3/election')).toEqual([
+      333829946, 177766360, 3444833134, 3409026853, 1087653775, 2627417163, 2157472505, 3486970676,
+    ]);
   });
 
   it('differs for any other pair of seed and name, even if their concatenation is the same', () => {

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import * as prettier from 'prettier';
+import { replaceMarked } from './markdown.ts';
 
 /** A table that a test keeps up to date. Two comments mark its place; the first one says how to update it. */
 export interface ReadmeTable {
@@ -45,9 +46,5 @@ export async function withTables(file: string, tables: readonly ReadmeTable[]): 
   return prettier.format(text, { ...(await prettier.resolveConfig(file)), filepath: file });
 }
 
-function withTable(text: string, { name, update, rows }: ReadmeTable): string {
-  const [begin, end] = [`<!-- ${name}: ${update} -->`, `<!-- end of ${name} -->`];
-  const [before = '', rest = ''] = text.split(begin);
-  const [, after = ''] = rest.split(end);
-  return [before, begin, '\n\n', rows.join('\n'), '\n\n', end, after].join('');
-}
+const withTable = (text: string, { name, update, rows }: ReadmeTable): string =>
+  replaceMarked(text, name, update, rows.join('\n'));

@@ -58,4 +58,4 @@ for (const [name, row] of Object.entries(TABLE)) {
   if (row.needsRealServers && words.length === 0) print(`? ${name}: not checked without --real`);
   else await renew(name, row);
 }
-print('To update the output that documents show: npx vitest run long-examples -u');
+print('To update the output that documents show: npm run tool -- renew examples');

@@ -5,6 +5,7 @@ import { defined } from '../../../../protocol/assert.ts';
 import { getOrAdd } from '../../../../sim/kernel/get-or-add.ts';
 import { CODE_PROMISES, HEALTHY_PROMISE, PROMISES } from '../../../../sim/checkers/promise-names.ts';
 import type { PromiseResult } from '../../../../sim/trace/result.ts';
+import { byIssue } from '../../../support/scenarios/issue-order.ts';
 import { libraryPlan } from '../../../support/scenarios/library-plan.ts';
 import { forgettingEagerly } from '../../../support/sim/forgetting.ts';
 import { PLANTED } from '../../../support/sim/planted/index.ts';
@@ -17,7 +18,7 @@ import {
 } from '../../../support/sim/planted/rules.ts';
 import { expectSameVerdicts } from './same-verdicts.ts';
 
-/** `npm run tool -- defects` updates the tables in these pages: the checkers, their defects, and the promises. */
+/** `npm run tool -- renew tables` updates these pages: the checkers, their defects, and the promises. */
 const README = 'sim/checkers/README.md';
 const MANUAL = 'reports/manual/promises.md';
 const KNOWN_DEFECTS = 'scenarios/history';
@@ -33,11 +34,6 @@ function knownRow(file: string): Row {
   const { issue, title } = defined(plan.history, `the defect that ${file} shows`);
   return { name: `${issue}: ${title}`, run: () => promisesOf({ ...plan, release: issue }, SEEDS.table) };
 }
-
-/** By project, then by number. */
-const byIssue = (a: string, b: string): number =>
-  Number(a.startsWith('ZABSIM')) - Number(b.startsWith('ZABSIM')) || numberOf(a) - numberOf(b);
-const numberOf = (file: string): number => Number(/\d+/.exec(file)?.[0]);
 
 /** A part of the comment at the top of a checker, such as `Promise`, as Markdown without references to code. */
 function partOf(promise: string, label: string): string {
@@ -142,17 +138,17 @@ describe('checkers that forget as early as they can have the same verdicts', () 
 });
 
 describe("the checkers' README", () => {
-  it('is up to date (otherwise run: npm run tool -- defects)', async () => {
+  it('is up to date (otherwise run: npm run tool -- renew tables)', async () => {
     const expected = await withTables(README, [
-      { name: 'promises', update: 'npm run tool -- defects', rows: checkerTable() },
-      { name: 'defects', update: 'npm run tool -- defects', rows: defectTable() },
+      { name: 'promises', update: 'npm run tool -- renew tables', rows: checkerTable() },
+      { name: 'defects', update: 'npm run tool -- renew tables', rows: defectTable() },
     ]);
     await expect(expected).toMatchFileSnapshot(join(process.cwd(), README));
   });
 
   it('links to a list of the promises that is up to date', async () => {
     const rows = [...PROMISES, HEALTHY_PROMISE].map(promiseSection);
-    const table = { name: 'promises', update: 'npm run tool -- defects', rows };
+    const table = { name: 'promises', update: 'npm run tool -- renew tables', rows };
     await expect(await withTables(MANUAL, [table])).toMatchFileSnapshot(join(process.cwd(), MANUAL));
   });
 
