@@ -32,7 +32,10 @@ export const STEPS: Readonly<Record<RecordingKind | 'seeds' | 'real-seeds' | 'sc
   },
   traces: { writes: 'test/testdata/traces', command: testsOf('traces') },
   tables: { writes: 'the generated tables in documents', command: testsOf('tables') },
-  snapshots: { writes: 'test/golden, and all other snapshots of tests', command: testsOf('snapshots') },
+  snapshots: {
+    writes: 'test/golden, the page of commands, and all other snapshots of tests',
+    command: testsOf('snapshots'),
+  },
   examples: { writes: 'the output of commands in documents', command: testsOf('examples') },
   screenshots: { writes: 'the pictures of the page', needs: 'Chromium', command: tool('screenshots') },
 };
