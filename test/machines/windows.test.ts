@@ -58,7 +58,7 @@ describe('the package under Wine, in a folder with spaces and parentheses,', () 
       ['repeats the failure', FINGERPRINT],
       ['names its file and line', /my app \(copy\)\/lib\/property\.mjs:6:3/],
       ['saves it under the same name', /saved .*/],
-      ['prints the command for Linux', / {4}ZABSIM_REPEAT=.*/],
+      ['prints the command for Linux', / {4}ZABSIM_REPEAT=.* TZ=Asia\/Tokyo .*/],
     ])('%s', (_, pattern) => {
       expect(found(pattern, windows)).toBe(found(pattern, linux));
     });

@@ -5,6 +5,7 @@ import { nodeCommand, testCommand, repeatCommand, type Shell } from '../../text/
 import { writeScenario } from '../../../scenarios/format/scenario.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
+import { chosenZone } from '../../../sim/user-code/runtime/virtual-locale.ts';
 import { CannotWrite, writeWhole, writing } from '../../../scenarios/io/whole-file.ts';
 import { originOf } from '../simulate.ts';
 import { type Draw, drawOf, noteTimeLimit, runningTask, type VitestTask } from './property.ts';
@@ -123,7 +124,12 @@ function commandWithDraw(test: RunningTest, draw: Draw | undefined, shell: Shell
   const command = commandOfTest(test, shell);
   if (draw !== undefined) draw.attempt.isExplained = true;
   const { ZABSIM_SEED = '' } = process.env;
-  const variables = { ...(draw && { [REPEAT]: tokenOf(draw) }), ...(ZABSIM_SEED !== '' && { ZABSIM_SEED }) };
+  const TZ = chosenZone();
+  const variables = {
+    ...(draw && { [REPEAT]: tokenOf(draw) }),
+    ...(ZABSIM_SEED !== '' && { ZABSIM_SEED }),
+    ...(TZ !== undefined && { TZ }),
+  };
   return command && withVariables(variables, command, shell);
 }
 

@@ -1,6 +1,7 @@
 /**
- * Gives user code the locale en-US and the time zone UTC on every machine, unless a call names others. The functions
- * are replaced one by one, because Node cannot change its locale, and a worker thread cannot change its time zone.
+ * Gives user code the locale en-US and the time zone UTC on every machine, unless a call names others or `TZ` is set.
+ * The functions are replaced one by one, because Node cannot change its locale, and a worker thread cannot change its
+ * time zone.
  */
 type Method = (this: unknown, ...args: unknown[]) => unknown;
 type Replacements = readonly [of: object, by: Readonly<Record<string, unknown>>];
@@ -8,6 +9,12 @@ type Rewrite = (args: unknown[]) => unknown[];
 
 const LOCALE = 'en-US';
 const ZONE = 'UTC';
+
+/** The time zone in `TZ`, unless it is UTC. A run keeps this zone, because tests set the variable on purpose. */
+export function chosenZone(): string | undefined {
+  const { TZ = '' } = process.env;
+  return ['', ZONE, `Etc/${ZONE}`].includes(TZ) ? undefined : TZ;
+}
 
 /** The last of a list counts if Node knows none of the others, as in the usual `toLocaleString('default')`. */
 const withLocale: Rewrite = ([locales = LOCALE, ...rest]) => [
@@ -37,19 +44,39 @@ const INTL_CLASSES =
 
 export const localeMethods = (): readonly Replacements[] => [
   rewritten(Intl, INTL_CLASSES.split(' '), withLocale),
-  rewritten(Intl, ['DateTimeFormat'], withLocaleAndZone),
   rewritten(Number.prototype, ['toLocaleString'], withLocale),
   rewritten(BigInt.prototype, ['toLocaleString'], withLocale),
   rewritten(String.prototype, ['toLocaleLowerCase', 'toLocaleUpperCase'], withLocale),
   rewritten(String.prototype, ['localeCompare'], ([other, ...rest]) => [other, ...withLocale(rest)]),
-  rewritten(
-    Date.prototype,
-    ['toLocaleString', 'toLocaleDateString', 'toLocaleTimeString'],
-    withLocaleAndZone,
-  ),
+  ...(chosenZone() === undefined ? utcMethods() : chosenZoneMethods()),
+];
+
+const dateFormats = (rewrite: Rewrite): readonly Replacements[] => [
+  rewritten(Intl, ['DateTimeFormat'], rewrite),
+  rewritten(Date.prototype, ['toLocaleString', 'toLocaleDateString', 'toLocaleTimeString'], rewrite),
+];
+
+const utcMethods = (): readonly Replacements[] => [
+  ...dateFormats(withLocaleAndZone),
   rewritten(Date, ['parse'], ([text]) => [withZone(String(text))]),
   [Date.prototype, DATE_METHODS],
 ];
+
+const chosenZoneMethods = (): readonly Replacements[] => [
+  ...dateFormats(withLocale),
+  [Date.prototype, { toString: withEnglishZone('toString'), toTimeString: withEnglishZone('toTimeString') }],
+];
+
+/** Node ends these texts with the name of the zone in the language of the machine. */
+function withEnglishZone(method: 'toString' | 'toTimeString'): (this: Date) => string {
+  const real = Reflect.get(Date.prototype, method);
+  return function () {
+    return real.call(this).replace(/\(.*\)$/, () => {
+      const parts = new Intl.DateTimeFormat(LOCALE, { timeZoneName: 'long' }).formatToParts(this);
+      return `(${parts.find(({ type }) => type === 'timeZoneName')?.value})`;
+    });
+  };
+}
 
 const FIELDS = ['FullYear', 'Month', 'Date', 'Hours', 'Minutes', 'Seconds', 'Milliseconds'];
 const ACCESSORS = ['getDay', ...FIELDS.flatMap((field) => [`get${field}`, `set${field}`])];

@@ -3,7 +3,7 @@ import { createRequire, syncBuiltinESMExports } from 'node:module';
 import { Socket } from 'node:net';
 import { promisify } from 'node:util';
 import { dnsMethods } from './virtual-dns.ts';
-import { inUtc, localeMethods } from './virtual-locale.ts';
+import { chosenZone, inUtc, localeMethods } from './virtual-locale.ts';
 import { socketMethods } from './virtual-socket.ts';
 import { nodeProcess, processMethods, rejectionsTo, type RunningCode } from './virtual-process.ts';
 
@@ -162,9 +162,10 @@ export class VirtualNode {
 
   #date(): DateConstructor {
     const now = (): number => Math.floor(this.#context().wallMs);
+    const inZone = chosenZone() === undefined ? inUtc : (args: readonly unknown[]) => args;
     return new Proxy(Date, {
       construct: (real, args, target) =>
-        Reflect.construct(real, args.length === 0 ? [now()] : inUtc(args), target) as Date,
+        Reflect.construct(real, args.length === 0 ? [now()] : inZone(args), target) as Date,
       apply: (real) => new real(now()).toString(),
       get: (real, name, receiver) => (name === 'now' ? now : (Reflect.get(real, name, receiver) as unknown)),
     });

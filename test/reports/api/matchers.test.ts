@@ -137,11 +137,12 @@ describe('a plan that does not come from a file', () => {
     expect(savedFiles()).toHaveLength(2);
   });
 
-  it('has a command with the seed that came from the environment', () => {
+  it('has a command with the seed and the time zone that came from the environment', () => {
     vi.stubEnv('ZABSIM_SEED', 'night 7');
+    vi.stubEnv('TZ', 'Asia/Tokyo');
     const message = failIn('stays whole', 5);
     vi.unstubAllEnvs();
-    expect(message).toContain("\n    ZABSIM_SEED='night 7' npx vitest run ");
+    expect(message).toContain("\n    ZABSIM_SEED='night 7' TZ=Asia/Tokyo npx vitest run ");
   });
 
   it.concurrent(

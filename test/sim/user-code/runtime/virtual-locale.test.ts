@@ -18,6 +18,10 @@ const PROBE = `() => {
 }`;
 
 const AROUND_A_RUN = `import { simulate } from 'zabsim';
+if (process.env.HIDES_TZ) {
+  // Node keeps the zone with which it has started, so this stands for a machine whose own zone is not UTC.
+  process.env = {};
+}
 const print = () => console.log((${PROBE})());
 print();
 await simulate('test/reports/api/recipes/ensemble.yaml', { seed: 1, clients: { alice: print } });
@@ -29,9 +33,16 @@ const linesOf = (code: string, env: Readonly<Record<string, string>>): readonly 
     encoding: 'utf8',
   }).split('\n');
 
-it('code sees a machine with en-US and UTC while a run lasts, and its own machine afterwards', () => {
-  const [expected] = linesOf(`console.log((${PROBE})())`, { LC_ALL: 'en_US.UTF-8', TZ: 'UTC' });
-  const [before, during, after] = linesOf(AROUND_A_RUN, { LC_ALL: 'tr_TR.UTF-8', TZ: 'America/St_Johns' });
+it.each([
+  ['UTC', 'is not set', 'yes'],
+  ['America/St_Johns', 'names that zone', ''],
+])('code sees en-US and %s during a run if TZ %s, and its own machine afterwards', (TZ, _, HIDES_TZ) => {
+  const [expected] = linesOf(`console.log((${PROBE})())`, { LC_ALL: 'en_US.UTF-8', TZ });
+  const [before, during, after] = linesOf(AROUND_A_RUN, {
+    LC_ALL: 'tr_TR.UTF-8',
+    TZ: 'America/St_Johns',
+    HIDES_TZ,
+  });
   expect(before).not.toBe(expected);
   expect([during, after]).toEqual([expected, before]);
 });
