@@ -24,7 +24,7 @@ export interface Module {
   readonly file: BuildFile;
   /** A text with the names of its dependencies, including the inherited ones. */
   readonly dependencies: string;
-  /** Gradle's settings do not have its name. They may compute it, or the folder is a copy of another project. */
+  /** Gradle's settings do not include it by name or by an expression, so it may be a copy of another project. */
   readonly isUnlisted?: boolean;
   readonly hasJar: boolean;
   /** The versions of Java that the build needs. The last one runs the build tool. */

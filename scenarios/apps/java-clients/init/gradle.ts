@@ -92,6 +92,9 @@ const STRING_OR_COMMENT =
 
 const codeOf = (path: string): string => readBuildFile(path).text.replace(STRING_OR_COMMENT, '$1');
 
+/** Settings may include any folder if `include` gets an expression, or if they apply another script. */
+const COMPUTES_MODULES = /\binclude\b(?:[\s(]*[^\s('"]|.*[$+])|\bapply[\s(]+from\b/;
+
 function moduleOf(folder: string, root: string, settings: string): Module {
   const file = readBuildFile(buildScriptIn(folder) ?? join(folder, 'build.gradle'));
   const parents = upwardsFrom(folder)
@@ -108,6 +111,7 @@ function moduleOf(folder: string, root: string, settings: string): Module {
     dependencies: withCatalog(code, root),
     isUnlisted:
       folder !== root &&
+      !COMPUTES_MODULES.test(settings) &&
       !pathFrom(root, folder)
         .split('/')
         .every((name) => settings.includes(name)),

@@ -48,7 +48,7 @@ export function chooseModule({ modules }: Build, folder: string): Module {
   const choices = listed.length > 0 ? listed : below;
   const chosen =
     below.find(({ hasJar }) => hasJar) ??
-    choices.find((module) => module.folder === folder || listed.length === 1);
+    choices.find((module) => module.folder === folder || choices.length === 1);
   if (chosen !== undefined) return chosen;
   if (choices.length === 0)
     throw new UsageError(

@@ -277,6 +277,27 @@ it("a folder that Gradle's settings do not name gets the jar only if the user na
   expect(editedIn({}, 'vendor/app')).toEqual(['vendor/app/build.gradle']);
 });
 
+describe("if Gradle's settings compute their modules,", () => {
+  it('the only module gets the jar', () => {
+    const disk = { 'settings.gradle': "plugins { id 'find-modules' }", 'worker/build.gradle': JAVA };
+    expect(Object.keys(setupOf(disk).edited)).toEqual(['worker/build.gradle']);
+  });
+
+  it.each([
+    'rootDir.eachDir { include it.name }',
+    'rootDir.eachDir { include(":${it.name}") }',
+    "rootDir.eachDir { include ':' + it.name }",
+    "apply from: 'modules.gradle'",
+  ])('the only module with a client of ZooKeeper gets the jar: %s', (settings) => {
+    const { edited } = setupOf({
+      'settings.gradle': settings,
+      'common/build.gradle': JAVA,
+      'worker/build.gradle': `${JAVA}dependencies { implementation 'a:curator-recipes' }`,
+    });
+    expect(Object.keys(edited)).toEqual(['worker/build.gradle']);
+  });
+});
+
 describe('an upgrade', () => {
   const withVersion = (version: string): Disk => ({
     'pom.xml': pom(
