@@ -16,6 +16,7 @@ import { JAVA_KEYS, javaLines, readJava } from './java-client.ts';
 import { block, item, type Lines, pair, pairs } from './lines.ts';
 import { type ClientGroups, type Names } from './names.ts';
 import { flag } from './parameters.ts';
+import type { Problem } from '../io/problem.ts';
 import type { SourceLocation } from './source-location.ts';
 import { release } from './release.ts';
 import { size } from './yaml/quantities.ts';
@@ -173,18 +174,25 @@ function readLibrary(written: z.output<typeof library>): LibraryPlan {
 const MOST_CLIENTS = 100_000;
 /** All Java processes of a run share one JVM, with a heap of 2 GB. */
 const MOST_JAVA_PROCESSES = 4000;
-export const JAVA_PROCESSES = 'Java processes for one JVM';
 
 /** Says whether the counts of all clients together are within the limits. */
 export function checkClientCount(written: WrittenClients, location: SourceLocation): boolean {
-  const areWithin = (most: number, what: string, clients: readonly WrittenClient[]): boolean => {
+  const areWithin = (
+    most: number,
+    what: string,
+    clients: readonly WrittenClient[],
+    marks: Partial<Problem> = {},
+  ): boolean => {
     const total = sum(clients, ({ count = 1 }) => Number(count));
-    if (total > most) location.keyProblem(`there are ${total} ${what}`, `at most ${most}`);
+    if (total > most) location.markedKeyProblem(`there are ${total} ${what}`, `at most ${most}`, marks);
     return total <= most;
   };
   const all = Object.values(written);
   const inJava = all.filter(({ java }) => java !== undefined);
-  return areWithin(MOST_CLIENTS, 'clients', all) && areWithin(MOST_JAVA_PROCESSES, JAVA_PROCESSES, inJava);
+  return (
+    areWithin(MOST_CLIENTS, 'clients', all) &&
+    areWithin(MOST_JAVA_PROCESSES, 'Java processes for one JVM', inJava, { exceedsJvm: true })
+  );
 }
 
 /** The clients that each name of the file stands for: one, or `count` of them. */

@@ -56,6 +56,11 @@ export class SourceLocation implements Findings {
     this.problems.push(this.#file.keyProblem(this.#path, message, expected, suggestion));
   }
 
+  /** Like `keyProblem`, with fields by which a caller recognizes the problem. */
+  markedKeyProblem(message: string, expected: string, marks: Partial<Problem>): void {
+    this.problems.push(Object.assign(this.#file.keyProblem(this.#path, message, expected), marks));
+  }
+
   /** The value has no effect. That is a mistake if a person wrote it; generated files may have such values. */
   pointless(message: string, expected: string): void {
     if (!this.isGenerated) this.problem(message, expected);

@@ -21,6 +21,8 @@ export interface Problem {
   readonly isOfOtherLines?: true;
   /** It says that servers differ in a simulated setting. A rehearsed change accounts for that itself. */
   readonly isOfUnequalServers?: true;
+  /** The scenario has more Java processes than one JVM can hold. */
+  readonly exceedsJvm?: true;
 }
 
 /** With more mistakes than this, a file is not examined to its end. */

@@ -1,5 +1,4 @@
 import { existsSync, statSync } from 'node:fs';
-import { JAVA_PROCESSES } from '../../format/clients.ts';
 import { loadScenario } from '../../format/loader.ts';
 import { BadInput } from '../../io/errors.ts';
 
@@ -12,7 +11,7 @@ export function refuseTooManyProcesses(words: readonly unknown[]): void {
     // A pipe can be read only once.
     if (typeof word !== 'string' || !existsSync(word) || !statSync(word).isFile()) continue;
     const loaded = loadScenario(word);
-    if (!loaded.ok && loaded.problems.some(({ message }) => message.endsWith(JAVA_PROCESSES)))
+    if (!loaded.ok && loaded.problems.some(({ exceedsJvm }) => exceedsJvm === true))
       throw new BadInput(loaded.problems);
   }
 }
