@@ -122,12 +122,15 @@ it('a campaign says which duration the session of a program needs, and then draw
   ).toBe(true);
 });
 
-it.each(['.', 'e67cf68d'])('the stored failure of Java clients in %s still fails', async (folder) => {
-  const { status, stdout } = await zabsim(
-    `replay ${resolve('test/testdata/version-1', folder, 'failure-of-java.yaml')}`,
-  );
-  expect([status, stdout]).toEqual([
-    1,
-    expect.stringMatching(/^(not fixed|reproduced bit for bit): deadlines-met/m),
-  ]);
-});
+it.each(['.', 'e67cf68d', '302fe4a2'])(
+  'the stored failure of Java clients in %s still fails',
+  async (folder) => {
+    const { status, stdout } = await zabsim(
+      `replay ${resolve('test/testdata/version-1', folder, 'failure-of-java.yaml')}`,
+    );
+    expect([status, stdout]).toEqual([
+      1,
+      expect.stringMatching(/^(not fixed|reproduced bit for bit): deadlines-met/m),
+    ]);
+  },
+);

@@ -106,7 +106,9 @@ describe.each([
   });
 });
 
-describe.each(['e4e61dac', 'c3c72a9d/simulated', 'e67cf68d/simulated'])('the files in %s', (release) => {
+const SINCE_0_2 = ['e4e61dac', 'c3c72a9d/simulated', 'e67cf68d/simulated', '302fe4a2/simulated'];
+
+describe.each(SINCE_0_2)('the files in %s', (release) => {
   const copy = copies((text) => text);
   const at = (name: string): string => copy(`${release}/${name}`);
 
@@ -185,7 +187,7 @@ describe('a failure that 0.1.0 has stored is recognized when this release finds 
   });
 });
 
-it.each(['9105d272', 'e4e61dac', 'c3c72a9d/simulated', 'e67cf68d/simulated'])(
+it.each(['9105d272', ...SINCE_0_2])(
   'the faults that `zabsim hunt` of %s has stored make its program fail again',
   async (release) => {
     const words = ['--failures', newFolder(), '--repeat', `${STORED}/${release}/hunt.yaml`];

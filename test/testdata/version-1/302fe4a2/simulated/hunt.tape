@@ -1,0 +1,10 @@
+{"zabsimTape":1,"version":"0.4.0","build":"1d882d86","seed":"1","scenario":"name: hunt\ndescription: Faults around a real program.\ngenerated: true\nidleFaults: reported\nensemble:\n  servers: [zk1, zk2, zk3]\n  snapCount: 10000\n  purgeInterval: 10s\nnetwork:\n  latency: 100us\n  offset: 0s\ndisks:\n  fsync: 0s\nclocks:\n  zk1: { offset: 31656997106ms }\n  zk2: { offset: 31656997106ms }\n  zk3: { offset: 31656997106ms }\nprocesses:\n  boot: 0s\n  stage: 0s\nclients:\n  client:\n    count: 1000\n    address: 127.0.0.1\n    external: true\ntimeline:\n  - { when: { event: invoked, with: { body: create }, on: client-1 }, after: 150us, disconnect: [client-1, all] }\nduration: 87600h\nsettling: 210600ms\n"}
+[201501,"connect",1,1,"AAAAAAAAAAAAAAAAAAB1MAAAAAAAAAAAAAAAEAAAAAAAAAAAAAAAAAAAAAA="]
+[207875,"send",1,"AAAAAAAAAAEAAAAFL2xvY2v/////AAAAAQAAAB8AAAAFd29ybGQAAAAGYW55b25lAAAAAQ=="]
+[239092,"connect",2,2,"AAAAAAAAAAAAAAAAAAB1MAEACQv/NAAAAAAAEG7rbQxjQ09G/G6Px+TxukM="]
+[243299,"send",2,"AAAAAQAAAAEAAAAFL2xvY2v/////AAAAAQAAAB8AAAAFd29ybGQAAAAGYW55b25lAAAAAQ=="]
+[393684,"say","alice",{"type":"entered","section":"lock","overlapMs":0}]
+[442517,"say","bob",{"type":"entered","section":"lock","overlapMs":0}]
+[807273,"close",2]
+[814948,"advanced"]
+[814949,"end","3e57e8549d828bbc"]
