@@ -7,8 +7,6 @@ import { execFileSync } from 'node:child_process';
 import { appendFileSync, chmodSync, cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, isAbsolute, join, posix, relative, resolve, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { gzipSync } from 'node:zlib';
-import { Zstd } from '@hpcc-js/wasm-zstd';
 import { build } from 'rolldown';
 
 const BUILD_ID_MODULE = 'dist/scenarios/io/build-id.js';
@@ -22,7 +20,6 @@ const GENERATED = [
   'page.html',
   'command-line.cjs',
   'command-line.cjs.map',
-  'command-line.cjs.map.gz',
   'command-line.licences.txt',
   'reports/cli/start/bundle-alone.js',
   'scenarios/fuzz/campaign/worker-bundle.js',
@@ -80,49 +77,9 @@ const withoutFiles = {
     if (id === LIBRARY_MODULE) return id;
     if (id.endsWith('/io/build-id.ts')) return resolve(BUILD_ID_MODULE);
     if (id.endsWith('/deployment-files.ts')) return resolve(PAGE, 'engine/no-deployments.ts');
-    if (id.endsWith('/hints/all-mistakes.ts')) return resolve(PAGE, 'engine/no-hints.ts');
     return id.endsWith('/io/files.ts') ? resolve(PAGE, 'engine/library-files.ts') : null;
   },
   load: (id) => (id === LIBRARY_MODULE ? `export default ${JSON.stringify(libraryTexts())}` : null),
-};
-
-/**
- * Every schema of zod can write itself as a JSON Schema, and every string has methods for formats such as `email()`.
- * The page asks for neither. Without the lines that refer to that code, the bundler leaves it out.
- * @type {import('rolldown').Plugin}
- */
-const withoutUnusedZod = {
-  name: 'without-unused-zod',
-  transform: {
-    filter: { id: /zod.v4.classic.schemas\.js$/ },
-    handler: (code) =>
-      code.replace(/^.*(\.processJSONSchema = |JSONSchemaMethod\(|this\.check\(core\._\w+\(Zod).*$/gm, ''),
-  },
-};
-
-/**
- * The entry of seedrandom loads its seven generators, and sim/kernel/random.ts uses one.
- * @type {import('rolldown').Plugin}
- */
-const withOneGenerator = {
-  name: 'with-one-generator',
-  transform: {
-    filter: { id: /seedrandom.index\.js$/ },
-    handler: () => "exports.tychei = require('./lib/tychei');",
-  },
-};
-
-/**
- * The page leaves out the descriptions of keys, faults and settings, because only editors and the manual show them.
- * @type {import('rolldown').Plugin}
- */
-const withoutDescriptions = {
-  name: 'without-descriptions',
-  transform: {
-    filter: { id: /(scenarios.format.[\w-]+|catalogues.\w+-faults|protocol.settings)\.ts$/ },
-    handler: (code) =>
-      code.replace(/(\.describe\(|\b(?:description|real):)\s*('[^'\\\n]*'|"[^"\\\n]*")/g, "$1''"),
-  },
 };
 
 /** @param {string} entry */
@@ -130,12 +87,15 @@ async function pageScript(entry) {
   const { output } = await build({
     input: join(PAGE, entry),
     platform: 'browser',
-    plugins: [withoutFiles, withoutUnusedZod, withOneGenerator, withoutDescriptions],
+    plugins: [withoutFiles],
     output: { format: 'iife', minify: true },
     write: false,
     logLevel: 'warn',
   });
-  return output[0].code;
+  const { code } = output[0];
+  // These two texts change where a browser ends a script element.
+  if (/<\/script|<!--/i.test(code)) throw new Error(`the bundle of ${entry} contains "</script" or "<!--"`);
+  return code;
 }
 
 /**
@@ -144,19 +104,14 @@ async function pageScript(entry) {
  */
 async function writePage(buildId) {
   const { VERSION } = await compiled('sim/run/version.js');
-  const { toBase85 } = await compiled('reports/text/base85.js');
-  // Zstandard needs a sixth less than gzip, and Node has it only since version 22.
-  const zstd = await Zstd.load();
-  const scripts = { engine: await pageScript('engine/worker.ts'), main: await pageScript('app/main.tsx') };
-  // A browser needs neither comments nor indentation.
-  const style = read(join(PAGE, 'style.css')).replace(/\/\*[^]*?\*\/|^ +/gm, '');
   /** @type {Readonly<Record<string, string>>} */
   const parts = {
     version: `${VERSION}, build ${buildId}`,
-    scripts: toBase85(zstd.compress(Buffer.from(JSON.stringify({ ...scripts, style })), 19)),
-    loader: await pageScript('app/loader.ts'),
+    style: read(join(PAGE, 'style.css')),
+    engine: await pageScript('engine/worker.ts'),
+    main: await pageScript('app/main.tsx'),
   };
-  const placeholder = /\/\* (version|scripts|loader) \*\//g;
+  const placeholder = /\/\* (version|style|engine|main) \*\//g;
   writeFileSync(
     'dist/page.html',
     read(join(PAGE, 'page.html')).replace(placeholder, (_, name) => parts[name] ?? ''),
@@ -189,34 +144,14 @@ async function writeLoader() {
 
 /**
  * In the bundle of the command line, each module keeps its address in `dist/`, from which it finds workers, the page
- * and the library. reports/cli/start/bundle.ts gives the bundle `distUrl` and `importPackage`.
+ * and the library. reports/cli/start/bundle.ts gives the bundle `distUrl`.
  * @type {import('rolldown').Plugin}
  */
-const asScript = {
-  name: 'as-script',
+const withModuleUrls = {
+  name: 'with-module-urls',
   transform(code, id) {
     const url = `new URL(${JSON.stringify(relative('dist', id).replaceAll(sep, '/'))}, distUrl).href`;
     return code.includes('import.meta.url') ? { code: `const moduleUrl = ${url}; ${code}`, map: null } : null;
-  },
-  renderChunk: (code) => ({ code: code.replaceAll('import("open")', 'importPackage("open")'), map: null }),
-};
-
-/**
- * string-width takes 50 ms to load, and usual reports have no character that needs it. In a bundle, `require` loads a
- * module at its first use.
- * @type {import('rolldown').Plugin}
- */
-const withLateStringWidth = {
-  name: 'with-late-string-width',
-  transform: {
-    filter: { id: /text.display-width\.js$/ },
-    handler: (code) => ({
-      code: code.replace(
-        "import stringWidth from 'string-width';",
-        "const stringWidth = (text) => require('string-width').default(text);",
-      ),
-      map: null,
-    }),
   },
 };
 
@@ -231,15 +166,11 @@ async function writeCommandLine() {
   const { output } = await build({
     input: './dist/reports/cli/start/entry.js',
     platform: 'node',
-    // This package runs a script from its own folder.
-    external: ['open'],
-    plugins: [asScript, withLateStringWidth],
+    plugins: [withModuleUrls],
     transform: { define: { 'import.meta.url': 'moduleUrl' } },
     output: { ...script, file: 'dist/command-line.cjs', sourcemap: 'hidden', sourcemapExcludeSources: true },
     logLevel: 'warn',
   });
-  // Only the report of an internal error reads the map, so the package has it compressed.
-  writeFileSync('dist/command-line.cjs.map.gz', gzipSync(read('dist/command-line.cjs.map')));
   const folders = output[0].moduleIds.flatMap((id) => PACKAGE_FOLDER.exec(relative('.', id))?.[0] ?? []);
   const licences = [...new Set(folders)].map((folder) => {
     // seedrandom has its licence in its README.
@@ -263,8 +194,8 @@ function writeOldPaths() {
 }
 
 /**
- * Keeps source maps, and the declarations that no export reaches, out of the package. They stay in `dist/`, because the
- * compiler does not write a deleted file again.
+ * Keeps the source maps of the modules, and the declarations that no export reaches, out of the package. They stay in
+ * `dist/`, because the compiler does not write a deleted file again.
  */
 function writeIgnored() {
   /** @type {{ exports: Record<string, { types?: string }> }} */
@@ -274,7 +205,7 @@ function writeIgnored() {
   for (const path of reached)
     for (const [name] of read(path).matchAll(RELATIVE_IMPORT))
       reached.add(posix.join(path, '..', `${name}.d.ts`));
-  writeFileSync('dist/.npmignore', '*.map\n*.d.ts\n');
+  writeFileSync('dist/.npmignore', '*.map\n!/command-line.cjs.map\n*.d.ts\n');
   // One long list would cost npm seconds. `mirrorSources` has removed the lists of the last build.
   for (const path of reached) appendFileSync(join(path, '../.npmignore'), `!/${basename(path)}\n`);
 }

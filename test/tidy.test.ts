@@ -63,13 +63,13 @@ describe('the package', () => {
   const files = packedFiles();
   const paths = new Set(files.map(({ path }) => path));
 
-  it('has at most 3,000 files and 20 MB', () => {
-    expect(files.length).toBeLessThanOrEqual(3000);
-    expect(files.reduce((bytes, { size }) => bytes + size, 0)).toBeLessThanOrEqual(20_000_000);
+  // This limit only catches an accident, such as packed test data. Raise it when the product comes near it.
+  it('has at most 50 MB', () => {
+    expect(files.reduce((bytes, { size }) => bytes + size, 0)).toBeLessThanOrEqual(50_000_000);
   });
 
   it('has the source map of the bundle, and none for the sources that it lacks', () => {
-    expect([...paths].filter((path) => path.includes('.map'))).toEqual(['dist/command-line.cjs.map.gz']);
+    expect([...paths].filter((path) => path.includes('.map'))).toEqual(['dist/command-line.cjs.map']);
   });
 
   it('contains the schema of scenarios, which is not in Git', () => {

@@ -2,9 +2,11 @@
 import type { ChildProcess } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { homedir, tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import type * as Open from 'open';
 import { UsageError } from '../../scenarios/io/errors.ts';
 import { writeWhole, writing } from '../../scenarios/io/whole-file.ts';
 
@@ -63,7 +65,8 @@ function removeOldPages(folder: string): void {
 
 /** Opens a file in the browser. Rejects if there is none. */
 export async function openInBrowser(path: string): Promise<void> {
-  const { default: open } = await import('open');
+  // This package runs a script from its own folder, so it stays out of the bundle, which cannot use `import()`.
+  const { default: open } = createRequire(import.meta.url)('open') as typeof Open;
   await launched(await open(path));
 }
 

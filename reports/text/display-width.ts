@@ -7,7 +7,7 @@ const CONTROL = /[\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]+/g;
 const WORKFLOW_COMMAND =
   /(?<!\S):(?=:(?:error|warning|notice|debug|echo|(?:end)?group|(?:add|remove|set|save|stop)-[a-z]+)\b)|##(?=\[)/gi;
 /** The characters of usual reports. For all but ASCII, string-width first compiles a pattern of every emoji. */
-const NARROW = /^[ -~·µ×…→✔✘\u2500-\u259f]*$/;
+const NARROW = /^[ -~·µ×…→✔✘▼\u2500-\u259f]*$/;
 /** One visible character may consist of several code points. This takes 20 ms to make, and few reports need it. */
 let segmenter: Intl.Segmenter | undefined;
 /** Node's segmenter copies the whole text for each character, so it gets long texts in pieces. */

@@ -26,26 +26,12 @@ const eventsPerSliceOf = ({ java, real }: RunPlan): number =>
 const SLICES_OF_SHORT_COMMAND = 10;
 let slices = 0;
 
-/** V8 prints an error for a flag that it lacks, and later versions have other compilers. */
-const onNode20 = (...flags: string[]): string[] => (parseInt(process.versions.node) <= 20 ? flags : []);
-
-/** A short command optimizes later and with fewer passes, because most of its functions never repay that work. */
-const FLAGS_OF_SHORT_COMMAND = [
-  ...COMPILER_FLAGS,
-  ...onNode20('--interrupt-budget=170000', '--no-turbo-loop-peeling', '--no-turbo-move-optimization'),
-];
-
-/** A longer one gets V8's defaults back. But V8 would let its heap grow to four times what is alive. */
-const FLAGS_OF_LONG_COMMAND = [
-  ...onNode20('--interrupt-budget=67584', '--turbo-loop-peeling', '--turbo-move-optimization'),
-  '--heap-growing-percent=20',
-];
-
 /** Only commands come here, so the flags never change the process of a user's tests. */
 function tuneForNextSlice(): void {
   slices++;
-  if (slices === 1) FLAGS_OF_SHORT_COMMAND.forEach(setFlagsFromString);
-  if (slices === SLICES_OF_SHORT_COMMAND) FLAGS_OF_LONG_COMMAND.forEach(setFlagsFromString);
+  if (slices === 1) COMPILER_FLAGS.forEach(setFlagsFromString);
+  // V8 would let the heap of a long command grow to four times what is alive.
+  if (slices === SLICES_OF_SHORT_COMMAND) setFlagsFromString('--heap-growing-percent=20');
 }
 
 export interface RunRequest {

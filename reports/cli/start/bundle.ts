@@ -3,30 +3,28 @@ import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { createRequire, SourceMap, type SourceMapPayload } from 'node:module';
 import { join, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { gunzipSync } from 'node:zlib';
 import { cachedScript } from './code-cache.ts';
 import type * as Entry from './entry.ts';
 
 const IS_SOURCE = import.meta.url.endsWith('.ts');
 const ROOT = fileURLToPath(new URL(IS_SOURCE ? '../../..' : '../../../..', import.meta.url));
 const BUNDLE = join(ROOT, 'dist', 'command-line.cjs');
-const BUNDLE_MAP = `${BUNDLE}.map.gz`;
+const BUNDLE_MAP = `${BUNDLE}.map`;
 
 /** Undefined if the modules must run: for the sources, and with `--enable-source-maps`, which ignores a script. */
 export async function loadBundle(): Promise<typeof Entry | undefined> {
   if (IS_SOURCE || process.sourceMapsEnabled || !existsSync(BUNDLE)) return undefined;
-  const script = await cachedScript(BUNDLE, ['exports', 'require', 'importPackage', 'distUrl']);
+  const script = await cachedScript(BUNDLE, ['exports', 'require', 'distUrl']);
   const start = script.runInThisContext() as (...given: unknown[]) => void;
   const exports = {};
-  // A script from the cache cannot use `import()` itself.
-  start(exports, createRequire(BUNDLE), (name: string) => import(name), new URL('../../..', import.meta.url));
+  start(exports, createRequire(BUNDLE), new URL('../../..', import.meta.url));
   return exports as typeof Entry;
 }
 
 /** Replaces the places in the bundle that a stack trace names by their places in the modules. */
 export function withPlacesInModules(text: string): string {
   if (!text.includes(BUNDLE) || !existsSync(BUNDLE_MAP)) return text;
-  const map = new SourceMap(JSON.parse(gunzipSync(readFileSync(BUNDLE_MAP)).toString()) as SourceMapPayload);
+  const map = new SourceMap(JSON.parse(readFileSync(BUNDLE_MAP, 'utf8')) as SourceMapPayload);
   return text.replace(/command-line\.cjs:(\d+):(\d+)/g, (place, line, column) => {
     const entry = map.findEntry(line - 1, column - 1);
     return 'originalSource' in entry ? `${entry.originalSource}:${entry.originalLine + 1}` : place;

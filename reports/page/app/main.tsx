@@ -4,11 +4,13 @@ import type { LogsPage } from '../logs-page.ts';
 import type { RunRequest } from '../run-request.ts';
 import { keepAddress, openAddress } from './address.ts';
 import { App } from './app.tsx';
-import { contentOf } from './contents.ts';
 import { Page } from './page.ts';
 import { playAlong } from './player.ts';
 
 const FIRST: RunRequest = { scenario: 'first', seed: '1', faults: [] };
+
+/** The text of an element of the page that holds data. */
+const contentOf = (id: string): string => document.getElementById(id)?.textContent.trim() ?? '';
 
 async function start(): Promise<void> {
   const page = new Page(new EngineClient(new Blob([contentOf('engine')], { type: 'text/javascript' })));

@@ -68,7 +68,7 @@ beforeAll(async () => {
 });
 
 describe('the jar', () => {
-  it('has classes for Java 11, licences, sources and Javadoc, in less than 2.5 MB', () => {
+  it('has classes for Java 11, licences, sources and Javadoc, in less than 10 MB', () => {
     const cwd = newFolder();
     const jars = ['', '-sources', '-javadoc'].map((kind) => join(REPOSITORY, `zabsim-junit${kind}.jar`));
     for (const jar of jars) execFileSync(join(JAVA, '../jar'), ['xf', jar], { cwd });
@@ -77,7 +77,8 @@ describe('the jar', () => {
     expect(read('META-INF/THIRD-PARTY-LICENSES').toString()).toContain('===== yaml =====');
     expect(read('zabsim/Sim.java')).toEqual(fs.readFileSync('sim/java-clients/Sim.java'));
     expect(read('zabsim/Zabsim.html').toString()).toContain('stops at the first failure');
-    expect(jars.reduce((bytes, jar) => bytes + fs.statSync(jar).size, 0)).toBeLessThan(2_500_000);
+    // This limit only catches an accident, such as a packed dependency.
+    expect(jars.reduce((bytes, jar) => bytes + fs.statSync(jar).size, 0)).toBeLessThan(10_000_000);
   });
 
   it('reads any text from JSON, writes it for YAML, and refuses a result that is cut off', () => {

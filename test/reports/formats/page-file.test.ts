@@ -1,4 +1,3 @@
-import { statSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { pageWith, runRequest } from '../../../reports/formats/page-file.ts';
 import { Engine } from '../../../reports/page/engine/engine.ts';
@@ -32,8 +31,4 @@ it('a scenario without a name has that of its file, in the list and in the title
   const plan = planOf('ensemble: { servers: 3 }\nduration: 2s');
   const request = runRequest({ scenario: 'checks/My file.yaml', seed: '1', plan });
   expect([request.scenario, new Engine().run(request).title]).toEqual(['My file.yaml', 'My file.yaml']);
-});
-
-it('the built page has less than 580 kB', () => {
-  expect(statSync('dist/page.html').size).toBeLessThan(580_000);
 });

@@ -1,9 +1,7 @@
 import { cpSync, existsSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { decompress } from 'fzstd';
 import { describe, expect, it } from 'vitest';
-import { fromBase85 } from '../../../reports/text/base85.ts';
 import { BUILD_ID } from '../../../scenarios/io/build-id.ts';
 import { HASHED_FOLDERS, hashOfSources } from '../../../scenarios/io/hash-of-sources.ts';
 
@@ -56,7 +54,7 @@ describe('the id of the build', () => {
     expect(built).toMatchObject({ BUILD_ID });
     const page = readFileSync('dist/page.html', 'utf8');
     expect(page).toContain(`build ${BUILD_ID}`);
-    const [, simulator = ''] = /id="scripts">\s*(\d+ [^\s<]+)/.exec(page) ?? [];
-    expect(Buffer.from(decompress(fromBase85(simulator))).toString()).toContain(BUILD_ID);
+    const [, simulator = ''] = /id="engine">([^]*?)<\/script>/.exec(page) ?? [];
+    expect(simulator).toContain(BUILD_ID);
   });
 });
