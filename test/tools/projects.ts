@@ -8,9 +8,11 @@ const SLOW = [
   // Outcomes and expectations decide every verdict, so they stay in the quick tier.
   'test/sim/run/!(outcomes*).test.ts',
   'test/sim/checkers/promises/linearizability/check-operations.test.ts',
-  'test/protocol/client/libraries/real-clients.test.ts',
-  'test/scenarios/{apps/patch/guide,fuzz/saved-swarm,fuzz/swarm,io/build-id}.test.ts',
-  'test/scenarios/format/{hints/all-mistakes,loader,other-ensemble/*,write,zoo-cfg/secrets}.test.ts',
+  'test/sim/{checkers/limits/nothing-given-up,network/{dns,messages,streams},plan/real-settings}.test.ts',
+  'test/scenarios/apps/{fuzz-scenario/fair-limits,java-clients/init,patch/trial,real-servers/attribution}.test.ts',
+  'test/protocol/{client/libraries/real-clients,database/fuzzy-snapshot}.test.ts',
+  'test/scenarios/{apps/patch/guide,fuzz/coverage,fuzz/saved-swarm,fuzz/swarm,io/build-id}.test.ts',
+  'test/scenarios/format/{hints/all-mistakes,java-client,loader,other-ensemble/*,tape/code-tape,write,zoo-cfg/secrets}.test.ts',
 ];
 
 /**
