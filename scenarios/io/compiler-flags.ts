@@ -4,3 +4,11 @@
  */
 export const COMPILER_FLAGS =
   parseInt(process.versions.node) <= 22 ? ['--max-inlined-bytecode-size-cumulative=100'] : [];
+
+/**
+ * A command sets these flags once, before its first run. On Node 24, TurboFan waits ten times as long as usual, because
+ * a single run ends before most of its work pays. V8 prints an error for a flag that it lacks, so later versions
+ * get none.
+ */
+export const COMPILER_FLAGS_OF_COMMAND =
+  parseInt(process.versions.node) === 24 ? ['--invocation-count-for-turbofan=30000'] : COMPILER_FLAGS;

@@ -10,7 +10,7 @@ import type { Service, WhatIf } from '../../sim/run/service-run.ts';
 import type { Simulation, SimulationOptions } from '../../sim/run/simulation.ts';
 import type { RunResult } from '../../sim/trace/result.ts';
 import { BUILD_ID } from './build-id.ts';
-import { COMPILER_FLAGS } from './compiler-flags.ts';
+import { COMPILER_FLAGS_OF_COMMAND } from './compiler-flags.ts';
 import { UsageError } from './errors.ts';
 import { CannotWrite } from './whole-file.ts';
 import { isCausedByStop } from '../../sim/jvm/stopping.ts';
@@ -29,7 +29,7 @@ let slices = 0;
 /** Only commands come here, so the flags never change the process of a user's tests. */
 function tuneForNextSlice(): void {
   slices++;
-  if (slices === 1) COMPILER_FLAGS.forEach(setFlagsFromString);
+  if (slices === 1) COMPILER_FLAGS_OF_COMMAND.forEach(setFlagsFromString);
   // V8 would let the heap of a long command grow to four times what is alive.
   if (slices === SLICES_OF_SHORT_COMMAND) setFlagsFromString('--heap-growing-percent=20');
 }
