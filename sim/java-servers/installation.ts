@@ -42,7 +42,7 @@ export async function findJars(
 /** One message names everything that is missing. */
 function assertInstalled(hasZooKeeper: boolean): void {
   if (process.platform === 'win32')
-    throw new RealServersError('Real servers need the signals of Linux or macOS. On Windows, use WSL.');
+    throw new RealServersError('Real servers need the signals of Linux or macOS; on Windows, use WSL.');
   const hasJdk = jdkProgram('javac') !== undefined;
   const { JAVA_HOME: home = '' } = process.env;
   if (!hasJdk && home !== '')

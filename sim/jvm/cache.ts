@@ -50,6 +50,14 @@ function isWhole(folder: string): boolean {
   }
 }
 
+function removeDraft(draft: string): void {
+  try {
+    fs.rmSync(draft, { recursive: true, force: true });
+  } catch {
+    // An interrupted compiler may still be writing into the draft, which then goes with the other old folders.
+  }
+}
+
 /** Folders that are built again if they are damaged. Only those that were used last stay. */
 export class Cache {
   readonly #path: string;
@@ -83,7 +91,7 @@ export class Cache {
       // Another process may have been faster.
       if (!isWhole(folder)) throw error;
     } finally {
-      fs.rmSync(draft, { recursive: true, force: true });
+      removeDraft(draft);
     }
     this.#dropOld();
   }

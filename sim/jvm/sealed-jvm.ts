@@ -200,7 +200,12 @@ class Pipes {
     const [requests, answers] = [namedPipe(cwd), namedPipe(cwd)];
     const errors = fs.openSync(log, 'w');
     // A process group of its own keeps Ctrl-C from the JVM, so that Zabsim decides how the run ends.
-    this.#child = spawn(program, words, { cwd, env, stdio: [requests.reader, answers.writer, errors], detached: true });
+    this.#child = spawn(program, words, {
+      cwd,
+      env,
+      stdio: [requests.reader, answers.writer, errors],
+      detached: true,
+    });
     // A JVM that could not be started gives no answer.
     this.#child.on('error', () => undefined).unref();
     const { pid } = this.#child;
@@ -243,7 +248,10 @@ function namedPipe(folder: string): { readonly reader: number; readonly writer: 
   const path = join(folder, 'pipe');
   const { status, error, stderr } = spawnSync('mkfifo', [path], { encoding: 'utf8' });
   if (status !== 0)
-    throw new JvmFailure('ended', `mkfifo failed: ${error?.message ?? stderr.trim()}. Try --real-time`);
+    throw new JvmFailure(
+      'ended',
+      `mkfifo failed: ${error?.message ?? stderr.trim()}. Zabsim needs that program on the PATH, and a TMPDIR that allows FIFOs`,
+    );
   const both = fs.openSync(path, 'r+');
   const ends = { reader: fs.openSync(path, 'r'), writer: fs.openSync(path, 'w') };
   fs.closeSync(both);

@@ -6,6 +6,7 @@ import { counted, dataSize, grouped } from '../kernel/numbers.ts';
 import { timeText } from '../kernel/quantities.ts';
 import { errorOfAnswer, outcomeOfAnswer } from './answers.ts';
 import {
+  errorText,
   config,
   derived,
   flag,
@@ -383,7 +384,7 @@ export const CODE_EVENTS: Definitions<CodeEvent> = {
     sentence: ({ check, because }) => `breaks \`${check}\`: ${because}`,
   },
   codeEnded: {
-    fields: { error: optional(text) },
+    fields: { error: optional(errorText) },
     kind: 'clients',
     mattersTo: 'process',
     isNarrated: true,

@@ -48,6 +48,15 @@ export const party: FieldType<Party> = { ...number, kind: 'party' };
 export const words = <Word extends string>(kind: readonly Word[]): FieldType<Word> => ({ ...text, kind });
 const data: FieldType<Data> = { hash: (into, value) => into.data(value) };
 
+/** Node's version or the operating system chooses the words that follow the name of such an error. */
+const MESSAGE_OF_MACHINE =
+  /(\b(?:Syntax|Type|Range|Reference)Error|\bjava\.(?:io|nio\.file)\.\w+Exception)\b.*/s;
+
+/** The text of an uncaught error. The fingerprint leaves out a message that would differ on another machine. */
+export const errorText: FieldType<string> = {
+  hash: (into, value) => into.text(value.replace(MESSAGE_OF_MACHINE, '$1')),
+};
+
 export const list = <T>(type: FieldType<T>): FieldType<readonly T[]> => ({
   hash: (into, values) => {
     into.number(values.length);

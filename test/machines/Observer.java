@@ -30,6 +30,7 @@ public class Observer {
     TreeMap<Object, Object> properties = new TreeMap<>(System.getProperties());
     properties.keySet().removeAll(List.of("java.home", "path.separator"));
     see("properties", properties.toString().replace("\n", ""));
+    see("version", Runtime.version());
     see("line", String.format("%,.1f%n", 1234.5).replace("\n", "LF"));
     Path file = Files.createDirectories(Path.of("data", "deep".repeat(55))).resolve("grün-锁.txt");
     see("new", Files.notExists(file) && !new File("a*b").exists());

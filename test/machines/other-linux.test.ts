@@ -24,7 +24,9 @@ async function run(main: string, classPath: string, options: readonly string[]) 
 
 it('a program sees the same properties and folders, and a Math that is strict', async () => {
   const here = await run('Observer', OBSERVER, []);
-  expect(here.lines).toEqual(expect.arrayContaining(['strict true', 'the process ends with the status 0']));
+  expect(here.lines).toEqual(
+    expect.arrayContaining(['strict true', 'version 25+1', 'the process ends with the status 0']),
+  );
   expect(await run('Observer', OBSERVER, AS_MAC)).toEqual(here);
 });
 

@@ -52,6 +52,10 @@ public final class Platform {
     return properties;
   }
 
+  public static Runtime.Version version() {
+    return Runtime.Version.parse(ALL.get("java.runtime.version"));
+  }
+
   static boolean isOwn(Object name) {
     return ALL.containsKey(name);
   }

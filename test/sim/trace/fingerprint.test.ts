@@ -179,3 +179,13 @@ describe('the fingerprint', () => {
     expect(there).toBe(here.fingerprint());
   });
 });
+
+it.each([
+  ['SyntaxError: Bad JSON at position 7', 'SyntaxError: Bad JSON at position 7 (line 1 column 8)', true],
+  ['java.io.FileNotFoundException: a (No such file)', 'java.io.FileNotFoundException: a (Not found)', true],
+  ['SyntaxError: a', 'TypeError: a', false],
+  ['AssertionError: invoice 3', 'AssertionError: invoice 4', false],
+])('the uncaught errors "%s" and "%s" have the same fingerprint: %s', (first, second, isSame) => {
+  const [one, other] = [first, second].map((error) => hashOf({ type: 'codeEnded', error }));
+  expect(one === other).toBe(isSame);
+});
