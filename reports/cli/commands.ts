@@ -36,7 +36,7 @@ export const COMMAND_GROUPS: readonly CommandGroup[] = [
         name: 'run',
         summary: "run scenarios, and check ZooKeeper's promises",
         description:
-          'Runs scenarios, and checks their expectations and every promise: the guarantees that ZooKeeper gives. The same scenario and seed always give the same run.',
+          'Runs scenarios, and checks their expectations and every promise: the guarantees that ZooKeeper gives. In virtual time, the same scenario, seed and build give the same run.',
         page: 'getting-started.md',
         addOptions: options.run,
         load: async () => (await import('./run.ts')).runScenarios,

@@ -56,8 +56,8 @@ async function runCommand(
   await noteNewerReleases(deps, options);
   const run = async (all: object): Promise<ExitStatus> => code(deps, ...([...words, all] as never[]));
   if (options.classPath === undefined && options.maven === undefined) return run(options);
-  const { refuseTooManyProcesses } = await import('../../scenarios/apps/java-clients/too-many-processes.ts');
-  refuseTooManyProcesses(words.flat());
+  const { refuseEarly } = await import('../../scenarios/apps/java-clients/early-refusals.ts');
+  refuseEarly(words.flat());
   const { withClassPath } = await import('./java-commands/class-path.ts');
   return withClassPath(deps, options, (java) => run({ ...options, java }));
 }

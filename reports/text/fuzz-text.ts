@@ -190,7 +190,7 @@ function notesText({ harm, message, brokenBy, libraryDefect }: DefectExplanation
 export function amountText({ runs, seed, shard, asked, interrupted, bailed }: CampaignReport): string {
   const part = shard === undefined ? '' : `, shard ${shard.part}/${shard.of}`;
   const planned = 'runs' in asked ? ` of ${grouped(asked.runs)}` : '';
-  const stopped = interrupted || bailed ? `${planned}, then stopped${bailed ? ' by --bail,' : ''}` : '';
+  const stopped = interrupted || bailed ? `${planned}, then stopped${bailed ? ' by --bail' : ''},` : '';
   return `${counted(runs, 'run')}${stopped} from the seed ${seed}${part}`;
 }
 

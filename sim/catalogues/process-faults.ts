@@ -6,7 +6,7 @@ import { ZOO_CFG_CHANGE } from './zoo-cfg-change.ts';
 
 export const restartAfterMs = optional(
   'time',
-  'The process starts again after this time. If absent, it stays down until a `restart`.',
+  'The process starts again after this time. If absent, it stays down until something else starts it, such as a `restart`.',
 );
 
 /** What a server can get for its next start. */

@@ -1,4 +1,5 @@
 import { JavaClientsError } from '../java-servers/errors.ts';
+import { IS_WINDOWS } from '../jvm/environment.ts';
 import type { JavaMain, Texts } from '../plan/client-plan.ts';
 
 interface Client extends JavaMain {
@@ -19,8 +20,8 @@ export function startWords(client: Client, settings: Readonly<Record<string, unk
       .replaceAll(/\{(connectString|name|n)\}/g, (_, key: string) => values[key] ?? '')
       .replaceAll(/\p{Surrogate}/gu, '\uFFFD');
   const own = { ...settings, folder: folderOf(client) };
-  if (own.folder !== 'SHARED')
-    assertPrivateFolders(`the client ${name} has \`folder: own\`, properties, variables or files`);
+  const refusal = refusalOf(name, client);
+  if (refusal !== undefined) throw new JavaClientsError(refusal);
   return [
     ...[
       ...definitions('', { ...(env.TZ !== undefined && { 'user.timezone': env.TZ }), ...properties }),
@@ -40,10 +41,13 @@ const definitions = (prefix: string, values: Readonly<Record<string, unknown>>):
   Object.entries(values).map(([key, value]) => `-D${prefix}${key}=${String(value)}`);
 
 /** jdk-windows.txt cannot keep a process from changing real files. */
-export function assertPrivateFolders(reason: string): void {
-  if (process.platform !== 'win32') return;
-  throw new JavaClientsError(`${reason}, which needs a private folder; on Windows, run it in WSL`);
-}
+export const NEEDS_PRIVATE_FOLDER = 'which needs a private folder; on Windows, run it in WSL';
+
+/** Why this system cannot run the client, if it cannot. */
+export const refusalOf = (name: string, client: JavaMain): string | undefined =>
+  IS_WINDOWS && folderOf(client) !== 'SHARED'
+    ? `the client ${name} has \`folder: own\`, properties, variables or files, ${NEEDS_PRIVATE_FOLDER}`
+    : undefined;
 
 /** A kind of Folder.java. Any setting may name a path, such as that of a log, so a client with settings is confined. */
 function folderOf({ folder, properties, env, files }: JavaMain): string {

@@ -72,7 +72,8 @@ export async function runJava(
     return (await running).stdout;
   } catch (error) {
     signal?.throwIfAborted();
-    const { stderr = '', message } = error as Error & { readonly stderr?: string };
+    const { stderr: all = '', message } = error as Error & { readonly stderr?: string };
+    const stderr = all.replace(/^.* VM warning: .*/gm, '');
     // The compiler quotes the wrong line, and marks the place below it.
     const [ofCompiler] = /^.*\r?\n.*\r?\n[ \t]*\^/.exec(stderr) ?? [];
     throw new JavaFailed(ofCompiler ?? (stderr.trim() || message).split(/\s*\n\s*/, 2).join(' '));

@@ -1,9 +1,12 @@
 import java.io.File;
 import java.io.FileOutputStream;
+import java.io.IOException;
+import java.net.ServerSocket;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.StandardWatchEventKinds;
 import java.util.List;
 import java.util.TreeMap;
 
@@ -44,6 +47,18 @@ public class Observer {
     see("order", Files.list(Path.of("data")).limit(2).toList());
     see("time", Files.getLastModifiedTime(Files.move(file, Path.of("moved"))));
     see("temporary", List.of(Files.createTempFile("a", "b"), File.createTempFile("abc", "d")));
+    see("reuses", new ServerSocket(0).getReuseAddress());
+    try (var watcher = file.getFileSystem().newWatchService()) {
+      see(
+        "watched",
+        Path.of("data").toAbsolutePath().register(watcher, StandardWatchEventKinds.ENTRY_CREATE).watchable()
+      );
+    }
+    try {
+      new FileOutputStream("missing/file").close();
+    } catch (IOException e) {
+      see("error", e.getMessage());
+    }
     System.exit(0);
   }
 }

@@ -31,7 +31,7 @@ import { fuzz as withFuzzOptions } from '../fuzz/command-options.ts';
 import { campaignOptions, type FuzzFlags } from '../fuzz/fuzz.ts';
 import { loadRun } from '../load.ts';
 import { type Progress, withProgress } from '../progress.ts';
-import { refuseTooManyProcesses } from '../../../scenarios/apps/java-clients/too-many-processes.ts';
+import { refuseEarly } from '../../../scenarios/apps/java-clients/early-refusals.ts';
 
 interface Check {
   readonly deps: CommandLineDeps;
@@ -47,7 +47,7 @@ export async function check(
   words: readonly string[],
 ): Promise<TestResult | undefined> {
   const command = withFuzzOptions(new Command()).parse(words, { from: 'user' });
-  refuseTooManyProcesses(command.args);
+  refuseEarly(command.args);
   const flags = {
     ...command.opts<FuzzFlags & ClassOptions>(),
     bail: true,

@@ -6,9 +6,10 @@ import { withJavaFolder } from '../../../scenarios/apps/java-clients/with-java-c
 import { UsageError } from '../../../scenarios/io/errors.ts';
 import { parseSeedRange, type Seeds } from '../../../scenarios/io/seeds.ts';
 import { writeWhole } from '../../../scenarios/io/whole-file.ts';
-import { assertPrivateFolders } from '../../../sim/java-clients/process-start.ts';
+import { NEEDS_PRIVATE_FOLDER } from '../../../sim/java-clients/process-start.ts';
 import { testClasses } from '../../../sim/java-clients/seeded-tests/test-classes.ts';
 import { TestHost } from '../../../sim/java-clients/seeded-tests/test-host.ts';
+import { IS_WINDOWS } from '../../../sim/jvm/environment.ts';
 import { messageOf } from '../../../sim/kernel/errors.ts';
 import { runLog } from '../../text/java-reports/seeded-evidence-text.ts';
 import { type SeededResult, seededProgress, seededResult } from '../../text/java-reports/seeded-test-text.ts';
@@ -32,11 +33,12 @@ export async function runSeededTests(
   folder: string,
   send: (result: SeededResult) => void,
 ): Promise<void> {
+  if (IS_WINDOWS)
+    throw new UsageError(`With zabsim.seeds, a test changes only copies of files, ${NEEDS_PRIVATE_FOLDER}.`);
   const job = JSON.parse(readFileSync(join(folder, 'tests.json'), 'utf8')) as Job;
   const [seeds, timeoutMs, signal] = [seedsOf(job), timeoutOf(job), deps.interruptSignal()];
   await withProgress(deps, PREPARING, (progress) =>
     withJavaFolder(signal, async (parent) => {
-      assertPrivateFolders('with zabsim.seeds, a test changes only copies of files');
       const classes = await testClasses(job.classPath, parent, signal);
       const host = new TestHost({ classes, parent, project: process.cwd(), timeoutMs, signal });
       const series = new TestSeries(host, job.tests, seeds, (state) =>

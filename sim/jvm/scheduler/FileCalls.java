@@ -108,6 +108,27 @@ public final class FileCalls {
     return hasFolder() && location != null && location.equals(lastLocation) ? lastPath : location;
   }
 
+  /** Windows has its own words for the reason of that exception, in the language of its user. */
+  public static String inWordsOfLinux(String text, Object exception, String path) {
+    if (text == null || text == path || !hasFolder()) return text;
+    File file = new File(lastLocation);
+    return Vm.outside(() -> {
+      if (!file.exists()) return "No such file or directory";
+      return file.isDirectory() ? "Is a directory" : "Permission denied";
+    });
+  }
+
+  /** A relative path stays if the JVM has the same working folder, so that WatchKey.watchable returns it. */
+  public static Path locateWatched(Path path) {
+    if (!hasFolder()) return path;
+    Path location = Path.of(locate(path.toString()));
+    return location.equals(Folder.OF_JVM.resolve(path)) ? path : location;
+  }
+
+  public static Path seenWatched(Path location) {
+    return Path.of(seen(location.toString()));
+  }
+
   public static String seen(String location) {
     return hasFolder() ? folder().seen(Path.of(location)) : location;
   }
