@@ -26,7 +26,7 @@ const builtSimulator: Plugin = {
 };
 
 /** The longest files of `npm run test:others`. If one began late, the other workers would be idle. */
-const LONGEST = /\/(clean-install|rounds\/[\w-]+|queue\/servers)\.test\.ts$/;
+const LONGEST = /\/(clean-install|machines\/windows|rounds\/[\w-]+|queue\/servers)\.test\.ts$/;
 
 /** In a fresh clone, Vitest knows no durations. */
 class LongestFirst extends BaseSequencer {
