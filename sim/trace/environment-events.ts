@@ -6,7 +6,7 @@ import { counted, dataSize, grouped } from '../kernel/numbers.ts';
 import { timeText } from '../kernel/quantities.ts';
 import { errorOfAnswer, outcomeOfAnswer } from './answers.ts';
 import {
-  errorText,
+  uncaughtError,
   config,
   derived,
   flag,
@@ -384,7 +384,7 @@ export const CODE_EVENTS: Definitions<CodeEvent> = {
     sentence: ({ check, because }) => `breaks \`${check}\`: ${because}`,
   },
   codeEnded: {
-    fields: { error: optional(errorText) },
+    fields: { error: optional(uncaughtError) },
     kind: 'clients',
     mattersTo: 'process',
     isNarrated: true,

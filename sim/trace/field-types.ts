@@ -53,7 +53,7 @@ const MESSAGE_OF_MACHINE =
   /(\b(?:Syntax|Type|Range|Reference)Error|\bjava\.(?:io|nio\.file)\.\w+Exception)\b.*/s;
 
 /** The text of an uncaught error. The fingerprint leaves out a message that would differ on another machine. */
-export const errorText: FieldType<string> = {
+export const uncaughtError: FieldType<string> = {
   hash: (into, value) => into.text(value.replace(MESSAGE_OF_MACHINE, '$1')),
 };
 

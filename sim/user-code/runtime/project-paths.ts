@@ -19,7 +19,7 @@ function packageAbove(path: string): string | undefined {
 }
 
 /** The text of an uncaught error is part of the trace, and an error of the file system has a whole path in it. */
-export function errorText(error: unknown): string {
+export function portableErrorText(error: unknown): string {
   const { syscall, path } = (error ?? {}) as NodeJS.ErrnoException;
   if (syscall === undefined || typeof path !== 'string') return String(error);
   const inside = pathFrom('', path);
