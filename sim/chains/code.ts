@@ -12,7 +12,7 @@ import { hasJava } from '../plan/java-clients.ts';
 import type { Chain } from '../trace/chain.ts';
 import { type Party, processOf } from '../trace/party.ts';
 import { follow } from './follow.ts';
-import type { History } from './history.ts';
+import type { History, Recorded } from './history.ts';
 import { lateCall } from './late-calls.ts';
 import { eventLink } from './links.ts';
 import { type Answer, firstAnswer, joined, UNKNOWN } from './question.ts';
@@ -44,6 +44,7 @@ type Reason = (suspect: Suspect) => Answer | undefined;
 /** These show how the client itself came to the failure. */
 const OF_NAMED: readonly Reason[] = [
   thrownAfterAnswer,
+  thrownAfterState,
   lostLock,
   jumpedQueue,
   falseWakeUp,
@@ -63,7 +64,6 @@ const OF_ALL: readonly Reason[] = [
   calledTwice,
   outdated,
   onlyWatched,
-
   notRenewed,
   recreated,
   awaited,
@@ -121,12 +121,7 @@ const END_DELAY: Micros = 1;
 
 /** The code has thrown in the turn that an error began. */
 function thrownAfterAnswer({ history, party, name, calls, at }: Suspect): Answer | undefined {
-  const thrown = history.last('codeEnded', {
-    of: party,
-    from: at,
-    until: at,
-    where: ({ error }) => error !== undefined,
-  });
+  const thrown = errorAt(history, party, at);
   const call = calls.findLast((one) => hasFailed(one, at) && (one.endedAt ?? 0) >= at - END_DELAY);
   if (thrown === undefined || call === undefined) return undefined;
   const error = errorName(errorOf(call) ?? ErrorCode.OK);
@@ -146,6 +141,29 @@ function thrownAfterAnswer({ history, party, name, calls, at }: Suspect): Answer
     asks: [{ about: 'request', call, at }],
   };
 }
+
+/**
+ * The code has thrown in the turn that a change of its connection began. A lock that it had lost before does not explain
+ * that error.
+ */
+function thrownAfterState({ history, party, name, at }: Suspect): Answer | undefined {
+  const thrown = errorAt(history, party, at);
+  const told = history.last('keeperState', { of: party, from: at - END_DELAY, until: at });
+  if (thrown === undefined || told === undefined) return undefined;
+  const { state } = told.event;
+  const connected = history.connectionOf(party, told.at - 1);
+  const lost =
+    connected && history.first('keeperState', { of: party, from: connected.at + 1, until: told.at });
+  const text = `${name} threw that error at once, while it handled this change of its connection.`;
+  return {
+    links: [eventLink(history, told, `${name} got the state ${state}.`), eventLink(history, thrown, text)],
+    // At the moment of the error, the answer would be that the process is down.
+    asks: [lost && { about: 'connection', client: party, at: Math.min(lost.at, told.at - 1) }],
+  };
+}
+
+const errorAt = (history: History, of: Party, at: Micros): Recorded<'codeEnded'> | undefined =>
+  history.last('codeEnded', { of, from: at, until: at, where: ({ error }) => error !== undefined });
 
 const isChangedByOther = (history: History, party: Party, call: ClientCall): boolean =>
   history.changes.some(

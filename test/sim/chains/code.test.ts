@@ -84,6 +84,20 @@ it('a holder that is told within its overlap, and stays, has ignored the warning
   expect(why).toMatch(/alice was told that .*, but went on.*Stop the work/);
 });
 
+it('an error that a listener of the connection throws is not blamed on a lock that was lost before', async () => {
+  const alice: ClientFunction = async (zk, { sleep, enter }) => {
+    await zk.create('/lock', '', constants.ZOO_EPHEMERAL);
+    enter('lock');
+    zk.on('close', () => {
+      throw new Error('no handler');
+    });
+    await sleep('30s');
+  };
+  const { why } = await failureOf({ alice, bob: idle }, '[{ at: 2s, isolate: alice, for: 12s }]');
+  expect(why).toMatch(/alice was cut off.*alice got the state Expired\. alice threw that error at once/);
+  expect(why).not.toContain('went on');
+});
+
 it('a client that sleeps past `alwaysWithin` is not told that a request has held it up', async () => {
   const alice: ClientFunction = async (_zk, { sleep, alwaysWithin }) => {
     await sleep('2s');
