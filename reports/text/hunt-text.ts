@@ -94,7 +94,7 @@ export function huntReport(result: HuntResult, context: HuntContext): HuntReport
     version: VERSION,
     rounds: rounds.length,
     seconds: Math.round(ms) / 1000,
-    faultsStruck: sum(rounds.map(({ injected }) => injected)),
+    faultsStruck: sum(rounds.map(({ injected }) => injected.length)),
     checked: [...new Set(rounds.flatMap(({ checked }) => checked))],
     jobs,
     ...(finding && { failure: reportedFailure(finding, context) }),
@@ -164,7 +164,10 @@ export function progressLine({ number, purpose, ms }: RoundProgress, others = 0)
 /** The line of a round that has ended. A failure beside other rounds gets no ✘, because it may not be the program's. */
 export function roundLine(round: RoundSummary): string {
   const start = progressLine(round);
-  const faults = round.faults.map(({ text }) => text).join(' · ') || 'no faults';
+  const texts = round.faults.map(({ text }) =>
+    round.injected.includes(text) ? text : `${text} (not injected)`,
+  );
+  const faults = texts.join(' · ') || 'no faults';
   if (round.broken.length === 0) return printable(`${start}  ${KEPT} ${faults}`);
   const failure = `${faults} → ${round.broken.join(', ')}`;
   return printable(

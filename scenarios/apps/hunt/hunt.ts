@@ -59,8 +59,8 @@ export interface RoundProgress {
 /** What is kept of every round. `ms` is the time that the program has taken. */
 export interface RoundSummary extends RoundProgress {
   readonly faults: Faults;
-  /** How many of the faults have found a target. */
-  readonly injected: number;
+  /** The texts of the faults that have found a target. The program may also end before the moment of a fault. */
+  readonly injected: readonly string[];
   /** The promises that had something to check. */
   readonly checked: readonly string[];
   readonly broken: readonly string[];
@@ -390,7 +390,7 @@ const summaryOf = ({
 }: Round): Omit<RoundSummary, 'number' | 'purpose' | 'isAlone'> => ({
   ms,
   faults: plan.timeline,
-  injected: result.faults.filter(({ struck }) => struck.length > 0).length,
+  injected: result.faults.flatMap(({ text, struck }) => (struck.length > 0 ? text : [])),
   checked: result.promises.flatMap(({ name, checked }) => (checked > 0 ? [name] : [])),
   broken: failures.map(({ promise }) => promise),
 });

@@ -67,6 +67,12 @@ describe('zabsim hunt around a program that mishandles a lost answer', () => {
     expect(status).toBe(1);
   });
 
+  it('marks a fault whose moment the program does not reach', async () => {
+    const faults = '[{ at: 0s, pause: zk1, for: 100ms }, { at: 10m, pause: zk2, for: 100ms }]';
+    const { stderr } = await zabsim(...HUNT, '--faults', faults, '--rounds', '1', '--', ...PROGRAM, 'right');
+    expect(stderr).toContain('pause: zk1, for: 100ms · pause: zk2, for: 100ms (not injected)');
+  });
+
   it('stores no command, and asks for one', async () => {
     expect(readFileSync(failure.file, 'utf8')).not.toContain('hunted-program');
     expect((await zabsim('replay', failure.file)).stderr).toContain('-- COMMAND');
