@@ -6,26 +6,11 @@ import { type CodeRunOptions, runCode } from '../../sim/user-code/code-run.ts';
  * Makes a control run of JavaScript code, without the user's checks. Code that cannot run without the znodes of others
  * shows nothing.
  */
-export async function makeCodeControl({
-  plan,
-  seed,
-  clients,
-  busyLimitMs,
-  locale,
-  isExplicit,
-  slowsLoopsFromMs,
-}: CodeRunOptions): Promise<readonly PartOutcome[]> {
+export async function makeCodeControl(run: CodeRunOptions): Promise<readonly PartOutcome[]> {
+  const { plan, seed, clients, busyLimitMs, locale, isExplicit, slowsLoopsFromMs } = run;
+  const settings = { busyLimitMs, locale, isExplicit, slowsLoopsFromMs };
   try {
-    const { result } = await runCode({
-      plan,
-      seed,
-      clients,
-      busyLimitMs,
-      locale,
-      isExplicit,
-      slowsLoopsFromMs,
-      checks: {},
-    });
+    const { result } = await runCode({ plan, seed, clients, checks: {}, ...settings });
     return result.outcomes;
   } catch (error) {
     if (error instanceof ClientCodeError) return [];

@@ -21,7 +21,14 @@ import { untestedLines } from '../text/outcome-text.ts';
 import { makeCodeControl } from './code-controls.ts';
 import { givenPlan, planAt, ScenarioError } from './plans.ts';
 import { runWithSlowLoops } from './slow-loops.ts';
-import { checkOptions, remarkOnChecks, remarkOnSubjects, warnOnce, warnOrThrow } from './warnings.ts';
+import {
+  checkMayBreak,
+  checkOptions,
+  remarkOnChecks,
+  remarkOnSubjects,
+  warnOnce,
+  warnOrThrow,
+} from './warnings.ts';
 import { drawOf } from './matchers/property.ts';
 import { watchFailure } from './matchers/unread-failures.ts';
 
@@ -104,6 +111,8 @@ export function simulate(
   const options = given.explicit === true ? { ...given, strict: true } : given;
   checkOptions('simulate', options, OPTIONS, options.strict);
   const { plan, seed, origin } = requestedRun(scenario, options);
+  const own = options.clients === undefined ? {} : { ...options.checks, ...options.endChecks };
+  checkMayBreak(origin.mayBreak, Object.keys(own), options.strict);
   const startedMs = performance.now();
   if (options.clients === undefined) {
     // The checks would not run, so the test would pass whatever they say.

@@ -1,5 +1,6 @@
 /** The API warns of whatever lets a test pass without testing what its author meant. With `strict`, that fails. */
-import { unknownOptions } from '../../sim/kernel/nearest-word.ts';
+import { CODE_PROMISES, EXPECTABLE_PROMISES, HEALTHY_PROMISE } from '../../sim/checkers/promise-names.ts';
+import { nearestWord, unknownOptions } from '../../sim/kernel/nearest-word.ts';
 import type { PartOutcome } from '../../sim/trace/outcome.ts';
 import { withSwitch } from '../../sim/user-code/context.ts';
 import type { IdleChecks } from '../../sim/user-code/idle-checks.ts';
@@ -28,6 +29,16 @@ export function remarkOnChecks({ remarks }: IdleChecks, isExplicit = false): voi
 /** An explicit test has no such guesses: its checks are not tested instead. */
 export function remarkOnSubjects(parts: readonly PartOutcome[]): void {
   for (const { what, words } of guessesIn(parts)) warnOnce(withSwitch(`${what}. ${words}`));
+}
+
+/** `own` are the names of the test's checks. */
+export function checkMayBreak(names: readonly string[], own: readonly string[], strict?: boolean): void {
+  const known = [...EXPECTABLE_PROMISES, HEALTHY_PROMISE, ...CODE_PROMISES, ...own];
+  for (const name of names.filter((one) => !known.includes(one))) {
+    const meant = nearestWord(name, known);
+    const advice = meant === undefined ? '' : `; did you mean \`${meant}\`?`;
+    warnOrThrow(`mayBreak: no promise or check has the name \`${name}\`${advice}`, strict);
+  }
 }
 
 /** Test runners check no types, so a misspelt option would be ignored without a word. */

@@ -6,7 +6,7 @@ import type { CodeRunOptions, CodeRunResult } from './code-run.ts';
 
 export interface IdleRemark {
   readonly text: string;
-  /** No right test needs such a check, so an explicit test fails for it. */
+  /** An explicit test fails for it. A remark that rests on the source text of a check is never certain. */
   readonly isCertain: boolean;
 }
 
@@ -42,7 +42,7 @@ export class IdleChecks {
       if (this.#failed.has(name)) return [];
       const flaws = [...sources].map((source) => this.#flawOf(source));
       if (flaws.includes(undefined)) return [];
-      return { text: `the check \`${name}\` ${flaws[0]}`, isCertain: [...sources].every(cannotFail) };
+      return { text: `the check \`${name}\` ${flaws[0]}`, isCertain: false };
     });
   }
 

@@ -77,7 +77,7 @@ export const headlineOf = (finding: Finding): string => `${KINDS[finding.kind].m
 export const failingStrictly = (finding: Finding): Finding => ({
   ...finding,
   kind: 'failed',
-  what: `${titleOf(finding)} With --strict, that fails.`,
+  what: `${titleOf(finding)} A strict run fails for that.`,
 });
 
 /** A text of the user may have its full stop already. */

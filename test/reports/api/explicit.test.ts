@@ -247,22 +247,34 @@ describe('a property whose runs break a check', () => {
   });
 });
 
-it.each<[string, NonNullable<Options['checks']>]>([
-  [
-    'cannot fail',
-    {
+describe('a check of the test', () => {
+  const code: ClientFunction = (_, { report }) => report('up');
+
+  it("is a warning if it replaces Zabsim's check, and fails an explicit test", async () => {
+    const checks: Options['checks'] = { 'only-once': (reports) => reports.length < 9 };
+    expect(await judged(code, { ...STRICT, checks })).toMatchObject(
+      warns(/replaces Zabsim's check.*explicit/),
+    );
+    await expect(judged(code, { ...EXPLICIT, checks })).rejects.toThrow('replaces');
+    await expect(property(() => code, { ...EXPLICIT, checks })).rejects.toThrow('replaces');
+  });
+
+  it('is only a warning, also in an explicit test, if its text suggests that it cannot fail', async () => {
+    const checks: Options['checks'] = {
       idle: (reports) => {
         reports.every(({ name }) => name !== 'error');
         return;
       },
-    },
-  ],
-  ["replaces Zabsim's check", { 'only-once': (reports) => reports.length < 9 }],
-])('a check that %s is a warning, and fails an explicit test', async (text, checks) => {
-  const code: ClientFunction = (_, { report }) => report('up');
-  expect(await judged(code, { ...STRICT, checks })).toMatchObject(warns(new RegExp(`${text}.*explicit`)));
-  await expect(judged(code, { ...EXPLICIT, checks })).rejects.toThrow(text);
-  await expect(property(() => code, { ...EXPLICIT, checks })).rejects.toThrow(text);
+    };
+    expect(await judged(code, { ...EXPLICIT, checks })).toMatchObject(warns(/cannot fail/));
+  });
+
+  it('may be named in `mayBreak`, which refuses a name that nothing has', async () => {
+    const checks: Options['checks'] = { 'few-reports': (reports) => reports.length < 9 };
+    const saying = (mayBreak: string) => judged(code, { ...EXPLICIT, checks, mayBreak });
+    await expect(saying('few-reports')).resolves.toMatchObject({ result: { verdict: 'kept' } });
+    await expect(saying('mutual-exclusoin')).rejects.toThrow('did you mean `mutual-exclusion`?');
+  });
 });
 
 it.each(['group', 'needsNoRival', 'mayCatch'] as const)('%s refuses an empty text', async (word) => {
