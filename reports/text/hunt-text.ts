@@ -81,7 +81,7 @@ type HuntContext = HuntWords & {
 /** A hunt in which no fault has struck has tested nothing. */
 export function huntOutcome({ verdict, rounds, finding }: HuntResult): Outcome {
   if (finding !== undefined) return 'failed';
-  return verdict === 'kept' && rounds.some(({ injected }) => injected > 0) ? 'held' : 'notTested';
+  return verdict === 'kept' && rounds.some(({ injected }) => injected.length > 0) ? 'held' : 'notTested';
 }
 
 export function huntReport(result: HuntResult, context: HuntContext): HuntReport {
