@@ -124,6 +124,15 @@ export const libraryRepeatedWatch = rule<{ client: Party; event: WatchEvent }>(
   ],
 );
 
+/** This is a known gap, and does not break the promise. */
+export const libraryMisfiledWatch = rule<{ client: Party; event: WatchEvent }>(
+  'library-misfiled-watch',
+  ({ client, event }, { who, when }) => [
+    `${who(client)} got ${event.eventType} for ${event.path} ${when()}, which need not have changed`,
+    'because its client library had named another kind of watch in setWatches than it had set',
+  ],
+);
+
 export const absentWatchFound = rule<{ client: Party; path: string }>(
   'absent-watch-found',
   ({ client, path }, { who, when }) => [

@@ -56,7 +56,8 @@ import { when } from '../words.ts';
  * - Each entry of a setWatches may cause one event, even if another event has ended that watch in the client.
  * - An `exists` watch stays set if its node was created and deleted again during a disconnection.
  * - A client library that is not simulated decides which watches survive a disconnection. The servers owe it only
- *   what its setWatches asks for. If it asks twice or late, the report names the library, and the promise is kept.
+ *   what its setWatches asks for. If it asks twice, late or for another kind of watch, the report names the
+ *   library, and the promise is kept.
  * - A change need not cause an event if only an identity that the client has added since its last reply may read the
  *   node, or if the client has lost the permission while it was disconnected.
  * - After an event, a server that is behind may show the old state, and the client may see the same change again.
@@ -357,12 +358,18 @@ export class Watches extends PromiseChecker {
     return event.watches === 0 || this.#persistent.covers(client, event) || this.context.isExternal(client);
   }
 
-  /** Whether the event answers an entry of a setWatches that is older than all watches that the client has there. */
+  /**
+   * Whether the event answers an entry of a setWatches that is older than all watches that the client has there, or that
+   * a library has put into the list of another kind of watch.
+   */
   #isOfEarlierWatch(client: Party, event: EventOf<'watchEvent'>, ended: readonly Watch[]): boolean {
     const { path } = event;
     const entry = this.#restored.takeEntry(client, event);
     if (entry === undefined || !this.#mayLackWatch(client, event)) return false;
-    if (ended.some(({ since }) => since <= entry.request.relativeZxid)) return false;
+    const older = ended.filter(({ since }) => since <= entry.request.relativeZxid);
+    const isMisfiled = !older.some(({ kind }) => EVENTS_OF_SET_WATCHES[kind].includes(event.eventType));
+    if (older.length > 0 && !(isMisfiled && this.context.isExternal(client))) return false;
+    if (older.length > 0) this.noteGap(rules.libraryMisfiledWatch.with({ client, event }));
     // The server still has the newer watches, which the event has ended in the client.
     for (const { kind } of ended) this.#restored.register(client, kind, path);
     if (entry.isRepeated) this.noteGap(rules.libraryRepeatedWatch.with({ client, event }));
