@@ -8,6 +8,7 @@ import { ServerStats } from '../../process/external/server-stats.ts';
 import type { ExternalInput } from '../../plan/tape.ts';
 import type { SocketNews } from '../../plan/client-code.ts';
 import type { CodeProcess, ProcessSocket } from './code-process.ts';
+import { withServerName } from './virtual-dns.ts';
 import type { RunningCode } from './virtual-process.ts';
 
 type Done = (error?: Error | null) => void;
@@ -29,7 +30,7 @@ export function socketMethods(
       if (code?.hasOwnLibrary !== true) return Reflect.apply(realConnect, this, args);
       const { address, onConnected } = parseConnectArguments(args);
       if (onConnected !== undefined) this.once('connect', onConnected);
-      const sid = code.servers.get(address);
+      const sid = code.servers.get(withServerName(address, code));
       if (sid === undefined) return this.destroy(connectError('ENOTFOUND', address));
       new VirtualSocket(this, code.process, { address, sid }).connect();
       return this;

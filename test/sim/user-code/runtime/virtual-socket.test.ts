@@ -276,11 +276,12 @@ describe('a socket in a run', () => {
     const run = await notesOf(async (note, { sleep }) => {
       await sleep(ELECTED_MS);
       note(await errorOf(openSocket({ host: '127.0.0.1', port })));
-      note(await dns.lookup('zk1'));
+      const found = await dns.lookup('zk2');
+      note(found);
       const socket = new Socket();
       socket.on('data', (data) => note(data.toString()));
       // A socket may be used again after it was closed.
-      for (const host of ['zk1', 'zk2']) {
+      for (const host of ['zk1', found.address]) {
         socket.connect(2181, host, () => socket.write('ruok'));
         await once(socket, 'close');
       }
@@ -288,7 +289,7 @@ describe('a socket in a run', () => {
     const answer = 'ruok is not executed because it is not in the whitelist.\n';
     expect(whatOf(run)).toEqual([
       `connect ENOTFOUND 127.0.0.1:${port}`,
-      { address: 'zk1', family: 4 },
+      { address: '198.18.0.2', family: 4 },
       answer,
       answer,
     ]);
