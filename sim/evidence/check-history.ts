@@ -4,6 +4,7 @@ import { isSessionOver } from '../../protocol/client-events.ts';
 import { parentOf } from '../checkers/state/model/argument-rules.ts';
 import { getOrAdd } from '../kernel/get-or-add.ts';
 import { clockTime, fromMs, type Micros, toMs } from '../kernel/time.ts';
+import type { RunPlan } from '../plan/plan.ts';
 import type { Chain, CheckStory } from '../trace/chain.ts';
 import { hasJava, isOfTracker } from '../plan/java-clients.ts';
 import { clientIndex, type Party, type PartyNames } from '../trace/party.ts';
@@ -41,7 +42,7 @@ export function historyOfCheck(history: ZnodeHistory, scope: TraceScope, chain: 
   const { until, parties = [] } = scope;
   const { nameOf, plan } = history;
   const all = history.facts.filter(
-    ({ at, party, paths }) => at <= until && !isOfTracker(plan, party, paths[0]),
+    (fact) => fact.at <= until && !isOfTracker(plan, fact.party, fact.paths[0]) && !isEndOfCode(fact, plan),
   );
   const facts = all.filter((fact): boolean => !isOfFake(fact));
   const operations = facts.filter(({ call }) => call !== undefined);
@@ -135,9 +136,17 @@ export function withCluesFirst(promise: PromiseResult): PromiseResult {
   return { ...withEvidence(promise, others), story: { ...story, awaits: [...waits, ...story.awaits] } };
 }
 
+/** A library may send a request without a path. */
 const foldersOf = (facts: readonly HistoryFact[]): readonly string[] => [
-  ...new Set(facts.flatMap((fact) => fact.paths.slice(0, MAX_PATHS)).map(folderOf)),
+  ...new Set(facts.flatMap((fact) => fact.paths.slice(0, MAX_PATHS).filter(Boolean)).map(folderOf)),
 ];
+
+/** Zabsim closes the sockets of all code at the end of the fault phase. Nothing has gone wrong there. */
+const isEndOfCode = (fact: HistoryFact, { durationMs }: RunPlan): boolean =>
+  fact.kind === 'event' &&
+  fact.event.type === 'keeperState' &&
+  fact.event.state === 'Disconnected' &&
+  fact.at === fromMs(durationMs);
 
 const isReport = (fact: HistoryFact): boolean => fact.kind === 'event' && fact.event.type === 'reported';
 

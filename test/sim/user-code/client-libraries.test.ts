@@ -67,4 +67,44 @@ describe('ZooKeeper is not accused', () => {
     }
     expect(notes.join()).toContain('its client library had repeated setWatches');
   });
+
+  it('if a library names a data watch among the exist watches of its setWatches', async () => {
+    const plan = planOf(
+      'ensemble: { servers: 3, tickTime: 500ms }',
+      'clients: { alice: {} }',
+      'timeline: [{ at: 4s, disconnect: [alice, all] }]',
+      'duration: 8s',
+    );
+    const alice = withOwnLibrary(({ connectString }) => {
+      const client = zookeeper.createClient(connectString);
+      const { watcherManager } = Reflect.get(client, 'connectionManager') as { watcherManager: object };
+      const ignore = (): void => undefined;
+      client.once('connected', () => {
+        Object.assign(watcherManager, {
+          getDataWatcherPaths: () => [],
+          getExistenceWatcherPaths: () => ['/'],
+        });
+        client.getData('/', ignore, ignore);
+      });
+      client.connect();
+    });
+    const result = await simulate(plan, { seed: 1, clients: { alice } });
+    expect([result.verdict, notesOf(result, 'watches')]).toEqual([
+      'kept',
+      expect.stringContaining('had named another kind of watch in setWatches'),
+    ]);
+  });
+});
+
+it('the steps before a failed end check do not show the end of the run as a lost connection', async () => {
+  const plan = planOf('ensemble: { servers: 3, tickTime: 500ms }', 'clients: { alice: {} }', 'duration: 4s');
+  const alice = withOwnLibrary(({ connectString }) => {
+    const client = zookeeper.createClient(connectString);
+    client.once('connected', () => client.create('/a', () => undefined));
+    client.connect();
+  });
+  const endChecks = { own: (_reports: unknown, _znodes: unknown) => '/a is wrong' };
+  const { promises } = await simulate(plan, { seed: 1, clients: { alice }, endChecks });
+  const steps = promises.find(({ name }) => name === 'own')?.story?.steps.map(({ text }) => text);
+  expect(steps).toEqual([expect.stringContaining('creates /a')]);
 });
