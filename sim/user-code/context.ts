@@ -226,6 +226,7 @@ interface Sleep {
 function sleep(process: CodeProcess, started: Sleep): Promise<void> {
   const { waits } = process;
   let isAwaited = false;
+  const earlier = waits.lastPromiseCall;
   const promise = new Promise<void>((resolve) => {
     process.setTimer(started.ms, () => {
       resolve();
@@ -238,7 +239,8 @@ function sleep(process: CodeProcess, started: Sleep): Promise<void> {
       throw Object.assign(error, { stack: call.stack });
     });
   });
-  const call = waits.lastPromiseCall;
+  // A library may have replaced the global `Promise`. Nothing shows whether one of its promises is awaited.
+  const call = waits.lastPromiseCall === earlier ? undefined : waits.lastPromiseCall;
   const { constructor } = promise;
   // `await`, `then` and `Promise.race` all read `constructor`, so a read shows that the code awaits the sleep.
   return Object.defineProperty(promise, 'constructor', {
