@@ -10,6 +10,7 @@ import type { ClientCall } from '../evidence/znode-history.ts';
 import type { Micros } from '../kernel/time.ts';
 import { hasJava } from '../plan/java-clients.ts';
 import type { Chain } from '../trace/chain.ts';
+import { hangOf } from '../trace/hangs.ts';
 import { type Party, processOf } from '../trace/party.ts';
 import { follow } from './follow.ts';
 import type { History, Recorded } from './history.ts';
@@ -43,6 +44,7 @@ type Reason = (suspect: Suspect) => Answer | undefined;
 
 /** These show how the client itself came to the failure. */
 const OF_NAMED: readonly Reason[] = [
+  neverWoken,
   thrownAfterAnswer,
   thrownAfterState,
   lostLock,
@@ -118,6 +120,18 @@ export function chainOfCheck(
 
 /** An error can end the code a microsecond after the turn that it began. */
 const END_DELAY: Micros = 1;
+
+/** The code has thrown nothing. Its session or its last connection has ended, and it waits on. */
+function neverWoken({ history, party, name, calls, at }: Suspect): Answer | undefined {
+  const ended = errorAt(history, party, at);
+  if (ended === undefined || hangOf(ended.event.error) === undefined) return undefined;
+  const told = history.last('keeperState', { of: party, until: at });
+  const text = `${name} waited for a promise that no request, timer or watch could settle any more.`;
+  const links = [eventLink(history, ended, text)];
+  const session = calls.findLast((call) => call.session !== undefined)?.session;
+  if (told?.event.state === 'Expired' && session) return { links, asks: [{ about: 'expiry', session, at }] };
+  return { links, asks: [told && { about: 'connection', client: party, at: told.at }] };
+}
 
 /** The code has thrown in the turn that an error began. */
 function thrownAfterAnswer({ history, party, name, calls, at }: Suspect): Answer | undefined {

@@ -59,7 +59,7 @@ const REQUESTS = {
     'A write is answered only when a majority of the voters have flushed it to their disks.',
   inOrder: "A server answers a session's requests in order, so a read waits for the writes before it.",
   lostAnswer:
-    'After CONNECTIONLOSS a write may or may not have taken effect, and the client library does not repeat it.',
+    "After CONNECTIONLOSS a write may or may not have taken effect, and ZooKeeper's own client does not repeat it.",
   connectionsBreak:
     'Any request can end with CONNECTIONLOSS, because each election and each lost server closes connections.',
   majorityIsEnough: 'A majority of the voters is enough to commit a write.',

@@ -20,6 +20,7 @@ import {
   text,
   words,
 } from './field-types.ts';
+import { hangOf } from './hangs.ts';
 import { packet, packetText, requestText } from './packet-kinds.ts';
 import type { PartyNames } from './party.ts';
 import type { CodeEvent, EventOf, EnvironmentEvent } from './trace-events.ts';
@@ -393,7 +394,8 @@ export const CODE_EVENTS: Definitions<CodeEvent> = {
     kind: 'clients',
     mattersTo: 'process',
     isNarrated: true,
-    sentence: ({ error }) => (error === undefined ? 'has nothing more to do' : `throws ${error}`),
+    sentence: ({ error }) =>
+      error === undefined ? 'has nothing more to do' : (hangOf(error) ?? `throws ${error}`),
   },
   fakeCalling: {
     fields: FAKE_CALL,

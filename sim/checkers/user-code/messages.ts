@@ -1,6 +1,7 @@
 /** Says in one line what has gone wrong in the user's code, in the user's own words where there are any. */
 import { shortened } from '../../kernel/numbers.ts';
 import { clockTime } from '../../kernel/time.ts';
+import { hangOf } from '../../trace/hangs.ts';
 import { type Violation, violates } from '../rule.ts';
 import type { Words } from '../words.ts';
 import {
@@ -25,7 +26,11 @@ export function userMessage(violation: Violation, words: Words): string | undefi
 }
 
 function textOf(violation: Violation, { name: nameOf }: Words): string {
-  if (violates(violation, codeFailed)) return violation.facts.error.replace(PLAIN_CLASS, '');
+  if (violates(violation, codeFailed)) {
+    const { party, error } = violation.facts;
+    const hang = hangOf(error);
+    return hang === undefined ? error.replace(PLAIN_CLASS, '') : `${nameOf(party)} ${hang}`;
+  }
   if (violates(violation, ownCheckFailed)) return violation.facts.because;
   if (violates(violation, endCheckFailed)) return violation.facts.because.replace(PLAIN_CLASS, '');
   if (violates(violation, valueRepeated))

@@ -14,9 +14,9 @@ async function failureOf(clients: Record<string, ClientFunction>, timeline = '[]
   const plan = planOf(`${HEAD}  tickTime: 500ms\nclients: { alice: {}, bob: {} }\ntimeline: ${timeline}`);
   const checks = { own: () => 'wrong' };
   const { promises } = await simulate(plan, { seed: 1, clients, checks });
-  const { chain, evidence } = promises.find(({ kept }) => !kept) ?? {};
+  const { chain, evidence, message } = promises.find(({ kept }) => !kept) ?? {};
   const parts = chain === undefined ? [] : [...chain.links, ...chain.rules, ...chain.remedies];
-  return { why: parts.map(({ text }) => text).join(' '), evidence: evidence?.join('\n') };
+  return { why: parts.map(({ text }) => text).join(' '), evidence: evidence?.join('\n'), message };
 }
 
 it('a create that meets the leftover of a failed delete has its rule, and no blind retry as its remedy', async () => {
@@ -126,6 +126,32 @@ it('a CONNECTIONLOSS that rejects the client function is named as not caught', a
   expect((await failureOf({ alice, bob: idle }, LOST_REQUEST)).why).toMatch(
     /got CONNECTIONLOSS\. alice did not catch that error.*Handle CONNECTIONLOSS/,
   );
+});
+
+const CUT_OFF = '[{ at: 3s, isolate: alice, for: 15s }]';
+
+it('a client that waits for ever after the end of its session has thrown nothing', async () => {
+  const alice: ClientFunction = async (zk, { sleep }) => {
+    for (; ; await sleep('1s')) await new Promise((wake) => zk.a_exists('/', false, wake));
+  };
+  const { why, message } = await failureOf({ alice, bob: idle }, CUT_OFF);
+  expect(message).toBe('alice waits for ever: its session has ended, and nothing else can wake its code');
+  expect(why).toMatch(/expired the session of alice.*alice waited for a promise that no request/);
+  expect(why).not.toMatch(/threw|answers every request/);
+});
+
+it('a sleep is not called forgotten because a library has replaced the global Promise', async () => {
+  const alice: ClientFunction = async (_zk, { sleep, report }) => {
+    const tracked = Promise;
+    void new tracked(() => undefined);
+    globalThis.Promise = (async () => undefined)().constructor as PromiseConstructor;
+    const slept = sleep('1s');
+    globalThis.Promise = tracked;
+    void slept;
+    await sleep('2s');
+    report('woke');
+  };
+  expect((await failureOf({ alice, bob: idle })).evidence).not.toContain('`await` missing');
 });
 
 it.for([
