@@ -132,7 +132,10 @@ const CUT_OFF = '[{ at: 3s, isolate: alice, for: 15s }]';
 
 it('a client that waits for ever after the end of its session has thrown nothing', async () => {
   const alice: ClientFunction = async (zk, { sleep }) => {
-    for (; ; await sleep('1s')) await new Promise((wake) => zk.a_exists('/', false, wake));
+    for (;;) {
+      await new Promise((wake) => void zk.a_exists('/', false, wake));
+      await sleep('1s');
+    }
   };
   const { why, message } = await failureOf({ alice, bob: idle }, CUT_OFF);
   expect(message).toBe('alice waits for ever: its session has ended, and nothing else can wake its code');
@@ -144,7 +147,7 @@ it('a sleep is not called forgotten because a library has replaced the global Pr
   const alice: ClientFunction = async (_zk, { sleep, report }) => {
     const tracked = Promise;
     void new tracked(() => undefined);
-    globalThis.Promise = (async () => undefined)().constructor as PromiseConstructor;
+    globalThis.Promise = (async () => await sleep(0))().constructor as PromiseConstructor;
     const slept = sleep('1s');
     globalThis.Promise = tracked;
     void slept;
