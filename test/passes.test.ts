@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { defined } from '../protocol/assert.ts';
 import { randomFor } from '../scenarios/fuzz/generator/random-source.ts';
-import { FAULT_KINDS } from '../sim/catalogues/fault-kinds.ts';
+import { SIMULATED_KINDS } from '../sim/catalogues/fault-kinds.ts';
 import { drawScenarioForCode, load, writerOf } from './tools/passes/draw.ts';
 import { type Trial, tryExpectations, tryMistake } from './tools/passes/trials.ts';
 import { MISTAKES } from './tools/passes/wrong-code.ts';
@@ -47,7 +47,7 @@ describe('npm run tool -- passes', () => {
     },
   );
 
-  it.each(FAULT_KINDS)('draws a valid file from the record of %s', (kind) => {
+  it.each(SIMULATED_KINDS)('draws a valid file from the record of %s', (kind) => {
     const { timeline } = load(drawScenarioForCode(randomFor(kind, 1), kind));
     expect(timeline.map(({ fault }) => fault.kind)).toContain(kind);
   });

@@ -3,6 +3,8 @@ import { counted, listed } from '../../sim/kernel/numbers.ts';
 import { definitionOf } from '../../sim/catalogues/fault-kinds.ts';
 import type { Target } from '../../sim/catalogues/targets.ts';
 import {
+  callWords,
+  isOfCall,
   isRestart,
   sidesOf,
   type Fault,
@@ -46,8 +48,9 @@ export function faultWords({ fault, ending }: TimelineEntry, nameOf: NameOf, str
   const id = 'power' in fault && fault.power === 'lost' ? 'powerLoss' : definitionOf(fault.kind).cause;
   const [who = [], ...rest] = struck ?? sidesOf(fault).map((side) => side.map((one) => nounOf(one, nameOf)));
   const isPlural = who.some((noun) => /^(?:all|the) \w+s$/.test(noun));
-  const detail =
+  const split =
     fault.kind === 'partition' && rest.length > 1 ? `a split into ${rest.length + 1} groups` : undefined;
+  const detail = isOfCall(fault) ? callWords(fault) : split;
   const cause = { id: id ?? 'unknown', detail, who, others: rest.length > 0 ? rest.flat() : undefined };
   const clause =
     (definitionOf(fault.kind).clause?.(listed(who)) ?? causeClause(cause, isPlural)) + detailOf(fault);

@@ -24,7 +24,7 @@ import { type Fields, keysOf, readFields, writeFields } from './fields.ts';
 import { block, type Lines, pair, pairs } from './lines.ts';
 import { listOf, type Names } from './names.ts';
 import type { SourceLocation } from './source-location.ts';
-import { serverList } from './parameters.ts';
+import { method, serverList } from './parameters.ts';
 import { readSites, siteLines, sites } from './sites.ts';
 import { readStatedData, statedData, statedDataLines } from './stated-data.ts';
 import { drift, signedTime } from './yaml/quantities.ts';
@@ -115,12 +115,7 @@ const clock = z.strictObject({
   drift: drift.optional().describe('How much too fast both clocks run.'),
 });
 
-const methodList = z.array(
-  z.string().regex(/^[^\s.,]+\.[^\s.,]+$/, { error: 'a class and a method, such as Leader.lead' }),
-  {
-    error: 'a list of methods',
-  },
-);
+const methodList = z.array(method, { error: 'a list of methods' });
 
 export const environmentKeys = {
   network: z.strictObject(keysOf(NETWORK)).optional(),

@@ -60,6 +60,9 @@ export const text = z
 
 export const flag = z.boolean({ error: '`true` or `false`' });
 
+const METHOD = 'a class and a method, such as Leader.lead';
+export const method = z.string({ error: METHOD }).regex(/^[^\s.,]+\.[^\s.,]+$/, { error: METHOD });
+
 const COUNT = 'a whole number from 1 to 100000';
 const wholeNumber = z.int({ error: COUNT }).min(1, { error: COUNT }).max(100_000, { error: COUNT });
 
@@ -100,6 +103,7 @@ const TYPES: Readonly<Record<keyof ParameterValues, z.ZodType>> = {
   bursts,
   probes: healthProbes,
   words: z.array(z.string(), { error: 'a list of four-letter words, such as [ruok, mntr]' }),
+  method,
   wholeMs,
   path: pathOrUnchecked,
   data: text,

@@ -253,6 +253,14 @@ const DISKS = {
     'restartSooner',
     ...VOTES,
   ),
+  failedCall: down(
+    'One call of a server to a file or a socket failed.',
+    ({ who, detail }) => `${who} once failed to ${detail}`,
+  ),
+  hungCall: down(
+    'One call of a server to a file or a socket hung.',
+    ({ who, detail }) => `a thread of ${who} hung as it tried to ${detail}`,
+  ),
   wipe: {
     meaning: 'The data directory of a server was emptied.',
     harm: 'dataLost',

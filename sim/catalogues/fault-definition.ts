@@ -9,8 +9,11 @@ type Parameters = Readonly<Record<string, Parameter>>;
 
 /** Checkers, limits and reports ask for these traits, and keep no lists of faults. No trait has a default. */
 interface FaultTraits {
-  /** The part that the fault works on, whatever it is aimed at. `data` stands for what operators do to files. */
-  readonly actsOn: 'process' | 'network' | 'disk' | 'data' | 'clock' | 'clients' | 'everything';
+  /**
+   * The part that the fault works on, whatever it is aimed at. `data` stands for what operators do to files, and `calls`
+   * for single calls of a real server to files and sockets.
+   */
+  readonly actsOn: 'process' | 'network' | 'disk' | 'calls' | 'data' | 'clock' | 'clients' | 'everything';
   /**
    * What the fault does to that part.
    * - `kills`: the process ends.
@@ -18,10 +21,11 @@ interface FaultTraits {
    * - `slows`: the part does its work, but later.
    * - `cuts`: packets or connections do not get through.
    * - `failsWrites`: a server's writes fail, so it cannot store what it has accepted.
+   * - `fails`: the part gives one error, and then works again.
    * - `alters`: files, clocks, sessions or the load change.
    * - `repairs`: the fault mostly serves to end another one.
    */
-  readonly effect: 'kills' | 'suspends' | 'slows' | 'cuts' | 'failsWrites' | 'alters' | 'repairs';
+  readonly effect: 'kills' | 'suspends' | 'slows' | 'cuts' | 'failsWrites' | 'fails' | 'alters' | 'repairs';
   /** Whether it goes on until something ends it. `sometimes`: its parameters decide. */
   readonly lasts: 'always' | 'sometimes' | 'never';
   /**

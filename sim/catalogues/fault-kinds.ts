@@ -3,6 +3,7 @@
  * each kind of fault. What a fault does is in `sim/faults/`. The types of plans follow from the catalogue, see
  * `fault-plan.ts`.
  */
+import { CALL_FAULTS } from './call-faults.ts';
 import { CLIENT_FAULTS } from './client-faults.ts';
 import { CLOCK_FAULTS } from './clock-faults.ts';
 import { DATA_FAULTS } from './data-faults.ts';
@@ -16,6 +17,7 @@ const CATALOGUE = {
   ...PROCESS_FAULTS,
   ...NETWORK_FAULTS,
   ...DISK_FAULTS,
+  ...CALL_FAULTS,
   ...DATA_FAULTS,
   ...CLOCK_FAULTS,
   ...CLIENT_FAULTS,
@@ -62,6 +64,7 @@ export type FaultKind = keyof FaultCatalogue;
 export type ProcessFaultKind = keyof typeof PROCESS_FAULTS;
 export type NetworkFaultKind = keyof typeof NETWORK_FAULTS;
 export type DiskFaultKind = keyof typeof DISK_FAULTS;
+export type CallFaultKind = keyof typeof CALL_FAULTS;
 export type DataFaultKind = keyof typeof DATA_FAULTS;
 export type ClockFaultKind = keyof typeof CLOCK_FAULTS;
 export type ClientFaultKind = keyof typeof CLIENT_FAULTS;
@@ -69,6 +72,9 @@ export type ClientFaultKind = keyof typeof CLIENT_FAULTS;
 export const FAULT_KINDS = Object.keys(CATALOGUE) as readonly FaultKind[];
 
 export const definitionOf = (kind: FaultKind): FaultDefinition => CATALOGUE[kind];
+
+/** The others need real servers. */
+export const SIMULATED_KINDS = FAULT_KINDS.filter((kind) => definitionOf(kind).actsOn !== 'calls');
 
 /** Whether faults of this kind have the parameter, which is named as in a plan. */
 export const hasParameter = (kind: FaultKind, name: string): boolean =>

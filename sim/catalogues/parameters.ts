@@ -40,6 +40,8 @@ export interface ParameterValues {
   probes: HealthProbes;
   /** Four-letter words. */
   words: readonly string[];
+  /** A class and one of its methods, such as `Leader.lead`. */
+  method: string;
   /** Whole ms above zero. */
   wholeMs: number;
   /** The path of a znode. `{n}` is the number of the repetition, from 1, and `{client}` the name of the client. */

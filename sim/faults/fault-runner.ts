@@ -3,7 +3,7 @@ import { MOST_SERVERS } from '../../protocol/ids.ts';
 import type { Server } from '../process/server.ts';
 import { ENVIRONMENT, type Party } from '../trace/party.ts';
 import { definitionOf, type FaultKind } from '../catalogues/fault-kinds.ts';
-import { type FaultOf, NO_FAULT, type TimelineEntry } from '../plan/fault-plan.ts';
+import { type FaultOf, isOfCall, NO_FAULT, type TimelineEntry } from '../plan/fault-plan.ts';
 import type { Micros } from '../kernel/time.ts';
 import type { KeyedDraws } from '../kernel/keyed-draws.ts';
 import {
@@ -14,6 +14,7 @@ import {
   type TargetResolver,
   type Undo,
 } from './prepared-fault.ts';
+import { CALL_FAULTS } from './call-faults.ts';
 import { clientFaults } from './client-faults.ts';
 import { clockFaults } from './clock-faults.ts';
 import { dataFaults } from './data-faults.ts';
@@ -53,6 +54,9 @@ export interface InjectionKey {
   readonly repetition: number;
 }
 
+/** By the number of each aim: injects its fault. */
+export type Aims = ReadonlyMap<number, () => ActiveFault | undefined>;
+
 /**
  * Starts and ends the faults of the timeline. A fault finds its targets at the moment of its injection; one that finds
  * none is traced with an empty list.
@@ -61,6 +65,9 @@ export class FaultRunner {
   /** In the order of the events `fault`. */
   readonly injections: Injection[] = [];
   readonly rollouts: Rollout[] = [];
+  /** The entries that have begun to wait for a call. */
+  readonly aimed = new Set<TimelineEntry>();
+  #aims = 0;
   readonly #withheld: readonly WithheldFault[];
   #withholdsAll = false;
   readonly #context: FaultContext;
@@ -84,6 +91,7 @@ export class FaultRunner {
       ...processFaults(context),
       ...networkFaults(context),
       ...diskFaults(context),
+      ...CALL_FAULTS,
       ...(context.processes.areReal ? REAL_DATA_FAULTS : dataFaults(context)),
       ...clockFaults(context),
       ...clientFaults(context),
@@ -105,6 +113,26 @@ export class FaultRunner {
    */
   inject(planned: TimelineEntry, key: InjectionKey, cause: string, emitter?: Party): ActiveFault | undefined {
     return this.#inject(planned, key, cause, this.#targetsOf(key, emitter));
+  }
+
+  /**
+   * Lets each target wait for the call of the entry. Returns for each aim how to inject the fault when it has struck.
+   * Returns undefined if there is nothing to wait for, so that the entry has to be injected now.
+   */
+  aim(entry: TimelineEntry, key: InjectionKey, cause: string, emitter?: Party): Aims | undefined {
+    const { fault } = entry;
+    if (!isOfCall(fault) || !this.#context.processes.areReal || this.#isWithheld(entry, key))
+      return undefined;
+    const resolver = this.#targetsOf(key, emitter);
+    const targets = resolver.servers(fault.target);
+    if (targets.length === 0) return undefined;
+    const aimAt = (server: Server): readonly [number, () => ActiveFault | undefined] => {
+      const aim = ++this.#aims;
+      server.calls?.aim(aim, fault);
+      return [aim, () => this.#inject(entry, key, cause, { ...resolver, servers: () => [server], aim })];
+    };
+    this.aimed.add(entry);
+    return new Map(targets.filter(({ party }) => !this.#spared.includes(party)).map(aimAt));
   }
 
   /** Each step of a rollout is an injection of its own. A rollout takes the place of one that has not ended yet. */
@@ -199,7 +227,10 @@ export class FaultRunner {
       process.cancelInterruptions();
       process.resume();
     }
-    for (const server of servers) server.boot();
+    for (const server of servers) {
+      server.calls?.dropWaiting();
+      server.boot();
+    }
   }
 
   #healOnly(servers: readonly Server[]): PreparedFault {
@@ -210,6 +241,7 @@ export class FaultRunner {
       this.#heal('healOnly', ({ injection }) => harms(injection, targets));
       for (const server of servers) {
         server.cancelInterruptions();
+        server.calls?.dropWaiting();
         server.resume();
         server.boot();
       }

@@ -1,7 +1,7 @@
 import { getOrAdd } from '../kernel/get-or-add.ts';
 import type { TimelineEntry } from '../plan/fault-plan.ts';
 import type { IdleFault, IdleReason } from '../trace/idle-fault.ts';
-import type { Injection } from './fault-runner.ts';
+import type { FaultRunner } from './fault-runner.ts';
 import { isRolling } from './targets.ts';
 
 /**
@@ -10,14 +10,14 @@ import { isRolling } from './targets.ts';
  */
 export function idleFaults(
   timeline: readonly TimelineEntry[],
-  injections: readonly Injection[],
+  { injections, aimed }: Pick<FaultRunner, 'injections' | 'aimed'>,
   servers: number,
 ): readonly IdleFault[] {
   const reasons = new Map<TimelineEntry, (IdleReason | undefined)[]>();
   for (const { entry, targets, whyIdle } of injections)
     getOrAdd(reasons, entry, () => []).push(targets.length === 0 ? 'noTarget' : whyIdle?.());
   return timeline.flatMap((entry): IdleFault[] => {
-    const all = reasons.get(entry) ?? ['neverDue'];
+    const all = reasons.get(entry) ?? [aimed.has(entry) ? 'noCall' : 'neverDue'];
     const why = all.includes(undefined) || entry.fault.kind === 'heal' ? undefined : all[0];
     if (why !== undefined) return [{ text: entry.text, why }];
     return all.length < turnsOf(entry, servers) ? [{ text: entry.text, why: 'unfinished' }] : [];

@@ -78,6 +78,8 @@ export interface TargetResolver {
   readonly servers: (targets: readonly Target[]) => readonly Server[];
   /** Returns the next draw of this injection, in [0, 1). */
   readonly draw: Draw;
+  /** For a fault of a call: the aim that has struck. */
+  readonly aim?: number;
 }
 
 /** Prepares faults of these kinds. */

@@ -1,7 +1,7 @@
 import type { EventQueue } from '../kernel/event-queue.ts';
 import { sample } from '../kernel/distributions.ts';
 import type { Party } from '../trace/party.ts';
-import type { TimelineEntry, Trigger, When } from '../plan/fault-plan.ts';
+import { isOfCall, type TimelineEntry, type Trigger, type When } from '../plan/fault-plan.ts';
 import type { Random } from '../kernel/random.ts';
 import { fromMs, type Micros } from '../kernel/time.ts';
 import type { TraceEvent, TraceEventType, TraceSink } from '../trace/trace-events.ts';
@@ -64,6 +64,8 @@ export class Timeline implements TraceSink {
   #addressed: readonly Addressed[] = [];
   /** The faults that end when the entry below them is injected, by the index of their entry. */
   readonly #untilNext = new Map<number, readonly ActiveFault[]>();
+  /** What happens when a call is struck, by the number of its aim. */
+  readonly #aims = new Map<number, (server: Party) => void>();
   #isOver = false;
   /** The types of events that the entries wait for. Undefined once an entry has been added from outside. */
   #awaited: ReadonlySet<TraceEventType> | undefined;
@@ -121,6 +123,7 @@ export class Timeline implements TraceSink {
   }
 
   onEvent(at: Micros, party: Party, event: TraceEvent): void {
+    if (event.type === 'callStruck') this.#makeDue(() => this.#aims.get(event.aim)?.(party));
     const before = this.#due.length;
     for (const waiting of this.#waiting)
       if (waiting.when.event === event.type) this.#count(waiting, at, party, event);
@@ -178,7 +181,11 @@ export class Timeline implements TraceSink {
     if (when.beforeMs !== undefined && at >= fromMs(when.beforeMs)) return;
     if (!matchesFields(event, when.fields) || !this.#isOn(waiting, party)) return;
     if (++waiting.seen !== when.count) return;
-    this.#due.push(() => waiting.happen(party));
+    this.#makeDue(() => waiting.happen(party));
+  }
+
+  #makeDue(happen: () => void): void {
+    this.#due.push(happen);
     this.#init.queue.schedule(this.#init.queue.now, () => this.afterEffect());
   }
 
@@ -193,24 +200,52 @@ export class Timeline implements TraceSink {
 
   // ----------------------------------------------------------------------------------------- injections and ends
 
-  #inject({ entry, address, index }: Addressed, repetition: number, cause: string, emitter?: Party): void {
+  #inject(addressed: Addressed, repetition: number, cause: string, emitter?: Party): void {
     const { runner } = this.#init;
-    const isRollout = entry.fault.kind === 'rollout';
-    const armNext = (kind: Trigger['kind']): void => {
-      const next = this.#addressed[index + 1];
-      if (repetition === 0 && next?.entry.trigger.kind === kind && isChained(next.entry.trigger))
-        this.#arm(next, this.#init.queue.now, emitter);
-    };
+    const { entry, address, index } = addressed;
+    const key = { address, repetition };
     // Below a rollout, `then` counts from its end. `since: previous` counts from its beginning, as below any fault.
-    if (isRollout)
-      runner.rollOut(entry, { address, repetition }, { cause, emitter, onEnded: () => armNext('then') });
-    else {
-      const active = runner.inject(entry, { address, repetition }, cause, emitter);
-      if (active !== undefined) this.#awaitEnd(active, { address, index }, emitter);
+    if (entry.fault.kind === 'rollout') {
+      const onEnded = (): void => (repetition === 0 ? this.#armNext(index, 'then', emitter) : undefined);
+      runner.rollOut(entry, key, { cause, emitter, onEnded });
+      if (repetition > 0) return;
+      this.#endFaultAbove(index);
+      return this.#armNext(index, 'when', emitter);
     }
-    if (repetition === 0) this.#endFaultAbove(index);
-    armNext('when');
-    if (!isRollout) armNext('then');
+    const aims = runner.aim(entry, key, cause, emitter);
+    if (aims === undefined)
+      return this.#afterInjection(
+        addressed,
+        runner.inject(entry, key, cause, emitter),
+        repetition === 0,
+        emitter,
+      );
+    // A fault of a call is injected when the call comes. Its length and the entry below count from then on.
+    let isFirst = repetition === 0;
+    for (const [aim, inject] of aims)
+      this.#aims.set(aim, (server) => {
+        this.#afterInjection(addressed, inject(), isFirst, server);
+        isFirst = false;
+      });
+  }
+
+  #afterInjection(
+    addressed: Addressed,
+    active: ActiveFault | undefined,
+    isFirst: boolean,
+    emitter?: Party,
+  ): void {
+    if (active !== undefined) this.#awaitEnd(active, addressed, emitter);
+    if (!isFirst) return;
+    this.#endFaultAbove(addressed.index);
+    this.#armNext(addressed.index, 'when', emitter);
+    this.#armNext(addressed.index, 'then', emitter);
+  }
+
+  #armNext(index: number, kind: Trigger['kind'], emitter: Party | undefined): void {
+    const next = this.#addressed[index + 1];
+    if (next?.entry.trigger.kind === kind && isChained(next.entry.trigger))
+      this.#arm(next, this.#init.queue.now, emitter);
   }
 
   /** Is called when an entry is first injected. */
@@ -247,7 +282,8 @@ export class Timeline implements TraceSink {
 
 function awaitedEvents(entries: readonly TimelineEntry[]): ReadonlySet<TraceEventType> {
   const types = new Set<TraceEventType>();
-  for (const { trigger, ending } of entries) {
+  for (const { trigger, fault, ending } of entries) {
+    if (isOfCall(fault)) types.add('callStruck');
     if (trigger.kind === 'when') types.add(trigger.event);
     if (ending?.kind === 'untilEvent') types.add(ending.event);
   }

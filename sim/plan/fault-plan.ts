@@ -1,3 +1,4 @@
+import { callOf } from '../catalogues/call-faults.ts';
 import type { Target } from '../catalogues/targets.ts';
 import type { Channel } from '../../protocol/host.ts';
 import type { TraceEventType } from '../trace/trace-events.ts';
@@ -84,3 +85,12 @@ export function sidesOf(fault: Fault): readonly (readonly Target[])[] {
 /** Whether the fault can give servers another release or another zoo.cfg. */
 export const isRestart = (fault: Fault | undefined): fault is FaultWith<'release'> =>
   fault !== undefined && hasParameter(fault.kind, 'release');
+
+/** Whether the fault strikes a single call. It is injected only when a real server makes that call. */
+export const isOfCall = (fault: Fault): fault is FaultWith<'call'> => 'call' in fault;
+
+export const strikesCalls = ({ timeline }: { readonly timeline: readonly TimelineEntry[] }): boolean =>
+  timeline.some(({ fault }) => isOfCall(fault));
+
+/** `list a folder in FileTxnLog.getLastLoggedZxid`. */
+export const callWords = (fault: FaultWith<'call'>): string => `${callOf(fault.call).does} in ${fault.in}`;

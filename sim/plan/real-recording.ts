@@ -1,6 +1,7 @@
 import type { EnsembleConfig } from '../../protocol/config.ts';
 import type { Channel } from '../../protocol/host.ts';
 import type { ConnectionId, Sid } from '../../protocol/ids.ts';
+import type { CallKind } from '../catalogues/call-faults.ts';
 import type { Micros } from '../kernel/time.ts';
 import type { ClientPlan } from './client-plan.ts';
 import type { DnsPlan, StatedDataPlan } from './environment-plan.ts';
@@ -95,11 +96,13 @@ export interface JvmSetup {
 }
 
 export type Command =
-  | readonly ['start' | 'threads' | 'busy' | 'dataDamaged']
+  | readonly ['start' | 'threads' | 'busy' | 'dataDamaged' | 'listCalls']
   | readonly ['clock', nowMs: number, rate: number, limitMs: number]
   | readonly ['answer', question: number, succeeds: boolean]
   /** The IP address is −1 if the name does not resolve. */
   | readonly ['resolved', question: number, ip: number]
+  | readonly ['aimAtCall', aim: number, hangs: boolean, CallKind, count: number, ...methods: string[]]
+  | readonly ['endAim', aim: number]
   | readonly ['diskFails' | 'slowCpu', boolean]
   | readonly ['accept', ConnectionId, Channel | 'secure', remoteHost: string]
   /** A `reset` before `connected` is a refusal. */

@@ -13,7 +13,7 @@ import { MAX_FRAME_LENGTH } from '../../protocol/wire/jute-reader.ts';
 import { grouped } from '../kernel/numbers.ts';
 import type { TraceEventType } from '../trace/trace-events.ts';
 import { type ClientPlan, hostOf } from './client-plan.ts';
-import { isRestart, type TimelineEntry } from './fault-plan.ts';
+import { isOfCall, isRestart, type TimelineEntry } from './fault-plan.ts';
 import type { RunPlan } from './plan.ts';
 import { dataSizeText } from '../kernel/quantities.ts';
 
@@ -110,7 +110,13 @@ const refusalsInRealTime = ({
   ...at(['clocks'], clocks.length > 0 && ONE_CLOCK),
   ...at(['clients'], clients.some(({ java }) => java) && 'Java clients need virtual time. Use --real.'),
   ...at(['duration'], durationMs > HOUR_MS && 'A round in real time can last an hour at most.'),
-  ...timeline.flatMap(({ fault }, index) => at(['timeline', index], fault.kind === 'clock' && ONE_CLOCK)),
+  ...timeline.flatMap(({ fault }, index) =>
+    at(
+      ['timeline', index],
+      fault.kind === 'clock' && ONE_CLOCK,
+      isOfCall(fault) && 'Single calls can be struck only in virtual time. Use --real.',
+    ),
+  ),
 ];
 
 const at = (path: RealRefusal['path'], ...reasons: readonly Reason[]): readonly RealRefusal[] =>

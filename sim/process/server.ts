@@ -25,7 +25,7 @@ import type { KeyedDraws } from '../kernel/keyed-draws.ts';
 import type { Random } from '../kernel/random.ts';
 import { fromMs, type Micros } from '../kernel/time.ts';
 import type { ClockPlan, DiskPlan, ProcessPlan } from '../plan/environment-plan.ts';
-import type { Loss } from '../plan/fault-plan.ts';
+import type { FaultWith, Loss } from '../plan/fault-plan.ts';
 import { observed } from '../plan/plan-release.ts';
 import {
   changesMembers,
@@ -58,6 +58,15 @@ export interface Supervision {
   /** Nothing else will start the process again. */
   onProcessEnded(server: Server): void;
   onPodDeleted(server: Server, restartAfterMs: number | undefined): void;
+}
+
+/** A fault aims at a call under a number of its own. The server emits `callStruck` with that number. */
+export interface CallsOfServer {
+  aim(id: number, fault: FaultWith<'call'>): void;
+  /** Lets a call that hangs go on. */
+  end(id: number): void;
+  /** Forgets the aims that have not struck. */
+  dropWaiting(): void;
 }
 
 const ADDRESSES = { quorum: quorumAddress, election: electionAddress, client: clientAddress };
@@ -93,6 +102,8 @@ export abstract class Server<Code extends ClientProcess = ClientProcess> extends
   protected readonly draws: KeyedDraws;
   /** The disk is public for the faults that slow, fail or damage it. */
   abstract readonly disk: Device;
+  /** Only a real server makes calls that faults can strike. */
+  readonly calls: CallsOfServer | undefined = undefined;
   /** The state of the process, for reading only; undefined while the server is down. */
   abstract readonly peer: ObservedPeer | undefined;
   /** How often the process has been started. */
@@ -150,7 +161,7 @@ export abstract class Server<Code extends ClientProcess = ClientProcess> extends
   /** The dynamic configurations on its disk. */
   abstract get configuration(): ConfigurationFiles | undefined;
 
-  /** Whether the last process ended because a write had failed, or because a fault had damaged its data as it ran. */
+  /** Whether the last process ended because a write or a call had failed, or because a fault had damaged its data as it ran. */
   abstract get exitedOverDisk(): boolean;
 
   /**

@@ -277,7 +277,7 @@ export class Simulation {
     const rollouts = this.cluster.faults.rollouts.map(({ result }) => result);
     // A rollout that has begun has an outcome of its own, also if it never took a step.
     const others = this.#writtenFaults.filter(({ text }) => !rollouts.some((one) => one.text === text));
-    const idle = idleFaults(others, this.cluster.faults.injections, processes.servers.length);
+    const idle = idleFaults(others, this.cluster.faults, processes.servers.length);
     return {
       scenario: this.#plan.name,
       seed: this.#seed,

@@ -1,6 +1,7 @@
 import type { ClientEvent } from '../../protocol/client-events.ts';
 import { errorName } from '../../protocol/errors.ts';
 import { formatZxid } from '../../protocol/zxid.ts';
+import { CALL_KINDS, callOf } from '../catalogues/call-faults.ts';
 import { FAULT_KINDS } from '../catalogues/fault-kinds.ts';
 import { counted, dataSize, grouped } from '../kernel/numbers.ts';
 import { timeText } from '../kernel/quantities.ts';
@@ -255,6 +256,17 @@ export const ENVIRONMENT_EVENTS: Definitions<EnvironmentEvent> = {
     kind: 'disk',
     sentence: ({ next }) =>
       `writes ${next === undefined ? 'the new' : 'a proposed'} configuration to its disk`,
+  },
+  callStruck: {
+    fields: { call: words(CALL_KINDS), hangs: flag, method: text, callers: derived, aim: derived },
+    kind: 'faults',
+    mattersTo: 'process',
+    isNarrated: true,
+    sentence: ({ call, hangs, method }) =>
+      hangs
+        ? `hangs as it tries to ${callOf(call).does}, in ${method}`
+        : `fails to ${callOf(call).does}, in ${method}: ${callOf(call).error}`,
+    note: ({ call, hangs }) => `${call} ${hangs ? 'hangs' : 'fails'}`,
   },
   writeFailed: {
     fields: { write: words(['log', 'truncation', 'epoch', 'snapshot']) },

@@ -1,3 +1,5 @@
+import { NEEDS_REAL_SERVERS } from '../catalogues/call-faults.ts';
+
 /** Why a fault had no effect, in words that can follow "because". */
 export const IDLE_REASONS = {
   neverDue: 'its moment never came',
@@ -11,6 +13,8 @@ export const IDLE_REASONS = {
   noTraffic: 'nothing was sent over its links while it lasted',
   noAttempt: 'there was no new connection for it to stop',
   diskUnused: 'its targets did not use their disks while it lasted',
+  needsRealServers: NEEDS_REAL_SERVERS,
+  noCall: 'its targets made no such call, or too few',
   noMember: 'none of its targets is among the members',
   overruled: 'the other servers have spread their members again',
   unfinished:

@@ -7,6 +7,7 @@ import type { ConfigurationFiles } from '../../protocol/membership.ts';
 import type { Packet, PacketType } from '../../protocol/packets.ts';
 import type { Zxid } from '../../protocol/zxid.ts';
 import type { Micros } from '../kernel/time.ts';
+import type { CallKind } from '../catalogues/call-faults.ts';
 import type { FaultKind } from '../catalogues/fault-kinds.ts';
 import type { ProbeKind } from '../catalogues/health-probes.ts';
 import type { Party } from './party.ts';
@@ -99,6 +100,16 @@ export type EnvironmentEvent =
       readonly wallMs: number;
       readonly elapsedRate: number;
       readonly wallRate: number;
+    }
+  /** A fault lets a call of a real server fail or hang. `method` has made it, and `callers` are the rest of the stack. */
+  | {
+      readonly type: 'callStruck';
+      readonly call: CallKind;
+      readonly hangs: boolean;
+      readonly method: string;
+      readonly callers: readonly string[];
+      /** Tells the timeline which of its entries has struck. */
+      readonly aim: number;
     }
   /** A write failed, and the server was told. */
   | { readonly type: 'writeFailed'; readonly write: DiskWrite }

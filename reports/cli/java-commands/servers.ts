@@ -12,9 +12,11 @@ import {
   type ServerOptions,
   withRealServers,
 } from '../../../scenarios/apps/real-servers/servers.ts';
+import { isNamedBy } from '../../../sim/catalogues/call-faults.ts';
 import { methodsIn } from '../../../sim/java-servers/lockstep-classes.ts';
 import { GET_NEW_JDK } from '../../../sim/jvm/find-jdk.ts';
 import { nearestWord } from '../../../sim/kernel/nearest-word.ts';
+import { isOfCall } from '../../../sim/plan/fault-plan.ts';
 import { jarFor } from '../../../sim/plan/real-refusals.ts';
 import type { LockstepHost } from '../../../sim/java-servers/lockstep-host.ts';
 import { printable } from '../../text/display-width.ts';
@@ -75,7 +77,12 @@ export function realRuns(
   servers?: RealServers,
 ): readonly [RunRequest, ...RunRequest[]] {
   const { config, java } = options;
-  const { sources, warnings } = loadPlanSources(names, { config, java, release: servers?.simulatedRelease });
+  const { sources, warnings } = loadPlanSources(names, {
+    config,
+    java,
+    release: servers?.simulatedRelease,
+    areServersReal: true,
+  });
   if (servers === undefined)
     deps.stderr.write(
       problemsText(
@@ -117,17 +124,23 @@ async function methodNotes(
   servers: RealServers,
   signal: AbortSignal,
 ): Promise<string> {
-  const delayed = [...new Set([...(plan.preempt ?? []), ...(plan.suspend ?? [])])];
-  if (delayed.length === 0 || !isInLockstep(servers)) return '';
-  const classNames = delayed.map((method) => method.replace(/\..*/, ''));
+  const struck = plan.timeline.flatMap(({ fault }) =>
+    isOfCall(fault) ? [fault.in, fault.calledBy ?? []].flat() : [],
+  );
+  const delayed = [...(plan.preempt ?? []), ...(plan.suspend ?? [])];
+  const named = [...new Set([...delayed, ...struck])];
+  if (named.length === 0 || !isInLockstep(servers)) return '';
+  const classNames = named.map((method) => method.replace(/\..*/, ''));
   const methods = await methodsIn(servers.runner.classes, classNames, signal);
   const note = (method: string): string => {
     const nearest = nearestWord(method, methods);
     const hint = nearest === undefined ? '; name the class that declares it' : `; did you mean ${nearest}?`;
-    return `${printable(`note: ${scenario} delays ${method}, but the real servers have no such method${hint}`)}\n`;
+    return `${printable(`note: ${scenario} ${delayed.includes(method) ? 'delays' : 'strikes a call in'} ${method}, but the real servers have no such method${hint}`)}\n`;
   };
-  return delayed
-    .filter((method) => !methods.has(method))
+  const exists = (name: string): boolean =>
+    delayed.includes(name) ? methods.has(name) : [...methods].some((method) => isNamedBy(method, name));
+  return named
+    .filter((name) => !exists(name))
     .map(note)
     .join('');
 }

@@ -1,4 +1,6 @@
 /** Loads the plans that a command names. */
+import { NEEDS_REAL_SERVERS } from '../../../sim/catalogues/call-faults.ts';
+import { isOfCall } from '../../../sim/plan/fault-plan.ts';
 import type { JavaClients } from '../../../sim/plan/java-clients.ts';
 import type { RecordedPlan, RunPlan } from '../../../sim/plan/plan.ts';
 import { existingRelease } from '../../format/existing-release.ts';
@@ -32,6 +34,7 @@ export interface SourceOptions {
   readonly swarm?: boolean;
   /** The classes of `--class-path`. */
   readonly java?: JavaClients | undefined;
+  readonly areServersReal?: boolean;
 }
 
 interface LoadedSources {
@@ -70,10 +73,17 @@ function loadScenarios(names: readonly string[], options: SourceOptions): Loaded
   if (problems.length > 0) throw new BadInput(problems, warnings);
   const sources = loaded.flatMap(({ scenario, result }) => {
     if (!result.ok) return [];
+    if (options.areServersReal !== true) refuseCalls(result.plan);
     const plan = withClasses(scenario, result.plan, options.java);
     return [{ scenario, planOf: () => ({ plan }), ...(plan.recorded && { recorded: plan.recorded }) }];
   });
   return { sources, warnings };
+}
+
+function refuseCalls({ timeline }: RunPlan): void {
+  const entry = timeline.find(({ fault }) => isOfCall(fault));
+  if (entry !== undefined)
+    throw new UsageError(`${entry.source}: ${entry.fault.kind} needs --real, because ${NEEDS_REAL_SERVERS}`);
 }
 
 /** A Java client needs its classes, unless the file has a recording of what it did. */

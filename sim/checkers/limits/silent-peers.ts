@@ -2,6 +2,7 @@ import type { Packet } from '../../../protocol/packets.ts';
 import { sizeOfTxn } from '../../../protocol/storage/sizes.ts';
 import { frameLength } from '../../../protocol/wire/frame-length.ts';
 import { NO_TXNS, type Zxid } from '../../../protocol/zxid.ts';
+import { callOf } from '../../catalogues/call-faults.ts';
 import { fromMs, type Micros } from '../../kernel/time.ts';
 import { MAX_SEGMENT } from '../../network/segments.ts';
 import { isServer, partySid, type Party } from '../../trace/party.ts';
@@ -86,6 +87,11 @@ export class SilentPeers extends CheckerPart {
       const [size, contacts] = [sizeOfTxn(txn), this.#contacts.get(party)];
       if (size > MAX_SEGMENT / 2) this.#lastLarge.set(party, txn.zxid);
       if (contacts !== undefined) contacts.sentBytes += size;
+    },
+    // The thread that would notice the silence hangs, as in a pause. Its only such calls write new members.
+    callStruck: (party, { hangs, call, callers }) => {
+      if (hangs && callOf(call).to === 'file' && callers.includes('QuorumPeer.run'))
+        this.#contacts.delete(party);
     },
     stoppedServing: (party) => this.#onEnd(party),
     crashed: (party) => this.#onEnd(party),

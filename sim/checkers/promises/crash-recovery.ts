@@ -14,8 +14,8 @@ import { TrialRecoveries } from './trial-recoveries.ts';
  * recoveries that were tried.
  * Cost: one map operation per start and end of a process; for each inspection, one comparison per znode and session.
  * Allowed: a server does not start because a fault has damaged or replaced its data; a server starts and exits
- * later because it cannot write; a reconfiguration has removed the server. Which txns a crash cost is checked by
- * other promises.
+ * later because it cannot write; a fault has failed one of its calls during that start; a reconfiguration has removed
+ * the server. Which txns a crash cost is checked by other promises.
  * Not looked at:
  * - Any start of a server after a fault such as `flipBit` has changed its data.
  * - How long a start takes, how many files stay on the disk, and when snapshots are taken.
@@ -42,6 +42,9 @@ export class CrashRecovery extends PromiseChecker {
     },
     // A real server writes its first files before it has reported its recovery.
     writeFailed: (party) => void this.#starting.delete(party),
+    callStruck: (party, { hangs }) => {
+      if (!hangs) this.#starting.delete(party);
+    },
     crashed: (party, { durableZxid }) => {
       this.#starting.delete(party);
       this.#lastEnd.set(party, { kind: 'crash', at: this.now, durableZxid });

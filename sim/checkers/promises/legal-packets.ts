@@ -48,6 +48,9 @@ export class LegalPackets extends PromiseChecker {
       if (write === 'truncation' || (write === 'log' && this.#truncating.has(party)))
         this.#truncationFailed.add(party);
     },
+    callStruck: (party, { hangs }) => {
+      if (!hangs && this.#truncating.has(party)) this.#truncationFailed.add(party);
+    },
     truncated: (party) => void this.#truncating.delete(party),
     syncDecision: (leader, event) => {
       const learner = serverParty(event.learner);

@@ -66,8 +66,11 @@ public final class Disk {
     }
 
     private void put(byte[] bytes, int offset, int length) throws IOException {
-      if (channel == null) super.write(bytes, offset, length);
-      else channel.follow(ByteBuffer.wrap(bytes, offset, length), count -> super.write(bytes, offset, count));
+      if (channel != null) channel.follow(ByteBuffer.wrap(bytes, offset, length), count ->
+        super.write(bytes, offset, count)
+      );
+      else if (Link.fails.test("write")) throw DiskFile.noSpace();
+      else super.write(bytes, offset, length);
     }
 
     @Override
@@ -82,6 +85,36 @@ public final class Disk {
     }
   }
 
+  /** ZooKeeper reads its epochs and its id with a FileReader, which opens its file inside the JDK. */
+  public static class Text extends FileReader {
+
+    public Text(String path) throws IOException {
+      this(new File(path));
+    }
+
+    public Text(File path) throws IOException {
+      super(FileFaults.reading(path));
+    }
+
+    public Text(String path, Charset charset) throws IOException {
+      this(new File(path), charset);
+    }
+
+    public Text(File path, Charset charset) throws IOException {
+      super(FileFaults.reading(path), charset);
+    }
+
+    public Text(FileDescriptor descriptor) {
+      super(descriptor);
+    }
+
+    @Override
+    public int read(char[] characters, int offset, int length) throws IOException {
+      FileFaults.beforeRead();
+      return super.read(characters, offset, length);
+    }
+  }
+
   /** A sync covers the whole file, also through a descriptor that only reads. */
   public static class Input extends FileInputStream {
 
@@ -92,13 +125,25 @@ public final class Disk {
     }
 
     public Input(File path) throws IOException {
-      super(path);
+      super(FileFaults.reading(path));
       channel = isData(path) ? new DiskChannel(DiskFile.of(path), super.getChannel(), getFD(), false) : null;
     }
 
     public Input(FileDescriptor descriptor) {
       super(descriptor);
       channel = DiskChannel.of(descriptor);
+    }
+
+    @Override
+    public int read(byte[] bytes) throws IOException {
+      FileFaults.beforeRead();
+      return super.read(bytes);
+    }
+
+    @Override
+    public int read(byte[] bytes, int offset, int length) throws IOException {
+      FileFaults.beforeRead();
+      return super.read(bytes, offset, length);
     }
 
     @Override
@@ -122,9 +167,21 @@ public final class Disk {
     }
 
     public AnyAccess(File path, String mode) throws IOException {
-      super(mode.equals("r") ? path : DiskFile.opening(path, false), mode);
+      super(mode.equals("r") ? FileFaults.reading(path) : DiskFile.opening(path, false), mode);
       boolean syncs = mode.equals("rws") || mode.equals("rwd");
       channel = isData(path) ? new DiskChannel(DiskFile.of(path), getChannel(), getFD(), syncs) : null;
+    }
+
+    @Override
+    public int read(byte[] bytes) throws IOException {
+      FileFaults.beforeRead();
+      return super.read(bytes);
+    }
+
+    @Override
+    public int read(byte[] bytes, int offset, int length) throws IOException {
+      FileFaults.beforeRead();
+      return super.read(bytes, offset, length);
     }
 
     @Override
@@ -143,12 +200,16 @@ public final class Disk {
     }
 
     private void put(byte[] bytes, int offset, int length) throws IOException {
-      if (channel == null) super.write(bytes, offset, length);
-      else channel.follow(ByteBuffer.wrap(bytes, offset, length), count -> super.write(bytes, offset, count));
+      if (channel != null) channel.follow(ByteBuffer.wrap(bytes, offset, length), count ->
+        super.write(bytes, offset, count)
+      );
+      else if (Link.fails.test("write")) throw DiskFile.noSpace();
+      else super.write(bytes, offset, length);
     }
 
     @Override
     public void setLength(long length) throws IOException {
+      if (Link.fails.test("truncate")) throw FileFaults.ioError();
       if (channel != null) channel.file.beforeChange();
       super.setLength(length);
     }
@@ -181,9 +242,28 @@ public final class Disk {
     if (!descriptor.valid()) throw new SyncFailedException("sync failed");
     DiskChannel channel = DiskChannel.of(descriptor);
     if (channel != null) channel.file.sync();
+    else if (Link.fails.test("sync")) throw new SyncFailedException("sync failed");
+  }
+
+  /** This method and the next two return null if the folder cannot be opened. */
+  public static File[] listFiles(File folder) {
+    return Link.fails.test("list") ? null : folder.listFiles();
+  }
+
+  public static File[] listFiles(File folder, FileFilter filter) {
+    return Link.fails.test("list") ? null : folder.listFiles(filter);
+  }
+
+  public static File[] listFiles(File folder, FilenameFilter filter) {
+    return Link.fails.test("list") ? null : folder.listFiles(filter);
+  }
+
+  public static boolean delete(File file) {
+    return !Link.fails.test("delete") && file.delete();
   }
 
   public static boolean renameTo(File from, File to) {
+    if (Link.fails.test("rename")) return false;
     DiskFile.beforeMove("File.renameTo", from, to);
     return from.renameTo(to);
   }
@@ -283,6 +363,7 @@ public final class Disk {
   }
 
   public static Path move(Path from, Path to, CopyOption... options) throws IOException {
+    if (Link.fails.test("rename")) throw FileFaults.ioError();
     boolean replaces = List.of(options).contains(REPLACE_EXISTING) || List.of(options).contains(ATOMIC_MOVE);
     if (isData(to) && (replaces || !Files.exists(to))) DiskFile.beforeMove("Files.move", from.toFile(), to.toFile());
     return Files.move(from, to, options);

@@ -87,6 +87,7 @@ final class DiskChannel extends FileChannel {
 
   @Override
   public FileChannel truncate(long size) throws IOException {
+    if (Link.fails.test("truncate")) throw FileFaults.ioError();
     file.beforeChange();
     real.truncate(size);
     return this;

@@ -60,6 +60,7 @@ final class DiskFile {
 
   /** The file is about to be opened for writing. */
   static File opening(File path, boolean empties) throws IOException {
+    if (FileFaults.failsToWrite("create", path)) throw FileFaults.noDescriptor(path);
     if (Link.isAside && isData(path) && path.exists()) replaceWithCopy(path.toPath());
     if (isData(path) && (empties || path.length() == 0)) of(path).create();
     return path;
@@ -95,6 +96,7 @@ final class DiskFile {
   void write(ByteBuffer bytes, long position, Write write) throws IOException {
     beforeChange();
     if (isLog && !isZeros(bytes)) writeLog(bytes.remaining(), position, write);
+    else if (FileFaults.failsToWrite("write", path)) throw noSpace();
     else write.first(bytes.remaining());
   }
 
@@ -107,7 +109,7 @@ final class DiskFile {
   private void writeLog(int length, long position, Write write) throws IOException {
     if (!isCreated && position > 0) refuse("a write into the log of an earlier process");
     if (!isCreated) create();
-    boolean fails = refusesData;
+    boolean fails = Link.fails.test("write") || refusesData;
     int room = (int) (-position & (BLOCK - 1));
     int count = !fails ? length : room < length ? room : 0;
     write.first(count);
@@ -121,6 +123,7 @@ final class DiskFile {
   }
 
   void sync() throws IOException {
+    if (FileFaults.failsToWrite("sync", path)) throw FileFaults.ioError();
     long bytes = isLog ? endOfRecords : path.length() + STATED_BYTES.get();
     if (!Link.ask("sync: file, bytes", path.getName(), bytes)) throw noSpace();
     isChanged = false;

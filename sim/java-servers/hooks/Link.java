@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * The only connection of the JVM to the outside. Reports go to standard output as lines of JSON, and commands come
@@ -32,6 +33,8 @@ final class Link {
   static Sockets sockets = Connection::obey;
   /** The process only inspects servers. What it does is no part of the run, and succeeds at once. */
   static boolean isAside;
+  /** In lockstep: whether a fault lets this call to a file fail. If the call has to hang, the answer comes late. */
+  static Predicate<String> fails = call -> false;
 
   private static final OutputStream OUTPUT = Clock.IS_VIRTUAL ? null : new FileOutputStream(FileDescriptor.out);
   private static final AtomicInteger QUESTIONS = new AtomicInteger();

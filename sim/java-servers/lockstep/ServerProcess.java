@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Properties;
 import java.util.stream.Stream;
+import zabsim.scheduler.Calls;
 import zabsim.scheduler.Machine;
 import zabsim.scheduler.Tcp;
 import zabsim.scheduler.ThreadState;
@@ -26,6 +27,9 @@ public final class ServerProcess implements Machine.Listener {
     Hooks.onDatabase = database -> process.database = database;
     machine.tcp = new Tcp(System.getProperty("zabsim.name"), System.getProperty("zabsim.hosts").split(","));
     ServerWire.install(machine.tcp);
+    machine.calls = new Calls(ServerProcess::isOfZooKeeper);
+    machine.commands.removeIf(machine.calls::obey);
+    Link.fails = Calls::fails;
     Link.reports = machine.reports::append;
     Log.onException = machine::onException;
     String log = System.getProperty("zabsim.log");
@@ -33,6 +37,13 @@ public final class ServerProcess implements Machine.Listener {
     Link.daemon("commands", () -> obey(machine));
     if (arguments[0].equals("--dns")) runWithDns(machine, arguments);
     else ServerHooks.run(arguments);
+  }
+
+  /** The records of jute do not count, because chance decides at which of their fields a buffer is full. */
+  private static boolean isOfZooKeeper(String type) {
+    boolean isOfServer =
+      type.startsWith("org.apache.zookeeper.server.") || type.startsWith("org.apache.zookeeper.common.");
+    return isOfServer && !type.endsWith(".QuorumPacket") && !type.endsWith(".FileHeader");
   }
 
   /** The hooks learn the addresses first, because their own lookups must not fail or fill a cache. */

@@ -8,7 +8,8 @@ import java.util.List;
 
 /**
  * Prints the methods of some classes, as `preempt` names them. The arguments are a folder of the cache, a class path,
- * and the names of the classes without their packages, with commas between them.
+ * and the names of the classes without their packages, with commas between them. A name also stands for the
+ * inner classes of its class, and may lack the outer ones.
  */
 public final class MethodNames {
 
@@ -20,7 +21,9 @@ public final class MethodNames {
     try (Loader loader = new Loader(Path.of(arguments[0], Probes.FILE), classPath)) {
       for (String file : new ClassPathHash(classPath).checksums.keySet()) {
         String name = file.replaceFirst("\\.class$", "");
-        ClassModel type = wanted.contains(Probes.ownerOf(name)) ? loader.models.get(name) : null;
+        String owner = "$" + Probes.ownerOf(name) + "$";
+        boolean isWanted = wanted.stream().anyMatch(part -> owner.contains("$" + part + "$"));
+        ClassModel type = isWanted ? loader.models.get(name) : null;
         if (type != null) for (MethodModel method : type.methods()) System.out.println(Probes.nameOf(type, method));
       }
     }

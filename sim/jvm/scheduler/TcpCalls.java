@@ -57,6 +57,7 @@ public final class TcpCalls {
   public static int socket0(boolean isIpv6, boolean isStream, boolean reuses, boolean isFast) throws IOException {
     if (!Vm.isInProcess()) throw new SocketException("Zabsim gives sockets only to the threads of a process");
     if (!isStream) throw unsupported("UDP");
+    if (Calls.fails("socket")) throw new SocketException("Too many open files");
     TcpSocket socket = new TcpSocket(Tcp.own());
     socket.options.set(StandardSocketOptions.SO_REUSEADDR, reuses);
     return add(socket);
@@ -79,6 +80,7 @@ public final class TcpCalls {
 
   public static void bind0(FileDescriptor fd, boolean isIpv6, boolean isExclusive, InetAddress address, int port)
     throws IOException {
+    if (Calls.fails("bind")) throw new BindException("Address already in use");
     Tcp.own().bind(of(fd), address, port);
   }
 
@@ -99,6 +101,7 @@ public final class TcpCalls {
   }
 
   public static int connect0(boolean isIpv6, FileDescriptor fd, InetAddress to, int port) throws IOException {
+    if (Calls.fails("connect")) throw new NoRouteToHostException("No route to host");
     Tcp.own().connect(of(fd), to, port);
     return IOStatus.UNAVAILABLE;
   }
@@ -177,6 +180,7 @@ public final class TcpCalls {
 
   public static void setOption(FileDescriptor fd, ProtocolFamily family, SocketOption<?> option, Object value)
     throws IOException {
+    of(fd).beforeOption();
     of(fd).options.set(option, value);
   }
 

@@ -30,6 +30,11 @@ final class TcpInput {
     }
   }
 
+  void clear() {
+    parts.clear();
+    size = gaps = offset = 0;
+  }
+
   /** Returns whether the reader was at a gap. The rest of the packet has arrived afterwards. */
   boolean passGap() {
     if (parts.peek() != GAP) return false;

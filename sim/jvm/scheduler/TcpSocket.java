@@ -5,6 +5,7 @@ import java.io.InterruptedIOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.SocketException;
 import java.net.StandardSocketOptions;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -63,6 +64,10 @@ public final class TcpSocket {
   /** Only the first call that meets an error gets it (SO_ERROR). */
   private String error;
   private boolean hasReceived, isInputShut, isOutputShut, isPeerClosed;
+  /** A send hangs, as if the peer acknowledged nothing. */
+  private boolean isStuck;
+  /** A thread is in an accept that blocks, and the JDK will ask again when a connection has come. */
+  private boolean isAccepting;
   /** When a part of a packet arrived last. That lets the timeout of a read begin anew, as its bytes would. */
   private long heardAt = Long.MIN_VALUE;
 
@@ -91,7 +96,7 @@ public final class TcpSocket {
   private int eventsWhileOpen() {
     int events = isInputShut && isOutputShut ? Net.POLLHUP : 0;
     if (isInputShut || input.size() > 0) events |= Net.POLLIN;
-    if (!canSend() || peer.room() > 0) events |= Net.POLLOUT;
+    if (isStuck ? isOutputShut : !canSend() || peer.room() > 0) events |= Net.POLLOUT;
     return events;
   }
 
@@ -134,8 +139,10 @@ public final class TcpSocket {
     onChange();
   }
 
-  /** Null if nobody waits. */
-  TcpSocket accept() {
+  /** Null if nobody waits. Linux takes the new descriptor before it waits, so the call can fail without a connection. */
+  TcpSocket accept() throws IOException {
+    if (!isAccepting && Calls.fails("accept")) throw new IOException("Too many open files");
+    isAccepting = blocks && backlog.isEmpty();
     return backlog.poll();
   }
 
@@ -219,6 +226,7 @@ public final class TcpSocket {
   int read(TcpBuffers to) throws IOException {
     if (state == State.CLOSED) return IOStatus.EOF;
     if (input.passGap()) return IOStatus.UNAVAILABLE;
+    if (state == State.OPEN && input.size() > 0 && Calls.fails("receive")) breakConnection();
     if (input.size() == 0) return readNothing();
     int count = input.read(to);
     peer.onUnread(input.size());
@@ -244,8 +252,10 @@ public final class TcpSocket {
   }
 
   int write(TcpBuffers from) throws IOException {
+    if (canSend() && !isStuck && Calls.strike("send") instanceof Calls.Aim aim) strikeSend(aim);
     if (blocks) poll(Net.POLLOUT, -1);
     if (state != State.OPEN || isOutputShut) throw new IOException(error == null ? "Broken pipe" : takeError());
+    if (isStuck) return IOStatus.UNAVAILABLE;
     if (isPeerClosed) {
       // The first write after the peer's close succeeds, and is answered with a reset.
       on("reset");
@@ -270,6 +280,31 @@ public final class TcpSocket {
     int count = Math.min(most, peer.room());
     if (count > 0) peer.send(from.take(count));
     return count;
+  }
+
+  // ---------------------------------------------------------------------------------------------- struck calls
+
+  private void strikeSend(Calls.Aim aim) {
+    if (!aim.hangs) breakConnection();
+    isStuck = aim.hangs;
+    aim.onEnd = () -> {
+      isStuck = false;
+      onChange();
+    };
+  }
+
+  /** On macOS and BSD, setsockopt fails with EINVAL if the connection has been reset. */
+  void beforeOption() throws SocketException {
+    if (state != State.OPEN || !Calls.fails("option")) return;
+    breakConnection();
+    throw new SocketException("Invalid argument");
+  }
+
+  /** A reset has come instead of the unread bytes. The peer loses the connection too. */
+  private void breakConnection() {
+    input.clear();
+    on("reset");
+    peer.close(true);
   }
 
   // ---------------------------------------------------------------------------------------------- ending

@@ -4,6 +4,7 @@ import { type Micros, toMs } from '../../kernel/time.ts';
 import type { FaultDefinition } from '../../catalogues/fault-definition.ts';
 import { definitionOf } from '../../catalogues/fault-kinds.ts';
 import type { Cause } from '../../catalogues/causes.ts';
+import { callWords, isOfCall } from '../../plan/fault-plan.ts';
 import { isServer, type Party, type PartyNames } from '../../trace/party.ts';
 
 interface LoggedFault {
@@ -95,6 +96,7 @@ export function causeOfFault(
     ...(fault.kind === 'partition' &&
       rest.length > 1 && { detail: `a split into ${rest.length + 1} groups` }),
     ...(id === 'closedPort' && 'port' in fault && fault.port !== 'all' && { detail: `${fault.port} port` }),
+    ...(isOfCall(fault) && { detail: callWords(fault) }),
     fault: index,
   };
 }

@@ -71,6 +71,7 @@ const WRITERS: {
   bursts: burstWords,
   probes: probesWords,
   words: asIs,
+  method: asIs,
   wholeMs: timeText,
   path: asIs,
   data: dataWords,

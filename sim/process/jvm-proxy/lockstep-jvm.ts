@@ -74,6 +74,10 @@ export class LockstepJvm implements Jvm {
     this.onAlarm();
   }
 
+  sendWithNextTurn(command: Command): void {
+    this.#commands.push(command);
+  }
+
   /** A process that gets no turn does not run. */
   signal(): void {
     this.#isDue = false;

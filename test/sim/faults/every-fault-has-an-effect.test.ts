@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { loadText } from '../../../scenarios/format/loader.ts';
-import { definitionOf, FAULT_KINDS } from '../../../sim/catalogues/fault-kinds.ts';
+import { definitionOf, SIMULATED_KINDS } from '../../../sim/catalogues/fault-kinds.ts';
 import { fileKey } from '../../../sim/kernel/quantities.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
 import type { IdleReason } from '../../../sim/trace/idle-fault.ts';
@@ -40,7 +40,7 @@ function behaviour(timeline: readonly string[], more = ''): string {
 /** Only probes notice a whitelist. */
 const PROBES = '{ readiness: { ask: ruok, period: 100ms } }';
 
-describe.each(FAULT_KINDS)('the fault %s', (kind) => {
+describe.each(SIMULATED_KINDS)('the fault %s', (kind) => {
   const { fault, with: others = [], parameters = {} } = definitionOf(kind).example;
   const behaviourWith = (text: string, more?: string): string =>
     behaviour([...others, `at: 3010ms, ${kind}: ${text}`], more);

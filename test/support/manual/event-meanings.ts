@@ -262,6 +262,15 @@ export const EVENT_MEANINGS: { readonly [Type in TraceEventType]: Meaning<Type> 
     { zxid: 'the zxid in its name', durable: 'whether it was flushed' },
   ],
   configurationWritten: ['server', 'The proposed or the new members are on the disk.'],
+  callStruck: [
+    'server',
+    'A fault lets one call of a real server fail or hang.',
+    {
+      call: 'the kind of call',
+      hangs: 'false if the call fails',
+      method: "ZooKeeper's innermost method on the stack",
+    },
+  ],
   writeFailed: ['server', 'A write to the disk has failed.', { write: 'what was to be written' }],
   dataDamaged: [
     'server',

@@ -328,6 +328,14 @@ export const sampleEvents: { readonly [T in TraceEventType]: TraceEvent & { read
     type: 'configurationWritten',
     current: { version: zxid, servers: [] },
   },
+  callStruck: {
+    type: 'callStruck',
+    call: 'sync',
+    hangs: false,
+    method: 'FileTxnLog.commit',
+    callers: [],
+    aim: 1,
+  },
   writeFailed: { type: 'writeFailed', write: 'log' },
   dataDamaged: {
     type: 'dataDamaged',

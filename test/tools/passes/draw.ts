@@ -1,7 +1,7 @@
 /** Draws short scenario files with steady writers and faults of every kind. */
 import { loadText } from '../../../scenarios/format/loader.ts';
 import type { RandomSource } from '../../../scenarios/fuzz/generator/random-source.ts';
-import { definitionOf, FAULT_KINDS, type FaultKind } from '../../../sim/catalogues/fault-kinds.ts';
+import { definitionOf, SIMULATED_KINDS, type FaultKind } from '../../../sim/catalogues/fault-kinds.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { drawEntries } from './draw-fault.ts';
 
@@ -51,7 +51,7 @@ const drawEnsemble = (random: RandomSource, kinds: readonly FaultKind[]): Mappin
 });
 
 /** Faults are as frequent as in the fuzzer, and those that it never draws are as frequent as its rarest. */
-const WEIGHTS = FAULT_KINDS.map((kind) => {
+const WEIGHTS = SIMULATED_KINDS.map((kind) => {
   const { weight } = definitionOf(kind);
   return [typeof weight === 'number' ? weight : 1, kind] as const;
 });

@@ -3,7 +3,7 @@
  * of wrong client code. Each scenario that is reported is written to `.zabsim/alarms`.
  */
 import { mkdirSync, writeFileSync } from 'node:fs';
-import { FAULT_KINDS } from '../../../sim/catalogues/fault-kinds.ts';
+import { SIMULATED_KINDS } from '../../../sim/catalogues/fault-kinds.ts';
 import { ExitStatus } from '../../../reports/cli/exit-status.ts';
 import { repeatCommand } from '../../../reports/text/reproduce.ts';
 import { counted, grouped } from '../../../sim/kernel/numbers.ts';
@@ -87,7 +87,7 @@ const kinds = [...Object.keys(CLAIMS), ...MISTAKES.map(({ name }) => name)];
 const untried = [
   ...kinds.map((kind) => `false ${kind}`),
   ...Object.keys(CLAIMS).map((kind) => `true ${kind}`),
-  ...FAULT_KINDS.map((fault) => `code under ${fault}`),
+  ...SIMULATED_KINDS.map((fault) => `code under ${fault}`),
 ].filter((key) => runs >= LARGE_CAMPAIGN && !counts.has(key));
 const isGood = countOf('findings') + countOf('errors') + untried.length === 0;
 printTable(kinds);

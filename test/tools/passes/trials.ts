@@ -4,7 +4,7 @@ import { simulate } from '../../../reports/api/simulate.ts';
 import { isPromise } from '../../../sim/checkers/promise-names.ts';
 import { defined } from '../../../protocol/assert.ts';
 import { randomFor } from '../../../scenarios/fuzz/generator/random-source.ts';
-import { definitionOf, FAULT_KINDS, type FaultKind } from '../../../sim/catalogues/fault-kinds.ts';
+import { definitionOf, SIMULATED_KINDS, type FaultKind } from '../../../sim/catalogues/fault-kinds.ts';
 import type { ExpectationResult, RunResult } from '../../../sim/trace/result.ts';
 import { CLAIMS, type Truth } from './claims.ts';
 import { drawScenario, drawScenarioForCode, load, type Mapping, ms } from './draw.ts';
@@ -79,8 +79,8 @@ function isExcused({ promises, faults }: RunResult, check: string): boolean {
 
 /** Consecutive seeds go through all pairs of a fault and a mistake. */
 export function tryCode(seed: number): Promise<readonly Trial[]> {
-  const fault = defined(FAULT_KINDS[seed % FAULT_KINDS.length], 'a fault');
-  const mistake = defined(MISTAKES[Math.floor(seed / FAULT_KINDS.length) % MISTAKES.length], 'a mistake');
+  const fault = defined(SIMULATED_KINDS[seed % SIMULATED_KINDS.length], 'a fault');
+  const mistake = defined(MISTAKES[Math.floor(seed / SIMULATED_KINDS.length) % MISTAKES.length], 'a mistake');
   const scenario = drawScenarioForCode(randomFor('passes/code', seed), fault);
   return tryMistake(mistake, { scenario, fault, seed });
 }

@@ -61,6 +61,22 @@ describe('a learner that hears nothing from its leader', () => {
   });
 
   it.each([
+    ['sync', 'QuorumPeer.run', false],
+    ['sync', 'SyncRequestProcessor.run', true],
+    ['send', 'QuorumPeer.run', true],
+  ] as const)('and whose %s hangs in %s breaks the promise: %s', (call, thread, isBroken) => {
+    const struck = {
+      type: 'callStruck',
+      call,
+      hangs: true,
+      method: 'A.a',
+      callers: [thread],
+      aim: 1,
+    } as const;
+    expect(stop(heard().emit(FOLLOWER, struck).wait(60_000), FOLLOWER) !== '').toBe(isBroken);
+  });
+
+  it.each([
     ['a real server may serve longer', ON_REAL_SERVERS, 0, false],
     ['a real server is judged again after its end', ON_REAL_SERVERS, 12_000, true],
     ['a simulated server, whose timers it does not delay, may not', {}, 0, true],

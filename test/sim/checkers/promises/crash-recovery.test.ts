@@ -70,6 +70,30 @@ describe(NAME, () => {
     },
   );
 
+  const struck = (trace: TraceBuilder, hangs: boolean): TraceBuilder =>
+    trace.emit(3, {
+      type: 'callStruck',
+      call: 'open',
+      hangs,
+      method: 'FileSnap.deserialize',
+      callers: [],
+      aim: 1,
+    });
+
+  it('is kept when a server exits because a call of that start has failed', () => {
+    expect(exit(struck(setUp().crash(3, LAST).start(3), false), 3, 'no file').broken).toEqual([]);
+  });
+
+  it.each([
+    ['has only hung', (trace: TraceBuilder) => struck(trace.start(3), true)],
+    [
+      'has failed in an earlier start',
+      (trace: TraceBuilder) => exit(struck(trace.start(3), false), 3, '').start(3),
+    ],
+  ])('is broken when a server refuses to start, and a call %s', (_, start) => {
+    expect(exit(start(setUp().crash(3, LAST)), 3, 'no file').broken).toEqual([NAME]);
+  });
+
   it('is broken when a server refuses the data that its crash left', () => {
     const trace = failToStart(setUp().crash(3, LAST), 3);
     expect(trace.broken).toEqual([NAME]);

@@ -70,6 +70,7 @@ const VALUES: Omit<Values, 'server' | 'members' | 'servers' | 'lines'> = {
   version: fc.integer({ min: -1, max: 9 }),
   configVersion: fc.constantFrom('100000000', '1e5', '20000000a'),
   acl,
+  method: fc.constantFrom('Leader.lead', 'FileTxnLog$FileTxnIterator.init', 'NIOServerCnxn.<init>'),
   probes: fc.record(PROBES, { requiredKeys: [] }),
   words,
   settings: fc.record(
