@@ -1,4 +1,5 @@
 import type { Behaviour } from './behaviour.ts';
+import { CALL_DEFECTS } from './call-defects.ts';
 import { NEWEST, OLDEST } from './versions.ts';
 import { AFTER_FAILED_WRITE, NEW_DATA, NO_LOCAL_SESSIONS } from './workarounds.ts';
 
@@ -187,7 +188,7 @@ export const UNSIMULATED_DEFECTS: readonly Behaviour[] = [
   ),
   {
     issue: 'ZOOKEEPER-2307',
-    does: 'A server that could not write acceptedEpoch goes on as if it had. It does not start after its next end.',
+    does: 'A server that could not write an epoch goes on as if it had. If that was acceptedEpoch, it does not start after its next end.',
     in: [
       { first: '3.4.0', last: '3.5.7' },
       { first: '3.6.0', last: '3.6.2' },
@@ -396,4 +397,5 @@ export const UNSIMULATED_DEFECTS: readonly Behaviour[] = [
     ['3.4.0', '3.8.4'],
     ['3.9.0', '3.9.3'],
   ),
+  ...CALL_DEFECTS,
 ];

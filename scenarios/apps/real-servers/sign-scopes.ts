@@ -10,7 +10,13 @@ type Holder = Party | SessionId;
 
 /** The event of its holder that ends a sign. A session that was refused never comes back, so it needs none. */
 type End =
-  'untilSnap' | 'untilNewRole' | 'untilServing' | 'untilAcceptedEpoch' | 'untilFlush' | 'forThatSession';
+  | 'untilSnap'
+  | 'untilNewRole'
+  | 'untilRoleEnds'
+  | 'untilServing'
+  | 'untilAcceptedEpoch'
+  | 'untilFlush'
+  | 'forThatSession';
 
 /**
  * A defect has struck, and explains failures with such a shape. By default, it holds only at that moment, and for the
@@ -136,6 +142,7 @@ function endIn(event: TraceEvent): End | undefined {
   if (event.type === 'snapshotInstalled') return 'untilSnap';
   if (event.type === 'logFlushed') return 'untilFlush';
   if (event.type === 'serving') return 'untilServing';
-  if (event.type === 'state' && event.from === 'LOOKING') return 'untilNewRole';
+  if (event.type === 'state') return event.from === 'LOOKING' ? 'untilNewRole' : 'untilRoleEnds';
+  if (event.type === 'crashed' || event.type === 'exited') return 'untilRoleEnds';
   return event.type === 'epochWritten' && event.file === 'acceptedEpoch' ? 'untilAcceptedEpoch' : undefined;
 }

@@ -11,6 +11,7 @@ import type { InspectionSink } from '../../../sim/run/inspections/real-inspector
 import { type Party, serverParty } from '../../../sim/trace/party.ts';
 import type { EventOf, TraceEvent } from '../../../sim/trace/trace-events.ts';
 import { defectsOfRealServers } from '../../history/responsible-defects.ts';
+import { signsOfCall } from './call-signs.ts';
 import { DataFlow } from './data-flow.ts';
 import {
   changesOf,
@@ -230,6 +231,8 @@ function signsIn(event: TraceEvent, server: TracedServer, plan: RunPlan): Iterab
         ...signsOfQuorum(event.acks, server),
         ...(server.files.hasEpochFailed ? [unacceptedEpoch('ZABSIM-37')] : []),
       ];
+    case 'callStruck':
+      return signsOfCall(event, server);
     case 'exited':
       return [...signsOfError(event.reason, server), ...signsOfExit(server)];
     case 'protocolError':
@@ -250,6 +253,9 @@ function* signsOfOwnStep(event: TraceEvent, server: TracedServer, { ensemble }: 
   // QuorumPeer.setAcceptedEpoch has changed its field before the failed write, so the next role does not try again.
   if (event.type === 'epochWritten' && event.file === 'currentEpoch' && server.files.mayLackAcceptedEpoch)
     yield unacceptedEpoch('ZOOKEEPER-2307');
+  // QuorumPeer.setCurrentEpoch does the same, and the next vote has the epoch of that field.
+  if (event.type === 'state' && server.files.hasEpochFailed)
+    yield ['ZOOKEEPER-2307', /\/vote-with-other-epoch/, 'untilServing'];
   // Leader.processAck of 3.4 only counts the ACKs. After a restart, the leader may know the further server.
   if (event.type !== 'committed' || server.starts > 1) return;
   const voters = ensemble.servers.filter(({ learnerType, joins }) => learnerType === 'PARTICIPANT' && !joins);
@@ -284,14 +290,18 @@ const isTooLong = (txn: Txn, { juteMaxBuffer }: RunPlan['ensemble']): boolean =>
 
 /** The absence of this server can be the reason for the failure. */
 const keepsOut = (server: Party, { shape = '', concerns }: Failure): boolean =>
-  shape.includes('/not-serving') ? (concerns?.parties.includes(server) ?? true) : UNSETTLED.test(shape);
+  /\/(not-serving|member-left-out)/.test(shape)
+    ? (concerns?.parties.includes(server) ?? true)
+    : UNSETTLED.test(shape);
 
 /** A server that cannot read its log at the end of a role clears its tree, and never manages to load it. */
 function* whyStuck(
-  { idleSince, closes, logged, files }: TracedServer,
+  { idleSince, role, closes, logged, files }: TracedServer,
   { atMs = Infinity }: Failure,
   { ensemble }: RunPlan,
 ): Iterable<string> {
+  // An observer votes without its zxid, so it only fails in Learner.registerWithLeader, again and again.
+  if (role === 'OBSERVING' && files.mayHaveEmptyLog) yield 'ZOOKEEPER-2332';
   if (idleSince === undefined || toMs(idleSince) > atMs) return;
   if (closes.some((txn) => txn.zxid <= logged && isTooLong(txn, ensemble))) yield 'ZOOKEEPER-4306';
   if (files.mayHaveEmptyLog) yield 'ZOOKEEPER-2332';

@@ -2,10 +2,12 @@
 import type { Notification, ServerState } from '../../../protocol/packets.ts';
 import { createVerifier } from '../../../protocol/quorum.ts';
 import { initialConfiguration } from '../../../protocol/membership.ts';
+import { callOf } from '../../../sim/catalogues/call-faults.ts';
 import { definitionOf } from '../../../sim/catalogues/fault-kinds.ts';
 import { MAJORITY_PROMISE } from '../../../sim/checkers/promise-names.ts';
 import { attemptsFor, attemptsMs } from '../../../sim/checkers/recovery/majority-serves.ts';
 import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
+import { isOfCall } from '../../../sim/plan/fault-plan.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { isServer, type Party, partySid, serverParty } from '../../../sim/trace/party.ts';
 import type { EventOf, TraceEvent } from '../../../sim/trace/trace-events.ts';
@@ -114,7 +116,7 @@ class Ensemble {
   /** A leader with a disk fault has neither served nor given up, and a server that had left it has joined it again. */
   get followsHungLeader(): boolean {
     return [...this.#peers].some(([leader, { state, isServing, sinceMs }]) => {
-      const hasSlowDisk = this.#faultsOf(leader).some(({ kind }) => definitionOf(kind).actsOn === 'disk');
+      const hasSlowDisk = this.#faultsOf(leader).some((fault) => this.#isOfDisk(fault));
       const { lastWinMs } = this.#candidate(leader);
       const isJoinedLate = lastWinMs - sinceMs > this.#attemptMs && this.#isRecent(lastWinMs);
       return state === 'LEADING' && !isServing && hasSlowDisk && isJoinedLate;
@@ -155,6 +157,13 @@ class Ensemble {
       !verifier.containsQuorum(new Set(naming.map(partySid))) &&
       silent.every(([other]) => this.#faultsOf(other).length > 0)
     );
+  }
+
+  #isOfDisk({ kind, text }: EventOf<'fault'>): boolean {
+    const fault = this.#plan.timeline.find((entry) => entry.text === text)?.fault;
+    return fault !== undefined && isOfCall(fault)
+      ? callOf(fault.call).to === 'file'
+      : definitionOf(kind).actsOn === 'disk';
   }
 
   #onFault(event: EventOf<'fault' | 'faultEnded'>): void {

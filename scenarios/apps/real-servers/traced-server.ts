@@ -39,6 +39,8 @@ export class TracedServer {
   truncatedTo: Zxid | undefined;
   /** How far its last synchronization and the role after it have come. */
   phase: 'synchronizing' | 'acked' | 'serving' | undefined;
+  /** Unlike `phase`, this does not outlast a crash. */
+  hasServedInRole = false;
   /** Its last txn when this process last stopped serving. Undefined once a txn has been applied twice. */
   endOfRole: Zxid | undefined;
   /** The last txn for which `isLate` was true. */
@@ -146,6 +148,7 @@ export class TracedServer {
   follow(event: TraceEvent, at: Micros): void {
     if (event.type === 'state' && event.to === 'LOOKING') this.idleSince = at;
     else if (event.type === 'roundStarted') this.idleSince = undefined;
+    if (event.type === 'state' || event.type === 'serving') this.hasServedInRole = event.type === 'serving';
     this.files.follow(event, (this.#received.at(-1) ?? NO_TXNS) > this.logged);
     const carrier = event.type === 'delivered' ? event.packet : event;
     if ('txn' in carrier) this.#onTxn(carrier.txn, event.type !== 'applied');

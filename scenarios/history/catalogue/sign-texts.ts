@@ -106,16 +106,26 @@ export const SIGN_TEXTS: Readonly<Record<string, readonly string[]>> = {
   'ZABSIM-51': [
     'A server that looks for a leader has the answer of the leader but not of a quorum, and a fault strikes each follower that has not answered. That explains that it is left out.',
   ],
+  'ZABSIM-52': [
+    'A server that loads its data could not list its log folder. That explains the txns that it lacks until it serves, and a wrong tree.',
+  ],
+  'ZABSIM-53': [
+    'A TRUNC could not delete a log file. That explains a wrong tree, and "cached out of order".',
+  ],
   'ZOOKEEPER-1628': ['A write has such a character in its path. That explains its answer.'],
   'ZOOKEEPER-1653': [
     'A server has not finished its last synchronization. That explains its "older than the last zxid".',
   ],
+  'ZOOKEEPER-2029': [
+    'A call of the thread that accepts learners has failed. That explains a server that is left out, while that leader leads.',
+  ],
   'ZOOKEEPER-2307': [
     'A failed write of an epoch ends a role, and the next role writes only currentEpoch. That explains an acceptedEpoch that is too old.',
+    'A failed write of an epoch ends a role. That explains a vote with another epoch, until that server serves.',
   ],
   'ZOOKEEPER-2332': [
     'A write of the log has failed, or a crash has come before the first sync of a file. That explains the EOFException of that server.',
-    'Such a server ends its role, and never votes again. That explains an ensemble that does not settle.',
+    'Such a server ends its role and never votes again, or it is an observer. That explains that it does not serve.',
   ],
   'ZOOKEEPER-2846': [
     'A leader sends txns from its log across its last SNAP. That explains a wrong tree, and "cached out of order".',
@@ -128,6 +138,12 @@ export const SIGN_TEXTS: Readonly<Record<string, readonly string[]>> = {
     'A read-only server applies a txn for a session. That explains this txn, and its "Not able to truncate" until it logs again.',
   ],
   'ZOOKEEPER-3911': [EARLY_ACK],
+  'ZOOKEEPER-4074': [
+    'A send of a learner to its leader hangs. That explains that it serves without a leader.',
+  ],
+  'ZOOKEEPER-4203': [
+    'A call of the thread that accepts learners has failed before the leader serves. That explains a server that is left out, while that leader leads.',
+  ],
   'ZOOKEEPER-4306': [
     'A closeSession of more than twice jute.maxbuffer is proposed. That explains "Unreasonable length".',
     'A leader that has logged such a txn steps down, and never votes again. That explains an ensemble that does not settle.',

@@ -67,7 +67,7 @@ describe('the library of known defects', () => {
     const rows = [
       head,
       head.map(() => '---'),
-      ...[...ISSUES.filter(isOurs), ...realDefectNames()].toSorted(byIssue).map(factsOf),
+      ...[...ISSUES, ...realDefectNames()].filter(isOurs).toSorted(byIssue).map(factsOf),
     ].map(line);
     const expected = await withTables(README, [{ name: 'found', update: UPDATE, rows }]);
     await expect(expected).toMatchFileSnapshot(join(process.cwd(), README));
