@@ -73,7 +73,12 @@ const strictCommand = (report: CampaignReport, { index }: { readonly index: numb
 function realJson(report: CampaignReport) {
   const real = realOf(report);
   if (real === undefined) return {};
-  const isCompared = real.baseline === undefined && real.allowsKnown !== true && report.around === undefined;
+  const { baseline, allowsKnown, calls } = real;
+  const isCompared =
+    baseline === undefined &&
+    allowsKnown !== true &&
+    report.around === undefined &&
+    calls?.runs !== report.runs;
   return {
     // In real time, tenths would round the rate to 0.
     ...(real.realTime && report.seconds > 0 && { runsPerSecond: report.runs / report.seconds }),

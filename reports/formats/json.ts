@@ -66,7 +66,6 @@ export function runJson(
       ...fields(
         real,
         'release',
-        'agrees',
         'differences',
         'parting',
         'simulatedRelease',
@@ -77,6 +76,7 @@ export function runJson(
         'repeatable',
         'settings',
       ),
+      agrees: real.simulated.length === 0 ? undefined : real.agrees,
       round: real.number,
       seeds: real.simulated.length,
       lostPaths: real.observed.lostPaths,

@@ -48,10 +48,11 @@ const realProperties = ({
   release,
   agrees,
   differences,
+  simulated,
   folder,
 }: NonNullable<RunRecord['real']>): Suite['properties'] => ({
   'real.release': release,
-  'real.agrees': String(agrees),
+  ...(simulated.length > 0 && { 'real.agrees': String(agrees) }),
   'real.differences': differences.map(differenceText).join('\n'),
   ...(folder !== undefined && { 'real.folder': folder }),
 });

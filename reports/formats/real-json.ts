@@ -10,7 +10,7 @@ export function realDefectJson({ id, promise, versions }: KnownDefect, rounds: r
   if (last === undefined) return arrayJson([]);
   const real = {
     release: last.release,
-    agrees: rounds.every(({ agrees }) => agrees),
+    agrees: last.simulated.length === 0 ? undefined : rounds.every(({ agrees }) => agrees),
     differences: rounds.flatMap(({ number, differences }) =>
       differences.map((one) => ({ ...one, round: number })),
     ),

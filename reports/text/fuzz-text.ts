@@ -24,7 +24,12 @@ import { findingsLines, SCREEN_LINES } from './findings/findings-text.ts';
 import { findingWords } from './harm-text.ts';
 import { causeLines } from './history/broken-by-text.ts';
 import { behaviourLines, behaviourWarnings } from './java-reports/behaviour-text.ts';
-import { differencesLines, inspectionLines, uncaughtLines } from './java-reports/differences-text.ts';
+import {
+  callLines,
+  differencesLines,
+  inspectionLines,
+  uncaughtLines,
+} from './java-reports/differences-text.ts';
 import { standingAnswerLines, standingTables, withoutKnown } from './java-reports/standing-text.ts';
 import { suspectsText } from './java-reports/words.ts';
 import { usable } from './layout.ts';
@@ -52,6 +57,7 @@ export function fuzzText(report: CampaignReport, given: TextStyle): string {
       ? []
       : [
           ...(report.around ? [] : differencesLines(real, report, style)),
+          ...callLines(real, report, style),
           ...inspectionLines(real, style),
           ...uncaughtLines(real, style),
         ],

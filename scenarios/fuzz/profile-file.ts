@@ -110,6 +110,7 @@ const profileSchema = z
     lastRestarts: percent.exactOptional(),
     lateStarts: percent.exactOptional(),
     lastingFaults: percent.exactOptional(),
+    calls: percent.exactOptional(),
     priorities: percent.exactOptional(),
     reconfigs: percent.exactOptional(),
     features: percent.exactOptional(),
@@ -181,7 +182,7 @@ const OWN_WORKLOAD = ['duration', 'clients', 'requests', 'workloads', 'actions',
 
 /**
  * A file that names faults and no core draws the core from these faults. One without `reconfigs` has no `reshuffle`,
- * unless it asks for that.
+ * unless it asks for that. Runs that strike calls would ignore what a file says, so it has to ask for them too.
  */
 function profileOf({ extends: base, ...changes }: WrittenProfile): Profile {
   const isOwn = OWN_WORKLOAD.some((key) => key in changes);
@@ -189,6 +190,7 @@ function profileOf({ extends: base, ...changes }: WrittenProfile): Profile {
   return {
     ...PROFILE[base],
     ...(changes.reconfigs === 0 && { stories: withoutReconfigs }),
+    ...(Object.keys(changes).length > 0 && { calls: 0 }),
     ...(isOwn && NO_ADDITIONS),
     ...(changes.faults && { core: changes.faults }),
     ...changes,

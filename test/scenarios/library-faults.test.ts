@@ -1,7 +1,9 @@
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { defined } from '../../protocol/assert.ts';
-import { libraryNames } from '../../scenarios/format/library.ts';
+import { libraryNames, realDefectNames } from '../../scenarios/format/library.ts';
+import { CALL_KINDS, callOf } from '../../sim/catalogues/call-faults.ts';
+import { isOfCall, strikesCalls } from '../../sim/plan/fault-plan.ts';
 import type { FaultDefinition } from '../../sim/catalogues/fault-definition.ts';
 import { UNREPORTED_EVENTS } from '../../sim/plan/real-refusals.ts';
 import { definitionOf, FAULT_KINDS } from '../../sim/catalogues/fault-kinds.ts';
@@ -16,9 +18,15 @@ type Kind = (typeof FAULT_KINDS)[number];
 const PAGE = 'reports/manual/faults.md';
 const UPDATE = 'npx vitest run test/scenarios/library-faults.test.ts -u';
 
+/** A scenario of real servers is an example only of the faults that need them. */
+function kindsIn(name: string): readonly Kind[] {
+  const plan = libraryPlan(name);
+  return plan.timeline.flatMap(({ fault }) => (strikesCalls(plan) && !isOfCall(fault) ? [] : fault.kind));
+}
+
 /** The kinds of fault in the timeline of each scenario. Those with the fewest faults come first. */
-const SHOWN = libraryNames()
-  .map((name) => ({ name, kinds: libraryPlan(name).timeline.map(({ fault }) => fault.kind) }))
+const SHOWN = [...libraryNames(), ...realDefectNames().filter((name) => strikesCalls(libraryPlan(name)))]
+  .map((name) => ({ name, kinds: kindsIn(name) }))
   .toSorted((a, b) => a.kinds.length - b.kinds.length);
 
 const shownBy = (kind: Kind): readonly string[] =>
@@ -47,6 +55,7 @@ const VALUES: Readonly<Record<string, string>> = {
   signedTime: 'time, also negative',
   flag: '`true`, `false`',
   count: 'number',
+  method: '`Class.method`',
   members: 'list of servers',
   servers: 'list of servers',
   lines: 'list of mappings',
@@ -122,6 +131,13 @@ it(`the catalogue of faults stands in the documentation (otherwise run: ${UPDATE
     parameters: table(
       ['faults', 'parameter', 'value', 'meaning'],
       merged(FAULT_KINDS.flatMap(parameterRows)),
+    ),
+    calls: table(
+      ['`call`', 'the thread tries to', 'error', 'can hang'],
+      CALL_KINDS.map((kind) => {
+        const { does, error, canHang } = callOf(kind);
+        return [code(kind), does, error, canHang ? 'yes' : ''];
+      }),
     ),
   };
   const expected = await withTables(

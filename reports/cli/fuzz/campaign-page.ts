@@ -1,6 +1,6 @@
 import type { PlannedRun } from '../../../sim/plan/plan.ts';
-import { chosenRun } from '../../../scenarios/apps/patch/choice.ts';
-import type { Guide } from '../../../scenarios/fuzz/campaign/guide.ts';
+import { Strikes } from '../../../scenarios/apps/calls/strikes.ts';
+import { runOfPatch } from '../../../scenarios/apps/patch/choice.ts';
 import { loadScenario } from '../../../scenarios/format/loader.ts';
 import type { CampaignReport } from '../../../scenarios/fuzz/campaign/report.ts';
 import { drawnRun, type NumberedRun } from '../../../scenarios/fuzz/campaign/worker-jobs.ts';
@@ -36,12 +36,9 @@ export async function campaignPage(
   const { failures, only = 0, seed, strategy, release, around } = report;
   const draws = { profile, strategy, seed, release, around: around?.draws, real: builds?.campaign.real };
   const failed = failedRuns(report, pathOf);
-  const runs =
-    failed.length > 0
-      ? failed
-      : [{ ...drawn({ draws, index: only }, builds?.campaign.createGuide?.(draws)), scenario: 'fuzz' }];
   // Ctrl-C may have ended these JVMs. The next run starts another.
   for (const host of [builds?.host, builds?.baseline]) host?.close();
+  const runs = failed.length > 0 ? failed : [{ ...drawn({ draws, index: only }, builds), scenario: 'fuzz' }];
   const requests: RunRequest[] = [];
   for (const one of runs) {
     const run = { ...one, plan: java?.attach(one.plan) ?? one.plan };
@@ -72,11 +69,14 @@ function failedRuns(
 }
 
 /** A variation would need the runs before it, so a campaign on a patch shows run 0 in its place. */
-function drawn(run: NumberedRun, guide: Guide | undefined): PlannedRun {
-  const choice = guide?.choiceFor(guide.needsBelow(run.index) === 0 ? run.index : 0);
-  if (choice !== undefined) return chosenRun({ ...run, draws: { ...run.draws, choice } });
+function drawn(run: NumberedRun, builds: FuzzFlags['builds']): PlannedRun {
   if (run.draws.around !== undefined) return drawAround(run.draws, run.index);
-  return run.draws.real === undefined ? drawnRun(run) : drawForLockstep(run);
+  if (builds === undefined) return run.draws.real === undefined ? drawnRun(run) : drawForLockstep(run);
+  const [guide, strikes] = [builds.campaign.createGuide?.(run.draws), new Strikes(builds.host)];
+  const choice = guide?.choiceFor(guide.needsBelow(run.index) === 0 ? run.index : 0);
+  return choice === undefined
+    ? strikes.draw(run)
+    : runOfPatch({ ...run, draws: { ...run.draws, choice } }, strikes);
 }
 
 /** A browser has no JVM, so the page gets a recording. A run that gives none must not cost the campaign its report. */

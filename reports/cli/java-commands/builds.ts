@@ -1,10 +1,10 @@
 /** `fuzz`, `worker` and `merge` open the builds of a campaign in the same way, so that they make the same runs. */
 import { KindWorker, PatchWorker } from '../../../scenarios/apps/campaigns/worker.ts';
-import { chosenRun } from '../../../scenarios/apps/patch/choice.ts';
+import { Strikes } from '../../../scenarios/apps/calls/strikes.ts';
+import { runOfPatch } from '../../../scenarios/apps/patch/choice.ts';
 import { PatchGuide } from '../../../scenarios/apps/patch/guide.ts';
 import { tourOfPatch } from '../../../scenarios/apps/patch/patch-tour.ts';
 import { preparePatch } from '../../../scenarios/apps/patch/prepare.ts';
-import { drawForLockstep } from '../../../scenarios/apps/real-servers/draw.ts';
 import type { RealSettings } from '../../../scenarios/apps/real-servers/summary.ts';
 import type { RealServers } from '../../../scenarios/apps/real-servers/servers.ts';
 import type { CampaignOptions } from '../../../scenarios/fuzz/campaign/options.ts';
@@ -61,25 +61,30 @@ export function withBuilds(
       changes: setup.changes,
       baseline: { paths, servers: baseline.recorded },
     };
+    const strikes = new Strikes(host);
     const campaign: Partial<CampaignOptions> = {
       ...settingsOn(servers, flags, recorded),
       createWorker: (limits) => new PatchWorker(limits, { patch: setup }),
       createGuide: (draws) => new PatchGuide(draws),
-      drawPlan: (run, { origin }) => (origin === 'baseline' ? baseline : host).attach(chosenRun(run).plan),
+      drawPlan: (run, { origin }) =>
+        (origin === 'baseline' ? baseline : host).attach(runOfPatch(run, strikes).plan),
     };
     return work({ host, baseline, campaign });
   });
 }
 
-export const inLockstep = (
+export function inLockstep(
   servers: RealServers,
   flags: BuildFlags,
   host: LockstepHost,
-): Partial<CampaignOptions> => ({
-  ...settingsOn(servers, flags, { servers: host.recorded, allowsKnown: flags.allowKnown }),
-  createWorker: (limits) => new KindWorker(limits, { real: host.forWorkers }),
-  drawPlan: (run) => host.attach(drawForLockstep(run).plan),
-});
+): Partial<CampaignOptions> {
+  const strikes = new Strikes(host);
+  return {
+    ...settingsOn(servers, flags, { servers: host.recorded, allowsKnown: flags.allowKnown }),
+    createWorker: (limits) => new KindWorker(limits, { real: host.forWorkers }),
+    drawPlan: (run) => host.attach(strikes.draw(run).plan),
+  };
+}
 
 export function settingsOn(
   servers: RealServers,

@@ -6,6 +6,7 @@ import { versionsText } from '../../../scenarios/history/defect-releases.ts';
 import { knownDefectOf } from '../../../scenarios/history/known-defect.ts';
 import { defined } from '../../../protocol/assert.ts';
 import { counted, cutList } from '../../../sim/kernel/numbers.ts';
+import { strikesCalls } from '../../../sim/plan/fault-plan.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { isBroken } from '../../../sim/trace/result.ts';
 import { sameHarmText } from '../history/record-text.ts';
@@ -129,9 +130,10 @@ export function trialFindings(trial: Trial, all: readonly Counted[], untested: r
   return [{ ...main, runs }, ...others];
 }
 
-/** The simulator tests nothing that depends on credentials. */
+/** The simulator tests nothing that depends on credentials or on single calls. */
 export const isComparable = (plan: RunPlan, round: Round): boolean =>
   !hasRefusals(round) &&
+  !strikesCalls(plan) &&
   !plan.clients.some(({ java }) => java?.tls ?? java?.sasl) &&
   whyNoHandshakes({ ...plan, real: undefined }) === undefined &&
   [...valuesOf(plan, 'credentials')].join('') === '';
@@ -156,6 +158,7 @@ export const caveatsOf = ({ plan, rounds, last }: Trial): readonly string[] => [
           `In round ${number}, the trigger of \`${subject}\` never fired, so that fault was not tested.`,
       ),
   ),
+  ...(strikesCalls(plan) ? ['The simulator makes no such calls, so nothing was compared with it.'] : []),
   ...unknownReleaseText(last),
   ...(last.settings
     ? [...passedOnTexts(last.settings), ...unusedTexts(last.settings), ...assumedTexts(last.settings)]

@@ -24,7 +24,9 @@ export function differencesLines(
       `${about}: the baseline made ${counted(compared, 'run')} too, and took another course in ${grouped(changed)}.`,
       columns,
     );
-  if (real.allowsKnown === true) return wrap(`${about}.`, columns);
+  // The simulator makes no calls, so a run that strikes one is compared with nothing.
+  const made = runs - (real.calls?.runs ?? 0);
+  if (real.allowsKnown === true || (made === 0 && runs > 0)) return wrap(`${about}.`, columns);
   const runsOf = (all: RealReport['differences']): readonly number[] => [
     ...new Set(all.map(({ index }) => index)),
   ];
@@ -35,7 +37,7 @@ export function differencesLines(
   const summary =
     differences.length === 0
       ? 'no run differed from the simulator.'
-      : `${grouped(runsOf(differences).length)} of ${counted(runs, 'run')} differed from the simulator, ${grouped(runsOf(stable).length)} of them in each of several rounds.`;
+      : `${grouped(runsOf(differences).length)} of ${counted(made, 'run')} differed from the simulator, ${grouped(runsOf(stable).length)} of them in each of several rounds.`;
   return [
     ...wrap(`${about}: ${summary}`, columns),
     ...listed.flatMap((index) => {
@@ -75,6 +77,20 @@ export const inspectionLines = ({ partlyInspected }: RealReport, { columns }: Te
         `Not judged in ${counted(partlyInspected, 'run')}: inspections that met a known defect of this release.`,
         columns,
       );
+
+export function callLines(
+  { calls }: RealReport,
+  { profile }: CampaignReport,
+  { columns }: TextStyle,
+): string[] {
+  if (calls === undefined) return [];
+  const { runs, struck, places } = calls;
+  const more = profile === 'default' ? ' `--profile calls` makes only such runs.' : '';
+  return wrap(
+    `In ${counted(runs, 'run')}, a call to a file or a socket failed or hung: at ${struck.length} of ${counted(places, 'place')}.${more}`,
+    columns,
+  );
+}
 
 export function uncaughtLines(
   { uncaught = [] }: RealReport,

@@ -1,11 +1,15 @@
 import { LockstepHost } from '../../../sim/java-servers/lockstep-host.ts';
 import type { ChangedLine } from '../../../sim/jvm/changed-lines.ts';
+import { strikesCalls } from '../../../sim/plan/fault-plan.ts';
+import type { PlannedRun } from '../../../sim/plan/plan.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
 import { isBroken } from '../../../sim/trace/result.ts';
 import type { DefectExplanation } from '../../fuzz/campaign/report.ts';
 import type { Attribution, Side } from '../../fuzz/campaign/stored-fields.ts';
+import type { NumberedRun } from '../../fuzz/campaign/worker-jobs.ts';
 import type { Coverage } from '../../fuzz/coverage.ts';
-import { chosenRun, isFairToss } from '../patch/choice.ts';
+import { Strikes, StruckCalls } from '../calls/strikes.ts';
+import { isFairToss, runOfPatch } from '../patch/choice.ts';
 import { patchEvidence } from '../patch/evidence.ts';
 import type { Lesson } from '../patch/guide.ts';
 import type { PatchSetup } from '../patch/prepare.ts';
@@ -26,9 +30,9 @@ const COST_OF_FAILURE = 10;
 export class OnPatch implements CampaignKind {
   readonly hasTrials = true;
   readonly keepsLogsIn = 'explain';
-  readonly draw = chosenRun;
   readonly #hosts: Readonly<Record<Side, LockstepHost>>;
   readonly #changes: readonly ChangedLine[];
+  readonly #strikes: Strikes;
 
   constructor({ builds, changes, folder }: PatchSetup) {
     this.#hosts = {
@@ -36,6 +40,11 @@ export class OnPatch implements CampaignKind {
       baseline: new LockstepHost(builds.baseline, folder),
     };
     this.#changes = changes;
+    this.#strikes = new Strikes(this.#hosts.patch);
+  }
+
+  draw(run: NumberedRun): PlannedRun {
+    return runOfPatch(run, this.#strikes);
   }
 
   hostsOf(origin?: Attribution['origin']): Hosts {
@@ -46,8 +55,8 @@ export class OnPatch implements CampaignKind {
   run({ plan, seed, index, draws }: CampaignRun, coverage: Coverage): Findings {
     const [isDrawn, visits] = [draws !== undefined, new Visits(`${seed} ${index}`, plan.durationMs)];
     const live = this.#hosts.patch.attach(plan, { onReached: visits.onReached });
-    const [own, others] = [new Situations(), new Situations()];
-    const result = runSimulation(live, seed, { slices: false, sinks: [coverage, visits, own] });
+    const [own, others, struck] = [new Situations(), new Situations(), new StruckCalls(plan)];
+    const result = runSimulation(live, seed, { slices: false, sinks: [coverage, visits, own, struck] });
     const reached = [...new Set(visits.all.flatMap(({ probes }) => probes))];
     const mayDiffer = reached.length > 0 || this.#changes.length === 0;
     const isSample = isDrawn && index % RUNS_PER_COMPARISON === 0 && mayDiffer;
@@ -64,7 +73,9 @@ export class OnPatch implements CampaignKind {
       changed: Number(other.fingerprint !== result.fingerprint),
       reached,
       tallies: isTallied ? talliesOf(own.countsWith(result), others.countsWith(other), index) : [],
-      lesson: { index, visits: visits.all, cost },
+      // A variation would miss the call, so the guide learns nothing from a strike.
+      lesson: { index, visits: strikesCalls(plan) ? [] : visits.all, cost },
+      ...struck.totalsIn(this.#strikes, draws),
     };
     return { result, broken, real };
   }

@@ -1,12 +1,12 @@
 import { join } from 'node:path';
 import { LockstepHost } from '../../../sim/java-servers/lockstep-host.ts';
-import type { RunPlan } from '../../../sim/plan/plan.ts';
+import type { PlannedRun, RunPlan } from '../../../sim/plan/plan.ts';
 import type { DefectExplanation } from '../../fuzz/campaign/report.ts';
 import type { NumberedRun } from '../../fuzz/campaign/worker-jobs.ts';
 import type { Coverage } from '../../fuzz/coverage.ts';
+import { Strikes, StruckCalls } from '../calls/strikes.ts';
 import { besideSimulator } from '../real-servers/attribution.ts';
 import { alsoIn } from '../real-servers/comparison.ts';
-import { drawForLockstep } from '../real-servers/draw.ts';
 import { type Observation, observeAtOnce } from '../real-servers/observation.ts';
 import { keepScenario } from '../real-servers/repeat.ts';
 import { SCENARIO_FILE } from '../real-servers/round-folder.ts';
@@ -25,11 +25,16 @@ const SEEDS_IF_STABLE = 100;
 /** `fuzz --real`: generated plans run on real servers in lockstep, and are compared with the simulator. */
 export class OnRealServers implements CampaignKind {
   readonly keepsLogsIn = 'shrink';
-  readonly draw = drawForLockstep;
   readonly #host: LockstepHost;
+  readonly #strikes: Strikes;
 
   constructor({ classes, folder }: LockstepHost['forWorkers']) {
     this.#host = new LockstepHost(classes, folder);
+    this.#strikes = new Strikes(this.#host);
+  }
+
+  draw(run: NumberedRun): PlannedRun {
+    return this.#strikes.draw(run);
   }
 
   hostsOf(): Hosts {
@@ -38,12 +43,13 @@ export class OnRealServers implements CampaignKind {
 
   async run({ plan, seed, index, draws }: CampaignRun, coverage: Coverage): Promise<Findings> {
     const [startedMs, signs, live] = [performance.now(), new Signs(plan), this.#host.attach(plan)];
-    const observed = observeAtOnce(live, seed, [coverage, signs]);
+    const struck = new StruckCalls(plan);
+    const observed = observeAtOnce(live, seed, [coverage, signs, struck]);
     const [{ result }, ms] = [observed, performance.now() - startedMs];
     const isCompared = draws !== undefined && settingsOf(draws).allowsKnown !== true;
     const compared =
       isCompared && (await this.#compare({ ...plan, name: `fuzz-${index}` }, observed, { draws, index }));
-    const real = { ...totalsOf(result, index), ...compared };
+    const real = { ...totalsOf(result, index), ...compared, ...struck.totalsIn(this.#strikes, draws) };
     return { result, ms, real, broken: besideSimulator({ plan: live, result, signs }) };
   }
 

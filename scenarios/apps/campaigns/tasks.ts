@@ -57,6 +57,10 @@ export class Tasks {
     return this.#kind.prepare?.(job);
   }
 
+  draw(run: NumberedRun): PlannedRun {
+    return this.#kind.draw(run);
+  }
+
   simulate({ plan, seed }: PlannedRun): RunResult {
     const startedMs = performance.now();
     const result = runSimulation(attached(plan, [this.#kind.hostsOf().clients]), seed);

@@ -7,12 +7,12 @@ import type { Around, Trial } from '../../fuzz/campaign/stored-fields.ts';
 import type { Tested } from '../../fuzz/campaign/tested.ts';
 import type {
   ExplainedFailure,
+  NumberedRun,
   ShrinkJob,
   WorkerLimits,
   ExplainJob,
 } from '../../fuzz/campaign/worker-jobs.ts';
 import type { AroundFlags } from '../fuzz-scenario/prepare.ts';
-import { chosenRun } from '../patch/choice.ts';
 import { defectBehind } from '../patch/evidence.ts';
 import type { PatchSetup } from '../patch/prepare.ts';
 import { makeTrial, sideOf } from '../patch/trial.ts';
@@ -78,7 +78,8 @@ export class PatchWorker extends KindWorker {
   /** The whole run has the trial, so the time for shrinking decides nothing. Only a new failure is worth that time. */
   override async shrink(job: ShrinkJob): Promise<ExplainedFailure | DefectExplanation> {
     const isNew = (trial: Trial): boolean => standingOf({ origin: sideOf(job), trial }) === 'new';
-    const whole = chosenRun(job);
+    const whole = await this.#draw(job);
+    if (whole === undefined) return {};
     const trial = await this.#trial(whole, job);
     const unshrunk = async () => ({ ...(await this.shrinkAlone({ ...job, timeMs: 0 })), trial });
     if (!isNew(trial)) return unshrunk();
@@ -91,6 +92,12 @@ export class PatchWorker extends KindWorker {
     return again && isNew(again)
       ? { ...shrunk, scenarioOf, trial: again, ...(await super.explain(small, job)) }
       : { ...(await unshrunk()), scenarioOf, ...(await super.explain(whole, job)) };
+  }
+
+  /** Only the worker's JVM knows the calls that a strike needs. Undefined if the job fails. */
+  async #draw({ draws, index }: NumberedRun): Promise<PlannedRun | undefined> {
+    const reply = await this.reply<PlannedRun>({ kind: 'draw', draws, index }, this.limits.timeoutMs);
+    return 'error' in reply ? undefined : reply.result;
   }
 
   /** Explains the failure of an earlier campaign. */

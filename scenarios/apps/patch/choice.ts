@@ -20,6 +20,7 @@ import { randomFor, type RandomSource } from '../../fuzz/generator/random-source
 import { drawRunSpec } from '../../fuzz/generator/run-spec.ts';
 import { seedOfRun } from '../../fuzz/strategies.ts';
 import { knownDefectsOf } from '../../history/responsible-defects.ts';
+import type { Strikes } from '../calls/strikes.ts';
 import { drawForLockstep } from '../real-servers/draw.ts';
 import { fitPlan } from '../real-servers/fit-plan.ts';
 import { settingsOf } from '../real-servers/summary.ts';
@@ -42,6 +43,8 @@ export interface PatchChoice extends Choice {
   readonly faults?: readonly { readonly moment: Moment; readonly subSeed: number }[];
   readonly preempt?: readonly string[];
   readonly suspend?: readonly string[];
+  /** The run is the strike of a call with this number instead. */
+  readonly strike?: number;
 }
 
 /** The stops of the tour at which the builds differ. The tour runs no checker, so a run has to judge them. */
@@ -54,7 +57,8 @@ const choiceIn = ({ choice }: Draws): PatchChoice => defined(choice, 'the choice
  * no earlier run has had, and no delays in changed methods, because one build may have more places for those.
  */
 export function isFairToss({ draws, index }: NumberedRun): boolean {
-  const { seed, base, preempt, suspend } = choiceIn(draws);
+  const { seed, base, preempt, suspend, strike } = choiceIn(draws);
+  if (strike !== undefined) return false;
   const delays =
     preempt ?? suspend ?? (typeof base === 'string' ? namedPlan(draws, base).preempt : undefined);
   return seed === seedOfRun(draws.seed, index) && delays === undefined;
@@ -83,6 +87,12 @@ function namedPlan(draws: Draws, name: string): RunPlan {
   const { releases, folders } = defined(settingsOf(draws).tour?.excerpt, 'the differences of the tour');
   const stops = stopsFor(releases).filter(({ folder }) => folders.includes(folder));
   return routeOf(stops, releases).plan;
+}
+
+/** A strike needs the calls of the patched build. */
+export function runOfPatch(run: NumberedRun, strikes: Strikes): PlannedRun {
+  const { strike } = choiceIn(run.draws);
+  return strike === undefined ? chosenRun(run) : strikes.sweepsOf(run.draws).strike(strike);
 }
 
 export function chosenRun({ draws }: NumberedRun): PlannedRun {

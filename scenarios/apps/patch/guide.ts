@@ -12,6 +12,7 @@ import type { Draws } from '../../fuzz/campaign/worker-jobs.ts';
 import { PROFILE, type ProfileName, PROFILES } from '../../fuzz/generator/profiles.ts';
 import { RandomSource } from '../../fuzz/generator/random-source.ts';
 import { seedOfRun } from '../../fuzz/strategies.ts';
+import { strikeNumber } from '../calls/sweeps.ts';
 import { keepScenario } from '../real-servers/repeat.ts';
 import { SCENARIO_FILE } from '../real-servers/round-folder.ts';
 import { type RealReport, settingsOf } from '../real-servers/summary.ts';
@@ -100,8 +101,17 @@ export class PatchGuide implements Guide {
   }
 
   needsBelow(index: number): number {
-    const opening = this.#hasOwnProfile ? 0 : this.#scenarios.length + PROFILES.length;
-    return index >= opening && spread(index) < VARIED_SHARE ? horizonOf(index) : 0;
+    const isFixed = index < this.#opening || this.#strikeAt(index) !== undefined;
+    return !isFixed && spread(index) < VARIED_SHARE ? horizonOf(index) : 0;
+  }
+
+  /** So many runs come before the first variation or strike. */
+  get #opening(): number {
+    return this.#hasOwnProfile ? 0 : this.#scenarios.length + PROFILES.length;
+  }
+
+  #strikeAt(index: number): number | undefined {
+    return index < this.#opening ? undefined : strikeNumber(index - this.#opening, this.#draws.profile.calls);
   }
 
   choiceFor(index: number): PatchChoice {
@@ -128,7 +138,12 @@ export class PatchGuide implements Guide {
     const seed = seedOfRun(this.#draws.seed, index);
     const scenario = this.#scenarios[index];
     if (scenario !== undefined) return { seed, base: scenario };
-    return { seed, base: this.#source(index), ...this.#preemption(seed) };
+    const strike = this.#strikeAt(index);
+    return {
+      seed,
+      base: this.#source(index),
+      ...(strike === undefined ? this.#preemption(seed) : { strike }),
+    };
   }
 
   #preemption(seed: string): Pick<PatchChoice, 'preempt' | 'suspend'> {

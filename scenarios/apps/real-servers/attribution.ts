@@ -15,7 +15,7 @@ import { OTHER_SEEDS } from '../../explain/replay/other-seeds.ts';
 import { isOfInspection } from './comparison.ts';
 import { isOfTrialSnapshot } from './sign-scopes.ts';
 import type { Signs } from './signs.ts';
-import { brokenInOrder, scenarioThatBreaks } from './suspects.ts';
+import { brokenInOrder, followsStruckCall, scenarioThatBreaks } from './suspects.ts';
 
 /** Each of these matches one reason, in the words of real servers and in those of the simulator. */
 const REASONS = [
@@ -137,7 +137,8 @@ export function besideSimulator(run: RealRun, budget = SEEDS): readonly BrokenPr
       .filter((defect) => canFollow(defect, broken));
     if (earlier.length > 0) return [...new Set(earlier)];
     // The checker knows the signs of trial snapshots, and a like shape in the model would be a coincidence.
-    return areAllKnown && !isOfTrialSnapshot(broken) ? simulatedDefects(run, broken, budget) : [];
+    const canBeSimulated = !isOfTrialSnapshot(broken) && !followsStruckCall(broken, run.result);
+    return areAllKnown && canBeSimulated ? simulatedDefects(run, broken, budget) : [];
   };
   return brokenInOrder(run.result).map((broken) => {
     const defects = defectsOf(broken);

@@ -1,4 +1,5 @@
 import type { RecordedServers, RunPlan } from '../../../sim/plan/plan.ts';
+import { strikesCalls } from '../../../sim/plan/fault-plan.ts';
 import { LockstepHost } from '../../../sim/java-servers/lockstep-host.ts';
 import { runRound } from '../../../sim/java-servers/round.ts';
 import { isRepeatable } from '../../../sim/run/repeat.ts';
@@ -168,8 +169,12 @@ export class Rounds {
     return undefined;
   }
 
-  /** Simulates further seeds as long as the round shows something that none of them has shown. */
+  /**
+   * Simulates further seeds as long as the round shows something that none of them has shown. The simulator makes no
+   * calls, so a plan that strikes one is compared with no seed.
+   */
   async compare(observed: Observation, onProgress?: OnProgress, most = MOST_SEEDS): Promise<Comparison> {
+    if (strikesCalls(this.#run.plan)) return { agrees: true, differences: [] };
     const comparison = (): Comparison => compare(this.#run.plan, observed, this.#simulated);
     await this.simulateUntil(
       () => this.#simulated.length > 0 && comparison().differences.length === 0,

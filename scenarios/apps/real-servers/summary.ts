@@ -97,6 +97,15 @@ export interface Uncaught {
   readonly runs: number;
 }
 
+/** The calls to files and sockets that the surveys have listed. */
+export interface CallTotals {
+  /** How many runs were to strike a call. */
+  readonly runs: number;
+  readonly places: number;
+  /** The numbers of the places at which a call has failed or hung. */
+  readonly struck: readonly number[];
+}
+
 /** Of one run, or of all. */
 export interface RealTotals extends Reach {
   readonly rounds: number;
@@ -112,6 +121,8 @@ export interface RealTotals extends Reach {
   readonly notInspected?: string | undefined;
   /** In how many runs a tried recovery was not judged, because it had the sign of a known defect. */
   readonly partlyInspected?: number | undefined;
+  /** Only if some run was to strike a call. */
+  readonly calls?: CallTotals | undefined;
 }
 
 export type Reported = Omit<RealSettings, 'releases' | 'rounds'>;
@@ -182,6 +193,7 @@ const TOTALS = {
   uncontrolled: optional(listOf(objectWith({ call: isText, place: isText }))),
   notInspected: optional(isText),
   partlyInspected: optional(isCount),
+  calls: optional(objectWith({ runs: isCount, places: isCount, struck: listOf(isCount) })),
 };
 
 export const areRealTotals = objectWith(TOTALS);
@@ -208,6 +220,7 @@ export function summarize(real: Reported, all: readonly RealTotals[]): RealRepor
     uncontrolled: distinctCalls(all.flatMap(({ uncontrolled = [] }) => uncontrolled)),
     notInspected: all.flatMap(({ notInspected }) => notInspected ?? []).sort()[0],
     partlyInspected: sum(all, ({ partlyInspected = 0 }) => partlyInspected) || undefined,
+    calls: joinCalls(all.flatMap(({ calls }) => calls ?? [])),
     ...(baseline && {
       baseline,
       changes: real.changes,
@@ -220,6 +233,13 @@ export function summarize(real: Reported, all: readonly RealTotals[]): RealRepor
     }),
   };
 }
+
+const joinCalls = ([first, ...others]: readonly CallTotals[]): CallTotals | undefined =>
+  first && {
+    runs: sum([first, ...others], ({ runs }) => runs),
+    places: first.places,
+    struck: [...new Set([first, ...others].flatMap(({ struck }) => struck))].sort((a, b) => a - b),
+  };
 
 function joinUncaught(all: readonly Uncaught[]): readonly Uncaught[] {
   const byFrame = new Map<string, Uncaught>();

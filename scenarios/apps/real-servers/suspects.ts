@@ -1,3 +1,4 @@
+import { definitionOf } from '../../../sim/catalogues/fault-kinds.ts';
 import { isOfOtherLines } from '../../../sim/catalogues/refusals.ts';
 import { setImmediate } from 'node:timers/promises';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
@@ -10,6 +11,10 @@ import { observe } from './observation.ts';
 /** The earliest is first. The others are often its consequences. */
 export const brokenInOrder = ({ promises, virtualMs }: RunResult): readonly PromiseResult[] =>
   promises.filter(isBroken).toSorted((a, b) => (a.atMs ?? virtualMs) - (b.atMs ?? virtualMs));
+
+/** The simulator makes no calls, so a like failure there says nothing about such a one. */
+export const followsStruckCall = ({ atMs = Infinity }: PromiseResult, { faults }: RunResult): boolean =>
+  faults.some((fault) => definitionOf(fault.kind).actsOn === 'calls' && fault.atMs <= atMs);
 
 /** The scenario of this defect, if it has one that breaks the promise. */
 export function scenarioThatBreaks(issue: string, promise: string): RunPlan | undefined {
@@ -27,7 +32,8 @@ export async function suspectsOf(
   signal: AbortSignal,
 ): Promise<readonly string[]> {
   const [broken] = brokenInOrder(result);
-  if (broken === undefined || isOfOtherLines(broken.givenUpBy)) return [];
+  if (broken === undefined || isOfOtherLines(broken.givenUpBy) || followsStruckCall(broken, result))
+    return [];
   const suspects: string[] = [];
   for (const issue of knownDefectsOf(plan)) {
     await setImmediate();

@@ -15,6 +15,7 @@ interface Tasks {
   shrinkRun(job: ShrinkJob): DefectExplanation | Promise<DefectExplanation>;
   prepare?(job: PrepareJob): unknown;
   simulate?(run: PlannedRun): unknown;
+  draw?(run: NumberedRun): PlannedRun;
 }
 
 export async function serveJobs(
@@ -41,6 +42,8 @@ async function work(job: WorkerJob, tasks: Tasks): Promise<void> {
       return reply(await tasks.prepare?.(job));
     case 'simulate':
       return reply(tasks.simulate?.(job));
+    case 'draw':
+      return reply(tasks.draw?.(job));
     case 'replay':
       return reply(await tasks.makeRun(job));
     case 'explain':

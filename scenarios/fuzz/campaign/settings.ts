@@ -1,4 +1,5 @@
 import { randomInt } from 'node:crypto';
+import { NEEDS_REAL_SERVERS } from '../../../sim/catalogues/call-faults.ts';
 import { nearestWord } from '../../../sim/kernel/nearest-word.ts';
 import { VERSION } from '../../../sim/run/version.ts';
 import { BUILD_ID } from '../../io/build-id.ts';
@@ -7,7 +8,7 @@ import { NO_ADDITIONS, PROFILE, PROFILES, type Profile } from '../generator/prof
 import { DEFAULT_STRATEGY, STRATEGIES, type StrategyName } from '../strategies.ts';
 import type { Judge } from './judge.ts';
 import type { Shard, Sharded } from './shard.ts';
-import { type Subject, subjectDrawsOf, subjectOf } from './stored-fields.ts';
+import { recordedCodeOf, type Subject, subjectDrawsOf, subjectOf } from './stored-fields.ts';
 import type { Draws } from './worker-jobs.ts';
 
 /** The length of a campaign, all shards together. */
@@ -50,9 +51,12 @@ export type CheckedSettings = Partial<Omit<CampaignSettings, 'version' | 'build'
 export async function checkSettings(given: GivenSettings): Promise<CheckedSettings> {
   const { seed, profile, strategy, release, shard, length } = given;
   if (release !== undefined) (await import('../../format/existing-release.ts')).existingRelease(release);
+  const named = profile === undefined ? undefined : { profile, profileContent: await readProfile(profile) };
+  if (named?.profileContent.calls === 100 && recordedCodeOf(given).real === undefined)
+    throw new UsageError(`--profile ${profile} needs --real and Java 25, because ${NEEDS_REAL_SERVERS}`);
   return {
     ...(seed !== undefined && { seed }),
-    ...(profile !== undefined && { profile, profileContent: await readProfile(profile) }),
+    ...named,
     ...(strategy !== undefined && { strategy: strategyNamed(strategy) }),
     ...(release !== undefined && { release }),
     ...subjectOf(given),
@@ -66,13 +70,17 @@ export async function readProfile(name: string): Promise<Profile> {
   const builtIn = builtInProfile(name);
   if (builtIn !== undefined) return builtIn;
   if (!name.includes('/') && !/\.(yaml|yml|json)$/.test(name))
-    throw new UsageError(`--profile: ${expectedOneOf(PROFILES, name, ', or a .yaml file')}`);
+    throw new UsageError(`--profile: ${expectedOneOf([...PROFILES, CALLS], name, ', or a .yaml file')}`);
   const loaded = (await import('../profile-file.ts')).loadProfile(name);
   if (!loaded.ok) throw new BadInput(loaded.problems);
   return loaded.profile;
 }
 
+/** Only real servers have this profile, so it is not among those from which the generator draws. */
+const CALLS = 'calls';
+
 function builtInProfile(name: string): Profile | undefined {
+  if (name === CALLS) return { ...PROFILE.default, calls: 100 };
   const known = PROFILES.find((one) => one === name);
   return known && PROFILE[known];
 }

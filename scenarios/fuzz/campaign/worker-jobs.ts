@@ -11,7 +11,7 @@ import type { DefectExplanation } from './report.ts';
 import type { Attribution, SubjectDraws } from './stored-fields.ts';
 
 /** The jobs that a worker can do. They are plain data, because they are sent to another process. */
-export type WorkerJob = RunJob | ReplayJob | ExplainJob | ShrinkJob | PrepareJob | SimulateJob;
+export type WorkerJob = RunJob | ReplayJob | ExplainJob | ShrinkJob | PrepareJob | SimulateJob | DrawJob;
 
 /** Everything that a worker needs to draw each run of a campaign from its number. */
 export interface Draws extends SubjectDraws {
@@ -63,6 +63,11 @@ export interface ReplayJob extends PlannedRun {
 /** Makes a run for `zabsim run`, which needs its whole result. */
 export interface SimulateJob extends PlannedRun {
   readonly kind: 'simulate';
+}
+
+/** Gives the plan and the seed of a run, and does not make it. */
+interface DrawJob extends NumberedRun {
+  readonly kind: 'draw';
 }
 
 /** Decides how runs are drawn from a plan. That takes a run, which warms the worker up for the campaign. */

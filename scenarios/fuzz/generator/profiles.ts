@@ -72,6 +72,8 @@ export interface Profile {
   readonly lateStarts: number;
   /** Share of runs at whose end only a quorum is healed at first. */
   readonly lastingFaults: number;
+  /** Share of runs on real servers that strike one call to a file or a socket. No other key applies to them. */
+  readonly calls: number;
   /** Share of runs in which links, disks and processes have priorities. */
   readonly priorities: number;
   /** Share of runs that lose a quorum for good. */
@@ -145,6 +147,7 @@ const DEFAULT: Profile = {
   lastRestarts: 30,
   lateStarts: 0,
   lastingFaults: 0,
+  calls: 0,
   priorities: 0,
   quorumLosses: 0,
   reconfigs: 3,
@@ -162,6 +165,7 @@ export const NO_ADDITIONS: Partial<Profile> = {
   load: 0,
   lateStarts: 0,
   lastingFaults: 0,
+  calls: 0,
 };
 
 export const PROFILE: Readonly<Record<ProfileName, Profile>> = {
@@ -172,6 +176,7 @@ export const PROFILE: Readonly<Record<ProfileName, Profile>> = {
     groups: 8,
     lateStarts: 8,
     lastingFaults: 8,
+    calls: 15,
     reconfigs: 10,
     features: 25,
     explorers: 15,

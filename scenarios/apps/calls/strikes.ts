@@ -1,0 +1,54 @@
+import type { LockstepHost } from '../../../sim/java-servers/lockstep-host.ts';
+import { strikesCalls } from '../../../sim/plan/fault-plan.ts';
+import type { PlannedRun, RunPlan } from '../../../sim/plan/plan.ts';
+import type { TraceEvent, TraceSink } from '../../../sim/trace/trace-events.ts';
+import type { Draws, NumberedRun } from '../../fuzz/campaign/worker-jobs.ts';
+import { drawForLockstep } from '../real-servers/draw.ts';
+import { type RealTotals, settingsOf } from '../real-servers/summary.ts';
+import { strikeNumber, Sweeps } from './sweeps.ts';
+
+/** The runs of campaigns on one build that strike calls. The worker of a queue serves one campaign after another. */
+export class Strikes {
+  readonly #host: LockstepHost;
+  #last: { readonly seed: string; readonly sweeps: Sweeps } | undefined;
+
+  constructor(host: LockstepHost) {
+    this.#host = host;
+  }
+
+  /** Any run of a campaign without a guide. */
+  readonly draw = (run: NumberedRun): PlannedRun => {
+    const number = strikeNumber(run.index, run.draws.profile.calls);
+    return number === undefined ? drawForLockstep(run) : this.sweepsOf(run.draws).strike(number);
+  };
+
+  sweepsOf(draws: Draws): Sweeps {
+    const { seed } = draws;
+    const { releases, changes = [] } = settingsOf(draws);
+    const changed = changes.map(({ method }) => method);
+    if (this.#last?.seed !== seed)
+      this.#last = { seed, sweeps: new Sweeps(this.#host, seed, releases, changed) };
+    return this.#last.sweeps;
+  }
+}
+
+/** Notes the places that one run strikes. */
+export class StruckCalls implements TraceSink {
+  readonly #isToStrike: boolean;
+  readonly #events: TraceEvent[] = [];
+
+  constructor(plan: RunPlan) {
+    this.#isToStrike = strikesCalls(plan);
+  }
+
+  onEvent(_at: unknown, _party: unknown, event: TraceEvent): void {
+    if (event.type === 'callStruck') this.#events.push(event);
+  }
+
+  /** The run of a failure file has no draws, and belongs to no sweep. */
+  totalsIn(strikes: Strikes, draws: Draws | undefined): Pick<RealTotals, 'calls'> {
+    return draws === undefined || !this.#isToStrike
+      ? {}
+      : { calls: strikes.sweepsOf(draws).totalsOf(this.#events) };
+  }
+}

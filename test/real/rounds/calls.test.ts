@@ -1,0 +1,122 @@
+/** The faults of single calls, on the released jars of ZooKeeper 3.9.6. */
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import type { FuzzJson } from '../../../reports/formats/fuzz-formats.ts';
+import { defined } from '../../../protocol/assert.ts';
+import { Sweeps } from '../../../scenarios/apps/calls/sweeps.ts';
+import { Signs } from '../../../scenarios/apps/real-servers/signs.ts';
+import type { LockstepHost } from '../../../sim/java-servers/lockstep-host.ts';
+import type { RunPlan } from '../../../sim/plan/plan.ts';
+import { runSimulation } from '../../../sim/run/simulation.ts';
+import { isBroken } from '../../../sim/trace/result.ts';
+import type { TraceEvent } from '../../../sim/trace/trace-events.ts';
+import { newFolder } from '../../support/reports/real-command-line.ts';
+import { libraryPlan } from '../../support/scenarios/library-plan.ts';
+import { planOf } from '../../support/scenarios/scenario-text.ts';
+import { zabsimIn } from './command.ts';
+import { JAVA_25 } from './java-25.ts';
+import { shareHost } from './shared-host.ts';
+
+const RELEASE = '3.9.6';
+let host: LockstepHost;
+shareHost([RELEASE], (opened) => (host = opened));
+
+function run(given: RunPlan, seed = '1') {
+  const plan = { ...given, release: RELEASE };
+  const [signs, events] = [new Signs(plan), [] as TraceEvent[]];
+  const sinks = [
+    signs,
+    { onEvent: (_at: unknown, _party: unknown, event: TraceEvent) => events.push(event) },
+  ];
+  const result = runSimulation(host.attach(plan), seed, { slices: false, sinks });
+  const [first] = result.promises.filter(isBroken).toSorted((a, b) => (a.atMs ?? 0) - (b.atMs ?? 0));
+  return { result, events, defects: first && signs.defectsOf(first) };
+}
+
+const withTimeline = (timeline: string): RunPlan =>
+  planOf(`name: calls
+ensemble: { servers: [zk1, zk2, zk3], tickTime: 200ms }
+processes: { boot: 100ms }
+clients: { alice: { does: [{ every: 200ms, from: 1s, set: /, data: x }] } }
+timeline: ${timeline}
+duration: 4s
+`);
+
+it.each(['ZOOKEEPER-4074', 'ZOOKEEPER-4203', 'ZABSIM-52', 'ZABSIM-53'])(
+  'the scenario of %s has its sign, and keeps every promise without its struck call',
+  (issue) => {
+    const plan = libraryPlan(issue);
+    const timeline = plan.timeline.filter(({ fault }) => !('call' in fault));
+    expect([run(plan).defects, run({ ...plan, timeline }).result.verdict]).toEqual([[issue], 'kept']);
+  },
+);
+
+it('a server that cannot read its epoch exits, and breaks no promise', () => {
+  const { result, events } = run(
+    withTimeline(
+      '[{ at: 2s, failCall: zk1, call: read, in: QuorumPeer.readLongFromFile }, { at: 2s, restart: zk1 }]',
+    ),
+  );
+  const types = events.map(({ type }) => type).filter((type) => type === 'callStruck' || type === 'exited');
+  expect([types, result.verdict]).toEqual([['callStruck', 'exited'], 'kept']);
+});
+
+it('a fault whose call never comes is reported as idle', () => {
+  const { result } = run(withTimeline('[{ at: 2s, failCall: zk1, call: delete, in: FileTxnLog.truncate }]'));
+  expect(result.idleFaults?.map(({ why }) => why)).toEqual(['noCall']);
+});
+
+it('a call hangs for the length of its fault, counted from the call', () => {
+  const { result } = run(
+    withTimeline('[{ at: 0s, hangCall: zk1, call: sync, in: FileTxnLog.commit, count: 5, for: 300ms }]'),
+  );
+  const { atMs, endedAtMs = 0 } = defined(result.faults[0], 'the fault');
+  expect(atMs).toBeGreaterThan(1000);
+  expect(endedAtMs - atMs).toBeCloseTo(300);
+});
+
+describe('a sweep', () => {
+  let made: Sweeps | undefined;
+  const sweeps = (): Sweeps => (made ??= new Sweeps(host, '1', [RELEASE]));
+
+  it.each([
+    ['a start', 'QuorumPeer.loadDataBase'],
+    ['a DIFF from the log', 'ZKDatabase.getProposalsFromTxnLog'],
+    ['a TRUNC', 'FileTxnLog.truncate'],
+    ['a SNAP', 'ZooKeeperServer.takeSnapshot Learner.syncWithLeader'],
+    ['an observer', 'Observer.observeLeader'],
+    ['a reconfiguration', 'QuorumPeer.processReconfig'],
+    ['a purge', 'PurgeTxnLog.purge'],
+  ])('has places in %s', (_, method) => {
+    expect(
+      sweeps()
+        .places.map(({ methods }) => methods.join(' '))
+        .join(),
+    ).toContain(method);
+  });
+
+  it('strikes the place of each turn, so listing the calls has not changed the survey', () => {
+    for (const [number, { place }] of sweeps().turns.slice(0, 8).entries()) {
+      const { plan, seed } = sweeps().strike(number);
+      expect(sweeps().totalsOf(run(plan, seed).events).struck).toEqual([place]);
+    }
+  });
+});
+
+it('two shards of the profile calls strike as many places as they have runs, and compare nothing', async () => {
+  const where = { folder: newFolder(), javaHome: JAVA_25 };
+  const campaign = `fuzz --real --zookeeper ${RELEASE} --profile calls --seed 1 --runs 4 --jobs 1 --json`;
+  for (const shard of [1, 2]) {
+    const { stdout } = await zabsimIn(where, `${campaign} --shard ${shard}/2`);
+    writeFileSync(join(where.folder, `${shard}.json`), stdout);
+  }
+  const merged = JSON.parse((await zabsimIn(where, 'merge 1.json 2.json --json')).stdout) as FuzzJson;
+  expect([merged.real?.calls?.runs, merged.real?.calls?.struck.length]).toEqual([4, 4]);
+  expect(merged.real).not.toHaveProperty('agrees');
+});
+
+it.each(['run ZABSIM-52', 'fuzz --profile calls'])('%s says that it needs --real', async (words) => {
+  const { status, stderr } = await zabsimIn({ folder: newFolder() }, words);
+  expect([status, stderr]).toEqual([2, expect.stringContaining('needs --real')]);
+});
