@@ -1,12 +1,12 @@
 /**
  * Measures `fuzz --real --baseline` on commits of ZooKeeper. It needs Java 25, Maven and a clone with the release tags.
  *
- * `CLONE [ISSUE…]` judges the commits of `--list held-out`, each with default options for `--minutes 10`.
+ * `CLONE [ISSUE…]` judges the commits of `--list held-out`, each with one job for `--minutes 10` of CPU time.
  *
- * `--seed 1` is that of the campaigns. README.md says how the commits were chosen.
+ * `--seed 1` is that of the campaigns, and `--program` the command line of another build of Zabsim. Linux only.
+ * README.md says how the commits were chosen.
  */
-import { spawnSync } from 'node:child_process';
-import { closeSync, mkdtempSync, openSync, readFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -18,6 +18,7 @@ import { mavenJars } from '../../../sim/jvm/maven.ts';
 import { releasedJars } from '../../../sim/java-servers/released-jars.ts';
 import { print } from '../print.ts';
 import { undo } from './clone.ts';
+import { withCpuLimit } from './cpu-limit.ts';
 
 type Kind = 'fix' | 'harmless';
 
@@ -38,10 +39,15 @@ const { values, positionals } = parseArgs({
     list: { type: 'string', default: 'held-out' },
     seed: { type: 'string', default: '1' },
     minutes: { type: 'string', default: '10' },
+    program: { type: 'string', default: 'dist/reports/cli/main.js' },
   },
 });
 const [clone = '.', ...issues] = positionals;
 const WORK = mkdtempSync(join(tmpdir(), 'zabsim-patches-'));
+const ONLY_FOR_COMPILER = [
+  'com.github.spotbugs:spotbugs-annotations:3.1.9',
+  'javax.servlet:javax.servlet-api:3.1.0',
+];
 const LISTS = 'test/tools/patches';
 
 const listIn = (file: string) => JSON.parse(readFileSync(join(LISTS, file), 'utf8')) as readonly Entry[];
@@ -52,8 +58,9 @@ async function build({ issue, hash, release, keeps = [] }: Entry) {
   const names = undo(clone, `release-${release}`, hash, folder)?.filter((name) => !keeps.includes(name));
   if (names === undefined) return undefined;
   const maven = { cache: new Cache(WORK), env: process.env };
-  const annotations = await mavenJars(['com.github.spotbugs:spotbugs-annotations:3.1.9'], maven);
-  const jars = [...(await releasedJars(release, maven)), ...annotations].join(delimiter);
+  const jars = [...(await releasedJars(release, maven)), ...(await mavenJars(ONLY_FOR_COMPILER, maven))].join(
+    delimiter,
+  );
   const classesOf = async (side: string): Promise<string> => {
     const [to, sources] = [join(folder, `${side}-classes`), names.map((name) => join(folder, side, name))];
     await compile(['--release', '8', '-cp', jars, '-d', to, ...sources]);
@@ -69,17 +76,9 @@ async function judge(entry: Entry): Promise<boolean> {
   const [patch, baseline] = kind === 'fix' ? [built.without, built.with] : [built.with, built.without];
   const builds = ['--zookeeper', patch + delimiter + release, '--baseline', baseline + delimiter + release];
   const words = ['fuzz', '--real', ...builds, '--seed', values.seed, '--bail', '--json'];
-  // The report goes to a file, because Node closes a pipe at the timeout, before the stopped campaign has reported.
-  const report = join(built.folder, 'campaign.json');
-  const output = openSync(report, 'w');
-  const { status } = spawnSync(process.execPath, [resolve('dist/reports/cli/main.js'), ...words], {
-    cwd: built.folder,
-    stdio: ['ignore', output, 'inherit'],
-    timeout: Number(values.minutes) * 60_000,
-    killSignal: 'SIGINT',
-  });
-  closeSync(output);
-  const stdout = readFileSync(report, 'utf8');
+  const command = [resolve(values.program), ...words, '--jobs', '1', '--runs', '100000'];
+  const { status, stdout } = await withCpuLimit(command, built.folder, Number(values.minutes) * 60);
+  writeFileSync(join(built.folder, 'campaign.json'), stdout);
   const { runs = 0, seconds = 0, failures = [], real } = JSON.parse(stdout || '{}') as Partial<FuzzJson>;
   const shapes = failures.flatMap(({ standing, shape }) => (standing === 'new' ? shape : []));
   const shifts = (real?.shifts ?? []).map(
