@@ -1,6 +1,7 @@
 /** Puts one occurrence of a cause into words, whether a run or the logs of real servers have shown it. */
 import { cutList, grouped } from '../kernel/numbers.ts';
-import { type Cause, CAUSES, type Words } from './causes.ts';
+import type { Words } from './cause-definition.ts';
+import { type Cause, CAUSES } from './causes.ts';
 
 const WHY_NO_VOTES = 'servers were down or silent, or the election connections did not work';
 

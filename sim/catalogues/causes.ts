@@ -2,10 +2,9 @@
  * The catalogue of causes: why an ensemble or a client has no service, or is about to lose data. Reports of runs,
  * `check`, `history` and `logs` all take their words from here, so that they cannot contradict each other.
  */
+import { type CauseDefinition, decisive, down, mild, symptom } from './cause-definition.ts';
 import { CONFIGURATION } from './configuration-causes.ts';
-import type { Harm } from './harm.ts';
 import { OPERATION } from './operation-causes.ts';
-import type { RemedyId } from './remedies.ts';
 import { SECURITY } from './security-causes.ts';
 
 /** One occurrence of a cause in a run. */
@@ -31,40 +30,6 @@ export interface Cause {
   readonly bytes?: number | undefined;
   readonly limit?: number | undefined;
 }
-
-interface CauseDefinition {
-  /** A whole sentence that holds for every occurrence. */
-  readonly meaning: string;
-  /** The worst that it does to users. */
-  readonly harm: Harm;
-  /** What can help. A report gives a remedy only after runs with it had a shorter outage. */
-  readonly helps: readonly RemedyId[];
-  /**
-   * Its rank among the suspects of an outage.
-   * - `decisive`: the trace shows that it has ended or refused a connection, whatever else has happened.
-   * - `mild`: a fault that the ensemble usually bears.
-   * - `symptom`: a timeout, which mostly has a cause of its own.
-   */
-  readonly weight?: 'decisive' | 'mild' | 'symptom';
-  /** A clause about one occurrence, without its time. Without it, `meaning` stands in. */
-  readonly says?: (words: Words) => string;
-}
-
-/** The facts of a cause as words. `was`, `its` and `disk` agree with `who`. */
-export type Words = Readonly<
-  Record<'who' | 'was' | 'its' | 'disk' | 'others' | 'detail' | 'bytes' | 'limit', string>
->;
-
-const down = (meaning: string, says: CauseDefinition['says'], ...helps: RemedyId[]): CauseDefinition => ({
-  meaning,
-  harm: 'serviceDown',
-  helps,
-  ...(says && { says }),
-});
-
-const decisive = (cause: CauseDefinition): CauseDefinition => ({ ...cause, weight: 'decisive' });
-const mild = (cause: CauseDefinition): CauseDefinition => ({ ...cause, weight: 'mild' });
-const symptom = (cause: CauseDefinition): CauseDefinition => ({ ...cause, weight: 'symptom' });
 
 /** These let the voters that are left be a quorum. */
 const VOTES = ['moreVoters', 'sameWeights'] as const;

@@ -157,8 +157,8 @@ function thrownAfterAnswer({ history, party, name, calls, at }: Suspect): Answer
 }
 
 /**
- * The code has thrown in the turn that a change of its connection began. A lock that it had lost before does not explain
- * that error.
+ * The code has thrown in the turn that a change of its connection began. A lock that it had lost before does not
+ * explain that error.
  */
 function thrownAfterState({ history, party, name, at }: Suspect): Answer | undefined {
   const thrown = errorAt(history, party, at);

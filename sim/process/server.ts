@@ -161,7 +161,7 @@ export abstract class Server<Code extends ClientProcess = ClientProcess> extends
   /** The dynamic configurations on its disk. */
   abstract get configuration(): ConfigurationFiles | undefined;
 
-  /** Whether the last process ended because a write or a call had failed, or because a fault had damaged its data as it ran. */
+  /** Whether the last process ended because a write or a call had failed, or a fault had damaged its data. */
   abstract get exitedOverDisk(): boolean;
 
   /**

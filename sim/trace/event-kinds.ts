@@ -2,7 +2,8 @@ import type { Party, PartyNames } from './party.ts';
 import type { TraceEvent, TraceEventType } from './trace-events.ts';
 import type { EventDefinition, Definitions } from './event-definition.ts';
 import { SERVER_EVENTS } from './server-events.ts';
-import { CLIENT_EVENTS, ENVIRONMENT_EVENTS, CODE_EVENTS } from './environment-events.ts';
+import { CODE_EVENTS } from './code-events.ts';
+import { CLIENT_EVENTS, ENVIRONMENT_EVENTS } from './environment-events.ts';
 import { STREAM_EVENTS } from './stream-events.ts';
 import { SUPERVISOR_EVENTS } from './supervision.ts';
 

@@ -101,7 +101,7 @@ export type EnvironmentEvent =
       readonly elapsedRate: number;
       readonly wallRate: number;
     }
-  /** A fault lets a call of a real server fail or hang. `method` has made it, and `callers` are the rest of the stack. */
+  /** A fault lets a call of a real server fail or hang. `method` has made it, and `callers` are below that. */
   | {
       readonly type: 'callStruck';
       readonly call: CallKind;

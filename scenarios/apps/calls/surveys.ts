@@ -12,7 +12,7 @@ export const FIRST_FAULT_MS = 1500;
 /** With short limits, a run is soon decided. With small files, logs roll and snapshots are taken all the time. */
 const SETTINGS = 'tickTime: 200ms, initLimit: 6, syncLimit: 3, snapCount: 12, preAllocSize: 5KiB';
 
-/** A hung call may keep the others waiting for the whole deadline of `majority-serves`, but `healOnly` ends most runs. */
+/** The duration covers the deadline of `majority-serves`, but `healOnly` ends most runs earlier. */
 const COMMON = `processes: { boot: 100ms }
 supervisor: { restartAfter: 300ms }
 inspections: 1

@@ -29,6 +29,8 @@ export function* signsOfCall(
       // The leader truncates no txn of which it was not told, and sends again what the log already has.
       yield ['ZABSIM-52', WRONG_TREE, 'untilSnap'];
     }
+  } else if (call === 'list' && method === 'FileSnap.findNValidSnapshots') {
+    if (callers.includes('FileSnap.deserialize')) yield ['ZOOKEEPER-2325', WRONG_TREE, 'untilSnap'];
   } else if (call === 'delete' && method === 'FileTxnLog.truncate') {
     yield ['ZABSIM-53', WRONG_TREE, 'untilSnap'];
     // From 3.9.4 on, ZKDatabase.addCommittedProposal notices a gap before the file that was kept.

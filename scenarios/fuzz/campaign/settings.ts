@@ -1,5 +1,4 @@
 import { randomInt } from 'node:crypto';
-import { NEEDS_REAL_SERVERS } from '../../../sim/catalogues/call-faults.ts';
 import { nearestWord } from '../../../sim/kernel/nearest-word.ts';
 import { VERSION } from '../../../sim/run/version.ts';
 import { BUILD_ID } from '../../io/build-id.ts';
@@ -8,7 +7,7 @@ import { NO_ADDITIONS, PROFILE, PROFILES, type Profile } from '../generator/prof
 import { DEFAULT_STRATEGY, STRATEGIES, type StrategyName } from '../strategies.ts';
 import type { Judge } from './judge.ts';
 import type { Shard, Sharded } from './shard.ts';
-import { recordedCodeOf, type Subject, subjectDrawsOf, subjectOf } from './stored-fields.ts';
+import { checkStrikes, type Subject, subjectDrawsOf, subjectOf } from './stored-fields.ts';
 import type { Draws } from './worker-jobs.ts';
 
 /** The length of a campaign, all shards together. */
@@ -52,8 +51,7 @@ export async function checkSettings(given: GivenSettings): Promise<CheckedSettin
   const { seed, profile, strategy, release, shard, length } = given;
   if (release !== undefined) (await import('../../format/existing-release.ts')).existingRelease(release);
   const named = profile === undefined ? undefined : { profile, profileContent: await readProfile(profile) };
-  if (named?.profileContent.calls === 100 && recordedCodeOf(given).real === undefined)
-    throw new UsageError(`--profile ${profile} needs --real and Java 25, because ${NEEDS_REAL_SERVERS}`);
+  if (named !== undefined) checkStrikes(given, named.profile, named.profileContent);
   return {
     ...(seed !== undefined && { seed }),
     ...named,

@@ -2,6 +2,7 @@
  * The fields that journals, reports and messages have for campaigns on real servers, on a patch, or around a scenario.
  * Their names are released. No other file of the engine names them: it carries them along, and a `Judge` reads them.
  */
+import { NEEDS_REAL_SERVERS } from '../../../sim/catalogues/call-faults.ts';
 import type { RecordedClasses, RecordedServers, RunPlan } from '../../../sim/plan/plan.ts';
 import type { LibraryDefect } from '../../../sim/trace/java-evidence.ts';
 import type { PartOutcome } from '../../../sim/trace/outcome.ts';
@@ -21,6 +22,8 @@ import {
   isFlag,
 } from './json-checks.ts';
 import { areParts } from './tested.ts';
+import { UsageError } from '../../io/errors.ts';
+import type { Profile } from '../generator/profiles.ts';
 
 /** What a campaign tests. Both fields are missing if it simulates generated plans. */
 export interface Subject {
@@ -57,6 +60,12 @@ export const recordedCodeOf = ({
   real: real?.servers,
   java: around?.draws.java,
 });
+
+/** Only real servers in lockstep make calls, and a profile that only strikes calls has nothing else to do. */
+export function checkStrikes({ real }: Subject, name: string, { calls }: Pick<Profile, 'calls'>): void {
+  if (calls === 100 && real?.servers === undefined)
+    throw new UsageError(`--profile ${name} needs --real and Java 25, because ${NEEDS_REAL_SERVERS}`);
+}
 
 export const needsJava = ({ real, around }: Subject): boolean => (real ?? around?.draws.java) !== undefined;
 

@@ -123,6 +123,9 @@ export const SIGN_TEXTS: Readonly<Record<string, readonly string[]>> = {
     'A failed write of an epoch ends a role, and the next role writes only currentEpoch. That explains an acceptedEpoch that is too old.',
     'A failed write of an epoch ends a role. That explains a vote with another epoch, until that server serves.',
   ],
+  'ZOOKEEPER-2325': [
+    'A server that loads its data could not list its snapshots. That explains a wrong tree.',
+  ],
   'ZOOKEEPER-2332': [
     'A write of the log has failed, or a crash has come before the first sync of a file. That explains the EOFException of that server.',
     'Such a server ends its role and never votes again, or it is an observer. That explains that it does not serve.',

@@ -31,6 +31,8 @@ import { WatchPermissions } from './watches/watch-permissions.ts';
 import {
   CHANGE_OF,
   eventsOf,
+  hasChanged,
+  isOfUnknownState,
   type Watch,
   type WatchEvent,
   showsEmptyTree,
@@ -331,11 +333,13 @@ export class Watches extends PromiseChecker {
     const { eventType } = received.event;
     if (triggered.length === 0)
       return this.#isEarlyConfigEvent(received) ? undefined : rules.eventWithoutWatch.with(received);
-    if (!triggered.some((watch) => this.#hasChanged(watch))) return rules.eventWithoutChange.with(received);
+    if (!triggered.some((watch) => hasChanged(this.context, watch)))
+      return rules.eventWithoutChange.with(received);
     const cause = triggered.find(({ kind }) => EVENTS_OF_SET_WATCHES[kind].includes(eventType));
     if (cause === undefined) return rules.eventUnlikeWatch.with(received);
     const isUnknown =
-      (eventType !== 'NodeDeleted' && configNode.watchesMembers(cause)) || this.#isOfUnknownState(cause);
+      (eventType !== 'NodeDeleted' && configNode.watchesMembers(cause)) ||
+      isOfUnknownState(this.context, cause);
     if (isUnknown || triggered.some(({ changes }) => (changes & CHANGES_SINCE[eventType]) !== 0))
       return undefined;
     return rules.eventUnlikeChange.with(received);
@@ -359,8 +363,8 @@ export class Watches extends PromiseChecker {
   }
 
   /**
-   * Whether the event answers an entry of a setWatches that is older than all watches that the client has there, or that
-   * a library has put into the list of another kind of watch.
+   * Whether the event answers an entry of a setWatches that is older than all watches that the client has there, or
+   * that a library has put into the list of another kind of watch.
    */
   #isOfEarlierWatch(client: Party, event: EventOf<'watchEvent'>, ended: readonly Watch[]): boolean {
     const { path } = event;
@@ -385,18 +389,6 @@ export class Watches extends PromiseChecker {
     return event.watches === 0
       ? rules.eventNotPassedOn.with(received)
       : rules.watcherLeftOut.with({ ...received, watchers });
-  }
-
-  /** The reply that set the watch had no zxid, or a read-only server showed a txn that is not committed. */
-  #isOfUnknownState({ since }: Watch): boolean {
-    const { log, zooCfgs } = this.context;
-    return since === NO_TXNS || (zooCfgs.wasOn('readOnlyModeEnabled') && log.positionOf(since) === undefined);
-  }
-
-  /** If it is unknown which state the client has seen, any change may count. */
-  #hasChanged(watch: Watch): boolean {
-    if (watch.due !== NO_TXNS || this.#isOfUnknownState(watch)) return true;
-    return configNode.hasChangedWithoutTxn(this.context, watch);
   }
 
   /**

@@ -91,8 +91,8 @@ describe('a profile file', () => {
     expect(named).toHaveLength(22);
     const profile = profileOf(named.map(([key, value]) => `${key}: ${value}`).join('\n'));
     const sorted = (one: Profile): unknown => ({ ...one, participants: new Set(one.participants) });
-    // A file that names its clients gets only `mixed` runs.
-    expect(sorted(profile)).toEqual(sorted({ ...PROFILE.default, stories: { mixed: 1 } }));
+    // A file that names its clients gets only `mixed` runs, and none that strikes a call.
+    expect(sorted(profile)).toEqual(sorted({ ...PROFILE.default, stories: { mixed: 1 }, calls: 0 }));
     for (const mix of WORKLOAD_NAMES) expect(MANUAL).toContain(`\`${mix}\``);
   });
 

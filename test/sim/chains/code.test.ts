@@ -143,11 +143,13 @@ it('a client that waits for ever after the end of its session has thrown nothing
   expect(why).not.toMatch(/threw|answers every request/);
 });
 
+const NATIVE_PROMISE = Promise;
+
 it('a sleep is not called forgotten because a library has replaced the global Promise', async () => {
   const alice: ClientFunction = async (_zk, { sleep, report }) => {
     const tracked = Promise;
     void new tracked(() => undefined);
-    globalThis.Promise = (async () => await sleep(0))().constructor as PromiseConstructor;
+    globalThis.Promise = NATIVE_PROMISE;
     const slept = sleep('1s');
     globalThis.Promise = tracked;
     void slept;

@@ -100,7 +100,7 @@ it('the steps before a failed end check do not show the end of the run as a lost
   const plan = planOf('ensemble: { servers: 3, tickTime: 500ms }', 'clients: { alice: {} }', 'duration: 4s');
   const alice = withOwnLibrary(({ connectString }) => {
     const client = zookeeper.createClient(connectString);
-    client.once('connected', () => client.create('/a', Buffer.alloc(0), () => undefined));
+    client.once('connected', () => client.create('/a', 0, () => undefined));
     client.connect();
   });
   const endChecks = { own: (_reports: unknown, _znodes: unknown) => '/a is wrong' };

@@ -14,6 +14,8 @@ import { getOrAdd } from '../../../kernel/get-or-add.ts';
 import { parentOf } from '../../state/model/argument-rules.ts';
 import { Change, CHILD_WATCH_CHANGES, DATA_WATCH_CHANGES } from '../../state/model/node-history.ts';
 import type { ReferenceTree } from '../../state/model/reference-tree.ts';
+import { hasChangedWithoutTxn } from '../../state/model/config-node.ts';
+import type { CheckerContext } from '../../state/context.ts';
 
 /**
  * The three kinds of watches in ZKWatchManager: `data` is set by getData and exists on an existing node, `exists`
@@ -266,3 +268,11 @@ const nodeAndParent = (eventType: EventType, path: string, zxid: Zxid): readonly
   { eventType, path, zxid },
   { eventType: 'NodeChildrenChanged', path: parentOf(path), zxid },
 ];
+
+/** The reply that set the watch had no zxid, or a read-only server showed a txn that is not committed. */
+export const isOfUnknownState = ({ log, zooCfgs }: CheckerContext, { since }: Watch): boolean =>
+  since === NO_TXNS || (zooCfgs.wasOn('readOnlyModeEnabled') && log.positionOf(since) === undefined);
+
+/** If it is unknown which state the client has seen, any change may count. */
+export const hasChanged = (context: CheckerContext, watch: Watch): boolean =>
+  watch.due !== NO_TXNS || isOfUnknownState(context, watch) || hasChangedWithoutTxn(context, watch);

@@ -13,7 +13,7 @@ function struck(call: CallKind, stack: string, hangs = false): TraceEvent {
 
 type State = EventOf<'state'>['to'];
 const state = (from: State, to: State): TraceEvent => ({ type: 'state', from, to, reason: '' });
-const SERVES: TraceEvent = { type: 'serving', epoch: 1, lastZxid: NO_TXNS };
+const SERVES: TraceEvent = { type: 'serving', epoch: 1, lastZxid: NO_TXNS, digest: 0 };
 const FAILED: Record<'epoch' | 'log', TraceEvent> = {
   epoch: { type: 'writeFailed', write: 'epoch' },
   log: { type: 'writeFailed', write: 'log' },
@@ -22,6 +22,7 @@ const FAILED: Record<'epoch' | 'log', TraceEvent> = {
 const ACCEPT = struck('accept', 'Leader$LearnerCnxAcceptor.run');
 const SEND = 'Learner.writePacketNow Learner.request';
 const LIST = 'FileTxnLog$FileTxnIterator.init';
+const SNAPSHOTS = 'FileSnap.findNValidSnapshots';
 const UNLISTED = struck('list', `${LIST} FileTxnSnapLog.restore`);
 const STEPS_DOWN = state('LEADING', 'LOOKING');
 const [UP, LOST, TREE] = ['p/not-serving(up)', 'p/lost-in-recovery', 'p/digests-differ'];
@@ -42,6 +43,8 @@ it.each<readonly [string, string, string, readonly TraceEvent[], string]>([
   ['ZABSIM-52', 'a failed listing of the log at a start', '3.9.6', [UNLISTED], LOST],
   ['nothing', 'txns that are lost after such a server has served', '3.9.6', [UNLISTED, SERVES], LOST],
   ['nothing', 'a failed listing for a DIFF', '3.9.6', [struck('list', `${LIST} LearnerHandler.run`)], LOST],
+  ['ZOOKEEPER-2325', 'a failed listing of the snapshots at a start', '3.4.13', [struck('list', `${SNAPSHOTS} FileSnap.deserialize`)], TREE],
+  ['nothing', 'a failed listing of the snapshots in a purge', '3.4.13', [struck('list', `${SNAPSHOTS} PurgeTxnLog.purge`)], TREE],
   ['ZABSIM-53', 'a failed delete in a TRUNC', '3.9.6', [struck('delete', 'FileTxnLog.truncate')], TREE],
   ['nothing', 'a failed delete in a purge', '3.9.6', [struck('delete', 'PurgeTxnLog.purge')], TREE],
   ['ZOOKEEPER-2307', 'a failed write of an epoch that ends a role', '3.4.13', [FAILED.epoch, STEPS_DOWN], VOTE],

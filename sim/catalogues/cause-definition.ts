@@ -1,0 +1,41 @@
+/** What the catalogue of causes, `causes.ts`, says of each cause. */
+import type { Harm } from './harm.ts';
+import type { RemedyId } from './remedies.ts';
+
+export interface CauseDefinition {
+  /** A whole sentence that holds for every occurrence. */
+  readonly meaning: string;
+  /** The worst that it does to users. */
+  readonly harm: Harm;
+  /** What can help. A report gives a remedy only after runs with it had a shorter outage. */
+  readonly helps: readonly RemedyId[];
+  /**
+   * Its rank among the suspects of an outage.
+   * - `decisive`: the trace shows that it has ended or refused a connection, whatever else has happened.
+   * - `mild`: a fault that the ensemble usually bears.
+   * - `symptom`: a timeout, which mostly has a cause of its own.
+   */
+  readonly weight?: 'decisive' | 'mild' | 'symptom';
+  /** A clause about one occurrence, without its time. Without it, `meaning` stands in. */
+  readonly says?: (words: Words) => string;
+}
+
+/** The facts of a cause as words. `was`, `its` and `disk` agree with `who`. */
+export type Words = Readonly<
+  Record<'who' | 'was' | 'its' | 'disk' | 'others' | 'detail' | 'bytes' | 'limit', string>
+>;
+
+export const down = (
+  meaning: string,
+  says: CauseDefinition['says'],
+  ...helps: RemedyId[]
+): CauseDefinition => ({
+  meaning,
+  harm: 'serviceDown',
+  helps,
+  ...(says && { says }),
+});
+
+export const decisive = (cause: CauseDefinition): CauseDefinition => ({ ...cause, weight: 'decisive' });
+export const mild = (cause: CauseDefinition): CauseDefinition => ({ ...cause, weight: 'mild' });
+export const symptom = (cause: CauseDefinition): CauseDefinition => ({ ...cause, weight: 'symptom' });
