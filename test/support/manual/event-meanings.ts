@@ -269,6 +269,7 @@ export const EVENT_MEANINGS: { readonly [Type in TraceEventType]: Meaning<Type> 
       call: 'the kind of call',
       hangs: 'false if the call fails',
       method: "ZooKeeper's innermost method on the stack",
+      aim: 'counts the waits for a call in this run',
     },
   ],
   writeFailed: ['server', 'A write to the disk has failed.', { write: 'what was to be written' }],

@@ -20,6 +20,9 @@ export const FOR_OPERATORS: Expectations = {
     'npx zabsim fuzz --real --zookeeper patched:released --baseline released --seed 1 --bail': {
       testedBy: 'test/real/rounds/lockstep-commands.test.ts',
     },
+    'npx zabsim fuzz --real --zookeeper 3.9.6 --profile calls --allow-known --runs 550': {
+      testedBy: 'test/real/rounds/calls.test.ts',
+    },
     'npx zabsim history --release 3.8.4': { prints: /^Of \d+ known defects, 3.8.4 has \d+/m },
     'npx zabsim notes': { prints: /statements are confirmed, and 3 refuted/ },
     'npx zabsim notes --real': { testedBy: 'test/real/rounds/notes.test.ts' },
