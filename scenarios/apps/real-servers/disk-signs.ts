@@ -150,15 +150,15 @@ export function* signsOfExit({ files }: TracedServer): Iterable<Sign> {
 
 /** The defects by which the vote of this server has not shown txns that its new leader lacks. */
 export function* defectsOfVote(
-  { claimed, logged, tree, strays }: TracedServer,
+  { claimed, logged, tree, strays, flushedAfterRole }: TracedServer,
   leader: TracedServer,
 ): Iterable<string> {
   if (tree > leader.tree) return;
   if (claimed > leader.tree) yield 'ZOOKEEPER-4643';
   if (logged <= leader.tree) return;
   if (strays.phaseOf(logged) === 'acked') yield 'ZABSIM-10';
-  // ZKDatabase.fastForwardDataBase finds nothing if it begins at the wrong file.
-  else if (strays.hasLogGoneBack) yield 'ZOOKEEPER-4712';
+  // ZKDatabase.fastForwardDataBase finds nothing if it begins at the wrong file, or runs before the last flush.
+  else if (strays.hasLogGoneBack || flushedAfterRole === logged) yield 'ZOOKEEPER-4712';
 }
 
 /** The server has acknowledged NEWLEADER for a history that it has just got, and has not synced. */

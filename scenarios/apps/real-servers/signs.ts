@@ -88,10 +88,14 @@ export class Signs implements InspectionSink {
     this.#requests.follow(party, event, server);
     server.follow(event, at);
     if (event.type === 'syncDecision') this.#onSync(event, server);
-    else if (event.type === 'epochAcked')
-      server.wrongVotes = event.acks.flatMap((sid) => [
-        ...defectsOfVote(this.#server(serverParty(sid)), server),
-      ]);
+    else if (event.type === 'epochAcked') this.#onEpochAcked(ms, party, event);
+  }
+
+  #onEpochAcked(ms: number, party: Party, { acks }: EventOf<'epochAcked'>): void {
+    const leader = this.#server(party);
+    leader.wrongVotes = acks.flatMap((sid) => [...defectsOfVote(this.#server(serverParty(sid)), leader)]);
+    for (const issue of leader.wrongVotes)
+      this.#scopes.add(ms, party, [issue, /\/leader-lacks-txn/, 'untilNewRole']);
   }
 
   onInspection(at: Micros, inspection: Inspection): void {
@@ -342,10 +346,9 @@ function* signsOfShortHistory(
   { learner, mode }: EventOf<'syncDecision'>,
   leader: TracedServer,
 ): Iterable<Sign> {
-  for (const issue of leader.wrongVotes) {
-    yield [issue, /\/leader-lacks-txn/, 'untilNewRole'];
-    if (mode === 'TRUNC') yield [issue, /\/lost-in-truncation/, 'untilNewRole', serverParty(learner)];
-  }
+  if (mode !== 'TRUNC') return;
+  for (const issue of leader.wrongVotes)
+    yield [issue, /\/lost-in-truncation/, 'untilNewRole', serverParty(learner)];
 }
 
 /** After a SNAP, a leader of 3.4 does not send again the proposals that the learner had logged. */

@@ -43,6 +43,8 @@ export class TracedServer {
   hasServedInRole = false;
   /** Its last txn when this process last stopped serving. Undefined once a txn has been applied twice. */
   endOfRole: Zxid | undefined;
+  /** The end of its log, if a learner whose write had failed has flushed it only after the end of its role. */
+  flushedAfterRole: Zxid | undefined;
   /** The last txn for which `isLate` was true. */
   appliedLate: Zxid | undefined;
   role: EventOf<'state'>['to'] | undefined;
@@ -245,6 +247,8 @@ export class TracedServer {
       this.#awaitsSyncAfter = undefined;
     }
     this.#hasRolled = this.hasFailedSinceSync = false;
+    if (this.#isLogFailing && this.role !== 'LEADING' && this.phase === undefined)
+      this.flushedAfterRole = zxid;
     this.strays.onFlushed(zxid, this.logged);
     if (zxid >= this.claimed) this.claimed = NO_TXNS;
     this.logged = zxid;

@@ -169,7 +169,7 @@ export const SIGN_TEXTS: Readonly<Record<string, readonly string[]>> = {
   ],
   'ZOOKEEPER-4712': [
     'A learner has ended a role with a txn that its tree lacks, and replays it twice, or although no later leader has sent it. That explains a wrong tree.',
-    'It has logged such a txn behind later ones, and votes without the end of its log. That explains what the elected leader lacks, or truncates.',
+    'It has logged such a txn behind later ones, or after a failed write and the end of its role, and votes without the end of its log. That explains what the elected leader lacks, or truncates.',
     RESENT_STRAY,
   ],
   'ZOOKEEPER-4837': [

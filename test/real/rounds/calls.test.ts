@@ -62,6 +62,18 @@ it('a server that cannot read its epoch exits, and breaks no promise', () => {
   expect([types, result.verdict]).toEqual([['callStruck', 'exited'], 'kept']);
 });
 
+// These published defects break no promise, so only their events show them.
+it.each([
+  ['ZOOKEEPER-4424', 'established', 'zk3, call: option, in: LearnerCnxAcceptor.run'],
+  ['ZOOKEEPER-4419', 'roundStarted', 'zk1, call: socket, in: Learner.connectToLeader'],
+  ['ZOOKEEPER-3157', 'exited', 'zk1, call: read, in: FileTxnIterator.init, calledBy: QuorumPeer.start'],
+])('%s: a restart has more events `%s` if one call fails', (_, type, call) => {
+  const countWith = (faults: string): number =>
+    run(withTimeline(`[${faults}{ at: 2s, restart: zk1 }]`)).events.filter((event) => event.type === type)
+      .length;
+  expect(countWith(`{ at: 2s, failCall: ${call} }, `)).toBeGreaterThan(countWith(''));
+});
+
 it('a fault whose call never comes is reported as idle', () => {
   const { result } = run(withTimeline('[{ at: 2s, failCall: zk1, call: delete, in: FileTxnLog.truncate }]'));
   expect(result.idleFaults?.map(({ why }) => why)).toEqual(['noCall']);

@@ -311,6 +311,8 @@ const OLD_CASES: readonly (readonly [release: string, ...Case])[] = [
     [...EARLY_EPOCH, recovered(1, 7), ...ELECTED], [...EARLY_EPOCH, at('logFlushed', 9), recovered(1, 7), ...ELECTED]],
   ['3.6.4', 'ZABSIM-10', 'an election that ignores a better vote', 'p/leader-lacks-txn',
     [...DIFF, ACKED, at('logFlushed', 5), ...ELECTED], [...DIFF, ACKED, at('logFlushed', 5), applied(5), ...ELECTED]],
+  ['3.6.4', 'ZOOKEEPER-4712', 'a vote without txns that were flushed during the role', 'p/leader-lacks-txn',
+    [SERVING, LOG_FAILS, STOPPED, at('logFlushed', 5), ...ELECTED], [SERVING, LOG_FAILS, at('logFlushed', 5), STOPPED, ...ELECTED]],
   ['3.6.4', 'ZABSIM-10', 'a wrong replay of a DIFF that was applied', WRONG_TREE,
     [proposal(3), ACKED, NEW_ROLE, ...REPLAYED], [proposal(3), ACKED, applied(3), NEW_ROLE, ...REPLAYED]],
   ['3.6.4', 'ZOOKEEPER-4712', 'a wrong replay of a txn that is in the log once', WRONG_TREE,
