@@ -11,6 +11,11 @@ const ALL_OF: Partial<Record<Target['kind'], Role>> = {
   anyClient: 'clients',
 };
 
+export function asEmitters(target: Target): Target {
+  const all = ALL_OF[target.kind];
+  return all === undefined ? target : { kind: all };
+}
+
 type Timing = Pick<TimelineEntry, 'trigger' | 'ending'>;
 
 /**
@@ -28,8 +33,8 @@ export function withAllEmitters(
         .at(key, 'on')
         .needless('in `on`, `next server` is always the first server', 'its name, or `all`');
     const all = event.on && ALL_OF[event.on.kind];
-    if (all === undefined) return event;
-    if (!isRecorded) return { ...event, on: { kind: all } };
+    if (event.on === undefined || all === undefined) return event;
+    if (!isRecorded) return { ...event, on: asEmitters(event.on) };
     location
       .at(key, 'on')
       .needless('in a failure file, only the first process with this role counts', `\`${ROLE_WORDS[all]}\``);

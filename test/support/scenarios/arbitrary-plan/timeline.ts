@@ -1,3 +1,4 @@
+import { asEmitters } from '../../../../scenarios/format/emitters.ts';
 import fc from 'fast-check';
 import type { Caption } from '../../../../sim/plan/plan.ts';
 import type { ServerSpec } from '../../../../protocol/config.ts';
@@ -103,7 +104,8 @@ function when(roster: Roster): fc.Arbitrary<When> {
   return fc
     .record({
       what,
-      on: fc.option(target(roster, { rest: false }), { nil: undefined }),
+      // The loader reads `any follower` as `followers` here, so only an old failure file gives a plan with that role.
+      on: fc.option(target(roster, { rest: false }).map(asEmitters), { nil: undefined }),
       count: fc.integer({ min: 1, max: 9 }),
       afterMs: time,
     })
