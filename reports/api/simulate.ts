@@ -2,6 +2,7 @@ import { withChainsOfHarm } from '../../sim/run/explanations.ts';
 import { withTestedStatements } from '../../scenarios/explain/remedies/test-statements.ts';
 import { releaseNamed } from '../../protocol/release/release.ts';
 import { expectedRelease } from '../../scenarios/format/release.ts';
+import { refusalOfCalls } from '../../sim/plan/fault-plan.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import type { RunResult } from '../../sim/trace/result.ts';
 import { runSimulation } from '../../sim/run/simulation.ts';
@@ -111,6 +112,8 @@ export function simulate(
   const options = given.explicit === true ? { ...given, strict: true } : given;
   checkOptions('simulate', options, OPTIONS, options.strict);
   const { plan, seed, origin } = requestedRun(scenario, options);
+  const refusal = refusalOfCalls(plan);
+  if (refusal !== undefined) throw new ScenarioError(refusal);
   const own = options.clients === undefined ? {} : { ...options.checks, ...options.endChecks };
   checkMayBreak(origin.mayBreak, Object.keys(own), options.strict);
   const startedMs = performance.now();

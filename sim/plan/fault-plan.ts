@@ -1,4 +1,4 @@
-import { callOf } from '../catalogues/call-faults.ts';
+import { callOf, NEEDS_REAL_SERVERS } from '../catalogues/call-faults.ts';
 import type { Target } from '../catalogues/targets.ts';
 import type { Channel } from '../../protocol/host.ts';
 import type { TraceEventType } from '../trace/trace-events.ts';
@@ -91,6 +91,16 @@ export const isOfCall = (fault: Fault): fault is FaultWith<'call'> => 'call' in 
 
 export const strikesCalls = ({ timeline }: { readonly timeline: readonly TimelineEntry[] }): boolean =>
   timeline.some(({ fault }) => isOfCall(fault));
+
+/** Why the simulator cannot run this plan. Undefined if no fault strikes a call. */
+export function refusalOfCalls({
+  timeline,
+}: {
+  readonly timeline: readonly TimelineEntry[];
+}): string | undefined {
+  const entry = timeline.find(({ fault }) => isOfCall(fault));
+  return entry && `${entry.source}: ${entry.fault.kind} needs --real, because ${NEEDS_REAL_SERVERS}`;
+}
 
 /** `list a folder in FileTxnLog.getLastLoggedZxid`. */
 export const callWords = (fault: FaultWith<'call'>): string => `${callOf(fault.call).does} in ${fault.in}`;

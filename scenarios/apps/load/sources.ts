@@ -1,6 +1,5 @@
 /** Loads the plans that a command names. */
-import { NEEDS_REAL_SERVERS } from '../../../sim/catalogues/call-faults.ts';
-import { isOfCall } from '../../../sim/plan/fault-plan.ts';
+import { refusalOfCalls } from '../../../sim/plan/fault-plan.ts';
 import type { JavaClients } from '../../../sim/plan/java-clients.ts';
 import type { RecordedPlan, RunPlan } from '../../../sim/plan/plan.ts';
 import { existingRelease } from '../../format/existing-release.ts';
@@ -73,17 +72,12 @@ function loadScenarios(names: readonly string[], options: SourceOptions): Loaded
   if (problems.length > 0) throw new BadInput(problems, warnings);
   const sources = loaded.flatMap(({ scenario, result }) => {
     if (!result.ok) return [];
-    if (options.areServersReal !== true) refuseCalls(result.plan);
+    const refusal = options.areServersReal === true ? undefined : refusalOfCalls(result.plan);
+    if (refusal !== undefined) throw new UsageError(refusal);
     const plan = withClasses(scenario, result.plan, options.java);
     return [{ scenario, planOf: () => ({ plan }), ...(plan.recorded && { recorded: plan.recorded }) }];
   });
   return { sources, warnings };
-}
-
-function refuseCalls({ timeline }: RunPlan): void {
-  const entry = timeline.find(({ fault }) => isOfCall(fault));
-  if (entry !== undefined)
-    throw new UsageError(`${entry.source}: ${entry.fault.kind} needs --real, because ${NEEDS_REAL_SERVERS}`);
 }
 
 /** A Java client needs its classes, unless the file has a recording of what it did. */

@@ -71,6 +71,11 @@ it('code that takes a function and never calls it is told so', async () => {
   expect(explain(result)).toMatch(/takes `once` from its context.*remove\s+the\s+name/s);
 });
 
+it('a fault that only real servers have is refused, and not reported as if it had struck', () => {
+  const plan = planWith('{ at: 1s, failCall: zk1, call: sync, in: FileTxnLog.commit }');
+  expect(() => simulate(plan)).toThrow('failCall needs --real');
+});
+
 it('a test that names a promise asks for it', async () => {
   const passes = (strict: boolean): boolean =>
     matchers.toKeepPromise.call({}, simulate(planWith('{ at: 4s, crash: follower }'), { strict }), 'watches')
