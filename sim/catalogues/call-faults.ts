@@ -9,7 +9,7 @@ interface CallDefinition {
   readonly does: string;
   /** An error that the manual page of the operating system lists for that call. */
   readonly error: string;
-  /** The other calls return at once, or have a timeout of their own. */
+  /** False if the call returns at once, or has a timeout of its own. */
   readonly canHang: boolean;
 }
 

@@ -22,7 +22,7 @@ const PAUSE_MS = 40;
 export const passesThrough = ({ methods }: Place, name: string): boolean =>
   methods.some((method) => isNamedBy(method, name));
 
-/** The caller that tells a place from most others with the same innermost method. The nearest one wins a tie. */
+/** Chooses the caller that rules out most other places with the same innermost method. The nearest wins a tie. */
 export function callerOf(place: Place, all: readonly Place[]): string | undefined {
   const [own = '', ...callers] = place.methods;
   const rivals = all.filter((one) => one.kind === place.kind && passesThrough(one, own));

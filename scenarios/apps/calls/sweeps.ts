@@ -101,7 +101,7 @@ export class Sweeps {
   }
 }
 
-/** A repetition takes the next call of a series. Servers that have data have more to lose. */
+/** Prefers the next call of a series for each repetition, and calls of servers that already have data to lose. */
 function likeliest(aims: readonly Aim[], { repetition }: Turn): readonly Aim[] {
   const preferring = (all: readonly Aim[], fits: (aim: Aim) => boolean): readonly Aim[] =>
     all.some(fits) ? all.filter(fits) : all;

@@ -12,7 +12,7 @@ import { observe } from './observation.ts';
 export const brokenInOrder = ({ promises, virtualMs }: RunResult): readonly PromiseResult[] =>
   promises.filter(isBroken).toSorted((a, b) => (a.atMs ?? virtualMs) - (b.atMs ?? virtualMs));
 
-/** The simulator makes no calls, so a like failure there says nothing about such a one. */
+/** The simulator makes no calls, so its failures cannot explain a run that has struck one. */
 export const followsStruckCall = ({ atMs = Infinity }: PromiseResult, { faults }: RunResult): boolean =>
   faults.some((fault) => definitionOf(fault.kind).actsOn === 'calls' && fault.atMs <= atMs);
 

@@ -88,7 +88,7 @@ export class SilentPeers extends CheckerPart {
       if (size > MAX_SEGMENT / 2) this.#lastLarge.set(party, txn.zxid);
       if (contacts !== undefined) contacts.sentBytes += size;
     },
-    // The thread that would notice the silence hangs, as in a pause. Its only such calls write new members.
+    // The thread that would notice the silence hangs, as in a pause. It does so if it writes new members.
     callStruck: (party, { hangs, call, callers }) => {
       if (hangs && callOf(call).to === 'file' && callers.includes('QuorumPeer.run'))
         this.#contacts.delete(party);

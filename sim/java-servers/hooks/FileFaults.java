@@ -19,7 +19,7 @@ final class FileFaults {
     if (Link.fails.test("read")) throw ioError();
   }
 
-  /** The trace has a failed write of the server's data as it has that of a full disk, because ZooKeeper reacts alike. */
+  /** Reports a failed write of the server's data like that of a full disk, because ZooKeeper reacts alike. */
   static boolean failsToWrite(String call, File path) {
     if (!Link.fails.test(call)) return false;
     String name = path.getName();
