@@ -1,5 +1,6 @@
 /** The findings of the rounds of a scenario on real servers, each compared with the simulator. */
 import { changesVerdict, factsOf, NEVER_FIRED } from '../../../scenarios/apps/real-servers/comparison.ts';
+import type { MissedCall } from '../../../scenarios/apps/real-servers/missed-calls.ts';
 import { LOST_WRITES, type Observation } from '../../../scenarios/apps/real-servers/observation.ts';
 import type { Round } from '../../../scenarios/apps/real-servers/rounds.ts';
 import { versionsText } from '../../../scenarios/history/defect-releases.ts';
@@ -67,7 +68,9 @@ export function roundFindings(
   const findings = runFindings(run, isOneOfMany);
   if (round === undefined) return findings;
   const [first = findings[0], ...others] = ranked([
-    ...findings.filter(({ kind }) => kind !== 'held').map((finding) => withDefects(finding, round)),
+    ...findings
+      .filter(({ kind }) => kind !== 'held')
+      .map((finding) => withMissedCalls(withDefects(finding, round), round)),
     ...(round.settings ? withheldTexts(round.settings) : []).map((text) => doubt(text)),
     ...((round.agrees && !hasOtherAnswer(round)) || hasRefusals(round) ? [] : [disagreement(round)]),
     ...unrepeatableText(`Round ${round.number}`, round).map((text) => doubt(text)),
@@ -98,6 +101,20 @@ function withDefects(finding: Finding, { observed, signs, suspects, simulatedRel
   };
 }
 
+/** Tells the author of a fault whose call never came which calls there were. */
+function withMissedCalls(finding: Finding, { missedCalls = [] }: Round): Finding {
+  const missed = missedCalls.filter(({ text }) => subjectsOf(finding).includes(text));
+  return missed.length === 0 ? finding : { ...finding, next: missed.map(missedCallText) };
+}
+
+function missedCallText({ kind, fitting, methods }: MissedCall): string {
+  if (fitting > 0)
+    return `All servers together made ${counted(fitting, 'such call')} in this run. Choose another server, an earlier trigger or a lower \`count\`.`;
+  return methods.length === 0
+    ? `No server made a call of the kind \`${kind}\`. Add a client or a fault that leads to one.`
+    : `Name a method that makes a call of the kind \`${kind}\` in this run: ${methods.join(', ')}.`;
+}
+
 function disagreement(round: Round): Finding {
   const { differences, parting } = round;
   const how = differences.some(changesVerdict)
@@ -120,7 +137,10 @@ export function trialFindings(trial: Trial, all: readonly Counted[], untested: r
       ...finding,
       runs: `in ${count} of ${counted(rounds.length, 'round')}`,
     })),
-    ...untested.map((finding) => ({ ...finding, runs: `in ${counted(rounds.length, 'round')}` })),
+    ...untested.map((finding) => ({
+      ...withMissedCalls(finding, last),
+      runs: `in ${counted(rounds.length, 'round')}`,
+    })),
   ].toSorted((a, b) => rankIn(plan, a) - rankIn(plan, b));
   const main = defined(first, 'the finding of a round');
   const runs = [

@@ -6,6 +6,7 @@ import { isRepeatable } from '../../../sim/run/repeat.ts';
 import type { RunRequest } from '../../io/run-to-end.ts';
 import { OTHER_SEEDS } from '../../explain/replay/other-seeds.ts';
 import { compare, type Comparison } from './comparison.ts';
+import { type MissedCall, missedCalls } from './missed-calls.ts';
 import { type Observation, observe } from './observation.ts';
 import { inRoundFolder, keepRoundFolder } from './round-folder.ts';
 import { otherReleasesIn, type RealServers } from './servers.ts';
@@ -30,6 +31,7 @@ export interface Round extends Comparison, Pick<RealServers, 'release' | 'simula
   readonly suspects: readonly string[];
   /** The broken promises for which the trace has the sign of a known defect of the release. */
   readonly signs: readonly { readonly promise: string; readonly defect: string }[];
+  readonly missedCalls?: readonly MissedCall[] | undefined;
   /** The real time that the clock of the round did not count, because the machine was busy. */
   readonly lagMs: number;
   readonly wallMs: number;
@@ -129,6 +131,7 @@ export class Rounds {
       const settings = lockstepSettingsOf(plan).summary;
       const lagMs = plan.real?.lagMs ?? 0;
       const isKept = observed.result.verdict !== 'kept' || comparison.differences.length > 0;
+      const missed = unlessStopped(() => this.#missedCalls(observed, number));
       const repeatable = isKept ? unlessStopped(() => this.#repeat(observed, number, folder)) : undefined;
       const round = {
         ...comparison,
@@ -141,6 +144,7 @@ export class Rounds {
         lockstep: runner instanceof LockstepHost ? runner.recorded : undefined,
         settings: settings.passedOn.length + settings.withheld.length > 0 ? settings : undefined,
         observed,
+        missedCalls: missed,
         repeatable,
         suspects,
         signs: brokenInOrder(observed.result).flatMap((broken) =>
@@ -158,6 +162,11 @@ export class Rounds {
         },
       };
     });
+  }
+
+  #missedCalls({ result }: Observation, round: number): Round['missedCalls'] {
+    const { runner } = this.#servers;
+    return runner instanceof LockstepHost ? missedCalls(runner, this.#run.plan, result, round) : undefined;
   }
 
   /** In lockstep, only a repetition writes logs. A mere difference is not worth the start of a JVM. */

@@ -6,6 +6,7 @@ import { callOf } from '../../catalogues/call-faults.ts';
 import { fromMs, type Micros } from '../../kernel/time.ts';
 import { MAX_SEGMENT } from '../../network/segments.ts';
 import { isServer, partySid, type Party } from '../../trace/party.ts';
+import type { EventOf } from '../../trace/trace-events.ts';
 import { type EventHandlers, type Expect, CheckerPart } from '../checker.ts';
 import type { CheckerContext } from '../state/context.ts';
 import { type ProcessClocks, toleranceOf } from './process-clocks.ts';
@@ -15,7 +16,7 @@ import type { RunPlan } from '../../plan/plan.ts';
 
 /** The contacts of a server with the others, in its present role. Times are on its own clock. */
 interface Contacts {
-  /** When the server began to serve. Undefined before that. */
+  /** When the server began to serve, or its main thread went on after a hang. Undefined before it serves. */
   servingSince: Micros | undefined;
   /** A learner's leader, and when it last heard from it. */
   leader: Party | undefined;
@@ -90,9 +91,10 @@ export class SilentPeers extends CheckerPart {
     },
     // The thread that would notice the silence hangs, as in a pause. It does so if it writes new members.
     callStruck: (party, { hangs, call, callers }) => {
-      if (hangs && callOf(call).to === 'file' && callers.includes('QuorumPeer.run'))
-        this.#contacts.delete(party);
+      if (hangs && callOf(call).to === 'file' && callers.includes('QuorumPeer.run')) this.#hung.add(party);
     },
+    fault: (_party, event, at) => this.#countHangs(event, at, 1),
+    faultEnded: (_party, event, at) => this.#countHangs(event, at, -1),
     stoppedServing: (party) => this.#onEnd(party),
     crashed: (party) => this.#onEnd(party),
     exited: (party) => this.#onEnd(party),
@@ -100,6 +102,9 @@ export class SilentPeers extends CheckerPart {
   readonly #contacts = new Map<Party, Contacts>();
   /** The last large txn of each leader. A learner also hears the parts of its packet, which the trace does not show. */
   readonly #lastLarge = new Map<Party, Zxid>();
+  /** The servers whose main thread hangs. Each is judged again once no fault lets a call of it hang. */
+  readonly #hung = new Set<Party>();
+  readonly #hangs = new Map<Party, number>();
   readonly #tolerance = toleranceOf(this.context.plan);
   readonly #learnersCloseSlowly = closesSlowly(this.context.plan, 'learner');
   readonly #leadersCloseSlowly = closesSlowly(this.context.plan, 'leader');
@@ -114,6 +119,16 @@ export class SilentPeers extends CheckerPart {
     for (const party of this.#contacts.keys()) this.#onEnd(party);
   }
 
+  #countHangs({ kind, struck }: EventOf<'fault' | 'faultEnded'>, at: Micros, by: 1 | -1): void {
+    for (const party of kind === 'hangCall' ? struck : []) {
+      const hangs = (this.#hangs.get(party) ?? 0) + by;
+      this.#hangs.set(party, hangs);
+      const contacts = this.#contacts.get(party);
+      if (hangs === 0 && this.#hung.delete(party) && contacts?.servingSince !== undefined)
+        contacts.servingSince = this.#clocks.of(party).elapsed(at);
+    }
+  }
+
   #onClientPacket(server: Party, packet: Packet): void {
     const contacts = this.#contacts.get(server);
     if (contacts?.leader !== undefined && packet.type === 'request')
@@ -123,7 +138,8 @@ export class SilentPeers extends CheckerPart {
   #onEnd(party: Party): void {
     const contacts = this.#contacts.get(party);
     this.#contacts.delete(party);
-    if (contacts?.servingSince === undefined) return;
+    // A role ends only in its main thread, or with its process.
+    if (this.#hung.delete(party) || contacts?.servingSince === undefined) return;
     if (contacts.leader === undefined) this.#checkQuorum(party, contacts, contacts.servingSince);
     else if ((this.#lastLarge.get(contacts.leader) ?? NO_TXNS) <= contacts.received)
       this.#checkLeader(party, Math.max(contacts.heardAt, contacts.servingSince), contacts.sentBytes);

@@ -34,14 +34,14 @@ function run(given: RunPlan, seed = '1') {
   return { result, events, defects: first && signs.defectsOf(first) };
 }
 
-const withTimeline = (timeline: string): RunPlan =>
-  planOf(`name: calls
+const textWith = (timeline: string): string => `name: calls
 ensemble: { servers: [zk1, zk2, zk3], tickTime: 200ms }
 processes: { boot: 100ms }
 clients: { alice: { does: [{ every: 200ms, from: 1s, set: /, data: x }] } }
 timeline: ${timeline}
 duration: 4s
-`);
+`;
+const withTimeline = (timeline: string): RunPlan => planOf(textWith(timeline));
 
 it.each(['ZOOKEEPER-4074', 'ZOOKEEPER-4203', 'ZABSIM-52', 'ZABSIM-53'])(
   'the scenario of %s has its sign, and keeps every promise without its struck call',
@@ -79,6 +79,17 @@ it('a fault whose call never comes is reported as idle', () => {
   expect(result.idleFaults?.map(({ why }) => why)).toEqual(['noCall']);
 });
 
+it.each([
+  ['call: sync, in: FileTxnLog.comit', /Name a method .* FileTxnLog\.commit/],
+  ['call: sync, in: FileTxnLog.commit, count: 900', /made \d+ such calls/],
+  ['call: truncate, in: FileTxnLog.truncate', /No server made a call of the kind `truncate`/],
+])('the report on the idle fault `%s` says which calls there were', async (call, advice) => {
+  const where = { folder: newFolder(), javaHome: JAVA_25 };
+  writeFileSync(join(where.folder, 'idle.yaml'), textWith(`[{ at: 2s, failCall: zk1, ${call} }]`));
+  const { stdout } = await zabsimIn(where, `run idle.yaml --real --zookeeper ${RELEASE}`);
+  expect(stdout.replaceAll(/\s+/g, ' ')).toMatch(advice);
+});
+
 it('a call hangs for the length of its fault, counted from the call', () => {
   const { result } = run(
     withTimeline('[{ at: 0s, hangCall: zk1, call: sync, in: FileTxnLog.commit, count: 5, for: 300ms }]'),
@@ -106,6 +117,13 @@ describe('a sweep', () => {
         .places.map(({ methods }) => methods.join(' '))
         .join(),
     ).toContain(method);
+  });
+
+  it('begins with the places in and below a changed method', () => {
+    const { places, turns } = new Sweeps(host, '1', [RELEASE], ['PurgeTxnLog.purge']);
+    const isBelow = turns.map(({ place }) => places[place]?.methods.includes('PurgeTxnLog.purge'));
+    expect(isBelow.lastIndexOf(true)).toBe(isBelow.indexOf(false) - 1);
+    expect(isBelow[0]).toBe(true);
   });
 
   it('strikes the place of each turn, so listing the calls has not changed the survey', () => {

@@ -77,6 +77,21 @@ describe('a learner that hears nothing from its leader', () => {
   });
 
   it.each([
+    [10_000, false],
+    [10_100, true],
+  ])(
+    'and serves for %i ms after the hang of its main thread breaks the promise: %s',
+    (afterwardsMs, isBroken) => {
+      const fault = { kind: 'hangCall', text: '', cause: '', struck: [FOLLOWER] } as const;
+      const call = { call: 'sync', hangs: true, method: 'A.a', callers: ['QuorumPeer.run'], aim: 1 } as const;
+      const trace = heard().emit(FOLLOWER, { type: 'callStruck', ...call });
+      trace.emit(LEADER, { type: 'fault', ...fault }).wait(60_000);
+      trace.emit(LEADER, { type: 'faultEnded', ...fault }).wait(afterwardsMs);
+      expect(stop(trace, FOLLOWER) !== '').toBe(isBroken);
+    },
+  );
+
+  it.each([
     ['a real server may serve longer', ON_REAL_SERVERS, 0, false],
     ['a real server is judged again after its end', ON_REAL_SERVERS, 12_000, true],
     ['a simulated server, whose timers it does not delay, may not', {}, 0, true],

@@ -1,0 +1,46 @@
+import { type CallKind, isNamedBy } from '../../../sim/catalogues/call-faults.ts';
+import type { LockstepHost, MadeCall } from '../../../sim/java-servers/lockstep-host.ts';
+import { isOfCall } from '../../../sim/plan/fault-plan.ts';
+import type { RunPlan } from '../../../sim/plan/plan.ts';
+import { JudgedRun } from '../../../sim/run/judged-run.ts';
+import type { RunResult } from '../../../sim/trace/result.ts';
+
+/** What the servers have done in place of the call for which a fault has waited in vain. */
+export interface MissedCall {
+  /** The entry of the timeline. */
+  readonly text: string;
+  readonly kind: CallKind;
+  /** How many calls of the whole run fit the fault, on any server. */
+  readonly fitting: number;
+  /** The methods that have made a call of this kind themselves, sorted. */
+  readonly methods: readonly string[];
+}
+
+/** Repeats the round with a list of its calls, if a fault has waited in vain. */
+export function missedCalls(
+  host: LockstepHost,
+  plan: RunPlan,
+  { idleFaults = [], seed }: RunResult,
+  round: number,
+): readonly MissedCall[] {
+  const missed = plan.timeline.flatMap(({ text, fault }) =>
+    isOfCall(fault) && idleFaults.some((idle) => idle.why === 'noCall' && idle.text === text)
+      ? { text, fault, fitting: 0, methods: new Set<string>() }
+      : [],
+  );
+  if (missed.length === 0) return [];
+  const onCall = ({ kind, methods }: MadeCall): void => {
+    for (const entry of missed.filter(({ fault }) => fault.call === kind)) {
+      const names = [entry.fault.in, entry.fault.calledBy ?? []].flat();
+      if (names.every((name) => methods.some((method) => isNamedBy(method, name)))) entry.fitting++;
+      entry.methods.add(methods[0] ?? '');
+    }
+  };
+  new JudgedRun(host.attach(plan, { round, onCall }), seed).runToEnd();
+  return missed.map(({ text, fault, fitting, methods }) => ({
+    text,
+    kind: fault.call,
+    fitting,
+    methods: [...methods].sort(),
+  }));
+}
