@@ -57,7 +57,10 @@ export function faultWords({ fault, ending }: TimelineEntry, nameOf: NameOf, str
   const restartMs = 'restartAfterMs' in fault ? fault.restartAfterMs : undefined;
   const restart = id === 'damagedData' ? 'with a restart' : 'and restarted';
   if (restartMs !== undefined) return `${clause}, ${restart} ${timeText(restartMs)} later`;
-  return ending?.kind === 'for' ? `${clause} for ${timeText(ending.ms)}` : clause;
+  if (ending?.kind !== 'for') return clause;
+  // A send that hangs also ends when its socket is closed, which the trace does not show.
+  const mayEndSooner = isOfCall(fault) && fault.call === 'send';
+  return `${clause} for ${mayEndSooner ? 'up to ' : ''}${timeText(ending.ms)}`;
 }
 
 /** Without these words, a delayed crash would seem to happen at once, and an upgrade would be a plain restart. */

@@ -60,7 +60,7 @@ export const text = z
 
 export const flag = z.boolean({ error: '`true` or `false`' });
 
-const METHOD = 'a class and a method, such as Leader.lead';
+const METHOD = 'a class without its package and a method, such as Leader.lead';
 export const method = z.string({ error: METHOD }).regex(/^[^\s.,]+\.[^\s.,]+$/, { error: METHOD });
 
 const COUNT = 'a whole number from 1 to 100000';

@@ -134,7 +134,10 @@ async function methodNotes(
   const methods = await methodsIn(servers.runner.classes, classNames, signal);
   const note = (method: string): string => {
     const nearest = nearestWord(method, methods);
-    const hint = nearest === undefined ? '; name the class that declares it' : `; did you mean ${nearest}?`;
+    const hint =
+      nearest === undefined
+        ? '; check the spelling, and name the class that declares it'
+        : `; did you mean ${nearest}?`;
     return `${printable(`note: ${scenario} ${delayed.includes(method) ? 'delays' : 'strikes a call in'} ${method}, but the real servers have no such method${hint}`)}\n`;
   };
   const exists = (name: string): boolean =>

@@ -107,9 +107,10 @@ function withMissedCalls(finding: Finding, { missedCalls = [] }: Round): Finding
   return missed.length === 0 ? finding : { ...finding, next: missed.map(missedCallText) };
 }
 
-function missedCallText({ kind, fitting, methods }: MissedCall): string {
+function missedCallText({ kind, fitting, methods, callers }: MissedCall): string {
   if (fitting > 0)
     return `All servers together made ${counted(fitting, 'such call')} in this run. Choose another server, an earlier trigger or a lower \`count\`.`;
+  if (callers.length > 0) return `In \`calledBy\`, name a caller of that method: ${callers.join(', ')}.`;
   return methods.length === 0
     ? `No server made a call of the kind \`${kind}\`. Add a client or a fault that leads to one.`
     : `Name a method that makes a call of the kind \`${kind}\` in this run: ${methods.join(', ')}.`;

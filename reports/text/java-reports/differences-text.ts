@@ -87,7 +87,7 @@ export function callLines(
   const { runs, struck, places } = calls;
   const more = profile === 'default' ? ' `--profile calls` makes only such runs.' : '';
   return wrap(
-    `In ${counted(runs, 'run')}, a call to a file or a socket failed or hung: at ${struck.length} of ${counted(places, 'place')}.${more}`,
+    `In ${counted(runs, 'run')}, a call to a file or a socket failed or hung: at ${struck.length} of ${counted(places, 'place')}${runs > struck.length ? ', some of them more than once' : ''}.${more}`,
     columns,
   );
 }

@@ -14,6 +14,8 @@ export interface MissedCall {
   readonly fitting: number;
   /** The methods that have made a call of this kind themselves, sorted. */
   readonly methods: readonly string[];
+  /** If the method `in` has made such calls: the methods above it, sorted. */
+  readonly callers: readonly string[];
 }
 
 /** Repeats the round with a list of its calls, if a fault has waited in vain. */
@@ -25,22 +27,25 @@ export function missedCalls(
 ): readonly MissedCall[] {
   const missed = plan.timeline.flatMap(({ text, fault }) =>
     isOfCall(fault) && idleFaults.some((idle) => idle.why === 'noCall' && idle.text === text)
-      ? { text, fault, fitting: 0, methods: new Set<string>() }
+      ? { text, fault, fitting: 0, methods: new Set<string>(), callers: new Set<string>() }
       : [],
   );
   if (missed.length === 0) return [];
   const onCall = ({ kind, methods }: MadeCall): void => {
     for (const entry of missed.filter(({ fault }) => fault.call === kind)) {
-      const names = [entry.fault.in, entry.fault.calledBy ?? []].flat();
-      if (names.every((name) => methods.some((method) => isNamedBy(method, name)))) entry.fitting++;
+      const { in: own, calledBy = own } = entry.fault;
+      const depth = methods.findIndex((method) => isNamedBy(method, own));
+      if (depth >= 0 && methods.some((method) => isNamedBy(method, calledBy))) entry.fitting++;
+      if (depth >= 0) for (const caller of methods.slice(depth + 1)) entry.callers.add(caller);
       entry.methods.add(methods[0] ?? '');
     }
   };
   new JudgedRun(host.attach(plan, { round, onCall }), seed).runToEnd();
-  return missed.map(({ text, fault, fitting, methods }) => ({
+  return missed.map(({ text, fault, fitting, methods, callers }) => ({
     text,
     kind: fault.call,
     fitting,
     methods: [...methods].sort(),
+    callers: [...callers].sort(),
   }));
 }

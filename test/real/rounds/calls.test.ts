@@ -82,6 +82,7 @@ it('a fault whose call never comes is reported as idle', () => {
 it.each([
   ['call: sync, in: FileTxnLog.comit', /Name a method .* FileTxnLog\.commit/],
   ['call: sync, in: FileTxnLog.commit, count: 900', /made \d+ such calls/],
+  ['call: sync, in: FileTxnLog.commit, calledBy: Leader.lead', /name a caller .* SyncRequestProcessor\.run/],
   ['call: truncate, in: FileTxnLog.truncate', /No server made a call of the kind `truncate`/],
 ])('the report on the idle fault `%s` says which calls there were', async (call, advice) => {
   const where = { folder: newFolder(), javaHome: JAVA_25 };
