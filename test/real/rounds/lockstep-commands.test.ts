@@ -53,7 +53,7 @@ describe('in lockstep', () => {
     const { status, stderr } = await zabsimIn({ folder, javaHome: JAVA_25 }, 'run delays.yaml --real');
     expect(stderr.match(/^note: .*/gm)).toEqual([
       'note: delays.yaml delays Leader.procesAck, but the real servers have no such method; did you mean Leader.processAck?',
-      'note: delays.yaml delays Nobody.calls, but the real servers have no such method; name the class that declares it',
+      'note: delays.yaml delays Nobody.calls, but the real servers have no such method; check the spelling, and name the class that declares it',
     ]);
     expect(status).toBe(0);
   });
