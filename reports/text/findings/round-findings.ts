@@ -6,8 +6,8 @@ import type { Round } from '../../../scenarios/apps/real-servers/rounds.ts';
 import { versionsText } from '../../../scenarios/history/defect-releases.ts';
 import { knownDefectOf } from '../../../scenarios/history/known-defect.ts';
 import { defined } from '../../../protocol/assert.ts';
-import { counted, cutList } from '../../../sim/kernel/numbers.ts';
-import { strikesCalls } from '../../../sim/plan/fault-plan.ts';
+import { counted, cutList, duration } from '../../../sim/kernel/numbers.ts';
+import { callWords, isOfCall, strikesCalls } from '../../../sim/plan/fault-plan.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { isBroken } from '../../../sim/trace/result.ts';
 import { sameHarmText } from '../history/record-text.ts';
@@ -70,7 +70,7 @@ export function roundFindings(
   const [first = findings[0], ...others] = ranked([
     ...findings
       .filter(({ kind }) => kind !== 'held')
-      .map((finding) => withMissedCalls(withDefects(finding, round), round)),
+      .map((finding) => withMissedCalls(withDefects(withStruckCalls(finding, run), round), round)),
     ...(round.settings ? withheldTexts(round.settings) : []).map((text) => doubt(text)),
     ...((round.agrees && !hasOtherAnswer(round)) || hasRefusals(round) ? [] : [disagreement(round)]),
     ...unrepeatableText(`Round ${round.number}`, round).map((text) => doubt(text)),
@@ -101,6 +101,21 @@ function withDefects(finding: Finding, { observed, signs, suspects, simulatedRel
   };
 }
 
+const MOST_CALLS = 3;
+
+/** The chain of a missed expectation knows no calls, so the reader would blame another fault. */
+function withStruckCalls(finding: Finding, { plan, result }: Pick<RunRecord, 'plan' | 'result'>): Finding {
+  const struck = result.faults.flatMap(({ text, atMs, struck: [server] }) => {
+    const fault = plan.timeline.find((entry) => entry.text === text)?.fault;
+    if (fault === undefined || server === undefined || !isOfCall(fault)) return [];
+    const how = fault.kind === 'hangCall' ? 'hung as it tried' : 'failed';
+    return `${server} ${how} to ${callWords(fault)} at ${duration(atMs)}`;
+  });
+  const isMissed = result.expectations.some(({ text, met }) => !met && subjectsOf(finding).includes(text));
+  if (!isMissed || struck.length === 0) return finding;
+  return { ...finding, why: [...(finding.why ?? []), `In this run, ${cutList(struck, MOST_CALLS)}.`] };
+}
+
 /** Tells the author of a fault whose call never came which calls there were. */
 function withMissedCalls(finding: Finding, { missedCalls = [] }: Round): Finding {
   const missed = missedCalls.filter(({ text }) => subjectsOf(finding).includes(text));
@@ -108,8 +123,12 @@ function withMissedCalls(finding: Finding, { missedCalls = [] }: Round): Finding
 }
 
 function missedCallText({ kind, fitting, methods, callers }: MissedCall): string {
-  if (fitting > 0)
-    return `All servers together made ${counted(fitting, 'such call')} in this run. Choose another server, an earlier trigger or a lower \`count\`.`;
+  const made = [...fitting].map(
+    ([server, { count, lastMs }]) =>
+      `${server} made ${counted(count, 'such call')}, the last at ${duration(lastMs)}`,
+  );
+  if (made.length > 0)
+    return `Only calls of the target after the trigger count. In the whole run, ${made.join('; ')}.`;
   if (callers.length > 0) return `In \`calledBy\`, name a caller of that method: ${callers.join(', ')}.`;
   return methods.length === 0
     ? `No server made a call of the kind \`${kind}\`. Add a client or a fault that leads to one.`

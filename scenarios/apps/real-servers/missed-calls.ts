@@ -1,7 +1,10 @@
 import { type CallKind, isNamedBy } from '../../../sim/catalogues/call-faults.ts';
 import type { LockstepHost, MadeCall } from '../../../sim/java-servers/lockstep-host.ts';
+import { toMs } from '../../../sim/kernel/time.ts';
 import { isOfCall } from '../../../sim/plan/fault-plan.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
+import { scenarioNames } from '../../../sim/plan/text/names.ts';
+import { WALL_START_MS } from '../../../sim/process/simulated-process.ts';
 import { JudgedRun } from '../../../sim/run/judged-run.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
 
@@ -10,8 +13,8 @@ export interface MissedCall {
   /** The entry of the timeline. */
   readonly text: string;
   readonly kind: CallKind;
-  /** How many calls of the whole run fit the fault, on any server. */
-  readonly fitting: number;
+  /** For each server that has made calls that fit the fault: their number in the whole run, and the last time. */
+  readonly fitting: ReadonlyMap<string, { readonly count: number; readonly lastMs: number }>;
   /** The methods that have made a call of this kind themselves, sorted. */
   readonly methods: readonly string[];
   /** If the method `in` has made such calls: the methods above it, sorted. */
@@ -27,15 +30,25 @@ export function missedCalls(
 ): readonly MissedCall[] {
   const missed = plan.timeline.flatMap(({ text, fault }) =>
     isOfCall(fault) && idleFaults.some((idle) => idle.why === 'noCall' && idle.text === text)
-      ? { text, fault, fitting: 0, methods: new Set<string>(), callers: new Set<string>() }
+      ? {
+          text,
+          fault,
+          fitting: new Map<string, { count: number; lastMs: number }>(),
+          methods: new Set<string>(),
+          callers: new Set<string>(),
+        }
       : [],
   );
   if (missed.length === 0) return [];
-  const onCall = ({ kind, methods }: MadeCall): void => {
+  const nameOf = scenarioNames(plan.ensemble.servers, []);
+  const onCall = ({ sid, wall, kind, methods }: MadeCall): void => {
     for (const entry of missed.filter(({ fault }) => fault.call === kind)) {
       const { in: own, calledBy = own } = entry.fault;
       const depth = methods.findIndex((method) => isNamedBy(method, own));
-      if (depth >= 0 && methods.some((method) => isNamedBy(method, calledBy))) entry.fitting++;
+      if (depth >= 0 && methods.some((method) => isNamedBy(method, calledBy))) {
+        const count = (entry.fitting.get(nameOf(sid))?.count ?? 0) + 1;
+        entry.fitting.set(nameOf(sid), { count, lastMs: toMs(wall) - WALL_START_MS });
+      }
       if (depth >= 0) for (const caller of methods.slice(depth + 1)) entry.callers.add(caller);
       entry.methods.add(methods[0] ?? '');
     }

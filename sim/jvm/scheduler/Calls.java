@@ -19,6 +19,7 @@ public final class Calls {
     private final String kind;
     private final List<String> methods;
     private int left;
+    private boolean hasStruck;
     final boolean hangs;
     /** Lets a call that hangs go on. */
     Runnable onEnd = () -> {};
@@ -89,7 +90,7 @@ public final class Calls {
   }
 
   private boolean looksAt(String kind) {
-    for (Aim aim : aims) if (aim.left > 0 && aim.kind.equals(kind)) return true;
+    for (Aim aim : aims) if (!aim.hasStruck && aim.kind.equals(kind)) return true;
     return lists;
   }
 
@@ -98,13 +99,17 @@ public final class Calls {
     if (methods.isEmpty()) return null;
     String stack = String.join(" ", methods);
     if (lists) reports.append("@call ").append(kind).append(' ').append(stack).append('\n');
+    // Each aim counts each call. If several are due, the later ones strike the next calls.
+    Aim due = null;
     for (Aim aim : aims) {
-      if (!aim.kind.equals(kind) || !aim.isOn(methods) || --aim.left != 0) continue;
-      reports.append("{\"type\":\"callStruck\",\"aim\":").append(aim.id);
-      reports.append(",\"stack\":\"").append(stack).append("\"}\n");
-      return aim;
+      if (aim.hasStruck || !aim.kind.equals(kind) || !aim.isOn(methods)) continue;
+      if (--aim.left <= 0 && due == null) due = aim;
     }
-    return null;
+    if (due == null) return null;
+    due.hasStruck = true;
+    reports.append("{\"type\":\"callStruck\",\"aim\":").append(due.id);
+    reports.append(",\"stack\":\"").append(stack).append("\"}\n");
+    return due;
   }
 
   /** The innermost comes first, and each has the name that Probes.nameOf gives it. */

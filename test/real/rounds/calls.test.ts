@@ -81,7 +81,7 @@ it('a fault whose call never comes is reported as idle', () => {
 
 it.each([
   ['call: sync, in: FileTxnLog.comit', /Name a method .* FileTxnLog\.commit/],
-  ['call: sync, in: FileTxnLog.commit, count: 900', /made \d+ such calls/],
+  ['call: sync, in: FileTxnLog.commit, count: 900', /zk1 made \d+ such calls, the last at/],
   ['call: sync, in: FileTxnLog.commit, calledBy: Leader.lead', /name a caller .* SyncRequestProcessor\.run/],
   ['call: truncate, in: FileTxnLog.truncate', /No server made a call of the kind `truncate`/],
 ])('the report on the idle fault `%s` says which calls there were', async (call, advice) => {
@@ -89,6 +89,27 @@ it.each([
   writeFileSync(join(where.folder, 'idle.yaml'), textWith(`[{ at: 2s, failCall: zk1, ${call} }]`));
   const { stdout } = await zabsimIn(where, `run idle.yaml --real --zookeeper ${RELEASE}`);
   expect(stdout.replaceAll(/\s+/g, ' ')).toMatch(advice);
+});
+
+it('faults that wait for the same call each count all calls', () => {
+  const timesOf = (...counts: readonly number[]): readonly number[] => {
+    const entry = (count: number): string =>
+      `{ at: 1s, hangCall: zk1, call: sync, in: FileTxnLog.commit, count: ${count}, for: 1ms }`;
+    return run(withTimeline(`[${counts.map(entry).join()}]`)).result.faults.map(({ atMs }) =>
+      Math.round(atMs / 100),
+    );
+  };
+  expect(timesOf(3, 4)).toEqual([...timesOf(3), ...timesOf(4)]);
+});
+
+it('the report on a missed expectation names the struck call', async () => {
+  const where = { folder: newFolder(), javaHome: JAVA_25 };
+  const text = textWith('[{ at: 2s, failCall: zk1, call: sync, in: FileTxnLog.commit }]');
+  writeFileSync(join(where.folder, 'missed.yaml'), `${text}expect: [{ event: callStruck, atLeast: 2 }]\n`);
+  const { stdout } = await zabsimIn(where, `run missed.yaml --real --zookeeper ${RELEASE}`);
+  expect(stdout.replaceAll(/\s+/g, ' ')).toContain(
+    'In this run, zk1 failed to sync a file in FileTxnLog.commit',
+  );
 });
 
 it('a call hangs for the length of its fault, counted from the call', () => {
