@@ -327,6 +327,7 @@ export const downtime = (command: Command): Command =>
         'with --to and --real: what your certificates and logins are like, such as "names=hosts mechanism=DIGEST-MD5"',
         credentialFacts,
       )
+      .option('--statement <file>', 'with --to: what your files cannot tell, such as `restarts: oneAtATime`')
       .option('--strict', 'also fail if the answer is unknown')
       .option(...JSON_OBJECT),
     'also let each failure happen to real ZooKeeper servers, and compare',

@@ -83,6 +83,7 @@ function refuseCredentials({ credentials }: Options): void {
 async function loadStarted(deps: CommandLineDeps, file: string, options: Options): Promise<LoadedSetup> {
   if (options.toRelease !== undefined)
     throw new UsageError('--to-release needs --to, which may name the same file');
+  if (options.statement !== undefined) throw new UsageError('--statement needs --to');
   const loaded = loadSetup(file, options);
   return {
     ...loaded,

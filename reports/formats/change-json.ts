@@ -2,6 +2,8 @@
 import { byLeader, type Course, figuresOf, worstOf } from '../../scenarios/apps/downtime/change/course.ts';
 import { newWarnings } from '../../scenarios/apps/downtime/change/new-warnings.ts';
 import { allRuns, type Tried, verdictOf } from '../../scenarios/apps/downtime/change/rehearsal.ts';
+import { namesOfStopped } from '../../scenarios/apps/downtime/change/platform/stops.ts';
+import { linesToState } from '../../scenarios/apps/downtime/change/to-state.ts';
 import { votersOf } from '../../scenarios/apps/downtime/change/routes.ts';
 import { namesIn, stepText } from '../text/change-routes.ts';
 import { type ChangeReport, gapsOf, reasonsOf } from '../text/change-text.ts';
@@ -39,6 +41,8 @@ export function changeJson(report: ChangeReport): string {
     seeds: report.seeds.text,
     verdict: verdictOf(report),
     failsStrict: report.failsStrict,
+    stops: change.after.deployment && namesOfStopped(change),
+    toState: linesToState(report),
     errors: [...mistakes, ...hurdles],
     newWarnings: newWarnings(change),
     reasons: reasonsOf(report),

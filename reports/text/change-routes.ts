@@ -1,14 +1,9 @@
 /** The words for the routes of `zabsim downtime --to`, and for their steps. */
 import type { Sid } from '../../protocol/ids.ts';
 import { type Change, deployedAs, sidsOf } from '../../scenarios/apps/downtime/change/change.ts';
-import {
-  givenRoute,
-  needsOwnRestart,
-  type Route,
-  type Step,
-  votersOf,
-} from '../../scenarios/apps/downtime/change/routes.ts';
-import { isParallel, PAUSE_NEEDS_RELEASE } from '../../scenarios/apps/downtime/change/side-effects.ts';
+import { givenRoute, type Route, type Step, votersOf } from '../../scenarios/apps/downtime/change/routes.ts';
+import { isParallel, makesPause } from '../../scenarios/apps/downtime/change/platform/kubernetes-releases.ts';
+import { needsOwnRestart } from '../../scenarios/apps/downtime/change/platform/stops.ts';
 import { BY_HAND, type Pace } from '../../scenarios/apps/downtime/plans.ts';
 import { listed } from '../../sim/kernel/numbers.ts';
 import { scenarioNames } from '../../sim/plan/text/names.ts';
@@ -96,11 +91,16 @@ function byHandText({ steps }: Route, change: Change): readonly string[] {
   return [`${strategy} Delete each pod yourself, as in \`kubectl delete pod ${name}\`.`];
 }
 
+const PAUSE_NEEDS_RELEASE =
+  'The pause needs Kubernetes 1.34 or later. With podManagementPolicy Parallel, older releases ignore minReadySeconds.';
+
 export function stepLines(route: Route, change: Change): readonly string[] {
   const { steps } = route;
   return [
     ...byHandText(route, change),
-    ...(route.id === 'minReady' && isParallel(change.after) ? [PAUSE_NEEDS_RELEASE] : []),
+    ...(route.id === 'minReady' && isParallel(change.after.setup) && !makesPause(change.statement)
+      ? [PAUSE_NEEDS_RELEASE]
+      : []),
     ...steps.map((step, index) => `${steps.length > 1 ? `${index + 1}. ` : ''}${stepText(step, change)}`),
   ];
 }

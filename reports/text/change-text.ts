@@ -8,21 +8,23 @@ import {
   verdictOf,
 } from '../../scenarios/apps/downtime/change/rehearsal.ts';
 import { credentialsToTry } from '../../scenarios/apps/downtime/change/real-courses.ts';
-import { heldBackIn, needsOwnRestart } from '../../scenarios/apps/downtime/change/routes.ts';
-import { graveRisk, newWarnings, risksOf } from '../../scenarios/apps/downtime/change/new-warnings.ts';
+import { linesToState } from '../../scenarios/apps/downtime/change/to-state.ts';
+import { graveRisk, risksOf } from '../../scenarios/apps/downtime/change/new-warnings.ts';
+import { furtherStops } from '../../scenarios/apps/downtime/change/platform/stops.ts';
+import { groupBy } from '../../sim/kernel/get-or-add.ts';
 import { neverEnds } from '../../scenarios/apps/downtime/start.ts';
 import { survivalOf } from '../../scenarios/format/zoo-cfg/survival.ts';
 import { GIVING_UP_MS, LATE_NAME_MS } from '../../scenarios/apps/downtime/change/variants.ts';
-import { NEW_POD_MS } from '../../scenarios/apps/downtime/plans.ts';
 import { createVerifier } from '../../protocol/quorum.ts';
 import { behavioursWith, factsOf, fixedIn, versionIn } from '../../protocol/release/release.ts';
 import type { Seeds } from '../../scenarios/io/seeds.ts';
-import { counted, cutList, duration, listed } from '../../sim/kernel/numbers.ts';
+import { counted, duration, listed } from '../../sim/kernel/numbers.ts';
 import { lockstepSettingsOf } from '../../sim/plan/real-settings.ts';
+import { notesOf } from './change-notes.ts';
 import { namesIn, routeText, stepLines } from './change-routes.ts';
 import { awayText, courseText, TROUBLE_WORDS } from './change-troubles.ts';
 import { joinLines, printable, wrap } from './display-width.ts';
-import { assumedText, type Line, painted, plain, PROSE_WIDTH, seconds } from './downtime-text.ts';
+import { type Line, painted, plain, PROSE_WIDTH, seconds } from './downtime-text.ts';
 import { withheldTexts } from './findings/setting-findings.ts';
 import { problemsText } from './problem-text.ts';
 import type { TableStyle } from './table.ts';
@@ -54,6 +56,7 @@ export function changeText(report: ChangeReport, style: TableStyle): string {
           leaderLines(tried, change, style),
         ];
   const paint = { safe: good, unsafe: bad, unknown: warning }[verdictOf(report)];
+  const toState = linesToState(report);
   const blocks = [
     [
       ...prose([headline(report)]).map(paint),
@@ -76,7 +79,11 @@ export function changeText(report: ChangeReport, style: TableStyle): string {
       report.rejected.map(({ route, courses }) => `${routeText(route)}: ${troublesText(courses)}`),
     ),
     section('Not rehearsed', gapsOf(report)),
-    prose(notes(report)).map(faint),
+    // These lines are to be copied, so they are not wrapped.
+    toState.length === 0
+      ? []
+      : [...prose([titleOfWords(report)]).map(strong), ...toState.map((line) => `  ${printable(line)}`)],
+    prose(notesOf(report)).map(faint),
   ];
   return blocks
     .filter(({ length }) => length > 0)
@@ -91,6 +98,9 @@ function troublesText(courses: readonly Course[]): string {
   return words.length === 0 ? 'a run had too many events' : listed(words.slice(0, 3));
 }
 
+const titleOfWords = ({ change: { statement }, offered }: ChangeReport): string =>
+  `${offered ? 'If you do it that way' : 'If it is true'}, say so in ${statement.path ?? 'a file for --statement'}`;
+
 function endsText({ before, after }: Change): string {
   const isUpgrade = before.release !== after.release;
   return [before, after]
@@ -102,6 +112,8 @@ function headline(report: ChangeReport): string {
   const { change, given, mistakes, hurdles } = report;
   const files = endsText(change);
   const verdict = verdictOf(report);
+  if (verdict === 'safe' && report.isIdle)
+    return `✔ The change from ${files} is safe: no server stops, and nothing that a server reads changes.`;
   if (verdict === 'safe') return `✔ The change from ${files} is safe, whichever server leads.`;
   if (verdict === 'unknown')
     return `? It is unknown whether the change from ${files} is safe: see below.${report.failsStrict ? ' With --strict, that fails.' : ''}`;
@@ -168,11 +180,14 @@ function sessionsText({ endedSessions, everybodyMs, troubles }: Figures): readon
     : ['No session ends.'];
 }
 
-function writesText({ troubles }: Figures, { moved, change }: ChangeReport): string {
+function writesText({ troubles }: Figures, { moved, change, given }: ChangeReport): string {
   if (troubles.includes('lostWrites')) return 'Writes are lost.';
   if (troubles.includes('splitBrain')) return 'Writes can be lost.';
   // The runs have no slow server, so the one with the data may have won each election by chance.
-  if (createVerifier(change.after.ensemble).containsQuorum(new Set(moved.emptied)))
+  const waitsForData = given.route.steps.every(
+    ({ does, pace }) => does !== 'apply' && (does !== 'restart' || pace.waitFor === 'serving'),
+  );
+  if (!waitsForData && createVerifier(change.after.ensemble).containsQuorum(new Set(moved.emptied)))
     return 'Writes can be lost, because a quorum gets empty volumes.';
   if (troubles.includes('brokenPromise')) return 'It is unknown whether writes are lost.';
   return moved.isUnknown
@@ -260,6 +275,14 @@ function readinessText({ after }: Change): readonly string[] {
   ];
 }
 
+function furtherStopsText(change: Change, { route }: Tried): readonly string[] {
+  const stops = route.id === 'compose' ? furtherStops(change) : [];
+  return [...groupBy(stops, ({ because }) => because)].map(
+    ([because, all]) =>
+      `Compose stops ${listed(all.map(({ sid }) => namesIn(change)(sid)))} when it creates ${because} anew.`,
+  );
+}
+
 export function reasonsOf({
   change,
   given,
@@ -267,9 +290,13 @@ export function reasonsOf({
   pushedOn,
   lateNames,
   failedStarts,
+  failingClusters = [],
 }: ChangeReport): readonly string[] {
   const worst = worstOf(allRuns(given));
-  const reasons: string[] = [];
+  const reasons = [
+    ...furtherStopsText(change, given),
+    ...failingClusters.map(({ cluster, courses }) => `On ${cluster.name}, ${troublesText(courses)}.`),
+  ];
   if (worst?.leader !== undefined && (worst.troubles.length > 0 || worst.isCutOff))
     reasons.push(
       `In the worst run, ${namesIn(change)(worst.leader)} led (seed ${worst.seed}${worst.plan.real ? ', real servers' : ''}).`,
@@ -324,8 +351,10 @@ export function gapsOf({
   failedStarts,
   lateNames,
   mistakes,
+  isIdle,
 }: ChangeReport): readonly string[] {
   if (mistakes.length > 0) return [];
+  if (isIdle) return notRehearsed;
   const unjudged = allRuns(given)
     .flatMap(({ result }) => result.promises)
     .find(({ unknown }) => unknown);
@@ -347,38 +376,5 @@ export function gapsOf({
         ]
       : []),
     ...(unjudged ? [`${unjudged.name}: ${unjudged.unknown ?? ''}`] : []),
-  ];
-}
-
-function notes({ change, given, moved, seeds, realRelease }: ChangeReport): readonly string[] {
-  const { before, after } = change;
-  const plan = given.courses[0]?.plan;
-  if (plan === undefined) return [];
-  const oldWarnings = after.warnings.length - newWarnings(change).length;
-  const held = heldBackIn(change).map(namesIn(change));
-  return [
-    `Each figure is ${seeds.count === 1 ? 'of one seed' : `the worst of up to ${seeds.count} seeds`}. No spare: the time in which the ensemble is stopped, or one more failure would stop it.`,
-    `${assumedText({ ...before.setup, plan })} The clients know all old and new servers.`,
-    ...(before.release === after.release
-      ? []
-      : [`The new release is ${after.release ?? 'unknown'} (--to-release).`]),
-    ...(after.deployment?.form === 'manifest'
-      ? [
-          `Each new pod finds a node and its image, starts after ${seconds(NEW_POD_MS)}, and needs no time to get into the DNS.`,
-        ]
-      : []),
-    ...(needsOwnRestart(change)
-      ? ['No container has a new definition, so no server restarts by itself. The runs restart each one.']
-      : []),
-    ...(moved.emptied.length > 0
-      ? [
-          `Nobody copies the data to the new volumes or folders of ${listed(moved.emptied.map(namesIn(change)))}.`,
-        ]
-      : []),
-    ...(oldWarnings > 0
-      ? [`Not shown: ${counted(oldWarnings, 'warning')} that both files have; see \`zabsim check\`.`]
-      : []),
-    ...(held.length > 0 ? [`Because of \`partition\`, the update leaves out ${cutList(held, 5)}.`] : []),
-    ...(realRelease ? [`Real: the worst run of each leader again, on ZooKeeper ${realRelease}.`] : []),
   ];
 }

@@ -15,6 +15,7 @@ export const TROUBLE_WORDS: Readonly<Record<Trouble, string>> = {
   noEnd: 'it does not end',
   oldMembers: 'servers keep the old members',
   endedSessions: 'sessions end',
+  unacceptedOutage: 'an outage is longer than the stated one',
   longOutage: 'an outage outlasts the session timeout',
   noQuorum: 'the quorum is lost',
   probeKills: 'a probe kills servers',
@@ -57,7 +58,7 @@ function stepsText({ result, fromMs }: Course): readonly string[] {
   ];
 }
 
-const OF_OUTAGES: readonly Trouble[] = ['endedSessions', 'longOutage', 'noQuorum'];
+const OF_OUTAGES: readonly Trouble[] = ['endedSessions', 'unacceptedOutage', 'longOutage', 'noQuorum'];
 
 function outageText({ outage, troubles }: Course): readonly string[] {
   if (outage === undefined || !troubles.some((one) => OF_OUTAGES.includes(one))) return [];

@@ -25,6 +25,7 @@ import {
 } from '../../scenarios/format/zoo-cfg/own-file.ts';
 import type { Survival } from '../../scenarios/format/zoo-cfg/survival.ts';
 import type { QuorumPeerConfig } from '../../scenarios/format/zoo-cfg/verdict.ts';
+import { groupBy } from '../../sim/kernel/get-or-add.ts';
 import { counted, cutList, duration, grouped, listed } from '../../sim/kernel/numbers.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import { CAUSES } from '../../sim/catalogues/causes.ts';
@@ -127,6 +128,7 @@ function zooCfgText(file: string, read: AcceptedZooCfg): string {
     containerLines(read),
     operationLines(read.deployment?.operation),
     settingLines(read.zookeeper),
+    wordLines(read.files),
   ];
   return `${blocks
     .filter((lines) => lines.length > 0)
@@ -192,7 +194,7 @@ function serverLines({ zookeeper, config, files }: AcceptedZooCfg): readonly str
     const host = server.host && config.servers.find((one) => one.sid === sid)?.host;
     const own = files.find((file) => ownerOf(file) === sid);
     const assumed = isOther(sid) ? 'in its own file' : clientPort;
-    const port = server.clientPort ?? (own === undefined ? assumed : (clientPortOf(own) ?? '-'));
+    const port = (own && clientPortOf(own)) ?? server.clientPort ?? (own === undefined ? assumed : '-');
     return [id, printable(host ?? '') || '(itself)', quorumPort, electionPort, port, role].map(String);
   });
   return tableLines([['Server', 'host', 'quorum port', 'election port', 'client port', 'role'], ...rows]);
@@ -236,6 +238,17 @@ export const derivedFilesText = ({ servers, declined }: Deployment): string =>
     )
     .flatMap((text) => text.split('\n').map((line) => printable(line)))
     .join('\n');
+
+/** FourLetterCommands.isEnabled always allows `srvr`. Servers are named only if they differ. */
+function wordLines(files: OwnFiles): readonly string[] {
+  const wordsOf = ({ fourLetterWords }: OwnFiles[0]): string =>
+    fourLetterWords.includes('*') ? 'all' : listed([...new Set([...fourLetterWords, 'srvr'])].sort());
+  const groups = [...groupBy(files, wordsOf)];
+  return groups.map(([words, some]) => {
+    const owners = groups.length === 1 ? '' : ` of ${listed(some.map(({ file }) => file))}`;
+    return printable(`Allowed four-letter words${owners}: ${words}.`);
+  });
+}
 
 function settingLines({
   mode,

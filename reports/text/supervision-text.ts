@@ -17,7 +17,7 @@ const names = (all: readonly string[]): string => cutList([...new Set(all)], MOS
 /** These sentences belong in the headline. */
 export const supervisionTroubles = ({ blockedStart, rollouts = [], probeKills }: RunResult): string[] => [
   ...(blockedStart === undefined ? [] : ['The ordered start did not end.']),
-  ...(rollouts.some(({ unfinished }) => unfinished)
+  ...(rollouts.some(({ unfinished, isRolledBack }) => unfinished && !isRolledBack)
     ? [`${rollouts.length === 1 ? 'The' : 'A'} rollout did not end.`]
     : []),
   ...(probeKills === undefined
@@ -47,10 +47,11 @@ export const rolloutsText = ({ rollouts = [] }: RunResult): string[] =>
     .map((rollout) => rolloutText(rollout) + overlapText(rollout))
     .map(printable);
 
-function rolloutText({ fromMs, toMs = fromMs, unfinished, steps }: RolloutResult): string {
+function rolloutText({ fromMs, toMs = fromMs, unfinished, steps, isRolledBack }: RolloutResult): string {
   const rollout = `The rollout at ${duration(fromMs)}`;
   if (unfinished === undefined)
     return `${rollout} took ${duration(toMs - fromMs)} for ${steps.length === 0 ? 'no server' : names(steps.map(({ server }) => server))}.`;
+  if (isRolledBack) return `${rollout} was rolled back: ${waitText(unfinished)}.`;
   const { left } = unfinished;
   return `${rollout} did not ${left.length === 0 ? 'end' : `come to ${names(left)}`}: ${waitText(unfinished)}.`;
 }

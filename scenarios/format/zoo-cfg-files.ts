@@ -3,7 +3,12 @@ import { defined } from '../../protocol/assert.ts';
 import type { Deployment } from './deployment/deployment.ts';
 import { deploymentKind, reviewDeployment } from './deployment-files.ts';
 import { besideFile } from '../io/files.ts';
-import { memberDifferences, mergedConfig, settingDifferences } from './zoo-cfg/compare-files.ts';
+import {
+  clientPortDifferences,
+  memberDifferences,
+  mergedConfig,
+  settingDifferences,
+} from './zoo-cfg/compare-files.ts';
 import { conflictsOf } from './zoo-cfg/conflicts.ts';
 import { hazardsOfSettings } from './zoo-cfg/hazards.ts';
 import { type OwnFile, type OwnFiles, withOwners } from './zoo-cfg/own-file.ts';
@@ -147,6 +152,7 @@ function asWhole(
       ...hazardsOfSettings(files, version),
       ...warnings,
       ...memberDifferences(files),
+      ...clientPortDifferences(files),
       ...settingDifferences(files),
       ...read.warnings,
     ],

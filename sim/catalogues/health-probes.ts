@@ -33,7 +33,7 @@ export interface HealthProbes {
 
 /** FourLetterCommands.isEnabled. `srvr` is always allowed, because zkServer.sh needs it. */
 export function isAllowed(
-  { ask, word = ask === 'ruok' ? 'ruok' : 'srvr' }: HealthProbe,
+  { ask, word = ask === 'ruok' ? 'ruok' : 'srvr' }: Pick<HealthProbe, 'ask' | 'word'>,
   whitelist: readonly string[] = ['*'],
 ): boolean {
   return ask === 'tcp' || whitelist.includes('*') || ['admin', 'srvr', ...whitelist].includes(word);

@@ -11,7 +11,7 @@ export const OPERATION = {
   cannotBind: down('A server could not open one of its ports.', 'ownPorts'),
   noPermission: down('A server may not use one of its files, folders or ports.'),
   openFiles: down('A server has as many open files and connections as its process may have.'),
-  wrongRuntime: down('The JVM or the class path does not fit the release.'),
+  wrongRuntime: down('The JVM, its container runtime or the class path does not fit the release.'),
   releasesDiffer: down('Servers do not understand each other, because their releases differ too much.'),
   txnTooLong: down(
     'A txn or packet was longer than the jute.maxbuffer of the server that read it.',

@@ -154,7 +154,9 @@ export class FaultRunner {
       return onEnded();
     }
     this.stopRollout();
-    const rollout = new Rollout({ ...this.#context, fault, text, targets, strike, onEnded });
+    const spared = this.rollouts.at(-1)?.undoneBy(fault) ?? [];
+    const due = targets.filter((server) => !spared.includes(server));
+    const rollout = new Rollout({ ...this.#context, fault, text, targets: due, strike, onEnded });
     this.rollouts.push(rollout);
     rollout.sync();
   }

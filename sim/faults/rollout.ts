@@ -1,7 +1,16 @@
+import { knownRelease } from '../plan/plan-release.ts';
 import { getOrAdd } from '../kernel/get-or-add.ts';
 import { fromMs, type Micros, toMs } from '../kernel/time.ts';
 import type { FaultOf } from '../plan/fault-plan.ts';
-import { changesMembers, isMeantFor } from '../catalogues/zoo-cfg-change.ts';
+import {
+  changesMembers,
+  changesZooCfg,
+  changeTo,
+  isMeantFor,
+  membersAfter,
+  withMembers,
+  withSettings,
+} from '../catalogues/zoo-cfg-change.ts';
 import type { Server } from '../process/server.ts';
 import { whyNotServing } from '../process/supervisor/ask.ts';
 import { SYNC_PERIOD_MS } from '../process/supervisor/supervisor.ts';
@@ -33,7 +42,7 @@ export class Rollout {
   /** Since when it has seen each server as `waitFor` asks. */
   readonly #backSince = new Map<Server, Micros>();
   #overlap: RolloutResult['overlap'];
-  #end: Pick<RolloutResult, 'toMs' | 'unfinished'> | undefined;
+  #end: Pick<RolloutResult, 'toMs' | 'unfinished' | 'isRolledBack'> | undefined;
 
   constructor(init: RolloutInit) {
     const { queue, supervisor, fault } = init;
@@ -82,6 +91,23 @@ export class Rollout {
       unfinished: { sinceMs, waitsFor: this.#awaited(), left: this.#left.map(({ name }) => name) },
     };
     trace.record(queue.now, ENVIRONMENT, { type: 'rolloutUnfinished', text });
+  }
+
+  /**
+   * If the next rollout takes this one back, it returns the servers that this one has not reached. They have the
+   * revision that is wanted again, so updateStatefulSet leaves them alone.
+   */
+  undoneBy(next: FaultOf<'rollout'>): readonly Server[] {
+    const untouched = this.#left.filter((server) => !this.#added.includes(server));
+    const isUndone =
+      this.#end?.unfinished !== undefined &&
+      next.waitFor === 'ready' &&
+      untouched.some((server) => changes(server, this.#init.fault)) &&
+      [...this.#struck.keys()].some((server) => changes(server, next)) &&
+      !untouched.some((server) => changes(server, next));
+    if (!isUndone) return [];
+    this.#end = { ...this.#end, isRolledBack: true };
+    return untouched;
   }
 
   #overlapWith(due: readonly Server[]): RolloutResult['overlap'] {
@@ -146,6 +172,23 @@ export class Rollout {
     const since = getOrAdd(this.#backSince, server, () => queue.now);
     return queue.now < since + fromMs(fault.minReadyMs) ? 'minReady' : undefined;
   }
+}
+
+/** Whether the rollout gives this server another zoo.cfg, release or probe than it has. */
+function changes({ config, release, whitelist }: Server, fault: FaultOf<'rollout'>): boolean {
+  const wanted = withMembers(withSettings(config, fault.settings), membersAfter(config, fault, config));
+  // A plan that changes members sets this behaviour, whatever the release is (releaseOfServer).
+  const textOf = (one: Server['release']): string =>
+    JSON.stringify({ ...one, joiningNeedsAQuorumOfOthers: true });
+  return (
+    changesZooCfg(changeTo(wanted, [config])) ||
+    (fault.members?.length ?? 0) > config.servers.length ||
+    (fault.release !== undefined && textOf(knownRelease(fault.release)) !== textOf(release)) ||
+    (fault.whitelist !== undefined &&
+      whitelist !== undefined &&
+      fault.whitelist.join() !== whitelist.join()) ||
+    fault.probes !== undefined
+  );
 }
 
 const WHY_NOT_BACK = {

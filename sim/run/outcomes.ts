@@ -278,7 +278,9 @@ function unfinishedParts(
   };
   return [
     ...parts('an unfinished start', 'startUnfinished', blockedStart),
-    ...rollouts.flatMap(({ unfinished }) => parts('an unfinished rollout', 'rolloutUnfinished', unfinished)),
+    ...rollouts.flatMap(({ unfinished, isRolledBack }) =>
+      isRolledBack ? [] : parts('an unfinished rollout', 'rolloutUnfinished', unfinished),
+    ),
   ];
 }
 
@@ -289,8 +291,13 @@ function unreadProbeParts(plan: RunPlan): readonly PartOutcome[] {
 }
 
 function credentialParts(plan: RunPlan): readonly PartOutcome[] {
-  const { whyCredentialsAreIgnored, unmetWishes } = lockstepSettingsOf(plan);
-  const reasons = [['credentials', whyCredentialsAreIgnored] as const, ...unmetWishes];
+  const settings = lockstepSettingsOf(plan);
+  const { whyCredentialsAreIgnored, unmetWishes } = settings;
+  // Servers that would refuse each other form an ensemble without these lines. A simulation never has them.
+  const withheld = (plan.real === undefined ? [] : settings.summary.withheld)
+    .filter(({ key }) => key === 'quorum.auth.enableSasl' || key === 'sslQuorum')
+    .map(({ key, why }) => [key, why] as const);
+  const reasons = [['credentials', whyCredentialsAreIgnored] as const, ...unmetWishes, ...withheld];
   return reasons.flatMap(([name, why]) =>
     why === undefined ? [] : { kind: 'setting', name, ...notTested(why) },
   );

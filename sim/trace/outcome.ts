@@ -63,7 +63,8 @@ interface Part extends Judged {
    * - `expectation`, `fault`: as the scenario has written it.
    * - `clients`: what the clients must do, so that the run tests anything.
    * - `probe`: a probe of the supervisor that is not simulated. It never holds.
-   * - `setting`: stated credentials, or the `tls` or `sasl` of a client, that the run has not used. It never holds.
+   * - `setting`: stated credentials, the `tls` or `sasl` of a client, or that between real servers, which the run has
+   *   not used. It never holds.
    * - `harm`: harm after a fault outside the fault model, or an unfinished rollout or start, which the scenario does
    *   not expect. It never holds.
    */

@@ -62,6 +62,8 @@ export interface RolloutResult {
   /** A rollout has either this field or the next one. */
   readonly toMs?: number;
   readonly unfinished?: Unfinished;
+  /** It is unfinished, because the next rollout has given its servers back what the others still had. */
+  readonly isRolledBack?: true;
   readonly steps: readonly { readonly server: string; readonly atMs: number }[];
   /** The first time that it stopped a server while one that it had restarted did not serve. */
   readonly overlap?: { readonly stopped: string; readonly atMs: number } & AwaitedServer;

@@ -152,6 +152,11 @@ export const TOOLS: Readonly<Record<string, Tool>> = {
     usage: 'CLONE [ISSUE…]',
     command: script('tools/patches/main'),
   },
+  platforms: {
+    does: 'compares the servers that Compose and Kubernetes replace with the answer of `downtime --to`',
+    usage: '[compose|kubernetes] [--seed N] [--changes N] [--record]',
+    command: script('tools/platforms/main'),
+  },
   'java-clients': {
     does: 'measures whether Java clients repeat, what they cost, and whether the recipes of Curator pass',
     usage:

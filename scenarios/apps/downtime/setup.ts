@@ -9,6 +9,7 @@ import { DEFAULT_SESSION_MS } from '../../../sim/plan/new-client.ts';
 import { existingRelease } from '../../format/existing-release.ts';
 import type { DnsPlan } from '../../../sim/plan/environment-plan.ts';
 import { OWN_NAME_REPLACED } from '../../format/deployment/start-script.ts';
+import type { StatedServers } from '../../format/deployment/stated.ts';
 import type { OwnFiles } from '../../format/zoo-cfg/own-file.ts';
 import { type LoadedZooCfg, loadEnsemble, loadText } from '../../format/loader.ts';
 import { Names, withShortHosts } from '../../format/names.ts';
@@ -31,6 +32,7 @@ export interface DowntimeOptions {
   /** As in the `data:` of a scenario: `5GB`. */
   readonly data?: string | undefined;
   readonly znodes?: number | undefined;
+  readonly stated?: StatedServers | undefined;
 }
 
 export interface LoadedSetup {
@@ -48,22 +50,40 @@ export interface Input extends Pick<LoadedZooCfg, 'deployment' | 'assumed' | 'co
   readonly config: EnsembleConfig;
   readonly files: OwnFiles;
   readonly release: string | undefined;
+  /** An option has named the release, so it holds for all servers. */
+  readonly isReleaseGiven: boolean;
   /** Its servers cannot all run, because of the `conflicts`. */
   readonly isRefused: boolean;
 }
 
+/** A file that gives no ensemble. */
+export interface Unusable extends Pick<Input, 'path' | 'release' | 'deployment'> {
+  readonly problems: readonly Problem[];
+}
+
 /** Throws BadInput or UsageError. */
 export function readInput(path: string, options: DowntimeOptions): Input {
+  const input = tryInput(path, options);
+  if ('config' in input) return input;
+  throw new BadInput(input.problems);
+}
+
+/** Throws UsageError. */
+export function tryInput(path: string, options: DowntimeOptions): Input | Unusable {
+  const { jvmFlags, stated } = options;
   if (options.release !== undefined) existingRelease(options.release);
-  const read = loadEnsemble(path, { version: versionIn(options.release), jvmFlags: options.jvmFlags });
+  const read = loadEnsemble(path, { version: versionIn(options.release), jvmFlags, stated });
   const { config, files, deployment, conflicts } = read;
-  if (config === undefined || files === undefined) throw new BadInput([...read.problems, ...conflicts]);
+  const release = options.release ?? deployment?.servers[0]?.release;
+  if (config === undefined || files === undefined)
+    return { path, release, ...(deployment && { deployment }), problems: [...read.problems, ...conflicts] };
   return {
     ...read,
     path,
     config,
     files,
-    release: options.release ?? deployment?.servers[0]?.release,
+    release,
+    isReleaseGiven: options.release !== undefined,
     isRefused: deployment?.isRefused ?? conflicts.length > 0,
     warnings: [...read.warnings, ...read.notes],
   };

@@ -49,7 +49,8 @@ const serverLinesOf = (peer: Server): readonly string[] =>
     .filter(isServerLine)
     .map(({ text }) => text.replace(/;.*/, '').replace('=0.0.0.0:', `=${hostOf(peer)}:`));
 
-const hostOf = ({ container: { podHost, name } }: Server): string => podHost?.replace(/\.+$/, '') ?? name;
+export const hostOf = ({ container: { podHost, name } }: Server): string =>
+  podHost?.replace(/\.+$/, '') ?? name;
 
 /** A workload with several replicas is an ensemble of its own. Single servers form one if they can reach each other. */
 function belongTogether(one: Server, other: Server): boolean {

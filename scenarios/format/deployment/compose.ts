@@ -11,11 +11,12 @@ import {
   MOST_CONTAINERS,
   type Mount,
   type Platform,
-  runsZooKeeper,
+  serverTest,
   startsZooKeeper,
 } from './container.ts';
 import { interpolator } from './interpolation.ts';
 import { HARMLESS_IN_SERVICE, mayHoldData, NETWORK, PROJECT, SERVICE, unknownKeys, VOLUME } from './known.ts';
+import { hashedPartOf, normalService, withVariables } from './normal-service.ts';
 import { Value, type Word } from './value.ts';
 
 /** Reads a file whose path is relative to the Compose file. */
@@ -57,13 +58,15 @@ export function readCompose(
   later: readonly Value[],
   open: OpenBeside,
   companions: readonly Value[],
+  names?: readonly string[],
 ): Platform {
   const project = projectOf(root, open);
   // Version 1 of the format has its services at the top level.
   const services = [...(root.get('services').exists ? root.get('services') : root).entries];
   const containers = services.map(([name, service]) => containerOf(name, service, project));
-  const servers = containers.filter(containers.some(runsZooKeeper) ? runsZooKeeper : startsZooKeeper);
-  const helpers = containers.filter((one) => !runsZooKeeper(one));
+  const isServer = serverTest(names);
+  const servers = containers.filter(names || containers.some(isServer) ? isServer : startsZooKeeper);
+  const helpers = containers.filter((one) => !isServer(one));
   // A service with another image may run a server too.
   const others = new Set(helpers.flatMap(({ hosts }) => hosts));
   const reachesOut =
@@ -77,6 +80,7 @@ export function readCompose(
         .filter((one) => writesTo(server, one))
         .map((one) => ({ ...one, sharedFolders: sharedFolders(server, one) })),
     })),
+    project: normalProject(project, containers),
     merged: [
       ...mergedFiles(project, servers, companions),
       ...later.map(({ at }) => ({ text: 'a further document', at })),
@@ -85,6 +89,15 @@ export function readCompose(
     wouldRun: (host) => !reachesOut && /^[a-z][\w-]*$/i.test(host) && !others.has(host),
     findings: () => [],
   };
+}
+
+function normalProject({ root, filled }: Project, containers: readonly Container[]): Value {
+  const services = Value.of(new Map(containers.map(({ name, definition }) => [name, definition])), root.at);
+  const others = [...(root.get('services').exists ? root.entries : [])].map(
+    ([key, value]) =>
+      [key, /^(name|networks|volumes)$/.test(key) ? withVariables(value, filled) : value] as const,
+  );
+  return Value.of(new Map([...others, ['services', services]]), root.at);
 }
 
 const writesTo = (server: Container, other: Container): boolean =>
@@ -158,7 +171,7 @@ function containerOf(name: string, service: Value, project: Project): Container 
     .flatMap((one) => one.get('target').items)
     .map(({ text, at }) => ({ path: text, at, lasts: false }));
   const variables = variablesOf(service, project);
-  const values = [...variables.env].map(([key, { text }]) => `${key}=${text}`);
+  const definition = normalService(service, variables.env, filled);
   const profiles = words('profiles');
   // The volumes of another container may be anywhere.
   const borrowed = words('volumes_from').map(({ at }) => ({ path: '/', at, lasts: true }));
@@ -172,10 +185,10 @@ function containerOf(name: string, service: Value, project: Project): Container 
     image: filled(service.get('image')),
     countAt: service.at,
     ...variables,
-    revision: [
-      filled({ text: service.canonical, at: service.at }).text,
-      ...values.sort((a, b) => (a < b ? -1 : 1)),
-    ].join('\n'),
+    definition,
+    // Compose also replaces a container if a volume gets another name (hasVolumeMismatch).
+    revision: [hashedPartOf(definition), ...volumes.map(({ shared }) => shared)].join('\n'),
+    boundFiles: () => boundFilesOf(volumes, project),
     publishedPorts: service.get('ports').items.flatMap((port) => publishedPort(port, filled) ?? []),
     readOnlyRoot: flagOf(service, 'read_only'),
     command: ['entrypoint', 'command'].flatMap((key) => composeWords(service.get(key), filled)),
@@ -187,6 +200,14 @@ function containerOf(name: string, service: Value, project: Project): Container 
     exec: `docker compose exec ${name}`,
   };
 }
+
+const boundFilesOf = (volumes: readonly Mount[], { read }: Project): ReadonlyMap<string, string> =>
+  new Map(
+    volumes.flatMap(({ path, shared = '' }) => {
+      const file = shared.startsWith('.') ? read(shared) : undefined;
+      return file ? [[path, file.text] as const] : [];
+    }),
+  );
 
 /** Other containers do not reach a port on the loopback interface of the machine. */
 function publishedPort(port: Value, filled: Project['filled']): string | undefined {

@@ -27,10 +27,12 @@ export interface Container {
   /** The pod's own DNS name begins with this. That name gets another address when the pod is replaced. */
   readonly podHost?: string;
   readonly pod?: Pod | undefined;
+  /** Its service or its workload, in the normal spelling. */
+  readonly definition: Value;
+  /** Reads the single files beside a Compose file that it mounts, by their paths in the container. */
+  readonly boundFiles?: () => ReadonlyMap<string, string>;
   /** The platform replaces the container if this text changes. It may have secrets. */
   readonly revision: string;
-  /** The fields of its StatefulSet that no update may change. */
-  readonly immutable?: Readonly<Record<string, string>>;
   /** Its networks in Compose. */
   readonly networks?: readonly string[] | undefined;
   /** It can also resolve names outside of its networks. */
@@ -104,6 +106,8 @@ export interface Mount {
 /** The containers of a file, and what the platform adds to the findings. */
 export interface Platform {
   readonly containers: readonly Container[];
+  /** A Compose file with its variables filled in, and its services in the normal spelling. */
+  readonly project?: Value;
   /** What Compose or Kustomize merges into this file. It can change everything. */
   readonly merged?: readonly Word[];
   /** What is merged changes names or numbers, but no volume, variable or limit. */
@@ -132,11 +136,15 @@ export const JVM_FILES = ['java.env', 'zookeeper-env.sh'];
 export const CONFIG_FILE = /(^|\/)(zoo\.cfg|zookeeper\.properties)$/;
 
 /** Leaves out exporters and other tools, and containers that use the image only as a client. */
-export const runsZooKeeper = ({ image, files, script }: Container): boolean =>
+const runsZooKeeper = ({ image, files, script }: Container): boolean =>
   (/(zookeeper|k8szk)(?![-_]?(exporter|operator|ui|web|nav))[^/]{0,300}$/i.test(image.text) ||
     [...files.keys()].some((path) => path.endsWith('/zoo.cfg'))) &&
   (!/zkCli|zookeeper-shell|\b(tail -f|sleep)\b/.test(script.text) ||
     /zkServer|server-start|entrypoint|\/run\b/.test(script.text));
+
+/** If the team has named the services or workloads of its servers, no other one counts. */
+export const serverTest = (names: readonly string[] | undefined): ((container: Container) => boolean) =>
+  names ? ({ name }) => names.includes(name) : runsZooKeeper;
 
 /** Images of other programs, such as Kafka and Pulsar, can start a server too. */
 export const startsZooKeeper = ({ script }: Container): boolean =>

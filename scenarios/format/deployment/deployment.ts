@@ -25,6 +25,7 @@ import { KUSTOMIZATION_TEXT } from './kustomization.ts';
 import type { Operation } from './operation.ts';
 import { notRead, notReadOf, unknownSettings } from './not-read.ts';
 import { type Server, serverIn, WHOLE_FILE } from './server.ts';
+import { withStatedZooCfg } from './stated.ts';
 import { Value } from './value.ts';
 
 export const FORMS = {
@@ -67,7 +68,7 @@ export function formOf(text: string): Form | undefined {
   if (/^(ensemble|timeline|clients|duration|expect):/m.test(text)) return undefined;
   if (/^#! ?\S*(sh|env \w*sh)\b/.test(text)) return 'script';
   if (/^(- | {2}|[ {]*")?apiVersion"?:/m.test(text)) return 'manifest';
-  if (/^([ {]*")?services"?:/m.test(text)) return 'compose';
+  if (/^(([ {]*")?services"?:|include:\s+- )/m.test(text)) return 'compose';
   if (/^ *(replicaCount|resourcesPreset|fullnameOverride|persistence|imageTag|enabled):/m.test(text))
     return 'values';
   if (KUSTOMIZATION_TEXT.test(text)) return 'manifest';
@@ -80,6 +81,9 @@ export interface Deployment {
   readonly form: Form;
   /** The whole file. It may have secrets. */
   readonly text?: string;
+  /** All files of the command. They may have secrets. */
+  readonly files?: Launch['together'];
+  readonly project?: Platform['project'];
   /** The servers of the largest ensemble in the file. */
   readonly servers: readonly Server[];
   /** Why the file does not tell their zoo.cfg. */
@@ -130,7 +134,7 @@ export function readDeployment(
   file: string,
   text: string,
   open: OpenBeside,
-  { version, together }: Launch,
+  { version, together, stated }: Launch,
 ): Deployment {
   const start = { file, line: 1, column: 1 };
   const decline = (as: Form, why: string, expected = INSTEAD[as]): Deployment => ({
@@ -146,12 +150,12 @@ export function readDeployment(
       ? decline('template', 'which nobody has filled in')
       : { ...decline(form, ''), declined: problems };
   // A file that does not mention ZooKeeper starts no server, so it needs no other file.
-  const companions = /zoo|zk/i.test(text) ? companionsOf(form, file, together) : [];
+  const companions = stated?.names || /zoo|zk/i.test(text) ? companionsOf(form, file, together) : [];
   const [root, ...later] = values;
   const platform =
     form === 'compose' && root
-      ? readCompose(root, later, open, companions)
-      : readManifest(values, companions);
+      ? readCompose(root, later, open, companions, stated?.names)
+      : readManifest(values, companions, stated?.names);
   const { containers } = platform;
   if (containers.length > MOST_CONTAINERS)
     return decline(form, 'with too many servers', `at most ${MOST_CONTAINERS}`);
@@ -164,14 +168,16 @@ export function readDeployment(
     };
   const all: Server[] = [];
   for (const container of containers) {
-    const server = serverIn(container, version);
+    const server = serverIn(container, version, stated);
     if (server.lines.length > MOST_LINES)
       return decline(form, 'with too many settings', `at most ${grouped(MOST_LINES)} lines in a zoo.cfg`);
     all.push(server);
   }
-  const running = withoutBystanders(all);
+  const running = stated?.names ? all : withoutBystanders(all);
   const own = ensembleAmong(running.filter((one) => !isAlternative(one, running)));
-  return { ...judged(form, [...own, ...membersElsewhere(own, platform, version)], running, platform), text };
+  const servers = withStatedZooCfg([...own, ...membersElsewhere(own, platform, version, stated)], stated);
+  const others = running.map((one) => servers.find(({ container }) => container === one.container) ?? one);
+  return { ...judged(form, servers, others, platform), text, files: together, project: platform.project };
 }
 
 /** Nothing is held against a file that what is merged into it could repair. */
@@ -284,10 +290,11 @@ function membersElsewhere(
   own: readonly Server[],
   platform: Platform,
   version: string | undefined,
+  stated: Launch['stated'],
 ): readonly Server[] {
   const hosts = absentHosts(own);
   const neighbours =
-    hosts.length > 0 ? (platform.neighbours?.() ?? []).map((one) => serverIn(one, version)) : [];
+    hosts.length > 0 ? (platform.neighbours?.() ?? []).map((one) => serverIn(one, version, stated)) : [];
   const found = hosts.map((host) =>
     neighbours.filter((one) => isAt(one, host) && one.lines.length <= MOST_LINES),
   );

@@ -14,7 +14,7 @@ export const mebibytes = (bytes: number): number => Math.round(bytes / 2 ** 20);
 /** The ids and addresses of the server lines. */
 export const listedServers = ({
   lines,
-}: Server): readonly { id: string; host: string; ports: string[]; at: Place }[] =>
+}: Pick<Server, 'lines'>): readonly { id: string; host: string; ports: string[]; at: Place }[] =>
   lines.flatMap(({ text, at }) => {
     const [, id, host = '', ...ports] = /^\s*server\.(\d+)[\s=:]+([^:]*):?(\d*):?(\d*)/.exec(text) ?? [];
     return id === undefined ? [] : [{ id, host, ports, at }];

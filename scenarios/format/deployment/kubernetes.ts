@@ -9,7 +9,7 @@ import {
   MOST_CONTAINERS,
   type Mount,
   type Platform,
-  runsZooKeeper,
+  serverTest,
   startsZooKeeper,
 } from './container.ts';
 import { mayHoldData, POD, POD_CONTAINER, POD_VOLUME, unknownKeys, WORKLOAD } from './known.ts';
@@ -26,6 +26,8 @@ import {
   publishesUnready,
   templateOf,
 } from './objects.ts';
+import { normalWorkload } from './normal-workload.ts';
+import { amountOf } from './quantity.ts';
 import { risksOf } from './pod-risks.ts';
 import type { Value, Word } from './value.ts';
 
@@ -36,7 +38,11 @@ const KINDS =
 export const READ_KINDS = new RegExp(`${KINDS.source}|${KUSTOMIZATION_TEXT.source}`, 'm');
 
 /** `companions` are the documents in the other files of the command. */
-export function readManifest(documents: readonly Value[], companions: readonly Value[]): Platform {
+export function readManifest(
+  documents: readonly Value[],
+  companions: readonly Value[],
+  names?: readonly string[],
+): Platform {
   const [own, others] = [objectsIn(documents), objectsIn(companions)];
   const { namespace, ...overlays } = readKustomizations(others);
   const manifestOf = manifestsOf([...own, ...others], namespace);
@@ -46,7 +52,7 @@ export function readManifest(documents: readonly Value[], companions: readonly V
     ...all('Deployment', objects),
   ];
   const owners = new Map<Container, Value>();
-  const podsIn = (workloads: readonly Value[], isServer = runsZooKeeper): Container[] =>
+  const podsIn = (workloads: readonly Value[], isServer = serverTest(names)): Container[] =>
     workloads.flatMap((workload) => {
       if (owners.size > MOST_CONTAINERS) return [];
       const manifest = manifestOf(workload);
@@ -150,14 +156,6 @@ function replicasOf(workload: Value): number {
   return /^\d+$/.test(text) ? Math.min(Number(text), MOST_CONTAINERS + 1) : 1;
 }
 
-/** ValidateStatefulSetUpdate. */
-const immutableOf = (spec: Value): Readonly<Record<string, string>> => ({
-  ...Object.fromEntries(
-    ['selector', 'serviceName', 'volumeClaimTemplates'].map((key) => [key, spec.get(key).canonical]),
-  ),
-  podManagementPolicy: spec.get('podManagementPolicy').text || 'OrderedReady',
-});
-
 const isHeadless = (service: Value): boolean => service.get('spec.clusterIP').text === 'None';
 
 /** The search path of a pod adds the namespace and the domain of the cluster to a name. */
@@ -174,12 +172,9 @@ const forwards = (service: Value, { ports, isBound }: Address): boolean =>
   (!isBound &&
     ports.every((port) => service.get('spec.ports').items.some((one) => one.get('port').text === port)));
 
-/** In a quantity, `m` is a thousandth, `M` and `e6` are a million, and `Mi` is 2 to the power of 20. */
-function quantityOf({ text, at }: Word): Container['memoryLimit'] {
-  const [, number, unit = '', binary] = /^\+?([\d.]+(?:[eE][+-]?\d+)?)([mkKMGTPE]?)(i)?$/.exec(text) ?? [];
-  const power = unit === 'm' ? -1 : ['', 'K', 'M', 'G', 'T', 'P', 'E'].indexOf(unit.toUpperCase());
-  const bytes = Number(number) * (binary ? 1024 : 1000) ** power;
-  return bytes > 0 ? { bytes, at } : undefined;
+function memoryOf(quantity: Word): Container['memoryLimit'] {
+  const bytes = amountOf(quantity);
+  return bytes > 0 ? { bytes, at: quantity.at } : undefined;
 }
 
 /** A claim replaces the volume with its name. The kind of a volume matters only if it may hold data. */
@@ -254,8 +249,8 @@ function containerOf(container: Value, workload: Value, manifest: Manifest, podN
   return {
     name: nameOf(workload),
     pod: { workload, container, replicas: replicasOf(workload) },
-    revision: templateOf(workload).canonical,
-    ...(isKind(workload, 'StatefulSet') && { immutable: immutableOf(workload.get('spec')) }),
+    definition: normalWorkload(workload),
+    revision: templateOf(normalWorkload(workload)).canonical,
     hosts: [],
     answersTo: () => false,
     redirected: pod
@@ -274,7 +269,7 @@ function containerOf(container: Value, workload: Value, manifest: Manifest, podN
       mountFrom(mount, claims.has(mount.get('name').text) ? undefined : volume, workload),
     ),
     readOnlyRoot: flagOf(container.get('securityContext'), 'readOnlyRootFilesystem'),
-    memoryLimit: quantityOf(container.get('resources.limits.memory')),
+    memoryLimit: memoryOf(container.get('resources.limits.memory')),
     exec: '',
   };
 }

@@ -25,15 +25,18 @@ export const notReadOf = (servers: readonly Server[], isBroken: boolean): readon
   ),
 ];
 
-/** These parts can replace what the image does by default. */
-export const unknownSettings = (server: Server): readonly Word[] => [
-  ...server.container.unknown,
-  ...unknownMembers(server),
-  ...server.unknown,
-  ...unknownSource(server),
-  ...unknownScripts(server),
-  ...unknownMounts(server),
-];
+/** These parts can replace what the image does by default. A stated zoo.cfg already has their effect. */
+export const unknownSettings = (server: Server): readonly Word[] =>
+  server.isStated
+    ? []
+    : [
+        ...server.container.unknown,
+        ...unknownMembers(server),
+        ...server.unknown,
+        ...unknownSource(server),
+        ...unknownScripts(server),
+        ...unknownMounts(server),
+      ];
 
 function unknownMembers({ hasUnknownMembers, assumed, image, container }: Server): readonly Word[] {
   if (!hasUnknownMembers || !image) return [];

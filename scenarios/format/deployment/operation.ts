@@ -73,6 +73,12 @@ export function operationOf(pods: Pods): Operation | undefined {
 export const isOrdered = (workload: Value): boolean =>
   isKind(workload, 'StatefulSet') && workload.get('spec.podManagementPolicy').text !== 'Parallel';
 
+/** In the first version of the API, that was the default (SetDefaults_StatefulSet of apps/v1beta1). */
+export const waitsForDeletion = (workload: Value): boolean =>
+  isKind(workload, 'StatefulSet') &&
+  (workload.get('spec.updateStrategy.type').text ||
+    (workload.get('apiVersion').text === 'apps/v1beta1' ? 'OnDelete' : '')) === 'OnDelete';
+
 /** getStatefulSetMaxUnavailable rounds a percentage down, but not below 1. */
 function updateOf({ workload, replicas }: Pod): Update {
   const numberOf = ({ text }: Value): number => Number(/^\d{1,5}/.exec(text)?.[0] ?? 0);
@@ -83,7 +89,7 @@ function updateOf({ workload, replicas }: Pod): Update {
     atOnce: Math.max(1, Math.min(count, replicas)),
     minReadyMs: 1000 * numberOf(workload.get('spec.minReadySeconds')),
     partition: numberOf(strategy.get('rollingUpdate.partition')),
-    onDelete: strategy.get('type').text === 'OnDelete',
+    onDelete: waitsForDeletion(workload),
   };
 }
 
@@ -125,7 +131,13 @@ function probeOf(server: Server, kind: ProbeKind, { config }: Pods): HealthProbe
   const roles: ServerState[] = member?.learnerType === 'OBSERVER' ? ['observer'] : ['leader', 'follower'];
   const probe =
     written &&
-    readProbe(written, server, member?.clientPort ?? 0, isStandalone(config) ? ['standalone'] : roles);
+    readProbe(
+      written,
+      server,
+      member?.clientPort ?? 0,
+      isStandalone(config) ? ['standalone'] : roles,
+      server.statedProbes?.[kind],
+    );
   // The API server accepts another threshold only for readiness.
   return kind === 'readiness' || probe?.successThreshold === 1 ? probe : undefined;
 }

@@ -11,12 +11,13 @@ import type { Value } from './value.ts';
 
 type Question = Pick<HealthProbe, 'ask' | 'word'> & { readonly limitMs?: number };
 
-/** `roles` are those that the server can have. Undefined if the probe is not understood. */
+/** `roles` are those that the server can have. Undefined if the probe is neither understood nor `stated`. */
 export function readProbe(
   probe: Value,
   server: Server,
   clientPort: number,
   roles: readonly ServerState[],
+  stated?: HealthProbe['ask'],
 ): HealthProbe | undefined {
   const probed = {
     container: server.container,
@@ -30,7 +31,8 @@ export function readProbe(
     return Number(text) * (key.endsWith('Seconds') ? 1000 : 1) || PROBE_DEFAULTS[name];
   };
   return ifUnderstood(() => {
-    const { limitMs = Infinity, ...question } = questionOf(commandOf(probe, server), probed, roles);
+    const read = ifUnderstood(() => questionOf(commandOf(probe, server), probed, roles));
+    const { limitMs = Infinity, ...question }: Question = read ?? { ask: stated ?? notUnderstood() };
     return {
       ...question,
       initialDelayMs: numberOf('initialDelaySeconds', 'initialDelayMs'),

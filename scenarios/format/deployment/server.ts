@@ -12,6 +12,7 @@ import { type Myid, myidOf } from './myid.ts';
 import { INHERITED_PATH, LOGIN_PATH } from './shell/programs.ts';
 import { scriptsOf, type ServerVariables, variablesOf } from './server-variables.ts';
 import { startOf } from './start-script.ts';
+import type { StatedServers } from './stated.ts';
 import { standInsFor } from './untold-settings.ts';
 import { linesOf, unknownIn, type Word } from './value.ts';
 
@@ -42,6 +43,9 @@ export interface Server {
   readonly exits?: string | undefined;
   /** The start script of its image writes its zoo.cfg. */
   readonly writesConfig?: boolean;
+  /** Its `lines` and its id are those that the team has stated. */
+  readonly isStated?: boolean;
+  readonly statedProbes?: StatedServers['probes'];
   /** Why the file does not tell the zoo.cfg. */
   readonly declined: Problem | undefined;
 }
@@ -58,8 +62,13 @@ export function settingOf({ lines }: Pick<Server, 'lines'>, key: string): Word |
 }
 
 /** `version` replaces the release of the tag. */
-export function serverIn(container: Container, version: string | undefined): Server {
-  const { image, release } = imageNamed(container.image.text);
+export function serverIn(
+  container: Container,
+  version: string | undefined,
+  stated: StatedServers = {},
+): Server {
+  const { image, release: tagged } = imageNamed(container.image.text);
+  const release = stated.releases?.get(container.image.text) ?? tagged ?? stated.releases?.get('*');
   const maker = image && runsStartScript(container, image) ? image : undefined;
   const ownFile = mountedFile(container, image, maker);
   const own = container.files.get(ownFile ?? '');
@@ -74,11 +83,12 @@ export function serverIn(container: Container, version: string | undefined): Ser
   const isScripted =
     WRITES_CONFIG.test(scriptsOf(container)) || (!own && (!maker || isCovered(container, maker)));
   // The official image has a client port of its own only up to 3.4.
-  const needsTag = version === undefined && !lines.some(({ text }) => /clientPort|;\d/i.test(text));
+  const needsTag =
+    (version ?? release) === undefined && !lines.some(({ text }) => /clientPort|;\d/i.test(text));
   const declined = isScripted
     ? scriptProblem(container, image)
     : unknownPart(container, image, needsTag ? [...lines, container.image] : lines);
-  const server = { container, image, release, ownFile, declined };
+  const server = { container, image, release, ownFile, declined, statedProbes: stated.probes };
   if (declined) return { ...server, lines: [], jvmFlags: '', ignored: [], unknown: [] };
   const byScript = container.script.text.includes('zkServer.sh') ? scriptFlags(valueOf, assumed) : '';
   const flags =

@@ -1,5 +1,5 @@
 /** Reads YAML that other programs define: any part may be missing or of another type, and each has its place. */
-import { isMap, isNode, isScalar, isSeq } from 'yaml';
+import { isMap, isNode, isScalar, isSeq, Scalar, YAMLMap, YAMLSeq } from 'yaml';
 import { type Problem, toProblem } from '../../io/problem.ts';
 import { YamlSource } from '../yaml/yaml-source.ts';
 import type { Place } from '../zoo-cfg/own-file.ts';
@@ -29,6 +29,7 @@ export class Value implements Word {
   readonly #node: unknown;
   readonly #placeOf: (offset: number) => Place;
   #entries: ReadonlyMap<string, Value> | undefined;
+  #givenItems: readonly Value[] | undefined;
   #canonical: string | undefined;
 
   /** A value that is missing has the place of what is `around` it. */
@@ -55,6 +56,16 @@ export class Value implements Word {
     return { values, problems };
   }
 
+  /** Makes a text, a list or a mapping that stands in no file as it is. */
+  static of(content: string | readonly Value[] | Map<string, Value>, at: Place): Value {
+    const around = (node: unknown): Value => new Value(node, () => at, at);
+    if (typeof content === 'string') return around(Object.assign(new Scalar(content), { source: content }));
+    const value = around(content instanceof Map ? new YAMLMap() : new YAMLSeq());
+    if (content instanceof Map) value.#entries = content;
+    else value.#givenItems = content;
+    return value;
+  }
+
   get exists(): boolean {
     return isScalar(this.#node) ? this.#node.value !== null : isNode(this.#node);
   }
@@ -74,6 +85,10 @@ export class Value implements Word {
     return isSeq(this.#node);
   }
 
+  get isMapping(): boolean {
+    return isMap(this.#node);
+  }
+
   get isBlock(): boolean {
     return isScalar(this.#node) && this.#node.type === 'BLOCK_LITERAL';
   }
@@ -81,7 +96,7 @@ export class Value implements Word {
   /** The items of a list. Any other value stands for a list of itself, as in Compose. */
   get items(): readonly Value[] {
     if (!isSeq(this.#node)) return this.exists ? [this] : [];
-    return this.#node.items.map((item) => new Value(item, this.#placeOf, this.at));
+    return this.#givenItems ?? this.#node.items.map((item) => new Value(item, this.#placeOf, this.at));
   }
 
   /** The entries of a mapping, with those that `<<` inserts. */

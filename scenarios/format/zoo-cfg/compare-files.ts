@@ -58,6 +58,24 @@ export function memberDifferences(files: OwnFiles): readonly Problem[] {
   });
 }
 
+/** A server opens the port of its own line, but tells clients the lines of all (/zookeeper/config). */
+export function clientPortDifferences(files: OwnFiles): readonly Problem[] {
+  const found = files.flatMap((file) =>
+    file.config.servers.flatMap(({ sid, clientAddress, clientPort }) => {
+      const own = files.find((other) => ownerOf(other) === sid);
+      const port = own && clientPortOf(own);
+      if (clientAddress === undefined || port === undefined || port === clientPort) return [];
+      const message = `the server lines differ: here server ${sid} has the client port ${clientPort}, but it listens at ${port}`;
+      return toProblem(
+        placeOf(file, `server.${sid}`),
+        message,
+        'the same lines in all files, because clients can read them',
+      );
+    }),
+  );
+  return found.slice(0, 1);
+}
+
 /** The simulation does not obey these, but servers that disagree about them cannot talk to each other. */
 const AGREED_KEYS = ['sslQuorum', 'quorum.auth.serverRequireSasl'];
 

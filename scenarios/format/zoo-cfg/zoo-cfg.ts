@@ -1,3 +1,4 @@
+import type { StatedServers } from '../deployment/stated.ts';
 import type { EnsembleConfig } from '../../../protocol/config.ts';
 import { createVerifier } from '../../../protocol/quorum.ts';
 import type { ServerSettings } from '../../../protocol/settings.ts';
@@ -64,6 +65,7 @@ export interface Launch {
   readonly hasOwnPorts?: boolean;
   /** The Compose files and manifests of the command, which may complete each other. */
   readonly together?: readonly { readonly file: string; readonly text: string }[];
+  readonly stated?: StatedServers | undefined;
   /** A mistake in one of the `LENIENT_KEYS` is only a warning. */
   readonly isLenient?: boolean;
 }

@@ -38,6 +38,12 @@ const logOf = (sid: number): string => readFileSync(join(folderOf(sid), 'zookeep
 const restart = (settings: object) => [{ at: '2s', restart: 'zk1', settings }];
 
 describe('real servers in lockstep', () => {
+  it('test nothing if they run without their SASL', () => {
+    const { outcome, outcomes } = run(planWith({ otherLines: SASL })).result;
+    const untested = outcomes.filter((part) => part.kind === 'setting').map(({ name }) => name);
+    expect([outcome, untested]).toEqual(['notTested', ['quorum.auth.enableSasl']]);
+  });
+
   it.each(tlsNames())('meet the expectations of %s, and report and logs tell the same cause once', (name) => {
     const ended = run(libraryPlan(name), true);
     const { outcome, outages, refusals } = ended.result;

@@ -224,3 +224,16 @@ describe('the files of one command', () => {
     expect(stdout.match(/survives the failure of 1/g)).toHaveLength(3);
   });
 });
+
+it('`zabsim check` shows the client port of each server, the lines that differ, and the allowed words', async () => {
+  const text = compose({}, (id) => ({
+    image: 'bitnami/zookeeper:3.9.3',
+    environment: {
+      ...{ ALLOW_ANONYMOUS_LOGIN: 'yes', ZOO_SERVER_ID: id, ZOO_PORT_NUMBER: 12_180 + id },
+      ZOO_SERVERS: 'zk1:2888:3888,zk2:2888:3888,zk3:2888:3888',
+    },
+  }));
+  const { stdout, stderr } = await zabsim('check zk.yaml', text);
+  expect(stdout).toMatch(/zk1 .* 12181 .*\n.*zk2 .* 12182 .*\n.*zk3 .* 12183 [^]*words: mntr and srvr\./);
+  expect(stderr).toContain('server 2 has the client port 12181, but it listens at 12182');
+});

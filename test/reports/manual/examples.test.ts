@@ -3,8 +3,8 @@
  *
  * - `console`: each `$ command` is run, and has to print the lines below it. `…` stands for what is left out.
  * - `sh`, and the steps of workflows: each command has an entry in `commands` of the expectations.
- * - `yaml`: the real loader accepts the block as a scenario, as some keys of a scenario, as a profile, or as a
- *   Compose file.
+ * - `yaml`: the real loader accepts the block as a scenario, as some keys of a scenario, as a profile, as a
+ *   statement, or as a Compose file.
  * - `properties`: the block begins with the name of a file, and the real loader accepts it as a `zoo.cfg`.
  * - `ts` that begins with `// NAME.test.ts`: test/clean-install.test.ts runs the test, and checks its types.
  * - `diff`, only in scenarios/history/README.md: a repair of ZooKeeper's own code, which is no example of Zabsim.
@@ -16,6 +16,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
+import { loadStatement } from '../../../scenarios/apps/downtime/change/statement.ts';
 import { loadText, loadZooCfg } from '../../../scenarios/format/loader.ts';
 import { loadProfile } from '../../../scenarios/fuzz/profile-file.ts';
 import { PAGES_WITH_OUTPUT, withTodaysOutput } from '../../support/manual/console-blocks.ts';
@@ -127,7 +128,12 @@ describe('an example of a file', () => {
   });
 
   const isCompose = ({ text }: { readonly text: string }): boolean => /^services:/m.test(text);
-  const others = yaml.filter((block) => !isWorkflow(block) && !isCompose(block));
+  const isStatement = ({ text }: CodeBlock): boolean => /^# \S*statement\.yaml/.test(text);
+  const others = yaml.filter((block) => !isWorkflow(block) && !isCompose(block) && !isStatement(block));
+
+  it.each(yaml.filter(isStatement))('is a statement: $title', ({ text }) => {
+    expect(loadStatement('file', { read: () => ({ ok: true, text }), list: () => [] }).path).toBe('file');
+  });
 
   it.each(yaml.filter(isCompose))('is a Compose file: $title', (block) => {
     expect(loadZooCfg(join(folder, fileNameOf(block) ?? ''))).toMatchObject({ ok: true, problems: [] });

@@ -41,6 +41,26 @@ describe('a rollout', () => {
     ]);
   });
 
+  it.each([
+    ['takes it back restarts only the stuck server', '', 'zk3 zk3', 'held'],
+    [
+      'also changes a setting restarts all, and the first stays unfinished',
+      ', syncLimit: 3',
+      'zk3 zk3 zk2 zk1',
+      'notTested',
+    ],
+  ])('that follows a stuck one and %s', (_, more, steps, outcome) => {
+    const [stuck, back] = [
+      'whitelist: [], settings: { snapCount: 500 }',
+      `whitelist: [ruok], settings: { snapCount: 100000${more} }`,
+    ];
+    const entry = (at: string, change: string): string =>
+      `{ at: ${at}, restartAfter: 1s, rollout: all, ${change} }`;
+    const { result } = run(`timeline: [${entry('5s', stuck)}, ${entry('15s', back)}]\n${PROBED}`, 40);
+    expect([stepsOf(result), result.outcome]).toEqual([steps, outcome]);
+    expect(rolloutsText(result).join().includes('was rolled back')).toBe(outcome === 'held');
+  });
+
   it('stops at a server that does not become ready, which fails a strict run unless it is expected', () => {
     const { result } = roll('all, whitelist: []', PROBED);
     expect(rolloutsText(result)[0]).toMatch(

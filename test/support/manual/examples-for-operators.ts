@@ -36,6 +36,16 @@ export const FOR_OPERATORS: Expectations = {
   },
   blocks: [
     {
+      page: `${MANUAL}/changes.md`,
+      has: 'docker compose -p PROJECT',
+      testedBy: 'test/scenarios/format/deployment/real-compose.test.ts',
+    },
+    {
+      page: `${MANUAL}/changes.md`,
+      has: '-f old/manifests',
+      testedBy: 'test/scenarios/apps/downtime/platforms.test.ts',
+    },
+    {
       page: `${MANUAL}/patches.md`,
       has: 'the patch breaks',
       testedBy: 'test/real/rounds/lockstep-commands.test.ts',

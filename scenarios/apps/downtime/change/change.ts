@@ -8,12 +8,17 @@ import { idOf } from '../../../format/deployment/findings.ts';
 import type { Server } from '../../../format/deployment/server.ts';
 import { withShortHosts } from '../../../format/names.ts';
 import { type OwnFile, ownerOf } from '../../../format/zoo-cfg/own-file.ts';
-import { BadInput, UsageError } from '../../../io/errors.ts';
+import { UsageError } from '../../../io/errors.ts';
 import type { Setup } from '../plans.ts';
-import { checkLimits, type DowntimeOptions, type Input, readInput, setupOf } from '../setup.ts';
+import { checkLimits, type DowntimeOptions, type Input, setupOf, tryInput, type Unusable } from '../setup.ts';
+import { type Inputs, readInputs } from './inputs.ts';
+import { onCluster } from './platform/kubernetes-releases.ts';
+import { loadStatement, type Statement } from './statement.ts';
 
 export interface ChangeOptions extends DowntimeOptions {
   readonly toRelease?: string | undefined;
+  /** The path of the team's statement. */
+  readonly statement?: string | undefined;
 }
 
 /** The ensemble before or after the change. */
@@ -23,7 +28,8 @@ export interface Version extends Input {
   readonly setup: Setup;
 }
 
-export interface Change {
+export interface Change extends Pick<Inputs, 'untold' | 'repaired' | 'errors'> {
+  readonly statement: Statement;
   readonly before: Version;
   readonly after: Version;
   /** Present if real servers in lockstep repeat the runs, with what the user has stated of their credentials. */
@@ -68,9 +74,12 @@ const kindOf = ({ deployment }: Input): string => (deployment ? FORMS[deployment
 export function loadChange(path: string, newPath: string, options: ChangeOptions): Change {
   if (path === '-' && newPath === '-')
     throw new UsageError('only one of the two files can be the standard input');
-  const old = readInput(path, options);
-  if (old.isRefused) throw new BadInput(old.conflicts);
-  const next = readNew(old, newPath, options);
+  const statement = options.statement === undefined ? {} : loadStatement(options.statement);
+  const inputs = readInputs(path, { ...options, stated: statement.servers }, (first, given) =>
+    readNew(first, newPath, { ...given, toRelease: options.toRelease }),
+  );
+  const old = ledByChangedServer(inputs.old, inputs.next);
+  const next = ledByChangedServer(inputs.next, inputs.old);
   if (kindOf(old) !== kindOf(next))
     throw new UsageError(
       `${path} is ${kindOf(old)}, and ${newPath} is ${kindOf(next)}; --to needs two files of one kind`,
@@ -80,7 +89,7 @@ export function loadChange(path: string, newPath: string, options: ChangeOptions
   const twin = added.find((one) =>
     before.servers.some((other) => quorumAddress(one) === quorumAddress(other)),
   );
-  if (twin !== undefined)
+  if (twin !== undefined && inputs.untold === undefined)
     throw new UsageError(
       `${quorumAddress(twin)} gets the new number ${twin.sid}; rehearse its removal first, and then its return`,
     );
@@ -98,40 +107,48 @@ export function loadChange(path: string, newPath: string, options: ChangeOptions
     });
     const ensemble = { ...config, servers };
     const warnings = input.warnings.filter(({ isOfUnequalServers }) => !isOfUnequalServers);
-    return { ...input, warnings, ensemble, setup: setupOf(input, ensemble, options) };
+    return { ...input, warnings, ensemble, setup: onCluster(setupOf(input, ensemble, options), statement) };
   };
   const [first, last] = [versionOf(old, before), versionOf(next, after)];
   // A standalone server has no line that tells how it is found.
   const { dns } = (isStandalone(before) ? last : first).setup;
-  return { before: { ...first, setup: { ...first.setup, dns } }, after: last };
+  const { old: _old, next: _next, ...flaws } = inputs;
+  return { ...flaws, statement, before: { ...first, setup: { ...first.setup, dns } }, after: last };
 }
 
 /** `--release` also holds after the change, unless the image changes. */
-function readNew(old: Input, path: string, options: ChangeOptions): Input {
-  const read = (release: string | undefined): Input =>
-    ledByChangedServer(old, readInput(path, { ...options, release }), release);
+function readNew(old: Input | Unusable, path: string, options: ChangeOptions): Input | Unusable {
+  const read = (release: string | undefined) => tryInput(path, { ...options, release });
   const next = read(options.toRelease ?? options.release);
-  return options.toRelease === undefined && imageOf(old) !== imageOf(next) ? read(undefined) : next;
+  const imagesOf = ({ deployment }: Input | Unusable): string =>
+    [...new Set(deployment?.servers.map(({ container }) => container.image.text))].join();
+  return options.toRelease === undefined && imagesOf(old) !== imagesOf(next) ? read(undefined) : next;
 }
 
 /**
  * The first server of a file stands for all that the runs restart. If only some have a new definition, as when Compose
  * is to replace one at a time, it must be one of those.
  */
-function ledByChangedServer(old: Input, next: Input, release: string | undefined): Input {
+function ledByChangedServer(input: Input, other: Input): Input {
   const isChanged = ({ container }: Server): boolean =>
-    serversOf(old).some(
+    serversOf(other).some(
       (one) => one.container.name === container.name && one.container.revision !== container.revision,
     );
-  const server = serversOf(next).find(isChanged);
-  const file = next.files.find((one) => one.file === server?.container.name);
-  if (next.deployment === undefined || server === undefined || file === undefined) return next;
+  const server = serversOf(input).find(isChanged);
+  const file = input.files.find((one) => one.file === server?.container.name);
+  if (input.deployment === undefined || server === undefined || file === undefined) return input;
   return {
-    ...next,
-    release: release ?? server.release,
-    config: { ...next.config, ...Object.fromEntries(SETTING_NAMES.map((name) => [name, file.config[name]])) },
-    files: [file, ...next.files.filter((one) => one !== file)],
-    deployment: { ...next.deployment, servers: [server, ...serversOf(next).filter((one) => one !== server)] },
+    ...input,
+    release: input.isReleaseGiven ? input.release : server.release,
+    config: {
+      ...input.config,
+      ...Object.fromEntries(SETTING_NAMES.map((name) => [name, file.config[name]])),
+    },
+    files: [file, ...input.files.filter((one) => one !== file)],
+    deployment: {
+      ...input.deployment,
+      servers: [server, ...serversOf(input).filter((one) => one !== server)],
+    },
   };
 }
 

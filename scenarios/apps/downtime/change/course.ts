@@ -19,15 +19,20 @@ import {
 } from '../watch.ts';
 import type { Change } from './change.ts';
 import { type ChangePlan, endingAt, isApplication } from './plan.ts';
-import { heldBackIn, votersOf } from './routes.ts';
+import { heldBackIn } from './platform/stops.ts';
+import { votersOf } from './routes.ts';
 
 /** These outlast the change. */
 const LASTING = ['lostWrites', 'splitBrain', 'brokenPromise', 'noEnd', 'oldMembers'] as const;
+/** A statement can accept these. */
+const ACCEPTABLE = ['endedSessions', 'unacceptedOutage', 'longOutage', 'noQuorum'] as const;
 /** What makes a change unsafe, from the worst to the mildest. */
-const TROUBLES = [...LASTING, 'endedSessions', 'longOutage', 'noQuorum', 'probeKills'] as const;
+const TROUBLES = [...LASTING, ...ACCEPTABLE, 'probeKills'] as const;
 export type Trouble = (typeof TROUBLES)[number];
 
 export const isLasting = (trouble: Trouble): boolean => TROUBLES.indexOf(trouble) < LASTING.length;
+
+export const isAcceptable = (trouble: Trouble): boolean => ACCEPTABLE.some((one) => one === trouble);
 
 export interface Course extends ChangePlan, Watched {
   /** Who led when the change began. Undefined if a server was away then. */
@@ -166,15 +171,20 @@ function troublesOf(
   // A lost quorum counts, however short, unless each restart of the old ensemble loses it too.
   const hasSpare = survivalOf(change.before.ensemble).servers > 0;
   const splitBrain = (result.splitBrains ?? []).some(({ fromMs }) => fromMs < endMs);
+  const { outageMs, sessionsMayEnd = false } = change.statement;
   const has: Record<Trouble, boolean> = {
     lostWrites: broken.some(({ harm }) => harm === 'dataLost'),
     splitBrain,
     brokenPromise: !splitBrain && broken.length > 0 && broken.every(({ harm }) => harm !== 'dataLost'),
     noEnd: course.takesMs === Infinity && !course.isCutOff,
     oldMembers: course.withOldMembers.length > 0,
-    endedSessions: course.endedSessions > 0,
-    longOutage: course.everybodyMs > Math.min(...sessionsOf(change)),
-    noQuorum: hasSpare && outages.some(({ causes }) => causes.some(({ why }) => why === 'noQuorum')),
+    endedSessions: course.endedSessions > 0 && !sessionsMayEnd,
+    unacceptedOutage: course.everybodyMs > (outageMs ?? Infinity),
+    longOutage: outageMs === undefined && course.everybodyMs > Math.min(...sessionsOf(change)),
+    noQuorum:
+      outageMs === undefined &&
+      hasSpare &&
+      outages.some(({ causes }) => causes.some(({ why }) => why === 'noQuorum')),
     probeKills: (result.probeKills ?? []).some(({ firstMs }) => firstMs >= course.fromMs),
   };
   return TROUBLES.filter((trouble) => has[trouble]);

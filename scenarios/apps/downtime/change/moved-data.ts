@@ -5,8 +5,9 @@ import { mountOf } from '../../../format/deployment/findings.ts';
 import { nameOf } from '../../../format/deployment/objects.ts';
 import { type Server, settingOf } from '../../../format/deployment/server.ts';
 import type { Value } from '../../../format/deployment/value.ts';
+import { type Problem, toProblem } from '../../../io/problem.ts';
 import { type Change, deployedAs, fileOf, sidsOf, type Version } from './change.ts';
-import { documentsOf } from './differences/fields.ts';
+import { needsSnapshot } from './routes.ts';
 
 export interface MovedData {
   /** These start without snapshots and txn logs. */
@@ -22,9 +23,13 @@ interface Folder {
   readonly place: string;
   /** The platform creates the volume empty, and only the server writes to it. */
   readonly beginsEmpty: boolean;
+  /** It is a folder of the machine, and the official image makes its user the owner (docker-entrypoint.sh). */
+  readonly isWritable?: boolean;
 }
 
-export function movedData({ before, after }: Change): MovedData {
+export function movedData({ before, after, statement }: Change): MovedData {
+  // Each server gets the data from the others, so it does not matter whether somebody has filled its new folder.
+  const isInTurn = statement.restarts !== undefined && statement.restarts !== 'allAtOnce';
   const [old, next] = [foldersIn(before), foldersIn(after)];
   const used = new Set([...old.values()].flat().map(({ place }) => place));
   const moved = [...next].filter(([sid, folders]) =>
@@ -34,16 +39,35 @@ export function movedData({ before, after }: Change): MovedData {
   );
   const emptied = moved.filter(([sid, folders]) =>
     folders.every(
-      ({ owner, place, beginsEmpty }) =>
-        beginsEmpty && !used.has(place) && owner === old.get(sid)?.[0]?.owner,
+      ({ owner, place, beginsEmpty, isWritable }) =>
+        (beginsEmpty || (isInTurn && isWritable === true)) &&
+        !used.has(place) &&
+        owner === old.get(sid)?.[0]?.owner,
     ),
   );
   return { emptied: emptied.map(([sid]) => sid), isUnknown: moved.length > emptied.length };
 }
 
+/** FileTxnSnapLog.restore refuses txn logs without a snapshot. */
+export function withoutSnapshots({ before, after }: Change): readonly Problem[] {
+  const [old, next] = [foldersIn(before), foldersIn(after)];
+  const [sid] = [...next].flatMap(([one, [snapshots, logs]]) => {
+    const [oldSnapshots, oldLogs] = old.get(one) ?? [];
+    return snapshots?.beginsEmpty && snapshots.place !== oldSnapshots?.place && logs?.place === oldLogs?.place
+      ? one
+      : [];
+  });
+  const container = sid === undefined ? undefined : deployedAs(after, sid)?.container;
+  if (container === undefined || !needsSnapshot(after.release) || after.config.trustEmptySnapshot) return [];
+  const message = `${container.name} gets an empty volume for its snapshots and keeps its txn logs, so it exits with "No snapshot found, but there are log entries"`;
+  return [
+    toProblem(container.countAt, message, 'a copy of the snapshots, or a new volume for the txn logs too'),
+  ];
+}
+
 /** The folders of each server for snapshots and for txn logs. */
 function foldersIn(version: Version): ReadonlyMap<Sid, readonly Folder[]> {
-  const [project] = version.deployment?.form === 'compose' ? documentsOf(version).values : [];
+  const project = version.deployment?.project;
   return new Map(
     sidsOf(version.ensemble).map((sid, index) => {
       const server = deployedAs(version, sid) ?? version.deployment?.servers[index];
@@ -66,15 +90,31 @@ function folderAt(path: string, server: Server | undefined, project: Value | und
   const volume = pod?.workload
     .get('spec.template.spec.volumes')
     .items.find((one) => one.get('name').text === name);
-  const source = claim ? name : (volume?.canonical ?? mount.shared);
+  // An anonymous volume is found again by its path.
+  const source = claim ? name : (volume?.canonical ?? mount.shared ?? `${owner}:${mount.path}`);
   const isCreated = claim
     ? !['dataSource', 'dataSourceRef', 'selector', 'volumeName'].some(
         (key) => claim.get('spec').get(key).exists,
       )
-    : project?.get('volumes').entries.get(mount.shared ?? '')?.entries.size === 0;
+    : project !== undefined && isCreatedBy(project, mount.shared);
   return {
     owner,
     place: normalPath([source, written?.get('subPath').text, path.slice(mount.path.length)].join('/')),
     beginsEmpty: isCreated && helpers.length === 0,
+    isWritable:
+      /^[./~]/.test(mount.shared ?? '') &&
+      server.image?.preparesAnyCommand === true &&
+      server.container.command.length === 0 &&
+      !server.container.definition.get('user').exists,
   };
 }
+
+/** `docker compose config` prints the name that Compose gives a volume. Any other name may be in use already. */
+const isCreatedBy = (project: Value, name: string | undefined): boolean =>
+  [...project.get('volumes').entries].some(([key, volume]) => {
+    const usual = { name: `${project.get('name').text}_${key}`, driver: 'local' };
+    const isPlain = [...volume.entries].every(([option, { text }]) =>
+      Object.entries(usual).some((pair) => pair.join() === [option, text].join()),
+    );
+    return isPlain && [key, usual.name].includes(name ?? '');
+  });

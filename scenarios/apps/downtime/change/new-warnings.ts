@@ -4,6 +4,7 @@ import { groupBy } from '../../../../sim/kernel/get-or-add.ts';
 import { isRoutine } from '../../../format/deployment/zoo-cfgs.ts';
 import type { Problem } from '../../../io/problem.ts';
 import type { Change, Version } from './change.ts';
+import { honoursMaxUnavailable } from './platform/kubernetes-releases.ts';
 
 /** The subject of a warning is its cause, or else what the user has written in its line. */
 function bySubject({
@@ -24,10 +25,13 @@ function bySubject({
 }
 
 /** A warning that only gets worse is not new. The field that makes it worse is run or named, as any difference is. */
-export function newWarnings({ before, after }: Change): readonly Problem[] {
+export function newWarnings({ before, after, untold, statement }: Change): readonly Problem[] {
+  if (untold !== undefined) return [];
+  const applies = ({ cause }: Problem): boolean =>
+    cause !== 'wideRollout' || honoursMaxUnavailable(statement) !== false;
   const old = bySubject(before);
   return [...bySubject(after)].flatMap(([subject, warnings]) =>
-    warnings.length > (old.get(subject)?.length ?? 0) ? warnings : [],
+    warnings.length > (old.get(subject)?.length ?? 0) ? warnings.filter(applies) : [],
   );
 }
 
@@ -41,5 +45,6 @@ export const graveRisk = (change: Change): Problem | undefined =>
     (one) =>
       !isRoutine(one) &&
       one.cause !== 'ignoredVariable' &&
+      (one.cause !== 'wideRollout' || honoursMaxUnavailable(change.statement) === true) &&
       change.before.warnings.every(({ cause }) => cause !== one.cause),
   );

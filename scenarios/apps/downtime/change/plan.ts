@@ -20,6 +20,7 @@ import { type Change, onlyIn, sidsOf } from './change.ts';
 import { movedData } from './moved-data.ts';
 import { losesData } from './review.ts';
 import { membersText, type Route, type Step, votersOf } from './routes.ts';
+import { changedEarlier } from './unequal-servers.ts';
 
 /** How the old ensemble starts with one seed. */
 export interface Start {
@@ -48,8 +49,9 @@ const START_GAP_MS = 2000;
  * The plan in which the old ensemble comes up. With ZOOKEEPER-2164, servers that call themselves 0.0.0.0 find each
  * other only if the lower numbers start first.
  */
-export function startPlan({ before }: Change): RunPlan {
-  const plan = podPlan(before.setup);
+export function startPlan(change: Change): RunPlan {
+  const { before } = change;
+  const plan = withEarlierSteps(podPlan(before.setup), change);
   if (
     !before.ensemble.servers.some(({ wildcard }) => wildcard) ||
     !knownDefectsOf(plan).includes(WILDCARD_DEFECT)
@@ -59,7 +61,22 @@ export function startPlan({ before }: Change): RunPlan {
   const starts = startLater.map((sid, index) =>
     entry(at((index + 1) * START_GAP_MS), { kind: 'restart', target: named([sid]) }),
   );
-  return withTimeline({ ...plan, startLater }, starts);
+  return withTimeline({ ...plan, startLater }, [...plan.timeline, ...starts]);
+}
+
+/** The servers that an earlier step has changed get their settings and their release before the first election. */
+function withEarlierSteps(plan: RunPlan, change: Change): RunPlan {
+  const [sids, { before, after }] = [changedEarlier(change), change];
+  if (sids.length === 0) return plan;
+  const { settings } = changeTo(after.ensemble, [before.ensemble]);
+  const release = after.release === before.release ? undefined : after.release;
+  const restart = {
+    kind: 'restart',
+    target: named(sids),
+    ...(settings && { settings }),
+    ...(release && { release }),
+  } as const;
+  return withTimeline(plan, [entry(at(1), restart)]);
 }
 
 export function changePlan(change: Change, route: Route, start: Start, leader: Sid): ChangePlan {

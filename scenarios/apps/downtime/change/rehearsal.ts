@@ -6,8 +6,10 @@ import { neverEnds, withStart } from '../start.ts';
 import { type RunControl, type Watched, watchStart } from '../watch.ts';
 import type { Change } from './change.ts';
 import { type Course, figuresOf, isLasting, runCourse, worstOf } from './course.ts';
+import { isReviewed } from './gaps.ts';
 import { graveRisk, risksOf } from './new-warnings.ts';
 import { changePlan, type Start, startPlan } from './plan.ts';
+import { type OtherCluster, otherClusters } from './platform/kubernetes-releases.ts';
 import { type Review, review } from './review.ts';
 import { givenRoute, otherRoutes, type Route, votersOf } from './routes.ts';
 import { defectBehind, pushedOn, withLateNames } from './variants.ts';
@@ -32,6 +34,11 @@ export interface Rehearsal extends Review {
   readonly defect?: string | undefined;
   readonly pushedOn?: Course | undefined;
   readonly lateNames?: Watched | undefined;
+  /** The clusters that the statement does not rule out, and on which the given route has a trouble. */
+  readonly failingClusters?: readonly {
+    readonly cluster: OtherCluster;
+    readonly courses: readonly Course[];
+  }[];
   /** The first starts that do not end, or were cut off. */
   readonly failedStarts: Partial<Record<keyof Change, Watched | undefined>>;
 }
@@ -53,7 +60,7 @@ export async function rehearse(loaded: Change, seeds: Seeds, control: RehearsalC
     rejected: [],
     failedStarts: {},
   };
-  if (unrun.mistakes.length > 0 || route.steps.length === 0) return unrun;
+  if (unrun.mistakes.length > 0 || unrun.isIdle || loaded.untold || route.steps.length === 0) return unrun;
   const setup = await withStart(loaded.before.setup, seeds.at(0), control);
   const change = { ...loaded, before: { ...loaded.before, setup } };
   const { failedStart } = await withStart(change.after.setup, seeds.at(0), control);
@@ -78,8 +85,28 @@ export async function rehearse(loaded: Change, seeds: Seeds, control: RehearsalC
       pushedOn: await pushedOn(change, worst, control),
       lateNames: failedStart ? undefined : await withLateNames(change, worst, control),
     }),
-    ...(worst?.troubles.length && (await search(change, worst, cases, control))),
+    ...(worst?.troubles.length
+      ? await search(change, worst, cases, control)
+      : { failingClusters: await failingClusters(change, cases, control) }),
   };
+}
+
+async function failingClusters(
+  change: Change,
+  cases: readonly Case[],
+  control: RehearsalControl,
+): Promise<NonNullable<Rehearsal['failingClusters']>> {
+  const hasTrouble = (courses: readonly Course[]): boolean => figuresOf(courses).troubles.length > 0;
+  const failing = [];
+  for (const cluster of givenRoute(change).id === 'statefulSet' ? otherClusters(change) : []) {
+    const there = {
+      ...change,
+      after: { ...change.after, setup: { ...change.after.setup, update: cluster.update } },
+    };
+    const { courses } = await tryRoute(there, givenRoute(there), cases, control, hasTrouble);
+    if (hasTrouble(courses)) failing.push({ cluster, courses });
+  }
+  return failing;
 }
 
 async function startsOf(change: Change, seeds: Seeds, control: RunControl): Promise<readonly Start[]> {
@@ -142,9 +169,11 @@ export function verdictOf(rehearsal: Rehearsal): 'safe' | 'unsafe' | 'unknown' {
   if (neverEnds(failedStarts.after) || graveRisk(rehearsal.change)) return 'unsafe';
   const isJudged = ({ takesMs, result }: Course): boolean =>
     takesMs < Infinity && result.promises.every(({ unknown }) => unknown === undefined);
+  const risks = isReviewed(rehearsal.change) ? [] : risksOf(rehearsal.change);
   const hasGaps =
-    notRehearsed.length + untried.length + risksOf(rehearsal.change).length > 0 ||
+    [notRehearsed, untried, risks, rehearsal.failingClusters ?? []].some(({ length }) => length > 0) ||
     (lateNames ?? failedStarts.before ?? failedStarts.after) !== undefined;
+  if (rehearsal.isIdle) return hasGaps ? 'unknown' : 'safe';
   return hasGaps || given.real?.length === 0 || runs.length === 0 || !runs.every(isJudged)
     ? 'unknown'
     : 'safe';

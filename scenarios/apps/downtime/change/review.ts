@@ -1,32 +1,27 @@
 /** What the two files tell of a change without a run, and which parts of it no run has. */
 import { isStandalone, type ServerSpec } from '../../../../protocol/config.ts';
-import type { Sid } from '../../../../protocol/ids.ts';
 import { createVerifier } from '../../../../protocol/quorum.ts';
 import { versionIn } from '../../../../protocol/release/release.ts';
-import { compareVersions, lineOf, NEWEST } from '../../../../protocol/release/versions.ts';
-import { SETTING_NAMES } from '../../../../protocol/settings.ts';
-import { listed } from '../../../../sim/kernel/numbers.ts';
+import { compareVersions, isNewerThanKnown, lineOf, NEWEST } from '../../../../protocol/release/versions.ts';
 import { idOf, listedServers, mountOf } from '../../../format/deployment/findings.ts';
 import { isKind } from '../../../format/deployment/objects.ts';
 import { type Problem, toProblem } from '../../../io/problem.ts';
 import { hazard } from '../../../format/zoo-cfg/hazards.ts';
 import { separateQuorums } from '../../../format/zoo-cfg/separate-quorums.ts';
-import { type OwnFile, placeOf } from '../../../format/zoo-cfg/own-file.ts';
+import { placeOf } from '../../../format/zoo-cfg/own-file.ts';
 import { endsContainer, placed } from '../../../format/deployment/zoo-cfgs.ts';
-import {
-  type Change,
-  deployedAs,
-  fileOf,
-  imageOf,
-  onlyIn,
-  serversOf,
-  sidsOf,
-  type Version,
-} from './change.ts';
+import { type Change, deployedAs, imageOf, onlyIn, serversOf, sidsOf, type Version } from './change.ts';
 import { accountOf } from './differences/account.ts';
-import { movedData, type MovedData } from './moved-data.ts';
-import { heldBackIn, redefinedIn, votersOf } from './routes.ts';
+import { afterStatement, type Gaps, wordsFor, wordsForUntold } from './gaps.ts';
+import { movedData, type MovedData, withoutSnapshots } from './moved-data.ts';
+import { lostEntrances } from './platform/entrances.ts';
+import { fixedFields, lostPeers, otherOwner } from './platform/hurdles.ts';
+import { isParallel } from './platform/kubernetes-releases.ts';
+import { obstaclesOf, possibleObstacles } from './platform/obstacles.ts';
+import { heldBackIn, leavesServersAlone } from './platform/stops.ts';
+import { givenRoute, votersOf } from './routes.ts';
 import { droppedLogs, sideEffectsOf } from './side-effects.ts';
+import { unequalServers } from './unequal-servers.ts';
 
 export interface Review {
   /** Why the new file is not the ensemble that its server lines describe. Nothing is run then. */
@@ -40,53 +35,131 @@ export interface Review {
   /** What the change does that no run shows, in whole sentences. */
   readonly sideEffects: readonly string[];
   readonly moved: MovedData;
+  /** No server stops, and nothing that a server reads changes. Nothing is run then. */
+  readonly isIdle: boolean;
+  /** The lines of a statement that would remove some of `notRehearsed`. */
+  readonly words: readonly string[];
+  /** Some of them are parts of this very change. */
+  readonly needsReview: boolean;
 }
 
 export function review(change: Change): Review {
+  const { untold, statement } = change;
+  const isIdle = leavesServersAlone(change);
+  const { open, conditions } = accountOf(change);
+  const ofServers = isIdle || untold ? NOTHING : reviewOfServers(change);
+  const unrun = [...open, ...ofServers.unrun];
+  const gaps = afterStatement(change, {
+    facts: [...ofServers.facts, ...(isIdle ? unseenFiles(change) : [])],
+    differences: [...unrun, ...ofServers.differences],
+  });
+  const lost = lostEntrances(change);
+  const losesClients = statement.clients === 'unchanged';
+  return {
+    isIdle,
+    moved: ofServers.moved,
+    hasUnrunParts: [...gaps.differences, ...gaps.facts].some((gap) =>
+      [...unrun, ...ofServers.doubts].includes(gap),
+    ),
+    sideEffects: [...new Set([...ofServers.sideEffects, ...conditions])],
+    mistakes: [...(change.errors ?? []), ...ofServers.mistakes],
+    hurdles: [
+      ...[fixedFields, otherOwner, obstaclesOf].flatMap((find) => find(change)),
+      ...ofServers.hurdles,
+      ...(losesClients ? lost : []),
+    ],
+    notRehearsed: [
+      ...new Set(
+        isIdle ? [] : untold?.map(({ message }) => `the restart of the servers, because ${message}`),
+      ),
+      ...gaps.facts.filter((gap) => ofServers.doubts.includes(gap)),
+      ...gaps.differences,
+      ...gaps.facts.filter((gap) => !ofServers.doubts.includes(gap)),
+    ],
+    words: [
+      ...(isIdle ? [] : wordsForUntold(change)),
+      ...wordsFor(gaps),
+      ...(lost.length > 0 && !losesClients ? ['clients: unchanged # they keep their connect strings'] : []),
+    ],
+    needsReview: gaps.differences.length > 0,
+  };
+}
+
+interface OfServers extends Gaps, Pick<Review, 'mistakes' | 'hurdles' | 'sideEffects' | 'moved'> {
+  /** Those of the `facts` that a side effect brings. */
+  readonly doubts: readonly string[];
+  /** The differences that every route has. */
+  readonly unrun: readonly string[];
+}
+
+const NOTHING: OfServers = {
+  ...{ facts: [], differences: [], doubts: [], unrun: [], mistakes: [], hurdles: [], sideEffects: [] },
+  moved: { emptied: [], isUnknown: false },
+};
+
+/** What follows from the zoo.cfg of the servers, and from their restart. */
+function reviewOfServers(change: Change): OfServers {
   const { before, after } = change;
-  const hurdles = [
-    ...fixedFields(change),
-    ...mixedFolders(change),
-    ...suddenTls(change),
-    ...halfLostData(before),
-  ];
   const inFile = (problems: readonly Problem[]): readonly Problem[] =>
     after.deployment ? placed(problems, after.deployment) : problems;
-  const sideEffects = sideEffectsOf(change);
-  const moved = movedData(change);
-  const { open, conditions } = accountOf(change);
-  const unrun = [
-    ...sideEffects.flatMap(({ doubt }) => doubt ?? []),
-    ...open,
-    ...surgingPods(change),
-    ...staleTemplates(change).map(
-      ({ host }) => `the start of ${host} from the old template, because of \`partition\``,
-    ),
-    ...otherImage(change),
-    ...(moved.isUnknown
-      ? ['the move of the data to other folders or volumes; a server without its files starts empty']
-      : []),
-  ];
+  const [sideEffects, moved] = [sideEffectsOf(change), movedData(change)];
+  const doubts = [...sideEffects.flatMap(({ doubt }) => doubt ?? []), ...possibleObstacles(change)];
+  const isInTurn = givenRoute(change).steps.some(
+    ({ does, pace }) => does === 'restart' && pace.waitFor !== 'started',
+  );
   return {
     moved,
-    hasUnrunParts: unrun.length > 0,
-    sideEffects: [...new Set([...sideEffects.map(({ text }) => text), ...conditions])],
+    doubts,
+    sideEffects: sideEffects.map(({ text }) => text),
     mistakes: [...mistakesOf(after), ...unlistedPods(change), ...inFile(droppedLogs(change))],
-    hurdles: inFile(hurdles),
-    notRehearsed: [
-      ...new Set([
-        ...unrun,
-        ...twoQuorums(change),
-        ...leavingQuorum(change),
-        ...laterNames(change),
-        ...unequalServers(change),
-        ...[before, after]
-          .flatMap(({ deployment }) => deployment?.notRead ?? [])
-          .map(({ message }) => message),
-        ...before.conflicts.map(({ message }) => message),
-      ]),
+    hurdles: [
+      ...inFile([...mixedFolders(change), ...suddenTls(change), ...halfLostData(before)]),
+      ...withoutSnapshots(change),
+      ...stuckPod(change),
+      ...(isInTurn ? lostPeers(change) : []),
+    ],
+    facts: [
+      ...doubts,
+      ...[before, after].flatMap(({ deployment }) => deployment?.notRead ?? []).map(({ message }) => message),
+    ],
+    unrun: [
+      ...surgingPods(change),
+      ...staleTemplates(change).map(
+        ({ host }) => `the start of ${host} from the old template, because of \`partition\``,
+      ),
+      ...otherImage(change),
+      ...(moved.isUnknown
+        ? ['the move of the data to other folders or volumes; a server without its files starts empty']
+        : []),
+    ],
+    differences: [
+      ...[twoQuorums, leavingQuorum, laterNames, unequalServers].flatMap((find) => find(change)),
+      ...before.conflicts.map(({ message }) => message),
     ],
   };
+}
+
+/** These files may have changed a server, although the given ones have not. */
+const unseenFiles = ({ before, after }: Change): readonly string[] =>
+  [before, after].flatMap(({ deployment }) => [
+    ...(deployment?.notRead ?? [])
+      .map(({ message }) => message)
+      .filter((message) => deployment?.isMerged === true || message.endsWith('the servers of this file')),
+    ...(deployment?.form === 'compose' && deployment.servers.some(({ container }) => container.hidden)
+      ? ['not read: a part of a server that stands in another file']
+      : []),
+  ]);
+
+/** With OrderedReady, updateStatefulSet waits for a pod that is not ready, also if its template has been repaired. */
+function stuckPod({ repaired = [], after }: Change): readonly Problem[] {
+  const { setup, deployment } = after;
+  const container = deployment?.servers.at(-1)?.container;
+  if (repaired.length === 0 || !container || setup.update?.onDelete !== false || isParallel(setup)) return [];
+  const message =
+    'a pod of the old file cannot become ready, and with podManagementPolicy OrderedReady, Kubernetes does not replace it';
+  return [
+    toProblem(container.countAt, message, '`kubectl delete pod` for that pod, once the new file is applied'),
+  ];
 }
 
 function mistakesOf({ conflicts, warnings, deployment }: Version): readonly Problem[] {
@@ -100,19 +173,6 @@ function mistakesOf({ conflicts, warnings, deployment }: Version): readonly Prob
   const extra = servers.find((one) => idOf(one) === undefined && listedServers(one).length < servers.length);
   if (found.length > 0 || extra === undefined || servers.length === 1) return [...new Set(found)];
   return [hazard('wrongId', extra.container.countAt, `${extra.container.name} is in no server line`)];
-}
-
-/** ValidateStatefulSetUpdate allows only some fields to change. */
-function fixedFields({ before, after }: Change): readonly Problem[] {
-  const [old, next] = [before, after].map(({ deployment }) => deployment?.servers[0]?.container);
-  if (old?.immutable === undefined || next?.immutable === undefined || old.name !== next.name) return [];
-  const keys = Object.keys({ ...old.immutable, ...next.immutable });
-  const changed = keys.filter((key) => old.immutable?.[key] !== next.immutable?.[key]);
-  const message = `Kubernetes refuses to change ${listed(changed)} of a StatefulSet`;
-  const remedy = 'a new StatefulSet; `kubectl delete --cascade=orphan` keeps the pods of the old one';
-  return changed
-    .slice(0, 1)
-    .map((key) => toProblem(next.pod?.workload.get('spec').get(key).at ?? next.countAt, message, remedy));
 }
 
 const valueOf = ({ files }: Version, key: string): string | undefined => files[0].lines.get(key)?.value;
@@ -161,12 +221,16 @@ function suddenTls({ before, after }: Change): readonly Problem[] {
   ];
 }
 
-/** For snapshots and txn logs: whether a new pod lacks them. `docker compose up` keeps even anonymous volumes. */
+/** For snapshots and txn logs: whether a new container lacks them. `docker compose up` keeps even anonymous volumes. */
 function lostFolders(version: Version): readonly boolean[] {
   const { deployment, warnings } = version;
-  const [server] = deployment?.form === 'manifest' ? deployment.servers : [];
+  const [server] = serversOf(version);
   const isKnown = server !== undefined && warnings.some(({ cause }) => cause === 'noLastingVolume');
-  return foldersOf(version).map((folder) => isKnown && mountOf(server, folder, false)?.lasts !== true);
+  const isDocker = deployment?.form === 'compose';
+  return foldersOf(version).map((folder) => {
+    const mount = isKnown ? mountOf(server, folder, isDocker) : undefined;
+    return isKnown && (isDocker ? mount === undefined || mount.isEmpty === true : mount?.lasts !== true);
+  });
 }
 
 export const losesData = (version: Version): boolean => lostFolders(version).every(Boolean);
@@ -233,42 +297,11 @@ const laterNames = ({ before: { setup: old }, after: { setup: next } }: Change):
     ? []
     : ['the change of how pods get their names; it holds at once, so it can stop this rollout too'];
 
-const otherImage = ({ before, after }: Change): readonly string[] =>
-  imageOf(before) !== imageOf(after) && (before.release === undefined || after.release === undefined)
-    ? ['the new image, because a tag tells no release; give --release and --to-release']
+function otherImage({ before, after }: Change): readonly string[] {
+  if (imageOf(before) === imageOf(after)) return [];
+  if (before.release === undefined || after.release === undefined)
+    return ['the new image, because a tag tells no release; give --release and --to-release'];
+  return isNewerThanKnown(after.release) && after.release !== before.release
+    ? [`ZooKeeper ${after.release}, which is newer than the releases that Zabsim knows, or does not exist`]
     : [];
-
-/** A server that differs in one of these accepts what the others cannot read, or drops them too soon. */
-const AGREED = [
-  'juteMaxBuffer',
-  'extendedTypesEnabled',
-  'tickTime',
-  'skipACL',
-  'localSessionsEnabled',
-] as const;
-
-/** In the runs, all old servers are alike, and so are all that get a new definition. The others stay as they were. */
-function unequalServers(change: Change): readonly string[] {
-  const { before, after } = change;
-  const redefined = redefinedIn(change);
-  const stays = (sid: Sid): boolean =>
-    redefined.length > 0 && !redefined.includes(sid) && sidsOf(before.ensemble).includes(sid);
-  const isLikeFirst = (version: Version, sid: Sid, model: Version): boolean =>
-    deployedAs(version, sid)?.release === serversOf(model)[0]?.release &&
-    haveSameSettings(fileOf(version, sid), model.files[0]);
-  const differs = (version: Version): boolean =>
-    version.warnings.some(({ cause }) => cause === 'membersDiffer') ||
-    version.files.some(({ config }) =>
-      AGREED.some((name) => config[name] !== version.files[0].config[name]),
-    ) ||
-    (version === after && sidsOf(after.ensemble).some(stays)
-      ? !sidsOf(after.ensemble).every((sid) => isLikeFirst(after, sid, stays(sid) ? before : after))
-      : new Set(serversOf(version).map(({ release }) => release)).size > 1 ||
-        !version.files.every((file) => haveSameSettings(file, version.files[0])));
-  return [before, after]
-    .filter(differs)
-    .map(({ path }) => `the differences between the servers of ${path}; all run as the first one`);
 }
-
-const haveSameSettings = (one: OwnFile, other: OwnFile): boolean =>
-  SETTING_NAMES.every((name) => one.config[name] === other.config[name]);

@@ -8,6 +8,8 @@ import { groupBy } from '../../../../sim/kernel/get-or-add.ts';
 import { survivalOf } from '../../../format/zoo-cfg/survival.ts';
 import { BY_HAND, findingMs, type Pace, paceOf } from '../plans.ts';
 import { type Change, deployedAs, onlyIn, sidsOf } from './change.ts';
+import { isParallel, makesPause } from './platform/kubernetes-releases.ts';
+import { furtherStops, heldBackIn, needsOwnRestart, redefinedIn, stoppedIn } from './platform/stops.ts';
 import { dropsTrustedLog } from './side-effects.ts';
 
 export interface Step {
@@ -54,8 +56,28 @@ const keptIn = (from: EnsembleConfig, to: EnsembleConfig): readonly Sid[] =>
     .filter((sid) => sidsOf(to).includes(sid))
     .toReversed();
 
+export const givenRoute = (change: Change): Route => statedRoute(change) ?? usualRoute(change);
+
+/** Why the platform restarts the servers by itself, whatever the team states. Undefined if it does not. */
+export function whyNotByHand(change: Change): string | undefined {
+  const [forced] = furtherStops(change).filter(({ isAvoidable }) => !isAvoidable);
+  if (forced !== undefined) return `Compose stops the servers when it creates ${forced.because} anew`;
+  return change.after.setup.update?.onDelete === false && !needsOwnRestart(change)
+    ? 'the StatefulSet replaces its pods by itself, unless its updateStrategy is OnDelete'
+    : undefined;
+}
+
+function statedRoute(change: Change): Route | undefined {
+  const { restarts, pauseMs = BY_HAND.minReadyMs } = change.statement;
+  if (restarts === undefined || whyNotByHand(change) !== undefined) return undefined;
+  if (restarts === 'allAtOnce') return allAtOnce(change);
+  const pace = { ...BY_HAND, leaderLast: restarts === 'leaderLast', minReadyMs: pauseMs };
+  if (canReconfigure(change)) return reconfigRoute(change, pace);
+  return { id: pace.leaderLast ? 'leaderLast' : 'inTurn', steps: inTurn(change, pace) };
+}
+
 /** What happens if the new file is simply applied. A zoo.cfg tells no order, so it gets that of a StatefulSet. */
-export function givenRoute(change: Change): Route {
+function usualRoute(change: Change): Route {
   const [from, to] = [change.before.ensemble, change.after.ensemble];
   const { deployment, setup } = change.after;
   const [added, removed] = [onlyIn(to, from), onlyIn(from, to).toReversed()];
@@ -93,31 +115,17 @@ function wavesOf(change: Change): readonly (readonly Sid[])[] {
   const workloadOf = (sid: Sid) => deployedAs(change.after, sid)?.container.pod?.workload;
   if (new Set(sidsOf(change.after.ensemble).map(workloadOf)).size < 2) return [];
   const redefined = redefinedIn(change);
-  if (redefined.every((sid) => workloadOf(sid)?.get('spec.updateStrategy.type').text === 'OnDelete'))
-    return [];
+  if (stoppedIn(change).length === 0) return [];
   const placeOf = (sid: Sid): number =>
     redefined.filter((other) => workloadOf(other) === workloadOf(sid)).indexOf(sid);
   return [...groupBy(redefined, placeOf).values()];
 }
 
-export const redefinedIn = ({ before, after }: Change): readonly Sid[] =>
-  keptIn(before.ensemble, after.ensemble).filter(
-    (sid) => deployedAs(before, sid)?.container.revision !== deployedAs(after, sid)?.container.revision,
-  );
-
-/** A platform replaces only containers whose definition has changed. A mounted file is no part of that. */
-export const needsOwnRestart = (change: Change): boolean =>
-  change.after.deployment !== undefined &&
-  redefinedIn(change).length === 0 &&
-  sidsOf(change.before.ensemble).join() === sidsOf(change.after.ensemble).join();
-
-/** The pods below the `partition` of a StatefulSet keep their template. */
-export const heldBackIn = ({ after }: Change): readonly Sid[] =>
-  sidsOf(after.ensemble).slice(0, after.setup.update?.partition ?? 0);
-
 function replacedIn(change: Change): readonly Sid[] {
-  const due = needsOwnRestart(change) ? sidsOf(change.after.ensemble).toReversed() : redefinedIn(change);
-  return due.filter((sid) => !heldBackIn(change).includes(sid));
+  if (!needsOwnRestart(change)) return stoppedIn(change);
+  return sidsOf(change.after.ensemble)
+    .filter((sid) => !heldBackIn(change).includes(sid))
+    .toReversed();
 }
 
 const canReconfigure = ({ before: { ensemble: from, files }, after: { ensemble: to } }: Change): boolean =>
@@ -148,11 +156,7 @@ export function otherRoutes(change: Change): readonly Route[] {
   const [from, to] = [before.ensemble, after.ensemble];
   const pauseMs = Math.ceil(findingMs(after.setup) / 10_000) * 10_000;
   const pace: Pace = { ...BY_HAND, leaderLast: true, ...(after.setup.dns && { minReadyMs: pauseMs }) };
-  const stop = step('stop', onlyIn(from, to), to);
-  if (canReconfigure(change)) {
-    const { start, reconfig, restart } = reconfigSteps(change, pace);
-    return [{ id: 'reconfig', steps: [...start, ...reconfig, ...stop, ...restart] }];
-  }
+  if (canReconfigure(change)) return [reconfigRoute(change, pace)];
   const stages = stagesOf(from, to);
   const given = givenRoute(change);
   const slower = { atOnce: 1, minReadyMs: pauseMs + (after.setup.update?.minReadyMs ?? 0) };
@@ -161,11 +165,12 @@ export function otherRoutes(change: Change): readonly Route[] {
       id: 'oneByOne',
       steps: stages.flatMap((stage, index) => carefully(stages[index - 1] ?? from, stage, pace)),
     },
-    given.id === 'statefulSet' && {
-      id: 'minReady',
-      steps: given.steps.map((one) => ({ ...one, pace: { ...one.pace, ...slower } })),
-    },
-    { id: 'leaderLast', steps: carefully(from, to, pace) },
+    given.id === 'statefulSet' &&
+      !(isParallel(after.setup) && makesPause(change.statement) === false) && {
+        id: 'minReady',
+        steps: given.steps.map((one) => ({ ...one, pace: { ...one.pace, ...slower } })),
+      },
+    { id: 'leaderLast', steps: inTurn(change, pace) },
     !needsSnapshot(before.release) &&
       needsSnapshot(after.release) &&
       !dropsTrustedLog(after.release) &&
@@ -173,24 +178,49 @@ export function otherRoutes(change: Change): readonly Route[] {
         id: 'trustEmptySnapshot',
         steps: carefully(from, { ...to, trustEmptySnapshot: true }, pace),
       },
-    {
-      id: 'allAtOnce',
-      steps: [...stop, ...step('restart', keptIn(from, to), to), ...step('start', onlyIn(to, from), to)],
-    },
+    allAtOnce(change),
   ];
-  return routes.filter((route) => route !== false);
+  // If Compose has to stop all servers, no route that keeps some of them running exists.
+  const isForced = furtherStops(change).some(({ isAvoidable }) => !isAvoidable);
+  return isForced ? [] : routes.filter((route) => route !== false);
+}
+
+function reconfigRoute(change: Change, pace: Pace): Route {
+  const [from, to] = [change.before.ensemble, change.after.ensemble];
+  const { start, reconfig, restart } = reconfigSteps(change, pace);
+  return {
+    id: 'reconfig',
+    steps: [...start, ...reconfig, ...step('stop', onlyIn(from, to), to), ...restart],
+  };
+}
+
+function allAtOnce({ before: { ensemble: from }, after: { ensemble: to } }: Change): Route {
+  const [stop, start] = [step('stop', onlyIn(from, to), to), step('start', onlyIn(to, from), to)];
+  return { id: 'allAtOnce', steps: [...stop, ...step('restart', keptIn(from, to), to), ...start] };
+}
+
+/** If some containers have a new definition, the others need no restart. */
+function inTurn(change: Change, pace: Pace): readonly Step[] {
+  const [from, to] = [change.before.ensemble, change.after.ensemble];
+  const redefined = redefinedIn(change);
+  return carefully(from, to, pace, redefined.length > 0 ? redefined : keptIn(from, to));
 }
 
 /** Only these releases can be told to start with txn logs and no snapshot, as 3.4 does. */
-const needsSnapshot = (release: string | undefined): boolean =>
+export const needsSnapshot = (release: string | undefined): boolean =>
   compareVersions(versionIn(release) ?? NEWEST, '3.5.6') >= 0;
 
 /**
  * A server follows no leader that its file lacks. So those that leave are stopped first, or, if the quorum still needs
  * them, restarted first, which ends their lead.
  */
-function carefully(from: EnsembleConfig, to: EnsembleConfig, pace: Pace): readonly Step[] {
-  const [kept, removed] = [keptIn(from, to), onlyIn(from, to)];
+function carefully(
+  from: EnsembleConfig,
+  to: EnsembleConfig,
+  pace: Pace,
+  kept = keptIn(from, to),
+): readonly Step[] {
+  const removed = onlyIn(from, to);
   const start = step('start', onlyIn(to, from), to, { ...pace, waitFor: 'started', leaderLast: false });
   const [restart, stop] = [step('restart', kept, to, pace), step('stop', removed, to)];
   const areSpare = votersOf(from).filter((sid) => removed.includes(sid)).length < survivalOf(from).servers;

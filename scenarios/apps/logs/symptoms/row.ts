@@ -23,6 +23,8 @@ export interface Row {
   readonly isGeneric?: boolean;
   /** The message or the innermost exception must also match this, where fixed words cannot tell. */
   readonly only?: RegExp;
+  /** The rows whose signs a server then logs too, although their advice is wrong for it. */
+  readonly overrules?: readonly string[];
   /** Every election may leave such entries, so they are only an effect if they end soon. */
   readonly isUsualIfBrief?: boolean;
   /** For TLS and SASL: a clause on why the handshake failed, if the entry tells that. */
@@ -33,7 +35,7 @@ export interface Row {
 
 type Options = Pick<
   Row,
-  'value' | 'isGeneric' | 'only' | 'isUsualIfBrief' | 'warning' | 'reason' | 'betweenServers'
+  'value' | 'isGeneric' | 'only' | 'overrules' | 'isUsualIfBrief' | 'warning' | 'reason' | 'betweenServers'
 >;
 
 const row =

@@ -122,7 +122,10 @@ export class Tally<Source> {
       if (first === undefined) joined.set(`${group.sid} ${group.kind}`, group);
       else join(first, group);
     }
-    const groups = [...joined.values()];
+    const overruled = new Set(
+      all.flatMap(({ sid, row }) => row?.overrules?.map((id) => `${sid} ${id}`) ?? []),
+    );
+    const groups = [...joined.values()].filter(({ sid, row }) => !overruled.has(`${sid} ${row?.id}`));
     // Unknown warnings are quoted only if nothing else explains why somebody asks about these lines.
     const isExplained = groups.some((group) => !isWarning(group) && !isMild(group));
     return {

@@ -16,10 +16,14 @@ const cfg = (servers: number, ...lines: readonly string[]): string =>
     ...lines,
   ].join('\n');
 
+/** A text that does not change is one path, which asks for a plain restart. */
 const downtime = (before: string, after: string, ...words: readonly string[]): Promise<EndedInFolder> =>
-  commandInFolder(['downtime', 'old', '--to', 'new', '--seeds', '1..1', ...words], {
-    disk: { old: before, new: after },
-  });
+  commandInFolder(
+    ['downtime', 'old', '--to', before === after ? 'old' : 'new', '--seeds', '1..1', ...words],
+    {
+      disk: { old: before, new: after, cluster: 'kubernetes: 1.37' },
+    },
+  );
 
 interface Route {
   readonly id: string;
@@ -126,6 +130,8 @@ describe('the change of a zoo.cfg', () => {
 
 const pods = ({ set, ...rest }: Changes = {}): string =>
   manifest({ ...rest, set: { podManagementPolicy: 'Parallel', minReadySeconds: 40, ...set } });
+const UPGRADE = { container: { image: 'zookeeper:3.8.5' } };
+const ON_CLUSTER = ['--statement', 'cluster'];
 const asking = (command: string): Changes => ({
   container: { readinessProbe: { exec: { command: ['sh', '-c', command] } } },
 });
@@ -135,7 +141,11 @@ const alone = (replicas: number): string =>
 describe('the change of a deployment', () => {
   it('takes the pace of the StatefulSet, and gets a slower one', async () => {
     const updateStrategy = { rollingUpdate: { maxUnavailable: 2 } };
-    const { given, offered } = await answer(pods(), pods({ set: { updateStrategy } }));
+    const { given, offered } = await answer(
+      pods(),
+      pods({ ...UPGRADE, set: { updateStrategy } }),
+      ...ON_CLUSTER,
+    );
     expect(given?.troubles).toContain('noQuorum');
     expect(offered).toMatchObject({ id: 'minReady', troubles: [] });
   });
@@ -143,7 +153,7 @@ describe('the change of a deployment', () => {
   it('leaves out the pods below a partition', async () => {
     const { given } = await answer(
       pods(),
-      pods({ set: { updateStrategy: { rollingUpdate: { partition: 2 } } } }),
+      pods({ ...UPGRADE, set: { updateStrategy: { rollingUpdate: { partition: 2 } } } }),
     );
     expect(given?.steps).toMatchObject([{ servers: ['zk-2'] }]);
   });
@@ -177,7 +187,7 @@ describe('the change of a deployment', () => {
     const text = pods({ container: { image: 'zookeeper:3.4.13' } }).replaceAll(';2181', '');
     expect((await answer(text, text)).reasons.join()).toContain('under its own name');
     const full = text.replaceAll('.peers:', '.peers.default.svc.cluster.local:');
-    expect(await answer(full, full)).toMatchObject({ verdict: 'safe', reasons: [] });
+    expect(await answer(full, full, ...ON_CLUSTER)).toMatchObject({ verdict: 'safe', reasons: [] });
   });
 
   it('replaces all changed containers of Compose at once', async () => {
@@ -212,7 +222,7 @@ describe('the answer', () => {
   it('has lost writes if all servers get new volumes at once, and a command for one at a time', async () => {
     const text = `${compose()}volumes: { data1, data2, data3, log1, log2, log3 }`;
     expect(await told(text, text.replace(/(data|log)\d/g, 'new-$&'))).toMatch(
-      /Writes are lost.*only on the same conditions.*up -d --no-deps zk3/,
+      /Writes are lost.*That had no problem.*up -d --no-deps zk3/,
     );
   });
 

@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { parse, stringify } from 'yaml';
 import { ZOO_CFG_KEYS } from '../../../../protocol/zoo-cfg-keys.ts';
 import { risksOf } from '../../../../scenarios/apps/downtime/change/new-warnings.ts';
+import { otherClusters } from '../../../../scenarios/apps/downtime/change/platform/kubernetes-releases.ts';
 import { review } from '../../../../scenarios/apps/downtime/change/review.ts';
 import { givenRoute } from '../../../../scenarios/apps/downtime/change/routes.ts';
 import { BadInput, UsageError } from '../../../../scenarios/io/errors.ts';
@@ -222,7 +223,7 @@ describe('in a manifest', () => {
     ['OrderedReady', false],
   ])('the pause of %s pods needs a new Kubernetes: %s', (podManagementPolicy, needsIt) => {
     const text = manifest({ set: { podManagementPolicy, minReadySeconds: 9 } });
-    expect(review(changeOf(text, text)).sideEffects.join().includes('1.34')).toBe(needsIt);
+    expect(otherClusters(changeOf(text, text)).some(({ name }) => name.includes('1.34'))).toBe(needsIt);
   });
 
   it('separate workloads are updated together, and a Deployment may run two pods of one server', () => {

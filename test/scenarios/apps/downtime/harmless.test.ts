@@ -249,7 +249,11 @@ describe('if only some servers in Compose change', () => {
       compose(),
       compose().replace('ZOO_MY_ID: 3', '$&\n      JVMFLAGS: -Djute.maxbuffer=9999999'),
     ],
-    ['were not alike before', withImages(NEWER), withImages(NEWER, NEWER)],
+    [
+      'were not alike before',
+      withImages({ image: 'zookeeper:3.8.1' }),
+      withImages({ image: 'zookeeper:3.8.1' }, NEWER),
+    ],
     ['change in two ways', withImages(), withImages(NEWER, { image: 'zookeeper:3.8.1' })],
   ])('it is named that they %s', (_, before, after) => {
     expect(gapsOf(changeOf(before, after))).toContain('the differences between the servers');
@@ -454,7 +458,7 @@ describe('beside the pods, it is harmless to', () => {
       {},
       service('clients'),
       service('zoo'),
-      service('clients', { type: 'LoadBalancer' }),
+      service('clients', { type: 'ExternalName' }),
     ],
     [
       'keep a Service of the servers',

@@ -1,11 +1,12 @@
 /** Holds the reader against `docker compose config`, which needs no engine. */
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { loadZooCfg } from '../../../../scenarios/format/loader.ts';
-import { newFolder } from '../../../support/reports/real-command-line.ts';
-import { compose } from './files.ts';
+import { blocksOf, MANUAL } from '../../../support/manual/examples.ts';
+import { commandInFolder, newFolder } from '../../../support/reports/real-command-line.ts';
+import { compose, type Fields } from './files.ts';
 
 const VOLUMES = 'volumes: { data1: {}, data2: {}, data3: {}, log1: {}, log2: {}, log3: {} }\n';
 const BESIDE = {
@@ -101,4 +102,48 @@ it.each([
   expect(factsOf(written).notRead).not.toEqual([]);
   expect(factsOf(whole).notRead).toEqual([]);
   expect(factsOf(whole).servers).not.toEqual(factsOf(written).servers);
+});
+
+describe('the pipeline of changes.md', () => {
+  const lines = blocksOf(`${MANUAL}/changes.md`)[0]?.text.trim().split('\n') ?? [];
+
+  async function statusOf(
+    old: Readonly<Record<string, string>>,
+    next: typeof old,
+  ): Promise<number | 'refused'> {
+    const disk = Object.entries({ old, new: { ...next, 'statement.yaml': 'restarts: oneAtATime' } }).flatMap(
+      ([side, files]) => Object.entries(files).map(([name, text]) => [`${side}/${name}`, text] as const),
+    );
+    const folder = newFolder(Object.fromEntries(disk));
+    const script = lines
+      .slice(0, -1)
+      .join(' && ')
+      .replaceAll('docker compose', '"$COMPOSE"')
+      .replaceAll('PROJECT', 'ours');
+    const env = {
+      PATH: process.env.PATH,
+      HOME: folder,
+      COMPOSE: process.env.DOCKER_COMPOSE ?? 'docker-compose',
+    };
+    if (spawnSync('sh', ['-c', script], { cwd: folder, env }).status !== 0) return 'refused';
+    const words = lines.at(-1)?.split(' ').slice(2) ?? [];
+    return (await commandInFolder([...words, '--seeds', '1..1'], { folder })).status;
+  }
+
+  const filesWith = (keys: Fields, jaas = 'a') => ({
+    'compose.yaml':
+      compose({}, (id) => ({
+        volumes: [`data${id}:/data`, `log${id}:/datalog`, './jaas.conf:/jaas.conf'],
+        ...keys,
+      })) + VOLUMES,
+    'jaas.conf': jaas,
+  });
+
+  it.each([
+    ['passes more memory', filesWith({ mem_limit: '3g' }), 0],
+    ['stops at a file that Compose refuses', filesWith({ mem_limit: '3Gi' }), 'refused'],
+    ['sees the change of a mounted file', filesWith({ mem_limit: '2g' }, 'b'), 1],
+  ])('%s', async (_, next, status) => {
+    expect(await statusOf(filesWith({ mem_limit: '2g' }), next)).toBe(status);
+  });
 });

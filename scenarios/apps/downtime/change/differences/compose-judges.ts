@@ -1,8 +1,11 @@
 /** The fields of a Compose file that are known to be harmless. The judges do not validate a file as Compose does. */
 import { groupBy } from '../../../../../sim/kernel/get-or-add.ts';
 import { isIn, normalPath } from '../../../../format/deployment/container.ts';
+import { settingOf } from '../../../../format/deployment/server.ts';
 import type { Value } from '../../../../format/deployment/value.ts';
-import { serversOf } from '../change.ts';
+import { deployedAs, serversOf, type Version } from '../change.ts';
+import { movedData } from '../moved-data.ts';
+import { publishedOf } from '../platform/entrances.ts';
 import { areDistinct, type Context, fits, isAt, type Judge, onlyGets, SCRATCH_FOLDER } from './field.ts';
 import { ACTS_ON_SERVERS, isNamedByServers, namesServer, notRun } from './neighbours.ts';
 
@@ -67,7 +70,8 @@ const isOfRuntime: Judge = (field) => {
   if (field.of !== 'service') return false;
   const { path, old, next, owner } = field;
   if (path === 'stop_grace_period') return secondsOf(next) >= secondsOf(old);
-  if (path === 'expose') return onlyGets(field, path, ({ text }) => /^\d{1,5}$/.test(text));
+  // Containers reach each other's ports with or without this key.
+  if (path === 'expose') return (next?.items ?? []).every(({ text }) => /^\d{1,5}$/.test(text));
   if (path === 'security_opt')
     return onlyGets(field, path, ({ text }) => /^no-new-privileges([:=]true)?$/.test(text));
   if (/^ulimits\.nofile(\.|$)/.test(path))
@@ -79,15 +83,6 @@ const isOfRuntime: Judge = (field) => {
   return /^(init=true|pull_policy=(missing|if_not_present))$/.test(`${path}=${next?.text}`);
 };
 
-/** The port of the machine. It is empty if Docker chooses one, and undefined for a form that is not read here. */
-function publishedOf(port: Value): string | undefined {
-  const text = port.get('target').exists
-    ? `${port.get('published').text}:${port.get('target').text}`
-    : port.text;
-  const found = /^(?:(?:127\.0\.0\.1|0\.0\.0\.0):)?(?:(\d{0,5}):)?\d{1,5}(?:\/tcp)?$/.exec(text);
-  return found === null ? undefined : (found[1] ?? '');
-}
-
 function areOwnPorts(ports: readonly Value[], { siblings }: Context): boolean {
   const all = groupBy(
     siblings.flatMap((service) => service.get('ports').items),
@@ -98,9 +93,19 @@ function areOwnPorts(ports: readonly Value[], { siblings }: Context): boolean {
     .every((own) => own === '' || (!all.has(undefined) && all.get(own)?.length === 1));
 }
 
+/** Nobody knows a port that Docker chooses. If the servers need a published one, the reader names their address. */
+const isUnused = (port: Value, { before }: Context): boolean =>
+  publishedOf(port) === '' ||
+  before.config.servers.some(({ quorumPort, electionPort }) =>
+    [quorumPort, electionPort].some((number) => port.text.endsWith(`:${number}`)),
+  );
+
 const publishesMore: Judge = (field, context) =>
   isAt(field, 'service', /^ports$/) &&
-  onlyGets(field, 'ports', () => true) &&
+  (field.old?.items ?? []).every(
+    (port) =>
+      isUnused(port, context) || field.next?.items.some(({ canonical }) => canonical === port.canonical),
+  ) &&
   areOwnPorts(field.next?.items ?? [], context) &&
   'The runs assume that the newly published ports are free on the machine. Otherwise a container does not start.';
 
@@ -110,7 +115,7 @@ const haveOwnNames = (services: readonly Value[]): boolean =>
 /** A further name leads to a container, and no other service may have it. */
 const getsName: Judge = (field, { siblings, after, project }) =>
   isAt(field, 'service', /^container_name$/) &&
-  field.old === undefined &&
+  (field.old === undefined || field.old.text === field.owner.key) &&
   /^[a-z\d][\w.-]+$/i.test(field.next?.text ?? '') &&
   haveOwnNames(siblings) &&
   (field.next?.text === field.owner.key ||
@@ -133,11 +138,85 @@ const mountsLogs: Judge = (field, { after, project }) => {
   return isAt(field, 'service', /^volumes$/) && onlyGets(field, 'volumes', isForLogs);
 };
 
+/** The runs have a server that starts on empty volumes. */
+const mountsEmptyVolumes: Judge = (field, context) => {
+  if (!isAt(field, 'service', /^volumes$/)) return false;
+  const server = movedData(context)
+    .emptied.map((sid) => deployedAs(context.after, sid))
+    .find((one) => one?.container.name === field.owner.key);
+  if (server === undefined) return false;
+  const folders = ['dataDir', 'dataLogDir'].flatMap((key) => settingOf(server, key)?.text ?? []);
+  const othersOf = (volumes: Value | undefined): string =>
+    (volumes?.items ?? [])
+      .filter(({ text }) => {
+        const [, path = '-', ...mode] = text.split(':');
+        return (
+          mode.length > 0 || !(SCRATCH_FOLDER.test(path) || folders.some((folder) => isIn(path, folder)))
+        );
+      })
+      .map(({ canonical }) => canonical)
+      .join();
+  return othersOf(field.old) === othersOf(field.next);
+};
+
+/** Compose then only starts the containers in another order. stops.ts has the servers that it stops. */
+const startsLater: Judge = (field) =>
+  isAt(field, 'service', /^depends_on(\.|$)/) &&
+  [...(field.owner.next?.get('depends_on').entries.values() ?? [])].every((how) =>
+    /^(service_started)?$/.test(how.get('condition').text),
+  );
+
+/** No known image reads the host name. If a server line needs the old one, the reader names that address. */
+const hasOtherHostname: Judge = (field, { before, after }) =>
+  isAt(field, 'service', /^hostname$/) &&
+  (field.old === undefined || field.old.text === field.owner.key) &&
+  [before, after]
+    .flatMap(serversOf)
+    .every(({ container, image, isStated }) => image && !isStated && container.command.length === 0) &&
+  serversOf(after).filter(({ container }) => container.hosts.includes(field.next?.text ?? '')).length <= 1;
+
+/** A server joins a further network, or gets an address for a name that no server line has. */
+const reachesMore: Judge = (field, context) => {
+  if (field.of !== 'service') return false;
+  const [, host] = /^extra_hosts\.(.*)/.exec(field.path) ?? [];
+  const containers = [context.before, context.after].map(
+    (version) => serversOf(version).find(({ container }) => container.name === field.owner.key)?.container,
+  );
+  const hosts = [context.before, context.after].flatMap(({ config }) =>
+    config.servers.map((one) => one.host),
+  );
+  if (host !== undefined) return field.old === undefined && !hosts.includes(host);
+  const [had = [], has = []] = containers.map((one) => one?.networks);
+  return (
+    /^networks\.[^.]+$/.test(field.path) &&
+    (field.old ?? field.next)?.entries.size === 0 &&
+    had.every((name) => has.includes(name))
+  );
+};
+
+/** A volume or a network of the project matters only to the services that have it. */
+const isOfOtherServices: Judge = (field, { before, after }) => {
+  const [, section, name = ''] =
+    /^(volumes|networks)\.([^.]+)/.exec(field.of === 'project' ? field.path : '') ?? [];
+  const uses = (version: Version): boolean =>
+    serversOf(version).some(({ container: { networks = [], definition } }) =>
+      section === 'networks'
+        ? networks.some((one) => `${one}.`.startsWith(`${name}.`))
+        : definition.get('volumes').items.some(({ canonical }) => canonical.includes(`"${name}`)),
+    );
+  const isOnlySpelled =
+    field.path.endsWith('.driver') &&
+    section === 'volumes' &&
+    [field.old, field.next].every((one) => (one?.text ?? 'local') === 'local');
+  return section !== undefined && (isOnlySpelled || !uses(before) || !uses(after));
+};
+
 // ------------------------------------------------------------------------------------------------ other services
 
 const NEIGHBOUR_KEYS = new Set(
   `image build command entrypoint environment env_file depends_on restart labels logging healthcheck ports expose
-  networks volumes container_name hostname user working_dir mem_limit cpus deploy profiles stop_grace_period ulimits`.split(
+  networks volumes container_name hostname user working_dir mem_limit cpus deploy profiles stop_grace_period ulimits
+  extra_hosts links tty stdin_open platform pull_policy init read_only tmpfs shm_size secrets configs mem_reservation`.split(
     /\s+/,
   ),
 );
@@ -145,11 +224,32 @@ const NEIGHBOUR_KEYS = new Set(
 /** Two sources meet if they are one volume, or if one folder holds the other. */
 function writesToServer({ text }: Value, { after }: Context): boolean {
   const [source = '', path, mode = ''] = text.split(':');
-  if (text === '' || text.includes('$') || source.startsWith('/')) return !/\bro\b/.test(mode);
+  if (text === '' || text.includes('$') || /^\/((var|home|srv|root)(\/lib)?(\/docker.*)?)?\/?$/.test(source))
+    return !/\bro\b/.test(mode);
   const own = normalPath(source);
   const meets = (shared: string): boolean => isIn(own, shared) || isIn(shared, own);
   const mounts = serversOf(after).flatMap(({ container }) => container.mounts);
   return path !== undefined && !/\bro\b/.test(mode) && mounts.some(({ shared }) => shared && meets(shared));
+}
+
+const definitionsOf = ({ after }: Context): readonly Value[] =>
+  serversOf(after).map(({ container }) => container.definition);
+
+function hasOwnAddress(network: Value, context: Context): boolean {
+  const address = network.get('ipv4_address');
+  return (
+    [...network.entries.keys()].every((key) => key === 'ipv4_address') &&
+    (!address.exists ||
+      definitionsOf(context).every(({ canonical }) => !canonical.includes(address.canonical)))
+  );
+}
+
+/** A range, a variable or a long form may have the port of a server too. */
+function mayTakePort(port: Value, context: Context): boolean {
+  const numbersIn = ({ text }: Value): readonly string[] | undefined =>
+    /^[\d.:]+(\/udp)?$/.test(text) ? text.split(':').slice(-2, -1) : undefined;
+  const [own, theirs] = [numbersIn(port), definitionsOf(context).flatMap((one) => one.get('ports').items)];
+  return theirs.some((other) => own?.some((number) => numbersIn(other)?.includes(number) ?? true) ?? true);
 }
 
 function leavesServersAlone(service: Value, context: Context): boolean {
@@ -158,9 +258,9 @@ function leavesServersAlone(service: Value, context: Context): boolean {
     [...service.entries.keys()].every((key) => NEIGHBOUR_KEYS.has(key)) &&
     !ACTS_ON_SERVERS.test(service.canonical) &&
     haveOwnNames(context.siblings) &&
-    [...service.get('networks').entries.values()].every(({ entries }) => entries.size === 0) &&
+    [...service.get('networks').entries.values()].every((network) => hasOwnAddress(network, context)) &&
     !names.some((name) => isNamedByServers(name, context) || name.includes('$')) &&
-    areOwnPorts(service.get('ports').items, context) &&
+    !service.get('ports').items.some((port) => mayTakePort(port, context)) &&
     !service.get('volumes').items.some((volume) => writesToServer(volume, context))
   );
 }
@@ -196,5 +296,10 @@ export const COMPOSE_JUDGES: readonly Judge[] = [
   publishesMore,
   getsName,
   mountsLogs,
+  mountsEmptyVolumes,
+  startsLater,
+  hasOtherHostname,
+  reachesMore,
+  isOfOtherServices,
   isOtherService,
 ];

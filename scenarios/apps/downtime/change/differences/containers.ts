@@ -14,7 +14,8 @@ import { type Account, isUserPort, judged } from './judgement.ts';
 import { isHarmlessOption, JVM_VARIABLE } from './jvm-options.ts';
 import { judgeHeap } from './resources.ts';
 
-export function accountOfContainers({ before, after }: Change): Account {
+export function accountOfContainers(change: Change): Account {
+  const { before, after } = change;
   const pairs = serversOf(after).flatMap((next) => {
     const old = serversOf(before).find(({ container }) => container.name === next.container.name);
     return old ? [[old, next] as const] : [];
@@ -22,7 +23,9 @@ export function accountOfContainers({ before, after }: Change): Account {
   const heaps = judged(pairs, [(pair) => judgeHeap(...pair)]);
   return {
     open: [
-      ...pairs.flatMap((pair) => [inVariables, inMountedFiles, inImage].flatMap((find) => find(...pair))),
+      ...pairs.flatMap((pair) =>
+        [inVariables(...pair), inMountedFiles(...pair), inImage(...pair, change)].flat(),
+      ),
       ...heaps.left.map(() => 'the size of the heap'),
     ],
     conditions: heaps.conditions,
@@ -100,7 +103,12 @@ function inVariables(old: Server, next: Server): readonly string[] {
     LOG_VARIABLE.test(name) ||
     (onlyDescribes(name, old) && onlyDescribes(name, next)) ||
     opensMetrics(name, next);
-  return keysOf(old.container.env, next.container.env)
+  // A script that nobody has read may take anything from any variable.
+  const isInput = (name: string): boolean =>
+    old.container.env.get(name)?.text !== next.container.env.get(name)?.text;
+  const names = keysOf(old.container.env, next.container.env);
+  if (old.isStated ?? next.isStated) return names.filter(isInput).map((name) => `the variable ${name}`);
+  return names
     .filter((name) => !isHarmless(name) && !isSameId(name))
     .filter((name) => !isDeepStrictEqual(oldWords(name), newWords(name)))
     .map((name) => `the variable ${name}`);
@@ -111,18 +119,32 @@ function inMountedFiles(old: Server, next: Server): readonly string[] {
     const lines = container.files.get(path)?.text.split('\n') ?? [];
     return path === ownFile ? secretsAmong(lines) : lines;
   };
-  return keysOf(old.container.files, next.container.files)
-    .filter(
-      (path) => !LOG_SETTINGS.test(path) && !isDeepStrictEqual(unrunLines(old, path), unrunLines(next, path)),
-    )
+  const [oldBound = new Map<string, string>(), newBound = oldBound] = [old, next].map(({ container }) =>
+    container.boundFiles?.(),
+  );
+  const isChanged = (path: string): boolean =>
+    old.container.files.has(path) || next.container.files.has(path)
+      ? !isDeepStrictEqual(unrunLines(old, path), unrunLines(next, path))
+      : oldBound.get(path) !== newBound.get(path);
+  return keysOf(old.container.files, next.container.files, oldBound, newBound)
+    .filter((path) => !LOG_SETTINGS.test(path) && isChanged(path))
     .map((path) => `the file ${path}`);
 }
 
-/** A run has the release of an image, but not its maker or its JVM. */
-function inImage(old: Server, next: Server): readonly string[] {
+/** What the name of an image says beside its registry and its version, such as its JVM. */
+const variantOf = (name: string): string =>
+  name
+    .replace(/^(docker\.io\/)?(library\/)?/, '')
+    .replace(/:(latest|v?\d+(\.\d+)*)(?=-|$)/, '')
+    .replace(/-r\d+$/, '');
+
+/** A run has the release of an image, but not its maker or its JVM. The team may say that two images are alike. */
+function inImage(old: Server, next: Server, { statement }: Change): readonly string[] {
+  const names = [old, next].map(({ container }) => container.image.text);
+  if (names[0] === names[1]) return [];
+  const areStated = names.every((name) => statement.servers?.releases?.has(name));
+  if (old.isStated ?? next.isStated) return areStated ? [] : ['the image, whose script writes the zoo.cfg'];
   const isOtherBuild =
-    old.release !== undefined &&
-    old.release === next.release &&
-    old.container.image.text !== next.container.image.text;
+    old.release !== undefined && old.release === next.release && new Set(names.map(variantOf)).size > 1;
   return isOtherBuild || old.image !== next.image ? ['the image, apart from its release'] : [];
 }

@@ -1,6 +1,6 @@
 /** The judges of changed fields that the runs have, or that only describe something. */
 import { type Change, serversOf } from '../change.ts';
-import { isAt, type Judge, PLAIN_KEY } from './field.ts';
+import { type Field, isAt, type Judge, PLAIN_KEY } from './field.ts';
 
 const warnsOf = ({ after }: Change, wanted: string): boolean =>
   after.warnings.some(({ cause }) => cause === wanted);
@@ -14,7 +14,7 @@ const reachesContainer: Judge = (field, { before, after }) => {
     return true;
   if (isAt(field, 'container', /^env\.[^.]*\.valueFrom\.fieldRef\.fieldPath$/))
     return field.old === undefined && FIELD_OF_POD.test(field.next?.text ?? '');
-  if (isAt(field, 'service', /^(image|environment|env_file)(\.|$)/)) return true;
+  if (isAt(field, 'service', /^(image|environment)(\.|$)/)) return true;
   if (!/^(data|configs)\./.test(field.path)) return false;
   return (
     [
@@ -45,9 +45,14 @@ const isInRoute: Judge = (field, { after }) =>
 const READ_OF_PROBE =
   /^(startup|liveness|readiness)Probe\.(exec\.command|tcpSocket\.port|httpGet\.(port|path)|(initialDelay|period|timeout)Seconds|(failure|success)Threshold)$/;
 
+/** The team has stated what the old command asks. */
+const isStatedCommand = ({ path }: Field, { statement }: Change): boolean =>
+  Object.keys(statement.servers?.probes ?? {}).some((kind) => path === `${kind}Probe.exec.command`);
+
 /** A probe is run, or named as not read. But one that kills during a long election needs a failure to show that. */
 const isRunAsProbe: Judge = (field, change) =>
   isAt(field, 'container', READ_OF_PROBE) &&
+  !isStatedCommand(field, change) &&
   !(field.path.startsWith('liveness') && warnsOf(change, 'probeKill'));
 
 /** The platform writes these itself, or only keeps them. */
@@ -56,8 +61,9 @@ const isBookkeeping: Judge = (field) =>
     field.path,
   ) ||
   isAt(field, 'workload', /^spec\.revisionHistoryLimit$/) ||
+  (isAt(field, 'workload', /^apiVersion$/) && field.next?.text === 'apps/v1') ||
   isAt(field, 'project', /^(version$|x-|volumes\.[^.]*$)/) ||
-  isAt(field, 'service', /^((labels|annotations)(\.|$)|x-)/);
+  isAt(field, 'service', /^(labels|annotations)(\.|$)/);
 
 /**
  * A selector that the file lacks may need the old value of a label, unless that changes with each release. The

@@ -26,7 +26,7 @@ export interface Field {
 export interface Context extends Change {
   /** The objects of the new manifest, or the services of the new Compose file. */
   readonly siblings: readonly Value[];
-  /** The first document of the new file, which for Compose is the whole project. */
+  /** The whole new Compose file. */
   readonly project: Value | undefined;
   /** The text of all label selectors of the new file. */
   readonly selectors: string;

@@ -1,7 +1,8 @@
 /** Lists the changed fields of a Compose file or a manifest, also those that its reader skips. */
-import { isKind, nameOf, namespaceOf, objectsIn, templateOf } from '../../../../format/deployment/objects.ts';
-import { Value } from '../../../../format/deployment/value.ts';
+import { isKind, nameOf, namespaceOf, templateOf } from '../../../../format/deployment/objects.ts';
+import type { Value } from '../../../../format/deployment/value.ts';
 import { type Change, keysOf, serversOf, type Version } from '../change.ts';
+import { documentsOf, servicesOf } from '../documents.ts';
 import { COMPOSE_JUDGES } from './compose-judges.ts';
 import type { Field } from './field.ts';
 import { FIELD_JUDGES } from './field-judges.ts';
@@ -20,21 +21,14 @@ const hasSmallOwner = ({ owner: { old, next } }: Field): boolean =>
 
 export function accountOfFields(change: Change): Account {
   const { before, after } = change;
-  if (before.deployment?.text === after.deployment?.text) return { open: [], conditions: [] };
+  if (after.deployment === undefined) return { open: [], conditions: [] };
   const [old, next] = [documentsOf(before), documentsOf(after)];
-  if (old.problems.length + next.problems.length > 0)
+  if (!(old.isValid && next.isValid) && textsOf(before) !== textsOf(after))
     return { open: ['a file that is not valid YAML throughout'], conditions: [] };
-  const isCompose = after.deployment?.form === 'compose';
-  const fields = isCompose
-    ? inProject(change, old.values[0], next.values[0])
-    : inObjects(change, byTitle(old.values), byTitle(next.values));
-  const siblings = isCompose ? [...servicesIn(next.values[0]).values()] : objectsIn(next.values);
-  const context = {
-    ...change,
-    siblings,
-    project: next.values[0],
-    selectors: siblings.flatMap(selectorsIn).join(),
-  };
+  const { project } = after.deployment;
+  const fields = project ? inProject(change) : inObjects(change, byTitle(old.objects), byTitle(next.objects));
+  const siblings = project ? [...servicesOf(after).values()] : next.objects;
+  const context = { ...change, siblings, project, selectors: siblings.flatMap(selectorsIn).join() };
   const unrun = fields.filter((field) => !FIELD_JUDGES.some((judge) => judge(field, context)));
   const { left, conditions } = judged(
     unrun,
@@ -43,15 +37,16 @@ export function accountOfFields(change: Change): Account {
         unrun.length <= MOST.fields && hasSmallOwner(field) && judge(field, context),
     ),
   );
-  return { open: left.map(({ name }) => name), conditions };
+  const hasOtherFiles =
+    project && textsOf(before, before.deployment?.text) !== textsOf(after, after.deployment.text);
+  return {
+    open: [...left.map(({ name }) => name), ...(hasOtherFiles ? ['a further Compose file'] : [])],
+    conditions,
+  };
 }
 
-export const documentsOf = ({ path, deployment }: Version): ReturnType<typeof Value.documents> =>
-  Value.documents(
-    deployment?.servers[0]?.container.image.at.file ?? path,
-    deployment?.text ?? '',
-    /^ *[^#\s]/m,
-  );
+const textsOf = ({ deployment }: Version, leftOut?: string): string =>
+  (deployment?.files ?? []).flatMap(({ text }) => (text === leftOut ? [] : text)).join('\n---\n');
 
 const selectorsIn = (value: Value): readonly string[] =>
   [...value.entries].flatMap(([key, child]) =>
@@ -78,17 +73,14 @@ const differing = (old: Values, next: Values, above = ''): readonly Difference[]
     return below.length > 0 ? below : [{ path: above + key, old: one, next: other }];
   });
 
-/** Version 1 of the format has its services at the top level. */
-const servicesIn = (project: Value | undefined): Values =>
-  childrenOf(project?.get('services').exists ? project.get('services') : project);
-
 const besideServices = (project: Value | undefined): Values =>
-  new Map(project?.get('services').exists ? [...project.entries].filter(([key]) => key !== 'services') : []);
+  new Map([...(project?.entries ?? [])].filter(([key]) => key !== 'services'));
 
 /** The runs start and stop the services that only one file has as servers. */
-function inProject(change: Change, old: Value | undefined, next: Value | undefined): readonly Field[] {
+function inProject(change: Change): readonly Field[] {
+  const [old, next] = [change.before.deployment?.project, change.after.deployment?.project];
   const names = [change.before, change.after].flatMap(serversOf).map(({ container }) => container.name);
-  const [olds, nexts] = [servicesIn(old), servicesIn(next)];
+  const [olds, nexts] = [servicesOf(change.before), servicesOf(change.after)];
   const inServices = keysOf(olds, nexts).flatMap((key): Field[] => {
     const owner = { old: olds.get(key), next: nexts.get(key), key };
     const count = names.filter((name) => name === key).length;
@@ -114,8 +106,7 @@ function inProject(change: Change, old: Value | undefined, next: Value | undefin
 const titleOf = (object: Value): string =>
   `the ${object.get('kind').text} ${[namespaceOf(object), nameOf(object)].filter(Boolean).join('/')}`;
 
-const byTitle = (documents: readonly Value[]): Values =>
-  new Map(objectsIn(documents).map((one) => [titleOf(one), one]));
+const byTitle = (objects: readonly Value[]): Values => new Map(objects.map((one) => [titleOf(one), one]));
 
 const containerIn = (workload: Value, name: string | undefined): Value | undefined =>
   templateOf(workload)

@@ -1,4 +1,5 @@
 /** Tells whether another service or workload of a file has to do with its servers. */
+import type { Container } from '../../../../format/deployment/container.ts';
 import { hasLabels, isKind, labelsOf, nameOf } from '../../../../format/deployment/objects.ts';
 import type { Value } from '../../../../format/deployment/value.ts';
 import { type Change, serversOf } from '../change.ts';
@@ -10,10 +11,13 @@ export const ACTS_ON_SERVERS =
 
 const wordsIn = (text: string): readonly string[] => text.split(/[^\w-]+/);
 
+const templateOrService = ({ pod, revision, definition }: Container): string =>
+  pod ? revision : definition.canonical;
+
 /** Whether the definition or the zoo.cfg of a server has this name, as that of a proxy or a dependency. */
 export const isNamedByServers = (name: string, { before, after }: Change): boolean =>
   [before, after].flatMap(serversOf).some(({ container, lines }) => {
-    const texts = [container.revision, container.podHost ?? '', ...lines.map(({ text }) => text)];
+    const texts = [templateOrService(container), container.podHost ?? '', ...lines.map(({ text }) => text)];
     return texts.some((text) => wordsIn(text).includes(name));
   });
 

@@ -73,6 +73,9 @@ const changesNoRoute: Judge = (field) => {
   const { path, old, next, owner } = field;
   if (path === 'spec.publishNotReadyAddresses')
     return isTrue(next) && owner.next?.get('spec.clusterIP').text === 'None';
+  // These types only add a way to the address that the Service has.
+  if (path === 'spec.type' && /^(NodePort|LoadBalancer)$/.test(next?.text ?? ''))
+    return (old?.text ?? 'ClusterIP') === 'ClusterIP' && owner.next?.get('spec.clusterIP').text !== 'None';
   return (
     (!old || !next) && /^spec\.(type=ClusterIP|sessionAffinity=None)$/.test(`${path}=${(old ?? next)?.text}`)
   );
@@ -100,7 +103,7 @@ const isOtherService: Judge = (field, context) => {
     selector: true,
     ports: true,
     clusterIP: /^None$/,
-    type: /^ClusterIP$/,
+    type: /^(ClusterIP|NodePort|LoadBalancer)$/,
     publishNotReadyAddresses: true,
   } as const;
   return fits(next.get('spec'), keys) && areValid(next.get('spec.ports').items, () => false);

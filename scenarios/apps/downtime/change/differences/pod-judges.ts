@@ -1,5 +1,6 @@
 /** The fields of a server's pod that are known to be harmless. The judges check only a part of what Kubernetes does. */
 import { isKind, nameOf, namespaceOf } from '../../../../format/deployment/objects.ts';
+import { amountOf } from '../../../../format/deployment/quantity.ts';
 import type { Value } from '../../../../format/deployment/value.ts';
 import { serversOf } from '../change.ts';
 import {
@@ -14,7 +15,6 @@ import {
   PLAIN_KEY,
   SCRATCH_FOLDER,
 } from './field.ts';
-import { amountOf } from './resources.ts';
 
 const POD = 'spec.template.spec.';
 
@@ -24,28 +24,15 @@ const inPod = ({ of, path }: Field): string =>
 
 const setting = (field: Field): string => `${inPod(field)}=${field.next?.text ?? ''}`;
 
-const DEFAULTS = [
-  /^(restartPolicy=Always|dnsPolicy=ClusterFirst|schedulerName=default-scheduler|hostNetwork=false)$/,
-  /^terminationMessagePolicy=(File|FallbackToLogsOnError)$/,
-  /^(terminationMessagePath=\/dev\/termination-log|\w+Probe\.httpGet\.scheme=HTTP)$/,
-];
-const EMPTY_MEANS_NOTHING = /^(securityContext|resources|nodeSelector|affinity|tolerations)=(\{\}|\[\])$/;
+/** The first only changes what Kubernetes reports. It stores the others, although they are empty. */
+const WITHOUT_EFFECT = /^(terminationMessagePolicy="\w+"|(securityContext|affinity)=\{\})$/;
 
-/** One file spells out what the other leaves out. */
-const isDefault: Judge = (field) => {
-  const [only, ...others] = [field.old, field.next].filter((value) => value !== undefined);
-  if (only === undefined || others.length > 0) return false;
-  return (
-    DEFAULTS.some((pattern) => pattern.test(`${inPod(field)}=${only.text}`)) ||
-    EMPTY_MEANS_NOTHING.test(`${inPod(field)}=${only.canonical}`) ||
-    (isAt(field, 'workload', /^spec\.persistentVolumeClaimRetentionPolicy\.when(Deleted|Scaled)$/) &&
-      only.text === 'Retain')
-  );
-};
+const hasNoEffect: Judge = (field) =>
+  [field.old, field.next].every((one) => !one || WITHOUT_EFFECT.test(`${inPod(field)}=${one.canonical}`));
 
 /** A pod with a secret of its own no longer gets those of its ServiceAccount. */
 const pullsImage: Judge = (field) =>
-  ((/^imagePullPolicy=(Always|IfNotPresent)$/.test(setting(field)) && field.old?.text !== 'Never') ||
+  ((/^imagePullPolicy=(Always|IfNotPresent|)$/.test(setting(field)) && field.old?.text !== 'Never') ||
     (/^imagePullSecrets(\.|$)/.test(inPod(field)) &&
       onlyGets(field, `${POD}imagePullSecrets`, (item) => fits(item, { name: /^[a-z\d.-]+$/ })))) &&
   'The runs assume that each node can pull the image with the new policy and secrets.';
@@ -150,12 +137,15 @@ const dropsRights: Judge = (field, context) => {
   const template = field.of === 'workload' ? field.owner.next?.get('spec.template') : undefined;
   if (template && mayHaveOtherContainers(template)) return false;
   const UNNEEDED =
-    /^(automountServiceAccountToken=false|enableServiceLinks=false|securityContext\.(allowPrivilegeEscalation=false|privileged=false|seccompProfile\.type=RuntimeDefault|fsGroupChangePolicy=OnRootMismatch))$/;
+    /^(automountServiceAccountToken=false|enableServiceLinks=false|securityContext\.(allowPrivilegeEscalation=false|privileged=false|fsGroupChangePolicy=OnRootMismatch))$/;
   const hasOwnScript = serversOf(context.after).some(({ container }) =>
     /kubectl|serviceaccount|_SERVICE_(HOST|PORT)|\bsudo\b/.test(container.revision + container.script.text),
   );
   if (hasOwnScript || field.owner.next?.get('securityContext.privileged').text === 'true') return false;
   if (UNNEEDED.test(setting(field))) return true;
+  // See bitnami/containers, issue 63497.
+  if (setting(field) === 'securityContext.seccompProfile.type=RuntimeDefault')
+    return 'The runs assume that the seccomp profile of the container runtime allows clone3. With an old runtime, the JVM cannot start its threads.';
   const needsUser =
     setting(field) === 'securityContext.runAsNonRoot=true' ||
     (isAt(field, 'container', /^securityContext\.capabilities\.drop$/) &&
@@ -212,7 +202,7 @@ const mountsLogs: Judge = (field, context) =>
   });
 
 export const POD_JUDGES: readonly Judge[] = [
-  isDefault,
+  hasNoEffect,
   pullsImage,
   stopsLater,
   namesMorePorts,

@@ -1,5 +1,6 @@
 /** The judges of the memory and the processors that a server may use. */
 import { memoryLimitOf } from '../../../../format/deployment/container.ts';
+import { amountOf } from '../../../../format/deployment/quantity.ts';
 import type { Server } from '../../../../format/deployment/server.ts';
 import type { Value } from '../../../../format/deployment/value.ts';
 import { serversOf } from '../change.ts';
@@ -35,21 +36,6 @@ export function judgeHeap(old: Server, next: Server): Judgement {
   if (had === undefined || has === undefined || has < had) return false;
   // A limit reserves nothing.
   return (next.container.memoryLimit === undefined || hasRoom(next)) && ifMachinesHave('memory', had, has);
-}
-
-const FACTORS: Readonly<Record<string, number>> = {
-  '': 1,
-  m: 1e-3,
-  M: 1e6,
-  G: 1e9,
-  Mi: 2 ** 20,
-  Gi: 2 ** 30,
-};
-
-/** A quantity of Kubernetes. Any other form gives NaN. */
-export function amountOf(value: Value | undefined): number {
-  const [, number, unit = ''] = /^(\d+(?:\.\d+)?)(m|[MG]i?)?$/.exec(value?.text ?? '') ?? [];
-  return Number(number) * (FACTORS[unit] ?? NaN);
 }
 
 /** A limit without a request is a request too (SetDefaults_Pod). */

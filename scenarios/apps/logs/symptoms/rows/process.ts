@@ -23,11 +23,20 @@ export const MACHINE = {
 const NO_MAIN_CLASS = '~Could not find or load main class | ~找不到或无法加载主类';
 
 export const START = {
+  // The JVM then speaks of memory, whatever error pthread_create has given. So these two rows come before those.
+  threadsForbidden: fatal(
+    'wrongRuntime',
+    '~pthread_create failed (EPERM)',
+    'was not allowed to start a thread',
+    'This is no lack of memory. The seccomp profile of an old container runtime forbids clone3, which glibc 2.34 and later use. Upgrade the runtime, as to Docker 20.10.10, or take an image with an older glibc.',
+    { overrules: ['noThreads', 'noMemoryForJvm'] },
+  ),
   noThreads: fatal(
     'outOfMemory',
-    '~unable to create new native thread | ~unable to create native thread',
+    '~unable to create new native thread | ~unable to create native thread | ~pthread_create failed (EAGAIN)',
     'could not start another thread',
     'This is not the heap. Raise the limit on processes (ulimit -u, pids.max of the container), or leave more memory outside of the heap.',
+    { overrules: ['noMemoryForJvm'] },
   ),
   outOfMemory: fatal(
     'outOfMemory',

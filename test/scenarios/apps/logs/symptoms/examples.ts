@@ -3,6 +3,8 @@ export const EXAMPLES: Readonly<Record<string, string>> = {
   diskFull: 'Unable to load database on disk\njava.io.IOException: No space left on device',
   diskError:
     'Unexpected exception, exiting abnormally\njava.io.FileNotFoundException: /data/version-2/log.1 (Read-only file system)',
+  threadsForbidden:
+    'Failed to start thread "VM Thread" - pthread_create failed (EPERM) for attributes: stacksize: 1024k\n# There is insufficient memory for the Java Runtime Environment to continue.',
   noThreads: 'java.lang.OutOfMemoryError: unable to create new native thread',
   outOfMemory: 'Thread Thread[main,5,main] died\njava.lang.OutOfMemoryError: Java heap space',
   killedForMemory: 'Reason: OOMKilled',
