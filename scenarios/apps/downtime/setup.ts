@@ -94,6 +94,7 @@ export function loadSetup(path: string, options: DowntimeOptions): LoadedSetup {
   const input = readInput(path, options);
   const { config, deployment, warnings } = input;
   if (input.isRefused) throw new BadInput(input.conflicts);
+  checkLimits(config, options);
   const setup = setupOf(input, { ...config, servers: withShortHosts(config.servers) }, options);
   const sites = (options.site ?? []).map((servers) => siteOf(servers, config));
   // Only the failures at an election wait for initLimit, so no file is refused for it.
@@ -106,7 +107,6 @@ export function loadSetup(path: string, options: DowntimeOptions): LoadedSetup {
 
 export function setupOf(input: Input, ensemble: EnsembleConfig, options: DowntimeOptions): Setup {
   const { release, deployment, assumed } = input;
-  checkLimits(ensemble, options);
   const empty = loadText(
     '',
     'name: downtime\ndescription: A failure.\nensemble: { servers: [zk] }\ndns: { publishAfter: 0s }\nduration: 1s',
@@ -154,7 +154,8 @@ function dnsOf({ config, deployment, files }: Input, usual: DnsPlan): DnsPlan | 
 const isTooLong = (ms: number, { tickTime }: EnsembleConfig): boolean =>
   ms > Math.min(MOST.timeoutMs, MOST.ticks * tickTime);
 
-export function checkLimits(config: EnsembleConfig, options: DowntimeOptions): void {
+/** `waitsForSilence` is false if servers only stop cleanly, so that no run has to wait for syncLimit. */
+export function checkLimits(config: EnsembleConfig, options: DowntimeOptions, waitsForSilence = true): void {
   const { servers, tickTime, syncLimit } = config;
   if (servers.length > MOST.servers)
     throw new UsageError(
@@ -162,7 +163,10 @@ export function checkLimits(config: EnsembleConfig, options: DowntimeOptions): v
     );
   if (survivalOf(config).servers < 0)
     throw new UsageError('the ensemble can never elect a leader; `zabsim check` says why');
-  const longestMs = Math.max(syncLimit * tickTime, grantedMs(Math.max(...sessionsOf(options)), config));
+  const longestMs = Math.max(
+    waitsForSilence ? syncLimit * tickTime : 0,
+    grantedMs(Math.max(...sessionsOf(options)), config),
+  );
   if (isTooLong(longestMs, config))
     throw new UsageError(
       `syncLimit or a session timeout is ${duration(longestMs)}, and \`downtime\` takes ${duration(MOST.timeoutMs)} or ${grouped(MOST.ticks)} ticks at most; write a scenario instead`,

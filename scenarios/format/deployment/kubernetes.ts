@@ -32,7 +32,7 @@ import { risksOf } from './pod-risks.ts';
 import type { Value, Word } from './value.ts';
 
 const KINDS =
-  /\bkind"?: *["']?(StatefulSet|Deployment|Pod|Service|ConfigMap|PodDisruptionBudget|HorizontalPodAutoscaler|Kustomization)\b/;
+  /\bkind"?: *["']?(StatefulSet|Deployment|ReplicationController|Pod|Service|ConfigMap|PodDisruptionBudget|HorizontalPodAutoscaler|Kustomization)\b/;
 
 /** Other objects, such as Secrets, are not even parsed unless they are in a list. */
 export const READ_KINDS = new RegExp(`${KINDS.source}|${KUSTOMIZATION_TEXT.source}`, 'm');
@@ -50,6 +50,7 @@ export function readManifest(
   const controllers = (objects = own): Value[] => [
     ...all('StatefulSet', objects),
     ...all('Deployment', objects),
+    ...all('ReplicationController', objects),
   ];
   const owners = new Map<Container, Value>();
   const podsIn = (workloads: readonly Value[], isServer = serverTest(names)): Container[] =>
@@ -113,7 +114,7 @@ function podsOf(
   return Array.from({ length: count }, (_, index) => {
     const isNumbered = isKind(workload, 'StatefulSet') || count > 1;
     const name = isNumbered ? `${nameOf(workload)}-${first + index}` : nameOf(workload);
-    const fixedName = isKind(workload, 'Deployment') ? undefined : name;
+    const fixedName = ['StatefulSet', 'Pod'].some((kind) => isKind(workload, kind)) ? name : undefined;
     const [hostname, domain] = isKind(workload, 'StatefulSet')
       ? [name, workload.get('spec.serviceName').text]
       : [pod.get('hostname').text || fixedName, pod.get('subdomain').text];
@@ -145,7 +146,7 @@ function podsOf(
       hosts: [name, pod.get('hostname').text, ...services.map(nameOf)],
       podHost: `${name}.${workload.get('spec.serviceName').text}.`,
       countAt: replicas.at,
-      exec: `kubectl exec ${isKind(workload, 'Deployment') ? `deploy/${nameOf(workload)}` : name} --`,
+      exec: `kubectl exec ${fixedName ?? `${isKind(workload, 'Deployment') ? 'deploy' : 'rc'}/${nameOf(workload)}`} --`,
       ...(replicas.exists && !/^\d+$/.test(replicas.text) && { hidden: replicas }),
     };
   });

@@ -73,11 +73,14 @@ export function operationOf(pods: Pods): Operation | undefined {
 export const isOrdered = (workload: Value): boolean =>
   isKind(workload, 'StatefulSet') && workload.get('spec.podManagementPolicy').text !== 'Parallel';
 
-/** In the first version of the API, that was the default (SetDefaults_StatefulSet of apps/v1beta1). */
-export const waitsForDeletion = (workload: Value): boolean =>
-  isKind(workload, 'StatefulSet') &&
-  (workload.get('spec.updateStrategy.type').text ||
-    (workload.get('apiVersion').text === 'apps/v1beta1' ? 'OnDelete' : '')) === 'OnDelete';
+/** Whether a new template replaces no pod. That was the default in apps/v1beta1 (SetDefaults_StatefulSet). */
+export function waitsForDeletion(workload: Value): boolean {
+  const usual = workload.get('apiVersion').text === 'apps/v1beta1' ? 'OnDelete' : '';
+  const strategy = workload.get('spec.updateStrategy.type').text || usual;
+  return isKind(workload, 'StatefulSet')
+    ? strategy === 'OnDelete'
+    : isKind(workload, 'ReplicationController');
+}
 
 /** getStatefulSetMaxUnavailable rounds a percentage down, but not below 1. */
 function updateOf({ workload, replicas }: Pod): Update {

@@ -94,7 +94,8 @@ export function loadChange(path: string, newPath: string, options: ChangeOptions
       `${quorumAddress(twin)} gets the new number ${twin.sid}; rehearse its removal first, and then its return`,
     );
   const machines = withShortHosts([...before.servers, ...added]);
-  checkLimits({ ...before, servers: machines }, options);
+  for (const config of [{ ...before, servers: machines }, before, after])
+    checkLimits(config, options, old.deployment === undefined);
   const versionOf = (input: Input, config: EnsembleConfig): Version => {
     const servers = config.servers.map((server) => {
       const { host, clientPort } = defined(

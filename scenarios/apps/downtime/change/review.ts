@@ -46,8 +46,8 @@ export interface Review {
 export function review(change: Change): Review {
   const { untold, statement } = change;
   const isIdle = leavesServersAlone(change);
-  const { open, conditions } = accountOf(change);
-  const ofServers = isIdle || untold ? NOTHING : reviewOfServers(change);
+  const { open, conditions, doubts } = accountOf(change);
+  const ofServers = isIdle || untold ? NOTHING : reviewOfServers(change, doubts);
   const unrun = [...open, ...ofServers.unrun];
   const gaps = afterStatement(change, {
     facts: [...ofServers.facts, ...(isIdle ? unseenFiles(change) : [])],
@@ -98,12 +98,16 @@ const NOTHING: OfServers = {
 };
 
 /** What follows from the zoo.cfg of the servers, and from their restart. */
-function reviewOfServers(change: Change): OfServers {
+function reviewOfServers(change: Change, doubtsOfLines: readonly string[]): OfServers {
   const { before, after } = change;
   const inFile = (problems: readonly Problem[]): readonly Problem[] =>
     after.deployment ? placed(problems, after.deployment) : problems;
   const [sideEffects, moved] = [sideEffectsOf(change), movedData(change)];
-  const doubts = [...sideEffects.flatMap(({ doubt }) => doubt ?? []), ...possibleObstacles(change)];
+  const doubts = [
+    ...sideEffects.flatMap(({ doubt }) => doubt ?? []),
+    ...doubtsOfLines,
+    ...possibleObstacles(change),
+  ];
   const isInTurn = givenRoute(change).steps.some(
     ({ does, pace }) => does === 'restart' && pace.waitFor !== 'started',
   );

@@ -3,34 +3,24 @@ import type { BehaviourName } from '../../../../protocol/release/behaviours.ts';
 import { fixedIn, versionIn, versionsWith, releaseOf } from '../../../../protocol/release/release.ts';
 import { compareVersions, lineOf } from '../../../../protocol/release/versions.ts';
 import type { EnsembleConfig } from '../../../../protocol/config.ts';
-import type { Sid } from '../../../../protocol/ids.ts';
 import { definitionOf, type SettingName, zooCfgKey } from '../../../../protocol/settings.ts';
 import { duration, listed } from '../../../../sim/kernel/numbers.ts';
 import { PROBE_KINDS } from '../../../../sim/catalogues/health-probes.ts';
 import type { Pod } from '../../../format/deployment/container.ts';
-import type { Server } from '../../../format/deployment/server.ts';
 import { type OwnFile, placeOf, propertyOf } from '../../../format/zoo-cfg/own-file.ts';
 import { adminPort, hasAdminServer } from '../../../format/zoo-cfg/own-ports.ts';
 import { type Problem, toProblem } from '../../../io/problem.ts';
-import {
-  type Change,
-  deployedAs,
-  filePairs,
-  imageOf,
-  onlyIn,
-  serversOf,
-  sidsOf,
-  type Version,
-} from './change.ts';
+import { type Change, filePairs, imageOf, onlyIn, type Version } from './change.ts';
 import { leftOutKeys } from './differences/lines.ts';
-import { portsBeside } from './platform/obstacles.ts';
-import { stoppedIn } from './platform/stops.ts';
+import { ADMIN_PORT_DOUBT, inContainers, platformEffects } from './platform/effects.ts';
 
 export interface SideEffect {
   /** Whole sentences: what changes, and what keeps the old behaviour. */
   readonly text: string;
   /** What the files cannot tell, if something stops working. The change is then not called safe. */
   readonly doubt?: string | undefined;
+  /** It does not hold for Kafka's distribution of ZooKeeper. */
+  readonly isOfApacheJars?: true;
 }
 
 interface Difference extends SideEffect {
@@ -45,8 +35,6 @@ const lacks = (file: OwnFile, key: string): boolean => propertyOf(file, key) ===
 /** The catalogue of releases has the boundary of what is simulated. Only other differences name a version. */
 const without = (behaviour: BehaviourName) => (file: OwnFile) => !releaseOf(file.version)[behaviour];
 const since = (first: string) => (file: OwnFile) => compareVersions(file.version, first) >= 0;
-
-const ADMIN_PORT_DOUBT = 'whether port 8080 is free';
 
 const DIFFERENCES: readonly Difference[] = [
   {
@@ -83,6 +71,7 @@ const DIFFERENCES: readonly Difference[] = [
   {
     isNewer: since('3.8.0'),
     on: 'upgrade',
+    isOfApacheJars: true,
     text: "Apache's distribution logs with Logback, and ignores log4j.properties. Move its settings to logback.xml.",
   },
   {
@@ -138,11 +127,10 @@ export function sideEffectsOf(change: Change): readonly SideEffect[] {
     ...(areKnown ? [ignoredKeys, differences, trustedLogs] : []),
   ];
   return [
-    ...ofRepair(change),
-    ...olderCompose(change),
+    ...platformEffects(change),
     ...finders
       .flatMap((find) => filePairs(change).flatMap(([old, next]) => find(old, next)))
-      .map((effect) => inContainers(effect, after)),
+      .flatMap((effect) => inContainers(effect, after)),
     ...leftOut(change),
     ...newRefusals(change),
     ...shorterTimeouts(change),
@@ -153,14 +141,6 @@ export function sideEffectsOf(change: Change): readonly SideEffect[] {
     ...leavingHook(change),
     ...probePrograms(change),
   ];
-}
-
-/** A container has ports of its own, and its file tells who else has them. */
-function inContainers(effect: SideEffect, version: Version): SideEffect {
-  const isFree = (server: Server): boolean =>
-    server.image !== undefined && !server.container.usesHostNetwork && !portsBeside(server).has('8080');
-  const isKnown = version.deployment !== undefined && serversOf(version).every(isFree);
-  return effect.doubt === ADMIN_PORT_DOUBT && isKnown ? { text: effect.text } : effect;
 }
 
 function differences(old: OwnFile, next: OwnFile): readonly SideEffect[] {
@@ -196,35 +176,6 @@ const lostAdminServer = (old: OwnFile, next: OwnFile): readonly SideEffect[] =>
 function leftOut(change: Change): readonly SideEffect[] {
   const keys = change.before.release === change.after.release ? leftOutKeys(change) : [];
   return keys.length === 0 ? [] : [{ text: `Both files have ${listed(keys)}, which the runs do not test.` }];
-}
-
-/** The runs cannot have the old settings, because no server starts with them. */
-const ofRepair = ({ repaired: [error] = [], before }: Change): readonly SideEffect[] =>
-  error === undefined
-    ? []
-    : [
-        {
-          text: `${before.path} has an error in line ${error.line}: ${error.message}. The runs assume that the servers which it has not reached run as the new file says, and restart each one that the new file changes.`,
-        },
-      ];
-
-/** Compose stopped them from its commit 1076f1d9a until 342a2a9e7. */
-function olderCompose(change: Change): readonly SideEffect[] {
-  const containersOf = (sids: readonly Sid[]) =>
-    sids.flatMap((sid) => deployedAs(change.after, sid)?.container ?? []);
-  const stopped = containersOf(stoppedIn(change));
-  const isDependent = containersOf(sidsOf(change.after.ensemble)).some(
-    (one) =>
-      !stopped.includes(one) &&
-      stopped.some(({ name }) => one.definition.get('depends_on').entries.has(name)),
-  );
-  return isDependent && change.statement.restarts === undefined
-    ? [
-        {
-          text: 'From 2.29.4 until before 2.35.0, Compose also stops the servers that depend on a replaced one, unless it gets --no-deps.',
-        },
-      ]
-    : [];
 }
 
 function ignoredKeys(old: OwnFile, next: OwnFile): readonly SideEffect[] {

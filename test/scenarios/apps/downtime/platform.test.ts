@@ -162,6 +162,12 @@ describe('a new container cannot start', () => {
     ],
     ['tickTime', compose(), compose({ ZOO_TICK_TIME: '2s' }), compose({ ZOO_TICK_TIME: 2000 })],
     ['second ensemble', `name: a\n${compose()}`, `name: b\n${compose()}`, `name: a\n${compose()}`],
+    [
+      'second ensemble',
+      manifest().replace('StatefulSet', 'ReplicationController'),
+      manifest(),
+      manifest().replace('StatefulSet', 'ReplicationController'),
+    ],
     ['second ensemble', manifest(), manifest().replaceAll(/\bzk\b/g, 'keeper'), manifest()],
   ])('with "%s", unlike a similar one', (message, before, after, similar) => {
     expect(errorsOf(stated(before, after))).toContain(message);
@@ -253,6 +259,17 @@ describe('a stated zoo.cfg', () => {
     const images = { 'example/zookeeper:1': '3.8.3', 'example/zookeeper:2': '3.8.4' };
     const change = stated(own(), own({ container: { image: 'example/zookeeper:2' } }), { zooCfg, images });
     expect([gapsOf(change), change.before.release, change.after.release]).toEqual(['', '3.8.3', '3.8.4']);
+  });
+
+  it('covers an upgrade of a known image, whose script stands in the file', () => {
+    const scripted = (image: string): string =>
+      own({ container: { image, command: ['sh', '-c', 'make > /conf/zoo.cfg'] } });
+    expect(gapsOf(stated(scripted('zookeeper:3.8.3'), scripted('zookeeper:3.8.4'), { zooCfg }))).toBe('');
+  });
+
+  it('may have a syncLimit of an hour, because no server falls silent', () => {
+    const patient = { ...statement, zooCfg: zooCfg.replace('syncLimit=5', 'syncLimit=2000') };
+    expect(stated(own(), slower, patient).after.ensemble.syncLimit).toBe(2000);
   });
 
   it('does not replace one that Zabsim derives', () => {

@@ -8,10 +8,11 @@ import { accountOfFields } from './fields.ts';
 import type { Account } from './judgement.ts';
 import { accountOfLines } from './lines.ts';
 
-export function accountOf(change: Change): Account {
+export function accountOf(change: Change): Required<Account> {
   const [lines, ...around] = [accountOfLines(change), accountOfContainers(change), accountOfFields(change)];
   return {
     open: [...lines.open, ...around.flatMap(({ open }) => open).map((part) => `the change of ${part}`)],
+    doubts: lines.doubts,
     conditions: [lines, ...around].flatMap(({ conditions }) => conditions),
   };
 }

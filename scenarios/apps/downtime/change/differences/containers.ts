@@ -143,7 +143,9 @@ function inImage(old: Server, next: Server, { statement }: Change): readonly str
   const names = [old, next].map(({ container }) => container.image.text);
   if (names[0] === names[1]) return [];
   const areStated = names.every((name) => statement.servers?.releases?.has(name));
-  if (old.isStated ?? next.isStated) return areStated ? [] : ['the image, whose script writes the zoo.cfg'];
+  const isKnown = old.image !== undefined && old.image === next.image;
+  if ((old.isStated ?? next.isStated) && !isKnown)
+    return areStated ? [] : ['the image, which may have a part of the start script'];
   const isOtherBuild =
     old.release !== undefined && old.release === next.release && new Set(names.map(variantOf)).size > 1;
   return isOtherBuild || old.image !== next.image ? ['the image, apart from its release'] : [];

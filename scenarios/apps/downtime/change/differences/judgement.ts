@@ -11,6 +11,8 @@ export interface Account {
   readonly open: readonly string[];
   /** The conditions under which the others are harmless. */
   readonly conditions: readonly string[];
+  /** What both files have, and what may still matter. A team can answer these once. */
+  readonly doubts?: readonly string[];
 }
 
 /** The first judge that removes a difference decides. */

@@ -30,7 +30,7 @@ function unjudged(change: Change): ReturnType<typeof judged<Line>> {
 const keysIn = (lines: readonly Line[]): readonly string[] => [...new Set(lines.map(({ key }) => key))];
 
 /** Another release may do something else with any line. A new server needs certificates and passwords of its own. */
-export function accountOfLines(change: Change): Account {
+export function accountOfLines(change: Change): Required<Account> {
   const { before, after } = change;
   const { left: lines, conditions } = unjudged(change);
   const kept = keysIn(lines.filter((line) => !isChanged(line)));
@@ -43,14 +43,12 @@ export function accountOfLines(change: Change): Account {
       ? []
       : ['the change of a secret']),
     ...otherAddresses(change),
-    ...(before.release !== after.release && kept.length > 0
-      ? [`what the new release does with ${listed(kept)}`]
-      : []),
     ...(onlyIn(after.ensemble, before.ensemble).length > 0 && ofPeers.length > 0
       ? [`whether the others accept a new server, with ${listed(ofPeers)}`]
       : []),
   ];
-  return { open, conditions };
+  const isUpgrade = before.release !== after.release && kept.length > 0;
+  return { open, conditions, doubts: isUpgrade ? [`what the new release does with ${listed(kept)}`] : [] };
 }
 
 /** The keys that both files have, and with which real servers do something else than the runs. */

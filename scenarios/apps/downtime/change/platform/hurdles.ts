@@ -12,6 +12,7 @@ const FIXED = ['selector', 'serviceName', 'volumeClaimTemplates', 'podManagement
 /** An object without a namespace may be applied in any. */
 const isSameContainer = (one: Server, other: Server): boolean =>
   one.container.name === other.container.name &&
+  one.container.definition.get('kind').text === other.container.definition.get('kind').text &&
   (spaceOf(one) === spaceOf(other) || [one, other].some((server) => spaceOf(server) === ''));
 
 /** ValidateStatefulSetUpdate allows only the other fields to change. */
@@ -44,7 +45,7 @@ export function otherOwner({ before, after }: Change): readonly Problem[] {
   );
   if (first?.container.pod === undefined || isKept) return [];
   const message =
-    'no pod keeps its name and its namespace, so Kubernetes starts a second ensemble, without the data of the old one';
+    'no workload keeps its kind, its name and its namespace, so Kubernetes starts a second ensemble, without the data of the old one';
   return [toProblem(first.container.pod.workload.get('metadata.name').at, message, 'the old names')];
 }
 
