@@ -2,7 +2,7 @@
 import { isReviewed } from '../../scenarios/apps/downtime/change/gaps.ts';
 import { newWarnings } from '../../scenarios/apps/downtime/change/new-warnings.ts';
 import { heldBackIn, needsOwnRestart } from '../../scenarios/apps/downtime/change/platform/stops.ts';
-import type { Change } from '../../scenarios/apps/downtime/change/change.ts';
+import { type Change, serversOf } from '../../scenarios/apps/downtime/change/change.ts';
 import { whyNotByHand } from '../../scenarios/apps/downtime/change/routes.ts';
 import { NEW_POD_MS } from '../../scenarios/apps/downtime/plans.ts';
 import { counted, cutList, listed } from '../../sim/kernel/numbers.ts';
@@ -28,6 +28,9 @@ function notesOfStatement(change: Change): readonly string[] {
   const why = restarts === undefined ? undefined : whyNotByHand(change);
   return [
     `The answer rests on ${path}${isReviewed(change) ? ', which says that you have reviewed what no run has' : ''}.`,
+    ...(serversOf(change.after).some(({ isStated }) => isStated) && change.untold === undefined
+      ? ['The runs assume that your script only writes the zoo.cfg and myid, and leaves the data alone.']
+      : []),
     ...(why === undefined ? [] : [`Its \`restarts\` does not hold here, because ${why}.`]),
     ...(reviewed === undefined || isReviewed(change) ? [] : ['Its `reviewed` names another change.']),
   ];

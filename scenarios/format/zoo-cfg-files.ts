@@ -159,6 +159,8 @@ function asWhole(
   };
 }
 
+export const NO_CLIENT_PORT = 'no server has a client port, so no client could notice what happens';
+
 /** Reads the files whose ensemble replaces that of a scenario. Its clients need a server that clients can reach. */
 export function readZooCfgs(...given: Parameters<typeof reviewZooCfgs>): ReadFiles | Unreadable {
   const read = reviewZooCfgs(...given);
@@ -171,7 +173,7 @@ export function readZooCfgs(...given: Parameters<typeof reviewZooCfgs>): ReadFil
       line: 1,
       column: 1,
     },
-    'no server has a client port, so no client could notice what happens',
+    NO_CLIENT_PORT,
     '`clientPort=2181`, also if it is usually set when the server is started',
   );
   return { ...read, config: undefined, problems: [unreachable] };

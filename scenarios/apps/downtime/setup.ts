@@ -9,7 +9,7 @@ import { DEFAULT_SESSION_MS } from '../../../sim/plan/new-client.ts';
 import { existingRelease } from '../../format/existing-release.ts';
 import type { DnsPlan } from '../../../sim/plan/environment-plan.ts';
 import { OWN_NAME_REPLACED } from '../../format/deployment/start-script.ts';
-import type { StatedServers } from '../../format/deployment/stated.ts';
+import type { StatedServers } from '../../format/zoo-cfg/zoo-cfg.ts';
 import type { OwnFiles } from '../../format/zoo-cfg/own-file.ts';
 import { type LoadedZooCfg, loadEnsemble, loadText } from '../../format/loader.ts';
 import { Names, withShortHosts } from '../../format/names.ts';

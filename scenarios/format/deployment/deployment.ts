@@ -156,7 +156,9 @@ export function readDeployment(
     form === 'compose' && root
       ? readCompose(root, later, open, companions, stated?.names)
       : readManifest(values, companions, stated?.names);
-  const { containers } = platform;
+  // The workloads that the team has named may stand in several files.
+  const further = stated?.names && platform.containers.length > 0 ? (platform.neighbours?.() ?? []) : [];
+  const containers = [...platform.containers, ...further];
   if (containers.length > MOST_CONTAINERS)
     return decline(form, 'with too many servers', `at most ${MOST_CONTAINERS}`);
   if (containers.every(({ image }) => image.text === '') && OPERATOR_KINDS.test(text))

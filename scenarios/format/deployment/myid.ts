@@ -43,7 +43,8 @@ function idInVariable(container: Container, { id: [name, fallback] }: Image, pat
   if (script.text.includes(`${name}=`) || variables.get(name) !== given?.text)
     return computed(variables.get(name) ?? '', container);
   const others = [...helpers.map((helper) => helper.script.text), ...mounts.map((mount) => mount.path)];
-  if ([script.text, preparation, ...others].some((text) => text.includes('myid'))) return undefined;
+  const hook = container.pod?.container.get('lifecycle.postStart').canonical ?? '';
+  if ([script.text, preparation, hook, ...others].some((text) => text.includes('myid'))) return undefined;
   if (given) return /^$|\$\{\w+\}/.test(given.text) ? undefined : given;
   return mayExist(container, path) || container.secretSource || fallback === undefined
     ? undefined

@@ -3,6 +3,7 @@ import { NEWEST } from '../../../protocol/release/versions.ts';
 import { type Problem, toProblem } from '../../io/problem.ts';
 import type { Place } from '../zoo-cfg/own-file.ts';
 import { linesWithoutSecrets, withoutSecrets } from '../zoo-cfg/secrets.ts';
+import type { StatedServers } from '../zoo-cfg/zoo-cfg.ts';
 import { CONFIG_FILE, type Container, JVM_FILES, memoryLimitOf } from './container.ts';
 import { SECURITY_VARIABLE } from './image-security.ts';
 import type { Env, Line } from './image-variables.ts';
@@ -12,7 +13,6 @@ import { type Myid, myidOf } from './myid.ts';
 import { INHERITED_PATH, LOGIN_PATH } from './shell/programs.ts';
 import { scriptsOf, type ServerVariables, variablesOf } from './server-variables.ts';
 import { startOf } from './start-script.ts';
-import type { StatedServers } from './stated.ts';
 import { standInsFor } from './untold-settings.ts';
 import { linesOf, unknownIn, type Word } from './value.ts';
 

@@ -1,26 +1,14 @@
 /** Gives servers the zoo.cfg that their team has stated, because their own script or image writes it. */
 import { counted } from '../../../sim/kernel/numbers.ts';
-import type { HealthProbe, ProbeKind } from '../../../sim/catalogues/health-probes.ts';
 import { toProblem } from '../../io/problem.ts';
 import { isLocal } from '../zoo-cfg/addresses.ts';
 import { linesWithoutSecrets } from '../zoo-cfg/secrets.ts';
+import type { StatedServers } from '../zoo-cfg/zoo-cfg.ts';
 import { hostOf } from './assumed-members.ts';
 import { mayHoldData } from './known.ts';
 import { isAt, listedServers } from './findings.ts';
 import type { Server } from './server.ts';
 import { linesOf, type Word } from './value.ts';
-
-/** What a team says of the servers in its deployment. */
-export interface StatedServers {
-  /** The services or workloads that are the servers. */
-  readonly names?: readonly string[] | undefined;
-  /** The releases of images, by their whole names. The key `*` counts for each image whose tag tells none. */
-  readonly releases?: ReadonlyMap<string, string> | undefined;
-  /** `any` gives all servers a usual one, for a reader that needs only their containers. */
-  readonly zooCfg?: Word | 'any' | undefined;
-  /** What the probes ask that Zabsim cannot read. */
-  readonly probes?: Partial<Record<ProbeKind, HealthProbe['ask']>> | undefined;
-}
 
 export const lacksZooCfg = ({ declined, hasUnknownMembers }: Server): boolean =>
   declined !== undefined || hasUnknownMembers === true;

@@ -1,4 +1,4 @@
-import type { StatedServers } from '../deployment/stated.ts';
+import type { HealthProbe, ProbeKind } from '../../../sim/catalogues/health-probes.ts';
 import type { EnsembleConfig } from '../../../protocol/config.ts';
 import { createVerifier } from '../../../protocol/quorum.ts';
 import type { ServerSettings } from '../../../protocol/settings.ts';
@@ -12,7 +12,7 @@ import { javaTrim } from './java-text.ts';
 import { checkDnsFlags, dnsCacheMs } from './dns-flags.ts';
 import { systemProperties } from './jvm-flags.ts';
 import { missingFlag, noFile, type OpenDynamicFile, readMembers, readServerLines } from './members.ts';
-import type { OwnFile } from './own-file.ts';
+import type { OwnFile, Place } from './own-file.ts';
 import { Complaints, FILE_START, firstError } from './problem.ts';
 import { parseProperties, type Property } from './properties.ts';
 import { neededRelease, rulesOf } from './rules.ts';
@@ -68,6 +68,18 @@ export interface Launch {
   readonly stated?: StatedServers | undefined;
   /** A mistake in one of the `LENIENT_KEYS` is only a warning. */
   readonly isLenient?: boolean;
+}
+
+/** What a team says of the servers in its deployment. */
+export interface StatedServers {
+  /** The services or workloads that are the servers. */
+  readonly names?: readonly string[] | undefined;
+  /** The releases of images, by their whole names. The key `*` counts for each image whose tag tells none. */
+  readonly releases?: ReadonlyMap<string, string> | undefined;
+  /** `any` gives all servers a usual one, for a reader that needs only their containers. */
+  readonly zooCfg?: { readonly text: string; readonly at: Place } | 'any' | undefined;
+  /** What the probes ask that Zabsim cannot read. */
+  readonly probes?: Partial<Record<ProbeKind, HealthProbe['ask']>> | undefined;
 }
 
 /** A run can do without these keys, and a release has run scenarios whose zoo.cfg has mistakes in them. */

@@ -64,6 +64,15 @@ export function wordsForUntold({ untold = [], before, after, statement }: Change
   ];
 }
 
+export function wordsForImages({ before, after }: Change, { differences }: Gaps): readonly string[] {
+  if (!differences.some((gap) => /^the (new|change of the) image,/.test(gap))) return [];
+  const images = new Map(
+    [before, after].flatMap(serversOf).map(({ container, release }) => [container.image.text, release]),
+  );
+  const pairs = [...images].map(([name, release = '3.8.4']) => `${JSON.stringify(name)}: ${release}`);
+  return [`images: { ${pairs.join(', ')} } # their releases, if they differ in nothing else`];
+}
+
 export function wordsFor({ facts }: Gaps): readonly string[] {
   const probes = facts.flatMap((gap) => PROBE.exec(gap)?.[1] ?? []);
   const others = facts

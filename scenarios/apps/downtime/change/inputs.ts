@@ -1,6 +1,7 @@
 /** Reads the two files of a change, also if one of them has an error, or does not tell its zoo.cfg. */
 import type { Server } from '../../../format/deployment/server.ts';
 import { linesOf, type Word } from '../../../format/deployment/value.ts';
+import { NO_CLIENT_PORT } from '../../../format/zoo-cfg-files.ts';
 import { BadInput } from '../../../io/errors.ts';
 import { DISK } from '../../../io/files.ts';
 import { type Problem, toProblem } from '../../../io/problem.ts';
@@ -94,11 +95,16 @@ function isRepair(old: Attempt, next: Input): boolean {
   if (errors.length === 0 || whatIsUntold(old).length > 0) return false;
   if (olds.size === 0 || [...olds.keys()].join() !== [...nexts.keys()].join()) return false;
   // Equal errors of several servers are one problem, which has the line of the first.
-  const isWrong = ({ at }: Word): boolean => errors.some(({ line }) => line === at.line);
+  const isWrong = ({ at }: Word): boolean =>
+    errors.some(({ line, message }) => line === at.line && message !== NO_CLIENT_PORT);
   const wrong = new Set([...olds.values()].flat().filter(isWrong).map(keyOf));
+  const lacksPort = errors.some(({ message }) => message === NO_CLIENT_PORT);
+  const counts = (key: string): boolean =>
+    !wrong.has(key) && !/^[#!]|^$/.test(key) && !(lacksPort && key === 'clientPort');
   const restOf = (all: readonly Word[] = []): string =>
     all
-      .flatMap((line) => (wrong.has(keyOf(line)) || /^[#!]|^$/.test(keyOf(line)) ? [] : line.text.trim()))
+      .filter((line) => counts(keyOf(line)))
+      .map(({ text }) => (lacksPort ? text.replace(/;.*/, '') : text).trim())
       .join('\n');
   return [...olds].every(([name, lines]) => restOf(lines) === restOf(nexts.get(name)));
 }

@@ -12,7 +12,7 @@ import { placeOf } from '../../../format/zoo-cfg/own-file.ts';
 import { endsContainer, placed } from '../../../format/deployment/zoo-cfgs.ts';
 import { type Change, deployedAs, imageOf, onlyIn, serversOf, sidsOf, type Version } from './change.ts';
 import { accountOf } from './differences/account.ts';
-import { afterStatement, type Gaps, wordsFor, wordsForUntold } from './gaps.ts';
+import { afterStatement, type Gaps, wordsFor, wordsForImages, wordsForUntold } from './gaps.ts';
 import { movedData, type MovedData, withoutSnapshots } from './moved-data.ts';
 import { lostEntrances } from './platform/entrances.ts';
 import { fixedFields, lostPeers, otherOwner } from './platform/hurdles.ts';
@@ -70,7 +70,11 @@ export function review(change: Change): Review {
     ],
     notRehearsed: [
       ...new Set(
-        isIdle ? [] : untold?.map(({ message }) => `the restart of the servers, because ${message}`),
+        isIdle
+          ? []
+          : untold?.map(
+              ({ file, line, message }) => `the restart of the servers, because ${message} (${file}:${line})`,
+            ),
       ),
       ...gaps.facts.filter((gap) => ofServers.doubts.includes(gap)),
       ...gaps.differences,
@@ -78,6 +82,7 @@ export function review(change: Change): Review {
     ],
     words: [
       ...(isIdle ? [] : wordsForUntold(change)),
+      ...wordsForImages(change, gaps),
       ...wordsFor(gaps),
       ...(lost.length > 0 && !losesClients ? ['clients: unchanged # they keep their connect strings'] : []),
     ],

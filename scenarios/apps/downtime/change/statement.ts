@@ -1,7 +1,7 @@
 /** Reads what a team says once, because its files cannot tell it. reports/manual/changes.md explains each key. */
 import { z } from 'zod';
 import { versionNamed } from '../../../../protocol/release/versions.ts';
-import type { StatedServers } from '../../../format/deployment/stated.ts';
+import type { StatedServers } from '../../../format/zoo-cfg/zoo-cfg.ts';
 import { Value } from '../../../format/deployment/value.ts';
 import { time } from '../../../format/yaml/quantities.ts';
 import { validate } from '../../../format/yaml/validate.ts';

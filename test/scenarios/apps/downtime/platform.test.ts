@@ -272,6 +272,15 @@ describe('a stated zoo.cfg', () => {
     expect(stated(own(), slower, patient).after.ensemble.syncLimit).toBe(2000);
   });
 
+  it('is given to named workloads in several files', () => {
+    const split = (text: string) => ({
+      'a.yaml': text.replace('replicas: 3', 'replicas: 2'),
+      'b.yaml': text.replace('replicas: 3', 'replicas: 1').replaceAll('name: zk\n', 'name: other\n'),
+    });
+    const both = { ...statement, zooCfg: zooCfg.replace('zk-2', 'other-0'), servers: ['zk', 'other'] };
+    expect(namesOfStopped(stated(split(own()), split(slower), both))).toEqual(['other-0', 'zk-1', 'zk-0']);
+  });
+
   it('does not replace one that Zabsim derives', () => {
     const change = stated(
       manifest(),
@@ -315,6 +324,12 @@ describe('the team can cover', () => {
     ).toContain('not read');
   });
 
+  it('two builds of an image, with the line that the report prints', () => {
+    const after = compose({}, { image: 'zookeeper:3.9.3-jre-17' });
+    const printed = parse(review(stated(compose(), after)).words.join('\n')) as Fields;
+    expect([Object.keys(printed), gapsOf(stated(compose(), after, printed))]).toEqual([['images'], '']);
+  });
+
   it('one change that it has reviewed, and no other', () => {
     const reviewed = nameOfChange(stated(compose(), compose({}, { user: 'a' })));
     expect(gapsOf(stated(compose(), compose({}, { user: 'a' }), { reviewed }))).toBe('');
@@ -332,6 +347,10 @@ describe('a file with an error', () => {
   ])('is repaired in a set that is %s, with the error %j', (policy, error) => {
     const change = stated(withTick('2s', policy), withTick('2000', policy));
     expect([gapsOf(change), errorsOf(change).replace(/.*, /, '')]).toEqual(['', error]);
+  });
+
+  it('is repaired by a client port in each server line', () => {
+    expect(gapsOf(stated(compose().replaceAll(';2181', ''), compose()))).toBe('');
   });
 
   it('is no repair if another setting changes too', () => {

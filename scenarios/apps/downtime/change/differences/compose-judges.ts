@@ -252,10 +252,13 @@ function mayTakePort(port: Value, context: Context): boolean {
   return theirs.some((other) => own?.some((number) => numbersIn(other)?.includes(number) ?? true) ?? true);
 }
 
-function leavesServersAlone(service: Value, context: Context): boolean {
+function leavesServersAlone(old: Value | undefined, service: Value, context: Context): boolean {
+  // A service that has had the network of the machine keeps it.
+  const isKept = (key: string): boolean =>
+    key === 'network_mode' && [old, service].every((one) => one?.get(key).text === 'host');
   const names = ['container_name', 'hostname'].map((key) => service.get(key).text).filter(Boolean);
   return (
-    [...service.entries.keys()].every((key) => NEIGHBOUR_KEYS.has(key)) &&
+    [...service.entries.keys()].every((key) => NEIGHBOUR_KEYS.has(key) || isKept(key)) &&
     !ACTS_ON_SERVERS.test(service.canonical) &&
     haveOwnNames(context.siblings) &&
     [...service.get('networks').entries.values()].every((network) => hasOwnAddress(network, context)) &&
@@ -277,7 +280,7 @@ const isOtherService: Judge = (field, context) => {
   const isHarmless =
     next === undefined
       ? !namesServer(old?.get('ports'), context)
-      : leavesServersAlone(next, context) && !losesServers(field, context);
+      : leavesServersAlone(old, next, context) && !losesServers(field, context);
   return isHarmless && notRun(key);
 };
 

@@ -141,11 +141,10 @@ const variantOf = (name: string): string =>
 /** A run has the release of an image, but not its maker or its JVM. The team may say that two images are alike. */
 function inImage(old: Server, next: Server, { statement }: Change): readonly string[] {
   const names = [old, next].map(({ container }) => container.image.text);
-  if (names[0] === names[1]) return [];
-  const areStated = names.every((name) => statement.servers?.releases?.has(name));
+  if (names[0] === names[1] || names.every((name) => statement.servers?.releases?.has(name))) return [];
   const isKnown = old.image !== undefined && old.image === next.image;
   if ((old.isStated ?? next.isStated) && !isKnown)
-    return areStated ? [] : ['the image, which may have a part of the start script'];
+    return ['the image, which may have a part of the start script'];
   const isOtherBuild =
     old.release !== undefined && old.release === next.release && new Set(names.map(variantOf)).size > 1;
   return isOtherBuild || old.image !== next.image ? ['the image, apart from its release'] : [];

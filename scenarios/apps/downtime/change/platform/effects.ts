@@ -42,7 +42,7 @@ function olderCompose(change: Change): readonly SideEffect[] {
 
 export const ADMIN_PORT_DOUBT = 'whether port 8080 is free';
 
-/** A container has ports of its own, and its file tells who else has them. Confluent's image has Kafka's distribution. */
+/** A container has ports of its own, and its file tells who else has them. Confluent's image has Kafka's jars. */
 export function inContainers(effect: SideEffect, version: Version): readonly SideEffect[] {
   const servers = serversOf(version);
   if (effect.isOfApacheJars && servers.some(({ image }) => image && !image.hasPrometheus)) return [];

@@ -67,7 +67,7 @@ export function lostEntrances(change: Change): readonly Problem[] {
   const [container] = serversOf(after).map((server) => server.container);
   const [old, next] = [before, after].map(publishedEntrances);
   if (container && old?.length && !old.some((port) => next?.includes(port))) {
-    const message = `the machine no longer passes ${listed(old)} on to a client port`;
+    const message = `the machine no longer passes ${listed([...new Set(old)])} on to a client port`;
     return [toProblem(container.definition.get('ports').at, message, KEEP)];
   }
   if (old?.length || clientPortsOf(before).some((port) => clientPortsOf(after).includes(port)))

@@ -12,7 +12,7 @@ const isSince = (first: string, release: string): boolean =>
 export const isParallel = ({ update, supervisor }: Setup): boolean =>
   update?.onDelete === false && supervisor?.start !== 'ordered';
 
-/** Before 1.34, the loop of updateStatefulSet that replaces the pods of a parallel set waited only until each was ready. */
+/** Before 1.34, updateStatefulSet waited only until each replaced pod of a parallel set was ready. */
 export const makesPause = ({ kubernetes }: Statement): boolean | undefined =>
   kubernetes === undefined ? undefined : isSince('1.34.0', kubernetes);
 

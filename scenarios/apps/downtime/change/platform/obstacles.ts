@@ -38,11 +38,7 @@ type Finder = (server: Server, version: Version) => readonly Problem[];
 // ------------------------------------------------------------------------------------------------ Kubernetes
 
 /** The objects of this kind that may be in the namespace of the server. */
-export const objectsBeside = (
-  { container: { pod } }: Server,
-  version: Version,
-  kind: string,
-): readonly Value[] =>
+const objectsBeside = ({ container: { pod } }: Server, version: Version, kind: string): readonly Value[] =>
   documentsOf(version).objects.filter((object) => {
     const spaces = [object, pod?.workload ?? object].map(namespaceOf);
     return isKind(object, kind) && (spaces[0] === spaces[1] || spaces.includes(''));
