@@ -1,7 +1,13 @@
 /** The words for the routes of `zabsim downtime --to`, and for their steps. */
 import type { Sid } from '../../protocol/ids.ts';
 import { type Change, deployedAs, sidsOf } from '../../scenarios/apps/downtime/change/change.ts';
-import { givenRoute, type Route, type Step, votersOf } from '../../scenarios/apps/downtime/change/routes.ts';
+import {
+  givenRoute,
+  rollsByItself,
+  type Route,
+  type Step,
+  votersOf,
+} from '../../scenarios/apps/downtime/change/routes.ts';
 import { isParallel, makesPause } from '../../scenarios/apps/downtime/change/platform/kubernetes-releases.ts';
 import { needsOwnRestart } from '../../scenarios/apps/downtime/change/platform/stops.ts';
 import { BY_HAND, type Pace } from '../../scenarios/apps/downtime/plans.ts';
@@ -83,9 +89,9 @@ function byHandText({ steps }: Route, change: Change): readonly string[] {
     return [
       `Replace each container by itself, as in \`docker compose up -d --no-deps ${needsOwnRestart(change) ? '--force-recreate ' : ''}${name}\`.`,
     ];
-  if (after.setup.update === undefined)
+  if (after.setup.update === undefined && !rollsByItself(change))
     return givenRoute(change).id === 'workloads' ? ['Apply each workload by itself.'] : [];
-  const strategy = after.setup.update.onDelete
+  const strategy = after.setup.update?.onDelete
     ? 'With the updateStrategy OnDelete, Kubernetes replaces no pod.'
     : 'Set updateStrategy to OnDelete.';
   return [`${strategy} Delete each pod yourself, as in \`kubectl delete pod ${name}\`.`];

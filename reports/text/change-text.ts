@@ -104,7 +104,12 @@ const titleOfWords = ({ change: { statement }, offered }: ChangeReport): string 
 function endsText({ before, after }: Change): string {
   const isUpgrade = before.release !== after.release;
   return [before, after]
-    .map(({ path, release }) => (isUpgrade && release ? `${path} (${release})` : path))
+    .map(({ path, release, deployment }) => {
+      const count = deployment?.files?.length ?? 1;
+      const name =
+        count > 1 && path.includes(',') ? `${count} files such as ${path.replace(/,.*/, '')}` : path;
+      return isUpgrade && release ? `${name} (${release})` : name;
+    })
     .join(' to ');
 }
 

@@ -58,12 +58,16 @@ const keptIn = (from: EnsembleConfig, to: EnsembleConfig): readonly Sid[] =>
 
 export const givenRoute = (change: Change): Route => statedRoute(change) ?? usualRoute(change);
 
+/** A team can apply one workload after the other, but has no say between the pods of one. */
+export const rollsByItself = (change: Change): boolean =>
+  stoppedIn(change).some((sid) => (deployedAs(change.after, sid)?.container.pod?.replicas ?? 1) > 1);
+
 /** Why the platform restarts the servers by itself, whatever the team states. Undefined if it does not. */
 export function whyNotByHand(change: Change): string | undefined {
   const [forced] = furtherStops(change).filter(({ isAvoidable }) => !isAvoidable);
   if (forced !== undefined) return `Compose stops the servers when it creates ${forced.because} anew`;
-  return change.after.setup.update?.onDelete === false && !needsOwnRestart(change)
-    ? 'the StatefulSet replaces its pods by itself, unless its updateStrategy is OnDelete'
+  return (change.after.setup.update?.onDelete === false && !needsOwnRestart(change)) || rollsByItself(change)
+    ? 'a StatefulSet replaces its pods by itself, unless its updateStrategy is OnDelete'
     : undefined;
 }
 

@@ -278,7 +278,10 @@ describe('a stated zoo.cfg', () => {
       'b.yaml': text.replace('replicas: 3', 'replicas: 1').replaceAll('name: zk\n', 'name: other\n'),
     });
     const both = { ...statement, zooCfg: zooCfg.replace('zk-2', 'other-0'), servers: ['zk', 'other'] };
-    expect(namesOfStopped(stated(split(own()), split(slower), both))).toEqual(['other-0', 'zk-1', 'zk-0']);
+    const change = stated(split(own()), split(slower), { ...both, ...IN_TURN });
+    expect(namesOfStopped(change)).toEqual(['other-0', 'zk-1', 'zk-0']);
+    // The team has no say between the two pods of one set.
+    expect(givenRoute(change).id).toBe('workloads');
   });
 
   it('does not replace one that Zabsim derives', () => {
