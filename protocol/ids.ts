@@ -18,7 +18,7 @@ export type SessionId = Branded<string, 'SessionId'>;
 export type ConnectionId = Branded<number, 'ConnectionId'>;
 
 /** The number of a server is one byte in a session id, and ZooKeeper does not use 255. */
-export const MOST_SERVERS = 255;
+export const MAX_SERVERS = 255;
 
 export const sid = (value: number): Sid => value as Sid;
 export const sessionId = (hex: string): SessionId => hex as SessionId;

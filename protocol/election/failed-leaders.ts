@@ -20,7 +20,7 @@ interface Election {
   readonly repeatVote: () => void;
 }
 
-const MOST_FAILURES = 3;
+const MAX_FAILURES = 3;
 /** Servers that look for a leader together need little more than finalizeWait to agree without the candidate. */
 const WAIT_MS = 500;
 const TIMER = 'election/failedLeaders';
@@ -53,7 +53,7 @@ export class FailedLeaders {
     const before = this.#failures.get(leader) ?? 0;
     this.#failures.delete(leader);
     this.#failures.set(leader, before + 1);
-    if (leader === this.#context.self.sid && before + 1 >= MOST_FAILURES) this.#failures.clear();
+    if (leader === this.#context.self.sid && before + 1 >= MAX_FAILURES) this.#failures.clear();
   }
 
   onLasted(): void {
@@ -63,7 +63,7 @@ export class FailedLeaders {
   onRoundBegan(round: number): void {
     this.#round = round;
     this.onElectionEnded();
-    const failed = [...this.#failures].flatMap(([sid, times]) => (times >= MOST_FAILURES ? sid : []));
+    const failed = [...this.#failures].flatMap(([sid, times]) => (times >= MAX_FAILURES ? sid : []));
     if (failed.length === 0 || this.#context.release.failedLeadersWinAgain) return;
     this.#avoided = failed;
     this.#waits = 0;

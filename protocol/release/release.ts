@@ -87,7 +87,7 @@ export interface UnknownRelease {
  */
 export function releaseNamed(text: string): Release | UnknownRelease {
   const release = NAMED.get(text) ?? parseRelease(text);
-  if (NAMED.size >= MOST_NAMED) NAMED.clear();
+  if (NAMED.size >= MAX_NAMED) NAMED.clear();
   NAMED.set(text, release);
   return release;
 }
@@ -97,7 +97,7 @@ export function releaseNamed(text: string): Release | UnknownRelease {
  * failure. A name always means the same, so runs cannot affect each other through this.
  */
 const NAMED = new Map<string, Release | UnknownRelease>();
-const MOST_NAMED = 256;
+const MAX_NAMED = 256;
 
 function parseRelease(text: string): Release | UnknownRelease {
   const parts = partsOf(text);

@@ -30,9 +30,9 @@ const Kind = {
   IN_TABLE: 6,
 } as const;
 const KINDS = 8;
-const MOST_ABOVE = 2 ** 24;
+const MAX_ABOVE = 2 ** 24;
 /** Longer data are not copied, because many txns may share them. */
-const MOST_DATA = 64;
+const MAX_DATA = 64;
 
 type Fields = Readonly<Record<string | number, unknown>>;
 const fieldsOf = (value: unknown): Fields =>
@@ -73,14 +73,14 @@ class Packer {
 
   #writeNumber(value: number, before: unknown): void {
     const above = Number.isSafeInteger(value) && Number.isSafeInteger(before) ? value - Number(before) : 0;
-    if (above > 0 && above <= MOST_ABOVE) return this.#head(Kind.ABOVE, above);
+    if (above > 0 && above <= MAX_ABOVE) return this.#head(Kind.ABOVE, above);
     this.#head(Kind.NUMBER, 0);
     this.#number.setFloat64(0, value);
     for (let i = 0; i < 8; i++) this.bytes.push(this.#number.getUint8(i));
   }
 
   #writeData(data: Uint8Array): void {
-    if (data.length > MOST_DATA) return this.#head(Kind.IN_TABLE, this.#indexOf(data));
+    if (data.length > MAX_DATA) return this.#head(Kind.IN_TABLE, this.#indexOf(data));
     this.#head(Kind.DATA, data.length);
     for (const byte of data) this.bytes.push(byte);
   }

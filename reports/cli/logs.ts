@@ -234,13 +234,12 @@ async function saveSession(
   );
 }
 
-const MOST_PROBLEMS = 5;
+const MAX_PROBLEMS = 5;
 
 function nothingUsable(logs: Logs): UsageError {
   const problems = problemsOf(logs);
-  const more =
-    problems.length > MOST_PROBLEMS ? `; and ${grouped(problems.length - MOST_PROBLEMS)} more` : '';
-  const why = problems.length === 0 ? '' : `: ${problems.slice(0, MOST_PROBLEMS).join('; ')}${more}`;
+  const more = problems.length > MAX_PROBLEMS ? `; and ${grouped(problems.length - MAX_PROBLEMS)} more` : '';
+  const why = problems.length === 0 ? '' : `: ${problems.slice(0, MAX_PROBLEMS).join('; ')}${more}`;
   return new UsageError(
     `found no log of a ZooKeeper server or client${why}. Give the logs of the servers (zookeeper.log, zookeeper-*.out), their folder, or the log of an application.`,
   );

@@ -44,21 +44,21 @@ export const wholeNumber =
   };
 
 /** Each worker is a process with a heap of its own, and more of them than cores make a campaign slower. */
-const MOST_JOBS = 1024;
+const MAX_JOBS = 1024;
 
 export function jobs(text: string): number {
-  if (Number(text) > MOST_JOBS)
-    throw new InvalidArgumentError(`Expected at most ${MOST_JOBS}; one worker per core is the quickest.`);
+  if (Number(text) > MAX_JOBS)
+    throw new InvalidArgumentError(`Expected at most ${MAX_JOBS}; one worker per core is the quickest.`);
   return wholeNumber(1)(text);
 }
 
 /** One thread serves the ensembles of all rounds in real time, and each round keeps its tape in memory. */
-const MOST_HUNT_JOBS = 64;
+const MAX_HUNT_JOBS = 64;
 
 export function huntJobs(text: string): number {
-  if (Number(text) > MOST_HUNT_JOBS)
+  if (Number(text) > MAX_HUNT_JOBS)
     throw new InvalidArgumentError(
-      `Expected at most ${MOST_HUNT_JOBS}, because one process serves all rounds.`,
+      `Expected at most ${MAX_HUNT_JOBS}, because one process serves all rounds.`,
     );
   return wholeNumber(1)(text);
 }
@@ -117,13 +117,12 @@ export function durationMs(text: string): number {
 }
 
 /** Each timeout has its own clients, and its own figure in each cell of a table. */
-const MOST_TIMEOUTS = 4;
+const MAX_TIMEOUTS = 4;
 
 /** Reads `6s,30s` and returns whole milliseconds. */
 export function sessionTimeouts(text: string): readonly number[] {
   const times = text.split(',');
-  if (times.length > MOST_TIMEOUTS)
-    throw new InvalidArgumentError(`Expected ${MOST_TIMEOUTS} times at most.`);
+  if (times.length > MAX_TIMEOUTS) throw new InvalidArgumentError(`Expected ${MAX_TIMEOUTS} times at most.`);
   return times.map((time) => Math.ceil(durationMs(time.trim())));
 }
 

@@ -1,5 +1,5 @@
 import { defined } from '../../protocol/assert.ts';
-import { MOST_SERVERS } from '../../protocol/ids.ts';
+import { MAX_SERVERS } from '../../protocol/ids.ts';
 import { existingRelease } from '../../scenarios/format/existing-release.ts';
 import { UsageError } from '../../scenarios/io/errors.ts';
 import type { SourceOptions } from '../../scenarios/apps/load/sources.ts';
@@ -109,7 +109,7 @@ export function planToServe(
     const [source] = loadSources(deps, [scenario], flags);
     return defined(source, 'the source of the plan').planOf('').plan;
   }
-  if (servers !== undefined && servers > MOST_SERVERS)
-    throw new UsageError(`--servers is at most ${MOST_SERVERS}: a session id has one byte for the server`);
+  if (servers !== undefined && servers > MAX_SERVERS)
+    throw new UsageError(`--servers is at most ${MAX_SERVERS}: a session id has one byte for the server`);
   return quickPlan(flags);
 }

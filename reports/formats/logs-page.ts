@@ -10,7 +10,7 @@ import { longest, outageLengthText, outageWords, sectionsOf, surroundingsOf } fr
 import { narrated } from '../text/logs/narration.ts';
 import { verdictWords } from '../text/logs/verdict-text.ts';
 
-const MOST_FINDINGS = 100;
+const MAX_FINDINGS = 100;
 
 /** What the page shows of logs. */
 export function pageOf(analysis: Analysis, { start, records }: LogTrace): LogsPage {
@@ -49,7 +49,7 @@ export function pageOf(analysis: Analysis, { start, records }: LogTrace): LogsPa
         phases: outage.phases,
       };
     }),
-    sections: sectionsOf(analysis, MOST_FINDINGS),
+    sections: sectionsOf(analysis, MAX_FINDINGS),
   };
 }
 

@@ -37,7 +37,7 @@ import { noteLines, regressionNotes } from './regression-notes.ts';
 import { BROKEN, KEPT, UNKNOWN, WARNING } from './verdict-text.ts';
 
 /** The tables of real servers and patches may be long, but the findings keep so many lines. */
-const LEAST_LINES = 22;
+const MIN_LINES = 22;
 
 /** The output of `zabsim fuzz`: the findings, notes on the other regressions, how much ran, and the verdict. */
 export function fuzzText(report: CampaignReport, given: TextStyle): string {
@@ -67,7 +67,7 @@ export function fuzzText(report: CampaignReport, given: TextStyle): string {
     [...wrap(cost, width), ...verdict.map(colour)],
   ]);
   const findings = isPlainPass ? [passOf(report)] : found;
-  const lines = findingsLines(findings, style, Math.max(LEAST_LINES, SCREEN_LINES - end.length - 1));
+  const lines = findingsLines(findings, style, Math.max(MIN_LINES, SCREEN_LINES - end.length - 1));
   const text = joinLines(paragraphs([answer, lines, behaviourLines(report, style), end]));
   // The copies of Zabsim.java that 0.3.0 wrote find the failed run only in a line with this margin.
   return report.around?.draws.java === undefined ? text : text.replace(/^ +(?=Without the file: )/gm, '    ');

@@ -1,10 +1,10 @@
 /** Names the subjects that pass only because Zabsim has guessed what the test means, with the words that say it. */
 import { cutList } from '../../sim/kernel/numbers.ts';
 import type { PartOutcome, SubjectOutcome } from '../../sim/trace/outcome.ts';
-import { ALL_NAMES, MOST_MEMBERS, needsNoRival } from '../../sim/trace/subjects.ts';
+import { ALL_NAMES, MAX_MEMBERS, needsNoRival } from '../../sim/trace/subjects.ts';
 import { printable } from './display-width.ts';
 
-const MOST_NAMED = 3;
+const MAX_NAMED = 3;
 
 export interface Guess {
   readonly what: string;
@@ -27,8 +27,8 @@ function guessOn(check: string, subject: SubjectOutcome): Guess | undefined {
       words: `If it needs none, say needsNoRival("${name === '#' ? ALL_NAMES : name}")`,
     };
   const untested = members.filter(({ isTested }) => !isTested).map((member) => `\`${member.name}\``);
-  if (members.length < 2 || (untested.length === 0 && members.length < MOST_MEMBERS)) return undefined;
-  const names = untested.length === 0 ? `${MOST_MEMBERS} or more names` : cutList(untested, MOST_NAMED);
+  if (members.length < 2 || (untested.length === 0 && members.length < MAX_MEMBERS)) return undefined;
+  const names = untested.length === 0 ? `${MAX_MEMBERS} or more names` : cutList(untested, MAX_NAMED);
   const pattern = name.length > 1 ? name : ALL_NAMES;
   return {
     what: `${check} has passed without a separate test of ${names}, because Zabsim has merged names into \`${name}\``,

@@ -37,9 +37,9 @@ export type TestResult =
 export const PREPARING = 'preparing Java, which takes longest the first time';
 
 /** With the headline, the two files and the command, a failure has about 30 lines. The log of the run has the rest. */
-const MOST = { lines: 25, columns: 500 };
+const MAX = { lines: 25, columns: 500 };
 
-export const cut = (line: string): string => truncate(printable(line), MOST.columns);
+export const cut = (line: string): string => truncate(printable(line), MAX.columns);
 const block = (lines: readonly string[]): string => lines.map((line) => `    ${cut(line)}\n`).join('');
 const linesOf = (findings: readonly Finding[], room?: number): readonly string[] =>
   findingsLines(
@@ -59,7 +59,7 @@ export function testWithoutFailure(report: CampaignReport): TestResult {
   const [error] = troubles;
   if (error !== undefined) {
     const [headline = '', ...more] = `The run ${error.seed} ${errorText(error)}`.split('\n');
-    const details = block(more.slice(0, MOST.lines));
+    const details = block(more.slice(0, MAX.lines));
     return {
       outcome: 'error',
       mark: BROKEN,
@@ -98,7 +98,7 @@ export function failedTest(
   const runs = `${found.subject} fails in the ${report.only === undefined ? 'run' : 'repeated run'} ${failure.seed}.`;
   const explained = withChain(found, broken?.chain, broken && checkerCluesOf(broken));
   const doubts = campaignRemarks(report).filter(({ kind }) => kind === 'doubt');
-  const [, ...details] = linesOf([{ ...explained, runs, place, evidence }, ...doubts], MOST.lines);
+  const [, ...details] = linesOf([{ ...explained, runs, place, evidence }, ...doubts], MAX.lines);
   const places = [`The run as a page: ${files.page}`, `Its whole log: ${printable(files.log)}`];
   return {
     outcome: 'failed',

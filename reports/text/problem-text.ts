@@ -8,13 +8,13 @@ import { printable, shortened } from './display-width.ts';
 type Kind = 'error' | 'warning';
 
 /** More problems are only counted: most of them have the same cause as the first ones. */
-const MOST_PROBLEMS = 10;
+const MAX_PROBLEMS = 10;
 
 /** Each problem of a file, or of several files. Ends with a line break, unless there is no problem. */
 export function problemsText(problems: readonly Problem[], kind: Kind = 'error'): string {
-  const more = problems.length - MOST_PROBLEMS;
+  const more = problems.length - MAX_PROBLEMS;
   return [
-    ...problems.slice(0, MOST_PROBLEMS).map((problem, index) => {
+    ...problems.slice(0, MAX_PROBLEMS).map((problem, index) => {
       const { expected, cause } = problems[index - 1] ?? {};
       const text = problemText(problem.expected === expected ? { ...problem, expected: '' } : problem, kind);
       return problem.cause === undefined || problem.cause === cause ? text : text + causeText(problem.cause);

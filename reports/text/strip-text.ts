@@ -35,7 +35,7 @@ const CUT_MARKS = {
 
 type Shown = LaneState | keyof typeof CUT_MARKS;
 
-const MOST = { cells: 60, servers: 7, name: 14 };
+const MAX = { cells: 60, servers: 7, name: 14 };
 /** A picture with a failure after the end of the scenario goes on to this multiple of its time. */
 const AFTER_FAILURE = 1.2;
 /** A server that starts a little later than the others still belongs to the first election. */
@@ -48,12 +48,12 @@ type Cell = readonly [number, number];
 
 export function stripLines(record: RunRecord, { columns, palette }: TextStyle): string[] {
   const { plan, result, timeline } = record;
-  if (plan.ensemble.servers.length > MOST.servers || timeline.rows.length === 0) return [];
+  if (plan.ensemble.servers.length > MAX.servers || timeline.rows.length === 0) return [];
   const brokenMs = result.promises.filter(isBroken).flatMap(({ atMs = [] }) => atMs);
   const lastMs = Math.max(0, ...brokenMs);
   const endMs =
     lastMs < plan.durationMs ? plan.durationMs : Math.min(AFTER_FAILURE * lastMs, toMs(timeline.endedAt)) + 1;
-  const count = Math.min(MOST.cells, columns - MOST.name - 4);
+  const count = Math.min(MAX.cells, columns - MAX.name - 4);
   const cells = Array.from({ length: count }, (_, at): Cell => [
     (at * endMs) / count,
     ((at + 1) * endMs) / count,
@@ -80,7 +80,7 @@ export function stripLines(record: RunRecord, { columns, palette }: TextStyle): 
     // Outages are measured only until the scenario ends.
     ...(endMs === plan.durationMs ? [['can write', palette.good(writes.join('').trimEnd())]] : []),
     ['', palette.faint(`0 s${duration(endMs).padStart(count - 3)}`)],
-  ].map(([name = '', line = '']) => [truncate(printable(name), MOST.name), line] as const);
+  ].map(([name = '', line = '']) => [truncate(printable(name), MAX.name), line] as const);
   const width = Math.max(...rows.map(([name]) => displayWidth(name)));
   const failure = missedMs.length === 0 ? '✘ broken' : brokenMs.length === 0 ? '✘ missed' : '✘ failed';
   const legend = [

@@ -3,7 +3,7 @@ import type { Struck } from '../../scenarios/fuzz/aim/struck.ts';
 import { counted, cutList, grouped } from '../../sim/kernel/numbers.ts';
 import { printable } from './display-width.ts';
 
-const MOST_NAMES = 5;
+const MAX_NAMES = 5;
 
 /**
  * One line on the faults of runs that have passed. It speaks of the steps that were seen, because there may be others.
@@ -14,6 +14,6 @@ export function struckText({ drawn, faults, steps }: Struck, observations: reado
   const struck = `${grouped(faults)} of ${counted(drawn, 'added fault')} struck`;
   if (seen.size === 0) return `${struck}; Zabsim saw no step of a client to aim at.`;
   const where = `at ${seen.size - spared.length} of the ${counted(seen.size, 'step')} that Zabsim saw`;
-  const never = spared.length === 0 ? '' : ` Never struck: ${printable(cutList(spared, MOST_NAMES))}.`;
+  const never = spared.length === 0 ? '' : ` Never struck: ${printable(cutList(spared, MAX_NAMES))}.`;
   return `${struck}, ${where}.${never}`;
 }

@@ -10,9 +10,9 @@ import {
 } from '../../sim/trace/supervision.ts';
 import { printable } from './display-width.ts';
 
-const MOST_NAMED = 5;
+const MAX_NAMED = 5;
 
-const names = (all: readonly string[]): string => cutList([...new Set(all)], MOST_NAMED);
+const names = (all: readonly string[]): string => cutList([...new Set(all)], MAX_NAMED);
 
 /** These sentences belong in the headline. */
 export const supervisionTroubles = ({ blockedStart, rollouts = [], probeKills }: RunResult): string[] => [
@@ -32,7 +32,7 @@ export const supervisorText = ({ blockedStart, probeKills = [] }: RunResult): st
       : [
           `The ordered start (OrderedReady) did not come to ${names(blockedStart.left)}: ${waitText(blockedStart)}.`,
         ]),
-    ...probeKills.slice(0, MOST_NAMED).map(killsText),
+    ...probeKills.slice(0, MAX_NAMED).map(killsText),
   ].map(printable);
 
 function killsText({ server, probe, why, times, firstMs }: ProbeKills): string {
@@ -43,7 +43,7 @@ function killsText({ server, probe, why, times, firstMs }: ProbeKills): string {
 /** Of many rollouts, only the last ones are described. */
 export const rolloutsText = ({ rollouts = [] }: RunResult): string[] =>
   rollouts
-    .slice(-MOST_NAMED)
+    .slice(-MAX_NAMED)
     .map((rollout) => rolloutText(rollout) + overlapText(rollout))
     .map(printable);
 

@@ -142,13 +142,13 @@ function sharedNotes(row: CellsRow, { columns, layout, palette }: Drawing): Cell
   }
   const notes = [...sidsByText].map(([text, sids]) => `${ranges(sids)}: ${text}`);
   const room = layout.width - LEFT_WIDTH - row.lanes.length * layout.markWidth - 1;
-  const lines = notes.length === 0 ? [] : wrap(notes.join('; '), Math.max(LEAST_ROOM, room));
+  const lines = notes.length === 0 ? [] : wrap(notes.join('; '), Math.max(MIN_ROOM, room));
   const marks = row.lanes.map((lane) => palette.lane[lane](pad(MARKS[lane], layout.markWidth))).join('');
   return { height: lines.length, line: (index) => `${marks} ${lines[index] ?? ''}` };
 }
 
 /** With so many servers that less is left for notes, lines are longer than the terminal is wide. */
-const LEAST_ROOM = 16;
+const MIN_ROOM = 16;
 
 /** `1–3,5`. */
 function ranges(numbers: readonly number[]): string {

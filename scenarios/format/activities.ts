@@ -18,7 +18,7 @@ import { time } from './yaml/quantities.ts';
  */
 
 /** The most clients, and the most requests without an answer. More would only use up the memory. */
-export const MOST = 10_000;
+export const MAX = 10_000;
 
 const timing = {
   at: time.optional().describe('Once, this long after the start of the run.'),
@@ -26,7 +26,7 @@ const timing = {
   backToBack: z
     .int()
     .min(1)
-    .max(MOST, { error: 'a whole number from 1 to 10000' })
+    .max(MAX, { error: 'a whole number from 1 to 10000' })
     .optional()
     .describe('As fast as answers arrive, with this many unanswered requests at most.'),
   from: time.optional().describe('When repetition begins; when the client starts if absent.'),

@@ -10,7 +10,7 @@ import { withDefault } from '../../sim/catalogues/parameters.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import type { NameOf } from '../../sim/plan/text/names.ts';
 import { sizeText, timeText } from '../../sim/kernel/quantities.ts';
-import { activity, activityWords, MOST, readActivity } from './activities.ts';
+import { activity, activityWords, MAX, readActivity } from './activities.ts';
 import { type Fields, keysOf, readFields, writeFields } from './fields.ts';
 import { JAVA_KEYS, javaLines, readJava } from './java-client.ts';
 import { block, item, type Lines, pair, pairs } from './lines.ts';
@@ -98,7 +98,7 @@ const OPTIONS: Fields<Options> = {
     description: 'What the client does when its session has expired; reopen: it opens a new one and goes on.',
   },
   count: {
-    type: z.int().min(1, { error: 'one client or more' }).max(MOST, { error: 'at most 10000 clients' }),
+    type: z.int().min(1, { error: 'one client or more' }).max(MAX, { error: 'at most 10000 clients' }),
     description: 'This many clients, called name-1, name-2 and so on.',
   },
   external: { type: isOn, description: 'A real client behind `zabsim serve` takes its place.' },
@@ -171,9 +171,9 @@ function readLibrary(written: z.output<typeof library>): LibraryPlan {
   return { name: 'curator', release: written.curator };
 }
 
-const MOST_CLIENTS = 100_000;
+const MAX_CLIENTS = 100_000;
 /** All Java processes of a run share one JVM, with a heap of 2 GB. */
-const MOST_JAVA_PROCESSES = 4000;
+const MAX_JAVA_PROCESSES = 4000;
 
 /** Says whether the counts of all clients together are within the limits. */
 export function checkClientCount(written: WrittenClients, location: SourceLocation): boolean {
@@ -190,8 +190,8 @@ export function checkClientCount(written: WrittenClients, location: SourceLocati
   const all = Object.values(written);
   const inJava = all.filter(({ java }) => java !== undefined);
   return (
-    areWithin(MOST_CLIENTS, 'clients', all) &&
-    areWithin(MOST_JAVA_PROCESSES, 'Java processes for one JVM', inJava, { exceedsJvm: true })
+    areWithin(MAX_CLIENTS, 'clients', all) &&
+    areWithin(MAX_JAVA_PROCESSES, 'Java processes for one JVM', inJava, { exceedsJvm: true })
   );
 }
 

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { CONSTANTS, type Constants, type EnsembleConfig, type ServerSpec } from '../../protocol/config.ts';
-import { MOST_SERVERS, type Sid, sid as toSid } from '../../protocol/ids.ts';
+import { MAX_SERVERS, type Sid, sid as toSid } from '../../protocol/ids.ts';
 import { defaultOf, SETTING_NAMES, withDefaults } from '../../protocol/settings.ts';
 import type { ServerRelease } from '../../sim/plan/plan.ts';
 import type { Flow } from '../../sim/plan/text/flow.ts';
@@ -102,7 +102,7 @@ const fromFile = z.strictObject({
 });
 
 const TOO_FEW = { error: 'at least one server' };
-const TOO_MANY = { error: `at most ${MOST_SERVERS} servers, because their numbers go from 0 to 254` };
+const TOO_MANY = { error: `at most ${MAX_SERVERS} servers, because their numbers go from 0 to 254` };
 
 /** `servers: 3` stands for `[zk1, zk2, zk3]`. */
 const numberedServers = (count: number): string[] =>
@@ -111,13 +111,13 @@ const numberedServers = (count: number): string[] =>
 const inline = z.strictObject({
   servers: z.union(
     [
-      z.array(server).min(1, TOO_FEW).max(MOST_SERVERS, TOO_MANY),
-      z.int().min(1, TOO_FEW).max(MOST_SERVERS, TOO_MANY).transform(numberedServers),
+      z.array(server).min(1, TOO_FEW).max(MAX_SERVERS, TOO_MANY),
+      z.int().min(1, TOO_FEW).max(MAX_SERVERS, TOO_MANY).transform(numberedServers),
     ],
     { error: 'a number of servers, or a list such as [zk1, zk2, zk3]' },
   ),
   observers: z
-    .union([z.int().min(0).max(MOST_SERVERS, TOO_MANY), z.array(serverName).max(MOST_SERVERS, TOO_MANY)], {
+    .union([z.int().min(0).max(MAX_SERVERS, TOO_MANY), z.array(serverName).max(MAX_SERVERS, TOO_MANY)], {
       error: 'a number of further servers, or a list such as [zk4, zk5]',
     })
     .optional()
@@ -183,7 +183,7 @@ function withObservers({ servers, observers = 0 }: InlineEnsemble): readonly Wri
 
 function readInline(written: InlineEnsemble, location: SourceLocation): EnsembleConfig | undefined {
   const all = withObservers(written);
-  if (all.length > MOST_SERVERS) {
+  if (all.length > MAX_SERVERS) {
     location.at('observers').problem(`there are ${all.length} servers with these`, TOO_MANY.error);
     return undefined;
   }

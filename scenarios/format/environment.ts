@@ -189,7 +189,7 @@ export function readEnvironment(
 }
 
 /** From this loss on, the average delay of a message is infinite, because TCP doubles its wait after each loss. */
-const MOST_LOSS = 0.5;
+const MAX_LOSS = 0.5;
 
 /**
  * The network of a scenario does not heal after the fault phase. If clients cannot connect then, liveness would be
@@ -197,7 +197,7 @@ const MOST_LOSS = 0.5;
  */
 function checkNetwork(plan: NetworkPlan, ensemble: EnsembleConfig, network: SourceLocation): void {
   const advice = 'For a bad network that recovers, use the fault `link` in the timeline';
-  if (plan.loss > MOST_LOSS)
+  if (plan.loss > MAX_LOSS)
     network
       .at('loss')
       .pointless('with so much loss, hardly any message arrives in time', `at most 50%. ${advice}`);

@@ -7,7 +7,7 @@ import { time, timeAboveZero } from './yaml/quantities.ts';
 /** The words whose answer shows whether a server serves, or at least that it runs. */
 const WORDS = ['ruok', 'srvr', 'stat', 'mntr', 'isro', 'conf', 'cons', 'wchs', 'envi', 'admin'] as const;
 /** Kubernetes counts whole seconds. A far shorter period would only fill the run with probes. */
-const LEAST_PERIOD_MS = 100;
+const MIN_PERIOD_MS = 100;
 
 const THRESHOLD = { error: 'a whole number above zero' };
 const threshold = z.int(THRESHOLD).min(1, THRESHOLD).optional();
@@ -24,7 +24,7 @@ const probe = (successThreshold: z.ZodType<number | undefined>): z.ZodType<Healt
         .describe('The four-letter word, if not `ruok` or `srvr`. `admin`: the AdminServer is asked.'),
       initialDelay: time.optional().describe('No probe comes sooner after a start; 0s if absent.'),
       period: time
-        .refine((ms) => ms >= LEAST_PERIOD_MS, { error: `a time of at least ${LEAST_PERIOD_MS}ms` })
+        .refine((ms) => ms >= MIN_PERIOD_MS, { error: `a time of at least ${MIN_PERIOD_MS}ms` })
         .optional()
         .describe('10s if absent.'),
       timeout: timeAboveZero.optional().describe('1s if absent.'),

@@ -4,7 +4,7 @@ import { type NameOf, scenarioNames } from '../../sim/plan/text/names.ts';
 import { isReserved } from '../../sim/plan/new-client.ts';
 import { type Target, type Role, ROLE_WORDS } from '../../sim/catalogues/targets.ts';
 import { nearestWord } from '../../sim/kernel/nearest-word.ts';
-import { MOST_MISTAKES } from '../io/problem.ts';
+import { MAX_MISTAKES } from '../io/problem.ts';
 import type { SourceLocation } from './source-location.ts';
 
 /** Roles by their words. A role is resolved when the fault is injected. */
@@ -202,7 +202,7 @@ export class Names {
     }
     const message = `there is no ${noun} \`${word}\``;
     // A file with a mistake in each entry must not cost a search among all clients for each.
-    if (location.problems.length >= MOST_MISTAKES) return location.problem(message, `a ${noun}`);
+    if (location.problems.length >= MAX_MISTAKES) return location.problem(message, `a ${noun}`);
     const known = candidates();
     const expected = known.length === 0 ? `a ${noun}, and there is none` : listOf(known);
     location.problem(message, expected, nearestWord(String(word), known));
@@ -215,10 +215,10 @@ const nounOf = ({ servers, clients }: Scope): string =>
 export function listOf(words: readonly string[]): string {
   if (words.length === 1) return `\`${words.join('')}\``;
   // `client-1` is enough to show how a thousand clients are called.
-  const shown = words.length > MOST_LISTED ? words.filter((word) => !/-([2-9]|\d\d+)$/.test(word)) : words;
+  const shown = words.length > MAX_LISTED ? words.filter((word) => !/-([2-9]|\d\d+)$/.test(word)) : words;
   return `one of ${shown.map((word) => `\`${word}\``).join(', ')}`;
 }
-const MOST_LISTED = 100;
+const MAX_LISTED = 100;
 
 /** The number of no server. With it, compilation goes on after a complaint. */
 export const NO_SERVER = toSid(-1);

@@ -5,7 +5,7 @@ import { UNSIMULATED_DEFECTS } from '../../protocol/release/unsimulated-defects.
 import { VERSIONS } from '../../protocol/release/versions.ts';
 import { EXPECTABLE_PROMISES } from '../../sim/checkers/promise-names.ts';
 import type { ClientPlan } from '../../sim/plan/client-plan.ts';
-import { MOST_INSPECTIONS, type RunPlan, UNNAMED } from '../../sim/plan/plan.ts';
+import { MAX_INSPECTIONS, type RunPlan, UNNAMED } from '../../sim/plan/plan.ts';
 import { PROBE_TIMEOUT_MS } from '../../sim/plan/probe-plan.ts';
 import { partyNamesOf } from '../../sim/plan/text/names.ts';
 import { timeText } from '../../sim/kernel/quantities.ts';
@@ -35,7 +35,7 @@ import { readEnvironment, environmentKeys, environmentLines } from './environmen
 import { readRestartFiles } from './restart-files.ts';
 import type { OpenFile } from './zoo-cfg-files.ts';
 import { codeTapeText, writtenCode } from './tape/code-tape.ts';
-import { MOST_CHARACTERS } from '../io/text-file.ts';
+import { MAX_CHARACTERS } from '../io/text-file.ts';
 import { sum } from '../../sim/kernel/numbers.ts';
 import { greatestOf } from '../../sim/plan/plan-settings.ts';
 
@@ -108,9 +108,9 @@ export const scenarioSchema = z
         'Network, disks and load stay well within the limits, so no server or client may be given up without a cause.',
       ),
     inspections: z
-      .int({ error: `a whole number from 1 to ${MOST_INSPECTIONS}` })
+      .int({ error: `a whole number from 1 to ${MAX_INSPECTIONS}` })
       .min(1)
-      .max(MOST_INSPECTIONS)
+      .max(MAX_INSPECTIONS)
       .optional()
       .describe(
         'How often the memory of servers, and what they would recover after a crash, are compared with the committed log. Random runs have 1.',
@@ -357,14 +357,14 @@ export function writeScenario(plan: RunPlan, header = ''): string {
     return tapeText(plan, writeScenario({ ...plan, tape: undefined, recorded: undefined }, header));
   const [scenario, code] = [withoutCode(plan, header), writtenCode(plan)];
   const turns = [...code.values()].flat();
-  if (sum(turns, ({ length }) => length) > MOST_YAML) return codeTapeText(plan, scenario, code);
+  if (sum(turns, ({ length }) => length) > MAX_YAML) return codeTapeText(plan, scenario, code);
   const places = plan.places === undefined ? [] : [`places: ${JSON.stringify(plan.places)}`];
   const yaml = scenario + textOf([...block('code', [...code].flatMap(codeLines)), ...places]);
-  return yaml.length > MOST_YAML && code.size > 0 ? codeTapeText(plan, scenario, code) : yaml;
+  return yaml.length > MAX_YAML && code.size > 0 ? codeTapeText(plan, scenario, code) : yaml;
 }
 
 /** This leaves room for faults that are added to the file. */
-const MOST_YAML = 0.9 * MOST_CHARACTERS;
+const MAX_YAML = 0.9 * MAX_CHARACTERS;
 
 const textOf = (lines: Lines): string => lines.map((line) => `${line}\n`).join('');
 

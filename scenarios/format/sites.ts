@@ -11,7 +11,7 @@ import { serverList } from './parameters.ts';
 import type { SourceLocation } from './source-location.ts';
 
 /** The `sites:` of a scenario. */
-const MOST_SITES = 100;
+const MAX_SITES = 100;
 
 const site = z.strictObject({
   servers: serverList.optional(),
@@ -34,7 +34,7 @@ export const sites = z
   .record(z.string().regex(CLIENT_NAME, { error: 'a name: letters, digits, `_` and `-`' }), siteOrServers, {
     error: 'a mapping from names to sites',
   })
-  .refine((all) => Object.keys(all).length <= MOST_SITES, { error: `at most ${MOST_SITES} sites` })
+  .refine((all) => Object.keys(all).length <= MAX_SITES, { error: `at most ${MAX_SITES} sites` })
   .describe('Name → the servers and clients of a data centre or zone. The name is a target of faults.');
 
 type WrittenSites = z.output<typeof sites>;

@@ -6,15 +6,15 @@ import { dataSize } from './yaml/quantities.ts';
 import { type Lines, pairs } from './lines.ts';
 
 /** The `data:` of a scenario. Its limits are far above what a heap of ZooKeeper holds. */
-const MOST_BYTES = 1e12;
-const MOST_ZNODES = 1e9;
+const MAX_BYTES = 1e12;
+const MAX_ZNODES = 1e9;
 const USUAL_BYTES_PER_ZNODE = 1000;
 
-const SIZE = { error: `a size above zero, and at most ${dataSizeText(MOST_BYTES)}` };
-const ZNODES = { error: `a whole number from 1 to ${grouped(MOST_ZNODES)}, such as 8000000` };
+const SIZE = { error: `a size above zero, and at most ${dataSizeText(MAX_BYTES)}` };
+const ZNODES = { error: `a whole number from 1 to ${grouped(MAX_ZNODES)}, such as 8000000` };
 
-const statedSize = dataSize.refine((bytes) => bytes > 0 && bytes <= MOST_BYTES, SIZE);
-const statedZnodes = z.int(ZNODES).min(1, ZNODES).max(MOST_ZNODES, ZNODES);
+const statedSize = dataSize.refine((bytes) => bytes > 0 && bytes <= MAX_BYTES, SIZE);
+const statedZnodes = z.int(ZNODES).min(1, ZNODES).max(MAX_ZNODES, ZNODES);
 
 export const statedData = z
   .strictObject(

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { assert } from '../../protocol/assert.ts';
-import { MOST_SERVERS } from '../../protocol/ids.ts';
+import { MAX_SERVERS } from '../../protocol/ids.ts';
 import type { FaultDefinition } from '../../sim/catalogues/fault-definition.ts';
 import { definitionOf, FAULT_KINDS, hasParameter, type FaultKind } from '../../sim/catalogues/fault-kinds.ts';
 import type { Ending, Fault, TimelineEntry, Trigger, When } from '../../sim/plan/fault-plan.ts';
@@ -273,7 +273,7 @@ function readEvery(
   location: SourceLocation,
 ): Trigger {
   const untilMs = typeof until === 'number' ? until : durationMs;
-  const most = Object.values<unknown>(fault).flat().includes(ROLE_WORDS.nextServer) ? MOST_SERVERS : times;
+  const most = Object.values<unknown>(fault).flat().includes(ROLE_WORDS.nextServer) ? MAX_SERVERS : times;
   checkInterval(interval, Math.min(untilMs, durationMs) - fromMs, most, location.at('every'));
   if (fromMs >= durationMs) location.at('from').problem(...afterTheEnd(fromMs, durationMs));
   else if (untilMs <= fromMs) reportEarlyEnd(fromMs, location.at('until'));

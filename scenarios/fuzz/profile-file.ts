@@ -1,6 +1,6 @@
 import { ACTION_KINDS, NO_ADDITIONS, PROFILE, PROFILES, type Profile } from './generator/profiles.ts';
 import { RUN_KINDS } from './generator/run-kinds.ts';
-import { MOST_TICKS } from './generator/settings.ts';
+import { MAX_TICKS } from './generator/settings.ts';
 import { DISK, type FileReader } from '../io/files.ts';
 import { sortProblems, toProblem, type Problem } from '../io/problem.ts';
 import { validate } from '../format/yaml/validate.ts';
@@ -160,14 +160,14 @@ const tooShort = (source: YamlSource): Problem =>
     `a duration of at least ${SHORTEST_WITH_ADDITIONS_MS / 1000}s`,
   );
 
-const longestOf = ({ tickTime }: Profile): number => Math.max(...tickTime) * MOST_TICKS;
+const longestOf = ({ tickTime }: Profile): number => Math.max(...tickTime) * MAX_TICKS;
 
 /** Whatever is drawn, one of the ticks is long enough for the fault phase. */
 const fits = (profile: Profile): boolean => profile.duration[1] <= longestOf(profile);
 
 function tooLong(profile: Profile, source: YamlSource): Problem {
   const key = source.at(['duration']) === undefined ? 'tickTime' : 'duration';
-  const message = `a fault phase of ${profile.duration[1] / 1000}s has more than ${MOST_TICKS} of the longest tickTime`;
+  const message = `a fault phase of ${profile.duration[1] / 1000}s has more than ${MAX_TICKS} of the longest tickTime`;
   const expected = `a duration of ${Math.floor(longestOf(profile) / 1000)}s at most, or a longer tickTime`;
   return source.problem([key], message, expected);
 }

@@ -99,12 +99,12 @@ function decodeMixed(bytes: Uint8Array): string {
 /** The characters of the bytes 0x80 to 0x9f. The TextDecoder of some Node versions takes them for ISO-8859-1. */
 const WINDOWS_1252 = '€\x81‚ƒ„…†‡ˆ‰Š‹Œ\x8dŽ\x8f\x90‘’“”•–—˜™š›œ\x9džŸ';
 
-const MOST_ARGUMENTS = 4096;
+const MAX_ARGUMENTS = 4096;
 
 function decodeWindows1252(bytes: Uint8Array): string {
   const pieces: string[] = [];
-  for (let start = 0; start < bytes.length; start += MOST_ARGUMENTS)
-    pieces.push(String.fromCharCode(...bytes.subarray(start, start + MOST_ARGUMENTS)));
+  for (let start = 0; start < bytes.length; start += MAX_ARGUMENTS)
+    pieces.push(String.fromCharCode(...bytes.subarray(start, start + MAX_ARGUMENTS)));
   return pieces.join('').replace(/[\x80-\x9f]/g, (char) => WINDOWS_1252.charAt(char.charCodeAt(0) - 0x80));
 }
 

@@ -3,7 +3,7 @@ import { closeSync, existsSync, fstatSync, openSync, readdirSync, readSync } fro
 import { dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { BEGINNING_BYTES, type DecodedText, decodeText } from './decode-text.ts';
-import { MOST_BYTES, tooLarge } from './text-file.ts';
+import { MAX_BYTES, tooLarge } from './text-file.ts';
 
 /** A text that does not come from a disk has no encoding and no byte order mark. */
 export type FileText =
@@ -69,7 +69,7 @@ function readText(
 ): FileText {
   const beginning = piecesOf(file, BEGINNING_BYTES);
   const isLarge = mayBeLarge(decodeText(Buffer.concat(beginning)).text);
-  const most = isLarge ? constants.MAX_STRING_LENGTH : MOST_BYTES;
+  const most = isLarge ? constants.MAX_STRING_LENGTH : MAX_BYTES;
   const bytes = (size ?? 0) > most ? undefined : Buffer.concat([...beginning, ...piecesOf(file, most)]);
   if (bytes !== undefined && bytes.length <= most) return { ok: true, ...decodeText(bytes) };
   if (isLarge) return { ok: false, reason: 'the file is too large', expected: 'a tape of less than 512 MiB' };

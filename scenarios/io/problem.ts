@@ -26,7 +26,7 @@ export interface Problem {
 }
 
 /** With more mistakes than this, a file is not examined to its end. */
-export const MOST_MISTAKES = 200;
+export const MAX_MISTAKES = 200;
 
 export function toProblem(
   at: { readonly file: string; readonly line: number; readonly column: number },

@@ -1,22 +1,22 @@
 export type Mistake = [message: string, expected: string];
 
 /** A megabyte of YAML takes seconds to parse. */
-const MOST_MIB = 1;
+const MAX_MIB = 1;
 
 const MIB = 1024 * 1024;
-export const MOST_CHARACTERS = MOST_MIB * MIB;
+export const MAX_CHARACTERS = MAX_MIB * MIB;
 /** The limit counts characters, and no encoding has more than four bytes for one. */
-export const MOST_BYTES = 4 * MOST_CHARACTERS;
+export const MAX_BYTES = 4 * MAX_CHARACTERS;
 
 /** `size` is undefined for a pipe or a device. */
 export const tooLarge = (size: number | undefined): Mistake => [
-  `the file is too large: ${size === undefined ? `more than ${MOST_BYTES / MIB}` : Math.ceil(size / MIB)} MiB`,
-  `a file of at most ${MOST_MIB} MiB`,
+  `the file is too large: ${size === undefined ? `more than ${MAX_BYTES / MIB}` : Math.ceil(size / MIB)} MiB`,
+  `a file of at most ${MAX_MIB} MiB`,
 ];
 
 /** Why a file is not worth parsing. Undefined if it may be a scenario or a zoo.cfg. */
 export function whyNoText(text: string): Mistake | undefined {
-  if (text.length > MOST_CHARACTERS) return tooLarge(text.length);
+  if (text.length > MAX_CHARACTERS) return tooLarge(text.length);
   if (isUtf16(text)) return ['the file is in UTF-16', 'UTF-8, which editors offer when they save a file'];
   if (/[\x00-\x08\x0e-\x1f]/.test(text)) return ['this is not a text file', 'text'];
   return undefined;

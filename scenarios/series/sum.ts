@@ -1,7 +1,7 @@
 /** Adds up the outcomes of runs. Sums can be added too, and their order changes no outcome. */
 import { groupBy } from '../../sim/kernel/get-or-add.ts';
 import { isRemarkOnFile, type PartOutcome, rankOf, type SubjectOutcome } from '../../sim/trace/outcome.ts';
-import { ALL_NAMES, MOST_SUBJECTS, withMembersOf, withSubjects } from '../../sim/trace/subjects.ts';
+import { ALL_NAMES, MAX_SUBJECTS, withMembersOf, withSubjects } from '../../sim/trace/subjects.ts';
 
 /** The parts of the run with this number, or a sum whose parts have numbers of their own. */
 interface Summand {
@@ -65,7 +65,7 @@ function joinSubjects(all: readonly SubjectOutcome[]): readonly SubjectOutcome[]
     )
     .sort((a, b) => (a.name < b.name ? -1 : 1));
   const guessed = subjects.filter(({ stated }) => stated === undefined);
-  if (guessed.length <= MOST_SUBJECTS && guessed.every(({ name }) => name !== ALL_NAMES)) return subjects;
+  if (guessed.length <= MAX_SUBJECTS && guessed.every(({ name }) => name !== ALL_NAMES)) return subjects;
   // The runs of different subjects are not added, because they may be the same runs.
   const merged = { ...guessed.reduce((a, b) => decisive(a, b)), name: ALL_NAMES };
   return [

@@ -5,7 +5,7 @@ import type { FakeEvent } from '../trace/trace-events.ts';
 import type { HistoryFact } from './znode-history.ts';
 
 /** Enough for two processes that each check and then act. */
-const MOST_CALLS = 4;
+const MAX_CALLS = 4;
 
 type Call = HistoryFact & { readonly event: FakeEvent };
 
@@ -24,7 +24,7 @@ export function tellingCalls(
   const all = facts.filter(isOfFake);
   const ended = (calls: readonly Call[]): Call[] => calls.filter(({ event }) => event.type === 'fakeCalled');
   const last = all.findLast(({ party }) => accused.includes(party)) ?? oddRepetition(ended(all));
-  if (last === undefined) return ended(all).slice(-MOST_CALLS);
+  if (last === undefined) return ended(all).slice(-MAX_CALLS);
   const others = ended(all).filter((call) => call !== last);
   const related = others.filter((call) => isAbout(call, subjectOf(last)));
   const twins = related.filter((call) => keyOf(call) === keyOf(last)).slice(-1);
@@ -34,7 +34,7 @@ export function tellingCalls(
       (call) => ended(all.slice(0, all.indexOf(call))).findLast(({ party }) => party === call.party) ?? [],
     )
     .filter(({ event }) => event.args === '');
-  return [...reads, ...twins, ...(related.length > 0 ? related : others).slice(1 - MOST_CALLS), last];
+  return [...reads, ...twins, ...(related.length > 0 ? related : others).slice(1 - MAX_CALLS), last];
 }
 
 function isAbout(call: Call, subject: string): boolean {

@@ -5,8 +5,8 @@ import { counted, cutList, shortened } from '../kernel/numbers.ts';
 export type Children = number | readonly string[];
 
 /** A report shows so much of a znode, which may have a megabyte of data and thousands of children. */
-const MOST_CHARACTERS = 200;
-const MOST_NAMES = 5;
+const MAX_CHARACTERS = 200;
+const MAX_NAMES = 5;
 
 export const textOfData = (data: Uint8Array | null | undefined): string =>
   new TextDecoder().decode(data ?? new Uint8Array());
@@ -15,12 +15,12 @@ export function childrenText(children: Children): string {
   if (typeof children === 'number')
     return children === 1 ? 'one child' : `${children === 0 ? 'no' : children} children`;
   if (children.length === 0) return childrenText(0);
-  return `only the ${children.length === 1 ? 'child' : 'children'} ${cutList(children, MOST_NAMES)}`;
+  return `only the ${children.length === 1 ? 'child' : 'children'} ${cutList(children, MAX_NAMES)}`;
 }
 
 /** Words the data that were seen, if others are wanted. */
 export const differenceOfData = (wanted: string | undefined, seen: string): string | undefined =>
-  seen === (wanted ?? seen) ? undefined : `"${shortened(seen, MOST_CHARACTERS)}"`;
+  seen === (wanted ?? seen) ? undefined : `"${shortened(seen, MAX_CHARACTERS)}"`;
 
 /** Words the children that were seen, if others are wanted. */
 export function differenceOfChildren(
@@ -37,5 +37,5 @@ export function differenceOfChildren(
 function onlyIn(names: readonly string[], others: readonly string[], word: string): readonly string[] {
   const known = new Set(others);
   const own = names.filter((name) => !known.has(name)).sort((a, b) => (a < b ? -1 : 1));
-  return own.length === 0 ? [] : [`${word} ${cutList(own, MOST_NAMES)}`];
+  return own.length === 0 ? [] : [`${word} ${cutList(own, MAX_NAMES)}`];
 }

@@ -1,5 +1,5 @@
 import { assert } from '../../protocol/assert.ts';
-import { MOST_SERVERS } from '../../protocol/ids.ts';
+import { MAX_SERVERS } from '../../protocol/ids.ts';
 import type { Server } from '../process/server.ts';
 import { ENVIRONMENT, type Party } from '../trace/party.ts';
 import { definitionOf, type FaultKind } from '../catalogues/fault-kinds.ts';
@@ -146,7 +146,7 @@ export class FaultRunner {
     const resolver = this.#targetsOf(key, emitter);
     const targets = resolver.servers(fault.target);
     const strike = (servers: readonly Server[], done: number): void => {
-      const ofStep = { ...key, repetition: key.repetition * MOST_SERVERS + done };
+      const ofStep = { ...key, repetition: key.repetition * MAX_SERVERS + done };
       this.#inject(entry, ofStep, `${cause}, server ${done + 1}`, { ...resolver, servers: () => servers });
     };
     if (targets.length === 0) {

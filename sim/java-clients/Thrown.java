@@ -27,7 +27,7 @@ public final class Thrown {
   private static final List<Class<?>> HOOKS = List.of(Thrown.class, Validations.class);
   private static final StackWalker WALKER = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
   /** Only so many exceptions can be taken back, so that a callback which always fails needs no ever longer search. */
-  private static final int MOST_ESCAPES = 1000;
+  private static final int MAX_ESCAPES = 1000;
 
   private record Escape(int number, Throwable error, boolean isOfProject) {}
 
@@ -192,7 +192,7 @@ public final class Thrown {
   }
 
   private static void addEscape(Throwable error, Class<?> type) {
-    if (ESCAPES.size() == MOST_ESCAPES) ESCAPES.removeFirst();
+    if (ESCAPES.size() == MAX_ESCAPES) ESCAPES.removeFirst();
     ESCAPES.add(new Escape(++escapes, error, ClientProcess.isOfProject(type)));
     Link.report("escaped: number, error, place", escapes, error.toString(), placeOf(error, type));
   }

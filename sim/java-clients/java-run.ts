@@ -29,7 +29,7 @@ import { Addresses } from './addresses.ts';
 /** A run keeps between one and two times so many entries of the log, and always those just before its first failure. */
 const KEPT_ENTRIES = 10_000;
 /** Evidence has the threads of so many processes at most, so that it stays readable. */
-const MOST_DUMPS = 8;
+const MAX_DUMPS = 8;
 
 const READ: ReadonlySet<TraceEventType> = new Set<TraceEventType>([
   ...(['invoked', 'answered', 'proposed', 'keeperState', 'watchEvent', 'resumed'] as const),
@@ -54,7 +54,7 @@ export class RunningClients implements JavaRun {
       this.#hints = [...this.#linkageErrors.values()].map(linkageHint);
       if (promise !== JUDGED_BY.within) return;
       this.dumpThreads(clients);
-      this.#hints.push(...clients.slice(0, MOST_DUMPS).flatMap((client) => this.#whyLate(client)));
+      this.#hints.push(...clients.slice(0, MAX_DUMPS).flatMap((client) => this.#whyLate(client)));
     },
     defectBehind: (violation, state) => {
       const codeOf = (party: Party) => this.code.get(this.#nameOf(party));
@@ -175,7 +175,7 @@ export class RunningClients implements JavaRun {
   dumpThreads(first: readonly string[] = []): void {
     if (this.#isOver) return;
     const names = [...new Set([...first, ...this.code.keys()])];
-    for (const client of names.filter((name) => this.code.get(name)?.isRunning).slice(0, MOST_DUMPS))
+    for (const client of names.filter((name) => this.code.get(name)?.isRunning).slice(0, MAX_DUMPS))
       this.#addThreads({ kind: 'stuck', client, threads: this.#threadsOf(client) });
   }
 
@@ -266,7 +266,7 @@ export class RunningClients implements JavaRun {
   }
 
   #addThreads(dump: Omit<ClientThreads, 'atMs'>): void {
-    if (this.threads.filter((one) => one.kind === dump.kind).length < MOST_DUMPS)
+    if (this.threads.filter((one) => one.kind === dump.kind).length < MAX_DUMPS)
       this.threads.push({ ...dump, atMs: toMs(this.#now()) });
   }
 

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { throwIfStopped } from './stopping.ts';
 
 /** Even a slow disk removes so many files in about a second. */
-const MOST_AT_ONCE = 1000;
+const MAX_AT_ONCE = 1000;
 const OPTIONS = { recursive: true, force: true, maxRetries: 3 };
 
 /** Yields all that is below a path, and then the path. It follows no link. */
@@ -34,7 +34,7 @@ export function removeUnlessStopped(path: string): void {
 
 function isLarge(folder: string): boolean {
   const entries = bottomUp(folder);
-  for (let count = 0; count <= MOST_AT_ONCE; count++) if (entries.next().done === true) return false;
+  for (let count = 0; count <= MAX_AT_ONCE; count++) if (entries.next().done === true) return false;
   return true;
 }
 

@@ -7,7 +7,7 @@ import type { VoteStorm } from '../trace/server-findings.ts';
 import type { TraceEvent, TraceEventType, TraceSink } from '../trace/trace-events.ts';
 
 /** In a usual election, an observer gets a few votes of an earlier round from each voter. */
-const LEAST_VOTES = 1000;
+const MIN_VOTES = 1000;
 
 /**
  * Finds observers that are a round ahead of voters that have no leader. In FastLeaderElection.WorkerReceiver, a voter
@@ -35,7 +35,7 @@ export class VoteStorms implements TraceSink {
     if (sender !== undefined && sender.round !== round) Object.assign(sender, { round, votes: 0 });
     if (one === undefined || state !== 'LOOKING' || round >= one.round) return;
     if (one.votes++ === 0) one.from = at;
-    if (one.votes >= (this.worst?.votes ?? LEAST_VOTES))
+    if (one.votes >= (this.worst?.votes ?? MIN_VOTES))
       this.worst = { observer: one.name, fromMs: toMs(one.from), toMs: toMs(at), votes: one.votes };
   }
 }

@@ -25,7 +25,7 @@ const LONGEST_TIMEOUT: Micros = 120 * SECOND;
 /** The number of later segments whose arrival tells the sender that an earlier one was lost (RFC 5681). */
 const DUPLICATE_ACKS = 3;
 /** The most packets in one segment: about as many small ones as fit into 1448 bytes. */
-const MOST_CONTENTS = 16;
+const MAX_CONTENTS = 16;
 
 interface Connection {
   readonly work: Work | undefined;
@@ -102,7 +102,7 @@ export class SegmentQueue implements HeldArrival, Sender {
     const { last } = this.#segments;
     const paced = paceOf(payload, this.link.from, this.link.snapCosts);
     if (!bottleneck.isOpen || paced !== undefined) bottleneck.add(this, content, paced);
-    else if (last?.sentAt === this.#queue.now && last.contents.length < MOST_CONTENTS)
+    else if (last?.sentAt === this.#queue.now && last.contents.length < MAX_CONTENTS)
       last.contents.push(content);
     else this.#transmit(kindOf(content), [content]);
   }

@@ -111,7 +111,7 @@ export const PRIVATE_MARK = '~zabsim';
 export const UNNAMED = 'unnamed';
 
 /** At this rate nearly every change of a small ensemble is inspected. */
-export const MOST_INSPECTIONS = 100;
+export const MAX_INSPECTIONS = 100;
 
 export interface HealthyPlan {
   /**

@@ -158,7 +158,7 @@ function isAskedFor(promise: PromiseResult, { usedPromises }: RunFacts): boolean
 
 // ------------------------------------------------------------------------------------------------ faults
 
-const MOST_TARGETS = 3;
+const MAX_TARGETS = 3;
 
 /** Entries with the same text cannot be told apart, so the last of them count as the idle ones. */
 function faultParts(
@@ -186,7 +186,7 @@ function faultPart(
   if (first === undefined) return { ...part, ...notTested(IDLE_REASONS.neverDue), remark: true };
   const { atMs, struck } = first;
   const count = injections.length;
-  const what = struck.length === 0 ? 'it came' : `it struck ${cutList(struck, MOST_TARGETS)}`;
+  const what = struck.length === 0 ? 'it came' : `it struck ${cutList(struck, MAX_TARGETS)}`;
   const again = count === 1 ? '' : `, the first of ${counted(count, 'time')}`;
   return { ...part, ...held(`${what} at ${duration(atMs)}${again}`, { count, atMs }) };
 }

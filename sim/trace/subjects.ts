@@ -4,7 +4,7 @@ import { listed } from '../kernel/numbers.ts';
 import { type Member, type PartOutcome, rankOf, type SubjectOutcome } from './outcome.ts';
 
 /** A check with more subjects has computed its names. They then count as one, which also bounds the memory of a sum. */
-export const MOST_SUBJECTS = 10;
+export const MAX_SUBJECTS = 10;
 export const ALL_NAMES = '*';
 
 const IDS = '#';
@@ -27,7 +27,7 @@ export function bySubject<Named extends { readonly name: string }>(
   all: readonly Named[],
 ): readonly (readonly [subject: string, members: readonly Named[]])[] {
   const groups = groupBy(all, ({ name }) => subjectOf(name));
-  return groups.size > MOST_SUBJECTS ? [[ALL_NAMES, all]] : [...groups];
+  return groups.size > MAX_SUBJECTS ? [[ALL_NAMES, all]] : [...groups];
 }
 
 /** In a pattern, `*` stands for any text, and every other character for itself. */
@@ -35,14 +35,14 @@ export const matcherOf = (pattern: string): RegExp =>
   new RegExp(`^${pattern.replaceAll(/[$()+.?[\\\]^{|}]/g, '\\$&').replaceAll(/\*+/g, '.*')}$`, 's');
 
 /** The limit bounds the memory of a sum. A subject with so many members may have more. */
-export const MOST_MEMBERS = 50;
+export const MAX_MEMBERS = 50;
 
 /** A name is tested if any run has tested it. The first names are kept, so that the order of runs does not matter. */
 export const joinMembers = (all: readonly Member[]): readonly Member[] =>
   [...groupBy(all, ({ name }) => name)]
     .map(([name, same]) => ({ name, isTested: same.some(({ isTested }) => isTested) }))
     .sort((a, b) => (a.name < b.name ? -1 : 1))
-    .slice(0, MOST_MEMBERS);
+    .slice(0, MAX_MEMBERS);
 
 /** Returns the subject with the members of these ones, if they have any. */
 export function withMembersOf(subject: SubjectOutcome, others: readonly SubjectOutcome[]): SubjectOutcome {

@@ -42,7 +42,7 @@ export interface Unfinished {
   readonly left: readonly string[];
 }
 
-const MOST_AWAITED = 3;
+const MAX_AWAITED = 3;
 
 /** `since 10.0 s it waited for zk3 (it has no leader)` */
 export function waitText({ sinceMs, waitsFor }: Unfinished): string {
@@ -53,7 +53,7 @@ export function waitText({ sinceMs, waitsFor }: Unfinished): string {
 export const awaitedText = (servers: readonly AwaitedServer[]): string =>
   cutList(
     servers.map(({ server, why }) => `${server} (${WAIT_REASONS[why]})`),
-    MOST_AWAITED,
+    MAX_AWAITED,
   );
 
 export interface RolloutResult {

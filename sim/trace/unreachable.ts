@@ -10,7 +10,7 @@ export interface UnreachableAddress {
 }
 
 /** A program that scans ports must not fill the report. */
-const MOST_ADDRESSES = 20;
+const MAX_ADDRESSES = 20;
 
 /** Keeps one entry for each address. The order of the runs does not matter. */
 export function distinctAddresses(all: readonly UnreachableAddress[]): readonly UnreachableAddress[] {
@@ -19,5 +19,5 @@ export function distinctAddresses(all: readonly UnreachableAddress[]): readonly 
   return all
     .toSorted((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1))
     .filter(({ address }, index, sorted) => address !== sorted[index - 1]?.address)
-    .slice(0, MOST_ADDRESSES);
+    .slice(0, MAX_ADDRESSES);
 }

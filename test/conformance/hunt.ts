@@ -6,7 +6,7 @@ import { example, JARS, run, sourceOf } from './fixtures.ts';
 import { temporaryFolder } from './temporary.ts';
 
 const LONGEST_SECONDS = 300;
-const MOST_FAULTS = 2;
+const MAX_FAULTS = 2;
 
 export const RECIPES_JAR = '/usr/share/java/curator-recipes.jar';
 const CLASSPATH = ['.', RECIPES_JAR, ...JARS].join(':');
@@ -75,7 +75,7 @@ function isExpected({ verdict, failure, seconds, checked }: HuntReport, { breaks
   if (failure === undefined)
     return breaks === undefined && verdict === 'kept' && checked.includes('mutual-exclusion');
   const { length } = failure.faults;
-  return failure.promise === breaks && seconds <= LONGEST_SECONDS && length > 0 && length <= MOST_FAULTS;
+  return failure.promise === breaks && seconds <= LONGEST_SECONDS && length > 0 && length <= MAX_FAULTS;
 }
 
 const summary = ({ rounds, seconds, faultsStruck, failure }: HuntReport): string =>

@@ -85,8 +85,8 @@ export function expectationsText(result: RunResult): string {
 const STACK_FRAME = /(?<=^\s*)at (?=.*:\d+:\d+)/;
 
 /** With the lines that say how to repeat the run, a message fits on one screen. */
-const MOST_LINES = 26;
+const MAX_LINES = 26;
 
 /** Jest takes a line that begins with `at` for the start of the stack, and rearranges everything after it. */
 const linesOf = (findings: readonly Finding[]): readonly string[] =>
-  findingsLines(findings, UNWRAPPED, MOST_LINES).map((line) => line.replace(STACK_FRAME, '↳ at '));
+  findingsLines(findings, UNWRAPPED, MAX_LINES).map((line) => line.replace(STACK_FRAME, '↳ at '));

@@ -70,10 +70,10 @@ export async function check(
 /** A new JVM is slow in its first runs, and its compiler keeps a second core busy. */
 const [RUNS_PER_JOB, CORES_PER_JOB] = [25, 2];
 /** Each JVM may take 2 GB, and a build may run several tests at once. */
-const MOST_JOBS = 4;
+const MAX_JOBS = 4;
 
 const jobsFor = (runs = 1): number =>
-  Math.floor(Math.min(runs / RUNS_PER_JOB, availableParallelism() / CORES_PER_JOB, MOST_JOBS)) || 1;
+  Math.floor(Math.min(runs / RUNS_PER_JOB, availableParallelism() / CORES_PER_JOB, MAX_JOBS)) || 1;
 
 async function campaign(
   { deps, progress }: Check,

@@ -3,7 +3,7 @@ import { counterOf, formatZxid } from '../../../protocol/zxid.ts';
 import { compareLogs, type Entry, epochSpans, type LoggingServer } from '../model/logs.ts';
 
 const COLUMNS = 13;
-const MOST_ROWS = 9;
+const MAX_ROWS = 9;
 
 /** The logs of all servers side by side. */
 export function LogTable({ servers }: { readonly servers: readonly LoggingServer[] }): JSX.Element {
@@ -13,7 +13,7 @@ export function LogTable({ servers }: { readonly servers: readonly LoggingServer
   return (
     <>
       {/* Many logs scroll, also by keyboard. */}
-      <div class="all-logs" tabIndex={servers.length > MOST_ROWS ? 0 : undefined}>
+      <div class="all-logs" tabIndex={servers.length > MAX_ROWS ? 0 : undefined}>
         <table class="logs">
           <caption>
             {doLogsDiffer ? 'Where the logs differ' : 'The end of each log'}

@@ -84,7 +84,7 @@ function ZnodeHistory({
 }
 
 /** The logs of weeks have too many sentences for one list. */
-const MOST_SENTENCES = 1000;
+const MAX_SENTENCES = 1000;
 
 function Sentences({
   page,
@@ -93,12 +93,12 @@ function Sentences({
 }: RunProps & { readonly sentences: readonly Sentence[] }): JSX.Element {
   const current = sentences.findLast(({ at }) => at <= page.state.moment);
   if (sentences.length === 0) return <p>No sentence of the narration contains this.</p>;
-  const first = Math.max(0, (current === undefined ? 0 : sentences.indexOf(current)) - MOST_SENTENCES / 2);
-  const isCut = page.logs !== undefined && sentences.length > MOST_SENTENCES;
+  const first = Math.max(0, (current === undefined ? 0 : sentences.indexOf(current)) - MAX_SENTENCES / 2);
+  const isCut = page.logs !== undefined && sentences.length > MAX_SENTENCES;
   return (
     <ol>
       {isCut && <li>Of {sentences.length.toLocaleString('en')} sentences, these are next to this moment.</li>}
-      {(isCut ? sentences.slice(first, first + MOST_SENTENCES) : sentences).map((sentence) => (
+      {(isCut ? sentences.slice(first, first + MAX_SENTENCES) : sentences).map((sentence) => (
         <li
           aria-current={sentence === current ? 'step' : undefined}
           class={sentence.type === 'fault' ? 'fault' : ''}

@@ -9,7 +9,7 @@ type Span = readonly [from: number, to: number];
 /** About three elections can be read side by side. Lengths are in compact time. */
 const WIDEST = 3 * CROWDED;
 /** The room on each side shows the state before and after, even around a single moment. */
-const [MARGIN_SHARE, LEAST_MARGIN] = [0.12, 12];
+const [MARGIN_SHARE, MIN_MARGIN] = [0.12, 12];
 
 /** A run opens on its failure, or else on its first fault. Without either, and while it goes on, all of it is shown. */
 export function openingOf(open: OpenRun): Pick<PageState, 'moment' | 'visible' | 'tab'> {
@@ -19,7 +19,7 @@ export function openingOf(open: OpenRun): Pick<PageState, 'moment' | 'visible' |
   const moved = (time: number, by: number): number =>
     Math.min(run.end, Math.max(0, scale.timeAt(scale.positionOf(time) + by)));
   const around = (from: number, to: number): Span => {
-    const margin = Math.max(LEAST_MARGIN, (scale.positionOf(to) - scale.positionOf(from)) * MARGIN_SHARE);
+    const margin = Math.max(MIN_MARGIN, (scale.positionOf(to) - scale.positionOf(from)) * MARGIN_SHARE);
     return [moved(from, -margin), moved(to, margin)];
   };
   const starts = faults.filter(({ targets }) => targets.length > 0).map(({ from }) => from);

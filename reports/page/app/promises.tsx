@@ -240,7 +240,7 @@ function Decision({ page, run: { explanation } }: RunProps): JSX.Element {
 
 const percent = (share: number): string => `${Math.round(100 * share)} %`;
 
-const MOST_LINES = 12;
+const MAX_LINES = 12;
 
 interface LinesProps {
   readonly title: string;
@@ -251,7 +251,7 @@ const Lines = ({ title, lines }: LinesProps): JSX.Element | null =>
   lines.length === 0 ? null : (
     <>
       <h4>{title}</h4>
-      <pre>{lines.slice(0, MOST_LINES).join('\n')}</pre>
+      <pre>{lines.slice(0, MAX_LINES).join('\n')}</pre>
     </>
   );
 

@@ -12,7 +12,7 @@ const HEIGHT = 246;
 const CENTRE = { x: WIDTH / 2, y: 108 };
 const CLIENTS_Y = 220;
 /** With more servers or clients there is no room for their names. */
-const MOST_NAMES = 9;
+const MAX_NAMES = 9;
 
 /** A server or a client as it is drawn. */
 interface Circle {
@@ -36,7 +36,7 @@ export function Ring({ page, run }: RunProps): JSX.Element {
     moment,
     circle: circles.get(lane.party) ?? { ...CENTRE, radius: 0 },
     isTarget: active.some(({ targets }) => targets.includes(lane.party)),
-    hasName: length <= MOST_NAMES,
+    hasName: length <= MAX_NAMES,
   });
   const svg = useRef<SVGSVGElement>(null);
   useLayoutEffect(() => hideCovered([...(svg.current?.querySelectorAll('text') ?? [])]));

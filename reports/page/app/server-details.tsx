@@ -255,9 +255,9 @@ const serverName = ({ servers }: EnsembleState, sid: Sid): string =>
 const clientName = ({ clients }: EnsembleState, session: SessionId): string =>
   clients.find(({ sessionId }) => sessionId === session)?.name ?? session;
 
-const MOST_TEXT = 24;
+const MAX_TEXT = 24;
 
 function dataText(data: Uint8Array | null): string {
-  const text = new TextDecoder().decode(data?.subarray(0, MOST_TEXT + 1));
-  return shortened(text, MOST_TEXT);
+  const text = new TextDecoder().decode(data?.subarray(0, MAX_TEXT + 1));
+  return shortened(text, MAX_TEXT);
 }

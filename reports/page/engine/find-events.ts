@@ -18,7 +18,7 @@ export interface FoundEvents {
   readonly znodeHistory: readonly StoryStep[];
 }
 
-const MOST_EVENTS = 200;
+const MAX_EVENTS = 200;
 
 /** Every server applies each txn, which `proposed` has announced. */
 const REPETITIONS: ReadonlySet<TraceEventType> = new Set(['applied', 'logFlushed']);
@@ -40,7 +40,7 @@ export function findEvents(request: RunRequest, about: Omit<TraceScope, 'until'>
         onEvent(at, party, event) {
           if (!isShown(event.type) || !isRelevant(scope, party, event)) return;
           count++;
-          if (events.length < MOST_EVENTS) events.push({ at, party, event });
+          if (events.length < MAX_EVENTS) events.push({ at, party, event });
         },
       },
     ],

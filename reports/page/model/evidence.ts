@@ -112,7 +112,7 @@ export function historySteps(steps: readonly StoryStep[], run: RecordedRun): rea
   }));
 }
 
-const MOST_DIFFERENT = 5;
+const MAX_DIFFERENT = 5;
 
 /** Only the first steps of each run that read differently. */
 export function differentSteps(
@@ -122,7 +122,7 @@ export function differentSteps(
   const without = (steps: readonly Step[], known: readonly Step[]): readonly Step[] =>
     steps
       .filter(({ who, text }) => !known.some((step) => step.who === who && step.text === text))
-      .slice(0, MOST_DIFFERENT)
+      .slice(0, MAX_DIFFERENT)
       .map((step, index) => ({ ...step, number: index + 1 }));
   return [without(one, other), without(other, one)];
 }

@@ -24,10 +24,10 @@ const LATE = 150_000;
 const LAYERS = { pings: 0, streams: 1, clients: 2, acks: 3, proposals: 4, commits: 5, sync: 6, votes: 7 };
 const ORDER = MESSAGE_KINDS.toSorted((a, b) => LAYERS[a] - LAYERS[b]);
 /** With more arrows or names the picture becomes unreadable. */
-const MOST_ARROWS = 400;
-const MOST_NAMES = 70;
+const MAX_ARROWS = 400;
+const MAX_NAMES = 70;
 /** More messages of one kind are drawn lighter. */
-const MOST_STRONG = 300;
+const MAX_STRONG = 300;
 
 function lineOf(scene: Scene, index: MessageIndex, message: number): MessageLine | undefined {
   const { from, to, kind, isLost, sentAt, endedAt } = scene.run.messages;
@@ -82,13 +82,13 @@ export function drawMessages(scene: Scene, index: MessageIndex): void {
     pen.lines({ colour, width: 2.4 }, [pathOf(line)]);
   }
   const labelled = followed > 0 ? emphasized : others.filter(({ isLost, isLate }) => !isLost && !isLate);
-  if (labelled.length <= MOST_ARROWS) for (const line of labelled) drawArrow(scene, line);
-  if (labelled.length <= MOST_NAMES) for (const line of labelled) drawName(scene, line);
+  if (labelled.length <= MAX_ARROWS) for (const line of labelled) drawArrow(scene, line);
+  if (labelled.length <= MAX_NAMES) for (const line of labelled) drawName(scene, line);
 }
 
 /** Where many messages follow one another, they must not look more important than a single one. */
 function strokeOf(kind: MessageKind, messages: number): readonly [opacity: number, width: number] {
-  const isDense = messages > MOST_STRONG;
+  const isDense = messages > MAX_STRONG;
   if (kind === 'clients') return [isDense ? 0.25 : 0.5, 0.8];
   if (kind === 'streams' && isDense) return [0.25, 0.8];
   return [isDense ? 0.45 : 0.9, 1.1];

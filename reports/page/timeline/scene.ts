@@ -66,7 +66,7 @@ export const secondGroupOf = (lanes: readonly Lane[]): number =>
   lanes.findIndex(({ kind }) => kind !== lanes[0]?.kind);
 
 /** The least distance between two servers. More lanes than fit are scrolled. */
-const LEAST_DISTANCE = 62;
+const MIN_DISTANCE = 62;
 
 export interface Placement {
   readonly lanes: readonly PlacedLane[];
@@ -85,7 +85,7 @@ export function placeLanes({ lanes, visits }: DrawnRun, space: number, scrolled:
   });
   const total = sum(weights) || 1;
   const inner = space - 2 * LANE_MARGIN - (second < 0 ? 0 : LATENCY);
-  const distance = Math.max(inner / total, LEAST_DISTANCE);
+  const distance = Math.max(inner / total, MIN_DISTANCE);
   let y = HEAD + LANE_MARGIN - scrolled;
   return {
     hidden: Math.max(0, Math.round(distance * total - inner)),

@@ -12,7 +12,7 @@ import { failingStrictly, type Finding, firstLines } from './finding.ts';
 import { isHandWritten } from './reasons.ts';
 import { whyNoHandshakes } from '../../../sim/plan/real-settings.ts';
 
-const MOST_NAMED = 3;
+const MAX_NAMED = 3;
 
 const TO_TEST: Readonly<Partial<Record<PartOutcome['kind'], string>>> = {
   fault: 'Give the fault a time and a target at which it has an effect.',
@@ -46,12 +46,12 @@ export function untestedFindings(
     kind: 'notTested',
     subject: first.name,
     covers: parts.map(({ name }) => name),
-    what: `${cutList(parts.map(partText), MOST_NAMED)}.`,
+    what: `${cutList(parts.map(partText), MAX_NAMED)}.`,
     place: written?.find(({ text }) => text === first.name)?.source,
     next: written
       ? [...new Set(parts.flatMap((part) => takenInVain(part, plan) ?? TO_TEST[part.kind] ?? []))]
       : [],
-    evidence: firstLines(parts.slice(MOST_NAMED).map(partText)),
+    evidence: firstLines(parts.slice(MAX_NAMED).map(partText)),
   };
   const why = plan && whyNoHandshakes(plan);
   const told =

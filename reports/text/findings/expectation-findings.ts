@@ -17,7 +17,7 @@ interface Miss extends ExpectationResult {
   readonly sessions: readonly ExpiredSession[];
 }
 
-const MOST_NAMED = 2;
+const MAX_NAMED = 2;
 
 /** The misses that one outage or expiry explains are one finding, and so are those of one line for many clients. */
 export function expectationFindings(run: Run): Finding[] {
@@ -58,7 +58,7 @@ function findingOf(miss: Miss, others: readonly Miss[], run: Run): Finding {
     what: sentence ?? `The run missed \`${text}\`${seen === undefined ? '' : `; seen instead: ${seen}`}.`,
     place: isHandWritten(run.plan) ? planned?.source : undefined,
     ...reasonsOf(miss, run, limit !== undefined),
-    also: texts.length === 0 ? [] : [`It missed ${cutList(quoted, MOST_NAMED)} too.`],
+    also: texts.length === 0 ? [] : [`It missed ${cutList(quoted, MAX_NAMED)} too.`],
   };
 }
 

@@ -13,10 +13,10 @@ const MARGIN = '  ';
 const LABEL_WIDTH = 9;
 /** With so many lines for the cause, the next step is on the first screen. */
 const MAX_LINKS = 6;
-const MOST_LINES = { why: 5, next: 3, also: 4 };
+const MAX_LINES = { why: 5, next: 3, also: 4 };
 /** The first finding keeps so many lines of evidence before a later one gets more than its headline. */
-const LEAST_EVIDENCE = 5;
-const MOST_OF_A_KIND = 5;
+const MIN_EVIDENCE = 5;
+const MAX_OF_A_KIND = 5;
 
 /** Takes about `room` lines, or with `--verbose` as many as it needs. Each kind of finding stays in view. */
 export function findingsLines(findings: readonly Finding[], style: TextStyle, room = Infinity): string[] {
@@ -29,12 +29,12 @@ export function findingsLines(findings: readonly Finding[], style: TextStyle, ro
   const [first, ...others] = findings.filter(({ kind }) => {
     const earlier = counts.get(kind) ?? 0;
     counts.set(kind, earlier + 1);
-    return earlier < MOST_OF_A_KIND;
+    return earlier < MAX_OF_A_KIND;
   });
   if (first === undefined) return [];
   const hidden = findings.length - others.length - 1;
   const rest = [
-    ...laterLines(others, style, room - findingLines(first, style, LEAST_EVIDENCE).length),
+    ...laterLines(others, style, room - findingLines(first, style, MIN_EVIDENCE).length),
     ...(hidden > 0 ? [`--verbose shows ${counted(hidden, 'more finding')}.`] : []),
   ];
   const left = room - rest.length - findingLines(first, style, 0).length;
@@ -74,8 +74,8 @@ function laterLines(findings: readonly Finding[], style: TextStyle, room: number
 export function findingLines(finding: Finding, style: TextStyle, evidenceRoom = Infinity): string[] {
   const { kind, runs, commands = [], evidence = [] } = finding;
   const wrapped = (text: string): string[] => wrap(shortened(text), style.columns - LABEL_WIDTH);
-  const linesOf = (key: keyof typeof MOST_LINES): string[] =>
-    within((finding[key] ?? []).map(wrapped), evidenceRoom === Infinity ? Infinity : MOST_LINES[key]).flat();
+  const linesOf = (key: keyof typeof MAX_LINES): string[] =>
+    within((finding[key] ?? []).map(wrapped), evidenceRoom === Infinity ? Infinity : MAX_LINES[key]).flat();
   return [
     ...headLines(finding, style),
     ...row('Runs', runs === undefined ? [] : wrapped(runs), style),

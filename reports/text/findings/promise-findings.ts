@@ -131,7 +131,7 @@ export const checkerCluesOf = (promise: PromiseResult): readonly string[] =>
 /** Beside a chain, the clues of the checker are only evidence. */
 const hasLinks = ({ chain }: PromiseResult): boolean => chain !== undefined && chain.links.length > 0;
 
-const MOST_WAITS = 2;
+const MAX_WAITS = 2;
 /** Curator puts this before the name of a protected znode. The number at the end tells the znode as well. */
 const CURATOR_ID = /_c_[\da-f-]{36}/g;
 
@@ -139,7 +139,7 @@ const CURATOR_ID = /_c_[\da-f-]{36}/g;
 const waitsOf = (promise: PromiseResult): readonly string[] =>
   ['code-progresses', 'deadlines-met'].includes(promise.name) &&
   checkerCluesOf(promise).length + (promise.story?.clues.length ?? 0) === 0
-    ? (withCluesFirst(promise).story?.awaits ?? []).slice(0, MOST_WAITS)
+    ? (withCluesFirst(promise).story?.awaits ?? []).slice(0, MAX_WAITS)
     : [];
 
 /** The reason of `liveness` covers that of `servers-equal`, which comes before it. */

@@ -19,7 +19,7 @@ export interface Run {
 export const isHandWritten = (plan: RunPlan | undefined): boolean =>
   plan?.idleFaults !== undefined && plan.recorded === undefined;
 
-const MOST_FAULTS = 3;
+const MAX_FAULTS = 3;
 
 /** Names the last faults up to a time. No further run has tested them, so the sentence does not call them the cause. */
 export function faultsText({ result, plan }: Run, untilMs = Infinity): string {
@@ -28,17 +28,17 @@ export function faultsText({ result, plan }: Run, untilMs = Infinity): string {
   if (faults.length === 0) return `There was no fault ${when}.`;
   // What only ends another fault, as a restart mostly does, is the first to be left out.
   const harmful = faults.filter(({ kind }) => definitionOf(kind).effect !== 'repairs');
-  const clauses = mostTelling(faults.length > MOST_FAULTS && harmful.length > 0 ? harmful : faults).map(
+  const clauses = mostTelling(faults.length > MAX_FAULTS && harmful.length > 0 ? harmful : faults).map(
     (fault) => `at ${duration(fault.atMs)}, ${clauseOf(fault, plan)}`,
   );
-  const which = faults.length > MOST_FAULTS ? `Some of the ${faults.length} faults` : 'Faults';
+  const which = faults.length > MAX_FAULTS ? `Some of the ${faults.length} faults` : 'Faults';
   return `${which} ${when}: ${clauses.join('; ')}.`;
 }
 
 /** The last fault of each kind gets a place first, so that many broken connections do not hide a crash. */
 function mostTelling(faults: readonly FaultResult[]): readonly FaultResult[] {
   const lasts = new Set(new Map(faults.map((fault) => [fault.kind, fault])).values());
-  const chosen = faults.toSorted((a, b) => Number(lasts.has(a)) - Number(lasts.has(b))).slice(-MOST_FAULTS);
+  const chosen = faults.toSorted((a, b) => Number(lasts.has(a)) - Number(lasts.has(b))).slice(-MAX_FAULTS);
   return faults.filter((fault) => chosen.includes(fault));
 }
 
@@ -46,15 +46,14 @@ function clauseOf({ key, text, struck }: FaultResult, plan: RunPlan | undefined)
   const planned = withAddresses(plan?.timeline ?? []).find(({ address, entry }) =>
     key === undefined ? entry.text === text : address === key.address,
   );
-  if (plan === undefined || planned === undefined)
-    return `\`${text}\` struck ${cutList(struck, MOST_FAULTS)}`;
+  if (plan === undefined || planned === undefined) return `\`${text}\` struck ${cutList(struck, MAX_FAULTS)}`;
   return faultWords(planned.entry, partyNamesOf(plan), sidesStruck(planned.entry, struck, plan));
 }
 
 /** A result has the targets of all sides in one list, so a fault with two sides keeps most of its roles. */
 function sidesStruck({ fault }: TimelineEntry, struck: readonly string[], plan: RunPlan): string[][] {
   const sides = sidesOf(fault);
-  if (sides.length === 1 && struck.length <= MOST_FAULTS) return [[...struck]];
+  if (sides.length === 1 && struck.length <= MAX_FAULTS) return [[...struck]];
   const [names, nameOf] = [new Set(struck), partyNamesOf(plan)];
   const [client, other] = plan.clients.filter(({ name }) => names.has(name));
   return sides.map((side) =>

@@ -78,7 +78,7 @@ export function roundFindings(
   return [first, ...others];
 }
 
-const MOST_PATHS = 3;
+const MAX_PATHS = 3;
 
 function withDefects(finding: Finding, { observed, signs, suspects, simulatedRelease }: Round): Finding {
   if (!breaks(observed, finding.subject)) return finding;
@@ -88,7 +88,7 @@ function withDefects(finding: Finding, { observed, signs, suspects, simulatedRel
   ];
   const known = defectReasons(defects.length > 0 ? defects : suspects, simulatedRelease);
   const paths = subjects.includes(LOST_WRITES) ? observed.lostPaths : [];
-  const lost = `The ${paths.length === 1 ? `write to ${paths.join()} was` : `writes to ${cutList(paths, MOST_PATHS)} were`} lost.`;
+  const lost = `The ${paths.length === 1 ? `write to ${paths.join()} was` : `writes to ${cutList(paths, MAX_PATHS)} were`} lost.`;
   return {
     ...finding,
     ...(known.commands.length > 0 && known),
@@ -101,7 +101,7 @@ function withDefects(finding: Finding, { observed, signs, suspects, simulatedRel
   };
 }
 
-const MOST_CALLS = 3;
+const MAX_CALLS = 3;
 
 /** The chain of a missed expectation knows no calls, so the reader would blame another fault. */
 function withStruckCalls(finding: Finding, { plan, result }: Pick<RunRecord, 'plan' | 'result'>): Finding {
@@ -113,7 +113,7 @@ function withStruckCalls(finding: Finding, { plan, result }: Pick<RunRecord, 'pl
   });
   const isMissed = result.expectations.some(({ text, met }) => !met && subjectsOf(finding).includes(text));
   if (!isMissed || struck.length === 0) return finding;
-  return { ...finding, why: [...(finding.why ?? []), `In this run, ${cutList(struck, MOST_CALLS)}.`] };
+  return { ...finding, why: [...(finding.why ?? []), `In this run, ${cutList(struck, MAX_CALLS)}.`] };
 }
 
 /** Tells the author of a fault whose call never came which calls there were. */

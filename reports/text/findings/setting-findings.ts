@@ -37,7 +37,7 @@ export const assumedTexts = ({ assumed }: SettingsOfRun): string[] =>
     ? []
     : [`Zabsim's stand-ins assume ${listed(assumed)}; the setting \`credentials\` states yours.`];
 
-const MOST_KEYS = 4;
+const MAX_KEYS = 4;
 
 export const passedOnTexts = ({ passedOn }: SettingsOfRun): string[] =>
-  passedOn.length === 0 ? [] : [`Only the real servers had ${cutList(passedOn, MOST_KEYS)}.`];
+  passedOn.length === 0 ? [] : [`Only the real servers had ${cutList(passedOn, MAX_KEYS)}.`];

@@ -2,7 +2,7 @@ import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
 import { type Finding, isFailure, rankOf, subjectsOf } from './finding.ts';
 
 /** So many runs of each finding are named. */
-const MOST_NAMES = 10;
+const MAX_NAMES = 10;
 
 interface Count {
   count: number;
@@ -31,7 +31,7 @@ export class Tally {
     );
     for (const key of new Set(keys)) {
       const runs = getOrAdd(this.#counts, key, () => ({ count: 0, names: [] }));
-      if (runs.count++ < MOST_NAMES) runs.names.push(name);
+      if (runs.count++ < MAX_NAMES) runs.names.push(name);
     }
   }
 

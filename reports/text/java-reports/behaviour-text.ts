@@ -14,7 +14,7 @@ import { repeatCommand, runOfFile, DEFAULT_REAL_SEED } from '../reproduce.ts';
 
 type Style = Pick<TextStyle, 'columns' | 'verbose'>;
 
-const MOST_DIFFERENCES = 8;
+const MAX_DIFFERENCES = 8;
 const SIDES = ['with the patch', 'without it'] as const;
 
 export function tourDifferenceText(
@@ -107,7 +107,7 @@ function shiftText({ situation, more, fewer }: Tally): string {
 }
 
 function differenceLines(texts: readonly string[], { columns, verbose }: Style): string[] {
-  const shown = verbose ? texts : texts.slice(0, MOST_DIFFERENCES);
+  const shown = verbose ? texts : texts.slice(0, MAX_DIFFERENCES);
   const hidden = texts.length - shown.length;
   return [
     ...shown.flatMap((text) => hanging('  ≠ ', text, columns)),

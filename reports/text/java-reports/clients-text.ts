@@ -7,7 +7,7 @@ import type { TextStyle } from '../colours.ts';
 import { printable } from '../display-width.ts';
 
 /** `--verbose` and `--json` have everything. */
-const MOST = { entries: 8, innerFrames: 3 };
+const MAX = { entries: 8, innerFrames: 3 };
 
 const CAUSE = 'Caused by: ';
 
@@ -56,7 +56,7 @@ function titleOf({ kind, client, atMs, isAssertion }: ClientThreads): string {
 export function briefThreadLines({ javaClients }: RunResult): readonly string[] {
   const [dump] = javaClients?.threads ?? [];
   const frames = (dump?.threads ?? []).flatMap(({ stack }) => [
-    ...framesOfUser(stack).slice(0, MOST.innerFrames),
+    ...framesOfUser(stack).slice(0, MAX.innerFrames),
     ...stack.filter(isCause).slice(-1),
   ]);
   // The evidence has only the first line of an exception that is no assertion.
@@ -90,7 +90,7 @@ const firstFailureMs = ({ promises }: RunResult): number =>
 /** The first line of each of the last entries before the failure. */
 export function briefLogLines(result: RunResult): readonly string[] {
   const lines = tellingEntries(result)
-    .slice(-MOST.entries)
+    .slice(-MAX.entries)
     .flatMap((entry) => entryLines(entry, 0).slice(0, 1));
   return lines.length === 0 ? [] : ['The log of the Java clients, up to the failure', ...lines];
 }

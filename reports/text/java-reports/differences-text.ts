@@ -8,7 +8,7 @@ import { differenceText, realServersText, unknownReleaseText } from './words.ts'
 import type { CampaignReport } from '../../../scenarios/fuzz/campaign/report.ts';
 
 /** More runs are only counted. */
-const MOST_RUNS = 3;
+const MAX_RUNS = 3;
 
 /** Chance may explain a difference that a second round has not shown, so only `--verbose` lists those. */
 export function differencesLines(
@@ -33,7 +33,7 @@ export function differencesLines(
   const stable = differences.filter((one) => one.stable);
   const listed = verbose
     ? runsOf(differences)
-    : runsOf([...stable.filter(({ kind }) => kind === 'promise'), ...stable]).slice(0, MOST_RUNS);
+    : runsOf([...stable.filter(({ kind }) => kind === 'promise'), ...stable]).slice(0, MAX_RUNS);
   const summary =
     differences.length === 0
       ? 'no run differed from the simulator.'

@@ -6,7 +6,7 @@ import type { TextStyle } from '../colours.ts';
 import { printable } from '../display-width.ts';
 
 /** `--verbose` and `--json` have everything. */
-const MOST = { frames: 8, evidence: 4 };
+const MAX = { frames: 8, evidence: 4 };
 
 const comesFirst = ({ kind }: JavaEvidence): boolean => kind === 'deadlock' || kind === 'busy';
 
@@ -17,7 +17,7 @@ export function javaLines(
 ): string[] {
   if (verdict === 'kept' && !verbose) return [];
   const weighted = java.toSorted((a, b) => Number(comesFirst(b)) - Number(comesFirst(a)));
-  const shown = verbose ? weighted : weighted.slice(0, MOST.evidence);
+  const shown = verbose ? weighted : weighted.slice(0, MAX.evidence);
   const more = java.length - shown.length;
   return [
     ...shown.flatMap((one) => [
@@ -55,7 +55,7 @@ function titleOf({ kind, server, atMs }: JavaEvidence): string {
 function threadLines({ kind, threads }: JavaEvidence, verbose: boolean): string[] {
   return threads.flatMap(({ name, state, holds, stack }) => {
     const own = stack.filter(isOfServer);
-    const frames = verbose ? stack : kind === 'stuck' ? own.slice(0, 1) : stack.slice(0, MOST.frames);
+    const frames = verbose ? stack : kind === 'stuck' ? own.slice(0, 1) : stack.slice(0, MAX.frames);
     const held = holds.length > 0 ? `, and holds ${holds.join(', ')}` : '';
     return frames.length === 0 && kind === 'stuck'
       ? []

@@ -4,10 +4,10 @@ import { counted, grouped } from '../../../sim/kernel/numbers.ts';
 import { type ChangeCoverage, isUnreached } from '../../../sim/jvm/changed-lines.ts';
 import { printable } from '../display-width.ts';
 
-const MOST_RANGES = 8;
-const MOST_FRAMES = 14;
+const MAX_RANGES = 8;
+const MAX_FRAMES = 14;
 
-function rangesText(ranges: readonly string[], most = MOST_RANGES): string {
+function rangesText(ranges: readonly string[], most = MAX_RANGES): string {
   const more = ranges.length > most ? `, and ${counted(ranges.length - most, 'further place')}` : '';
   return printable(ranges.slice(0, most).join(', ')) + more;
 }
@@ -17,7 +17,7 @@ export function coverageText(coverage: ChangeCoverage, verbose = false): string 
     coverage;
   if (lines + neighbours === 0) return 'The builds differ in no line of code.';
   const rest = (words: string, ranges: readonly string[]): string =>
-    ranges.length === 0 ? '.' : `; ${words} ${rangesText(ranges, verbose ? Infinity : MOST_RANGES)}.`;
+    ranges.length === 0 ? '.' : `; ${words} ${rangesText(ranges, verbose ? Infinity : MAX_RANGES)}.`;
   const shares = [
     ...(lines === 0 ? [] : [`${grouped(reachedLines)} of ${counted(lines, 'changed line')}`]),
     ...(neighbours === 0
@@ -57,6 +57,6 @@ export function exceptionLines({ exception, folder }: DefectExplanation): readon
   );
   return [
     `Before it, ${server} logged this exception${folder === undefined ? '' : ` (the logs are in ${folder})`}:`,
-    ...stack.slice(cause, cause + MOST_FRAMES).map((line) => (line.startsWith('at ') ? '    ' : '  ') + line),
+    ...stack.slice(cause, cause + MAX_FRAMES).map((line) => (line.startsWith('at ') ? '    ' : '  ') + line),
   ].map(printable);
 }

@@ -175,7 +175,7 @@ function synchronizationRows({ plan, rounds, last }: Trial): readonly Row[] {
   });
 }
 
-const MOST_VALUES = 3;
+const MAX_VALUES = 3;
 
 /** `broken` if all runs have that value, and otherwise the most frequent ones: `broken in 3, kept in 2`. */
 function tally(values: readonly string[]): string {
@@ -183,8 +183,8 @@ function tally(values: readonly string[]): string {
     .map((value) => ({ value, count: values.filter((other) => other === value).length }))
     .toSorted((a, b) => b.count - a.count);
   if (counts.length === 1) return counts[0]?.value ?? '';
-  const texts = counts.slice(0, MOST_VALUES).map(({ value, count }) => `${value} in ${count}`);
-  return [...texts, ...(counts.length > MOST_VALUES ? ['…'] : [])].join(', ');
+  const texts = counts.slice(0, MAX_VALUES).map(({ value, count }) => `${value} in ${count}`);
+  return [...texts, ...(counts.length > MAX_VALUES ? ['…'] : [])].join(', ');
 }
 
 function differencesText({ rounds, last }: Trial, { columns, palette }: TextStyle): string[] {

@@ -9,7 +9,7 @@ import { joinLines, printable } from '../display-width.ts';
 import { dumpLines } from './clients-text.ts';
 
 /** The file of the run has everything. */
-const MOST = { frames: 3, threads: 6, logLines: 6 };
+const MAX = { frames: 3, threads: 6, logLines: 6 };
 
 const OF_FRAMEWORK = /^(javax?|jdk|zabsim|junit|org\.(junit|opentest4j|hamcrest|assertj|awaitility))\./;
 
@@ -20,7 +20,7 @@ const ownFrames = (stack: readonly string[], type: string): readonly string[] =>
 /** The frames of the project, or else those of its libraries. `type` is the class of the test. */
 export function tellingFrames(stack: readonly string[], type: string): readonly string[] {
   const own = ownFrames(stack, type);
-  return (own.length > 0 ? own : stack.filter((frame) => !OF_FRAMEWORK.test(frame))).slice(0, MOST.frames);
+  return (own.length > 0 ? own : stack.filter((frame) => !OF_FRAMEWORK.test(frame))).slice(0, MAX.frames);
 }
 
 const errorLines = (errors: Errors = []): readonly string[] =>
@@ -41,7 +41,7 @@ export function briefThreads({ run, result }: Attempt, type: string): readonly s
   const all = (run.dump?.threads ?? []).toSorted((a, b) => weightOf(b) - weightOf(a));
   const threads = all
     .filter((one) => weightOf(one) > 0 || result.status !== 'FAILED')
-    .slice(0, MOST.threads)
+    .slice(0, MAX.threads)
     .map((one) => ({ ...one, stack: tellingFrames(one.stack, type).slice(0, 1) }));
   if (threads.length === 0) return all.length === 0 ? [] : [`${titleOf(run)}: all others wait.`];
   const more =
@@ -53,7 +53,7 @@ export function briefLog({ log, dump }: TestRun): readonly string[] {
   const before = log.filter(({ at, text }) => at <= (dump?.at ?? Infinity) && /^\S/.test(text));
   return before.length === 0
     ? []
-    : ['The log up to the failure', ...before.slice(-MOST.logLines).map(logLine)];
+    : ['The log up to the failure', ...before.slice(-MAX.logLines).map(logLine)];
 }
 
 export const runLog = ({ run, result }: Attempt): string =>

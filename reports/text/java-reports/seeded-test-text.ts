@@ -27,7 +27,7 @@ export interface SeededResult {
 
 type Failure = Extract<Verdict, { outcome: 'failed' | 'notRepeated' }>;
 
-const MOST_NAMED = 3;
+const MAX_NAMED = 3;
 const WITH_CLASS = 'It cannot pass alone, so it ran with the other selected methods of its class.';
 
 const madeOf = ({ passed, failed, aborted }: Tally): number => passed + failed + aborted;
@@ -127,7 +127,7 @@ function repeatText({ outcome, isWithClass, shown: { run } }: Failure): string {
   const suspects =
     calls.length === 0
       ? 'Zabsim does not know why.'
-      : `The seed does not control ${cutList(calls, MOST_NAMED)}.`;
+      : `The seed does not control ${cutList(calls, MAX_NAMED)}.`;
   return `A new JVM has made another run from the seed ${run.seed}, so the failure is not confirmed. ${suspects}`;
 }
 
@@ -168,7 +168,7 @@ function furtherSigns(verdict: Failure): readonly string[] {
     ...(addresses.length === 0
       ? []
       : [
-          `Nothing answered at ${cutList(addresses, MOST_NAMED)}. A test reaches only what it starts in its own JVM.`,
+          `Nothing answered at ${cutList(addresses, MAX_NAMED)}. A test reaches only what it starts in its own JVM.`,
         ]),
   ];
 }

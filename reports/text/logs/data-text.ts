@@ -9,7 +9,7 @@ import type {
   WriteReport,
 } from '../../../scenarios/apps/logs/data/data-report.ts';
 
-const MOST_ROWS = 10;
+const MAX_ROWS = 10;
 
 export function dataLines(report: DataReport, { palette, columns }: TextStyle): string[] {
   const { sameHistory, lost, differences, problems, writeGaps } = report;
@@ -19,7 +19,7 @@ export function dataLines(report: DataReport, { palette, columns }: TextStyle): 
     return marked(is === good ? '✔ ' : '✘ ', text).map((line) => palette[is === good ? 'good' : 'bad'](line));
   };
   const more = ({ length }: readonly unknown[]): string[] =>
-    length > MOST_ROWS ? marked('', `${grouped(length - MOST_ROWS)} more are in --json.`) : [];
+    length > MAX_ROWS ? marked('', `${grouped(length - MAX_ROWS)} more are in --json.`) : [];
   const table = (rows: readonly string[][]): string[] =>
     rows.length < 2
       ? []
@@ -32,7 +32,7 @@ export function dataLines(report: DataReport, { palette, columns }: TextStyle): 
     palette.strong('The data folders'),
     ...answer(sameHistory, 'yes', historyText(report)),
     ...answer(lost, 'no', LOST[lost]),
-    ...details.slice(0, MOST_ROWS).flatMap((text) => marked('- ', text)),
+    ...details.slice(0, MAX_ROWS).flatMap((text) => marked('- ', text)),
     ...more(details),
     ...table(serverRows(report)),
     ...table(gapRows(report)),
@@ -88,7 +88,7 @@ const timeOf = (iso: string): string => iso.slice(0, -1).replace('T', ' ');
 /** Shows the gaps of outages first, and fills the remaining rows with the newest other gaps. */
 function gapRows({ writeGaps }: DataReport): string[][] {
   const cell = ({ at, zxid }: WriteReport): string => `${timeOf(at)} ${zxid}`;
-  const shown = writeGaps.toSorted((a, b) => (a.outage ?? -1) - (b.outage ?? -1)).slice(-MOST_ROWS);
+  const shown = writeGaps.toSorted((a, b) => (a.outage ?? -1) - (b.outage ?? -1)).slice(-MAX_ROWS);
   return [
     ['last write before (UTC)', 'first write after', 'gap'],
     ...writeGaps

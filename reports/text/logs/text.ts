@@ -6,8 +6,8 @@ import { causesText, longest, outageWords, sectionsOf } from './answer.ts';
 import { verdictWords } from './verdict-text.ts';
 
 /** These limits keep the answer on about one screen. `--verbose` lifts them. */
-const MOST_OUTAGES = 10;
-const MOST_FINDINGS = 5;
+const MAX_OUTAGES = 10;
+const MAX_FINDINGS = 5;
 const LABEL_WIDTH = 14;
 
 /** The outages, and then all else that the logs tell. `wrap` removes the control characters of words from logs. */
@@ -15,7 +15,7 @@ export function answerLines(analysis: Analysis, style: TextStyle): string[] {
   const { palette, columns, verbose = false } = style;
   const { incident } = analysis;
   const { outages } = incident;
-  const shown = verbose ? outages : longest(outages, MOST_OUTAGES);
+  const shown = verbose ? outages : longest(outages, MAX_OUTAGES);
   const cut =
     shown.length < outages.length
       ? ` ${causesText(incident)} The ${shown.length} longest follow; --verbose lists all.`
@@ -24,7 +24,7 @@ export function answerLines(analysis: Analysis, style: TextStyle): string[] {
   const isOnlyOutage = outages.length === 1 && incident.splitBrains.length === 0 && rest === '.';
   const overview = isOnlyOutage ? [] : [...wrap(title + rest + cut, columns).map(palette.strong), ''];
   const room = columns - LABEL_WIDTH;
-  const sections = sectionsOf(analysis, verbose ? Infinity : MOST_FINDINGS).flatMap(
+  const sections = sectionsOf(analysis, verbose ? Infinity : MAX_FINDINGS).flatMap(
     ({ title: label, items }) =>
       items
         .flatMap(({ text, advice }) => wrap(advice === undefined ? text : `${text} ${advice}`, room))

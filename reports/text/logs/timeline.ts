@@ -16,7 +16,7 @@ import { dateText, timeOfDay } from './times.ts';
 type Rows = Timeline['rows'];
 
 /** Without `--verbose` the timeline is short, so that the answer above it stays in sight. */
-const MOST_OUTAGES = 3;
+const MAX_OUTAGES = 3;
 const ROWS_PER_OUTAGE = 40;
 
 /** The timeline of `zabsim run`, in the time of day. Unless it is `whole`, it shows the longest outages. */
@@ -73,7 +73,7 @@ function recorderFor(incident: Incident): TimelineRecorder {
 function aroundOutages(rows: Rows, { outages, splitBrains, span }: Incident, start: number): Rows {
   const splits = splitBrains.slice(0, 1).map((split) => ({ ...split, faults: [] }));
   const parts =
-    outages.length === 0 ? [span] : [...splits, ...longest(outages, MOST_OUTAGES)].map(surroundingsOf);
+    outages.length === 0 ? [span] : [...splits, ...longest(outages, MAX_OUTAGES)].map(surroundingsOf);
   const kept = new Set(
     parts.flatMap(({ from, to }) => {
       const first = rows.findIndex((row) => row.kind !== 'gap' && row.at >= microsSince(start, from));

@@ -34,7 +34,7 @@ export interface Turn {
  * The first, the second and the third call of a series often meet other states, as when a leader accepts its learners.
  * So each method whose call fails gets at least so many turns, also if it has only one place.
  */
-const FEWEST_FAILURES = 3;
+const MIN_FAILURES = 3;
 
 /**
  * A sweep lets each place fail, and hang if it can. Each method that makes a call has its first turn before any has its
@@ -60,7 +60,7 @@ export function sweepOf(
         order: [Number(!isChanged(group[0])), rank, chance(name, rank, hangs)] as const,
       }));
     const hanging = callOf(group[0].kind).canHang ? group.length : 0;
-    return [...turnsOf(false, Math.max(group.length, FEWEST_FAILURES)), ...turnsOf(true, hanging)];
+    return [...turnsOf(false, Math.max(group.length, MIN_FAILURES)), ...turnsOf(true, hanging)];
   });
   return ranked
     .toSorted(({ order: a }, { order: b }) => a[0] - b[0] || a[1] - b[1] || a[2] - b[2])

@@ -42,7 +42,7 @@ export interface LoadedSetup {
 }
 
 /** The cost of a table grows with the square of the servers, and with the ticks in its longest timeout. */
-const MOST = { servers: 15, ticks: 2000, timeoutMs: 600_000 };
+const MAX = { servers: 15, ticks: 2000, timeoutMs: 600_000 };
 
 /** A zoo.cfg or a deployment, as it was read. */
 export interface Input extends Pick<LoadedZooCfg, 'deployment' | 'assumed' | 'conflicts' | 'warnings'> {
@@ -152,14 +152,14 @@ function dnsOf({ config, deployment, files }: Input, usual: DnsPlan): DnsPlan | 
 }
 
 const isTooLong = (ms: number, { tickTime }: EnsembleConfig): boolean =>
-  ms > Math.min(MOST.timeoutMs, MOST.ticks * tickTime);
+  ms > Math.min(MAX.timeoutMs, MAX.ticks * tickTime);
 
 /** `waitsForSilence` is false if servers only stop cleanly, so that no run has to wait for syncLimit. */
 export function checkLimits(config: EnsembleConfig, options: DowntimeOptions, waitsForSilence = true): void {
   const { servers, tickTime, syncLimit } = config;
-  if (servers.length > MOST.servers)
+  if (servers.length > MAX.servers)
     throw new UsageError(
-      `the ensemble has ${servers.length} servers, and \`downtime\` takes ${MOST.servers} at most`,
+      `the ensemble has ${servers.length} servers, and \`downtime\` takes ${MAX.servers} at most`,
     );
   if (survivalOf(config).servers < 0)
     throw new UsageError('the ensemble can never elect a leader; `zabsim check` says why');
@@ -169,7 +169,7 @@ export function checkLimits(config: EnsembleConfig, options: DowntimeOptions, wa
   );
   if (isTooLong(longestMs, config))
     throw new UsageError(
-      `syncLimit or a session timeout is ${duration(longestMs)}, and \`downtime\` takes ${duration(MOST.timeoutMs)} or ${grouped(MOST.ticks)} ticks at most; write a scenario instead`,
+      `syncLimit or a session timeout is ${duration(longestMs)}, and \`downtime\` takes ${duration(MAX.timeoutMs)} or ${grouped(MAX.ticks)} ticks at most; write a scenario instead`,
     );
 }
 

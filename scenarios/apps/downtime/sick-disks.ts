@@ -62,7 +62,7 @@ export interface Standstill {
 type Run = (plan: RunPlan, index: number) => Promise<Sample>;
 
 /** Among so many seeds, enough must be stuck. If that is rare, any change of the timing could seem to help. */
-const MOST_SEEDS = 8;
+const MAX_SEEDS = 8;
 
 /** `usual` gives the run of the plan itself with the seed at an index. */
 export async function explainStandstill(
@@ -72,7 +72,7 @@ export async function explainStandstill(
   run: Run,
 ): Promise<Standstill | undefined> {
   const stuck: number[] = [];
-  for (let index = 0; index < MOST_SEEDS && stuck.length < HELPING_SEEDS; index++)
+  for (let index = 0; index < MAX_SEEDS && stuck.length < HELPING_SEEDS; index++)
     if (!hasReturned(await usual(index))) stuck.push(index);
   if (stuck.length < HELPING_SEEDS) return undefined;
   const returning = async (changed: RunPlan): Promise<readonly Sample[] | undefined> => {

@@ -56,7 +56,7 @@ export interface TableControl {
 }
 
 /** If the service does not return in the usual time, a run leaves it this many times as long. */
-const MOST_PATIENCE = 4;
+const MAX_PATIENCE = 4;
 /** A trial ends this long after the run that it has to beat. Its other waits may be a little longer than those. */
 const TRIAL_MARGIN_MS = 10_000;
 
@@ -91,7 +91,7 @@ export async function simulateRow(
     if (!isOfDisk(failure) || hasReturned(sample) || result.virtualMs >= plan.durationMs) return sample;
     return sampleOf(setup, failure, plan, await runOnce(plan, index, checkers, false));
   };
-  const patience = isOfDisk(failure) ? MOST_PATIENCE : 1;
+  const patience = isOfDisk(failure) ? MAX_PATIENCE : 1;
   const { plan, samples } = await usualRuns(setup, failure, seeds.count, run, patience);
   const figures = figuresOf(samples.slice(0, seeds.count));
   const usual = async (index: number): Promise<Sample> => (samples[index] ??= await run(plan, index));
@@ -136,8 +136,8 @@ async function usualRuns(
   const samples: Sample[] = [];
   for (let index = 0; index < Math.max(count, HELPING_SEEDS); index++) {
     const sample = await run(plan, index, true);
-    if (!hasReturned(sample) && patience < MOST_PATIENCE)
-      return usualRuns(setup, failure, count, run, MOST_PATIENCE);
+    if (!hasReturned(sample) && patience < MAX_PATIENCE)
+      return usualRuns(setup, failure, count, run, MAX_PATIENCE);
     samples.push(sample);
   }
   return { plan, samples };

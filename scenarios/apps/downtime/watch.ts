@@ -46,7 +46,7 @@ export const LOOK_MS = 100;
 export const OPEN_END_MS = 7 * 24 * 3_600_000;
 export const EVENTS_PER_SLICE = 5000;
 /** Only a storm of votes, or a very short tick, has so many events between two steps. */
-const MOST_EVENTS = 1_000_000;
+const MAX_EVENTS = 1_000_000;
 
 /** A server may load its data, wait for the snapshot of a new leader, and get a SNAP. */
 export const dataMs = ({ data }: RunPlan): number => 3 * Math.ceil(loadingMs(amountOfStated(data)));
@@ -131,7 +131,7 @@ class Watcher {
     const { faults, queue } = cluster;
     if (faults.injections.length > this.#lastStep.count)
       this.#lastStep = { count: faults.injections.length, atMs: this.#nowMs, events: queue.processed };
-    this.#isCutOff = queue.processed - this.#lastStep.events > MOST_EVENTS;
+    this.#isCutOff = queue.processed - this.#lastStep.events > MAX_EVENTS;
     const away = awayIn(cluster);
     this.#away = away;
     const isBack = away.length === 0 && this.#watch.isDone(cluster);

@@ -29,7 +29,7 @@ const CALM_PER_DEADLINE = 1.2;
 /** With `sim.atEnd`, this share is calm, so that the processes can finish their work. */
 const CALM_BEFORE_END = 1 / 3;
 /** By default, at most this share of a scenario is calm. */
-const MOST_CALM = 2 / 3;
+const MAX_CALM = 2 / 3;
 /** A fault takes at most two thirds of the time before the calm. With this much, it outlasts a session by a third. */
 const SESSIONS_BEFORE_CALM = 2;
 
@@ -59,7 +59,7 @@ export async function prepareAround(
   const chosen = await chosenBy(given.scenario, plan, steps, signal);
   const toFinishMs = hasAtEnd(plan) ? CALM_BEFORE_END * durationMs : 0;
   const wantedMs = given.calmMs ?? Math.ceil(Math.max(CALM_PER_DEADLINE * chosen.deadlineMs, toFinishMs));
-  const calmMs = given.calmMs ?? Math.min(wantedMs, Math.floor(MOST_CALM * durationMs));
+  const calmMs = given.calmMs ?? Math.min(wantedMs, Math.floor(MAX_CALM * durationMs));
   if (durationMs - calmMs < SHORT_MS)
     throw new UsageError(
       `${given.scenario} lasts ${timeText(durationMs)}, which leaves no time for faults; give it a longer duration${calmMs > 0 ? ', or a shorter --calm' : ''}`,
@@ -111,7 +111,7 @@ async function withRecoveries(
 }
 
 function tooShortFor(sessionMs: number, calmMs: number): PartOutcome {
-  const neededMs = Math.max(calmMs / MOST_CALM, calmMs + SESSIONS_BEFORE_CALM * sessionMs);
+  const neededMs = Math.max(calmMs / MAX_CALM, calmMs + SESSIONS_BEFORE_CALM * sessionMs);
   const name = `faults that outlast a session of ${timeText(sessionMs)}${calmMs > 0 ? `, and then ${timeText(calmMs)} without faults for deadlines` : ''}`;
   const why = `that needs a duration of ${Math.ceil(neededMs / 1000)}s`;
   return { kind: 'clients', name, outcome: 'notTested', why };

@@ -42,7 +42,7 @@ export type Verdict = Tally & Outcome;
 /** These decide whether a method needs its class. They are fixed, so that a repeat decides in the same way. */
 const PROBING_SEEDS = ['1', '2', '3', '4', '5'];
 /** A test with many different failures keeps so many. */
-const MOST_FAILURES = 5;
+const MAX_FAILURES = 5;
 
 const hasFailed = ({ status }: MethodResult): boolean => ['FAILED', 'HANGS', 'TIMED_OUT'].includes(status);
 
@@ -156,7 +156,7 @@ function count(tally: Tally, attempt: Attempt): void {
   if (!hasFailed(result)) return;
   const known = tally.failures.get(kindOf(result));
   if (known !== undefined) known.count++;
-  else if (tally.failures.size < MOST_FAILURES)
+  else if (tally.failures.size < MAX_FAILURES)
     tally.failures.set(kindOf(result), { first: attempt, count: 1 });
 }
 

@@ -39,17 +39,17 @@ const VARIED_SHARE = 0.6;
  * At most this share of the variations is replaced by random runs. A variation helps little if most changed lines are
  * still unreached, or if nearly every run reaches its line.
  */
-const MOST_SEARCH = 0.5;
+const MAX_SEARCH = 0.5;
 /**
  * A variation ignores the latest runs: this many, plus an eighth of all. So it can be chosen while workers are still
  * making those.
  */
 const WINDOW = 8;
-const MOST_FAULTS = 3;
+const MAX_FAULTS = 3;
 /** In this share of the random runs, threads lose time in changed methods. A race shows only after such a delay. */
 const PREEMPTED_SHARE = 0.5;
 /** Delays become rarer in the course of a run, so only a few methods share them. */
-const MOST_PREEMPTED = 2;
+const MAX_PREEMPTED = 2;
 /** The share of the variations that repeat a difference grows with the mean odds of the tallies, which begin at 1. */
 const REPEATED_SHARE = { perOdds: 0.3, most: 0.8 } as const;
 
@@ -149,7 +149,7 @@ export class PatchGuide implements Guide {
   #preemption(seed: string): Pick<PatchChoice, 'preempt' | 'suspend'> {
     const random = new RandomSource(new Random(seed).stream('preempt'));
     if (this.#changedMethods.length === 0 || !random.chance(PREEMPTED_SHARE)) return {};
-    const methods = Array.from({ length: MOST_PREEMPTED }, () => random.oneOf(this.#changedMethods));
+    const methods = Array.from({ length: MAX_PREEMPTED }, () => random.oneOf(this.#changedMethods));
     return { [random.oneOf(['preempt', 'suspend', 'suspend'])]: [...new Set(methods)] };
   }
 
@@ -198,7 +198,7 @@ export class PatchGuide implements Guide {
       random.weighted([...items].map((item) => [1 / sizeOf(item), item]));
     const [probe, { phases, runs }] = leastOf(this.#reached, ([, reached]) => reached.runs);
     const search = Math.max(1 - lines.size / changes.length, runs / this.#taken);
-    if (random.chance(Math.min(MOST_SEARCH, search))) return this.#fresh(index);
+    if (random.chance(Math.min(MAX_SEARCH, search))) return this.#fresh(index);
     const visits = [...phases.values()].flatMap((all) =>
       all.map((visit) => ({ ...visit, peers: all.length })),
     );
@@ -209,7 +209,7 @@ export class PatchGuide implements Guide {
       [2, { ...parent, seed, preempt: preemptedAt(lineOfProbe(changes, probe)) }],
     ];
     // With the seed of its parent, a run is the same up to the added fault.
-    if (moment !== undefined && faults.length < MOST_FAULTS)
+    if (moment !== undefined && faults.length < MAX_FAULTS)
       variations.push([4, { ...parent, faults: [...faults, { moment, subSeed: random.int(0, 2 ** 31) }] }]);
     if (typeof base !== 'string')
       variations.push([6, { seed, base, mixes: [...mixes, this.#source(index)], ...this.#preemption(seed) }]);

@@ -28,7 +28,7 @@ export function besideBaseline(patch: RunResult, baseline: RunResult): readonly 
 /** `otherwise`: the run has violated the same rule, but for another reason. `unknown`: it has no verdict. */
 export type Finding = 'fails' | 'otherwise' | 'passes' | 'unknown';
 
-const MOST_TRIES = 60;
+const MAX_TRIES = 60;
 /** A failure that is rarer than one in so many tries will hardly be decided, so its trial ends early. */
 const TRIES_PER_FAILURE = 8;
 
@@ -43,7 +43,7 @@ export async function makeTrial(
 ): Promise<Trial> {
   const trial = { patch: { seeds: 0, failed: 0 }, baseline: { seeds: 0, failed: 0 } };
   const [own, other] = [trial[side], trial[otherSide(side)]];
-  for (let number = 0; number <= MOST_TRIES; number++) {
+  for (let number = 0; number <= MAX_TRIES; number++) {
     const ofOther = await run(otherSide(side), number);
     if (ofOther === 'unknown') break;
     if (number === 0 && ofOther !== 'fails') continue;

@@ -7,7 +7,7 @@ import type { TraceEvent } from '../../../sim/trace/trace-events.ts';
 import { type Answer, type FieldDifference, type Fields, firstDifference, Transcript } from './transcript.ts';
 
 /** Each simulated seed keeps its transcript, and long runs mostly repeat their requests. */
-const MOST_ANSWERS = 1000;
+const MAX_ANSWERS = 1000;
 
 /** It ends at the first fault, lost request or lost connection, because the moment of these decides later answers. */
 export class CalmTranscript extends Transcript {
@@ -22,7 +22,7 @@ export class CalmTranscript extends Transcript {
   }
 
   override onEvent(at: Micros, party: Party, event: TraceEvent): void {
-    this.isCutShort ||= this.answers.length >= MOST_ANSWERS || this.#endsCalm(party, event);
+    this.isCutShort ||= this.answers.length >= MAX_ANSWERS || this.#endsCalm(party, event);
     if (!this.isCutShort) super.onEvent(at, party, event);
   }
 

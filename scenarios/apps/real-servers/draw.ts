@@ -4,7 +4,7 @@ import { drawDraft, type RunDraft } from '../../fuzz/generator/draft.ts';
 import { planOf } from '../../fuzz/generator/plan.ts';
 import type { Profile } from '../../fuzz/generator/profiles.ts';
 import { UsageError } from '../../io/errors.ts';
-import { fitPlan, MOST_DRAWS } from './fit-plan.ts';
+import { fitPlan, MAX_DRAWS } from './fit-plan.ts';
 import { observe } from './observation.ts';
 import { drawRunSpec } from '../../fuzz/generator/run-spec.ts';
 import type { NumberedRun } from '../../fuzz/campaign/worker-jobs.ts';
@@ -13,12 +13,12 @@ import { settingsOf } from './summary.ts';
 export function drawForLockstep({ draws, index }: NumberedRun): PlannedRun & { readonly draft: RunDraft } {
   const { profile, strategy, seed } = draws;
   const spec = drawRunSpec(profile, strategy, seed, index);
-  for (let draw = 0; draw < MOST_DRAWS; draw++) {
+  for (let draw = 0; draw < MAX_DRAWS; draw++) {
     const { draft } = draw === 0 ? spec : drawRunSpec(profile, strategy, spec.seed, draw);
     const plan = fitPlan(planOf(draft, spec.seed), settingsOf(draws).releases, true);
     if (plan !== undefined) return { plan, draft, seed: spec.seed };
   }
-  throw new UsageError(`--profile: real servers can carry out none of ${MOST_DRAWS} generated runs`);
+  throw new UsageError(`--profile: real servers can carry out none of ${MAX_DRAWS} generated runs`);
 }
 
 /** With shorter ticks, a JVM that loads its classes misses heartbeats. */
@@ -27,7 +27,7 @@ const SERVERS = { fewest: 3, most: 5 } as const;
 /** A round takes real time, so a draw is dropped if its simulated run takes longer, with its settling. */
 const LONGEST_RUN_MS = 18_000;
 /** Each start of a server costs a JVM about a second of a core. */
-const MOST_STARTS = 8;
+const MAX_STARTS = 8;
 /** An ensemble that is stuck costs this much real time. A drawn run settles in a part of it in the simulator. */
 const SETTLING_MS = 30_000;
 
@@ -56,15 +56,15 @@ export async function drawRealPlan(
   releases: readonly string[],
   signal: AbortSignal,
 ): Promise<RunPlan> {
-  for (let draw = 0; draw < MOST_DRAWS; draw++) {
+  for (let draw = 0; draw < MAX_DRAWS; draw++) {
     const drawn = planOf(drawDraft(forRealServers(profile), `${seed}/${draw}`), seed);
     const plan = fitPlan({ ...drawn, settlingMs: SETTLING_MS }, releases, false);
     if (plan === undefined || !isSuitable(plan)) continue;
     const { result, starts } = await observe({ scenario: plan.name, plan, seed }, signal);
-    if (result.virtualMs <= LONGEST_RUN_MS && starts <= MOST_STARTS) return plan;
+    if (result.virtualMs <= LONGEST_RUN_MS && starts <= MAX_STARTS) return plan;
   }
   throw new UsageError(
-    `--profile: none of ${MOST_DRAWS} generated runs suits real servers; they need ${SERVERS.fewest} to ${SERVERS.most} servers, and faults that real servers can carry out`,
+    `--profile: none of ${MAX_DRAWS} generated runs suits real servers; they need ${SERVERS.fewest} to ${SERVERS.most} servers, and faults that real servers can carry out`,
   );
 }
 

@@ -5,7 +5,7 @@ import { withTimeline } from '../../../sim/plan/edit-plan.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { HOUR_MS, realRefusals, unknownSettings } from '../../../sim/plan/real-refusals.ts';
 
-export const MOST_DRAWS = 500;
+export const MAX_DRAWS = 500;
 
 /** Undefined if the run makes no sense without what would be refused. */
 export function fitPlan(

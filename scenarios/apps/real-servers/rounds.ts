@@ -55,9 +55,9 @@ export type RoundProgress = { readonly atMs: number } | { readonly seeds: number
 type OnProgress = (progress: RoundProgress) => void;
 
 /** With so many seeds, what the simulator does in one run of five is missed in about 1 % of all comparisons. */
-const MOST_SEEDS = 20;
+const MAX_SEEDS = 20;
 /** A run that elects without end costs a hundred times as much, so no further seed follows so many of these. */
-const MOST_ENDLESS = 3;
+const MAX_ENDLESS = 3;
 
 const isEndless = ({ milestones }: Observation): boolean =>
   milestones.filter(({ kind }) => kind === 'leader').length > 100;
@@ -126,7 +126,7 @@ export class Rounds {
         onProgress: (atMs) => onProgress({ atMs }),
       });
       // No simulated seed refuses a handshake, so further ones would explain nothing.
-      const comparison = await this.compare(observed, onProgress, observed.result.refusals ? 1 : MOST_SEEDS);
+      const comparison = await this.compare(observed, onProgress, observed.result.refusals ? 1 : MAX_SEEDS);
       const suspects = await suspectsOf(plan, observed.result, signal);
       const settings = lockstepSettingsOf(plan).summary;
       const lagMs = plan.real?.lagMs ?? 0;
@@ -182,7 +182,7 @@ export class Rounds {
    * Simulates further seeds as long as the round shows something that none of them has shown. The simulator makes no
    * calls, so a plan that strikes one is compared with no seed.
    */
-  async compare(observed: Observation, onProgress?: OnProgress, most = MOST_SEEDS): Promise<Comparison> {
+  async compare(observed: Observation, onProgress?: OnProgress, most = MAX_SEEDS): Promise<Comparison> {
     if (strikesCalls(this.#run.plan)) return { agrees: true, differences: [] };
     const comparison = (): Comparison => compare(this.#run.plan, observed, this.#simulated);
     await this.simulateUntil(
@@ -193,12 +193,12 @@ export class Rounds {
     return comparison();
   }
 
-  async simulateUntil(isEnough: () => boolean, onProgress?: OnProgress, most = MOST_SEEDS): Promise<void> {
+  async simulateUntil(isEnough: () => boolean, onProgress?: OnProgress, most = MAX_SEEDS): Promise<void> {
     const seeds = [...new Set([this.#run.seed, ...OTHER_SEEDS])].slice(this.#simulated.length, most);
     // What inspections find is not compared, and it would hide what is.
     const plan = { ...this.#run.plan, inspections: undefined };
     for (const seed of seeds) {
-      if (isEnough() || this.#simulated.filter(isEndless).length >= MOST_ENDLESS) break;
+      if (isEnough() || this.#simulated.filter(isEndless).length >= MAX_ENDLESS) break;
       onProgress?.({ seeds: this.#simulated.length + 1 });
       this.#simulated.push(await observe({ ...this.#run, plan, seed }, this.#signal));
     }

@@ -10,7 +10,7 @@ export type Standing = 'new' | 'repaired' | 'undecided' | 'both' | 'unexplained'
  * race that both builds have is rarely blamed on the patch.
  */
 const FAILURES = 7;
-const FEWEST_TRIES = 20;
+const MIN_TRIES = 20;
 
 /**
  * Two failures are enough if they are those of the first two tries. Chance gives that, and then none in the other
@@ -29,7 +29,7 @@ export function standingOf({ origin, trial, brokenBy }: Judged): Standing {
   const other = trial[otherSide(origin)];
   if (other.failed > 0) return 'both';
   if (!failsOften(trial[origin])) return 'undecided';
-  if (other.seeds < FEWEST_TRIES) return 'undecided';
+  if (other.seeds < MIN_TRIES) return 'undecided';
   return origin === 'patch' ? 'new' : 'repaired';
 }
 

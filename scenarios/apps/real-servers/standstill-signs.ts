@@ -14,7 +14,7 @@ import type { EventOf, TraceEvent } from '../../../sim/trace/trace-events.ts';
 import type { Failure } from './sign-scopes.ts';
 
 /** One lost election may be bad luck, and a second one its consequence. */
-const FEWEST_WINS = 3;
+const MIN_WINS = 3;
 /** However short its ticks are, a follower of 3.4 tries five times to connect, with pauses of a second. */
 const CONNECTING_MS = 5000;
 
@@ -130,7 +130,7 @@ class Ensemble {
     if (winner === undefined) return false;
     const { candidacies, lastStoodMs, lastWinMs } = winner;
     return (
-      Math.min(winsOf(winner), candidacies) >= FEWEST_WINS && this.#isRecent(Math.min(lastStoodMs, lastWinMs))
+      Math.min(winsOf(winner), candidacies) >= MIN_WINS && this.#isRecent(Math.min(lastStoodMs, lastWinMs))
     );
   }
 

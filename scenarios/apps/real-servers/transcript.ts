@@ -43,7 +43,7 @@ interface NamedTxn {
 
 const DECODER = new TextDecoder();
 /** Of longer data, only the beginning is kept. The Stat has the length. */
-const MOST_BYTES = 256;
+const MAX_BYTES = 256;
 
 /** Zxids, times and session ids depend on chance. So each is replaced by the request or the client that it is from. */
 export class Transcript implements TraceSink {
@@ -84,7 +84,7 @@ export class Transcript implements TraceSink {
   /** The version of a configuration is a zxid. */
   dataOf(path: string, data: Data): string {
     if (data === null) return 'null';
-    const text = JSON.stringify(DECODER.decode(data.subarray(0, MOST_BYTES)));
+    const text = JSON.stringify(DECODER.decode(data.subarray(0, MAX_BYTES)));
     if (path !== CONFIG_NODE) return text;
     return text.replace(/(?<=version=)\w+/, (hex) => this.#nameOf(Number.parseInt(hex, 16) as Zxid));
   }

@@ -47,7 +47,7 @@ const LOSS_BEFORE_MS = 100;
 /** The phases in which servers that run try to get a leader. */
 const WORK = ['election', 'synchronization', 'oldAddress', 'serverLooking'] as const;
 /** Another release or condition shifts the timing of a whole run. So it is blamed only for most of a long phase. */
-const MOST = 0.5;
+const MAX = 0.5;
 const DEFECT_MS = 3000;
 
 /** These end a role or a connection once. They do not explain an outage that begins some time later. */
@@ -407,7 +407,7 @@ function isBetterInAll(runs: Answer<Case>['held']): boolean {
 
 /** Only the phases in which the servers work count, because the others wait for a fault or for a timeout. */
 const isMostlyGone = (run: Service, { outage, kind }: Case): boolean =>
-  outage.ms - leftIn(run, outage, kind) >= MOST * (timeIn(outage, ...WORK, 'disk') || outage.ms);
+  outage.ms - leftIn(run, outage, kind) >= MAX * (timeIn(outage, ...WORK, 'disk') || outage.ms);
 
 const isLoss = ({ id }: Cause): boolean => id === 'packetLoss';
 

@@ -8,7 +8,7 @@ export interface Jump {
 }
 
 /** A smaller jump is not examined further. */
-const LEAST_JUMP = 0.15;
+const MIN_JUMP = 0.15;
 
 /**
  * Searches for the moment at which a failure becomes likely. Moments are whole numbers from 0, and at the
@@ -39,7 +39,7 @@ export class JumpSearch {
     const moment = this.#grid.shift();
     if (moment !== undefined) return moment;
     const jump = this.#largest();
-    if (this.#refinements === 0 || jump === undefined || size(jump) < LEAST_JUMP || isClose(jump))
+    if (this.#refinements === 0 || jump === undefined || size(jump) < MIN_JUMP || isClose(jump))
       return undefined;
     this.#refinements--;
     return Math.floor((jump.before.moment + jump.after.moment) / 2);

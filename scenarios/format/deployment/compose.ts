@@ -8,7 +8,7 @@ import {
   JVM_FILES,
   memoryLimitOf,
   normalPath,
-  MOST_CONTAINERS,
+  MAX_CONTAINERS,
   type Mount,
   type Platform,
   serverTest,
@@ -74,7 +74,7 @@ export function readCompose(
     [...root.get('networks').entries.values()].some((one) => one.get('external').exists) ||
     services.some(([, service]) => OTHER_NAMES.some((key) => service.get(key).exists));
   return {
-    containers: servers.slice(0, MOST_CONTAINERS + 1).map((server) => ({
+    containers: servers.slice(0, MAX_CONTAINERS + 1).map((server) => ({
       ...server,
       helpers: helpers
         .filter((one) => writesTo(server, one))

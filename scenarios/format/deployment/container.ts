@@ -123,7 +123,7 @@ export interface Platform {
 }
 
 /** The number is limited, because the zoo.cfg of each server is compared with all others. */
-export const MOST_CONTAINERS = 50;
+export const MAX_CONTAINERS = 50;
 
 export const isIn = (folder: string, path: string): boolean =>
   `${path}/`.startsWith(folder.endsWith('/') ? folder : `${folder}/`);

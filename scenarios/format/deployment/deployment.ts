@@ -5,7 +5,7 @@ import { isLocal } from '../zoo-cfg/addresses.ts';
 import type { Launch } from '../zoo-cfg/zoo-cfg.ts';
 import { assumedEnsemble, withListsOfPeers } from './assumed-members.ts';
 import { type OpenBeside, readCompose } from './compose.ts';
-import { MOST_CONTAINERS, type Platform } from './container.ts';
+import { MAX_CONTAINERS, type Platform } from './container.ts';
 import {
   knownId,
   localMistakes,
@@ -39,7 +39,7 @@ export const FORMS = {
 
 type Form = keyof typeof FORMS;
 
-const MOST_LINES = 2000;
+const MAX_LINES = 2000;
 
 /** A file with such a line may start a server in a way that the reader does not know. */
 const MAY_HAVE_SERVER = /\bimage:.{0,300}zookeeper(?![\w-])|^include:|^ +extends:/m;
@@ -159,8 +159,8 @@ export function readDeployment(
   // The workloads that the team has named may stand in several files.
   const further = stated?.names && platform.containers.length > 0 ? (platform.neighbours?.() ?? []) : [];
   const containers = [...platform.containers, ...further];
-  if (containers.length > MOST_CONTAINERS)
-    return decline(form, 'with too many servers', `at most ${MOST_CONTAINERS}`);
+  if (containers.length > MAX_CONTAINERS)
+    return decline(form, 'with too many servers', `at most ${MAX_CONTAINERS}`);
   if (containers.every(({ image }) => image.text === '') && OPERATOR_KINDS.test(text))
     return decline('resource', 'which does not tell all settings');
   if (containers.length === 0)
@@ -171,8 +171,8 @@ export function readDeployment(
   const all: Server[] = [];
   for (const container of containers) {
     const server = serverIn(container, version, stated);
-    if (server.lines.length > MOST_LINES)
-      return decline(form, 'with too many settings', `at most ${grouped(MOST_LINES)} lines in a zoo.cfg`);
+    if (server.lines.length > MAX_LINES)
+      return decline(form, 'with too many settings', `at most ${grouped(MAX_LINES)} lines in a zoo.cfg`);
     all.push(server);
   }
   const running = stated?.names ? all : withoutBystanders(all);
@@ -298,7 +298,7 @@ function membersElsewhere(
   const neighbours =
     hosts.length > 0 ? (platform.neighbours?.() ?? []).map((one) => serverIn(one, version, stated)) : [];
   const found = hosts.map((host) =>
-    neighbours.filter((one) => isAt(one, host) && one.lines.length <= MOST_LINES),
+    neighbours.filter((one) => isAt(one, host) && one.lines.length <= MAX_LINES),
   );
   return [...new Set(found.filter(({ length }) => length === 1).flat())];
 }

@@ -6,7 +6,7 @@ import {
   type Container,
   type Address,
   normalPath,
-  MOST_CONTAINERS,
+  MAX_CONTAINERS,
   type Mount,
   type Platform,
   serverTest,
@@ -55,7 +55,7 @@ export function readManifest(
   const owners = new Map<Container, Value>();
   const podsIn = (workloads: readonly Value[], isServer = serverTest(names)): Container[] =>
     workloads.flatMap((workload) => {
-      if (owners.size > MOST_CONTAINERS) return [];
+      if (owners.size > MAX_CONTAINERS) return [];
       const manifest = manifestOf(workload);
       const server = templateOf(workload)
         .get('spec.containers')
@@ -154,7 +154,7 @@ function podsOf(
 
 function replicasOf(workload: Value): number {
   const { text } = workload.get('spec.replicas');
-  return /^\d+$/.test(text) ? Math.min(Number(text), MOST_CONTAINERS + 1) : 1;
+  return /^\d+$/.test(text) ? Math.min(Number(text), MAX_CONTAINERS + 1) : 1;
 }
 
 const isHeadless = (service: Value): boolean => service.get('spec.clusterIP').text === 'None';

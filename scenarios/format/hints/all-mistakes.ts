@@ -1,5 +1,5 @@
 import type { z } from 'zod';
-import { MOST_MISTAKES, type Problem } from '../../io/problem.ts';
+import { MAX_MISTAKES, type Problem } from '../../io/problem.ts';
 import { SourceLocation } from '../source-location.ts';
 import { FEW_KEYS, validate } from '../yaml/validate.ts';
 import type { Path, YamlSource } from '../yaml/yaml-source.ts';
@@ -23,7 +23,7 @@ export function allMistakes<Written>(
   schema: z.ZodType<Written>,
   compile?: (written: Written, location: SourceLocation) => unknown,
 ): readonly Problem[] {
-  if (found.length >= MOST_MISTAKES || JSON.stringify(source.data).length > LARGEST_GUESS) return found;
+  if (found.length >= MAX_MISTAKES || JSON.stringify(source.data).length > LARGEST_GUESS) return found;
   const ofLists = [...misplacedEntries(source, schema)];
   const hints = [...reword(source, (item) => isMisspelled(source, item, found))];
   const ofPlaces = correctPlaces(source, schema);
@@ -126,7 +126,7 @@ const LONG_ENOUGH = '10000h';
 /** Without one of these parts, right names would be called unknown. */
 const NAMING = /^(ensemble(,(servers|observers|config).*)?|clients(,[^,]*(,count|,java)?)?|sites(,[^,]*)?|)$/;
 /** A wrong value goes first, then the mapping that needs it, and so on up to the item of a list. */
-const MOST_ROUNDS = 5;
+const MAX_ROUNDS = 5;
 
 /** Leaves out what the schema refuses. Nothing is `written` if the rest cannot be judged without these `gaps`. */
 function validPart<Written>(
@@ -134,7 +134,7 @@ function validPart<Written>(
   schema: z.ZodType<Written>,
 ): { written?: Written; gaps: readonly Path[] } {
   const gaps: Path[] = [];
-  for (let round = 0; round < MOST_ROUNDS; round++) {
+  for (let round = 0; round < MAX_ROUNDS; round++) {
     const written = validate(source, schema);
     if (!Array.isArray(written)) return { written, gaps };
     const wrong = written.map((problem) => removablePart(source, source.subjectOf(problem).path));

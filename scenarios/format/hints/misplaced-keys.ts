@@ -15,7 +15,7 @@ const OF_PROGRAMS: readonly string[] = ['history', 'recorded', 'endChecks', 'cod
 const TOO_GENERAL: readonly PropertyKey[] = ['name', 'description', 'text'];
 
 /** Deeper mappings are the forms of single values, such as distributions. */
-const MOST_STEPS = 2;
+const MAX_STEPS = 2;
 
 const isInList = (path: Path): boolean => path.some((step) => typeof step === 'number');
 const isSingle = (place: Path): boolean => !isInList(place) && !place.includes(ANY_NAME);
@@ -28,7 +28,7 @@ function placesFrom(schema: Schema, place: Path): readonly Path[] {
   const types = schemasAt(schema, place).map((one) => one._zod.def.type);
   if (types.includes('record')) return placesFrom(schema, [...place, ANY_NAME]);
   const entries = schemasAt(schema, [...place, 0]).length > 0 ? [[...place, 0]] : [];
-  if (place.length > MOST_STEPS) return entries;
+  if (place.length > MAX_STEPS) return entries;
   const keys = keysAt(schema, place).filter((key) => !OF_PROGRAMS.includes(key));
   return [place, ...entries, ...keys.flatMap((key) => placesFrom(schema, [...place, key]))];
 }

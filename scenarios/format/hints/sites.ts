@@ -1,4 +1,4 @@
-import { MOST_SERVERS } from '../../../protocol/ids.ts';
+import { MAX_SERVERS } from '../../../protocol/ids.ts';
 import { sum } from '../../../sim/kernel/numbers.ts';
 import { type Guess, isMapping, itemsOf, mappingOf } from './guess.ts';
 import { isAmong, SITE } from './usual-words.ts';
@@ -7,7 +7,7 @@ export const siteKeyOf = (process: unknown): string | undefined =>
   Object.keys(mappingOf(process)).find((key) => isAmong(key, SITE));
 
 const countOf = (value: unknown): number =>
-  typeof value === 'number' ? Math.max(0, Math.min(value, MOST_SERVERS)) : itemsOf(value).length;
+  typeof value === 'number' ? Math.max(0, Math.min(value, MAX_SERVERS)) : itemsOf(value).length;
 
 const numbered = (prefix: string, count: number): string[] =>
   Array.from({ length: count }, (_, index) => `${prefix}${index + 1}`);

@@ -9,7 +9,7 @@ import { type TapeHead, tapeHeadText } from './tape-lines.ts';
 import { parseTurn, turnText } from './turn-lines.ts';
 
 /** The loader takes four times as many bytes, which is enough for any characters. */
-const MOST_MIB = 128;
+const MAX_MIB = 128;
 const END = 'end';
 
 /** The turns of each client that has code, as lines. */
@@ -17,13 +17,13 @@ export type WrittenCode = ReadonlyMap<string, readonly string[]>;
 
 /** Throws UsageError if no file could hold them. */
 export function writtenCode({ clients }: RunPlan): WrittenCode {
-  let room = MOST_MIB * 2 ** 20;
+  let room = MAX_MIB * 2 ** 20;
   const lineOf = (turn: CodeTurn): string => {
     const line = turnText(turn);
     room -= line.length;
     if (room >= 0) return line;
     throw new UsageError(
-      `the recording of this run has more than ${MOST_MIB} MiB; shorten the scenario, or repeat the run from its seed with its code`,
+      `the recording of this run has more than ${MAX_MIB} MiB; shorten the scenario, or repeat the run from its seed with its code`,
     );
   };
   return new Map(

@@ -26,16 +26,16 @@ import { type Mistake, TEMPLATE } from '../../io/text-file.ts';
 
 export type MistakeAt = readonly [offset: number, ...Mistake];
 
-const MOST_LEVELS = 100;
-const MOST_KEYS = 20_000;
-const MOST_ITEMS = 100_000;
+const MAX_LEVELS = 100;
+const MAX_KEYS = 20_000;
+const MAX_ITEMS = 100_000;
 /** What the aliases of a file may stand for, all together. */
-const MOST_REPEATED = { values: 1_000_000, characters: 100_000_000 };
+const MAX_REPEATED = { values: 1_000_000, characters: 100_000_000 };
 
-const TOO_DEEP: Mistake = ['lists and mappings are nested too deeply', `at most ${MOST_LEVELS} levels`];
+const TOO_DEEP: Mistake = ['lists and mappings are nested too deeply', `at most ${MAX_LEVELS} levels`];
 
-const TOO_MANY_KEYS: Mistake = ['this mapping has too many keys', `at most ${grouped(MOST_KEYS)}`];
-const TOO_MANY_ITEMS: Mistake = ['this list has too many items', `at most ${grouped(MOST_ITEMS)}`];
+const TOO_MANY_KEYS: Mistake = ['this mapping has too many keys', `at most ${grouped(MAX_KEYS)}`];
+const TOO_MANY_ITEMS: Mistake = ['this list has too many items', `at most ${grouped(MAX_ITEMS)}`];
 
 class Refusal extends Error {
   readonly mistake: MistakeAt;
@@ -76,7 +76,7 @@ function* tokensOf(text: string, lines: LineCounter): Generator<CST.Token> {
       if (token.type === 'error') return;
     }
     // The stack also holds the document and the value that is being read.
-    if (parser.stack.length > MOST_LEVELS + 2) throw new Refusal(parser.offset, ...TOO_DEEP);
+    if (parser.stack.length > MAX_LEVELS + 2) throw new Refusal(parser.offset, ...TOO_DEEP);
     for (const token of parser.stack) checkLength(token);
   }
   yield* parser.end();
@@ -86,7 +86,7 @@ function* tokensOf(text: string, lines: LineCounter): Generator<CST.Token> {
 function checkLength(token: CST.Token): void {
   if (!('items' in token)) return;
   const isList = token.type === 'block-seq' || ('start' in token && token.start.source === '[');
-  if (token.items.length > (isList ? MOST_ITEMS : MOST_KEYS) + 1)
+  if (token.items.length > (isList ? MAX_ITEMS : MAX_KEYS) + 1)
     throw new Refusal(token.offset, ...(isList ? TOO_MANY_ITEMS : TOO_MANY_KEYS));
 }
 
@@ -146,14 +146,14 @@ class Walk {
     const expected = 'the name of a value above';
     if (node === undefined) throw new Refusal(offset, `nothing is called \`&${name}\` above`, expected);
     if (size === undefined) throw new Refusal(offset, `\`*${name}\` contains itself`, expected);
-    if (level + size.levels > MOST_LEVELS) throw new Refusal(offset, ...TOO_DEEP);
+    if (level + size.levels > MAX_LEVELS) throw new Refusal(offset, ...TOO_DEEP);
     for (const unit of ['values', 'characters'] as const) {
       this.#repeated[unit] += size[unit];
-      if (this.#repeated[unit] > MOST_REPEATED[unit])
+      if (this.#repeated[unit] > MAX_REPEATED[unit])
         throw new Refusal(
           offset,
           'the aliases (`*name`) repeat too much of the file',
-          `aliases that stand for at most ${grouped(MOST_REPEATED[unit])} ${unit} in all`,
+          `aliases that stand for at most ${grouped(MAX_REPEATED[unit])} ${unit} in all`,
         );
     }
     return { node, size };
@@ -164,7 +164,7 @@ class Walk {
     if (node.anchor !== undefined) this.#anchors.set(node.anchor, anchor);
     const characters = isScalar(node) ? (node.source?.length ?? 0) : 0;
     const size = { values: 1, characters, levels: 0 };
-    if (isSeq(node) && node.items.length > MOST_ITEMS) throw new Refusal(offsetOf(node), ...TOO_MANY_ITEMS);
+    if (isSeq(node) && node.items.length > MAX_ITEMS) throw new Refusal(offsetOf(node), ...TOO_MANY_ITEMS);
     if (isCollection(node))
       node.items = node.items.map((item: unknown) => this.#resolveItem(item, level + 1, size));
     if (isMap(node)) this.#checkKeys(node);
@@ -185,7 +185,7 @@ class Walk {
   }
 
   #checkKeys({ items, range }: YAMLMap): void {
-    if (items.length > MOST_KEYS) throw new Refusal(range?.[0] ?? 0, ...TOO_MANY_KEYS);
+    if (items.length > MAX_KEYS) throw new Refusal(range?.[0] ?? 0, ...TOO_MANY_KEYS);
     const seen = new Set<unknown>();
     for (const { key } of items) {
       if (!isScalar(key)) continue;

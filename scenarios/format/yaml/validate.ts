@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { shortened, sum } from '../../../sim/kernel/numbers.ts';
 import { nearestWord } from '../../../sim/kernel/nearest-word.ts';
-import { MOST_MISTAKES, type Problem } from '../../io/problem.ts';
+import { MAX_MISTAKES, type Problem } from '../../io/problem.ts';
 import { suggestQuantity } from './quantities.ts';
 import {
   isRequired,
@@ -29,13 +29,13 @@ export function validate<Written>(
 ): Written | Problem[] {
   const unsuitable = contentProblem(source, schema);
   if (unsuitable !== undefined) return [unsuitable];
-  const mistakes = { left: MOST_MISTAKES };
+  const mistakes = { left: MAX_MISTAKES };
   const data = upToLastMistake(source.data, [schema], mistakes);
   const result = schema.safeParse(data, { ...INTERPRETED, reportInput: true, error: expectedOf });
   if (result.success && mistakes.left > 0) return result.data;
   const problems = new IssueReader(source, mostKeys).read(result.error?.issues ?? [], schema, []);
   if (mistakes.left > 0) return problems;
-  const message = `the file has ${MOST_MISTAKES} mistakes or more, and was not examined to its end`;
+  const message = `the file has ${MAX_MISTAKES} mistakes or more, and was not examined to its end`;
   return [source.problem([], message, ''), ...problems];
 }
 
@@ -263,13 +263,13 @@ function show(written: unknown): string {
     case 'string':
     case 'number':
     case 'boolean':
-      return `\`${shortened(String(written), MOST_SHOWN)}\``;
+      return `\`${shortened(String(written), MAX_SHOWN)}\``;
     default:
       return Array.isArray(written) ? 'a list' : 'a mapping';
   }
 }
 
-const MOST_SHOWN = 60;
+const MAX_SHOWN = 60;
 
 function suggestValue(issue: Issue, written: unknown): string | undefined {
   if (issue.code === 'invalid_union') {

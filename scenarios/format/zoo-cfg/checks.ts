@@ -1,4 +1,4 @@
-import { MOST_SERVERS } from '../../../protocol/ids.ts';
+import { MAX_SERVERS } from '../../../protocol/ids.ts';
 import { PROCEDURES } from '../../../sim/catalogues/procedures.ts';
 import { addressOf, isWildcard } from './addresses.ts';
 import { mistakeInPath, numberError, parsePort } from './java-text.ts';
@@ -163,9 +163,9 @@ export function checkServers(lines: readonly ServerLine[], settings: Settings, c
   const refuse = (error: string, message: string, expected: string): void => {
     complaints.refuse({ step: 'memberSets', error }, position, message, expected);
   };
-  if (lines.length > MOST_SERVERS) {
+  if (lines.length > MAX_SERVERS) {
     const message = `there are ${lines.length} servers`;
-    complaints.problem(lines[MOST_SERVERS]?.position ?? position, message, `at most ${MOST_SERVERS}`);
+    complaints.problem(lines[MAX_SERVERS]?.position ?? position, message, `at most ${MAX_SERVERS}`);
   } else if (participants.length === 0 && !standalone && complaints.refusals.length === 0) {
     refuse(
       'standaloneEnabled = false then number of participants should be >0',

@@ -3,7 +3,7 @@ import { createVerifier, QuorumMaj, type QuorumVerifier } from '../../../protoco
 import { type OwnFile, ownerOf } from './own-file.ts';
 
 /** With groups, all ways to divide the common voters are tried. More than 65,536 of them would take too long. */
-const MOST_COMMON_VOTERS = 16;
+const MAX_COMMON_VOTERS = 16;
 
 type Sides = readonly [readonly Sid[], readonly Sid[]];
 
@@ -42,7 +42,7 @@ const prefixes = (sids: readonly Sid[]): readonly ReadonlySet<Sid>[] =>
 
 function* subsets(sids: readonly Sid[]): Generator<ReadonlySet<Sid>> {
   yield* prefixes(sids);
-  if (sids.length > MOST_COMMON_VOTERS) return;
+  if (sids.length > MAX_COMMON_VOTERS) return;
   for (let bits = 0; bits < 2 ** sids.length; bits++)
     yield new Set(sids.filter((_, index) => (bits >> index) % 2 === 1));
 }

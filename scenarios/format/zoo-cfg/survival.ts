@@ -38,7 +38,7 @@ export function machinesOf({ servers }: EnsembleConfig): readonly Machine[] {
 }
 
 /** With groups, all sets of the fullest machines are tried, up to this many: 4,096 sets. */
-const MOST_TRIED = 12;
+const MAX_TRIED = 12;
 
 function fewestFatal(machines: readonly Machine[], config: EnsembleConfig): readonly Machine[] {
   const verifier = createVerifier(config);
@@ -46,7 +46,7 @@ function fewestFatal(machines: readonly Machine[], config: EnsembleConfig): read
     !verifier.containsQuorum(new Set(machines.flatMap((one) => (failed.includes(one) ? [] : one.voters))));
   // Without groups, the fullest machines do most harm.
   const fullest = machines.map((_, index) => machines.slice(0, index + 1));
-  const tried = config.groups === undefined ? [] : machines.slice(0, MOST_TRIED);
+  const tried = config.groups === undefined ? [] : machines.slice(0, MAX_TRIED);
   const others = Array.from({ length: 2 ** tried.length }, (_, bits) =>
     tried.filter((_one, index) => (bits >> index) % 2 === 1),
   );

@@ -23,12 +23,12 @@ const delayText = ({ observations: [plain] }: Setting): string =>
     : ` That allows for the new leader of the scenario, which delays an expiry by ${duration(plain.newLeaderMs)}.`;
 
 /** Sections with computed names would each say the same. */
-const MOST_SECTIONS = 3;
+const MAX_SECTIONS = 3;
 
 export const shortWorkRemarks = (setting: Setting): readonly string[] =>
   (setting.observations[0]?.stays ?? [])
     .filter(({ ms, overlapMs }) => ms < expiryMsOf(setting, overlapMs))
-    .slice(0, MOST_SECTIONS)
+    .slice(0, MAX_SECTIONS)
     .map(
       ({ section, ms, overlapMs }) =>
         `The work in \`${section}\` is too short to show a holder that does not step down: it takes ${duration(ms)}, with a session of ${duration(sessionMsOf(setting))} and an overlap of ${duration(overlapMs)}. Work of ${inSeconds(expiryMsOf(setting, overlapMs))} would do.${delayText(setting)}`,

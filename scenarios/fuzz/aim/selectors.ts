@@ -9,7 +9,7 @@ import type { Selector, StepKind } from './steps.ts';
 export type Selected = Selector & { readonly kind?: StepKind };
 
 /** A znode with more children than this has data as their names, such as the names of jobs. */
-const MOST_SIBLINGS = 5;
+const MAX_SIBLINGS = 5;
 
 /** Finds selectors that also fit a run with another seed, which has other ids, numbers and winners. */
 export class Selectors {
@@ -50,7 +50,7 @@ export class Selectors {
     let pattern = '';
     for (const name of path.split('/').slice(1)) {
       const siblings = getOrAdd(this.#children, pattern, () => new Set());
-      if (!this.#isComputed(name) && siblings.size < MOST_SIBLINGS) siblings.add(name);
+      if (!this.#isComputed(name) && siblings.size < MAX_SIBLINGS) siblings.add(name);
       pattern += siblings.has(name) ? `/${name}` : '/*';
     }
     return pattern;

@@ -4,7 +4,7 @@ import type { TraceEvent } from '../../../sim/trace/trace-events.ts';
 import type { Observation, Stay } from './steps.ts';
 
 /** Sections with computed names are all alike, so a few of them tell enough. */
-const MOST_SECTIONS = 20;
+const MAX_SECTIONS = 20;
 
 /** `depth` counts the entries of a holder that has entered again. */
 interface Visit {
@@ -45,7 +45,7 @@ export class Stays {
   #add(section: string, { fromMs, overlapMs }: Visit, toMs: number): void {
     const known = this.#longest.get(section);
     const ms = Math.round(toMs - fromMs);
-    if (known === undefined ? this.#longest.size < MOST_SECTIONS : ms > known.ms)
+    if (known === undefined ? this.#longest.size < MAX_SECTIONS : ms > known.ms)
       this.#longest.set(section, { section, ms, overlapMs });
   }
 

@@ -18,7 +18,7 @@ const EVENTS: ReadonlySet<TraceEventType> = new Set([
 ]);
 
 /** These limits keep the cost of a busy run small. What comes later gets only the faults at random times. */
-const MOST = { events: 50_000, steps: 60, occurrences: 12 };
+const MAX = { events: 50_000, steps: 60, occurrences: 12 };
 /** So many steps after a new connection count as recovery, even if the code also makes them without faults. */
 const STEPS_OF_RECOVERY = 3;
 
@@ -72,7 +72,7 @@ export class StepWatcher implements TraceSink {
     const atMs = toMs(at);
     if (client === undefined || atMs >= this.#plan.durationMs) return;
     this.#stays.onEvent(atMs, client, event);
-    if (event.type === 'stated' || this.#events.length >= MOST.events) return;
+    if (event.type === 'stated' || this.#events.length >= MAX.events) return;
     this.#events.push(event);
     const path = event.type === 'invoked' && 'path' in event.body ? event.body.path : undefined;
     if (this.#targets.has(client) && !isOfTracker(this.#plan, party, path)) this.#note(atMs, client, event);
@@ -115,7 +115,7 @@ export class StepWatcher implements TraceSink {
         kindsOf(seen).map((kind) => ({ seen, kind, name: stepName({ ...seen.selected, kind }) })),
       )
       .filter(({ seen, name }) => seen.isRecovery || !known.has(name));
-    const steps = [...groupBy(named, ({ name }) => name).values()].slice(0, MOST.steps).map((group) =>
+    const steps = [...groupBy(named, ({ name }) => name).values()].slice(0, MAX.steps).map((group) =>
       this.#stepOf(
         { ...group[0].seen.selected, kind: group[0].kind },
         group.map(({ seen }) => seen),
@@ -182,8 +182,8 @@ function withRivals(entries: readonly Seen[]): readonly Seen[] {
 
 /** The first few, because some code does all its work at once, and then others at even distances up to the last. */
 function spreadOver(all: readonly Seen[]): readonly Seen[] {
-  if (all.length <= MOST.occurrences) return all;
-  const half = MOST.occurrences / 2;
+  if (all.length <= MAX.occurrences) return all;
+  const half = MAX.occurrences / 2;
   const later = all.slice(half);
   const picks = Array.from(
     { length: half },

@@ -41,7 +41,7 @@ export function aimed(random: RandomSource, setup: RunSetup): Schedule {
   const outline = { ...setup, settings };
   const planter = extraClient('xavier', outline, plantingOf(random, subtree));
   const cycles: Cycle[] = [];
-  for (let atMs = FIRST_CYCLE_MS; atMs < setup.durationMs - QUIET_CYCLE_MS && cycles.length < MOST_CYCLES;) {
+  for (let atMs = FIRST_CYCLE_MS; atMs < setup.durationMs - QUIET_CYCLE_MS && cycles.length < MAX_CYCLES;) {
     const cycle = drawCycle(random, outline, {
       phase: random.oneOf(phases),
       subtree,
@@ -59,7 +59,7 @@ export function aimed(random: RandomSource, setup: RunSetup): Schedule {
 }
 
 /** More would make these runs larger than the others. */
-const MOST_CYCLES = 6;
+const MAX_CYCLES = 6;
 
 const withSettingsOf = (settings: EnsembleSettings, { settings: needed }: Phase): EnsembleSettings => ({
   ...settings,

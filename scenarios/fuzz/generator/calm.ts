@@ -117,14 +117,14 @@ function containerClient(random: RandomSource, outline: RunSetup): ClientPlan {
   );
 }
 
-const MOST_WRITES = 200;
+const MAX_WRITES = 200;
 
 /** This client writes for longer than syncLimit. With a slow disk there is always a proposal without its ACK. */
 function steadyWriter(random: RandomSource, outline: RunSetup): ClientPlan {
   const { syncLimit, tickTime } = outline.settings;
   const longestMs = (syncLimit + 2) * tickTime;
   const overlapping = Math.ceil(longestMs / (boundsOf(outline.environment).fsyncMs / 4));
-  const times = overlapping <= MOST_WRITES ? overlapping : random.int(20, 60);
+  const times = overlapping <= MAX_WRITES ? overlapping : random.int(20, 60);
   const timing = {
     startMs: 1000,
     everyMs: Math.ceil(longestMs / times),

@@ -103,10 +103,10 @@ export type LengthDraft =
   | { readonly kind: 'faultPhase' };
 
 /** With fewer than this share of the actions that a run may have, little goes wrong. */
-const FEWEST_ACTIONS = 0.25;
+const MIN_ACTIONS = 0.25;
 
 export const drawDraft = (profile: Profile, seed: string): RunDraft =>
-  drawValue(drafts(profile, Math.floor(FEWEST_ACTIONS * profile.actions)), seed);
+  drawValue(drafts(profile, Math.floor(MIN_ACTIONS * profile.actions)), seed);
 
 export function drawValue<T>(arbitrary: fc.Arbitrary<T>, seed: string): T {
   const word = new Random(seed).stream('fuzz').int(2 ** 32) - 2 ** 31;

@@ -15,8 +15,8 @@ const FIRST_WAY_MS = 0.2;
 const DISK_TIMES = 3;
 const CPU_TIMES = 0.2;
 /** The part of a run in which priorities change, in messages between servers. */
-const MOST_MESSAGES = 400;
-const MOST_CHANGES = 3;
+const MAX_MESSAGES = 400;
+const MAX_CHANGES = 3;
 
 /** Delays everything that is done in one place: on a link in one direction, by a server's disk or by its threads. */
 type Delay = (ms: number) => Fault;
@@ -39,7 +39,7 @@ export function prioritiesOf(
     fault: delay(wayMs(rank / delays.length)),
     ending: undefined,
   }));
-  const changes = Array.from({ length: random.int(1, MOST_CHANGES) }, () => ({
+  const changes = Array.from({ length: random.int(1, MAX_CHANGES) }, () => ({
     trigger: afterSomeMessages(random),
     fault: random.oneOf(delays)(LAST_WAY_MS),
     ending: undefined,
@@ -51,7 +51,7 @@ export function prioritiesOf(
 const wayMs = (share: number): number => FIRST_WAY_MS * exp(share * log(LAST_WAY_MS / 2 / FIRST_WAY_MS));
 
 const afterSomeMessages = (random: RandomSource): Trigger =>
-  atEvent({ event: 'delivered', count: random.int(1, MOST_MESSAGES) });
+  atEvent({ event: 'delivered', count: random.int(1, MAX_MESSAGES) });
 
 const constant = (ms: number): Distribution => ({ kind: 'constant', ms });
 const named = ({ sid }: ServerSpec): readonly Target[] => [{ kind: 'server', sid }];

@@ -27,14 +27,14 @@ export interface PlannedReconfig extends Reconfig {
 }
 
 /** ZooKeeper refuses a configuration with fewer voters, because these ensembles keep standaloneEnabled=true. */
-const FEWEST_VOTERS = 2;
-const MOST_RECONFIGS = 5;
+const MIN_VOTERS = 2;
+const MAX_RECONFIGS = 5;
 /** The first leader needs this long to give the configuration its version. */
 export const FIRST_RECONFIG_MS = 800;
 
 /** An ensemble of one server has no configuration that could change. */
 export const hasReconfigs = ({ reconfigs, participants }: RunDraft): boolean =>
-  reconfigs !== undefined && participants >= FEWEST_VOTERS;
+  reconfigs !== undefined && participants >= MIN_VOTERS;
 
 /** Servers that are no members at first. `first`: the number of the first one. */
 export function joiningServers({ reconfigs = 0 }: RunDraft, first: number): readonly ServerSpec[] {
@@ -77,7 +77,7 @@ const drawMovedServer = (random: RandomSource, members: Members): Sid =>
 /** Requests are seconds or milliseconds apart. */
 function drawAnyTimes(random: RandomSource, durationMs: number): readonly number[] {
   let nextMs = random.int(FIRST_RECONFIG_MS, Math.max(FIRST_RECONFIG_MS, Math.floor(durationMs / 3)));
-  return Array.from({ length: random.int(1, MOST_RECONFIGS) }, () => {
+  return Array.from({ length: random.int(1, MAX_RECONFIGS) }, () => {
     const atMs = Math.min(nextMs, durationMs - 1);
     nextMs += random.chance(0.35) ? random.ms(1, 100) : random.ms(200, Math.floor(durationMs / 4));
     return atMs;
@@ -123,7 +123,7 @@ function drawNewRoles(
   };
   const roles = servers.map(({ sid }) => [sid, drawNewRole(sid)] as const);
   const changes = new Map(roles.filter(([sid, role]) => members.get(sid) !== role));
-  const isAllowed = withRole(after({ changes }, members), 'PARTICIPANT').length >= FEWEST_VOTERS;
+  const isAllowed = withRole(after({ changes }, members), 'PARTICIPANT').length >= MIN_VOTERS;
   return changes.size > 0 && isAllowed ? changes : drawChanges(random, members, servers);
 }
 
@@ -136,11 +136,7 @@ function drawChanges(
   const voters = withRole(members, 'PARTICIPANT');
   const observers = withRole(members, 'OBSERVER');
   const others = servers.map(({ sid }) => sid).filter((sid) => !members.has(sid));
-  const [canJoin, canLeave, canRise] = [
-    others.length > 0,
-    voters.length > FEWEST_VOTERS,
-    observers.length > 0,
-  ];
+  const [canJoin, canLeave, canRise] = [others.length > 0, voters.length > MIN_VOTERS, observers.length > 0];
   type Change = readonly [Sid, LearnerType | undefined];
   const choices: Weights<() => readonly Change[]> = [
     [canJoin ? 4 : 0, () => [[random.oneOf(others), drawRole(random)]]],
@@ -172,7 +168,7 @@ export function possibleConfigurations(first: Topology, reconfigs: readonly Reco
   for (let members = open.pop(); members !== undefined; members = open.pop()) {
     const configuration = withRoles(servers, members);
     const key = configuration.map(({ sid, learnerType }) => `${sid} ${learnerType}`).join();
-    const isRefused = withRole(members, 'PARTICIPANT').length < FEWEST_VOTERS;
+    const isRefused = withRole(members, 'PARTICIPANT').length < MIN_VOTERS;
     if (found.has(key) || isRefused) continue;
     found.set(key, configuration);
     for (const reconfig of reconfigs) open.push(after(reconfig, members));

@@ -10,7 +10,7 @@ import type { DrawnEnvironment } from './environment.ts';
 export type EnsembleSettings = Omit<EnsembleConfig, 'servers'>;
 
 /** Heartbeats are most of what an idle ensemble costs, so a long run has long ticks. */
-export const MOST_TICKS = 80;
+export const MAX_TICKS = 80;
 
 /** One-way trips that joining takes, including the connection and the snapshot, and those that a heartbeat takes. */
 const JOINING_WAYS = 24;
@@ -25,7 +25,7 @@ const SESSION_MS = 300;
 const SESSION_TICKS = 20;
 
 const LAST_COUNTER = 2 ** 32 - 1;
-const MOST_ZXIDS_LEFT = 30;
+const MAX_ZXIDS_LEFT = 30;
 
 /**
  * ZooKeeper's defaults or drawn settings. Most leave enough time for what the run's network and disks do to joining,
@@ -52,7 +52,7 @@ export function settingsOf(
 
 function drawSettings(draft: SettingsDraft, durationMs: number, slowWayMs: number): EnsembleSettings {
   const random = randomFor('limits', draft.subSeed);
-  const tickTime = random.oneOf(draft.tickTime.filter((ms) => durationMs / ms <= MOST_TICKS));
+  const tickTime = random.oneOf(draft.tickTime.filter((ms) => durationMs / ms <= MAX_TICKS));
   const ticksFor = (ms: number): number => Math.ceil(ms / tickTime);
   const initLimit = Math.max(random.oneOf([5, 10]), ticksFor(JOINING_MS + JOINING_WAYS * slowWayMs));
   const syncLimit = Math.max(random.oneOf([2, 5]), ticksFor(HEARTBEAT_MS + HEARTBEAT_WAYS * slowWayMs));
@@ -77,7 +77,7 @@ function drawSettings(draft: SettingsDraft, durationMs: number, slowWayMs: numbe
     // Servers that flush their txns one by one are behind the others for longer.
     maxBatchSize: random.oneOf([1, 1, 10, 1000]),
     maxNotificationInterval: random.oneOf([2000, 60_000]),
-    initialCounter: random.chance(draft.lastZxids / 100) ? LAST_COUNTER - random.int(5, MOST_ZXIDS_LEFT) : 0,
+    initialCounter: random.chance(draft.lastZxids / 100) ? LAST_COUNTER - random.int(5, MAX_ZXIDS_LEFT) : 0,
     ...drawUnusualSettings(draft.subSeed),
     ...drawGivingUp(randomFor('giving up', draft.subSeed), initLimit * tickTime),
     ...drawFlushing(randomFor('flushing', draft.subSeed)),

@@ -17,7 +17,7 @@ export const FEW_SERVERS = 3;
 type Servers = RunPlan['ensemble']['servers'];
 
 /** All that five voters have. Nine have 84, and each attempt with a plan that is still whole takes long. */
-const MOST_TRIPLES = 10;
+const MAX_TRIPLES = 10;
 
 /**
  * Tries three voters, first those that lead first. Then it tries all voters, without observers and servers that join.
@@ -26,7 +26,7 @@ export function onlyVoters(plan: () => RunPlan, attempt: Attempt): void {
   const { servers: all } = plan().ensemble;
   if (all.length <= FEW_SERVERS) return;
   const voters = all.filter(isVoter);
-  for (const left of [...triples(voters).toReversed().slice(0, MOST_TRIPLES), voters])
+  for (const left of [...triples(voters).toReversed().slice(0, MAX_TRIPLES), voters])
     if (left.length < all.length && attemptWith(plan(), left, attempt)) return;
 }
 

@@ -164,7 +164,7 @@ export const promiseSetback = (name: string, { gaps }: RunPlan): Setback => ({
 /** Of a series, the first seed and every tenth one are compared, so that it takes about a tenth longer at most. */
 const SERIES = { everyNth: 10, mostCompared: 10 };
 /** Each setback that turns out to be chance has cost some runs. */
-const MOST_SETBACKS = 3;
+const MAX_SETBACKS = 3;
 
 type Candidate = Setback & { readonly facts: Omit<WorseOnNewest, keyof RepairedDefects> };
 
@@ -187,7 +187,7 @@ export class NewestReleaseCheck {
     const comparison = new Comparison(plan, usual.seed, control);
     const newest = await comparison.onNewest();
     const candidates = newest === undefined ? [] : candidatesOf(plan, usual, newest);
-    for (const one of candidates.filter(({ name }) => !this.#dismissed.has(name)).slice(0, MOST_SETBACKS)) {
+    for (const one of candidates.filter(({ name }) => !this.#dismissed.has(name)).slice(0, MAX_SETBACKS)) {
       const defects = await comparison.defectsBehind(one);
       this.#isFound = defects !== undefined;
       if (defects !== undefined) return { ...defects, ...one.facts };

@@ -24,7 +24,7 @@ export class Checksums {
 }
 
 /** A checksum samples at most this many bytes of the data, evenly spaced. The digests of the trees cover all bytes. */
-const MOST_BYTES = 256;
+const MAX_BYTES = 256;
 
 /** As for `sameTxn`, the order of fields does not count, nor do fields that are undefined. */
 function checksumOf(value: unknown): number {
@@ -47,7 +47,7 @@ function checksumOfText(text: string): number {
 }
 
 function checksumOfData(data: Uint8Array): number {
-  const step = Math.ceil(data.length / MOST_BYTES);
+  const step = Math.ceil(data.length / MAX_BYTES);
   let sum = mix(3, data.length);
   for (let i = 0; i < data.length; i += step) sum = mix(sum, data[i] ?? 0);
   return sum;

@@ -28,7 +28,7 @@ public final class OwnCopies {
 
   /** PERF: after so many comparisons they become ever rarer, and each reads only so many objects of a value. */
   private static final int DENSE_COMPARISONS = 128;
-  private static final int MOST_OBJECTS = 500;
+  private static final int MAX_OBJECTS = 500;
   private static final Pattern IN_MEMORY = Pattern.compile(
     "jdbc:((h2|hsqldb):mem|derby:memory|(sqlite|duckdb):(?=.*(:memory:|mode=memory)))"
   );
@@ -108,7 +108,7 @@ public final class OwnCopies {
     long sum = 0;
     Set<Parcel.Identity> seen = new HashSet<>();
     List<Object> found = new ArrayList<>(Collections.singleton(value));
-    for (int at = 0; at < found.size() && seen.size() < MOST_OBJECTS; at++) {
+    for (int at = 0; at < found.size() && seen.size() < MAX_OBJECTS; at++) {
       switch (found.get(at)) {
         case null -> {
         }
@@ -123,7 +123,7 @@ public final class OwnCopies {
   }
 
   private static void addParts(Object object, List<Object> found) {
-    int length = object.getClass().isArray() ? Math.min(Array.getLength(object), MOST_OBJECTS) : 0;
+    int length = object.getClass().isArray() ? Math.min(Array.getLength(object), MAX_OBJECTS) : 0;
     for (int at = 0; at < length; at++) found.add(Array.get(object, at));
     for (Field field : RawObjects.fieldsOf(object.getClass())) {
       if (field.getName().equals(ClassFacts.HASH) || CopyHooks.isOfOneProcess(field.getName())) continue;

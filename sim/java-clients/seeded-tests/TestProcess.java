@@ -17,7 +17,7 @@ import zabsim.scheduler.ThreadState;
 public final class TestProcess implements Machine.Listener {
 
   /** The teardown of a failed test may throw so many further exceptions. */
-  private static final int MOST_MOMENTS = 10_000;
+  private static final int MAX_MOMENTS = 10_000;
   private static final int LONGEST_LINE = 4000;
 
   /** An exception was made in this step of the scheduler. */
@@ -89,7 +89,7 @@ public final class TestProcess implements Machine.Listener {
   /** JUnit tells a failure only after the teardown. So a second run shows the threads at this earlier step. */
   @Override
   public void onNewError(Throwable error) {
-    if (moments.size() == MOST_MOMENTS) moments.removeFirst();
+    if (moments.size() == MAX_MOMENTS) moments.removeFirst();
     moments.add(new Moment(error, machine.steps));
     if (machine.steps != stepToShow) return;
     stepToShow = 0;

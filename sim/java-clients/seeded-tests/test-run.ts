@@ -48,7 +48,7 @@ export const CLOCK_START: Micros = 1_000_000_000;
 
 /** A long log keeps so many lines of its start, and at least as many from before the failure or the end. */
 const KEPT_LINES = 10_000;
-const MOST_UNCAUGHT = 20;
+const MAX_UNCAUGHT = 20;
 
 export class TestRun {
   readonly seed: string;
@@ -92,7 +92,7 @@ export class TestRun {
     else if (report.type === 'log') this.#addLine({ at: report.at - CLOCK_START, text: report.text });
     else if (report.type === 'uncontrolled') this.uncontrolled.push(report);
     else if (report.type === 'unreachable') this.unreachable.push(report);
-    else if (report.type === 'uncaught' && this.uncaught.length < MOST_UNCAUGHT) this.uncaught.push(report);
+    else if (report.type === 'uncaught' && this.uncaught.length < MAX_UNCAUGHT) this.uncaught.push(report);
   }
 
   #addLine(line: LogLine): void {

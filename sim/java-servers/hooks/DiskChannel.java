@@ -12,7 +12,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 final class DiskChannel extends FileChannel {
 
   /** A transfer may move fewer bytes than it is asked to. */
-  private static final int MOST_TRANSFERRED = 1 << 23;
+  private static final int MAX_TRANSFERRED = 1 << 23;
   private static final List<DiskChannel> OPEN = new CopyOnWriteArrayList<>();
 
   final DiskFile file;
@@ -81,7 +81,7 @@ final class DiskChannel extends FileChannel {
 
   @Override
   public long transferFrom(ReadableByteChannel source, long position, long count) throws IOException {
-    ByteBuffer bytes = ByteBuffer.allocate((int) Math.min(count, MOST_TRANSFERRED));
+    ByteBuffer bytes = ByteBuffer.allocate((int) Math.min(count, MAX_TRANSFERRED));
     return source.read(bytes) > 0 ? write(bytes.flip(), position) : 0;
   }
 

@@ -25,7 +25,7 @@ import zabsim.scheduler.Vm;
 final class TrialSnapshots {
 
   /** A snapshot waits for up to 2 to the power of this many points. A point is the start or end of a change. */
-  private static final int MOST_DOUBLINGS = 7;
+  private static final int MAX_DOUBLINGS = 7;
   /** A snapshot that does not begin before its txn begins at one of so many first points. */
   private static final int FIRST_POINTS = 6;
   private static final int ZXID_IN_HEADER = 12;
@@ -143,7 +143,7 @@ final class TrialSnapshots {
 
     final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     final List<byte[]> txns = new ArrayList<>();
-    final int longestWait = 2 << random.nextInt(MOST_DOUBLINGS);
+    final int longestWait = 2 << random.nextInt(MAX_DOUBLINGS);
     /** How many points pass before it reads again. */
     int wait = random.nextBoolean() ? 0 : random.nextInt(FIRST_POINTS);
     String stop;

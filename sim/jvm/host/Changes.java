@@ -57,7 +57,7 @@ public final class Changes {
       changed.sort(Comparator.comparingInt(Piece::line).thenComparingInt(piece -> -piece.conditions.size()));
       Set<Integer> lines = new HashSet<>();
       for (Piece piece : changed) {
-        int branches = 2 * Math.min(piece.conditions.size(), Probes.MOST_CONDITIONS);
+        int branches = 2 * Math.min(piece.conditions.size(), Probes.MAX_CONDITIONS);
         if (!lines.add(piece.line)) continue;
         rows.add(method.file + "\t" + method.name + "\t" + piece.line + "\t" + branches);
         if (difference.changed.stream().noneMatch(one -> one.line == piece.line)) ofNeighbours.add(rows.getLast());

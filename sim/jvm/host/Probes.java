@@ -14,7 +14,7 @@ final class Probes implements CodeTransform {
 
   static final String FILE = "changes";
   private static final int PER_LINE = 32;
-  static final int MOST_CONDITIONS = (PER_LINE - 1) / 2;
+  static final int MAX_CONDITIONS = (PER_LINE - 1) / 2;
 
   record Line(int probe, int branches) {}
 

@@ -11,7 +11,7 @@ public record ThreadState(String name, String waitsFor, List<String> holds, Stac
   private static final Unsafe UNSAFE = Unsafe.getUnsafe();
   private static final long OWNER = UNSAFE.objectFieldOffset(AbstractOwnableSynchronizer.class, "exclusiveOwnerThread");
   /** A chain of causes may be a circle. */
-  private static final int MOST_CAUSES = 10;
+  private static final int MAX_CAUSES = 10;
 
   static ThreadState of(Task task) {
     List<String> holds = new ArrayList<>();
@@ -35,7 +35,7 @@ public record ThreadState(String name, String waitsFor, List<String> holds, Stac
   /** The error itself comes first. The list is empty for null. */
   public static List<Throwable> causesOf(Throwable error) {
     List<Throwable> causes = new ArrayList<>();
-    for (Throwable one = error; one != null && causes.size() < MOST_CAUSES; one = one.getCause()) causes.add(one);
+    for (Throwable one = error; one != null && causes.size() < MAX_CAUSES; one = one.getCause()) causes.add(one);
     return causes;
   }
 

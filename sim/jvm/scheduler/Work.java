@@ -12,10 +12,10 @@ public final class Work {
   private static final long NANOS_PER_LOOP = 100_000;
   private static final long NANOS_PER_FLUSH = 1_000_000;
   /** PERF: each loss of time costs a client a round trip to Zabsim, so only so much work counts there. */
-  private static final long LEAST_OF_CLIENT = 5_000_000;
+  private static final long MIN_OF_CLIENT = 5_000_000;
   /** A reading takes longer after each so many, up to a limit. So a busy wait for the clock costs less CPU. */
   private static final int READINGS_PER_RATE = 4096;
-  private static final int MOST_POINTS_PER_READING = 20;
+  private static final int MAX_POINTS_PER_READING = 20;
   /**
    * A thread wakes up later with each step of its process, until that is as slow as on a busy machine. So a client that
    * sends one request after the other for some seconds costs less CPU.
@@ -42,12 +42,12 @@ public final class Work {
     long nanos = task.workNanos;
     task.workNanos = 0;
     if (task.machine.isAlone) task.suspend(Task.State.PREEMPTED, nanos + nanosOfReading(task));
-    else if (nanos >= LEAST_OF_CLIENT) task.suspend(Task.State.PREEMPTED, nanos);
+    else if (nanos >= MIN_OF_CLIENT) task.suspend(Task.State.PREEMPTED, nanos);
   }
 
   private static long nanosOfReading(Task task) {
     if (task.readings++ == 0) return nanosOfWaking(task.machine);
-    return Math.min(1 + task.readings / READINGS_PER_RATE, MOST_POINTS_PER_READING) * NANOS_PER_POINT;
+    return Math.min(1 + task.readings / READINGS_PER_RATE, MAX_POINTS_PER_READING) * NANOS_PER_POINT;
   }
 
   /** With fixed times, two threads that undo each other's work could stay in step for ever. */

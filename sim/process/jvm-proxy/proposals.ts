@@ -6,7 +6,7 @@ import { getOrAdd } from '../../kernel/get-or-add.ts';
 import { type Base64, fromBase64 } from './jvm.ts';
 
 /** Servers are seldom further apart than this many txns, and a long run must not keep the bytes of all. */
-const MOST_DECODED = 1000;
+const MAX_DECODED = 1000;
 
 /**
  * Reads the txns of all real servers of a run. Checkers compare a txn with its proposal, so each one gets the parts
@@ -35,7 +35,7 @@ export class Proposals {
   }
 
   read(bytes: Base64): Txn {
-    if (this.#decoded.size >= MOST_DECODED) this.#decoded.clear();
+    if (this.#decoded.size >= MAX_DECODED) this.#decoded.clear();
     return this.complete(getOrAdd(this.#decoded, bytes, () => decode(bytes)));
   }
 

@@ -1,5 +1,5 @@
 const FIRST_MS = 10_000;
-const MOST_MS = 300_000;
+const MAX_MS = 300_000;
 
 /**
  * The kubelet's CrashLoopBackOff (doBackOff and flowcontrol.Backoff). The first restart comes at once, and the next
@@ -11,9 +11,9 @@ export class BackOff {
 
   /** The process has ended at `nowMs`. Returns how long its next start waits. */
   next(nowMs: number): number {
-    const delayMs = nowMs - this.#restartedMs > 2 * MOST_MS ? 0 : this.#nextMs;
+    const delayMs = nowMs - this.#restartedMs > 2 * MAX_MS ? 0 : this.#nextMs;
     this.#restartedMs = nowMs + delayMs;
-    this.#nextMs = Math.min(Math.max(2 * delayMs, FIRST_MS), MOST_MS);
+    this.#nextMs = Math.min(Math.max(2 * delayMs, FIRST_MS), MAX_MS);
     return delayMs;
   }
 }

@@ -31,7 +31,7 @@ interface Step {
   readonly requests: EndedRequest[];
 }
 
-const MOST_NAMED = 2;
+const MAX_NAMED = 2;
 
 /** Returns a function that gives the outcomes of the steps when the run is over. Equal steps of clients share one. */
 export function watchSteps(plan: RunPlan, run: RunObserver, stepOf: StepOf): () => readonly PartOutcome[] {
@@ -106,7 +106,7 @@ const stepText = ({ operation, startMs }: Activity): string =>
   `the step \`${definitionOf(operation.op).word}${'path' in operation ? ` ${operation.path}` : ''}\` at ${timeText(startMs)}`;
 
 function partOf(text: string, steps: readonly Step[], expectationsOf: ExpectationsOf): PartOutcome {
-  const clients = cutList([...new Set(steps.map(({ client }) => client))], MOST_NAMED);
+  const clients = cutList([...new Set(steps.map(({ client }) => client))], MAX_NAMED);
   const part = { kind: 'clients', name: `${text} of ${clients}` } as const;
   const fates = steps.map(({ client, requests }) => fateOf(requests, expectationsOf(client)));
   const missing = fates.find((fate) => fate?.outcome === 'notTested');

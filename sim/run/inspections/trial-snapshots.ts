@@ -9,7 +9,7 @@ import { emptyDatabase, restoreAside } from './recover-aside.ts';
 import { partsOf, TrialDraws } from './trial-draws.ts';
 
 /** A snapshot spans up to 2 to the power of this many txns. Short ones are as likely as long ones. */
-const MOST_DOUBLINGS = 6;
+const MAX_DOUBLINGS = 6;
 /** The usual txn has this many points at which a snapshot may read: see DataTree.betweenChanges. */
 const POINTS_PER_TXN = 3;
 
@@ -81,7 +81,7 @@ export class TrialSnapshots {
         snapshot: undefined,
         stop: this.#drawStop(body),
         wait: this.#random.chance(0.5) ? 0 : this.#random.int(POINTS_PER_TXN + partsOf(body)),
-        longestWait: POINTS_PER_TXN << this.#random.int(MOST_DOUBLINGS),
+        longestWait: POINTS_PER_TXN << this.#random.int(MAX_DOUBLINGS),
         isComplete: false,
         txns: [],
       });

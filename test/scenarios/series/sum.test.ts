@@ -8,7 +8,7 @@ import {
   type PartOutcome,
   type SubjectOutcome,
 } from '../../../sim/trace/outcome.ts';
-import { bySubject, MOST_SUBJECTS, withSubjects } from '../../../sim/trace/subjects.ts';
+import { bySubject, MAX_SUBJECTS, withSubjects } from '../../../sim/trace/subjects.ts';
 
 const CHECK = { kind: 'check', name: 'mutual-exclusion' } as const;
 const tested = (name: string): SubjectOutcome => ({ name, ...held(name, { count: 1 }) });
@@ -50,7 +50,7 @@ it('a run without a subject does not test it, in either order', () => {
 });
 
 it('ever new names become one subject, for which one test is enough', () => {
-  const others = Array.from({ length: 10 * MOST_SUBJECTS }, (_, number) => run(alone(`${number}`)));
+  const others = Array.from({ length: 10 * MAX_SUBJECTS }, (_, number) => run(alone(`${number}`)));
   expect(sum(run(tested('a')), ...others)).toMatchObject([{ outcome: 'held', subjects: [{ name: '*' }] }]);
 });
 

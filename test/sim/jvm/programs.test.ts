@@ -20,7 +20,7 @@ const SOURCES = new URL('programs/', import.meta.url);
 const START_MS = 1_000_000_000_000;
 /** Each race shows with one of the seeds from 1 to this. */
 const SEEDS = 50;
-const MOST_TURNS = 2000;
+const MAX_TURNS = 2000;
 
 const programsOf = (type: string): string[] =>
   fs.readFileSync(new URL(`${type}.java`, SOURCES), 'utf8').match(/(?<=public static Object )\w+/g) ?? [];
@@ -53,7 +53,7 @@ function run(jvm: SealedJvm, name: string, seed: number): string[] {
   for (const { id } of processes) jvm.start(id, 0, ['programs.Sealed', ...name.split('.')]);
   for (let turn = 0; processes.some(({ at }) => at >= 0); turn++)
     for (const one of processes.filter(({ at }) => at >= 0)) {
-      if (turn > MOST_TURNS) throw new Error(`${name} does not end`);
+      if (turn > MAX_TURNS) throw new Error(`${name} does not end`);
       const lines = jvm.turn(one.id, [one.at, 1000 * START_MS + one.at, 1e6 * seed + turn, 100]).split('\n');
       one.at = Number.parseInt(lines.pop() ?? '');
       one.said += lines.map((line) => `${line}\n`).join('');

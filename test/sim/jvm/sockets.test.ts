@@ -15,7 +15,7 @@ import { Mirror, type Report } from './sockets/mirror.ts';
 
 const SOURCES = [...javaFiles(new URL('sockets/', import.meta.url)), 'test/sim/jvm/programs/Sealed.java'];
 const START = 1e15;
-const MOST_TURNS = 5000;
+const MAX_TURNS = 5000;
 
 const REFUSED = 'ConnectException: Connection refused';
 const RESET = 'SocketException: Connection reset';
@@ -48,7 +48,7 @@ function run(name: string, host = 'mirror', seed = 1, port = 0): { answer: strin
   const reports: Report[] = [];
   jvm.beginRun();
   jvm.start(1, 0, [keys, `-Dport=${port}`, 'sockets.Sealed', name, host]);
-  for (let turn = 0, at = 0; turn < MOST_TURNS && at < Infinity; turn++) {
+  for (let turn = 0, at = 0; turn < MAX_TURNS && at < Infinity; turn++) {
     for (const line of mirror.advanceTo(at)) jvm.send(1, line);
     const lines = jvm.turn(1, [at, START + at, 1e6 * seed + turn, 100]).split('\n');
     const alarm = Number.parseInt(lines.pop() ?? '');

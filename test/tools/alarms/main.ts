@@ -14,7 +14,7 @@ import { type Source, SOURCES } from './draw.ts';
 import type { Answer, Job } from './judging-process.ts';
 
 const FOLDER = '.zabsim/alarms';
-const MOST_NOT_JUDGED = 0.01;
+const MAX_NOT_JUDGED = 0.01;
 const HEAP_MB = 2048;
 /** A run that takes this much real time counts as hung. */
 const RUN_MS = 3_600_000;
@@ -68,7 +68,7 @@ async function work(): Promise<void> {
 
 await Promise.all(Array.from({ length: Math.min(Number(jobs), runs) }, work));
 const { alarms, notJudged, events } = totals;
-const isGood = alarms === 0 && notJudged <= MOST_NOT_JUDGED * runs;
+const isGood = alarms === 0 && notJudged <= MAX_NOT_JUDGED * runs;
 print(
   `${isGood ? '✔' : '✘'} ${counted(runs, 'run')}, ${counted(events, 'event')}: ${counted(alarms, 'alarm')}, ${grouped(notJudged)} not judged.`,
 );

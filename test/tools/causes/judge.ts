@@ -23,7 +23,7 @@ import type { TraceSink } from '../../../sim/trace/trace-events.ts';
 const MARGIN_MS = 4000;
 
 /** Other seeds judge a statement only if so many of them have its outage at the same time. */
-const LEAST_TIMES = 3;
+const MIN_TIMES = 3;
 
 export interface Judgement {
   /** How many statements of each kind were judged. */
@@ -96,7 +96,7 @@ export function judge(plan: RunPlan, result: RunResult, seen: Seen, seeds = 0): 
     // Other seeds lose other packets, and repeat a fault at other times. Their outage at this time is another one.
     if (named.some(({ fault = -1 }) => (seen.faults[fault]?.entry?.trigger.kind ?? 'every') === 'every'))
       continue;
-    const common = periods.filter((period) => timesIn(usual, period) >= LEAST_TIMES);
+    const common = periods.filter((period) => timesIn(usual, period) >= MIN_TIMES);
     const others = common.length === 0 ? [] : runsWith({ ...changed, untilMs });
     judgement.counts['with other seeds'] += common.length;
     for (const period of common.filter((one) => !savesTime(one, usual, others)))

@@ -45,11 +45,11 @@ export function standingOf(record: DefectRecord, release: string): Standing {
   return isTelling ? 'absent' : 'undecided';
 }
 
-const FEWEST_SEEDS = 3;
+const MIN_SEEDS = 3;
 
 /** A release without the defect gets as many seeds as any release with it has needed. */
 export const seedsForAbsence = (all: readonly Measurement[]): number =>
   Math.max(
-    FEWEST_SEEDS,
+    MIN_SEEDS,
     ...all.map((measurement) => (measurement.result === 'shown' ? Number(measurement.seed) : 0)),
   );

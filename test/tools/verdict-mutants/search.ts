@@ -25,7 +25,7 @@ export interface Subject {
 type Baseline = Result & { readonly ms: number };
 
 /** A test file may take one source's share of the time left, but at least this long, because a restart is slow. */
-const LEAST_LIMIT_MS = 60_000;
+const MIN_LIMIT_MS = 60_000;
 /** A timer may fire a little early, and the last trial must not end while time seems to be left. */
 const TIMER_SLACK_MS = 50;
 /** A mutant hangs if its trial takes longer than this. */
@@ -70,7 +70,7 @@ export class Search {
     if (first !== undefined) await this.#baselineOf(first);
     for (let turn = turns[0]; turn !== undefined && this.#msLeft() > 0; turn = turns[0]) {
       const before = this.#msLeft();
-      this.#shareMs = Math.max(before / turns.length, LEAST_LIMIT_MS);
+      this.#shareMs = Math.max(before / turns.length, MIN_LIMIT_MS);
       if ((await turn.steps.next()).done === true) turns.shift();
       turn.spentMs += before - this.#msLeft();
       turns.sort((a, b) => a.spentMs - b.spentMs);

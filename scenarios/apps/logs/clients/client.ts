@@ -33,7 +33,7 @@ const GIVES_UP = /or SessionTimeoutException|Client connection timed out/;
 const QUIET_MS = 120_000;
 
 /** The result of the last attempt to connect is kept for at most this many servers. */
-const MOST_SERVERS = 9;
+const MAX_SERVERS = 9;
 
 export class Client {
   /** The release of the Java client, if it has logged one. */
@@ -212,7 +212,7 @@ export class Client {
     else {
       if (!loss.attempts.includes(failure)) loss.attempts.push(failure);
       loss.byServer ??= new Map();
-      if (this.#server !== undefined && loss.byServer.size < MOST_SERVERS)
+      if (this.#server !== undefined && loss.byServer.size < MAX_SERVERS)
         loss.byServer.set(this.#server, failure);
     }
   }

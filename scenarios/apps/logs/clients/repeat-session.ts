@@ -21,7 +21,7 @@ const TAIL_MS = 10_000;
 const TICK_MS = 500;
 /** A longer fault or timeout is shortened to this, because a real program has to wait for it. */
 const LONGEST_MS = 600_000;
-const MOST_SERVERS = 7;
+const MAX_SERVERS = 7;
 
 const HEADER = `What happened to the session of a real client, as far as its log tells.
 The fault hits the first session, ${SETUP_MS / 1000} s after it has begun. To have it hit your program:
@@ -82,7 +82,7 @@ export async function repeatSession(
   );
   const trouble = troubleOf(session, timeoutMs);
   if (typeof trouble === 'string') throw new UsageError(`${name} is not written: ${trouble}`);
-  const size = Math.min(MOST_SERVERS, Math.max(USUAL_SIZE, hosts?.split(',').length ?? 0));
+  const size = Math.min(MAX_SERVERS, Math.max(USUAL_SIZE, hosts?.split(',').length ?? 0));
   const timeout = timeText(timeoutMs);
   const story = `${trouble.story}. Each session gets a timeout of ${timeout}${grantedMs === undefined ? ' (a guess)' : ''}`;
   const written = {

@@ -40,7 +40,7 @@ function isUncommitted({ terms, facts }: Diagnosis, { sid, at }: FactOf): boolea
 export const expiriesOf = (diagnosis: Diagnosis): FactOf<'expired'>[] =>
   diagnosis.facts.of('expired').all.filter((fact) => !isUncommitted(diagnosis, fact));
 
-const MOST_TIMEOUTS_NAMED = 3;
+const MAX_TIMEOUTS_NAMED = 3;
 
 /** A new leader restarts all timeouts, and rounds each up to a tick. One more tick allows for its delay in starting. */
 const EXPIRY_DELAY_TICKS = 2;
@@ -58,7 +58,7 @@ function sessions(diagnosis: Diagnosis, outages: Series<{ at: number; to: number
     return finding(
       'sessions',
       group[0],
-      `${counted(countOf(group), 'session')} expired${isAfterOutage ? ' just after an outage' : ''} (timeout ${cutList(timeouts, MOST_TIMEOUTS_NAMED)})`,
+      `${counted(countOf(group), 'session')} expired${isAfterOutage ? ' just after an outage' : ''} (timeout ${cutList(timeouts, MAX_TIMEOUTS_NAMED)})`,
       `A session expires if the ${diagnosis.ensemble.isStandalone ? 'server' : 'leader'} hears nothing of its client for the timeout. Its ephemeral znodes are deleted.`,
     );
   });

@@ -29,7 +29,7 @@ export interface Standstill extends Span {
  * One or two attempts also fail when a leader dies during an election. And a leader that does not hang has given up
  * before a follower has timed out three times, because Leader.lead waits for at most initLimit ticks in each step.
  */
-const FEWEST_FAILURES = 3;
+const MIN_FAILURES = 3;
 
 interface History extends Observed {
   readonly terms: Terms;
@@ -77,7 +77,7 @@ interface Evidence extends Span {
 
 function evidenceIn(failures: readonly Failure[]): Evidence[] {
   const [first, last] = [failures[0], failures.at(-1)];
-  if (first === undefined || last === undefined || failures.length < FEWEST_FAILURES) return [];
+  if (first === undefined || last === undefined || failures.length < MIN_FAILURES) return [];
   return [
     { leader: first.winner.from, first, count: failures.length, from: first.role.at, to: last.loss.at },
   ];

@@ -7,7 +7,7 @@ import { countOf, type Fact, type LoggedError, spanMs } from '../facts.ts';
 import type { Cause, Leaderless, LogFinding } from '../incident.ts';
 import { distinct, type FactOf, named } from './fact-index.ts';
 
-const MOST_SERVERS_NAMED = 9;
+const MAX_SERVERS_NAMED = 9;
 /** From this length on, a fault is given in whole seconds, because its beginning is known only roughly. */
 const WHOLE_SECONDS_FROM_MS = 9500;
 
@@ -20,7 +20,7 @@ export function servers(sids: readonly (Sid | undefined)[]): string {
   const ids = idsOf(sids);
   return ids.length === 0
     ? 'the server'
-    : `${ids.length === 1 ? 'server' : 'servers'} ${cutList(ids.map(String), MOST_SERVERS_NAMED)}`;
+    : `${ids.length === 1 ? 'server' : 'servers'} ${cutList(ids.map(String), MAX_SERVERS_NAMED)}`;
 }
 
 export const server = (sid: Sid | undefined): string => servers([sid]);

@@ -7,7 +7,7 @@ import type { Workload } from '../data/workload.ts';
 /** Without data folders the load is light, but steady enough to show when writes stop and resume. */
 export const GUESSED = { sessions: 3, writesPerSecond: 30, bytesPerWrite: 50 };
 /** The workload is scaled down to these limits, because a repetition makes many runs and each must stay quick. */
-const MOST = {
+const MAX = {
   timeouts: 8,
   sessions: 30,
   writes: 10_000,
@@ -32,8 +32,7 @@ export function clientsOf({ sessions, load, size }: Workload, faultPhaseMs: numb
   const groups = groupsOf(sessions);
   const writers = countOf(groups);
   const { writesPerSecond, bytesPerWrite } = load ?? GUESSED;
-  const mostWrites =
-    load === undefined ? MOST.guessedWrites : Math.min(MOST.writes, MOST.bytes / bytesPerWrite);
+  const mostWrites = load === undefined ? MAX.guessedWrites : Math.min(MAX.writes, MAX.bytes / bytesPerWrite);
   const rate = Math.max(1, Math.round(Math.min(writesPerSecond, (1000 * mostWrites) / faultPhaseMs)));
   const does = [
     { at: '3s', create: '/{client}' },
@@ -55,7 +54,7 @@ export function clientsOf({ sessions, load, size }: Workload, faultPhaseMs: numb
     load !== undefined &&
       rate !== Math.round(writesPerSecond) &&
       `${counted(rate, 'write')} per second instead of ${writesPerSecond}`,
-    size !== undefined && size.bytes > MOST.bytes && `only ${MOST.bytes / 2 ** 20} MiB of the data`,
+    size !== undefined && size.bytes > MAX.bytes && `only ${MAX.bytes / 2 ** 20} MiB of the data`,
   ];
   return {
     written: { ...(size && { loader: loaderOf(size) }), ...Object.fromEntries(clients) },
@@ -68,16 +67,16 @@ const countOf = (sessions: Workload['sessions']): number => sum(sessions, ({ cou
 /** Scales the number of sessions down, and keeps at least one session for each of the most frequent timeouts. */
 function groupsOf(sessions: Workload['sessions']): Workload['sessions'] {
   if (sessions.length === 0) return [{ timeoutMs: DEFAULT_SESSION_MS, count: GUESSED.sessions }];
-  const share = Math.min(1, MOST.sessions / countOf(sessions));
+  const share = Math.min(1, MAX.sessions / countOf(sessions));
   return sessions
-    .slice(0, MOST.timeouts)
+    .slice(0, MAX.timeouts)
     .map(({ timeoutMs, count }) => ({ timeoutMs, count: Math.max(1, Math.floor(count * share)) }));
 }
 
 /** Makes a client that creates the data before the first fault. Many small znodes become fewer large ones. */
 function loaderOf({ znodes, bytes }: NonNullable<Workload['size']>): object {
-  const total = Math.min(bytes, MOST.bytes);
-  const times = Math.max(Math.min(znodes, MOST.znodes), Math.ceil(total / LARGEST_ZNODE));
+  const total = Math.min(bytes, MAX.bytes);
+  const times = Math.max(Math.min(znodes, MAX.znodes), Math.ceil(total / LARGEST_ZNODE));
   const create = {
     backToBack: 10,
     from: '3s',

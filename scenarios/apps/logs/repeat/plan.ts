@@ -4,7 +4,7 @@
  * again.
  */
 import type { EnsembleConfig } from '../../../../protocol/config.ts';
-import { MOST_SERVERS, type Sid, sid as toSid } from '../../../../protocol/ids.ts';
+import { MAX_SERVERS, type Sid, sid as toSid } from '../../../../protocol/ids.ts';
 import { nearestVersion, versionNamed } from '../../../../protocol/release/versions.ts';
 import {
   defaultOf,
@@ -172,7 +172,7 @@ function serversOf({ incident, config }: RealEnsemble, episode: Episode): object
   // If there was no outage, a server without a fault must lead, because a fault of the leader would have caused one.
   const spared = episode.outages.length === 0 ? voters.filter((sid) => !targets.includes(sid)) : [];
   const ranking = [...new Set([...leaders, ...spared, ...voters])].filter((sid) => voters.includes(sid));
-  const areValid = sids.every((sid) => sid < MOST_SERVERS);
+  const areValid = sids.every((sid) => sid < MAX_SERVERS);
   const idOf = (sid: Sid): number => (areValid ? sid : sids.indexOf(sid) + 1);
   return sids.map((sid) => ({
     name: nameOf(sid),

@@ -13,7 +13,7 @@ import type { Limits } from './search.ts';
 import { CurrentTree, SettledTree } from './trees.ts';
 
 /** With more uncertain names than this, all names count as uncertain. */
-const MOST_UNCERTAIN = 1000;
+const MAX_UNCERTAIN = 1000;
 
 /**
  * A long run keeps of its old operations only the tree to which their zxid order has led. That order explained
@@ -37,7 +37,7 @@ export class SettledPast<Operation extends TreeOperation> implements Start {
   }
 
   isCertain(name: string): boolean {
-    return this.#uncertain.size <= MOST_UNCERTAIN && !this.#uncertain.has(name);
+    return this.#uncertain.size <= MAX_UNCERTAIN && !this.#uncertain.has(name);
   }
 
   /**
@@ -81,7 +81,7 @@ export class SettledPast<Operation extends TreeOperation> implements Start {
 
   /** The end of a session is never answered, so its ephemerals count. Each create or delete may touch the root. */
   #addUncertain(operations: readonly Operation[]): void {
-    if (this.#uncertain.size > MOST_UNCERTAIN) return;
+    if (this.#uncertain.size > MAX_UNCERTAIN) return;
     const open = operations.filter((one) => one.answer === undefined || asksForEphemeral(one));
     for (const names of touchedNames(open).values()) for (const name of names) this.#uncertain.add(name);
     if (open.length > 0) this.#uncertain.add('/');

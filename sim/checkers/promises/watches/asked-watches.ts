@@ -22,7 +22,7 @@ const FIRED_BY: Readonly<Record<EventType, readonly number[]>> = {
   NodeDeleted: [DATA, CHILDREN],
 };
 /** A connection that has asked for more watches is no longer judged, so that a long run needs no more memory. */
-const MOST_WATCHES = 1000;
+const MAX_WATCHES = 1000;
 
 interface Connection {
   readonly number: number;
@@ -43,7 +43,7 @@ export class AskedWatches extends CheckerPart {
     delivered: (party, { from, connection: number, packet }) => {
       if (packet.type === 'request') return this.#onRequest(from, number, packet.xid, packet.body);
       const connection = this.#connections.get(party);
-      if (connection?.number !== number || connection.asked.size > MOST_WATCHES) return;
+      if (connection?.number !== number || connection.asked.size > MAX_WATCHES) return;
       if (packet.type === 'reply') this.#onReply(party, connection, packet.xid, packet.err);
       // An event from setWatches removes nothing on the server.
       else if (packet.type === 'watcherEvent' && packet.zxid > NO_TXNS)
@@ -58,7 +58,7 @@ export class AskedWatches extends CheckerPart {
     if ((this.#connections.get(client)?.number ?? -1) < number)
       this.#connections.set(client, { number, asked: new Set(), open: [] });
     const connection = this.#connections.get(client);
-    if (connection?.number === number && connection.asked.size <= MOST_WATCHES)
+    if (connection?.number === number && connection.asked.size <= MAX_WATCHES)
       connection.open.push({ xid, body });
   }
 

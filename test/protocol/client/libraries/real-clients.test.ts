@@ -21,7 +21,7 @@ const SEEDS = 200;
 /** The real ones ran on a busy machine, ms. */
 const LATE_MS = 200;
 const FAULT_MS = 7000;
-const MOST_DECISIONS = 60;
+const MAX_DECISIONS = 60;
 
 interface Outage {
   readonly servers: number;
@@ -186,7 +186,7 @@ const order = (steps: Steps): string =>
 function differences(real: Steps, clients: readonly Steps[], untilMs: number): readonly string[] {
   const drawn = clients.map((steps) => decisions(steps, untilMs));
   const unlike = Object.entries(decisions(real, untilMs)).flatMap(([what, values]) =>
-    values.slice(0, MOST_DECISIONS).flatMap((value, index) => {
+    values.slice(0, MAX_DECISIONS).flatMap((value, index) => {
       const others = drawn.flatMap((choice) => choice[what]?.[index] ?? []);
       const [least, most] = [Math.min(...others), Math.max(...others)];
       const isAlike = value >= least - LATE_MS && value <= most + LATE_MS;

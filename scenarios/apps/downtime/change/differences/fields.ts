@@ -14,10 +14,10 @@ import { RESOURCE_JUDGES } from './resources.ts';
 const OF_HARMLESS = [...RESOURCE_JUDGES, ...POD_JUDGES, ...OBJECT_JUDGES, ...COMPOSE_JUDGES];
 
 /** These judges read the whole object or file for each field. The limits keep that time linear. */
-const MOST = { fields: 200, charactersOfOwner: 32_000 };
+const MAX = { fields: 200, charactersOfOwner: 32_000 };
 
 const hasSmallOwner = ({ owner: { old, next } }: Field): boolean =>
-  [old, next].every((one) => (one?.canonical.length ?? 0) <= MOST.charactersOfOwner);
+  [old, next].every((one) => (one?.canonical.length ?? 0) <= MAX.charactersOfOwner);
 
 export function accountOfFields(change: Change): Account {
   const { before, after } = change;
@@ -34,7 +34,7 @@ export function accountOfFields(change: Change): Account {
     unrun,
     OF_HARMLESS.map(
       (judge) => (field: Field) =>
-        unrun.length <= MOST.fields && hasSmallOwner(field) && judge(field, context),
+        unrun.length <= MAX.fields && hasSmallOwner(field) && judge(field, context),
     ),
   );
   const hasOtherFiles =

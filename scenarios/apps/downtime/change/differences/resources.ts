@@ -21,13 +21,13 @@ const ifMachinesHave = (resource: Resource, old: number, next: number): Judgemen
   `The runs assume that each machine has the further ${resource === 'cpu' ? 'processors' : 'memory'} for its server. Change the next server only when the last one serves.`;
 
 /** The JVM needs memory beside its heap: a quarter of a limit, and at least this much. */
-const MOST_HEAP = 0.75;
+const MAX_HEAP = 0.75;
 const BESIDE_HEAP_BYTES = 256 * 2 ** 20;
 
 const hasRoom = ({ heap, container: { memoryLimit } }: Server): boolean =>
   heap !== undefined &&
   memoryLimit !== undefined &&
-  heap.bytes <= Math.min(MOST_HEAP * memoryLimit.bytes, memoryLimit.bytes - BESIDE_HEAP_BYTES);
+  heap.bytes <= Math.min(MAX_HEAP * memoryLimit.bytes, memoryLimit.bytes - BESIDE_HEAP_BYTES);
 
 /** A smaller heap may be too small for the data. */
 export function judgeHeap(old: Server, next: Server): Judgement {
