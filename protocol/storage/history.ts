@@ -27,7 +27,7 @@ export interface History {
 }
 
 /** An IOException while the server starts. It exits. */
-export interface Refusal {
+export interface StartRefusal {
   /** The message of the exception. */
   readonly refusal: string;
 }
@@ -43,7 +43,7 @@ export function readHistory(
   logs: readonly LogFile[],
   { initialCounter, trustEmptySnapshot }: HistoryConfig = DEFAULT_CONFIG,
   release: Release = DEFAULT_RELEASE,
-): History | Refusal {
+): History | StartRefusal {
   const snapshots = validSnapshots(snapshotFiles);
   const snapshot = snapshots.findLast((one) => one.isDamaged !== true);
   if (snapshot === undefined) {

@@ -9,14 +9,14 @@ import type { ServerHost } from '../host.ts';
 import { DEFAULT_RELEASE, type Release } from '../release/release.ts';
 import { epochOf, formatZxid, nextZxid, type Zxid } from '../zxid.ts';
 import type { DurableState } from './durable-state.ts';
-import { readHistory, type History, type HistoryConfig, type Refusal } from './history.ts';
+import { readHistory, type History, type HistoryConfig, type StartRefusal } from './history.ts';
 import type { Storage } from './storage.ts';
 
 export function loadDataBase(
   host: ServerHost,
   storage: Pick<Storage, 'history'>,
   database: ZKDatabase,
-): History | Refusal {
+): History | StartRefusal {
   const { history } = storage;
   if ('refusal' in history) return history;
   if (history.snapshot === undefined) database.clear();
@@ -61,7 +61,7 @@ export function recoverEpochs(
   files: Pick<DurableState, 'acceptedEpoch' | 'currentEpoch' | 'unrenamedEpoch' | 'emptyEpochFile'>,
   lastZxid: Zxid,
   release: Release = DEFAULT_RELEASE,
-): Epochs | Refusal {
+): Epochs | StartRefusal {
   if (files.emptyEpochFile !== undefined) return { refusal: `Found null in ${files.emptyEpochFile}` };
   const ofHistory = epochOf(lastZxid);
   const isBehind = ofHistory > (files.currentEpoch ?? ofHistory);
@@ -85,7 +85,7 @@ export function stateAfterRestart(
   durable: DurableState,
   config?: HistoryConfig,
   release: Release = DEFAULT_RELEASE,
-): (Epochs & { readonly lastZxid: Zxid }) | Refusal {
+): (Epochs & { readonly lastZxid: Zxid }) | StartRefusal {
   const history = readHistory(durable.snapshots, durable.logs, config, release);
   if ('refusal' in history) return history;
   const { lastZxid } = history;

@@ -10,7 +10,7 @@ import type { DiskWrite, EpochFile, ServerHost } from '../host.ts';
 import { DEFAULT_RELEASE, type Release } from '../release/release.ts';
 import { epochOf, NO_TXNS, type Zxid } from '../zxid.ts';
 import type { DurableState, FlippedBit, LogFile } from './durable-state.ts';
-import type { History, HistoryConfig, Refusal } from './history.ts';
+import type { History, HistoryConfig, StartRefusal } from './history.ts';
 import { filesFrom, hasBadRecord, hasRecords, readHistory } from './history.ts';
 import { sizeOfSnapshot } from './sizes.ts';
 import { type Snapshot, validSnapshots } from './snapshot.ts';
@@ -124,7 +124,7 @@ export class Storage {
   }
 
   /** The snapshot and the txns from which the tree can be restored. */
-  get history(): History | Refusal {
+  get history(): History | StartRefusal {
     return readHistory(this.#snapshots, this.log.files, this.#config, this.#release);
   }
 

@@ -4,7 +4,7 @@ import type { Member } from '../union-member.ts';
 import type { JuteReader } from './jute-reader.ts';
 import type { JuteWriter } from './jute-writer.ts';
 import { constant, lengthOf, type Codec } from './codec.ts';
-import { record, type Fields } from './record.ts';
+import { record, type FieldCodecs } from './record.ts';
 import { WireError } from './wire-error.ts';
 
 export type OpCodeName = OpName | 'sasl' | 'error';
@@ -22,10 +22,10 @@ export class RecordsByOpCode<Union extends Readonly<Record<Key, OpCodeName>>, Ke
   readonly #byName = new Map<OpCodeName, Codec<Union>>();
   readonly #byCode = new Map<number, Codec<Union>>();
 
-  constructor(key: Key, members: { readonly [Name in Union[Key]]: Fields<Member<Union, Key, Name>> }) {
+  constructor(key: Key, members: { readonly [Name in Union[Key]]: FieldCodecs<Member<Union, Key, Name>> }) {
     this.#key = key;
     for (const name of Object.keys(members) as Union[Key][]) {
-      const codec = record({ [key]: constant(name), ...members[name] } as unknown as Fields<Union>);
+      const codec = record({ [key]: constant(name), ...members[name] } as unknown as FieldCodecs<Union>);
       this.#byName.set(name, codec);
       this.#byCode.set(OpCode[name], codec);
     }

@@ -4,10 +4,10 @@ import type { Codec } from './codec.ts';
  * The fields of a record in their order on the wire, as zookeeper.jute declares them. Optional fields are not
  * written.
  */
-export type Fields<T> = { readonly [Name in RequiredKeys<T>]: Codec<T[Name]> };
+export type FieldCodecs<T> = { readonly [Name in RequiredKeys<T>]: Codec<T[Name]> };
 type RequiredKeys<T> = keyof { [Name in keyof T as object extends Pick<T, Name> ? never : Name]: Name };
 
-export function record<T extends object>(fields: Fields<T>): Codec<T> {
+export function record<T extends object>(fields: FieldCodecs<T>): Codec<T> {
   const names = Object.keys(fields) as RequiredKeys<T>[];
   const parts = names.map((name) => ({ name, codec: fields[name] }));
   return {
@@ -27,7 +27,7 @@ export function record<T extends object>(fields: Fields<T>): Codec<T> {
  * PERF: servers measure every request, so the fields that always have the same length are added up
  * beforehand.
  */
-function recordLength<T extends object>(fields: Fields<T>): Codec<T>['length'] {
+function recordLength<T extends object>(fields: FieldCodecs<T>): Codec<T>['length'] {
   let fixed = 0;
   const variable: { name: RequiredKeys<T>; length: (value: T[RequiredKeys<T>]) => number }[] = [];
   for (const name of Object.keys(fields) as RequiredKeys<T>[]) {

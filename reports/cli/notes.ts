@@ -7,7 +7,7 @@ import {
   NOTES_RELEASE,
   scenarioOf,
   shownBy,
-  type Statement,
+  type NoteStatement,
   STATEMENTS,
   type TestedStatement,
   withExceptions,
@@ -40,7 +40,7 @@ export async function showNotes(
   const seed = givenSeed(options, deps) ?? DEFAULT_REAL_SEED;
   const release = servers?.simulatedRelease ?? options.release ?? NOTES_RELEASE;
   /** Returns undefined after an interruption. */
-  const tested = async (all: readonly Statement[]): Promise<readonly TestedStatement[] | undefined> => {
+  const tested = async (all: readonly NoteStatement[]): Promise<readonly TestedStatement[] | undefined> => {
     const done: TestedStatement[] = [];
     for (const statement of all) {
       const scenario = scenarioOf(statement);

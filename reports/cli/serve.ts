@@ -6,7 +6,7 @@ import type { SourceOptions } from '../../scenarios/apps/load/sources.ts';
 import {
   PortOptionUnusable,
   serve as serveEnsemble,
-  type Service,
+  type ControlledEnsemble,
 } from '../../scenarios/apps/serve/serve.ts';
 import { allowedFourLetterWords, quickPlan } from '../../scenarios/apps/serve/served-plan.ts';
 import { fileTape } from '../../scenarios/apps/serve/tape.ts';
@@ -60,7 +60,7 @@ export async function serve(
   };
   let status: ExitStatus = ExitStatus.PASSED;
   // A replay of a long session takes time, so only a strict command makes one.
-  const judge = async ({ recorded }: Service): Promise<void> => {
+  const judge = async ({ recorded }: ControlledEnsemble): Promise<void> => {
     if (flags.strict === true) status = servedStatus(deps, await recorded.verdicts(), true);
   };
   try {
@@ -79,7 +79,7 @@ export async function serve(
 
 function announce(
   { stdout, stderr }: CommandLineDeps,
-  { recorded: { ensemble }, control }: Service,
+  { recorded: { ensemble }, control }: ControlledEnsemble,
   { host, speed }: ServeFlags,
 ): void {
   stdout.write(`${ensemble.connectString}\n`);

@@ -1,6 +1,6 @@
 /** The JSON of `zabsim check`, `zabsim history` and `zabsim why`. Fields may be added, never renamed. */
 import { knownId, mebibytes } from '../../scenarios/format/deployment/findings.ts';
-import type { Server } from '../../scenarios/format/deployment/server.ts';
+import type { DeployedServer } from '../../scenarios/format/deployment/server.ts';
 import { mergedByMessage, zooCfgText } from '../../scenarios/format/deployment/zoo-cfgs.ts';
 import { interval, probability, type Estimate } from '../../scenarios/explain/why/estimate.ts';
 import { shapeOf, type Explanation } from '../../scenarios/explain/why/explain.ts';
@@ -38,7 +38,7 @@ function contentsJson(checked: CheckedFile): object {
   return loaded.ok ? planContents(loaded.plan) : { error: loaded.problems[0]?.message };
 }
 
-const containerJson = (server: Server): object => ({
+const containerJson = (server: DeployedServer): object => ({
   name: server.container.name,
   image: server.container.image.text,
   release: server.release,

@@ -3,7 +3,7 @@ import type { Figures } from '../../scenarios/apps/downtime/measure.ts';
 import { clientsPerTimeout, faultMs } from '../../scenarios/apps/downtime/plans.ts';
 import { grantedMs } from '../../scenarios/explain/remedies/other-settings.ts';
 import { agreesWithReal } from '../../scenarios/apps/downtime/real-rows.ts';
-import type { WhatIf } from '../../scenarios/apps/downtime/table.ts';
+import type { SettingChange } from '../../scenarios/apps/downtime/table.ts';
 import { scenarioNames } from '../../sim/plan/text/names.ts';
 import { awayText } from '../text/change-troubles.ts';
 import { type DowntimeTable, failureTitle } from '../text/downtime-text.ts';
@@ -56,7 +56,7 @@ const figuresJson = (figures: Figures): object => ({
 });
 
 /** The runs of a trial have no checkers, so they say nothing about lost writes. */
-const whatIfJson = ({ setting, from, to, figures }: WhatIf): object => ({
+const whatIfJson = ({ setting, from, to, figures }: SettingChange): object => ({
   setting,
   from,
   to,

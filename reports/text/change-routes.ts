@@ -5,7 +5,7 @@ import {
   givenRoute,
   rollsByItself,
   type Route,
-  type Step,
+  type ProcedureStep,
   votersOf,
 } from '../../scenarios/apps/downtime/change/routes.ts';
 import { isParallel, makesPause } from '../../scenarios/apps/downtime/change/platform/kubernetes-releases.ts';
@@ -50,7 +50,7 @@ function paceText({ atOnce, waitFor, minReadyMs, leaderLast }: Pace, count: numb
   return `${order}. Wait until ${count === 1 ? 'it' : 'each'} ${WAITS[waitFor]}${minReadyMs > 0 ? `, and ${seconds(minReadyMs)} more` : ''}.`;
 }
 
-export function stepText({ does, servers, config, pace }: Step, change: Change): string {
+export function stepText({ does, servers, config, pace }: ProcedureStep, change: Change): string {
   const names = (sids: readonly Sid[]): string => listed(sids.map(namesIn(change)));
   if (does === 'stop') return `Stop ${names(servers)}.`;
   if (does === 'stepDown')

@@ -24,7 +24,7 @@ import { notesOf } from './change-notes.ts';
 import { namesIn, routeText, stepLines } from './change-routes.ts';
 import { awayText, courseText, TROUBLE_WORDS } from './change-troubles.ts';
 import { joinLines, printable, wrap } from './display-width.ts';
-import { type Line, painted, plain, PROSE_WIDTH, seconds } from './downtime-text.ts';
+import { type PaintedRow, painted, plain, PROSE_WIDTH, seconds } from './downtime-text.ts';
 import { withheldTexts } from './findings/setting-findings.ts';
 import { problemsText } from './problem-text.ts';
 import type { TableStyle } from './table.ts';
@@ -251,7 +251,7 @@ const TITLES = [
 ];
 
 function leaderLines({ courses, real = [] }: Tried, change: Change, style: TableStyle): readonly string[] {
-  const linesOf = (runs: readonly Course[], suffix: string): Line[] =>
+  const linesOf = (runs: readonly Course[], suffix: string): PaintedRow[] =>
     byLeader(runs).map(([sid, own]) => {
       const { takesMs, everybodyMs, slowestMs, endedSessions, exposedMs, troubles } = figuresOf(own);
       const [worst] = troubles;

@@ -24,7 +24,7 @@ export interface TextStyle {
   readonly timeline?: boolean;
 }
 
-export type Environment = Readonly<Record<string, string | undefined>>;
+export type TerminalEnvironment = Readonly<Record<string, string | undefined>>;
 
 /** The colour level of the terminal, from 0 to 3, according to chalk. */
 export const detectedLevels = {
@@ -36,7 +36,7 @@ export const detectedLevels = {
  * FORCE_COLOR takes precedence over NO_COLOR (no-color.org), and both over the terminal. Output to a pipe has
  * no colours by default. chalk does not know NO_COLOR, so the level is decided here.
  */
-export function colourLevel(env: Environment, isTty: boolean, detected: number): ColorSupportLevel {
+export function colourLevel(env: TerminalEnvironment, isTty: boolean, detected: number): ColorSupportLevel {
   const forced = forcedLevel(env.FORCE_COLOR);
   if (forced !== undefined) return forced;
   if (env.NO_COLOR !== undefined && env.NO_COLOR !== '') return 0;

@@ -9,7 +9,7 @@ import type { Figures, Spread } from '../../scenarios/apps/downtime/measure.ts';
 import { clientsPerTimeout, faultMs, NEW_POD_MS, type Setup } from '../../scenarios/apps/downtime/plans.ts';
 import { grantedMs } from '../../scenarios/explain/remedies/other-settings.ts';
 import { agreesWithReal } from '../../scenarios/apps/downtime/real-rows.ts';
-import type { Row, WhatIf } from '../../scenarios/apps/downtime/table.ts';
+import type { Row, SettingChange } from '../../scenarios/apps/downtime/table.ts';
 import type { Seeds } from '../../scenarios/io/seeds.ts';
 import { counted, cutList, duration, grouped, listed } from '../../sim/kernel/numbers.ts';
 import { scenarioNames } from '../../sim/plan/text/names.ts';
@@ -159,11 +159,11 @@ function leaderText(rows: readonly Row[], { plan }: Setup): string {
 // ------------------------------------------------------------------------------------------------ tables
 
 type Paint = (text: string) => string;
-export type Line = readonly [paint: Paint, cells: readonly string[]];
+export type PaintedRow = readonly [paint: Paint, cells: readonly string[]];
 
 export const plain: Paint = (text) => text;
 
-export function painted(lines: readonly Line[], { columns }: TableStyle): readonly string[] {
+export function painted(lines: readonly PaintedRow[], { columns }: TableStyle): readonly string[] {
   const rows = tableRows(
     lines.map(([, cells]) => cells),
     columns,
@@ -175,7 +175,7 @@ const FIGURE_TITLES = ['nobody writes', 'slowest client', 'sessions ended'];
 
 function failureLines({ setup, rows }: DowntimeTable, style: TableStyle): readonly string[] {
   const { bad, warning, faint, strong } = style.palette;
-  const lines = rows.flatMap((row): Line[] => {
+  const lines = rows.flatMap((row): PaintedRow[] => {
     const { failure, figures, real } = row;
     const isBad =
       figures.unfinished !== undefined ||
@@ -187,7 +187,7 @@ function failureLines({ setup, rows }: DowntimeTable, style: TableStyle): readon
       ...figureCells(figures, failure, setup),
       decidersText(row, setup),
     ];
-    const simulated: Line = [isBad ? bad : endsSessions ? warning : plain, cells];
+    const simulated: PaintedRow = [isBad ? bad : endsSessions ? warning : plain, cells];
     if (real === undefined) return [simulated];
     const verdict = agreesWithReal(row) === true ? '✔ agrees' : '✘ differs';
     return [simulated, [faint, ['└ real servers', ...figureCells(real, failure, setup), verdict]]];
@@ -198,7 +198,7 @@ function failureLines({ setup, rows }: DowntimeTable, style: TableStyle): readon
 function whatIfLines({ setup, rows }: DowntimeTable, style: TableStyle): readonly string[] {
   const lines = rows.flatMap(({ failure, decidedBy, keepsSessions }) =>
     [...decidedBy, ...(keepsSessions === undefined ? [] : [keepsSessions])].map(
-      ({ setting, to, figures }, index): Line => [
+      ({ setting, to, figures }, index): PaintedRow => [
         plain,
         [
           index === 0 ? failureTitle(failure, setup) : '',
@@ -251,7 +251,7 @@ const USUAL_WAIT_MS = 4000;
 function decidersText({ decidedBy, figures, standstill }: Row, setup: Setup): string {
   if (standstill?.defect !== undefined) return `the defect ${standstill.defect}`;
   if (decidedBy.length > 0)
-    return decidedBy.map(({ setting, from }: WhatIf) => valueText(setting, from, setup)).join(', ');
+    return decidedBy.map(({ setting, from }: SettingChange) => valueText(setting, from, setup)).join(', ');
   return figures.clients.some(({ slowestMs }) => slowestMs.median > USUAL_WAIT_MS) ? 'unknown' : NO_TIMEOUT;
 }
 

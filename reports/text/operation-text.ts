@@ -1,12 +1,12 @@
 /** Tells how Kubernetes starts, probes and replaces the servers of a manifest. */
-import type { Operation } from '../../scenarios/format/deployment/operation.ts';
+import type { PlatformRules } from '../../scenarios/format/deployment/operation.ts';
 import { counted, duration } from '../../sim/kernel/numbers.ts';
 import { type HealthProbe, PROBE_KINDS } from '../../sim/catalogues/health-probes.ts';
 import { tableLines } from './table.ts';
 
 const QUESTIONS = { tcp: 'does it run?', ruok: 'does it answer?', serving: 'does it serve?' };
 
-export function operationLines(operation: Operation | undefined): readonly string[] {
+export function operationLines(operation: PlatformRules | undefined): readonly string[] {
   if (operation === undefined) return [];
   const { supervisor, update } = operation;
   const rows = PROBE_KINDS.flatMap((kind) =>
@@ -33,7 +33,12 @@ const probeCells = ({
   String(failureThreshold),
 ];
 
-function updateText({ atOnce, minReadyMs, partition, onDelete }: NonNullable<Operation['update']>): string {
+function updateText({
+  atOnce,
+  minReadyMs,
+  partition,
+  onDelete,
+}: NonNullable<PlatformRules['update']>): string {
   if (onDelete) return 'A change reaches only pods that you delete.';
   const pause = minReadyMs > 0 ? `, and goes on after ${duration(minReadyMs)} of readiness` : '';
   const kept = partition > 0 ? ` Its partition leaves out ${counted(partition, 'pod')}.` : '';

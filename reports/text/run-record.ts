@@ -3,7 +3,7 @@ import type { RunPlan } from '../../sim/plan/plan.ts';
 import type { RunResult } from '../../sim/trace/result.ts';
 import type { StoryStep } from '../../sim/trace/chain.ts';
 import type { Finding } from './findings/finding.ts';
-import type { Timeline } from './timeline-rows.ts';
+import type { TimelineTable } from './timeline-rows.ts';
 
 /**
  * A run as its reports need it. `result.scenario` is the name that the user gave, so that the run can be
@@ -12,7 +12,7 @@ import type { Timeline } from './timeline-rows.ts';
 export interface RunRecord {
   readonly plan: RunPlan;
   readonly result: RunResult;
-  readonly timeline: Timeline;
+  readonly timeline: TimelineTable;
   /** The choices that the seed has made for the plan. Missing if the plan comes from a scenario. */
   readonly drawn?: readonly (readonly [name: string, text: string])[];
   /** The znode history that `--path` asks for. */
@@ -28,5 +28,5 @@ export interface UnfinishedRun {
   readonly plan: RunPlan;
   readonly scenario: string;
   readonly seed: string;
-  readonly timeline: Timeline;
+  readonly timeline: TimelineTable;
 }

@@ -9,7 +9,7 @@ import { findingsLines, SCREEN_LINES } from './findings/findings-text.ts';
 import { faultsText } from './findings/reasons.ts';
 import { roundFindings } from './findings/round-findings.ts';
 import type { Findings } from './findings/run-findings.ts';
-import { type Counted, Tally } from './findings/tally.ts';
+import { type Counted, FindingTally } from './findings/tally.ts';
 import { nextCommands, repeatCommand } from './reproduce.ts';
 import type { RunRecord } from './run-record.ts';
 import { SeedsFigures } from './seeds-figures.ts';
@@ -25,9 +25,9 @@ export class SeedsSummary {
   readonly #isStrict: boolean;
   /** The reporter sets the verdict when the last run has ended. */
   verdict: SeriesVerdict = { untested: [], failsStrict: false };
-  readonly #findings = new Tally();
+  readonly #findings = new FindingTally();
   /** The remarks that are no findings, such as a fault that had no effect with some seeds. */
-  readonly #remarks = new Tally();
+  readonly #remarks = new FindingTally();
   readonly #figures = new SeedsFigures();
   readonly #sums = { runs: 0, failed: 0, events: 0, virtualMs: 0, wallMs: 0 };
   #first: Run | undefined;

@@ -11,7 +11,7 @@ import { type FaultResult, isBroken, type Outage } from '../../sim/trace/result.
 import type { Palette, TextStyle } from './colours.ts';
 import { displayWidth, pad, printable, truncate, wrap } from './display-width.ts';
 import type { RunRecord } from './run-record.ts';
-import type { LaneState, Timeline } from './timeline-rows.ts';
+import type { LaneState, TimelineTable } from './timeline-rows.ts';
 import { LANES } from './timeline-text.ts';
 
 /** A cell shows the first of these states that the server had in its time, so that a short election is seen. */
@@ -168,7 +168,7 @@ const lacksQuorum = ([from, to]: Cell, outages: readonly Outage[]): boolean =>
   );
 
 /** A state lasts until the next row. Where the timeline has left rows out, the state is unknown. */
-function stateIn([from, to]: Cell, { rows }: Timeline, index: number): LaneState {
+function stateIn([from, to]: Cell, { rows }: TimelineTable, index: number): LaneState {
   let states = new Set<LaneState | undefined>(['DOWN']);
   for (const row of rows) {
     if (row.kind === 'gap')

@@ -1,4 +1,4 @@
-import { type Observation, stepName } from '../../scenarios/fuzz/aim/steps.ts';
+import { type ObservedSteps, stepName } from '../../scenarios/fuzz/aim/steps.ts';
 import type { Struck } from '../../scenarios/fuzz/aim/struck.ts';
 import { counted, cutList, grouped } from '../../sim/kernel/numbers.ts';
 import { printable } from './display-width.ts';
@@ -8,7 +8,7 @@ const MAX_NAMES = 5;
 /**
  * One line on the faults of runs that have passed. It speaks of the steps that were seen, because there may be others.
  */
-export function struckText({ drawn, faults, steps }: Struck, observations: readonly Observation[]): string {
+export function struckText({ drawn, faults, steps }: Struck, observations: readonly ObservedSteps[]): string {
   const seen = new Set(observations.flatMap((observation) => observation.steps.map(stepName)));
   const spared = [...seen].filter((name) => !steps.includes(name));
   const struck = `${grouped(faults)} of ${counted(drawn, 'added fault')} struck`;

@@ -18,7 +18,7 @@ import { balanceText, type Findings, runFindings } from './findings/run-findings
 import { stripLines } from './strip-text.ts';
 import type { RunRecord, UnfinishedRun } from './run-record.ts';
 import { tableLines } from './table.ts';
-import type { Timeline } from './timeline-rows.ts';
+import type { TimelineTable } from './timeline-rows.ts';
 import { clientLines } from './java-reports/clients-text.ts';
 import { areCallsTelling, javaLines } from './java-reports/java-text.ts';
 import { uncontrolledDoubts } from './findings/doubts.ts';
@@ -152,7 +152,7 @@ function quorumsText({ groups, weights }: EnsembleConfig): string[] {
 const MAX_NAME = 24;
 
 /** The servers at the end of the run. Servers with the same digest have the same tree. */
-function serversText({ servers }: RunResult, { lanes }: Timeline, { palette }: TextStyle): string[] {
+function serversText({ servers }: RunResult, { lanes }: TimelineTable, { palette }: TextStyle): string[] {
   const rows = servers.map(({ sid, name, zabState, lastZxid, digest }, index) => {
     const state = LANES[lanes[index] ?? 'DOWN'];
     const isDown = zabState === 'DOWN';

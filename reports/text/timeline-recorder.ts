@@ -15,8 +15,8 @@ import {
   type BandRow,
   type CellsRow,
   type Remark,
-  type Series,
-  type Timeline,
+  type NoteSeries,
+  type TimelineTable,
 } from './timeline-rows.ts';
 import type { Note } from '../../sim/trace/event-definition.ts';
 import { definitionOf } from '../../sim/trace/event-kinds.ts';
@@ -137,7 +137,7 @@ export class TimelineRecorder implements TraceSink {
   }
 
   /** The rows so far, including counts that have not been shown yet. */
-  timeline(): Timeline {
+  timeline(): TimelineTable {
     this.#flushBulk(this.#endedAt);
     this.#closeRow();
     this.#rounds.end();
@@ -238,7 +238,7 @@ function bucketLength(runMs: number): Micros {
   return fromMs(1000 * (seconds ?? 86_400));
 }
 
-function seriesOf(event: TraceEvent | Remark): Series | undefined {
+function seriesOf(event: TraceEvent | Remark): NoteSeries | undefined {
   if (event.type === 'voteChanged') return { kind: 'votes', sid: event.leader };
   return event.type === 'learnerDropped' ? { kind: 'drops', sid: event.learner } : undefined;
 }

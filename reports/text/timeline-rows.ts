@@ -42,7 +42,7 @@ export interface BandRow extends RowBase {
 
 export type TimelineRow = CellsRow | BandRow;
 
-export interface Timeline {
+export interface TimelineTable {
   readonly columns: readonly Column[];
   readonly rows: readonly (TimelineRow | GapRow)[];
   /** The state of each server after the last event. */
@@ -68,16 +68,16 @@ export interface GapRow {
 }
 
 /** Neighbouring notes of one series become one note: `votes 1→3`, `drops 1, 2`. */
-export interface Series {
+export interface NoteSeries {
   readonly kind: 'votes' | 'drops';
   /** The server that the note names last. */
   readonly sid: number;
 }
 
-const SEPARATORS: Readonly<Record<Series['kind'], string>> = { votes: '→', drops: ', ' };
+const SEPARATORS: Readonly<Record<NoteSeries['kind'], string>> = { votes: '→', drops: ', ' };
 
 interface CellNote extends Note {
-  readonly series?: Series | undefined;
+  readonly series?: NoteSeries | undefined;
 }
 
 /** Adds a note to a cell. A phase replaces the one before. */

@@ -4,7 +4,15 @@ import { pad, padStart, printable, wrap, displayWidth, truncate } from './displa
 import { LEFT_WIDTH, TIME_WIDTH, layoutFor, type Layout } from './layout.ts';
 import type { Column } from './timeline-columns.ts';
 import { counted, grouped } from '../../sim/kernel/numbers.ts';
-import type { BandRow, CellsRow, Clock, GapRow, LaneState, Timeline, TimelineRow } from './timeline-rows.ts';
+import type {
+  BandRow,
+  CellsRow,
+  Clock,
+  GapRow,
+  LaneState,
+  TimelineTable,
+  TimelineRow,
+} from './timeline-rows.ts';
 import type { Note } from '../../sim/trace/event-definition.ts';
 
 /**
@@ -43,7 +51,7 @@ interface Drawing extends Pick<TextStyle, 'palette'> {
   readonly clock: Clock;
 }
 
-export function timelineLines(timeline: Timeline, { columns: width, palette }: TextStyle): string[] {
+export function timelineLines(timeline: TimelineTable, { columns: width, palette }: TextStyle): string[] {
   const { columns, clock = SECONDS } = timeline;
   const drawing: Drawing = { columns, layout: layoutFor(columns, width), palette, clock };
   const rows = timeline.rows.flatMap((row) => {
@@ -72,7 +80,7 @@ function columnTitle(column: Column, { cellWidth, markWidth, otherWidth }: Layou
 }
 
 /** Explains only the marks that occur. */
-function legend(timeline: Timeline, { layout, palette }: Drawing): string[] {
+function legend(timeline: TimelineTable, { layout, palette }: Drawing): string[] {
   const rows = timeline.rows.filter((row): row is TimelineRow => row.kind !== 'gap');
   const seen = new Set<LaneState>(rows.flatMap((row) => row.lanes));
   const entries: (readonly [mark: string, text: string, colour: (text: string) => string])[] = [

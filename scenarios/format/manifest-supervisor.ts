@@ -1,7 +1,7 @@
 /** Gives a scenario the probes and the policies of the manifest that has its ensemble. */
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import type { SupervisorPlan } from '../../sim/plan/environment-plan.ts';
-import type { Operation } from './deployment/operation.ts';
+import type { PlatformRules } from './deployment/operation.ts';
 import { withWhitelists } from './whitelists.ts';
 import { type OpenFile, reviewZooCfgs } from './zoo-cfg-files.ts';
 import type { Launch } from './zoo-cfg/zoo-cfg.ts';
@@ -14,12 +14,12 @@ interface Written {
 }
 
 /** The times of most scenarios presume a prompt start, so the order of the start counts only if it is never ready. */
-function withPromptStart({ supervisor, isNeverReady }: Operation): SupervisorPlan {
+function withPromptStart({ supervisor, isNeverReady }: PlatformRules): SupervisorPlan {
   return isNeverReady ? supervisor : { ...supervisor, start: undefined, minReadyMs: undefined };
 }
 
 /** A scenario without a supervisor decides itself when a crashed server comes back. It gets only what can harm it. */
-function harmfulPart(operation: Operation): SupervisorPlan | undefined {
+function harmfulPart(operation: PlatformRules): SupervisorPlan | undefined {
   const { startup, liveness, unread } = operation.supervisor;
   const matters = operation.isNeverReady === true || (startup ?? liveness ?? unread) !== undefined;
   return matters ? { ...withPromptStart(operation), onlyKilled: true } : undefined;
@@ -63,7 +63,7 @@ function withManifest<Scenario extends Written>(written: Scenario, open: OpenFil
 const NO_CACHES = { publishAfterMs: 0, cacheMs: 0, negativeCacheMs: 0, ownNameInHostsFile: true };
 
 /** For `--config`. The probes of the manifest replace those of the scenario, as its servers do. */
-export function withProbesOf(plan: RunPlan, operation: Operation | undefined): RunPlan {
+export function withProbesOf(plan: RunPlan, operation: PlatformRules | undefined): RunPlan {
   if (operation === undefined) return plan;
   const { restartAfterMs, onlyKilled } = plan.supervisor ?? {};
   const hasRollout = plan.timeline.some(({ fault }) => fault.kind === 'rollout');

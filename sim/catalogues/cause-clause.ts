@@ -1,6 +1,6 @@
 /** Puts one occurrence of a cause into words, whether a run or the logs of real servers have shown it. */
 import { cutList, grouped } from '../kernel/numbers.ts';
-import type { Words } from './cause-definition.ts';
+import type { CauseWords } from './cause-definition.ts';
 import { type Cause, CAUSES } from './causes.ts';
 
 const WHY_NO_VOTES = 'servers were down or silent, or the election connections did not work';
@@ -31,7 +31,7 @@ const SIGNS = {
     `${who} ended an election with too few votes for ${limit} servers, so it seems to have another list of members`,
   oldAddress: ({ who, detail }) => `${who} tried the cached old address of ${detail.replace(/:\d+$/, '')}`,
   symptom: ({ who, detail }) => `${who} ${detail}`,
-} satisfies Record<string, (words: Words) => string>;
+} satisfies Record<string, (words: CauseWords) => string>;
 
 export interface Occurrence extends Omit<Cause, 'atMs' | 'sign'> {
   readonly sign?: keyof typeof SIGNS | Cause['sign'];

@@ -17,11 +17,11 @@ export interface CauseDefinition {
    */
   readonly weight?: 'decisive' | 'mild' | 'symptom';
   /** A clause about one occurrence, without its time. Without it, `meaning` stands in. */
-  readonly says?: (words: Words) => string;
+  readonly says?: (words: CauseWords) => string;
 }
 
 /** The facts of a cause as words. `was`, `its` and `disk` agree with `who`. */
-export type Words = Readonly<
+export type CauseWords = Readonly<
   Record<'who' | 'was' | 'its' | 'disk' | 'others' | 'detail' | 'bytes' | 'limit', string>
 >;
 

@@ -13,7 +13,7 @@ import type { Chain } from '../trace/chain.ts';
 import { hangOf } from '../trace/hangs.ts';
 import { type Party, processOf } from '../trace/party.ts';
 import { follow } from './follow.ts';
-import type { History, Recorded } from './history.ts';
+import type { RunHistory, Recorded } from './history.ts';
 import { lateCall } from './late-calls.ts';
 import { eventLink } from './links.ts';
 import { type Answer, firstAnswer, joined, UNKNOWN } from './question.ts';
@@ -75,7 +75,7 @@ const OF_ALL: readonly Reason[] = [
 const OF_HANGS: readonly string[] = ['deadlines-met', 'code-progresses'];
 
 export function chainOfCheck(
-  history: History,
+  history: RunHistory,
   check: string,
   { from = 0, until: at, parties = [], paths = [] }: TraceScope,
 ): Chain {
@@ -176,10 +176,10 @@ function thrownAfterState({ history, party, name, at }: Suspect): Answer | undef
   };
 }
 
-const errorAt = (history: History, of: Party, at: Micros): Recorded<'codeEnded'> | undefined =>
+const errorAt = (history: RunHistory, of: Party, at: Micros): Recorded<'codeEnded'> | undefined =>
   history.last('codeEnded', { of, from: at, until: at, where: ({ error }) => error !== undefined });
 
-const isChangedByOther = (history: History, party: Party, call: ClientCall): boolean =>
+const isChangedByOther = (history: RunHistory, party: Party, call: ClientCall): boolean =>
   history.changes.some(
     (one) =>
       one.at <= (call.endedAt ?? 0) &&

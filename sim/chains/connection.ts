@@ -17,7 +17,7 @@ import {
   isOfProcess,
   type PastFault,
 } from './faults.ts';
-import type { History, Recorded } from './history.ts';
+import type { RunHistory, Recorded } from './history.ts';
 import { absenceLink, eventLink } from './links.ts';
 import { type Answer, joined, type Questions, type Rule, UNKNOWN } from './question.ts';
 import { lacksQuorum } from './quorum.ts';
@@ -29,7 +29,7 @@ const EXIT_IS_FINAL: Rule = {
   remedy: { text: 'Let a supervisor start the server again.' },
 };
 
-export function whyStopped(history: History, { party, at }: Questions['process']): Answer {
+export function whyStopped(history: RunHistory, { party, at }: Questions['process']): Answer {
   const name = history.nameOf(party);
   if (!history.isDown(party, at))
     return { links: [faultLink(faultAmong(history, { at }, (fault) => isOfProcess(fault, party)))] };
@@ -93,7 +93,7 @@ export function whyStopped(history: History, { party, at }: Questions['process']
   return { links: [faultLink(fault) ?? eventLink(history, end, `${name} crashed.`), stopped] };
 }
 
-export function whyDisconnected(history: History, { client, at }: Questions['connection']): Answer {
+export function whyDisconnected(history: RunHistory, { client, at }: Questions['connection']): Answer {
   if (history.isDown(client, at) || history.isPaused(client, at))
     return { asks: [{ about: 'process', party: client, at }] };
   const limit = limitOf(history, client, at);
@@ -107,14 +107,14 @@ export function whyDisconnected(history: History, { client, at }: Questions['con
 }
 
 /** The outage of the client, or of the ensemble, that has this moment. */
-export const outageAt = ({ run, nameOf }: History, client: Party, at: Micros): Outage | undefined =>
+export const outageAt = ({ run, nameOf }: RunHistory, client: Party, at: Micros): Outage | undefined =>
   run.outages.findLast(
     ({ clients, fromMs: from, toMs: to = Infinity }) =>
       clients.includes(nameOf(client)) && from <= toMs(at) && toMs(at) <= to,
   );
 
 /** The trace shows that a limit has ended or refused the connection, whatever else has happened. */
-function limitOf(history: History, client: Party, at: Micros): Answer | undefined {
+function limitOf(history: RunHistory, client: Party, at: Micros): Answer | undefined {
   const outage = outageAt(history, client, at);
   const { cause } = outage ?? {};
   if (cause === undefined || outage?.ensemble === true || !isDecisive(cause) || cause.id === 'noNewSession')
@@ -154,7 +154,7 @@ interface Loss {
   readonly at: Micros;
 }
 
-function whyLost(history: History, { client, attached, lost, at }: Loss): Answer {
+function whyLost(history: RunHistory, { client, attached, lost, at }: Loss): Answer {
   const { party: server, event } = attached;
   const until = lost?.at ?? at;
   const [name, host] = [history.nameOf(client), history.nameOf(server)];
@@ -197,7 +197,7 @@ function whyLost(history: History, { client, attached, lost, at }: Loss): Answer
 
 /** A server that runs cannot pass requests and pings on without its leader, nor commit without a quorum. */
 function whyNoLeader(
-  history: History,
+  history: RunHistory,
   server: Party,
   period: { readonly at: Micros; readonly since: Micros },
 ): Answer | undefined {
@@ -214,7 +214,7 @@ function whyNoLeader(
 }
 
 /** There is an answer only if no server of the connect string could take the client. */
-function whyNoServer(history: History, client: Party, at: Micros): Answer {
+function whyNoServer(history: RunHistory, client: Party, at: Micros): Answer {
   const { servers: known = [], name = '' } = history.clientPlan(client) ?? {};
   const barrier = (server: Party) =>
     faultAmong(

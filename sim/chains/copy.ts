@@ -6,7 +6,7 @@ import { latencyText } from '../kernel/numbers.ts';
 import { type Micros, toMs } from '../kernel/time.ts';
 import type { Party } from '../trace/party.ts';
 import { damageOf, faultAmong, faultLink, isBetween, isOfDisk, isOfProcess } from './faults.ts';
-import type { History } from './history.ts';
+import type { RunHistory } from './history.ts';
 import { callerOf, changeLink, commitOf, eventLink, namesOf, resultLink } from './links.ts';
 import type { Answer, Questions, WantedZnode } from './question.ts';
 import { rule } from './rules.ts';
@@ -14,7 +14,7 @@ import { differenceOf, isChildOf } from './tree.ts';
 
 /** The first change that a copy up to `zxid` lacks, if the znode is as wanted with the committed changes. */
 export function missedChange(
-  history: History,
+  history: RunHistory,
   path: string,
   wanted: WantedZnode,
   { at, zxid }: { readonly at: Micros; readonly zxid: Zxid },
@@ -31,7 +31,7 @@ export function missedChange(
 
 /** Undefined unless the read would have shown what is wanted on a server with all committed changes. */
 export function staleRead(
-  history: History,
+  history: RunHistory,
   call: ClientCall,
   path: string,
   wanted: WantedZnode,
@@ -43,7 +43,7 @@ export function staleRead(
 }
 
 /** The read has come after the commit of the change, but does not show it. */
-export function readBefore(history: History, call: ClientCall, change: ZnodeChange): Answer | undefined {
+export function readBefore(history: RunHistory, call: ClientCall, change: ZnodeChange): Answer | undefined {
   const { session, endedAt: at = Infinity, party } = call;
   const server = history.attachmentOf(session, at)?.party;
   if (server === undefined) return undefined;
@@ -60,12 +60,12 @@ export function readBefore(history: History, call: ClientCall, change: ZnodeChan
 }
 
 /** The last txn in the tree of the server. */
-export function lastZxidOf(history: History, server: Party, until: Micros): Zxid | undefined {
+export function lastZxidOf(history: RunHistory, server: Party, until: Micros): Zxid | undefined {
   const event = history.lastOf(['applied', 'recovered', 'serving'], { of: server, until })?.event;
   return event?.type === 'applied' ? event.txn.zxid : event?.lastZxid;
 }
 
-export function whyBehind(history: History, { server, change, at }: Questions['copy']): Answer {
+export function whyBehind(history: RunHistory, { server, change, at }: Questions['copy']): Answer {
   const commit = commitOf(history, change);
   const { party: leader } = commit;
   const name = history.nameOf(server);

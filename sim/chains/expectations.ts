@@ -16,7 +16,7 @@ import { eventText } from '../trace/event-kinds.ts';
 import { ENVIRONMENT, type Party, processOf } from '../trace/party.ts';
 import { lastZxidOf, missedChange, staleRead } from './copy.ts';
 import { follow } from './follow.ts';
-import { type History, isKept, type Recorded } from './history.ts';
+import { type RunHistory, isKept, type Recorded } from './history.ts';
 import { eventLink, resultLink } from './links.ts';
 import { type Answer, firstAnswer, joined, UNKNOWN } from './question.ts';
 import { lacksQuorum } from './quorum.ts';
@@ -32,17 +32,17 @@ import { whyTooFewEvents } from './watch-events.ts';
 type Start = readonly [at: Micros, answer: Answer | undefined];
 type Wanted<Kind extends ExpectationKind> = Extract<Expectation, { readonly kind: Kind }>;
 
-export function chainOfExpectation(history: History, wanted: Expectation): Chain | undefined {
-  const start = STARTS[wanted.kind] as ((history: History, wanted: Expectation) => Start) | undefined;
+export function chainOfExpectation(history: RunHistory, wanted: Expectation): Chain | undefined {
+  const start = STARTS[wanted.kind] as ((history: RunHistory, wanted: Expectation) => Start) | undefined;
   const [at, answer = UNKNOWN] = start?.(history, wanted) ?? [];
   return at === undefined ? undefined : follow(history, at, answer);
 }
 
 /** The last moment of a window that belongs to the scenario. */
-const endOf = (history: History, { untilMs }: Pick<Window, 'untilMs'> = { untilMs: Infinity }): Micros =>
+const endOf = (history: RunHistory, { untilMs }: Pick<Window, 'untilMs'> = { untilMs: Infinity }): Micros =>
   Math.min(fromMs(untilMs), history.first('settlingBegan')?.at ?? history.run.endedAt) - 1;
 
-const timeOrEnd = ({ run }: History, atMs: number | undefined): Micros =>
+const timeOrEnd = ({ run }: RunHistory, atMs: number | undefined): Micros =>
   atMs === undefined ? run.endedAt : fromMs(atMs);
 
 const within = <Item extends { readonly at: Micros }>(
@@ -50,12 +50,12 @@ const within = <Item extends { readonly at: Micros }>(
   items: readonly Item[],
 ): readonly Item[] => items.filter(({ at }) => isInWindow(window, toMs(at)));
 
-const callsOf = (history: History, client: string | undefined): readonly ClientCall[] =>
+const callsOf = (history: RunHistory, client: string | undefined): readonly ClientCall[] =>
   history.calls.filter(
     ({ party }) => history.nameOf(processOf(party)) === (client ?? history.nameOf(processOf(party))),
   );
 
-function znode(history: History, { path, server, atMs, ...wanted }: Wanted<'znode'>): Start {
+function znode(history: RunHistory, { path, server, atMs, ...wanted }: Wanted<'znode'>): Start {
   const at = timeOrEnd(history, atMs);
   if (server !== undefined && history.isDown(server, at))
     return [at, { asks: [{ about: 'process', party: server, at }] }];
@@ -71,7 +71,7 @@ function znode(history: History, { path, server, atMs, ...wanted }: Wanted<'znod
   return [at, ofCopy ?? { asks: [{ about: 'znode', path, wanted, at }] }];
 }
 
-function read(history: History, expectation: Wanted<'read'>): Start {
+function read(history: RunHistory, expectation: Wanted<'read'>): Start {
   const { path, data, children, client, atMs = 0 } = expectation;
   const wanted = { exists: true, data, children };
   const isWantedRead = ({ body }: ClientCall): boolean =>
@@ -106,7 +106,7 @@ function read(history: History, expectation: Wanted<'read'>): Start {
   return [moment.at, staleRead(history, call, path, wanted) ?? ofZnode];
 }
 
-function answers(history: History, wanted: Wanted<'answers'>): Start {
+function answers(history: RunHistory, wanted: Wanted<'answers'>): Start {
   const { ops, result, client, max } = wanted;
   const end = endOf(history, wanted);
   const timeOf = ({ endedAt = Infinity }: ClientCall): Micros => Math.min(endedAt, end);
@@ -134,7 +134,7 @@ function answers(history: History, wanted: Wanted<'answers'>): Start {
 }
 
 /** Why a client is without a session at that time. Undefined if it is connected. */
-function unserved(history: History, client: Party | undefined, at: Micros): Answer | undefined {
+function unserved(history: RunHistory, client: Party | undefined, at: Micros): Answer | undefined {
   if (client === undefined) return undefined;
   const state = history.last('keeperState', { of: client, until: at })?.event;
   if (state?.state === 'Expired') return { asks: [{ about: 'expiry', session: state.sessionId, at }] };
@@ -146,7 +146,7 @@ function unserved(history: History, client: Party | undefined, at: Micros): Answ
   return isAway ? { asks: [{ about: 'connection', client, at }] } : undefined;
 }
 
-function watch(history: History, wanted: Wanted<'watch'>): Start {
+function watch(history: RunHistory, wanted: Wanted<'watch'>): Start {
   const clients = history.clientsNamed(wanted.client);
   const told = within(wanted, history.all('watchEvent')).filter(
     ({ party, event: { eventType, path, watches } }) =>
@@ -161,7 +161,7 @@ function watch(history: History, wanted: Wanted<'watch'>): Start {
   return [at, whyTooFewEvents(history, { ...wanted, clients, from: fromMs(wanted.fromMs), at, told })];
 }
 
-function session(history: History, wanted: Wanted<'session'>): Start {
+function session(history: RunHistory, wanted: Wanted<'session'>): Start {
   const clients = history.clientsNamed(wanted.client);
   const states = within(wanted, history.all('keeperState')).filter(
     ({ party, event }) => clients.includes(party) && event.state === wanted.state,
@@ -180,7 +180,7 @@ function session(history: History, wanted: Wanted<'session'>): Start {
   return [at, firstAnswer(clients, (client) => whyNotState(history, client, wanted.state, at))];
 }
 
-function whyState(history: History, record: Recorded<'keeperState' | 'sessionExpired'>): Answer {
+function whyState(history: RunHistory, record: Recorded<'keeperState' | 'sessionExpired'>): Answer {
   const { party: client, at, event } = record;
   if (event.type === 'sessionExpired' || event.state === 'Expired')
     return { asks: [{ about: 'expiry', session: event.sessionId, at }] };
@@ -189,7 +189,7 @@ function whyState(history: History, record: Recorded<'keeperState' | 'sessionExp
   return joined({ links: [narrated(history, record)] }, before && whyState(history, before));
 }
 
-function whyNotState(history: History, client: Party, state: KeeperState, at: Micros): Answer | undefined {
+function whyNotState(history: RunHistory, client: Party, state: KeeperState, at: Micros): Answer | undefined {
   const refused = state === 'ConnectedReadOnly' ? whyNotReadOnly(history, client, at) : undefined;
   if (refused !== undefined) return joined(refused, unserved(history, client, at));
   if (isConnected(state)) return unserved(history, client, at);
@@ -207,7 +207,7 @@ function whyNotState(history: History, client: Party, state: KeeperState, at: Mi
   );
 }
 
-function leader(history: History, wanted: Wanted<'leader'>): Start {
+function leader(history: RunHistory, wanted: Wanted<'leader'>): Start {
   const { server } = wanted;
   const surplus = within(wanted, history.all('established', { of: server }))[wanted.max];
   if (surplus !== undefined) {
@@ -226,12 +226,12 @@ function leader(history: History, wanted: Wanted<'leader'>): Start {
   return [at, present === undefined ? undefined : whyStays(history, present, at)];
 }
 
-function state(history: History, wanted: Wanted<'state'>): Start {
+function state(history: RunHistory, wanted: Wanted<'state'>): Start {
   const at = timeOrEnd(history, wanted.atMs);
   return [at, { asks: [{ about: 'role', server: wanted.server, at, wanted: wanted.state }] }];
 }
 
-const narrated = (history: History, record: Recorded) =>
+const narrated = (history: RunHistory, record: Recorded) =>
   eventLink(
     history,
     record,
@@ -239,7 +239,7 @@ const narrated = (history: History, record: Recorded) =>
   );
 
 /** An event that a subject knows is followed from there. Any other is only shown. */
-function whyEvent(history: History, record: Recorded): Answer {
+function whyEvent(history: RunHistory, record: Recorded): Answer {
   const { party, at, event } = record;
   if (event.type === 'sessionExpired' || event.type === 'keeperState')
     return whyState(history, { party, at, event });
@@ -266,7 +266,7 @@ function whyEvent(history: History, record: Recorded): Answer {
   return { links, asks: [isOfRole ? { about: 'roleEnd', server: party, at } : undefined] };
 }
 
-function event(history: History, wanted: Wanted<'event'>): Start {
+function event(history: RunHistory, wanted: Wanted<'event'>): Start {
   const end = endOf(history, wanted);
   if (!isKept(wanted.event)) return [end, undefined];
   const all = within(wanted, history.all(wanted.event, { of: wanted.server }));
@@ -286,7 +286,7 @@ function event(history: History, wanted: Wanted<'event'>): Start {
   return [end, other && wanted.event === 'syncDecision' ? whyEvent(history, other) : undefined];
 }
 
-function latency(history: History, wanted: Wanted<'latency'>): Start {
+function latency(history: RunHistory, wanted: Wanted<'latency'>): Start {
   const calls = callsOf(history, wanted.client).filter(
     ({ body, endedAt = Infinity }) => kindOf(body) === wanted.requests && isInWindow(wanted, toMs(endedAt)),
   );
@@ -303,7 +303,7 @@ function latency(history: History, wanted: Wanted<'latency'>): Start {
   return [at, lost && { asks: [{ about: 'request', call: lost, at }] }];
 }
 
-function outage(history: History, { requests, client }: Wanted<'outage'>): Start {
+function outage(history: RunHistory, { requests, client }: Wanted<'outage'>): Start {
   const [longest] = history.run[requests === 'reads' ? 'readOutages' : 'outages']
     .filter(({ ensemble, clients }) => (client === undefined ? ensemble : clients.includes(client)))
     .toSorted((a, b) => b.ms - a.ms);
@@ -314,21 +314,22 @@ function outage(history: History, { requests, client }: Wanted<'outage'>): Start
   return [fromMs(longest.fromMs), joined(refused, { asks: [{ about: 'outage', outage: longest }] })];
 }
 
-const live = ({ run: { endedAt: at } }: History, wanted: Wanted<'live'>): Start => [
+const live = ({ run: { endedAt: at } }: RunHistory, wanted: Wanted<'live'>): Start => [
   at,
   wanted.live ? { asks: [{ about: 'quorum', at }] } : undefined,
 ];
 
-const STARTS: { readonly [Kind in ExpectationKind]?: (history: History, wanted: Wanted<Kind>) => Start } = {
-  znode,
-  read,
-  answers,
-  watch,
-  session,
-  leader,
-  state,
-  event,
-  latency,
-  outage,
-  live,
-};
+const STARTS: { readonly [Kind in ExpectationKind]?: (history: RunHistory, wanted: Wanted<Kind>) => Start } =
+  {
+    znode,
+    read,
+    answers,
+    watch,
+    session,
+    leader,
+    state,
+    event,
+    latency,
+    outage,
+    live,
+  };

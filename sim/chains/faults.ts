@@ -10,7 +10,7 @@ import { separates } from '../faults/health.ts';
 import { causeOfFault } from '../metrics/causes/fault-log.ts';
 import type { ChainLink } from '../trace/chain.ts';
 import { isServer, type Party } from '../trace/party.ts';
-import type { History } from './history.ts';
+import type { RunHistory } from './history.ts';
 
 export interface PastFault extends Injection {
   readonly at: Micros;
@@ -18,10 +18,10 @@ export interface PastFault extends Injection {
   readonly definition: FaultDefinition;
 }
 
-const FAULTS = new WeakMap<History, readonly PastFault[]>();
+const FAULTS = new WeakMap<RunHistory, readonly PastFault[]>();
 
 /** The faults that can do harm and have found a target, oldest first. */
-export function faultsIn(history: History): readonly PastFault[] {
+export function faultsIn(history: RunHistory): readonly PastFault[] {
   const known = FAULTS.get(history);
   if (known !== undefined) return known;
   const { plan, nameOf, run } = history;
@@ -77,7 +77,7 @@ interface Period {
  * one that lasted into the end of the period counts, and of several the oldest, because the others changed nothing.
  */
 export function faultAmong(
-  history: History,
+  history: RunHistory,
   { at, since = at }: Period,
   fits: (fault: PastFault) => boolean,
 ): PastFault | undefined {
@@ -125,7 +125,7 @@ export const isOfDisk = (fault: PastFault, ...servers: readonly Party[]): boolea
 
 /** The fault that kept two running processes from talking to each other. */
 export const hindrance = (
-  history: History,
+  history: RunHistory,
   one: Party,
   other: Party,
   period: Period,
@@ -136,7 +136,7 @@ export const hindrance = (
 export const isGrave = ({ cause }: PastFault): boolean => CAUSES[cause.id].weight !== 'mild';
 
 /** The last fault up to that time that has changed the files of one of these servers. */
-export const damageOf = (history: History, servers: readonly Party[], at: Micros): PastFault | undefined =>
+export const damageOf = (history: RunHistory, servers: readonly Party[], at: Micros): PastFault | undefined =>
   faultAmong(
     history,
     { at, since: 0 },

@@ -4,8 +4,8 @@ import { toMs, type Micros } from '../kernel/time.ts';
 import type { Chain, ChainLink } from '../trace/chain.ts';
 import { whyDisconnected, whyStopped } from './connection.ts';
 import { whyBehind } from './copy.ts';
-import type { History } from './history.ts';
-import { type Answer, joined, type Question, type Questions, type Subject } from './question.ts';
+import type { RunHistory } from './history.ts';
+import { type Answer, joined, type Question, type Questions, type QuestionSubject } from './question.ts';
 import { whyNoQuorum } from './quorum.ts';
 import { whyRequest, whySuccess } from './request.ts';
 import { whyLeft, whyRole } from './role.ts';
@@ -14,7 +14,9 @@ import { whyAlive, whyExpired } from './session.ts';
 import { whyNotTold } from './watch.ts';
 import { whyChange, whyZnode } from './znode.ts';
 
-const SUBJECTS: { readonly [One in Subject]: (history: History, asked: Questions[One]) => Answer } = {
+const SUBJECTS: {
+  readonly [One in QuestionSubject]: (history: RunHistory, asked: Questions[One]) => Answer;
+} = {
   znode: whyZnode,
   change: whyChange,
   copy: whyBehind,
@@ -36,10 +38,13 @@ const SUBJECTS: { readonly [One in Subject]: (history: History, asked: Questions
 const MAX_QUESTIONS = 24;
 
 /** Generic, so that the compiler sees that function and question are of the same subject. */
-const answerTo = <One extends Subject>(history: History, about: One, asked: Questions[One]): Answer =>
-  SUBJECTS[about](history, asked);
+const answerTo = <One extends QuestionSubject>(
+  history: RunHistory,
+  about: One,
+  asked: Questions[One],
+): Answer => SUBJECTS[about](history, asked);
 
-export function follow(history: History, at: Micros, first: Answer): Chain {
+export function follow(history: RunHistory, at: Micros, first: Answer): Chain {
   const answers = [first];
   const questions = (first.asks ?? []).filter((one) => one !== undefined);
   for (const question of questions) {

@@ -61,7 +61,7 @@ interface Filter<Type extends TraceEventType> {
   readonly where?: (event: Recorded<Type>['event']) => boolean;
 }
 
-export class History {
+export class RunHistory {
   readonly plan: RunPlan;
   readonly nameOf: PartyNames;
   readonly znodes: ZnodeHistory;

@@ -13,17 +13,17 @@ import { type FieldValues, matchesFields } from '../trace/event-fields.ts';
 import { ENVIRONMENT, type Party, processOf } from '../trace/party.ts';
 import { isSelected } from '../trace/request-fields.ts';
 import type { TraceEventType } from '../trace/trace-events.ts';
-import { type History, isKept, type Recorded } from './history.ts';
+import { type RunHistory, isKept, type Recorded } from './history.ts';
 
 /** A sentence names so many processes, and counts the others. */
 const MAX_NAMES = 4;
 
 export const timeOf = (at: Micros): string => duration(toMs(at));
-export const namesOf = ({ nameOf }: History, parties: readonly Party[]): string =>
+export const namesOf = ({ nameOf }: RunHistory, parties: readonly Party[]): string =>
   cutList(parties.map(nameOf), MAX_NAMES);
-export const callerOf = ({ nameOf }: History, { party }: ClientCall): string => nameOf(processOf(party));
+export const callerOf = ({ nameOf }: RunHistory, { party }: ClientCall): string => nameOf(processOf(party));
 
-export function eventLink(history: History, record: Recorded, text: string, place?: string): ChainLink {
+export function eventLink(history: RunHistory, record: Recorded, text: string, place?: string): ChainLink {
   const { at, party, event } = record;
   const who = party === ENVIRONMENT ? {} : { who: history.nameOf(party) };
   return {
@@ -46,7 +46,7 @@ interface Absence {
 }
 
 /** Undefined if the trace has such an event after all. */
-export function absenceLink(history: History, absence: Absence, text: string): ChainLink | undefined {
+export function absenceLink(history: RunHistory, absence: Absence, text: string): ChainLink | undefined {
   const { event, of, with: fields, from, until, at = until } = absence;
   assert(isKept(event), `the history has the events ${event}`);
   const found = history.first(event, {
@@ -64,20 +64,20 @@ export function absenceLink(history: History, absence: Absence, text: string): C
 
 /** A new leader commits the rest of its history when it is established. */
 export const commitOf = (
-  history: History,
+  history: RunHistory,
   { zxid, at }: ZnodeChange,
 ): Recorded<'committed' | 'established'> =>
   history.first('committed', { from: at, until: at, where: (event) => event.zxid === zxid }) ??
   defined(history.first('established', { from: at, until: at }), 'the commit of a change');
 
 /** `more` continues the sentence. */
-export function changeLink(history: History, change: ZnodeChange, more = ''): ChainLink {
+export function changeLink(history: RunHistory, change: ZnodeChange, more = ''): ChainLink {
   const lost = isAnswerLost(change.call) ? ', but the answer was lost' : '';
   const text = `${changeClause(history, change)}${lost}${more}.`;
   return eventLink(history, commitOf(history, change), text, change.call && placeOf(history, change.call));
 }
 
-function changeClause({ nameOf }: History, { party, txn, path, verb, isExpiry }: ZnodeChange): string {
+function changeClause({ nameOf }: RunHistory, { party, txn, path, verb, isExpiry }: ZnodeChange): string {
   const who = nameOf(party);
   if (txn.type === 'closeSession')
     return `${path} was deleted with the ${isExpiry ? 'expired' : 'closed'} session of ${who}`;
@@ -101,7 +101,7 @@ function changeClause({ nameOf }: History, { party, txn, path, verb, isExpiry }:
 // ------------------------------------------------------------------------------------------------ calls
 
 /** The link is at the answer, or at the invocation if no answer had come by `until`. */
-export function callLink(history: History, call: ClientCall, text: string, until = Infinity): ChainLink {
+export function callLink(history: RunHistory, call: ClientCall, text: string, until = Infinity): ChainLink {
   const { party, body, invokedAt, answer, endedAt = Infinity } = call;
   const of = processOf(party);
   const record: Recorded =
@@ -112,12 +112,12 @@ export function callLink(history: History, call: ClientCall, text: string, until
 }
 
 /** `b's getData /a returned 'x' (version 0).` `more` continues the sentence. */
-export function resultLink(history: History, call: ClientCall, more = ''): ChainLink {
+export function resultLink(history: RunHistory, call: ClientCall, more = ''): ChainLink {
   const watch = setsWatch(call) ? ', and set a watch' : '';
   return callLink(history, call, `${requestOf(history, call)} ${resultText(call)}${watch}${more}.`);
 }
 
-export const requestOf = (history: History, call: ClientCall): string =>
+export const requestOf = (history: RunHistory, call: ClientCall): string =>
   `${callerOf(history, call)}'s ${callText(call.body)}`;
 
 function resultText({ answer }: ClientCall): string {
@@ -129,7 +129,7 @@ function resultText({ answer }: ClientCall): string {
 }
 
 /** A repeated step is named only if no other step of its client could have made the request. */
-function placeOf(history: History, { party, body, location }: ClientCall): string | undefined {
+function placeOf(history: RunHistory, { party, body, location }: ClientCall): string | undefined {
   if (history.hasCode(party)) return location;
   const mayHaveAsked = ({ repeat, operation }: Activity): boolean => {
     if (repeat.kind === 'once' || !definitionOf(operation.op).requests.includes(body.op)) return false;

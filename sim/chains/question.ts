@@ -9,7 +9,7 @@ import type { Party } from '../trace/party.ts';
 import type { Outage } from '../trace/result.ts';
 
 /** A moment in the history of the tree. A server that lags has only the changes up to `zxid`. */
-export interface Moment {
+export interface TreeMoment {
   readonly at: Micros;
   readonly zxid?: Zxid | undefined;
 }
@@ -25,7 +25,7 @@ export interface WantedZnode {
 
 export interface Questions {
   /** Why was the znode not as wanted? */
-  znode: Moment & { readonly path: string; readonly wanted: WantedZnode };
+  znode: TreeMoment & { readonly path: string; readonly wanted: WantedZnode };
   /** Why did this change happen? `at` is the moment of the failure. */
   change: { readonly change: ZnodeChange; readonly at: Micros };
   /** Why did the server lack this committed change? */
@@ -56,8 +56,10 @@ export interface Questions {
   outage: { readonly outage: Outage };
 }
 
-export type Subject = keyof Questions;
-export type Question = { [One in Subject]: { readonly about: One } & Questions[One] }[Subject];
+export type QuestionSubject = keyof Questions;
+export type Question = {
+  [One in QuestionSubject]: { readonly about: One } & Questions[One];
+}[QuestionSubject];
 
 export interface Rule extends ChainRule {
   readonly remedy?: ChainRemedy | undefined;

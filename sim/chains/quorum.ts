@@ -11,7 +11,7 @@ import { fromMs, type Micros } from '../kernel/time.ts';
 import type { ChainRemedy } from '../trace/chain.ts';
 import { type Party, partySid } from '../trace/party.ts';
 import { closesPort, faultAmong, faultLink, isBetween, isGrave, isOfDisk, type PastFault } from './faults.ts';
-import type { History } from './history.ts';
+import type { RunHistory } from './history.ts';
 import { absenceLink, namesOf } from './links.ts';
 import { type Answer, type Questions, type Rule, UNKNOWN } from './question.ts';
 import { majorityRule, rule } from './rules.ts';
@@ -22,7 +22,7 @@ interface Members {
 }
 
 /** The members as the server knows them, or else as the last reconfiguration or the first zoo.cfg has them. */
-export function membersAt(history: History, until: Micros, server?: Party): Members {
+export function membersAt(history: RunHistory, until: Micros, server?: Party): Members {
   const reconfigured = history.last('reconfigured', { of: server, until });
   if (reconfigured !== undefined) return reconfigured.event;
   const { servers } = initialConfiguration(history.configOf(server, until));
@@ -31,14 +31,14 @@ export function membersAt(history: History, until: Micros, server?: Party): Memb
   return { voters: of('PARTICIPANT'), observers: of('OBSERVER') };
 }
 
-const isStopped = (history: History, server: Party, at: Micros): boolean =>
+const isStopped = (history: RunHistory, server: Party, at: Micros): boolean =>
   history.isDown(server, at) || history.isPaused(server, at);
 
-const stuckDisk = (history: History, server: Party, at: Micros): PastFault | undefined =>
+const stuckDisk = (history: RunHistory, server: Party, at: Micros): PastFault | undefined =>
   faultAmong(history, { at }, (fault) => isGrave(fault) && isOfDisk(fault, server));
 
 /** A closed port parts two servers only while one of them looks for a leader. */
-function cutBetween(history: History, one: Party, other: Party, at: Micros): PastFault | undefined {
+function cutBetween(history: RunHistory, one: Party, other: Party, at: Micros): PastFault | undefined {
   const isClosed = (fault: PastFault): boolean =>
     one !== other &&
     closesPort(fault, one, other) &&
@@ -59,7 +59,7 @@ interface Group extends Members {
 }
 
 /** The group of this server, or else the best one. */
-function groupAt(history: History, at: Micros, server?: Party): Group {
+function groupAt(history: RunHistory, at: Micros, server?: Party): Group {
   const members = membersAt(history, at, server);
   const { groups, weights, servers } = history.configOf(server, at);
   const voting = servers.map((spec) => ({
@@ -89,10 +89,10 @@ function groupAt(history: History, at: Micros, server?: Party): Group {
   );
 }
 
-export const lacksQuorum = (history: History, at: Micros, server?: Party): boolean =>
+export const lacksQuorum = (history: RunHistory, at: Micros, server?: Party): boolean =>
   !groupAt(history, at, server).isQuorum;
 
-export function whyNoQuorum(history: History, { at, server }: Questions['quorum']): Answer {
+export function whyNoQuorum(history: RunHistory, { at, server }: Questions['quorum']): Answer {
   const group = groupAt(history, at, server);
   const { voters, observers, together, centre, isQuorum } = group;
   if (isQuorum) return UNKNOWN;
@@ -155,7 +155,7 @@ export function whyNoQuorum(history: History, { at, server }: Questions['quorum'
 }
 
 /** Which of the voters after a reconfiguration did not serve. The history has only the first configuration whole. */
-export function whyNoNewQuorum(history: History, request: ReconfigRequest, at: Micros): Answer {
+export function whyNoNewQuorum(history: RunHistory, request: ReconfigRequest, at: Micros): Answer {
   const next = plainResultOf(request, initialConfiguration(history.configOf(history.leaderAt(at), at)));
   const hasChanged = history.changes.some((one) => one.txn.type === 'reconfig' && one.at <= at);
   if (next === undefined || hasChanged) return UNKNOWN;
@@ -166,7 +166,7 @@ export function whyNoNewQuorum(history: History, request: ReconfigRequest, at: M
   return { asks: absent.map((server) => ({ about: 'role', server, at })) };
 }
 
-function countText(history: History, group: Group, config: EnsembleConfig, isCut: boolean): string {
+function countText(history: RunHistory, group: Group, config: EnsembleConfig, isCut: boolean): string {
   const { voters, together } = group;
   const names = `${namesOf(history, together)} ${together.length === 1 ? 'was' : 'were'}`;
   const apart = `${names} ${together.length === 1 ? 'alone' : 'on one side'}`;
@@ -181,7 +181,7 @@ function countText(history: History, group: Group, config: EnsembleConfig, isCut
 }
 
 /** The weight that is left in each group that has lost its majority, and the voters that it lacks. */
-function weightsText(history: History, { together }: Group, { groups, weights }: EnsembleConfig): string {
+function weightsText(history: RunHistory, { together }: Group, { groups, weights }: EnsembleConfig): string {
   const weightOf = (sid: Sid): number => weights?.get(sid) ?? 1;
   const counting = [...(groups ?? [])].filter(([, sids]) => sum(sids, weightOf) > 0);
   const short = counting.flatMap(([id, sids]) => {
@@ -221,7 +221,7 @@ function groupRule({ together }: Group, { servers, groups }: EnsembleConfig): Ru
  * an even one survives no more failures.
  */
 function remedyFor(
-  history: History,
+  history: RunHistory,
   { voters, observers, together }: Group,
   at: Micros,
 ): ChainRemedy | undefined {

@@ -1,15 +1,15 @@
 /** Why a quota did not refuse a write. */
 import { ancestorsOf, QUOTA_NODE } from '../../protocol/database/path.ts';
-import type { History } from './history.ts';
+import type { RunHistory } from './history.ts';
 import { changeLink } from './links.ts';
-import type { Answer, Moment } from './question.ts';
+import type { Answer, TreeMoment } from './question.ts';
 import { rule } from './rules.ts';
 import { dataOf, stateOf } from './tree.ts';
 
 const HARD_LIMIT = /(?:^|[,;])(?:count|byte)HardLimit=\+?\d/;
 
 /** Names each condition of ZooKeeperServer.checkQuota that the write has not met. */
-export function whyWithinQuota(history: History, path: string, moment: Moment): Answer {
+export function whyWithinQuota(history: RunHistory, path: string, moment: TreeMoment): Answer {
   const nodeOf = (quota: string, name: string) =>
     stateOf(history, `${QUOTA_NODE}${quota}/zookeeper_${name}`, moment);
   const quota = [path, ...ancestorsOf(path)]

@@ -4,7 +4,7 @@ import { Reason } from '../../protocol/reasons.ts';
 import type { Micros } from '../kernel/time.ts';
 import { libraryOf } from '../plan/client-plan.ts';
 import type { Party } from '../trace/party.ts';
-import type { History } from './history.ts';
+import type { RunHistory } from './history.ts';
 import { eventLink } from './links.ts';
 import { type Answer, firstAnswer, type Rule } from './question.ts';
 import { lacksQuorum } from './quorum.ts';
@@ -13,7 +13,7 @@ import { rule, switchRule } from './rules.ts';
 const LOCAL_SESSIONS = 'localSessionsEnabled and localSessionsUpgradingEnabled';
 
 /** Undefined unless a server in that mode has refused the client, or only the client has that mode. */
-export function whyNotReadOnly(history: History, client: Party, at: Micros): Answer | undefined {
+export function whyNotReadOnly(history: RunHistory, client: Party, at: Micros): Answer | undefined {
   const { canBeReadOnly, servers = [] } = history.clientPlan(client) ?? {};
   const refused = firstAnswer(servers, (server) => refusalBy(history, server, client, at));
   const couldServe = (server: Party): boolean =>
@@ -28,7 +28,7 @@ export function whyNotReadOnly(history: History, client: Party, at: Micros): Ans
 }
 
 /** Undefined unless the server is in read-only mode, and has refused the client since its last connection. */
-function refusalBy(history: History, server: Party, client: Party, until: Micros): Answer | undefined {
+function refusalBy(history: RunHistory, server: Party, client: Party, until: Micros): Answer | undefined {
   const mode = history.lastOf(['stoppedServing', 'servingReadOnly', 'serving', 'crashed', 'exited'], {
     of: server,
     until,
@@ -70,7 +70,7 @@ function refusalBy(history: History, server: Party, client: Party, until: Micros
 }
 
 /** Some libraries do not have that option. */
-function consentRule(history: History, client: Party, hasLocalSessions: boolean): Rule {
+function consentRule(history: RunHistory, client: Party, hasLocalSessions: boolean): Rule {
   const [plan, name] = [history.clientPlan(client), history.nameOf(client)];
   const more = hasLocalSessions ? '' : `, and ${LOCAL_SESSIONS} on all servers`;
   const remedy = plan && libraryOf(plan).canBeReadOnly ? `Set canBeReadOnly on ${name}${more}.` : undefined;

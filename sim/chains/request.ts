@@ -12,9 +12,9 @@ import { errorOfAnswer, hasReply } from '../trace/answers.ts';
 import { processOf } from '../trace/party.ts';
 import { staleRead } from './copy.ts';
 import { faultsIn } from './faults.ts';
-import type { History } from './history.ts';
+import type { RunHistory } from './history.ts';
 import { callerOf, callLink, changeLink, commitOf, namesOf, requestOf, resultLink, timeOf } from './links.ts';
-import { type Answer, joined, type Moment, type Questions, type Rule, UNKNOWN } from './question.ts';
+import { type Answer, joined, type TreeMoment, type Questions, type Rule, UNKNOWN } from './question.ts';
 import { whyNoNewQuorum } from './quorum.ts';
 import { whyWithinQuota } from './quota.ts';
 import { whyNotReadOnly } from './read-only.ts';
@@ -23,30 +23,30 @@ import { childrenOf, isSequentialCreate, partsOf, stateOf } from './tree.ts';
 
 /** An operation that a server has answered, with the state of the tree that it has met. */
 interface Answered {
-  readonly history: History;
+  readonly history: RunHistory;
   readonly call: ClientCall;
   /** The request, or the operation of a multi that has failed. */
   readonly part: RequestBody;
   readonly path: string;
-  readonly moment: Moment;
+  readonly moment: TreeMoment;
 }
 
 export const errorOf = ({ answer }: ClientCall): number | undefined => answer && errorOfAnswer(answer);
 
 /** A write has met the changes before its own txn, and a read those up to the zxid in its reply. */
-export function momentOf({ body, answer, endedAt = Infinity }: ClientCall): Moment {
+export function momentOf({ body, answer, endedAt = Infinity }: ClientCall): TreeMoment {
   if (answer === undefined || answer.zxid <= NO_TXNS) return { at: endedAt };
   return { at: endedAt, zxid: (needsTxn(body) ? answer.zxid - 1 : answer.zxid) as typeof answer.zxid };
 }
 
-function answered(history: History, call: ClientCall): Answered {
+function answered(history: RunHistory, call: ClientCall): Answered {
   const results = call.answer?.body?.results ?? [];
   const index = results.findIndex((one) => one.type === 'error' && one.err === errorOf(call));
   const part = partsOf(call.body)[index] ?? call.body;
   return { history, call, part, path: 'path' in part ? part.path : CONFIG_NODE, moment: momentOf(call) };
 }
 
-export function whyRequest(history: History, { call, at }: Questions['request']): Answer {
+export function whyRequest(history: RunHistory, { call, at }: Questions['request']): Answer {
   const { answer, body, endedAt = Infinity } = call;
   if (answer === undefined || endedAt > at) return whyOpen(history, call, at);
   if (!hasReply(answer)) return whyNoReply(history, call, endedAt);
@@ -61,7 +61,7 @@ export function whyRequest(history: History, { call, at }: Questions['request'])
   );
 }
 
-function whyOpen(history: History, call: ClientCall, at: number): Answer {
+function whyOpen(history: RunHistory, call: ClientCall, at: number): Answer {
   const until = Math.min(at, call.endedAt ?? Infinity);
   const text = `${requestOf(history, call)} began, but had no answer at ${timeOf(until)}.`;
   return joined(whyNoRead(history, call, until), {
@@ -71,7 +71,7 @@ function whyOpen(history: History, call: ClientCall, at: number): Answer {
   });
 }
 
-function whyNoReply(history: History, call: ClientCall, at: number): Answer {
+function whyNoReply(history: RunHistory, call: ClientCall, at: number): Answer {
   const { body, session, hasChanged, answer } = call;
   const effect = !needsTxn(body) ? '' : hasChanged ? ', although it took effect' : ', and took no effect';
   const links = [resultLink(history, call, effect)];
@@ -85,7 +85,7 @@ function whyNoReply(history: History, call: ClientCall, at: number): Answer {
   });
 }
 
-const whyNoRead = (history: History, { party, body }: ClientCall, at: number): Answer | undefined =>
+const whyNoRead = (history: RunHistory, { party, body }: ClientCall, at: number): Answer | undefined =>
   isRead(body) ? whyNotReadOnly(history, processOf(party), at) : undefined;
 
 /** The errors whose reason is in the request or in the settings, so that the chain ends with them. */
@@ -206,7 +206,7 @@ function aclText(acl: readonly Acl[]): string {
   );
 }
 
-function aclLink(history: History, change: ZnodeChange | undefined) {
+function aclLink(history: RunHistory, change: ZnodeChange | undefined) {
   if (change === undefined || !('acl' in change.txn)) return undefined;
   const isOpen = change.txn.acl.some(({ scheme, perms }) => scheme === 'world' && perms === ALL_PERMISSIONS);
   return changeLink(
@@ -272,7 +272,7 @@ function whyNoAuth({ history, call, part, path, moment }: Answered): Answer {
 
 // ------------------------------------------------------------------------------------------------ success
 
-export function whySuccess(history: History, { call, wanted }: Questions['success']): Answer {
+export function whySuccess(history: RunHistory, { call, wanted }: Questions['success']): Answer {
   const done = answered(history, call);
   const why =
     WHY_ACCEPTED[wanted as ErrorName]?.(done) ??
@@ -285,10 +285,10 @@ export function whySuccess(history: History, { call, wanted }: Questions['succes
   );
 }
 
-const changeOf = (history: History, call: ClientCall): ZnodeChange | undefined =>
+const changeOf = (history: RunHistory, call: ClientCall): ZnodeChange | undefined =>
   history.changes.find((change) => change.call === call);
 
-function ownChange(history: History, call: ClientCall): Answer {
+function ownChange(history: RunHistory, call: ClientCall): Answer {
   const change = changeOf(history, call);
   return { links: [change && changeLink(history, change)] };
 }

@@ -13,14 +13,14 @@ import {
   isOfDisk,
   isOfProcess,
 } from './faults.ts';
-import type { History, Recorded } from './history.ts';
+import type { RunHistory, Recorded } from './history.ts';
 import { absenceLink, changeLink, eventLink } from './links.ts';
 import { type Answer, joined, type Questions, UNKNOWN } from './question.ts';
 import { lacksQuorum, membersAt } from './quorum.ts';
 import { initLimitRule, rule, syncLimitRule } from './rules.ts';
 import { whyLeftOut, whyNoLeaderCame } from './standstill.ts';
 
-export function whyRole(history: History, asked: Questions['role']): Answer {
+export function whyRole(history: RunHistory, asked: Questions['role']): Answer {
   const { server, at, wanted } = asked;
   if (history.isDown(server, at)) return { asks: [{ about: 'process', party: server, at }] };
   const start = history.last('started', { of: server, until: at });
@@ -43,12 +43,12 @@ export function whyRole(history: History, asked: Questions['role']): Answer {
   return whyElected(history, elected);
 }
 
-const isCutOff = (history: History, server: Party, leader: Party, at: Micros): boolean => {
+const isCutOff = (history: RunHistory, server: Party, leader: Party, at: Micros): boolean => {
   const fault = hindrance(history, server, leader, { at });
   return history.isDown(leader, at) || (fault !== undefined && isGrave(fault));
 };
 
-function whyLooking(history: History, server: Party, at: Micros): Answer {
+function whyLooking(history: RunHistory, server: Party, at: Micros): Answer {
   if (lacksQuorum(history, at, server))
     return { rules: [rule('noLeaderNoService')], asks: [{ about: 'quorum', at, server }] };
   const name = history.nameOf(server);
@@ -68,7 +68,7 @@ function whyLooking(history: History, server: Party, at: Micros): Answer {
 
 /** Undefined unless a leader has given a learner up, or itself, because a synchronization took too long. */
 export function whyNotSynchronized(
-  history: History,
+  history: RunHistory,
   from: Micros,
   until: Micros,
   server?: Party,
@@ -124,7 +124,7 @@ export function whyNotSynchronized(
 }
 
 /** Why a server still had its role: it had not noticed a fault yet, or there was nothing to notice. */
-export function whyStays(history: History, server: Party, at: Micros): Answer {
+export function whyStays(history: RunHistory, server: Party, at: Micros): Answer {
   const elected = history.last('elected', { of: server, until: at });
   if (elected === undefined || !history.isServing(server, at))
     return { asks: [{ about: 'role', server, at }] };
@@ -162,7 +162,7 @@ export function whyStays(history: History, server: Party, at: Micros): Answer {
 }
 
 /** Why the server of this event has elected that leader, and not itself or another. */
-export function whyElected(history: History, elected: Recorded<'elected'>): Answer {
+export function whyElected(history: RunHistory, elected: Recorded<'elected'>): Answer {
   const { party: server, at, event } = elected;
   const { nameOf } = history;
   const won = history.last('elected', {
@@ -212,7 +212,7 @@ export function whyElected(history: History, elected: Recorded<'elected'>): Answ
 /** A reconfiguration ends a role within half a tick of its commit, or not at all. */
 const TICKS_AFTER_RECONFIG = 1;
 
-export function whyLeft(history: History, { server, at: until }: Questions['roleEnd']): Answer {
+export function whyLeft(history: RunHistory, { server, at: until }: Questions['roleEnd']): Answer {
   const end = history.lastOf(['stoppedServing', 'crashed', 'exited'], { of: server, until });
   if (end === undefined) return UNKNOWN;
   const { at, event } = end;
@@ -257,7 +257,7 @@ interface Period {
   readonly since: Micros;
 }
 
-function whySteppedDown(history: History, server: Party, period: Period): Answer {
+function whySteppedDown(history: RunHistory, server: Party, period: Period): Answer {
   const own = faultAmong(history, period, (fault) => isOfProcess(fault, server) && isGrave(fault));
   if (own !== undefined) return { links: [faultLink(own)] };
   const dropped = history.last('learnerDropped', { of: server, from: period.since, until: period.at });
@@ -276,7 +276,7 @@ function whySteppedDown(history: History, server: Party, period: Period): Answer
   return { links: [faultLink(fault)] };
 }
 
-function whyLostLeader(history: History, server: Party, leader: Party, period: Period): Answer {
+function whyLostLeader(history: RunHistory, server: Party, leader: Party, period: Period): Answer {
   const ofLeader = history.lastOf(['stoppedServing', 'crashed', 'exited'], {
     of: leader,
     from: period.since,
@@ -295,7 +295,7 @@ function whyLostLeader(history: History, server: Party, leader: Party, period: P
 }
 
 /** Why there was an election before this leader was established. */
-export function whyNewLeader(history: History, established: Recorded<'established'>): Answer {
+export function whyNewLeader(history: RunHistory, established: Recorded<'established'>): Answer {
   const { party: server, at, event } = established;
   const before = history.last('established', { until: at - 1 });
   const links = [

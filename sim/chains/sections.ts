@@ -5,7 +5,7 @@ import type { ClientCall, ZnodeChange } from '../evidence/znode-history.ts';
 import { fromMs, type Micros } from '../kernel/time.ts';
 import type { ChainLink } from '../trace/chain.ts';
 import { type Party, processOf } from '../trace/party.ts';
-import type { History, Recorded } from './history.ts';
+import type { RunHistory, Recorded } from './history.ts';
 import { changeLink, eventLink, resultLink } from './links.ts';
 import { type Answer, joined, type Rule } from './question.ts';
 import { rule } from './rules.ts';
@@ -14,7 +14,7 @@ import { firedLink } from './watch.ts';
 import { dataOf, isEphemeral } from './tree.ts';
 
 /** The entries into the sections that a client is in. One that it leaves at `at` counts, as it is judged then. */
-export function entriesOf(history: History, of: Party, at: Micros): readonly Recorded<'entered'>[] {
+export function entriesOf(history: RunHistory, of: Party, at: Micros): readonly Recorded<'entered'>[] {
   const from = history.last('crashed', { of, until: at - 1 })?.at;
   const steps = [
     ...history.all('left', { of, from, until: at - 1 }),
@@ -31,7 +31,7 @@ export function entriesOf(history: History, of: Party, at: Micros): readonly Rec
 
 type Use = Recorded<'entered' | 'tokenUsed' | 'reported'>;
 
-function entryLink(history: History, use: Use, more = ''): ChainLink {
+function entryLink(history: RunHistory, use: Use, more = ''): ChainLink {
   const { party, event } = use;
   const sentence = (what: string): ChainLink =>
     eventLink(history, use, `${history.nameOf(party)} ${what}${more}.`);
@@ -49,7 +49,7 @@ function pathsListed(listing: ClientCall | undefined): ReadonlySet<string> {
   return new Set(listing?.answer?.body?.children?.map((name) => `${parent}/${name}`));
 }
 
-const deletionOf = (history: History, created: ZnodeChange, at: Micros): ZnodeChange | undefined =>
+const deletionOf = (history: RunHistory, created: ZnodeChange, at: Micros): ZnodeChange | undefined =>
   history
     .changesOf(created.path)
     .find((one) => one.verb === 'deleted' && one.zxid > created.zxid && one.at <= at);
@@ -200,7 +200,7 @@ function whyStayed(
 }
 
 /** Whether a fault of the network that has struck this client still lasted at that time. */
-const isSilent = (history: History, client: Party, at: Micros): boolean =>
+const isSilent = (history: RunHistory, client: Party, at: Micros): boolean =>
   history
     .all('fault', { until: at })
     .some(

@@ -7,7 +7,7 @@ import { type Party, processOf } from '../trace/party.ts';
 import type { Outage } from '../trace/result.ts';
 import { outageAt } from './connection.ts';
 import { faultAmong, faultLink, hindrance, isBetween, isOfDisk, isOfProcess } from './faults.ts';
-import type { History } from './history.ts';
+import type { RunHistory } from './history.ts';
 import { callLink, eventLink, namesOf, requestOf } from './links.ts';
 import { type Answer, joined, type Questions } from './question.ts';
 import { lacksQuorum, membersAt } from './quorum.ts';
@@ -15,7 +15,7 @@ import { whyNotSynchronized } from './role.ts';
 import { rule } from './rules.ts';
 import { whyNoLeaderCame } from './standstill.ts';
 
-export function whyOutage(history: History, { outage }: Questions['outage']): Answer {
+export function whyOutage(history: RunHistory, { outage }: Questions['outage']): Answer {
   const [from, until] = [fromMs(outage.fromMs), fromMs(outage.fromMs + outage.ms)];
   const middle = Math.round((from + until) / 2);
   const [client] = history.clientsNamed(outage.clients[0]);
@@ -26,7 +26,7 @@ export function whyOutage(history: History, { outage }: Questions['outage']): An
   return joined({ outage }, whyNoCommit(history, outage, moments));
 }
 
-function whyNoCommit(history: History, outage: Outage, moments: readonly Micros[]): Answer {
+function whyNoCommit(history: RunHistory, outage: Outage, moments: readonly Micros[]): Answer {
   const [from, until] = [fromMs(outage.fromMs), fromMs(outage.fromMs + outage.ms)];
   const next = history.last('established', { from, until });
   const links = [
@@ -74,7 +74,7 @@ function whyNoCommit(history: History, outage: Outage, moments: readonly Micros[
 }
 
 /** Undefined unless a server has won an election in that time and then crashed, so that another one was needed. */
-function lostSuccessor(history: History, from: Micros, until: Micros): Answer | undefined {
+function lostSuccessor(history: RunHistory, from: Micros, until: Micros): Answer | undefined {
   const won = history
     .all('elected', { from, until })
     .find(({ party, event }) => party === event.leader && history.isDown(party, until));
@@ -86,7 +86,7 @@ function lostSuccessor(history: History, from: Micros, until: Micros): Answer | 
   );
 }
 
-export function whySlow(history: History, { call }: Questions['delay']): Answer {
+export function whySlow(history: RunHistory, { call }: Questions['delay']): Answer {
   const { invokedAt: since, endedAt: at = since, body, session } = call;
   const client = processOf(call.party);
   const links = [
@@ -125,7 +125,7 @@ export function whySlow(history: History, { call }: Questions['delay']): Answer 
 }
 
 /** Undefined unless the call is a write that has spent most of its time between the leader and its quorum. */
-function whySlowCommit(history: History, call: ClientCall, server: Party): Answer | undefined {
+function whySlowCommit(history: RunHistory, call: ClientCall, server: Party): Answer | undefined {
   const { invokedAt: since, endedAt: at = since, answer, body } = call;
   if (!needsTxn(body)) return undefined;
   const proposed = history.first('proposed', { from: since, where: ({ txn }) => txn.zxid === answer?.zxid });

@@ -7,7 +7,7 @@ import { fromMs, type Micros, toMs } from '../kernel/time.ts';
 import type { ChainLink } from '../trace/chain.ts';
 import type { Party } from '../trace/party.ts';
 import { faultAmong, faultLink, hindrance, isGrave } from './faults.ts';
-import type { History, Recorded } from './history.ts';
+import type { RunHistory, Recorded } from './history.ts';
 import { absenceLink, eventLink } from './links.ts';
 import { type Answer, joined, type Questions, type Rule, UNKNOWN } from './question.ts';
 import { rule } from './rules.ts';
@@ -20,7 +20,7 @@ interface Session {
   readonly timeoutMs: number;
 }
 
-function sessionOf(history: History, id: SessionId): Session | undefined {
+function sessionOf(history: RunHistory, id: SessionId): Session | undefined {
   const opening = history.openingOf(id);
   const timeoutMs = history.attachmentOf(id, Infinity)?.event.timeOut;
   if (opening === undefined || timeoutMs === undefined) return undefined;
@@ -28,7 +28,7 @@ function sessionOf(history: History, id: SessionId): Session | undefined {
 }
 
 /** A timeout that the servers have changed is a link of its own. */
-function negotiation(history: History, { id, name, opening, timeoutMs }: Session): Answer {
+function negotiation(history: RunHistory, { id, name, opening, timeoutMs }: Session): Answer {
   const askedMs = history.askedTimeoutOf(id) ?? timeoutMs;
   if (askedMs === timeoutMs) return UNKNOWN;
   const limit = askedMs > timeoutMs ? 'maxSessionTimeout' : 'minSessionTimeout';
@@ -40,7 +40,7 @@ function negotiation(history: History, { id, name, opening, timeoutMs }: Session
   };
 }
 
-export function whyExpired(history: History, { session: id, at }: Questions['expiry']): Answer {
+export function whyExpired(history: RunHistory, { session: id, at }: Questions['expiry']): Answer {
   const session = sessionOf(history, id);
   if (session === undefined) return UNKNOWN;
   const { client, name, timeoutMs } = session;
@@ -87,14 +87,14 @@ export function whyExpired(history: History, { session: id, at }: Questions['exp
   };
 }
 
-const cutTimeout = (history: History, session: Session): Answer | undefined =>
+const cutTimeout = (history: RunHistory, session: Session): Answer | undefined =>
   (history.askedTimeoutOf(session.id) ?? 0) > session.timeoutMs ? negotiation(history, session) : undefined;
 
 /** The timeout that a remedy proposes is so many times as long as the silence was. */
 const MARGIN = 1.5;
 
 /** A longer timeout is a remedy only if the client has come back during the scenario. */
-function silenceRule(history: History, { client, name, timeoutMs }: Session, expiredAt: Micros): Rule {
+function silenceRule(history: RunHistory, { client, name, timeoutMs }: Session, expiredAt: Micros): Rule {
   const until = fromMs(history.plan.durationMs);
   const back = history.first('keeperState', {
     of: client,
@@ -111,7 +111,7 @@ function silenceRule(history: History, { client, name, timeoutMs }: Session, exp
 
 /** When the library told its client of the end, and whether the client has opened another session. */
 function afterwards(
-  history: History,
+  history: RunHistory,
   { client, name, id }: Session,
   told: Recorded<'keeperState'> | undefined,
   endedAt: Micros,
@@ -160,7 +160,7 @@ function afterwards(
   ];
 }
 
-export function whyAlive(history: History, { session: id, at }: Questions['survival']): Answer {
+export function whyAlive(history: RunHistory, { session: id, at }: Questions['survival']): Answer {
   const session = sessionOf(history, id);
   if (session === undefined) return UNKNOWN;
   const { client, name, timeoutMs, opening } = session;
@@ -199,7 +199,7 @@ export function whyAlive(history: History, { session: id, at }: Questions['survi
 
 /** The last time that the client began to be silent or away. */
 function lastAbsence(
-  history: History,
+  history: RunHistory,
   { id, client, opening }: Session,
   until: Micros,
 ): { readonly at: Micros; readonly why: Answer } | undefined {

@@ -17,7 +17,7 @@ import {
   isOfProcess,
   type PastFault,
 } from './faults.ts';
-import type { History, Recorded } from './history.ts';
+import type { RunHistory, Recorded } from './history.ts';
 import { absenceLink, eventLink } from './links.ts';
 import { type Answer, firstAnswer, UNKNOWN } from './question.ts';
 import { membersAt } from './quorum.ts';
@@ -27,7 +27,7 @@ import { rule } from './rules.ts';
 type Choices = readonly [Recorded<'elected'>, ...Recorded<'elected'>[]];
 
 /** The reason of a broken `majority-serves`. */
-export function whyStandstill(history: History, { from = 0, until, parties = [] }: TraceScope): Answer {
+export function whyStandstill(history: RunHistory, { from = 0, until, parties = [] }: TraceScope): Answer {
   return (
     firstAnswer(choicesIn(history, from, until), (choices) => whyChosenInVain(history, choices, until)) ??
     firstAnswer(parties, (server) => whyLeftOut(history, server, until)) ??
@@ -36,7 +36,7 @@ export function whyStandstill(history: History, { from = 0, until, parties = [] 
 }
 
 /** Undefined unless a server with a fault was chosen in that time, and never came to serve. */
-export function whyNoLeaderCame(history: History, from: Micros, until: Micros): Answer | undefined {
+export function whyNoLeaderCame(history: RunHistory, from: Micros, until: Micros): Answer | undefined {
   return firstAnswer(choicesIn(history, from, until), (choices) => {
     const [{ at, event }] = choices;
     const hasServed =
@@ -47,7 +47,7 @@ export function whyNoLeaderCame(history: History, from: Micros, until: Micros): 
 }
 
 /** The most frequent choice comes first. */
-function choicesIn(history: History, from: Micros, until: Micros): readonly Choices[] {
+function choicesIn(history: RunHistory, from: Micros, until: Micros): readonly Choices[] {
   const choices = history
     .all('elected', { from, until })
     .filter(({ party, event }) => party !== event.leader);
@@ -57,7 +57,7 @@ function choicesIn(history: History, from: Micros, until: Micros): readonly Choi
 }
 
 /** Undefined unless a fault has hindered the chosen server, and the others were a majority without faults. */
-function whyChosenInVain(history: History, choices: Choices, until: Micros): Answer | undefined {
+function whyChosenInVain(history: RunHistory, choices: Choices, until: Micros): Answer | undefined {
   const [first] = choices;
   const last = choices.at(-1) ?? first;
   const { party: voter } = first;
@@ -97,7 +97,7 @@ function whyChosenInVain(history: History, choices: Choices, until: Micros): Ans
 }
 
 /** Undefined unless the server looked for a leader that it could reach, and was cut off from too many others. */
-export function whyLeftOut(history: History, server: Party, at: Micros): Answer | undefined {
+export function whyLeftOut(history: RunHistory, server: Party, at: Micros): Answer | undefined {
   const leader = history.leaderAt(at);
   const round = history.last('roundStarted', { of: server, until: at });
   if (leader === undefined || round === undefined || history.isDown(server, at)) return undefined;

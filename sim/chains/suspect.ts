@@ -3,14 +3,14 @@ import { isRead } from '../../protocol/client-packets.ts';
 import { ErrorCode } from '../../protocol/errors.ts';
 import type { ClientCall, ZnodeChange } from '../evidence/znode-history.ts';
 import { type Party } from '../trace/party.ts';
-import type { History } from './history.ts';
+import type { RunHistory } from './history.ts';
 import { errorOf } from './request.ts';
 import { isChildOf } from './tree.ts';
 import type { Micros } from '../kernel/time.ts';
 
 /** A client at the moment when a check was broken. */
 export interface Suspect {
-  readonly history: History;
+  readonly history: RunHistory;
   readonly party: Party;
   readonly name: string;
   readonly at: Micros;
@@ -26,7 +26,7 @@ export const pathOf = ({ body }: ClientCall): string => ('path' in body ? body.p
 
 export const zxidOf = ({ answer }: ClientCall): number => answer?.zxid ?? 0;
 
-export const suspectOf = (history: History, party: Party, at: number): Suspect => ({
+export const suspectOf = (history: RunHistory, party: Party, at: number): Suspect => ({
   history,
   party,
   at,

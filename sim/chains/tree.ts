@@ -5,14 +5,14 @@ import { childName, isSpecialPath, PROC_NODE, ROOT } from '../../protocol/databa
 import { parentOf } from '../checkers/state/model/argument-rules.ts';
 import type { ClientCall, ZnodeChange } from '../evidence/znode-history.ts';
 import { differenceOfChildren, textOfData } from '../expectations/contents.ts';
-import type { History } from './history.ts';
-import type { Moment, WantedZnode } from './question.ts';
+import type { RunHistory } from './history.ts';
+import type { TreeMoment, WantedZnode } from './question.ts';
 
 export const isEphemeral = ({ txn }: ZnodeChange): boolean => 'ephemeral' in txn && txn.ephemeral;
 export const dataOf = (change: ZnodeChange | undefined): string =>
   textOfData(change !== undefined && 'data' in change.txn ? change.txn.data : undefined);
 
-export const isBy = (change: ZnodeChange, { at, zxid = change.zxid }: Moment): boolean =>
+export const isBy = (change: ZnodeChange, { at, zxid = change.zxid }: TreeMoment): boolean =>
   change.at <= at && change.zxid <= zxid;
 
 export interface ZnodeState {
@@ -26,7 +26,7 @@ export interface ZnodeState {
   readonly acl: ZnodeChange | undefined;
 }
 
-export function stateOf(history: History, path: string, moment: Moment): ZnodeState {
+export function stateOf(history: RunHistory, path: string, moment: TreeMoment): ZnodeState {
   const changes = history.changesOf(path).filter((change) => isBy(change, moment));
   const deletion = changes.findLastIndex(({ verb }) => verb === 'deleted');
   const present = changes.slice(deletion + 1);
@@ -43,7 +43,7 @@ export const isChildOf = (path: string, parent: string): boolean =>
   path !== ROOT && parentOf(path) === parent;
 
 /** The creates of the children that exist, oldest first. */
-export function childrenOf(history: History, path: string, moment: Moment): readonly ZnodeChange[] {
+export function childrenOf(history: RunHistory, path: string, moment: TreeMoment): readonly ZnodeChange[] {
   const alive = new Map<string, ZnodeChange>();
   for (const change of history.changes) {
     if (!isChildOf(change.path, path) || !isBy(change, moment)) continue;
@@ -53,17 +53,17 @@ export function childrenOf(history: History, path: string, moment: Moment): read
   return [...alive.values()];
 }
 
-export const childNamesOf = (history: History, path: string, moment: Moment): readonly string[] =>
+export const childNamesOf = (history: RunHistory, path: string, moment: TreeMoment): readonly string[] =>
   [...(path === ROOT ? [PROC_NODE] : []), ...childrenOf(history, path, moment).map((one) => one.path)].map(
     childName,
   );
 
 /** The first respect in which the znode is not as wanted. */
 export function differenceOf(
-  history: History,
+  history: RunHistory,
   path: string,
   wanted: WantedZnode,
-  moment: Moment,
+  moment: TreeMoment,
 ): keyof WantedZnode | undefined {
   const { exists, created, writes } = stateOf(history, path, moment);
   if (exists !== wanted.exists) return 'exists';
@@ -87,8 +87,8 @@ export const isSequentialCreate = (part: RequestBody): boolean =>
 
 /** The calls with such an operation that were made until the moment, and had changed nothing by then. */
 export function attempts(
-  history: History,
-  moment: Moment,
+  history: RunHistory,
+  moment: TreeMoment,
   fits: (part: RequestBody) => boolean,
 ): readonly ClientCall[] {
   const effective = new Set(history.changes.filter(({ at }) => at <= moment.at).map(({ call }) => call));

@@ -3,7 +3,7 @@ import type { EventType } from '../../protocol/client-packets.ts';
 import type { ZnodeChange } from '../evidence/znode-history.ts';
 import type { Micros } from '../kernel/time.ts';
 import type { Party } from '../trace/party.ts';
-import type { History, Recorded } from './history.ts';
+import type { RunHistory, Recorded } from './history.ts';
 import { changeLink } from './links.ts';
 import { type Answer, firstAnswer, joined } from './question.ts';
 import { rule } from './rules.ts';
@@ -16,7 +16,7 @@ import {
   isFiredBy,
   isSetBefore,
   ofOtherKind,
-  type Watch,
+  type WatchCall,
   watchesOf,
   watchLink,
   whyMissed,
@@ -35,9 +35,9 @@ interface WantedEvents {
 /** Each examined change reads the history, and the first missed one is nearly always among the first ones. */
 const MAX_CHANGES = 100;
 
-export function whyTooFewEvents(history: History, wanted: WantedEvents): Answer | undefined {
+export function whyTooFewEvents(history: RunHistory, wanted: WantedEvents): Answer | undefined {
   const { clients, path, at } = wanted;
-  const isNear = (watch: Watch): boolean =>
+  const isNear = (watch: WatchCall): boolean =>
     path === undefined || isAtOrBelow(path, watch.path) || isAtOrBelow(watch.path, path);
   const [first] = clients;
   const client = clients.find((one) => watchesOf(history, one, at).some(isNear)) ?? first;
@@ -67,12 +67,12 @@ const fits = ({ eventType, path }: WantedEvents, event: ReturnType<typeof events
 
 /** A change near the watch has given no event, or another one than was wanted. */
 function whyOtherEvent(
-  history: History,
+  history: RunHistory,
   wanted: WantedEvents,
-  watches: readonly Watch[],
+  watches: readonly WatchCall[],
   changes: readonly ZnodeChange[],
 ): Answer | undefined {
-  const gives = (watch: Watch, change: ZnodeChange): boolean =>
+  const gives = (watch: WatchCall, change: ZnodeChange): boolean =>
     eventsOf(change).some((event) => isFiredBy(watch, event) && fits(wanted, event));
   const near = changes.flatMap((change) => {
     const watch = watches.findLast((one) => isSetBefore(one, change) && isAtOrBelow(change.path, one.path));
@@ -95,9 +95,9 @@ function whyOtherEvent(
 
 /** Each change has been told. So a write has failed, or the client has counted on one event for each of its reads. */
 function whyNoChange(
-  history: History,
+  history: RunHistory,
   { told, at, from }: WantedEvents,
-  watches: readonly Watch[],
+  watches: readonly WatchCall[],
 ): Answer | undefined {
   const [before, last] = [watches.at(-2), watches.at(-1)];
   if (last === undefined) return undefined;

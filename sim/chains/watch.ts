@@ -8,13 +8,13 @@ import type { Micros } from '../kernel/time.ts';
 import { setsWatchesAgain } from '../plan/client-plan.ts';
 import type { ChainLink } from '../trace/chain.ts';
 import type { Party } from '../trace/party.ts';
-import type { History, Recorded } from './history.ts';
+import type { RunHistory, Recorded } from './history.ts';
 import { absenceLink, callerOf, callLink, changeLink, eventLink, resultLink } from './links.ts';
 import { type Answer, joined, type Questions, UNKNOWN } from './question.ts';
 import { rule } from './rules.ts';
 
 /** A call that asks for a watch, whether or not it has got one. */
-export interface Watch {
+export interface WatchCall {
   readonly call: ClientCall;
   readonly path: string;
   /** Each kind has the rule of the same name. */
@@ -26,13 +26,13 @@ export interface WatchEvent {
   readonly path: string;
 }
 
-function kindOf(body: RequestBody): Watch['kind'] | undefined {
+function kindOf(body: RequestBody): WatchCall['kind'] | undefined {
   if (body.op === 'addWatch') return body.mode === 0 ? 'persistentWatch' : 'recursiveWatch';
   if (!('watch' in body) || !body.watch) return undefined;
   return body.op.startsWith('getChildren') ? 'childWatch' : 'dataWatch';
 }
 
-export const watchesOf = (history: History, client: Party, until: Micros): readonly Watch[] =>
+export const watchesOf = (history: RunHistory, client: Party, until: Micros): readonly WatchCall[] =>
   history.callsOf(client).flatMap((call) => {
     const [kind, { body }] = [kindOf(call.body), call];
     return kind === undefined || !('path' in body) || call.invokedAt > until
@@ -53,7 +53,7 @@ export function eventsOf({ verb, path, txn }: ZnodeChange): readonly WatchEvent[
 }
 
 /** Mirrors ZKWatchManager.materialize. */
-export function isFiredBy({ kind, path }: Watch, event: WatchEvent): boolean {
+export function isFiredBy({ kind, path }: WatchCall, event: WatchEvent): boolean {
   const isOfChildren = event.eventType === 'NodeChildrenChanged';
   if (kind === 'recursiveWatch') return !isOfChildren && isAtOrBelow(event.path, path);
   if (event.path !== path) return false;
@@ -61,18 +61,18 @@ export function isFiredBy({ kind, path }: Watch, event: WatchEvent): boolean {
   return kind === 'persistentWatch' || !isOfChildren;
 }
 
-export const covers = (watch: Watch, change: ZnodeChange): boolean =>
+export const covers = (watch: WatchCall, change: ZnodeChange): boolean =>
   eventsOf(change).some((event) => isFiredBy(watch, event));
 
-const isOneTime = ({ kind }: Watch): boolean => kind === 'dataWatch' || kind === 'childWatch';
-const zxidOf = ({ call }: Watch): number => call.answer?.zxid ?? Infinity;
-export const isSetBefore = (watch: Watch, change: ZnodeChange): boolean =>
+const isOneTime = ({ kind }: WatchCall): boolean => kind === 'dataWatch' || kind === 'childWatch';
+const zxidOf = ({ call }: WatchCall): number => call.answer?.zxid ?? Infinity;
+export const isSetBefore = (watch: WatchCall, change: ZnodeChange): boolean =>
   setsWatch(watch.call) && zxidOf(watch) < change.zxid;
 
-export const watchLink = (history: History, { call }: Watch, more = ''): ChainLink =>
+export const watchLink = (history: RunHistory, { call }: WatchCall, more = ''): ChainLink =>
   callLink(history, call, `${callerOf(history, call)} set a watch with ${callText(call.body)}${more}.`);
 
-export const firedLink = (history: History, told: Recorded<'watchEvent'>): ChainLink =>
+export const firedLink = (history: RunHistory, told: Recorded<'watchEvent'>): ChainLink =>
   eventLink(
     history,
     told,
@@ -80,7 +80,13 @@ export const firedLink = (history: History, told: Recorded<'watchEvent'>): Chain
   );
 
 /** The first event that the watch gave from that time on. */
-const firing = (history: History, client: Party, watch: Watch, from: Micros | undefined, until: Micros) =>
+const firing = (
+  history: RunHistory,
+  client: Party,
+  watch: WatchCall,
+  from: Micros | undefined,
+  until: Micros,
+) =>
   history.first('watchEvent', {
     of: client,
     from,
@@ -88,14 +94,14 @@ const firing = (history: History, client: Party, watch: Watch, from: Micros | un
     where: (event) => event.watches > 0 && isFiredBy(watch, event),
   });
 
-export const whyNotTold = (history: History, asked: Questions['watch']): Answer =>
+export const whyNotTold = (history: RunHistory, asked: Questions['watch']): Answer =>
   whyMissed(history, asked, watchesOf(history, asked.client, asked.at)) ?? UNKNOWN;
 
 /** Undefined if one of the client's `watches` has told it of the change. */
 export function whyMissed(
-  history: History,
+  history: RunHistory,
   asked: Questions['watch'],
-  watches: readonly Watch[],
+  watches: readonly WatchCall[],
 ): Answer | undefined {
   const { change } = asked;
   const fitting = watches.filter((watch) => covers(watch, change));
@@ -111,10 +117,10 @@ export function whyMissed(
 }
 
 function whyNoWatch(
-  history: History,
+  history: RunHistory,
   asked: Questions['watch'],
-  watches: readonly Watch[],
-  failed: Watch | undefined,
+  watches: readonly WatchCall[],
+  failed: WatchCall | undefined,
 ): Answer {
   const { client, change } = asked;
   if (failed !== undefined) {
@@ -154,7 +160,7 @@ function whyNoWatch(
 }
 
 /** The watch is near the change, but is not meant for it. */
-export function ofOtherKind(history: History, watch: Watch, change: ZnodeChange): Answer {
+export function ofOtherKind(history: RunHistory, watch: WatchCall, change: ZnodeChange): Answer {
   const remedy =
     change.txn.type === 'setACL' || covers(watch, change)
       ? undefined
@@ -168,10 +174,10 @@ export function ofOtherKind(history: History, watch: Watch, change: ZnodeChange)
 }
 
 function whyEnded(
-  history: History,
+  history: RunHistory,
   asked: Questions['watch'],
-  watch: Watch,
-  fitting: readonly Watch[],
+  watch: WatchCall,
+  fitting: readonly WatchCall[],
 ): Answer | undefined {
   const { client, change, at } = asked;
   const { session, endedAt: setAt = 0 } = watch.call;
@@ -224,9 +230,9 @@ function whyEnded(
 
 /** The watch was set when the change came, so the client cannot have been there for its event. */
 function whyAway(
-  history: History,
+  history: RunHistory,
   { client, change, at }: Questions['watch'],
-  watch: Watch,
+  watch: WatchCall,
   renewalLink: (from: Micros) => ChainLink | undefined,
 ): Answer {
   const { session, endedAt: setAt } = watch.call;
@@ -270,7 +276,7 @@ function whyAway(
 }
 
 /** Why the client got this event: its watch, and the last change that triggers such an event. */
-export function whyTold(history: History, told: Recorded<'watchEvent'>): Answer {
+export function whyTold(history: RunHistory, told: Recorded<'watchEvent'>): Answer {
   const { party, at, event } = told;
   const watch = watchesOf(history, party, at).findLast((one) => setsWatch(one.call) && isFiredBy(one, event));
   const change = history.changes.findLast(

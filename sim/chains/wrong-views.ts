@@ -9,7 +9,7 @@ import { absenceLink, callLink, changeLink, eventLink, resultLink } from './link
 import { type Answer, firstAnswer } from './question.ts';
 import { rule } from './rules.ts';
 import { childrenOf, isChildOf } from './tree.ts';
-import { covers, isFiredBy, type Watch, watchLink, watchesOf, whyMissed } from './watch.ts';
+import { covers, isFiredBy, type WatchCall, watchLink, watchesOf, whyMissed } from './watch.ts';
 import { type Suspect, pathOf, zxidOf, readsOf, MAX_WRITES } from './suspect.ts';
 
 /** The client lost the answer to a write, and then looked for that write on a server that did not have it yet. */
@@ -128,7 +128,7 @@ export function calledTwice({ history, party, name, at }: Suspect): Answer | und
   const watches = watchesOf(history, party, told.at - 1).filter(
     (one) => setsWatch(one.call) && isFiredBy(one, told.event) && one.call.invokedAt >= (before?.at ?? 0),
   );
-  const stateAt = ({ call: { invokedAt } }: Watch) =>
+  const stateAt = ({ call: { invokedAt } }: WatchCall) =>
     history.last('keeperState', { of: party, from: invokedAt, until: invokedAt });
   const [first, last] = [watches[0], watches.slice(1).find(stateAt)];
   const state = last && stateAt(last);

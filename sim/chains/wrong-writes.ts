@@ -7,7 +7,7 @@ import { callText, isAnswerLost, setsWatch } from '../evidence/history-steps.ts'
 import type { ClientCall, ZnodeChange } from '../evidence/znode-history.ts';
 import { fromMs, type Micros } from '../kernel/time.ts';
 import type { Party } from '../trace/party.ts';
-import type { History } from './history.ts';
+import type { RunHistory } from './history.ts';
 import { absenceLink, callLink, changeLink, resultLink } from './links.ts';
 import { type Answer, firstAnswer, joined } from './question.ts';
 import { errorOf } from './request.ts';
@@ -156,7 +156,7 @@ export function leftAfterError(
 }
 
 /** Whether a client has created a znode in the same folder and at the same line, and has deleted it itself. */
-const isUsuallyDeleted = (history: History, { path, call }: ZnodeChange, at: Micros): boolean =>
+const isUsuallyDeleted = (history: RunHistory, { path, call }: ZnodeChange, at: Micros): boolean =>
   history.changes.some((one) => {
     if (
       one.at > at ||

@@ -10,7 +10,7 @@ import { fromMs, type Micros } from '../kernel/time.ts';
 import { errorOfAnswer } from '../trace/answers.ts';
 import { processOf } from '../trace/party.ts';
 import { damageOf, faultLink } from './faults.ts';
-import type { History } from './history.ts';
+import type { RunHistory } from './history.ts';
 import { absenceLink, changeLink, eventLink, resultLink, timeOf } from './links.ts';
 import { type Answer, joined, type Question, type Questions, UNKNOWN } from './question.ts';
 import { rule, unusedRule } from './rules.ts';
@@ -29,7 +29,7 @@ import {
 
 type Asked = Questions['znode'];
 
-export function whyZnode(history: History, asked: Asked): Answer {
+export function whyZnode(history: RunHistory, asked: Asked): Answer {
   switch (differenceOf(history, asked.path, asked.wanted, asked)) {
     case 'exists':
       return asked.wanted.exists ? whyAbsent(history, asked) : whyPresent(history, asked);
@@ -51,7 +51,7 @@ const askRequest = (call: ClientCall | undefined, { at }: Asked): Question | und
 
 /** The last attempt that has not ended before the change, and so might have undone it. */
 function lastAttempt(
-  history: History,
+  history: RunHistory,
   asked: Asked,
   after: ZnodeChange | undefined,
   fits: (part: RequestBody) => boolean,
@@ -63,17 +63,21 @@ function lastAttempt(
 const creates = (path: string) => (part: RequestBody) => 'flags' in part && part.path === path;
 
 /** The change that would have made the znode as wanted has come too late. */
-function tooLate(history: History, asked: Asked, fits: (change: ZnodeChange) => boolean): Answer | undefined {
+function tooLate(
+  history: RunHistory,
+  asked: Asked,
+  fits: (change: ZnodeChange) => boolean,
+): Answer | undefined {
   const change = history.changesOf(asked.path).find((one) => !isBy(one, asked) && fits(one));
   return change && { links: [changeLink(history, change, ', only afterwards')] };
 }
 
-function nobody(history: History, { path, at }: Asked, operation: string, from: Micros): Answer {
+function nobody(history: RunHistory, { path, at }: Asked, operation: string, from: Micros): Answer {
   const absence = { event: 'invoked', with: { operation, path }, from, until: at } as const;
   return { links: [absenceLink(history, absence, `No client had tried to ${operation} ${path}.`)] };
 }
 
-function whyAbsent(history: History, asked: Asked): Answer {
+function whyAbsent(history: RunHistory, asked: Asked): Answer {
   const { path } = asked;
   const { deleted } = stateOf(history, path, asked);
   const failed = lastAttempt(history, asked, deleted, creates(path));
@@ -89,7 +93,7 @@ function whyAbsent(history: History, asked: Asked): Answer {
 }
 
 /** The number of a sequential znode follows from the child that its parent got before it. */
-function whyNumber(history: History, created: ZnodeChange): Answer {
+function whyNumber(history: RunHistory, created: ZnodeChange): Answer {
   const parent = parentOf(created.path);
   const { deleted } = stateOf(history, parent, created);
   const before = history.changes.findLast(
@@ -102,7 +106,7 @@ function whyNumber(history: History, created: ZnodeChange): Answer {
   };
 }
 
-function whyPresent(history: History, asked: Asked): Answer {
+function whyPresent(history: RunHistory, asked: Asked): Answer {
   const { path } = asked;
   const { created } = stateOf(history, path, asked);
   if (created === undefined) return UNKNOWN;
@@ -112,7 +116,7 @@ function whyPresent(history: History, asked: Asked): Answer {
 }
 
 /** Nobody has tried to delete the znode, so only ZooKeeper could have. */
-function whyKept(history: History, asked: Asked, created: ZnodeChange): Answer {
+function whyKept(history: RunHistory, asked: Asked, created: ZnodeChange): Answer {
   const { path, at } = asked;
   const { txn, party, session } = created;
   if (txn.type === 'createContainer' || txn.type === 'createTTL') return whyNotSwept(history, asked, created);
@@ -143,11 +147,11 @@ function whyKept(history: History, asked: Asked, created: ZnodeChange): Answer {
   });
 }
 
-const checkIntervalAt = (history: History, at: Micros): number =>
+const checkIntervalAt = (history: RunHistory, at: Micros): number =>
   history.configOf(history.leaderAt(at), at).containerCheckIntervalMs;
 
 /** Why the leader had not deleted a container or a TTL znode. */
-function whyNotSwept(history: History, asked: Asked, { txn }: ZnodeChange): Answer {
+function whyNotSwept(history: RunHistory, asked: Asked, { txn }: ZnodeChange): Answer {
   const { path, at } = asked;
   const uses = history.changes.filter(
     (one) => isBy(one, asked) && (one.path === path || isChildOf(one.path, path)),
@@ -168,7 +172,7 @@ function whyNotSwept(history: History, asked: Asked, { txn }: ZnodeChange): Answ
   return { links, rules: [unusedRule('ttl' in txn ? 'ttl' : 'container', intervalMs, awaitsCheck)] };
 }
 
-function whyData(history: History, asked: Asked): Answer {
+function whyData(history: RunHistory, asked: Asked): Answer {
   const { path, wanted } = asked;
   const { writes } = stateOf(history, path, asked);
   const last = writes.at(-1);
@@ -195,7 +199,7 @@ function whyData(history: History, asked: Asked): Answer {
   };
 }
 
-function whyChildren(history: History, asked: Asked): Answer {
+function whyChildren(history: RunHistory, asked: Asked): Answer {
   const { path, wanted, at, zxid } = asked;
   const names = childNamesOf(history, path, asked);
   const askChild = (name: string | undefined, exists: boolean): Question | undefined =>
@@ -229,7 +233,7 @@ function whyChildren(history: History, asked: Asked): Answer {
 
 /** A child is named as the one too many only if something has gone wrong with it. Otherwise the newest is shown. */
 function whySurplus(
-  history: History,
+  history: RunHistory,
   asked: Asked,
   askChild: (name: string, exists: boolean) => Question | undefined,
 ): Answer {
@@ -258,7 +262,7 @@ function whySurplus(
 /** Each look at the session of a child reads the whole history. */
 const MAX_EXAMINED = 50;
 
-function whyOwner(history: History, asked: Asked): Answer {
+function whyOwner(history: RunHistory, asked: Asked): Answer {
   const { path, wanted, at } = asked;
   const { created, deleted } = stateOf(history, path, asked);
   const owners = history.clientsNamed(wanted.owner);
@@ -269,7 +273,7 @@ function whyOwner(history: History, asked: Asked): Answer {
 }
 
 /** The committed changes give what is wanted. So a leader has lost some of them, or the trace does not tell. */
-function whyLost(history: History, asked: Asked): Answer {
+function whyLost(history: RunHistory, asked: Asked): Answer {
   const last = history.changes.findLast(
     (one) => isBy(one, asked) && (one.path === asked.path || isChildOf(one.path, asked.path)),
   );
@@ -289,7 +293,7 @@ function whyLost(history: History, asked: Asked): Answer {
   };
 }
 
-export function whyChange(history: History, { change, at }: Questions['change']): Answer {
+export function whyChange(history: RunHistory, { change, at }: Questions['change']): Answer {
   const { txn, call, path } = change;
   const links = [changeLink(history, change)];
   if (txn.type === 'closeSession') return joined({ links }, whySessionEnded(history, change, at));
@@ -318,12 +322,12 @@ export function whyChange(history: History, { change, at }: Questions['change'])
   };
 }
 
-const isRepeated = (history: History, { party, body, invokedAt }: ClientCall): boolean =>
+const isRepeated = (history: RunHistory, { party, body, invokedAt }: ClientCall): boolean =>
   history.calls.some(
     (one) => one.party === party && one.invokedAt > invokedAt && callText(one.body) === callText(body),
   );
 
-function whySessionEnded(history: History, deletion: ZnodeChange, until: Micros): Answer {
+function whySessionEnded(history: RunHistory, deletion: ZnodeChange, until: Micros): Answer {
   const { party, path, session, at: from } = deletion;
   const client = history.nameOf(party);
   const hasClosed = history.calls.some((call) => call.body.op === 'closeSession' && call.session === session);
@@ -350,7 +354,7 @@ function whySessionEnded(history: History, deletion: ZnodeChange, until: Micros)
 
 /** Undefined unless another session has failed to create the znode, and has then taken it for its own. */
 function refusedHeir(
-  history: History,
+  history: RunHistory,
   { path, party, session: owner, zxid }: ZnodeChange,
 ): Answer | undefined {
   const earlier = history.changesOf(path).filter((one) => one.zxid < zxid);

@@ -36,7 +36,7 @@ export interface DiskSpeed {
 type Kind = Exclude<keyof typeof DRAWS, 'crash'>;
 
 /** An operation that takes time. */
-export interface Operation {
+export interface DiskOperation {
   readonly kind: Kind;
   /** What the server hears of its end. */
   readonly write?: DiskWrite;
@@ -167,7 +167,7 @@ export abstract class Device {
 
   // -------------------------------------------------------------------------------------------- time
 
-  protected operate(operation: Operation): void {
+  protected operate(operation: DiskOperation): void {
     const { steps } = operation;
     const start = Math.max(this.#init.queue.now, this.busyUntil);
     const duration = this.#duration(operation);
@@ -195,7 +195,7 @@ export abstract class Device {
   }
 
   /** An operation without an fsync waits for no other one. */
-  protected operateInPageCache(operation: Operation): void {
+  protected operateInPageCache(operation: DiskOperation): void {
     this.#schedule(this.now + this.#duration(operation), () => this.#finish(operation));
   }
 
@@ -215,7 +215,7 @@ export abstract class Device {
     return this.#init.queue.now;
   }
 
-  #finish({ write, steps, done, fails, failed }: Operation): void {
+  #finish({ write, steps, done, fails, failed }: DiskOperation): void {
     if (!fails()) {
       steps.at(-1)?.();
       done();
@@ -251,7 +251,7 @@ export abstract class Device {
     );
   }
 
-  #duration({ kind, bytes = 0, fsyncs = 1, serializationMs = 0 }: Operation): Micros {
+  #duration({ kind, bytes = 0, fsyncs = 1, serializationMs = 0 }: DiskOperation): Micros {
     let fsync = this.#fsyncTime(kind);
     for (let count = 1; count < fsyncs; count++) fsync += this.#fsyncTime(kind);
     const isUnsynced = kind === 'flush' && !this.forceSync;

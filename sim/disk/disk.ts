@@ -10,7 +10,7 @@ import type { Snapshot } from '../../protocol/storage/snapshot.ts';
 import { NO_TXNS, type Zxid } from '../../protocol/zxid.ts';
 import { serializingMs } from '../plan/data-times.ts';
 import type { Loss } from '../plan/fault-plan.ts';
-import { Device, type DeviceInit, type Operation } from './device.ts';
+import { Device, type DeviceInit, type DiskOperation } from './device.ts';
 import { type CrashDraw, WRITE_BACK } from './log-files.ts';
 import { DataDirectory, type EpochWrite } from './data-directory.ts';
 
@@ -222,7 +222,7 @@ export class Disk extends Device implements ServerDisk {
     const isEmpty = zxid === NO_TXNS && this.files.snapshots.isEmpty;
     const stated = isEmpty ? undefined : this.#statedData?.amount;
     const amount = together(amountOfSnapshot(snapshot), stated ?? NO_DATA);
-    const operation: Operation = {
+    const operation: DiskOperation = {
       kind: 'snapshot',
       write: 'snapshot',
       bytes: fsync ? amount.bytes : 0,

@@ -38,7 +38,7 @@ const HEALING = ['faultEnded', 'started', 'resumed'] as const;
 /** Shows a run to the judges of expectations. Each event is only offered to those that want its type and its party. */
 export class RunObserver implements TraceSink {
   /** Returns the servers as they are at the moment of the call. */
-  readonly servers: () => readonly ServerState[];
+  readonly servers: () => readonly ObservedServer[];
   /** When the scenario ends. What follows is Zabsim's doing: it heals all faults, and lets the ensemble settle. */
   endMs: number;
   hasEnded = false;
@@ -65,7 +65,7 @@ export class RunObserver implements TraceSink {
 
   constructor(
     plan: Pick<RunPlan, 'clients' | 'durationMs' | 'supervisor' | 'timeline'>,
-    servers: () => readonly ServerState[],
+    servers: () => readonly ObservedServer[],
   ) {
     this.servers = servers;
     this.endMs = plan.durationMs;
@@ -202,7 +202,7 @@ export class RunObserver implements TraceSink {
   }
 }
 
-export interface ServerState {
+export interface ObservedServer {
   readonly sid: Sid;
   readonly name: string;
   readonly state: ShownState | 'DOWN';

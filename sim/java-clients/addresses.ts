@@ -8,7 +8,7 @@ import { clientParty, type Party, serverParty } from '../trace/party.ts';
 import { distinctAddresses, type UnreachableAddress } from '../trace/unreachable.ts';
 
 /** `otherHost` is an attempt at another process of the run. The JVM has failed the other calls by itself. */
-export interface Attempt {
+export interface ConnectAttempt {
   readonly why: 'otherHost' | 'foreign' | 'unknownHost' | 'nobodyListens' | 'unsupported';
   readonly address: string;
   readonly place?: string | undefined;
@@ -35,7 +35,7 @@ export class Addresses {
   readonly #ports = new Map<string, Set<number>>();
   /** `client:port` of those that were bound to localhost. */
   readonly #localPorts = new Set<string>();
-  readonly #attempts = new Map<string, Attempt & { readonly client: string }>();
+  readonly #attempts = new Map<string, ConnectAttempt & { readonly client: string }>();
 
   constructor({ ensemble, clients }: RunPlan, securePort?: number) {
     this.#servers = new Map(ensemble.servers.map((server) => [clientAddress(server), server.sid]));
@@ -90,7 +90,7 @@ export class Addresses {
     this.#localPorts.add(`${client}:${port}`);
   }
 
-  onAttempt(client: string, attempt: Attempt): void {
+  onAttempt(client: string, attempt: ConnectAttempt): void {
     if (attempt.why === 'otherHost' && portIn(attempt.address) === ECHO_PORT) return;
     getOrAdd(this.#attempts, `${client} ${attempt.address}`, () => ({ ...attempt, client }));
   }
@@ -107,7 +107,7 @@ export class Addresses {
     );
   }
 
-  #hintFor({ why, address }: Attempt): string {
+  #hintFor({ why, address }: ConnectAttempt): string {
     switch (why) {
       case 'unsupported':
         return 'a run has only TCP, through sockets and selectable channels';

@@ -4,7 +4,13 @@ import { basename, delimiter, dirname, join, resolve } from 'node:path';
 import type { ClassOptions } from '../plan/java-clients.ts';
 import { Cache, stampsOf } from '../jvm/cache.ts';
 import { compile, JavaFailed } from '../jvm/jdk.ts';
-import { compileFor, prepareJdk, prepareProgram, type Program, type SealedJdk } from '../jvm/prepare.ts';
+import {
+  compileFor,
+  prepareJdk,
+  prepareProgram,
+  type PreparedProgram,
+  type SealedJdk,
+} from '../jvm/prepare.ts';
 import { COVERAGE_OPTION } from '../jvm/sealed-jvm.ts';
 import { LIBRARY_CLASS } from '../trace/java-evidence.ts';
 import { nearestWord } from '../kernel/nearest-word.ts';
@@ -40,7 +46,7 @@ export interface ClientClasses extends ClassOptions {
   /** The `-D` words that the user's build has for each process. */
   readonly properties: readonly string[];
   /** Its hash leaves out Zabsim's own classes. */
-  readonly program: Program;
+  readonly program: PreparedProgram;
 }
 
 /**

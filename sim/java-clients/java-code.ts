@@ -13,7 +13,7 @@ import {
 } from '../trace/java-evidence.ts';
 import type { CodeEvent, FakeEvent } from '../trace/trace-events.ts';
 import { JavaClientsError, stackText } from '../java-servers/errors.ts';
-import type { Origin, Statement, Uncaught } from './curator/history.ts';
+import type { Origin, SimCall, Uncaught } from './curator/history.ts';
 import { isSocketReport, JavaSockets, type SocketReport } from './java-sockets.ts';
 import { missingClassText } from './client-classes.ts';
 import { startWords } from './process-start.ts';
@@ -32,13 +32,13 @@ const SLOW_POLL_MS = 100;
 const LINES_OF_MESSAGE = 40;
 
 /** The reports of ClientProcess.java that are no action of the code, or not only one. */
-export type Finding =
+export type ProcessReport =
   | ({ readonly type: 'log' } & Omit<JavaLogEntry, 'atMs' | 'client'>)
   | ({ readonly type: 'uncontrolled' } & UncontrolledCall)
   | ({ readonly type: 'linkage' | 'validation' } & SwallowedError)
   | { readonly type: 'awaited'; readonly place: string; readonly hasHeld: boolean }
   | { readonly type: 'uses'; readonly method: string }
-  | ({ readonly type: 'statement' } & Omit<Statement, 'at'>)
+  | ({ readonly type: 'statement' } & Omit<SimCall, 'at'>)
   | { readonly type: 'ownCopy'; readonly what: string }
   | Ending;
 
@@ -65,7 +65,7 @@ function errorOf(ending: Ending): string | undefined {
 }
 
 type Report =
-  | Finding
+  | ProcessReport
   | SocketReport
   | (FakeEvent & { readonly question: number })
   | Extract<CodeEvent, { type: 'entered' | 'left' | 'tokenUsed' | 'expected' | 'stated' }>
@@ -83,7 +83,7 @@ interface JavaCodeInit extends JavaMain, TurnsInit {
   readonly classPath: readonly string[];
   readonly addresses: Addresses;
   readonly security: Security;
-  readonly onFinding: (finding: Finding) => void;
+  readonly onFinding: (finding: ProcessReport) => void;
 }
 
 /** The Java processes of one client. Each piece of news gives the process a turn, whose reports become actions. */

@@ -19,9 +19,9 @@ import {
 import { clientIndex, clientParty, isClient, type Party } from '../trace/party.ts';
 import type { TraceEvent, TraceEventType } from '../trace/trace-events.ts';
 import { ClientWork } from './client-work.ts';
-import { History } from './curator/history.ts';
+import { CuratorHistory } from './curator/history.ts';
 import { curatorDefect } from './curator/signs.ts';
-import { type Finding, inOneLine, JavaCode } from './java-code.ts';
+import { type ProcessReport, inOneLine, JavaCode } from './java-code.ts';
 import { secured } from './secured.ts';
 import type { Turns } from './turns.ts';
 import { Addresses } from './addresses.ts';
@@ -65,7 +65,7 @@ export class RunningClients implements JavaRun {
     },
   };
   readonly addresses: Addresses;
-  readonly #history = new History();
+  readonly #history = new CuratorHistory();
   readonly #work = new Map<string, ClientWork>();
   readonly #plan: RunPlan;
   readonly #now: () => Micros;
@@ -99,7 +99,7 @@ export class RunningClients implements JavaRun {
       if (java === undefined) continue;
       const security = settings.securityOf(java);
       const connectString = this.addresses.connectString(own, security);
-      const onFinding = (finding: Finding): void => this.#onFinding(clientParty(id), finding);
+      const onFinding = (finding: ProcessReport): void => this.#onFinding(clientParty(id), finding);
       const init = {
         ...secured(java, name, security),
         security,
@@ -153,7 +153,7 @@ export class RunningClients implements JavaRun {
     if (this.threads.some(({ kind }) => kind !== 'stuck')) return [];
     const { clients } = this.#plan;
     let because: string | undefined;
-    const onFinding = (finding: Finding): void => {
+    const onFinding = (finding: ProcessReport): void => {
       if (finding.type === 'uncaught') because = inOneLine(finding.error);
       if (finding.type !== 'exited') this.#onFinding(clientParty(clients.length), finding, AT_END);
     };
@@ -206,7 +206,7 @@ export class RunningClients implements JavaRun {
     return (isClient(party) ? this.#plan.clients[clientIndex(party)]?.name : undefined) ?? '';
   }
 
-  #onFinding(party: Party, finding: Finding, client = this.#nameOf(party)): void {
+  #onFinding(party: Party, finding: ProcessReport, client = this.#nameOf(party)): void {
     switch (finding.type) {
       case 'log': {
         const { type: _, ...entry } = finding;

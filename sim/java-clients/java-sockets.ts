@@ -10,7 +10,7 @@ import { Sealed } from '../process/tls-records.ts';
 import { commandLine } from '../java-servers/server-files.ts';
 import type { Origin } from './curator/history.ts';
 import type { StreamAction, StreamNews } from '../trace/streams.ts';
-import { type Addresses, type Attempt, portIn } from './addresses.ts';
+import { type Addresses, type ConnectAttempt, portIn } from './addresses.ts';
 import { ServerConnection } from './server-connection.ts';
 
 interface Connect {
@@ -33,7 +33,7 @@ export type SocketReport =
   /** The library begins TLS on this connection, for this session. */
   | { readonly type: 'session'; readonly id: ConnectionId; readonly sessionId: SessionId }
   | { readonly type: 'listen' | 'listenLocally' | 'unlisten'; readonly id: number }
-  | ({ readonly type: 'unreachable' } & Attempt);
+  | ({ readonly type: 'unreachable' } & ConnectAttempt);
 
 export const isSocketReport = (report: { readonly type: string }): report is SocketReport =>
   'id' in report || report.type === 'unreachable';

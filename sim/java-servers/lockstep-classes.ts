@@ -3,7 +3,7 @@ import * as fs from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { Cache } from '../jvm/cache.ts';
 import { runJava } from '../jvm/jdk.ts';
-import { compileFor, prepareJdk, prepareProgram, type Program } from '../jvm/prepare.ts';
+import { compileFor, prepareJdk, prepareProgram, type PreparedProgram } from '../jvm/prepare.ts';
 import { type Jars, javaSources, weave } from './installation.ts';
 import type { ServerBuild } from '../plan/real-recording.ts';
 
@@ -14,7 +14,7 @@ export interface LockstepClasses {
   /** The options of the JVM, with its class path. */
   readonly options: readonly string[];
   /** The first is that of the ensemble. Each hash leaves out the hooks. */
-  readonly releases: readonly (Program & ServerBuild)[];
+  readonly releases: readonly (PreparedProgram & ServerBuild)[];
   /** The system properties that the user gives each server. */
   readonly properties?: readonly string[];
 }

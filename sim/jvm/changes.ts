@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import type { ChangedLine } from './changed-lines.ts';
 import { runJava } from './jdk.ts';
-import type { Program, SealedJdk } from './prepare.ts';
+import type { PreparedProgram, SealedJdk } from './prepare.ts';
 
 interface ChangeOptions extends Pick<SealedJdk, 'cache' | 'options'> {
   /** If any class file that differs matches this as a whole, only such files count. */
@@ -12,7 +12,7 @@ interface ChangeOptions extends Pick<SealedJdk, 'cache' | 'options'> {
 
 /** A program that gets the returned folder has probes, which change no run. */
 export async function changesBetween(
-  [now, before]: readonly [Program, Program],
+  [now, before]: readonly [PreparedProgram, PreparedProgram],
   { cache, options, preferred = /.*/ }: ChangeOptions,
   signal?: AbortSignal,
 ): Promise<{ readonly folder: string; readonly lines: readonly ChangedLine[] }> {

@@ -6,7 +6,7 @@ import { jdkProgram } from './find-jdk.ts';
 import { IS_WINDOWS } from './environment.ts';
 import { type JvmCommand, Relay } from './relay.ts';
 import { JVM_ENVIRONMENT, JVM_OPTIONS } from './jdk.ts';
-import type { Program } from './prepare.ts';
+import type { PreparedProgram } from './prepare.ts';
 import { jvmStopper, throwIfStopped } from './stopping.ts';
 import { removeUnlessStopped } from './remove-folder.ts';
 
@@ -69,7 +69,7 @@ export class SealedJvm {
    */
   constructor(
     options: readonly string[],
-    programs: readonly Program[],
+    programs: readonly PreparedProgram[],
     folder: string,
     properties: readonly string[] = [],
   ) {

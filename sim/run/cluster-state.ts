@@ -12,7 +12,7 @@ import type { Cluster } from './cluster.ts';
 /** A whole ensemble with its clients at one moment, as plain data. */
 export interface ClusterState {
   readonly at: Micros;
-  readonly servers: readonly ServerState[];
+  readonly servers: readonly ClusterServer[];
   readonly clients: readonly ClientState[];
   /** The messages on their way, oldest first. */
   readonly messages: readonly Message[];
@@ -36,7 +36,7 @@ interface StoppedServer {
   readonly refusal: string | undefined;
 }
 
-export type ServerState = RunningServer | StoppedServer;
+export type ClusterServer = RunningServer | StoppedServer;
 
 export interface ClientState extends ZooKeeperClientView {
   readonly name: string;
@@ -51,7 +51,7 @@ export const stateOf = ({ queue, network, processes }: Cluster): ClusterState =>
   messages: network.messages,
 });
 
-function serverState(server: Server): ServerState {
+function serverState(server: Server): ClusterServer {
   const { sid, name, details, refusal, isPaused } = server;
   if (details === undefined) return { sid, name, process: 'down', storage: server.storage, refusal };
   return { sid, name, process: isPaused ? 'paused' : 'up', ...details };

@@ -3,7 +3,7 @@ import type { SessionId } from '../../protocol/ids.ts';
 import { chainOfCheck } from '../chains/code.ts';
 import { chainOfExpectation } from '../chains/expectations.ts';
 import { follow } from '../chains/follow.ts';
-import { History, HistoryRecorder } from '../chains/history.ts';
+import { RunHistory, HistoryRecorder } from '../chains/history.ts';
 import type { Question } from '../chains/question.ts';
 import { whyStandstill } from '../chains/standstill.ts';
 import type { TraceScope } from '../checkers/checker.ts';
@@ -24,7 +24,7 @@ import { type Excerpt, JudgedRun } from './judged-run.ts';
 export class Explanations {
   readonly #run: PlannedRun;
   readonly #outages: Pick<RunResult, 'outages' | 'readOutages'>;
-  #history: History | undefined;
+  #history: RunHistory | undefined;
 
   constructor(run: PlannedRun, { outages, readOutages }: Pick<RunResult, 'outages' | 'readOutages'>) {
     this.#run = run;
@@ -61,7 +61,7 @@ export class Explanations {
   }
 
   /** The history is recorded once, in the first repetition that needs it. */
-  #repeat(sinks: readonly TraceSink[], needsHistory: boolean): History | undefined {
+  #repeat(sinks: readonly TraceSink[], needsHistory: boolean): RunHistory | undefined {
     const { plan, seed } = this.#run;
     const recorder = needsHistory && this.#history === undefined ? new HistoryRecorder(plan) : undefined;
     const run = new JudgedRun(plan, seed, {
@@ -71,7 +71,7 @@ export class Explanations {
     run.runToEnd();
     const { faults, queue, processes } = run.cluster;
     const facts = { injections: faults.injections, endedAt: queue.now, stepOf: stepsIn(processes) };
-    if (recorder !== undefined) this.#history = new History(recorder, { ...this.#outages, ...facts });
+    if (recorder !== undefined) this.#history = new RunHistory(recorder, { ...this.#outages, ...facts });
     return this.#history;
   }
 }

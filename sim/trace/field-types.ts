@@ -38,7 +38,7 @@ export interface TypeNames {
 }
 
 /** The fields of an object, in the order in which they are hashed. A new field does not compile without an entry. */
-export type Fields<T> = { readonly [Name in keyof T]-?: FieldType<T[Name]> };
+export type FieldTypes<T> = { readonly [Name in keyof T]-?: FieldType<T[Name]> };
 
 export const number: FieldType<number> = { hash: (into, value) => into.number(value), kind: 'number' };
 export const text: FieldType<string> = { hash: (into, value) => into.text(value), kind: 'text' };
@@ -95,7 +95,7 @@ export const config: FieldType<Configuration | undefined> = {
   },
 };
 
-export function record<T>(fields: Fields<T>): FieldType<T> {
+export function record<T>(fields: FieldTypes<T>): FieldType<T> {
   let hash: Hasher<T> | undefined;
   return { hash: (into, value) => (hash ??= hashFields(fields))(into, value) };
 }
@@ -103,7 +103,7 @@ export function record<T>(fields: Fields<T>): FieldType<T> {
 /** A union whose members are distinguished by their property `key`. Scenarios write the value of that property. */
 export function union<Union extends Readonly<Record<Key, string>>, Key extends 'type' | 'op'>(
   key: Key,
-  members: { readonly [Name in Union[Key]]: Fields<Member<Union, Key, Name>> },
+  members: { readonly [Name in Union[Key]]: FieldTypes<Member<Union, Key, Name>> },
 ): FieldType<Union> & { readonly kind: TypeNames } {
   const hasherOf = hashersOf<Union>(members as never);
   // PERF: `value[key]` would be a slower look-up, because all unions share this code.
@@ -115,7 +115,7 @@ export function union<Union extends Readonly<Record<Key, string>>, Key extends '
 }
 
 /** Returns the hasher of each member of a union. Each is made when it is first needed: most runs need few of them. */
-export function hashersOf<T>(members: Readonly<Record<string, Fields<T>>>): (name: string) => Hasher<T> {
+export function hashersOf<T>(members: Readonly<Record<string, FieldTypes<T>>>): (name: string) => Hasher<T> {
   const hashers = new Map<string, Hasher<T>>();
   const add = (name: string): Hasher<T> => {
     const hash = hashFields(defined(members[name], 'a type'), textKey(name));
@@ -126,7 +126,7 @@ export function hashersOf<T>(members: Readonly<Record<string, Fields<T>>>): (nam
 }
 
 /** `code` stands for the type of the object. */
-function hashFields<T>(fields: Fields<T>, code?: number): Hasher<T> {
+function hashFields<T>(fields: FieldTypes<T>, code?: number): Hasher<T> {
   const parts = Object.entries<FieldType<never>>(fields).map(([name, { hash }]) => ({ name, hash }));
   return writtenOut(parts, code) ?? inALoop(parts, code);
 }
@@ -172,7 +172,7 @@ export const authInfo: FieldType<readonly Id[]> = {
   },
 };
 
-const PERSISTED: Fields<StatPersisted> = {
+const PERSISTED: FieldTypes<StatPersisted> = {
   czxid: number,
   mzxid: number,
   pzxid: number,

@@ -19,7 +19,7 @@ export interface Draw {
   /** How many entries of the timeline are the scenario's own. Undefined if the whole plan is drawn. */
   readonly ownFaults: number | undefined;
   /** The last call of the property with this run. fast-check makes several while it shrinks other arguments. */
-  attempt: Attempt;
+  attempt: PropertyRun;
   /** `simulate` calls this before it runs the plan or a copy of it. */
   readonly watch?: ((plan: RunPlan) => RunWatch) | undefined;
 }
@@ -42,7 +42,7 @@ export interface PropertyTotals {
   readonly overlooked: Set<string>;
 }
 
-export interface Attempt {
+export interface PropertyRun {
   /** Missing unless the plugin runs the property. Each run is then judged alone. */
   readonly property?: PropertyTotals;
   /** The other arguments of the property as JSON, by position. An argument that JSON cannot hold is null. */

@@ -12,7 +12,7 @@ import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { partyNamesOf } from '../../../sim/plan/text/names.ts';
 import { problemsText } from '../../text/problem-text.ts';
 import { ScenarioError } from '../plans.ts';
-import type { Attempt, Draw } from './property.ts';
+import type { PropertyRun, Draw } from './property.ts';
 
 /** The environment variable with the run that a property repeats: a token, or the path of a failure file. */
 export const REPEAT = 'ZABSIM_REPEAT';
@@ -24,7 +24,7 @@ type Repeated = readonly [
   arbitrary: string,
   seed: string,
   drawn: string | readonly string[],
-  others?: Attempt['others'],
+  others?: PropertyRun['others'],
 ];
 
 export const isToken = (text: string): boolean => text.startsWith(PREFIX);

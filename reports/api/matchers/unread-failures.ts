@@ -1,7 +1,7 @@
 /** Finds the promises and checks that a run of a property has broken, and that the test has not said it expects. */
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
-import { type Attempt, drawOf } from './property.ts';
+import { type PropertyRun, drawOf } from './property.ts';
 
 /** Whoever expects a failure reads one of these fields. But so does whoever only logs the result. */
 const TELLING_FIELDS = ['verdict', 'outcome', 'outcomes', 'promises'] as const;
@@ -15,7 +15,7 @@ interface Watched {
 
 /** Keeps a result that has failed in `attempt.unexpected`. */
 export function watchFailure(
-  attempt: Attempt,
+  attempt: PropertyRun,
   result: RunResult,
   { isStrict, isExplicit, ...said }: Watched,
 ): void {

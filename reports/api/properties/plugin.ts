@@ -12,7 +12,7 @@ import { untestedLines } from '../../text/outcome-text.ts';
 import { remarkOnChecks, remarkOnSubjects, warnOnce, warnOrThrow } from '../warnings.ts';
 import { explain } from '../matchers/explain.ts';
 import {
-  type Attempt,
+  type PropertyRun,
   type Draw,
   type PropertyTotals,
   runningTask,
@@ -43,7 +43,7 @@ const drawIn = (values: unknown): ReturnType<typeof DRAWS.get> =>
     .find((draw) => draw !== undefined);
 
 function plugin(): fc.PluginInstance<unknown> {
-  const attempts = new WeakMap<object, Attempt>();
+  const attempts = new WeakMap<object, PropertyRun>();
   const signal = signalOfTest();
   const property: PropertyTotals = {
     series: new Series(),
@@ -96,7 +96,7 @@ const wordsFor = (name: string): string =>
   `is \`toKeepEveryPromise\` missing? If you expect that failure, use toBreakPromise, or give \`simulate\` the option { mayBreak: '${name}' }`;
 
 /** A strict run that has failed fails its property, as if the test had used a matcher. */
-function unreadFailure({ unexpected = [], property }: Attempt): fc.PropertyFailure | null {
+function unreadFailure({ unexpected = [], property }: PropertyRun): fc.PropertyFailure | null {
   for (const { result, names, failsProperty } of unexpected)
     for (const name of names) {
       if (failsProperty)
@@ -158,7 +158,7 @@ function repeatedValues(drawn: unknown): readonly unknown[] | undefined {
   return values.every((value, index) => typeof value === typeof drawn[index]) ? values : undefined;
 }
 
-const othersIn = (values: readonly unknown[], draw: Draw): NonNullable<Attempt['others']> =>
+const othersIn = (values: readonly unknown[], draw: Draw): NonNullable<PropertyRun['others']> =>
   Object.fromEntries(
     values.flatMap((value, index) => (DRAWS.get(value as object) === draw ? [] : [[index, jsonOf(value)]])),
   );

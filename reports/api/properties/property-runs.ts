@@ -4,7 +4,7 @@ import { counted } from '../../../sim/kernel/numbers.ts';
 import { partyNamesOf } from '../../../sim/plan/text/names.ts';
 import { faultSentences } from '../../text/fault-sentences.ts';
 import {
-  type Attempt,
+  type PropertyRun,
   type Draw,
   markedPlan,
   noteTimeLimit,
@@ -16,7 +16,7 @@ import { repetition, runningTest } from '../matchers/reproduction.ts';
 import { type AimedRun, withLazyPlan } from './aimed-runs.ts';
 
 /** The run in ZABSIM_REPEAT, with the other arguments that its property had. */
-export type RepeatedRun = ScenarioRun & { readonly others?: Attempt['others'] };
+export type RepeatedRun = ScenarioRun & { readonly others?: PropertyRun['others'] };
 
 type Drawing = Pick<Draw, 'arbitrary' | 'ownFaults'> & { readonly repeated: RepeatedRun | undefined };
 

@@ -6,7 +6,7 @@ import { OBSERVED_RUNS, PLAIN_RUN } from '../../../scenarios/fuzz/aim/added-faul
 import { shortRunRemarks, shortWorkRemarks } from '../../../scenarios/fuzz/aim/blind-spots.ts';
 import type { Setting } from '../../../scenarios/fuzz/aim/setting.ts';
 import { StepWatcher } from '../../../scenarios/fuzz/aim/step-watcher.ts';
-import type { Observation } from '../../../scenarios/fuzz/aim/steps.ts';
+import type { ObservedSteps } from '../../../scenarios/fuzz/aim/steps.ts';
 import { joinStruck, NOTHING_STRUCK, struckIn } from '../../../scenarios/fuzz/aim/struck.ts';
 import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
 import { counted } from '../../../sim/kernel/numbers.ts';
@@ -29,7 +29,7 @@ export class Search {
   }
 
   /** A run does not learn from itself, so it keeps its faults while it shrinks. */
-  observationsBefore(number = Infinity): readonly Observation[] {
+  observationsBefore(number = Infinity): readonly ObservedSteps[] {
     return this.#setting.observations.slice(0, OBSERVED_RUNS.filter((observed) => observed < number).length);
   }
 

@@ -1,7 +1,7 @@
 import { OUTCOME_MARKS } from '../../text/outcome-text.ts';
 import type { JSX } from 'preact';
 import { clockTime } from '../../../sim/kernel/time.ts';
-import type { Step } from '../model/evidence.ts';
+import type { EvidenceStep } from '../model/evidence.ts';
 import { Steps } from './links.tsx';
 import type { PageProps, RunProps } from './page.ts';
 
@@ -83,5 +83,5 @@ export function Difference({ page, run }: RunProps): JSX.Element | null {
   );
 }
 
-const OwnSteps = ({ page, steps }: PageProps & { readonly steps: readonly Step[] }): JSX.Element =>
+const OwnSteps = ({ page, steps }: PageProps & { readonly steps: readonly EvidenceStep[] }): JSX.Element =>
   steps.length === 0 ? <p>Nothing that the other run does not have.</p> : <Steps page={page} steps={steps} />;

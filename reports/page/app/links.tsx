@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import { clockTime } from '../../../sim/kernel/time.ts';
-import type { Step } from '../model/evidence.ts';
+import type { EvidenceStep } from '../model/evidence.ts';
 import type { PageProps } from './page.ts';
 
 /** A time in a text. A click goes there. */
@@ -11,7 +11,10 @@ export const TimeLink = ({ page, at }: PageProps & { readonly at: number }): JSX
 );
 
 /** Numbered events. Each is a link to its moment. */
-export const Steps = ({ page, steps }: PageProps & { readonly steps: readonly Step[] }): JSX.Element => (
+export const Steps = ({
+  page,
+  steps,
+}: PageProps & { readonly steps: readonly EvidenceStep[] }): JSX.Element => (
   <ol class="steps">
     {steps.map(({ number, at, who, text, origin = '' }) => (
       <li aria-current={Math.abs(at - page.state.moment) < 1 ? 'step' : undefined}>

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import { type Step, stepsOf, historySteps } from '../model/evidence.ts';
+import { type EvidenceStep, stepsOf, historySteps } from '../model/evidence.ts';
 import { readQuery } from '../model/query.ts';
 import { momentText } from '../model/round-time.ts';
 import type { Sentence } from '../model/sentences.ts';
@@ -68,7 +68,7 @@ function ZnodeHistory({
   page,
   path,
   steps,
-}: PageProps & { readonly path: string; readonly steps: readonly Step[] }): JSX.Element {
+}: PageProps & { readonly path: string; readonly steps: readonly EvidenceStep[] }): JSX.Element {
   const [shown, setShown] = useState(STEPS_AT_ONCE);
   return (
     <>

@@ -10,7 +10,7 @@ import type { EngineClient } from '../engine/engine-client.ts';
 import type { LogsPage } from '../logs-page.ts';
 import { loggedRun, loggedSentences } from '../model/logged-run.ts';
 import { labelOf } from '../model/compared-runs.ts';
-import { type Evidence, evidenceOf, type Step } from '../model/evidence.ts';
+import { type FailureEvidence, evidenceOf, type EvidenceStep } from '../model/evidence.ts';
 import { type Sentence, sentencesOf } from '../model/sentences.ts';
 import type { RunRequest } from '../run-request.ts';
 import type { Chance, RecordedRun } from '../model/recorded-run.ts';
@@ -93,20 +93,20 @@ export interface OpenRun {
   readonly label: string;
   readonly drawn: DrawnRun;
   readonly sentences: readonly Sentence[];
-  readonly evidence: readonly Evidence[];
+  readonly evidence: readonly FailureEvidence[];
   /** How likely the failure was at each moment, if the reader has asked for it. */
   readonly chances: readonly Chance[];
   readonly explanation?: Explanation;
-  readonly difference?: Difference;
+  readonly difference?: FirstDifference;
 }
 
 /** The first difference between this run and another one. */
-export interface Difference {
+export interface FirstDifference {
   readonly other: RunRequest;
   readonly at: number;
   /** The next events that only this run has, and those that only the other one has. */
-  readonly own: readonly Step[];
-  readonly others: readonly Step[];
+  readonly own: readonly EvidenceStep[];
+  readonly others: readonly EvidenceStep[];
 }
 
 /**

@@ -11,7 +11,7 @@ import { lowerBound } from '../../../sim/kernel/lower-bound.ts';
 import type { RunRequest } from '../run-request.ts';
 import { openingOf } from './opening.ts';
 import { chancesOf, INITIAL, loadRun, openedLogs } from './page-state.ts';
-import type { Difference, OpenRun, PageState } from './page-state.ts';
+import type { FirstDifference, OpenRun, PageState } from './page-state.ts';
 import type { TimelineHandle } from './use-timeline.ts';
 
 export type { OpenRun } from './page-state.ts';
@@ -149,7 +149,10 @@ export class Page {
     const { at } = found;
     const steps = [stepsOf(found.first, first.drawn.run), stepsOf(found.second, second.drawn.run)] as const;
     const [own, others] = differentSteps(...steps);
-    const difference = (other: OpenRun, parts: Pick<Difference, 'own' | 'others'>): Partial<OpenRun> => ({
+    const difference = (
+      other: OpenRun,
+      parts: Pick<FirstDifference, 'own' | 'others'>,
+    ): Partial<OpenRun> => ({
       difference: { other: other.request, at, ...parts },
     });
     this.#update(first, difference(second, { own, others }));

@@ -7,7 +7,7 @@ import type { CheckStory } from '../../../sim/trace/chain.ts';
 import { isBroken, type PromiseResult } from '../../../sim/trace/result.ts';
 import { meaningTexts } from '../../text/harm-text.ts';
 import { OUTCOME_MARKS } from '../../text/outcome-text.ts';
-import { type Evidence, hasLinks, historySteps, type Step } from '../model/evidence.ts';
+import { type FailureEvidence, hasLinks, historySteps, type EvidenceStep } from '../model/evidence.ts';
 import { namesOf, withoutYaml } from '../model/recorded-run.ts';
 import { lastMessageRead } from '../model/in-flight.ts';
 import { messageName } from '../timeline/draw-messages.ts';
@@ -110,7 +110,7 @@ export function Promises({ page, run }: RunProps): JSX.Element | null {
 }
 
 interface FailureProps extends RunProps {
-  readonly evidence: Evidence;
+  readonly evidence: FailureEvidence;
   readonly index: number;
 }
 
@@ -213,7 +213,7 @@ function LastMessage({
   page,
   run,
   step,
-}: RunProps & { readonly step: Step | undefined }): JSX.Element | null {
+}: RunProps & { readonly step: EvidenceStep | undefined }): JSX.Element | null {
   if (step === undefined) return null;
   const { run: recorded } = run.drawn;
   const { messages } = recorded;

@@ -2,7 +2,7 @@ import type { RefObject } from 'preact';
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { DARK, LIGHT } from '../timeline/theme.ts';
 import type { TimelineOptions } from '../timeline/scene.ts';
-import { Timeline } from '../timeline/timeline.ts';
+import { TimelineView } from '../timeline/timeline.ts';
 import type { Viewport } from '../timeline/viewport.ts';
 import type { OpenRun, Page } from './page.ts';
 
@@ -13,7 +13,7 @@ export interface TimelineHandle {
   readonly canvas: RefObject<HTMLCanvasElement | null>;
   readonly overview: RefObject<HTMLCanvasElement | null>;
   /** Undefined before the first frame. */
-  readonly timeline: Timeline | undefined;
+  readonly timeline: TimelineView | undefined;
   /** Zooms or pans. */
   readonly move: (change: (view: Viewport) => void) => void;
   /** Moves the lanes by so many pixels, if there are more than fit. */
@@ -25,7 +25,7 @@ export function useTimeline(page: Page, run: OpenRun): TimelineHandle {
   const canvas = useRef<HTMLCanvasElement>(null);
   const overview = useRef<HTMLCanvasElement>(null);
   const settled = useRef<ReturnType<typeof setTimeout>>(undefined);
-  const [timeline, setTimeline] = useState<Timeline>();
+  const [timeline, setTimeline] = useState<TimelineView>();
   const { axis, hidden, isDark, moment, followed, visible, promise } = page.state;
   const numbered = run.evidence[promise]?.steps;
   const options = useMemo(
@@ -55,7 +55,7 @@ export function useTimeline(page: Page, run: OpenRun): TimelineHandle {
 
   useEffect(() => {
     if (canvas.current === null || overview.current === null) return undefined;
-    const made = new Timeline(canvas.current, overview.current, run.drawn, options);
+    const made = new TimelineView(canvas.current, overview.current, run.drawn, options);
     const observer = new ResizeObserver(() => made.resize());
     observer.observe(canvas.current);
     setTimeline(made);

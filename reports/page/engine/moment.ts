@@ -1,5 +1,5 @@
 import type { Micros } from '../../../sim/kernel/time.ts';
-import { type ClientState, type ServerState, stateOf } from '../../../sim/run/cluster-state.ts';
+import { type ClientState, type ClusterServer, stateOf } from '../../../sim/run/cluster-state.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { Simulation } from '../../../sim/run/simulation.ts';
 import type { RunRequest } from '../run-request.ts';
@@ -17,7 +17,7 @@ export interface EnsembleState {
 }
 
 /** The log holds the last txns, and `znodes` the first ones. `counts` says how many there are. */
-export type MomentServer = ServerState & {
+export type MomentServer = ClusterServer & {
   readonly counts: { readonly log: number; readonly znodes: number };
 };
 
@@ -98,7 +98,7 @@ const timeOf = ({ cluster }: Simulation): Micros => cluster.queue.now;
 const stopsOf = ({ durationMs }: RunPlan): readonly Micros[] =>
   Array.from({ length: STOPS }, (_, index) => (durationMs * 1000 * (index + 1)) / (STOPS + 1));
 
-function shortened(server: ServerState): MomentServer {
+function shortened(server: ClusterServer): MomentServer {
   const { storage } = server;
   const log = storage.log.slice(-MAX_LOG);
   if (server.process === 'down')

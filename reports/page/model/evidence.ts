@@ -9,18 +9,18 @@ import type { TraceRecord } from '../../../sim/trace/trace.ts';
 import { namesOf, type RecordedRun, reworded, withoutYaml } from './recorded-run.ts';
 
 /** A broken promise or a missed expectation, with the events that led to it. */
-export interface Evidence {
+export interface FailureEvidence {
   readonly promise?: PromiseResult;
   readonly missed?: ExpectationResult;
   readonly chain: Chain | undefined;
   /** The moment of the failure, if it has one. */
   readonly at: number | undefined;
   /** The links of the chain. Missing if there are none. */
-  readonly steps: readonly Step[];
+  readonly steps: readonly EvidenceStep[];
 }
 
 /** An event that explains something, as a sentence with a position on the timeline. */
-export interface Step {
+export interface EvidenceStep {
   /** Counts from 1. */
   readonly number: number;
   readonly at: number;
@@ -33,7 +33,7 @@ export interface Step {
 }
 
 /** Promises come before expectations. Of each, the earliest comes first, because the others mostly follow from it. */
-export function evidenceOf(run: RecordedRun): readonly Evidence[] {
+export function evidenceOf(run: RecordedRun): readonly FailureEvidence[] {
   const broken = (run.result?.promises ?? []).filter(isBroken).map(withCluesFirst);
   return [
     ...broken.map((promise) => promiseEvidence(promise, run)).sort(byTime),
@@ -43,9 +43,10 @@ export function evidenceOf(run: RecordedRun): readonly Evidence[] {
   ];
 }
 
-const byTime = (a: Evidence, b: Evidence): number => (a.at ?? Number.MAX_VALUE) - (b.at ?? Number.MAX_VALUE);
+const byTime = (a: FailureEvidence, b: FailureEvidence): number =>
+  (a.at ?? Number.MAX_VALUE) - (b.at ?? Number.MAX_VALUE);
 
-function promiseEvidence(promise: PromiseResult, run: RecordedRun): Evidence {
+function promiseEvidence(promise: PromiseResult, run: RecordedRun): FailureEvidence {
   const { chain, story, sliceEvents = [], atMs = chain?.atMs } = promise;
   const known = { promise, chain, at: atMs === undefined ? undefined : fromMs(chain?.atMs ?? atMs) };
   if (hasLinks(chain)) return { ...known, steps: chainSteps(chain, run) };
@@ -68,7 +69,7 @@ export function explainedMisses({
   );
 }
 
-const chainSteps = ({ links }: Chain, run: RecordedRun): readonly Step[] =>
+const chainSteps = ({ links }: Chain, run: RecordedRun): readonly EvidenceStep[] =>
   links.map((link, index) => ({
     number: index + 1,
     at: fromMs(link.atMs),
@@ -89,7 +90,7 @@ const partyNamed = (who: string | undefined, { parties }: RecordedRun): Party =>
 const placeInCode = ({ place = '' }: ChainLink, { request }: RecordedRun): string =>
   place.startsWith(`${request.scenario}:`) || /\.ya?ml:\d/.test(place) ? '' : place;
 
-export function stepsOf(records: readonly TraceRecord[], run: RecordedRun): readonly Step[] {
+export function stepsOf(records: readonly TraceRecord[], run: RecordedRun): readonly EvidenceStep[] {
   const nameOf = namesOf(run);
   return records.map(({ at, party, event }, index) => ({
     number: index + 1,
@@ -100,7 +101,7 @@ export function stepsOf(records: readonly TraceRecord[], run: RecordedRun): read
   }));
 }
 
-export function historySteps(steps: readonly StoryStep[], run: RecordedRun): readonly Step[] {
+export function historySteps(steps: readonly StoryStep[], run: RecordedRun): readonly EvidenceStep[] {
   const origins = stepOrigins(steps);
   return steps.map((step, index) => ({
     number: index + 1,
@@ -116,10 +117,10 @@ const MAX_DIFFERENT = 5;
 
 /** Only the first steps of each run that read differently. */
 export function differentSteps(
-  one: readonly Step[],
-  other: readonly Step[],
-): readonly [readonly Step[], readonly Step[]] {
-  const without = (steps: readonly Step[], known: readonly Step[]): readonly Step[] =>
+  one: readonly EvidenceStep[],
+  other: readonly EvidenceStep[],
+): readonly [readonly EvidenceStep[], readonly EvidenceStep[]] {
+  const without = (steps: readonly EvidenceStep[], known: readonly EvidenceStep[]): readonly EvidenceStep[] =>
     steps
       .filter(({ who, text }) => !known.some((step) => step.who === who && step.text === text))
       .slice(0, MAX_DIFFERENT)

@@ -3,7 +3,7 @@ import type { Party } from '../../../sim/trace/party.ts';
 import type { RecordedRun } from './recorded-run.ts';
 
 /** The stay of a client's code in a section of `mutual-exclusion`. `allowed`: how long another one may be in it too. */
-export interface Visit {
+export interface SectionVisit {
   readonly party: Party;
   readonly section: string;
   readonly allowed: number;
@@ -13,9 +13,9 @@ export interface Visit {
 }
 
 /** In the order of entry. As for the checker, a crash and the end of the fault phase end a visit. */
-export function visitsOf({ events, end }: Pick<RecordedRun, 'events' | 'end'>): readonly Visit[] {
-  const visits: Visit[] = [];
-  const open = new Set<Visit>();
+export function visitsOf({ events, end }: Pick<RecordedRun, 'events' | 'end'>): readonly SectionVisit[] {
+  const visits: SectionVisit[] = [];
+  const open = new Set<SectionVisit>();
   for (const { at, party, event } of events) {
     if (event.type === 'entered') {
       const { section, overlapMs, isOtherThread } = event;
@@ -40,10 +40,10 @@ export function visitsOf({ events, end }: Pick<RecordedRun, 'events' | 'end'>): 
  * `brokenAt`: the checker also refuses a short overlap that has no cause. A holder may enter again.
  */
 export function overlapsOf(
-  visits: readonly Visit[],
+  visits: readonly SectionVisit[],
   brokenAt = -1,
-): readonly (readonly [first: Visit, second: Visit])[] {
-  const longest = new Map<string, Visit>();
+): readonly (readonly [first: SectionVisit, second: SectionVisit])[] {
+  const longest = new Map<string, SectionVisit>();
   return visits.flatMap((second) => {
     const first = longest.get(second.section);
     if (first === undefined || second.to > first.to) longest.set(second.section, second);

@@ -3,7 +3,7 @@ import { fromMs } from '../../../sim/kernel/time.ts';
 import { OUTCOMES } from '../../../sim/trace/answers.ts';
 import { type CurvePoint, latencyCurves } from '../model/latency-curve.ts';
 import { ALL_CLIENTS } from '../model/logged-run.ts';
-import { overlapsOf, type Visit } from '../model/sections.ts';
+import { overlapsOf, type SectionVisit } from '../model/sections.ts';
 import { lowerBound } from '../../../sim/kernel/lower-bound.ts';
 import type { DrawnRun } from './drawn-run.ts';
 import { secondGroupOf, type Scene } from './scene.ts';
@@ -67,7 +67,10 @@ export function drawOutages({ pen, theme, view, run, lanes }: Scene): void {
 }
 
 /** Draws each stay in a section as a bar. If the promise is broken, a red frame joins two stays that overlap. */
-export function drawSections({ pen, theme, view, run, laneOf }: Scene, visits: readonly Visit[]): void {
+export function drawSections(
+  { pen, theme, view, run, laneOf }: Scene,
+  visits: readonly SectionVisit[],
+): void {
   const mark = (colour: string, text: string, from: number, to: number, parties: readonly number[]): void => {
     const [left, right] = [Math.max(view.left, view.xOf(from)), Math.min(view.right, view.xOf(to))];
     if (right < left) return;

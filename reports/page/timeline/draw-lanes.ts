@@ -1,7 +1,7 @@
 import type { Segment } from '../model/lanes.ts';
 import { counted, sum } from '../../../sim/kernel/numbers.ts';
 import { lowerBound } from '../../../sim/kernel/lower-bound.ts';
-import type { Line } from './pen.ts';
+import type { StraightLine } from './pen.ts';
 import type { PlacedLane, Scene } from './scene.ts';
 
 const OPACITY = { DISCOVERY: 0.36, SYNCHRONIZATION: 0.62, BROADCAST: 1, ELECTION: 0.36 } as const;
@@ -80,14 +80,14 @@ function drawDown({ pen, theme }: Scene, y: number, left: number, right: number,
   pen.label('down', { ...style, room: right - left - 24 }, [left + 11, y]);
 }
 
-export const cross = (x: number, y: number, size: number): readonly Line[] => [
+export const cross = (x: number, y: number, size: number): readonly StraightLine[] => [
   [x - size, y - size, x + size, y + size],
   [x + size, y - size, x - size, y + size],
 ];
 
 /** Diagonal lines, for what must not depend on colour alone. */
 export function hatch({ pen, theme }: Scene, x: number, y: number, width: number, height: number): void {
-  const lines: Line[] = [];
+  const lines: StraightLine[] = [];
   for (let start = Math.floor((x - height) / 7) * 7; start < x + width; start += 7)
     lines.push([start, y + height, start + height, y]);
   pen.inside([x, y, width, height], () => pen.lines({ colour: theme.fault, opacity: 0.35 }, lines));

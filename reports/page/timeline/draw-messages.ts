@@ -3,7 +3,7 @@ import { MESSAGE_KINDS, type MessageKind } from '../model/message-kinds.ts';
 import type { MessageIndex } from '../model/message-index.ts';
 import type { RecordedRun } from '../model/recorded-run.ts';
 import { cross } from './draw-lanes.ts';
-import type { Line, Point } from './pen.ts';
+import type { StraightLine, Point } from './pen.ts';
 import { edgeOf, type Scene } from './scene.ts';
 
 /** A message as a line on the canvas. */
@@ -94,10 +94,10 @@ function strokeOf(kind: MessageKind, messages: number): readonly [opacity: numbe
   return [isDense ? 0.45 : 0.9, 1.1];
 }
 
-const pathOf = ({ x1, y1, x2, y2 }: MessageLine): Line => [x1, y1, x2, y2];
+const pathOf = ({ x1, y1, x2, y2 }: MessageLine): StraightLine => [x1, y1, x2, y2];
 
 /** A short line with a cross at its end. */
-function lostPath({ x1, y1, x2, y2 }: MessageLine): readonly Line[] {
+function lostPath({ x1, y1, x2, y2 }: MessageLine): readonly StraightLine[] {
   const x = Math.min(x2, x1 + 9);
   const y = y1 + Math.sign(y2 - y1) * Math.min(30, Math.abs(y2 - y1) * 0.4);
   return [[x1, y1, x, y], ...cross(x, y, 2.5)];

@@ -2,7 +2,7 @@ import { type FaultSpan, faultSpans } from '../model/faults.ts';
 import { type Lane, lanesOf } from '../model/lanes.ts';
 import { MessageIndex } from '../model/message-index.ts';
 import type { RecordedRun } from '../model/recorded-run.ts';
-import { fakeCallsOf, type Visit, visitsOf } from '../model/sections.ts';
+import { fakeCallsOf, type SectionVisit, visitsOf } from '../model/sections.ts';
 import { clockTime, compactTime, type TimeScale } from '../model/time-scale.ts';
 
 export type Axis = 'compact' | 'clock';
@@ -12,7 +12,7 @@ export class DrawnRun {
   readonly run: RecordedRun;
   readonly lanes: readonly Lane[];
   readonly faults: readonly FaultSpan[];
-  readonly visits: readonly Visit[];
+  readonly visits: readonly SectionVisit[];
   readonly fakeCalls: ReturnType<typeof fakeCallsOf>;
   readonly #axes = new Map<Axis, { readonly scale: TimeScale; readonly messages: MessageIndex }>();
 

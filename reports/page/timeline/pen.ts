@@ -1,4 +1,4 @@
-export type Line = readonly [x1: number, y1: number, x2: number, y2: number];
+export type StraightLine = readonly [x1: number, y1: number, x2: number, y2: number];
 export type Point = readonly [x: number, y: number];
 type Box = readonly [x: number, y: number, width: number, height: number];
 
@@ -60,7 +60,7 @@ export class Pen {
   }
 
   /** Draws all lines as one path, so that they do not cover each other. */
-  lines(ink: Ink, lines: readonly Line[]): void {
+  lines(ink: Ink, lines: readonly StraightLine[]): void {
     const path = new Path2D();
     for (const [x1, y1, x2, y2] of lines) {
       path.moveTo(x1, y1);

@@ -1,6 +1,6 @@
 import { sum } from '../../../sim/kernel/numbers.ts';
 import type { Party } from '../../../sim/trace/party.ts';
-import { explainedMisses, type Step } from '../model/evidence.ts';
+import { explainedMisses, type EvidenceStep } from '../model/evidence.ts';
 import type { FaultSpan } from '../model/faults.ts';
 import type { Lane } from '../model/lanes.ts';
 import type { MessageKind } from '../model/message-kinds.ts';
@@ -27,7 +27,7 @@ export interface TimelineOptions {
   /** The txn whose messages are emphasized; 0 for none. */
   readonly followed: number;
   /** The events that led to a failure. */
-  readonly numbered: readonly Step[];
+  readonly numbered: readonly EvidenceStep[];
   readonly chances: readonly Chance[];
   /** When this run and the one beside it begin to differ. */
   readonly divergesAt: number | undefined;

@@ -15,7 +15,7 @@ import { Viewport } from './viewport.ts';
  * A run on a canvas: a lane for each server and client, and every message between them. A second canvas shows
  * the whole run.
  */
-export class Timeline {
+export class TimelineView {
   readonly view: Viewport;
   readonly #pen: Pen;
   readonly #overview: Overview;

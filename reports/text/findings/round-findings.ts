@@ -31,7 +31,7 @@ import { whyNoHandshakes } from '../../../sim/plan/real-settings.ts';
 import { valuesOf } from '../../../sim/plan/plan-settings.ts';
 
 /** The rounds of one scenario. There is at least one. */
-export interface Trial {
+export interface ScenarioRounds {
   readonly plan: RunPlan;
   readonly rounds: readonly Round[];
   /** The last round has been compared with all simulated runs. */
@@ -149,7 +149,11 @@ function disagreement(round: Round): Finding {
 }
 
 /** Says of each finding how many rounds had it, and of the first one also how many simulated runs had it. */
-export function trialFindings(trial: Trial, all: readonly Counted[], untested: readonly Finding[]): Findings {
+export function trialFindings(
+  trial: ScenarioRounds,
+  all: readonly Counted[],
+  untested: readonly Finding[],
+): Findings {
   const { plan, rounds, last } = trial;
   const found = all.filter(({ finding }) => finding.kind !== 'held' || untested.length === 0);
   const [first, ...others] = [
@@ -178,7 +182,7 @@ export const isComparable = (plan: RunPlan, round: Round): boolean =>
   whyNoHandshakes({ ...plan, real: undefined }) === undefined &&
   [...valuesOf(plan, 'credentials')].join('') === '';
 
-function comparedText({ kind, subject }: Finding, { plan, last }: Trial): string {
+function comparedText({ kind, subject }: Finding, { plan, last }: ScenarioRounds): string {
   if (kind === 'doubt' || !isComparable(plan, last)) return '';
   const { simulated } = last;
   const alike = simulated.filter(({ result }) =>
@@ -189,7 +193,7 @@ function comparedText({ kind, subject }: Finding, { plan, last }: Trial): string
 }
 
 /** What the reader must know in order not to take the findings for more than they are. */
-export const caveatsOf = ({ plan, rounds, last }: Trial): readonly string[] => [
+export const caveatsOf = ({ plan, rounds, last }: ScenarioRounds): readonly string[] => [
   ...rounds.flatMap(({ observed, number }) =>
     factsOf(plan, observed)
       .filter(({ value }) => value === NEVER_FIRED)
@@ -206,7 +210,7 @@ export const caveatsOf = ({ plan, rounds, last }: Trial): readonly string[] => [
 ];
 
 /** Whether the recorded failure or the known defect has shown. */
-function askedText({ plan, rounds, last }: Trial): readonly string[] {
+function askedText({ plan, rounds, last }: ScenarioRounds): readonly string[] {
   const promise = askedPromise(plan);
   if (promise === undefined) return [];
   const defect = plan.recorded?.promise === undefined ? knownDefectOf(plan) : undefined;

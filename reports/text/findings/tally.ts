@@ -16,7 +16,7 @@ export interface Counted extends Readonly<Count> {
 }
 
 /** Adds up the findings of many runs. A run also counts for a subject that another of its findings has covered. */
-export class Tally {
+export class FindingTally {
   readonly #firsts = new Map<string, Pick<Counted, 'finding' | 'toldBy'>>();
   readonly #counts = new Map<string, Count>();
 

@@ -5,7 +5,7 @@ import {
   type TourDifference,
 } from '../../../scenarios/apps/real-servers/summary.ts';
 import { buildWith } from '../../../scenarios/apps/real-servers/standing.ts';
-import type { Tally } from '../../../scenarios/apps/real-servers/tallies.ts';
+import type { SituationTally } from '../../../scenarios/apps/real-servers/tallies.ts';
 import type { CampaignReport } from '../../../scenarios/fuzz/campaign/report.ts';
 import { counted, grouped } from '../../../sim/kernel/numbers.ts';
 import type { TextStyle } from '../colours.ts';
@@ -97,7 +97,7 @@ function exampleLines(real: RealReport, { columns }: Style): string[] {
   ];
 }
 
-function shiftText({ situation, more, fewer }: Tally): string {
+function shiftText({ situation, more, fewer }: SituationTally): string {
   const [often, seldom] = [more.length, fewer.length];
   const text =
     often > seldom

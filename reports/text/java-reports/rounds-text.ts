@@ -27,11 +27,11 @@ import {
   isComparable,
   rankIn,
   roundFindings,
-  type Trial,
+  type ScenarioRounds,
   trialFindings,
 } from '../findings/round-findings.ts';
 import { balanceText, type Findings } from '../findings/run-findings.ts';
-import { Tally } from '../findings/tally.ts';
+import { FindingTally } from '../findings/tally.ts';
 import { differenceText, partingText, subjectText, valuesText } from './words.ts';
 
 export function roundProgressText(reached: RoundProgress, { durationMs }: RunPlan): string {
@@ -40,7 +40,7 @@ export function roundProgressText(reached: RoundProgress, { durationMs }: RunPla
 }
 
 export function roundsReporter(write: Write, style: TextStyle): Reporter {
-  let [rounds, tally] = [new Array<Round>(), new Tally()];
+  let [rounds, tally] = [new Array<Round>(), new FindingTally()];
   /** The first of the rounds with the most important finding. */
   let shown: { readonly record: RunRecord; readonly rank: number } | undefined;
   const firsts: Finding[] = [];
@@ -65,7 +65,7 @@ export function roundsReporter(write: Write, style: TextStyle): Reporter {
       );
       write((firsts.length === 0 ? '' : '\n') + roundsText(trial, findings, shown.record, usable(style)));
       firsts.push(findings[0]);
-      [rounds, tally, shown] = [[], new Tally(), undefined];
+      [rounds, tally, shown] = [[], new FindingTally(), undefined];
     },
     end() {
       if (firsts.length > 1) write(joinLines(['', scenariosLine(firsts, firsts.length, style)]));
@@ -73,7 +73,7 @@ export function roundsReporter(write: Write, style: TextStyle): Reporter {
   };
 }
 
-function roundsText(trial: Trial, findings: Findings, shown: RunRecord, style: TextStyle): string {
+function roundsText(trial: ScenarioRounds, findings: Findings, shown: RunRecord, style: TextStyle): string {
   const { rounds } = trial;
   const { result, real } = shown;
   const balance = [
@@ -103,12 +103,12 @@ function roundsText(trial: Trial, findings: Findings, shown: RunRecord, style: T
 type Row = readonly [mark: string, subject: string, real: string, simulated: string];
 const DIFFERS = '≠';
 
-const OWN_ROWS: Readonly<Partial<Record<FactKind, (trial: Trial) => readonly Row[]>>> = {
+const OWN_ROWS: Readonly<Partial<Record<FactKind, (trial: ScenarioRounds) => readonly Row[]>>> = {
   answer: answerRows,
   synchronization: synchronizationRows,
 };
 
-function sideBySide(trial: Trial, { columns, palette }: TextStyle): string[] {
+function sideBySide(trial: ScenarioRounds, { columns, palette }: TextStyle): string[] {
   const { rounds, last } = trial;
   const rows: readonly Row[] = [
     [
@@ -129,7 +129,7 @@ function sideBySide(trial: Trial, { columns, palette }: TextStyle): string[] {
   });
 }
 
-function factRows({ plan, rounds, last }: Trial, kind: FactKind): readonly Row[] {
+function factRows({ plan, rounds, last }: ScenarioRounds, kind: FactKind): readonly Row[] {
   const factsIn = (runs: readonly Observation[]): readonly Fact[] =>
     runs.flatMap((run) => factsOf(plan, run).filter((fact) => fact.kind === kind));
   const [real, simulated] = [factsIn(rounds.map(({ observed }) => observed)), factsIn(last.simulated)];
@@ -146,7 +146,7 @@ function factRows({ plan, rounds, last }: Trial, kind: FactKind): readonly Row[]
   });
 }
 
-function answerRows({ rounds }: Trial): readonly Row[] {
+function answerRows({ rounds }: ScenarioRounds): readonly Row[] {
   const count = sum(rounds, ({ observed, simulated }) => compareAnswers(observed, simulated).compared);
   const differs = rounds.some(hasOtherAnswer);
   if (count === 0) return [];
@@ -161,7 +161,7 @@ function answerRows({ rounds }: Trial): readonly Row[] {
 }
 
 /** For each server, the kinds of its synchronizations in their order. More than three alike are counted. */
-function synchronizationRows({ plan, rounds, last }: Trial): readonly Row[] {
+function synchronizationRows({ plan, rounds, last }: ScenarioRounds): readonly Row[] {
   const modesOf = ({ milestones }: Observation, host: string): string =>
     milestones
       .flatMap((one) => (one.kind === 'synchronization' && one.server === host ? [one.mode] : []))
@@ -187,7 +187,7 @@ function tally(values: readonly string[]): string {
   return [...texts, ...(counts.length > MAX_VALUES ? ['…'] : [])].join(', ');
 }
 
-function differencesText({ rounds, last }: Trial, { columns, palette }: TextStyle): string[] {
+function differencesText({ rounds, last }: ScenarioRounds, { columns, palette }: TextStyle): string[] {
   const differing = rounds.filter(({ differences }) => differences.length > 0);
   const hasOutage = differing.some(({ differences }) => differences.some(({ kind }) => kind === 'outage'));
   const tolerance = `Outages count as equal within ${duration(OUTAGE_TOLERANCE.ms)} or ${100 * OUTAGE_TOLERANCE.share} %.`;

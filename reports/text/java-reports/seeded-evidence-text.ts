@@ -1,5 +1,5 @@
 /** The evidence of a JUnit test that ran from a seed: its exception, its threads and its log. */
-import type { Attempt } from '../../../scenarios/apps/java-clients/test-series.ts';
+import type { MethodRun } from '../../../scenarios/apps/java-clients/test-series.ts';
 import type { Errors, TestRun } from '../../../sim/java-clients/seeded-tests/test-run.ts';
 import type { ThreadDump } from '../../../sim/jvm/sealed-jvm.ts';
 import { counted } from '../../../sim/kernel/numbers.ts';
@@ -35,7 +35,7 @@ const titleOf = ({ dump }: TestRun): string =>
 const logLine = ({ at, text }: TestRun['log'][number]): string => `  ${clockTime(at).padStart(9)}  ${text}`;
 
 /** The threads in the project's code come first, and then those at work. Idle ones matter only if the test hangs. */
-export function briefThreads({ run, result }: Attempt, type: string): readonly string[] {
+export function briefThreads({ run, result }: MethodRun, type: string): readonly string[] {
   const weightOf = ({ state, stack }: ThreadDump): number =>
     (ownFrames(stack, type).length > 0 ? 2 : 0) + (/^(is runnable|waits to lock)/.test(state) ? 1 : 0);
   const all = (run.dump?.threads ?? []).toSorted((a, b) => weightOf(b) - weightOf(a));
@@ -56,7 +56,7 @@ export function briefLog({ log, dump }: TestRun): readonly string[] {
     : ['The log up to the failure', ...before.slice(-MAX.logLines).map(logLine)];
 }
 
-export const runLog = ({ run, result }: Attempt): string =>
+export const runLog = ({ run, result }: MethodRun): string =>
   joinLines(
     [
       `The run with the seed ${run.seed}`,

@@ -1,5 +1,9 @@
 /** The report of a JUnit test that ran from seeds. It stands in the log of a build. */
-import type { Attempt, Tally, Verdict } from '../../../scenarios/apps/java-clients/test-series.ts';
+import type {
+  MethodRun,
+  MethodTally,
+  MethodVerdict,
+} from '../../../scenarios/apps/java-clients/test-series.ts';
 import { inOneLine } from '../../../sim/java-clients/java-code.ts';
 import { counted, cutList, duration, grouped } from '../../../sim/kernel/numbers.ts';
 import { toMs } from '../../../sim/kernel/time.ts';
@@ -14,7 +18,7 @@ import { briefLog, briefThreads, tellingFrames } from './seeded-evidence-text.ts
 
 /** SeededTests.java reads this, and Json.java needs texts. */
 export interface SeededResult {
-  readonly outcome: Verdict['outcome'];
+  readonly outcome: MethodVerdict['outcome'];
   /** The message in the build's own report. */
   readonly headline: string;
   readonly report: string;
@@ -25,18 +29,18 @@ export interface SeededResult {
   readonly selection?: 'method' | 'class';
 }
 
-type Failure = Extract<Verdict, { outcome: 'failed' | 'notRepeated' }>;
+type Failure = Extract<MethodVerdict, { outcome: 'failed' | 'notRepeated' }>;
 
 const MAX_NAMED = 3;
 const WITH_CLASS = 'It cannot pass alone, so it ran with the other selected methods of its class.';
 
-const madeOf = ({ passed, failed, aborted }: Tally): number => passed + failed + aborted;
+const madeOf = ({ passed, failed, aborted }: MethodTally): number => passed + failed + aborted;
 
-export const seededProgress = (tally: Tally): string =>
+export const seededProgress = (tally: MethodTally): string =>
   `running ${tally.test.name}: ${grouped(madeOf(tally))} of ${counted(tally.seeds.count, 'seed')}, ${grouped(tally.failed)} failed`;
 
 /** `log` is the file with the evidence of the shown run. */
-export function seededResult(verdict: Verdict, log: string): SeededResult {
+export function seededResult(verdict: MethodVerdict, log: string): SeededResult {
   const { outcome, test, shown } = verdict;
   const brief = (mark: string, what: string, ...more: readonly string[]): SeededResult => {
     const headline = cut(withFullStop(`${test.name} ${what}`));
@@ -69,15 +73,15 @@ export function seededResult(verdict: Verdict, log: string): SeededResult {
   }
 }
 
-function shareText(count: number, tally: Tally): string {
+function shareText(count: number, tally: MethodTally): string {
   if (madeOf(tally) === 1) return `the seed ${tally.seeds.at(0)}`;
   return `${count === madeOf(tally) ? 'all' : `${grouped(count)} of`} ${counted(madeOf(tally), 'seed')}`;
 }
 
-const framesOf = ({ result }: Attempt, { test }: Tally): readonly string[] =>
+const framesOf = ({ result }: MethodRun, { test }: MethodTally): readonly string[] =>
   tellingFrames(result.errors?.[0]?.stack ?? [], test.type).map((frame) => `at ${frame}`);
 
-function failureText({ result: { status, text, errors = [] }, run }: Attempt): string {
+function failureText({ result: { status, text, errors = [] }, run }: MethodRun): string {
   if (status === 'HANGS') return 'It hangs: each of its threads waits without a timeout.';
   if (status === 'TIMED_OUT')
     return `It hangs: it has not ended after ${duration(toMs(run.dump?.at ?? 0))} of virtual time.`;

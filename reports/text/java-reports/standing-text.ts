@@ -2,7 +2,7 @@
 import { defined } from '../../../protocol/assert.ts';
 import type { CampaignReport, ReportedFailure } from '../../../scenarios/fuzz/campaign/report.ts';
 import { type Standing, standingOf } from '../../../scenarios/apps/real-servers/standing.ts';
-import type { Side, Trial } from '../../../scenarios/fuzz/campaign/stored-fields.ts';
+import type { Side, RerunCounts } from '../../../scenarios/fuzz/campaign/stored-fields.ts';
 import { isUnreached } from '../../../sim/jvm/changed-lines.ts';
 import { counted, grouped, listed } from '../../../sim/kernel/numbers.ts';
 import type { TextStyle } from '../colours.ts';
@@ -114,7 +114,7 @@ function knownText(report: CampaignReport): string {
   return `${counted(others.length - refused, 'unexplained failure')}${ofRefusals}, and ${failuresOf(report, 'known').length} that known defects of the release explain.`;
 }
 
-const trialText = ({ patch, baseline }: Trial): string =>
+const trialText = ({ patch, baseline }: RerunCounts): string =>
   `${patch.failed} of ${counted(patch.seeds, 'try', 'tries')} with the patch, ${baseline.failed} of ${baseline.seeds} without it`;
 
 export const trialTexts = ({ trial }: Judged): readonly string[] =>

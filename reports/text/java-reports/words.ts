@@ -1,5 +1,10 @@
 /** The words for differences between real servers and the simulator, which `run --real` and `fuzz --real` share. */
-import type { Difference, Fact, FactKind, Parting } from '../../../scenarios/apps/real-servers/comparison.ts';
+import type {
+  FactDifference,
+  Fact,
+  FactKind,
+  Parting,
+} from '../../../scenarios/apps/real-servers/comparison.ts';
 import type { Milestone } from '../../../scenarios/apps/real-servers/observation.ts';
 import type { RealServers } from '../../../scenarios/apps/real-servers/servers.ts';
 import { duration, listed } from '../../../sim/kernel/numbers.ts';
@@ -63,7 +68,7 @@ export function valuesText(kind: FactKind, values: readonly Fact['value'][]): st
   return [...new Set(ends)].join(' to ');
 }
 
-export function differenceText(difference: Difference): string {
+export function differenceText(difference: FactDifference): string {
   const { kind, real, simulated } = difference;
   return printable(
     `${subjectText(difference)}: ${valuesText(kind, [real])} on real servers, but ${valuesText(kind, simulated)} in the simulator`,

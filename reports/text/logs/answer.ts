@@ -6,7 +6,7 @@ import type { Analysis, Incident, LogFinding, LoggedOutage } from '../../../scen
 import { sessionItems } from './sessions-text.ts';
 import { isExcerpt, symptomSections } from './symptoms-text.ts';
 import { dateText, timeOfDay, timeText, zoneText } from './times.ts';
-import { verdictWords, type Words } from './verdict-text.ts';
+import { verdictWords, type Headline } from './verdict-text.ts';
 
 export interface Section {
   readonly title: string;
@@ -42,7 +42,7 @@ export const outageLengthText = (outage: LoggedOutage): string =>
 export function outageWords(
   { logs, incident: { span, isStandalone } }: Analysis,
   outage: LoggedOutage,
-): Words {
+): Headline {
   const { from, hadLeader, leaderAt, firstWriteAt, because, advice, isCutOff } = outage;
   const to = hadLeader ? outage.to : (leaderAt ?? outage.to);
   const later = (at: number): string => timeText(logs, at, [from]);

@@ -9,7 +9,7 @@ import {
   type Inference,
   INFERRED_STATES,
   type LogRecord,
-  type Observation,
+  type LogObservation,
 } from '../../../scenarios/apps/logs/trace/log-events.ts';
 import { serverName } from '../../../scenarios/apps/logs/trace/trace.ts';
 import type { Remark } from '../timeline-rows.ts';
@@ -62,7 +62,7 @@ const SYNCS = {
   SNAP: "gets the leader's whole tree (SNAP)",
 };
 
-function ofObservation(seen: Observation, isStandalone: boolean): Narration {
+function ofObservation(seen: LogObservation, isStandalone: boolean): Narration {
   const error = 'error' in seen && seen.error !== '' ? `: ${seen.error}` : '';
   switch (seen.kind) {
     case 'state': {

@@ -5,7 +5,7 @@ import { printable, wrap } from '../display-width.ts';
 import { repeatCommand } from '../reproduce.ts';
 import { tableLines } from '../table.ts';
 import {
-  type Outcome,
+  type RepetitionFigures,
   type Repeated,
   type Repetition,
   RISKS,
@@ -76,7 +76,7 @@ function rowsOf({ loggedSeconds, isCutOff, asItWas, whatIf, seeds }: Repeated): 
   const length = (seconds: number): string => (seconds === 0 ? '0 s' : duration(seconds * 1000));
   const row = (
     label: string,
-    { seconds, unfinished, sessionsExpired: { least, most }, atRisk }: Outcome,
+    { seconds, unfinished, sessionsExpired: { least, most }, atRisk }: RepetitionFigures,
   ): string[] => [
     label,
     `${length(seconds.median)} (${length(seconds.least)} to ${length(seconds.most)}${unfinished > 0 ? ' or more' : ''})`,

@@ -1,7 +1,7 @@
 /** The words for what happened to the sessions of clients. Times are those of the clients' lines. */
 import { basename } from './symptoms-text.ts';
 import { counted, grouped, listed } from '../../../sim/kernel/numbers.ts';
-import type { Evidence, ExplainedSession } from '../../../scenarios/apps/logs/clients/explain.ts';
+import type { SessionEvidence, ExplainedSession } from '../../../scenarios/apps/logs/clients/explain.ts';
 import { adviceOn, type FailureId, FAILURES } from '../../../scenarios/apps/logs/clients/failures.ts';
 import type { Library } from '../../../scenarios/apps/logs/clients/messages.ts';
 import type { RepeatedSession } from '../../../scenarios/apps/logs/clients/repeat-session.ts';
@@ -11,7 +11,7 @@ import type { Analysis } from '../../../scenarios/apps/logs/incident.ts';
 import { printable, wrap } from '../display-width.ts';
 import type { Section } from './answer.ts';
 import { timeOfDay, timeText } from './times.ts';
-import type { Words } from './verdict-text.ts';
+import type { Headline } from './verdict-text.ts';
 import { repeatCommand } from '../reproduce.ts';
 
 const CLIENTS: Readonly<Record<Library, string>> = {
@@ -69,7 +69,7 @@ function fateClause(session: ExplainedSession): string {
     : `${client} got ${named} only${lengthWords(session, 'after') || ' after failed attempts'}`;
 }
 
-function evidenceClause(evidence: Evidence, silentMs: number | undefined): string {
+function evidenceClause(evidence: SessionEvidence, silentMs: number | undefined): string {
   const probably = evidence.isGuess ? 'probably ' : '';
   const silence = silentMs === undefined ? '' : ` for at least ${lengthText(silentMs)}`;
   if (evidence.kind === 'stalled')
@@ -96,7 +96,7 @@ function mayBeOwnClose(session: ExplainedSession): boolean {
 }
 
 /** What happened to the session, and why. */
-function headlineOf(session: ExplainedSession): Words {
+function headlineOf(session: ExplainedSession): Headline {
   const { loss, evidence, fate } = session;
   if (mayBeOwnClose(session))
     return {
@@ -218,7 +218,7 @@ const noteOf = (clients: ClientLogs): FailureId | undefined =>
   )?.id;
 
 /** The first sentences of the answer, or undefined if those are about the servers. */
-export function sessionWords(analysis: Analysis): Words | undefined {
+export function sessionWords(analysis: Analysis): Headline | undefined {
   if (!areClientsFirst(analysis)) return undefined;
   const { clients, unknownErrors } = analysis.logs;
   const hasUnknown = unknownErrors.length > 0 || clients.symptoms.some(({ id }) => id === 'otherWarning');

@@ -3,7 +3,7 @@ import { truncate } from '../display-width.ts';
 import { ServerLanes } from '../server-lanes.ts';
 import type { Column } from '../timeline-columns.ts';
 import { TimelineRecorder } from '../timeline-recorder.ts';
-import type { GapRow, Timeline, TimelineRow } from '../timeline-rows.ts';
+import type { GapRow, TimelineTable, TimelineRow } from '../timeline-rows.ts';
 import { INSTANT_MS } from '../../../scenarios/apps/logs/diagnose/words.ts';
 import { spanMs } from '../../../scenarios/apps/logs/facts.ts';
 import type { Analysis, Incident } from '../../../scenarios/apps/logs/incident.ts';
@@ -13,7 +13,7 @@ import { longest, surroundingsOf } from './answer.ts';
 import { narrated } from './narration.ts';
 import { dateText, timeOfDay } from './times.ts';
 
-type Rows = Timeline['rows'];
+type Rows = TimelineTable['rows'];
 
 /** Without `--verbose` the timeline is short, so that the answer above it stays in sight. */
 const MAX_OUTAGES = 3;
@@ -24,7 +24,7 @@ export function timelineOf(
   { logs, incident }: Analysis,
   { start, records }: LogTrace,
   whole: boolean,
-): Timeline {
+): TimelineTable {
   const recorder = recorderFor(incident);
   for (const { at, party, event } of records.map((record) => narrated(record, incident)))
     if (event.type === 'remark') recorder.onRemark(at, party, event);

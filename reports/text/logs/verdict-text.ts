@@ -14,7 +14,7 @@ import { sessionWords } from './sessions-text.ts';
 import { timeText } from './times.ts';
 
 /** `title` has no full stop, and `rest` continues its sentence. */
-export interface Words {
+export interface Headline {
   readonly title: string;
   readonly rest: string;
 }
@@ -27,7 +27,7 @@ function spanText({ logs, incident: { span } }: Analysis, { from, to }: Span): s
   return `from ${timeText(logs, from, [span.from, span.to])} to ${timeText(logs, to, [from])}`;
 }
 
-function splitBrainWords(analysis: Analysis, split: SplitBrain): Words {
+function splitBrainWords(analysis: Analysis, split: SplitBrain): Headline {
   const { span, splitBrains } = analysis.incident;
   const sides = split.sides.map(
     ({ leader, followers }) =>
@@ -42,7 +42,7 @@ function splitBrainWords(analysis: Analysis, split: SplitBrain): Words {
   };
 }
 
-function leaderlessWords({ incident }: Analysis, stretch: Leaderless): Words {
+function leaderlessWords({ incident }: Analysis, stretch: Leaderless): Headline {
   const others = incident.leaderless.filter(
     ({ sid, from, to }) => sid !== stretch.sid && from <= stretch.to && stretch.from <= to,
   );
@@ -78,10 +78,10 @@ function handshakesText(analysis: Analysis): string | undefined {
 }
 
 /** What was seen, the gravest first. A short election that ends well comes after all trouble. */
-function seenWords(analysis: Analysis): Words {
+function seenWords(analysis: Analysis): Headline {
   const { logs, incident } = analysis;
   const rest = incident.isStandalone ? '.' : `. ${NOT_TOLD}`;
-  const told = (clause: string): Words => ({ title: titleOf(clause), rest });
+  const told = (clause: string): Headline => ({ title: titleOf(clause), rest });
   const stretches = incident.leaderless.toSorted((a, b) => spanMs(b) - spanMs(a));
   const grave = keptOutOf(analysis) ?? stretches.find((one) => one.isExplained || spanMs(one) >= REJOIN_MS);
   if (grave !== undefined) return leaderlessWords(analysis, grave);
@@ -120,7 +120,7 @@ function seenWords(analysis: Analysis): Words {
  * The title of the page, and the first paragraph of the text. It includes servers that TLS or SASL keeps apart,
  * warnings of data loss, and known defects. One that lasts until somebody acts comes with its way out.
  */
-export function verdictWords(analysis: Analysis): Words {
+export function verdictWords(analysis: Analysis): Headline {
   const { verdict, symptoms, findings, outages, splitBrains } = analysis.incident;
   const { title, rest } = plainWords(analysis);
   const issues =
@@ -144,7 +144,7 @@ export function verdictWords(analysis: Analysis): Words {
   return { title, rest: [rest, handshakes, ...cautions].filter(Boolean).join(' ') };
 }
 
-function plainWords(analysis: Analysis): Words {
+function plainWords(analysis: Analysis): Headline {
   const { verdict, outages, splitBrains, findings, leaders, span, isStandalone } = analysis.incident;
   const [split] = splitBrains;
   if (split !== undefined) return splitBrainWords(analysis, split);

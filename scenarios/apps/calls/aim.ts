@@ -6,7 +6,7 @@ import type { Fault, TimelineEntry } from '../../../sim/plan/fault-plan.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { scenarioNames } from '../../../sim/plan/text/names.ts';
 import { ALL_SERVERS, at, lasting, later, named, type TimedFault } from '../../fuzz/generator/builders.ts';
-import type { ListedCall, Place } from './places.ts';
+import type { ListedCall, CallPlace } from './places.ts';
 import { SURVEY_MS } from './surveys.ts';
 
 /** What a fault says to reach one call. */
@@ -19,11 +19,11 @@ export interface Aim {
 /** Calls with shorter pauses are a series. A fault is due well before its series, so that it survives shrinking. */
 const PAUSE_MS = 40;
 
-export const passesThrough = ({ methods }: Place, name: string): boolean =>
+export const passesThrough = ({ methods }: CallPlace, name: string): boolean =>
   methods.some((method) => isNamedBy(method, name));
 
 /** Chooses the caller that rules out most other places with the same innermost method. The nearest wins a tie. */
-export function callerOf(place: Place, all: readonly Place[]): string | undefined {
+export function callerOf(place: CallPlace, all: readonly CallPlace[]): string | undefined {
   const [own = '', ...callers] = place.methods;
   const rivals = all.filter((one) => one.kind === place.kind && passesThrough(one, own));
   const leftBy = (caller: string): number => rivals.filter((one) => passesThrough(one, caller)).length;

@@ -11,14 +11,14 @@ export interface ListedCall extends Omit<MadeCall, 'wall'> {
 }
 
 /** A kind of call with one stack of ZooKeeper's methods. Each caller may handle an error in its own way. */
-export interface Place {
+export interface CallPlace {
   readonly kind: CallKind;
   readonly methods: readonly string[];
 }
 
-export const keyOf = ({ kind, methods }: Place): string => [kind, ...methods].join(' ');
+export const keyOf = ({ kind, methods }: CallPlace): string => [kind, ...methods].join(' ');
 
-export const placesAmong = (calls: readonly ListedCall[]): readonly Place[] =>
+export const placesAmong = (calls: readonly ListedCall[]): readonly CallPlace[] =>
   [...groupBy(calls, keyOf).values()].map(([{ kind, methods }]) => ({ kind, methods }));
 
 /** One run of a sweep. */
@@ -41,7 +41,7 @@ const MIN_FAILURES = 3;
  * second, because the nearest handler of an error matters most. Places with a changed method on their stack come first.
  */
 export function sweepOf(
-  places: readonly Place[],
+  places: readonly CallPlace[],
   seed: string,
   changed: readonly string[] = [],
 ): readonly Turn[] {
@@ -49,7 +49,7 @@ export function sweepOf(
   const numbered = places
     .map((place, index) => ({ ...place, index, chance: chance(keyOf(place)) }))
     .toSorted((a, b) => a.chance - b.chance);
-  const isChanged = ({ methods }: Place): boolean => methods.some((method) => changed.includes(method));
+  const isChanged = ({ methods }: CallPlace): boolean => methods.some((method) => changed.includes(method));
   const groups = groupBy(numbered, (place) => [isChanged(place), place.kind, place.methods[0]].join());
   const ranked = [...groups].flatMap(([name, group]) => {
     const turnsOf = (hangs: boolean, length: number) =>

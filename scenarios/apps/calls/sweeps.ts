@@ -9,7 +9,7 @@ import type { TraceEvent } from '../../../sim/trace/trace-events.ts';
 import { randomFor } from '../../fuzz/generator/random-source.ts';
 import type { CallTotals } from '../real-servers/summary.ts';
 import { type Aim, aimsAt, callerOf, passesThrough, struckSurvey, wholeSurvey } from './aim.ts';
-import { keyOf, type ListedCall, type Place, placesAmong, sweepOf, type Turn } from './places.ts';
+import { keyOf, type ListedCall, type CallPlace, placesAmong, sweepOf, type Turn } from './places.ts';
 import { FIRST_FAULT_MS, SURVEY_MS, surveysFor } from './surveys.ts';
 
 interface Listing {
@@ -34,7 +34,7 @@ export class Sweeps {
   readonly #first: Listing;
   /** Only the listing of the latest sweep is kept. */
   readonly #later = new Map<number, Listing>();
-  readonly places: readonly Place[];
+  readonly places: readonly CallPlace[];
   readonly turns: readonly Turn[];
 
   /** Places with one of the `changed` methods on their stack come first. */
@@ -80,7 +80,7 @@ export class Sweeps {
   }
 
   /** With another seed, the surveys may not come to the place. */
-  #listingWith(place: Place, sweep: number): Listing {
+  #listingWith(place: CallPlace, sweep: number): Listing {
     if (sweep === 0) return this.#first;
     if (!this.#later.has(sweep)) this.#later.clear();
     const listing = getOrAdd(this.#later, sweep, () => this.#list(sweep));

@@ -3,13 +3,13 @@ import { isDeepStrictEqual } from 'node:util';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { EXPECTATION } from '../../explain/replay/failures.ts';
 import { repeatsCode } from '../../explain/replay/other-seeds.ts';
-import type { Judge } from '../../fuzz/campaign/judge.ts';
+import type { CampaignJudge } from '../../fuzz/campaign/judge.ts';
 import type { NotRun } from '../../fuzz/campaign/report.ts';
 import { differentSetting, type GivenSettings } from '../../fuzz/campaign/settings.ts';
 import {
   type Around,
   type Attribution,
-  type Subject,
+  type CampaignSubject,
   subjectOf,
   type Target,
 } from '../../fuzz/campaign/stored-fields.ts';
@@ -24,7 +24,7 @@ import {
   summarize,
 } from '../real-servers/summary.ts';
 
-export const JUDGE: Judge = {
+export const JUDGE: CampaignJudge = {
   isExcused: (failure, { real, around }) =>
     isAllowed(failure, around) || isExcused(failure, real as Reported),
   fails: (failure, { real, around }) =>
@@ -70,7 +70,7 @@ function whyNotRun(plan: RunPlan, { release, real, around }: GivenSettings): Not
   return { state: 'unusable', why: `its values of --property were ${properties?.join(', ') ?? 'none'}` };
 }
 
-function resumed(started: Subject, given: Subject, isOfOtherBuild: boolean): Subject {
+function resumed(started: CampaignSubject, given: CampaignSubject, isOfOtherBuild: boolean): CampaignSubject {
   const difference = differenceOfScenarios(started.around, given.around);
   if (difference !== undefined) throw new UsageError(`--resume: the campaign was started with ${difference}`);
   const [before, now] = [identityOf(started.real), identityOf(given.real)];
@@ -81,7 +81,7 @@ function resumed(started: Subject, given: Subject, isOfOtherBuild: boolean): Sub
   throw differentSetting('--real', before, now);
 }
 
-function differenceOf(one: Subject, other: Subject): string | undefined {
+function differenceOf(one: CampaignSubject, other: CampaignSubject): string | undefined {
   const difference = differenceOfScenarios(one.around, other.around);
   if (difference !== undefined) return `one has ${difference}`;
   const [first, second] = [identityOf(one.real), identityOf(other.real)];

@@ -3,7 +3,7 @@ import type { PlannedRun, RunPlan } from '../../../sim/plan/plan.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
 import { ProcessWorker, type Violated } from '../../fuzz/campaign/process-worker.ts';
 import type { DefectExplanation } from '../../fuzz/campaign/report.ts';
-import type { Around, Trial } from '../../fuzz/campaign/stored-fields.ts';
+import type { Around, RerunCounts } from '../../fuzz/campaign/stored-fields.ts';
 import type { Tested } from '../../fuzz/campaign/tested.ts';
 import type {
   ExplainedFailure,
@@ -77,7 +77,7 @@ export class KindWorker extends ProcessWorker {
 export class PatchWorker extends KindWorker {
   /** The whole run has the trial, so the time for shrinking decides nothing. Only a new failure is worth that time. */
   override async shrink(job: ShrinkJob): Promise<ExplainedFailure | DefectExplanation> {
-    const isNew = (trial: Trial): boolean => standingOf({ origin: sideOf(job), trial }) === 'new';
+    const isNew = (trial: RerunCounts): boolean => standingOf({ origin: sideOf(job), trial }) === 'new';
     const whole = await this.#draw(job);
     if (whole === undefined) return {};
     const trial = await this.#trial(whole, job);
@@ -110,7 +110,7 @@ export class PatchWorker extends KindWorker {
    * Most tries are further rounds, which keep the targets of faults and so repeat a failure more often. Each third has
    * another seed, with which the other build may find its own way to the failure.
    */
-  #trial({ plan, seed }: PlannedRun, failure: Violated): Promise<Trial> {
+  #trial({ plan, seed }: PlannedRun, failure: Violated): Promise<RerunCounts> {
     return makeTrial(sideOf(failure), async (origin, number) => {
       const variant =
         number > 0 && number % 3 === 0 ? { seed: String(number), round: 1 } : { seed, round: number + 1 };

@@ -11,18 +11,18 @@ import type { Sample } from './measure.ts';
 export type Setting = Exclude<keyof typeof OTHER_SETTINGS, 'juteMaxBuffer' | 'maxClientCnxns'>;
 
 /** Another value for one setting. The failure, and the moment at which it begins and ends, stay the same. */
-export interface Trial {
+export interface SettingTrial {
   readonly setting: Setting;
   /** Multiplies the value in use. */
   readonly factor: number;
 }
 
 /** Each list is tried as a whole first, because most of its settings decide nothing in most ensembles. */
-export function trialsFor(plan: RunPlan, hasReturned: boolean): readonly (readonly Trial[])[] {
-  const half = (setting: Setting): Trial => ({ setting, factor: 0.5 });
+export function trialsFor(plan: RunPlan, hasReturned: boolean): readonly (readonly SettingTrial[])[] {
+  const half = (setting: Setting): SettingTrial => ({ setting, factor: 0.5 });
   const { since } = definitionOf('maxNotificationInterval').inZooKeeper;
   const hasInterval = compareVersions(versionIn(plan.release) ?? NEWEST, since) >= 0;
-  const ofData: readonly Trial[] =
+  const ofData: readonly SettingTrial[] =
     plan.data === undefined && hasReturned ? [] : [{ setting: 'initLimit', factor: 8 }];
   return [
     plan.dns?.cacheMs ? [{ setting: 'dnsCache', factor: 1 / 30 } as const] : [],
@@ -39,18 +39,18 @@ export function trialsFor(plan: RunPlan, hasReturned: boolean): readonly (readon
 }
 
 /** A server with a sick disk closes its connections or keeps them alive, so no timeout for silence is tried. */
-export const trialsForDisk = (plan: RunPlan): readonly (readonly Trial[])[] =>
+export const trialsForDisk = (plan: RunPlan): readonly (readonly SettingTrial[])[] =>
   trialsFor(plan, true)
     .map((trials) => trials.filter(({ setting }) => ['initLimit', 'dnsCache', 'dataSize'].includes(setting)))
     .filter(({ length }) => length > 0);
 
 /** Sessions that end may survive with this timeout. It outlasts every fault of the table. */
-export const longerSessions = (plan: RunPlan, faultMs: number): Trial => {
+export const longerSessions = (plan: RunPlan, faultMs: number): SettingTrial => {
   const shortestMs = Math.min(...valuesOf(plan, 'sessionTimeout'));
   return { setting: 'sessionTimeout', factor: Math.max(2, Math.ceil(faultMs / shortestMs)) };
 };
 
-export const tried = (plan: RunPlan, { setting, factor }: Trial): RunPlan =>
+export const tried = (plan: RunPlan, { setting, factor }: SettingTrial): RunPlan =>
   OTHER_SETTINGS[setting].changed(plan, (value) => value * factor);
 
 export const valuesOf = (plan: RunPlan, setting: Setting): readonly number[] =>
@@ -63,11 +63,11 @@ const MARGIN = { everybodyMs: 300, clientMs: 750 };
  * What one seed says about a trial. `silent`: nobody had to wait, for example because no client was on the struck
  * server. `unchanged`: the wait is the same to the microsecond, so the setting has no part in it.
  */
-export type Vote = 'helps' | 'fails' | 'unchanged' | 'silent';
+export type TrialResult = 'helps' | 'fails' | 'unchanged' | 'silent';
 
 /** The votes on the wait of everybody, and on that of the slowest client of each session timeout. */
-export function votesOnWaits(sample: Sample, usual: Sample): readonly Vote[] {
-  const vote = (ms: number, before: number, leastMs: number): Vote => {
+export function votesOnWaits(sample: Sample, usual: Sample): readonly TrialResult[] {
+  const vote = (ms: number, before: number, leastMs: number): TrialResult => {
     if (before === 0) return 'silent';
     if (sample.unfinished !== undefined) return 'fails';
     if (ms === before) return 'unchanged';
@@ -84,7 +84,7 @@ export function votesOnWaits(sample: Sample, usual: Sample): readonly Vote[] {
 export const endedIn = ({ clients }: Sample): number => sum(clients, ({ ended }) => ended);
 
 /** A longer session timeout helps if it saves at least half of the sessions that end. */
-export function votesOnSessions(sample: Sample, usual: Sample): readonly Vote[] {
+export function votesOnSessions(sample: Sample, usual: Sample): readonly TrialResult[] {
   if (endedIn(usual) === 0) return ['silent'];
   return [endedIn(sample) <= endedIn(usual) / 2 ? 'helps' : 'fails'];
 }
@@ -98,8 +98,8 @@ export const HELPING_SEEDS = 3;
  * Whether the votes on one figure confirm a trial, or still can. No single seed decides: a client may need several
  * attempts to connect, which hides the gain, so one seed may fail. Then all the others must help.
  */
-export function standingOf(votes: readonly Vote[]): 'confirmed' | 'open' | 'refuted' {
-  const count = (vote: Vote): number => votes.filter((one) => one === vote).length;
+export function standingOf(votes: readonly TrialResult[]): 'confirmed' | 'open' | 'refuted' {
+  const count = (vote: TrialResult): number => votes.filter((one) => one === vote).length;
   const missing = HELPING_SEEDS + count('fails') - count('helps');
   if (count('unchanged') > 0 || missing > TRIAL_SEEDS - votes.length) return 'refuted';
   return missing > 0 ? 'open' : 'confirmed';

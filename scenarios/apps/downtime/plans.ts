@@ -11,7 +11,7 @@ import { newClient } from '../../../sim/plan/new-client.ts';
 import { FOR_EVER } from '../../../sim/plan/plan-defaults.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { grantedMs } from '../../explain/remedies/other-settings.ts';
-import type { Operation } from '../../format/deployment/operation.ts';
+import type { PlatformRules } from '../../format/deployment/operation.ts';
 import { crashOf, named } from '../../fuzz/generator/builders.ts';
 import { type Failure, isAtElection, isOfDisk } from './failures.ts';
 import { dataMs, readyMs, type Watched } from './watch.ts';
@@ -26,7 +26,7 @@ export interface Setup {
   readonly dns?: RunPlan['dns'];
   /** For a manifest: the probes, and how a StatefulSet replaces its pods. */
   readonly supervisor?: RunPlan['supervisor'];
-  readonly update?: Operation['update'];
+  readonly update?: PlatformRules['update'];
   /** How long the first start of the pods takes, or else the run in which it does not end or is cut off. */
   readonly startsInMs?: number;
   readonly failedStart?: Watched;

@@ -51,7 +51,7 @@ function isCalm({ plan, faults: { injections }, processes }: Cluster, failure: F
 }
 
 /** What further runs have shown about the seeds in which the service did not return. */
-export interface Standstill {
+export interface StandstillReruns {
   /** The known defect without which it returns. */
   readonly defect?: string | undefined;
   /** The runs in which the sick server is stopped for good after `afterMs`, if it returns in all of them. */
@@ -70,7 +70,7 @@ export async function explainStandstill(
   failure: Failure,
   usual: (index: number) => Promise<Sample>,
   run: Run,
-): Promise<Standstill | undefined> {
+): Promise<StandstillReruns | undefined> {
   const stuck: number[] = [];
   for (let index = 0; index < MAX_SEEDS && stuck.length < HELPING_SEEDS; index++)
     if (!hasReturned(await usual(index))) stuck.push(index);

@@ -9,12 +9,12 @@ import {
   HELPING_SEEDS,
   standingOf,
   TRIAL_SEEDS,
-  type Vote,
+  type TrialResult,
   votesOnSessions,
   votesOnWaits,
   longerSessions,
   type Setting,
-  type Trial,
+  type SettingTrial,
   trialsFor,
   trialsForDisk,
   tried,
@@ -23,7 +23,7 @@ import {
 import { type Failure, isOfDisk } from './failures.ts';
 import { type Figures, figuresOf, hasReturned, type Sample, sampleOf } from './measure.ts';
 import { faultMs, planOf, type Setup } from './plans.ts';
-import { explainStandstill, type Standstill, untilConnected } from './sick-disks.ts';
+import { explainStandstill, type StandstillReruns, untilConnected } from './sick-disks.ts';
 
 export interface Row {
   readonly failure: Failure;
@@ -31,18 +31,18 @@ export interface Row {
   readonly plan: RunPlan;
   readonly figures: Figures;
   /** The settings with whose other value clients waited less. */
-  readonly decidedBy: readonly WhatIf[];
+  readonly decidedBy: readonly SettingChange[];
   /** A session timeout with which fewer sessions ended. */
-  readonly keepsSessions?: WhatIf | undefined;
+  readonly keepsSessions?: SettingChange | undefined;
   /** Only for a sick disk after which the service does not return. */
-  readonly standstill?: Standstill | undefined;
+  readonly standstill?: StandstillReruns | undefined;
   /** The same failure on real servers. */
   readonly real?: Figures;
   /** Present if the row is clearly worse on the newest release. */
   readonly newestRelease?: WorseRow;
 }
 
-export interface WhatIf {
+export interface SettingChange {
   readonly setting: Setting;
   /** The values in use, and those of these runs. */
   readonly from: readonly number[];
@@ -102,7 +102,7 @@ export async function simulateRow(
     return { failure, plan, figures, decidedBy: [], standstill };
   }
   const baseline = { run, plan, usual };
-  const decidedBy: WhatIf[] = [];
+  const decidedBy: SettingChange[] = [];
   for (const trials of isOfDisk(failure) ? trialsForDisk(plan) : trialsFor(plan, samples.every(hasReturned)))
     decidedBy.push(...(await deciders(baseline, trials)));
   const keepsSessions = samples.some((sample) => endedIn(sample) > 0)
@@ -147,10 +147,10 @@ async function usualRuns(
 async function confirmedRuns(
   { run, usual }: Baseline,
   planAfter: (usual: Sample) => RunPlan,
-  votesOn: (sample: Sample, usual: Sample) => readonly Vote[],
+  votesOn: (sample: Sample, usual: Sample) => readonly TrialResult[],
 ): Promise<readonly Sample[] | undefined> {
   const samples: Sample[] = [];
-  const votes: Vote[][] = [];
+  const votes: TrialResult[][] = [];
   for (let index = 0; index < TRIAL_SEEDS; index++) {
     const before = await usual(index);
     // A seed that has nothing to improve needs no run.
@@ -168,7 +168,10 @@ async function confirmedRuns(
 }
 
 /** Tries the settings together, and one by one if that shortens the wait. */
-async function deciders(baseline: Baseline, trials: readonly Trial[]): Promise<readonly WhatIf[]> {
+async function deciders(
+  baseline: Baseline,
+  trials: readonly SettingTrial[],
+): Promise<readonly SettingChange[]> {
   const { plan } = baseline;
   const changed = trials.reduce(tried, plan);
   const samples = await confirmedRuns(
@@ -177,14 +180,14 @@ async function deciders(baseline: Baseline, trials: readonly Trial[]): Promise<r
     votesOnWaits,
   );
   if (samples === undefined) return [];
-  const found: WhatIf[] = [];
+  const found: SettingChange[] = [];
   for (const trial of trials)
     if (trials.length === 1) found.push(whatIf(trial, plan, changed, samples));
     else found.push(...(await deciders(baseline, [trial])));
   return found;
 }
 
-async function sessionKeeper(baseline: Baseline, forMs: number): Promise<WhatIf | undefined> {
+async function sessionKeeper(baseline: Baseline, forMs: number): Promise<SettingChange | undefined> {
   const { plan } = baseline;
   const trial = longerSessions(plan, forMs);
   const changed = tried(plan, trial);
@@ -194,7 +197,12 @@ async function sessionKeeper(baseline: Baseline, forMs: number): Promise<WhatIf 
   return samples && whatIf(trial, plan, changed, samples);
 }
 
-const whatIf = ({ setting }: Trial, plan: RunPlan, changed: RunPlan, samples: readonly Sample[]): WhatIf => ({
+const whatIf = (
+  { setting }: SettingTrial,
+  plan: RunPlan,
+  changed: RunPlan,
+  samples: readonly Sample[],
+): SettingChange => ({
   setting,
   from: valuesOf(plan, setting),
   to: valuesOf(changed, setting),

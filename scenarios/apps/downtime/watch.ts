@@ -17,7 +17,7 @@ export interface RunControl {
   readonly onSlice?: () => void;
 }
 
-export interface Watch {
+export interface EndCondition {
   /** Nothing is expected before this time. */
   readonly fromMs: number;
   /** The servers must stay back for this long. */
@@ -90,14 +90,14 @@ export function endAt(simulation: Simulation, nowMs: number): RunResult {
 }
 
 class Watcher {
-  readonly #watch: Watch;
+  readonly #watch: EndCondition;
   #nowMs = 0;
   #lastStep = { count: 0, atMs: 0, events: 0 };
   #backAtMs: number | undefined;
   #away: readonly AwaitedServer[] = [];
   #isCutOff = false;
 
-  constructor(watch: Watch) {
+  constructor(watch: EndCondition) {
     this.#watch = watch;
   }
 
@@ -149,7 +149,7 @@ class Watcher {
 export async function watchRun(
   plan: RunPlan,
   seed: string,
-  watch: Watch,
+  watch: EndCondition,
   { signal, ...control }: RunControl,
 ): Promise<Watched> {
   const watcher = new Watcher(watch);

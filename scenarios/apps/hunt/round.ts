@@ -4,7 +4,7 @@ import { isBroken, type RunResult } from '../../../sim/trace/result.ts';
 import { loadText } from '../../format/loader.ts';
 import { BadInput, UsageError } from '../../io/errors.ts';
 import { runToEnd } from '../../io/run-to-end.ts';
-import { POLL_INTERVAL_MS, type ServeOptions, type Service, withService } from '../serve/serve.ts';
+import { POLL_INTERVAL_MS, type ServeOptions, type ControlledEnsemble, withService } from '../serve/serve.ts';
 import { ProgramActivity } from './program-activity.ts';
 import { Program, type ProgramStatus } from './program.ts';
 
@@ -121,7 +121,7 @@ async function record(
 /** Waits until the program ends, its time is up, `signal` aborts or `onPoll` throws. Then stops its process group. */
 async function runProgram(
   { command, env, timeoutMs }: RoundOptions,
-  { recorded, control }: Service,
+  { recorded, control }: ControlledEnsemble,
   signal: AbortSignal,
   onPoll: () => void,
 ): Promise<ProgramRun> {

@@ -14,12 +14,12 @@ export interface SelectedTest {
 }
 
 /** One method in one run. */
-export interface Attempt {
+export interface MethodRun {
   readonly run: TestRun;
   readonly result: MethodResult;
 }
 
-export interface Tally {
+export interface MethodTally {
   readonly test: SelectedTest;
   readonly seeds: Seeds;
   /** It ran with the other selected methods of its class, because it cannot pass without them. */
@@ -28,16 +28,16 @@ export interface Tally {
   failed: number;
   aborted: number;
   /** For each kind of failure, the first run with it, and the number of such runs. */
-  readonly failures: Map<string, { readonly first: Attempt; count: number }>;
+  readonly failures: Map<string, { readonly first: MethodRun; count: number }>;
 }
 
 type Outcome =
-  | { readonly outcome: 'passed'; readonly fingerprint: string; readonly shown?: Attempt | undefined }
-  | { readonly outcome: 'failed' | 'notRepeated'; readonly shown: Attempt }
-  | { readonly outcome: 'cannotRun'; readonly reason: string; readonly shown: Attempt }
+  | { readonly outcome: 'passed'; readonly fingerprint: string; readonly shown?: MethodRun | undefined }
+  | { readonly outcome: 'failed' | 'notRepeated'; readonly shown: MethodRun }
+  | { readonly outcome: 'cannotRun'; readonly reason: string; readonly shown: MethodRun }
   | { readonly outcome: 'skipped' | 'callsZabsim'; readonly reason: string; readonly shown?: undefined };
 
-export type Verdict = Tally & Outcome;
+export type MethodVerdict = MethodTally & Outcome;
 
 /** These decide whether a method needs its class. They are fixed, so that a repeat decides in the same way. */
 const PROBING_SEEDS = ['1', '2', '3', '4', '5'];
@@ -54,7 +54,7 @@ export class TestSeries {
   readonly #host: TestHost;
   readonly #tests: readonly SelectedTest[];
   readonly #seeds: Seeds;
-  readonly #onProgress: (tally: Tally) => void;
+  readonly #onProgress: (tally: MethodTally) => void;
   /** The runs of one whole class, by their seeds. Several of its methods may need them. */
   #ofClass = { type: '', runs: new Map<string, TestRun>() };
 
@@ -62,7 +62,7 @@ export class TestSeries {
     host: TestHost,
     tests: readonly SelectedTest[],
     seeds: Seeds,
-    onProgress: (tally: Tally) => void,
+    onProgress: (tally: MethodTally) => void,
   ) {
     this.#host = host;
     this.#tests = tests;
@@ -71,8 +71,8 @@ export class TestSeries {
   }
 
   /** Each method runs alone if it can. So its seeds mean the same, whatever else the build has selected. */
-  async judge(test: SelectedTest, isWithClass = false): Promise<Verdict> {
-    const tally: Tally = {
+  async judge(test: SelectedTest, isWithClass = false): Promise<MethodVerdict> {
+    const tally: MethodTally = {
       test,
       seeds: this.#seeds,
       isWithClass,
@@ -103,7 +103,7 @@ export class TestSeries {
     return isWithClass ? this.#tests.filter(({ type }) => type === test.type).map(({ id }) => id) : [test.id];
   }
 
-  async #attempt(test: SelectedTest, isWithClass: boolean, seed: string): Promise<Attempt> {
+  async #attempt(test: SelectedTest, isWithClass: boolean, seed: string): Promise<MethodRun> {
     if (this.#ofClass.type !== test.type) this.#ofClass = { type: test.type, runs: new Map() };
     const known = isWithClass ? this.#ofClass.runs : undefined;
     const evidence = seed === this.#seeds.text ? {} : undefined;
@@ -125,7 +125,7 @@ export class TestSeries {
     return false;
   }
 
-  async #failureOf({ test, isWithClass, passed, failures }: Tally): Promise<Outcome | undefined> {
+  async #failureOf({ test, isWithClass, passed, failures }: MethodTally): Promise<Outcome | undefined> {
     const [first] = [...failures.values()].map((failure) => failure.first);
     if (first === undefined) return undefined;
     const reason = possibleObstacleOf(first.run);
@@ -142,7 +142,7 @@ export class TestSeries {
 }
 
 /** After such a run, further seeds would tell nothing. */
-function endingOf(attempt: Attempt): Outcome | undefined {
+function endingOf(attempt: MethodRun): Outcome | undefined {
   const { status, text } = attempt.result;
   if (status === 'SKIPPED') return { outcome: 'skipped', reason: text };
   if (status === 'CALLS_ZABSIM') return { outcome: 'callsZabsim', reason: text };
@@ -150,7 +150,7 @@ function endingOf(attempt: Attempt): Outcome | undefined {
   return reason === undefined ? undefined : { outcome: 'cannotRun', reason, shown: attempt };
 }
 
-function count(tally: Tally, attempt: Attempt): void {
+function count(tally: MethodTally, attempt: MethodRun): void {
   const { result } = attempt;
   tally[hasFailed(result) ? 'failed' : result.status === 'PASSED' ? 'passed' : 'aborted']++;
   if (!hasFailed(result)) return;
@@ -160,7 +160,7 @@ function count(tally: Tally, attempt: Attempt): void {
     tally.failures.set(kindOf(result), { first: attempt, count: 1 });
 }
 
-const passOf = ({ passed }: Tally, last: Attempt, hash: string): Outcome =>
+const passOf = ({ passed }: MethodTally, last: MethodRun, hash: string): Outcome =>
   passed === 0
     ? { outcome: 'skipped', reason: last.result.text }
     : {

@@ -44,7 +44,7 @@ export type LearnerStage = 'connect' | 'register' | 'sync' | 'broadcast';
 export type Resignation = 'noQuorum' | 'epoch' | 'sync' | 'stopped' | 'error' | 'other';
 
 /** Why a server closed the connection of a client. */
-export type Refusal =
+export type CloseReason =
   'notServing' | 'maxClientCnxns' | 'maxCnxns' | 'clientIsAhead' | 'tooLarge' | 'openFiles';
 
 /** What an entry means. */
@@ -102,7 +102,7 @@ export type Meaning =
   | { readonly type: 'ackTimeout' }
   /** A client continues its session here, or gets a new one. */
   | { readonly type: 'client'; readonly isReturning: boolean }
-  | { readonly type: 'refused'; readonly why: Refusal }
+  | { readonly type: 'refused'; readonly why: CloseReason }
   /** The server has logged a txn that is not the first of its epoch. */
   | { readonly type: 'txn'; readonly epoch: number }
   /** `electionMs` is the length of the election that has led to this role, if the line tells it. */

@@ -87,7 +87,7 @@ export interface LoggedOutage extends Span {
   readonly handshakes?: string | undefined;
   readonly advice?: string | undefined;
   /** First what began the outage, then what prolonged it. */
-  readonly causes: readonly Cause[];
+  readonly causes: readonly IncidentCause[];
   /** The servers that caused the outage. */
   readonly servers: readonly Sid[];
   readonly faults: readonly LoggedFault[];
@@ -95,7 +95,7 @@ export interface LoggedOutage extends Span {
 }
 
 /** The names of causes in `--json`. reports/manual/causes.md explains them. */
-export type Cause = Extract<
+export type IncidentCause = Extract<
   CauseId,
   | LoggedFault['kind']
   | 'silence'

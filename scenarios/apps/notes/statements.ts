@@ -9,7 +9,7 @@ import { libraryPath } from '../../format/library.ts';
 /** The release that the statements were written about. */
 export const NOTES_RELEASE = '3.4.13';
 
-export interface Statement {
+export interface NoteStatement {
   /** The name of its scenario in scenarios/notes. */
   readonly name: string;
   readonly says: string;
@@ -20,7 +20,7 @@ export interface Statement {
 }
 
 /** The cases in which a statement does not hold, by its name. The scenario of each is an example of that case. */
-const EXCEPTIONS: Readonly<Record<string, readonly Statement[]>> = {
+const EXCEPTIONS: Readonly<Record<string, readonly NoteStatement[]>> = {
   majority: [
     {
       name: 'hung-candidate',
@@ -45,12 +45,12 @@ const EXCEPTIONS: Readonly<Record<string, readonly Statement[]>> = {
 };
 
 /** The exceptions that this release has. */
-export function exceptionsTo({ name }: Statement, release: string): readonly Statement[] {
+export function exceptionsTo({ name }: NoteStatement, release: string): readonly NoteStatement[] {
   const defects = behavioursOf(knownRelease(release)).map((behaviour) => behaviourOf(behaviour).issue);
   return (EXCEPTIONS[name] ?? []).filter(({ defect }) => defect === undefined || defects.includes(defect));
 }
 
-export const STATEMENTS: readonly Statement[] = [
+export const STATEMENTS: readonly NoteStatement[] = [
   { name: 'atomic-writes', says: 'A write takes effect completely or not at all.' },
   {
     name: 'lost-answer',
@@ -114,7 +114,7 @@ export const STATEMENTS: readonly Statement[] = [
   },
 ];
 
-export const scenarioOf = ({ name }: Statement): string => libraryPath(`notes/${name}`);
+export const scenarioOf = ({ name }: NoteStatement): string => libraryPath(`notes/${name}`);
 
 export interface Shown {
   readonly finding: 'confirmed' | 'refuted' | 'not shown';
@@ -123,7 +123,7 @@ export interface Shown {
   readonly fingerprint: string;
 }
 
-export interface TestedStatement extends Statement {
+export interface TestedStatement extends NoteStatement {
   readonly scenario: string;
   readonly simulated: Shown;
   readonly real?: Shown | undefined;
@@ -138,7 +138,7 @@ export interface NotesReport {
 }
 
 /** A run that has not held shows nothing, neither for its statement nor against it. */
-export function shownBy({ instead }: Statement, { outcome, outcomes, fingerprint }: RunResult): Shown {
+export function shownBy({ instead }: NoteStatement, { outcome, outcomes, fingerprint }: RunResult): Shown {
   const evidence = outcomes.filter(
     (part) => part.kind === 'expectation' || (part.outcome !== 'held' && part.remark === undefined),
   );

@@ -27,7 +27,7 @@ import { settingsOf } from '../real-servers/summary.ts';
 import { movedTo, unknownIn } from '../tour/forms.ts';
 import { routeOf, stopsFor } from '../tour/route.ts';
 import { formsWithPath } from '../tour/stops.ts';
-import type { Moment } from './visits.ts';
+import type { VisitMoment } from './visits.ts';
 
 /** The random run of this number. Without a profile, it has that of the campaign. */
 interface Source {
@@ -40,7 +40,7 @@ export interface PatchChoice extends Choice {
   readonly base: string | Source;
   /** Each of these replaces some parts of a random run, such as its clients or its settings. */
   readonly mixes?: readonly Source[];
-  readonly faults?: readonly { readonly moment: Moment; readonly subSeed: number }[];
+  readonly faults?: readonly { readonly moment: VisitMoment; readonly subSeed: number }[];
   readonly preempt?: readonly string[];
   readonly suspend?: readonly string[];
   /** The run is the strike of a call with this number instead. */
@@ -194,7 +194,7 @@ const THERE: readonly Target[] = [{ kind: 'thatProcess' }];
 
 /** Damage on a disk shows only when the disk is read, so a restart of all servers may follow. */
 function faultsAt(
-  moment: Moment,
+  moment: VisitMoment,
   random: RandomSource,
   { ensemble, clients }: RunPlan,
 ): readonly faults.TimedFault[] {

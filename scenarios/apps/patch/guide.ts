@@ -7,7 +7,7 @@ import { sum } from '../../../sim/kernel/numbers.ts';
 import { Random } from '../../../sim/kernel/random.ts';
 import { type ChangedLine, lineOfProbe } from '../../../sim/jvm/changed-lines.ts';
 import type { Guide } from '../../fuzz/campaign/guide.ts';
-import type { Subject } from '../../fuzz/campaign/stored-fields.ts';
+import type { CampaignSubject } from '../../fuzz/campaign/stored-fields.ts';
 import type { Draws } from '../../fuzz/campaign/worker-jobs.ts';
 import { PROFILE, type ProfileName, PROFILES } from '../../fuzz/generator/profiles.ts';
 import { RandomSource } from '../../fuzz/generator/random-source.ts';
@@ -16,10 +16,16 @@ import { strikeNumber } from '../calls/sweeps.ts';
 import { keepScenario } from '../real-servers/repeat.ts';
 import { SCENARIO_FILE } from '../real-servers/round-folder.ts';
 import { type RealReport, settingsOf } from '../real-servers/summary.ts';
-import { joinTallies, majorityOf, oddsOf, shiftsAmong, type Tally } from '../real-servers/tallies.ts';
+import {
+  joinTallies,
+  majorityOf,
+  oddsOf,
+  shiftsAmong,
+  type SituationTally,
+} from '../real-servers/tallies.ts';
 import { profileShares } from './profile-shares.ts';
 import { chosenRun, type PatchChoice, repairedDefects, TOUR } from './choice.ts';
-import type { Moment, Visit } from './visits.ts';
+import type { VisitMoment, Visit } from './visits.ts';
 
 /** What a run tells the guide. */
 export interface Lesson {
@@ -31,7 +37,7 @@ export interface Lesson {
 
 interface Notes {
   readonly lesson?: Lesson;
-  readonly tallies?: readonly Tally[];
+  readonly tallies?: readonly SituationTally[];
 }
 
 const VARIED_SHARE = 0.6;
@@ -67,7 +73,7 @@ const preemptedAt = (line: ChangedLine | undefined): readonly string[] =>
 /** The runs that have reached one probe, by the phase in which they did. */
 interface Reached {
   runs: number;
-  readonly phases: Map<string, { readonly lesson: Lesson; readonly moment: Moment | undefined }[]>;
+  readonly phases: Map<string, { readonly lesson: Lesson; readonly moment: VisitMoment | undefined }[]>;
 }
 
 export class PatchGuide implements Guide {
@@ -82,7 +88,7 @@ export class PatchGuide implements Guide {
   /** The choices are made in order. `#reached` and `#tallies` have exactly the runs below `#horizon`. */
   readonly #choices: PatchChoice[] = [];
   readonly #reached = new Map<number, Reached>();
-  #tallies: readonly Tally[] = [];
+  #tallies: readonly SituationTally[] = [];
   #horizon = 0;
   #taken = 0;
 
@@ -125,7 +131,7 @@ export class PatchGuide implements Guide {
   }
 
   /** Keeps the scenario of the first run that has the clearest shift. */
-  conclude(summary: Subject): Subject {
+  conclude(summary: CampaignSubject): CampaignSubject {
     const real = summary.real as RealReport;
     const [index] = real.shifts?.flatMap(majorityOf) ?? [];
     if (index === undefined) return summary;

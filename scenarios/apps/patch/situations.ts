@@ -6,7 +6,7 @@ import { isServer, type Party } from '../../../sim/trace/party.ts';
 import { isBroken, type RunResult } from '../../../sim/trace/result.ts';
 import type { TraceEvent, TraceSink } from '../../../sim/trace/trace-events.ts';
 import { Coverage } from '../../fuzz/coverage.ts';
-import type { Tally } from '../real-servers/tallies.ts';
+import type { SituationTally } from '../real-servers/tallies.ts';
 
 type Counts = ReadonlyMap<string, number>;
 
@@ -51,7 +51,7 @@ export class Situations implements TraceSink {
 }
 
 /** Has a tally for each situation that the two builds have had a different number of times in the run `index`. */
-export function talliesOf(patch: Counts, baseline: Counts, index: number): readonly Tally[] {
+export function talliesOf(patch: Counts, baseline: Counts, index: number): readonly SituationTally[] {
   return [...new Set([...patch.keys(), ...baseline.keys()])].flatMap((situation) => {
     const surplus = (patch.get(situation) ?? 0) - (baseline.get(situation) ?? 0);
     if (surplus === 0) return [];

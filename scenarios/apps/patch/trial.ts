@@ -1,6 +1,6 @@
 /** Decides whether a failure belongs to one of the two builds. */
 import type { PromiseResult, RunResult } from '../../../sim/trace/result.ts';
-import type { Side, Trial } from '../../fuzz/campaign/stored-fields.ts';
+import type { Side, RerunCounts } from '../../fuzz/campaign/stored-fields.ts';
 import type { ShrinkJob } from '../../fuzz/campaign/worker-jobs.ts';
 import { type BrokenPromise, brokenPromiseOf } from '../../fuzz/run-one.ts';
 import { failsOften, otherSide, standingOf } from '../real-servers/standing.ts';
@@ -26,7 +26,7 @@ export function besideBaseline(patch: RunResult, baseline: RunResult): readonly 
 }
 
 /** `otherwise`: the run has violated the same rule, but for another reason. `unknown`: it has no verdict. */
-export type Finding = 'fails' | 'otherwise' | 'passes' | 'unknown';
+export type RerunResult = 'fails' | 'otherwise' | 'passes' | 'unknown';
 
 const MAX_TRIES = 60;
 /** A failure that is rarer than one in so many tries will hardly be decided, so its trial ends early. */
@@ -39,8 +39,8 @@ const TRIES_PER_FAILURE = 8;
  */
 export async function makeTrial(
   side: Side,
-  run: (side: Side, number: number) => Promise<Finding>,
-): Promise<Trial> {
+  run: (side: Side, number: number) => Promise<RerunResult>,
+): Promise<RerunCounts> {
   const trial = { patch: { seeds: 0, failed: 0 }, baseline: { seeds: 0, failed: 0 } };
   const [own, other] = [trial[side], trial[otherSide(side)]];
   for (let number = 0; number <= MAX_TRIES; number++) {

@@ -6,7 +6,7 @@ import { isServer, type Party } from '../../../sim/trace/party.ts';
 import type { TraceEvent, TraceEventType, TraceSink } from '../../../sim/trace/trace-events.ts';
 
 /** A thread was there `delayMs` after the `count`-th event of this kind, which was the last one of its server. */
-export interface Moment {
+export interface VisitMoment {
   readonly event: TraceEventType;
   readonly packet?: string;
   readonly count: number;
@@ -18,7 +18,7 @@ export interface Visit {
   /** The last of the PHASES on that server. A common line may be rare in one phase, and its bug may need that. */
   readonly phase: string;
   /** One of all moments at which that happened. Missing if they all came after the fault phase. */
-  readonly moment?: Moment;
+  readonly moment?: VisitMoment;
 }
 
 const PHASES: ReadonlySet<TraceEventType> = new Set([
@@ -45,7 +45,7 @@ export class Visits implements TraceSink {
   readonly #random: RandomStream;
   readonly #durationMs: number;
   readonly #counts = new Map<string, number>();
-  readonly #last = new Map<Party, Omit<Moment, 'delayMs'> & { readonly at: Micros }>();
+  readonly #last = new Map<Party, Omit<VisitMoment, 'delayMs'> & { readonly at: Micros }>();
   readonly #phases = new Map<Party, string>();
   /** By phase and probe. */
   readonly #kept = new Map<string, Map<number, Ranked>>();
@@ -79,7 +79,7 @@ export class Visits implements TraceSink {
     return [...probesOf].map(([{ phase, moment }, probes]) => ({ phase, probes, ...(moment && { moment }) }));
   }
 
-  #momentOf(server: Party, now: Micros): Moment | undefined {
+  #momentOf(server: Party, now: Micros): VisitMoment | undefined {
     const last = this.#last.get(server);
     if (last === undefined || toMs(now) >= this.#durationMs) return undefined;
     const { at, ...event } = last;

@@ -4,7 +4,13 @@ import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { hasReply } from '../../../sim/trace/answers.ts';
 import type { Party } from '../../../sim/trace/party.ts';
 import type { TraceEvent } from '../../../sim/trace/trace-events.ts';
-import { type Answer, type FieldDifference, type Fields, firstDifference, Transcript } from './transcript.ts';
+import {
+  type RecordedAnswer,
+  type FieldDifference,
+  type AnswerFields,
+  firstDifference,
+  Transcript,
+} from './transcript.ts';
 
 /** Each simulated seed keeps its transcript, and long runs mostly repeat their requests. */
 const MAX_ANSWERS = 1000;
@@ -43,7 +49,7 @@ interface Run {
 interface ComparedAnswers {
   readonly compared: number;
   /** The first answer that no other run has, with its difference from each. Later ones mostly follow from it. */
-  readonly first?: { readonly answer: Answer; readonly differences: readonly FieldDifference[] };
+  readonly first?: { readonly answer: RecordedAnswer; readonly differences: readonly FieldDifference[] };
 }
 
 export function compareAnswers({ transcript: own }: Run, others: readonly Run[]): ComparedAnswers {
@@ -64,7 +70,7 @@ export function compareAnswers({ transcript: own }: Run, others: readonly Run[])
 function comparableFields(
   own: CalmTranscript,
   other: CalmTranscript,
-): readonly (readonly [Fields, Fields])[] {
+): readonly (readonly [AnswerFields, AnswerFields])[] {
   const txns = commonStart(own.txns, other.txns, (a, b) => a === b).length;
   const pairs = commonStart(
     own.answers,
@@ -74,7 +80,8 @@ function comparableFields(
   const isWhole = [own, other].every(
     ({ isCutShort, answers }) => !isCutShort && answers.length === pairs.length,
   );
-  const fieldsOf = ({ fields, events }: Answer): Fields => (isWhole ? { ...fields, events } : fields);
+  const fieldsOf = ({ fields, events }: RecordedAnswer): AnswerFields =>
+    isWhole ? { ...fields, events } : fields;
   return pairs.map(([a, b]) => [fieldsOf(a), fieldsOf(b)]);
 }
 

@@ -25,7 +25,7 @@ export interface Fact {
 const NOT_JUDGED = 'not judged';
 export const NEVER_FIRED = 'never fired';
 
-export interface Difference extends Omit<Fact, 'value'> {
+export interface FactDifference extends Omit<Fact, 'value'> {
   readonly real: Fact['value'];
   /** The values that the simulated runs have, each once. */
   readonly simulated: readonly Fact['value'][];
@@ -43,7 +43,7 @@ export interface Parting {
 export interface Comparison {
   /** No promise, expectation or answer differs, and no outage differs widely. What was not judged does not count. */
   readonly agrees: boolean;
-  readonly differences: readonly Difference[];
+  readonly differences: readonly FactDifference[];
   /** Only with differences: where the round parts from the simulated run that it follows longest. */
   readonly parting?: Parting | undefined;
 }
@@ -56,7 +56,7 @@ export const OUTAGE_TOLERANCE = { ms: 1000, share: 0.25 } as const;
 
 export function compare(plan: RunPlan, real: Observation, simulated: readonly Observation[]): Comparison {
   const known = simulated.flatMap((run) => factsOf(plan, run));
-  const ofFacts = factsOf(plan, real).flatMap((fact): Difference[] => {
+  const ofFacts = factsOf(plan, real).flatMap((fact): FactDifference[] => {
     const { value, ...about } = fact;
     const values = [...new Set(counterpartsOf(fact, known).map((other) => other.value))];
     return fits(fact, values) ? [] : [{ ...about, real: value, simulated: values }];
@@ -69,7 +69,7 @@ export function compare(plan: RunPlan, real: Observation, simulated: readonly Ob
   };
 }
 
-function answerDifferences(real: Observation, simulated: readonly Observation[]): readonly Difference[] {
+function answerDifferences(real: Observation, simulated: readonly Observation[]): readonly FactDifference[] {
   const { answer, differences = [] } = compareAnswers(real, simulated).first ?? {};
   const [first] = differences;
   if (answer === undefined || first === undefined) return [];
@@ -81,7 +81,7 @@ function answerDifferences(real: Observation, simulated: readonly Observation[])
 export const changesVerdict = ({ kind }: Pick<Fact, 'kind'>): boolean =>
   kind === 'promise' || kind === 'expectation';
 
-export const isDisagreement = ({ kind, real, simulated }: Difference): boolean =>
+export const isDisagreement = ({ kind, real, simulated }: FactDifference): boolean =>
   kind === 'outage'
     ? simulated.every((ms) => areFarApart(Number(real), Number(ms)))
     : kind === 'answer' || changesVerdict({ kind });
@@ -205,7 +205,10 @@ function strandOf(milestone: Milestone): string {
 }
 
 /** The differences that another comparison has too. */
-export const alsoIn = (again: Comparison, differences: readonly Difference[]): readonly Difference[] =>
+export const alsoIn = (
+  again: Comparison,
+  differences: readonly FactDifference[],
+): readonly FactDifference[] =>
   differences.filter((one) => again.differences.some((other) => isSameSubject(one, other)));
 
 export const isOfInspection = ({ rule }: { readonly rule?: string | undefined }): boolean =>

@@ -11,7 +11,7 @@ import { type FuzzOutcome, outcomeOf } from '../../fuzz/run-one.ts';
 import { seedOfRun } from '../../fuzz/strategies.ts';
 import { UsageError } from '../../io/errors.ts';
 import { CannotWrite } from '../../io/whole-file.ts';
-import { alsoIn, type Difference } from './comparison.ts';
+import { alsoIn, type FactDifference } from './comparison.ts';
 import { drawRealPlan } from './draw.ts';
 import { type RealTotals, settingsOf, uncaughtIn } from './summary.ts';
 import { SCENARIO_FILE } from './round-folder.ts';
@@ -70,7 +70,7 @@ async function makeRun({ draws, index }: NumberedRun, context: RealTime): Promis
     made.push(recorded.round);
     return recorded.round;
   };
-  let [repeated, failed]: [readonly Difference[], Partial<FuzzOutcome>] = [[], {}];
+  let [repeated, failed]: [readonly FactDifference[], Partial<FuzzOutcome>] = [[], {}];
   try {
     repeated = (await next()).differences;
     while (made.length < settingsOf(draws).rounds && repeated.length > 0)
@@ -87,7 +87,7 @@ async function makeRun({ draws, index }: NumberedRun, context: RealTime): Promis
 function findingsOf(
   index: number,
   made: readonly Round[],
-  repeated: readonly Difference[],
+  repeated: readonly FactDifference[],
   coverage: Coverage,
 ): Partial<FuzzOutcome> {
   if (made[0] === undefined) return {};

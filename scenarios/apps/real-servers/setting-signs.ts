@@ -3,7 +3,7 @@ import { epochOf, type Zxid } from '../../../protocol/zxid.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { type Party, partySid, serverParty } from '../../../sim/trace/party.ts';
 import type { EventOf, TraceEvent } from '../../../sim/trace/trace-events.ts';
-import { appliedAgain, type Failure, type Sign } from './sign-scopes.ts';
+import { appliedAgain, type ScopedFailure, type Sign } from './sign-scopes.ts';
 import type { TracedServer } from './traced-server.ts';
 
 export class SettingSigns {
@@ -39,7 +39,7 @@ export class SettingSigns {
     return isAgain ? appliedAgain('ZABSIM-46') : [];
   }
 
-  *whyStuck(party: Party, { shape = '' }: Failure): Iterable<string> {
+  *whyStuck(party: Party, { shape = '' }: ScopedFailure): Iterable<string> {
     if (!shape.includes('/not-serving(up')) return;
     const issue = this.#notCalled.get(party);
     if (issue !== undefined) yield issue;

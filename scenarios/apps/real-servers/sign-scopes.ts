@@ -24,9 +24,10 @@ type End =
  */
 export type Sign = readonly [issue: string, shape: RegExp, end?: End, holder?: Holder];
 
-export type Failure = Pick<PromiseResult, 'shape' | 'atMs' | 'concerns'>;
+export type ScopedFailure = Pick<PromiseResult, 'shape' | 'atMs' | 'concerns'>;
 
-export const isOfTrialSnapshot = ({ shape = '' }: Failure): boolean => shape.includes('/trial-snapshot-');
+export const isOfTrialSnapshot = ({ shape = '' }: ScopedFailure): boolean =>
+  shape.includes('/trial-snapshot-');
 
 /** A server that is stuck can keep all others from serving, so a sign with these shapes holds whoever is accused. */
 export const UNSETTLED = /\/(no-write|no-leader|not-serving)/;
@@ -87,17 +88,17 @@ export class SignScopes {
         this.add(ms, party, [issue, shape, 'untilSnap']);
   }
 
-  issuesOf(failure: Failure): readonly string[] {
+  issuesOf(failure: ScopedFailure): readonly string[] {
     return this.#scopesOf(failure).map(({ issue }) => issue);
   }
 
   /** The servers that can have caused the failure. Of two that differ, it is the one with a sign of these defects. */
-  serversOf(failure: Failure, issues: readonly string[]): readonly Party[] {
+  serversOf(failure: ScopedFailure, issues: readonly string[]): readonly Party[] {
     const signed = serversIn(this.#scopesOf(failure).filter(({ issue }) => issues.includes(issue)));
     return signed.length > 0 ? signed : serversIn(this.#momentsOf(failure));
   }
 
-  #scopesOf(failure: Failure): readonly Scope[] {
+  #scopesOf(failure: ScopedFailure): readonly Scope[] {
     const { shape = '', atMs = Infinity } = failure;
     const moments = this.#momentsOf(failure);
     // A failure such as a missing quorum accuses nobody.
@@ -110,7 +111,7 @@ export class SignScopes {
   }
 
   /** Who can have caused the failure, and when. */
-  #momentsOf({ shape = '', atMs = Infinity, concerns }: Failure): readonly Moment[] {
+  #momentsOf({ shape = '', atMs = Infinity, concerns }: ScopedFailure): readonly Moment[] {
     const { parties = [], sessions = [], zxids = [] } = concerns ?? {};
     const servers = parties.flatMap(
       (client) => this.#connections.get(client)?.findLast(({ ms }) => ms <= atMs)?.holder ?? [],

@@ -29,7 +29,7 @@ import {
 import { SettingSigns } from './setting-signs.ts';
 import {
   appliedAgain,
-  type Failure,
+  type ScopedFailure,
   isOfTrialSnapshot,
   type Sign,
   SignScopes,
@@ -175,13 +175,13 @@ export class Signs implements InspectionSink {
    * A server that applies a commit twice has a bug of its own, which may cause any later failure. It breaks
    * committed-logs-agree, even if the result only has an earlier contradiction of that promise.
    */
-  isOwnBug({ shape = '', atMs = Infinity }: Failure): boolean {
+  isOwnBug({ shape = '', atMs = Infinity }: ScopedFailure): boolean {
     if (this.#repeatedMs === undefined) return false;
     return atMs >= this.#repeatedMs || shape.startsWith('committed-logs-agree/');
   }
 
   /** Whether the damage that these defects have done in the earlier failure can have reached the later one. */
-  reaches(earlier: Failure, defects: readonly string[], later: Failure): boolean {
+  reaches(earlier: ScopedFailure, defects: readonly string[], later: ScopedFailure): boolean {
     // A trial snapshot has the data of no server, so only a wrong txn can harm it.
     if (isOfTrialSnapshot(later)) return /\/(impossible|wrong)-txn/.test(earlier.shape ?? '');
     const origins = this.#scopes.serversOf(earlier, defects);
@@ -192,7 +192,7 @@ export class Signs implements InspectionSink {
   }
 
   /** The defects of the plan's releases that explain this failure. */
-  defectsOf(failure: Failure): readonly string[] {
+  defectsOf(failure: ScopedFailure): readonly string[] {
     if (this.isOwnBug(failure)) return [];
     const stuck = [...this.#servers].flatMap(([party, server]) =>
       keepsOut(party, failure)
@@ -293,7 +293,7 @@ const isTooLong = (txn: Txn, { juteMaxBuffer }: RunPlan['ensemble']): boolean =>
   txn.body.type === 'closeSession' && sizeOfTxn(txn) > 2 * juteMaxBuffer;
 
 /** The absence of this server can be the reason for the failure. */
-const keepsOut = (server: Party, { shape = '', concerns }: Failure): boolean =>
+const keepsOut = (server: Party, { shape = '', concerns }: ScopedFailure): boolean =>
   /\/(not-serving|member-left-out)/.test(shape)
     ? (concerns?.parties.includes(server) ?? true)
     : UNSETTLED.test(shape);
@@ -301,7 +301,7 @@ const keepsOut = (server: Party, { shape = '', concerns }: Failure): boolean =>
 /** A server that cannot read its log at the end of a role clears its tree, and never manages to load it. */
 function* whyStuck(
   { idleSince, role, closes, logged, files }: TracedServer,
-  { atMs = Infinity }: Failure,
+  { atMs = Infinity }: ScopedFailure,
   { ensemble }: RunPlan,
 ): Iterable<string> {
   // An observer votes without its zxid, so it only fails in Learner.registerWithLeader, again and again.

@@ -1,5 +1,5 @@
 /** Every release has known defects. So a campaign on real servers sorts its failures, and only some of them fail it. */
-import type { Attribution, Side, Trial } from '../../fuzz/campaign/stored-fields.ts';
+import type { Attribution, Side, RerunCounts } from '../../fuzz/campaign/stored-fields.ts';
 import type { RealSettings } from './summary.ts';
 import type { Judged } from '../../fuzz/campaign/judge.ts';
 
@@ -16,7 +16,7 @@ const MIN_TRIES = 20;
  * Two failures are enough if they are those of the first two tries. Chance gives that, and then none in the other
  * build, in about 1 of 1,000 trials. It matters for runs that never settle, which may take minutes each.
  */
-export const failsOften = ({ seeds, failed }: Trial[Side]): boolean =>
+export const failsOften = ({ seeds, failed }: RerunCounts[Side]): boolean =>
   failed >= (failed === seeds ? 2 : FAILURES);
 
 export const otherSide = (side: Side): Side => (side === 'patch' ? 'baseline' : 'patch');

@@ -11,7 +11,7 @@ import { isOfCall } from '../../../sim/plan/fault-plan.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { isServer, type Party, partySid, serverParty } from '../../../sim/trace/party.ts';
 import type { EventOf, TraceEvent } from '../../../sim/trace/trace-events.ts';
-import type { Failure } from './sign-scopes.ts';
+import type { ScopedFailure } from './sign-scopes.ts';
 
 /** One lost election may be bad luck, and a second one its consequence. */
 const MIN_WINS = 3;
@@ -46,7 +46,7 @@ export class StandstillSigns {
     if (isVote || TYPES.has(event.type)) this.#events.push([ms, party, event]);
   }
 
-  defectsOf({ shape = '', atMs = Infinity }: Failure): readonly string[] {
+  defectsOf({ shape = '', atMs = Infinity }: ScopedFailure): readonly string[] {
     if (!shape.startsWith(`${MAJORITY_PROMISE}/`) || shape.includes('/nothing-committed')) return [];
     const ensemble = new Ensemble(this.#plan, atMs);
     // With `endsEarly`, all faults end at the very time of the failure.

@@ -15,12 +15,12 @@ import {
   oneOf,
 } from '../../fuzz/campaign/json-checks.ts';
 import type { Target } from '../../fuzz/campaign/stored-fields.ts';
-import type { Difference, Parting } from './comparison.ts';
+import type { FactDifference, Parting } from './comparison.ts';
 import type { CampaignReport } from '../../fuzz/campaign/report.ts';
 import type { Draws } from '../../fuzz/campaign/worker-jobs.ts';
 import { distinctCalls, type UncontrolledCall } from '../../../sim/trace/java-evidence.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
-import { joinTallies, shiftsAmong, type Tally } from './tallies.ts';
+import { joinTallies, shiftsAmong, type SituationTally } from './tallies.ts';
 import type { FieldDifference } from './transcript.ts';
 
 export interface RealSettings extends Target {
@@ -75,7 +75,7 @@ export const FACT_KINDS = [
 ] as const;
 
 /** `stable`: each of several rounds has this difference. `folder` has the scenario. */
-export interface RealDifference extends Difference {
+export interface RealDifference extends FactDifference {
   readonly stable: boolean;
   readonly index: number;
   readonly seed: string;
@@ -114,7 +114,7 @@ export interface RealTotals extends Reach {
   readonly compared?: number;
   readonly changed?: number;
   /** The situations in which the builds have differed. */
-  readonly tallies?: readonly Tally[];
+  readonly tallies?: readonly SituationTally[];
   readonly uncaught?: readonly Uncaught[];
   readonly uncontrolled?: readonly UncontrolledCall[];
   /** Why the servers of some run were not inspected. */
@@ -129,7 +129,7 @@ export type Reported = Omit<RealSettings, 'releases' | 'rounds'>;
 
 export interface RealReport extends Reported, RealTotals {
   /** The tallies that chance does not explain. */
-  readonly shifts?: readonly Tally[];
+  readonly shifts?: readonly SituationTally[];
   /** The scenario of a run that has the first shift. A merged report has none. */
   readonly shiftExample?: { readonly file: string; readonly seed: string };
 }

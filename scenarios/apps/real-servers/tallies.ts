@@ -5,7 +5,7 @@
 import { groupBy } from '../../../sim/kernel/get-or-add.ts';
 
 /** The numbers of the runs in which the patch has had the situation more times than the baseline, and fewer times. */
-export interface Tally {
+export interface SituationTally {
   readonly situation: string;
   readonly more: readonly number[];
   readonly fewer: readonly number[];
@@ -15,7 +15,7 @@ export interface Tally {
 const ODDS_OF_SHIFT = 100;
 
 /** The result does not depend on the order of the tallies. */
-export function joinTallies(tallies: readonly Tally[]): readonly Tally[] {
+export function joinTallies(tallies: readonly SituationTally[]): readonly SituationTally[] {
   const ascending = (a: number, b: number): number => a - b;
   return [...groupBy(tallies, ({ situation }) => situation)]
     .sort(([a], [b]) => (a < b ? -1 : 1))
@@ -30,7 +30,7 @@ export function joinTallies(tallies: readonly Tally[]): readonly Tally[] {
  * How many times as likely the tally is with a coin of unknown bias as with a fair one. That is 1 for one run, and
  * 2^n / (n + 1) for n runs that agree.
  */
-export function oddsOf({ more, fewer }: Tally): number {
+export function oddsOf({ more, fewer }: SituationTally): number {
   // Thousands of runs would take a product beyond the range of numbers.
   let log = 0;
   for (let toss = 1; toss <= fewer.length; toss++) log += Math.log((2 * toss) / (toss + 1));
@@ -38,11 +38,11 @@ export function oddsOf({ more, fewer }: Tally): number {
   return Math.min(Math.exp(log), Number.MAX_SAFE_INTEGER);
 }
 
-export const majorityOf = ({ more, fewer }: Tally): readonly number[] =>
+export const majorityOf = ({ more, fewer }: SituationTally): readonly number[] =>
   more.length > fewer.length ? more : fewer;
 
 /** The tallies that chance does not explain, the clearest first. Each tally is one more try for chance. */
-export const shiftsAmong = (tallies: readonly Tally[]): readonly Tally[] =>
+export const shiftsAmong = (tallies: readonly SituationTally[]): readonly SituationTally[] =>
   tallies
     .filter((tally) => oddsOf(tally) >= ODDS_OF_SHIFT * tallies.length)
     .sort((a, b) => oddsOf(b) - oddsOf(a));

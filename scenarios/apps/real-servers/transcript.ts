@@ -15,20 +15,20 @@ import { errorOfAnswer, hasReply } from '../../../sim/trace/answers.ts';
 import { clientIndex, type Party } from '../../../sim/trace/party.ts';
 import type { EventOf, TraceEvent, TraceSink } from '../../../sim/trace/trace-events.ts';
 
-export interface Fields {
-  readonly [name: string]: string | number | Fields | undefined;
+export interface AnswerFields {
+  readonly [name: string]: string | number | AnswerFields | undefined;
 }
 
-export interface Answer {
+export interface RecordedAnswer {
   /** As `requestId` makes it. */
   readonly id: string;
   readonly request: string;
-  readonly fields: Fields;
+  readonly fields: AnswerFields;
   readonly hasReply: boolean;
   /** How many of the transcript's `txns` the server had applied. */
   readonly seen: number;
   /** The watch events that the request has fired, for each client. */
-  readonly events: Fields;
+  readonly events: AnswerFields;
 }
 
 /** `op` counts the operations of the client from 1. */
@@ -48,7 +48,7 @@ const MAX_BYTES = 256;
 /** Zxids, times and session ids depend on chance. So each is replaced by the request or the client that it is from. */
 export class Transcript implements TraceSink {
   /** In the order of their arrival. */
-  readonly answers: Answer[] = [];
+  readonly answers: RecordedAnswer[] = [];
   /** The names of the txns in their order, without those that only open a session. */
   readonly txns: string[] = [];
   /** For each client, the watch events that no request has fired. */
@@ -115,7 +115,7 @@ export class Transcript implements TraceSink {
   }
 
   /** The order of a list means nothing, because it comes from a set. An ACL may come from the set of identities. */
-  #fieldsOf(request: RequestBody, body: ReplyBody): Fields {
+  #fieldsOf(request: RequestBody, body: ReplyBody): AnswerFields {
     const { data, stat, acl, children, ephemerals, clientInfo, err, results = [], ...plain } = body;
     const path = 'path' in request ? request.path : CONFIG_NODE;
     const parts = results.map((result, at) => {
@@ -137,7 +137,7 @@ export class Transcript implements TraceSink {
     };
   }
 
-  #statOf(stat: Stat): Fields {
+  #statOf(stat: Stat): AnswerFields {
     const timeOf = (zxid: Zxid, time: number): string =>
       time === (this.#txns.get(zxid)?.time ?? time) ? 'that of its txn' : 'not that of its txn';
     return {
@@ -166,7 +166,7 @@ export interface FieldDifference {
 }
 
 /** The error is the first field of an answer, so it stands for all that follows from it. */
-export function firstDifference(own: Fields, other: Fields): FieldDifference | undefined {
+export function firstDifference(own: AnswerFields, other: AnswerFields): FieldDifference | undefined {
   for (const field of Object.keys({ ...own, ...other })) {
     const [ours, theirs] = [own[field], other[field]];
     if (typeof ours === 'object' && typeof theirs === 'object') {
@@ -177,7 +177,7 @@ export function firstDifference(own: Fields, other: Fields): FieldDifference | u
   return undefined;
 }
 
-const valueText = (value: Fields[string] = 'none'): string =>
+const valueText = (value: AnswerFields[string] = 'none'): string =>
   typeof value === 'object' ? 'present' : String(value);
 
 const LONGEST_VALUE = 160;

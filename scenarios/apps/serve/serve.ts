@@ -12,7 +12,7 @@ export interface ServeOptions extends RecordedEnsembleOptions, Pick<ControlOptio
 }
 
 /** A running ensemble with its control port. */
-export interface Service {
+export interface ControlledEnsemble {
   readonly recorded: RecordedEnsemble;
   readonly control: ControlServer;
 }
@@ -35,8 +35,8 @@ export class PortOptionUnusable extends Error {
 export function serve(
   options: ServeOptions,
   signal: AbortSignal,
-  onReady: (service: Service) => void,
-  onEnd?: (service: Service) => Promise<void>,
+  onReady: (service: ControlledEnsemble) => void,
+  onEnd?: (service: ControlledEnsemble) => Promise<void>,
 ): Promise<void> {
   return withService(options, async (service) => {
     onReady(service);
@@ -54,7 +54,7 @@ export function serve(
  */
 export async function withService<Result>(
   options: ServeOptions,
-  use: (service: Service) => Promise<Result>,
+  use: (service: ControlledEnsemble) => Promise<Result>,
 ): Promise<Result> {
   const service = await startInTurn(options);
   const { recorded, control } = service;
@@ -75,7 +75,7 @@ export async function withService<Result>(
 let lastStart: Promise<unknown> = Promise.resolve();
 
 /** Services start one after the other, because one may choose its ports before it opens them. */
-function startInTurn(options: ServeOptions): Promise<Service> {
+function startInTurn(options: ServeOptions): Promise<ControlledEnsemble> {
   const started = lastStart.then(() => startService(options));
   lastStart = started.then(
     () => undefined,
@@ -84,7 +84,7 @@ function startInTurn(options: ServeOptions): Promise<Service> {
   return started;
 }
 
-async function startService(options: ServeOptions): Promise<Service> {
+async function startService(options: ServeOptions): Promise<ControlledEnsemble> {
   const { plan, host, adminPort, controlPort: port = 0, formatProblems } = options;
   const adminPorts = adminPort === undefined ? [] : portsFrom(adminPort, plan.ensemble.servers.length);
   const recorded = await RecordedEnsemble.start(options).catch((error: unknown) => {

@@ -9,22 +9,22 @@ import { loadText } from '../../format/loader.ts';
 import { withKnownSettings } from '../real-servers/fit-plan.ts';
 import { requestId } from '../real-servers/transcript.ts';
 import { movedTo, operation, unknownIn } from './forms.ts';
-import { type Actor, commonStops, CREDENTIALS, singleStops, type Step, type Stop } from './stops.ts';
+import { type Actor, commonStops, CREDENTIALS, singleStops, type StopStep, type Stop } from './stops.ts';
 
 /** In the order of their sids. Of two voters with the same history, the second always wins. */
 export const ROLES = ['follower', 'leader', 'observer'] as const;
 
-export interface Place {
+export interface StopPlace {
   readonly role: (typeof ROLES)[number];
   readonly isAfterRestart: boolean;
 }
 
-export interface PlacedStop extends Stop, Place {
+export interface PlacedStop extends Stop, StopPlace {
   /** The znode below which it works. */
   readonly folder: string;
 }
 
-const PLACES: readonly Place[] = [false, true].flatMap((isAfterRestart) =>
+const PLACES: readonly StopPlace[] = [false, true].flatMap((isAfterRestart) =>
   ROLES.map((role) => ({ role, isAfterRestart })),
 );
 
@@ -54,7 +54,7 @@ export function stopsFor(releases: readonly string[]): readonly PlacedStop[] {
   ).map((stop, at) => inFolder(stop, `/stop-${at + 1}`));
 }
 
-function inFolder(stop: Stop & Place, folder: string): PlacedStop {
+function inFolder(stop: Stop & StopPlace, folder: string): PlacedStop {
   const steps = stop.steps.map((step) => ({ ...step, operation: movedTo(folder, step.operation) }));
   return { ...stop, folder, steps, operation: movedTo(folder, stop.operation) };
 }
@@ -79,7 +79,7 @@ timeline: [{ at: ${restartMs}ms, crash: all, restartAfter: 100ms }]
 duration: ${durationMs}ms
 `;
 
-export interface TourRequest extends Place, Step {
+export interface TourRequest extends StopPlace, StopStep {
   readonly id: string;
   /** Missing for the requests with which a session begins and ends. */
   readonly stop: PlacedStop | undefined;
@@ -126,7 +126,7 @@ export function routeOf(stops: readonly PlacedStop[], releases: readonly string[
 }
 
 /** The admins keep their sessions over the restart. Users close theirs before it. */
-function clientName(by: Actor, { role, isAfterRestart }: Place, stop?: PlacedStop): string {
+function clientName(by: Actor, { role, isAfterRestart }: StopPlace, stop?: PlacedStop): string {
   if (by === 'guest') return `guest-at-${stop?.folder.slice(1)}`;
   return `${by === 'user' && isAfterRestart ? 'later-user' : by}-on-${role}`;
 }
@@ -141,7 +141,7 @@ class Schedule {
     return (this.#nowMs += ms);
   }
 
-  add(stop: PlacedStop, steps: readonly Step[], isAfterRestart: boolean): void {
+  add(stop: PlacedStop, steps: readonly StopStep[], isAfterRestart: boolean): void {
     const place = { role: stop.role, isAfterRestart };
     for (const step of steps) {
       const name = clientName(step.by, place, stop);
@@ -158,7 +158,7 @@ class Schedule {
     }
   }
 
-  #ask(name: string, step: Step, place: Place, stop?: PlacedStop): void {
+  #ask(name: string, step: StopStep, place: StopPlace, stop?: PlacedStop): void {
     const { activities } = getOrAdd(this.clients, name, () => ({
       name,
       servers: [sid(ROLES.indexOf(place.role) + 1)],

@@ -15,7 +15,7 @@ import { formsOf, operation, TARGET } from './forms.ts';
 export const CREDENTIALS = { admin: 'super:tour', user: 'user:tour', guest: 'user:tour' } as const;
 export type Actor = keyof typeof CREDENTIALS;
 
-export interface Step {
+export interface StopStep {
   readonly by: Actor;
   readonly operation: OperationPlan;
   /** The servers get time for their periodic work before it. */
@@ -28,7 +28,7 @@ export interface Stop {
   /** The operation that it is about. It is among the steps. */
   readonly operation: OperationPlan;
   readonly condition: string;
-  readonly steps: readonly Step[];
+  readonly steps: readonly StopStep[];
 }
 
 const [FOLDER, CHILD] = ['~', `${TARGET}/child`];
@@ -38,9 +38,9 @@ const text = (data: string) => ({ data: { kind: 'text', text: data } });
 const create = (path: string, more = {}): OperationPlan =>
   operation('create', { path, withoutStat: true, ...more });
 const multi = (...ops: readonly OperationPlan[]): OperationPlan => ({ op: 'multi', ops });
-const by = (actor: Actor, ...all: readonly OperationPlan[]): Step[] =>
+const by = (actor: Actor, ...all: readonly OperationPlan[]): StopStep[] =>
   all.map((one) => ({ by: actor, operation: one }));
-const readBack = (kind: OperationKind, values = {}): Step => ({
+const readBack = (kind: OperationKind, values = {}): StopStep => ({
   by: 'admin',
   operation: operation(kind, values),
   isRepeated: true,

@@ -15,14 +15,14 @@ import { operationWords } from '../../format/operations.ts';
 import type { TourReport } from '../real-servers/summary.ts';
 import { SHORT_SLICE } from '../real-servers/observation.ts';
 import {
-  type Answer,
+  type RecordedAnswer,
   type FieldDifference,
-  type Fields,
+  type AnswerFields,
   firstDifference,
   Transcript,
 } from '../real-servers/transcript.ts';
 import {
-  type Place,
+  type StopPlace,
   type PlacedStop,
   ROLES,
   type Route,
@@ -94,10 +94,10 @@ async function compare(stops: readonly PlacedStop[], options: TourOptions, seed:
 }
 
 interface Travel {
-  readonly answers: ReadonlyMap<string, Answer>;
-  readonly otherEvents: Fields;
+  readonly answers: ReadonlyMap<string, RecordedAnswer>;
+  readonly otherEvents: AnswerFields;
   /** Each has its znodes by path. */
-  readonly trees: readonly (Place & { readonly znodes: Fields })[];
+  readonly trees: readonly (StopPlace & { readonly znodes: AnswerFields })[];
 }
 
 /** The servers of a bad patch may elect without end. `TurnLimit` then ends the run. */
@@ -124,7 +124,7 @@ async function travel(route: Route, side: TourSide, seed: string, signal: AbortS
 }
 
 /** The hooks of real servers report neither the counts of quotas nor containers and TTLs. Stops ask for those. */
-const znodesOf = (view: readonly ZnodeView[], transcript: Transcript): Fields =>
+const znodesOf = (view: readonly ZnodeView[], transcript: Transcript): AnswerFields =>
   Object.fromEntries(
     view
       .filter(({ path }) => !path.endsWith('/zookeeper_stats'))
@@ -149,19 +149,19 @@ interface Kind {
   count: number;
 }
 
-const placeText = ({ role, isAfterRestart }: Place): string =>
+const placeText = ({ role, isAfterRestart }: StopPlace): string =>
   `on the ${role}${isAfterRestart ? ' after the restart' : ''}`;
 const operationText = (plan: OperationPlan): string =>
   `\`${flowPairs(operationWords(plan, scenarioNames([], [])))}\``;
 
-function subjectOf(what: string, place: Place, stop: PlacedStop | undefined): string {
+function subjectOf(what: string, place: StopPlace, stop: PlacedStop | undefined): string {
   if (stop === undefined) return `${what} ${placeText(place)}`;
   const main = operationText(stop.operation);
   return `${main} ${stop.condition}, ${placeText(place)}${what === main ? '' : `, in ${what}`}`;
 }
 
 function* inAnswers({ requests }: Route, own: Travel, other: Travel): Generator<Finding> {
-  const fieldsOf = (answer: Answer | undefined): Fields =>
+  const fieldsOf = (answer: RecordedAnswer | undefined): AnswerFields =>
     answer === undefined ? { error: 'no answer' } : { ...answer.fields, events: answer.events };
   for (const request of requests) {
     const { id, stop, operation } = request;

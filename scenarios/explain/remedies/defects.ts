@@ -1,25 +1,25 @@
 /** Finds the known defect of a release that explains a finding. */
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { removableDefectsOf, repairedPlan } from '../../history/responsible-defects.ts';
-import type { Answer, Claim, Difference, Finding, FurtherRuns, Test } from './further-runs.ts';
+import type { ClaimResult, Claim, Variation, ExplainedCase, FurtherRuns, Test } from './further-runs.ts';
 
-export const repairOf = (plan: RunPlan, defects: readonly string[]): Difference => ({
+export const repairOf = (plan: RunPlan, defects: readonly string[]): Variation => ({
   key: defects.join(),
   plan: repairedPlan(plan, defects),
 });
 
 /** The answer is about the repair of `defect`, or else about the repair of all known defects. */
-type Blame<Case> = Answer<Case> & { readonly defect?: string | undefined };
+type Blame<Case> = ClaimResult<Case> & { readonly defect?: string | undefined };
 
 export function* blameDefects<Case>(
   plan: RunPlan,
   runs: FurtherRuns,
-  finding: Finding<Case>,
+  finding: ExplainedCase<Case>,
   holds: Claim<Case>['holds'],
 ): Test<Blame<Case>> {
   const known = removableDefectsOf(plan);
   if (known.length === 0) return { is: 'refuted', held: [] };
-  const test = (defects: readonly string[]): Test<Answer<Case>> =>
+  const test = (defects: readonly string[]): Test<ClaimResult<Case>> =>
     runs.test(finding, { difference: () => repairOf(plan, defects), holds });
   const ofAll = yield* test(known);
   if (ofAll.is !== 'confirmed') return ofAll;

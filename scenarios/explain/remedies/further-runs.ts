@@ -17,21 +17,21 @@ const SEEDS_OF_CHANCE = 5;
 const LONGEST_GAP = 10;
 
 /** A difference from the run. Differences with the same key share their runs. */
-export interface Difference extends WhatIf {
+export interface Variation extends WhatIf {
   readonly key: string;
   /** With the seed of the run, it is known when the finding is over. So that run may end before `untilMs`. */
   readonly ownUntilMs?: number;
 }
 
 /** What is to be explained. */
-export interface Finding<Case> {
+export interface ExplainedCase<Case> {
   readonly own: Case;
   /** Finds the same in the unchanged run of another seed. */
   readonly again: (usual: Service) => Case | undefined;
 }
 
 export interface Claim<Case> {
-  readonly difference: (one: Case) => Difference;
+  readonly difference: (one: Case) => Variation;
   readonly holds: (run: Service, one: Case) => boolean;
   /** The difference takes away the very event that begins the finding, and leaves the run before it as it was. */
   readonly isDirect?: boolean;
@@ -43,7 +43,7 @@ export interface Claim<Case> {
  * `unconfirmed`: no seed has refuted the claim, but too few had the finding, or the budget has ended. `untested`: not
  * even the seed of the run has tested it.
  */
-export type Verdict = 'confirmed' | 'refuted' | 'unconfirmed' | 'untested';
+export type ClaimStatus = 'confirmed' | 'refuted' | 'unconfirmed' | 'untested';
 
 /** A run with the difference. If its seed lacks the finding, it has been compared with the `own` case. */
 interface Held<Case> {
@@ -51,8 +51,8 @@ interface Held<Case> {
   readonly run: Service;
 }
 
-export interface Answer<Case> {
-  readonly is: Verdict;
+export interface ClaimResult<Case> {
+  readonly is: ClaimStatus;
   readonly held: readonly Held<Case>[];
 }
 
@@ -85,7 +85,7 @@ export class FurtherRuns {
    * Stops at the first seed that refutes the claim. What only some seeds have may just have moved to other seeds, so
    * the difference must not bring it to those that lacked it.
    */
-  *test<Case>({ own, again }: Finding<Case>, claim: Claim<Case>): Test<Answer<Case>> {
+  *test<Case>({ own, again }: ExplainedCase<Case>, claim: Claim<Case>): Test<ClaimResult<Case>> {
     const held: Held<Case>[] = [];
     const spared: number[] = [];
     let end = yield* this.#check(claim, own, 0, held);
@@ -111,7 +111,7 @@ export class FurtherRuns {
     one: Case,
     variant: number,
     held: Held<Case>[],
-  ): Test<Verdict | undefined> {
+  ): Test<ClaimStatus | undefined> {
     const run = yield* this.run(claim.difference(one), variant);
     if (run === undefined) return variant === 0 ? 'untested' : 'unconfirmed';
     if (!claim.holds(run, one)) return 'refuted';
@@ -124,7 +124,7 @@ export class FurtherRuns {
    * `beginsSeries` is of no use without those of further seeds, so the budget must suffice for them too.
    */
   *run(
-    { key, ownUntilMs, ...whatIf }: Difference,
+    { key, ownUntilMs, ...whatIf }: Variation,
     variant = 0,
     beginsSeries = variant === 1,
   ): Test<Service | undefined> {

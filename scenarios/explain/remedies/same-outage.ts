@@ -5,7 +5,7 @@ import type { Service } from '../../../sim/run/service-run.ts';
 import { type Cause, CAUSES } from '../../../sim/catalogues/causes.ts';
 import { causesOf, type Outage } from '../../../sim/trace/result.ts';
 import { groupBy } from '../../../sim/kernel/get-or-add.ts';
-import type { Finding } from './further-runs.ts';
+import type { ExplainedCase } from './further-runs.ts';
 
 export type Kind = 'outages' | 'readOutages';
 type Run = Pick<Service, Kind | 'faults' | 'sessionsExpired'>;
@@ -31,7 +31,7 @@ export const withTimeOf = (before: Outage, outage: Outage): Outage => ({
  * The same outage has the same first suspect, no further grave fault, and a similar length. Chance decides which client
  * is on which server, so it may strike another client with the same settings.
  */
-export function findingOf(plan: RunPlan, own: Case, ofAnyLength = false): Finding<Case> {
+export function findingOf(plan: RunPlan, own: Case, ofAnyLength = false): ExplainedCase<Case> {
   const { outage, kind } = own;
   const suspects = new Set(causesOf(outage).map((cause) => nameOf(cause, own.usual)));
   const isOther = (one: Outage): number => Number(!one.ensemble && one.clients[0] !== outage.clients[0]);

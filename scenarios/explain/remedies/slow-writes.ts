@@ -6,7 +6,13 @@ import type { Delay, Latency, Slowness } from '../../../sim/trace/load.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
 import { withoutDelay } from './delays.ts';
 import { blameDefects } from './defects.ts';
-import { type Answer, type Difference, type Finding, FurtherRuns, type Test } from './further-runs.ts';
+import {
+  type ClaimResult,
+  type Variation,
+  type ExplainedCase,
+  FurtherRuns,
+  type Test,
+} from './further-runs.ts';
 
 const DELAYS: readonly Delay[] = ['disks', 'network', 'cpu'];
 
@@ -41,13 +47,13 @@ export function* withSlownessTested(
   };
 }
 
-const without = (plan: RunPlan, delay: Delay): Difference => ({
+const without = (plan: RunPlan, delay: Delay): Variation => ({
   key: delay,
   plan: withoutDelay(plan, delay),
 });
 
 /** With another seed, too few writes may be slow to show in `p99Ms`. Without an outage, the slowest counts. */
-function findingOf({ p99Ms }: Latency): Finding<Case> {
+function findingOf({ p99Ms }: Latency): ExplainedCase<Case> {
   const fastMs = GUILTY_SHARE * p99Ms;
   const again = ({ latency: { writes }, outages }: Service): Case | undefined => {
     if (writes === undefined) return undefined;
@@ -66,7 +72,11 @@ const holds = ({ latency: { writes } }: Service, { figure, fastMs }: Case): bool
  * A delay is blamed only if no defect can be the cause. A defect is often a race, which faster links or CPUs miss with
  * every seed, although they were not slow.
  */
-function* causesOf(plan: RunPlan, runs: FurtherRuns, finding: Finding<Case>): Test<readonly Slowness[]> {
+function* causesOf(
+  plan: RunPlan,
+  runs: FurtherRuns,
+  finding: ExplainedCase<Case>,
+): Test<readonly Slowness[]> {
   const blame = yield* blameDefects(plan, runs, finding, holds);
   if (blame.is === 'confirmed') return [{ id: 'defect', detail: blame.defect, p99Ms: highestP99(blame) }];
   const causes: Slowness[] = [];
@@ -77,5 +87,5 @@ function* causesOf(plan: RunPlan, runs: FurtherRuns, finding: Finding<Case>): Te
   return causes;
 }
 
-const highestP99 = ({ held }: Answer<Case>): number =>
+const highestP99 = ({ held }: ClaimResult<Case>): number =>
   Math.max(...held.map(({ run }) => run.latency.writes?.p99Ms ?? 0));

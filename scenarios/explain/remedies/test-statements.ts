@@ -20,7 +20,7 @@ import { blameDefects, repairOf } from './defects.ts';
 import { withoutLoss } from './delays.ts';
 import { cachedLookups, withoutNeedless } from './dns-caches.ts';
 import { withTestedChains } from './edits.ts';
-import type { Answer, Claim, Difference, Test, Verdict } from './further-runs.ts';
+import type { ClaimResult, Claim, Variation, Test, ClaimStatus } from './further-runs.ts';
 import { FurtherRuns } from './further-runs.ts';
 import { endOf, isShorter, isWorthIt, leftIn, leftOf, lengthIn, SHORTER } from './lost-time.ts';
 import { type Case, findingOf, isGraveFault, type Kind, withTimeOf } from './same-outage.ts';
@@ -92,7 +92,7 @@ class Tester {
   readonly #result: RunResult;
   readonly #runs: FurtherRuns;
   /** For each condition or defect that has been named: the run without it. */
-  readonly #differences = new Map<Cause, Difference>();
+  readonly #differences = new Map<Cause, Variation>();
   readonly #plansWithRemedy = new Map<string, RunPlan>();
   /** With other seeds, the outage of the ensemble stands for a return, as long as its own causes are tested. */
   readonly #standIns = new Map<Outage, Outage>();
@@ -199,7 +199,7 @@ class Tester {
     return [this.#condition(cause, repairOf(this.#plan, [defect]))];
   }
 
-  #condition(cause: Cause, without: Difference): Cause {
+  #condition(cause: Cause, without: Variation): Cause {
     this.#differences.set(cause, without);
     return cause;
   }
@@ -219,8 +219,8 @@ class Tester {
   }
 
   *#guiltyFaults(faults: readonly Cause[], outage: Outage, kind: Kind): Test<Guilty | undefined> {
-    const answers = new Map<Cause, Verdict>();
-    const those = (verdict: Verdict): readonly Cause[] =>
+    const answers = new Map<Cause, ClaimStatus>();
+    const those = (verdict: ClaimStatus): readonly Cause[] =>
       faults.filter((one) => answers.get(one) === verdict);
     for (const fault of faults) {
       const hasOne = those('refuted').length < answers.size;
@@ -275,7 +275,7 @@ class Tester {
     return together;
   }
 
-  #helpsWithout(causes: readonly Cause[], outage: Outage, kind: Kind, andLater = false): Test<Verdict> {
+  #helpsWithout(causes: readonly Cause[], outage: Outage, kind: Kind, andLater = false): Test<ClaimStatus> {
     const indexes = causes.flatMap(({ fault }) => fault ?? []).toSorted((a, b) => a - b);
     const withheld = indexes.map((index) => ({
       ...defined(this.#result.faults[index]?.key, 'the key of a fault'),
@@ -287,7 +287,7 @@ class Tester {
     const plan = isLossless ? withoutLoss(this.#plan, 0) : this.#plan;
     const key = [...indexes, isLossless, andLater].join();
     const isDirect = causes.some((one) => isGraveFault(one) && one.fault === outage.cause?.fault);
-    const difference = (): Difference => ({ key, plan, withheld, ownUntilMs: until(0), untilMs: until(1) });
+    const difference = (): Variation => ({ key, plan, withheld, ownUntilMs: until(0), untilMs: until(1) });
     // If the writes have stopped at the very moment of the fault, no shift of the timing can have taken that away.
     const isAtOnce = causes.every(
       ({ atMs }) => atMs <= outage.fromMs && outage.fromMs < (this.#ends.get(atMs) ?? 0),
@@ -298,8 +298,8 @@ class Tester {
   }
 
   /** A run without any loss may have another outage at the same time. This one is the same until the outage begins. */
-  #helpsWithoutLoss(outage: Outage, kind: Kind): Test<Verdict> {
-    const difference = ({ outage: one }: Case): Difference => ({
+  #helpsWithoutLoss(outage: Outage, kind: Kind): Test<ClaimStatus> {
+    const difference = ({ outage: one }: Case): Variation => ({
       key: ['loss', one.fromMs, one.ms].join(),
       plan: withoutLoss(this.#plan, one.fromMs - LOSS_BEFORE_MS),
       untilMs: endOf(one) + SHORTER.ms,
@@ -307,7 +307,7 @@ class Tester {
     return this.#shortens(outage, kind, { difference, isDirect: true });
   }
 
-  *#shortens(outage: Outage, kind: Kind, claim: Omit<Claim<Case>, 'holds'>): Test<Verdict> {
+  *#shortens(outage: Outage, kind: Kind, claim: Omit<Claim<Case>, 'holds'>): Test<ClaimStatus> {
     const holds = (run: Service, { outage: one, usual }: Case): boolean => {
       // With another seed, the outage may outlast the further run. The rest of it is not saved.
       const seen = { ...one, ms: Math.min(one.ms, run.untilMs - one.fromMs) };
@@ -344,7 +344,7 @@ class Tester {
   }
 
   /** The most that a remedy leaves of the outage with one of the seeds. Undefined if it does not help with each. */
-  *#effectOf(remedy: Difference, outage: Outage, kind: Kind): Test<Effect | undefined> {
+  *#effectOf(remedy: Variation, outage: Outage, kind: Kind): Test<Effect | undefined> {
     const own = yield* this.#runs.run(remedy, 0, true);
     if (own === undefined || !isBetterInAll([{ run: own, one: { outage, kind, usual: this.#result } }]))
       return undefined;
@@ -366,7 +366,7 @@ class Tester {
     return helps(ms, outage.ms) ? { ms, ownMs, sessionsExpired: own.sessionsExpired } : undefined;
   }
 
-  #test(outage: Outage, kind: Kind, claim: Claim<Case>): Test<Answer<Case>> {
+  #test(outage: Outage, kind: Kind, claim: Claim<Case>): Test<ClaimResult<Case>> {
     const own = { outage, kind, usual: this.#result };
     const { again } = findingOf(
       this.#plan,
@@ -391,13 +391,13 @@ interface Guilty {
 
 const NOBODY: Guilty = { faults: [], how: 'each' };
 
-function guiltyIf(verdict: Verdict, fault: Cause, how: Guilty['how']): Guilty | undefined {
+function guiltyIf(verdict: ClaimStatus, fault: Cause, how: Guilty['how']): Guilty | undefined {
   if (verdict === 'confirmed') return { faults: [fault], how };
   return verdict === 'unconfirmed' ? { faults: [fault], how: undefined } : undefined;
 }
 
 /** A remedy must not just move the outage to another time, and must not cost sessions. */
-function isBetterInAll(runs: Answer<Case>['held']): boolean {
+function isBetterInAll(runs: ClaimResult<Case>['held']): boolean {
   const savedMs = sum(runs, ({ run, one: { outage, kind, usual } }) => {
     const whole = { ...outage, fromMs: 0, ms: Infinity };
     return leftOf(whole, usual[kind]) - leftOf(whole, run[kind]);

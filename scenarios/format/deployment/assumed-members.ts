@@ -4,7 +4,7 @@
  */
 import { isLocal } from '../zoo-cfg/addresses.ts';
 import { isAt, listedServers, shareNetwork, spaceOf } from './findings.ts';
-import { type Server, settingOf } from './server.ts';
+import { type DeployedServer, settingOf } from './server.ts';
 import { startOf } from './start-script.ts';
 import type { Word } from './value.ts';
 
@@ -12,7 +12,7 @@ import type { Word } from './value.ts';
 const LIMITS_OF_ENSEMBLE = Object.entries({ initLimit: 10, syncLimit: 5 });
 
 /** Each server without a list takes that of a member that names it. */
-export const withListsOfPeers = (ensemble: readonly Server[]): readonly Server[] =>
+export const withListsOfPeers = (ensemble: readonly DeployedServer[]): readonly DeployedServer[] =>
   ensemble.map((server) => {
     const peer = lacksList(server) ? ensemble.find((one) => idGivenBy(one, server)) : undefined;
     const id = peer && idGivenBy(peer, server);
@@ -22,7 +22,7 @@ export const withListsOfPeers = (ensemble: readonly Server[]): readonly Server[]
   });
 
 /** Returns the largest ensemble of servers that no list names. It is empty if the file suggests none. */
-export function assumedEnsemble(running: readonly Server[]): readonly Server[] {
+export function assumedEnsemble(running: readonly DeployedServer[]): readonly DeployedServer[] {
   const open = running.filter((one) => lacksList(one) && !running.some((peer) => idGivenBy(peer, one)));
   const [members = []] = open
     .map((one) => withIds(open.filter((other) => belongTogether(one, other))))
@@ -35,32 +35,32 @@ export function assumedEnsemble(running: readonly Server[]): readonly Server[] {
   }));
 }
 
-const lacksList = (server: Server): boolean =>
+const lacksList = (server: DeployedServer): boolean =>
   server.hasComputedMembers === true && listedServers(server).every(({ host }) => isLocal(host));
 
-const idGivenBy = (peer: Server, server: Server): string | undefined =>
+const idGivenBy = (peer: DeployedServer, server: DeployedServer): string | undefined =>
   listedServers(peer).find(({ host }) => isAt(server, host))?.id;
 
 const isServerLine = ({ text }: Word): boolean => /^\s*server\./.test(text);
 
 /** The lines lose their client ports, and the peer's name replaces the `0.0.0.0` that it may have for itself. */
-const serverLinesOf = (peer: Server): readonly string[] =>
+const serverLinesOf = (peer: DeployedServer): readonly string[] =>
   peer.lines
     .filter(isServerLine)
     .map(({ text }) => text.replace(/;.*/, '').replace('=0.0.0.0:', `=${hostOf(peer)}:`));
 
-export const hostOf = ({ container: { podHost, name } }: Server): string =>
+export const hostOf = ({ container: { podHost, name } }: DeployedServer): string =>
   podHost?.replace(/\.+$/, '') ?? name;
 
 /** A workload with several replicas is an ensemble of its own. Single servers form one if they can reach each other. */
-function belongTogether(one: Server, other: Server): boolean {
+function belongTogether(one: DeployedServer, other: DeployedServer): boolean {
   const [own, its] = [one.container.pod, other.container.pod];
   if ([own, its].some((pod) => pod && pod.replicas > 1)) return own?.workload === its?.workload;
   return spaceOf(one) === spaceOf(other) && shareNetwork(one, other);
 }
 
 /** An id that comes again belongs to another ensemble. Servers without ids of their own are numbered from 1. */
-function withIds(servers: readonly Server[]): readonly (readonly [string, Server])[] {
+function withIds(servers: readonly DeployedServer[]): readonly (readonly [string, DeployedServer])[] {
   const ids = servers.map(likelyId);
   if (!ids.every((id) => /^\d+$/.test(id)) || new Set(ids).size < 2)
     return servers.map((one, index) => [String(index + 1), one]);
@@ -70,16 +70,16 @@ function withIds(servers: readonly Server[]): readonly (readonly [string, Server
 }
 
 /** The variable of the image also has the id if a part of the script is not read, which leaves `myid` unknown. */
-const likelyId = ({ myid, container, image }: Server): string =>
+const likelyId = ({ myid, container, image }: DeployedServer): string =>
   myid?.text ?? startOf(container).variables.get(image?.id[0] ?? '') ?? '';
 
 /** The official image takes the client port from the server line, unless another line has one. */
-function clientPartOf(server: Server): string {
+function clientPartOf(server: DeployedServer): string {
   const port = settingOf(server, 'clientPort')?.text;
   return port === undefined || server.image?.addsClientPort ? `;${port ?? 2181}` : '';
 }
 
-function linesWith(serverLines: readonly string[], server: Server): readonly Word[] {
+function linesWith(serverLines: readonly string[], server: DeployedServer): readonly Word[] {
   const port = clientPartOf(server);
   const limits = LIMITS_OF_ENSEMBLE.filter(([key]) => !settingOf(server, key));
   const added = [

@@ -63,9 +63,9 @@ export interface Container {
 }
 
 /** What decides how the command of a container runs. */
-export type Process = Pick<Container, 'command' | 'script' | 'env' | 'files' | 'hostname'>;
+export type ContainerProcess = Pick<Container, 'command' | 'script' | 'env' | 'files' | 'hostname'>;
 
-export interface Helper extends Process {
+export interface Helper extends ContainerProcess {
   /** The folders that are the same in it and in the server. */
   readonly sharedFolders: readonly string[];
 }

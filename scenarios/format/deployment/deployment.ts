@@ -22,9 +22,9 @@ import {
 import { READ_KINDS, readManifest } from './kubernetes.ts';
 import { mayHoldData } from './known.ts';
 import { KUSTOMIZATION_TEXT } from './kustomization.ts';
-import type { Operation } from './operation.ts';
+import type { PlatformRules } from './operation.ts';
 import { notRead, notReadOf, unknownSettings } from './not-read.ts';
-import { type Server, serverIn, WHOLE_FILE } from './server.ts';
+import { type DeployedServer, serverIn, WHOLE_FILE } from './server.ts';
 import { withStatedZooCfg } from './stated.ts';
 import { Value } from './value.ts';
 
@@ -85,7 +85,7 @@ export interface Deployment {
   readonly files?: Launch['together'];
   readonly project?: Platform['project'];
   /** The servers of the largest ensemble in the file. */
-  readonly servers: readonly Server[];
+  readonly servers: readonly DeployedServer[];
   /** Why the file does not tell their zoo.cfg. */
   readonly declined: readonly Problem[];
   /** Why real servers cannot all run. */
@@ -98,7 +98,7 @@ export interface Deployment {
   /** An override file or an overlay is merged into the file. */
   readonly isMerged?: boolean;
   /** Only the pods of a manifest have one, and only if their zoo.cfg files have no problem. */
-  readonly operation?: Operation;
+  readonly operation?: PlatformRules;
   /** No server has a volume for data. */
   readonly isForDevelopment?: boolean;
   /** The file is valid and starts no server, but it may complete another one. */
@@ -168,7 +168,7 @@ export function readDeployment(
       ...decline(form, 'in which Zabsim finds no ZooKeeper server that runs'),
       isPart: !MAY_HAVE_SERVER.test(text),
     };
-  const all: Server[] = [];
+  const all: DeployedServer[] = [];
   for (const container of containers) {
     const server = serverIn(container, version, stated);
     if (server.lines.length > MAX_LINES)
@@ -185,15 +185,15 @@ export function readDeployment(
 /** Nothing is held against a file that what is merged into it could repair. */
 function judged(
   form: Form,
-  servers: readonly Server[],
-  running: readonly Server[],
+  servers: readonly DeployedServer[],
+  running: readonly DeployedServer[],
   platform: Platform,
 ): Deployment {
   const declined = servers.flatMap((one) => one.declined ?? []).slice(0, 1);
   const merged = (platform.merged ?? []).map((word) =>
     notRead(word, form === 'compose' ? WHOLE_FILE : KUSTOMIZE),
   );
-  const findingsOf = (server: Server): readonly Problem[] =>
+  const findingsOf = (server: DeployedServer): readonly Problem[] =>
     serverFindings(server, form === 'compose').filter(
       ({ cause }) =>
         cause !== 'noPurge' || server.ownFile !== undefined || unknownSettings(server).length === 0,
@@ -230,7 +230,7 @@ function judged(
 
 /** `downtime` refuses only the mistakes that a release has refused. It runs with the others, and says so. */
 function mistakesOf(
-  servers: readonly Server[],
+  servers: readonly DeployedServer[],
   platform: Platform,
   isDocker: boolean,
 ): Pick<Deployment, 'mistakes' | 'isRefused'> {
@@ -256,7 +256,7 @@ function mistakesOf(
   return { mistakes, isRefused: refused.length > 0 };
 }
 
-function leftOut(servers: readonly Server[], running: readonly Server[]): readonly Problem[] {
+function leftOut(servers: readonly DeployedServer[], running: readonly DeployedServer[]): readonly Problem[] {
   const others = running.filter((one) => !servers.some(({ container }) => container === one.container));
   const hasSpaces = new Set(running.map(spaceOf)).size > 1;
   const [first, ...names] = [...servers.slice(0, 1), ...others].map((one) =>
@@ -270,7 +270,7 @@ function leftOut(servers: readonly Server[], running: readonly Server[]): readon
 }
 
 /** Names are unique only within a namespace, so a server reaches another one only by a host that has its namespace. */
-function mayReach(one: Server, other: Server, hosts: Iterable<string>): boolean {
+function mayReach(one: DeployedServer, other: DeployedServer, hosts: Iterable<string>): boolean {
   const [own, its] = [spaceOf(one), spaceOf(other)];
   return (
     own === '' ||
@@ -280,20 +280,20 @@ function mayReach(one: Server, other: Server, hosts: Iterable<string>): boolean 
   );
 }
 
-const hostsOf = (servers: readonly Server[]): readonly string[] => [
+const hostsOf = (servers: readonly DeployedServer[]): readonly string[] => [
   ...new Set(servers.flatMap(listedServers).map(({ host }) => host)),
 ];
 
-const absentHosts = (servers: readonly Server[]): readonly string[] =>
+const absentHosts = (servers: readonly DeployedServer[]): readonly string[] =>
   hostsOf(servers).filter((host) => !isLocal(host) && !servers.some((one) => isAt(one, host)));
 
 /** A member may stand in another file of the command, if exactly one container there has its name. */
 function membersElsewhere(
-  own: readonly Server[],
+  own: readonly DeployedServer[],
   platform: Platform,
   version: string | undefined,
   stated: Launch['stated'],
-): readonly Server[] {
+): readonly DeployedServer[] {
   const hosts = absentHosts(own);
   const neighbours =
     hosts.length > 0 ? (platform.neighbours?.() ?? []).map((one) => serverIn(one, version, stated)) : [];
@@ -304,7 +304,7 @@ function membersElsewhere(
 }
 
 /** Beside a known image, an unknown one is an application, unless it is `zookeeper` or a server line names it. */
-function withoutBystanders(servers: readonly Server[]): readonly Server[] {
+function withoutBystanders(servers: readonly DeployedServer[]): readonly DeployedServer[] {
   const hosts = hostsOf(servers);
   const certain = servers.filter(
     (one) =>
@@ -316,7 +316,7 @@ function withoutBystanders(servers: readonly Server[]): readonly Server[] {
 }
 
 /** Of two services with one id in different profiles, the first counts. */
-function isAlternative(server: Server, servers: readonly Server[]): boolean {
+function isAlternative(server: DeployedServer, servers: readonly DeployedServer[]): boolean {
   const { profiles } = server.container;
   return servers
     .slice(0, servers.indexOf(server))
@@ -331,13 +331,13 @@ function isAlternative(server: Server, servers: readonly Server[]): boolean {
 }
 
 /** An ensemble that the file tells wins over an assumed one of the same size. */
-function ensembleAmong(servers: readonly Server[]): readonly Server[] {
+function ensembleAmong(servers: readonly DeployedServer[]): readonly DeployedServer[] {
   const [told, assumed] = [largestEnsemble(servers), assumedEnsemble(servers)];
   return assumed.length > told.length ? assumed : withListsOfPeers(told);
 }
 
 /** Servers belong together if one names the other, or both name a third or the same members, or are declined. */
-function largestEnsemble(servers: readonly Server[]): readonly Server[] {
+function largestEnsemble(servers: readonly DeployedServer[]): readonly DeployedServer[] {
   const hosts = new Map(servers.map((one) => [one, new Set(hostsOf([one]))]));
   const lists = new Map(
     servers.map((one) => [
@@ -347,13 +347,13 @@ function largestEnsemble(servers: readonly Server[]): readonly Server[] {
         .join(' '),
     ]),
   );
-  const names = (one: Server, other: Server): boolean =>
+  const names = (one: DeployedServer, other: DeployedServer): boolean =>
     (one.declined !== undefined && other.declined !== undefined) ||
     (lists.get(one)?.includes(' ') === true && lists.get(one) === lists.get(other)) ||
     [...(hosts.get(one) ?? [])].some(
       (host) => isAt(other, host) || (!isLocal(host) && hosts.get(other)?.has(host)),
     );
-  const knows = (one: Server, other: Server): boolean =>
+  const knows = (one: DeployedServer, other: DeployedServer): boolean =>
     names(one, other) && mayReach(one, other, hosts.get(one) ?? []);
   const groups = servers
     .toSorted((a, b) => Number(a.declined !== undefined) - Number(b.declined !== undefined))

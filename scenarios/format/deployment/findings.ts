@@ -7,30 +7,30 @@ import type { Place } from '../zoo-cfg/own-file.ts';
 import { isIn, type Mount, type Platform } from './container.ts';
 import { namespaceOf } from './objects.ts';
 import { startOf } from './start-script.ts';
-import { type Server, settingOf } from './server.ts';
+import { type DeployedServer, settingOf } from './server.ts';
 
 export const mebibytes = (bytes: number): number => Math.round(bytes / 2 ** 20);
 
 /** The ids and addresses of the server lines. */
 export const listedServers = ({
   lines,
-}: Pick<Server, 'lines'>): readonly { id: string; host: string; ports: string[]; at: Place }[] =>
+}: Pick<DeployedServer, 'lines'>): readonly { id: string; host: string; ports: string[]; at: Place }[] =>
   lines.flatMap(({ text, at }) => {
     const [, id, host = '', ...ports] = /^\s*server\.(\d+)[\s=:]+([^:]*):?(\d*):?(\d*)/.exec(text) ?? [];
     return id === undefined ? [] : [{ id, host, ports, at }];
   });
 
-export const isAt = ({ container }: Server, host: string): boolean =>
+export const isAt = ({ container }: DeployedServer, host: string): boolean =>
   !isLocal(host) && container.hosts.includes(host.replace(/\..*/, ''));
 
 /** Only this id is shown. */
-export const knownId = ({ myid }: Server): string | undefined => /^\d+$/.exec(myid?.text ?? '')?.[0];
+export const knownId = ({ myid }: DeployedServer): string | undefined => /^\d+$/.exec(myid?.text ?? '')?.[0];
 
 /** The id that a simulation assumes: without a known `myid`, that of the server line that names the container. */
-export const idOf = (server: Server): string | undefined =>
+export const idOf = (server: DeployedServer): string | undefined =>
   server.assumed?.id ?? knownId(server) ?? listedServers(server).find(({ host }) => isAt(server, host))?.id;
 
-export const serverFindings = (server: Server, isDocker: boolean): readonly Problem[] => [
+export const serverFindings = (server: DeployedServer, isDocker: boolean): readonly Problem[] => [
   ...(server.exits === undefined ? [] : [hazard('imageExits', server.container.image.at, server.exits)]),
   ...unwritableConfig(server),
   ...misplacedId(server),
@@ -42,7 +42,7 @@ export const serverFindings = (server: Server, isDocker: boolean): readonly Prob
 ];
 
 /** A member of an ensemble exits without the file myid in its dataDir (QuorumPeerConfig.checkValidity). */
-function misplacedId(server: Server): readonly Problem[] {
+function misplacedId(server: DeployedServer): readonly Problem[] {
   const { myid, image } = server;
   const dataDir = settingOf(server, 'dataDir');
   if (!myid?.strayFolder || !image || !dataDir || listedServers(server).length < 2) return [];
@@ -54,14 +54,14 @@ function unwritableConfig({
   image,
   writesConfig,
   container: { readOnlyRoot, mounts },
-}: Server): readonly Problem[] {
+}: DeployedServer): readonly Problem[] {
   if (!image || !writesConfig || !readOnlyRoot || mounts.some(({ path }) => isIn(path, image.config)))
     return [];
   const message = `${image.title} cannot write ${image.config} on a read-only root (${readOnlyRoot.text}), and exits`;
   return [hazard('readOnlyRoot', readOnlyRoot.at, message)];
 }
 
-function foldersOfNode(server: Server): readonly Problem[] {
+function foldersOfNode(server: DeployedServer): readonly Problem[] {
   const folders = ['dataDir', 'dataLogDir'].flatMap((key) => settingOf(server, key)?.text ?? []);
   const mount = folders.map((folder) => mountOf(server, folder, false)).find((one) => one?.isOnAnyNode);
   return mount
@@ -69,7 +69,7 @@ function foldersOfNode(server: Server): readonly Problem[] {
     : [];
 }
 
-function heapAboveLimit({ heap, container: { memoryLimit } }: Server): readonly Problem[] {
+function heapAboveLimit({ heap, container: { memoryLimit } }: DeployedServer): readonly Problem[] {
   if (heap === undefined || memoryLimit === undefined || heap.bytes < memoryLimit.bytes) return [];
   const [wanted, limit] = [heap, memoryLimit].map(({ bytes }) => grouped(mebibytes(bytes)));
   return [
@@ -82,7 +82,11 @@ function heapAboveLimit({ heap, container: { memoryLimit } }: Server): readonly 
 }
 
 /** The innermost mount has the folder. ZooKeeper keeps its files in `version-2`. */
-export function mountOf({ container, image }: Server, folder: string, isDocker: boolean): Mount | undefined {
+export function mountOf(
+  { container, image }: DeployedServer,
+  folder: string,
+  isDocker: boolean,
+): Mount | undefined {
   const anonymous = (isDocker ? (image?.volumes ?? []) : []).map((path) => ({
     path,
     at: container.image.at,
@@ -97,7 +101,7 @@ export function mountOf({ container, image }: Server, folder: string, isDocker: 
   );
 }
 
-function lostFolders(server: Server, isDocker: boolean): readonly Problem[] {
+function lostFolders(server: DeployedServer, isDocker: boolean): readonly Problem[] {
   const { mounts, image, hidden } = server.container;
   if (server.declined) {
     const isCertain = hidden === undefined && !mounts.some(({ lasts }) => lasts);
@@ -116,14 +120,14 @@ function lostFolders(server: Server, isDocker: boolean): readonly Problem[] {
   return [hazard('noLastingVolume', at, `${what} are in ${listed(lost)}, on no volume that lasts`)];
 }
 
-function noPurge(server: Server): readonly Problem[] {
+function noPurge(server: DeployedServer): readonly Problem[] {
   const interval = settingOf(server, 'autopurge.purgeInterval');
   if (server.declined || Number(interval?.text) > 0) return [];
   const at = (interval ?? server.lines[0] ?? server.container.image).at;
   return [hazard('noPurge', at, `autopurge.purgeInterval is ${interval?.text ?? 'not set'}`)];
 }
 
-function ignoredVariables({ ignored, container, image, ownFile }: Server): readonly Problem[] {
+function ignoredVariables({ ignored, container, image, ownFile }: DeployedServer): readonly Problem[] {
   const first = container.env.get(ignored[0] ?? '');
   if (first === undefined || image === undefined) return [];
   const message = `${image.title} ignores ${cutList(ignored, 6)}${ownFile ? ', as a zoo.cfg is mounted' : ''}`;
@@ -131,7 +135,7 @@ function ignoredVariables({ ignored, container, image, ownFile }: Server): reado
 }
 
 export function sharedFolders(
-  servers: readonly Server[],
+  servers: readonly DeployedServer[],
   isDocker: boolean,
   key: 'dataDir' | 'dataLogDir',
 ): readonly Problem[] {
@@ -151,7 +155,7 @@ export function sharedFolders(
 }
 
 /** Each container has a loopback interface and ports of its own, unless it uses the network of its machine. */
-export const localMistakes = (servers: readonly Server[]): readonly Problem[] =>
+export const localMistakes = (servers: readonly DeployedServer[]): readonly Problem[] =>
   servers.flatMap((server, index) => {
     const { name, usesHostNetwork, unknown } = server.container;
     const [members, own] = [listedServers(server), knownId(server)];
@@ -173,7 +177,7 @@ export const localMistakes = (servers: readonly Server[]): readonly Problem[] =>
       : [];
   });
 
-export function wrongIds(servers: readonly Server[]): readonly Problem[] {
+export function wrongIds(servers: readonly DeployedServer[]): readonly Problem[] {
   return servers.flatMap((server, index) => {
     const { container, myid, image } = server;
     const [earlier, members] = [servers.slice(0, index), listedServers(server)];
@@ -210,7 +214,7 @@ export function wrongIds(servers: readonly Server[]): readonly Problem[] {
 }
 
 /** The members that nothing runs. A host in another domain than the running ones may be in another cluster. */
-export function missingMembers(servers: readonly Server[], platform: Platform): readonly Problem[] {
+export function missingMembers(servers: readonly DeployedServer[], platform: Platform): readonly Problem[] {
   const [first] = servers;
   if (first === undefined) return [];
   const members = listedServers(first);
@@ -242,14 +246,15 @@ export function missingMembers(servers: readonly Server[], platform: Platform): 
   ];
 }
 
-export const spaceOf = ({ container: { pod } }: Server): string => (pod ? namespaceOf(pod.workload) : '');
+export const spaceOf = ({ container: { pod } }: DeployedServer): string =>
+  pod ? namespaceOf(pod.workload) : '';
 
-export const shareNetwork = (one: Server, other: Server): boolean =>
+export const shareNetwork = (one: DeployedServer, other: DeployedServer): boolean =>
   one.container.networks?.some((name) => other.container.networks?.includes(name)) ?? true;
 
 /** The name of a service resolves only in its own networks. */
-export function separateNetworks(servers: readonly Server[]): readonly Problem[] {
-  const misses = (one: Server, other: Server): boolean =>
+export function separateNetworks(servers: readonly DeployedServer[]): readonly Problem[] {
+  const misses = (one: DeployedServer, other: DeployedServer): boolean =>
     listedServers(one).some(({ host }) => !host.includes('.') && isAt(other, host)) &&
     !one.container.knowsOtherNames &&
     !other.container.knowsOtherNames &&
@@ -263,7 +268,7 @@ export function separateNetworks(servers: readonly Server[]): readonly Problem[]
 }
 
 /** Replicas without a list of servers look like an ensemble, but each has its own data. A script may add the list. */
-export function separateReplicas(servers: readonly Server[]): readonly Problem[] {
+export function separateReplicas(servers: readonly DeployedServer[]): readonly Problem[] {
   const alone = servers.filter(
     (one) =>
       !one.declined &&

@@ -1,5 +1,5 @@
 /** The lines for TLS and SASL that images write into a zoo.cfg. The official image has no variable for them. */
-import { type Env, isYes, type Line, orUnset, settings } from './image-variables.ts';
+import { type Env, isYes, type ZooCfgLine, orUnset, settings } from './image-variables.ts';
 import { unknownIn } from './value.ts';
 
 /** The rows of a key store and a trust store. `location` is the image's word for the path. */
@@ -29,8 +29,11 @@ const BITNAMI_SWITCHES = {
 };
 
 /** A line without a variable of its own comes from its switch. An unknown switch gives one unknown line. */
-export function bitnamiSecurity(env: Env, ...switches: (keyof typeof BITNAMI_SWITCHES)[]): readonly Line[] {
-  return switches.flatMap((name): Line[] => {
+export function bitnamiSecurity(
+  env: Env,
+  ...switches: (keyof typeof BITNAMI_SWITCHES)[]
+): readonly ZooCfgLine[] {
+  return switches.flatMap((name): ZooCfgLine[] => {
     if (unknownIn(env(name) ?? '')) return [[`\${${name}}`, name]];
     const lines = isYes(env(name)) ? settings('ZOO_', BITNAMI_SWITCHES[name], orUnset(env)) : [];
     return lines.map(([text, variable]) => [text, env(variable) ? variable : name]);

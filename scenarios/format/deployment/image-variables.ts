@@ -4,10 +4,10 @@
 export type Env = (name: string) => string | undefined;
 
 /** A line of the zoo.cfg, and the variable that it comes from. */
-export type Line = readonly [text: string, variable: string];
+export type ZooCfgLine = readonly [text: string, variable: string];
 
 /** Reads a table of `VARIABLE:setting=default`. A setting without a value is not written. */
-export const settings = (prefix: string, table: string, env: Env): Line[] =>
+export const settings = (prefix: string, table: string, env: Env): ZooCfgLine[] =>
   [...table.matchAll(/(\w*):([\w.]+)(?:=(\S+))?/g)].flatMap(([, name, key, fallback]) => {
     const value = (name === '' ? undefined : env(prefix + (name ?? ''))) ?? fallback;
     return value === undefined ? [] : [[`${key}=${value}`, prefix + (name ?? '')] as const];

@@ -3,7 +3,7 @@ import { compareVersions, versionNamed } from '../../../protocol/release/version
 import { withoutSecrets } from '../zoo-cfg/secrets.ts';
 import { bitnamiRefusal } from './bitnami-refusals.ts';
 import { bitnamiSecurity, CONFLUENT_SECURITY } from './image-security.ts';
-import { entriesOf, type Env, isYes, type Line, orUnset, settings } from './image-variables.ts';
+import { entriesOf, type Env, isYes, type ZooCfgLine, orUnset, settings } from './image-variables.ts';
 
 export interface Image {
   readonly title: string;
@@ -37,7 +37,7 @@ export interface Image {
   /** Whether it may act on `NAME=value` in a way that `lines` does not show. */
   isUncertain(assignment: string, release: string): boolean;
   release(tag: string): string | undefined;
-  lines(env: Env, release: string, names: readonly string[]): readonly Line[];
+  lines(env: Env, release: string, names: readonly string[]): readonly ZooCfgLine[];
   flags(env: Env, release: string, hasOwnFile: boolean): string;
   /** Why the start script ends the container. */
   exits?(env: Env, hasOwnFile: boolean): string | undefined;
@@ -101,7 +101,7 @@ const OFFICIAL: Image = {
     LATE_VARIABLES.some(([name, releases]) => name.test(assignment) && releases.test(release)),
   release: versionNamed,
   lines(env, release) {
-    const words = (name: string): Line[] => pieces(env, name, /\s+/).map((word) => [word, name]);
+    const words = (name: string): ZooCfgLine[] => pieces(env, name, /\s+/).map((word) => [word, name]);
     const [isModern, servers] = [isSince('3.5.0', release), words('ZOO_SERVERS')];
     const table = `DATA_DIR:dataDir=/data DATA_LOG_DIR:dataLogDir=/datalog TICK_TIME:tickTime=2000 INIT_LIMIT:initLimit=5
       SYNC_LIMIT:syncLimit=2 MAX_CLIENT_CNXNS:maxClientCnxns=60 AUTOPURGE_SNAPRETAINCOUNT:autopurge.snapRetainCount=3
@@ -111,7 +111,8 @@ const OFFICIAL: Image = {
             4LW_COMMANDS_WHITELIST:4lw.commands.whitelist`
           : `${isSince('3.4.14', release) ? '' : 'PORT'}:clientPort=2181`
       }`;
-    const alone: Line[] = isModern && servers.length === 0 ? [['server.1=localhost:2888:3888;2181', '']] : [];
+    const alone: ZooCfgLine[] =
+      isModern && servers.length === 0 ? [['server.1=localhost:2888:3888;2181', '']] : [];
     return [...settings('ZOO_', table, env), ...alone, ...servers, ...words('ZOO_CFG_EXTRA')];
   },
   flags: scriptFlags,
@@ -159,7 +160,7 @@ const BITNAMI: Image = {
       4LW_COMMANDS_WHITELIST:4lw.commands.whitelist=srvr,mntr PEER_TYPE:peerType`;
     // The script writes no line for a single server.
     const entries = entriesOf(withoutSecrets(env('ZOO_SERVERS') ?? ''));
-    const servers = entries.map((entry, index): Line => {
+    const servers = entries.map((entry, index): ZooCfgLine => {
       const [address, id = index + 1] = entry.split('::');
       return [`server.${id}=${address};${env('ZOO_PORT_NUMBER') ?? 2181}`, 'ZOO_SERVERS'];
     });
@@ -168,7 +169,7 @@ const BITNAMI: Image = {
       ...settings('ZOO_', table, env),
       ...(servers.length > 1 ? servers : []),
       ...bitnamiSecurity(given, 'ZOO_TLS_CLIENT_ENABLE', 'ZOO_TLS_QUORUM_ENABLE'),
-      ...own.map((name): Line => [
+      ...own.map((name): ZooCfgLine => [
         `${name.slice('ZOO_CFG_'.length).replaceAll('_', '.')}=${given(name) ?? ''}`,
         name,
       ]),
@@ -237,7 +238,7 @@ const CONFLUENT: Image = {
     /^(EXTRA_ARGS|KAFKA_(JMX|JVM_PERFORMANCE|LOG4J)_OPTS)=.*-(Xmx|Djute|Dzookeeper)/s.test(assignment),
   release: confluentRelease,
   lines(env) {
-    const numbered = (name: string, key: string): Line[] =>
+    const numbered = (name: string, key: string): ZooCfgLine[] =>
       pieces((one) => withoutSecrets(env(one) ?? ''), name, /;/).map((piece, index) => [
         `${key}.${index + 1}=${piece.trim()}`,
         name,

@@ -6,14 +6,14 @@ import { isIn } from './container.ts';
 import { idOf, isAt, listedServers, shareNetwork } from './findings.ts';
 import { HARMLESS_PATH, PROGRAM_PATH } from './known.ts';
 import { idsOfHelper, startOf } from './start-script.ts';
-import { copyText, placeOf, type Server, settingOf } from './server.ts';
+import { copyText, placeOf, type DeployedServer, settingOf } from './server.ts';
 import type { Word } from './value.ts';
 
 export const notRead = ({ text, at }: Word, wayForward: string): Problem =>
   toProblem(at, `not read: ${withoutSecrets(text)}`, wayForward);
 
 /** If the ensemble `isBroken`, its errors say more than a note on an address would. */
-export const notReadOf = (servers: readonly Server[], isBroken: boolean): readonly Problem[] => [
+export const notReadOf = (servers: readonly DeployedServer[], isBroken: boolean): readonly Problem[] => [
   ...differingProfiles(servers),
   ...servers.flatMap((server) =>
     [
@@ -26,7 +26,7 @@ export const notReadOf = (servers: readonly Server[], isBroken: boolean): readon
 ];
 
 /** These parts can replace what the image does by default. A stated zoo.cfg already has their effect. */
-export const unknownSettings = (server: Server): readonly Word[] =>
+export const unknownSettings = (server: DeployedServer): readonly Word[] =>
   server.isStated
     ? []
     : [
@@ -38,17 +38,17 @@ export const unknownSettings = (server: Server): readonly Word[] =>
         ...unknownMounts(server),
       ];
 
-function unknownMembers({ hasUnknownMembers, assumed, image, container }: Server): readonly Word[] {
+function unknownMembers({ hasUnknownMembers, assumed, image, container }: DeployedServer): readonly Word[] {
   if (!hasUnknownMembers || !image) return [];
   const instead = assumed ? `Zabsim assumes ${assumed.text}` : 'a simulation lacks all the others';
   return [{ text: `the members in \`${image.list}\`; ${instead}`, at: placeOf(image.list, container) }];
 }
 
 /** `env` wins over `envFrom`, so such a source can only add to the variables that were read. */
-const unknownSource = ({ container: { secretSource } }: Server): readonly Word[] =>
+const unknownSource = ({ container: { secretSource } }: DeployedServer): readonly Word[] =>
   secretSource ? [{ text: 'the further variables of this `envFrom`', at: secretSource.at }] : [];
 
-function differingProfiles(servers: readonly Server[]): readonly Problem[] {
+function differingProfiles(servers: readonly DeployedServer[]): readonly Problem[] {
   const profiles = servers.map(({ container }) => container.profiles);
   const first = profiles.find(Boolean);
   if (first === undefined || profiles.every((one) => one?.text === first.text)) return [];
@@ -61,7 +61,7 @@ function differingProfiles(servers: readonly Server[]): readonly Problem[] {
   ];
 }
 
-function unknownScripts({ container }: Server): readonly Word[] {
+function unknownScripts({ container }: DeployedServer): readonly Word[] {
   const helpers = container.helpers.filter((helper) => !idsOfHelper(helper)).map(({ script }) => script);
   return [
     ...(startOf(container).isUnderstood
@@ -71,7 +71,7 @@ function unknownScripts({ container }: Server): readonly Word[] {
   ];
 }
 
-function unknownMounts(server: Server): readonly Word[] {
+function unknownMounts(server: DeployedServer): readonly Word[] {
   const { mounts, files, script } = server.container;
   const folders = ['dataDir', 'dataLogDir'].flatMap((key) => settingOf(server, key)?.text ?? []);
   const holdsData = (path: string): boolean => folders.some((folder) => isIn(path, folder));
@@ -94,7 +94,7 @@ function unknownMounts(server: Server): readonly Word[] {
 }
 
 /** In a pod, it depends on the container runtime whether a volume that the image declares covers a mount above it. */
-function coveredMounts(server: Server): readonly Word[] {
+function coveredMounts(server: DeployedServer): readonly Word[] {
   const { container, image } = server;
   if (container.podHost === undefined) return [];
   const folders = ['dataDir', 'dataLogDir'].flatMap((key) => settingOf(server, key)?.text ?? []);
@@ -111,13 +111,13 @@ function coveredMounts(server: Server): readonly Word[] {
   });
 }
 
-function unknownId(server: Server): readonly Word[] {
+function unknownId(server: DeployedServer): readonly Word[] {
   if (server.myid !== undefined || listedServers(server).length < 2) return [];
   return [{ text: 'the id in the file myid', at: server.container.image.at }];
 }
 
 /** The first address that does not certainly lead to its server stands for all. */
-function unknownAddresses(server: Server, servers: readonly Server[]): readonly Word[] {
+function unknownAddresses(server: DeployedServer, servers: readonly DeployedServer[]): readonly Word[] {
   const members = listedServers(server);
   const { hostname, redirected } = server.container;
   const bindsOwnAddress = settingOf(server, 'quorumListenOnAllIPs')?.text.toLowerCase() !== 'true';

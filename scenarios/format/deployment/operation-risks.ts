@@ -7,11 +7,11 @@ import { hazard } from '../zoo-cfg/hazards.ts';
 import { survivalOf } from '../zoo-cfg/survival.ts';
 import type { Pod } from './container.ts';
 import { idOf } from './findings.ts';
-import { isOrdered, type Operation, type Pods, refusedWord } from './operation.ts';
+import { isOrdered, type PlatformRules, type Pods, refusedWord } from './operation.ts';
 import { portOf } from './probes.ts';
-import type { Server } from './server.ts';
+import type { DeployedServer } from './server.ts';
 
-export function operationRisks(operation: Operation, pods: Pods): readonly Problem[] {
+export function operationRisks(operation: PlatformRules, pods: Pods): readonly Problem[] {
   const pod = pods.servers[0]?.container.pod;
   if (pod === undefined) return [];
   return [refusedProbes, blockedStart, livenessOfQuorum, probesOfQuorumPort, wideRollout].flatMap((find) =>
@@ -20,7 +20,7 @@ export function operationRisks(operation: Operation, pods: Pods): readonly Probl
 }
 
 function refusedProbes(
-  { supervisor }: Operation,
+  { supervisor }: PlatformRules,
   { whitelist }: Pods,
   { container }: Pod,
 ): readonly Problem[] {
@@ -34,7 +34,7 @@ function refusedProbes(
 }
 
 /** Members that the files do not start may run elsewhere, so they count as present. */
-function hasQuorumWithout(absent: readonly Server[], { config }: Pods): boolean {
+function hasQuorumWithout(absent: readonly DeployedServer[], { config }: Pods): boolean {
   const ids = new Set(absent.map(idOf));
   const verifier = createVerifier(config);
   return verifier.containsQuorum(new Set([...verifier.votingMembers].filter((sid) => !ids.has(String(sid)))));
@@ -42,7 +42,7 @@ function hasQuorumWithout(absent: readonly Server[], { config }: Pods): boolean 
 
 /** A pod is not ready before its startup probe has passed. */
 function blockedStart(
-  { supervisor, onlyReady }: Operation,
+  { supervisor, onlyReady }: PlatformRules,
   pods: Pods,
   { container }: Pod,
 ): readonly Problem[] {
@@ -75,7 +75,7 @@ function blockedStart(
 }
 
 function livenessOfQuorum(
-  { supervisor: { liveness } }: Operation,
+  { supervisor: { liveness } }: PlatformRules,
   { config }: Pods,
   { container }: Pod,
 ): readonly Problem[] {
@@ -86,7 +86,7 @@ function livenessOfQuorum(
 }
 
 /** The constructor of Leader opens the quorum port, so it is closed on all other servers. */
-function probesOfQuorumPort(_: Operation, { config }: Pods, pod: Pod): readonly Problem[] {
+function probesOfQuorumPort(_: PlatformRules, { config }: Pods, pod: Pod): readonly Problem[] {
   return PROBE_KINDS.flatMap((kind) => {
     const probe = pod.container.get(`${kind}Probe`);
     const port = portOf(probe.get('tcpSocket'), pod);
@@ -102,7 +102,7 @@ function probesOfQuorumPort(_: Operation, { config }: Pods, pod: Pod): readonly 
 }
 
 /** An ensemble that survives no failure is stopped by every rollout, so no setting can help it. */
-function wideRollout({ update }: Operation, pods: Pods, { workload }: Pod): readonly Problem[] {
+function wideRollout({ update }: PlatformRules, pods: Pods, { workload }: Pod): readonly Problem[] {
   if (update === undefined || update.onDelete || survivalOf(pods.config).servers < 1) return [];
   const replaced = pods.servers.slice(update.partition);
   const fatal = replaced

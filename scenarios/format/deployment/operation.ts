@@ -13,12 +13,12 @@ import type { Pod } from './container.ts';
 import { idOf, listedServers } from './findings.ts';
 import { notRead, unknownSettings } from './not-read.ts';
 import { isKind, templateOf } from './objects.ts';
-import type { ServerState } from './probe-answers.ts';
+import type { ProbedState } from './probe-answers.ts';
 import { readProbe } from './probes.ts';
-import type { Server } from './server.ts';
+import type { DeployedServer } from './server.ts';
 import type { Value, Word } from './value.ts';
 
-export interface Operation {
+export interface PlatformRules {
   readonly supervisor: SupervisorPlan;
   /** The servers find each other only while they are ready, as their services lack publishNotReadyAddresses. */
   readonly onlyReady: boolean;
@@ -39,7 +39,7 @@ interface Update {
 
 /** The servers of a manifest, with what their zoo.cfg files say. */
 export interface Pods {
-  readonly servers: readonly Server[];
+  readonly servers: readonly DeployedServer[];
   readonly config: EnsembleConfig;
   readonly whitelist: readonly string[];
 }
@@ -48,7 +48,7 @@ const KNOWN_PROBES =
   'a probe of the client port or the AdminServer, `zkServer.sh status`, or a command such as `echo ruok | nc localhost 2181 | grep imok`';
 
 /** Undefined for a Compose file, because Compose kills no container that fails its `healthcheck`. */
-export function operationOf(pods: Pods): Operation | undefined {
+export function operationOf(pods: Pods): PlatformRules | undefined {
   const { servers, whitelist } = pods;
   const pod = servers[0]?.container.pod;
   if (pod === undefined) return undefined;
@@ -96,7 +96,7 @@ function updateOf({ workload, replicas }: Pod): Update {
   };
 }
 
-function isHiddenUntilReady(server: Server, servers: readonly Server[]): boolean {
+function isHiddenUntilReady(server: DeployedServer, servers: readonly DeployedServer[]): boolean {
   const other = servers.find((one) => one !== server) ?? server;
   const line = listedServers(other).find(({ id }) => id === idOf(server));
   const answers = (isUnready: boolean): boolean =>
@@ -128,10 +128,10 @@ function probesOf(pod: Pod, pods: Pods): { probes: HealthProbes; unread: readonl
   return { probes, unread: [...unread, ...otherConditions(pod)] };
 }
 
-function probeOf(server: Server, kind: ProbeKind, { config }: Pods): HealthProbe | undefined {
+function probeOf(server: DeployedServer, kind: ProbeKind, { config }: Pods): HealthProbe | undefined {
   const written = server.container.pod?.container.get(`${kind}Probe`);
   const member = config.servers.find(({ sid }) => String(sid) === idOf(server)) ?? config.servers[0];
-  const roles: ServerState[] = member?.learnerType === 'OBSERVER' ? ['observer'] : ['leader', 'follower'];
+  const roles: ProbedState[] = member?.learnerType === 'OBSERVER' ? ['observer'] : ['leader', 'follower'];
   const probe =
     written &&
     readProbe(

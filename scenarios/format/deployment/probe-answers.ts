@@ -2,7 +2,7 @@
 import { notUnderstood } from './shell/system.ts';
 
 /** `closed`: the process runs, and has not opened its ports yet. `looking`: it has no role. */
-export type ServerState = 'closed' | 'looking' | 'leader' | 'follower' | 'observer' | 'standalone';
+export type ProbedState = 'closed' | 'looking' | 'leader' | 'follower' | 'observer' | 'standalone';
 
 const WORDS = ['ruok', 'isro', 'srvr', 'stat', 'mntr'];
 const NOT_SERVING = 'This ZooKeeper instance is not currently serving requests';
@@ -12,7 +12,7 @@ export const refusalOf = (word: string): string =>
   `${word} is not executed because it is not in the whitelist.\n`;
 
 /** RuokCommand, IsroCommand, StatCommand and MonitorCommand. */
-export function answerTo(word: string, state: ServerState): string {
+export function answerTo(word: string, state: ProbedState): string {
   if (word === 'ruok') return 'imok';
   if (word === 'isro') return state === 'looking' ? 'null' : 'rw';
   if (!WORDS.includes(word)) notUnderstood();
@@ -25,7 +25,7 @@ export function answerTo(word: string, state: ServerState): string {
 const ADMIN_PATH = /^\/commands\/(ruok|srvr|server_stats|stats?)$/;
 
 /** Commands.runGetCommand. The status is 200 even without a role, so only the text tells whether a server serves. */
-export function adminAnswerTo(path: string, state: ServerState): string {
+export function adminAnswerTo(path: string, state: ProbedState): string {
   const [, command] = ADMIN_PATH.exec(path) ?? notUnderstood();
   const role = state === 'looking' || command === 'ruok' ? '' : `    "server_state" : "${state}",\n`;
   const error = state === 'looking' ? `"${NOT_SERVING}"` : 'null';

@@ -6,7 +6,7 @@ import {
   isAbridged,
   KNOWN_LINES,
   refusalOf,
-  type ServerState,
+  type ProbedState,
 } from './probe-answers.ts';
 import { endOfCommand, INHERITED_PATH, LOGIN_PATH } from './shell/programs.ts';
 import {
@@ -30,7 +30,7 @@ export interface ProbedServer {
 
 /** One call of a probe. */
 interface Attempt extends ProbedServer {
-  readonly state: ServerState;
+  readonly state: ProbedState;
   readonly allowsWords: boolean;
   /** The four-letter words that it has sent. `admin` stands for the AdminServer. */
   readonly asked: Set<string>;
@@ -47,7 +47,7 @@ interface ProbeCall extends Call {
 export function tryCommand(
   words: readonly string[],
   server: ProbedServer,
-  state: ServerState,
+  state: ProbedState,
   allowsWords = true,
 ): Pick<Attempt, 'asked' | 'limits'> & Ended {
   const attempt: Attempt = { ...server, state, allowsWords, asked: new Set(), limits: [] };

@@ -3,9 +3,9 @@ import { compareVersions, NEWEST } from '../../../protocol/release/versions.ts';
 import { type HealthProbe, PROBE_DEFAULTS } from '../../../sim/catalogues/health-probes.ts';
 import { withReferences } from './command-words.ts';
 import type { Container, Pod } from './container.ts';
-import type { ServerState } from './probe-answers.ts';
+import type { ProbedState } from './probe-answers.ts';
 import { type ProbedServer, tryCommand } from './probe-programs.ts';
-import { type Server, settingOf } from './server.ts';
+import { type DeployedServer, settingOf } from './server.ts';
 import { ifUnderstood, notUnderstood } from './shell/system.ts';
 import type { Value } from './value.ts';
 
@@ -14,9 +14,9 @@ type Question = Pick<HealthProbe, 'ask' | 'word'> & { readonly limitMs?: number 
 /** `roles` are those that the server can have. Undefined if the probe is neither understood nor `stated`. */
 export function readProbe(
   probe: Value,
-  server: Server,
+  server: DeployedServer,
   clientPort: number,
-  roles: readonly ServerState[],
+  roles: readonly ProbedState[],
   stated?: HealthProbe['ask'],
 ): HealthProbe | undefined {
   const probed = {
@@ -52,7 +52,7 @@ function referredValue(name: string, { env, pod }: Container): string | undefine
 }
 
 /** Returns a command that does what the kubelet does for this probe. */
-function commandOf(probe: Value, server: Server): readonly string[] {
+function commandOf(probe: Value, server: DeployedServer): readonly string[] {
   const { pod } = server.container;
   const [tcp, http] = [probe.get('tcpSocket'), probe.get('httpGet')];
   if (!tcp.exists && !http.exists)
@@ -85,9 +85,9 @@ export function portOf(handler: Value, pod: Pod | undefined): string {
 function questionOf(
   command: readonly string[],
   server: ProbedServer,
-  roles: readonly ServerState[],
+  roles: readonly ProbedState[],
 ): Question {
-  const passes = (state: ServerState, allowsWords = true): boolean =>
+  const passes = (state: ProbedState, allowsWords = true): boolean =>
     tryCommand(command, server, state, allowsWords).status === 0;
   const attempts = (['looking', ...roles] as const).map((state) => tryCommand(command, server, state));
   const words = new Set(attempts.flatMap(({ asked }) => [...asked]));
@@ -108,7 +108,7 @@ function questionOf(
 }
 
 /** The catalogue of images leaves these settings out of the zoo.cfg, so their variables are read here. */
-function adminSetting(server: Server, key: string, ...variables: string[]): string | undefined {
+function adminSetting(server: DeployedServer, key: string, ...variables: string[]): string | undefined {
   const { container, image, jvmFlags } = server;
   const variable = variables.find((name) => image?.alsoReads.test(name)) ?? '';
   return (
@@ -125,7 +125,7 @@ const BITNAMI_DEFAULTS = new Map([
   ['ZOO_ADMIN_SERVER_ADDRESS', '127.0.0.1'],
 ]);
 
-export function adminPortOf(server: Server): string | undefined {
+export function adminPortOf(server: DeployedServer): string | undefined {
   const enabled = adminSetting(
     server,
     'enableServer',

@@ -6,7 +6,7 @@ import { linesWithoutSecrets, withoutSecrets } from '../zoo-cfg/secrets.ts';
 import type { StatedServers } from '../zoo-cfg/zoo-cfg.ts';
 import { CONFIG_FILE, type Container, JVM_FILES, memoryLimitOf } from './container.ts';
 import { SECURITY_VARIABLE } from './image-security.ts';
-import type { Env, Line } from './image-variables.ts';
+import type { Env, ZooCfgLine } from './image-variables.ts';
 import { type Image, imageNamed, scriptFlags } from './images.ts';
 import { HARMLESS_VARIABLE, KNOWN_FLAG, SETTING_VARIABLE, START_VARIABLE } from './known.ts';
 import { type Myid, myidOf } from './myid.ts';
@@ -16,7 +16,7 @@ import { startOf } from './start-script.ts';
 import { standInsFor } from './untold-settings.ts';
 import { linesOf, unknownIn, type Word } from './value.ts';
 
-export interface Server {
+export interface DeployedServer {
   readonly container: Container;
   readonly image: Image | undefined;
   /** `release`, `myid` and `heap` are undefined if the file does not tell them. */
@@ -56,7 +56,7 @@ const SERVER_FLAG = /^-(Xm|Dzookeeper\.|Djute\.|Dnetworkaddress\.|Dsun\.net\.ine
 const STARTS_SERVER = /zkServer\.sh|zookeeper-server-start/;
 
 /** The line of a setting that counts, with its value as the text. */
-export function settingOf({ lines }: Pick<Server, 'lines'>, key: string): Word | undefined {
+export function settingOf({ lines }: Pick<DeployedServer, 'lines'>, key: string): Word | undefined {
   const line = lines.findLast(({ text }) => text.trim().split(/[\s=:]/, 1)[0] === key);
   return line && { text: line.text.replace(/^\s*[^\s=:]+[\s=:]*/, ''), at: line.at };
 }
@@ -66,7 +66,7 @@ export function serverIn(
   container: Container,
   version: string | undefined,
   stated: StatedServers = {},
-): Server {
+): DeployedServer {
   const { image, release: tagged } = imageNamed(container.image.text);
   const release = stated.releases?.get(container.image.text) ?? tagged ?? stated.releases?.get('*');
   const maker = image && runsStartScript(container, image) ? image : undefined;
@@ -122,8 +122,8 @@ export function serverIn(
 
 export const placeOf = (name: string, { env, image }: Container): Place => (env.get(name) ?? image).at;
 
-interface MadeLines extends Pick<Server, 'hasUnknownMembers' | 'hasComputedMembers'> {
-  readonly made: readonly Line[];
+interface MadeLines extends Pick<DeployedServer, 'hasUnknownMembers' | 'hasComputedMembers'> {
+  readonly made: readonly ZooCfgLine[];
   /** The variables whose values are not in the lines, in words. */
   readonly untold: readonly Word[];
 }
@@ -162,7 +162,7 @@ function madeLines(
 }
 
 /** The value of a secret is never needed, so a line with an unknown secret is known. */
-function variablesOfUnknown(lines: readonly Line[]): readonly string[] {
+function variablesOfUnknown(lines: readonly ZooCfgLine[]): readonly string[] {
   const shown = linesWithoutSecrets(lines.map(([text]) => text));
   return lines.filter((_, index) => unknownIn(shown[index] ?? '')).map(([, name]) => name);
 }
@@ -250,7 +250,7 @@ function mountedFile(container: Container, image?: Image, maker?: Image): string
 }
 
 /** Extra lines are meant to replace the defaults. Two lines for one server stay, as they are a mistake. */
-const lastOfEach = (lines: readonly Line[]): readonly Line[] => [
+const lastOfEach = (lines: readonly ZooCfgLine[]): readonly ZooCfgLine[] => [
   ...new Map(
     lines.map((line) => [line[0].startsWith('server.') ? line[0] : line[0].replace(/=.*/, ''), line]),
   ).values(),
@@ -267,7 +267,7 @@ const hasJvmFile = ({ files, mounts }: Container): boolean =>
   );
 
 /** The last -Xmx counts. A variable after it may have another one. */
-function heapOf(flags: readonly string[], at: Place): Server['heap'] {
+function heapOf(flags: readonly string[], at: Place): DeployedServer['heap'] {
   const last = flags.findLast((flag) => flag.includes('-Xmx') || flag.startsWith('${')) ?? '';
   return memoryLimitOf({ text: last.replace(/^["']?-Xmx|["']$/g, ''), at });
 }

@@ -1,12 +1,12 @@
 /** Follows one run of the command of a container, and notes what it does to a server. */
-import { isIn, normalPath, type Process } from './container.ts';
+import { isIn, normalPath, type ContainerProcess } from './container.ts';
 import { HARMLESS_COMMAND } from './known.ts';
 import { endOfCommand } from './shell/programs.ts';
 import {
   type Call,
   type Ended,
   ended,
-  type Environment,
+  type ShellEnvironment,
   isKnown,
   known,
   notUnderstood,
@@ -32,7 +32,7 @@ export interface Circumstances {
 }
 
 /** A call that starts a server, or may do so. `line` is its command, if that is a known one. */
-export type Launch = Environment & { readonly line?: string };
+export type Launch = ShellEnvironment & { readonly line?: string };
 
 /** What a run has done so far. */
 interface Effects {
@@ -70,7 +70,7 @@ const SCRATCH_FILE = /^\/tmp\/(?!myid$)[\w-]+(\.(txt|pid))?$|^\/[\w/-]+\.log$/;
 /** This stands for the id that an earlier start has written. */
 export const STORED_ID = '${myid}';
 
-export function followRun(process: Process, given: Circumstances): StartRun {
+export function followRun(process: ContainerProcess, given: Circumstances): StartRun {
   const run: Effects = {
     ids: new Map(),
     servers: [],
@@ -84,7 +84,7 @@ export function followRun(process: Process, given: Circumstances): StartRun {
 const idFile = (path: string): string => (/^\S*\/myid$/.test(path) ? normalPath(path) : notUnderstood());
 
 function systemOf(
-  process: Process,
+  process: ContainerProcess,
   { mounted, isRestart, isDenied, ignoresExits = false, keepsValues = false }: Circumstances,
   run: Effects,
 ): System {
@@ -148,7 +148,7 @@ function unknownProgram(
   name: string,
   call: Call,
   run: Effects,
-  { files }: Process,
+  { files }: ContainerProcess,
   start: (call: Call) => Ended,
 ): Ended {
   run.isUnderstood = false;
@@ -163,7 +163,7 @@ function unknownProgram(
 function wrappedCommand(
   name: string,
   args: readonly string[],
-  files: Process['files'],
+  files: ContainerProcess['files'],
 ): readonly string[] | undefined {
   const isScript = (path: string): boolean =>
     files.has(path) && (path.endsWith('.sh') || files.get(path)?.text.startsWith('#!') === true);

@@ -1,5 +1,5 @@
 /** Works out with which variables and which id the command of a container starts its server. */
-import { type Container, type Helper, isIn, type Process, textsOf } from './container.ts';
+import { type Container, type Helper, isIn, type ContainerProcess, textsOf } from './container.ts';
 import { type Image, imageNamed } from './images.ts';
 import { SETTING_VARIABLE } from './known.ts';
 import { UNKNOWN, type Variables } from './shell/system.ts';
@@ -164,7 +164,7 @@ function inEveryStart(
 }
 
 /** Follows the first start, and a later one that finds the file myid. */
-function followTwice(process: Process, given: Circumstances): Runs {
+function followTwice(process: ContainerProcess, given: Circumstances): Runs {
   const first = followAnswers(process, given);
   if (!first.all.some((run) => run.hasLookedForId)) return first;
   const later = followAnswers(process, { ...given, isRestart: true });
@@ -178,7 +178,7 @@ function followTwice(process: Process, given: Circumstances): Runs {
 }
 
 /** A `QUESTION` is assumed to succeed if its failure ends the script. It may decide nothing else. */
-function followAnswers(process: Process, given: Circumstances): Runs {
+function followAnswers(process: ContainerProcess, given: Circumstances): Runs {
   const run = followRun(process, given);
   const denied = run.hasAsked ? followRun(process, { ...given, isDenied: true }) : run;
   const matters = !hasFailed(denied) && resultOf(denied) !== resultOf(run);

@@ -7,16 +7,16 @@ import type { StatedServers } from '../zoo-cfg/zoo-cfg.ts';
 import { hostOf } from './assumed-members.ts';
 import { mayHoldData } from './known.ts';
 import { isAt, listedServers } from './findings.ts';
-import type { Server } from './server.ts';
+import type { DeployedServer } from './server.ts';
 import { linesOf, type Word } from './value.ts';
 
-export const lacksZooCfg = ({ declined, hasUnknownMembers }: Server): boolean =>
+export const lacksZooCfg = ({ declined, hasUnknownMembers }: DeployedServer): boolean =>
   declined !== undefined || hasUnknownMembers === true;
 
 export function withStatedZooCfg(
-  servers: readonly Server[],
+  servers: readonly DeployedServer[],
   { zooCfg }: StatedServers = {},
-): readonly Server[] {
+): readonly DeployedServer[] {
   if (zooCfg === 'any') return withLines(servers, usualLines(servers));
   if (zooCfg === undefined || !servers.some(lacksZooCfg)) return servers;
   const written = linesOf(zooCfg);
@@ -32,7 +32,7 @@ export function withStatedZooCfg(
 }
 
 /** A server has the line with its name, or else the line at its place in the file. */
-function withLines(servers: readonly Server[], stated: readonly Word[]): readonly Server[] {
+function withLines(servers: readonly DeployedServer[], stated: readonly Word[]): readonly DeployedServer[] {
   const members = listedServers({ lines: stated });
   const areNamed = members.every(({ host }) => isLocal(host) || servers.some((one) => isAt(one, host)));
   const unnamed = members.find(({ host }) => isLocal(host));
@@ -56,7 +56,7 @@ function withLines(servers: readonly Server[], stated: readonly Word[]): readonl
   }));
 }
 
-function usualLines(servers: readonly Server[]): readonly Word[] {
+function usualLines(servers: readonly DeployedServer[]): readonly Word[] {
   const [first] = servers;
   if (first === undefined) return [];
   const { mounts, image } = first.container;

@@ -8,15 +8,16 @@ import { type Launch, parseZooCfg, type ZooCfgResult } from '../zoo-cfg/zoo-cfg.
 import type { Deployment } from './deployment.ts';
 import { idOf } from './findings.ts';
 import { adminPortOf } from './probes.ts';
-import type { Server } from './server.ts';
+import type { DeployedServer } from './server.ts';
 
-export const zooCfgText = ({ lines }: Server): string =>
+export const zooCfgText = ({ lines }: DeployedServer): string =>
   lines.map(({ text }) => `${withoutSecrets(text)}\n`).join('');
 
-const simulatedLines = ({ assumed, lines }: Server): Server['lines'] => assumed?.lines ?? lines;
+const simulatedLines = ({ assumed, lines }: DeployedServer): DeployedServer['lines'] =>
+  assumed?.lines ?? lines;
 
 /** Messages call the file by the name of its container. */
-export function zooCfgOf(server: Server, launch: Launch): ZooCfgResult {
+export function zooCfgOf(server: DeployedServer, launch: Launch): ZooCfgResult {
   const { name, files, usesHostNetwork } = server.container;
   const openDynamicFile = (file: string) => {
     const text = files.get(file)?.text;

@@ -19,7 +19,7 @@ import { codeOf, INVISIBLE, type Mistake, whyNoText } from '../../io/text-file.t
 export type Path = readonly PropertyKey[];
 
 /** The key or the value that a problem is about. */
-export interface Subject {
+export interface ProblemSubject {
   readonly path: Path;
   readonly isKey: boolean;
 }
@@ -31,7 +31,7 @@ export class YamlSource {
   readonly #document: Document;
   readonly #lines: LineCounter;
   readonly #pairs = new Map<YAMLMap, ReadonlyMap<string | undefined, Pair>>();
-  readonly #subjects = new WeakMap<Problem, Subject>();
+  readonly #subjects = new WeakMap<Problem, ProblemSubject>();
 
   private constructor(file: string, data: unknown, document: Document, lines: LineCounter) {
     this.file = file;
@@ -85,7 +85,7 @@ export class YamlSource {
   }
 
   /** A problem of another file is about this file as a whole. */
-  subjectOf(problem: Problem): Subject {
+  subjectOf(problem: Problem): ProblemSubject {
     return this.#subjects.get(problem) ?? { path: [], isKey: false };
   }
 

@@ -2,7 +2,7 @@ import { MAX_SERVERS } from '../../../protocol/ids.ts';
 import { PROCEDURES } from '../../../sim/catalogues/procedures.ts';
 import { addressOf, isWildcard } from './addresses.ts';
 import { mistakeInPath, numberError, parsePort } from './java-text.ts';
-import { type Complaints, FILE_START, type Refusal } from './problem.ts';
+import { type Complaints, FILE_START, type ConfigRefusal } from './problem.ts';
 import type { ServerLine } from './server-line.ts';
 import type { Settings } from './settings.ts';
 
@@ -11,7 +11,7 @@ export function checkFile(settings: Settings, complaints: Complaints): void {
   checkWords(settings);
   checkSasl(settings, complaints);
   if (!settings.has('dataDir')) {
-    const refusal: Refusal = { step: 'dataDir', error: 'dataDir is not set' };
+    const refusal: ConfigRefusal = { step: 'dataDir', error: 'dataDir is not set' };
     settings.refuseMissing('dataDir', '`dataDir=` and a folder, such as `/var/lib/zookeeper`', refusal);
   }
   checkFolders(settings, complaints);
@@ -52,7 +52,7 @@ function checkWords(settings: Settings): void {
     });
   const peerType = settings.text('peerType');
   if (peerType === undefined || /^(observer|participant)$/i.test(peerType)) return;
-  const refusal: Refusal = { step: 'entries', error: `Unrecognised peertype: ${peerType}` };
+  const refusal: ConfigRefusal = { step: 'entries', error: `Unrecognised peertype: ${peerType}` };
   settings.refuseValue(
     'peerType',
     `\`${peerType}\` is not a role`,

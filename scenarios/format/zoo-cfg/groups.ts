@@ -1,7 +1,7 @@
 import type { EnsembleConfig } from '../../../protocol/config.ts';
 import { sid as toSid, type Sid } from '../../../protocol/ids.ts';
 import { numberError, parseJavaLong } from './java-text.ts';
-import type { Complaints, Refusal } from './problem.ts';
+import type { Complaints, ConfigRefusal } from './problem.ts';
 import { positionIn, type Property } from './properties.ts';
 import type { ServerLine } from './server-line.ts';
 
@@ -31,7 +31,7 @@ export function parseHierarchy(
   return { groups, weights };
 }
 
-const atLine = ({ nth }: Property, error: string): Refusal => ({ step: 'members', nth, error });
+const atLine = ({ nth }: Property, error: string): ConfigRefusal => ({ step: 'members', nth, error });
 
 function readWeight(line: Property, weights: Map<Sid, number>, complaints: Complaints): void {
   const sid = numberOfKey(line, complaints);

@@ -27,7 +27,7 @@ const STEPS = [
 ] as const;
 
 /** A check of QuorumPeerConfig that fails. */
-export interface Refusal {
+export interface ConfigRefusal {
   readonly step: (typeof STEPS)[number];
   /** Within a step that goes through the entries of a file: the position of this one. */
   readonly nth?: number;
@@ -43,7 +43,7 @@ export class Complaints {
   readonly problems: Problem[] = [];
   readonly warnings: Problem[] = [];
   readonly notes: Problem[] = [];
-  readonly refusals: Refusal[] = [];
+  readonly refusals: ConfigRefusal[] = [];
   /** The file has one byte for each character, as Java assumes. */
   readonly isLatin: boolean;
   readonly file: string;
@@ -54,7 +54,13 @@ export class Complaints {
   }
 
   /** ZooKeeper does not start with this file. Its message has the text of the file as Java has read it. */
-  refuse(refusal: Refusal, position: Position, message: string, expected: string, suggestion?: string): void {
+  refuse(
+    refusal: ConfigRefusal,
+    position: Position,
+    message: string,
+    expected: string,
+    suggestion?: string,
+  ): void {
     this.refusals.push(this.isLatin ? refusal : { ...refusal, error: asJavaReads(refusal.error) });
     this.problem(position, message, expected, suggestion);
   }
@@ -89,7 +95,7 @@ export class Complaints {
 }
 
 /** ZooKeeper stops at the first check that fails. */
-export function firstError(refusals: readonly Refusal[]): string | undefined {
+export function firstError(refusals: readonly ConfigRefusal[]): string | undefined {
   const ranked = refusals.toSorted(
     (a, b) => STEPS.indexOf(a.step) - STEPS.indexOf(b.step) || (a.nth ?? 0) - (b.nth ?? 0),
   );

@@ -1,6 +1,6 @@
 import { nearestWord } from '../../../sim/kernel/nearest-word.ts';
 import { javaTrim, mistakeIn, numberError, parseJavaInt, parseJavaLong, quotedKey } from './java-text.ts';
-import { type Complaints, FILE_START, type Position, type Refusal } from './problem.ts';
+import { type Complaints, FILE_START, type Position, type ConfigRefusal } from './problem.ts';
 import { positionIn, type Property } from './properties.ts';
 import type { Rules } from './rules.ts';
 
@@ -92,7 +92,7 @@ export class Settings {
   }
 
   /** With such a value, QuorumPeerConfig throws an exception. */
-  refuseValue(key: string, message: string, expected: string, refusal: Refusal): void {
+  refuseValue(key: string, message: string, expected: string, refusal: ConfigRefusal): void {
     if (this.#refused.has(key)) return;
     this.#refused.add(key);
     const nth = this.#byKey.get(key)?.nth ?? 0;
@@ -105,7 +105,7 @@ export class Settings {
   }
 
   /** A setting that every file of an ensemble needs. It may be there under a name that only looks right. */
-  refuseMissing(key: string, example: string, refusal: Refusal): void {
+  refuseMissing(key: string, example: string, refusal: ConfigRefusal): void {
     const similar = this.similarTo(key);
     if (similar === undefined) {
       this.#complaints.refuse(refusal, FILE_START, `${key} is not set`, example);

@@ -5,7 +5,7 @@ import { SHORT_MS } from '../generator/client-faults.ts';
 import type { RandomSource } from '../generator/random-source.ts';
 import { beforeCalm, lastMsOf, type Setting } from './setting.ts';
 import type { Chain, StepFault } from './step-faults.ts';
-import { type Occurrence, type Step, WAIT_DELAY_MS } from './steps.ts';
+import { type Occurrence, type CodeStep, WAIT_DELAY_MS } from './steps.ts';
 
 /**
  * With another seed a step comes a little later, because a client waits up to a second between two attempts to connect.
@@ -20,7 +20,7 @@ const preferenceFor = (fault: StepFault, occurrence: Occurrence): number =>
   fault.prefers?.(occurrence) === true ? PREFERENCE : 1;
 
 /** How well a step suits a fault. With 0, the fault never comes there. */
-export function weightOf(fault: StepFault, { kind, isSetup, occurrences }: Step): number {
+export function weightOf(fault: StepFault, { kind, isSetup, occurrences }: CodeStep): number {
   const weight = fault.suits[kind] ?? 0;
   if (isSetup) return weight / PREFERENCE;
   return weight * Math.max(...occurrences.map((occurrence) => preferenceFor(fault, occurrence)));
@@ -28,7 +28,7 @@ export function weightOf(fault: StepFault, { kind, isSetup, occurrences }: Step)
 
 /** One fault for each of these steps, each at another occurrence. A step that has none left gets no fault. */
 export function aimedAt(
-  steps: readonly Step[],
+  steps: readonly CodeStep[],
   fault: StepFault,
   setting: Setting,
   random: RandomSource,
@@ -55,7 +55,7 @@ function collide(a: Occurrence, b: Occurrence, { spares }: StepFault, ms: number
 }
 
 function chainAt(
-  step: Step,
+  step: CodeStep,
   occurrence: Occurrence,
   fault: StepFault,
   setting: Setting,
@@ -77,7 +77,7 @@ export const roomAfter = (atMs: number, setting: Setting): number =>
   lastMsOf(setting) - recoveryMsOf(setting) - SLACK_MS - atMs;
 
 export function delayOf(
-  { kind }: Step,
+  { kind }: CodeStep,
   idleMs: number,
   delaysMs: readonly number[],
   random: RandomSource,
@@ -88,7 +88,7 @@ export function delayOf(
 }
 
 export const triggerAt = (
-  { event, fields }: Step,
+  { event, fields }: CodeStep,
   { count }: Occurrence,
   delayMs: number,
   ms: number,

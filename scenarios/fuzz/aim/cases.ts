@@ -4,14 +4,14 @@ import { randomFor, type RandomSource } from '../generator/random-source.ts';
 import { aimedAt, weightOf } from './aim.ts';
 import { type Setting, stepsOf } from './setting.ts';
 import { type Chain, STEP_FAULTS, type StepFault } from './step-faults.ts';
-import type { Step } from './steps.ts';
+import type { CodeStep } from './steps.ts';
 
 /** So many of the first cases are observed too, for the steps with which the code recovers. */
 export const OBSERVED_CASES = 3;
 
 interface Case {
   readonly fault: StepFault;
-  readonly steps: readonly Step[];
+  readonly steps: readonly CodeStep[];
   /** The number of the observed case whose faults lead to these steps. */
   readonly after?: number;
 }
@@ -60,7 +60,7 @@ const furtherSections = (setting: Setting): readonly Case[] =>
     .flatMap((step) => [LONG_PAUSE, STEP_FAULTS.cutOffPastExpiry].map((fault) => ({ fault, steps: [step] })));
 
 /** The steps of a case suit the fault about equally, so that a fault at a poor step hides none at a good one. */
-function casesWith(fault: StepFault, all: readonly Step[]): readonly Case[] {
+function casesWith(fault: StepFault, all: readonly CodeStep[]): readonly Case[] {
   const left = all
     .filter((step) => weightOf(fault, step) > 0)
     .sort((a, b) => weightOf(fault, b) - weightOf(fault, a) || idleMsOf(b) - idleMsOf(a));
@@ -76,5 +76,5 @@ function casesWith(fault: StepFault, all: readonly Step[]): readonly Case[] {
 }
 
 /** Of two waits, the one in which the code spends more time comes first. */
-const idleMsOf = ({ kind, occurrences }: Step): number =>
+const idleMsOf = ({ kind, occurrences }: CodeStep): number =>
   kind === 'wait' ? sum(occurrences, ({ idleMs }) => idleMs) : 0;

@@ -25,7 +25,7 @@ import { aimedAt, delayOf, roomAfter, triggerAt, weightOf } from './aim.ts';
 import { caseFaults } from './cases.ts';
 import { lastMsOf, sessionMsOf, type Setting, stepsOf } from './setting.ts';
 import { type Chain, STEP_FAULTS, type StepFault } from './step-faults.ts';
-import type { Step } from './steps.ts';
+import type { CodeStep } from './steps.ts';
 import { streamFault } from './stream-faults.ts';
 
 type Draw = (setting: Setting, random: RandomSource) => readonly Chain[];
@@ -53,7 +53,7 @@ export function randomFaults(setting: Setting, random: RandomSource, turn?: numb
 const WEIGHTED_FAULTS: Weights<StepFault> = Object.values(STEP_FAULTS).map((fault) => [fault.weight, fault]);
 
 function atSomeOf(
-  steps: readonly Step[],
+  steps: readonly CodeStep[],
   fault: StepFault,
   setting: Setting,
   random: RandomSource,

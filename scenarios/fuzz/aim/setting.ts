@@ -1,6 +1,6 @@
 import type { Trigger } from '../../../sim/plan/fault-plan.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
-import type { Observation, Step } from './steps.ts';
+import type { ObservedSteps, CodeStep } from './steps.ts';
 
 /** Whom a Java client talks to. No fault is drawn for a connection that it does not have. */
 export interface ClientHabits {
@@ -20,7 +20,7 @@ export interface Setting {
   /** Only for Java clients. */
   readonly habits?: readonly ClientHabits[] | undefined;
   /** Of the run without added faults, and then of the first cases. */
-  readonly observations: readonly Observation[];
+  readonly observations: readonly ObservedSteps[];
 }
 
 /** All added faults have ended at this time. */
@@ -53,7 +53,7 @@ export function beforeCalm(trigger: Trigger, ms: number, setting: Setting): Trig
 }
 
 /** `fc.sample` draws runs without making any, so nothing is known of the code but that it sends requests. */
-const ASSUMED_STEPS = (['write', 'read'] as const).map((kind): Step => ({
+const ASSUMED_STEPS = (['write', 'read'] as const).map((kind): CodeStep => ({
   event: 'invoked',
   fields: { operation: `${kind}s` },
   kind,
@@ -69,5 +69,5 @@ const ASSUMED_STEPS = (['write', 'read'] as const).map((kind): Step => ({
 }));
 
 /** The steps that the code makes without added faults. */
-export const stepsOf = ({ observations: [plain], targets }: Setting): readonly Step[] =>
+export const stepsOf = ({ observations: [plain], targets }: Setting): readonly CodeStep[] =>
   plain?.steps ?? (targets.length === 0 ? [] : ASSUMED_STEPS);

@@ -1,7 +1,7 @@
 import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
 import { matcherOf } from '../../../sim/trace/subjects.ts';
 import type { TraceEvent } from '../../../sim/trace/trace-events.ts';
-import type { Observation, Stay } from './steps.ts';
+import type { ObservedSteps, Stay } from './steps.ts';
 
 /** Sections with computed names are all alike, so a few of them tell enough. */
 const MAX_SECTIONS = 20;
@@ -50,7 +50,7 @@ export class Stays {
   }
 
   /** A visit that is open at the end may have gone on for ever, so it never makes a section look short. */
-  until(endMs: number): Pick<Observation, 'stays' | 'overlapMs'> {
+  until(endMs: number): Pick<ObservedSteps, 'stays' | 'overlapMs'> {
     for (const visits of this.#open.values())
       for (const [section, visit] of visits) if (this.#longest.has(section)) this.#add(section, visit, endMs);
     const matchers = [...this.#private].map(matcherOf);

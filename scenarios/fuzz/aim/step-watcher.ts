@@ -9,7 +9,7 @@ import type { TraceEvent, TraceEventType, TraceSink } from '../../../sim/trace/t
 import { type Selected, Selectors } from './selectors.ts';
 import { lastMsOf, type Setting } from './setting.ts';
 import { Stays } from './stays.ts';
-import { type Observation, type Step, type StepKind, stepName, WAIT_DELAY_MS } from './steps.ts';
+import { type ObservedSteps, type CodeStep, type StepKind, stepName, WAIT_DELAY_MS } from './steps.ts';
 
 const EVENTS: ReadonlySet<TraceEventType> = new Set([
   ...(['invoked', 'watchEvent', 'keeperState', 'sessionAttached', 'crashed', 'established'] as const),
@@ -106,7 +106,7 @@ export class StepWatcher implements TraceSink {
   }
 
   /** If the setting has the run without faults already, this has only the steps of recovery. */
-  observation(setting: Setting): Observation {
+  observation(setting: Setting): ObservedSteps {
     const [plain] = setting.observations;
     const known = new Set(plain?.steps.map(stepName));
     const named = this.#seen
@@ -130,7 +130,7 @@ export class StepWatcher implements TraceSink {
   }
 
   /** A new leader starts the timeout of each session anew (the constructor of SessionTrackerImpl). */
-  #newLeader(steps: readonly Step[]): Pick<Observation, 'newLeaderMs'> {
+  #newLeader(steps: readonly CodeStep[]): Pick<ObservedSteps, 'newLeaderMs'> {
     const enteredMs = steps.find(({ kind }) => kind === 'section')?.occurrences[0]?.atMs ?? Infinity;
     const { tickTime, syncLimit } = this.#plan.ensemble;
     // No session expires while the followers wait for a silent leader.
@@ -142,7 +142,7 @@ export class StepWatcher implements TraceSink {
     return lastMs > enteredMs ? { newLeaderMs: Math.ceil(lastMs - enteredMs) } : {};
   }
 
-  #stepOf(selected: Required<Selected>, all: readonly Seen[]): Step {
+  #stepOf(selected: Required<Selected>, all: readonly Seen[]): CodeStep {
     const counted = this.#events.filter(
       (event) => event.type === selected.event && matchesFields(event, selected.fields),
     );

@@ -12,7 +12,7 @@ export type StepKind = (typeof STEP_KINDS)[number];
 export type Selector = Pick<When, 'event' | 'fields'>;
 
 /** Something that the code does, once or many times. A wait has the selector of the step before it. */
-export interface Step extends Selector {
+export interface CodeStep extends Selector {
   readonly kind: StepKind;
   /** It creates a znode that stays for good, such as the parent of a lock. Faults seldom matter there. */
   readonly isSetup: boolean;
@@ -39,9 +39,9 @@ export interface Stay {
   readonly overlapMs: number;
 }
 
-export interface Observation {
+export interface ObservedSteps {
   /** After a run with added faults, only the steps of recovery. */
-  readonly steps: readonly Step[];
+  readonly steps: readonly CodeStep[];
   /** The longest session timeout that the servers have granted to the code, or 0. */
   readonly sessionMs: number;
   /** The longest overlap that a section allows, or 0. */

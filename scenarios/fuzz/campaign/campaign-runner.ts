@@ -30,14 +30,14 @@ import { drawsOf } from './settings.ts';
 import { indexesOf, runsOfShard } from './shard.ts';
 import { type Attribution, notesOf, subjectOf } from './stored-fields.ts';
 import type { Draws, ExplainedFailure, CampaignWorker } from './worker-jobs.ts';
-import type { Judge, Judged } from './judge.ts';
+import type { CampaignJudge, Judged } from './judge.ts';
 import { UsageError } from '../../io/errors.ts';
 
 /** The part of a campaign that a queue needs to have its runs made on other machines. */
 export interface RemoteRuns {
   readonly drawsFor: (indexes: readonly number[]) => Draws;
   readonly batches: Batches;
-  readonly judge: Judge;
+  readonly judge: CampaignJudge;
   /** Must receive the outcome of each run exactly once. */
   readonly onOutcomes: (outcomes: readonly FuzzOutcome[]) => Promise<void>;
 }
@@ -59,7 +59,7 @@ export class CampaignRunner {
   readonly #regressions: readonly Regression[];
   readonly #totals: CampaignTotals;
   readonly #draws: Draws;
-  readonly #judge: Judge;
+  readonly #judge: CampaignJudge;
   readonly #guide: Guide | undefined;
   readonly #startedMs: number;
   readonly #batches: Batches;

@@ -1,6 +1,6 @@
 import type { FuzzOutcome } from '../run-one.ts';
 import { NEVER_DRAWN, SITUATION_NAMES } from '../coverage.ts';
-import type { Judge } from './judge.ts';
+import type { CampaignJudge } from './judge.ts';
 import { type Attribution, notesOf } from './stored-fields.ts';
 import { joinTested, type Tested } from './tested.ts';
 
@@ -57,7 +57,7 @@ export class CampaignTotals {
   notJudged: NotJudgedRuns | undefined;
   tested: Tested | undefined;
 
-  constructor(judge?: Judge) {
+  constructor(judge?: CampaignJudge) {
     this.#groups = new FailureGroups(judge);
   }
 
@@ -157,10 +157,10 @@ export function withRetrials(
 /** Joins the groups that have the same key. */
 export class FailureGroups<Group extends FailureGroup> {
   readonly #byKey = new Map<string, Group>();
-  readonly #judge: Judge | undefined;
+  readonly #judge: CampaignJudge | undefined;
 
   /** With a judge, a run that needs its own trial stays alone: see `withRetrials`. */
-  constructor(judge?: Judge) {
+  constructor(judge?: CampaignJudge) {
     this.#judge = judge;
   }
 

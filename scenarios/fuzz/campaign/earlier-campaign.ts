@@ -6,7 +6,7 @@ import type { FuzzOutcome } from '../run-one.ts';
 import { EndedRuns } from './batches.ts';
 import { CampaignTotals, groupKey, runErrorOf } from './campaign-totals.ts';
 import { entryIn, savedFailure, type SavedFailure } from './journal.ts';
-import type { Judge } from './judge.ts';
+import type { CampaignJudge } from './judge.ts';
 import type { CampaignNotice } from './options.ts';
 import type { Regression } from './report.ts';
 import { settingsForThisBuild, type CampaignLength, type CampaignSettings } from './settings.ts';
@@ -31,7 +31,7 @@ export interface EarlierCampaign {
 export function readEarlierCampaign(
   files: Files,
   path: string,
-  judge: Judge,
+  judge: CampaignJudge,
   onNotice: (notice: CampaignNotice) => void,
 ): EarlierCampaign {
   const lines = (): Iterable<string> => {
@@ -79,7 +79,7 @@ function* linesOf(pieces: Iterable<string>): Generator<string, undefined> {
   yield line;
 }
 
-function startedSettings(path: string, lines: Iterable<string>, judge: Judge): CampaignSettings {
+function startedSettings(path: string, lines: Iterable<string>, judge: CampaignJudge): CampaignSettings {
   let first = '';
   for (first of lines) if (first.trim() !== '') break;
   const entry = entryIn(first, judge);
@@ -99,7 +99,11 @@ type JournalOutline = Pick<EarlierCampaign, 'settings' | 'regressions' | 'saved'
 };
 
 /** The first pass reads everything except the runs, because a later line decides whether a run counts. */
-function readOutline(started: CampaignSettings, lines: Iterable<string>, judge: Judge): JournalOutline {
+function readOutline(
+  started: CampaignSettings,
+  lines: Iterable<string>,
+  judge: CampaignJudge,
+): JournalOutline {
   let settings = started;
   let regressions: EarlierCampaign['regressions'];
   let isTorn = false;
@@ -131,7 +135,11 @@ type JournalRuns = Pick<EarlierCampaign, 'ended' | 'totals' | 'spentMs'> & {
 };
 
 /** The second pass adds up the runs. A line that cannot be read is left out, so that its run is made again. */
-function readRuns(lines: Iterable<string>, buildChanges: readonly BuildChange[], judge: Judge): JournalRuns {
+function readRuns(
+  lines: Iterable<string>,
+  buildChanges: readonly BuildChange[],
+  judge: CampaignJudge,
+): JournalRuns {
   const [ended, totals] = [new EndedRuns(), new CampaignTotals(judge)];
   let [line, spentMs, discarded] = [0, 0, 0];
   for (const text of lines) {

@@ -7,7 +7,7 @@ import { runToEnd } from '../../io/run-to-end.ts';
 import type { RunError } from './campaign-totals.ts';
 import type { DefectExplanation } from './report.ts';
 import type { CampaignSettings } from './settings.ts';
-import { needsJava, recordedCodeOf, type Subject, subjectOf } from './stored-fields.ts';
+import { needsJava, recordedCodeOf, type CampaignSubject, subjectOf } from './stored-fields.ts';
 import type { RecordedResult } from './worker-jobs.ts';
 import { failuresIn } from '../../explain/replay/failures.ts';
 import { joinPath } from '../../io/files.ts';
@@ -28,9 +28,12 @@ export interface FailureToSave extends DefectExplanation {
   /** The result of `plan`. Without it, the plan is run once more. */
   readonly result?: RecordedResult;
   /** The subject of the campaign. That of `foundBy` is the one that fails. */
-  readonly foundOn?: Subject;
+  readonly foundOn?: CampaignSubject;
   /** The campaign, and the number of the run in it. */
-  readonly foundBy: Pick<CampaignSettings, 'seed' | 'profile' | 'strategy' | 'release' | keyof Subject> & {
+  readonly foundBy: Pick<
+    CampaignSettings,
+    'seed' | 'profile' | 'strategy' | 'release' | keyof CampaignSubject
+  > & {
     readonly index: number;
   };
 }
@@ -38,7 +41,7 @@ export interface FailureToSave extends DefectExplanation {
 /** The run that a file holds. `evidence` is that of the shrunk plan. */
 type SavedRun =
   | { readonly failure: FailureToSave; readonly evidence: readonly string[] }
-  | ({ readonly error: RunError; readonly description: string } & Subject);
+  | ({ readonly error: RunError; readonly description: string } & CampaignSubject);
 
 /** Returns the lines of the comment at the top of the file at `path`. */
 export type FileHeader = (run: SavedRun, path: string) => readonly string[];
@@ -94,7 +97,7 @@ export function saveRunError(
   folder: RunFolder,
   error: RunError,
   drawn: RunPlan,
-  subject: Subject = {},
+  subject: CampaignSubject = {},
 ): Promise<string> {
   const { name, description: simulated } = ERROR_PLANS[error.kind];
   const description = needsJava(subject) ? 'A generated run that ended with an error.' : simulated;

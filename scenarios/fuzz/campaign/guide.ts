@@ -1,6 +1,6 @@
 /** How a campaign can learn from its runs, and still follow from its seed alone. */
 import { seedOfRun } from '../strategies.ts';
-import type { Subject } from './stored-fields.ts';
+import type { CampaignSubject } from './stored-fields.ts';
 
 /** All that a worker needs to know of a guide's decision, as plain data. Its other fields are the guide's own. */
 export interface Choice {
@@ -15,7 +15,7 @@ export interface Guide {
   needsBelow(index: number): number;
   choiceFor(index: number): Choice;
   /** Adds to the summary of the campaign what only its choices tell. */
-  conclude?(summary: Subject): Subject;
+  conclude?(summary: CampaignSubject): CampaignSubject;
 }
 
 export const seedIn = (

@@ -13,18 +13,18 @@ import {
   objectWith,
   optional,
 } from './json-checks.ts';
-import type { Judge } from './judge.ts';
+import type { CampaignJudge } from './judge.ts';
 import type { CampaignNotice, CampaignOptions } from './options.ts';
 import { EXPLANATION, isOutcome, isRegression } from './outcome-schema.ts';
 import { withCurrentShape, type DefectExplanation, type Regression } from './report.ts';
 import type { CampaignSettings } from './settings.ts';
-import { type Subject, SUBJECT, subjectOf, isOrigin } from './stored-fields.ts';
+import { type CampaignSubject, SUBJECT, subjectOf, isOrigin } from './stored-fields.ts';
 import { joinPath } from '../../io/files.ts';
 
 /** A line of the journal. `ms` is how long the campaign had been running. */
 type JournalEntry =
   | { readonly kind: 'started'; readonly settings: CampaignSettings }
-  | ({ readonly kind: 'resumed' } & Pick<CampaignSettings, 'length' | 'build' | keyof Subject> &
+  | ({ readonly kind: 'resumed' } & Pick<CampaignSettings, 'length' | 'build' | keyof CampaignSubject> &
       Partial<Pick<CampaignSettings, 'version'>>)
   | { readonly kind: 'retried'; readonly failures: readonly Regression[] }
   | { readonly kind: 'run'; readonly ms: number; readonly outcome: FuzzOutcome }
@@ -164,7 +164,7 @@ const ENTRY_CHECKS = new Map<unknown, (entry: unknown) => boolean>(
 );
 
 /** Reads a line of any release. Returns undefined if the line is cut off or damaged. */
-export function entryIn(line: string, judge: Judge): JournalEntry | undefined {
+export function entryIn(line: string, judge: CampaignJudge): JournalEntry | undefined {
   if (!line.includes('}')) return undefined;
   try {
     const entry: unknown = JSON.parse(line);

@@ -19,7 +19,7 @@ import {
 import { isBrokenPromise, isRegression } from './outcome-schema.ts';
 import { runsPerSecond, withCurrentShape, type CampaignReport, type ReportedFailure } from './report.ts';
 import { cycleOf, WHOLE } from './shard.ts';
-import type { Judge } from './judge.ts';
+import type { CampaignJudge } from './judge.ts';
 import { type Noted, notesOf, SUBJECT } from './stored-fields.ts';
 import { joinTested, isTested } from './tested.ts';
 import { localPath } from '../../io/files.ts';
@@ -33,7 +33,7 @@ interface ShardFile {
  * Combines the JSON reports of all shards into the report that the whole campaign would have given. Throws UsageError
  * if a file is not a report, or if the files are not exactly the shards of one campaign.
  */
-export function mergeShards(files: Files, paths: readonly string[], judge: Judge): CampaignReport {
+export function mergeShards(files: Files, paths: readonly string[], judge: CampaignJudge): CampaignReport {
   const shards = paths.map((path) => ({ path, report: readReport(files, path, judge) }));
   for (const shard of shards) checkSameCampaign(shards, shard, judge);
   checkComplete(shards);
@@ -53,7 +53,7 @@ export function findFailureFile(files: Files, reportPaths: readonly string[], fi
   return candidates.find((path) => files.read(path) !== undefined) ?? file;
 }
 
-function readReport(files: Files, path: string, judge: Judge): CampaignReport {
+function readReport(files: Files, path: string, judge: CampaignJudge): CampaignReport {
   const text = readText(files, path).trim();
   const again = 'its shard was killed, or its disk was full; `--resume` continues the shard';
   if (text === '') throw new UsageError(`${path} is empty: ${again}`);
@@ -114,7 +114,11 @@ const isReport = objectWith({
 /** These fields must be the same in all shards. Version and build may differ, and `builds` then says so. */
 const SAME_IN_ALL_SHARDS = ['seed', 'asked', 'profile', 'strategy', 'release', 'only'] as const;
 
-function checkSameCampaign([first]: readonly ShardFile[], { path, report }: ShardFile, judge: Judge): void {
+function checkSameCampaign(
+  [first]: readonly ShardFile[],
+  { path, report }: ShardFile,
+  judge: CampaignJudge,
+): void {
   const different = (why: string) =>
     new UsageError(`${first?.path} and ${path} are of different campaigns: ${why}`);
   const difference = judge.differenceOf(first?.report ?? report, report);
@@ -155,7 +159,7 @@ function checkSameTurns([first, ...others]: readonly ShardFile[]): void {
     );
 }
 
-function mergedReport(reports: readonly CampaignReport[], judge: Judge): CampaignReport {
+function mergedReport(reports: readonly CampaignReport[], judge: CampaignJudge): CampaignReport {
   const first = defined(reports[0], 'a report');
   const { version, build, seed, profile, strategy, release, asked, only } = first;
   const notes = reports.flatMap((report) => notesOf(report) ?? []);
@@ -207,7 +211,10 @@ function mergedCoverage(reports: readonly CampaignReport[]): CampaignReport['cov
   return Object.fromEntries(total);
 }
 
-function mergedFailures(reports: readonly CampaignReport[], judge: Judge): CampaignReport['failures'] {
+function mergedFailures(
+  reports: readonly CampaignReport[],
+  judge: CampaignJudge,
+): CampaignReport['failures'] {
   // A trial is about its own run, so it must not replace that of another shard.
   const groups = new FailureGroups<ReportedFailure>(judge);
   for (const failure of reports.flatMap(({ failures }) => failures))

@@ -6,9 +6,9 @@ import type { QueueAddress } from '../queue/address.ts';
 import type { QueueNotice } from '../queue/queue-server.ts';
 import type { FileHeader } from './failure-files.ts';
 import type { CampaignSettings, GivenSettings } from './settings.ts';
-import type { Attribution, Subject } from './stored-fields.ts';
+import type { Attribution, CampaignSubject } from './stored-fields.ts';
 import type { CampaignWorker, Draws, NumberedRun, WorkerLimits } from './worker-jobs.ts';
-import type { Judge } from './judge.ts';
+import type { CampaignJudge } from './judge.ts';
 import type { CampaignReport } from './report.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { joinPath } from '../../io/files.ts';
@@ -45,7 +45,7 @@ export interface CampaignOptions extends GivenSettings {
   readonly conclude?: (report: CampaignReport) => Promise<CampaignReport>;
   /** By default each run follows from its number alone. */
   readonly createGuide?: (draws: Draws) => Guide;
-  readonly judge: Judge;
+  readonly judge: CampaignJudge;
 }
 
 export const isOneOff = (options: CampaignOptions): boolean => options.isOneOff ?? options.only !== undefined;
@@ -105,6 +105,6 @@ export type CampaignNotice =
       readonly promise: string;
       readonly seed: string;
       readonly file: string;
-    } & Subject)
+    } & CampaignSubject)
   | { readonly kind: 'runNotSaved'; readonly seed: string; readonly error: Error }
   | QueueNotice;

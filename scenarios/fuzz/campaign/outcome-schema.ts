@@ -14,7 +14,7 @@ import {
   optional,
   isFlag,
 } from './json-checks.ts';
-import type { Judge } from './judge.ts';
+import type { CampaignJudge } from './judge.ts';
 import type { DefectExplanation } from './report.ts';
 import { isOrigin, isTrial, notesOf } from './stored-fields.ts';
 import { isTested } from './tested.ts';
@@ -80,7 +80,7 @@ const hasFieldsOfOutcome = objectWith({
   isRefused: optional(oneOf([true])),
 });
 
-export function isOutcome(value: unknown, judge: Judge): value is FuzzOutcome {
+export function isOutcome(value: unknown, judge: CampaignJudge): value is FuzzOutcome {
   if (!hasFieldsOfOutcome(value)) return false;
   const outcome = value as FuzzOutcome;
   if ((outcome.kind === 'broken') !== outcome.broken.length > 0) return false;

@@ -8,7 +8,7 @@ import { OTHER_SEEDS } from '../../explain/replay/other-seeds.ts';
 import type { FuzzOutcome } from '../run-one.ts';
 import { runErrorOf } from './campaign-totals.ts';
 import { CUT_SHORT, isCutShort } from './failure-files.ts';
-import type { Judge } from './judge.ts';
+import type { CampaignJudge } from './judge.ts';
 import type { Regression } from './report.ts';
 import type { GivenSettings } from './settings.ts';
 import { recordedCodeOf } from './stored-fields.ts';
@@ -20,7 +20,7 @@ import { joinPath } from '../../io/files.ts';
 /** Runs a plan where it can do no harm. Returns undefined if the campaign is aborted. */
 export type PlanRunner = (plan: RunPlan, seed: string) => Promise<FuzzOutcome | undefined>;
 
-type Campaign = GivenSettings & { readonly judge: Judge };
+type Campaign = GivenSettings & { readonly judge: CampaignJudge };
 
 /** The folder for fixed failures, inside the folder of failures. */
 const FIXED_FOLDER = 'fixed';

@@ -6,11 +6,11 @@ import type { BrokenBy } from '../../../sim/trace/result.ts';
 import type { StrategyName } from '../strategies.ts';
 import type { FailureGroup, NotJudgedRuns, RunError } from './campaign-totals.ts';
 import type { CampaignLength } from './settings.ts';
-import type { Attribution, Trial, Subject } from './stored-fields.ts';
+import type { Attribution, RerunCounts, CampaignSubject } from './stored-fields.ts';
 import type { Tested } from './tested.ts';
 import type { Shard } from './shard.ts';
 
-export interface CampaignReport extends Subject {
+export interface CampaignReport extends CampaignSubject {
   readonly version: string;
   /** The build of Zabsim. Missing in older reports, and if the shards of the campaign had several builds. */
   readonly build?: string;
@@ -83,7 +83,7 @@ export interface DefectExplanation extends Partial<Meaning> {
   readonly clues?: readonly string[] | undefined;
   readonly excerpt?: readonly { readonly text: string; readonly rank: number }[] | undefined;
   /** Only if two builds are compared. */
-  readonly trial?: Trial | undefined;
+  readonly trial?: RerunCounts | undefined;
   /** The repaired defect whose scenario the run is, or varies. */
   readonly scenarioOf?: { readonly issue: string; readonly title: string } | undefined;
   /** The changed lines that ran before the failure, and an exception that a server logged before it. */

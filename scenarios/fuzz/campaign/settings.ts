@@ -5,9 +5,9 @@ import { BUILD_ID } from '../../io/build-id.ts';
 import { BadInput, UsageError } from '../../io/errors.ts';
 import { NO_ADDITIONS, PROFILE, PROFILES, type Profile } from '../generator/profiles.ts';
 import { DEFAULT_STRATEGY, STRATEGIES, type StrategyName } from '../strategies.ts';
-import type { Judge } from './judge.ts';
+import type { CampaignJudge } from './judge.ts';
 import type { Shard, Sharded } from './shard.ts';
-import { checkStrikes, type Subject, subjectDrawsOf, subjectOf } from './stored-fields.ts';
+import { checkStrikes, type CampaignSubject, subjectDrawsOf, subjectOf } from './stored-fields.ts';
 import type { Draws } from './worker-jobs.ts';
 
 /** The length of a campaign, all shards together. */
@@ -17,7 +17,7 @@ export type CampaignLength = { readonly runs: number } | { readonly timeMs: numb
  * The settings decide which runs a campaign makes, and its journal stores them. A campaign can be resumed only with the
  * same settings, except for a greater length.
  */
-export interface CampaignSettings extends Sharded, Subject {
+export interface CampaignSettings extends Sharded, CampaignSubject {
   /** The version of Zabsim. A resumed campaign has the version and the build that resumed it. */
   readonly version: string;
   /** Undefined in the journals of older builds. */
@@ -34,7 +34,7 @@ export interface CampaignSettings extends Sharded, Subject {
 }
 
 /** The settings as a user names them. A missing one has its default, or its value in the journal that is resumed. */
-export interface GivenSettings extends Subject {
+export interface GivenSettings extends CampaignSubject {
   readonly seed?: string | undefined;
   /** The name of a built-in profile, or the path of a file. */
   readonly profile?: string | undefined;
@@ -130,7 +130,7 @@ const SAME_WHEN_RESUMED = ['seed', 'profile', 'strategy', 'release', 'shard'] as
 export function resumedSettings(
   started: CampaignSettings,
   given: CheckedSettings,
-  judge: Judge,
+  judge: CampaignJudge,
   isOfOtherBuild = false,
 ): CampaignSettings {
   const { profileContent = started.profileContent } = given;

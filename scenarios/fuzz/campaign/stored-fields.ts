@@ -1,6 +1,6 @@
 /**
  * The fields that journals, reports and messages have for campaigns on real servers, on a patch, or around a scenario.
- * Their names are released. No other file of the engine names them: it carries them along, and a `Judge` reads them.
+ * Their names are released. No other file of the engine names them: it carries them along, and a `CampaignJudge` reads them.
  */
 import { NEEDS_REAL_SERVERS } from '../../../sim/catalogues/call-faults.ts';
 import type { RecordedClasses, RecordedServers, RunPlan } from '../../../sim/plan/plan.ts';
@@ -8,7 +8,7 @@ import type { LibraryDefect } from '../../../sim/trace/java-evidence.ts';
 import type { PartOutcome } from '../../../sim/trace/outcome.ts';
 import type { OfOtherLines } from '../../../sim/catalogues/refusals.ts';
 import type { ClientHabits } from '../aim/setting.ts';
-import { type Observation, STEP_KINDS } from '../aim/steps.ts';
+import { type ObservedSteps, STEP_KINDS } from '../aim/steps.ts';
 import type { Period } from '../generator/single-faults.ts';
 import {
   isCount,
@@ -26,26 +26,26 @@ import { UsageError } from '../../io/errors.ts';
 import type { Profile } from '../generator/profiles.ts';
 
 /** What a campaign tests. Both fields are missing if it simulates generated plans. */
-export interface Subject {
+export interface CampaignSubject {
   readonly real?: Target | undefined;
   /** The scenario to which the runs add faults. Profile and strategy then mean nothing. */
   readonly around?: Around | undefined;
 }
 
 /** The part of a subject that decides the runs. */
-export type SubjectDraws = Pick<Subject, 'real'> & { readonly around?: AroundDraws | undefined };
+export type SubjectDraws = Pick<CampaignSubject, 'real'> & { readonly around?: AroundDraws | undefined };
 
 /** What a worker has noted about a run for the judge and the guide. A report has the sum in the same field. */
 export interface Noted {
   readonly real?: object | undefined;
 }
 
-export const subjectOf = ({ real, around }: Subject): Subject => ({
+export const subjectOf = ({ real, around }: CampaignSubject): CampaignSubject => ({
   ...(real && { real }),
   ...(around && { around }),
 });
 
-export const subjectDrawsOf = ({ real, around }: Subject): SubjectDraws => ({
+export const subjectDrawsOf = ({ real, around }: CampaignSubject): SubjectDraws => ({
   ...(real && { real }),
   ...(around && { around: around.draws }),
 });
@@ -56,18 +56,23 @@ export const notesOf = ({ real }: Noted): object | undefined => real;
 export const recordedCodeOf = ({
   real,
   around,
-}: Subject): Pick<NonNullable<RunPlan['recorded']>, 'real' | 'java'> => ({
+}: CampaignSubject): Pick<NonNullable<RunPlan['recorded']>, 'real' | 'java'> => ({
   real: real?.servers,
   java: around?.draws.java,
 });
 
 /** Only real servers in lockstep make calls, and a profile that only strikes calls has nothing else to do. */
-export function checkStrikes({ real }: Subject, name: string, { calls }: Pick<Profile, 'calls'>): void {
+export function checkStrikes(
+  { real }: CampaignSubject,
+  name: string,
+  { calls }: Pick<Profile, 'calls'>,
+): void {
   if (calls === 100 && real?.servers === undefined)
     throw new UsageError(`--profile ${name} needs --real and Java 25, because ${NEEDS_REAL_SERVERS}`);
 }
 
-export const needsJava = ({ real, around }: Subject): boolean => (real ?? around?.draws.java) !== undefined;
+export const needsJava = ({ real, around }: CampaignSubject): boolean =>
+  (real ?? around?.draws.java) !== undefined;
 
 /** The real servers. The judge knows further fields. */
 export interface Target {
@@ -89,7 +94,7 @@ export interface AroundDraws {
   /** Only with Java clients. */
   readonly habits?: readonly ClientHabits[] | undefined;
   /** The steps at which faults aim. Missing with `--one-at-a-time`, and in the files of older builds. */
-  readonly observations?: readonly Observation[] | undefined;
+  readonly observations?: readonly ObservedSteps[] | undefined;
   /** Only with `--one-at-a-time`: the times in which the scenario has no failure of its own. */
   readonly gaps?: readonly Period[] | undefined;
 }
@@ -126,7 +131,7 @@ export interface Attribution {
 }
 
 /** For each build: with how many seeds it has run a shrunk scenario, and with how many of these it has failed. */
-export type Trial = Readonly<Record<Side, { readonly seeds: number; readonly failed: number }>>;
+export type RerunCounts = Readonly<Record<Side, { readonly seeds: number; readonly failed: number }>>;
 
 const areHabits = objectWith({
   name: isText,

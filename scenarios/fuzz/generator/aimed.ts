@@ -8,7 +8,7 @@ import { extraClient } from './extra-clients.ts';
 import { type FaultContext, SINGLE_FAULTS } from './faults.ts';
 import { drawDelay } from './moments.ts';
 import { drawOperation } from './operations.ts';
-import { type Cause, type Phase, PHASES } from './phases.ts';
+import { type Stimulus, type Phase, PHASES } from './phases.ts';
 import { DATA_FAULTS } from './fault-weights.ts';
 import type { RandomSource } from './random-source.ts';
 import { drawLastOperation } from './refusals.ts';
@@ -157,7 +157,7 @@ function drawVisit(
   values: Values,
   setup: RunSetup,
   aim: Aim,
-  { operations: causes = [] }: Cause,
+  { operations: causes = [] }: Stimulus,
   { event, fields, on, count, afterMs }: EventTrigger,
 ): Omit<Cycle, 'ms'> {
   const { random } = values;

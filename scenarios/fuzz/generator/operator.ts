@@ -11,7 +11,7 @@ import {
   FIRST_RECONFIG_MS,
   hasReconfigs,
   likelyLeader,
-  type Members,
+  type MemberRoles,
   type PlannedReconfig,
 } from './reconfigs.ts';
 import { faultsOfAction } from './timeline.ts';
@@ -104,7 +104,7 @@ function requestOf(
 }
 
 /** `server.4=zk4:2888:3888:observer;2181`, separated by commas. */
-const linesOf = (members: Members, servers: readonly ServerSpec[]): string =>
+const linesOf = (members: MemberRoles, servers: readonly ServerSpec[]): string =>
   servers
     .filter(({ sid }) => members.has(sid))
     .map(({ sid, host, quorumPort, electionPort, clientPort }) => {

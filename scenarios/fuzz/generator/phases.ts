@@ -21,7 +21,7 @@ export interface Phase {
   readonly settings?: Partial<EnsembleSettings>;
   /** What the client needs that should meet it. */
   readonly guest?: 'shortest session' | 'no wait';
-  readonly cause: (occasion: Occasion) => Cause;
+  readonly cause: (occasion: Occasion) => Stimulus;
 }
 
 interface Occasion {
@@ -35,7 +35,7 @@ interface Occasion {
 }
 
 /** Faults come first. Operations are sent just after them. */
-export interface Cause {
+export interface Stimulus {
   readonly faults?: readonly (readonly [afterMs: number, fault: Fault, forMs?: number])[];
   readonly operations?: readonly OperationPlan[];
 }
@@ -48,7 +48,7 @@ const writes = (count: number): readonly OperationPlan[] =>
 /** The server misses some txns, and joins again: as a new process, or with what it has in memory. */
 const rejoin =
   (missed: number) =>
-  ({ values: { random }, server }: Occasion): Cause => ({
+  ({ values: { random }, server }: Occasion): Stimulus => ({
     faults: [
       random.chance(0.5)
         ? [0, crashOf([server], { restartAfterMs: random.oneOf([0, 100, 300]) })]
@@ -64,12 +64,12 @@ const rejoin =
     operations: writes(missed),
   });
 
-const restart = ({ server }: Occasion): Cause => ({
+const restart = ({ server }: Occasion): Stimulus => ({
   faults: [[0, crashOf([server], { restartAfterMs: 0 })]],
 });
 
 /** The leader dies, or its followers leave it while it goes on with its clients. */
-const replaceLeader = ({ values: { random } }: Occasion): Cause => ({
+const replaceLeader = ({ values: { random } }: Occasion): Stimulus => ({
   faults: random.chance(0.5)
     ? [[0, crashOf(LEADER, { restartAfterMs: random.oneOf([0, 100, 600]) })]]
     : [
@@ -80,7 +80,7 @@ const replaceLeader = ({ values: { random } }: Occasion): Cause => ({
 });
 
 /** The leader logs txns that no follower gets, and comes back when the others have a new leader. */
-const strandTxns = (): Cause => ({
+const strandTxns = (): Stimulus => ({
   faults: [
     [0, { kind: 'hold', between: [LEADER, [{ kind: 'followers' }]], oneWay: true }, 200],
     [180, { kind: 'disconnect', between: [LEADER, [{ kind: 'followers' }]], told: 'both' }],
@@ -90,11 +90,11 @@ const strandTxns = (): Cause => ({
 });
 
 /** A server answers reads alone when it has had no leader for two seconds. */
-const loseQuorum = (): Cause => ({
+const loseQuorum = (): Stimulus => ({
   faults: [[0, crashOf([{ kind: 'majority' }], { restartAfterMs: 3500 })]],
 });
 
-const writeTo = (values: Values, path: string): Cause => ({
+const writeTo = (values: Values, path: string): Stimulus => ({
   operations: values.random.oneOf<readonly OperationPlan[]>([
     [drawCreate(values, path)],
     [remove(path), drawCreate(values, path)],

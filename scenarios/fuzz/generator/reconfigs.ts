@@ -6,13 +6,13 @@ import type { RunDraft } from './draft.ts';
 import type { Topology } from './topology.ts';
 
 /** The roles of the members. Other servers may be up too: they follow the leader without a vote. */
-export type Members = ReadonlyMap<Sid, LearnerType>;
+export type MemberRoles = ReadonlyMap<Sid, LearnerType>;
 
 export interface Reconfig {
   /** The new roles. Undefined: the server is removed. */
   readonly changes: ReadonlyMap<Sid, LearnerType | undefined>;
   /** All members, if the request names them all and not only the changes. */
-  readonly members?: Members | undefined;
+  readonly members?: MemberRoles | undefined;
 }
 
 /** A reconfiguration as the operator has planned it. */
@@ -20,8 +20,8 @@ export interface PlannedReconfig extends Reconfig {
   /** When the operator first asks for it. */
   readonly atMs: number;
   /** The members before and after it, if all earlier ones have succeeded. */
-  readonly from: Members;
-  readonly to: Members;
+  readonly from: MemberRoles;
+  readonly to: MemberRoles;
   /** This server gets another quorum port. If it leads, it has to hand over to another one. */
   readonly movedServer: Sid | undefined;
 }
@@ -71,7 +71,7 @@ export function reconfigsOf(draft: RunDraft, servers: readonly ServerSpec[]): re
   });
 }
 
-const drawMovedServer = (random: RandomSource, members: Members): Sid =>
+const drawMovedServer = (random: RandomSource, members: MemberRoles): Sid =>
   random.chance(0.7) ? likelyLeader(members) : random.oneOf(withRole(members, 'PARTICIPANT'));
 
 /** Requests are seconds or milliseconds apart. */
@@ -89,12 +89,13 @@ const drawSpacedTimes = (random: RandomSource, durationMs: number): readonly num
   [0.35, ...random.some([0.7], 0.2)].map((share) => Math.floor(share * durationMs));
 
 /** Of voters with the same history, the one with the highest id is elected. */
-export const likelyLeader = (members: Members): Sid => toSid(Math.max(...withRole(members, 'PARTICIPANT')));
+export const likelyLeader = (members: MemberRoles): Sid =>
+  toSid(Math.max(...withRole(members, 'PARTICIPANT')));
 
-export const firstMembers = (servers: readonly ServerSpec[]): Members =>
+export const firstMembers = (servers: readonly ServerSpec[]): MemberRoles =>
   new Map(servers.filter(({ joins }) => joins !== true).map((one) => [one.sid, one.learnerType]));
 
-function after({ changes, members }: Reconfig, before: Members): Members {
+function after({ changes, members }: Reconfig, before: MemberRoles): MemberRoles {
   if (members !== undefined) return members;
   const changed = [...before, ...changes].filter(
     ([sid]) => !changes.has(sid) || changes.get(sid) !== undefined,
@@ -102,7 +103,7 @@ function after({ changes, members }: Reconfig, before: Members): Members {
   return new Map(changed as readonly (readonly [Sid, LearnerType])[]);
 }
 
-export const withRole = (members: Members, role: LearnerType): readonly Sid[] =>
+export const withRole = (members: MemberRoles, role: LearnerType): readonly Sid[] =>
   [...members].flatMap(([sid, one]) => (one === role ? [sid] : []));
 
 /**
@@ -111,7 +112,7 @@ export const withRole = (members: Members, role: LearnerType): readonly Sid[] =>
  */
 function drawNewRoles(
   random: RandomSource,
-  members: Members,
+  members: MemberRoles,
   servers: readonly ServerSpec[],
 ): Reconfig['changes'] {
   const [leader, share] = [likelyLeader(members), random.oneOf([0, 0.5, 1])];
@@ -130,7 +131,7 @@ function drawNewRoles(
 /** A server joins, leaves, takes the place of another one, or gets or loses its vote. */
 function drawChanges(
   random: RandomSource,
-  members: Members,
+  members: MemberRoles,
   servers: readonly ServerSpec[],
 ): Reconfig['changes'] {
   const voters = withRole(members, 'PARTICIPANT');
@@ -176,7 +177,7 @@ export function possibleConfigurations(first: Topology, reconfigs: readonly Reco
   return [...found.values()].map((servers) => ({ servers }));
 }
 
-const withRoles = (servers: readonly ServerSpec[], members: Members): readonly ServerSpec[] =>
+const withRoles = (servers: readonly ServerSpec[], members: MemberRoles): readonly ServerSpec[] =>
   servers.flatMap((server) => {
     const learnerType = members.get(server.sid);
     return learnerType === undefined ? [] : [{ ...server, learnerType }];

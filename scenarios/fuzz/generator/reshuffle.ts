@@ -19,7 +19,7 @@ import { extraClient, repeated } from './extra-clients.ts';
 import { lossForGood } from './faults.ts';
 import { after, drawDelay, firstSince, moments } from './moments.ts';
 import type { RandomSource, Weights } from './random-source.ts';
-import { likelyLeader, withRole, type Members, type PlannedReconfig } from './reconfigs.ts';
+import { likelyLeader, withRole, type MemberRoles, type PlannedReconfig } from './reconfigs.ts';
 import { drawLoss } from './relay.ts';
 import type { RunSetup, Schedule } from './schedule.ts';
 
@@ -88,7 +88,7 @@ interface Scene extends Groups {
 }
 
 function groupsOf({ from, to }: PlannedReconfig): Groups {
-  const followers = (members: Members): readonly Sid[] =>
+  const followers = (members: MemberRoles): readonly Sid[] =>
     withRole(members, 'PARTICIPANT').filter((sid) => sid !== likelyLeader(from));
   return { old: followers(from), next: followers(to) };
 }

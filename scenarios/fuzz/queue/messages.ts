@@ -8,7 +8,7 @@ import {
   oneOf,
   optional,
 } from '../campaign/json-checks.ts';
-import type { Judge } from '../campaign/judge.ts';
+import type { CampaignJudge } from '../campaign/judge.ts';
 import { isOutcome } from '../campaign/outcome-schema.ts';
 import { SUBJECT_DRAWS } from '../campaign/stored-fields.ts';
 import { SITUATION_NAMES } from '../coverage.ts';
@@ -96,7 +96,7 @@ const PATHS = ['file', 'folder', 'saved'];
 export function outcomesIn(
   result: unknown,
   { draws, indexes }: Batch,
-  judge: Judge,
+  judge: CampaignJudge,
 ): readonly FuzzOutcome[] | undefined {
   const outcomes = typeof result === 'string' ? parsed(result, PATHS) : undefined;
   if (!Array.isArray(outcomes) || !outcomes.every((outcome) => isOutcome(outcome, judge))) return undefined;

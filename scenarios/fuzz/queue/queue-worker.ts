@@ -1,6 +1,6 @@
 import { availableParallelism } from 'node:os';
 import { setTimeout } from 'node:timers/promises';
-import type { Judge } from '../campaign/judge.ts';
+import type { CampaignJudge } from '../campaign/judge.ts';
 import type { Draws } from '../campaign/worker-jobs.ts';
 import type { QueueAddress } from './address.ts';
 import { batchIn, type Code, resultMessage, workerKind } from './messages.ts';
@@ -20,7 +20,7 @@ interface QueueWorkerOptions {
   readonly jobs?: number | undefined;
   /** The worker gets only the batches that need exactly this code. */
   readonly code?: Code;
-  readonly judge: Judge;
+  readonly judge: CampaignJudge;
   /** Batches for which this gives the same function share their warm processes. */
   readonly workersFor: (draws: Draws) => CreateWorker;
 }

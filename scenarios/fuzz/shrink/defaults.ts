@@ -2,10 +2,10 @@ import { CONSTANTS, DEFAULT_CONFIG, type EnsembleConfig } from '../../../protoco
 import { QUIET_DISKS, QUIET_NETWORK, QUIET_PROCESSES } from '../../../sim/plan/plan-defaults.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { defaultSettlingMs } from '../../format/scenario.ts';
-import type { Attempt } from './passes.ts';
+import type { TryPlan } from './passes.ts';
 
 /** Tries a quiet environment: first as a whole, then one property after the other. */
-export function environment(plan: () => RunPlan, attempt: Attempt): void {
+export function environment(plan: () => RunPlan, attempt: TryPlan): void {
   const { network, disks, processes } = plan();
   attemptChange(plan, attempt, {
     network: QUIET_NETWORK,
@@ -29,7 +29,7 @@ export function environment(plan: () => RunPlan, attempt: Attempt): void {
  * ZooKeeper's default limits. The time for joining and heartbeats never gets shorter: an ensemble with too little
  * of it fails without any defect.
  */
-export function settings(plan: () => RunPlan, attempt: Attempt): void {
+export function settings(plan: () => RunPlan, attempt: TryPlan): void {
   const { initLimit, syncLimit, tickTime } = plan().ensemble;
   const leavesTime =
     initLimit * tickTime <= DEFAULT_CONFIG.initLimit * DEFAULT_CONFIG.tickTime &&
@@ -46,7 +46,7 @@ export function settings(plan: () => RunPlan, attempt: Attempt): void {
 }
 
 /** ZooKeeper's own constants: first all of them, then one after the other. */
-export function constants(plan: () => RunPlan, attempt: Attempt): void {
+export function constants(plan: () => RunPlan, attempt: TryPlan): void {
   for (const gone of [Object.keys(CONSTANTS), ...Object.keys(CONSTANTS).map((name) => [name])]) {
     const { constants = {}, ...ensemble } = plan().ensemble;
     const left = Object.entries(constants).filter(([name]) => !gone.includes(name));
@@ -65,14 +65,14 @@ export const MANY_INSPECTIONS = 20;
  * No inspections, if the run fails without them. Otherwise many, so that they still meet the right
  * moment when other passes have changed the run.
  */
-export function inspections(plan: () => RunPlan, attempt: Attempt): void {
+export function inspections(plan: () => RunPlan, attempt: TryPlan): void {
   const { inspections: rate, ...without } = plan();
   if (rate !== undefined && !attempt(without))
     attemptChange(plan, attempt, { inspections: Math.max(rate, MANY_INSPECTIONS) });
 }
 
 /** Plain majorities instead of groups and weights. */
-export function majority(plan: () => RunPlan, attempt: Attempt): void {
+export function majority(plan: () => RunPlan, attempt: TryPlan): void {
   const { groups, weights } = plan().ensemble;
   if (groups !== undefined || weights !== undefined) attempt(withoutGroups(plan()));
 }
@@ -86,13 +86,13 @@ const propertiesOf = <T extends object>(of: T, defaults: T): readonly Partial<T>
   Object.keys(of).map((key) => ({ [key]: defaults[key as keyof T] }) as Partial<T>);
 
 /** The time to settle depends on the limits. */
-function attemptEnsemble(plan: () => RunPlan, attempt: Attempt, change: Partial<EnsembleConfig>): void {
+function attemptEnsemble(plan: () => RunPlan, attempt: TryPlan, change: Partial<EnsembleConfig>): void {
   const ensemble = { ...plan().ensemble, ...change };
   attemptChange(plan, attempt, { ensemble, settlingMs: defaultSettlingMs(ensemble) });
 }
 
 /** Makes no run if nothing would change. */
-function attemptChange(plan: () => RunPlan, attempt: Attempt, change: Partial<RunPlan>): void {
+function attemptChange(plan: () => RunPlan, attempt: TryPlan, change: Partial<RunPlan>): void {
   const smaller = { ...plan(), ...change };
   if (JSON.stringify(smaller) !== JSON.stringify(plan())) attempt(smaller);
 }

@@ -6,7 +6,7 @@ import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { RandomSource } from '../generator/random-source.ts';
 import { mapTargets, withServers, withSubstitutes, withTimeline } from '../../../sim/plan/edit-plan.ts';
 import { minimizeList } from './minimize.ts';
-import type { Attempt } from './passes.ts';
+import type { TryPlan } from './passes.ts';
 import { withoutGroups } from './defaults.ts';
 import { momentsOf } from './times.ts';
 import { moved } from '../../../sim/plan/move-times.ts';
@@ -22,7 +22,7 @@ const MAX_TRIPLES = 10;
 /**
  * Tries three voters, first those that lead first. Then it tries all voters, without observers and servers that join.
  */
-export function onlyVoters(plan: () => RunPlan, attempt: Attempt): void {
+export function onlyVoters(plan: () => RunPlan, attempt: TryPlan): void {
   const { servers: all } = plan().ensemble;
   if (all.length <= FEW_SERVERS) return;
   const voters = all.filter(isVoter);
@@ -31,7 +31,7 @@ export function onlyVoters(plan: () => RunPlan, attempt: Attempt): void {
 }
 
 /** Removes adjacent servers, then any two voters: quorums often stay the same only if two are removed. */
-export function servers(plan: () => RunPlan, attempt: Attempt): void {
+export function servers(plan: () => RunPlan, attempt: TryPlan): void {
   minimizeList(plan().ensemble.servers, (left) => attemptWith(plan(), left, attempt));
   const voters = plan().ensemble.servers.filter(isVoter);
   for (const [index, first] of voters.entries())
@@ -50,7 +50,7 @@ const MAX_VARIANTS = 150;
  * defect does not need these servers. In a variant, servers that stay may take the parts of those that go. It may also
  * aim faults at other servers, connect clients to another server, count other events, and wait longer.
  */
-export function serversVaried(plan: () => RunPlan, attempt: Attempt): void {
+export function serversVaried(plan: () => RunPlan, attempt: TryPlan): void {
   const streams = new Random('shrink');
   for (let variant = 0; variant < MAX_VARIANTS && plan().ensemble.servers.length > FEW_SERVERS; variant++) {
     const random = new RandomSource(streams.stream(`telling/${variant}`));
@@ -142,7 +142,7 @@ function withLongerWait(plan: RunPlan, random: RandomSource): RunPlan {
 const isVoter = ({ learnerType, joins }: Servers[number]): boolean => learnerType === 'PARTICIPANT' && !joins;
 
 /** Tries plain majorities first, as groups of few servers seldom matter. */
-const attemptWith = (plan: RunPlan, left: Servers, attempt: Attempt): boolean =>
+const attemptWith = (plan: RunPlan, left: Servers, attempt: TryPlan): boolean =>
   [withoutGroups(plan), plan].some((base) => {
     const smaller = withServers(base, left);
     return smaller !== undefined && attempt(smaller);

@@ -19,7 +19,7 @@ import { type Distribution, sample } from '../../../sim/kernel/distributions.ts'
 import { toMs } from '../../../sim/kernel/time.ts';
 
 /** Runs a smaller plan. True if it still fails: then it replaces the current plan. */
-export type Attempt = (smaller: RunPlan) => boolean;
+export type TryPlan = (smaller: RunPlan) => boolean;
 
 /** What a failing run has shown. */
 export interface Course {
@@ -33,7 +33,7 @@ export interface Course {
  * One way to make a plan smaller. `plan` returns the current plan, which changes with every successful attempt, and
  * `course` what its run has shown, if that is known.
  */
-export type Pass = (plan: () => RunPlan, attempt: Attempt, course: () => Course | undefined) => void;
+export type Pass = (plan: () => RunPlan, attempt: TryPlan, course: () => Course | undefined) => void;
 
 /**
  * First what needs no search. Then clients, faults and servers, as fewer of them make every later attempt faster. A
@@ -74,16 +74,16 @@ export const TIME_PASSES: ReadonlySet<Pass> = new Set([unusedParts, duration, wa
  */
 export const FINAL_PASSES: readonly Pass[] = [times];
 
-function timelineEntries(plan: () => RunPlan, attempt: Attempt): void {
+function timelineEntries(plan: () => RunPlan, attempt: TryPlan): void {
   minimizeList(plan().timeline, (timeline) => attempt(withTimeline(plan(), timeline)));
 }
 
-function clients(plan: () => RunPlan, attempt: Attempt): void {
+function clients(plan: () => RunPlan, attempt: TryPlan): void {
   minimizeList(plan().clients, (left) => attempt(withClients(plan(), left)));
 }
 
 /** One client does the work of two. A failure often needs the requests of a client, but not its session. */
-function joinedClients(plan: () => RunPlan, attempt: Attempt): void {
+function joinedClients(plan: () => RunPlan, attempt: TryPlan): void {
   for (const { name } of plan().clients.toReversed()) {
     const gone = plan().clients.find((one) => one.name === name);
     const others = plan().clients.filter((one) => one !== gone);
@@ -107,7 +107,7 @@ function joinedClients(plan: () => RunPlan, attempt: Attempt): void {
 }
 
 /** A named server instead of a drawn one: a draw among fewer servers would choose another one. */
-function drawnTargets(plan: () => RunPlan, attempt: Attempt): void {
+function drawnTargets(plan: () => RunPlan, attempt: TryPlan): void {
   for (const [index, { fault }] of plan().timeline.entries()) {
     if (!('target' in fault)) continue;
     const type = fault.target[0] && DRAWN_FROM.get(fault.target[0].kind);
@@ -124,7 +124,7 @@ const DRAWN_FROM: ReadonlyMap<Target['kind'], LearnerType> = new Map([
 ]);
 
 /** A client keeps one at least. Without any, it would go, and that is another pass. */
-function activities(plan: () => RunPlan, attempt: Attempt): void {
+function activities(plan: () => RunPlan, attempt: TryPlan): void {
   for (const [index, client] of plan().clients.entries())
     minimizeList(
       client.activities,
@@ -133,7 +133,7 @@ function activities(plan: () => RunPlan, attempt: Attempt): void {
 }
 
 /** Fewer operations in each multi. */
-function operations(plan: () => RunPlan, attempt: Attempt): void {
+function operations(plan: () => RunPlan, attempt: TryPlan): void {
   for (const [at, { activities }] of plan().clients.entries())
     for (const [index, { operation }] of activities.entries())
       if (operation.op === 'multi')
@@ -146,7 +146,7 @@ function operations(plan: () => RunPlan, attempt: Attempt): void {
 }
 
 /** Defaults, which a scenario file need not mention. */
-function clientSettings(plan: () => RunPlan, attempt: Attempt): void {
+function clientSettings(plan: () => RunPlan, attempt: TryPlan): void {
   const all = plan().ensemble.servers.map(({ sid }) => sid);
   const defaults: readonly Partial<ClientPlan>[] = [{ startMs: 0 }, { reads: 'local' }, { servers: all }];
   for (const [index, client] of plan().clients.entries())
@@ -156,7 +156,7 @@ function clientSettings(plan: () => RunPlan, attempt: Attempt): void {
 }
 
 /** Fixed intervals instead of drawn ones, and a fixed time for a fault that is not repeated. */
-function intervals(plan: () => RunPlan, attempt: Attempt): void {
+function intervals(plan: () => RunPlan, attempt: TryPlan): void {
   for (const [at, client] of plan().clients.entries())
     for (const [index, { repeat }] of client.activities.entries()) {
       if (repeat.kind !== 'every') continue;
@@ -170,7 +170,7 @@ function intervals(plan: () => RunPlan, attempt: Attempt): void {
 
 type Every = Extract<Trigger, { readonly kind: 'every' }>;
 
-function triggerInterval(plan: () => RunPlan, attempt: Attempt, index: number, trigger: Every): void {
+function triggerInterval(plan: () => RunPlan, attempt: TryPlan, index: number, trigger: Every): void {
   const attemptTrigger = (smaller: Trigger): boolean =>
     attempt(withEntry(plan(), index, { trigger: smaller }));
   if (trigger.times > 1) {

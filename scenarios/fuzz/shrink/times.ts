@@ -10,12 +10,12 @@ import {
 } from '../../../sim/plan/edit-plan.ts';
 import { beginningAt, beginsAt, moved } from '../../../sim/plan/move-times.ts';
 import { minimizeNumber, minimizeTime, roundNumber } from './minimize.ts';
-import type { Attempt, Course } from './passes.ts';
+import type { TryPlan, Course } from './passes.ts';
 
 const SHORTEST_PHASE_MS = 1_000;
 
 /** This pass needs no search: the fault phase ends with the second of the failure, and has only the injected faults. */
-export function unusedParts(plan: () => RunPlan, attempt: Attempt, course: () => Course | undefined): void {
+export function unusedParts(plan: () => RunPlan, attempt: TryPlan, course: () => Course | undefined): void {
   const seen = course();
   if (seen === undefined) return;
   const { timeline, durationMs } = plan();
@@ -28,7 +28,7 @@ export function unusedParts(plan: () => RunPlan, attempt: Attempt, course: () =>
 }
 
 /** A shorter fault phase. Activities and faults that would begin after its end are removed. */
-export function duration(plan: () => RunPlan, attempt: Attempt): void {
+export function duration(plan: () => RunPlan, attempt: TryPlan): void {
   minimizeTime(plan().durationMs, SHORTEST_PHASE_MS, (durationMs) => attempt(until(plan(), durationMs)));
 }
 
@@ -65,7 +65,7 @@ const endingBy = <Moment extends Repeat | Trigger>(moment: Moment, durationMs: n
 const SHORT_WAIT_MS = 50;
 
 /** Shorter waits: everything after a wait happens earlier by the same time. */
-export function waits(plan: () => RunPlan, attempt: Attempt): void {
+export function waits(plan: () => RunPlan, attempt: TryPlan): void {
   for (let index = 0; index < momentsOf(plan()).length; index++) {
     const [base, moments] = [plan(), momentsOf(plan())];
     const [before = 0, after = 0] = [moments[index - 1], moments[index]];
@@ -90,7 +90,7 @@ export const momentsOf = ({ clients, timeline, durationMs }: RunPlan): readonly 
     .sort((a, b) => a - b);
 
 /** Fewer repetitions of what clients do. */
-export function repetitions(plan: () => RunPlan, attempt: Attempt): void {
+export function repetitions(plan: () => RunPlan, attempt: TryPlan): void {
   for (const [at, client] of plan().clients.entries()) {
     for (const [index, { repeat }] of client.activities.entries()) {
       if (repeat.kind === 'once') continue;
@@ -108,13 +108,13 @@ const repeating = (activity: Activity, times: number): Activity => {
 };
 
 /** Faults that last until the end of the fault phase. */
-export function endings(plan: () => RunPlan, attempt: Attempt): void {
+export function endings(plan: () => RunPlan, attempt: TryPlan): void {
   for (const [index, { ending }] of plan().timeline.entries())
     if (ending !== undefined) attempt(withEntry(plan(), index, { ending: undefined }));
 }
 
 /** Triggers that fire at the first event and without a delay, and fewer repetitions of faults. */
-export function triggers(plan: () => RunPlan, attempt: Attempt): void {
+export function triggers(plan: () => RunPlan, attempt: TryPlan): void {
   for (const [index, { trigger }] of plan().timeline.entries()) {
     const current = (): Trigger => plan().timeline[index]?.trigger ?? trigger;
     const tryTrigger = (smaller: Partial<Trigger>): boolean =>
@@ -131,7 +131,7 @@ export function triggers(plan: () => RunPlan, attempt: Attempt): void {
 }
 
 /** Rounder times, which are easier to read. */
-export function times(plan: () => RunPlan, attempt: Attempt): void {
+export function times(plan: () => RunPlan, attempt: TryPlan): void {
   const { durationMs } = plan();
   const grainMs = durationMs < 3_000 ? 100 : 500;
   attempt({ ...plan(), durationMs: Math.ceil(durationMs / grainMs) * grainMs });

@@ -2,12 +2,12 @@ import { sid as toSid, type Sid } from '../../../protocol/ids.ts';
 import type { OperationPlan } from '../../../sim/plan/client-plan.ts';
 import { withSubstitutes, withTimeline } from '../../../sim/plan/edit-plan.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
-import type { Attempt } from './passes.ts';
+import type { TryPlan } from './passes.ts';
 
 type NewSid = (old: Sid) => Sid;
 
 /** Gives zk3 the id 3, and so on. Then an unusual id in a shrunk plan tells that the failure may need it. */
-export function usualIds(plan: () => RunPlan, attempt: Attempt): void {
+export function usualIds(plan: () => RunPlan, attempt: TryPlan): void {
   const { servers } = plan().ensemble;
   const usual = new Map(servers.map(({ sid, host }) => [sid, Number(/^zk(\d+)$/.exec(host)?.[1])]));
   const ids = new Set([...usual.values()].filter(Number.isInteger));

@@ -10,7 +10,7 @@ import { ConnectionLife, ConnectionLives } from './connection-lives.ts';
 import type { LeaderRole } from './leader-role.ts';
 import type { PendingSync } from './leadership-proofs.ts';
 import type { End } from './process.ts';
-import type { Server } from './roles.ts';
+import type { CheckedServer } from './roles.ts';
 
 const PROMISE = 'sessions-and-ephemerals';
 
@@ -24,7 +24,7 @@ function createsEphemeral(body: RequestBody | MultiOp): boolean {
 
 /** Judges which sessions a server accepts, upgrades and throttles (NIOServerCnxn, processConnectRequest). */
 export class ClientPort {
-  readonly server: Server;
+  readonly server: CheckedServer;
   readonly leading: () => LeaderRole | undefined;
   readonly lives: ConnectionLives;
   readonly localSessions = new Set<SessionId>();
@@ -45,7 +45,7 @@ export class ClientPort {
   /** The local sessions without a connection, and when each must expire. */
   readonly #deserted = new Map<SessionId, { readonly since: Micros; readonly limit: Micros }>();
 
-  constructor(server: Server, leading: () => LeaderRole | undefined) {
+  constructor(server: CheckedServer, leading: () => LeaderRole | undefined) {
     this.server = server;
     this.leading = leading;
     this.lives = new ConnectionLives(server);
@@ -152,7 +152,7 @@ class ClientConnection implements End {
   readonly life: ConnectionLife;
   session: SessionId = NO_SESSION;
   readonly #port: ClientPort;
-  readonly #server: Server;
+  readonly #server: CheckedServer;
   #isResumed = false;
   #isAccepted = false;
   #isThrottled = false;

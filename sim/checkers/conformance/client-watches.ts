@@ -1,7 +1,7 @@
 import type { EventType, RequestBody } from '../../../protocol/client-packets.ts';
 import type { EventOf } from '../../trace/trace-events.ts';
 import * as rules from './watches.rules.ts';
-import type { Process } from './process.ts';
+import type { CheckedProcess } from './process.ts';
 
 type Kind = 'data' | 'children' | 'persistent' | 'recursive';
 
@@ -17,7 +17,7 @@ const FIRED_ONCE: Readonly<Record<EventType, readonly Kind[]>> = {
  * (ZKWatchManager.materialize). Watches that have failed or were removed still count here, so this is an upper bound.
  */
 export class ApplicationWatches {
-  readonly #client: Process;
+  readonly #client: CheckedProcess;
   readonly #counts: Readonly<Record<Kind, Map<string, number>>> = {
     data: new Map(),
     children: new Map(),
@@ -25,7 +25,7 @@ export class ApplicationWatches {
     recursive: new Map(),
   };
 
-  constructor(client: Process) {
+  constructor(client: CheckedProcess) {
     this.#client = client;
   }
 

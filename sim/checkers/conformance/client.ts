@@ -10,7 +10,7 @@ import type { EventOf } from '../../trace/trace-events.ts';
 import * as rules from './sessions-and-ephemerals.rules.ts';
 import { ApplicationWatches } from './client-watches.ts';
 import { TOLERANCE } from '../limits/process-clocks.ts';
-import { type End, Process, type ProcessInit } from './process.ts';
+import { type End, CheckedProcess, type ProcessInit } from './process.ts';
 import { ServerChoice } from './server-choice.ts';
 
 const PROMISE = 'sessions-and-ephemerals';
@@ -24,7 +24,7 @@ export const isJavaClient = ({ code, external, library }: ClientPlan): boolean =
   code === undefined && external !== true && ['java', 'curator'].includes(library?.name ?? 'java');
 
 /** Judges when a Java client pings, which replies it refuses, and when it reconnects (ClientCnxn.SendThread). */
-export class ClientProcess extends Process {
+export class ClientProcess extends CheckedProcess {
   /** When it has sent the closeSession of its session. */
   closedAt: Micros | undefined;
   /** The last reply that it has read. */

@@ -4,7 +4,7 @@ import { frameLength } from '../../../protocol/wire/frame-length.ts';
 import { fromMs, type Micros } from '../../kernel/time.ts';
 import type { Party } from '../../trace/party.ts';
 import { TOLERANCE } from '../limits/process-clocks.ts';
-import type { Process } from './process.ts';
+import type { CheckedProcess } from './process.ts';
 import * as rules from './sessions-and-ephemerals.rules.ts';
 
 const PROMISE = 'sessions-and-ephemerals';
@@ -17,11 +17,11 @@ const LAST_REPLIES: readonly number[] = [ErrorCode.AUTHFAILED, ErrorCode.UNIMPLE
 export class ConnectionLives {
   /** A server that does not serve closes any connection. */
   isServing = false;
-  readonly server: Process;
+  readonly server: CheckedProcess;
   /** The number of open connections from each host. */
   readonly #counts = new Map<string, number>();
 
-  constructor(server: Process) {
+  constructor(server: CheckedProcess) {
     this.server = server;
   }
 

@@ -1,7 +1,7 @@
 import { epochOf, LOST_DATA, makeZxid, type Zxid } from '../../../protocol/zxid.ts';
 import type { Party } from '../../trace/party.ts';
 import * as rules from './one-leader-per-epoch.rules.ts';
-import type { History, Server } from './roles.ts';
+import type { HistoryEnd, CheckedServer } from './roles.ts';
 
 const PROMISE = 'one-leader-per-epoch';
 
@@ -13,14 +13,14 @@ export class Discovery {
   epoch: number | undefined;
   /** A learner has accepted a higher epoch, so the leader may step down. */
   isOvertaken = false;
-  readonly #server: Server;
-  readonly #history: History | undefined;
+  readonly #server: CheckedServer;
+  readonly #history: HistoryEnd | undefined;
   #awaited: Answer = 'FOLLOWERINFO';
   /** By answer: the servers that must count. */
   readonly #answers: Readonly<Record<Answer, Set<Party>>>;
   #accepted: number;
 
-  constructor(server: Server, history: History | undefined) {
+  constructor(server: CheckedServer, history: HistoryEnd | undefined) {
     const own = (): Set<Party> => new Set([server.party]);
     this.#server = server;
     this.#history = history;

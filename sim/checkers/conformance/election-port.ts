@@ -3,20 +3,20 @@ import type { Micros } from '../../kernel/time.ts';
 import type { Party } from '../../trace/party.ts';
 import * as rules from './liveness.rules.ts';
 import type { Election } from './election.ts';
-import type { End, Process } from './process.ts';
+import type { End, CheckedProcess } from './process.ts';
 
 /**
  * The election connections of a server. Of two servers, the one with the higher sid opens theirs (QuorumCnxManager).
  */
 export class ElectionPort {
-  readonly server: Process;
+  readonly server: CheckedProcess;
   readonly election: Election;
   /** The servers to which it has sent a notification. */
   readonly told = new Set<Party>();
   /** The connections without a packet so far. The Listener reads no later one while it waits for such a one. */
   readonly silent = new Set<End>();
 
-  constructor(server: Process, election: Election) {
+  constructor(server: CheckedProcess, election: Election) {
     this.server = server;
     this.election = election;
   }

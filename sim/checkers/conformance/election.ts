@@ -5,14 +5,14 @@ import { type Party, partySid } from '../../trace/party.ts';
 import type { EventOf } from '../../trace/trace-events.ts';
 import * as rules from './one-leader-per-epoch.rules.ts';
 import type { Members } from './members.ts';
-import type { Server } from './roles.ts';
+import type { CheckedServer } from './roles.ts';
 
 const PROMISE = 'one-leader-per-epoch';
 /** FastLeaderElection.finalizeWait. */
 const FINALIZE_WAIT = fromMs(200);
 
 /** A notification that has reached the server, also from itself. */
-interface Heard extends rules.Vote {
+interface Heard extends rules.SentVote {
   readonly from: Party;
   readonly state: ServerState;
   /** Its connection may still wait for the Listener, so later notifications may overtake it. */
@@ -25,13 +25,13 @@ interface Heard extends rules.Vote {
  */
 export class Election {
   /** The first vote of its last election. */
-  ownVote: rules.Vote | undefined;
+  ownVote: rules.SentVote | undefined;
   /** After a SNAP, the disk may still have the end of a history that the server has given up. */
   hasInstalledSnapshot = false;
-  readonly #server: Server;
+  readonly #server: CheckedServer;
   #state: ServerState = 'LOOKING';
   /** What its notifications have to say. Undefined between two elections if that is not known. */
-  #vote: rules.Vote | undefined;
+  #vote: rules.SentVote | undefined;
   #voteChanged: Micros = 0;
   #looksSince: Micros = 0;
   #heard: Heard[] = [];
@@ -41,7 +41,7 @@ export class Election {
   /** By server: how many of its notifications may still get an answer. */
   readonly #questions = new Map<Party, number>();
 
-  constructor(server: Server) {
+  constructor(server: CheckedServer) {
     this.#server = server;
   }
 
@@ -89,7 +89,7 @@ export class Election {
 
   // ---------------------------------------------------------------------------------------- a new vote
 
-  onVoteChanged(vote: rules.Vote): void {
+  onVoteChanged(vote: rules.SentVote): void {
     const before = this.#vote;
     this.#checkVoteSent();
     if (before === undefined) this.#checkVoteCoversDisk(vote);
@@ -101,7 +101,7 @@ export class Election {
   }
 
   /** A server that hides a part of its history may elect a leader that lacks committed txns. */
-  #checkVoteCoversDisk(vote: rules.Vote): void {
+  #checkVoteCoversDisk(vote: rules.SentVote): void {
     const server = this.#server;
     if (vote.leader !== server.party || vote.zxid === LOST_DATA || this.hasInstalledSnapshot) return;
     const { disks, log } = server.context;
@@ -124,7 +124,7 @@ export class Election {
   /**
    * A vote changes to a better one of its round. In a later round it is the better of that one and the server's own.
    */
-  #checkCause(vote: rules.Vote, before: rules.Vote): void {
+  #checkCause(vote: rules.SentVote, before: rules.SentVote): void {
     const server = this.#server;
     const { members, party } = server;
     const isLater = vote.round > before.round;
@@ -191,7 +191,11 @@ export class Election {
       this.#server.fail(PROMISE, rules.voteForNonVoter.with({ server: this.#server.party, to }), to);
   }
 
-  #wrongField(sent: Notification, vote: rules.Vote, members?: Members): rules.NotificationField | undefined {
+  #wrongField(
+    sent: Notification,
+    vote: rules.SentVote,
+    members?: Members,
+  ): rules.NotificationField | undefined {
     if (sent.state !== this.#state) return 'state';
     if (sent.leader !== vote.leader) return 'leader';
     if (sent.peerEpoch !== vote.peerEpoch) return 'peerEpoch';
@@ -213,7 +217,7 @@ export class Election {
   }
 
   /** New proposed members may come during the finalize wait, so they only count if they were known at the start. */
-  #checkAgreed(vote: rules.Vote, members: Members): void {
+  #checkAgreed(vote: rules.SentVote, members: Members): void {
     const isSteady = members === this.#membersAtStart;
     const supporters: Party[] = [];
     const hasQuorum = this.#heard.some((one) => {
@@ -244,7 +248,7 @@ export class Election {
       this.#failQuorum(vote, supporters, members, true);
   }
 
-  #failQuorum(vote: rules.Vote, heardFrom: readonly Party[], { voters }: Members, joins: boolean): void {
+  #failQuorum(vote: rules.SentVote, heardFrom: readonly Party[], { voters }: Members, joins: boolean): void {
     const { party } = this.#server;
     const supporters = [...new Set(heardFrom)].map(partySid);
     this.#server.fail(
@@ -254,13 +258,13 @@ export class Election {
   }
 }
 
-const isSame = (a: rules.Vote, b: rules.Vote): boolean =>
+const isSame = (a: rules.SentVote, b: rules.SentVote): boolean =>
   a.leader === b.leader && a.zxid === b.zxid && a.peerEpoch === b.peerEpoch;
 
 /** FastLeaderElection.totalOrderPredicate. */
-const isBetter = (a: rules.Vote, b: rules.Vote): boolean =>
+const isBetter = (a: rules.SentVote, b: rules.SentVote): boolean =>
   (a.peerEpoch - b.peerEpoch || a.zxid - b.zxid || a.leader - b.leader) > 0;
 
 /** A server that has lost its data may only join an established leader. */
-const isEligible = ({ leader, zxid }: rules.Vote, members: Members): boolean =>
+const isEligible = ({ leader, zxid }: rules.SentVote, members: Members): boolean =>
   zxid !== LOST_DATA && members.isVoter(leader) && members.committed.weightOf(leader) > 0;

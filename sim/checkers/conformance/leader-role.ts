@@ -9,11 +9,11 @@ import { LearnerLink, type LinkOwner } from './learner-link.ts';
 import { TOLERANCE } from '../limits/process-clocks.ts';
 import type { End } from './process.ts';
 import { type Followers, Reconfigs } from './reconfigs.ts';
-import type { History, Role, Server } from './roles.ts';
+import type { HistoryEnd, RoleChecker, CheckedServer } from './roles.ts';
 
 /** Judges when a leader steps down, and when it must (Leader.lead). */
-export class LeaderRole implements Role, LinkOwner {
-  readonly server: Server;
+export class LeaderRole implements RoleChecker, LinkOwner {
+  readonly server: CheckedServer;
   readonly discovery: Discovery;
   readonly proofs: LeadershipProofs;
   readonly reconfigs: Reconfigs;
@@ -31,7 +31,7 @@ export class LeaderRole implements Role, LinkOwner {
   #errorAt: Micros | undefined;
   #logFailure: { readonly time: Micros; readonly at: Micros } | undefined;
 
-  constructor(server: Server, history: History | undefined) {
+  constructor(server: CheckedServer, history: HistoryEnd | undefined) {
     this.server = server;
     this.discovery = new Discovery(server, history);
     this.proofs = new LeadershipProofs(server);

@@ -2,7 +2,7 @@ import type { Micros } from '../../kernel/time.ts';
 import { type Party, partySid } from '../../trace/party.ts';
 import { syncWithoutProof } from './quorum-commits.rules.ts';
 import type { Members } from './members.ts';
-import type { Server } from './roles.ts';
+import type { CheckedServer } from './roles.ts';
 
 export interface PendingSync {
   readonly askedAt: Micros;
@@ -16,12 +16,12 @@ export interface PendingSync {
  * answer does not show that no other leader has committed something since.
  */
 export class LeadershipProofs {
-  readonly #server: Server;
+  readonly #server: CheckedServer;
   #pings = 0;
   /** By learner: the number of the last PING that it has answered. */
   readonly #answered = new Map<Party, number>();
 
-  constructor(server: Server) {
+  constructor(server: CheckedServer) {
     this.#server = server;
   }
 

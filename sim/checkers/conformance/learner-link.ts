@@ -8,11 +8,11 @@ import type { LeadershipProofs, PendingSync } from './leadership-proofs.ts';
 import { TOLERANCE } from '../limits/process-clocks.ts';
 import type { End } from './process.ts';
 import type { Reconfigs } from './reconfigs.ts';
-import type { Server } from './roles.ts';
+import type { CheckedServer } from './roles.ts';
 
 /** What a link needs of its leader. */
 export interface LinkOwner {
-  readonly server: Server;
+  readonly server: CheckedServer;
   readonly discovery: Discovery;
   readonly proofs: LeadershipProofs;
   readonly reconfigs: Reconfigs;
@@ -33,7 +33,7 @@ export class LearnerLink implements End {
   /** When the last packet came that followed the ACK of NEWLEADER. */
   spoke: Micros | undefined;
   readonly #leader: LinkOwner;
-  readonly #server: Server;
+  readonly #server: CheckedServer;
   #hasAckedNewLeader = false;
   #isUpToDate = false;
   /**

@@ -7,7 +7,7 @@ import { ROUNDING } from '../limits/process-clocks.ts';
 import { roleOutlivesLog, type Wait } from './liveness.rules.ts';
 import { wrongReport } from './one-leader-per-epoch.rules.ts';
 import type { End } from './process.ts';
-import type { History, Role, Server } from './roles.ts';
+import type { HistoryEnd, RoleChecker, CheckedServer } from './roles.ts';
 
 /** Learner.LeaderConnector. */
 const MAX_ATTEMPTS = 5;
@@ -29,10 +29,10 @@ interface LogFailure {
  * the `connection`, then for each packet of the `synchronization`, and then for each packet of its `leader`. It must
  * give up when a wait reaches its limit, and no earlier unless it has another reason.
  */
-export class LearnerRole implements Role, End {
+export class LearnerRole implements RoleChecker, End {
   readonly leader: Party;
-  readonly #server: Server;
-  readonly #history: History | undefined;
+  readonly #server: CheckedServer;
+  readonly #history: HistoryEnd | undefined;
   #wait: Extract<Wait, 'connection' | 'synchronization' | 'leader'> = 'connection';
   #waitingSince: Micros;
   /** When the role began, in the time of the run. Undefined if the clock of the server has changed since. */
@@ -50,7 +50,7 @@ export class LearnerRole implements Role, End {
   #logFailure: LogFailure | undefined;
   #hasLostConnection = false;
 
-  constructor(server: Server, leader: Party, history: History | undefined) {
+  constructor(server: CheckedServer, leader: Party, history: HistoryEnd | undefined) {
     this.#server = server;
     this.leader = leader;
     this.#history = history;

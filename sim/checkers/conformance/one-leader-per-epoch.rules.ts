@@ -6,7 +6,7 @@ import type { Party } from '../../trace/party.ts';
 import { rule } from '../rule.ts';
 import { setText, votersText, type Words } from '../words.ts';
 
-export interface Vote {
+export interface SentVote {
   readonly leader: Sid;
   readonly zxid: Zxid;
   readonly peerEpoch: number;
@@ -15,10 +15,10 @@ export interface Vote {
 
 interface OfVote {
   readonly server: Party;
-  readonly vote: Vote;
+  readonly vote: SentVote;
 }
 
-const voteText = (vote: Vote): string =>
+const voteText = (vote: SentVote): string =>
   vote.leader < 0 ? `nobody in round ${vote.round}` : `server ${vote.leader} ${voteValues(vote)}`;
 
 const ended = ({ server, vote }: OfVote, { who, when }: Words): string =>
@@ -32,7 +32,7 @@ export const voteBehindDisk = rule<OfVote & { onDisk: Zxid }>(
   ],
 );
 
-export const voteWithoutCause = rule<OfVote & { before: Vote }>(
+export const voteWithoutCause = rule<OfVote & { before: SentVote }>(
   'vote-without-cause',
   ({ server, vote, before }, { who, when }) => [
     `${who(server)} changed its vote from ${voteText(before)} to ${voteText(vote)} ${when()}`,

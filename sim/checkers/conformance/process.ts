@@ -30,7 +30,7 @@ export interface ProcessInit {
 }
 
 /** A process from its start to its end. Its steps are judged by what it has read, and by its own clock. */
-export class Process {
+export class CheckedProcess {
   readonly party: Party;
   readonly context: CheckerContext;
   /** The zoo.cfg with which a server has started. */

@@ -7,7 +7,7 @@ import { type Party, partySid } from '../../trace/party.ts';
 import { plainResultOf } from '../state/model/reconfig-rules.ts';
 import { electorateOf } from '../state/quorums.ts';
 import * as rules from './quorum-commits.rules.ts';
-import type { Server } from './roles.ts';
+import type { CheckedServer } from './roles.ts';
 
 const PROMISE = 'quorum-commits';
 
@@ -21,12 +21,12 @@ export interface Followers {
 
 /** Judges which reconfigs a leader accepts (the case reconfig in PrepRequestProcessor.pRequest2Txn). */
 export class Reconfigs {
-  readonly #server: Server;
+  readonly #server: CheckedServer;
   readonly #followers: () => Followers;
   /** The reconfigs that have no txn yet, by session and xid. */
   readonly #requests = new Map<string, ReconfigRequest>();
 
-  constructor(server: Server, followers: () => Followers) {
+  constructor(server: CheckedServer, followers: () => Followers) {
     this.#server = server;
     this.#followers = followers;
   }

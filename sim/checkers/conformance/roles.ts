@@ -4,10 +4,10 @@ import type { Micros } from '../../kernel/time.ts';
 import type { Party } from '../../trace/party.ts';
 import type { Wait } from './liveness.rules.ts';
 import type { Members } from './members.ts';
-import type { End, Process } from './process.ts';
+import type { End, CheckedProcess } from './process.ts';
 
 /** What the parts of a server know of it. */
-export interface Server extends Process {
+export interface CheckedServer extends CheckedProcess {
   readonly tick: Micros;
   readonly initLimit: Micros;
   readonly syncLimit: Micros;
@@ -22,7 +22,7 @@ export interface Server extends Process {
 }
 
 /** A server leads, follows or observes. */
-export interface Role {
+export interface RoleChecker {
   /** A connection between a leader and a learner has opened. */
   open(peer: Party): End;
   onWriteFailed(write: DiskWrite): void;
@@ -34,7 +34,7 @@ export interface Role {
 }
 
 /** The end of a server's history, as its own vote has shown it. */
-export interface History {
+export interface HistoryEnd {
   readonly peerEpoch: number;
   readonly zxid: Zxid;
 }

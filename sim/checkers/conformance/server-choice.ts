@@ -1,5 +1,5 @@
 import { fromMs, type Micros } from '../../kernel/time.ts';
-import type { Process } from './process.ts';
+import type { CheckedProcess } from './process.ts';
 import * as rules from './sessions-and-ephemerals.rules.ts';
 
 const PROMISE = 'sessions-and-ephemerals';
@@ -12,7 +12,7 @@ const SEARCH = { shortest: fromMs(100), longest: fromMs(60_000), answer: fromMs(
 
 /** Judges which server the handle of a Java client tries next, and how soon (StaticHostProvider, SendThread.run). */
 export class ServerChoice {
-  readonly #client: Process;
+  readonly #client: CheckedProcess;
   readonly #size: number;
   /** With n servers, these are the last n − 1 that the client has tried. It must not try one of them next. */
   readonly #recent: string[] = [];
@@ -25,7 +25,7 @@ export class ServerChoice {
   /** By this time, a read-only client must send its next `isro`, or move to the server that it has found. */
   #searchDue: Micros | undefined;
 
-  constructor(client: Process, size: number) {
+  constructor(client: CheckedProcess, size: number) {
     this.#client = client;
     this.#size = size;
   }

@@ -13,14 +13,14 @@ import { LeaderRole } from './leader-role.ts';
 import { LearnerRole } from './learner-role.ts';
 import type { KnownMembers, Members } from './members.ts';
 import { TOLERANCE } from '../limits/process-clocks.ts';
-import { type End, Process, type ProcessInit } from './process.ts';
-import type { Role, Server } from './roles.ts';
+import { type End, CheckedProcess, type ProcessInit } from './process.ts';
+import type { RoleChecker, CheckedServer } from './roles.ts';
 
 /** QuorumPeer.run: read-only mode begins after a tick without a leader, but no sooner than this. */
 const READ_ONLY_DELAY = fromMs(2000);
 
 /** The process of a server. It passes each step to the part that judges it. */
-export class ServerProcess extends Process implements Server {
+export class ServerProcess extends CheckedProcess implements CheckedServer {
   readonly tick: Micros;
   readonly initLimit: Micros;
   readonly syncLimit: Micros;
@@ -28,7 +28,7 @@ export class ServerProcess extends Process implements Server {
   readonly election: Election = new Election(this);
   readonly clientPort: ClientPort;
   /** Undefined while it looks for a leader, and after its role has ended. */
-  role: Role | undefined;
+  role: RoleChecker | undefined;
   readonly #electionPort: ElectionPort = new ElectionPort(this, this.election);
   readonly #known: KnownMembers;
   /** Set while it waits to begin read-only mode. */

@@ -1,7 +1,7 @@
 import { epochOf, isEpochStart, type Zxid } from '../../../protocol/zxid.ts';
 import type { EventOf } from '../../trace/trace-events.ts';
 import { wrongSynchronization } from './legal-packets.rules.ts';
-import type { Process } from './process.ts';
+import type { CheckedProcess } from './process.ts';
 
 /** ZKDatabase.DEFAULT_COMMIT_LOG_COUNT, which is also the minimum. */
 const MIN_COMMIT_LOG_COUNT = 500;
@@ -12,7 +12,11 @@ type Decision = EventOf<'syncDecision'>;
  * Judges the choice between DIFF, TRUNC and SNAP where the committed log in the leader's memory decides it
  * (LearnerHandler.syncFollower). `epoch` is that of the leader.
  */
-export function checkSynchronization(leader: Process, decision: Decision, epoch: number | undefined): void {
+export function checkSynchronization(
+  leader: CheckedProcess,
+  decision: Decision,
+  epoch: number | undefined,
+): void {
   const { learner, mode, peerLastZxid, maxCommittedLog, lastProcessedZxid } = decision;
   const last = Math.max(maxCommittedLog, lastProcessedZxid) as Zxid;
   const due = dueMode(leader, decision, last, epoch);
@@ -29,7 +33,7 @@ export function checkSynchronization(leader: Process, decision: Decision, epoch:
 }
 
 function dueMode(
-  { context, config }: Process,
+  { context, config }: CheckedProcess,
   decision: Decision,
   last: Zxid,
   epoch?: number,

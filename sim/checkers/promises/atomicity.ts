@@ -19,7 +19,7 @@ import { reconfigDiffers } from '../state/model/reconfig-rules.ts';
 import { Change } from '../state/model/node-history.ts';
 import { settingsObjection } from '../state/model/settings-rules.ts';
 import { WorkingTree } from '../state/model/working-tree.ts';
-import { expectedOutcome, type Outcome } from '../state/model/expected-outcome.ts';
+import { expectedOutcome, type ExpectedOutcome } from '../state/model/expected-outcome.ts';
 import * as rules from './atomicity.rules.ts';
 import { isStoredAsItIs } from '../state/model/acl-rules.ts';
 
@@ -180,7 +180,7 @@ export class Atomicity extends PromiseChecker {
    * The txn must do what the request asked for, and must be newer than every write that was answered before the
    * request was made.
    */
-  #checkTxn(operation: Operation, txn: Txn, expected: Outcome): void {
+  #checkTxn(operation: Operation, txn: Txn, expected: ExpectedOutcome): void {
     if (txn.zxid > operation.ackedBefore) this.pass();
     else
       this.fail(
@@ -213,7 +213,7 @@ export class Atomicity extends PromiseChecker {
     );
   }
 
-  #expected(operation: Operation, txn: Txn): Outcome {
+  #expected(operation: Operation, txn: Txn): ExpectedOutcome {
     const { tree } = this.context.model;
     const { authInfo, body } = operation;
     // Where no identity is known, the server's word on the ACLs is taken, so that all else is still judged.
@@ -243,7 +243,7 @@ export class Atomicity extends PromiseChecker {
  * with a mask (IPAuthenticationProvider.isValid), and makes its checks in another order. So only real servers of
  * later releases are held to the rules for these.
  */
-function mayDifferIn34(request: RequestBody, txn: TxnBody, outcome: Outcome): boolean {
+function mayDifferIn34(request: RequestBody, txn: TxnBody, outcome: ExpectedOutcome): boolean {
   const ops: readonly (RequestBody | MultiOp)[] = request.op === 'multi' ? request.ops : [request];
   const outcomes = outcome.kind === 'multi' ? outcome.prepared : [outcome];
   const [err] = outcomes.flatMap((one) => (one.kind === 'failed' ? [one.err] : []));

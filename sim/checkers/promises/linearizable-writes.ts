@@ -8,7 +8,7 @@ import type { Limits, UnexplainedAnswer } from './linearizability/search.ts';
 import { systemNodesOf } from '../state/model/reference-tree.ts';
 import { SettledPast } from './linearizability/settled-past.ts';
 import { CurrentTree, SettledTree, type Tree } from './linearizability/trees.ts';
-import type { Outcome } from '../state/model/expected-outcome.ts';
+import type { ExpectedOutcome } from '../state/model/expected-outcome.ts';
 import { isSyncGapKnown } from './synced-reads.ts';
 import * as rules from './linearizable-writes.rules.ts';
 
@@ -128,7 +128,7 @@ function answerAfter(
   return answersTo(tree.outcomeOf(request, session));
 }
 
-function answersTo(outcome: Outcome): readonly rules.ExpectedAnswer[] {
+function answersTo(outcome: ExpectedOutcome): readonly rules.ExpectedAnswer[] {
   switch (outcome.kind) {
     case 'failed':
       return [{ err: outcome.err }];

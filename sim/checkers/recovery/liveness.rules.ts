@@ -21,19 +21,19 @@ export interface Unsettled {
   readonly available: readonly Sid[];
   readonly servers: readonly FinalServer[];
   /** The last vote of each server. An observer has a negative sid here until it hears a vote. */
-  readonly votes: ReadonlyMap<Party, Vote>;
+  readonly votes: ReadonlyMap<Party, LastVote>;
 }
 
 const exempt = ({ server, absence }: Exempt, { who }: Words): string =>
   `${who(server)} is exempt because it ${absence.kind === 'lost' ? 'is lost for good' : `refuses to start: ${absence.reason}`}`;
 
-export interface Vote {
+export interface LastVote {
   readonly leader: Sid;
   readonly peerEpoch: number;
 }
 
 /** `1 LOOKING for 3 at 0x100000007`, `2 DOWN`, `3 LEADING in SYNCHRONIZATION at 0x100000007`. */
-function stateText({ sid, state, zabState, lastZxid, isStandalone }: FinalServer, vote?: Vote): string {
+function stateText({ sid, state, zabState, lastZxid, isStandalone }: FinalServer, vote?: LastVote): string {
   if (state === 'DOWN') return `${sid} DOWN`;
   if (isStandalone === true) return `${sid} STANDALONE at ${formatZxid(lastZxid)}`;
   const voteText =

@@ -70,7 +70,7 @@ export class Liveness extends PromiseChecker {
   /** When the probe's first write was answered. */
   #writtenAt: Micros | undefined;
   /** The last vote of each server. */
-  readonly #votes = new Map<Party, rules.Vote>();
+  readonly #votes = new Map<Party, rules.LastVote>();
   /** The text of each crash in the timeline after which the server is not started again. */
   readonly #crashesForGood: ReadonlySet<string> = new Set(
     allFaults(this.context.plan).flatMap(({ fault, text }) =>

@@ -19,13 +19,13 @@ interface AnsweredRequest {
   readonly at: Micros;
 }
 
-export interface Watch extends AnsweredRequest {
+export interface WatchRequest extends AnsweredRequest {
   readonly kind: 'node' | 'children' | 'persistent';
 }
 
 /** A watch that has fired or has expired with its session, and that the client has not set again. */
 export interface EndedWatch {
-  readonly watch: Watch;
+  readonly watch: WatchRequest;
   readonly by: EventType | 'Expired';
   readonly at: Micros;
   /** The client knows the changes of the znode up to this txn. */
@@ -88,7 +88,7 @@ export class Application {
   statedAt: Micros = -1;
   lastAnswer: AnsweredRequest | undefined;
   /** The watches that are set, by kind and path, oldest first. */
-  readonly watches = new Map<string, Watch>();
+  readonly watches = new Map<string, WatchRequest>();
   readonly endedWatches = new Map<string, EndedWatch>();
   /** The zxids of the writes whose success the application has learned. */
   readonly acknowledged = new Set<Zxid>();
@@ -114,7 +114,7 @@ export class Application {
    * The watch on the path of the last answered request, unless the application has written since it set that watch.
    * Other watches do not count, because recipes leave old watches behind that nobody awaits.
    */
-  get currentWatch(): Watch | undefined {
+  get currentWatch(): WatchRequest | undefined {
     return [...this.watches.values()].findLast(
       ({ path, at }) => path === this.lastAnswer?.path && at >= this.wroteAt,
     );
@@ -124,9 +124,9 @@ export class Application {
    * The watch that the client function awaits, if the application has no timer, no request and no other watch. An old
    * watch on a missing sequential znode does not count, because the recipe of a lock leaves such watches behind.
    */
-  get awaitedWatch(): Watch | undefined {
+  get awaitedWatch(): WatchRequest | undefined {
     const watches = [...this.watches.values()];
-    const isOther = ({ path, err }: Watch): boolean =>
+    const isOther = ({ path, err }: WatchRequest): boolean =>
       path !== this.lastWatchedPath && (err === ErrorCode.OK || !isSequential(path));
     if (this.waitState !== 'awaits' || watches.some(isOther)) return undefined;
     return watches.findLast(({ path }) => path === this.lastWatchedPath);
@@ -185,7 +185,7 @@ export class Application {
       this.#watch({ ...answer, kind: body.op === 'exists' || body.op === 'getData' ? 'node' : 'children' });
   }
 
-  #watch(watch: Watch): void {
+  #watch(watch: WatchRequest): void {
     const key = `${watch.kind} ${watch.path}`;
     const by = this.endedWatches.get(key)?.by;
     this.use(watch.path).isRenewed ||= by !== undefined && by !== 'Expired';

@@ -8,7 +8,7 @@ import type { SessionId } from '../../../protocol/ids.ts';
 import type { Configuration } from '../../../protocol/membership.ts';
 import type { ServerMain } from '../../../protocol/server-main.ts';
 import type { Zxid } from '../../../protocol/zxid.ts';
-import type { Refusal } from '../../../protocol/storage/history.ts';
+import type { StartRefusal } from '../../../protocol/storage/history.ts';
 import type { Loss } from '../../plan/fault-plan.ts';
 import type { Party } from '../../trace/party.ts';
 import type { EventOf } from '../../trace/trace-events.ts';
@@ -66,7 +66,7 @@ export interface DiskInspection {
   readonly membersVersion: Zxid | undefined;
   /** The epoch in currentEpoch or currentEpoch.tmp, whichever is later; 0 without these files. */
   readonly newestEpochOnDisk: number;
-  readonly outcome: Refusal | (Restored & { readonly recovered: EventOf<'recovered'> });
+  readonly outcome: StartRefusal | (Restored & { readonly recovered: EventOf<'recovered'> });
 }
 
 /** A snapshot was taken aside while the committed txns `first` to `last` were applied, and has been restored. */
@@ -78,7 +78,7 @@ export interface TrialSnapshot {
   readonly last: Txn;
   /** All of these txns. */
   readonly txns: readonly Txn[];
-  readonly outcome: Refusal | Restored;
+  readonly outcome: StartRefusal | Restored;
 }
 
 export interface Restored {

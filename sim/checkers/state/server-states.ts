@@ -4,7 +4,7 @@ import type { Party } from '../../trace/party.ts';
 import { type EventHandlers, TraceReader } from '../trace-reader.ts';
 
 /** A server serves clients as a member of its ensemble. Read-only mode does not count. */
-export interface Service {
+export interface ServicePeriod {
   readonly epoch: number;
   readonly since: Micros;
   /** The last txn in the server's tree. */
@@ -29,9 +29,9 @@ export class ServerStates extends TraceReader {
     crashed: (party) => void this.#serving.delete(party),
     exited: (party) => void this.#serving.delete(party),
   };
-  readonly #serving = new Map<Party, Service & { lastZxid: Zxid }>();
+  readonly #serving = new Map<Party, ServicePeriod & { lastZxid: Zxid }>();
 
-  get serving(): ReadonlyMap<Party, Service> {
+  get serving(): ReadonlyMap<Party, ServicePeriod> {
     return this.#serving;
   }
 
@@ -39,7 +39,7 @@ export class ServerStates extends TraceReader {
     return this.#serving.has(server);
   }
 
-  service(server: Party): Service | undefined {
+  service(server: Party): ServicePeriod | undefined {
     return this.#serving.get(server);
   }
 }

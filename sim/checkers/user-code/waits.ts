@@ -12,7 +12,7 @@ import type { CheckerContext } from '../state/context.ts';
 import { note, type Note, type Violation, violationLines } from '../rule.ts';
 import { isSession } from '../state/model/argument-rules.ts';
 import { wordsFor } from '../words.ts';
-import { type Application, lockPathOf, type Watch } from '../state/application.ts';
+import { type Application, lockPathOf, type WatchRequest } from '../state/application.ts';
 import { type Hang, Suspicions } from './suspicions.ts';
 
 interface Wait extends Pick<WaitingClient, 'for' | 'endedBy'> {
@@ -226,10 +226,10 @@ function idleWait(client: Application, context: CheckerContext, isSuspected: boo
 }
 
 /** A client that is at work, and has met a deadline since it set a watch, does not wait for that watch. */
-const isPassed = ({ at }: Watch, { waitState, progressedAt }: Application): boolean =>
+const isPassed = ({ at }: WatchRequest, { waitState, progressedAt }: Application): boolean =>
   waitState === 'works' && at < progressedAt;
 
-function watchWait({ kind, path, err, at: since, body }: Watch, context: CheckerContext): Wait {
+function watchWait({ kind, path, err, at: since, body }: WatchRequest, context: CheckerContext): Wait {
   const wait = (what: string, endedBy: string): Wait => ({
     for: `its watch on ${what}`,
     endedBy,

@@ -2,19 +2,19 @@ import type { Sid } from '../../../protocol/ids.ts';
 import { type Decision, failed, held, notTested } from '../../trace/outcome.ts';
 import type { Definition, Judge } from '../definition.ts';
 import { AT, atMoment, atEndOfScenario, momentText, ONLY_HEALED } from '../moment.ts';
-import type { RunObserver, ServerState } from '../run-observer.ts';
+import type { RunObserver, ObservedServer } from '../run-observer.ts';
 
 export interface StateOfServer {
   readonly server: Sid;
-  readonly state: ServerState['state'];
+  readonly state: ObservedServer['state'];
   readonly atMs?: number | undefined;
 }
 
-const find = (server: Sid, run: RunObserver): Pick<ServerState, 'state' | 'isUnready'> =>
+const find = (server: Sid, run: RunObserver): Pick<ObservedServer, 'state' | 'isUnready'> =>
   run.servers().find(({ sid }) => sid === server) ?? { state: 'DOWN' };
 
 /** A standalone server counts as the leader, as it does in targets. */
-const fits = (wanted: StateOfServer, seen: ServerState['state']): boolean =>
+const fits = (wanted: StateOfServer, seen: ObservedServer['state']): boolean =>
   seen === wanted.state || (seen === 'STANDALONE' && wanted.state === 'LEADING');
 
 function decideNow(wanted: StateOfServer, run: RunObserver): Decision {

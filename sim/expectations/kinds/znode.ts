@@ -7,7 +7,7 @@ import { type Children, childrenText, differenceOfChildren, differenceOfData } f
 import { Creations, mayCreate } from '../creations.ts';
 import type { Definition, EndOfRun, Judge } from '../definition.ts';
 import { AT, atMoment, atEndOfScenario, momentText, ONLY_HEALED } from '../moment.ts';
-import type { RunObserver, ServerState, Znode } from '../run-observer.ts';
+import type { RunObserver, ObservedServer, Znode } from '../run-observer.ts';
 
 /** Undefined fields are not compared. */
 export interface StateOfZnode {
@@ -76,18 +76,18 @@ class Trees {
       );
   }
 
-  running(): readonly ServerState[] {
+  running(): readonly ObservedServer[] {
     return this.#run
       .servers()
       .filter(({ sid, state }) => state !== 'DOWN' && sid === (this.#wanted.server ?? sid));
   }
 
-  differencesOn(servers: readonly ServerState[]): readonly string[] {
+  differencesOn(servers: readonly ObservedServer[]): readonly string[] {
     return servers.flatMap((server) => this.#differenceOf(server.znode(this.#wanted.path)) ?? []);
   }
 
   /** What holds on several servers is said once. */
-  #differenceTexts(servers: readonly ServerState[]): readonly string[] {
+  #differenceTexts(servers: readonly ObservedServer[]): readonly string[] {
     const groups = groupBy(servers, (server) => this.#differenceOf(server.znode(this.#wanted.path)));
     return [...groups].flatMap(([difference, some]) => {
       if (difference === undefined) return [];
@@ -96,7 +96,7 @@ class Trees {
     });
   }
 
-  decide(servers: readonly ServerState[]): Decision {
+  decide(servers: readonly ObservedServer[]): Decision {
     const differences = this.#differenceTexts(servers);
     const { isOnlyPrefix, ofZnode, ofChildren } = this.#creations;
     if (differences.length > 0)

@@ -2,13 +2,13 @@
 import type { Micros } from '../../kernel/time.ts';
 import type { DefectId } from './defects.ts';
 import { isBy, isInBackground, isLost } from './history.ts';
-import { type Process, type Request, requestsOf, type Scene } from './history.ts';
+import { type CuratorProcess, type Request, requestsOf, type Scene } from './history.ts';
 
 const REBUILD = 'CuratorCacheImpl.rebuild';
 
 /** The defect for which the open cache of this process is still wrong about a znode that matters. */
 export function whyStale(
-  process: Process,
+  process: CuratorProcess,
   matters: (znode: string) => boolean,
   scene: Scene,
 ): DefectId | undefined {
@@ -27,7 +27,7 @@ export function whyStale(
  * they matter. And a listener that has begun to ignore one of them with the lost connection is at fault itself.
  */
 export function whyListenerWaits(
-  process: Process,
+  process: CuratorProcess,
   metAt: readonly Micros[],
   scene: Scene,
 ): DefectId | undefined {
@@ -60,7 +60,7 @@ function reportedChanges(requests: readonly Request[]): readonly Request[] {
 }
 
 /** PersistentWatcher.close removes the watch of the cache. A program that uses a closed cache is wrong itself. */
-function sinceLastClose(process: Process): readonly Request[] {
+function sinceLastClose(process: CuratorProcess): readonly Request[] {
   const requests = requestsOf(process);
   const roots = new Set(requests.filter(({ op }) => op === 'addWatch').map(({ path }) => path));
   const close = requests.findLastIndex(({ op, path }) => op === 'checkWatches' && roots.has(path));

@@ -1,7 +1,7 @@
 /** The signs that Curator stays in the state LOST, and that this holds a thread up. */
 import type { Micros } from '../../kernel/time.ts';
 import type { ClientThreads } from '../../trace/java-evidence.ts';
-import { isBy, type Process, requestsOf, type Statement } from './history.ts';
+import { isBy, type CuratorProcess, requestsOf, type SimCall } from './history.ts';
 
 type Thread = ClientThreads['threads'][number];
 
@@ -11,7 +11,7 @@ const WAITS_FOR_OTHERS = /\.recipes\.(locks|barriers|leader)\./;
 const LIBRARY_THREAD = /^Curator-(?!LeaderSelector)|-(Event|Send)Thread/;
 
 /** ConnectionState.process has overwritten the state of the new session with that of the expired one. */
-export const staysLost = ({ curatorStates }: Process): boolean =>
+export const staysLost = ({ curatorStates }: CuratorProcess): boolean =>
   curatorStates.slice(-2).join() === 'RECONNECTED,LOST';
 
 const placeOf = ({ stack }: Thread): string | undefined =>
@@ -29,9 +29,9 @@ export function lacksEvents(thread: Thread): boolean {
  */
 export function lacksConnection(
   thread: Thread,
-  process: Process,
+  process: CuratorProcess,
   since: Micros,
-  successes: readonly Statement[],
+  successes: readonly SimCall[],
 ): boolean {
   if (LIBRARY_THREAD.test(thread.name)) return false;
   const place = placeOf(thread) ?? '';

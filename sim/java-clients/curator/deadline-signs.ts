@@ -7,7 +7,7 @@ import { whyListenerWaits, whyStale } from './cache-signs.ts';
 import { lacksConnection, lacksEvents, staysLost } from './connection-signs.ts';
 import type { DefectId } from './defects.ts';
 import { isInBackground, isListing, requestsOf } from './history.ts';
-import type { Process, Request, Scene, Statement } from './history.ts';
+import type { CuratorProcess, Request, Scene, SimCall } from './history.ts';
 import { isLeaderAt, isNextToLead, whyNoLeader } from './latch-signs.ts';
 import { endedWithNullPath, keepsTrying, whyBlocked } from './lock-signs.ts';
 import { whyWrongChildren } from './result-signs.ts';
@@ -35,7 +35,12 @@ export function whyLate(deadline: Deadline, threadsOf: ThreadsOf, scene: Scene):
 }
 
 /** The deadline waits for a thread that uses Curator, for a latch that should lead, or for a listener. */
-function needsConnection(deadline: Deadline, process: Process, threads: Threads, scene: Scene): boolean {
+function needsConnection(
+  deadline: Deadline,
+  process: CuratorProcess,
+  threads: Threads,
+  scene: Scene,
+): boolean {
   const due = dueThreads(deadline, process, threads, scene);
   const successes = successesOf(process, deadline);
   if (due.some((thread) => lacksConnection(thread, process, deadline.since, successes))) return true;
@@ -43,14 +48,18 @@ function needsConnection(deadline: Deadline, process: Process, threads: Threads,
   return shouldLead ?? (successes.length > 0 && due.some(lacksEvents));
 }
 
-const isProgress = ({ event }: Statement): boolean => event === 'entered' || event === 'reported';
+const isProgress = ({ event }: SimCall): boolean => event === 'entered' || event === 'reported';
 
 /** The statements with which the process has met this deadline before. */
-const successesOf = ({ statements }: Process, { name }: Deadline): readonly Statement[] =>
+const successesOf = ({ statements }: CuratorProcess, { name }: Deadline): readonly SimCall[] =>
   statements.filter((one) => one.name === name && isProgress(one));
 
 /** Somebody is a running process that has met the deadline before. If there is none, it is any running process. */
-function dueProcesses(deadline: Deadline, threadsOf: ThreadsOf, { history }: Scene): readonly Process[] {
+function dueProcesses(
+  deadline: Deadline,
+  threadsOf: ThreadsOf,
+  { history }: Scene,
+): readonly CuratorProcess[] {
   if (!deadline.isShared) return [history.of(deadline.party)];
   const running = history.processes.filter(({ party }) => threadsOf(party).length > 0);
   const proven = running.filter((process) => successesOf(process, deadline).length > 0);
@@ -62,7 +71,7 @@ function dueProcesses(deadline: Deadline, threadsOf: ThreadsOf, { history }: Sce
  * LeaderSelector, and only if it is the newest deadline: nothing shows that an older one is about the same work.
  * A deadline for somebody is often set by an observer, so any thread is due that is not known for other work.
  */
-function dueThreads(deadline: Deadline, process: Process, threads: Threads, scene: Scene): Threads {
+function dueThreads(deadline: Deadline, process: CuratorProcess, threads: Threads, scene: Scene): Threads {
   const { statements } = process;
   const met = successesOf(process, deadline);
   if (met.length > 0) return threads.filter((one) => met.some(({ thread }) => thread === one.name));
@@ -90,7 +99,7 @@ function isNewest({ name }: Deadline, { history }: Scene): boolean {
 /** The thread is stuck in a barrier or lock, has lost its task, listens to a stale cache, or polls in vain. */
 function whyStuck(
   { name, state, stack }: Threads[number],
-  process: Process,
+  process: CuratorProcess,
   deadline: Deadline,
   scene: Scene,
 ): DefectId | undefined {

@@ -27,7 +27,7 @@ export interface Uncaught extends Pick<Origin, 'thread' | 'waits'> {
 }
 
 export interface Request extends Origin {
-  readonly process: Process;
+  readonly process: CuratorProcess;
   readonly at: Micros;
   readonly op: RequestBody['op'];
   readonly path: string;
@@ -37,7 +37,7 @@ export interface Request extends Origin {
 }
 
 /** A call of Sim with the name of a deadline or section. */
-export interface Statement {
+export interface SimCall {
   readonly event: string;
   readonly name: string;
   readonly thread: string;
@@ -45,10 +45,10 @@ export interface Statement {
 }
 
 /** One start of a client. Its requests have the numbers of their operations. */
-export interface Process {
+export interface CuratorProcess {
   readonly party: Party;
   readonly requests: Map<number, Request>;
-  readonly statements: Statement[];
+  readonly statements: SimCall[];
   readonly disconnectedAt: Micros[];
   readonly resumedAt: Micros[];
   /** For each znode, when a watch has last reported its deletion. */
@@ -62,7 +62,7 @@ export interface Process {
 
 /** The moment of a contradiction. */
 export interface Scene extends CommittedState {
-  readonly history: History;
+  readonly history: CuratorHistory;
   /** The errors that have left the code of this process, and that a library or an executor has kept to itself. */
   swallowedBy(party: Party): readonly SwallowedError[];
 }
@@ -70,15 +70,15 @@ export interface Scene extends CommittedState {
 /** The number of AddWatchMode.PERSISTENT_RECURSIVE. */
 const PERSISTENT_RECURSIVE = 1;
 
-export class History {
-  readonly #processes = new Map<Party, Process>();
+export class CuratorHistory {
+  readonly #processes = new Map<Party, CuratorProcess>();
   readonly #txns = new Map<string, Txn>();
 
-  get processes(): readonly Process[] {
+  get processes(): readonly CuratorProcess[] {
     return [...this.#processes.values()];
   }
 
-  of(party: Party): Process {
+  of(party: Party): CuratorProcess {
     return getOrAdd(this.#processes, processOf(party), () => ({
       party: processOf(party),
       requests: new Map(),
@@ -118,7 +118,7 @@ export class History {
     if (request !== undefined) request.answer = event;
   }
 
-  #onState(at: Micros, process: Process, { state }: EventOf<'keeperState'>): void {
+  #onState(at: Micros, process: CuratorProcess, { state }: EventOf<'keeperState'>): void {
     process.stateChangedAt = at;
     process.curatorStates = [];
     if (state === 'Disconnected') process.disconnectedAt.push(at);
@@ -139,7 +139,7 @@ export class History {
 }
 
 /** The requests of one thread, or of all, oldest first. */
-export const requestsOf = ({ requests }: Process, thread?: string): readonly Request[] =>
+export const requestsOf = ({ requests }: CuratorProcess, thread?: string): readonly Request[] =>
   [...requests.values()].filter((one) => thread === undefined || one.thread === thread);
 
 /** The requests of the same process on both sides of this one: those of one thread, or of all. */

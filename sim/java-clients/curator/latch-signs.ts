@@ -3,14 +3,14 @@ import { parentPath, sequenceOf } from '../../../protocol/database/path.ts';
 import type { Micros } from '../../kernel/time.ts';
 import type { DefectId } from './defects.ts';
 import { around, inOneSession, isInBackground, isListing, isProtectedCreate, listed } from './history.ts';
-import { type Process, type Request, requestsOf, type Scene } from './history.ts';
-import { type Grant, type Visit, whyForgotten } from './lock-signs.ts';
+import { type CuratorProcess, type Request, requestsOf, type Scene } from './history.ts';
+import { type Grant, type LockVisit, whyForgotten } from './lock-signs.ts';
 
 const isLatchCreate = (request: Request): boolean =>
   isProtectedCreate(request) && request.path.endsWith('-latch-');
 
 /** One latch has made both the leader, and the second only because the first one's znode had ended with its session. */
-export function whyTwoLeaders(first: Visit, second: Visit, scene: Scene): DefectId | undefined {
+export function whyTwoLeaders(first: LockVisit, second: LockVisit, scene: Scene): DefectId | undefined {
   const [old, next] = [first, second].map(({ party, since }) => grantOf(scene.history.of(party), since));
   if (old === undefined || old.listing.path !== next?.listing.path) return undefined;
   if (listed(next.listing).includes(old.znode)) return undefined;
@@ -20,7 +20,7 @@ export function whyTwoLeaders(first: Visit, second: Visit, scene: Scene): Defect
 }
 
 /** The latch of this process waits in a queue whose first znode Curator has forgotten. */
-export function whyNoLeader(process: Process, scene: Scene): DefectId | undefined {
+export function whyNoLeader(process: CuratorProcess, scene: Scene): DefectId | undefined {
   const create = requestsOf(process).findLast(isLatchCreate);
   if (create === undefined) return undefined;
   const [first, ...waiting] = scene.childrenOf(parentPath(create.path));
@@ -29,17 +29,18 @@ export function whyNoLeader(process: Process, scene: Scene): DefectId | undefine
 }
 
 /** Whether no other process is ahead of the latch of this one. Undefined if it has no latch. */
-export function isNextToLead(process: Process, scene: Scene): boolean | undefined {
+export function isNextToLead(process: CuratorProcess, scene: Scene): boolean | undefined {
   const create = requestsOf(process).findLast(isLatchCreate);
   if (create === undefined) return undefined;
   const [first] = scene.childrenOf(parentPath(create.path));
   return first === undefined || scene.history.creatorOf(first)?.process === process;
 }
 
-export const isLeaderAt = (process: Process, at: Micros): boolean => grantOf(process, at) !== undefined;
+export const isLeaderAt = (process: CuratorProcess, at: Micros): boolean =>
+  grantOf(process, at) !== undefined;
 
 /** The last listing up to this time, if it has shown the latch that its znode is the first. */
-function grantOf(process: Process, at: Micros): Grant | undefined {
+function grantOf(process: CuratorProcess, at: Micros): Grant | undefined {
   const requests = requestsOf(process).filter((one) => one.at <= at && isInBackground(one));
   const create = requests.findLast(isLatchCreate);
   if (create === undefined) return undefined;

@@ -5,7 +5,7 @@ import type { SwallowedError } from '../../trace/java-evidence.ts';
 import type { Party } from '../../trace/party.ts';
 import type { DefectId } from './defects.ts';
 import { around, inOneSession, isBy, isListing, isLost, isProtectedCreate, listed } from './history.ts';
-import { isOk, type Process, type Request, requestsOf, type Scene } from './history.ts';
+import { isOk, type CuratorProcess, type Request, requestsOf, type Scene } from './history.ts';
 
 const LOCK = 'LockInternals.internalLockLoop';
 const LEASE = 'InterProcessSemaphoreV2.internalAcquire1Lease';
@@ -138,7 +138,7 @@ function lacksInnerLock(lease: Request): boolean {
   return lock !== undefined && !inOneSession(lock, lease);
 }
 
-export interface Visit {
+export interface LockVisit {
   readonly party: Party;
   readonly since: Micros;
 }
@@ -151,7 +151,7 @@ export interface Grant {
 }
 
 /** Returns the entries and exits of a section, without those of a holder that enters again. */
-function outermostMoves({ statements }: Process, section: string): Process['statements'] {
+function outermostMoves({ statements }: CuratorProcess, section: string): CuratorProcess['statements'] {
   let depth = 0;
   return statements.filter(({ name, event }) => {
     if (name !== section) return false;
@@ -164,7 +164,7 @@ function outermostMoves({ statements }: Process, section: string): Process['stat
  * The process has stayed in the section for longer than `allowed` after the last connection of its session, without
  * a pause. Such a program has two holders with any Curator, so a defect that has struck too does not excuse it.
  */
-export function ignoresLostSession(process: Process, section: string, allowed: Micros): boolean {
+export function ignoresLostSession(process: CuratorProcess, section: string, allowed: Micros): boolean {
   const answered = requestsOf(process).filter(isOk);
   const moves = outermostMoves(process, section);
   return process.disconnectedAt.some((lostAt) => {
@@ -179,7 +179,7 @@ export function ignoresLostSession(process: Process, section: string, allowed: M
 }
 
 /** Both hold one lock, and one of them got it only because the other's znode had ended with an earlier session. */
-export function whyShared(section: string, visits: readonly Visit[], scene: Scene): DefectId | undefined {
+export function whyShared(section: string, visits: readonly LockVisit[], scene: Scene): DefectId | undefined {
   const [a, b] = visits.map((visit) => grantOf(section, visit, scene));
   if (a === undefined || a.listing.path !== b?.listing.path) return undefined;
   if ([a, b].every(({ znode }) => znode.includes('__READ__'))) return undefined;
@@ -197,7 +197,7 @@ function whyReplaced({ create, listing, znode }: Grant, next: Grant): DefectId |
 }
 
 /** The last lock that the thread has acquired before it entered the section, unless it has released that lock. */
-function grantOf(section: string, { party, since }: Visit, { history }: Scene): Grant | undefined {
+function grantOf(section: string, { party, since }: LockVisit, { history }: Scene): Grant | undefined {
   const process = history.of(party);
   const entry = process.statements.find(({ name, at }) => name === section && at === since);
   const requests = entry === undefined ? [] : requestsOf(process, entry.thread);

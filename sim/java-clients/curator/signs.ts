@@ -4,7 +4,7 @@ import { codeFailed, deadlineMissed, sectionOverlap } from '../../checkers/user-
 import type { LibraryDefect } from '../../trace/java-evidence.ts';
 import { type ThreadsOf, whyLate } from './deadline-signs.ts';
 import { type DefectId, libraryDefect } from './defects.ts';
-import { isBy, type Process, requestsOf, type Scene } from './history.ts';
+import { isBy, type CuratorProcess, requestsOf, type Scene } from './history.ts';
 import { whyTwoLeaders } from './latch-signs.ts';
 import { ignoresLostSession, threwForNullPath, whyShared } from './lock-signs.ts';
 import { countedTwice, leftEarly, whyWrongChildren } from './result-signs.ts';
@@ -32,7 +32,7 @@ export function curatorDefect(
  * A wrong result explains a failed assertion, but no other exception. It explains none after the thread has slept or
  * waited, because the thread has then gone on to other work.
  */
-function whyThrown(process: Process, scene: Scene): DefectId | undefined {
+function whyThrown(process: CuratorProcess, scene: Scene): DefectId | undefined {
   if (process.uncaught === undefined) return undefined;
   const { thread, error, stack, isAssertion, waits } = process.uncaught;
   const requests = requestsOf(process, thread);

@@ -22,7 +22,7 @@ import type { Handshake, Packet } from '../../../protocol/packets.ts';
 import { NO_TXNS, type Zxid } from '../../../protocol/zxid.ts';
 import { withBytes } from '../tls-records.ts';
 
-export type ConnectRequest = ClientPacket & { readonly type: 'connectRequest' };
+export type ConnectPacket = ClientPacket & { readonly type: 'connectRequest' };
 export type ClientRequest = ClientPacket & { readonly type: 'request' };
 type ConnectResponse = ServerPacket & { readonly type: 'connectResponse' };
 type Reply = ServerPacket & { readonly type: 'reply' };
@@ -132,7 +132,7 @@ export class ClientProxy implements ClientProcess {
     this.#host.connect(id, address, 'client', timeoutMs);
   }
 
-  login(request: ConnectRequest): void {
+  login(request: ConnectPacket): void {
     if (this.session !== undefined && request.sessionId !== this.#sessionId)
       this.#end('Closed', 'its client has opened another one');
     this.#transmit(request);

@@ -11,7 +11,7 @@ import { Clock } from '../clock.ts';
 import { type Demand, type ProcessContext, SimulatedProcess } from '../simulated-process.ts';
 import { clientParty } from '../../trace/party.ts';
 import { decoded, requestIn } from './client-frames.ts';
-import { type ConnectRequest, type ExternalPeer, ClientProxy } from './client-proxy.ts';
+import { type ConnectPacket, type ExternalPeer, ClientProxy } from './client-proxy.ts';
 import type { InputOf } from '../../plan/tape.ts';
 
 /** The peer of a connection whose packets come from a recording. It ignores what the servers send. */
@@ -139,7 +139,7 @@ export class ExternalClient extends SimulatedProcess {
 
   // ------------------------------------------------------------------------------------- from outside
 
-  connect(connection: number, address: string, request: ConnectRequest, peer: ExternalPeer): void {
+  connect(connection: number, address: string, request: ConnectPacket, peer: ExternalPeer): void {
     if (!this.#canConnect) return peer.onClosed();
     this.sessionTimeoutMs = request.timeOut;
     this.step(() => {

@@ -2,7 +2,7 @@ import { unreachable } from '../../../protocol/assert.ts';
 import type { Txn } from '../../../protocol/database/txn.ts';
 import type { StorageView } from '../../../protocol/storage/storage-view.ts';
 import { NO_TXNS, type Zxid } from '../../../protocol/zxid.ts';
-import { Device, type DeviceInit, type Operation } from '../../disk/device.ts';
+import { Device, type DeviceInit, type DiskOperation } from '../../disk/device.ts';
 import { type CrashDraw, WRITE_BACK } from '../../disk/log-files.ts';
 import { sum } from '../../kernel/numbers.ts';
 import type { Micros } from '../../kernel/time.ts';
@@ -28,7 +28,7 @@ interface UnflushedRecord {
 }
 
 type Of<Type extends DiskReport['type']> = Extract<DiskReport, { readonly type: Type }>;
-type Writing = Omit<Operation, 'kind'>;
+type Writing = Omit<DiskOperation, 'kind'>;
 
 /**
  * The disk of a real server. ZooKeeper writes real files, and its threads wait here for as long as the plan's disk

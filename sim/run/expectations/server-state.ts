@@ -1,11 +1,11 @@
 import { hasSession } from '../../../protocol/database/ephemeral-type.ts';
 import { shownState } from '../../../protocol/quorum-peer-view.ts';
 import { textOfData } from '../../expectations/contents.ts';
-import type { ServerState } from '../../expectations/run-observer.ts';
+import type { ObservedServer } from '../../expectations/run-observer.ts';
 import type { Server } from '../../process/server.ts';
 
 /** Shows a simulated or a real server to the judges of expectations. */
-export const serverStateOf = ({ sid, name, peer, isPaused }: Server): ServerState => ({
+export const serverStateOf = ({ sid, name, peer, isPaused }: Server): ObservedServer => ({
   sid,
   name,
   state: peer === undefined ? 'DOWN' : shownState(peer.view),

@@ -8,7 +8,7 @@ import type { ServerInit } from '../../../protocol/server-context.ts';
 import { loadDataBase } from '../../../protocol/storage/recovery.ts';
 import type { Snapshot } from '../../../protocol/storage/snapshot.ts';
 import type { Zxid } from '../../../protocol/zxid.ts';
-import type { Refusal } from '../../../protocol/storage/history.ts';
+import type { StartRefusal } from '../../../protocol/storage/history.ts';
 import type { Database, DiskInspection, Restored } from '../../checkers/state/inspection.ts';
 import { EffectRecorder } from '../../process/effects.ts';
 import type { EventOf } from '../../trace/trace-events.ts';
@@ -25,7 +25,11 @@ export function startAside(init: Omit<ServerInit, 'host' | 'random'>): DiskInspe
 }
 
 /** Loads the snapshot, and replays these txns. */
-export function restoreAside(snapshot: Snapshot, txns: readonly Txn[], release: Release): Refusal | Restored {
+export function restoreAside(
+  snapshot: Snapshot,
+  txns: readonly Txn[],
+  release: Release,
+): StartRefusal | Restored {
   const host = new EffectRecorder();
   const database = emptyDatabase(release, (zxid) => host.emit({ type: 'digestMismatch', zxid }));
   const lastZxid = txns.at(-1)?.zxid ?? snapshot.zxid;
@@ -42,7 +46,7 @@ export const emptyDatabase = (
 function outcomeOf(
   host: EffectRecorder,
   database: Database,
-): Refusal | (Restored & { readonly recovered: EventOf<'recovered'> | undefined }) {
+): StartRefusal | (Restored & { readonly recovered: EventOf<'recovered'> | undefined }) {
   const replayed: Txn[] = [];
   let digestMismatch: Zxid | undefined;
   let recovered: EventOf<'recovered'> | undefined;

@@ -5,7 +5,7 @@ import type { RunRecord } from '../../../reports/text/run-record.ts';
 import { SeedsSummary } from '../../../reports/text/seeds-summary.ts';
 import { stripLines } from '../../../reports/text/strip-text.ts';
 import { runText } from '../../../reports/text/terminal.ts';
-import { FoldedRounds, type Timeline } from '../../../reports/text/timeline-rows.ts';
+import { FoldedRounds, type TimelineTable } from '../../../reports/text/timeline-rows.ts';
 import { fromMs } from '../../../sim/kernel/time.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
 import type { PromiseResult, RunResult } from '../../../sim/trace/result.ts';
@@ -239,7 +239,7 @@ describe('the strip', () => {
   });
 
   it('shows who was looking in the rounds that the timeline has folded', () => {
-    const rows: Timeline['rows'][number][] = [];
+    const rows: TimelineTable['rows'][number][] = [];
     const rounds = new FoldedRounds((row) => rows.push(row));
     for (let second = 0; second <= 18; second++) {
       const state = second % 2 === 0 ? 'FOLLOWING' : 'LOOKING';

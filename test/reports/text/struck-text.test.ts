@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { struckText } from '../../../reports/text/struck-text.ts';
-import type { Step } from '../../../scenarios/fuzz/aim/steps.ts';
+import type { CodeStep } from '../../../scenarios/fuzz/aim/steps.ts';
 
-const get = (path: string): Step => ({
+const get = (path: string): CodeStep => ({
   event: 'invoked',
   fields: { operation: 'get', path },
   kind: 'read',

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { TimelineRecorder } from '../../../reports/text/timeline-recorder.ts';
-import type { BandRow, CellsRow, Timeline } from '../../../reports/text/timeline-rows.ts';
+import type { BandRow, CellsRow, TimelineTable } from '../../../reports/text/timeline-rows.ts';
 import { makeZxid } from '../../../protocol/zxid.ts';
 import { ENVIRONMENT, clientParty } from '../../../sim/trace/party.ts';
 import { fromMs, toMs } from '../../../sim/kernel/time.ts';
@@ -24,16 +24,17 @@ import {
 const alice = clientParty(0);
 const started: TracedEvent[] = [1, 2, 3].map((server) => [100, server, { type: 'started', incarnation: 1 }]);
 
-function timelineOf(trace: readonly TracedEvent[], plan = planOf(), capacity?: number): Timeline {
+function timelineOf(trace: readonly TracedEvent[], plan = planOf(), capacity?: number): TimelineTable {
   const recorder = new TimelineRecorder(plan, capacity);
   feed(recorder, trace);
   return recorder.timeline();
 }
-const cellRows = ({ rows }: Timeline): CellsRow[] =>
+const cellRows = ({ rows }: TimelineTable): CellsRow[] =>
   rows.filter((row): row is CellsRow => row.kind === 'moment' || row.kind === 'bulk');
-const bands = ({ rows }: Timeline): BandRow[] => rows.filter((row): row is BandRow => row.kind === 'band');
+const bands = ({ rows }: TimelineTable): BandRow[] =>
+  rows.filter((row): row is BandRow => row.kind === 'band');
 const texts = (row: CellsRow): string[][] => row.cells.map((cell) => cell.map(({ text }) => text));
-const notesOf = (timeline: Timeline, server: number): string[] =>
+const notesOf = (timeline: TimelineTable, server: number): string[] =>
   cellRows(timeline).flatMap((row) => texts(row)[server - 1] ?? []);
 
 describe('the timeline of an election', () => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { type ClientFunction, constants, simulate } from '../../../reports/api/index.ts';
 import { chainOfCheck } from '../../../sim/chains/code.ts';
-import { History, HistoryRecorder } from '../../../sim/chains/history.ts';
+import { RunHistory, HistoryRecorder } from '../../../sim/chains/history.ts';
 import { Simulation } from '../../../sim/run/simulation.ts';
 import { clientParty } from '../../../sim/trace/party.ts';
 import { HEAD, planOf } from '../../support/scenarios/scenario-text.ts';
@@ -256,7 +256,7 @@ timeline: [{ at: 7s, crash: client-1 }, { at: 7s, crash: client-2 }]`);
     simulation.advanceTo(until);
     const { injections } = simulation.cluster.faults;
     const run = { outages: [], readOutages: [], injections, endedAt: until, stepOf: () => undefined };
-    const { links } = chainOfCheck(new History(recorder, run), 'mutual-exclusion', {
+    const { links } = chainOfCheck(new RunHistory(recorder, run), 'mutual-exclusion', {
       until,
       parties: [party],
     });

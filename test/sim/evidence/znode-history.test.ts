@@ -3,7 +3,7 @@ import { drawSwarm } from '../../../scenarios/fuzz/swarm.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { runSimulation, Simulation } from '../../../sim/run/simulation.ts';
 import { chainOfCheck } from '../../../sim/chains/code.ts';
-import { History, HistoryRecorder } from '../../../sim/chains/history.ts';
+import { RunHistory, HistoryRecorder } from '../../../sim/chains/history.ts';
 import { historyOfCheck } from '../../../sim/evidence/check-history.ts';
 import { clientParty } from '../../../sim/trace/party.ts';
 import { ZnodeHistory } from '../../../sim/evidence/znode-history.ts';
@@ -58,7 +58,7 @@ it('for a program whose sessions are not known, the chain has what was deleted w
   simulation.advanceTo(15e6);
   const { injections } = simulation.cluster.faults;
   const run = { outages: [], readOutages: [], injections, endedAt: 15e6, stepOf: () => undefined };
-  const { links } = chainOfCheck(new History(recorder, run), 'mutual-exclusion', {
+  const { links } = chainOfCheck(new RunHistory(recorder, run), 'mutual-exclusion', {
     until: 15e6,
     parties: [reporter],
   });

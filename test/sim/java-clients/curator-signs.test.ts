@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { ErrorCode } from '../../../protocol/errors.ts';
 import { NO_TXNS } from '../../../protocol/zxid.ts';
 import { codeFailed, deadlineMissed, sectionOverlap } from '../../../sim/checkers/user-code/rules.ts';
-import { History, type Request, type Uncaught } from '../../../sim/java-clients/curator/history.ts';
+import { CuratorHistory, type Request, type Uncaught } from '../../../sim/java-clients/curator/history.ts';
 import { curatorDefect } from '../../../sim/java-clients/curator/signs.ts';
 import type { ClientThreads } from '../../../sim/trace/java-evidence.ts';
 import { clientParty } from '../../../sim/trace/party.ts';
@@ -24,8 +24,8 @@ const [ALICE, BOB] = [clientParty(0), clientParty(1)];
 const LOST = { err: ErrorCode.CONNECTIONLOSS };
 
 /** The events have only the fields that signs read. */
-function historyOf(...ofClients: readonly (readonly Step[])[]): History {
-  const history = new History();
+function historyOf(...ofClients: readonly (readonly Step[])[]): CuratorHistory {
+  const history = new CuratorHistory();
   let xid = 0;
   for (const [index, steps] of ofClients.entries())
     for (const {
@@ -59,7 +59,7 @@ function historyOf(...ofClients: readonly (readonly Step[])[]): History {
 }
 
 function nameOf(
-  history: History,
+  history: CuratorHistory,
   violation: { rule: unknown; facts: unknown },
   znodes: readonly string[] = [],
   threads: ClientThreads['threads'] = [],
@@ -237,7 +237,7 @@ describe('a missed deadline', () => {
 });
 
 /** The thread has met the deadline at the time 0. */
-function lateAgain(history: History, znodes: readonly string[], thread = 'main') {
+function lateAgain(history: CuratorHistory, znodes: readonly string[], thread = 'main') {
   history.of(ALICE).statements.push({ event: 'reported', name: 'turn', thread, at: 0 });
   const violation = { rule: deadlineMissed, facts: { party: BOB, name: 'turn', since: 0, isShared: true } };
   return nameOf(history, violation, znodes, [{ name: thread, state: '', holds: [], stack: [] }]);

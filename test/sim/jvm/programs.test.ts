@@ -9,7 +9,7 @@ import {
   compileFor,
   prepareJdk,
   prepareProgram,
-  type Program,
+  type PreparedProgram,
   type SealedJdk,
 } from '../../../sim/jvm/prepare.ts';
 import { SealedJvm } from '../../../sim/jvm/sealed-jvm.ts';
@@ -27,10 +27,10 @@ const programsOf = (type: string): string[] =>
 
 let jdk: SealedJdk;
 let classes: string;
-let program: Program;
+let program: PreparedProgram;
 let jvms: readonly [SealedJvm, SealedJvm];
 
-function newJvm(of: Program): SealedJvm {
+function newJvm(of: PreparedProgram): SealedJvm {
   const folder = join(newFolder({ foreign: 'text' }), 'work');
   fs.mkdirSync(folder);
   return new SealedJvm(jdk.options, [of], folder);

@@ -1,24 +1,24 @@
 import { describe, expect, it } from 'vitest';
 import { defined } from '../../../protocol/assert.ts';
 import { formatZxid } from '../../../protocol/zxid.ts';
-import { type ServerState, stateOf } from '../../../sim/run/cluster-state.ts';
+import { type ClusterServer, stateOf } from '../../../sim/run/cluster-state.ts';
 import type { Cluster } from '../../../sim/run/cluster.ts';
 import { ConnectedEnsemble, Ensemble } from '../../support/sim/ensemble.ts';
 import { ensembleOf, runPlan, serverSpecs } from '../../support/sim/plans.ts';
 import { createEphemeral, createNode } from '../../support/sim/requests.ts';
 
-function stateOfServer(cluster: Cluster, sid: number): ServerState {
+function stateOfServer(cluster: Cluster, sid: number): ClusterServer {
   const found = stateOf(cluster).servers.find((server) => server.sid === sid);
   return defined(found, `server ${sid}`);
 }
 
-function runningServer(cluster: Cluster, sid: number): Exclude<ServerState, { process: 'down' }> {
+function runningServer(cluster: Cluster, sid: number): Exclude<ClusterServer, { process: 'down' }> {
   const server = stateOfServer(cluster, sid);
   if (server.process === 'down') throw new Error(`server ${sid} is down`);
   return server;
 }
 
-const zxids = (log: ServerState['storage']['log']): readonly string[] =>
+const zxids = (log: ClusterServer['storage']['log']): readonly string[] =>
   log.map(({ zxid }) => formatZxid(zxid));
 
 describe('the state of a cluster', () => {

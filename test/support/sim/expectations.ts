@@ -7,7 +7,7 @@ import {
   watchExpectations,
 } from '../../../sim/run/expectations/expectations.ts';
 import { OutageLimits } from '../../../sim/run/expectations/outage-limits.ts';
-import { RunObserver, type ServerState } from '../../../sim/expectations/run-observer.ts';
+import { RunObserver, type ObservedServer } from '../../../sim/expectations/run-observer.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import type { PartOutcome } from '../../../sim/trace/outcome.ts';
 import { clientParty, type Party } from '../../../sim/trace/party.ts';
@@ -21,9 +21,9 @@ export const ALICE = clientParty(0);
 export const BOB = clientParty(1);
 
 export interface MadeUpEnd extends Partial<Omit<MeasuredRun, 'outageLimits'>> {
-  readonly servers?: readonly ServerState[];
+  readonly servers?: readonly ObservedServer[];
   /** The servers at the end of the scenario, if healing changes them. */
-  readonly serversBefore?: readonly ServerState[];
+  readonly serversBefore?: readonly ObservedServer[];
   readonly readOutages?: readonly Outage[];
   /** The longest outages, by client or for the `ensemble`. */
   readonly longestMs?: Readonly<Record<string, number>>;

@@ -16,7 +16,10 @@ import {
   type Tree,
 } from '../../../sim/checkers/promises/linearizability/trees.ts';
 import { WorkingTree, type Changed } from '../../../sim/checkers/state/model/working-tree.ts';
-import type { OperationOutcome, Outcome } from '../../../sim/checkers/state/model/expected-outcome.ts';
+import type {
+  OperationOutcome,
+  ExpectedOutcome,
+} from '../../../sim/checkers/state/model/expected-outcome.ts';
 import { NO_LOG, type NodeState } from '../../../sim/checkers/state/model/node-history.ts';
 import { Random, type RandomStream } from '../../../sim/kernel/random.ts';
 import { statOf } from './trace-builder.ts';
@@ -152,7 +155,7 @@ const randomCreate = (random: RandomStream, path: string): CreateRequest => ({
   flags: random.chance(0.6) ? 0 : random.int(4),
 });
 
-function writeAnswer(outcome: Outcome): ClientAnswer {
+function writeAnswer(outcome: ExpectedOutcome): ClientAnswer {
   if (outcome.kind === 'failed') return { err: outcome.err, body: undefined };
   if (outcome.kind === 'multi')
     return { err: ErrorCode.OK, body: { results: outcome.results.map(multiResult) } };
@@ -174,7 +177,7 @@ function multiResult(outcome: OperationOutcome): MultiResult {
   }
 }
 
-function replyBody(outcome: Outcome): ReplyBody | undefined {
+function replyBody(outcome: ExpectedOutcome): ReplyBody | undefined {
   if (outcome.kind === 'created') return { path: outcome.path, stat: statOfNode(outcome.state) };
   return outcome.kind === 'dataSet' ? { stat: statOfNode(outcome.state) } : undefined;
 }

@@ -10,7 +10,7 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { CalmTranscript } from '../../../scenarios/apps/real-servers/calm-answers.ts';
-import { type Difference, isDisagreement } from '../../../scenarios/apps/real-servers/comparison.ts';
+import { type FactDifference, isDisagreement } from '../../../scenarios/apps/real-servers/comparison.ts';
 import { type Observation, observeAtOnce } from '../../../scenarios/apps/real-servers/observation.ts';
 import { Rounds } from '../../../scenarios/apps/real-servers/rounds.ts';
 import {
@@ -45,7 +45,7 @@ function filesOf(argument: string): readonly string[] {
   });
 }
 
-async function differencesOf(file: string, servers: RealServers): Promise<readonly Difference[]> {
+async function differencesOf(file: string, servers: RealServers): Promise<readonly FactDifference[]> {
   const text = readFileSync(file, 'utf8');
   const loaded = loadText(file, text);
   if (!loaded.ok) throw new Error(loaded.problems.map(({ message }) => message).join('; '));
@@ -68,7 +68,7 @@ async function differencesOf(file: string, servers: RealServers): Promise<readon
   return differences.filter((one) => isDisagreement(one) || one.kind === 'sessions');
 }
 
-const describe = ({ kind, subject, real, simulated }: Difference): string =>
+const describe = ({ kind, subject, real, simulated }: FactDifference): string =>
   `${kind} ${subject}: real ${real}, simulated ${simulated.join(' ')}`;
 
 mkdirSync(FOLDER, { recursive: true });

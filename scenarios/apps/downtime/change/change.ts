@@ -5,7 +5,7 @@ import type { Sid } from '../../../../protocol/ids.ts';
 import { SETTING_NAMES } from '../../../../protocol/settings.ts';
 import { FORMS } from '../../../format/deployment/deployment.ts';
 import { idOf } from '../../../format/deployment/findings.ts';
-import type { Server } from '../../../format/deployment/server.ts';
+import type { DeployedServer } from '../../../format/deployment/server.ts';
 import { withShortHosts } from '../../../format/names.ts';
 import { type OwnFile, ownerOf } from '../../../format/zoo-cfg/own-file.ts';
 import { UsageError } from '../../../io/errors.ts';
@@ -44,10 +44,10 @@ export const onlyIn = (one: EnsembleConfig, other: EnsembleConfig): readonly Sid
   sidsOf(one).filter((sid) => !sidsOf(other).includes(sid));
 
 /** The container of a member, with its settings. */
-export const deployedAs = ({ deployment, config }: Input, sid: Sid): Server | undefined =>
+export const deployedAs = ({ deployment, config }: Input, sid: Sid): DeployedServer | undefined =>
   deployment?.servers.find((one) => isStandalone(config) || idOf(one) === String(sid));
 
-export const serversOf = ({ deployment }: Input): readonly Server[] => deployment?.servers ?? [];
+export const serversOf = ({ deployment }: Input): readonly DeployedServer[] => deployment?.servers ?? [];
 
 /** A single zoo.cfg stands for those of all servers. */
 export const fileOf = ({ files }: Input, sid: Sid): OwnFile =>
@@ -131,7 +131,7 @@ function readNew(old: Input | Unusable, path: string, options: ChangeOptions): I
  * is to replace one at a time, it must be one of those.
  */
 function ledByChangedServer(input: Input, other: Input): Input {
-  const isChanged = ({ container }: Server): boolean =>
+  const isChanged = ({ container }: DeployedServer): boolean =>
     serversOf(other).some(
       (one) => one.container.name === container.name && one.container.revision !== container.revision,
     );

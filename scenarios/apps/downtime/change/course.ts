@@ -13,7 +13,7 @@ import {
   patienceMs,
   type RunControl,
   survivingMs,
-  type Watch,
+  type EndCondition,
   type Watched,
   watchRun,
 } from '../watch.ts';
@@ -97,7 +97,7 @@ class Notes {
 const sessionsOf = ({ before, after }: Change): readonly number[] =>
   [before, after].flatMap(({ setup, ensemble }) => setup.sessionsMs.map((ms) => grantedMs(ms, ensemble)));
 
-function watchOf(change: Change, { plan, fromMs }: ChangePlan): Watch {
+function watchOf(change: Change, { plan, fromMs }: ChangePlan): EndCondition {
   const { before, after } = change;
   const pauses = plan.timeline.map(({ fault }) => (fault.kind === 'rollout' ? fault.minReadyMs : 0));
   const waits = [before, after].map(({ ensemble, setup }) => patienceMs(plan, ensemble, setup.supervisor));

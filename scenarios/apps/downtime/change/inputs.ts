@@ -1,5 +1,5 @@
 /** Reads the two files of a change, also if one of them has an error, or does not tell its zoo.cfg. */
-import type { Server } from '../../../format/deployment/server.ts';
+import type { DeployedServer } from '../../../format/deployment/server.ts';
 import { linesOf, type Word } from '../../../format/deployment/value.ts';
 import { NO_CLIENT_PORT } from '../../../format/zoo-cfg-files.ts';
 import { BadInput } from '../../../io/errors.ts';
@@ -21,7 +21,7 @@ export interface Inputs {
 type Attempt = Input | Unusable;
 
 const isRead = (attempt: Attempt): attempt is Input => 'config' in attempt;
-const serversIn = ({ deployment }: Attempt): readonly Server[] => deployment?.servers ?? [];
+const serversIn = ({ deployment }: Attempt): readonly DeployedServer[] => deployment?.servers ?? [];
 const problemsOf = (attempt: Attempt): readonly Problem[] =>
   isRead(attempt) ? (attempt.isRefused ? attempt.conflicts : []) : attempt.problems;
 

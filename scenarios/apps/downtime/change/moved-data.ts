@@ -3,7 +3,7 @@ import type { Sid } from '../../../../protocol/ids.ts';
 import { normalPath } from '../../../format/deployment/container.ts';
 import { mountOf } from '../../../format/deployment/findings.ts';
 import { nameOf } from '../../../format/deployment/objects.ts';
-import { type Server, settingOf } from '../../../format/deployment/server.ts';
+import { type DeployedServer, settingOf } from '../../../format/deployment/server.ts';
 import type { Value } from '../../../format/deployment/value.ts';
 import { type Problem, toProblem } from '../../../io/problem.ts';
 import { type Change, deployedAs, fileOf, sidsOf, type Version } from './change.ts';
@@ -79,7 +79,7 @@ function foldersIn(version: Version): ReadonlyMap<Sid, readonly Folder[]> {
   );
 }
 
-function folderAt(path: string, server: Server | undefined, project: Value | undefined): Folder {
+function folderAt(path: string, server: DeployedServer | undefined, project: Value | undefined): Folder {
   const owner = [project?.get('name').text, server?.container.name].join();
   const mount = server && mountOf(server, path, project !== undefined);
   if (server === undefined || mount === undefined) return { owner, place: path, beginsEmpty: false };

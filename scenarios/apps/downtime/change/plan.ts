@@ -19,7 +19,7 @@ import { dataMs, OPEN_END_MS, readyMs } from '../watch.ts';
 import { type Change, onlyIn, sidsOf } from './change.ts';
 import { movedData } from './moved-data.ts';
 import { losesData } from './review.ts';
-import { membersText, type Route, type Step, votersOf } from './routes.ts';
+import { membersText, type Route, type ProcedureStep, votersOf } from './routes.ts';
 import { changedEarlier } from './unequal-servers.ts';
 
 /** How the old ensemble starts with one seed. */
@@ -200,7 +200,12 @@ const probesIn = ({ startup, liveness, readiness, unread }: HealthProbes = {}): 
   ...(unread && { unread }),
 });
 
-function rolloutOf({ before, after }: Change, route: Route, step: Step, plan: RunPlan): FaultOf<'rollout'> {
+function rolloutOf(
+  { before, after }: Change,
+  route: Route,
+  step: ProcedureStep,
+  plan: RunPlan,
+): FaultOf<'rollout'> {
   const rollout = { kind: 'rollout', target: named(step.servers), ...step.pace } as const;
   if (step.does === 'stop') return { ...rollout, members: sidsOf(step.config) };
   const earlier = [
@@ -245,7 +250,7 @@ function wipes(change: Change, { steps }: Route, afterMs: number): readonly Time
 const THE_OPERATOR = { kind: 'client', name: OPERATOR } as const;
 
 /** This client asks for the new members again and again. It runs only during its step. */
-const operator = (plan: RunPlan, { config }: Step, fromMs: number): ClientPlan => ({
+const operator = (plan: RunPlan, { config }: ProcedureStep, fromMs: number): ClientPlan => ({
   ...newClient(OPERATOR, plan),
   startMs: fromMs,
   activities: [repeated({ op: 'reconfig', members: membersText(config) }, fromMs)],

@@ -12,7 +12,7 @@ import { isParallel, makesPause } from './platform/kubernetes-releases.ts';
 import { furtherStops, heldBackIn, needsOwnRestart, redefinedIn, stoppedIn } from './platform/stops.ts';
 import { dropsTrustedLog } from './side-effects.ts';
 
-export interface Step {
+export interface ProcedureStep {
   /**
    * `apply`: the platform starts, stops and restarts the servers. `stepDown`: a restart that leaves the others time
    * for an election. `reconfig`: a client changes the members.
@@ -38,17 +38,17 @@ export interface Route {
     | 'stopFirst'
     | 'trustEmptySnapshot'
     | 'allAtOnce';
-  readonly steps: readonly Step[];
+  readonly steps: readonly ProcedureStep[];
 }
 
 const together = ({ length }: readonly Sid[]): Pace => ({ ...BY_HAND, atOnce: length, waitFor: 'started' });
 
 const step = (
-  does: Step['does'],
+  does: ProcedureStep['does'],
   servers: readonly Sid[],
   config: EnsembleConfig,
   pace = together(servers),
-): readonly Step[] => (servers.length === 0 ? [] : [{ does, servers, config, pace }]);
+): readonly ProcedureStep[] => (servers.length === 0 ? [] : [{ does, servers, config, pace }]);
 
 /** The servers that are in both, from the highest number down. */
 const keptIn = (from: EnsembleConfig, to: EnsembleConfig): readonly Sid[] =>
@@ -141,7 +141,7 @@ const canReconfigure = ({ before: { ensemble: from, files }, after: { ensemble: 
 function reconfigSteps(
   { before, after }: Change,
   pace: Pace,
-): Record<'start' | 'reconfig' | 'restart', readonly Step[]> {
+): Record<'start' | 'reconfig' | 'restart', readonly ProcedureStep[]> {
   const [from, to] = [before.ensemble, after.ensemble];
   const needsRestart =
     after.deployment !== undefined ||
@@ -204,7 +204,7 @@ function allAtOnce({ before: { ensemble: from }, after: { ensemble: to } }: Chan
 }
 
 /** If some containers have a new definition, the others need no restart. */
-function inTurn(change: Change, pace: Pace): readonly Step[] {
+function inTurn(change: Change, pace: Pace): readonly ProcedureStep[] {
   const [from, to] = [change.before.ensemble, change.after.ensemble];
   const redefined = redefinedIn(change);
   return carefully(from, to, pace, redefined.length > 0 ? redefined : keptIn(from, to));
@@ -223,7 +223,7 @@ function carefully(
   to: EnsembleConfig,
   pace: Pace,
   kept = keptIn(from, to),
-): readonly Step[] {
+): readonly ProcedureStep[] {
   const removed = onlyIn(from, to);
   const start = step('start', onlyIn(to, from), to, { ...pace, waitFor: 'started', leaderLast: false });
   const [restart, stop] = [step('restart', kept, to, pace), step('stop', removed, to)];

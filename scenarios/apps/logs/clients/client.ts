@@ -5,7 +5,7 @@ import type { Library, Said } from './messages.ts';
 import { isConnected, isOver, type Loss, type Session } from './session.ts';
 
 /** A line of a client, with its place and time. */
-export type Step = Said & Pick<Session, 'file' | 'origin' | 'line' | 'zoneMs'> & Pick<Loss, 'at'>;
+export type ClientLine = Said & Pick<Session, 'file' | 'origin' | 'line' | 'zoneMs'> & Pick<Loss, 'at'>;
 
 /** The wrappers use the Java client, so their lines are about its sessions. */
 export const WRAPPERS: ReadonlySet<Library> = new Set(['curator', 'kafka', 'zkClient']);
@@ -64,7 +64,7 @@ export class Client {
     return this.#library;
   }
 
-  take(step: Step): void {
+  take(step: ClientLine): void {
     const { event, failure } = step;
     if (WRAPPERS.has(step.library) || this.#library === 'other') this.#library = step.library;
     if (step.hosts !== undefined) this.#hosts = detached(step.hosts);
@@ -97,7 +97,7 @@ export class Client {
     if (this.#nameless && !sessions.has(this.#nameless)) this.#nameless = undefined;
   }
 
-  #isEcho({ event, failure, isEcho }: Step): boolean {
+  #isEcho({ event, failure, isEcho }: ClientLine): boolean {
     const isEnd = event === 'expired' || event === 'givenUp';
     const isLoss = event === 'failed' || event === 'cannotConnect' || event === 'lost';
     const kind = isEnd ? 'end' : isLoss ? ((isEcho ? failure : undefined) ?? 'loss') : event;
@@ -111,7 +111,7 @@ export class Client {
    * An application may stop waiting just before its library connects, which ends no connection. And Mesos calls a wait
    * in vain an expiry, although there was no session.
    */
-  #isAfterWait({ library, event, failure }: Step): boolean {
+  #isAfterWait({ library, event, failure }: ClientLine): boolean {
     const current = this.#current;
     if (current === undefined) return false;
     if (failure === 'startTimeout') return isConnected(current);
@@ -121,7 +121,7 @@ export class Client {
   }
 
   /** Finds or begins the session that a line is about. Returns undefined for the last lines of one that is over. */
-  #sessionOf(step: Step): Session | undefined {
+  #sessionOf(step: ClientLine): Session | undefined {
     const { id, event, failure } = step;
     if (this.#nameless && isOver(this.#nameless)) this.#nameless = undefined;
     const known = id === undefined ? this.#current : id === NO_ID ? this.#nameless : this.#byId.get(id);
@@ -155,7 +155,7 @@ export class Client {
     return session;
   }
 
-  #begin({ library, file, origin, line, zoneMs, at, event }: Step, hadSession: boolean): Session {
+  #begin({ library, file, origin, line, zoneMs, at, event }: ClientLine, hadSession: boolean): Session {
     const session: Session = {
       library,
       file,
@@ -178,7 +178,7 @@ export class Client {
     return session;
   }
 
-  #establish(session: Session, { at, id, library }: Step, isKnownId: boolean): void {
+  #establish(session: Session, { at, id, library }: ClientLine, isKnownId: boolean): void {
     const { loss } = session;
     this.#connectedAt = at;
     if (loss !== undefined && !isConnected(session)) {
@@ -191,7 +191,7 @@ export class Client {
     if (session.loss === undefined) session.server = this.#server;
   }
 
-  #fail(session: Session, { at, line, event, failure, isEcho, ms, lateMs }: Step): void {
+  #fail(session: Session, { at, line, event, failure, isEcho, ms, lateMs }: ClientLine): void {
     // An application may log the error of a request only after the library has reconnected.
     if (isEcho && event === 'failed' && failure !== undefined && session.loss !== undefined)
       return void (session.loss.failure = failure);
@@ -218,7 +218,7 @@ export class Client {
   }
 }
 
-function annotate(loss: Loss, { event, words, ms, limitMs }: Step): void {
+function annotate(loss: Loss, { event, words, ms, limitMs }: ClientLine): void {
   loss.quote ??= detached(words.slice(0, MAX_QUOTE));
   loss.limitMs ??= limitMs;
   if (event === 'givenUp') loss.waitedMs = ms;

@@ -1,9 +1,14 @@
 /** The errors of requests (KeeperException.Code). Each library spells them in its own way. */
 import type { CauseId } from '../../../../sim/catalogues/causes.ts';
-import type { Failure } from './failures.ts';
+import type { ClientErrorRow } from './failures.ts';
 
 /** A server has answered such a request, so the error tells nothing about the connection. */
-const answer = (code: RegExp, clause: string, advice: string, cause: CauseId = 'routine'): Failure => ({
+const answer = (
+  code: RegExp,
+  clause: string,
+  advice: string,
+  cause: CauseId = 'routine',
+): ClientErrorRow => ({
   code,
   cause,
   severity: 'effect',

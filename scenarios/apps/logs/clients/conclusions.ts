@@ -1,8 +1,8 @@
 /** What several lines of a client show together, although none of them says so. */
-import { type Failure, FAILURES } from './failures.ts';
+import { type ClientErrorRow, FAILURES } from './failures.ts';
 import { fatalFailureOf, isConnected, type Loss, type Session } from './session.ts';
 
-export type Conclusion = Pick<Failure, 'cause' | 'clause' | 'advice'>;
+export type Conclusion = Pick<ClientErrorRow, 'cause' | 'clause' | 'advice'>;
 
 /** A client sends its first requests within this time after it has connected. */
 const FIRST_REQUESTS_MS = 500;

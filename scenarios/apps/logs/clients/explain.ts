@@ -13,14 +13,14 @@ import { byFate, fatalFailureOf, type Loss, type Session, type Stall } from './s
  * - overtaken: the session had expired before the client noticed anything, which a running client does sooner.
  * - onTime: the client noticed a silence when its timeout ended, so it was running, and its server sent nothing.
  */
-export type Evidence = { readonly isGuess: boolean } & (
+export type SessionEvidence = { readonly isGuess: boolean } & (
   { readonly kind: 'stalled' | 'late'; readonly ms: number } | { readonly kind: 'overtaken' | 'onTime' }
 );
 
 export interface ExplainedSession extends Readonly<Session> {
   /** `pause` means that the client stood still, and `silence` that its server was silent. Undefined without a loss. */
   readonly cause: CauseId | undefined;
-  readonly evidence: Evidence | undefined;
+  readonly evidence: SessionEvidence | undefined;
   readonly conclusion: Conclusion | undefined;
   /** The server whose log has the expiry of this session. */
   readonly expiredBy: { readonly sid: Sid | undefined; readonly at: number } | undefined;
@@ -71,13 +71,17 @@ export function sessionsOf(
     .sort(byFate);
 }
 
-function causeOf(session: Session, { failure, attempts }: Loss, evidence: Evidence | undefined): CauseId {
+function causeOf(
+  session: Session,
+  { failure, attempts }: Loss,
+  evidence: SessionEvidence | undefined,
+): CauseId {
   const id = fatalFailureOf(session) ?? failure ?? attempts[0];
   if (evidence !== undefined) return evidence.kind === 'onTime' ? 'silence' : 'pause';
   return id === undefined ? 'unknown' : FAILURES[id].cause;
 }
 
-function evidenceOf(session: Session, loss: Loss, stalls: readonly Stall[]): Evidence | undefined {
+function evidenceOf(session: Session, loss: Loss, stalls: readonly Stall[]): SessionEvidence | undefined {
   if (fatalFailureOf(session) !== undefined) return undefined;
   const timeoutMs = session.grantedMs ?? session.askedMs;
   // A client pings after a third of its timeout, so a shorter stall does no harm.
@@ -109,7 +113,7 @@ const isAtLoss = (stall: Stall, { file, origin }: Session, { at, line }: Loss): 
 function silenceOf(
   { grantedMs, askedMs }: Session,
   { failure, silentMs, lateMs }: Loss,
-): Evidence | undefined {
+): SessionEvidence | undefined {
   if (failure === 'noPong') return { kind: 'onTime', isGuess: false };
   if (lateMs !== undefined) return lateness(lateMs, false);
   if (silentMs === undefined) return undefined;
@@ -121,7 +125,7 @@ function silenceOf(
   return guess?.kind === 'late' ? guess : undefined;
 }
 
-function lateness(ms: number, isGuess: boolean): Evidence | undefined {
+function lateness(ms: number, isGuess: boolean): SessionEvidence | undefined {
   if (ms <= ON_TIME_MS) return { kind: 'onTime', isGuess };
   return ms >= LATE_MS ? { kind: 'late', ms, isGuess } : undefined;
 }

@@ -7,7 +7,7 @@ import type { Severity } from '../symptoms/symptom.ts';
 import { CODES } from './codes.ts';
 import type { Session } from './session.ts';
 
-export interface Failure {
+export interface ClientErrorRow {
   /** The text of an error that shows it. Without a pattern, only rows of the table of messages name it. */
   readonly error?: RegExp;
   /** The name of the error of a request that shows it, in small letters and without anything between the words. */
@@ -22,7 +22,12 @@ export interface Failure {
 
 const row =
   (severity: Severity) =>
-  (cause: CauseId, clause: string, advice: string, sign?: Pick<Failure, 'error' | 'code'>): Failure => ({
+  (
+    cause: CauseId,
+    clause: string,
+    advice: string,
+    sign?: Pick<ClientErrorRow, 'error' | 'code'>,
+  ): ClientErrorRow => ({
     severity,
     cause,
     clause,
@@ -186,10 +191,10 @@ const TABLE = {
     'its thread ran late ("Exceeded deadline")',
     'That matters only if the delay nears a third of the session timeout.',
   ),
-} as const satisfies Record<string, Failure>;
+} as const satisfies Record<string, ClientErrorRow>;
 
 export type FailureId = keyof typeof TABLE;
-export const FAILURES: Readonly<Record<FailureId, Failure>> = TABLE;
+export const FAILURES: Readonly<Record<FailureId, ClientErrorRow>> = TABLE;
 export const FAILURE_IDS = Object.keys(TABLE) as readonly FailureId[];
 
 /** An application's own words may be about any library. The releases in advice are those of the Java client. */

@@ -1,7 +1,7 @@
 /** Finds the lines of clients among those of all files, and keeps their sessions in bounded memory. */
 import { detached } from '../read/lines.ts';
 import { completed, indexOfStamp, type Stamp, stampAt } from '../read/stamps.ts';
-import { Client, MAX_QUOTE, type Step, WRAPPERS } from './client.ts';
+import { Client, MAX_QUOTE, type ClientLine, WRAPPERS } from './client.ts';
 import { type FailureId, failureIn } from './failures.ts';
 import { MAX_TEXT, type Said, saidIn } from './messages.ts';
 import { byFate, type ClientLogs, type ClientSymptom, type Session, type Stall } from './session.ts';
@@ -34,13 +34,13 @@ export class ClientsReader {
   #stalls: Stall[] = [];
   readonly #symptoms = new Map<FailureId, ClientSymptom>();
   /** Gets each line that counts. */
-  onStep: ((step: Step) => void) | undefined;
+  onStep: ((step: ClientLine) => void) | undefined;
 
   /** Returns whether the entry is a client's. One without a date or year is placed near `near`. */
   take(entry: ClientEntry, file: string, origin: string, near: (stamp: Stamp) => number): boolean {
     const { body, more, line } = entry;
     if (more.some((frame) => frame.startsWith(SERVER_FRAME))) return false;
-    let above: Step | undefined;
+    let above: ClientLine | undefined;
     for (const whole of [body, ...more]) {
       const text = whole.slice(0, MAX_TEXT);
       // PERF: of all frames, only those of StaticHostProvider and ZooKeeperSaslClient tell something.
@@ -115,8 +115,15 @@ export class ClientsReader {
   }
 
   #count(
-    { failure: id, file, line, words, library, release }: Omit<Step, 'event' | 'origin' | 'at' | 'zoneMs'>,
-    above?: Step,
+    {
+      failure: id,
+      file,
+      line,
+      words,
+      library,
+      release,
+    }: Omit<ClientLine, 'event' | 'origin' | 'at' | 'zoneMs'>,
+    above?: ClientLine,
   ): void {
     if (id === undefined || id === above?.failure || above?.event === 'closed') return;
     const known = this.#symptoms.get(id);
@@ -133,7 +140,7 @@ export class ClientsReader {
       });
   }
 
-  #noteStall({ file, origin, line, at, ms = 0, lateMs = 0 }: Step): void {
+  #noteStall({ file, origin, line, at, ms = 0, lateMs = 0 }: ClientLine): void {
     if (ms - lateMs >= SHORTEST_STALL_MS) this.#stalls.push({ file, origin, line, at, ms: ms - lateMs });
     if (this.#stalls.length > MAX_STALLS)
       this.#stalls = this.#stalls.sort((a, b) => b.ms - a.ms).slice(0, MAX_STALLS / 2);
@@ -159,7 +166,7 @@ const headOfTrace = (frames: readonly string[]): Above | undefined =>
     : undefined;
 
 /** A line that says the same as the step, without the layout and the name of the application's watcher. */
-export function bareLineOf({ origin, at, zoneMs, event, failure, ...step }: Step): string {
+export function bareLineOf({ origin, at, zoneMs, event, failure, ...step }: ClientLine): string {
   const words = step.fixedWords ?? step.words;
   const time =
     at === undefined

@@ -4,7 +4,7 @@ import { epochOf, formatZxid, type Zxid } from '../../../../protocol/zxid.ts';
 import { counted, sum } from '../../../../sim/kernel/numbers.ts';
 import type { Examined } from './examine.ts';
 import type { ServerData } from './folders.ts';
-import { type Difference, txnCountOf, type Stretch } from './histories.ts';
+import { type HistoryDifference, txnCountOf, type Stretch } from './histories.ts';
 import type { Workload } from './workload.ts';
 import type { Write } from './write-gaps.ts';
 
@@ -44,7 +44,7 @@ interface ServerReport {
   readonly behind: number;
 }
 
-export interface DifferenceReport extends Pick<Difference, 'kind' | 'txns'> {
+export interface DifferenceReport extends Pick<HistoryDifference, 'kind' | 'txns'> {
   readonly first: string;
   readonly last: string;
   readonly holders: readonly string[];
@@ -73,14 +73,14 @@ export function reportOf(examined: Examined): DataReport {
   const servers = examined.servers.map((server, index) => serverOf(server, index, examined));
   const namesOf = (indexes: readonly number[]): string[] =>
     indexes.flatMap((index) => servers[index]?.name ?? []);
-  const has = (...kinds: readonly Difference['kind'][]): boolean =>
+  const has = (...kinds: readonly HistoryDifference['kind'][]): boolean =>
     differences.some(({ kind }) => kinds.includes(kind));
   const uncompared = uncomparedOf(examined, servers);
   const isWhole =
     uncompared.length === 0 && examined.servers.every(({ damagedAfter }) => damagedAfter.size === 0);
   // Skipped txns make the histories differ only while a holder is still in their epoch. A holder that has synchronized
   // since then has given them up.
-  const isStillHeld = ({ kind, last, holders }: Difference): boolean =>
+  const isStillHeld = ({ kind, last, holders }: HistoryDifference): boolean =>
     kind !== 'dropped' && holders.some((holder) => epochOf(lastZxidOf(examined, holder)) === epochOf(last));
   const differs = has('conflict', 'diverged', 'hole') || differences.some(isStillHeld);
   const isUnsure =

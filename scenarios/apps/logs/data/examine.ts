@@ -11,7 +11,7 @@ import { USUAL_SIZE } from '../facts.ts';
 import type { Incident } from '../incident.ts';
 import { episodeOf } from '../repeat/episode.ts';
 import type { ServerData } from './folders.ts';
-import { type Difference, Histories, type Quorums, type Stretch } from './histories.ts';
+import { type HistoryDifference, Histories, type Quorums, type Stretch } from './histories.ts';
 import { merged } from './txn-log.ts';
 import { type ReadSnapshot, type Workload, WorkloadMeter } from './workload.ts';
 import { type WriteGap, WriteGaps, zoneOf } from './write-gaps.ts';
@@ -27,7 +27,7 @@ export interface Examined {
   /** The number of voters whose folders are not given. */
   readonly absent: number;
   readonly stretches: readonly Stretch[];
-  readonly differences: readonly Difference[];
+  readonly differences: readonly HistoryDifference[];
   readonly gaps: readonly WriteGap[];
   readonly workload: Workload;
   /** The time at which the workload's sessions and load were measured. */

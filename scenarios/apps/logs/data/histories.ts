@@ -32,7 +32,7 @@ export interface Stretch {
   conflict?: { readonly first: Zxid; last: Zxid; txns: number; readonly others: Set<number> };
 }
 
-export interface Difference {
+export interface HistoryDifference {
   /**
    * - conflict: servers have different txns with the same zxid.
    * - diverged: some servers went on with these txns, and others without.
@@ -116,8 +116,8 @@ export class Histories {
     return stretch;
   }
 
-  differences(quorums: Quorums): Difference[] {
-    const conflicts = this.stretches.flatMap(({ conflict, holders }): Difference[] =>
+  differences(quorums: Quorums): HistoryDifference[] {
+    const conflicts = this.stretches.flatMap(({ conflict, holders }): HistoryDifference[] =>
       conflict === undefined
         ? []
         : [
@@ -138,9 +138,9 @@ export class Histories {
    * Finds txns that are missing inside a server's log. A gap that a snapshot covers is no hole, because a SNAP and a
    * purge both leave one.
    */
-  #holesOf(server: number): Difference[] {
+  #holesOf(server: number): HistoryDifference[] {
     const { snapshots, damagedAfter, logged } = this.#of(server);
-    const holes: Difference[] = [];
+    const holes: HistoryDifference[] = [];
     for (const [index, range] of logged.entries()) {
       const before = logged[index - 1]?.last;
       const snapshot =
@@ -163,7 +163,7 @@ export class Histories {
   }
 
   /** Judges a stretch that some servers have gone on without. Returns undefined if none has. */
-  #skipped(stretch: Stretch, quorums: Quorums): Difference | undefined {
+  #skipped(stretch: Stretch, quorums: Quorums): HistoryDifference | undefined {
     const { first, last, holders } = stretch;
     const others = this.#servers(
       (server) => !holders.includes(server) && this.#wentOnWithout(server, stretch),
@@ -232,10 +232,10 @@ const lacks = (
 ): boolean => changesZnodes && lastChange < first && epochOf(zxid) > epochOf(first);
 
 /** Joins differences of the same kind, epoch and servers, which only the ends of stretches have separated. */
-function joined(differences: readonly Difference[]): Difference[] {
-  const keyOf = ({ kind, first, holders, others }: Difference): string =>
+function joined(differences: readonly HistoryDifference[]): HistoryDifference[] {
+  const keyOf = ({ kind, first, holders, others }: HistoryDifference): string =>
     JSON.stringify([kind, epochOf(first), holders, others]);
-  const all = new Map<string, Difference>();
+  const all = new Map<string, HistoryDifference>();
   for (const next of differences) {
     const earlier = all.get(keyOf(next));
     all.set(

@@ -1,10 +1,10 @@
 /** Divides the log of one server into its elections, each with the attempt to follow the winner. */
 import type { Sid } from '../../../../protocol/ids.ts';
 import { epochOf } from '../../../../protocol/zxid.ts';
-import type { Members, Observed } from './ensemble.ts';
+import type { CountedVoters, Observed } from './ensemble.ts';
 import type { FactOf } from './fact-index.ts';
 
-export type Vote = FactOf<'vote'> & {
+export type AttemptVote = FactOf<'vote'> & {
   /**
    * The vote shows that its leader has no quorum yet. A leader puts its new epoch into its vote when it gets one
    * (QuorumPeer.updateElectionVote). Until then, the vote has the epoch of its last txn, or that of its election.
@@ -12,25 +12,25 @@ export type Vote = FactOf<'vote'> & {
   readonly isUnconfirmed: boolean;
 };
 
-export interface Attempt {
+export interface ElectionAttempt {
   readonly sid: Sid;
   /** The votes that the server got from others until the election ended. */
-  readonly votes: Vote[];
+  readonly votes: AttemptVote[];
   /** The servers whose votes it got, until the attempt ended too. */
   readonly heard: Set<Sid>;
   /** The line with which it began to follow. Undefined if it has led, or if the election did not end. */
   role?: FactOf<'role'>;
   /** The winner's last vote for itself. It is LEADING if the server has joined a leader that others had elected. */
-  winner?: Vote | undefined;
+  winner?: AttemptVote | undefined;
   sync?: FactOf<'sync'>;
   loss?: FactOf<'leaderLost'>;
 }
 
-export const isQuorum = (members: Members, sids: readonly Sid[]): boolean =>
+export const isQuorum = (members: CountedVoters, sids: readonly Sid[]): boolean =>
   members.hasQuorumWithout({ has: (id) => !sids.includes(id) });
 
 /** No line of a follower names its leader in all releases, so the votes must tell: the last ones of a quorum agree. */
-function winnerOf({ ensemble }: Observed, { sid, votes }: Attempt): Attempt['winner'] {
+function winnerOf({ ensemble }: Observed, { sid, votes }: ElectionAttempt): ElectionAttempt['winner'] {
   const last = [...new Map(votes.map((vote) => [vote.from, vote])).values()];
   const votersOf = (leader: Sid): Sid[] => last.flatMap((vote) => (vote.leader === leader ? vote.from : []));
   const winners = last.filter(
@@ -40,9 +40,9 @@ function winnerOf({ ensemble }: Observed, { sid, votes }: Attempt): Attempt['win
 }
 
 /** An attempt ends when the server loses its leader, looks for one again, or starts anew. */
-export function attemptsOf(observed: Observed, sid: Sid): Attempt[] {
-  const attempts: Attempt[] = [];
-  let attempt: Attempt = { sid, votes: [], heard: new Set() };
+export function attemptsOf(observed: Observed, sid: Sid): ElectionAttempt[] {
+  const attempts: ElectionAttempt[] = [];
+  let attempt: ElectionAttempt = { sid, votes: [], heard: new Set() };
   let isLooking = true;
   const proposals = new Set<string>();
   const end = (): void => {

@@ -9,7 +9,7 @@
  */
 import type { Sid } from '../../../../protocol/ids.ts';
 import type { Observed } from './ensemble.ts';
-import { type FactIndex, type FactOf, Series } from './fact-index.ts';
+import { type FactIndex, type FactOf, TimeSeries } from './fact-index.ts';
 import { IMMEDIATE_MS, MISSING_LINES_MS, REJOIN_MS, SAME_EVENT_MS, START_PREAMBLE_MS } from './thresholds.ts';
 
 /** A start may repeat one of its lines within this time. A crashed JVM takes longer to come to that line again. */
@@ -43,7 +43,7 @@ export interface Drop {
 }
 
 /** The line about a lost learner does not name it. The thread does, because each learner has its own LearnerHandler. */
-export function dropsOf({ facts, ensemble }: Observed): Series<Drop> {
+export function dropsOf({ facts, ensemble }: Observed): TimeSeries<Drop> {
   const connectionByThread = new Map<string, FactOf<'learner'>>();
   const newestConnection = new Map<Sid | undefined, FactOf<'learner'>>();
   const drops: Drop[] = [];
@@ -68,7 +68,7 @@ export function dropsOf({ facts, ensemble }: Observed): Series<Drop> {
     const isOld = newest !== undefined && (newest.at > since || newest !== (connection ?? newest));
     if (!isOld) drops.push({ at, since, leader: sid, learner, how });
   }
-  return new Series(drops);
+  return new TimeSeries(drops);
 }
 
 /**
@@ -85,7 +85,7 @@ function startsOf(facts: FactIndex, sid: Sid): number[] {
   return own.filter((fact, index) => isFirstLine(fact, own[index - 1])).map(({ at }) => at);
 }
 
-type Times = Series<{ at: number }>;
+type Times = TimeSeries<{ at: number }>;
 
 /** What the other servers have logged about one server. */
 interface Witnesses {
@@ -97,14 +97,14 @@ interface Witnesses {
   readonly absent: Times;
 }
 
-function witnessesOf(facts: FactIndex, drops: Series<Drop>, sid: Sid): Witnesses {
-  const alive = new Series(
+function witnessesOf(facts: FactIndex, drops: TimeSeries<Drop>, sid: Sid): Witnesses {
+  const alive = new TimeSeries(
     facts
       .of(['vote', 'learner'])
       .all.filter((fact) => (fact.type === 'vote' ? fact.from : fact.peer) === sid),
   );
   const failures = facts.of(['peerLost', 'noChannel']).all.filter(({ peer }) => peer === sid);
-  const refused = new Series(failures.filter(({ how }) => how === 'refused'));
+  const refused = new TimeSeries(failures.filter(({ how }) => how === 'refused'));
   // A closed connection counts only if the server had been running, because a proxy accepts and closes connections
   // for a server that has not started yet.
   const hadRun = (close: FactOf): boolean =>
@@ -120,8 +120,8 @@ function witnessesOf(facts: FactIndex, drops: Series<Drop>, sid: Sid): Witnesses
   const finalDrops = ownDrops.slice(-1).filter((drop) => isFinalDrop(facts, alive, sid, drop));
   return {
     alive,
-    dead: new Series([...closed.filter((close) => showsDeath(facts, refused, close)), ...finalDrops]),
-    absent: new Series([
+    dead: new TimeSeries([...closed.filter((close) => showsDeath(facts, refused, close)), ...finalDrops]),
+    absent: new TimeSeries([
       ...closed.filter((close) => !mayBeStarting(close)),
       ...ownDrops.map(({ since }) => ({ at: since })),
     ]),
@@ -191,7 +191,7 @@ export const isFinalStop = (facts: FactIndex, at: number): boolean =>
 function crashesWithoutStart(facts: FactIndex, { alive, dead }: Witnesses, sid: Sid, after: number): Crash[] {
   const crashes: Crash[] = [];
   const ownEnds = facts.of(['exited', 'stopped'], sid);
-  const ends = new Series([...dead.all, ...ownEnds.all].filter(({ at }) => !isFinalStop(facts, at)));
+  const ends = new TimeSeries([...dead.all, ...ownEnds.all].filter(({ at }) => !isFinalStop(facts, at)));
   for (let end = ends.first(after); end !== undefined;) {
     const { at } = end;
     const nextLine = facts.lineAfter(sid, at + SAME_EVENT_MS);
@@ -209,7 +209,7 @@ function crashesWithoutStart(facts: FactIndex, { alive, dead }: Witnesses, sid: 
   return crashes;
 }
 
-export function crashesOf({ facts, ensemble }: Observed, drops: Series<Drop>): Crash[] {
+export function crashesOf({ facts, ensemble }: Observed, drops: TimeSeries<Drop>): Crash[] {
   return ensemble.members.flatMap((sid) => {
     const witnesses = witnessesOf(facts, drops, sid);
     const starts = startsOf(facts, sid);

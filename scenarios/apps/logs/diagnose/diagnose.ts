@@ -12,7 +12,7 @@ import { expiriesOf, findingsOf } from './findings.ts';
 import { leaderlessOf } from './leaderless.ts';
 import { outagesOf } from './outages.ts';
 import { serviceChangesOf } from './service.ts';
-import { type Standstill, standstillsOf } from './standstills.ts';
+import { type LoggedStandstill, standstillsOf } from './standstills.ts';
 import { takesPart } from './term-index.ts';
 import { termsOf } from './terms.ts';
 import { SAME_EVENT_MS } from './thresholds.ts';
@@ -88,7 +88,7 @@ export function incidentOf(logs: Logs, config?: EnsembleConfig, givenRelease?: s
 // Fits the advice of symptoms to their servers, and makes findings of them.
 
 /** No higher initLimit helps against a leader that never answers, so the usual advice would mislead. */
-const isEffectOf = ({ stopsAll, from, to }: Standstill, { cause, firstAt, lastAt }: Symptom): boolean =>
+const isEffectOf = ({ stopsAll, from, to }: LoggedStandstill, { cause, firstAt, lastAt }: Symptom): boolean =>
   stopsAll &&
   cause === 'initLimit' &&
   (firstAt ?? -Infinity) >= from &&

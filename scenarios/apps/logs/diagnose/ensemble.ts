@@ -12,17 +12,17 @@ export const USUAL_SETTINGS = { tickTime: 2000, initLimit: 10, syncLimit: 5 };
 const HIGHEST_USUAL_SID = 255;
 
 /** The voters that a server counts, and its rule for a quorum. */
-export interface Members {
+export interface CountedVoters {
   /** This includes voters that must exist although no line names them. Their ids are below zero. */
   readonly voters: readonly Sid[];
   readonly hasQuorumWithout: (absent: Pick<ReadonlySet<Sid>, 'has'>) => boolean;
 }
 
-/** Its own `Members` are those of all logs together. They stand in where the log of a leader does not tell. */
-export interface Ensemble extends Members {
+/** Its own `CountedVoters` are those of all logs together. They stand in where the log of a leader does not tell. */
+export interface Ensemble extends CountedVoters {
   readonly members: readonly Sid[];
   /** The members of the leader's process that got a quorum of these supporters at this time. */
-  readonly membersOf: (leader: Sid, at: number, supporters: readonly Sid[]) => Members;
+  readonly membersOf: (leader: Sid, at: number, supporters: readonly Sid[]) => CountedVoters;
   readonly observers: ReadonlySet<Sid>;
   readonly isStandalone: boolean;
   readonly settings: Incident['settings'];
@@ -96,12 +96,12 @@ const filledUp = (voters: readonly Sid[], size: number): Sid[] => [
 
 const majorityOf = (voters: readonly Sid[]): number => Math.floor(voters.length / 2) + 1;
 
-const withQuorumOf = (count: number, voters: readonly Sid[]): Members => ({
+const withQuorumOf = (count: number, voters: readonly Sid[]): CountedVoters => ({
   voters,
   hasQuorumWithout: (absent) => voters.filter((id) => !absent.has(id)).length >= count,
 });
 
-function configuredMembers(config: EnsembleConfig): Members {
+function configuredMembers(config: EnsembleConfig): CountedVoters {
   const verifier = createVerifier(config);
   const voters = [...verifier.votingMembers];
   return {
@@ -132,7 +132,7 @@ function membersOfProcesses(facts: FactIndex): Ensemble['membersOf'] {
 }
 
 /** Ids usually count from 1, so an excerpt with a server 4 or 5 is taken to be one of five servers. */
-function membersOfAllLogs(facts: FactIndex, named: readonly Sid[], isStandalone: boolean): Members {
+function membersOfAllLogs(facts: FactIndex, named: readonly Sid[], isStandalone: boolean): CountedVoters {
   const isAlone = isStandalone || facts.of('established').last()?.supporters.length === 1;
   const isLarge = named.length < USUAL_SIZE && named.some((id) => id === 4 || id === 5);
   const voters = filledUp(named, isAlone ? 1 : isLarge ? 5 : USUAL_SIZE);

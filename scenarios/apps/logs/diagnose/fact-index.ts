@@ -16,7 +16,7 @@ export type FactOf<T extends FactType = FactType> = Fact & { readonly type: T; r
 export const distinct = <T>(values: readonly T[]): T[] => [...new Set(values)];
 
 /** Items in the order of their times. Every range includes both of its bounds. */
-export class Series<T extends { readonly at: number }> {
+export class TimeSeries<T extends { readonly at: number }> {
   readonly all: readonly T[];
   readonly #times: readonly number[];
 
@@ -49,14 +49,14 @@ export class Series<T extends { readonly at: number }> {
   }
 }
 
-function gapsBetween(spans: Series<{ at: number; to: number }>): FactIndex['gaps'] {
+function gapsBetween(spans: TimeSeries<{ at: number; to: number }>): FactIndex['gaps'] {
   const gaps = [];
   let end = spans.first()?.at ?? 0;
   for (const { at, to } of spans.all) {
     if (at - end > LONGEST_SILENCE_MS) gaps.push({ at: end, to: at });
     end = Math.max(end, to);
   }
-  return new Series(gaps);
+  return new TimeSeries(gaps);
 }
 
 /** People quote a line once alone, and once more with its exception. */
@@ -74,13 +74,13 @@ export class FactIndex {
   /** The servers that have a log. */
   readonly sids: readonly Sid[];
   /** The times of more than `LONGEST_SILENCE_MS` in which no server logged a line. */
-  readonly gaps: Series<{ at: number; to: number }>;
+  readonly gaps: TimeSeries<{ at: number; to: number }>;
   readonly #facts: readonly FactOf[];
   readonly #bySid: ReadonlyMap<Sid, readonly FactOf[]>;
-  readonly #series = new Map<string, Series<FactOf>>();
+  readonly #series = new Map<string, TimeSeries<FactOf>>();
   /** The times at which each server is known to have logged a line. */
-  readonly #lines = new Map<Sid, Series<{ at: number }>>();
-  readonly #spans = new Map<Sid, Series<{ at: number; to: number }>>();
+  readonly #lines = new Map<Sid, TimeSeries<{ at: number }>>();
+  readonly #spans = new Map<Sid, TimeSeries<{ at: number; to: number }>>();
 
   constructor(logs: Logs) {
     this.logs = logs;
@@ -91,20 +91,20 @@ export class FactIndex {
     const sids = distinct([...logs.activity.keys(), ...this.#bySid.keys()]);
     for (const id of sids) {
       const spans = (logs.activity.get(id) ?? []).map(({ from, to }) => ({ at: from, to }));
-      this.#spans.set(id, new Series(spans));
+      this.#spans.set(id, new TimeSeries(spans));
       const edges = spans.flatMap((span) => [span, { at: span.to }]);
       const floods = this.own(id)
         .filter(({ repeated }) => repeated !== undefined)
         .map((fact) => ({ at: lastTimeOf(fact) }));
-      this.#lines.set(id, new Series([...edges, ...floods, ...this.own(id)]));
+      this.#lines.set(id, new TimeSeries([...edges, ...floods, ...this.own(id)]));
     }
     // Lines without an id count as a server's log only if no line has an id. Otherwise they may be from any server.
     this.sids = sids.length > 1 ? sids.filter((id) => id !== UNNAMED) : sids;
-    const edges = new Series(
+    const edges = new TimeSeries(
       [...this.#lines.values()].flatMap(({ all }) => [...all.slice(0, 1), ...all.slice(-1)]),
     );
     this.span = { from: edges.first()?.at ?? 0, to: edges.last()?.at ?? 0 };
-    this.gaps = gapsBetween(new Series([...this.#spans.values()].flatMap(({ all }) => all)));
+    this.gaps = gapsBetween(new TimeSeries([...this.#spans.values()].flatMap(({ all }) => all)));
   }
 
   /** All facts that one server has logged. */
@@ -113,16 +113,18 @@ export class FactIndex {
   }
 
   /** The facts of these types, from one server or from all. */
-  of<T extends FactType>(types: T | readonly T[], id?: Sid): Series<FactOf<T>> {
+  of<T extends FactType>(types: T | readonly T[], id?: Sid): TimeSeries<FactOf<T>> {
     const key = `${String(types)} ${String(id)}`;
     if (!this.#series.has(key)) {
       const wanted = new Set<FactType>(typeof types === 'string' ? [types] : types);
       this.#series.set(
         key,
-        new Series((id === undefined ? this.#facts : this.own(id)).filter(({ type }) => wanted.has(type))),
+        new TimeSeries(
+          (id === undefined ? this.#facts : this.own(id)).filter(({ type }) => wanted.has(type)),
+        ),
       );
     }
-    return this.#series.get(key) as Series<FactOf<T>>;
+    return this.#series.get(key) as TimeSeries<FactOf<T>>;
   }
 
   hasLog(id: Sid): boolean {

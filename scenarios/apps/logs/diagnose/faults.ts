@@ -10,8 +10,8 @@ import { groupBy } from '../../../../sim/kernel/get-or-add.ts';
 import type { LoggedFault } from '../incident.ts';
 import type { Crash, Drop } from './crashes.ts';
 import type { Observed } from './ensemble.ts';
-import { distinct, type FactOf, Series } from './fact-index.ts';
-import type { Standstill } from './standstills.ts';
+import { distinct, type FactOf, TimeSeries } from './fact-index.ts';
+import type { LoggedStandstill } from './standstills.ts';
 import type { Term, Terms } from './term-index.ts';
 import {
   ELECTION_MS,
@@ -33,27 +33,27 @@ const NOTICED_LATE_MS = 2000;
 interface TermHistory extends Observed {
   readonly terms: Terms;
   readonly crashes: readonly Crash[];
-  readonly drops: Series<Drop>;
+  readonly drops: TimeSeries<Drop>;
 }
 
 /** Everything from which outages, causes and findings are concluded. */
 export interface Diagnosis extends TermHistory {
   readonly faults: FaultIndex;
-  readonly standstills: readonly Standstill[];
+  readonly standstills: readonly LoggedStandstill[];
 }
 
 /** Faults, indexed by time. Faults of one kind and server that overlap become one. */
 class FaultIndex {
   readonly all: readonly LoggedFault[];
   /** Each track has the faults of one kind and server, which do not overlap. */
-  readonly #tracks: readonly Series<{ at: number; fault: LoggedFault }>[];
+  readonly #tracks: readonly TimeSeries<{ at: number; fault: LoggedFault }>[];
 
   constructor(faults: readonly LoggedFault[]) {
     const byTime = (a: LoggedFault, b: LoggedFault): number => a.from - b.from;
     const tracks = [...groupBy(faults.toSorted(byTime), ({ kind, sid }) => `${kind} ${sid}`).values()].map(
       merged,
     );
-    this.#tracks = tracks.map((track) => new Series(track.map((fault) => ({ at: fault.from, fault }))));
+    this.#tracks = tracks.map((track) => new TimeSeries(track.map((fault) => ({ at: fault.from, fault }))));
     this.all = tracks.flat().sort(byTime);
   }
 

@@ -9,7 +9,7 @@ import { countOf, spanMs } from '../facts.ts';
 import type { Leaderless, LogFinding, LoggedFault, LoggedOutage } from '../incident.ts';
 import { TIMED } from '../symptoms/rows/quorum.ts';
 import { faultReason } from './causes.ts';
-import { distinct, type FactIndex, type FactOf, Series, UNNAMED } from './fact-index.ts';
+import { distinct, type FactIndex, type FactOf, TimeSeries, UNNAMED } from './fact-index.ts';
 import { type Diagnosis, wasPaused } from './faults.ts';
 import { MISSING_LINES_MS, REJOIN_MS, SAME_EVENT_MS } from './thresholds.ts';
 import { finding, leaderlessPhrase, perServer, reasonClause, server, theLeader, times } from './words.ts';
@@ -45,7 +45,7 @@ const MAX_TIMEOUTS_NAMED = 3;
 /** A new leader restarts all timeouts, and rounds each up to a tick. One more tick allows for its delay in starting. */
 const EXPIRY_DELAY_TICKS = 2;
 
-function sessions(diagnosis: Diagnosis, outages: Series<{ at: number; to: number }>): LogFinding[] {
+function sessions(diagnosis: Diagnosis, outages: TimeSeries<{ at: number; to: number }>): LogFinding[] {
   const followsOutage = ({ at, timeoutMs }: FactOf<'expired'>): boolean =>
     at <=
     (outages.last(-Infinity, at)?.to ?? -Infinity) +
@@ -173,7 +173,7 @@ export function findingsOf(
   outages: readonly LoggedOutage[],
   leaderless: readonly Leaderless[],
 ): LogFinding[] {
-  const spans = new Series(outages.map(({ from, to }) => ({ at: from, to })));
+  const spans = new TimeSeries(outages.map(({ from, to }) => ({ at: from, to })));
   const isInOutage = (at: number): boolean =>
     at <= (spans.last(-Infinity, at)?.to ?? -Infinity) + SAME_EVENT_MS;
   return [

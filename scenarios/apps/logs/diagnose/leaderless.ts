@@ -7,7 +7,7 @@ import { lastTimeOf, type Logs, type Span } from '../facts.ts';
 import type { Leaderless } from '../incident.ts';
 import { EXITING } from '../messages/exceptions.ts';
 import type { Symptom } from '../symptoms/symptom.ts';
-import { type FactOf, named, Series } from './fact-index.ts';
+import { type FactOf, named, TimeSeries } from './fact-index.ts';
 import type { Diagnosis } from './faults.ts';
 import { handshakesOfServer } from './handshakes.ts';
 import { isLeaderless, type Join, type ServiceChange } from './service.ts';
@@ -93,7 +93,7 @@ const handshakeClause = ({ id, detail, others = [] }: Reason): string =>
   });
 
 /** Since when a line shows that its server had no leader. The length of an election counts unless a join refutes it. */
-function sinceOf(fact: FactOf, joins: Series<Join>): number {
+function sinceOf(fact: FactOf, joins: TimeSeries<Join>): number {
   if (fact.type !== 'role' || fact.electionMs === undefined) return fact.at;
   const began = fact.at - fact.electionMs;
   return joins.first(began, fact.at - 1) === undefined ? began : fact.at;
@@ -117,7 +117,7 @@ function extendBack(stretches: Stretch[], since: number): void {
 /**
  * A stretch ends when the server serves or starts anew, or when it is silent for longer than one without a leader is.
  */
-function stretchesOf(diagnosis: Diagnosis, sid: Sid, joins: Series<Join>): Leaderless[] {
+function stretchesOf(diagnosis: Diagnosis, sid: Sid, joins: TimeSeries<Join>): Leaderless[] {
   const { facts } = diagnosis;
   const stretches: Stretch[] = [];
   for (const fact of facts.own(sid)) {
@@ -177,6 +177,6 @@ export function leaderlessOf(diagnosis: Diagnosis, service: readonly ServiceChan
   if (diagnosis.ensemble.isStandalone) return [];
   const joins = service.filter((change) => change.type === 'join');
   return diagnosis.facts.sids
-    .flatMap((sid) => stretchesOf(diagnosis, sid, new Series(joins.filter((join) => join.sid === sid))))
+    .flatMap((sid) => stretchesOf(diagnosis, sid, new TimeSeries(joins.filter((join) => join.sid === sid))))
     .sort((a, b) => a.from - b.from);
 }

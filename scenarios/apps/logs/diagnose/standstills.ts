@@ -6,14 +6,14 @@ import type { Sid } from '../../../../protocol/ids.ts';
 import { groupBy } from '../../../../sim/kernel/get-or-add.ts';
 import { counted } from '../../../../sim/kernel/numbers.ts';
 import { lastTimeOf, type Span } from '../facts.ts';
-import { type Attempt, attemptsOf, isQuorum, type Vote } from './attempts.ts';
+import { type ElectionAttempt, attemptsOf, isQuorum, type AttemptVote } from './attempts.ts';
 import type { Observed } from './ensemble.ts';
 import { distinct, type FactOf } from './fact-index.ts';
 import type { Terms } from './term-index.ts';
 import { IMMEDIATE_MS, MISSING_LINES_MS, SAME_EVENT_MS } from './thresholds.ts';
 import { lengthText, server, servers } from './words.ts';
 
-export interface Standstill extends Span {
+export interface LoggedStandstill extends Span {
   readonly issue: 'ZABSIM-49' | 'ZABSIM-50' | 'ZABSIM-51';
   /** The server that the workaround is about. */
   readonly sid: Sid;
@@ -35,17 +35,20 @@ interface History extends Observed {
   readonly terms: Terms;
 }
 
-type Failure = Attempt & {
+type Failure = ElectionAttempt & {
   readonly role: FactOf<'role'>;
-  readonly winner: Vote;
+  readonly winner: AttemptVote;
   readonly loss: FactOf<'leaderLost'>;
 };
 
-const hasFailed = (attempt: Attempt): attempt is Failure =>
+const hasFailed = (attempt: ElectionAttempt): attempt is Failure =>
   attempt.role !== undefined && attempt.winner !== undefined && attempt.loss !== undefined;
 
 /** Failed attempts that follow each other without a gap, and have the same key. One without a key ends a series. */
-function seriesOf(attempts: readonly Attempt[], keyOf: (one: Failure) => string | undefined): Failure[][] {
+function seriesOf(
+  attempts: readonly ElectionAttempt[],
+  keyOf: (one: Failure) => string | undefined,
+): Failure[][] {
   const series: Failure[][] = [];
   let last: { key: string; at: number } | undefined;
   for (const attempt of attempts) {
@@ -84,7 +87,7 @@ function evidenceIn(failures: readonly Failure[]): Evidence[] {
 }
 
 /** ZABSIM-49: the follower times out again and again, and the leader still answers with the vote of one election. */
-function hungLeaders(history: History, attempts: readonly Attempt[]): Evidence[] {
+function hungLeaders(history: History, attempts: readonly ElectionAttempt[]): Evidence[] {
   const timedOut = ({ role, loss }: Failure): boolean =>
     loss.stage !== 'broadcast' &&
     (loss.how === 'silent' ||
@@ -141,7 +144,7 @@ const isSick = ({ facts }: History, sid: Sid, { role, loss }: Failure): boolean 
  * ZABSIM-50: one server wins election after election, and fails each time. An election counts only if the others were a
  * quorum without the winner, because otherwise it would do harm to stop it.
  */
-function failedLeaders(history: History, attempts: readonly Attempt[]): Evidence[] {
+function failedLeaders(history: History, attempts: readonly ElectionAttempt[]): Evidence[] {
   const isSpare = (one: Failure): boolean =>
     isQuorum(
       history.ensemble,
@@ -161,9 +164,9 @@ function failedLeaders(history: History, attempts: readonly Attempt[]): Evidence
 /** Makes one standstill of what several followers have seen of a leader at the same time. */
 function together(
   all: readonly Evidence[],
-  issue: Standstill['issue'],
+  issue: LoggedStandstill['issue'],
   signOf: (count: number, witnesses: string) => string,
-): Standstill[] {
+): LoggedStandstill[] {
   const groups: Evidence[][] = [];
   for (const ofLeader of groupBy(all, ({ leader }) => leader).values()) {
     let end = -Infinity;
@@ -193,7 +196,7 @@ function together(
  * ZABSIM-51: in one election, a server hears a leader for longer than one without a quorum can last, and hears no
  * quorum of other servers.
  */
-function leftOut(history: History, { sid, votes }: Attempt): Standstill[] {
+function leftOut(history: History, { sid, votes }: ElectionAttempt): LoggedStandstill[] {
   const { ensemble, terms } = history;
   if (ensemble.observers.has(sid)) return [];
   const leading = votes.filter(({ state }) => state === 'LEADING');
@@ -226,7 +229,7 @@ function leftOut(history: History, { sid, votes }: Attempt): Standstill[] {
   });
 }
 
-export function standstillsOf(history: History): Standstill[] {
+export function standstillsOf(history: History): LoggedStandstill[] {
   const attempts = history.facts.sids.filter((sid) => sid >= 0).map((sid) => attemptsOf(history, sid));
   return [
     ...together(

@@ -1,7 +1,7 @@
 /** The terms of all leaders, indexed by time. */
 import type { Sid } from '../../../../protocol/ids.ts';
-import type { Members } from './ensemble.ts';
-import { Series } from './fact-index.ts';
+import type { CountedVoters } from './ensemble.ts';
+import { TimeSeries } from './fact-index.ts';
 import type { Join, Leave } from './service.ts';
 
 export interface Term {
@@ -12,7 +12,7 @@ export interface Term {
   epoch: number | undefined;
   /** How the server joined whose Join began the term. */
   readonly how: Join['how'];
-  readonly members: Members;
+  readonly members: CountedVoters;
   /** The servers that joined the leader in this term. */
   readonly followers: Set<Sid>;
   /** Undefined if the logs do not show how the term ended. */
@@ -22,7 +22,7 @@ export interface Term {
 export const takesPart = ({ leader, followers }: Term, sid: Sid): boolean =>
   leader === sid || followers.has(sid);
 
-export class Terms extends Series<Readonly<Term>> {
+export class Terms extends TimeSeries<Readonly<Term>> {
   /** The pairs of terms that overlap, the older one first. */
   readonly splits: (readonly [Term, Term])[] = [];
 

@@ -5,7 +5,7 @@
 import type { Sid } from '../../../../protocol/ids.ts';
 import type { Crash, Drop } from './crashes.ts';
 import type { Observed } from './ensemble.ts';
-import { type FactIndex, named, Series } from './fact-index.ts';
+import { type FactIndex, named, TimeSeries } from './fact-index.ts';
 import type { Join, Leave, ServiceChange } from './service.ts';
 import { type Term, Terms } from './term-index.ts';
 import {
@@ -31,7 +31,7 @@ function stepsOf(
   { facts }: Observed,
   service: readonly ServiceChange[],
   crashes: readonly Crash[],
-  drops: Series<Drop>,
+  drops: TimeSeries<Drop>,
 ): readonly Step[] {
   const steps: Step[] = [...service];
   const isReturnLogged = facts.sids.some((sid) => facts.hasFullLog(sid));
@@ -50,7 +50,7 @@ function stepsOf(
       steps.push({ type: 'leave', at: since, sid: learner, under: leader });
   for (const { at, peer } of facts.of('learner').all)
     if (!facts.hasFullLog(peer)) steps.push({ type: 'mayServe', at, sid: peer });
-  return new Series(steps).all;
+  return new TimeSeries(steps).all;
 }
 
 /** The time of the last line of any server before a start, or -Infinity. */
@@ -113,14 +113,14 @@ export function rivalOf({ facts, ensemble }: Observed, leader: Sid | undefined, 
 class TermTracker {
   readonly terms: Term[] = [];
   readonly #observed: Observed;
-  readonly #drops: Series<Drop>;
+  readonly #drops: TimeSeries<Drop>;
   readonly #open = new Set<Term>();
   readonly #out = new Set<Sid>();
   readonly #down = new Set<Sid>();
   /** How each server left the current term. A server that has joined again has no entry. */
   readonly #leaves = new Map<Sid, Leave>();
 
-  constructor(observed: Observed, drops: Series<Drop>) {
+  constructor(observed: Observed, drops: TimeSeries<Drop>) {
     this.#observed = observed;
     this.#drops = drops;
   }
@@ -398,7 +398,7 @@ export function termsOf(
   observed: Observed,
   service: readonly ServiceChange[],
   crashes: readonly Crash[],
-  drops: Series<Drop>,
+  drops: TimeSeries<Drop>,
 ): Terms {
   const tracker = new TermTracker(observed, drops);
   for (const step of stepsOf(observed, service, crashes, drops)) tracker.take(step);

@@ -4,7 +4,7 @@ import { groupBy } from '../../../../sim/kernel/get-or-add.ts';
 import { counted, cutList, duration, grouped } from '../../../../sim/kernel/numbers.ts';
 import { causeClause, type Occurrence } from '../../../../sim/catalogues/cause-clause.ts';
 import { countOf, type Fact, type LoggedError, spanMs } from '../facts.ts';
-import type { Cause, Leaderless, LogFinding } from '../incident.ts';
+import type { IncidentCause, Leaderless, LogFinding } from '../incident.ts';
 import { distinct, type FactOf, named } from './fact-index.ts';
 
 const MAX_SERVERS_NAMED = 9;
@@ -67,7 +67,7 @@ const about = (ms: number): string =>
 
 /** What the logs show of one cause. */
 export interface Reason extends Pick<Occurrence, 'sign' | 'detail' | 'limit'> {
-  readonly id: Cause;
+  readonly id: IncidentCause;
   /** The servers that the clause is about. The logs may not name a leader. */
   readonly who: readonly (Sid | undefined)[];
   readonly isLeader?: boolean;

@@ -1,7 +1,7 @@
 /** Reads the variable parts of messages. A message that was cut, or only begins like a known one, has no meaning. */
 import { sid, type Sid } from '../../../../protocol/ids.ts';
 import { counterOf, epochOf, UNKNOWN_ZXID, type Zxid } from '../../../../protocol/zxid.ts';
-import type { LogEntry, LoggedRole, Meaning, Refusal, Resignation } from '../facts.ts';
+import type { LogEntry, LoggedRole, Meaning, CloseReason, Resignation } from '../facts.ts';
 import { errorOf, loggedErrorOf, mentions, stageOf } from './exceptions.ts';
 
 /** `rest` is what follows the words of the message. */
@@ -169,7 +169,7 @@ export const expired = matching(/^(\S+), timeout of (\d{1,10}) ?ms/, ([session =
   timeoutMs: Number(ms),
 }));
 
-const REFUSALS: readonly (readonly [string, Refusal])[] = [
+const REFUSALS: readonly (readonly [string, CloseReason])[] = [
   ['ZooKeeperServer not running', 'notServing'],
   ['ZK down', 'notServing'],
   ['the server is not ready', 'notServing'],

@@ -3,7 +3,7 @@ import { fieldsIn, LABELS, objectIn, pairsIn, podIn, stampOf } from './fields.ts
 import { bareHead, type Head, headOf, levelOf, ONLY_LOGGER } from './layout.ts';
 import { indexOfStamp, type Stamp, stampAt } from './stamps.ts';
 
-export interface Line {
+export interface LogLine {
   /** The container, pod or host. Empty if the line names none. */
   origin: string;
   /** When the collector got the line. */
@@ -43,7 +43,7 @@ const beginsWithTime = (text: string): boolean => stampAt(text, text.startsWith(
 /**
  * Unwraps a line of JSON or logfmt. Like the other `take` functions, it changes the line and returns whether it did.
  */
-function takeFields(line: Line): boolean {
+function takeFields(line: LogLine): boolean {
   const record = /^(?:ts|time|timestamp|level)=/.test(line.body) ? pairsIn(line.body) : objectIn(line.body);
   const fields = record === undefined ? {} : fieldsIn(record);
   const { log, time = '', level, thread, logger, myid, pod, stack, thrownName, thrownMessage } = fields;
@@ -72,7 +72,7 @@ function takeFields(line: Line): boolean {
 const VESPA = /^(\d{10}\.\d{3,6})\s+(\S{1,253})\s+[\d/]{1,20}\s+\S{1,80}\s+(\S{1,200})\s+([a-z]{4,7})\s+/;
 const BITNAMI = /^zookeeper [\d:.]{11} ([A-Z]{4,5}) {1,2}==> /;
 
-function takeFixedLayout(line: Line): boolean {
+function takeFixedLayout(line: LogLine): boolean {
   const [vespa, time = '', origin = '', logger, vespaLevel] = VESPA.exec(line.body) ?? [];
   const [before, level = ''] = vespa === undefined ? (BITNAMI.exec(line.body) ?? []) : [vespa, vespaLevel];
   if (before === undefined) return false;
@@ -89,7 +89,7 @@ function takeFixedLayout(line: Line): boolean {
 /** The beginning of a line in a stack trace. */
 export const TRACE = /^(?:at |Caused by: |Suppressed: |\.\.\. \d|[\w.$]{0,150}(?:Exception|Error)(?::|$))/;
 
-function takeContainer(line: Line): boolean {
+function takeContainer(line: LogLine): boolean {
   const found = CONTAINER.exec(line.body);
   const name = found?.[1] ?? found?.[2];
   if (found === null || name === undefined || levelOf(name) !== undefined) return false;
@@ -99,7 +99,7 @@ function takeContainer(line: Line): boolean {
 }
 
 /** Removes the labels or the known prefix that follow a collector's time. */
-function takeName(line: Line, prefixes: readonly string[]): boolean {
+function takeName(line: LogLine, prefixes: readonly string[]): boolean {
   const labels = line.collected && LABELS_FIRST.exec(line.body)?.[0];
   const name = labels ?? prefixOf(line.body, prefixes);
   if (name === undefined) return false;
@@ -112,7 +112,7 @@ const prefixOf = (text: string, prefixes: readonly string[]): string | undefined
   prefixes.find((known) => text.startsWith(known) && /[\s:-]/.test(text.charAt(known.length)));
 
 /** Removes the time that a collector has put first. A time that may be the logger's own is left in place. */
-function takeTime(line: Line, prefixes: readonly string[]): boolean {
+function takeTime(line: LogLine, prefixes: readonly string[]): boolean {
   const body = line.body.startsWith('<') ? line.body.replace(PRIORITY, '') : line.body;
   const stamp = LOG4J_TIME.test(body) ? undefined : stampAt(body, 0);
   if (stamp === undefined) return false;
@@ -142,7 +142,7 @@ const LINE_NUMBER = /^(?:\d{13}\t|\d{1,9}(?:\t|[:-](?=\d{4}-|\D))|> )\s*/;
 export class LineParser {
   readonly #prefixes: string[] = [];
 
-  parse(text: string): Line {
+  parse(text: string): LogLine {
     const body = withoutColours(text).trim();
     const prefix = prefixOf(body, this.#prefixes);
     const line = unwrapped(
@@ -155,7 +155,7 @@ export class LineParser {
   }
 
   /** Takes the text before a time for a prefix, if a complete head of a log entry follows it. */
-  #withNewPrefix({ body, origin, collected }: Line): Line | undefined {
+  #withNewPrefix({ body, origin, collected }: LogLine): LogLine | undefined {
     const index = indexOfStamp(body.slice(0, MAX_PREFIX_LENGTH));
     if (index <= 0) return undefined;
     const start = body[index - 1] === '[' ? index - 1 : index;
@@ -178,11 +178,11 @@ export class LineParser {
 /** A time with a comma before the ms is that of log4j, because no collector writes one. */
 const LOG4J_TIME = /^\[?[\d-]{10}[ T][\d:]{8},/;
 
-function unwrapped(origin: string, text: string, prefixes: readonly string[]): Line {
+function unwrapped(origin: string, text: string, prefixes: readonly string[]): LogLine {
   if (LOG4J_TIME.test(text))
     return { origin, collected: undefined, head: headOf(text), body: text, more: NO_LINES };
   const body = text.trimStart().replace(LINE_NUMBER, (number) => (stampAt(text, 0) ? number : ''));
-  const line: Line = { origin, collected: undefined, head: undefined, body, more: NO_LINES };
+  const line: LogLine = { origin, collected: undefined, head: undefined, body, more: NO_LINES };
   for (let count = 0; count < MAX_COLLECTORS; count++) {
     if (line.head !== undefined || line.body.startsWith('at ')) return line;
     if (

@@ -2,7 +2,7 @@
 import { Parser } from 'csv-parse';
 import { parse } from 'csv-parse/sync';
 import { sum } from '../../../../sim/kernel/numbers.ts';
-import { type Field, fieldOf, fieldsIn, stampOf } from './fields.ts';
+import { type LogField, fieldOf, fieldsIn, stampOf } from './fields.ts';
 import { headOf, levelOf, ONLY_LOGGER } from './layout.ts';
 import { type Form, MAX_RECORD_LENGTH, type OnLine, TITLE_LINES } from './lines.ts';
 
@@ -31,7 +31,7 @@ const linesIn = (rows: readonly Row[]): number => sum(rows, (row) => row.join().
 const NAMES = /[a-z].{0,99}[\d,]|\d\.\d+\.\d/i;
 
 /** The first of these tests that a column passes tells its field. */
-const KINDS: readonly (readonly [Field | 'labels', (cells: Row) => boolean])[] = [
+const KINDS: readonly (readonly [LogField | 'labels', (cells: Row) => boolean])[] = [
   ['time', (cells) => isMostly(cells, isTime)],
   ['labels', (cells) => isMostly(cells, (cell) => cell.startsWith('{') && !cell.includes('essage"'))],
   ['level', (cells) => isMostly(cells, (cell) => levelOf(cell) !== undefined)],

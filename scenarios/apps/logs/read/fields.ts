@@ -18,8 +18,8 @@ const KEYS = {
   thrownName: 'thrown.name throwable.className',
   thrownMessage: 'thrown.message throwable.message',
 };
-export type Field = keyof typeof KEYS;
-export type Fields = Partial<Record<Field, string>>;
+export type LogField = keyof typeof KEYS;
+export type LogFields = Partial<Record<LogField, string>>;
 
 /** Collectors put fields into objects with these names. In CSV, such an object is the text of one cell. */
 const WRAPPERS =
@@ -27,12 +27,12 @@ const WRAPPERS =
 const plain = (key: string): string => key.replace(/\.keyword$|[\W_]/g, '').toLowerCase();
 const BY_KEY = new Map(
   Object.entries(KEYS).flatMap(([field, keys]) =>
-    keys.split(' ').map((key, rank) => [plain(key), { field: field as Field, rank }] as const),
+    keys.split(' ').map((key, rank) => [plain(key), { field: field as LogField, rank }] as const),
   ),
 );
 
 /** Containers and hosts count as pods, because `fieldsIn` makes one name of all three. */
-export function fieldOf(key: string): Field | undefined {
+export function fieldOf(key: string): LogField | undefined {
   const field = BY_KEY.get(plain(key.replace(WRAPPERS, '')))?.field;
   return field === 'container' || field === 'host' ? 'pod' : field;
 }
@@ -41,7 +41,7 @@ export function fieldOf(key: string): Field | undefined {
  * A pod with a number is one server. Other names are joined by `@`, because servers may share their host, or the name
  * of their container.
  */
-function withOneOrigin({ container, host, ...fields }: Fields): Fields {
+function withOneOrigin({ container, host, ...fields }: LogFields): LogFields {
   const pod = [...new Set([fields.pod, container, host])].filter(Boolean).join('@');
   return pod === '' || /\d/.test(fields.pod ?? '') ? fields : { ...fields, pod };
 }
@@ -50,9 +50,9 @@ function withOneOrigin({ container, host, ...fields }: Fields): Fields {
 const MAX_KEY_LENGTH = 40;
 
 /** Kibana writes `-` for a missing value. A number is no message, because the frames of a trace have a `line` too. */
-export function fieldsIn(record: object): Fields {
-  const fields: Fields = {};
-  const ranks: Partial<Record<Field, number>> = {};
+export function fieldsIn(record: object): LogFields {
+  const fields: LogFields = {};
+  const ranks: Partial<Record<LogField, number>> = {};
   const take = (path: string, value: unknown): void => {
     const key = path.replace(WRAPPERS, '');
     // Elasticsearch puts each value of `fields` into an array.

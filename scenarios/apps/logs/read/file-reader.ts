@@ -8,8 +8,8 @@ import { meaningOf } from '../messages/messages.ts';
 import { failedHandshakeOf } from '../symptoms/handshake.ts';
 import { type Sign, signOf } from '../symptoms/match.ts';
 import { EXCERPT_LINES } from '../symptoms/symptom.ts';
-import type { Place } from '../symptoms/tally.ts';
-import { type Line, LineParser, TRACE } from './collectors.ts';
+import type { EntryPlace } from '../symptoms/tally.ts';
+import { type LogLine, LineParser, TRACE } from './collectors.ts';
 import { FormReader } from './form.ts';
 import { bareHead, type Head } from './layout.ts';
 import { detached, type NumberedLine } from './lines.ts';
@@ -178,7 +178,7 @@ export class FileReader {
     for (const more of line.more) addMore(origin.entry, more);
   }
 
-  #originOf({ origin, head, body, collected }: Line, isRecord: boolean): OpenOrigin | undefined {
+  #originOf({ origin, head, body, collected }: LogLine, isRecord: boolean): OpenOrigin | undefined {
     const name = origin || this.#title;
     // A line without a head and an origin continues the last origin, because journald writes its prefix only once for a
     // message of several lines.
@@ -264,7 +264,12 @@ export class FileReader {
   }
 
   /** An error of a client or of another program has no symptom, but is quoted. */
-  #noteSymptom(origin: Origin, head: Head, entry: LogEntry, place: Place<Stream | Origin>): Sign | undefined {
+  #noteSymptom(
+    origin: Origin,
+    head: Head,
+    entry: LogEntry,
+    place: EntryPlace<Stream | Origin>,
+  ): Sign | undefined {
     const error = errorOf(entry);
     const isClients =
       isOfClient(head) || (error !== '' && CLIENT_FRAMES.some((words) => mentions(entry, words)));

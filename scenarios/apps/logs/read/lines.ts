@@ -11,7 +11,7 @@ export interface NumberedLine {
 }
 export type OnLine = (line: NumberedLine) => void;
 
-/** Turns the pieces of a file into lines. A record of CSV or JSON becomes one line of JSON with its `Fields`. */
+/** Turns the pieces of a file into lines. A record of CSV or JSON becomes one line of JSON with its `LogFields`. */
 export interface Form {
   write(piece: string): void;
   /** Returns what could not be read, in words that follow the name of the file. */

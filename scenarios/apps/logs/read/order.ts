@@ -1,5 +1,5 @@
 /** Puts the lines of a file into the order of time, if its beginning shows that they have another. */
-import { type Line, LineParser, TRACE } from './collectors.ts';
+import { type LogLine, LineParser, TRACE } from './collectors.ts';
 import { detached, type NumberedLine, type OnLine } from './lines.ts';
 import { PASTE } from './paste.ts';
 import { completed } from './stamps.ts';
@@ -12,7 +12,7 @@ const TOO_LONG = `does not have its oldest line first, so only its first ${MAX_M
 const JITTER_MS = 500;
 
 /** Counts how often the time of one writer goes forward, back, and back by more than JITTER_MS. */
-function stepsIn(lines: readonly Line[]): { forward: number; back: number; jumps: number } {
+function stepsIn(lines: readonly LogLine[]): { forward: number; back: number; jumps: number } {
   const steps = { forward: 0, back: 0, jumps: 0 };
   const lasts = new Map<string, number>();
   for (const { head, collected, origin } of lines) {

@@ -6,7 +6,7 @@
 import type { Sid } from '../../../../protocol/ids.ts';
 import { ClientsReader } from '../clients/reader.ts';
 import type { Meaning } from '../facts.ts';
-import { Tally } from '../symptoms/tally.ts';
+import { SymptomTally } from '../symptoms/tally.ts';
 import { detached } from './lines.ts';
 import type { Stamp } from './stamps.ts';
 import { sum } from '../../../../sim/kernel/numbers.ts';
@@ -234,7 +234,7 @@ const COARSENING = 4;
 export class Streams {
   readonly all: Stream[] = [];
   readonly clients = new ClientsReader();
-  readonly tally = new Tally<Stream | Origin>();
+  readonly tally = new SymptomTally<Stream | Origin>();
   /** The paths whose oldest facts were dropped. */
   readonly shortened = new Set<string>();
   #horizon = -Infinity;

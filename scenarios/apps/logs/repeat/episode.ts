@@ -1,6 +1,6 @@
 /** Logs may cover weeks. A scenario repeats one episode of them: an outage with the faults around it. */
 import { type Span, spanMs } from '../facts.ts';
-import type { Cause, Incident, LoggedFault, LoggedOutage } from '../incident.ts';
+import type { IncidentCause, Incident, LoggedFault, LoggedOutage } from '../incident.ts';
 import { sum } from '../../../../sim/kernel/numbers.ts';
 
 export interface Episode extends Span {
@@ -63,7 +63,7 @@ export const isCutOff = ({ isShortened, outages }: Episode): boolean =>
   isShortened || outages.some((outage) => outage.isCutOff);
 
 /** The logs name these causes, but tell too little to make a fault of them. */
-const WITHOUT_FAULT: Partial<Record<Cause, string>> = {
+const WITHOUT_FAULT: Partial<Record<IncidentCause, string>> = {
   reconfig: 'the reconfiguration',
   zxidRollover: 'the rollover of the zxid',
   outOfMemory: 'the lack of memory',

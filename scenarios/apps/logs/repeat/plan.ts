@@ -24,7 +24,7 @@ import type { Incident } from '../incident.ts';
 import { clientsOf, GUESSED } from './clients.ts';
 import { type Episode, isCutOff, loggedMsOf } from './episode.ts';
 import { BEGINNING_MS, BOOT_MS, leadershipAt, faultPhaseMsOf, nameOf, timelineOf } from './timeline.ts';
-import type { WhatIf } from './what-if.ts';
+import type { WhatIfOptions } from './what-if.ts';
 
 /** All that is known of the real ensemble. */
 export interface RealEnsemble {
@@ -51,7 +51,7 @@ const LONGEST_DETECTION_MS = 600_000;
 export function planOf(
   real: RealEnsemble,
   episode: Episode,
-  change?: WhatIf,
+  change?: WhatIfOptions,
 ): Planned | { readonly problem: string } {
   const { incident, facts } = real;
   const workload = workloadOf(real);

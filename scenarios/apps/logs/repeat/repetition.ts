@@ -23,13 +23,13 @@ export interface Repeated {
   readonly matchesLogs: boolean;
   /** Causes in the logs for which the scenario has no fault. */
   readonly leftOut: readonly string[];
-  readonly asItWas: Outcome;
-  readonly whatIf: readonly (Outcome & { readonly change: string })[];
+  readonly asItWas: RepetitionFigures;
+  readonly whatIf: readonly (RepetitionFigures & { readonly change: string })[];
   /** The first run that broke the gravest promise. */
   readonly example: BrokenRun | undefined;
 }
 
-export interface Outcome {
+export interface RepetitionFigures {
   /** For how long nobody could write, in all. */
   readonly seconds: Spread;
   /** The number of runs in which the outage lasted until the scenario ended. */
@@ -67,7 +67,7 @@ export const RISKS: ReadonlyMap<string, string> = new Map<PromiseName, string>([
   ],
 ]);
 
-export function outcomeOf(runs: readonly RunResult[]): Outcome {
+export function outcomeOf(runs: readonly RunResult[]): RepetitionFigures {
   const broken: Record<string, number> = {};
   for (const { name } of runs.flatMap(({ promises }) => promises.filter(isBroken)))
     broken[name] = (broken[name] ?? 0) + 1;
@@ -105,7 +105,7 @@ const SLACK = { seconds: 1, share: 0.1 };
 /**
  * Whether the logged length is in the range of the runs. An outage that the logs cut off may be shorter than all runs.
  */
-export function matchesLogs(episode: Episode, { seconds }: Outcome): boolean {
+export function matchesLogs(episode: Episode, { seconds }: RepetitionFigures): boolean {
   const logged = loggedMsOf(episode) / 1000;
   if (episode.outages.length === 0) return seconds.least === 0;
   const slack = Math.max(SLACK.seconds, logged * SLACK.share);

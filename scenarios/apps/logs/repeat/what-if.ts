@@ -16,14 +16,14 @@ import { nearestWord } from '../../../../sim/kernel/nearest-word.ts';
 import { fileKey } from '../../../../sim/kernel/quantities.ts';
 import { UsageError } from '../../../io/errors.ts';
 
-export interface WhatIf {
+export interface WhatIfOptions {
   readonly settings: Partial<ServerSettings>;
   readonly release?: string;
   /** The session timeout of all clients. */
   readonly sessionMs?: number | undefined;
 }
 
-type Parsed = WhatIf | { readonly problem: string };
+type Parsed = WhatIfOptions | { readonly problem: string };
 
 /** A setting may be called as in a scenario, as in a zoo.cfg, or as a Java property. */
 const NAMES: ReadonlyMap<string, SettingName> = new Map(
@@ -36,7 +36,7 @@ const NAMES: ReadonlyMap<string, SettingName> = new Map(
 
 /** Parses `syncLimit=2`, `release=3.9.5`, or several such changes with commas, which then apply together. */
 export function parseWhatIf(text: string): Parsed {
-  let all: WhatIf = { settings: {} };
+  let all: WhatIfOptions = { settings: {} };
   // A comma separates changes only if a `=` follows, because the name of a release may have commas too.
   for (const part of text.split(/,(?=[^,=]*=)/)) {
     const one = parsePart(part.trim());
@@ -47,7 +47,7 @@ export function parseWhatIf(text: string): Parsed {
 }
 
 /** Like `parseWhatIf`, but throws a UsageError. The check needs no logs, so a command can make it first. */
-export function checkedWhatIf(text: string): WhatIf {
+export function checkedWhatIf(text: string): WhatIfOptions {
   const change = parseWhatIf(text);
   if ('problem' in change) throw wrongWhatIf(text, change.problem);
   return change;

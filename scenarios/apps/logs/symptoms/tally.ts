@@ -8,7 +8,7 @@ import { SEVERITIES, type Sighting, type Symptom } from './symptom.ts';
 import type { NamedRow } from './table.ts';
 
 /** Where an entry stands. The server and the clock of a source are known only when all files are read. */
-export interface Place<Source> {
+export interface EntryPlace<Source> {
   readonly source: Source;
   readonly sid: Sid | undefined;
   readonly at: number | undefined;
@@ -62,12 +62,12 @@ const STANDALONE_FRAMES = ['ZooKeeperServerMain.', 'ZooKeeperServer.startdata'];
 const kindOf = (text: string): string => text.slice(0, KIND_LENGTH).replace(VALUE, '#');
 const classOf = (error: string): string => error.split(':', 1).join();
 
-export class Tally<Source> {
+export class SymptomTally<Source> {
   readonly #sources = new Map<Source, Map<string, Group>>();
   #size = 0;
 
   /** Without a row, the entry is an unknown error. */
-  note(row: NamedRow | undefined, entry: LogEntry, error: string, place: Place<Source>): void {
+  note(row: NamedRow | undefined, entry: LogEntry, error: string, place: EntryPlace<Source>): void {
     const kind =
       row === undefined
         ? kindOf(entry.text) + (error && kindOf(error))
@@ -84,7 +84,7 @@ export class Tally<Source> {
     row: NamedRow | undefined,
     entry: LogEntry,
     error: string,
-    place: Place<Source>,
+    place: EntryPlace<Source>,
   ): Group {
     const groups = this.#sources.get(place.source) ?? new Map<string, Group>();
     const known = groups.get(`${place.sid} ${wanted}`);

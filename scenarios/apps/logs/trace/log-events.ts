@@ -26,7 +26,7 @@ export const INFERRED_STATES = {
 export type Inference = keyof typeof INFERRED_STATES;
 
 /** A fact becomes an observation where every event of a simulated server would claim more than the log says. */
-export type Observation = { readonly type: 'observation' } & (
+export type LogObservation = { readonly type: 'observation' } & (
   | { readonly kind: 'state'; readonly inference: Inference }
   | { readonly kind: 'serves' | 'leadsUnknownEpoch' | 'dropsFollower' | 'readOnly' }
   | { readonly kind: 'sync'; readonly mode: 'DIFF' | 'TRUNC' | 'SNAP' }
@@ -38,7 +38,7 @@ export type Observation = { readonly type: 'observation' } & (
   | { readonly kind: 'outageBegins' | 'outageEnds'; readonly outage: LoggedOutage }
 );
 
-export type LogEvent = TraceEvent | Observation;
+export type LogEvent = TraceEvent | LogObservation;
 
 export interface LogTrace {
   /** The time, in ms since 1970, from which the records count. */

@@ -3,7 +3,7 @@ import type { Sid } from '../../../../protocol/ids.ts';
 import { lowerBound } from '../../../../sim/kernel/lower-bound.ts';
 import { listed } from '../../../../sim/kernel/numbers.ts';
 import { type Party, ENVIRONMENT } from '../../../../sim/trace/party.ts';
-import { Series } from '../diagnose/fact-index.ts';
+import { TimeSeries } from '../diagnose/fact-index.ts';
 import { LONGEST_LOOKING_SILENCE_MS, REJOIN_MS, SAME_EVENT_MS } from '../diagnose/thresholds.ts';
 import { countOf, type Fact } from '../facts.ts';
 import type { Analysis, LoggedFault, LoggedOutage } from '../incident.ts';
@@ -24,7 +24,7 @@ export const serverName = (sid: number): string => `server ${sid}`;
 
 export function traceOf(analysis: Analysis): LogTrace {
   const { logs, incident } = analysis;
-  const learners = new Series(logs.facts.filter((fact) => fact.type === 'learner'));
+  const learners = new TimeSeries(logs.facts.filter((fact) => fact.type === 'learner'));
   const acceptedBy = (sid: Sid) => (at: number) =>
     learners.between(at, at + REJOIN_MS).find(({ peer }) => peer === sid)?.sid;
   const servers = new Map(

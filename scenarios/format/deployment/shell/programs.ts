@@ -10,7 +10,7 @@ import {
   type Dialect,
   type Ended,
   ended,
-  type Environment,
+  type ShellEnvironment,
   known,
   notUnderstood,
   type System,
@@ -18,7 +18,7 @@ import {
   UNKNOWN_END,
   type Variables,
 } from './system.ts';
-import { OWN_HOST, type Program, TEXT_PROGRAMS } from './text-programs.ts';
+import { OWN_HOST, type ShellProgram, TEXT_PROGRAMS } from './text-programs.ts';
 import { endOf } from './ways.ts';
 
 /** Every image exports a PATH, so an assignment changes it for all programs. */
@@ -31,7 +31,7 @@ interface CommandEnd extends Ended {
   /** The reader knows what each command that may run can affect, and has assumed nothing. */
   readonly isUnderstood: boolean;
   /** The variables at the place where the reader has stopped, if it has reached one of its limits. */
-  readonly atLimit?: Environment;
+  readonly atLimit?: ShellEnvironment;
   readonly assumed: Reading['assumed'];
 }
 
@@ -74,7 +74,7 @@ function interpreterOf(text: string, caller: Dialect | undefined): readonly stri
 }
 
 const PROGRAMS = new Map(
-  Object.entries<Program>({
+  Object.entries<ShellProgram>({
     ...TEXT_PROGRAMS,
     sh: (call, reading) => startShell('sh', call, reading),
     ash: (call, reading) => startShell('sh', call, reading),

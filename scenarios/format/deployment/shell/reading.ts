@@ -1,5 +1,5 @@
 /** What all shells of one command share: the limits on the reader's work, and what the reader has left out. */
-import { type Call, type Ended, type Environment, ifUnderstood, type System } from './system.ts';
+import { type Call, type Ended, type ShellEnvironment, ifUnderstood, type System } from './system.ts';
 
 /**
  * These limits end scripts that call themselves, and variables that double themselves. A step is about the work of
@@ -20,7 +20,7 @@ export class Reading {
   /** How often the script has left several loops at once. */
   unfollowedJumps = 0;
   /** The shell of the command that the reader has begun last. */
-  currentShell: { environment(): Environment } | undefined;
+  currentShell: { environment(): ShellEnvironment } | undefined;
   readonly #program: (call: Call, reading: Reading) => Ended;
   #depth = 0;
   #steps = 0;

@@ -5,7 +5,7 @@ import {
   type Call,
   type Dialect,
   type Ended,
-  type Environment,
+  type ShellEnvironment,
   isKnown,
   SOME_NUMBER,
   UNKNOWN,
@@ -143,7 +143,7 @@ export class Shell {
     return { args, input: this.input, ...this.environment(), isCertain: this.share === 1, dialect };
   }
 
-  environment(): Environment {
+  environment(): ShellEnvironment {
     const [variables, unexported] = [new Map<string, string>(), new Map<string, string>()];
     for (const [name, { value, isExported, isAssigned }] of this.variables) {
       if (typeof value !== 'string') continue;

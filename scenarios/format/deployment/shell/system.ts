@@ -62,7 +62,7 @@ export interface Call {
   readonly dialect?: Dialect;
 }
 
-export type Environment = Pick<Call, 'variables' | 'unexported'>;
+export type ShellEnvironment = Pick<Call, 'variables' | 'unexported'>;
 
 /** A container, as a probe or a start script sees it. `program`, `hasFile` and `write` may throw NotUnderstood. */
 export interface System {

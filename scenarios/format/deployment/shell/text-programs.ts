@@ -14,19 +14,19 @@ import {
   UNKNOWN_END,
 } from './system.ts';
 
-export type Program = (call: Call, reading: Reading) => Ended;
+export type ShellProgram = (call: Call, reading: Reading) => Ended;
 
 /** This stands for a name or an address of the container itself that the files do not tell. */
 export const OWN_HOST = '${HOSTNAME}';
 
 const orUnknown =
-  (program: Program): Program =>
+  (program: ShellProgram): ShellProgram =>
   (call, reading) =>
     ifUnderstood(() => program(call, reading)) ?? UNKNOWN_END;
 
 const NOT_COMPUTED = 'basename dirname head nproc printenv pwd rev tr uname wc whoami'.split(' ');
 
-export const TEXT_PROGRAMS: Readonly<Record<string, Program>> = {
+export const TEXT_PROGRAMS: Readonly<Record<string, ShellProgram>> = {
   ...Object.fromEntries(NOT_COMPUTED.map((name) => [name, () => UNKNOWN_END])),
   echo,
   hostname,

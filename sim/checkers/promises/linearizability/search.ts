@@ -15,7 +15,7 @@ export interface UnexplainedAnswer<Operation> {
   readonly order: readonly Operation[];
 }
 
-export type Verdict<Operation> =
+export type SearchResult<Operation> =
   /** Unanswered operations that took no effect are missing in `order`. */
   | { readonly kind: 'linearizable'; readonly order: readonly Operation[] }
   | UnexplainedAnswer<Operation>
@@ -83,7 +83,7 @@ export class Search<Operation extends TreeOperation> {
     this.#sets = new InternedArrays(this.#unanswered.length);
   }
 
-  run(): Verdict<Operation> {
+  run(): SearchResult<Operation> {
     let longest: Configuration<Operation> = {
       answered: 0,
       unanswered: 0,

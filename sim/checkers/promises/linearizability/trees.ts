@@ -7,7 +7,7 @@ import { isSession } from '../../state/model/argument-rules.ts';
 import { shownDiffers } from '../../state/model/compare-reads.ts';
 import { replyDiffers } from '../../state/model/compare.ts';
 import { type Changed, WorkingTree, type TreeBefore } from '../../state/model/working-tree.ts';
-import { expectedOutcome, type Outcome } from '../../state/model/expected-outcome.ts';
+import { expectedOutcome, type ExpectedOutcome } from '../../state/model/expected-outcome.ts';
 import { NO_LOG, type NodeState } from '../../state/model/node-history.ts';
 import { SYSTEM_NODES } from '../../state/model/reference-tree.ts';
 import type { ClientAnswer, TreeOperation, TreeWrite } from './client-operations.ts';
@@ -47,7 +47,7 @@ export const outcomeOn = (
   request: TreeWrite,
   sessionId: SessionId,
   answer: ClientAnswer | undefined,
-): Outcome =>
+): ExpectedOutcome =>
   expectedOutcome(request, errorsIn(answer), {
     working,
     sessionId,
@@ -131,7 +131,7 @@ export class CurrentTree implements Tree {
   }
 
   /** The outcome that a write would have on this tree. */
-  outcomeOf(request: TreeWrite, session: SessionId): Outcome {
+  outcomeOf(request: TreeWrite, session: SessionId): ExpectedOutcome {
     return outcomeOn(this, new WorkingTree(this, NO_LOG, NO_TIME), request, session, undefined);
   }
 

@@ -11,7 +11,7 @@ import { type EventHandlers, CheckerPart } from '../../checker.ts';
 import * as rules from '../sessions-and-ephemerals.rules.ts';
 import type { Violation } from '../../rule.ts';
 
-export type ConnectRequest = Extract<Packet, { type: 'connectRequest' }> & {
+export type SentConnectRequest = Extract<Packet, { type: 'connectRequest' }> & {
   readonly at: Micros;
   /** The timeout that its server must grant. */
   readonly granted: number;
@@ -66,10 +66,10 @@ export class Handshakes extends CheckerPart {
   /** By server: the last epoch that it has led. */
   readonly #led = new Map<Party, number>();
   /** The requests without a response, by client and connection. */
-  readonly #requests = new Map<Party, Map<number, ConnectRequest>>();
+  readonly #requests = new Map<Party, Map<number, SentConnectRequest>>();
   readonly #sessions = new Map<SessionId, KnownSession>();
   /** During the delivery of a connect response that accepts a session: the request that it answers. */
-  answered: ConnectRequest | undefined;
+  answered: SentConnectRequest | undefined;
 
   of(id: SessionId): Readonly<KnownSession> | undefined {
     return this.#sessions.get(id);
@@ -97,7 +97,7 @@ export class Handshakes extends CheckerPart {
    * a newer one, even of another client.
    */
   #obstacleTo(
-    { lastZxidSeen, sessionId }: Omit<ConnectRequest, 'at' | 'granted'>,
+    { lastZxidSeen, sessionId }: Omit<SentConnectRequest, 'at' | 'granted'>,
     party: Party,
   ): Obstacle | undefined {
     const server = this.context.servers.service(party);
@@ -108,8 +108,8 @@ export class Handshakes extends CheckerPart {
     return isClosing && !this.context.zooCfgs.wasOn('localSessionsEnabled') ? 'closing' : undefined;
   }
 
-  #onRequest(server: Party, client: Party, connection: number, request: ConnectRequest): void {
-    const requests = getOrAdd(this.#requests, client, () => new Map<number, ConnectRequest>());
+  #onRequest(server: Party, client: Party, connection: number, request: SentConnectRequest): void {
+    const requests = getOrAdd(this.#requests, client, () => new Map<number, SentConnectRequest>());
     // A client reads only from its newest connection. An outsider has many connections at once.
     if (isClient(client)) for (const older of requests.keys()) if (older < connection) requests.delete(older);
     requests.set(connection, request);
@@ -143,7 +143,7 @@ export class Handshakes extends CheckerPart {
   #wrongIn(
     client: Party,
     server: Party,
-    request: ConnectRequest,
+    request: SentConnectRequest,
     { sessionId, passwd, timeOut, readOnly }: ConnectResponse,
     session: KnownSession,
   ): Violation | undefined {
@@ -193,7 +193,7 @@ export class Handshakes extends CheckerPart {
   }
 }
 
-const asksForNew = ({ sessionId }: ConnectRequest): boolean => sessionId === NO_SESSION;
+const asksForNew = ({ sessionId }: SentConnectRequest): boolean => sessionId === NO_SESSION;
 
 /** The count stops at 0, because the request that opens a session has no id yet and was not counted. */
 function countUnanswered({ unanswered }: KnownSession, server: Party, change: 1 | -1): void {

@@ -34,7 +34,7 @@ export class Arrivals {
 }
 
 /** A server has a role from the end of one election to the start of the next one, or while it runs standalone. */
-export interface Role {
+export interface RolePeriod {
   readonly since: Micros;
   readonly leader: Party;
   readonly isStandalone: boolean;
@@ -60,7 +60,7 @@ export class ServerRecord {
   /** The server's vote since `at`, in the election that it began at `since`. */
   election:
     { since: Micros; at: Micros; round: number; leader: Sid; zxid: Zxid; peerEpoch: number } | undefined;
-  role: Role | undefined;
+  role: RolePeriod | undefined;
   acceptedEpoch = 0;
   currentEpoch = 0;
   readonly #arrivals = new Map<Party, Arrivals>();
@@ -181,7 +181,7 @@ export class ServerSteps extends TraceReader {
     }
   }
 
-  #inRole(server: Party, change: Partial<Role>): void {
+  #inRole(server: Party, change: Partial<RolePeriod>): void {
     const { role } = this.of(server);
     if (role !== undefined) Object.assign(role, change);
   }
@@ -194,7 +194,7 @@ export class ServerSteps extends TraceReader {
 const newArrivals = (): Arrivals => new Arrivals();
 const newRecord = (): ServerRecord => new ServerRecord();
 
-const newRole = (leader: Party, since: Micros): Role => ({
+const newRole = (leader: Party, since: Micros): RolePeriod => ({
   since,
   leader,
   isStandalone: false,

@@ -11,7 +11,7 @@ import { when } from '../../words.ts';
 import {
   JOINING,
   type JoiningPacket,
-  type Role,
+  type RolePeriod,
   type ServerRecord,
   type ServerSteps,
 } from './server-steps.ts';
@@ -128,7 +128,7 @@ export class ServerWaits {
 
   // ---------------------------------------------------------------------------------------- joining
 
-  #asLearner(party: Party, role: Role): Wait {
+  #asLearner(party: Party, role: RolePeriod): Wait {
     const { leader, since } = role;
     const gap = this.#gap(party, leader, since);
     if (gap.index === 0 && !role.isReady) {
@@ -162,7 +162,7 @@ export class ServerWaits {
       : undefined;
   }
 
-  #asLeader(party: Party, { acceptedEpoch, currentEpoch }: ServerRecord, role: Role): Wait {
+  #asLeader(party: Party, { acceptedEpoch, currentEpoch }: ServerRecord, role: RolePeriod): Wait {
     if (role.epoch === undefined) {
       const wait = this.#forQuorum(party, role, 'FOLLOWERINFO');
       return role.isReady ? wait : { ...wait, facts: `${wait.facts}; it has written no snapshot as leader` };
@@ -174,7 +174,7 @@ export class ServerWaits {
       : this.#forQuorum(party, role, 'the ACK of NEWLEADER');
   }
 
-  #forQuorum(leader: Party, { since }: Role, packet: JoiningPacket): Wait {
+  #forQuorum(leader: Party, { since }: RolePeriod, packet: JoiningPacket): Wait {
     const index = JOINING.findIndex(({ name }) => name === packet);
     const hasSent = (voter: Party): boolean => this.#gap(voter, leader, since).index > index;
     const facts = this.#ofOthers(leader, (voter) => {
@@ -210,7 +210,7 @@ export class ServerWaits {
 
   // ---------------------------------------------------------------------------------------- broadcast
 
-  #forAcks(leader: Party, { proposed, committed, epoch = 0 }: Role): Wait | undefined {
+  #forAcks(leader: Party, { proposed, committed, epoch = 0 }: RolePeriod): Wait | undefined {
     if (proposed <= committed) return undefined;
     const { log, disks } = this.#context;
     const zxid = committed === NO_TXNS ? log.firstOf(epoch) : nextZxid(committed);
@@ -269,7 +269,7 @@ export class ServerWaits {
 }
 
 /** A standalone server waits only for its disk. */
-function standaloneWait({ isServing, proposed, committed }: Role): Wait | undefined {
+function standaloneWait({ isServing, proposed, committed }: RolePeriod): Wait | undefined {
   if (!isServing) return forDisk('the snapshot with which it starts');
   return proposed > committed ? forDisk(`its log up to ${formatZxid(proposed)}`) : undefined;
 }

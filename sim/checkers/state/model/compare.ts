@@ -5,7 +5,7 @@ import { ErrorCode } from '../../../../protocol/errors.ts';
 import { sessionId } from '../../../../protocol/ids.ts';
 import { isSession, ownerByTxn, ownerForClients } from './argument-rules.ts';
 import { CONFIG_NODE, isPerServer, withOwnFields } from './config-node.ts';
-import type { MultiOutcome, OperationOutcome, Outcome } from './expected-outcome.ts';
+import type { MultiOutcome, OperationOutcome, ExpectedOutcome } from './expected-outcome.ts';
 import { NO_LOG, type NodeState, sameData } from './node-history.ts';
 import * as differences from './differences.ts';
 import type { Difference } from './differences.ts';
@@ -15,7 +15,7 @@ import type { Difference } from './differences.ts';
  * undefined.
  */
 
-export function txnDiffers(txn: TxnBody, outcome: Outcome): Difference | undefined {
+export function txnDiffers(txn: TxnBody, outcome: ExpectedOutcome): Difference | undefined {
   switch (outcome.kind) {
     case 'unknown':
       return undefined;
@@ -102,7 +102,7 @@ const aclDiffers = (txn: { readonly acl: readonly Acl[] }, { acl }: NodeState): 
 export function replyDiffers(
   err: number,
   body: ReplyBody | undefined,
-  outcome: Outcome,
+  outcome: ExpectedOutcome,
 ): Difference | undefined {
   switch (outcome.kind) {
     case 'unknown':
@@ -130,7 +130,7 @@ export function errorDiffers(err: number, txn: TxnBody): Difference | undefined 
 const isRefusedLocalSession = (err: number, ofTxn: number): boolean =>
   err === ErrorCode.EPHEMERALONLOCALSESSION && ofTxn === ErrorCode.SESSIONEXPIRED;
 
-function okReplyDiffers(body: ReplyBody | undefined, outcome: Outcome): Difference | undefined {
+function okReplyDiffers(body: ReplyBody | undefined, outcome: ExpectedOutcome): Difference | undefined {
   if (outcome.kind === 'reconfigured') return statDiffers(body?.stat, outcome.state);
   if (outcome.kind === 'dataSet' || outcome.kind === 'aclSet')
     return statDiffers(

@@ -39,7 +39,7 @@ import { SYSTEM_NODES, type ReferenceTree } from './reference-tree.ts';
  * request with a txn in the log, the tree is the one just before the request's own txn. That is what the leader saw:
  * its outstanding changes contain all earlier proposals, and these are all committed before this one.
  */
-export type Outcome =
+export type ExpectedOutcome =
   | OperationOutcome
   | MultiOutcome
   | { readonly kind: 'reconfigured'; readonly state: NodeState }
@@ -94,7 +94,11 @@ type Unjudged = 'createSession' | 'check';
  * `committed` is the request's txn, or has the errors in its answer. It tells only what the tree cannot: whether the
  * leader refused the session, for example.
  */
-export function expectedOutcome(body: RequestBody, committed: TxnBody, context: RequestContext): Outcome {
+export function expectedOutcome(
+  body: RequestBody,
+  committed: TxnBody,
+  context: RequestContext,
+): ExpectedOutcome {
   const told = errorIn(committed);
   switch (body.op) {
     case 'multi':
@@ -129,7 +133,7 @@ export function expectedOutcome(body: RequestBody, committed: TxnBody, context: 
 }
 
 /** The leader checks the permission last. reconfig-rules.ts and settings-rules.ts judge its other decisions. */
-function expectedReconfig(committed: TxnBody, context: RequestContext): Outcome {
+function expectedReconfig(committed: TxnBody, context: RequestContext): ExpectedOutcome {
   const told = errorIn(committed);
   if (isRefusal(told) || REFUSALS_OF_RECONFIG.includes(told)) return failed(told);
   const node = context.working.get(CONFIG_NODE);
@@ -148,7 +152,7 @@ const REFUSALS_OF_RECONFIG: readonly number[] = [
   ErrorCode.NEWCONFIGNOQUORUM,
 ];
 
-function expectedMulti({ ops }: MultiRequest, committed: TxnBody, context: RequestContext): Outcome {
+function expectedMulti({ ops }: MultiRequest, committed: TxnBody, context: RequestContext): ExpectedOutcome {
   const told = errorIn(committed);
   if (isRefusal(told)) return failed(told);
   // Most releases cannot decode a multi with an unknown create flag. In the others only the operation fails.
@@ -290,7 +294,7 @@ function hasVersion(path: string, node: NodeState, version: number, told: number
 }
 
 /** Deletes the ephemerals of the session. */
-function closeSession({ working, sessionId, ephemerals = [] }: RequestContext): Outcome {
+function closeSession({ working, sessionId, ephemerals = [] }: RequestContext): ExpectedOutcome {
   for (const path of ephemerals)
     if (working.get(path)?.ephemeralOwner === sessionId) working.remove(path, Change.CHILD_CLOSED);
   return { kind: 'closed' };

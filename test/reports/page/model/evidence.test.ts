@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { differentSteps, evidenceOf, type Step } from '../../../../reports/page/model/evidence.ts';
+import { differentSteps, evidenceOf, type EvidenceStep } from '../../../../reports/page/model/evidence.ts';
 import { recordedRun, request } from '../../../support/reports/recorded-run.ts';
 
 describe('the evidence of a broken promise', () => {
@@ -37,7 +37,13 @@ it('a run that keeps its promises has no evidence', () => {
 });
 
 it('two runs differ in the steps that read differently', () => {
-  const step = (number: number, text: string): Step => ({ number, at: number, party: 1, who: 'zk1', text });
+  const step = (number: number, text: string): EvidenceStep => ({
+    number,
+    at: number,
+    party: 1,
+    who: 'zk1',
+    text,
+  });
   const [own, others] = differentSteps(
     [step(1, 'crashes'), step(2, 'votes for itself')],
     [step(1, 'votes for itself'), step(2, 'is elected')],

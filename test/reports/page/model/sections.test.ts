@@ -1,6 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import type { Zxid } from '../../../../protocol/zxid.ts';
-import { fakeCallsOf, overlapsOf, type Visit, visitsOf } from '../../../../reports/page/model/sections.ts';
+import {
+  fakeCallsOf,
+  overlapsOf,
+  type SectionVisit,
+  visitsOf,
+} from '../../../../reports/page/model/sections.ts';
 import { clientParty, ENVIRONMENT } from '../../../../sim/trace/party.ts';
 import type { TraceEvent } from '../../../../sim/trace/trace-events.ts';
 
@@ -48,7 +53,7 @@ describe('a stay in a section', () => {
 });
 
 describe('an overlap', () => {
-  const stay = (party: number, from: number, to: number, more: Partial<Visit> = {}): Visit => ({
+  const stay = (party: number, from: number, to: number, more: Partial<SectionVisit> = {}): SectionVisit => ({
     party,
     section: 'lock',
     allowed: 0,
@@ -56,7 +61,7 @@ describe('an overlap', () => {
     to,
     ...more,
   });
-  const pairsOf = (...visits: readonly Visit[]): readonly (readonly number[])[] =>
+  const pairsOf = (...visits: readonly SectionVisit[]): readonly (readonly number[])[] =>
     overlapsOf(visits).map((pair) => pair.map(({ party }) => party));
 
   it('that is short enough is found only if the promise was broken during it', () => {

@@ -4,7 +4,7 @@ import { sid } from '../../../../protocol/ids.ts';
 import { aimsAt, callerOf } from '../../../../scenarios/apps/calls/aim.ts';
 import {
   type ListedCall,
-  type Place,
+  type CallPlace,
   placesAmong,
   sweepOf,
 } from '../../../../scenarios/apps/calls/places.ts';
@@ -12,7 +12,7 @@ import { surveysFor } from '../../../../scenarios/apps/calls/surveys.ts';
 import { strikeNumber } from '../../../../scenarios/apps/calls/sweeps.ts';
 import { isNamedBy } from '../../../../sim/catalogues/call-faults.ts';
 
-const place = (kind: Place['kind'], stack: string): Place => ({ kind, methods: stack.split(' ') });
+const place = (kind: CallPlace['kind'], stack: string): CallPlace => ({ kind, methods: stack.split(' ') });
 const call = (atMs: number, server = 1, stack = 'A.a'): ListedCall => ({
   ...place('read', stack),
   sid: sid(server),

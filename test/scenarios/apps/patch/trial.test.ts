@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { failsCampaign, standingOf } from '../../../../scenarios/apps/real-servers/standing.ts';
-import { besideBaseline, type Finding, makeTrial } from '../../../../scenarios/apps/patch/trial.ts';
+import { besideBaseline, type RerunResult, makeTrial } from '../../../../scenarios/apps/patch/trial.ts';
 import type { Side } from '../../../../scenarios/fuzz/campaign/stored-fields.ts';
 import { BROKEN, observationOf } from '../../../support/scenarios/observations.ts';
 import { type CampaignWorker, drawnRun } from '../../../../scenarios/fuzz/campaign/worker-jobs.ts';
@@ -18,7 +18,7 @@ import {
 } from '../../../support/scenarios/campaigns.ts';
 import type { Judged } from '../../../../scenarios/fuzz/campaign/judge.ts';
 
-type Fails = (seed: number) => boolean | Finding;
+type Fails = (seed: number) => boolean | RerunResult;
 const [always, never]: readonly [Fails, Fails] = [() => true, () => false];
 
 /** The seed with which the failure was found has the number 0. */

@@ -4,12 +4,12 @@ import {
   joinTallies,
   oddsOf,
   shiftsAmong,
-  type Tally,
+  type SituationTally,
 } from '../../../../scenarios/apps/real-servers/tallies.ts';
 import { Random } from '../../../../sim/kernel/random.ts';
 import { upTo } from '../../../support/scenarios/campaigns.ts';
 
-const tallyOf = (more: number, fewer: number, situation = 'SNAP'): Tally => ({
+const tallyOf = (more: number, fewer: number, situation = 'SNAP'): SituationTally => ({
   situation,
   more: upTo(more),
   fewer: upTo(fewer).map((index) => more + index),

@@ -5,7 +5,7 @@ import { ErrorCode } from '../../../../protocol/errors.ts';
 import { sessionId, sid } from '../../../../protocol/ids.ts';
 import { makeZxid, NO_TXNS } from '../../../../protocol/zxid.ts';
 import type { RunPlan } from '../../../../sim/plan/plan.ts';
-import type { ServerState } from '../../../../sim/expectations/run-observer.ts';
+import type { ObservedServer } from '../../../../sim/expectations/run-observer.ts';
 import { clientParty, ENVIRONMENT, type Party } from '../../../../sim/trace/party.ts';
 import type { ExpiredSession, Outage } from '../../../../sim/trace/result.ts';
 import type { TraceEvent } from '../../../../sim/trace/trace-events.ts';
@@ -329,7 +329,7 @@ describe('each request has one result', () => {
 });
 
 describe('the end of the run', () => {
-  const server = (is: ServerState['state'], data?: string, id = 1): ServerState => ({
+  const server = (is: ObservedServer['state'], data?: string, id = 1): ObservedServer => ({
     sid: sid(id),
     name: `zk${id}`,
     state: is,

@@ -6,17 +6,17 @@ import type { Value } from '../../../../format/deployment/value.ts';
 import { deployedAs, serversOf, type Version } from '../change.ts';
 import { movedData } from '../moved-data.ts';
 import { publishedOf } from '../platform/entrances.ts';
-import { areDistinct, type Context, fits, isAt, type Judge, onlyGets, SCRATCH_FOLDER } from './field.ts';
+import { areDistinct, type Context, fits, isAt, type FieldJudge, onlyGets, SCRATCH_FOLDER } from './field.ts';
 import { ACTS_ON_SERVERS, isNamedByServers, namesServer, notRun } from './neighbours.ts';
 
 /** Docker starts the container again in more cases. */
-const restartsMore: Judge = (field) =>
+const restartsMore: FieldJudge = (field) =>
   isAt(field, 'service', /^restart$/) &&
   (/^(always|unless-stopped)$/.test(field.next?.text ?? '') ||
     ((field.old?.text ?? 'no') === 'no' && /^on-failure(:\d+)?$/.test(field.next?.text ?? '')));
 
 /** Docker refuses an option that the driver lacks. The driver `local` compresses, for which it needs two files. */
-const rotatesLog: Judge = (field) => {
+const rotatesLog: FieldJudge = (field) => {
   const logging = field.owner.next?.get('logging');
   if (!isAt(field, 'service', /^logging\./) || logging === undefined) return false;
   if (field.next === undefined) return false;
@@ -34,7 +34,7 @@ const rotatesLog: Judge = (field) => {
 };
 
 /** A health check kills nothing, unless a swarm runs the file. But another service may wait for it, or act on it. */
-const isUnusedCheck: Judge = (field, { siblings }) => {
+const isUnusedCheck: FieldJudge = (field, { siblings }) => {
   const { next, key = '' } = field.owner;
   const awaits = (service: Value): boolean =>
     service.get('depends_on').entries.get(key)?.get('condition').text === 'service_healthy' ||
@@ -66,7 +66,7 @@ function hasEnoughFiles(limit: Value): boolean {
 }
 
 /** `no-new-privileges` is harmless, because the known images only drop privileges when they change their user. */
-const isOfRuntime: Judge = (field) => {
+const isOfRuntime: FieldJudge = (field) => {
   if (field.of !== 'service') return false;
   const { path, old, next, owner } = field;
   if (path === 'stop_grace_period') return secondsOf(next) >= secondsOf(old);
@@ -100,7 +100,7 @@ const isUnused = (port: Value, { before }: Context): boolean =>
     [quorumPort, electionPort].some((number) => port.text.endsWith(`:${number}`)),
   );
 
-const publishesMore: Judge = (field, context) =>
+const publishesMore: FieldJudge = (field, context) =>
   isAt(field, 'service', /^ports$/) &&
   (field.old?.items ?? []).every(
     (port) =>
@@ -113,7 +113,7 @@ const haveOwnNames = (services: readonly Value[]): boolean =>
   areDistinct(services.map((service) => service.get('container_name').text).filter(Boolean));
 
 /** A further name leads to a container, and no other service may have it. */
-const getsName: Judge = (field, { siblings, after, project }) =>
+const getsName: FieldJudge = (field, { siblings, after, project }) =>
   isAt(field, 'service', /^container_name$/) &&
   (field.old === undefined || field.old.text === field.owner.key) &&
   /^[a-z\d][\w.-]+$/i.test(field.next?.text ?? '') &&
@@ -123,7 +123,7 @@ const getsName: Judge = (field, { siblings, after, project }) =>
   serversOf(after).filter(({ container }) => container.hosts.includes(field.next?.text ?? '')).length <= 1;
 
 /** A named volume for the text logs gets the owner of the image's folder. */
-const mountsLogs: Judge = (field, { after, project }) => {
+const mountsLogs: FieldJudge = (field, { after, project }) => {
   const mounts = serversOf(after).flatMap(({ container }) => container.mounts);
   const isForLogs = ({ text }: Value): boolean => {
     const [source = '', path = '', ...mode] = text.split(':');
@@ -139,7 +139,7 @@ const mountsLogs: Judge = (field, { after, project }) => {
 };
 
 /** The runs have a server that starts on empty volumes. */
-const mountsEmptyVolumes: Judge = (field, context) => {
+const mountsEmptyVolumes: FieldJudge = (field, context) => {
   if (!isAt(field, 'service', /^volumes$/)) return false;
   const server = movedData(context)
     .emptied.map((sid) => deployedAs(context.after, sid))
@@ -160,14 +160,14 @@ const mountsEmptyVolumes: Judge = (field, context) => {
 };
 
 /** Compose then only starts the containers in another order. stops.ts has the servers that it stops. */
-const startsLater: Judge = (field) =>
+const startsLater: FieldJudge = (field) =>
   isAt(field, 'service', /^depends_on(\.|$)/) &&
   [...(field.owner.next?.get('depends_on').entries.values() ?? [])].every((how) =>
     /^(service_started)?$/.test(how.get('condition').text),
   );
 
 /** No known image reads the host name. If a server line needs the old one, the reader names that address. */
-const hasOtherHostname: Judge = (field, { before, after }) =>
+const hasOtherHostname: FieldJudge = (field, { before, after }) =>
   isAt(field, 'service', /^hostname$/) &&
   (field.old === undefined || field.old.text === field.owner.key) &&
   [before, after]
@@ -176,7 +176,7 @@ const hasOtherHostname: Judge = (field, { before, after }) =>
   serversOf(after).filter(({ container }) => container.hosts.includes(field.next?.text ?? '')).length <= 1;
 
 /** A server joins a further network, or gets an address for a name that no server line has. */
-const reachesMore: Judge = (field, context) => {
+const reachesMore: FieldJudge = (field, context) => {
   if (field.of !== 'service') return false;
   const [, host] = /^extra_hosts\.(.*)/.exec(field.path) ?? [];
   const containers = [context.before, context.after].map(
@@ -195,7 +195,7 @@ const reachesMore: Judge = (field, context) => {
 };
 
 /** A volume or a network of the project matters only to the services that have it. */
-const isOfOtherServices: Judge = (field, { before, after }) => {
+const isOfOtherServices: FieldJudge = (field, { before, after }) => {
   const [, section, name = ''] =
     /^(volumes|networks)\.([^.]+)/.exec(field.of === 'project' ? field.path : '') ?? [];
   const uses = (version: Version): boolean =>
@@ -269,7 +269,7 @@ function leavesServersAlone(old: Value | undefined, service: Value, context: Con
 }
 
 /** A client may no longer find the servers if its list or its networks change, or if a proxy goes. */
-const isOtherService: Judge = (field, context) => {
+const isOtherService: FieldJudge = (field, context) => {
   const { old, next, key = '' } = field.owner;
   if (field.of !== 'neighbour' || isNamedByServers(key, context)) return false;
   const isServer = [context.before, context.after]
@@ -285,13 +285,13 @@ const isOtherService: Judge = (field, context) => {
 };
 
 /** The variables may be one list, of which only some items change. */
-const losesServers: Judge = ({ old, next }, context) =>
+const losesServers: FieldJudge = ({ old, next }, context) =>
   (old?.items ?? []).some(
     (item) =>
       namesServer(item, context) && !next?.items.some(({ canonical }) => canonical === item.canonical),
   );
 
-export const COMPOSE_JUDGES: readonly Judge[] = [
+export const COMPOSE_JUDGES: readonly FieldJudge[] = [
   restartsMore,
   rotatesLog,
   isUnusedCheck,

@@ -6,7 +6,7 @@ import { rowOf } from '../../../../../protocol/zoo-cfg-keys.ts';
 import { PROBE_KINDS } from '../../../../../sim/catalogues/health-probes.ts';
 import { idOf } from '../../../../format/deployment/findings.ts';
 import { DESCRIBING_VARIABLE } from '../../../../format/deployment/known.ts';
-import type { Server } from '../../../../format/deployment/server.ts';
+import type { DeployedServer } from '../../../../format/deployment/server.ts';
 import { SECRET_NAME } from '../../../../format/zoo-cfg/secrets.ts';
 import { type Change, keysOf, serversOf } from '../change.ts';
 import { LOG_SETTINGS } from './field.ts';
@@ -37,7 +37,7 @@ const LOG_VARIABLE =
   /^(TZ|BITNAMI_DEBUG|ZOO_LOG_LEVEL|ZOO_LOG4J_PROP|ZOOKEEPER_(LOG4J_ROOT|TOOLS_LOG4J)_LOGLEVEL)$/;
 
 /** Such a variable describes a container. No image reads it, but the user's script or probe may. */
-function onlyDescribes(name: string, { image, container: { script, pod, files } }: Server): boolean {
+function onlyDescribes(name: string, { image, container: { script, pod, files } }: DeployedServer): boolean {
   const probes = PROBE_KINDS.map((kind) => pod?.container.get(`${kind}Probe`).canonical ?? '');
   const texts = [script, ...files.values()].map(({ text }) => text);
   return (
@@ -48,7 +48,10 @@ function onlyDescribes(name: string, { image, container: { script, pod, files } 
 }
 
 /** Bitnami's script writes the lines for Prometheus itself, and the server exits if their port is taken. */
-function opensMetrics(name: string, { container: { env, usesHostNetwork, pod }, lines }: Server): boolean {
+function opensMetrics(
+  name: string,
+  { container: { env, usesHostNetwork, pod }, lines }: DeployedServer,
+): boolean {
   const port = env.get('ZOO_PROMETHEUS_METRICS_PORT_NUMBER')?.text ?? '7000';
   const adminPort = env.get('ZOO_ADMIN_SERVER_PORT_NUMBER')?.text ?? '8080';
   const isAlone =
@@ -79,7 +82,7 @@ const secretsAmong = (texts: readonly string[]): readonly string[] =>
   texts.filter((text) => SECRET_NAME.test(text));
 
 /** The words of a variable that become neither a line of the zoo.cfg nor a setting or a harmless option of the JVM. */
-function unrunWords(server: Server): (name: string) => readonly string[] {
+function unrunWords(server: DeployedServer): (name: string) => readonly string[] {
   const { container, image, release = NEWEST, writesConfig, jvmFlags } = server;
   const { env } = container;
   const lines = writesConfig ? image?.lines((name) => env.get(name)?.text, release, [...env.keys()]) : [];
@@ -96,7 +99,7 @@ function unrunWords(server: Server): (name: string) => readonly string[] {
   };
 }
 
-function inVariables(old: Server, next: Server): readonly string[] {
+function inVariables(old: DeployedServer, next: DeployedServer): readonly string[] {
   const [oldWords, newWords] = [unrunWords(old), unrunWords(next)];
   const isSameId = (name: string): boolean => name === next.image?.id[0] && idOf(old) === idOf(next);
   const isHarmless = (name: string): boolean =>
@@ -114,8 +117,8 @@ function inVariables(old: Server, next: Server): readonly string[] {
     .map((name) => `the variable ${name}`);
 }
 
-function inMountedFiles(old: Server, next: Server): readonly string[] {
-  const unrunLines = ({ container, ownFile }: Server, path: string): readonly string[] => {
+function inMountedFiles(old: DeployedServer, next: DeployedServer): readonly string[] {
+  const unrunLines = ({ container, ownFile }: DeployedServer, path: string): readonly string[] => {
     const lines = container.files.get(path)?.text.split('\n') ?? [];
     return path === ownFile ? secretsAmong(lines) : lines;
   };
@@ -139,7 +142,7 @@ const variantOf = (name: string): string =>
     .replace(/-r\d+$/, '');
 
 /** A run has the release of an image, but not its maker or its JVM. The team may say that two images are alike. */
-function inImage(old: Server, next: Server, { statement }: Change): readonly string[] {
+function inImage(old: DeployedServer, next: DeployedServer, { statement }: Change): readonly string[] {
   const names = [old, next].map(({ container }) => container.image.text);
   if (names[0] === names[1] || names.every((name) => statement.servers?.releases?.has(name))) return [];
   const isKnown = old.image !== undefined && old.image === next.image;

@@ -1,6 +1,6 @@
 /** The judges of changed fields that the runs have, or that only describe something. */
 import { type Change, serversOf } from '../change.ts';
-import { type Field, isAt, type Judge, PLAIN_KEY } from './field.ts';
+import { type ChangedField, isAt, type FieldJudge, PLAIN_KEY } from './field.ts';
 
 const warnsOf = ({ after }: Change, wanted: string): boolean =>
   after.warnings.some(({ cause }) => cause === wanted);
@@ -9,7 +9,7 @@ const warnsOf = ({ after }: Change, wanted: string): boolean =>
 const FIELD_OF_POD = /^(metadata\.(name|namespace|uid)|spec\.nodeName|status\.(pod|host)IP)$/;
 
 /** containers.ts compares the image, the variables and the files that each server ends up with. */
-const reachesContainer: Judge = (field, { before, after }) => {
+const reachesContainer: FieldJudge = (field, { before, after }) => {
   if (isAt(field, 'container', /^(image|env\.[^.]*\.(name|value|valueFrom\.fieldRef\.apiVersion))$/))
     return true;
   if (isAt(field, 'container', /^env\.[^.]*\.valueFrom\.fieldRef\.fieldPath$/))
@@ -36,7 +36,7 @@ const PACE =
   /^spec\.(minReadySeconds=\d*|updateStrategy\.(type=(RollingUpdate|OnDelete)?|rollingUpdate\.(partition=\d*|maxUnavailable=([1-9]\d*%?)?)))$/;
 
 /** The route has the number of pods, and the pace of a single StatefulSet. The review refuses another policy. */
-const isInRoute: Judge = (field, { after }) =>
+const isInRoute: FieldJudge = (field, { after }) =>
   isAt(field, 'workload', /^spec\.(replicas|podManagementPolicy)$/) ||
   (field.of === 'workload' &&
     after.setup.update !== undefined &&
@@ -46,17 +46,17 @@ const READ_OF_PROBE =
   /^(startup|liveness|readiness)Probe\.(exec\.command|tcpSocket\.port|httpGet\.(port|path)|(initialDelay|period|timeout)Seconds|(failure|success)Threshold)$/;
 
 /** The team has stated what the old command asks. */
-const isStatedCommand = ({ path }: Field, { statement }: Change): boolean =>
+const isStatedCommand = ({ path }: ChangedField, { statement }: Change): boolean =>
   Object.keys(statement.servers?.probes ?? {}).some((kind) => path === `${kind}Probe.exec.command`);
 
 /** A probe is run, or named as not read. But one that kills during a long election needs a failure to show that. */
-const isRunAsProbe: Judge = (field, change) =>
+const isRunAsProbe: FieldJudge = (field, change) =>
   isAt(field, 'container', READ_OF_PROBE) &&
   !isStatedCommand(field, change) &&
   !(field.path.startsWith('liveness') && warnsOf(change, 'probeKill'));
 
 /** The platform writes these itself, or only keeps them. */
-const isBookkeeping: Judge = (field) =>
+const isBookkeeping: FieldJudge = (field) =>
   /^(status|metadata\.(generation|resourceVersion|uid|creationTimestamp|managedFields))(\.|$)/.test(
     field.path,
   ) ||
@@ -69,7 +69,7 @@ const isBookkeeping: Judge = (field) =>
  * A selector that the file lacks may need the old value of a label, unless that changes with each release. The
  * labels of a Namespace decide which pods are admitted, and which get a sidecar.
  */
-const isOnlyDescription: Judge = ({ of, path, old, owner }, { selectors }) => {
+const isOnlyDescription: FieldJudge = ({ of, path, old, owner }, { selectors }) => {
   const [, ofPods, kind, key] = /^(spec\.template\.)?metadata\.(labels|annotations)\.(.+)/.exec(path) ?? [];
   if (key === undefined || !PLAIN_KEY.test(key)) return false;
   if (ofPods === undefined) return owner.next?.get('kind').text !== 'Namespace';
@@ -79,10 +79,10 @@ const isOnlyDescription: Judge = ({ of, path, old, owner }, { selectors }) => {
 };
 
 /** No rollout asks a budget, and the reader warns if it lets a drain take the quorum. */
-const isSufficientBudget: Judge = ({ of }, change) =>
+const isSufficientBudget: FieldJudge = ({ of }, change) =>
   of === 'budget' && !warnsOf(change, 'noDisruptionBudget');
 
-export const FIELD_JUDGES: readonly Judge[] = [
+export const FIELD_JUDGES: readonly FieldJudge[] = [
   reachesContainer,
   isInRoute,
   isRunAsProbe,

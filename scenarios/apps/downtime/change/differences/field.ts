@@ -4,7 +4,7 @@ import type { Value } from '../../../../format/deployment/value.ts';
 import type { Change } from '../change.ts';
 import type { Judgement } from './judgement.ts';
 
-export interface Field {
+export interface ChangedField {
   /**
    * What `path` begins at. A `workload`, a `container` and a `service` are those of a server. A `neighbour` is any
    * other service of Compose.
@@ -32,9 +32,9 @@ export interface Context extends Change {
   readonly selectors: string;
 }
 
-export type Judge = (field: Field, context: Context) => Judgement;
+export type FieldJudge = (field: ChangedField, context: Context) => Judgement;
 
-export const isAt = ({ of, path }: Field, wanted: Field['of'], paths: RegExp): boolean =>
+export const isAt = ({ of, path }: ChangedField, wanted: ChangedField['of'], paths: RegExp): boolean =>
   of === wanted && paths.test(path);
 
 /** Whether the value has no other keys, and only texts that match. */
@@ -42,7 +42,11 @@ export const fits = (value: Value, keys: Keys): boolean =>
   value.items.every((item) => item.canonical.startsWith('{')) && unknownKeys(value, keys).length === 0;
 
 /** Whether the list at this path keeps all its items, and gets only harmless ones. */
-export function onlyGets({ owner }: Field, path: string, isHarmless: (item: Value) => boolean): boolean {
+export function onlyGets(
+  { owner }: ChangedField,
+  path: string,
+  isHarmless: (item: Value) => boolean,
+): boolean {
   const [olds = [], nexts = []] = [owner.old, owner.next].map((one) => one?.get(path).items);
   const [had, has] = [
     new Set(olds.map(({ canonical }) => canonical)),

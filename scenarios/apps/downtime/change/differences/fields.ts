@@ -4,7 +4,7 @@ import type { Value } from '../../../../format/deployment/value.ts';
 import { type Change, keysOf, serversOf, type Version } from '../change.ts';
 import { documentsOf, servicesOf } from '../documents.ts';
 import { COMPOSE_JUDGES } from './compose-judges.ts';
-import type { Field } from './field.ts';
+import type { ChangedField } from './field.ts';
 import { FIELD_JUDGES } from './field-judges.ts';
 import { type Account, judged } from './judgement.ts';
 import { OBJECT_JUDGES } from './object-judges.ts';
@@ -16,7 +16,7 @@ const OF_HARMLESS = [...RESOURCE_JUDGES, ...POD_JUDGES, ...OBJECT_JUDGES, ...COM
 /** These judges read the whole object or file for each field. The limits keep that time linear. */
 const MAX = { fields: 200, charactersOfOwner: 32_000 };
 
-const hasSmallOwner = ({ owner: { old, next } }: Field): boolean =>
+const hasSmallOwner = ({ owner: { old, next } }: ChangedField): boolean =>
   [old, next].every((one) => (one?.canonical.length ?? 0) <= MAX.charactersOfOwner);
 
 export function accountOfFields(change: Change): Account {
@@ -33,7 +33,7 @@ export function accountOfFields(change: Change): Account {
   const { left, conditions } = judged(
     unrun,
     OF_HARMLESS.map(
-      (judge) => (field: Field) =>
+      (judge) => (field: ChangedField) =>
         unrun.length <= MAX.fields && hasSmallOwner(field) && judge(field, context),
     ),
   );
@@ -54,7 +54,7 @@ const selectorsIn = (value: Value): readonly string[] =>
   );
 
 type Values = ReadonlyMap<string, Value>;
-type Difference = Pick<Field, 'path' | 'old' | 'next'>;
+type Difference = Pick<ChangedField, 'path' | 'old' | 'next'>;
 
 /** The items of a list count by their names, if each has its own. */
 function childrenOf(value: Value | undefined): Values {
@@ -77,11 +77,11 @@ const besideServices = (project: Value | undefined): Values =>
   new Map([...(project?.entries ?? [])].filter(([key]) => key !== 'services'));
 
 /** The runs start and stop the services that only one file has as servers. */
-function inProject(change: Change): readonly Field[] {
+function inProject(change: Change): readonly ChangedField[] {
   const [old, next] = [change.before.deployment?.project, change.after.deployment?.project];
   const names = [change.before, change.after].flatMap(serversOf).map(({ container }) => container.name);
   const [olds, nexts] = [servicesOf(change.before), servicesOf(change.after)];
-  const inServices = keysOf(olds, nexts).flatMap((key): Field[] => {
+  const inServices = keysOf(olds, nexts).flatMap((key): ChangedField[] => {
     const owner = { old: olds.get(key), next: nexts.get(key), key };
     const count = names.filter((name) => name === key).length;
     if (count === 1 && (owner.old === undefined || owner.next === undefined)) return [];
@@ -94,7 +94,7 @@ function inProject(change: Change): readonly Field[] {
         : { ...difference, owner, of: 'neighbour', name: `services.${key}.${difference.path}` },
     );
   });
-  const others = differing(besideServices(old), besideServices(next)).map((difference): Field => ({
+  const others = differing(besideServices(old), besideServices(next)).map((difference): ChangedField => ({
     ...difference,
     owner: { old, next },
     of: 'project',
@@ -113,9 +113,9 @@ const containerIn = (workload: Value, name: string | undefined): Value | undefin
     .get('spec.containers')
     .items.find((container) => container.get('name').text === name);
 
-function inObjects(change: Change, olds: Values, nexts: Values): readonly Field[] {
+function inObjects(change: Change, olds: Values, nexts: Values): readonly ChangedField[] {
   const pods = serversOf(change.after).flatMap(({ container }) => container.pod ?? []);
-  return keysOf(olds, nexts).flatMap((title): Field[] => {
+  return keysOf(olds, nexts).flatMap((title): ChangedField[] => {
     const [old, next] = [olds.get(title), nexts.get(title)];
     const owner = { old, next };
     const pod = pods.find(({ workload }) => titleOf(workload) === title);

@@ -6,22 +6,22 @@ import { type Change, serversOf, sidsOf, type Version } from '../change.ts';
 import { isUserPort, type Judgement } from './judgement.ts';
 
 /** A key in the files of one server. A system property of ZooKeeper counts as a line. */
-export interface Line {
+export interface ChangedKey {
   readonly key: string;
   readonly old: OwnFile;
   readonly next: OwnFile;
 }
 
-export type LineJudge = (line: Line, change: Change) => Judgement;
+export type LineJudge = (line: ChangedKey, change: Change) => Judgement;
 
-export const valuesOf = ({ key, old, next }: Line): readonly (string | undefined)[] =>
+export const valuesOf = ({ key, old, next }: ChangedKey): readonly (string | undefined)[] =>
   [old, next].map((file) => propertyOf(file, key));
 
-export const isChanged = (line: Line): boolean => new Set(valuesOf(line)).size > 1;
+export const isChanged = (line: ChangedKey): boolean => new Set(valuesOf(line)).size > 1;
 
 type Values = readonly (readonly [keys: RegExp, values: RegExp])[];
 
-const isAmong = (rows: Values, { key, next }: Line): boolean => {
+const isAmong = (rows: Values, { key, next }: ChangedKey): boolean => {
   const value = propertyOf(next, key);
   return rows.some(([keys, values]) => keys.test(key) && (value === undefined || values.test(value)));
 };
@@ -79,7 +79,7 @@ function haveOwnPorts(version: Version): boolean {
   );
 }
 
-const canOpen = (port: string, { next }: Line, { after }: Change): boolean =>
+const canOpen = (port: string, { next }: ChangedKey, { after }: Change): boolean =>
   isUserPort(port) && haveOwnPorts(after) && portsOpenedTwice(next).length === 0;
 
 /**

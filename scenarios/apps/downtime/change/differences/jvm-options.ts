@@ -1,7 +1,7 @@
 /** The options of the JVM that cannot keep a server from starting or serving. */
 import { compareVersions } from '../../../../../protocol/release/versions.ts';
 import { memoryLimitOf } from '../../../../format/deployment/container.ts';
-import type { Server } from '../../../../format/deployment/server.ts';
+import type { DeployedServer } from '../../../../format/deployment/server.ts';
 
 /** The start scripts of the known images pass these on to the JVM. */
 export const JVM_VARIABLE = /^((SERVER_)?JVMFLAGS|KAFKA_(HEAP_|JVM_PERFORMANCE_)?OPTS)$/;
@@ -22,7 +22,7 @@ const DECORATORS = /^((time|utctime|uptime|timemillis|uptimemillis|pid|tid|level
 const ROTATION = /^((filecount=[1-9]\d?|filesize=[1-9]\d{0,2}[kKmM])(,(?!$)|$))*$/;
 
 /** The JVM exits if it cannot open the file. Only these folders certainly exist, and are the server's own. */
-function canWriteLog(output: string, { image, container }: Server): boolean {
+function canWriteLog(output: string, { image, container }: DeployedServer): boolean {
   const [, folder] = /^(?:file=)?(\/tmp|\/logs)\/[\w.%-]+$/.exec(output) ?? [];
   const isCovered = container.mounts.some(({ path }) => path === folder);
   const exists =
@@ -30,10 +30,11 @@ function canWriteLog(output: string, { image, container }: Server): boolean {
   return exists && !isCovered && container.readOnlyRoot === undefined;
 }
 
-const isOtherUser = ({ revision }: Server['container']): boolean => /"(runAsUser|user)":/.test(revision);
+const isOtherUser = ({ revision }: DeployedServer['container']): boolean =>
+  /"(runAsUser|user)":/.test(revision);
 
 /** Java 8 exits with -Xlog. The known images have Java 11 or later from ZooKeeper 3.6 on. */
-function isGcLog(word: string, server: Server): boolean {
+function isGcLog(word: string, server: DeployedServer): boolean {
   const [option, what, output = '', decorators = '', rotation = '', ...rest] = word.split(':');
   if (option !== '-Xlog' || !/^gc\*?(=info)?(,safepoint)?$/.test(what ?? '') || rest.length > 0) return false;
   const { image, release } = server;
@@ -46,17 +47,17 @@ function isGcLog(word: string, server: Server): boolean {
 }
 
 /** The JVM exits if two collectors are chosen. */
-const isOnlyCollector = (word: string, { container }: Server): boolean =>
+const isOnlyCollector = (word: string, { container }: DeployedServer): boolean =>
   word === '-XX:+UseG1GC' &&
   [...container.env.values()].every(({ text }) => !/-XX:\+Use(?!G1GC)\w*GC\b/.test(text));
 
 /** `judgeHeap` has the size that counts. The JVM exits if -Xms is above it. */
-function isOfHeap(word: string, { heap, container }: Server): boolean {
+function isOfHeap(word: string, { heap, container }: DeployedServer): boolean {
   const [, kind, text = ''] = /^-Xm([sx])([1-9]\d*[mMgG])$/.exec(word) ?? [];
   const bytes = memoryLimitOf({ text, at: container.image.at })?.bytes ?? Infinity;
   return heap !== undefined && (kind === 'x' || bytes <= heap.bytes);
 }
 
-export const isHarmlessOption = (word: string, server: Server): boolean =>
+export const isHarmlessOption = (word: string, server: DeployedServer): boolean =>
   ALWAYS.some((pattern) => pattern.test(word)) ||
   [isGcLog, isOnlyCollector, isOfHeap].some((isHarmless) => isHarmless(word, server));

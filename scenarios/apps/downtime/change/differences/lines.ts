@@ -12,22 +12,22 @@ import { toProblem } from '../../../../io/problem.ts';
 import { FOLDERS } from '../../../../format/zoo-cfg/conflicts.ts';
 import { membersOf, type OwnFile, placeOf, propertyOf } from '../../../../format/zoo-cfg/own-file.ts';
 import { type Change, fileOf, filePairs, keysOf, onlyIn, sidsOf } from '../change.ts';
-import { HARMLESS_LINES, isChanged, type Line, type LineJudge, valuesOf } from './harmless-lines.ts';
+import { HARMLESS_LINES, isChanged, type ChangedKey, type LineJudge, valuesOf } from './harmless-lines.ts';
 import { type Account, judged } from './judgement.ts';
 
 /** The lines that no judge removes, changed or not. */
-function unjudged(change: Change): ReturnType<typeof judged<Line>> {
+function unjudged(change: Change): ReturnType<typeof judged<ChangedKey>> {
   const lines = filePairs(change).flatMap(([old, next]) => {
     const flags = keysOf(old.flags, next.flags).map((name) => name.replace(/^zookeeper\./, ''));
     return [...keysOf(old.lines, next.lines), ...flags.filter(rowOf)].map((key) => ({ key, old, next }));
   });
   return judged(
     lines,
-    JUDGES.map((judge) => (line: Line) => judge(line, change)),
+    JUDGES.map((judge) => (line: ChangedKey) => judge(line, change)),
   );
 }
 
-const keysIn = (lines: readonly Line[]): readonly string[] => [...new Set(lines.map(({ key }) => key))];
+const keysIn = (lines: readonly ChangedKey[]): readonly string[] => [...new Set(lines.map(({ key }) => key))];
 
 /** Another release may do something else with any line. A new server needs certificates and passwords of its own. */
 export function accountOfLines(change: Change): Required<Account> {
@@ -117,7 +117,7 @@ const isDefault: LineJudge = (line) => {
 };
 
 /** The reader warns of a value that it cannot take as it is written. */
-function isMisread({ key, next }: Line, { after: { warnings, deployment } }: Change): boolean {
+function isMisread({ key, next }: ChangedKey, { after: { warnings, deployment } }: Change): boolean {
   const here = [toProblem(placeOf(next, key), '', '')];
   const [at] = deployment ? placed(here, deployment) : here;
   return warnings.some(
@@ -166,7 +166,7 @@ const hadCredentials = ({ config }: OwnFile): boolean =>
   [hasTls, hasSasl].some((has) => has(pairsIn(config.otherLines)));
 
 /** The runs have no Kerberos and no secure clients. They always have key stores, whose keys are elliptic. */
-function dependsOnWhatIsNotRun({ key, next }: Line, credentials: string): boolean {
+function dependsOnWhatIsNotRun({ key, next }: ChangedKey, credentials: string): boolean {
   if (key.startsWith('quorum.auth.')) return pairsIn(credentials).get('mechanism') !== 'DIGEST-MD5';
   if (key === 'fips-mode' || key === 'serverCnxnFactory')
     return keysOf(next.lines).some((other) =>

@@ -1,5 +1,5 @@
 /** The changes of a manifest's other objects that leave its servers alone. */
-import type { Server } from '../../../../format/deployment/server.ts';
+import type { DeployedServer } from '../../../../format/deployment/server.ts';
 import { isTrue } from '../../../../format/deployment/booleans.ts';
 import {
   hasLabels,
@@ -11,16 +11,17 @@ import {
 } from '../../../../format/deployment/objects.ts';
 import type { Value } from '../../../../format/deployment/value.ts';
 import { serversOf, type Version } from '../change.ts';
-import { areDistinct, type Context, type Field, fits, isAt, type Judge } from './field.ts';
+import { areDistinct, type Context, type ChangedField, fits, isAt, type FieldJudge } from './field.ts';
 import { ACTS_ON_SERVERS, isNamedByServers, namesServer, notRun, selectsServer } from './neighbours.ts';
 import { isPort } from './pod-judges.ts';
 
-const allServers = ({ before, after }: Context): readonly Server[] => [before, after].flatMap(serversOf);
+const allServers = ({ before, after }: Context): readonly DeployedServer[] =>
+  [before, after].flatMap(serversOf);
 
-const versionsOf = ({ owner }: Field): readonly Value[] =>
+const versionsOf = ({ owner }: ChangedField): readonly Value[] =>
   [owner.old, owner.next].flatMap((one) => one ?? []);
 
-const isOfKind = (field: Field, kinds: RegExp): boolean =>
+const isOfKind = (field: ChangedField, kinds: RegExp): boolean =>
   field.of === 'object' && versionsOf(field).every((object) => kinds.test(object.get('kind').text));
 
 // ------------------------------------------------------------------------------------------------ services
@@ -53,7 +54,7 @@ function areValid(ports: readonly Value[], isOld: (port: Value) => boolean): boo
 }
 
 /** Each old port of a Service still leads to the same one, and keeps its name. */
-const keepsPorts: Judge = (field, { before, after }) => {
+const keepsPorts: FieldJudge = (field, { before, after }) => {
   if (!isOfKind(field, /^Service$/) || !isAt(field, 'object', /^spec\.ports(\.|$)/)) return false;
   const [olds = [], nexts = []] = versionsOf(field).map((service) => service.get('spec.ports').items);
   const oldNames = new Map(olds.map((port) => [routeOf(port, before), port.get('name').text]));
@@ -68,7 +69,7 @@ const keepsPorts: Judge = (field, { before, after }) => {
 };
 
 /** A Service spells out a default, or gives the pods their names before they are ready. Clients use no such names. */
-const changesNoRoute: Judge = (field) => {
+const changesNoRoute: FieldJudge = (field) => {
   if (!isOfKind(field, /^Service$/)) return false;
   const { path, old, next, owner } = field;
   if (path === 'spec.publishNotReadyAddresses')
@@ -91,7 +92,7 @@ function setsVariable(service: Value, context: Context): boolean {
 }
 
 /** Nobody can have used a new Service yet. An old one counts only if it leads to other pods, and to no proxy. */
-const isOtherService: Judge = (field, context) => {
+const isOtherService: FieldJudge = (field, context) => {
   if (!isOfKind(field, /^Service$/)) return false;
   const services = versionsOf(field);
   if (services.some((one) => isNamedByServers(nameOf(one), context) || setsVariable(one, context)))
@@ -111,12 +112,12 @@ const isOtherService: Judge = (field, context) => {
 
 // ------------------------------------------------------------------------------------------------ other objects
 
-const onlyWatches: Judge = (field) =>
+const onlyWatches: FieldJudge = (field) =>
   isOfKind(field, /^(ServiceMonitor|PodMonitor|PrometheusRule)$/) &&
   'The runs assume that the cluster knows the kinds of the Prometheus Operator.';
 
 /** These do nothing until a pod names them. A class that is the default for all pods does. */
-const isUnusedByServers: Judge = (field, context) => {
+const isUnusedByServers: FieldJudge = (field, context) => {
   const isNew = field.owner.old === undefined;
   if (isNew && isOfKind(field, /^(ServiceAccount|PriorityClass)$/))
     return !isTrue(field.next?.get('globalDefault'));
@@ -124,7 +125,7 @@ const isUnusedByServers: Judge = (field, context) => {
   // A client may get its list of servers from it, and the values of a Secret are not read.
   if (namesServer(field.old, context) || (field.old && isOfKind(field, /^Secret$/))) return false;
   const names = versionsOf(field).map((object) => JSON.stringify(nameOf(object)));
-  const isUsed = (name: string) => (server: Server) =>
+  const isUsed = (name: string) => (server: DeployedServer) =>
     server.container.pod?.workload.canonical.includes(name) ?? true;
   // pod-judges.ts and containers.ts judge what a server gets from a new ConfigMap.
   return (
@@ -149,7 +150,7 @@ function passesForServer(workload: Value, context: Context): boolean {
   );
 }
 
-const isOtherWorkload: Judge = (field, context) => {
+const isOtherWorkload: FieldJudge = (field, context) => {
   if (!isOfKind(field, /^(Deployment|StatefulSet)$/) || namesServer(field.old, context)) return false;
   const workloads = versionsOf(field);
   const isApart = (workload: Value): boolean =>
@@ -162,7 +163,7 @@ const isOtherWorkload: Judge = (field, context) => {
   return workloads.every(isApart) && notRun(workloads.map(nameOf)[0] ?? '');
 };
 
-export const OBJECT_JUDGES: readonly Judge[] = [
+export const OBJECT_JUDGES: readonly FieldJudge[] = [
   keepsPorts,
   changesNoRoute,
   isOtherService,

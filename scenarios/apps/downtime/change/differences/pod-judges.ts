@@ -6,10 +6,10 @@ import { serversOf } from '../change.ts';
 import {
   areDistinct,
   type Context,
-  type Field,
+  type ChangedField,
   fits,
   isAt,
-  type Judge,
+  type FieldJudge,
   LOG_SETTINGS,
   onlyGets,
   PLAIN_KEY,
@@ -19,19 +19,19 @@ import {
 const POD = 'spec.template.spec.';
 
 /** The path below the pod's `spec`, or that in the container. It is empty for any other field. */
-const inPod = ({ of, path }: Field): string =>
+const inPod = ({ of, path }: ChangedField): string =>
   of === 'container' ? path : of === 'workload' && path.startsWith(POD) ? path.slice(POD.length) : '';
 
-const setting = (field: Field): string => `${inPod(field)}=${field.next?.text ?? ''}`;
+const setting = (field: ChangedField): string => `${inPod(field)}=${field.next?.text ?? ''}`;
 
 /** The first only changes what Kubernetes reports. It stores the others, although they are empty. */
 const WITHOUT_EFFECT = /^(terminationMessagePolicy="\w+"|(securityContext|affinity)=\{\})$/;
 
-const hasNoEffect: Judge = (field) =>
+const hasNoEffect: FieldJudge = (field) =>
   [field.old, field.next].every((one) => !one || WITHOUT_EFFECT.test(`${inPod(field)}=${one.canonical}`));
 
 /** A pod with a secret of its own no longer gets those of its ServiceAccount. */
-const pullsImage: Judge = (field) =>
+const pullsImage: FieldJudge = (field) =>
   ((/^imagePullPolicy=(Always|IfNotPresent|)$/.test(setting(field)) && field.old?.text !== 'Never') ||
     (/^imagePullSecrets(\.|$)/.test(inPod(field)) &&
       onlyGets(field, `${POD}imagePullSecrets`, (item) => fits(item, { name: /^[a-z\d.-]+$/ })))) &&
@@ -45,7 +45,7 @@ const graceOf = (workload: Value | undefined): number => {
 };
 
 /** A server may take longer to stop, or serves a little longer before it is told to. */
-const stopsLater: Judge = (field, { after }) => {
+const stopsLater: FieldJudge = (field, { after }) => {
   const { owner } = field;
   if (inPod(field) === 'terminationGracePeriodSeconds') return graceOf(owner.next) >= graceOf(owner.old);
   if (inPod(field) !== 'lifecycle.preStop.exec.command' || field.old !== undefined) return false;
@@ -55,7 +55,7 @@ const stopsLater: Judge = (field, { after }) => {
 };
 
 /** The ports of a container only give names, unless they have a `hostPort` (validateContainerPorts). */
-const namesMorePorts: Judge = (field) => {
+const namesMorePorts: FieldJudge = (field) => {
   if (!isAt(field, 'container', /^ports(\.|$)/)) return false;
   const [olds = [], nexts = []] = [field.owner.old, field.owner.next].map((one) => one?.get('ports').items);
   const keyOf = (port: Value): string =>
@@ -109,7 +109,7 @@ const WISHES: Readonly<Record<string, (item: Value) => boolean>> = {
     }),
 };
 
-const onlyWishes: Judge = (field) =>
+const onlyWishes: FieldJudge = (field) =>
   field.of === 'workload' &&
   Object.entries(WISHES).some(
     ([path, isWish]) => `${inPod(field)}.`.startsWith(`${path}.`) && onlyGets(field, POD + path, isWish),
@@ -133,7 +133,7 @@ const mayHaveOtherContainers = (template: Value): boolean =>
   );
 
 /** A server needs none of these rights. Another container of its pod may need those that the pod loses. */
-const dropsRights: Judge = (field, context) => {
+const dropsRights: FieldJudge = (field, context) => {
   const template = field.of === 'workload' ? field.owner.next?.get('spec.template') : undefined;
   if (template && mayHaveOtherContainers(template)) return false;
   const UNNEEDED =
@@ -165,7 +165,7 @@ const defines = ({ siblings, after }: Context, kind: string, name: string | unde
   );
 
 /** No pod is created while its class or its account is missing. An old one may have had rights that the pod needs. */
-const namesOwnObject: Judge = (field, context) => {
+const namesOwnObject: FieldJudge = (field, context) => {
   const { old, next } = field;
   if (field.of !== 'workload' || old !== undefined) return false;
   if (inPod(field) === 'serviceAccountName') return defines(context, 'ServiceAccount', next?.text);
@@ -174,7 +174,7 @@ const namesOwnObject: Judge = (field, context) => {
 };
 
 /** A pod gets an empty folder for its logs, or the settings of its log from a ConfigMap of the file. */
-const mountsLogs: Judge = (field, context) =>
+const mountsLogs: FieldJudge = (field, context) =>
   /^(volumes|volumeMounts)(\.|$)/.test(inPod(field)) &&
   serversOf(context.after).every(({ container: { pod, files } }) => {
     const volumes = pod?.workload.get(`${POD}volumes`).items ?? [];
@@ -201,7 +201,7 @@ const mountsLogs: Judge = (field, context) =>
           areDistinct(volumes.map((one) => one.get('name').text));
   });
 
-export const POD_JUDGES: readonly Judge[] = [
+export const POD_JUDGES: readonly FieldJudge[] = [
   hasNoEffect,
   pullsImage,
   stopsLater,

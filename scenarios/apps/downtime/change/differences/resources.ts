@@ -1,10 +1,10 @@
 /** The judges of the memory and the processors that a server may use. */
 import { memoryLimitOf } from '../../../../format/deployment/container.ts';
 import { amountOf } from '../../../../format/deployment/quantity.ts';
-import type { Server } from '../../../../format/deployment/server.ts';
+import type { DeployedServer } from '../../../../format/deployment/server.ts';
 import type { Value } from '../../../../format/deployment/value.ts';
 import { serversOf } from '../change.ts';
-import { isAt, type Judge } from './field.ts';
+import { isAt, type FieldJudge } from './field.ts';
 import type { Judgement } from './judgement.ts';
 
 type Resource = 'cpu' | 'memory';
@@ -24,13 +24,13 @@ const ifMachinesHave = (resource: Resource, old: number, next: number): Judgemen
 const MAX_HEAP = 0.75;
 const BESIDE_HEAP_BYTES = 256 * 2 ** 20;
 
-const hasRoom = ({ heap, container: { memoryLimit } }: Server): boolean =>
+const hasRoom = ({ heap, container: { memoryLimit } }: DeployedServer): boolean =>
   heap !== undefined &&
   memoryLimit !== undefined &&
   heap.bytes <= Math.min(MAX_HEAP * memoryLimit.bytes, memoryLimit.bytes - BESIDE_HEAP_BYTES);
 
 /** A smaller heap may be too small for the data. */
-export function judgeHeap(old: Server, next: Server): Judgement {
+export function judgeHeap(old: DeployedServer, next: DeployedServer): Judgement {
   const [had, has] = [old.heap?.bytes, next.heap?.bytes];
   if (had === has) return true;
   if (had === undefined || has === undefined || has < had) return false;
@@ -53,7 +53,7 @@ function amountsOf(container: Value | undefined, resource: Resource): { limit: n
  * Without -Xmx, the heap follows the limit, and grows with the machine if there is none. A lower limit
  * must be at least twice the heap, because it also covers the cache of the files.
  */
-function isMemoryLimitHarmless(old: number, next: number, servers: readonly Server[]): boolean {
+function isMemoryLimitHarmless(old: number, next: number, servers: readonly DeployedServer[]): boolean {
   if (next === Infinity && old < next) return servers.every(({ heap }) => heap !== undefined);
   return (
     next >= old || servers.every((server) => hasRoom(server) && next >= 2 * (server.heap?.bytes ?? Infinity))
@@ -61,7 +61,7 @@ function isMemoryLimitHarmless(old: number, next: number, servers: readonly Serv
 }
 
 /** Fewer processors, or a lower request, may starve a busy server. Kubernetes refuses a request above its limit. */
-const ofPod: Judge = (field, { after }) => {
+const ofPod: FieldJudge = (field, { after }) => {
   if (!isAt(field, 'container', /^resources\.(limits|requests)\.(cpu|memory)$/)) return false;
   const resource = field.path.endsWith('cpu') ? 'cpu' : 'memory';
   const [old, next] = [amountsOf(field.owner.old, resource), amountsOf(field.owner.next, resource)];
@@ -77,7 +77,7 @@ const bytesOf = (value: Value | undefined, missing: number): number =>
   value?.exists ? (memoryLimitOf(value)?.bytes ?? NaN) : missing;
 
 /** Compose refuses two different values for one limit, and Docker a limit above `memswap_limit` or its processors. */
-const ofService: Judge = (field, { after }) => {
+const ofService: FieldJudge = (field, { after }) => {
   const { path, old, next, owner } = field;
   const has = (...keys: readonly string[]): boolean => keys.every((key) => owner.next?.get(key).exists);
   if (isAt(field, 'service', /^(cpus|deploy\.resources\.limits\.cpus)$/)) {
@@ -98,4 +98,4 @@ const ofService: Judge = (field, { after }) => {
   return isMemoryLimitHarmless(bytesOf(old, Infinity), bytesOf(next, Infinity), own);
 };
 
-export const RESOURCE_JUDGES: readonly Judge[] = [ofPod, ofService];
+export const RESOURCE_JUDGES: readonly FieldJudge[] = [ofPod, ofService];

@@ -1,6 +1,6 @@
 /** The side effects that depend on the platform or on the image. */
 import type { Sid } from '../../../../../protocol/ids.ts';
-import type { Server } from '../../../../format/deployment/server.ts';
+import type { DeployedServer } from '../../../../format/deployment/server.ts';
 import { type Change, deployedAs, serversOf, sidsOf, type Version } from '../change.ts';
 import type { SideEffect } from '../side-effects.ts';
 import { portsBeside } from './obstacles.ts';
@@ -46,7 +46,7 @@ export const ADMIN_PORT_DOUBT = 'whether port 8080 is free';
 export function inContainers(effect: SideEffect, version: Version): readonly SideEffect[] {
   const servers = serversOf(version);
   if (effect.isOfApacheJars && servers.some(({ image }) => image && !image.hasPrometheus)) return [];
-  const isFree = (server: Server): boolean =>
+  const isFree = (server: DeployedServer): boolean =>
     server.image !== undefined && !server.container.usesHostNetwork && !portsBeside(server).has('8080');
   const isKnown = servers.length > 0 && servers.every(isFree);
   return [effect.doubt === ADMIN_PORT_DOUBT && isKnown ? { text: effect.text } : effect];

@@ -3,14 +3,14 @@ import { listed } from '../../../../../sim/kernel/numbers.ts';
 import type { Container } from '../../../../format/deployment/container.ts';
 import { isAt, listedServers, shareNetwork, spaceOf } from '../../../../format/deployment/findings.ts';
 import { isKind } from '../../../../format/deployment/objects.ts';
-import type { Server } from '../../../../format/deployment/server.ts';
+import type { DeployedServer } from '../../../../format/deployment/server.ts';
 import { type Problem, toProblem } from '../../../../io/problem.ts';
 import { type Change, deployedAs, serversOf, sidsOf } from '../change.ts';
 
 const FIXED = ['selector', 'serviceName', 'volumeClaimTemplates', 'podManagementPolicy'];
 
 /** An object without a namespace may be applied in any. */
-const isSameContainer = (one: Server, other: Server): boolean =>
+const isSameContainer = (one: DeployedServer, other: DeployedServer): boolean =>
   one.container.name === other.container.name &&
   one.container.definition.get('kind').text === other.container.definition.get('kind').text &&
   (spaceOf(one) === spaceOf(other) || [one, other].some((server) => spaceOf(server) === ''));

@@ -7,7 +7,7 @@ import { isKind, nameOf, namespaceOf, templateOf } from '../../../../format/depl
 import { tryCommand } from '../../../../format/deployment/probe-programs.ts';
 import { adminPortOf } from '../../../../format/deployment/probes.ts';
 import { amountOf } from '../../../../format/deployment/quantity.ts';
-import { type Server, settingOf } from '../../../../format/deployment/server.ts';
+import { type DeployedServer, settingOf } from '../../../../format/deployment/server.ts';
 import { ifUnderstood } from '../../../../format/deployment/shell/system.ts';
 import type { Value } from '../../../../format/deployment/value.ts';
 import { type Problem, toProblem } from '../../../../io/problem.ts';
@@ -33,18 +33,22 @@ export function obstaclesOf(change: Change): readonly Problem[] {
   );
 }
 
-type Finder = (server: Server, version: Version) => readonly Problem[];
+type Finder = (server: DeployedServer, version: Version) => readonly Problem[];
 
 // ------------------------------------------------------------------------------------------------ Kubernetes
 
 /** The objects of this kind that may be in the namespace of the server. */
-const objectsBeside = ({ container: { pod } }: Server, version: Version, kind: string): readonly Value[] =>
+const objectsBeside = (
+  { container: { pod } }: DeployedServer,
+  version: Version,
+  kind: string,
+): readonly Value[] =>
   documentsOf(version).objects.filter((object) => {
     const spaces = [object, pod?.workload ?? object].map(namespaceOf);
     return isKind(object, kind) && (spaces[0] === spaces[1] || spaces.includes(''));
   });
 
-const containersOf = ({ container: { pod } }: Server): readonly Value[] =>
+const containersOf = ({ container: { pod } }: DeployedServer): readonly Value[] =>
   ['initContainers', 'containers'].flatMap((key) =>
     pod ? templateOf(pod.workload).get('spec').get(key).items : [],
   );
@@ -103,7 +107,7 @@ const PORT_OF_AGENT =
   /-javaagent:[^=\s]{1,300}=(?:[\w.]{1,50}:|port=)?(\d+)|jmxremote(?:\.rmi)?\.port=(\d+)/g;
 
 /** The ports that other parts of the JVM or of its pod have, with the words for their owners. */
-export function portsBeside(server: Server): ReadonlyMap<string, string> {
+export function portsBeside(server: DeployedServer): ReadonlyMap<string, string> {
   const { env, pod } = server.container;
   const ofAgents = [...env.values()].flatMap(({ text }) =>
     [...text.matchAll(PORT_OF_AGENT)].map(([, agent, jmx]) => agent ?? jmx ?? ''),
@@ -155,7 +159,7 @@ const takenHostPort: Finder = ({ container: { definition, mayBeInSwarm, pod } },
 
 // ------------------------------------------------------------------------------------------------ health checks
 
-const waitingFor = ({ container }: Server, version: Version): readonly string[] =>
+const waitingFor = ({ container }: DeployedServer, version: Version): readonly string[] =>
   [...servicesOf(version)].flatMap(([name, service]) =>
     service.get('depends_on').entries.get(container.name)?.get('condition').text === 'service_healthy'
       ? name
@@ -163,7 +167,7 @@ const waitingFor = ({ container }: Server, version: Version): readonly string[] 
   );
 
 /** Whether a server that serves passes its `healthcheck`. Undefined if that is not read. */
-function passesCheck(server: Server, { files, config }: Version): boolean | undefined {
+function passesCheck(server: DeployedServer, { files, config }: Version): boolean | undefined {
   const [kind, ...words] = server.container.definition.get('healthcheck.test').items.map(({ text }) => text);
   const file = files.find((one) => one.file === server.container.name);
   if (file === undefined || !kind?.startsWith('CMD')) return undefined;
@@ -201,7 +205,7 @@ const failingCheck: Finder = (server, version) => {
 export function possibleObstacles({ before, after }: Change): readonly string[] {
   const [old, next] = [before, after].map(({ files }) => files[0].fourLetterWords);
   const losesWords = !next?.includes('*') && old?.some((word) => !next?.includes(word));
-  const isUnread = (server: Server): boolean =>
+  const isUnread = (server: DeployedServer): boolean =>
     waitingFor(server, after).length > 0 && passesCheck(server, after) === undefined;
   const resourcesIn = (version: Version): string =>
     serversOf(version)

@@ -5,7 +5,7 @@ import { isTrue } from '../../../../format/deployment/booleans.ts';
 import { type Container, textsOf } from '../../../../format/deployment/container.ts';
 import { hashedPartOf } from '../../../../format/deployment/normal-service.ts';
 import { waitsForDeletion } from '../../../../format/deployment/operation.ts';
-import type { Server } from '../../../../format/deployment/server.ts';
+import type { DeployedServer } from '../../../../format/deployment/server.ts';
 import type { Value } from '../../../../format/deployment/value.ts';
 import { type Change, deployedAs, serversOf, sidsOf, type Version } from '../change.ts';
 import { servicesOf } from '../documents.ts';
@@ -108,7 +108,7 @@ const inputsOf = ({ env, files }: Pick<Container, 'env' | 'files'>): readonly un
   textsOf(files),
 ];
 
-const readBy = ({ container, lines }: Server): readonly unknown[] => [
+const readBy = ({ container, lines }: DeployedServer): readonly unknown[] => [
   container.name,
   lines.map(({ text }) => text),
   container.boundFiles?.(),

@@ -11,7 +11,7 @@ import {
   withPositions,
 } from '../../../../../sim/checkers/promises/linearizability/check-operations.ts';
 import type { TreeOperation } from '../../../../../sim/checkers/promises/linearizability/client-operations.ts';
-import { Search, type Verdict } from '../../../../../sim/checkers/promises/linearizability/search.ts';
+import { Search, type SearchResult } from '../../../../../sim/checkers/promises/linearizability/search.ts';
 import {
   isLinearizable,
   isLinearization,
@@ -47,7 +47,7 @@ const doZxidsMatchTime = (history: readonly TreeOperation[]): boolean =>
   findTimeContradiction(answeredIn(history)) === undefined;
 
 /** The answered operations must be in their order. */
-function search(history: readonly TreeOperation[]): { verdict: Verdict<TreeOperation>; steps: number } {
+function search(history: readonly TreeOperation[]): { verdict: SearchResult<TreeOperation>; steps: number } {
   const all = new Search(history, touchedNames(history), LIMITS);
   return { verdict: all.run(), steps: all.steps };
 }

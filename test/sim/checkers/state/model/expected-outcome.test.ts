@@ -12,7 +12,10 @@ import { sessionId } from '../../../../../protocol/ids.ts';
 import { makeZxid } from '../../../../../protocol/zxid.ts';
 import { statDiffers } from '../../../../../sim/checkers/state/model/compare.ts';
 import { WorkingTree } from '../../../../../sim/checkers/state/model/working-tree.ts';
-import { expectedOutcome, type Outcome } from '../../../../../sim/checkers/state/model/expected-outcome.ts';
+import {
+  expectedOutcome,
+  type ExpectedOutcome,
+} from '../../../../../sim/checkers/state/model/expected-outcome.ts';
 import type { NodeState } from '../../../../../sim/checkers/state/model/node-history.ts';
 import { ReferenceTree } from '../../../../../sim/checkers/state/model/reference-tree.ts';
 import {
@@ -70,7 +73,7 @@ function outcomeOf(
   committed: TxnBody = errorTxn(0),
   tree = setUp(),
   exceedsQuota: boolean | undefined = false,
-): Outcome {
+): ExpectedOutcome {
   return expectedOutcome(body, committed, {
     tree,
     working: new WorkingTree(tree, z(6), 600),
@@ -209,7 +212,7 @@ describe('the expected outcome of a single write', () => {
 });
 
 describe('the expected outcome of a multi', () => {
-  const multi = (...ops: MultiOp[]): Outcome => outcomeOf({ op: 'multi', ops });
+  const multi = (...ops: MultiOp[]): ExpectedOutcome => outcomeOf({ op: 'multi', ops });
 
   it('takes the changes of earlier operations into account', () => {
     const outcome = multi(
