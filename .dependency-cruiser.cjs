@@ -42,7 +42,7 @@ const LAYERS = {
   'scenarios/apps': [
     ['load', 'notes'],
     ['serve', 'logs', 'real-servers', 'java-clients'],
-    ['tour', 'calls'],
+    ['api-comparison', 'calls'],
     ['hunt', 'downtime', 'fuzz-scenario', 'patch'],
     ['campaigns'],
   ],

@@ -25,8 +25,8 @@ import { runWithSlowLoops } from './slow-loops.ts';
 import {
   checkMayBreak,
   checkOptions,
-  remarkOnChecks,
-  remarkOnSubjects,
+  warnOfChecks,
+  warnOfSubjects,
   warnOnce,
   warnOrThrow,
 } from './warnings.ts';
@@ -197,7 +197,7 @@ async function runAlone(run: CodeRunOptions): Promise<CodeRunResult> {
   const ended = await runWatched(run);
   const idleChecks = new IdleChecks();
   idleChecks.add(run, ended);
-  remarkOnChecks(idleChecks, run.isExplicit);
+  warnOfChecks(idleChecks, run.isExplicit);
   return ended;
 }
 
@@ -256,7 +256,7 @@ function judgedAlone(lenient: RunResult, { name, isStrict }: RunOrigin): RunResu
   const result = isStrict ? strictly(lenient, { isOneOfMany: false }) : lenient;
   if (result.verdict !== 'kept') return result;
   for (const line of untestedLines(untestedIn(result.outcomes))) warnOnce(`${name}: ${line}`);
-  remarkOnSubjects(result.outcomes);
+  warnOfSubjects(result.outcomes);
   return result;
 }
 

@@ -19,7 +19,7 @@ export function warnOrThrow(message: string, strict: boolean | undefined): void 
   warnOnce(message);
 }
 
-export function remarkOnChecks({ remarks }: IdleChecks, isExplicit = false): void {
+export function warnOfChecks({ remarks }: IdleChecks, isExplicit = false): void {
   for (const { text, isCertain } of remarks) {
     if (isCertain && isExplicit) throw new TypeError(text);
     warnOnce(isCertain ? withSwitch(text) : text);
@@ -27,7 +27,7 @@ export function remarkOnChecks({ remarks }: IdleChecks, isExplicit = false): voi
 }
 
 /** An explicit test has no such guesses: its checks are not tested instead. */
-export function remarkOnSubjects(parts: readonly PartOutcome[]): void {
+export function warnOfSubjects(parts: readonly PartOutcome[]): void {
   for (const { what, words } of guessesIn(parts)) warnOnce(withSwitch(`${what}. ${words}`));
 }
 

@@ -1,8 +1,8 @@
 import { type Change, type ChangeOptions, loadChange } from '../../scenarios/apps/downtime/change/change.ts';
-import { fixedPlan, worstOf } from '../../scenarios/apps/downtime/change/course.ts';
+import { fixedPlan, worstOf } from '../../scenarios/apps/downtime/change/procedure-run.ts';
 import { newWarnings } from '../../scenarios/apps/downtime/change/new-warnings.ts';
 import { withOperatorClosing } from '../../scenarios/apps/downtime/change/plan.ts';
-import { withRealCourses, withRealRoute } from '../../scenarios/apps/downtime/change/real-courses.ts';
+import { withRealRuns, withRealProcedure } from '../../scenarios/apps/downtime/change/real-runs.ts';
 import {
   type Rehearsal,
   rehearse,
@@ -16,7 +16,7 @@ import { UsageError } from '../../scenarios/io/errors.ts';
 import type { Seeds } from '../../scenarios/io/seeds.ts';
 import { duration } from '../../sim/kernel/numbers.ts';
 import { changeJson } from '../formats/change-json.ts';
-import { namesIn, ROUTE_WORDS } from '../text/change-routes.ts';
+import { namesIn, PROCEDURE_WORDS } from '../text/change-procedures.ts';
 import { type ChangeReport, changeText } from '../text/change-text.ts';
 import { printable } from '../text/display-width.ts';
 import { problemsText } from '../text/problem-text.ts';
@@ -70,13 +70,13 @@ export function showRealChange(
     const rehearsal = await simulate(deps, change, options);
     const repeat = (tried: Tried): Promise<Tried> =>
       withProgress(deps, 'downtime', (progress) =>
-        withRealCourses(rehearsal.change, tried, rounds, {
+        withRealRuns(rehearsal.change, tried, rounds, {
           servers,
           signal: deps.interruptSignal(),
           onProgress: (round, atMs) =>
             progress.update(
               () =>
-                `${ROUTE_WORDS[tried.route.id]}  round ${round} on ZooKeeper ${servers.release}  ${duration(atMs)}`,
+                `${PROCEDURE_WORDS[tried.route.id]}  round ${round} on ZooKeeper ${servers.release}  ${duration(atMs)}`,
             ),
         }),
       );
@@ -84,7 +84,7 @@ export function showRealChange(
     const offered = rehearsal.offered && (await repeat(rehearsal.offered));
     return report(
       deps,
-      { ...withRealRoute(rehearsal, given), offered, seeds, realRelease: servers.release },
+      { ...withRealProcedure(rehearsal, given), offered, seeds, realRelease: servers.release },
       options,
     );
   });
@@ -96,7 +96,7 @@ async function simulate(deps: CommandLineDeps, change: Change, { seeds }: Option
     return rehearse(change, seeds, {
       signal: deps.interruptSignal(),
       onCourse: ({ id }, leader, seed) => {
-        position = printable(`${ROUTE_WORDS[id]}: leader ${namesIn(change)(leader)}, seed ${seed}`);
+        position = printable(`${PROCEDURE_WORDS[id]}: leader ${namesIn(change)(leader)}, seed ${seed}`);
       },
       onSlice: () => progress.update(() => position),
     });
@@ -125,7 +125,7 @@ function saveWorstRun(deps: CommandLineDeps, tried: Tried, path: string, options
   const { route, courses, real = [] } = tried;
   const worst = worstOf(real.some(({ troubles }) => troubles.length > 0) ? real : courses);
   if (worst === undefined) return deps.stderr.write('nothing was run, so no scenario is saved\n');
-  const description = `From \`zabsim downtime --to\`: ${ROUTE_WORDS[route.id]}. Faults before ${duration(worst.fromMs)} only choose the leader.`;
+  const description = `From \`zabsim downtime --to\`: ${PROCEDURE_WORDS[route.id]}. Faults before ${duration(worst.fromMs)} only choose the leader.`;
   saveScenario(
     filesOf(deps),
     path,

@@ -6,7 +6,7 @@ import type { RunPlan } from '../../sim/plan/plan.ts';
 import type { RunResult } from '../../sim/trace/result.ts';
 import { joinLines } from '../text/display-width.ts';
 import { unrepeatableText } from '../text/java-reports/words.ts';
-import { uncontrolledDoubts } from '../text/findings/doubts.ts';
+import { uncontrolledCautions } from '../text/findings/cautions.ts';
 import { findingsLines } from '../text/findings/findings-text.ts';
 import { differentOnNodeText, differentText, sameText } from '../text/doctor-text.ts';
 import type { CommandLineDeps } from './deps.ts';
@@ -56,7 +56,7 @@ function checkNewJvm(deps: CommandLineDeps, plan: RunPlan, java: JavaClients, re
     { repeatable: isSame },
     true,
   );
-  deps.stdout.write(joinLines([verdict, ...findingsLines(uncontrolledDoubts(result), textStyle(deps))]));
+  deps.stdout.write(joinLines([verdict, ...findingsLines(uncontrolledCautions(result), textStyle(deps))]));
   return isSame ? ExitStatus.PASSED : ExitStatus.NOT_REPRODUCED;
 }
 

@@ -1,18 +1,23 @@
 /** The JSON of `zabsim downtime --to`. Fields may be added, never renamed. A time that did not end is null. */
-import { byLeader, type Course, figuresOf, worstOf } from '../../scenarios/apps/downtime/change/course.ts';
+import {
+  byLeader,
+  type ProcedureRun,
+  figuresOf,
+  worstOf,
+} from '../../scenarios/apps/downtime/change/procedure-run.ts';
 import { newWarnings } from '../../scenarios/apps/downtime/change/new-warnings.ts';
 import { allRuns, type Tried, verdictOf } from '../../scenarios/apps/downtime/change/rehearsal.ts';
 import { namesOfStopped } from '../../scenarios/apps/downtime/change/platform/stops.ts';
 import { linesToState } from '../../scenarios/apps/downtime/change/to-state.ts';
-import { votersOf } from '../../scenarios/apps/downtime/change/routes.ts';
-import { namesIn, stepText } from '../text/change-routes.ts';
+import { votersOf } from '../../scenarios/apps/downtime/change/procedures.ts';
+import { namesIn, stepText } from '../text/change-procedures.ts';
 import { type ChangeReport, gapsOf, reasonsOf } from '../text/change-text.ts';
 
 /** One line of JSON. */
 export function changeJson(report: ChangeReport): string {
   const { change, given, offered, rejected, mistakes, hurdles } = report;
   const nameOf = namesIn(change);
-  const leadersJson = (courses: readonly Course[]): object[] =>
+  const leadersJson = (courses: readonly ProcedureRun[]): object[] =>
     byLeader(courses).map(([sid, own]) => ({
       leader: nameOf(sid),
       runs: own.length,

@@ -5,7 +5,7 @@ import { grantedMs } from '../../scenarios/explain/remedies/other-settings.ts';
 import { agreesWithReal } from '../../scenarios/apps/downtime/real-rows.ts';
 import type { SettingChange } from '../../scenarios/apps/downtime/table.ts';
 import { scenarioNames } from '../../sim/plan/text/names.ts';
-import { awayText } from '../text/change-troubles.ts';
+import { awayText } from '../text/change-problems.ts';
 import { type DowntimeTable, failureTitle } from '../text/downtime-text.ts';
 
 /** One line of JSON. */

@@ -3,10 +3,10 @@ import { isReviewed } from '../../scenarios/apps/downtime/change/gaps.ts';
 import { newWarnings } from '../../scenarios/apps/downtime/change/new-warnings.ts';
 import { heldBackIn, needsOwnRestart } from '../../scenarios/apps/downtime/change/platform/stops.ts';
 import { type Change, serversOf } from '../../scenarios/apps/downtime/change/change.ts';
-import { whyNotByHand } from '../../scenarios/apps/downtime/change/routes.ts';
+import { whyNotByHand } from '../../scenarios/apps/downtime/change/procedures.ts';
 import { NEW_POD_MS } from '../../scenarios/apps/downtime/plans.ts';
 import { counted, cutList, listed } from '../../sim/kernel/numbers.ts';
-import { namesIn } from './change-routes.ts';
+import { namesIn } from './change-procedures.ts';
 import type { ChangeReport } from './change-text.ts';
 import { assumedText, seconds } from './downtime-text.ts';
 

@@ -1,13 +1,18 @@
 /** The standard output of `zabsim downtime --to`. */
 import type { Change } from '../../scenarios/apps/downtime/change/change.ts';
-import { byLeader, type Course, figuresOf, worstOf } from '../../scenarios/apps/downtime/change/course.ts';
+import {
+  byLeader,
+  type ProcedureRun,
+  figuresOf,
+  worstOf,
+} from '../../scenarios/apps/downtime/change/procedure-run.ts';
 import {
   allRuns,
   type Rehearsal,
   type Tried,
   verdictOf,
 } from '../../scenarios/apps/downtime/change/rehearsal.ts';
-import { credentialsToTry } from '../../scenarios/apps/downtime/change/real-courses.ts';
+import { credentialsToTry } from '../../scenarios/apps/downtime/change/real-runs.ts';
 import { linesToState } from '../../scenarios/apps/downtime/change/to-state.ts';
 import { graveRisk, risksOf } from '../../scenarios/apps/downtime/change/new-warnings.ts';
 import { furtherStops } from '../../scenarios/apps/downtime/change/platform/stops.ts';
@@ -21,8 +26,8 @@ import type { Seeds } from '../../scenarios/io/seeds.ts';
 import { counted, duration, listed } from '../../sim/kernel/numbers.ts';
 import { lockstepSettingsOf } from '../../sim/plan/real-settings.ts';
 import { notesOf } from './change-notes.ts';
-import { namesIn, routeText, stepLines } from './change-routes.ts';
-import { awayText, courseText, TROUBLE_WORDS } from './change-troubles.ts';
+import { namesIn, procedureText, stepLines } from './change-procedures.ts';
+import { awayText, procedureRunText, PROBLEM_WORDS } from './change-problems.ts';
 import { joinLines, printable, wrap } from './display-width.ts';
 import { type PaintedRow, painted, plain, PROSE_WIDTH, seconds } from './downtime-text.ts';
 import { withheldTexts } from './findings/setting-findings.ts';
@@ -52,7 +57,7 @@ export function changeText(report: ChangeReport, style: TableStyle): string {
     tried.courses.length === 0
       ? []
       : [
-          section(`${title}: ${routeText(tried.route)}`, stepLines(tried.route, change)),
+          section(`${title}: ${procedureText(tried.route)}`, stepLines(tried.route, change)),
           leaderLines(tried, change, style),
         ];
   const paint = { safe: good, unsafe: bad, unknown: warning }[verdictOf(report)];
@@ -76,7 +81,7 @@ export function changeText(report: ChangeReport, style: TableStyle): string {
     ...(offered ? routeBlocks('Instead', offered) : []),
     section(
       'Also tried',
-      report.rejected.map(({ route, courses }) => `${routeText(route)}: ${troublesText(courses)}`),
+      report.rejected.map(({ route, courses }) => `${procedureText(route)}: ${runProblemsText(courses)}`),
     ),
     section('Not rehearsed', gapsOf(report)),
     // These lines are to be copied, so they are not wrapped.
@@ -93,8 +98,8 @@ export function changeText(report: ChangeReport, style: TableStyle): string {
 
 // ------------------------------------------------------------------------------------------------ the answer
 
-function troublesText(courses: readonly Course[]): string {
-  const words = figuresOf(courses).troubles.map((trouble) => TROUBLE_WORDS[trouble]);
+function runProblemsText(courses: readonly ProcedureRun[]): string {
+  const words = figuresOf(courses).troubles.map((trouble) => PROBLEM_WORDS[trouble]);
   return words.length === 0 ? 'a run had too many events' : listed(words.slice(0, 3));
 }
 
@@ -125,7 +130,7 @@ function headline(report: ChangeReport): string {
   const runs = allRuns(given);
   const ofRuns =
     figuresOf(runs).troubles.length > 0
-      ? troublesText(runs)
+      ? runProblemsText(runs)
       : neverEnds(report.failedStarts.after)
         ? 'a first start of the new pods would never end'
         : (graveRisk(change)?.message ?? '');
@@ -149,7 +154,7 @@ function credentialsText({ change, given: { real } }: ChangeReport): readonly st
   const sentences = tried.map((credentials) => {
     const runs = real.filter(({ plan }) => plan.ensemble.credentials === credentials);
     const troubles =
-      figuresOf(runs).troubles.length === 0 ? 'real servers had no problem' : troublesText(runs);
+      figuresOf(runs).troubles.length === 0 ? 'real servers had no problem' : runProblemsText(runs);
     return `With the credentials \`${credentials}\`, ${runs.length === 0 ? 'the old ensemble does not start' : troubles}.`;
   });
   const { assumed = [] } = real[0] ? lockstepSettingsOf(real[0].plan).summary : {};
@@ -232,9 +237,9 @@ function offerText({ change, offered, rejected, hurdles, hasUnrunParts }: Change
     hasUnrunParts || hurdles.length + risksOf(change).length > 0
       ? `That helped in ${counted(runs.length, 'run')}, but it is safe only on the same conditions`
       : `That had no problem in ${counted(runs.length, 'run')}`;
-  const outcome = figuresOf(runs).troubles.length === 0 ? success : `Even then, ${troublesText(runs)}`;
+  const outcome = figuresOf(runs).troubles.length === 0 ? success : `Even then, ${runProblemsText(runs)}`;
   return [
-    `${hurdles.length > 0 ? 'Once the errors are dealt with' : 'Instead'}: ${routeText(offered.route)}. ${outcome}.`,
+    `${hurdles.length > 0 ? 'Once the errors are dealt with' : 'Instead'}: ${procedureText(offered.route)}. ${outcome}.`,
   ];
 }
 
@@ -251,7 +256,7 @@ const TITLES = [
 ];
 
 function leaderLines({ courses, real = [] }: Tried, change: Change, style: TableStyle): readonly string[] {
-  const linesOf = (runs: readonly Course[], suffix: string): PaintedRow[] =>
+  const linesOf = (runs: readonly ProcedureRun[], suffix: string): PaintedRow[] =>
     byLeader(runs).map(([sid, own]) => {
       const { takesMs, everybodyMs, slowestMs, endedSessions, exposedMs, troubles } = figuresOf(own);
       const [worst] = troubles;
@@ -260,7 +265,7 @@ function leaderLines({ courses, real = [] }: Tried, change: Change, style: Table
         ...[takesMs, everybodyMs, slowestMs].map(timeText),
         String(endedSessions || 'none'),
         timeText(exposedMs),
-        worst ? TROUBLE_WORDS[worst] : 'none',
+        worst ? PROBLEM_WORDS[worst] : 'none',
       ];
       return [worst ? style.palette.bad : plain, cells];
     });
@@ -300,12 +305,12 @@ export function reasonsOf({
   const worst = worstOf(allRuns(given));
   const reasons = [
     ...furtherStopsText(change, given),
-    ...failingClusters.map(({ cluster, courses }) => `On ${cluster.name}, ${troublesText(courses)}.`),
+    ...failingClusters.map(({ cluster, courses }) => `On ${cluster.name}, ${runProblemsText(courses)}.`),
   ];
   if (worst?.leader !== undefined && (worst.troubles.length > 0 || worst.isCutOff))
     reasons.push(
       `In the worst run, ${namesIn(change)(worst.leader)} led (seed ${worst.seed}${worst.plan.real ? ', real servers' : ''}).`,
-      ...courseText(worst),
+      ...procedureRunText(worst),
       ...readinessText(change),
     );
   if (defect !== undefined) {

@@ -15,7 +15,7 @@ import type { RunResult } from '../../sim/trace/result.ts';
 import { formatTraceEvent } from '../../sim/trace/trace-format.ts';
 import type { TraceRecord } from '../../sim/trace/trace.ts';
 import { joinLines, wrap } from './display-width.ts';
-import { uncontrolledDoubts } from './findings/doubts.ts';
+import { uncontrolledCautions } from './findings/cautions.ts';
 import { findingsLines } from './findings/findings-text.ts';
 import { usable } from './layout.ts';
 import { counted } from '../../sim/kernel/numbers.ts';
@@ -62,7 +62,7 @@ export function differentText(
     ...labelledEvents('first', next(one), width),
     ...labelledEvents('second', next(two), width),
     ...wrap(`Cause: ${causeText(draw, nameOf)}`, width),
-    ...findingsLines(uncontrolledDoubts(first), style),
+    ...findingsLines(uncontrolledCautions(first), style),
   ]);
 }
 

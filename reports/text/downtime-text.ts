@@ -15,7 +15,7 @@ import { counted, cutList, duration, grouped, listed } from '../../sim/kernel/nu
 import { scenarioNames } from '../../sim/plan/text/names.ts';
 import { dataSizeText } from '../../sim/kernel/quantities.ts';
 import { waitText } from '../../sim/trace/supervision.ts';
-import { awayText } from './change-troubles.ts';
+import { awayText } from './change-problems.ts';
 import { joinLines, printable, wrap } from './display-width.ts';
 import { tableRows, type TableStyle } from './table.ts';
 

@@ -18,7 +18,7 @@ import {
   failureCommand,
   subjectOf,
 } from './findings/campaign-findings.ts';
-import { guessDoubts, javaDoubts, remarksOnFile } from './findings/doubts.ts';
+import { guessCautions, javaCautions, remarksOnFile } from './findings/cautions.ts';
 import type { Finding } from './findings/finding.ts';
 import { findingsLines, SCREEN_LINES } from './findings/findings-text.ts';
 import { findingWords } from './harm-text.ts';
@@ -105,17 +105,20 @@ export function markOf(
 ): readonly [string, (text: string) => string] {
   if (campaignFailures(report).length > 0 || report.failsStrict) return [BROKEN, palette.bad];
   if (campaignOutcome(report) !== 'held') return [UNKNOWN, palette.warning];
-  return hasDoubts(report) || isPartlyInspected(report) || behaviourWarnings(report).length > 0
+  return hasCautions(report) || isPartlyInspected(report) || behaviourWarnings(report).length > 0
     ? [WARNING, palette.warning]
     : [KEPT, palette.good];
 }
 
 const isPartlyInspected = (report: CampaignReport): boolean => realOf(report)?.partlyInspected !== undefined;
 
-const hasDoubts = ({ tested }: CampaignReport): boolean =>
+const hasCautions = ({ tested }: CampaignReport): boolean =>
   tested?.repeatable === false ||
-  [...javaDoubts(tested ?? {}), ...remarksOnFile(tested?.parts ?? []), ...guessDoubts(tested?.parts ?? [])]
-    .length > 0;
+  [
+    ...javaCautions(tested ?? {}),
+    ...remarksOnFile(tested?.parts ?? []),
+    ...guessCautions(tested?.parts ?? []),
+  ].length > 0;
 
 function coverageLines({ coverage }: CampaignReport, { palette }: TextStyle): string[] {
   const widest = Math.max(...Object.values(coverage).map((times) => grouped(times).length));
@@ -173,7 +176,7 @@ export function campaignVerdictText(report: CampaignReport): string {
   const reservation =
     remarksOnFile(report.tested?.parts ?? []).length > 0 ? 'what was not tested' : 'the caution';
   return report.notJudged === undefined && neverTestedIn(report).length === 0 && !isPartlyInspected(report)
-    ? `Every promise was kept in ${all}.${hasDoubts(report) ? ` But mind ${reservation}.` : ''}`
+    ? `Every promise was kept in ${all}.${hasCautions(report) ? ` But mind ${reservation}.` : ''}`
     : `No promise was broken in ${counted(runs, 'run')}.`;
 }
 

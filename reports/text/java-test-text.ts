@@ -8,8 +8,8 @@ import type { RunResult } from '../../sim/trace/result.ts';
 import { struckTexts, witnessesOf } from './around-text.ts';
 import { joinLines, printable, truncate } from './display-width.ts';
 import { evidenceLines } from './evidence-text.ts';
-import { campaignRemarks, errorText, failureFinding } from './findings/campaign-findings.ts';
-import { javaDoubts } from './findings/doubts.ts';
+import { nonFailures, errorText, failureFinding } from './findings/campaign-findings.ts';
+import { javaCautions } from './findings/cautions.ts';
 import type { Finding } from './findings/finding.ts';
 import { findingsLines } from './findings/findings-text.ts';
 import { withChain } from './findings/chain-reasons.ts';
@@ -70,7 +70,7 @@ export function testWithoutFailure(report: CampaignReport): TestResult {
     };
   }
   const details = block([
-    ...linesOf(campaignRemarks(report)),
+    ...linesOf(nonFailures(report)),
     ...witnessesOf(report).map(({ text }) => `${KEPT} ${text}`),
     ...(only === undefined ? struckTexts(report) : []),
     only === undefined
@@ -97,8 +97,8 @@ export function failedTest(
   const { place, evidence = [] } = broken === undefined ? found : promiseFinding(broken, run);
   const runs = `${found.subject} fails in the ${report.only === undefined ? 'run' : 'repeated run'} ${failure.seed}.`;
   const explained = withChain(found, broken?.chain, broken && checkerCluesOf(broken));
-  const doubts = campaignRemarks(report).filter(({ kind }) => kind === 'doubt');
-  const [, ...details] = linesOf([{ ...explained, runs, place, evidence }, ...doubts], MAX.lines);
+  const cautions = nonFailures(report).filter(({ kind }) => kind === 'caution');
+  const [, ...details] = linesOf([{ ...explained, runs, place, evidence }, ...cautions], MAX.lines);
   const places = [`The run as a page: ${files.page}`, `Its whole log: ${printable(files.log)}`];
   return {
     outcome: 'failed',
@@ -119,5 +119,5 @@ export const wholeLog = (result: RunResult): string =>
       '',
     ]),
     ...clientLines(result, UNWRAPPED),
-    ...linesOf(javaDoubts(result)),
+    ...linesOf(javaCautions(result)),
   ]);

@@ -113,7 +113,7 @@ function scenarioLine(name: string, first: Finding, { palette }: TextStyle): str
   return palette[colour](printable(`${mark} ${name}: ${titleOf(first)}`));
 }
 
-const RESERVATIONS = { harm: 'harm', notTested: 'something not tested', doubt: 'a caution' };
+const RESERVATIONS = { harm: 'harm', notTested: 'something not tested', caution: 'a caution' };
 
 /** Counts `count` scenarios by the first finding of each. The others were not run to their end. */
 export function scenariosLine(firsts: readonly Finding[], count: number, { palette }: TextStyle): string {

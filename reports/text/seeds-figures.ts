@@ -7,7 +7,7 @@ import type { Outage, RunResult } from '../../sim/trace/result.ts';
 import { printable } from './display-width.ts';
 import { longestOf } from './findings/reasons.ts';
 import { NOTHING_WRITTEN } from './findings/run-findings.ts';
-import { clientsWithLostSession } from './findings/troubles.ts';
+import { clientsWithLostSession } from './findings/harms.ts';
 import { isDecisive } from '../../sim/catalogues/causes.ts';
 
 /** With fewer runs, the value that 95 % of them stay below is the worst one. */
@@ -88,14 +88,14 @@ export class SeedsFigures {
     const runs = this.#outages.length;
     const lost = aboveZero(this.#lostWrites);
     const untold = runs - this.#lostWrites.length;
-    const doubt =
+    const caution =
       untold === 0 ? [] : [`It is unknown whether writes were lost in ${counted(untold, 'run')}.`];
-    if (untold === runs) return doubt;
+    if (untold === runs) return caution;
     if (lost.length === 0 && !this.#hasWritten) return [NOTHING_WRITTEN];
     if (lost.length === 0)
-      return [`No acknowledged write was lost${untold === 0 ? '' : ' in the runs that tell'}.`, ...doubt];
+      return [`No acknowledged write was lost${untold === 0 ? '' : ' in the runs that tell'}.`, ...caution];
     const most = withSeed(worst(lost), grouped);
-    return [`Acknowledged writes were lost in ${counted(lost.length, 'run')}, up to ${most}.`, ...doubt];
+    return [`Acknowledged writes were lost in ${counted(lost.length, 'run')}, up to ${most}.`, ...caution];
   }
 }
 

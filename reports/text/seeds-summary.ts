@@ -3,7 +3,7 @@ import { counted, duration, grouped } from '../../sim/kernel/numbers.ts';
 import type { RunResult } from '../../sim/trace/result.ts';
 import type { TextStyle } from './colours.ts';
 import { wrap } from './display-width.ts';
-import { doubt, untestedFindings } from './findings/doubts.ts';
+import { caution, untestedFindings } from './findings/cautions.ts';
 import { type Finding, ranked } from './findings/finding.ts';
 import { findingsLines, SCREEN_LINES } from './findings/findings-text.ts';
 import { faultsText } from './findings/reasons.ts';
@@ -13,7 +13,7 @@ import { type Counted, FindingTally } from './findings/tally.ts';
 import { nextCommands, repeatCommand } from './reproduce.ts';
 import type { RunRecord } from './run-record.ts';
 import { SeedsFigures } from './seeds-figures.ts';
-import { labelled, remarksOn } from './summary-text.ts';
+import { labelled, notesOn } from './summary-text.ts';
 
 type Run = Pick<RunRecord, 'plan' | 'result' | 'real'>;
 
@@ -59,10 +59,10 @@ export class SeedsSummary {
         finding.isOfOtherRun ? finding : { ...finding, commands: [...(finding.commands ?? []), reproduce] },
       ),
     );
-    const remarks = Object.entries(remarksOn(run)).filter(([, texts]) => texts.length > 0);
+    const remarks = Object.entries(notesOn(run)).filter(([, texts]) => texts.length > 0);
     this.#remarks.add(
       result.seed,
-      remarks.map(([subject, texts]) => doubt(texts.join(' '), { subject })),
+      remarks.map(([subject, texts]) => caution(texts.join(' '), { subject })),
     );
   }
 

@@ -6,7 +6,7 @@ import { createVerifier, type QuorumVerifier } from '../../protocol/quorum.ts';
 import { NO_TXNS, type Zxid } from '../../protocol/zxid.ts';
 import type { TraceEvent, TraceEventType, EnvironmentEvent } from '../../sim/trace/trace-events.ts';
 import { firstStatus, type ServerStatus, statusAfter } from './server-status.ts';
-import type { LaneState, Remark } from './timeline-rows.ts';
+import type { LaneState, LogNote } from './timeline-rows.ts';
 import type { Party } from '../../sim/trace/party.ts';
 import { definitionOf } from '../../sim/catalogues/fault-kinds.ts';
 
@@ -22,8 +22,8 @@ const CHANGES: ReadonlySet<TraceEventType> = new Set<TraceEventType>([
 ]);
 
 /** Whether the event gives a server another state. */
-export const changesLane = (event: TraceEvent | Remark): boolean =>
-  event.type === 'remark' ? event.state !== undefined : CHANGES.has(event.type);
+export const changesLane = (event: TraceEvent | LogNote): boolean =>
+  event.type === 'logNote' ? event.state !== undefined : CHANGES.has(event.type);
 
 /** Knows the state that the column of each server shows. */
 export class ServerLanes {
@@ -46,7 +46,7 @@ export class ServerLanes {
     }));
   }
 
-  onEvent(index: number, event: TraceEvent | Remark): void {
+  onEvent(index: number, event: TraceEvent | LogNote): void {
     const server = this.#servers[index];
     if (server === undefined) return;
     server.status = statusAfter(server.status, event);

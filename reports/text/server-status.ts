@@ -3,7 +3,7 @@ import type { Sid } from '../../protocol/ids.ts';
 import type { ZabState } from '../../protocol/packets.ts';
 import type { ShownState } from '../../protocol/quorum-peer-view.ts';
 import type { TraceEvent } from '../../sim/trace/trace-events.ts';
-import type { Remark } from './timeline-rows.ts';
+import type { LogNote } from './timeline-rows.ts';
 
 /**
  * The role of a server is DOWN until its process starts, LOOKING from then on as in QuorumPeer, and then whatever its
@@ -26,7 +26,7 @@ export const firstStatus = (isFromLogs: boolean): ServerStatus =>
   isFromLogs ? { ...DOWN, role: 'UNKNOWN' } : DOWN;
 
 /** Returns `status` itself if the event does not concern it. */
-export function statusAfter(status: ServerStatus, event: TraceEvent | Remark): ServerStatus {
+export function statusAfter(status: ServerStatus, event: TraceEvent | LogNote): ServerStatus {
   switch (event.type) {
     case 'started':
       return { ...DOWN, role: 'LOOKING', phase: 'ELECTION' };
@@ -39,7 +39,7 @@ export function statusAfter(status: ServerStatus, event: TraceEvent | Remark): S
       return { ...status, leader: event.leader };
     case 'state':
       return { ...status, role: event.to, ...(event.to === 'LOOKING' && { epoch: 0, leader: undefined }) };
-    case 'remark':
+    case 'logNote':
       if (event.state === undefined) return status;
       return { ...status, role: event.state, phase: 'BROADCAST', epoch: 0, leader: undefined };
     case 'zabState':

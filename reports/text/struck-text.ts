@@ -1,5 +1,5 @@
-import { type ObservedSteps, stepName } from '../../scenarios/fuzz/aim/steps.ts';
-import type { Struck } from '../../scenarios/fuzz/aim/struck.ts';
+import { type ObservedSteps, stepName } from '../../scenarios/fuzz/added-faults/steps.ts';
+import type { Struck } from '../../scenarios/fuzz/added-faults/struck.ts';
 import { counted, cutList, grouped } from '../../sim/kernel/numbers.ts';
 import { printable } from './display-width.ts';
 

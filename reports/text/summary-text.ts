@@ -6,7 +6,7 @@ import { WAITED_FOR, WHY_SO_LONG } from '../../sim/trace/liveness.ts';
 import type { TextStyle } from './colours.ts';
 import { pad, printable, wrap } from './display-width.ts';
 import { isHandWritten } from './findings/reasons.ts';
-import type { WholeRun } from './findings/troubles.ts';
+import type { WholeRun } from './findings/harms.ts';
 import { loadText } from './load-text.ts';
 import { counted, cutList, duration, grouped, listed, sum } from '../../sim/kernel/numbers.ts';
 import { changesZooCfg } from '../../sim/catalogues/zoo-cfg-change.ts';
@@ -41,7 +41,7 @@ export function summaryText(run: WholeRun, style: TextStyle): string[] {
     ...operationsText(result, isHandWritten(plan)),
     ...loadText(plan, result),
   ];
-  const rows = { Clients: clients, ...remarksOn(run), Promises: [promisesSummary(result)] };
+  const rows = { Clients: clients, ...notesOn(run), Promises: [promisesSummary(result)] };
   const expectations = result.outcomes
     .filter(({ kind }) => kind === 'expectation')
     .flatMap((part) => expectationLines(part, { ...style, columns: style.columns - LABEL_WIDTH }));
@@ -52,7 +52,7 @@ export function summaryText(run: WholeRun, style: TextStyle): string[] {
 }
 
 /** The remarks on servers and faults, by their labels. */
-export const remarksOn = ({ plan, result }: WholeRun): Readonly<Record<string, readonly string[]>> => ({
+export const notesOn = ({ plan, result }: WholeRun): Readonly<Record<string, readonly string[]>> => ({
   Rollouts: rolloutsText(result),
   Supervisor: [...supervisorText(result), ...luckyProbeTexts(plan, result)],
   Servers: absentServersText(result),

@@ -15,7 +15,7 @@ const MAX_NAMED = 5;
 const names = (all: readonly string[]): string => cutList([...new Set(all)], MAX_NAMED);
 
 /** These sentences belong in the headline. */
-export const supervisionTroubles = ({ blockedStart, rollouts = [], probeKills }: RunResult): string[] => [
+export const supervisionHarms = ({ blockedStart, rollouts = [], probeKills }: RunResult): string[] => [
   ...(blockedStart === undefined ? [] : ['The ordered start did not end.']),
   ...(rollouts.some(({ unfinished, isRolledBack }) => unfinished && !isRolledBack)
     ? [`${rollouts.length === 1 ? 'The' : 'A'} rollout did not end.`]

@@ -21,7 +21,7 @@ import { tableLines } from './table.ts';
 import type { TimelineTable } from './timeline-rows.ts';
 import { clientLines } from './java-reports/clients-text.ts';
 import { areCallsTelling, javaLines } from './java-reports/java-text.ts';
-import { uncontrolledDoubts } from './findings/doubts.ts';
+import { uncontrolledCautions } from './findings/cautions.ts';
 
 /** `replay` adds so many lines below the report. */
 const REPLAY_LINES = 4;
@@ -73,7 +73,7 @@ function detailLines(record: RunRecord, style: TextStyle): string[] {
     ...promisesText(result, style),
     ...clientLines(result, style),
     ...javaLines(result, style),
-    ...(areCallsTelling(result) ? [] : findingsLines(uncontrolledDoubts(result), style)),
+    ...(areCallsTelling(result) ? [] : findingsLines(uncontrolledCautions(result), style)),
   ];
 }
 

@@ -14,7 +14,7 @@ import {
   BoundedRows,
   type BandRow,
   type CellsRow,
-  type Remark,
+  type LogNote,
   type NoteSeries,
   type TimelineTable,
 } from './timeline-rows.ts';
@@ -123,12 +123,12 @@ export class TimelineRecorder implements TraceSink {
     this.#write(at, this.#indexOf.get(event.type === 'syncDecision' ? event.learner : party), event);
   }
 
-  onRemark(at: Micros, party: Party, remark: Remark): void {
-    const { note } = remark;
+  onLogNote(at: Micros, party: Party, logNote: LogNote): void {
+    const { note } = logNote;
     const index = this.#indexOf.get(party) ?? -1;
-    if (note === undefined) this.#lanes.onEvent(index, remark);
+    if (note === undefined) this.#lanes.onEvent(index, logNote);
     else if (party === ENVIRONMENT) this.#band(at, 'other', note.text);
-    else this.#addNote(at, index, remark, note);
+    else this.#addNote(at, index, logNote, note);
   }
 
   /** The virtual time of the last event. */
@@ -182,14 +182,14 @@ export class TimelineRecorder implements TraceSink {
   }
 
   /** The row must be opened before the lane changes, because the counts above it are from before the event. */
-  #addNote(at: Micros, index: number, event: TraceEvent | Remark, note: Note): void {
+  #addNote(at: Micros, index: number, event: TraceEvent | LogNote, note: Note): void {
     const { cells, lanes } = this.#rowFor(at, index, event);
     this.#lanes.onEvent(index, event);
     addNote(cells[index] ?? [], { ...note, series: seriesOf(event) });
     lanes.splice(0, lanes.length, ...this.#lanes.now());
   }
 
-  #rowFor(at: Micros, index: number, event: TraceEvent | Remark): CellsRow {
+  #rowFor(at: Micros, index: number, event: TraceEvent | LogNote): CellsRow {
     if (this.#openRow !== undefined && canTake(this.#openRow, at, index, event)) return this.#openRow;
     if (at - this.#lastRowAt >= MIN_BULK_TIME) this.#flushBulk(at);
     this.#closeRow();
@@ -226,7 +226,7 @@ export class TimelineRecorder implements TraceSink {
 }
 
 /** A row shows only the last state of each server, so a server that changes its state again needs another row. */
-function canTake(row: CellsRow, at: Micros, index: number, event: TraceEvent | Remark): boolean {
+function canTake(row: CellsRow, at: Micros, index: number, event: TraceEvent | LogNote): boolean {
   const notes = row.cells[index]?.length ?? 0;
   if (at - row.at > ROW_LENGTH || notes >= NOTES_PER_CELL) return false;
   return notes === 0 || !changesLane(event);
@@ -238,7 +238,7 @@ function bucketLength(runMs: number): Micros {
   return fromMs(1000 * (seconds ?? 86_400));
 }
 
-function seriesOf(event: TraceEvent | Remark): NoteSeries | undefined {
+function seriesOf(event: TraceEvent | LogNote): NoteSeries | undefined {
   if (event.type === 'voteChanged') return { kind: 'votes', sid: event.leader };
   return event.type === 'learnerDropped' ? { kind: 'drops', sid: event.learner } : undefined;
 }

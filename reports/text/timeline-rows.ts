@@ -10,9 +10,9 @@ import type { Note } from '../../sim/trace/event-definition.ts';
 export type LaneState = ShownState | 'NO_QUORUM' | 'DOWN' | 'PAUSED' | 'UNKNOWN';
 
 /** A fact from the logs of real servers for which there is no trace event. */
-export interface Remark {
-  readonly type: 'remark';
-  /** The note stands in the column of its server. A remark about the whole ensemble is a band. */
+export interface LogNote {
+  readonly type: 'logNote';
+  /** The note stands in the column of its server. A note about the whole ensemble is a band. */
   readonly note?: Note;
   /** The state of the server from now on. */
   readonly state?: ShownState | 'DOWN' | 'UNKNOWN';

@@ -27,7 +27,7 @@ const RENAMED_EVENTS: ReadonlyMap<string, string> = new Map([
 
 const typeOf = (word: string): string => RENAMED_EVENTS.get(word) ?? word;
 
-/** Reads `event:`. After a complaint it is any event. */
+/** Reads `event:`. After a problem it is any event. */
 function readEventType(word: string, { location }: Context): TraceEventType {
   const event = typeOf(word);
   if (isEventType(event)) return event;

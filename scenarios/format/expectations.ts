@@ -116,9 +116,8 @@ function checkExpectation(plan: ExpectationPlan, durationMs: number, location: S
         `${timeText(plan.atMs)} is after the end of the fault phase`,
         `${timeText(durationMs)} or earlier`,
       );
-  const complaints = expectationKind(plan.kind).complaints?.(plan, durationMs) ?? [];
-  for (const { key, message, expected, as = 'problem' } of complaints)
-    location.at(key)[as](message, expected);
+  const problems = expectationKind(plan.kind).problems?.(plan, durationMs) ?? [];
+  for (const { key, message, expected, as = 'problem' } of problems) location.at(key)[as](message, expected);
 }
 
 function readCount(

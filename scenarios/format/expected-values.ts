@@ -16,9 +16,9 @@ import { delay, time } from './yaml/quantities.ts';
 
 /** Reads one of the words that are known. */
 const oneOf =
-  (known: readonly string[], complaint: (word: string) => string) =>
+  (known: readonly string[], messageFor: (word: string) => string) =>
   (word: string, { location }: Context): string => {
-    if (!known.includes(word)) location.problem(complaint(word), listOf(known), nearestWord(word, known));
+    if (!known.includes(word)) location.problem(messageFor(word), listOf(known), nearestWord(word, known));
     return word;
   };
 

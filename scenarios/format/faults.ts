@@ -29,7 +29,7 @@ type Fields = Readonly<Record<string, unknown>>;
 
 /**
  * Reads the fault of a timeline entry. Which keys an entry has, and of which types, follows from the catalogue, and
- * the schema has checked it. After a complaint the fault may have fewer targets than were written.
+ * the schema has checked it. After a problem the fault may have fewer targets than were written.
  */
 export function readFault(entry: WrittenEntry, names: Names, location: SourceLocation): Fault {
   const isByHand = !location.isGenerated;

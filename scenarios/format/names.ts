@@ -220,5 +220,5 @@ export function listOf(words: readonly string[]): string {
 }
 const MAX_LISTED = 100;
 
-/** The number of no server. With it, compilation goes on after a complaint. */
+/** The number of no server. With it, compilation goes on after a problem. */
 export const NO_SERVER = toSid(-1);

@@ -88,14 +88,14 @@ export function readOperation(
 }
 
 type WithPath = Extract<OperationPlan, { path: string }>;
-type Complaint = Readonly<Parameters<SourceLocation['problem']>>;
+type OperationProblem = Readonly<Parameters<SourceLocation['problem']>>;
 
 function checkPath(operation: WithPath, location: SourceLocation): void {
-  for (const complaint of complaintsAbout(operation)) location.problem(...complaint);
+  for (const problem of problemsOf(operation)) location.problem(...problem);
 }
 
 /** PathUtils.validatePath, which the client library applies before it sends a request. */
-function* complaintsAbout(operation: WithPath): Generator<Complaint> {
+function* problemsOf(operation: WithPath): Generator<OperationProblem> {
   const { op, path: znode } = operation;
   if (znode.split('/').some((name) => name === '.' || name === '..'))
     yield [`\`${znode}\` has \`.\` or \`..\` in it`, 'an absolute path'];
@@ -112,7 +112,7 @@ function* complaintsAbout(operation: WithPath): Generator<Complaint> {
 }
 
 const isRefused = (operation: WithPath): boolean =>
-  !PATH_SHAPE.test(operation.path) || [...complaintsAbout(operation)].length > 0;
+  !PATH_SHAPE.test(operation.path) || [...problemsOf(operation)].length > 0;
 
 function checkCreate(create: Extract<OperationPlan, { op: 'create' }>, location: SourceLocation): void {
   const { ephemeral, sequential, container, ttlMs } = create;

@@ -177,9 +177,8 @@ function checkProcessStates(
     let state: State = startLater.includes(name) ? 'open' : 'up';
     for (const injection of injections) {
       const isNamed = injection.targets.includes(name);
-      const complaint = isNamed ? complaintAbout(name, state, injection) : undefined;
-      if (complaint !== undefined)
-        location.at(injection.index, injection.fault.kind).pointlessKey(...complaint);
+      const problem = isNamed ? problemOf(name, state, injection) : undefined;
+      if (problem !== undefined) location.at(injection.index, injection.fault.kind).pointlessKey(...problem);
       if (isNamed) state = stateAfter(injection, state);
       else if (
         changesState(injection.fault) &&
@@ -207,7 +206,7 @@ function stateAfter({ fault, atMs }: Injection, state: State): State {
   return { sinceMs: atMs, untilMs, isLost: fault.forGood };
 }
 
-function complaintAbout(
+function problemOf(
   name: string,
   state: State,
   { fault, atMs }: Injection,

@@ -10,7 +10,7 @@ import {
   settingDifferences,
 } from './zoo-cfg/compare-files.ts';
 import { conflictsOf } from './zoo-cfg/conflicts.ts';
-import { hazardsOfSettings } from './zoo-cfg/hazards.ts';
+import { risksOfSettings } from './zoo-cfg/risks.ts';
 import { type OwnFile, type OwnFiles, withOwners } from './zoo-cfg/own-file.ts';
 import { portsOpenedTwice } from './zoo-cfg/own-ports.ts';
 import { nearestWord } from '../../sim/kernel/nearest-word.ts';
@@ -149,7 +149,7 @@ function asWhole(
     conflicts: problems,
     warnings: [
       ...(problems.some(({ cause }) => cause === 'sharedPort') ? [] : files.flatMap(portsOpenedTwice)),
-      ...hazardsOfSettings(files, version),
+      ...risksOfSettings(files, version),
       ...warnings,
       ...memberDifferences(files),
       ...clientPortDifferences(files),

@@ -14,7 +14,7 @@ export interface Definition<Wanted> {
   /** It also has the keys `times`, `atLeast` and `atMost`, which give `min` and `max`. */
   readonly isCounted?: true;
   /** Finds the mistakes that the types of the keys allow. */
-  readonly complaints?: (wanted: Wanted, durationMs: number) => Iterable<Complaint>;
+  readonly problems?: (wanted: Wanted, durationMs: number) => Iterable<ValueProblem>;
   /** Its wording in reports: `bob sees NodeDeleted for /live/alice at least once between 4s and 20s`. */
   readonly sentence: (wanted: Wanted, nameOf: NameOf) => string;
   readonly judge: Judge<Wanted>;
@@ -54,7 +54,7 @@ export interface Key<Value> {
 
 export type Keys<Wanted> = { readonly [Name in keyof Wanted]-?: Key<Wanted[Name]> };
 
-interface Complaint {
+interface ValueProblem {
   readonly key: string;
   readonly message: string;
   readonly expected: string;

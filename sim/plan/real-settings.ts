@@ -39,7 +39,7 @@ export class LockstepSettings {
   readonly #files: readonly Lines[];
   readonly #credentials: readonly Lines[];
   /** The Java clients that have `tls` or `sasl`. */
-  readonly #wishes: readonly JavaMain[];
+  readonly #secured: readonly JavaMain[];
 
   /** Without `builds`, the servers are not in lockstep. */
   constructor(plan: Plan, builds: readonly ServerBuild[] | undefined) {
@@ -47,7 +47,7 @@ export class LockstepSettings {
     this.#builds = builds;
     this.#files = [...valuesOf(plan, 'otherLines')].map(pairsIn);
     this.#credentials = [...valuesOf(plan, 'credentials')].map(pairsIn);
-    this.#wishes = plan.clients.flatMap(({ java }) => (java && (java.tls ?? java.sasl) ? [java] : []));
+    this.#secured = plan.clients.flatMap(({ java }) => (java && (java.tls ?? java.sasl) ? [java] : []));
   }
 
   passedOn(lines: Lines): Lines {
@@ -63,7 +63,7 @@ export class LockstepSettings {
       if (why === UNUSED) unused.add(key);
       else withheld.set(key, why);
     }
-    const logins = this.#wishes.filter((java) => this.securityOf(java).sasl !== undefined);
+    const logins = this.#secured.filter((java) => this.securityOf(java).sasl !== undefined);
     const [usesTls, usesSasl] = [this.#usesTls, this.#usesSasl];
     return {
       passedOn: [...new Set(this.#files.flatMap((lines) => [...this.passedOn(lines).keys()]))],
@@ -102,9 +102,9 @@ export class LockstepSettings {
   }
 
   /** The keys of Java clients that have no effect in this run. */
-  get unmetWishes(): ReadonlyMap<'tls' | 'sasl', string> {
+  get unmetSettings(): ReadonlyMap<'tls' | 'sasl', string> {
     const unmet = new Map<'tls' | 'sasl', string>();
-    for (const java of this.#wishes) {
+    for (const java of this.#secured) {
       const [noTls, noLogin] = [this.#whyNoClientTls, this.#whyNoLogin(java)];
       if (java.tls && noTls !== undefined) unmet.set('tls', noTls);
       if (java.sasl !== undefined && noLogin !== undefined) unmet.set('sasl', noLogin);
@@ -114,7 +114,7 @@ export class LockstepSettings {
 
   /** The users whom the servers know. */
   get users(): readonly string[] {
-    return [...new Set(this.#wishes.flatMap((java) => this.securityOf(java).sasl ?? []))];
+    return [...new Set(this.#secured.flatMap((java) => this.securityOf(java).sasl ?? []))];
   }
 
   /** Whether some Java client uses TLS or SASL. */
@@ -138,7 +138,7 @@ export class LockstepSettings {
   }
 
   #anyoneStates(...facts: readonly string[]): boolean {
-    const ofClients = this.#wishes.map(({ credentials = '' }) => pairsIn(credentials));
+    const ofClients = this.#secured.map(({ credentials = '' }) => pairsIn(credentials));
     return this.#states(...facts) || ofClients.some((stated) => facts.some((fact) => stated.has(fact)));
   }
 
@@ -173,7 +173,7 @@ export class LockstepSettings {
     const real = rowOf(key)?.real;
     if (typeof real !== 'object') return 'otherLines cannot set it';
     const forClients = isProvider('X509', key, value) ? 'tls' : real.forClients;
-    if (forClients && !this.#wishes.some(({ tls }) => tls ?? forClients === 'demand')) return UNUSED;
+    if (forClients && !this.#secured.some(({ tls }) => tls ?? forClients === 'demand')) return UNUSED;
     if (!isAllowed(key, value)) return 'Zabsim cannot run this value';
     const builds = this.#builds;
     if (builds === undefined) return ONLY_IN_LOCKSTEP;
@@ -201,7 +201,7 @@ export class LockstepSettings {
 
   /** A client must not be refused because the run lacks what it has asked for. */
   #whyNoDemand(): string | undefined {
-    if (this.unmetWishes.size > 0) return 'a client runs without its `tls` or `sasl`';
+    if (this.unmetSettings.size > 0) return 'a client runs without its `tls` or `sasl`';
     const runsTls = this.#whyNoClientTls === undefined;
     return this.#files.every((lines) => knowsDemandedSchemes(lines, runsTls))
       ? undefined
@@ -271,7 +271,7 @@ export const lockstepSettingsOf = (plan: RunPlan): LockstepSettings =>
  * A scenario that counts refusals is about TLS or SASL. Without these it tells another story, and tests no expectation.
  */
 export function whyNoHandshakes(plan: RunPlan): string | undefined {
-  if (!plan.expectations.some((wish) => wish.kind === 'event' && wish.event === 'handshakeRefused'))
+  if (!plan.expectations.some((one) => one.kind === 'event' && one.event === 'handshakeRefused'))
     return undefined;
   if (plan.real?.lockstep === undefined) return ONLY_IN_LOCKSTEP;
   const settings = lockstepSettingsOf(plan);

@@ -292,12 +292,12 @@ function unreadProbeParts(plan: RunPlan): readonly PartOutcome[] {
 
 function credentialParts(plan: RunPlan): readonly PartOutcome[] {
   const settings = lockstepSettingsOf(plan);
-  const { whyCredentialsAreIgnored, unmetWishes } = settings;
+  const { whyCredentialsAreIgnored, unmetSettings } = settings;
   // Servers that would refuse each other form an ensemble without these lines. A simulation never has them.
   const withheld = (plan.real === undefined ? [] : settings.summary.withheld)
     .filter(({ key }) => key === 'quorum.auth.enableSasl' || key === 'sslQuorum')
     .map(({ key, why }) => [key, why] as const);
-  const reasons = [['credentials', whyCredentialsAreIgnored] as const, ...unmetWishes, ...withheld];
+  const reasons = [['credentials', whyCredentialsAreIgnored] as const, ...unmetSettings, ...withheld];
   return reasons.flatMap(([name, why]) =>
     why === undefined ? [] : { kind: 'setting', name, ...notTested(why) },
   );

@@ -4,7 +4,7 @@ import { nearestWord } from '../kernel/nearest-word.ts';
 import { cannotFail, comparedNames, examinesSelection, hasText } from './check-source.ts';
 import type { CodeRunOptions, CodeRunResult } from './code-run.ts';
 
-export interface IdleRemark {
+export interface IdleWarning {
   readonly text: string;
   /** An explicit test fails for it. A remark that rests on the source text of a check is never certain. */
   readonly isCertain: boolean;
@@ -32,8 +32,8 @@ export class IdleChecks {
     for (const { name, kept } of result.promises) if (!kept) this.#failed.add(name);
   }
 
-  get remarks(): readonly IdleRemark[] {
-    return [...this.#checks].flatMap(([name, sources]): IdleRemark | [] => {
+  get remarks(): readonly IdleWarning[] {
+    return [...this.#checks].flatMap(([name, sources]): IdleWarning | [] => {
       if (REPLACEABLE_PROMISES.includes(name))
         return {
           text: `your check \`${name}\` replaces Zabsim's check of that name; rename it to keep both`,

@@ -4,7 +4,7 @@ import { parseTraceFilter } from '../../reports/formats/trace/trace-filter.ts';
 import { traceText } from '../../reports/formats/trace/trace-formats.ts';
 import { RunRecorder } from '../../reports/page/engine/run-recorder.ts';
 import { MESSAGE_KINDS } from '../../reports/page/model/message-kinds.ts';
-import { javaDoubts } from '../../reports/text/findings/doubts.ts';
+import { javaCautions } from '../../reports/text/findings/cautions.ts';
 import { joinTested, type Tested } from '../../scenarios/fuzz/campaign/tested.ts';
 import { runSimulation } from '../../sim/run/simulation.ts';
 import { call, connect, LISTEN, runPrograms, send } from '../support/stream-programs.ts';
@@ -51,7 +51,7 @@ it('names each address that the runs of a campaign could not reach once', () => 
     uncontrolled: [],
     unreachable: addresses.map((address) => ({ client, address, hint: 'add it' })),
   });
-  expect(javaDoubts(joinTested(run('b', 'x:1', 'y:2'), run('a', 'x:1')) ?? {})).toMatchObject([
+  expect(javaCautions(joinTested(run('b', 'x:1', 'y:2'), run('a', 'x:1')) ?? {})).toMatchObject([
     { what: 'a could not reach x:1.', why: ['add it'] },
     { what: 'b could not reach y:2.', why: ['add it'] },
   ]);

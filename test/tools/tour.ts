@@ -1,11 +1,11 @@
 /**
- * Compares the model with real servers on the tour. It needs Java 25 and Maven. The arguments are values of
+ * Compares the model with real servers on the API comparison. It needs Java 25 and Maven. The arguments are values of
  * `--zookeeper`, by default the newest release of each line. The status is 1 if anything differs.
  */
 import { assert } from '../../protocol/assert.ts';
-import { tourDifferenceText } from '../../reports/text/java-reports/behaviour-text.ts';
+import { apiDifferenceText } from '../../reports/text/java-reports/behaviour-text.ts';
 import { isInLockstep, withRealServers } from '../../scenarios/apps/real-servers/servers.ts';
-import { makeTour } from '../../scenarios/apps/tour/tour.ts';
+import { compareApi } from '../../scenarios/apps/api-comparison/compare.ts';
 import { counted } from '../../sim/kernel/numbers.ts';
 import { print } from './print.ts';
 
@@ -15,7 +15,7 @@ const { signal } = new AbortController();
 for (const build of process.argv.length > 2 ? process.argv.slice(2) : LINES)
   await withRealServers({ zookeeper: [build] }, signal, async (servers) => {
     assert(isInLockstep(servers), servers.noLockstep ?? 'no lockstep');
-    const { requests, differences, incomplete } = await makeTour({
+    const { requests, differences, incomplete } = await compareApi({
       own: (plan) => servers.runner.attach(plan),
       other: (plan) => plan,
       releases: [servers.simulatedRelease],
@@ -24,7 +24,7 @@ for (const build of process.argv.length > 2 ? process.argv.slice(2) : LINES)
     print(
       `${servers.release}: ${counted(differences.length, 'difference')} in ${counted(requests, 'request')}`,
     );
-    for (const one of differences) print(`  ${tourDifferenceText(one, ['on real servers', 'in the model'])}`);
+    for (const one of differences) print(`  ${apiDifferenceText(one, ['on real servers', 'in the model'])}`);
     if (incomplete !== undefined) print(`  The API comparison is incomplete: ${incomplete}.`);
     if (differences.length > 0 || incomplete !== undefined) process.exitCode = 1;
   });

@@ -2,7 +2,7 @@ import { waitingText } from '../../../sim/checkers/user-code/waits.ts';
 import { untestedIn } from '../../../sim/trace/outcome.ts';
 import { isBroken, stateOfPromise, type PromiseResult, type RunResult } from '../../../sim/trace/result.ts';
 import { printableLines } from '../../text/display-width.ts';
-import { gapDoubts, untestedFindings } from '../../text/findings/doubts.ts';
+import { gapCautions, untestedFindings } from '../../text/findings/cautions.ts';
 import { expectationFindings } from '../../text/findings/expectation-findings.ts';
 import type { Finding } from '../../text/findings/finding.ts';
 import { findingsLines } from '../../text/findings/findings-text.ts';
@@ -57,7 +57,7 @@ function findingsOf(result: RunResult): readonly Finding[] {
   return [
     ...violationsOf({ result }),
     ...untestedFindings(untestedIn(outcomes), plan, result.failsStrict),
-    ...gapDoubts(result),
+    ...gapCautions(result),
   ];
 }
 

@@ -5,9 +5,9 @@ import {
   OBSERVED_RUNS,
   OBSERVED_SEED,
   withFaults,
-} from '../../../scenarios/fuzz/aim/added-faults.ts';
-import type { Setting } from '../../../scenarios/fuzz/aim/setting.ts';
-import type { Chain } from '../../../scenarios/fuzz/aim/step-faults.ts';
+} from '../../../scenarios/fuzz/added-faults/added-faults.ts';
+import type { Setting } from '../../../scenarios/fuzz/added-faults/setting.ts';
+import type { Chain } from '../../../scenarios/fuzz/added-faults/step-faults.ts';
 import type { ScenarioRun } from '../../../scenarios/fuzz/generator/scenarios.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import type { Draw } from '../matchers/property.ts';

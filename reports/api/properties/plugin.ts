@@ -9,7 +9,7 @@ import { Series } from '../../../scenarios/series/series.ts';
 import { withSwitch } from '../../../sim/user-code/context.ts';
 import { IdleChecks } from '../../../sim/user-code/idle-checks.ts';
 import { untestedLines } from '../../text/outcome-text.ts';
-import { remarkOnChecks, remarkOnSubjects, warnOnce, warnOrThrow } from '../warnings.ts';
+import { warnOfChecks, warnOfSubjects, warnOnce, warnOrThrow } from '../warnings.ts';
 import { explain } from '../matchers/explain.ts';
 import {
   type PropertyRun,
@@ -111,7 +111,7 @@ function judgePassed({ numRuns }: fc.RunDetails<unknown>, property: PropertyTota
   const { series, idleChecks, running } = property;
   const { isStrict } = series;
   checkRepeat(isStrict);
-  remarkOnChecks(idleChecks, property.isExplicit);
+  warnOfChecks(idleChecks, property.isExplicit);
   for (const name of property.overlooked)
     warnOnce(withSwitch(`the property has passed although ${name} failed; ${wordsFor(name)}`));
   if (running > 0) warnOrThrow(`the property has ended before its runs; ${FORGOTTEN_AWAIT}`, isStrict);
@@ -121,7 +121,7 @@ function judgePassed({ numRuns }: fc.RunDetails<unknown>, property: PropertyTota
 }
 
 function tellVerdict({ parts, verdict }: PropertyTotals['series'], runs: number): void {
-  remarkOnSubjects(parts);
+  warnOfSubjects(parts);
   for (const { name } of parts.filter(({ needsNoLock }) => needsNoLock))
     warnOnce(`${name} holds even if the clients cannot coordinate; does each client have values of its own?`);
   const lines = untestedLines(verdict.untested, runs);

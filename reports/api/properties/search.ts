@@ -2,12 +2,12 @@
  * What a property learns of the code from its first runs. The plugin keeps it, and not the arbitrary, so that the same
  * seed gives the same runs when an arbitrary is used again.
  */
-import { OBSERVED_RUNS, PLAIN_RUN } from '../../../scenarios/fuzz/aim/added-faults.ts';
-import { shortRunRemarks, shortWorkRemarks } from '../../../scenarios/fuzz/aim/blind-spots.ts';
-import type { Setting } from '../../../scenarios/fuzz/aim/setting.ts';
-import { StepWatcher } from '../../../scenarios/fuzz/aim/step-watcher.ts';
-import type { ObservedSteps } from '../../../scenarios/fuzz/aim/steps.ts';
-import { joinStruck, NOTHING_STRUCK, struckIn } from '../../../scenarios/fuzz/aim/struck.ts';
+import { OBSERVED_RUNS, PLAIN_RUN } from '../../../scenarios/fuzz/added-faults/added-faults.ts';
+import { shortRunRemarks, shortWorkRemarks } from '../../../scenarios/fuzz/added-faults/blind-spots.ts';
+import type { Setting } from '../../../scenarios/fuzz/added-faults/setting.ts';
+import { StepWatcher } from '../../../scenarios/fuzz/added-faults/step-watcher.ts';
+import type { ObservedSteps } from '../../../scenarios/fuzz/added-faults/steps.ts';
+import { joinStruck, NOTHING_STRUCK, struckIn } from '../../../scenarios/fuzz/added-faults/struck.ts';
 import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
 import { counted } from '../../../sim/kernel/numbers.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';

@@ -3,7 +3,7 @@ import { KindWorker, PatchWorker } from '../../../scenarios/apps/campaigns/worke
 import { Strikes } from '../../../scenarios/apps/calls/strikes.ts';
 import { runOfPatch } from '../../../scenarios/apps/patch/choice.ts';
 import { PatchGuide } from '../../../scenarios/apps/patch/guide.ts';
-import { tourOfPatch } from '../../../scenarios/apps/patch/patch-tour.ts';
+import { compareApiOfPatch } from '../../../scenarios/apps/patch/api-comparison.ts';
 import { preparePatch } from '../../../scenarios/apps/patch/prepare.ts';
 import type { RealSettings } from '../../../scenarios/apps/real-servers/summary.ts';
 import type { RealServers } from '../../../scenarios/apps/real-servers/servers.ts';
@@ -30,7 +30,7 @@ export interface Builds {
 interface BuildsRequest {
   readonly servers: RealServers;
   readonly neededBy: string;
-  /** Whether a patch and its baseline first make the tour. */
+  /** Whether a patch and its baseline first make the API comparison. */
   readonly hasTour?: boolean;
 }
 
@@ -54,7 +54,7 @@ export function withBuilds(
         `--baseline: ${flags.baseline} has the same classes as the patched build; in a class path, the patched classes must come first`,
       );
     const setup = await preparePatch(host, baseline, deps.interruptSignal());
-    const tour = () => tourOfPatch(setup, deps.interruptSignal());
+    const tour = () => compareApiOfPatch(setup, deps.interruptSignal());
     const recorded = {
       ...(hasTour && { tour: await withProgress(deps, 'comparing the answers of both builds', tour) }),
       servers: host.recorded,

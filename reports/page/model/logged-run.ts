@@ -24,7 +24,7 @@ export function loggedRun(logs: LogsPage): RecordedRun {
       { party: clientParty(0), name: ALL_CLIENTS, kind: 'client' },
     ],
     events: records.flatMap(({ at, party, event }) =>
-      event.type === 'remark' ? [] : [{ at, party, event }],
+      event.type === 'logNote' ? [] : [{ at, party, event }],
     ),
     messages: columnsOf(votes),
     commits: never,

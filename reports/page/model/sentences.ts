@@ -7,7 +7,7 @@ import { namesOf, type RecordedRun, reworded } from './recorded-run.ts';
 /** An event of the narration in one sentence: `slave01 votes for slave02`. */
 export interface Sentence {
   readonly at: number;
-  readonly type: TraceEventType | 'remark';
+  readonly type: TraceEventType | 'logNote';
   /** Undefined for what happens to the whole ensemble. */
   readonly who: string | undefined;
   readonly party: Party;

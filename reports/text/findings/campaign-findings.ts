@@ -19,11 +19,11 @@ import { counted, grouped } from '../../../sim/kernel/numbers.ts';
 import { addedFaultsTexts, untestedRuns } from '../around-text.ts';
 import { libraryDefectTexts } from '../evidence-text.ts';
 import { exceptionLines, patchEvidenceTexts } from '../java-reports/patch-text.ts';
-import { trialTexts } from '../java-reports/standing-text.ts';
+import { rerunTexts } from '../java-reports/standing-text.ts';
 import { suspectsText, unrepeatableText } from '../java-reports/words.ts';
 import { partText } from '../outcome-text.ts';
 import { fuzzCommand, regressionCommand, repeatCommand, replayRunCommand, runOfFile } from '../reproduce.ts';
-import { doubt, guessDoubts, javaDoubts, remarksOnFile, uncontrolledDoubts } from './doubts.ts';
+import { caution, guessCautions, javaCautions, remarksOnFile, uncontrolledCautions } from './cautions.ts';
 import { failingStrictly, type Finding, firstLines, ranked, type Reasons } from './finding.ts';
 import { blameOf, whatBroke } from './promise-findings.ts';
 import { withChain } from './chain-reasons.ts';
@@ -74,7 +74,7 @@ export function campaignFindings(report: CampaignReport, isVerbose = false): rea
     also: later.map((failure) => `${subjectOf(failure)} fails in the same run: ${failure.evidence[0] ?? ''}`),
   }));
   const failing = report.failsStrict ? untestedRuns(report).map(({ name }) => name) : [];
-  const remarks = campaignRemarks(report, isVerbose).map((remark) =>
+  const remarks = nonFailures(report, isVerbose).map((remark) =>
     failing.includes(remark.subject) ? failingStrictly(remark) : remark,
   );
   return [...joined, ...campaignFailures(report).filter(({ isError }) => isError), ...ranked(remarks)];
@@ -108,7 +108,7 @@ export function failureFinding(failure: Failure, report: CampaignReport): Findin
       ...addedFaultsTexts(failure),
       ...(blame.why ?? []),
       ...patchEvidenceTexts(failure),
-      ...trialTexts(failure),
+      ...rerunTexts(failure),
       ...suspectsText(suspects),
       ...(unexplained === undefined
         ? []
@@ -196,17 +196,17 @@ export function subjectOf(failure: Pick<Failure, 'promise' | 'shape'>): string {
   return text === undefined ? failure.promise : `${failure.promise} \`${text}\``;
 }
 
-/** The findings that are no failures: what was not judged or not tested, what was allowed, and the doubts. */
-export const campaignRemarks = (report: CampaignReport, isVerbose = false): readonly Finding[] =>
+/** The findings that are no failures: what was not judged or not tested, what was allowed, and the cautions. */
+export const nonFailures = (report: CampaignReport, isVerbose = false): readonly Finding[] =>
   ranked([
     ...notJudgedFindings(report),
     ...allowedFindings(report),
     ...untestedFindings(report),
     ...remarksOnFile(report.tested?.parts ?? []),
-    ...guessDoubts(report.tested?.parts ?? []),
-    ...javaDoubts(report.tested ?? {}),
-    ...secondRunDoubts(report, isVerbose),
-    ...(report.around?.remarks ?? []).map((text) => doubt(text)),
+    ...guessCautions(report.tested?.parts ?? []),
+    ...javaCautions(report.tested ?? {}),
+    ...secondRunCautions(report, isVerbose),
+    ...(report.around?.remarks ?? []).map((text) => caution(text)),
   ]);
 
 function notJudgedFindings({ notJudged, ...report }: CampaignReport): readonly Finding[] {
@@ -251,7 +251,7 @@ const untestedFindings = (report: CampaignReport): readonly Finding[] =>
   }));
 
 /** The uncontrolled calls of Java clients are named only if a second run has taken another course. */
-function secondRunDoubts(report: CampaignReport, isVerbose: boolean): readonly Finding[] {
+function secondRunCautions(report: CampaignReport, isVerbose: boolean): readonly Finding[] {
   const hasJava = report.around?.draws.java !== undefined;
   const texts = new Set([
     ...failuresOf(report).flatMap((failure) =>
@@ -260,6 +260,8 @@ function secondRunDoubts(report: CampaignReport, isVerbose: boolean): readonly F
     ...(hasJava ? unrepeatableText('A run', report.tested ?? {}, true) : []),
   ]);
   const calls =
-    !hasJava || isVerbose || texts.size > 0 ? uncontrolledDoubts(report.tested ?? realOf(report) ?? {}) : [];
-  return [...[...texts].map((text) => doubt(text)), ...calls];
+    !hasJava || isVerbose || texts.size > 0
+      ? uncontrolledCautions(report.tested ?? realOf(report) ?? {})
+      : [];
+  return [...[...texts].map((text) => caution(text)), ...calls];
 }

@@ -54,7 +54,7 @@ function findingOf(miss: Miss, others: readonly Miss[], run: Run): Finding {
   return {
     kind: 'failed',
     subject: text,
-    covers: [...texts, ...troublesTold(miss, run)],
+    covers: [...texts, ...coveredHarms(miss, run)],
     what: sentence ?? `The run missed \`${text}\`${seen === undefined ? '' : `; seen instead: ${seen}`}.`,
     place: isHandWritten(run.plan) ? planned?.source : undefined,
     ...reasonsOf(miss, run, limit !== undefined),
@@ -86,7 +86,7 @@ function sessionsBehind(planned: Expectation | undefined, { result }: Run): read
 }
 
 /** The subjects of the troubles that the cause of this miss has told. */
-function troublesTold({ outage, sessions, chain }: Miss, { result }: Run): readonly string[] {
+function coveredHarms({ outage, sessions, chain }: Miss, { result }: Run): readonly string[] {
   if (sessions.length > 0) return sessions.length === result.sessionsExpired ? ['a lost session'] : [];
   const expiries = chain?.links.filter(
     ({ proof }) => proof.event === 'sessionExpired' && proof.absentUntilMs === undefined,

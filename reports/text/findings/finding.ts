@@ -8,7 +8,7 @@ export const KINDS = {
   notJudged: { mark: '?', label: 'Not judged: ', colour: 'bad' },
   harm: { mark: '!', label: 'Harm: ', colour: 'warning' },
   notTested: { mark: '!', label: 'Not tested: ', colour: 'warning' },
-  doubt: { mark: '!', label: 'Caution: ', colour: 'warning' },
+  caution: { mark: '!', label: 'Caution: ', colour: 'warning' },
   held: { mark: '✔', label: '', colour: 'good' },
 } as const;
 
@@ -17,7 +17,7 @@ type FindingKind = keyof typeof KINDS;
 /** The texts may quote the user, and are made printable when they are laid out. */
 export interface Finding extends Reasons {
   readonly kind: FindingKind;
-  /** The promise, the expectation or the kind of trouble. It is the same in each run that has this finding. */
+  /** The promise, the expectation or the kind of harm. It is the same in each run that has this finding. */
   readonly subject: string;
   /** The subjects that this finding tells too, so that they need no finding of their own. */
   readonly covers?: readonly string[];

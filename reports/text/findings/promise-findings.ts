@@ -88,7 +88,8 @@ export function promiseFinding(
   return {
     ...base,
     ...(refused && { covers: [...base.covers, 'refused handshakes'] }),
-    kind: voidedBy === undefined ? 'failed' : (split ?? promise.harm ?? 'none') === 'none' ? 'doubt' : 'harm',
+    kind:
+      voidedBy === undefined ? 'failed' : (split ?? promise.harm ?? 'none') === 'none' ? 'caution' : 'harm',
     what: split?.sentence ?? whatBroke(promise),
     // The known defect of a library matters less than any other failure.
     harm: promise.libraryDefect ? undefined : (promise.harm ?? 'unknown'),

@@ -21,7 +21,7 @@ import {
   unrepeatableText,
 } from '../java-reports/words.ts';
 import type { RunRecord } from '../run-record.ts';
-import { doubt } from './doubts.ts';
+import { caution } from './cautions.ts';
 import { type Finding, ranked, rankOf, subjectsOf } from './finding.ts';
 import { defectReasons } from './promise-findings.ts';
 import { type Findings, runFindings } from './run-findings.ts';
@@ -71,9 +71,9 @@ export function roundFindings(
     ...findings
       .filter(({ kind }) => kind !== 'held')
       .map((finding) => withMissedCalls(withDefects(withStruckCalls(finding, run), round), round)),
-    ...(round.settings ? withheldTexts(round.settings) : []).map((text) => doubt(text)),
+    ...(round.settings ? withheldTexts(round.settings) : []).map((text) => caution(text)),
     ...((round.agrees && !hasOtherAnswer(round)) || hasRefusals(round) ? [] : [disagreement(round)]),
-    ...unrepeatableText(`Round ${round.number}`, round).map((text) => doubt(text)),
+    ...unrepeatableText(`Round ${round.number}`, round).map((text) => caution(text)),
   ]);
   return [first, ...others];
 }
@@ -142,14 +142,14 @@ function disagreement(round: Round): Finding {
     : hasOtherAnswer(round)
       ? 'in an answer'
       : 'widely in the time without writes';
-  return doubt(`Real servers and the simulator differ ${how}.`, {
+  return caution(`Real servers and the simulator differ ${how}.`, {
     why: [...differences.map(differenceText), partingText(parting)],
     next: ['For this scenario, rely on the real servers. --verbose shows both side by side.'],
   });
 }
 
 /** Says of each finding how many rounds had it, and of the first one also how many simulated runs had it. */
-export function trialFindings(
+export function findingsOfRounds(
   trial: ScenarioRounds,
   all: readonly Counted[],
   untested: readonly Finding[],
@@ -183,7 +183,7 @@ export const isComparable = (plan: RunPlan, round: Round): boolean =>
   [...valuesOf(plan, 'credentials')].join('') === '';
 
 function comparedText({ kind, subject }: Finding, { plan, last }: ScenarioRounds): string {
-  if (kind === 'doubt' || !isComparable(plan, last)) return '';
+  if (kind === 'caution' || !isComparable(plan, last)) return '';
   const { simulated } = last;
   const alike = simulated.filter(({ result }) =>
     runFindings({ plan, result }).flatMap(subjectsOf).includes(subject),

@@ -3,28 +3,28 @@ import { newerReleaseText } from '../../../protocol/release/release.ts';
 import { counted, grouped, listed } from '../../../sim/kernel/numbers.ts';
 import { untestedIn } from '../../../sim/trace/outcome.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
-import { newestReleaseDoubts } from '../history/newest-release-text.ts';
+import { newestReleaseCautions } from '../history/newest-release-text.ts';
 import { areCallsTelling } from '../java-reports/java-text.ts';
 import { unrepeatableText } from '../java-reports/words.ts';
 import { outagesText } from '../outages-text.ts';
 import { sideEffectsText } from '../summary-text.ts';
 import {
-  absentFailureDoubts,
-  doubt,
-  gapDoubts,
-  guessDoubts,
-  javaDoubts,
+  absentFailureCautions,
+  caution,
+  gapCautions,
+  guessCautions,
+  javaCautions,
   remarksOnFile,
-  uncontrolledDoubts,
-  unsimulatedDoubts,
+  uncontrolledCautions,
+  unsimulatedCautions,
   untestedFindings,
-} from './doubts.ts';
+} from './cautions.ts';
 import { outageText } from './chain-reasons.ts';
 import { expectationFindings } from './expectation-findings.ts';
 import { failingStrictly, type Finding, firstLines, isFailure, ranked, subjectsOf } from './finding.ts';
 import { promiseFindings } from './promise-findings.ts';
 import { faultsText, isHandWritten, longestOf, type Run } from './reasons.ts';
-import { expectsVoidPromise, type Trouble, troublesOf, type WholeRun } from './troubles.ts';
+import { expectsVoidPromise, type HarmFinding, harmsOf, type WholeRun } from './harms.ts';
 
 export type Findings = readonly [Finding, ...Finding[]];
 
@@ -35,23 +35,23 @@ export function runFindings(run: WholeRun, isOneOfMany = false): Findings {
   const failures = violations.filter(isFailure);
   // Drawn faults are meant to hurt, and shrinking cuts a run off in the middle. Neither is news beside a failure.
   const isBeside =
-    (failures.length > 0 || absentFailureDoubts(plan, result).length > 0) && !isHandWritten(plan);
+    (failures.length > 0 || absentFailureCautions(plan, result).length > 0) && !isHandWritten(plan);
   const isExpected = expectsVoidPromise(run);
   const expectsAll = isExpected && result.outcomes.every(({ kind }) => kind !== 'harm');
   const voided = violations
     .filter((finding) => !isFailure(finding))
     .map((finding) => ({ ...finding, isExpected }));
   // Whoever expects a promise not to hold also expects what follows from that.
-  const following = (isBeside ? [] : troublesOf(run)).map((trouble) =>
-    expectsAll ? { ...trouble, isExpected } : trouble,
+  const following = (isBeside ? [] : harmsOf(run)).map((harm) =>
+    expectsAll ? { ...harm, isExpected } : harm,
   );
-  const troubles = [...voided, ...following];
+  const harms = [...voided, ...following];
   // What a failure has kept from being tested needs no advice of its own.
   const besideFailures = (one: Finding): Finding => (failures.length > 0 ? { ...one, next: [] } : one);
   const [first, ...others] = ranked([
-    ...withTroubles(
+    ...withHarms(
       failures,
-      troubles.filter((trouble) => !trouble.isExpected),
+      harms.filter((harm) => !harm.isExpected),
       result,
     ),
     // Code that has failed does not get to its other checks.
@@ -61,29 +61,37 @@ export function runFindings(run: WholeRun, isOneOfMany = false): Findings {
           besideFailures,
         )),
     ...(isBeside ? [] : remarksOnFile(result.outcomes, plan)),
-    ...doubtsOf(run),
+    ...cautionsOf(run),
   ]);
-  const expected = troubles.filter((trouble) => trouble.isExpected);
+  const expected = harms.filter((harm) => harm.isExpected);
   if (first === undefined) return [passOf(run, expected)];
-  const story = ['notTested', 'doubt'].includes(first.kind) && result.faults.length > 0 ? storyOf(run) : [];
+  const story = ['notTested', 'caution'].includes(first.kind) && result.faults.length > 0 ? storyOf(run) : [];
   return [{ ...first, also: [...(first.also ?? []), ...expectedTexts(expected), ...story] }, ...others];
 }
 
-/** The promises and expectations that have not held. The wish for a promise belongs to the finding of that promise. */
+/**
+ * The promises and expectations that have not held. An expectation of a promise belongs to the finding of that promise.
+ */
 export function violationsOf(run: Run): Finding[] {
   const ofPromises = promiseFindings(run).map((finding): Finding => {
-    const wishes = (run.plan?.expectations ?? []).filter(
-      (wish, index) =>
+    const expectations = (run.plan?.expectations ?? []).filter(
+      (expectation, index) =>
         run.result.expectations[index]?.met === false &&
-        wish.kind === 'promise' &&
-        wish.is === 'kept' &&
-        subjectsOf(finding).includes(wish.promise),
+        expectation.kind === 'promise' &&
+        expectation.is === 'kept' &&
+        subjectsOf(finding).includes(expectation.promise),
     );
-    const [wish] = wishes;
-    if (wish === undefined) return finding;
-    const covers = [...(finding.covers ?? []), ...wishes.map(({ text }) => text)];
-    const place = finding.place ?? (isHandWritten(run.plan) ? wish.source : undefined);
-    return { ...finding, kind: 'failed', covers, place, also: [`So the run missed \`${wish.text}\`.`] };
+    const [expectation] = expectations;
+    if (expectation === undefined) return finding;
+    const covers = [...(finding.covers ?? []), ...expectations.map(({ text }) => text)];
+    const place = finding.place ?? (isHandWritten(run.plan) ? expectation.source : undefined);
+    return {
+      ...finding,
+      kind: 'failed',
+      covers,
+      place,
+      also: [`So the run missed \`${expectation.text}\`.`],
+    };
   });
   const told = ofPromises.flatMap(subjectsOf);
   return ranked([
@@ -92,22 +100,20 @@ export function violationsOf(run: Run): Finding[] {
   ]);
 }
 
-/** All troubles belong to the first failure, or else to the first trouble. Lost data never hides behind a failure. */
-function withTroubles(
+/** All harm belongs to the first failure, or else to the first harm. Lost data never hides behind a failure. */
+function withHarms(
   failures: readonly Finding[],
-  troubles: readonly Trouble[],
+  harms: readonly HarmFinding[],
   result: RunResult,
 ): Finding[] {
   const told = new Set(failures.flatMap(subjectsOf));
-  const harms = ranked(
-    troubles
-      .filter(({ subject }) => !told.has(subject))
-      .map((trouble): Finding => ({ kind: 'harm', ...trouble })),
+  const untold = ranked(
+    harms.filter(({ subject }) => !told.has(subject)).map((harm): Finding => ({ kind: 'harm', ...harm })),
   );
   const isGrave =
     result.outcomes.some(({ kind }) => kind === 'harm') &&
     result.promises.every(({ name, voidedBy }) => voidedBy === undefined || !told.has(name));
-  const [main, ...rest] = isGrave ? harms : [...failures.slice(0, 1), ...harms];
+  const [main, ...rest] = isGrave ? untold : [...failures.slice(0, 1), ...untold];
   if (main === undefined) return [...failures];
   const joined = {
     ...main,
@@ -118,21 +124,21 @@ function withTroubles(
   return [...failures, result.failsStrict ? failingStrictly(joined) : joined];
 }
 
-const doubtsOf = ({ plan, result, ofOtherSeeds }: WholeRun): Finding[] => [
-  ...absentFailureDoubts(plan, result).map((absent) => ofOtherSeeds ?? absent),
-  ...guessDoubts(result.outcomes),
-  ...javaDoubts({ ...result, ...result.javaClients }),
-  ...unrepeatableText('The run', result.javaClients ?? {}, true).map((text) => doubt(text)),
-  ...(areCallsTelling(result) ? uncontrolledDoubts(result) : []),
-  ...gapDoubts(result),
-  ...unsimulatedDoubts(plan),
-  ...newestReleaseDoubts(result),
+const cautionsOf = ({ plan, result, ofOtherSeeds }: WholeRun): Finding[] => [
+  ...absentFailureCautions(plan, result).map((absent) => ofOtherSeeds ?? absent),
+  ...guessCautions(result.outcomes),
+  ...javaCautions({ ...result, ...result.javaClients }),
+  ...unrepeatableText('The run', result.javaClients ?? {}, true).map((text) => caution(text)),
+  ...(areCallsTelling(result) ? uncontrolledCautions(result) : []),
+  ...gapCautions(result),
+  ...unsimulatedCautions(plan),
+  ...newestReleaseCautions(result),
 ];
 
-const expectedTexts = (troubles: readonly Trouble[]): string[] =>
-  troubles.length === 0 ? [] : [`As the scenario expects: ${troubles.map(({ what }) => what).join(' ')}`];
+const expectedTexts = (harms: readonly HarmFinding[]): string[] =>
+  harms.length === 0 ? [] : [`As the scenario expects: ${harms.map(({ what }) => what).join(' ')}`];
 
-function passOf(run: WholeRun, expected: readonly Trouble[]): Finding {
+function passOf(run: WholeRun, expected: readonly HarmFinding[]): Finding {
   const { result } = run;
   const [main] = expected;
   return {

@@ -17,12 +17,12 @@ const sentence = (release: string, does: string, defects: readonly string[]): st
 export const newestCommand = (result: RunResult, { release }: WorseOnNewest): string =>
   repeatCommand('run', { ...result, release });
 
-export function newestReleaseDoubts(result: RunResult): Finding[] {
+export function newestReleaseCautions(result: RunResult): Finding[] {
   const { newestRelease: worse } = result;
   if (worse === undefined) return [];
   return [
     {
-      kind: 'doubt',
+      kind: 'caution',
       subject: 'the newest release',
       what: sentence(worse.release, doesText(worse), worse.defects),
       harm: worse.harm ?? 'unknown',

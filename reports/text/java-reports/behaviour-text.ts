@@ -1,9 +1,5 @@
-/** How a patch behaves differently from its baseline: on the tour, and in the runs. */
-import {
-  realOf,
-  type RealReport,
-  type TourDifference,
-} from '../../../scenarios/apps/real-servers/summary.ts';
+/** How a patch behaves differently from its baseline: on the API comparison, and in the runs. */
+import { realOf, type RealReport, type ApiDifference } from '../../../scenarios/apps/real-servers/summary.ts';
 import { buildWith } from '../../../scenarios/apps/real-servers/standing.ts';
 import type { SituationTally } from '../../../scenarios/apps/real-servers/tallies.ts';
 import type { CampaignReport } from '../../../scenarios/fuzz/campaign/report.ts';
@@ -17,8 +13,8 @@ type Style = Pick<TextStyle, 'columns' | 'verbose'>;
 const MAX_DIFFERENCES = 8;
 const SIDES = ['with the patch', 'without it'] as const;
 
-export function tourDifferenceText(
-  { subject, field, own, other, count }: TourDifference,
+export function apiDifferenceText(
+  { subject, field, own, other, count }: ApiDifference,
   sides: readonly [string, string] = SIDES,
 ): string {
   const more = count > 1 ? ` (${grouped(count - 1)} more like it)` : '';
@@ -63,7 +59,7 @@ function tourLines(real: RealReport, style: Style): string[] {
   return [
     ...wrap(`The builds differ in ${tour}. Check that you intend this:`, columns),
     ...differenceLines(
-      differences.map((one) => tourDifferenceText(one)),
+      differences.map((one) => apiDifferenceText(one)),
       style,
     ),
     ...(file === undefined ? [] : [repeatCommand('run', runOfFile(file, { real }, DEFAULT_REAL_SEED))]),

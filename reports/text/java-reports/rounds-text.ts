@@ -19,7 +19,7 @@ import { type Reporter, scenariosLine, type Write } from '../reporter.ts';
 import type { RunRecord } from '../run-record.ts';
 import { tableRows } from '../table.ts';
 import { commandText, runLines } from '../terminal.ts';
-import { untestedFindings } from '../findings/doubts.ts';
+import { untestedFindings } from '../findings/cautions.ts';
 import type { Finding } from '../findings/finding.ts';
 import {
   caveatsOf,
@@ -28,7 +28,7 @@ import {
   rankIn,
   roundFindings,
   type ScenarioRounds,
-  trialFindings,
+  findingsOfRounds,
 } from '../findings/round-findings.ts';
 import { balanceText, type Findings } from '../findings/run-findings.ts';
 import { FindingTally } from '../findings/tally.ts';
@@ -58,7 +58,7 @@ export function roundsReporter(write: Write, style: TextStyle): Reporter {
       if (shown === undefined || last === undefined) return;
       const { plan, result } = shown.record;
       const trial = { plan, rounds, last };
-      const findings = trialFindings(
+      const findings = findingsOfRounds(
         trial,
         tally.counted,
         result.verdict === 'kept' ? untestedFindings(untested, plan) : [],

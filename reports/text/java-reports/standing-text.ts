@@ -117,7 +117,7 @@ function knownText(report: CampaignReport): string {
 const trialText = ({ patch, baseline }: RerunCounts): string =>
   `${patch.failed} of ${counted(patch.seeds, 'try', 'tries')} with the patch, ${baseline.failed} of ${baseline.seeds} without it`;
 
-export const trialTexts = ({ trial }: Judged): readonly string[] =>
+export const rerunTexts = ({ trial }: Judged): readonly string[] =>
   trial === undefined ? [] : [`The scenario of its file failed in ${trialText(trial)}.`];
 
 export function standingTables(

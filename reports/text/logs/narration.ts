@@ -12,11 +12,11 @@ import {
   type LogObservation,
 } from '../../../scenarios/apps/logs/trace/log-events.ts';
 import { serverName } from '../../../scenarios/apps/logs/trace/trace.ts';
-import type { Remark } from '../timeline-rows.ts';
+import type { LogNote } from '../timeline-rows.ts';
 import { outageLengthText } from './answer.ts';
 
 interface Narration {
-  readonly event: TraceEvent | Remark;
+  readonly event: TraceEvent | LogNote;
   /** The record's sentence in the narration, if it has one. */
   readonly text?: string;
 }
@@ -38,13 +38,13 @@ function ofEvent(event: TraceEvent, party: LogRecord['party']): Narration {
   return { event, text: eventText(event, party, serverName) };
 }
 
-const remark = (note: Note | string, text: string): Narration => ({
-  event: { type: 'remark', note: typeof note === 'string' ? { text: note } : note },
+const logNote = (note: Note | string, text: string): Narration => ({
+  event: { type: 'logNote', note: typeof note === 'string' ? { text: note } : note },
   text,
 });
 
 /** A band crosses all columns of the timeline. */
-const band = (text: string): Narration => remark(text, `${text.charAt(0).toUpperCase()}${text.slice(1)}.`);
+const band = (text: string): Narration => logNote(text, `${text.charAt(0).toUpperCase()}${text.slice(1)}.`);
 
 const INFERENCES: Readonly<Record<Inference, readonly [note: string, text: string]>> = {
   follows: ['follows', 'is a follower'],
@@ -68,33 +68,33 @@ function ofObservation(seen: LogObservation, isStandalone: boolean): Narration {
     case 'state': {
       const [note, text] = INFERENCES[seen.inference];
       return {
-        event: { type: 'remark', state: INFERRED_STATES[seen.inference], note: { text: note } },
+        event: { type: 'logNote', state: INFERRED_STATES[seen.inference], note: { text: note } },
         text,
       };
     }
     case 'serves':
-      return remark({ text: 'serving', isPhase: true }, 'serves clients');
+      return logNote({ text: 'serving', isPhase: true }, 'serves clients');
     case 'leadsUnknownEpoch':
-      return remark({ text: 'leads', isPhase: true }, 'has a quorum, and leads');
+      return logNote({ text: 'leads', isPhase: true }, 'has a quorum, and leads');
     case 'sync':
-      return remark(seen.mode, SYNCS[seen.mode]);
+      return logNote(seen.mode, SYNCS[seen.mode]);
     case 'sessionsOverdue': {
       const sessions = counted(seen.count, 'session');
-      return remark(`${sessions} overdue`, `finds ${sessions} overdue, and tries to commit the expiry`);
+      return logNote(`${sessions} overdue`, `finds ${sessions} overdue, and tries to commit the expiry`);
     }
     case 'slowFsync':
-      return remark(`fsync took ${lengthText(seen.ms)}`, `has waited ${lengthText(seen.ms)} for its disk`);
+      return logNote(`fsync took ${lengthText(seen.ms)}`, `has waited ${lengthText(seen.ms)} for its disk`);
     case 'dropsFollower':
-      return remark(
+      return logNote(
         'drops a follower',
         'drops a follower that has not acknowledged a proposal within syncLimit',
       );
     case 'noData':
-      return remark('cannot load its data', `cannot load its data${error}`);
+      return logNote('cannot load its data', `cannot load its data${error}`);
     case 'exited':
-      return remark('EXITS', `ends its process${error}`);
+      return logNote('EXITS', `ends its process${error}`);
     case 'readOnly':
-      return remark('read-only', 'answers reads, because it has no leader');
+      return logNote('read-only', 'answers reads, because it has no leader');
     case 'splitBrain':
       return band(
         `split brain: ${servers(seen.split.sides.flatMap(({ leader }) => leader ?? []))} both lead`,

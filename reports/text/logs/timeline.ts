@@ -27,7 +27,7 @@ export function timelineOf(
 ): TimelineTable {
   const recorder = recorderFor(incident);
   for (const { at, party, event } of records.map((record) => narrated(record, incident)))
-    if (event.type === 'remark') recorder.onRemark(at, party, event);
+    if (event.type === 'logNote') recorder.onLogNote(at, party, event);
     else recorder.onEvent(at, party, event);
   const timeline = recorder.timeline();
   const localTime = (at: number): number => start + at / 1000 + (logs.zoneMs ?? 0);

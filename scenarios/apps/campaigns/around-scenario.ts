@@ -8,7 +8,7 @@ import { attached } from '../../../sim/run/repeat.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
 import { failureNamed, failuresIn } from '../../explain/replay/failures.ts';
-import { struckIn } from '../../fuzz/aim/struck.ts';
+import { struckIn } from '../../fuzz/added-faults/struck.ts';
 import type { DefectExplanation } from '../../fuzz/campaign/report.ts';
 import type { Around, AroundDraws } from '../../fuzz/campaign/stored-fields.ts';
 import type { NumberedRun, PrepareJob } from '../../fuzz/campaign/worker-jobs.ts';

@@ -14,7 +14,7 @@ import { patchEvidence } from '../patch/evidence.ts';
 import type { Lesson } from '../patch/guide.ts';
 import type { PatchSetup } from '../patch/prepare.ts';
 import { Situations, talliesOf } from '../patch/situations.ts';
-import { besideBaseline, sideOf } from '../patch/trial.ts';
+import { besideBaseline, sideOf } from '../patch/reruns.ts';
 import { Visits } from '../patch/visits.ts';
 import { type RealTotals, totalsOf } from '../real-servers/summary.ts';
 import type { CampaignKind, CampaignRun, FailedRun, Findings, Hosts } from './kind.ts';

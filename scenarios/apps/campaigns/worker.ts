@@ -15,7 +15,7 @@ import type {
 import type { AroundFlags } from '../fuzz-scenario/prepare.ts';
 import { defectBehind } from '../patch/evidence.ts';
 import type { PatchSetup } from '../patch/prepare.ts';
-import { makeTrial, sideOf } from '../patch/trial.ts';
+import { makeReruns, sideOf } from '../patch/reruns.ts';
 import { standingOf } from '../real-servers/standing.ts';
 import type { AroundSetup } from './around-scenario.ts';
 import type { TryJob } from './tasks.ts';
@@ -111,7 +111,7 @@ export class PatchWorker extends KindWorker {
    * another seed, with which the other build may find its own way to the failure.
    */
   #trial({ plan, seed }: PlannedRun, failure: Violated): Promise<RerunCounts> {
-    return makeTrial(sideOf(failure), async (origin, number) => {
+    return makeReruns(sideOf(failure), async (origin, number) => {
       const variant =
         number > 0 && number % 3 === 0 ? { seed: String(number), round: 1 } : { seed, round: number + 1 };
       const job: TryJob = { kind: 'replay', plan, origin, until: failure.promise, ...variant };

@@ -11,10 +11,15 @@ import type { TraceSink } from '../../../sim/trace/trace-events.ts';
 import { needsProgram } from '../../explain/replay/judge-replay.ts';
 import { repeatsCode } from '../../explain/replay/other-seeds.ts';
 import { writeScenario } from '../../format/scenario.ts';
-import { addedFaults, OBSERVED_RUNS, OBSERVED_SEED, withFaults } from '../../fuzz/aim/added-faults.ts';
-import { shortRunRemarks, shortWorkRemarks } from '../../fuzz/aim/blind-spots.ts';
-import type { Setting } from '../../fuzz/aim/setting.ts';
-import { StepWatcher } from '../../fuzz/aim/step-watcher.ts';
+import {
+  addedFaults,
+  OBSERVED_RUNS,
+  OBSERVED_SEED,
+  withFaults,
+} from '../../fuzz/added-faults/added-faults.ts';
+import { shortRunRemarks, shortWorkRemarks } from '../../fuzz/added-faults/blind-spots.ts';
+import type { Setting } from '../../fuzz/added-faults/setting.ts';
+import { StepWatcher } from '../../fuzz/added-faults/step-watcher.ts';
 import type { Around } from '../../fuzz/campaign/stored-fields.ts';
 import { SHORT_MS } from '../../fuzz/generator/client-faults.ts';
 import { type Period, recoveryMs } from '../../fuzz/generator/single-faults.ts';
@@ -22,7 +27,7 @@ import { UsageError } from '../../io/errors.ts';
 import { runToEnd } from '../../io/run-to-end.ts';
 import { settingOf, targetsOf } from './draw.ts';
 import { Gaps } from './gaps.ts';
-import { HabitWatcher } from './habits.ts';
+import { UsageWatcher } from './usage.ts';
 
 /** The time of a deadline starts again when the servers are back, so the calm time is a little longer. */
 const CALM_PER_DEADLINE = 1.2;
@@ -161,7 +166,7 @@ async function chosenBy(
       if (plan.clients[index]?.java && ms > (sessionsMs.get(index) ?? 0)) sessionsMs.set(index, ms);
     },
   };
-  const seen = new HabitWatcher(plan);
+  const seen = new UsageWatcher(plan);
   const { outcomes } = await watch(scenario, plan, [watcher, seen, steps], signal);
   if (plan.java === undefined) return { sessionsMs, deadlineMs };
   const uses = (promise: string): boolean => outcomes.some(({ name, remark }) => name === promise && !remark);

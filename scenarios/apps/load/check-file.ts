@@ -16,7 +16,7 @@ import { deploymentsAmong, loadZooCfg, type LoadedZooCfg, type LoadResult } from
 import { versionsText } from '../../history/defect-releases.ts';
 import { DISK } from '../../io/files.ts';
 import { type Problem, toProblem } from '../../io/problem.ts';
-import { hazardsOfMachines, ownWildcards, WILDCARD_DEFECT } from '../../format/zoo-cfg/hazards.ts';
+import { risksOfMachines, ownWildcards, WILDCARD_DEFECT } from '../../format/zoo-cfg/risks.ts';
 import type { OwnFiles } from '../../format/zoo-cfg/own-file.ts';
 import { type Survival, survivalOf } from '../../format/zoo-cfg/survival.ts';
 import type { Launch } from '../../format/zoo-cfg/zoo-cfg.ts';
@@ -113,17 +113,17 @@ function checkedZooCfg(name: string, loaded: LoadedZooCfg, version: string | und
       warnings: [...notRead, ...loaded.warnings],
       survival: undefined,
     };
-  const hazards = [
-    ...hazardsOfMachines(files, config),
+  const risks = [
+    ...risksOfMachines(files, config),
     ...((version ?? deployment?.servers[0]?.release) === undefined ? wildcardWarnings(files) : []),
   ];
   // In a container, the volumes decide whether a folder lasts, and no folder is on this machine.
   const warnings = deployment
     ? byWeight([
         ...loaded.warnings,
-        ...mergedByMessage(placed(hazards, deployment)).filter(({ cause }) => cause !== 'temporaryData'),
+        ...mergedByMessage(placed(risks, deployment)).filter(({ cause }) => cause !== 'temporaryData'),
       ])
-    : [...loaded.warnings, ...hazards, ...snapshotWarnings(name, loaded)];
+    : [...loaded.warnings, ...risks, ...snapshotWarnings(name, loaded)];
   const isUnknown = notRead.length > 0 || warnings.some(leavesStartOpen);
   return {
     kind: 'zooCfg',

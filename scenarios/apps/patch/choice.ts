@@ -24,9 +24,9 @@ import type { Strikes } from '../calls/strikes.ts';
 import { drawForLockstep } from '../real-servers/draw.ts';
 import { fitPlan } from '../real-servers/fit-plan.ts';
 import { settingsOf } from '../real-servers/summary.ts';
-import { movedTo, unknownIn } from '../tour/forms.ts';
-import { routeOf, stopsFor } from '../tour/route.ts';
-import { formsWithPath } from '../tour/stops.ts';
+import { movedTo, unknownIn } from '../api-comparison/forms.ts';
+import { requestListOf, stopsFor } from '../api-comparison/request-list.ts';
+import { formsWithPath } from '../api-comparison/stops.ts';
 import type { VisitMoment } from './visits.ts';
 
 /** The random run of this number. Without a profile, it has that of the campaign. */
@@ -47,8 +47,8 @@ export interface PatchChoice extends Choice {
   readonly strike?: number;
 }
 
-/** The stops of the tour at which the builds differ. The tour runs no checker, so a run has to judge them. */
-export const TOUR = 'tour';
+/** The stops of the API comparison at which the builds differ. It runs no checker, so a run has to judge them. */
+export const API_COMPARISON = 'tour';
 
 const choiceIn = ({ choice }: Draws): PatchChoice => defined(choice, 'the choice of the run') as PatchChoice;
 
@@ -83,10 +83,14 @@ function planOfDefect(issue: string, releases: readonly string[]): RunPlan | und
 }
 
 function namedPlan(draws: Draws, name: string): RunPlan {
-  if (name !== TOUR) return defined(planOfDefect(name, settingsOf(draws).releases), `the plan of ${name}`);
-  const { releases, folders } = defined(settingsOf(draws).tour?.excerpt, 'the differences of the tour');
+  if (name !== API_COMPARISON)
+    return defined(planOfDefect(name, settingsOf(draws).releases), `the plan of ${name}`);
+  const { releases, folders } = defined(
+    settingsOf(draws).tour?.excerpt,
+    'the differences of the API comparison',
+  );
   const stops = stopsFor(releases).filter(({ folder }) => folders.includes(folder));
-  return routeOf(stops, releases).plan;
+  return requestListOf(stops, releases).plan;
 }
 
 /** A strike needs the calls of the patched build. */
@@ -155,7 +159,10 @@ const VISITORS = 2;
 const FORMS_OF_EACH = 12;
 const VISIT_EVERY_MS = 1500;
 
-/** The tour has neither read-only servers nor local sessions. So in runs with these, clients make some of its forms. */
+/**
+ * The API comparison has neither read-only servers nor local sessions. So in runs with these, clients make some of its
+ * forms.
+ */
 function visitors({ ensemble, durationMs }: RunPlan, random: RandomSource): readonly ClientPlan[] {
   if (!ensemble.readOnlyModeEnabled && !ensemble.localSessionsEnabled) return [];
   const outline = { servers: ensemble.servers, settings: ensemble, durationMs };
@@ -169,7 +176,10 @@ function visitors({ ensemble, durationMs }: RunPlan, random: RandomSource): read
   });
 }
 
-/** An operation that the release lacks costs the connection, and the requests behind it. The tour tries each once. */
+/**
+ * An operation that the release lacks costs the connection, and the requests behind it. The API comparison tries each
+ * once.
+ */
 const withKnownOperations = (client: ClientPlan, releases: readonly string[]): ClientPlan => ({
   ...client,
   activities: client.activities.filter(({ operation }) => unknownIn(operation, releases) === undefined),

@@ -24,7 +24,7 @@ import {
   type SituationTally,
 } from '../real-servers/tallies.ts';
 import { profileShares } from './profile-shares.ts';
-import { chosenRun, type PatchChoice, repairedDefects, TOUR } from './choice.ts';
+import { chosenRun, type PatchChoice, repairedDefects, API_COMPARISON } from './choice.ts';
 import type { VisitMoment, Visit } from './visits.ts';
 
 /** What a run tells the guide. */
@@ -97,7 +97,7 @@ export class PatchGuide implements Guide {
     this.#draws = draws;
     this.#hasOwnProfile = !isDeepStrictEqual(draws.profile, PROFILE.default);
     const defects = this.#hasOwnProfile ? [] : repairedDefects(releases);
-    this.#scenarios = tour?.excerpt === undefined ? defects : [TOUR, ...defects];
+    this.#scenarios = tour?.excerpt === undefined ? defects : [API_COMPARISON, ...defects];
     this.#profiles = profileShares(changes);
     this.#changedMethods = [...new Set(changes.flatMap(preemptedAt))];
   }

@@ -36,25 +36,25 @@ export interface RealSettings extends Target {
   /** What the patch changes. Missing in the reports of builds that did not compare the classes. */
   readonly changes?: readonly ChangedLine[] | undefined;
   /** Missing without a baseline, with `--profile`, and in the reports of builds without a tour. */
-  readonly tour?: TourReport | undefined;
+  readonly tour?: ApiComparison | undefined;
   /** Failures that known defects explain do not fail the campaign, and no run is compared with the simulator. */
   readonly allowsKnown?: boolean | undefined;
 }
 
 /** The first of `count` differences of one kind. In a campaign, `own` is of the patch and `other` of the baseline. */
-export interface TourDifference extends FieldDifference {
+export interface ApiDifference extends FieldDifference {
   readonly subject: string;
   readonly count: number;
 }
 
 interface Reach {
-  /** The probes of `changes` that the tour or the runs have reached. */
+  /** The probes of `changes` that the API comparison or the runs have reached. */
   readonly reached?: readonly number[];
 }
 
-export interface TourReport extends Reach {
+export interface ApiComparison extends Reach {
   readonly requests: number;
-  readonly differences: readonly TourDifference[];
+  readonly differences: readonly ApiDifference[];
   /** Why not everything was compared. */
   readonly incomplete?: string;
   /** A short scenario that shows the differences. */

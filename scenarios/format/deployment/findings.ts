@@ -1,7 +1,7 @@
 /** Finds what lets the servers of a deployment start, and yet run out of memory, lose their data or lack a quorum. */
 import { cutList, grouped, listed } from '../../../sim/kernel/numbers.ts';
 import type { Problem } from '../../io/problem.ts';
-import { hazard } from '../zoo-cfg/hazards.ts';
+import { risk } from '../zoo-cfg/risks.ts';
 import { isLocal } from '../zoo-cfg/addresses.ts';
 import type { Place } from '../zoo-cfg/own-file.ts';
 import { isIn, type Mount, type Platform } from './container.ts';
@@ -31,7 +31,7 @@ export const idOf = (server: DeployedServer): string | undefined =>
   server.assumed?.id ?? knownId(server) ?? listedServers(server).find(({ host }) => isAt(server, host))?.id;
 
 export const serverFindings = (server: DeployedServer, isDocker: boolean): readonly Problem[] => [
-  ...(server.exits === undefined ? [] : [hazard('imageExits', server.container.image.at, server.exits)]),
+  ...(server.exits === undefined ? [] : [risk('imageExits', server.container.image.at, server.exits)]),
   ...unwritableConfig(server),
   ...misplacedId(server),
   ...lostFolders(server, isDocker),
@@ -47,7 +47,7 @@ function misplacedId(server: DeployedServer): readonly Problem[] {
   const dataDir = settingOf(server, 'dataDir');
   if (!myid?.strayFolder || !image || !dataDir || listedServers(server).length < 2) return [];
   const message = `${image.title} writes the file myid to ${myid.strayFolder}, but the server needs it in ${dataDir.text}, and does not start on a new volume`;
-  return [hazard('wrongId', dataDir.at, message)];
+  return [risk('wrongId', dataDir.at, message)];
 }
 
 function unwritableConfig({
@@ -58,14 +58,14 @@ function unwritableConfig({
   if (!image || !writesConfig || !readOnlyRoot || mounts.some(({ path }) => isIn(path, image.config)))
     return [];
   const message = `${image.title} cannot write ${image.config} on a read-only root (${readOnlyRoot.text}), and exits`;
-  return [hazard('readOnlyRoot', readOnlyRoot.at, message)];
+  return [risk('readOnlyRoot', readOnlyRoot.at, message)];
 }
 
 function foldersOfNode(server: DeployedServer): readonly Problem[] {
   const folders = ['dataDir', 'dataLogDir'].flatMap((key) => settingOf(server, key)?.text ?? []);
   const mount = folders.map((folder) => mountOf(server, folder, false)).find((one) => one?.isOnAnyNode);
   return mount
-    ? [hazard('dataOnNode', mount.at, `${mount.path} is a hostPath, and nothing ties each pod to one node`)]
+    ? [risk('dataOnNode', mount.at, `${mount.path} is a hostPath, and nothing ties each pod to one node`)]
     : [];
 }
 
@@ -73,7 +73,7 @@ function heapAboveLimit({ heap, container: { memoryLimit } }: DeployedServer): r
   if (heap === undefined || memoryLimit === undefined || heap.bytes < memoryLimit.bytes) return [];
   const [wanted, limit] = [heap, memoryLimit].map(({ bytes }) => grouped(mebibytes(bytes)));
   return [
-    hazard(
+    risk(
       'heapAboveLimit',
       memoryLimit.at,
       `the heap may grow to ${wanted} MiB, and the memory limit is ${limit} MiB`,
@@ -106,7 +106,7 @@ function lostFolders(server: DeployedServer, isDocker: boolean): readonly Proble
   if (server.declined) {
     const isCertain = hidden === undefined && !mounts.some(({ lasts }) => lasts);
     return isCertain
-      ? [hazard('noLastingVolume', (mounts[0] ?? image).at, 'the servers have no volume that lasts')]
+      ? [risk('noLastingVolume', (mounts[0] ?? image).at, 'the servers have no volume that lasts')]
       : [];
   }
   const data = settingOf(server, 'dataDir')?.text ?? '';
@@ -117,21 +117,21 @@ function lostFolders(server: DeployedServer, isDocker: boolean): readonly Proble
   if (lost[0] === undefined) return [];
   const what = !isLost(data) ? 'the txn logs' : isLost(logs) ? 'the data' : 'the snapshots';
   const at = (mountOf(server, lost[0], false) ?? mounts.find(({ lasts }) => lasts) ?? image).at;
-  return [hazard('noLastingVolume', at, `${what} are in ${listed(lost)}, on no volume that lasts`)];
+  return [risk('noLastingVolume', at, `${what} are in ${listed(lost)}, on no volume that lasts`)];
 }
 
 function noPurge(server: DeployedServer): readonly Problem[] {
   const interval = settingOf(server, 'autopurge.purgeInterval');
   if (server.declined || Number(interval?.text) > 0) return [];
   const at = (interval ?? server.lines[0] ?? server.container.image).at;
-  return [hazard('noPurge', at, `autopurge.purgeInterval is ${interval?.text ?? 'not set'}`)];
+  return [risk('noPurge', at, `autopurge.purgeInterval is ${interval?.text ?? 'not set'}`)];
 }
 
 function ignoredVariables({ ignored, container, image, ownFile }: DeployedServer): readonly Problem[] {
   const first = container.env.get(ignored[0] ?? '');
   if (first === undefined || image === undefined) return [];
   const message = `${image.title} ignores ${cutList(ignored, 6)}${ownFile ? ', as a zoo.cfg is mounted' : ''}`;
-  return [hazard('ignoredVariable', first.at, message)];
+  return [risk('ignoredVariable', first.at, message)];
 }
 
 export function sharedFolders(
@@ -150,7 +150,7 @@ export function sharedFolders(
     const first = servers[volumes.indexOf(volumes[index])]?.container ?? container;
     if (volumes[index] === undefined || first === container) return [];
     const message = `${container.name} has the same volume for its ${what} as ${first.name}`;
-    return [hazard(cause, (container.mounts[0] ?? container.image).at, message)];
+    return [risk(cause, (container.mounts[0] ?? container.image).at, message)];
   });
 }
 
@@ -163,7 +163,7 @@ export const localMistakes = (servers: readonly DeployedServer[]): readonly Prob
     if (peer === undefined || own === undefined || members.length < 2 || unknown.length > 0) return [];
     if (!usesHostNetwork)
       return [
-        hazard(
+        risk(
           'localAddress',
           peer.at,
           `${name} looks for server ${peer.id} at \`${peer.host}\`, which is its own container`,
@@ -173,7 +173,7 @@ export const localMistakes = (servers: readonly DeployedServer[]): readonly Prob
     const isTaken =
       port && servers.slice(0, index).some((one) => settingOf(one, 'clientPort')?.text === port.text);
     return isTaken
-      ? [hazard('sharedPort', port.at, `${name} has the client port of another server on its machine`)]
+      ? [risk('sharedPort', port.at, `${name} has the client port of another server on its machine`)]
       : [];
   });
 
@@ -184,7 +184,7 @@ export function wrongIds(servers: readonly DeployedServer[]): readonly Problem[]
     const at = (myid ?? container.image).at;
     if (myid && knownId(server) === undefined && members.length > 0)
       return [
-        hazard(
+        risk(
           'wrongId',
           at,
           `${image?.id[0] ?? 'the id'} is not a number, and goes into the file myid as it is`,
@@ -194,7 +194,7 @@ export function wrongIds(servers: readonly DeployedServer[]): readonly Problem[]
     const twin = myid && earlier.find((one) => one.myid?.text === myid.text);
     if (twin)
       return [
-        hazard(
+        risk(
           'wrongId',
           at,
           `${container.name} has the id ${myid.text}, as ${twin.container.name} has; ${image?.title ?? ''} takes it from ${image?.id[0] ?? ''}`,
@@ -204,7 +204,7 @@ export function wrongIds(servers: readonly DeployedServer[]): readonly Problem[]
     const other = line && !isAt(server, line.host) ? servers.find((one) => isAt(one, line.host)) : undefined;
     if (myid === undefined || (line && !other)) return [];
     return [
-      hazard(
+      risk(
         'wrongId',
         at,
         `${container.name} has the id ${myid.text}, which ${other ? `is that of ${other.container.name}` : 'no server line has'}`,
@@ -238,7 +238,7 @@ export function missingMembers(servers: readonly DeployedServer[], platform: Pla
     4,
   );
   return [
-    hazard(
+    risk(
       'missingMembers',
       first.container.countAt,
       `only ${members.length - missing.length} of the ${members.length} members can run: the file does not start ${hosts}`,
@@ -264,7 +264,7 @@ export function separateNetworks(servers: readonly DeployedServer[]): readonly P
   if (worst === undefined || worst.others.length === 0) return [];
   const { name, countAt } = worst.one.container;
   const others = listed(worst.others.map(({ container }) => container.name));
-  return [hazard('separateNetworks', countAt, `${name} shares no network with ${others}`)];
+  return [risk('separateNetworks', countAt, `${name} shares no network with ${others}`)];
 }
 
 /** Replicas without a list of servers look like an ensemble, but each has its own data. A script may add the list. */
@@ -281,7 +281,7 @@ export function separateReplicas(servers: readonly DeployedServer[]): readonly P
   const twin = alone.find((one, index) => one.container.countAt === alone[index + 1]?.container.countAt);
   return twin
     ? [
-        hazard(
+        risk(
           'twoQuorums',
           twin.container.countAt,
           'the replicas have no list of servers, so each is a standalone server with data of its own',

@@ -3,7 +3,7 @@ import { createVerifier } from '../../../protocol/quorum.ts';
 import { duration } from '../../../sim/kernel/numbers.ts';
 import { PROBE_KINDS } from '../../../sim/catalogues/health-probes.ts';
 import { type Problem, toProblem } from '../../io/problem.ts';
-import { hazard } from '../zoo-cfg/hazards.ts';
+import { risk } from '../zoo-cfg/risks.ts';
 import { survivalOf } from '../zoo-cfg/survival.ts';
 import type { Pod } from './container.ts';
 import { idOf } from './findings.ts';
@@ -29,7 +29,7 @@ function refusedProbes(
     if (word === undefined) return [];
     const effect = kind === 'readiness' ? 'no pod is ever ready' : 'each container is killed again and again';
     const message = `the ${kind}Probe asks \`${word}\`, which 4lw.commands.whitelist lacks, so ${effect}`;
-    return [hazard('refusedProbe', container.get(`${kind}Probe`).at, message)];
+    return [risk('refusedProbe', container.get(`${kind}Probe`).at, message)];
   });
 }
 
@@ -57,7 +57,7 @@ function blockedStart(
   const found: Problem[] = [];
   if (waiting[0] && !hasQuorumWithout(waiting, pods)) {
     const message = `${needs}, but with podManagementPolicy OrderedReady, ${waiting[0].container.name} is created only when the pod before it is ready`;
-    found.push(hazard('orderedStart', at, message));
+    found.push(risk('orderedStart', at, message));
   }
   if (
     onlyReady &&
@@ -69,7 +69,7 @@ function blockedStart(
     )
   ) {
     const message = `${needs}, but without publishNotReadyAddresses, the servers find only those that are ready`;
-    found.push(hazard('unpublished', at, message));
+    found.push(risk('unpublished', at, message));
   }
   return found;
 }
@@ -82,7 +82,7 @@ function livenessOfQuorum(
   if (liveness?.ask !== 'serving' || config.servers.length < 2) return [];
   const patience = duration((liveness.failureThreshold - 1) * liveness.periodMs);
   const message = `the livenessProbe can kill a server that waits for a leader or for its data for more than ${patience}`;
-  return [hazard('probeKill', container.get('livenessProbe').at, message)];
+  return [risk('probeKill', container.get('livenessProbe').at, message)];
 }
 
 /** The constructor of Leader opens the quorum port, so it is closed on all other servers. */
@@ -96,7 +96,7 @@ function probesOfQuorumPort(_: PlatformRules, { config }: Pods, pod: Pod): reado
     return [
       kind === 'readiness'
         ? toProblem(probe.at, message, 'the client port')
-        : hazard('probeKill', probe.at, message),
+        : risk('probeKill', probe.at, message),
     ];
   });
 }
@@ -110,7 +110,5 @@ function wideRollout({ update }: PlatformRules, pods: Pods, { workload }: Pod): 
     .find((together) => !hasQuorumWithout(together, pods));
   if (fatal === undefined) return [];
   const message = `where the cluster honours maxUnavailable, a rollout takes ${fatal.length} of the ${pods.servers.length} servers at once`;
-  return [
-    hazard('wideRollout', workload.get('spec.updateStrategy.rollingUpdate.maxUnavailable').at, message),
-  ];
+  return [risk('wideRollout', workload.get('spec.updateStrategy.rollingUpdate.maxUnavailable').at, message)];
 }

@@ -1,6 +1,6 @@
 /** Finds what can take several pods away at once, or keep them from finding each other. */
 import type { Problem } from '../../io/problem.ts';
-import { hazard } from '../zoo-cfg/hazards.ts';
+import { risk } from '../zoo-cfg/risks.ts';
 import { type Manifest, nameOf, publishesUnready, selects, templateOf } from './objects.ts';
 import type { Value } from './value.ts';
 
@@ -18,12 +18,12 @@ function budgetRisks(workload: Value, { all }: Manifest, members: number): reado
   const budget = all('PodDisruptionBudget').find((one) => selects(one.get('spec.selector'), workload));
   if (budget === undefined)
     return [
-      hazard('noDisruptionBudget', workload.at, 'no PodDisruptionBudget in this file covers the servers'),
+      risk('noDisruptionBudget', workload.at, 'no PodDisruptionBudget in this file covers the servers'),
     ];
   const allowed = allowedBy(budget, members);
   return allowed >= members / 2
     ? [
-        hazard(
+        risk(
           'noDisruptionBudget',
           budget.at,
           `the budget lets ${allowed} of the ${members} servers go at once`,
@@ -55,10 +55,10 @@ export function risksOf(workload: Value, manifest: Manifest, members: number): r
   const hasProbe = pod.get('containers').items.some((one) => one.get('readinessProbe').exists);
   return [
     ...budgetRisks(workload, manifest, members),
-    ...(isSpread(workload) ? [] : [hazard('mayShareNode', pod.at, 'the pods have no anti-affinity')]),
+    ...(isSpread(workload) ? [] : [risk('mayShareNode', pod.at, 'the pods have no anti-affinity')]),
     ...(service && hasProbe && !publishesUnready(service)
       ? [
-          hazard(
+          risk(
             'notReadyUnpublished',
             service.get('spec').at,
             `the service ${nameOf(service)} lacks publishNotReadyAddresses`,

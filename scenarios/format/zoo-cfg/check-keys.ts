@@ -2,7 +2,7 @@ import { hasEffect, rowOf, type ZooCfgKey, ZOO_CFG_KEYS } from '../../../protoco
 import { definitionOf, SETTING_NAMES } from '../../../protocol/settings.ts';
 import { nearestWord } from '../../../sim/kernel/nearest-word.ts';
 import { quotedKey } from './java-text.ts';
-import { type Complaints, FILE_START } from './problem.ts';
+import { type ProblemList, FILE_START } from './problem.ts';
 import type { Property } from './properties.ts';
 import { neededRelease, type Rules } from './rules.ts';
 import type { Settings } from './settings.ts';
@@ -19,12 +19,12 @@ const SETTINGS = [...ZOO_CFG_KEYS].flatMap(([name, { use }]) =>
 export function knownTo(
   rules: Rules,
   properties: readonly Property[],
-  complaints: Complaints,
+  problemList: ProblemList,
 ): readonly Property[] {
   return properties.filter(({ key, keyAt }) => {
     const needed = neededRelease(key, rules);
     if (needed !== undefined)
-      complaints.warning(
+      problemList.warning(
         keyAt,
         `ZooKeeper ${rules.version} ignores \`${key}\``,
         `ZooKeeper ${needed} or later`,
@@ -34,30 +34,34 @@ export function knownTo(
 }
 
 /** Warns about each setting that does not have its effect in the simulation. */
-export function checkKeys(properties: readonly Property[], settings: Settings, complaints: Complaints): void {
+export function checkKeys(
+  properties: readonly Property[],
+  settings: Settings,
+  problemList: ProblemList,
+): void {
   for (const key of new Set(properties.map((property) => property.key))) {
     const row = rowOf(key);
     if (row === undefined) {
       // The key that was probably meant may be missing, which is then reported at the position of this one.
-      if (!settings.isRefused(key)) warnOfUnknown(key, settings, complaints);
-    } else checkKey(key, row, settings, complaints);
+      if (!settings.isRefused(key)) warnOfUnknown(key, settings, problemList);
+    } else checkKey(key, row, settings, problemList);
   }
 }
 
 /** A setting that QuorumPeerConfig reads from the file has no effect as an option of the JVM. */
-export function checkFlags(settings: Settings, complaints: Complaints): void {
+export function checkFlags(settings: Settings, problemList: ProblemList): void {
   for (const [name, value] of settings.flags) {
     const key = name.replace(/^zookeeper\./, '');
     const { use } = rowOf(key) ?? {};
     const isOwn = SETTING_NAMES.some((setting) => definitionOf(setting).inZooKeeper.key === key);
     if (isOwn)
-      complaints.warning(
+      problemList.warning(
         FILE_START,
         `ZooKeeper ignores -D${name}=${value}`,
         `\`${key}=${value}\` in the zoo.cfg`,
       );
     else if (typeof use === 'object' && 'instead' in use && hasEffect(value, use))
-      complaints.note(
+      problemList.note(
         FILE_START,
         `-D${name}=${value} has no effect in the simulation: ${use.instead}`,
         otherKeyOf(name) !== undefined,
@@ -65,20 +69,20 @@ export function checkFlags(settings: Settings, complaints: Complaints): void {
   }
 }
 
-function checkKey(key: string, { use, type }: ZooCfgKey, settings: Settings, complaints: Complaints): void {
+function checkKey(key: string, { use, type }: ZooCfgKey, settings: Settings, problemList: ProblemList): void {
   if (type === 'int' || type === 'long') settings.int(key, 0, 'a whole number', type);
   if (type === 'boolean') settings.flag(key, false);
   if (typeof use === 'string') return;
   const position = settings.keyPosition(key);
   if ('write' in use) {
-    complaints.warning(position, `ZooKeeper ignores \`${key}\` in a zoo.cfg`, use.write);
+    problemList.warning(position, `ZooKeeper ignores \`${key}\` in a zoo.cfg`, use.write);
     return;
   }
   const value = settings.text(key) ?? '';
   if (use.only === 'no' && /^(false|off|0)$/i.test(value))
     settings.warn(key, `${key}=${value} has no effect`, '`no`');
   if (!hasEffect(value, use)) return;
-  complaints.note(
+  problemList.note(
     position,
     `${key}=${value} has no effect in the simulation: ${use.instead}`,
     isOtherKey(key),
@@ -86,18 +90,18 @@ function checkKey(key: string, { use, type }: ZooCfgKey, settings: Settings, com
 }
 
 /** ZooKeeper turns an unknown key into an unused Java property, so that a typing error has no effect. */
-function warnOfUnknown(key: string, settings: Settings, complaints: Complaints): void {
+function warnOfUnknown(key: string, settings: Settings, problemList: ProblemList): void {
   const position = settings.keyPosition(key);
   const meant = nearestNumbered(key) ?? withoutPrefix(key) ?? nearestWord(key, SETTINGS);
   if (meant === undefined) {
-    complaints.warning(
+    problemList.warning(
       position,
       `${quotedKey(key)} has no effect in the simulation: it is not a known setting`,
       '',
     );
   } else {
     const message = `${quotedKey(key)} is not a ZooKeeper setting; ZooKeeper ignores it silently`;
-    complaints.warning(position, message, 'a ZooKeeper setting', meant);
+    problemList.warning(position, message, 'a ZooKeeper setting', meant);
   }
 }
 

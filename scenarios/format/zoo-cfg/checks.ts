@@ -2,32 +2,32 @@ import { MAX_SERVERS } from '../../../protocol/ids.ts';
 import { PROCEDURES } from '../../../sim/catalogues/procedures.ts';
 import { addressOf, isWildcard } from './addresses.ts';
 import { mistakeInPath, numberError, parsePort } from './java-text.ts';
-import { type Complaints, FILE_START, type ConfigRefusal } from './problem.ts';
+import { type ProblemList, FILE_START, type ConfigRefusal } from './problem.ts';
 import type { ServerLine } from './server-line.ts';
 import type { Settings } from './settings.ts';
 
 /** The checks of QuorumPeerConfig.parseProperties that concern several settings, or particular values. */
-export function checkFile(settings: Settings, complaints: Complaints): void {
+export function checkFile(settings: Settings, problemList: ProblemList): void {
   checkWords(settings);
-  checkSasl(settings, complaints);
+  checkSasl(settings, problemList);
   if (!settings.has('dataDir')) {
     const refusal: ConfigRefusal = { step: 'dataDir', error: 'dataDir is not set' };
     settings.refuseMissing('dataDir', '`dataDir=` and a folder, such as `/var/lib/zookeeper`', refusal);
   }
-  checkFolders(settings, complaints);
-  checkPort('clientPort', settings, complaints);
-  checkPort('secureClientPort', settings, complaints);
-  checkSslAuthentication(settings, complaints);
-  checkSessionTimeouts(settings, complaints);
+  checkFolders(settings, problemList);
+  checkPort('clientPort', settings, problemList);
+  checkPort('secureClientPort', settings, problemList);
+  checkSslAuthentication(settings, problemList);
+  checkSessionTimeouts(settings, problemList);
 }
 
 /** ZooKeeper takes any text for the name of a folder, and then does not find its data. */
-function checkFolders(settings: Settings, complaints: Complaints): void {
+function checkFolders(settings: Settings, problemList: ProblemList): void {
   for (const key of ['dataDir', 'dataLogDir']) {
     const path = settings.text(key) ?? '';
     const mistake = mistakeInPath(path);
     if (mistake !== undefined)
-      complaints.warning(
+      problemList.warning(
         settings.keyPosition(key),
         `${key} is \`${path}\`: ${mistake}`,
         `the path of a folder. ${PROCEDURES.moveData}`,
@@ -65,7 +65,7 @@ const SASL = 'quorum.auth.enableSasl';
 const SERVER = 'quorum.auth.serverRequireSasl';
 const LEARNER = 'quorum.auth.learnerRequireSasl';
 
-function checkSasl(settings: Settings, complaints: Complaints): void {
+function checkSasl(settings: Settings, problemList: ProblemList): void {
   for (const [needed, key] of [
     [SASL, SERVER],
     [SASL, LEARNER],
@@ -73,12 +73,16 @@ function checkSasl(settings: Settings, complaints: Complaints): void {
   ] as const) {
     if (settings.flag(needed, false) || !settings.flag(key, false)) continue;
     const error = `${needed} is disabled, so cannot enable ${key}`;
-    complaints.refuse({ step: 'sasl', error }, settings.keyPosition(key), error, `\`${needed}=true\``);
+    problemList.refuse({ step: 'sasl', error }, settings.keyPosition(key), error, `\`${needed}=true\``);
     return;
   }
 }
 
-function checkPort(key: 'clientPort' | 'secureClientPort', settings: Settings, complaints: Complaints): void {
+function checkPort(
+  key: 'clientPort' | 'secureClientPort',
+  settings: Settings,
+  problemList: ProblemList,
+): void {
   const { anyPort, dynamicFiles } = settings.rules;
   const port = settings.int(key, 0, 'a port number');
   const isSet = settings.has(key) && (port !== 0 || anyPort);
@@ -99,7 +103,7 @@ function checkPort(key: 'clientPort' | 'secureClientPort', settings: Settings, c
     );
   } else if (!isSet && settings.has(`${key}Address`)) {
     const error = `${key}Address is set but ${key} is not set`;
-    complaints.refuse(
+    problemList.refuse(
       { step: key, error },
       settings.keyPosition(`${key}Address`),
       error,
@@ -117,14 +121,14 @@ export function sessionTimeouts(settings: Settings): readonly [min: number, max:
   return [min === -1 ? 2 * tickTime : min, max === -1 ? 20 * tickTime : max];
 }
 
-function checkSessionTimeouts(settings: Settings, complaints: Complaints): void {
+function checkSessionTimeouts(settings: Settings, problemList: ProblemList): void {
   const [min, max] = sessionTimeouts(settings);
   if (min <= max) return;
   const key = settings.has('minSessionTimeout') ? 'minSessionTimeout' : 'maxSessionTimeout';
   const message = `minSessionTimeout (${min}) is above maxSessionTimeout (${max})`;
   const error = 'minSessionTimeout must not be larger than maxSessionTimeout';
   const position = settings.keyPosition(settings.has(key) ? key : 'tickTime');
-  complaints.refuse(
+  problemList.refuse(
     { step: 'sessionTimeouts', error },
     position,
     message,
@@ -133,12 +137,12 @@ function checkSessionTimeouts(settings: Settings, complaints: Complaints): void 
 }
 
 /** QuorumPeerConfig.configureSSLAuth. */
-function checkSslAuthentication(settings: Settings, complaints: Complaints): void {
+function checkSslAuthentication(settings: Settings, problemList: ProblemList): void {
   const scheme = settings.text('ssl.authProvider') ?? 'x509';
   if (!settings.has('secureClientPort') || scheme === 'x509' || settings.has(`authProvider.${scheme}`))
     return;
   const error = `No auth provider configured for the SSL authentication scheme '${scheme}'.`;
-  complaints.refuse(
+  problemList.refuse(
     { step: 'secureClientPort', error },
     settings.keyPosition('ssl.authProvider'),
     error,
@@ -155,18 +159,22 @@ export const isDistributed = (lines: readonly ServerLine[], settings: Settings):
   !isStandaloneEnabled(settings) || lines.filter(isParticipant).length > 1;
 
 /** QuorumPeerConfig.parseDynamicConfig and setupClientPort. */
-export function checkServers(lines: readonly ServerLine[], settings: Settings, complaints: Complaints): void {
+export function checkServers(
+  lines: readonly ServerLine[],
+  settings: Settings,
+  problemList: ProblemList,
+): void {
   const participants = lines.filter(isParticipant);
   const hasObservers = participants.length < lines.length;
   const standalone = isStandaloneEnabled(settings);
   const position = lines[0]?.position ?? FILE_START;
   const refuse = (error: string, message: string, expected: string): void => {
-    complaints.refuse({ step: 'memberSets', error }, position, message, expected);
+    problemList.refuse({ step: 'memberSets', error }, position, message, expected);
   };
   if (lines.length > MAX_SERVERS) {
     const message = `there are ${lines.length} servers`;
-    complaints.problem(lines[MAX_SERVERS]?.position ?? position, message, `at most ${MAX_SERVERS}`);
-  } else if (participants.length === 0 && !standalone && complaints.refusals.length === 0) {
+    problemList.problem(lines[MAX_SERVERS]?.position ?? position, message, `at most ${MAX_SERVERS}`);
+  } else if (participants.length === 0 && !standalone && problemList.refusals.length === 0) {
     refuse(
       'standaloneEnabled = false then number of participants should be >0',
       'there is no server, and `standaloneEnabled=false`',
@@ -185,25 +193,25 @@ export function checkServers(lines: readonly ServerLine[], settings: Settings, c
       'more participants, or `standaloneEnabled=false`',
     );
   } else if (participants.length === 2) {
-    complaints.warning(position, 'two servers tolerate no failure', 'three servers or more');
+    problemList.warning(position, 'two servers tolerate no failure', 'three servers or more');
   } else if (participants.length > 2 && participants.length % 2 === 0) {
     const failures = participants.length / 2 - 1;
-    complaints.warning(
+    problemList.warning(
       position,
       `${participants.length} participants tolerate ${failures === 1 ? 'one failure' : `${failures} failures`}, as ${participants.length - 1} do`,
       'an odd number',
     );
   }
-  if (isDistributed(lines, settings)) checkElectionPorts(participants, complaints);
-  checkClientAddresses(lines, settings, complaints);
+  if (isDistributed(lines, settings)) checkElectionPorts(participants, problemList);
+  checkClientAddresses(lines, settings, problemList);
 }
 
 /** Until 3.4, a server line without an election port is read. */
-function checkElectionPorts(participants: readonly ServerLine[], complaints: Complaints): void {
+function checkElectionPorts(participants: readonly ServerLine[], problemList: ProblemList): void {
   for (const { sid, electionPort, position } of participants) {
     if (electionPort > 0) continue;
     const error = `Missing election port for server: ${sid}`;
-    complaints.refuse({ step: 'limits', error }, position, `server ${sid} has no election port`, '`:3888`');
+    problemList.refuse({ step: 'limits', error }, position, `server ${sid} has no election port`, '`:3888`');
   }
 }
 
@@ -214,7 +222,7 @@ function checkElectionPorts(participants: readonly ServerLine[], complaints: Com
 function checkClientAddresses(
   lines: readonly ServerLine[],
   settings: Settings,
-  complaints: Complaints,
+  problemList: ProblemList,
 ): void {
   const [first] = lines;
   const owners = ownersOf(lines, settings);
@@ -223,7 +231,7 @@ function checkClientAddresses(
     // Where each line has its own address, it is usual that each server has its own file.
     if (owners.every(({ clientPort }) => clientPort !== undefined)) return;
     for (const { sid, position } of lines.filter((line) => !owners.includes(line)))
-      complaints.warning(
+      problemList.warning(
         position,
         `server ${sid} does not start with this file: its line has another client address than \`clientPort\` says`,
         'the same address in both, or another file for this server',
@@ -234,7 +242,7 @@ function checkClientAddresses(
   const here = `${address === undefined ? '0.0.0.0/0.0.0.0' : inJava(address)}:${settings.int('clientPort', 0)}`;
   const there = `${inJava(first.clientHost ?? '0.0.0.0')}:${first.clientPort ?? 0}`;
   const error = `client address for this server (id = ${first.sid}) in static config file is ${here} is different from client address found in dynamic file: ${there}`;
-  complaints.refuse(
+  problemList.refuse(
     { step: 'clientAddress', error },
     first.position,
     `each server line has another client address than \`clientPort\` and \`clientPortAddress\` say`,

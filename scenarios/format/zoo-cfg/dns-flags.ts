@@ -1,5 +1,5 @@
 /** The options of a JVM for its DNS caches, as InetAddressCachePolicy reads them. */
-import { type Complaints, FILE_START } from './problem.ts';
+import { type ProblemList, FILE_START } from './problem.ts';
 
 type Flags = ReadonlyMap<string, string>;
 
@@ -27,12 +27,12 @@ const IGNORED: Readonly<Record<string, string>> = {
   'sun.net.inetaddr.negative.ttl': IN_SECURITY_FILE,
 };
 
-export function checkDnsFlags(flags: Flags, complaints: Complaints): void {
+export function checkDnsFlags(flags: Flags, problemList: ProblemList): void {
   for (const [name, instead] of Object.entries(IGNORED))
     if (flags.has(name))
-      complaints.warning(FILE_START, `the JVM ignores -D${name}=${flags.get(name)}`, instead);
+      problemList.warning(FILE_START, `the JVM ignores -D${name}=${flags.get(name)}`, instead);
   if (flags.has(TTL) && dnsCacheMs(flags) === undefined)
-    complaints.note(
+    problemList.note(
       FILE_START,
       `-D${TTL}=${flags.get(TTL)} has no effect in the simulation: it takes 0 to ${MAX_SECONDS} seconds`,
     );

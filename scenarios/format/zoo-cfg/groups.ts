@@ -1,7 +1,7 @@
 import type { EnsembleConfig } from '../../../protocol/config.ts';
 import { sid as toSid, type Sid } from '../../../protocol/ids.ts';
 import { numberError, parseJavaLong } from './java-text.ts';
-import type { Complaints, ConfigRefusal } from './problem.ts';
+import type { ProblemList, ConfigRefusal } from './problem.ts';
 import { positionIn, type Property } from './properties.ts';
 import type { ServerLine } from './server-line.ts';
 
@@ -16,7 +16,7 @@ const isHierarchyKey = (key: string): boolean => key.startsWith('group') || key.
 export function parseHierarchy(
   properties: readonly Property[],
   servers: readonly ServerLine[],
-  complaints: Complaints,
+  problemList: ProblemList,
 ): Hierarchy {
   const lines = properties.filter((property) => isHierarchyKey(property.key));
   if (lines.length === 0) return {};
@@ -24,22 +24,22 @@ export function parseHierarchy(
   const groups = new Map<number, Sid[]>();
   const members = new Map<Sid, Property>();
   for (const line of lines) {
-    if (line.key.startsWith('weight')) readWeight(line, weights, complaints);
-    else readGroup(line, groups, members, complaints);
+    if (line.key.startsWith('weight')) readWeight(line, weights, problemList);
+    else readGroup(line, groups, members, problemList);
   }
-  checkMembers(servers, members, weights, complaints);
+  checkMembers(servers, members, weights, problemList);
   return { groups, weights };
 }
 
 const atLine = ({ nth }: Property, error: string): ConfigRefusal => ({ step: 'members', nth, error });
 
-function readWeight(line: Property, weights: Map<Sid, number>, complaints: Complaints): void {
-  const sid = numberOfKey(line, complaints);
+function readWeight(line: Property, weights: Map<Sid, number>, problemList: ProblemList): void {
+  const sid = numberOfKey(line, problemList);
   const weight = parseJavaLong(line.value);
   if (weight === undefined || weight < 0) {
     const message = `\`${line.value}\` is not a weight`;
     const refusal = atLine(line, numberError(line.value));
-    complaints.refuse(refusal, positionIn(line, 0), message, 'a whole number, 0 or more, without blanks');
+    problemList.refuse(refusal, positionIn(line, 0), message, 'a whole number, 0 or more, without blanks');
   } else if (sid !== undefined) {
     weights.set(toSid(sid), weight);
   }
@@ -49,14 +49,14 @@ function readGroup(
   line: Property,
   groups: Map<number, Sid[]>,
   members: Map<Sid, Property>,
-  complaints: Complaints,
+  problemList: ProblemList,
 ): void {
-  const group = numberOfKey(line, complaints);
+  const group = numberOfKey(line, problemList);
   const sids: Sid[] = [];
   let offset = 0;
   // Java's String.split drops empty parts at the end.
   for (const text of line.value.replace(/(?<=[^:]):+$/, '').split(':')) {
-    const sid = readMember(line, text, offset, members, complaints);
+    const sid = readMember(line, text, offset, members, problemList);
     if (sid !== undefined) sids.push(sid);
     offset += text.length + 1;
   }
@@ -68,12 +68,12 @@ function readMember(
   text: string,
   offset: number,
   members: Map<Sid, Property>,
-  complaints: Complaints,
+  problemList: ProblemList,
 ): Sid | undefined {
   const value = parseJavaLong(text);
   const position = positionIn(line, offset);
   if (value === undefined) {
-    complaints.refuse(
+    problemList.refuse(
       atLine(line, numberError(text)),
       position,
       `\`${text}\` is not the number of a server`,
@@ -84,7 +84,12 @@ function readMember(
   const sid = toSid(value);
   if (members.has(sid)) {
     const refusal = atLine(line, `Server ${sid}is in multiple groups`);
-    complaints.refuse(refusal, position, `server ${text} is in multiple groups`, 'every server in one group');
+    problemList.refuse(
+      refusal,
+      position,
+      `server ${text} is in multiple groups`,
+      'every server in one group',
+    );
     return undefined;
   }
   members.set(sid, line);
@@ -92,11 +97,11 @@ function readMember(
 }
 
 /** The number follows the first dot. Without a dot ZooKeeper parses the whole key and fails. */
-function numberOfKey(line: Property, complaints: Complaints): number | undefined {
+function numberOfKey(line: Property, problemList: ProblemList): number | undefined {
   const number = line.key.slice(line.key.indexOf('.') + 1);
   const value = parseJavaLong(number);
   if (value === undefined) {
-    complaints.refuse(
+    problemList.refuse(
       atLine(line, numberError(number)),
       line.keyAt,
       `\`${line.key}\` has no number`,
@@ -114,12 +119,12 @@ function checkMembers(
   servers: readonly ServerLine[],
   members: ReadonlyMap<Sid, Property>,
   weights: ReadonlyMap<Sid, number>,
-  complaints: Complaints,
+  problemList: ProblemList,
 ): void {
   const participants = servers.filter((server) => server.learnerType === 'PARTICIPANT');
   for (const { sid, position } of participants) {
     if (members.has(sid)) continue;
-    complaints.refuse(
+    problemList.refuse(
       { step: 'members', nth: Infinity, error: `Server ${sid}is not in a group` },
       position,
       `server ${String(sid)} is not in a group`,
@@ -130,7 +135,7 @@ function checkMembers(
   for (const [sid, line] of members) {
     if (weights.has(sid) || participants.some((server) => server.sid === sid)) continue;
     const message = `\`${line.key}\` names server ${String(sid)}, which is not a participant and has no weight`;
-    complaints.refuse(
+    problemList.refuse(
       { step: 'members', nth: Infinity, error: NO_WEIGHT },
       positionIn(line, 0),
       message,

@@ -1,5 +1,5 @@
 import { type JavaFile, mistakeInPath, quotedKey, whyJavaCannotRead } from './java-text.ts';
-import { Complaints, FILE_START } from './problem.ts';
+import { ProblemList, FILE_START } from './problem.ts';
 import { parseProperties, type Property } from './properties.ts';
 import { parseServerLine, type ServerLine } from './server-line.ts';
 import type { Settings } from './settings.ts';
@@ -15,7 +15,7 @@ export const noFile: OpenDynamicFile = () => ({ ok: false, reason: 'no such file
 /** The file that has the servers, groups and weights. */
 interface Members {
   readonly properties: readonly Property[];
-  readonly complaints: Complaints;
+  readonly problemList: ProblemList;
 }
 
 const isMemberKey = (key: string): boolean => /^(server\.|group|weight)/.test(key);
@@ -25,39 +25,39 @@ export function readMembers(
   properties: readonly Property[],
   settings: Settings,
   openDynamicFile: OpenDynamicFile,
-  complaints: Complaints,
+  problemList: ProblemList,
 ): Members {
   const path = settings.text('dynamicConfigFile');
-  if (path === undefined) return { properties: withoutRepeated(properties, complaints), complaints };
-  refuseMembersHere(properties, path, complaints);
+  if (path === undefined) return { properties: withoutRepeated(properties, problemList), problemList };
+  refuseMembersHere(properties, path, problemList);
   const opened = openDynamicFile(path);
   if (!opened.ok) {
     const mistake = mistakeInPath(path);
     const cause = mistake === undefined ? '' : `: ${mistake}`;
-    complaints.refuse(
+    problemList.refuse(
       { step: 'dynamicFile', error: `FileNotFoundException: ${path} (No such file or directory)` },
       settings.keyPosition('dynamicConfigFile'),
       `can't read the dynamic configuration file, which has the server lines: ${opened.reason}${cause}`,
       `\`${path}\`, or a copy beside this file`,
     );
-    return { properties: [], complaints };
+    return { properties: [], problemList };
   }
-  const own = new Complaints(opened.file, opened.encoding);
+  const own = new ProblemList(opened.file, opened.encoding);
   const unsuitable = whyJavaCannotRead(opened);
   if (unsuitable !== undefined) {
     own.refuse({ step: 'dynamicKeys', error: 'Unrecognised parameter: ' }, FILE_START, ...unsuitable);
-    return { properties: [], complaints: own };
+    return { properties: [], problemList: own };
   }
   if (opened.hasMark === true) refuseMark(opened.text, own);
   const members = parseProperties(opened.text, own);
   checkDynamicKeys(members, own);
-  return { properties: withoutRepeated(members, own), complaints: own };
+  return { properties: withoutRepeated(members, own), problemList: own };
 }
 
 /** Java takes a byte order mark for the beginning of a key, also before a comment. */
-function refuseMark(text: string, complaints: Complaints): void {
+function refuseMark(text: string, problemList: ProblemList): void {
   const error = `Unrecognised parameter: \ufeff${/^[^\s=:]*/.exec(text)?.[0] ?? ''}`;
-  complaints.refuse(
+  problemList.refuse(
     { step: 'dynamicKeys', error },
     FILE_START,
     'the file begins with a byte order mark',
@@ -65,7 +65,7 @@ function refuseMark(text: string, complaints: Complaints): void {
   );
 }
 
-function checkDynamicKeys(members: readonly Property[], own: Complaints): void {
+function checkDynamicKeys(members: readonly Property[], own: ProblemList): void {
   for (const { key, keyAt, nth } of members) {
     if (key === 'version') {
       const error = "dynamic file shouldn't have version inside";
@@ -84,25 +84,25 @@ function checkDynamicKeys(members: readonly Property[], own: Complaints): void {
 }
 
 /** Of two equal keys Java knows only the last one, whatever the first one says. */
-function withoutRepeated(properties: readonly Property[], complaints: Complaints): readonly Property[] {
+function withoutRepeated(properties: readonly Property[], problemList: ProblemList): readonly Property[] {
   const byKey = new Map(properties.map((property) => [property.key, property]));
   return properties.filter((property) => {
     const last = byKey.get(property.key);
     if (last === property) return true;
     if (property.key.startsWith('server.')) {
       const message = `\`${property.key}\` is given again in line ${last?.keyAt.line ?? 0}, and only that line counts`;
-      complaints.warning(property.keyAt, message, 'each server number once');
+      problemList.warning(property.keyAt, message, 'each server number once');
     }
     return false;
   });
 }
 
-function refuseMembersHere(properties: readonly Property[], path: string, complaints: Complaints): void {
+function refuseMembersHere(properties: readonly Property[], path: string, problemList: ProblemList): void {
   const [first] = properties.filter(({ key }) => isMemberKey(key)).sort((a, b) => a.nth - b.nth);
   if (first === undefined) return;
   const error = `parameter: ${first.key} must be in a separate dynamic config file`;
   const message = `\`${first.key}\` may not be here, because \`dynamicConfigFile\` names a file for the members`;
-  complaints.refuse(
+  problemList.refuse(
     { step: 'entries', nth: first.nth, error },
     first.keyAt,
     message,
@@ -120,12 +120,12 @@ export function missingFlag(lines: readonly ServerLine[], { flags }: Settings): 
     : undefined;
 }
 
-export function readServerLines({ properties, complaints }: Members, settings: Settings): ServerLine[] {
+export function readServerLines({ properties, problemList }: Members, settings: Settings): ServerLine[] {
   const lines = new Map<ServerLine['sid'], ServerLine>();
   const mayHaveSeveral = settings.property(MULTI_ADDRESS)?.toLowerCase() === 'true';
   for (const property of properties) {
     if (!property.key.startsWith('server.')) continue;
-    const line = parseServerLine(property, settings.rules, complaints, mayHaveSeveral);
+    const line = parseServerLine(property, settings.rules, problemList, mayHaveSeveral);
     if (line !== undefined) lines.set(line.sid, line);
   }
   return [...lines.values()];

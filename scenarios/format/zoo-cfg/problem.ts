@@ -39,7 +39,7 @@ export interface ConfigRefusal {
  * Because of a problem the file is refused. A warning is for what ZooKeeper accepts but was probably not intended, a
  * note for what only the simulation does in another way.
  */
-export class Complaints {
+export class ProblemList {
   readonly problems: Problem[] = [];
   readonly warnings: Problem[] = [];
   readonly notes: Problem[] = [];
@@ -74,7 +74,7 @@ export class Complaints {
   }
 
   /** A warning with the harm and the remedy of its cause. */
-  hazard(cause: CauseId, position: Position, message: string, expected: string): void {
+  risk(cause: CauseId, position: Position, message: string, expected: string): void {
     this.warnings.push({ ...this.#at(position, message, expected), cause });
   }
 

@@ -1,7 +1,7 @@
 import { defined } from '../../../protocol/assert.ts';
 import { inBuckets } from '../../../protocol/processors/prep/hash-set-order.ts';
 import { asJavaReads, endsInOddBackslashes } from './java-text.ts';
-import type { Complaints, Position } from './problem.ts';
+import type { ProblemList, Position } from './problem.ts';
 import { linesWithoutSecrets } from './secrets.ts';
 
 /**
@@ -18,7 +18,7 @@ export interface Property {
   /** Java goes through the entries in the order of their hash table, not of the file. */
   readonly nth: number;
   readonly keyAt: Position;
-  /** The position of each character of the value, and of its end. Only complaints need them. */
+  /** The position of each character of the value, and of its end. Only problemList need them. */
   readonly valueAt: () => readonly Position[];
 }
 
@@ -35,22 +35,22 @@ interface Part extends Position {
 
 const BYTE_ORDER_MARK = '\ufeff';
 
-export function parseProperties(text: string, complaints: Complaints): Property[] {
-  const properties = logicalLines(text).map((parts) => toProperty(parts, complaints));
+export function parseProperties(text: string, problemList: ProblemList): Property[] {
+  const properties = logicalLines(text).map((parts) => toProperty(parts, problemList));
   const [first] = properties;
   if (first?.key.startsWith(BYTE_ORDER_MARK) === true) {
     // A comment or an empty line then becomes a setting without a meaning.
     if (/^.([#!]|$)/u.test(first.key)) properties.shift();
-    else complainAboutMark(first, complaints);
+    else complainAboutMark(first, problemList);
   }
   const order = tableOrder(properties.map(({ key }) => key));
   return properties.map((property) => ({ ...property, nth: defined(order.get(property.key), 'a key') }));
 }
 
-function complainAboutMark({ key, keyAt }: Pick<Property, 'key' | 'keyAt'>, complaints: Complaints): void {
+function complainAboutMark({ key, keyAt }: Pick<Property, 'key' | 'keyAt'>, problemList: ProblemList): void {
   const meant = key.slice(1);
   const message = `the file begins with a byte order mark, so ZooKeeper does not see \`${meant}\``;
-  complaints.warning(keyAt, message, 'UTF-8 without a byte order mark, or a comment in the first line');
+  problemList.warning(keyAt, message, 'UTF-8 without a byte order mark, or a comment in the first line');
 }
 
 /** Properties keeps its entries in a ConcurrentHashMap with 16 buckets, which grows when it is three quarters full. */
@@ -80,13 +80,13 @@ function logicalLines(text: string): Part[][] {
 
 const KEY_AND_SEPARATOR = /^((?:[^\\=: \t\f]+|\\.)*)[ \t\f]*[=:]?[ \t\f]*/s;
 
-function toProperty(parts: readonly Part[], complaints: Complaints): Omit<Property, 'nth'> {
+function toProperty(parts: readonly Part[], problemList: ProblemList): Omit<Property, 'nth'> {
   const written = parts.map(({ text }) => text).join('');
   const [beginning = '', key = ''] = KEY_AND_SEPARATOR.exec(written) ?? [];
   const value = written.slice(beginning.length);
   const { line, column } = defined(parts[0], 'a line');
-  checkEscapes(written, parts, complaints);
-  if (!complaints.isLatin) checkLetters(value, { line, column }, complaints);
+  checkEscapes(written, parts, problemList);
+  if (!problemList.isLatin) checkLetters(value, { line, column }, problemList);
   let positions: readonly Position[] | undefined;
   return {
     key: unescape(key),
@@ -128,12 +128,12 @@ const unescape = (text: string): string =>
     return isHexadecimal(digits) ? String.fromCharCode(Number.parseInt(digits, 16)) : '';
   });
 
-function checkEscapes(written: string, parts: readonly Part[], complaints: Complaints): void {
+function checkEscapes(written: string, parts: readonly Part[], problemList: ProblemList): void {
   if (!written.includes('\\u')) return;
   const positions = positionsOf(parts);
   for (const { 1: digits, index } of written.matchAll(ESCAPE))
     if (digits !== undefined && !isHexadecimal(digits))
-      complaints.refuse(
+      problemList.refuse(
         { step: 'load', error: 'Malformed \\uxxxx encoding.' },
         defined(positions[index], 'a backslash'),
         `malformed escape \`\\u${digits}\``,
@@ -142,11 +142,11 @@ function checkEscapes(written: string, parts: readonly Part[], complaints: Compl
 }
 
 /** With `dataDir=/srv/müller` in UTF-8, ZooKeeper uses another folder than the editor shows. */
-function checkLetters(value: string, position: Position, complaints: Complaints): void {
+function checkLetters(value: string, position: Position, problemList: ProblemList): void {
   const [letter] = /(?![A-Za-z])\p{L}/u.exec(value) ?? [];
   if (letter === undefined) return;
   const escape = letter.replace(/./gs, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`);
-  complaints.warning(
+  problemList.warning(
     position,
     `ZooKeeper reads the file as ISO-8859-1, so it takes \`${letter}\` for \`${asJavaReads(letter)}\``,
     `the escape \`${escape}\``,

@@ -3,7 +3,7 @@ import type { ServerSpec } from '../../../protocol/config.ts';
 import type { LearnerType } from '../../../protocol/packets.ts';
 import { nearestWord } from '../../../sim/kernel/nearest-word.ts';
 import { javaTrim, mistakeIn, numberError, parseJavaInt, parseJavaLong, parsePort } from './java-text.ts';
-import type { Complaints, Position } from './problem.ts';
+import type { ProblemList, Position } from './problem.ts';
 import { positionIn, type Property } from './properties.ts';
 import type { Rules } from './rules.ts';
 
@@ -51,11 +51,11 @@ class Refused extends Error {}
 export function parseServerLine(
   property: Property,
   rules: Rules,
-  complaints: Complaints,
+  problemList: ProblemList,
   mayHaveSeveral: boolean,
 ): ServerLine | undefined {
   try {
-    return new ServerLineReader(property, rules, complaints).read(mayHaveSeveral);
+    return new ServerLineReader(property, rules, problemList).read(mayHaveSeveral);
   } catch (error) {
     if (error instanceof Refused) return undefined;
     throw error;
@@ -65,14 +65,14 @@ export function parseServerLine(
 class ServerLineReader {
   readonly #property: Property;
   readonly #rules: Rules;
-  readonly #complaints: Complaints;
+  readonly #problemList: ProblemList;
   /** The whole value, as ZooKeeper has it in its messages. */
   readonly #value: string;
 
-  constructor(property: Property, rules: Rules, complaints: Complaints) {
+  constructor(property: Property, rules: Rules, problemList: ProblemList) {
     this.#property = property;
     this.#rules = rules;
-    this.#complaints = complaints;
+    this.#problemList = problemList;
     this.#value = rules.dynamicFiles ? property.value : javaTrim(property.value);
   }
 
@@ -106,7 +106,7 @@ class ServerLineReader {
     const sid = parseJavaLong(id);
     if (sid !== undefined && sid >= 0) return sid;
     const refusal = { step: this.#step, nth, error: numberError(id) } as const;
-    this.#complaints.refuse(refusal, keyAt, `\`${key}\` names no server`, 'server.N with a whole number N');
+    this.#problemList.refuse(refusal, keyAt, `\`${key}\` names no server`, 'server.N with a whole number N');
     throw new Refused();
   }
 
@@ -118,7 +118,7 @@ class ServerLineReader {
       const message = `\`${key}\` has several addresses, but \`multiAddress.enabled\` is not set`;
       this.#refuse(second.offset - 1, error, message, 'one address');
     }
-    this.#complaints.warning(
+    this.#problemList.warning(
       keyAt,
       `of \`${key}\` only the first address is simulated`,
       'for ZooKeeper the flag -Dzookeeper.multiAddress.enabled=true: it ignores this key in a zoo.cfg',
@@ -155,7 +155,7 @@ class ServerLineReader {
     }
     const mistake = /^[\w.-]*$/.test(host.text) ? undefined : mistakeIn(host.text);
     if (mistake !== undefined)
-      this.#complaints.warning(
+      this.#problemList.warning(
         positionIn(this.#property, host.offset),
         `\`${host.text}\` will not resolve: ${mistake}`,
         'a host name or an IP address',
@@ -212,7 +212,7 @@ class ServerLineReader {
     const text = cause === undefined ? message : `${message}: ${cause}`;
     const position = positionIn(this.#property, offset);
     const { nth } = this.#property;
-    this.#complaints.refuse({ step: this.#step, nth, error }, position, text, expected, suggestion);
+    this.#problemList.refuse({ step: this.#step, nth, error }, position, text, expected, suggestion);
     throw new Refused();
   }
 

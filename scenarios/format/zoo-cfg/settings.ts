@@ -1,6 +1,6 @@
 import { nearestWord } from '../../../sim/kernel/nearest-word.ts';
 import { javaTrim, mistakeIn, numberError, parseJavaInt, parseJavaLong, quotedKey } from './java-text.ts';
-import { type Complaints, FILE_START, type Position, type ConfigRefusal } from './problem.ts';
+import { type ProblemList, FILE_START, type Position, type ConfigRefusal } from './problem.ts';
 import { positionIn, type Property } from './properties.ts';
 import type { Rules } from './rules.ts';
 
@@ -19,17 +19,17 @@ export class Settings {
   /** The Java system properties that options of the JVM set, such as `zookeeper.snapCount`. */
   readonly flags: ReadonlyMap<string, string>;
   readonly #byKey = new Map<string, Property>();
-  readonly #complaints: Complaints;
+  readonly #problemList: ProblemList;
   /** Keys whose value was refused. One complaint about each is enough. */
   readonly #refused = new Set<string>();
 
   constructor(
     properties: readonly Property[],
-    complaints: Complaints,
+    problemList: ProblemList,
     rules: Rules,
     flags: ReadonlyMap<string, string>,
   ) {
-    this.#complaints = complaints;
+    this.#problemList = problemList;
     this.rules = rules;
     this.flags = flags;
     for (const property of properties) this.#add(property);
@@ -88,7 +88,7 @@ export class Settings {
     this.#byKey.set(property.key, property);
     if (earlier === undefined) return;
     const message = `\`${property.key}\` is set a second time (first in line ${String(earlier.keyAt.line)}); the last one counts`;
-    this.#complaints.warning(property.keyAt, message, 'each key once');
+    this.#problemList.warning(property.keyAt, message, 'each key once');
   }
 
   /** With such a value, QuorumPeerConfig throws an exception. */
@@ -96,7 +96,7 @@ export class Settings {
     if (this.#refused.has(key)) return;
     this.#refused.add(key);
     const nth = this.#byKey.get(key)?.nth ?? 0;
-    this.#complaints.refuse(
+    this.#problemList.refuse(
       { nth, ...refusal },
       this.#valuePosition(key),
       this.#withCause(key, message),
@@ -108,12 +108,12 @@ export class Settings {
   refuseMissing(key: string, example: string, refusal: ConfigRefusal): void {
     const similar = this.similarTo(key);
     if (similar === undefined) {
-      this.#complaints.refuse(refusal, FILE_START, `${key} is not set`, example);
+      this.#problemList.refuse(refusal, FILE_START, `${key} is not set`, example);
       return;
     }
     this.#refused.add(similar);
     const message = `${key} is not set: ZooKeeper does not know ${quotedKey(similar)}`;
-    this.#complaints.refuse(refusal, this.keyPosition(similar), message, example, key);
+    this.#problemList.refuse(refusal, this.keyPosition(similar), message, example, key);
   }
 
   /** A key of the file that was probably meant to be this one. */
@@ -129,12 +129,12 @@ export class Settings {
   /** ZooKeeper reads the file, but the server does not start. */
   problem(key: string, message: string, expected: string): void {
     if (!this.#refused.has(key))
-      this.#complaints.problem(this.#valuePosition(key), this.#withCause(key, message), expected);
+      this.#problemList.problem(this.#valuePosition(key), this.#withCause(key, message), expected);
     this.#refused.add(key);
   }
 
   warn(key: string, message: string, expected: string): void {
-    this.#complaints.warning(this.#valuePosition(key), this.#withCause(key, message), expected);
+    this.#problemList.warning(this.#valuePosition(key), this.#withCause(key, message), expected);
   }
 
   #withCause(key: string, message: string): string {

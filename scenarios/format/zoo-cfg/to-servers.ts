@@ -1,7 +1,7 @@
 import { delimitedHost, type ServerSpec } from '../../../protocol/config.ts';
 import { sid } from '../../../protocol/ids.ts';
 import { addressOf } from './addresses.ts';
-import { type Complaints, FILE_START } from './problem.ts';
+import { type ProblemList, FILE_START } from './problem.ts';
 import type { ServerLine } from './server-line.ts';
 import type { Settings } from './settings.ts';
 
@@ -11,28 +11,28 @@ const SINGLE = { sid: sid(1), host: 'localhost', quorumPort: 2888, electionPort:
 export function toServers(
   lines: readonly ServerLine[],
   settings: Settings,
-  complaints: Complaints,
+  problemList: ProblemList,
   { hasOtherFiles, hasOwnPorts }: { readonly hasOtherFiles: boolean; readonly hasOwnPorts: boolean },
 ): ServerSpec[] {
   const clientPort = clientPortOf(settings);
   // Java takes an empty name for the machine itself.
   const named = lines.map((line) => ({ ...line, host: line.host === '' ? 'localhost' : line.host }));
   if (lines.length === 0) {
-    if (complaints.refusals.length > 0) return [];
+    if (problemList.refusals.length > 0) return [];
     if (clientPort === 0)
-      complaints.hazard('noClientPort', FILE_START, 'the server has no client port', '`clientPort=2181`');
+      problemList.risk('noClientPort', FILE_START, 'the server has no client port', '`clientPort=2181`');
     return [{ ...SINGLE, clientPort, learnerType: 'PARTICIPANT' }];
   }
   const taken = new Map<string, ServerLine>();
-  for (const line of named) checkPorts(hasOwnPorts ? { ...line, clientPort: 0 } : line, taken, complaints);
+  for (const line of named) checkPorts(hasOwnPorts ? { ...line, clientPort: 0 } : line, taken, problemList);
   return named.map((line) => {
     const { host, quorumPort, electionPort, learnerType } = line;
     const isFixed = !hasOwnPorts || line.clientPort === 0;
     const own =
       (isFixed ? line.clientPort : undefined) ??
-      freePort(line, line.clientPort ?? clientPort, taken, complaints);
+      freePort(line, line.clientPort ?? clientPort, taken, problemList);
     if (line.clientPort === undefined && own !== clientPort && !hasOtherFiles)
-      complaints.note(
+      problemList.note(
         line.position,
         `server ${line.sid} has its clientPort in its own file; here it is ${own}`,
       );
@@ -57,7 +57,7 @@ const clientPortOf = (settings: Settings): number =>
   settings.int(settings.has('clientPort') ? 'clientPort' : 'secureClientPort', 0);
 
 /** Two servers cannot listen at the same address. */
-function checkPorts(line: ServerLine, taken: Map<string, ServerLine>, complaints: Complaints): void {
+function checkPorts(line: ServerLine, taken: Map<string, ServerLine>, problemList: ProblemList): void {
   const { host, quorumPort, electionPort, clientPort = 0 } = line;
   for (const port of [quorumPort, electionPort, clientPort]) {
     const address = `${addressOf(host)}:${port}`;
@@ -65,7 +65,7 @@ function checkPorts(line: ServerLine, taken: Map<string, ServerLine>, complaints
     taken.set(address, line);
     if (other === undefined) continue;
     const message = `server ${line.sid} listens at ${host}:${port}, as server ${other.sid} does`;
-    complaints.problem(line.position, message, 'a different address for every port');
+    problemList.problem(line.position, message, 'a different address for every port');
   }
 }
 
@@ -77,13 +77,13 @@ function freePort(
   line: ServerLine,
   clientPort: number,
   taken: Map<string, ServerLine>,
-  complaints: Complaints,
+  problemList: ProblemList,
 ): number {
   if (clientPort === 0) {
     const message = `server ${line.sid} has no client port: no client can reach it`;
     // A port that was refused has its own message.
-    if (complaints.refusals.length === 0)
-      complaints.hazard(
+    if (problemList.refusals.length === 0)
+      problemList.risk(
         'noClientPort',
         line.position,
         message,

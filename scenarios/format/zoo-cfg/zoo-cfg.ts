@@ -13,7 +13,7 @@ import { checkDnsFlags, dnsCacheMs } from './dns-flags.ts';
 import { systemProperties } from './jvm-flags.ts';
 import { missingFlag, noFile, type OpenDynamicFile, readMembers, readServerLines } from './members.ts';
 import type { OwnFile, Place } from './own-file.ts';
-import { Complaints, FILE_START, firstError } from './problem.ts';
+import { ProblemList, FILE_START, firstError } from './problem.ts';
 import { parseProperties, type Property } from './properties.ts';
 import { neededRelease, rulesOf } from './rules.ts';
 import { Secrets } from './secrets.ts';
@@ -102,28 +102,28 @@ export function parseZooCfg(
   encoding?: DecodedText['encoding'],
 ): ZooCfgResult {
   const rules = rulesOf(version);
-  const complaints = new Complaints(file, encoding);
-  const parsed = parseProperties(text, complaints);
-  const properties = knownTo(rules, parsed, complaints);
+  const problemList = new ProblemList(file, encoding);
+  const parsed = parseProperties(text, problemList);
+  const properties = knownTo(rules, parsed, problemList);
   const own = properties.filter(({ key }) => !key.startsWith('server.'));
-  const settings = new Settings(own, complaints, rules, systemProperties(jvmFlags));
-  const members = readMembers(properties, settings, openDynamicFile, complaints);
+  const settings = new Settings(own, problemList, rules, systemProperties(jvmFlags));
+  const members = readMembers(properties, settings, openDynamicFile, problemList);
   const lines = readServerLines(members, settings);
-  checkServers(lines, settings, members.complaints);
-  checkFile(settings, complaints);
+  checkServers(lines, settings, members.problemList);
+  checkFile(settings, problemList);
   const config: EnsembleConfig = {
     ...readServerSettings(settings, isDistributed(lines, settings), given),
     // With an oracle, ZooKeeper counts votes without groups.
-    ...(settings.has('oraclePath') ? {} : parseHierarchy(members.properties, lines, members.complaints)),
-    servers: toServers(lines, settings, members.complaints, { hasOtherFiles, hasOwnPorts }),
+    ...(settings.has('oraclePath') ? {} : parseHierarchy(members.properties, lines, members.problemList)),
+    servers: toServers(lines, settings, members.problemList, { hasOtherFiles, hasOwnPorts }),
   };
-  if (config.groups !== undefined) checkQuorums(config, lines, members.complaints);
-  checkKeys(properties, settings, complaints);
-  checkFlags(settings, complaints);
-  checkDnsFlags(settings.flags, complaints);
+  if (config.groups !== undefined) checkQuorums(config, lines, members.problemList);
+  checkKeys(properties, settings, problemList);
+  checkFlags(settings, problemList);
+  checkDnsFlags(settings.flags, problemList);
   if (isLenient && config.servers.some(({ clientPort }) => clientPort > 0))
-    for (const { key, keyAt } of own) if (LENIENT_KEYS.test(key)) complaints.tolerate(keyAt.line);
-  const found = [...new Set([complaints, members.complaints])];
+    for (const { key, keyAt } of own) if (LENIENT_KEYS.test(key)) problemList.tolerate(keyAt.line);
+  const found = [...new Set([problemList, members.problemList])];
   const error = firstError(found.flatMap(({ refusals }) => refusals));
   const all = sortProblems(found.flatMap((one) => one.problems));
   const template = all.length > 0 ? templateProblem(file, properties, all) : undefined;
@@ -138,7 +138,7 @@ export function parseZooCfg(
     notes: sortProblems(found.flatMap((one) => one.notes)),
   };
   if (problems.length > 0) return { ok: false, problems, ...rest };
-  const written = [...linesOf(properties, file), ...linesOf(members.properties, members.complaints.file)];
+  const written = [...linesOf(properties, file), ...linesOf(members.properties, members.problemList.file)];
   const owners = (lines.length > 0 ? ownersOf(lines, settings) : config.servers).map(({ sid }) => sid);
   const ownFile = {
     file,
@@ -161,7 +161,7 @@ const linesOf = (properties: readonly Property[], file: string) =>
     ({ key, value, keyAt }) => [key, { value: javaTrim(value), at: { file, ...keyAt } }] as const,
   );
 
-/** All complaints about a template have the same cause. Placeholders in comments do no harm. */
+/** All problems of a template have the same cause. Placeholders in comments do no harm. */
 function templateProblem(
   file: string,
   properties: readonly Property[],
@@ -174,11 +174,11 @@ function templateProblem(
 }
 
 /** Observers have no vote, but their weight counts in their group (QuorumHierarchical). */
-function checkQuorums(config: EnsembleConfig, lines: readonly ServerLine[], complaints: Complaints): void {
+function checkQuorums(config: EnsembleConfig, lines: readonly ServerLine[], problemList: ProblemList): void {
   const verifier = createVerifier(config);
-  if (complaints.refusals.length > 0 || verifier.containsQuorum(verifier.votingMembers)) return;
+  if (problemList.refusals.length > 0 || verifier.containsQuorum(verifier.votingMembers)) return;
   const message = 'no quorum is possible with these groups and weights, so there will never be a leader';
-  complaints.warning(
+  problemList.warning(
     lines[0]?.position ?? FILE_START,
     message,
     'participants with weight in most of the groups',

@@ -1,14 +1,15 @@
 /**
  * The fields that journals, reports and messages have for campaigns on real servers, on a patch, or around a scenario.
- * Their names are released. No other file of the engine names them: it carries them along, and a `CampaignJudge` reads them.
+ * Their names are released. No other file of the engine names them: it carries them along, and a `CampaignJudge` reads
+ * them.
  */
 import { NEEDS_REAL_SERVERS } from '../../../sim/catalogues/call-faults.ts';
 import type { RecordedClasses, RecordedServers, RunPlan } from '../../../sim/plan/plan.ts';
 import type { LibraryDefect } from '../../../sim/trace/java-evidence.ts';
 import type { PartOutcome } from '../../../sim/trace/outcome.ts';
 import type { OfOtherLines } from '../../../sim/catalogues/refusals.ts';
-import type { ClientHabits } from '../aim/setting.ts';
-import { type ObservedSteps, STEP_KINDS } from '../aim/steps.ts';
+import type { ClientUsage } from '../added-faults/setting.ts';
+import { type ObservedSteps, STEP_KINDS } from '../added-faults/steps.ts';
 import type { Period } from '../generator/single-faults.ts';
 import {
   isCount,
@@ -92,7 +93,7 @@ export interface AroundDraws {
   readonly sessionsMs: readonly number[];
   readonly java?: RecordedClasses | undefined;
   /** Only with Java clients. */
-  readonly habits?: readonly ClientHabits[] | undefined;
+  readonly habits?: readonly ClientUsage[] | undefined;
   /** The steps at which faults aim. Missing with `--one-at-a-time`, and in the files of older builds. */
   readonly observations?: readonly ObservedSteps[] | undefined;
   /** Only with `--one-at-a-time`: the times in which the scenario has no failure of its own. */

@@ -9,7 +9,7 @@ import {
 import type { PartOutcome } from '../../../sim/trace/outcome.ts';
 import { distinctAddresses, type UnreachableAddress } from '../../../sim/trace/unreachable.ts';
 import { sumOf } from '../../series/sum.ts';
-import { joinStruck, type Struck } from '../aim/struck.ts';
+import { joinStruck, type Struck } from '../added-faults/struck.ts';
 import { isCount, isCoverage, isNumber, isText, listOf, objectWith, optional } from './json-checks.ts';
 
 /** What one or more runs have shown besides their failures. `index` is the lowest of their numbers. */

@@ -3,11 +3,11 @@ import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { JudgedRun } from '../../../sim/run/judged-run.ts';
 import { isBroken, type PromiseResult } from '../../../sim/trace/result.ts';
 import type { TraceSink } from '../../../sim/trace/trace-events.ts';
-import type { Course } from './passes.ts';
+import type { FailedRun } from './passes.ts';
 import { keyOf } from './shrink.ts';
 
 /** A run that has broken the promise. */
-interface Failure extends Course {
+interface Failure extends FailedRun {
   readonly evidence: readonly string[];
   readonly shape: string;
 }

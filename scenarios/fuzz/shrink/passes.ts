@@ -22,7 +22,7 @@ import { toMs } from '../../../sim/kernel/time.ts';
 export type TryPlan = (smaller: RunPlan) => boolean;
 
 /** What a failing run has shown. */
-export interface Course {
+export interface FailedRun {
   /** When the promise was broken. */
   readonly brokenAtMs: number;
   /** The texts of the faults that had been injected by then. */
@@ -33,7 +33,7 @@ export interface Course {
  * One way to make a plan smaller. `plan` returns the current plan, which changes with every successful attempt, and
  * `course` what its run has shown, if that is known.
  */
-export type Pass = (plan: () => RunPlan, attempt: TryPlan, course: () => Course | undefined) => void;
+export type Pass = (plan: () => RunPlan, attempt: TryPlan, course: () => FailedRun | undefined) => void;
 
 /**
  * First what needs no search. Then clients, faults and servers, as fewer of them make every later attempt faster. A

@@ -1,6 +1,6 @@
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { withClients } from '../../../sim/plan/edit-plan.ts';
-import { type Course, FINAL_PASSES, PASSES, type Pass, TIME_PASSES } from './passes.ts';
+import { type FailedRun, FINAL_PASSES, PASSES, type Pass, TIME_PASSES } from './passes.ts';
 
 interface ShrinkTask {
   readonly plan: RunPlan;
@@ -9,7 +9,7 @@ interface ShrinkTask {
   /** Whether a smaller plan fails in the same way. */
   readonly fails: (plan: RunPlan) => boolean;
   /** What the run of a plan that fails has shown. It saves attempts. */
-  readonly courseOf?: (plan: RunPlan) => Course | undefined;
+  readonly courseOf?: (plan: RunPlan) => FailedRun | undefined;
   /** Called before every attempt: is there time for one more run? */
   readonly hasTime: () => boolean;
 }

@@ -10,12 +10,16 @@ import {
 } from '../../../sim/plan/edit-plan.ts';
 import { beginningAt, beginsAt, moved } from '../../../sim/plan/move-times.ts';
 import { minimizeNumber, minimizeTime, roundNumber } from './minimize.ts';
-import type { TryPlan, Course } from './passes.ts';
+import type { TryPlan, FailedRun } from './passes.ts';
 
 const SHORTEST_PHASE_MS = 1_000;
 
 /** This pass needs no search: the fault phase ends with the second of the failure, and has only the injected faults. */
-export function unusedParts(plan: () => RunPlan, attempt: TryPlan, course: () => Course | undefined): void {
+export function unusedParts(
+  plan: () => RunPlan,
+  attempt: TryPlan,
+  course: () => FailedRun | undefined,
+): void {
   const seen = course();
   if (seen === undefined) return;
   const { timeline, durationMs } = plan();

@@ -114,7 +114,7 @@ export const latency: Definition<LatencyLimit> = {
     client: { type: 'clients' },
     ...DURING,
   },
-  *complaints({ share }) {
+  *problems({ share }) {
     if (share === 0) yield { key: 'share', message: 'that is always so', expected: 'more than 0%' };
   },
   sentence,

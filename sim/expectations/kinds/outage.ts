@@ -28,7 +28,7 @@ export const outage: Definition<OutageLimit> = {
     requests: { key: 'of', type: ['writes', 'reads'], description: 'Writes if absent.' },
     client: { type: 'clients', description: 'All clients together if absent.' },
   },
-  *complaints({ maxMs }, durationMs) {
+  *problems({ maxMs }, durationMs) {
     if (maxMs <= durationMs) return;
     const message =
       'the limit is longer than the scenario, so only an outage that is open at its end can miss it';

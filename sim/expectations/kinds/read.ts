@@ -141,7 +141,7 @@ export const read: Definition<ValueOfReads> = {
     atMs: { type: 'time', description: 'Only the first read from this time on.' },
     ...DURING,
   },
-  *complaints({ data, children, atMs, fromMs, untilMs }) {
+  *problems({ data, children, atMs, fromMs, untilMs }) {
     if ((data === undefined) === (children === undefined))
       yield {
         key: 'read',

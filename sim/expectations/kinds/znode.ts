@@ -168,7 +168,7 @@ export const znode: Definition<StateOfZnode> = {
     server: { key: 'on', type: 'namedServer', description: 'Only on this server.' },
     atMs: AT,
   },
-  *complaints({ exists, data, children, owner }) {
+  *problems({ exists, data, children, owner }) {
     if (exists) return;
     if ((data ?? children) !== undefined)
       yield {

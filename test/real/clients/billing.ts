@@ -1,7 +1,7 @@
 /** Random runs of Billing.java, for a test and for `npm run tool -- java-clients`. */
 import { assert } from '../../../protocol/assert.ts';
 import { loadText } from '../../../scenarios/format/loader.ts';
-import { addedFaults, withFaults } from '../../../scenarios/fuzz/aim/added-faults.ts';
+import { addedFaults, withFaults } from '../../../scenarios/fuzz/added-faults/added-faults.ts';
 import type { ScenarioRun } from '../../../scenarios/fuzz/generator/scenarios.ts';
 import { runJdk } from '../rounds/java-25.ts';
 import { CURATOR, libraryJars } from './class-paths.ts';

@@ -2,8 +2,8 @@
 import { expect, it } from 'vitest';
 import { assert } from '../../../protocol/assert.ts';
 import { isInLockstep, withRealServers } from '../../../scenarios/apps/real-servers/servers.ts';
-import { stopsFor } from '../../../scenarios/apps/tour/route.ts';
-import { makeTour } from '../../../scenarios/apps/tour/tour.ts';
+import { stopsFor } from '../../../scenarios/apps/api-comparison/request-list.ts';
+import { compareApi } from '../../../scenarios/apps/api-comparison/compare.ts';
 import { newFolder } from '../../support/reports/real-command-line.ts';
 import { SHORT_PROFILE } from '../../tools/seeds/tuned.ts';
 import { zabsimIn } from './command.ts';
@@ -16,7 +16,7 @@ it('the model answers as real servers do at a sample of the stops', async () => 
     assert(isInLockstep(servers), 'the servers run in lockstep');
     const releases = [servers.simulatedRelease];
     const stops = stopsFor(releases).filter((_, at) => at % 5 === 0);
-    return makeTour({
+    return compareApi({
       own: (plan) => servers.runner.attach(plan),
       other: (plan) => plan,
       releases,

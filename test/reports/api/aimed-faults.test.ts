@@ -10,7 +10,7 @@ import {
   writeScenario,
   ZooKeeper,
 } from '../../../reports/api/index.ts';
-import { joinStruck, struckIn } from '../../../scenarios/fuzz/aim/struck.ts';
+import { joinStruck, struckIn } from '../../../scenarios/fuzz/added-faults/struck.ts';
 import { warningsOf } from '../../support/reports/warnings.ts';
 import { planOf } from '../../support/scenarios/scenario-text.ts';
 import { BASE_PLAN, type Clients } from './recipes/recipe.ts';

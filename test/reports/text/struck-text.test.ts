@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { struckText } from '../../../reports/text/struck-text.ts';
-import type { CodeStep } from '../../../scenarios/fuzz/aim/steps.ts';
+import type { CodeStep } from '../../../scenarios/fuzz/added-faults/steps.ts';
 
 const get = (path: string): CodeStep => ({
   event: 'invoked',

@@ -125,15 +125,15 @@ describe('the lines for clients', () => {
       [],
     ],
   ])('`%s` with the client %j: %j is withheld, and it runs without %j', (lines, keys, withheld, unmet) => {
-    const { summary, unmetWishes } = settingsWith(lines, keys);
-    expect([summary.withheld.map(({ key }) => key), [...unmetWishes.keys()]]).toEqual([withheld, unmet]);
+    const { summary, unmetSettings } = settingsWith(lines, keys);
+    expect([summary.withheld.map(({ key }) => key), [...unmetSettings.keys()]]).toEqual([withheld, unmet]);
   });
 
   it('give no client a login on a release before 3.6', () => {
-    const { users, unmetWishes } = new LockstepSettings(withClient('', { sasl: 'alice' }), [
+    const { users, unmetSettings } = new LockstepSettings(withClient('', { sasl: 'alice' }), [
       { release: '3.5.10', hasNetty: true },
     ]);
-    expect([users, [...unmetWishes.keys()]]).toEqual([[], ['sasl']]);
+    expect([users, [...unmetSettings.keys()]]).toEqual([[], ['sasl']]);
   });
 
   it('assume only what neither side states', () => {

@@ -1,7 +1,8 @@
 /**
  * `npm run tool -- answers [A..B] [--tries N] [--no-tour]`: alters, drops or repeats one answer or watch event of a
- * good run, and demands that a checker objects. It tries each kind of alteration once on stops of the tour, and up to
- * `N` kinds in the random run of each seed. The status is 1 if one passes for which `reasons.ts` has no reason.
+ * good run, and demands that a checker objects. It tries each kind of alteration once on stops of the API comparison,
+ * and up to `N` kinds in the random run of each seed. The status is 1 if one passes for which `reasons.ts` has no
+ * reason.
  */
 import { parseArgs } from 'node:util';
 import { drawSwarm } from '../../../scenarios/fuzz/swarm.ts';

@@ -1,20 +1,20 @@
 import { assert } from '../../../protocol/assert.ts';
 import { OPERATIONS } from '../../../protocol/client-packets.ts';
-import { requestOf } from '../../../scenarios/apps/tour/forms.ts';
-import { routeOf, stopsFor } from '../../../scenarios/apps/tour/route.ts';
+import { requestOf } from '../../../scenarios/apps/api-comparison/forms.ts';
+import { requestListOf, stopsFor } from '../../../scenarios/apps/api-comparison/request-list.ts';
 import { REQUESTS_OF } from '../../../sim/catalogues/operations.ts';
 import { Random } from '../../../sim/kernel/random.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { type Alteration, alterationsOf, alteredRun, kindOf, resultsOf } from './alterations.ts';
 import { type GoodRun, objectionTo } from './good-run.ts';
 
-/** Makes a plan of each stop of the tour on a follower, because a short trace is cheap to replay. */
+/** Makes a plan of each stop of the API comparison on a follower, because a short trace is cheap to replay. */
 export function tourPlans(which: 'all' | 'one for each request'): readonly RunPlan[] {
   const stops = stopsFor([]).filter(({ role, isAfterRestart }) => role === 'follower' && !isAfterRestart);
   const requests = stops.map(({ operation }) => requestOf(operation).op);
   return stops
     .filter(({ operation }, index) => which === 'all' || requests.indexOf(requestOf(operation).op) === index)
-    .map((stop) => routeOf([stop], []).plan);
+    .map((stop) => requestListOf([stop], []).plan);
 }
 
 /** Alters the results of good runs, and counts how often it has tried each kind of alteration. */

@@ -7,7 +7,7 @@ import { type DeployedServer, settingOf } from '../../../format/deployment/serve
 import type { Value } from '../../../format/deployment/value.ts';
 import { type Problem, toProblem } from '../../../io/problem.ts';
 import { type Change, deployedAs, fileOf, sidsOf, type Version } from './change.ts';
-import { needsSnapshot } from './routes.ts';
+import { needsSnapshot } from './procedures.ts';
 
 export interface MovedData {
   /** These start without snapshots and txn logs. */

@@ -13,13 +13,13 @@ import { changeTo, withServersOf } from '../../../../sim/catalogues/zoo-cfg-chan
 import type { RunResult } from '../../../../sim/trace/result.ts';
 import { atEvent, named } from '../../../fuzz/generator/builders.ts';
 import { CALM_MS, clientsOf, crash, entry, NEW_POD_MS, podPlan, WRITE } from '../plans.ts';
-import { WILDCARD_DEFECT } from '../../../format/zoo-cfg/hazards.ts';
+import { WILDCARD_DEFECT } from '../../../format/zoo-cfg/risks.ts';
 import { knownDefectsOf } from '../../../history/responsible-defects.ts';
 import { dataMs, OPEN_END_MS, readyMs } from '../watch.ts';
 import { type Change, onlyIn, sidsOf } from './change.ts';
 import { movedData } from './moved-data.ts';
 import { losesData } from './review.ts';
-import { membersText, type Route, type ProcedureStep, votersOf } from './routes.ts';
+import { membersText, type Procedure, type ProcedureStep, votersOf } from './procedures.ts';
 import { changedEarlier } from './unequal-servers.ts';
 
 /** How the old ensemble starts with one seed. */
@@ -79,7 +79,7 @@ function withEarlierSteps(plan: RunPlan, change: Change): RunPlan {
   return withTimeline(plan, [entry(at(1), restart)]);
 }
 
-export function changePlan(change: Change, route: Route, start: Start, leader: Sid): ChangePlan {
+export function changePlan(change: Change, route: Procedure, start: Start, leader: Sid): ChangePlan {
   const { before, after } = change;
   const old = startPlan(change);
   const reconfig = route.steps.find(({ does }) => does === 'reconfig');
@@ -202,7 +202,7 @@ const probesIn = ({ startup, liveness, readiness, unread }: HealthProbes = {}): 
 
 function rolloutOf(
   { before, after }: Change,
-  route: Route,
+  route: Procedure,
   step: ProcedureStep,
   plan: RunPlan,
 ): FaultOf<'rollout'> {
@@ -228,7 +228,7 @@ function rolloutOf(
 }
 
 /** Without a volume that lasts, the data go with the pod. A new volume is empty at the first start only. */
-function wipes(change: Change, { steps }: Route, afterMs: number): readonly TimelineEntry[] {
+function wipes(change: Change, { steps }: Procedure, afterMs: number): readonly TimelineEntry[] {
   const { before, after } = change;
   const emptied = losesData(before) ? sidsOf(before.ensemble) : movedData(change).emptied;
   const replaced = steps.flatMap(({ does, servers }) =>

@@ -5,20 +5,20 @@ import type { Seeds } from '../../../io/seeds.ts';
 import { neverEnds, withStart } from '../start.ts';
 import { type RunControl, type Watched, watchStart } from '../watch.ts';
 import type { Change } from './change.ts';
-import { type Course, figuresOf, isLasting, runCourse, worstOf } from './course.ts';
+import { type ProcedureRun, figuresOf, isLasting, runProcedure, worstOf } from './procedure-run.ts';
 import { isReviewed } from './gaps.ts';
 import { graveRisk, risksOf } from './new-warnings.ts';
 import { changePlan, type Start, startPlan } from './plan.ts';
 import { type OtherCluster, otherClusters } from './platform/kubernetes-releases.ts';
 import { type Review, review } from './review.ts';
-import { givenRoute, otherRoutes, type Route, votersOf } from './routes.ts';
+import { givenProcedure, otherProcedures, type Procedure, votersOf } from './procedures.ts';
 import { defectBehind, pushedOn, withLateNames } from './variants.ts';
 
 export interface Tried {
-  readonly route: Route;
-  readonly courses: readonly Course[];
+  readonly route: Procedure;
+  readonly courses: readonly ProcedureRun[];
   /** The worst run of each leader again, on real servers. */
-  readonly real?: readonly Course[];
+  readonly real?: readonly ProcedureRun[];
 }
 
 export interface Rehearsal extends Review {
@@ -32,26 +32,26 @@ export interface Rehearsal extends Review {
   readonly rejected: readonly Tried[];
   /** The known defect without which the worst run goes well. */
   readonly defect?: string | undefined;
-  readonly pushedOn?: Course | undefined;
+  readonly pushedOn?: ProcedureRun | undefined;
   readonly lateNames?: Watched | undefined;
   /** The clusters that the statement does not rule out, and on which the given route has a trouble. */
   readonly failingClusters?: readonly {
     readonly cluster: OtherCluster;
-    readonly courses: readonly Course[];
+    readonly courses: readonly ProcedureRun[];
   }[];
   /** The first starts that do not end, or were cut off. */
   readonly failedStarts: Partial<Record<keyof Change, Watched | undefined>>;
 }
 
 export interface RehearsalControl extends RunControl {
-  readonly onCourse?: (route: Route, leader: Sid, seed: string) => void;
+  readonly onCourse?: (route: Procedure, leader: Sid, seed: string) => void;
 }
 
 type Case = readonly [start: Start, leader: Sid];
 
 /** Rejects with the reason of the signal. */
 export async function rehearse(loaded: Change, seeds: Seeds, control: RehearsalControl): Promise<Rehearsal> {
-  const route = givenRoute(loaded);
+  const route = givenProcedure(loaded);
   const unrun = {
     ...review(loaded),
     change: loaded,
@@ -96,14 +96,14 @@ async function failingClusters(
   cases: readonly Case[],
   control: RehearsalControl,
 ): Promise<NonNullable<Rehearsal['failingClusters']>> {
-  const hasTrouble = (courses: readonly Course[]): boolean => figuresOf(courses).troubles.length > 0;
+  const hasTrouble = (courses: readonly ProcedureRun[]): boolean => figuresOf(courses).troubles.length > 0;
   const failing = [];
-  for (const cluster of givenRoute(change).id === 'statefulSet' ? otherClusters(change) : []) {
+  for (const cluster of givenProcedure(change).id === 'statefulSet' ? otherClusters(change) : []) {
     const there = {
       ...change,
       after: { ...change.after, setup: { ...change.after.setup, update: cluster.update } },
     };
-    const { courses } = await tryRoute(there, givenRoute(there), cases, control, hasTrouble);
+    const { courses } = await tryRoute(there, givenProcedure(there), cases, control, hasTrouble);
     if (hasTrouble(courses)) failing.push({ cluster, courses });
   }
   return failing;
@@ -122,16 +122,16 @@ async function startsOf(change: Change, seeds: Seeds, control: RunControl): Prom
 
 async function tryRoute(
   change: Change,
-  route: Route,
+  route: Procedure,
   cases: readonly Case[],
   control: RehearsalControl,
-  isDecided: (courses: readonly Course[], leader: Sid) => boolean,
+  isDecided: (courses: readonly ProcedureRun[], leader: Sid) => boolean,
 ): Promise<Tried> {
-  const courses: Course[] = [];
+  const courses: ProcedureRun[] = [];
   for (const [start, leader] of cases) {
     if (isDecided(courses, leader)) continue;
     control.onCourse?.(route, leader, start.seed);
-    const course = await runCourse(change, changePlan(change, route, start, leader), control);
+    const course = await runProcedure(change, changePlan(change, route, start, leader), control);
     if (course.leader !== undefined) courses.push(course);
   }
   return { route, courses };
@@ -140,16 +140,16 @@ async function tryRoute(
 /** A route is offered only after all the runs that the given one could have had. */
 async function search(
   change: Change,
-  worst: Course,
+  worst: ProcedureRun,
   cases: readonly Case[],
   control: RehearsalControl,
 ): Promise<Pick<Rehearsal, 'offered' | 'rejected'>> {
-  const isNoBetter = ({ troubles, takesMs }: Course): boolean =>
+  const isNoBetter = ({ troubles, takesMs }: ProcedureRun): boolean =>
     takesMs === Infinity || troubles.some((one) => isLasting(one) || !worst.troubles.some(isLasting));
   // A route that is no better mostly shows that with the same leader.
   const sorted = cases.toSorted(([, a], [, b]) => Number(b === worst.leader) - Number(a === worst.leader));
   const all: Tried[] = [];
-  for (const route of otherRoutes(change)) {
+  for (const route of otherProcedures(change)) {
     const tried = await tryRoute(change, route, sorted, control, (courses) => courses.some(isNoBetter));
     if (!tried.courses.some(({ leader }) => leader === worst.leader)) continue;
     if (!tried.courses.some(isNoBetter) && figuresOf(tried.courses).troubles.length === 0)
@@ -160,14 +160,14 @@ async function search(
   return { offered, rejected: all.filter((one) => one !== offered) };
 }
 
-export const allRuns = ({ courses, real = [] }: Tried): readonly Course[] => [...courses, ...real];
+export const allRuns = ({ courses, real = [] }: Tried): readonly ProcedureRun[] => [...courses, ...real];
 
 export function verdictOf(rehearsal: Rehearsal): 'safe' | 'unsafe' | 'unknown' {
   const { given, mistakes, hurdles, notRehearsed, untried, lateNames, failedStarts } = rehearsal;
   const runs = allRuns(given);
   if ([mistakes, hurdles, figuresOf(runs).troubles].some(({ length }) => length > 0)) return 'unsafe';
   if (neverEnds(failedStarts.after) || graveRisk(rehearsal.change)) return 'unsafe';
-  const isJudged = ({ takesMs, result }: Course): boolean =>
+  const isJudged = ({ takesMs, result }: ProcedureRun): boolean =>
     takesMs < Infinity && result.promises.every(({ unknown }) => unknown === undefined);
   const risks = isReviewed(rehearsal.change) ? [] : risksOf(rehearsal.change);
   const hasGaps =

@@ -6,7 +6,7 @@ import { compareVersions, isNewerThanKnown, lineOf, NEWEST } from '../../../../p
 import { idOf, listedServers, mountOf } from '../../../format/deployment/findings.ts';
 import { isKind } from '../../../format/deployment/objects.ts';
 import { type Problem, toProblem } from '../../../io/problem.ts';
-import { hazard } from '../../../format/zoo-cfg/hazards.ts';
+import { risk } from '../../../format/zoo-cfg/risks.ts';
 import { separateQuorums } from '../../../format/zoo-cfg/separate-quorums.ts';
 import { placeOf } from '../../../format/zoo-cfg/own-file.ts';
 import { endsContainer, placed } from '../../../format/deployment/zoo-cfgs.ts';
@@ -19,7 +19,7 @@ import { fixedFields, lostPeers, otherOwner } from './platform/hurdles.ts';
 import { isParallel } from './platform/kubernetes-releases.ts';
 import { obstaclesOf, possibleObstacles } from './platform/obstacles.ts';
 import { heldBackIn, leavesServersAlone } from './platform/stops.ts';
-import { givenRoute, votersOf } from './routes.ts';
+import { givenProcedure, votersOf } from './procedures.ts';
 import { droppedLogs, sideEffectsOf } from './side-effects.ts';
 import { unequalServers } from './unequal-servers.ts';
 
@@ -46,8 +46,8 @@ export interface Review {
 export function review(change: Change): Review {
   const { untold, statement } = change;
   const isIdle = leavesServersAlone(change);
-  const { open, conditions, doubts } = accountOf(change);
-  const ofServers = isIdle || untold ? NOTHING : reviewOfServers(change, doubts);
+  const { open, conditions, questions } = accountOf(change);
+  const ofServers = isIdle || untold ? NOTHING : reviewOfServers(change, questions);
   const unrun = [...open, ...ofServers.unrun];
   const gaps = afterStatement(change, {
     facts: [...ofServers.facts, ...(isIdle ? unseenFiles(change) : [])],
@@ -59,7 +59,7 @@ export function review(change: Change): Review {
     isIdle,
     moved: ofServers.moved,
     hasUnrunParts: [...gaps.differences, ...gaps.facts].some((gap) =>
-      [...unrun, ...ofServers.doubts].includes(gap),
+      [...unrun, ...ofServers.questions].includes(gap),
     ),
     sideEffects: [...new Set([...ofServers.sideEffects, ...conditions])],
     mistakes: [...(change.errors ?? []), ...ofServers.mistakes],
@@ -76,9 +76,9 @@ export function review(change: Change): Review {
               ({ file, line, message }) => `the restart of the servers, because ${message} (${file}:${line})`,
             ),
       ),
-      ...gaps.facts.filter((gap) => ofServers.doubts.includes(gap)),
+      ...gaps.facts.filter((gap) => ofServers.questions.includes(gap)),
       ...gaps.differences,
-      ...gaps.facts.filter((gap) => !ofServers.doubts.includes(gap)),
+      ...gaps.facts.filter((gap) => !ofServers.questions.includes(gap)),
     ],
     words: [
       ...(isIdle ? [] : wordsForUntold(change)),
@@ -92,13 +92,13 @@ export function review(change: Change): Review {
 
 interface OfServers extends Gaps, Pick<Review, 'mistakes' | 'hurdles' | 'sideEffects' | 'moved'> {
   /** Those of the `facts` that a side effect brings. */
-  readonly doubts: readonly string[];
+  readonly questions: readonly string[];
   /** The differences that every route has. */
   readonly unrun: readonly string[];
 }
 
 const NOTHING: OfServers = {
-  ...{ facts: [], differences: [], doubts: [], unrun: [], mistakes: [], hurdles: [], sideEffects: [] },
+  ...{ facts: [], differences: [], questions: [], unrun: [], mistakes: [], hurdles: [], sideEffects: [] },
   moved: { emptied: [], isUnknown: false },
 };
 
@@ -108,17 +108,17 @@ function reviewOfServers(change: Change, doubtsOfLines: readonly string[]): OfSe
   const inFile = (problems: readonly Problem[]): readonly Problem[] =>
     after.deployment ? placed(problems, after.deployment) : problems;
   const [sideEffects, moved] = [sideEffectsOf(change), movedData(change)];
-  const doubts = [
-    ...sideEffects.flatMap(({ doubt }) => doubt ?? []),
+  const questions = [
+    ...sideEffects.flatMap(({ question }) => question ?? []),
     ...doubtsOfLines,
     ...possibleObstacles(change),
   ];
-  const isInTurn = givenRoute(change).steps.some(
+  const isInTurn = givenProcedure(change).steps.some(
     ({ does, pace }) => does === 'restart' && pace.waitFor !== 'started',
   );
   return {
     moved,
-    doubts,
+    questions,
     sideEffects: sideEffects.map(({ text }) => text),
     mistakes: [...mistakesOf(after), ...unlistedPods(change), ...inFile(droppedLogs(change))],
     hurdles: [
@@ -128,7 +128,7 @@ function reviewOfServers(change: Change, doubtsOfLines: readonly string[]): OfSe
       ...(isInTurn ? lostPeers(change) : []),
     ],
     facts: [
-      ...doubts,
+      ...questions,
       ...[before, after].flatMap(({ deployment }) => deployment?.notRead ?? []).map(({ message }) => message),
     ],
     unrun: [
@@ -181,7 +181,7 @@ function mistakesOf({ conflicts, warnings, deployment }: Version): readonly Prob
   const servers = deployment?.servers ?? [];
   const extra = servers.find((one) => idOf(one) === undefined && listedServers(one).length < servers.length);
   if (found.length > 0 || extra === undefined || servers.length === 1) return [...new Set(found)];
-  return [hazard('wrongId', extra.container.countAt, `${extra.container.name} is in no server line`)];
+  return [risk('wrongId', extra.container.countAt, `${extra.container.name} is in no server line`)];
 }
 
 const valueOf = ({ files }: Version, key: string): string | undefined => files[0].lines.get(key)?.value;

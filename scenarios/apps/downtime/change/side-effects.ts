@@ -12,13 +12,13 @@ import { adminPort, hasAdminServer } from '../../../format/zoo-cfg/own-ports.ts'
 import { type Problem, toProblem } from '../../../io/problem.ts';
 import { type Change, filePairs, imageOf, onlyIn, type Version } from './change.ts';
 import { leftOutKeys } from './differences/lines.ts';
-import { ADMIN_PORT_DOUBT, inContainers, platformEffects } from './platform/effects.ts';
+import { ADMIN_PORT_QUESTION, inContainers, platformEffects } from './platform/effects.ts';
 
 export interface SideEffect {
   /** Whole sentences: what changes, and what keeps the old behaviour. */
   readonly text: string;
   /** What the files cannot tell, if something stops working. The change is then not called safe. */
-  readonly doubt?: string | undefined;
+  readonly question?: string | undefined;
   /** It does not hold for Kafka's distribution of ZooKeeper. */
   readonly isOfApacheJars?: true;
 }
@@ -43,7 +43,7 @@ const DIFFERENCES: readonly Difference[] = [
     on: 'upgrade',
     when: (_, next) => adminPort(next) > 0 && lacks(next, 'admin.serverPort'),
     text: 'The AdminServer opens port 8080. If another program has it, a standalone server exits, and a member runs without the AdminServer. admin.enableServer=false keeps it closed, and admin.serverPort moves it.',
-    doubt: ADMIN_PORT_DOUBT,
+    question: ADMIN_PORT_QUESTION,
   },
   {
     // PrepRequestProcessor.pRequest2Txn.
@@ -52,7 +52,7 @@ const DIFFERENCES: readonly Difference[] = [
     when: (old, next) =>
       lineOf(old.version) === '3.5' && next.isDistributed && !next.lines.has('reconfigEnabled'),
     text: '`reconfig` is refused. It needs reconfigEnabled=true, and a user who may write /zookeeper/config.',
-    doubt: 'whether anything calls `reconfig`',
+    question: 'whether anything calls `reconfig`',
   },
   {
     // EphemeralType.get.
@@ -60,7 +60,7 @@ const DIFFERENCES: readonly Difference[] = [
     on: 'upgrade',
     when: (old, next) => old.version === '3.5.3' && lacks(next, 'emulate353TTLNodes'),
     text: 'The TTL znodes of 3.5.3 need extendedTypesEnabled=true and emulate353TTLNodes=true.',
-    doubt: 'whether there are TTL znodes',
+    question: 'whether there are TTL znodes',
   },
   {
     // ZKClientConfig.CLIENT_MAX_PACKET_LENGTH_DEFAULT.
@@ -89,7 +89,7 @@ const DIFFERENCES: readonly Difference[] = [
       (next.lines.has('secureClientPort') || propertyOf(next, 'sslQuorum') === 'true') &&
       lacks(next, 'fips-mode'),
     text: "FIPS mode is on, so Java's trust manager checks certificates instead of ZooKeeper's. fips-mode=false keeps the old check of host names.",
-    doubt: 'whether the certificates pass in FIPS mode',
+    question: 'whether the certificates pass in FIPS mode',
   },
   {
     // ZKDatabase.addCommittedProposal.
@@ -102,7 +102,7 @@ const DIFFERENCES: readonly Difference[] = [
     isNewer: without('reconfigIsUnknown'),
     on: 'downgrade',
     text: 'A server cannot read the txns of create2, containers, TTL znodes and `reconfig`: with one in the log that it replays, it exits with "Unsupported Txn". No setting helps, so try the old release on a copy of the data.',
-    doubt: 'whether the logs and the clients have operations of 3.5',
+    question: 'whether the logs and the clients have operations of 3.5',
   },
   {
     // SnapStream.
@@ -110,7 +110,7 @@ const DIFFERENCES: readonly Difference[] = [
     on: 'downgrade',
     when: (old) => Boolean(propertyOf(old, 'snapshot.compression.method')),
     text: 'A server cannot read compressed snapshots. First remove snapshot.compression.method, and wait until each server has written a new snapshot.',
-    doubt: 'the start from compressed snapshots',
+    question: 'the start from compressed snapshots',
   },
   {
     isNewer: without('addWatchIsUnknown'),
@@ -150,7 +150,7 @@ function differences(old: OwnFile, next: OwnFile): readonly SideEffect[] {
   });
 }
 
-/** Whoever writes a new whitelist has chosen its words, so that leaves no doubt. */
+/** Whoever writes a new whitelist has chosen its words, so that leaves no question. */
 function refusedWords(old: OwnFile, next: OwnFile): readonly SideEffect[] {
   const key = '4lw.commands.whitelist';
   const [had, has] = [old.fourLetterWords, next.fourLetterWords];
@@ -160,7 +160,7 @@ function refusedWords(old: OwnFile, next: OwnFile): readonly SideEffect[] {
   return [
     {
       text: `The servers then refuse the four-letter words ${words}, so monitoring and scripts that send them stop working. This line keeps them: ${key}=${lost.includes('*') ? '*' : [...new Set([...had, ...has])].join(',')}`,
-      doubt: lacks(next, key)
+      question: lacks(next, key)
         ? `what sends the four-letter words that ${next.version} refuses without ${key}`
         : undefined,
     },
@@ -183,7 +183,7 @@ function ignoredKeys(old: OwnFile, next: OwnFile): readonly SideEffect[] {
   const keys = listed(lost);
   return lost.length === 0
     ? []
-    : [{ text: `${next.version} ignores ${keys}.`, doubt: `what depends on ${keys}` }];
+    : [{ text: `${next.version} ignores ${keys}.`, question: `what depends on ${keys}` }];
 }
 
 /** The clients of the runs have one host each, and only set a small znode. So no run meets these refusals. */
@@ -207,7 +207,7 @@ function newRefusals({ before: { config: old }, after: { config: next } }: Chang
     .filter((what) => what !== false)
     .map((what) => ({
       text: `The servers then refuse ${what}.`,
-      doubt: `whether your clients need ${what}`,
+      question: `whether your clients need ${what}`,
     }));
 }
 
@@ -229,7 +229,7 @@ const shorterTimeouts = ({ before, after }: Change): readonly SideEffect[] =>
     if (next >= old) return [];
     return {
       text: `The time that ${what} falls from ${duration(old)} to ${duration(next)}.`,
-      doubt: 'whether the shorter timeouts are enough for your longest pauses and your slowest network',
+      question: 'whether the shorter timeouts are enough for your longest pauses and your slowest network',
     };
   });
 
@@ -265,7 +265,7 @@ const largeSteps = ({ before, after }: Change): readonly SideEffect[] =>
     const key = zooCfgKey(definitionOf(name).inZooKeeper) ?? name;
     return {
       text: `${key} is more than ${LARGE_STEP} times ${direction} than before, and the runs have little load.`,
-      doubt: `the new ${key} under your load`,
+      question: `the new ${key} under your load`,
     };
   });
 
@@ -302,7 +302,7 @@ function endOfTrust({ before, after }: Change): readonly SideEffect[] {
   return [
     {
       text: `A follower that has only got DIFFs since an upgrade from 3.4 may still have no snapshot (${NO_SNAPSHOT}), and then exits with "No snapshot found, but there are log entries". ${LOOK_FIRST}`,
-      doubt: 'a server without a snapshot, which does not start without snapshot.trust.empty',
+      question: 'a server without a snapshot, which does not start without snapshot.trust.empty',
     },
   ];
 }
@@ -333,7 +333,7 @@ function newProxy({ before, after }: Change): readonly SideEffect[] {
   return [
     {
       text: "The sidecar of older releases of Istio delivers connections to 127.0.0.1. Servers that open their quorum and election ports on the pod's address then elect no leader. Set quorumListenOnAllIPs=true.",
-      doubt: "Istio's sidecar",
+      question: "Istio's sidecar",
     },
   ];
 }
@@ -345,7 +345,7 @@ function leavingHook({ before, after }: Change): readonly SideEffect[] {
   return [
     {
       text: 'A preStop hook can remove its server by `reconfig` only while the ensemble serves. If it fails, the pod still goes, and stays a voter.',
-      doubt: 'the preStop hook of the pods that leave',
+      question: 'the preStop hook of the pods that leave',
     },
   ];
 }
@@ -357,7 +357,7 @@ function probePrograms({ before, after }: Change): readonly SideEffect[] {
   return [
     {
       text: 'The runs assume that the new image has the programs that the probes call, such as nc. Without them, a probe always fails.',
-      doubt: before.release === after.release ? 'the programs of the new image' : undefined,
+      question: before.release === after.release ? 'the programs of the new image' : undefined,
     },
   ];
 }

@@ -1,11 +1,11 @@
 /** The lines of a statement with which a change would pass, or would at least be decided. */
 import { BY_HAND } from '../plans.ts';
-import { type Course, figuresOf, isAcceptable } from './course.ts';
+import { type ProcedureRun, figuresOf, isAcceptable } from './procedure-run.ts';
 import { nameOfChange } from './gaps.ts';
 import { risksOf } from './new-warnings.ts';
 import { GATE_WORDS, isParallel, KUBERNETES_WORDS, makesPause } from './platform/kubernetes-releases.ts';
 import { allRuns, type Rehearsal, verdictOf } from './rehearsal.ts';
-import type { Route } from './routes.ts';
+import type { Procedure } from './procedures.ts';
 
 export function linesToState(rehearsal: Rehearsal): readonly string[] {
   const { change, given, offered, words, needsReview, failingClusters = [] } = rehearsal;
@@ -28,7 +28,7 @@ export function linesToState(rehearsal: Rehearsal): readonly string[] {
 }
 
 /** A longer pause of a StatefulSet stands in its own file. */
-function wordsOfRoute({ id, steps }: Route): readonly string[] {
+function wordsOfRoute({ id, steps }: Procedure): readonly string[] {
   if (id === 'minReady') return [];
   const pauseMs = Math.max(...steps.map(({ pace }) => pace.minReadyMs));
   return [
@@ -37,7 +37,7 @@ function wordsOfRoute({ id, steps }: Route): readonly string[] {
   ];
 }
 
-function wordsOfOutage(runs: readonly Course[]): readonly string[] {
+function wordsOfOutage(runs: readonly ProcedureRun[]): readonly string[] {
   const { troubles, everybodyMs } = figuresOf(runs);
   if (troubles.length === 0 || !troubles.every(isAcceptable)) return [];
   return [

@@ -6,19 +6,19 @@ import { knownDefectsOf, repairedPlan, withOnlyDefects } from '../../../history/
 import { podPlan } from '../plans.ts';
 import { type RunControl, type Watched, watchStart } from '../watch.ts';
 import type { Change } from './change.ts';
-import { type Course, isLasting, runCourse } from './course.ts';
+import { type ProcedureRun, isLasting, runProcedure } from './procedure-run.ts';
 
 /** A defect is named if the run has its worst trouble with only this defect, and not with all the others. */
 export async function defectBehind(
   change: Change,
-  worst: Course,
+  worst: ProcedureRun,
   control: RunControl,
 ): Promise<string | undefined> {
   const trouble = worst.troubles.find(isLasting);
   let suspects = knownDefectsOf(worst.plan);
   if (trouble === undefined || suspects.length === 0) return undefined;
   const recurs = async (plan: RunPlan): Promise<boolean> =>
-    (await runCourse(change, { ...worst, plan }, control)).troubles.includes(trouble);
+    (await runProcedure(change, { ...worst, plan }, control)).troubles.includes(trouble);
   if (await recurs(withOnlyDefects(worst.plan, []))) return undefined;
   while (suspects.length > 1) {
     const half = suspects.slice(0, suspects.length / 2);
@@ -36,16 +36,16 @@ export const GIVING_UP_MS = 60_000;
 /** The run in which a rollout that is stuck goes on regardless. */
 export async function pushedOn(
   change: Change,
-  worst: Course,
+  worst: ProcedureRun,
   control: RunControl,
-): Promise<Course | undefined> {
+): Promise<ProcedureRun | undefined> {
   if (!worst.result.rollouts?.some(({ unfinished }) => unfinished?.left.length)) return undefined;
   const timeline = worst.plan.timeline.map((entry): TimelineEntry =>
     entry.fault.kind === 'rollout' && entry.fault.waitFor !== 'started'
       ? { ...entry, fault: { ...entry.fault, waitFor: 'started', minReadyMs: GIVING_UP_MS } }
       : entry,
   );
-  return runCourse(change, { ...worst, plan: withTimeline(worst.plan, timeline) }, control);
+  return runProcedure(change, { ...worst, plan: withTimeline(worst.plan, timeline) }, control);
 }
 
 /** This is longer than the three attempts of a server to open its election port. */
@@ -57,7 +57,7 @@ export const LATE_NAME_MS = 5000;
  */
 export async function withLateNames(
   { after }: Change,
-  { seed }: Course,
+  { seed }: ProcedureRun,
   control: RunControl,
 ): Promise<Watched | undefined> {
   const { dns, ...plan } = podPlan(after.setup);

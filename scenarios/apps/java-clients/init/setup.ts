@@ -71,8 +71,8 @@ export function javaSetup(build: Build, module: Module, jar: Jar, wantsExample =
   const [copies, sources] = [copiesIn(module), sourcesOf(module)];
   // An example that the user has replaced stays away.
   const isOffered = !wantsExample && !sources.some(usesZabsim);
-  const doubts = isOffered ? unseenLibraries(build, module) : [];
-  const fits = isOffered && doubts.length === 0 && copies.needs.length === 0;
+  const cautions = isOffered ? unseenLibraries(build, module) : [];
+  const fits = isOffered && cautions.length === 0 && copies.needs.length === 0;
   return {
     repository: repositoryOf(build, jar),
     edits,
@@ -86,7 +86,7 @@ export function javaSetup(build: Build, module: Module, jar: Jar, wantsExample =
           ]),
       ...keptJars(build, others),
       ...copies.needs,
-      ...doubts,
+      ...cautions,
       ...module.obstacles,
     ],
   };

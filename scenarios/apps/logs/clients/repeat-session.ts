@@ -48,7 +48,7 @@ interface RepeatControl {
 }
 
 /** What the timeline does, and for how long. */
-interface Trouble {
+interface RepeatedFault {
   readonly story: string;
   readonly fault: object;
   readonly ms: number;
@@ -62,7 +62,7 @@ export function sessionToRepeat({ sessions, faults, servers }: Incident): Explai
 }
 
 export const canRepeat = (session: ExplainedSession): boolean =>
-  typeof troubleOf(session, DEFAULT_SESSION_MS) !== 'string';
+  typeof repeatedFaultOf(session, DEFAULT_SESSION_MS) !== 'string';
 
 /**
  * `name` is that of the file. Throws UsageError if no fault can do what happened, and returns undefined if the signal
@@ -80,7 +80,7 @@ export async function repeatSession(
     LONGEST_MS,
     Math.max(2 * TICK_MS, grantedMs ?? askedMs ?? (guessedMs || DEFAULT_SESSION_MS)),
   );
-  const trouble = troubleOf(session, timeoutMs);
+  const trouble = repeatedFaultOf(session, timeoutMs);
   if (typeof trouble === 'string') throw new UsageError(`${name} is not written: ${trouble}`);
   const size = Math.min(MAX_SERVERS, Math.max(USUAL_SIZE, hosts?.split(',').length ?? 0));
   const timeout = timeText(timeoutMs);
@@ -119,7 +119,7 @@ export async function repeatSession(
 /**
  * A client in the place of the program, and the fate that it must meet. The file has none, because it would be first.
  */
-function standInOf({ library, fate, losses, loss }: ExplainedSession, { ms }: Trouble): object {
+function standInOf({ library, fate, losses, loss }: ExplainedSession, { ms }: RepeatedFault): object {
   const app = {
     start: '1s',
     library: OWN_LIBRARIES.has(library) ? library : { java: fate === 'givenUp' ? '3.9.4' : '3.8.4' },
@@ -140,7 +140,7 @@ function standInOf({ library, fate, losses, loss }: ExplainedSession, { ms }: Tr
 }
 
 /** Returns the reason if there is no such fault. */
-function troubleOf(session: ExplainedSession, timeoutMs: number): Trouble | string {
+function repeatedFaultOf(session: ExplainedSession, timeoutMs: number): RepeatedFault | string {
   const { fate, loss, evidence, cause } = session;
   const fatal = fatalFailureOf(session);
   if (fatal !== undefined)
@@ -149,7 +149,7 @@ function troubleOf(session: ExplainedSession, timeoutMs: number): Trouble | stri
   const { at = NaN, until = NaN, silentMs = 0, attempts = [] } = loss ?? {};
   const stillMs = evidence !== undefined && 'ms' in evidence ? evidence.ms : 0;
   const loggedMs = Math.min(LONGEST_MS, Math.max(silentMs, stillMs) + (until - at || 0));
-  const lasting = (story: string, leastMs: number, fault: (length: string) => object): Trouble => {
+  const lasting = (story: string, leastMs: number, fault: (length: string) => object): RepeatedFault => {
     const ms = Math.ceil(Math.max(loggedMs, leastMs) / 1000) * 1000;
     return { story: `${story} for ${timeText(ms)}`, fault: fault(timeText(ms)), ms };
   };

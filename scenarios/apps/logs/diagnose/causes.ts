@@ -275,8 +275,8 @@ function failedStarts({ facts }: Diagnosis, { from, to }: Span): Reason | undefi
 
 /** Whether servers complained about votes or connections for longer than an election takes. */
 function electionDragged({ facts }: Diagnosis, { from, to }: Span): boolean {
-  const complaints = facts.of(['noVotes', 'noChannel']).between(from, to);
-  return (complaints.at(-1)?.at ?? 0) - (complaints[0]?.at ?? 0) > ELECTION_MS;
+  const warnings = facts.of(['noVotes', 'noChannel']).between(from, to);
+  return (warnings.at(-1)?.at ?? 0) - (warnings[0]?.at ?? 0) > ELECTION_MS;
 }
 
 // ------------------------------------------------------------------------------------------------------ all reasons

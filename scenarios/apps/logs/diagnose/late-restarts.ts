@@ -41,9 +41,9 @@ export function lateRestartsOf(diagnosis: Diagnosis, outage: Span): LoggedFault[
     .during(outage.from, outage.to)
     .filter(({ kind, from }) => kind === 'crash' && from >= outage.from + REJOIN_MS);
   if (crashes.length === 0) return [];
-  const complaints = facts.of(['noVotes', 'noLeaderPort', 'gaveUp']);
+  const warnings = facts.of(['noVotes', 'noLeaderPort', 'gaveUp']);
   const stuck = timesWithQuorum(diagnosis, outage).find(
-    (time) => spanMs(time) >= REJOIN_MS && complaints.first(time.from + ELECTION_MS, time.to) !== undefined,
+    (time) => spanMs(time) >= REJOIN_MS && warnings.first(time.from + ELECTION_MS, time.to) !== undefined,
   );
   if (stuck === undefined) return [];
   return crashes.filter(

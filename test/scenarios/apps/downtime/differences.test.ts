@@ -6,7 +6,7 @@ import { ZOO_CFG_KEYS } from '../../../../protocol/zoo-cfg-keys.ts';
 import { risksOf } from '../../../../scenarios/apps/downtime/change/new-warnings.ts';
 import { otherClusters } from '../../../../scenarios/apps/downtime/change/platform/kubernetes-releases.ts';
 import { review } from '../../../../scenarios/apps/downtime/change/review.ts';
-import { givenRoute } from '../../../../scenarios/apps/downtime/change/routes.ts';
+import { givenProcedure } from '../../../../scenarios/apps/downtime/change/procedures.ts';
 import { BadInput, UsageError } from '../../../../scenarios/io/errors.ts';
 import { compose, manifest, objectsOf, POD_LINES, serverLines } from '../../format/deployment/files.ts';
 import { cfg, cfgs, changeOf, type Files, gapsOf } from './changes.ts';
@@ -238,7 +238,7 @@ describe('in a manifest', () => {
         }),
       );
     const change = changeOf(workloads('zookeeper:3.9.2'), workloads('zookeeper:3.9.3'));
-    expect(givenRoute(change)).toMatchObject({ id: 'workloads', steps: [{ pace: { atOnce: 3 } }] });
+    expect(givenProcedure(change)).toMatchObject({ id: 'workloads', steps: [{ pace: { atOnce: 3 } }] });
     expect(gapsOf(change)).toContain('side by side');
   });
 });

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { parse, stringify } from 'yaml';
 import type { ChangeOptions } from '../../../../scenarios/apps/downtime/change/change.ts';
 import { review } from '../../../../scenarios/apps/downtime/change/review.ts';
-import { givenRoute } from '../../../../scenarios/apps/downtime/change/routes.ts';
+import { givenProcedure } from '../../../../scenarios/apps/downtime/change/procedures.ts';
 import {
   BUDGET,
   type Changes,
@@ -232,7 +232,7 @@ describe('if only some servers in Compose change', () => {
   it('the runs give these their new release', () => {
     const change = changeOf(withImages(), withImages({}, NEWER));
     expect([gapsOf(change), change.after.release]).toEqual(['', '3.8.3']);
-    expect(givenRoute(change).steps).toMatchObject([{ servers: [2] }]);
+    expect(givenProcedure(change).steps).toMatchObject([{ servers: [2] }]);
   });
 
   it('the runs give these their new settings', () => {

@@ -8,7 +8,7 @@ import { nameOfChange } from '../../../../scenarios/apps/downtime/change/gaps.ts
 import { honoursMaxUnavailable } from '../../../../scenarios/apps/downtime/change/platform/kubernetes-releases.ts';
 import { namesOfStopped } from '../../../../scenarios/apps/downtime/change/platform/stops.ts';
 import { review } from '../../../../scenarios/apps/downtime/change/review.ts';
-import { givenRoute } from '../../../../scenarios/apps/downtime/change/routes.ts';
+import { givenProcedure } from '../../../../scenarios/apps/downtime/change/procedures.ts';
 import { loadStatement } from '../../../../scenarios/apps/downtime/change/statement.ts';
 import { BadInput } from '../../../../scenarios/io/errors.ts';
 import { newFolder } from '../../../support/reports/real-command-line.ts';
@@ -63,7 +63,7 @@ describe('Compose stops', () => {
 
   it('all servers of a changed network, whatever the team states', () => {
     const change = stated(compose(), `${compose()}networks: { default: { internal: true } }`, IN_TURN);
-    expect([namesOfStopped(change).length, givenRoute(change).id]).toEqual([3, 'compose']);
+    expect([namesOfStopped(change).length, givenProcedure(change).id]).toEqual([3, 'compose']);
   });
 
   it('a server whose variable in .env has changed', () => {
@@ -281,7 +281,7 @@ describe('a stated zoo.cfg', () => {
     const change = stated(split(own()), split(slower), { ...both, ...IN_TURN });
     expect(namesOfStopped(change)).toEqual(['other-0', 'zk-1', 'zk-0']);
     // The team has no say between the two pods of one set.
-    expect(givenRoute(change).id).toBe('workloads');
+    expect(givenProcedure(change).id).toBe('workloads');
   });
 
   it('does not replace one that Zabsim derives', () => {

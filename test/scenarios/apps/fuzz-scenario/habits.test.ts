@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { drawAround, settingOf, targetsOf } from '../../../../scenarios/apps/fuzz-scenario/draw.ts';
-import { HabitWatcher } from '../../../../scenarios/apps/fuzz-scenario/habits.ts';
+import { UsageWatcher } from '../../../../scenarios/apps/fuzz-scenario/usage.ts';
 import { injectedIn } from '../../../../scenarios/apps/fuzz-scenario/strikes.ts';
 import { writeScenario } from '../../../../scenarios/format/scenario.ts';
-import { StepWatcher } from '../../../../scenarios/fuzz/aim/step-watcher.ts';
+import { StepWatcher } from '../../../../scenarios/fuzz/added-faults/step-watcher.ts';
 import type { RunPlan } from '../../../../sim/plan/plan.ts';
 import { runSimulation } from '../../../../sim/run/simulation.ts';
 import { clientParty } from '../../../../sim/trace/party.ts';
@@ -20,7 +20,7 @@ const ENTRY: TraceEvent = { type: 'entered', section: 'a', overlapMs: 0 };
 /** The plans of a campaign whose first run has had these events of shop-1. */
 function drawnAfter(events: readonly TraceEvent[]): readonly RunPlan[] {
   const plan = loadedPlan(text);
-  const [watcher, steps] = [new HabitWatcher(plan), new StepWatcher(plan, targetsOf(plan))];
+  const [watcher, steps] = [new UsageWatcher(plan), new StepWatcher(plan, targetsOf(plan))];
   for (const sink of [watcher, steps]) for (const event of events) sink.onEvent(0, clientParty(1), event);
   const draws = { text, calmMs: 10_000, sessionsMs: [6000, 6000, 6000], habits: watcher.habits };
   const around = { ...draws, observations: [steps.observation(settingOf(draws))] };

@@ -9,7 +9,7 @@ import {
   type PatchChoice,
   repairedDefects,
 } from '../../../../scenarios/apps/patch/choice.ts';
-import { unknownIn } from '../../../../scenarios/apps/tour/forms.ts';
+import { unknownIn } from '../../../../scenarios/apps/api-comparison/forms.ts';
 import { Visits } from '../../../../scenarios/apps/patch/visits.ts';
 import { loadText } from '../../../../scenarios/format/loader.ts';
 import { writeScenario } from '../../../../scenarios/format/scenario.ts';

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { failsCampaign, standingOf } from '../../../../scenarios/apps/real-servers/standing.ts';
-import { besideBaseline, type RerunResult, makeTrial } from '../../../../scenarios/apps/patch/trial.ts';
+import { besideBaseline, type RerunResult, makeReruns } from '../../../../scenarios/apps/patch/reruns.ts';
 import type { Side } from '../../../../scenarios/fuzz/campaign/stored-fields.ts';
 import { BROKEN, observationOf } from '../../../support/scenarios/observations.ts';
 import { type CampaignWorker, drawnRun } from '../../../../scenarios/fuzz/campaign/worker-jobs.ts';
@@ -23,7 +23,7 @@ const [always, never]: readonly [Fails, Fails] = [() => true, () => false];
 
 /** The seed with which the failure was found has the number 0. */
 const trialOf = (side: Side, fails: Readonly<Record<Side, Fails>>) =>
-  makeTrial(side, (on, number) => {
+  makeReruns(side, (on, number) => {
     const found = fails[on](number);
     return Promise.resolve(found === true ? 'fails' : found || 'passes');
   });

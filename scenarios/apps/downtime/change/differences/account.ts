@@ -12,7 +12,7 @@ export function accountOf(change: Change): Required<Account> {
   const [lines, ...around] = [accountOfLines(change), accountOfContainers(change), accountOfFields(change)];
   return {
     open: [...lines.open, ...around.flatMap(({ open }) => open).map((part) => `the change of ${part}`)],
-    doubts: lines.doubts,
+    questions: lines.questions,
     conditions: [lines, ...around].flatMap(({ conditions }) => conditions),
   };
 }

@@ -12,7 +12,7 @@ export interface Account {
   /** The conditions under which the others are harmless. */
   readonly conditions: readonly string[];
   /** What both files have, and what may still matter. A team can answer these once. */
-  readonly doubts?: readonly string[];
+  readonly questions?: readonly string[];
 }
 
 /** The first judge that removes a difference decides. */

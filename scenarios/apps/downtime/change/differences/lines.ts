@@ -48,7 +48,7 @@ export function accountOfLines(change: Change): Required<Account> {
       : []),
   ];
   const isUpgrade = before.release !== after.release && kept.length > 0;
-  return { open, conditions, doubts: isUpgrade ? [`what the new release does with ${listed(kept)}`] : [] };
+  return { open, conditions, questions: isUpgrade ? [`what the new release does with ${listed(kept)}`] : [] };
 }
 
 /** The keys that both files have, and with which real servers do something else than the runs. */

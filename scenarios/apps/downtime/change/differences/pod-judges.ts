@@ -82,7 +82,7 @@ const SELECTOR = { matchLabels: true, matchExpressions: true } as const;
 const PREFERRED = 'preferredDuringSchedulingIgnoredDuringExecution';
 
 /** No item of these lists takes a node away from the scheduler. */
-const WISHES: Readonly<Record<string, (item: Value) => boolean>> = {
+const PREFERENCES: Readonly<Record<string, (item: Value) => boolean>> = {
   [`affinity.podAntiAffinity.${PREFERRED}`]: (term) =>
     hasWeight(term) &&
     term.get('podAffinityTerm.topologyKey').exists &&
@@ -109,10 +109,11 @@ const WISHES: Readonly<Record<string, (item: Value) => boolean>> = {
     }),
 };
 
-const onlyWishes: FieldJudge = (field) =>
+const onlyPreferences: FieldJudge = (field) =>
   field.of === 'workload' &&
-  Object.entries(WISHES).some(
-    ([path, isWish]) => `${inPod(field)}.`.startsWith(`${path}.`) && onlyGets(field, POD + path, isWish),
+  Object.entries(PREFERENCES).some(
+    ([path, isPreference]) =>
+      `${inPod(field)}.`.startsWith(`${path}.`) && onlyGets(field, POD + path, isPreference),
   );
 
 /** `runAsNonRoot` needs a numeric user, and the official image needs its capabilities if it starts as root. */
@@ -206,7 +207,7 @@ export const POD_JUDGES: readonly FieldJudge[] = [
   pullsImage,
   stopsLater,
   namesMorePorts,
-  onlyWishes,
+  onlyPreferences,
   dropsRights,
   namesOwnObject,
   mountsLogs,

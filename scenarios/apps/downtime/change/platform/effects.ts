@@ -40,7 +40,7 @@ function olderCompose(change: Change): readonly SideEffect[] {
     : [];
 }
 
-export const ADMIN_PORT_DOUBT = 'whether port 8080 is free';
+export const ADMIN_PORT_QUESTION = 'whether port 8080 is free';
 
 /** A container has ports of its own, and its file tells who else has them. Confluent's image has Kafka's jars. */
 export function inContainers(effect: SideEffect, version: Version): readonly SideEffect[] {
@@ -49,5 +49,5 @@ export function inContainers(effect: SideEffect, version: Version): readonly Sid
   const isFree = (server: DeployedServer): boolean =>
     server.image !== undefined && !server.container.usesHostNetwork && !portsBeside(server).has('8080');
   const isKnown = servers.length > 0 && servers.every(isFree);
-  return [effect.doubt === ADMIN_PORT_DOUBT && isKnown ? { text: effect.text } : effect];
+  return [effect.question === ADMIN_PORT_QUESTION && isKnown ? { text: effect.text } : effect];
 }

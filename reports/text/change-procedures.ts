@@ -2,12 +2,12 @@
 import type { Sid } from '../../protocol/ids.ts';
 import { type Change, deployedAs, sidsOf } from '../../scenarios/apps/downtime/change/change.ts';
 import {
-  givenRoute,
+  givenProcedure,
   rollsByItself,
-  type Route,
+  type Procedure,
   type ProcedureStep,
   votersOf,
-} from '../../scenarios/apps/downtime/change/routes.ts';
+} from '../../scenarios/apps/downtime/change/procedures.ts';
 import { isParallel, makesPause } from '../../scenarios/apps/downtime/change/platform/kubernetes-releases.ts';
 import { needsOwnRestart } from '../../scenarios/apps/downtime/change/platform/stops.ts';
 import { BY_HAND, type Pace } from '../../scenarios/apps/downtime/plans.ts';
@@ -19,7 +19,7 @@ import { seconds } from './downtime-text.ts';
 export const namesIn = ({ before, after }: Change): ((sid: Sid) => string) =>
   scenarioNames(withServersOf(before.ensemble, after.ensemble).servers, []);
 
-export const ROUTE_WORDS: Readonly<Record<Route['id'], string>> = {
+export const PROCEDURE_WORDS: Readonly<Record<Procedure['id'], string>> = {
   statefulSet: 'the update of the StatefulSet',
   workloads: '`kubectl apply`, which updates all changed workloads at once',
   compose: '`docker compose up -d --remove-orphans`',
@@ -34,11 +34,11 @@ export const ROUTE_WORDS: Readonly<Record<Route['id'], string>> = {
 };
 
 /** A pause beyond the usual one may be what helps, so it belongs to the name of a route. */
-export function routeText({ id, steps }: Route): string {
+export function procedureText({ id, steps }: Procedure): string {
   const pauseMs = Math.max(...steps.map(({ pace }) => pace.minReadyMs));
-  if (id === 'minReady') return `${ROUTE_WORDS[id]} (${pauseMs / 1000})`;
+  if (id === 'minReady') return `${PROCEDURE_WORDS[id]} (${pauseMs / 1000})`;
   const hasPause = id !== 'statefulSet' && pauseMs > BY_HAND.minReadyMs;
-  return ROUTE_WORDS[id] + (hasPause ? `, with a pause of ${seconds(pauseMs)} after each server` : '');
+  return PROCEDURE_WORDS[id] + (hasPause ? `, with a pause of ${seconds(pauseMs)} after each server` : '');
 }
 
 const WAITS = { ready: 'is ready', serving: 'serves', started: 'runs', nothing: 'is stopped' };
@@ -79,7 +79,7 @@ export function stepText({ does, servers, config, pace }: ProcedureStep, change:
 }
 
 /** How a user restarts one server with its new definition. */
-function byHandText({ steps }: Route, change: Change): readonly string[] {
+function byHandText({ steps }: Procedure, change: Change): readonly string[] {
   const { after } = change;
   const sid = steps.find(({ does }) => does === 'restart')?.servers[0];
   if (sid === undefined) return [];
@@ -90,7 +90,7 @@ function byHandText({ steps }: Route, change: Change): readonly string[] {
       `Replace each container by itself, as in \`docker compose up -d --no-deps ${needsOwnRestart(change) ? '--force-recreate ' : ''}${name}\`.`,
     ];
   if (after.setup.update === undefined && !rollsByItself(change))
-    return givenRoute(change).id === 'workloads' ? ['Apply each workload by itself.'] : [];
+    return givenProcedure(change).id === 'workloads' ? ['Apply each workload by itself.'] : [];
   const strategy = after.setup.update?.onDelete
     ? 'With the updateStrategy OnDelete, Kubernetes replaces no pod.'
     : 'Set updateStrategy to OnDelete.';
@@ -100,7 +100,7 @@ function byHandText({ steps }: Route, change: Change): readonly string[] {
 const PAUSE_NEEDS_RELEASE =
   'The pause needs Kubernetes 1.34 or later. With podManagementPolicy Parallel, older releases ignore minReadySeconds.';
 
-export function stepLines(route: Route, change: Change): readonly string[] {
+export function stepLines(route: Procedure, change: Change): readonly string[] {
   const { steps } = route;
   return [
     ...byHandText(route, change),

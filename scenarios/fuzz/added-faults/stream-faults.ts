@@ -4,7 +4,7 @@ import type { Fault } from '../../../sim/plan/fault-plan.ts';
 import { ALL_SERVERS, crashOf } from '../generator/builders.ts';
 import type { FaultBuilder } from '../generator/client-faults.ts';
 import type { RandomSource } from '../generator/random-source.ts';
-import type { ClientHabits } from './setting.ts';
+import type { ClientUsage } from './setting.ts';
 
 type Side = readonly Target[];
 type Builder = (one: Side, others: Side, ms: number) => Fault;
@@ -37,7 +37,7 @@ const FROM_ZOOKEEPER: readonly Builder[] = [
 ];
 
 /** A fault between this client and some of its partners, for a target and a length. The client must have a partner. */
-export function streamFault(habits: ClientHabits, random: RandomSource): FaultBuilder {
+export function streamFault(habits: ClientUsage, random: RandomSource): FaultBuilder {
   const families = habits.usesZooKeeper ? [FROM_ZOOKEEPER, BETWEEN_PROCESSES] : [BETWEEN_PROCESSES];
   const build = random.oneOf(random.oneOf(families));
   const partners = random.shuffled(habits.partners).slice(0, random.int(1, habits.partners.length));

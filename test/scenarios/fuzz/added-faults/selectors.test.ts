@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { defined } from '../../../../protocol/assert.ts';
-import { Selectors } from '../../../../scenarios/fuzz/aim/selectors.ts';
-import { stepName } from '../../../../scenarios/fuzz/aim/steps.ts';
+import { Selectors } from '../../../../scenarios/fuzz/added-faults/selectors.ts';
+import { stepName } from '../../../../scenarios/fuzz/added-faults/steps.ts';
 import { matchesFields } from '../../../../sim/trace/event-fields.ts';
 import type { TraceEvent } from '../../../../sim/trace/trace-events.ts';
 

@@ -1,5 +1,5 @@
 /** The sentences that tell what went wrong in a run of `zabsim downtime`, and why. */
-import type { Course, Trouble } from '../../scenarios/apps/downtime/change/course.ts';
+import type { ProcedureRun, ProcedureProblem } from '../../scenarios/apps/downtime/change/procedure-run.ts';
 import type { Watched } from '../../scenarios/apps/downtime/watch.ts';
 import { counted, duration, listed } from '../../sim/kernel/numbers.ts';
 import { awaitedText } from '../../sim/trace/supervision.ts';
@@ -8,7 +8,7 @@ import { refusalReasons } from './findings/setting-findings.ts';
 import { splitBrainText } from './split-brain-text.ts';
 import { supervisorText } from './supervision-text.ts';
 
-export const TROUBLE_WORDS: Readonly<Record<Trouble, string>> = {
+export const PROBLEM_WORDS: Readonly<Record<ProcedureProblem, string>> = {
   lostWrites: 'acknowledged writes are lost',
   splitBrain: 'two servers lead at once',
   brokenPromise: 'a promise is broken',
@@ -31,7 +31,7 @@ export function awayText({ result, away }: Watched): readonly string[] {
   ];
 }
 
-function stuckText({ result, endMs, lastStepMs, takesMs, isCutOff }: Course): readonly string[] {
+function stuckText({ result, endMs, lastStepMs, takesMs, isCutOff }: ProcedureRun): readonly string[] {
   if (takesMs < Infinity) return [];
   if (isCutOff) return [`The run was stopped at ${duration(endMs)}, because it had too many events.`];
   const left = result.rollouts?.at(-1)?.unfinished?.left ?? [];
@@ -45,7 +45,7 @@ function stuckText({ result, endMs, lastStepMs, takesMs, isCutOff }: Course): re
   ];
 }
 
-function stepsText({ result, fromMs }: Course): readonly string[] {
+function stepsText({ result, fromMs }: ProcedureRun): readonly string[] {
   const steps = result.faults.filter(({ kind }) => kind === 'rollout');
   const wiped = result.faults
     .filter(({ kind, atMs }) => kind === 'wipe' && atMs >= fromMs)
@@ -58,9 +58,14 @@ function stepsText({ result, fromMs }: Course): readonly string[] {
   ];
 }
 
-const OF_OUTAGES: readonly Trouble[] = ['endedSessions', 'unacceptedOutage', 'longOutage', 'noQuorum'];
+const OF_OUTAGES: readonly ProcedureProblem[] = [
+  'endedSessions',
+  'unacceptedOutage',
+  'longOutage',
+  'noQuorum',
+];
 
-function outageText({ outage, troubles }: Course): readonly string[] {
+function outageText({ outage, troubles }: ProcedureRun): readonly string[] {
   if (outage === undefined || !troubles.some((one) => OF_OUTAGES.includes(one))) return [];
   const end = outage.toMs === undefined ? 'on' : `to ${duration(outage.toMs)}`;
   return [
@@ -72,7 +77,7 @@ function outageText({ outage, troubles }: Course): readonly string[] {
 }
 
 /** A Java client and a server both ask InetAddress, which has the cache. */
-function cacheText({ plan, result, fromMs, troubles }: Course): readonly string[] {
+function cacheText({ plan, result, fromMs, troubles }: ProcedureRun): readonly string[] {
   const hasWaited = result.outages.some(
     ({ toMs = Infinity, causes }) => toMs > fromMs && causes.some(({ why }) => why === 'oldAddress'),
   );
@@ -82,7 +87,7 @@ function cacheText({ plan, result, fromMs, troubles }: Course): readonly string[
   ];
 }
 
-export function courseText(course: Course): readonly string[] {
+export function procedureRunText(course: ProcedureRun): readonly string[] {
   const { result, troubles, broken, withOldMembers, endedSessions, plan } = course;
   const split = troubles.includes('splitBrain') ? splitBrainText(result) : undefined;
   const worst = broken.find(({ harm }) => harm === 'dataLost') ?? broken[0];

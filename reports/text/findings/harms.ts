@@ -10,7 +10,7 @@ import { LONG_OUTAGE_MS, type Outage, type RunResult } from '../../../sim/trace/
 import { absentServersText, neverBack, serverNames } from '../absent-servers-text.ts';
 import { endedWithoutService, operationsText, periodText } from '../outages-text.ts';
 import { splitBrainText } from '../split-brain-text.ts';
-import { rolloutsText, supervisionTroubles, supervisorText } from '../supervision-text.ts';
+import { rolloutsText, supervisionHarms, supervisorText } from '../supervision-text.ts';
 import { WITHOUT_SERVICE } from './expectation-findings.ts';
 import type { Finding } from './finding.ts';
 import { outageReasons, sessionReasons } from './chain-reasons.ts';
@@ -26,10 +26,10 @@ export interface WholeRun {
 }
 
 /** Harm that the scenario expects is told, but is no warning. */
-export type Trouble = Omit<Finding, 'kind'> & { readonly isExpected: boolean };
+export type HarmFinding = Omit<Finding, 'kind'> & { readonly isExpected: boolean };
 
-/** A trouble comes before those that may follow from it. */
-export const troublesOf = (run: WholeRun): readonly Trouble[] =>
+/** A harm comes before those that may follow from it. */
+export const harmsOf = (run: WholeRun): readonly HarmFinding[] =>
   [
     splitBrain,
     refusal,
@@ -49,30 +49,36 @@ const metIn = ({ plan, result }: WholeRun): Expectation[] =>
 const expects = (run: WholeRun, fits: (expectation: Expectation) => boolean): boolean =>
   metIn(run).some(fits);
 
-const wishesOf = finderBy((wish: Expectation) => [
-  wish.kind === 'znode' ? wish.path : 'client' in wish ? wish.client : undefined,
+const expectationsOf = finderBy((expectation: Expectation) => [
+  expectation.kind === 'znode' ? expectation.path : 'client' in expectation ? expectation.client : undefined,
 ]);
 
 /** The expectations about these clients or znodes, and the general ones. A run may have thousands of others. */
-const wishesAbout = (wishes: readonly Expectation[], names: readonly string[]): Expectation[] =>
-  [undefined, ...names].flatMap((name) => wishesOf(wishes, name));
+const expectationsAbout = (expectations: readonly Expectation[], names: readonly string[]): Expectation[] =>
+  [undefined, ...names].flatMap((name) => expectationsOf(expectations, name));
 
 const expectsEvent = (run: WholeRun, ...events: readonly string[]): boolean =>
-  expects(run, (wish) => wish.kind === 'event' && events.includes(wish.event) && wish.min > 0);
+  expects(
+    run,
+    (expectation) =>
+      expectation.kind === 'event' && events.includes(expectation.event) && expectation.min > 0,
+  );
 
 export const expectsVoidPromise = (run: WholeRun): boolean =>
-  expects(run, (wish) => wish.kind === 'promise' && wish.is === 'void');
+  expects(run, (expectation) => expectation.kind === 'promise' && expectation.is === 'void');
 
 /** A scenario expects an outage if it allows one of that length, or if it wants requests to fail at that time. */
 const expectsOutage = (met: readonly Expectation[], outage: Outage): boolean =>
-  wishesAbout(met, outage.clients).some((wish) => {
-    if (wish.kind === 'live') return !wish.live && outage.toMs === undefined;
-    if (wish.kind === 'outage')
-      return wish.requests !== 'reads' && (wish.client !== undefined || outage.ensemble);
-    if (wish.kind !== 'answers') return false;
+  expectationsAbout(met, outage.clients).some((expectation) => {
+    if (expectation.kind === 'live') return !expectation.live && outage.toMs === undefined;
+    if (expectation.kind === 'outage')
+      return expectation.requests !== 'reads' && (expectation.client !== undefined || outage.ensemble);
+    if (expectation.kind !== 'answers') return false;
     const wantsFailure =
-      wish.result === 'ok' ? wish.max === 0 : wish.min > 0 && WITHOUT_SERVICE.includes(wish.result);
-    return wantsFailure && touches(outage, wish.fromMs, wish.untilMs);
+      expectation.result === 'ok'
+        ? expectation.max === 0
+        : expectation.min > 0 && WITHOUT_SERVICE.includes(expectation.result);
+    return wantsFailure && touches(outage, expectation.fromMs, expectation.untilMs);
   });
 
 const shareOf = (count: number, { plan: { clients } }: WholeRun): string =>
@@ -84,18 +90,18 @@ const clientsOf = (outages: readonly Outage[]): number =>
   new Set(outages.flatMap(({ clients }) => clients)).size;
 
 /** If a promise has not held, its finding tells the split brain. */
-function splitBrain(run: WholeRun): Trouble | undefined {
+function splitBrain(run: WholeRun): HarmFinding | undefined {
   const split = splitBrainText(run.result);
   if (split === undefined || run.result.harm !== undefined) return undefined;
   const next = [`${remedyAction({ id: 'sameMembers' })}.`];
   return { subject: 'a split brain', what: split.sentence, why: [split.details], next, isExpected: false };
 }
 
-function refusal(run: WholeRun): Trouble | undefined {
+function refusal(run: WholeRun): HarmFinding | undefined {
   const reasons = refusalReasons(run.result);
   if (reasons === undefined) return undefined;
   const longest = longestOf(run.result.outages.filter(({ cause }) => isSecurityCause(cause?.id)));
-  // A long outage is a trouble of its own.
+  // A long outage is a harm of its own.
   const outage = longest === ofLongOutages(run).outage ? undefined : longest;
   return {
     subject: 'refused handshakes',
@@ -108,9 +114,9 @@ function refusal(run: WholeRun): Trouble | undefined {
   };
 }
 
-function supervision(run: WholeRun): Trouble | undefined {
+function supervision(run: WholeRun): HarmFinding | undefined {
   const { result } = run;
-  const sentences = supervisionTroubles(result);
+  const sentences = supervisionHarms(result);
   if (sentences.length === 0) return undefined;
   const outage = longestOf(result.outages.filter(({ remedies = [] }) => remedies.length > 0));
   return {
@@ -124,7 +130,7 @@ function supervision(run: WholeRun): Trouble | undefined {
   };
 }
 
-function noRecovery(run: WholeRun): Trouble | undefined {
+function noRecovery(run: WholeRun): HarmFinding | undefined {
   const { liveness, servers } = run.result;
   if (liveness.excuse === undefined) return undefined;
   const outage = run.result.outages.find(({ ensemble, toMs }) => ensemble && toMs === undefined);
@@ -139,12 +145,12 @@ function noRecovery(run: WholeRun): Trouble | undefined {
       ...absentServersText(run.result),
     ],
 
-    isExpected: expects(run, (wish) => wish.kind === 'live' && !wish.live),
+    isExpected: expects(run, (expectation) => expectation.kind === 'live' && !expectation.live),
   };
 }
 
 /** Beside a failure only the first sentence is shown, so that one names the defect. */
-function warning(run: WholeRun): Trouble | undefined {
+function warning(run: WholeRun): HarmFinding | undefined {
   const [broken] = run.result.warnings ?? [];
   if (broken === undefined) return undefined;
   const { kind: _kind, ...finding } = promiseFinding(broken, run);
@@ -166,14 +172,14 @@ function ofOutages(
 }
 
 /** No retry overcomes a limit. */
-function limit(run: WholeRun): Trouble | undefined {
+function limit(run: WholeRun): HarmFinding | undefined {
   const outages = run.result.outages.filter(({ ensemble, cause }) => !ensemble && cause?.limit !== undefined);
   const { outage, isExpected } = ofOutages(outages, run);
   const what = `${shareOf(clientsOf(outages), run)} ran into a limit of ZooKeeper.`;
   return outage && { subject: 'a limit', what, ...outageReasons(outage, run.result), isExpected };
 }
 
-function noServiceAtEnd(run: WholeRun): Trouble | undefined {
+function noServiceAtEnd(run: WholeRun): HarmFinding | undefined {
   const { result } = run;
   const open = [...result.outages, ...result.readOutages].filter(({ toMs }) => toMs === undefined);
   const isOfAll = endedWithoutService(result);
@@ -195,16 +201,16 @@ function noServiceAtEnd(run: WholeRun): Trouble | undefined {
 export const clientsWithLostSession = ({ expiredSessions }: RunResult): number =>
   new Set(expiredSessions.filter(({ abandoned }) => !abandoned).map(({ client }) => client)).size;
 
-function lostSessions(run: WholeRun): Trouble | undefined {
+function lostSessions(run: WholeRun): HarmFinding | undefined {
   const lost = run.result.expiredSessions.filter(({ abandoned }) => !abandoned);
   if (lost.length === 0) return undefined;
   const met = metIn(run);
   const unexpected = lost.filter(
     ({ client, ephemerals }) =>
-      !wishesAbout(met, [client, ...ephemerals]).some((wish) =>
-        wish.kind === 'session'
-          ? wish.state === 'Expired' && wish.min > 0
-          : wish.kind === 'znode' && !wish.exists,
+      !expectationsAbout(met, [client, ...ephemerals]).some((expectation) =>
+        expectation.kind === 'session'
+          ? expectation.state === 'Expired' && expectation.min > 0
+          : expectation.kind === 'znode' && !expectation.exists,
       ),
   );
   const count = clientsWithLostSession(run.result);
@@ -221,7 +227,7 @@ function ofLongOutages(run: WholeRun): ReturnType<typeof ofOutages> {
   return ofOutages(long, run);
 }
 
-function longOutage(run: WholeRun): Trouble | undefined {
+function longOutage(run: WholeRun): HarmFinding | undefined {
   const { outage, isExpected } = ofLongOutages(run);
   if (outage === undefined) return undefined;
   const what = `${lackText(outage, run.result)} for ${duration(outage.ms)}.`;
@@ -239,7 +245,7 @@ function deadlineTexts({ plan, result }: WholeRun): string[] {
 }
 
 /** A server that `healOnly` has left sick need not come back. */
-function absence(run: WholeRun): Trouble | undefined {
+function absence(run: WholeRun): HarmFinding | undefined {
   const healed = run.result.faults.findLast(({ kind }) => kind === 'healOnly')?.struck;
   const away = neverBack(run.result).filter(({ name }) => healed?.includes(name) ?? true);
   if (away.length === 0) return undefined;
@@ -249,7 +255,11 @@ function absence(run: WholeRun): Trouble | undefined {
     why: absentServersText(run.result),
 
     isExpected: away.every((server) =>
-      expects(run, (wish) => wish.kind === 'state' && wish.server === server.sid && wish.state === 'DOWN'),
+      expects(
+        run,
+        (expectation) =>
+          expectation.kind === 'state' && expectation.server === server.sid && expectation.state === 'DOWN',
+      ),
     ),
   };
 }

@@ -64,16 +64,16 @@ export function untestedFindings(
 export const remarksOnFile = (parts: readonly PartOutcome[], plan?: RunPlan): Finding[] =>
   untestedFindings(parts.filter(isRemarkOnFile), plan);
 
-export const doubt = (what: string, details: Partial<Finding> = {}): Finding => ({
-  kind: 'doubt',
+export const caution = (what: string, details: Partial<Finding> = {}): Finding => ({
+  kind: 'caution',
   subject: what,
   what,
   ...details,
 });
 
-export const guessDoubts = (parts: readonly PartOutcome[]): Finding[] =>
+export const guessCautions = (parts: readonly PartOutcome[]): Finding[] =>
   guessesIn(parts).map(({ what, words }) =>
-    doubt(`The check ${what}.`, {
+    caution(`The check ${what}.`, {
       next: [`${words}. In Java, these are methods of Sim, and Sim.explicit() makes this fail.`],
     }),
   );
@@ -84,9 +84,14 @@ type JavaSigns = Pick<RunResult, 'unreachable' | 'swallowed' | 'unshared'> & {
 };
 
 /** Java code may have stopped working without failing any check. */
-export function javaDoubts({ unreachable = [], swallowed = [], unshared, cannotFail }: JavaSigns): Finding[] {
+export function javaCautions({
+  unreachable = [],
+  swallowed = [],
+  unshared,
+  cannotFail,
+}: JavaSigns): Finding[] {
   const errors = swallowed.slice(0, 1).map(({ error }) =>
-    doubt(`The Java code left an error unhandled: ${error.split(': ', 1).join()}.`, {
+    caution(`The Java code left an error unhandled: ${error.split(': ', 1).join()}.`, {
       next: ['That fails no run. If it should, throw an AssertionError there, and do not catch it.'],
       evidence: firstLines(
         swallowed.map((each) => `${each.error}\n    at ${each.place}`),
@@ -95,12 +100,12 @@ export function javaDoubts({ unreachable = [], swallowed = [], unshared, cannotF
       ),
     }),
   );
-  const copies = doubt(`The processes share nothing: each has its own copy of ${listed(unshared ?? [])}.`, {
+  const copies = caution(`The processes share nothing: each has its own copy of ${listed(unshared ?? [])}.`, {
     next: ['If all should see one, make it a fake with sim.shared or Sim.shared.'],
   });
   return [
     ...unreachable.map(({ client, address, hint, place }) =>
-      doubt(`${client} could not reach ${address}.`, {
+      caution(`${client} could not reach ${address}.`, {
         subject: address,
         why: [hint],
         place: place && `at ${place}`,
@@ -112,7 +117,7 @@ export function javaDoubts({ unreachable = [], swallowed = [], unshared, cannotF
   ];
 }
 
-const CANNOT_FAIL = doubt(
+const CANNOT_FAIL = caution(
   'No check could fail: the test also passed in control runs in which no lock or election could work.',
   {
     next: [
@@ -121,25 +126,27 @@ const CANNOT_FAIL = doubt(
   },
 );
 
-export function uncontrolledDoubts({ uncontrolled = [] }: Pick<RunResult, 'uncontrolled'>): Finding[] {
+export function uncontrolledCautions({ uncontrolled = [] }: Pick<RunResult, 'uncontrolled'>): Finding[] {
   if (uncontrolled.length === 0) return [];
   const calls = uncontrolled.map(({ call, place }) => `${call} at ${place}`);
   const what = `The seed does not control ${counted(calls.length, 'call')}, so it may not repeat a run.`;
-  return [doubt(what, { subject: 'uncontrolled calls', evidence: firstLines(calls, 0, true) })];
+  return [caution(what, { subject: 'uncontrolled calls', evidence: firstLines(calls, 0, true) })];
 }
 
 /** Another build or release has other timing, so a failure file may pass with its own seed by chance. */
-export function absentFailureDoubts({ recorded, real }: RunPlan, { seed, verdict }: RunResult): Finding[] {
+export function absentFailureCautions({ recorded, real }: RunPlan, { seed, verdict }: RunResult): Finding[] {
   if (recorded?.promise === undefined || recorded.seed !== seed || verdict !== 'kept' || real) return [];
   const next = ['One run proves no repair. `replay` tries other seeds too.'];
-  return [doubt(`This run lacks the failure that the file was written for: ${recorded.promise}.`, { next })];
+  return [
+    caution(`This run lacks the failure that the file was written for: ${recorded.promise}.`, { next }),
+  ];
 }
 
-export const gapDoubts = ({ promises }: RunResult): Finding[] =>
+export const gapCautions = ({ promises }: RunResult): Finding[] =>
   promises.flatMap(({ name, knownGap }) =>
     knownGap === undefined
       ? []
-      : doubt('A client saw something that ZooKeeper allows, but that many do not expect.', {
+      : caution('A client saw something that ZooKeeper allows, but that many do not expect.', {
           subject: name,
           why: knownGap,
           next: ['Do not let your code rely on it. With `gaps: broken`, such a run fails.'],
@@ -147,7 +154,7 @@ export const gapDoubts = ({ promises }: RunResult): Finding[] =>
   );
 
 /** The defects around snapshot.trust.empty that an upgrade from 3.4 can meet, and that no simulated server has. */
-export function unsimulatedDoubts({ ensemble, release, timeline, real }: RunPlan): Finding[] {
+export function unsimulatedCautions({ ensemble, release, timeline, real }: RunPlan): Finding[] {
   const has = (issue: string, name: string | undefined): boolean =>
     versionsWith(issue).includes(versionIn(name) ?? '');
   const values = timeline.map(({ fault }) => zooCfgChangeOf(fault).settings?.trustEmptySnapshot);
@@ -158,7 +165,7 @@ export function unsimulatedDoubts({ ensemble, release, timeline, real }: RunPlan
     .filter((issue) => timeline.some(({ fault }) => 'release' in fault && has(issue, fault.release)))
     .flatMap(behavioursWith)
     .map(({ issue, does }) =>
-      doubt(`Real servers may fail here: ${issue} is not simulated.`, {
+      caution(`Real servers may fail here: ${issue} is not simulated.`, {
         why: [does],
         next: ['Run it with --real.'],
       }),

@@ -170,7 +170,9 @@ function allForms(choose: (kind: OperationKind) => readonly OperationPlan[]): re
 export const formsWithPath = (choose = formsOf): readonly OperationPlan[] =>
   allForms(choose).filter((form) => 'path' in form || 'ops' in form);
 
-/** Every form, with and without permission. The tour makes these on each server, before and after the restart. */
+/**
+ * Every form, with and without permission. The API comparison makes these on each server, before and after the restart.
+ */
 export const commonStops = (): readonly Stop[] =>
   allForms(formsOf).flatMap((form) => {
     const watches = 'type' in form ? [WATCH_OF_TYPE[form.type]] : [];
@@ -180,7 +182,7 @@ export const commonStops = (): readonly Stop[] =>
     );
   });
 
-/** The tour makes each of these once, and its servers take turns. */
+/** The API comparison makes each of these once, and its servers take turns. */
 export const singleStops = (): readonly Stop[] => [
   ...otherConditions(),
   ...unequalVersions(),

@@ -3,7 +3,7 @@ import type { Trigger } from '../../../sim/plan/fault-plan.ts';
 import { atEvent } from '../generator/builders.ts';
 import { SHORT_MS } from '../generator/client-faults.ts';
 import type { RandomSource } from '../generator/random-source.ts';
-import { beforeCalm, lastMsOf, type Setting } from './setting.ts';
+import { beforeFaultFreePeriod, lastMsOf, type Setting } from './setting.ts';
 import type { Chain, StepFault } from './step-faults.ts';
 import { type Occurrence, type CodeStep, WAIT_DELAY_MS } from './steps.ts';
 
@@ -93,4 +93,4 @@ export const triggerAt = (
   delayMs: number,
   ms: number,
   setting: Setting,
-): Trigger => beforeCalm(atEvent({ event, fields, count, delayMs }), ms, setting);
+): Trigger => beforeFaultFreePeriod(atEvent({ event, fields, count, delayMs }), ms, setting);

@@ -79,22 +79,22 @@ timeline: [{ at: ${restartMs}ms, crash: all, restartAfter: 100ms }]
 duration: ${durationMs}ms
 `;
 
-export interface TourRequest extends StopPlace, StopStep {
+export interface ComparedRequest extends StopPlace, StopStep {
   readonly id: string;
   /** Missing for the requests with which a session begins and ends. */
   readonly stop: PlacedStop | undefined;
 }
 
-export interface Route {
+export interface RequestList {
   readonly plan: RunPlan;
   /** In order of time. */
-  readonly requests: readonly TourRequest[];
+  readonly requests: readonly ComparedRequest[];
   /** The moments at which the trees are compared: before the restart, and at the end. */
   readonly restsMs: readonly [number, number];
 }
 
 /** The plan has only the settings that all of the releases know. */
-export function routeOf(stops: readonly PlacedStop[], releases: readonly string[]): Route {
+export function requestListOf(stops: readonly PlacedStop[], releases: readonly string[]): RequestList {
   const schedule = new Schedule();
   const [early, late] = [
     stops.filter((stop) => !stop.isAfterRestart),
@@ -115,7 +115,7 @@ export function routeOf(stops: readonly PlacedStop[], releases: readonly string[
   for (const stop of late) schedule.add(stop, stop.steps, true);
   const endMs = schedule.pause(PAUSE_MS.wait);
   const loaded = loadText('tour.yaml', frame(restartMs, schedule.pause(PAUSE_MS.wait)));
-  assert(loaded.ok, 'the frame of the tour is valid');
+  assert(loaded.ok, 'the frame of the API comparison is valid');
   const ensemble = releases.reduce(withKnownSettings, loaded.plan.ensemble);
   const clients = [...schedule.clients.values()];
   return {
@@ -133,7 +133,7 @@ function clientName(by: Actor, { role, isAfterRestart }: StopPlace, stop?: Place
 
 class Schedule {
   readonly clients = new Map<string, ClientPlan & { readonly activities: Activity[] }>();
-  readonly requests: TourRequest[] = [];
+  readonly requests: ComparedRequest[] = [];
   #nowMs = 0;
 
   /** Returns the time at its end. */

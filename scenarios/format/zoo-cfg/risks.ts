@@ -20,13 +20,13 @@ import {
 import { separateQuorums } from './separate-quorums.ts';
 import { survivalOf } from './survival.ts';
 
-export const hazard = (cause: CauseId, at: Place, message: string): Problem => ({
+export const risk = (cause: CauseId, at: Place, message: string): Problem => ({
   ...toProblem(at, message, ''),
   cause,
 });
 
 /** These matter to every command that reads the files. */
-export const hazardsOfSettings = (files: OwnFiles, version: string | undefined): readonly Problem[] => [
+export const risksOfSettings = (files: OwnFiles, version: string | undefined): readonly Problem[] => [
   ...twoQuorums(files),
   ...(version === undefined ? [] : dialledWildcards(files, version)),
   ...noFsync(files),
@@ -34,7 +34,7 @@ export const hazardsOfSettings = (files: OwnFiles, version: string | undefined):
 ];
 
 /** These do not matter to a simulation, where each server has a machine of its own. */
-export const hazardsOfMachines = (files: OwnFiles, config: EnsembleConfig): readonly Problem[] => [
+export const risksOfMachines = (files: OwnFiles, config: EnsembleConfig): readonly Problem[] => [
   ...files.flatMap(temporaryFolders),
   ...files.flatMap((file) => localAddresses(file, files)),
   ...sharedMachine(files[0], config),
@@ -60,7 +60,7 @@ function dialledWildcards(files: OwnFiles, version: string): readonly Problem[] 
   const [repaired] = fixedIn(WILDCARD_DEFECT, version);
   return ownWildcards(files).map(({ sid, at }) => {
     const message = `server ${sid} has 0.0.0.0 as its own address: in ${version}, such a server may never join those with a higher id after a start (${WILDCARD_DEFECT}, fixed in ${repaired})`;
-    return hazard('localAddress', at, message);
+    return risk('localAddress', at, message);
   });
 }
 
@@ -70,8 +70,8 @@ function noFsync(files: OwnFiles): readonly Problem[] {
   const byFlag = unsafe.find((file) => !written.includes(file));
   const harm = 'a power cut can lose acknowledged writes';
   return [
-    ...written.map((file) => hazard('noFsync', placeOf(file, 'forceSync'), `with forceSync=no, ${harm}`)),
-    ...(byFlag ? [hazard('noFsync', placeOf(byFlag, ''), `with -Dzookeeper.forceSync=no, ${harm}`)] : []),
+    ...written.map((file) => risk('noFsync', placeOf(file, 'forceSync'), `with forceSync=no, ${harm}`)),
+    ...(byFlag ? [risk('noFsync', placeOf(byFlag, ''), `with -Dzookeeper.forceSync=no, ${harm}`)] : []),
   ];
 }
 
@@ -83,7 +83,7 @@ function soleQuorum(file: OwnFile): readonly Problem[] {
   if (sid === undefined) return [];
   const message = `server ${sid} has ${verifier.weightOf(sid)} of ${sum(voters.map((one) => verifier.weightOf(one)))} votes, so it is a quorum alone`;
   return [
-    hazard(
+    risk(
       'soleQuorum',
       placeOf(file, `${file.lines.has(`weight.${sid}`) ? 'weight' : 'server'}.${sid}`),
       message,
@@ -100,7 +100,7 @@ function twoQuorums(files: OwnFiles): readonly Problem[] {
       const quorums = separateQuorums(one, other);
       if (quorums === undefined) continue;
       const message = `the files allow two separate quorums: ${serversText(quorums[0])} by ${one.file}, and ${serversText(quorums[1])} by ${other.file}`;
-      return [hazard('twoQuorums', placeOf(other, ''), message)];
+      return [risk('twoQuorums', placeOf(other, ''), message)];
     }
   return [];
 }
@@ -113,7 +113,7 @@ const TEMPORARY = /^\/(tmp|dev\/shm|run|var\/run)(\/|$)/;
 
 const temporaryFolders = (file: OwnFile): readonly Problem[] =>
   FOLDERS.filter((key) => TEMPORARY.test(folderOf(file, key) ?? '')).map((key) =>
-    hazard('temporaryData', placeOf(file, key), `${key} is \`${folderOf(file, key)}\`, a temporary folder`),
+    risk('temporaryData', placeOf(file, key), `${key} is \`${folderOf(file, key)}\`, a temporary folder`),
   );
 
 /** A local address reaches no other machine. A server that binds its ports to a loopback address is reached by none. */
@@ -124,7 +124,7 @@ function localAddresses(file: OwnFile, files: OwnFiles): readonly Problem[] {
     const mayBeOwn = file.owners.some((owner) => shareMachine(owner, sid, files));
     if (!isLocal(host) || (mayBeOwn && (quorumListenOnAllIPs || !isLoopback(host)))) return [];
     const message = `server ${sid} has the address \`${host}\`, but other servers are on other machines`;
-    return [hazard('localAddress', placeOf(file, `server.${sid}`), message)];
+    return [risk('localAddress', placeOf(file, `server.${sid}`), message)];
   });
 }
 
@@ -133,5 +133,5 @@ function sharedMachine(file: OwnFile, config: EnsembleConfig): readonly Problem[
   const [crowded] = fatalMachines;
   if (crowded === undefined || machines >= servers) return [];
   const message = `${serversText(crowded.voters)} vote, and all run on ${crowded.name}`;
-  return [hazard('sharedMachine', placeOf(file, `server.${crowded.voters[1]}`), message)];
+  return [risk('sharedMachine', placeOf(file, `server.${crowded.voters[1]}`), message)];
 }

@@ -1,16 +1,22 @@
-/** The tour with which a campaign on a patch begins. */
+/** The API comparison with which a campaign on a patch begins. */
 import { join } from 'node:path';
 import { explained, RealServersError } from '../../../sim/java-servers/errors.ts';
 import { LockstepHost } from '../../../sim/java-servers/lockstep-host.ts';
 import { keepScenario } from '../real-servers/repeat.ts';
-import type { TourReport } from '../real-servers/summary.ts';
+import type { ApiComparison } from '../real-servers/summary.ts';
 import { SCENARIO_FILE } from '../real-servers/round-folder.ts';
 import { serversOf } from '../real-servers/servers.ts';
-import { makeTour, TOUR_SEED } from '../tour/tour.ts';
+import { compareApi, COMPARISON_SEED } from '../api-comparison/compare.ts';
 import type { PatchSetup } from './prepare.ts';
 
-/** If a build fails so that it cannot be compared, the tour is incomplete, and the campaign may still find out why. */
-export async function tourOfPatch({ builds, folder }: PatchSetup, signal: AbortSignal): Promise<TourReport> {
+/**
+ * If a build fails so that it cannot be compared, the API comparison is incomplete, and the campaign may still find out
+ * why.
+ */
+export async function compareApiOfPatch(
+  { builds, folder }: PatchSetup,
+  signal: AbortSignal,
+): Promise<ApiComparison> {
   const [patch, baseline] = [
     new LockstepHost(builds.patch, folder),
     new LockstepHost(builds.baseline, folder),
@@ -20,14 +26,14 @@ export async function tourOfPatch({ builds, folder }: PatchSetup, signal: AbortS
     for (const probe of probes) reached.add(probe);
   };
   try {
-    const { example, ...tour } = await makeTour({
+    const { example, ...tour } = await compareApi({
       own: (plan) => patch.attach(plan, { onReached }),
       other: (plan) => baseline.attach({ ...plan, release: serversOf(baseline).simulatedRelease }),
       releases: [patch, baseline].map((host) => serversOf(host).simulatedRelease),
       signal,
     });
     const kept = example.clients.length > 0 && {
-      file: join(keepScenario(example, TOUR_SEED), SCENARIO_FILE),
+      file: join(keepScenario(example, COMPARISON_SEED), SCENARIO_FILE),
     };
     return { ...tour, ...kept, reached: [...reached] };
   } catch (thrown) {

@@ -3,7 +3,7 @@ import type { RunPlan } from '../../../sim/plan/plan.ts';
 import type { ObservedSteps, CodeStep } from './steps.ts';
 
 /** Whom a Java client talks to. No fault is drawn for a connection that it does not have. */
-export interface ClientHabits {
+export interface ClientUsage {
   readonly name: string;
   readonly usesZooKeeper: boolean;
   /** The Java clients that it connects to, or that connect to it. */
@@ -18,7 +18,7 @@ export interface Setting {
   /** So much time at the end has no added faults. */
   readonly calmMs: number;
   /** Only for Java clients. */
-  readonly habits?: readonly ClientHabits[] | undefined;
+  readonly habits?: readonly ClientUsage[] | undefined;
   /** Of the run without added faults, and then of the first cases. */
   readonly observations: readonly ObservedSteps[];
 }
@@ -47,7 +47,7 @@ export const expiryMsOf = (setting: Setting, overlapMs = setting.observations[0]
   (setting.observations[0]?.newLeaderMs ?? 0);
 
 /** Makes a trigger stop waiting in time, so that a fault of this length ends before the calm period. */
-export function beforeCalm(trigger: Trigger, ms: number, setting: Setting): Trigger {
+export function beforeFaultFreePeriod(trigger: Trigger, ms: number, setting: Setting): Trigger {
   if (setting.calmMs === 0 || trigger.kind !== 'when') return trigger;
   return { ...trigger, beforeMs: Math.max(1, lastMsOf(setting) - ms - trigger.delayMs) };
 }

@@ -37,7 +37,7 @@ const TRIES_PER_FAILURE = 8;
  * Try 0 is the run for whose failure the scenario was chosen, so that failure does not count. Nor does one beside which
  * the other build fails `otherwise`, because a patch may only have reworded the reason.
  */
-export async function makeTrial(
+export async function makeReruns(
   side: Side,
   run: (side: Side, number: number) => Promise<RerunResult>,
 ): Promise<RerunCounts> {

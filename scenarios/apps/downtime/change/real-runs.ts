@@ -6,7 +6,7 @@ import { inRoundFolder } from '../../real-servers/round-folder.ts';
 import { makeRound } from '../../real-servers/rounds.ts';
 import { checkRealPlan, type RoundsControl } from '../real-rows.ts';
 import type { Change } from './change.ts';
-import { byLeader, type Course, fixedPlan, isLasting, runCourse, worstOf } from './course.ts';
+import { byLeader, type ProcedureRun, fixedPlan, isLasting, runProcedure, worstOf } from './procedure-run.ts';
 import type { Rehearsal, Tried } from './rehearsal.ts';
 import { review } from './review.ts';
 
@@ -22,7 +22,7 @@ export function credentialsToTry({ before, after, lockstep }: Change): readonly 
 }
 
 /** Rejects with the reason of the signal, with UsageError, or with RealServersError. */
-export async function withRealCourses(
+export async function withRealRuns(
   change: Change,
   tried: Tried,
   rounds: number,
@@ -32,7 +32,7 @@ export async function withRealCourses(
   const cases = worst.flatMap((course) =>
     Array.from({ length: rounds }, (_, index) => ({ course, number: index + 1 })),
   );
-  const real: Course[] = [];
+  const real: ProcedureRun[] = [];
   for (const credentials of credentialsToTry(change))
     for (const { course, number } of cases) {
       const made = await realCourse(
@@ -51,7 +51,7 @@ export async function withRealCourses(
 }
 
 /** The review counts on real servers. It stands only if they have had every line, under every leader. */
-export function withRealRoute(rehearsal: Rehearsal, given: Tried): Rehearsal {
+export function withRealProcedure(rehearsal: Rehearsal, given: Tried): Rehearsal {
   const { courses, real = [] } = given;
   const sets = [...groupBy(real, ({ plan }) => plan.ensemble.credentials).values()];
   const isWhole =
@@ -71,10 +71,10 @@ interface Round {
 
 async function realCourse(
   change: Change,
-  course: Course,
+  course: ProcedureRun,
   { credentials, number, position }: Round,
   { servers, signal, onProgress }: RoundsControl,
-): Promise<Course> {
+): Promise<ProcedureRun> {
   const fixed = fixedPlan(course);
   const run = {
     scenario: fixed.name,
@@ -85,5 +85,5 @@ async function realCourse(
   const { plan } = await inRoundFolder(run.scenario, signal, (folder) =>
     makeRound(run, servers, { number, signal, folder, onProgress: (atMs) => onProgress(position, atMs) }),
   );
-  return runCourse(change, { ...course, plan }, { signal });
+  return runProcedure(change, { ...course, plan }, { signal });
 }

@@ -25,7 +25,7 @@ export interface ProcedureStep {
   readonly pace: Pace;
 }
 
-export interface Route {
+export interface Procedure {
   readonly id:
     | 'statefulSet'
     | 'workloads'
@@ -56,7 +56,7 @@ const keptIn = (from: EnsembleConfig, to: EnsembleConfig): readonly Sid[] =>
     .filter((sid) => sidsOf(to).includes(sid))
     .toReversed();
 
-export const givenRoute = (change: Change): Route => statedRoute(change) ?? usualRoute(change);
+export const givenProcedure = (change: Change): Procedure => statedRoute(change) ?? usualRoute(change);
 
 /** A team can apply one workload after the other, but has no say between the pods of one. */
 export const rollsByItself = (change: Change): boolean =>
@@ -71,7 +71,7 @@ export function whyNotByHand(change: Change): string | undefined {
     : undefined;
 }
 
-function statedRoute(change: Change): Route | undefined {
+function statedRoute(change: Change): Procedure | undefined {
   const { restarts, pauseMs = BY_HAND.minReadyMs } = change.statement;
   if (restarts === undefined || whyNotByHand(change) !== undefined) return undefined;
   if (restarts === 'allAtOnce') return allAtOnce(change);
@@ -81,7 +81,7 @@ function statedRoute(change: Change): Route | undefined {
 }
 
 /** What happens if the new file is simply applied. A zoo.cfg tells no order, so it gets that of a StatefulSet. */
-function usualRoute(change: Change): Route {
+function usualRoute(change: Change): Procedure {
   const [from, to] = [change.before.ensemble, change.after.ensemble];
   const { deployment, setup } = change.after;
   const [added, removed] = [onlyIn(to, from), onlyIn(from, to).toReversed()];
@@ -155,16 +155,16 @@ function reconfigSteps(
 }
 
 /** The routes to try if the given one is unsafe. Those that keep any two quorums overlapping come first. */
-export function otherRoutes(change: Change): readonly Route[] {
+export function otherProcedures(change: Change): readonly Procedure[] {
   const { before, after } = change;
   const [from, to] = [before.ensemble, after.ensemble];
   const pauseMs = Math.ceil(findingMs(after.setup) / 10_000) * 10_000;
   const pace: Pace = { ...BY_HAND, leaderLast: true, ...(after.setup.dns && { minReadyMs: pauseMs }) };
   if (canReconfigure(change)) return [reconfigRoute(change, pace)];
   const stages = stagesOf(from, to);
-  const given = givenRoute(change);
+  const given = givenProcedure(change);
   const slower = { atOnce: 1, minReadyMs: pauseMs + (after.setup.update?.minReadyMs ?? 0) };
-  const routes: readonly (Route | false)[] = [
+  const routes: readonly (Procedure | false)[] = [
     stages.length > 1 && {
       id: 'oneByOne',
       steps: stages.flatMap((stage, index) => carefully(stages[index - 1] ?? from, stage, pace)),
@@ -189,7 +189,7 @@ export function otherRoutes(change: Change): readonly Route[] {
   return isForced ? [] : routes.filter((route) => route !== false);
 }
 
-function reconfigRoute(change: Change, pace: Pace): Route {
+function reconfigRoute(change: Change, pace: Pace): Procedure {
   const [from, to] = [change.before.ensemble, change.after.ensemble];
   const { start, reconfig, restart } = reconfigSteps(change, pace);
   return {
@@ -198,7 +198,7 @@ function reconfigRoute(change: Change, pace: Pace): Route {
   };
 }
 
-function allAtOnce({ before: { ensemble: from }, after: { ensemble: to } }: Change): Route {
+function allAtOnce({ before: { ensemble: from }, after: { ensemble: to } }: Change): Procedure {
   const [stop, start] = [step('stop', onlyIn(from, to), to), step('start', onlyIn(to, from), to)];
   return { id: 'allAtOnce', steps: [...stop, ...step('restart', keptIn(from, to), to), ...start] };
 }

@@ -1,8 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { NEWEST } from '../../../../protocol/release/versions.ts';
-import { requestOf } from '../../../../scenarios/apps/tour/forms.ts';
-import { type PlacedStop, ROLES, routeOf, stopsFor } from '../../../../scenarios/apps/tour/route.ts';
-import { makeTour } from '../../../../scenarios/apps/tour/tour.ts';
+import { requestOf } from '../../../../scenarios/apps/api-comparison/forms.ts';
+import {
+  type PlacedStop,
+  ROLES,
+  requestListOf,
+  stopsFor,
+} from '../../../../scenarios/apps/api-comparison/request-list.ts';
+import { compareApi } from '../../../../scenarios/apps/api-comparison/compare.ts';
 import { writeScenario } from '../../../../scenarios/format/scenario.ts';
 import { REQUESTS_OF } from '../../../../sim/catalogues/operations.ts';
 import type { RunPlan } from '../../../../sim/plan/plan.ts';
@@ -20,7 +25,7 @@ const having =
   (plan) => ({ ...plan, release: `${NEWEST},${issue}` });
 const stopsOf = (op: string): readonly PlacedStop[] => STOPS.filter(({ operation }) => operation.op === op);
 const tourOf = (stops: readonly PlacedStop[], own: Side, other = same) =>
-  makeTour({ own, other, releases, signal, stops });
+  compareApi({ own, other, releases, signal, stops });
 
 describe('the tour', () => {
   it.each(ROLES)('makes every request of the catalogue on the %s, before and after the restart', (role) => {
@@ -34,7 +39,7 @@ describe('the tour', () => {
 
   it('has its leader where it says, also after the restart', () => {
     const leaders: number[] = [];
-    runSimulation(routeOf(stopsOf('reconfig'), releases).plan, '1', {
+    runSimulation(requestListOf(stopsOf('reconfig'), releases).plan, '1', {
       sinks: [
         {
           onEvent(_, party, { type }) {
@@ -102,7 +107,9 @@ describe('the tour', () => {
 
   it('has a setACL that only the version of the ACL lets pass', () => {
     const stops = stopsOf('setACL').filter(({ condition }) => condition.includes('three versions'));
-    const failed = stops.map((stop) => runSimulation(routeOf([stop], releases).plan, '1').operations.failed);
+    const failed = stops.map(
+      (stop) => runSimulation(requestListOf([stop], releases).plan, '1').operations.failed,
+    );
     expect(failed.toSorted((a, b) => a - b)).toEqual([0, 1, 1]);
   });
 

@@ -1,4 +1,4 @@
-/** Makes the tour on two sides, and compares every answer, watch event and tree. */
+/** Makes the API comparison on two sides, and compares every answer, watch event and tree. */
 import { setImmediate } from 'node:timers/promises';
 import type { ZnodeView } from '../../../protocol/database/data-tree.ts';
 import { hasSession } from '../../../protocol/database/ephemeral-type.ts';
@@ -12,7 +12,7 @@ import { scenarioNames } from '../../../sim/plan/text/names.ts';
 import { JudgedRun } from '../../../sim/run/judged-run.ts';
 import { serverParty } from '../../../sim/trace/party.ts';
 import { operationWords } from '../../format/operations.ts';
-import type { TourReport } from '../real-servers/summary.ts';
+import type { ApiComparison } from '../real-servers/summary.ts';
 import { SHORT_SLICE } from '../real-servers/observation.ts';
 import {
   type RecordedAnswer,
@@ -25,11 +25,11 @@ import {
   type StopPlace,
   type PlacedStop,
   ROLES,
-  type Route,
-  routeOf,
+  type RequestList,
+  requestListOf,
   stopsFor,
-  type TourRequest,
-} from './route.ts';
+  type ComparedRequest,
+} from './request-list.ts';
 
 /** Puts the plan on the servers of one side: real ones, or simulated ones of some release. */
 type TourSide = (plan: RunPlan) => RunPlan;
@@ -44,21 +44,21 @@ interface TourOptions {
   readonly stops?: readonly PlacedStop[];
 }
 
-interface Tour extends TourReport {
+interface Tour extends ApiComparison {
   /** A plan with the first stop of each difference, and no others. */
   readonly example: RunPlan;
 }
 
-export const TOUR_SEED = '1';
+export const COMPARISON_SEED = '1';
 const SECOND_SEED = '2';
 
 /**
  * Releases have races in snapshots and restarts, so a difference counts only if a second seed has it too. That seed
  * makes all stops only if one of each kind is not enough.
  */
-export async function makeTour(options: TourOptions): Promise<Tour> {
+export async function compareApi(options: TourOptions): Promise<Tour> {
   const { releases, stops = stopsFor(releases) } = options;
-  const { findings, requests, lost } = await compare(stops, options, TOUR_SEED);
+  const { findings, requests, lost } = await compare(stops, options, COMPARISON_SEED);
   const examplesOf = (kinds: readonly Kind[]) =>
     stops.filter((stop) => kinds.some(({ first }) => first.stop === stop));
   const foundAgainAt = async (chosen: readonly PlacedStop[]): Promise<readonly Finding[]> => {
@@ -76,15 +76,15 @@ export async function makeTour(options: TourOptions): Promise<Tour> {
     differences: kinds.map(({ first, count }) => ({ subject: first.subject, ...first.difference, count })),
     ...(lost > 0 && { incomplete: `neither side has answered ${lost} of its requests` }),
     ...(examples.length > 0 && { excerpt: { releases, folders: examples.map(({ folder }) => folder) } }),
-    example: routeOf(examples, releases).plan,
+    example: requestListOf(examples, releases).plan,
   };
 }
 
 async function compare(stops: readonly PlacedStop[], options: TourOptions, seed: string) {
-  const route = routeOf(stops, options.releases);
+  const route = requestListOf(stops, options.releases);
   const own = await travel(route, options.own, seed, options.signal);
   const other = await travel(route, options.other, seed, options.signal);
-  const isLost = ({ id, by }: TourRequest): boolean =>
+  const isLost = ({ id, by }: ComparedRequest): boolean =>
     by !== 'guest' && ![own, other].some(({ answers }) => answers.get(id)?.hasReply);
   return {
     findings: [...inAnswers(route, own, other), ...inTrees(stops, own, other)],
@@ -101,7 +101,12 @@ interface Travel {
 }
 
 /** The servers of a bad patch may elect without end. `TurnLimit` then ends the run. */
-async function travel(route: Route, side: TourSide, seed: string, signal: AbortSignal): Promise<Travel> {
+async function travel(
+  route: RequestList,
+  side: TourSide,
+  seed: string,
+  signal: AbortSignal,
+): Promise<Travel> {
   const transcript = new Transcript(route.plan);
   const run = new JudgedRun(side(route.plan), seed, { checkers: false, sinks: [transcript] });
   const { queue, processes } = run.cluster;
@@ -160,7 +165,7 @@ function subjectOf(what: string, place: StopPlace, stop: PlacedStop | undefined)
   return `${main} ${stop.condition}, ${placeText(place)}${what === main ? '' : `, in ${what}`}`;
 }
 
-function* inAnswers({ requests }: Route, own: Travel, other: Travel): Generator<Finding> {
+function* inAnswers({ requests }: RequestList, own: Travel, other: Travel): Generator<Finding> {
   const fieldsOf = (answer: RecordedAnswer | undefined): AnswerFields =>
     answer === undefined ? { error: 'no answer' } : { ...answer.fields, events: answer.events };
   for (const request of requests) {

@@ -1,4 +1,7 @@
-/** The forms of each operation. They follow from the catalogue, so the tour also makes an operation that is new. */
+/**
+ * The forms of each operation. They follow from the catalogue, so the API comparison also makes an operation that is
+ * new.
+ */
 import { defined } from '../../../protocol/assert.ts';
 import type { OpName, RequestBody } from '../../../protocol/client-packets.ts';
 import { isKnownOperation } from '../../../protocol/release/unknown-operations.ts';
@@ -42,7 +45,7 @@ const BY_TYPE: { readonly [Type in keyof ParameterValues]?: readonly ParameterVa
 
 const OBSERVER = 'server.3=zk3:2888:3888:observer;2181';
 
-/** A reconfig of the tour leaves each server in its role. No server learns of `local`. */
+/** A reconfig of the API comparison leaves each server in its role. No server learns of `local`. */
 const BY_NAME: Readonly<Record<string, readonly unknown[]>> = {
   scheme: ['ip', 'unknown'],
   add: [OBSERVER, 'server.3=zk3'],
@@ -53,7 +56,7 @@ const BY_NAME: Readonly<Record<string, readonly unknown[]>> = {
 
 const samplesOf = (name: string, { type }: Parameter): readonly unknown[] =>
   BY_NAME[name] ??
-  (typeof type === 'string' ? defined(BY_TYPE[type], `the tour's values for ${name}`) : type);
+  (typeof type === 'string' ? defined(BY_TYPE[type], `the API comparison's values for ${name}`) : type);
 
 /** A parameter that `values` lacks has its default, or its first sample if it is required. */
 export function operation(op: OperationKind, values: Values = {}): OperationPlan {

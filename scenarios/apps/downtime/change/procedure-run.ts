@@ -20,21 +20,21 @@ import {
 import type { Change } from './change.ts';
 import { type ChangePlan, endingAt, isApplication } from './plan.ts';
 import { heldBackIn } from './platform/stops.ts';
-import { votersOf } from './routes.ts';
+import { votersOf } from './procedures.ts';
 
 /** These outlast the change. */
 const LASTING = ['lostWrites', 'splitBrain', 'brokenPromise', 'noEnd', 'oldMembers'] as const;
 /** A statement can accept these. */
 const ACCEPTABLE = ['endedSessions', 'unacceptedOutage', 'longOutage', 'noQuorum'] as const;
 /** What makes a change unsafe, from the worst to the mildest. */
-const TROUBLES = [...LASTING, ...ACCEPTABLE, 'probeKills'] as const;
-export type Trouble = (typeof TROUBLES)[number];
+const PROBLEMS = [...LASTING, ...ACCEPTABLE, 'probeKills'] as const;
+export type ProcedureProblem = (typeof PROBLEMS)[number];
 
-export const isLasting = (trouble: Trouble): boolean => TROUBLES.indexOf(trouble) < LASTING.length;
+export const isLasting = (trouble: ProcedureProblem): boolean => PROBLEMS.indexOf(trouble) < LASTING.length;
 
-export const isAcceptable = (trouble: Trouble): boolean => ACCEPTABLE.some((one) => one === trouble);
+export const isAcceptable = (trouble: ProcedureProblem): boolean => ACCEPTABLE.some((one) => one === trouble);
 
-export interface Course extends ChangePlan, Watched {
+export interface ProcedureRun extends ChangePlan, Watched {
   /** Who led when the change began. Undefined if a server was away then. */
   readonly leader: Sid | undefined;
   /** From the first step until all servers were back. This and the waits are Infinity if they did not end. */
@@ -50,7 +50,7 @@ export interface Course extends ChangePlan, Watched {
   /** The servers that have other voters than the new file at the end. */
   readonly withOldMembers: readonly string[];
   readonly broken: readonly PromiseResult[];
-  readonly troubles: readonly Trouble[];
+  readonly troubles: readonly ProcedureProblem[];
 }
 
 function isQuorumFor({ peer }: Server, servers: readonly Server[]): boolean {
@@ -113,7 +113,11 @@ function watchOf(change: Change, { plan, fromMs }: ChangePlan): EndCondition {
 }
 
 /** Rejects with the reason of the signal. */
-export async function runCourse(change: Change, planned: ChangePlan, control: RunControl): Promise<Course> {
+export async function runProcedure(
+  change: Change,
+  planned: ChangePlan,
+  control: RunControl,
+): Promise<ProcedureRun> {
   const { plan, seed, fromMs } = planned;
   const notes = new Notes();
   const onLook = notes.look.bind(notes);
@@ -140,7 +144,7 @@ export async function runCourse(change: Change, planned: ChangePlan, control: Ru
     withOldMembers: backAtMs === Infinity ? [] : withOldMembers(change, notes),
     broken: result.promises.filter((promise) => harmsClients(promise, watched)),
   };
-  return { ...measured, troubles: troublesOf(change, measured, outages) };
+  return { ...measured, troubles: problemsOf(change, measured, outages) };
 }
 
 /**
@@ -162,17 +166,17 @@ function withOldMembers(change: Change, { voters }: Notes): readonly string[] {
     .flatMap(([{ sid, name }]) => (heldBackIn(change).includes(sid) ? [] : [name]));
 }
 
-function troublesOf(
+function problemsOf(
   change: Change,
-  course: Omit<Course, 'troubles'>,
+  course: Omit<ProcedureRun, 'troubles'>,
   outages: readonly Outage[],
-): readonly Trouble[] {
+): readonly ProcedureProblem[] {
   const { result, broken, endMs } = course;
   // A lost quorum counts, however short, unless each restart of the old ensemble loses it too.
   const hasSpare = survivalOf(change.before.ensemble).servers > 0;
   const splitBrain = (result.splitBrains ?? []).some(({ fromMs }) => fromMs < endMs);
   const { outageMs, sessionsMayEnd = false } = change.statement;
-  const has: Record<Trouble, boolean> = {
+  const has: Record<ProcedureProblem, boolean> = {
     lostWrites: broken.some(({ harm }) => harm === 'dataLost'),
     splitBrain,
     brokenPromise: !splitBrain && broken.length > 0 && broken.every(({ harm }) => harm !== 'dataLost'),
@@ -187,20 +191,21 @@ function troublesOf(
       outages.some(({ causes }) => causes.some(({ why }) => why === 'noQuorum')),
     probeKills: (result.probeKills ?? []).some(({ firstMs }) => firstMs >= course.fromMs),
   };
-  return TROUBLES.filter((trouble) => has[trouble]);
+  return PROBLEMS.filter((trouble) => has[trouble]);
 }
 
-const rankOf = ({ troubles: [worst] }: Course): number => (worst ? TROUBLES.indexOf(worst) : TROUBLES.length);
+const rankOf = ({ troubles: [worst] }: ProcedureRun): number =>
+  worst ? PROBLEMS.indexOf(worst) : PROBLEMS.length;
 
-export const worstOf = (courses: readonly Course[]): Course | undefined =>
+export const worstOf = (courses: readonly ProcedureRun[]): ProcedureRun | undefined =>
   courses.toSorted((a, b) => rankOf(a) - rankOf(b) || b.everybodyMs - a.everybodyMs)[0];
 
 /** The plan with a fixed end. A change that has ended gets twice its time, because other seeds take longer. */
-export const fixedPlan = ({ plan, endMs, takesMs }: Course): Course['plan'] =>
+export const fixedPlan = ({ plan, endMs, takesMs }: ProcedureRun): ProcedureRun['plan'] =>
   endingAt(plan, Math.ceil((endMs + (takesMs === Infinity ? 0 : takesMs)) / 1000) * 1000);
 
 /** The worst of each figure. */
-export function figuresOf(courses: readonly Course[]): Pick<Course, Figure | 'troubles'> {
+export function figuresOf(courses: readonly ProcedureRun[]): Pick<ProcedureRun, Figure | 'troubles'> {
   const most = (figure: Figure): number => Math.max(0, ...courses.map((course) => course[figure]));
   return {
     takesMs: most('takesMs'),
@@ -208,13 +213,15 @@ export function figuresOf(courses: readonly Course[]): Pick<Course, Figure | 'tr
     slowestMs: most('slowestMs'),
     endedSessions: most('endedSessions'),
     exposedMs: most('exposedMs'),
-    troubles: TROUBLES.filter((trouble) => courses.some(({ troubles }) => troubles.includes(trouble))),
+    troubles: PROBLEMS.filter((trouble) => courses.some(({ troubles }) => troubles.includes(trouble))),
   };
 }
 
 type Figure = 'takesMs' | 'everybodyMs' | 'slowestMs' | 'endedSessions' | 'exposedMs';
 
-export function byLeader(courses: readonly Course[]): readonly (readonly [Sid, readonly Course[]])[] {
+export function byLeader(
+  courses: readonly ProcedureRun[],
+): readonly (readonly [Sid, readonly ProcedureRun[]])[] {
   const leaders = [...new Set(courses.flatMap(({ leader }) => leader ?? []))].sort((a, b) => a - b);
   return leaders.map((sid) => [sid, courses.filter(({ leader }) => leader === sid)]);
 }

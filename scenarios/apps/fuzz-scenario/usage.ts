@@ -2,13 +2,13 @@ import { programOf } from '../../../sim/plan/java-clients.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { clientIndex, isClient, type Party } from '../../../sim/trace/party.ts';
 import type { TraceEvent, TraceSink } from '../../../sim/trace/trace-events.ts';
-import type { ClientHabits } from '../../fuzz/aim/setting.ts';
+import type { ClientUsage } from '../../fuzz/added-faults/setting.ts';
 
 /**
  * Learns from a run without added faults whom the Java clients talk to. What one process does counts for all with the
  * same main class, because a standby does the same after a failover.
  */
-export class HabitWatcher implements TraceSink {
+export class UsageWatcher implements TraceSink {
   readonly #clients: RunPlan['clients'];
   readonly #usingZooKeeper = new Set<string>();
   readonly #pairs = new Set<string>();
@@ -31,7 +31,7 @@ export class HabitWatcher implements TraceSink {
     return java && programOf(java);
   }
 
-  get habits(): readonly ClientHabits[] {
+  get habits(): readonly ClientUsage[] {
     const all = this.#clients.flatMap(({ name, java }) => (java ? [{ name, main: programOf(java) }] : []));
     return all.map(({ name, main }) => ({
       name,
