@@ -56,7 +56,6 @@ const PATIENT_VITEST = 'vitest run --testTimeout 600000';
 /** The commands of the README that show a failure, and what they say. */
 const README_FAILURES = [
   ['run paused-leader.yaml', 'No write was committed for'],
-  ['--to new.cfg', 'is unsafe'],
   ['zabsim fuzz', 'npx zabsim replay .zabsim/failures'],
   ['zabsim replay', 'reproduced bit for bit'],
 ] as const;
@@ -181,7 +180,7 @@ describe('the packed package', () => {
     const outputs = new Map<string, string>();
     for (const [name, text] of exampleFiles('README.md')) writeFileSync(join(project, name), text);
     // The project `real` runs the commands that need Maven.
-    for (const command of uses.filter((line) => !/--maven|--zookeeper/.test(line))) {
+    for (const command of uses.filter((line) => !line.includes('--zookeeper'))) {
       const { status, output } = await shell(project, `${command} 2>&1`);
       outputs.set(command, output);
       const failure = README_FAILURES.find(([words]) => command.includes(words));
@@ -207,7 +206,7 @@ describe('the packed package', () => {
       expect(status, output).toBe(expected.status ?? 0);
     });
 
-    // The README's test has run with this Vitest, and all tests run with pnpm and Vitest 5.
+    // The test of `init` has run with this Vitest, and all tests run with pnpm and Vitest 5.
     if (isNightly())
       it('passes the tests of the manual', async () => {
         expect(await succeed(folder, `npx ${PATIENT_VITEST}`)).toContain(ALL_TESTS_PASSED);

@@ -35,10 +35,6 @@ describe('a Spring Boot service whose lock guards a database', () => {
   const unfenced = block('shop-unfenced.yaml');
   const fenced = unfenced.replace('unfenced', 'fenced');
 
-  it('has the same command in the README', () => {
-    expect(blocksOf('README.md').map(({ text }) => text.trim())).toContain(unfenced);
-  });
-
   it('sends an invoice twice without fencing', () => {
     const { status, output } = shell(unfenced);
     expect(output).toMatch(message('sent twice'));

@@ -9,7 +9,7 @@ const folder = newFolder({
   'a (1)/.hidden.yaml': SCENARIO,
   'b/?.yaml': SCENARIO,
   'b/z.yaml': 'ensemble: { config: ..\\conf\\zoo.cfg }\nduration: 2s\n',
-  'conf/zoo.cfg': exampleFiles('README.md').get('three-servers.cfg') ?? '',
+  'conf/zoo.cfg': exampleFiles('reports/manual/your-ensemble.md').get('three-servers.cfg') ?? '',
 });
 
 it.each([

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
-import { cpSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { blocksOf, DOCUMENTS, EXAMPLE_LOGS, exampleFolder } from './examples.ts';
+import { blocksOf, DOCUMENTS, exampleFolder } from './examples.ts';
 import { updatedExcerpt } from './excerpt.ts';
 
 const CONSOLE_BLOCK = /(?<=^```console\n)[^]*?(?=^```$)/gm;
@@ -28,7 +28,6 @@ export function outputOf(command: string, folder: string): string {
 /** The text of a page with today's output in its `console` blocks. All commands run in one folder, in order. */
 export function withTodaysOutput(page: string): string {
   const folder = exampleFolder();
-  cpSync(EXAMPLE_LOGS, resolve(folder, 'node_modules/zabsim', EXAMPLE_LOGS), { recursive: true });
   return withOutput(page, (command) => outputOf(command, folder));
 }
 

@@ -65,7 +65,6 @@ export const FOR_GUIDES: Expectations = {
     ...['first.close()', 'LeaderTest.leadsAlone'].map((has) =>
       block('existing-tests.md', has, WITH_SEEDS.testedBy),
     ),
-    { page: 'README.md', has: 'shop-unfenced.yaml', testedBy: 'test/real/clients/services.test.ts' },
     block('properties.md', '// lock.ts', 'test/reports/manual/code-examples.test.ts'),
     block('properties.md', 'repeat this run (', 'test/reports/api/log-of-a-test.test.ts'),
     block('repeat-a-failure.md', 'code-survives is broken', 'test/reports/api/explain.test.ts'),
