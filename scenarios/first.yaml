@@ -2,8 +2,8 @@
 name: first
 description: >
   Three servers with a real zoo.cfg lose their leader while clients write, read, watch and hold an ephemeral
-  znode. Another leader is elected, writes continue, and no session expires. The old leader comes back and
-  is synchronized.
+  znode. Two of three servers are still a majority, and one of them has every committed write. So they elect a
+  new leader, writes continue, and no session expires. The old leader comes back and is synchronized.
 ensemble:
   config: first/zoo.cfg
   myid:
