@@ -2,6 +2,7 @@
  * Tests the user's test. In a control run the clients cannot coordinate, so a test that is able to fail breaks
  * `mutual-exclusion` or `only-once` there. sim/checkers/user-code/README.md has the design.
  */
+import { assert } from '../../protocol/assert.ts';
 import { JUDGED_BY } from '../../sim/checkers/promise-names.ts';
 import type { Control, PlannedRun } from '../../sim/plan/plan.ts';
 import {
@@ -100,7 +101,11 @@ const CANNOT_FAIL =
  * to its section shows nothing, because right code may need a znode that the control has hidden.
  */
 export const withControls = (parts: Parts, controls: readonly Parts[]): Parts =>
-  parts.map((part) => controlledPart(part, controls));
+  parts.map((part) => {
+    const controlled = controlledPart(part, controls);
+    assert(hasFailed(controlled) === hasFailed(part), 'a control run neither adds nor excuses a failure');
+    return controlled;
+  });
 
 function controlledPart(part: PartOutcome, controls: readonly Parts[]): PartOutcome {
   const { kind, name, subjects } = part;

@@ -1,6 +1,13 @@
 /** Adds up the outcomes of runs. Sums can be added too, and their order changes no outcome. */
+import { assert } from '../../protocol/assert.ts';
 import { groupBy } from '../../sim/kernel/get-or-add.ts';
-import { isRemarkOnFile, type PartOutcome, rankOf, type SubjectOutcome } from '../../sim/trace/outcome.ts';
+import {
+  hasFailure,
+  isRemarkOnFile,
+  type PartOutcome,
+  rankOf,
+  type SubjectOutcome,
+} from '../../sim/trace/outcome.ts';
 import { ALL_NAMES, MAX_SUBJECTS, withMembersOf, withSubjects } from '../../sim/trace/subjects.ts';
 
 /** The parts of the run with this number, or a sum whose parts have numbers of their own. */
@@ -19,7 +26,12 @@ export function sumOf(all: readonly Summand[]): readonly PartOutcome[] {
   for (const { index, parts } of all)
     for (const [key, part] of withKeys(parts))
       if (isSummed(part)) sum.set(key, joinPart(sum.get(key), numberedPart(part, index)));
-  return [...sum.values()];
+  const joined = [...sum.values()];
+  assert(
+    hasFailure(joined) === all.some(({ parts }) => hasFailure(parts.filter(isSummed))),
+    'a sum has a failure if and only if one of its runs has',
+  );
+  return joined;
 }
 
 /** Parts of one run may have the same name, so each is also known by its number among those. */

@@ -1,3 +1,4 @@
+import { assert } from '../../protocol/assert.ts';
 import { knownRelease } from '../plan/plan-release.ts';
 import { getOrAdd } from '../kernel/get-or-add.ts';
 import { fromMs, type Micros, toMs } from '../kernel/time.ts';
@@ -76,6 +77,7 @@ export class Rollout {
       return onEnded();
     }
     const due = this.#due(awaited);
+    this.#assertTurnOf(due, awaited);
     this.#left = this.#left.filter((server) => !due.includes(server));
     this.#overlap ??= this.#overlapWith(due);
     if (due.length > 0) strike(due, this.#struck.size);
@@ -108,6 +110,15 @@ export class Rollout {
     if (!isUndone) return [];
     this.#end = { ...this.#end, isRolledBack: true };
     return untouched;
+  }
+
+  #assertTurnOf(due: readonly Server[], awaited: number): void {
+    assert(!due.some((server) => this.#struck.has(server)), 'a rollout comes to each server once');
+    const replaced = new Set(due.filter((server) => !this.#added.includes(server))).size;
+    assert(
+      replaced === 0 || replaced + awaited <= this.#init.fault.atOnce,
+      'a rollout replaces no more servers than `atOnce` allows beside those that it waits for',
+    );
   }
 
   #overlapWith(due: readonly Server[]): RolloutResult['overlap'] {

@@ -105,9 +105,12 @@ export const untestedIn = (parts: readonly PartOutcome[]): readonly PartOutcome[
 export const isRemarkOnFile = ({ kind, remark }: PartOutcome): boolean =>
   kind === 'expectation' && remark === true;
 
+export const hasFailure = (parts: readonly PartOutcome[]): boolean =>
+  parts.some(({ outcome }) => outcome === 'failed');
+
 /** A summary is never better than its worst part. */
 export function worstOutcome(parts: readonly PartOutcome[]): Outcome {
-  if (parts.some(({ outcome }) => outcome === 'failed')) return 'failed';
+  if (hasFailure(parts)) return 'failed';
   return untestedIn(parts).length > 0 ? 'notTested' : 'held';
 }
 

@@ -1,7 +1,8 @@
 /** Turns the result of a run into its ranked findings. */
+import { assert } from '../../../protocol/assert.ts';
 import { newerReleaseText } from '../../../protocol/release/release.ts';
 import { counted, grouped, listed } from '../../../sim/kernel/numbers.ts';
-import { untestedIn } from '../../../sim/trace/outcome.ts';
+import { hasFailure, untestedIn } from '../../../sim/trace/outcome.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
 import { newestReleaseCautions } from '../history/newest-release-text.ts';
 import { areCallsTelling } from '../java-reports/java-text.ts';
@@ -65,6 +66,7 @@ export function runFindings(run: WholeRun, isOneOfMany = false): Findings {
   ]);
   const expected = harms.filter((harm) => harm.isExpected);
   if (first === undefined) return [passOf(run, expected)];
+  assert(failures.length === 0 || isFailure(first), 'the report of a failed run begins with a failure');
   const story = ['notTested', 'caution'].includes(first.kind) && result.faults.length > 0 ? storyOf(run) : [];
   return [{ ...first, also: [...(first.also ?? []), ...expectedTexts(expected), ...story] }, ...others];
 }
@@ -140,6 +142,7 @@ const expectedTexts = (harms: readonly HarmFinding[]): string[] =>
 
 function passOf(run: WholeRun, expected: readonly HarmFinding[]): Finding {
   const { result } = run;
+  assert(!hasFailure(result.outcomes), 'each failed promise, check or expectation has a finding');
   const [main] = expected;
   return {
     kind: 'held',

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { AssertionFailure } from '../../../protocol/assert.ts';
 import { PLAIN } from '../../../reports/text/colours.ts';
 import type { RunRecord } from '../../../reports/text/run-record.ts';
 import { SeedsSummary } from '../../../reports/text/seeds-summary.ts';
@@ -8,6 +9,7 @@ import { runText } from '../../../reports/text/terminal.ts';
 import { FoldedRounds, type TimelineTable } from '../../../reports/text/timeline-rows.ts';
 import { fromMs } from '../../../sim/kernel/time.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
+import { failed } from '../../../sim/trace/outcome.ts';
 import type { PromiseResult, RunResult } from '../../../sim/trace/result.ts';
 import { findingsText } from '../../support/reports/findings.ts';
 import { crashOfTheLeader, planOf, recordOf, resultOf } from '../../support/reports/report-runs.ts';
@@ -44,6 +46,14 @@ duration: 30s
 expect: [{ outage: { atMost: 5s } }]`;
 
 describe('the findings of a run', () => {
+  it('are no pass if a failed part has none of its own', () => {
+    const result = {
+      ...resultOf({}),
+      outcomes: [{ kind: 'check', name: 'mine', ...failed('it broke') } as const],
+    };
+    expect(() => findingsText({ plan: planOf({}), result })).toThrow(AssertionFailure);
+  });
+
   it("state the README's outage once, with the line of the expectation, its setting and a tried remedy", async () => {
     const { stdout } = await zabsim('run paused.yaml --seed 1', { disk: { 'paused.yaml': PAUSED_LEADER } });
     expect(headlinesIn(stdout)).toEqual([
