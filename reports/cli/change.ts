@@ -76,7 +76,7 @@ export function showRealChange(
           onProgress: (round, atMs) =>
             progress.update(
               () =>
-                `${PROCEDURE_WORDS[tried.route.id]}  round ${round} on ZooKeeper ${servers.release}  ${duration(atMs)}`,
+                `${PROCEDURE_WORDS[tried.procedure.id]}  round ${round} on ZooKeeper ${servers.release}  ${duration(atMs)}`,
             ),
         }),
       );
@@ -95,7 +95,7 @@ async function simulate(deps: CommandLineDeps, change: Change, { seeds }: Option
     let position = 'the first start';
     return rehearse(change, seeds, {
       signal: deps.interruptSignal(),
-      onCourse: ({ id }, leader, seed) => {
+      onRun: ({ id }, leader, seed) => {
         position = printable(`${PROCEDURE_WORDS[id]}: leader ${namesIn(change)(leader)}, seed ${seed}`);
       },
       onSlice: () => progress.update(() => position),
@@ -122,10 +122,10 @@ function report(deps: CommandLineDeps, given: ChangeReport, options: Options): E
 
 /** A trouble of real servers comes first. Its scenario has their credentials, and its command their jars. */
 function saveWorstRun(deps: CommandLineDeps, tried: Tried, path: string, options: RealOptions): void {
-  const { route, courses, real = [] } = tried;
-  const worst = worstOf(real.some(({ troubles }) => troubles.length > 0) ? real : courses);
+  const { procedure, runs, real = [] } = tried;
+  const worst = worstOf(real.some(({ troubles }) => troubles.length > 0) ? real : runs);
   if (worst === undefined) return deps.stderr.write('nothing was run, so no scenario is saved\n');
-  const description = `From \`zabsim downtime --to\`: ${PROCEDURE_WORDS[route.id]}. Faults before ${duration(worst.fromMs)} only choose the leader.`;
+  const description = `From \`zabsim downtime --to\`: ${PROCEDURE_WORDS[procedure.id]}. Faults before ${duration(worst.fromMs)} only choose the leader.`;
   saveScenario(
     filesOf(deps),
     path,

@@ -17,24 +17,24 @@ import { type ChangeReport, gapsOf, reasonsOf } from '../text/change-text.ts';
 export function changeJson(report: ChangeReport): string {
   const { change, given, offered, rejected, mistakes, hurdles } = report;
   const nameOf = namesIn(change);
-  const leadersJson = (courses: readonly ProcedureRun[]): object[] =>
-    byLeader(courses).map(([sid, own]) => ({
+  const leadersJson = (runs: readonly ProcedureRun[]): object[] =>
+    byLeader(runs).map(([sid, own]) => ({
       leader: nameOf(sid),
       runs: own.length,
       worstSeed: worstOf(own)?.seed,
       credentials: worstOf(own)?.plan.ensemble.credentials,
       ...figuresOf(own),
     }));
-  const routeJson = (tried: Tried): object => ({
-    id: tried.route.id,
-    steps: tried.route.steps.map((step) => ({
+  const procedureJson = (tried: Tried): object => ({
+    id: tried.procedure.id,
+    steps: tried.procedure.steps.map((step) => ({
       does: step.does,
       servers: step.servers.map(nameOf),
       voters: votersOf(step.config).map(nameOf),
       text: stepText(step, change),
     })),
     ...figuresOf(allRuns(tried)),
-    leaders: leadersJson(tried.courses),
+    leaders: leadersJson(tried.runs),
     real: tried.real && leadersJson(tried.real),
   });
   return `${JSON.stringify({
@@ -54,8 +54,8 @@ export function changeJson(report: ChangeReport): string {
     defect: report.defect,
     sideEffects: report.sideEffects,
     notRehearsed: gapsOf(report),
-    given: given.courses.length > 0 ? routeJson(given) : undefined,
-    offered: offered && routeJson(offered),
-    rejected: rejected.map(routeJson),
+    given: given.runs.length > 0 ? procedureJson(given) : undefined,
+    offered: offered && procedureJson(offered),
+    rejected: rejected.map(procedureJson),
   })}\n`;
 }

@@ -38,7 +38,7 @@ function notesOfStatement(change: Change): readonly string[] {
 
 function notesOfRuns({ change, given, moved, seeds, realRelease }: ChangeReport): readonly string[] {
   const { before, after } = change;
-  const plan = given.courses[0]?.plan;
+  const plan = given.runs[0]?.plan;
   if (plan === undefined) return [];
   const oldWarnings = after.warnings.length - newWarnings(change).length;
   const held = heldBackIn(change).map(namesIn(change));

@@ -87,8 +87,8 @@ function cacheText({ plan, result, fromMs, troubles }: ProcedureRun): readonly s
   ];
 }
 
-export function procedureRunText(course: ProcedureRun): readonly string[] {
-  const { result, troubles, broken, withOldMembers, endedSessions, plan } = course;
+export function procedureRunText(run: ProcedureRun): readonly string[] {
+  const { result, troubles, broken, withOldMembers, endedSessions, plan } = run;
   const split = troubles.includes('splitBrain') ? splitBrainText(result) : undefined;
   const worst = broken.find(({ harm }) => harm === 'dataLost') ?? broken[0];
   const whyOld = plan.ensemble.reconfigEnabled
@@ -101,14 +101,14 @@ export function procedureRunText(course: ProcedureRun): readonly string[] {
   return [
     ...why,
     ...next,
-    ...stepsText(course),
+    ...stepsText(run),
     ...(split ? [`${split.title}. ${split.details}`] : []),
     ...(worst && !split ? [`${worst.name} did not hold. ${worst.meaning ?? ''}`] : []),
-    ...stuckText(course),
-    ...awayText(course),
+    ...stuckText(run),
+    ...awayText(run),
     ...(withOldMembers.length > 0 ? [`${listed(withOldMembers)} still had the old members. ${whyOld}`] : []),
-    ...outageText(course),
-    ...cacheText(course),
+    ...outageText(run),
+    ...cacheText(run),
     ...(endedSessions > 0 ? [`${counted(endedSessions, 'client')} lost a session.${local}`] : []),
   ];
 }

@@ -1,4 +1,4 @@
-/** The words for the routes of `zabsim downtime --to`, and for their steps. */
+/** The words for the procedures of `zabsim downtime --to`, and for their steps. */
 import type { Sid } from '../../protocol/ids.ts';
 import { type Change, deployedAs, sidsOf } from '../../scenarios/apps/downtime/change/change.ts';
 import {
@@ -33,7 +33,7 @@ export const PROCEDURE_WORDS: Readonly<Record<Procedure['id'], string>> = {
   allAtOnce: 'restart all servers together',
 };
 
-/** A pause beyond the usual one may be what helps, so it belongs to the name of a route. */
+/** A pause beyond the usual one may be what helps, so it belongs to the name of a procedure. */
 export function procedureText({ id, steps }: Procedure): string {
   const pauseMs = Math.max(...steps.map(({ pace }) => pace.minReadyMs));
   if (id === 'minReady') return `${PROCEDURE_WORDS[id]} (${pauseMs / 1000})`;
@@ -100,11 +100,11 @@ function byHandText({ steps }: Procedure, change: Change): readonly string[] {
 const PAUSE_NEEDS_RELEASE =
   'The pause needs Kubernetes 1.34 or later. With podManagementPolicy Parallel, older releases ignore minReadySeconds.';
 
-export function stepLines(route: Procedure, change: Change): readonly string[] {
-  const { steps } = route;
+export function stepLines(procedure: Procedure, change: Change): readonly string[] {
+  const { steps } = procedure;
   return [
-    ...byHandText(route, change),
-    ...(route.id === 'minReady' && isParallel(change.after.setup) && !makesPause(change.statement)
+    ...byHandText(procedure, change),
+    ...(procedure.id === 'minReady' && isParallel(change.after.setup) && !makesPause(change.statement)
       ? [PAUSE_NEEDS_RELEASE]
       : []),
     ...steps.map((step, index) => `${steps.length > 1 ? `${index + 1}. ` : ''}${stepText(step, change)}`),

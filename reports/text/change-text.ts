@@ -53,11 +53,11 @@ export function changeText(report: ChangeReport, style: TableStyle): string {
       .map((line) => indent + line);
   const section = (title: string, texts: readonly string[]): string[] =>
     texts.length === 0 ? [] : [...prose([title]).map(strong), ...prose(texts, '  ')];
-  const routeBlocks = (title: string, tried: Tried): (readonly string[])[] =>
-    tried.courses.length === 0
+  const procedureBlocks = (title: string, tried: Tried): (readonly string[])[] =>
+    tried.runs.length === 0
       ? []
       : [
-          section(`${title}: ${procedureText(tried.route)}`, stepLines(tried.route, change)),
+          section(`${title}: ${procedureText(tried.procedure)}`, stepLines(tried.procedure, change)),
           leaderLines(tried, change, style),
         ];
   const paint = { safe: good, unsafe: bad, unknown: warning }[verdictOf(report)];
@@ -76,12 +76,12 @@ export function changeText(report: ChangeReport, style: TableStyle): string {
       .split('\n')
       .slice(0, -1),
     section('Beside the runs', report.sideEffects),
-    ...routeBlocks('Rehearsed', given),
+    ...procedureBlocks('Rehearsed', given),
     section('Why', reasonsOf(report)),
-    ...(offered ? routeBlocks('Instead', offered) : []),
+    ...(offered ? procedureBlocks('Instead', offered) : []),
     section(
       'Also tried',
-      report.rejected.map(({ route, courses }) => `${procedureText(route)}: ${runProblemsText(courses)}`),
+      report.rejected.map(({ procedure, runs }) => `${procedureText(procedure)}: ${runProblemsText(runs)}`),
     ),
     section('Not rehearsed', gapsOf(report)),
     // These lines are to be copied, so they are not wrapped.
@@ -98,8 +98,8 @@ export function changeText(report: ChangeReport, style: TableStyle): string {
 
 // ------------------------------------------------------------------------------------------------ the answer
 
-function runProblemsText(courses: readonly ProcedureRun[]): string {
-  const words = figuresOf(courses).troubles.map((trouble) => PROBLEM_WORDS[trouble]);
+function runProblemsText(runs: readonly ProcedureRun[]): string {
+  const words = figuresOf(runs).troubles.map((trouble) => PROBLEM_WORDS[trouble]);
   return words.length === 0 ? 'a run had too many events' : listed(words.slice(0, 3));
 }
 
@@ -168,7 +168,7 @@ function credentialsText({ change, given: { real } }: ChangeReport): readonly st
 }
 
 function caveatText({ change, given, hurdles, notRehearsed }: ChangeReport): readonly string[] {
-  if (given.courses.length === 0) return [];
+  if (given.runs.length === 0) return [];
   const conditions = [
     ...(hurdles.length > 0 ? ['the errors below are dealt with'] : []),
     ...(risksOf(change).length > 0 ? ['the new warnings do no other harm'] : []),
@@ -194,7 +194,7 @@ function writesText({ troubles }: Figures, { moved, change, given }: ChangeRepor
   if (troubles.includes('lostWrites')) return 'Writes are lost.';
   if (troubles.includes('splitBrain')) return 'Writes can be lost.';
   // The runs have no slow server, so the one with the data may have won each election by chance.
-  const waitsForData = given.route.steps.every(
+  const waitsForData = given.procedure.steps.every(
     ({ does, pace }) => does !== 'apply' && (does !== 'restart' || pace.waitFor === 'serving'),
   );
   if (!waitsForData && createVerifier(change.after.ensemble).containsQuorum(new Set(moved.emptied)))
@@ -213,13 +213,13 @@ function spareText({ exposedMs }: Figures, { after }: Change): string {
 }
 
 function figuresText(report: ChangeReport): readonly string[] {
-  const courses = allRuns(report.given);
-  if (courses.length === 0 || courses.some(({ isCutOff }) => isCutOff)) return [];
-  const figures = figuresOf(courses);
-  const stuck = courses.filter((one) => one.takesMs === Infinity).length;
+  const runs = allRuns(report.given);
+  if (runs.length === 0 || runs.some(({ isCutOff }) => isCutOff)) return [];
+  const figures = figuresOf(runs);
+  const stuck = runs.filter((one) => one.takesMs === Infinity).length;
   const sentences = [
     stuck > 0
-      ? `It gets stuck in ${stuck} of ${counted(courses.length, 'run')}.`
+      ? `It gets stuck in ${stuck} of ${counted(runs.length, 'run')}.`
       : `It ends within ${duration(figures.takesMs)}.`,
     outageText(figures.everybodyMs),
     ...sessionsText(figures),
@@ -239,7 +239,7 @@ function offerText({ change, offered, rejected, hurdles, hasUnrunParts }: Change
       : `That had no problem in ${counted(runs.length, 'run')}`;
   const outcome = figuresOf(runs).troubles.length === 0 ? success : `Even then, ${runProblemsText(runs)}`;
   return [
-    `${hurdles.length > 0 ? 'Once the errors are dealt with' : 'Instead'}: ${procedureText(offered.route)}. ${outcome}.`,
+    `${hurdles.length > 0 ? 'Once the errors are dealt with' : 'Instead'}: ${procedureText(offered.procedure)}. ${outcome}.`,
   ];
 }
 
@@ -255,7 +255,7 @@ const TITLES = [
   'worst problem',
 ];
 
-function leaderLines({ courses, real = [] }: Tried, change: Change, style: TableStyle): readonly string[] {
+function leaderLines({ runs, real = [] }: Tried, change: Change, style: TableStyle): readonly string[] {
   const linesOf = (runs: readonly ProcedureRun[], suffix: string): PaintedRow[] =>
     byLeader(runs).map(([sid, own]) => {
       const { takesMs, everybodyMs, slowestMs, endedSessions, exposedMs, troubles } = figuresOf(own);
@@ -269,10 +269,7 @@ function leaderLines({ courses, real = [] }: Tried, change: Change, style: Table
       ];
       return [worst ? style.palette.bad : plain, cells];
     });
-  return painted(
-    [[style.palette.strong, TITLES], ...linesOf(courses, ''), ...linesOf(real, ', real')],
-    style,
-  );
+  return painted([[style.palette.strong, TITLES], ...linesOf(runs, ''), ...linesOf(real, ', real')], style);
 }
 
 // ------------------------------------------------------------------------------------------------ reasons and limits
@@ -285,8 +282,8 @@ function readinessText({ after }: Change): readonly string[] {
   ];
 }
 
-function furtherStopsText(change: Change, { route }: Tried): readonly string[] {
-  const stops = route.id === 'compose' ? furtherStops(change) : [];
+function furtherStopsText(change: Change, { procedure }: Tried): readonly string[] {
+  const stops = procedure.id === 'compose' ? furtherStops(change) : [];
   return [...groupBy(stops, ({ because }) => because)].map(
     ([because, all]) =>
       `Compose stops ${listed(all.map(({ sid }) => namesIn(change)(sid)))} when it creates ${because} anew.`,
@@ -305,7 +302,7 @@ export function reasonsOf({
   const worst = worstOf(allRuns(given));
   const reasons = [
     ...furtherStopsText(change, given),
-    ...failingClusters.map(({ cluster, courses }) => `On ${cluster.name}, ${runProblemsText(courses)}.`),
+    ...failingClusters.map(({ cluster, runs }) => `On ${cluster.name}, ${runProblemsText(runs)}.`),
   ];
   if (worst?.leader !== undefined && (worst.troubles.length > 0 || worst.isCutOff))
     reasons.push(
@@ -370,10 +367,10 @@ export function gapsOf({
     .find(({ unknown }) => unknown);
   return [
     ...notRehearsed,
-    ...(given.real?.length === 0 && given.courses.length > 0
+    ...(given.real?.length === 0 && given.runs.length > 0
       ? ['the change on real servers, which did not start']
       : []),
-    ...(given.route.steps.length === 0
+    ...(given.procedure.steps.length === 0
       ? ['the new template, because `partition` keeps it from all pods']
       : []),
     ...(failedStarts.before ? ['the probes and the order of the old pods; the runs begin without them'] : []),

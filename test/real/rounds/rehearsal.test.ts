@@ -6,7 +6,7 @@ import { SASL } from '../../support/sim/other-lines.ts';
 import { zabsimIn } from './command.ts';
 import { JAVA_25 } from './java-25.ts';
 
-it('real servers lose writes if one grows to three at once, and none on the route that is offered', async () => {
+it('real servers lose writes if one grows to three at once, and none on the procedure that is offered', async () => {
   const alone = 'tickTime=2000\ninitLimit=10\nsyncLimit=5\ndataDir=/data\nclientPort=2181\n';
   const three = alone + [1, 2, 3].map((id) => `server.${id}=zk${id}:2888:3888\n`).join('');
   const options = { folder: newFolder({ alone, three }), javaHome: JAVA_25 };

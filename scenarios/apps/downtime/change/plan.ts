@@ -1,4 +1,4 @@
-/** Makes the plan in which a chosen server leads, and the ensemble then takes a route. */
+/** Makes the plan in which a chosen server leads, and the ensemble then takes a procedure. */
 import { isDeepStrictEqual } from 'node:util';
 import type { Sid } from '../../../../protocol/ids.ts';
 import { createVerifier } from '../../../../protocol/quorum.ts';
@@ -79,10 +79,10 @@ function withEarlierSteps(plan: RunPlan, change: Change): RunPlan {
   return withTimeline(plan, [entry(at(1), restart)]);
 }
 
-export function changePlan(change: Change, route: Procedure, start: Start, leader: Sid): ChangePlan {
+export function changePlan(change: Change, procedure: Procedure, start: Start, leader: Sid): ChangePlan {
   const { before, after } = change;
   const old = startPlan(change);
-  const reconfig = route.steps.find(({ does }) => does === 'reconfig');
+  const reconfig = procedure.steps.find(({ does }) => does === 'reconfig');
   const ensemble = { ...withServersOf(before.ensemble, after.ensemble), ...(reconfig && { skipACL: true }) };
   const startLater = [...(old.startLater ?? []), ...onlyIn(after.ensemble, before.ensemble)];
   const plan = {
@@ -112,14 +112,14 @@ export function changePlan(change: Change, route: Procedure, start: Start, leade
     ...old.timeline,
     ...(handsOver ? handOver(change, start.leader, leader, startMs) : []),
     ...(reconfig ? [entry(at(fromMs - 1), crash([THE_OPERATOR], 'kept'))] : []),
-    ...wipes(change, route, fromMs),
-    ...route.steps.flatMap((step, index) => {
+    ...wipes(change, procedure, fromMs),
+    ...procedure.steps.flatMap((step, index) => {
       // A rollout does not wait after a server that it has removed.
-      const delayMs = route.steps[index - 1]?.does === 'stop' ? CALM_MS : 0;
+      const delayMs = procedure.steps[index - 1]?.does === 'stop' ? CALM_MS : 0;
       const trigger: Trigger = index === 0 ? at(fromMs + 1000) : { kind: 'then', delayMs };
       return step.does === 'reconfig'
         ? reconfigure(trigger)
-        : [entry(trigger, rolloutOf(change, route, step, plan))];
+        : [entry(trigger, rolloutOf(change, procedure, step, plan))];
     }),
   ];
   return {
@@ -202,7 +202,7 @@ const probesIn = ({ startup, liveness, readiness, unread }: HealthProbes = {}): 
 
 function rolloutOf(
   { before, after }: Change,
-  route: Procedure,
+  procedure: Procedure,
   step: ProcedureStep,
   plan: RunPlan,
 ): FaultOf<'rollout'> {
@@ -210,14 +210,14 @@ function rolloutOf(
   if (step.does === 'stop') return { ...rollout, members: sidsOf(step.config) };
   const earlier = [
     withServersOf(before.ensemble, after.ensemble),
-    ...route.steps.map(({ config }) => config),
+    ...procedure.steps.map(({ config }) => config),
   ];
   const { settings, ...members } = changeTo(step.config, earlier);
   const { supervisor } = after.setup;
   const [probes, whitelist] = [probesIn(supervisor), supervisor?.whitelist];
   return {
     ...rollout,
-    ...(route.steps.every(({ does }) => does !== 'reconfig') && members),
+    ...(procedure.steps.every(({ does }) => does !== 'reconfig') && members),
     ...(settings && { settings }),
     ...(after.release !== undefined && after.release !== before.release && { release: after.release }),
     ...(step.does === 'stepDown' && { restartAfterMs: CALM_MS }),

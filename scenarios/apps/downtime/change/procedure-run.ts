@@ -149,7 +149,7 @@ export async function runProcedure(
 
 /**
  * Old releases break some promises at any restart, and no client notices. After a change that is stuck, settling starts
- * every server that is down, which is no part of the route.
+ * every server that is down, which is no part of the procedure.
  */
 function harmsClients(
   { kept, unknown, harm, atMs = Infinity }: PromiseResult,
@@ -168,10 +168,10 @@ function withOldMembers(change: Change, { voters }: Notes): readonly string[] {
 
 function problemsOf(
   change: Change,
-  course: Omit<ProcedureRun, 'troubles'>,
+  run: Omit<ProcedureRun, 'troubles'>,
   outages: readonly Outage[],
 ): readonly ProcedureProblem[] {
-  const { result, broken, endMs } = course;
+  const { result, broken, endMs } = run;
   // A lost quorum counts, however short, unless each restart of the old ensemble loses it too.
   const hasSpare = survivalOf(change.before.ensemble).servers > 0;
   const splitBrain = (result.splitBrains ?? []).some(({ fromMs }) => fromMs < endMs);
@@ -180,16 +180,16 @@ function problemsOf(
     lostWrites: broken.some(({ harm }) => harm === 'dataLost'),
     splitBrain,
     brokenPromise: !splitBrain && broken.length > 0 && broken.every(({ harm }) => harm !== 'dataLost'),
-    noEnd: course.takesMs === Infinity && !course.isCutOff,
-    oldMembers: course.withOldMembers.length > 0,
-    endedSessions: course.endedSessions > 0 && !sessionsMayEnd,
-    unacceptedOutage: course.everybodyMs > (outageMs ?? Infinity),
-    longOutage: outageMs === undefined && course.everybodyMs > Math.min(...sessionsOf(change)),
+    noEnd: run.takesMs === Infinity && !run.isCutOff,
+    oldMembers: run.withOldMembers.length > 0,
+    endedSessions: run.endedSessions > 0 && !sessionsMayEnd,
+    unacceptedOutage: run.everybodyMs > (outageMs ?? Infinity),
+    longOutage: outageMs === undefined && run.everybodyMs > Math.min(...sessionsOf(change)),
     noQuorum:
       outageMs === undefined &&
       hasSpare &&
       outages.some(({ causes }) => causes.some(({ why }) => why === 'noQuorum')),
-    probeKills: (result.probeKills ?? []).some(({ firstMs }) => firstMs >= course.fromMs),
+    probeKills: (result.probeKills ?? []).some(({ firstMs }) => firstMs >= run.fromMs),
   };
   return PROBLEMS.filter((trouble) => has[trouble]);
 }
@@ -197,31 +197,31 @@ function problemsOf(
 const rankOf = ({ troubles: [worst] }: ProcedureRun): number =>
   worst ? PROBLEMS.indexOf(worst) : PROBLEMS.length;
 
-export const worstOf = (courses: readonly ProcedureRun[]): ProcedureRun | undefined =>
-  courses.toSorted((a, b) => rankOf(a) - rankOf(b) || b.everybodyMs - a.everybodyMs)[0];
+export const worstOf = (runs: readonly ProcedureRun[]): ProcedureRun | undefined =>
+  runs.toSorted((a, b) => rankOf(a) - rankOf(b) || b.everybodyMs - a.everybodyMs)[0];
 
 /** The plan with a fixed end. A change that has ended gets twice its time, because other seeds take longer. */
 export const fixedPlan = ({ plan, endMs, takesMs }: ProcedureRun): ProcedureRun['plan'] =>
   endingAt(plan, Math.ceil((endMs + (takesMs === Infinity ? 0 : takesMs)) / 1000) * 1000);
 
 /** The worst of each figure. */
-export function figuresOf(courses: readonly ProcedureRun[]): Pick<ProcedureRun, Figure | 'troubles'> {
-  const most = (figure: Figure): number => Math.max(0, ...courses.map((course) => course[figure]));
+export function figuresOf(runs: readonly ProcedureRun[]): Pick<ProcedureRun, Figure | 'troubles'> {
+  const most = (figure: Figure): number => Math.max(0, ...runs.map((run) => run[figure]));
   return {
     takesMs: most('takesMs'),
     everybodyMs: most('everybodyMs'),
     slowestMs: most('slowestMs'),
     endedSessions: most('endedSessions'),
     exposedMs: most('exposedMs'),
-    troubles: PROBLEMS.filter((trouble) => courses.some(({ troubles }) => troubles.includes(trouble))),
+    troubles: PROBLEMS.filter((trouble) => runs.some(({ troubles }) => troubles.includes(trouble))),
   };
 }
 
 type Figure = 'takesMs' | 'everybodyMs' | 'slowestMs' | 'endedSessions' | 'exposedMs';
 
 export function byLeader(
-  courses: readonly ProcedureRun[],
+  runs: readonly ProcedureRun[],
 ): readonly (readonly [Sid, readonly ProcedureRun[]])[] {
-  const leaders = [...new Set(courses.flatMap(({ leader }) => leader ?? []))].sort((a, b) => a - b);
-  return leaders.map((sid) => [sid, courses.filter(({ leader }) => leader === sid)]);
+  const leaders = [...new Set(runs.flatMap(({ leader }) => leader ?? []))].sort((a, b) => a - b);
+  return leaders.map((sid) => [sid, runs.filter(({ leader }) => leader === sid)]);
 }

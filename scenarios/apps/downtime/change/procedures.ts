@@ -1,4 +1,4 @@
-/** The routes from the old ensemble to the new one: the one that the files imply, and others. */
+/** The procedures from the old ensemble to the new one: the one that the files imply, and others. */
 import { configText, type EnsembleConfig, type ServerSpec } from '../../../../protocol/config.ts';
 import type { Sid } from '../../../../protocol/ids.ts';
 import { versionIn } from '../../../../protocol/release/release.ts';
@@ -56,7 +56,8 @@ const keptIn = (from: EnsembleConfig, to: EnsembleConfig): readonly Sid[] =>
     .filter((sid) => sidsOf(to).includes(sid))
     .toReversed();
 
-export const givenProcedure = (change: Change): Procedure => statedRoute(change) ?? usualRoute(change);
+export const givenProcedure = (change: Change): Procedure =>
+  statedProcedure(change) ?? usualProcedure(change);
 
 /** A team can apply one workload after the other, but has no say between the pods of one. */
 export const rollsByItself = (change: Change): boolean =>
@@ -71,17 +72,17 @@ export function whyNotByHand(change: Change): string | undefined {
     : undefined;
 }
 
-function statedRoute(change: Change): Procedure | undefined {
+function statedProcedure(change: Change): Procedure | undefined {
   const { restarts, pauseMs = BY_HAND.minReadyMs } = change.statement;
   if (restarts === undefined || whyNotByHand(change) !== undefined) return undefined;
   if (restarts === 'allAtOnce') return allAtOnce(change);
   const pace = { ...BY_HAND, leaderLast: restarts === 'leaderLast', minReadyMs: pauseMs };
-  if (canReconfigure(change)) return reconfigRoute(change, pace);
+  if (canReconfigure(change)) return reconfigProcedure(change, pace);
   return { id: pace.leaderLast ? 'leaderLast' : 'inTurn', steps: inTurn(change, pace) };
 }
 
 /** What happens if the new file is simply applied. A zoo.cfg tells no order, so it gets that of a StatefulSet. */
-function usualRoute(change: Change): Procedure {
+function usualProcedure(change: Change): Procedure {
   const [from, to] = [change.before.ensemble, change.after.ensemble];
   const { deployment, setup } = change.after;
   const [added, removed] = [onlyIn(to, from), onlyIn(from, to).toReversed()];
@@ -154,17 +155,17 @@ function reconfigSteps(
   };
 }
 
-/** The routes to try if the given one is unsafe. Those that keep any two quorums overlapping come first. */
+/** The procedures to try if the given one is unsafe. Those that keep any two quorums overlapping come first. */
 export function otherProcedures(change: Change): readonly Procedure[] {
   const { before, after } = change;
   const [from, to] = [before.ensemble, after.ensemble];
   const pauseMs = Math.ceil(findingMs(after.setup) / 10_000) * 10_000;
   const pace: Pace = { ...BY_HAND, leaderLast: true, ...(after.setup.dns && { minReadyMs: pauseMs }) };
-  if (canReconfigure(change)) return [reconfigRoute(change, pace)];
+  if (canReconfigure(change)) return [reconfigProcedure(change, pace)];
   const stages = stagesOf(from, to);
   const given = givenProcedure(change);
   const slower = { atOnce: 1, minReadyMs: pauseMs + (after.setup.update?.minReadyMs ?? 0) };
-  const routes: readonly (Procedure | false)[] = [
+  const procedures: readonly (Procedure | false)[] = [
     stages.length > 1 && {
       id: 'oneByOne',
       steps: stages.flatMap((stage, index) => carefully(stages[index - 1] ?? from, stage, pace)),
@@ -184,12 +185,12 @@ export function otherProcedures(change: Change): readonly Procedure[] {
       },
     allAtOnce(change),
   ];
-  // If Compose has to stop all servers, no route that keeps some of them running exists.
+  // If Compose has to stop all servers, no procedure that keeps some of them running exists.
   const isForced = furtherStops(change).some(({ isAvoidable }) => !isAvoidable);
-  return isForced ? [] : routes.filter((route) => route !== false);
+  return isForced ? [] : procedures.filter((procedure) => procedure !== false);
 }
 
-function reconfigRoute(change: Change, pace: Pace): Procedure {
+function reconfigProcedure(change: Change, pace: Pace): Procedure {
   const [from, to] = [change.before.ensemble, change.after.ensemble];
   const { start, reconfig, restart } = reconfigSteps(change, pace);
   return {

@@ -1,4 +1,4 @@
-/** Repeats the runs of a route on real servers. */
+/** Repeats the runs of a procedure on real servers. */
 import { pairsIn } from '../../../../protocol/other-lines.ts';
 import { groupBy } from '../../../../sim/kernel/get-or-add.ts';
 import { hasSasl, hasTls, type Lines, lockstepSettingsOf } from '../../../../sim/plan/real-settings.ts';
@@ -28,19 +28,14 @@ export async function withRealRuns(
   rounds: number,
   control: RoundsControl,
 ): Promise<Tried> {
-  const worst = byLeader(tried.courses).flatMap(([, courses]) => worstOf(courses) ?? []);
-  const cases = worst.flatMap((course) =>
-    Array.from({ length: rounds }, (_, index) => ({ course, number: index + 1 })),
+  const worst = byLeader(tried.runs).flatMap(([, runs]) => worstOf(runs) ?? []);
+  const cases = worst.flatMap((run) =>
+    Array.from({ length: rounds }, (_, index) => ({ run, number: index + 1 })),
   );
   const real: ProcedureRun[] = [];
   for (const credentials of credentialsToTry(change))
-    for (const { course, number } of cases) {
-      const made = await realCourse(
-        change,
-        course,
-        { credentials, number, position: real.length + 1 },
-        control,
-      );
+    for (const { run, number } of cases) {
+      const made = await realRun(change, run, { credentials, number, position: real.length + 1 }, control);
       // The old ensemble runs in production, so credentials with which it does not start are not the user's.
       if (credentials !== '' && made.leader === undefined) break;
       real.push(made);
@@ -52,12 +47,12 @@ export async function withRealRuns(
 
 /** The review counts on real servers. It stands only if they have had every line, under every leader. */
 export function withRealProcedure(rehearsal: Rehearsal, given: Tried): Rehearsal {
-  const { courses, real = [] } = given;
+  const { runs, real = [] } = given;
   const sets = [...groupBy(real, ({ plan }) => plan.ensemble.credentials).values()];
   const isWhole =
     sets.length > 0 &&
     real.every(({ plan }) => lockstepSettingsOf(plan).summary.withheld.length === 0) &&
-    (sets.every((runs) => byLeader(runs).length === byLeader(courses).length) ||
+    (sets.every((set) => byLeader(set).length === byLeader(runs).length) ||
       real.some(({ troubles }) => troubles.length > 0));
   return { ...rehearsal, given, ...(!isWhole && review({ ...rehearsal.change, lockstep: undefined })) };
 }
@@ -65,25 +60,25 @@ export function withRealProcedure(rehearsal: Rehearsal, given: Tried): Rehearsal
 interface Round {
   readonly credentials: string;
   readonly number: number;
-  /** Its place among all rounds of the route. */
+  /** Its place among all rounds of the procedure. */
   readonly position: number;
 }
 
-async function realCourse(
+async function realRun(
   change: Change,
-  course: ProcedureRun,
+  simulated: ProcedureRun,
   { credentials, number, position }: Round,
   { servers, signal, onProgress }: RoundsControl,
 ): Promise<ProcedureRun> {
-  const fixed = fixedPlan(course);
+  const fixed = fixedPlan(simulated);
   const run = {
     scenario: fixed.name,
     plan: { ...fixed, ensemble: { ...fixed.ensemble, credentials } },
-    seed: course.seed,
+    seed: simulated.seed,
   };
   checkRealPlan(run.plan, servers);
   const { plan } = await inRoundFolder(run.scenario, signal, (folder) =>
     makeRound(run, servers, { number, signal, folder, onProgress: (atMs) => onProgress(position, atMs) }),
   );
-  return runProcedure(change, { ...course, plan }, { signal });
+  return runProcedure(change, { ...simulated, plan }, { signal });
 }

@@ -1,4 +1,4 @@
-/** Runs a change with each server as the leader. If it is unsafe, further runs look for a better route. */
+/** Runs a change with each server as the leader. If it is unsafe, further runs look for a better procedure. */
 import type { Sid } from '../../../../protocol/ids.ts';
 import { createVerifier } from '../../../../protocol/quorum.ts';
 import type { Seeds } from '../../../io/seeds.ts';
@@ -15,8 +15,8 @@ import { givenProcedure, otherProcedures, type Procedure, votersOf } from './pro
 import { defectBehind, pushedOn, withLateNames } from './variants.ts';
 
 export interface Tried {
-  readonly route: Procedure;
-  readonly courses: readonly ProcedureRun[];
+  readonly procedure: Procedure;
+  readonly runs: readonly ProcedureRun[];
   /** The worst run of each leader again, on real servers. */
   readonly real?: readonly ProcedureRun[];
 }
@@ -27,40 +27,41 @@ export interface Rehearsal extends Review {
   readonly given: Tried;
   /** The voters that led in no run. */
   readonly untried: readonly Sid[];
-  /** A route without troubles, or else one without those that outlast the change. */
+  /** A procedure without troubles, or else one without those that outlast the change. */
   readonly offered?: Tried | undefined;
   readonly rejected: readonly Tried[];
   /** The known defect without which the worst run goes well. */
   readonly defect?: string | undefined;
   readonly pushedOn?: ProcedureRun | undefined;
   readonly lateNames?: Watched | undefined;
-  /** The clusters that the statement does not rule out, and on which the given route has a trouble. */
+  /** The clusters that the statement does not rule out, and on which the given procedure has a trouble. */
   readonly failingClusters?: readonly {
     readonly cluster: OtherCluster;
-    readonly courses: readonly ProcedureRun[];
+    readonly runs: readonly ProcedureRun[];
   }[];
   /** The first starts that do not end, or were cut off. */
   readonly failedStarts: Partial<Record<keyof Change, Watched | undefined>>;
 }
 
 export interface RehearsalControl extends RunControl {
-  readonly onCourse?: (route: Procedure, leader: Sid, seed: string) => void;
+  readonly onRun?: (procedure: Procedure, leader: Sid, seed: string) => void;
 }
 
 type Case = readonly [start: Start, leader: Sid];
 
 /** Rejects with the reason of the signal. */
 export async function rehearse(loaded: Change, seeds: Seeds, control: RehearsalControl): Promise<Rehearsal> {
-  const route = givenProcedure(loaded);
+  const procedure = givenProcedure(loaded);
   const unrun = {
     ...review(loaded),
     change: loaded,
-    given: { route, courses: [] },
+    given: { procedure, runs: [] },
     untried: [],
     rejected: [],
     failedStarts: {},
   };
-  if (unrun.mistakes.length > 0 || unrun.isIdle || loaded.untold || route.steps.length === 0) return unrun;
+  if (unrun.mistakes.length > 0 || unrun.isIdle || loaded.untold || procedure.steps.length === 0)
+    return unrun;
   const setup = await withStart(loaded.before.setup, seeds.at(0), control);
   const change = { ...loaded, before: { ...loaded.before, setup } };
   const { failedStart } = await withStart(change.after.setup, seeds.at(0), control);
@@ -70,15 +71,15 @@ export async function rehearse(loaded: Change, seeds: Seeds, control: RehearsalC
     leaders.map((leader): Case => [start, leader]),
   );
   // More seeds cannot make up for a trouble, so a leader that has had a lasting one gets no further run.
-  const given = await tryRoute(change, route, cases, control, (courses, leader) =>
-    courses.some((one) => one.leader === leader && one.troubles.some(isLasting)),
+  const given = await tryProcedure(change, procedure, cases, control, (runs, leader) =>
+    runs.some((one) => one.leader === leader && one.troubles.some(isLasting)),
   );
-  const worst = worstOf(given.courses);
+  const worst = worstOf(given.runs);
   return {
     ...unrun,
     change,
     given,
-    untried: leaders.filter((sid) => given.courses.every(({ leader }) => leader !== sid)),
+    untried: leaders.filter((sid) => given.runs.every(({ leader }) => leader !== sid)),
     failedStarts: { before: setup.failedStart, after: failedStart },
     ...(worst && {
       defect: await defectBehind(change, worst, control),
@@ -96,15 +97,15 @@ async function failingClusters(
   cases: readonly Case[],
   control: RehearsalControl,
 ): Promise<NonNullable<Rehearsal['failingClusters']>> {
-  const hasTrouble = (courses: readonly ProcedureRun[]): boolean => figuresOf(courses).troubles.length > 0;
+  const hasTrouble = (runs: readonly ProcedureRun[]): boolean => figuresOf(runs).troubles.length > 0;
   const failing = [];
   for (const cluster of givenProcedure(change).id === 'statefulSet' ? otherClusters(change) : []) {
     const there = {
       ...change,
       after: { ...change.after, setup: { ...change.after.setup, update: cluster.update } },
     };
-    const { courses } = await tryRoute(there, givenProcedure(there), cases, control, hasTrouble);
-    if (hasTrouble(courses)) failing.push({ cluster, courses });
+    const { runs } = await tryProcedure(there, givenProcedure(there), cases, control, hasTrouble);
+    if (hasTrouble(runs)) failing.push({ cluster, runs });
   }
   return failing;
 }
@@ -120,24 +121,24 @@ async function startsOf(change: Change, seeds: Seeds, control: RunControl): Prom
   return starts;
 }
 
-async function tryRoute(
+async function tryProcedure(
   change: Change,
-  route: Procedure,
+  procedure: Procedure,
   cases: readonly Case[],
   control: RehearsalControl,
-  isDecided: (courses: readonly ProcedureRun[], leader: Sid) => boolean,
+  isDecided: (runs: readonly ProcedureRun[], leader: Sid) => boolean,
 ): Promise<Tried> {
-  const courses: ProcedureRun[] = [];
+  const runs: ProcedureRun[] = [];
   for (const [start, leader] of cases) {
-    if (isDecided(courses, leader)) continue;
-    control.onCourse?.(route, leader, start.seed);
-    const course = await runProcedure(change, changePlan(change, route, start, leader), control);
-    if (course.leader !== undefined) courses.push(course);
+    if (isDecided(runs, leader)) continue;
+    control.onRun?.(procedure, leader, start.seed);
+    const run = await runProcedure(change, changePlan(change, procedure, start, leader), control);
+    if (run.leader !== undefined) runs.push(run);
   }
-  return { route, courses };
+  return { procedure, runs };
 }
 
-/** A route is offered only after all the runs that the given one could have had. */
+/** A procedure is offered only after all the runs that the given one could have had. */
 async function search(
   change: Change,
   worst: ProcedureRun,
@@ -146,21 +147,21 @@ async function search(
 ): Promise<Pick<Rehearsal, 'offered' | 'rejected'>> {
   const isNoBetter = ({ troubles, takesMs }: ProcedureRun): boolean =>
     takesMs === Infinity || troubles.some((one) => isLasting(one) || !worst.troubles.some(isLasting));
-  // A route that is no better mostly shows that with the same leader.
+  // A procedure that is no better mostly shows that with the same leader.
   const sorted = cases.toSorted(([, a], [, b]) => Number(b === worst.leader) - Number(a === worst.leader));
   const all: Tried[] = [];
-  for (const route of otherProcedures(change)) {
-    const tried = await tryRoute(change, route, sorted, control, (courses) => courses.some(isNoBetter));
-    if (!tried.courses.some(({ leader }) => leader === worst.leader)) continue;
-    if (!tried.courses.some(isNoBetter) && figuresOf(tried.courses).troubles.length === 0)
+  for (const procedure of otherProcedures(change)) {
+    const tried = await tryProcedure(change, procedure, sorted, control, (runs) => runs.some(isNoBetter));
+    if (!tried.runs.some(({ leader }) => leader === worst.leader)) continue;
+    if (!tried.runs.some(isNoBetter) && figuresOf(tried.runs).troubles.length === 0)
       return { offered: tried, rejected: all };
     all.push(tried);
   }
-  const offered = all.find(({ courses }) => !courses.some(isNoBetter));
+  const offered = all.find(({ runs }) => !runs.some(isNoBetter));
   return { offered, rejected: all.filter((one) => one !== offered) };
 }
 
-export const allRuns = ({ courses, real = [] }: Tried): readonly ProcedureRun[] => [...courses, ...real];
+export const allRuns = ({ runs, real = [] }: Tried): readonly ProcedureRun[] => [...runs, ...real];
 
 export function verdictOf(rehearsal: Rehearsal): 'safe' | 'unsafe' | 'unknown' {
   const { given, mistakes, hurdles, notRehearsed, untried, lateNames, failedStarts } = rehearsal;

@@ -30,7 +30,7 @@ export interface Review {
   readonly hurdles: readonly Problem[];
   /** With any of these, the change is not called safe. */
   readonly notRehearsed: readonly string[];
-  /** Whether one of these is a part of the files, so that every route has it. */
+  /** Whether one of these is a part of the files, so that every procedure has it. */
   readonly hasUnrunParts: boolean;
   /** What the change does that no run shows, in whole sentences. */
   readonly sideEffects: readonly string[];
@@ -93,7 +93,7 @@ export function review(change: Change): Review {
 interface OfServers extends Gaps, Pick<Review, 'mistakes' | 'hurdles' | 'sideEffects' | 'moved'> {
   /** Those of the `facts` that a side effect brings. */
   readonly questions: readonly string[];
-  /** The differences that every route has. */
+  /** The differences that every procedure has. */
   readonly unrun: readonly string[];
 }
 

@@ -15,9 +15,9 @@ export function linesToState(rehearsal: Rehearsal): readonly string[] {
   const isOpen = change.untold === undefined && (needsReview || risksOf(change).length > 0);
   const isWide = verdict === 'unknown' && risksOf(change).some(({ cause }) => cause === 'wideRollout');
   const needsRelease =
-    offered?.route.id === 'minReady' && isParallel(change.after.setup) && !makesPause(change.statement);
+    offered?.procedure.id === 'minReady' && isParallel(change.after.setup) && !makesPause(change.statement);
   return [
-    ...(offered ? wordsOfRoute(offered.route) : []),
+    ...(offered ? wordsOfProcedure(offered.procedure) : []),
     ...(needsRelease ? [KUBERNETES_WORDS] : []),
     ...wordsOfOutage(allRuns(offered ?? given)),
     ...words,
@@ -28,7 +28,7 @@ export function linesToState(rehearsal: Rehearsal): readonly string[] {
 }
 
 /** A longer pause of a StatefulSet stands in its own file. */
-function wordsOfRoute({ id, steps }: Procedure): readonly string[] {
+function wordsOfProcedure({ id, steps }: Procedure): readonly string[] {
   if (id === 'minReady') return [];
   const pauseMs = Math.max(...steps.map(({ pace }) => pace.minReadyMs));
   return [

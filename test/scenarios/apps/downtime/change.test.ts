@@ -25,7 +25,7 @@ const downtime = (before: string, after: string, ...words: readonly string[]): P
     },
   );
 
-interface Route {
+interface Procedure {
   readonly id: string;
   readonly troubles: readonly string[];
   readonly exposedMs: number;
@@ -39,8 +39,8 @@ interface Answer {
   readonly reasons: readonly string[];
   readonly notRehearsed: readonly string[];
   readonly errors: readonly { readonly message: string }[];
-  readonly given?: Route;
-  readonly offered?: Route;
+  readonly given?: Procedure;
+  readonly offered?: Procedure;
 }
 
 const answer = async (before: string, after: string, ...words: readonly string[]): Promise<Answer> =>
@@ -62,7 +62,7 @@ describe('the change of a zoo.cfg', () => {
     expect(await exposedMs('--data', '1GB', '--sessions', '30s')).toBeGreaterThan(6000);
   });
 
-  it('from three servers to five splits the ensemble, unlike the route that is saved beside it', async () => {
+  it('from three servers to five splits the ensemble, unlike the procedure that is saved beside it', async () => {
     const { status, stdout, folder } = await downtime(cfg(3), cfg(5), '--save', '.');
     expect([status, stdout]).toEqual([
       1,
@@ -78,7 +78,7 @@ describe('the change of a zoo.cfg', () => {
     ['from a standalone server to three', cfg(0), cfg(3), 'lostWrites', 'oneByOne', []],
     ['from five servers to three', cfg(5), cfg(3), 'noQuorum', 'oneByOne', []],
     ['to other ports', cfg(3), cfg(3).replaceAll('888', '889'), 'noEnd', 'allAtOnce', ['noQuorum']],
-  ])('%s is unsafe, and gets a better route', async (_, before, after, trouble, id, troubles) => {
+  ])('%s is unsafe, and gets a better procedure', async (_, before, after, trouble, id, troubles) => {
     const { given, offered } = await answer(before, after);
     expect(given?.troubles).toContain(trouble);
     expect(offered).toMatchObject({ id, troubles });
