@@ -3,13 +3,13 @@ import { existsSync } from 'node:fs';
 /** The folders in which most tests make whole runs or start programs, and the slowest files of other folders. */
 const SLOW = [
   'test/{real,reports,support,tools}/**/*.test.ts',
-  'test/scenarios/{apps/{downtime,hunt,logs,serve,tour},explain,format/{deployment,yaml},fuzz/*,history}/**/*.test.ts',
+  'test/scenarios/{apps/{api-comparison,downtime,hunt,logs,serve},explain,format/{deployment,yaml},fuzz/*,history}/**/*.test.ts',
   'test/sim/{chains,checkers/defects,checkers/user-code,faults,gateway,metrics,process,user-code}/**/*.test.ts',
   // Outcomes and expectations decide every verdict, so they stay in the quick tier.
   'test/sim/run/!(outcomes*).test.ts',
   'test/sim/checkers/promises/linearizability/check-operations.test.ts',
   'test/sim/{checkers/limits/nothing-given-up,network/{dns,messages,streams},plan/real-settings}.test.ts',
-  'test/scenarios/apps/{fuzz-scenario/fair-limits,java-clients/init,patch/trial,real-servers/attribution}.test.ts',
+  'test/scenarios/apps/{fuzz-scenario/fair-limits,java-clients/init,patch/reruns,real-servers/attribution}.test.ts',
   'test/protocol/{client/libraries/real-clients,database/fuzzy-snapshot}.test.ts',
   'test/scenarios/{apps/patch/guide,fuzz/coverage,fuzz/saved-swarm,fuzz/swarm,io/build-id}.test.ts',
   'test/scenarios/format/{hints/all-mistakes,java-client,loader,other-ensemble/*,tape/code-tape,write,zoo-cfg/secrets}.test.ts',
