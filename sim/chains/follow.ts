@@ -56,7 +56,8 @@ export function follow(history: RunHistory, at: Micros, first: Answer): Chain {
   const { links = [], rules: cited = [], outage } = joined(...answers);
   const superseded = new Set(cited.flatMap((one) => one?.supersedes ?? []));
   const rules = firstOfEach(cited, ({ id }) => id).filter(({ id }) => !superseded.has(id));
-  const distinct = firstOfEach(links, keyOf);
+  // A sentence stands once for its moment, although several events may prove it.
+  const distinct = firstOfEach(firstOfEach(links, keyOf), ({ atMs, text }) => `${atMs} ${text}`);
   const causesFirst = answers
     .toReversed()
     .flatMap((answer) => answer.links?.filter((link) => link !== undefined) ?? []);

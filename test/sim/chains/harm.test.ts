@@ -41,6 +41,17 @@ describe('harm that no expectation is about', () => {
     expect(session?.chain?.links.flatMap(({ fault }) => fault ?? [])).toEqual([1]);
   });
 
+  it('counts the voters once, although each server of a minority lacks the quorum', async () => {
+    const text = story('{ at: 5s, partition: [[zk4, zk5], rest], for: 12s }', 5).replace(
+      'session: 4s',
+      'session: 10s, servers: [zk4, zk5]',
+    );
+    const { stdout } = await zabsim('run a.yaml --seed 1 --json --no-causes', { disk: { 'a.yaml': text } });
+    const { outages } = JSON.parse(stdout) as RunResult;
+    const texts = outages.flatMap(({ chain }) => chain?.links ?? []).map((link) => link.text);
+    expect(texts.filter((one) => one.includes('2 of 5 voters'))).toHaveLength(1);
+  });
+
   it('counts the voters of an outage without an end', async () => {
     const text = story(`${INNOCENT}, { at: 17s, crash: [zk1, zk2] }`, 4);
     expect(await findingOf(text, '--seed 1 --no-causes')).toMatch(
