@@ -27,7 +27,7 @@ const stopsOf = (op: string): readonly PlacedStop[] => STOPS.filter(({ operation
 const tourOf = (stops: readonly PlacedStop[], own: Side, other = same) =>
   compareApi({ own, other, releases, signal, stops });
 
-describe('the tour', () => {
+describe('the API comparison', () => {
   it.each(ROLES)('makes every request of the catalogue on the %s, before and after the restart', (role) => {
     for (const isAfterRestart of [false, true]) {
       const there = STOPS.filter((stop) => stop.role === role && stop.isAfterRestart === isAfterRestart);
