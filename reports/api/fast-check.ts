@@ -9,11 +9,13 @@ import type { RunPlan } from '../../sim/plan/plan.ts';
 import { withCode } from '../../sim/user-code/code-plan.ts';
 import { type Time, toMilliseconds } from '../../sim/user-code/time.ts';
 import type { ClientFunction } from '../../sim/user-code/client-function.ts';
-import { isToken, readToken, REPEAT, repeatedPlan } from './matchers/repeat-token.ts';
+import { problemsText } from '../text/problem-text.ts';
+import { givenToken, REPEAT, repeatedPlan } from './matchers/repeat-token.ts';
 import { AimedRuns } from './properties/aimed-runs.ts';
-import { PropertyRuns, type RepeatedRun } from './properties/property-runs.ts';
+import { PropertyRuns } from './properties/property-runs.ts';
+import { RepeatedFirst, type RepeatedRun } from './properties/repeated-first.ts';
 import { installPlugin } from './properties/plugin.ts';
-import { givenPlan, planAt } from './plans.ts';
+import { givenPlan, planAt, ScenarioError } from './plans.ts';
 import { checkOptions, warnOnce } from './warnings.ts';
 
 /** The copy of fast-check that made the arbitraries. A test that uses another copy may not pass the type checker. */
@@ -66,25 +68,30 @@ const idOf = ({ name, clients }: Subject): string =>
     .digest('hex')
     .slice(0, ID_LENGTH);
 
-/** Returns `runs`, unless ZABSIM_REPEAT has a run of this arbitrary. Then it draws only that run. */
+/** Returns `runs`. If ZABSIM_REPEAT has a run of this arbitrary, that one comes first. */
 function drawnRuns(runs: fc.Arbitrary<ScenarioRun>, subject: Subject): fc.Arbitrary<ScenarioRun> {
   installPlugin();
   const arbitrary = idOf(subject);
   const repeated = repeatedRun(arbitrary, subject);
-  const drawing = { arbitrary, ownFaults: subject.around?.timeline.length, repeated };
-  return new PropertyRuns(repeated === undefined ? runs : fc.constant(repeated), drawing);
+  const drawing = { arbitrary, ownFaults: subject.around?.timeline.length };
+  return new PropertyRuns(repeated === undefined ? runs : new RepeatedFirst(repeated, runs), drawing);
 }
 
 /** The run of another arbitrary is ignored, because some test runners can only start all tests of a test file. */
 function repeatedRun(arbitrary: string, { name, clients, around }: Subject): RepeatedRun | undefined {
   const { [REPEAT]: given = '', ZABSIM_SEED = '1' } = process.env;
   if (given === '') return undefined;
-  if (isToken(given)) {
-    const [owner, seed, drawn, others] = readToken(given);
-    return owner === arbitrary ? { plan: repeatedPlan(drawn, around), seed, others } : undefined;
+  const token = givenToken();
+  if (token !== undefined) {
+    if (token.test !== arbitrary) return undefined;
+    const read = repeatedPlan(token, around);
+    if (!read.ok) throw new ScenarioError(problemsText(read.problems).trimEnd(), read.problems);
+    const { recorded, others } = token;
+    return { plan: read.plan, seed: recorded.seed, repeated: { recorded, others } };
   }
   const plan = planAt(given);
   const isOwn =
     plan.name === name && clients.every((client) => plan.clients.some((one) => one.name === client));
-  return isOwn ? { plan, seed: plan.recorded?.seed ?? ZABSIM_SEED } : undefined;
+  const repeated = { recorded: plan.recorded ?? {} };
+  return isOwn ? { plan, seed: plan.recorded?.seed ?? ZABSIM_SEED, repeated } : undefined;
 }

@@ -244,6 +244,7 @@ function requestedRun(
       name,
       isFile,
       release,
+      ownRelease: loaded.release,
       hasCode: false,
       isStrict: strict,
       isExplicit: explicit === true,
@@ -303,8 +304,9 @@ export interface RunOrigin {
   readonly mayBreak: readonly string[];
   /** Whether the plan was read from a file or from the library. */
   readonly isFile: boolean;
-  /** The release that was given in addition to the plan. */
+  /** The release that was given in addition to the plan, and the one that it has replaced. */
   readonly release: string | undefined;
+  readonly ownRelease: string | undefined;
 }
 
 /** The symbol is global, so that several loaded copies of the package share it. */

@@ -4,6 +4,7 @@ import {
   DEFAULT_CONTROL_PORT,
   DEFAULT_HOST,
   durationMs,
+  HUNT_FOLDER,
   huntJobs,
   jobs,
   pageFile,
@@ -67,13 +68,16 @@ export const replay = (command: Command): Command =>
     command
       .argument(
         '<scenario>',
-        'a failure file, a tape, or a run of a campaign such as 75/3; with --seed, also any other scenario',
+        'the token from the log of a failure, a failure file or a tape. Without proof that the run is the same: a run of a campaign such as 75/3, or any scenario with --seed',
       )
+      .argument('[command...]', 'for a failure of `hunt`: the program and its arguments, after --')
+      .option('--save <file>', 'also write the run as a failure file, to read it or to keep it as a test')
       .addOption(seedOption('the recorded one, or else ZABSIM_SEED'))
       .option(...RELEASE)
       .option(...CONFIG)
       .option('--profile <name>', 'for a run of a campaign: the profile of that campaign')
       .option('--strategy <name>', 'for a run of a campaign: the strategy of that campaign'),
+    ['save'],
   );
 
 /** The options that `run` and `replay` have in common. */
@@ -275,7 +279,7 @@ export const hunt = (command: Command): Command =>
     .option('--config <file>', 'use the servers and settings of this zoo.cfg')
     .option(...RELEASE)
     .addOption(seedOption('that of --repeat, or else ZABSIM_SEED, or else a random one'))
-    .option('--failures <folder>', 'the folder for the files of a failure', '.zabsim/hunt')
+    .option('--failures <folder>', 'the folder for the files of a failure', HUNT_FOLDER)
     .option('--strict', 'also fail if no fault was injected')
     .option(...JSON_OBJECT);
 

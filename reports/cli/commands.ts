@@ -54,9 +54,9 @@ export const COMMAND_GROUPS: readonly CommandGroup[] = [
       },
       {
         name: 'replay',
-        summary: 'repeat a failure from its file, or from its seed in a log',
+        summary: 'repeat a failure from a log, and tell whether it is the same',
         description:
-          'Runs a failure file or a tape again, and compares the run with the recorded one. If the file is from another build, or with `--release` or `--config`, it tells whether the failure is fixed. A run of a campaign, such as 75/3, is first generated and shrunk again.',
+          'Makes a failed run again, from the token in a log or from a file. It tells whether this is the same failure, whether the failure is fixed, or why the run is another one.',
         page: 'repeat-a-failure.md',
         addOptions: options.replay,
         load: async () => (await import('./replay.ts')).replayScenario,

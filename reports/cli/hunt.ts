@@ -32,6 +32,11 @@ import { showProgress } from './progress.ts';
 import { type EnsembleFlags, planToServe } from './serve.ts';
 import { givenSeed } from './seeds.ts';
 import { textStyle } from './terminal-output.ts';
+import { type HuntAnswer, judgeRounds, seedsBesides } from '../../scenarios/apps/hunt/judge-rounds.ts';
+import { tokenIn } from '../../scenarios/apps/load/tokens.ts';
+import { needsProgram } from '../../scenarios/explain/replay/judge-replay.ts';
+import { huntAnswerText } from '../text/replay-text.ts';
+import { HUNT_FOLDER } from './option-values.ts';
 
 interface HuntFlags extends EnsembleFlags {
   readonly time?: number;
@@ -45,6 +50,8 @@ interface HuntFlags extends EnsembleFlags {
   readonly failures: string;
   readonly strict?: boolean;
   readonly json?: boolean;
+  /** Only for `replay`: the seeds of further rounds. */
+  readonly otherSeeds?: readonly string[];
 }
 
 /** The search lasts this long if neither `--time` nor `--rounds` is given. */
@@ -63,6 +70,47 @@ export async function hunt(
   command: readonly string[],
   flags: HuntFlags,
 ): Promise<ExitStatus> {
+  const result = await huntAndReport(deps, command, flags);
+  const failsStrict = result.verdict === 'kept' && failsStrictly(huntOutcome(result), flags.strict);
+  return failsStrict ? ExitStatus.FAILED : STATUS[result.verdict];
+}
+
+/** `zabsim replay TOKEN -- COMMAND`, and the same with the file of a hunt. */
+export async function replayHunt(
+  deps: CommandLineDeps,
+  word: string,
+  command: readonly string[],
+  options: Pick<HuntFlags, 'seed' | 'config' | 'release' | 'json'>,
+): Promise<ExitStatus> {
+  const token = tokenIn(word);
+  const plan = planToServe(deps, word, options);
+  const promise = needsProgram(plan) ? plan.recorded?.promise : undefined;
+  if (promise === undefined)
+    throw new UsageError(`only a failure of \`hunt\` takes a program, so leave out ${command.join(' ')}`);
+  const isSteady = token?.hunt === 'steady';
+  const otherSeeds = isSteady ? seedsBesides(plan.recorded?.seed) : [];
+  const flags = { config: token?.config, ...options, repeat: word, failures: HUNT_FOLDER, shrinkTime: 0 };
+  const result = await huntAndReport(deps, command, { ...flags, otherSeeds });
+  if (result.verdict === 'interrupted') return ExitStatus.INTERRUPTED;
+  const answer = judgeRounds(result, { promise, isSteady });
+  (options.json === true ? deps.stderr : deps.stdout).write(huntAnswerText(promise, answer));
+  return ANSWER_STATUS[answer.kind];
+}
+
+const ANSWER_STATUS: Readonly<Record<HuntAnswer['kind'], ExitStatus>> = {
+  brokenAgain: ExitStatus.FAILED,
+  fixed: ExitStatus.PASSED,
+  otherRule: ExitStatus.NOT_REPRODUCED,
+  notStruck: ExitStatus.NOT_REPRODUCED,
+  notTested: ExitStatus.NOT_REPRODUCED,
+  chance: ExitStatus.NOT_REPRODUCED,
+};
+
+async function huntAndReport(
+  deps: CommandLineDeps,
+  command: readonly string[],
+  flags: HuntFlags,
+): Promise<HuntResult> {
   const startedMs = deps.nowMs();
   const options = huntOptions(deps, command, flags);
   // The folder is checked before the search, so that no finding is lost.
@@ -80,8 +128,7 @@ export async function hunt(
       flags.json === true ? `${JSON.stringify(report)}\n` : huntText(report, textStyle(deps)),
     );
   }
-  const failsStrict = result.verdict === 'kept' && failsStrictly(huntOutcome(result), flags.strict);
-  return failsStrict ? ExitStatus.FAILED : STATUS[result.verdict];
+  return result;
 }
 
 function huntOptions(deps: CommandLineDeps, command: readonly string[], flags: HuntFlags): HuntOptions {
@@ -134,7 +181,7 @@ async function huntWithProgress(
   };
   try {
     if ((flags.repeat ?? flags.faults) !== undefined)
-      return await repeatHunt({ ...options, rounds }, signal, listener);
+      return await repeatHunt({ ...options, rounds, otherSeeds: flags.otherSeeds ?? [] }, signal, listener);
     return await huntFaults(
       { ...options, searchRounds: rounds ?? Infinity, searchMs, shrinkMs },
       signal,

@@ -1,11 +1,12 @@
 import { UsageError } from '../../scenarios/io/errors.ts';
-import type { RunRequest } from '../../scenarios/io/run-to-end.ts';
+import { type RunRequest, runToEnd } from '../../scenarios/io/run-to-end.ts';
 import { withFoldersOpened } from '../../scenarios/apps/load/folders.ts';
 import { loadPlanSources, type PlanSource, type SourceOptions } from '../../scenarios/apps/load/sources.ts';
 import { cutList } from '../../sim/kernel/numbers.ts';
 import { printable } from '../text/display-width.ts';
 import { problemsText } from '../text/problem-text.ts';
-import type { Terminal } from './deps.ts';
+import { comparedText } from '../text/replay-text.ts';
+import type { CommandLineDeps, Terminal } from './deps.ts';
 import { givenSeed, type SeedOptions } from './seeds.ts';
 
 /** Replaces each folder by its scenarios, and names the other YAML files on standard error. */
@@ -33,11 +34,25 @@ export function loadSources(
 
 export type OneRunOptions = Pick<SourceOptions, 'release' | 'config' | 'java'> & Pick<SeedOptions, 'seed'>;
 
+/** A run with the source of its plan. */
+export type LoadedRun = RunRequest & { readonly source: PlanSource };
+
 /** Loads the one run that `doctor` and `why` examine. */
-export function loadRun(terminal: Terminal, scenario: string, options: OneRunOptions): RunRequest {
-  const [source] = loadSources(terminal, [scenario], options);
+export function loadRun(terminal: Terminal, word: string, options: OneRunOptions): LoadedRun {
+  const [source] = loadSources(terminal, [word], options);
   const seed = options.seed ?? source?.recorded?.seed ?? givenSeed(options, terminal);
   if (source === undefined || seed === undefined)
-    throw new UsageError(`${scenario} is not a failure file, so the seed of the run is needed: --seed N`);
-  return { scenario, seed, plan: source.planOf(seed).plan };
+    throw new UsageError(`${word} is not a failure file, so the seed of the run is needed: --seed N`);
+  return { scenario: source.scenario, seed, plan: source.planOf(seed).plan, source };
+}
+
+/** Whoever gives a token to `view` or `why` means the run of the log. So they are told if this is another one. */
+export async function warnOfOtherRun(deps: CommandLineDeps, { source, ...run }: LoadedRun): Promise<void> {
+  const recorded = source.token?.recorded;
+  if (recorded?.seed !== run.seed) return;
+  const result = await runToEnd({ ...run, options: { slices: false } }, deps.interruptSignal());
+  if (result !== undefined && result.fingerprint !== recorded.fingerprint)
+    deps.stderr.write(
+      `warning: this is ${comparedText(result.fingerprint, recorded)}; \`replay\` tells why\n`,
+    );
 }

@@ -18,6 +18,7 @@ export const flagOf = (name: string): string => `--${name.replace(/[A-Z]/g, '-$&
 export const DEFAULT_HOST = '127.0.0.1';
 export const DEFAULT_CONTROL_PORT = 2180;
 export const DEFAULT_FAILURES = '.zabsim/failures';
+export const HUNT_FOLDER = '.zabsim/hunt';
 /**
  * The limits of a campaign. `replay` draws and shrinks one of its runs with the same ones. PERF: V8 calls its builtins
  * directly only if the heap may grow to 2 GiB (Isolate::InitializeIsShortBuiltinCallsEnabled).

@@ -10,6 +10,8 @@ import { despiteErrors } from './created-files.ts';
 import type { CommandLineDeps } from './deps.ts';
 import type { ReportFile } from './option-values.ts';
 import { textStyle, writeForGithub } from './terminal-output.ts';
+import { roundFindings } from '../text/findings/round-findings.ts';
+import { repeatOfRun } from '../text/run-token.ts';
 
 /** The width of text in a file. */
 const FILE_COLUMNS = 120;
@@ -72,7 +74,11 @@ const closing = (file: OutputFile, reporter: Reporter): Reporter => ({
 
 /** Writes one object per run, each on one line. */
 const jsonReporter = (write: Write): Reporter => ({
-  onRun: ({ result, drawn, znode, real }) => write(runJson(result, drawn, znode, real)),
+  onRun(record) {
+    const { result, drawn, znode, real } = record;
+    const repeat = result.verdict === 'kept' ? undefined : repeatOfRun(record, roundFindings(record)[0]);
+    write(runJson(result, drawn, znode, real, repeat?.command));
+  },
 });
 
 function reporterFor(

@@ -1,5 +1,6 @@
 import { printable } from '../text/display-width.ts';
 import type { Terminal } from './deps.ts';
+import { withShortTokens } from '../../scenarios/explain/replay/token.ts';
 
 const CLEAR_LINE = '\r\u001b[2K';
 /** Nothing is shown about work that ends sooner. */
@@ -30,7 +31,8 @@ export function showProgress(terminal: Terminal): Progress {
       if (ms < dueMs) return;
       dueMs = ms + (isWatched ? INTERVAL_MS : Math.min(ms, LONGEST_PAUSE_MS));
       isShown = isWatched;
-      stderr.write(isWatched ? `${CLEAR_LINE}${printable(text())}` : `${printable(text())}\n`);
+      const line = printable(withShortTokens(text()));
+      stderr.write(isWatched ? CLEAR_LINE + line : `${line}\n`);
     },
     clear() {
       if (isShown) stderr.write(CLEAR_LINE);

@@ -1,82 +1,148 @@
 import { existsSync } from 'node:fs';
-import { namedPath } from '../../scenarios/format/library.ts';
-import { CUT_SHORT, isCutShort } from '../../scenarios/fuzz/campaign/failure-files.ts';
-import { UsageError } from '../../scenarios/io/errors.ts';
-import { loadWithConfig } from '../../scenarios/apps/load/sources.ts';
+import { defined } from '../../protocol/assert.ts';
+import type { PlanSource } from '../../scenarios/apps/load/sources.ts';
 import {
   judgeReplay,
   needsProgram,
   type Replay,
   type ReplayOutcome,
 } from '../../scenarios/explain/replay/judge-replay.ts';
-import { OTHER_SEEDS } from '../../scenarios/explain/replay/other-seeds.ts';
-import type { RunPlan } from '../../sim/plan/plan.ts';
+import { STRICT } from '../../scenarios/explain/replay/recording.ts';
+import { namedPath } from '../../scenarios/format/library.ts';
+import { CUT_SHORT, isCutShort } from '../../scenarios/fuzz/campaign/failure-files.ts';
+import { UsageError } from '../../scenarios/io/errors.ts';
+import { withSlashes } from '../../scenarios/io/files.ts';
 import { printable } from '../text/display-width.ts';
 import { scenarioSeedNote } from '../text/fuzz-messages.ts';
-import { otherSeedsFinding, replayText } from '../text/replay-text.ts';
+import { cannotTellText, otherSeedsFinding, replayText } from '../text/replay-text.ts';
 import { campaignRunIn, repeatCommand } from '../text/reproduce.ts';
+import type { RunRecord } from '../text/run-record.ts';
 import { filesOf } from './created-files.ts';
 import type { CommandLineDeps } from './deps.ts';
 import { ExitStatus } from './exit-status.ts';
 import type { DrawOptions } from './fuzz/find-again.ts';
+import { loadSources } from './load.ts';
 import { withProgress } from './progress.ts';
-import { runScenarios, type RunOptions } from './run.ts';
+import { type RunOptions, runSources } from './run.ts';
 import { givenSeed } from './seeds.ts';
-import { option } from '../text/shell-words.ts';
 
 /**
- * `zabsim replay FAILURE-FILE` runs a failure file or a tape, and compares the run with the one that the file recorded.
+ * `zabsim replay` runs a token, a failure file or a tape, and compares the run with the recorded one.
  * `zabsim replay SCENARIO --seed N` is `zabsim run`, but never draws a seed. `zabsim replay 75/3` first makes the
  * failure file of that run of a campaign.
  */
 export async function replayScenario(
   deps: CommandLineDeps,
   word: string,
+  program: readonly string[],
   { profile, strategy, ...options }: RunOptions & DrawOptions,
 ): Promise<ExitStatus> {
+  if (program.length > 0) return (await import('./hunt.ts')).replayHunt(deps, word, program, options);
   const run = campaignRunOf(word);
   if (run === undefined) {
     if ((profile ?? strategy) !== undefined)
       throw new UsageError(
         '--profile and --strategy can only be used with a run of a campaign, such as 75/3',
       );
-    return replayFile(deps, word, options);
+    return replayRecorded(deps, word, options);
   }
   if ((options.seed ?? options.config) !== undefined)
     throw new UsageError(`${word} has its own seed and servers, so leave out --seed and --config`);
   const { findAgain } = await import('./fuzz/find-again.ts');
   const found = await findAgain(deps, run, { ...options, profile, strategy });
-  // The file has the release of the campaign.
-  return typeof found === 'string' ? replayFile(deps, found, { ...options, release: undefined }) : found;
+  // The file has the release of the campaign. It was written just now, so it proves nothing about the log.
+  const ofFile = { ...options, release: undefined };
+  const status =
+    typeof found === 'string' ? await runSources(deps, loadSources(deps, [found], ofFile), ofFile) : found;
+  return withoutProof(deps, word, status, options);
 }
 
 /** A file or a scenario of that name comes first. */
 export const campaignRunOf = (word: string): ReturnType<typeof campaignRunIn> =>
   existsSync(word) || namedPath(word) !== undefined ? undefined : campaignRunIn(word);
 
-async function replayFile(deps: CommandLineDeps, scenario: string, options: RunOptions): Promise<ExitStatus> {
-  if (!existsSync(scenario) && /^\.zabsim[/\\]/.test(scenario))
+const answerStream = (deps: CommandLineDeps, { json }: RunOptions) =>
+  json === true ? deps.stderr : deps.stdout;
+
+/** Ends the report of a `form` that has no fingerprint, and returns the status of its run. */
+export function withoutProof(
+  deps: CommandLineDeps,
+  form: string,
+  status: ExitStatus,
+  options: RunOptions,
+): ExitStatus {
+  if (status !== ExitStatus.INTERRUPTED) answerStream(deps, options).write(`\n${cannotTellText(form)}\n`);
+  return status;
+}
+
+async function replayRecorded(deps: CommandLineDeps, word: string, options: RunOptions): Promise<ExitStatus> {
+  if (!existsSync(word) && /^\.zabsim[/\\][^:]*$/.test(word))
     throw new UsageError(
-      `there is no file ${scenario}; the log has a command that needs none, after "Without the file"`,
+      `there is no file ${word}; the log has a command that needs none, below "To repeat this run"`,
     );
-  const loaded = loadWithConfig(scenario, { config: options.config });
-  const recorded = loaded.ok ? loaded.plan.recorded : undefined;
-  const isCut = isCutShort(filesOf(deps), scenario);
-  if (isCut) deps.stderr.write(`warning: ${printable(scenario)} is not whole: ${CUT_SHORT}\n`);
-  // If the file cannot be read, runScenarios says why.
-  if (loaded.ok) checkReplayable(scenario, loaded.plan, givenSeed(options, deps));
-  const ofCampaign = recorded === undefined ? campaignRunIn(givenSeed(options, deps) ?? '') : undefined;
-  if (ofCampaign !== undefined) deps.stderr.write(scenarioSeedNote(scenario, ofCampaign));
+  const isCut = existsSync(word) && isCutShort(filesOf(deps), word);
+  if (isCut) deps.stderr.write(`warning: ${printable(word)} is not whole: ${CUT_SHORT}\n`);
+  const source = defined(loadSources(deps, [word], options)[0], 'the source of the plan');
+  const { recorded } = source;
+  checkReplayable(word, source, givenSeed(options, deps));
+  if (recorded !== undefined && (options.seed ?? recorded.seed) === recorded.seed)
+    return replayAndJudge(deps, source, options, isCut);
+  const seed = givenSeed(options, deps) ?? '';
+  const ofCampaign = recorded === undefined ? campaignRunIn(seed) : undefined;
+  if (ofCampaign !== undefined) deps.stderr.write(scenarioSeedNote(word, ofCampaign));
+  return withoutProof(deps, `--seed ${seed}`, await runSources(deps, [source], options), options);
+}
+
+async function replayAndJudge(
+  deps: CommandLineDeps,
+  source: PlanSource,
+  options: RunOptions,
+  isCut: boolean,
+): Promise<ExitStatus> {
+  const strict = source.recorded?.promise === STRICT;
   const judged: Judged[] = [];
-  const runStatus = await runScenarios(deps, [scenario], options, async (run) => {
-    // A run with another seed cannot be compared with the recorded one.
-    if (run.result.seed !== recorded?.seed) return run;
-    const replay = { ...run, recorded, release: options.release, real: undefined };
-    const outcome = await judge(deps, replay);
-    judged.push({ replay, outcome });
-    return isCut ? run : { ...run, ofOtherSeeds: otherSeedsFinding(replay, outcome) };
-  });
-  return judged[0] === undefined ? runStatus : print(deps, judged[0], options, isCut);
+  const reported: RunRecord[] = [];
+  const runStatus = await runSources(
+    deps,
+    [source],
+    { ...options, strict },
+    {
+      async beforeReport(run) {
+        // Only the end of its series tells whether a strict run fails.
+        if (strict) return run;
+        const replay = replayOf(source, run, options);
+        const outcome = await judge(deps, replay);
+        judged.push({ replay, outcome });
+        const isReproduced = outcome.kind === 'reproduced';
+        return isCut ? run : { ...run, isReproduced, ofOtherSeeds: otherSeedsFinding(replay, outcome) };
+      },
+      afterReport: (run) => reported.push(run),
+    },
+  );
+  if (judged[0] !== undefined) return print(deps, judged[0], options, isCut);
+  if (reported[0] === undefined) return runStatus;
+  return judgeAndPrint(deps, replayOf(source, reported[0], options), options);
+}
+
+/** Finds out in what the inputs of this run differ from the recorded ones. */
+export function replayOf(
+  { token, recorded, recordedRelease = 'default', inputs }: PlanSource,
+  { plan, result }: Pick<RunRecord, 'plan' | 'result'>,
+  given: Pick<RunOptions, 'release' | 'config'>,
+): Replay {
+  const config =
+    given.config !== undefined && withSlashes(given.config) !== token?.config ? given.config : undefined;
+  // Another build may give an unchanged file another hash.
+  const isComparable = token?.hash !== undefined && config === undefined && recorded?.build === result.build;
+  const isEdited = isComparable && inputs().hash !== token.hash;
+  return {
+    plan,
+    result,
+    recorded: defined(recorded, 'a recorded run'),
+    release: given.release === recordedRelease ? undefined : given.release,
+    config,
+    edited: isEdited ? [token.scenario, token.config ?? []].flat().join(' or ') : undefined,
+  };
 }
 
 interface Judged {
@@ -84,18 +150,21 @@ interface Judged {
   readonly outcome: ReplayOutcome;
 }
 
-export const judgeAndPrint = async (
+export async function judgeAndPrint(
   deps: CommandLineDeps,
   replay: Replay,
   options: RunOptions,
-): Promise<ExitStatus> => print(deps, { replay, outcome: await judge(deps, replay) }, options, false);
+  known?: ReplayOutcome,
+): Promise<ExitStatus> {
+  return print(deps, { replay, outcome: known ?? (await judge(deps, replay)) }, options, false);
+}
 
 function judge(deps: CommandLineDeps, replay: Replay): Promise<ReplayOutcome> {
-  const { scenario } = replay.result;
-  return withProgress(deps, `${scenario}  trying other seeds`, (progress) =>
-    judgeReplay(replay, deps.interruptSignal(), (seed) =>
-      progress.update(() => `${scenario}  seed ${seed} of ${OTHER_SEEDS.length} others`),
-    ),
+  return withProgress(deps, 'trying other seeds', (progress) =>
+    judgeReplay(replay, {
+      signal: deps.interruptSignal(),
+      onSeed: (seed) => progress.update(() => `trying other seeds: ${printable(seed)}`),
+    }),
   );
 }
 
@@ -111,34 +180,46 @@ function print(
     throw new UsageError(
       `${scenario} is cut off, so this run cannot be compared with the recorded one; run the command that found it again`,
     );
-  (options.json === true ? deps.stderr : deps.stdout).write(replayText(replay, outcome));
+  answerStream(deps, options).write(replayText(replay, outcome));
   return status;
 }
 
-function checkReplayable(scenario: string, plan: RunPlan, seed: string | undefined): void {
-  if (needsProgram(plan))
+function checkReplayable(word: string, source: PlanSource, seed: string | undefined): void {
+  const { token, recorded } = source;
+  const name = token === undefined ? word : 'the token';
+  if (needsProgram(source.planOf(recorded?.seed ?? '').plan))
     throw new UsageError(
-      `${scenario} has the faults for a real program; replay the tape beside it, or name the program: ${repeatCommand('hunt', { program: ['COMMAND'] }, option('--repeat', scenario))}`,
+      `${name} has the faults for a real program; replay the tape of its round, or name the program: ${repeatCommand('replay', { scenario: word, program: ['COMMAND'] })}`,
     );
-  if (plan.recorded?.real !== undefined)
+  if (recorded?.real !== undefined)
     throw new UsageError(
-      `${scenario} is a failure of real servers of ZooKeeper ${plan.recorded.real.zookeeper}; add --real to repeat it, or simulate it with \`run\``,
+      `${name} is a failure of real servers of ZooKeeper ${recorded.real.zookeeper}; add --real to repeat it, or simulate it with \`run\``,
     );
-  if (plan.recorded === undefined && seed === undefined)
+  if (token !== undefined && recorded?.fingerprint === undefined)
     throw new UsageError(
-      `${scenario} is not a failure file, so the seed of the run is needed: replay ${scenario} --seed N`,
+      'the token is a failure of real servers in real time; add --real-time to repeat it, or simulate it with `run`',
+    );
+  if (recorded === undefined && seed === undefined)
+    throw new UsageError(
+      `${word} is not a failure file, so the seed of the run is needed: replay ${word} --seed N`,
     );
 }
 
-function replayStatus({ result }: Replay, { kind }: ReplayOutcome): ExitStatus {
-  switch (kind) {
+function replayStatus({ result }: Replay, outcome: ReplayOutcome): ExitStatus {
+  switch (outcome.kind) {
     case 'reproduced':
     case 'stillBroken':
     case 'brokenWithOtherSeed':
       return ExitStatus.FAILED;
+    case 'inRealTime':
+      return outcome.isBrokenAgain ? ExitStatus.FAILED : ExitStatus.NOT_REPRODUCED;
     case 'notReproduced':
     case 'tapeNotReproduced':
     case 'needsCode':
+    case 'otherRule':
+    case 'notStruck':
+    case 'notTested':
+    case 'repairedByDefault':
       return ExitStatus.NOT_REPRODUCED;
     case 'interrupted':
       return ExitStatus.INTERRUPTED;

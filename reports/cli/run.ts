@@ -47,7 +47,7 @@ export interface RunOptions extends SeedOptions, OutputOptions, SourceOptions, T
   readonly report?: readonly ReportFile[];
   /** The same as `--report junit=FILE`. */
   readonly junit?: string;
-  /** The file that the drawn plan of a swarm run is written to. */
+  /** The file that the plan of a swarm run or of a token is written to. */
   readonly save?: string;
   /** The znode whose history is printed. */
   readonly path?: string;
@@ -60,18 +60,29 @@ export interface RunOptions extends SeedOptions, OutputOptions, SourceOptions, T
   readonly causes?: boolean;
 }
 
-/**
- * `zabsim run`, and the runs of `zabsim replay`: every scenario with every seed. `onRun` gets each run that
- * has ended, and may add to it before it is reported.
- */
+/** `zabsim run`: every scenario with every seed. */
 export async function runScenarios(
   deps: CommandLineDeps,
   names: readonly string[],
   options: RunOptions,
-  onRun: RunContext['onRun'] = (run) => Promise.resolve(run),
 ): Promise<ExitStatus> {
   checkOptions(names, options);
-  const sources = loadSources(deps, scenariosIn(deps, names), options);
+  return runSources(deps, loadSources(deps, scenariosIn(deps, names), options), options);
+}
+
+/** `zabsim replay` judges its run through these. */
+interface RunHooks {
+  /** Gets each run that has ended, and may add to it. */
+  readonly beforeReport?: (run: RunRecord) => Promise<RunRecord>;
+  readonly afterReport?: (run: RunRecord) => void;
+}
+
+export async function runSources(
+  deps: CommandLineDeps,
+  sources: readonly PlanSource[],
+  options: RunOptions,
+  hooks: RunHooks = {},
+): Promise<ExitStatus> {
   const seedsOf = seedsFor(sources, options, deps);
   if (options.swarm === true && options.seeds === undefined)
     deps.stderr.write(runSeedNote(givenSeed(options, deps) ?? '', { release: options.release }) ?? '');
@@ -93,7 +104,7 @@ export async function runScenarios(
   try {
     for (const source of sources) {
       const ended = await runSeeds(
-        { deps, outputs, progress, traces, onRun, path, causes, bail, strict, workers },
+        { deps, outputs, progress, traces, ...hooks, path, causes, bail, strict, workers },
         source,
         seedsOf(source),
       );
@@ -155,15 +166,22 @@ function checkOptions(names: readonly string[], { swarm = false, save, seeds, co
     throw new UsageError('--save writes one scenario, so give --seed instead of --seeds');
 }
 
-/** Writes the plan that a seed draws as a scenario file. With the same seed the file gives the same run. */
+/** Writes the plan of a swarm run or of a token as a scenario file. With the same seed the file gives the same run. */
 function savePlan(deps: CommandLineDeps, source: PlanSource, seed: string, path: string): void {
-  const header = `A random run. The same run: ${repeatCommand('run', { scenario: path, seed })}`;
-  saveScenario(filesOf(deps), path, writeScenario(source.planOf(seed).plan, header));
+  const { recorded } = source;
+  const kind = recorded === undefined ? 'random' : 'failed';
+  const header = `A ${kind} run. The same run: ${repeatCommand('run', { scenario: path, seed })}`;
+  // A test may have failed over an assertion of its own, which no file can record.
+  const plan = {
+    ...source.planOf(seed).plan,
+    recorded: recorded?.promise === undefined ? undefined : recorded,
+  };
+  saveScenario(filesOf(deps), path, writeScenario(plan, header));
   deps.stderr.write(`saved as ${printable(path)}\n`);
 }
 
 /** All runs of one command share this context. */
-export interface RunContext {
+export interface RunContext extends RunHooks {
   readonly deps: CommandLineDeps;
   readonly outputs: Required<Reporter>;
   readonly progress: Progress;
@@ -173,7 +191,6 @@ export interface RunContext {
   readonly bail?: boolean;
   readonly strict?: boolean;
   readonly workers?: RunsAhead | undefined;
-  readonly onRun: (run: RunRecord) => Promise<RunRecord>;
 }
 
 function runSeeds(context: RunContext, source: PlanSource, seeds: Seeds): Promise<SeriesEnd> {
@@ -190,12 +207,18 @@ function runSeeds(context: RunContext, source: PlanSource, seeds: Seeds): Promis
     signal: context.deps.interruptSignal(),
     async make(index) {
       const run = await runSeed(index);
-      if ('result' in run) return context.onRun({ ...run, result: await examine(run) });
-      outputs.onInterrupted(run);
-      return undefined;
+      if (!('result' in run)) {
+        outputs.onInterrupted(run);
+        return undefined;
+      }
+      const record = { ...run, result: await examine(run), inputs: source.inputs };
+      return context.beforeReport?.(record) ?? record;
     },
     simulated: ({ plan, result }) => ({ scenario, plan, seed: result.seed }),
-    onRun: (record) => outputs.onRun(record),
+    onRun(record) {
+      outputs.onRun(record);
+      context.afterReport?.(record);
+    },
     onEnd(verdict) {
       progress.clear();
       outputs.endScenario(verdict);
@@ -291,7 +314,7 @@ export async function withTestedCauses(
 
 /** `position` says how far the work is when the run has reached a virtual time. */
 export async function runOnce(
-  { deps, traces, progress, path }: Omit<RunContext, 'onRun'>,
+  { deps, traces, progress, path }: RunContext,
   run: RunRequest,
   position: (at: Micros) => string,
 ): Promise<RunRecord | UnfinishedRun> {

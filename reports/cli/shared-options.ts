@@ -6,7 +6,7 @@ type Help = readonly [flags: string, description: string];
 
 export const SCENARIO = 'a scenario file, or a name that `zabsim list` shows';
 export const FAILURE_OR_SCENARIO =
-  'a failure file, a tape, a scenario file, or a name that `zabsim list` shows';
+  'the token from the log of a failure, a failure file, a tape, a scenario file, or a name that `zabsim list` shows';
 export const RELEASE: Help = [
   '--release <version>',
   'simulate this release of ZooKeeper with its known defects (3.4.13), or only the defects of these issues (ZOOKEEPER-1419)',

@@ -5,7 +5,7 @@ import { ExitStatus } from './exit-status.ts';
 import { messageOf } from '../../sim/kernel/errors.ts';
 import { UsageError } from '../../scenarios/io/errors.ts';
 import type { SourceOptions } from '../../scenarios/apps/load/sources.ts';
-import { loadSources } from './load.ts';
+import { loadSources, warnOfOtherRun } from './load.ts';
 import { givenSeed, type SeedOptions } from './seeds.ts';
 
 interface ViewOptions extends SourceOptions, Pick<SeedOptions, 'seed'> {
@@ -27,6 +27,7 @@ export async function viewRun(
   const source = defined(sources[0], 'the source of the plan');
   const seed = options.seed ?? source.recorded?.seed ?? givenSeed(options, deps) ?? DEFAULT_SEED;
   const { plan } = source.planOf(seed);
+  await warnOfOtherRun(deps, { scenario: source.scenario, seed, plan, source });
   const request = runRequest({ scenario: source.scenario, seed, plan });
   return showPage(deps, pageName(plan, source.scenario), pageWith(deps.pages.built(), [request]), open);
 }

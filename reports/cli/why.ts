@@ -9,7 +9,7 @@ import { repeatCommand } from '../text/reproduce.ts';
 import { whyText } from '../text/why-text.ts';
 import type { CommandLineDeps } from './deps.ts';
 import { ExitStatus } from './exit-status.ts';
-import { loadRun, type OneRunOptions } from './load.ts';
+import { loadRun, type OneRunOptions, warnOfOtherRun } from './load.ts';
 import { withProgress } from './progress.ts';
 import { textStyle } from './terminal-output.ts';
 
@@ -22,8 +22,15 @@ const CANNOT_RUN_CODE =
   '`zabsim why` cannot run the code of the clients: the file has only what they did in one run';
 
 /** `zabsim why`: finds the moment at which it became likely that a run would break its promise. */
-export const showWhy = (deps: CommandLineDeps, scenario: string, options: WhyOptions): Promise<ExitStatus> =>
-  explainAndPrint(deps, loadRun(deps, scenario, options), options);
+export async function showWhy(
+  deps: CommandLineDeps,
+  scenario: string,
+  options: WhyOptions,
+): Promise<ExitStatus> {
+  const run = loadRun(deps, scenario, options);
+  await warnOfOtherRun(deps, run);
+  return explainAndPrint(deps, run, options);
+}
 
 export async function explainAndPrint(
   deps: CommandLineDeps,

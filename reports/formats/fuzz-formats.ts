@@ -7,8 +7,9 @@ import {
   campaignFindings,
   errorCommand,
   failureCommand,
+  repeatOfFailure,
 } from '../text/findings/campaign-findings.ts';
-import { findingsLines } from '../text/findings/findings-text.ts';
+import { findingLines } from '../text/findings/findings-text.ts';
 import { UNWRAPPED } from '../text/znode-history-text.ts';
 import type { JobReport } from './github.ts';
 import type { Suite, TestCase } from './junit.ts';
@@ -43,7 +44,11 @@ export interface FuzzJson extends CampaignReport {
   readonly real?: RealReport;
   readonly outcome: Outcome;
   readonly failures: readonly (ReportedFailure &
-    WithCommand & { readonly standing?: Standing; readonly expectation?: string | undefined })[];
+    WithCommand & {
+      readonly replay: string;
+      readonly standing?: Standing;
+      readonly expectation?: string | undefined;
+    })[];
   readonly notJudged?: NonNullable<CampaignReport['notJudged']> & Partial<WithCommand>;
   readonly untested?: readonly UntestedRun[];
   readonly troubles: readonly (ReportedError & WithCommand)[];
@@ -58,6 +63,7 @@ export const fuzzJson = (report: CampaignReport): FuzzJson => ({
     expectation: expectationIn(failure),
     ...(report.real?.servers && { standing: standingOf(failure) }),
     reproduce: failureCommand(report, failure),
+    replay: repeatOfFailure(report, failure).command,
   })),
   troubles: report.troubles.map((error) => ({ ...error, reproduce: errorCommand(report, error) })),
   ...(report.notJudged && {
@@ -93,17 +99,18 @@ function realJson(report: CampaignReport) {
   };
 }
 
-/** A campaign as a test suite with one test case per promise, run or file that has findings. */
+/** A campaign as a test suite with one test case for each failure and each error. */
 export function fuzzSuite(report: CampaignReport, isStrict = false): Suite {
-  const findings = campaignFailures(report);
-  const subjects = [...new Set(findings.map(({ subject }) => subject))];
-  const cases = subjects.map((name): TestCase => {
-    const own = findings.filter(({ subject }) => subject === name);
-    const { isError, what: message = '' } = own[0] ?? {};
-    const text = findingsLines(own, UNWRAPPED).join('\n');
+  const counts = new Map<string, number>();
+  const cases = campaignFailures(report).map((finding): TestCase => {
+    const { subject, isError, what: message } = finding;
+    const number = (counts.get(subject) ?? 0) + 1;
+    counts.set(subject, number);
+    const text = findingLines(finding, UNWRAPPED).join('\n');
     return {
       className: 'zabsim.fuzz',
-      name,
+      // CI servers join test cases of one name.
+      name: number === 1 ? subject : `${subject} (${number})`,
       problem: { kind: isError ? 'error' : 'failure', message, text },
     };
   });

@@ -13,6 +13,7 @@ export function runJson(
   drawn?: RunRecord['drawn'],
   znode?: RunRecord['znode'],
   real?: RunRecord['real'],
+  replay?: string,
 ): string {
   return `${JSON.stringify({
     ...fields(
@@ -86,6 +87,7 @@ export function runJson(
       ...result.newestRelease,
       reproduce: newestCommand(result, result.newestRelease),
     },
+    replay,
   })}\n`;
 }
 

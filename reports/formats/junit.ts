@@ -9,13 +9,14 @@ import { finderBy } from '../../sim/kernel/get-or-add.ts';
 import type { PromiseResult } from '../../sim/trace/result.ts';
 import type { Reporter, Write } from '../text/reporter.ts';
 import { differenceText } from '../text/java-reports/words.ts';
-import { nextCommands, repeatCommand } from '../text/reproduce.ts';
+import { repeatCommand, repeatLines } from '../text/reproduce.ts';
+import { repeatOfRun } from '../text/run-token.ts';
 import type { RunRecord } from '../text/run-record.ts';
 import type { PartOutcome } from '../../sim/trace/outcome.ts';
 import { untestedLines } from '../text/outcome-text.ts';
 
 /** A run as a test suite with one test case for each part. What was not tested is skipped, or fails a strict run. */
-export function runSuite(record: Pick<RunRecord, 'plan' | 'result' | 'real'>): Suite {
+export function runSuite(record: Pick<RunRecord, 'plan' | 'result' | 'real' | 'inputs'>): Suite {
   const { result, real } = record;
   const { scenario, seed, version, fingerprint, release, wallMs } = result;
   const failures = roundFindings(record)
@@ -58,7 +59,7 @@ const realProperties = ({
 });
 
 type Failure = Finding & { readonly lines: readonly string[] };
-type Run = Pick<RunRecord, 'result' | 'real'> & { readonly failures: readonly Failure[] };
+type Run = Pick<RunRecord, 'plan' | 'result' | 'real' | 'inputs'> & { readonly failures: readonly Failure[] };
 
 const failuresAbout = finderBy<Failure, string>(subjectsOf);
 
@@ -110,15 +111,23 @@ function neverTestedSuites(
 function failureOf({ name, why = '' }: PartOutcome, promise: PromiseResult | undefined, run: Run): Problem {
   const [finding] = failuresAbout(run.failures, name);
   if (finding === undefined) return failure(why, run);
-  if (finding.subject === name) return failure(titleOf(finding), run, finding.lines);
-  return failure(why, run, [...(promise?.evidence ?? []), ...finding.lines]);
+  if (finding.subject === name) return failure(titleOf(finding), run, finding.lines, finding);
+  return failure(why, run, [...(promise?.evidence ?? []), ...finding.lines], finding);
 }
 
-const failure = (message: string, run: Run, lines: readonly string[] = [message]): Problem => ({
-  kind: 'failure',
-  message: message.split('\n', 1).join(),
-  text: [...lines, ...Object.values(nextCommands(run))].join('\n'),
-});
+function failure(
+  message: string,
+  run: Run,
+  lines: readonly string[] = [message],
+  finding?: Finding,
+): Problem {
+  const view = run.real === undefined ? [repeatCommand('view', run.result)] : [];
+  return {
+    kind: 'failure',
+    message: message.split('\n', 1).join(),
+    text: [...lines, ...view, ...repeatLines(repeatOfRun(run, finding))].join('\n'),
+  };
+}
 
 /** A test suite in the JUnit format that CI servers read. */
 export interface Suite {

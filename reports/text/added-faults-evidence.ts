@@ -8,13 +8,18 @@ import { briefLogLines, briefThreadLines } from './java-reports/clients-text.ts'
 import { javaLines } from './java-reports/java-text.ts';
 import { UNWRAPPED } from './znode-history-text.ts';
 import { injectedIn } from '../../scenarios/apps/fuzz-scenario/strikes.ts';
+import { recordingOf, ruleOf } from '../../scenarios/explain/replay/recording.ts';
+import { runFindings } from './findings/run-findings.ts';
 
 /** Journals and reports store these lines, so they have neither colours nor the width of a terminal. */
 export const describeFailure: Describe = ({ plan, ownFaults, result, failure }) => {
   // The report itself names a known defect, and indents the lines.
   const { libraryDefect: _, ...broken } = failure;
   const { place, evidence: excerpt } = promiseFinding(failure, { plan, result });
+  const recorded = recordingOf(plan, result, { promise: failure.name, rule: ruleOf(failure) });
+  const [{ what: headline }] = runFindings({ plan: { ...plan, recorded }, result });
   return {
+    headline,
     ...(failure.name !== EXPECTATION && { clues: checkerCluesOf(failure), excerpt, ...(place && { place }) }),
     ...(failure.chain && { chain: failure.chain }),
     faults: faultSentences(injectedIn(plan, result.faults, ownFaults), partyNamesOf(plan)),

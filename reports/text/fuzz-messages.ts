@@ -48,7 +48,7 @@ function noticeText(notice: CampaignNotice, code: CampaignCode): string {
     case 'journalFailed':
       return `cannot write the journal, so --resume will not know what follows: ${notice.error.message}`;
     case 'failureSaved':
-      return `Run ${notice.seed} breaks ${notice.promise}: ${repeatCommand('replay', runOfFile(notice.file, { ...code, real: notice.real }))}`;
+      return `Run ${notice.seed} breaks ${notice.promise}: ${repeatCommand('replay', runOfFile(notice.token ?? notice.file, { ...code, real: notice.real }))}`;
     case 'runNotSaved':
       return `cannot save the run ${notice.seed}: ${notice.error.message}`;
     case 'queueLost':

@@ -15,7 +15,7 @@ import { joinLines, printable, wrap } from './display-width.ts';
 import {
   campaignFailures,
   campaignFindings,
-  failureCommand,
+  repeatOfFailure,
   subjectOf,
 } from './findings/campaign-findings.ts';
 import { guessCautions, javaCautions, remarkFindings } from './findings/cautions.ts';
@@ -35,6 +35,7 @@ import { suspectsText } from './java-reports/words.ts';
 import { usable } from './layout.ts';
 import { noteLines, regressionNotes } from './regression-notes.ts';
 import { BROKEN, KEPT, UNKNOWN, WARNING } from './outcome-text.ts';
+import { fuzzCommand } from './reproduce.ts';
 
 /** The tables of real servers and patches may be long, but the findings keep so many lines. */
 const MIN_LINES = 22;
@@ -51,7 +52,7 @@ export function fuzzText(report: CampaignReport, given: TextStyle): string {
   const isPlainPass = mark === KEPT && answer.length + found.length === 0;
   const verdict = isPlainPass ? [] : wrap(`${mark} ${campaignVerdictText(report)}`, width);
   const end = paragraphs([
-    ...standingTables(report, (failure) => failureCommand(report, failure), style),
+    ...standingTables(report, (failure) => repeatOfFailure(report, failure), style),
     regressionNotes(report).flatMap((note) => noteLines(note, style)),
     real === undefined
       ? []
@@ -68,9 +69,16 @@ export function fuzzText(report: CampaignReport, given: TextStyle): string {
   ]);
   const findings = isPlainPass ? [passOf(report)] : found;
   const lines = findingsLines(findings, style, Math.max(MIN_LINES, SCREEN_LINES - end.length - 1));
-  const text = joinLines(paragraphs([answer, lines, behaviourLines(report, style), end]));
-  // The copies of Zabsim.java that 0.3.0 wrote find the failed run only in a line with this margin.
-  return report.around?.draws.java === undefined ? text : text.replace(/^ +(?=Without the file: )/gm, '    ');
+  return joinLines(paragraphs([answer, lines, behaviourLines(report, style), linesForOldTests(report), end]));
+}
+
+/** The copies of Zabsim.java that 0.3.0 wrote pass this class path, and find the failed run only in such a line. */
+function linesForOldTests(report: CampaignReport): readonly string[] {
+  if (!/^@.*\bclass-path\.txt$/s.test(report.around?.classPath ?? '')) return [];
+  const { failures, troubles } = countedOf(report);
+  return [...failures.toSorted(bySeverity), ...troubles].map(
+    ({ index }) => `    Without the file: ${fuzzCommand({ ...report, index })}`,
+  );
 }
 
 const passOf = (report: CampaignReport): Finding => ({

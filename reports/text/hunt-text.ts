@@ -1,5 +1,5 @@
 import { timelineEntryText } from '../../scenarios/format/timeline.ts';
-import type { HuntFiles } from '../../scenarios/apps/hunt/failure-files.ts';
+import { type HuntFiles, tokenOfRound } from '../../scenarios/apps/hunt/failure-files.ts';
 import type {
   FailedRound,
   HuntFinding,
@@ -21,7 +21,6 @@ import { VERSION } from '../../sim/run/version.ts';
 import { eventText } from '../../sim/trace/event-kinds.ts';
 import type { Chain } from '../../sim/trace/chain.ts';
 import { chainReasons } from './findings/chain-reasons.ts';
-import { WITHOUT_FILE } from './findings/finding.ts';
 import { reasonLines } from './findings/findings-text.ts';
 import type { Outcome } from '../../sim/trace/outcome.ts';
 import { partyNames } from '../../sim/plan/party-names.ts';
@@ -30,7 +29,7 @@ import type { TraceRecord } from '../../sim/trace/trace.ts';
 import type { TextStyle } from './colours.ts';
 import { printable, joinLines } from './display-width.ts';
 import { indented } from './evidence-text.ts';
-import { faultsCommand, type HuntWords, repeatCommand } from './reproduce.ts';
+import { faultsCommand, type HuntWords, repeatCommand, repeatLines } from './reproduce.ts';
 import { BROKEN, KEPT, UNKNOWN, WARNING } from './outcome-text.ts';
 import { option } from './shell-words.ts';
 
@@ -58,6 +57,8 @@ interface ReportedRound extends Partial<HuntFiles> {
   readonly reproduce?: string;
   /** The same as `reproduce`, but it needs none of the files of this hunt. */
   readonly withoutFile: string;
+  /** The command of the text report. It needs no file either, and tells whether the failure is fixed. */
+  readonly replay: string;
 }
 
 export interface ReportedFailure extends ReportedRound {
@@ -121,7 +122,8 @@ function reportedUnconfirmed(unconfirmed: Unconfirmed, context: HuntContext): Re
   return { ...reportedRound(unconfirmed, context), rounds, passedAlone, ...(shared && { shared }) };
 }
 
-function reportedRound({ round, failure }: FailedRound, { files, ...words }: HuntContext): ReportedRound {
+function reportedRound(failed: FailedRound, { files, ...words }: HuntContext): ReportedRound {
+  const { round, failure } = failed;
   const { plan, command } = round;
   const nameOf = partyNamesOf(plan);
   const faults = plan.timeline.map((entry) => timelineEntryText(entry, plan.durationMs, nameOf));
@@ -135,6 +137,7 @@ function reportedRound({ round, failure }: FailedRound, { files, ...words }: Hun
       reproduce: repeatCommand('hunt', { program: command }, option('--repeat', files.file)),
     }),
     withoutFile: faultsCommand(words, { ...round, faults }),
+    replay: repeatCommand('replay', { scenario: tokenOfRound(failed, words.config), program: command }),
   };
 }
 
@@ -187,10 +190,12 @@ const sharedText = ({ kind, name }: SharedResource): string =>
 export function huntText(report: HuntReport, style: TextStyle): string {
   const { verdict, rounds, seconds, seed, jobs } = report;
   const totals = `${counted(rounds, 'round')} in ${Math.round(seconds)} s${jobs > 1 ? ` with up to ${jobs} jobs` : ''}, seed ${printable(seed)}`;
+  const failed = report.failure ?? report.unconfirmed;
   return joinLines([
     '',
     ...resultLines(report, style),
     style.palette.faint(verdict === 'interrupted' ? `interrupted after ${totals}` : totals),
+    ...(failed === undefined ? [] : repeatLines({ command: failed.replay }, style.palette.strong)),
   ]);
 }
 
@@ -265,15 +270,10 @@ function failureLines(failure: ReportedFailure, style: TextStyle): readonly stri
   ];
 }
 
-function closingLines(
-  { output, log, tape, reproduce, withoutFile }: ReportedRound,
-  style: TextStyle,
-): readonly string[] {
+function closingLines({ output, log, tape }: ReportedRound, style: TextStyle): readonly string[] {
   return [
     ...section(`the end of the program's output${log === undefined ? '' : ` (${log})`}:`, output, style),
     '',
-    WITHOUT_FILE + withoutFile,
-    ...(reproduce === undefined ? [] : [`${reproduce}  # the same faults again`]),
     ...(tape === undefined
       ? []
       : [`${repeatCommand('view', { scenario: tape })}  # exactly this round, without the program`]),

@@ -19,6 +19,14 @@ import { campaignVerdictText, markOf, strictReasons } from './fuzz-text.ts';
 import { clientLines } from './java-reports/clients-text.ts';
 import { BROKEN, KEPT } from './outcome-text.ts';
 import { UNWRAPPED } from './znode-history-text.ts';
+import { readToken } from '../../scenarios/explain/replay/token-plan.ts';
+import { type Token, writeToken } from '../../scenarios/explain/replay/token.ts';
+import type { RecordedPlan } from '../../sim/plan/plan.ts';
+import type { WholeRun } from './findings/harms.ts';
+import { runFindings } from './findings/run-findings.ts';
+import { cannotTellText } from './replay-text.ts';
+import { failedAgainText } from './repeated-test-text.ts';
+import { repeatTitle } from './reproduce.ts';
 
 /** Zabsim.java reads this, and adds the name of the test and the command for its build tool. Json.java needs texts. */
 export type TestResult =
@@ -30,8 +38,9 @@ export type TestResult =
       readonly headline: string;
       readonly details: string;
       readonly seed: string;
-      /** The number of the run to repeat. */
-      readonly run?: string;
+      /** The value of `zabsim.repeat` for the failed run, and the words above the command that has it. */
+      readonly repeat?: string;
+      readonly title?: string;
     };
 
 export const PREPARING = 'preparing Java, which takes longest the first time';
@@ -43,7 +52,7 @@ export const cut = (line: string): string => truncate(printable(line), MAX.colum
 const block = (lines: readonly string[]): string => lines.map((line) => `    ${cut(line)}\n`).join('');
 const linesOf = (findings: readonly Finding[], room?: number): readonly string[] =>
   findingsLines(
-    findings.map((finding) => ({ ...finding, commands: [] })),
+    findings.map((finding) => ({ ...finding, commands: [], repeat: undefined })),
     UNWRAPPED,
     room,
   ).filter(Boolean);
@@ -54,7 +63,20 @@ export function worstFailure(report: CampaignReport): ReportedFailure | undefine
   return failures.find(({ message }) => message !== undefined) ?? failures[0];
 }
 
-export function testWithoutFailure(report: CampaignReport): TestResult {
+/** Java puts its own command below the title. */
+const repeatOf = (repeat: string, fingerprint?: string) => ({ repeat, title: repeatTitle(fingerprint) });
+
+/** `test` is the id of the test. A run without a token, such as one that did not end, is named by its number. */
+function repeatOfRun(
+  { seed, token, fingerprint }: Pick<ReportedFailure, 'seed' | 'token' | 'fingerprint'>,
+  test: string,
+) {
+  if (token === undefined) return repeatOf(`${test}:${seed}`);
+  const { recorded, added } = readToken(token);
+  return repeatOf(writeToken({ test, added, recorded }), fingerprint);
+}
+
+export function testWithoutFailure(report: CampaignReport, test: string): TestResult {
   const { seed, troubles, seconds, only } = report;
   const [error] = troubles;
   if (error !== undefined) {
@@ -66,7 +88,7 @@ export function testWithoutFailure(report: CampaignReport): TestResult {
       headline: cut(headline),
       details,
       seed,
-      run: String(error.index),
+      ...repeatOfRun(error, test),
     };
   }
   const details = block([
@@ -90,25 +112,59 @@ export function failedTest(
   report: CampaignReport,
   failure: ReportedFailure,
   run: Run,
-  files: { readonly page: string; readonly log: string },
+  { test, ...files }: RunFiles & { readonly test: string },
 ): TestResult {
   const broken = failureNamed(run.result, failure.promise);
   const found = failureFinding(failure, report);
   const { place, evidence = [] } = broken === undefined ? found : promiseFinding(broken, run);
-  const runs = `${found.subject} fails in the ${report.only === undefined ? 'run' : 'repeated run'} ${failure.seed}.`;
+  const runs =
+    report.only === undefined
+      ? `${found.subject} fails in the run ${failure.seed}.`
+      : `${found.subject} fails in the repeated run ${failure.seed}. Zabsim ${cannotTellText('this value')}.`;
   const explained = withChain(found, broken?.chain, broken && checkerCluesOf(broken));
   const cautions = nonFailures(report).filter(({ kind }) => kind === 'caution');
   const [, ...details] = linesOf([{ ...explained, runs, place, evidence }, ...cautions], MAX.lines);
-  const places = [`The run as a page: ${files.page}`, `Its whole log: ${printable(files.log)}`];
   return {
     outcome: 'failed',
     mark: BROKEN,
     headline: cut(found.what),
-    details: block(details) + joinLines(places),
+    details: block(details) + filesText(files),
     seed: report.seed,
-    run: String(failure.index),
+    ...repeatOfRun(failure, test),
   };
 }
+
+export interface RunFiles {
+  readonly page: string;
+  readonly log: string;
+}
+
+const filesText = ({ page, log }: RunFiles): string =>
+  joinLines([`The run as a page: ${page}`, `Its whole log: ${printable(log)}`]);
+
+/** The run of `token` has failed again. `recorded` is this run, which changed code may have made another one. */
+export function failedRepeat(
+  token: Token,
+  run: WholeRun,
+  recorded: RecordedPlan,
+  files: RunFiles,
+): TestResult {
+  const [finding] = runFindings({ ...run, plan: { ...run.plan, recorded } });
+  const runs = failedAgainText(token.recorded, run.result);
+  const [, ...details] = linesOf([{ ...finding, runs }], MAX.lines);
+  return {
+    outcome: 'failed',
+    mark: BROKEN,
+    headline: cut(finding.what),
+    details: block(details) + filesText(files),
+    seed: recorded.seed,
+    ...repeatOf(writeToken({ ...token, recorded }), recorded.fingerprint),
+  };
+}
+
+/** Puts a note about the repeated run before the details of the usual runs. */
+export const withNote = (result: TestResult, note: string): TestResult =>
+  result.outcome === 'refused' ? result : { ...result, details: block([note]) + result.details };
 
 /** All failures of a run with all their evidence, the threads, and each line that a process has logged. */
 export const wholeLog = (result: RunResult): string =>

@@ -3,20 +3,27 @@ import { counted, listed } from '../../sim/kernel/numbers.ts';
 import type { TextStyle } from './colours.ts';
 import { wrap } from './display-width.ts';
 import { KEPT } from './outcome-text.ts';
+import { notStruckText, stillOnNewestText } from './replay-text.ts';
+import { repeatCommand, runOfFile } from './reproduce.ts';
 
-/** Notes on the regressions that are not findings: fixed ones, unusable ones, and those of other releases. */
-export function regressionNotes({
-  remembered: regressions,
-  release = 'default',
-}: CampaignReport): readonly RegressionNote[] {
+/** Notes on the regressions that are not findings: fixed ones, open ones, and those of other releases. */
+export function regressionNotes(report: CampaignReport): readonly RegressionNote[] {
+  const { remembered: regressions, release = 'default' } = report;
   const texts = regressions.flatMap((one): readonly RegressionNote[] => {
     if (one.state === 'fixed') {
       const { movedTo, promise, otherSeeds } = one;
       const tried = otherSeeds === undefined ? '' : `, neither with its seed nor with ${otherSeeds} others`;
       return [{ outcome: 'fixed', text: `fixed: ${movedTo} no longer breaks ${promise}${tried}` }];
     }
+    if (one.state === 'notStruck')
+      return [{ outcome: 'open', text: `${one.file} is not shown to be fixed. ${notStruckText(one.idle)}` }];
+    if (one.state === 'repairedByDefault') {
+      const run = { ...runOfFile(one.file, report, one.seed), release: one.release };
+      const text = `${one.file} is not fixed in ZooKeeper. ${stillOnNewestText(one)}`;
+      return [{ outcome: 'open', text, command: repeatCommand('run', run) }];
+    }
     if (one.state === 'unusable')
-      return [{ outcome: 'unusable', text: `${one.file} could not be run again: ${one.why}` }];
+      return [{ outcome: 'open', text: `${one.file} could not be run again: ${one.why}` }];
     return [];
   });
   const others = regressions.flatMap((one) => (one.state === 'otherRelease' ? [one.release] : []));
@@ -29,12 +36,17 @@ export function regressionNotes({
 const releaseText = (name: string): string => (name === 'default' ? 'the default release' : name);
 
 interface RegressionNote {
-  readonly outcome: 'fixed' | 'unusable' | 'leftOut';
+  readonly outcome: 'fixed' | 'open' | 'leftOut';
   readonly text: string;
+  readonly command?: string;
 }
 
-export function noteLines({ outcome, text }: RegressionNote, { columns, palette }: TextStyle): string[] {
+export function noteLines(
+  { outcome, text, command }: RegressionNote,
+  { columns, palette }: TextStyle,
+): string[] {
   if (outcome === 'leftOut') return wrap(`${text}.`, columns).map(palette.faint);
   const [mark, colour] = outcome === 'fixed' ? [KEPT, palette.good] : ['?', palette.warning];
-  return wrap(`${mark} ${text}.`, columns).map(colour);
+  const lines = wrap(`${mark} ${text}.`, columns).map(colour);
+  return command === undefined ? lines : [...lines, `  ${palette.strong(command)}`];
 }

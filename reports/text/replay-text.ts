@@ -1,14 +1,21 @@
-import { promiseWords } from '../../sim/checkers/promise-names.ts';
+/** The answer of `zabsim replay`: the same failure, a failure that is fixed, or another run, and why. */
+import { EXPECTATION } from '../../scenarios/explain/replay/failures.ts';
 import type { Replay, ReplayOutcome } from '../../scenarios/explain/replay/judge-replay.ts';
 import { OTHER_SEEDS, repeatsCode } from '../../scenarios/explain/replay/other-seeds.ts';
-import type { RecordedClasses } from '../../sim/plan/plan.ts';
-import { listed } from '../../sim/kernel/numbers.ts';
+import { NOT_JUDGED, STRICT } from '../../scenarios/explain/replay/recording.ts';
+import { promiseWords } from '../../sim/checkers/promise-names.ts';
+import { cutList, listed } from '../../sim/kernel/numbers.ts';
+import type { RecordedClasses, RecordedPlan } from '../../sim/plan/plan.ts';
+import type { RepairedDefects } from '../../sim/trace/newest-release.ts';
+import { isDeepStrictEqual } from 'node:util';
+import { joinLines, printable } from './display-width.ts';
 import type { Finding } from './findings/finding.ts';
-import { joinLines } from './display-width.ts';
 import { causeLines } from './history/broken-by-text.ts';
-import { buildText, serversText, codeOf, repeatCommand } from './reproduce.ts';
 import { unrepeatableText } from './java-reports/words.ts';
-import { EXPECTATION } from '../../scenarios/explain/replay/failures.ts';
+import { buildText, codeOf, repeatCommand, serversText } from './reproduce.ts';
+import type { HuntAnswer } from '../../scenarios/apps/hunt/judge-rounds.ts';
+
+type OutcomeOf<Kind> = Extract<ReplayOutcome, { readonly kind: Kind }>;
 
 /** `zabsim replay` prints this text below the report of the run. */
 export function replayText(replay: Replay, outcome: ReplayOutcome): string {
@@ -17,54 +24,94 @@ export function replayText(replay: Replay, outcome: ReplayOutcome): string {
     test === undefined
       ? []
       : [`the clients did what the code of a test did. To run the code itself: ${test}`];
-  return joinLines(['', ...outcomeLines(replay, outcome), ...code]);
+  return joinLines(['', ...outcomeLines(replay, outcome), ...code].map(printable));
 }
+
+/** For the forms that name a run without its fingerprint, such as `75/3` or `SCENARIO --seed 7`. */
+export const cannotTellText = (form: string): string =>
+  `cannot tell whether this is the run of the log, because ${printable(form)} has no fingerprint to compare with`;
 
 /** The answer to "is it fixed?" comes first in the report, if the run itself cannot give it. */
 export function otherSeedsFinding(replay: Replay, outcome: ReplayOutcome): Finding | undefined {
-  if (outcome.kind !== 'fixed' && outcome.kind !== 'brokenWithOtherSeed') return undefined;
-  const [subject, words] = [outcome.promise, failureWords(outcome.promise)];
-  const changes = [
-    ...(replay.release === undefined ? [] : [`ZooKeeper ${replay.release}`]),
-    ...(replay.result.config === undefined ? [] : [`the ensemble of ${replay.result.config}`]),
-    ...(replay.plan.java?.recorded.classes === replay.recorded.java?.classes ? [] : ['changed classes']),
-    ...(replay.result.build === replay.recorded.build ? [] : ['another build of Zabsim']),
-  ];
+  if (!('promise' in outcome)) return undefined;
+  const subject = outcome.promise;
+  const words = failureWords(replay.recorded);
+  const changes = changesOf(replay);
   const why = changes.length === 0 ? [] : [`This replay ran with ${listed(changes)}.`];
-  if (outcome.kind === 'fixed')
-    return {
-      kind: 'held',
-      subject,
-      what: `Fixed: ${words} is no longer broken, with the recorded seed or ${OTHER_SEEDS.length} others.`,
-      why,
-      next: ['Keep the file as a test. If the failure was rare, try more seeds.'],
-    };
-  return {
-    kind: 'failed',
-    subject,
-    what: `Not fixed: ${words} is still broken, now with the seed ${outcome.seed}.`,
-    why: [...why, 'That changes the timing, so the run below, with the recorded seed, passes.'],
-    next: ['Look at the run that fails.'],
-    commands: [repeatCommand('run', { ...fileOf(replay), seed: outcome.seed })],
-  };
+  switch (outcome.kind) {
+    case 'fixed':
+      return {
+        kind: 'held',
+        subject,
+        what: `Fixed: ${words} is no longer broken, with the recorded seed or ${OTHER_SEEDS.length} others.`,
+        why,
+        next: ['Keep the scenario as a test. If the failure was rare, try more seeds.'],
+      };
+    case 'brokenWithOtherSeed':
+      return {
+        kind: 'failed',
+        subject,
+        what: `Not fixed: ${words} is still broken, now with the seed ${outcome.seed}.`,
+        why: [...why, 'That changes the timing, so the run below, with the recorded seed, passes.'],
+        next: ['Look at the run that fails.'],
+        commands: [repeatCommand('run', { ...fileOf(replay), seed: outcome.seed })],
+      };
+    case 'repairedByDefault':
+      return {
+        kind: 'failed',
+        subject,
+        what: `Not fixed in ZooKeeper. ${stillOnNewestText(outcome)}.`,
+        commands: [repeatCommand('run', { ...fileOf(replay), release: outcome.release, seed: outcome.seed })],
+        isOfOtherRun: true,
+      };
+    case 'otherRule':
+    case 'notStruck':
+    case 'notTested':
+      return {
+        kind: 'notJudged',
+        subject,
+        what: `whether ${words} is fixed.`,
+        why: [...why, `${doubtOf(replay, outcome)}.`],
+      };
+    default:
+      return undefined;
+  }
 }
 
-const failureWords = (name: string): string => (name === EXPECTATION ? 'an expectation' : promiseWords(name));
+function failureWords({ promise = '', rule }: RecordedPlan): string {
+  if (promise === EXPECTATION) return 'an expectation';
+  if (promise === STRICT) return 'the rule of --strict';
+  return rule === NOT_JUDGED
+    ? `the rule that ${promiseWords(promise)} must be judged`
+    : promiseWords(promise);
+}
 
-/** The file with the options of this replay. */
+/** Everything that is known to differ from the recorded run. */
+function changesOf({ plan, result, recorded, release, config, edited, real }: Replay): readonly string[] {
+  return [
+    ...(release === undefined ? [] : [`ZooKeeper ${release}`]),
+    ...(config === undefined ? [] : [`the ensemble of ${config}`]),
+    ...(edited === undefined ? [] : [`a changed ${edited}`]),
+    ...(isDeepStrictEqual(plan.java?.recorded, recorded.java) ? [] : ['changed classes']),
+    ...(isDeepStrictEqual(real?.servers, recorded.real) ? [] : ['other real servers']),
+    ...(result.build === recorded.build ? [] : ['another build of Zabsim']),
+  ];
+}
+
+/** The scenario with the options of this replay. */
 function fileOf({ result, release, real }: Replay) {
   const { scenario, config, classPath, maven } = result;
-  return { ...codeOf({ real }), scenario, config, classPath, maven, release };
+  return { ...codeOf({ real }), scenario, config, classPath, maven, release: release ?? result.release };
 }
 
 function outcomeLines(replay: Replay, outcome: ReplayOutcome): readonly string[] {
   const { seed, fingerprint } = replay.result;
-  const run = fileOf(replay);
-  const count = OTHER_SEEDS.length;
-  const promise = 'promise' in outcome ? failureWords(outcome.promise) : '';
+  const promise = failureWords(replay.recorded);
   switch (outcome.kind) {
     case 'reproduced':
-      return [`reproduced bit for bit: ${promise} is broken, fingerprint ${fingerprint}`];
+      return changesOf(replay).length === 0
+        ? [`the same failure, reproduced bit for bit: ${promise} is broken, fingerprint ${fingerprint}`]
+        : [`the same failure: ${promise} is still broken`, ...differenceLines(replay)];
     case 'notReproduced':
       return notReproducedLines(
         replay,
@@ -83,23 +130,24 @@ function outcomeLines(replay: Replay, outcome: ReplayOutcome): readonly string[]
         ...unrepeatableText('that run', outcome),
         ...otherSeedCauseLines(replay, outcome),
         ...differenceLines(replay),
-        repeatCommand('run', { ...run, seed: outcome.seed }),
+        repeatCommand('run', { ...fileOf(replay), seed: outcome.seed }),
       ];
     case 'needsCode':
       return [
         `${promise} is not broken, but only the code of the test can tell whether it is fixed`,
         ...differenceLines(replay),
       ];
+    case 'otherRule':
+    case 'notStruck':
+    case 'notTested':
+    case 'repairedByDefault':
+      return doubtLines(replay, outcome);
     case 'fixed':
-      return [
-        `fixed: ${promise} is no longer broken, neither with the recorded seed ${seed} nor with the seeds 1 to ${count}`,
-        ...differenceLines(replay),
-        ...(replay.real === undefined
-          ? [`to try more seeds: ${repeatCommand('run', run, ['--seeds', `${count + 1}..${10 * count}`])}`]
-          : []),
-      ];
+      return fixedLines(replay, outcome);
     case 'interrupted':
       return [`interrupted: ${promise} is not broken with the recorded seed, but may be with others`];
+    case 'inRealTime':
+      return realTimeLines(promise, outcome.isBrokenAgain);
     case 'tapeWithoutFingerprint':
       return ['the recording was interrupted, so there is no fingerprint to compare with'];
     case 'tapeReproduced':
@@ -111,21 +159,111 @@ function outcomeLines(replay: Replay, outcome: ReplayOutcome): readonly string[]
   }
 }
 
+function fixedLines(replay: Replay, { tested }: OutcomeOf<'fixed'>): readonly string[] {
+  const { result, recorded, real } = replay;
+  const count = OTHER_SEEDS.length;
+  const moreSeeds = repeatCommand('run', fileOf(replay), ['--seeds', `${count + 1}..${10 * count}`]);
+  const struck = recorded.struck?.length === 0 ? '' : ', with the recorded faults';
+  return [
+    `fixed: ${failureWords(recorded)} is no longer broken, neither with the recorded seed ${result.seed} nor with the seeds 1 to ${count}`,
+    `${tested} of these ${count + 1} runs have tested it${struck}`,
+    ...differenceLines(replay),
+    ...(real === undefined ? [`to try more seeds: ${moreSeeds}`] : []),
+  ];
+}
+
+type Doubt = OutcomeOf<'otherRule' | 'notStruck' | 'notTested' | 'repairedByDefault'>;
+
+const MAX_FAULTS = 3;
+
+/** Why runs without the recorded failure do not show a repair. */
+function doubtOf({ recorded }: Replay, outcome: Doubt): string {
+  const words = failureWords(recorded);
+  switch (outcome.kind) {
+    case 'otherRule':
+      return `The seed ${outcome.seed} breaks another rule of ${words} than the recorded one`;
+    case 'notStruck':
+      return notStruckText(outcome.idle);
+    case 'notTested':
+      return `None of the ${OTHER_SEEDS.length + 1} runs has tested ${recorded.promise === EXPECTATION ? 'the recorded expectation' : words}`;
+    case 'repairedByDefault':
+      return stillOnNewestText(outcome);
+  }
+}
+
+/** `idle` are the faults of the timeline that never struck. */
+export const notStruckText = (idle: readonly string[]): string =>
+  idle.length === 0
+    ? 'The recorded faults did not all strike'
+    : `The recorded faults did not all strike: ${cutList(
+        idle.map((text) => `\`${text}\``),
+        MAX_FAULTS,
+      )} never did`;
+
+export const stillOnNewestText = ({ release, defects }: RepairedDefects): string =>
+  `The newest release, ${release}, still has this failure. Only Zabsim's default release repairs ${defects.length === 0 ? 'its cause' : `the cause, ${listed(defects)}`}`;
+
+function doubtLines(replay: Replay, outcome: Doubt): readonly string[] {
+  const release = outcome.kind === 'repairedByDefault' ? { release: outcome.release } : {};
+  return [
+    `not shown to be fixed. ${doubtOf(replay, outcome)}`,
+    ...differenceLines(replay),
+    ...('seed' in outcome
+      ? [repeatCommand('run', { ...fileOf(replay), ...release, seed: outcome.seed })]
+      : []),
+  ];
+}
+
+const IN_REAL_TIME = 'another run than recorded, because no run in real time repeats exactly';
+
+const realTimeLines = (promise: string, isBrokenAgain: boolean): readonly string[] => [
+  isBrokenAgain
+    ? `not fixed: ${promise} is broken again`
+    : `not shown to be fixed. ${promise} was not broken, but that may be chance`,
+  IN_REAL_TIME,
+];
+
+/** The answer of `zabsim replay` for the program of a hunt. */
+export const huntAnswerText = (promise: string, answer: HuntAnswer): string =>
+  joinLines(['', ...huntAnswerLines(promise, answer)].map(printable));
+
+function huntAnswerLines(promise: string, answer: HuntAnswer): readonly string[] {
+  switch (answer.kind) {
+    case 'brokenAgain':
+    case 'chance':
+      return realTimeLines(promise, answer.kind === 'brokenAgain');
+    case 'otherRule':
+      return [
+        `not shown to be fixed. The program now breaks ${answer.promise}, and not ${promise}`,
+        IN_REAL_TIME,
+      ];
+    case 'notStruck':
+      return [`not shown to be fixed. ${notStruckText(answer.idle)}`, IN_REAL_TIME];
+    case 'notTested':
+      return [`not shown to be fixed. No round has tested ${promise}`, IN_REAL_TIME];
+    case 'fixed':
+      return [
+        `fixed: ${promise} was broken in every round of the hunt with these faults, and now in none of ${answer.rounds}`,
+        `${answer.tested} of these rounds have tested it, with the recorded faults. The last ones had other seeds`,
+      ];
+  }
+}
+
 /** The file does not record its defect as data, so the reader has to compare the two. */
 function otherSeedCauseLines(
   { plan }: Replay,
-  { promise, seed, brokenBy }: Extract<ReplayOutcome, { kind: 'brokenWithOtherSeed' }>,
+  { promise, seed, brokenBy }: OutcomeOf<'brokenWithOtherSeed'>,
 ): readonly string[] {
   const lines = causeLines([promise], brokenBy, plan.release);
   if (brokenBy === undefined || brokenBy.defects.length === 0) return lines;
   return [
     ...lines,
-    `if the top of the file names another defect, the seed ${seed} shows a different failure, and the recorded one may be fixed`,
+    `if the first report named another defect, the seed ${seed} shows a different failure, and the recorded one may be fixed`,
   ];
 }
 
 const notReproducedLines = (replay: Replay, ...details: readonly string[]): readonly string[] => [
-  `NOT reproduced, although the same build recorded it (${buildText(replay.recorded)})`,
+  `NOT reproduced, although this build recorded it (${buildText(replay.recorded)})`,
   ...details,
   fingerprintLine(replay),
   'either the file has been changed, or this is a defect of Zabsim; this looks for its cause:',
@@ -133,11 +271,12 @@ const notReproducedLines = (replay: Replay, ...details: readonly string[]): read
 ];
 
 function differenceLines(replay: Replay): readonly string[] {
-  const { result, recorded, release } = replay;
+  const { result, recorded, release, config, edited } = replay;
   const runBy = [
     buildText(result) + serversText(replay.real?.servers) + classesText(replay.plan.java?.recorded),
     ...(release === undefined ? [] : [`with ZooKeeper ${release}`]),
-    ...(result.config === undefined ? [] : [`with the ensemble of ${result.config}`]),
+    ...(config === undefined ? [] : [`with the ensemble of ${config}`]),
+    ...(edited === undefined ? [] : [`with a changed ${edited}`]),
   ].join(' ');
   return [
     fingerprintLine(replay),
@@ -148,7 +287,9 @@ function differenceLines(replay: Replay): readonly string[] {
 const classesText = (java: RecordedClasses | undefined): string =>
   java === undefined ? '' : ` with the classes ${java.classes} on Java ${java.jdk}`;
 
-const fingerprintLine = ({ result: { fingerprint }, recorded }: Replay): string =>
+const fingerprintLine = ({ result, recorded }: Replay): string => comparedText(result.fingerprint, recorded);
+
+export const comparedText = (fingerprint: string, recorded: Pick<RecordedPlan, 'fingerprint'>): string =>
   fingerprint === recorded.fingerprint
     ? `the same run as recorded: fingerprint ${fingerprint}`
     : `another run than recorded: fingerprint ${fingerprint}, recorded was ${recorded.fingerprint ?? 'missing'}`;

@@ -5,7 +5,7 @@ import type { RunRecord, UnfinishedRun } from './run-record.ts';
 import type { TextStyle } from './colours.ts';
 import { joinLines, printable } from './display-width.ts';
 import { usable } from './layout.ts';
-import { repeatCommand } from './reproduce.ts';
+import { repeatOfRun } from './run-token.ts';
 import { type Finding, isFailure, KINDS, ranked, titleOf } from './findings/finding.ts';
 import { SeedsSummary } from './seeds-summary.ts';
 import { interruptedText, runText } from './terminal.ts';
@@ -83,7 +83,7 @@ export function scenariosReporter(write: Write, style: TextStyle, count: number,
       const { findings } = summary;
       const [first] = findings;
       if (summary.hasFailed || summary.isComplete) firsts.push(first);
-      if (summary.hasFailed) commands.push(style.palette.strong(summary.command));
+      if (summary.hasFailed) commands.push(...summary.lastLines(style));
       const isLine = isBrief && !summary.hasFailed && summary.isComplete;
       write(
         isLine
@@ -156,16 +156,16 @@ class SeedsReport {
       this.#reports.set(way, runText(record, this.#style));
     else
       this.#others.push(
-        `${this.#style.palette.bad(`${BROKEN} ${result.verdict}`)}  ${repeatCommand('run', result)}`,
+        `${this.#style.palette.bad(`${BROKEN} ${result.verdict}`)}  ${printable(repeatOfRun(record).command)}`,
       );
   }
 
   text(verdict: SeriesVerdict): string {
     this.#summary.verdict = verdict;
     const summary = this.#summary.text(this.#style);
-    const command = this.#style.palette.strong(this.#summary.command);
-    if (this.#reports.size === 0) return joinLines([...summary, command]);
-    const end = joinLines([...this.#others, printable(this.#summary.countText), command]);
+    const last = this.#summary.lastLines(this.#style);
+    if (this.#reports.size === 0) return joinLines([...summary, ...last]);
+    const end = joinLines([...this.#others, printable(this.#summary.countText), ...last]);
     return [joinLines(summary), ...this.#reports.values(), end].join('\n');
   }
 }

@@ -2,14 +2,14 @@ import type { FuzzedScenario, Target } from '../../scenarios/fuzz/campaign/store
 import { type ClassOptions, classOptionsOf } from '../../sim/plan/java-clients.ts';
 import { DEFAULT_STRATEGY, seedOfRun, type StrategyName } from '../../scenarios/fuzz/strategies.ts';
 import type { Shard } from '../../scenarios/fuzz/campaign/shard.ts';
-import type { RunRecord } from './run-record.ts';
+import { printable } from './display-width.ts';
 import { option, otherCommand, unicodeEscapes, zabsimCommand } from './shell-words.ts';
 import type { RecordedServers } from '../../sim/plan/plan.ts';
 import type { RealSettings } from '../../scenarios/apps/real-servers/summary.ts';
 import { withSlashes } from '../../scenarios/io/files.ts';
 
 /** What decides a run, by the names of the options. A RunResult has these fields. */
-interface NamedRun extends ClassOptions {
+export interface NamedRun extends ClassOptions {
   /** A scenario, a failure file or a tape. */
   readonly scenario?: string | undefined;
   readonly config?: string | undefined;
@@ -74,16 +74,27 @@ export const propertiesText = (properties: readonly string[]): string =>
 /** No seed is drawn for real servers, because in real time their rounds differ anyway. */
 export const DEFAULT_REAL_SEED = '1';
 
-/** The commands to go on with after a run. No command repeats a round in real time. */
-export const nextCommands = ({
-  result,
-  real,
-}: Pick<RunRecord, 'result' | 'real'>): { view?: string; reproduce: string } =>
-  real === undefined
-    ? { view: repeatCommand('view', result), reproduce: repeatCommand('run', result) }
-    : {
-        reproduce: real.lockstep === undefined ? `${real.command}  # new rounds; none repeats` : real.command,
-      };
+/** The command that repeats a failure. It has a fingerprint if it can prove that its run is the same. */
+export interface Repeat {
+  readonly command: string;
+  readonly fingerprint?: string | undefined;
+}
+
+/** `code` has the classes, the jars and the program, which no token may choose. */
+export const repeatOfToken = (
+  { token, fingerprint }: { readonly token: string; readonly fingerprint?: string | undefined },
+  code: NamedRun,
+  own: readonly string[] = [],
+): Repeat => ({ command: repeatCommand('replay', { ...code, scenario: token }, own), fingerprint });
+
+export const repeatTitle = (fingerprint: string | undefined): string =>
+  `To repeat this run${fingerprint === undefined ? '' : ` (fingerprint ${fingerprint})`}`;
+
+/** Every failure ends with these lines. The command has a line to itself, so that it is easy to copy. */
+export const repeatLines = (
+  { command, fingerprint }: Repeat,
+  strong = (text: string): string => text,
+): string[] => [`${repeatTitle(fingerprint)}:`, strong(printable(command))];
 
 /** The code that the files of a campaign need. */
 export type CampaignCode = Pick<CampaignWords, 'real' | 'around'>;

@@ -1,8 +1,10 @@
 import type { Round } from '../../scenarios/apps/real-servers/rounds.ts';
-import type { RunPlan } from '../../sim/plan/plan.ts';
+import type { RunInputs } from '../../scenarios/explain/replay/token.ts';
+import type { RecordedPlan, RunPlan } from '../../sim/plan/plan.ts';
 import type { RunResult } from '../../sim/trace/result.ts';
 import type { StoryStep } from '../../sim/trace/chain.ts';
 import type { Finding } from './findings/finding.ts';
+import type { NamedRun } from './reproduce.ts';
 import type { TimelineTable } from './timeline-rows.ts';
 
 /**
@@ -19,8 +21,20 @@ export interface RunRecord {
   readonly znode?: { readonly path: string; readonly steps: readonly StoryStep[] };
   /** What `replay` has found with other seeds, because this run lacks the failure of its file. */
   readonly ofOtherSeeds?: Finding | undefined;
-  /** Only for a round on real servers. `command` makes new rounds. */
-  readonly real?: Round & { readonly command: string };
+  /** `replay` has made the recorded run again, so the reader has the command that repeats it. */
+  readonly isReproduced?: boolean;
+  /** What the token of this run has to carry. By default that is the scenario and the options in the result. */
+  readonly inputs?: () => RunInputs;
+  /** Only for a round on real servers. */
+  readonly real?: Round & RoundOrigin;
+}
+
+interface RoundOrigin {
+  /** The command that makes new rounds. */
+  readonly command: string;
+  /** The options that have chosen the servers and the Java clients, and what a token records of these. */
+  readonly options?: NamedRun;
+  readonly code?: Pick<RecordedPlan, 'real' | 'java'>;
 }
 
 /** A run that the user interrupted. */

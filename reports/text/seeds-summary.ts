@@ -1,21 +1,22 @@
 import type { SeriesVerdict } from '../../scenarios/series/series.ts';
 import { counted, duration, grouped } from '../../sim/kernel/numbers.ts';
-import type { RunResult } from '../../sim/trace/result.ts';
 import type { TextStyle } from './colours.ts';
 import { wrap } from './display-width.ts';
 import { caution, untestedFindings } from './findings/cautions.ts';
-import { type Finding, ranked } from './findings/finding.ts';
+import { type Finding, isFailure, ranked } from './findings/finding.ts';
 import { findingsLines, SCREEN_LINES } from './findings/findings-text.ts';
 import { faultsText } from './findings/reasons.ts';
 import { roundFindings } from './findings/round-findings.ts';
 import type { Findings } from './findings/run-findings.ts';
 import { type Counted, FindingTally } from './findings/tally.ts';
-import { nextCommands, repeatCommand } from './reproduce.ts';
+import { type Repeat, repeatCommand, repeatLines } from './reproduce.ts';
+import { repeatOfRun } from './run-token.ts';
 import type { RunRecord } from './run-record.ts';
 import { SeedsFigures } from './seeds-figures.ts';
 import { labelled, notesOn } from './summary-text.ts';
+import { withShortTokens } from '../../scenarios/explain/replay/token.ts';
 
-type Run = Pick<RunRecord, 'plan' | 'result' | 'real'>;
+type Run = Pick<RunRecord, 'plan' | 'result' | 'real' | 'inputs'>;
 
 /** Adds up the runs of one scenario. */
 export class SeedsSummary {
@@ -31,7 +32,6 @@ export class SeedsSummary {
   readonly #figures = new SeedsFigures();
   readonly #sums = { runs: 0, failed: 0, events: 0, virtualMs: 0, wallMs: 0 };
   #first: Run | undefined;
-  #firstFailed: RunResult | undefined;
 
   /** `seeds` is the range as the user wrote it: `1..500`. */
   constructor(scenario: string, seeds: string, planned: number, isStrict = false) {
@@ -46,18 +46,11 @@ export class SeedsSummary {
     this.#first ??= run;
     this.#sums.runs++;
     for (const key of ['events', 'virtualMs', 'wallMs'] as const) this.#sums[key] += result[key];
-    if (result.verdict !== 'kept') {
-      this.#sums.failed++;
-      this.#firstFailed ??= result;
-    }
+    if (result.verdict !== 'kept') this.#sums.failed++;
     this.#figures.add(result, plan.clients.length);
-    const { reproduce } = nextCommands(run);
-    const findings = roundFindings(run, this.#planned > 1);
     this.#findings.add(
       result.seed,
-      findings.map((finding) =>
-        finding.isOfOtherRun ? finding : { ...finding, commands: [...(finding.commands ?? []), reproduce] },
-      ),
+      roundFindings(run, this.#planned > 1).map((finding) => withCommand(finding, run)),
     );
     const notes = Object.entries(notesOn(run)).filter(([, texts]) => texts.length > 0);
     this.#notes.add(
@@ -82,7 +75,7 @@ export class SeedsSummary {
     const untested = untestedFindings(this.verdict.untested, this.#first?.plan, this.verdict.failsStrict);
     const [first, ...others] = ranked([
       ...all.filter(({ finding }) => finding.kind !== 'held').map((each) => this.#withRuns(each)),
-      ...untested.map((finding) => ({ ...finding, commands: [this.command] })),
+      ...untested.map((finding) => ({ ...finding, commands: [this.#allRuns] })),
       ...(this.isComplete ? [] : [this.#stopped()]),
     ]);
     return first === undefined ? [this.#pass(all[0])] : [first, ...others];
@@ -146,12 +139,15 @@ export class SeedsSummary {
       '',
       ...wrap(this.countText, style.columns).map(style.palette.strong),
     ];
-    // The reporter prints the command as the last line, where scripts and readers of a log look for it.
-    const findings = this.findings.map(({ commands = [], ...finding }) => ({
+    // The reporter prints `lastLines` at the end, where scripts and readers of a log look for them.
+    const last = this.#firstRepeat?.command;
+    const findings = this.findings.map(({ commands = [], repeat, ...finding }) => ({
       ...finding,
-      commands: commands.filter((command) => command !== this.command),
+      commands: commands.filter((command) => command !== this.#allRuns),
+      repeat: repeat?.command === last ? undefined : repeat,
     }));
-    return [...findingsLines(findings, style, SCREEN_LINES - rest.length - 1), ...rest];
+    const room = SCREEN_LINES - rest.length - this.lastLines(style).length;
+    return [...findingsLines(findings, style, room), ...rest];
   }
 
   /** `failover.yaml: 20 seeds (1..20): 3 failed, 17 passed.` */
@@ -160,17 +156,29 @@ export class SeedsSummary {
     const seeds = `${counted(this.#planned, 'seed')} (${this.#seeds})`;
     const amount = this.isComplete ? seeds : `${grouped(runs)} of ${seeds}, then stopped`;
     const strictly = failed === 0 && this.hasFailed ? ' Together they fail with --strict.' : '';
-    return `${this.#scenario}: ${amount}: ${grouped(failed)} failed, ${grouped(runs - failed)} passed.${strictly}`;
+    return `${withShortTokens(this.#scenario)}: ${amount}: ${grouped(failed)} failed, ${grouped(runs - failed)} passed.${strictly}`;
   }
 
-  /** The command that repeats the first failed run, or all runs if none failed. */
-  get command(): string {
-    const run = {
-      ...this.#first?.result,
-      scenario: this.#scenario,
-      failsStrict: this.#isStrict,
-      seed: this.#firstFailed?.seed,
-    };
-    return repeatCommand('run', run, run.seed === undefined ? ['--seeds', this.#seeds] : []);
+  /** The command that repeats the first failure of the report, or all runs if none has failed. */
+  lastLines({ palette }: TextStyle): readonly string[] {
+    const repeat = this.#firstRepeat;
+    return repeat === undefined ? [palette.strong(this.#allRuns)] : repeatLines(repeat, palette.strong);
   }
+
+  get #firstRepeat(): Repeat | undefined {
+    return this.findings.find(({ repeat }) => repeat !== undefined)?.repeat;
+  }
+
+  get #allRuns(): string {
+    const run = { ...this.#first?.result, scenario: this.#scenario, failsStrict: this.#isStrict };
+    return repeatCommand('run', { ...run, seed: undefined }, ['--seeds', this.#seeds]);
+  }
+}
+
+function withCommand(finding: Finding, run: Run): Finding {
+  if (finding.isOfOtherRun) return finding;
+  if (isFailure(finding) && run.result.verdict !== 'kept')
+    return { ...finding, repeat: repeatOfRun(run, finding) };
+  const command = run.real?.command ?? repeatCommand('run', run.result);
+  return { ...finding, commands: [...(finding.commands ?? []), command] };
 }

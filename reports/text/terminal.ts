@@ -12,7 +12,8 @@ import type { TextStyle } from './colours.ts';
 import { displayWidth, printable, joinLines, truncate, wrap } from './display-width.ts';
 import { usable } from './layout.ts';
 import { duration } from '../../sim/kernel/numbers.ts';
-import { repeatCommand } from './reproduce.ts';
+import { repeatCommand, repeatLines } from './reproduce.ts';
+import { repeatOfRun } from './run-token.ts';
 import { findingsLines, SCREEN_LINES } from './findings/findings-text.ts';
 import { balanceText, type Findings, runFindings } from './findings/run-findings.ts';
 import { isHandWritten } from './findings/reasons.ts';
@@ -23,6 +24,7 @@ import type { TimelineTable } from './timeline-rows.ts';
 import { clientLines } from './java-reports/clients-text.ts';
 import { areCallsTelling, javaLines } from './java-reports/java-text.ts';
 import { uncontrolledCautions } from './findings/cautions.ts';
+import { isToken, withShortTokens } from '../../scenarios/explain/replay/token.ts';
 
 /** `replay` adds so many lines below the report. */
 const REPLAY_LINES = 4;
@@ -44,9 +46,18 @@ export function runText(record: RunRecord, given: TextStyle): string {
         style.columns,
       ),
       commandText(repeatCommand('view', result), 'the run in the browser', style),
-      commandText(repeatCommand('run', result), `fingerprint ${result.fingerprint}`, style),
+      ...lastLines(record, findings, style),
     ]),
   );
+}
+
+function lastLines(record: RunRecord, [first]: Findings, style: TextStyle): readonly string[] {
+  const { result, isReproduced } = record;
+  // The line above has the token already.
+  if (result.verdict === 'kept' && isToken(result.scenario)) return [];
+  if (result.verdict === 'kept')
+    return [commandText(repeatCommand('run', result), `fingerprint ${result.fingerprint}`, style)];
+  return isReproduced === true ? [] : repeatLines(repeatOfRun(record, first), style.palette.strong);
 }
 
 /** A recording holds only for its own seed. */
@@ -108,7 +119,7 @@ export function interruptedText(run: UnfinishedRun, style: TextStyle): string {
 }
 
 const titleLines = (scenario: string, { name }: RunPlan, { columns, palette }: TextStyle): string[] =>
-  wrap(scenario === name || name === UNNAMED ? scenario : `${scenario}: ${name}`, columns).map(
+  wrap(withShortTokens(scenario) + (scenario === name || name === UNNAMED ? '' : `: ${name}`), columns).map(
     palette.strong,
   );
 

@@ -7,6 +7,7 @@ import { joinLines, wrap } from './display-width.ts';
 import { eventLines, indented } from './evidence-text.ts';
 import { usable } from './layout.ts';
 import { counted } from '../../sim/kernel/numbers.ts';
+import { withShortTokens } from '../../scenarios/explain/replay/token.ts';
 
 export interface ExplainedRun {
   /** As the user named it. */
@@ -30,9 +31,10 @@ export function whyText(
   const { promise, evidence, brokenAt, estimates } = explanation;
   const futures = counted(estimates[0]?.futures ?? 0, 'future');
   return joinLines([
-    ...wrap(`${scenario} with seed ${seed} breaks ${promise} at ${exactTime(brokenAt)}:`, width).map(
-      palette.strong,
-    ),
+    ...wrap(
+      `${withShortTokens(scenario)} with seed ${seed} breaks ${promise} at ${exactTime(brokenAt)}:`,
+      width,
+    ).map(palette.strong),
     ...evidence.flatMap((line) => indented(line, width)),
     '',
     ...wrap(`How likely the failure was before, according to ${futures} drawn from each moment:`, width),

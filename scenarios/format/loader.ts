@@ -78,13 +78,21 @@ function guessedEncoding(file: string, text: string): Problem {
 }
 
 /** Loads a scenario with the ensemble of a zoo.cfg instead of its own: see `replaceEnsemble` for what this changes. */
-export function loadScenarioOn(
+export const loadScenarioOn = (
   config: string,
   nameOrPath: string,
   files: FileReader = DISK,
   release?: string,
+): LoadResult =>
+  onEnsembleOf(config, { nameOrPath, loaded: loadScenario(nameOrPath, files) }, files, release);
+
+/** The same for a scenario that is loaded already. */
+export function onEnsembleOf(
+  config: string,
+  { nameOrPath, loaded }: { readonly nameOrPath: string; readonly loaded: LoadResult },
+  files: FileReader,
+  release?: string,
 ): LoadResult {
-  const loaded = loadScenario(nameOrPath, files);
   const version = versionIn(release ?? (loaded.ok ? loaded.plan.release : undefined));
   const read = loadEnsemble(config, { version }, files);
   const wholeFile = { file: config, line: 0, column: 0 };

@@ -29,6 +29,7 @@ import { withSupervisorOfFiles } from './manifest-supervisor.ts';
 import { listOf, Names } from './names.ts';
 import type { SourceLocation } from './source-location.ts';
 import { time, wholeMs } from './yaml/quantities.ts';
+import { recordedRun } from './recorded.ts';
 import { release, warnOfNewerRelease } from './release.ts';
 import { readTimeline, timelineEntry, timelineLines } from './timeline.ts';
 import { readEnvironment, environmentKeys, environmentLines } from './environment.ts';
@@ -149,33 +150,7 @@ export const scenarioSchema = z
       })
       .optional()
       .describe('The defect of an older release that this scenario shows.'),
-    recorded: z
-      .strictObject({
-        seed: z.string({ error: 'a seed, in quotes' }),
-        promise: z.string({ error: 'the name of a promise' }),
-        version: z.string(),
-        build: z
-          .string()
-          .optional()
-          .describe('The build of Zabsim. Only the same one must give the same run.'),
-        fingerprint: z.string().regex(/^[0-9a-f]{16}$/, { error: '16 hexadecimal digits' }),
-        test: z.string().optional().describe('The command that runs the test whose code the clients had.'),
-        real: z
-          .strictObject({
-            zookeeper: z.string(),
-            jars: z.string(),
-            jdk: z.string(),
-            properties: z.array(z.string()).optional(),
-          })
-          .optional()
-          .describe(
-            'The real servers of the run: their release, the hash of their classes, their JDK, and the values of --property.',
-          ),
-        java: z
-          .strictObject({ classes: z.string(), jdk: z.string() })
-          .optional()
-          .describe('The Java clients of the run: the hash of their classes, and their JDK.'),
-      })
+    recorded: recordedRun
       .optional()
       .describe('The run that this file was written for. `zabsim replay` compares its run with it.'),
     checks: z.array(z.string()).optional().describe('The names of checks that a test has for its code.'),

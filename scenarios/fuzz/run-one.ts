@@ -16,6 +16,8 @@ import { Coverage } from './coverage.ts';
 import type { Judged } from './campaign/judge.ts';
 import type { SavedFailure } from './campaign/journal.ts';
 import type { Tested } from './campaign/tested.ts';
+import { runSimulation } from '../../sim/run/simulation.ts';
+import { type Course, courseOf } from '../explain/replay/recording.ts';
 
 /** A promise that a run has broken, with its first contradiction. */
 export interface BrokenPromise extends Judged {
@@ -53,10 +55,13 @@ export interface FuzzOutcome extends Noted {
   readonly isRefused?: true;
   /** Only for a user's scenario. */
   readonly tested?: Tested;
+  /** Only for the plan of a failure file. */
+  readonly course?: Course;
 }
 
 /** Makes one run of a campaign. Never throws. The caller measures the time. */
 export function runOne(index: number, seed: string, plan: RunPlan): Omit<FuzzOutcome, 'wallMs'> {
+  if (plan.recorded !== undefined) return replayOne(index, seed, plan);
   // The defects of other releases often give wrong trees, and each such run would be made twice.
   const outcome = attempt(index, seed, plan, (plan.release ?? 'default') === 'default');
   return outcome.error === NEEDS_TREE ? attempt(index, seed, plan, false) : outcome;
@@ -75,10 +80,30 @@ function attempt(
     assert(result !== undefined, 'the run did not end');
     return outcomeOf(index, seed, result, coverage);
   } catch (error) {
-    const atMs = error instanceof SimulationFailure ? error.atMs : 0;
-    const base = { index, seed, broken: [], coverage: reached(coverage), events: 0, virtualMs: atMs };
-    return { ...base, kind: 'threw', error: messageOf(error) };
+    return outcomeOfError(index, seed, error, coverage);
   }
+}
+
+/** Only a whole simulation has the fingerprint and the faults with which a recording is compared. */
+function replayOne(index: number, seed: string, plan: RunPlan): Omit<FuzzOutcome, 'wallMs'> {
+  const coverage = new Coverage();
+  try {
+    const result = runSimulation(plan, seed, { sinks: [coverage], slices: false });
+    return { ...outcomeOf(index, seed, result, coverage), course: courseOf(plan, result) };
+  } catch (error) {
+    return outcomeOfError(index, seed, error, coverage);
+  }
+}
+
+function outcomeOfError(
+  index: number,
+  seed: string,
+  error: unknown,
+  coverage: Coverage,
+): Omit<FuzzOutcome, 'wallMs'> {
+  const atMs = error instanceof SimulationFailure ? error.atMs : 0;
+  const base = { index, seed, broken: [], coverage: reached(coverage), events: 0, virtualMs: atMs };
+  return { ...base, kind: 'threw', error: messageOf(error) };
 }
 
 export function outcomeOf(

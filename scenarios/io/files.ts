@@ -145,3 +145,9 @@ export const manualPath = (page: string): string =>
   displayPath(join(libraryFolder(DISK), '..', 'reports', 'manual', page));
 
 export const joinPath = (...parts: readonly string[]): string => withSlashes(join(...parts));
+
+/** For a scenario that must be complete in itself. */
+export const NO_FILES: FileReader = {
+  read: () => ({ ok: false, reason: 'a generated scenario has no files' }),
+  list: () => [],
+};

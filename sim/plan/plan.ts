@@ -155,6 +155,10 @@ export interface RecordedPlan {
   readonly seed: string;
   /** The promise that the run broke; undefined if a tape was recorded. */
   readonly promise?: string | undefined;
+  /** The rule of that promise, or a hash of the missed expectation. Files of 0.6.0 and earlier lack it. */
+  readonly rule?: string | undefined;
+  /** A hash of each fault that has struck. Files of 0.6.0 and earlier lack it. */
+  readonly struck?: readonly string[] | undefined;
   /** The version of Zabsim. */
   readonly version: string;
   /** The build id of Zabsim. Undefined if the file is older than these ids. */

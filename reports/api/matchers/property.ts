@@ -9,6 +9,7 @@ import type { RunResult } from '../../../sim/trace/result.ts';
 import type { TraceSink } from '../../../sim/trace/trace-events.ts';
 import type { CodeRunOptions } from '../../../sim/user-code/code-run.ts';
 import type { IdleChecks } from '../../../sim/user-code/idle-checks.ts';
+import type { Recording } from '../../text/repeated-test-text.ts';
 
 /** A run as an arbitrary has drawn it. The test may change a copy of the plan, and does so again in a repetition. */
 export interface Draw {
@@ -20,6 +21,8 @@ export interface Draw {
   readonly ownFaults: number | undefined;
   /** The last call of the property with this run. fast-check makes several while it shrinks other arguments. */
   attempt: PropertyRun;
+  /** Only if ZABSIM_REPEAT has given this run: what it has recorded of it. */
+  readonly recorded?: Recording | undefined;
   /** `simulate` calls this before it runs the plan or a copy of it. */
   readonly watch?: ((plan: RunPlan) => RunWatch) | undefined;
 }
@@ -50,8 +53,8 @@ export interface PropertyRun {
   result?: RunResult;
   /** The runs that have failed, each with the broken promises and checks that the test has not said it expects. */
   unexpected?: { readonly result: RunResult; readonly names: Set<string>; failsProperty: boolean }[];
-  /** Whether the failure has been shown with the command that repeats it. */
-  isExplained?: boolean;
+  /** The token with which the failure has been shown. */
+  shownToken?: string;
 }
 
 /**

@@ -1,65 +1,83 @@
 /**
- * The value of ZABSIM_REPEAT that holds a drawn run, so that the log of a test is enough to repeat the run. It has the
- * faults themselves and not the seed of fast-check, so it still means the same run after an edit of the test. Its
- * characters need no quotes in any shell.
+ * ZABSIM_REPEAT holds a drawn run, so that the log of a test is enough to repeat the run. Its token has the faults
+ * themselves and not the seed of fast-check, so it still means the same run after an edit of the test.
  */
-import { deflateSync, inflateSync } from 'node:zlib';
-import { loadText } from '../../../scenarios/format/loader.ts';
-import { compileEntries } from '../../../scenarios/format/requested-faults.ts';
-import { writeScenario } from '../../../scenarios/format/scenario.ts';
-import { timelineEntryText } from '../../../scenarios/format/timeline.ts';
+import { inflateSync } from 'node:zlib';
+import { failuresOfRun, recordingOf } from '../../../scenarios/explain/replay/recording.ts';
+import {
+  addedEntries,
+  generatedInputs,
+  generatedPlan,
+  readToken,
+  withAddedEntries,
+} from '../../../scenarios/explain/replay/token-plan.ts';
+import { isToken, type Token, writeToken } from '../../../scenarios/explain/replay/token.ts';
+import type { LoadResult } from '../../../scenarios/format/loader.ts';
+import { UsageError } from '../../../scenarios/io/errors.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
-import { partyNamesOf } from '../../../sim/plan/text/names.ts';
-import { problemsText } from '../../text/problem-text.ts';
+import { VERSION } from '../../../sim/run/version.ts';
+import type { RunResult } from '../../../sim/trace/result.ts';
 import { ScenarioError } from '../plans.ts';
-import type { PropertyRun, Draw } from './property.ts';
+import type { Draw } from './property.ts';
 
-/** The environment variable with the run that a property repeats: a token, or the path of a failure file. */
+/** The environment variable with the run that a test repeats: a token, or the path of a failure file. */
 export const REPEAT = 'ZABSIM_REPEAT';
 
-const PREFIX = 'run:';
+/** In place of the id of an arbitrary: the test has chosen its plan and seed itself. */
+export const WITHOUT_PROPERTY = 'test';
 
-/** `drawn` is a whole scenario, or the entries that are added to the timeline of one. */
-type Repeated = readonly [
-  arbitrary: string,
-  seed: string,
-  drawn: string | readonly string[],
-  others?: PropertyRun['others'],
-];
-
-export const isToken = (text: string): boolean => text.startsWith(PREFIX);
-
-export function tokenOf({ arbitrary, plan, seed, ownFaults, attempt: { others = {} } }: Draw): string {
-  const drawn =
-    ownFaults === undefined
-      ? writeScenario(plan)
-      : plan.timeline
-          .slice(ownFaults)
-          .map((one) => timelineEntryText(one, plan.durationMs, partyNamesOf(plan)));
-  const repeated: Repeated = [arbitrary, seed, drawn, others];
-  return PREFIX + deflateSync(JSON.stringify(repeated)).toString('base64url');
+/** `result` is missing if the property has failed before it made a run. */
+export function tokenOfDraw(draw: Draw, result: RunResult | undefined): string {
+  const { arbitrary: test, plan, seed, ownFaults, attempt } = draw;
+  const inputs = ownFaults === undefined ? generatedInputs(plan) : { added: addedEntries(plan, ownFaults) };
+  const run = result && recordingOf(plan, result, failuresOfRun(result)[0]);
+  // The test may have given `simulate` another seed than it got.
+  return writeToken({
+    test,
+    ...inputs,
+    others: attempt.others,
+    recorded: { version: VERSION, ...run, seed },
+  });
 }
 
-/** The checksum of zlib shows whether the token was copied whole. */
-export function readToken(token: string): Repeated {
+export const tokenOfTest = (plan: RunPlan, result: RunResult): string =>
+  writeToken({ test: WITHOUT_PROPERTY, recorded: recordingOf(plan, result, failuresOfRun(result)[0]) });
+
+/** The token in ZABSIM_REPEAT. Undefined if the variable is empty, or has the path of a file. */
+export function givenToken(): Token | undefined {
+  const { [REPEAT]: given = '' } = process.env;
   try {
-    return JSON.parse(
-      inflateSync(Buffer.from(token.slice(PREFIX.length), 'base64url')).toString(),
-    ) as Repeated;
-  } catch {
-    throw new ScenarioError(`${REPEAT} is incomplete or changed: copy the whole command from the log`);
+    if (isToken(given)) return readToken(given);
+    return given.startsWith(OLD_PREFIX) ? readOldValue(given) : undefined;
+  } catch (error) {
+    if (error instanceof UsageError || given.startsWith(OLD_PREFIX))
+      throw new ScenarioError(`${REPEAT} is incomplete or changed: copy the whole command from the log`);
+    throw error;
   }
 }
 
-/** The plan of a token. `around` is the scenario of the arbitrary, if the arbitrary draws only faults. */
-export function repeatedPlan(drawn: Repeated[2], around: RunPlan | undefined): RunPlan {
-  const read = around === undefined ? loadText(REPEAT, String(drawn)) : withEntries(around, [drawn].flat());
-  if (read.ok) return read.plan;
-  throw new ScenarioError(problemsText(read.problems).trimEnd(), read.problems);
+const OLD_PREFIX = 'run:';
+
+/** `drawn` is a whole scenario, or the entries that are added to the timeline of one. */
+type OldValue = readonly [
+  arbitrary: string,
+  seed: string,
+  drawn: string | readonly string[],
+  others?: Token['others'],
+];
+
+/** 0.6.0 and earlier releases printed this form, which has no fingerprint. zlib's checksum shows if it is whole. */
+function readOldValue(value: string): Token {
+  const json = inflateSync(Buffer.from(value.slice(OLD_PREFIX.length), 'base64url')).toString();
+  const [test, seed, drawn, others] = JSON.parse(json) as OldValue;
+  const inputs = typeof drawn === 'string' ? { text: drawn } : { added: drawn };
+  return { test, ...inputs, others, recorded: { seed, version: '0.6.0' } };
 }
 
-function withEntries(plan: RunPlan, entries: readonly string[]): ReturnType<typeof loadText> {
-  const read = compileEntries(REPEAT, plan, entries);
-  if (!read.ok) return read;
-  return { ok: true, plan: { ...plan, timeline: [...plan.timeline, ...read.faults] }, warnings: [] };
+/** The plan of a token. `around` is the scenario of the arbitrary, if the arbitrary draws only faults. */
+export function repeatedPlan(token: Token, around: RunPlan | undefined): LoadResult {
+  if (around !== undefined) return withAddedEntries(around, token.added ?? []);
+  const read = generatedPlan(token);
+  // The test gets the plan as it was drawn.
+  return read.ok ? { ...read, plan: { ...read.plan, recorded: undefined } } : read;
 }

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { mkdirSync } from 'node:fs';
 import { dirname, isAbsolute, relative } from 'node:path';
-import { nodeCommand, testCommand, repeatCommand, type Shell } from '../../text/reproduce.ts';
+import { nodeCommand, testCommand, repeatCommand, repeatLines, type Shell } from '../../text/reproduce.ts';
 import { writeScenario } from '../../../scenarios/format/scenario.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
@@ -10,15 +10,20 @@ import { CannotWrite, writeWhole, writing } from '../../../scenarios/io/whole-fi
 import { originOf } from '../simulate.ts';
 import { localeHint } from './locale-hint.ts';
 import { type Draw, drawOf, noteTimeLimit, runningTask, type VitestTask } from './property.ts';
-import { REPEAT, tokenOf } from './repeat-token.ts';
+import { givenToken, REPEAT, tokenOfDraw, tokenOfTest, WITHOUT_PROPERTY } from './repeat-token.ts';
 import { UsageError } from '../../../scenarios/io/errors.ts';
 import { joinPath, withSlashes } from '../../../scenarios/io/files.ts';
+import { failuresOfRun, recordingOf } from '../../../scenarios/explain/replay/recording.ts';
+import { scenarioHash } from '../../../scenarios/explain/replay/token-plan.ts';
+import { failedAgainText, type Recording } from '../../text/repeated-test-text.ts';
+import { repeatOfRun } from '../../text/run-token.ts';
 
 const FAILURES = '.zabsim/failures';
 
 interface SavedRun {
   readonly scenario: string;
   readonly seed: string;
+  readonly fingerprint: string;
 }
 
 /** The test that has failed. Failure files are named after the test. */
@@ -46,65 +51,92 @@ export function runningTest(): RunningTest {
 export function reproduction(result: RunResult, test: RunningTest, promise?: string): string {
   noteTimeLimit(test.task);
   const origin = originOf(result);
-  const { seed, scenario, config, version, build, fingerprint, failsStrict } = result;
-  if (origin === undefined) return againLines(repeatCommand('run', result), result);
+  const { seed, scenario, config, fingerprint } = result;
+  if (origin === undefined)
+    return repeatLines({ command: repeatCommand('run', result), fingerprint }).join('\n');
+  const { plan } = origin;
   if (origin.isFile && !origin.hasCode) {
     const files = { scenario: inProject(scenario), config: config && inProject(config) };
-    return againLines(repeatCommand('run', { ...files, seed, release: origin.release, failsStrict }), result);
+    const inputs = () => ({
+      ...files,
+      hash: scenarioHash({ ...plan, release: origin.ownRelease }),
+      release: origin.release,
+    });
+    return repeatLines(repeatOfRun({ plan, result, inputs })).join('\n');
   }
   // The file repeats what the code of the test did. Only the test itself can run the code again.
-  const file = { scenario: failureFilePath(fingerprint, test, promise), seed };
-  const draw = drawOf(origin.plan);
-  const command = commandWithDraw(test, draw, OWN_SHELL);
-  const recorded =
-    promise === undefined
-      ? undefined
-      : { seed, promise, version, build, fingerprint, test: origin.hasCode ? command : undefined };
+  const file = { scenario: failureFilePath(fingerprint, test, promise), seed, fingerprint };
+  const draw = drawOf(plan);
+  const token = draw === undefined ? tokenOfTest(plan, result) : shownToken(draw, result);
+  const command = commandWithToken(test, token, OWN_SHELL);
+  const failure = failuresOfRun(result).find((one) => one.promise === promise);
+  const recorded = failure && {
+    ...recordingOf(plan, result, failure),
+    test: origin.hasCode ? command : undefined,
+  };
   return [
     ...localeHint(result),
-    savedLines({ ...origin.plan, ...(recorded && { recorded }) }, file, test),
-    command === undefined
-      ? `  again  ${repeatCommand('run', file)}  ${NEEDS_FILE}`
-      : againLines(withOtherForm(command, test, draw), result, draw),
+    savedLines({ ...plan, ...(recorded && { recorded }) }, file, test),
+    ...answerLines(draw, result),
+    ...(command === undefined
+      ? [`  again  ${repeatCommand('run', file)}  ${NEEDS_FILE}`]
+      : commandLines(test, token, result, draw)),
   ].join('\n');
 }
 
 /** The same for a drawn run whose property has failed over something else, such as an assertion of the test. */
 export function repetition(draw: Draw, test: RunningTest): readonly string[] {
-  const command = commandWithDraw(test, draw, OWN_SHELL);
-  return command === undefined
-    ? []
-    : [
-        ...localeHint(draw.attempt.result),
-        againLines(withOtherForm(command, test, draw), draw.attempt.result, draw),
-      ];
+  const { result } = draw.attempt;
+  const lines = commandLines(test, shownToken(draw, result), result, draw);
+  return lines.length === 0 ? [] : [...localeHint(result), ...answerLines(draw, result), ...lines];
+}
+
+function shownToken(draw: Draw, result: RunResult | undefined): string {
+  draw.attempt.shownToken = tokenOfDraw(draw, result);
+  return draw.attempt.shownToken;
+}
+
+/** If ZABSIM_REPEAT has asked for this run: whether it is the recorded failure. */
+function answerLines(draw: Draw | undefined, result: RunResult | undefined): readonly string[] {
+  const recorded = draw === undefined ? recordingOfTest(result?.seed) : draw.recorded;
+  return recorded === undefined || result === undefined ? [] : [failedAgainText(recorded, result)];
+}
+
+function recordingOfTest(seed: string | undefined): Recording | undefined {
+  const token = givenToken();
+  return token?.test === WITHOUT_PROPERTY && token.recorded.seed === seed ? token.recorded : undefined;
 }
 
 const OWN_SHELL: Shell = process.platform === 'win32' ? 'windows' : 'sh';
 
-/** Adds the command for the other systems, because a failure from CI is often repeated on one of them. */
-function withOtherForm(command: string, test: RunningTest, draw: Draw | undefined): string {
-  const other = commandWithDraw(test, draw, OWN_SHELL === 'sh' ? 'windows' : 'sh');
-  const systems = OWN_SHELL === 'sh' ? 'Windows' : 'Linux and macOS';
-  return other === command ? command : `${command}\n  or on ${systems}:\n    ${other}`;
-}
-
 const NEEDS_FILE = '# needs the saved file';
 
-/** The command has a line to itself, so that a person can copy the line. */
-function againLines(command: string, result: RunResult | undefined, draw?: Draw): string {
-  const run = result === undefined ? 'this run' : `this run (fingerprint ${result.fingerprint})`;
-  const lines = [`  repeat ${run} in any checkout:`, `    ${command}`];
-  if (Object.values(draw?.attempt.others ?? {}).includes(null))
-    lines.push(
-      "  JSON cannot hold some arguments of the property: to repeat those, use fast-check's `seed` and `path`",
-    );
-  return lines.join('\n');
+/** The command for the other systems follows, because a failure from CI is often repeated on one of them. */
+function commandLines(
+  test: RunningTest,
+  token: string,
+  result: RunResult | undefined,
+  draw: Draw | undefined,
+): readonly string[] {
+  const command = commandWithToken(test, token, OWN_SHELL);
+  const other = commandWithToken(test, token, OWN_SHELL === 'sh' ? 'windows' : 'sh');
+  if (command === undefined || other === undefined) return [];
+  const lacksArguments = Object.values(draw?.attempt.others ?? {}).includes(null);
+  return [
+    ...repeatLines({ command, fingerprint: result?.fingerprint }),
+    `Or on ${OWN_SHELL === 'sh' ? 'Windows' : 'Linux and macOS'}:`,
+    other,
+    ...(lacksArguments
+      ? [
+          "JSON cannot hold some arguments of the property: to repeat those, use fast-check's `seed` and `path`",
+        ]
+      : []),
+  ];
 }
 
 /** A folder that cannot be written must not hide the evidence. */
 function savedLines(plan: RunPlan, file: SavedRun, test: RunningTest): string {
-  const header = `From the test: ${test.currentTestName ?? plan.name}\nThe same run: ${repeatCommand('run', file)}`;
+  const header = `From the test: ${test.currentTestName ?? plan.name}\nThe same run (fingerprint ${file.fingerprint}): ${repeatCommand('run', file)}`;
   try {
     writing(file.scenario, () => mkdirSync(dirname(file.scenario), { recursive: true }));
     writeWhole(file.scenario, writeScenario(plan, header));
@@ -125,13 +157,12 @@ function inProject(path: string): string {
 }
 
 /** The command that runs the test again, with the variables that make it the same run. */
-function commandWithDraw(test: RunningTest, draw: Draw | undefined, shell: Shell): string | undefined {
+function commandWithToken(test: RunningTest, token: string, shell: Shell): string | undefined {
   const command = commandOfTest(test, shell);
-  if (draw !== undefined) draw.attempt.isExplained = true;
   const { ZABSIM_SEED = '' } = process.env;
   const TZ = chosenZone();
   const variables = {
-    ...(draw && { [REPEAT]: tokenOf(draw) }),
+    [REPEAT]: token,
     ...(ZABSIM_SEED !== '' && { ZABSIM_SEED }),
     ...(TZ !== undefined && { TZ }),
   };
@@ -141,10 +172,10 @@ function commandWithDraw(test: RunningTest, draw: Draw | undefined, shell: Shell
 /** The command with these environment variables. The form for Windows is the same in PowerShell and in cmd.exe. */
 function withVariables(variables: Readonly<Record<string, string>>, command: string, shell: Shell): string {
   const entries = Object.entries(variables);
-  if (shell === 'windows' && entries.length > 0)
+  if (shell === 'windows')
     return `cmd /c "${entries.map(([name, value]) => `set ${name}=${value}&& `).join('')}${command}"`;
   const quoted = (value: string): string =>
-    /^[\w./:-]+$/.test(value) ? value : `'${value.replaceAll("'", `'\\''`)}'`;
+    /^[\w./:+-]+$/.test(value) ? value : `'${value.replaceAll("'", `'\\''`)}'`;
   return [...entries.map(([name, value]) => `${name}=${quoted(value)}`), command].join(' ');
 }
 

@@ -20,12 +20,17 @@ import {
   SHRINKING_STOPPED,
   signalOfTest,
 } from '../matchers/property.ts';
-import { REPEAT, tokenOf } from '../matchers/repeat-token.ts';
+import { givenToken, REPEAT, WITHOUT_PROPERTY } from '../matchers/repeat-token.ts';
 import { repetition, runningTest } from '../matchers/reproduction.ts';
 import { FORGOTTEN_AWAIT } from '../simulate.ts';
 import { makeCodeControl } from '../code-controls.ts';
 import { DRAWS } from './property-runs.ts';
 import { searchPlugin } from './search-plugin.ts';
+import { courseOf, hasStruck } from '../../../scenarios/explain/replay/recording.ts';
+import { printable } from '../../text/display-width.ts';
+import { passedRepeatText } from '../../text/repeated-test-text.ts';
+import { cannotTellText } from '../../text/replay-text.ts';
+import type { Repeated } from './repeated-first.ts';
 
 let isInstalled = false;
 
@@ -52,15 +57,25 @@ function plugin(): fc.PluginInstance<unknown> {
     overlooked: new Set(),
   };
   let hasDrawn = false;
-  let runsLeft = Infinity;
+  let isOver = false;
+  /** Says what the repeated run has shown if it has passed, and whether the usual runs follow. */
+  const afterRepeat = ({ plan, attempt: { result }, ownFaults }: Draw, { recorded }: Repeated): null => {
+    const added = { ...plan, timeline: plan.timeline.slice(recorded.struck === undefined ? ownFaults : 0) };
+    const course = result && courseOf(added, result);
+    // A value of an earlier release keeps its meaning, as long as its faults strike: it makes only its own run.
+    isOver = recorded.fingerprint === undefined && course !== undefined && hasStruck(course, recorded);
+    const text = isOver
+      ? `The repeated run has passed. Zabsim ${cannotTellText('this value')}.`
+      : passedRepeatText(recorded, course);
+    process.stderr.write(`Zabsim: ${printable(text)}\n`);
+    return null;
+  };
   return {
     decorateGenerate: (generate) => (random, runId) => {
       const drawn = generate(random, runId);
       const values = repeatedValues(drawn.value_);
-      if (values === undefined) return drawn;
-      // A repeated run that has passed would only pass again, and a value without a context does not shrink.
-      runsLeft = Math.min(runsLeft, 1);
-      return new fc.Value(values, undefined);
+      // A value without a context does not shrink.
+      return values === undefined ? drawn : new fc.Value(values, undefined);
     },
     decorateRun: (run) => (values) => {
       const draw = drawIn(values);
@@ -68,16 +83,16 @@ function plugin(): fc.PluginInstance<unknown> {
       // Vitest only stops waiting for a test that has timed out. Further runs would slow the next tests down, and delay
       // the worker's answer to `stop`. If Vitest has ended by then, its worker reports that in an endless loop.
       signal?.throwIfAborted();
-      if (runsLeft-- <= 0) return null;
+      if (isOver) return null;
       if (draw.repeated === undefined) hasDrawn = true;
       else usedRepeat = process.env[REPEAT];
       draw.attempt = { property, others: othersIn(values as unknown[], draw) };
       attempts.set(values as object, draw.attempt);
-      const { attempt } = draw;
+      const { attempt, repeated } = draw;
+      const judged = <Failure>(failure: Failure | null) =>
+        failure ?? unreadFailure(attempt) ?? (repeated === undefined ? null : afterRepeat(draw, repeated));
       const ended = run(values);
-      if (ended !== null && 'then' in ended)
-        return ended.then((failure) => failure ?? unreadFailure(attempt));
-      return ended ?? unreadFailure(attempt);
+      return ended !== null && 'then' in ended ? ended.then(judged) : judged(ended);
     },
     onAllRunsComplete(details) {
       const { counterexample, runConfiguration: configuration } = details;
@@ -137,7 +152,7 @@ const UNUSED_REPEAT = `no property has used ${REPEAT} so far, so new runs were g
 /** A later property may still use the variable. So `strict` fails only when Vitest's test or the process ends. */
 function checkRepeat(isStrict: boolean): void {
   const { [REPEAT]: given = '' } = process.env;
-  if (given === '' || given === usedRepeat) return;
+  if (given === '' || given === usedRepeat || givenToken()?.test === WITHOUT_PROPERTY) return;
   warnOnce(UNUSED_REPEAT);
   if (!isStrict) return;
   const atEnd = runningTask()?.context?.onTestFinished ?? ((hook) => process.once('beforeExit', hook));
@@ -180,7 +195,8 @@ function report(details: fc.RunDetails<unknown>, draw: Draw): never {
   // In Jest, the errors of Node's own modules are no instances of `Error`.
   const { message: given, stack = '' } = Object(cause) as { message?: unknown; stack?: string };
   const message = typeof given === 'string' ? given : fc.stringify(cause);
-  const hasEvidence = message.includes(tokenOf(draw));
+  const { shownToken } = draw.attempt;
+  const hasEvidence = shownToken !== undefined && message.includes(shownToken);
   const evidence = hasEvidence ? [message] : [message, ...evidenceOf(draw)];
   const stopped = shrinking.wasStopped ? [SHRINKING_STOPPED] : details.interrupted ? [INTERRUPTED] : [];
   shrinking.wasStopped = false;

@@ -4,7 +4,6 @@ import { counted } from '../../../sim/kernel/numbers.ts';
 import { partyNamesOf } from '../../../sim/plan/text/names.ts';
 import { faultSentences } from '../../text/fault-sentences.ts';
 import {
-  type PropertyRun,
   type Draw,
   markedPlan,
   noteTimeLimit,
@@ -14,14 +13,14 @@ import {
 } from '../matchers/property.ts';
 import { repetition, runningTest } from '../matchers/reproduction.ts';
 import { type AimedRun, withLazyPlan } from './aimed-runs.ts';
+import type { Repeated, RepeatedRun } from './repeated-first.ts';
 
-/** The run in ZABSIM_REPEAT, with the other arguments that its property had. */
-export type RepeatedRun = ScenarioRun & { readonly others?: PropertyRun['others'] };
+type Drawing = Pick<Draw, 'arbitrary' | 'ownFaults'>;
 
-type Drawing = Pick<Draw, 'arbitrary' | 'ownFaults'> & { readonly repeated: RepeatedRun | undefined };
+type PropertyDraw = Draw & { readonly repeated: Repeated | undefined };
 
 /** The runs that the arbitraries have given to properties. */
-export const DRAWS = new WeakMap<object, Draw & Drawing>();
+export const DRAWS = new WeakMap<object, PropertyDraw>();
 
 /**
  * The runs of a property. They stop shrinking before the test runs into its time limit, because the runner would then
@@ -33,11 +32,12 @@ export class PropertyRuns extends fc.Arbitrary<ScenarioRun> {
   /** The last run that was drawn or had to shrink. If the property fails, this is its counterexample. */
   #last: ScenarioRun | undefined = undefined;
 
-  constructor(runs: fc.Arbitrary<AimedRun>, drawing: Drawing) {
+  constructor(runs: fc.Arbitrary<AimedRun & Partial<RepeatedRun>>, drawing: Drawing) {
     super();
     this.#runs = runs.map((drawn) => {
-      const { seed, watch } = drawn;
-      const draw: Draw & Drawing = withLazyPlan(() => drawn.plan, { ...drawing, seed, watch, attempt: {} });
+      const { seed, watch, repeated } = drawn;
+      const facts = { ...drawing, seed, watch, repeated, recorded: repeated?.recorded, attempt: {} };
+      const draw: PropertyDraw = withLazyPlan(() => drawn.plan, facts);
       const run = withLazyPlan(() => markedPlan(draw), { seed });
       DRAWS.set(run, draw);
       return Object.defineProperty(run, fc.toStringMethod, { value: () => this.#textOf(run, draw) });
@@ -70,7 +70,7 @@ export class PropertyRuns extends fc.Arbitrary<ScenarioRun> {
     if (run !== this.#last) return sentencesOf(draw);
     const notes = [
       ...(shrinking.wasStopped ? [SHRINKING_STOPPED] : []),
-      ...(draw.attempt.isExplained === true ? [] : repetition(draw, runningTest())),
+      ...(draw.attempt.shownToken === undefined ? repetition(draw, runningTest()) : []),
     ];
     return [sentencesOf(draw), ...notes, ...(notes.length > 0 ? [''] : [])].join('\n');
   }

@@ -70,13 +70,17 @@ let drawing:
 
 /** Calls `generate` for the run of a property with this index, from 0. */
 export function generateFor<Value>(searches: Searches, index: number, generate: () => Value): Value {
+  const outer = drawing;
   drawing = { searches, index, served: new Set() };
   try {
     return generate();
   } finally {
-    drawing = undefined;
+    drawing = outer;
   }
 }
+
+/** The property and the run for which fast-check is drawing. Undefined outside of a property. */
+export const currentDraw = (): { readonly searches: Searches; readonly index: number } | undefined => drawing;
 
 /**
  * Undefined outside of a property. A second draw has no number, because a `filter` would refuse the same run for ever.

@@ -3,7 +3,7 @@ import { runCampaign } from '../../../scenarios/fuzz/campaign/campaign.ts';
 import type { CampaignReport, ReportedFailure } from '../../../scenarios/fuzz/campaign/report.ts';
 import { worstOf } from '../../../sim/catalogues/harm.ts';
 import { joinLines, printable } from '../../text/display-width.ts';
-import { failureCommand } from '../../text/findings/campaign-findings.ts';
+import { repeatOfFailure } from '../../text/findings/campaign-findings.ts';
 import { savedRunHeader, scenarioSeedNote } from '../../text/fuzz-messages.ts';
 import { filesOf } from '../created-files.ts';
 import type { CommandLineDeps } from '../deps.ts';
@@ -30,7 +30,7 @@ function otherFailuresNote(report: CampaignReport, shown: ReportedFailure): stri
   if (others.length === 0) return '';
   const lines = [
     `note: the run ${shown.seed} has ${report.failures.length} failures, and this replay shows ${shown.promise}. To see the rest:`,
-    ...others.map((failure) => `  ${failure.promise}: ${failureCommand(report, failure)}`),
+    ...others.map((failure) => `  ${failure.promise}: ${repeatOfFailure(report, failure).command}`),
   ];
   return joinLines(lines.map(printable));
 }

@@ -7,11 +7,12 @@ import { withSecondRun } from '../../../scenarios/apps/fuzz-scenario/second-run.
 import { unlessAborted } from '../../../scenarios/fuzz/campaign/campaign.ts';
 import type { CampaignOptions } from '../../../scenarios/fuzz/campaign/options.ts';
 import type { FuzzedScenario } from '../../../scenarios/fuzz/campaign/stored-fields.ts';
-import type { RunRequest } from '../../../scenarios/io/run-to-end.ts';
+import { addedEntries } from '../../../scenarios/explain/replay/token-plan.ts';
 import type { PlannedRun, RunPlan } from '../../../sim/plan/plan.ts';
 import type { LockstepHost } from '../../../sim/java-servers/lockstep-host.ts';
 import { attached } from '../../../sim/run/repeat.ts';
 import type { CommandLineDeps } from '../deps.ts';
+import type { LoadedRun } from '../load.ts';
 import { workerLimits } from '../option-values.ts';
 import { withProgress } from '../progress.ts';
 import type { FuzzFlags } from './fuzz.ts';
@@ -19,7 +20,7 @@ import type { FuzzFlags } from './fuzz.ts';
 /** The first worker also makes the runs before and after the campaign, so that these need no JVM of their own. */
 export async function withFuzzedScenario<Result>(
   deps: CommandLineDeps,
-  { run: { scenario, plan }, servers }: { readonly run: RunRequest; readonly servers?: LockstepHost },
+  { run: { scenario, plan, source }, servers }: { readonly run: LoadedRun; readonly servers?: LockstepHost },
   flags: FuzzFlags,
   campaign: (options: Partial<CampaignOptions>) => Promise<Result>,
 ): Promise<Result> {
@@ -44,6 +45,10 @@ export async function withFuzzedScenario<Result>(
       subfolder: around.hash,
       createWorker: (limits) => unused.pop() ?? new KindWorker(limits, { around: setup }),
       drawPlan: ({ draws, index }) => attached(drawRunOfScenario(draws, index).plan, [java, servers]),
+      inputsOf(failed) {
+        const { added = [], ...inputs } = source.inputs();
+        return { ...inputs, added: [...added, ...addedEntries(failed, plan.timeline.length)] };
+      },
       // Only Java clients have code that a control run can test.
       ...(java && {
         conclude: async (report) =>

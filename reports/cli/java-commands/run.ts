@@ -22,16 +22,18 @@ import { type DrawOptions, findAgain } from '../fuzz/find-again.ts';
 import { scenariosIn } from '../load.ts';
 import { type OpenReport, openOutputs, type TextReporter } from '../outputs.ts';
 import { showProgress } from '../progress.ts';
-import { campaignRunOf, judgeAndPrint } from '../replay.ts';
+import { campaignRunOf, judgeAndPrint, replayOf, withoutProof } from '../replay.ts';
 import { openReports, type RunContext, runOnce, type RunOptions, withTestedCauses } from '../run.ts';
 import { openTraces, traceFilter } from '../traces.ts';
 import { inLockstep } from './builds.ts';
 import { fillKeptRound } from './kept-round.ts';
-import { hostOf, notesOn, type RealOptions, realRuns, withServers } from './servers.ts';
+import { hostOf, notesOn, type RealOptions, type RealRun, realRuns, withServers } from './servers.ts';
 import { TimelineRecorder } from '../../text/timeline-recorder.ts';
 import type { RunRecord } from '../../text/run-record.ts';
 import { inNewJvm } from '../../../scenarios/apps/real-servers/repeat.ts';
 import { option } from '../../text/shell-words.ts';
+import { tokenIn } from '../../../scenarios/apps/load/tokens.ts';
+import { sameFailureIn, STRICT } from '../../../scenarios/explain/replay/recording.ts';
 
 type RealRunOptions = RunOptions & RealOptions;
 
@@ -51,21 +53,24 @@ export async function runOnRealServers(
 export async function replayOnRealServers(
   deps: CommandLineDeps,
   word: string,
+  program: readonly string[],
   options: RealRunOptions & DrawOptions,
 ): Promise<ExitStatus> {
+  if (program.length > 0) throw new UsageError(`--real takes one token or file, so leave out ${program[0]}`);
   const run = campaignRunOf(word);
   if (run !== undefined)
     return withServers(deps, options, async (servers) => {
       const host = hostOf(servers, `a run such as ${word}`);
       const found = await findAgain(deps, run, options, inLockstep(servers, options, host));
-      return typeof found === 'string'
-        ? runOn(servers, deps, [found], { ...options, isReplay: true })
-        : found;
+      const status = typeof found === 'string' ? await runOn(servers, deps, [found], options) : found;
+      return withoutProof(deps, word, status, options);
     });
   if ((options.profile ?? options.strategy) !== undefined)
     throw new UsageError('--profile and --strategy can only be used with a run of a campaign, such as 75/3');
-  if (isCutShort(filesOf(deps), word)) throw new UsageError(`${word} is not whole: ${CUT_SHORT}`);
-  return runAll(deps, [word], { ...options, isReplay: true });
+  const token = tokenIn(word);
+  if (token === undefined && isCutShort(filesOf(deps), word))
+    throw new UsageError(`${word} is not whole: ${CUT_SHORT}`);
+  return runAll(deps, [word], { ...options, isReplay: true, strict: token?.recorded.promise === STRICT });
 }
 
 export async function defectOnRealServers(
@@ -105,7 +110,7 @@ async function runAll(
     return runOn(
       servers,
       deps,
-      possible.map(({ scenario }) => scenario),
+      possible.map(({ word }) => word),
       options,
       { reports, text },
     );
@@ -144,28 +149,44 @@ async function runOn(
     progress.clear();
     despiteErrors([() => outputs.end(), () => traces.end()]);
   }
-  const [{ plan, seed }, [result]] = [runs[0], results];
-  const { recorded } = plan;
-  if (
-    options.isReplay === true &&
-    isInLockstep(servers) &&
-    recorded?.real !== undefined &&
-    recorded.seed === seed &&
-    result
-  ) {
-    const real = { servers: servers.runner.recorded, paths: options.zookeeper ?? [] };
-    const replay = { plan: servers.runner.attach(plan), result, recorded, release: undefined, real };
-    const repeats = (other: RunResult): boolean => isRepeatable([inNewJvm(servers.runner)], plan, other);
-    return judgeAndPrint(deps, { ...replay, isRepeatable: repeats }, options);
-  }
+  const replayed =
+    options.isReplay === true ? await judged(deps, runs[0], { servers, results }, options) : undefined;
+  if (replayed !== undefined) return replayed;
   if (runs.length < names.length) return ExitStatus.USAGE;
   return results.every(({ verdict }) => verdict === 'kept') ? ExitStatus.PASSED : ExitStatus.FAILED;
 }
 
+/** Compares the rounds with the recorded one. Undefined if that was simulated, unless a token has recorded it. */
+async function judged(
+  deps: CommandLineDeps,
+  { plan, seed, source }: RealRun,
+  { servers, results }: { readonly servers: RealServers; readonly results: readonly RunResult[] },
+  options: RealRunOptions,
+): Promise<ExitStatus | undefined> {
+  const { recorded, token } = source;
+  if (recorded?.promise === undefined || recorded.seed !== seed) return undefined;
+  const failed = results.filter((one) => sameFailureIn(one, recorded) !== undefined);
+  const result = failed.find((one) => one.fingerprint === recorded.fingerprint) ?? failed[0] ?? results[0];
+  if (result === undefined) return undefined;
+  const replay = replayOf(source, { plan, result }, { config: options.config });
+  if (isInLockstep(servers) && (recorded.real ?? token) !== undefined) {
+    const real = { servers: servers.runner.recorded, paths: options.zookeeper ?? [] };
+    const repeats = (other: RunResult): boolean => isRepeatable([inNewJvm(servers.runner)], plan, other);
+    const live = servers.runner.attach(plan);
+    return judgeAndPrint(deps, { ...replay, plan: live, real, isRepeatable: repeats }, options);
+  }
+  const outcome = {
+    kind: 'inRealTime',
+    promise: recorded.promise,
+    isBrokenAgain: failed.length > 0,
+  } as const;
+  return token && judgeAndPrint(deps, replay, options, outcome);
+}
+
 /** Rejects with the reason of the interrupt, after it has reported the rounds that had ended. */
 async function makeRounds(
-  context: Omit<RunContext, 'onRun'>,
-  run: RunRequest,
+  context: RunContext,
+  { source, word: _word, ...run }: RealRun,
   servers: RealServers,
   options: RealRunOptions,
 ): Promise<readonly RunResult[]> {
@@ -179,6 +200,11 @@ async function makeRounds(
     servers.runner instanceof LockstepHost || run.seed !== DEFAULT_REAL_SEED ? run.seed : undefined;
   const named = { scenario, seed, config, ...classOptionsOf(plan.java), real: options, failsStrict: strict };
   const command = repeatCommand('run', named, option('--rounds', options.rounds?.toString()));
+  const origin = {
+    command,
+    options: { ...classOptionsOf(plan.java), real: { ...options, realTime: !isInLockstep(servers) } },
+    code: { java: plan.java?.recorded, real: isInLockstep(servers) ? servers.runner.recorded : undefined },
+  };
   const results: RunResult[] = [];
   const ended = await runSeries<RunRecord>({
     count,
@@ -193,9 +219,9 @@ async function makeRounds(
       const tested = live
         ? await withTestedCauses(context, scenario, { ...record, plan: live })
         : record.result;
-      return (
-        tested && { ...record, result: { ...tested, wallMs: round.wallMs }, real: { ...round, command } }
-      );
+      if (tested === undefined) return undefined;
+      const result = { ...tested, wallMs: round.wallMs };
+      return { ...record, result, inputs: source.inputs, real: { ...round, ...origin } };
     },
     simulated: () => run,
     onRun(record) {
@@ -212,7 +238,7 @@ async function makeRounds(
 }
 
 async function nextRound(
-  context: Omit<RunContext, 'onRun'>,
+  context: RunContext,
   rounds: Rounds,
   run: RunRequest,
   { title, ...options }: RealOptions & { readonly title: string },

@@ -24,11 +24,12 @@ import { problemsText } from '../../text/problem-text.ts';
 import { DEFAULT_REAL_SEED, propertiesText } from '../../text/reproduce.ts';
 import type { CommandLineDeps } from '../deps.ts';
 import { ExitStatus } from '../exit-status.ts';
-import type { OneRunOptions } from '../load.ts';
+import type { LoadedRun, OneRunOptions } from '../load.ts';
 import { whilePreparing } from '../progress.ts';
 import { givenSeed } from '../seeds.ts';
 import { LockstepSettings } from '../../../sim/plan/real-settings.ts';
 import { assumedTexts, unusedTexts, withheldTexts } from '../../text/findings/setting-findings.ts';
+import { withShortTokens } from '../../../scenarios/explain/replay/token.ts';
 
 /** The options that all commands have for real servers. */
 export interface RealOptions extends ServerOptions {
@@ -66,6 +67,9 @@ export function hostOf(servers: RealServers, what: string): LockstepHost {
   );
 }
 
+/** `word` is the scenario or the token as the command has it. */
+export type RealRun = LoadedRun & { readonly word: string };
+
 /**
  * Loads the scenarios, and prints why some are refused. Throws BadInput if all are. Without `servers`, that needs no
  * Java. With them, the release of the jars decides how a zoo.cfg is read.
@@ -75,7 +79,7 @@ export function realRuns(
   names: readonly string[],
   options: OneRunOptions & RealOptions,
   servers?: RealServers,
-): readonly [RunRequest, ...RunRequest[]] {
+): readonly [RealRun, ...RealRun[]] {
   const { config, java } = options;
   const { sources, warnings } = loadPlanSources(names, {
     config,
@@ -90,9 +94,10 @@ export function realRuns(
         'warning',
       ),
     );
-  const runs = sources.map((source): RunRequest => {
+  const runs = sources.map((source, index): RealRun => {
     const seed = options.seed ?? source.recorded?.seed ?? givenSeed(options, deps) ?? DEFAULT_REAL_SEED;
-    return { scenario: source.scenario, seed, plan: source.planOf(seed).plan };
+    const { scenario } = source;
+    return { scenario, seed, plan: source.planOf(seed).plan, source, word: names[index] ?? scenario };
   });
   if (servers !== undefined) for (const run of runs) checkRecordedProperties(deps, run, options);
   const refusals = runs.map(({ scenario, plan }) => refusalsOf(scenario, plan, servers));
@@ -104,11 +109,11 @@ export function realRuns(
 }
 
 /** A replay is refused, because it would call a failure fixed whose feature is only switched off. */
-function checkRecordedProperties(deps: CommandLineDeps, run: RunRequest, options: RealOptions): void {
-  const missing = missingProperties(run.plan, options.property);
+function checkRecordedProperties(deps: CommandLineDeps, run: LoadedRun, options: RealOptions): void {
+  const missing = missingProperties(run.source, options.property);
   if (missing.length === 0) return;
   const text = printable(
-    `${run.scenario} was recorded with system properties, which a file never sets; if you trust them, add ${propertiesText(missing)}`,
+    `${run.source.token ? 'the token' : run.scenario} was recorded with system properties, which a file never sets; if you trust them, add ${propertiesText(missing)}`,
   );
   if (options.isReplay === true) throw new UsageError(text);
   deps.stderr.write(`note: ${text}\n`);
@@ -153,7 +158,7 @@ function releaseNote({ scenario, plan }: RunRequest, servers: RealServers): stri
   const note = (named: string | undefined, real: string | undefined): string =>
     named === undefined || real === undefined || exactName(named) === real
       ? ''
-      : `${printable(`note: ${scenario} names the release ${named}, but runs as ${real}, which the real servers have`)}\n`;
+      : `${printable(`note: ${withShortTokens(scenario)} names the release ${named}, but runs as ${real}, which the real servers have`)}\n`;
   const ofRestarts = otherReleasesIn(plan).map((named) => note(named, releases[jarFor(named, releases)]));
   return [note(plan.release, servers.release), ...ofRestarts].join('');
 }

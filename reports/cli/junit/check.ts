@@ -11,45 +11,65 @@ import { loadScenario } from '../../../scenarios/format/loader.ts';
 import { runCampaign } from '../../../scenarios/fuzz/campaign/campaign.ts';
 import type { CampaignReport, ReportedFailure } from '../../../scenarios/fuzz/campaign/report.ts';
 import { BadInput } from '../../../scenarios/io/errors.ts';
-import { runToEnd } from '../../../scenarios/io/run-to-end.ts';
+import { type RunRequest, runToEnd } from '../../../scenarios/io/run-to-end.ts';
 import { writeWhole } from '../../../scenarios/io/whole-file.ts';
 import type { ClientHost } from '../../../sim/java-clients/client-host.ts';
 import type { ClassOptions } from '../../../sim/plan/java-clients.ts';
 import { pageWith, runRequest } from '../../formats/page-file.ts';
 import { progressText } from '../../text/fuzz-messages.ts';
 import {
+  failedRepeat,
   failedTest,
   PREPARING,
+  type RunFiles,
   type TestResult,
   testWithoutFailure,
   wholeLog,
+  withNote,
   worstFailure,
 } from '../../text/java-test-text.ts';
 import type { CommandLineDeps } from '../deps.ts';
 import { withFuzzedScenario } from '../fuzz/fuzzed-scenario.ts';
 import { fuzz as withFuzzOptions } from '../fuzz/command-options.ts';
 import { campaignOptions, type FuzzFlags } from '../fuzz/fuzz.ts';
-import { loadRun } from '../load.ts';
+import { type LoadedRun, loadRun } from '../load.ts';
 import { type Progress, withProgress } from '../progress.ts';
 import { refuseEarly } from '../../../scenarios/apps/java-clients/early-refusals.ts';
+import { withFairLimits } from '../../../scenarios/apps/fuzz-scenario/fair-limits.ts';
+import { failuresIn } from '../../../scenarios/explain/replay/failures.ts';
+import { courseOf, recordingOf, ruleOf } from '../../../scenarios/explain/replay/recording.ts';
+import { readToken, withAddedEntries } from '../../../scenarios/explain/replay/token-plan.ts';
+import type { Token } from '../../../scenarios/explain/replay/token.ts';
+import { writeScenario } from '../../../scenarios/format/scenario.ts';
+import type { RunResult } from '../../../sim/trace/result.ts';
+import { passedRepeatText } from '../../text/repeated-test-text.ts';
 
 interface Check {
   readonly deps: CommandLineDeps;
   readonly progress: Pick<Progress, 'update'>;
   readonly folder: string;
   readonly java: ClientHost;
+  /** The id of the test. */
+  readonly test: string;
 }
 
-/** The words are those of `zabsim fuzz`. */
+/** The words are those of `zabsim fuzz`, with the id of the test, and the token of a run to repeat first. */
 export async function check(
   deps: CommandLineDeps,
   folder: string,
   words: readonly string[],
 ): Promise<TestResult | undefined> {
-  const command = withFuzzOptions(new Command()).parse(words, { from: 'user' });
+  const command = withFuzzOptions(new Command())
+    .option('--test <id>')
+    .option('--repeat <token>')
+    .parse(words, { from: 'user' });
   refuseEarly(command.args);
+  const { test, repeat, ...given } = command.opts<
+    FuzzFlags & ClassOptions & { test: string; repeat?: string }
+  >();
+  const token = repeat === undefined ? undefined : readToken(repeat);
   const flags = {
-    ...command.opts<FuzzFlags & ClassOptions>(),
+    ...given,
     bail: true,
     failures: join(folder, 'failures'),
   };
@@ -57,14 +77,53 @@ export async function check(
   const quiet = { ...deps, env: { ...deps.env, ZABSIM_PROGRESS: '0' } };
   return withProgress(deps, PREPARING, (progress) =>
     withJavaClients(flags, deps.interruptSignal(), async (java) => {
-      const context = { deps: quiet, progress, folder, java };
-      const report = await campaign(context, defined(command.args[0], 'a scenario'), { ...flags, java });
-      const failure = worstFailure(report);
-      return failure
-        ? examined(context, report, failure)
-        : testWithoutFailure(withStrictness(report, flags.strict));
+      const context = { deps: quiet, progress, folder, java, test };
+      const run = loadRun(quiet, defined(command.args[0], 'a scenario'), { ...flags, java, seed: '' });
+      const search = () => usualRuns(context, run, { ...flags, java });
+      if (token === undefined) return search();
+      const repeated = await repeatRun(context, run, token, flags);
+      if (repeated?.note === undefined) return repeated?.failed;
+      const result = await search();
+      return result && withNote(result, repeated.note);
     }),
   );
+}
+
+async function usualRuns(context: Check, run: LoadedRun, flags: FuzzFlags): Promise<TestResult | undefined> {
+  const report = await campaign(context, run, flags);
+  const failure = worstFailure(report);
+  return failure
+    ? examined(context, report, failure)
+    : testWithoutFailure(withStrictness(report, flags.strict), context.test);
+}
+
+/** Makes the run of a token. If it passes, or no longer fits the test, a note says so. Undefined after an abort. */
+async function repeatRun(
+  context: Check,
+  { plan: own }: LoadedRun,
+  token: Token,
+  { allowKnown }: FuzzFlags,
+): Promise<{ readonly failed?: TestResult; readonly note?: string } | undefined> {
+  context.progress.update(() => 'repeating the recorded run');
+  const read = withAddedEntries(
+    { ...own, idleFaults: undefined, recorded: token.recorded },
+    token.added ?? [],
+  );
+  if (!read.ok) return { note: passedRepeatText(token.recorded, undefined) };
+  const { plan } = read;
+  const run = { scenario: join(context.folder, 'failure.yaml'), seed: token.recorded.seed, plan };
+  const made = await runToEnd(run, context.deps.interruptSignal());
+  if (made === undefined) return undefined;
+  const result = withFairLimits(plan, own.timeline.length, made);
+  const failures = failuresIn(result).filter(({ libraryDefect }) => !(allowKnown === true && libraryDefect));
+  const failure = failures.find(({ name }) => name === token.recorded.promise) ?? failures[0];
+  if (failure === undefined) return { note: passedRepeatText(token.recorded, courseOf(plan, result)) };
+  const recorded = {
+    ...recordingOf(plan, result, { promise: failure.name, rule: ruleOf(failure) }),
+    java: context.java.recorded,
+  };
+  writeWhole(run.scenario, writeScenario({ ...plan, recorded }));
+  return { failed: failedRepeat(token, { plan, result }, recorded, writeRunFiles(context, run, result)) };
 }
 
 /** A new JVM is slow in its first runs, and its compiler keeps a second core busy. */
@@ -77,10 +136,9 @@ const jobsFor = (runs = 1): number =>
 
 async function campaign(
   { deps, progress }: Check,
-  scenario: string,
+  run: LoadedRun,
   flags: FuzzFlags,
 ): Promise<CampaignReport> {
-  const run = loadRun(deps, scenario, { ...flags, seed: '' });
   const options = {
     ...campaignOptions(deps, flags, false),
     jobs: flags.jobs ?? jobsFor(flags.runs),
@@ -104,10 +162,11 @@ async function campaign(
 
 /** Makes the shrunk run again, for its evidence, its log and its page. */
 async function examined(
-  { deps, progress, folder, java }: Check,
+  context: Check,
   report: CampaignReport,
   failure: ReportedFailure,
 ): Promise<TestResult | undefined> {
+  const { deps, progress, java, test } = context;
   progress.update(() => 'writing the page of the failed run');
   const saved = failure.file === undefined ? undefined : loadScenario(failure.file);
   if (saved?.ok === false) throw new BadInput(saved.problems);
@@ -116,8 +175,13 @@ async function examined(
   const run = { scenario: failure.file ?? 'failure.yaml', seed: drawn.seed, plan };
   const result = await runToEnd(run, deps.interruptSignal());
   if (result === undefined) return undefined;
-  const [page, log] = [join(folder, 'run.html'), join(folder, 'run.log')];
+  return failedTest(report, failure, { plan, result }, { ...writeRunFiles(context, run, result), test });
+}
+
+function writeRunFiles({ deps, folder }: Check, run: RunRequest, result: RunResult): RunFiles {
+  const page = join(folder, 'run.html');
+  const log = join(folder, 'run.log');
   writeWhole(page, pageWith(deps.pages.built(), [runRequest(run)]));
   writeWhole(log, wholeLog(result));
-  return failedTest(report, failure, { plan, result }, { page: pathToFileURL(page).href, log });
+  return { page: pathToFileURL(page).href, log };
 }

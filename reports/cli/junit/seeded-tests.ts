@@ -17,6 +17,8 @@ import { PREPARING } from '../../text/java-test-text.ts';
 import type { CommandLineDeps } from '../deps.ts';
 import { durationMs } from '../option-values.ts';
 import { withProgress } from '../progress.ts';
+import { readToken } from '../../../scenarios/explain/replay/token-plan.ts';
+import { isToken } from '../../../scenarios/explain/replay/token.ts';
 
 interface Job {
   readonly seeds: string;
@@ -36,7 +38,10 @@ export async function runSeededTests(
   if (IS_WINDOWS)
     throw new UsageError(`With zabsim.seeds, a test changes only copies of files, ${NEEDS_PRIVATE_FOLDER}.`);
   const job = JSON.parse(readFileSync(join(folder, 'tests.json'), 'utf8')) as Job;
-  const [seeds, timeoutMs, signal] = [seedsOf(job), timeoutOf(job), deps.interruptSignal()];
+  const recorded = isToken(job.seeds.trim()) ? readToken(job.seeds.trim()).recorded : undefined;
+  const seeds = seedsOf(recorded?.seed ?? job.seeds.trim());
+  const timeoutMs = timeoutOf(job);
+  const signal = deps.interruptSignal();
   await withProgress(deps, PREPARING, (progress) =>
     withJavaFolder(signal, async (parent) => {
       const classes = await testClasses(job.classPath, parent, signal);
@@ -49,7 +54,7 @@ export async function runSeededTests(
           const verdict = await series.judge(test);
           const log = join(folder, `${index + 1}-${fileNameOf(test)}.log`);
           if (verdict.shown !== undefined) writeWhole(log, runLog(verdict.shown));
-          send(seededResult(verdict, log));
+          send(seededResult(verdict, log, recorded));
         }
       } finally {
         host.close();
@@ -61,8 +66,7 @@ export async function runSeededTests(
 const fileNameOf = ({ name }: SelectedTest): string =>
   name.replace(/[^\w.-]/g, '_').slice(0, LONGEST_FILE_NAME);
 
-function seedsOf(job: Job): Seeds {
-  const text = job.seeds.trim();
+function seedsOf(text: string): Seeds {
   const seeds = parseSeedRange(text) ?? parseSeedRange(`${text}..${text}`);
   if (seeds !== undefined) return { ...seeds, text };
   throw new UsageError(

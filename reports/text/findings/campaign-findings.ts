@@ -14,7 +14,6 @@ import type {
 import type { Attribution } from '../../../scenarios/fuzz/campaign/stored-fields.ts';
 import { seedOfRun } from '../../../scenarios/fuzz/strategies.ts';
 import { bySeverity } from '../../../sim/catalogues/harm.ts';
-import { groupBy } from '../../../sim/kernel/get-or-add.ts';
 import { counted, grouped } from '../../../sim/kernel/numbers.ts';
 import { addedFaultsTexts, type UntestedRun, untestedRuns } from '../added-faults-text.ts';
 import { libraryDefectTexts } from '../evidence-text.ts';
@@ -22,9 +21,18 @@ import { exceptionLines, patchEvidenceTexts } from '../java-reports/patch-text.t
 import { rerunTexts } from '../java-reports/standing-text.ts';
 import { suspectsText, unrepeatableText } from '../java-reports/words.ts';
 import { partText } from '../outcome-text.ts';
-import { fuzzCommand, regressionCommand, repeatCommand, replayRunCommand, runOfFile } from '../reproduce.ts';
+import {
+  codeOf,
+  fuzzCommand,
+  regressionCommand,
+  type Repeat,
+  repeatCommand,
+  repeatOfToken,
+  replayRunCommand,
+  runOfFile,
+} from '../reproduce.ts';
 import { caution, guessCautions, javaCautions, remarkFindings, uncontrolledCautions } from './cautions.ts';
-import { failingStrictly, type Finding, firstLines, ranked, type Reasons, WITHOUT_FILE } from './finding.ts';
+import { failingStrictly, type Finding, firstLines, ranked, type Reasons } from './finding.ts';
 import { blameOf, whatBroke } from './promise-findings.ts';
 import { withChain } from './chain-reasons.ts';
 
@@ -49,35 +57,32 @@ export function campaignFailures(report: CampaignReport): readonly CampaignFindi
     ...failuresOf(counting).map((failure) => wholeFinding(failure, report)),
     ...counting.remembered.flatMap((old) =>
       old.state === 'troubled'
-        ? errorFinding(old.file, errorText(old), [regressionCommand(report, old)])
+        ? errorFinding(old.file, errorText(old), { repeat: { command: regressionCommand(report, old) } })
         : [],
     ),
     ...counting.troubles.map((error) =>
       errorFinding(
         `run ${error.seed}`,
         report.real === undefined ? errorText(error) : `ended with an error\n${error.error ?? ''}`,
-        [errorCommand(report, error), ...withoutFile(report, error)],
+        {
+          commands: error.file === undefined ? [] : [errorCommand(report, error)],
+          repeat: { command: replayRunCommand({ ...report, index: error.index }) },
+        },
       ),
     ),
   ];
 }
 
-/** Failures that only one run had, and that the same defects explain, are one finding. */
+/** Each failure has a shrunk run of its own, and so a finding of its own, also if one run had several. */
 export function campaignFindings(report: CampaignReport, isVerbose = false): readonly Finding[] {
-  const failures = failuresOf({ ...report, ...countedOf(report) });
-  const keyOf = (failure: Failure): unknown =>
-    'runs' in failure && failure.runs === 1 && !isVerbose
-      ? [failure.index, failure.brokenBy?.defects, failure.libraryDefect?.id].join()
-      : failure;
-  const joined = [...groupBy(failures, keyOf).values()].map(([first, ...later]) => ({
-    ...(isVerbose ? wholeFinding(first, report) : shortFinding(first, report)),
-    also: later.map((failure) => `${subjectOf(failure)} fails in the same run: ${failure.evidence[0] ?? ''}`),
-  }));
+  const failures = failuresOf({ ...report, ...countedOf(report) }).map((failure) =>
+    isVerbose ? wholeFinding(failure, report) : shortFinding(failure, report),
+  );
   const failing = report.failsStrict ? untestedRuns(report).map(({ name }) => name) : [];
   const others = nonFailures(report, isVerbose).map((finding) =>
     failing.includes(finding.subject) ? failingStrictly(finding) : finding,
   );
-  return [...joined, ...campaignFailures(report).filter(({ isError }) => isError), ...ranked(others)];
+  return [...failures, ...campaignFailures(report).filter(({ isError }) => isError), ...ranked(others)];
 }
 
 /** The evidence of a broken check has its chain already, and that of a missed expectation has not. */
@@ -101,7 +106,9 @@ export function failureFinding(failure: Failure, report: CampaignReport): Findin
   return {
     kind: 'failed',
     subject: subjectOf(failure),
-    what: isOfExpectation ? `A run missed \`${expectationIn(failure)}\`.` : whatBroke(broken),
+    what:
+      failure.headline ??
+      (isOfExpectation ? `A run missed \`${expectationIn(failure)}\`.` : whatBroke(broken)),
     runs: `${isOfExpectation ? 'missed' : `${name}:`} ${runsText(failure, report, isOfExpectation)}`,
     ...blame,
     why: [
@@ -114,7 +121,8 @@ export function failureFinding(failure: Failure, report: CampaignReport): Findin
         ? []
         : [`It is unknown whether ${name} was broken by known defects: ${unexplained}.`]),
     ],
-    commands: [...(blame.commands ?? []), ...commandsOf(failure, report)],
+    commands: [...(blame.commands ?? []), ...viewCommands(failure, report)],
+    repeat: repeatOfFailure(report, failure),
     // The details are of the shrunk run, so they replace the evidence of the drawn one.
     evidence: [...firstLines(details ?? evidence), ...firstLines(exceptionLines(failure), -2.5, true)],
   };
@@ -141,15 +149,36 @@ function runsText(failure: Failure, { runs }: CampaignReport, isOfExpectation: b
   return `${isOfExpectation ? 'earlier, and ' : ''}still not fixed${other}`;
 }
 
-function commandsOf(failure: Failure, report: CampaignReport): readonly string[] {
-  const view = (file: string, seed?: string): string => repeatCommand('view', runOfFile(file, report, seed));
-  if (!('runs' in failure)) return [view(failure.file, failure.seed), regressionCommand(report, failure)];
+function viewCommands(failure: Failure, report: CampaignReport): readonly string[] {
   const { file } = failure;
-  const page = file === undefined || realOf(report)?.realTime ? [] : [view(file)];
-  return [...page, failureCommand(report, failure), ...withoutFile(report, failure)];
+  if (file === undefined || realOf(report)?.realTime) return [];
+  return [repeatCommand('view', runOfFile(file, report, 'runs' in failure ? undefined : failure.seed))];
 }
 
-/** The command that repeats a failure: from its file, or without a file as a run of the campaign. */
+export type Repeatable = Attribution &
+  Pick<ReportedFailure, 'file' | 'token' | 'fingerprint'> &
+  ({ readonly index: number } | { readonly state: 'failing'; readonly file: string; readonly seed?: string });
+
+/**
+ * The log of a CI job often outlives its files, so this command needs none. A failure has no token if it was allowed,
+ * if its run does not repeat, or if 0.6.0 or an earlier release has found it.
+ */
+export function repeatOfFailure(report: CampaignReport, failure: Repeatable): Repeat {
+  const { token, fingerprint } = failure;
+  if (token !== undefined)
+    return repeatOfToken(
+      { token, fingerprint },
+      codeOf({ ...report, real: buildWith(failure, realOf(report)) }),
+    );
+  return {
+    command:
+      'state' in failure
+        ? regressionCommand(report, failure)
+        : replayRunCommand({ ...report, index: failure.index }),
+  };
+}
+
+/** The field `reproduce` of the JSON. It names the file of the failure, if there is one. */
 export function failureCommand(
   report: CampaignReport,
   failure: Attribution & Pick<ReportedFailure, 'file' | 'index'>,
@@ -167,20 +196,18 @@ export const errorCommand = (report: CampaignReport, { file, index, seed }: Repo
     ? fuzzCommand({ ...report, index })
     : repeatCommand('run', runOfFile(file, report, seed));
 
-/** The log of a CI job often outlives its files, so each finding also has a command that needs no file. */
-const withoutFile = (
-  report: CampaignReport,
-  { file, index }: ReportedFailure | ReportedError,
-): readonly string[] => (file === undefined ? [] : [WITHOUT_FILE + replayRunCommand({ ...report, index })]);
-
-function errorFinding(subject: string, text: string, commands: readonly string[]): CampaignFinding {
+function errorFinding(
+  subject: string,
+  text: string,
+  steps: Pick<Finding, 'commands' | 'repeat'>,
+): CampaignFinding {
   const [first, ...more] = text.split('\n');
   return {
     kind: 'failed',
     isError: true,
     subject,
     what: `${subject}: ${first}`,
-    commands,
+    ...steps,
     evidence: firstLines(more, 0, true),
   };
 }
@@ -233,6 +260,7 @@ const allowedFindings = (report: CampaignReport): readonly Finding[] =>
         what,
         runs: undefined,
         commands: [command],
+        repeat: undefined,
         evidence: [],
       };
     });

@@ -8,7 +8,7 @@ import type { ExpectationResult, ExpiredSession, Outage } from '../../../sim/tra
 import { loadText } from '../load-text.ts';
 import { chainReasons, NO_CHAIN } from './chain-reasons.ts';
 import type { Finding, Reasons } from './finding.ts';
-import { isHandWritten, lackText, longestOf, type Run } from './reasons.ts';
+import { isHandWritten, lackText, longestOf, reproducedIn, type Run } from './reasons.ts';
 import { refusalReasons } from './setting-findings.ts';
 
 interface Miss extends ExpectationResult {
@@ -34,6 +34,9 @@ export function expectationFindings(run: Run): Finding[] {
       ? sessions[0]
       : (planned?.source ?? text);
   };
+  const reproduced = reproducedIn(run);
+  // The recorded miss leads its finding, as it did in the first report.
+  misses.sort((a, b) => Number(b.text === reproduced) - Number(a.text === reproduced));
   return [...groupBy(misses, keyOf).values()].map(([miss, ...others]) => findingOf(miss, others, run));
 }
 

@@ -1,6 +1,7 @@
 /** Every report of a run, of many runs and of a campaign shows one ranked list of findings. */
 import { type Meaning, SEVERITIES } from '../../../sim/catalogues/harm.ts';
 import type { ChainLink } from '../../../sim/trace/chain.ts';
+import type { Repeat } from '../reproduce.ts';
 
 /** The kinds of finding, the most important first. `!` has three meanings, so each of them has a label. */
 export const KINDS = {
@@ -31,6 +32,8 @@ export interface Finding extends Reasons {
   /** It tells of a run that the user has not made, so its command is the evidence, and no report leaves that out. */
   readonly isOfOtherRun?: true;
   readonly also?: readonly string[];
+  /** The command that repeats the failure. It ends the finding, and no report leaves it out. */
+  readonly repeat?: Repeat | undefined;
   readonly evidence?: readonly Evidence[];
 }
 
@@ -82,6 +85,3 @@ export const failingStrictly = (finding: Finding): Finding => ({
 
 /** A text of the user may have its full stop already. */
 export const withFullStop = (text: string): string => text.replace(/(?<![.!?…])$/, '.');
-
-/** These words stand before a command that repeats a failure whose file is lost. */
-export const WITHOUT_FILE = 'Without the file: ';

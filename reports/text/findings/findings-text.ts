@@ -4,7 +4,8 @@ import { clockTime, fromMs } from '../../../sim/kernel/time.ts';
 import type { TextStyle } from '../colours.ts';
 import { displayWidth, hanging, pad, padStart, printable, shortened, wrap } from '../display-width.ts';
 import { eventLines } from '../evidence-text.ts';
-import { type Evidence, type Finding, KINDS, type Reasons, titleOf, WITHOUT_FILE } from './finding.ts';
+import { repeatLines } from '../reproduce.ts';
+import { type Evidence, type Finding, KINDS, type Reasons, titleOf } from './finding.ts';
 
 /** A usual report fits on one screen. */
 export const SCREEN_LINES = 30;
@@ -26,10 +27,10 @@ export function findingsLines(findings: readonly Finding[], style: TextStyle, ro
       ...findingLines(finding, style),
     ]);
   const counts = new Map<string, number>();
-  const [first, ...others] = findings.filter(({ kind }) => {
+  const [first, ...others] = findings.filter(({ kind, repeat }) => {
     const earlier = counts.get(kind) ?? 0;
     counts.set(kind, earlier + 1);
-    return earlier < MAX_OF_A_KIND;
+    return earlier < MAX_OF_A_KIND || repeat !== undefined;
   });
   if (first === undefined) return [];
   const hidden = findings.length - others.length - 1;
@@ -48,7 +49,8 @@ export function findingsLines(findings: readonly Finding[], style: TextStyle, ro
 function laterLines(findings: readonly Finding[], style: TextStyle, room: number): string[] {
   const briefly = (finding: Finding): string[] => {
     const needsCommand = finding.runs !== undefined || finding.isOfOtherRun === true;
-    const commands = needsCommand ? repeatingCommands(finding) : [];
+    // The last command shows the run.
+    const commands = needsCommand && finding.repeat === undefined ? (finding.commands ?? []).slice(-1) : [];
     return findingLines(
       {
         ...finding,
@@ -70,13 +72,9 @@ function laterLines(findings: readonly Finding[], style: TextStyle, room: number
   });
 }
 
-/** The last command repeats the run. One that needs no file makes sense only beside the one that names the file. */
-const repeatingCommands = ({ commands = [] }: Finding): readonly string[] =>
-  commands.slice(commands.at(-1)?.startsWith(WITHOUT_FILE) ? -2 : -1);
-
 /** Without a limit on the lines of evidence, nothing else is cut either. */
 export function findingLines(finding: Finding, style: TextStyle, evidenceRoom = Infinity): string[] {
-  const { kind, runs, commands = [], evidence = [] } = finding;
+  const { kind, runs, commands = [], evidence = [], repeat } = finding;
   const wrapped = (text: string): string[] => wrap(shortened(text), style.columns - LABEL_WIDTH);
   const linesOf = (key: keyof typeof MAX_LINES): string[] =>
     within((finding[key] ?? []).map(wrapped), evidenceRoom === Infinity ? Infinity : MAX_LINES[key]).flat();
@@ -91,6 +89,7 @@ export function findingLines(finding: Finding, style: TextStyle, evidenceRoom = 
     ...row('Next', [...linesOf('next'), ...commands.map(printable).map(style.palette.strong)], style),
     ...row('Also', linesOf('also'), style),
     ...row('Seen', evidenceRoom === 0 ? [] : fitted(evidence, style, evidenceRoom), style),
+    ...(repeat === undefined ? [] : repeatLines(repeat, style.palette.strong)),
   ];
 }
 

@@ -22,7 +22,7 @@ import { splitBrainText, stepText } from '../split-brain-text.ts';
 import { checkHistoryLines, UNWRAPPED } from '../znode-history-text.ts';
 import { chainReasons } from './chain-reasons.ts';
 import { type Evidence, type Finding, firstLines, lastLines, type Reasons, withFullStop } from './finding.ts';
-import { faultsText, type Run } from './reasons.ts';
+import { faultsText, reproducedIn, type Run } from './reasons.ts';
 import { refusalReasons } from './setting-findings.ts';
 
 /** Promises that fail for the same reason are one finding. */
@@ -38,8 +38,9 @@ export function promiseFindings(run: Run): Finding[] {
       promise.libraryDefect?.id,
     ].join(),
   );
+  const reproduced = reproducedIn(run);
   return [...groups.values()].map((group) => {
-    const main = mainOf(group, run.plan?.recorded?.promise);
+    const main = group.find(({ name }) => name === reproduced) ?? mainOf(group, run.plan?.recorded?.promise);
     return promiseFinding(main, run, group.toSpliced(group.indexOf(main), 1));
   });
 }

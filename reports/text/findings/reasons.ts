@@ -8,6 +8,7 @@ import { partyNamesOf } from '../../../sim/plan/text/names.ts';
 import type { FaultResult, Outage, RunResult } from '../../../sim/trace/result.ts';
 import { faultWords, nounOf } from '../fault-sentences.ts';
 import { noWriteText } from '../outages-text.ts';
+import { sameFailureIn } from '../../../scenarios/explain/replay/recording.ts';
 
 /** A result that a test has read from JSON comes without its plan. */
 export interface Run {
@@ -77,3 +78,9 @@ export function lackText(outage: Outage, { readOutages }: RunResult): string {
   if (!outage.ensemble) return `${outage.clients.join()} could not ${isOfReads ? 'read' : 'write'}`;
   return isOfReads ? 'No client could read' : noWriteText(outage);
 }
+
+/** The subject of the recorded failure, if this is the recorded run. */
+export const reproducedIn = ({ plan, result }: Run): string | undefined =>
+  plan?.recorded?.fingerprint === result.fingerprint
+    ? sameFailureIn(result, plan.recorded)?.subject
+    : undefined;

@@ -24,7 +24,7 @@ import { outageText } from './chain-reasons.ts';
 import { expectationFindings } from './expectation-findings.ts';
 import { failingStrictly, type Finding, firstLines, isFailure, ranked, subjectsOf } from './finding.ts';
 import { promiseFindings } from './promise-findings.ts';
-import { faultsText, isHandWritten, longestOf, type Run } from './reasons.ts';
+import { faultsText, isHandWritten, longestOf, reproducedIn, type Run } from './reasons.ts';
 import { expectsVoidPromise, type HarmFinding, harmsOf, type WholeRun } from './harms.ts';
 
 export type Findings = readonly [Finding, ...Finding[]];
@@ -49,7 +49,7 @@ export function runFindings(run: WholeRun, isOneOfMany = false): Findings {
   const harms = [...voided, ...following];
   // What a failure has kept from being tested needs no advice of its own.
   const besideFailures = (one: Finding): Finding => (failures.length > 0 ? { ...one, next: [] } : one);
-  const [first, ...others] = ranked([
+  const findings = ranked([
     ...withHarms(
       failures,
       harms.filter((harm) => !harm.isExpected),
@@ -64,6 +64,7 @@ export function runFindings(run: WholeRun, isOneOfMany = false): Findings {
     ...(isBeside ? [] : remarkFindings(result.outcomes, plan)),
     ...cautionsOf(run),
   ]);
+  const [first, ...others] = withRecordedFirst(findings, run);
   // One expectation may allow a harm for which another one fails the run.
   const failedFor = failures.flatMap(subjectsOf);
   const expected = harms.filter((harm) => harm.isExpected && !failedFor.includes(harm.subject));
@@ -71,6 +72,14 @@ export function runFindings(run: WholeRun, isOneOfMany = false): Findings {
   assert(failures.length === 0 || isFailure(first), 'the report of a failed run begins with a failure');
   const story = ['notTested', 'caution'].includes(first.kind) && result.faults.length > 0 ? storyOf(run) : [];
   return [{ ...first, also: [...(first.also ?? []), ...expectedTexts(expected), ...story] }, ...others];
+}
+
+/** The replay of a failure begins as its first report did, also if the run has other failures. */
+export function withRecordedFirst(findings: readonly Finding[], run: Run): readonly Finding[] {
+  const subject = reproducedIn(run);
+  const isRecorded = (finding: Finding): boolean =>
+    subject !== undefined && isFailure(finding) && subjectsOf(finding).includes(subject);
+  return findings.toSorted((a, b) => Number(isRecorded(b)) - Number(isRecorded(a)));
 }
 
 /**
@@ -129,14 +138,14 @@ function withHarms(
 }
 
 const cautionsOf = ({ plan, result, ofOtherSeeds }: WholeRun): Finding[] => [
-  ...absentFailureCautions(plan, result).map((absent) => ofOtherSeeds ?? absent),
+  ...(ofOtherSeeds && result.verdict === 'kept' ? [ofOtherSeeds] : absentFailureCautions(plan, result)),
   ...guessCautions(result.outcomes),
   ...javaCautions({ ...result, ...result.javaClients }),
   ...unrepeatableText('The run', result.javaClients ?? {}, true).map((text) => caution(text)),
   ...(areCallsTelling(result) ? uncontrolledCautions(result) : []),
   ...gapCautions(result),
   ...unsimulatedCautions(plan),
-  ...newestReleaseCautions(result),
+  ...(ofOtherSeeds?.isOfOtherRun ? [] : newestReleaseCautions(result)),
 ];
 
 const expectedTexts = (harms: readonly HarmFinding[]): string[] =>

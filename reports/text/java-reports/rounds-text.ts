@@ -16,6 +16,8 @@ import type { TextStyle } from '../colours.ts';
 import { hanging, joinLines, printable, wrap } from '../display-width.ts';
 import { usable } from '../layout.ts';
 import { type Reporter, scenariosLine, type Write } from '../reporter.ts';
+import { repeatLines } from '../reproduce.ts';
+import { repeatOfRun } from '../run-token.ts';
 import type { RunRecord } from '../run-record.ts';
 import { tableRows } from '../table.ts';
 import { commandText, runLines } from '../terminal.ts';
@@ -95,7 +97,9 @@ function roundsText(trial: ScenarioRounds, findings: Findings, shown: RunRecord,
         ? []
         : [`The logs, data, trace and page of round ${number} are in ${printable(folder)}`],
     ),
-    commandText(real?.command ?? '', comment, style),
+    ...(result.verdict === 'kept'
+      ? [commandText(real?.command ?? '', comment, style)]
+      : repeatLines(repeatOfRun(shown, findings[0]), style.palette.strong)),
   ];
   return joinLines(runLines(shown, findings, style, footer));
 }

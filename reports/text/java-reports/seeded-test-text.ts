@@ -1,8 +1,9 @@
 /** The report of a JUnit test that ran from seeds. It stands in the log of a build. */
-import type {
-  MethodRun,
-  MethodTally,
-  MethodVerdict,
+import {
+  fingerprintOf,
+  type MethodRun,
+  type MethodTally,
+  type MethodVerdict,
 } from '../../../scenarios/apps/java-clients/test-series.ts';
 import { inOneLine } from '../../../sim/java-clients/java-code.ts';
 import { counted, cutList, duration, grouped } from '../../../sim/kernel/numbers.ts';
@@ -15,6 +16,12 @@ import { cut } from '../java-test-text.ts';
 import { KEPT, UNKNOWN, WARNING } from '../outcome-text.ts';
 import { UNWRAPPED } from '../znode-history-text.ts';
 import { briefLog, briefThreads, tellingFrames } from './seeded-evidence-text.ts';
+import { writeToken } from '../../../scenarios/explain/replay/token.ts';
+import { BUILD_ID } from '../../../scenarios/io/build-id.ts';
+import type { RecordedPlan } from '../../../sim/plan/plan.ts';
+import { VERSION } from '../../../sim/run/version.ts';
+import { comparedText } from '../replay-text.ts';
+import { repeatTitle } from '../reproduce.ts';
 
 /** SeededTests.java reads this, and Json.java needs texts. */
 export interface SeededResult {
@@ -33,14 +40,15 @@ type Failure = Extract<MethodVerdict, { outcome: 'failed' | 'notRepeated' }>;
 
 const MAX_NAMED = 3;
 const WITH_CLASS = 'It cannot pass alone, so it ran with the other selected methods of its class.';
+const ONE_SEED = 'The recorded seed no longer fails. That shows no repair, so run all seeds too.';
 
 const madeOf = ({ passed, failed, aborted }: MethodTally): number => passed + failed + aborted;
 
 export const seededProgress = (tally: MethodTally): string =>
   `running ${tally.test.name}: ${grouped(madeOf(tally))} of ${counted(tally.seeds.count, 'seed')}, ${grouped(tally.failed)} failed`;
 
-/** `log` is the file with the evidence of the shown run. */
-export function seededResult(verdict: MethodVerdict, log: string): SeededResult {
+/** `log` is the file with the evidence of the shown run. `recorded` is the run that the build has asked to repeat. */
+export function seededResult(verdict: MethodVerdict, log: string, recorded?: RecordedPlan): SeededResult {
   const { outcome, test, shown } = verdict;
   const brief = (mark: string, what: string, ...more: readonly string[]): SeededResult => {
     const headline = cut(withFullStop(`${test.name} ${what}`));
@@ -58,6 +66,7 @@ export function seededResult(verdict: MethodVerdict, log: string): SeededResult 
         `passed with ${shareText(verdict.passed, verdict)} (fingerprint ${verdict.fingerprint})`,
         ...(verdict.aborted > 0 ? ['With the other seeds, one of its assumptions did not hold.'] : []),
         ...(verdict.isWithClass ? [WITH_CLASS] : []),
+        ...(recorded === undefined ? [] : [ONE_SEED]),
       );
     case 'cannotRun':
       return brief(
@@ -69,7 +78,7 @@ export function seededResult(verdict: MethodVerdict, log: string): SeededResult 
     case 'callsZabsim':
       return brief('-', `was skipped: ${verdict.reason}`);
     default:
-      return failedResult(verdict, log);
+      return failedResult(verdict, log, recorded);
   }
 }
 
@@ -88,9 +97,10 @@ function failureText({ result: { status, text, errors = [] }, run }: MethodRun):
   return `${text === '' ? '' : `${text}: `}${inOneLine(errors[0]?.text ?? '')}`;
 }
 
-function failedResult(verdict: Failure, log: string): SeededResult {
+function failedResult(verdict: Failure, log: string, recorded: RecordedPlan | undefined): SeededResult {
   const { outcome, test, shown, failed, isWithClass } = verdict;
   const { run, result } = shown;
+  const fingerprint = fingerprintOf(shown);
   const first = madeOf(verdict) === 1 ? '' : `, first with ${run.seed}`;
   const rate = `failed with ${shareText(failed, verdict)}${first}${outcome === 'failed' ? '' : ', but that run does not repeat'}`;
   const causes = (result.errors ?? [])
@@ -102,7 +112,7 @@ function failedResult(verdict: Failure, log: string): SeededResult {
       kind: 'failed',
       subject: test.name,
       what: `${test.name} ${rate}.`,
-      runs: repeatText(verdict),
+      runs: [repeatText(verdict), ...(recorded ? [comparedWith(recorded, fingerprint)] : [])].join(' '),
       why: [failureText(shown), ...framesOf(shown, verdict), ...causes],
       next: adviceOf(verdict),
       also: furtherSigns(verdict),
@@ -118,11 +128,19 @@ function failedResult(verdict: Failure, log: string): SeededResult {
     headline: cut(`${rate}: ${failureText(shown)}`),
     report: joinLines([...lines, `All its threads and its log: ${log}`].map(cut)),
     stack: stack.slice(0, stack.findLastIndex(isOfTest) + 1 || Infinity).join('\n'),
-    title: outcome === 'failed' ? 'To repeat this run' : 'To try these seeds again',
-    seeds: outcome === 'failed' ? run.seed : verdict.seeds.text,
+    title: outcome === 'failed' ? repeatTitle(fingerprint) : 'To try these seeds again',
+    seeds: outcome === 'failed' ? tokenOf(run.seed, fingerprint) : verdict.seeds.text,
     selection: isWithClass ? 'class' : 'method',
   };
 }
+
+const tokenOf = (seed: string, fingerprint: string): string =>
+  writeToken({ test: 'junit', recorded: { seed, version: VERSION, build: BUILD_ID, fingerprint } });
+
+const comparedWith = (recorded: RecordedPlan, fingerprint: string): string =>
+  fingerprint === recorded.fingerprint
+    ? `This is the same failure, in ${comparedText(fingerprint, recorded)}.`
+    : `This is ${comparedText(fingerprint, recorded)}. The code, the JDK or Zabsim has changed since then.`;
 
 function repeatText({ outcome, isWithClass, shown: { run } }: Failure): string {
   if (outcome === 'failed')

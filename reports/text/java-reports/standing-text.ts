@@ -13,9 +13,12 @@ import { campaignOutcome } from '../../../scenarios/apps/campaigns/verdict.ts';
 import { coverageText } from './patch-text.ts';
 import { behaviourWarnings } from './behaviour-text.ts';
 import { coverageOf, realOf, releasesOf } from '../../../scenarios/apps/real-servers/summary.ts';
+import { type Repeat, repeatLines } from '../reproduce.ts';
 
 type Failure = Judged &
-  Pick<ReportedFailure, 'promise' | 'rule' | 'shape' | 'file' | 'index'> & { readonly runs?: number };
+  Pick<ReportedFailure, 'promise' | 'rule' | 'shape' | 'file' | 'index' | 'token' | 'fingerprint'> & {
+    readonly runs?: number;
+  };
 
 /** The failures of these standings get a row each, and no evidence. */
 const TITLES: readonly (readonly [Standing, string])[] = [
@@ -122,7 +125,7 @@ export const rerunTexts = ({ trial }: Judged): readonly string[] =>
 
 export function standingTables(
   report: CampaignReport,
-  commandOf: (failure: Failure) => string,
+  repeatOf: (failure: Failure) => Repeat,
   { columns, palette, verbose = false }: TextStyle,
 ): string[][] {
   const rowOf = ({
@@ -149,9 +152,9 @@ export function standingTables(
     if (standing === 'both' && failures.length > 0 && !verbose)
       return wrap(`Both builds have ${counted(failures.length, 'failure')} (--verbose lists them).`, columns);
     const lines = tableRows(failures.map(rowOf), columns - 2).flatMap((row, at) => [
-      ...row,
-      `  ${palette.faint(commandOf(defined(failures[at], 'a failure')))}`,
+      ...row.map((line) => `  ${line}`),
+      ...repeatLines(repeatOf(defined(failures[at], 'a failure')), palette.faint),
     ]);
-    return failures.length === 0 ? [] : [palette.strong(title), ...lines.map((line) => `  ${line}`)];
+    return failures.length === 0 ? [] : [palette.strong(title), ...lines];
   });
 }

@@ -38,7 +38,7 @@ export interface ScenarioCampaignSetup {
 /** Puts a failed run into words. The timeline begins with `ownFaults` entries that were not added. */
 export type Describe = (
   run: Omit<FailedRun, 'seed'> & { readonly ownFaults: number },
-) => Pick<DefectExplanation, 'faults' | 'details' | 'place' | 'chain' | 'clues' | 'excerpt'>;
+) => Pick<DefectExplanation, 'headline' | 'faults' | 'details' | 'place' | 'chain' | 'clues' | 'excerpt'>;
 
 /** `fuzz SCENARIO`: the runs add faults to a user's scenario, whose clients and servers may run in Java. */
 export class ScenarioCampaign implements CampaignKind {

@@ -27,6 +27,7 @@ import type { Shrunk } from '../../fuzz/shrink/shrink.ts';
 import { BUILD_ID } from '../../io/build-id.ts';
 import { inNewJvm, keepScenario } from '../real-servers/repeat.ts';
 import type { CampaignKind, CampaignRun, FailedRun } from './kind.ts';
+import { courseOf } from '../../explain/replay/recording.ts';
 
 /**
  * Shrinking a run and keeping its logs takes at least five further runs. So a run that has taken longer than this, and
@@ -110,7 +111,8 @@ export class Tasks {
     const { result, ms, ...found } = await this.#kind.run(run, coverage);
     if (run.draws !== undefined && ms !== undefined) this.#last = { index: run.index, result, ms };
     const kind = found.broken.length > 0 ? 'broken' : 'kept';
-    return { ...outcomeOf(run.index, run.seed, result, coverage), ...found, kind };
+    const course = run.plan.recorded && { course: courseOf(run.plan, result) };
+    return { ...outcomeOf(run.index, run.seed, result, coverage), ...found, ...course, kind };
   }
 
   #try({ plan, seed, origin, round, until }: TryJob): Omit<FuzzOutcome, 'wallMs'> {

@@ -9,19 +9,14 @@ import type { Draws } from '../../fuzz/campaign/worker-jobs.ts';
 import { drawValue } from '../../fuzz/generator/draft.ts';
 import { singleFaults } from '../../fuzz/generator/single-faults.ts';
 import { seedOfRun } from '../../fuzz/strategies.ts';
-import type { FileReader } from '../../io/files.ts';
-
-/** The text may come from a queue, so it must not make a worker read a file. */
-const NO_FILES: FileReader = {
-  read: () => ({ ok: false, reason: 'a campaign has no files' }),
-  list: () => [],
-};
+import { NO_FILES } from '../../io/files.ts';
 
 /** PERF: loading a scenario costs as much as a short run. */
 let last: { readonly text: string; readonly plan: RunPlan } | undefined;
 
 export function plainPlanOf({ text }: ScenarioDraws): RunPlan {
   if (last?.text === text) return last.plan;
+  // The text may come from a queue, so it must not make a worker read a file.
   const result = loadText('scenario', text, NO_FILES);
   assert(result.ok, 'the scenario of the campaign cannot be read');
   last = { text, plan: result.plan };

@@ -139,18 +139,19 @@ export async function hunt(
 }
 
 /**
- * Runs the program with the faults of `options.plan`, until it fails or has passed `rounds` times. If the plan records
- * a failure, its duration is the time limit of a round, and a program that passes has not reproduced that failure.
+ * Runs the program with the faults of `options.plan`, until it fails or has passed `rounds` times, and then once with
+ * each of `otherSeeds`. If the plan records a failure, its duration is the time limit of a round, and a program that
+ * passes has not reproduced that failure.
  */
 export async function repeatHunt(
-  options: HuntOptions & { readonly rounds?: number | undefined },
+  options: HuntOptions & { readonly rounds?: number | undefined; readonly otherSeeds?: readonly string[] },
   signal: AbortSignal,
   listener: HuntListener = {},
 ): Promise<HuntResult> {
   const { recorded, ...plan } = options.plan;
   const roundTimeoutMs = options.roundTimeoutMs ?? (recorded && plan.durationMs);
   const rounds = new Rounds({ ...options, plan, roundTimeoutMs }, signal, listener);
-  await rounds.repeat(options.rounds ?? TRIES);
+  await rounds.repeat(options.rounds ?? TRIES, options.otherSeeds ?? []);
   return rounds.result(recorded === undefined ? 'kept' : 'not-reproduced');
 }
 
@@ -207,11 +208,13 @@ class Rounds {
   }
 
   /** The first round runs alone, because it shows whether the program connects, and it usually fails. */
-  async repeat(rounds: number): Promise<void> {
+  async repeat(rounds: number, otherSeeds: readonly string[]): Promise<void> {
     const { timeline } = this.#options.plan;
     await this.#play('repeat', timeline);
     if (this.#failed === undefined)
       await this.#playUntilFailure('repeat', () => (this.#lastNumber < rounds ? timeline : undefined));
+    for (const seed of otherSeeds)
+      if (this.#failed === undefined && !this.#isInterrupted) await this.#play('repeat', timeline, { seed });
   }
 
   async shrink(ms: number): Promise<void> {
@@ -324,7 +327,7 @@ class Rounds {
   async #play(
     purpose: RoundPurpose,
     faults: Faults,
-    { job = 1, signal = this.#signal, number = ++this.#lastNumber } = {},
+    { job = 1, signal = this.#signal, number = ++this.#lastNumber, seed = this.#options.seed } = {},
   ): Promise<Round | undefined> {
     const running = { number, purpose, startedMs: performance.now(), isAlone: true };
     this.#running.add(running);
@@ -332,7 +335,7 @@ class Rounds {
     const plan = { ...this.#options.plan, timeline: faults };
     const env = { ...this.#options.env, ZABSIM_JOB: String(job) };
     const round = await playRound(
-      { ...this.#options, plan, env, timeoutMs: this.#timeoutFor(faults) },
+      { ...this.#options, plan, seed, env, timeoutMs: this.#timeoutFor(faults) },
       signal,
       () => this.#showProgress(),
     ).finally(() => this.#running.delete(running));

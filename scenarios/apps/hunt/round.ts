@@ -96,6 +96,9 @@ function programFailures(
   return status === 0 ? [] : [{ kind: 'exited', promise: 'program-succeeds', status, atMs }];
 }
 
+/** Every round tests these two, whatever the program calls. */
+export const isOfExit = (promise: string): boolean => ['program-ends', 'program-succeeds'].includes(promise);
+
 async function record(
   options: RoundOptions,
   signal: AbortSignal,

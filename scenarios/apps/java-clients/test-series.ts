@@ -50,6 +50,10 @@ const hasFailed = ({ status }: MethodResult): boolean => ['FAILED', 'HANGS', 'TI
 const kindOf = ({ status, errors: [error] = [] }: MethodResult): string =>
   [status, error?.text.split(':', 1), error?.stack.filter((frame) => !frame.startsWith('java.base/'))].join();
 
+/** Two runs are the same if their threads have had the same turns, and if they have ended in the same way. */
+export const fingerprintOf = ({ run, result }: MethodRun): string =>
+  createHash('sha256').update(run.schedule).update(kindOf(result)).digest('hex').slice(0, 16);
+
 export class TestSeries {
   readonly #host: TestHost;
   readonly #tests: readonly SelectedTest[];
@@ -133,8 +137,8 @@ export class TestSeries {
       return { outcome: 'cannotRun', reason, shown: first };
     const run = await this.#host.runInNewJvm(this.#idsOf(test, isWithClass), first.run.seed, first.result);
     const result = run.resultOf(test.id);
-    const isSame = run.schedule === first.run.schedule && kindOf(result) === kindOf(first.result);
-    if (isSame) return { outcome: 'failed', shown: { run, result } };
+    if (fingerprintOf({ run, result }) === fingerprintOf(first))
+      return { outcome: 'failed', shown: { run, result } };
     return reason === undefined
       ? { outcome: 'notRepeated', shown: first }
       : { outcome: 'cannotRun', reason, shown: first };

@@ -2,19 +2,28 @@
 import { refusalOfCalls } from '../../../sim/plan/fault-plan.ts';
 import type { JavaClients } from '../../../sim/plan/java-clients.ts';
 import type { RecordedPlan, RunPlan } from '../../../sim/plan/plan.ts';
+import { scenarioHash, withAddedEntries } from '../../explain/replay/token-plan.ts';
+import type { RunInputs, Token } from '../../explain/replay/token.ts';
 import { existingRelease } from '../../format/existing-release.ts';
 import { loadScenario, loadScenarioOn, type LoadResult } from '../../format/loader.ts';
 import { drawSwarm } from '../../fuzz/swarm.ts';
 import { BadInput, UsageError } from '../../io/errors.ts';
+import { withSlashes } from '../../io/files.ts';
 import type { Problem } from '../../io/problem.ts';
+import { loadGenerated, tokenIn } from './tokens.ts';
 
-/** A source of plans is either a scenario, which has one plan, or `--swarm`, which draws a plan from each seed. */
+/** A source of plans is a scenario or a token, which has one plan, or `--swarm`, which draws a plan from each seed. */
 export interface PlanSource {
-  /** As the user named it. */
+  /** As the user named it. A token that only names a scenario has the name of that scenario. */
   readonly scenario: string;
   planOf(seed: string): DrawnPlan;
-  /** The run that a failure file was written for. */
-  readonly recorded?: RecordedPlan;
+  /** What the token of a run of this source has to carry. Only a failure needs that, so it is computed on demand. */
+  readonly inputs: () => RunInputs;
+  /** The run that a failure file or a token was written for. */
+  readonly recorded?: RecordedPlan | undefined;
+  readonly token?: Token | undefined;
+  /** The release of the recorded run. */
+  readonly recordedRelease?: string | undefined;
 }
 
 interface DrawnPlan {
@@ -36,48 +45,97 @@ export interface SourceOptions {
   readonly areServersReal?: boolean;
 }
 
-interface LoadedSources {
+export interface LoadedSources {
   readonly sources: readonly PlanSource[];
   readonly warnings: readonly Problem[];
 }
 
-const SWARM: PlanSource = {
-  // The flag stands in for the name of a scenario in the command that reproduces a run.
-  scenario: '--swarm',
-  planOf(seed) {
-    const { plan, options } = drawSwarm(seed);
-    return { plan, drawn: options };
-  },
-};
+/** A word of the command, with the options that hold for it. Those of the command win over those of its token. */
+interface Named extends SourceOptions {
+  readonly word: string;
+  readonly token: Token | undefined;
+}
 
 /** Throws BadInput with the problems of all files, so that nothing runs unless all of them can be read. */
-export function loadPlanSources(names: readonly string[], options: SourceOptions): LoadedSources {
-  const { swarm = false, release } = options;
+export function loadPlanSources(words: readonly string[], options: SourceOptions): LoadedSources {
+  const all = (options.swarm === true ? [SWARM] : words).map((word) => named(word, options));
+  const loaded = all.map((one) => ({ ...one, result: one.swarm === true ? undefined : load(one) }));
+  const warnings = eachOnce(loaded.flatMap(({ result }) => result?.warnings ?? []));
+  const problems = eachOnce(loaded.flatMap(({ result }) => (result?.ok === false ? result.problems : [])));
+  if (problems.length > 0) throw new BadInput(problems, warnings);
+  const sources = loaded.map(({ result, ...one }) => {
+    const source = result?.ok ? scenarioSource(one, result.plan) : swarmSource(one);
+    return one.release === undefined ? source : withRelease(source, one.release);
+  });
+  return { sources, warnings };
+}
+
+function named(word: string, options: SourceOptions): Named {
+  const token = tokenIn(word);
+  const { release = token?.release, config = token?.config } = options;
   if (release !== undefined) existingRelease(release);
-  const { sources, warnings } = swarm ? { sources: [SWARM], warnings: [] } : loadScenarios(names, options);
-  return {
-    sources: release === undefined ? sources : sources.map((source) => withRelease(source, release)),
-    warnings,
-  };
+  return { ...options, word, token, release, config, swarm: options.swarm === true || token?.swarm === true };
 }
 
 /** Loads a scenario, with the ensemble of `config` if that is given. `release` only decides how the zoo.cfg is read. */
 export const loadWithConfig = (nameOrPath: string, { config, release }: SourceOptions): LoadResult =>
   config === undefined ? loadScenario(nameOrPath) : loadScenarioOn(config, nameOrPath, undefined, release);
 
-function loadScenarios(names: readonly string[], options: SourceOptions): LoadedSources {
-  const loaded = names.map((scenario) => ({ scenario, result: loadWithConfig(scenario, options) }));
-  const warnings = eachOnce(loaded.flatMap(({ result }) => result.warnings ?? []));
-  const problems = eachOnce(loaded.flatMap(({ result }) => (result.ok ? [] : result.problems)));
-  if (problems.length > 0) throw new BadInput(problems, warnings);
-  const sources = loaded.flatMap(({ scenario, result }) => {
-    if (!result.ok) return [];
-    const refusal = options.areServersReal === true ? undefined : refusalOfCalls(result.plan);
-    if (refusal !== undefined) throw new UsageError(refusal);
-    const plan = withClasses(scenario, result.plan, options.java);
-    return [{ scenario, planOf: () => ({ plan }), ...(plan.recorded && { recorded: plan.recorded }) }];
-  });
-  return { sources, warnings };
+function load({ word, token, ...options }: Named): LoadResult {
+  if (token?.text !== undefined) return loadGenerated(token, options);
+  return loadWithConfig(token?.scenario ?? word, options);
+}
+
+/** The flag stands in for the name of a scenario in the command that reproduces a run. */
+const SWARM = '--swarm';
+
+const swarmSource = ({ token, release }: Named): PlanSource => ({
+  scenario: SWARM,
+  planOf(seed) {
+    const { plan, options } = drawSwarm(seed);
+    return { plan, drawn: options };
+  },
+  inputs: () => ({ swarm: true, release }),
+  token,
+  recorded: token?.recorded,
+  recordedRelease: token?.release,
+});
+
+function scenarioSource(given: Named, loaded: RunPlan): PlanSource {
+  const { word, token, java, areServersReal } = given;
+  const refusal = areServersReal === true ? undefined : refusalOfCalls(loaded);
+  if (refusal !== undefined) throw new UsageError(refusal);
+  const scenario = (token?.added === undefined ? token?.scenario : undefined) ?? word;
+  const plan = withClasses(token?.scenario ?? word, withAddedFaults(loaded, token), java);
+  let inputs: RunInputs | undefined;
+  return {
+    scenario,
+    planOf: () => ({ plan }),
+    inputs: () => (inputs ??= inputsOf(given, loaded)),
+    token,
+    recorded: token?.recorded ?? plan.recorded,
+    recordedRelease: token?.release ?? loaded.release,
+  };
+}
+
+/** The plan is then that of a failure file, which does not tell the written faults from the added ones either. */
+function withAddedFaults(plan: RunPlan, token: Token | undefined): RunPlan {
+  if (token?.added === undefined) return plan;
+  const read = withAddedEntries({ ...plan, idleFaults: undefined, recorded: token.recorded }, token.added);
+  if (!read.ok) throw new BadInput(read.problems);
+  return read.plan;
+}
+
+function inputsOf({ word, token, config, release, areServersReal }: Named, loaded: RunPlan): RunInputs {
+  return {
+    ...(token?.text === undefined
+      ? { scenario: withSlashes(token?.scenario ?? word), hash: scenarioHash(loaded) }
+      : { text: token.text }),
+    added: token?.added,
+    config: config && withSlashes(config),
+    // The jars decide the release of real servers.
+    release: areServersReal === true ? undefined : release,
+  };
 }
 
 /** A Java client needs its classes, unless the file has a recording of what it did. */

@@ -38,5 +38,8 @@ function refusalOf(property: string): string | undefined {
 }
 
 /** The properties of a failure file that have got no value now. */
-export const missingProperties = ({ recorded }: RunPlan, given: readonly string[] = []): readonly string[] =>
+export const missingProperties = (
+  { recorded }: Pick<RunPlan, 'recorded'>,
+  given: readonly string[] = [],
+): readonly string[] =>
   (recorded?.real?.properties ?? []).filter((property) => !given.map(nameOf).includes(nameOf(property)));

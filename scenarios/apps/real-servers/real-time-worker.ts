@@ -3,11 +3,15 @@ import { join } from 'node:path';
 import { messageOf } from '../../../sim/kernel/errors.ts';
 import { sum } from '../../../sim/kernel/numbers.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
+import { recordingOf } from '../../explain/replay/recording.ts';
+import { generatedInputs } from '../../explain/replay/token-plan.ts';
+import { writeToken } from '../../explain/replay/token.ts';
+import type { SavedFailure } from '../../fuzz/campaign/journal.ts';
 import { withoutVerdict } from '../../fuzz/campaign/campaign-totals.ts';
 import type { CampaignOptions } from '../../fuzz/campaign/options.ts';
 import type { CampaignWorker, NumberedRun } from '../../fuzz/campaign/worker-jobs.ts';
 import { Coverage } from '../../fuzz/coverage.ts';
-import { type FuzzOutcome, outcomeOf } from '../../fuzz/run-one.ts';
+import { type BrokenPromise, type FuzzOutcome, outcomeOf } from '../../fuzz/run-one.ts';
 import { seedOfRun } from '../../fuzz/strategies.ts';
 import { UsageError } from '../../io/errors.ts';
 import { CannotWrite } from '../../io/whole-file.ts';
@@ -81,11 +85,11 @@ async function makeRun({ draws, index }: NumberedRun, context: RealTime): Promis
     failed = { kind: 'threw', error: messageOf(error) };
   }
   const nothing = withoutVerdict({ index, seed, kind: 'threw' }, startedMs);
-  return { ...nothing, ...findingsOf(index, made, repeated, coverage), ...failed };
+  return { ...nothing, ...findingsOf({ index, plan }, made, repeated, coverage), ...failed };
 }
 
 function findingsOf(
-  index: number,
+  { index, plan }: { readonly index: number; readonly plan: RunPlan },
   made: readonly Round[],
   repeated: readonly FactDifference[],
   coverage: Coverage,
@@ -105,11 +109,18 @@ function findingsOf(
     uncaught: uncaughtIn(observed.result, index),
   };
   const outcome = outcomeOf(index, seed, observed.result, coverage);
-  const saved = { file, folder, suspects };
+  const savedOf = (failure: BrokenPromise): SavedFailure => {
+    const recorded = { ...recordingOf(plan, observed.result, failure), fingerprint: undefined };
+    return { file, folder, suspects, token: writeToken({ ...generatedInputs(plan), recorded }) };
+  };
   return {
     ...outcome,
     // No seed brings a round back, so each failure is a group of its own, and the report names its folder.
-    broken: outcome.broken.map((one) => ({ ...one, shape: `${one.shape} in run ${index}`, saved })),
+    broken: outcome.broken.map((one) => ({
+      ...one,
+      shape: `${one.shape} in run ${index}`,
+      saved: savedOf(one),
+    })),
     events: sum(made, (round) => round.observed.result.events),
     virtualMs: sum(made, (round) => round.observed.result.virtualMs),
     real,

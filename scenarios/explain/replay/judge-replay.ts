@@ -1,19 +1,35 @@
-/** Decides what the replay of a failure file or of a tape has shown. */
+/** Decides what the replay of a token, of a failure file or of a tape has shown. */
 import { isDeepStrictEqual } from 'node:util';
+import { NEWEST } from '../../../protocol/release/versions.ts';
 import type { RecordedPlan, RecordedServers, RunPlan } from '../../../sim/plan/plan.ts';
+import type { RepairedDefects } from '../../../sim/trace/newest-release.ts';
 import type { BrokenBy, RunResult } from '../../../sim/trace/result.ts';
 import { findResponsibleDefects } from '../../history/runs/defect-finder.ts';
+import { Comparison } from '../../history/runs/newest-release.ts';
 import { runToEnd } from '../../io/run-to-end.ts';
-import { OTHER_SEEDS, repeatsCode } from './other-seeds.ts';
-import { failureNamed } from './failures.ts';
+import { strictly } from '../../series/strictness.ts';
+import { hasOwnRepairs, OTHER_SEEDS, repeatsCode } from './other-seeds.ts';
+import {
+  courseOf,
+  failuresOfRun,
+  hasHeld,
+  hasStruck,
+  idleInAll,
+  type RecordedFailure,
+  sameFailureIn,
+  STRICT,
+} from './recording.ts';
 
-/** A run of a failure file or of a tape, with the recorded seed. */
+/** A run of a token, of a failure file or of a tape, with the recorded seed. */
 export interface Replay {
   readonly plan: RunPlan;
   readonly result: RunResult;
   readonly recorded: RecordedPlan;
-  /** The release that servers and clients ran instead of the one in the file. */
+  /** The release and the zoo.cfg of the run, each only if the recorded run had another one. */
   readonly release: string | undefined;
+  readonly config?: string | undefined;
+  /** The scenario file, if it has been edited since the recorded run. */
+  readonly edited?: string | undefined;
   /** The real servers of the run, and the values of `--zookeeper` that gave them. */
   readonly real?: { readonly servers: RecordedServers; readonly paths: readonly string[] } | undefined;
   /** Only on real servers: whether a new JVM gives the same result. */
@@ -21,14 +37,13 @@ export interface Replay {
 }
 
 type FailureOutcome = { readonly promise: string } & (
-  | /** The same build has made the same run, and the promise is broken again. */
+  | /** The run has the recorded fingerprint and the recorded failure. */
     { readonly kind: 'reproduced' }
-    /** The same build has made another run, or has judged it differently. */
+    /** Nothing is known to have changed, but the run is another one, or is judged differently. */
   | { readonly kind: 'notReproduced'; readonly isBrokenAgain: boolean }
-  /** Another build, release or ensemble breaks the promise with the recorded seed. */
-  | {
-      readonly kind: 'stillBroken';
-    } /** `brokenBy` tells whether that is the recorded failure, or one that another known defect causes. */
+  /** After a change, the recorded seed gives another run, which breaks the rule too. */
+  | { readonly kind: 'stillBroken' }
+  /** `brokenBy` tells whether that is the recorded failure, or one that another known defect causes. */
   | {
       readonly kind: 'brokenWithOtherSeed';
       readonly seed: string;
@@ -37,9 +52,19 @@ type FailureOutcome = { readonly promise: string } & (
     }
   /** The promise is kept, but the clients only repeat a recording, so other seeds cannot be tried. */
   | { readonly kind: 'needsCode' }
-  /** The promise is kept with the recorded seed and with all of `OTHER_SEEDS`. */
-  | { readonly kind: 'fixed' }
+  /** No run has the recorded failure, but the one with this seed breaks another rule of the promise. */
+  | { readonly kind: 'otherRule'; readonly seed: string }
+  /** In no run did all the recorded faults strike. `idle` are the faults of the timeline that never did. */
+  | { readonly kind: 'notStruck'; readonly idle: readonly string[] }
+  /** The faults have struck, but none of these runs could have had the failure. */
+  | { readonly kind: 'notTested' }
+  /** Only the default release lacks the failure. The newest release has it with this seed. */
+  | ({ readonly kind: 'repairedByDefault'; readonly seed: string } & RepairedDefects)
+  /** No seed has the failure, and in so many runs the recorded faults struck and the promise was tested. */
+  | { readonly kind: 'fixed'; readonly tested: number }
   | { readonly kind: 'interrupted' }
+  /** A round in real time has no fingerprint, and is too slow for a hundred seeds. */
+  | { readonly kind: 'inRealTime'; readonly isBrokenAgain: boolean }
 );
 
 /** No promises are checked while a tape is recorded, so only its fingerprint can be compared. */
@@ -49,37 +74,112 @@ interface TapeOutcome {
 
 export type ReplayOutcome = FailureOutcome | TapeOutcome;
 
+/** `onSeed` is called before each further run. */
+interface Control {
+  readonly signal: AbortSignal;
+  readonly onSeed?: (seed: string) => void;
+}
+
 /**
- * The same build must give the same run. With another build, release or ensemble, the question is whether the promise
- * is still broken. `onOtherSeed` is called before each run with one of `OTHER_SEEDS`.
+ * The same inputs and the same build must give the same run. After a change, the question is whether the rule is still
+ * broken.
  */
-export async function judgeReplay(
-  replay: Replay,
-  signal: AbortSignal,
-  onOtherSeed: (seed: string) => void = () => undefined,
-): Promise<ReplayOutcome> {
+export async function judgeReplay(replay: Replay, control: Control): Promise<ReplayOutcome> {
   const { plan, result, recorded } = replay;
   const { promise } = recorded;
   if (promise === undefined) return { kind: judgeTape(replay) };
-  const isBrokenAgain = breaks(result, promise);
-  if (mustBeSameRun(replay))
-    return isBrokenAgain && result.fingerprint === recorded.fingerprint
-      ? { kind: 'reproduced', promise }
-      : { kind: 'notReproduced', promise, isBrokenAgain };
+  const isBrokenAgain = sameFailureIn(result, recorded) !== undefined;
+  if (isBrokenAgain && result.fingerprint === recorded.fingerprint) return { kind: 'reproduced', promise };
+  if (mustBeSameRun(replay)) return { kind: 'notReproduced', promise, isBrokenAgain };
   if (isBrokenAgain) return { kind: 'stillBroken', promise };
   if (repeatsCode(plan)) return { kind: 'needsCode', promise };
-  for (const seed of OTHER_SEEDS) {
-    onOtherSeed(seed);
-    const run = { scenario: result.scenario, plan, seed };
-    const other = await runToEnd({ ...run, options: { slices: false } }, signal);
-    if (other === undefined) return { kind: 'interrupted', promise };
-    if (!breaks(other, promise)) continue;
-    const promises = other.promises.filter(({ name }) => name === promise);
-    const explained = await findResponsibleDefects({ ...run, promises }, signal);
-    const repeatable = replay.isRepeatable?.(other);
-    return { kind: 'brokenWithOtherSeed', promise, seed, brokenBy: explained?.[0]?.brokenBy, repeatable };
+  return withOtherSeeds(replay, promise, control);
+}
+
+async function withOtherSeeds(replay: Replay, promise: string, control: Control): Promise<ReplayOutcome> {
+  const { plan, result, recorded } = replay;
+  const others = await runUntilFailure(replay, OTHER_SEEDS, control);
+  if (others === undefined) return { kind: 'interrupted', promise };
+  if (others.failed !== undefined) return brokenWithOtherSeed(replay, promise, others.failed, control);
+  const runs = [summaryOf(replay, result), ...others.passed];
+  const otherRule = runs.find(({ breaksPromise }) => breaksPromise);
+  if (otherRule !== undefined) return { kind: 'otherRule', promise, seed: otherRule.seed };
+  const struck = runs.filter((run) => hasStruck(run, recorded));
+  if (struck.length === 0) return { kind: 'notStruck', promise, idle: idleInAll(runs) };
+  const tested = struck.filter(({ isTested }) => isTested).length;
+  if (tested === 0) return { kind: 'notTested', promise };
+  const hasOtherServers = (replay.release ?? replay.edited) !== undefined || recorded.build !== result.build;
+  const onNewest =
+    hasOtherServers && hasOwnRepairs(plan) ? await judgeNewest(replay, promise, control) : undefined;
+  return onNewest ?? { kind: 'fixed', promise, tested };
+}
+
+/** The little that is kept of each run that lacks the recorded failure. */
+const summaryOf = ({ plan, recorded }: Replay, result: RunResult) => ({
+  ...courseOf(plan, result),
+  seed: result.seed,
+  isTested: hasHeld(result, recorded),
+  breaksPromise: failuresOfRun(result).some(({ subject }) => subject === recorded.promise),
+});
+
+/** Undefined if the signal aborts a run. */
+async function runUntilFailure(replay: Replay, seeds: readonly string[], { signal, onSeed }: Control) {
+  const { plan, result, recorded } = replay;
+  const passed: ReturnType<typeof summaryOf>[] = [];
+  for (const seed of seeds) {
+    onSeed?.(seed);
+    const run = await runToEnd({ scenario: result.scenario, plan, seed, options: { slices: false } }, signal);
+    if (run === undefined) return undefined;
+    const judged = recorded.promise === STRICT ? strictly(run, { isOneOfMany: true }) : run;
+    if (sameFailureIn(judged, recorded) !== undefined) return { passed, failed: judged };
+    passed.push(summaryOf(replay, judged));
   }
-  return { kind: 'fixed', promise };
+  return { passed };
+}
+
+async function brokenWithOtherSeed(
+  { plan, result: { scenario }, isRepeatable }: Replay,
+  promise: string,
+  failed: RunResult,
+  { signal }: Control,
+): Promise<ReplayOutcome> {
+  const { seed } = failed;
+  const promises = failed.promises.filter(({ name }) => name === promise);
+  const explained = await findResponsibleDefects({ scenario, plan, seed, promises }, signal);
+  const brokenBy = explained?.[0]?.brokenBy;
+  return { kind: 'brokenWithOtherSeed', promise, seed, brokenBy, repeatable: isRepeatable?.(failed) };
+}
+
+/** Undefined if the newest release lacks the failure too. */
+async function judgeNewest(
+  replay: Replay,
+  promise: string,
+  control: Control,
+): Promise<ReplayOutcome | undefined> {
+  const { plan, recorded } = replay;
+  const onNewest = { ...replay, plan: { ...plan, release: NEWEST } };
+  const runs = await runUntilFailure(onNewest, [recorded.seed, ...OTHER_SEEDS], control);
+  if (runs === undefined) return { kind: 'interrupted', promise };
+  if (runs.failed === undefined) return undefined;
+  const { seed } = runs.failed;
+  const repaired = await defectsOfNewest({ plan, seed }, recorded, control.signal);
+  return { kind: 'repairedByDefault', promise, seed, ...repaired };
+}
+
+/** The run has the failure on the newest release, and lacks it on the default one. Finds the defects behind that. */
+export async function defectsOfNewest(
+  { plan, seed }: { readonly plan: RunPlan; readonly seed: string },
+  failure: RecordedFailure,
+  signal: AbortSignal,
+): Promise<RepairedDefects> {
+  const isIn = (result: RunResult) => {
+    const subject = sameFailureIn(result, failure)?.subject;
+    return result.promises.find(({ name }) => name === subject) ?? subject !== undefined;
+  };
+  // The default release has passed with all other seeds, so no timing alone brings the failure about.
+  const setback = { name: failure.promise ?? '', needsDefect: true, isIn };
+  const found = await new Comparison(plan, seed, { signal }).defectsBehind(setback);
+  return found ?? { release: NEWEST, defects: [] };
 }
 
 function judgeTape(replay: Replay): TapeOutcome['kind'] {
@@ -89,13 +189,10 @@ function judgeTape(replay: Replay): TapeOutcome['kind'] {
   return mustBeSameRun(replay) ? 'tapeNotReproduced' : 'tapeOfOtherBuild';
 }
 
-const breaks = (result: RunResult, promise: string): boolean => failureNamed(result, promise) !== undefined;
-
-const mustBeSameRun = ({ plan, result, recorded, release, real }: Replay): boolean =>
+const mustBeSameRun = ({ plan, result, recorded, release, config, edited, real }: Replay): boolean =>
   isDeepStrictEqual(recorded.java, plan.java?.recorded) &&
   isDeepStrictEqual(recorded.real, real?.servers) &&
-  release === undefined &&
-  result.config === undefined &&
+  (release ?? config ?? edited) === undefined &&
   recorded.build !== undefined &&
   recorded.build === result.build;
 

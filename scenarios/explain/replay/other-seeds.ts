@@ -10,3 +10,10 @@ export const OTHER_SEEDS: readonly string[] = Array.from({ length: 100 }, (_, in
 /** Whether clients repeat what the code of a test did. Such a recording fits only the recorded run. */
 export const repeatsCode = ({ clients, java: classes }: RunPlan): boolean =>
   clients.some(({ code, java }) => code !== undefined && (java === undefined || classes === undefined));
+
+/**
+ * Whether the plan runs the default release. That repairs defects which every real release has, so a failure that it
+ * has lost may still happen in production.
+ */
+export const hasOwnRepairs = ({ release = 'default', real }: RunPlan): boolean =>
+  release === 'default' && real === undefined;

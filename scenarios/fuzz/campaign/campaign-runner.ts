@@ -15,8 +15,8 @@ import {
   type FailureGroup,
   type RunError,
 } from './campaign-totals.ts';
-import { isCutShort, saveFailure, saveRunError } from './failure-files.ts';
-import { savedFailure, type SavedFailure } from './journal.ts';
+import { isCutShort, recordFailure, saveFailure, saveRunError, tokenOf } from './failure-files.ts';
+import { explanationIn, savedFailure, type SavedFailure } from './journal.ts';
 import { type CampaignProgress, failuresFolder } from './options.ts';
 import {
   runsPerSecond,
@@ -67,8 +67,8 @@ export class CampaignRunner {
   readonly #handledGroups: Set<string>;
   /** By the key of their group. */
   readonly #savedFailures: Map<string, SavedFailure>;
-  /** The keys of the groups whose run does not repeat. They may get no file for that reason. */
-  readonly #unrepeatable = new Set<string>();
+  /** A failure has these even without a file: if its run does not repeat, or if the disk is full. */
+  readonly #explanations = new Map<string, DefectExplanation>();
   /** By the number of their run. */
   readonly #errorFiles = new Map<number, string>();
   /** The first of these ends the campaign. */
@@ -232,11 +232,7 @@ export class CampaignRunner {
 
   #reported(group: FailureGroup): ReportedFailure {
     const key = groupKey(group);
-    return {
-      ...group,
-      ...this.#savedFailures.get(key),
-      ...(this.#unrepeatable.has(key) && { repeatable: false }),
-    };
+    return { ...group, ...this.#explanations.get(key), ...this.#savedFailures.get(key) };
   }
 
   /** Includes the time before the campaign was resumed. */
@@ -316,13 +312,14 @@ export class CampaignRunner {
     const shrunk: ExplainedFailure | DefectExplanation =
       (await worker.shrink?.({ kind: 'shrink', ...job })) ?? {};
     if (this.#isStopped) return;
-    if (shrunk.repeatable === false) this.#unrepeatable.add(groupKey(group));
+    if (shrunk.repeatable === false) this.#explain(group, { repeatable: false });
     const saved = await this.#saveFailure(group, shrunk);
     if (saved === undefined) return;
     // The journal omits a failure that could not be shrunk, so a resumed campaign tries again.
     if ('plan' in shrunk) journal?.failureSaved(group, saved, this.#elapsedMs);
     const subject = this.#judge.subjectWith(group, this.#context.settings);
-    callbacks.onNotice?.({ kind: 'failureSaved', promise, seed, file: saved.file, ...subject });
+    const { file, token } = saved;
+    callbacks.onNotice?.({ kind: 'failureSaved', promise, seed, file, token, ...subject });
   }
 
   async #saveFailure(
@@ -341,16 +338,20 @@ export class CampaignRunner {
         foundOn: subjectOf(settings),
         foundBy: { ...settings, ...this.#judge.subjectWith(group, settings), index },
       };
+      const recorded = await recordFailure(failure);
+      this.#explain(group, { ...shrunk, ...(await tokenOf(recorded.plan, options)) });
       const subfolder = this.#isAcquitted({ ...group, ...shrunk }) ? ACQUITTED_FOLDER : '';
-      return saveFailure(
-        { files, path: join(failuresFolder(options), subfolder), header: callbacks.fileHeader },
-        failure,
-      );
+      const path = join(failuresFolder(options), subfolder);
+      return saveFailure({ files, path, header: callbacks.fileHeader }, failure, recorded);
     });
     if (file === undefined) return undefined;
-    const saved = savedFailure(file, shrunk);
+    const saved = savedFailure(file, this.#explanations.get(groupKey(group)));
     this.#savedFailures.set(groupKey(group), saved);
     return saved;
+  }
+
+  #explain(group: FailureGroup, explanation: DefectExplanation): void {
+    this.#explanations.set(groupKey(group), explanationIn(explanation));
   }
 
   async #saveRunError(error: RunError): Promise<void> {

@@ -137,7 +137,7 @@ class Campaign {
     const regressions = await runRegressions(
       files,
       folder,
-      { ...settings, judge: options.judge },
+      { ...settings, judge: options.judge, inputsOf: options.inputsOf, signal },
       async (plan, seed) => {
         this.#progress = () => ({ phase: 'regressions', name: plan.name, seed });
         const outcome = await unlessAborted(signal, async () =>

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { assert, defined } from '../../../protocol/assert.ts';
-import type { RunPlan } from '../../../sim/plan/plan.ts';
+import type { RecordedPlan, RunPlan } from '../../../sim/plan/plan.ts';
 import { isBroken } from '../../../sim/trace/result.ts';
 import type { Files } from '../../io/node-files.ts';
 import { runToEnd } from '../../io/run-to-end.ts';
@@ -11,6 +11,9 @@ import { needsJava, recordedCodeOf, type CampaignSubject, subjectOf } from './st
 import type { RecordedResult } from './worker-jobs.ts';
 import { failuresIn } from '../../explain/replay/failures.ts';
 import { joinPath } from '../../io/files.ts';
+import { courseOf, ruleOf } from '../../explain/replay/recording.ts';
+import { writeToken } from '../../explain/replay/token.ts';
+import type { CampaignOptions } from './options.ts';
 
 /** A run that breaks a promise, after its plan was shrunk. */
 export interface FailureToSave extends DefectExplanation {
@@ -52,17 +55,22 @@ export interface RunFolder {
   readonly header: FileHeader | undefined;
 }
 
-/**
- * Writes a failure as a scenario file that records its run: `FOLDER/<hash>-<promise>.yaml`. The same failure
- * always gets the same name, and another failure is never overwritten.
- */
-export async function saveFailure(folder: RunFolder, failure: FailureToSave): Promise<string> {
+/** A failure as its file and its token have it. `evidence` is that of the shrunk plan. */
+interface RecordedFailure {
+  readonly plan: RunPlan & { readonly recorded: RecordedPlan };
+  readonly evidence: readonly string[];
+}
+
+export async function recordFailure(failure: FailureToSave): Promise<RecordedFailure> {
   const { seed, promise } = failure;
-  const { promises, version, build, fingerprint } = failure.result ?? (await runAgain(failure));
+  const result = failure.result ?? (await runAgain(failure));
+  const { promises, version, build } = result;
   const broken = promises.find((each) => each.name === promise && isBroken(each));
   assert(broken !== undefined, `the failure that is saved does not break ${promise} with seed ${seed}`);
   const { evidence = [] } = broken;
-  const plan: RunPlan = {
+  const { fingerprint, struck } = courseOf(failure.plan, result);
+  const code = recordedCodeOf(failure.foundBy);
+  const plan = {
     ...failure.plan,
     // A check such as atEnd has a name that no scenario may have.
     name:
@@ -73,8 +81,32 @@ export async function saveFailure(folder: RunFolder, failure: FailureToSave): Pr
     // A file does not tell the written faults from the added ones, which need not have an effect.
     idleFaults: undefined,
     description: `Breaks ${promise}: ${evidence[0] ?? 'without evidence'}.`,
-    recorded: { seed, promise, version, build, fingerprint, ...recordedCodeOf(failure.foundBy) },
+    recorded: { seed, promise, rule: ruleOf(broken), struck, version, build, fingerprint, ...code },
   };
+  return { plan, evidence };
+}
+
+/** The token that repeats a recorded run without its file. */
+export async function tokenOf(
+  plan: RecordedFailure['plan'],
+  { inputsOf }: Pick<CampaignOptions, 'inputsOf'>,
+): Promise<Pick<DefectExplanation, 'token' | 'fingerprint'>> {
+  const { generatedInputs } = await import('../../explain/replay/token-plan.ts');
+  const { recorded } = plan;
+  const token = writeToken({ ...(inputsOf ?? generatedInputs)(plan), recorded });
+  return { token, fingerprint: recorded.fingerprint };
+}
+
+/**
+ * Writes a failure as a scenario file that records its run: `FOLDER/<hash>-<promise>.yaml`. The same failure
+ * always gets the same name, and another failure is never overwritten.
+ */
+export async function saveFailure(
+  folder: RunFolder,
+  failure: FailureToSave,
+  recorded?: RecordedFailure,
+): Promise<string> {
+  const { plan, evidence } = recorded ?? (await recordFailure(failure));
   return writePlan(folder, plan, { failure, evidence });
 }
 

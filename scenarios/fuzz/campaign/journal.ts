@@ -36,12 +36,17 @@ export interface SavedFailure extends DefectExplanation {
 }
 
 /** Takes only the fields of an explanation, and leaves out the plans and results beside them. */
-export function savedFailure(file: string, failure: DefectExplanation = {}): SavedFailure {
+export function explanationIn(failure: DefectExplanation): DefectExplanation {
   const fields = Object.entries(failure).filter(
     ([name, value]) => Object.hasOwn(EXPLANATION, name) && value !== undefined,
   );
-  return { file, ...Object.fromEntries(fields) };
+  return Object.fromEntries(fields);
 }
+
+export const savedFailure = (file: string, failure: DefectExplanation = {}): SavedFailure => ({
+  file,
+  ...explanationIn(failure),
+});
 
 /**
  * Records what a campaign finds as soon as it is found, so that the campaign can be resumed after it was killed. If the

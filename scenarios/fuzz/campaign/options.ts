@@ -12,6 +12,7 @@ import type { CampaignJudge } from './judge.ts';
 import type { CampaignReport } from './report.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { joinPath } from '../../io/files.ts';
+import type { RunInputs } from '../../explain/replay/token.ts';
 
 export interface CampaignOptions extends GivenSettings {
   /** Makes only the run with this number. */
@@ -41,6 +42,8 @@ export interface CampaignOptions extends GivenSettings {
   readonly createWorker?: (limits: WorkerLimits) => CampaignWorker;
   /** Gives the plan that those workers make of a run, ready to run in this process, if they could not save it. */
   readonly drawPlan?: (run: NumberedRun, failure: Attribution) => RunPlan | Promise<RunPlan>;
+  /** Says what the token of a failing plan has to carry. By default that is the whole plan. */
+  readonly inputsOf?: ((plan: RunPlan) => RunInputs) | undefined;
   /** Completes the report while the workers are still open. */
   readonly conclude?: (report: CampaignReport) => Promise<CampaignReport>;
   /** By default each run follows from its number alone. */
@@ -107,6 +110,7 @@ export type CampaignNotice =
       readonly promise: string;
       readonly seed: string;
       readonly file: string;
+      readonly token?: string | undefined;
     } & CampaignSubject)
   | { readonly kind: 'runNotSaved'; readonly seed: string; readonly error: Error }
   | QueueNotice;

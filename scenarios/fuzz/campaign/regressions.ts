@@ -1,26 +1,30 @@
 /** A regression is a failure file of an earlier campaign. Each campaign runs the regressions again first. */
 import { isDeepStrictEqual } from 'node:util';
 import { isPromise } from '../../../sim/checkers/promise-names.ts';
-import type { RunPlan } from '../../../sim/plan/plan.ts';
+import type { RecordedPlan, RunPlan } from '../../../sim/plan/plan.ts';
 import { BUILD_ID } from '../../io/build-id.ts';
 import type { Files } from '../../io/node-files.ts';
-import { OTHER_SEEDS } from '../../explain/replay/other-seeds.ts';
+import { hasOwnRepairs, OTHER_SEEDS } from '../../explain/replay/other-seeds.ts';
 import type { FuzzOutcome } from '../run-one.ts';
 import { runErrorOf } from './campaign-totals.ts';
-import { CUT_SHORT, isCutShort } from './failure-files.ts';
-import type { CampaignJudge } from './judge.ts';
+import { CUT_SHORT, isCutShort, tokenOf } from './failure-files.ts';
+import type { CampaignOptions } from './options.ts';
 import type { Regression } from './report.ts';
 import type { GivenSettings } from './settings.ts';
 import { recordedCodeOf } from './stored-fields.ts';
-import { joinTested, type Tested } from './tested.ts';
+import { joinTested } from './tested.ts';
 import { untestedIn } from '../../../sim/trace/outcome.ts';
 import { UsageError } from '../../io/errors.ts';
 import { joinPath } from '../../io/files.ts';
+import { NEWEST } from '../../../protocol/release/versions.ts';
+import { VERSION } from '../../../sim/run/version.ts';
+import { hasStruck, idleInAll, ruleOf } from '../../explain/replay/recording.ts';
 
 /** Runs a plan where it can do no harm. Returns undefined if the campaign is aborted. */
 export type PlanRunner = (plan: RunPlan, seed: string) => Promise<FuzzOutcome | undefined>;
 
-type Campaign = GivenSettings & { readonly judge: CampaignJudge };
+type Campaign = GivenSettings &
+  Pick<CampaignOptions, 'judge' | 'inputsOf'> & { readonly signal: AbortSignal };
 
 /** The folder for fixed failures, inside the folder of failures. */
 const FIXED_FOLDER = 'fixed';
@@ -74,17 +78,18 @@ async function runRegression(
   // Only the servers really run, so only they are judged. A recording breaks a check of the code after any repair.
   if (lacksCode && !isPromise(promise)) return needsCode(file, recorded.test ?? promise);
   const others = isSameBuild || lacksCode ? [] : OTHER_SEEDS;
+  const earlier = { file, plan, recorded, promise, campaign };
   let allowed: Regression | undefined;
-  let tested: Tested | undefined;
+  const passed: FuzzOutcome[] = [];
   for (const seed of [recorded.seed, ...others]) {
     const outcome = await run(plan, seed);
     if (outcome === undefined) return undefined;
     if (outcome.isRefused) throw new UsageError(`in the run of ${file}, ${outcome.error}`);
-    tested = joinTested(tested, outcome.tested);
-    const failed = failureIn(outcome, file, promise);
-    if (!isSameBuild && failed?.state === 'failing' && judge.mayHideAnother(failed, campaign))
+    const failed = await failureIn(outcome, earlier);
+    if (failed === undefined) passed.push(outcome);
+    else if (!isSameBuild && failed.state === 'failing' && judge.mayHideAnother(failed, campaign))
       allowed ??= { ...failed, seed };
-    else if (failed !== undefined) return { ...failed, ...(seed !== recorded.seed && { seed }) };
+    else return { ...failed, ...(seed !== recorded.seed && { seed }) };
   }
   if (allowed !== undefined) return allowed;
   // A file that is cut off is not fixed, because its missing part may have broken the promise.
@@ -92,6 +97,29 @@ async function runRegression(
   // The build that recorded a failure cannot have repaired it.
   if (isSameBuild) return { file, state: 'unusable', why: whyChanged(promise) };
   if (lacksCode) return needsCode(file, recorded.test ?? promise);
+  const doubt = missingEvidence(earlier, passed) ?? (await onNewestRelease(earlier, run));
+  if (campaign.signal.aborted) return undefined;
+  if (doubt !== undefined) return doubt;
+  const movedTo = joinPath(folder, FIXED_FOLDER, name);
+  files.move(file, movedTo);
+  return { file, state: 'fixed', promise, movedTo, otherSeeds: others.length };
+}
+
+/** A failure file that belongs to this campaign. */
+interface Earlier {
+  readonly file: string;
+  readonly plan: RunPlan;
+  readonly recorded: RecordedPlan;
+  readonly promise: string;
+  readonly campaign: Campaign;
+}
+
+/** Runs that pass show a repair only if they have tested the promise, and if the recorded faults have struck. */
+function missingEvidence(
+  { file, recorded, promise }: Earlier,
+  passed: readonly FuzzOutcome[],
+): Regression | undefined {
+  const tested = passed.map((outcome) => outcome.tested).reduce(joinTested, undefined);
   // A client that had entered in the failure, and is now kept out, shows the repair.
   const untested = untestedIn(tested?.parts ?? [])
     .filter(({ lacks }) => lacks !== 'rival')
@@ -102,9 +130,30 @@ async function runRegression(
       state: 'unusable',
       why: `none of its runs has tested \`${untested.name}\`: ${untested.why}`,
     };
-  const movedTo = joinPath(folder, FIXED_FOLDER, name);
-  files.move(file, movedTo);
-  return { file, state: 'fixed', promise, movedTo, otherSeeds: others.length };
+  const courses = passed.flatMap(({ course }) => course ?? []);
+  if (courses.some((course) => hasStruck(course, recorded))) return undefined;
+  return { file, state: 'notStruck', promise, idle: idleInAll(courses) };
+}
+
+/** Undefined unless the newest release still has the failure. That fails no campaign, which tests the default one. */
+async function onNewestRelease(
+  { file, plan, recorded, promise, campaign }: Earlier,
+  run: PlanRunner,
+): Promise<Regression | undefined> {
+  // Only another build can have repaired the default release.
+  if (!hasOwnRepairs(plan) || recorded.build === BUILD_ID) return undefined;
+  for (const seed of [recorded.seed, ...OTHER_SEEDS]) {
+    const outcome = await run({ ...plan, release: NEWEST }, seed);
+    if (outcome === undefined) return undefined;
+    const broken = outcome.broken.find((one) => one.promise === promise);
+    if (broken === undefined || (recorded.rule ?? ruleOf(broken)) !== ruleOf(broken)) continue;
+    const { defectsOfNewest } = await import('../../explain/replay/judge-replay.ts');
+    const repaired = broken.brokenBy
+      ? { release: NEWEST, ...broken.brokenBy }
+      : await defectsOfNewest({ plan, seed }, recorded, campaign.signal);
+    return { file, state: 'repairedByDefault', promise, seed, ...repaired };
+  }
+  return undefined;
 }
 
 const needsCode = (file: string, test: string): Regression => ({
@@ -119,12 +168,19 @@ const whyChanged = (promise: string): string =>
 type FailedAgain = Extract<Regression, { readonly state: 'failing' | 'troubled' }>;
 
 /** Undefined if the run has kept the promise. */
-function failureIn(outcome: FuzzOutcome, file: string, promise: string): FailedAgain | undefined {
+async function failureIn(outcome: FuzzOutcome, earlier: Earlier): Promise<FailedAgain | undefined> {
+  const { file, plan, promise, campaign } = earlier;
   const runError = runErrorOf(outcome);
   if (runError !== undefined) {
     const { kind, error } = runError;
     return { file, state: 'troubled', kind, ...(error !== undefined && { error }) };
   }
+  const { seed, course } = outcome;
   const broken = outcome.broken.find((one) => one.promise === promise);
-  return broken && { file, state: 'failing', ...broken };
+  if (broken === undefined || course === undefined) return broken && { file, state: 'failing', ...broken };
+  // The token is of this run, which may be another one than the file has recorded.
+  const { struck, fingerprint } = course;
+  const run = { seed, promise, rule: ruleOf(broken), struck, version: VERSION, build: BUILD_ID, fingerprint };
+  const recorded = { ...run, ...recordedCodeOf(campaign) };
+  return { file, state: 'failing', ...broken, ...(await tokenOf({ ...plan, recorded }, campaign)) };
 }

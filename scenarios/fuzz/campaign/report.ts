@@ -9,6 +9,7 @@ import type { CampaignLength } from './settings.ts';
 import type { Attribution, RerunCounts, CampaignSubject } from './stored-fields.ts';
 import type { Tested } from './tested.ts';
 import type { Shard } from './shard.ts';
+import type { RepairedDefects } from '../../../sim/trace/newest-release.ts';
 
 export interface CampaignReport extends CampaignSubject {
   readonly version: string;
@@ -82,6 +83,11 @@ export interface DefectExplanation extends Partial<Meaning> {
   /** What the checker has found out. Reports of 0.5.0 also have the clues of the history here. */
   readonly clues?: readonly string[] | undefined;
   readonly excerpt?: readonly { readonly text: string; readonly rank: number }[] | undefined;
+  /** The token and the fingerprint of the run that the file has. Reports of 0.6.0 and earlier lack them. */
+  readonly token?: string | undefined;
+  readonly fingerprint?: string | undefined;
+  /** The first line of that run's own report, where it does not follow from the harm and the meaning. */
+  readonly headline?: string | undefined;
   /** Only if two builds are compared. */
   readonly trial?: RerunCounts | undefined;
   /** The repaired defect whose scenario the run is, or varies. */
@@ -110,6 +116,14 @@ export type Regression = { readonly file: string } & (
       readonly movedTo: string;
       readonly otherSeeds?: number;
     }
+  /** No run has failed, but in none did the recorded faults strike. `idle` are those that never did. */
+  | { readonly state: 'notStruck'; readonly promise: string; readonly idle: readonly string[] }
+  /** Only the default release lacks the failure. The newest release has it with this seed. */
+  | ({
+      readonly state: 'repairedByDefault';
+      readonly promise: string;
+      readonly seed: string;
+    } & RepairedDefects)
   /** The run gave no verdict, because of a defect of Zabsim. */
   | {
       readonly state: 'troubled';

@@ -78,7 +78,7 @@ export interface PrepareJob {
 }
 
 /** The part of a result that a failure file records. */
-export type RecordedResult = Pick<RunResult, 'promises' | 'version' | 'build' | 'fingerprint'>;
+export type RecordedResult = Pick<RunResult, 'promises' | 'faults' | 'version' | 'build' | 'fingerprint'>;
 
 export interface ExplainedFailure extends ShrunkFailure, DefectExplanation {
   /** The plan before it was shrunk. */

@@ -42,8 +42,8 @@ export function shrinkRun(job: ShrinkJob): ExplainedFailure {
 
 /** The failure of a run as it was drawn. */
 export function unshrunk(plan: RunPlan, run: RunResult, promise: string): ExplainedFailure {
-  const { promises, version, fingerprint } = run;
+  const { promises, faults, version, fingerprint } = run;
   const { rule, evidence = [] } = promises.find(({ name }) => name === promise) ?? {};
-  const result = { promises, version, build: BUILD_ID, fingerprint };
+  const result = { promises, faults, version, build: BUILD_ID, fingerprint };
   return { plan, drawn: plan, attempts: 0, isMinimal: false, keepsShape: true, evidence, rule, result };
 }

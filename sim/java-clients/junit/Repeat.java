@@ -10,8 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -22,8 +22,8 @@ import java.util.stream.Stream;
  */
 final class Repeat {
 
-  /** The test, the seed, and the number of the run. */
-  private static final Pattern VALUE = Pattern.compile("([0-9a-f]{8}):(-?\\d+)/(\\d{1,9})");
+  /** The test, and then either the seed and the number of the run, or the rest of a token, which the engine reads. */
+  private static final Pattern VALUE = Pattern.compile("([0-9a-f]{8}):(?:(-?\\d+)/(\\d{1,9})|[\\w/-]+:[\\w-]+)");
   /** Gradle names the temporary folder of a test's JVM after its task. */
   private static final Pattern TASK = Pattern.compile(".*/tmp/([^/]+)/work");
 
@@ -70,20 +70,26 @@ final class Repeat {
 
   private Repeat() {}
 
-  /** Empty if the test makes its usual runs. One run need not test everything, so a repeat is not strict. */
-  static Optional<List<String>> optionsFor(TestMethod test) {
+  /**
+   * The options for the runs of a test. The run of a token comes before the usual ones. A value without a token makes
+   * only its own run, which need not test everything, and so is not strict.
+   */
+  static List<String> optionsFor(TestMethod test, List<String> usual) {
     String value = Build.setting("repeat").orElse(null);
-    if (value == null) return Optional.empty();
+    if (value == null) return usual;
     Matcher parts = VALUE.matcher(value);
     if (!parts.matches()) {
-      throw new IllegalStateException("zabsim.repeat must be as a failed test prints it, like 1a2b3c4d:7/12: " + value);
+      throw new IllegalStateException(
+        "zabsim.repeat must be as a failed test prints it, like 1a2b3c4d:7/12:z...: " + value
+      );
     }
     if (!parts.group(1).equals(test.id())) {
       Build.print("! " + test + ": The repeat " + value + " is of another test, so this one makes its usual runs.");
-      return Optional.empty();
+      return usual;
     }
     hasFitted = true;
-    return Optional.of(List.of("--seed=" + parts.group(2), "--only=" + parts.group(3)));
+    if (parts.group(2) != null) return List.of("--seed=" + parts.group(2), "--only=" + parts.group(3));
+    return Stream.concat(usual.stream(), Stream.of("--repeat=" + value)).collect(toList());
   }
 
   private static void warnAtExit(String value) {
@@ -95,11 +101,14 @@ final class Repeat {
   }
 
   /** If no run has failed, something was not tested, and only all runs show that. */
-  static String advice(TestMethod test, String seed, Optional<String> run) throws IOException {
-    String title = run.isPresent() ? "To repeat this run" : "To repeat these runs";
-    String setting = run.isPresent() ? "repeat" : "seed";
-    String value = run.map(number -> test.id() + ":" + seed + "/" + number).orElse(seed);
-    return advice(title, test.selection(), setting, value);
+  static String advice(TestMethod test, Map<String, String> result) throws IOException {
+    if (result.containsKey("repeat")) return advice(
+      result.get("title"),
+      test.selection(),
+      "repeat",
+      result.get("repeat")
+    );
+    return advice("To repeat these runs", test.selection(), "seed", result.get("seed"));
   }
 
   static String advice(String title, Selection test, String setting, String value) throws IOException {

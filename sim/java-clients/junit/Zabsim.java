@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -153,13 +152,14 @@ public final class Zabsim {
     if (!result.get("outcome").equals("passed")) throw test.thrown(new IllegalStateException(message));
   }
 
-  /** These are the words of {@code zabsim fuzz}. */
+  /** These are the words of {@code zabsim fuzz}, and two that only the engine takes. */
   private List<String> words(TestMethod test, Path folder) throws IOException {
     if (!seed.matches("-?\\d+")) throw new IllegalStateException("zabsim.seed must be a whole number: " + seed);
     Path classes = folder.resolve("classes");
     Path scenario = file != null ? file : Files.writeString(folder.resolve("scenario.yaml"), scenarioText(classes));
     List<String> words = new ArrayList<>(options);
-    words.addAll(Repeat.optionsFor(test).orElse(List.of("--seed=" + seed, "--runs=" + runs, "--strict")));
+    words.addAll(Repeat.optionsFor(test, List.of("--seed=" + seed, "--runs=" + runs, "--strict")));
+    words.add("--test=" + test.id());
     String classPath = TestJvm.classPath() + (Files.exists(classes) ? File.pathSeparator + classes : "");
     words.add("--class-path=@" + Files.writeString(folder.resolve("class-path.txt"), classPath));
     words.addAll(List.of("--", scenario.toString()));
@@ -174,7 +174,7 @@ public final class Zabsim {
   private static String report(TestMethod test, Map<String, String> result, Path folder) throws IOException {
     String report = result.get("mark") + " " + test + ": " + result.get("headline") + "\n" + result.get("details");
     if (!result.get("outcome").equals("passed")) {
-      report += Repeat.advice(test, result.get("seed"), Optional.ofNullable(result.get("run"))) + "\n";
+      report += Repeat.advice(test, result) + "\n";
     }
     Files.writeString(folder.resolve("report.txt"), report);
     return report.stripTrailing();

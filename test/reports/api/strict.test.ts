@@ -10,7 +10,7 @@ import {
   type RunResult,
   simulate,
 } from '../../../reports/api/index.ts';
-import { tokenOf } from '../../../reports/api/matchers/repeat-token.ts';
+import { tokenOfDraw } from '../../../reports/api/matchers/repeat-token.ts';
 import { untestedIn } from '../../../sim/trace/outcome.ts';
 import { warningsOf } from '../../support/reports/warnings.ts';
 import { planOf } from '../../support/scenarios/scenario-text.ts';
@@ -218,7 +218,10 @@ describe('a property', () => {
       const clients = { one: (_, { report }) => report('x') }, plan = { ...planAt('first'), expectations: [], timeline: [] };
       const run = async ({ plan, seed }) => void (await simulate(plan, { seed, clients, strict: ${strict} }));
       await fc.assert(fc.asyncProperty(faultsAround(plan, clients), run), { numRuns: 1, seed: 1 });`;
-    const token = tokenOf({ arbitrary: 'else', plan: planAt('first'), seed: '1', ownFaults: 0, attempt: {} });
+    const token = tokenOfDraw(
+      { arbitrary: 'else', plan: planAt('first'), seed: '1', ownFaults: 0, attempt: {} },
+      undefined,
+    );
     const options = { env: { ZABSIM_REPEAT: token }, encoding: 'utf8' } as const;
     const ended = spawnSync(process.execPath, ['--input-type=module', '-e', script], options);
     expect([ended.status, ended.stderr]).toEqual([

@@ -23,7 +23,7 @@ async function regressionsIn(disk: Readonly<Record<string, string>>, run = simul
   const regressions = await runRegressions(
     nodeFiles(() => undefined),
     folder,
-    { release, judge: JUDGE },
+    { release, judge: JUDGE, signal: new AbortController().signal },
     run,
   );
   return { regressions, files: filesIn(folder), at: (name: string) => join(folder, name) };
@@ -125,7 +125,7 @@ describe('the failure files of earlier campaigns', () => {
       await runRegressions(
         nodeFiles(() => undefined),
         join(newFolder(), 'none'),
-        { release: DEFECT, judge: JUDGE },
+        { release: DEFECT, judge: JUDGE, signal: new AbortController().signal },
         simulate,
       ),
     ).toEqual([]);

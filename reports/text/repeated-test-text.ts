@@ -1,0 +1,30 @@
+/** What a test in JavaScript or Java says about the run that it was asked to repeat. */
+import { type Course, hasStruck, sameFailureIn } from '../../scenarios/explain/replay/recording.ts';
+import type { RecordedPlan } from '../../sim/plan/plan.ts';
+import type { RunResult } from '../../sim/trace/result.ts';
+import { cannotTellText, comparedText, notStruckText } from './replay-text.ts';
+
+/** The part of a recording that a value of 0.6.0 or an earlier release lacks. */
+export type Recording = Partial<Pick<RecordedPlan, 'fingerprint' | 'promise' | 'rule' | 'struck' | 'build'>>;
+
+/** The test has failed in the repeated run. */
+export function failedAgainText(recorded: Recording, result: RunResult): string {
+  if (recorded.fingerprint === undefined) return `Zabsim ${cannotTellText('this value')}.`;
+  const compared = comparedText(result.fingerprint, recorded);
+  // Without a recorded promise, the test had failed over an assertion of its own.
+  const isSameRule = recorded.promise === undefined || sameFailureIn(result, recorded) !== undefined;
+  if (result.fingerprint === recorded.fingerprint)
+    return `This is ${isSameRule ? 'the same failure' : 'another failure'}, in ${compared}.`;
+  const why = recorded.build === result.build ? 'The code or its scenario' : 'The build of Zabsim';
+  const what = isSameRule ? 'Not fixed' : 'Another failure';
+  return `${what}. This is ${compared}. ${why} has changed since then.`;
+}
+
+/** The test has passed the repeated run, and makes its usual runs too. */
+export function passedRepeatText(recorded: Recording, course: Course | undefined): string {
+  const next = 'so the test makes its usual runs too';
+  if (course === undefined) return `The test has not made the recorded run, ${next}.`;
+  if (!hasStruck(course, recorded))
+    return `This is not the recorded run. ${notStruckText(course.idle)}. That shows no repair, ${next}.`;
+  return `The recorded run no longer fails, although its faults have struck. One seed shows no repair, ${next}.`;
+}

@@ -1,0 +1,38 @@
+/** Decides what the rounds of a replay show about a failure of a real program. */
+import { TRIES } from './fewer-faults.ts';
+import type { HuntResult } from './hunt.ts';
+import { isOfExit } from './round.ts';
+
+export type HuntAnswer =
+  | { readonly kind: 'brokenAgain' }
+  /** The program has failed in another way. */
+  | { readonly kind: 'otherRule'; readonly promise: string }
+  /** In no round did all faults strike. `idle` are those that never did. */
+  | { readonly kind: 'notStruck'; readonly idle: readonly string[] }
+  /** The program no longer makes the calls that the check needs. */
+  | { readonly kind: 'notTested' }
+  /** The failure did not come in every round of its hunt either. */
+  | { readonly kind: 'chance' }
+  | { readonly kind: 'fixed'; readonly rounds: number; readonly tested: number };
+
+/** The seeds that a repair has to pass too. They are few, because each round takes real seconds. */
+export const seedsBesides = (seed = ''): readonly string[] =>
+  Array.from({ length: TRIES }, (_, index) => `${seed}/${index + 1}`);
+
+/** `isSteady`: the program had failed in several rounds with these faults, and passed in none. */
+export function judgeRounds(
+  { rounds, finding }: HuntResult,
+  { promise, isSteady }: { readonly promise: string; readonly isSteady: boolean },
+): HuntAnswer {
+  if (rounds.some(({ broken }) => broken.includes(promise))) return { kind: 'brokenAgain' };
+  if (finding !== undefined) return { kind: 'otherRule', promise: finding.failure.promise };
+  const faults = rounds[0]?.faults.map(({ text }) => text) ?? [];
+  const struck = rounds.filter(({ injected }) => faults.every((text) => injected.includes(text)));
+  if (struck.length === 0) {
+    const idle = faults.filter((text) => !rounds.some(({ injected }) => injected.includes(text)));
+    return { kind: 'notStruck', idle };
+  }
+  const tested = struck.filter(({ checked }) => isOfExit(promise) || checked.includes(promise)).length;
+  if (tested === 0) return { kind: 'notTested' };
+  return isSteady ? { kind: 'fixed', rounds: rounds.length, tested } : { kind: 'chance' };
+}

@@ -1,0 +1,114 @@
+/** What a failure file or a token records of a failed run, and whether another run has the same. */
+import { textKey } from '../../../sim/kernel/keyed-draws.ts';
+import type { RecordedPlan, RunPlan } from '../../../sim/plan/plan.ts';
+import {
+  type FaultResult,
+  isBroken,
+  type PromiseResult,
+  type RunResult,
+  stateOfPromise,
+} from '../../../sim/trace/result.ts';
+import { EXPECTATION, expectationIn } from './failures.ts';
+
+/** The name of the failure of a run that fails only because it is strict. */
+export const STRICT = 'strict';
+/** The rule of a promise that could not be judged, which fails a run too. */
+export const NOT_JUDGED = 'not-judged';
+
+export type RecordedFailure = Pick<RecordedPlan, 'promise' | 'rule'>;
+
+/** `subject` is the name of the promise, or the text of the expectation. */
+export type RunFailure = RecordedFailure & { readonly promise: string; readonly subject: string };
+
+/** Four hex digits stand for a text, which keeps a token short. They only tell the few texts of one run apart. */
+function digestOf(text: string): string {
+  const key = textKey(text);
+  return ((key ^ (key >>> 16)) & 0xffff).toString(16).padStart(4, '0');
+}
+
+/** The rule that is recorded for a failure of a campaign. */
+export function ruleOf({ rule, shape = '' }: Pick<PromiseResult, 'rule' | 'shape'>): string | undefined {
+  const expectation = expectationIn({ shape });
+  return expectation === undefined ? rule : digestOf(expectation);
+}
+
+/** Every reason for which the run has failed. */
+export function failuresOfRun({ promises, expectations, failsStrict }: RunResult): readonly RunFailure[] {
+  return [
+    ...promises.filter(isBroken).map(({ name, rule }) => ({ promise: name, rule, subject: name })),
+    ...expectations
+      .filter(({ met }) => !met)
+      .map(({ text }) => ({ promise: EXPECTATION, rule: digestOf(text), subject: text })),
+    ...promises
+      .filter((promise) => stateOfPromise(promise) === 'unknown')
+      .map(({ name }) => ({ promise: name, rule: NOT_JUDGED, subject: name })),
+    ...(failsStrict === true ? [{ promise: STRICT, subject: STRICT }] : []),
+  ];
+}
+
+/** Files of 0.6.0 and earlier record no rule, so for them any broken rule of the promise counts. */
+export const sameFailureIn = (
+  result: RunResult,
+  { promise, rule }: RecordedFailure,
+): RunFailure | undefined =>
+  failuresOfRun(result).find(
+    (failure) =>
+      failure.promise === promise &&
+      (rule === undefined ? failure.rule !== NOT_JUDGED : failure.rule === rule),
+  );
+
+/** Whether the run could have had the recorded failure, and has kept its promise or met its expectation. */
+export function hasHeld({ outcomes, verdict }: RunResult, { promise, rule }: RecordedFailure): boolean {
+  if (promise === STRICT) return verdict === 'kept';
+  const parts = outcomes.filter(({ kind, name }) =>
+    promise === EXPECTATION
+      ? kind === 'expectation' && (rule === undefined || digestOf(name) === rule)
+      : name === promise,
+  );
+  // A client that had entered in the failure, and is now kept out, shows the repair.
+  return parts.some(({ outcome, lacks }) => outcome === 'held' || lacks === 'rival');
+}
+
+/** A fault is known by its text and its trigger. Of a repeated one, any repetition counts. */
+const digestOfFault = ({ text, cause }: FaultResult): string =>
+  digestOf(`${text} ${cause.replace(/^every, .*/, 'every')}`);
+
+/** The entries of the timeline that have found a target. `heal` needs none. */
+function struckFaults({ timeline }: RunPlan, { faults }: Pick<RunResult, 'faults'>): readonly FaultResult[] {
+  const texts = new Set(timeline.map(({ text }) => text));
+  return faults.filter(({ text, kind, struck }) => texts.has(text) && (struck.length > 0 || kind === 'heal'));
+}
+
+/** What a run has shown, besides its verdicts. It is plain data, so that a worker can send it. */
+export interface Course {
+  readonly fingerprint: string;
+  /** The digests of the faults that have struck. */
+  readonly struck: readonly string[];
+  /** The texts of the faults that have not. */
+  readonly idle: readonly string[];
+}
+
+export function courseOf(plan: RunPlan, result: Pick<RunResult, 'faults' | 'fingerprint'>): Course {
+  const struck = struckFaults(plan, result);
+  const texts = new Set(struck.map(({ text }) => text));
+  return {
+    fingerprint: result.fingerprint,
+    struck: [...new Set(struck.map(digestOfFault))],
+    idle: [...new Set(plan.timeline.map(({ text }) => text))].filter((text) => !texts.has(text)),
+  };
+}
+
+/** If the recording does not say which faults have struck, each fault of the timeline has to. */
+export const hasStruck = ({ struck, idle }: Course, recorded: Pick<RecordedPlan, 'struck'>): boolean =>
+  recorded.struck?.every((digest) => struck.includes(digest)) ?? idle.length === 0;
+
+/** The texts of the faults that have struck in none of these runs. */
+export const idleInAll = ([first, ...others]: readonly Course[]): readonly string[] =>
+  (first?.idle ?? []).filter((text) => others.every(({ idle }) => idle.includes(text)));
+
+/** `failure` is missing if a test has failed over an assertion of its own. */
+export function recordingOf(plan: RunPlan, result: RunResult, failure?: RecordedFailure): RecordedPlan {
+  const { seed, version, build, fingerprint } = result;
+  const { struck } = courseOf(plan, result);
+  return { seed, promise: failure?.promise, rule: failure?.rule, struck, version, build, fingerprint };
+}
