@@ -8,7 +8,7 @@ export { explain, type ExplainOptions } from './matchers/explain.ts';
 export * as matchers from './matchers/matchers.ts';
 export { ClientCodeError } from '../../sim/user-code/client-code-error.ts';
 export { constants, ZooKeeperError } from '../../sim/user-code/npm-client/constants.ts';
-export type { ClientContext } from '../../sim/user-code/context.ts';
+export type { ClientContext, SimulatedContext } from '../../sim/user-code/context.ts';
 export type { Time } from '../../sim/user-code/time.ts';
 export { type ClientFunction, withOwnLibrary } from '../../sim/user-code/client-function.ts';
 export { asProcess, type ProcessContext, type ProcessOptions } from '../../sim/user-code/as-process.ts';

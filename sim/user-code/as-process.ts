@@ -1,14 +1,14 @@
 import { join } from 'node:path';
 import { unknownOptions } from '../kernel/nearest-word.ts';
 import { type ClientFunction, withOwnLibrary } from './client-function.ts';
-import type { ClientContext } from './context.ts';
+import type { SimulatedContext } from './context.ts';
 import { constants, ZooKeeperError } from './npm-client/constants.ts';
 import { PACKAGE } from './npm-client/simulated-zookeeper.ts';
 import { ProcessModules } from './runtime/process-modules.ts';
 import { captureCall, locationsIn } from './runtime/source-locations.ts';
 
 /** The context of a client, and the two ways to get a module that belongs to its process alone. */
-export interface ProcessContext extends ClientContext {
+export interface ProcessContext extends SimulatedContext {
   /** Like Node's `require` in the file that calls `asProcess`. It loads ES modules and TypeScript too. */
   readonly require: <Exports = any>(name: string) => Exports;
   /** Like `import()` in the file that calls `asProcess`. */

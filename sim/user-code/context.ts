@@ -5,8 +5,21 @@ import type { CodeEvent, EventOf } from '../trace/trace-events.ts';
 import type { CodeProcess } from './runtime/code-process.ts';
 import { type Time, toMilliseconds } from './time.ts';
 
-/** The second argument of a client function. The first argument is its ZooKeeper client. */
-export interface ClientContext {
+/**
+ * The second argument of a client function. The first argument is its ZooKeeper client.
+ *
+ * Users write contexts of their own, to run the same function in production. So a member that is added later must not
+ * be required there. But code that calls it must not have to check for `undefined` either, and only an optional member
+ * of the type `any` allows both. `Partial` still gives types to the parameters in a context that has such a member.
+ */
+export type ClientContext = Omit<SimulatedContext, AddedLater> &
+  Partial<Pick<SimulatedContext, AddedLater>> &
+  Partial<Record<AddedLater, any>>;
+
+type AddedLater = 'alwaysWithin' | 'group' | 'needsNoRival' | 'mayCatch';
+
+/** The context that Zabsim gives to a client. It has all members. */
+export interface SimulatedContext {
   /** The name of the client. */
   readonly name: string;
   /** The servers that the client may connect to: `zk1:2181,zk2:2181`. Code with its own library needs this string. */
@@ -81,7 +94,7 @@ export class ContextUse {
   }
 
   /** A copy, as in `{ ...context }`, takes every function and means none of them. */
-  watched(context: ClientContext): ClientContext {
+  watched(context: SimulatedContext): SimulatedContext {
     let isCopied = false;
     return new Proxy(context, {
       ownKeys: (target) => {
@@ -109,7 +122,11 @@ export class ContextUse {
  * The messages of errors that user code does not catch become part of the trace, so rewording one of them changes
  * fingerprints.
  */
-export function createContext(process: CodeProcess, connectString: string, use: ContextUse): ClientContext {
+export function createContext(
+  process: CodeProcess,
+  connectString: string,
+  use: ContextUse,
+): SimulatedContext {
   const entries: { readonly section: string; readonly reentrant: boolean | undefined }[] = [];
   let hasToState = use.isExplicit;
   // Checkers read only the trace, so the switch is an event too. It comes before the first name that they judge.

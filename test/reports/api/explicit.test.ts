@@ -2,7 +2,7 @@ import assert from 'node:assert';
 import { describe, expect, it } from 'vitest';
 import { faultsAround, fc } from '../../../reports/api/fast-check.ts';
 import {
-  type ClientContext,
+  type SimulatedContext,
   type ClientFunction,
   constants,
   explain,
@@ -18,7 +18,7 @@ import { warningsOf } from '../../support/reports/warnings.ts';
 import { planOf } from '../../support/scenarios/scenario-text.ts';
 
 type Options = Partial<SimulateCodeOptions>;
-type Say = (context: ClientContext) => unknown;
+type Say = (context: SimulatedContext) => unknown;
 
 const PLAN = planOf('{ ensemble: { servers: 1, tickTime: 500ms }, duration: 8s }');
 const [STRICT, EXPLICIT] = [{ strict: true }, { explicit: true }];
@@ -34,7 +34,7 @@ const locked =
     await zk.delete_(path, -1);
   };
 
-async function stay({ enter, sleep, leave }: ClientContext, section: string, options = {}): Promise<void> {
+async function stay({ enter, sleep, leave }: SimulatedContext, section: string, options = {}): Promise<void> {
   enter(section, options);
   await sleep('300ms');
   leave(section);
