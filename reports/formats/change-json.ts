@@ -13,9 +13,19 @@ import { votersOf } from '../../scenarios/apps/downtime/change/procedures.ts';
 import { namesIn, stepText } from '../text/change-procedures.ts';
 import { type ChangeReport, gapsOf, reasonsOf } from '../text/change-text.ts';
 
+/**
+ * Scripts read `given` of each safe answer. A change that stops no server has no runs, so its procedure has no steps,
+ * and all its figures are 0.
+ */
+function givenIn({ given, isIdle, realRelease }: ChangeReport): Tried | undefined {
+  if (!isIdle) return given.runs.length > 0 ? given : undefined;
+  return { procedure: { ...given.procedure, steps: [] }, runs: [], ...(realRelease && { real: [] }) };
+}
+
 /** One line of JSON. */
 export function changeJson(report: ChangeReport): string {
-  const { change, given, offered, rejected, mistakes, hurdles } = report;
+  const { change, offered, rejected, mistakes, hurdles } = report;
+  const given = givenIn(report);
   const nameOf = namesIn(change);
   const leadersJson = (runs: readonly ProcedureRun[]): object[] =>
     byLeader(runs).map(([sid, own]) => ({
@@ -54,7 +64,7 @@ export function changeJson(report: ChangeReport): string {
     defect: report.defect,
     sideEffects: report.sideEffects,
     notRehearsed: gapsOf(report),
-    given: given.runs.length > 0 ? procedureJson(given) : undefined,
+    given: given && procedureJson(given),
     offered: offered && procedureJson(offered),
     rejected: rejected.map(procedureJson),
   })}\n`;

@@ -34,7 +34,8 @@ const MORE = { ZOO_MAX_CLIENT_CNXNS: 200 };
 
 it('a change that stops no server passes without a run', async () => {
   const answer = await gate(compose(), `# Ours.\n${compose()}`);
-  expect([answer.status, answer.verdict, answer.given]).toEqual([0, 'safe', undefined]);
+  expect([answer.status, answer.verdict]).toEqual([0, 'safe']);
+  expect(answer.given).toMatchObject({ steps: [], everybodyMs: 0, troubles: [], leaders: [] });
 });
 
 describe('a change passes with the lines that its report prints', () => {
