@@ -38,13 +38,14 @@ export const neverTestedIn = (report: CampaignReport): readonly PartOutcome[] =>
   ]);
 
 /**
- * A campaign is a search under faults, so one without any has not tested what it is for. The coverage counts the faults
- * that had a target. A report that has no such counts does not tell. Around a scenario, the checks of that scenario
- * say what was tested.
+ * A campaign is a search under faults, so one without any has not tested what it is for, unless its profile asks for
+ * none. The coverage counts the faults that had a target. A report that has no such counts does not tell. Around a
+ * scenario, the checks of that scenario say what was tested.
  */
-function missingFaults({ runs, coverage, around }: CampaignReport): readonly PartOutcome[] {
+function missingFaults({ runs, coverage, around, asksForNoFaults }: CampaignReport): readonly PartOutcome[] {
+  if (around || asksForNoFaults) return [];
   const counts = Object.entries(coverage).filter(([name]) => name.startsWith('fault: '));
-  if (around || runs === 0 || counts.length === 0 || counts.some(([, times]) => times > 0)) return [];
+  if (runs === 0 || counts.length === 0 || counts.some(([, times]) => times > 0)) return [];
   const why = 'no run had a fault; try more runs, or a profile with more `actions`';
   return [{ kind: 'check', name: 'the behaviour under faults', outcome: 'notTested', why }];
 }

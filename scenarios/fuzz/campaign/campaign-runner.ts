@@ -1,3 +1,4 @@
+import { asksForNoFaults } from '../generator/profiles.ts';
 import type { Guide } from './guide.ts';
 import { dirname, join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
@@ -165,6 +166,7 @@ export class CampaignRunner {
       ...(build !== undefined && { build }),
       seed,
       profile,
+      ...(asksForNoFaults(settings.profileContent) && { asksForNoFaults: true }),
       strategy,
       ...(release !== undefined && { release }),
       ...(this.#guide?.conclude?.(summary) ?? summary),

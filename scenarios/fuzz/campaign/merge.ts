@@ -177,6 +177,7 @@ function mergedReport(reports: readonly CampaignReport[], judge: CampaignJudge):
     ...(builds.length > 1 ? { builds } : build !== undefined && { build }),
     seed,
     profile,
+    ...(reports.some(({ asksForNoFaults }) => asksForNoFaults) && { asksForNoFaults: true }),
     strategy,
     ...(release !== undefined && { release }),
     ...(notes.length > 0 && { shards: first.shard?.of ?? first.shards }),

@@ -18,6 +18,8 @@ export interface CampaignReport extends CampaignSubject {
   readonly builds?: readonly string[];
   readonly seed: string;
   readonly profile: string;
+  /** Present if the profile is meant for runs without faults, so that their absence leaves nothing untested. */
+  readonly asksForNoFaults?: true;
   readonly strategy: StrategyName;
   /** The release that servers and clients ran, if it was not the default. */
   readonly release?: string;

@@ -158,6 +158,14 @@ const DEFAULT: Profile = {
   stories: { mixed: 50, calm: 15, relay: 18, laggard: 9, churn: 8 },
 };
 
+/** These kinds of run have no faults but those of the drawn actions. */
+const WITHOUT_OWN_FAULTS: readonly string[] = ['mixed', 'tour'] satisfies RunKind[];
+
+/** Whether the profile is meant for runs without faults: it has no actions, and no story that brings its own. */
+export const asksForNoFaults = ({ actions, stories }: Profile): boolean =>
+  actions === 0 &&
+  Object.entries(stories).every(([kind, weight]) => weight === 0 || WITHOUT_OWN_FAULTS.includes(kind));
+
 /** Only the drawn clients and actions. */
 export const NO_ADDITIONS: Partial<Profile> = {
   stories: { mixed: 1 },

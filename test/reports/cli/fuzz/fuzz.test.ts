@@ -1,6 +1,7 @@
 /** The command with real worker processes. test/scenarios/fuzz/campaign has the tests of the engine. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { FuzzJson } from '../../../../reports/formats/fuzz-formats.ts';
+import { asksForNoFaults, PROFILE } from '../../../../scenarios/fuzz/generator/profiles.ts';
 import {
   commandInFolder,
   type EndedInFolder,
@@ -27,11 +28,39 @@ const seedsInPage = ({ files }: EndedInFolder): readonly string[] => {
   return (JSON.parse(requests) as { seed: string }[]).map(({ seed }) => seed);
 };
 
-it('zabsim fuzz says that no run had a fault, and fails with --strict', async () => {
+it('a campaign whose profile asks for faults says that no run had one, and fails with --strict', async () => {
   const disk = { 'calm.yaml': 'extends: quick\nactions: 0\n' };
-  const { status, stdout } = await fuzz('--profile calm.yaml --runs 2 --seed 1 --strict', { disk });
+  // No profile with faults is sure to draw none, so the test edits the report of a profile without them.
+  const report = reportIn(await fuzz('--profile calm.yaml --runs 2 --seed 1 --json', { disk }));
+  const unlucky = JSON.stringify({ ...report, asksForNoFaults: undefined });
+  const { status, stdout } = await commandInFolder(['merge', 'unlucky', '--strict'], { disk: { unlucky } });
   expect([status, stdout]).toEqual([1, expect.stringMatching(/no run\s+had a fault/)]);
   expect(stdout).not.toContain('that its profile draws');
+});
+
+it.each([
+  [0, { mixed: 1, tour: 1, relay: 0 }, true],
+  [0, { mixed: 1, relay: 1 }, false],
+  [1, { mixed: 1 }, false],
+])('a profile with %i actions and the stories %j asks for no faults: %s', (actions, stories, expected) => {
+  expect(asksForNoFaults({ ...PROFILE.quick, actions, stories })).toBe(expected);
+});
+
+describe('a profile that asks for no faults passes with --strict', () => {
+  const disk = { 'quiet.yaml': 'actions: 0\nparticipants: 3\nduration: 3s..4s\nlastRestarts: 0%\n' };
+  const campaign = '--profile quiet.yaml --runs 2 --seed 1 --strict';
+
+  it('in a campaign, whose JSON says so', async () => {
+    const ended = await fuzz(`${campaign} --json`, { disk });
+    expect([ended.status, reportIn(ended)]).toMatchObject([0, { outcome: 'held', asksForNoFaults: true }]);
+  });
+
+  it('when its shards are merged', async () => {
+    const first = await fuzz(`${campaign} --shard 1/2 --json`, { disk });
+    const second = await fuzz(`${campaign} --shard 2/2 --json`, { disk });
+    const reports = { a: first.stdout, b: second.stdout };
+    expect((await commandInFolder(['merge', 'a', 'b', '--strict'], { disk: reports })).status).toBe(0);
+  });
 });
 
 describe('zabsim fuzz without a failure', () => {
