@@ -1,6 +1,12 @@
-/** Reads the role in the `on` of an event. */
+/**
+ * Reads the role in the `on` of an event. A role that leaves a choice has two meanings, which the key `roleInOn` names.
+ * With `any`, `on: any follower` accepts the event from each follower, and the seed draws a minority. With `first`,
+ * only the first follower or the first servers count. Releases up to 0.5.0 knew only `first`.
+ */
 import { ROLE_WORDS, type Role, type Target } from '../../sim/catalogues/targets.ts';
 import type { TimelineEntry, When } from '../../sim/plan/fault-plan.ts';
+import type { RunPlan } from '../../sim/plan/plan.ts';
+import type { Names } from './names.ts';
 import type { SourceLocation } from './source-location.ts';
 
 /** A fault strikes one process, but an event may come from each that has the role. */
@@ -16,32 +22,93 @@ export function asEmitters(target: Target): Target {
   return all === undefined ? target : { kind: all };
 }
 
+interface Counts {
+  readonly voters: number;
+  readonly observers: number;
+  readonly clients: number;
+}
+
+/** The roles with two meanings. Each function says whether a scenario has enough processes for them to differ. */
+const HAS_CHOICE: Partial<Record<Target['kind'], (counts: Counts) => boolean>> = {
+  anyFollower: ({ voters }) => voters > 2,
+  anyObserver: ({ observers }) => observers > 1,
+  anyServer: ({ voters, observers }) => voters + observers > 1,
+  anyClient: ({ clients }) => clients > 1,
+  anyHolder: ({ clients }) => clients > 1,
+  minority: ({ voters }) => voters > 2,
+  minorityWithLeader: ({ voters }) => voters > 4,
+  majority: ({ voters }) => voters > 1,
+};
+
+function countsIn({ servers, clients }: Names): Counts {
+  const voters = servers.filter(({ learnerType }) => learnerType === 'PARTICIPANT').length;
+  return { voters, observers: servers.length - voters, clients: clients.length };
+}
+
+/** Whether this version of Zabsim knew only the meaning `first`. */
+export const knewOnlyFirst = (version: string | undefined): boolean => /^0\.[1-5]\./.test(version ?? '');
+
 type Timing = Pick<TimelineEntry, 'trigger' | 'ending'>;
 
+const targetsOfOn = ({ trigger, ending }: Timing): readonly Target[] =>
+  [trigger, ending].flatMap((moment) => (moment && 'on' in moment ? (moment.on ?? []) : []));
+
+/** Returns `first` for a plan that needs this meaning, but comes from a release that could not say so. */
+export function impliedRoleInOn({
+  timeline,
+  recorded,
+}: Pick<RunPlan, 'timeline' | 'recorded'>): RunPlan['roleInOn'] {
+  const kinds = timeline.flatMap(targetsOfOn).map(({ kind }) => kind);
+  // Without a version, a role such as `any follower` shows the age of a plan, because later releases replace it.
+  const needsFirst =
+    recorded === undefined
+      ? kinds.some((kind) => kind in ALL_OF)
+      : knewOnlyFirst(recorded.version) && kinds.some((kind) => kind in HAS_CHOICE);
+  return needsFirst ? 'first' : undefined;
+}
+
+/** What a file tells about the meaning of its roles. */
+export interface RoleMeaning {
+  readonly roleInOn?: 'first' | 'any' | undefined;
+  readonly recorded?: RunPlan['recorded'];
+}
+
 /**
- * Replaces `on: any follower` with `on: followers`, and so on. So no plan that is read today has such a role, and a
- * failure file that has one is of 0.5.0 or earlier. There it meant the first follower, and the file must still repeat.
+ * Replaces `on: any follower` with `on: followers`, and so on, unless the file asks for the first follower. A failure
+ * file asks for that by having such a role, because it was written from a plan in which the role was not replaced.
  */
 export function withAllEmitters(
   { trigger, ending }: Timing,
-  isRecorded: boolean,
+  { roleInOn, recorded }: RoleMeaning,
+  names: Names,
   location: SourceLocation,
 ): Timing {
+  const meaning = roleInOn ?? (recorded === undefined ? 'unsaid' : 'first');
   const read = <Event extends When>(event: Event, key: string): Event => {
-    if (event.on?.kind === 'nextServer')
-      location
-        .at(key, 'on')
-        .needless('in `on`, `next server` is always the first server', 'its name, or `all`');
-    const all = event.on && ALL_OF[event.on.kind];
-    if (event.on === undefined || all === undefined) return event;
-    if (!isRecorded) return { ...event, on: asEmitters(event.on) };
-    location
-      .at(key, 'on')
-      .needless('in a failure file, only the first process with this role counts', `\`${ROLE_WORDS[all]}\``);
-    return event;
+    const { on } = event;
+    if (on === undefined) return event;
+    const at = location.at(key, 'on');
+    if (on.kind === 'nextServer')
+      at.needless('in `on`, `next server` is always the first server', 'its name, or `all`');
+    if (meaning === 'unsaid' && HAS_CHOICE[on.kind]?.(countsIn(names)) === true)
+      warnOfTwoMeanings(on.kind as Role, at);
+    return meaning === 'first' ? event : { ...event, on: asEmitters(on) };
   };
   return {
     trigger: trigger.kind === 'when' ? read(trigger, 'when') : trigger,
     ending: ending?.kind === 'untilEvent' ? read(ending, 'until') : ending,
   };
+}
+
+/** Nothing shows for which release a person has written a file, so the warning stays until the file has the key. */
+function warnOfTwoMeanings(role: Role, location: SourceLocation): void {
+  const all = ALL_OF[role];
+  const words = all === undefined ? '`roleInOn: any` at the top level' : `\`on: ${ROLE_WORDS[all]}\``;
+  const change = role.startsWith('any')
+    ? 'counts the events of all processes with this role; up to Zabsim 0.5.0, only the first process counted'
+    : 'means servers that the seed draws; up to Zabsim 0.5.0, it meant the first servers';
+  location.needless(
+    `\`on: ${ROLE_WORDS[role]}\` ${change}`,
+    `${words} for this meaning, or \`roleInOn: first\` at the top level for that of 0.5.0`,
+  );
 }

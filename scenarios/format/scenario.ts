@@ -32,6 +32,7 @@ import { time, wholeMs } from './yaml/quantities.ts';
 import { release, warnOfNewerRelease } from './release.ts';
 import { readTimeline, timelineEntry, timelineLines } from './timeline.ts';
 import { readEnvironment, environmentKeys, environmentLines } from './environment.ts';
+import { impliedRoleInOn } from './emitters.ts';
 import { readRestartFiles } from './restart-files.ts';
 import type { OpenFile } from './zoo-cfg-files.ts';
 import { codeTapeText, writtenCode } from './tape/code-tape.ts';
@@ -65,6 +66,12 @@ export const scenarioSchema = z
       .optional()
       .describe('Name → what the client does.'),
     timeline: z.array(timelineEntry, { error: 'a list of faults' }).optional(),
+    roleInOn: z
+      .enum(['any', 'first'], { error: '`any` or `first`' })
+      .optional()
+      .describe(
+        'What a role such as `any follower` or `minority` means in `on`. `first`: always the first processes with that role.',
+      ),
     expect: z.array(expectation, { error: 'a list of expectations' }).optional(),
     captions: z
       .array(caption, { error: 'a list of captions' })
@@ -251,7 +258,7 @@ export function readScenario(
   const timeline = readTimeline(
     entries,
     names,
-    { ensemble, durationMs, ...environment, recorded: written.recorded },
+    { ensemble, durationMs, ...environment, recorded: written.recorded, roleInOn: written.roleInOn },
     file.at('timeline'),
   );
   return {
@@ -271,6 +278,7 @@ export function readScenario(
     endChecks: written.endChecks,
     places: written.places,
     timeline,
+    roleInOn: readRoleInOn(written, timeline),
     idleFaults: file.isGenerated ? written.idleFaults : 'reported',
     expectations: withHeardExpiries(
       readExpectations(written.expect ?? [], names, durationMs, file.at('expect')),
@@ -288,6 +296,14 @@ export function readScenario(
     history: written.history,
     recorded: written.recorded,
   };
+}
+
+/** `any` is the default, so a plan does not have it. */
+function readRoleInOn(
+  { roleInOn, recorded }: WrittenScenario,
+  timeline: RunPlan['timeline'],
+): RunPlan['roleInOn'] {
+  return roleInOn === 'any' ? undefined : (roleInOn ?? impliedRoleInOn({ timeline, recorded }));
 }
 
 const USUAL_CLIENT_PORT = 2181;
@@ -394,6 +410,7 @@ function withoutCode(plan: RunPlan, header: string): string {
       recorded,
       generated: true,
       idleFaults: plan.idleFaults,
+      roleInOn: plan.roleInOn,
     }),
     ...ensembleLines(ensemble, plan.serverReleases),
     ...environmentLines(plan, nameOf),

@@ -4,6 +4,7 @@ import type { EnsembleConfig } from '../../protocol/config.ts';
 import { withDefaults } from '../../protocol/settings.ts';
 import type { ClientPlan, CodeAction } from '../../sim/plan/client-plan.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
+import { impliedRoleInOn } from './emitters.ts';
 import { withHeardExpiries } from './expectations.ts';
 import { withUpperLimits } from './stored-limits.ts';
 
@@ -17,11 +18,13 @@ export const storablePlan = (plan: RunPlan): RunPlan => ({ ...plan, ensemble: wi
 export function restoredPlan(stored: RunPlan): RunPlan {
   const plan = withUpperLimits(stored);
   const { ensemble, clients, expectations, tape } = plan;
+  const roleInOn = plan.roleInOn ?? impliedRoleInOn(plan);
   return {
     ...plan,
     ensemble: withMaps({ ...ensemble, ...withDefaults(ensemble) }),
     clients: clients.map(restoredClient),
     expectations: withHeardExpiries(expectations, clients.length),
+    ...(roleInOn && { roleInOn }),
     ...(tape && { tape: tape.map(({ at, input }) => ({ at, input: withBytes(input, 'frame') })) }),
   };
 }

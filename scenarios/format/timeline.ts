@@ -19,7 +19,7 @@ import { afterTheEnd } from './clients.ts';
 import { checkInterval, interval } from './distribution.ts';
 import { eventPattern } from './events.ts';
 import { ZOO_CFG_CHANGE } from '../../sim/catalogues/zoo-cfg-change.ts';
-import { withAllEmitters } from './emitters.ts';
+import { type RoleMeaning, withAllEmitters } from './emitters.ts';
 import { readFault } from './faults.ts';
 import { type Fields, keysOf, readFields } from './fields.ts';
 import { block, type Lines } from './lines.ts';
@@ -161,17 +161,17 @@ export type WrittenEntry = z.output<typeof timelineEntry>;
 export function readTimeline(
   written: readonly WrittenEntry[],
   names: Names,
-  plan: Pick<RunPlan, 'ensemble' | 'durationMs' | 'startLater' | 'recorded'>,
+  plan: Pick<RunPlan, 'ensemble' | 'durationMs' | 'startLater'> & RoleMeaning,
   location: SourceLocation,
 ): TimelineEntry[] {
-  const { ensemble, durationMs, startLater, recorded } = plan;
+  const { ensemble, durationMs, startLater } = plan;
   const timeline = written.map((given, index) => {
     const at = location.at(index);
     const entry = withStepBack(withRestart(given, at));
     const start = readTrigger(entry, index === 0, durationMs, names, at);
     const fault = readFault(entry, names, at);
     const timing = { trigger: start, ending: readEnding(entry, fault, start, names, at) };
-    const { trigger, ending } = withAllEmitters(timing, recorded !== undefined, at);
+    const { trigger, ending } = withAllEmitters(timing, plan, names, at);
     return { trigger, fault, ending, text: faultText(fault, ending, names.nameOf), source: at.source };
   });
   checkNewZooCfgs({ timeline, ensemble }, names, location);

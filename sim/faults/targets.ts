@@ -2,6 +2,7 @@ import { isSequential, sequenceOf } from '../../protocol/database/path.ts';
 import { NO_SESSION } from '../../protocol/ids.ts';
 import type { Target, Role } from '../catalogues/targets.ts';
 import type { Fault } from '../plan/fault-plan.ts';
+import type { RunPlan } from '../plan/plan.ts';
 import type { Server } from '../process/server.ts';
 import { type Party, processOf } from '../trace/party.ts';
 import { type Client, type Processes, sessionSlotsOf } from '../process/processes.ts';
@@ -40,11 +41,21 @@ function resolveTarget(target: Target, processes: Processes, context: TargetCont
   return WHO_IS[target.kind](processes, context).map(partyOf);
 }
 
-/** Finds the processes whose events count for the `on` of a trigger: each holder, and a drawn minority or majority. */
-export function resolveEmitters(on: Target, processes: Processes, context: TargetContext): readonly Party[] {
+/**
+ * Finds the processes whose events count for the `on` of a trigger: each holder, and a drawn minority or majority. With
+ * `roleInOn: first`, nothing is drawn, and each choice falls on the first candidates.
+ */
+export function resolveEmitters(
+  on: Target,
+  processes: Processes,
+  context: TargetContext,
+  roleInOn: RunPlan['roleInOn'],
+): readonly Party[] {
+  const undrawn = { ...context, draw: () => 0 };
+  if (roleInOn === 'first') return resolveTarget(on, processes, undrawn);
   if (on.kind === 'anyHolder') return holders(processes).map(partyOf);
   const isGroup = on.kind === 'minority' || on.kind === 'minorityWithLeader' || on.kind === 'majority';
-  return resolveTarget(on, processes, isGroup ? context : { ...context, draw: () => 0 });
+  return resolveTarget(on, processes, isGroup ? context : undrawn);
 }
 
 type Process = Server | Client;

@@ -6,6 +6,7 @@ import type { Random } from '../kernel/random.ts';
 import { fromMs, type Micros } from '../kernel/time.ts';
 import type { TraceEvent, TraceEventType, TraceSink } from '../trace/trace-events.ts';
 import type { Trace } from '../trace/trace.ts';
+import type { RunPlan } from '../plan/plan.ts';
 import type { Processes } from '../process/processes.ts';
 import { isChained } from '../plan/chain.ts';
 import type { ActiveFault, FaultRunner } from './fault-runner.ts';
@@ -43,6 +44,7 @@ interface TimelineInit {
   readonly processes: Processes;
   readonly random: Random;
   readonly entries: readonly TimelineEntry[];
+  readonly roleInOn: RunPlan['roleInOn'];
 }
 
 /**
@@ -195,7 +197,7 @@ export class Timeline implements TraceSink {
     let nth = 0;
     const draw = (): number => this.#draws.draw(address, nth++, 1, 0);
     const context = { repetition: 0, lastStruck: this.#init.runner.lastStruck, emitter, draw };
-    return resolveEmitters(on, this.#init.processes, context).includes(party);
+    return resolveEmitters(on, this.#init.processes, context, this.#init.roleInOn).includes(party);
   }
 
   // ----------------------------------------------------------------------------------------- injections and ends

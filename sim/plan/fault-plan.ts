@@ -21,7 +21,7 @@ export interface TimelineEntry {
 export interface When {
   readonly event: TraceEventType;
   readonly fields: Readonly<Record<string, string | number | boolean>>;
-  /** `anyFollower`, `anyObserver`, `anyServer` and `anyClient` mean the first one here. Only old files have them. */
+  /** `anyFollower`, `anyObserver`, `anyServer` and `anyClient` mean the first one here; see `roleInOn` of the plan. */
   readonly on: Target | undefined;
   readonly count: number;
   readonly afterMs: number;

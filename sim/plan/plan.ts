@@ -57,6 +57,8 @@ export interface RunPlan {
   readonly dns?: DnsPlan | undefined;
   readonly clients: readonly ClientPlan[];
   readonly timeline: readonly TimelineEntry[];
+  /** `first`: in the `on` of an event, a role that leaves a choice means the first processes with that role. */
+  readonly roleInOn?: 'first' | undefined;
   /** A person wrote the plan, so the result names the faults and the steps of clients that had no effect. */
   readonly idleFaults?: 'reported' | undefined;
   readonly expectations: readonly Expectation[];

@@ -109,6 +109,7 @@ export class Cluster {
       processes: this.processes,
       random,
       entries: plan.timeline,
+      roleInOn: plan.roleInOn,
     });
     trace.addSink(this.#timeline);
     this.#external = new ExternalClients(plan, this.processes);

@@ -4,6 +4,7 @@ import { toMs } from '../../../sim/kernel/time.ts';
 import type { TimelineEntry } from '../../../sim/plan/fault-plan.ts';
 import { bytesOf, parsed, tapeHead, type TapeHead, tapeLine, type TapeLine } from './tape-lines.ts';
 import { drive } from '../../io/drive-search.ts';
+import { knewOnlyFirst } from '../emitters.ts';
 import type { LoadResult } from '../loader.ts';
 import { toProblem } from '../../io/problem.ts';
 import { compileRequestedFaults } from '../requested-faults.ts';
@@ -53,13 +54,19 @@ function endOfLine(text: string, start: number, end: number): number {
   return found === -1 ? end : Math.min(found, end);
 }
 
+/** The scenario of a tape has no `recorded` that would show its age. The faults on the tape get the same meaning. */
+function scenarioOf({ version, scenario }: TapeHead): string {
+  const needsKey = knewOnlyFirst(version) && !/^roleInOn:/m.test(scenario);
+  return needsKey ? `${scenario}\nroleInOn: first\n` : scenario;
+}
+
 function* withTape(
   path: string,
   head: TapeHead,
   lines: readonly TapeLine[],
   load: (scenario: string) => LoadResult,
 ): Generator<undefined, LoadResult> {
-  const loaded = load(head.scenario);
+  const loaded = load(scenarioOf(head));
   if (!loaded.ok) return loaded;
   const written = lines.flatMap((line) => (line[1] === 'fault' ? [line[2]] : []));
   const compiled = compileRequestedFaults(path, loaded.plan, written);

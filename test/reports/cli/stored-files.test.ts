@@ -1,6 +1,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { planAt, runSimulation, VERSION, writeScenario } from '../../../reports/api/index.ts';
 import { fuzzJson, type FuzzJson } from '../../../reports/formats/fuzz-formats.ts';
 import { currentShape } from '../../../sim/evidence/stored-shapes.ts';
 import { filesIn, newFolder, realCommandLine } from '../../support/reports/real-command-line.ts';
@@ -12,6 +13,7 @@ import {
   JOURNAL,
   savedRuns,
 } from '../../support/scenarios/campaigns.ts';
+import { planOf } from '../../support/scenarios/scenario-text.ts';
 import { TUNED } from '../../tools/seeds/tuned.ts';
 
 const STORED = 'test/testdata/version-1';
@@ -129,6 +131,50 @@ describe.each(SINCE_0_2)('the files in %s', (release) => {
     const report = { seed: '6', runs: 6, failures: [{ promise: 'legal-packets' }] };
     const ends = [await resume(at('campaign.jsonl')), await zabsim('merge', at('report.json'), '--json')];
     for (const { status, stdout } of ends) expect([status, JSON.parse(stdout)]).toMatchObject([1, report]);
+  });
+});
+
+describe.each([
+  '30957ddf/on-minority.yaml',
+  '30957ddf/roles.yaml',
+  '30957ddf/roles.tape',
+  '3922690e/roles.yaml',
+  '3922690e/roles.tape',
+])('a role in `on` keeps the meaning of the release that has written %s', (name) => {
+  const plan = planAt(`${STORED}/${name}`);
+  const { seed = '', fingerprint } = plan.recorded ?? {};
+
+  it('when the file is run', () => {
+    expect(runSimulation(plan, seed).fingerprint).toBe(fingerprint);
+  });
+
+  it('when this release writes the file anew', () => {
+    const again = writeScenario({
+      ...plan,
+      recorded: plan.recorded && { ...plan.recorded, version: VERSION },
+    });
+    expect(runSimulation(planOf(again), seed).fingerprint).toBe(runSimulation(plan, seed).fingerprint);
+  });
+});
+
+describe('a scenario that passed in 0.5.0 because `on: any follower` was the first follower', () => {
+  const file = `${STORED}/30957ddf/any-follower.yaml`;
+  const warning = /any-follower.yaml:5:\d+.*`on: any follower` counts the events of all[^]*`roleInOn: first`/;
+
+  it('gets a warning at that line from `check`', async () => {
+    const { status, stderr } = await zabsim('check', file);
+    expect([status, stderr]).toEqual([0, expect.stringMatching(warning)]);
+  });
+
+  it('fails with that warning', async () => {
+    const { status, stderr } = await zabsim('run', file, '--seed', '1');
+    expect([status, stderr]).toEqual([1, expect.stringMatching(warning)]);
+  });
+
+  it('passes again with the line that the warning offers', async () => {
+    const folder = newFolder({ 'old.yaml': `${readFileSync(file, 'utf8')}roleInOn: first\n` });
+    const { status, stderr } = await zabsim('run', join(folder, 'old.yaml'), '--seeds', '1..5');
+    expect([status, stderr]).toEqual([0, '']);
   });
 });
 

@@ -3,7 +3,6 @@ import { toMs } from '../../../sim/kernel/time.ts';
 import type { Fault, TimelineEntry } from '../../../sim/plan/fault-plan.ts';
 import { FOR_EVER } from '../../../sim/plan/plan-defaults.ts';
 import { Simulation } from '../../../sim/run/simulation.ts';
-import { loadText } from '../../../scenarios/format/loader.ts';
 import { planOf } from '../../support/scenarios/scenario-text.ts';
 import { Ensemble } from '../../support/sim/ensemble.ts';
 import {
@@ -314,9 +313,11 @@ duration: 3s
     expect([...struckIn(scenario('any follower') + recorded)]).toEqual([1]);
   });
 
-  it('gets a warning if it is `next server`', () => {
-    expect(loadText('file', scenario('next server')).warnings).toMatchObject([
-      { message: 'in `on`, `next server` is always the first server' },
-    ]);
+  it.each(['any follower', 'any server'])('is the first server with `roleInOn: first`: %s', (role) => {
+    expect([...struckIn(`${scenario(role)}roleInOn: first`)]).toEqual([1]);
+  });
+
+  it('is the minority of the first servers with `roleInOn: first`', () => {
+    expect(struckIn(`${scenario('minority')}roleInOn: first`)).toEqual(new Set([1, 2]));
   });
 });

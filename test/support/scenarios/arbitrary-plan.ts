@@ -106,7 +106,8 @@ const arbitraryPast = (
       recorded: fc.record({
         seed: fc.oneof(fc.string(), fc.constantFrom('1', '7/12', '0x1', 'null', '1e5', '')),
         promise: fc.constantFrom(...PROMISES),
-        version: fc.constantFrom('0.1.0', '1.0', '10.20.30-beta.1'),
+        // In a file of 0.5.0 or earlier, the loader may add `roleInOn`.
+        version: fc.constantFrom('0.6.0', '1.0', '10.20.30-beta.1'),
         build: fc.oneof(
           fc.stringMatching(/^[0-9a-f]{8}$/),
           fc.constantFrom('12345678', '1234567e8', undefined),
