@@ -32,6 +32,11 @@ describe('a workflow passes actionlint and uses current actions', () => {
     },
   );
 
+  it('from `init` below the top of a checkout', async () => {
+    const { files } = await commandInFolder(['init', 'front end'], { disk: { '.git': '' } });
+    expectSound(files.get('.github/workflows/zabsim.yml') ?? '');
+  });
+
   it.each(['.', 'back end'])('from `init --java` for a build in the folder %j', async (build) => {
     const disk = { '.git': '', [`${build}/build.gradle`]: 'plugins { id "java" }' };
     const { files } = await commandInFolder(['init', '--java', build], { disk });

@@ -1,16 +1,9 @@
 /** `zabsim init`: the files with which a project starts. */
-import { existsSync, lstatSync, rmSync } from 'node:fs';
+import { lstatSync, rmSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join, sep } from 'node:path';
-import {
-  type Build,
-  type Module,
-  pathFrom,
-  realFolder,
-  REPOSITORY,
-  shown,
-  upwardsFrom,
-} from '../../scenarios/apps/java-clients/init/build.ts';
+import { type Build, type Module, REPOSITORY, shown } from '../../scenarios/apps/java-clients/init/build.ts';
+import { pathFrom, realFolder, topOfCheckout, upwardsTo } from '../../scenarios/io/checkout.ts';
 import { gradleBuild } from '../../scenarios/apps/java-clients/init/gradle.ts';
 import { mavenBuild } from '../../scenarios/apps/java-clients/init/maven.ts';
 import {
@@ -77,7 +70,12 @@ it('lets one worker in at a time, whatever fails', { timeout: 120_000 }, async (
 `;
 
 /** The text of a file of the user's project, if it exists. */
-type Read = (name: string) => string | undefined;
+type Read = (path: string) => string | undefined;
+
+const readerOf =
+  (deps: CommandLineDeps): Read =>
+  (path) =>
+    filesOf(deps).read(path);
 
 /** npm and Corepack come with Node 24. pnpm and Corepack switch to the version in `packageManager`. */
 const MANAGERS = [
@@ -87,15 +85,19 @@ const MANAGERS = [
   { name: 'bun', locks: ['bun.lock', 'bun.lockb'], setup: 'npm install --global bun', exec: 'bun run' },
 ] as const;
 
+type Manager = (typeof MANAGERS)[number];
+
 /** The field `packageManager` decides, because a lock file may be left from another manager. */
-function managerOf(read: Read): (typeof MANAGERS)[number] {
-  const named = /"packageManager"\s*:\s*"(\w+)/.exec(read('package.json') ?? '')?.[1];
-  const locked = MANAGERS.findLast(({ locks }) => locks.some((lock) => read(lock) !== undefined));
-  return MANAGERS.find(({ name }) => name === named) ?? locked ?? MANAGERS[0];
+function managerIn(folder: string, read: Read): Manager | undefined {
+  const named = /"packageManager"\s*:\s*"(\w+)/.exec(read(join(folder, 'package.json')) ?? '')?.[1];
+  const locked = MANAGERS.findLast(({ locks }) =>
+    locks.some((lock) => read(join(folder, lock)) !== undefined),
+  );
+  return MANAGERS.find(({ name }) => name === named) ?? locked;
 }
 
-/** A workflow that installs Node, and then takes these steps. */
-function workflow(title: string, steps: readonly string[], cachesNpm = false): string {
+/** A workflow that installs Node, and then takes these steps. `nodeOptions` are further options for installing Node. */
+function workflow(title: string, steps: readonly string[], nodeOptions: readonly string[] = []): string {
   return `# If a step fails, its log says how to repeat the failure in any checkout of this commit.
 name: ${title}
 on: [push, pull_request]
@@ -105,40 +107,96 @@ jobs:
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
-        with: { node-version: 24${cachesNpm ? ', cache: npm' : ''} }
+        with: { ${['node-version: 24', ...nodeOptions].join(', ')} }
 ${steps.map((step) => `      - ${step}\n`).join('')}`;
 }
 
+const workingDirectory = (path: string): string => `working-directory: ${JSON.stringify(path)}`;
+
+/** A step that runs a command in a folder. The path starts at the top of the checkout. */
+const runStep = (command: string, path: string): string =>
+  path === '' ? `run: ${command}` : `run: ${command}\n        ${workingDirectory(path)}`;
+
+/** GitHub reads workflows only at the top of the checkout, which may be above the project. */
+const workflowFile = (top: string, title: string): string => join(top, `.github/workflows/${title}.yml`);
+
+/** If another project of the checkout has the usual name already, this one adds its path: `zabsim-packages-b`. */
+function workflowTitle(usual: string, top: string, folder: string, read: Read): string {
+  const path = pathFrom(top, folder);
+  const existing = read(workflowFile(top, usual));
+  const isTaken = path !== '' && existing !== undefined && !existing.includes(workingDirectory(path));
+  return isTaken ? `${usual}-${path.replace(/[^\p{L}\p{N}]+/gu, '-')}` : usual;
+}
+
+type NewFile = readonly [path: string, text: string, purpose: string];
+
 interface Project {
-  readonly files: readonly (readonly [name: string, text: string, purpose: string])[];
+  readonly files: readonly NewFile[];
   /** What the user has yet to install, as sentences. */
   readonly needs: readonly string[];
 }
 
-function nodeProject(read: Read): Project {
-  const [manifest, { name, setup, exec }] = [read('package.json'), managerOf(read)];
-  // In a CommonJS package, the settings of `tsc --init` allow `import` only in an .mts file.
-  const isCommonJs = manifest !== undefined && !/"type"\s*:\s*"module"/.test(manifest);
-  const ending = isCommonJs && read('test/lock.test.ts') === undefined ? 'mts' : 'ts';
+interface NodePackage {
+  readonly folder: string;
+  /** The top of its checkout. */
+  readonly top: string;
+  /** The folder with the lock file. For a package of a workspace, that is the root of the workspace. */
+  readonly installedIn: string;
+  readonly manager: Manager;
+}
+
+function nodePackage(folder: string, read: Read): NodePackage {
+  const top = topOfCheckout(folder);
+  const installedIn = upwardsTo(top, folder).find((one) => managerIn(one, read) !== undefined) ?? folder;
+  return { folder, top, installedIn, manager: managerIn(installedIn, read) ?? MANAGERS[0] };
+}
+
+/** The cache of `setup-node` looks for the lock file at the top of the checkout, and fails if there is none. */
+function npmCache(path: string): readonly string[] {
+  const lock = JSON.stringify(`${path}/package-lock.json`);
+  return path === '' ? ['cache: npm'] : ['cache: npm', `cache-dependency-path: ${lock}`];
+}
+
+function nodeWorkflow({ folder, top, installedIn, manager }: NodePackage, read: Read): NewFile {
+  const { name, setup, exec } = manager;
   const install = setup === undefined ? ['npm ci'] : [setup, `${name} install --frozen-lockfile`];
   const tests = [`${exec} zabsim run scenarios --seeds 1..20 --strict`, `${exec} vitest run`];
-  const steps = [...install, ...tests].map((command) => `run: ${command}`);
+  const steps = [
+    ...install.map((command) => runStep(command, pathFrom(top, installedIn))),
+    ...tests.map((command) => runStep(command, pathFrom(top, folder))),
+  ];
+  const title = workflowTitle('zabsim', top, folder, read);
+  const text = workflow(title, steps, name === 'npm' ? npmCache(pathFrom(top, installedIn)) : []);
+  return [shown(workflowFile(top, title)), text, 'runs both on GitHub'];
+}
+
+function nodeProject(folder: string, read: Read): Project {
+  const found = nodePackage(realFolder(folder), read);
+  const { name, exec } = found.manager;
+  const manifest = read(join(folder, 'package.json'));
+  // In a CommonJS package, the settings of `tsc --init` allow `import` only in an .mts file.
+  const isCommonJs = manifest !== undefined && !/"type"\s*:\s*"module"/.test(manifest);
+  const ending = isCommonJs && read(join(folder, 'test/lock.test.ts')) === undefined ? 'mts' : 'ts';
   const missing = ['vitest', '@types/node'].filter((one) => manifest?.includes(`"${one}"`) !== true);
   return {
     files: [
-      ['scenarios/leader-crash.yaml', SCENARIO, `a scenario: ${exec} zabsim run scenarios --strict`],
-      [`test/lock.test.${ending}`, TEST, `a property over faults: ${exec} vitest run`],
-      ['.github/workflows/zabsim.yml', workflow('zabsim', steps, name === 'npm'), 'runs both on GitHub'],
+      [
+        join(folder, 'scenarios/leader-crash.yaml'),
+        SCENARIO,
+        `a scenario: ${exec} zabsim run scenarios --strict`,
+      ],
+      [join(folder, `test/lock.test.${ending}`), TEST, `a property over faults: ${exec} vitest run`],
+      nodeWorkflow(found, read),
     ],
     needs: missing.length === 0 ? [] : [`Install what the test needs: ${name} add -D ${missing.join(' ')}`],
   };
 }
 
-const javaWithoutBuild = (): Project => ({
+const javaWithoutBuild = (folder: string): Project => ({
   files: [
-    ['src/test/java/zabsim/Sim.java', javaSource('Sim.java'), 'what a program tells Zabsim'],
+    [join(folder, 'src/test/java/zabsim/Sim.java'), javaSource('Sim.java'), 'what a program tells Zabsim'],
     [
-      'src/test/java/example/Worker.java',
+      join(folder, 'src/test/java/example/Worker.java'),
       javaSource('project/Worker.java'),
       'a program with a lock of Curator',
     ],
@@ -149,22 +207,17 @@ const javaWithoutBuild = (): Project => ({
 /** The classes of the jar need this version of Java. */
 const JAVA_OF_JAR = 11;
 
-/** GitHub reads workflows only at the top of the checkout, which may be above the build. */
-function javaWorkflow({ root, command }: Build, { jdks }: Module): Project['files'][number] {
-  const top = upwardsFrom(root).find((folder) => existsSync(join(folder, '.git'))) ?? root;
+function javaWorkflow({ root, command }: Build, { jdks }: Module, read: Read): NewFile {
+  const top = topOfCheckout(root);
   const versions = new Set([OLDEST_JAVA, ...jdks.map((version) => Math.max(version, JAVA_OF_JAR))]);
   const setup = `uses: actions/setup-java@v5
         with:
           distribution: temurin
           # Zabsim needs ${OLDEST_JAVA}. The last version builds your project.
           java-version: |${[...versions].map((version) => `\n            ${version}`).join('')}`;
-  const place = top === root ? '' : `\n        working-directory: ${JSON.stringify(pathFrom(top, root))}`;
-  const text = workflow('zabsim-java', [setup, `run: ${command}${place}`]);
-  return [
-    join(top, '.github/workflows/zabsim-java.yml'),
-    text,
-    `runs the tests on GitHub, with Java ${[...versions].at(-1)}`,
-  ];
+  const title = workflowTitle('zabsim-java', top, root, read);
+  const text = workflow(title, [setup, runStep(command, pathFrom(top, root))]);
+  return [workflowFile(top, title), text, `runs the tests on GitHub, with Java ${[...versions].at(-1)}`];
 }
 
 /** Nothing changes unless all build files can be written, and none of them ever names a jar that is not there. */
@@ -187,7 +240,7 @@ async function initBuild(
   const setup = javaSetup(build, module, jar, wantsExample);
   carryOut(setup);
   // An upgrade does not bring back a workflow that the user has deleted.
-  const created = [...setup.example, ...(module.hasJar ? [] : [javaWorkflow(build, module)])];
+  const created = [...setup.example, ...(module.hasJar ? [] : [javaWorkflow(build, module, readerOf(deps))])];
   const repository = shown(join(build.root, REPOSITORY));
   const rows = [
     [
@@ -227,15 +280,15 @@ function create(deps: CommandLineDeps, path: string, text: string, purpose: stri
   return ['wrote', path, purpose];
 }
 
-const initFiles = (deps: CommandLineDeps, folder: string, { files, needs }: Project): Paragraphs => [
-  tableLines(files.map(([name, text, purpose]) => create(deps, join(folder, name), text, purpose))),
+const initFiles = (deps: CommandLineDeps, { files, needs }: Project): Paragraphs => [
+  tableLines(files.map(([path, text, purpose]) => create(deps, path, text, purpose))),
   needs,
 ];
 
 async function initJava(deps: CommandLineDeps, given: string, wantsExample: boolean): Promise<Paragraphs> {
   const folder = realFolder(given);
   const build = mavenBuild(folder, deps.env.HOME ?? homedir()) ?? gradleBuild(folder);
-  if (build === undefined) return initFiles(deps, given, javaWithoutBuild());
+  if (build === undefined) return initFiles(deps, javaWithoutBuild(given));
   return initBuild(deps, build, chooseModule(build, folder), wantsExample);
 }
 
@@ -244,11 +297,10 @@ export async function initProject(
   folder: string,
   { java, example = false }: { java?: true; example?: boolean },
 ): Promise<ExitStatus> {
-  const read: Read = (name) => filesOf(deps).read(join(folder, name));
   const paragraphs =
     java === true || example
       ? await initJava(deps, folder, example)
-      : initFiles(deps, folder, nodeProject(read));
+      : initFiles(deps, nodeProject(folder, readerOf(deps)));
   const texts = paragraphs.map((lines) => lines.map(printable).join('\n')).filter((text) => text !== '');
   deps.stdout.write(`${texts.join('\n\n')}\n`);
   return ExitStatus.PASSED;

@@ -1,6 +1,7 @@
 import { annotations, jobSummary, type JobReport } from '../formats/github.ts';
 import { colourLevel, createPalette, detectedLevels, type TextStyle } from '../text/colours.ts';
 import type { TableStyle } from '../text/table.ts';
+import { pathInCheckout, realFolder, topOfCheckout } from '../../scenarios/io/checkout.ts';
 import { CannotWrite } from '../../scenarios/io/whole-file.ts';
 import { filesOf } from './created-files.ts';
 import type { CommandLineDeps, Terminal } from './deps.ts';
@@ -30,7 +31,9 @@ export function writeForGithub(
 ): void {
   const { env, stderr } = deps;
   if (env.GITHUB_ACTIONS === undefined) return;
-  for (const line of annotations(report)) stderr.write(`${line}\n`);
+  const pathOf = (file: string): string =>
+    pathInCheckout(file, env.GITHUB_WORKSPACE ?? topOfCheckout(realFolder('.')));
+  for (const line of annotations(report, pathOf)) stderr.write(`${line}\n`);
   const path = env.GITHUB_STEP_SUMMARY ?? '';
   if (path === '') return;
   try {

@@ -15,14 +15,17 @@ export interface JobReport {
 /** GitHub drops all further annotations of a step. */
 const MAX_ANNOTATIONS = 10;
 
-/** One workflow command for each failure. GitHub shows them at the top of the job, and beside the scenario's line. */
-export const annotations = ({ findings }: JobReport): string[] =>
+/**
+ * One workflow command for each failure. GitHub shows them at the top of the job, and beside the scenario's line.
+ * `pathOf` returns the path of a file from the top of the checkout.
+ */
+export const annotations = ({ findings }: JobReport, pathOf: (file: string) => string): string[] =>
   findings
     .filter(isFailure)
     .slice(0, MAX_ANNOTATIONS)
     .map((finding) => {
       const [, file, line] = /^(.+\.ya?ml):(\d+):\d+$/.exec(finding.place ?? '') ?? [];
-      const place = file === undefined ? '' : `,file=${escapedProperty(plain(file))},line=${line}`;
+      const place = file === undefined ? '' : `,file=${escapedProperty(plain(pathOf(file)))},line=${line}`;
       const title = escapedProperty(`zabsim: ${plain(finding.subject)}`);
       return `::${finding.kind === 'failed' ? 'error' : 'warning'} title=${title}${place}::${escapedData(findingLines(finding, UNWRAPPED).join('\n'))}`;
     });

@@ -87,6 +87,7 @@ const ENVIRONMENT = [
     'if this variable is not empty, Zabsim prints progress as new lines, instead of updating one line',
   ],
   ['`GITHUB_ACTIONS`, `GITHUB_STEP_SUMMARY`', 'failures also become annotations, and the job gets a summary'],
+  ['`GITHUB_WORKSPACE`', 'the paths in annotations start at the checkout in this folder'],
 ];
 
 const pageText = (): string =>

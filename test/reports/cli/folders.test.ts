@@ -1,7 +1,13 @@
 import { readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { commandInFolder, newFolder, realCommandLine } from '../../support/reports/real-command-line.ts';
+import { parse } from 'yaml';
+import {
+  commandInFolder,
+  filesIn,
+  newFolder,
+  realCommandLine,
+} from '../../support/reports/real-command-line.ts';
 
 const SERVER = 'ensemble: { servers: 1 }\nduration: 5s\n';
 const PASSES = `${SERVER}clients: { app: {} }\n`;
@@ -150,5 +156,63 @@ describe('zabsim init', () => {
     const { files, stdout } = await zabsim('init app', { 'app/test/lock.test.ts': 'mine' });
     expect([files.size, files.get('app/test/lock.test.ts')]).toEqual([3, 'mine']);
     expect(stdout).toMatch(/^kept +app\/test\/lock.test.ts/m);
+  });
+});
+
+describe('zabsim init below the top of a checkout', () => {
+  const WORKFLOW = '.github/workflows/zabsim.yml';
+
+  interface Step {
+    readonly run?: string;
+    readonly with?: object;
+    readonly 'working-directory'?: string;
+  }
+
+  async function stepsWith(disk: Readonly<Record<string, string>>): Promise<readonly Step[]> {
+    const { files } = await zabsim('init packages/a', { '.git': '', ...disk });
+    return (parse(files.get(WORKFLOW) ?? '') as { jobs: { zabsim: { steps: Step[] } } }).jobs.zabsim.steps;
+  }
+
+  const commandsIn = (steps: readonly Step[]): readonly string[] =>
+    steps.flatMap((step) =>
+      step.run === undefined ? [] : `${step['working-directory'] ?? '.'}: ${step.run}`,
+    );
+
+  it('writes the workflow at the top, where GitHub reads it', async () => {
+    const top = newFolder({ '.git': '', 'packages/a/package.json': '{}' });
+    const { stdout } = await commandInFolder(['init'], { folder: join(top, 'packages/a') });
+    expect([...filesIn(top).keys()].filter((name) => name.includes('.github'))).toEqual([
+      '.github/workflows/zabsim.yml',
+    ]);
+    expect(stdout).toMatch(/^wrote +\.\.\/\.\.\/\.github\/workflows\/zabsim.yml/m);
+  });
+
+  it('installs and tests in the package if that has its own lock file', async () => {
+    const steps = await stepsWith({ 'packages/a/package-lock.json': '', 'yarn.lock': '' });
+    expect(commandsIn(steps)).toEqual([
+      'packages/a: npm ci',
+      'packages/a: npx zabsim run scenarios --seeds 1..20 --strict',
+      'packages/a: npx vitest run',
+    ]);
+    expect(steps[1]?.with).toMatchObject({ 'cache-dependency-path': 'packages/a/package-lock.json' });
+  });
+
+  it('installs a workspace beside its lock file, and with its package manager', async () => {
+    const steps = await stepsWith({ 'packages/a/package.json': '{}', 'pnpm-lock.yaml': '' });
+    expect(commandsIn(steps)).toEqual([
+      '.: npm install --global pnpm',
+      '.: pnpm install --frozen-lockfile',
+      'packages/a: pnpm exec zabsim run scenarios --seeds 1..20 --strict',
+      'packages/a: pnpm exec vitest run',
+    ]);
+  });
+
+  it('gives a second package a workflow of its own, and no package two', async () => {
+    const { folder } = await zabsim('init packages/a', { '.git': '' });
+    for (const name of ['b', 'a', 'b']) await commandInFolder(['init', `packages/${name}`], { folder });
+    expect([...filesIn(join(folder, '.github/workflows')).keys()]).toEqual([
+      'zabsim-packages-b.yml',
+      'zabsim.yml',
+    ]);
   });
 });

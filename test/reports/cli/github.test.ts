@@ -1,9 +1,11 @@
+import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { annotations, jobSummary, type JobReport } from '../../../reports/formats/github.ts';
 import { githubReporter } from '../../../reports/formats/github-reporter.ts';
 import { PLAIN } from '../../../reports/text/colours.ts';
 import { runText } from '../../../reports/text/terminal.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
+import { commandInFolder, newFolder } from '../../support/reports/real-command-line.ts';
 import { minorityCutOff, planOf, recordOf, resultOf } from '../../support/reports/report-runs.ts';
 import { unluckySeeds, zabsim } from '../../support/reports/small-scenarios.ts';
 
@@ -11,6 +13,8 @@ const IN_WORKFLOW = {
   env: { GITHUB_ACTIONS: 'true', GITHUB_STEP_SUMMARY: 'summary.md' },
   disk: { 'summary.md': 'before\n' },
 };
+
+const MISSES = '{ ensemble: { servers: 1 }, duration: 2s, expect: [{ znode: /a }] }';
 
 describe('zabsim run in a GitHub workflow', () => {
   const [first, , third] = unluckySeeds(20);
@@ -33,6 +37,24 @@ describe('zabsim run in a GitHub workflow', () => {
   it('points an annotation at the line of a missed expectation', async () => {
     const { stderr } = await zabsim('run demanding.yaml --seed 1', IN_WORKFLOW);
     expect(stderr).toMatch(/^::error title=[^,]*,file=demanding.yaml,line=\d+::/);
+  });
+
+  it('names the file of an annotation from the top of the checkout', async () => {
+    const top = newFolder({ 'packages/a/bad.yaml': MISSES });
+    const env = { GITHUB_ACTIONS: 'true', GITHUB_WORKSPACE: top };
+    const folder = join(top, 'packages/a');
+    for (const path of ['bad.yaml', join(folder, 'bad.yaml')]) {
+      const { stderr } = await commandInFolder(['run', path, '--seed', '1'], { folder, env });
+      expect(stderr).toContain(',file=packages/a/bad.yaml,line=1::');
+    }
+  });
+
+  it('finds the top of a checkout that is in a folder of the workspace', async () => {
+    const workspace = newFolder({ 'repo/.git': '', 'repo/a/bad.yaml': MISSES });
+    const env = { GITHUB_ACTIONS: 'true', GITHUB_WORKSPACE: workspace };
+    const folder = join(workspace, 'repo/a');
+    const { stderr } = await commandInFolder(['run', 'bad.yaml', '--seed', '1'], { folder, env });
+    expect(stderr).toContain(',file=a/bad.yaml,line=1::');
   });
 
   it('only writes a summary if everything passed, and nothing outside of a workflow', async () => {
@@ -66,7 +88,7 @@ describe('the report for GitHub', () => {
       ],
       expectations: [{ text: 'two leaders in all', met: false, seen: 'one' }],
     });
-    expect(annotations(reportOn(failed('1'), { seed: '2' }, failed('3')))).toEqual([
+    expect(annotations(reportOn(failed('1'), { seed: '2' }, failed('3')), String)).toEqual([
       expect.stringMatching(
         /^::error title=zabsim%3A atomicity::.*npx zabsim run first --seed 1%0A.*100 %25 of \/a, lost with seed 1%0A/,
       ),
@@ -92,7 +114,7 @@ describe('the report for GitHub', () => {
     const promises = [{ name: 'atomicity', kept: false, checked: 1, evidence: ['```'] }];
     expect(jobSummary(reportOn({ promises }))).toMatch(/\n````text\n[^]* ```\n[^`]*````\n/);
     expect(summary.replace(/^(`{3,})text$.*?^\1$/gms, '')).not.toContain('<');
-    expect(summary + annotations(report).join('\n')).not.toContain('\u001b');
+    expect(summary + annotations(report, String).join('\n')).not.toContain('\u001b');
     expect(runText(record(run), { columns: 100, palette: PLAIN })).not.toMatch(/::error|##\[/);
   });
 });

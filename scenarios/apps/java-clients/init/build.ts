@@ -1,7 +1,7 @@
 /** What `init --java` knows of a build, whether Maven or Gradle runs it. Neither tool is started. */
 import { isUtf8 } from 'node:buffer';
-import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
-import { dirname, join, relative, resolve, sep } from 'node:path';
+import { existsSync, readFileSync, statSync } from 'node:fs';
+import { join, relative } from 'node:path';
 import { decodeText } from '../../../io/decode-text.ts';
 import { UsageError } from '../../../io/errors.ts';
 import { reading } from '../../../io/node-files.ts';
@@ -72,16 +72,6 @@ export function readBuildFile(path: string): BuildFile {
 export const lineEndOf = (text: string): string => /\r\n|\n|\r/.exec(text)?.[0] ?? '\n';
 
 export const isFile = (path: string): boolean => existsSync(path) && statSync(path).isFile();
-
-/** Links are followed, because `..` in a build file starts from the real folder. */
-export const realFolder = (path: string): string => (existsSync(path) ? realpathSync(path) : resolve(path));
-
-/** The folder itself, and then each folder above it. */
-export const upwardsFrom = (folder: string): readonly string[] =>
-  dirname(folder) === folder ? [folder] : [folder, ...upwardsFrom(dirname(folder))];
-
-/** Build files and workflows have `/` on every system. */
-export const pathFrom = (folder: string, path: string): string => relative(folder, path).replaceAll(sep, '/');
 
 /** A path as messages show it. */
 export const shown = (path: string): string => relative('.', path) || '.';

@@ -14,12 +14,11 @@ import {
   VERSIONS,
   isFile,
   lineEndOf,
-  pathFrom,
   programIn,
   readBuildFile,
   shown,
-  upwardsFrom,
 } from './build.ts';
+import { pathFrom, upwardsFrom } from '../../../io/checkout.ts';
 import { SEEDS_SCRIPT, SEEDS_SCRIPT_TEXT } from './seeds.ts';
 
 const CATALOG = 'gradle/libs.versions.toml';

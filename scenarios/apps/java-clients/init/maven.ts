@@ -12,13 +12,11 @@ import {
   USUAL_JDK,
   isFile,
   lineEndOf,
-  pathFrom,
   programIn,
   readBuildFile,
-  realFolder,
   shown,
-  upwardsFrom,
 } from './build.ts';
+import { pathFrom, realFolder, upwardsFrom } from '../../../io/checkout.ts';
 import { FOR_JUNIT_4 } from './seeds.ts';
 
 interface Pom {
