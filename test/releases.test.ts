@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { compileIn, exampleProject, nodeIn, vitestConfig } from './support/manual/example-project.ts';
 import { filesIn } from './support/reports/real-command-line.ts';
-import { READERS, recordedFacts } from './tools/interface/facts.ts';
+import { holdsAmong, READERS, recordedFacts } from './tools/interface/facts.ts';
 
 /** These fields still exist, but today's results for the same input have nothing to put into them. */
 const EMPTY = [
@@ -13,15 +13,16 @@ const EMPTY = [
   'json logs.missing[]',
   // No defect has a reason why real servers cannot show it.
   'json history[].notShown',
+  // This change stops no server, so it has no steps and no runs.
+  'json downtime-unchanged.given.steps[]',
+  'json downtime-unchanged.given.leaders[]',
 ];
 
 it.each(Object.entries(READERS))('this build has all that the releases had: %s', async (kind, read) => {
   const released = recordedFacts().filter((fact) => fact.startsWith(`${kind} `));
-  const today = new Set((await read(resolve('.'))).map((fact) => `${kind} ${fact}`));
+  const holds = holdsAmong((await read(resolve('.'))).map((fact) => `${kind} ${fact}`));
   expect(released).not.toEqual([]);
-  expect(released.filter((fact) => !today.has(fact) && !EMPTY.some((one) => fact.startsWith(one)))).toEqual(
-    [],
-  );
+  expect(released.filter((fact) => !holds(fact) && !EMPTY.some((one) => fact.startsWith(one)))).toEqual([]);
 });
 
 const SETUP = [
@@ -64,4 +65,12 @@ describe.each(['e4e61dac', 'c3c72a9d', 'e67cf68d'])('the programs in the manual 
     const { status, output } = nodeIn(folder, name.replace(/ts$/, 'js'));
     expect([status, output]).toEqual([0, expect.stringMatching(/\d/)]);
   });
+});
+
+it.each(['30957ddf', '3922690e'])('the programs that use the types of %s compile', (release) => {
+  const files = [...filesIn(`test/testdata/programs/${release}`)].map(
+    ([name, text]) => [name.replace(/\.txt$/, ''), text] as const,
+  );
+  const names = files.map(([name]) => name);
+  expect(compileIn(exampleProject(files), names)).toBe('');
 });

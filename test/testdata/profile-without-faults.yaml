@@ -1,0 +1,4 @@
+actions: 0
+participants: 3
+duration: 3s..4s
+lastRestarts: 0%
