@@ -17,9 +17,9 @@ import { type ChangeReport, gapsOf, reasonsOf } from '../text/change-text.ts';
  * Scripts read `given` of each safe answer. A change that stops no server has no runs, so its procedure has no steps,
  * and all its figures are 0.
  */
-function givenIn({ given, isIdle, realRelease }: ChangeReport): Tried | undefined {
+function givenIn({ given, isIdle }: ChangeReport): Tried | undefined {
   if (!isIdle) return given.runs.length > 0 ? given : undefined;
-  return { procedure: { ...given.procedure, steps: [] }, runs: [], ...(realRelease && { real: [] }) };
+  return { ...given, procedure: { ...given.procedure, steps: [] } };
 }
 
 /** One line of JSON. */
