@@ -33,6 +33,7 @@ import { recordedRun } from './recorded.ts';
 import { release, warnOfNewerRelease } from './release.ts';
 import { readTimeline, timelineEntry, timelineLines } from './timeline.ts';
 import { readEnvironment, environmentKeys, environmentLines } from './environment.ts';
+import { impliedRoleInOn } from './emitters.ts';
 import { readRestartFiles } from './restart-files.ts';
 import type { OpenFile } from './zoo-cfg-files.ts';
 import { codeTapeText, writtenCode } from './tape/code-tape.ts';
@@ -66,6 +67,12 @@ export const scenarioSchema = z
       .optional()
       .describe('Name → what the client does.'),
     timeline: z.array(timelineEntry, { error: 'a list of faults' }).optional(),
+    roleInOn: z
+      .enum(['any', 'first'], { error: '`any` or `first`' })
+      .optional()
+      .describe(
+        'What a role such as `any follower` or `minority` means in `on`. `first`: always the first processes with that role.',
+      ),
     expect: z.array(expectation, { error: 'a list of expectations' }).optional(),
     captions: z
       .array(caption, { error: 'a list of captions' })
@@ -226,7 +233,7 @@ export function readScenario(
   const timeline = readTimeline(
     entries,
     names,
-    { ensemble, durationMs, ...environment, recorded: written.recorded },
+    { ensemble, durationMs, ...environment, recorded: written.recorded, roleInOn: written.roleInOn },
     file.at('timeline'),
   );
   return {
@@ -246,6 +253,7 @@ export function readScenario(
     endChecks: written.endChecks,
     places: written.places,
     timeline,
+    roleInOn: readRoleInOn(written, timeline),
     idleFaults: file.isGenerated ? written.idleFaults : 'reported',
     expectations: withHeardExpiries(
       readExpectations(written.expect ?? [], names, durationMs, file.at('expect')),
@@ -263,6 +271,14 @@ export function readScenario(
     history: written.history,
     recorded: written.recorded,
   };
+}
+
+/** `any` is the default, so a plan does not have it. */
+function readRoleInOn(
+  { roleInOn, recorded }: WrittenScenario,
+  timeline: RunPlan['timeline'],
+): RunPlan['roleInOn'] {
+  return roleInOn === 'any' ? undefined : (roleInOn ?? impliedRoleInOn({ timeline, recorded }));
 }
 
 const USUAL_CLIENT_PORT = 2181;
@@ -369,6 +385,7 @@ function withoutCode(plan: RunPlan, header: string): string {
       recorded,
       generated: true,
       idleFaults: plan.idleFaults,
+      roleInOn: plan.roleInOn,
     }),
     ...ensembleLines(ensemble, plan.serverReleases),
     ...environmentLines(plan, nameOf),
