@@ -88,7 +88,7 @@ const passOf = (report: CampaignReport): Finding => ({
   why: [
     report.around
       ? addedText(report)
-      : 'Each run had a random ensemble, and the clients and faults that its profile draws.',
+      : `Each run had a random ensemble, and the clients ${report.asksForNoFaults ? '' : 'and faults '}that its profile draws.`,
   ],
   next: ['That is no proof. More runs, or another seed, reach further situations.'],
 });

@@ -111,19 +111,14 @@ function outcomeLines(replay: Replay, outcome: ReplayOutcome): readonly string[]
     case 'reproduced':
       return changesOf(replay).length === 0
         ? [`the same failure, reproduced bit for bit: ${promise} is broken, fingerprint ${fingerprint}`]
-        : [`the same failure: ${promise} is still broken`, ...differenceLines(replay)];
+        : [`the same failure, ${stillBrokenText(replay)}`, ...differenceLines(replay)];
     case 'notReproduced':
       return notReproducedLines(
         replay,
         `${promise} is ${outcome.isBrokenAgain ? 'broken again' : 'not broken'}`,
       );
     case 'stillBroken':
-      return [
-        repeatsCode(replay.plan)
-          ? `${promise} is still broken in the recording, but only the code of the test can tell whether it is fixed`
-          : `not fixed: ${promise} is still broken`,
-        ...differenceLines(replay),
-      ];
+      return [stillBrokenText(replay), ...differenceLines(replay)];
     case 'brokenWithOtherSeed':
       return [
         `not fixed: ${promise} is kept with the recorded seed ${seed}, but still broken with the seed ${outcome.seed} (tried: 1 to ${outcome.seed})`,
@@ -158,6 +153,11 @@ function outcomeLines(replay: Replay, outcome: ReplayOutcome): readonly string[]
       return differenceLines(replay);
   }
 }
+
+const stillBrokenText = ({ plan, recorded }: Replay): string =>
+  repeatsCode(plan)
+    ? `${failureWords(recorded)} is still broken in the recording, but only the code of the test can tell whether it is fixed`
+    : `not fixed: ${failureWords(recorded)} is still broken`;
 
 function fixedLines(replay: Replay, { tested }: OutcomeOf<'fixed'>): readonly string[] {
   const { result, recorded, real } = replay;

@@ -1,6 +1,7 @@
 /** The line that repeats a failed run of `zabsim run` or of `simulate`. */
 import { failuresOfRun, recordingOf } from '../../scenarios/explain/replay/recording.ts';
 import { writeToken } from '../../scenarios/explain/replay/token.ts';
+import type { RunResult } from '../../sim/trace/result.ts';
 import { type Finding, subjectsOf } from './findings/finding.ts';
 import { type Repeat, repeatOfToken } from './reproduce.ts';
 import type { RunRecord } from './run-record.ts';
@@ -8,19 +9,28 @@ import { option } from './shell-words.ts';
 
 type Run = Pick<RunRecord, 'plan' | 'result' | 'real' | 'inputs'>;
 
-/** A run may have several failures. The token records the one that `finding` tells, or else the first. */
-export function repeatOfRun({ plan, result, real, inputs }: Run, finding?: Finding): Repeat {
+/** PERF: a run may miss thousands of expectations, and JUnit has a token for each. */
+const FACTS = new WeakMap<RunResult, ReturnType<typeof factsOf>>();
+
+function factsOf({ plan, result }: Run) {
   const failures = failuresOfRun(result);
-  const subjects = finding === undefined ? [] : subjectsOf(finding);
-  const [failure = failures[0]] = subjects.flatMap((wanted) =>
-    failures.filter(({ subject }) => subject === wanted),
-  );
+  const bySubject = new Map(failures.map((failure) => [failure.subject, failure]));
+  return { first: failures[0], bySubject, recorded: recordingOf(plan, result) };
+}
+
+/** A run may have several failures. The token records the one that `finding` tells, or else the first. */
+export function repeatOfRun(run: Run, finding?: Finding): Repeat {
+  const { plan, result, real, inputs } = run;
+  const { first, bySubject, recorded } = FACTS.get(result) ?? factsOf(run);
+  FACTS.set(result, { first, bySubject, recorded });
+  const subject = finding && subjectsOf(finding).find((one) => bySubject.has(one));
+  const { promise, rule } = bySubject.get(subject ?? '') ?? first ?? {};
   const isExact = real === undefined || real.lockstep !== undefined;
   const fingerprint = isExact ? result.fingerprint : undefined;
   const code = real?.code ?? { java: plan.java?.recorded };
   const token = writeToken({
     ...(inputs?.() ?? { scenario: result.scenario, config: result.config, release: result.release }),
-    recorded: { ...recordingOf(plan, result, failure), ...code, fingerprint },
+    recorded: { ...recorded, ...code, promise, rule, fingerprint },
   });
   // A round in lockstep has other timing than the rounds before it, so the replay has to get as far.
   const rounds = option(

@@ -2,7 +2,8 @@
 import { refusalOfCalls } from '../../../sim/plan/fault-plan.ts';
 import type { JavaClients } from '../../../sim/plan/java-clients.ts';
 import type { RecordedPlan, RunPlan } from '../../../sim/plan/plan.ts';
-import { scenarioHash, withAddedEntries } from '../../explain/replay/token-plan.ts';
+import { generatedInputs, scenarioHash, withAddedEntries } from '../../explain/replay/token-plan.ts';
+import { repeatsCode } from '../../explain/replay/other-seeds.ts';
 import type { RunInputs, Token } from '../../explain/replay/token.ts';
 import { existingRelease } from '../../format/existing-release.ts';
 import { loadScenario, loadScenarioOn, type LoadResult } from '../../format/loader.ts';
@@ -127,10 +128,13 @@ function withAddedFaults(plan: RunPlan, token: Token | undefined): RunPlan {
 }
 
 function inputsOf({ word, token, config, release, areServersReal }: Named, loaded: RunPlan): RunInputs {
+  const scenario = withSlashes(token?.scenario ?? word);
+  // A file that Zabsim has saved is not in the user's checkout. A recording would make the token too long.
+  const isSaved =
+    /(?:^|\/)\.zabsim\//.test(scenario) && (config ?? loaded.tape) === undefined && !repeatsCode(loaded);
+  const { text } = token?.text === undefined && isSaved ? generatedInputs(loaded) : (token ?? {});
   return {
-    ...(token?.text === undefined
-      ? { scenario: withSlashes(token?.scenario ?? word), hash: scenarioHash(loaded) }
-      : { text: token.text }),
+    ...(text === undefined ? { scenario, hash: scenarioHash(loaded) } : { text }),
     added: token?.added,
     config: config && withSlashes(config),
     // The jars decide the release of real servers.
