@@ -8,7 +8,7 @@ import { runSimulation } from '../sim/run/simulation.ts';
 import { VERSION } from '../sim/run/version.ts';
 import { JAVA_25 } from './real/rounds/java-25.ts';
 import { registryVariables } from './support/extra-certificates.ts';
-import { withOutput } from './support/manual/console-blocks.ts';
+import { withOutput, withWholeToken } from './support/manual/console-blocks.ts';
 import { commandsToRun } from './support/manual/documented-commands.ts';
 import { exampleCommands, exampleFiles, exampleFolder, USER_PAGES } from './support/manual/examples.ts';
 import { newFolder } from './support/reports/real-command-line.ts';
@@ -16,6 +16,7 @@ import { libraryPlan } from './support/scenarios/library-plan.ts';
 import { startServer } from './support/scenarios/queue-servers.ts';
 import { DEFECT, TUNED } from './tools/seeds/tuned.ts';
 import { isNightly, itFor, matrix, seedCount } from './support/nightly.ts';
+import { repeatIn } from './support/reports/tokens.ts';
 
 const { devDependencies } = JSON.parse(readFileSync('package.json', 'utf8')) as {
   readonly devDependencies: Readonly<Record<'typescript' | 'vitest' | '@types/node', string>>;
@@ -56,7 +57,7 @@ const PATIENT_VITEST = 'vitest run --testTimeout 600000';
 /** The commands of the README that show a failure, and what they say. */
 const README_FAILURES = [
   ['run paused-leader.yaml', 'No write was committed for'],
-  ['zabsim fuzz', 'npx zabsim replay .zabsim/failures'],
+  ['zabsim fuzz', 'To repeat this run (fingerprint'],
   ['zabsim replay', 'reproduced bit for bit'],
 ] as const;
 
@@ -69,7 +70,7 @@ const CODE_FOR_PACKAGE = `
   export const isNotAny: 'multi' extends keyof ZooKeeper ? false : true = true;`;
 
 /** The lines of a failed property that name its run, and the command that repeats it. */
-const REPEAT_LINES = /\(fingerprint (\w+)\).*\n +(ZABSIM_REPEAT=.*)/;
+const REPEAT_LINES = /\(fingerprint (\w+)\).*\n *(ZABSIM_REPEAT=.*)/;
 
 /** What GitHub fills in. */
 const withWorkflowValues = (command: string): string =>
@@ -181,7 +182,8 @@ describe('the packed package', () => {
     for (const [name, text] of exampleFiles('README.md')) writeFileSync(join(project, name), text);
     // The project `real` runs the commands that need Maven.
     for (const command of uses.filter((line) => !line.includes('--zookeeper'))) {
-      const { status, output } = await shell(project, `${command} 2>&1`);
+      const whole = withWholeToken(command, [...outputs.values()].join('\n'));
+      const { status, output } = await shell(project, `${whole} 2>&1`);
       outputs.set(command, output);
       const failure = README_FAILURES.find(([words]) => command.includes(words));
       expect(status, `${command}\n${output}`).toBe(failure === undefined ? 0 : 1);
@@ -236,7 +238,7 @@ describe('the packed package', () => {
       expect(listed).toContain('test/lock.test.');
     });
 
-    itWith('pnpm', 'finds a defect with `fuzz`, and repeats it from its seed', async () => {
+    itWith('pnpm', 'finds a defect with `fuzz`, and repeats it from its log', async () => {
       const seed = TUNED.failsAtOnce;
       const options = `--profile quick --release ${DEFECT}`;
       const found = await shell(
@@ -244,8 +246,8 @@ describe('the packed package', () => {
         `${exec} zabsim fuzz --runs 1 --seed ${seed} --shrink-time 1ms ${options}`,
       );
       expect([found.status, found.output]).toEqual([1, expect.stringContaining(`zabsim replay ${seed}/0`)]);
-      const again = await shell(folder, `${exec} zabsim replay ${seed}/0 ${options}`);
-      expect([again.status, again.output]).toEqual([1, expect.stringContaining('legal-packets is broken')]);
+      const again = await shell(folder, `${exec} zabsim ${repeatIn(found.output).words.join(' ')}`);
+      expect([again.status, again.output]).toEqual([1, expect.stringContaining('reproduced bit for bit')]);
     });
 
     itWith('npm', 'shows a lost write on real servers', async () => {

@@ -22,12 +22,14 @@
   Seen   &quot;total-order&quot; is broken: a &lt; b &amp; &quot;c&quot;
          second  line
 npx zabsim --escaped view &quot;mine \u0026 yours.yaml&quot; --seed &quot;\u003c2\u003e&quot;
-npx zabsim --escaped run &quot;mine \u0026 yours.yaml&quot; --seed &quot;\u003c2\u003e&quot;</failure>
+To repeat this run (fingerprint 0123456789abcdef):
+npx zabsim --escaped replay &quot;mine \u0026 yours.yaml:_2_:z…&quot;</failure>
     </testcase>
     <testcase classname="mine &amp; yours.yaml.expectation" name="a leader" time="0">
       <failure message="The run missed `a leader`; seen instead: none.">✘ The run missed `a leader`; seen instead: none.
 npx zabsim --escaped view &quot;mine \u0026 yours.yaml&quot; --seed &quot;\u003c2\u003e&quot;
-npx zabsim --escaped run &quot;mine \u0026 yours.yaml&quot; --seed &quot;\u003c2\u003e&quot;</failure>
+To repeat this run (fingerprint 0123456789abcdef):
+npx zabsim --escaped replay &quot;mine \u0026 yours.yaml:_2_:z…&quot;</failure>
     </testcase>
   </testsuite>
 </testsuites>

@@ -26,10 +26,10 @@ describe('the package under Wine, in a folder with spaces and parentheses,', () 
 
   it('finds the failure that Linux finds, and each system replays the file of the other', () => {
     const fuzz = `${ZABSIM} ${found(/fuzz --runs 4 --seed \d+ --release \S+/, { output: README })}`;
-    const replay = /npx zabsim replay found\/\S+/;
+    const replay = /npx zabsim replay \S+/;
     const ofLinux = found(replay, project.sh(`${fuzz} --jobs 1 --failures found/linux`));
     const ofWindows = found(replay, project.cmd(`${fuzz} --jobs 1 --failures found\\windows`));
-    expect(ofWindows).toBe(ofLinux.replace('linux', 'windows'));
+    expect(ofWindows).toBe(ofLinux);
     const replays = [
       project.sh(withoutNpx(ofWindows)),
       project.cmd(`${ZABSIM} replay "${windowsPath(project.folder)}\\found\\linux\\*.YAML"`),
@@ -58,7 +58,7 @@ describe('the package under Wine, in a folder with spaces and parentheses,', () 
       ['repeats the failure', FINGERPRINT],
       ['names its file and line', /my app \(copy\)\/lib\/property\.mjs:6:3/],
       ['saves it under the same name', /saved .*/],
-      ['prints the command for Linux', / {4}ZABSIM_REPEAT=.* TZ=Asia\/Tokyo .*/],
+      ['prints the command for Linux', /^ZABSIM_REPEAT=.* TZ=Asia\/Tokyo .*/m],
     ])('%s', (_, pattern) => {
       expect(found(pattern, windows)).toBe(found(pattern, linux));
     });
@@ -86,7 +86,7 @@ describe('the package under Wine, in a folder with spaces and parentheses,', () 
       });
       const repeat = found(/-Dzabsim\.repeat=\S+/, linux);
       const windows = cmd(`"${jdk}\\bin\\java" ${repeat} -cp "classes;jars/*" example.Main`);
-      for (const pattern of [/invoice \S+ was sent twice/, /Added faults: .*/, /-Dzabsim\.repeat=\S+/])
+      for (const pattern of [/invoice \S+ was sent twice/, /Added faults: .*/, FINGERPRINT])
         expect(found(pattern, windows)).toBe(found(pattern, linux));
       const folder = found(/build\/zabsim\/[^/]+/, linux);
       const replayed = cmd(

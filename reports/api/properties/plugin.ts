@@ -58,23 +58,10 @@ function plugin(): fc.PluginInstance<unknown> {
   };
   let hasDrawn = false;
   let isOver = false;
-  /** Says what the repeated run has shown if it has passed, and whether the usual runs follow. */
-  const afterRepeat = ({ plan, attempt: { result }, ownFaults }: Draw, { recorded }: Repeated): null => {
-    const added = { ...plan, timeline: plan.timeline.slice(recorded.struck === undefined ? ownFaults : 0) };
-    const course = result && courseOf(added, result);
-    // A value of an earlier release keeps its meaning, as long as its faults strike: it makes only its own run.
-    isOver = recorded.fingerprint === undefined && course !== undefined && hasStruck(course, recorded);
-    const text = isOver
-      ? `The repeated run has passed. Zabsim ${cannotTellText('this value')}.`
-      : passedRepeatText(recorded, course);
-    process.stderr.write(`Zabsim: ${printable(text)}\n`);
-    return null;
-  };
   return {
     decorateGenerate: (generate) => (random, runId) => {
       const drawn = generate(random, runId);
       const values = repeatedValues(drawn.value_);
-      // A value without a context does not shrink.
       return values === undefined ? drawn : new fc.Value(values, undefined);
     },
     decorateRun: (run) => (values) => {
@@ -89,8 +76,13 @@ function plugin(): fc.PluginInstance<unknown> {
       draw.attempt = { property, others: othersIn(values as unknown[], draw) };
       attempts.set(values as object, draw.attempt);
       const { attempt, repeated } = draw;
-      const judged = <Failure>(failure: Failure | null) =>
-        failure ?? unreadFailure(attempt) ?? (repeated === undefined ? null : afterRepeat(draw, repeated));
+      const judged = <Failure>(ofTest: Failure | null) => {
+        const failure = ofTest ?? unreadFailure(attempt);
+        if (repeated === undefined) return failure;
+        // fast-check would shrink the other arguments of a repeated run that has failed.
+        isOver = failure !== null || !needsUsualRuns(draw, repeated);
+        return failure;
+      };
       const ended = run(values);
       return ended !== null && 'then' in ended ? ended.then(judged) : judged(ended);
     },
@@ -146,6 +138,19 @@ function tellVerdict({ parts, verdict }: PropertyTotals['series'], runs: number)
 
 /** The last value of ZABSIM_REPEAT that a property has repeated. */
 let usedRepeat: string | undefined;
+
+/** Says what the repeated run, which has passed, has shown. */
+function needsUsualRuns({ plan, attempt: { result }, ownFaults }: Draw, { recorded }: Repeated): boolean {
+  const added = { ...plan, timeline: plan.timeline.slice(recorded.struck === undefined ? ownFaults : 0) };
+  const course = result && courseOf(added, result);
+  // A value of an earlier release keeps its meaning, as long as its faults strike: it makes only its own run.
+  const isOnlyRun = recorded.fingerprint === undefined && course !== undefined && hasStruck(course, recorded);
+  const text = isOnlyRun
+    ? `The repeated run has passed. Zabsim ${cannotTellText('this value')}.`
+    : passedRepeatText(recorded, course);
+  process.stderr.write(`Zabsim: ${printable(text)}\n`);
+  return !isOnlyRun;
+}
 
 const UNUSED_REPEAT = `no property has used ${REPEAT} so far, so new runs were generated. It is for a property with another scenario or other clients`;
 

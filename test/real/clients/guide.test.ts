@@ -82,17 +82,19 @@ describe.each([
     fs.writeFileSync(pathOf('Billing'), right.replace(block('mailer.fence'), ''));
     const found = shell(project, command, 1);
     for (const piece of block('sent twice').split(/…|\n/)) expect(found).toContain(piece);
-    expect(found.match(/To repeat this run:/g)).toHaveLength(1);
+    expect(found.match(/To repeat this run/g)).toHaveLength(1);
     const printed = (pattern: RegExp): string => defined(pattern.exec(found)?.[1], pattern.source);
     expect(fs.readFileSync(fileURLToPath(printed(/as a page: (.+)/)), 'utf8')).toMatch(/^<!doctype html>/);
-    const repeat = printed(/To repeat this run:\n +(.+)/);
+    const repeat = printed(/To repeat this run .*:\n +(.+)/);
 
     // The first run of this seed misses the bug.
     expect(shell(project, `RUNS=1 ${command}`)).toContain('Every promise was kept');
-    expect(shell(project, repeat, 1)).toContain(printed(/(invoice \d+ was sent twice)/));
+    const repeated = shell(project, repeat, 1);
+    expect(repeated).toContain(printed(/(invoice \d+ was sent twice)/));
+    expect(repeated).toContain(`the same run as recorded: ${printed(/this run \((fingerprint \w+)/)}`);
 
     fs.writeFileSync(pathOf('Billing'), right);
-    expect(shell(project, repeat)).toContain('Every promise was kept');
+    expect(shell(project, `RUNS=1 ${repeat}`)).toMatch(/Every promise was kept[^]*makes its usual runs too/);
   });
 });
 

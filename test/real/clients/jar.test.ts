@@ -151,9 +151,19 @@ describe('a failure', () => {
 
     const again = check('failsAfterAFault', { flags: [found(/(-Dzabsim.repeat=.*)/, report)] });
     const evidence = (text: string): string => found(/(Added faults[^]*)The run as a page/, text);
-    expect(again.stdout).toMatch(/fails in the repeated run/);
+    const fingerprint = found(/To repeat this run \((fingerprint \w{16})\)/, report);
+    expect(again.stdout).toContain(`This is the same failure, in the same run as recorded: ${fingerprint}.`);
     expect(evidence(again.stdout)).toBe(evidence(report));
     expect([status, again.status, again.stderr]).toEqual([1, 1, '']);
+  });
+
+  it('is repeated by the value of 0.6.0, which cannot prove that it is the same', () => {
+    const value = found(/-Dzabsim.repeat=(\w+:[\d/]+):z/, check('failsAtOnce').stdout);
+    const { stdout, status } = check('failsAtOnce', { flags: [`-Dzabsim.repeat=${value}`] });
+    expect([status, stdout]).toEqual([
+      1,
+      expect.stringMatching(/in the repeated run 1\/0\. Zabsim cannot tell/),
+    ]);
   });
 
   it('without any fault has 30 lines at most, with the calls of the fake, where Gradle shows them', () => {
@@ -162,7 +172,7 @@ describe('a failure', () => {
     expect(report).toMatch(
       /invoice 27 was sent twice[^]*It needs no added fault[^]*FakeMailer.send\(Checks.java/,
     );
-    expect(report).toMatch(/send\(27\)[^]*send\(27\)[^]*run\.html[^]*ZABSIM_REPEAT=\w+:1\/0 gradle/);
+    expect(report).toMatch(/send\(27\)[^]*send\(27\)[^]*run\.html[^]*ZABSIM_REPEAT=\w+:1\/0:z\S+ gradle/);
     expect(report.split('\n').length).toBeLessThanOrEqual(30);
     expect(stdout).not.toContain('To repeat');
   });

@@ -86,8 +86,9 @@ describe.each([
     expect(report.match(/(?<=<testcase name=")\w+/g)?.sort()).toEqual(['handsOver', 'leadsAlone']);
     expect(report.match(/<failure .*failed with \d+ of 20 seeds/g)).toHaveLength(1);
 
-    const repeated = shell(project, defined(/To repeat this run:\n +(.+)/.exec(found)?.[1], found), 1);
+    const repeated = shell(project, defined(/To repeat this run .*:\n +(.+)/.exec(found)?.[1], found), 1);
     expect(evidenceIn(repeated)).toBe(evidenceIn(found));
+    expect(repeated).toContain('This is the same failure');
     expect(repeated).not.toContain('leadsAlone');
 
     fs.writeFileSync(join(project, TEST), read(TEST).replace('Thread.sleep(50)', 'second.await()'));

@@ -110,7 +110,7 @@ describe('a wrong test', () => {
     ['exits', /ended its JVM with the status 0/],
     ['failsAfterHarmlessObstacles', /failed with \d of 10 seeds/],
     ['readsTheRealMachine', /does not repeat[^]*does not control java.lang.ProcessHandle.info/],
-    ['step3', /failed with \d of 10 seeds[^]*Story#step1\+step2\+step3" "-Dzabsim.seeds=\d+"\n/],
+    ['step3', /failed with \d of 10 seeds[^]*Story#step1\+step2\+step3" "-Dzabsim.seeds=junit:\d+:z\S+"\n/],
     ['passesByItself', /the door is open/],
     ['sleeps[1]', /test timed out[^]*"Time-limited test" sleeps[^]*-Dtest=shop.Kinds\?OldSuite"/],
     ['holdsForOne', /expected: <1> but was: <2>[^]*Sizes#holdsForOne/],

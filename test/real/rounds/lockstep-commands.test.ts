@@ -13,6 +13,7 @@ import { startServer } from '../../support/scenarios/queue-servers.ts';
 import { MAIN, statesIn, zabsimIn } from './command.ts';
 import { DEBIANS_JAR, JAVA_25, planted } from './java-25.ts';
 import { SHORT_PROFILE, TUNED } from '../../tools/seeds/tuned.ts';
+import { repeatIn } from '../../support/reports/tokens.ts';
 
 const POWER = `name: power
 description: All servers lose power.
@@ -39,10 +40,10 @@ async function findAndShrink(words: string, promise: string, seconds = 4) {
     `fuzz ${words} --profile short.yaml --seed ${TUNED.showsPlantedBugs} --shrink-time ${seconds}s --json`,
   );
   const { failures } = JSON.parse(found.stdout) as FuzzJson;
-  const { file = '' } = failures.find((failure) => failure.promise === promise) ?? {};
+  const { file = '', replay = '' } = failures.find((failure) => failure.promise === promise) ?? {};
   const text = readFileSync(join(folder, file), 'utf8');
   if (text.includes('It was not shrunk') && seconds < 200) return findAndShrink(words, promise, 3 * seconds);
-  return { zabsim, found, file, text };
+  return { zabsim, found, file, text, replay };
 }
 
 describe('in lockstep', () => {
@@ -67,6 +68,17 @@ describe('in lockstep', () => {
     const doctor = await zabsim('doctor power.yaml --real --seed 7 --runs 2');
     expect(doctor.stdout).toContain(fingerprint);
     expect(doctor.stdout).toContain('The same in a new JVM');
+  });
+
+  it('a failed run prints a command that repeats it, and a repaired ZooKeeper does not give the same failure', async () => {
+    const real = `--real --zookeeper ${planted(EMPTY_COMMIT)}`;
+    const failed = await inNewFolder().zabsim(`run power.yaml --seed 7 ${real}`);
+    const { words, fingerprint } = repeatIn(failed.stdout);
+    const { status, stdout } = await inNewFolder().zabsim(words.join(' '));
+    expect([failed.status, status]).toEqual([1, 1]);
+    expect(stdout).toMatch(new RegExp(`the same failure, reproduced bit for bit: .* ${fingerprint}`));
+    const repaired = await inNewFolder().zabsim(`replay ${words[1]} --real`);
+    expect([repaired.status, repaired.stdout]).toEqual([0, expect.stringMatching(/^fixed: /m)]);
   });
 
   it('follows an outage that is open at the end, and gives a missed expectation its chain', async () => {
@@ -133,13 +145,16 @@ describe('in lockstep', () => {
     ],
   ])('%s is found, shrunk and replayed', async (_, changes, promise, flags, evidence) => {
     const real = `--real --zookeeper ${planted(...changes)}`;
-    const { zabsim, found, file, text } = await findAndShrink(`${real} ${flags}`, promise);
+    const { zabsim, found, file, text, replay } = await findAndShrink(`${real} ${flags}`, promise);
     expect(text).toMatch(/It was shrunk in .*jars: \w+, jdk: 25/s);
     const { status, stdout } = await zabsim(`replay ${file} ${real}`);
     expect([found.status, status]).toEqual([1, 1]);
     expect(stdout).toContain('reproduced bit for bit');
     expect(stdout).toMatch(evidence);
     expect((await zabsim(`replay ${file}`)).stderr).toContain('add --real');
+    const again = await inNewFolder().zabsim(replay.replace('npx zabsim ', ''));
+    expect([again.status, again.stdout.split('\n')[0]]).toEqual([1, stdout.split('\n')[0]]);
+    expect(again.stdout).toContain('the same failure, reproduced bit for bit');
   });
 
   it.each(['run long.yaml --real', 'fuzz --real --profile short.yaml --runs 1000 --jobs 1'])(
@@ -175,7 +190,7 @@ describe('a campaign on a patched ZooKeeper', () => {
     /In \d+ runs?, the patch breaks [\w-]+\. They reached \d+ of \d+ changed line/,
     /The scenario of its file failed in \d+ of \d+ tries with the patch, 0 of \d+ without it\./,
     /Changed lines that ran before it: FileTxnLog/,
-    /npx zabsim replay \.zabsim\/failures\/\S+ --real --zookeeper /,
+    /npx zabsim replay [\d/]+:z\S+ --real --zookeeper /,
   ];
 
   it('calls a planted bug new, also when it finds its failure file again', async () => {
@@ -189,8 +204,7 @@ describe('a campaign on a patched ZooKeeper', () => {
     expect(readdirSync(join(folder, '.zabsim/real/quorum-commits-1'))).toEqual(
       expect.arrayContaining(['page.html', 'trace.txt']),
     );
-    const [, replay = ''] = /^ +npx zabsim (replay .*)/m.exec(found.stdout) ?? [];
-    expect((await zabsim(replay)).stdout).toContain('reproduced bit for bit');
+    expect((await zabsim(repeatIn(found.stdout).words.join(' '))).stdout).toContain('reproduced bit for bit');
     const again = await zabsim(`fuzz --real --profile short.yaml --seed 2 --runs 1 --bail --json ${builds}`);
     expect((JSON.parse(again.stdout) as FuzzJson).remembered).toMatchObject([
       { state: 'failing', trial: { patch: { failed: 2 }, baseline: { failed: 0 } } },

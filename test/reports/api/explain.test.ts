@@ -343,7 +343,7 @@ it('node:test gets the reason of the verdict `failed`, the file and its own comm
   expect(stdout).toMatch(
     /missed `a setData of alice succeeds .*code has replaced whatever the scenario lets alice do/,
   );
-  expect(stdout).toMatch(/in any checkout:\n.* node --test a.mjs$/m);
+  expect(stdout).toMatch(/To repeat this run .*\n.* node --test a.mjs$/m);
   expect(stdout).toContain(`${readdirSync(join(folder, '.zabsim/failures')).join()} --seed 4`);
 });
 

@@ -181,7 +181,12 @@ describe('a property that fails', () => {
     const test = newTest();
     const { message, text } = await failure(test, { seed: 1, endOnFailure: true });
     vi.stubEnv('ZABSIM_REPEAT', valueIn(message));
-    expect(await failure(test, { seed: 2 })).toEqual({ message, text, numShrinks: 0 });
+    const proof = `This is the same failure, in the same run as recorded: ${/fingerprint \w+/.exec(message)?.[0]}.\n`;
+    expect(await failure(test, { seed: 2 })).toEqual({
+      message: message.replace(/^(?=To repeat)/m, proof),
+      text,
+      numShrinks: 0,
+    });
     expect([seedsOf(faultsAround({ ...SHORT, name: 'other' }, clients)), seedsOf(scenarios())]).toEqual([
       3, 3,
     ]);
@@ -211,7 +216,7 @@ describe('a property that fails', () => {
         { seed, endOnFailure: true },
       );
       const [run] = defined(counterexample ?? undefined, 'a run');
-      return [`${run.seed} ${writeScenario(run.plan)}`, tokenIn(fc.stringify(run))];
+      return [`${run.seed} ${writeScenario({ ...run.plan, description: '' })}`, tokenIn(fc.stringify(run))];
     };
     for (let seed = 1; seed <= 15; seed++) {
       vi.stubEnv('ZABSIM_REPEAT', '');
@@ -221,15 +226,16 @@ describe('a property that fails', () => {
     }
   });
 
-  it('gets its other arguments again, and runs once if it holds then', () => {
+  it('gets its other arguments again, and goes on with its search if it holds then', () => {
     const seen: unknown[] = [];
     const below = (limit: number): fc.IProperty<[number, ScenarioRun]> =>
       fc.property(fc.nat(), faultsAround(SHORT, clients), (n, _run) => seen.push(n) > 0 && n < limit);
     vi.stubEnv('ZABSIM_REPEAT', tokenIn(errorOf(below(77))));
     seen.length = 0;
     expect(errorOf(below(77), 2)).toContain('Counterexample: [77,no faults]');
-    expect(errorOf(below(78), 2)).toBe('it holds');
-    expect(seen).toEqual([77, 77]);
+    expect(errorOf(below(78), 2)).toContain('Counterexample: [78,no faults]');
+    expect(seen.slice(0, 2)).toEqual([77, 77]);
+    expect(errorOf(below(Infinity), 2)).toBe('it holds');
   });
 
   it('says so if its command cannot hold an argument', () => {

@@ -13,16 +13,25 @@ ensemble: { servers: [zk1, zk2, zk3], tickTime: 500ms }
 clients: { ben: { session: 4s } }
 duration: 3s`;
 
+/** What 0.6.0 has printed for the first property below. */
+const OF_RELEASE_6 =
+  'run:eJxNjcEKwyAQBX_l4XmhCaUXf6QH8SBmQaldg27SluC_l_TU6wzMOHNjng2Z2ZAzB16JxeIA7yxqkWWvD14Ir6zp5HXlFjRXsYiNgzJhDae6BAwMQqplsXChFIKmoFhbjdy7J1The_hYaNuYsInmYiH8VgxD5oD-3tdpenbCknusIhzVwv2HCKEUj2E8HcN_AZIpP-M';
+
 /** Vitest would transform Zabsim, because it is linked and not installed. That takes most of the time. */
 const CONFIG = 'export default { test: { server: { deps: { external: [/dist/] } } } };';
 
+interface Code {
+  readonly isRepaired?: boolean;
+  readonly path?: string;
+}
+
 /** Two properties over the same faults. The name of the first one is the beginning of that of the second. */
-const testFile = (isRepaired: boolean): string => `
+const testFile = ({ isRepaired = false, path = '/a' }: Code): string => `
   import { describe, expect, it } from 'vitest';
   import { simulate } from 'zabsim';
   import { faultsAround, fc } from 'zabsim/fast-check';
   import 'zabsim/vitest';
-  const clients = { ben: (zk) => zk.create('/a', '', 0).catch(${isRepaired ? '() => null' : ''}) };
+  const clients = { ben: (zk) => zk.create('${path}', '', 0).catch(${isRepaired ? '() => null' : ''}) };
   const holds = (check) => fc.asyncProperty(faultsAround('short.yaml', clients), async ({ plan, seed }) => {
     check(expect(await simulate(plan, { seed, clients })));
   });
@@ -33,11 +42,11 @@ const testFile = (isRepaired: boolean): string => `
   });`;
 
 /** Runs a line in the shell, in a project that has never run a test. */
-function inFreshCheckout(line: string, isRepaired = false): string {
+function inFreshCheckout(line: string, code: Code = {}): string {
   const folder = exampleProject([
     ['short.yaml', SCENARIO],
     ['vitest.config.mjs', CONFIG],
-    ['a.test.js', testFile(isRepaired)],
+    ['a.test.js', testFile(code)],
   ]);
   mkdirSync(join(folder, 'node_modules/.bin'));
   symlinkSync(resolve('node_modules/vitest/vitest.mjs'), join(folder, 'node_modules/.bin/vitest'));
@@ -48,9 +57,11 @@ function inFreshCheckout(line: string, isRepaired = false): string {
 }
 
 describe.skipIf(process.platform === 'win32')('the log of a failed property in Vitest', () => {
-  const commandsIn = (log: string): readonly string[] => log.match(/^ +ZABSIM_REPEAT=.*$/gm) ?? [];
+  const commandsIn = (log: string): readonly string[] => log.match(/^ZABSIM_REPEAT=.*$/gm) ?? [];
   const evidenceIn = (log: string): string | undefined =>
-    /Error: ✘ .*?any checkout:/s.exec(log)?.[0].replace(/(?:Where|saved|view) .*/g, '');
+    /Error: ✘ .*?To repeat this run .*?:/s
+      .exec(log)?.[0]
+      .replace(/(?:Where|saved|view) .*|This is the same.*\n/g, '');
   let log = '';
   beforeAll(() => {
     log = inFreshCheckout('npx vitest run a.test.js');
@@ -71,7 +82,7 @@ describe.skipIf(process.platform === 'win32')('the log of a failed property in V
 
   it('has the lines that the manual shows', () => {
     const lines =
-      /^ {2}repeat this run \(fingerprint \w{16}\) in any checkout:\n {4}ZABSIM_REPEAT=run:\S+ npx vitest run \S+ -t '\^.*\$'$/m;
+      /^To repeat this run \(fingerprint \w{16}\):\nZABSIM_REPEAT=\w+:\d+:z\S+ npx vitest run \S+ -t '\^.*\$'$/m;
     for (const text of [log, readFileSync('reports/manual/properties.md', 'utf8')])
       expect(text).toMatch(lines);
   });
@@ -81,8 +92,23 @@ describe.skipIf(process.platform === 'win32')('the log of a failed property in V
     const again = inFreshCheckout(command);
     expect(again).toContain('1 failed | 1 skipped');
     expect(again).toContain('Property failed after 1 tests');
+    expect(again).toContain('This is the same failure, in the same run as recorded');
     expect(evidenceIn(again)).toMatch(/fingerprint \w{16}/);
     expect([evidenceIn(again), commandsIn(again)]).toEqual([evidenceIn(log), [command]]);
-    expect(inFreshCheckout(command, true)).toContain('1 passed | 1 skipped');
+    const repaired = inFreshCheckout(command, { isRepaired: true });
+    expect(repaired).toMatch(/1 passed \| 1 skipped[^]*no longer fails, although its faults have struck/);
+  }, 300_000);
+
+  it('has a line that says so if its fault no longer strikes, and then finds the renamed bug', () => {
+    const [command = ''] = commandsIn(log);
+    const again = inFreshCheckout(command, { path: '/renamed' });
+    expect(again).toContain('This is not the recorded run. The recorded faults did not all strike');
+    expect(again).toMatch(/1 failed \| 1 skipped[^]*create \/renamed got CONNECTIONLOSS/);
+  }, 300_000);
+
+  it('of 0.6.0 has a line that still repeats its run, and cannot tell that it is the same', () => {
+    const [command = ''] = commandsIn(log);
+    const again = inFreshCheckout(command.replace(/=\S+/, `=${OF_RELEASE_6}`));
+    expect(again).toMatch(/cannot tell whether this is the run of the log[^]*Property failed after 1 tests/);
   }, 300_000);
 });

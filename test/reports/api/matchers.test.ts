@@ -8,6 +8,7 @@ import * as matchers from '../../../reports/api/matchers/matchers.ts';
 import '../../../reports/api/vitest.ts';
 import { Engine } from '../../../reports/page/engine/engine.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
+import { repeatIn, tokenIn } from '../../support/reports/tokens.ts';
 
 /** The message of a failing assertion. */
 function messageOf(assertion: () => void): string {
@@ -36,7 +37,8 @@ describe('a matcher that fails', () => {
     const message = messageOf(() => expect(broken()).toKeepEveryPromise());
     expect(message).toMatch(/^✘ .*\n {2}Seen +legal-packets is broken: \S/s);
     expect(message).toContain('  what led to it:\n           ');
-    expect(message).toMatch(/\n {4}npx zabsim run ZOOKEEPER-4685 --seed 1 --release ZOOKEEPER-4685$/);
+    expect(message).toMatch(/\nnpx zabsim replay ZOOKEEPER-4685:1:z\S+$/);
+    expect(tokenIn(message).release).toBe('ZOOKEEPER-4685');
   });
 
   it('prints how often a promise was checked that should be broken', () => {
@@ -62,7 +64,7 @@ describe('a matcher that fails', () => {
   it('names a file of the project by a path that holds in another checkout', () => {
     const result = simulate(join(process.cwd(), 'scenarios/watches.yaml'), { seed: 1 });
     expect(matchers.toBreakPromise.call({}, result, 'watches').message()).toMatch(
-      /npx zabsim run scenarios.watches.yaml --seed 1$/,
+      /npx zabsim replay scenarios.watches.yaml:1:z\S+$/,
     );
   });
 
@@ -119,7 +121,7 @@ describe('a plan that does not come from a file', () => {
     const message = failIn('stays whole', 5);
     const path = /saved {2}(\S+)$/m.exec(message)?.[1] ?? '';
     expect(message).toMatch(
-      /\n {4}npx vitest run \S+a.test.ts -t '\^stays whole\$'\n.*Windows:\n.* -t stays\.whole$/,
+      /\nZABSIM_REPEAT=test:5:z\S+ npx vitest run \S+a.test.ts -t '\^stays whole\$'\n.*Windows:\n.* -t stays\.whole"$/,
     );
     const { recorded } = planAt(path);
     expect(recorded).toMatchObject({ seed: '5', promise: 'legal-packets' });
@@ -142,13 +144,13 @@ describe('a plan that does not come from a file', () => {
     vi.stubEnv('TZ', 'Asia/Tokyo');
     const message = failIn('stays whole', 5);
     vi.unstubAllEnvs();
-    expect(message).toContain("\n    ZABSIM_SEED='night 7' TZ=Asia/Tokyo npx vitest run ");
+    expect(message).toContain(" ZABSIM_SEED='night 7' TZ=Asia/Tokyo npx vitest run ");
   });
 
   it.concurrent(
     'has a command for the whole file if tests run concurrently, because their names get mixed up',
     () => {
-      expect(failIn('stays whole', 5)).toMatch(/npx vitest run \S+a.test.ts$/);
+      expect(failIn('stays whole', 5)).toMatch(/npx vitest run \S+a.test.ts$/m);
     },
   );
 
@@ -175,9 +177,15 @@ describe('a run with the code of a test', () => {
       .message();
     const test = String.raw`npx vitest run test/lock.test.ts -t '^a lock (> )?holds \(once\)$'`;
     expect(message).toContain(`\n  view   npx zabsim view ${folder}`);
-    expect(message).toContain(`(fingerprint ${result.fingerprint}) in any checkout:\n    ${test}`);
+    expect(repeatIn(message)).toMatchObject({
+      fingerprint: result.fingerprint,
+      command: expect.stringContaining(test) as string,
+    });
     const path = /saved {2}(\S+)$/m.exec(message)?.[1] ?? '';
-    expect(planAt(path).recorded).toMatchObject({ promise: 'mutual-exclusion', test });
+    expect(planAt(path).recorded).toMatchObject({
+      promise: 'mutual-exclusion',
+      test: repeatIn(message).command,
+    });
     const { fingerprint, promises } = simulate(path);
     expect(fingerprint).toBe(result.fingerprint);
     // Only the run with the code knows its timers.

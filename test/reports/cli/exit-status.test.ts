@@ -64,7 +64,7 @@ describe('the exit status', () => {
       {
         ...recorded({ build: '0' }),
         clockStepMs: 1000,
-        interruptWhen: ({ stderr }) => stderr.includes('of 100 others'),
+        interruptWhen: ({ stderr }) => stderr.includes('trying other seeds'),
       },
       130,
     ],

@@ -8,6 +8,7 @@ import {
   newFolder,
   realCommandLine,
 } from '../../support/reports/real-command-line.ts';
+import { withShortTokens } from '../../../scenarios/explain/replay/token.ts';
 
 const SERVER = 'ensemble: { servers: 1 }\nduration: 5s\n';
 const PASSES = `${SERVER}clients: { app: {} }\n`;
@@ -29,11 +30,12 @@ describe('zabsim run with a folder', () => {
   it('gives a pass one line and a failure its report, and ends with one summary', async () => {
     const { status, stdout } = await zabsim('run all --seed 1');
     expect(stdout).toMatch(/^✔ all\/a.yaml: No promise was broken\..*\n\nall\/b.yml\n✘/);
-    expect(stdout.split('\n').slice(-5)).toEqual([
+    expect(withShortTokens(stdout).split('\n').slice(-6)).toEqual([
       expect.stringContaining('✔ all/deep/c.yaml: No promise was broken.'),
       '',
       '✘ 3 scenarios: 1 failed, 2 passed.',
-      'npx zabsim run all/b.yml --seed 1',
+      expect.stringMatching(/^To repeat this run \(fingerprint \w{16}\):$/),
+      'npx zabsim replay all/b.yml:1:z…',
       '',
     ]);
     expect(status).toBe(1);

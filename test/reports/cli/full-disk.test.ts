@@ -74,13 +74,11 @@ const COMMANDS: readonly (readonly [name: string, words: string, change: Change]
 ];
 
 /**
- * Times, ports, session ids, hashes and the bytes of clients differ between two runs of a command. So does the command
- * that repeats a failure, which names its file only if there is one.
+ * Times, ports, session ids, hashes and the bytes of clients differ between two runs of a command. So do the commands
+ * that name a file only if there is one.
  */
 const steady = (text: string): string =>
-  text
-    .replace(/Without the file: .*\n/g, '')
-    .replace(/npx zabsim [^<\n]*|"[A-Za-z\d+/=]{12,}"|zabsim-\w{6}\b|\b[\da-f]{8,}\b|\d[\d.]*/g, '#');
+  text.replace(/npx zabsim [^<\n]*|"[A-Za-z\d+/=]{12,}"|zabsim-\w{6}\b|\b[\da-f]{8,}\b|\d[\d.]*/g, '#');
 
 const GROWING = ['.jsonl', '.tape'];
 

@@ -24,8 +24,8 @@ describe('zabsim run in a GitHub workflow', () => {
       `run unlucky.yaml --seeds 1..${third} --json`,
       IN_WORKFLOW,
     );
-    const command = `npx zabsim run unlucky.yaml --seed ${first} --release ZOOKEEPER-1667`;
-    expect(stderr).toMatch(new RegExp(`^::error title=zabsim%3A watches::.*%0A +${command}%0A.*\\n$`));
+    const command = `npx zabsim replay unlucky.yaml:${first}:z[\\w-]+`;
+    expect(stderr).toMatch(new RegExp(`^::error title=zabsim%3A watches::.*%0A${command}\\n$`));
     expect(stdout).not.toContain('::error');
     const summary = files.get('summary.md');
     expect(summary).toContain(`before\n### zabsim run: ${Number(third) - 3} of ${third} runs passed\n\n`);
@@ -90,10 +90,10 @@ describe('the report for GitHub', () => {
     });
     expect(annotations(reportOn(failed('1'), { seed: '2' }, failed('3')), String)).toEqual([
       expect.stringMatching(
-        /^::error title=zabsim%3A atomicity::.*npx zabsim run first --seed 1%0A.*100 %25 of \/a, lost with seed 1%0A/,
+        /^::error title=zabsim%3A atomicity::.*100 %25 of \/a, lost with seed 1%0A.*npx zabsim replay first:1:z\S+$/,
       ),
       expect.stringMatching(
-        /^::error title=zabsim%3A two leaders in all::.*seen instead: one.*npx zabsim run first --seed 1$/,
+        /^::error title=zabsim%3A two leaders in all::.*seen instead: one.*npx zabsim replay first:1:z\S+$/,
       ),
     ]);
   });

@@ -9,6 +9,9 @@ import { listen } from '../../../sim/gateway/listen.ts';
 import { temporaryFolder } from '../../conformance/temporary.ts';
 import { directedProgram } from '../../support/directed-program.ts';
 import { realCommandLine } from '../../support/reports/real-command-line.ts';
+import { wordsOf } from '../../support/reports/tokens.ts';
+import { readToken } from '../../../scenarios/explain/replay/token-plan.ts';
+import { writeToken } from '../../../scenarios/explain/replay/token.ts';
 
 const NODE = process.execPath;
 const PROGRAM = [NODE, 'test/testdata/hunted-program.mjs'];
@@ -58,13 +61,34 @@ describe('zabsim hunt around a program that mishandles a lost answer', () => {
     expect(status).toBe(expected);
   });
 
-  it('prints a command that repeats the fault without a file', async () => {
-    const words = failure.withoutFile.match(/"[^"]*"|\S+/g)?.map((word) => word.replaceAll('"', '')) ?? [];
-    expect(words.slice(0, 6)).toEqual(['npx', 'zabsim', 'hunt', '--seed', expect.any(String), '--faults']);
-    const { status, stdout } = await zabsim(...HUNT, ...words.slice(3));
+  it('has a command in its JSON that lists the faults', async () => {
+    const words = wordsOf(failure.withoutFile);
+    expect(words.slice(0, 4)).toEqual(['hunt', '--seed', expect.any(String), '--faults']);
+    const { status, stdout } = await zabsim(...HUNT, ...words.slice(1));
     expect(stdout).toContain('mutual-exclusion is broken with 1 fault');
-    expect(stdout).toContain(`Without the file: ${failure.withoutFile}\n`);
     expect(status).toBe(1);
+  });
+
+  it.each([
+    ['wrong', 1, /^not fixed: mutual-exclusion is broken again\nanother run than recorded, because/m],
+    ['right', 0, /^fixed: mutual-exclusion was broken in every round/m],
+  ])('prints a token with which `replay` judges the %s program', async (version, expected, answer) => {
+    const { status, stdout } = await zabsim(...wordsOf(failure.replay), version);
+    expect([status, stdout]).toEqual([expected, expect.stringMatching(answer)]);
+  });
+
+  it.each([
+    [
+      'whose fault never strikes',
+      { added: ['{ when: { event: invoked, with: { body: delete } }, crash: leader }'] },
+      'did not all strike',
+    ],
+    ['that had also passed with its faults', { hunt: 'flaky' }, 'that may be chance'],
+  ] as const)('calls no program fixed %s', async (_, change, reason) => {
+    const [, token = ''] = wordsOf(failure.replay);
+    const changed = writeToken({ ...readToken(token), ...change });
+    const { status, stdout } = await zabsim('replay', changed, '--', ...PROGRAM, 'right');
+    expect([status, stdout]).toEqual([3, expect.stringContaining(reason)]);
   });
 
   it('marks a fault whose moment the program does not reach', async () => {

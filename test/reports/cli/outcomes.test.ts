@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { lastLine, zabsim } from '../../support/reports/small-scenarios.ts';
+import { repeatIn } from '../../support/reports/tokens.ts';
 
 const withFaults = (faults: string) => ({
   disk: {
@@ -21,7 +22,11 @@ it('a strict run with lost data counts the writes, and prints a command that fai
   const { status, stdout } = await zabsim('run one.yaml --seed 1 --strict', LOSS);
   expect(status).toBe(1);
   expect(stdout).toMatch(/went on without \d+ writes/);
-  expect(lastLine(stdout)).toContain('run one.yaml --seed 1 --strict');
+  const again = await zabsim(repeatIn(stdout).words, LOSS);
+  expect([again.status, lastLine(again.stdout)]).toEqual([
+    1,
+    expect.stringMatching(/^the same failure.*--strict/),
+  ]);
 });
 
 it('a fault that strikes with only some seeds is tested', async () => {

@@ -8,6 +8,7 @@ import {
   zabsim,
 } from '../../support/reports/small-scenarios.ts';
 import { libraryPlan } from '../../support/scenarios/library-plan.ts';
+import { tokenIn } from '../../support/reports/tokens.ts';
 
 const OF_3_9_4 = { disk: { 'mine.yaml': `${QUIET}release: 3.9.4\n` } };
 const OLD = 'run quiet.yaml --seed 1 --release 3.4.13';
@@ -69,9 +70,9 @@ describe('zabsim run --release', () => {
     expect(lastLine(run.stdout)).toBe('npx zabsim run quiet.yaml --seeds 1..3 --release 3.4.13');
   });
 
-  it('is printed in the command that reproduces the first failed seed', async () => {
+  it('is part of the token that repeats the first failed seed', async () => {
     const run = await zabsim('run demanding.yaml --seeds 1..3 --release 3.4.13');
-    expect(lastLine(run.stdout)).toBe('npx zabsim run demanding.yaml --seed 1 --release 3.4.13');
+    expect(tokenIn(run.stdout)).toMatchObject({ release: '3.4.13', recorded: { seed: '1' } });
   });
 
   it('is printed in the command below an interrupted run and below a defect of Zabsim', async () => {

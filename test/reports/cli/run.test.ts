@@ -102,14 +102,14 @@ describe('zabsim run --seeds', () => {
     const run = await zabsim(`run unlucky.yaml --seeds 1..${second}`);
     expect(run.stdout.match(/^✘ .*/gm)).toEqual([expect.stringContaining('missed a watch event')]);
     expect(run.stdout).toContain(`2 of ${second} (seeds ${first}, ${second})`);
-    expect(lastLine(run.stdout)).toBe(`npx zabsim run unlucky.yaml --seed ${first} --release ZOOKEEPER-1667`);
+    expect(lastLine(run.stdout)).toContain(`npx zabsim replay unlucky.yaml:${first}:z`);
   });
 
   it('with --verbose prints one report for runs that failed in the same way, and only the commands for the others', async () => {
     const run = await zabsim(`run unlucky.yaml --seeds 1..${failing[4]} --verbose`);
     expect(run.stdout.match(/^Clients /gm)).toHaveLength(1);
     for (const seed of failing.slice(1, 5))
-      expect(run.stdout).toContain(`npx zabsim run unlucky.yaml --seed ${seed} --release ZOOKEEPER-1667\n`);
+      expect(run.stdout).toContain(`npx zabsim replay unlucky.yaml:${seed}:z`);
   });
 
   it('shows progress on a terminal after two seconds, and clears it at the end', async () => {

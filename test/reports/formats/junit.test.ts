@@ -2,9 +2,10 @@ import { describe, expect, it } from 'vitest';
 import { junitXml, runSuite } from '../../../reports/formats/junit.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
 import { planOf, resultOf } from '../../support/reports/report-runs.ts';
+import { withShortTokens } from '../../../scenarios/explain/replay/token.ts';
 
 const xmlOf = (...results: readonly RunResult[]): string =>
-  junitXml(results.map((result) => runSuite({ plan: planOf(), result })));
+  withShortTokens(junitXml(results.map((result) => runSuite({ plan: planOf(), result }))));
 
 describe('the JUnit report', () => {
   it('has one suite per run, and one test case per promise and expectation', async () => {
@@ -78,7 +79,8 @@ describe('the JUnit report', () => {
       '         what led to it:',
       '           1.0s zk1 crashed',
       'npx zabsim view first --seed 1 --release 3.4.13',
-      'npx zabsim run first --seed 1 --release 3.4.13',
+      'To repeat this run (fingerprint 0123456789abcdef):',
+      'npx zabsim replay first:1:z…',
     ]);
     expect(xml).toContain('<property name="release" value="3.4.13"/>');
   });

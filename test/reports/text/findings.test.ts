@@ -15,6 +15,7 @@ import { findingsText } from '../../support/reports/findings.ts';
 import { crashOfTheLeader, planOf, recordOf, resultOf } from '../../support/reports/report-runs.ts';
 import { planOfText, zabsim } from '../../support/reports/small-scenarios.ts';
 import { libraryPlan } from '../../support/scenarios/library-plan.ts';
+import { withShortTokens } from '../../../scenarios/explain/replay/token.ts';
 
 const STYLE = { columns: 100, palette: PLAIN };
 const headlinesIn = (text: string): readonly string[] => text.match(/^[✘?!✔] .*/gm) ?? [];
@@ -284,13 +285,16 @@ it('the findings of many seeds count their runs, also as a consequence, and the 
   ] as const;
   const summary = new SeedsSummary('first', '1..5', 5);
   results.forEach((result, index) => summary.add(recordWith({ ...result, seed: String(index + 1) })));
-  expect(summary.text(STYLE).filter((line) => /^(\S| {2}Runs)/.test(line) && !/^[A-Z]/.test(line))).toEqual([
+  const lines = summary.text(STYLE).map(withShortTokens);
+  expect(lines.filter((line) => /^(\S| {2}Runs)/.test(line) && !/^[A-Z]/.test(line))).toEqual([
     LOSS,
     '  Runs   2 of 5 (seeds 3, 4). This is the seed 4.',
     '✘ The run missed `a leader`.',
     '  Runs   2 of 5 (seeds 2, 5). This is the seed 2.',
+    'npx zabsim replay first:2:z…',
     '! Harm: No write was committed for 10.0 s.',
     '  Runs   2 of 5 (seeds 1, 4). This is the seed 1.',
     'first: 5 seeds (1..5): 4 failed, 1 passed.',
   ]);
+  expect(summary.lastLines(STYLE).map(withShortTokens)).toContain('npx zabsim replay first:4:z…');
 });

@@ -20,7 +20,7 @@ const LOST = {
   evidence: ['server 1 lost 0x100000007 at 12.5 ms'],
 };
 const UNSAVED = { ...LOST, index: 3, seed: '7/3', runs: 2 };
-const FAILURE = { ...UNSAVED, file: FILE };
+const FAILURE = { ...UNSAVED, file: FILE, token: '7/3:zAbc', fingerprint: '0123456789abcdef' };
 const HUNG = { kind: 'hung', error: 'stopped after 60 s' } as const;
 
 describe('the text of a campaign', () => {
@@ -49,18 +49,22 @@ describe('the text of a campaign', () => {
       /^✘ nothing-committed-lost is broken\.\n.* in 2 runs of 8, first with the seed 7\/3\n/,
     );
     expect(printed).toContain('Seen   server 1 lost 0x100000007');
-    expect(printed).toContain(` npx zabsim replay ${FILE}\n`);
+    expect(printed).toContain(` npx zabsim view ${FILE}\n`);
   });
 
   it('has the command that needs no file, like the JUnit report and the summary of a job', () => {
     const troubles = [{ ...HUNG, index: 1, seed: '7/1', file: 'hung.yaml' }];
     const report = { release: '3.6.3', failures: [FAILURE], troubles };
-    for (const printed of [text(report), junit(report), jobSummary(fuzzJob(reportOf(report)))])
-      for (const index of [3, 1])
-        expect(printed).toMatch(
-          new RegExp(`Without the file: npx zabsim replay 7/${index} --release 3.6.3[\n<]`),
-        );
-    expect(text({ failures: [UNSAVED] }).match(/--only 3/g)).toHaveLength(1);
+    for (const printed of [text(report), junit(report), jobSummary(fuzzJob(reportOf(report)))]) {
+      expect(printed).toContain(
+        'To repeat this run (fingerprint 0123456789abcdef):\nnpx zabsim replay 7/3:zAbc',
+      );
+      expect(printed).toContain('To repeat this run:\nnpx zabsim replay 7/1 --release 3.6.3');
+    }
+  });
+
+  it('names the run of a failure that has no token, as in the report of a shard of 0.6.0', () => {
+    expect(text({ failures: [UNSAVED] })).toContain('To repeat this run:\nnpx zabsim replay 7/3\n');
   });
 
   describe('with several failures', () => {
@@ -69,6 +73,7 @@ describe('the text of a campaign', () => {
       promise,
       index,
       seed: `7/${index}`,
+      token: `7/${index}:z${promise}`,
       harm,
       meaning: `About ${promise}.`,
     });
@@ -89,9 +94,19 @@ describe('the text of a campaign', () => {
       ]);
     });
 
-    it('names the file of each, also if there is no room for its evidence', () => {
-      const saved = failures.map((one) => ({ ...one, file: `${one.promise}.yaml` }));
-      for (const { file } of saved) expect(text({ failures: saved })).toContain(`replay ${file}\n`);
+    it('has the token of each, also if there is no room for its evidence', () => {
+      for (const { token } of failures) expect(text({ failures })).toContain(`replay ${token}\n`);
+    });
+
+    it('counts as many in the text as in JUnit, also of one promise in one run', () => {
+      const alike = Array.from({ length: 8 }, (_, rule) => ({
+        ...failure('watches', 1, 'none'),
+        runs: 1,
+        rule: `${rule}`,
+      }));
+      expect(text({ failures: alike }).match(/^To repeat/gm)).toHaveLength(8);
+      expect(text({ failures: alike })).toContain('✘ 8 failures');
+      expect(junit({ failures: alike })).toContain('tests="8" failures="8"');
     });
 
     it('has the evidence of all if it is verbose, like the JUnit report', () => {
@@ -146,11 +161,11 @@ describe('the text of a campaign', () => {
     ] as const;
     const printed = text({ failures: [FAILURE], troubles });
     expect(printed).toContain(
-      'run 7/1: did not end: stopped after 60 s\n  Next   npx zabsim fuzz --seed 7 --only 1\n',
+      'run 7/1: did not end: stopped after 60 s\nTo repeat this run:\nnpx zabsim replay 7/1\n',
     );
     expect(printed).toContain('run 7/2: used too much memory');
     expect(printed).toContain(
-      'run 7/4: failed an assertion of Zabsim: no such zxid\n  Next   npx zabsim run threw.yaml --seed 7/4\n         Without the file: npx zabsim replay 7/4',
+      'run 7/4: failed an assertion of Zabsim: no such zxid\n  Next   npx zabsim run threw.yaml --seed 7/4\nTo repeat this run:\nnpx zabsim replay 7/4',
     );
     expect(printed).toMatch(/\n✘ 1 failure, 3 runs with an error: nothing-committed-lost\.\n$/);
   });
@@ -164,7 +179,7 @@ describe('the text of a campaign', () => {
     ],
     [
       { state: 'troubled', ...HUNG },
-      `✘ ${FILE}: did not end: stopped after 60 s\n  Next   npx zabsim replay ${FILE}`,
+      `✘ ${FILE}: did not end: stopped after 60 s\nTo repeat this run:\nnpx zabsim replay ${FILE}`,
     ],
     [{ state: 'troubled', ...HUNG }, '\n✘ 1 run with an error.\n'],
     [
@@ -202,7 +217,7 @@ describe('the JUnit report of a campaign', () => {
       /<failure message="nothing-committed-lost is broken\.">[^<]*server 1 lost 0x100000007/,
     );
     expect(xml).toMatch(
-      /<error message="run 7\/1: did not end: stopped after 60 s">[^<]*npx zabsim run hung.yaml --seed 7\/1\n +Without the file: npx zabsim replay 7\/1</,
+      /<error message="run 7\/1: did not end: stopped after 60 s">[^<]*npx zabsim run hung.yaml --seed 7\/1\nTo repeat this run:\nnpx zabsim replay 7\/1</,
     );
   });
 

@@ -36,7 +36,10 @@ function reported(
   let text = '';
   const reporter = open((piece) => (text += piece));
   for (const round of rounds)
-    reporter.onRun({ ...recordOf([], plan, round.observed.result), real: { ...round, command: COMMAND } });
+    reporter.onRun({
+      ...recordOf([], plan, round.observed.result),
+      real: { ...round, command: COMMAND, options: { real: { realTime: true } } },
+    });
   const series = new Series();
   for (const { observed } of rounds) series.add(observed.result);
   reporter.endScenario?.(series.verdict);
@@ -145,7 +148,7 @@ describe('the report about rounds on real servers', () => {
     expect(unwrapped(reported(rounds))).toContain('The simulator does not know 3.9.9. It ran as 3.9.5');
   });
 
-  it('has the comparison in JSON and JUnit, and no command that would repeat a seed', () => {
+  it('has the comparison in JSON and JUnit, and a command that promises no fingerprint', () => {
     const rounds = roundsOf([LOST], [QUIET]);
     const json = reported(rounds, PLAN, (write) => ({
       onRun: ({ result, real }) => write(runJson(result, undefined, undefined, real)),
@@ -156,8 +159,7 @@ describe('the report about rounds on real servers', () => {
     });
     const xml = reported(rounds, PLAN, junitReporter);
     expect(xml).toContain('<property name="real.agrees" value="false"/>');
-    expect(xml).toContain(COMMAND);
-    expect(xml).not.toContain('--seed');
+    expect(xml).toMatch(/To repeat this run:\nnpx zabsim replay first:1:z\S+ --real-time</);
   });
 });
 
@@ -252,7 +254,17 @@ describe('the report of a campaign in real time', () => {
     release: '3.8.0',
     seed: '1',
     runs: 9,
-    failures: [{ ...run(3), promise: 'liveness', shape: 'stuck', evidence: [], runs: 1, suspects: [] }],
+    failures: [
+      {
+        ...run(3),
+        promise: 'liveness',
+        shape: 'stuck',
+        evidence: [],
+        runs: 1,
+        suspects: [],
+        token: '1/3:zAbc',
+      },
+    ],
     troubles: [{ ...run(4), kind: 'threw', error: 'zk1 did not start' }],
   });
 

@@ -42,9 +42,15 @@ const NEW = failure('atomicity', {
   origin: 'patch',
   trial: { patch: ALWAYS, baseline: NEVER },
   file: 'new.yaml',
+  token: '7/1:zNew',
 });
 const OTHERS = [
-  failure('liveness', { origin: 'baseline', trial: { patch: NEVER, baseline: ALWAYS }, file: 'old.yaml' }),
+  failure('liveness', {
+    origin: 'baseline',
+    trial: { patch: NEVER, baseline: ALWAYS },
+    file: 'old.yaml',
+    token: '7/1:zOld',
+  }),
   failure('watches', { origin: 'both' }),
   failure('session-reads', { origin: 'patch' }),
 ];
@@ -71,8 +77,8 @@ describe('the report of a campaign with a baseline', () => {
   });
 
   it('repeats a repaired failure on the baseline, and a new one on the patch', () => {
-    expect(textOf(report)).toContain('replay old.yaml --real --zookeeper plain');
-    expect(textOf(report)).toContain('replay new.yaml --real --zookeeper patched');
+    expect(textOf(report)).toContain('replay 7/1:zOld --real --zookeeper plain\n');
+    expect(textOf(report)).toContain('replay 7/1:zNew --real --zookeeper patched\n');
   });
 
   it('fails only for the new failure, also in JUnit', () => {

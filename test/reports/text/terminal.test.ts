@@ -12,6 +12,7 @@ import {
   recordOf,
   resultOf,
 } from '../../support/reports/report-runs.ts';
+import { withShortTokens } from '../../../scenarios/explain/replay/token.ts';
 
 const MARK = /[┃!│┆?x=]/;
 
@@ -50,7 +51,7 @@ describe('the report of a run on the terminal', () => {
       palette: PLAIN,
       verbose: true,
     });
-    await expect(text).toMatchFileSnapshot('../../golden/report-broken-promise-80.txt');
+    await expect(withShortTokens(text)).toMatchFileSnapshot('../../golden/report-broken-promise-80.txt');
   });
 
   it('tells an outage and the operations of a pass only once with --verbose', () => {

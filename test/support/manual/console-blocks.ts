@@ -28,7 +28,21 @@ export function outputOf(command: string, folder: string): string {
 /** The text of a page with today's output in its `console` blocks. All commands run in one folder, in order. */
 export function withTodaysOutput(page: string): string {
   const folder = exampleFolder();
-  return withOutput(page, (command) => outputOf(command, folder));
+  let log = '';
+  return withOutput(page, (command) => {
+    const output = outputOf(withWholeToken(command, log), folder);
+    log += output;
+    return output;
+  });
+}
+
+/** A page shortens a token to `38/3:z…`. Its reader copies the whole one from the earlier output. */
+export function withWholeToken(command: string, log: string): string {
+  const words = log.split(/\s/);
+  return command.replace(
+    /(\S+:z)…/,
+    (short, start: string) => words.find((word) => word.startsWith(start)) ?? short,
+  );
 }
 
 /** The text of a page with this output of each command in its `console` blocks. */

@@ -66,7 +66,7 @@ export const FOR_GUIDES: Expectations = {
       block('existing-tests.md', has, WITH_SEEDS.testedBy),
     ),
     block('properties.md', '// lock.ts', 'test/reports/manual/code-examples.test.ts'),
-    block('properties.md', 'repeat this run (', 'test/reports/api/log-of-a-test.test.ts'),
+    block('properties.md', 'To repeat this run (', 'test/reports/api/log-of-a-test.test.ts'),
     block('repeat-a-failure.md', 'code-survives is broken', 'test/reports/api/explain.test.ts'),
     block('change-the-protocol.md', 'return voters', IN_A_CHANGED_CLONE.testedBy),
     block('change-the-protocol.md', 'broken in', IN_A_CHANGED_CLONE.testedBy),

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Optional;
+import java.util.Map;
 import java.util.Scanner;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Nested;
@@ -29,7 +29,8 @@ public class Callers {
   }
 
   static void advise() throws IOException {
-    System.out.println(Repeat.advice(TestMethod.calling(), "7", Optional.of("3")));
+    TestMethod test = TestMethod.calling();
+    System.out.println(Repeat.advice(test, Map.of("title", "To repeat this run", "repeat", test.id() + ":7/3")));
   }
 
   @Test

@@ -16,6 +16,7 @@ import {
   savedRuns,
 } from '../../../support/scenarios/campaigns.ts';
 import { OLD_RELEASE, TUNED } from '../../../tools/seeds/tuned.ts';
+import { tokenIn } from '../../../support/reports/tokens.ts';
 
 /** `more` are words that contain spaces. */
 const fuzz = (words: string, outside: InFolder = {}, more: readonly string[] = []): Promise<EndedInFolder> =>
@@ -275,10 +276,10 @@ it('`replay` of a run with several failures names the command for each that it d
   const run = await commandInFolder(
     `replay ${TUNED.twoFailures}/0 --release ${OLD_RELEASE} --profile quick`.split(' '),
   );
-  const [, name, file = ''] = /^ +(\S+): npx zabsim replay (\S+)$/m.exec(run.stderr) ?? [];
-  const other = await commandInFolder(['replay', file], { disk: Object.fromEntries(run.files) });
+  const [, name, token = ''] = /^ +(\S+): npx zabsim replay (\S+)$/m.exec(run.stderr) ?? [];
+  const other = await commandInFolder(['replay', token]);
   expect(other.stdout).toContain(`reproduced bit for bit: ${name} is broken`);
-  expect(run.stdout).toMatch(new RegExp(`^reproduced bit for bit: (?!${name})`, 'm'));
+  expect(tokenIn(run.stdout).recorded.promise).not.toBe(name);
 });
 
 describe('a campaign with several runs that fail', () => {
@@ -296,10 +297,11 @@ describe('a campaign with several runs that fail', () => {
     expect(run.status).toBe(1);
   });
 
-  it('has runs that `replay` repeats in an empty folder, from the seed in the log', async () => {
+  it('has runs that `replay` makes from their seed alone, without calling them the same', async () => {
     const [first] = brokenRuns();
     const run = await commandInFolder(`replay ${FAILING.seed}/${first} ${draws}`.split(' '));
-    expect(run.stdout).toMatch(/^reproduced bit for bit: legal-packets is broken/m);
+    expect(run.stdout).toMatch(/legal-packets is broken[^]*^cannot tell whether this is the run of the log/m);
+    expect(run.stdout).not.toContain('bit for bit');
     expect(run.status).toBe(1);
   });
 
@@ -312,7 +314,7 @@ describe('a campaign with several runs that fail', () => {
   it.each([
     ['replay 4/0 --seed 1', 'has its own seed'],
     ['replay first --seed 1 --profile quick', 'only be used with a run of a campaign'],
-    ['replay .zabsim/failures/1-x.yaml', 'after "Without the file"'],
+    ['replay .zabsim/failures/1-x.yaml', 'below "To repeat this run"'],
   ])('is not repeated by %s', async (command, message) => {
     const run = await commandInFolder(command.split(' '));
     expect([run.status, run.stderr]).toEqual([2, expect.stringContaining(message)]);

@@ -21,6 +21,7 @@ import {
 } from '../../../support/reports/real-command-line.ts';
 import { timeless } from '../../../support/scenarios/campaigns.ts';
 import { planOf } from '../../../support/scenarios/scenario-text.ts';
+import { repeatIn } from '../../../support/reports/tokens.ts';
 
 const SERVERS = 'ensemble: { servers: [zk1, zk2, zk3], tickTime: 500ms }\nduration: 12s\n';
 const STURDY = `${SERVERS}clients:
@@ -75,15 +76,16 @@ describe('a campaign around a scenario that misses an expectation', () => {
     expect([status, stdout]).toEqual([1, expect.stringContaining('reproduced bit for bit: an expectation')]);
   });
 
-  it('prints a command with its options, which writes the same file in a new folder', async () => {
+  it('prints a command whose token has its options, and makes the run of its file in a new folder', async () => {
     const disk = { 'zoo.cfg': readFileSync('test/testdata/zoo-cfg/five-servers.cfg', 'utf8') };
     const first = await zabsim(`${FUZZ} --bail --calm 1s --config zoo.cfg --release 3.9.3`, FRAGILE, {
       disk,
     });
-    const again = await zabsim(/Without the file: (.*)/.exec(first.stdout)?.[1] ?? '', FRAGILE, { disk });
-    const path = /replay (\S+)/.exec(first.stdout)?.[1] ?? '';
-    expect(first.files.get(path)).toMatch(/drew 5 servers[^]*release: .?3\.9\.3/);
-    expect(again.files.get(path)).toBe(first.files.get(path));
+    const { command, fingerprint } = repeatIn(first.stdout);
+    const again = await zabsim(command, FRAGILE, { disk });
+    const file = first.files.get(/view (\S+)/.exec(first.stdout)?.[1] ?? '');
+    expect(file).toMatch(new RegExp(`drew 5 servers[^]*release: .?3\\.9\\.3[^]*${fingerprint}`));
+    expect(again.stdout).toMatch(new RegExp(`^the same failure, .* ${fingerprint}$`, 'm'));
   });
 
   it('gives the same report when it is resumed with more jobs, and refuses a changed scenario', async () => {
@@ -139,9 +141,9 @@ describe('one failure at a time', () => {
     }
   });
 
-  it('finds a failover that is too slow, and keeps the option in its command and on resuming', async () => {
+  it('finds a failover that is too slow, and keeps the option on resuming', async () => {
     const { status, stdout, folder } = await zabsim(`${FUZZ} --runs 40 --bail --one-at-a-time`, SLOW);
-    expect([status, stdout]).toEqual([1, expect.stringMatching(/Without the file: .* --one-at-a-time/)]);
+    expect([status, stdout]).toEqual([1, expect.stringContaining('without writes for 2s at most')]);
     expect((await zabsim(`${FUZZ} --resume`, SLOW, { folder })).stderr).toContain('another --one-at-a-time');
   });
 
@@ -163,7 +165,7 @@ describe('a red run of many seeds', () => {
       1,
       expect.stringContaining('"reproduce":"npx zabsim run mine.yaml --seed 4'),
     ]);
-    expect(files.get('j.xml')).toMatch(/npx zabsim run mine.yaml --seed 4[^<]*<\/failure>/);
+    expect(files.get('j.xml')).toMatch(/npx zabsim replay mine.yaml:4:z[^<]*<\/failure>/);
   });
 });
 

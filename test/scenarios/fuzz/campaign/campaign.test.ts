@@ -177,7 +177,9 @@ describe('a failure', () => {
     expect([...savedRuns(ended).keys()]).toEqual([
       expect.stringMatching(/^\.zabsim\/failures\/[0-9a-f]{8}-legal-packets\.yaml$/),
     ]);
-    expect(ended.notices).toEqual([{ kind: 'failureSaved', ...first }]);
+    expect(ended.notices).toEqual([
+      { kind: 'failureSaved', ...first, token: ended.report.failures[0]?.token },
+    ]);
     expect(campaignVerdict(ended.report)).toBe('broken');
   });
 

@@ -72,6 +72,12 @@ describe('the failure files of earlier campaigns', () => {
     ]);
   });
 
+  it('are not fixed if a recorded fault no longer strikes', async () => {
+    const disk = { 'a.yaml': olderBuild(withKeptPromise(text)).replace(/struck: \[.*?\]/, 'struck: [ffff]') };
+    const { regressions, files } = await regressionsIn(disk);
+    expect([regressions[0]?.state, [...files.keys()]]).toEqual(['notStruck', ['a.yaml']]);
+  });
+
   it('are kept if the build that recorded them no longer shows them, because nothing was repaired', async () => {
     const { regressions, files } = await regressionsIn({ 'a.yaml': withKeptPromise(text) });
     expect(regressions).toMatchObject([
