@@ -9,7 +9,7 @@ import { toMs } from '../kernel/time.ts';
 import { CAUSES } from '../catalogues/causes.ts';
 import { REMEDIES } from '../catalogues/remedies.ts';
 import { type Meaning, worstOf } from '../catalogues/harm.ts';
-import type { Outage, PromiseResult, RunResult } from '../trace/result.ts';
+import { MAX_STARTUP_MS, type Outage, type PromiseResult, type RunResult } from '../trace/result.ts';
 import { type Consequence, consequenceOf, LOST_BY_LEADER, SEPARATE_QUORUMS } from './consequences.ts';
 
 export interface RunEvidence {
@@ -128,7 +128,9 @@ function indirectHarm(checker: Checker, run: RunEvidence): Meaning {
   const intact = 'No acknowledged write was lost, and no client got a wrong answer';
   if (!consequencesOf(checker).some(({ interrupts }) => interrupts))
     return { harm: 'none', meaning: `${intact}.` };
-  const outages = run.outages.filter((outage) => timesMs.some((atMs) => isNear(outage, atMs)));
+  const outages = run.outages
+    .filter((outage) => !isUsualStart(outage))
+    .filter((outage) => timesMs.some((atMs) => isNear(outage, atMs)));
   if (outages.some(({ ensemble }) => ensemble))
     return { harm: 'serviceDown', meaning: `${intact}, but nobody could write at that time.` };
   if (outages.length > 0)
@@ -142,8 +144,15 @@ function indirectHarm(checker: Checker, run: RunEvidence): Meaning {
 /** The first time is that of the first violation. */
 const timesOf = ({ violations }: Checker): readonly number[] => [...violations.values()].flat().map(toMs);
 
-const isNear = ({ fromMs, toMs = Infinity }: Outage, atMs: number): boolean =>
+/** An open outage ends with the fault phase, because clients stop then, and nobody measures the service after it. */
+const isNear = ({ fromMs, ms, toMs = fromMs + ms }: Outage, atMs: number): boolean =>
   fromMs <= atMs + FOLLOWS_WITHIN_MS && atMs <= toMs;
+
+/**
+ * The first start of the ensemble is listed as an outage if the fault phase ends before it. That is no harm, because
+ * the same start would be no outage in a longer fault phase.
+ */
+const isUsualStart = ({ fromMs, ms }: Outage): boolean => fromMs === 0 && ms <= MAX_STARTUP_MS;
 
 const ofZooKeeper = ({ checkers }: RunEvidence): readonly Checker[] =>
   checkers.filter(({ name }) => isPromise(name));

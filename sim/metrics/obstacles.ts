@@ -1,6 +1,6 @@
 import { fromMs, type Micros } from '../kernel/time.ts';
 import type { Cause } from '../catalogues/causes.ts';
-import type { Obstacle, Refusal } from '../trace/result.ts';
+import { MAX_STARTUP_MS, type Obstacle, type Refusal } from '../trace/result.ts';
 import { distinct } from './causes/fault-log.ts';
 
 /** A shorter interruption is no outage, because a request that is sent during it only takes a little longer. */
@@ -9,11 +9,7 @@ export const MIN_OUTAGE: Micros = fromMs(100);
 /** An interruption that adjoins an outage counts from this length, because it prolongs that one. */
 export const MIN_ADJOINING: Micros = MIN_OUTAGE / 2;
 
-/**
- * The time before the first service is no outage, unless a fault, a limit or a server that starts later has made it
- * longer than this, or the service never began.
- */
-const MAX_STARTUP: Micros = fromMs(3000);
+const MAX_STARTUP: Micros = fromMs(MAX_STARTUP_MS);
 
 /** A period in which one obstacle prevented service. */
 export interface Part {

@@ -324,6 +324,12 @@ export interface Outage {
 /** Many clients give up after so long. A shorter outage that has ended is no reason for a warning. */
 export const LONG_OUTAGE_MS = 10_000;
 
+/**
+ * The time before the first service is no outage, unless a fault, a limit or a server that starts later has made it
+ * longer than this, or the service never began.
+ */
+export const MAX_STARTUP_MS = 3000;
+
 export const causesOf = ({ cause, otherCauses = [] }: Outage): readonly Cause[] =>
   cause === undefined ? otherCauses : [cause, ...otherCauses];
 

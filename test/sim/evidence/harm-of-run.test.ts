@@ -3,7 +3,9 @@ import type { Checker } from '../../../sim/checkers/checker.ts';
 import { OF_RULES } from '../../../sim/evidence/consequences.ts';
 import { type RunEvidence, withHarm } from '../../../sim/evidence/harm-of-run.ts';
 import { fromMs } from '../../../sim/kernel/time.ts';
-import type { Outage } from '../../../sim/trace/result.ts';
+import { runSimulation } from '../../../sim/run/simulation.ts';
+import { isBroken, type Outage } from '../../../sim/trace/result.ts';
+import { planOf } from '../../support/scenarios/scenario-text.ts';
 import { ALL_RULES } from '../../support/sim/planted/rules.ts';
 
 const violated = (name: string, rule: string, ...timesMs: number[]): Checker => ({
@@ -66,6 +68,49 @@ describe('the harm of a violation between servers', () => {
     ],
   ])('is not none if %s', (_, facts, harm) => {
     expect(judged(facts).own).toBe(harm);
+  });
+});
+
+describe('an outage that is open at the end of the fault phase', () => {
+  const open = (fromMs: number, ms: number): Outage => ({ fromMs, ms, ensemble: true }) as Outage;
+
+  it('is harm of a violation during it', () => {
+    expect(judged({ outages: [open(9000, 1000)] }).own).toBe('serviceDown');
+  });
+
+  it('is no harm of a violation after that end, when clients have stopped', () => {
+    expect(judged({ outages: [open(9000, 999)] }).own).toBe('none');
+  });
+});
+
+describe('a fault phase that ends before the ensemble has ever served', () => {
+  const harmWith = (outage: Partial<Outage>) => {
+    const checkers = [violated('legal-packets', 'unhandled-packet', 500)];
+    const outages = [{ fromMs: 0, ensemble: true, ...outage } as Outage];
+    return withHarm([], { checkers, outages, lostWrites: 0, isForked: false, cannotRecover: false }).harm;
+  };
+
+  it('shows no harm while the start has not taken longer than usual', () => {
+    expect(harmWith({ ms: 3000 })).toBe('none');
+  });
+
+  it('shows that the service was down if the start has taken longer', () => {
+    expect(harmWith({ ms: 3001 })).toBe('serviceDown');
+  });
+
+  it('differs from a short outage of an ensemble that has served', () => {
+    expect(harmWith({ fromMs: 400, ms: 300 })).toBe('serviceDown');
+  });
+
+  it('shows no harm of a bad packet that comes after its end', () => {
+    const plan = planOf(`
+release: 3.5.10
+ensemble: { servers: [zk1, { name: zk3, id: 3 }, { name: zk4, id: 4 }] }
+disks: { fsync: { uniform: [20ms, 150ms] } }
+processes: { boot: { uniform: [50ms, 150ms] }, stage: { uniform: [0s, 50us] } }
+duration: 638ms`);
+    const broken = runSimulation(plan, '702/6', { slices: false }).promises.filter(isBroken);
+    expect(broken).toMatchObject([{ name: 'legal-packets', harm: 'none' }]);
   });
 });
 
