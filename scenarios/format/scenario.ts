@@ -278,7 +278,7 @@ export function readScenario(
     ),
     captions: readCaptions(written.captions, names, durationMs, file.at('captions')),
     durationMs,
-    settlingMs: written.settling ?? written.calm ?? greatestOf({ ensemble, timeline }, defaultSettlingMs),
+    settlingMs: written.settling ?? written.calm ?? settlingOf({ ensemble, timeline }),
     release,
     serverReleases: readServerReleases(written, ensemble),
     gaps: written.gaps,
@@ -347,15 +347,25 @@ export function defaultSettlingMs(config: Omit<EnsembleConfig, 'servers'>): numb
   return 2 * (electionMs + (initLimit + syncLimit) * tickTime + PROBE_TIMEOUT_MS);
 }
 
+/** The `settling` of a file that has none. A restart with other limits may make it longer. */
+export const settlingOf = (plan: Pick<RunPlan, 'ensemble' | 'timeline'>): number =>
+  greatestOf(plan, defaultSettlingMs);
+
+/**
+ * `brief` leaves out a `settling` that is the default. Any other `settling` stands before `duration`, so a file that has
+ * its `duration` has lost no setting. `generated` stands before `recorded`, which tells the two layouts apart.
+ */
+type Layout = 'full' | 'brief';
+
 /**
  * Writes a plan as a scenario file that a person can read and change. Loading the file gives the same plan again,
  * except for `source`, and so the same runs. `header` becomes a comment at the top. With a tape, or with a long
  * recording of code, the plan becomes a tape file.
  */
-export function writeScenario(plan: RunPlan, header = ''): string {
+export function writeScenario(plan: RunPlan, header = '', layout: Layout = 'full'): string {
   if (plan.tape !== undefined)
     return tapeText(plan, writeScenario({ ...plan, tape: undefined, recorded: undefined }, header));
-  const [scenario, code] = [withoutCode(plan, header), writtenCode(plan)];
+  const [scenario, code] = [withoutCode(plan, header, layout), writtenCode(plan)];
   const turns = [...code.values()].flat();
   if (sum(turns, ({ length }) => length) > MAX_YAML) return codeTapeText(plan, scenario, code);
   const places = plan.places === undefined ? [] : [`places: ${JSON.stringify(plan.places)}`];
@@ -368,8 +378,15 @@ const MAX_YAML = 0.9 * MAX_CHARACTERS;
 
 const textOf = (lines: Lines): string => lines.map((line) => `${line}\n`).join('');
 
-function withoutCode(plan: RunPlan, header: string): string {
-  const { name, description, ensemble, expectations, durationMs, settlingMs } = plan;
+function phaseLines(plan: RunPlan, layout: Layout): Lines {
+  const duration = timeText(plan.durationMs);
+  const settling = timeText(plan.settlingMs);
+  if (layout === 'full') return pairs({ duration, settling });
+  return pairs({ settling: plan.settlingMs === settlingOf(plan) ? undefined : settling, duration });
+}
+
+function withoutCode(plan: RunPlan, header: string, layout: Layout): string {
+  const { name, description, ensemble, expectations } = plan;
   const { release, gaps, steps } = plan;
   const statedMs = plan.healthy?.answersWithinMs;
   const healthy = plan.healthy && (statedMs === undefined ? {} : { answersWithin: timeText(statedMs) });
@@ -391,15 +408,14 @@ function withoutCode(plan: RunPlan, header: string): string {
       healthy,
       inspections: plan.inspections,
       history,
-      recorded,
-      generated: true,
+      ...(layout === 'full' ? { recorded, generated: true } : { generated: true, recorded }),
       idleFaults: plan.idleFaults,
     }),
     ...ensembleLines(ensemble, plan.serverReleases),
     ...environmentLines(plan, nameOf),
     ...clientLines(plan, nameOf),
     ...timelineLines(plan, nameOf),
-    ...pairs({ duration: timeText(durationMs), settling: timeText(settlingMs) }),
+    ...phaseLines(plan, layout),
     ...expectationLines(expectations, nameOf),
     ...captionLines(plan.captions ?? [], nameOf),
     ...pairs({ checks: plan.ownChecks?.length === 0 ? undefined : plan.ownChecks }),

@@ -21,7 +21,7 @@ export interface FailureToSave extends DefectExplanation {
   readonly drawn: RunPlan;
   /** The number of runs that shrinking has made. */
   readonly attempts: number;
-  /** False if shrinking ran out of time. */
+  /** False if a limit has ended the shrinking. */
   readonly isMinimal: boolean;
   /** False if the failure has another shape than that of the drawn plan. */
   readonly keepsShape: boolean;
@@ -113,7 +113,7 @@ async function writePlan(
   run: SavedRun,
 ): Promise<string> {
   const { writeScenario } = await import('../../format/scenario.ts');
-  const body = writeScenario(plan, '');
+  const body = writeScenario(plan, '', 'brief');
   const hash = createHash('sha256').update(body).digest('hex');
   const paths = HASH_LENGTHS.map((length) => joinPath(folder, `${hash.slice(0, length)}-${plan.name}.yaml`));
   // A file of the same plan contains its whole hash.
@@ -125,8 +125,8 @@ async function writePlan(
   const old = files.read(path);
   // The file of the same failure is kept, because the user may have edited it, unless it is only cut off.
   if (old !== undefined && !isBeginningOf(body, old)) return path;
-  const comment = [...(header?.(run, path) ?? []), `Hash of what follows: ${hash}`].join('\n');
-  files.write(path, writeScenario(plan, comment));
+  const comment = [...(header?.(run, path) ?? []), `Hash of the scenario: ${hash}`].join('\n');
+  files.write(path, writeScenario(plan, comment, 'brief'));
   return path;
 }
 
@@ -137,15 +137,29 @@ function isBeginningOf(body: string, text: string): boolean {
 }
 
 /**
+ * The layouts of files that Zabsim has written, the newest first. Each is known by its header, or else by the order of
+ * its first keys, because a user may replace the header. `end` is the last of its settings.
+ */
+const LAYOUTS = [
+  {
+    sign: /^(?:# Hash of the scenario: |generated: true\s+recorded:)/m,
+    end: /^duration:.*(?:[\r\n]|s$)/m,
+  },
+  {
+    sign: /^(?:# Hash of what follows: |recorded: .*\s+generated: true)/m,
+    end: /^(?:settling:.*(?:[\r\n]|s$)|expect:)/m,
+  },
+];
+
+/**
  * Whether a stored failure file has lost its end, which a full disk could cause in earlier builds. The remainder may
- * still be a valid scenario, but another one. In each file that Zabsim writes, `settling` follows the faults, and only
- * the recorded operations of user code follow `settling`.
+ * still be a valid scenario, but another one. The recorded operations of user code follow all settings.
  */
 export function isCutShort(files: Files, path: string): boolean {
   const text = files.beginningOf(path).startsWith('# ') ? (files.read(path) ?? '') : '';
-  const isWritten = /^(?:# Hash of what follows: |recorded: .*\s+generated: true)/m.test(text);
-  if (/^code:/m.test(text)) return isWritten && !/[\r\n]$/.test(text);
-  return isWritten && !/^(?:settling:.*(?:[\r\n]|s$)|expect:)/m.test(text);
+  const layout = LAYOUTS.find(({ sign }) => sign.test(text));
+  if (layout === undefined) return false;
+  return /^code:/m.test(text) ? !/[\r\n]$/.test(text) : !layout.end.test(text);
 }
 
 export const CUT_SHORT = 'its end is cut off, perhaps by a full disk';

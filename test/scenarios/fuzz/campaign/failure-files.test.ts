@@ -3,7 +3,9 @@ import { basename } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { loadText } from '../../../../scenarios/format/loader.ts';
+import { settlingOf } from '../../../../scenarios/format/scenario.ts';
 import {
+  isCutShort,
   saveFailure,
   type FailureToSave,
   type RunFolder,
@@ -76,6 +78,31 @@ describe('a saved failure', () => {
     const edited = whole.replace('duration: 3s', 'duration: 4s');
     expect(await savedOver(edited)).toEqual([edited]);
   });
+
+  it.each([
+    ['the default', settlingOf(broken), false],
+    ['another time', 90_000, true],
+  ])(
+    'is known to be cut off wherever it ends early, if its settling is %s',
+    async (_, settlingMs, isWritten) => {
+      const folder = emptyFolder();
+      const path = await saveFailure(folder, {
+        ...failure,
+        plan: { ...broken, settlingMs, captions: undefined },
+      });
+      const whole = readFileSync(path, 'utf8');
+      const isCut = (text: string): boolean => {
+        writeFileSync(path, text);
+        return isCutShort(folder.files, path);
+      };
+      expect(whole.includes('settling:')).toBe(isWritten);
+      expect(loadText(path, whole)).toMatchObject({ plan: { settlingMs } });
+      for (let end = whole.indexOf('\nname:'); end <= whole.length; end++)
+        expect(isCut(whole.slice(0, end))).toBe(end < whole.trimEnd().length);
+      const withOwnHeader = whole.replace(/^(?:#.*\n)+/, '# Our ticket 12\n');
+      expect([withOwnHeader, withOwnHeader.replace(/^duration:.*/ms, '')].map(isCut)).toEqual([false, true]);
+    },
+  );
 
   it('must break its promise', async () => {
     const kept = { ...withoutResult, plan: { ...broken, release: 'default' } };
