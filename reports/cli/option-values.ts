@@ -22,7 +22,7 @@ export const DEFAULT_FAILURES = '.zabsim/failures';
  * The limits of a campaign. `replay` draws and shrinks one of its runs with the same ones. PERF: V8 calls its builtins
  * directly only if the heap may grow to 2 GiB (Isolate::InitializeIsShortBuiltinCallsEnabled).
  */
-export const DEFAULT_LIMITS = { shrinkTime: '60s', runTimeout: '60s', runMemory: 2048 };
+export const DEFAULT_LIMITS = { runTimeout: '60s', runMemory: 2048 };
 
 /** Real servers that elect without end take minutes to reach the limit of events. */
 export const REAL_RUN_TIMEOUT = '10m';

@@ -144,12 +144,24 @@ function failureHeader(failure: FailureToSave, evidence: readonly string[], path
   ];
 }
 
-function shrinkLines({ attempts, isMinimal, keepsShape, plan, promise }: FailureToSave): readonly string[] {
-  if (attempts === 0) return ['It was not shrunk.'];
-  const end = isMinimal ? '' : '. There was no time to shrink it further';
+const WHY_CUT = {
+  time: '--shrink-time was over, so another machine may give another file',
+  work: 'its limit of work was reached; with --shrink-time it may get further',
+} as const;
+
+function shrinkLines({
+  attempts,
+  shrinkingCut,
+  keepsShape,
+  plan,
+  promise,
+}: FailureToSave): readonly string[] {
+  const cut = shrinkingCut === undefined ? [] : [`Shrinking ended early, because ${WHY_CUT[shrinkingCut]}.`];
+  if (attempts === 0) return ['It was not shrunk.', ...cut];
   const same = keepsShape ? '' : ', with different evidence, so it may be another defect';
   return [
-    `It was shrunk in ${counted(attempts, 'run')} to ${planSizeText(plan)}${end}.`,
+    `It was shrunk in ${counted(attempts, 'run')} to ${planSizeText(plan)}.`,
+    ...cut,
     `It still breaks ${promise}${same}.`,
   ];
 }

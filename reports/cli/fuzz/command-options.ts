@@ -131,10 +131,10 @@ const campaignOptions = (command: Command): Command =>
     )
     .option('--resume', 'continue the campaign of the journal; --runs or --time may be larger than before')
     .addOption(
-      timeOption(
+      option(
         '--shrink-time <time>',
-        'the time limit for shrinking one failure',
-        DEFAULT_LIMITS.shrinkTime,
+        'a time limit for shrinking one failure; by default the limit counts work, so every machine gives the same file',
+        durationMs,
       ),
     )
     .addOption(

@@ -8,7 +8,7 @@ import { savedRunHeader, scenarioSeedNote } from '../../text/fuzz-messages.ts';
 import { filesOf } from '../created-files.ts';
 import type { CommandLineDeps } from '../deps.ts';
 import type { ExitStatus } from '../exit-status.ts';
-import { DEFAULT_FAILURES, DEFAULT_LIMITS, durationMs, runTimeoutMs } from '../option-values.ts';
+import { DEFAULT_FAILURES, DEFAULT_LIMITS, runTimeoutMs } from '../option-values.ts';
 import { withProgress } from '../progress.ts';
 import { openReports, publish } from './publish.ts';
 import type { CampaignOptions } from '../../../scenarios/fuzz/campaign/options.ts';
@@ -45,10 +45,10 @@ export async function findAgain(
   { profile, strategy, release, json = false, junit }: DrawOptions,
   servers: Partial<CampaignOptions> = {},
 ): Promise<string | ExitStatus> {
-  const { shrinkTime, runMemory } = DEFAULT_LIMITS;
+  const { runMemory } = DEFAULT_LIMITS;
   const limits = { timeoutMs: runTimeoutMs(servers.real !== undefined), heapMb: runMemory };
   const files = filesOf(deps);
-  const where = { failures: DEFAULT_FAILURES, files, shrinkMs: durationMs(shrinkTime), limits };
+  const where = { failures: DEFAULT_FAILURES, files, limits };
   const options = { seed, only: index, profile, strategy, release, judge: JUDGE, ...where, ...servers };
   const { report } = await withProgress(deps, 'drawing the run again, and shrinking it', () =>
     runCampaign(options, deps.interruptSignal(), { fileHeader: savedRunHeader }),

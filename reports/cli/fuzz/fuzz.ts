@@ -48,7 +48,7 @@ export interface FuzzFlags extends PublishOptions {
   readonly failures: string;
   readonly resume?: boolean;
   readonly journal?: string;
-  readonly shrinkTime: number;
+  readonly shrinkTime?: number;
   readonly runTimeout?: number;
   readonly runMemory: number;
   /** The URL, or true if the URL is in ZABSIM_QUEUE. */

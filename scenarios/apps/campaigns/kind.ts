@@ -3,6 +3,7 @@ import type { ClientHost } from '../../../sim/java-clients/client-host.ts';
 import type { LockstepHost } from '../../../sim/java-servers/lockstep-host.ts';
 import type { PromiseResult, RunResult } from '../../../sim/trace/result.ts';
 import type { DefectExplanation } from '../../fuzz/campaign/report.ts';
+import type { ShrinkBudget } from '../../fuzz/campaign/shrink-budget.ts';
 import type { Attribution } from '../../fuzz/campaign/stored-fields.ts';
 import type { Draws, NumberedRun, PrepareJob } from '../../fuzz/campaign/worker-jobs.ts';
 import type { Coverage } from '../../fuzz/coverage.ts';
@@ -19,7 +20,7 @@ export type CampaignRun = PlannedRun & { readonly index: number; readonly draws?
 
 export interface Findings extends Pick<FuzzOutcome, 'broken' | 'real' | 'tested'> {
   readonly result: RunResult;
-  /** How long the run itself took. With this, shrinking uses the result again, and leaves a slow run as it is. */
+  /** How long the run itself took. With this, shrinking uses the result again. */
   readonly ms?: number;
 }
 
@@ -42,7 +43,7 @@ export interface CampaignKind {
   /** Makes a failed run again. By default, the plan runs on the hosts, and the evidence has no slices of the trace. */
   runAgain?(run: PlannedRun, options: { readonly slices: boolean }): RunResult;
   /** By default, everything in the plan may shrink. */
-  shrink?(run: FailedRun, hasTime: () => boolean): Shrunk;
+  shrink?(run: FailedRun, budget: ShrinkBudget): Shrunk;
   /** `whole` is the run before it was shrunk. */
   explain(run: FailedRun, whole: FailedRun): DefectExplanation | Promise<DefectExplanation>;
 }

@@ -6,15 +6,17 @@ import { LockstepHost } from '../../../sim/java-servers/lockstep-host.ts';
 import type { PlannedRun, RunPlan } from '../../../sim/plan/plan.ts';
 import { attached } from '../../../sim/run/repeat.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
-import type { RunResult } from '../../../sim/trace/result.ts';
+import type { PromiseResult, RunResult } from '../../../sim/trace/result.ts';
 import { failureNamed, failuresIn } from '../../explain/replay/failures.ts';
 import { struckIn } from '../../fuzz/added-faults/struck.ts';
 import type { DefectExplanation } from '../../fuzz/campaign/report.ts';
+import type { ShrinkBudget } from '../../fuzz/campaign/shrink-budget.ts';
 import type { FuzzedScenario, ScenarioDraws } from '../../fuzz/campaign/stored-fields.ts';
 import type { NumberedRun, PrepareJob } from '../../fuzz/campaign/worker-jobs.ts';
 import type { Coverage } from '../../fuzz/coverage.ts';
 import { type BrokenPromise, brokenPromiseOf } from '../../fuzz/run-one.ts';
 import { addedFaultPasses } from '../../fuzz/shrink/added-faults.ts';
+import { struckBy } from '../../fuzz/shrink/attempts.ts';
 import { shrinkPlan, type Shrunk } from '../../fuzz/shrink/shrink.ts';
 import { responsibleFor } from '../../history/responsible-defects.ts';
 import { addedKindsIn } from '../fuzz-scenario/added-kinds.ts';
@@ -105,22 +107,28 @@ export class ScenarioCampaign implements CampaignKind {
     return withFairLimits(plan, this.#ownFaults, runSimulation(this.#attached(plan), seed, options));
   }
 
-  /** Only the added faults shrink. */
-  shrink({ plan, seed, failure }: FailedRun, hasTime: () => boolean): Shrunk {
+  /** Only the added faults shrink. The failure keeps its shape, and its harm unless that is unknown. */
+  shrink({ plan, seed, failure, result }: FailedRun, budget: ShrinkBudget): Shrunk {
     const whole = ({ timeline }: RunPlan): RunPlan => ({ ...plan, timeline });
-    const fails = (smaller: RunPlan) => this.#shapeOf(whole(smaller), seed, failure.name) === failure.shape;
-    const shrunk = shrinkPlan({ plan, passes: addedFaultPasses(this.#ownFaults), fails, hasTime });
+    let { faults } = result;
+    const fails = (smaller: RunPlan): boolean => {
+      const run = this.#attempt({ plan: whole(smaller), seed });
+      budget.onRun((run ?? result).events);
+      if (run === undefined || !isAlike(failure, failureNamed(run, failure.name))) return false;
+      faults = run.faults;
+      return true;
+    };
+    const courseOf = () => ({ brokenAtMs: plan.durationMs, injected: struckBy(faults) });
+    const passes = addedFaultPasses(this.#ownFaults);
+    const shrunk = shrinkPlan({ plan, passes, fails, courseOf, hasBudget: budget.hasBudget });
     return { ...shrunk, plan: whole(shrunk.plan) };
   }
 
-  /** The harm is that of the shrunk run, which still has all clients. */
   explain(run: FailedRun): DefectExplanation {
-    const { name, harm, meaning, message } = run.failure;
+    const { name } = run.failure;
     // Only simulated servers can run without one of their defects.
     const isSearched = isPromise(name) && this.#hosts.servers === undefined;
     return {
-      ...(harm && meaning && { harm, meaning }),
-      ...(message !== undefined && { message }),
       ...(isSearched && { brokenBy: responsibleFor(name, this.#attached(run.plan), run.seed) }),
       ...this.#describe({ ...run, ownFaults: this.#ownFaults }),
     };
@@ -135,9 +143,9 @@ export class ScenarioCampaign implements CampaignKind {
   }
 
   /** Each attempt runs to its end, because a known defect is a part of the shape only if it explains the whole run. */
-  #shapeOf(plan: RunPlan, seed: string, promise: string): string | undefined {
+  #attempt(run: PlannedRun): RunResult | undefined {
     try {
-      return failureNamed(this.runAgain({ plan, seed }, { slices: false }), promise)?.shape;
+      return this.runAgain(run, { slices: false });
     } catch {
       return undefined;
     }
@@ -152,3 +160,6 @@ export class ScenarioCampaign implements CampaignKind {
     return failures.map((failure) => judged.find(({ promise }) => promise === failure.promise) ?? failure);
   }
 }
+
+const isAlike = (drawn: PromiseResult, smaller: PromiseResult | undefined): boolean =>
+  smaller?.shape === drawn.shape && (drawn.harm === 'unknown' || smaller?.harm === drawn.harm);

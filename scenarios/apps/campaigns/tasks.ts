@@ -10,6 +10,7 @@ import { failureNamed, failuresIn } from '../../explain/replay/failures.ts';
 import { withoutVerdict } from '../../fuzz/campaign/campaign-totals.ts';
 import type { Violated } from '../../fuzz/campaign/process-worker.ts';
 import type { DefectExplanation } from '../../fuzz/campaign/report.ts';
+import { ShrinkBudget, SIMULATED_WORK, WORK_WITH_JVM } from '../../fuzz/campaign/shrink-budget.ts';
 import type { Attribution, Side } from '../../fuzz/campaign/stored-fields.ts';
 import type {
   ExplainedFailure,
@@ -19,7 +20,7 @@ import type {
   ReplayJob,
   ShrinkJob,
 } from '../../fuzz/campaign/worker-jobs.ts';
-import { unshrunk } from '../../fuzz/campaign/worker-tasks.ts';
+import { meaningOf, unshrunk } from '../../fuzz/campaign/worker-tasks.ts';
 import { Coverage } from '../../fuzz/coverage.ts';
 import { type FuzzOutcome, outcomeOf } from '../../fuzz/run-one.ts';
 import { shrinkFailure } from '../../fuzz/shrink/failure.ts';
@@ -29,10 +30,11 @@ import { inNewJvm, keepScenario } from '../real-servers/repeat.ts';
 import type { CampaignKind, CampaignRun, FailedRun } from './kind.ts';
 
 /**
- * Shrinking a run and keeping its logs takes at least five further runs. So a run that has taken longer than this, and
- * longer than the time for shrinking, is saved as it is. That changes only its file: its standing is already decided.
+ * Shrinking a run and keeping its logs takes at least five further runs. So a large run is saved as it is, if it is a
+ * known failure or takes more than the limit of shrinking by itself. That changes only its file: its standing is already
+ * decided. A run is large by its events, or with a limit in time by its time.
  */
-const SLOW_RUN_MS = 10_000;
+const LARGE_RUN = { events: 100_000, ms: 10_000 };
 /** The file of a known failure is only one more example of its defect, so few runs are spent on shrinking it. */
 const ATTEMPTS_IF_KNOWN = 10;
 
@@ -87,22 +89,27 @@ export class Tasks {
     return this.#explain(failed, failed, this.#kind.keepsLogsIn === 'explain');
   }
 
-  /** Without time, the run stays as it is. */
   async shrinkRun(job: ShrinkJob): Promise<ExplainedFailure | DefectExplanation> {
-    const { index, origin, promise, timeMs } = job;
+    const { index, promise, timeMs } = job;
     const last = index === this.#last?.index ? this.#last : undefined;
     const drawn = this.#kind.draw(job);
     const whole = last ? failedRun(drawn, last.result, promise) : this.#runAgain(drawn, job, timeMs === 0);
     if (whole === undefined) return { repeatable: false };
-    const isSlow = (last?.ms ?? 0) > Math.max(origin === 'known' ? 0 : timeMs, SLOW_RUN_MS);
-    const shrunk = isSlow || timeMs === 0 ? undefined : this.#shrink(whole, job);
+    const hasLogs = this.#kind.keepsLogsIn === 'shrink';
+    const tooLarge = hasLogs
+      ? limitBelow({ events: whole.result.events, ms: last?.ms ?? 0 }, job)
+      : undefined;
+    const shrunk = tooLarge !== undefined || timeMs === 0 ? undefined : this.#shrink(whole, job);
     const small = shrunk === undefined ? whole : this.#runAgain({ ...whole, plan: shrunk.plan }, job);
     if (small === undefined) return { repeatable: false };
     const result = { ...small.result, promises: failuresIn(small.result) };
-    const failure = { ...unshrunk(whole.plan, result, promise), ...shrunk };
+    const failure = {
+      ...unshrunk(whole.plan, result, promise),
+      ...shrunk,
+      ...(tooLarge && { shrinkingCut: tooLarge }),
+    };
     if (this.#kind.hasTrials === true) return failure;
-    const hasLogs = this.#kind.keepsLogsIn === 'shrink' && !isSlow;
-    return { ...failure, ...(await this.#explain(small, whole, hasLogs)) };
+    return { ...failure, ...(await this.#explain(small, whole, hasLogs && tooLarge === undefined)) };
   }
 
   async #outcomeOf(run: CampaignRun): Promise<Omit<FuzzOutcome, 'wallMs'>> {
@@ -127,30 +134,28 @@ export class Tasks {
     return failedRun(run, result, promise);
   }
 
-  #shrink(run: FailedRun, { promise, origin, timeMs }: ShrinkJob): Shrunk {
-    const endMs = performance.now() + timeMs;
-    const isInTime = (): boolean => performance.now() < endMs;
-    if (this.#kind.shrink !== undefined) return this.#kind.shrink(run, isInTime);
+  #shrink(run: FailedRun, job: ShrinkJob): Shrunk & DefectExplanation {
+    const { clients, servers } = this.#kind.hostsOf(job.origin);
+    const budget = new ShrinkBudget((clients ?? servers) ? WORK_WITH_JVM : SIMULATED_WORK, job.timeMs);
+    const shrunk = this.#kind.shrink?.(run, budget) ?? this.#shrinkAll(run, job, budget);
+    return { ...shrunk, ...budget.cutOf(shrunk) };
+  }
+
+  #shrinkAll({ plan, seed }: FailedRun, { promise, origin }: ShrinkJob, budget: ShrinkBudget): Shrunk {
     let attemptsLeft = origin === 'known' ? ATTEMPTS_IF_KNOWN : Infinity;
-    const hasTime = (): boolean => attemptsLeft-- > 0 && isInTime();
-    const shrunk = shrinkFailure({
-      plan: this.#attached(run.plan, origin),
-      seed: run.seed,
-      promise,
-      hasTime,
-    });
+    const hasBudget = (): boolean => attemptsLeft-- > 0 && budget.hasBudget();
+    const { onRun } = budget;
+    const shrunk = shrinkFailure({ plan: this.#attached(plan, origin), seed, promise, hasBudget, onRun });
     return { ...shrunk, plan: { ...shrunk.plan, real: undefined } };
   }
 
-  /** The harm is that of the whole run, because shrinking removes the clients that the failure does not need. */
   async #explain(run: FailedRun, whole: FailedRun, hasLogs: boolean): Promise<DefectExplanation> {
     const { plan, seed, result, failure } = run;
-    const { harm, meaning } = whole.failure;
     const { clients, servers } = this.#kind.hostsOf();
     const kept = hasLogs ? { folder: keepScenario({ ...plan, name: failure.name }, seed) } : {};
     const newHosts = [clients?.inNewJvm() ?? [], servers ? inNewJvm(servers, kept) : []].flat();
     return {
-      ...(harm && meaning && { harm, meaning }),
+      ...meaningOf(failure),
       ...(await this.#kind.explain(run, whole)),
       ...kept,
       ...(newHosts.length > 0 && { repeatable: isRepeatable(newHosts, plan, result) }),
@@ -161,6 +166,13 @@ export class Tasks {
     const { clients, servers } = this.#kind.hostsOf(origin);
     return attached(plan, [clients, servers]);
   }
+}
+
+/** The limit for which this run of real servers is too large. Undefined if it is worth shrinking. */
+function limitBelow(run: typeof LARGE_RUN, { origin, timeMs }: ShrinkJob): DefectExplanation['shrinkingCut'] {
+  const isKnown = origin === 'known';
+  if (timeMs !== undefined) return run.ms > Math.max(isKnown ? 0 : timeMs, LARGE_RUN.ms) ? 'time' : undefined;
+  return run.events > (isKnown ? LARGE_RUN.events : WORK_WITH_JVM.total) ? 'work' : undefined;
 }
 
 function failedRun({ plan, seed }: PlannedRun, result: RunResult, promise: string): FailedRun | undefined {

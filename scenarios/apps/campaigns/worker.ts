@@ -30,9 +30,6 @@ export type WorkerSetup =
 const BUILT = import.meta.url.endsWith('.ts') ? '../../../dist' : '../../..';
 const PROGRAM = new URL(`${BUILT}/reports/cli/fuzz/campaign-process.js`, import.meta.url);
 
-/** Besides its time, shrinking gets the limit of a run for each of these: the drawn run, the last attempt, the rest. */
-const LIMITS_OF_SHRINKING = 3;
-
 /** Has its jobs done by `Tasks` in another process. */
 export class KindWorker extends ProcessWorker {
   constructor(limits: WorkerLimits, setup: WorkerSetup) {
@@ -67,15 +64,14 @@ export class KindWorker extends ProcessWorker {
 
   /** Undefined if one of the runs had no verdict. */
   protected async shrinkAlone(job: ShrinkJob): Promise<ExplainedFailure | DefectExplanation | undefined> {
-    const timeoutMs = job.timeMs + LIMITS_OF_SHRINKING * this.limits.timeoutMs;
-    const reply = await this.reply<DefectExplanation>(job, timeoutMs);
+    const reply = await this.reply<DefectExplanation>(job, this.timeoutOfShrinking(job));
     return 'error' in reply ? undefined : reply.result;
   }
 }
 
 /** Adds the trials. Each of their runs is a job, so it has the time limit for itself. */
 export class PatchWorker extends KindWorker {
-  /** The whole run has the trial, so the time for shrinking decides nothing. Only a new failure is worth that time. */
+  /** The whole run has the trial, so the limit of shrinking decides nothing. Only a new failure is worth shrinking. */
   override async shrink(job: ShrinkJob): Promise<ExplainedFailure | DefectExplanation> {
     const isNew = (trial: RerunCounts): boolean => standingOf({ origin: sideOf(job), trial }) === 'new';
     const whole = await this.#draw(job);

@@ -91,7 +91,7 @@ export function smallerPlan(
   const failureOf = shortRuns(result.seed, name);
   const fails = (smaller: RunPlan): boolean => failureOf(smaller)?.shape === shape;
   if (!fails(plan)) return undefined;
-  return shrinkPlan({ plan, fails, courseOf: failureOf, hasTime: () => left-- > 0 }).plan;
+  return shrinkPlan({ plan, fails, courseOf: failureOf, hasBudget: () => left-- > 0 }).plan;
 }
 
 function simulatedDefects(run: RealRun, broken: PromiseResult, budget: typeof SEEDS): readonly string[] {

@@ -31,8 +31,8 @@ export interface CampaignOptions extends GivenSettings {
   /** The number of workers on this machine, by default one for each core. */
   readonly jobs?: number | undefined;
   readonly limits: WorkerLimits;
-  /** The time for shrinking one failure. */
-  readonly shrinkMs: number;
+  /** The time for shrinking one failure. By default the limit counts work, and is the same on every machine. */
+  readonly shrinkMs?: number | undefined;
   /** Lets the workers of a queue make the runs. The workers on this machine then only replay and shrink. */
   readonly queue?: QueueOptions | undefined;
   /** By default the disk. */

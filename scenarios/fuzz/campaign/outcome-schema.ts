@@ -43,6 +43,7 @@ export const EXPLANATION = {
   exception: optional(objectWith({ server: isText, stack: listOf(isText) })),
   trial: optional(areReruns),
   unexplained: optional(isText),
+  shrinkingCut: optional(oneOf(['time', 'work'])),
   suspects: optional(listOf(isText)),
   folder: optional(isText),
   repeatable: optional(isFlag),

@@ -53,6 +53,11 @@ let triedFlags: readonly string[] | undefined;
 /** Trying the flags starts a process, so all workers share the result. */
 const workerFlags = (): readonly string[] => (triedFlags ??= supportedFlags());
 
+/** Shrinking that is limited by work takes about a minute at most. It counts as hung only after half an hour. */
+const HUNG_AFTER_MS = 30 * 60_000;
+/** Besides its time, shrinking gets the limit of a run for each of these: the drawn run, the last attempt, the rest. */
+const RUNS_BESIDE_SHRINKING = 3;
+
 /** Does jobs in another process. The process starts with the first job, and is replaced only if it fails. */
 export class ProcessWorker implements FuzzWorker {
   protected readonly limits: WorkerLimits;
@@ -98,12 +103,18 @@ export class ProcessWorker implements FuzzWorker {
 
   async shrink(job: ShrinkJob): Promise<ExplainedFailure | DefectExplanation> {
     const { draws, index } = job;
-    const explanation = await this.explain({ draws, index }, job);
-    // The last attempt may begin just before the time is over, and then the shrunk plan runs once more.
-    const timeoutMs = job.timeMs + 2 * this.limits.timeoutMs;
-    const defects = explanation.brokenBy?.defects ?? [];
-    const reply = await this.reply<ExplainedFailure>({ ...job, defects }, timeoutMs);
-    return 'error' in reply ? explanation : { ...reply.result, ...explanation };
+    // The responsible defects guide the shrinking, so by default a slow machine must not end the search for them.
+    const searchMs = this.limits.timeoutMs + (job.timeMs === undefined ? HUNG_AFTER_MS : 0);
+    const ofDrawn = await this.#search({ draws, index }, job, searchMs);
+    const defects = ofDrawn.brokenBy?.defects ?? [];
+    const reply = await this.reply<ExplainedFailure>({ ...job, defects }, this.timeoutOfShrinking(job));
+    if ('error' in reply) return ofDrawn;
+    const { plan, attempts } = reply.result;
+    const seed = seedIn(draws, index);
+    return {
+      ...reply.result,
+      ...(attempts === 0 ? ofDrawn : await this.#search({ plan, seed }, job, searchMs)),
+    };
   }
 
   async close(): Promise<void> {
@@ -116,9 +127,21 @@ export class ProcessWorker implements FuzzWorker {
     return outcomeIn(await this.reply(job, this.limits.timeoutMs), 0, job.seed, startedMs);
   }
 
-  protected async explain(run: ExplainJob['run'], { promise }: Violated): Promise<DefectExplanation> {
+  protected timeoutOfShrinking({ timeMs = HUNG_AFTER_MS }: ShrinkJob): number {
+    return timeMs + RUNS_BESIDE_SHRINKING * this.limits.timeoutMs;
+  }
+
+  protected explain(run: ExplainJob['run'], failure: Violated): Promise<DefectExplanation> {
+    return this.#search(run, failure, this.limits.timeoutMs);
+  }
+
+  async #search(
+    run: ExplainJob['run'],
+    { promise }: Violated,
+    timeoutMs: number,
+  ): Promise<DefectExplanation> {
     const job = { kind: 'explain', run, promise } as const;
-    const reply = await this.reply<DefectExplanation>(job, this.limits.timeoutMs);
+    const reply = await this.reply<DefectExplanation>(job, timeoutMs);
     return 'error' in reply ? { unexplained: whyUnexplained(reply) } : reply.result;
   }
 

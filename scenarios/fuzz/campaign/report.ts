@@ -62,12 +62,14 @@ interface InFile {
 export type ReportedFailure = FailureGroup & InFile & DefectExplanation;
 export type ReportedError = RunError & InFile;
 
-/** What a failure meant for users in its first run, and the known defects that are responsible for it. */
+/** What a failure means for users in its shrunk run, and the known defects that are responsible for it. */
 export interface DefectExplanation extends Partial<Meaning> {
   /** Missing if the release has no known defects. */
   readonly brokenBy?: BrokenBy | undefined;
   /** Why the search for the defects has no result. */
   readonly unexplained?: string | undefined;
+  /** The limit that has ended the shrinking early. Only `time` makes the file depend on the machine. */
+  readonly shrinkingCut?: 'time' | 'work' | undefined;
   /** Only for servers in Java: the known defects that violate the same rule, and the folder with the logs and data. */
   readonly suspects?: readonly string[] | undefined;
   readonly folder?: string | undefined;

@@ -44,7 +44,8 @@ export interface ShrinkJob extends NumberedRun {
   readonly shape?: string;
   /** The responsible known defects. The worker finds them before it shrinks the run. */
   readonly defects?: readonly string[];
-  readonly timeMs: number;
+  /** Replaces the limit of work. With 0, the run stays as it is. */
+  readonly timeMs?: number | undefined;
   readonly origin?: Attribution['origin'];
 }
 
@@ -102,7 +103,7 @@ export interface FuzzWorker {
   run(job: RunJob): AsyncIterable<FuzzOutcome>;
   /** If the run still breaks its promise, the outcome also names the responsible defects. */
   replay(job: ReplayJob): Promise<FuzzOutcome>;
-  /** Gives only the explanation if one of the smaller runs hung or used too much memory. */
+  /** Explains the shrunk run. If a smaller run hangs or uses too much memory, it only explains the drawn run. */
   shrink(job: ShrinkJob): Promise<ExplainedFailure | DefectExplanation>;
   /** Ends the worker permanently. A job that is under way ends without a verdict. */
   close(): Promise<void>;

@@ -1,4 +1,5 @@
-/** The work behind each job of a worker. These functions simulate in the calling process, without any limit. */
+/** The work behind each job of a worker. These functions simulate in the calling process, and never stop a run. */
+import type { Meaning } from '../../../sim/catalogues/harm.ts';
 import type { PlannedRun, RunPlan } from '../../../sim/plan/plan.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
@@ -7,6 +8,7 @@ import { BUILD_ID } from '../../io/build-id.ts';
 import { runOne, type FuzzOutcome } from '../run-one.ts';
 import { shrinkFailure } from '../shrink/failure.ts';
 import type { DefectExplanation } from './report.ts';
+import { ShrinkBudget, SIMULATED_WORK } from './shrink-budget.ts';
 import {
   drawnRun,
   type ExplainedFailure,
@@ -24,20 +26,27 @@ export function makeRun(run: NumberedRun | PlannedRun): FuzzOutcome {
   return { ...runOne('index' in run ? run.index : 0, seed, plan), wallMs: performance.now() - startedMs };
 }
 
-/** The harm is that of the whole run, because shrinking removes the clients that the failure does not need. */
 export function explainRun({ run, promise }: ExplainJob): DefectExplanation {
   const { plan, seed } = planned(run);
   const { promises } = runSimulation(plan, seed, { slices: false });
-  const { harm, meaning } = promises.find(({ name }) => name === promise) ?? {};
   const brokenBy = responsibleFor(promise, plan, seed);
-  return { ...(harm && meaning && { harm, meaning }), ...(brokenBy && { brokenBy }) };
+  return { ...meaningOf(promises.find(({ name }) => name === promise)), ...(brokenBy && { brokenBy }) };
 }
 
+export function meaningOf({ harm, meaning, message }: Partial<Meaning> = {}): Partial<Meaning> {
+  return { ...(harm && meaning && { harm, meaning }), ...(message !== undefined && { message }) };
+}
+
+/** The search for the defects of the shrunk run is a job of its own, so that the plan is not lost if that fails. */
 export function shrinkRun(job: ShrinkJob): ExplainedFailure {
-  const [{ promise, defects = [], timeMs }, { plan, seed }] = [job, drawnRun(job)];
-  const endMs = performance.now() + timeMs;
-  const shrunk = shrinkFailure({ plan, seed, promise, defects, hasTime: () => performance.now() < endMs });
-  return { ...unshrunk(plan, runSimulation(shrunk.plan, seed, { slices: false }), promise), ...shrunk };
+  const { promise, defects = [] } = job;
+  const { plan, seed } = drawnRun(job);
+  const budget = new ShrinkBudget(SIMULATED_WORK, job.timeMs);
+  const { hasBudget, onRun } = budget;
+  const shrunk = shrinkFailure({ plan, seed, promise, defects, hasBudget, onRun });
+  const result = runSimulation(shrunk.plan, seed, { slices: false });
+  const meaning = meaningOf(result.promises.find(({ name }) => name === promise));
+  return { ...unshrunk(plan, result, promise), ...shrunk, ...meaning, ...budget.cutOf(shrunk) };
 }
 
 /** The failure of a run as it was drawn. */

@@ -15,8 +15,8 @@ export const MAX_TICKS = 80;
 /** One-way trips that joining takes, including the connection and the snapshot, and those that a heartbeat takes. */
 const JOINING_WAYS = 24;
 const HEARTBEAT_WAYS = 4;
-const JOINING_MS = 1500;
-const HEARTBEAT_MS = 400;
+export const JOINING_MS = 1500;
+export const HEARTBEAT_MS = 400;
 
 /** Opening a session and writing once takes this long. A shorter session would expire whatever its client does. */
 const SESSION_WAYS = 8;

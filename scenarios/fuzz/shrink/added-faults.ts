@@ -2,11 +2,14 @@ import { isChained } from '../../../sim/plan/chain.ts';
 import { withEntry } from '../../../sim/plan/edit-plan.ts';
 import type { TimelineEntry } from '../../../sim/plan/fault-plan.ts';
 import { minimizeList, minimizeNumber, minimizeTime } from './minimize.ts';
+import { namedTargets } from './named-targets.ts';
+import { plainerFaults, simplifyEntry } from './optional-parts.ts';
 import type { Pass } from './passes.ts';
+import { roundEntry } from './round-times.ts';
 
 /**
- * The passes for a user's scenario, whose timeline has `own` entries. They only remove and shorten the entries after
- * these, so no fault reaches into the calm time.
+ * The passes for a user's scenario, whose timeline has `own` entries. They change only the entries after these.
+ * No time grows, so no fault reaches into the calm time.
  */
 export const addedFaultPasses = (own: number): readonly Pass[] => [
   (plan, attempt) => {
@@ -19,7 +22,18 @@ export const addedFaultPasses = (own: number): readonly Pass[] => [
     for (const [index, entry] of plan().timeline.entries())
       if (index >= own) shorten(entry, (change) => attempt(withEntry(plan(), index, change)));
   },
+  namedTargets(own),
+  (plan, attempt) => {
+    for (let index = own; index < plan().timeline.length; index++) {
+      // Without its restart, a process would stay down in the calm time.
+      simplifyEntry(plan, attempt, index, (entry) => plainerFaults(entry, ['restartAfterMs']));
+      roundEntry(plan, attempt, index, isSlightlyLess);
+    }
+  },
 ];
+
+/** A fault that came much earlier could meet another one, which `--one-at-a-time` rules out. */
+const isSlightlyLess = (ms: number, rounder: number): boolean => rounder < ms && ms - rounder < 500;
 
 /** Each entry with the entries that wait for it. */
 function chainsOf(entries: readonly TimelineEntry[]): readonly (readonly TimelineEntry[])[] {

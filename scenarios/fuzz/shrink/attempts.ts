@@ -1,7 +1,9 @@
 import { toMs } from '../../../sim/kernel/time.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
+import { partyNamesOf } from '../../../sim/plan/text/names.ts';
 import { JudgedRun } from '../../../sim/run/judged-run.ts';
-import { isBroken, type PromiseResult } from '../../../sim/trace/result.ts';
+import { Simulation } from '../../../sim/run/simulation.ts';
+import { type FaultResult, isBroken, type PromiseResult } from '../../../sim/trace/result.ts';
 import type { TraceSink } from '../../../sim/trace/trace-events.ts';
 import type { FailedRun } from './passes.ts';
 import { keyOf } from './shrink.ts';
@@ -9,11 +11,17 @@ import { keyOf } from './shrink.ts';
 /** A run that has broken the promise. */
 interface Failure extends FailedRun {
   readonly evidence: readonly string[];
+  readonly rule: string | undefined;
   readonly shape: string;
+  /** Only a whole run shows it. */
+  readonly harm?: PromiseResult['harm'];
 }
 
 /** Undefined if the run does not break the promise, or if it throws. */
 export type FailureOf = (plan: RunPlan) => Failure | undefined;
+
+/** Is called after each run with the number of its events. */
+export type OnRun = (events: number) => void;
 
 /** A smaller plan that needs many more events than the drawn one is no gain. Its servers mostly vote without end. */
 const mostEvents = (drawn: number): number => 2 * drawn + 20_000;
@@ -22,12 +30,16 @@ const ENDLESS = 200_000;
 /** If the drawn run was such a one, a smaller one is taken to be the same after this many. */
 const LOOKS_ENDLESS = 10_000;
 
-/** Each plan runs once, to its end. */
-export function wholeRuns(seed: string, promise: string): FailureOf {
+/** Each plan runs once, to its end. The first plan is the drawn one: it decides when the others are given up. */
+export function wholeRuns(seed: string, promise: string, onRun?: OnRun): FailureOf {
+  let limit = Infinity;
   return remembered((plan) => {
-    const run = new WatchedRun(plan, seed, promise);
-    run.goOn(() => true);
-    return run.judged();
+    const run = new Simulation(plan, seed, { slices: false });
+    const result = counted(run, onRun, () => run.advance(limit));
+    if (result === undefined) return undefined;
+    if (limit === Infinity) limit = mostEvents(result.events);
+    const broken = result.promises.find((one) => one.name === promise && isBroken(one));
+    return failureIn(broken, result.virtualMs, result.faults);
   });
 }
 
@@ -35,12 +47,13 @@ export function wholeRuns(seed: string, promise: string): FailureOf {
  * Each plan runs once, and only until the promise is broken. The first plan is the drawn one: it decides when the runs
  * of the others are given up. What comes out of this has to be confirmed by a whole run.
  */
-export function shortRuns(seed: string, promise: string): FailureOf {
+export function shortRuns(seed: string, promise: string, onRun?: OnRun): FailureOf {
   let limits = { all: Infinity, settling: Infinity };
   return remembered((plan) => {
     const run = new WatchedRun(plan, seed, promise);
     const { all, settling } = limits;
-    const isOver = run.goOn(() => !run.isBroken && run.events < all && run.settlingEvents < settling);
+    const goesOn = (): boolean => !run.isBroken && run.events < all && run.settlingEvents < settling;
+    const isOver = counted(run, onRun, () => run.goOn(goesOn));
     if (all === Infinity)
       limits = {
         all: mostEvents(run.events),
@@ -49,6 +62,35 @@ export function shortRuns(seed: string, promise: string): FailureOf {
     if (run.isBroken) return run.failure();
     return isOver || run.settlingEvents >= settling ? run.judged() : undefined;
   });
+}
+
+/** A run that throws has cost its events too. */
+function counted<Result>(
+  run: Pick<JudgedRun, 'cluster'>,
+  onRun: OnRun | undefined,
+  make: () => Result,
+): Result {
+  try {
+    return make();
+  } finally {
+    onRun?.(run.cluster.queue.processed);
+  }
+}
+
+type Injection = Pick<FaultResult, 'text' | 'struck'>;
+
+/** The faults of a run by their texts, each with the processes that it has struck first. */
+export const struckBy = (faults: readonly Injection[]): ReadonlyMap<string, readonly string[]> =>
+  new Map(faults.toReversed().map(({ text, struck }) => [text, struck]));
+
+function failureIn(
+  result: PromiseResult | undefined,
+  endMs: number,
+  faults: readonly Injection[],
+): Failure | undefined {
+  if (result?.evidence === undefined || result.shape === undefined) return undefined;
+  const { evidence, rule, shape, harm, atMs: brokenAtMs = endMs } = result;
+  return { evidence, rule, shape, harm, brokenAtMs, injected: struckBy(faults) };
 }
 
 function remembered(failureOf: FailureOf): FailureOf {
@@ -72,15 +114,16 @@ class WatchedRun {
   readonly #run: JudgedRun;
   readonly #promise: string;
   readonly #contradictions: readonly unknown[];
-  readonly #injected = new Set<string>();
+  readonly #faults: Injection[] = [];
   /** The number of events in the fault phase, once that is over. */
   #phaseEvents = Infinity;
 
   constructor(plan: RunPlan, seed: string, promise: string) {
+    const nameOf = partyNamesOf(plan);
     const watch: TraceSink = {
       reads: (type) => type === 'fault' || type === 'settlingBegan',
       onEvent: (_at, _party, event) => {
-        if (event.type === 'fault') this.#injected.add(event.text);
+        if (event.type === 'fault') this.#faults.push({ text: event.text, struck: event.struck.map(nameOf) });
         else if (event.type === 'settlingBegan') this.#phaseEvents = this.events;
       },
     };
@@ -90,8 +133,12 @@ class WatchedRun {
       this.#run.checkers?.checkers.find(({ name }) => name === promise)?.contradictions ?? [];
   }
 
+  get cluster(): JudgedRun['cluster'] {
+    return this.#run.cluster;
+  }
+
   get events(): number {
-    return this.#run.cluster.queue.processed;
+    return this.cluster.queue.processed;
   }
 
   /** This number is negative during the fault phase. */
@@ -119,8 +166,6 @@ class WatchedRun {
   }
 
   #failureIn(result: PromiseResult | undefined): Failure | undefined {
-    if (result?.evidence === undefined || result.shape === undefined) return undefined;
-    const brokenAtMs = result.atMs ?? toMs(this.#run.cluster.queue.now);
-    return { evidence: result.evidence, shape: result.shape, brokenAtMs, injected: this.#injected };
+    return failureIn(result, toMs(this.cluster.queue.now), this.#faults);
   }
 }

@@ -1,7 +1,9 @@
-import { CONSTANTS, DEFAULT_CONFIG, type EnsembleConfig } from '../../../protocol/config.ts';
+import { CONSTANTS, type EnsembleConfig } from '../../../protocol/config.ts';
+import { defaultOf, SETTING_NAMES, type SettingName, withDefaults } from '../../../protocol/settings.ts';
 import { QUIET_DISKS, QUIET_NETWORK, QUIET_PROCESSES } from '../../../sim/plan/plan-defaults.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
-import { defaultSettlingMs } from '../../format/scenario.ts';
+import { settlingOf } from '../../format/scenario.ts';
+import { HEARTBEAT_MS, JOINING_MS } from '../generator/settings.ts';
 import type { TryPlan } from './passes.ts';
 
 /** Tries a quiet environment: first as a whole, then one property after the other. */
@@ -25,24 +27,48 @@ export function environment(plan: () => RunPlan, attempt: TryPlan): void {
     attemptChange(plan, attempt, { clocks: plan().clocks.filter((clock) => clock.sid !== sid) });
 }
 
-/**
- * ZooKeeper's default limits. The time for joining and heartbeats never gets shorter: an ensemble with too little
- * of it fails without any defect.
- */
+/** The defaults of these only go together: a longer tick needs fewer of them. */
+const TICKS: readonly SettingName[] = [
+  'tickTime',
+  'initLimit',
+  'syncLimit',
+  'minSessionTimeout',
+  'maxSessionTimeout',
+];
+
+/** ZooKeeper's default settings: first all of them, then one after the other. */
 export function settings(plan: () => RunPlan, attempt: TryPlan): void {
-  const { initLimit, syncLimit, tickTime } = plan().ensemble;
-  const leavesTime =
-    initLimit * tickTime <= DEFAULT_CONFIG.initLimit * DEFAULT_CONFIG.tickTime &&
-    syncLimit * tickTime <= DEFAULT_CONFIG.syncLimit * DEFAULT_CONFIG.tickTime;
-  const { tickTime: tick, initLimit: init, syncLimit: sync, ...others } = DEFAULT_CONFIG;
-  const { minSessionTimeout, maxSessionTimeout, ...plain } = others;
-  const ticks = { tickTime: tick, initLimit: init, syncLimit: sync, minSessionTimeout, maxSessionTimeout };
-  if (leavesTime) {
-    attemptEnsemble(plan, attempt, { ...plain, ...ticks });
-    attemptEnsemble(plan, attempt, ticks);
+  for (const names of [SETTING_NAMES, TICKS, ...SETTING_NAMES.map((name) => [name])]) {
+    const ensemble = withoutSettings(plan().ensemble, names);
+    // The time to settle depends on the limits.
+    if (leavesTime(plan(), ensemble))
+      attemptChange(plan, attempt, { ensemble, settlingMs: settlingOf({ ...plan(), ensemble }) });
   }
-  for (const property of propertiesOf<Partial<EnsembleConfig>>(plain, plain))
-    attemptEnsemble(plan, attempt, property);
+}
+
+/** As if a file did not have these settings. So a default that follows from one of them changes too. */
+function withoutSettings(ensemble: EnsembleConfig, gone: readonly SettingName[]): EnsembleConfig {
+  const left = SETTING_NAMES.filter(
+    (name) => !gone.includes(name) && ensemble[name] !== defaultOf(name, ensemble),
+  );
+  return { ...ensemble, ...withDefaults(Object.fromEntries(left.map((name) => [name, ensemble[name]]))) };
+}
+
+/**
+ * An ensemble with too little time for joining and heartbeats fails without any defect. So these times get shorter only
+ * in a quiet environment, and only as far as the fuzzer draws them there. A healthy run keeps its session timeouts too.
+ */
+function leavesTime(plan: RunPlan, other: EnsembleConfig): boolean {
+  const { ensemble, network, disks, processes, data, healthy } = plan;
+  const isQuiet =
+    JSON.stringify([network, disks, processes.stage]) ===
+    JSON.stringify([QUIET_NETWORK, QUIET_DISKS, QUIET_PROCESSES.stage]);
+  const mayGetShorter = isQuiet && data === undefined && healthy === undefined;
+  const suffices = (limit: 'initLimit' | 'syncLimit', leastMs: number): boolean =>
+    other[limit] * other.tickTime >=
+    Math.min(ensemble[limit] * ensemble.tickTime, mayGetShorter ? leastMs : Infinity);
+  const keepsSessions = healthy === undefined || other.maxSessionTimeout >= ensemble.maxSessionTimeout;
+  return suffices('initLimit', JOINING_MS) && suffices('syncLimit', HEARTBEAT_MS) && keepsSessions;
 }
 
 /** ZooKeeper's own constants: first all of them, then one after the other. */
@@ -84,12 +110,6 @@ export function withoutGroups(plan: RunPlan): RunPlan {
 
 const propertiesOf = <T extends object>(of: T, defaults: T): readonly Partial<T>[] =>
   Object.keys(of).map((key) => ({ [key]: defaults[key as keyof T] }) as Partial<T>);
-
-/** The time to settle depends on the limits. */
-function attemptEnsemble(plan: () => RunPlan, attempt: TryPlan, change: Partial<EnsembleConfig>): void {
-  const ensemble = { ...plan().ensemble, ...change };
-  attemptChange(plan, attempt, { ensemble, settlingMs: defaultSettlingMs(ensemble) });
-}
 
 /** Makes no run if nothing would change. */
 function attemptChange(plan: () => RunPlan, attempt: TryPlan, change: Partial<RunPlan>): void {

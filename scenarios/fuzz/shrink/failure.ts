@@ -1,7 +1,8 @@
 import { defined } from '../../../protocol/assert.ts';
+import { consequenceOf } from '../../../sim/evidence/consequences.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { knownDefectsOf, repairedPlan, withOnlyDefects } from '../../history/responsible-defects.ts';
-import { type FailureOf, shortRuns, wholeRuns } from './attempts.ts';
+import { type FailureOf, type OnRun, shortRuns, wholeRuns } from './attempts.ts';
 import { FEW_SERVERS } from './fewer-servers.ts';
 import { shrinkPlan, type Shrunk, withoutExpectations } from './shrink.ts';
 
@@ -12,8 +13,9 @@ interface FailingRun {
   readonly promise: string;
   /** The responsible known defects. */
   readonly defects?: readonly string[];
-  /** Called before every attempt: is there time for one more run? */
-  readonly hasTime: () => boolean;
+  /** Called before every attempt: may it make one more run? */
+  readonly hasBudget: () => boolean;
+  readonly onRun?: OnRun;
 }
 
 export interface ShrunkFailure extends Shrunk {
@@ -27,45 +29,59 @@ export interface ShrunkFailure extends Shrunk {
 const FEW_FAULTS = 12;
 
 /**
- * Shrinks a failing run. The shrunk run breaks the same promise with the same seed, and its failure has the same
- * shape, because another shape may mean another defect. Another shape is accepted only if the plan would otherwise
- * be longer than a page.
+ * Shrinks a failing run. The shrunk run violates the same rule with the same seed, and does the same harm. Its failure
+ * has the same shape, because another shape may mean another defect. Another shape is accepted only if the plan would
+ * otherwise be longer than a page.
  *
  * A release has many known defects. If those that are responsible break the promise without the others, this remains
  * so. If the run keeps the promise without them, this remains so too. Otherwise `replay` may blame another defect.
  */
 export function shrinkFailure(failing: FailingRun): ShrunkFailure {
-  const { seed, promise } = failing;
+  const { seed, promise, onRun } = failing;
   const run = { ...failing, plan: withoutExpectations(failing.plan) };
-  const [shrunk, shape] = shrinkWith(shortRuns(seed, promise), run);
+  const toTheEnd = wholeRuns(seed, promise, onRun);
+  const { harm, rule = '' } = defined(toTheEnd(run.plan), `a run with seed ${seed} that breaks ${promise}`);
+  // A harm that is unknown may become any other.
+  const keepsHarm = (smaller: RunPlan): boolean => harm === 'unknown' || toTheEnd(smaller)?.harm === harm;
+  // If the rule is that harm by itself, no attempt needs a whole run to show it.
+  const isOfRule = consequenceOf(promise, rule)?.harm === harm;
+  const { shape, ...shrunk } = shrinkWith(
+    shortRuns(seed, promise, onRun),
+    isOfRule ? () => true : keepsHarm,
+    run,
+  );
   // The user runs the result to its end. It must not throw after it has broken the promise, nor settle after all.
-  const toTheEnd = wholeRuns(seed, promise);
   const whole = toTheEnd(shrunk.plan);
-  return whole?.shape === shape ? { ...shrunk, evidence: whole.evidence } : shrinkWith(toTheEnd, run)[0];
+  if (whole?.shape === shape && keepsHarm(shrunk.plan)) return { ...shrunk, evidence: whole.evidence };
+  const { shape: _, ...again } = shrinkWith(toTheEnd, keepsHarm, run);
+  return again;
 }
 
 function shrinkWith(
   failureOf: FailureOf,
-  { plan, seed, promise, defects = [], hasTime }: FailingRun,
-): readonly [ShrunkFailure, shape: string] {
+  keepsHarm: (smaller: RunPlan) => boolean,
+  { plan, seed, promise, defects = [], hasBudget }: FailingRun,
+): ShrunkFailure & { readonly shape: string } {
   const shapeIn = (of: RunPlan): string | undefined => failureOf(of)?.shape;
-  const shape = defined(shapeIn(plan), `a run with seed ${seed} that breaks ${promise}`);
+  const { shape, rule } = defined(failureOf(plan), `a run with seed ${seed} that breaks ${promise}`);
   const failsAlone = (of: RunPlan): boolean => shapeIn(withOnlyDefects(of, defects)) === shape;
   const needsThem = (of: RunPlan): boolean => shapeIn(repairedPlan(of, defects)) === undefined;
   const hasOthers = knownDefectsOf(plan).some((defect) => !defects.includes(defect));
   const kept = defects.length > 0 && hasOthers ? [failsAlone, needsThem].filter((holds) => holds(plan)) : [];
   const fails = (smaller: RunPlan): boolean =>
-    shapeIn(smaller) === shape && kept.every((holds) => holds(smaller));
-  const alike = shrinkPlan({ plan, fails, courseOf: failureOf, hasTime });
+    shapeIn(smaller) === shape && kept.every((holds) => holds(smaller)) && keepsHarm(smaller);
+  const alike = shrinkPlan({ plan, fails, courseOf: failureOf, hasBudget });
   const shrunk = isPage(alike.plan) ? alike : shrinkFurther(alike);
   const last = defined(failureOf(shrunk.plan), 'the evidence of a failing run');
-  return [{ ...shrunk, evidence: last.evidence, keepsShape: last.shape === shape }, last.shape];
+  return { ...shrunk, evidence: last.evidence, keepsShape: last.shape === shape, shape: last.shape };
 
   function shrinkFurther({ plan, attempts, isMinimal }: Shrunk): Shrunk {
-    const breaks = (smaller: RunPlan): boolean => failureOf(smaller) !== undefined;
-    const other = shrinkPlan({ plan, fails: breaks, courseOf: failureOf, hasTime });
+    const violates = (smaller: RunPlan): boolean => failureOf(smaller)?.rule === rule && keepsHarm(smaller);
+    const other = shrinkPlan({ plan, fails: violates, courseOf: failureOf, hasBudget });
     const all = attempts + other.attempts;
-    return isPage(other.plan) ? { ...other, attempts: all } : { plan, attempts: all, isMinimal };
+    if (isPage(other.plan)) return { ...other, attempts: all };
+    // If the budget has ended this search, a larger one might have given another plan.
+    return { plan, attempts: all, isMinimal: isMinimal && other.isMinimal };
   }
 }
 

@@ -69,12 +69,17 @@ export function minimizeTime(ms: number, least: number, stillFails: (shorter: nu
   return shortest;
 }
 
+/** A round number on the far side is tried only if it differs by this share at most. */
+const NEAR = 0.2;
+
 /** The roundest number near `ms` that still fails. */
 export function roundNumber(ms: number, stillFails: (rounder: number) => boolean): number {
   for (const grain of GRAINS) {
-    const rounder = Math.round(ms / grain) * grain;
-    if (rounder === ms) return ms;
-    if (stillFails(rounder)) return rounder;
+    const nearest = Math.round(ms / grain) * grain;
+    if (nearest === ms) return ms;
+    if (stillFails(nearest)) return nearest;
+    const other = nearest < ms ? nearest + grain : nearest - grain;
+    if (Math.abs(other - ms) <= NEAR * Math.abs(ms) && stillFails(other)) return other;
   }
   return ms;
 }

@@ -1,6 +1,4 @@
-import type { LearnerType } from '../../../protocol/packets.ts';
 import type { ClientPlan } from '../../../sim/plan/client-plan.ts';
-import type { Target } from '../../../sim/catalogues/targets.ts';
 import type { Trigger } from '../../../sim/plan/fault-plan.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { constants, inspections, settings, majority, environment } from './defaults.ts';
@@ -12,9 +10,18 @@ import {
   withTimeline,
 } from '../../../sim/plan/edit-plan.ts';
 import { onlyVoters, servers, serversVaried } from './fewer-servers.ts';
-import { usualIds } from './usual-ids.ts';
+import { namedTargets } from './named-targets.ts';
+import {
+  activityOptions,
+  clientOptions,
+  entryOptions,
+  planOptions,
+  serverOptions,
+} from './optional-parts.ts';
+import { effectiveTimes, inOrderOfTime, roundTimes } from './round-times.ts';
+import { usualIds, usualNames } from './usual-ids.ts';
 import { minimizeList } from './minimize.ts';
-import { duration, endings, repetitions, times, triggers, unusedParts, waits } from './times.ts';
+import { duration, endings, repetitions, triggers, unusedParts, waits } from './times.ts';
 import { type Distribution, sample } from '../../../sim/kernel/distributions.ts';
 import { toMs } from '../../../sim/kernel/time.ts';
 
@@ -25,8 +32,8 @@ export type TryPlan = (smaller: RunPlan) => boolean;
 export interface FailedRun {
   /** When the promise was broken. */
   readonly brokenAtMs: number;
-  /** The texts of the faults that had been injected by then. */
-  readonly injected: ReadonlySet<string>;
+  /** The faults that had been injected by then, by their texts, each with the names of those that it struck first. */
+  readonly injected: ReadonlyMap<string, readonly string[]>;
 }
 
 /**
@@ -49,7 +56,7 @@ export const PASSES: readonly Pass[] = [
   servers,
   activities,
   operations,
-  drawnTargets,
+  namedTargets(),
   serversVaried,
   joinedClients,
   duration,
@@ -69,10 +76,27 @@ export const PASSES: readonly Pass[] = [
 export const TIME_PASSES: ReadonlySet<Pass> = new Set([unusedParts, duration, waits]);
 
 /**
- * These only make a plan easier to read. A round time can be longer than the shortest one, so they would undo the
- * work of other passes.
+ * These make a plan easier to read. A round time can be longer than the shortest one, so they would undo the work of
+ * other passes. Each change may make a further part needless, so some passes are here once more.
  */
-export const FINAL_PASSES: readonly Pass[] = [times];
+export const FINAL_PASSES: readonly Pass[] = [
+  effectiveTimes,
+  planOptions,
+  clientOptions,
+  clientSettings,
+  activityOptions,
+  entryOptions,
+  serverOptions,
+  environment,
+  settings,
+  constants,
+  namedTargets(),
+  timelineEntries,
+  activities,
+  usualNames,
+  roundTimes,
+  inOrderOfTime,
+];
 
 function timelineEntries(plan: () => RunPlan, attempt: TryPlan): void {
   minimizeList(plan().timeline, (timeline) => attempt(withTimeline(plan(), timeline)));
@@ -105,23 +129,6 @@ function joinedClients(plan: () => RunPlan, attempt: TryPlan): void {
         break;
   }
 }
-
-/** A named server instead of a drawn one: a draw among fewer servers would choose another one. */
-function drawnTargets(plan: () => RunPlan, attempt: TryPlan): void {
-  for (const [index, { fault }] of plan().timeline.entries()) {
-    if (!('target' in fault)) continue;
-    const type = fault.target[0] && DRAWN_FROM.get(fault.target[0].kind);
-    for (const { sid } of plan().ensemble.servers.filter(({ learnerType }) => learnerType === type))
-      if (attempt(withEntry(plan(), index, { fault: { ...fault, target: [{ kind: 'server', sid }] } })))
-        break;
-  }
-}
-
-const DRAWN_FROM: ReadonlyMap<Target['kind'], LearnerType> = new Map([
-  ['anyServer', 'PARTICIPANT'],
-  ['anyFollower', 'PARTICIPANT'],
-  ['anyObserver', 'OBSERVER'],
-]);
 
 /** A client keeps one at least. Without any, it would go, and that is another pass. */
 function activities(plan: () => RunPlan, attempt: TryPlan): void {

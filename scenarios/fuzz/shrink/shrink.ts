@@ -10,15 +10,15 @@ interface ShrinkTask {
   readonly fails: (plan: RunPlan) => boolean;
   /** What the run of a plan that fails has shown. It saves attempts. */
   readonly courseOf?: (plan: RunPlan) => FailedRun | undefined;
-  /** Called before every attempt: is there time for one more run? */
-  readonly hasTime: () => boolean;
+  /** Called before every attempt: may it make one more run? */
+  readonly hasBudget: () => boolean;
 }
 
 export interface Shrunk {
   readonly plan: RunPlan;
   /** The number of runs. */
   readonly attempts: number;
-  /** False if time ran out before every pass had failed to make the plan smaller. */
+  /** False if the budget ran out before every pass had failed to make the plan smaller. */
   readonly isMinimal: boolean;
 }
 
@@ -27,13 +27,13 @@ const MUCH_SHORTER = 0.85;
 
 /**
  * Makes a failing plan as small as possible. The seed stays the same, and because draws depend on their own stream
- * only, what is left of a run mostly behaves as before. The result depends on the time only through `hasTime`. Its
+ * only, what is left of a run mostly behaves as before. The result depends on the machine only through `hasBudget`. Its
  * fault phase is not longer than that of the plan, and a client that has lost all its operations is gone.
  */
 export function shrinkPlan(task: ShrinkTask): Shrunk {
   const shrinking = new Shrinking(task);
   shrinking.untilNoneHelps(task.passes ?? PASSES);
-  if (task.passes === undefined) for (const pass of FINAL_PASSES) shrinking.apply(pass);
+  if (task.passes === undefined) shrinking.untilNoneHelps(FINAL_PASSES);
   const { plan, attempts, isMinimal } = shrinking;
   return { plan, attempts, isMinimal };
 }
@@ -61,11 +61,11 @@ class Shrinking implements Shrunk {
   untilNoneHelps(passes: readonly Pass[]): void {
     let left = passes.length;
     while (left > 0 && this.isMinimal)
-      for (const pass of passes) if (left > 0) left = this.apply(pass) ? passes.length : left - 1;
+      for (const pass of passes) if (left > 0) left = this.#apply(pass) ? passes.length : left - 1;
   }
 
   /** Returns whether the pass has made progress. */
-  apply(pass: Pass): boolean {
+  #apply(pass: Pass): boolean {
     const before = this.plan;
     pass(
       () => this.plan,
@@ -82,7 +82,7 @@ class Shrinking implements Shrunk {
     const smaller = this.#withoutIdleClients(changed);
     const key = keyOf(smaller);
     if (this.#tried.has(key)) return false;
-    if (!this.#task.hasTime()) {
+    if (!this.#task.hasBudget()) {
       this.isMinimal = false;
       return false;
     }

@@ -1,15 +1,9 @@
 import type { Activity, ClientPlan, Repeat } from '../../../sim/plan/client-plan.ts';
-import type { TimelineEntry, Trigger } from '../../../sim/plan/fault-plan.ts';
+import type { Trigger } from '../../../sim/plan/fault-plan.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
-import {
-  withActivity,
-  withClient,
-  withClients,
-  withEntry,
-  withTimeline,
-} from '../../../sim/plan/edit-plan.ts';
-import { beginningAt, beginsAt, moved } from '../../../sim/plan/move-times.ts';
-import { minimizeNumber, minimizeTime, roundNumber } from './minimize.ts';
+import { withActivity, withClients, withEntry, withTimeline } from '../../../sim/plan/edit-plan.ts';
+import { beginsAt, moved } from '../../../sim/plan/move-times.ts';
+import { minimizeNumber, minimizeTime } from './minimize.ts';
 import type { TryPlan, FailedRun } from './passes.ts';
 
 const SHORTEST_PHASE_MS = 1_000;
@@ -36,7 +30,7 @@ export function duration(plan: () => RunPlan, attempt: TryPlan): void {
   minimizeTime(plan().durationMs, SHORTEST_PHASE_MS, (durationMs) => attempt(until(plan(), durationMs)));
 }
 
-function until(plan: RunPlan, durationMs: number): RunPlan {
+export function until(plan: RunPlan, durationMs: number): RunPlan {
   const clients = plan.clients
     .filter(({ startMs }) => startMs < durationMs)
     .map((client) => ({
@@ -131,38 +125,5 @@ export function triggers(plan: () => RunPlan, attempt: TryPlan): void {
     if (trigger.kind === 'then' && trigger.delayMs > 0) tryTrigger({ delayMs: 0 });
     if (trigger.kind === 'every')
       minimizeNumber(Math.min(trigger.times, 1_000), 1, (times) => tryTrigger({ times }));
-  }
-}
-
-/** Rounder times, which are easier to read. */
-export function times(plan: () => RunPlan, attempt: TryPlan): void {
-  const { durationMs } = plan();
-  const grainMs = durationMs < 3_000 ? 100 : 500;
-  attempt({ ...plan(), durationMs: Math.ceil(durationMs / grainMs) * grainMs });
-  const isInFaultPhase = (ms: number): boolean => ms < plan().durationMs;
-  for (const [index, { trigger, ending }] of plan().timeline.entries()) {
-    const change = (by: Partial<TimelineEntry>): boolean => attempt(withEntry(plan(), index, by));
-    roundNumber(
-      beginsAt(trigger),
-      (ms) => isInFaultPhase(ms) && change({ trigger: beginningAt(trigger, ms) }),
-    );
-    if (ending?.kind === 'for')
-      roundNumber(ending.ms, (ms) => ms > 0 && change({ ending: { ...ending, ms } }));
-  }
-  for (const [at, client] of plan().clients.entries()) {
-    const earliest = Math.min(Infinity, ...client.activities.map(({ startMs }) => startMs));
-    roundNumber(
-      client.startMs,
-      (startMs) =>
-        startMs <= earliest && isInFaultPhase(startMs) && attempt(withClient(plan(), at, { startMs })),
-    );
-    for (const [index, { startMs }] of client.activities.entries())
-      roundNumber(
-        startMs,
-        (rounder) =>
-          isInFaultPhase(rounder) &&
-          rounder >= (plan().clients[at]?.startMs ?? 0) &&
-          attempt(withActivity(plan(), at, index, (activity) => ({ ...activity, startMs: rounder }))),
-      );
   }
 }

@@ -15,6 +15,26 @@ export function usualIds(plan: () => RunPlan, attempt: TryPlan): void {
   if (ids.size === servers.length) attempt(renumbered(plan(), (old) => toSid(usual.get(old) ?? old)));
 }
 
+/** Calls the servers zk1, zk2 and so on, with those ids. Servers that were removed have left gaps. */
+export function usualNames(plan: () => RunPlan, attempt: TryPlan): void {
+  const { servers } = plan().ensemble;
+  const hosts = servers.map(({ host }) => host);
+  if (new Set(hosts.filter((host) => /^zk\d+$/.test(host))).size < servers.length) return;
+  const newSid: NewSid = (old) => toSid(servers.findIndex(({ sid }) => sid === old) + 1);
+  const newHost = (old: string): string => `zk${hosts.indexOf(old) + 1}`;
+  attempt(renumbered(renamed(plan(), newHost), newSid));
+}
+
+function renamed(plan: RunPlan, newHost: (old: string) => string): RunPlan {
+  const inText = (text: string): string => text.replace(/\bzk\d+\b/g, newHost);
+  const servers = plan.ensemble.servers.map((server) => ({
+    ...server,
+    host: newHost(server.host),
+    ...(server.clientAddress !== undefined && { clientAddress: inText(server.clientAddress) }),
+  }));
+  return { ...plan, ensemble: { ...plan.ensemble, servers }, clients: withReconfigs(plan, inText) };
+}
+
 function renumbered(plan: RunPlan, newSid: NewSid): RunPlan {
   const { ensemble, sites, startLater, serverReleases } = plan;
   const { groups, weights } = ensemble;
@@ -22,6 +42,8 @@ function renumbered(plan: RunPlan, newSid: NewSid): RunPlan {
     ...one,
     sid: newSid(one.sid),
   });
+  const withIds = (list: string): string =>
+    list.replace(LISTED_ID, (id) => String(newSid(Number(id) as Sid)));
   const other: RunPlan = {
     ...plan,
     ensemble: {
@@ -31,11 +53,7 @@ function renumbered(plan: RunPlan, newSid: NewSid): RunPlan {
       ...(weights && { weights: new Map([...weights].map(([sid, weight]) => [newSid(sid), weight])) }),
     },
     clocks: plan.clocks.map(withSid),
-    clients: plan.clients.map((client) => ({
-      ...client,
-      servers: client.servers.map(newSid),
-      activities: client.activities.map((one) => ({ ...one, operation: inReconfig(one.operation, newSid) })),
-    })),
+    clients: withReconfigs(plan, withIds).map((one) => ({ ...one, servers: one.servers.map(newSid) })),
     ...(sites && { sites: sites.map((site) => ({ ...site, servers: site.servers.map(newSid) })) }),
     ...(startLater && { startLater: startLater.map(newSid) }),
     ...(serverReleases && { serverReleases: serverReleases.map(withSid) }),
@@ -47,11 +65,18 @@ function renumbered(plan: RunPlan, newSid: NewSid): RunPlan {
 /** The id at the beginning of each item of a list: `server.4=…,server.5=…` or `4,5`. */
 const LISTED_ID = /(?<=(?:^|,)(?:server\.)?)\d+/g;
 
-function inReconfig(operation: OperationPlan, newSid: NewSid): OperationPlan {
+/** The clients with other lists of servers in their reconfigurations. */
+const withReconfigs = ({ clients }: RunPlan, change: (list: string) => string): RunPlan['clients'] =>
+  clients.map((client) => ({
+    ...client,
+    activities: client.activities.map((one) => ({ ...one, operation: inReconfig(one.operation, change) })),
+  }));
+
+function inReconfig(operation: OperationPlan, change: (list: string) => string): OperationPlan {
   if (operation.op !== 'reconfig') return operation;
   const lists = (['add', 'remove', 'members'] as const).flatMap((key) => {
-    const list = operation[key]?.replace(LISTED_ID, (id) => String(newSid(Number(id) as Sid)));
-    return list === undefined ? [] : [[key, list] as const];
+    const list = operation[key];
+    return list === undefined ? [] : [[key, change(list)] as const];
   });
   return { ...operation, ...Object.fromEntries(lists) };
 }

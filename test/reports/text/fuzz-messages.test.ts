@@ -93,6 +93,8 @@ describe('the header of a failure file', () => {
     [{}, 'Found by: npx zabsim fuzz --seed 7 --only 12 --profile "my profiles/x.yaml"'],
     [{}, 'shrunk in 40 runs to 5 servers'],
     [{ attempts: 0 }, 'It was not shrunk.'],
+    [{ shrinkingCut: 'time' as const }, 'ended early, because --shrink-time was over'],
+    [{ shrinkingCut: 'work' as const, attempts: 0 }, 'ended early, because its limit of work was reached'],
     [
       { unexplained: 'the search ran out of time' },
       'It is unknown whether liveness was broken by known defects: the search ran out of time.',

@@ -161,7 +161,8 @@ function workerInThisProcess(planted: Planted, jobs: BegunJob[], abort: () => vo
       }
       const explanation = explain({ run: { draws, index }, promise });
       const shrunk = once(shrinkRun, { ...job, defects: explanation.brokenBy?.defects ?? [] });
-      return { ...shrunk, ...explanation };
+      const run = { plan: shrunk.plan, seed: planned({ draws, index }).seed };
+      return { ...shrunk, ...explain({ run, promise }) };
     },
     close() {
       isClosed = true;
@@ -184,14 +185,13 @@ export interface EndedCampaign extends CampaignResult {
   readonly jobs: readonly BegunJob[];
 }
 
-/** No shrinking reaches this time, so its result does not depend on the machine. */
+/** No run reaches this time, even on a busy machine. */
 const NO_LIMIT_MS = 600_000;
 
 export const OPTIONS = {
   failures: FAILURES,
   jobs: 2,
   judge: JUDGE,
-  shrinkMs: NO_LIMIT_MS,
   limits: { timeoutMs: NO_LIMIT_MS, heapMb: 1024 },
 } as const satisfies CampaignOptions;
 

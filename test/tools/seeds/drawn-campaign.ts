@@ -56,8 +56,8 @@ export class DrawnCampaign {
   shrunk(index: number, mostAttempts = Infinity): ShrunkFailure {
     const defects = this.explanation(index).brokenBy?.defects ?? [];
     let attempts = 0;
-    const hasTime = (): boolean => attempts++ < mostAttempts;
-    return shrinkFailure({ ...this.run(index), promise: this.#brokenPromise(index), defects, hasTime });
+    const hasBudget = (): boolean => attempts++ < mostAttempts;
+    return shrinkFailure({ ...this.run(index), promise: this.#brokenPromise(index), defects, hasBudget });
   }
 
   isQuicklyShrunk(index: number): boolean {

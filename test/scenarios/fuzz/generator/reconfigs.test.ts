@@ -96,7 +96,7 @@ describe('The fuzzer finds', () => {
     const plant = (): Removal => defined(defect, 'the defect').plant();
     const seed = findSeed(plant, seeds(20));
     const fails = (plan: RunPlan): boolean => brokenWith(plant, plan, seed).includes('quorum-commits');
-    const { plan } = shrinkPlan({ plan: planFor(seed), fails, hasTime: () => true });
+    const { plan } = shrinkPlan({ plan: planFor(seed), fails, hasBudget: () => true });
     const operations = plan.clients.flatMap(({ activities }) => activities).map(({ operation }) => operation);
     expect(plan.ensemble.servers.length).toBeLessThanOrEqual(4);
     expect(operations.length).toBeLessThanOrEqual(2);

@@ -7,7 +7,7 @@ import { planOf } from '../../../support/scenarios/scenario-text.ts';
 /** The shrunk plan, as it is read from its file. */
 function shrunk(text: string, fails: (plan: RunPlan) => boolean): RunPlan {
   const plan = planOf(`name: big\ndescription: It has too much.\nduration: 9s\n${text}`);
-  return planOf(writeScenario(shrinkPlan({ plan, fails, hasTime: () => true }).plan));
+  return planOf(writeScenario(shrinkPlan({ plan, fails, hasBudget: () => true }).plan));
 }
 
 const sidsOf = ({ ensemble }: RunPlan): readonly number[] => ensemble.servers.map(({ sid }) => sid);
@@ -27,7 +27,9 @@ describe('The shrinker', () => {
     const plan = shrunk(
       `ensemble: { servers: [zk1, zk2, zk3, zk4, { name: zk5, joins: true }] }
 timeline: [{ at: 1s, restart: zk1, members: [zk1, zk2, zk3, zk4, zk5] }]`,
-      (one) => one.timeline.length === 1 && sidsOf(one).includes(5),
+      (one) =>
+        one.timeline.some(({ fault }) => fault.kind === 'restart' && fault.members) &&
+        sidsOf(one).includes(5),
     );
     expect(plan.timeline[0]?.fault).toMatchObject({ members: [1, 5] });
   });

@@ -37,7 +37,7 @@ function planWith(timeline: readonly TimelineEntry[], participants = 3): RunPlan
 }
 
 const shrunk = (plan: RunPlan, fails: (plan: RunPlan) => boolean): RunPlan =>
-  shrinkPlan({ plan, fails, hasTime: () => true }).plan;
+  shrinkPlan({ plan, fails, hasBudget: () => true }).plan;
 
 const triggerOf = ({ timeline }: RunPlan): Trigger | undefined => timeline[0]?.trigger;
 

@@ -22,7 +22,7 @@ const always = (): boolean => true;
 describe('A failing plan is shrunk', () => {
   it.each(SEEDS)('to the one fault and the one client that it needs (seed %s)', (seed) => {
     const { plan } = drawSwarm(seed);
-    const shrunk = shrinkPlan({ plan, fails: failsWith(neededBy(plan)), hasTime: always });
+    const shrunk = shrinkPlan({ plan, fails: failsWith(neededBy(plan)), hasBudget: always });
     expect(shrunk.isMinimal).toBe(true);
     expect(shrunk.plan.timeline.length).toBeLessThanOrEqual(1);
     expect(shrunk.plan.clients).toHaveLength(1);
@@ -33,7 +33,7 @@ describe('A failing plan is shrunk', () => {
   it('to a plan that can be written to a scenario file and loaded again', () => {
     for (const seed of SEEDS) {
       const { plan } = drawSwarm(seed);
-      const { plan: smallest } = shrinkPlan({ plan, fails: failsWith(neededBy(plan)), hasTime: always });
+      const { plan: smallest } = shrinkPlan({ plan, fails: failsWith(neededBy(plan)), hasBudget: always });
       const loaded = loadText('shrunk.yaml', writeScenario(smallest));
       expect('problems' in loaded ? loaded.problems : []).toEqual([]);
       expect(loaded.ok && writeScenario(loaded.plan)).toBe(writeScenario(smallest));
@@ -43,7 +43,7 @@ describe('A failing plan is shrunk', () => {
   it('in the same way every time', () => {
     const { plan } = drawSwarm('5');
     const [first, second] = [1, 2].map(() =>
-      shrinkPlan({ plan, fails: failsWith(neededBy(plan)), hasTime: always }),
+      shrinkPlan({ plan, fails: failsWith(neededBy(plan)), hasBudget: always }),
     );
     expect(second?.plan).toEqual(first?.plan);
     expect(second?.attempts).toBe(first?.attempts);
@@ -56,7 +56,7 @@ describe('A failing plan is shrunk', () => {
         const busy = plan.clients.filter(({ activities }) => activities.length > 0).map(({ name }) => name);
         const tried: RunPlan[] = [];
         const fails = (smaller: RunPlan): boolean => answers[tried.push(smaller) - 1] ?? false;
-        shrinkPlan({ plan, fails, hasTime: () => tried.length < 150 });
+        shrinkPlan({ plan, fails, hasBudget: () => tried.length < 150 });
         expect(tried.filter(({ durationMs }) => durationMs > plan.durationMs)).toEqual([]);
         const clients = tried.flatMap((one) => one.clients).filter(({ name }) => busy.includes(name));
         expect(clients.filter(({ activities }) => activities.length === 0)).toEqual([]);
@@ -69,21 +69,21 @@ describe('A failing plan is shrunk', () => {
   it('to no more than the drawn fault phase, even if a longer one would have a rounder length', () => {
     const plan = { ...drawSwarm('1').plan, durationMs: 9_193 };
     const fails = ({ durationMs }: RunPlan): boolean => durationMs >= plan.durationMs;
-    expect(shrinkPlan({ plan, fails, hasTime: always }).plan.durationMs).toBe(9_193);
+    expect(shrinkPlan({ plan, fails, hasBudget: always }).plan.durationMs).toBe(9_193);
   });
 
   it('to a client with an operation, even if the failure only needs its session', () => {
     const { plan } = drawSwarm('1');
-    const { clients } = shrinkPlan({ plan, fails: (one) => one.clients.length > 0, hasTime: always }).plan;
+    const { clients } = shrinkPlan({ plan, fails: (one) => one.clients.length > 0, hasBudget: always }).plan;
     expect(clients.map(({ activities }) => activities.length)).toEqual([1]);
   });
 
   it('in its first attempt to the faults that were injected, and to the second of the failure', () => {
     const plan = libraryPlan('test/testdata/drawn-failures/ZOOKEEPER-4394.yaml');
-    const injected = new Set(plan.timeline.slice(0, 1).map(({ text }) => text));
+    const injected = new Map(plan.timeline.slice(0, 1).map(({ text }) => [text, []]));
     const courseOf = () => ({ brokenAtMs: plan.durationMs - 2_000, injected });
     let left = 1;
-    const { plan: cut } = shrinkPlan({ plan, fails: always, courseOf, hasTime: () => left-- > 0 });
+    const { plan: cut } = shrinkPlan({ plan, fails: always, courseOf, hasBudget: () => left-- > 0 });
     expect(cut.durationMs).toBe(Math.floor(plan.durationMs / 1_000) * 1_000 - 1_000);
     expect(cut.timeline.filter(({ text }) => !injected.has(text))).toEqual([]);
     expect(plan.timeline.length).toBeGreaterThan(cut.timeline.length);
@@ -93,7 +93,7 @@ describe('A failing plan is shrunk', () => {
     const { plan } = drawSwarm('3');
     const fails = failsWith(neededBy(plan));
     let left = 5;
-    const shrunk = shrinkPlan({ plan, fails, hasTime: () => left-- > 0 });
+    const shrunk = shrinkPlan({ plan, fails, hasBudget: () => left-- > 0 });
     expect(shrunk.isMinimal).toBe(false);
     expect(shrunk.attempts).toBe(5);
     expect(fails(shrunk.plan)).toBe(true);
