@@ -114,7 +114,7 @@ describe('the failure files of earlier campaigns', () => {
   });
 
   it('are never called fixed if they are cut off', async () => {
-    const cutOff = olderBuild(text).replace(/settling: .*/s, '');
+    const cutOff = olderBuild(text).replace(/^duration: .*/ms, '');
     expect((await regressionsIn({ 'a.yaml': cutOff }, keepsAll)).regressions).toMatchObject([
       { state: 'unusable', why: expect.stringContaining('cut off') as string },
     ]);
