@@ -28,13 +28,8 @@ import type { Shrunk } from '../../fuzz/shrink/shrink.ts';
 import { BUILD_ID } from '../../io/build-id.ts';
 import { inNewJvm, keepScenario } from '../real-servers/repeat.ts';
 import type { CampaignKind, CampaignRun, FailedRun } from './kind.ts';
+import { limitBelow } from './large-run.ts';
 
-/**
- * Shrinking a run and keeping its logs takes at least five further runs. So a large run is saved as it is, if it is a
- * known failure or takes more than the limit of shrinking by itself. That changes only its file: its standing is already
- * decided. A run is large by its events, or with a limit in time by its time.
- */
-const LARGE_RUN = { events: 100_000, ms: 10_000 };
 /** The file of a known failure is only one more example of its defect, so few runs are spent on shrinking it. */
 const ATTEMPTS_IF_KNOWN = 10;
 
@@ -166,13 +161,6 @@ export class Tasks {
     const { clients, servers } = this.#kind.hostsOf(origin);
     return attached(plan, [clients, servers]);
   }
-}
-
-/** The limit for which this run of real servers is too large. Undefined if it is worth shrinking. */
-function limitBelow(run: typeof LARGE_RUN, { origin, timeMs }: ShrinkJob): DefectExplanation['shrinkingCut'] {
-  const isKnown = origin === 'known';
-  if (timeMs !== undefined) return run.ms > Math.max(isKnown ? 0 : timeMs, LARGE_RUN.ms) ? 'time' : undefined;
-  return run.events > (isKnown ? LARGE_RUN.events : WORK_WITH_JVM.total) ? 'work' : undefined;
 }
 
 function failedRun({ plan, seed }: PlannedRun, result: RunResult, promise: string): FailedRun | undefined {

@@ -1,9 +1,14 @@
 import { expect, it } from 'vitest';
 import type { FuzzJson } from '../../../../reports/formats/fuzz-formats.ts';
-import type { PromiseResult, RunResult } from '../../../../sim/trace/result.ts';
+import type { DefectExplanation } from '../../../../scenarios/fuzz/campaign/report.ts';
+import type { RunResult } from '../../../../sim/trace/result.ts';
 import { commandInFolder } from '../../../support/reports/real-command-line.ts';
 
-const explanationOf = ({ harm, meaning, brokenBy }: Partial<PromiseResult> = {}) => ({
+const explanationOf = ({
+  harm,
+  meaning,
+  brokenBy,
+}: Pick<DefectExplanation, 'harm' | 'meaning' | 'brokenBy'> = {}) => ({
   harm,
   meaning,
   brokenBy,
