@@ -6,7 +6,6 @@ import { VERSIONS } from '../../protocol/release/versions.ts';
 import { EXPECTABLE_PROMISES } from '../../sim/checkers/promise-names.ts';
 import type { ClientPlan } from '../../sim/plan/client-plan.ts';
 import { MAX_INSPECTIONS, type RunPlan, UNNAMED } from '../../sim/plan/plan.ts';
-import { PROBE_TIMEOUT_MS } from '../../sim/plan/probe-plan.ts';
 import { partyNamesOf } from '../../sim/plan/text/names.ts';
 import { timeText } from '../../sim/kernel/quantities.ts';
 import { type Harm, HARMS } from '../../sim/catalogues/harm.ts';
@@ -37,7 +36,7 @@ import type { OpenFile } from './zoo-cfg-files.ts';
 import { codeTapeText, writtenCode } from './tape/code-tape.ts';
 import { MAX_CHARACTERS } from '../io/text-file.ts';
 import { sum } from '../../sim/kernel/numbers.ts';
-import { greatestOf } from '../../sim/plan/plan-settings.ts';
+import { type Layout, phaseLines, settlingOf } from './phases.ts';
 
 /**
  * The definition of a scenario file. It validates files, gives the types of what was written, and is printed as the
@@ -335,29 +334,6 @@ function readServerReleases(
 }
 
 /**
- * The timers that may have to ring one after the other: a dead connection is given up after syncLimit, an attempt to
- * connect after cnxTimeout, votes are repeated after maxNotificationInterval, an attempt to synchronize ends after
- * initLimit, and the probe tries all servers. All this may happen twice, because the first votes may go into a
- * connection whose other end has restarted.
- */
-export function defaultSettlingMs(config: Omit<EnsembleConfig, 'servers'>): number {
-  const { tickTime, initLimit, syncLimit, cnxTimeout, maxNotificationInterval } = config;
-  const restsMs = config.observerElectionDelayMs + config.leaderConnectDelayDuringRetryMs;
-  const electionMs = cnxTimeout + maxNotificationInterval + restsMs;
-  return 2 * (electionMs + (initLimit + syncLimit) * tickTime + PROBE_TIMEOUT_MS);
-}
-
-/** The `settling` of a file that has none. A restart with other limits may make it longer. */
-export const settlingOf = (plan: Pick<RunPlan, 'ensemble' | 'timeline'>): number =>
-  greatestOf(plan, defaultSettlingMs);
-
-/**
- * `brief` leaves out a `settling` that is the default. Any other `settling` stands before `duration`, so a file that has
- * its `duration` has lost no setting. `generated` stands before `recorded`, which tells the two layouts apart.
- */
-type Layout = 'full' | 'brief';
-
-/**
  * Writes a plan as a scenario file that a person can read and change. Loading the file gives the same plan again,
  * except for `source`, and so the same runs. `header` becomes a comment at the top. With a tape, or with a long
  * recording of code, the plan becomes a tape file.
@@ -377,13 +353,6 @@ export function writeScenario(plan: RunPlan, header = '', layout: Layout = 'full
 const MAX_YAML = 0.9 * MAX_CHARACTERS;
 
 const textOf = (lines: Lines): string => lines.map((line) => `${line}\n`).join('');
-
-function phaseLines(plan: RunPlan, layout: Layout): Lines {
-  const duration = timeText(plan.durationMs);
-  const settling = timeText(plan.settlingMs);
-  if (layout === 'full') return pairs({ duration, settling });
-  return pairs({ settling: plan.settlingMs === settlingOf(plan) ? undefined : settling, duration });
-}
 
 function withoutCode(plan: RunPlan, header: string, layout: Layout): string {
   const { name, description, ensemble, expectations } = plan;

@@ -13,7 +13,7 @@ import type { StatedServers } from '../../format/zoo-cfg/zoo-cfg.ts';
 import type { OwnFiles } from '../../format/zoo-cfg/own-file.ts';
 import { type LoadedZooCfg, loadEnsemble, loadText } from '../../format/loader.ts';
 import { Names, withShortHosts } from '../../format/names.ts';
-import { defaultSettlingMs } from '../../format/scenario.ts';
+import { defaultSettlingMs } from '../../format/phases.ts';
 import { readStatedData, statedData } from '../../format/stated-data.ts';
 import { BadInput, UsageError } from '../../io/errors.ts';
 import type { Problem } from '../../io/problem.ts';

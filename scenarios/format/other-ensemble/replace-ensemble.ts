@@ -9,7 +9,7 @@ import { FOR_EVER } from '../../../sim/plan/plan-defaults.ts';
 import { expectationKind } from '../../../sim/expectations/catalogue.ts';
 import type { Expectation, RunPlan } from '../../../sim/plan/plan.ts';
 import { withShortHosts } from '../names.ts';
-import { defaultSettlingMs } from '../scenario.ts';
+import { defaultSettlingMs } from '../phases.ts';
 import { withSubstitutes, withTimeline } from '../../../sim/plan/edit-plan.ts';
 import { scenarioNames } from '../../../sim/plan/text/names.ts';
 import { definitionOf } from '../../../sim/catalogues/fault-kinds.ts';

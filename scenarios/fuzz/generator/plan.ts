@@ -4,7 +4,7 @@ import { asTimeline } from '../../../sim/plan/chain.ts';
 import type { Target } from '../../../sim/catalogues/targets.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { scenarioNames } from '../../../sim/plan/text/names.ts';
-import { defaultSettlingMs } from '../../format/scenario.ts';
+import { defaultSettlingMs } from '../../format/phases.ts';
 import { randomFor, type RandomSource } from './random-source.ts';
 import { aimed } from './aimed.ts';
 import { healthySchedule } from './healthy.ts';

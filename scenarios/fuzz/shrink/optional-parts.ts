@@ -7,7 +7,7 @@ import { withActivity, withClient, withEntry } from '../../../sim/plan/edit-plan
 import type { TimelineEntry, Trigger } from '../../../sim/plan/fault-plan.ts';
 import { DEFAULT_SESSION_MS } from '../../../sim/plan/new-client.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
-import { settlingOf } from '../../format/scenario.ts';
+import { settlingOf } from '../../format/phases.ts';
 import type { TryPlan } from './passes.ts';
 
 /** Tries all changes at once, which mostly saves the other attempts, and then one after the other. */

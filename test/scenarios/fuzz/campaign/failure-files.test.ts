@@ -3,7 +3,7 @@ import { basename } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { loadText } from '../../../../scenarios/format/loader.ts';
-import { settlingOf } from '../../../../scenarios/format/scenario.ts';
+import { settlingOf } from '../../../../scenarios/format/phases.ts';
 import {
   isCutShort,
   saveFailure,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { defaultSettlingMs } from '../../../../scenarios/format/scenario.ts';
+import { defaultSettlingMs } from '../../../../scenarios/format/phases.ts';
 import { PROFILE } from '../../../../scenarios/fuzz/generator/profiles.ts';
 import { drawSwarm } from '../../../../scenarios/fuzz/swarm.ts';
 import { shrinkPlan } from '../../../../scenarios/fuzz/shrink/shrink.ts';
