@@ -6,7 +6,6 @@ import { VERSIONS } from '../../protocol/release/versions.ts';
 import { EXPECTABLE_PROMISES } from '../../sim/checkers/promise-names.ts';
 import type { ClientPlan } from '../../sim/plan/client-plan.ts';
 import { MAX_INSPECTIONS, type RunPlan, UNNAMED } from '../../sim/plan/plan.ts';
-import { PROBE_TIMEOUT_MS } from '../../sim/plan/probe-plan.ts';
 import { partyNamesOf } from '../../sim/plan/text/names.ts';
 import { timeText } from '../../sim/kernel/quantities.ts';
 import { type Harm, HARMS } from '../../sim/catalogues/harm.ts';
@@ -39,7 +38,7 @@ import type { OpenFile } from './zoo-cfg-files.ts';
 import { codeTapeText, writtenCode } from './tape/code-tape.ts';
 import { MAX_CHARACTERS } from '../io/text-file.ts';
 import { sum } from '../../sim/kernel/numbers.ts';
-import { greatestOf } from '../../sim/plan/plan-settings.ts';
+import { type Layout, phaseLines, settlingOf } from './phases.ts';
 
 /**
  * The definition of a scenario file. It validates files, gives the types of what was written, and is printed as the
@@ -261,7 +260,7 @@ export function readScenario(
     ),
     captions: readCaptions(written.captions, names, durationMs, file.at('captions')),
     durationMs,
-    settlingMs: written.settling ?? written.calm ?? greatestOf({ ensemble, timeline }, defaultSettlingMs),
+    settlingMs: written.settling ?? written.calm ?? settlingOf({ ensemble, timeline }),
     release,
     serverReleases: readServerReleases(written, ensemble),
     gaps: written.gaps,
@@ -326,27 +325,14 @@ function readServerReleases(
 }
 
 /**
- * The timers that may have to ring one after the other: a dead connection is given up after syncLimit, an attempt to
- * connect after cnxTimeout, votes are repeated after maxNotificationInterval, an attempt to synchronize ends after
- * initLimit, and the probe tries all servers. All this may happen twice, because the first votes may go into a
- * connection whose other end has restarted.
- */
-export function defaultSettlingMs(config: Omit<EnsembleConfig, 'servers'>): number {
-  const { tickTime, initLimit, syncLimit, cnxTimeout, maxNotificationInterval } = config;
-  const restsMs = config.observerElectionDelayMs + config.leaderConnectDelayDuringRetryMs;
-  const electionMs = cnxTimeout + maxNotificationInterval + restsMs;
-  return 2 * (electionMs + (initLimit + syncLimit) * tickTime + PROBE_TIMEOUT_MS);
-}
-
-/**
  * Writes a plan as a scenario file that a person can read and change. Loading the file gives the same plan again,
  * except for `source`, and so the same runs. `header` becomes a comment at the top. With a tape, or with a long
  * recording of code, the plan becomes a tape file.
  */
-export function writeScenario(plan: RunPlan, header = ''): string {
+export function writeScenario(plan: RunPlan, header = '', layout: Layout = 'full'): string {
   if (plan.tape !== undefined)
     return tapeText(plan, writeScenario({ ...plan, tape: undefined, recorded: undefined }, header));
-  const [scenario, code] = [withoutCode(plan, header), writtenCode(plan)];
+  const [scenario, code] = [withoutCode(plan, header, layout), writtenCode(plan)];
   const turns = [...code.values()].flat();
   if (sum(turns, ({ length }) => length) > MAX_YAML) return codeTapeText(plan, scenario, code);
   const places = plan.places === undefined ? [] : [`places: ${JSON.stringify(plan.places)}`];
@@ -359,8 +345,8 @@ const MAX_YAML = 0.9 * MAX_CHARACTERS;
 
 const textOf = (lines: Lines): string => lines.map((line) => `${line}\n`).join('');
 
-function withoutCode(plan: RunPlan, header: string): string {
-  const { name, description, ensemble, expectations, durationMs, settlingMs } = plan;
+function withoutCode(plan: RunPlan, header: string, layout: Layout): string {
+  const { name, description, ensemble, expectations } = plan;
   const { release, gaps, steps } = plan;
   const statedMs = plan.healthy?.answersWithinMs;
   const healthy = plan.healthy && (statedMs === undefined ? {} : { answersWithin: timeText(statedMs) });
@@ -382,8 +368,7 @@ function withoutCode(plan: RunPlan, header: string): string {
       healthy,
       inspections: plan.inspections,
       history,
-      recorded,
-      generated: true,
+      ...(layout === 'full' ? { recorded, generated: true } : { generated: true, recorded }),
       idleFaults: plan.idleFaults,
       roleInOn: plan.roleInOn,
     }),
@@ -391,7 +376,7 @@ function withoutCode(plan: RunPlan, header: string): string {
     ...environmentLines(plan, nameOf),
     ...clientLines(plan, nameOf),
     ...timelineLines(plan, nameOf),
-    ...pairs({ duration: timeText(durationMs), settling: timeText(settlingMs) }),
+    ...phaseLines(plan, layout),
     ...expectationLines(expectations, nameOf),
     ...captionLines(plan.captions ?? [], nameOf),
     ...pairs({ checks: plan.ownChecks?.length === 0 ? undefined : plan.ownChecks }),

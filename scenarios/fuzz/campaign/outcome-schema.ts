@@ -46,6 +46,7 @@ export const EXPLANATION = {
   headline: optional(isText),
   trial: optional(areReruns),
   unexplained: optional(isText),
+  shrinkingCut: optional(oneOf(['time', 'work'])),
   suspects: optional(listOf(isText)),
   folder: optional(isText),
   repeatable: optional(isFlag),

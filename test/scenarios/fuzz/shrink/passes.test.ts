@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { defaultSettlingMs } from '../../../../scenarios/format/scenario.ts';
+import { defaultSettlingMs } from '../../../../scenarios/format/phases.ts';
 import { PROFILE } from '../../../../scenarios/fuzz/generator/profiles.ts';
 import { drawSwarm } from '../../../../scenarios/fuzz/swarm.ts';
 import { shrinkPlan } from '../../../../scenarios/fuzz/shrink/shrink.ts';
@@ -37,7 +37,7 @@ function planWith(timeline: readonly TimelineEntry[], participants = 3): RunPlan
 }
 
 const shrunk = (plan: RunPlan, fails: (plan: RunPlan) => boolean): RunPlan =>
-  shrinkPlan({ plan, fails, hasTime: () => true }).plan;
+  shrinkPlan({ plan, fails, hasBudget: () => true }).plan;
 
 const triggerOf = ({ timeline }: RunPlan): Trigger | undefined => timeline[0]?.trigger;
 
