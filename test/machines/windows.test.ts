@@ -86,7 +86,7 @@ describe('the package under Wine, in a folder with spaces and parentheses,', () 
       });
       const repeat = found(/-Dzabsim\.repeat=\S+/, linux);
       const windows = cmd(`"${jdk}\\bin\\java" ${repeat} -cp "classes;jars/*" example.Main`);
-      for (const pattern of [/invoice \S+ was sent twice/, /Added faults: .*/, FINGERPRINT])
+      for (const pattern of [/invoice \S+ was sent twice/, /Seen .*/, FINGERPRINT])
         expect(found(pattern, windows)).toBe(found(pattern, linux));
       const folder = found(/build\/zabsim\/[^/]+/, linux);
       const replayed = cmd(

@@ -139,9 +139,11 @@ const meaningOf = ({ harm, meaning, message, libraryDefect, givenUpBy }: Failure
   message,
 });
 
+const CUT_BY_TIME = '. --shrink-time has ended its shrinking early.';
+
 function runsText(failure: Failure, { runs }: CampaignReport, isOfExpectation: boolean): string {
   if ('runs' in failure)
-    return `${isOfExpectation ? '' : 'broken '}in ${counted(failure.runs, 'run')} of ${grouped(runs)}, first with the seed ${failure.seed}`;
+    return `${isOfExpectation ? '' : 'broken '}in ${counted(failure.runs, 'run')} of ${grouped(runs)}, first with the seed ${failure.seed}${failure.shrinkingCut === 'time' ? CUT_BY_TIME : ''}`;
   const other =
     failure.seed === undefined
       ? ''

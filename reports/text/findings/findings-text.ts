@@ -110,7 +110,8 @@ function linkLines(
   const isDense = tenths.some((time, index) => time === tenths[index + 2]);
   const times = shown.map(({ atMs }) => (isDense ? clockTime(fromMs(atMs)) : duration(atMs)));
   const timeWidth = Math.max(0, ...times.map(({ length }) => length));
-  const file = own?.replace(/\d+:\d+$/, '');
+  // A place in Java has no column.
+  const file = own?.replace(/\d+(:\d+)?$/, '');
   const places = shown.map(({ place = '' }) =>
     printable(
       file && place.startsWith(file)

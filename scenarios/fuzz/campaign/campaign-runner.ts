@@ -341,7 +341,8 @@ export class CampaignRunner {
         foundBy: { ...settings, ...this.#judge.subjectWith(group, settings), index },
       };
       const recorded = await recordFailure(failure);
-      this.#explain(group, { ...shrunk, ...(await tokenOf(recorded.plan, options)) });
+      const token = await tokenOf(recorded.plan, options);
+      this.#explain(group, { details: recorded.evidence, ...shrunk, ...token });
       const subfolder = this.#isAcquitted({ ...group, ...shrunk }) ? ACQUITTED_FOLDER : '';
       const path = join(failuresFolder(options), subfolder);
       return saveFailure({ files, path, header: callbacks.fileHeader }, failure, recorded);

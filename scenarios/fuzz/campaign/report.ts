@@ -78,8 +78,9 @@ export interface DefectExplanation extends Partial<Meaning> {
   readonly folder?: string | undefined;
   /** Only with Java: whether a new process has made the same run of the failure. */
   readonly repeatable?: boolean | undefined;
-  /** Only for a user's scenario: the added faults of the shrunk run as sentences, and the lines of its evidence. */
+  /** Only for a user's scenario: the added faults of the shrunk run as sentences. */
   readonly faults?: readonly string[] | undefined;
+  /** The lines of the evidence of the shrunk run. */
   readonly details?: readonly string[] | undefined;
   /** Of the same run, for a short report. That shows the lines of the excerpt with the lowest ranks. */
   readonly place?: string | undefined;

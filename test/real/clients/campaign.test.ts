@@ -130,7 +130,8 @@ it.each(['.', 'e67cf68d', '302fe4a2'])(
     );
     expect([status, stdout]).toEqual([
       1,
-      expect.stringMatching(/^(not fixed|reproduced bit for bit): deadlines-met/m),
+      expect.stringMatching(/^(the same failure, )?not fixed: deadlines-met/m),
     ]);
+    expect(stdout).not.toContain('NaN');
   },
 );

@@ -150,7 +150,8 @@ describe('a failure', () => {
     expect(fs.readFileSync(found(/AssertionError: .* or (.*)\)/, stdout), 'utf8')).toBe(`${report}\n`);
 
     const again = check('failsAfterAFault', { flags: [found(/(-Dzabsim.repeat=.*)/, report)] });
-    const evidence = (text: string): string => found(/(Added faults[^]*)The run as a page/, text);
+    const evidence = (text: string): string =>
+      found(/(✘.*)/, text) + found(/(Seen [^]*)The run as a page/, text);
     const fingerprint = found(/To repeat this run \((fingerprint \w{16})\)/, report);
     expect(again.stdout).toContain(`This is the same failure, in the same run as recorded: ${fingerprint}.`);
     expect(evidence(again.stdout)).toBe(evidence(report));

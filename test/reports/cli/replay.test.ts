@@ -56,6 +56,10 @@ const ROUTES: Readonly<Record<string, (seed: number) => Promise<EndedInFolder>>>
 const headlineIn = (log: string): string =>
   defined(/^✘ .*(\n {2}(?!(Runs|Where|Why|Next|Also|Seen) ).*)*/m.exec(log)?.[0], log).replace(/\s+/g, ' ');
 
+/** When the first violation happened. Shrinking changes that time. */
+const timeSeenIn = (log: string): string | undefined =>
+  /^ {2}Seen [^]*?at\s+([\d.]+)\s+s\b/m.exec(log.split('To repeat')[0] ?? '')?.[1];
+
 /** A report of many runs ends with the command for its first failure, and any other has it first. */
 const firstRepeatIn = (log: string) =>
   defined(repeatsIn(log).at(/ seeds \(/.test(log) ? -1 : 0), `a repeat in:\n${log}`);
@@ -83,6 +87,7 @@ describe.each(Object.entries(ROUTES))('a failure of `%s`', (_, fail) => {
       const again = await zabsim(words);
       expect(lastLine(again.stdout)).toMatch(new RegExp(`^the same failure, .* fingerprint ${fingerprint}$`));
       expect([again.status, headlineIn(again.stdout)]).toEqual([1, headlineIn(failed.stdout)]);
+      expect(timeSeenIn(again.stdout)).toBe(timeSeenIn(failed.stdout));
       for (const change of CHANGES) {
         const { stdout, stderr } = await zabsim([...words, ...change.words, '--json'], change.disk);
         // An old release may lack what the scenario needs, and then there is no run.

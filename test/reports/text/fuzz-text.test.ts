@@ -63,6 +63,14 @@ describe('the text of a campaign', () => {
     }
   });
 
+  it('says if the clock has cut the shrinking, and shows the evidence of the shrunk run', () => {
+    const printed = text({
+      failures: [{ ...FAILURE, shrinkingCut: 'time', details: ['server 1 lost 0x2'] }],
+    });
+    expect(printed).toMatch(/--shrink-time has ended its shrinking early[^]*Seen +server 1 lost 0x2\n/);
+    expect(text({ failures: [FAILURE] })).not.toContain('--shrink-time');
+  });
+
   it('names the run of a failure that has no token, as in the report of a shard of 0.6.0', () => {
     expect(text({ failures: [UNSAVED] })).toContain('To repeat this run:\nnpx zabsim replay 7/3\n');
   });
