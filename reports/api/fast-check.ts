@@ -1,6 +1,6 @@
 /** `zabsim/fast-check`: arbitraries that generate runs. */
 import { createHash } from 'node:crypto';
-import fc from 'fast-check';
+import type fc from 'fast-check';
 import { DRAWN_NAME } from '../../scenarios/fuzz/generator/plan.ts';
 import type { ProfileName } from '../../scenarios/fuzz/generator/profiles.ts';
 import { type ScenarioRun, scenarios as wholeRuns } from '../../scenarios/fuzz/generator/scenarios.ts';

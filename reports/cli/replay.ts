@@ -85,7 +85,7 @@ async function replayRecorded(deps: CommandLineDeps, word: string, options: RunO
   const source = defined(loadSources(deps, [word], options)[0], 'the source of the plan');
   const { recorded } = source;
   checkReplayable(word, source, givenSeed(options, deps));
-  if (recorded !== undefined && (options.seed ?? recorded.seed) === recorded.seed)
+  if (recorded !== undefined && [undefined, recorded.seed].includes(options.seed))
     return replayAndJudge(deps, source, options, isCut);
   const seed = givenSeed(options, deps) ?? '';
   const ofCampaign = recorded === undefined ? campaignRunIn(seed) : undefined;

@@ -7,7 +7,6 @@ import { promiseWords } from '../../sim/checkers/promise-names.ts';
 import { cutList, listed } from '../../sim/kernel/numbers.ts';
 import type { RecordedClasses, RecordedPlan } from '../../sim/plan/plan.ts';
 import type { RepairedDefects } from '../../sim/trace/newest-release.ts';
-import { isDeepStrictEqual } from 'node:util';
 import { joinLines, printable } from './display-width.ts';
 import type { Finding } from './findings/finding.ts';
 import { causeLines } from './history/broken-by-text.ts';
@@ -92,8 +91,8 @@ function changesOf({ plan, result, recorded, release, config, edited, real }: Re
     ...(release === undefined ? [] : [`ZooKeeper ${release}`]),
     ...(config === undefined ? [] : [`the ensemble of ${config}`]),
     ...(edited === undefined ? [] : [`a changed ${edited}`]),
-    ...(isDeepStrictEqual(plan.java?.recorded, recorded.java) ? [] : ['changed classes']),
-    ...(isDeepStrictEqual(real?.servers, recorded.real) ? [] : ['other real servers']),
+    ...(classesText(plan.java?.recorded) === classesText(recorded.java) ? [] : ['changed classes']),
+    ...(serversText(real?.servers) === serversText(recorded.real) ? [] : ['other real servers']),
     ...(result.build === recorded.build ? [] : ['another build of Zabsim']),
   ];
 }

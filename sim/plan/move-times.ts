@@ -25,7 +25,7 @@ export function moved(plan: RunPlan, move: (ms: number) => number): RunPlan {
   return withTimeline({ ...plan, clients, durationMs: move(plan.durationMs) }, timeline);
 }
 
-export function beginningAt(trigger: Trigger, ms: number): Trigger {
+function beginningAt(trigger: Trigger, ms: number): Trigger {
   switch (trigger.kind) {
     case 'at':
       return { ...trigger, atMs: ms };

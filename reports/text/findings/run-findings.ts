@@ -75,7 +75,7 @@ export function runFindings(run: WholeRun, isOneOfMany = false): Findings {
 }
 
 /** The replay of a failure begins as its first report did, also if the run has other failures. */
-export function withRecordedFirst(findings: readonly Finding[], run: Run): readonly Finding[] {
+function withRecordedFirst(findings: readonly Finding[], run: Run): readonly Finding[] {
   const subject = reproducedIn(run);
   const isRecorded = (finding: Finding): boolean =>
     subject !== undefined && isFailure(finding) && subjectsOf(finding).includes(subject);

@@ -62,7 +62,7 @@ const timeSeenIn = (log: string): string | undefined =>
 
 /** A report of many runs ends with the command for its first failure, and any other has it first. */
 const firstRepeatIn = (log: string) =>
-  defined(repeatsIn(log).at(/ seeds \(/.test(log) ? -1 : 0), `a repeat in:\n${log}`);
+  defined(repeatsIn(log).at(log.includes(' seeds (') ? -1 : 0), `a repeat in:\n${log}`);
 
 /** Each changes the run, and keeps the failure possible. */
 const CHANGES = [

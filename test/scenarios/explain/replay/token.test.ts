@@ -32,7 +32,11 @@ const tokens: fc.Arbitrary<Token> = fc.record(
 
 describe('a token', () => {
   it('gives back all that was put into it', () => {
-    fc.assert(fc.property(tokens, (token) => void expect(readToken(writeToken(token))).toEqual(token)));
+    fc.assert(
+      fc.property(tokens, (token) => {
+        expect(readToken(writeToken(token))).toEqual(token);
+      }),
+    );
   });
 
   it('needs no quotes in a shell, whatever its seed is', () => {
@@ -62,7 +66,9 @@ describe('a token', () => {
       fc.base64String().map((bytes) => `7:z${bytes}`),
     );
     fc.assert(
-      fc.property(words, (word) => void expect(() => readToken(word)).toThrow('copy the whole line')),
+      fc.property(words, (word) => {
+        expect(() => readToken(word)).toThrow('copy the whole line');
+      }),
     );
   });
 
