@@ -137,7 +137,7 @@ describe('a known defect', () => {
       );
     });
   /** No run of Zabsim 0.1.0 could fail as these defects do. */
-  const NEVER_STORED = ['ZOOKEEPER-1427', 'ZABSIM-27', 'ZABSIM-34'];
+  const NEVER_STORED = ['ZOOKEEPER-1427', 'ZABSIM-27', 'ZABSIM-34', 'ZABSIM-49', 'ZABSIM-50', 'ZABSIM-51'];
 
   it.each(ISSUES)(
     'breaks the promise that its scenario names, and does the harm that it states: %s',
