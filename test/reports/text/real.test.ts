@@ -273,13 +273,14 @@ describe('the report of a campaign in real time', () => {
       "✘ liveness is broken.
         Runs   liveness: broken in 1 run of 9, first with the seed 1/3
         Next   Check your changes to the servers. Without any, report this as a defect of ZooKeeper or of Zabsim.
-               npx zabsim run fuzz-3/scenario.yaml --seed 1/3 --real-time
-               Without the file: npx zabsim fuzz --seed 1 --only 3 --real-time
+      To repeat this run:
+      npx zabsim replay 1/3:zAbc --real-time
 
       ✘ run 1/4: ended with an error
         Next   npx zabsim run fuzz-4/scenario.yaml --seed 1/4 --real-time
-               Without the file: npx zabsim fuzz --seed 1 --only 4 --real-time
         Seen   zk1 did not start
+      To repeat this run:
+      npx zabsim fuzz --seed 1 --only 4 --real-time
 
       Real servers, ZooKeeper 3.8.0 in real time: 2 of 9 runs differed from the simulator, 1 of them in each of several
       rounds.
