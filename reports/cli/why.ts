@@ -12,6 +12,7 @@ import { ExitStatus } from './exit-status.ts';
 import { loadRun, type OneRunOptions, warnOfOtherRun } from './load.ts';
 import { withProgress } from './progress.ts';
 import { textStyle } from './terminal-output.ts';
+import { withShortTokens } from '../../scenarios/explain/replay/token.ts';
 
 export interface WhyOptions extends OneRunOptions {
   readonly futures: number;
@@ -54,7 +55,7 @@ export async function explainAndPrint(
       throw needsCode(outcome.check, run);
     case 'nothingBroken':
       deps.stderr.write(
-        `${printable(`${scenario} with seed ${run.seed}`)} breaks no promise, so there is nothing to explain\n`,
+        `${printable(`${withShortTokens(scenario)} with seed ${run.seed}`)} breaks no promise, so there is nothing to explain\n`,
       );
       return ExitStatus.FAILED;
     case 'explained':

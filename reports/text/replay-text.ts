@@ -44,7 +44,9 @@ export function otherSeedsFinding(replay: Replay, outcome: ReplayOutcome): Findi
         subject,
         what: `Fixed: ${words} is no longer broken, with the recorded seed or ${OTHER_SEEDS.length} others.`,
         why,
-        next: ['Keep the scenario as a test. If the failure was rare, try more seeds.'],
+        next: [
+          'That holds for the recorded faults, so run the whole job again. Keep the scenario as a test.',
+        ],
       };
     case 'brokenWithOtherSeed':
       return {
@@ -193,7 +195,7 @@ function doubtOf({ recorded }: Replay, outcome: Doubt): string {
 /** `idle` are the faults of the timeline that never struck. */
 export const notStruckText = (idle: readonly string[]): string =>
   idle.length === 0
-    ? 'The recorded faults did not all strike'
+    ? 'The recorded faults did not all strike in one run, or the scenario now has other ones'
     : `The recorded faults did not all strike: ${cutList(
         idle.map((text) => `\`${text}\``),
         MAX_FAULTS,

@@ -24,8 +24,8 @@ export const settlingOf = (plan: Pick<RunPlan, 'ensemble' | 'timeline'>): number
   greatestOf(plan, defaultSettlingMs);
 
 /**
- * `brief` leaves out a `settling` that is the default. Any other `settling` stands before `duration`, so a file that has
- * its `duration` has lost no setting. `generated` stands before `recorded`, which tells the two layouts apart.
+ * `brief` leaves out a `settling` that is the default. Any other `settling` stands before `duration`, so a file that
+ * has its `duration` has lost no setting. `generated` stands before `recorded`, which tells the two layouts apart.
  */
 export type Layout = 'full' | 'brief';
 

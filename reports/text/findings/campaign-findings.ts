@@ -130,7 +130,9 @@ export function failureFinding(failure: Failure, report: CampaignReport): Findin
 
 /** A chain has its own next step. Only the remedies of an outage need the further runs of a replay. */
 const replayAdvice = ({ chain }: Failure): Reasons =>
-  chain && !chain.outage ? {} : { next: ['Replay the run, which also tries remedies.'] };
+  chain && !chain.outage
+    ? {}
+    : { next: ['Repeat the run with the last command, which also tries remedies.'] };
 
 const meaningOf = ({ harm, meaning, message, libraryDefect, givenUpBy }: Failure) => ({
   ...(harm !== undefined && meaning !== undefined && { harm, meaning }),

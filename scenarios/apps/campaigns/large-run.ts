@@ -4,8 +4,8 @@ import type { ShrinkJob } from '../../fuzz/campaign/worker-jobs.ts';
 
 /**
  * Shrinking a run and keeping its logs takes at least five further runs. So a large run is saved as it is, if it is a
- * known failure or takes more than the limit of shrinking by itself. That changes only its file: its standing is already
- * decided. A run is large by its events, or with a limit in time by its time.
+ * known failure or takes more than the limit of shrinking by itself. That changes only its file: its standing is
+ * already decided. A run is large by its events, or with a limit in time by its time.
  */
 const LARGE_RUN = { events: 100_000, ms: 10_000 };
 

@@ -144,8 +144,8 @@ function plainerTriggers(trigger: Trigger, durationMs: number): readonly Trigger
 }
 
 /**
- * The variants in which one optional parameter has its default. A parameter whose default depends on the others gets its
- * default too: without `power: lost`, a crash cannot have `lose: all`.
+ * The variants in which one optional parameter has its default. A parameter whose default depends on the others gets
+ * its default too: without `power: lost`, a crash cannot have `lose: all`.
  */
 function withOneDefault<Fields extends object>(
   fields: Fields,

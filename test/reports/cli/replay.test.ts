@@ -23,7 +23,7 @@ ${[1, 2, 3, 4, 5].map((id) => `server.${id}=zk${id}:2888:3888`).join('\n')}\n`;
 /** All that the user has. A replay gets these files, and nothing that the failed job has written. */
 const INPUTS = {
   'failover.yaml': FAILOVER,
-  'calm.yaml': FAILOVER.replace(/timeline.*\n/, ''),
+  'calm.yaml': FAILOVER.replace(/timeline.*\n/, '').replace('2500ms', '500ms'),
   'wiped.yaml': `${QUIET.replace('duration: 2s', 'duration: 6s')}timeline: [{ at: 2s, wipe: all, restartAfter: 1s }]\n`,
   'unlucky.yaml': UNLUCKY,
   'zoo.cfg': ZOO_CFG,
@@ -100,39 +100,42 @@ describe.each(Object.entries(ROUTES))('a failure of `%s`', (_, fail) => {
 });
 
 describe('the answer of `replay` after a change of the scenario', () => {
-  const answer = async (failover: string) => {
-    const { words } = repeatIn((await zabsim('run failover.yaml --seed 1')).stdout);
-    return zabsim(words, { 'failover.yaml': failover });
-  };
+  const PAUSED = `ensemble: { servers: 3, tickTime: 500ms }
+clients: { app: { session: 2s, does: [{ every: 200ms, set: /, data: a }] } }
+timeline: [{ at: 3s, pause: app, for: 4s }]
+duration: 9s
+expect: [{ session: Expired, client: app, times: 0 }]
+`;
 
   it.each([
-    ['a comment', `# mine\n${FAILOVER}`, 1, /^the same failure, reproduced bit for bit/m],
+    ['a comment', `# mine\n${PAUSED}`, 1, /^the same failure, reproduced bit for bit/m],
     [
       'a change that repairs nothing',
-      FAILOVER.replace('every: 200ms', 'every: 100ms'),
+      PAUSED.replace('session: 2s', 'session: 3s'),
       1,
-      /^not fixed: .*\nanother run than recorded.*\n.* with a changed failover\.yaml$/m,
+      /^not fixed: .*\nanother run than recorded.*\n.* with a changed paused\.yaml$/m,
     ],
     [
       'a repair',
-      FAILOVER.replace('tickTime: 600ms', 'tickTime: 100ms, syncLimit: 2'),
+      PAUSED.replace('session: 2s', 'session: 10s'),
       0,
       /^fixed: .*\n\d+ of these 101 runs have tested it, with the recorded faults/m,
     ],
     [
       'the removal of its fault',
-      INPUTS['calm.yaml'],
+      PAUSED.replace(/timeline.*\n/, ''),
       3,
       /^not shown to be fixed\. The recorded faults did not/m,
     ],
     [
       'the removal of its expectation',
-      FAILOVER.replace(/expect.*\n/, ''),
+      PAUSED.replace(/expect.*\n/, ''),
       3,
       /^not shown to be fixed\. None of the 101 runs has tested the recorded expectation/m,
     ],
   ])('tells what %s has done', async (_, text, expected, says) => {
-    const { status, stdout } = await answer(text);
+    const { words } = repeatIn((await zabsim('run paused.yaml --seed 1', { 'paused.yaml': PAUSED })).stdout);
+    const { status, stdout } = await zabsim(words, { 'paused.yaml': text });
     expect([status, stdout]).toEqual([expected, expect.stringMatching(says)]);
   });
 });
@@ -203,18 +206,25 @@ describe('a token', () => {
       'a token',
     );
 
-  it('is shown by `view`, explained by `why`, and saved as a file that repeats its run', async () => {
+  it('is shown by `view`, and saved as a file that repeats its run', async () => {
     const token = await ofCampaign();
     const { fingerprint = '' } = readToken(token).recorded;
     const viewed = await zabsim(['view', token, '--no-open']);
     expect([viewed.status, viewed.stderr]).toEqual([0, '']);
     expect(readFileSync(viewed.stdout.trim(), 'utf8')).toContain(readToken(token).added?.[0]);
-    expect((await zabsim(['why', token, '--futures', '2'])).stdout).toContain('without writes');
     const { files } = await zabsim(['replay', token, '--save', 'kept.yaml']);
     const kept = await commandInFolder(['replay', 'kept.yaml'], {
       disk: { 'kept.yaml': files.get('kept.yaml') ?? '' },
     });
     expect(lastLine(kept.stdout)).toMatch(new RegExp(`^the same failure, .* ${fingerprint}$`));
+  });
+
+  it('is explained by `why`', async () => {
+    const [, token = ''] = repeatIn(
+      (await zabsim(`run unlucky.yaml --seed ${unluckySeeds(9)[0]}`)).stdout,
+    ).words;
+    const { status, stdout } = await zabsim(['why', token, '--futures', '10']);
+    expect([status, stdout]).toEqual([0, expect.stringContaining('breaks watches')]);
   });
 
   it('makes `view` warn if its scenario now gives another run', async () => {

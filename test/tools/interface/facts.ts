@@ -112,7 +112,9 @@ const requiredMembers = (root: string): readonly string[] =>
     });
   });
 
-/** Undefined if the export is no type that users can write an object for. Only Zabsim makes the instances of a class. */
+/**
+ * Undefined if the export is no type that users can write an object for. Only Zabsim makes the instances of a class.
+ */
 function requiredIn(exportedAs: ts.Symbol, checker: ts.TypeChecker): readonly string[] | undefined {
   const symbol = exportedAs.flags & ts.SymbolFlags.Alias ? checker.getAliasedSymbol(exportedAs) : exportedAs;
   if (!(symbol.flags & (ts.SymbolFlags.Interface | ts.SymbolFlags.TypeAlias))) return undefined;

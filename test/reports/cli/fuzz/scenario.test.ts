@@ -155,9 +155,19 @@ describe('one failure at a time', () => {
 
 describe('a red run of many seeds', () => {
   it.each([
-    ['missed', `${STURDY}expect: [{ znode: /none, data: x }]`, /missed `.*\/none.*`[^]*Runs +2 of 2/],
-    ['never tested', `${STURDY}  - { at: 3s, resume: zk1 }`, /^✘ Not tested: the fault `resume/],
-  ])('names what was %s, and has a command in JSON and JUnit', async (_, text, words) => {
+    [
+      'missed',
+      `${STURDY}expect: [{ znode: /none, data: x }]`,
+      /missed `.*\/none.*`[^]*Runs +2 of 2/,
+      'replay mine.yaml:4:z',
+    ],
+    [
+      'never tested',
+      `${STURDY}  - { at: 3s, resume: zk1 }`,
+      /^✘ Not tested: the fault `resume/,
+      'run mine.yaml --seed',
+    ],
+  ])('names what was %s, and has a command in JSON and JUnit', async (_, text, words, command) => {
     const run = 'run mine.yaml --seeds 4..5 --strict';
     expect((await zabsim(run, text)).stdout).toMatch(words);
     const { status, stdout, files } = await zabsim(`${run} --json --junit j.xml`, text);
@@ -165,7 +175,7 @@ describe('a red run of many seeds', () => {
       1,
       expect.stringContaining('"reproduce":"npx zabsim run mine.yaml --seed 4'),
     ]);
-    expect(files.get('j.xml')).toMatch(/npx zabsim replay mine.yaml:4:z[^<]*<\/failure>/);
+    expect(files.get('j.xml')).toMatch(new RegExp(`npx zabsim ${command}[^<]*</failure>`));
   });
 });
 
