@@ -25,6 +25,7 @@ import { loadSources } from './load.ts';
 import { withProgress } from './progress.ts';
 import { type RunOptions, runSources } from './run.ts';
 import { givenSeed } from './seeds.ts';
+import type { RunInputs, Token } from '../../scenarios/explain/replay/token.ts';
 
 /**
  * `zabsim replay` runs a token, a failure file or a tape, and compares the run with the recorded one.
@@ -126,7 +127,7 @@ async function replayAndJudge(
 
 /** Finds out in what the inputs of this run differ from the recorded ones. */
 export function replayOf(
-  { token, recorded, recordedRelease = 'default', inputs }: PlanSource,
+  { token, recorded, recordedRelease = 'default', inputs, hasUnequalServers }: PlanSource,
   { plan, result }: Pick<RunRecord, 'plan' | 'result'>,
   given: Pick<RunOptions, 'release' | 'config'>,
 ): Replay {
@@ -135,15 +136,23 @@ export function replayOf(
   // Another build may give an unchanged file another hash.
   const isComparable = token?.hash !== undefined && config === undefined && recorded?.build === result.build;
   const isEdited = isComparable && inputs().hash !== token.hash;
+  const isMoved = token !== undefined && hasOnlyOtherConfig(token, inputs());
+  const changed = isMoved ? [token.config] : [token?.scenario, token?.config];
   return {
     plan,
     result,
+    isMoved,
     recorded: defined(recorded, 'a recorded run'),
     release: given.release === recordedRelease ? undefined : given.release,
     config,
-    edited: isEdited ? [token.scenario, token.config ?? []].flat().join(' or ') : undefined,
+    hasUnequalServers,
+    edited: isEdited ? changed.filter(Boolean).join(' or ') : undefined,
   };
 }
+
+/** Whether the run has a zoo.cfg, and the scenario itself is still the recorded one. */
+const hasOnlyOtherConfig = (token: Token, now: RunInputs): boolean =>
+  now.config !== undefined && now.ownHash === (token.config === undefined ? token.hash : token.ownHash);
 
 interface Judged {
   readonly replay: Replay;
@@ -219,6 +228,7 @@ function replayStatus({ result }: Replay, outcome: ReplayOutcome): ExitStatus {
     case 'otherRule':
     case 'notStruck':
     case 'notTested':
+    case 'unequalServers':
     case 'repairedByDefault':
       return ExitStatus.NOT_REPRODUCED;
     case 'interrupted':

@@ -68,6 +68,7 @@ export function otherSeedsFinding(replay: Replay, outcome: ReplayOutcome): Findi
     case 'otherRule':
     case 'notStruck':
     case 'notTested':
+    case 'unequalServers':
       return {
         kind: 'notJudged',
         subject,
@@ -136,6 +137,7 @@ function outcomeLines(replay: Replay, outcome: ReplayOutcome): readonly string[]
     case 'otherRule':
     case 'notStruck':
     case 'notTested':
+    case 'unequalServers':
     case 'repairedByDefault':
       return doubtLines(replay, outcome);
     case 'fixed':
@@ -160,20 +162,22 @@ const stillBrokenText = ({ plan, recorded }: Replay): string =>
     ? `${failureWords(recorded)} is still broken in the recording, but only the code of the test can tell whether it is fixed`
     : `not fixed: ${failureWords(recorded)} is still broken`;
 
-function fixedLines(replay: Replay, { tested }: OutcomeOf<'fixed'>): readonly string[] {
+function fixedLines(replay: Replay, { struck, tested }: OutcomeOf<'fixed'>): readonly string[] {
   const { result, recorded, real } = replay;
   const count = OTHER_SEEDS.length;
   const moreSeeds = repeatCommand('run', fileOf(replay), ['--seeds', `${count + 1}..${10 * count}`]);
-  const struck = recorded.struck?.length === 0 ? '' : ', with the recorded faults';
+  const faults = recorded.struck?.length === 0 ? '' : ', with the recorded faults';
   return [
     `fixed: ${failureWords(recorded)} is no longer broken, neither with the recorded seed ${result.seed} nor with the seeds 1 to ${count}`,
-    `${tested} of these ${count + 1} runs have tested it${struck}`,
+    tested === 0
+      ? `in ${struck} of these ${count + 1} runs${faults}, nothing was left that could break it`
+      : `${tested} of these ${count + 1} runs have tested it${faults}`,
     ...differenceLines(replay),
     ...(real === undefined ? [`to try more seeds: ${moreSeeds}`] : []),
   ];
 }
 
-type Doubt = OutcomeOf<'otherRule' | 'notStruck' | 'notTested' | 'repairedByDefault'>;
+type Doubt = OutcomeOf<'otherRule' | 'notStruck' | 'notTested' | 'unequalServers' | 'repairedByDefault'>;
 
 const MAX_FAULTS = 3;
 
@@ -187,6 +191,8 @@ function doubtOf({ recorded }: Replay, outcome: Doubt): string {
       return notStruckText(outcome.idle);
     case 'notTested':
       return `None of the ${OTHER_SEEDS.length + 1} runs has tested ${recorded.promise === EXPECTATION ? 'the recorded expectation' : words}`;
+    case 'unequalServers':
+      return 'Your servers have different settings, and the runs had only those of the first one';
     case 'repairedByDefault':
       return stillOnNewestText(outcome);
   }

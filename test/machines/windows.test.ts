@@ -21,7 +21,13 @@ describe('the package under Wine, in a folder with spaces and parentheses,', () 
 
   it('prints the report of Linux for the command that Linux has printed', () => {
     const linux = project.sh(`${ZABSIM} run paused-leader.yaml --seed "5% (b)"`);
-    expect(project.cmd(withoutNpx(found(/npx zabsim --escaped run .*fingerprint.*/, linux)))).toEqual(linux);
+    const windows = project.cmd(
+      withoutNpx(found(/npx zabsim --escaped view [^#\n]*/, linux).replace('view', 'run')),
+    );
+    expect(windows).toEqual(linux);
+    expect(project.cmd(withoutNpx(found(/npx zabsim replay .*/, linux))).output).toContain(
+      'reproduced bit for bit',
+    );
   });
 
   it('finds the failure that Linux finds, and each system replays the file of the other', () => {

@@ -25,6 +25,8 @@ export interface PlanSource {
   readonly token?: Token | undefined;
   /** The release of the recorded run. */
   readonly recordedRelease?: string | undefined;
+  /** The servers of the zoo.cfg files have different settings, of which the runs simulate only those of the first. */
+  readonly hasUnequalServers?: boolean;
 }
 
 interface DrawnPlan {
@@ -65,7 +67,7 @@ export function loadPlanSources(words: readonly string[], options: SourceOptions
   const problems = eachOnce(loaded.flatMap(({ result }) => (result?.ok === false ? result.problems : [])));
   if (problems.length > 0) throw new BadInput(problems, warnings);
   const sources = loaded.map(({ result, ...one }) => {
-    const source = result?.ok ? scenarioSource(one, result.plan) : swarmSource(one);
+    const source = result?.ok ? scenarioSource(one, result.plan, result.warnings) : swarmSource(one);
     return one.release === undefined ? source : withRelease(source, one.release);
   });
   return { sources, warnings };
@@ -102,7 +104,7 @@ const swarmSource = ({ token, release }: Named): PlanSource => ({
   recordedRelease: token?.release,
 });
 
-function scenarioSource(given: Named, loaded: RunPlan): PlanSource {
+function scenarioSource(given: Named, loaded: RunPlan, warnings: readonly Problem[]): PlanSource {
   const { word, token, java, areServersReal } = given;
   const refusal = areServersReal === true ? undefined : refusalOfCalls(loaded);
   if (refusal !== undefined) throw new UsageError(refusal);
@@ -116,6 +118,7 @@ function scenarioSource(given: Named, loaded: RunPlan): PlanSource {
     token,
     recorded: token?.recorded ?? plan.recorded,
     recordedRelease: token?.release ?? loaded.release,
+    hasUnequalServers: warnings.some(({ isOfUnequalServers }) => isOfUnequalServers),
   };
 }
 
@@ -133,8 +136,10 @@ function inputsOf({ word, token, config, release, areServersReal }: Named, loade
   const isSaved =
     /(?:^|\/)\.zabsim\//.test(scenario) && (config ?? loaded.tape) === undefined && !repeatsCode(loaded);
   const { text } = token?.text === undefined && isSaved ? generatedInputs(loaded) : (token ?? {});
+  const alone = config === undefined || text !== undefined ? undefined : loadScenario(scenario);
   return {
     ...(text === undefined ? { scenario, hash: scenarioHash(loaded) } : { text }),
+    ownHash: alone?.ok === true ? scenarioHash(alone.plan) : undefined,
     added: token?.added,
     config: config && withSlashes(config),
     // The jars decide the release of real servers.

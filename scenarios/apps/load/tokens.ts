@@ -35,7 +35,8 @@ export function loadGenerated(
   { config, release }: Pick<Token, 'config' | 'release'>,
 ): LoadResult {
   const loaded = generatedPlan(token);
-  return config === undefined
-    ? loaded
-    : onEnsembleOf(config, { nameOrPath: IN_TOKEN, loaded }, DISK, release);
+  if (config === undefined) return loaded;
+  const moved = onEnsembleOf(config, { nameOrPath: IN_TOKEN, loaded }, DISK, release);
+  // A plan on another ensemble loses its `recorded`, but a token has recorded a run with its own zoo.cfg.
+  return moved.ok ? { ...moved, plan: { ...moved.plan, recorded: token.recorded } } : moved;
 }

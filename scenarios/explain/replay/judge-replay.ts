@@ -19,6 +19,7 @@ import {
   sameFailureIn,
   STRICT,
 } from './recording.ts';
+import { isPromise } from '../../../sim/checkers/promise-names.ts';
 
 /** A run of a token, of a failure file or of a tape, with the recorded seed. */
 export interface Replay {
@@ -30,6 +31,10 @@ export interface Replay {
   readonly config?: string | undefined;
   /** The scenario file, if it has been edited since the recorded run. */
   readonly edited?: string | undefined;
+  /** The scenario is the recorded one, on the ensemble of a zoo.cfg. Its faults follow the timeouts of that file. */
+  readonly isMoved?: boolean | undefined;
+  /** The servers of the zoo.cfg files have different settings, and the run had those of the first one. */
+  readonly hasUnequalServers?: boolean | undefined;
   /** The real servers of the run, and the values of `--zookeeper` that gave them. */
   readonly real?: { readonly servers: RecordedServers; readonly paths: readonly string[] } | undefined;
   /** Only on real servers: whether a new JVM gives the same result. */
@@ -58,10 +63,12 @@ type FailureOutcome = { readonly promise: string } & (
   | { readonly kind: 'notStruck'; readonly idle: readonly string[] }
   /** The faults have struck, but none of these runs could have had the failure. */
   | { readonly kind: 'notTested' }
+  /** The runs lack the failure, but a repair may have reached only the one server whose settings they had. */
+  | { readonly kind: 'unequalServers' }
   /** Only the default release lacks the failure. The newest release has it with this seed. */
   | ({ readonly kind: 'repairedByDefault'; readonly seed: string } & RepairedDefects)
-  /** No seed has the failure, and in so many runs the recorded faults struck and the promise was tested. */
-  | { readonly kind: 'fixed'; readonly tested: number }
+  /** No seed has the failure. The recorded faults have `struck` in so many runs, of which so many `tested` it. */
+  | { readonly kind: 'fixed'; readonly struck: number; readonly tested: number }
   | { readonly kind: 'interrupted' }
   /** A round in real time has no fingerprint, and is too slow for a hundred seeds. */
   | { readonly kind: 'inRealTime'; readonly isBrokenAgain: boolean }
@@ -104,15 +111,26 @@ async function withOtherSeeds(replay: Replay, promise: string, control: Control)
   const runs = [summaryOf(replay, result), ...others.passed];
   const otherRule = runs.find(({ breaksPromise }) => breaksPromise);
   if (otherRule !== undefined) return { kind: 'otherRule', promise, seed: otherRule.seed };
-  const struck = runs.filter((run) => hasStruck(run, recorded));
+  // The faults of a moved scenario are the recorded ones with other times and names, so only their number compares.
+  const needed = replay.isMoved === true ? recorded.struck?.length : undefined;
+  const struck = runs.filter((run) =>
+    needed === undefined ? hasStruck(run, recorded) : run.struck.length >= needed,
+  );
   if (struck.length === 0) return { kind: 'notStruck', promise, idle: idleInAll(runs) };
   const tested = struck.filter(({ isTested }) => isTested).length;
-  if (tested === 0) return { kind: 'notTested', promise };
-  const hasOtherServers = (replay.release ?? replay.edited) !== undefined || recorded.build !== result.build;
-  const onNewest =
-    hasOtherServers && hasOwnRepairs(plan) ? await judgeNewest(replay, promise, control) : undefined;
-  return onNewest ?? { kind: 'fixed', promise, tested };
+  if (tested === 0 && !hasOnlyOtherServers(replay, promise)) return { kind: 'notTested', promise };
+  if (replay.hasUnequalServers === true) return { kind: 'unequalServers', promise };
+  const isChanged = (replay.release ?? replay.edited) !== undefined || recorded.build !== result.build;
+  const onNewest = isChanged && hasOwnRepairs(plan) ? await judgeNewest(replay, promise, control) : undefined;
+  return onNewest ?? { kind: 'fixed', promise, struck: struck.length, tested };
 }
+
+/**
+ * Whether only ZooKeeper has changed. Its repair may remove the very occasion to test a promise: a server that no
+ * longer exits does not have to recover. A changed scenario, in contrast, may only avoid that occasion.
+ */
+const hasOnlyOtherServers = ({ config, edited }: Replay, promise: string): boolean =>
+  isPromise(promise) && (config ?? edited) === undefined;
 
 /** The little that is kept of each run that lacks the recorded failure. */
 const summaryOf = ({ plan, recorded }: Replay, result: RunResult) => ({

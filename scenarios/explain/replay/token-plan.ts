@@ -20,6 +20,7 @@ const tokenSchema = z.object({
   ...recordedRun.partial({ promise: true, fingerprint: true }).shape,
   scenario: z.string().optional(),
   hash: z.string().optional(),
+  ownHash: z.string().optional(),
   text: z.string().optional(),
   swarm: z.literal(true).optional(),
   added: z.array(z.string()).optional(),

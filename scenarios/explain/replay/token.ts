@@ -16,6 +16,8 @@ export interface RunInputs {
   readonly scenario?: string | undefined;
   /** The hash of that scenario, with the ensemble of `config`. */
   readonly hash?: string | undefined;
+  /** Only with `config`: the hash of the scenario alone. */
+  readonly ownHash?: string | undefined;
   /** The whole scenario, if Zabsim has generated it. */
   readonly text?: string | undefined;
   /** The seed draws the plan, as with `run --swarm`. */

@@ -86,7 +86,7 @@ describe('a campaign with a system property', () => {
     command(`worker --jobs 1 ${ON}`);
     expect(await campaign.status).toBe(1);
     expect(reportOf(campaign)).toMatchObject({ events: found.events, real: found.real });
-    expect(campaign.stderr).toContain(reportOf(campaign).failures[0]?.reproduce);
+    expect(campaign.stderr).toContain(reportOf(campaign).failures[0]?.replay);
 
     const drawn = `${FUZZ} --profile short.yaml --allow-known ${ON}`;
     const { events, real } = reportOf(await zabsim(drawn));

@@ -9,7 +9,7 @@ import { listen } from '../../../sim/gateway/listen.ts';
 import { temporaryFolder } from '../../conformance/temporary.ts';
 import { directedProgram } from '../../support/directed-program.ts';
 import { realCommandLine } from '../../support/reports/real-command-line.ts';
-import { wordsOf } from '../../support/reports/tokens.ts';
+import { repeatIn, wordsOf } from '../../support/reports/tokens.ts';
 import { readToken } from '../../../scenarios/explain/replay/token-plan.ts';
 import { writeToken } from '../../../scenarios/explain/replay/token.ts';
 
@@ -89,6 +89,14 @@ describe('zabsim hunt around a program that mishandles a lost answer', () => {
     const changed = writeToken({ ...readToken(token), ...change });
     const { status, stdout } = await zabsim('replay', changed, '--', ...PROGRAM, 'right');
     expect([status, stdout]).toEqual([3, expect.stringContaining(reason)]);
+  });
+
+  it('prints a token that works with the zoo.cfg of its hunt', async () => {
+    const config = ['--config', 'test/testdata/zoo-cfg/five-servers.cfg'];
+    const faults = ['--faults', `[${failure.faults.join()}]`];
+    const hunted = await zabsim(...HUNT, ...config, ...faults, '--', ...PROGRAM);
+    const { status, stdout } = await zabsim(...repeatIn(hunted.stdout).words);
+    expect([status, stdout]).toEqual([1, expect.stringMatching(/zk5[^]*^not fixed: mutual-exclusion/m)]);
   });
 
   it('marks a fault whose moment the program does not reach', async () => {

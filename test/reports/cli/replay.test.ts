@@ -140,6 +140,59 @@ expect: [{ session: Expired, client: app, times: 0 }]
   });
 });
 
+describe('the answer of `replay` after a repair of a Compose file', () => {
+  const composeWith = (syncLimits: readonly number[]): string =>
+    `services:\n${syncLimits
+      .map(
+        (limit, index) => `  zk${index + 1}:
+    image: zookeeper
+    environment:
+      ZOO_MY_ID: ${index + 1}
+      ZOO_SYNC_LIMIT: ${limit}
+      ZOO_TICK_TIME: 500
+      ZOO_SERVERS: server.1=zk1:2888:3888;2181 server.2=zk2:2888:3888;2181 server.3=zk3:2888:3888;2181\n`,
+      )
+      .join('')}`;
+  const diskWith = (syncLimits: readonly number[]): Disk => ({
+    'compose.yaml': composeWith(syncLimits),
+    'cut.yaml': `ensemble: { servers: 3, tickTime: 500ms }
+timeline: [{ at: 3s, isolate: leader, for: 20s }]
+duration: 25s
+expect: [{ outage: { atMost: 9s } }]\n`,
+  });
+
+  it('is not that the failure is fixed if the fault has become shorter too', async () => {
+    const failed = await zabsim('run cut.yaml --config compose.yaml --seed 1', diskWith([30, 30, 30]));
+    const repaired = diskWith([2, 2, 2]);
+    const disk = { ...repaired, 'cut.yaml': repaired['cut.yaml']?.replace('for: 20s', 'for: 1s') ?? '' };
+    expect((await zabsim(repeatIn(failed.stdout).words, disk)).status).toBe(3);
+  });
+
+  it.each([
+    ['all servers', [2, 2, 2], 0, /^fixed: [^]* with a changed compose\.yaml$/m],
+    [
+      'only the first server',
+      [2, 30, 30],
+      3,
+      /^not shown to be fixed\. Your servers have different settings/m,
+    ],
+  ])('tells if it has reached %s', async (_, syncLimits, expected, says) => {
+    const failed = await zabsim('run cut.yaml --config compose.yaml --seed 1', diskWith([30, 30, 30]));
+    const { status, stdout } = await zabsim(repeatIn(failed.stdout).words, diskWith(syncLimits));
+    expect([status, stdout]).toEqual([expected, expect.stringMatching(says)]);
+  });
+});
+
+it('a release whose repair leaves nothing to check has fixed the failure, but such an edit has not', async () => {
+  const token = tokenIn((await zabsim(`run unlucky.yaml --seed ${unluckySeeds(9)[0]}`)).stdout);
+  // No server of this scenario restarts.
+  const recorded = { ...token.recorded, promise: 'crash-recovery', rule: undefined };
+  const replay = ['replay', writeToken({ ...token, recorded }), '--release', '3.9.7'];
+  const { status, stdout } = await zabsim(replay);
+  expect([status, stdout]).toEqual([0, expect.stringContaining('nothing was left that could break it')]);
+  expect((await zabsim(replay, CHANGES[1].disk)).status).toBe(3);
+});
+
 describe('the answer of `replay` with another build', () => {
   const ofOtherBuild = async (change: Partial<Token['recorded']>) => {
     const token = tokenIn((await zabsim(`run unlucky.yaml --seed ${unluckySeeds(9)[0]}`)).stdout);

@@ -158,7 +158,7 @@ describe.each(['redis', 'postgres'] as const)('a queue in %s', (kind) => {
       expect(await resultOf(plain)).toEqual(await onOneMachine(PLAIN));
       expect(failing.stderr.match(/^Run .*/gm)?.toSorted()).toEqual(
         expected.report.failures
-          .map((one) => `Run ${one.seed} breaks ${one.promise}: ${one.reproduce}`)
+          .map((one) => `Run ${one.seed} breaks ${one.promise}: ${one.replay}`)
           .toSorted(),
       );
       expect(await jobsIn(await inspect())).toEqual([]);
