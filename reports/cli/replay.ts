@@ -25,7 +25,6 @@ import { loadSources } from './load.ts';
 import { withProgress } from './progress.ts';
 import { type RunOptions, runSources } from './run.ts';
 import { givenSeed } from './seeds.ts';
-import type { RunInputs, Token } from '../../scenarios/explain/replay/token.ts';
 
 /**
  * `zabsim replay` runs a token, a failure file or a tape, and compares the run with the recorded one.
@@ -136,12 +135,11 @@ export function replayOf(
   // Another build may give an unchanged file another hash.
   const isComparable = token?.hash !== undefined && config === undefined && recorded?.build === result.build;
   const isEdited = isComparable && inputs().hash !== token.hash;
-  const isMoved = token !== undefined && hasOnlyOtherConfig(token, inputs());
-  const changed = isMoved ? [token.config] : [token?.scenario, token?.config];
+  const isOfConfig = token?.ownHash !== undefined && token.ownHash === inputs().ownHash;
+  const changed = isOfConfig ? [token.config] : [token?.scenario, token?.config];
   return {
     plan,
     result,
-    isMoved,
     recorded: defined(recorded, 'a recorded run'),
     release: given.release === recordedRelease ? undefined : given.release,
     config,
@@ -149,10 +147,6 @@ export function replayOf(
     edited: isEdited ? changed.filter(Boolean).join(' or ') : undefined,
   };
 }
-
-/** Whether the run has a zoo.cfg, and the scenario itself is still the recorded one. */
-const hasOnlyOtherConfig = (token: Token, now: RunInputs): boolean =>
-  now.config !== undefined && now.ownHash === (token.config === undefined ? token.hash : token.ownHash);
 
 interface Judged {
   readonly replay: Replay;

@@ -86,10 +86,17 @@ export const loadScenarioOn = (
 ): LoadResult =>
   onEnsembleOf(config, { nameOrPath, loaded: loadScenario(nameOrPath, files) }, files, release);
 
+interface LoadedScenario {
+  readonly nameOrPath: string;
+  readonly loaded: LoadResult;
+  /** The factor for its times. By default it follows from the timeouts of the zoo.cfg. */
+  readonly stretch?: number | undefined;
+}
+
 /** The same for a scenario that is loaded already. */
 export function onEnsembleOf(
   config: string,
-  { nameOrPath, loaded }: { readonly nameOrPath: string; readonly loaded: LoadResult },
+  { nameOrPath, loaded, stretch }: LoadedScenario,
   files: FileReader,
   release?: string,
 ): LoadResult {
@@ -98,7 +105,7 @@ export function onEnsembleOf(
   const wholeFile = { file: config, line: 0, column: 0 };
   if (!loaded.ok || read.config === undefined)
     return refuse([...read.problems, ...(loaded.ok ? [] : loaded.problems)], read.warnings);
-  const replaced = replaceEnsemble(loaded.plan, read.config, config, loaded.addedLines);
+  const replaced = replaceEnsemble(loaded.plan, read.config, config, loaded.addedLines, stretch);
   if ('needs' in replaced) return refuse([toProblem(wholeFile, `${nameOrPath} needs ${replaced.needs}`, '')]);
   const tagged = (version ?? replaced.plan.release) ? undefined : read.deployment?.servers[0]?.release;
   const [{ dns }, cacheMs] = [replaced.plan, read.files?.[0].dnsCacheMs];

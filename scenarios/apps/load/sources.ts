@@ -11,7 +11,8 @@ import { drawSwarm } from '../../fuzz/swarm.ts';
 import { BadInput, UsageError } from '../../io/errors.ts';
 import { withSlashes } from '../../io/files.ts';
 import type { Problem } from '../../io/problem.ts';
-import { loadGenerated, tokenIn } from './tokens.ts';
+import { loadOfToken, stretchOf, tokenIn } from './tokens.ts';
+import { stretchFactor } from '../../format/other-ensemble/replace-ensemble.ts';
 
 /** A source of plans is a scenario or a token, which has one plan, or `--swarm`, which draws a plan from each seed. */
 export interface PlanSource {
@@ -85,8 +86,7 @@ export const loadWithConfig = (nameOrPath: string, { config, release }: SourceOp
   config === undefined ? loadScenario(nameOrPath) : loadScenarioOn(config, nameOrPath, undefined, release);
 
 function load({ word, token, ...options }: Named): LoadResult {
-  if (token?.text !== undefined) return loadGenerated(token, options);
-  return loadWithConfig(token?.scenario ?? word, options);
+  return token === undefined ? loadWithConfig(word, options) : loadOfToken(token, options);
 }
 
 /** The flag stands in for the name of a scenario in the command that reproduces a run. */
@@ -108,7 +108,8 @@ function scenarioSource(given: Named, loaded: RunPlan, warnings: readonly Proble
   const { word, token, java, areServersReal } = given;
   const refusal = areServersReal === true ? undefined : refusalOfCalls(loaded);
   if (refusal !== undefined) throw new UsageError(refusal);
-  const scenario = (token?.added === undefined ? token?.scenario : undefined) ?? word;
+  // With added faults, or with the stretch of a token, the file alone would give other runs.
+  const scenario = ((token?.added ?? given.config) === undefined ? token?.scenario : undefined) ?? word;
   const plan = withClasses(token?.scenario ?? word, withAddedFaults(loaded, token), java);
   let inputs: RunInputs | undefined;
   return {
@@ -139,7 +140,10 @@ function inputsOf({ word, token, config, release, areServersReal }: Named, loade
   const alone = config === undefined || text !== undefined ? undefined : loadScenario(scenario);
   return {
     ...(text === undefined ? { scenario, hash: scenarioHash(loaded) } : { text }),
-    ownHash: alone?.ok === true ? scenarioHash(alone.plan) : undefined,
+    ...(alone?.ok === true && {
+      ownHash: scenarioHash(alone.plan),
+      stretch: (token && stretchOf(token)) ?? stretchFactor(alone.plan, loaded.ensemble),
+    }),
     added: token?.added,
     config: config && withSlashes(config),
     // The jars decide the release of real servers.

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { generatedPlan, IN_TOKEN, readToken, savedRunOf } from '../../explain/replay/token-plan.ts';
 import { isToken, type Token } from '../../explain/replay/token.ts';
 import { namedPath } from '../../format/library.ts';
-import { type LoadResult, onEnsembleOf } from '../../format/loader.ts';
+import { type LoadResult, loadScenario, onEnsembleOf } from '../../format/loader.ts';
 import { UsageError } from '../../io/errors.ts';
 import { DISK } from '../../io/files.ts';
 
@@ -30,13 +30,20 @@ function withoutCode(token: Token): Token {
   );
 }
 
-export function loadGenerated(
+export function loadOfToken(
   token: Token,
   { config, release }: Pick<Token, 'config' | 'release'>,
 ): LoadResult {
-  const loaded = generatedPlan(token);
+  const nameOrPath = token.scenario ?? IN_TOKEN;
+  const loaded = token.scenario === undefined ? generatedPlan(token) : loadScenario(token.scenario);
   if (config === undefined) return loaded;
-  const moved = onEnsembleOf(config, { nameOrPath: IN_TOKEN, loaded }, DISK, release);
-  // A plan on another ensemble loses its `recorded`, but a token has recorded a run with its own zoo.cfg.
-  return moved.ok ? { ...moved, plan: { ...moved.plan, recorded: token.recorded } } : moved;
+  const moved = onEnsembleOf(config, { nameOrPath, loaded, stretch: stretchOf(token) }, DISK, release);
+  // A plan on another ensemble loses its `recorded`, but the program of a hunt needs it.
+  return moved.ok && token.hunt !== undefined
+    ? { ...moved, plan: { ...moved.plan, recorded: token.recorded } }
+    : moved;
 }
+
+/** A run without a zoo.cfg was not stretched. */
+export const stretchOf = ({ config, stretch }: Token): number | undefined =>
+  config === undefined ? 1 : stretch;

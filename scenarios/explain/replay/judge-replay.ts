@@ -31,8 +31,6 @@ export interface Replay {
   readonly config?: string | undefined;
   /** The scenario file, if it has been edited since the recorded run. */
   readonly edited?: string | undefined;
-  /** The scenario is the recorded one, on the ensemble of a zoo.cfg. Its faults follow the timeouts of that file. */
-  readonly isMoved?: boolean | undefined;
   /** The servers of the zoo.cfg files have different settings, and the run had those of the first one. */
   readonly hasUnequalServers?: boolean | undefined;
   /** The real servers of the run, and the values of `--zookeeper` that gave them. */
@@ -111,11 +109,7 @@ async function withOtherSeeds(replay: Replay, promise: string, control: Control)
   const runs = [summaryOf(replay, result), ...others.passed];
   const otherRule = runs.find(({ breaksPromise }) => breaksPromise);
   if (otherRule !== undefined) return { kind: 'otherRule', promise, seed: otherRule.seed };
-  // The faults of a moved scenario are the recorded ones with other times and names, so only their number compares.
-  const needed = replay.isMoved === true ? recorded.struck?.length : undefined;
-  const struck = runs.filter((run) =>
-    needed === undefined ? hasStruck(run, recorded) : run.struck.length >= needed,
-  );
+  const struck = runs.filter((run) => hasStruck(run, recorded));
   if (struck.length === 0) return { kind: 'notStruck', promise, idle: idleInAll(runs) };
   const tested = struck.filter(({ isTested }) => isTested).length;
   if (tested === 0 && !hasOnlyOtherServers(replay, promise)) return { kind: 'notTested', promise };

@@ -21,6 +21,7 @@ const tokenSchema = z.object({
   scenario: z.string().optional(),
   hash: z.string().optional(),
   ownHash: z.string().optional(),
+  stretch: z.number().min(1).optional(),
   text: z.string().optional(),
   swarm: z.literal(true).optional(),
   added: z.array(z.string()).optional(),

@@ -18,6 +18,8 @@ export interface RunInputs {
   readonly hash?: string | undefined;
   /** Only with `config`: the hash of the scenario alone. */
   readonly ownHash?: string | undefined;
+  /** By how much `config` has stretched the scenario. Without it, a lower timeout would shorten the faults. */
+  readonly stretch?: number | undefined;
   /** The whole scenario, if Zabsim has generated it. */
   readonly text?: string | undefined;
   /** The seed draws the plan, as with `run --swarm`. */

@@ -33,6 +33,7 @@ export function replaceEnsemble(
   zooCfg: EnsembleConfig,
   config: string,
   addedLines = '',
+  stretch = stretchFactor(plan, zooCfg),
 ): { readonly plan: RunPlan } | { readonly needs: string } {
   const otherLines = joinedLines(addedLines, zooCfg.otherLines);
   const ensemble = { ...zooCfg, otherLines, servers: withShortHosts(zooCfg.servers) };
@@ -44,7 +45,7 @@ export function replaceEnsemble(
     needed.add(sid);
     return substitutes.get(sid) ?? sid;
   };
-  const stretched = stretchTimes(plan, stretchFactor(plan, ensemble));
+  const stretched = stretchTimes(plan, stretch);
   const timeline = stretched.timeline
     .map((entry) => withSubstitutes(entry, substituteOf))
     .map((entry) => ({ ...entry, fault: withKeptLines(entry.fault, zooCfg.otherLines, addedLines) }));
@@ -137,7 +138,7 @@ const PACING_MS = {
 const pacingTimeout = (ensemble: EnsembleConfig): keyof typeof PACING_MS =>
   isStandalone(ensemble) ? 'minSessionTimeout' : 'syncLimit';
 
-function stretchFactor(plan: RunPlan, ensemble: EnsembleConfig): number {
+export function stretchFactor(plan: RunPlan, ensemble: EnsembleConfig): number {
   const timeoutMs = PACING_MS[pacingTimeout(ensemble)];
   return Math.max(1, timeoutMs(ensemble) / timeoutMs(plan.ensemble));
 }

@@ -161,6 +161,19 @@ duration: 25s
 expect: [{ outage: { atMost: 9s } }]\n`,
   });
 
+  it('has the faults at their recorded length, although a lower timeout stretches a scenario less', async () => {
+    const failed = await zabsim('run cut.yaml --config compose.yaml --seed 1', diskWith([30, 30, 30]));
+    const faultsIn = async (words: readonly string[], syncLimit: number) => {
+      const { stdout } = await zabsim([...words, '--json'], diskWith([syncLimit, syncLimit, syncLimit]));
+      return /"text":"isolate[^"]*"/.exec(stdout)?.[0];
+    };
+    const { words } = repeatIn(failed.stdout);
+    expect(await faultsIn(words, 20)).toBe(defined(await faultsIn(words, 30), 'the fault'));
+    expect(await faultsIn(words, 20)).not.toBe(
+      await faultsIn('run cut.yaml --config compose.yaml'.split(' '), 20),
+    );
+  });
+
   it('is not that the failure is fixed if the fault has become shorter too', async () => {
     const failed = await zabsim('run cut.yaml --config compose.yaml --seed 1', diskWith([30, 30, 30]));
     const repaired = diskWith([2, 2, 2]);
