@@ -490,7 +490,7 @@ describe('with --class-path', () => {
       expect(stdout).not.toContain('\u001b');
       expect(stdout).not.toContain('/zookeeper/config');
       expect(stdout).not.toContain('another course');
-      expect(stdout).toMatch(/zabsim run s.yaml .*--class-path "?@path/);
+      expect(stdout).toMatch(/zabsim replay s.yaml:1:z.*--class-path "?@path/);
     },
   );
 
