@@ -143,7 +143,7 @@ export const view = (command: Command): Command =>
     .addOption(
       new Option('--swarm', 'instead of a scenario, generate a random one from the seed').conflicts('config'),
     )
-    .option('--strict', 'show the run as failed if something was not tested, as `run --strict` does')
+    .option('--strict', 'show the run as failed for doubts and advice too, as `run --strict` does')
     .addOption(
       new Option('--watch', 'run the file again whenever you save it, until Ctrl-C').conflicts('swarm'),
     )
@@ -168,7 +168,8 @@ export const check = (command: Command): Command =>
     .option('--release <version>', 'read a zoo.cfg as this release of ZooKeeper does')
     .option(...JVM_FLAGS)
     .option('--print', 'for a Compose file or a manifest: print the zoo.cfg of each server')
-    .option('--strict', 'also fail if a part of the file was not read, or the ensemble may never start')
+    .option('--statement <file>', 'what your files cannot tell, and the warnings that you accept')
+    .option('--strict', 'also fail for advice, such as an even number of voters')
     .option('--json', 'print one line of JSON per file, and nothing else');
 
 export const why = (command: Command): Command =>
@@ -246,8 +247,11 @@ export const downtime = (command: Command): Command =>
         credentialFacts,
       )
       .option(...OVERVIEW_PAGE, pageFile)
-      .option('--statement <file>', 'with --to: what your files cannot tell, such as `restarts: oneAtATime`')
-      .option('--strict', 'also fail if the answer is unknown')
+      .option('--statement <file>', 'what your files cannot tell, such as `restarts: oneAtATime`')
+      .option(
+        '--strict',
+        'also fail for advice on the file; with --to, for advice that only the new file gets',
+      )
       .option(...JSON_OBJECT),
     'also let each failure happen to real ZooKeeper servers, and compare',
     'how often each failure happens; by default once',
