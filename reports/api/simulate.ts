@@ -15,7 +15,7 @@ import type { ClientFunction } from '../../sim/user-code/client-function.ts';
 import type { EndChecks } from '../../sim/user-code/end-checks.ts';
 import type { OwnChecks } from '../../sim/user-code/reports.ts';
 import { checkLocale } from '../../sim/user-code/runtime/run-locale.ts';
-import { strictly } from '../../scenarios/series/strictness.ts';
+import { judged } from '../../scenarios/series/green.ts';
 import { untestedIn } from '../../sim/trace/outcome.ts';
 import { untestedLines } from '../text/outcome-text.ts';
 import { makeCodeControl } from './code-controls.ts';
@@ -267,7 +267,7 @@ function requestedRun(
 }
 
 function judgedAlone(lenient: RunResult, { name, isStrict }: RunOrigin): RunResult {
-  const result = isStrict ? strictly(lenient, { isOneOfMany: false }) : lenient;
+  const result = judged(lenient, { isStrict });
   if (result.verdict !== 'kept') return result;
   for (const line of untestedLines(untestedIn(result.outcomes))) warnOnce(`${name}: ${line}`);
   warnOfSubjects(result.outcomes);

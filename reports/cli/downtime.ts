@@ -5,7 +5,7 @@ import { type DowntimeOptions, type LoadedSetup, loadSetup } from '../../scenari
 import { type Row, simulateRow } from '../../scenarios/downtime/table.ts';
 import { writeScenario } from '../../scenarios/format/scenario.ts';
 import { UsageError } from '../../scenarios/io/errors.ts';
-import { failsStrictly } from '../../scenarios/series/strictness.ts';
+import { isGreen } from '../../scenarios/series/green.ts';
 import { neverEnds, withStart } from '../../scenarios/downtime/start.ts';
 import { downtimeJson } from '../formats/downtime-json.ts';
 import { printable } from '../text/display-width.ts';
@@ -138,7 +138,7 @@ function statusOf(deps: CommandLineDeps, table: DowntimeTable, strict: boolean |
   );
   const { failedStart, assumed = [] } = table.setup;
   if (losesWrites || neverEnds(failedStart)) return ExitStatus.FAILED;
-  if (!failsStrictly(failedStart || assumed.length > 0 ? 'notTested' : 'held', strict))
+  if (isGreen({ outcome: failedStart || assumed.length > 0 ? 'notTested' : 'held' }, strict))
     return ExitStatus.PASSED;
   deps.stderr.write('With --strict, this fails, because a part of the file was not read or not run.\n');
   return ExitStatus.FAILED;

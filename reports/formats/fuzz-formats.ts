@@ -169,7 +169,7 @@ function listsOf(report: ShownCampaign): readonly string[] {
     [freshTitle(report)]: fresh.map(nameText),
     'Still there': earlier.map(nameText),
     Fixed: report.remembered.flatMap((old) => (old.state === 'fixed' ? [old.promise] : [])),
-    'Fails with --strict': report.failsStrict ? strictReasons(report) : [],
+    'Fails with --strict': report.notShown ? strictReasons(report) : [],
     'Never reached': neverReached(report),
   };
   return Object.entries(lists)

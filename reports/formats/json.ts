@@ -51,6 +51,7 @@ export function runJson(
       result,
       'outcome',
       'outcomes',
+      'notShown',
       'failsStrict',
       'classPath',
       'maven',

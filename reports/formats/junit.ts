@@ -63,7 +63,7 @@ function caseOf(part: PartOutcome, promise: PromiseResult | undefined, run: Run)
     return promise?.knownGap
       ? { ...base, output: ['missed, but not promised:', ...promise.knownGap].join('\n') }
       : base;
-  if (result.failsStrict && !remark) return { ...base, problem: failure(untestedLines([part]).join(), run) };
+  if (result.notShown && !remark) return { ...base, problem: failure(untestedLines([part]).join(), run) };
   return { ...base, problem: { kind: 'skipped', message: [why, ...meaning].join('. ') } };
 }
 
@@ -166,11 +166,11 @@ export function junitReporter(write: Write): Reporter {
     },
     onRun(record) {
       const { result, real } = record;
-      if (many) many.command ??= real?.command ?? repeatCommand('run', { ...result, failsStrict: true });
+      if (many) many.command ??= real?.command ?? repeatCommand('run', result);
       write((runs++ === 0 ? HEAD : '') + suiteXml(runSuite(record)));
     },
-    endScenario({ untested, failsStrict }) {
-      if (many === undefined || !failsStrict) return;
+    endScenario({ untested, notShown }) {
+      if (many === undefined || !notShown) return;
       for (const suite of neverTestedSuites(many, untested)) write(suiteXml(suite));
     },
     end: () => write(runs === 0 ? junitXml([WITHOUT_RUNS]) : TAIL),

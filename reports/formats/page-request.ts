@@ -28,7 +28,7 @@ export function runRequest(run: NamedRun | JudgedRun): RunRequest {
   if (!('fingerprint' in run)) return request;
   const { plan, real, ofOtherSeeds, ...result } = run;
   const record = { plan, result, ofOtherSeeds, ...(real && { real }) };
-  const findings = findingsOfRecord(record, real !== undefined && result.failsStrict !== true);
+  const findings = findingsOfRecord(record, real !== undefined && result.notShown !== true);
   return withJudgement({ ...request, ...(result.failsStrict && { isStrict: true }) }, result, findings);
 }
 

@@ -120,7 +120,7 @@ export function markOf(
   report: ShownCampaign,
   { palette }: TextStyle,
 ): readonly [string, (text: string) => string] {
-  if (campaignFailures(report).length > 0 || report.failsStrict) return [BROKEN, palette.bad];
+  if (campaignFailures(report).length > 0 || report.notShown) return [BROKEN, palette.bad];
   if (report.runs === 0 || report.interrupted || report.notJudged) return [UNKNOWN, palette.warning];
   const isPartlyTested = campaignOutcome(report) !== 'held' || isPartlyInspected(report);
   return isPartlyTested || hasCautions(report) || warningsOf(report).length > 0
@@ -177,7 +177,7 @@ export function campaignVerdictText(report: ShownCampaign): string {
   const names = [...new Set(failuresOf(countedOf(report)).map(nameText))];
   if (names.length > 0) return `${countsText(report)}: ${names.join(', ')}.`;
   if (errorsOf(report).length > 0 || report.runs === 0) return brief;
-  if (report.failsStrict) return `${FAILS_STRICTLY}: ${strictReasons(report).join('; ')}.`;
+  if (report.notShown) return `${FAILS_STRICTLY}: ${strictReasons(report).join('; ')}.`;
   return [...warningsOf(report), brief].join(' ');
 }
 
@@ -204,7 +204,7 @@ export function briefVerdictText(report: ShownCampaign): string {
   const counts = countsText(report);
   if (counts !== '') return `${counts}.`;
   if (runs === 0) return 'Nothing is proven.';
-  if (report.failsStrict) return `${FAILS_STRICTLY}.`;
+  if (report.notShown) return `${FAILS_STRICTLY}.`;
   if (report.real?.baseline !== undefined) return `No new failure in ${counted(runs, 'run')}.`;
   if (report.failures.length > 0 || report.remembered.length > regressions.length)
     return `No unexplained failure in ${counted(runs, 'run')}.`;

@@ -28,7 +28,7 @@ export class SeedsSummary {
   readonly #planned: number;
   readonly #isStrict: boolean;
   /** The reporter sets the verdict when the last run has ended. */
-  verdict: SeriesVerdict = { untested: [], failsStrict: false };
+  verdict: SeriesVerdict = { untested: [], notShown: false };
   readonly #findings = new FindingTally();
   /** The notes that are no findings, such as a fault that had no effect with some seeds. */
   readonly #notes = new FindingTally();
@@ -70,7 +70,7 @@ export class SeedsSummary {
   }
 
   get hasFailed(): boolean {
-    return this.#sums.failed > 0 || this.verdict.failsStrict;
+    return this.#sums.failed > 0 || this.verdict.notShown;
   }
 
   /** The ZooKeeper that the runs have tested. Undefined before the first run. */
@@ -96,7 +96,7 @@ export class SeedsSummary {
     const { plan } = this.#first ?? {};
     const failures = all.map(({ finding }) => finding).filter(isFailure);
     const parts = plan ? withoutExplainedSteps(this.verdict.untested, failures, plan) : this.verdict.untested;
-    const untested = untestedFindings(parts, plan, this.verdict.failsStrict);
+    const untested = untestedFindings(parts, plan, this.verdict.notShown);
     const [first, ...others] = ranked<SeedsFinding>([
       ...all.filter(({ finding }) => finding.kind !== 'held').map((each) => this.#withRuns(each)),
       ...untested.map((finding) => ({ ...finding, commands: [this.allRuns] })),

@@ -4,14 +4,14 @@ import { type RunRequest, runToEnd } from '../io/run-to-end.ts';
 import { noCheckCanFail } from './assertions.ts';
 import type { MakeControl } from './controls.ts';
 import { Series, type SeriesVerdict } from './series.ts';
-import { asStrictFailure } from './strictness.ts';
+import { judged } from './green.ts';
 
 export interface SeriesOptions<Made> {
   readonly count: number;
   readonly isStrict: boolean;
   /** If true, no run starts after the first one that fails. */
   readonly bails?: boolean | undefined;
-  /** Whether a summary will list the checks that no run has tested. If not, they fail the last run in strict mode. */
+  /** Whether a summary will list the checks that no run has tested. If not, they fail the last run. */
   readonly hasSummary: boolean;
   readonly signal: AbortSignal;
   /** Makes the run with this number, from 0. Returns undefined if the signal has aborted it. */
@@ -39,14 +39,14 @@ export async function runSeries<Made extends { readonly result: RunResult }>(
       if (made === undefined) return 'interrupted';
       const added = series.add(await withJavaControls(series, made.result, options.simulated(made), options));
       const standsForAll = !hasSummary && index === count - 1;
-      const result = standsForAll && series.verdict.failsStrict ? asStrictFailure(added) : added;
+      const result = standsForAll && series.verdict.notShown ? judged(added) : added;
       options.onRun({ ...made, result });
       if (signal.aborted) return 'interrupted';
       hasFailed ||= result.verdict !== 'kept';
       if (hasFailed && options.bails === true) break;
     }
     await options.afterRuns?.();
-    return hasFailed || series.verdict.failsStrict ? 'failed' : 'passed';
+    return hasFailed || series.verdict.notShown ? 'failed' : 'passed';
   } finally {
     options.onEnd(series.verdict);
   }

@@ -3,7 +3,7 @@ import { type PartOutcome, untestedIn, worstOutcome } from '../../sim/trace/outc
 import type { RunResult } from '../../sim/trace/result.ts';
 import { awaitsControls, needsControls, resultWithControls, testsExclusion } from './control-rules.ts';
 import { type ControlledSum, controlledSum, type MakeControl, makeControls } from './controls.ts';
-import { failsStrictly, strictly } from './strictness.ts';
+import { isGreen, judged } from './green.ts';
 import { sumOf } from './sum.ts';
 
 type Parts = readonly PartOutcome[];
@@ -12,7 +12,7 @@ export interface SeriesVerdict {
   /** The promises, checks and expectations that no run has tested, each with the reason from its first run. */
   readonly untested: Parts;
   /** Whether the series fails because of these untested parts. */
-  readonly failsStrict: boolean;
+  readonly notShown: boolean;
 }
 
 /** A run that can be repeated with locks disabled. `run` has the faults that were drawn for it; `plain` has none. */
@@ -45,7 +45,7 @@ export class Series<Run extends PlannedRun = PlannedRun> {
 
   get verdict(): SeriesVerdict {
     const untested = untestedIn(this.#parts);
-    return { untested, failsStrict: failsStrictly(worstOutcome(untested), this.isStrict) };
+    return { untested, notShown: !isGreen({ outcome: worstOutcome(untested) }) };
   }
 
   /** Whether `add` has received a run that can be repeated with locks disabled. */
@@ -59,7 +59,7 @@ export class Series<Run extends PlannedRun = PlannedRun> {
     if (!this.canBeControlled || !testsExclusion(this.#parts)) this.#plain = source?.plain ?? this.#plain;
     if (source !== undefined) this.#runs.set(this.#count, source.run);
     this.addParts(result.outcomes);
-    return isStrict ? strictly(result, { isOneOfMany: true }) : result;
+    return judged(result, { isOneOfMany: true, isStrict });
   }
 
   addParts(parts: Parts): void {
@@ -80,11 +80,11 @@ export class Series<Run extends PlannedRun = PlannedRun> {
 
   /**
    * Updates the result of a single run with what runs with locks disabled show. Call it before `add`, for a run that is
-   * reported on its own. New such runs are made only if a strict series would otherwise fail as "not tested", for
+   * reported on its own. New such runs are made only if the series would otherwise fail as "not tested", for
    * example because the client that leads is never replaced.
    */
   async complete(result: RunResult, run: Run, make: MakeControl<Run>): Promise<RunResult> {
-    if (!this.isStrict || !needsControls(result)) return result;
+    if (!needsControls(result)) return result;
     if (awaitsControls(this.#sumWith(result.outcomes)))
       this.#controls = await makeControls({ parts: result.outcomes, plain: run }, make);
     return resultWithControls(result, this.#controls);

@@ -271,7 +271,7 @@ const expectsHarm = (expectation: Expectation): boolean => 'is' in expectation &
 
 function harmParts({ expectations }: RunPlan, { promises, splitBrains }: Judged): readonly PartOutcome[] {
   if (expectations.some(expectsHarm)) return [];
-  const part = (name: string, why: string): PartOutcome => ({ kind: 'harm', name, ...notTested(why) });
+  const part = (name: string, why: string): PartOutcome => ({ kind: 'harm', name, ...failed(why) });
   const parts =
     splitBrains === undefined ? [] : [part('a split brain', 'several leaders could commit writes')];
   const harmful = promises
@@ -293,7 +293,7 @@ function unfinishedParts(
     const isExpected = expectations.some((one) => one.kind === 'event' && one.event === event && one.min > 0);
     return unfinished === undefined || isExpected
       ? []
-      : [{ kind: 'harm', name, ...notTested(waitText(unfinished)) }];
+      : [{ kind: 'harm', name, ...failed(waitText(unfinished)) }];
   };
   return [
     ...parts('an unfinished start', 'startUnfinished', blockedStart),

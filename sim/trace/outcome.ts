@@ -66,7 +66,7 @@ interface Part extends Judged {
    * - `setting`: stated credentials, the `tls` or `sasl` of a client, or that between real servers, which the run has
    *   not used. It never holds.
    * - `harm`: harm after a fault outside the fault model, or an unfinished rollout or start, which the scenario does
-   *   not expect. It never holds.
+   *   not expect. It always fails.
    */
   readonly kind: 'promise' | 'check' | 'expectation' | 'fault' | 'probe' | 'setting' | 'clients' | 'harm';
   readonly subjects?: readonly SubjectOutcome[];
@@ -100,6 +100,10 @@ export type Lack = 'rival' | 'meeting';
 /** The parts that the user has asked for, and that were not tested. */
 export const untestedIn = (parts: readonly PartOutcome[]): readonly PartOutcome[] =>
   parts.filter(({ outcome, remark }) => outcome === 'notTested' && remark === undefined);
+
+/** The harm that the user has not expected. */
+export const harmIn = (parts: readonly PartOutcome[]): readonly PartOutcome[] =>
+  parts.filter(({ kind }) => kind === 'harm');
 
 const LOOKUPS = 'finds its servers';
 

@@ -44,12 +44,15 @@ export interface RunResult {
   /** The values of `--class-path` and `--maven`, if Java clients have run. */
   readonly classPath?: string;
   readonly maven?: readonly string[];
+  /** Once the run is judged by the rule of `green.ts`, it is `kept` only if the run is green. */
   readonly verdict: 'kept' | 'broken' | 'failed';
-  /** The worst of `outcomes`. A run that was not tested has the verdict `kept`, unless it is strict. */
+  /** The worst of `outcomes`. */
   readonly outcome: Outcome;
   /** The outcome of each part of the run. Those for `promises` come first, and then those for `expectations`. */
   readonly outcomes: readonly PartOutcome[];
-  /** The run was strict, and fails because something that the user asked for was not tested. */
+  /** Nothing has failed, but the run is red because something that the user asked for was not tested. */
+  readonly notShown?: true;
+  /** The run is red only because it was strict, and Zabsim has a doubt or an advice. */
   readonly failsStrict?: true;
   /** A hash of all trace events, 16 hex digits. */
   readonly fingerprint: string;

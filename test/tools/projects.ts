@@ -25,7 +25,7 @@ export const OTHER_PROJECTS = [
     name: 'package',
     needs: "npm's registry, both servers, Java 25, and Debian's ZooKeeper and Curator",
     files: [
-      'test/{build,clean-install,core-alone,package,published-libraries,releases}.test.ts',
+      'test/{build,clean-install,core-alone,package,published-libraries}.test.ts',
       'test/reports/manual/long-examples.test.ts',
     ],
   },

@@ -10,7 +10,7 @@ import {
   verdictOf,
 } from '../../../scenarios/addons/deployments/change/rehearsal.ts';
 import { isInLockstep } from '../../../scenarios/addons/java/servers/servers.ts';
-import { failsStrictly } from '../../../scenarios/series/strictness.ts';
+import { isGreen } from '../../../scenarios/series/green.ts';
 import { writeScenario } from '../../../scenarios/format/scenario.ts';
 import { UsageError } from '../../../scenarios/io/errors.ts';
 import { duration } from '../../../sim/kernel/numbers.ts';
@@ -108,7 +108,8 @@ const OUTCOMES = { safe: 'held', unsafe: 'failed', unknown: 'notTested' } as con
 function report(deps: CommandLineDeps, given: ChangeReport, options: Options): ExitStatus {
   const { json = false, save, strict } = options;
   const outcome = OUTCOMES[verdictOf(given)];
-  const found: ChangeReport = failsStrictly(outcome, strict) ? { ...given, failsStrict: true } : given;
+  const found: ChangeReport =
+    outcome === 'notTested' && !isGreen({ outcome }, strict) ? { ...given, failsStrict: true } : given;
   deps.stdout.write(json ? changeJson(found) : changeText(found, tableStyle(deps)));
   if (save !== undefined) {
     saveWorstRun(deps, found.given, joinPath(save, 'change.yaml'), options);

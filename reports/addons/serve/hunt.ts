@@ -26,7 +26,7 @@ import {
 import { problemsText } from '../../text/problem-text.ts';
 import { repeatCommand } from '../../text/reproduce.ts';
 import { checkFolder, filesOf } from '../../cli/created-files.ts';
-import { failsStrictly } from '../../../scenarios/series/strictness.ts';
+import { isGreen } from '../../../scenarios/series/green.ts';
 import type { CommandLineDeps } from '../../cli/deps.ts';
 import { ExitStatus } from '../../cli/exit-status.ts';
 import { showProgress } from '../../cli/progress.ts';
@@ -75,7 +75,7 @@ export async function hunt(
   flags: HuntFlags,
 ): Promise<ExitStatus> {
   const result = await huntAndReport(deps, command, flags);
-  const failsStrict = result.verdict === 'kept' && failsStrictly(huntOutcome(result), flags.strict);
+  const failsStrict = result.verdict === 'kept' && !isGreen({ outcome: huntOutcome(result) }, flags.strict);
   return failsStrict ? ExitStatus.FAILED : STATUS[result.verdict];
 }
 

@@ -57,7 +57,7 @@ function findingsOf(result: RunResult): readonly Finding[] {
   const outcomes = (result as Partial<RunResult>).outcomes ?? [];
   return [
     ...violationsOf({ result }),
-    ...untestedFindings(untestedIn(outcomes), plan, result.failsStrict),
+    ...untestedFindings(untestedIn(outcomes), plan, result.notShown),
     ...gapCautions(result),
   ];
 }

@@ -19,7 +19,7 @@ export interface MatcherResult {
 export function toKeepEveryPromise(this: RunningTest, received: unknown): MatcherResult {
   const result = resultOf(received);
   noteJudged(result, originOf(result)?.plan);
-  const pass = result.promises.every(isKept) && !result.failsStrict;
+  const pass = result.promises.every(isKept) && !result.notShown;
   return {
     pass,
     message: () =>
@@ -34,7 +34,7 @@ export function toKeepPromise(this: RunningTest, received: unknown, name: string
   const promise = promiseOf(result, name);
   noteJudged(result, originOf(result)?.plan, name);
   const pass = isKept(promise);
-  if (pass && result.failsStrict) return strictFailure(result, this);
+  if (pass && result.notShown) return strictFailure(result, this);
   const untested = askFor(result, name);
   if (untested !== undefined)
     return { pass: false, message: () => `${untested}\n${reproduction(result, this)}` };
@@ -88,7 +88,7 @@ export function toMeetEveryExpectation(this: RunningTest, received: unknown): Ma
   const result = resultOf(received);
   const { expectations } = result;
   const pass = expectations.length > 0 && expectations.every(({ met }) => met);
-  if (pass && result.failsStrict) return strictFailure(result, this);
+  if (pass && result.notShown) return strictFailure(result, this);
   return { pass, message: () => `${expectationsText(result)}\n${reproduction(result, this)}` };
 }
 
@@ -96,7 +96,7 @@ export function toMeetEveryExpectation(this: RunningTest, received: unknown): Ma
 export function toBeLive(this: RunningTest, received: unknown): MatcherResult {
   const result = resultOf(received);
   const { live } = result.liveness;
-  if (live && result.failsStrict) return strictFailure(result, this);
+  if (live && result.notShown) return strictFailure(result, this);
   return { pass: live, message: () => `${livenessText(result)}\n${reproduction(result, this)}` };
 }
 

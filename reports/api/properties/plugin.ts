@@ -146,7 +146,7 @@ function tellVerdict({ parts, verdict }: PropertyTotals['series'], runs: number)
   for (const { name } of parts.filter(({ needsNoLock }) => needsNoLock))
     warnOnce(`${name} holds even if the clients cannot coordinate; does each client have values of its own?`);
   const lines = untestedLines(verdict.untested, runs);
-  if (verdict.failsStrict) throw new Error(lines.join('\n'));
+  if (verdict.notShown) throw new Error(lines.join('\n'));
   for (const line of lines) warnOnce(line);
 }
 

@@ -13,7 +13,7 @@ import type { CommandLineDeps } from '../deps.ts';
 import type { Files } from '../../../scenarios/io/node-files.ts';
 import { ExitStatus } from '../exit-status.ts';
 import { writeForGithub, textStyle } from '../terminal-output.ts';
-import { campaignVerdict, withStrictness } from '../../../scenarios/fuzz/kinds/verdict.ts';
+import { campaignVerdict, judgedCampaign } from '../../../scenarios/fuzz/kinds/verdict.ts';
 import type { ShownCampaign } from '../../text/shown-campaign.ts';
 import type { AddonOptions } from './campaign-addon.ts';
 
@@ -66,7 +66,7 @@ export async function publish(
 ): Promise<ExitStatus> {
   const shown = addon?.withParts(found) ?? found;
   const status = addon?.statusOf(shown) ?? STATUS[campaignVerdict(shown)];
-  const report = status === ExitStatus.PASSED ? withStrictness(shown, strict) : shown;
+  const report = status === ExitStatus.PASSED ? judgedCampaign(shown, { isStrict: strict }) : shown;
   const html = page && (await pageText(report));
   const xml = junit && (await import('../../formats/junit.ts')).junitXml([fuzzSuite(report, strict)]);
   const text = json
@@ -82,7 +82,7 @@ export async function publish(
     () => complete(page, html),
     () => writeForGithub(deps, fuzzJob(report)),
   ]);
-  return report.failsStrict ? ExitStatus.FAILED : status;
+  return (report.notShown ?? report.failsStrict) ? ExitStatus.FAILED : status;
 }
 
 const STATUS = {

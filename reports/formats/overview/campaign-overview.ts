@@ -73,7 +73,7 @@ export function campaignOverview(
 /** The sentence below the headline. It relates the headline's finding to the campaign, as "the worst of 3". */
 function answerOf(report: ShownCampaign, headline: string): readonly string[] {
   const { fresh, earlier } = failuresByAge(countedOf(report));
-  const verdict = asPrinted(report.failsStrict ? campaignVerdictText(report) : briefVerdictText(report));
+  const verdict = asPrinted(report.notShown ? campaignVerdictText(report) : briefVerdictText(report));
   if (fresh.length + earlier.length === 0) return headline.includes(verdict) ? [] : [verdict];
   // With real servers, the headline already covers all failures.
   if (report.real?.servers !== undefined || report.only !== undefined) return [];

@@ -2,7 +2,7 @@
 import { withExplanation } from '../../../scenarios/explain/experiments/explain.ts';
 import { DefectFinder } from '../../../scenarios/history/runs/defect-finder.ts';
 import { NewestReleaseCheck } from '../../../scenarios/history/runs/newest-release.ts';
-import { strictly } from '../../../scenarios/series/strictness.ts';
+import { judged } from '../../../scenarios/series/green.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { withChainsOfHarm } from '../../../sim/run/explanations.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
@@ -56,7 +56,7 @@ export async function finalVerdict(
 
 function verdictOf(plan: RunPlan, given: RunResult, request: RunRequest): RunVerdict {
   const named = { ...given, scenario: request.scenario };
-  const result = request.isStrict ? strictly(named, { isOneOfMany: false }) : named;
+  const result = judged(named, { isStrict: request.isStrict });
   const findings = runFindings({ plan, result }).map((finding) =>
     // Drop the commands for other runs: they name the scenario's file, and the page does not know where that is.
     finding.isOfOtherRun && (request.text !== undefined || request.faults.length > 0)

@@ -108,7 +108,7 @@ export function campaignFindings(report: ShownCampaign, isVerbose = false): read
     const first = all.find((other) => other === failure || isSameMistake(other, failure));
     return first === undefined || first === failure ? finding : toldBefore(finding, first);
   });
-  const failing = report.failsStrict ? untestedRuns(report).map(({ name }) => name) : [];
+  const failing = report.notShown ? untestedRuns(report).map(({ name }) => name) : [];
   const others = nonFailures(report, isVerbose).map((finding) =>
     failing.includes(finding.subject) ? failingStrictly(finding) : finding,
   );
@@ -281,7 +281,7 @@ function notJudgedFindings({ notJudged, ...report }: ShownCampaign): readonly Fi
   if (notJudged === undefined) return [];
   const { runs, seed, why, index } = notJudged;
   const where = `A promise was not judged in ${counted(runs, 'run')} of ${grouped(report.runs)}, first with the seed ${seed}`;
-  const commands = [fuzzCommand({ ...report, index }, report.failsStrict)];
+  const commands = [fuzzCommand({ ...report, index }, report.notShown)];
   return [{ kind: 'notJudged', subject: 'a promise', what: `${why}.`, runs: where, commands }];
 }
 

@@ -66,7 +66,7 @@ export function runFindings(run: WholeRun, isOneOfMany = false): Findings {
     // User code that has failed does not reach its other checks, so they are not reported as untested.
     ...(isOneOfMany || isBeside || result.promises.some(({ message }) => message !== undefined)
       ? []
-      : untestedFindings(untested, plan, result.failsStrict && failures.length === 0).map(besideFailures)),
+      : untestedFindings(untested, plan, result.notShown && failures.length === 0).map(besideFailures)),
     ...(isBeside ? [] : remarkFindings(result.outcomes, plan)),
     ...cautionsOf(run),
   ]);
@@ -141,7 +141,7 @@ function withHarms(
     also: [...(rest.length === 0 ? [] : [rest.map(({ what }) => what).join(' ')]), ...(main.also ?? [])],
   };
   if (!hasSeriousHarm) return [joined, ...failures.slice(1)];
-  return [...failures, result.failsStrict ? failingStrictly(joined) : joined];
+  return [...failures, result.notShown ? failingStrictly(joined) : joined];
 }
 
 const cautionsOf = ({ plan, result, ofOtherSeeds }: WholeRun): Finding[] => [

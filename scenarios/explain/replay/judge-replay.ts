@@ -7,7 +7,7 @@ import type { BrokenBy, RunResult } from '../../../sim/trace/result.ts';
 import { findResponsibleDefects } from '../../history/runs/defect-finder.ts';
 import { Comparison } from '../../history/runs/newest-release.ts';
 import { runToEnd } from '../../io/run-to-end.ts';
-import { strictly } from '../../series/strictness.ts';
+import { judged } from '../../series/green.ts';
 import { hasOwnRepairs, OTHER_SEEDS, repeatsCode } from './other-seeds.ts';
 import {
   courseOf,
@@ -143,9 +143,9 @@ async function runUntilFailure(replay: Replay, seeds: readonly string[], { signa
     onSeed?.(seed);
     const run = await runToEnd({ scenario: result.scenario, plan, seed, options: { slices: false } }, signal);
     if (run === undefined) return undefined;
-    const judged = recorded.promise === STRICT ? strictly(run, { isOneOfMany: true }) : run;
-    if (sameFailureIn(judged, recorded) !== undefined) return { passed, failed: judged };
-    passed.push(summaryOf(replay, judged));
+    const other = recorded.promise === STRICT ? judged(run, { isOneOfMany: true }) : run;
+    if (sameFailureIn(other, recorded) !== undefined) return { passed, failed: other };
+    passed.push(summaryOf(replay, other));
   }
   return { passed };
 }

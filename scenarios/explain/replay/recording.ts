@@ -33,7 +33,7 @@ export function ruleOf({ rule, shape = '' }: Pick<PromiseResult, 'rule' | 'shape
 }
 
 /** Every reason for which the run has failed. */
-export function failuresOfRun({ promises, expectations, failsStrict }: RunResult): readonly RunFailure[] {
+export function failuresOfRun({ promises, expectations, notShown }: RunResult): readonly RunFailure[] {
   return [
     ...promises.filter(isBroken).map(({ name, rule }) => ({ promise: name, rule, subject: name })),
     ...expectations
@@ -42,7 +42,7 @@ export function failuresOfRun({ promises, expectations, failsStrict }: RunResult
     ...promises
       .filter((promise) => stateOfPromise(promise) === 'unknown')
       .map(({ name }) => ({ promise: name, rule: NOT_JUDGED, subject: name })),
-    ...(failsStrict === true ? [{ promise: STRICT, subject: STRICT }] : []),
+    ...(notShown === true ? [{ promise: STRICT, subject: STRICT }] : []),
   ];
 }
 

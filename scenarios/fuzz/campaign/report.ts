@@ -36,7 +36,9 @@ export interface CampaignReport extends CampaignSubject {
   readonly shard?: Shard;
   /** Present if the runs were dealt to the shards in turn, one each. Only earlier builds dealt them otherwise. */
   readonly shardsTakeTurns?: true;
-  /** Present if the campaign fails only because of `--strict`. */
+  /** Nothing has failed, but the campaign is red because no run has tested something that the user asked for. */
+  readonly notShown?: true;
+  /** The campaign is red only because it was strict, and Zabsim has a doubt or an advice. */
   readonly failsStrict?: true;
   readonly interrupted: boolean;
   /** Present if `--bail` has ended the campaign at a failure. */

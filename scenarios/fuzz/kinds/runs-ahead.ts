@@ -4,7 +4,7 @@ import type { PlannedRun } from '../../../sim/plan/plan.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
 import { unlessAborted } from '../campaign/campaign.ts';
 import type { WorkerLimits } from '../campaign/worker-jobs.ts';
-import { strictly } from '../../series/strictness.ts';
+import { judged } from '../../series/green.ts';
 import type { ScenarioCampaignSetup } from './scenario-campaign.ts';
 import { KindWorker } from './worker.ts';
 
@@ -35,7 +35,7 @@ export class RunsAhead {
       for (; next < end; next++) waiting.set(next, this.#enqueue(next, runAt(next)));
       const result = await unlessAborted(signal, () => defined(waiting.get(index), 'a waiting run'));
       waiting.delete(index);
-      return result && strictly(result, { isOneOfMany: true }).verdict === 'kept' ? result : undefined;
+      return result && judged(result, { isOneOfMany: true }).verdict === 'kept' ? result : undefined;
     };
   }
 

@@ -1,7 +1,7 @@
 import { JUDGE } from './judge.ts';
 import type { CampaignReport, Regression } from '../campaign/report.ts';
-import { type Outcome, type PartOutcome, untestedIn } from '../../../sim/trace/outcome.ts';
-import { failsStrictly } from '../../series/strictness.ts';
+import { harmIn, type Outcome, type PartOutcome, untestedIn } from '../../../sim/trace/outcome.ts';
+import { type Judging, whyRed } from '../../series/green.ts';
 import type { CampaignJudge, Judged } from '../campaign/judge.ts';
 
 /** How an add-on judges a campaign that has run on the add-on's servers, such as real ones. */
@@ -29,13 +29,16 @@ export function campaignVerdict(report: JudgedReport): 'interrupted' | 'error' |
 /** A campaign has held only if it has made all its runs, and no promise was left "not judged" in any of them. */
 export function campaignOutcome(report: JudgedReport): Outcome {
   if (campaignVerdict({ ...report, interrupted: false }) !== 'kept') return 'failed';
+  if (harmIn(report.tested?.parts ?? []).length > 0) return 'failed';
   if (neverTestedIn(report).length > 0) return 'notTested';
   return report.runs === 0 || report.interrupted || report.notJudged !== undefined ? 'notTested' : 'held';
 }
 
-/** Marks a campaign that fails only because it is strict. */
-export const withStrictness = <Report extends JudgedReport>(report: Report, isStrict = false): Report =>
-  failsStrictly(campaignOutcome(report), isStrict) ? { ...report, failsStrict: true } : report;
+/** Marks a campaign that is red although nothing has failed. */
+export const judgedCampaign = <Report extends JudgedReport>(
+  report: Report,
+  { isStrict, hasDoubts }: Judging = {},
+): Report => ({ ...report, ...whyRed({ outcome: campaignOutcome(report), hasDoubts }, isStrict) });
 
 export const neverTestedIn = (report: JudgedReport): readonly PartOutcome[] =>
   untestedIn([

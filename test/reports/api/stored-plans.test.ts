@@ -13,7 +13,7 @@ import {
 
 const FOLDER = 'test/testdata/plans';
 const TODAY = planAt(`${FOLDER}/scenario.yaml`);
-const RELEASES = readdirSync('test/testdata/interfaces').map((name) => name.replace('.txt', ''));
+const RELEASES = readdirSync(FOLDER).flatMap((name) => /^(.*)\.json$/.exec(name)?.[1] ?? []);
 
 const storedBy = (release: string) =>
   JSON.parse(readFileSync(`${FOLDER}/${release}.json`, 'utf8')) as RunPlan;

@@ -13,7 +13,6 @@ import { byIssue } from '../../support/scenarios/issue-order.ts';
 import { libraryPlan } from '../../support/scenarios/library-plan.ts';
 import { STORED_EVIDENCE } from '../../support/sim/planted/rules.ts';
 import { line, withTables } from '../../support/manual/readme-table.ts';
-import { recordedFacts } from '../../tools/interface/facts.ts';
 import { DISK } from '../../../scenarios/io/files.ts';
 
 const ISSUES = defectNames();
@@ -156,8 +155,8 @@ describe('a known defect', () => {
     expect(shapes).toHaveLength(1);
   });
 
-  const recorded = recordedFacts();
-  const released = ISSUES.filter((issue) => recorded.includes(`file scenarios/history/${issue}.yaml`));
+  const SINCE_0_7 = /^(ZABSIM-5[4-7]|ZOOKEEPER-(2418|3642|5094))$/;
+  const released = ISSUES.filter((issue) => !SINCE_0_7.test(issue));
 
   it.each(released)('keeps the shape of the failures that releases have stored: %s', (issue) => {
     const today = verdictsOf(issue)[0]?.shape;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { rolloutsText } from '../../../reports/text/supervision-text.ts';
-import { strictly } from '../../../scenarios/series/strictness.ts';
+import { judged } from '../../../scenarios/series/green.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
 import { supervisedRun as run } from '../../support/scenarios/supervised-run.ts';
 
@@ -66,7 +66,7 @@ describe('a rollout', () => {
     expect(rolloutsText(result)[0]).toMatch(
       /did not come to zk2 and zk1: since 5.0 s it waited for zk3 .*whitelist/,
     );
-    expect(strictly(result, { isOneOfMany: true }).verdict).toBe('failed');
+    expect(judged(result, { isOneOfMany: true }).verdict).toBe('failed');
     expect(
       roll('all, whitelist: []', `${PROBED}\nexpect: [{ event: rolloutUnfinished }]`).result.outcome,
     ).toBe('held');

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { Series } from '../../../scenarios/series/series.ts';
-import { strictly } from '../../../scenarios/series/strictness.ts';
+import { judged } from '../../../scenarios/series/green.ts';
 import type { ClientPlan } from '../../../sim/plan/client-plan.ts';
 import { outcomesOf, type RunFacts } from '../../../sim/run/outcomes.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
@@ -207,23 +207,6 @@ it('a run has its expectations and steps as parts, and is as good as its worst p
   ).toEqual(['held', 'notTested', 'failed']);
 });
 
-it.each<[string, PartOutcome, boolean, RunResult['verdict'], object]>([
-  ['passes with a remark', REMARK, false, 'kept', { verdict: 'kept' }],
-  ['fails for what it has not tested', OPEN, false, 'kept', { verdict: 'failed', failsStrict: true }],
-  ['stays broken', OPEN, false, 'broken', { verdict: 'broken', failsStrict: true }],
-  ['among many leaves that to the others', OPEN, true, 'kept', { verdict: 'kept' }],
-  [
-    'among many fails for harm',
-    { ...OPEN, kind: 'harm' },
-    true,
-    'kept',
-    { verdict: 'failed', failsStrict: true },
-  ],
-])('a strict run %s', (_, part, isOneOfMany, verdict, result) => {
-  const outcomes: readonly PartOutcome[] = [HELD, part];
-  expect(strictly({ verdict, outcomes } as RunResult, { isOneOfMany })).toEqual({ ...result, outcomes });
-});
-
 describe('of many runs', () => {
   const RIVAL: PartOutcome = { ...OPEN, lacks: 'rival' };
   const OTHER = { ...OPEN, name: 'b' };
@@ -250,8 +233,8 @@ describe('a scenario that only starts servers', () => {
   const CRASH = 'timeline: [{ at: 3s, crash: leader }]';
   const planWith = (line: string) => planOf(`ensemble: { servers: 3 }\nduration: 5s\n${line}`);
 
-  it('is not tested, and fails a strict run', () => {
-    const result = strictly(runSimulation(planWith(''), '1'), { isOneOfMany: false });
+  it('is not tested, and is red', () => {
+    const result = judged(runSimulation(planWith(''), '1'), { isOneOfMany: false });
     expect(result).toMatchObject({ outcome: 'notTested', verdict: 'failed' });
   });
 

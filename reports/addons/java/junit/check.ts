@@ -5,7 +5,7 @@ import { pathToFileURL } from 'node:url';
 import { Command } from 'commander';
 import { defined } from '../../../../protocol/assert.ts';
 import { drawRunOfScenario } from '../../../../scenarios/fuzz/around-scenario/draw.ts';
-import { withStrictness } from '../../../../scenarios/fuzz/kinds/verdict.ts';
+import { judgedCampaign } from '../../../../scenarios/fuzz/kinds/verdict.ts';
 import { withJavaClients } from '../../../../scenarios/addons/java/clients/with-java-clients.ts';
 import { loadScenario } from '../../../../scenarios/format/loader.ts';
 import { runCampaign } from '../../../../scenarios/fuzz/campaign/campaign.ts';
@@ -95,7 +95,7 @@ async function usualRuns(context: Check, run: LoadedRun, flags: FuzzFlags): Prom
   const failure = worstFailure(report);
   return failure
     ? examined(context, report, failure)
-    : testWithoutFailure(withStrictness(report, flags.strict), context.test);
+    : testWithoutFailure(judgedCampaign(report, { isStrict: flags.strict }), context.test);
 }
 
 /** Makes the run of a token. If it passes, or no longer fits the test, a note says so. Undefined after an abort. */

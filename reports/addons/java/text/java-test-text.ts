@@ -99,7 +99,7 @@ export function testWithoutFailure(report: CampaignReport, test: string): TestRe
       ? `The runs from the seed ${seed} took ${duration(seconds * 1000)}.`
       : `Only the run ${seed}/${only} was made. Changed code takes another course, so run the whole test too.`,
   ]);
-  if (report.failsStrict) {
+  if (report.notShown) {
     const headline = cut(`No run has failed, but ${strictReasons(report).join('; ')}.`);
     return { outcome: 'failed', mark: BROKEN, headline, details, seed };
   }

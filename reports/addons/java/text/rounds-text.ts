@@ -51,7 +51,7 @@ export function roundsReporter(write: Write, style: TextStyle): Reporter {
       const round = roundOf(record);
       if (round !== undefined) rounds.push(round);
       // Each strict round must test everything, so one that fails for that says so itself.
-      const findings = findingsOfRecord(record, record.result.failsStrict !== true);
+      const findings = findingsOfRecord(record, record.result.notShown !== true);
       tally.add(String(rounds.length), findings);
       const rank = rankIn(record.plan, findings[0]);
       if (shown === undefined || rank < shown.rank) shown = { record, rank };

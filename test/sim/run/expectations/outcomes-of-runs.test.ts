@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { strictly } from '../../../../scenarios/series/strictness.ts';
+import { judged } from '../../../../scenarios/series/green.ts';
 import { runSimulation } from '../../../../sim/run/simulation.ts';
 import { untestedIn } from '../../../../sim/trace/outcome.ts';
 import { isBroken, type RunResult } from '../../../../sim/trace/result.ts';
@@ -134,7 +134,7 @@ it('lost data fail a strict run, also among many, unless the file expects a void
     run({ faults, expected }),
   );
   expect(results.map(({ verdict }) => verdict)).toEqual(['kept', 'kept']);
-  expect(results.map((one) => strictly(one, { isOneOfMany: true }).verdict)).toEqual(['failed', 'kept']);
+  expect(results.map((one) => judged(one, { isOneOfMany: true }).verdict)).toEqual(['failed', 'kept']);
 });
 
 describe('forceSync: false', () => {

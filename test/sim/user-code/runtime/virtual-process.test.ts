@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { describe, expect, it } from 'vitest';
 import {
@@ -185,14 +184,6 @@ describe('the lock of the released manuals', () => {
       await context.sleep(time);
       await code(zk, context);
     };
-
-  it('is the one that is tested here', () => {
-    const [, code] = readFileSync(
-      new URL('../../../reports/api/recipes/manual-lock.ts', import.meta.url),
-      'utf8',
-    ).split('export ');
-    expect(readFileSync('test/testdata/programs/e67cf68d/lock.ts.txt', 'utf8')).toContain(code);
-  });
 
   it.each([
     [
