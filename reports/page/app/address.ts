@@ -1,6 +1,6 @@
 import { messageOf } from '../../../sim/kernel/errors.ts';
 import { isSameRun } from '../model/compared-runs.ts';
-import { type PageLink, readLink, writeLink } from '../model/link.ts';
+import { isLink, type PageLink, readLink, writeLink } from '../model/link.ts';
 import type { RunRequest } from '../run-request.ts';
 import type { Page } from './page.ts';
 
@@ -25,7 +25,7 @@ const attachedAt = (attached: readonly RunRequest[]): RunRequest | undefined =>
 
 /** Whether the URL names a run. If it does not, a report of many runs shows its overview. */
 export const namesRun = (attached: readonly RunRequest[]): boolean =>
-  attachedAt(attached) !== undefined || new URLSearchParams(location.hash.slice(1)).has('scenario');
+  attachedAt(attached) !== undefined || isLink(location.hash);
 
 /** Shows what the address says. Returns false if it names no run. */
 export async function openAddress(page: Page, attached: readonly RunRequest[]): Promise<boolean> {

@@ -1,3 +1,4 @@
+import { CRC_START, crcString, crcValue } from '../../../protocol/database/crc32.ts';
 import type { RunRequest } from '../run-request.ts';
 import { pack, TooLarge, unpack } from './packed.ts';
 
@@ -21,11 +22,32 @@ export async function writeLink({ request, moment, axis, visible }: PageLink): P
   if (axis === 'clock') fields.set('axis', axis);
   if (visible !== undefined) fields.set('visible', visible.map(inSeconds).join('..'));
   if (text !== undefined) fields.set('file', await pack(text));
-  return fields.toString();
+  // The checksum comes first, so that a link which is cut off still has it.
+  return `sum=${checksumOf(fields)}&${fields.toString()}`;
 }
 
-/** Undefined if the address names no run. Rejects if its scenario cannot be unpacked. */
+/** The fields are encoded anew, because a mail program or a chat may encode other characters than we do. */
+const checksumOf = (fields: URLSearchParams): string =>
+  crcValue(crcString(CRC_START, fields.toString())).toString(16);
+
+/**
+ * A link may lack the checksum: one that is written by hand, or by Zabsim 0.7.0. In a link whose first field only
+ * resembles `sum=…`, the damage has hit the name of the checksum.
+ */
+function isDamaged(hash: string): boolean {
+  const [, name, sum, rest] = /^#?(sum.|.um=|s.m=|su.=)([^&]*)(.*)/s.exec(hash) ?? [];
+  return name !== undefined && (name !== 'sum=' || sum !== checksumOf(new URLSearchParams(rest)));
+}
+
+/** Whether the part of an address after `#` is meant to name a run. */
+export const isLink = (hash: string): boolean => /(?:^|[#&])(?:sum|scenario)=/.test(hash);
+
+/** Undefined if the address names no run. Rejects if it is damaged. */
 export async function readLink(hash: string): Promise<PageLink | undefined> {
+  if (isDamaged(hash))
+    throw new Error(
+      'This link is damaged: its checksum does not fit. Was the whole link copied? If you have changed it on purpose, remove its part `sum=…&`.',
+    );
   const fields = new URLSearchParams(hash.replace(/^#/, ''));
   const [scenario, seed, release, moment, visible, file] = [
     'scenario',

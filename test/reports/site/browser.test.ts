@@ -24,7 +24,7 @@ const READ_DOCUMENT = `async (address) => {
 }`;
 
 const withoutHash = (address: string): string => address.replace(/#.*/, '');
-const isScenario = (address: string): boolean => address.includes('#scenario=');
+const isScenario = (address: string): boolean => address.includes('&scenario=');
 
 /** Waits for the line in which `npm run site` prints its address. */
 async function addressOf({ stdout }: ChildProcess): Promise<string> {

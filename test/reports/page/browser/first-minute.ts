@@ -201,7 +201,7 @@ function galleryTests(driver: PageDriver): void {
     await group
       .getByRole('button', { name: /^ZABSIM-1 An acknowledged .* data lost\. Releases: all/ })
       .click();
-    await expect.poll(() => driver.page.url()).toContain('#scenario=ZABSIM-1&seed=1');
+    await expect.poll(() => driver.page.url()).toContain('&scenario=ZABSIM-1&seed=1');
   });
 
   it('says so if nothing is found, and offers no scenario that needs real servers', async () => {

@@ -218,7 +218,7 @@ export function overviewTests(driver: PageDriver): void {
     await open('a downtime that passes');
     await rowLinks().first().click();
     const first = await shownFingerprint();
-    await page.waitForURL(/#scenario=/);
+    await page.waitForURL(/&scenario=/);
     await page.goBack();
     await rowLinks().nth(1).click();
     expect(await shownFingerprint()).not.toBe(first);

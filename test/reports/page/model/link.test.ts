@@ -27,6 +27,36 @@ describe('a link', () => {
     expect(await readLink(`#${await writeLink(link)}`)).toEqual(link);
   });
 
+  it('is refused if any one character is changed or missing, and if it is cut off', async () => {
+    const faults = ['{ at: 8s, crash: leader }'];
+    const text = 'ensemble: { servers: 3 }\nduration: 20s\n';
+    const link = await writeLink({ request: request('mine', { text, faults }), moment: 5_000_000 });
+    const damaged = Array.from(link).flatMap((own, at) => [
+      ...['a', 'Z', '7', '&', '=', '%', '-']
+        .filter((other) => other !== own && !(own.toLowerCase() === other && link[at - 2] === '%'))
+        .map((other) => link.slice(0, at) + other + link.slice(at + 1)),
+      ...(at < 4 ? [] : [link.slice(0, at), link.slice(0, at) + link.slice(at + 1)]),
+    ]);
+    for (const one of damaged) await expect(readLink(`#${one}`), one).rejects.toThrow('This link is damaged');
+  });
+
+  it('opens if a mail program has encoded its characters in another way', async () => {
+    const link = { request: request('first', { faults: ['{ at: 8s, crash: leader }'] }) };
+    const written = await writeLink(link);
+    expect(await readLink(`#${written.replaceAll('+', '%20').replaceAll('%3A', ':')}`)).toEqual(link);
+  });
+
+  it('of Zabsim 0.7.0, which has no checksum, opens', async () => {
+    expect(
+      await readLink(
+        '#scenario=mine&seed=3&t=5&file=S80rTs1Nykm1UqhWKE4tKkstKrZSMFao5UopLUosyczPs1IwMijmAgA',
+      ),
+    ).toMatchObject({
+      request: { scenario: 'mine', seed: '3', text: 'ensemble: { servers: 3 }\nduration: 20s\n' },
+      moment: 5_000_000,
+    });
+  });
+
   it('is refused if its scenario unpacks to more than 64 MiB', async () => {
     const file = deflateRawSync(Buffer.alloc(65 * 2 ** 20), { level: 1 }).toString('base64url');
     await expect(readLink(`#scenario=a&file=${file}`)).rejects.toThrow('more than 64 MiB');
