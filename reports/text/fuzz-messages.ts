@@ -45,6 +45,8 @@ function noticeText(notice: CampaignNotice, code: CampaignCode): string {
   switch (notice.kind) {
     case 'otherBuild':
       return `${notice.journal} was written by ${buildText(notice.writer)}. ${keptRunsText(notice.kept, notice.discarded)}.`;
+    case 'otherJournal':
+      return `Another campaign is running in this folder. To resume this one later, add --resume --journal ${notice.journal}`;
     case 'journalFailed':
       return `cannot write the journal, so --resume will not know what follows: ${notice.error.message}`;
     case 'failureSaved':

@@ -23,7 +23,7 @@ export class CannotWrite extends Error {
 
 const FORBIDDEN = ['EACCES', 'EPERM', 'EROFS'];
 
-const codeOf = (error: unknown): string => (error as NodeJS.ErrnoException | undefined)?.code ?? '';
+export const codeOf = (error: unknown): string => (error as NodeJS.ErrnoException | undefined)?.code ?? '';
 
 function causeText(error: unknown): string {
   const code = codeOf(error);
@@ -251,7 +251,7 @@ const DESCRIPTORS = /^\/(?:dev|proc\/.+)\/fd$/;
  * The path that a draft replaces: the end of all symbolic links. Undefined for a device, a pipe, a folder or an open
  * descriptor, which a rename must not replace.
  */
-function targetOf(path: string): string | undefined {
+export function targetOf(path: string): string | undefined {
   // This throws if the links form a loop.
   const old = fs.statSync(path, { throwIfNoEntry: false });
   if (old?.isFile() === false || path === '' || path.endsWith('/') || path.endsWith(sep)) return undefined;
@@ -275,7 +275,7 @@ function realPathOf(path: string): string {
 }
 
 /** Creates the parent folders one by one, because the recursive `mkdirSync` never returns for a path below /proc. */
-function makeFolderOf(path: string): void {
+export function makeFolderOf(path: string): void {
   const folder = dirname(path);
   if (folder === path || fs.existsSync(folder)) return;
   makeFolderOf(folder);
@@ -293,7 +293,7 @@ function isOpenAs(descriptor: number, { dev, ino }: fs.Stats): boolean {
 }
 
 /** Runs a step and ignores its error, which would not matter to the user or would hide an earlier error. */
-function ifPossible(step: () => void): void {
+export function ifPossible(step: () => void): void {
   try {
     step();
   } catch {

@@ -1,4 +1,6 @@
 import { currentShape, shapeOfStoredEvidence } from '../../../sim/evidence/stored-shapes.ts';
+import { UsageError } from '../../io/errors.ts';
+import { lockFile, lockPath } from '../../io/file-lock.ts';
 import type { Files } from '../../io/node-files.ts';
 import { CannotWrite, type OutputFile } from '../../io/whole-file.ts';
 import type { BrokenPromise, FuzzOutcome } from '../run-one.ts';
@@ -57,13 +59,14 @@ export class Journal {
   error: CannotWrite | undefined;
   readonly #file: OutputFile;
   readonly #onNotice: (notice: CampaignNotice) => void;
+  #unlock: (() => void) | undefined;
 
-  constructor(file: OutputFile, onNotice: (notice: CampaignNotice) => void) {
+  constructor(file: OutputFile, onNotice: (notice: CampaignNotice) => void, unlock?: () => void) {
     this.#file = file;
     this.#onNotice = onNotice;
+    this.#unlock = unlock;
   }
 
-  /** A new file replaces the old journal, so a campaign that still writes to the old file does no harm. */
   started(settings: CampaignSettings): void {
     this.#append({ kind: 'started', settings });
     this.#attempt(() => this.#file.publish());
@@ -97,6 +100,8 @@ export class Journal {
 
   close(): void {
     this.#attempt(() => this.#file.close());
+    this.#unlock?.();
+    this.#unlock = undefined;
   }
 
   #append(entry: JournalEntry): void {
@@ -121,18 +126,35 @@ export function journalPath({ journal, shard }: Pick<CampaignOptions, 'journal' 
   return journal ?? joinPath('.zabsim', `campaign${part}.jsonl`);
 }
 
-/** Returns undefined if the default folder is read-only. Throws CannotWrite in all other cases that fail. */
+/**
+ * Locks a journal that no running campaign writes. If the default one is taken, a new campaign gets `campaign.2.jsonl`,
+ * and so on. Throws UsageError if the user has asked for the very journal that is taken.
+ */
+function lockJournal(options: CampaignOptions): { readonly path: string; readonly unlock: () => void } {
+  const wanted = journalPath(options);
+  for (let number = 1; ; number++) {
+    const path = number === 1 ? wanted : wanted.replace(/jsonl$/, `${number}.jsonl`);
+    const unlock = lockFile(path);
+    if (unlock !== undefined) return { path, unlock };
+    if (options.journal !== undefined || options.resume === true)
+      throw new UsageError(
+        `a running campaign writes ${path}; wait for its end, or give another --journal. If none is running, delete ${lockPath(path)}`,
+      );
+  }
+}
+
+/** Returns undefined if the default folder is read-only. Throws CannotWrite or UsageError in other cases that fail. */
 export function openJournal(
   files: Files,
   options: CampaignOptions,
   onNotice: (notice: CampaignNotice) => void,
 ): Journal | undefined {
+  const { path, unlock } = lockJournal(options);
+  if (path !== journalPath(options)) onNotice({ kind: 'otherJournal', journal: path });
   try {
-    return new Journal(
-      files.open(journalPath(options), options.resume === true ? 'append' : 'replace'),
-      onNotice,
-    );
+    return new Journal(files.open(path, options.resume === true ? 'append' : 'replace'), onNotice, unlock);
   } catch (error) {
+    unlock();
     if (!(error instanceof CannotWrite && error.isForbidden) || options.journal !== undefined) throw error;
     onNotice({ kind: 'journalFailed', error });
     return undefined;

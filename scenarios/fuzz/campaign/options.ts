@@ -26,7 +26,7 @@ export interface CampaignOptions extends GivenSettings {
   readonly failures: string;
   /** The campaign reads and writes only the failure files in this subfolder. */
   readonly subfolder?: string;
-  /** The path of the journal, by default that of `journalPath`. A new campaign replaces the file. */
+  /** The path of the journal, by default that of `journalPath`. A new campaign replaces that of an ended one. */
   readonly journal?: string | undefined;
   /** Continues the campaign of the journal. */
   readonly resume?: boolean | undefined;
@@ -105,6 +105,8 @@ export type CampaignNotice =
       readonly kept: number;
       readonly discarded: number;
     }
+  /** A running campaign writes the default journal, so this campaign writes another one. */
+  | { readonly kind: 'otherJournal'; readonly journal: string }
   /** The journal does not record the rest of the campaign. */
   | { readonly kind: 'journalFailed'; readonly error: CannotWrite }
   /** A new failure has been written to its file. */

@@ -83,5 +83,6 @@ describe('a campaign that is killed', () => {
     const resumed = await zabsim(killed, ['--resume', '--jobs', '1']);
     expect(resumed).toEqual(whole);
     expect(failuresIn(killed)).toEqual(failuresIn(undisturbed));
+    expect(readdirSync(join(killed, '.zabsim')).sort()).toEqual(['campaign.jsonl', 'failures']);
   });
 });
