@@ -14,7 +14,16 @@ import {
 /** A release of ZooKeeper: whether it has each of the behaviours that differ between releases. */
 export type Release = Readonly<Record<BehaviourName, boolean>>;
 
-/** The newest release with its known defects repaired. */
+/** The name of the repaired model: the newest release with its known defects repaired. No such ZooKeeper exists. */
+export const REPAIRED = 'repaired';
+
+/** Today's form of a stored name. Up to Zabsim 0.7.0, the repaired model was called `default`, or had no name. */
+export const currentName = (name = REPAIRED): string =>
+  name.replace(/(?<=^|,)\s*default\s*(?=,|$)/g, REPAIRED);
+
+export const isRepaired = (name: string | undefined): boolean => currentName(name) === REPAIRED;
+
+/** The behaviours of the repaired model. */
 export const DEFAULT_RELEASE: Release = releaseWith(() => false);
 
 /** With its default settings. */
@@ -24,7 +33,7 @@ export const releaseOf = (version: string): Release =>
       onlyWith === undefined && ranges.some((releases) => isInRange(version, releases)),
   );
 
-/** The default release with the defect that this issue describes, and with those that it needs. */
+/** The repaired model with the defect that this issue describes, and with those that it needs. */
 export function releaseWithIssue(issue: string): Release {
   const issues = [issue, ...(factsOf(issue).needs ?? [])];
   return releaseWith((behaviour) => issues.includes(behaviour.issue));
@@ -84,8 +93,8 @@ export interface UnknownRelease {
 
 /**
  * Finds a release by its name: a version (`3.4.13`, `3.4.13-2ubuntu1`, `3.4`), an issue (`ZOOKEEPER-1419`), or several
- * of these, separated by commas. `default` is the default release. An issue with a minus sign is a repaired defect:
- * `3.4.13,-ZOOKEEPER-3911`.
+ * of these, separated by commas. Without a version, the issues are added to `repaired`. An issue with a minus sign is a
+ * repaired defect: `3.4.13,-ZOOKEEPER-3911`.
  */
 export function releaseNamed(text: string): Release | UnknownRelease {
   const release = NAMED.get(text) ?? parseRelease(text);
@@ -128,7 +137,9 @@ const partsOf = (text: string): readonly string[] => namedParts(text).map(knownV
 
 /** Servers add their date to their version: `3.4.14-4c25d48, built on 03/06/2019 16:18 GMT`. */
 function namedParts(text: string): readonly string[] {
-  const parts = text.replace(/, built on .*$/, '').split(',');
+  const parts = currentName(text)
+    .replace(/, built on .*$/, '')
+    .split(',');
   return parts.map((part) => versionNamed(part.trim()) ?? part.trim());
 }
 
@@ -137,4 +148,4 @@ export const withoutDefects = (release: string, issues: readonly string[]): stri
   [release, ...issues.map((issue) => `-${issue}`)].join(',');
 
 const isRelease = (text: string): boolean =>
-  text === 'default' || VERSIONS.includes(text) || ISSUES.includes(text.replace(/^-/, ''));
+  text === REPAIRED || VERSIONS.includes(text) || ISSUES.includes(text.replace(/^-/, ''));

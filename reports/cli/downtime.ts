@@ -1,5 +1,3 @@
-import { NEWEST } from '../../protocol/release/versions.ts';
-import { withNewestRelease } from '../../scenarios/downtime/newest-release.ts';
 import { type Failure, isOfDisk } from '../../scenarios/downtime/failures.ts';
 import { type DowntimeOptions, type LoadedSetup, loadSetup } from '../../scenarios/downtime/setup.ts';
 import { type Row, simulateRow } from '../../scenarios/downtime/table.ts';
@@ -10,7 +8,6 @@ import { neverEnds, withStart } from '../../scenarios/downtime/start.ts';
 import { downtimeJson } from '../formats/downtime-json.ts';
 import { printable } from '../text/display-width.ts';
 import { describedPlan, type DowntimeTable, downtimeText, failureTitle } from '../text/downtime-text.ts';
-import { downtimeCommand } from '../text/history/newest-release-text.ts';
 import { problemsText } from '../text/problem-text.ts';
 import { createFile, filesOf, saveScenario } from './created-files.ts';
 import type { CommandLineDeps } from './deps.ts';
@@ -45,12 +42,7 @@ export async function showDowntime(
   return unlessInterrupted(deps, async () => {
     const loaded = await loadStarted(deps, file, options);
     const rows = await simulateRows(deps, loaded, options);
-    const newestCommand = downtimeCommand(file, options, NEWEST);
-    return reportTable(
-      deps,
-      { file, setup: loaded.setup, seeds: options.seeds, rows, newestCommand },
-      options,
-    );
+    return reportTable(deps, { file, setup: loaded.setup, seeds: options.seeds, rows }, options);
   });
 }
 
@@ -101,10 +93,8 @@ export function simulateRows(
     const onRun = (failure: Failure): void => progress.update(() => positionText(loaded, failure));
     const control = { signal: deps.interruptSignal(), onRun };
     const rows: Row[] = [];
-    for (const failure of loaded.failures) {
-      const row = await simulateRow(loaded.setup, failure, seeds, control);
-      rows.push(await withNewestRelease(loaded.setup, row, seeds, control));
-    }
+    for (const failure of loaded.failures)
+      rows.push(await simulateRow(loaded.setup, failure, seeds, control));
     return rows;
   });
 }

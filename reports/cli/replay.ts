@@ -128,7 +128,7 @@ async function replayAndJudge(
 
 /** Describes a replay: the run, the recorded run, and how their release, zoo.cfg and scenario file differ. */
 export function replayOf(
-  { token, recorded, recordedRelease = 'default', inputs, hasUnequalServers }: PlanSource,
+  { token, recorded, recordedRelease, inputs, hasUnequalServers }: PlanSource,
   { plan, result }: Pick<RunRecord, 'plan' | 'result'>,
   given: Pick<RunOptions, 'release' | 'config'>,
 ): Replay {
@@ -143,7 +143,7 @@ export function replayOf(
     plan,
     result,
     recorded: defined(recorded, 'a recorded run'),
-    release: given.release === recordedRelease ? undefined : given.release,
+    release: given.release === undefined || plan.release === recordedRelease ? undefined : plan.release,
     config,
     hasUnequalServers,
     edited: isEdited ? changed.filter(Boolean).join(' or ') : undefined,

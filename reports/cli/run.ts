@@ -13,7 +13,6 @@ import { TimelineRecorder } from '../text/timeline-recorder.ts';
 import { CannotWrite } from '../../scenarios/io/whole-file.ts';
 import { writeScenario } from '../../scenarios/format/scenario.ts';
 import { DefectFinder } from '../../scenarios/history/runs/defect-finder.ts';
-import { NewestReleaseCheck } from '../../scenarios/history/runs/newest-release.ts';
 import { UsageError } from '../../scenarios/io/errors.ts';
 import type { Files } from '../../scenarios/io/node-files.ts';
 import { driveAsync } from '../../scenarios/io/drive-search.ts';
@@ -270,11 +269,10 @@ function seedRunner(
 
 /**
  * Returns a function that completes a result by making further runs. They find the responsible known defects, the
- * causes of outages and other harm, whether the run repeats in a new JVM, and what the newest release does.
+ * causes of outages and other harm, and whether the run repeats in a new JVM.
  */
 function examiner(context: RunContext, seeds: Seeds): (run: RunRecord) => Promise<RunResult> {
   const defects = new DefectFinder(MAX_REPORTS, context.deps.interruptSignal());
-  const newest = new NewestReleaseCheck();
   // Of many seeds, only the worst runs are explained, at the end.
   const testsCauses = seeds.count === 1 && context.causes !== false;
   let hadFailure = false;
@@ -294,10 +292,6 @@ function examiner(context: RunContext, seeds: Seeds): (run: RunRecord) => Promis
       ),
     );
     const tested = testsCauses ? await withTestedCauses(context, scenario, run) : run.result;
-    const newestRelease = await newest.compare(run.plan, run.result, {
-      signal: context.deps.interruptSignal(),
-      onSlice: () => context.progress.update(() => `${scenario}  seed ${seed} on the newest release`),
-    });
     // A new JVM takes seconds, so repeat only the first failure and the first run with nondeterministic Java calls.
     const hasFailed = verdict !== 'kept';
     const hasCalls = uncontrolled !== undefined;
@@ -311,7 +305,7 @@ function examiner(context: RunContext, seeds: Seeds): (run: RunRecord) => Promis
       promises: all.slice(0, length),
       ...(warnings.length > 0 && { warnings: all.slice(length) }),
     };
-    return { ...(tested ?? run.result), ...repeated, ...verdicts, ...(newestRelease && { newestRelease }) };
+    return { ...(tested ?? run.result), ...repeated, ...verdicts };
   };
 }
 

@@ -15,7 +15,7 @@ import { UsageError } from '../../scenarios/io/errors.ts';
 import type { SourceOptions } from '../../scenarios/load/sources.ts';
 import { type LoadedRun, loadSources, warnOfOtherRun } from './load.ts';
 import { givenSeed, type SeedOptions } from './seeds.ts';
-import { viewedName, withOwnDefect } from './viewed-defect.ts';
+import { viewedName } from './viewed-defect.ts';
 
 interface ViewOptions extends SourceOptions, Pick<SeedOptions, 'seed'> {
   /** False after `--no-open`. */
@@ -86,7 +86,7 @@ async function loadViewedRun(
   );
   const source = defined(sources[0], 'the source of the plan');
   const seed = options.seed ?? source.recorded?.seed ?? givenSeed(options, deps) ?? DEFAULT_SEED;
-  return { scenario: source.scenario, seed, plan: withOwnDefect(source.planOf(seed).plan, source), source };
+  return { scenario: source.scenario, seed, plan: source.planOf(seed).plan, source };
 }
 
 /** The editor of the page shows the user's own text, with its comments, if that text alone gives the same plan. */

@@ -7,14 +7,7 @@ import { scenarioNames } from '../../sim/plan/text/names.ts';
 import { awayText, type DowntimeTable, failureTitle } from '../text/downtime-text.ts';
 
 /** One line of JSON. */
-export function downtimeJson({
-  file,
-  setup,
-  seeds,
-  rows,
-  realRelease,
-  newestCommand,
-}: DowntimeTable): string {
+export function downtimeJson({ file, setup, seeds, rows, realRelease }: DowntimeTable): string {
   const { ensemble, release, data } = setup.plan;
   const nameOf = scenarioNames(ensemble.servers, []);
   const sessions = setup.sessionsMs.map((askedMs) => ({
@@ -37,7 +30,6 @@ export function downtimeJson({
       ...waitsJson(row.standstill.stopping.figures),
     },
     real: row.real && { ...figuresJson(row.real), agrees: agreesWithReal(row) },
-    newestRelease: row.newestRelease && { ...row.newestRelease, reproduce: newestCommand },
   }));
   const { failedStart } = setup;
   const isStartUnknown = failedStart?.isCutOff;

@@ -1,5 +1,4 @@
 import type { PromiseResult, RunResult } from '../../sim/trace/result.ts';
-import { newestCommand } from '../text/history/newest-release-text.ts';
 import { repeatCommand } from '../text/reproduce.ts';
 import type { RunRecord } from '../text/run-record.ts';
 
@@ -65,10 +64,6 @@ export function runJson(
     drawn: drawn && Object.fromEntries(drawn),
     znode,
     real: real?.json,
-    newestRelease: result.newestRelease && {
-      ...result.newestRelease,
-      reproduce: newestCommand(result, result.newestRelease),
-    },
     replay,
   })}\n`;
 }

@@ -7,7 +7,7 @@ import { meaningTexts } from '../text/harm-text.ts';
 import { finderBy } from '../../sim/kernel/get-or-add.ts';
 import type { PromiseResult } from '../../sim/trace/result.ts';
 import type { Reporter, Write } from '../text/reporter.ts';
-import { repeatCommand, repeatLines, viewCommand } from '../text/reproduce.ts';
+import { repeatCommand, repeatLines } from '../text/reproduce.ts';
 import { repeatOfRun } from '../text/run-token.ts';
 import { findingsOfRecord, type RunRecord } from '../text/run-record.ts';
 import type { PartOutcome } from '../../sim/trace/outcome.ts';
@@ -105,7 +105,7 @@ function failure(
   lines: readonly string[] = [message],
   finding?: Finding,
 ): Problem {
-  const view = run.real === undefined ? [viewCommand(run)] : [];
+  const view = run.real === undefined ? [repeatCommand('view', run.result)] : [];
   return {
     kind: 'failure',
     message: message.split('\n', 1).join(),

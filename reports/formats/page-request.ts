@@ -1,3 +1,4 @@
+import { REPAIRED } from '../../protocol/release/release.ts';
 import { defectNames, libraryNames } from '../../scenarios/format/library.ts';
 import { loadScenario } from '../../scenarios/format/loader.ts';
 import { DISK } from '../../scenarios/io/files.ts';
@@ -41,18 +42,16 @@ function plainRequest({ scenario, seed, plan: given, real }: NamedRun): RunReque
     const round = { release: real.release, number: real.number, recording: JSON.stringify(plan.real) };
     return { scenario: name, text: writeScenario(plan), seed, faults: [], real: round };
   }
-  const { release } = plan;
-  if (plan.config !== undefined || !isInPage(scenario, release) || !isPlanOf(scenario, plan))
+  const own = plan.config === undefined ? planInPage(scenario) : undefined;
+  const { release = REPAIRED } = plan;
+  // A plan may only share its name with a scenario of the library, as the row `majority-lost` of `downtime` does.
+  if (own === undefined || writeScenario({ ...own, release }) !== writeScenario(plan))
     return { scenario: name, text: writeScenario(plan), seed, faults: [] };
-  return { scenario, seed, ...(release !== undefined && { release }), faults: [] };
+  return { scenario, seed, ...(release !== own.release && { release }), faults: [] };
 }
 
-/** Whether the name is enough. A known defect's scenario needs a release too, or the page would turn the defect on. */
-const isInPage = (scenario: string, release: string | undefined): boolean =>
-  libraryNames().includes(scenario) || (release !== undefined && defectNames().includes(scenario));
-
-/** A plan may only share its name with a scenario of the library, as the row `majority-lost` of `downtime` does. */
-function isPlanOf(scenario: string, plan: RunPlan): boolean {
+function planInPage(scenario: string): RunPlan | undefined {
+  if (![...libraryNames(), ...defectNames()].includes(scenario)) return undefined;
   const loaded = loadScenario(scenario, DISK);
-  return loaded.ok && writeScenario({ ...loaded.plan, release: plan.release }) === writeScenario(plan);
+  return loaded.ok ? loaded.plan : undefined;
 }

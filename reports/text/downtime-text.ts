@@ -2,7 +2,6 @@
 import { CLIENT_LIBRARIES } from '../../protocol/client/libraries/libraries.ts';
 import { isStandalone } from '../../protocol/config.ts';
 import { isNewerThanKnown, NEWEST } from '../../protocol/release/versions.ts';
-import { worseRowsText } from './history/newest-release-text.ts';
 import { releaseName } from './history/versions-text.ts';
 import type { Setting } from '../../scenarios/downtime/deciders.ts';
 import { type Failure, isAtElection } from '../../scenarios/downtime/failures.ts';
@@ -29,8 +28,6 @@ export interface DowntimeTable {
   readonly seeds: Seeds;
   readonly rows: readonly Row[];
   readonly realRelease?: string;
-  /** The command that makes this table on the newest release. */
-  readonly newestCommand?: string;
 }
 
 /** Sentences are wrapped at this width if the output is piped. */
@@ -39,13 +36,9 @@ export const PROSE_WIDTH = 100;
 export function downtimeText(table: DowntimeTable, style: TableStyle): string {
   const prose = (texts: readonly string[]): string[] =>
     texts.flatMap((text) => wrap(text, Math.min(style.columns ?? Infinity, PROSE_WIDTH)));
-  const worse = worseText(table);
   const blocks = [
     ...cautions(table).map((text) => prose([text])),
-    [
-      ...prose(answer(table)),
-      ...(worse ? [...prose([worse]), `  ${printable(table.newestCommand ?? '')}`] : []),
-    ].map(style.palette.strong),
+    prose(answer(table)).map(style.palette.strong),
     failureLines(table, style),
     whatIfLines(table, style),
     prose(strandedText(table.setup.stranded ?? [])),
@@ -58,23 +51,16 @@ export function downtimeText(table: DowntimeTable, style: TableStyle): string {
 }
 
 /** The sentences above the tables. */
-export function openingTexts(table: DowntimeTable): readonly string[] {
-  const worse = worseText(table);
-  return [...cautions(table), ...answer(table), ...(worse ? [worse, table.newestCommand ?? ''] : [])];
-}
+export const openingTexts = (table: DowntimeTable): readonly string[] => [
+  ...cautions(table),
+  ...answer(table),
+];
 
 /** Warnings that the simulation may differ from the user's servers. They are printed before the answer. */
 const cautions = ({ setup: { assumed = [], settingsOf } }: DowntimeTable): readonly string[] => [
   ...assumed.slice(0, 1).map((text) => `${text}: see the warnings.`),
   ...(settingsOf === undefined ? [] : [unequalText(settingsOf)]),
 ];
-
-const worseText = ({ rows, setup }: DowntimeTable): string | undefined =>
-  worseRowsText(
-    rows.flatMap(({ failure, newestRelease }) =>
-      newestRelease ? { ...newestRelease, title: failureTitle(failure, setup) } : [],
-    ),
-  );
 
 /** The scenario of a row, for a file or a page. */
 export const describedPlan = ({ failure, plan }: Row, setup: Setup): RunPlan => ({

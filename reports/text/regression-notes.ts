@@ -1,3 +1,4 @@
+import { currentName, isRepaired } from '../../protocol/release/release.ts';
 import type { CampaignReport } from '../../scenarios/fuzz/campaign/report.ts';
 import { counted, listed } from '../../sim/kernel/numbers.ts';
 import type { TextStyle } from './colours.ts';
@@ -8,7 +9,7 @@ import { repeatCommand, runOfFile } from './reproduce.ts';
 
 /** Notes on earlier failures that are not findings: fixed ones, undecided ones, and those of other releases. */
 export function regressionNotes(report: CampaignReport): readonly RegressionNote[] {
-  const { remembered: regressions, release = 'default' } = report;
+  const { remembered: regressions, release } = report;
   const texts = regressions.flatMap((one): readonly RegressionNote[] => {
     if (one.state === 'fixed') {
       const { movedTo, promise, otherSeeds } = one;
@@ -29,11 +30,11 @@ export function regressionNotes(report: CampaignReport): readonly RegressionNote
   const others = regressions.flatMap((one) => (one.state === 'otherRelease' ? [one.release] : []));
   if (others.length === 0) return texts;
   const releases = listed([...new Set(others)].sort().map(releaseText));
-  const text = `${counted(others.length, 'earlier failure')} of ${releases} ${others.length === 1 ? 'was' : 'were'} not run again, because this campaign tests ${releaseText(release)}`;
+  const text = `${counted(others.length, 'earlier failure')} of ${releases} ${others.length === 1 ? 'was' : 'were'} not run again, because this campaign tests ${releaseText(currentName(release))}`;
   return [...texts, { outcome: 'leftOut', text }];
 }
 
-const releaseText = (name: string): string => (name === 'default' ? 'the default release' : name);
+const releaseText = (name: string): string => (isRepaired(name) ? 'the repaired model' : name);
 
 interface RegressionNote {
   readonly outcome: 'fixed' | 'open' | 'leftOut';

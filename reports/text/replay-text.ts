@@ -1,12 +1,11 @@
 /** The answer of `zabsim replay`: the same failure, a failure that is fixed, or another run, and why. */
 import { EXPECTATION } from '../../scenarios/explain/replay/failures.ts';
-import type { Replay, ReplayOutcome } from '../../scenarios/explain/replay/judge-replay.ts';
+import type { RepairedDefects, Replay, ReplayOutcome } from '../../scenarios/explain/replay/judge-replay.ts';
 import { OTHER_SEEDS, repeatsCode } from '../../scenarios/explain/replay/other-seeds.ts';
 import { NOT_JUDGED, STRICT } from '../../scenarios/explain/replay/recording.ts';
 import { promiseWords } from '../../sim/checkers/promise-names.ts';
 import { cutList, listed } from '../../sim/kernel/numbers.ts';
 import type { RecordedClasses, RecordedPlan } from '../../sim/plan/plan.ts';
-import type { RepairedDefects } from '../../sim/trace/newest-release.ts';
 import { joinLines, printable } from './display-width.ts';
 import type { Finding } from './findings/finding.ts';
 import { causeLines } from './history/broken-by-text.ts';
@@ -207,7 +206,7 @@ export const notStruckText = (idle: readonly string[]): string =>
       )} never did`;
 
 export const stillOnNewestText = ({ release, defects }: RepairedDefects): string =>
-  `The newest release, ${release}, still has this failure. Only Zabsim's default release repairs ${defects.length === 0 ? 'its cause' : `the cause, ${listed(defects)}`}`;
+  `The newest release, ${release}, still has this failure. Only the repaired model lacks ${defects.length === 0 ? 'its cause' : `the cause, ${listed(defects)}`}`;
 
 function doubtLines(replay: Replay, outcome: Doubt): readonly string[] {
   const release = outcome.kind === 'repairedByDefault' ? { release: outcome.release } : {};

@@ -96,7 +96,7 @@ export function scenariosReporter(write: Write, style: TextStyle, count: number,
       const isLine = isBrief && !summary.hasFailed && summary.isComplete;
       write(
         isLine
-          ? joinLines(scenarioLines(name, findings, style))
+          ? joinLines(findings.slice(0, 1).map((finding) => scenarioLine(name, finding, style)))
           : `${isAfterLine ? '\n' : ''}${style.palette.strong(name)}\n${report}\n`,
       );
       isAfterLine = isLine;
@@ -105,17 +105,6 @@ export function scenariosReporter(write: Write, style: TextStyle, count: number,
       write(joinLines([...(isAfterLine ? [''] : []), scenariosLine(firsts, count, style), ...commands])),
   };
 }
-
-/** A passed scenario's first finding, and any finding on the newest release, which the user would not look for. */
-const scenarioLines = (name: string, findings: readonly Finding[], style: TextStyle): string[] =>
-  findings.flatMap((finding, index) => {
-    const line = scenarioLine(name, finding, style);
-    if (!finding.isOfOtherRun) return index === 0 ? [line] : [];
-    return [
-      line,
-      ...(finding.commands ?? []).map((command) => `  ${style.palette.strong(printable(command))}`),
-    ];
-  });
 
 function scenarioLine(name: string, first: Finding, { palette }: TextStyle): string {
   const { mark, colour } = KINDS[first.kind];

@@ -1,4 +1,3 @@
-import type { RunPlan } from '../../sim/plan/plan.ts';
 import type { FuzzedScenario, Target } from '../../scenarios/fuzz/campaign/stored-fields.ts';
 import { type ClassOptions, classOptionsOf } from '../../sim/plan/java-clients.ts';
 import { DEFAULT_STRATEGY, seedOfRun, type StrategyName } from '../../scenarios/fuzz/strategies.ts';
@@ -16,6 +15,8 @@ export interface NamedRun extends ClassOptions {
   /** Omitted only if the file records it. A default is printed too, or a recorded seed or ZABSIM_SEED would win. */
   readonly seed?: string | undefined;
   readonly release?: string | undefined;
+  /** The release that needs no option. */
+  readonly ownRelease?: string | undefined;
   readonly real?: RealWords | undefined;
   readonly failsStrict?: boolean | undefined;
   /** The command that `hunt` starts. */
@@ -40,6 +41,7 @@ const TAKES_STRICT: readonly Verb[] = ['view', 'run', 'fuzz'];
  */
 export function repeatCommand(verb: Verb, run: NamedRun, own: readonly string[] = []): string {
   const { scenario, real, program } = run;
+  const release = run.release === run.ownRelease ? undefined : run.release;
   return zabsimCommand([
     verb,
     ...(scenario === undefined ? [] : [campaignRunIn(scenario) ? scenario : withSlashes(scenario)]),
@@ -49,7 +51,7 @@ export function repeatCommand(verb: Verb, run: NamedRun, own: readonly string[] 
     ...option('--seed', run.seed),
     ...own,
     // The jars decide the release of real servers.
-    ...(real === undefined ? option('--release', run.release) : realWords(real)),
+    ...(real === undefined ? option('--release', release) : realWords(real)),
     ...(TAKES_BASELINE.includes(verb) ? option('--baseline', real?.baseline) : []),
     ...(TAKES_STRICT.includes(verb) && run.failsStrict === true ? ['--strict'] : []),
     ...(program === undefined ? [] : ['--', ...program]),
@@ -262,10 +264,4 @@ export const serversText = (servers: RecordedServers | undefined): string =>
 interface Built {
   readonly version: string;
   readonly build?: string | undefined;
-}
-
-/** The `view` command for a run. A known defect's scenario gets `--release default` if it ran without the defect. */
-export function viewCommand({ plan, result }: { readonly plan: RunPlan; readonly result: NamedRun }): string {
-  const release = result.release ?? (plan.history && 'default');
-  return repeatCommand('view', { ...result, release });
 }

@@ -28,8 +28,10 @@ export function repeatOfRun(run: Run, finding?: Finding): Repeat {
   const isExact = real === undefined || real.isInLockstep;
   const fingerprint = isExact ? result.fingerprint : undefined;
   const code = real?.code ?? { java: plan.java?.recorded };
+  const given = inputs?.() ?? { scenario: result.scenario, config: result.config, release: result.release };
   const token = writeToken({
-    ...(inputs?.() ?? { scenario: result.scenario, config: result.config, release: result.release }),
+    ...given,
+    ownRelease: given.scenario && (given.ownRelease ?? plan.ownRelease ?? plan.release),
     recorded: { ...recorded, ...code, promise, rule, fingerprint },
   });
   // Each round in lockstep has its own timing, so the replay must run all rounds up to the one that failed.

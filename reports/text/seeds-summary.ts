@@ -106,8 +106,6 @@ export class SeedsSummary {
   }
 
   #withRuns({ finding, count, names, toldBy }: Counted): SeedsFinding {
-    // Only some seeds are rerun on the newest release, so a count of runs would mislead.
-    if (finding.isOfOtherRun) return finding;
     const seeds = count === 1 ? '' : ` (seeds ${names.join(', ')}${count > names.length ? ', …' : ''})`;
     return {
       ...finding,
@@ -207,7 +205,6 @@ export class SeedsSummary {
 }
 
 function withCommand(finding: Finding, run: Run): Finding {
-  if (finding.isOfOtherRun) return finding;
   if (isFailure(finding) && run.result.verdict !== 'kept')
     return { ...finding, repeat: repeatOfRun(run, finding) };
   const command = run.real?.command ?? repeatCommand('run', run.result);

@@ -12,7 +12,7 @@ import type { TextStyle } from './colours.ts';
 import { displayWidth, printable, joinLines, truncate, wrap } from './display-width.ts';
 import { usable } from './layout.ts';
 import { duration } from '../../sim/kernel/numbers.ts';
-import { repeatCommand, repeatLines, viewCommand } from './reproduce.ts';
+import { repeatCommand, repeatLines } from './reproduce.ts';
 import { repeatOfRun } from './run-token.ts';
 import { findingsLines, SCREEN_LINES } from './findings/findings-text.ts';
 import { balanceText, type Findings, runFindings } from './findings/run-findings.ts';
@@ -44,7 +44,7 @@ export function runText(record: RunRecord, given: TextStyle): string {
         balanceText(record, findings) + (style.verbose === true ? '' : ' --verbose shows more.'),
         style.columns,
       ),
-      commandText(viewCommand(record), 'the run in the browser', style),
+      commandText(repeatCommand('view', record.result), 'the run in the browser', style),
       ...lastLines(record, findings, style),
     ]),
   );

@@ -115,7 +115,7 @@ export function setupOf(input: Input, ensemble: EnsembleConfig, options: Downtim
     plan: {
       ...environment,
       ensemble,
-      release,
+      release: release ?? environment.release,
       settlingMs: defaultSettlingMs(ensemble),
       data: dataOf(options),
     },

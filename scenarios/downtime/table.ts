@@ -1,6 +1,5 @@
 /** Simulates each failure with several seeds, and finds by further runs which settings decide the wait. */
 import type { RunPlan } from '../../sim/plan/plan.ts';
-import type { WorseRow } from '../../sim/trace/newest-release.ts';
 import type { RunResult } from '../../sim/trace/result.ts';
 import { runToEnd } from '../io/run-to-end.ts';
 import type { Seeds } from '../io/seeds.ts';
@@ -41,8 +40,6 @@ export interface Row {
   readonly standstill?: StandstillReruns | undefined;
   /** The same failure on real servers. */
   readonly real?: Figures;
-  /** Present if the row is clearly worse on the newest release. */
-  readonly newestRelease?: WorseRow;
 }
 
 export interface SettingChange {

@@ -18,12 +18,15 @@ export interface WrittenKeys {
   readonly timeline?: readonly object[] | undefined;
 }
 
-/** This ignores the problems of the files, because `readEnsemble` and `readRestartFiles` report them. */
+/**
+ * Also returns the release of a deployment's image. This ignores the problems of the files, because `readEnsemble` and
+ * `readRestartFiles` report them.
+ */
 export function withKeysOfFiles<Scenario extends WrittenKeys>(
   written: Scenario,
   named: NamedFiles,
   launch: Launch,
-): Scenario {
+): Scenario & { readonly deployedRelease?: string | undefined } {
   const { config }: WithFile = written.ensemble;
   const read =
     config === undefined ? undefined : reviewZooCfgs(config, named, { ...launch, isLenient: true });
@@ -32,9 +35,8 @@ export function withKeysOfFiles<Scenario extends WrittenKeys>(
   const probed = withWhitelists(read.hosting?.inScenario(written) ?? written, named, launch);
   // If the scenario has `dns`, an option of the servers' JVM gives the default of `dns.cache`.
   const cache = read.files?.[0].dnsCacheMs;
-  return cache === undefined || probed.dns === undefined
-    ? probed
-    : { ...probed, dns: { cache, ...probed.dns } };
+  const dns = cache !== undefined && probed.dns !== undefined && { dns: { cache, ...probed.dns } };
+  return { ...probed, ...dns, deployedRelease: read.hosting?.release };
 }
 
 /** If the scenario has probes, adds the whitelist of four-letter words from each zoo.cfg that it names. */

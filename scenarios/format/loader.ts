@@ -4,7 +4,7 @@ import type { RunPlan } from '../../sim/plan/plan.ts';
 import { launchOf } from './ensemble.ts';
 import { warnOfUncountedLosses } from './uncounted-losses.ts';
 import { SourceLocation } from './source-location.ts';
-import { readScenario, scenarioSchema, type WrittenScenario } from './scenario.ts';
+import { readScenario, releaseNamedIn, scenarioSchema, type WrittenScenario } from './scenario.ts';
 import { type NamedFiles, readZooCfgs, reviewZooCfgs } from './zoo-cfg-files.ts';
 import { besideFile, DISK, displayPath, type FileReader, type FileText, joinPath } from '../io/files.ts';
 import { libraryNames, defectNames, namedPath } from './library.ts';
@@ -33,6 +33,8 @@ export type LoadResult =
       readonly warnings: readonly Problem[];
       /** The `otherLines` that the scenario itself adds to its ensemble, without those of a zoo.cfg that it names. */
       readonly addedLines?: string;
+      /** The release that the scenario itself names. Without one, its plan has the default release. */
+      readonly namedRelease?: string;
     }
   | {
       readonly ok: false;
@@ -99,20 +101,20 @@ export function onEnsembleOf(
   files: InputFiles,
   release?: string,
 ): LoadResult {
-  const version = versionIn(release ?? (loaded.ok ? loaded.plan.release : undefined));
-  const read = loadEnsemble(config, { version }, files);
+  const named = release ?? (loaded.ok ? loaded.namedRelease : undefined);
+  const read = loadEnsemble(config, { version: versionIn(named) }, files);
   const wholeFile = { file: config, line: 0, column: 0 };
   if (!loaded.ok || read.config === undefined)
     return refuse([...read.problems, ...(loaded.ok ? [] : loaded.problems)], read.warnings);
   const replaced = replaceEnsemble(loaded.plan, read.config, config, loaded.addedLines, stretch);
   if ('needs' in replaced) return refuse([toProblem(wholeFile, `${nameOrPath} needs ${replaced.needs}`, '')]);
-  const tagged = (version ?? replaced.plan.release) ? undefined : read.hosting?.release;
+  const tagged = loaded.namedRelease === undefined ? read.hosting?.release : undefined;
   const { dns } = replaced.plan;
   const cacheMs = read.files?.[0].dnsCacheMs;
   const cached =
     dns && cacheMs !== undefined ? { ...replaced.plan, dns: { ...dns, cacheMs } } : replaced.plan;
   const probed = read.hosting?.inPlan(cached) ?? cached;
-  const plan = tagged === undefined ? probed : { ...probed, release: tagged };
+  const plan = tagged === undefined ? probed : { ...probed, release: tagged, ownRelease: tagged };
   return { ok: true, plan, warnings: [...read.warnings, ...read.notes, ...loaded.warnings] };
 }
 
@@ -198,7 +200,14 @@ export function loadText(path: string, text: string, files: InputFiles = DISK): 
   // Warnings advise on how to write a file, so a file that Zabsim has generated gets none.
   const addedLines = launchOf(written.ensemble).settings?.otherLines;
   const warnings = whole.isGenerated ? [] : sortProblems(whole.warnings);
-  return { ok: true, plan, warnings, ...(addedLines && { addedLines }) };
+  const namedRelease = releaseNamedIn(written);
+  return {
+    ok: true,
+    plan,
+    warnings,
+    ...(addedLines && { addedLines }),
+    ...(namedRelease && { namedRelease }),
+  };
 }
 
 const refuse = (problems: readonly Problem[], warnings: readonly Problem[] = []): LoadResult => ({

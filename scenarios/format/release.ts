@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { ISSUES, newerReleaseText, releaseNamed } from '../../protocol/release/release.ts';
+import { currentName, ISSUES, newerReleaseText, releaseNamed } from '../../protocol/release/release.ts';
 import { nearestVersion } from '../../protocol/release/versions.ts';
 import { nearestWord } from '../../sim/kernel/nearest-word.ts';
 import type { SourceLocation } from './source-location.ts';
@@ -11,6 +11,7 @@ export const release = z
     const found = releaseNamed(text);
     if ('unknown' in found) context.addIssue({ code: 'custom', message: expectedRelease(found.unknown) });
   })
+  .overwrite(currentName)
   .meta({ id: 'release' });
 
 /** Warns of a ZooKeeper release that is newer than Zabsim knows, because an older one is simulated in its place. */

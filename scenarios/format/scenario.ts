@@ -1,8 +1,8 @@
 import { z } from 'zod';
 import type { EnsembleConfig } from '../../protocol/config.ts';
-import { ISSUES, versionIn } from '../../protocol/release/release.ts';
+import { currentName, ISSUES, REPAIRED, versionIn } from '../../protocol/release/release.ts';
 import { UNSIMULATED_DEFECTS } from '../../protocol/release/unsimulated-defects.ts';
-import { VERSIONS } from '../../protocol/release/versions.ts';
+import { NEWEST, VERSIONS } from '../../protocol/release/versions.ts';
 import { EXPECTABLE_PROMISES } from '../../sim/checkers/promise-names.ts';
 import type { ClientPlan } from '../../sim/plan/client-plan.ts';
 import { MAX_INSPECTIONS, type RunPlan, UNNAMED } from '../../sim/plan/plan.ts';
@@ -61,7 +61,9 @@ export const scenarioSchema = z
     ensemble,
     release: release
       .optional()
-      .describe('The version of ZooKeeper that servers and clients run, or single defects to simulate.'),
+      .describe(
+        `The version of ZooKeeper that servers and clients run, single defects to simulate, or \`repaired\`. The default is ${NEWEST}.`,
+      ),
     ...environmentKeys,
     znodes: znodes.optional(),
     library: library.optional().describe('The library of all clients that name no other, such as `kazoo`.'),
@@ -218,7 +220,7 @@ export function readScenario(
     file.at('duration').problem('the fault phase takes no time', 'a time above zero, such as 20s');
   if (written.calm !== undefined && written.settling !== undefined)
     file.at('calm').keyProblem('`calm` is the old name of `settling`', 'one of them');
-  const release = written.release ?? written.ensemble.release;
+  const release = releaseNamedIn(written);
   if (release !== (written.ensemble.release ?? release))
     file.at('ensemble', 'release').keyProblem('the top level has another `release`', 'one of them');
   warnOfNewerRelease(written.release, file.at('release'));
@@ -242,6 +244,7 @@ export function readScenario(
     { ensemble, durationMs, ...environment, recorded: written.recorded, roleInOn: written.roleInOn },
     file.at('timeline'),
   );
+  const ownRelease = release ?? impliedRelease(written, probed.deployedRelease);
   return {
     name,
     description: description.trim(),
@@ -269,7 +272,8 @@ export function readScenario(
     captions: readCaptions(written.captions, names, durationMs, file.at('captions')),
     durationMs,
     settlingMs: written.settling ?? written.calm ?? settlingOf({ ensemble, timeline }),
-    release,
+    release: ownRelease,
+    ownRelease,
     serverReleases: readServerReleases(written, ensemble),
     gaps: written.gaps,
     steps: written.steps,
@@ -278,6 +282,22 @@ export function readScenario(
     history: written.history,
     recorded: written.recorded,
   };
+}
+
+export const releaseNamedIn = ({ release, ensemble }: WrittenScenario): string | undefined =>
+  release ?? ensemble.release;
+
+/**
+ * The release of a scenario that names none. Zabsim names the release in each file that it writes, but up to 0.7.0 it
+ * left out that of the repaired model.
+ */
+function impliedRelease(
+  { generated, recorded, history }: WrittenScenario,
+  deployed: string | undefined,
+): string {
+  if (generated === true || recorded !== undefined) return REPAIRED;
+  const defect = history !== undefined && ISSUES.includes(history.issue) ? history.issue : undefined;
+  return deployed ?? defect ?? NEWEST;
 }
 
 /** `any` is the default, so a plan does not have it. */
@@ -356,7 +376,7 @@ const textOf = (lines: Lines): string => lines.map((line) => `${line}\n`).join('
 
 function withoutCode(plan: RunPlan, header: string, layout: Layout): string {
   const { name, description, ensemble, expectations } = plan;
-  const { release, gaps, steps } = plan;
+  const { gaps, steps } = plan;
   const statedMs = plan.healthy?.answersWithinMs;
   const healthy = plan.healthy && (statedMs === undefined ? {} : { answersWithin: timeText(statedMs) });
   const history = plan.history && { ...plan.history };
@@ -371,7 +391,7 @@ function withoutCode(plan: RunPlan, header: string, layout: Layout): string {
     ...pairs({
       name,
       description: description === '' ? undefined : description,
-      release,
+      release: currentName(plan.release),
       gaps,
       steps,
       healthy,

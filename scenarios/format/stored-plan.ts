@@ -1,4 +1,5 @@
 /** Users keep plans as JSON, so a plan may come from an earlier release, and may lack what JSON cannot hold. */
+import { currentName } from '../../protocol/release/release.ts';
 import type { RequestBody } from '../../protocol/client-packets.ts';
 import type { EnsembleConfig } from '../../protocol/config.ts';
 import { withDefaults } from '../../protocol/settings.ts';
@@ -22,6 +23,7 @@ export function restoredPlan(stored: RunPlan): RunPlan {
   return {
     ...plan,
     ensemble: withMaps({ ...ensemble, ...withDefaults(ensemble) }),
+    release: currentName(plan.release),
     clients: clients.map(restoredClient),
     expectations: withHeardExpiries(expectations, clients.length),
     ...(roleInOn && { roleInOn }),

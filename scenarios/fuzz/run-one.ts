@@ -1,3 +1,4 @@
+import { isRepaired } from '../../protocol/release/release.ts';
 import { isOfOtherLines } from '../../sim/catalogues/refusals.ts';
 import {
   type PromiseResult,
@@ -63,7 +64,7 @@ export interface FuzzOutcome extends Noted {
 export function runOne(index: number, seed: string, plan: RunPlan): Omit<FuzzOutcome, 'wallMs'> {
   if (plan.recorded !== undefined) return replayOne(index, seed, plan);
   // Checking in batches needs a second run if a tree is wrong, and the defects of other releases often cause that.
-  const outcome = attempt(index, seed, plan, (plan.release ?? 'default') === 'default');
+  const outcome = attempt(index, seed, plan, isRepaired(plan.release));
   return outcome.error === NEEDS_TREE ? attempt(index, seed, plan, false) : outcome;
 }
 

@@ -1,7 +1,7 @@
 /** Decides which workarounds fit a run. A defect can show in a run to which its workaround does not apply. */
 import type { OpName } from '../../protocol/client-packets.ts';
 import type { Circumstance, Premise } from '../../protocol/release/premise.ts';
-import { exactName, factsOf } from '../../protocol/release/release.ts';
+import { exactName, factsOf, REPAIRED } from '../../protocol/release/release.ts';
 import type { FaultTraits } from '../../sim/catalogues/fault-definition.ts';
 import { definitionOf } from '../../sim/catalogues/fault-kinds.ts';
 import { changesMembers } from '../../sim/catalogues/zoo-cfg-change.ts';
@@ -52,7 +52,7 @@ const hasFault = (plan: RunPlan, fits: (traits: FaultTraits) => boolean): boolea
 /** Whether a restart names another release than one that servers begin with. */
 export function changesRelease(plan: RunPlan): boolean {
   const first = plan.ensemble.servers.map(
-    ({ sid }) => plan.serverReleases?.find((own) => own.sid === sid)?.release ?? plan.release ?? 'default',
+    ({ sid }) => plan.serverReleases?.find((own) => own.sid === sid)?.release ?? plan.release ?? REPAIRED,
   );
   const later = allFaults(plan).flatMap(({ fault }) => (isRestart(fault) ? (fault.release ?? []) : []));
   return later.some((name) => first.some((other) => exactName(other) !== exactName(name)));

@@ -1,4 +1,5 @@
 /** Loads the plans that a command names. */
+import { currentName, REPAIRED } from '../../protocol/release/release.ts';
 import { refusalOfCalls } from '../../sim/plan/fault-plan.ts';
 import type { JavaClients } from '../../sim/plan/java-clients.ts';
 import type { RecordedPlan, RunPlan } from '../../sim/plan/plan.ts';
@@ -104,7 +105,7 @@ const swarmSource = ({ token, release }: Named): PlanSource => ({
   inputs: () => ({ swarm: true, release }),
   token,
   recorded: token?.recorded,
-  recordedRelease: token?.release,
+  recordedRelease: token?.release ?? REPAIRED,
 });
 
 function scenarioSource(given: Named, loaded: RunPlan, warnings: readonly Problem[]): PlanSource {
@@ -121,7 +122,7 @@ function scenarioSource(given: Named, loaded: RunPlan, warnings: readonly Proble
     inputs: () => (inputs ??= inputsOf(given, loaded)),
     token,
     recorded: token?.recorded ?? plan.recorded,
-    recordedRelease: token?.release ?? loaded.release,
+    recordedRelease: token?.release ?? token?.ownRelease ?? loaded.release,
     hasUnequalServers: warnings.some(({ isOfUnequalServers }) => isOfUnequalServers),
   };
 }
@@ -145,8 +146,10 @@ function inputsOf(
     /(?:^|\/)\.zabsim\//.test(scenario) && (config ?? loaded.tape) === undefined && !repeatsCode(loaded);
   const { text } = token?.text === undefined && isSaved ? generatedInputs(loaded) : (token ?? {});
   const alone = config === undefined || text !== undefined ? undefined : loadScenario(scenario, files);
+  // The run of an old token has another release than its scenario has today.
+  const migrated = loaded.release === loaded.ownRelease ? undefined : loaded.release;
   return {
-    ...(text === undefined ? { scenario, hash: scenarioHash(loaded) } : { text }),
+    ...(text === undefined ? { scenario, hash: scenarioHash(loaded), ownRelease: loaded.release } : { text }),
     ...(alone?.ok === true && {
       ownHash: scenarioHash(alone.plan),
       stretch: (token && stretchOf(token)) ?? stretchFactor(alone.plan, loaded.ensemble),
@@ -154,7 +157,7 @@ function inputsOf(
     added: token?.added,
     config: config && withSlashes(config),
     // The jars decide the release of real servers.
-    release: areServersReal === true ? undefined : release,
+    release: areServersReal === true ? undefined : (release ?? migrated),
   };
 }
 
@@ -177,6 +180,6 @@ const withRelease = (source: PlanSource, release: string): PlanSource => ({
   ...source,
   planOf(seed) {
     const drawn = source.planOf(seed);
-    return { ...drawn, plan: { ...drawn.plan, release } };
+    return { ...drawn, plan: { ...drawn.plan, release: currentName(release) } };
   },
 });

@@ -31,8 +31,10 @@ export interface RunPlan {
   readonly ensemble: EnsembleConfig;
   /** The path of a zoo.cfg whose ensemble replaces the scenario's. It is printed in the command to repeat the run. */
   readonly config?: string | undefined;
-  /** The release of ZooKeeper that servers and clients run, as `releaseNamed` reads it. */
+  /** The release of ZooKeeper that servers and clients run, as `releaseNamed` reads it. If missing, `repaired`. */
   readonly release?: string | undefined;
+  /** The release that the scenario has without `--release`. The command to repeat the run names only another one. */
+  readonly ownRelease?: string | undefined;
   /** Servers that start with another release. */
   readonly serverReleases?: readonly ServerRelease[] | undefined;
   /** Servers that do not run until they are added to the ensemble, or until the timeline starts them. */

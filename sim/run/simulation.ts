@@ -1,3 +1,4 @@
+import { currentName } from '../../protocol/release/release.ts';
 import { idleFaults } from '../faults/idle-faults.ts';
 import { defined } from '../../protocol/assert.ts';
 import { fromMs, toMs, type Micros } from '../kernel/time.ts';
@@ -285,7 +286,7 @@ export class Simulation {
     const waiting = this.#run.checkers?.waiting;
     const observerLag = this.#observers.finish(queue.now);
     const { result: absentServers, longAbsences } = this.#absent;
-    const { release, config } = this.#plan;
+    const { release, ownRelease, config } = this.#plan;
     const { blockedStart, kills } = this.cluster.supervisor;
     const rollouts = this.cluster.faults.rollouts.map(({ result }) => result);
     // A rollout that has begun is not reported as without effect, even if it never restarted a server.
@@ -297,7 +298,8 @@ export class Simulation {
       scenario: this.#plan.name,
       seed: this.#seed,
       version: VERSION,
-      ...(release !== undefined && { release }),
+      release: currentName(release),
+      ...(ownRelease !== undefined && { ownRelease }),
       ...(config !== undefined && { config }),
       verdict: promises.some(isBroken) ? 'broken' : isMet ? 'kept' : 'failed',
       fingerprint: trace.fingerprint(),

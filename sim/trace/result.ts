@@ -10,7 +10,6 @@ import type { Latency, ObserverLag, Peak } from './load.ts';
 import type { Liveness } from './liveness.ts';
 import type { AbsentServer, LongAbsence, ServerResult, SplitBrain, VoteStorm } from './server-findings.ts';
 import type { ProbeKills, RolloutResult, Unfinished } from './supervision.ts';
-import type { WorseOnNewest } from './newest-release.ts';
 import type { Party } from './party.ts';
 import type { Remedy } from '../catalogues/remedies.ts';
 import type { TraceRecord } from './trace.ts';
@@ -37,8 +36,10 @@ export interface RunResult {
    * starts the run fills it in.
    */
   readonly build?: string;
-  /** The release of servers and clients, if it is not the default. */
+  /** The release of servers and clients. Results of Zabsim 0.7.0 and older lack it if it is `repaired`. */
   readonly release?: string;
+  /** The release that the scenario has without `--release`. */
+  readonly ownRelease?: string;
   /** The path of the zoo.cfg whose ensemble has replaced that of the scenario. */
   readonly config?: string;
   /** The values of `--class-path` and `--maven`, if Java clients have run. */
@@ -111,8 +112,6 @@ export interface RunResult {
   readonly blockedStart?: Unfinished;
   /** Missing if no probe has killed a server. */
   readonly probeKills?: readonly ProbeKills[];
-  /** Present if the run ends worse on the newest release. The caller fills it in after rerunning the plan there. */
-  readonly newestRelease?: WorseOnNewest;
   /** Thread dumps of real servers, in order of time. Missing if there is none. */
   readonly java?: readonly JavaEvidence[];
   /** Only if Java clients have run. */

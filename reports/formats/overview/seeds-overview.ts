@@ -111,7 +111,7 @@ function runCounts(all: readonly ScenarioRuns[]): readonly Count[] {
 
 /** A finding's row. If it is about all runs together, as an untested check is, it has a command but opens no run. */
 function rowWithRun(finding: SeedsFinding, runs: ScenarioRuns): Row<RunRequest> {
-  const isOfEveryRun = finding.kind === 'held' || (runs.planned === 1 && finding.isOfOtherRun !== true);
+  const isOfEveryRun = finding.kind === 'held' || runs.planned === 1;
   const told = isOfEveryRun ? { count: runs.runs, toldBy: runs.firstSeed } : finding.told;
   const run = runs.runWith(told?.toldBy);
   const command = finding.commands?.at(-1);

@@ -1,5 +1,5 @@
 /** Which ZooKeeper release a run has tested, and which of its known defects have broken a promise. */
-import { ISSUES, withoutDefects } from '../../../protocol/release/release.ts';
+import { ISSUES, REPAIRED, withoutDefects } from '../../../protocol/release/release.ts';
 import { namedPath } from '../../../scenarios/format/library.ts';
 import { loadScenario } from '../../../scenarios/format/loader.ts';
 import { fixedText } from '../../../scenarios/history/defect-releases.ts';
@@ -7,7 +7,6 @@ import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { isBroken, type RunResult } from '../../../sim/trace/result.ts';
 import { onlyRealText } from '../../text/history/only-real-text.ts';
 import { releaseOfPlan } from '../../text/history/versions-text.ts';
-import { REPAIRED } from '../model/compared-runs.ts';
 import type { ShownRelease } from '../model/recorded-run.ts';
 import type { RunRequest } from '../run-request.ts';
 import { DISK } from '../../../scenarios/io/files.ts';

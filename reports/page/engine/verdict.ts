@@ -1,7 +1,6 @@
 /** Gives the page the command line's verdict: from the findings in the report, or by the same further runs. */
 import { withExplanation } from '../../../scenarios/explain/experiments/explain.ts';
 import { DefectFinder } from '../../../scenarios/history/runs/defect-finder.ts';
-import { NewestReleaseCheck } from '../../../scenarios/history/runs/newest-release.ts';
 import { judged } from '../../../scenarios/series/green.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { withChainsOfHarm } from '../../../sim/run/explanations.ts';
@@ -34,7 +33,7 @@ export function firstVerdict(plan: RunPlan, own: RunResult, request: RunRequest)
   return { ...verdict, findings: ranked([...verdict.findings, other]), isFinal: true };
 }
 
-/** Makes the further runs of `zabsim run`: for the responsible defects, causes and remedies, and the newest release. */
+/** Makes the further runs of `zabsim run`: for the responsible defects, and for causes and remedies. */
 export async function finalVerdict(
   plan: RunPlan,
   first: RunResult,
@@ -44,12 +43,10 @@ export async function finalVerdict(
   const { scenario, seed } = request;
   const given = [...first.promises, ...(first.warnings ?? [])];
   const all = (await new DefectFinder(1, signal).explain({ scenario, seed, plan, promises: given })) ?? given;
-  const newestRelease = await new NewestReleaseCheck().compare(plan, first, { signal });
   const result = {
     ...withExplanation(plan, first),
     promises: all.slice(0, first.promises.length),
     ...(first.warnings && { warnings: all.slice(first.promises.length) }),
-    ...(newestRelease && { newestRelease }),
   };
   return { ...verdictOf(plan, result, request), isFinal: true };
 }
@@ -57,11 +54,6 @@ export async function finalVerdict(
 function verdictOf(plan: RunPlan, given: RunResult, request: RunRequest): RunVerdict {
   const named = { ...given, scenario: request.scenario };
   const result = judged(named, { isStrict: request.isStrict });
-  const findings = runFindings({ plan, result }).map((finding) =>
-    // Drop the commands for other runs: they name the scenario's file, and the page does not know where that is.
-    finding.isOfOtherRun && (request.text !== undefined || request.faults.length > 0)
-      ? { ...finding, commands: [] }
-      : finding,
-  );
+  const findings = runFindings({ plan, result });
   return { result, findings, release: shownRelease(plan, result, request), isFinal: false };
 }

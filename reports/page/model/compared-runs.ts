@@ -1,9 +1,7 @@
+import { isRepaired } from '../../../protocol/release/release.ts';
 import { listed } from '../../../sim/kernel/numbers.ts';
 import type { RecordedRun } from './recorded-run.ts';
 import type { RunRequest } from '../run-request.ts';
-
-/** The name of the release without known defects. */
-export const REPAIRED = 'default';
 
 export const isSameRun = (one: RunRequest | undefined, other: RunRequest | undefined): boolean =>
   one?.scenario === other?.scenario &&
@@ -26,8 +24,8 @@ export function withDefect(request: RunRequest): RunRequest {
 
 type ComparedRun = Pick<RecordedRun, 'request' | 'defect' | 'release' | 'result' | 'timeline'>;
 
-const isRepaired = ({ request, result }: ComparedRun): boolean =>
-  (request.release ?? result?.release ?? REPAIRED) === REPAIRED;
+const releaseOf = ({ request, result }: ComparedRun): string | undefined =>
+  request.release ?? result?.release;
 
 /**
  * The run to compare this run with: the same run without the last added fault, or else with the known defects switched
@@ -37,7 +35,7 @@ export function counterpartOf(run: ComparedRun): RunRequest | undefined {
   const { request, defect } = run;
   if (request.real !== undefined) return undefined;
   if (request.faults.length > 0) return { ...request, faults: request.faults.slice(0, -1) };
-  const release = isRepaired(run) ? defect?.issue : run.release?.repaired;
+  const release = isRepaired(releaseOf(run)) ? defect?.issue : run.release?.repaired;
   return release === undefined ? undefined : { ...request, release };
 }
 
@@ -45,10 +43,10 @@ export function counterpartOf(run: ComparedRun): RunRequest | undefined {
 export function labelOf(run: ComparedRun): string {
   const { request, timeline, defect } = run;
   if (request.faults.length > 0) return timeline?.at(-1)?.text ?? '';
-  if (request.release === REPAIRED || (defect !== undefined && isRepaired(run))) return 'repaired';
+  if ((request.release ?? defect) !== undefined && isRepaired(releaseOf(run))) return 'repaired';
   const [, ...removed] = request.release?.split(',-') ?? [];
   if (removed.length > 0) return `without ${listed(removed)}`;
-  return defect !== undefined && request.release === defect.issue ? 'with the defect' : 'as it was';
+  return defect !== undefined && releaseOf(run) === defect.issue ? 'with the defect' : 'as it was';
 }
 
 /** A fault as an entry of a timeline. */

@@ -6,7 +6,6 @@ import { counted, grouped, listed } from '../../../sim/kernel/numbers.ts';
 import { mayWrite } from '../../../sim/plan/steps.ts';
 import { hasFailure, untestedIn } from '../../../sim/trace/outcome.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
-import { newestReleaseCautions } from '../history/newest-release-text.ts';
 import { areCallsTelling, unrepeatableText } from '../java-evidence-text.ts';
 import { outagesText } from '../outages-text.ts';
 import { sideEffectsText } from '../summary-text.ts';
@@ -152,7 +151,6 @@ const cautionsOf = ({ plan, result, ofOtherSeeds }: WholeRun): Finding[] => [
   ...(areCallsTelling(result) ? uncontrolledCautions(result) : []),
   ...gapCautions(result),
   ...unsimulatedCautions(plan),
-  ...(ofOtherSeeds?.isOfOtherRun ? [] : newestReleaseCautions(result)),
 ];
 
 const expectedTexts = (harms: readonly HarmFinding[]): string[] =>

@@ -54,8 +54,8 @@ export function defectText(runs: DefectRuns, divergence: Divergence | undefined,
     ...withDefectLines(runs, style),
     ...withoutLines(runs, style),
     '',
-    `${palette.strong(repeatCommand('run', { ...command, release: withDefect.release }))}  ${palette.faint('# with the defect')}`,
-    `${palette.strong(repeatCommand('run', command))}  ${palette.faint('# without it')}`,
+    `${palette.strong(repeatCommand('run', command))}  ${palette.faint('# with the defect')}`,
+    `${palette.strong(repeatCommand('run', { ...command, release: runs.without.release }))}  ${palette.faint('# without it')}`,
     ...commandLines(record, style),
   ]);
 }

@@ -1,4 +1,10 @@
-import { exactName, ISSUES, newerReleaseText, versionIn } from '../../../protocol/release/release.ts';
+import {
+  exactName,
+  ISSUES,
+  newerReleaseText,
+  REPAIRED,
+  versionIn,
+} from '../../../protocol/release/release.ts';
 import { NEWEST } from '../../../protocol/release/versions.ts';
 import { listed } from '../../../sim/kernel/numbers.ts';
 import { releasesIn } from '../../../sim/plan/plan-release.ts';
@@ -15,15 +21,15 @@ export function releaseName(name: string): string {
  * Says on which ZooKeeper runs were made: `ZooKeeper 3.4.13 with its known defects`. A pass on the repaired one says
  * little about a release that people run.
  */
-export function releaseText(release = 'default'): string {
+export function releaseText(release = REPAIRED): string {
   const parts = release.split(',').map((part) => part.trim());
   const added = parts.filter((part) => ISSUES.includes(part));
   const removed = parts.flatMap((part) => (part.startsWith('-') ? printable(part.slice(1)) : []));
   const version = parts.find((part) => !part.startsWith('-') && versionIn(part) !== undefined);
   if (version === undefined)
     return added.length === 0
-      ? `ZooKeeper ${NEWEST} with its known defects repaired`
-      : `ZooKeeper ${NEWEST}, repaired except for ${listed(added)}`;
+      ? `the repaired model (ZooKeeper ${NEWEST} without its known defects)`
+      : `the repaired model with ${listed(added)}`;
   return [
     `ZooKeeper ${releaseName(version)} with its known defects`,
     ...(added.length === 0 ? [] : [`and with ${listed(added)}`]),
@@ -33,7 +39,7 @@ export function releaseText(release = 'default'): string {
 
 /** Names the ensemble's release, and any other releases that single servers or clients run. */
 export function releaseOfPlan(plan: RunPlan): string {
-  const { release = 'default' } = plan;
+  const { release = REPAIRED } = plan;
   const others = releasesIn(plan).flatMap((name = release) => (name === release ? [] : releaseName(name)));
   return (
     releaseText(release) + (others.length === 0 ? '' : `; some servers or clients run ${listed(others)}`)

@@ -1,3 +1,4 @@
+import { knownRelease } from '../../../sim/plan/plan-release.ts';
 import { delimitedHost } from '../../../protocol/config.ts';
 import { withoutDefects } from '../../../protocol/release/release.ts';
 import { versionIn } from '../../../sim/addons/serve/commands/version.ts';
@@ -102,7 +103,8 @@ export function withRealPorts(plan: RunPlan, host: string, ports: readonly numbe
  */
 function withoutRaces({ release, processes: { stage } }: RunPlan): string | undefined {
   const takesNoTime = stage.kind === 'constant' && stage.ms === 0;
-  return takesNoTime && release !== undefined ? withoutDefects(release, ['ZOOKEEPER-4537']) : release;
+  const hasRace = release !== undefined && knownRelease(release).commitProcessorMissesWakeUps;
+  return takesNoTime && hasRace ? withoutDefects(release, ['ZOOKEEPER-4537']) : release;
 }
 
 const clocksFrom = ({ ensemble, clocks }: RunPlan, startMs: number): readonly ClockPlan[] =>

@@ -3,7 +3,7 @@ import { unreachable } from '../../../protocol/assert.ts';
 import type { ServerSpec } from '../../../protocol/config.ts';
 import type { Sid } from '../../../protocol/ids.ts';
 import { behaviourOf } from '../../../protocol/release/behaviours.ts';
-import { withoutDefects } from '../../../protocol/release/release.ts';
+import { REPAIRED, withoutDefects } from '../../../protocol/release/release.ts';
 import type { Target } from '../../../sim/catalogues/targets.ts';
 import type { Activity, ClientPlan } from '../../../sim/plan/client-plan.ts';
 import { isRestart, type TimelineEntry } from '../../../sim/plan/fault-plan.ts';
@@ -65,7 +65,7 @@ function editedClient(
   if (edit.do === 'acceptReadOnly') return { ...client, canBeReadOnly: true };
   if (edit.do === 'balancedService') return { ...client, service: 'balanced' };
   if (edit.do === 'resolveAgain') {
-    const { name = 'java', release = plan.release ?? 'default' } = client.library ?? {};
+    const { name = 'java', release = plan.release ?? REPAIRED } = client.library ?? {};
     const { issue } = behaviourOf('clientsResolveNamesOnce');
     return { ...client, library: { name, release: withoutDefects(release, [issue]) } };
   }

@@ -1,11 +1,12 @@
 /** Decides what the replay of a token, of a failure file or of a tape has shown. */
 import { isDeepStrictEqual } from 'node:util';
+import type { BehaviourName } from '../../../protocol/release/behaviours.ts';
 import { NEWEST } from '../../../protocol/release/versions.ts';
 import type { RecordedPlan, RecordedServers, RunPlan } from '../../../sim/plan/plan.ts';
-import type { RepairedDefects } from '../../../sim/trace/newest-release.ts';
-import type { BrokenBy, RunResult } from '../../../sim/trace/result.ts';
+import type { BrokenBy, PromiseResult, RunResult } from '../../../sim/trace/result.ts';
 import { findResponsibleDefects } from '../../history/runs/defect-finder.ts';
-import { Comparison } from '../../history/runs/newest-release.ts';
+import { explainBrokenPromises, seedFor } from '../../history/responsible-defects.ts';
+import { driveAsync } from '../../io/drive-search.ts';
 import { runToEnd } from '../../io/run-to-end.ts';
 import { judged } from '../../series/green.ts';
 import { hasOwnRepairs, OTHER_SEEDS, repeatsCode } from './other-seeds.ts';
@@ -39,6 +40,11 @@ export interface Replay {
   readonly isRepeatable?: (result: RunResult) => boolean;
 }
 
+/** The release that has a failure which the repaired model lacks, and the defects that are responsible. */
+export interface RepairedDefects extends Pick<BrokenBy, 'defects' | 'how'> {
+  readonly release: string;
+}
+
 type FailureOutcome = { readonly promise: string } & (
   | /** The run has the recorded fingerprint and the recorded failure. */
     { readonly kind: 'reproduced' }
@@ -63,7 +69,7 @@ type FailureOutcome = { readonly promise: string } & (
   | { readonly kind: 'notTested' }
   /** No run fails, but all servers got the settings of one server, and the others' real settings may lack the fix. */
   | { readonly kind: 'unequalServers' }
-  /** Only the default release lacks the failure. The newest release has it with this seed. */
+  /** Only the repaired model lacks the failure. The newest release has it with this seed. */
   | ({ readonly kind: 'repairedByDefault'; readonly seed: string } & RepairedDefects)
   /** No seed fails. `struck` counts the runs with all recorded faults, and `tested` those that could have failed. */
   | { readonly kind: 'fixed'; readonly struck: number; readonly tested: number }
@@ -179,20 +185,28 @@ async function judgeNewest(
   return { kind: 'repairedByDefault', promise, seed, ...repaired };
 }
 
-/** Finds the defects because of which a run fails on the newest release, but not on the default release. */
+/** Finds the defects because of which a run fails on the newest release, but not on the repaired model. */
 export async function defectsOfNewest(
   { plan, seed }: { readonly plan: RunPlan; readonly seed: string },
   failure: RecordedFailure,
   signal: AbortSignal,
 ): Promise<RepairedDefects> {
-  const isIn = (result: RunResult) => {
-    const subject = sameFailureIn(result, failure)?.subject;
-    return result.promises.find(({ name }) => name === subject) ?? subject !== undefined;
+  const run = async (of: RunPlan) => {
+    const asked = new Set<BehaviourName>();
+    const options = { slices: false, asked };
+    const result = await runToEnd({ scenario: of.name, plan: of, seed: seedFor(of, seed), options }, signal);
+    return result && { promises: asPromises(result, failure), asked };
   };
-  // The default release has passed with all other seeds, so timing alone does not cause the failure.
-  const setback = { name: failure.promise ?? '', needsDefect: true, isIn };
-  const found = await new Comparison(plan, seed, { signal }).defectsBehind(setback);
-  return found ?? { release: NEWEST, defects: [] };
+  const newest = { ...plan, release: NEWEST };
+  const search = await driveAsync(explainBrokenPromises(newest, (await run(newest))?.promises ?? []), run);
+  return { release: NEWEST, defects: [], ...search?.found[0]?.brokenBy };
+}
+
+/** The search for responsible defects knows only promises, so a missed expectation takes that form. */
+function asPromises(result: RunResult, failure: RecordedFailure): readonly PromiseResult[] {
+  const name = sameFailureIn(result, failure)?.subject;
+  if (name === undefined) return [];
+  return [result.promises.find((one) => one.name === name) ?? { name, kept: false, checked: 1, shape: name }];
 }
 
 function judgeTape(replay: Replay): TapeOutcome['kind'] {

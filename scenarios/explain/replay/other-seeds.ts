@@ -1,3 +1,4 @@
+import { isRepaired } from '../../../protocol/release/release.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 
 /**
@@ -12,8 +13,8 @@ export const repeatsCode = ({ clients, java: classes }: RunPlan): boolean =>
   clients.some(({ code, java }) => code !== undefined && (java === undefined || classes === undefined));
 
 /**
- * Whether the plan runs the default release. That release repairs defects which every real release has, so a failure
+ * Whether the plan runs the repaired model. That lacks defects which every real release has, so a failure
  * that it no longer shows may still happen in production.
  */
-export const hasOwnRepairs = ({ release = 'default', real }: RunPlan): boolean =>
-  release === 'default' && real === undefined;
+export const hasOwnRepairs = ({ release, real }: RunPlan): boolean =>
+  isRepaired(release) && real === undefined;

@@ -2,6 +2,7 @@
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { z } from 'zod';
+import { currentName } from '../../../protocol/release/release.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { partyNamesOf } from '../../../sim/plan/text/names.ts';
 import { type LoadResult, loadText } from '../../format/loader.ts';
@@ -26,7 +27,8 @@ const tokenSchema = z.object({
   swarm: z.literal(true).optional(),
   added: z.array(z.string()).optional(),
   config: z.string().optional(),
-  release: z.string().optional(),
+  release: z.string().overwrite(currentName).optional(),
+  ownRelease: z.string().optional(),
   test: z.string().optional(),
   others: z.record(z.string(), z.string().nullable()).optional(),
   hunt: z.enum(['steady', 'flaky']).optional(),

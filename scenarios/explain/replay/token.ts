@@ -29,6 +29,8 @@ export interface RunInputs {
   /** These two are the options of the command. They replace the ensemble and the release of the scenario. */
   readonly config?: string | undefined;
   readonly release?: string | undefined;
+  /** The release of the scenario itself. Tokens of Zabsim 0.7.0 and older lack it. */
+  readonly ownRelease?: string | undefined;
 }
 
 export interface Token extends RunInputs {

@@ -1,6 +1,6 @@
 /** Proposes keys and values for the place of the cursor in a scenario file, from the schema that validates the file. */
 import { isMap, isPair, isScalar, isSeq, parseDocument, visit } from 'yaml';
-import { ISSUES } from '../../../protocol/release/release.ts';
+import { ISSUES, REPAIRED } from '../../../protocol/release/release.ts';
 import { VERSIONS } from '../../../protocol/release/versions.ts';
 import { EVENT_TYPES } from '../../../sim/trace/event-kinds.ts';
 import { ROLE_NAMES } from '../names.ts';
@@ -162,7 +162,7 @@ function keysOf(schemas: readonly Schema[], written: readonly string[], colon: s
 function valuesOf(schemas: readonly Schema[], known: readonly string[], names: readonly string[]): string[] {
   const open: Readonly<Record<string, readonly string[]>> = {
     '#/definitions/target': [...names, ...ROLE_NAMES],
-    '#/definitions/release': ['default', ...VERSIONS.toReversed(), ...ISSUES],
+    '#/definitions/release': [...VERSIONS.toReversed(), REPAIRED, ...ISSUES],
   };
   const values = schemas.flatMap((schema) => [
     ...(schema.enum ?? []),

@@ -86,7 +86,7 @@ export async function prepareScenario(
     ...given,
     ...classOptionsOf(java),
     hash: createHash('sha256').update(text).digest('hex').slice(0, 8),
-    release: plan.release ?? 'default',
+    release: plan.release,
     draws: oneAtATime ? draws : { ...draws, observations: setting.observations },
     ...(java && { reliance: work.reliance }),
     outOfReach: hasRoom ? [] : [tooShortFor(sessionMs, wantedMs)],

@@ -137,14 +137,14 @@ function missingEvidence(
 }
 
 /**
- * Reruns a failure on the newest real release, which still has the known defects that Zabsim's default release lacks.
+ * Reruns a failure on the newest real release, which still has the known defects that the repaired model lacks.
  * Returns undefined if the plan passes there too.
  */
 async function onNewestRelease(
   { file, plan, recorded, promise, campaign }: Earlier,
   run: PlanRunner,
 ): Promise<Regression | undefined> {
-  // A failure of the default release can only have been fixed by another build of Zabsim.
+  // A failure of the repaired model can only have been fixed by another build of Zabsim.
   if (!hasOwnRepairs(plan) || recorded.build === BUILD_ID) return undefined;
   for (const seed of [recorded.seed, ...OTHER_SEEDS]) {
     const outcome = await run({ ...plan, release: NEWEST }, seed);

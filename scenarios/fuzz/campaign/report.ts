@@ -9,7 +9,7 @@ import type { CampaignLength } from './settings.ts';
 import type { Attribution, RerunCounts, CampaignSubject } from './stored-fields.ts';
 import type { Tested } from './tested.ts';
 import type { Shard } from './shard.ts';
-import type { RepairedDefects } from '../../../sim/trace/newest-release.ts';
+import type { RepairedDefects } from '../../explain/replay/judge-replay.ts';
 
 export interface CampaignReport extends CampaignSubject {
   readonly version: string;
@@ -22,7 +22,7 @@ export interface CampaignReport extends CampaignSubject {
   /** Present if the profile is meant for runs without faults, so that their absence leaves nothing untested. */
   readonly asksForNoFaults?: true;
   readonly strategy: StrategyName;
-  /** The release that servers and clients ran, if it was not the default. */
+  /** The release that servers and clients ran, which is `repaired` if this and `around` are missing. */
   readonly release?: string;
   /** What the runs have tested. Only for a campaign that adds faults to a user's scenario. */
   readonly tested?: Tested;
@@ -130,7 +130,7 @@ export type Regression = { readonly file: string } & (
   /** No run has failed, but in no run did the recorded faults take effect. `idle` lists those that never did. */
   | { readonly state: 'notStruck'; readonly promise: string; readonly idle: readonly string[] }
   /**
-   * The run passes on Zabsim's default release, which lacks known defects. With this seed it still fails on the newest
+   * The run passes on the repaired model, which lacks known defects. With this seed it still fails on the newest
    * real release of ZooKeeper.
    */
   | ({

@@ -1,3 +1,4 @@
+import { isRepaired } from '../../../protocol/release/release.ts';
 import type { Choice } from './guide.ts';
 import { planOf } from '../generator/plan.ts';
 import type { Profile } from '../generator/profiles.ts';
@@ -114,7 +115,7 @@ export type CampaignWorker = Pick<FuzzWorker, 'run' | 'close'> & Partial<FuzzWor
 
 /** Generates the plan of a run. Step rules test only Zabsim's model, so by default they are off for other releases. */
 export function drawnRun({ draws: { profile, strategy, seed, release }, index }: NumberedRun): PlannedRun {
-  const { steps = (release ?? 'default') === 'default' ? 'judged' : 'ignored' } = profile;
+  const { steps = isRepaired(release) ? 'judged' : 'ignored' } = profile;
   const spec = drawRunSpec({ ...profile, steps }, strategy, seed, index);
   const plan = planOf(spec.draft, spec.seed);
   return { plan: release === undefined ? plan : { ...plan, release }, seed: spec.seed };

@@ -1,3 +1,4 @@
+import { REPAIRED } from '../../../protocol/release/release.ts';
 import type { ServerSpec } from '../../../protocol/config.ts';
 import type { Sid } from '../../../protocol/ids.ts';
 import { asTimeline } from '../../../sim/plan/chain.ts';
@@ -136,6 +137,8 @@ export function planOf(drawn: RunDraft, seed: string): RunPlan {
     expectations: [],
     durationMs: lasting.durationMs,
     settlingMs,
+    release: REPAIRED,
+    ownRelease: REPAIRED,
     ...(draft.steps === 'judged' && { steps: draft.steps }),
     ...(healthy && { healthy }),
     inspections: schedule.inspections ?? 1,

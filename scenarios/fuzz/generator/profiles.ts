@@ -91,7 +91,7 @@ export interface Profile {
   /** Share of runs with a further client that writes much. */
   readonly load: number;
   readonly stories: Readonly<Partial<Record<RunKind, number>>>;
-  /** Whether step rules are checked. If this is missing, a campaign checks them only for the default release. */
+  /** Whether step rules are checked. If this is missing, a campaign checks them only for the repaired model. */
   readonly steps?: 'judged' | 'ignored';
 }
 

@@ -1,5 +1,6 @@
 /** Every campaign loads this file, so it imports nothing that makes runs. */
 import { isDeepStrictEqual } from 'node:util';
+import { currentName } from '../../../protocol/release/release.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { EXPECTATION } from '../../explain/replay/failures.ts';
 import { repeatsCode } from '../../explain/replay/other-seeds.ts';
@@ -46,8 +47,8 @@ export const codeWith = (java: Code, real: Target | undefined): Code =>
   real === undefined ? java : [java, serversIn(real)];
 
 /** Names a release so that real and simulated servers never match, as a failure of one means nothing for the other. */
-const releaseText = (release = 'default', real?: object): string =>
-  real === undefined ? release : `${release} on real servers`;
+const releaseText = (release: string | undefined, real?: object): string =>
+  currentName(release) + (real === undefined ? '' : ' on real servers');
 
 function whyNotRun(plan: RunPlan, { release, real, around }: GivenSettings): NotRun | undefined {
   const { recorded } = plan;

@@ -1,4 +1,5 @@
 /** Runs the scenario of a known defect twice: with the defect, and without it. */
+import { REPAIRED } from '../../../protocol/release/release.ts';
 import type { SimulationOptions } from '../../../sim/run/simulation.ts';
 import { type Divergence, DivergenceFinder } from '../../../sim/trace/divergence.ts';
 import { runSideBySide } from '../../io/run-to-end.ts';
@@ -58,7 +59,7 @@ async function runPair(
   const results = await runSideBySide(
     [
       { scenario: id, seed, plan: { ...plan, release: id }, options: options[0] },
-      { scenario: id, seed, plan, options: options[1] },
+      { scenario: id, seed, plan: { ...plan, release: REPAIRED }, options: options[1] },
     ],
     signal,
   );

@@ -1,3 +1,4 @@
+import { repairedUnlessNamed } from './repaired-plan.ts';
 import { loadScenario } from '../../../scenarios/format/loader.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { DISK } from '../../../scenarios/io/files.ts';
@@ -5,12 +6,11 @@ import { DISK } from '../../../scenarios/io/files.ts';
 /** Loading takes as long as a short run, and plans are read-only, so all tests of a worker share them. */
 const plans = new Map<string, RunPlan>();
 
-/** The plan of a library scenario, of a known defect, or of a file that does not change. */
+/** The plan of a library scenario, of a known defect, or of a file that does not change: see `repairedUnlessNamed`. */
 export function libraryPlan(name: string): RunPlan {
   const known = plans.get(name);
   if (known !== undefined) return known;
-  const loaded = loadScenario(name, DISK);
-  if (!loaded.ok) throw new Error(`${name}: ${JSON.stringify(loaded.problems)}`);
-  plans.set(name, loaded.plan);
-  return loaded.plan;
+  const plan = repairedUnlessNamed(loadScenario(name, DISK));
+  plans.set(name, plan);
+  return plan;
 }

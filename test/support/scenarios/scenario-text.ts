@@ -1,3 +1,4 @@
+import { repairedUnlessNamed } from './repaired-plan.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { loadText, type Problem } from '../../../scenarios/format/loader.ts';
 import { resolve } from 'node:path';
@@ -25,11 +26,8 @@ ensemble:
 
 export const FILE = 'story.yaml';
 
-export function planOf(text: string, files: Readonly<Record<string, string>> = {}): RunPlan {
-  const result = loadText(FILE, text, memoryFiles(files));
-  if (!result.ok) throw new Error(JSON.stringify(result.problems, undefined, 1));
-  return result.plan;
-}
+export const planOf = (text: string, files: Readonly<Record<string, string>> = {}): RunPlan =>
+  repairedUnlessNamed(loadText(FILE, text, memoryFiles(files)));
 
 export function problemsOf(text: string, files: Readonly<Record<string, string>> = {}): readonly Problem[] {
   const result = loadText(FILE, text, memoryFiles(files));
