@@ -34,3 +34,4 @@ expect:
       text: the old side accepts writes,
     }
   - { answers: ok, to: create, client: bob, from: 10s, until: 14s, atLeast: 5, text: so does the new side }
+  - { promise: nothing-committed-lost, is: void }

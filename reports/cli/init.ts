@@ -9,7 +9,7 @@ import { filesOf } from './created-files.ts';
 import type { CommandLineDeps } from './deps.ts';
 import { ExitStatus } from './exit-status.ts';
 
-const SCENARIO = `# Run it with: npx zabsim run scenarios --strict
+const SCENARIO = `# Run it with: npx zabsim run scenarios
 description: Three servers lose their leader while two clients write.
 ensemble: { servers: 3, tickTime: 500ms }
 clients:
@@ -145,7 +145,7 @@ function npmCache(path: string): readonly string[] {
 function nodeWorkflow({ folder, top, installedIn, manager }: NodePackage, read: Read): NewFile {
   const { name, setup, exec } = manager;
   const install = setup === undefined ? ['npm ci'] : [setup, `${name} install --frozen-lockfile`];
-  const tests = [`${exec} zabsim run scenarios --seeds 1..20 --strict`, `${exec} vitest run`];
+  const tests = [`${exec} zabsim run scenarios --seeds 1..20`, `${exec} vitest run`];
   const steps = [
     ...install.map((command) => runStep(command, pathFrom(top, installedIn))),
     ...tests.map((command) => runStep(command, pathFrom(top, folder))),
@@ -165,11 +165,7 @@ function nodeProject(folder: string, read: Read): Project {
   const missing = ['vitest', '@types/node'].filter((one) => manifest?.includes(`"${one}"`) !== true);
   return {
     files: [
-      [
-        join(folder, 'scenarios/leader-crash.yaml'),
-        SCENARIO,
-        `a scenario: ${exec} zabsim run scenarios --strict`,
-      ],
+      [join(folder, 'scenarios/leader-crash.yaml'), SCENARIO, `a scenario: ${exec} zabsim run scenarios`],
       [join(folder, `test/lock.test.${ending}`), TEST, `a test under random faults: ${exec} vitest run`],
       nodeWorkflow(found, read),
     ],

@@ -7,13 +7,12 @@ import {
   type Replay,
   type ReplayOutcome,
 } from '../../scenarios/explain/replay/judge-replay.ts';
-import { STRICT } from '../../scenarios/explain/replay/recording.ts';
+import { DOUBT, STRICT } from '../../scenarios/explain/replay/recording.ts';
 import { namedPath } from '../../scenarios/format/library.ts';
 import { CUT_SHORT, isCutShort } from '../../scenarios/fuzz/campaign/failure-files.ts';
 import { UsageError } from '../../scenarios/io/errors.ts';
 import { withSlashes } from '../../scenarios/io/files.ts';
 import { printable } from '../text/display-width.ts';
-import { scenarioSeedNote } from '../text/fuzz-messages.ts';
 import { cannotTellText, otherSeedsFinding, replayText } from '../text/replay-text.ts';
 import { campaignRunIn, repeatCommand } from '../text/reproduce.ts';
 import type { RunRecord } from '../text/run-record.ts';
@@ -90,8 +89,6 @@ async function replayRecorded(deps: CommandLineDeps, word: string, options: RunO
   if (recorded !== undefined && [undefined, recorded.seed].includes(options.seed))
     return replayAndJudge(deps, source, options, isCut);
   const seed = givenSeed(options, deps) ?? '';
-  const ofCampaign = recorded === undefined ? campaignRunIn(seed) : undefined;
-  if (ofCampaign !== undefined) deps.stderr.write(scenarioSeedNote(word, ofCampaign));
   return withoutProof(deps, `--seed ${seed}`, await runSources(deps, [source], options), options);
 }
 
@@ -101,17 +98,17 @@ async function replayAndJudge(
   options: RunOptions,
   isCut: boolean,
 ): Promise<ExitStatus> {
-  const strict = source.recorded?.promise === STRICT;
+  const isOfRule = source.recorded?.promise === STRICT;
   const judged: Judged[] = [];
   const reported: RunRecord[] = [];
   const runStatus = await runSources(
     deps,
     [source],
-    { ...options, strict },
+    { ...options, strict: source.recorded?.rule === DOUBT },
     {
       async beforeReport(run) {
-        // A failure of `--strict` is compared later, because strictness is applied only after the last run.
-        if (strict) return run;
+        // Such a failure is compared later, because the rule for green is applied only after the last run.
+        if (isOfRule) return run;
         const replay = replayOf(source, run, options);
         const outcome = await judge(deps, replay);
         judged.push({ replay, outcome });

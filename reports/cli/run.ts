@@ -3,8 +3,10 @@ import type { RunPlan } from '../../sim/plan/plan.ts';
 import { ZnodeHistory } from '../../sim/chains/evidence/znode-history.ts';
 import { historyOfPath } from '../../sim/chains/evidence/history-steps.ts';
 import { runSeries, type SeriesEnd } from '../../scenarios/series/run-series.ts';
+import { withFurtherSeeds } from '../../scenarios/series/further-seeds.ts';
+import { campaignRunIn } from '../../reports/text/reproduce.ts';
 import { printable } from '../text/display-width.ts';
-import { runSeedNote } from '../text/fuzz-messages.ts';
+import { runSeedNote, scenarioSeedNote } from '../text/fuzz-messages.ts';
 import { repeatCommand } from '../text/reproduce.ts';
 import { MAX_REPORTS, type Reporter, scenariosReporter, textReporter, type Write } from '../text/reporter.ts';
 import type { RunRecord, UnfinishedRun } from '../text/run-record.ts';
@@ -37,7 +39,7 @@ import { loadSources, scenariosIn } from './load.ts';
 import { DEFAULT_LIMITS, type ReportFile } from './option-values.ts';
 import { openOutputs, type OpenReport, type OutputOptions, type TextReporter } from './outputs.ts';
 import { showProgress, type Progress } from './progress.ts';
-import { givenSeed, type SeedOptions, seedsFor } from './seeds.ts';
+import { givenSeed, isSeedDrawn, type SeedOptions, seedsFor } from './seeds.ts';
 import { openTraces, traceFilter, type TraceOptions, type Traces } from './traces.ts';
 import { unlessStopped } from '../../sim/io/stopping.ts';
 import { BROKEN } from '../text/outcome-text.ts';
@@ -86,8 +88,8 @@ export async function runSources(
   hooks: RunHooks = {},
 ): Promise<ExitStatus> {
   const seedsOf = seedsFor(sources, options, deps);
-  if (options.swarm === true && options.seeds === undefined)
-    deps.stderr.write(runSeedNote(givenSeed(options, deps) ?? '', { release: options.release }) ?? '');
+  if (options.seeds === undefined)
+    deps.stderr.write(campaignSeedNotes(sources, givenSeed(options, deps), options));
   const reports = openReports(filesOf(deps), options);
   for (const source of sources)
     if (options.save !== undefined) savePlan(deps, source, seedsOf(source).at(0), options.save);
@@ -112,8 +114,10 @@ export async function runSources(
   let status: ExitStatus = ExitStatus.PASSED;
   try {
     for (const source of sources) {
+      // A trace is that of one run, and a seed of `--swarm` draws another scenario.
+      const triesFurtherSeeds = isSeedDrawn(source, options, deps) && !traces.areWanted && !options.swarm;
       const ended = await runSeeds(
-        { deps, outputs, progress, traces, ...hooks, path, causes, bail, strict, workers },
+        { deps, outputs, progress, traces, ...hooks, path, causes, bail, strict, workers, triesFurtherSeeds },
         source,
         seedsOf(source),
       );
@@ -131,6 +135,18 @@ export async function runSources(
     progress.clear();
     despiteErrors([() => outputs.end(), () => traces.end()]);
   }
+}
+
+/** A report prints a seed such as `17/25` for a run of a campaign. Here it gives another run, which may well pass. */
+function campaignSeedNotes(
+  sources: readonly PlanSource[],
+  seed = '',
+  { swarm, release }: RunOptions,
+): string {
+  if (swarm === true) return runSeedNote(seed, { release }) ?? '';
+  const run = campaignRunIn(seed);
+  const written = sources.filter(({ recorded }) => recorded === undefined);
+  return run === undefined ? '' : written.map(({ scenario }) => scenarioSeedNote(scenario, run)).join('');
 }
 
 /** Opens the workers of `--jobs`, unless a trace or `--path` needs each run's events, which workers do not return. */
@@ -200,6 +216,7 @@ export interface RunContext extends RunHooks {
   readonly bail?: boolean;
   readonly strict?: boolean;
   readonly workers?: RunsAhead | undefined;
+  readonly triesFurtherSeeds?: boolean;
 }
 
 function runSeeds(context: RunContext, source: PlanSource, seeds: Seeds): Promise<SeriesEnd> {
@@ -212,15 +229,17 @@ function runSeeds(context: RunContext, source: PlanSource, seeds: Seeds): Promis
   return runSeries<RunRecord>({
     count: seeds.count,
     isStrict: strict,
+    hasDoubts: source.hasWarnings,
     bails: context.bail,
     hasSummary: seeds.count > 1,
     signal: context.deps.interruptSignal(),
     async make(index) {
-      const run = await runSeed(index);
-      if (!('result' in run)) {
-        outputs.onInterrupted(run);
+      const first = await runSeed(index);
+      if (!('result' in first)) {
+        outputs.onInterrupted(first);
         return undefined;
       }
+      const run = context.triesFurtherSeeds === true ? await bestOfSeeds(context, first) : first;
       const record = { ...run, result: await examine(run), inputs: source.inputs };
       return context.beforeReport?.(record) ?? record;
     },
@@ -241,6 +260,22 @@ function runSeeds(context: RunContext, source: PlanSource, seeds: Seeds): Promis
       outputs.endScenario(verdict);
     },
   });
+}
+
+/** Tries further seeds if the run has left something untested, and says which one the report shows. */
+async function bestOfSeeds(context: RunContext, first: RunRecord): Promise<RunRecord> {
+  const { scenario, seed: drawn } = first.result;
+  const best = await withFurtherSeeds(first, async (seed) => {
+    const run = await runOnce(context, { scenario, seed, plan: first.plan }, () => `trying the seed ${seed}`);
+    return 'result' in run ? run : undefined;
+  });
+  if (best.result.outcome === first.result.outcome) return best;
+  context.progress.clear();
+  const shown = `the report shows ${best.result.seed}`;
+  context.deps.stderr.write(
+    `note: the seed ${drawn} has not tested everything, so others were tried; ${shown}\n`,
+  );
+  return best;
 }
 
 /** Returns a function that makes the run with a given index, or takes its result from a worker if it passed there. */
@@ -284,8 +319,7 @@ function examiner(context: RunContext, seeds: Seeds): (run: RunRecord) => Promis
         ? { ...given, result: withChainsOfHarm(given.plan, given.result) }
         : given;
     if (run.result !== given.result) harmful++;
-    const { scenario, seed, warnings = [], verdict, uncontrolled } = run.result;
-    const promises = [...run.result.promises, ...warnings];
+    const { scenario, seed, promises, verdict, uncontrolled } = run.result;
     const explained = await defects.explain({ scenario, seed, plan: run.plan, promises }, (reruns) =>
       context.progress.update(
         () => `${scenario}  seed ${seed} broke a promise; runs without known defects: ${grouped(reruns)}`,
@@ -299,13 +333,7 @@ function examiner(context: RunContext, seeds: Seeds): (run: RunRecord) => Promis
       (hasFailed && !hadFailure) || (hasCalls && !hadCalls) ? unlessStopped(() => inNewJvm(run)) : {};
     hadFailure ||= hasFailed;
     hadCalls ||= hasCalls;
-    const all = explained ?? promises;
-    const { length } = run.result.promises;
-    const verdicts = {
-      promises: all.slice(0, length),
-      ...(warnings.length > 0 && { warnings: all.slice(length) }),
-    };
-    return { ...(tested ?? run.result), ...repeated, ...verdicts };
+    return { ...(tested ?? run.result), ...repeated, promises: explained ?? promises };
   };
 }
 

@@ -32,6 +32,10 @@ export function seedsFor(
   };
 }
 
+/** Whether Zabsim has drawn the seed of this source, because neither the user nor a failure file has given one. */
+export const isSeedDrawn = ({ recorded }: PlanSource, options: SeedOptions, deps: CommandLineDeps): boolean =>
+  (options.seeds ?? givenSeed(options, deps) ?? recorded?.seed) === undefined;
+
 /** Draws a seed if none is given, and prints it at once, so that it is known even if something goes wrong later. */
 export function chooseSeeds(options: SeedOptions, deps: CommandLineDeps): Seeds {
   if (options.seeds !== undefined) return options.seeds;

@@ -29,7 +29,7 @@ export const CLASS_PATH: Help = [
 export const BAIL: Help = ['--bail', 'stop at the first run that fails'];
 export const STRICT: Help = [
   '--strict',
-  'also fail if something that was asked for was not tested, or if harm was not expected',
+  'also fail for a doubt or an advice, such as a caution or a warning about a file',
 ];
 export const JSON_OBJECT: Help = ['--json', 'print one JSON object, and nothing else on standard output'];
 export const JVM_FLAGS: Help = ['--jvm-flags <text>', "the server's JVMFLAGS: -Djute.maxbuffer=4194304"];

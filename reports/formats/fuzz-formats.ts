@@ -10,7 +10,7 @@ import {
   nameText,
   neverReached,
   reachedText,
-  strictReasons,
+  notShownReasons,
   warningsOf,
 } from '../text/fuzz-text.ts';
 import { releaseOfCampaign } from '../text/tested-release.ts';
@@ -26,6 +26,7 @@ import { findingLines } from '../text/findings/findings-text.ts';
 import { UNWRAPPED } from '../text/znode-history-text.ts';
 import type { JobReport } from './github.ts';
 import type { Suite, TestCase } from './junit.ts';
+import { isRed } from '../../scenarios/series/green.ts';
 import { campaignOutcome, countedOf } from '../../scenarios/fuzz/kinds/verdict.ts';
 import {
   addedKindsTexts,
@@ -69,19 +70,19 @@ export const fuzzJson = (report: ShownCampaign): FuzzJson => ({
   })),
   troubles: report.troubles.map((error) => ({ ...error, reproduce: errorCommand(report, error) })),
   ...(report.notJudged && {
-    notJudged: { ...report.notJudged, reproduce: strictCommand(report, report.notJudged) },
+    notJudged: { ...report.notJudged, reproduce: commandOf(report, report.notJudged) },
   }),
   ...(untestedRuns(report).length > 0 && { untested: untestedRuns(report) }),
   outcome: campaignOutcome(report),
 });
 
-const strictCommand = (report: ShownCampaign, { index }: { readonly index: number }): string =>
-  fuzzCommand({ ...report, index }, true);
+const commandOf = (report: ShownCampaign, { index }: { readonly index: number }): string =>
+  fuzzCommand({ ...report, index });
 
 const fieldsOf = ({ addon, ...report }: ShownCampaign): CampaignReport => ({ ...report, ...addon?.json });
 
 /** A campaign as a test suite with one test case for each failure and each error. */
-export function fuzzSuite(report: ShownCampaign, isStrict = false): Suite {
+export function fuzzSuite(report: ShownCampaign): Suite {
   const counts = new Map<string, number>();
   const cases = campaignFailures(report).map((finding): TestCase => {
     const { subject, isError, what: message } = finding;
@@ -100,24 +101,24 @@ export function fuzzSuite(report: ShownCampaign, isStrict = false): Suite {
     seconds: report.seconds,
     ...(report.builds !== undefined && { properties: { builds: report.builds.join(' ') } }),
     cases: [
-      ...(cases.length > 0 ? cases : [caseWithoutFindings(report, isStrict)]),
+      ...(cases.length > 0 ? cases : [caseWithoutFindings(report)]),
       ...witnessesOf(report).map(({ name, text }) => ({ className: 'zabsim.fuzz', name, output: text })),
       ...behaviourCases(report),
-      ...untestedCases(report, isStrict),
+      ...untestedCases(report),
       ...unfinishedCases(report),
     ],
   };
 }
 
-function caseWithoutFindings(report: ShownCampaign, isStrict: boolean): TestCase {
+function caseWithoutFindings(report: ShownCampaign): TestCase {
   const passed = {
     className: 'zabsim.fuzz',
     name: report.failures.length > 0 ? 'no new failure' : 'every promise kept',
   };
-  if (report.runs > 0 && report.notJudged === undefined) return passed;
+  if (report.runs > 0 && report.notJudged === undefined && !report.failsStrict) return passed;
   const message = `${amountText(report)}. ${report.notJudged ? `Not judged: ${report.notJudged.why}.` : campaignVerdictText(report)}`;
-  const text = report.notJudged ? `${message}\n${strictCommand(report, report.notJudged)}` : message;
-  if (isStrict) return { ...passed, problem: { kind: 'failure', message, text } };
+  const text = report.notJudged ? `${message}\n${commandOf(report, report.notJudged)}` : message;
+  if (isRed(report)) return { ...passed, problem: { kind: 'failure', message, text } };
   // A shard without runs is no error unless it was interrupted: a campaign may have fewer runs than shards.
   return {
     ...passed,
@@ -137,14 +138,17 @@ function behaviourCases(report: ShownCampaign): readonly TestCase[] {
   return [message === '' ? own : { ...own, problem: { kind: 'skipped', message } }];
 }
 
-const untestedCases = (report: ShownCampaign, isStrict: boolean): readonly TestCase[] =>
+const untestedCases = (report: ShownCampaign): readonly TestCase[] =>
   untestedRuns(report).map((part) => {
     const message = untestedText(part, report);
     const text = `${message}\n${part.reproduce}`;
     return {
       className: 'zabsim.fuzz',
       name: part.name,
-      problem: isStrict ? { kind: 'failure', message, text } : { kind: 'skipped', message },
+      problem:
+        report.notShown || part.kind === 'harm'
+          ? { kind: 'failure', message, text }
+          : { kind: 'skipped', message },
     };
   });
 
@@ -169,7 +173,7 @@ function listsOf(report: ShownCampaign): readonly string[] {
     [freshTitle(report)]: fresh.map(nameText),
     'Still there': earlier.map(nameText),
     Fixed: report.remembered.flatMap((old) => (old.state === 'fixed' ? [old.promise] : [])),
-    'Fails with --strict': report.notShown ? strictReasons(report) : [],
+    'Not shown': report.notShown ? notShownReasons(report) : [],
     'Never reached': neverReached(report),
   };
   return Object.entries(lists)

@@ -33,7 +33,6 @@ export function runJson(
       fields(server, 'sid', 'state', 'zabState', 'lastZxid', 'digest', 'name'),
     ),
     promises: result.promises.map(promiseJson),
-    ...(result.warnings && { warnings: result.warnings.map(promiseJson) }),
     expectations: result.expectations.map((one) =>
       fields(one, 'text', 'met', 'atMs', 'seen', 'notTested', 'witness', 'chain'),
     ),
@@ -72,6 +71,7 @@ const promiseJson = (promise: PromiseResult) => ({
   ...fields(promise, 'name', 'kept', 'checked', 'evidence', 'voidedBy', 'unknown', 'knownGap', 'slice'),
   ...fields(
     promise,
+    'isExpected',
     'atMs',
     'brokenBy',
     'story',

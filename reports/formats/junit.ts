@@ -38,9 +38,18 @@ export function runSuite(record: Pick<RunRecord, 'plan' | 'result' | 'real' | 'i
       ...(absentServers !== '' && { absentServers }),
       ...real?.junitProperties,
     },
-    cases: result.outcomes.map((part, index) => caseOf(part, result.promises[index], run)),
+    cases: [
+      ...result.outcomes.map((part, index) => caseOf(part, result.promises[index], run)),
+      ...(result.failsStrict ? run.failures.map((doubt) => doubtCase(doubt, run)) : []),
+    ],
   };
 }
+
+const doubtCase = (doubt: Failure, run: Run): TestCase => ({
+  className: `${run.result.scenario}.strict`,
+  name: 'no doubt',
+  problem: failure(titleOf(doubt), run, doubt.lines, doubt),
+});
 
 type Failure = Finding & { readonly lines: readonly string[] };
 type Run = Pick<RunRecord, 'plan' | 'result' | 'real' | 'inputs'> & { readonly failures: readonly Failure[] };
@@ -74,20 +83,18 @@ interface ManyRuns {
   command?: string;
 }
 
-/** With --strict, an extra suite fails for whatever no run has tested. Harm to clients has failed its own run. */
+/** An extra suite fails for whatever no run has tested. */
 function neverTestedSuites(
   { scenario, planned, command }: ManyRuns,
   untested: readonly PartOutcome[],
 ): readonly Suite[] {
-  const cases = untested
-    .filter(({ kind }) => kind !== 'harm')
-    .map((part): TestCase => {
-      const [message = ''] = untestedLines([part], planned);
-      return {
-        ...namesOf(part, scenario),
-        problem: { kind: 'failure', message, text: `${message}\n${command}` },
-      };
-    });
+  const cases = untested.map((part): TestCase => {
+    const [message = ''] = untestedLines([part], planned);
+    return {
+      ...namesOf(part, scenario),
+      problem: { kind: 'failure', message, text: `${message}\n${command}` },
+    };
+  });
   return cases.length === 0 ? [] : [{ name: `${scenario} (all runs)`, seconds: 0, cases }];
 }
 
@@ -169,9 +176,9 @@ export function junitReporter(write: Write): Reporter {
       if (many) many.command ??= real?.command ?? repeatCommand('run', result);
       write((runs++ === 0 ? HEAD : '') + suiteXml(runSuite(record)));
     },
-    endScenario({ untested, notShown }) {
-      if (many === undefined || !notShown) return;
-      for (const suite of neverTestedSuites(many, untested)) write(suiteXml(suite));
+    endScenario({ untested, doubted = [], failsStrict }) {
+      if (many === undefined) return;
+      for (const suite of neverTestedSuites(many, failsStrict ? doubted : untested)) write(suiteXml(suite));
     },
     end: () => write(runs === 0 ? junitXml([WITHOUT_RUNS]) : TAIL),
   };

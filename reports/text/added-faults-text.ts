@@ -2,7 +2,7 @@
 import { ADDED_KINDS } from '../../scenarios/fuzz/around-scenario/added-kinds.ts';
 import { expectationIn } from '../../scenarios/explain/replay/failures.ts';
 import type { CampaignReport, DefectExplanation } from '../../scenarios/fuzz/campaign/report.ts';
-import type { PartOutcome } from '../../sim/trace/outcome.ts';
+import { harmIn, type PartOutcome } from '../../sim/trace/outcome.ts';
 import { seedOfRun } from '../../scenarios/fuzz/strategies.ts';
 import { PROMISES } from '../../sim/checkers/promise-names.ts';
 import { counted, grouped, listed } from '../../sim/kernel/numbers.ts';
@@ -20,12 +20,12 @@ export function addedFaultsTexts({ faults }: DefectExplanation): readonly string
 
 export type UntestedRun = PartOutcome & { readonly seed: string; readonly reproduce: string };
 
-/** What `--strict` fails for: each untested check or the like, and unexpected harm. Each has an example run. */
+/** Each unexpected harm, and each untested check or the like. Each has an example run. */
 export const untestedRuns = (report: JudgedReport): readonly UntestedRun[] =>
-  neverTestedIn(report).map((part) => {
+  [...harmIn(report.tested?.parts ?? []), ...neverTestedIn(report)].map((part) => {
     // Without an `index`, any run is an example. Take the last: on a patch, its command repeats the earlier ones too.
     const { index = report.only ?? report.tested?.index ?? Math.max(0, report.runs - 1) } = part;
-    const reproduce = fuzzCommand({ ...report, index }, true);
+    const reproduce = fuzzCommand({ ...report, index });
     return { ...part, index, seed: seedOfRun(report.seed, index), reproduce };
   });
 

@@ -16,6 +16,7 @@ import {
   failuresOf,
   subjectOf,
 } from './findings/campaign-findings.ts';
+import { harmIn } from '../../sim/trace/outcome.ts';
 import { guessCautions, javaCautions, remarkFindings } from './findings/cautions.ts';
 import { type Finding, headlineOf } from './findings/finding.ts';
 import { findingsLines, SCREEN_LINES } from './findings/findings-text.ts';
@@ -120,7 +121,9 @@ export function markOf(
   report: ShownCampaign,
   { palette }: TextStyle,
 ): readonly [string, (text: string) => string] {
-  if (campaignFailures(report).length > 0 || report.notShown) return [BROKEN, palette.bad];
+  if (campaignFailures(report).length > 0 || hasHarm(report) || report.failsStrict)
+    return [BROKEN, palette.bad];
+  if (report.notShown) return [UNKNOWN, palette.bad];
   if (report.runs === 0 || report.interrupted || report.notJudged) return [UNKNOWN, palette.warning];
   const isPartlyTested = campaignOutcome(report) !== 'held' || isPartlyInspected(report);
   return isPartlyTested || hasCautions(report) || warningsOf(report).length > 0
@@ -128,11 +131,13 @@ export function markOf(
     : [KEPT, palette.good];
 }
 
+const hasHarm = ({ tested }: ShownCampaign): boolean => harmIn(tested?.parts ?? []).length > 0;
+
 const isPartlyInspected = ({ addon }: ShownCampaign): boolean => addon?.isPartlyInspected === true;
 
 export const warningsOf = ({ addon }: ShownCampaign): readonly string[] => addon?.warnings ?? [];
 
-const hasCautions = ({ tested }: ShownCampaign): boolean =>
+export const hasCautions = ({ tested }: ShownCampaign): boolean =>
   tested?.repeatable === false ||
   [
     ...javaCautions(tested ?? {}),
@@ -177,11 +182,9 @@ export function campaignVerdictText(report: ShownCampaign): string {
   const names = [...new Set(failuresOf(countedOf(report)).map(nameText))];
   if (names.length > 0) return `${countsText(report)}: ${names.join(', ')}.`;
   if (errorsOf(report).length > 0 || report.runs === 0) return brief;
-  if (report.notShown) return `${FAILS_STRICTLY}: ${strictReasons(report).join('; ')}.`;
+  if (report.notShown) return `Not shown: ${notShownReasons(report).join('; ')}.`;
   return [...warningsOf(report), brief].join(' ');
 }
-
-const FAILS_STRICTLY = 'With --strict, the campaign fails';
 
 /** `2 new failures, 1 earlier failure not fixed`. It is empty if nothing has failed. */
 function countsText(report: ShownCampaign): string {
@@ -204,7 +207,9 @@ export function briefVerdictText(report: ShownCampaign): string {
   const counts = countsText(report);
   if (counts !== '') return `${counts}.`;
   if (runs === 0) return 'Nothing is proven.';
-  if (report.notShown) return `${FAILS_STRICTLY}.`;
+  if (hasHarm(report)) return 'Runs came to harm that the scenario does not expect.';
+  if (report.notShown) return 'Not all was shown.';
+  if (report.failsStrict) return 'With --strict, the campaign fails for a doubt.';
   if (report.real?.baseline !== undefined) return `No new failure in ${counted(runs, 'run')}.`;
   if (report.failures.length > 0 || report.remembered.length > regressions.length)
     return `No unexplained failure in ${counted(runs, 'run')}.`;
@@ -216,10 +221,8 @@ export function briefVerdictText(report: ShownCampaign): string {
     : `No promise was broken in ${counted(runs, 'run')}.`;
 }
 
-export const strictReasons = (report: ShownCampaign): readonly string[] => [
-  ...neverTestedIn(report).map(({ kind, name }) =>
-    printable(kind === 'harm' ? name : `\`${name}\` was not tested`),
-  ),
+export const notShownReasons = (report: ShownCampaign): readonly string[] => [
+  ...neverTestedIn(report).map(({ name }) => printable(`\`${name}\` was not tested`)),
   ...(report.notJudged === undefined ? [] : ['a promise was not judged']),
 ];
 

@@ -6,13 +6,13 @@ import { printable } from './display-width.ts';
 export const OUTCOME_MARKS: Readonly<Record<Outcome, string>> = { held: '✔', notTested: '!', failed: '✘' };
 export const KEPT = OUTCOME_MARKS.held;
 export const BROKEN = OUTCOME_MARKS.failed;
-/** The run passes, but its clients came to harm, or something was not tested. */
+/** The run passes, but its clients came to harm, or Zabsim has a doubt. */
 export const WARNING = OUTCOME_MARKS.notTested;
-/** The promise is not judged. */
+/** Nothing has failed, but something is not judged or not shown. */
 export const UNKNOWN = '?';
 
 /** ``the fault `crash: zk1` (its targets were down)`` */
-export function partText({ kind, name, why = '' }: PartOutcome): string {
+export function partText({ kind, name, doubt, why = doubt ?? '' }: PartOutcome): string {
   const subject = kind === 'clients' || kind === 'harm' ? name : `the ${kind} \`${name}\``;
   return printable(`${subject} (${why})`);
 }

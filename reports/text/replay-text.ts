@@ -80,7 +80,7 @@ export function otherSeedsFinding(replay: Replay, outcome: ReplayOutcome): Findi
 
 function failureWords({ promise = '', rule }: RecordedPlan): string {
   if (promise === EXPECTATION) return 'an expectation';
-  if (promise === STRICT) return 'the rule of --strict';
+  if (promise === STRICT) return 'the rule for a pass';
   return rule === NOT_JUDGED
     ? `the rule that ${promiseWords(promise)} must be judged`
     : promiseWords(promise);

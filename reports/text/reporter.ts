@@ -117,20 +117,20 @@ const RESERVATIONS = { harm: 'harm', notTested: 'something not tested', caution:
 export function scenariosLine(firsts: readonly Finding[], count: number, { palette }: TextStyle): string {
   const some = (number: number, words: string): string[] =>
     number > 0 ? [`${grouped(number)} ${words}`] : [];
-  const failed = firsts.filter(isFailure).length;
+  const red = firsts.filter(isFailure).length;
+  const notShown = firsts.filter(({ kind }) => kind === 'notShown').length;
   const open = count - firsts.length;
   const reserved = Object.entries(RESERVATIONS).flatMap(([wanted, words]) =>
     some(firsts.filter(({ kind }) => kind === wanted).length, `with ${words}`),
   );
   const counts = [
-    ...some(failed, 'failed'),
-    ...some(firsts.length - failed, reserved.length === 0 ? 'passed' : `passed (${listed(reserved)})`),
+    ...some(red - notShown, 'failed'),
+    ...some(notShown, 'not shown'),
+    ...some(firsts.length - red, reserved.length === 0 ? 'passed' : `passed (${listed(reserved)})`),
     ...some(open, 'not run to the end'),
   ];
   const { mark, colour } =
-    failed === 0 && open > 0
-      ? { ...KINDS.notTested, mark: UNKNOWN }
-      : KINDS[ranked(firsts)[0]?.kind ?? 'held'];
+    red === 0 && open > 0 ? { ...KINDS.notTested, mark: UNKNOWN } : KINDS[ranked(firsts)[0]?.kind ?? 'held'];
   return palette.strong(palette[colour](`${mark} ${counted(count, 'scenario')}: ${counts.join(', ')}.`));
 }
 

@@ -160,13 +160,13 @@ export interface CampaignWords {
 }
 
 /** The shell command that repeats one run of a campaign. A run on a patch depends on the earlier ones of its shard. */
-export function fuzzCommand(run: Draws & Sharded & { readonly index: number }, isStrict = false): string {
+export function fuzzCommand(run: Draws & Sharded & { readonly index: number }): string {
   const { index, real, shard, shards = shard?.of } = run;
   const which =
     real?.baseline === undefined || shards === undefined
       ? ['--only', String(index)]
       : ['--runs', String(index + 1), '--shard', `${(index % shards) + 1}/${shards}`];
-  return repeatCommand('fuzz', { ...runsOf(run), failsStrict: isStrict }, [...which, ...drawWords(run)]);
+  return repeatCommand('fuzz', runsOf(run), [...which, ...drawWords(run)]);
 }
 
 type Sharded = Pick<CampaignWords, 'shard'> & { readonly shards?: number | undefined };

@@ -1,9 +1,10 @@
+import { isRed } from '../../scenarios/series/green.ts';
 import type { SeriesVerdict } from '../../scenarios/series/series.ts';
 import { counted, duration, grouped } from '../../sim/kernel/numbers.ts';
 import type { TextStyle } from './colours.ts';
 import { wrap } from './display-width.ts';
-import { caution, untestedFindings } from './findings/cautions.ts';
-import { type Finding, isFailure, ranked } from './findings/finding.ts';
+import { caution, remarkFindings, untestedFindings } from './findings/cautions.ts';
+import { type Finding, isFailure, ranked, withFailingDoubt } from './findings/finding.ts';
 import { findingsLines, SCREEN_LINES } from './findings/findings-text.ts';
 import { faultsText } from './findings/reasons.ts';
 import { type Counted, FindingTally } from './findings/tally.ts';
@@ -28,7 +29,7 @@ export class SeedsSummary {
   readonly #planned: number;
   readonly #isStrict: boolean;
   /** The reporter sets the verdict when the last run has ended. */
-  verdict: SeriesVerdict = { untested: [], notShown: false };
+  verdict: SeriesVerdict = { untested: [] };
   readonly #findings = new FindingTally();
   /** The notes that are no findings, such as a fault that had no effect with some seeds. */
   readonly #notes = new FindingTally();
@@ -70,7 +71,7 @@ export class SeedsSummary {
   }
 
   get hasFailed(): boolean {
-    return this.#sums.failed > 0 || this.verdict.notShown;
+    return this.#sums.failed > 0 || isRed(this.verdict);
   }
 
   /** The ZooKeeper that the runs have tested. Undefined before the first run. */
@@ -96,12 +97,14 @@ export class SeedsSummary {
     const { plan } = this.#first ?? {};
     const failures = all.map(({ finding }) => finding).filter(isFailure);
     const parts = plan ? withoutExplainedSteps(this.verdict.untested, failures, plan) : this.verdict.untested;
-    const untested = untestedFindings(parts, plan, this.verdict.notShown);
-    const [first, ...others] = ranked<SeedsFinding>([
+    const { notShown, failsStrict, doubted = [] } = this.verdict;
+    const untested = [...untestedFindings(parts, plan, notShown), ...remarkFindings(doubted, plan)];
+    const found = ranked<SeedsFinding>([
       ...all.filter(({ finding }) => finding.kind !== 'held').map((each) => this.#withRuns(each)),
       ...untested.map((finding) => ({ ...finding, commands: [this.allRuns] })),
       ...(this.isComplete ? [] : [this.#stopped()]),
     ]);
+    const [first, ...others] = failsStrict && failures.length === 0 ? withFailingDoubt(found) : found;
     return first === undefined ? [this.#pass(all[0])] : [first, ...others];
   }
 
@@ -128,14 +131,10 @@ export class SeedsSummary {
     const story = [this.#first && faultsText(this.#first), hasExpectedHarm && example?.finding.what].filter(
       Boolean,
     );
-    const rest =
-      this.#first?.plan.config === undefined
-        ? ', and no expectation was missed.'
-        : '. With --config, expectations are not checked, except for limits of outages and latencies.';
     return {
       kind: 'held',
       subject: 'all runs',
-      what: `All ${counted(this.#sums.runs, 'run')} passed: no promise was broken${rest}`,
+      what: `All ${counted(this.#sums.runs, 'run')} passed: no promise was broken, and no expectation was missed.`,
       why: [`With the seed ${example?.toldBy}: ${story.join(' ')}`],
       next: ['Compare the figures below with what your clients can bear.'],
     };
@@ -184,8 +183,11 @@ export class SeedsSummary {
     const { runs, failed } = this.#sums;
     const seeds = `${counted(this.#planned, 'seed')} (${this.#seeds})`;
     const amount = this.isComplete ? seeds : `${grouped(runs)} of ${seeds}, then stopped`;
-    const strictly = failed === 0 && this.hasFailed ? ' Together they fail with --strict.' : '';
-    return `${withShortTokens(this.#scenario)}: ${amount}: ${grouped(failed)} failed, ${grouped(runs - failed)} passed.${strictly}`;
+    const why = this.verdict.notShown
+      ? 'But none has tested all that you asked for'
+      : 'Together they fail with --strict';
+    const together = failed === 0 && this.hasFailed ? ` ${why}.` : '';
+    return `${withShortTokens(this.#scenario)}: ${amount}: ${grouped(failed)} failed, ${grouped(runs - failed)} passed.${together}`;
   }
 
   /** The command that repeats the first failure of the report, or all runs if none has failed. */

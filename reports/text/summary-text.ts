@@ -1,12 +1,11 @@
 import { clockTime, fromMs } from '../../sim/kernel/time.ts';
-import type { RunPlan } from '../../sim/plan/plan.ts';
+import { isHandWritten, type RunPlan } from '../../sim/plan/plan.ts';
 import type { PartOutcome } from '../../sim/trace/outcome.ts';
 import type { RunResult } from '../../sim/trace/result.ts';
 import { absentServersText } from './absent-servers-text.ts';
 import { WAITED_FOR, WHY_SO_LONG } from '../../sim/trace/liveness.ts';
 import type { TextStyle } from './colours.ts';
 import { hanging, pad, printable, wrap } from './display-width.ts';
-import { isHandWritten } from './findings/reasons.ts';
 import type { WholeRun } from './findings/harms.ts';
 import { loadText } from './load-text.ts';
 import { cutList, duration } from '../../sim/kernel/numbers.ts';

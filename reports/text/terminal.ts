@@ -1,6 +1,6 @@
 import { classOptionsOf } from '../../sim/plan/java-clients.ts';
 import type { EnsembleConfig, ServerSpec } from '../../protocol/config.ts';
-import { type RunPlan, UNNAMED } from '../../sim/plan/plan.ts';
+import { isHandWritten, type RunPlan, UNNAMED } from '../../sim/plan/plan.ts';
 import { releaseName } from './history/versions-text.ts';
 import { znodeHistoryLines } from './znode-history-text.ts';
 import { summaryText } from './summary-text.ts';
@@ -16,7 +16,6 @@ import { repeatCommand, repeatLines } from './reproduce.ts';
 import { repeatOfRun } from './run-token.ts';
 import { findingsLines, SCREEN_LINES } from './findings/findings-text.ts';
 import { balanceText, type Findings, runFindings } from './findings/run-findings.ts';
-import { isHandWritten } from './findings/reasons.ts';
 import { stripLines } from './strip-text.ts';
 import type { RunRecord, UnfinishedRun } from './run-record.ts';
 import { tableLines } from './table.ts';

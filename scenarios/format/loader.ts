@@ -1,6 +1,7 @@
 import { nearestWord } from '../../sim/kernel/nearest-word.ts';
 import { versionIn } from '../../protocol/release/release.ts';
-import type { RunPlan } from '../../sim/plan/plan.ts';
+import { counted } from '../../sim/kernel/numbers.ts';
+import { isHandWritten, type RunPlan } from '../../sim/plan/plan.ts';
 import { launchOf } from './ensemble.ts';
 import { warnOfUncountedLosses } from './uncounted-losses.ts';
 import { SourceLocation } from './source-location.ts';
@@ -8,7 +9,7 @@ import { readScenario, releaseNamedIn, scenarioSchema, type WrittenScenario } fr
 import { type NamedFiles, readZooCfgs, reviewZooCfgs } from './zoo-cfg-files.ts';
 import { besideFile, DISK, displayPath, type FileReader, type FileText, joinPath } from '../io/files.ts';
 import { libraryNames, defectNames, namedPath } from './library.ts';
-import { replaceEnsemble } from './other-ensemble/replace-ensemble.ts';
+import { replaceEnsemble, stretchFactor } from './other-ensemble/replace-ensemble.ts';
 import { type Problem, sortProblems, toProblem } from '../io/problem.ts';
 import { whyJavaCannotRead } from './zoo-cfg/java-text.ts';
 import type { Launch } from './zoo-cfg/zoo-cfg.ts';
@@ -87,6 +88,10 @@ export const loadScenarioOn = (
 ): LoadResult =>
   onEnsembleOf(config, { nameOrPath, loaded: loadScenario(nameOrPath, files) }, files, release);
 
+/** Whether the user has written the scenario. It is then neither of the library nor generated. */
+export const isOwnScenario = (nameOrPath: string, plan: RunPlan, files: InputFiles): boolean =>
+  isHandWritten(plan) && namedPath(nameOrPath, files) === undefined;
+
 interface LoadedScenario {
   readonly nameOrPath: string;
   readonly loaded: LoadResult;
@@ -106,7 +111,9 @@ export function onEnsembleOf(
   const wholeFile = { file: config, line: 0, column: 0 };
   if (!loaded.ok || read.config === undefined)
     return refuse([...read.problems, ...(loaded.ok ? [] : loaded.problems)], read.warnings);
-  const replaced = replaceEnsemble(loaded.plan, read.config, config, loaded.addedLines, stretch);
+  const isOwn = isOwnScenario(nameOrPath, loaded.plan, files) && (stretch ?? 1) === 1;
+  const borrowed = isOwn ? undefined : { stretch: stretch ?? stretchFactor(loaded.plan, read.config) };
+  const replaced = replaceEnsemble(loaded.plan, read.config, config, loaded.addedLines, borrowed);
   if ('needs' in replaced) return refuse([toProblem(wholeFile, `${nameOrPath} needs ${replaced.needs}`, '')]);
   const tagged = loaded.namedRelease === undefined ? read.hosting?.release : undefined;
   const { dns } = replaced.plan;
@@ -115,8 +122,13 @@ export function onEnsembleOf(
     dns && cacheMs !== undefined ? { ...replaced.plan, dns: { ...dns, cacheMs } } : replaced.plan;
   const probed = read.hosting?.inPlan(cached) ?? cached;
   const plan = tagged === undefined ? probed : { ...probed, release: tagged, ownRelease: tagged };
-  return { ok: true, plan, warnings: [...read.warnings, ...read.notes, ...loaded.warnings] };
+  const dropped = loaded.plan.expectations.length - plan.expectations.length;
+  const notes = dropped === 0 ? [] : [toProblem(wholeFile, droppedText(nameOrPath, dropped), '')];
+  return { ok: true, plan, warnings: [...read.warnings, ...read.notes, ...loaded.warnings, ...notes] };
 }
+
+const droppedText = (name: string, count: number): string =>
+  `${name} runs without ${counted(count, 'expectation')} about its own ensemble; a copy of the file keeps all`;
 
 export const deploymentsAmong = (
   paths: readonly string[],

@@ -3,7 +3,7 @@ import { isOfOtherLines } from '../../sim/catalogues/refusals.ts';
 import {
   type PromiseResult,
   type RunResult,
-  isBroken,
+  failsItsRun,
   stateOfPromise,
   type BrokenBy,
 } from '../../sim/trace/result.ts';
@@ -113,7 +113,7 @@ export function outcomeOf(
   result: Pick<RunResult, 'promises' | 'events' | 'virtualMs'>,
   coverage: Coverage,
 ): Omit<FuzzOutcome, 'wallMs'> {
-  const broken = result.promises.filter(isBroken).map(brokenPromiseOf);
+  const broken = result.promises.filter(failsItsRun).map(brokenPromiseOf);
   const kind = broken.length > 0 ? 'broken' : 'kept';
   const { events, virtualMs } = result;
   const notJudged = result.promises.find((promise) => stateOfPromise(promise) === 'unknown')?.unknown;

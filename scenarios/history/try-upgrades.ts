@@ -20,7 +20,7 @@ import { changesRelease, withFittingWorkaround } from './workarounds.ts';
 /** The number of other seeds to try. Another release shifts the timing, so the original seed may miss the failure. */
 const OTHER_SEEDS = 4;
 
-type Verdicts = Pick<RunResult, 'promises' | 'warnings'>;
+type Verdicts = Pick<RunResult, 'promises'>;
 
 /** The result of a run on a later release. A crash is no error, because the user has not asked for the run. */
 export type UpgradeRun = Verdicts | 'crashed';
@@ -111,8 +111,8 @@ class UpgradeSearch {
   }
 
   /** The promise that the upgraded run breaks: the same or a new one, as trading one failure for another is no help. */
-  #brokenIn({ promises, warnings = [] }: Verdicts, promise: string, release: string): string | undefined {
-    if ([...promises, ...warnings].some((one) => one.name === promise && isBroken(one))) return promise;
+  #brokenIn({ promises }: Verdicts, promise: string, release: string): string | undefined {
+    if (promises.some((one) => one.name === promise && isBroken(one))) return promise;
     return promises.find((one) => isBroken(one) && !this.#staysBroken(one.name, release))?.name;
   }
 

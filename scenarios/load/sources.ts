@@ -7,7 +7,7 @@ import { generatedInputs, scenarioHash, withAddedEntries } from '../explain/repl
 import { repeatsCode } from '../explain/replay/other-seeds.ts';
 import type { RunInputs, Token } from '../explain/replay/token.ts';
 import { existingRelease } from '../format/existing-release.ts';
-import { loadScenario, loadScenarioOn, type LoadResult } from '../format/loader.ts';
+import { isOwnScenario, loadScenario, loadScenarioOn, type LoadResult } from '../format/loader.ts';
 import { drawSwarm } from '../fuzz/swarm.ts';
 import { BadInput, UsageError } from '../io/errors.ts';
 import { withSlashes } from '../io/files.ts';
@@ -30,6 +30,8 @@ export interface PlanSource {
   readonly recordedRelease?: string | undefined;
   /** The servers' zoo.cfg files have different settings. Runs simulate only the settings of the first file. */
   readonly hasUnequalServers?: boolean;
+  /** The scenario or its zoo.cfg has a warning, for which a strict run fails. */
+  readonly hasWarnings?: boolean;
 }
 
 interface DrawnPlan {
@@ -123,6 +125,7 @@ function scenarioSource(given: Named, loaded: RunPlan, warnings: readonly Proble
     token,
     recorded: token?.recorded ?? plan.recorded,
     recordedRelease: token?.release ?? token?.ownRelease ?? loaded.release,
+    hasWarnings: warnings.length > 0,
     hasUnequalServers: warnings.some(({ isOfUnequalServers }) => isOfUnequalServers),
   };
 }
@@ -152,7 +155,9 @@ function inputsOf(
     ...(text === undefined ? { scenario, hash: scenarioHash(loaded), ownRelease: loaded.release } : { text }),
     ...(alone?.ok === true && {
       ownHash: scenarioHash(alone.plan),
-      stretch: (token && stretchOf(token)) ?? stretchFactor(alone.plan, loaded.ensemble),
+      stretch:
+        (token && stretchOf(token)) ??
+        (isOwnScenario(scenario, alone.plan, files) ? 1 : stretchFactor(alone.plan, loaded.ensemble)),
     }),
     added: token?.added,
     config: config && withSlashes(config),

@@ -22,3 +22,4 @@ expect:
       text: slave04 wins again and again,
     }
   - { leader: any, from: 3s, times: 0, text: no leader is established for almost ten minutes }
+  - { promise: majority-serves, is: broken }

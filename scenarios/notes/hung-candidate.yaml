@@ -15,3 +15,4 @@ expect:
   - { event: elected, on: slave01, from: 7s, text: slave01 is elected }
   - { event: started, on: slave02, from: 7s, until: 20s, text: slave02 is back }
   - { leader: any, from: 7s, times: 0, text: no leader is established for almost four minutes }
+  - { promise: majority-serves, is: broken }

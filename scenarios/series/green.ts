@@ -2,7 +2,7 @@
  * The one rule by which every command and every test passes or fails: green means that all that the user asked for was
  * tested and held, and that nothing broke which the user did not expect.
  */
-import { isRemarkOnFile, type Outcome } from '../../sim/trace/outcome.ts';
+import { isDoubt, type Outcome } from '../../sim/trace/outcome.ts';
 import type { RunResult } from '../../sim/trace/result.ts';
 
 /** What a command or a test has found out. */
@@ -24,6 +24,9 @@ export function whyRed(shown: Shown, isStrict = false): WhyRed {
   return shown.outcome === 'notTested' ? { notShown: true } : { failsStrict: true };
 }
 
+export const isRed = ({ notShown, failsStrict }: WhyRed): boolean =>
+  notShown === true || failsStrict === true;
+
 export interface Judging {
   /** The run is one of a series. It does not fail for what it has left untested, which another run may test. */
   readonly isOneOfMany?: boolean | undefined;
@@ -35,7 +38,7 @@ export interface Judging {
 /** Applies the rule to a run. Its verdict is then `kept` only if it is green. */
 export function judged(result: RunResult, { isOneOfMany, isStrict, hasDoubts }: Judging = {}): RunResult {
   const outcome = isOneOfMany === true && result.outcome === 'notTested' ? 'held' : result.outcome;
-  const shown = { outcome, hasDoubts: hasDoubts === true || raisesDoubts(result) };
+  const shown = { outcome, hasDoubts: hasDoubts === true || raisesDoubts(result, isOneOfMany) };
   if (isGreen(shown, isStrict)) return result;
   return {
     ...result,
@@ -44,8 +47,8 @@ export function judged(result: RunResult, { isOneOfMany, isStrict, hasDoubts }: 
   };
 }
 
-/** Whether a pass may mean less than it seems to: a client has met a gap, or the seed has not decided everything. */
-const raisesDoubts = ({ outcomes, promises, uncontrolled }: RunResult): boolean =>
-  outcomes.some(isRemarkOnFile) ||
+/** Whether a pass may mean less than it seems to. In a series, another run may remove the doubt about a part. */
+const raisesDoubts = ({ outcomes, promises, uncontrolled }: RunResult, isOneOfMany = false): boolean =>
+  (!isOneOfMany && outcomes.some(isDoubt)) ||
   promises.some(({ knownGap }) => knownGap !== undefined) ||
   uncontrolled !== undefined;

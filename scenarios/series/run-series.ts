@@ -4,11 +4,13 @@ import { type RunRequest, runToEnd } from '../io/run-to-end.ts';
 import { noCheckCanFail } from './assertions.ts';
 import type { MakeControl } from './controls.ts';
 import { Series, type SeriesVerdict } from './series.ts';
-import { judged } from './green.ts';
+import { isRed, judged } from './green.ts';
 
 export interface SeriesOptions<Made> {
   readonly count: number;
   readonly isStrict: boolean;
+  /** The caller has a doubt about all runs, such as a warning about the scenario's file. */
+  readonly hasDoubts?: boolean | undefined;
   /** If true, no run starts after the first one that fails. */
   readonly bails?: boolean | undefined;
   /** Whether a summary will list the checks that no run has tested. If not, they fail the last run. */
@@ -30,8 +32,8 @@ export type SeriesEnd = 'passed' | 'failed' | 'interrupted';
 export async function runSeries<Made extends { readonly result: RunResult }>(
   options: SeriesOptions<Made>,
 ): Promise<SeriesEnd> {
-  const { count, hasSummary, signal } = options;
-  const series = new Series<RunRequest>(options.isStrict);
+  const { count, hasSummary, signal, isStrict, hasDoubts } = options;
+  const series = new Series<RunRequest>(isStrict);
   let hasFailed = false;
   try {
     for (let index = 0; index < count; index++) {
@@ -39,14 +41,15 @@ export async function runSeries<Made extends { readonly result: RunResult }>(
       if (made === undefined) return 'interrupted';
       const added = series.add(await withJavaControls(series, made.result, options.simulated(made), options));
       const standsForAll = !hasSummary && index === count - 1;
-      const result = standsForAll && series.verdict.notShown ? judged(added) : added;
+      const isOneOfMany = !standsForAll || !isRed(series.verdict);
+      const result = judged(added, { isOneOfMany, isStrict, hasDoubts });
       options.onRun({ ...made, result });
       if (signal.aborted) return 'interrupted';
       hasFailed ||= result.verdict !== 'kept';
       if (hasFailed && options.bails === true) break;
     }
     await options.afterRuns?.();
-    return hasFailed || series.verdict.notShown ? 'failed' : 'passed';
+    return hasFailed || isRed(series.verdict) ? 'failed' : 'passed';
   } finally {
     options.onEnd(series.verdict);
   }

@@ -1,18 +1,19 @@
 import type { PlannedRun } from '../../sim/plan/plan.ts';
-import { type PartOutcome, untestedIn, worstOutcome } from '../../sim/trace/outcome.ts';
+import { isDoubt, type PartOutcome, untestedIn, worstOutcome } from '../../sim/trace/outcome.ts';
 import type { RunResult } from '../../sim/trace/result.ts';
 import { awaitsControls, needsControls, resultWithControls, testsExclusion } from './control-rules.ts';
 import { type ControlledSum, controlledSum, type MakeControl, makeControls } from './controls.ts';
-import { isGreen, judged } from './green.ts';
+import { judged, whyRed, type WhyRed } from './green.ts';
 import { sumOf } from './sum.ts';
 
 type Parts = readonly PartOutcome[];
 
-export interface SeriesVerdict {
+/** What the runs show together, apart from their failures. */
+export interface SeriesVerdict extends WhyRed {
   /** The promises, checks and expectations that no run has tested, each with the reason from its first run. */
   readonly untested: Parts;
-  /** Whether the series fails because of these untested parts. */
-  readonly notShown: boolean;
+  /** The parts that have held with a doubt in every run that tested them. */
+  readonly doubted?: Parts;
 }
 
 /** A run that can be repeated with locks disabled. `run` has the faults that were drawn for it; `plain` has none. */
@@ -45,7 +46,9 @@ export class Series<Run extends PlannedRun = PlannedRun> {
 
   get verdict(): SeriesVerdict {
     const untested = untestedIn(this.#parts);
-    return { untested, notShown: !isGreen({ outcome: worstOutcome(untested) }) };
+    const doubted = this.#parts.filter(isDoubt);
+    const shown = { outcome: worstOutcome(untested), hasDoubts: doubted.length > 0 };
+    return { untested, doubted, ...whyRed(shown, this.isStrict) };
   }
 
   /** Whether `add` has received a run that can be repeated with locks disabled. */

@@ -3,7 +3,7 @@ import { assert } from '../../protocol/assert.ts';
 import { groupBy } from '../../sim/kernel/get-or-add.ts';
 import {
   hasFailure,
-  isRemarkOnFile,
+  isDoubt,
   type PartOutcome,
   rankOf,
   type SubjectOutcome,
@@ -16,9 +16,9 @@ interface Summand {
   readonly parts: readonly PartOutcome[];
 }
 
-/** Whether an outcome goes into the sum. A mere remark does so only if it is on an expectation or has `subjects`. */
+/** Whether an outcome goes into the sum. A mere remark does so only if it is a doubt or has `subjects`. */
 export const isSummed = (part: PartOutcome): boolean =>
-  part.remark === undefined || isRemarkOnFile(part) || part.subjects !== undefined;
+  part.remark === undefined || isDoubt(part) || part.subjects !== undefined;
 
 /** Adds up runs. A part fails if it failed in any run. Otherwise it counts as tested if any run has tested it. */
 export function sumOf(all: readonly Summand[]): readonly PartOutcome[] {
@@ -57,11 +57,6 @@ const numberedPart = (part: PartOutcome, index: number): PartOutcome => ({
 });
 
 function joinPart(known: PartOutcome | undefined, part: PartOutcome): PartOutcome {
-  if (part.kind === 'expectation' && known !== undefined && known.remark !== part.remark) {
-    // An expectation with a remark was met, so it keeps a strict series from failing.
-    const [remarked, plain] = known.remark ? [known, part] : [part, known];
-    return plain.outcome === 'notTested' ? remarked : plain;
-  }
   const joined = known === undefined ? part : join(known, part, measuredMs(known) - measuredMs(part));
   const subjects = [...(known?.subjects ?? []), ...(part.subjects ?? [])];
   return subjects.length === 0 ? joined : withSubjects(joined, joinSubjects(subjects));

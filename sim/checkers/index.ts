@@ -22,7 +22,7 @@ import type { Inspection, Znodes } from './state/inspection.ts';
 import { LegalPackets } from './promises/legal-packets.ts';
 import { LinearizableWrites } from './promises/linearizable-writes.ts';
 import { Liveness } from './recovery/liveness.ts';
-import { asksForMajority, type Health, MajorityServes } from './recovery/majority-serves.ts';
+import { type Health, MajorityServes } from './recovery/majority-serves.ts';
 import { NothingCommittedLost } from './promises/nothing-committed-lost.ts';
 import { ClientTimeouts } from './limits/client-timeouts.ts';
 import { Expiries } from './limits/expiries.ts';
@@ -216,7 +216,7 @@ export class CheckerSuite implements TraceSink {
     const builtIn = [
       ...PROMISES.map((name) => new CHECKERS[name](context, stalls)),
       ...(plan.healthy === undefined ? [] : [new NothingGivenUp(context, plan.healthy)]),
-      ...(asksForMajority(plan) ? majority : []),
+      ...majority,
       ...ofClients.map((name) => new CODE_CHECKERS[name](context, stalls)),
     ];
     const own = [

@@ -9,6 +9,7 @@ import { outage } from './kinds/outage.ts';
 import { promise } from './kinds/promise.ts';
 import { read } from './kinds/read.ts';
 import { session } from './kinds/session.ts';
+import { splitBrain } from './kinds/split-brain.ts';
 import { state } from './kinds/state.ts';
 import { watch } from './kinds/watch.ts';
 import { znode } from './kinds/znode.ts';
@@ -26,6 +27,7 @@ const KINDS = {
   state,
   promise,
   live,
+  splitBrain,
   outage,
 };
 

@@ -2,6 +2,7 @@
 import type { RequestBody } from '../../protocol/client-packets.ts';
 import { createModeOf } from '../../protocol/create-mode.ts';
 import { parentPath, ROOT } from '../../protocol/database/path.ts';
+import { hasResult } from './requests.ts';
 import type { RunObserver } from './run-observer.ts';
 
 interface Create {
@@ -25,19 +26,32 @@ export const mayCreate = (body: RequestBody, path: string): boolean =>
 export class Creations {
   ofZnode = 0;
   ofChildren = 0;
+  /** A create has failed for lack of its parent. It is not counted, for that is a mistake of the scenario. */
+  lackedParent = false;
   #isNamed = false;
 
   constructor(path: string, run: RunObserver) {
-    run.onClient('invoked', undefined, ({ body }) => {
+    const count = (body: RequestBody, step: number): boolean => {
       const creates = createsIn(body);
-      this.ofZnode += Number(creates.some((create) => makes(create, path)));
-      this.ofChildren += Number(creates.some((create) => (parentPath(create.path) || ROOT) === path));
-      this.#isNamed ||= creates.some((create) => create.path === path);
+      const isOfZnode = creates.some((create) => makes(create, path));
+      const isOfChild = creates.some((create) => (parentPath(create.path) || ROOT) === path);
+      if (isOfZnode) this.ofZnode += step;
+      if (isOfChild) this.ofChildren += step;
+      return isOfZnode || isOfChild;
+    };
+    run.onClient('invoked', undefined, ({ body }) => {
+      count(body, 1);
+      this.#isNamed ||= createsIn(body).some((create) => create.path === path);
+    });
+    run.onRequest(undefined, (request) => {
+      // In a multi, NONODE may be the answer to another operation, which is meant to undo the create.
+      if (request.body.op === 'multi' || !hasResult('NONODE', request)) return;
+      if (count(request.body, -1)) this.lackedParent = true;
     });
   }
 
   /** Whether clients have used this path only as the prefix of sequential znodes, which get other names. */
   get isOnlyPrefix(): boolean {
-    return this.#isNamed && this.ofZnode === 0;
+    return this.#isNamed && this.ofZnode === 0 && !this.lackedParent;
   }
 }

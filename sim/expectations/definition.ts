@@ -1,6 +1,6 @@
 import type { Parameter } from '../catalogues/parameters.ts';
 import type { NameOf } from '../plan/text/names.ts';
-import { type Decision, notTested } from '../trace/outcome.ts';
+import type { Decision } from '../trace/outcome.ts';
 import type { PromiseResult, RunResult } from '../trace/result.ts';
 import type { OutageLimit } from './kinds/outage.ts';
 import type { EndedRequest, RunObserver } from './run-observer.ts';
@@ -18,7 +18,7 @@ export interface Definition<Wanted> {
   /** Its wording in reports: `bob sees NodeDeleted for /live/alice at least once between 4s and 20s`. */
   readonly sentence: (wanted: Wanted, nameOf: NameOf) => string;
   readonly judge: Judge<Wanted>;
-  /** Whether the expectation is a general limit, such as on outages. Only limits still apply with `--config`. */
+  /** Whether the expectation is a general limit, such as on outages. Of a scenario of the library, only limits apply with `--config`. */
   readonly isLimit?: (wanted: Wanted) => boolean;
   /** Whether the expectation shows that this request is meant to be refused or lost, so its step counts as tested. */
   readonly reckonsWith?: (wanted: Wanted, request: EndedRequest) => boolean;
@@ -66,14 +66,10 @@ interface ValueProblem {
  * A judge is called before the run, and may listen to it. It returns the function that decides at the end. It never
  * sees another expectation, so each is judged alone.
  */
-export type Judge<Wanted> = (wanted: Wanted, run: RunObserver) => (end: EndOfRun) => Judgement;
-
-export type Judgement = Decision & { readonly remark?: true };
-
-/** Returns "not tested" in a form that fails no strict run, because the author may have meant the expectation so. */
-export const remark = (why: string): Judgement => ({ ...notTested(why), remark: true });
+export type Judge<Wanted> = (wanted: Wanted, run: RunObserver) => (end: EndOfRun) => Decision;
 
 export interface EndOfRun extends Pick<RunResult, 'promises' | 'expiredSessions' | 'outages' | 'liveness'> {
+  readonly splitBrains: NonNullable<RunResult['splitBrains']>;
   /** Judges a limit on outages. An outage that is still open at the end is measured in a longer run. */
   readonly outageLimits: { judge(limit: OutageLimit): Decision };
   /** Decides whether a promise that was not broken has "held", or was "not tested". */

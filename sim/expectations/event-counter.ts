@@ -3,7 +3,6 @@ import { timeText } from '../kernel/quantities.ts';
 import { clockTime, fromMs } from '../kernel/time.ts';
 import { FOR_EVER } from '../plan/plan-defaults.ts';
 import { type Decision, failed, held, notTested } from '../trace/outcome.ts';
-import { type Judgement, remark } from './definition.ts';
 import { missedFaults } from './requests.ts';
 import type { RunObserver } from './run-observer.ts';
 import { timesText } from './sentences.ts';
@@ -59,14 +58,14 @@ export class EventCounter {
    * author probably means the recovery from that fault. So the expectation is not tested if all its events came before
    * the first fault. That does not apply if it has a maximum, which also limits the events after the fault.
    */
-  decideBeyondStart(chance: Decision): Judgement {
+  decideBeyondStart(chance: Decision): Decision {
     const decision = this.decide(chance);
     const { firstFaultMs, hasDrawnFaults } = this.#run;
     if (decision.outcome !== 'held' || hasDrawnFaults) return decision;
     if (this.#wanted.fromMs > 0 || this.#wanted.max !== FOR_EVER) return decision;
     if (!missedFaults(this.#wanted, this.#lastMs, this.#run)) return decision;
     const time = timeText(firstFaultMs);
-    return remark(
+    return notTested(
       `it was met only before the first fault (${this.#counted()}); write \`from: ${time}\`, or \`until: ${time}\` if you mean the start`,
     );
   }

@@ -1,6 +1,6 @@
 import { getOrAdd } from '../kernel/get-or-add.ts';
 import type { TimelineEntry } from '../plan/fault-plan.ts';
-import type { IdleFault, IdleReason } from '../trace/idle-fault.ts';
+import { type IdleFault, type IdleReason, IN_PLACE } from '../trace/idle-fault.ts';
 import type { FaultRunner } from './fault-runner.ts';
 import { isRolling } from './targets.ts';
 
@@ -18,7 +18,8 @@ export function idleFaults(
     getOrAdd(reasons, entry, () => []).push(targets.length === 0 ? 'noTarget' : whyIdle?.());
   return timeline.flatMap((entry): IdleFault[] => {
     const all = reasons.get(entry) ?? [aimed.has(entry) ? 'noCall' : 'neverDue'];
-    const why = all.includes(undefined) || entry.fault.kind === 'heal' ? undefined : all[0];
+    const best = all.find((reason) => reason !== undefined && IN_PLACE.includes(reason)) ?? all[0];
+    const why = all.includes(undefined) || entry.fault.kind === 'heal' ? undefined : best;
     if (why !== undefined) return [{ text: entry.text, why }];
     return all.length < turnsOf(entry, servers) ? [{ text: entry.text, why: 'unfinished' }] : [];
   });

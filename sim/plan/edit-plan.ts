@@ -160,14 +160,10 @@ export function mapTargets(
 export function withSubstitutes(entry: TimelineEntry, substituteOf: (sid: Sid) => Sid): TimelineEntry {
   const target = (one: Target): Target =>
     one.kind === 'server' ? { ...one, sid: substituteOf(one.sid) } : one;
-  const when = ({ event, fields, on }: When): Pick<When, 'fields' | 'on'> => {
-    const kinds = fieldsOfEvent(event);
-    const substituted = Object.entries(fields).map(([name, value]) => {
-      const isOfServer = kinds.get(name) === 'server' || kinds.get(name) === 'party';
-      return [name, isOfServer && isServer(Number(value)) ? substituteOf(partySid(Number(value))) : value];
-    });
-    return { fields: Object.fromEntries(substituted) as When['fields'], on: on && target(on) };
-  };
+  const when = (one: When): Pick<When, 'fields' | 'on'> => ({
+    fields: fieldsWithSubstitutes(one, substituteOf),
+    on: one.on && target(one.on),
+  });
   const moment = <Moment extends Trigger | Ending | undefined>(one: Moment): Moment =>
     one !== undefined && 'event' in one ? { ...one, ...when(one) } : one;
   const fault = mapTargets(withListed(entry.fault, substituteOf), (targets) => targets.map(target));
@@ -177,6 +173,19 @@ export function withSubstitutes(entry: TimelineEntry, substituteOf: (sid: Sid) =
     ending: moment(entry.ending),
     fault: fault.kind === 'copyData' ? { ...fault, source: target(fault.source) } : fault,
   };
+}
+
+/** The fields of an event, with a substitute for each server that they name. */
+export function fieldsWithSubstitutes(
+  { event, fields }: Pick<When, 'event' | 'fields'>,
+  substituteOf: (sid: Sid) => Sid,
+): When['fields'] {
+  const kinds = fieldsOfEvent(event);
+  const substituted = Object.entries(fields).map(([name, value]) => {
+    const isOfServer = kinds.get(name) === 'server' || kinds.get(name) === 'party';
+    return [name, isOfServer && isServer(Number(value)) ? substituteOf(partySid(Number(value))) : value];
+  });
+  return Object.fromEntries(substituted) as When['fields'];
 }
 
 type IsRemoved = (target: Target) => boolean;

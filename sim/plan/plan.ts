@@ -265,3 +265,7 @@ export interface PlannedRun {
   readonly plan: RunPlan;
   readonly seed: string;
 }
+
+/** Whether a person wrote the plan, as opposed to one that Zabsim generated, shrank or recorded. */
+export const isHandWritten = (plan: RunPlan | undefined): boolean =>
+  plan?.idleFaults !== undefined && plan.recorded === undefined;

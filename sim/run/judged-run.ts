@@ -4,8 +4,8 @@ import type { BehaviourName } from '../../protocol/release/behaviours.ts';
 import { Backlog } from '../checkers/backlog.ts';
 import type { Checker } from '../checkers/checker.ts';
 import { CheckerSuite } from '../checkers/index.ts';
+import { expectsPromise } from './unexpected-harm.ts';
 import { asksForMajority, endsEarly } from '../checkers/recovery/majority-serves.ts';
-import { consequenceOf } from '../evidence/consequences.ts';
 import { wordedEvidence } from '../evidence/evidence-lines.ts';
 import { failureShape } from '../evidence/failure-shape.ts';
 import { FaultModel } from './fault-model.ts';
@@ -179,16 +179,8 @@ export class JudgedRun {
     return cluster.serverKind.createInspector({ cluster, checkers, effort, seed: this.#seed, sinks });
   }
 
-  /**
-   * The checker of `majority-serves`, if the plan does not ask for that promise. A violation is then only a warning.
-   */
-  get #unasked(): readonly Checker[] {
-    const { majority, checkers = [] } = this.checkers ?? {};
-    return majority === undefined || checkers.some(({ name }) => name === majority.name) ? [] : [majority];
-  }
-
   get #allCheckers(): readonly Checker[] {
-    return [...(this.checkers?.checkers ?? []), ...this.#unasked];
+    return this.checkers?.checkers ?? [];
   }
 
   /** Runs to the end and judges the run. Undefined if it is paused because the user's code for a client has to run. */
@@ -254,17 +246,6 @@ export class JudgedRun {
     return suite.checkers.map((checker) => this.#promiseResult(checker, excerptOf));
   }
 
-  /** The broken promises that the plan does not ask for. To be called after `judge`. */
-  warnings(excerptOf?: (broken: Broken) => Excerpt): readonly PromiseResult[] {
-    return this.#unasked
-      .map((checker) => this.#promiseResult(checker, excerptOf))
-      .filter(isBroken)
-      .map((warning) => {
-        const { harm = 'unknown', text } = consequenceOf(warning.name, warning.rule ?? '') ?? {};
-        return { ...warning, harm, ...(text !== undefined && { meaning: text }) };
-      });
-  }
-
   /**
    * Runs the checks of the final tree, but only if a write has completed after the last fault. The leader has then
    * applied every earlier write that will take effect.
@@ -303,7 +284,7 @@ export class JudgedRun {
 
   /** The promises that were broken at `at` or later, in that order. Violations of step rules are ignored. */
   #brokenSince(at: Micros): readonly string[] {
-    return (this.checkers?.checkers ?? [])
+    return this.#allCheckers
       .flatMap(({ name, breach }) => (breach && breach.naming.at >= at ? { name, at: breach.naming.at } : []))
       .toSorted((a, b) => a.at - b.at)
       .map(({ name }) => name);
@@ -340,6 +321,8 @@ export class JudgedRun {
       kept: false,
       checked,
       ...wordedEvidence(first),
+      ...(voidedBy === undefined &&
+        expectsPromise(this.cluster.plan, name, 'broken') && { isExpected: true }),
       rule: violation.rule.id,
       ...(violation.isOfStep && { stepRule: true, goesOnToBreak: this.#brokenSince(first.naming.at) }),
       shape: failureShape(name, violation) + (libraryDefect === undefined ? '' : `[${libraryDefect.id}]`),

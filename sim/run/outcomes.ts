@@ -10,13 +10,11 @@ import { REQUESTS_OF } from '../catalogues/operations.ts';
 import { allProbes, type Expectation, type RunPlan } from '../plan/plan.ts';
 import { ALL_WRITES } from '../plan/steps.ts';
 import { traitsOf } from '../plan/server-traits.ts';
-import { HARMS, worstOf } from '../catalogues/harm.ts';
-import { IDLE_REASONS } from '../trace/idle-fault.ts';
+import { IDLE_REASONS, type IdleReason, IN_PLACE } from '../trace/idle-fault.ts';
 import type { Liveness } from '../trace/liveness.ts';
 import { type Decision, failed, held, notTested, type PartOutcome, worstOutcome } from '../trace/outcome.ts';
 import type { FaultResult, PromiseResult, RunResult } from '../trace/result.ts';
-import { type Unfinished, waitText } from '../trace/supervision.ts';
-import type { TraceEventType } from '../trace/trace-events.ts';
+import { unexpectedHarm } from './unexpected-harm.ts';
 
 /** The facts about a run that the decisions need, and that are not in its result. */
 export interface RunFacts {
@@ -72,8 +70,7 @@ export function outcomesOf(
     ...(facts.steps ?? []),
     ...writeParts(plan, facts),
     ...emptyScenarioParts(plan, result, facts),
-    ...harmParts(plan, result),
-    ...unfinishedParts(plan, result),
+    ...unexpectedHarm(plan, result),
     ...unreadProbeParts(plan),
     ...credentialParts(plan),
   ];
@@ -160,7 +157,8 @@ function promisePart(
   return isAskedFor(promise, facts) ? part : { ...part, remark: true };
 }
 
-function decideNotKept({ unknown, voidedBy, evidence }: PromiseResult): Decision {
+function decideNotKept({ unknown, voidedBy, evidence, isExpected }: PromiseResult): Decision {
+  if (isExpected) return notTested('it is broken, as the scenario expects');
   if (voidedBy !== undefined) return notTested(`not promised after ${voidedBy}`);
   if (unknown !== undefined) return failed(`not judged: ${unknown}`);
   return failed(evidence?.[0] ?? 'it is broken');
@@ -184,8 +182,8 @@ function faultParts(
   { faults, idleFaults = [] }: Judged,
   { faults: written = [] }: RunFacts,
 ): readonly PartOutcome[] {
-  const reasons = new Map<string, string[]>();
-  for (const { text, why } of idleFaults) getOrAdd(reasons, text, () => []).push(IDLE_REASONS[why]);
+  const reasons = new Map<string, IdleReason[]>();
+  for (const { text, why } of idleFaults) getOrAdd(reasons, text, () => []).push(why);
   const injections = groupBy(faults, ({ text }) => text);
   return written
     .toReversed()
@@ -195,11 +193,12 @@ function faultParts(
 
 function faultPart(
   name: string,
-  whyIdle: string | undefined,
+  whyIdle: IdleReason | undefined,
   injections: readonly FaultResult[] = [],
 ): PartOutcome {
   const part = { kind: 'fault', name } as const;
-  if (whyIdle !== undefined) return { ...part, ...notTested(whyIdle) };
+  if (whyIdle !== undefined && !IN_PLACE.includes(whyIdle))
+    return { ...part, ...notTested(IDLE_REASONS[whyIdle]) };
   const [first] = injections;
   // Only a `heal` gets here: it need not have an effect, so it is not in `idleFaults` if it was never injected.
   if (first === undefined) return { ...part, ...notTested(IDLE_REASONS.neverDue), remark: true };
@@ -207,7 +206,8 @@ function faultPart(
   const count = injections.length;
   const what = struck.length === 0 ? 'it came' : `it hit ${cutList(struck, MAX_TARGETS)}`;
   const again = count === 1 ? '' : `, the first of ${counted(count, 'time')}`;
-  return { ...part, ...held(`${what} at ${duration(atMs)}${again}`, { count, atMs }) };
+  const injected = held(`${what} at ${duration(atMs)}${again}`, { count, atMs });
+  return { ...part, ...injected, ...(whyIdle && { doubt: IDLE_REASONS[whyIdle] }) };
 }
 
 // ------------------------------------------------------------------------------------------------ clients
@@ -264,44 +264,7 @@ function expectsFailedWrites(expectation: Expectation): boolean {
   return expectation.result === 'ok' ? expectation.max === 0 : expectation.min > 0;
 }
 
-// ------------------------------------------------------------------------------------------------ harm
-
-/** A scenario accepts harm if it expects a promise to be `void`, which means not promised after some fault. */
-const expectsHarm = (expectation: Expectation): boolean => 'is' in expectation && expectation.is === 'void';
-
-function harmParts({ expectations }: RunPlan, { promises, splitBrains }: Judged): readonly PartOutcome[] {
-  if (expectations.some(expectsHarm)) return [];
-  const part = (name: string, why: string): PartOutcome => ({ kind: 'harm', name, ...failed(why) });
-  const parts =
-    splitBrains === undefined ? [] : [part('a split brain', 'several leaders could commit writes')];
-  const harmful = promises
-    .filter(({ name }) => isPromise(name))
-    .filter(({ voidedBy }) => voidedBy !== undefined)
-    .filter(({ harm }) => harm !== undefined);
-  const { harm = 'none', voidedBy } = worstOf(harmful) ?? {};
-  if (harm === 'none') return parts;
-  const name = harm === 'unknown' ? 'possible harm' : HARMS[harm];
-  return [...parts, part(name, `ZooKeeper does not promise to survive ${voidedBy}`)];
-}
-
-/** A rollout or a start that has not ended is harm, unless the scenario expects its event. */
-function unfinishedParts(
-  { expectations }: RunPlan,
-  { rollouts = [], blockedStart }: Pick<RunResult, 'rollouts' | 'blockedStart'>,
-): readonly PartOutcome[] {
-  const parts = (name: string, event: TraceEventType, unfinished: Unfinished | undefined): PartOutcome[] => {
-    const isExpected = expectations.some((one) => one.kind === 'event' && one.event === event && one.min > 0);
-    return unfinished === undefined || isExpected
-      ? []
-      : [{ kind: 'harm', name, ...failed(waitText(unfinished)) }];
-  };
-  return [
-    ...parts('an unfinished start', 'startUnfinished', blockedStart),
-    ...rollouts.flatMap(({ unfinished, isRolledBack }) =>
-      isRolledBack ? [] : parts('an unfinished rollout', 'rolloutUnfinished', unfinished),
-    ),
-  ];
-}
+// ------------------------------------------------------------------------------------------------ what is not simulated
 
 /** Reports each health probe that is not simulated, because it might have killed a server or held one back. */
 function unreadProbeParts(plan: RunPlan): readonly PartOutcome[] {

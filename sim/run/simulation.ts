@@ -21,7 +21,7 @@ import { ObserverLags } from '../metrics/observer-lag.ts';
 import { Outages } from '../metrics/outages.ts';
 import { VoteStorms } from '../metrics/vote-storms.ts';
 import { MAX_EXPLAINED_EVENTS } from '../trace/chain.ts';
-import { isBroken, type RunResult } from '../trace/result.ts';
+import { failsItsRun, type RunResult } from '../trace/result.ts';
 import { distinctCalls } from '../trace/java-evidence.ts';
 import { distinctAddresses } from '../trace/unreachable.ts';
 import { RunSummary, serverResult } from './run-summary.ts';
@@ -247,7 +247,6 @@ export class Simulation {
       .judge(excerptOf)
       .map((promise) => this.#refusals.blamed(this.#loneLeader.blamed(promise)))
       .map((promise) => this.#run.memberChanges.blamed(this.#unsynced.blamed(promise)));
-    const warnings = this.#run.warnings(excerptOf);
     const { liveness } = this.#run.settling;
     const splitBrains = this.#outages.splitBrains.all.map((split) => this.#run.memberChanges.withStep(split));
     const { checkers = [], history = { lostWrites: 0, isForked: false } } = this.#run.checkers ?? {};
@@ -268,6 +267,7 @@ export class Simulation {
       promises,
       liveness,
       expiredSessions,
+      splitBrains,
       outageLimits: new OutageLimits({
         plan: this.#plan.java === undefined ? this.recordedPlan : this.#plan,
         seed: this.#seed,
@@ -301,7 +301,7 @@ export class Simulation {
       release: currentName(release),
       ...(ownRelease !== undefined && { ownRelease }),
       ...(config !== undefined && { config }),
-      verdict: promises.some(isBroken) ? 'broken' : isMet ? 'kept' : 'failed',
+      verdict: promises.some(failsItsRun) ? 'broken' : isMet ? 'kept' : 'failed',
       fingerprint: trace.fingerprint(),
       virtualMs: toMs(queue.now),
       wallMs: 0,
@@ -313,7 +313,6 @@ export class Simulation {
       leaders: this.#summary.leaders,
       servers: processes.servers.map(serverResult),
       promises,
-      ...(warnings.length > 0 && { warnings }),
       ...harm,
       ...(this.#summary.writes.succeededMs === undefined && { nothingWritten: true }),
       expectations,

@@ -23,6 +23,12 @@ export const IDLE_REASONS = {
 
 export type IdleReason = keyof typeof IDLE_REASONS;
 
+/**
+ * With these reasons, the fault was in place, but nothing ran into it. That often depends on the seed, such as which
+ * server a client has chosen, so the fault counts as tested.
+ */
+export const IN_PLACE: readonly IdleReason[] = ['noTraffic', 'noAttempt', 'diskUnused'];
+
 /** An entry of the timeline that had no effect in the whole run. */
 export interface IdleFault {
   readonly text: string;

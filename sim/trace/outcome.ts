@@ -70,12 +70,16 @@ interface Part extends Judged {
    */
   readonly kind: 'promise' | 'check' | 'expectation' | 'fault' | 'probe' | 'setting' | 'clients' | 'harm';
   readonly subjects?: readonly SubjectOutcome[];
+  /** The entry of `expect` that would accept this harm. */
+  readonly exception?: string;
 }
 
 interface Judged {
   readonly name: string;
   /** This part or subject was not tested, but the user had not asked for it. So the run's outcome does not change. */
   readonly remark?: true | undefined;
+  /** The part has held, but may show less than the user meant, for this reason. Only a strict run fails for it. */
+  readonly doubt?: string | undefined;
   readonly lacks?: Lack | undefined;
   /** The check has also held in a control run, in which no lock could work. */
   readonly needsNoLock?: true;
@@ -110,9 +114,9 @@ const LOOKUPS = 'finds its servers';
 /** Names the part of a run that is reported as not tested if Zabsim does not simulate this client's DNS lookups. */
 export const lookupsOf = ({ name }: { readonly name: string }): string => `how ${name} ${LOOKUPS}`;
 
-/** Whether the part is only a hint on the scenario file: an expectation cannot fail, or a real client may differ. */
-export const isRemarkOnFile = ({ kind, name, remark }: PartOutcome): boolean =>
-  (kind === 'expectation' || (kind === 'clients' && name.endsWith(LOOKUPS))) && remark === true;
+/** Whether the part passes with a doubt: a fault had no effect, or a real client may find other servers. */
+export const isDoubt = ({ kind, name, remark, doubt }: PartOutcome): boolean =>
+  doubt !== undefined || (kind === 'clients' && name.endsWith(LOOKUPS) && remark === true);
 
 export const hasFailure = (parts: readonly PartOutcome[]): boolean =>
   parts.some(({ outcome }) => outcome === 'failed');
@@ -126,6 +130,11 @@ export function worstOutcome(parts: readonly PartOutcome[]): Outcome {
 /** When many runs are summarized, the outcome with the highest rank wins. */
 const RANKS: Readonly<Record<Outcome, number>> = { notTested: 0, held: 2, failed: 3 };
 
-/** An untested run that lacks only a rival outranks other untested runs, since a control run can show the rival. */
-export const rankOf = ({ outcome, lacks }: SubjectOutcome): number =>
-  lacks === 'rival' ? 1 : RANKS[outcome];
+/**
+ * An untested run that lacks only a rival outranks other untested runs, since a control run can show the rival. A run
+ * that has held with a doubt gives way to one without.
+ */
+export function rankOf({ outcome, lacks, doubt }: SubjectOutcome): number {
+  if (lacks === 'rival') return RANKS.notTested + 1;
+  return doubt === undefined ? RANKS[outcome] : RANKS[outcome] - 0.5;
+}

@@ -72,8 +72,6 @@ export interface RunResult {
   readonly leaders: readonly { readonly epoch: number; readonly sid: Sid; readonly atMs: number }[];
   readonly servers: readonly ServerResult[];
   readonly promises: readonly PromiseResult[];
-  /** Broken promises that the scenario has not asked for. They do not fail the run. Missing if there is none. */
-  readonly warnings?: readonly PromiseResult[];
   /** The worst harm among the promises that did not hold. Missing if all held. */
   readonly harm?: Meaning['harm'];
   /**
@@ -153,6 +151,8 @@ export interface WaitingClient {
 export interface PromiseResult extends Partial<Meaning> {
   readonly name: string;
   readonly kept: boolean;
+  /** The promise is broken, and the scenario expects that with `is: broken`. */
+  readonly isExpected?: true;
   /** How many times the promise was checked. */
   readonly checked: number;
   /** Evidence that the promise was tested and kept, if the checker can say more than `checked`. */
@@ -245,6 +245,10 @@ export function stateOfPromise({
 }
 
 export const isBroken = (promise: PromiseResult): boolean => stateOfPromise(promise) === 'broken';
+
+/** Whether the promise fails its run: it is broken, and the scenario does not expect that. */
+export const failsItsRun = (promise: PromiseResult): boolean =>
+  isBroken(promise) && promise.isExpected !== true;
 
 export interface FaultResult {
   /** The fault as the scenario describes it. */

@@ -33,12 +33,8 @@ import {
   REAL_OPTIONS,
   REPORT_OPTIONS,
   USUAL_OPTIONS,
+  STRICT,
 } from '../shared-options.ts';
-
-const STRICT = [
-  '--strict',
-  'also fail if no run was made, if no run of a profile had a fault, if a run left a promise not judged, or if something in the scenario, such as an expectation, was tested in no run',
-] as const;
 
 const calmMs = (text: string): number => (/^0(m?s)?$/.test(text) ? 0 : Math.ceil(durationMs(text)));
 

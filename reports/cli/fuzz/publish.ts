@@ -1,6 +1,6 @@
 import type { CampaignReport } from '../../../scenarios/fuzz/campaign/report.ts';
 import { fuzzJob, fuzzJson, fuzzSuite } from '../../formats/fuzz-formats.ts';
-import { fuzzText } from '../../text/fuzz-text.ts';
+import { fuzzText, hasCautions } from '../../text/fuzz-text.ts';
 import type { OutputFile } from '../../../scenarios/io/whole-file.ts';
 import {
   checkDistinct,
@@ -13,7 +13,8 @@ import type { CommandLineDeps } from '../deps.ts';
 import type { Files } from '../../../scenarios/io/node-files.ts';
 import { ExitStatus } from '../exit-status.ts';
 import { writeForGithub, textStyle } from '../terminal-output.ts';
-import { campaignVerdict, judgedCampaign } from '../../../scenarios/fuzz/kinds/verdict.ts';
+import { isGreen } from '../../../scenarios/series/green.ts';
+import { campaignVerdict, judgedCampaign, shownBy } from '../../../scenarios/fuzz/kinds/verdict.ts';
 import type { ShownCampaign } from '../../text/shown-campaign.ts';
 import type { AddonOptions } from './campaign-addon.ts';
 
@@ -66,9 +67,11 @@ export async function publish(
 ): Promise<ExitStatus> {
   const shown = addon?.withParts(found) ?? found;
   const status = addon?.statusOf(shown) ?? STATUS[campaignVerdict(shown)];
-  const report = status === ExitStatus.PASSED ? judgedCampaign(shown, { isStrict: strict }) : shown;
+  const hasDoubts = hasCautions(shown);
+  const report =
+    status === ExitStatus.PASSED ? judgedCampaign(shown, { isStrict: strict, hasDoubts }) : shown;
   const html = page && (await pageText(report));
-  const xml = junit && (await import('../../formats/junit.ts')).junitXml([fuzzSuite(report, strict)]);
+  const xml = junit && (await import('../../formats/junit.ts')).junitXml([fuzzSuite(report)]);
   const text = json
     ? `${JSON.stringify(fuzzJson(report))}\n`
     : fuzzText(report, { ...textStyle(deps), verbose });
@@ -82,7 +85,8 @@ export async function publish(
     () => complete(page, html),
     () => writeForGithub(deps, fuzzJob(report)),
   ]);
-  return (report.notShown ?? report.failsStrict) ? ExitStatus.FAILED : status;
+  const isRed = status === ExitStatus.PASSED && !isGreen({ outcome: shownBy(report), hasDoubts }, strict);
+  return isRed ? ExitStatus.FAILED : status;
 }
 
 const STATUS = {

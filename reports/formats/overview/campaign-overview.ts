@@ -86,7 +86,8 @@ function answerOf(report: ShownCampaign, headline: string): readonly string[] {
 
 function toneOfCampaign(report: ShownCampaign): Tone {
   const [mark] = markOf(report, UNWRAPPED);
-  return mark === KINDS.failed.mark ? 'bad' : mark === KINDS.held.mark ? 'good' : 'warning';
+  if (mark === KINDS.failed.mark || report.notShown) return 'bad';
+  return mark === KINDS.held.mark ? 'good' : 'warning';
 }
 
 function countsOf(report: ShownCampaign): readonly Count[] {

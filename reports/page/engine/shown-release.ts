@@ -14,9 +14,7 @@ import { DISK } from '../../../scenarios/io/files.ts';
 export function shownRelease(plan: RunPlan, result: RunResult, { real }: RunRequest): ShownRelease {
   if (real !== undefined) return { text: `Real servers of ZooKeeper ${real.release}`, defects: [] };
   const { release = REPAIRED, history } = plan;
-  const blamed = [...result.promises, ...(result.warnings ?? [])].flatMap(
-    ({ brokenBy }) => brokenBy?.defects ?? [],
-  );
+  const blamed = result.promises.flatMap(({ brokenBy }) => brokenBy?.defects ?? []);
   // A release that is named after an issue has no other defect, so no further run is needed to blame it.
   const isOneDefect = ISSUES.includes(release);
   const issues = [...new Set(isOneDefect && result.promises.some(isBroken) ? [release, ...blamed] : blamed)];

@@ -41,13 +41,9 @@ export async function finalVerdict(
 ): Promise<RunVerdict> {
   const { signal } = new AbortController();
   const { scenario, seed } = request;
-  const given = [...first.promises, ...(first.warnings ?? [])];
-  const all = (await new DefectFinder(1, signal).explain({ scenario, seed, plan, promises: given })) ?? given;
-  const result = {
-    ...withExplanation(plan, first),
-    promises: all.slice(0, first.promises.length),
-    ...(first.warnings && { warnings: all.slice(first.promises.length) }),
-  };
+  const { promises } = first;
+  const explained = await new DefectFinder(1, signal).explain({ scenario, seed, plan, promises });
+  const result = { ...withExplanation(plan, first), promises: explained ?? promises };
   return { ...verdictOf(plan, result, request), isFinal: true };
 }
 

@@ -27,8 +27,15 @@ import {
   replayRunCommand,
   runOfFile,
 } from '../reproduce.ts';
-import { caution, guessCautions, javaCautions, remarkFindings, uncontrolledCautions } from './cautions.ts';
-import { failingStrictly, type Finding, firstLines, ranked, type Reasons } from './finding.ts';
+import {
+  caution,
+  exceptionTexts,
+  guessCautions,
+  javaCautions,
+  remarkFindings,
+  uncontrolledCautions,
+} from './cautions.ts';
+import { type Finding, firstLines, ranked, type Reasons, withFailingDoubt } from './finding.ts';
 import { blameOf } from './defect-advice.ts';
 import { whatBroke } from './promise-findings.ts';
 import { chainReasons, withChain } from './chain-reasons.ts';
@@ -108,11 +115,9 @@ export function campaignFindings(report: ShownCampaign, isVerbose = false): read
     const first = all.find((other) => other === failure || isSameMistake(other, failure));
     return first === undefined || first === failure ? finding : toldBefore(finding, first);
   });
-  const failing = report.notShown ? untestedRuns(report).map(({ name }) => name) : [];
-  const others = nonFailures(report, isVerbose).map((finding) =>
-    failing.includes(finding.subject) ? failingStrictly(finding) : finding,
-  );
-  return [...failures, ...campaignFailures(report).filter(({ isError }) => isError), ...ranked(others)];
+  const others = nonFailures(report, isVerbose);
+  const errors = campaignFailures(report).filter(({ isError }) => isError);
+  return [...failures, ...errors, ...(report.failsStrict ? withFailingDoubt(others) : others)];
 }
 
 /** A finding with all its evidence. Only a missed expectation needs its chain added: other evidence includes it. */
@@ -264,7 +269,7 @@ export function subjectOf(failure: Pick<Failure, 'promise' | 'shape'>): string {
   return text === undefined ? failure.promise : `${failure.promise} \`${text}\``;
 }
 
-/** The findings that are no failures: what was not judged or not tested, what was allowed, and the cautions. */
+/** The findings beside broken promises: harm, what was not judged or not tested, what was allowed, and the cautions. */
 export const nonFailures = (report: ShownCampaign, isVerbose = false): readonly Finding[] =>
   ranked([
     ...notJudgedFindings(report),
@@ -281,7 +286,7 @@ function notJudgedFindings({ notJudged, ...report }: ShownCampaign): readonly Fi
   if (notJudged === undefined) return [];
   const { runs, seed, why, index } = notJudged;
   const where = `A promise was not judged in ${counted(runs, 'run')} of ${grouped(report.runs)}, first with the seed ${seed}`;
-  const commands = [fuzzCommand({ ...report, index }, report.notShown)];
+  const commands = [fuzzCommand({ ...report, index })];
   return [{ kind: 'notJudged', subject: 'a promise', what: `${why}.`, runs: where, commands }];
 }
 
@@ -315,13 +320,14 @@ const withRunOfReason = (part: UntestedRun, { runs }: ShownCampaign): UntestedRu
 
 const untestedFindings = (report: ShownCampaign): readonly Finding[] =>
   untestedRuns(report).map((part) => ({
-    kind: part.kind === 'harm' ? 'harm' : 'notTested',
+    kind: part.kind === 'harm' ? 'failed' : report.notShown ? 'notShown' : 'notTested',
     subject: part.name,
     what: `${partText(withRunOfReason(part, report))}.`,
     runs:
       part.kind === 'harm'
         ? `in ${counted(part.runs ?? 1, 'run')} of ${grouped(report.runs)}, first with the seed ${part.seed}`
         : `not tested in any of ${counted(report.runs, 'run')}, for example with the seed ${part.seed}`,
+    next: exceptionTexts([part]),
     commands: [part.reproduce],
   }));
 

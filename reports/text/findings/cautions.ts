@@ -4,14 +4,13 @@ import { behavioursWith, versionIn, versionsWith } from '../../../protocol/relea
 import { zooCfgChangeOf } from '../../../sim/catalogues/zoo-cfg-change.ts';
 import { JUDGED_BY } from '../../../sim/checkers/promise-names.ts';
 import { counted, cutList, listed } from '../../../sim/kernel/numbers.ts';
-import type { RunPlan } from '../../../sim/plan/plan.ts';
+import { isHandWritten, type RunPlan } from '../../../sim/plan/plan.ts';
 import { whyNoHandshakes } from '../../../sim/plan/server-traits.ts';
-import { isRemarkOnFile, lookupsOf, type PartOutcome } from '../../../sim/trace/outcome.ts';
+import { isDoubt, lookupsOf, type PartOutcome } from '../../../sim/trace/outcome.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
 import { guessesIn } from '../guessed-subjects.ts';
 import { partText } from '../outcome-text.ts';
-import { failingStrictly, type Finding, firstLines } from './finding.ts';
-import { isHandWritten } from './reasons.ts';
+import { type Finding, firstLines, notShown } from './finding.ts';
 import { unnoticedReason } from '../sabotage-text.ts';
 
 const MAX_NAMED = 3;
@@ -43,13 +42,12 @@ function toTestLookups({ name, remark }: PartOutcome, plan: RunPlan | undefined)
   return 'Add a client without code that has the same `library` and connect string, and expect an answer for it.';
 }
 
-/** One finding for all untested checks, expectations and the like. Unexpected harm has a finding of its own. */
+/** One finding for all untested checks, expectations and the like. */
 export function untestedFindings(
-  all: readonly PartOutcome[],
+  parts: readonly PartOutcome[],
   plan: RunPlan | undefined,
   fails = false,
 ): Finding[] {
-  const parts = all.filter(({ kind }) => kind !== 'harm');
   const [first] = parts;
   if (first === undefined) return [];
   const written = plan && isHandWritten(plan) ? [...plan.timeline, ...plan.expectations] : undefined;
@@ -75,11 +73,19 @@ export function untestedFindings(
     why === undefined
       ? finding
       : { ...finding, what: `what the scenario expects (${why}).`, next: [], evidence: [] };
-  return [fails ? failingStrictly(told) : told];
+  return [fails ? notShown(told) : told];
 }
 
+/** One finding for the parts that pass with a doubt. */
 export const remarkFindings = (parts: readonly PartOutcome[], plan?: RunPlan): Finding[] =>
-  untestedFindings(parts.filter(isRemarkOnFile), plan);
+  untestedFindings(parts.filter(isDoubt), plan);
+
+/** Says how a scenario accepts this harm. One line is given at a time, because it may accept the other harms too. */
+export const exceptionTexts = (harms: readonly PartOutcome[]): string[] =>
+  harms
+    .flatMap(({ exception }) => exception ?? [])
+    .slice(-1)
+    .map((line) => `To accept it, add to \`expect\`: ${line}`);
 
 export const caution = (what: string, details: Partial<Finding> = {}): Finding => ({
   kind: 'caution',

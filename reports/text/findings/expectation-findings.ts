@@ -2,13 +2,13 @@ import { isSecurityCause } from '../../../sim/catalogues/security-causes.ts';
 import { finderBy, groupBy } from '../../../sim/kernel/get-or-add.ts';
 import { cutList, duration, grouped } from '../../../sim/kernel/numbers.ts';
 import { timeText } from '../../../sim/kernel/quantities.ts';
-import type { Expectation } from '../../../sim/plan/plan.ts';
+import { isHandWritten, type Expectation } from '../../../sim/plan/plan.ts';
 import { MAX_EXPLAINED_EVENTS } from '../../../sim/trace/chain.ts';
 import type { ExpectationResult, ExpiredSession, Outage } from '../../../sim/trace/result.ts';
 import { loadText } from '../load-text.ts';
 import { chainReasons, isWholeWait, NO_CHAIN } from './chain-reasons.ts';
 import type { Finding, Reasons } from './finding.ts';
-import { isHandWritten, lackText, longestOf, reproducedIn, type Run } from './reasons.ts';
+import { lackText, longestOf, reproducedIn, type Run } from './reasons.ts';
 import { refusalReasons } from './setting-findings.ts';
 
 interface Miss extends ExpectationResult {

@@ -4,10 +4,11 @@ import type { ChainLink } from '../../../sim/trace/chain.ts';
 import type { Repeat } from '../reproduce.ts';
 import type { Wait } from '../../../sim/trace/wait.ts';
 
-/** The kinds of finding, the most important first. Three kinds share the mark `!`, so each of them has a label. */
+/** The kinds of finding, the most important first. Kinds that share a mark have a label. */
 export const KINDS = {
   failed: { mark: '✘', label: '', colour: 'bad' },
   notJudged: { mark: '?', label: 'Not judged: ', colour: 'bad' },
+  notShown: { mark: '?', label: 'Not shown: ', colour: 'bad' },
   harm: { mark: '!', label: 'Harm: ', colour: 'warning' },
   notTested: { mark: '!', label: 'Not tested: ', colour: 'warning' },
   caution: { mark: '!', label: 'Caution: ', colour: 'warning' },
@@ -90,11 +91,21 @@ export const titleOf = ({ kind, what }: Finding): string => KINDS[kind].label + 
 
 export const headlineOf = (finding: Finding): string => `${KINDS[finding.kind].mark} ${titleOf(finding)}`;
 
-export const failingStrictly = (finding: Finding): Finding => ({
-  ...finding,
-  kind: 'failed',
-  what: `${titleOf(finding)} A strict run fails for that.`,
-});
+/** The same finding as the reason for a red result: what it names was asked for, and not tested. */
+export const notShown = <Item extends Finding>(finding: Item): Item => ({ ...finding, kind: 'notShown' });
+
+const ONLY_A_WARNING: Finding = { kind: 'caution', subject: 'a warning', what: 'There is a warning above.' };
+
+/** Puts the doubt first for which a strict run has failed. If no finding has it, it is a warning about the input. */
+export function withFailingDoubt(findings: readonly Finding[]): readonly [Finding, ...Finding[]] {
+  const doubt = findings.find(({ kind }) => kind === 'caution' || kind === 'notTested') ?? ONLY_A_WARNING;
+  const failure = {
+    ...doubt,
+    kind: 'failed',
+    what: `${titleOf(doubt)} A strict run fails for that.`,
+  } as const;
+  return [failure, ...findings.filter((other) => other !== doubt && other.kind !== 'held')];
+}
 
 /** Appends a full stop, unless the text, which may be the user's, already ends a sentence. */
 export const withFullStop = (text: string): string => text.replace(/(?<![.!?…])$/, '.');

@@ -4,7 +4,7 @@ import { isSecurityCause } from '../../../sim/catalogues/security-causes.ts';
 import { MAJORITY_PROMISE } from '../../../sim/checkers/promise-names.ts';
 import { attemptsMs } from '../../../sim/checkers/recovery/majority-serves.ts';
 import { finderBy } from '../../../sim/kernel/get-or-add.ts';
-import { counted, duration, grouped, listed } from '../../../sim/kernel/numbers.ts';
+import { counted, duration, grouped } from '../../../sim/kernel/numbers.ts';
 import type { Expectation, RunPlan } from '../../../sim/plan/plan.ts';
 import { LONG_OUTAGE_MS, type Outage, type RunResult } from '../../../sim/trace/result.ts';
 import { absentServersText, neverBack, serverNames } from '../absent-servers-text.ts';
@@ -14,7 +14,6 @@ import { rolloutsText, supervisionHarms, supervisorText } from '../supervision-t
 import { WITHOUT_SERVICE } from './expectation-findings.ts';
 import type { Finding } from './finding.ts';
 import { outageReasons, sessionReasons } from './chain-reasons.ts';
-import { promiseFinding } from './promise-findings.ts';
 import { lackText, longestOf, touches } from './reasons.ts';
 import { concernsClients } from '../../../sim/catalogues/refusals.ts';
 import { refusalReasons } from './setting-findings.ts';
@@ -39,7 +38,6 @@ export const harmsOf = (run: WholeRun): readonly HarmFinding[] =>
     refusal,
     supervision,
     noRecovery,
-    warning,
     limit,
     noServiceAtEnd,
     lostSessions,
@@ -68,8 +66,8 @@ const expectsEvent = (run: WholeRun, ...events: readonly string[]): boolean =>
       expectation.kind === 'event' && events.includes(expectation.event) && expectation.min > 0,
   );
 
-export const expectsVoidPromise = (run: WholeRun): boolean =>
-  expects(run, (expectation) => expectation.kind === 'promise' && expectation.is === 'void');
+export const expectsLostPromise = (run: WholeRun): boolean =>
+  expects(run, (expectation) => expectation.kind === 'promise' && expectation.is !== 'kept');
 
 /** A scenario expects an outage if it allows one of that length, or if it wants requests to fail at that time. */
 const expectsOutage = (met: readonly Expectation[], outage: Outage): boolean =>
@@ -98,7 +96,8 @@ function splitBrain(run: WholeRun): HarmFinding | undefined {
   const split = splitBrainText(run.result);
   if (split === undefined || run.result.harm !== undefined) return undefined;
   const next = [`${remedyAction({ id: 'sameMembers' })}.`];
-  return { subject: 'a split brain', what: split.sentence, why: [split.details], next, isExpected: false };
+  const isExpected = expects(run, ({ kind }) => kind === 'splitBrain');
+  return { subject: 'a split brain', what: split.sentence, why: [split.details], next, isExpected };
 }
 
 function refusal(run: WholeRun): HarmFinding | undefined {
@@ -151,16 +150,6 @@ function noRecovery(run: WholeRun): HarmFinding | undefined {
 
     isExpected: expects(run, (expectation) => expectation.kind === 'live' && !expectation.live),
   };
-}
-
-/** A broken promise that the run did not ask for. `what` names the defect, as a failure may hide the other rows. */
-function warning(run: WholeRun): HarmFinding | undefined {
-  const [broken] = run.result.warnings ?? [];
-  if (broken === undefined) return undefined;
-  const { kind: _kind, ...finding } = promiseFinding(broken, run);
-  const { defects = [] } = broken.brokenBy ?? {};
-  const what = `${broken.meaning ?? finding.what}${defects.length === 0 ? '' : ` That is the known defect ${listed(defects)}.`}`;
-  return { ...finding, what, isExpected: false };
 }
 
 /** Picks the outage to report: unexpected ones first, then those of the whole ensemble, then the longest. */

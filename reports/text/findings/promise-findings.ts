@@ -8,7 +8,12 @@ import { typedLinesOf } from '../../../sim/evidence/evidence-lines.ts';
 import { groupBy } from '../../../sim/kernel/get-or-add.ts';
 import { listed } from '../../../sim/kernel/numbers.ts';
 import { partyNames } from '../../../sim/plan/party-names.ts';
-import { type FaultResult, type PromiseResult, stateOfPromise } from '../../../sim/trace/result.ts';
+import {
+  failsItsRun,
+  type FaultResult,
+  type PromiseResult,
+  stateOfPromise,
+} from '../../../sim/trace/result.ts';
 import { type CheckStory, isSameFailure, isStory } from '../../../sim/trace/chain.ts';
 import { plainEvidence } from '../evidence-text.ts';
 import { harmSentence } from '../harm-text.ts';
@@ -32,6 +37,7 @@ export function promiseFindings(run: Run): Finding[] {
   const groups = groupBy(missed, (promise) =>
     [
       stateOfPromise(promise),
+      promise.isExpected,
       isPromise(promise.name),
       missed.findIndex((other) => sharesDefect(promise, other)),
       promise.libraryDefect?.id,
@@ -88,8 +94,7 @@ export function promiseFinding(
   return {
     ...base,
     ...(refused && { covers: [...base.covers, 'refused handshakes'] }),
-    kind:
-      voidedBy === undefined ? 'failed' : (split ?? promise.harm ?? 'none') === 'none' ? 'caution' : 'harm',
+    kind: failsItsRun(promise) ? 'failed' : (split ?? promise.harm ?? 'none') === 'none' ? 'caution' : 'harm',
     what: split?.sentence ?? whatBroke(promise),
     // The known defect of a library matters less than any other failure.
     harm: promise.libraryDefect ? undefined : (promise.harm ?? 'unknown'),

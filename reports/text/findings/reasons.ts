@@ -16,10 +16,6 @@ export interface Run {
   readonly plan?: RunPlan | undefined;
 }
 
-/** Whether a person wrote the plan. A file that Zabsim generated, shrank or recorded gets no advice on editing. */
-export const isHandWritten = (plan: RunPlan | undefined): boolean =>
-  plan?.idleFaults !== undefined && plan.recorded === undefined;
-
 const MAX_FAULTS = 3;
 
 /** Names the last faults up to `untilMs`. No rerun has tested them, so the sentence does not call them the cause. */

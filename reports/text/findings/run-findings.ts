@@ -1,10 +1,11 @@
 /** Turns the result of a run into its ranked findings. */
 import { assert } from '../../../protocol/assert.ts';
 import { newerReleaseText } from '../../../protocol/release/release.ts';
+import { isHandWritten } from '../../../sim/plan/plan.ts';
 import { PROMISES_ON_CLIENTS, PROMISES_ON_WRITES } from '../../../sim/checkers/promise-names.ts';
 import { counted, grouped, listed } from '../../../sim/kernel/numbers.ts';
 import { mayWrite } from '../../../sim/plan/steps.ts';
-import { hasFailure, untestedIn } from '../../../sim/trace/outcome.ts';
+import { harmIn, hasFailure, untestedIn } from '../../../sim/trace/outcome.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
 import { areCallsTelling, unrepeatableText } from '../java-evidence-text.ts';
 import { outagesText } from '../outages-text.ts';
@@ -12,6 +13,7 @@ import { sideEffectsText } from '../summary-text.ts';
 import {
   absentFailureCautions,
   caution,
+  exceptionTexts,
   gapCautions,
   guessCautions,
   javaCautions,
@@ -23,10 +25,10 @@ import {
 import { outageText } from './chain-reasons.ts';
 import { expectationFindings } from './expectation-findings.ts';
 import { withoutExplainedSteps, withoutNamedFaults } from './explained-steps.ts';
-import { failingStrictly, type Finding, firstLines, isFailure, ranked, subjectsOf } from './finding.ts';
+import { type Finding, firstLines, isFailure, ranked, subjectsOf, withFailingDoubt } from './finding.ts';
 import { promiseFindings } from './promise-findings.ts';
-import { faultsText, isHandWritten, longestOf, reproducedIn, type Run } from './reasons.ts';
-import { expectsVoidPromise, type HarmFinding, harmsOf, type WholeRun } from './harms.ts';
+import { faultsText, longestOf, reproducedIn, type Run } from './reasons.ts';
+import { expectsLostPromise, type HarmFinding, harmsOf, type WholeRun } from './harms.ts';
 
 export type Findings = readonly [Finding, ...Finding[]];
 
@@ -39,14 +41,13 @@ export function runFindings(run: WholeRun, isOneOfMany = false): Findings {
   // meant to hurt, and shrinking cuts a run off in the middle.
   const isBeside =
     (failures.length > 0 || absentFailureCautions(plan, result).length > 0) && !isHandWritten(plan);
-  const isExpected = expectsVoidPromise(run);
-  const expectsAll = isExpected && result.outcomes.every(({ kind }) => kind !== 'harm');
+  const expectsAll = expectsLostPromise(run) && harmIn(result.outcomes).length === 0;
   const voided = violations
     .filter((finding) => !isFailure(finding))
-    .map((finding) => ({ ...finding, isExpected }));
+    .map((finding) => ({ ...finding, isExpected: expectsAll }));
   // If the scenario expects a promise not to hold, the harm that follows counts as expected too.
   const following = (isBeside ? [] : harmsOf(run)).map((harm) =>
-    expectsAll ? { ...harm, isExpected } : harm,
+    expectsAll ? { ...harm, isExpected: true } : harm,
   );
   const harms = [...voided, ...following];
   // A failure may be the reason why something was not tested, so that finding then gets no advice.
@@ -65,17 +66,20 @@ export function runFindings(run: WholeRun, isOneOfMany = false): Findings {
     // User code that has failed does not reach its other checks, so they are not reported as untested.
     ...(isOneOfMany || isBeside || result.promises.some(({ message }) => message !== undefined)
       ? []
-      : untestedFindings(untested, plan, result.notShown && failures.length === 0).map(besideFailures)),
-    ...(isBeside ? [] : remarkFindings(result.outcomes, plan)),
+      : untestedFindings(untested, plan, result.notShown).map(besideFailures)),
+    ...(isOneOfMany || isBeside ? [] : remarkFindings(result.outcomes, plan)),
     ...cautionsOf(run),
   ]);
-  const [first, ...others] = withRecordedFirst(findings, run);
+  const [first, ...others] = result.failsStrict
+    ? withFailingDoubt(findings)
+    : withRecordedFirst(findings, run);
   // A harm is not listed as expected if one expectation allows it, but another one fails the run for it.
   const failedFor = failures.flatMap(subjectsOf);
   const expected = harms.filter((harm) => harm.isExpected && !failedFor.includes(harm.subject));
   if (first === undefined) return [passOf(run, expected)];
   assert(failures.length === 0 || isFailure(first), 'the report of a failed run begins with a failure');
-  const story = ['notTested', 'caution'].includes(first.kind) && result.faults.length > 0 ? storyOf(run) : [];
+  const story =
+    ['notShown', 'notTested', 'caution'].includes(first.kind) && result.faults.length > 0 ? storyOf(run) : [];
   const also = [...(first.also ?? []), ...expectedTexts(expected), ...story];
   return [{ ...first, also, expectedHarm: expectedTexts(expected)[0] }, ...others];
 }
@@ -129,8 +133,9 @@ function withHarms(
   const uncovered = ranked(
     harms.filter(({ subject }) => !told.has(subject)).map((harm): Finding => ({ kind: 'harm', ...harm })),
   );
+  const serious = harmIn(result.outcomes);
   const hasSeriousHarm =
-    result.outcomes.some(({ kind }) => kind === 'harm') &&
+    serious.length > 0 &&
     result.promises.every(({ name, voidedBy }) => voidedBy === undefined || !told.has(name));
   const [main, ...rest] = hasSeriousHarm ? uncovered : [...failures.slice(0, 1), ...uncovered];
   if (main === undefined) return [...failures];
@@ -140,7 +145,10 @@ function withHarms(
     also: [...(rest.length === 0 ? [] : [rest.map(({ what }) => what).join(' ')]), ...(main.also ?? [])],
   };
   if (!hasSeriousHarm) return [joined, ...failures.slice(1)];
-  return [...failures, result.notShown ? failingStrictly(joined) : joined];
+  return [
+    ...failures,
+    { ...joined, kind: 'failed', next: [...exceptionTexts(serious), ...(main.next ?? [])] },
+  ];
 }
 
 const cautionsOf = ({ plan, result, ofOtherSeeds }: WholeRun): Finding[] => [
@@ -249,7 +257,7 @@ export function balanceText(run: WholeRun, [first]: Findings): string {
   const missed = new Set(result.promises.flatMap((promise) => (promise.kept ? [] : promise.name)));
   const idle = relevant.filter(({ name, outcome }) => outcome === 'notTested' && !missed.has(name));
   const newer = newerReleaseText(result.release);
-  const other = promises.some(({ name }) => missed.has(name)) || result.warnings ? 'other ' : '';
+  const other = promises.some(({ name }) => missed.has(name)) ? 'other ' : '';
   return [
     ...(first.kind === 'held' || isFailure(first) ? [] : ['That does not fail the run.']),
     ...(first.kind === 'held' || missed.size > 0 ? [] : [...heldTexts(result), ...intactTexts(run)]),

@@ -1,4 +1,4 @@
-import { isBroken, type PromiseResult, type RunResult } from '../../../sim/trace/result.ts';
+import { failsItsRun, type PromiseResult, type RunResult } from '../../../sim/trace/result.ts';
 
 /** Campaigns and failure files treat the first missed expectation of a run as a broken promise of this name. */
 export const EXPECTATION = 'expectation';
@@ -14,7 +14,7 @@ export function failuresIn({ promises, expectations }: RunResult): readonly Prom
       shape: `${EXPECTATION}/${text}`,
       ...(chain && { chain }),
     }));
-  return [...promises.filter(isBroken), ...missed.slice(0, 1)];
+  return [...promises.filter(failsItsRun), ...missed.slice(0, 1)];
 }
 
 /** The text of the expectation that such a failure has missed. */

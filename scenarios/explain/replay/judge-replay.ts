@@ -8,7 +8,6 @@ import { findResponsibleDefects } from '../../history/runs/defect-finder.ts';
 import { explainBrokenPromises, seedFor } from '../../history/responsible-defects.ts';
 import { driveAsync } from '../../io/drive-search.ts';
 import { runToEnd } from '../../io/run-to-end.ts';
-import { judged } from '../../series/green.ts';
 import { hasOwnRepairs, OTHER_SEEDS, repeatsCode } from './other-seeds.ts';
 import {
   courseOf,
@@ -18,7 +17,6 @@ import {
   idleInAll,
   type RecordedFailure,
   sameFailureIn,
-  STRICT,
 } from './recording.ts';
 import { isPromise } from '../../../sim/checkers/promise-names.ts';
 
@@ -149,9 +147,8 @@ async function runUntilFailure(replay: Replay, seeds: readonly string[], { signa
     onSeed?.(seed);
     const run = await runToEnd({ scenario: result.scenario, plan, seed, options: { slices: false } }, signal);
     if (run === undefined) return undefined;
-    const other = recorded.promise === STRICT ? judged(run, { isOneOfMany: true }) : run;
-    if (sameFailureIn(other, recorded) !== undefined) return { passed, failed: other };
-    passed.push(summaryOf(replay, other));
+    if (sameFailureIn(run, recorded) !== undefined) return { passed, failed: run };
+    passed.push(summaryOf(replay, run));
   }
   return { passed };
 }

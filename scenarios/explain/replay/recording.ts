@@ -1,17 +1,20 @@
 /** What a failure file or a token records of a failed run, and whether another run has the same failure and faults. */
 import { textKey } from '../../../sim/kernel/keyed-draws.ts';
 import type { RecordedPlan, RunPlan } from '../../../sim/plan/plan.ts';
+import { harmIn } from '../../../sim/trace/outcome.ts';
 import {
   type FaultResult,
-  isBroken,
+  failsItsRun,
   type PromiseResult,
   type RunResult,
   stateOfPromise,
 } from '../../../sim/trace/result.ts';
 import { EXPECTATION, expectationIn } from './failures.ts';
 
-/** The name of the failure of a run that fails only because of strict mode. */
+/** The stored name of a failure without a promise or an expectation: unexpected harm, or something not shown. */
 export const STRICT = 'strict';
+/** The rule that is recorded with that name if the run has failed only for a doubt, under `--strict`. */
+export const DOUBT = 'doubt';
 /** The rule that is recorded for a promise that could not be judged, which also fails a run. */
 export const NOT_JUDGED = 'not-judged';
 
@@ -33,16 +36,18 @@ export function ruleOf({ rule, shape = '' }: Pick<PromiseResult, 'rule' | 'shape
 }
 
 /** Every reason for which the run has failed. */
-export function failuresOfRun({ promises, expectations, notShown }: RunResult): readonly RunFailure[] {
+export function failuresOfRun(result: RunResult): readonly RunFailure[] {
+  const { promises, expectations, outcomes, notShown, failsStrict } = result;
   return [
-    ...promises.filter(isBroken).map(({ name, rule }) => ({ promise: name, rule, subject: name })),
+    ...promises.filter(failsItsRun).map(({ name, rule }) => ({ promise: name, rule, subject: name })),
     ...expectations
       .filter(({ met }) => !met)
       .map(({ text }) => ({ promise: EXPECTATION, rule: digestOf(text), subject: text })),
     ...promises
       .filter((promise) => stateOfPromise(promise) === 'unknown')
       .map(({ name }) => ({ promise: name, rule: NOT_JUDGED, subject: name })),
-    ...(notShown === true ? [{ promise: STRICT, subject: STRICT }] : []),
+    ...(notShown === true || harmIn(outcomes).length > 0 ? [{ promise: STRICT, subject: STRICT }] : []),
+    ...(failsStrict === true ? [{ promise: STRICT, rule: DOUBT, subject: STRICT }] : []),
   ];
 }
 
@@ -58,8 +63,11 @@ export const sameFailureIn = (
   );
 
 /** Whether the run could have had the recorded failure, and has kept its promise or met its expectation. */
-export function hasHeld({ outcomes, verdict }: RunResult, { promise, rule }: RecordedFailure): boolean {
-  if (promise === STRICT) return verdict === 'kept';
+export function hasHeld(
+  { outcomes, outcome: ofRun }: RunResult,
+  { promise, rule }: RecordedFailure,
+): boolean {
+  if (promise === STRICT) return ofRun === 'held';
   const parts = outcomes.filter(({ kind, name }) =>
     promise === EXPECTATION
       ? kind === 'expectation' && (rule === undefined || digestOf(name) === rule)

@@ -6,11 +6,11 @@ import { counted, duration } from '../../../sim/kernel/numbers.ts';
 import type { ClientPlan } from '../../../sim/plan/client-plan.ts';
 import type { Ending, Fault, Trigger } from '../../../sim/plan/fault-plan.ts';
 import { FOR_EVER } from '../../../sim/plan/plan-defaults.ts';
-import { expectationKind } from '../../../sim/expectations/catalogue.ts';
+import { expectationKind, expectationText } from '../../../sim/expectations/catalogue.ts';
 import type { Expectation, RunPlan } from '../../../sim/plan/plan.ts';
 import { withShortHosts } from '../names.ts';
 import { defaultSettlingMs } from '../phases.ts';
-import { withSubstitutes, withTimeline } from '../../../sim/plan/edit-plan.ts';
+import { fieldsWithSubstitutes, withSubstitutes, withTimeline } from '../../../sim/plan/edit-plan.ts';
 import { scenarioNames } from '../../../sim/plan/text/names.ts';
 import { definitionOf } from '../../../sim/catalogues/fault-kinds.ts';
 import { withTimes } from '../distribution.ts';
@@ -19,10 +19,10 @@ import { moved } from '../../../sim/plan/move-times.ts';
 /**
  * Moves a scenario to the servers of another ensemble:
  * - Every server gets a substitute. Roles such as `leader` need none.
- * - If the other ensemble has a longer timeout, the scenario slows down in proportion, so long faults still exceed it.
  * - The `otherLines` that the scenario adds are part of what it tests, so they apply beside those of the zoo.cfg.
- * - Expectations are dropped, because they describe what happens in the scenario's own ensemble.
- * - Limits for outages and latencies are kept, because they say what users accept.
+ * - The user's own scenario keeps its times and all its expectations: they are what the user wants to know.
+ * - Any other was written for its own timeouts, and is `borrowed`. It slows down by the factor `stretch`, so that long
+ *   faults still exceed them. Of its expectations, only the limits for outages and latencies stay.
  *
  * `config` is the path of the zoo.cfg, as the user wrote it. If the other ensemble lacks servers that the scenario
  * needs, the result says so in `needs`.
@@ -32,7 +32,7 @@ export function replaceEnsemble(
   zooCfg: EnsembleConfig,
   config: string,
   addedLines = '',
-  stretch = stretchFactor(plan, zooCfg),
+  borrowed?: { readonly stretch: number },
 ): { readonly plan: RunPlan } | { readonly needs: string } {
   const otherLines = joinedLines(addedLines, zooCfg.otherLines);
   const ensemble = { ...zooCfg, otherLines, servers: withShortHosts(zooCfg.servers) };
@@ -44,10 +44,14 @@ export function replaceEnsemble(
     needed.add(sid);
     return substitutes.get(sid) ?? sid;
   };
-  const stretched = stretchTimes(plan, stretch);
+  const stretched = stretchTimes(plan, borrowed?.stretch ?? 1);
   const timeline = stretched.timeline
     .map((entry) => withSubstitutes(entry, substituteOf))
     .map((entry) => ({ ...entry, fault: withKeptLines(entry.fault, zooCfg.otherLines, addedLines) }));
+  const kept = borrowed ? plan.expectations.filter(isLimit) : plan.expectations;
+  const expectations = kept.map((one) =>
+    movedExpectation(one, substituteOf, [own.servers, ensemble.servers]),
+  );
   const missing = own.servers.findLast(
     ({ sid, learnerType }) => !substitutes.has(sid) && (needed.has(sid) || learnerType === 'OBSERVER'),
   );
@@ -67,7 +71,7 @@ export function replaceEnsemble(
       ...client,
       servers: serversOf(client, own.servers, ensemble.servers, substitutes),
     })),
-    expectations: plan.expectations.filter(isLimit),
+    expectations,
     settlingMs: Math.max(plan.settlingMs, defaultSettlingMs(ensemble)),
     serverReleases: serverReleases?.flatMap(({ sid, release }) => {
       const substitute = substitutes.get(sid);
@@ -77,7 +81,7 @@ export function replaceEnsemble(
     captions: undefined,
     recorded: undefined,
   };
-  const description = `${plan.description}\n${differences(plan, replaced, zooCfg)}`.trim();
+  const description = `${plan.description}\n${differences(plan, replaced, zooCfg, borrowed?.stretch)}`.trim();
   return { plan: withTimeline({ ...replaced, description }, timeline) };
 }
 
@@ -93,6 +97,22 @@ function withKeptLines(fault: Fault, ofFile: string, addedLines: string): Fault 
 const isLimit = (expectation: Expectation): boolean =>
   expectationKind(expectation.kind).isLimit?.(expectation) === true;
 
+/** The same expectation about the substitutes. A text that the scenario has written itself stays as it is. */
+function movedExpectation(
+  expectation: Expectation,
+  substituteOf: (sid: Sid) => Sid,
+  [own, others]: readonly [readonly ServerSpec[], readonly ServerSpec[]],
+): Expectation {
+  const { server } = 'server' in expectation ? expectation : {};
+  const other = {
+    ...expectation,
+    ...(server !== undefined && { server: substituteOf(server) }),
+    ...(expectation.kind === 'event' && { fields: fieldsWithSubstitutes(expectation, substituteOf) }),
+  };
+  const isWritten = expectation.text !== expectationText(expectation, scenarioNames(own, []));
+  return isWritten ? other : { ...other, text: expectationText(other, scenarioNames(others, [])) };
+}
+
 /** Says how many servers of its type an ensemble needs to have `last`: `4 participants` for the fourth one. */
 function countUpTo(last: ServerSpec, servers: readonly ServerSpec[]): string {
   const count = servers.filter(
@@ -106,10 +126,10 @@ function differences(
   own: RunPlan,
   { config = '', ensemble, expectations }: RunPlan,
   zooCfg: EnsembleConfig,
+  factor = 1,
 ): string {
   const ofFile = pairsIn(zooCfg.otherLines);
   const added = otherLinesOf([...pairsIn(ensemble.otherLines)].filter(([key]) => !ofFile.has(key)));
-  const factor = stretchFactor(own, ensemble);
   const timeout = pacingTimeout(ensemble);
   const times = [ensemble, own.ensemble].map((one) => duration(PACING_MS[timeout](one))).join(' instead of ');
   const applying =

@@ -34,11 +34,18 @@ export function campaignOutcome(report: JudgedReport): Outcome {
   return report.runs === 0 || report.interrupted || report.notJudged !== undefined ? 'notTested' : 'held';
 }
 
+/** The outcome that counts for green. A shard or one run is a part of a campaign, whose other runs may test the rest. */
+export function shownBy(report: JudgedReport): Outcome {
+  const outcome = campaignOutcome(report);
+  const isPart = (report.shard ?? report.only) !== undefined && report.notJudged === undefined;
+  return isPart && outcome === 'notTested' ? 'held' : outcome;
+}
+
 /** Marks a campaign that is red although nothing has failed. */
 export const judgedCampaign = <Report extends JudgedReport>(
   report: Report,
   { isStrict, hasDoubts }: Judging = {},
-): Report => ({ ...report, ...whyRed({ outcome: campaignOutcome(report), hasDoubts }, isStrict) });
+): Report => ({ ...report, ...whyRed({ outcome: shownBy(report), hasDoubts }, isStrict) });
 
 export const neverTestedIn = (report: JudgedReport): readonly PartOutcome[] =>
   untestedIn([

@@ -32,7 +32,7 @@ export async function findResponsibleDefects(
     );
     if (rerun === undefined) return undefined;
     onRerun(++reruns);
-    return { promises: [...rerun.promises, ...(rerun.warnings ?? [])], asked };
+    return { promises: rerun.promises, asked };
   });
   return search?.found;
 }

@@ -29,7 +29,7 @@ export interface Health {
   hurry(): void;
 }
 
-/** Whether the scenario asks for `majority-serves`, so that a violation fails the run. */
+/** Whether the scenario asks for `majority-serves`, so that the run has to test it. */
 export const asksForMajority = (plan: RunPlan): boolean =>
   allFaults(plan).some(({ fault }) => fault.kind === 'healOnly') ||
   (plan.ownChecks?.includes(MAJORITY_PROMISE) !== true &&

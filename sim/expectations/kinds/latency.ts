@@ -5,8 +5,8 @@ import { clockTime, fromMs, toMs } from '../../kernel/time.ts';
 import type { RequestKind } from '../../plan/plan.ts';
 import { FOR_EVER } from '../../plan/plan-defaults.ts';
 import { hasReply, outcomeOfAnswer } from '../../trace/answers.ts';
-import { failed, held, notTested } from '../../trace/outcome.ts';
-import { type Definition, type Judge, type Judgement, remark } from '../definition.ts';
+import { type Decision, failed, held, notTested } from '../../trace/outcome.ts';
+import type { Definition, Judge } from '../definition.ts';
 import { missedFaults, momentOf } from '../requests.ts';
 import type { EndedRequest, RunObserver } from '../run-observer.ts';
 import { beyondScenario, DURING, isInWindow, type Window, windowText } from '../window.ts';
@@ -65,7 +65,7 @@ class Latencies {
     }
   }
 
-  decide(run: RunObserver): Judgement {
+  decide(run: RunObserver): Decision {
     const { share, requests } = this.#limit;
     const replies = this.#replies + this.#healed;
     if (replies + this.#waiting + this.#lost === 0) return failed('no such request ended in that time');
@@ -79,9 +79,9 @@ class Latencies {
   }
 
   /** The limit was met. If it is longer than the run, it is not tested, and often a typo: `500m` for `500ms`. */
-  #met(endMs: number): Judgement {
+  #met(endMs: number): Decision {
     if (this.#limit.maxMs < endMs) return held(this.#witness(), this.#slowest);
-    return remark(
+    return notTested(
       `no reply can miss a limit of ${grouped(Math.round(this.#limit.maxMs))} ms in a scenario of ${duration(endMs)}; ${this.#witness()}`,
     );
   }

@@ -110,6 +110,8 @@ class Trees {
   }
 
   #absent(what: string, attempts: number, count: number): Decision {
+    if (attempts === 0 && this.#creations.lackedParent)
+      return notTested(`${what} never existed, because each create failed for lack of its parent (NONODE)`);
     if (attempts === 0)
       return notTested(
         `no client tried to create ${what}${this.#wanted.atMs === undefined ? '' : ' before that time'}`,

@@ -1,9 +1,9 @@
 /** Judges the expectations of a scenario. */
 import { expectationKind } from '../../expectations/catalogue.ts';
-import type { EndOfRun, Judgement } from '../../expectations/definition.ts';
+import type { EndOfRun } from '../../expectations/definition.ts';
 import type { RunObserver } from '../../expectations/run-observer.ts';
 import type { Expectation, RunPlan } from '../../plan/plan.ts';
-import { failed, notTested, type PartOutcome } from '../../trace/outcome.ts';
+import { type Decision, failed, notTested, type PartOutcome } from '../../trace/outcome.ts';
 import type { ExpectationResult } from '../../trace/result.ts';
 import { decideKept, recovered } from '../outcomes.ts';
 
@@ -40,11 +40,7 @@ export const untestedExpectations = ({ expectations }: RunPlan, why: string): re
   expectations.map(({ text }) => judged(text, notTested(why)));
 
 /** Notes in a failed expectation that user code has replaced the client's activities, for which it was likely meant. */
-function withCodeNamed(
-  decision: Judgement,
-  expectation: Expectation,
-  withCode: readonly string[],
-): Judgement {
+function withCodeNamed(decision: Decision, expectation: Expectation, withCode: readonly string[]): Decision {
   if (decision.outcome !== 'failed') return decision;
   if (!('client' in expectation) || expectation.kind === 'outage') return decision;
   const names = withCode.filter((name) => name === (expectation.client ?? name));
@@ -52,7 +48,7 @@ function withCodeNamed(
   return failed(`${decision.why}; code has replaced whatever the scenario lets ${names.join(', ')} do`);
 }
 
-export function judged(text: string, decision: Judgement): JudgedExpectation {
+export function judged(text: string, decision: Decision): JudgedExpectation {
   const part = { kind: 'expectation', name: text, ...decision } as const;
   if (part.outcome === 'held') {
     const { witness, measured } = part;

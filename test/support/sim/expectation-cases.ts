@@ -27,10 +27,10 @@ timeline:
   - { at: 10s, crash: zk4 }
 duration: 12s`;
 
-/** The entry, and the beginning of its mark and its words. `-` marks a remark. */
+/** The entry, and the beginning of its mark and its words. */
 type Case = readonly [entry: string, decision: string];
 
-const BEFORE_FAULT = '- it was met only before the first fault';
+const BEFORE_FAULT = '! it was met only before the first fault';
 
 export const CASES: Readonly<Record<ExpectationKind, readonly Case[]>> = {
   leader: [
@@ -58,7 +58,7 @@ export const CASES: Readonly<Record<ExpectationKind, readonly Case[]>> = {
     ['session: Expired, client: alice', '✘ never'],
   ],
   latency: [
-    ['latency: writes, atMost: 200m', '- no reply can miss a limit of 12,000,000 ms in a scenario of 12.0 s'],
+    ['latency: writes, atMost: 200m', '! no reply can miss a limit of 12,000,000 ms in a scenario of 12.0 s'],
     ['latency: writes, atMost: 11s', '✔ the slowest of 5'],
     ['latency: writes, atMost: 1us', '✘ 5 of 5 took longer'],
   ],
@@ -112,6 +112,10 @@ export const CASES: Readonly<Record<ExpectationKind, readonly Case[]>> = {
   live: [
     ['live: true', '✔ a write was answered'],
     ['live: false', '✘ a write was answered'],
+  ],
+  splitBrain: [
+    ['splitBrain: false', '✔ there was none'],
+    ['splitBrain: true', '✘ there was none'],
   ],
   outage: [
     ['outage: { atMost: 1s }', '✔ there was no outage'],

@@ -63,6 +63,7 @@ export function judgeAll(
     promises: [],
     liveness: { live: false },
     expiredSessions: [],
+    splitBrains: [],
     ...end,
     outages,
     outageLimits,

@@ -15,7 +15,7 @@ import { findingsLines } from '../../../text/findings/findings-text.ts';
 import { withChain } from '../../../text/findings/chain-reasons.ts';
 import { checkerCluesOf, promiseFinding } from '../../../text/findings/promise-findings.ts';
 import type { Run } from '../../../text/findings/reasons.ts';
-import { campaignVerdictText, markOf, strictReasons } from '../../../text/fuzz-text.ts';
+import { campaignVerdictText, markOf, notShownReasons } from '../../../text/fuzz-text.ts';
 import { clientLines } from '../../../text/java-clients-text.ts';
 import { BROKEN, KEPT } from '../../../text/outcome-text.ts';
 import { UNWRAPPED } from '../../../text/znode-history-text.ts';
@@ -100,7 +100,7 @@ export function testWithoutFailure(report: CampaignReport, test: string): TestRe
       : `Only the run ${seed}/${only} was made. Changed code takes another course, so run the whole test too.`,
   ]);
   if (report.notShown) {
-    const headline = cut(`No run has failed, but ${strictReasons(report).join('; ')}.`);
+    const headline = cut(`No run has failed, but ${notShownReasons(report).join('; ')}.`);
     return { outcome: 'failed', mark: BROKEN, headline, details, seed };
   }
   const [mark] = markOf(report, UNWRAPPED);

@@ -133,17 +133,13 @@ duration: 5m`);
   });
 });
 
-describe('a violation', () => {
-  it('is only a warning in a run that does not ask for the promise', () => {
-    const result = runSimulation(scenario(HUNG, '', 'ZABSIM-49'), '1');
-    expect(result).toMatchObject({ verdict: 'kept', warnings: [{ name: NAME, harm: 'serviceDown' }] });
-    expect([...result.promises, ...result.outcomes].map(({ name }) => name)).not.toContain(NAME);
-  });
-
-  it('fails a run that expects the promise', () => {
-    const result = runSimulation(scenario(HUNG, EXPECTED, 'ZABSIM-49'), '1');
-    expect([result.verdict, result.warnings]).toEqual(['broken', undefined]);
-  });
+it.each([
+  ['expects the promise', EXPECTED],
+  ['does not ask for the promise', ''],
+])('a violation fails a run that %s', (_, expected) => {
+  const result = runSimulation(scenario(HUNG, expected, 'ZABSIM-49'), '1');
+  expect(result.verdict).toBe('broken');
+  expect(result.promises.find(({ name }) => name === NAME)).toMatchObject({ harm: 'serviceDown' });
 });
 
 describe('a sick leader', () => {

@@ -41,7 +41,7 @@ describe('the answers of a round', () => {
         ...recordOf([], plan, real.result),
         real: reportedRound({ ...round, ...comparison }, { command: '' }),
       });
-    reporter.endScenario?.({ untested: [], notShown: false });
+    reporter.endScenario?.({ untested: [] });
     expect(text).toMatch(/^! Caution: Real servers and the simulator differ in an answer/);
     expect(text).not.toContain('no client got a wrong answer');
   });
