@@ -3,7 +3,7 @@ import type { RunPlan } from '../../sim/plan/plan.ts';
 import { ZnodeHistory } from '../../sim/chains/evidence/znode-history.ts';
 import { historyOfPath } from '../../sim/chains/evidence/history-steps.ts';
 import { runSeries, type SeriesEnd } from '../../scenarios/series/run-series.ts';
-import { withFurtherSeeds } from '../../scenarios/series/further-seeds.ts';
+import { furtherSeeds } from '../../scenarios/series/further-seeds.ts';
 import { campaignRunIn } from '../../reports/text/reproduce.ts';
 import { printable } from '../text/display-width.ts';
 import { runSeedNote, scenarioSeedNote } from '../text/fuzz-messages.ts';
@@ -265,10 +265,11 @@ function runSeeds(context: RunContext, source: PlanSource, seeds: Seeds): Promis
 /** Tries further seeds if the run has left something untested, and says which one the report shows. */
 async function bestOfSeeds(context: RunContext, first: RunRecord): Promise<RunRecord> {
   const { scenario, seed: drawn } = first.result;
-  const best = await withFurtherSeeds(first, async (seed) => {
+  const tried = await driveAsync(furtherSeeds(first), async (seed) => {
     const run = await runOnce(context, { scenario, seed, plan: first.plan }, () => `trying the seed ${seed}`);
     return 'result' in run ? run : undefined;
   });
+  const best = tried?.found ?? first;
   if (best.result.outcome === first.result.outcome) return best;
   context.progress.clear();
   const shown = `the report shows ${best.result.seed}`;

@@ -10,17 +10,15 @@ const MAX_EVENTS = 2_000_000;
 
 /**
  * Returns the first run that fails or tests everything. If there is none, it returns `first`, in which each part has
- * held that any seed has tested. `make` makes the run with a seed, or returns undefined if it is interrupted.
+ * held that any seed has tested. It yields each further seed, and is given the run with that seed.
  */
-export async function withFurtherSeeds<Made extends { readonly result: RunResult }>(
+export function* furtherSeeds<Made extends { readonly result: RunResult }>(
   first: Made,
-  make: (seed: string) => Promise<Made | undefined>,
-): Promise<Made> {
+): Generator<string, Made, Made> {
   let { result } = first;
   const count = Math.min(MAX_SEEDS, Math.ceil(MAX_EVENTS / Math.max(1, result.events)));
   for (let number = 1; number <= count && result.outcome === 'notTested'; number++) {
-    const other = await make(`${first.result.seed}.${number}`);
-    if (other === undefined) break;
+    const other = yield `${first.result.seed}.${number}`;
     if (other.result.outcome !== 'notTested') return other;
     result = withPartsOf(other.result, result);
   }

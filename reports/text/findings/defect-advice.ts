@@ -1,5 +1,5 @@
 /** Whose mistake a broken promise is, and what helps: an upgrade that was tried, or a workaround that fits the run. */
-import { factsOf, versionsWith } from '../../../protocol/release/release.ts';
+import { factsOf, versionIn, versionsWith, withoutDefects } from '../../../protocol/release/release.ts';
 import { compareVersions, NEWEST } from '../../../protocol/release/versions.ts';
 import { fixedText, repairsOf, successorsIn } from '../../../scenarios/history/defect-releases.ts';
 import { harmsUpgrades, upgradeCandidates } from '../../../scenarios/history/upgrade-candidates.ts';
@@ -37,13 +37,19 @@ export function blameOf(promise: Broken, release: string | undefined, namedStep?
   if (!isPromise(name)) return {};
   const why = brokenBy === undefined ? [] : [`${causeText([name], brokenBy, release)}.`];
   if (brokenBy !== undefined && brokenBy.defects.length > 0)
-    return { why, next: againstDefects([promise], release), commands: historyCommands(brokenBy.defects) };
+    return { why, next: [...againstDefects([promise], release), ...exceptionFor(brokenBy.defects, release)], commands: historyCommands(brokenBy.defects) };
   const suspect = stepRule ? "Zabsim's model" : 'ZooKeeper or of Zabsim';
   return {
     why: stepRule ? [`${suspect} broke a step rule of ${name}.`, ...consequencesText(promise), ...why] : why,
     next: [`Check your changes to the servers. Without any, report this as a defect of ${suspect}.`],
   };
 }
+
+/** The line with which a user accepts known defects. A release that is only a list of defects was chosen for them. */
+const exceptionFor = (defects: readonly string[], release: string | undefined): string[] =>
+  release === undefined || versionIn(release) === undefined
+    ? []
+    : [`To test without ${defects.length === 1 ? 'it' : 'them'}, give \`release: ${withoutDefects(release, defects)}\`.`];
 
 function settingReasons(name: string, givenUpBy: NonNullable<Broken['givenUpBy']>): Reasons {
   const why = [`With ${givenUpBy}, the ensemble gives ${name} up.`];
