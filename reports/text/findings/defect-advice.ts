@@ -37,7 +37,11 @@ export function blameOf(promise: Broken, release: string | undefined, namedStep?
   if (!isPromise(name)) return {};
   const why = brokenBy === undefined ? [] : [`${causeText([name], brokenBy, release)}.`];
   if (brokenBy !== undefined && brokenBy.defects.length > 0)
-    return { why, next: [...againstDefects([promise], release), ...exceptionFor(brokenBy.defects, release)], commands: historyCommands(brokenBy.defects) };
+    return {
+      why,
+      next: [...againstDefects([promise], release), ...exceptionFor(brokenBy.defects, release)],
+      commands: historyCommands(brokenBy.defects),
+    };
   const suspect = stepRule ? "Zabsim's model" : 'ZooKeeper or of Zabsim';
   return {
     why: stepRule ? [`${suspect} broke a step rule of ${name}.`, ...consequencesText(promise), ...why] : why,
@@ -49,7 +53,9 @@ export function blameOf(promise: Broken, release: string | undefined, namedStep?
 const exceptionFor = (defects: readonly string[], release: string | undefined): string[] =>
   release === undefined || versionIn(release) === undefined
     ? []
-    : [`To test without ${defects.length === 1 ? 'it' : 'them'}, give \`release: ${withoutDefects(release, defects)}\`.`];
+    : [
+        `To test without ${defects.length === 1 ? 'it' : 'them'}, give \`release: ${withoutDefects(release, defects)}\`.`,
+      ];
 
 function settingReasons(name: string, givenUpBy: NonNullable<Broken['givenUpBy']>): Reasons {
   const why = [`With ${givenUpBy}, the ensemble gives ${name} up.`];
