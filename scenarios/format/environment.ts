@@ -152,6 +152,10 @@ export const environmentKeys = {
     .describe(
       'For real servers in virtual time: the Java methods in which threads sometimes stop for longer.',
     ),
+  mayLeaveOut: z
+    .array(z.string(), { error: 'a list of settings' })
+    .optional()
+    .describe('The settings without which the run may pass, although they could change its result.'),
   startLater: serverList
     .optional()
     .describe('The servers that are down until a `restart` starts them, or until they become members.'),
@@ -182,6 +186,7 @@ export function readEnvironment(
     processes,
     preempt,
     suspend,
+    mayLeaveOut,
     startLater,
     supervisor,
     dns,
@@ -199,6 +204,7 @@ export function readEnvironment(
     processes: readFields(PROCESSES, processes, names, file),
     ...(preempt && { preempt }),
     ...(suspend && { suspend }),
+    ...(mayLeaveOut && { mayLeaveOut }),
     ...(startLater && { startLater: readStartLater(startLater, names, file.at('startLater')) }),
     ...(supervisor && { supervisor: readFields(SUPERVISOR, supervisor, names, file) }),
     ...(dns && { dns: readFields(DNS, dns, names, file) }),
@@ -265,7 +271,7 @@ function readClocks(
 
 /** Writes the environment as far as it differs from the default. */
 export const environmentLines = (
-  { network, sites, disks, data, clocks, processes, preempt, suspend, startLater, supervisor, dns }: RunPlan,
+  { network, sites, disks, data, clocks, processes, startLater, supervisor, dns, ...lists }: RunPlan,
   nameOf: NameOf,
 ): Lines => [
   ...block('network', pairs(writeFields(NETWORK, network, nameOf))),
@@ -282,7 +288,8 @@ export const environmentLines = (
     ),
   ),
   ...block('processes', pairs(writeFields(PROCESSES, processes, nameOf))),
-  ...pairs({ preempt, suspend, startLater: startLater?.map(nameOf) }),
+  ...pairs({ preempt: lists.preempt, suspend: lists.suspend, startLater: startLater?.map(nameOf) }),
+  ...pairs({ mayLeaveOut: lists.mayLeaveOut }),
   ...(supervisor === undefined ? [] : supervisorLines(supervisor, nameOf)),
   ...(dns === undefined ? [] : block('dns', pairs(writeFields(DNS, dns, nameOf)))),
 ];

@@ -50,6 +50,8 @@ export interface RunPlan {
   readonly preempt?: readonly string[] | undefined;
   /** The methods in which those threads now and then stop for longer than a commit takes. */
   readonly suspend?: readonly string[] | undefined;
+  /** The settings that the run need not apply, although they could change its result. */
+  readonly mayLeaveOut?: readonly string[] | undefined;
   /** Undefined: a process that has ended stays down until something starts it. */
   readonly supervisor?: SupervisorPlan | undefined;
   /** Without it, names always resolve and addresses never change. */

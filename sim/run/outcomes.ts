@@ -72,7 +72,7 @@ export function outcomesOf(
     ...emptyScenarioParts(plan, result, facts),
     ...unexpectedHarm(plan, result),
     ...unreadProbeParts(plan),
-    ...credentialParts(plan),
+    ...settingParts(plan),
   ];
   return { outcome: worstOutcome(outcomes), outcomes };
 }
@@ -272,6 +272,13 @@ function unreadProbeParts(plan: RunPlan): readonly PartOutcome[] {
   return [...names].map((name) => ({ kind: 'probe', name, ...notTested('Zabsim has not read it') }));
 }
 
-function credentialParts(plan: RunPlan): readonly PartOutcome[] {
-  return traitsOf(plan).unmetSettings.map(([name, why]) => ({ kind: 'setting', name, ...notTested(why) }));
+/** Reports each setting that could change the result, and that the run has left out, unless the scenario allows that. */
+function settingParts(plan: RunPlan): readonly PartOutcome[] {
+  return traitsOf(plan)
+    .unmetSettings.filter(([name]) => plan.mayLeaveOut?.includes(name) !== true)
+    .map(([name, why]) => ({
+      kind: 'setting',
+      name,
+      ...notTested(`${why}; to run without it, add \`mayLeaveOut: [${name}]\` to the scenario`),
+    }));
 }

@@ -62,6 +62,7 @@ const KEY_TABLES: Readonly<Record<string, KeyTable>> = {
     processes: '#process-and-thread-delays',
     preempt: '#process-and-thread-delays',
     suspend: '#process-and-thread-delays',
+    mayLeaveOut: 'real-servers.md#settings-that-are-left-out',
     sites: '#sites-data-centres-and-zones',
     startLater: '#servers-that-start-later',
     data: '#the-size-of-the-data',

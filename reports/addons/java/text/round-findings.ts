@@ -62,11 +62,15 @@ export function roundFindings(
   run: Pick<RunRecord, 'plan' | 'result'>,
   findings: Findings,
 ): Findings {
+  // A setting that could change the result has a finding of its own.
+  const withheld = (round.settings?.withheld ?? []).filter(
+    ({ key }) => !run.result.outcomes.some(({ name }) => name === key),
+  );
   const [first = findings[0], ...others] = ranked([
     ...findings
       .filter(({ kind }) => kind !== 'held')
       .map((finding) => withMissedCalls(withDefects(withStruckCalls(finding, run), round, run.plan), round)),
-    ...(round.settings ? withheldTexts(round.settings) : []).map((text) => caution(text)),
+    ...withheldTexts({ withheld }).map((text) => caution(text)),
     ...((round.agrees && !hasOtherAnswer(round)) || hasRefusals(round) ? [] : [disagreement(round)]),
     ...unrepeatableText(`Round ${round.number}`, round).map((text) => caution(text)),
   ]);

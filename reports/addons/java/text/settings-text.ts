@@ -3,7 +3,7 @@ import type { SettingsOfRun } from '../../../../sim/addons/java/plan/real-settin
 import { groupBy } from '../../../../sim/kernel/get-or-add.ts';
 import { cutList, listed } from '../../../../sim/kernel/numbers.ts';
 
-export const withheldTexts = ({ withheld }: SettingsOfRun): string[] =>
+export const withheldTexts = ({ withheld }: Pick<SettingsOfRun, 'withheld'>): string[] =>
   [...groupBy(withheld, ({ why }) => why)].map(
     ([why, lines]) => `The real servers run without ${listed(lines.map(({ key }) => key))} (${why}).`,
   );

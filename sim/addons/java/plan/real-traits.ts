@@ -1,8 +1,16 @@
+import { rowOf } from '../../../../protocol/zoo-cfg-keys.ts';
 import { fromMs } from '../../../kernel/time.ts';
 import { hasBehaviour } from '../../../plan/plan-release.ts';
 import type { RunPlan } from '../../../plan/plan.ts';
 import { ONLY_IN_LOCKSTEP, type ServerTraits } from '../../../plan/server-traits.ts';
-import { hasSasl, hasTls, isOn, type LockstepSettings, lockstepSettingsOf } from './real-settings.ts';
+import {
+  hasClientTls,
+  hasSasl,
+  hasTls,
+  isOn,
+  type LockstepSettings,
+  lockstepSettingsOf,
+} from './real-settings.ts';
 
 /** In real time, the clock of a real server is at most this far ahead of the trace, or behind it. */
 export const REAL_CLOCK_SKEW_MS = 100;
@@ -49,11 +57,16 @@ const whyNotSecured = (settings: LockstepSettings): string | undefined =>
     ? undefined
     : 'no server runs with TLS or SASL';
 
+/** Clients cannot notice most keys. Those of TLS can decide whether a handshake succeeds, if there is any. */
+function couldMatter(key: string, settings: LockstepSettings): boolean {
+  if (rowOf(key)?.use !== 'no effect') return true;
+  return key.startsWith('ssl.') && settings.runs((lines) => hasTls(lines) || hasClientTls(lines));
+}
+
 function unmetSettingsOf(settings: LockstepSettings): ServerTraits['unmetSettings'] {
   const { whyCredentialsAreIgnored: whyIgnored, unmetSettings, summary } = settings;
-  // Servers that would refuse each other form an ensemble without these lines.
   const withheld = summary.withheld
-    .filter(({ key }) => key === 'quorum.auth.enableSasl' || key === 'sslQuorum')
+    .filter(({ key }) => couldMatter(key, settings))
     .map(({ key, why }) => [key, why] as const);
   return [
     ...(whyIgnored === undefined ? [] : [['credentials', whyIgnored] as const]),

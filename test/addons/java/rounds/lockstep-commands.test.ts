@@ -47,16 +47,21 @@ async function findAndShrink(words: string, promise: string, seconds = 4) {
 }
 
 describe('in lockstep', () => {
-  it('run names the delayed methods that the servers lack, and still runs', async () => {
-    const delays =
-      'preempt: [Leader.lead, Leader.procesAck]\nsuspend: [Leader$LearnerCnxAcceptor.run, Nobody.calls]';
+  it.each([
+    [
+      'run',
+      'preempt: [Leader.lead, Leader.procesAck]',
+      /delays Leader.procesAck.*did you mean Leader.processAck\?/s,
+    ],
+    [
+      'fuzz',
+      'suspend: [Leader$LearnerCnxAcceptor.run, Nobody.calls]',
+      /delays Nobody.calls.*check the spelling/s,
+    ],
+  ])('%s refuses `%s`, because the servers lack a method', async (command, delays, text) => {
     const folder = newFolder({ 'delays.yaml': POWER + delays });
-    const { status, stderr } = await zabsimIn({ folder, javaHome: JAVA_25 }, 'run delays.yaml --real');
-    expect(stderr.match(/^note: .*/gm)).toEqual([
-      'note: delays.yaml delays Leader.procesAck, but the real servers have no such method; did you mean Leader.processAck?',
-      'note: delays.yaml delays Nobody.calls, but the real servers have no such method; check the spelling, and name the class that declares it',
-    ]);
-    expect(status).toBe(0);
+    const { status, stderr } = await zabsimIn({ folder, javaHome: JAVA_25 }, `${command} delays.yaml --real`);
+    expect([status, stderr]).toEqual([2, expect.stringMatching(text)]);
   });
 
   it('run prints a command that gives the same fingerprint, which doctor confirms', async () => {

@@ -44,6 +44,13 @@ describe('real servers in lockstep', () => {
     expect([outcome, untested]).toEqual(['notTested', ['quorum.auth.enableSasl']]);
   });
 
+  it.each([
+    [['quorum.auth.enableSasl'], 'held'],
+    [['sslQuorum'], 'notTested'],
+  ])('without their SASL, and with mayLeaveOut: %j, have the outcome %s', (mayLeaveOut, outcome) => {
+    expect(run({ ...planWith({ otherLines: SASL }), mayLeaveOut }).result.outcome).toBe(outcome);
+  });
+
   it.each(tlsNames())('meet the expectations of %s, and report and logs tell the same cause once', (name) => {
     const ended = run(libraryPlan(name), true);
     const { outcome, outages, refusals } = ended.result;

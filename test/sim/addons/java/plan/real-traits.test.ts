@@ -41,3 +41,12 @@ it.each([
 ])('the lines %s give servers in lockstep their traits', (otherLines, traits) => {
   expect(inLockstep(planWith({ otherLines }))).toMatchObject(traits);
 });
+
+it.each([
+  ['snapshot.compression.method=snappy', ['snapshot.compression.method']],
+  [`${TLS} ssl.quorum.crl=true`, ['ssl.quorum.crl']],
+  ['ssl.quorum.crl=true', []],
+  ['authProvider.1=com.acme.Provider', []],
+])('of the lines %s, servers in lockstep leave out %j, which could change the result', (otherLines, keys) => {
+  expect(inLockstep(planWith({ otherLines })).unmetSettings.map(([key]) => key)).toEqual(keys);
+});
