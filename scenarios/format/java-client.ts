@@ -84,7 +84,7 @@ const REFUSALS: Record<(typeof KEYS_OF_TEXTS)[number], readonly Refusal[]> = {
   properties: [
     NO_NAME,
     NO_BRACES,
-    [/^(zabsim\.|user\.dir$)/, 'Zabsim sets this property', 'another name'],
+    [/^(zabsim\.(?!may(Catch|Throw|Exit)\.)|user\.dir$)/, 'Zabsim sets this property', 'another name'],
     [/^java\.(home|(class|library)\.path|(ext|endorsed)\.dirs|system\.class\.loader)$/, ...NO_CODE],
     [/^(sun\.boot\.|jdk\.module\.|loader\.path$)/, ...NO_CODE],
   ],

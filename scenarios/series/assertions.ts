@@ -1,16 +1,33 @@
 /** Finds out whether a Java test with nothing but assertions can fail. A passed assertion does not show that. */
-import { AT_END } from '../../sim/plan/java-clients.ts';
+import { ABILITY_TO_FAIL, AT_END } from '../../sim/plan/java-clients.ts';
 import type { Control, PlannedRun } from '../../sim/plan/plan.ts';
-import { type PartOutcome, worstOutcome } from '../../sim/trace/outcome.ts';
+import { notTested, type PartOutcome, worstOutcome } from '../../sim/trace/outcome.ts';
 import { CONTROLS } from './control-rules.ts';
 import type { MakeControl } from './controls.ts';
+
+const unable = (why: string): PartOutcome => ({
+  ...ABILITY_TO_FAIL,
+  ...notTested(
+    `${why}. Assert in a shared fake or in atEnd what must hold, or use Sim.enter, Sim.once or Sim.within. For a test of progress alone, add Sim.testsProgress()`,
+  ),
+});
+
+/** What a Java test leaves untested if its control runs or its sabotages have not made it fail. */
+export function inabilityIn(seen: {
+  cannotFail?: boolean;
+  noticesNothing?: boolean;
+}): readonly PartOutcome[] {
+  if (seen.cannotFail) return [unable('no check could fail, not even when no lock or election could work')];
+  return seen.noticesNothing ? [unable('the test noticed no sabotage')] : [];
+}
 
 /** Whether a passed Java test that has only assertions also passes in runs where its processes cannot coordinate. */
 export const noCheckCanFail = async <Run extends PlannedRun>(
   parts: readonly PartOutcome[],
   plain: Run,
   make: MakeControl<Run>,
-): Promise<boolean> => restsOnAssertions(parts, plain) && (await passesControls(plain, make));
+): Promise<boolean> =>
+  restsOnAssertions(parts, plain) && (await passesControls(plain, make)) && !(await assertsData(plain, make));
 
 const OF_ASSERTIONS: readonly string[] = ['code-survives', AT_END];
 
@@ -20,7 +37,7 @@ const OF_ASSERTIONS: readonly string[] = ['code-survives', AT_END];
  */
 function restsOnAssertions(parts: readonly PartOutcome[], { plan }: PlannedRun): boolean {
   if (plan.expectations.length > 0 || plan.clients.filter(({ java }) => java).length < 2) return false;
-  if (worstOutcome(parts) !== 'held') return false;
+  if (worstOutcome(parts) !== 'held' || parts.some(({ name }) => name === ABILITY_TO_FAIL.name)) return false;
   return parts.every(
     ({ kind, name, remark }) => kind !== 'check' || remark === true || OF_ASSERTIONS.includes(name),
   );
@@ -36,4 +53,18 @@ async function passesControls<Run extends PlannedRun>(plain: Run, make: MakeCont
     if (ofCode.length === 0 || worstOutcome(ofCode) !== 'held') return false;
   }
   return true;
+}
+
+/** An assertion may be about the data of one process, which needs no lock. These sabotages falsify such data. */
+const SABOTAGES_OF_DATA: readonly Control[] = ['lostUpdates', 'doubledWrites', 'staleReads', 'droppedEvents'];
+/** The message of a failed assertion lacks its class. Code that only crashes of a sabotage has checked nothing. */
+const CRASH = /^[\w.$]+(Exception|Error)\b|^a (task or callback|process) ended /;
+
+async function assertsData<Run extends PlannedRun>(plain: Run, make: MakeControl<Run>): Promise<boolean> {
+  for (const control of SABOTAGES_OF_DATA) {
+    const parts = await make({ ...plain, plan: { ...plain.plan, control } });
+    const failed = parts.filter(({ kind, outcome }) => kind === 'check' && outcome === 'failed');
+    if (failed.some(({ why = '' }) => !CRASH.test(why))) return true;
+  }
+  return false;
 }

@@ -1,7 +1,7 @@
 /** Runs one scenario with many seeds or rounds, and passes each run on as soon as it is judged. */
 import type { RunResult } from '../../sim/trace/result.ts';
 import { type RunRequest, runToEnd } from '../io/run-to-end.ts';
-import { noCheckCanFail } from './assertions.ts';
+import { inabilityIn, noCheckCanFail } from './assertions.ts';
 import type { MakeControl } from './controls.ts';
 import { Series, type SeriesVerdict } from './series.ts';
 import { isRed, judged } from './green.ts';
@@ -39,7 +39,8 @@ export async function runSeries<Made extends { readonly result: RunResult }>(
     for (let index = 0; index < count; index++) {
       const made = await options.make(index);
       if (made === undefined) return 'interrupted';
-      const added = series.add(await withJavaControls(series, made.result, options.simulated(made), options));
+      const run = options.simulated(made);
+      const added = series.add(await withJavaControls(series, made.result, run, { index, signal }));
       const standsForAll = !hasSummary && index === count - 1;
       const isOneOfMany = !standsForAll || !isRed(series.verdict);
       const result = judged(added, { isOneOfMany, isStrict, hasDoubts });
@@ -56,22 +57,27 @@ export async function runSeries<Made extends { readonly result: RunResult }>(
 }
 
 /**
- * For a Java test, makes the extra runs with locks disabled, and adds what they show to the result. If the series has
- * only one run, it also checks whether the test's assertions can fail at all.
+ * For a Java test, makes the extra runs with locks disabled, and adds what they show to the result. With the first
+ * run, it also checks whether the test's assertions can fail at all.
  */
 async function withJavaControls(
   series: Series<RunRequest>,
   alone: RunResult,
   run: RunRequest,
-  { count, signal }: Pick<SeriesOptions<unknown>, 'count' | 'signal'>,
+  { index, signal }: { readonly index: number; readonly signal: AbortSignal },
 ): Promise<RunResult> {
   if (run.plan.java === undefined) return alone;
   const make = inSimulator(signal);
   const result = await series.complete(alone, run, make);
   const { outcomes, javaClients } = result;
-  if (count > 1 || javaClients === undefined) return result;
-  const cannotFail = await noCheckCanFail(outcomes, run, make);
-  return cannotFail ? { ...result, javaClients: { ...javaClients, cannotFail } } : result;
+  if (index > 0 || javaClients === undefined || !(await noCheckCanFail(outcomes, run, make))) return result;
+  const seen = { ...javaClients, cannotFail: true } as const;
+  return {
+    ...result,
+    javaClients: seen,
+    outcome: 'notTested',
+    outcomes: [...outcomes, ...inabilityIn(seen)],
+  };
 }
 
 /** Makes the runs with locks disabled in the simulator. One that throws has no outcomes: no code has to work there. */

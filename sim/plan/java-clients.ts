@@ -19,6 +19,9 @@ export const SETUP_MAIN = 'zabsim.SetupMain';
 /** The name of the check that stands for `sim.atEnd`. */
 export const AT_END = 'atEnd';
 
+/** The part of a Java test that says whether any of its checks could fail. It holds if the test says `testsProgress`. */
+export const ABILITY_TO_FAIL = { kind: 'clients', name: 'whether the test can fail' } as const;
+
 export const hasAtEnd = ({ clients }: RunPlan): boolean =>
   clients.some(({ java }) => java?.main === SETUP_MAIN && java.args[1] === AT_END);
 
@@ -82,10 +85,13 @@ export interface JavaRun extends TraceSink {
   readonly awaitedAssertions: ReadonlyMap<string, number>;
   readonly addresses: { readonly unreachable: readonly UnreachableAddress[] };
   readonly uncontrolled: readonly UncontrolledCall[];
-  /** Runs `sim.atEnd`. Undefined if the clients have no such check. */
+  /** Runs `sim.atEnd`, and looks for errors that the code has left unhandled. Undefined if there is neither. */
   checkEnd(): readonly EndCheckPlan[] | undefined;
   /** What the clients add to the result of their run. */
   evidenceFor(
     result: RunResult,
-  ): Pick<RunResult, 'classPath' | 'maven' | 'javaClients' | 'swallowed' | 'unshared'>;
+  ): Pick<
+    RunResult,
+    'outcome' | 'outcomes' | 'classPath' | 'maven' | 'javaClients' | 'swallowed' | 'unshared'
+  >;
 }

@@ -17,6 +17,7 @@ import type { MessageSink } from '../network/messages.ts';
 import type { JavaRun } from '../plan/java-clients.ts';
 import { ASKED_BY_CHECKERS } from '../plan/plan-release.ts';
 import type { EndCheckPlan, RunPlan } from '../plan/plan.ts';
+import { idsOf } from '../trace/java-evidence.ts';
 import { ENVIRONMENT } from '../trace/party.ts';
 import type { TraceSink } from '../trace/trace-events.ts';
 import { formatTraceEvent } from '../trace/trace-format.ts';
@@ -251,11 +252,11 @@ export class JudgedRun {
    * applied every earlier write that will take effect.
    */
   #recordEndChecks(): void {
-    if (this.endChecks === undefined || !this.settling.liveness.live) return;
+    if ((this.endChecks ?? this.java) === undefined || !this.settling.liveness.live) return;
     const { processes, trace, queue } = this.cluster;
     this.endChecks =
       this.#checkEnd?.(processes.leader()?.details?.znodes ?? []) ?? this.java?.checkEnd() ?? this.endChecks;
-    for (const { check, because } of this.endChecks)
+    for (const { check, because } of this.endChecks ?? [])
       trace.record(queue.now, ENVIRONMENT, { type: 'endChecked', check, because });
   }
 
@@ -325,7 +326,9 @@ export class JudgedRun {
         expectsPromise(this.cluster.plan, name, 'broken') && { isExpected: true }),
       rule: violation.rule.id,
       ...(violation.isOfStep && { stepRule: true, goesOnToBreak: this.#brokenSince(first.naming.at) }),
-      shape: failureShape(name, violation) + (libraryDefect === undefined ? '' : `[${libraryDefect.id}]`),
+      shape:
+        failureShape(name, violation) +
+        (libraryDefect === undefined ? '' : `[${idsOf(libraryDefect).join()}]`),
       ...(libraryDefect !== undefined && { libraryDefect }),
       concerns: { parties: [...parties, ...operations.map(({ client }) => client)], sessions, zxids },
       atMs: toMs(Math.min(scope.until, this.cluster.queue.now)),

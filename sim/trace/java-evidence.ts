@@ -52,7 +52,11 @@ export interface LibraryDefect {
   readonly id: string;
   readonly title: string;
   readonly workaround: string;
+  /** The ids of other defects that have broken the same check later in the run. */
+  readonly later?: readonly string[];
 }
+
+export const idsOf = ({ id, later = [] }: LibraryDefect): readonly string[] => [id, ...later];
 
 /** Matches the classes, frames and loggers that are not the user's. Java reads this pattern too. */
 export const LIBRARY_CLASS =
@@ -60,7 +64,7 @@ export const LIBRARY_CLASS =
 
 /** An error of the user's code that went unnoticed: it failed no check, and never came back to the user's code. */
 export interface SwallowedError {
-  /** The first line of an exception, or an exit status. */
+  /** The first line of an exception. */
   readonly error: string;
   /** A frame of a stack trace, or a class. */
   readonly place: string;

@@ -3,6 +3,7 @@ import { UsageError } from '../../../scenarios/io/errors.ts';
 import type { ClassOptions } from '../../../sim/plan/java-clients.ts';
 import type { Addon, CommandCode, Invocation } from '../../cli/addon.ts';
 import { flagOf } from '../../cli/option-values.ts';
+import type { AllowOptions } from './cli/known-defects.ts';
 
 /** The code of each command that has `--real`. */
 const ON_REAL_SERVERS: Readonly<Record<string, () => Promise<CommandCode>>> = {
@@ -45,13 +46,14 @@ export const java: Addon = {
   },
 
   async around(deps, invocation, command) {
-    const options = await withRealCampaigns(invocation);
-    const classes: ClassOptions = options;
-    if (classes.classPath === undefined && classes.maven === undefined) return command(options);
+    const given: ClassOptions & AllowOptions = await withRealCampaigns(invocation);
+    const options =
+      'allowKnown' in given ? (await import('./cli/known-defects.ts')).withKnownIds(given) : given;
+    if (options.classPath === undefined && options.maven === undefined) return command(options);
     const { refuseEarly } = await import('../../../scenarios/addons/java/clients/early-refusals.ts');
     refuseEarly(invocation.words.flat(), await deps.inputFiles());
     const { withClassPath } = await import('./cli/class-path.ts');
-    return withClassPath(deps, classes, (host) => command({ ...options, java: host }));
+    return withClassPath(deps, options, (host) => command({ ...options, java: host }));
   },
 
   campaignKinds: async () => (await import('../../../scenarios/addons/java/campaigns/kinds.ts')).kindWithJava,

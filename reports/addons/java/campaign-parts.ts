@@ -73,7 +73,7 @@ function realJson(report: CampaignReport, real: RealReport): object {
   const { baseline, allowsKnown, calls } = real;
   const isCompared =
     baseline === undefined &&
-    allowsKnown !== true &&
+    allowsKnown === undefined &&
     report.around === undefined &&
     calls?.runs !== report.runs;
   return {

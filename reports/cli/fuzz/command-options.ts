@@ -176,9 +176,14 @@ const realServerOptions = (command: Command): Command =>
     )
     .addOption(
       new Option(
-        '--allow-known',
-        'with --real: only failures that no known defect of the release explains give status 1, and differences from the simulator are not looked for. With --class-path: known defects of Curator do not give status 1',
-      ).conflicts('rounds'),
+        '--allow-known [ids]',
+        'failures by these known defects, such as curator/null-path,ZOOKEEPER-4689, do not give status 1; without ids, those by any. Defects of Curator need --class-path. Those of ZooKeeper need --real, which then looks for no differences from the simulator',
+      )
+        .argParser((ids, earlier: unknown) => [
+          ...(Array.isArray(earlier) ? (earlier as string[]) : []),
+          ...ids.split(','),
+        ])
+        .conflicts('rounds'),
     );
 
 const javaOptions = (command: Command): Command =>

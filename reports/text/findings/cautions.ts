@@ -1,9 +1,8 @@
 /** The findings that fail nothing by themselves, but say why a pass may mean less than it seems to. */
-import type { Trial } from '../../../scenarios/series/sabotages.ts';
 import { behavioursWith, versionIn, versionsWith } from '../../../protocol/release/release.ts';
 import { zooCfgChangeOf } from '../../../sim/catalogues/zoo-cfg-change.ts';
 import { JUDGED_BY } from '../../../sim/checkers/promise-names.ts';
-import { counted, cutList, listed } from '../../../sim/kernel/numbers.ts';
+import { counted, cutList } from '../../../sim/kernel/numbers.ts';
 import { isHandWritten, type RunPlan } from '../../../sim/plan/plan.ts';
 import { whyNoHandshakes } from '../../../sim/plan/server-traits.ts';
 import { isDoubt, lookupsOf, type PartOutcome } from '../../../sim/trace/outcome.ts';
@@ -11,7 +10,6 @@ import type { RunResult } from '../../../sim/trace/result.ts';
 import { guessesIn } from '../guessed-subjects.ts';
 import { partText } from '../outcome-text.ts';
 import { type Finding, firstLines, notShown } from './finding.ts';
-import { unnoticedReason } from '../sabotage-text.ts';
 
 const MAX_NAMED = 3;
 
@@ -101,25 +99,14 @@ export const guessCautions = (parts: readonly PartOutcome[]): Finding[] =>
     }),
   );
 
-/** What a run, or all runs of a campaign, have shown of Java code. */
-type JavaSigns = Pick<RunResult, 'unreachable' | 'swallowed' | 'unshared'> & {
-  readonly cannotFail?: boolean;
-  readonly sabotages?: readonly Trial[];
-  readonly noticesNothing?: boolean;
-};
-
 /** Cautions about Java code that may have stopped working without failing any check. */
 export function javaCautions({
   unreachable = [],
   swallowed = [],
-  unshared,
-  cannotFail,
-  sabotages = [],
-  noticesNothing,
-}: JavaSigns): Finding[] {
+}: Pick<RunResult, 'unreachable' | 'swallowed'>): Finding[] {
   const errors = swallowed.slice(0, 1).map(({ error }) =>
     caution(`The Java code left an error unhandled: ${error.split(': ', 1).join()}.`, {
-      next: ['That fails no run. If it should, throw an AssertionError there, and do not catch it.'],
+      next: ['That fails no run, because the error is of a library, or its process was ended meanwhile.'],
       evidence: firstLines(
         swallowed.map((each) => `${each.error}\n    at ${each.place}`),
         0,
@@ -127,9 +114,6 @@ export function javaCautions({
       ),
     }),
   );
-  const copies = caution(`The processes share nothing: each has its own copy of ${listed(unshared ?? [])}.`, {
-    next: ['If all should see one, make it a fake with sim.shared or Sim.shared.'],
-  });
   return [
     ...unreachable.map(({ client, address, hint, place }) =>
       caution(`${client} could not reach ${address}.`, {
@@ -139,25 +123,8 @@ export function javaCautions({
       }),
     ),
     ...errors,
-    ...(unshared === undefined ? [] : [copies]),
-    ...(cannotFail === true ? [CANNOT_FAIL] : []),
-    ...(noticesNothing === true ? [unnoticedCaution(sabotages)] : []),
   ];
 }
-
-const unnoticedCaution = (sabotages: readonly Trial[]): Finding =>
-  caution(`The test noticed no sabotage, so it may be unable to fail: ${unnoticedReason(sabotages)}.`, {
-    next: ['Assert in a shared fake or in atEnd what must hold, or use Sim.enter, Sim.once or Sim.within.'],
-  });
-
-const CANNOT_FAIL = caution(
-  'No check could fail: the test also passed in control runs in which no lock or election could work.',
-  {
-    next: [
-      'Assert in a shared fake or in atEnd what must not happen, or use Sim.enter. For a test of progress alone, this is no mistake.',
-    ],
-  },
-);
 
 export function uncontrolledCautions({ uncontrolled = [] }: Pick<RunResult, 'uncontrolled'>): Finding[] {
   if (uncontrolled.length === 0) return [];

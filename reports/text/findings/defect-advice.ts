@@ -9,6 +9,7 @@ import { groupBy } from '../../../sim/kernel/get-or-add.ts';
 import { counted, listed } from '../../../sim/kernel/numbers.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import type { BrokenBy, TriedUpgrade } from '../../../sim/trace/broken-by.ts';
+import { idsOf } from '../../../sim/trace/java-evidence.ts';
 import type { PromiseResult } from '../../../sim/trace/result.ts';
 import { causeText } from '../history/broken-by-text.ts';
 import type { Reasons } from './finding.ts';
@@ -31,7 +32,7 @@ export function blameOf(promise: Broken, release: string | undefined, namedStep?
   if (libraryDefect !== undefined)
     return {
       why: [`This is the known defect ${libraryDefect.id}. ${libraryDefect.title}`],
-      next: [libraryDefect.workaround],
+      next: [libraryDefect.workaround, acceptanceText(idsOf(libraryDefect))],
     };
   if (givenUpBy !== undefined) return settingReasons(name, givenUpBy);
   if (!isPromise(name)) return {};
@@ -56,6 +57,9 @@ const exceptionFor = (defects: readonly string[], release: string | undefined): 
     : [
         `To test without ${defects.length === 1 ? 'it' : 'them'}, give \`release: ${withoutDefects(release, defects)}\`.`,
       ];
+
+const acceptanceText = (ids: readonly string[]): string =>
+  `To accept it, add .allowKnown("${ids.join('", "')}") to a Java test, or --allow-known ${ids.join()} to a campaign.`;
 
 function settingReasons(name: string, givenUpBy: NonNullable<Broken['givenUpBy']>): Reasons {
   const why = [`With ${givenUpBy}, the ensemble gives ${name} up.`];

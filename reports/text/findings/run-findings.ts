@@ -154,7 +154,7 @@ function withHarms(
 const cautionsOf = ({ plan, result, ofOtherSeeds }: WholeRun): Finding[] => [
   ...(ofOtherSeeds && result.verdict === 'kept' ? [ofOtherSeeds] : absentFailureCautions(plan, result)),
   ...guessCautions(result.outcomes),
-  ...javaCautions({ ...result, ...result.javaClients }),
+  ...javaCautions(result),
   ...unrepeatableText('The run', result.javaClients ?? {}, true).map((text) => caution(text)),
   ...(areCallsTelling(result) ? uncontrolledCautions(result) : []),
   ...gapCautions(result),

@@ -75,6 +75,13 @@ export function checkCallsProfile(
 export const needsJava = ({ real, around }: CampaignSubject): boolean =>
   (real ?? around?.draws.java) !== undefined;
 
+/** The value of `--allow-known`: the ids of the known defects that do not fail a campaign, or true for all of them. */
+export type KnownAllowed = true | readonly string[];
+
+/** Whether a failure is excused that these known defects explain together. */
+export const allows = (allowed: KnownAllowed | undefined, defects: readonly string[]): boolean =>
+  allowed === true || (defects.length > 0 && defects.every((id) => allowed?.includes(id)));
+
 /** The fields that identify the real servers of a campaign. The add-on `java` stores more in the same object. */
 export interface Target {
   /** The paths of the servers' jars or classes, for the commands that a report prints. */
@@ -86,8 +93,8 @@ export interface Target {
     { readonly release: string; readonly properties?: readonly string[] | undefined } | undefined;
   /** The build without the patch. Runs are compared with it, and not with the simulator. */
   readonly baseline?: Target | undefined;
-  /** Failures that known defects explain do not fail the campaign, and no run is compared with the simulator. */
-  readonly allowsKnown?: boolean | undefined;
+  /** Failures that these defects explain do not fail the campaign, and no run is compared with the simulator. */
+  readonly allowsKnown?: KnownAllowed | undefined;
 }
 
 /** Returns the build that has this failure: the baseline if only that has failed, and otherwise `real`. */
@@ -127,7 +134,7 @@ export interface FuzzedScenario {
   readonly classPath?: string | undefined;
   readonly maven?: readonly string[] | undefined;
   readonly calmMs?: number | undefined;
-  readonly allowsKnown?: boolean | undefined;
+  readonly allowsKnown?: KnownAllowed | undefined;
   /** The checks that no run can test, because the scenario is too short. */
   readonly outOfReach: readonly PartOutcome[];
   /** Cautions about what else the runs cannot show. They do not fail the campaign. */

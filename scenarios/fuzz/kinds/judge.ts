@@ -2,12 +2,14 @@
 import { isDeepStrictEqual } from 'node:util';
 import { currentName } from '../../../protocol/release/release.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
+import { idsOf } from '../../../sim/trace/java-evidence.ts';
 import { EXPECTATION } from '../../explain/replay/failures.ts';
 import { repeatsCode } from '../../explain/replay/other-seeds.ts';
 import type { CampaignJudge } from '../campaign/judge.ts';
 import type { NotRun } from '../campaign/report.ts';
 import { differentSetting, type GivenSettings } from '../campaign/settings.ts';
 import {
+  allows,
   buildWith,
   type FuzzedScenario,
   type Attribution,
@@ -37,8 +39,10 @@ export const JUDGE: CampaignJudge = {
 };
 
 /** Whether `--allow-known` excuses the failure as a known defect of the library of Java clients. */
-export const isAllowed = ({ libraryDefect }: Attribution, around: FuzzedScenario | undefined): boolean =>
-  libraryDefect !== undefined && around?.allowsKnown === true;
+export const isAllowed = (
+  { libraryDefect }: Attribution,
+  around: Pick<FuzzedScenario, 'allowsKnown'> | undefined,
+): boolean => libraryDefect !== undefined && allows(around?.allowsKnown, idsOf(libraryDefect));
 
 /** The real servers of a campaign without their paths, which differ between machines. */
 export const serversIn = (real: Target | undefined): Code => real && [real.servers, real.baseline?.servers];

@@ -1,6 +1,7 @@
 import { JUDGE } from './judge.ts';
 import type { CampaignReport, Regression } from '../campaign/report.ts';
 import { harmIn, type Outcome, type PartOutcome, untestedIn } from '../../../sim/trace/outcome.ts';
+import { inabilityIn } from '../../series/assertions.ts';
 import { type Judging, whyRed } from '../../series/green.ts';
 import type { CampaignJudge, Judged } from '../campaign/judge.ts';
 
@@ -50,6 +51,7 @@ export const judgedCampaign = <Report extends JudgedReport>(
 export const neverTestedIn = (report: JudgedReport): readonly PartOutcome[] =>
   untestedIn([
     ...(report.tested?.parts ?? []),
+    ...inabilityIn(report.tested ?? {}),
     ...(report.around?.outOfReach ?? []),
     ...(report.addon?.untestedIn(report) ?? []),
     ...missingFaults(report),

@@ -50,14 +50,18 @@ export function recordNamed(catalogue: readonly DefectRecord[], word: string): D
   );
 }
 
-/** Throws a UsageError with a suggestion if `word` names no defect of ZooKeeper that has a scenario. */
+/** Throws a UsageError if `word` names no defect of ZooKeeper that has a scenario. */
 export function findDefect(catalogue: readonly DefectRecord[], word: string): KnownDefect {
+  const record = findRecord(catalogue, word);
+  if (record.scenario !== undefined) return record.scenario;
+  const why = record.of === 'Curator' ? 'is a defect of Curator, and not of servers' : 'has no scenario';
+  throw new UsageError(`${record.id} ${why}; \`zabsim history ${record.id}\` describes it`);
+}
+
+/** Throws a UsageError with a suggestion if `word` names no defect. */
+export function findRecord(catalogue: readonly DefectRecord[], word: string): DefectRecord {
   const record = recordNamed(catalogue, word);
-  if (record?.scenario !== undefined) return record.scenario;
-  if (record !== undefined) {
-    const why = record.of === 'Curator' ? 'is a defect of Curator, and not of servers' : 'has no scenario';
-    throw new UsageError(`${record.id} ${why}; \`zabsim history ${record.id}\` describes it`);
-  }
+  if (record !== undefined) return record;
   const nearest = nearestWord(
     word,
     catalogue.map(({ id }) => id),

@@ -100,7 +100,7 @@ const mayFollow = (use: TokenUse, last: TokenUse): boolean =>
  * Promise: the code of clients neither throws an error that nothing catches, nor waits forever after its session has
  * ended.
  * Source: an uncaught error ends a process of Node, and watches end with their session.
- * Reads: how the code of clients ends.
+ * Reads: how the code of clients ends, and which errors Java code has left unhandled when the run ends.
  * Cost: nothing.
  * Allowed: code that still runs when the fault phase ends.
  * Planted defects: the wrong recipes in test/reports/api/recipes.
@@ -111,6 +111,9 @@ export class CodeSurvives extends CodeChecker {
     codeEnded: (party, { error }) => {
       if (error === undefined) this.pass();
       else this.fail({ parties: [party] }, codeFailed.with({ party, error }));
+    },
+    endChecked: (_party, { check, because }) => {
+      if (check === this.name && because !== undefined) this.fail({}, endCheckFailed.with({ because }));
     },
     invoked: (party, { body }) => {
       if (this.context.hasCode(party) && body.op !== 'closeSession') this.#requests++;

@@ -4,6 +4,7 @@ import { ErrorCode } from '../../../protocol/errors.ts';
 import { clockTime, fromMs, type Micros, toMs } from '../../kernel/time.ts';
 import type { CommittedState } from '../../plan/client-code.ts';
 import { hasJava } from '../../plan/java-clients.ts';
+import { idsOf } from '../../trace/java-evidence.ts';
 import type { WaitingClient } from '../../trace/result.ts';
 import { requestText } from '../../trace/packet-kinds.ts';
 import { PromiseChecker, type Scope } from '../checker.ts';
@@ -79,7 +80,10 @@ export abstract class CodeChecker extends PromiseChecker {
   #attribute(violation: Violation): void {
     const defect = this.context.codeView?.defectBehind?.(violation, committedState(this.context));
     if (defect === undefined) this.contradictions.length = 0;
+    const first = this.libraryDefect;
     if (this.contradictions.length === 0) this.libraryDefect = defect;
+    else if (first && defect && !idsOf(first).includes(defect.id))
+      this.libraryDefect = { ...first, later: [...(first.later ?? []), defect.id] };
   }
 }
 

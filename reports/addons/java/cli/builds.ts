@@ -9,6 +9,7 @@ import { preparePatch } from '../../../../scenarios/addons/java/patch/prepare.ts
 import type { RealSettings } from '../../../../scenarios/addons/java/servers/summary.ts';
 import { type RealServers, serversOf } from '../../../../scenarios/addons/java/servers/servers.ts';
 import type { CampaignOptions } from '../../../../scenarios/fuzz/campaign/options.ts';
+import type { KnownAllowed } from '../../../../scenarios/fuzz/campaign/stored-fields.ts';
 import { UsageError } from '../../../../scenarios/io/errors.ts';
 import type { LockstepHost } from '../../../../sim/addons/java/servers/lockstep-host.ts';
 import type { CommandLineDeps } from '../../../cli/deps.ts';
@@ -22,7 +23,7 @@ import { runRequest } from '../../../formats/page-request.ts';
 
 export interface BuildFlags extends RealOptions {
   readonly baseline?: string;
-  readonly allowKnown?: boolean;
+  readonly allowKnown?: KnownAllowed;
 }
 
 export interface Builds extends CampaignServers {

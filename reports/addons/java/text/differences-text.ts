@@ -26,7 +26,7 @@ export function differencesLines(
     );
   // The simulator makes no calls, so a run that strikes one is compared with nothing.
   const made = runs - (real.calls?.runs ?? 0);
-  if (real.allowsKnown === true || (made === 0 && runs > 0)) return wrap(`${about}.`, columns);
+  if (real.allowsKnown !== undefined || (made === 0 && runs > 0)) return wrap(`${about}.`, columns);
   const runsOf = (all: RealReport['differences']): readonly number[] => [
     ...new Set(all.map(({ index }) => index)),
   ];

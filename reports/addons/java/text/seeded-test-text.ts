@@ -40,6 +40,8 @@ type Failure = Extract<MethodVerdict, { outcome: 'failed' | 'notRepeated' }>;
 
 const MAX_NAMED = 3;
 const WITH_CLASS = 'It cannot pass alone, so it ran with the other selected methods of its class.';
+const TO_SKIP =
+  'To skip it when tests run from seeds, begin it with: assumeFalse(Boolean.getBoolean("zabsim.isSealed"));';
 const ONE_SEED = 'The recorded seed no longer fails. That shows no repair, so run all seeds too.';
 
 const madeOf = ({ passed, failed, aborted }: MethodTally): number => passed + failed + aborted;
@@ -73,6 +75,7 @@ export function seededResult(verdict: MethodVerdict, log: string, recorded?: Rec
         UNKNOWN,
         `cannot run here: ${verdict.reason}`,
         ...framesOf(verdict.shown, verdict).slice(0, 1),
+        TO_SKIP,
       );
     case 'skipped':
     case 'callsZabsim':

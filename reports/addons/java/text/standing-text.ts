@@ -1,7 +1,12 @@
 /** How the failures of a campaign on real servers stand: new, repaired, known, and so on. */
 import { defined } from '../../../../protocol/assert.ts';
 import type { ReportedFailure } from '../../../../scenarios/fuzz/campaign/report.ts';
-import { type Standing, standingOf } from '../../../../scenarios/addons/java/servers/standing.ts';
+import {
+  failsCampaign,
+  knownDefectsOf,
+  type Standing,
+  standingOf,
+} from '../../../../scenarios/addons/java/servers/standing.ts';
 import type { Side, RerunCounts } from '../../../../scenarios/fuzz/campaign/stored-fields.ts';
 import { isUnreached } from '../../../../sim/addons/java/jvm/changed-lines.ts';
 import { counted, grouped, listed } from '../../../../sim/kernel/numbers.ts';
@@ -155,6 +160,14 @@ export function standingTables(
       ...row.map((line) => `  ${line}`),
       ...repeatLines(repeatOfFailure(report, defined(failures[at], 'a failure')), palette.faint),
     ]);
-    return failures.length === 0 ? [] : [palette.strong(title), ...lines];
+    const advice = standing === 'known' ? wrap(allowanceText(failures, report), columns).filter(Boolean) : [];
+    return failures.length === 0 ? [] : [palette.strong(title), ...lines, ...advice];
   });
+}
+
+/** The option that would accept the known failures. It is empty if they are accepted already. */
+function allowanceText(known: readonly Failure[], { real }: ShownCampaign): string {
+  if (!known.some((failure) => failsCampaign(failure, real))) return '';
+  const given = typeof real?.allowsKnown === 'object' ? real.allowsKnown : [];
+  return `To accept them: --allow-known ${[...new Set([...given, ...known.flatMap(knownDefectsOf)])].join()}`;
 }

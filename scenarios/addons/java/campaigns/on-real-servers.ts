@@ -50,7 +50,7 @@ export class OnRealServers implements CampaignKind {
     const struck = new StruckCalls(plan);
     const observed = observeAtOnce(live, seed, [coverage, signs, struck]);
     const [{ result }, ms] = [observed, performance.now() - startedMs];
-    const isCompared = draws !== undefined && settingsOf(draws).allowsKnown !== true;
+    const isCompared = draws !== undefined && settingsOf(draws).allowsKnown === undefined;
     const compared =
       isCompared && (await this.#compare({ ...plan, name: `fuzz-${index}` }, observed, { draws, index }));
     const real = { ...totalsOf(result, index), ...compared, ...struck.totalsIn(this.#strikes, draws) };

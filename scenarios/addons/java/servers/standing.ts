@@ -1,5 +1,11 @@
 /** Every release has known defects. So a campaign on real servers sorts its failures, and only some of them fail it. */
-import type { Attribution, Side, RerunCounts, Target } from '../../../fuzz/campaign/stored-fields.ts';
+import {
+  allows,
+  type Attribution,
+  type Side,
+  type RerunCounts,
+  type Target,
+} from '../../../fuzz/campaign/stored-fields.ts';
 import type { Judged } from '../../../fuzz/campaign/judge.ts';
 
 export type Standing = 'new' | 'repaired' | 'undecided' | 'both' | 'unexplained' | 'known';
@@ -32,18 +38,21 @@ export function standingOf({ origin, trial, brokenBy }: Judged): Standing {
   return origin === 'patch' ? 'new' : 'repaired';
 }
 
+export const knownDefectsOf = ({ defects, brokenBy }: Judged): readonly string[] =>
+  defects ?? brokenBy?.defects ?? [];
+
 type Options = Pick<Target, 'allowsKnown'> | undefined;
 
 /** Such a failure cannot fail the campaign, so it is neither shrunk nor saved. */
-export function isExcused({ origin }: Attribution, options: Options): boolean {
-  if (origin === 'known') return options?.allowsKnown === true;
+export function isExcused({ origin, defects = [] }: Attribution, options: Options): boolean {
+  if (origin === 'known') return allows(options?.allowsKnown, defects);
   return origin === 'both';
 }
 
 /** True for every failure of the simulator. */
 export function failsCampaign(failure: Judged, options: Options): boolean {
   const standing = standingOf(failure);
-  if (standing === 'known') return options?.allowsKnown !== true;
+  if (standing === 'known') return !allows(options?.allowsKnown, knownDefectsOf(failure));
   if (standing === 'new') return true;
   return standing === 'unexplained';
 }

@@ -144,7 +144,7 @@ public final class ClientProcess implements Machine.Listener {
   @Override
   public void onExit(int code) {
     OwnCopies.compareNow();
-    Link.report("exited: code", code);
+    Link.report("exited: code, isAllowed", code, Sim.hasStated("mayExit", Integer.toString(code)::equals));
   }
 
   @Override

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 
 /**
  * What a program tells Zabsim about itself. In a run, Zabsim replaces this class by its own copy. Outside of a run,
@@ -20,10 +21,6 @@ public final class Sim {
   private static final long MAX_TOKEN = (1L << 53) - 1;
   /** For each section, the thread of each entry that was not left yet. */
   private static final Map<String, List<Thread>> HOLDERS = new HashMap<>();
-
-  /** These statements are system properties, because each process inherits those that the setup of a test sets. */
-  private static final String EXPLICIT = "zabsim.explicit";
-  private static final String MAY_CATCH = "zabsim.mayCatch.";
 
   /** Null outside of a run. */
   static BiConsumer<String, Object[]> events;
@@ -131,10 +128,9 @@ public final class Sim {
     emit("expected: name, withinMs, isFirm", name, millisOf(time), true);
   }
 
-  /** Lets Zabsim guess nothing: the test fails where it would be warned to call group, needsNoRival or mayCatch. */
-  public static void explicit() {
-    if (events != null) System.setProperty(EXPLICIT, "true");
-    emit("stated: names, word", "*", "explicit");
+  /** The test checks only that the code gets its work done. So it need not fail if locks and the like do not work. */
+  public static void testsProgress() {
+    emit("stated: names, word", "*", "testsProgress");
   }
 
   /** The sections, resources or deadlines that match a pattern such as "job-*" are one subject: one test serves all. */
@@ -152,21 +148,37 @@ public final class Sim {
    * whose message contains the text.
    */
   public static void mayCatch(String fileOrMessage) {
-    if (events != null) System.setProperty(MAY_CATCH + notEmpty("mayCatch", fileOrMessage), "true");
+    state("mayCatch", fileOrMessage);
   }
 
-  static boolean isExplicit() {
-    return Boolean.getBoolean(EXPLICIT);
+  /**
+   * A task or a callback may end with an exception that nobody looks at: one in a file such as "Heartbeat.java", or one
+   * whose class or message contains the text.
+   */
+  public static void mayThrow(String fileOrException) {
+    state("mayThrow", fileOrException);
   }
 
-  static boolean isValidation(Throwable error) {
-    if (!(error instanceof AssertionError)) return false;
+  /** A process may exit with this status although it has lost no connection. */
+  public static void mayExit(int status) {
+    state("mayExit", Integer.toString(status));
+  }
+
+  /** Each process is meant to change its own copy of this, such as the static field "WorkerTest.attempts". */
+  public static void perProcess(String name) {
+    state("perProcess", name);
+  }
+
+  /** A statement is a system property, because each process inherits those that the setup of a test sets. */
+  private static void state(String method, String text) {
+    if (events != null) System.setProperty("zabsim." + method + "." + notEmpty(method, text), "true");
+  }
+
+  /** Whether this method of Sim was called with a text that fits. */
+  static boolean hasStated(String method, Predicate<String> fits) {
+    String prefix = "zabsim." + method + ".";
     for (String property : System.getProperties().stringPropertyNames()) {
-      if (!property.startsWith(MAY_CATCH)) continue;
-      String text = property.substring(MAY_CATCH.length());
-      StackTraceElement[] stack = error.getStackTrace();
-      if (stack.length > 0 && text.equals(stack[0].getFileName())) return true;
-      if (error.getMessage() != null && error.getMessage().contains(text)) return true;
+      if (property.startsWith(prefix) && fits.test(property.substring(prefix.length()))) return true;
     }
     return false;
   }

@@ -25,7 +25,6 @@ final class ThrowHooks {
   private static final ClassDesc ASSERTION = ClassDesc.of("java.lang.AssertionError");
   private static final MethodTypeDesc OF_WAIT = MethodTypeDesc.of(CD_void, CD_boolean);
   private static final Pattern TAKES_ASSERTION = Pattern.compile("java/lang/(AssertionError|Error|Throwable)");
-  private static final Pattern TEST_NAME = Pattern.compile("(Tests?|Fakes?|(?<=[a-z])IT)(?![a-z])[^/]*$");
   private static final String COVERAGE = "zabsim/scheduler/Coverage";
   private static final int PROBE_LENGTH = 4;
 
@@ -85,9 +84,6 @@ final class ThrowHooks {
     int position = 0;
     for (int at = 0; at < elements.size(); at++) {
       CodeElement element = elements.get(at);
-      if (element instanceof ThrowInstruction && throwsNewAssertion(position) && !isOfTest()) {
-        code.dup().invokestatic(VALIDATIONS, "onFailing", MethodTypeDesc.of(CD_void, CD_Throwable));
-      }
       if (element instanceof Instruction && !probes.get(at)) hooks.getOrDefault(position++, _ -> {}).accept(code);
       boolean awaits = element instanceof InvokeInstruction call && call.name().equalsString("untilAsserted");
       if (awaits) code.iconst_0().invokestatic(THROWN, "onUntilAsserted", OF_WAIT);
@@ -147,21 +143,6 @@ final class ThrowHooks {
       .stream()
       .distinct()
       .toList();
-  }
-
-  /** The name of a nested class includes that of the test around it. */
-  private boolean isOfTest() {
-    if (TEST_NAME.matcher(type.thisClass().asInternalName()).find()) return true;
-    return Transform.mentions(type, "org/junit/") || Transform.mentions(type, "org/testng/");
-  }
-
-  /** Matches `assert` and `throw new AssertionError(…)`. */
-  private boolean throwsNewAssertion(int position) {
-    return (
-      instructions.get(position - 1) instanceof InvokeInstruction call &&
-      call.name().equalsString(INIT_NAME) &&
-      call.owner().asSymbol().equals(ASSERTION)
-    );
   }
 
   /** A `try` with resources catches Throwable too, but each path of its handler throws the error again. */

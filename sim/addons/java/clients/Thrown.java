@@ -24,7 +24,6 @@ public final class Thrown {
     "org\\.(awaitility|assertj|mockito)\\.|org\\.(junit|testng)\\..*\\.(assert|expect)Throws"
   );
   private static final Pattern CLIENT_LIBRARY = Pattern.compile("org\\.apache\\.(zookeeper|curator)\\.");
-  private static final List<Class<?>> HOOKS = List.of(Thrown.class, Validations.class);
   private static final StackWalker WALKER = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
   /** Only so many exceptions can be taken back, so that a callback which always fails needs no ever longer search. */
   private static final int MAX_ESCAPES = 1000;
@@ -88,7 +87,7 @@ public final class Thrown {
   public static void onCaught(Throwable error, Class<?> type) {
     onReceived(error, type);
     if (!isAssertionOfUser(error) || !ClientProcess.isOfProject(type) || Validations.includes(error)) return;
-    if (!isExpected(error, frames())) ClientProcess.fail(error);
+    if (!isExpected(error, frames())) Validations.failCaught(error);
   }
 
   /** The error ends a method of this class. */
@@ -109,8 +108,9 @@ public final class Thrown {
     boolean isOutermost = callers.stream().noneMatch(frame -> ClientProcess.isOfUser(frame.getClassName()));
     if (!isOfProject && !isOutermost) return;
     if (isExpected(error, callers)) return;
-    if (Validations.includes(error) && Validations.reachesHandler(callers)) return;
-    if (isAssertionOfUser(error)) ClientProcess.fail(error);
+    if (isAssertionOfUser(error) && Validations.reachesHandler(callers)) {
+      if (!Validations.includes(error)) Validations.failCaught(error);
+    } else if (isAssertionOfUser(error)) ClientProcess.fail(error);
     // Awaitility gives up with an exception whose cause is the assertion.
     else if (
       isOutermost && ThreadState.causesOf(error).stream().anyMatch(Thrown::isAssertionOfUser)
@@ -144,8 +144,8 @@ public final class Thrown {
     Link.report("linkage: error, place", error.toString().lines().findFirst().orElse(""), place);
   }
 
-  static List<StackFrame> frames() {
-    return WALKER.walk(all -> all.dropWhile(frame -> HOOKS.contains(frame.getDeclaringClass())).toList());
+  private static List<StackFrame> frames() {
+    return WALKER.walk(all -> all.dropWhile(frame -> frame.getDeclaringClass() == Thrown.class).toList());
   }
 
   static String methodOf(StackFrame frame) {
@@ -164,7 +164,7 @@ public final class Thrown {
     return stack.length == 0 || !CLIENT_LIBRARY.matcher(stack[0].getClassName()).find();
   }
 
-  static boolean isExpected(Throwable error, List<StackFrame> frames) {
+  private static boolean isExpected(Throwable error, List<StackFrame> frames) {
     for (StackFrame frame : frames) {
       String method = methodOf(frame);
       if (EXPECTS_FAILURE.matcher(method).find() || RETRIED_LINES.contains(method + ":" + frame.getLineNumber())) {
@@ -193,8 +193,19 @@ public final class Thrown {
 
   private static void addEscape(Throwable error, Class<?> type) {
     if (ESCAPES.size() == MAX_ESCAPES) ESCAPES.removeFirst();
-    ESCAPES.add(new Escape(++escapes, error, ClientProcess.isOfProject(type)));
-    Link.report("escaped: number, error, place", escapes, error.toString(), placeOf(error, type));
+    Escape escape = new Escape(++escapes, error, ClientProcess.isOfProject(type));
+    ESCAPES.add(escape);
+    String what = error.toString(),
+      place = placeOf(error, type);
+    boolean isAllowed = Sim.hasStated("mayThrow", text -> what.contains(text) || place.contains("(" + text + ":"));
+    Link.report(
+      "escaped: number, error, place, isOwed, isAllowed",
+      escapes,
+      what,
+      place,
+      escape.isOfProject,
+      isAllowed
+    );
   }
 
   private static String placeOf(Throwable error, Class<?> type) {

@@ -5,11 +5,11 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
 
 /**
- * A validation is an assertion of production code that the project's own code catches. It is named, and fails no run.
- * Sim.mayCatch states which assertions are validations, and after Sim.explicit no other is one.
+ * A validation is a failed assertion that Sim.mayCatch names, and that the project's own code catches. It fails no run.
  * The stack tells in advance whether a handler will get it, so any other assertion still fails before a `finally` runs.
  */
 public final class Validations {
@@ -21,8 +21,6 @@ public final class Validations {
 
   /** The lines of each method in which a handler takes an AssertionError. */
   private static final Map<String, BitSet> GUARDED_LINES = new HashMap<>();
-  /** The last validation that has failed in each thread. */
-  private static final ThreadLocal<Throwable> LAST = new ThreadLocal<>();
 
   private Validations() {}
 
@@ -31,20 +29,21 @@ public final class Validations {
     GUARDED_LINES.computeIfAbsent(method, _ -> new BitSet()).set(firstLine, lastLine + 1);
   }
 
-  /** ThrowHooks calls this when production code is about to throw a new AssertionError. */
-  public static void onFailing(Throwable error) {
-    List<StackFrame> frames = Thrown.frames();
-    if (!reachesHandler(frames) || Thrown.isExpected(error, frames)) return;
-    if (Sim.isExplicit() || Sim.isValidation(error)) return;
-    LAST.set(error);
-    String message = error.getMessage() == null ? "" : ": " + error.getMessage().lines().findFirst().orElse("");
-    String place = ClientLog.stackOf(error).getFirst();
-    String what = "a failed assertion that it only caught, which Sim.mayCatch allows and Sim.explicit forbids";
-    Link.report("validation: error, place", what + message, place);
+  static boolean includes(Throwable error) {
+    if (!(error instanceof AssertionError)) return false;
+    String message = Objects.toString(error.getMessage(), "");
+    return Sim.hasStated("mayCatch", text -> text.equals(fileOf(error)) || message.contains(text));
   }
 
-  static boolean includes(Throwable error) {
-    return error == LAST.get() || Sim.isValidation(error);
+  /** Fails the run with an assertion that the code catches, and names the file that Sim.mayCatch would need. */
+  static void failCaught(Throwable error) {
+    if (fileOf(error) != null) Link.report("caught: file", fileOf(error));
+    ClientProcess.fail(error);
+  }
+
+  private static String fileOf(Throwable error) {
+    StackTraceElement[] stack = error.getStackTrace();
+    return stack.length == 0 || !ClientProcess.isOfUser(stack[0].getClassName()) ? null : stack[0].getFileName();
   }
 
   /** Whether an assertion that is thrown into these frames comes to a handler of the project before any library. */

@@ -4,7 +4,7 @@ import type { RequestBody } from '../../../../protocol/client-packets.ts';
 import { CONFIG_NODE } from '../../../../protocol/database/path.ts';
 import type { JavaMain } from '../../../plan/client-plan.ts';
 import { programOf } from '../../../plan/java-clients.ts';
-import type { JavaLogEntry, SwallowedError } from '../../../trace/java-evidence.ts';
+import type { JavaLogEntry } from '../../../trace/java-evidence.ts';
 
 /** A client library sends these also for a program that only connects. */
 const OF_LIBRARY: readonly RequestBody['op'][] = [
@@ -17,8 +17,8 @@ const OF_LIBRARY: readonly RequestBody['op'][] = [
 
 /** What all processes of one client have done. */
 export class ClientWork {
-  /** An exit with an error for which the run gave no cause. */
-  failedExit: SwallowedError | undefined = undefined;
+  /** The status of an exit with an error for which the run gave no cause. */
+  failedExit: number | undefined = undefined;
   readonly #main: string;
   #wantsSession = false;
   #hadSession = false;
@@ -95,9 +95,7 @@ export class ClientWork {
   /** The exit is judged only now, when the trace has told of each connection that was lost in the same turn. */
   onEnded(error?: string): void {
     if (error !== undefined) this.onCheck();
-    const status = this.#status;
-    if (status === 0 || this.#hasCauseToExit) return;
-    this.failedExit = { error: `the exit status ${status} without a lost connection`, place: this.#main };
+    if (this.#status !== 0 && !this.#hasCauseToExit) this.failedExit = this.#status;
   }
 
   /** Any fault may reach a process through the other processes that it uses. */
@@ -115,7 +113,6 @@ export class ClientWork {
   }
 
   get #whyVain(): string | undefined {
-    if (this.failedExit !== undefined) return `it ended with ${this.failedExit.error}`;
     if (this.#hasWorked) return undefined;
     if (this.#hadSession) return 'it made no request, and came to no check of Sim';
     return `it had no connection to ZooKeeper or another process, and came to no check of Sim${this.#loggedCause}`;

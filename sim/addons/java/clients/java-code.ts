@@ -34,7 +34,8 @@ const LINES_OF_MESSAGE = 40;
 export type ProcessReport =
   | ({ readonly type: 'log' } & Omit<JavaLogEntry, 'atMs' | 'client'>)
   | ({ readonly type: 'uncontrolled' } & UncontrolledCall)
-  | ({ readonly type: 'linkage' | 'validation' } & SwallowedError)
+  | ({ readonly type: 'linkage' } & SwallowedError)
+  | { readonly type: 'caught'; readonly file: string }
   | { readonly type: 'awaited'; readonly place: string; readonly hasHeld: boolean }
   | { readonly type: 'uses'; readonly method: string }
   | ({ readonly type: 'statement' } & Omit<SimCall, 'at'>)
@@ -44,7 +45,15 @@ export type ProcessReport =
 type Ending =
   | ({ readonly type: 'uncaught' } & Uncaught)
   | { readonly type: 'deadlock'; readonly names: readonly string[] }
-  | { readonly type: 'exited'; readonly code: number };
+  | { readonly type: 'exited'; readonly code: number; readonly isAllowed: boolean };
+
+/** An exception that has ended a task or a callback, and that has not come back to the user's code. */
+export interface Escape extends SwallowedError {
+  /** The code owes it a look: it is of the user's project, and no fault has ended its process. */
+  readonly isOwed?: boolean;
+  /** Sim.mayThrow names it. */
+  readonly isAllowed?: boolean;
+}
 
 const firstLine = (text: string): string => text.split('\n', 1).join();
 
@@ -70,7 +79,7 @@ type Report =
   | Extract<CodeEvent, { type: 'entered' | 'left' | 'tokenUsed' | 'expected' | 'stated' }>
   | { readonly type: 'reported'; readonly name: string; readonly value?: unknown }
   | ({ readonly type: 'origin'; readonly xid: number } & Origin)
-  | ({ readonly type: 'escaped'; readonly number: number } & SwallowedError)
+  | ({ readonly type: 'escaped'; readonly number: number } & Escape)
   | { readonly type: 'received'; readonly number: number }
   | { readonly type: 'sealed'; readonly tag: string; readonly plain: string }
   | { readonly type: 'handshakeFailed'; readonly text: string }
@@ -90,7 +99,7 @@ export class JavaCode implements ClientCode {
   /** The origin of each operation, by its number. */
   readonly origins = new Map<number, Origin>();
   /** The exceptions that have escaped into a library, by the numbers of their process and their escape. */
-  readonly escaped = new Map<string, SwallowedError>();
+  readonly escaped = new Map<string, Escape>();
   readonly sockets: JavaSockets;
   readonly #init: JavaCodeInit;
   /** Undefined while no process runs. */
@@ -123,8 +132,15 @@ export class JavaCode implements ClientCode {
   }
 
   onCrashed(): void {
+    if (this.isRunning) this.#excuseEscapes();
     this.#init.jvm().end(this.#init.id);
     this.#turns = undefined;
+  }
+
+  /** A process that ends before its time might still have looked at the exceptions of its tasks. */
+  #excuseEscapes(): void {
+    for (const [key, escape] of this.escaped)
+      if (key.startsWith(`${this.#starts} `)) this.escaped.set(key, { ...escape, isOwed: false });
   }
 
   onOperation(op: number, frame: Uint8Array): void {
@@ -243,7 +259,7 @@ export class JavaCode implements ClientCode {
       case 'uncontrolled':
       case 'statement':
       case 'linkage':
-      case 'validation':
+      case 'caught':
       case 'awaited':
       case 'ownCopy':
       case 'uses':
@@ -255,10 +271,7 @@ export class JavaCode implements ClientCode {
         this.#end(report);
         break;
       case 'escaped':
-        this.escaped.set(`${this.#starts} ${report.number}`, {
-          error: firstLine(report.error),
-          place: report.place,
-        });
+        this.escaped.set(`${this.#starts} ${report.number}`, { ...report, error: firstLine(report.error) });
         break;
       case 'received':
         this.escaped.delete(`${this.#starts} ${report.number}`);
@@ -318,6 +331,7 @@ export class JavaCode implements ClientCode {
       this.#emit({ type: 'codeEnded', error: errorOf(ending) });
     }
     const isAbnormal = ending.type === 'exited' ? ending.code !== 0 : ending.type === 'uncaught';
+    if (isAbnormal || this.#isTerminated) this.#excuseEscapes();
     const restarts = this.#init.main === SETUP_MAIN && ending.type === 'exited' && isAbnormal;
     this.#actions.push({
       do: 'exit',

@@ -6,6 +6,7 @@ import { getOrAdd } from '../../../kernel/get-or-add.ts';
 import { fromMs, type Micros, toMs } from '../../../kernel/time.ts';
 import type { CodeView } from '../../../plan/client-code.ts';
 import {
+  ABILITY_TO_FAIL,
   AT_END,
   hasAtEnd,
   type JavaRun,
@@ -25,6 +26,7 @@ import {
 } from '../../../trace/java-evidence.ts';
 import { clientIndex, clientParty, isClient, type Party } from '../../../trace/party.ts';
 import type { TraceEvent, TraceEventType } from '../../../trace/trace-events.ts';
+import { held, notTested, type PartOutcome, worstOutcome } from '../../../trace/outcome.ts';
 import type { RunResult } from '../../../trace/result.ts';
 import { ClientWork } from './client-work.ts';
 import { CuratorHistory } from './curator/history.ts';
@@ -41,7 +43,7 @@ const MAX_DUMPS = 8;
 
 const READ: ReadonlySet<TraceEventType> = new Set<TraceEventType>([
   ...(['invoked', 'answered', 'proposed', 'keeperState', 'watchEvent', 'resumed'] as const),
-  ...(['started', 'crashed', 'codeEnded', 'fault', 'streamOpened', 'fakeCalling'] as const),
+  ...(['started', 'crashed', 'codeEnded', 'fault', 'streamOpened', 'fakeCalling', 'stated'] as const),
 ]);
 
 /** The Java clients of one run, and the evidence that only their running code gives. */
@@ -59,7 +61,7 @@ export class RunningClients implements JavaRun {
     placeOf: (body) => this.#placeOfBody.get(body),
     onBroken: (promise, clients) => {
       this.#hasFailed = true;
-      this.#hints = [...this.#linkageErrors.values()].map(linkageHint);
+      this.#hints = [...this.#caught.splice(0), ...[...this.#linkageErrors.values()].map(linkageHint)];
       if (promise !== JUDGED_BY.within) return;
       this.dumpThreads(clients);
       this.#hints.push(...clients.slice(0, MAX_DUMPS).flatMap((client) => this.#whyLate(client)));
@@ -80,12 +82,13 @@ export class RunningClients implements JavaRun {
   readonly #placeOfBody = new WeakMap<RequestBody, string>();
   /** One for each place. */
   readonly #linkageErrors = new Map<string, SwallowedError>();
-  /** The assertions of production code that it has caught itself, by their places. */
-  readonly #validations = new Map<string, SwallowedError>();
+  /** Advice on the failed assertion that is reported next, if the code catches it. */
+  readonly #caught: string[] = [];
   /** The clients that have changed their own copy of each thing. */
   readonly #ownCopies = new Map<string, Set<string>>();
   /** About the check that has broken last, the most telling first. */
   #hints: string[] = [];
+  #testsProgress = false;
   #hasFailed = false;
   #isOver = false;
 
@@ -140,15 +143,23 @@ export class RunningClients implements JavaRun {
     return idle;
   }
 
+  /** The errors that fail no run, and that the test has not allowed either. */
   get swallowed(): readonly SwallowedError[] {
-    const exceptions = [...this.code.values()].flatMap(({ escaped }) => [...escaped.values()]);
-    const exits = [...this.#work.values()].flatMap(({ failedExit }) => failedExit ?? []);
-    return distinctErrors([
-      ...this.#linkageErrors.values(),
-      ...this.#validations.values(),
-      ...exceptions,
-      ...exits,
-    ]);
+    const exceptions = [...this.code.values()]
+      .flatMap(({ escaped }) => [...escaped.values()])
+      .flatMap(({ error, place, isOwed, isAllowed }) => (isOwed || isAllowed ? [] : { error, place }));
+    return distinctErrors([...this.#linkageErrors.values(), ...exceptions]);
+  }
+
+  /** Describes an exception that the code has never looked at, or an exit for which the run gave no cause. */
+  get #unhandled(): string | undefined {
+    for (const [client, { escaped }] of this.code) {
+      const escape = [...escaped.values()].find(({ isOwed, isAllowed }) => isOwed && !isAllowed);
+      if (escape !== undefined) return unhandledText(escape);
+      const status = this.#work.get(client)?.failedExit;
+      if (status !== undefined) return exitText(status);
+    }
+    return undefined;
   }
 
   /** Of these things several processes have each changed a copy of their own. */
@@ -157,10 +168,17 @@ export class RunningClients implements JavaRun {
   }
 
   /** A stuck thread may be the reason why an expectation is missed, or why something is not tested. */
-  evidenceFor({ outcome, verdict }: RunResult): ReturnType<JavaRun['evidenceFor']> {
+  evidenceFor({ outcome, outcomes: judged, verdict }: RunResult): ReturnType<JavaRun['evidenceFor']> {
     if (outcome !== 'held' && verdict !== 'broken') this.dumpThreads();
     const { threads, log, droppedEntries, swallowed, unshared } = this;
+    const outcomes = [
+      ...judged,
+      ...unshared.map(unsharedPart),
+      ...(this.#testsProgress ? [OF_PROGRESS] : []),
+    ];
     return {
+      outcomes,
+      outcome: worstOutcome(outcomes),
       ...classOptionsOf(this.#plan.java),
       javaClients: { threads, log, droppedEntries },
       ...(swallowed.length > 0 && { swallowed }),
@@ -168,8 +186,15 @@ export class RunningClients implements JavaRun {
     };
   }
 
-  /** A process that has failed leaves its work undone, so the check would only report that failure again. */
+  /** Only now is it certain that the code will not look at an exception. An earlier failure may have caused it. */
   checkEnd(): readonly EndCheckPlan[] | undefined {
+    const because = this.#hasFailed ? undefined : this.#unhandled;
+    const atEnd = this.#runAtEnd();
+    return because === undefined ? atEnd : [{ check: 'code-survives', because }, ...(atEnd ?? [])];
+  }
+
+  /** A process that has failed leaves its work undone, so the check would only report that failure again. */
+  #runAtEnd(): readonly EndCheckPlan[] | undefined {
     if (!hasAtEnd(this.#plan)) return undefined;
     if (this.threads.some(({ kind }) => kind !== 'stuck')) return [];
     const { clients } = this.#plan;
@@ -212,6 +237,7 @@ export class RunningClients implements JavaRun {
     if (event.type === 'codeEnded') this.#work.get(name)?.onEnded(event.error);
     if (event.type === 'fakeCalling') this.#work.get(name)?.onCheck();
     if (event.type === 'keeperState') this.#work.get(name)?.onState(event.state);
+    if (event.type === 'stated') this.#testsProgress ||= (event.word as string) === 'testsProgress';
     if (event.type === 'fault' && event.struck.length > 0)
       for (const work of this.#work.values()) work.onFault();
     if (event.type === 'streamOpened')
@@ -236,14 +262,14 @@ export class RunningClients implements JavaRun {
         return this.#addEntry(client, entry);
       }
       case 'exited':
-        this.#work.get(client)?.onExit(finding.code);
+        this.#work.get(client)?.onExit(finding.isAllowed ? 0 : finding.code);
         return this.#addEntry(client, { text: `the process ends with the status ${finding.code}` });
       case 'uncontrolled':
         return void this.uncontrolled.push(finding);
       case 'linkage':
         return void this.#linkageErrors.set(finding.place, { error: finding.error, place: finding.place });
-      case 'validation':
-        return void this.#validations.set(finding.place, { error: finding.error, place: finding.place });
+      case 'caught':
+        return void this.#caught.push(caughtHint(finding.file));
       case 'awaited': {
         const times = this.awaitedAssertions.get(finding.place) ?? 0;
         return void this.awaitedAssertions.set(finding.place, times + Number(finding.hasHeld));
@@ -261,7 +287,6 @@ export class RunningClients implements JavaRun {
       case 'uncaught': {
         this.#history.of(party).uncaught = finding;
         const { thread: name, error, stack, isAssertion } = finding;
-        this.#validations.delete(stack[0] ?? '');
         const threads = [{ name, state: `threw ${error}`, holds: [], stack }];
         return this.#addThreads({ kind: 'uncaught', client, threads, isAssertion });
       }
@@ -298,10 +323,33 @@ export class RunningClients implements JavaRun {
   }
 }
 
+const OF_PROGRESS: PartOutcome = {
+  ...ABILITY_TO_FAIL,
+  ...held('the test says that it tests progress alone', { count: 1 }),
+};
+
+const unsharedPart = (what: string): PartOutcome => ({
+  kind: 'clients',
+  name: what,
+  ...notTested(
+    `the processes share nothing: each has changed its own copy. Make it a fake with sim.shared, or if that is intended, add Sim.perProcess("${what.replace(/^(the static field|the|a) /, '')}")`,
+  ),
+});
+
+/** The first line is the message of the failure. `java.net.ConnectException: refused` is named `ConnectException`. */
+const unhandledText = ({ error, place }: SwallowedError): string =>
+  `a task or callback ended with an exception that nobody looked at: ${error}\nat ${place}\nif that is intended, add Sim.mayThrow("${error.replace(/:.*/, '').replace(/.*[.$]/, '')}")`;
+
+const exitText = (status: number): string =>
+  `a process ended with the exit status ${status} without a lost connection\nif that is intended, add Sim.mayExit(${status})`;
+
 // The causes of a failure that only running Java code shows. They are evidence, and decide no verdict.
 
 const linkageHint = ({ error, place }: SwallowedError): string =>
   `before that, a library logged ${error}, at ${place}. Such an error usually means that the jars do not fit each other or the JDK`;
+
+const caughtHint = (file: string): string =>
+  `the code catches this error; if it validates input in this way, add Sim.mayCatch("${file}")`;
 
 const swallowedHint = (client: string, { error, place }: SwallowedError): string =>
   `before that, ${client} threw ${error}, at ${place}, and nothing handled it`;

@@ -71,7 +71,6 @@ class Script {
         case "sleep" -> Thread.sleep(1000);
         case "within" -> Sim.within(Duration.ofSeconds(2), "s");
         case "always" -> Sim.alwaysWithin(Duration.ofSeconds(2), "s");
-        case "explicit" -> Sim.explicit();
         case "group" -> Sim.group("s-*");
         case "noRival" -> Sim.needsNoRival("s-worker*");
         case "shared", "own" -> {

@@ -10,10 +10,7 @@ class Validating {
 
   public static void main(String[] args) throws Exception {
     Idle.connect().checkExists().forPath("/");
-    for (int i = 1; i < args.length; i++) {
-      if (args[i].equals("explicit")) zabsim.Sim.explicit();
-      else zabsim.Sim.mayCatch(args[i]);
-    }
+    for (int i = 1; i < args.length; i++) zabsim.Sim.mayCatch(args[i]);
     switch (args[0]) {
       case "inline" -> inline("oops");
       case "catch" -> ignore(Validating::parse);
@@ -30,8 +27,6 @@ class Validating {
       case "future" -> ignore(() -> CompletableFuture.completedFuture(1).thenRun(Validating::parse));
       case "onlyResource" -> Library.swallow(Validating::withResource);
       case "rethrow" -> Library.swallow(Validating::rethrow);
-      case "fake" -> ignore(FakeStore::write);
-      case "test" -> ignore(StoreTest::check);
       default -> throw new IllegalArgumentException(args[0]);
     }
     Thread.sleep(60_000);
@@ -75,19 +70,5 @@ class Validating {
       if (isAsError) log.error("bad input", e);
       else log.warn("bad input", e);
     }
-  }
-}
-
-class FakeStore {
-
-  static void write() {
-    assert false : "planted";
-  }
-}
-
-class StoreTest {
-
-  static void check() {
-    assert false : "planted";
   }
 }

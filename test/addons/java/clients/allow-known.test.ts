@@ -33,6 +33,7 @@ describe('a campaign that meets a known defect of Curator', () => {
     const { status, report } = await fuzz(SCENARIO, '--bail');
     expect(report).toContain(`the known defect curator/counted-twice. ${title}`);
     expect(report).toContain(`Next ${workaround}`);
+    expect(report).toContain('.allowKnown("curator/counted-twice") to a Java test');
     expect([status, report.split(title).length - 1]).toEqual([1, 1]);
   });
 
@@ -40,6 +41,14 @@ describe('a campaign that meets a known defect of Curator', () => {
     const { status, report } = await fuzz(SCENARIO, '--bail', '--allow-known');
     expect(report).toContain(NAMED);
     expect([status, report]).toEqual([0, expect.stringContaining('No unexplained failure in 4 runs')]);
+  });
+
+  it.each([
+    ['curator/null-path,curator/counted-twice', 0],
+    ['curator/null-path', 1],
+    ['curator/counted-twise', 2],
+  ])('with --allow-known %s has the status %i', async (ids, expected) => {
+    expect((await fuzz(SCENARIO, '--bail', '--allow-known', ids)).status).toBe(expected);
   });
 
   it('still fails with --allow-known for another failure of the same run', async () => {

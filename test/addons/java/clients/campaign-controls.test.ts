@@ -39,7 +39,7 @@ duration: 30s`,
   },
 });
 
-const FUZZ = `fuzz mine.yaml --seed 1 --runs 4 --jobs 1 --json --strict --class-path ${classes}:${CURATOR['5.4.0']}`;
+const FUZZ = `fuzz mine.yaml --seed 1 --runs 4 --jobs 1 --json --class-path ${classes}:${CURATOR['5.4.0']}`;
 
 async function zabsim(words: string, where: InFolder) {
   const ended = await commandInFolder(words.split(' '), where);
@@ -58,19 +58,19 @@ describe('mutual exclusion in a campaign', () => {
     const first = await zabsim(`${FUZZ} --shard 1/2`, withDelay(2000));
     const a = await zabsim(`${FUZZ} --shard 1/2 --resume`, first);
     const b = await zabsim(`${FUZZ} --shard 2/2`, withDelay(2000));
-    const merged = await zabsim('merge a b --json --strict', { disk: { a: a.stdout, b: b.stdout } });
+    const merged = await zabsim('merge a b --json', { disk: { a: a.stdout, b: b.stdout } });
     for (const { status, part } of [first, a, merged])
       expect([status, part?.why]).toEqual([1, expect.stringContaining('control run')]);
   });
 });
 
 it.each(['--seed 1 --real', '--seeds 1..2 --jobs 2'])(
-  'a strict run with %s makes controls for a holder that keeps its rival out',
+  'a run with %s makes controls for a holder that keeps its rival out',
   async (options) => {
     const scenario = `ensemble: { servers: 3, tickTime: 500ms }
 clients: { worker: { count: 2, java: Turn, args: ['3000', '1000'] } }
 duration: 5s`;
-    const words = `run mine.yaml ${options} --json --strict --class-path ${classes}:${CURATOR['5.4.0']}`;
+    const words = `run mine.yaml ${options} --json --class-path ${classes}:${CURATOR['5.4.0']}`;
     const { status, stdout } = await commandInFolder(words.split(' '), { disk: { 'mine.yaml': scenario } });
     expect([status, stdout]).toEqual([0, expect.stringContaining('another was kept out; it failed')]);
   },

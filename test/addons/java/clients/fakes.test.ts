@@ -178,6 +178,11 @@ describe('what processes do not share', () => {
     expect(run('ownDatabases').unshared).toEqual(['a database in memory (jdbc:h2:mem)']);
   });
 
+  it('is left out only if the test says that each process has its own', () => {
+    const { outcome, unshared } = run('saysPerProcess');
+    expect([outcome, unshared]).toEqual(['notTested', run('ownCopies').unshared?.slice(0, -1)]);
+  });
+
   it('is no setting, cache or logger, and nothing that only one changes', () => {
     expect(said('harmlessStatics')).toHaveLength(8);
   });
@@ -185,7 +190,7 @@ describe('what processes do not share', () => {
 
 describe('a campaign around a setup', () => {
   async function fuzz(setup: string, runs: number, ...more: string[]): Promise<string> {
-    const words = `fuzz mine.yaml --seed 1 --runs ${runs} --jobs 1 --bail --strict --class-path ${CLASS_PATH}`;
+    const words = `fuzz mine.yaml --seed 1 --runs ${runs} --jobs 1 --bail --class-path ${CLASS_PATH}`;
     const { status, stdout } = await commandInFolder([...words.split(' '), ...more], {
       disk: { 'mine.yaml': scenarioOf(setup) },
     });
@@ -214,17 +219,18 @@ describe('a campaign around a setup', () => {
     expect(await fuzz('readsItsWrite', 2)).toMatch(/^0 [^!]*noticed: lost updates \(`atEnd`\)[^!]*$/);
   });
 
-  it('only warns if the test notices no sabotage, and makes none with --no-controls', async () => {
-    expect(await fuzz('allowsAnyRead', 2)).toMatch(
-      /^0 ! Caution: The test noticed no sabotage.*lost updates/,
-    );
+  it('is not shown if the test notices no sabotage, and makes none with --no-controls', async () => {
+    expect(await fuzz('allowsAnyRead', 2)).toMatch(/^1 .*the test noticed no sabotage.*Sim.testsProgress/);
     expect(await fuzz('allowsAnyRead', 2, '--no-controls')).toMatch(/^0 (?!.*sabotage)/);
   });
 
-  it('warns if the processes share nothing, and if no check could fail', async () => {
-    expect(await fuzz('ownCopies', 2)).toMatch(
-      /^0 ! Caution: The processes share nothing.* ! Caution: No check could fail.* ! [^✔]*$/,
-    );
+  it('is not shown if the processes share nothing', async () => {
+    expect(await fuzz('ownCopies', 2)).toMatch(/^1 .*share nothing.*Sim.perProcess\("MistakesTest.total"\)/);
+  });
+
+  it('is not shown if no check could fail, unless the test is of progress alone', async () => {
+    expect(await fuzz('fencesWithoutCheck', 2)).toMatch(/^1 .*no check could fail.*Sim.testsProgress/);
+    expect(await fuzz('progresses', 2)).toMatch(/^0 /);
   });
 });
 
@@ -236,6 +242,7 @@ describe('a single run', () => {
 
   it.each([
     ['can fail if only fencing keeps its assertion true without a lock', 'fences', false],
+    ['can fail if each process asserts only what it has written itself', 'eachReadsItsWrite', false],
     ['cannot fail if it has fencing, but no assertion', 'fencesWithoutCheck', true],
   ])('%s', async (_title, setup, cannotFail) => {
     const plain = { plan: planFor(setup), seed: '1' };
@@ -244,12 +251,19 @@ describe('a single run', () => {
   });
 
   it.each([
-    ['warns if no check could fail', 'ownCopies', /^! .*No check could fail/],
-    ['has a tick if an assertion fails in a control run', 'claims', /^✔/],
-  ])('%s', async (_title, setup, result) => {
-    const words = `run mine.yaml --seed 1 --class-path ${CLASS_PATH}`.split(' ');
+    ['is not shown if no check could fail', 'fencesWithoutCheck', '--seed 1', /^1 .*no check could fail/],
+    [
+      'is not shown either with several seeds',
+      'fencesWithoutCheck',
+      '--seeds 1..2',
+      /^1 .*no check could fail/,
+    ],
+    ['passes as a test of progress', 'progresses', '--seed 1', /^0 ✔/],
+    ['fails as a test of progress that makes none', 'stalls', '--seed 1', /^1 ✘ wanted 1, got 0/],
+    ['has a tick if an assertion fails in a control run', 'claims', '--seed 1', /^0 ✔/],
+  ])('%s', async (_title, setup, seeds, result) => {
+    const words = `run mine.yaml ${seeds} --class-path ${CLASS_PATH}`.split(' ');
     const { status, stdout } = await commandInFolder(words, { disk: { 'mine.yaml': scenarioOf(setup) } });
-    expect(stdout.replaceAll(/\s+/g, ' ')).toMatch(result);
-    expect(status).toBe(0);
+    expect(`${status} ${stdout.replaceAll(/\s+/g, ' ')}`).toMatch(result);
   });
 });

@@ -180,11 +180,15 @@ describe('a failure', () => {
 });
 
 describe('a check', () => {
-  it('fails if something was not tested, and says that a repeat fits no test, also without a locale', () => {
-    const { stdout, stderr } = check('isTooShort', { env: { ZABSIM_REPEAT: '00000000:7/3', LC_ALL: 'C' } });
-    expect(stdout).toContain('The repeat 00000000:7/3 is of another test');
+  it('fails if something was not tested, also without a locale', () => {
+    const { stdout } = check('isTooShort', { env: { LC_ALL: 'C' } });
     expect(stdout).toMatch(/^FAILED [^]*not tested in any of 2 runs[^]*-Dzabsim\.seed=1[^]*AssertionError/m);
-    expect(stderr).toContain('The repeat 00000000:7/3 fits no test');
+  });
+
+  it('refuses the id of a defect that does not exist, and suggests one', () => {
+    expect(check('allowsAnUnknownDefect').stdout).toMatch(
+      /IllegalStateException: "curator\/nul-path" is not .*did you mean curator\/null-path\?/,
+    );
   });
 
   it('fails if it passes even in a control run, and says what to change', () => {
@@ -203,6 +207,7 @@ describe('a check', () => {
       /is missing; add its jar/,
     ],
     ['time for faults', {}, /slots\.yaml lasts/],
+    ['its own repeat', { env: { ZABSIM_REPEAT: '00000000:7/3' } }, /zabsim\.repeat is of another test/],
     ['a valid repeat', { env: { ZABSIM_REPEAT: '7' } }, /zabsim\.repeat must be as a failed test prints it/],
   ])('that lacks %s says so, also where Gradle shows it', (_, options, sentence) => {
     const { stdout, stderr } = check('isTooCalm', { ...options, flags: [IN_GRADLE] });
@@ -250,13 +255,21 @@ describe('the command that repeats a run', () => {
     ]);
   });
 
+  it('lets Maven pass a module without the test only if it has to build siblings too', () => {
+    const root = newFolder({ 'pom.xml': '<module>app</module>', 'app/pom.xml': '', 'core/classes/a': '' });
+    const classPath = `${CLASS_PATH}:${root}/core/classes`;
+    expect(junit(['-m', 'zabsim.Callers#plain'], { cwd: join(root, 'app'), classPath }).stdout).toContain(
+      'mvn test -pl app -am "-Dsurefire.failIfNoSpecifiedTests=false"',
+    );
+  });
+
   it("names Maven's wrapper and a module, but no build that does not list the module", () => {
     const pom = "<module>all/Bob's</module><!-- <module>other</module> -->";
     const root = newFolder({ 'pom.xml': pom, mvnw: '', "all/Bob's/pom.xml": '', 'other/pom.xml': '' });
     fs.chmodSync(join(root, 'mvnw'), 0o755);
     const end = '"-Dtest=zabsim.Callers#plain" "-Dzabsim.repeat=ID:7/3"';
     expect(adviceIn(root, "all/Bob's")).toBe(
-      `To repeat this run, in ROOT:\n  ./mvnw test -pl "all/Bob's" -am "-Dsurefire.failIfNoSpecifiedTests=false" ${end}\nIn cmd.exe, write .\\mvnw.`,
+      `To repeat this run, in ROOT:\n  ./mvnw test -pl "all/Bob's" ${end}\nIn cmd.exe, write .\\mvnw.`,
     );
     expect(adviceIn(root, 'other')).toBe(`To repeat this run:\n  mvn test ${end}`);
   });

@@ -86,7 +86,10 @@ describe('a Java process', () => {
   });
 
   it('ends alone at System.exit, after its shutdown hooks, and can be started again', () => {
-    const result = run(['Ticker, args: [1]', 'Ticker'], 'timeline: [{ at: 8s, restart: a }]');
+    const result = run(
+      ["Ticker, args: [1], properties: { zabsim.mayExit.3: 'true' }", 'Ticker'],
+      'timeline: [{ at: 8s, restart: a }]',
+    );
     expect(outputOf(result)).toBe('0@2, hook, the process ends with the status 3, 0@8');
     expect([outputOf(result, 'b'), result.outcome]).toEqual([UNDISTURBED, 'held']);
   });
@@ -184,10 +187,9 @@ describe('Sim', () => {
     ['within, sleep, report, hang', 'deadlines-met', 'held'],
     ['within, sleep, sleep, sleep, report', 'deadlines-met', 'failed'],
     ['always, sleep, report, hang', 'deadlines-met', 'held'],
-    ['lock, shared, unlock, own', 'mutual-exclusion', 'held'],
-    ['explicit, lock, shared, unlock, own', 'mutual-exclusion', 'notTested'],
-    ['explicit, group, lock, shared, unlock, own', 'mutual-exclusion', 'held'],
-    ['explicit, noRival, lock, shared, unlock, own', 'mutual-exclusion', 'held'],
+    ['lock, shared, unlock, own', 'mutual-exclusion', 'notTested'],
+    ['group, lock, shared, unlock, own', 'mutual-exclusion', 'held'],
+    ['noRival, lock, shared, unlock, own', 'mutual-exclusion', 'held'],
     ['hang', 'code-progresses', 'notTested'],
   ])('with the calls %s in two processes, %s is %s', (calls, check, outcome) => {
     const client = `Script, args: [${calls}]`;
@@ -276,12 +278,41 @@ describe('what the code throws', () => {
     expect(result.swallowed).toBeUndefined();
   });
 
-  it.each(BY_LIBRARY)('is named if it is an exception that gets lost in: %s', (where) => {
-    const { outcome, swallowed } = throwing('exception', where);
-    const place = expect.stringMatching(/^Throwing\.fail\(Throwing\.java:\d+\)$/) as string;
-    expect([outcome, swallowed]).toEqual([
-      'held',
-      [{ error: 'java.lang.IllegalStateException: planted', place }],
+  it.each(BY_LIBRARY)('fails the run if it is an exception that gets lost in: %s', (where) => {
+    const { promises } = throwing('exception', where);
+    expect(promises.find(({ kept }) => !kept)).toMatchObject({
+      name: 'code-survives',
+      evidence: expect.arrayContaining([
+        expect.stringMatching(
+          /IllegalStateException: planted\nat Throwing\.fail\(.*\n.*Sim\.mayThrow\("IllegalStateException"\)/,
+        ),
+      ]) as unknown,
+    });
+  });
+
+  it('fails the same way in the recording of its run, which needs no Java', () => {
+    const plan = host.attach(planOf(scenario(['Throwing, args: [exception, watcher]'])));
+    const replayed = runSimulation(planOf(writeScenario(host.record(plan, '1'))), '1');
+    const { verdict, fingerprint } = runSimulation(plan, '1');
+    expect([verdict, replayed]).toMatchObject(['broken', { verdict, fingerprint }]);
+  });
+
+  it.each([
+    ['IllegalStateException', 'held'],
+    ['Throwing.java', 'held'],
+    ['NullPointerException', 'failed'],
+  ])('with mayThrow of %s, a lost IllegalStateException gives %s', (text, expected) => {
+    const stated = `properties: { zabsim.mayThrow.${text}: 'true' }`;
+    const { outcome, swallowed } = run([`Throwing, args: [exception, executor], ${stated}`]);
+    expect([outcome, swallowed]).toEqual([expected, undefined]);
+  });
+
+  it('is only named if a fault ends its process, which might still have looked at it', () => {
+    const crash = 'timeline: [{ at: 8s, crash: a }]';
+    const { verdict, swallowed } = run(['Throwing, args: [exception, executor]'], crash);
+    expect([verdict, swallowed]).toMatchObject([
+      'kept',
+      [{ error: 'java.lang.IllegalStateException: planted' }],
     ]);
   });
 
@@ -309,10 +340,10 @@ describe('what the code throws', () => {
   });
 
   it.each([
-    ['loader', 0],
-    ['task', 1],
-  ])('is named, if a missing class ends only a %s, %i times', (where, times) => {
-    expect(run([`Probing, args: [${where}]`]).swallowed ?? []).toHaveLength(times);
+    ['loader', 'kept'],
+    ['task', 'broken'],
+  ])('gives, if a missing class ends only a %s, the verdict %s', (where, verdict) => {
+    expect(run([`Probing, args: [${where}]`]).verdict).toBe(verdict);
   });
 
   it('is not named a second time if it has ended the process', () => {
@@ -323,32 +354,19 @@ describe('what the code throws', () => {
 
 describe('an assertion of production code', () => {
   it.each(['inline', 'catch', 'stream', 'resource', 'callback', 'warning'])(
-    'is named, and passes, if that code catches it: %s',
+    'fails although that code catches it, until the test adds the line that the failure names: %s',
     (how) => {
-      const { outcome, swallowed } = run([`Validating, args: [${how}]`]);
-      const place = expect.stringMatching(/^Validating\.(parse|inline)\(/) as string;
-      expect([outcome, swallowed]).toEqual([
-        'held',
-        [
-          {
-            error:
-              'a failed assertion that it only caught, which Sim.mayCatch allows and Sim.explicit forbids: planted',
-            place,
-          },
-        ],
-      ]);
+      const broken = run([`Validating, args: [${how}]`]).promises.find(({ kept }) => !kept);
+      expect(broken?.evidence?.join()).toContain('add Sim.mayCatch("Validating.java")');
+      expect(run([`Validating, args: [${how}, Validating.java]`]).outcome).toBe('held');
     },
   );
 
   it.each([
-    ['catch, explicit', 'failed'],
-    ['catch, explicit, other', 'failed'],
-    ['catch, explicit, planted', 'held'],
-    ['inline, explicit, Validating.java', 'held'],
-    ['library, planted', 'failed'],
-  ])('gives no warning with the statements of %s, and has %s', (args, expected) => {
-    const { outcome, swallowed } = run([`Validating, args: [${args}]`]);
-    expect([outcome, swallowed]).toEqual([expected, undefined]);
+    ['catch, other', 'failed'],
+    ['catch, planted', 'held'],
+  ])('with the statements of %s has %s', (args, expected) => {
+    expect(run([`Validating, args: [${args}]`]).outcome).toBe(expected);
   });
 
   it.each([
@@ -357,10 +375,8 @@ describe('an assertion of production code', () => {
     ['a future swallows it first', 'future'],
     ['the handler only closes a resource', 'onlyResource'],
     ['the handler throws it again', 'rethrow'],
-    ['it belongs to a fake', 'fake'],
-    ['it belongs to a test', 'test'],
-  ])('has no excuse if %s', (_, how) => {
-    const result = run([`Validating, args: [${how}]`]);
+  ])('is not excused by mayCatch if %s', (_, how) => {
+    const result = run([`Validating, args: [${how}, planted]`]);
     expect(result.javaClients?.threads[0]?.threads[0]?.state).toContain('planted');
     expect([result.outcome, result.swallowed]).toEqual(['failed', undefined]);
   });
@@ -391,8 +407,6 @@ describe('a program that tests nothing', () => {
   it.each([
     ['sleep', 'it made no request, and came to no check of Sim'],
     ['close', 'it made no request, and came to no check of Sim'],
-    ['exit', 'it ended with the exit status 1 without a lost connection'],
-    ['read, exit', 'it ended with the exit status 1 without a lost connection'],
   ])('gets no ✔ if all that it does after connecting is: %s', (calls, why) => {
     const result = run([`Idle, args: [${calls}]`]);
     expect(partOf(result, 'code-survives')).toMatchObject({ outcome: 'notTested' });
@@ -400,6 +414,19 @@ describe('a program that tests nothing', () => {
       outcome: 'notTested',
       why,
     });
+  });
+
+  it.each([
+    ['', 'failed'],
+    [", properties: { zabsim.mayExit.2: 'true' }", 'failed'],
+    [", properties: { zabsim.mayExit.1: 'true' }", 'held'],
+  ])('that exits with 1 for no cause beside one that works%s: %s', (stated, outcome) => {
+    const result = run([`Idle, args: [read, exit]${stated}`, 'Idle, args: [read, sleep]']);
+    const evidence = result.promises.flatMap((one) => one.evidence ?? []).join();
+    expect([result.outcome, evidence.includes('add Sim.mayExit(1)')]).toEqual([
+      outcome,
+      outcome === 'failed',
+    ]);
   });
 
   it('differs from one that exits because it has lost its connection', () => {
@@ -520,19 +547,19 @@ describe('with --class-path', () => {
   });
 
   it.each(['--seed 1', '--seeds 1..2'])(
-    'run %s names a swallowed exception, and passes without a ✔',
+    'run %s fails for an exception that nobody looks at, and prints the line that allows it',
     async (seeds) => {
       const folder = newFolder({ 's.yaml': scenario(['Throwing, args: [exception, watcher]']) });
-      const words = `run s.yaml --strict --class-path ${host.classPath} ${seeds}`;
+      const words = `run s.yaml --class-path ${host.classPath} ${seeds}`;
       const { status, stdout } = await zabsimIn({ folder, javaHome: JAVA_25 }, words);
-      expect(stdout).toMatch(/IllegalStateException:\s+planted\s+at\s+Throwing.fail/);
-      expect([status, stdout.includes('✔')]).toEqual([0, false]);
+      expect(stdout).toMatch(/IllegalStateException:\s+planted[^]*Throwing.fail[^]*Sim.mayThrow/);
+      expect(status).toBe(1);
     },
   );
 
-  it('run --strict shows with a control run that a standby was kept out', async () => {
+  it('run shows with a control run that a standby was kept out', async () => {
     const client = 'Script, args: [lock, enter, hang]';
-    const { stdout } = await zabsim('run --strict --json', [client, client]);
+    const { stdout } = await zabsim('run --json', [client, client]);
     expect(partOf(JSON.parse(stdout) as RunResult, 'mutual-exclusion')).toMatchObject({
       outcome: 'held',
       witness: expect.stringContaining('control run') as string,
@@ -558,7 +585,7 @@ describe('with --class-path', () => {
     const [, json = ''] = /id="runs">([^<]*)/.exec(readFileSync(stdout.trim(), 'utf8')) ?? [];
     const [{ text }] = JSON.parse(json) as [{ text: string }];
     const shown = runSimulation(planOf(text), '1');
-    expect(shown.fingerprint).toBe(run([HANGS]).fingerprint);
+    expect(shown.fingerprint).toBe(run([HANGS], 'release: 3.9.7').fingerprint);
     expect(JSON.stringify(shown.promises)).toContain(lineOf('watches'));
   });
 

@@ -102,10 +102,8 @@ describe('the project', () => {
     expectEnd(testWithoutTool(copyOf(name), 'AppTest#passes', jars), 0, PASSED);
   });
 
-  it('shared-fake is told that its processes share nothing', () => {
-    const { output } = testWithoutTool(copyOf('shared-fake'), 'WorkerTest#mustNotPassSilently');
-    expect(output).toContain('share nothing');
-    expect(output).not.toContain('✔ WorkerTest');
+  it('shared-fake fails, and is told that its processes share nothing', () => {
+    expectEnd(testWithoutTool(copyOf('shared-fake'), 'WorkerTest#mustNotPassSilently'), 1, 'share nothing');
   });
 
   it('debugger fails with the line of its bug, which gets no name of a defect', () => {

@@ -147,6 +147,13 @@ it.each([
   ['suspendsAThread', 'cannot run here: the JDK 25 has no method java.lang.Thread.suspend'],
   ['asksTheSecurityManager', 'cannot run here: the JDK 25 has no security manager'],
   ['callsAnotherHost', 'cannot run here: it needs stock.invalid'],
+])('the test %s fails, since it was not tested, and is told how to skip it', (method, text) => {
+  expect(reportOf(method)).toContain(text);
+  expect(reportOf(method)).toMatch(/assumeFalse[^]* FAILED\n$/);
+});
+
+it.each([
+  ['skipsWhatCannotRun', 'was skipped'],
   ['isDisabled', 'was skipped: out of stock'],
   ['assumesTooMuch', 'it is Sunday'],
 ])('the test %s neither passes nor fails', (method, text) => {
@@ -159,12 +166,6 @@ it('a test that calls Zabsim.check makes its own runs', () => {
 });
 
 describe('a build', () => {
-  it('fails if none of its tests can run', () => {
-    expect(launch('1', ['Unfit#startsAProcess'])).toMatch(
-      /cannot run here[^]*nothing was tested.\n.* FAILED/,
-    );
-  });
-
   it('without seeds runs its tests as always', () => {
     expect(launch('', ['Unfit#startsAProcess'])).toBe('ENTRY startsAProcess SUCCESSFUL\n');
   });

@@ -100,7 +100,9 @@ public final class OwnCopies {
   }
 
   private static void report(String what) {
-    if (REPORTED.add(what)) Link.report("ownCopy: what", what);
+    if (REPORTED.add(what) && !Sim.hasStated("perProcess", name -> (" " + what).endsWith(" " + name))) {
+      Link.report("ownCopy: what", what);
+    }
   }
 
   /** It is a sum over numbers and texts, so a view that a collection makes of itself changes nothing. */

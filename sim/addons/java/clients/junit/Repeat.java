@@ -27,12 +27,6 @@ final class Repeat {
   /** Gradle names the temporary folder of a test's JVM after its task. */
   private static final Pattern TASK = Pattern.compile(".*/tmp/([^/]+)/work");
 
-  private static volatile boolean hasFitted;
-
-  static {
-    Build.setting("repeat").filter(VALUE.asMatchPredicate()).ifPresent(Repeat::warnAtExit);
-  }
-
   /** Some methods of a class, or all if none is named. A name may have `*`. */
   static final class Selection {
 
@@ -72,7 +66,7 @@ final class Repeat {
 
   /**
    * The options for the runs of a test. The run of a token comes before the usual ones. A value without a token makes
-   * only its own run, which need not test everything, and so is not strict.
+   * only its own run.
    */
   static List<String> optionsFor(TestMethod test, List<String> usual) {
     String value = Build.setting("repeat").orElse(null);
@@ -84,20 +78,12 @@ final class Repeat {
       );
     }
     if (!parts.group(1).equals(test.id())) {
-      Build.print("! " + test + ": The repeat " + value + " is of another test, so this one makes its usual runs.");
-      return usual;
+      throw new IllegalStateException(
+        "zabsim.repeat is of another test; select only that test, as the printed command does: " + value
+      );
     }
-    hasFitted = true;
     if (parts.group(2) != null) return List.of("--seed=" + parts.group(2), "--only=" + parts.group(3));
     return Stream.concat(usual.stream(), Stream.of("--repeat=" + value)).collect(toList());
-  }
-
-  private static void warnAtExit(String value) {
-    String warning = "! Zabsim: The repeat " + value + " fits no test of this JVM. Was its test renamed, or left out?";
-    Runnable warn = () -> {
-      if (!hasFitted) Build.REAL_ERROR.println(warning);
-    };
-    Runtime.getRuntime().addShutdownHook(new Thread(warn));
   }
 
   /** If no run has failed, something was not tested, and only all runs show that. */
@@ -128,13 +114,22 @@ final class Repeat {
     return title + where + ":\n  " + words.stream().map(Repeat::quoted).collect(joining(" ")) + notes;
   }
 
-  /** A module may need its siblings, which then have no such test. */
+  /** Maven fails if it finds no such test. That has to be switched off if it builds the siblings of the module too. */
   private static List<String> maven(Selection test, Path root) {
     List<String> words = new ArrayList<>(List.of(program(root, "mvn"), "test"));
     String module = withSlashes(root.relativize(Build.MODULE).toString());
-    if (!module.isEmpty()) words.addAll(List.of("-pl", module, "-am", "-Dsurefire.failIfNoSpecifiedTests=false"));
+    if (!module.isEmpty()) words.addAll(List.of("-pl", module));
+    if (!module.isEmpty() && needsSibling(root)) words.addAll(
+      List.of("-am", "-Dsurefire.failIfNoSpecifiedTests=false")
+    );
     words.addAll(test.forMaven());
     return words;
+  }
+
+  private static boolean needsSibling(Path root) {
+    return Stream.of(TestJvm.classPath().split(File.pathSeparator))
+      .map(entry -> Path.of(entry).toAbsolutePath())
+      .anyMatch(entry -> entry.startsWith(root) && !entry.startsWith(Build.MODULE));
   }
 
   /**

@@ -44,14 +44,10 @@ final class SeededTests implements AutoCloseable {
     }
   }
 
-  /** A build tool may give a JVM its classes one by one. */
-  private static boolean hasRunAny;
-
   private final EngineExecutionListener listener;
   private final List<SelectedTest> tests;
   private final Map<String, String> configuration;
   private int done;
-  private boolean hasObstacle;
   private Engine engine;
   /** After this error, no further test gets a result. */
   private Exception fatal;
@@ -91,9 +87,7 @@ final class SeededTests implements AutoCloseable {
     if (fatal != null) return TestExecutionResult.failed(fatal);
     try {
       if (engine == null) engine = start();
-      TestExecutionResult result = reported(test, engine.next(line -> Build.print("Zabsim: " + line)));
-      if (done < tests.size() || hasRunAny || !hasObstacle) return result;
-      throw new IllegalStateException("None of the selected tests can run from a seed, so nothing was tested.");
+      return reported(test, engine.next(line -> Build.print("Zabsim: " + line)));
     } catch (IOException | RuntimeException error) {
       Build.print("✘ Zabsim: " + (error instanceof IllegalStateException ? error.getMessage() : error));
       return TestExecutionResult.failed((fatal = error));
@@ -132,17 +126,15 @@ final class SeededTests implements AutoCloseable {
   /** `result` has the fields of a SeededResult of seeded-test-text.ts. */
   private TestExecutionResult reported(SelectedTest test, Map<String, String> result) throws IOException {
     String outcome = result.get("outcome");
-    hasObstacle |= outcome.equals("cannotRun");
-    hasRunAny |= !outcome.equals("cannotRun") && !outcome.equals("skipped");
     if (outcome.equals("callsZabsim")) return runHere(test);
     String report = result.get("report") + (result.containsKey("seeds") ? advice(test, result) : "");
     Build.print(report.stripTrailing());
     if (outcome.equals("passed")) return TestExecutionResult.successful();
-    if (!result.containsKey("seeds")) return TestExecutionResult.aborted(new Skipped(result.get("headline")));
+    if (outcome.equals("skipped")) return TestExecutionResult.aborted(new Skipped(result.get("headline")));
     // Maven prints a message twice, and keeps the printed report. Gradle does neither.
     String message = Build.isMaven() ? result.get("headline") : report;
     Throwable error = outcome.equals("failed") ? new AssertionError(message) : new IllegalStateException(message);
-    error.setStackTrace(framesIn(result.get("stack")));
+    error.setStackTrace(framesIn(result.getOrDefault("stack", "")));
     return TestExecutionResult.failed(error);
   }
 

@@ -103,9 +103,15 @@ public final class Zabsim {
     return this;
   }
 
-  /** Failures that a known defect of Curator explains do not fail the test. */
-  public Zabsim allowKnown() {
-    options.add("--allow-known");
+  /** The release that the servers simulate, such as "3.8.4", or "3.9.7,-ZABSIM-38" without one of its defects. */
+  public Zabsim release(String release) {
+    options.add("--release=" + Objects.requireNonNull(release, "the release is null"));
+    return this;
+  }
+
+  /** Failures that these known defects of Curator explain do not fail the test. Without an id, that holds for all. */
+  public Zabsim allowKnown(String... ids) {
+    options.add(ids.length == 0 ? "--allow-known" : "--allow-known=" + String.join(",", ids));
     return this;
   }
 
@@ -134,7 +140,7 @@ public final class Zabsim {
   /**
    * Makes the runs, stops at the first failure, and prints a report.
    *
-   * @throws AssertionError if a run fails, or if none has tested something that the code asks for
+   * @throws AssertionError if a run fails, if none has tested something that the code asks for, or if no check can fail
    * @throws IllegalStateException if the runs cannot be made
    */
   public void check() {
@@ -165,7 +171,7 @@ public final class Zabsim {
     Path classes = folder.resolve("classes");
     Path scenario = file != null ? file : Files.writeString(folder.resolve("scenario.yaml"), scenarioText(classes));
     List<String> words = new ArrayList<>(options);
-    words.addAll(Repeat.optionsFor(test, List.of("--seed=" + seed, "--runs=" + runs, "--strict")));
+    words.addAll(Repeat.optionsFor(test, List.of("--seed=" + seed, "--runs=" + runs)));
     words.add("--test=" + test.id());
     String classPath = TestJvm.classPath() + (Files.exists(classes) ? File.pathSeparator + classes : "");
     words.add("--class-path=@" + Files.writeString(folder.resolve("class-path.txt"), classPath));

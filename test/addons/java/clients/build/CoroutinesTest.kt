@@ -4,6 +4,7 @@ import kotlinx.coroutines.*
 import org.apache.zookeeper.ZooKeeper
 import org.junit.jupiter.api.Test
 import zabsim.Setup
+import zabsim.Sim
 import zabsim.Zabsim
 
 data class Invoice(val number: Int)
@@ -50,6 +51,7 @@ class CoroutinesTest {
   fun `sends each invoice`() {
     val numbers = listOf(1, 2)
     check { sim ->
+      Sim.testsProgress()
       val mailer = sim.shared(Mailer::class.java, ::FakeMailer)
       sim.processes(2) { bill(it.connectString(), mailer, it.number()) }
       sim.atEnd { assert(mailer.sent() == numbers.map(::Invoice).toSet()) }

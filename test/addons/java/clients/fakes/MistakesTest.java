@@ -105,6 +105,13 @@ public class MistakesTest {
     };
   }
 
+  public Setup saysPerProcess() {
+    return sim -> {
+      Sim.perProcess("MistakesTest.total");
+      new MistakesTest().ownCopies().describe(sim);
+    };
+  }
+
   public Setup ownDatabases() {
     return sim -> sim.processes(2, p -> DriverManager.getConnection("jdbc:h2:mem:a;PASSWORD=secret"));
   }

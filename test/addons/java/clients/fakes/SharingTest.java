@@ -81,6 +81,7 @@ public class SharingTest {
 
   public Setup exits() {
     return sim -> {
+      Sim.mayExit(1);
       Mailer mailer = sim.shared(Mailer.class, FakeMailer::new);
       sim.processes(1, p -> {
         mailer.sendNext();
@@ -356,6 +357,31 @@ public class SharingTest {
 
   public Setup allowsAnyRead() {
     return counts(false);
+  }
+
+  public Setup eachReadsItsWrite() {
+    return sim ->
+      sim.processes(2, p -> {
+        ZooKeeper zk = new ZooKeeper(p.connectString(), 4000, event -> {});
+        Thread.sleep(3000);
+        String path = zk.create("/" + p.name(), new byte[] { 0 }, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+        zk.setData(path, new byte[] { 1 }, 0);
+        assert zk.getData(path, false, null)[0] == 1 : "the write is lost";
+      });
+  }
+
+  public Setup progresses() {
+    return sim -> {
+      Sim.testsProgress();
+      new SharingTest().fencesWithoutCheck().describe(sim);
+    };
+  }
+
+  public Setup stalls() {
+    return sim -> {
+      Sim.testsProgress();
+      new SharingTest().neverSends().describe(sim);
+    };
   }
 
   public static class Main {

@@ -87,6 +87,11 @@ public class Checks {
     Zabsim.scenario("slots.yaml").allowKnown().calm(Duration.ofMinutes(3)).check();
   }
 
+  @Test
+  void allowsAnUnknownDefect() {
+    reader("patient").allowKnown("curator/missed-create", "curator/nul-path").check();
+  }
+
   /** Starts the JVM of a test, as Maven does. */
   public static class Tool {
 

@@ -8,6 +8,7 @@ import zabsim.Sim;
 public class Reader {
 
   public static void main(String[] args) throws Exception {
+    Sim.testsProgress();
     String mode = System.getProperty("mode", args[0]);
     assert mode.endsWith("patient") : "no such mode";
     ZooKeeper client = new ZooKeeper(Sim.connectString(), 4_000, event -> {});

@@ -293,6 +293,12 @@ public class Kinds {
     void isDisabled() {}
 
     @Test
+    void skipsWhatCannotRun() {
+      Assumptions.assumeFalse(Boolean.getBoolean("zabsim.isSealed"));
+      startProcess();
+    }
+
+    @Test
     void assumesTooMuch() {
       Assumptions.assumeTrue(false, "it is Sunday");
     }

@@ -1,0 +1,29 @@
+/** Checks the ids of `--allow-known` and of `allowKnown`, so that a misspelt one does not go unnoticed. */
+import type { KnownAllowed } from '../../../../scenarios/fuzz/campaign/stored-fields.ts';
+import { findRecord, loadCatalogue } from '../../../../scenarios/history/runs/load-defects.ts';
+import { UsageError } from '../../../../scenarios/io/errors.ts';
+import { CURATOR_DEFECTS } from '../../../../sim/catalogues/curator-defects.ts';
+import { nearestWord } from '../../../../sim/kernel/nearest-word.ts';
+
+export interface AllowOptions {
+  readonly allowKnown?: KnownAllowed;
+  readonly real?: boolean;
+}
+
+/** Returns the options with each id as reports write it. Throws UsageError for an id that could excuse nothing. */
+export function withKnownIds<Given extends AllowOptions>(options: Given): Given {
+  const { allowKnown: words, real = false } = options;
+  if (typeof words !== 'object') return options;
+  const ids = words.map((word) => (real ? findRecord(loadCatalogue(), word).id : idOfCurator(word)));
+  return { ...options, allowKnown: [...new Set(ids)].sort() };
+}
+
+/** The jar for JUnit lacks the scenarios from which the whole catalogue is loaded. */
+function idOfCurator(word: string): string {
+  const ids = Object.keys(CURATOR_DEFECTS);
+  if (ids.includes(word)) return word;
+  const nearest = nearestWord(word, ids) ?? nearestWord(`curator/${word}`, ids);
+  const hint =
+    nearest === undefined ? 'only --real can allow those of ZooKeeper' : `did you mean ${nearest}?`;
+  throw new UsageError(`"${word}" is not one of the known defects of Curator; ${hint}`);
+}
