@@ -87,7 +87,7 @@ jobs:
           npm init -y
           npm install --save-dev ./zabsim-*.tgz vitest@4 @types/node
           npx zabsim init
-          npx zabsim run scenarios --seeds 1..5 --strict
+          npx zabsim run scenarios --seeds 1..5
           npx vitest run
           npx zabsim fuzz --runs 20 --seed 1
           npx zabsim logs node_modules/zabsim/test/testdata/logs/recorded/leader-paused

@@ -18,7 +18,7 @@ export interface Definition<Wanted> {
   /** Its wording in reports: `bob sees NodeDeleted for /live/alice at least once between 4s and 20s`. */
   readonly sentence: (wanted: Wanted, nameOf: NameOf) => string;
   readonly judge: Judge<Wanted>;
-  /** Whether the expectation is a general limit, such as on outages. Of a scenario of the library, only limits apply with `--config`. */
+  /** Whether it is a general limit, as on outages. With `--config`, a scenario of the library keeps only these. */
   readonly isLimit?: (wanted: Wanted) => boolean;
   /** Whether the expectation shows that this request is meant to be refused or lost, so its step counts as tested. */
   readonly reckonsWith?: (wanted: Wanted, request: EndedRequest) => boolean;

@@ -264,7 +264,7 @@ function expectsFailedWrites(expectation: Expectation): boolean {
   return expectation.result === 'ok' ? expectation.max === 0 : expectation.min > 0;
 }
 
-// ------------------------------------------------------------------------------------------------ what is not simulated
+// -------------------------------------------------------------------------------- what is not simulated
 
 /** Reports each health probe that is not simulated, because it might have killed a server or held one back. */
 function unreadProbeParts(plan: RunPlan): readonly PartOutcome[] {

@@ -74,9 +74,14 @@ export function untestedFindings(
   return [fails ? notShown(told) : told];
 }
 
-/** One finding for the parts that pass with a doubt. */
-export const remarkFindings = (parts: readonly PartOutcome[], plan?: RunPlan): Finding[] =>
-  untestedFindings(parts.filter(isDoubt), plan);
+/** The findings for the parts that pass with a doubt. */
+export function remarkFindings(parts: readonly PartOutcome[], plan?: RunPlan): Finding[] {
+  const [unused, remarks] = [parts.filter(({ doubt }) => doubt), parts.filter((part) => isDoubt(part) && !part.doubt)];
+  const ofFaults = untestedFindings(unused, plan).map(
+    (finding): Finding => ({ ...finding, kind: 'caution', what: `Nothing ran into ${finding.what}` }),
+  );
+  return [...untestedFindings(remarks, plan), ...ofFaults];
+}
 
 /** Says how a scenario accepts this harm. One line is given at a time, because it may accept the other harms too. */
 export const exceptionTexts = (harms: readonly PartOutcome[]): string[] =>

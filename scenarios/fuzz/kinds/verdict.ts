@@ -35,7 +35,7 @@ export function campaignOutcome(report: JudgedReport): Outcome {
   return report.runs === 0 || report.interrupted || report.notJudged !== undefined ? 'notTested' : 'held';
 }
 
-/** The outcome that counts for green. A shard or one run is a part of a campaign, whose other runs may test the rest. */
+/** The outcome that counts for green. A shard or one run is part of a campaign, whose other runs may test the rest. */
 export function shownBy(report: JudgedReport): Outcome {
   const outcome = campaignOutcome(report);
   const isPart = (report.shard ?? report.only) !== undefined && report.notJudged === undefined;

@@ -1,5 +1,6 @@
 import { timeText } from '../../kernel/quantities.ts';
 import type { RequestKind } from '../../plan/plan.ts';
+import { notTested } from '../../trace/outcome.ts';
 import { whileInSession } from '../chances.ts';
 import type { Definition, Judge } from '../definition.ts';
 
@@ -10,14 +11,19 @@ export interface OutageLimit {
   readonly maxMs: number;
 }
 
+/** A limit of more than this many times the scenario is a slip, such as `500m` for `500ms`, and nothing can miss it. */
+const MAX_DURATIONS = 10;
+
 /** The limit of a client that never had a session is not tested, because it may not have needed any service. */
 const judge: Judge<OutageLimit> = (limit, run) => {
-  if (limit.client === undefined) return ({ outageLimits }) => outageLimits.judge(limit);
-  const sessionOf = whileInSession({ fromMs: 0, untilMs: Infinity }, limit.client, run);
+  const always = { fromMs: 0, untilMs: Infinity };
+  const sessionOf = limit.client === undefined ? undefined : whileInSession(always, limit.client, run);
   return (end) => {
     const decision = end.outageLimits.judge(limit);
-    const session = sessionOf(end);
     if (decision.outcome !== 'held') return decision;
+    if (limit.maxMs > MAX_DURATIONS * run.endMs)
+      return notTested(`the limit is more than ${MAX_DURATIONS} times as long as the scenario`);
+    const session = sessionOf?.(end) ?? decision;
     return session.outcome === 'held' ? decision : session;
   };
 };

@@ -68,10 +68,11 @@ it.each<[string, SubjectOutcome, SubjectOutcome[], RegExp]>([
   },
 );
 
-it('counts an expectation that was met with a remark above one that was not tested, and below one that has held', () => {
-  const wish = { kind: 'expectation', name: 'a limit' } as const;
-  const remarked = [{ ...wish, ...notTested('too wide'), remark: true }] as const;
-  const [idle, met] = [[{ ...wish, ...notTested('no reply') }], [{ ...wish, ...held('met', { count: 1 }) }]];
-  expect([sum(idle, remarked), sum(remarked, idle)]).toMatchObject([remarked, remarked]);
-  expect([sum(met, remarked), sum(remarked, met)]).toMatchObject([met, met]);
+it('counts a fault that has held with a doubt above one that was not tested, and below one without a doubt', () => {
+  const cut = { kind: 'fault', name: 'a cut' } as const;
+  const struck = [{ ...cut, ...held('it came', { count: 1 }) }] as const;
+  const doubted = [{ ...struck[0], doubt: 'nothing was sent' }];
+  const idle = [{ ...cut, ...notTested('it found no target') }];
+  expect([sum(idle, doubted), sum(doubted, idle)]).toMatchObject([doubted, doubted]);
+  expect([sum(struck, doubted), sum(doubted, struck)].flat().map(({ doubt }) => doubt)).toEqual([undefined, undefined]);
 });

@@ -56,11 +56,11 @@ it('a time that a shortened scenario does not reach is not tested', () => {
 it.each([
   ['follower', 'notTested'],
   ['leader', 'held'],
-])('after the crash of a %s, `leader: any` is %s, and the run has held', (target, outcome) => {
+])('after the crash of a %s, `leader: any` is %s, and so is the run', (target, outcome) => {
   const result = run(planOf(`${HEAD}timeline: [{ at: 4s, crash: ${target} }]\nexpect: [{ leader: any }]`));
   expect([result.outcomes.find(({ kind }) => kind === 'expectation')?.outcome, result.outcome]).toEqual([
     outcome,
-    'held',
+    outcome,
   ]);
 });
 

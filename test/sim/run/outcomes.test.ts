@@ -142,8 +142,8 @@ describe('the clients', () => {
 
 describe('harm outside the fault model', () => {
   const lost = promise('atomicity', { ...VOID, harm: 'dataLost' });
-  const WHY = '! ZooKeeper does not promise to survive a wipe';
-  const SPLIT = 'harm a split brain: ! several leaders could commit writes';
+  const WHY = '✘ ZooKeeper does not promise to survive a wipe';
+  const SPLIT = 'harm a split brain: ✘ several leaders could commit writes';
   it.each<[string, Partial<RunResult>, string, string[]]>([
     [
       'is named',
@@ -162,6 +162,19 @@ describe('harm outside the fault model', () => {
       'is not hidden by a kept promise',
       { promises: [lost] },
       '{ promise: watches, is: kept }',
+      [`harm data lost: ${WHY}`],
+    ],
+    [
+      'is not hidden by an expected milder harm',
+      { promises: [promise('watches', { ...VOID, harm: 'wrongAnswer' }), lost] },
+      '{ promise: watches, is: void }',
+      [`harm data lost: ${WHY}`],
+    ],
+    ['may be an expected split brain', { splitBrains: [] }, '{ splitBrain: true }', []],
+    [
+      'is not hidden by an expected split brain',
+      { splitBrains: [], promises: [lost] },
+      '{ splitBrain: true }',
       [`harm data lost: ${WHY}`],
     ],
     ['includes a split brain without other harm', { splitBrains: [] }, '', [SPLIT]],

@@ -99,7 +99,7 @@ describe('a session that the servers have expired', () => {
 });
 
 describe('an expectation that is met', () => {
-  const does = `${WRITES}, { at: 3s, exists: /w, watch: true }, { at: 3s, get: /none, watch: true }, { at: 3s, create: /x/y }`;
+  const does = `${WRITES}, { at: 3s, exists: /w, watch: true }, { at: 3s, get: /none, watch: true }, { at: 3s, create: /x/y }, { at: 3s, multi: [{ create: /undone }, { delete: /none }] }`;
   it.each([
     ['answers: unknown, from: 1m, times: 0', 'its time begins after the scenario'],
     ['leader: any, from: 15s, atMost: 1', 'its time begins after the scenario'],
@@ -110,7 +110,8 @@ describe('an expectation that is met', () => {
     ['watch: any, path: /none, times: 0', 'no watch that gives such an event was set in that time'],
     ['watch: any, path: /w, times: 0', undefined],
     ['znode: /typo, exists: false', 'no client tried to create it'],
-    ['znode: /x/y, exists: false', undefined],
+    ['znode: /x/y, exists: false', 'it never existed, because each create failed for lack of its parent (NONODE)'],
+    ['znode: /undone, exists: false', undefined],
     ['promise: synced-reads, is: kept', 'nothing in this run could have broken it'],
     ['promise: atomicity, is: kept', undefined],
     ['session: Expired, client: late, times: 0', 'there was no session in that time'],
