@@ -221,7 +221,8 @@ export class CheckerSuite implements TraceSink {
     ];
     const own = [
       ...ownChecks.map((name) => new OwnCheck(name, context)),
-      ...endChecks.map(({ check }) => new OwnEndCheck(check, context)),
+      // `code-survives` reads its own verdict at the end of a run with Java code.
+      ...endChecks.flatMap(({ check }) => (check === 'code-survives' ? [] : new OwnEndCheck(check, context))),
     ];
     const isReplaced = (name: string): boolean =>
       REPLACEABLE_PROMISES.includes(name) && own.some((check) => check.name === name);

@@ -9,6 +9,7 @@ import {
 } from '../../../scenarios/fuzz/campaign/options.ts';
 import type { CampaignReport } from '../../../scenarios/fuzz/campaign/report.ts';
 import type { Shard } from '../../../scenarios/fuzz/campaign/shard.ts';
+import type { KnownAllowed } from '../../../scenarios/fuzz/campaign/stored-fields.ts';
 import { UsageError } from '../../../scenarios/io/errors.ts';
 import type { Files } from '../../../scenarios/io/node-files.ts';
 import {
@@ -45,7 +46,7 @@ export interface FuzzFlags extends PublishOptions {
   readonly calm?: number;
   readonly oneAtATime?: boolean;
   readonly controls?: boolean;
-  readonly allowKnown?: boolean;
+  readonly allowKnown?: KnownAllowed;
   readonly failures: string;
   readonly resume?: boolean;
   readonly journal?: string;
@@ -64,7 +65,7 @@ export async function fuzz(
   flags: FuzzFlags,
 ): Promise<ExitStatus> {
   checkFlags(scenario, flags);
-  if (flags.allowKnown === true && flags.java === undefined)
+  if (flags.allowKnown !== undefined && flags.java === undefined)
     throw new UsageError('--allow-known can only be used with --real, --class-path or --maven');
   if (scenario === undefined) return fuzzOn({}, deps, flags);
   const { loadRun } = await import('../load.ts');

@@ -33,7 +33,7 @@ import {
 import { openTraces, traceFilter } from '../../../cli/traces.ts';
 import { inLockstep } from './builds.ts';
 import { fillKeptRound } from './kept-round.ts';
-import { hostOf, notesOn, type RealOptions, type RealRun, realRuns, withServers } from './servers.ts';
+import { hostOf, type RealOptions, type RealRun, realRuns, releaseNote, withServers } from './servers.ts';
 import { TimelineRecorder } from '../../../text/timeline-recorder.ts';
 import type { RunRecord } from '../../../text/run-record.ts';
 import { inNewJvm } from '../../../../scenarios/addons/java/servers/repeat.ts';
@@ -113,8 +113,8 @@ async function runAll(
   const possible = await realRuns(deps, names, options);
   if (options.traceOnly !== undefined) for (const { plan } of possible) traceFilter(options.traceOnly, plan);
   const reports = openReports(filesOf(deps), options);
-  const status = await withServers(deps, options, async (servers) => {
-    for (const run of possible) deps.stderr.write(await notesOn(run, servers, deps.interruptSignal()));
+  const status = await withServers(deps, options, (servers) => {
+    for (const run of possible) deps.stderr.write(releaseNote(run, servers));
     return runOn(
       servers,
       deps,

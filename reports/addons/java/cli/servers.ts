@@ -100,7 +100,11 @@ export async function realRuns(
     const { scenario } = source;
     return { scenario, seed, plan: source.planOf(seed).plan, source, word: names[index] ?? scenario };
   });
-  if (servers !== undefined) for (const run of runs) checkRecordedProperties(deps, run, options);
+  if (servers !== undefined)
+    for (const run of runs) {
+      checkRecordedProperties(deps, run, options);
+      deps.stderr.write(await methodNotes(run, servers, deps.interruptSignal()));
+    }
   const refusals = runs.map(({ scenario, plan }) => refusalsOf(scenario, plan, servers));
   const [first, ...others] = runs.filter((_, index) => refusals[index]?.length === 0);
   const last = first === undefined ? refusals.pop() : undefined;
@@ -120,13 +124,12 @@ function checkRecordedProperties(deps: CommandLineDeps, run: LoadedRun, options:
   deps.stderr.write(`note: ${text}\n`);
 }
 
-/** Says in what the servers differ from what the scenario names. */
-export const notesOn = async (run: RunRequest, servers: RealServers, signal: AbortSignal): Promise<string> =>
-  releaseNote(run, servers) + (await methodNotes(run, servers, signal));
-
-/** A missing method is no error, because one scenario may serve releases with different methods. */
+/**
+ * Throws UsageError for a delay in a method that the servers lack, which would test nothing. A recorded failure and the
+ * scenario of a defect get only a note, because they serve releases with different methods.
+ */
 async function methodNotes(
-  { scenario, plan }: RunRequest,
+  { scenario, plan, source }: LoadedRun,
   servers: RealServers,
   signal: AbortSignal,
 ): Promise<string> {
@@ -138,23 +141,27 @@ async function methodNotes(
   if (named.length === 0 || !isInLockstep(servers)) return '';
   const classNames = named.map((method) => method.replace(/\..*/, ''));
   const methods = await methodsIn(servers.runner.classes, classNames, signal);
-  const note = (method: string): string => {
+  const textOf = (method: string): string => {
     const nearest = nearestWord(method, methods);
     const hint =
       nearest === undefined
         ? '; check the spelling, and name the class that declares it'
         : `; did you mean ${nearest}?`;
-    return `${printable(`note: ${scenario} ${delayed.includes(method) ? 'delays' : 'strikes a call in'} ${method}, but the real servers have no such method${hint}`)}\n`;
+    return printable(
+      `${scenario} ${delayed.includes(method) ? 'delays' : 'strikes a call in'} ${method}, but the real servers have no such method${hint}`,
+    );
   };
   const exists = (name: string): boolean =>
     delayed.includes(name) ? methods.has(name) : [...methods].some((method) => isNamedBy(method, name));
-  return named
-    .filter((name) => !exists(name))
-    .map(note)
-    .join('');
+  const missing = named.filter((name) => !exists(name));
+  const refused = missing.find((name) => delayed.includes(name));
+  if (refused !== undefined && (source.recorded ?? plan.history) === undefined)
+    throw new UsageError(textOf(refused));
+  return missing.map((name) => `note: ${textOf(name)}\n`).join('');
 }
 
-function releaseNote({ scenario, plan }: RunRequest, servers: RealServers): string {
+/** Says if the servers have another release than the scenario names. */
+export function releaseNote({ scenario, plan }: RunRequest, servers: RealServers): string {
   const { releases } = servers.runner;
   const note = (named: string | undefined, real: string | undefined): string =>
     named === undefined || real === undefined || exactName(named) === real

@@ -5,6 +5,7 @@ import { pathToFileURL } from 'node:url';
 import { Command } from 'commander';
 import { defined } from '../../../../protocol/assert.ts';
 import { drawRunOfScenario } from '../../../../scenarios/fuzz/around-scenario/draw.ts';
+import { isAllowed } from '../../../../scenarios/fuzz/kinds/judge.ts';
 import { judgedCampaign } from '../../../../scenarios/fuzz/kinds/verdict.ts';
 import { withJavaClients } from '../../../../scenarios/addons/java/clients/with-java-clients.ts';
 import { loadScenario } from '../../../../scenarios/format/loader.ts';
@@ -29,6 +30,7 @@ import {
   withNote,
   worstFailure,
 } from '../text/java-test-text.ts';
+import { withKnownIds } from '../cli/known-defects.ts';
 import type { CommandLineDeps } from '../../../cli/deps.ts';
 import { withFuzzedScenario } from '../../../cli/fuzz/fuzzed-scenario.ts';
 import { fuzz as withFuzzOptions } from '../../../cli/fuzz/command-options.ts';
@@ -65,9 +67,9 @@ export async function check(
     .option('--repeat <token>')
     .parse(words, { from: 'user' });
   refuseEarly(command.args, await deps.inputFiles());
-  const { test, repeat, ...given } = command.opts<
-    FuzzFlags & ClassOptions & { test: string; repeat?: string }
-  >();
+  const { test, repeat, ...given } = withKnownIds(
+    command.opts<FuzzFlags & ClassOptions & { test: string; repeat?: string }>(),
+  );
   const token = repeat === undefined ? undefined : readToken(repeat);
   const flags = {
     ...given,
@@ -95,7 +97,7 @@ async function usualRuns(context: Check, run: LoadedRun, flags: FuzzFlags): Prom
   const failure = worstFailure(report);
   return failure
     ? examined(context, report, failure)
-    : testWithoutFailure(judgedCampaign(report, { isStrict: flags.strict }), context.test);
+    : testWithoutFailure(judgedCampaign(report), context.test);
 }
 
 /** Makes the run of a token. If it passes, or no longer fits the test, a note says so. Undefined after an abort. */
@@ -116,7 +118,7 @@ async function repeatRun(
   const made = await runToEnd(run, context.deps.interruptSignal());
   if (made === undefined) return undefined;
   const result = withFairLimits(plan, own.timeline.length, made);
-  const failures = failuresIn(result).filter(({ libraryDefect }) => !(allowKnown === true && libraryDefect));
+  const failures = failuresIn(result).filter((one) => !isAllowed(one, { allowsKnown: allowKnown }));
   const failure = failures.find(({ name }) => name === token.recorded.promise) ?? failures[0];
   if (failure === undefined) return { note: passedRepeatText(token.recorded, courseOf(plan, result)) };
   const recorded = {
@@ -151,7 +153,7 @@ async function campaign(
   const { report, error } = await withFuzzedScenario(deps, run, flags, (around) =>
     runCampaign({ ...options, ...around }, deps.interruptSignal(), {
       onProgress(state) {
-        const hasFailed = state.phase === 'runs' && state.failures > 0 && flags.allowKnown !== true;
+        const hasFailed = state.phase === 'runs' && state.failures > 0 && flags.allowKnown === undefined;
         progress.update(() =>
           hasFailed ? 'a run has failed; looking for the faults that matter' : progressText(state),
         );

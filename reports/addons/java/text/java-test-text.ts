@@ -1,5 +1,6 @@
 /** The report of a Java test. It stands in the log of a build, so it is short, and has no command of Zabsim. */
-import { countedOf } from '../../../../scenarios/fuzz/kinds/verdict.ts';
+import { countedOf, shownBy } from '../../../../scenarios/fuzz/kinds/verdict.ts';
+import { isGreen } from '../../../../scenarios/series/green.ts';
 import { failureNamed, failuresIn } from '../../../../scenarios/explain/replay/failures.ts';
 import type { CampaignReport, ReportedFailure } from '../../../../scenarios/fuzz/campaign/report.ts';
 import { bySeverity } from '../../../../sim/catalogues/harm.ts';
@@ -15,7 +16,7 @@ import { findingsLines } from '../../../text/findings/findings-text.ts';
 import { withChain } from '../../../text/findings/chain-reasons.ts';
 import { checkerCluesOf, promiseFinding } from '../../../text/findings/promise-findings.ts';
 import type { Run } from '../../../text/findings/reasons.ts';
-import { campaignVerdictText, markOf, notShownReasons } from '../../../text/fuzz-text.ts';
+import { campaignVerdictText, markOf } from '../../../text/fuzz-text.ts';
 import { clientLines } from '../../../text/java-clients-text.ts';
 import { BROKEN, KEPT } from '../../../text/outcome-text.ts';
 import { UNWRAPPED } from '../../../text/znode-history-text.ts';
@@ -99,8 +100,8 @@ export function testWithoutFailure(report: CampaignReport, test: string): TestRe
       ? `The runs from the seed ${seed} took ${duration(seconds * 1000)}.`
       : `Only the run ${seed}/${only} was made. Changed code takes another course, so run the whole test too.`,
   ]);
-  if (report.notShown) {
-    const headline = cut(`No run has failed, but ${notShownReasons(report).join('; ')}.`);
+  if (!isGreen({ outcome: shownBy(report) })) {
+    const headline = cut(campaignVerdictText(report));
     return { outcome: 'failed', mark: BROKEN, headline, details, seed };
   }
   const [mark] = markOf(report, UNWRAPPED);
