@@ -8,6 +8,8 @@ import { type Time, toMilliseconds } from '../../sim/user-code/time.ts';
 import { problemsText } from '../text/problem-text.ts';
 import { faultsAround, fc } from './fast-check.ts';
 import { explain } from './matchers/explain.ts';
+import { drawOf } from './matchers/property.ts';
+import { originOf } from './origin.ts';
 import { givenPlan, planAt, ScenarioError } from './plans.ts';
 import { simulate, type SimulateCodeOptions } from './simulate.ts';
 import { checkOptions, warnOnce } from './warnings.ts';
@@ -19,6 +21,8 @@ const OF_SIMULATE = [
   'release',
   'busyLimit',
   'controls',
+  'testsProgress',
+  'strict',
   'locale',
 ] as const;
 
@@ -30,7 +34,7 @@ export interface CheckOptions extends Pick<SimulateCodeOptions, (typeof OF_SIMUL
   readonly scenario?: RunPlan | string | undefined;
   /** Test data that exist before any client starts, such as `{ '/config': 'old' }`. Not with `scenario`. */
   readonly znodes?: Readonly<Record<string, string>> | undefined;
-  /** The virtual time of each run. The default is `30s`. Not with `scenario`. */
+  /** The virtual time of each run. The default is `30s`, or more if a session needs that to expire. Not with `scenario`. */
   readonly duration?: Time | undefined;
   /** How long each run goes on without random faults at its end. The default is a third of the run. */
   readonly calm?: Time | undefined;
@@ -51,7 +55,9 @@ const OPTIONS: readonly (keyof CheckOptions)[] = [
 ];
 
 const DEFAULT_RUNS = 100;
-const DEFAULT_DURATION = '30s';
+const DEFAULT_DURATION_MS = 30_000;
+/** A long `calm` leaves at least this time for faults, as the default does. */
+const DEFAULT_FAULTS_MS = 20_000;
 const SESSION_MS = 4000;
 /** How soon a failed client is restarted, as a supervisor such as systemd would restart its process. */
 const RESTART_MS = 1000;
@@ -64,43 +70,42 @@ export async function check(
   clients: Readonly<Record<string, ClientFunction>>,
   options: CheckOptions = {},
 ): Promise<void> {
-  checkOptions('check', options, OPTIONS, true);
-  const {
-    scenario: _scenario,
-    znodes: _znodes,
-    duration: _duration,
-    calm,
-    runs = DEFAULT_RUNS,
-    seed,
-    ...ofSimulate
-  } = options;
+  checkOptions('check', options, OPTIONS);
+  const { scenario, znodes: _znodes, duration, calm, runs = DEFAULT_RUNS, seed, ...ofSimulate } = options;
   if (!Number.isInteger(runs) || runs < 1)
     throw new RangeError(`runs: expected a whole number from 1 on, and not ${runs}`);
-  const around = supervised(clients, options);
-  const faults = faultsAround(around, clients, { calm: calm ?? Math.round(around.durationMs / 3) });
-  const holds = fc.asyncProperty(faults, async (run) => {
-    const result = await simulate(run.plan, {
-      ...ofSimulate,
-      seed: run.seed,
-      clients,
-      explicit: true,
-      mustBeAbleToFail: true,
+  const mayGrow = scenario === undefined && duration === undefined;
+  // Returns a longer duration at once, if the run without faults shows that the default is too short.
+  async function search(longerMs?: number): Promise<number | undefined> {
+    const around = supervised(clients, options, longerMs);
+    const faults = faultsAround(around, clients, { calm: calm ?? Math.round(around.durationMs / 3) });
+    let neededMs: number | undefined;
+    const holds = fc.asyncProperty(faults, async (run) => {
+      const result = await simulate(run.plan, { ...ofSimulate, seed: run.seed, clients });
+      if (originOf(result)?.unread.isEmpty === false) throw new Error(explain(result));
+      if (mayGrow && longerMs === undefined) neededMs = drawOf(run.plan)?.search?.neededDurationMs;
+      if (neededMs !== undefined) throw new fc.PreconditionFailure(true);
     });
-    const failed = result.outcomes.filter(({ outcome }) => outcome === 'failed');
-    const isExpected =
-      failed.length > 0 && failed.every(({ name }) => [options.mayBreak].flat().includes(name));
-    if (result.verdict !== 'kept' && !isExpected) throw new Error(explain(result));
-  });
-  await fc.assert(holds, { numRuns: runs, ...(seed !== undefined && { seed }) });
+    await fc.assert(holds, { numRuns: runs, ...(seed !== undefined && { seed }) }).catch((error: unknown) => {
+      if (neededMs === undefined) throw error;
+    });
+    return neededMs;
+  }
+  const longerMs = await search();
+  if (longerMs !== undefined) await search(Math.ceil(longerMs / 1000) * 1000);
 }
 
 /** The plan with these clients. Each is restarted after it has failed; the scenario may say how soon. */
-function supervised(clients: Readonly<Record<string, ClientFunction>>, options: CheckOptions): RunPlan {
+function supervised(
+  clients: Readonly<Record<string, ClientFunction>>,
+  options: CheckOptions,
+  longerMs?: number,
+): RunPlan {
   // JavaScript callers have no type checks, and `check(worker)` or `check('lock.yaml', clients)` are easy mistakes.
   const given: unknown = clients;
   if (typeof given !== 'object' || given === null || Object.keys(given).length === 0)
     throw new TypeError('check: expected the clients by name, as in check({ alice: worker, bob: worker })');
-  const plan = withCode(planOf(options), { clients, onWarning: warnOnce });
+  const plan = withCode(planOf(options, longerMs), { clients, onWarning: warnOnce });
   const session = options.scenario === undefined && { sessionTimeoutMs: SESSION_MS };
   return {
     ...plan,
@@ -112,16 +117,19 @@ function supervised(clients: Readonly<Record<string, ClientFunction>>, options: 
   };
 }
 
-function planOf({ scenario, znodes, duration }: CheckOptions): RunPlan {
+function planOf({ scenario, znodes, duration, calm = 0 }: CheckOptions, longerMs?: number): RunPlan {
   if (scenario !== undefined) {
     if ((znodes ?? duration) !== undefined)
       throw new TypeError('check: with `scenario`, expected `znodes` and `duration` in that scenario');
     return typeof scenario === 'string' ? planAt(scenario) : givenPlan(scenario);
   }
   const ensemble = { servers: 3, tickTime: '500ms' };
-  const length = timeText(toMilliseconds(duration ?? DEFAULT_DURATION));
+  const usualMs = Math.max(DEFAULT_DURATION_MS, toMilliseconds(calm) + DEFAULT_FAULTS_MS);
+  const length = timeText(longerMs ?? toMilliseconds(duration ?? usualMs));
+  // ZABSIM_REPEAT finds its property by the name, so a run of a longer search must not have that of the first.
+  const name = longerMs === undefined ? 'check' : `check-${length}`;
   // The loader checks the values as it does in a file. JSON is YAML too.
-  const loaded = loadText('check', JSON.stringify({ name: 'check', ensemble, znodes, duration: length }));
+  const loaded = loadText('check', JSON.stringify({ name, ensemble, znodes, duration: length }));
   if (!loaded.ok) throw new ScenarioError(problemsText(loaded.problems).trimEnd(), loaded.problems);
   return loaded.plan;
 }

@@ -1,5 +1,5 @@
 import type { PartOutcome } from '../../sim/trace/outcome.ts';
-import type { TraceSink } from '../../sim/trace/trace-events.ts';
+import type { RunResult } from '../../sim/trace/result.ts';
 import { ClientCodeError } from '../../sim/user-code/client-code-error.ts';
 import { type CodeRunOptions, runCode } from '../../sim/user-code/code-run.ts';
 
@@ -8,10 +8,17 @@ import { type CodeRunOptions, runCode } from '../../sim/user-code/code-run.ts';
  * checks. Returns no outcomes if the client code throws, as it may when it misses the znodes of other clients.
  */
 export async function makeCodeControl(run: CodeRunOptions): Promise<readonly PartOutcome[]> {
-  const { plan, seed, clients, busyLimitMs, locale, isExplicit, slowsLoopsFromMs } = run;
-  const settings = { busyLimitMs, locale, isExplicit, slowsLoopsFromMs };
+  const { plan, seed, clients, busyLimitMs, locale, slowsLoopsFromMs } = run;
   try {
-    const { result } = await runCode({ plan, seed, clients, checks: {}, ...settings });
+    const { result } = await runCode({
+      plan,
+      seed,
+      clients,
+      checks: {},
+      busyLimitMs,
+      locale,
+      slowsLoopsFromMs,
+    });
     return result.outcomes;
   } catch (error) {
     if (error instanceof ClientCodeError) return [];
@@ -20,26 +27,14 @@ export async function makeCodeControl(run: CodeRunOptions): Promise<readonly Par
 }
 
 /**
- * Repeats a run of the user's JavaScript clients with their checks and without warnings. Returns no outcomes if the run
+ * Repeats a run of the user's JavaScript clients with their checks and without warnings. Returns no result if the run
  * throws, because client code need not work when Zabsim sabotages what it relies on, such as its watches.
  */
-export async function runAgain(
-  run: CodeRunOptions,
-  sinks?: readonly TraceSink[],
-): Promise<readonly PartOutcome[]> {
-  const {
-    plan,
-    seed,
-    clients,
-    checks,
-    endChecks,
-    busyLimitMs,
-    locale,
-    isExplicit,
-    slowsLoopsFromMs,
-    signal,
-  } = run;
-  const settings = { busyLimitMs, locale, isExplicit, slowsLoopsFromMs, signal, sinks };
-  const ended = await runCode({ plan, seed, clients, checks, endChecks, ...settings }).catch(() => undefined);
-  return ended?.result.outcomes ?? [];
+export async function runAgain({
+  onWarning: _warn,
+  onBusy: _busy,
+  ...run
+}: CodeRunOptions): Promise<RunResult | undefined> {
+  const ended = await runCode(run).catch(() => undefined);
+  return ended?.result;
 }

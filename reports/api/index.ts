@@ -2,9 +2,9 @@
 import { PACKAGE } from '../../sim/user-code/npm-client/simulated-zookeeper.ts';
 import type { ZooKeeper as Client, ZooKeeperClass } from '../../sim/user-code/npm-client/zookeeper.ts';
 
-export { planAt, runSimulation, ScenarioError, writeScenario } from './plans.ts';
+export { planAt, ScenarioError, writeScenario } from './plans.ts';
 export { check, type CheckOptions } from './check.ts';
-export { simulate, type SimulateCodeOptions, type SimulateOptions } from './simulate.ts';
+export { runSimulation, simulate, type SimulateCodeOptions, type SimulateOptions } from './simulate.ts';
 export { explain, type ExplainOptions } from './matchers/explain.ts';
 export * as matchers from './matchers/matchers.ts';
 export { ClientCodeError } from '../../sim/user-code/client-code-error.ts';

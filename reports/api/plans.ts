@@ -3,8 +3,6 @@ import { loadScenario, loadScenarioOn, type Problem } from '../../scenarios/form
 import { writeScenario as writePlan } from '../../scenarios/format/scenario.ts';
 import { restoredPlan, storablePlan } from '../../scenarios/format/stored-plan.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
-import { runSimulation as runPlan, type SimulationOptions } from '../../sim/run/simulation.ts';
-import type { RunResult } from '../../sim/trace/result.ts';
 import { problemsText } from '../text/problem-text.ts';
 import { SERVER_KINDS } from '../page/addons.ts';
 import { mistakeInPlan } from './plan-mistakes.ts';
@@ -44,10 +42,3 @@ export function givenPlan(plan: RunPlan): RunPlan {
 
 /** Writes a plan as a scenario file that gives the same runs. `header` becomes a comment at the top. */
 export const writeScenario = (plan: RunPlan, header?: string): string => writePlan(givenPlan(plan), header);
-
-/**
- * Runs a plan to its end. The result depends only on the plan, the seed and the version of Zabsim, so `wallMs` is 0.
- * Throws SimulationFailure for a bug of Zabsim, never for one of ZooKeeper.
- */
-export const runSimulation = (plan: RunPlan, seed: string, options?: SimulationOptions): RunResult =>
-  runPlan(givenPlan(plan), seed, options);

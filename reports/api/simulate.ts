@@ -4,11 +4,9 @@ import { expectedRelease } from '../../scenarios/format/release.ts';
 import { refusalOfCalls } from '../../sim/plan/fault-plan.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import type { RunResult } from '../../sim/trace/result.ts';
-import { runSimulation } from '../../sim/run/simulation.ts';
+import { runSimulation as runPlan, type SimulationOptions } from '../../sim/run/simulation.ts';
 import { BUILD_ID } from '../../scenarios/io/build-id.ts';
-import { type ControlSource, Series } from '../../scenarios/series/series.ts';
-import { Work } from '../../scenarios/series/work.ts';
-import { type CodeRunOptions, type CodeRunResult, runCode } from '../../sim/user-code/code-run.ts';
+import type { CodeRunOptions } from '../../sim/user-code/code-run.ts';
 import { withCode } from '../../sim/user-code/code-plan.ts';
 import { type Time, toMilliseconds } from '../../sim/user-code/time.ts';
 import type { ClientFunction } from '../../sim/user-code/client-function.ts';
@@ -16,26 +14,21 @@ import type { EndChecks } from '../../sim/user-code/end-checks.ts';
 import type { OwnChecks } from '../../sim/user-code/reports.ts';
 import { checkLocale } from '../../sim/user-code/runtime/run-locale.ts';
 import { judged } from '../../scenarios/series/green.ts';
-import { untestedIn } from '../../sim/trace/outcome.ts';
-import { untestedLines } from '../text/outcome-text.ts';
-import { makeCodeControl } from './code-controls.ts';
+import { furtherSeeds } from '../../scenarios/series/further-seeds.ts';
+import { drive } from '../../scenarios/io/drive-search.ts';
+import { FORGOTTEN_AWAIT, ORIGIN, type RunOrigin } from './origin.ts';
 import { givenPlan, planAt, ScenarioError } from './plans.ts';
-import { runWithSlowLoops } from './slow-loops.ts';
-import {
-  checkMayBreak,
-  checkOptions,
-  warnOfReplacedChecks,
-  warnOfSubjects,
-  warnOnce,
-  warnOrThrow,
-} from './warnings.ts';
+import { type EndedRun, type LoneRun, rerun, runAlone, runInProperty, sourceOf } from './run-clients.ts';
+import { endOfTest, type TestEnd } from './test-end.ts';
+import { checkMayBreak, checkOptions, warnOnce } from './warnings.ts';
+import { unreadText } from './matchers/explain.ts';
 import { drawOf } from './matchers/property.ts';
-import { watchFailure } from './matchers/unread-failures.ts';
+import { UnreadFailures } from './matchers/unread-failures.ts';
 
 export interface SimulateOptions {
   /**
    * A string or a number. The default is the seed in the failure file, if you run one, or else `ZABSIM_SEED`, or else
-   * 1.
+   * 1, and further seeds if that one leaves something untested.
    */
   readonly seed?: string | number;
   /**
@@ -52,20 +45,9 @@ export interface SimulateOptions {
   readonly signal?: AbortSignal | undefined;
   /** With `true`, extra runs test the causes of outages and try remedies. It cannot be combined with `clients`. */
   readonly explain?: boolean;
-  /**
-   * With `true`, the run also fails if a check, an expectation or a named promise was not tested, or if clients
-   * suffered harm that the scenario does not expect. Otherwise these are warnings. In a property, one run that tests a
-   * check is enough. With `true`, an unknown option throws.
-   */
+  /** With `true`, doubts and advice fail the test too. Otherwise they are warnings. */
   readonly strict?: boolean | undefined;
-  /**
-   * With `true`, the run is `strict`, and also fails where the test does not state its intent with `reentrant`,
-   * `mayCatch`, `mayBreak`, `group` or `needsNoRival`.
-   */
-  readonly explicit?: boolean | undefined;
-  /**
-   * In a property: the name of a promise or check that the test expects to fail and judges itself, or a list of names.
-   */
+  /** The name of a promise or check whose failure the test expects, or a list of names. */
   readonly mayBreak?: string | readonly string[] | undefined;
   readonly clients?: undefined;
 }
@@ -86,22 +68,24 @@ export interface SimulateCodeOptions extends Omit<SimulateOptions, 'clients' | '
    */
   readonly busyLimit?: Time;
   /**
-   * `false` skips the control runs and the sabotages, which show whether your test can fail. Use it if the test counts
-   * what its code does across all runs.
+   * `false` runs your code only once for each call: without the control runs and sabotages that show whether your test
+   * can fail, and without further seeds. Use it if the test counts what its code does across all runs.
    */
   readonly controls?: boolean;
-  /**
-   * With `true`, a property fails if it notices no sabotage, or if later runs do less than the first. Otherwise these
-   * are warnings, also with `strict` or `explicit`.
-   */
-  readonly mustBeAbleToFail?: boolean | undefined;
+  /** With `true`, the test only has to show that the code keeps working, so it need not notice a sabotage. */
+  readonly testsProgress?: boolean | undefined;
   /** The locale that the code sees during the run, such as `de-DE`. The default is `en-US` on every machine. */
   readonly locale?: string | undefined;
 }
 
 const OPTIONS: readonly (keyof SimulateOptions | keyof SimulateCodeOptions)[] = [
-  ...(['seed', 'release', 'config', 'signal', 'explain', 'strict', 'explicit', 'mayBreak'] as const),
-  ...(['clients', 'checks', 'endChecks', 'busyLimit', 'controls', 'mustBeAbleToFail', 'locale'] as const),
+  ...(['seed', 'release', 'config', 'signal', 'explain', 'strict', 'mayBreak'] as const),
+  ...(['clients', 'checks', 'endChecks', 'busyLimit', 'controls', 'testsProgress', 'locale'] as const),
+];
+
+const OPTIONS_OF_RUN: readonly (keyof SimulationOptions)[] = [
+  ...(['slices', 'sinks', 'messages', 'checkers', 'redraw', 'onDraw'] as const),
+  ...(['asked', 'checkEnd', 'code', 'codeView', 'places', 'usedPromises'] as const),
 ];
 
 const NEEDS_CLIENTS = 'expected `clients` too; write `clients: {}` for a run without code';
@@ -110,61 +94,83 @@ const DEFAULT_BUSY_LIMIT = '3s';
 
 /**
  * Runs a plan, a scenario file, or a scenario of the library by its name. The result is the object that
- * `zabsim run --json` prints. A broken promise is part of the result and not an exception.
+ * `zabsim run --json` prints. A broken promise is part of the result, and fails the test if no assertion looks at it.
  */
 export function simulate(scenario: RunPlan | string, options?: SimulateOptions): RunResult;
 /** Runs a scenario with your own code as clients. That code is asynchronous, so the result is a `Promise`. */
 export function simulate(scenario: RunPlan | string, options: SimulateCodeOptions): Promise<RunResult>;
 export function simulate(
   scenario: RunPlan | string,
-  given: SimulateOptions | SimulateCodeOptions = {},
+  options: SimulateOptions | SimulateCodeOptions = {},
 ): RunResult | Promise<RunResult> {
-  const options = given.explicit === true ? { ...given, strict: true } : given;
-  checkOptions('simulate', options, OPTIONS, options.strict);
-  const { plan, seed, origin } = requestedRun(scenario, options);
-  const refusal = refusalOfCalls(plan);
-  if (refusal !== undefined) throw new ScenarioError(refusal);
+  checkOptions('simulate', options, OPTIONS);
+  const request = requestedRun(scenario, options);
   const own = options.clients === undefined ? {} : { ...options.checks, ...options.endChecks };
-  checkMayBreak(origin.mayBreak, Object.keys(own), options.strict);
-  const startedMs = performance.now();
-  if (options.clients === undefined) {
-    // Without `clients`, the user's checks would never run, so the test would always pass.
-    if ('endChecks' in options && options.endChecks !== undefined)
-      throw new TypeError(`endChecks: ${NEEDS_CLIENTS}`);
-    if ('checks' in options && options.checks !== undefined)
-      warnOrThrow(`checks: ${NEEDS_CLIENTS}`, options.strict);
-    options.signal?.throwIfAborted();
-    const watch = drawOf(plan)?.watch?.(plan);
-    const result = runSimulation(plan, seed, { sinks: watch?.sinks ?? [] });
-    watch?.onResult(result);
-    return finished(options.explain === true ? withExplanation(plan, result) : result, startedMs, origin);
-  }
+  checkMayBreak(request.mayBreak, Object.keys(own));
+  if (options.clients !== undefined)
+    return awaited(simulateCode(codeRunOf(request, options), request, options), request.end);
+  // Without `clients`, the user's checks would never run, so the test would always pass.
+  for (const name of ['checks', 'endChecks'])
+    if (Reflect.get(options, name) !== undefined) throw new TypeError(`${name}: ${NEEDS_CLIENTS}`);
+  options.signal?.throwIfAborted();
+  const { plan } = request.origin;
+  const make = (seed: string) => ({ result: runWithoutCode(plan, seed) });
+  const first = make(request.seed);
+  const { result } = request.mayTrySeeds ? drive(furtherSeeds(first), make) : first;
+  return finished(
+    stamped(options.explain === true ? withExplanation(plan, result) : result, request),
+    request,
+  );
+}
+
+/**
+ * Runs a plan to its end. The result depends only on the plan, the seed and the version of Zabsim, so `wallMs` is 0.
+ * Throws SimulationFailure for a bug of Zabsim, never for one of ZooKeeper.
+ */
+export function runSimulation(plan: RunPlan, seed: string, options: SimulationOptions = {}): RunResult {
+  checkOptions('runSimulation', options, OPTIONS_OF_RUN);
+  const request = requestedRun(givenPlan(plan), { seed });
+  return finished(runWithoutCode(request.origin.plan, request.seed, options), request);
+}
+
+function runWithoutCode(plan: RunPlan, seed: string, options: SimulationOptions = {}): RunResult {
+  const watch = drawOf(plan)?.watch?.(plan);
+  const result = runPlan(plan, seed, {
+    ...options,
+    sinks: [...(options.sinks ?? []), ...(watch?.sinks ?? [])],
+  });
+  watch?.onResult(result);
+  return result;
+}
+
+function codeRunOf(
+  { origin: { plan, doubts }, seed }: RequestedRun,
+  options: SimulateCodeOptions,
+): CodeRunOptions {
   const { clients, checks = {}, endChecks = {}, busyLimit = DEFAULT_BUSY_LIMIT, signal, locale } = options;
   checkLocale(locale);
-  const run: CodeRunOptions = {
-    plan: withCode(plan, { clients, checks, endChecks, onWarning: warnOnce }),
+  const onWarning = (message: string): void => {
+    doubts.add(message);
+    warnOnce(message);
+  };
+  return {
+    plan: withCode(plan, { clients, checks, endChecks, onWarning }),
     seed,
     clients,
     checks,
     endChecks,
     busyLimitMs: toMilliseconds(busyLimit),
     locale,
-    isExplicit: origin.isExplicit,
     signal,
-    onWarning: warnOnce,
+    onWarning,
     // The message is printed at once, because the test may reach its time limit before it can report the error.
     onBusy: ({ message }) => process.stderr.write(`${message} (seed ${seed})\n`),
   };
-  const running = runInProperty(run, options).then(({ result, recordedPlan, hasUsedDefaultLocale, source }) =>
-    finished(
-      result,
-      startedMs,
-      { ...origin, plan: recordedPlan, hasCode: true, hasUsedDefaultLocale },
-      source,
-    ),
-  );
-  // Reading a field of the result from the `Promise` throws. Otherwise `verdict` would be undefined after a forgotten
-  // `await`, and a test that it is not `broken` would pass.
+}
+
+/** Fails a test that has forgotten to await the run: if it ends first, or if it reads a field of the `Promise`. */
+function awaited(run: Promise<RunResult>, end: TestEnd): Promise<RunResult> {
+  const running = run.finally(end.failWith(() => `the test has ended before its run; ${FORGOTTEN_AWAIT}`));
   for (const field of ['verdict', 'outcome', 'promises', 'expectations', 'fingerprint'])
     void Object.defineProperty(running, field, {
       get() {
@@ -174,71 +180,31 @@ export function simulate(
   return running;
 }
 
-type EndedRun = CodeRunResult & { readonly source?: ControlSource<CodeRunOptions> };
-
-/** Runs the user's clients. If a property has generated the plan, records the run for its later control runs. */
-async function runInProperty(
+async function simulateCode(
   run: CodeRunOptions,
-  { controls = true, strict = false, mustBeAbleToFail = false }: SimulateCodeOptions,
-): Promise<EndedRun> {
+  request: RequestedRun,
+  options: SimulateCodeOptions,
+): Promise<RunResult> {
   const draw = drawOf(run.plan);
-  const property = draw?.attempt.property;
-  if (draw === undefined || property === undefined)
-    return controls ? runControlled(run, strict) : runAlone(run);
-  property.series.isStrict ||= strict;
-  property.isExplicit ||= run.isExplicit === true;
-  property.testOfTest.mustBeAbleToFail ||= mustBeAbleToFail;
-  property.running++;
-  const drawn = draw.plan.timeline.slice(draw.ownFaults);
-  const work = new Work(run.plan);
-  const running = controls
-    ? runWithSlowLoops({ ...run, sinks: [work] }, drawn.length > 0, runWatched)
-    : runWatched(run);
-  const ended = await running.finally(() => property.running--);
-  for (const name of checkNamesOf(run)) property.ownChecks.add(name);
-  if (!controls) return ended;
-  const timeline = run.plan.timeline.filter((entry) => !drawn.includes(entry));
-  const control = { ...run, slowsLoopsFromMs: 0 };
-  const source = { run: control, plain: { ...control, plan: { ...run.plan, timeline } } };
-  property.testOfTest.add(source, work);
-  return { ...ended, source };
+  if (draw?.attempt.rerun !== undefined) return rerun(sourceOf(run, draw), draw.attempt.rerun);
+  const ended = await (draw?.attempt.property === undefined
+    ? runAlone(run, request, options)
+    : runInProperty(run, draw, draw.attempt.property, options));
+  const { result, recordedPlan: plan, hasUsedDefaultLocale, source } = ended;
+  const origin = { ...request.origin, plan, hasCode: true, hasUsedDefaultLocale };
+  return finished(stamped(result, request), { ...request, origin }, source);
 }
 
-const checkNamesOf = ({ checks, endChecks }: CodeRunOptions): readonly string[] =>
-  Object.keys({ ...checks, ...endChecks });
-
-/** Runs the clients outside of a property, and warns at once if a user's check replaces one of Zabsim's. */
-async function runAlone(run: CodeRunOptions): Promise<CodeRunResult> {
-  const ended = await runWatched(run);
-  warnOfReplacedChecks(checkNamesOf(run), run.isExplicit);
-  return ended;
-}
-
-async function runControlled(run: CodeRunOptions, isStrict: boolean): Promise<EndedRun> {
-  const ended = await runAlone(run);
-  const series = new Series<CodeRunOptions>(isStrict);
-  return { ...ended, result: await series.complete(ended.result, run, makeCodeControl) };
-}
-
-async function runWatched(run: CodeRunOptions): Promise<CodeRunResult> {
-  const watch = drawOf(run.plan)?.watch?.(run.plan);
-  const ended = await runCode({ ...run, sinks: [...(run.sinks ?? []), ...(watch?.sinks ?? [])] });
-  watch?.onResult(ended.result);
-  return ended;
-}
-
-export const FORGOTTEN_AWAIT =
-  'an `await` is missing: with `clients`, the result is a Promise. Write `await simulate(…)`';
-
-interface RequestedRun {
-  readonly plan: RunPlan;
+interface RequestedRun extends LoneRun {
   readonly seed: string;
-  readonly origin: RunOrigin;
+  readonly mayBreak: readonly string[];
+  readonly startedMs: number;
+  readonly origin: Omit<RunOrigin, 'result' | 'unread'>;
 }
 
 function requestedRun(
   scenario: RunPlan | string,
-  { seed, release, config, strict = false, explicit, mayBreak = [] }: Omit<SimulateOptions, 'clients'>,
+  { seed, release, config, strict = false, mayBreak = [] }: Omit<SimulateOptions, 'clients'>,
 ): RequestedRun {
   const isFile = typeof scenario === 'string';
   if (!isFile && config !== undefined)
@@ -248,83 +214,56 @@ function requestedRun(
   const loaded = isFile ? planAt(scenario, config) : givenPlan(scenario);
   if (release !== undefined) checkRelease(release);
   const plan = release === undefined ? loaded : { ...loaded, release };
+  const refusal = refusalOfCalls(plan);
+  if (refusal !== undefined) throw new ScenarioError(refusal);
   const name = isFile ? scenario : plan.name;
+  const { ZABSIM_SEED = '' } = process.env;
+  const chosen = seed ?? plan.recorded?.seed ?? (ZABSIM_SEED === '' ? undefined : ZABSIM_SEED);
   return {
-    plan,
-    seed: String(seed ?? defaultSeed(plan)),
-    origin: {
-      plan,
-      name,
-      isFile,
-      release,
-      ownRelease: loaded.release,
-      hasCode: false,
-      isStrict: strict,
-      isExplicit: explicit === true,
-      mayBreak: [mayBreak].flat(),
-    },
+    seed: String(chosen ?? 1),
+    mayTrySeeds: chosen === undefined && drawOf(plan) === undefined,
+    isStrict: strict,
+    mayBreak: [mayBreak].flat(),
+    startedMs: performance.now(),
+    end: endOfTest(),
+    origin: { plan, name, isFile, release, ownRelease: loaded.release, hasCode: false, doubts: new Set() },
   };
 }
 
-function judgedAlone(lenient: RunResult, { name, isStrict }: RunOrigin): RunResult {
-  const result = judged(lenient, { isStrict });
-  if (result.verdict !== 'kept') return result;
-  for (const line of untestedLines(untestedIn(result.outcomes))) warnOnce(`${name}: ${line}`);
-  warnOfSubjects(result.outcomes);
-  return result;
-}
+const stamped = (result: RunResult, { origin, startedMs }: RequestedRun): RunResult => ({
+  ...result,
+  scenario: origin.name,
+  build: BUILD_ID,
+  wallMs: Math.round((performance.now() - startedMs) * 10) / 10,
+});
 
-function finished(
-  lenient: RunResult,
-  startedMs: number,
-  origin: RunOrigin,
-  source?: EndedRun['source'],
-): RunResult {
-  const attempt = drawOf(origin.plan)?.attempt;
+/** Judges a run, and sees to it that a red one fails its test. */
+function finished(raw: RunResult, request: RequestedRun, source?: EndedRun['source']): RunResult {
+  const { plan, doubts } = request.origin;
+  const { isStrict } = request;
+  const attempt = drawOf(plan)?.attempt;
+  if (attempt?.rerun !== undefined) return raw;
   const property = attempt?.property;
-  const result = property?.series.add(lenient, source, origin.isStrict) ?? judgedAlone(lenient, origin);
-  const wallMs = Math.round((performance.now() - startedMs) * 10) / 10;
+  const hasDoubts = doubts.size > 0 || raw.waiting?.some(({ suspicion }) => suspicion !== undefined);
+  const result = { ...judged(raw, { isOneOfMany: property !== undefined, isStrict, hasDoubts }) };
+  const unread = new UnreadFailures(result, plan, request.mayBreak);
   // The origin is not enumerable, so that the result equals one that was printed as JSON and read again.
-  const whole = Object.defineProperty({ ...result, scenario: origin.name, build: BUILD_ID, wallMs }, ORIGIN, {
-    value: origin,
-  });
-  // If the property fails without a matcher, the plugin builds the failure report from this result.
-  if (attempt?.others !== undefined) attempt.result = whole;
-  if (attempt?.property !== undefined) watchFailure(attempt, whole, origin);
-  return whole;
+  const origin = { value: { ...request.origin, result, unread } };
+  Object.defineProperty(result, ORIGIN, origin);
+  if (attempt !== undefined && property !== undefined) {
+    property.series.add(raw, source);
+    property.isStrict ||= isStrict;
+    // If the property fails without a matcher, the plugin builds the failure report from this result.
+    attempt.result = result;
+    if (!unread.isEmpty) attempt.red?.push(result);
+  } else if (!unread.isEmpty) {
+    unread.onRead = request.end.failWith(() => unreadText(result));
+    return Object.defineProperty(unread.watched(result), ORIGIN, origin);
+  }
+  return result;
 }
 
 function checkRelease(name: string): void {
   const release = releaseNamed(name);
   if ('unknown' in release) throw new ScenarioError(`release: expected ${expectedRelease(release.unknown)}`);
 }
-
-function defaultSeed({ recorded }: RunPlan): string {
-  const { ZABSIM_SEED = '' } = process.env;
-  return recorded?.seed ?? (ZABSIM_SEED === '' ? '1' : ZABSIM_SEED);
-}
-
-/** Where a result comes from. The matchers need the origin to say how to repeat the run. */
-export interface RunOrigin {
-  readonly plan: RunPlan;
-  /** The name or path of the scenario. */
-  readonly name: string;
-  /** Whether the run had user code as clients. The plan then contains the actions of that code. */
-  readonly hasCode: boolean;
-  readonly hasUsedDefaultLocale?: boolean;
-  readonly isStrict: boolean;
-  readonly isExplicit: boolean;
-  readonly mayBreak: readonly string[];
-  /** Whether the plan was read from a file or from the library. */
-  readonly isFile: boolean;
-  /** The option `release` of `simulate`. `ownRelease` is the release that the scenario itself names. */
-  readonly release: string | undefined;
-  readonly ownRelease: string | undefined;
-}
-
-/** The symbol is global, so that several loaded copies of the package share it. */
-const ORIGIN = Symbol.for('zabsim/run-origin');
-
-/** Undefined if the result was not made by `simulate`. */
-export const originOf = (result: RunResult & { readonly [ORIGIN]?: RunOrigin }): RunOrigin | undefined =>
-  result[ORIGIN];

@@ -1,11 +1,11 @@
-/** Finds out whether a property with the user's clients could have failed. See scenarios/series/README.md. */
+/** Finds out whether a test with the user's clients could have failed. See scenarios/series/README.md. */
+import { isGreen } from '../../scenarios/series/green.ts';
 import { LaterRuns } from '../../scenarios/series/later-runs.ts';
 import {
-  isProven,
+  mayNoticeNothing,
   missedLifelike,
   noticesNothing,
   type SabotageBasis,
-  statedChecks,
   type Trial,
   trialsOfControls,
   trySabotages,
@@ -18,70 +18,72 @@ import { hasFailure, type PartOutcome } from '../../sim/trace/outcome.ts';
 import type { CodeRunOptions } from '../../sim/user-code/code-run.ts';
 import {
   abandonedWorkText,
-  JUDGED_OUTSIDE,
   missedText,
   NOT_REPEATABLE,
   noticedTexts,
   noticesNothingText,
   unmovedText,
 } from '../text/sabotage-text.ts';
-import { runAgain } from './code-controls.ts';
+import { STRICT_DOUBTS, warnOnce } from './warnings.ts';
 
 export interface TestVerdict {
   /** The lines to print for a passed property, such as which sabotages its checks have noticed. */
   readonly lines?: readonly string[];
   /** Why the test seems unable to fail. */
   readonly flaw?: string;
-  /** Signs that the test can fail but is too weak. Correct code may cause them too, so they are only warnings. */
+  /** Signs that the test can fail but is too weak. Correct code may cause them too, so they fail only with `strict`. */
   readonly doubts?: readonly string[];
 }
 
-interface SeenRun {
-  readonly run: CodeRunOptions;
+type Source = ControlSource<CodeRunOptions>;
+
+/**
+ * Repeats the test around one of its runs, but makes the run that `change` returns. Gives no outcomes if that cannot be
+ * done. A property is called again for this, so that it makes its fakes anew, and its own assertions count.
+ */
+export type Repeat = (change: (source: Source) => CodeRunOptions) => Promise<readonly PartOutcome[]>;
+
+interface SeenRun extends Source {
+  readonly repeat: Repeat;
   /** How many steps with an effect, such as writes, the user's code has made in the run. */
   readonly amount: number;
 }
 
 export class TestOfTest {
-  /** One of the runs has the option `mustBeAbleToFail`. */
-  mustBeAbleToFail = false;
+  /** One of the runs has the option `testsProgress`. */
+  testsProgress = false;
   readonly #laterRuns = new LaterRuns();
   #first: SeenRun | undefined;
-  /** The run that is repeated with sabotages. Its random faults are removed. */
+  /** The run that is repeated with sabotages, and without its random faults. */
   #chosen: SeenRun | undefined;
-  /** Whether the property makes new client functions for its runs. They may have state and arguments of their own. */
-  #makesClients = false;
 
   /** Records a run. Of runs with new clients, the busiest is sabotaged, since the first may have had little to do. */
-  add({ run, plain }: ControlSource<CodeRunOptions>, work: Work): void {
-    if (Object.keys(run.clients).length === 0) return;
-    const { clients } = (this.#first ??= { run, amount: work.amount }).run;
-    const isNew = Object.entries(run.clients).some(([name, code]) => clients[name] !== code);
-    this.#makesClients ||= isNew;
-    if (this.#chosen === undefined || (isNew && work.amount > this.#chosen.amount))
-      this.#chosen = { run: plain, amount: work.amount };
+  add(source: Source, work: Work, repeat: Repeat): void {
+    const clients = Object.entries(source.run.clients);
+    if (clients.length === 0) return;
+    const seen = { ...source, repeat, amount: work.amount };
+    const first = (this.#first ??= seen);
+    const isNew = clients.some(([name, code]) => first.run.clients[name] !== code);
+    if (this.#chosen === undefined || (isNew && work.amount > this.#chosen.amount)) this.#chosen = seen;
     this.#laterRuns.add(work);
   }
 
   async judge(known: Omit<SabotageBasis, 'reliance'>): Promise<TestVerdict> {
     // A property that passes although a check has failed expects that failure.
     if (this.#first === undefined || this.#chosen === undefined || hasFailure(known.parts)) return {};
-    const abandoned = await this.#abandonedSteps(this.#first.run);
+    const abandoned = await this.#abandonedSteps(this.#first);
     if (abandoned.length > 0) return { flaw: abandonedWorkText(abandoned) };
-    const trials = trialsOfControls({ ...known, reliance: [] });
-    if (!this.mustBeAbleToFail && isProven(known.parts, trials))
-      return { lines: noticedTexts(trials, known.parts) };
-    const plain = this.#chosen.run;
-    const { work, outcomes } = await repeated(plain);
-    if (this.#isAsBefore(work, outcomes))
-      return this.#sabotage(plain, this.#first, { ...known, reliance: work.reliance });
+    const { work, outcomes } = await repeated(this.#chosen, 'plain');
+    const reliance = [...work.reliance, ...(this.testsProgress ? (['progress'] as const) : [])];
+    if (this.#isAsBefore(work, outcomes)) return sabotage(this.#chosen, this.#first, { ...known, reliance });
+    const trials = trialsOfControls({ ...known, reliance });
     return { lines: trials.length > 0 ? noticedTexts(trials, known.parts) : [NOT_REPEATABLE] };
   }
 
-  async #abandonedSteps(first: CodeRunOptions): Promise<readonly string[]> {
+  async #abandonedSteps(first: SeenRun): Promise<readonly string[]> {
     const suspects = this.#laterRuns.abandonedSteps;
     if (suspects.length === 0) return [];
-    const { work } = await repeated(first);
+    const { work } = await repeated(first, 'run');
     return suspects.filter((step) => !work.steps.has(step));
   }
 
@@ -90,26 +92,20 @@ export class TestOfTest {
     if (outcomes.length === 0 || hasFailure(outcomes)) return false;
     return this.#laterRuns.firstSteps.every((step) => work.steps.has(step));
   }
+}
 
-  async #sabotage(plain: CodeRunOptions, first: SeenRun, basis: SabotageBasis): Promise<TestVerdict> {
-    const { parts, reliance } = basis;
-    const make = (control: Control) => runAgain({ ...plain, plan: { ...plain.plan, control } });
-    const trials = await trySabotages(basis, make, this.mustBeAbleToFail);
-    if (!noticesNothing(trials, reliance))
-      return {
-        lines: noticedTexts(trials, parts),
-        doubts: this.mustBeAbleToFail ? doubtsOf(trials, basis) : [],
-      };
-    // Leftover state, such as a store that refuses old tokens, may hide a sabotage and change only the step count.
-    if ((await repeated(first.run)).work.amount !== first.amount) return { lines: [NOT_REPEATABLE] };
-    // Clients that are made for each run and have no check probably fill variables, on which the property asserts.
-    const isJudgedOutside = this.#makesClients && statedChecks(parts).length === 0 && !this.mustBeAbleToFail;
-    return isJudgedOutside ? { lines: [JUDGED_OUTSIDE] } : { flaw: noticesNothingText(trials, parts) };
-  }
+async function sabotage({ repeat }: SeenRun, first: SeenRun, basis: SabotageBasis): Promise<TestVerdict> {
+  const make = (control: Control) => repeat(({ plain }) => ({ ...plain, plan: { ...plain.plan, control } }));
+  const trials = await trySabotages(basis, make, true);
+  if (!noticesNothing(trials, basis.reliance))
+    return { lines: noticedTexts(trials, basis.parts), doubts: doubtsOf(trials, basis) };
+  // Leftover state, such as a store that refuses old tokens, may hide a sabotage and change only the step count.
+  if ((await repeated(first, 'run')).work.amount !== first.amount) return { lines: [NOT_REPEATABLE] };
+  return { flaw: noticesNothingText(trials, basis.parts) };
 }
 
 function doubtsOf(trials: readonly Trial[], { parts, reliance }: SabotageBasis): readonly string[] {
-  if (reliance.includes('timeouts')) return [];
+  if (mayNoticeNothing(reliance)) return [];
   const unmoved = unmovedChecks(parts, trials);
   const missed = missedLifelike(trials, reliance);
   return [
@@ -118,7 +114,23 @@ function doubtsOf(trials: readonly Trial[], { parts, reliance }: SabotageBasis):
   ];
 }
 
-async function repeated(run: CodeRunOptions): Promise<{ work: Work; outcomes: readonly PartOutcome[] }> {
-  const work = new Work(run.plan);
-  return { work, outcomes: await runAgain(run, [work]) };
+async function repeated(
+  seen: SeenRun,
+  which: keyof Source,
+): Promise<{ work: Work; outcomes: readonly PartOutcome[] }> {
+  const work = new Work(seen.run.plan);
+  return { work, outcomes: await seen.repeat((source) => ({ ...source[which], sinks: [work] })) };
+}
+
+/** Throws if the test cannot fail, or if it is strict and there are doubts. Otherwise doubts are warnings. */
+export function applyVerdict(
+  { flaw, doubts = [] }: TestVerdict,
+  isStrict: boolean,
+  named = (text: string) => text,
+): void {
+  if (
+    !isGreen({ outcome: flaw === undefined ? 'held' : 'notTested', hasDoubts: doubts.length > 0 }, isStrict)
+  )
+    throw new Error(flaw ?? [STRICT_DOUBTS, ...doubts].join('\n'));
+  for (const doubt of doubts) warnOnce(named(doubt));
 }

@@ -10,7 +10,7 @@ expect.extend({ ...matchers });
 declare global {
   namespace Chai {
     interface Assertion {
-      /** Ignores promises that no longer apply after a fault outside the fault model, such as a wiped disk. */
+      /** Passes if the run is green: all that the test has asked for was tested and held, and nothing else broke. */
       toKeepEveryPromise(): void;
       toKeepPromise(name: AnyPromiseName): void;
       /** Passes if the promise is broken, unless a fault outside the fault model came first and excuses that. */

@@ -17,7 +17,7 @@ import {
   subjectOf,
 } from './findings/campaign-findings.ts';
 import { harmIn } from '../../sim/trace/outcome.ts';
-import { guessCautions, javaCautions, remarkFindings } from './findings/cautions.ts';
+import { javaCautions, remarkFindings } from './findings/cautions.ts';
 import { type Finding, headlineOf } from './findings/finding.ts';
 import { findingsLines, SCREEN_LINES } from './findings/findings-text.ts';
 import { findingWords } from './harm-text.ts';
@@ -139,11 +139,7 @@ export const warningsOf = ({ addon }: ShownCampaign): readonly string[] => addon
 
 export const hasCautions = ({ tested }: ShownCampaign): boolean =>
   tested?.repeatable === false ||
-  [
-    ...javaCautions(tested ?? {}),
-    ...remarkFindings(tested?.parts ?? []),
-    ...guessCautions(tested?.parts ?? []),
-  ].length > 0;
+  [...javaCautions(tested ?? {}), ...remarkFindings(tested?.parts ?? [])].length > 0;
 
 function coverageLines({ coverage }: ShownCampaign, { palette }: TextStyle): string[] {
   const widest = Math.max(...Object.values(coverage).map((times) => grouped(times).length));

@@ -11,12 +11,14 @@ const NAMES: Readonly<Record<Control, string>> = {
   unfenced: 'useless locks and fencing tokens',
   droppedEvents: 'dropped watch events',
   droppedLaterEvents: 'only one watch event',
+  doubledEvents: 'doubled watch events',
   phantomZnodes: 'phantom znodes',
   droppedAnswers: 'dropped answers',
   lostUpdates: 'lost updates',
   lostCreates: 'lost creates',
   lostParents: 'lost parents',
   lostEphemerals: 'vanished ephemerals',
+  lastingEphemerals: 'lasting ephemerals',
   doubledWrites: 'doubled writes',
   refusedWrites: 'refused writes',
   staleReads: 'stale reads',
@@ -60,13 +62,16 @@ export function unnoticedReason(trials: readonly Trial[]): string {
     : `no check failed with ${listed(missed)}`;
 }
 
+const ONLY_PROGRESS =
+  'If the test only has to show that the code keeps working, add the option { testsProgress: true }.';
+
 export function noticesNothingText(trials: readonly Trial[], parts: readonly PartOutcome[]): string {
   const checks = unmovedChecks(parts, trials);
   const advice =
     checks.length === 0
-      ? 'Say what must hold, with `enter`, `once`, `within`, `checks` or `endChecks`'
+      ? 'Say what must hold, with `enter`, `once`, `within`, `checks` or `endChecks`.'
       : `Look at ${quoted(checks)}: is a path or the name of a report wrong, or a \`return\` missing?`;
-  return `the test noticed no sabotage, so it may be unable to fail: ${unnoticedReason(trials)}. ${advice}`;
+  return `the test noticed no sabotage, so it may be unable to fail: ${unnoticedReason(trials)}.\n${advice}\n${ONLY_PROGRESS}`;
 }
 
 export const unmovedText = (checks: readonly string[]): string =>
@@ -80,6 +85,3 @@ export const abandonedWorkText = (steps: readonly string[]): string =>
 
 export const NOT_REPEATABLE =
   'Sabotages show nothing here, because the clients or checks do not repeat their run when they are called again.';
-
-export const JUDGED_OUTSIDE =
-  'No sabotage was noticed inside of `simulate`. Zabsim cannot try what the property asserts after that call.';

@@ -15,7 +15,7 @@ import {
   worstOutcome,
 } from '../../sim/trace/outcome.ts';
 import type { RunResult } from '../../sim/trace/result.ts';
-import { ALL_NAMES, needsNoRival, withMembersOf, withSubjects } from '../../sim/trace/subjects.ts';
+import { needsNoRival, withSubjects } from '../../sim/trace/subjects.ts';
 
 type Parts = readonly PartOutcome[];
 
@@ -39,6 +39,9 @@ const WITHOUT_RIVAL: ReadonlyMap<string, string> = new Map([
   [JUDGED_BY.enter, 'one client entered, and another was kept out'],
   [JUDGED_BY.once, 'each name got one value'],
 ]);
+
+/** The name of the only subject of a check that lists none. */
+const ALL_NAMES = '*';
 
 const checkIn = (parts: Parts, check: string): PartOutcome | undefined =>
   parts.find(({ kind, name }) => kind === 'check' && name === check);
@@ -119,12 +122,7 @@ function controlledPart(part: PartOutcome, controls: readonly Parts[]): PartOutc
   const open = openSubjects(part);
   if (open[0] === undefined || controls.length === 0) return part;
   const judged = (subject: SubjectOutcome): SubjectOutcome => ({
-    ...withMembersOf(controlledSubject(name, subject, controls), [
-      subject,
-      ...inControls(name, subject.name, controls).filter(
-        (seen) => hasFailed(seen) && seen.name === subject.name,
-      ),
-    ]),
+    ...controlledSubject(name, subject, controls),
     ...(subject.stated && { stated: subject.stated }),
     ...numbersOf(subject, controls),
   });
@@ -160,15 +158,9 @@ function controlledSubject(
     return { name, ...held(`${shown}; ${FAILED_AS_IT_SHOULD}`, { count: 1 }) };
   }
   if (check === JUDGED_BY.once) return withoutLocks(subject, seen);
-  if (isBlind(subject)) return subject;
-  if (seen.some(isBlind))
+  if (!isBlind(subject) && seen.some(isBlind))
     return { name, ...notTested(`${name === ALL_NAMES ? 'it' : `\`${name}\``} ${CANNOT_FAIL}`) };
-  // Correct code may reach a section only if a lock works, as with a spare slot. A run with locks disabled cannot judge
-  // that section. So the section gets a mere remark, if the test has failed elsewhere in such a run. A test that is
-  // marked `explicit` gets no such remark, and must call `needsNoRival` instead.
-  if (subject.stated?.includes('explicit') === true) return subject;
-  const isOutOfReach = seen.length === 0 && inControls(check, ALL_NAMES, controls).some(hasFailed);
-  return isOutOfReach && !hasHeld(subject) ? { ...subject, remark: true } : subject;
+  return subject;
 }
 
 /**
@@ -182,7 +174,7 @@ function withoutLocks(subject: SubjectOutcome, seen: readonly SubjectOutcome[]):
 
 /** Whether runs with locks disabled could test a section or name that is still "not tested" in these parts. */
 export const awaitsControls = (parts: Parts): boolean =>
-  parts.flatMap(openSubjects).some((subject) => !hasHeld(subject) && subject.remark === undefined);
+  parts.flatMap(openSubjects).some((subject) => !hasHeld(subject));
 
 export const needsControls = ({ verdict, outcomes }: RunResult): boolean =>
   verdict !== 'broken' && awaitsControls(outcomes);

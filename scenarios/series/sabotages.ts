@@ -39,6 +39,7 @@ const SABOTAGES: readonly (readonly [Control, readonly Reliance[]])[] = [
   ['staleReads', ['reads']],
   // The user's code may set its deadline only after its first watch event.
   ['droppedLaterEvents', ['watches']],
+  ['doubledEvents', ['watches']],
   ['phantomZnodes', ['lookups']],
   ['droppedAnswers', ['deadlines']],
   ['unfenced', ['rivals']],
@@ -46,6 +47,7 @@ const SABOTAGES: readonly (readonly [Control, readonly Reliance[]])[] = [
   ['refusedWrites', ['updates', 'creates', 'ephemerals']],
   // Code that polls survives dropped events and stale reads, and only `emptyReads` hides the test's initial data.
   ['emptyReads', ['reads']],
+  ['lastingEphemerals', ['ephemerals']],
 ];
 
 /**
@@ -83,6 +85,9 @@ const MISSING_VALUE = /Cannot read properties of|Cannot destructure|is not itera
  */
 const LEAVE_NO_ZNODE: readonly Control[] = ['lostParents', 'refusedWrites'];
 
+/** No code is expected to keep working under these sabotages, so a crash or a hang shows nothing. */
+const STOP_ANY_CODE: readonly Control[] = ['refusedWrites', 'emptyReads', 'lastingEphemerals'];
+
 /**
  * Whether this failed check or expectation means that the test has noticed what Zabsim broke on purpose (`sabotage`).
  * The user's code then often hangs, or crashes on a missing znode. That does not show that the test's checks work, so
@@ -94,8 +99,7 @@ function notices({ kind, name, why = '' }: PartOutcome, sabotage: Control, basis
     return (
       !LEAVE_NO_ZNODE.includes(sabotage) || !MISSING_VALUE.test(why) || !basis.reliance.includes('updates')
     );
-  // No code is expected to survive if all writes are refused or all reads are empty, so a crash shows nothing.
-  if (sabotage === 'refusedWrites' || sabotage === 'emptyReads') return false;
+  if (STOP_ANY_CODE.includes(sabotage)) return false;
   if (statedChecks(basis.parts).length === 0) return true;
   return name === 'code-survives' && !ERROR_OF_ZOOKEEPER.test(why) && !MISSING_VALUE.test(why);
 }
@@ -152,9 +156,12 @@ export async function trySabotages(
   return trials;
 }
 
+export const mayNoticeNothing = (reliance: readonly Reliance[]): boolean =>
+  reliance.includes('timeouts') || reliance.includes('progress');
+
 /**
  * Whether the test has passed in every run with a deliberate defect, and so cannot fail. A test of a timeout is exempt:
- * it is right to pass, because its code has to be on time whatever ZooKeeper does.
+ * it is right to pass, because its code has to be on time whatever ZooKeeper does. So is one that says `testsProgress`.
  */
 export const noticesNothing = (trials: readonly Trial[], reliance: readonly Reliance[]): boolean =>
-  !reliance.includes('timeouts') && trials.every(({ noticedBy }) => noticedBy?.length === 0);
+  !mayNoticeNothing(reliance) && trials.every(({ noticedBy }) => noticedBy?.length === 0);

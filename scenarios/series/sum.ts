@@ -8,7 +8,7 @@ import {
   rankOf,
   type SubjectOutcome,
 } from '../../sim/trace/outcome.ts';
-import { ALL_NAMES, MAX_SUBJECTS, withMembersOf, withSubjects } from '../../sim/trace/subjects.ts';
+import { withSubjects } from '../../sim/trace/subjects.ts';
 
 /** The outcomes of the run with this number, or a sum whose parts already carry the numbers of their runs. */
 interface Summand {
@@ -62,29 +62,10 @@ function joinPart(known: PartOutcome | undefined, part: PartOutcome): PartOutcom
   return subjects.length === 0 ? joined : withSubjects(joined, joinSubjects(subjects));
 }
 
-function joinSubjects(all: readonly SubjectOutcome[]): readonly SubjectOutcome[] {
-  const subjects = [...groupBy(all, ({ name }) => name).values()]
-    .map((same) =>
-      withMembersOf(
-        same.reduce((a, b) => join(a, b)),
-        same,
-      ),
-    )
+const joinSubjects = (all: readonly SubjectOutcome[]): readonly SubjectOutcome[] =>
+  [...groupBy(all, ({ name }) => name).values()]
+    .map((same) => same.reduce((a, b) => join(a, b)))
     .sort((a, b) => (a.name < b.name ? -1 : 1));
-  const guessed = subjects.filter(({ stated }) => stated === undefined);
-  if (guessed.length <= MAX_SUBJECTS && guessed.every(({ name }) => name !== ALL_NAMES)) return subjects;
-  // Too many sections or names are merged into one. Their counts of runs are not added, as the runs may be the same.
-  const merged = { ...guessed.reduce((a, b) => decisive(a, b)), name: ALL_NAMES };
-  return [
-    withMembersOf(merged, guessed.map(asMember)),
-    ...subjects.filter(({ stated }) => stated !== undefined),
-  ];
-}
-
-const asMember = (subject: SubjectOutcome): SubjectOutcome => ({
-  ...subject,
-  members: subject.members ?? [{ name: subject.name, isTested: subject.outcome !== 'notTested' }],
-});
 
 function join<Judged extends SubjectOutcome>(a: Judged, b: Judged, lead = 0): Judged {
   const shown = decisive(a, b, lead);

@@ -13,7 +13,7 @@ import type { TraceEvent, TraceEventType, TraceSink } from '../../sim/trace/trac
 /**
  * Something that the user's code was seen to use. `creates` are those of persistent znodes, `updates` are `setData` and
  * `delete`, and `lookups` ask which znodes exist. `rivals` means that several clients send requests, and `timeouts` are
- * the deadlines of `alwaysWithin`.
+ * the deadlines of `alwaysWithin`. `progress` means that the test says `testsProgress`.
  */
 export type Reliance =
   | 'rivals'
@@ -25,10 +25,11 @@ export type Reliance =
   | 'ephemerals'
   | 'updates'
   | 'deadlines'
-  | 'timeouts';
+  | 'timeouts'
+  | 'progress';
 
 const EVENTS: ReadonlySet<TraceEventType> = new Set([
-  ...(['invoked', 'watchEvent', 'entered', 'tokenUsed', 'reported', 'expected'] as const),
+  ...(['invoked', 'watchEvent', 'entered', 'tokenUsed', 'reported', 'expected', 'stated'] as const),
 ]);
 
 /** The most kinds of step to remember, in case the user's code keeps inventing names. */
@@ -62,6 +63,7 @@ export class Work implements TraceSink {
     if (event.type === 'invoked') this.#onRequest(party, event.body);
     else if (event.type === 'watchEvent') this.#reliance.add('watches');
     else if (event.type === 'expected') this.#reliance.add(event.isFirm ? 'timeouts' : 'deadlines');
+    else if (event.type === 'stated' && event.word === 'testsProgress') this.#reliance.add('progress');
     else if (event.type === 'entered') this.#onStep('entering a section');
     else if (event.type === 'tokenUsed') this.#onStep('using a token');
     else if (event.type === 'reported') this.#onStep(`the report \`${withoutNumbers(event.name)}\``);

@@ -35,13 +35,7 @@ import { CodeProgresses } from './user-code/code-progresses.ts';
 import { MutualExclusion } from './user-code/mutual-exclusion.ts';
 import { OnlyOnce } from './user-code/only-once.ts';
 import { DeadlinesMet } from './user-code/deadlines.ts';
-import {
-  CODE_PROMISES,
-  type CodePromiseName,
-  PROMISES,
-  type PromiseName,
-  REPLACEABLE_PROMISES,
-} from './promise-names.ts';
+import { CODE_PROMISES, type CodePromiseName, PROMISES, type PromiseName } from './promise-names.ts';
 import { QuorumCommits } from './promises/quorum-commits.ts';
 import { RequestsAnswered } from './promises/requests-answered.ts';
 import { ServersEqual } from './recovery/servers-equal.ts';
@@ -224,8 +218,8 @@ export class CheckerSuite implements TraceSink {
       // `code-survives` reads its own verdict at the end of a run with Java code.
       ...endChecks.flatMap(({ check }) => (check === 'code-survives' ? [] : new OwnEndCheck(check, context))),
     ];
-    const isReplaced = (name: string): boolean =>
-      REPLACEABLE_PROMISES.includes(name) && own.some((check) => check.name === name);
+    // A stored plan may have a check of the user with the name of a promise. It takes the place of that promise.
+    const isReplaced = (name: string): boolean => own.some((check) => check.name === name);
     this.#checkers = [...builtIn.filter(({ name }) => !isReplaced(name)), ...own];
     // This checker lists the waiting clients even if a check of the user has replaced `code-progresses`.
     this.#progress = builtIn.find((checker) => checker instanceof CodeProgresses);

@@ -59,15 +59,6 @@ export const CODE_PROMISES = [
 
 export type CodePromiseName = (typeof CODE_PROMISES)[number];
 
-/** A check of the user may have one of these names, as older Zabsim allowed. It then replaces the promise. */
-export const REPLACEABLE_PROMISES: readonly string[] = [
-  HEALTHY_PROMISE,
-  MAJORITY_PROMISE,
-  'deadlines-met',
-  'only-once',
-  'code-progresses',
-];
-
 /** Any string, because users name their own checks. The union lets editors suggest the built-in names. */
 export type AnyPromiseName =
   | PromiseName

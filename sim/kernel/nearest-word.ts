@@ -22,15 +22,14 @@ export function nearestWord(word: string, candidates: Iterable<string>): string 
   return best;
 }
 
-/** A message for each key of `options` that the function `receiver` does not know. */
-export const unknownOptions = (receiver: string, options: object, known: readonly string[]): string[] =>
-  Object.keys(options)
-    .filter((key) => !known.includes(key))
-    .map((key) => {
-      const meant = nearestWord(key, known);
-      const hint = meant === undefined ? `expected ${known.join(', ')}` : `did you mean \`${meant}\`?`;
-      return `${receiver} has no option \`${key}\`; ${hint}`;
-    });
+/** Throws for a key of `options` that the function `receiver` does not know. */
+export function refuseUnknownOptions(receiver: string, options: object, known: readonly string[]): void {
+  const key = Object.keys(options).find((one) => !known.includes(one));
+  if (key === undefined) return;
+  const meant = nearestWord(key, known);
+  const hint = meant === undefined ? `expected ${known.join(', ')}` : `did you mean \`${meant}\`?`;
+  throw new TypeError(`${receiver} has no option \`${key}\`; ${hint}`);
+}
 
 /** The least number of insertions, deletions and replacements that turn `a` into `b`. */
 export function editDistance(a: string, b: string): number {

@@ -114,11 +114,13 @@ const ISOLATIONS = ['trees', 'ephemerals', 'unfenced'] as const;
 export type Sabotage =
   | 'droppedEvents'
   | 'droppedLaterEvents'
+  | 'doubledEvents'
   | 'droppedAnswers'
   | 'lostUpdates'
   | 'lostCreates'
   | 'lostParents'
   | 'lostEphemerals'
+  | 'lastingEphemerals'
   | 'doubledWrites'
   | 'refusedWrites'
   | 'phantomZnodes'

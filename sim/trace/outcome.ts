@@ -36,24 +36,16 @@ export type PartOutcome = Part & Decision;
 export type SubjectOutcome = Subject & Decision;
 
 /**
- * What a test can state about the names of its sections, resources and deadlines, so that Zabsim need not guess.
- * - `group`: the names share one outcome.
- * - `needsNoRival`: no second client has to compete for them.
- * - `explicit`: Zabsim assumes nothing about them that the test has not stated.
+ * What a test can state about itself.
+ * - `group`: these names of sections, resources or deadlines share one outcome.
+ * - `needsNoRival`: no second client has to compete for these names.
+ * - `testsProgress`: the test only shows that the code keeps working, so it need not notice a sabotage.
  */
-export type Intent = 'group' | 'needsNoRival' | 'explicit';
-
-/** One of the names that Zabsim has merged into a subject. */
-export interface Member {
-  readonly name: string;
-  readonly isTested: boolean;
-}
+export type Intent = 'group' | 'needsNoRival' | 'testsProgress';
 
 interface Subject extends Judged {
-  /** What the test has stated about the subject's names, if anything. Such a subject is never merged with another. */
+  /** What the test has stated about the subject's names, if anything. */
   readonly stated?: readonly Intent[] | undefined;
-  /** The names that Zabsim has merged into this subject by their spelling. Missing if the test stated the subject. */
-  readonly members?: readonly Member[] | undefined;
 }
 
 interface Part extends Judged {

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { unknownOptions } from '../kernel/nearest-word.ts';
+import { refuseUnknownOptions } from '../kernel/nearest-word.ts';
 import { type ClientFunction, withOwnLibrary } from './client-function.ts';
 import type { SimulatedContext } from './context.ts';
 import { constants, ZooKeeperError } from './npm-client/constants.ts';
@@ -44,8 +44,7 @@ export function asProcess(
     throw new TypeError(
       "asProcess: expected a function, as in asProcess(({ load }) => load('./service.js'))",
     );
-  const [mistake] = unknownOptions('asProcess', options, ['modules']);
-  if (mistake !== undefined) throw new TypeError(mistake);
+  refuseUnknownOptions('asProcess', options, ['modules']);
   const base = locationsIn(captureCall())[0]?.replace(/:\d+:\d+$/, '') ?? join(process.cwd(), 'index.js');
   const code = withOwnLibrary((context) => {
     const { require, load } = new ProcessModules(base, { ...OWN_MODULES, ...options.modules });

@@ -1,9 +1,8 @@
 import { nearestWord } from '../kernel/nearest-word.ts';
-import { isBuiltIn, JUDGED_BY, REPLACEABLE_PROMISES } from '../checkers/promise-names.ts';
-import type { ClientPlan, CodeAction } from '../plan/client-plan.ts';
+import { isBuiltIn } from '../checkers/promise-names.ts';
+import type { ClientPlan } from '../plan/client-plan.ts';
 import { CLIENT_NAME, isReserved, newClient } from '../plan/new-client.ts';
 import type { RunPlan } from '../plan/plan.ts';
-import type { CodeEvent, RefusalEvent } from '../trace/trace-events.ts';
 import { type ClientFunction, hasOwnLibrary } from './client-function.ts';
 import type { EndChecks } from './end-checks.ts';
 import type { OwnChecks } from './reports.ts';
@@ -34,14 +33,12 @@ export function withCode(
         `clients: \`${name}\` is not a function; expected { ${name}: async (zk) => { … } }`,
       );
   }
-  for (const name of Object.keys(checks).filter((own) => !REPLACEABLE_PROMISES.includes(own)))
+  for (const name of Object.keys(checks))
     if (isBuiltIn(name))
       throw new TypeError(`checks: Zabsim has a promise \`${name}\` itself; expected another name`);
   const atEnd = Object.keys(endChecks);
   for (const name of atEnd) {
-    // A check of the end may be named `only-once`, because that name was free in releases of Zabsim without `once`.
-    const isReserved = isBuiltIn(name) && name !== JUDGED_BY.once;
-    if (isReserved || Object.hasOwn(checks, name))
+    if (isBuiltIn(name) || Object.hasOwn(checks, name))
       throw new TypeError(
         `endChecks: there is another promise or check \`${name}\`; expected a name of its own`,
       );
@@ -60,23 +57,6 @@ export function withCode(
   };
 }
 
-/** Throws if the code calls a function such as `within` whose checker the user has replaced. Nothing would check it. */
-export function refuseUnjudged({ ownChecks = [], endChecks = [] }: RunPlan, action: CodeAction): void {
-  const call = action.do === 'emit' ? replaceableCallOf(action.event) : undefined;
-  if (call === undefined) return;
-  const promise = JUDGED_BY[call];
-  if (ownChecks.includes(promise) || endChecks.some(({ check }) => check === promise))
-    throw new TypeError(
-      `checks: your check \`${promise}\` replaces the promise that judges \`${call}\`; expected another name for it`,
-    );
-}
-
-function replaceableCallOf(event: CodeEvent | RefusalEvent): keyof typeof JUDGED_BY | undefined {
-  if (event.type === 'expected')
-    return event.isShared ? 'somebodyWithin' : event.isFirm ? 'alwaysWithin' : 'within';
-  return event.type === 'reported' && event.isOnce ? 'once' : undefined;
-}
-
 function checkClientName(name: string, { ensemble }: RunPlan): void {
   const isServer = ensemble.servers.some(({ host }) => host === name);
   if (CLIENT_NAME.test(name) && !isReserved(name) && !isServer) return;
@@ -90,8 +70,8 @@ const MIN_SUGGESTED_LENGTH = 3;
 
 /**
  * Compares a new name with the clients of the scenario, because a misspelt name adds a client, and the faults of the
- * scenario then miss the code. Throws if the name has the letters of a known name in another order. Other similar
- * names, such as `reader` and `leader`, may be intended, so for those it returns a warning.
+ * scenario then miss the code. Throws if the name has the letters of a known name in another order, or if the similar
+ * client would have nothing to do. Otherwise names such as `reader` and `leader` may be intended, and get a warning.
  */
 function checkSpelling(name: string, withCode: readonly string[], { clients }: RunPlan): string | undefined {
   const known = clients.map((client) => client.name);
@@ -100,7 +80,8 @@ function checkSpelling(name: string, withCode: readonly string[], { clients }: R
   const meant = nearestWord(name, others);
   if (meant === undefined || meant.length < MIN_SUGGESTED_LENGTH) return undefined;
   const message = `clients: the scenario has no client \`${name}\`; did you mean \`${meant}\`? If it is another client, list it in the scenario too`;
-  if (lettersOf(name) === lettersOf(meant)) throw new TypeError(message);
+  const isIdle = clients.some((client) => client.name === meant && client.activities.length === 0);
+  if (isIdle || lettersOf(name) === lettersOf(meant)) throw new TypeError(message);
   return message;
 }
 

@@ -12,7 +12,6 @@ import { partyNames } from '../plan/party-names.ts';
 import type { RunResult } from '../trace/result.ts';
 import type { TraceSink } from '../trace/trace-events.ts';
 import type { CodeView } from '../plan/client-code.ts';
-import { refuseUnjudged } from './code-plan.ts';
 import { ClientCodeError, type CodeProblem } from './client-code-error.ts';
 import type { ClientFunction } from './client-function.ts';
 import { type EndChecks, EndOfRun } from './end-checks.ts';
@@ -47,8 +46,6 @@ export interface CodeRunOptions {
   /** How much processor time one turn may use. */
   readonly busyLimitMs: number;
   readonly locale?: string | undefined;
-  /** The test has the option `explicit`: it has to state its intent, such as `reentrant`, and Zabsim does not guess. */
-  readonly isExplicit?: boolean | undefined;
   /** From this virtual time on, Zabsim delays the requests of a busy loop, so that the run has fewer events. */
   readonly slowsLoopsFromMs?: number | undefined;
   readonly sinks?: readonly TraceSink[] | undefined;
@@ -56,7 +53,7 @@ export interface CodeRunOptions {
   readonly signal?: AbortSignal | undefined;
   /** Called at the moment when busy code is stopped. The run rejects with the same error a little later. */
   readonly onBusy?: (error: ClientCodeError) => void;
-  /** Called after a run for each unknown option, caught assertion, and use of a process that has ended. */
+  /** Called for each loop of requests, value of the real machine, and use of a process that has ended. */
   readonly onWarning?: (message: string) => void;
 }
 
@@ -81,7 +78,7 @@ export async function runCode(options: CodeRunOptions): Promise<CodeRunResult> {
   const run = new CodeRun(options);
   const ended = await run.run();
   options.signal?.throwIfAborted();
-  for (const warning of run.warnings) options.onWarning?.(warning);
+  if (run.keptState !== undefined) options.onWarning?.(new ClientCodeError(run.keptState).message);
   for (const { client, machineReads } of run.codes)
     for (const warning of machineReads.warningsFor(client)) options.onWarning?.(warning);
   const result = defined(ended, 'the result of a run that was not aborted');
@@ -167,7 +164,6 @@ class CodeRun {
         }),
       ]),
     );
-    for (const { contextUse } of this.#codes.values()) contextUse.isExplicit = options.isExplicit === true;
     this.#reports = new Reports(checks, { keepsAll: plan.endChecks !== undefined });
     const end = new EndOfRun(plan, endChecks);
     this.#simulation = new Simulation(plan, seed, {
@@ -183,11 +179,6 @@ class CodeRun {
       const elapsedMs = this.#nowMs;
       return { code: this.#current, elapsedMs, wallMs: WALL_START_MS + elapsedMs };
     });
-  }
-
-  get warnings(): readonly string[] {
-    const kept = this.keptState === undefined ? [] : [new ClientCodeError(this.keptState).message];
-    return [...kept, ...[...this.#codes.values()].flatMap(({ warnings }) => warnings)];
   }
 
   get codes(): readonly FunctionCode[] {
@@ -304,7 +295,6 @@ class CodeRun {
     const problem = this.#callOutOfTurn() ?? this.#problemOf(code);
     if (problem !== undefined) return settlers.reject(new ClientCodeError({ ...problem, atMs: this.#nowMs }));
     try {
-      for (const action of actions) refuseUnjudged(this.#options.plan, action);
       const judged = this.#reports.judged(code.client, this.#nowMs, actions);
       turnEnds();
       this.#simulation.finishTurn(judged);

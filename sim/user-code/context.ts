@@ -1,7 +1,7 @@
 import { JUDGED_BY } from '../checkers/promise-names.ts';
-import { unknownOptions } from '../kernel/nearest-word.ts';
+import { refuseUnknownOptions } from '../kernel/nearest-word.ts';
 import { inspect } from 'node:util';
-import type { CodeEvent, EventOf } from '../trace/trace-events.ts';
+import type { EventOf } from '../trace/trace-events.ts';
 import type { CodeProcess } from './runtime/code-process.ts';
 import { type Time, toMilliseconds } from './time.ts';
 
@@ -29,8 +29,8 @@ export interface SimulatedContext {
   /**
    * Enters a critical section. `mutual-exclusion` checks that only one client is in it at a time. `overlap` is how long
    * two clients may both be in the section, because a leader learns only after a delay that it was replaced.
-   * `reentrant` says what it means if this process is in the section already: with `true` the holder enters again, and
-   * with `false` another task enters, which breaks the check.
+   * `reentrant` says what it means if this process is in the section already: with `true` the holder enters again.
+   * Otherwise another task has entered, which breaks the check.
    */
   readonly enter: (
     section: string,
@@ -69,7 +69,7 @@ export interface SimulatedContext {
    * clients compete for one of these sections, all of them count as tested.
    */
   readonly group: (names: string) => void;
-  /** Lets the sections or resources that match a pattern such as `*-cache` pass a strict test with only one client. */
+  /** Lets the sections or resources that match a pattern such as `*-cache` pass with only one client. */
   readonly needsNoRival: (names: string) => void;
   /**
    * Says that this client validates input with assertions, and may catch their errors. This covers the assertions in a
@@ -84,13 +84,10 @@ export interface SimulatedContext {
  * `enter`, even if that call is never reached.
  */
 export class ContextUse {
-  readonly warnings = new Set<string>();
-  /** Advice on intent that the test has not stated. It becomes a warning, or explains the failure with `explicit`. */
+  /** Advice on a second entry without `reentrant`. It explains the failure, since the code may be right. */
   readonly intentAdvice = new Set<string>();
   /** The assertions that the user's code may catch without failing the test, as it has named them in `mayCatch`. */
   readonly validations = new Set<string>();
-  /** The test has the option `explicit`. */
-  isExplicit = false;
   readonly #taken = new Set<string | symbol>();
   readonly #source: string;
 
@@ -133,13 +130,6 @@ export function createContext(
   use: ContextUse,
 ): SimulatedContext {
   const entries: { readonly section: string; readonly reentrant: boolean | undefined }[] = [];
-  let hasToState = use.isExplicit;
-  // Checkers read only the trace, so the option `explicit` is emitted too, before the first event that it affects.
-  const emitNamed = (event: CodeEvent): void => {
-    if (hasToState) process.emit({ type: 'stated', word: 'explicit', names: '*' });
-    hasToState = false;
-    process.emit(event);
-  };
   let lastSleep: Sleep | undefined;
   return use.watched({
     name: process.client,
@@ -159,18 +149,17 @@ export function createContext(
       process.emit({ type: 'stated', word: 'needsNoRival', names: textOf('needsNoRival', names, '*-cache') }),
     mayCatch: (text) => void use.validations.add(textOf('mayCatch', text, 'src/parse.js')),
     enter: (section, { overlap = 0, reentrant, ...others } = {}) => {
-      for (const warning of unknownOptions('enter', others, ['overlap', 'reentrant']))
-        use.warnings.add(warning);
+      refuseUnknownOptions('enter', others, ['overlap', 'reentrant']);
       if (reentrant !== undefined && typeof reentrant !== 'boolean')
         throw new TypeError(`reentrant: expected true or false, not ${inspect(reentrant)}`);
       const open = entries.findLast((entry) => entry.section === section);
       const said = reentrant ?? open?.reentrant;
       if (open !== undefined && said === undefined) use.intentAdvice.add(secondEntryText(section));
-      const isOtherTask = open !== undefined && !(said ?? !use.isExplicit);
+      const isOtherTask = open !== undefined && said !== true;
       entries.push({ section, reentrant: said });
       lastSleep = undefined;
       const overlapMs = toMilliseconds(overlap, 'overlap');
-      emitNamed({ type: 'entered', section, overlapMs, ...(isOtherTask && { isOtherThread: true }) });
+      process.emit({ type: 'entered', section, overlapMs, ...(isOtherTask && { isOtherThread: true }) });
     },
     leave: (section) => {
       const index = entries.findLastIndex((entry) => entry.section === section);
@@ -183,12 +172,12 @@ export function createContext(
       refusePromise('useToken', token);
       if (!Number.isSafeInteger(token))
         throw new TypeError(`a fencing token is a whole number, not ${token}`);
-      emitNamed({ type: 'tokenUsed', resource, token });
+      process.emit({ type: 'tokenUsed', resource, token });
     },
-    within: (time, name) => emitNamed(deadlineOf('within', time, name)),
+    within: (time, name) => process.emit(deadlineOf('within', time, name)),
     somebodyWithin: (time, name) =>
-      emitNamed({ ...deadlineOf('somebodyWithin', time, name), isShared: true }),
-    alwaysWithin: (time, name) => emitNamed({ ...deadlineOf('alwaysWithin', time, name), isFirm: true }),
+      process.emit({ ...deadlineOf('somebodyWithin', time, name), isShared: true }),
+    alwaysWithin: (time, name) => process.emit({ ...deadlineOf('alwaysWithin', time, name), isFirm: true }),
     once: (name, value) => process.emit(onceOf(name, value)),
     report: (name, value = null) => {
       refusePromise('report', value);
@@ -199,12 +188,8 @@ export function createContext(
   });
 }
 
-/** Turns advice on unstated intent into a warning, by adding that the test fails with `explicit`. */
-export const withSwitch = (intentAdvice: string): string =>
-  `${intentAdvice}${intentAdvice.endsWith('?') ? '' : '.'} With \`explicit: true\`, this fails`;
-
 const secondEntryText = (section: string): string =>
-  `a client has entered \`${section}\` while it was in that section already. If the holder may enter again, give \`enter\` the option { reentrant: true }; if that was another task, { reentrant: false }`;
+  `a client has entered \`${section}\` while it was in that section already. If the holder may enter again, give \`enter\` the option { reentrant: true }`;
 
 function textOf(call: string, given: unknown, example: string): string {
   if (typeof given === 'string' && given !== '') return given;

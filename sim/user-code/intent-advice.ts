@@ -2,7 +2,7 @@ import { typedLinesOf, withEvidence } from '../evidence/evidence-lines.ts';
 import type { RunResult } from '../trace/result.ts';
 import type { FunctionCode } from './function-code.ts';
 
-/** Adds advice to each broken check on what a test with `explicit` could have stated, since its code may be right. */
+/** Adds advice to each broken check on what the test could have stated, since its code may be right. */
 export function withIntentAdvice(result: RunResult, advice: FunctionCode['adviceByCheck']): RunResult {
   if (advice.length === 0) return result;
   const promises = result.promises.map((promise) => {

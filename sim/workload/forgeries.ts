@@ -60,6 +60,8 @@ export class Forgeries {
       case 'lostParents':
       case 'lostEphemerals':
         return this.#lost(body);
+      case 'lastingEphemerals':
+        return { request: body.op === 'multi' ? { ...body, ops: body.ops.map(lasting) } : lasting(body) };
       case 'doubledWrites':
         return doubled(body);
       case 'refusedWrites':
@@ -74,6 +76,7 @@ export class Forgeries {
         return withPhantoms(body);
       case 'droppedEvents':
       case 'droppedLaterEvents':
+      case 'doubledEvents':
       case 'droppedAnswers':
         return undefined;
     }
@@ -140,6 +143,12 @@ export class Forgeries {
     return { request, answer };
   }
 }
+
+/** The flags of an ephemeral create are those of the persistent one, plus this bit (CreateMode). */
+const EPHEMERAL_FLAG = 1;
+
+const lasting = <Body extends RequestBody>(body: Body): Body =>
+  isCreate(body) && isEphemeral(body.flags) ? { ...body, flags: body.flags - EPHEMERAL_FLAG } : body;
 
 /** Every znode seems to have no data and no children. */
 const emptied = ({ err, body }: Answer): Answer => ({

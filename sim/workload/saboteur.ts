@@ -8,6 +8,17 @@ import { FrameEditor, type Tampering } from './tampering.ts';
 
 const isSimulated = (body: ReceivedRequest): body is RequestBody => body.op in OPERATIONS;
 
+const isEvent = (news: News): boolean =>
+  news.type === 'watchEvent' || (news.type === 'received' && news.packet.type === 'watcherEvent');
+
+/** The key of the request that this news answers, if it is an answer. */
+function answeredIn(news: News): number | string | undefined {
+  if (news.type === 'answered') return news.op;
+  return news.type === 'received' && news.packet.type === 'reply'
+    ? `${news.connection} ${news.packet.xid}`
+    : undefined;
+}
+
 /** Breaks one thing that the code of a client relies on. It replaces requests, and forges or drops what comes back. */
 export class Saboteur implements Tampering {
   readonly #sabotage: Sabotage;
@@ -18,6 +29,10 @@ export class Saboteur implements Tampering {
   /** Numbers the operations as `CodeWorkload` does, so that answers can be matched with their requests. */
   #operations = 0;
   #events = 0;
+  /** The watch events that are still to be doubled. */
+  readonly #toDouble: News[] = [];
+  /** The open requests that set a watch. */
+  readonly #watching = new Set<number | string>();
 
   constructor(sabotage: Sabotage, client: number) {
     this.#sabotage = sabotage;
@@ -43,16 +58,22 @@ export class Saboteur implements Tampering {
     return { ...news, packet: { type: 'reply', xid, zxid, err, ...(body && { body }) } };
   }
 
+  /** A watch fires once, so the copy of its event comes when the code has set a watch again. */
+  repeatedAfter(news: News): readonly News[] {
+    if (this.#sabotage === 'doubledEvents' && isEvent(news)) this.#toDouble.push(news);
+    const key = answeredIn(news);
+    return key !== undefined && this.#watching.delete(key) ? this.#toDouble.splice(0) : [];
+  }
+
   #drops(news: News): boolean {
-    const packet = news.type === 'received' ? news.packet : undefined;
-    const isEvent = news.type === 'watchEvent' || packet?.type === 'watcherEvent';
-    if (this.#sabotage === 'droppedEvents') return isEvent;
-    if (this.#sabotage === 'droppedLaterEvents') return isEvent && ++this.#events > 1;
-    return this.#sabotage === 'droppedAnswers' && (news.type === 'answered' || packet?.type === 'reply');
+    if (this.#sabotage === 'droppedEvents') return isEvent(news);
+    if (this.#sabotage === 'droppedLaterEvents') return isEvent(news) && ++this.#events > 1;
+    return this.#sabotage === 'droppedAnswers' && answeredIn(news) !== undefined;
   }
 
   #request(key: number | string, body: RequestBody): RequestBody {
     const forgery = this.#forgeries.of(body);
+    if ('watch' in body && body.watch) this.#watching.add(key);
     if (forgery?.answer !== undefined) this.#open.set(key, forgery.answer);
     return forgery?.request ?? body;
   }

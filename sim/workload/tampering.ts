@@ -14,6 +14,8 @@ export interface Tampering {
   outgoing(action: CodeAction): CodeAction;
   /** Changes an answer or event on its way to the user's code. Returns undefined to drop it. */
   incoming(news: News): News | undefined;
+  /** Returns the events that the code gets once more, after it has got this news. */
+  repeatedAfter?(news: News): readonly News[];
 }
 
 /** Changes the requests in the frames of a client library. */

@@ -1,3 +1,5 @@
+import { responsibleFor } from '../../../scenarios/history/responsible-defects.ts';
+import { isPromise } from '../../../sim/checkers/promise-names.ts';
 import { waitingText } from '../../../sim/checkers/user-code/waits.ts';
 import { untestedIn } from '../../../sim/trace/outcome.ts';
 import { isBroken, stateOfPromise, type PromiseResult, type RunResult } from '../../../sim/trace/result.ts';
@@ -10,8 +12,9 @@ import { promiseFinding } from '../../text/findings/promise-findings.ts';
 import type { Run } from '../../text/findings/reasons.ts';
 import { runFindings, violationsOf } from '../../text/findings/run-findings.ts';
 import { UNWRAPPED } from '../../text/znode-history-text.ts';
-import { checkOptions } from '../warnings.ts';
-import { FORGOTTEN_AWAIT, originOf } from '../simulate.ts';
+import { checkOptions, STRICT_DOUBTS } from '../warnings.ts';
+import { FORGOTTEN_AWAIT, originOf } from '../origin.ts';
+import { drawOf } from './property.ts';
 import { reproduction, runningTest, type RunningTest } from './reproduction.ts';
 
 export interface ExplainOptions {
@@ -28,14 +31,15 @@ export interface ExplainOptions {
  * Explains the verdict of a run as the matchers do. Unless the verdict is `kept`, the text ends with the command that
  * repeats the run, and a failure file is saved.
  */
-export function explain(result: RunResult, { test, folder = '', ...others }: ExplainOptions = {}): string {
+export function explain(given: RunResult, { test, folder = '', ...others }: ExplainOptions = {}): string {
   checkOptions('explain', others, ['test', 'folder']);
-  const { verdict, waiting = [] } = resultOf(result);
+  const result = resultOf(given);
+  const { verdict } = result;
   if (verdict === 'kept')
     return [
       'kept: no promise was broken, and no expectation was missed',
       ...linesOf(findingsOf(result)),
-      ...waiting.map((client) => printableLines(waitingText(client)).replace(/^/gm, '  ')),
+      ...waitingLines(result),
     ].join('\n');
   const { testPath, currentTestName } = runningTest();
   return failureText(result, { testPath, currentTestName: test ?? currentTestName, folder });
@@ -45,14 +49,41 @@ export function explain(result: RunResult, { test, folder = '', ...others }: Exp
 export function failureText(result: RunResult, test: RunningTest): string {
   const { promises, virtualMs } = result;
   const [first] = promises.filter(isBroken).toSorted((a, b) => (a.atMs ?? virtualMs) - (b.atMs ?? virtualMs));
-  return [...linesOf(findingsOf(result)), reproduction(result, test, first?.name)].join('\n');
+  const doubts = result.failsStrict
+    ? [STRICT_DOUBTS, ...(originOf(result)?.doubts ?? []), ...waitingLines(result)]
+    : [];
+  const findings = findingsOf(withKnownDefect(result), runOf(result).plan);
+  return [...doubts, ...linesOf(findings), reproduction(result, test, first?.name)].join('\n');
+}
+
+/** The message for a red run at which no assertion has looked. */
+export const unreadText = (result: RunResult): string =>
+  `${explain(result)}\n${originOf(result)?.unread.advice}`;
+
+const waitingLines = ({ waiting = [] }: RunResult): readonly string[] =>
+  waiting.map((client) => printableLines(waitingText(client)).replace(/^/gm, '  '));
+
+/**
+ * Finds out whether a known defect has broken a promise of ZooKeeper, so that the report can say how to leave it out.
+ * Not for a run of `scenarios`, which has a known defect only if the test asks for it.
+ */
+function withKnownDefect(result: RunResult): RunResult {
+  const { plan } = runOf(result);
+  const broken = result.promises.find((promise) => isBroken(promise) && isPromise(promise.name));
+  if (plan === undefined || broken === undefined) return result;
+  const draw = drawOf(plan);
+  if (draw !== undefined && draw.ownFaults === undefined) return result;
+  const brokenBy = responsibleFor(broken.name, plan, result.seed);
+  return {
+    ...result,
+    promises: result.promises.map((one) => (one === broken && brokenBy ? { ...one, brokenBy } : one)),
+  };
 }
 
 const runOf = (result: RunResult): Run => ({ result, plan: originOf(result)?.plan });
 
 /** A result that was read from JSON has no plan. If an earlier release has printed it, it has no outcomes either. */
-function findingsOf(result: RunResult): readonly Finding[] {
-  const { plan } = runOf(result);
+function findingsOf(result: RunResult, plan = runOf(result).plan): readonly Finding[] {
   if (plan !== undefined) return runFindings({ result, plan });
   const outcomes = (result as Partial<RunResult>).outcomes ?? [];
   return [
@@ -65,10 +96,12 @@ function findingsOf(result: RunResult): readonly Finding[] {
 /** A promise that a fault outside the fault model has made `void` passes a test. One that is not judged fails. */
 export const isKept = (promise: PromiseResult): boolean => ['kept', 'void'].includes(stateOfPromise(promise));
 
+/** The result as Zabsim reads it: in the one that the test has got, a read would count as a look of the test. */
 export function resultOf(received: unknown): RunResult {
   const isObject = typeof received === 'object' && received !== null;
   if (isObject && 'then' in received) throw new TypeError(FORGOTTEN_AWAIT);
-  if (isObject && 'promises' in received) return received as RunResult;
+  if (isObject && 'promises' in received)
+    return originOf(received as RunResult)?.result ?? (received as RunResult);
   throw new TypeError('expected the result of a run: expect(simulate(…)) or explain(simulate(…))');
 }
 

@@ -1,6 +1,6 @@
 import type { RunResult } from '../../../sim/trace/result.ts';
 import { DEFAULT_LOCALE } from '../../../sim/user-code/runtime/run-locale.ts';
-import { originOf } from '../simulate.ts';
+import { originOf } from '../origin.ts';
 
 /**
  * Suggests the option `locale` if the user's client code has used the run's default locale, and this machine has

@@ -4,10 +4,9 @@ import { isBroken, type PromiseResult, type RunResult } from '../../../sim/trace
 import { reproduction, type RunningTest } from './reproduction.ts';
 import { clockTime, fromMs } from '../../../sim/kernel/time.ts';
 import { untestedLines } from '../../text/outcome-text.ts';
-import { originOf } from '../simulate.ts';
-import { warnOnce } from '../warnings.ts';
+import { originOf } from '../origin.ts';
 import { drawOf } from './property.ts';
-import { noteJudged } from './unread-failures.ts';
+import { everything, isExpectation } from './unread-failures.ts';
 import { expectationsText, failureText, isKept, promiseText, resultOf } from './explain.ts';
 
 /** The test runner calls `message` only if the test fails. */
@@ -18,8 +17,9 @@ export interface MatcherResult {
 
 export function toKeepEveryPromise(this: RunningTest, received: unknown): MatcherResult {
   const result = resultOf(received);
-  noteJudged(result, originOf(result)?.plan);
-  const pass = result.promises.every(isKept) && !result.notShown;
+  originOf(result)?.unread.lookAt(everything);
+  if (isUndecided(result)) return failsBothWays(this, () => failureText(result, this));
+  const pass = result.verdict === 'kept' && result.promises.every(isKept);
   return {
     pass,
     message: () =>
@@ -32,12 +32,10 @@ export function toKeepEveryPromise(this: RunningTest, received: unknown): Matche
 export function toKeepPromise(this: RunningTest, received: unknown, name: string): MatcherResult {
   const result = resultOf(received);
   const promise = promiseOf(result, name);
-  noteJudged(result, originOf(result)?.plan, name);
   const pass = isKept(promise);
-  if (pass && result.notShown) return strictFailure(result, this);
+  if (pass && isUndecided(result)) return failsBothWays(this, () => failureText(result, this));
   const untested = askFor(result, name);
-  if (untested !== undefined)
-    return { pass: false, message: () => `${untested}\n${reproduction(result, this)}` };
+  if (untested !== undefined) return failsBothWays(this, () => `${untested}\n${reproduction(result, this)}`);
   return {
     pass,
     message: () =>
@@ -47,14 +45,18 @@ export function toKeepPromise(this: RunningTest, received: unknown, name: string
   };
 }
 
-const strictFailure = (result: RunResult, test: RunningTest): MatcherResult => ({
-  pass: false,
-  message: () => failureText(result, test),
+/** Whether the run is red although nothing has failed. */
+const isUndecided = ({ notShown, failsStrict }: RunResult): boolean => (notShown ?? failsStrict) === true;
+
+/** A run that has shown nothing fails a matcher and its negation alike. */
+const failsBothWays = ({ isNot = false }: RunningTest, message: () => string): MatcherResult => ({
+  pass: isNot,
+  message,
 });
 
 /**
- * A promise that a test names should be exercised by the run. If it was not, this returns the reason for a strict run,
- * and otherwise warns. In a property, it leaves the decision to the totals of all runs.
+ * A promise that a test names should be exercised by the run. If it was not, this returns the reason. In a property, it
+ * leaves the decision to the totals of all runs.
  */
 function askFor(result: RunResult, promise: string): string | undefined {
   const origin = originOf(result);
@@ -63,16 +65,14 @@ function askFor(result: RunResult, promise: string): string | undefined {
   const parts = [{ ...found, remark: undefined }];
   const [line = ''] = untestedLines(parts);
   const property = drawOf(origin.plan)?.attempt.property;
-  if (property !== undefined) property.series.addParts(parts);
-  else if (origin.isStrict) return line;
-  else warnOnce(`${origin.name}: ${line}`);
+  if (property === undefined) return line;
+  property.series.addParts(parts);
   return undefined;
 }
 
 export function toBreakPromise(this: RunningTest, received: unknown, name: string): MatcherResult {
   const result = resultOf(received);
   const promise = promiseOf(result, name);
-  noteJudged(result, originOf(result)?.plan, name);
   const pass = isBroken(promise);
   return {
     pass,
@@ -87,8 +87,9 @@ export function toBreakPromise(this: RunningTest, received: unknown, name: strin
 export function toMeetEveryExpectation(this: RunningTest, received: unknown): MatcherResult {
   const result = resultOf(received);
   const { expectations } = result;
+  originOf(result)?.unread.lookAt((reason) => isExpectation(reason) && reason.outcome === 'failed');
   const pass = expectations.length > 0 && expectations.every(({ met }) => met);
-  if (pass && result.notShown) return strictFailure(result, this);
+  if (pass && isUndecided(result)) return failsBothWays(this, () => failureText(result, this));
   return { pass, message: () => `${expectationsText(result)}\n${reproduction(result, this)}` };
 }
 
@@ -96,11 +97,18 @@ export function toMeetEveryExpectation(this: RunningTest, received: unknown): Ma
 export function toBeLive(this: RunningTest, received: unknown): MatcherResult {
   const result = resultOf(received);
   const { live } = result.liveness;
-  if (live && result.notShown) return strictFailure(result, this);
+  lookAtFailure(result, 'liveness');
+  if (live && isUndecided(result)) return failsBothWays(this, () => failureText(result, this));
   return { pass: live, message: () => `${livenessText(result)}\n${reproduction(result, this)}` };
 }
 
-function promiseOf({ promises }: RunResult, name: string): PromiseResult {
+const lookAtFailure = (result: RunResult, name: string): void =>
+  originOf(result)?.unread.lookAt((reason) => reason.name === name && reason.outcome === 'failed');
+
+/** Finds the promise or check that a matcher names, and notes that the test has looked at it. */
+function promiseOf(result: RunResult, name: string): PromiseResult {
+  const { promises } = result;
+  lookAtFailure(result, name);
   const promise = promises.find((promise) => promise.name === name);
   if (promise !== undefined) return promise;
   const names = promises.length > 0 ? promises.map((promise) => promise.name) : PROMISES;

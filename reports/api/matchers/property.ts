@@ -2,10 +2,12 @@
 import type { Series } from '../../../scenarios/series/series.ts';
 import { storablePlan } from '../../../scenarios/format/stored-plan.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
+import type { PartOutcome } from '../../../sim/trace/outcome.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
 import type { TraceSink } from '../../../sim/trace/trace-events.ts';
 import type { CodeRunOptions } from '../../../sim/user-code/code-run.ts';
-import type { TestOfTest } from '../test-of-test.ts';
+import type { Search } from '../properties/search.ts';
+import type { Repeat, TestOfTest } from '../test-of-test.ts';
 import type { Recording } from '../../text/repeated-test-text.ts';
 
 /** A run as an arbitrary has generated it, before any changes that the test makes to its copy of the plan. */
@@ -22,6 +24,8 @@ export interface Draw {
   readonly recorded?: Recording | undefined;
   /** `simulate` calls this before it runs the plan or a copy of it. */
   readonly watch?: ((plan: RunPlan) => RunWatch) | undefined;
+  /** What the property has learnt about the arbitrary's runs. Only for those of `faultsAround`. */
+  readonly search?: Search | undefined;
 }
 
 /** Lets an arbitrary learn from a run. */
@@ -34,14 +38,11 @@ export interface RunWatch {
 export interface PropertyTotals {
   readonly series: Series<CodeRunOptions>;
   readonly testOfTest: TestOfTest;
-  /** The names of the user's checks. */
-  readonly ownChecks: Set<string>;
+  readonly searches: Set<Search>;
   /** How many runs with the user's client code have begun and not yet ended. */
   running: number;
-  /** Whether a run of the property has the option `explicit`. */
-  isExplicit?: boolean;
-  /** The promises and checks that a run has broken without failing the property. */
-  readonly overlooked: Set<string>;
+  /** Whether a run of the property has the option `strict`. */
+  isStrict: boolean;
 }
 
 export interface PropertyRun {
@@ -50,8 +51,12 @@ export interface PropertyRun {
   /** The other arguments of the property as JSON, by position. An argument that JSON cannot hold is null. */
   readonly others?: Readonly<Record<number, string | null>>;
   result?: RunResult;
-  /** The runs that have failed, each with the broken promises and checks that the test has not said it expects. */
-  unexpected?: { readonly result: RunResult; readonly names: Set<string>; failsProperty: boolean }[];
+  /** The results of this call that are red. */
+  readonly red?: RunResult[];
+  /** Calls the property again with the same arguments. */
+  readonly repeat?: Repeat;
+  /** Only in such a repeated call: `simulate` makes the run that `change` returns, and adds its outcomes. */
+  readonly rerun?: { readonly change: Parameters<Repeat>[0]; readonly outcomes: PartOutcome[] };
   /** The ZABSIM_REPEAT token that was put into the failure message of this run. */
   shownToken?: string;
 }
@@ -71,10 +76,13 @@ export const drawOf = (plan: RunPlan & { readonly [DRAWN]?: Draw }): Draw | unde
 export interface VitestTask {
   /** The time limit in ms, or 0 if there is none. */
   readonly timeout?: number;
-  readonly result?: { readonly startTime?: number };
+  readonly result?: { readonly startTime?: number; readonly state?: string };
   readonly concurrent?: boolean;
   /** Vitest aborts the signal when it gives the test up, for example at its time limit. */
-  readonly context?: { readonly signal?: AbortSignal; readonly onTestFinished?: (hook: () => void) => void };
+  readonly context?: {
+    readonly signal?: AbortSignal;
+    readonly onTestFinished?: (hook: () => Promise<void>, timeoutMs: number) => void;
+  };
   /** The tests of a suite. Between two tests, Vitest's running task is their suite. */
   readonly tasks?: readonly VitestTask[];
 }

@@ -7,7 +7,7 @@ import type { RunPlan } from '../../../sim/plan/plan.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
 import { chosenZone } from '../../../sim/user-code/runtime/virtual-locale.ts';
 import { CannotWrite, writeWhole, writing } from '../../../scenarios/io/whole-file.ts';
-import { originOf } from '../simulate.ts';
+import { originOf } from '../origin.ts';
 import { localeHint } from './locale-hint.ts';
 import { type Draw, drawOf, noteTimeLimit, runningTask, type VitestTask } from './property.ts';
 import { givenToken, REPEAT, tokenOfDraw, tokenOfTest, WITHOUT_PROPERTY } from './repeat-token.ts';
@@ -31,6 +31,8 @@ export interface RunningTest {
   readonly testPath?: string | undefined;
   readonly currentTestName?: string | undefined;
   readonly task?: VitestTask | undefined;
+  /** The matcher is negated with `not`. */
+  readonly isNot?: boolean | undefined;
   /** The parent of the folder `.zabsim`. By default the current folder. */
   readonly folder?: string;
 }

@@ -1,60 +1,71 @@
-/** Finds the promises and checks that a run of a property has broken, and that the test has not said it expects. */
+/** A red run fails its test, unless an assertion has looked at each part that makes it red, or the test expects that. */
 import type { RunPlan } from '../../../sim/plan/plan.ts';
+import { type PartOutcome, untestedIn } from '../../../sim/trace/outcome.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
-import { type PropertyRun, drawOf } from './property.ts';
 
-/** A test that reads one of these fields of a failed result may expect the failure, or may only be logging it. */
-const TELLING_FIELDS = ['verdict', 'outcome', 'outcomes', 'promises'] as const;
+type Reason = Pick<PartOutcome, 'kind' | 'name' | 'outcome'>;
+type Covers = (reason: Reason) => boolean;
 
-interface Watched {
-  readonly plan: RunPlan;
-  readonly isStrict: boolean;
-  readonly isExplicit: boolean;
-  readonly mayBreak: readonly string[];
-}
+const isPromiseOrCheck: Covers = ({ kind }) => kind === 'promise' || kind === 'check';
+export const isExpectation: Covers = ({ kind }) => kind === 'expectation';
+export const everything: Covers = () => true;
 
-/**
- * Records unexpected failures. They fail a strict property, unless the test reads one of `TELLING_FIELDS`. With
- * `explicit`, reading a field does not help.
- */
-export function watchFailure(
-  attempt: PropertyRun,
-  result: RunResult,
-  { isStrict, isExplicit, ...said }: Watched,
-): void {
-  const names = unexpectedIn(result, said);
-  if (names.length === 0) return;
-  const failure = { result, names: new Set(names), failsProperty: isStrict };
-  (attempt.unexpected ??= []).push(failure);
-  if (isExplicit || !isStrict) return;
-  for (const field of TELLING_FIELDS) {
-    const value = result[field];
-    Object.defineProperty(result, field, {
-      get() {
-        failure.failsProperty = false;
-        return value;
-      },
-    });
+/** The fields of a result, each with what a test learns that reads it. */
+const TELLING_FIELDS = [
+  ['verdict', everything],
+  ['outcome', everything],
+  ['outcomes', everything],
+  ['notShown', everything],
+  ['failsStrict', everything],
+  ['promises', isPromiseOrCheck],
+  ['expectations', isExpectation],
+] as const;
+
+const DOUBT: Reason = { kind: 'clients', name: 'a doubt', outcome: 'notTested' };
+
+/** The reasons for which a run is red, and at which no assertion has looked so far. */
+export class UnreadFailures {
+  /** Is called when the test has looked at the last reason. */
+  onRead: () => void = () => undefined;
+  #reasons: readonly Reason[];
+
+  /** `mayBreak` and the plan's expectations name the promises and checks that may fail. */
+  constructor({ outcomes, notShown, failsStrict }: RunResult, plan: RunPlan, mayBreak: readonly string[]) {
+    const expected = plan.expectations.flatMap((expectation) =>
+      expectation.kind === 'promise' && expectation.is !== 'kept' ? expectation.promise : [],
+    );
+    const isExpected: Covers = (part) =>
+      isPromiseOrCheck(part) && [...expected, ...mayBreak].includes(part.name);
+    const failed = outcomes.filter((part) => part.outcome === 'failed' && !isExpected(part));
+    this.#reasons = [...failed, ...(notShown ? untestedIn(outcomes) : []), ...(failsStrict ? [DOUBT] : [])];
   }
-}
 
-/** Records that a matcher has examined this promise, or all if `name` is missing, so no failure of it is missed. */
-export function noteJudged(result: RunResult, plan: RunPlan | undefined, name?: string): void {
-  const failure = plan && drawOf(plan)?.attempt.unexpected?.find((one) => one.result === result);
-  if (name === undefined) failure?.names.clear();
-  else failure?.names.delete(name);
-}
+  get isEmpty(): boolean {
+    return this.#reasons.length === 0;
+  }
 
-/** The broken promises and checks that are not expected. Expectations are ignored: random faults may miss them. */
-function unexpectedIn(
-  { outcomes }: RunResult,
-  { plan, mayBreak }: Pick<Watched, 'plan' | 'mayBreak'>,
-): readonly string[] {
-  const expected = plan.expectations.flatMap((expectation) =>
-    expectation.kind === 'promise' && expectation.is !== 'kept' ? expectation.promise : [],
-  );
-  return outcomes
-    .filter(({ kind, outcome }) => (kind === 'promise' || kind === 'check') && outcome === 'failed')
-    .map(({ name }) => name)
-    .filter((name) => !expected.includes(name) && !mayBreak.includes(name));
+  lookAt(covers: Covers): void {
+    this.#reasons = this.#reasons.filter((reason) => !covers(reason));
+    if (this.isEmpty) this.onRead();
+  }
+
+  /** Returns a copy of the result in which reading a field counts as a look. Zabsim cannot see what is asserted on it. */
+  watched(result: RunResult): RunResult {
+    const copy = { ...result };
+    for (const [field, covers] of TELLING_FIELDS)
+      if (field in result)
+        Object.defineProperty(copy, field, { get: () => (this.lookAt(covers), result[field]) });
+    return copy;
+  }
+
+  /** Says what to add to the test. */
+  get advice(): string {
+    const names = this.#reasons
+      .filter((one) => one.outcome === 'failed' && isPromiseOrCheck(one))
+      .map(({ name }) => name);
+    const missing = 'No assertion has looked at this. Is `expect(result).toKeepEveryPromise()` missing?';
+    if (names.length === 0) return missing;
+    const list = names.map((name) => `'${name}'`).join(', ');
+    return `${missing} If you expect the failure, use toBreakPromise, or give \`simulate\` the option { mayBreak: ${names.length > 1 ? `[${list}]` : list} }.`;
+  }
 }

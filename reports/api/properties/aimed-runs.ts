@@ -13,7 +13,7 @@ import type { RunPlan } from '../../../sim/plan/plan.ts';
 import type { Draw } from '../matchers/property.ts';
 import { type Search, turnOf } from './search.ts';
 
-export type AimedRun = ScenarioRun & Pick<Draw, 'watch'>;
+export type AimedRun = ScenarioRun & Pick<Draw, 'watch' | 'search'>;
 
 /**
  * A run before its faults are computed. Shrinking works on drafts and never looks at the faults: fast-check follows a
@@ -62,7 +62,7 @@ export class AimedRuns extends fc.Arbitrary<AimedRun> {
     const { search, number, seed, shares } = draft;
     const watch = search && shares === ALL_CHAINS ? (plan: RunPlan) => search.watch(number, plan) : undefined;
     return new fc.Value(
-      withLazyPlan(() => this.#planOf(draft), { seed, watch }),
+      withLazyPlan(() => this.#planOf(draft), { seed, watch, search }),
       draft,
     );
   }

@@ -6,24 +6,23 @@
 import { isDeepStrictEqual } from 'node:util';
 import fc from 'fast-check';
 import { Series } from '../../../scenarios/series/series.ts';
-import { withSwitch } from '../../../sim/user-code/context.ts';
+import { hasFailure, failed, type PartOutcome } from '../../../sim/trace/outcome.ts';
 import { untestedLines } from '../../text/outcome-text.ts';
-import { warnOfReplacedChecks, warnOfSubjects, warnOnce, warnOrThrow } from '../warnings.ts';
-import { explain } from '../matchers/explain.ts';
+import { explain, unreadText } from '../matchers/explain.ts';
 import {
   type PropertyRun,
   type Draw,
   type PropertyTotals,
-  runningTask,
   shrinking,
   SHRINKING_STOPPED,
   signalOfTest,
 } from '../matchers/property.ts';
 import { givenToken, REPEAT, WITHOUT_PROPERTY } from '../matchers/repeat-token.ts';
 import { repetition, runningTest } from '../matchers/reproduction.ts';
-import { FORGOTTEN_AWAIT } from '../simulate.ts';
+import { FORGOTTEN_AWAIT, originOf } from '../origin.ts';
 import { makeCodeControl } from '../code-controls.ts';
-import { TestOfTest } from '../test-of-test.ts';
+import { endOfTest } from '../test-end.ts';
+import { applyVerdict, type Repeat, TestOfTest, type TestVerdict } from '../test-of-test.ts';
 import { DRAWS } from './property-runs.ts';
 import { searchPlugin } from './search-plugin.ts';
 import { courseOf, hasStruck } from '../../../scenarios/explain/replay/recording.ts';
@@ -53,9 +52,9 @@ function plugin(): fc.PluginInstance<unknown> {
   const property: PropertyTotals = {
     series: new Series(),
     testOfTest: new TestOfTest(),
-    ownChecks: new Set(),
+    searches: new Set(),
     running: 0,
-    overlooked: new Set(),
+    isStrict: false,
   };
   let hasDrawn = false;
   let isOver = false;
@@ -73,8 +72,10 @@ function plugin(): fc.PluginInstance<unknown> {
       signal?.throwIfAborted();
       if (isOver) return null;
       if (draw.repeated === undefined) hasDrawn = true;
-      else usedRepeat = process.env[REPEAT];
-      draw.attempt = { property, others: othersIn(values as unknown[], draw) };
+      else useRepeat();
+      if (draw.search !== undefined) property.searches.add(draw.search);
+      const repeat = repeatOf(draw, () => run(values));
+      draw.attempt = { property, others: othersIn(values as unknown[], draw), red: [], repeat };
       attempts.set(values as object, draw.attempt);
       const { attempt, repeated } = draw;
       const judged = <Failure>(ofTest: Failure | null) => {
@@ -100,58 +101,73 @@ function plugin(): fc.PluginInstance<unknown> {
   };
 }
 
-const wordsFor = (name: string): string =>
-  `is \`toKeepEveryPromise\` missing? If you expect that failure, use toBreakPromise, or give \`simulate\` the option { mayBreak: '${name}' }`;
-
-/** Fails a strict property whose test has ignored a broken promise or check, as a matcher would have done. */
-function unreadFailure({ unexpected = [], property }: PropertyRun): fc.PropertyFailure | null {
-  for (const { result, names, failsProperty } of unexpected)
-    for (const name of names) {
-      if (failsProperty)
-        return { error: new Error(`${explain(result)}\n${name} has failed; ${wordsFor(name)}.`) };
-      property?.overlooked.add(name);
-    }
-  return null;
+/** Fails a property whose test has ignored a red run, as a matcher would have done. */
+function unreadFailure({ red = [] }: PropertyRun): fc.PropertyFailure | null {
+  const result = red.find((one) => originOf(one)?.unread.isEmpty === false);
+  return result === undefined ? null : { error: new Error(unreadText(result)) };
 }
 
-/** Reports what a passed property has left untested. Not called if the property has only repeated a recorded run. */
+const OWN_ASSERTION: PartOutcome = { kind: 'expectation', name: 'the property', ...failed('it has thrown') };
+
+/** If the property throws although its runs have not failed, an assertion of its own has noticed something. */
+const repeatOf =
+  (draw: Draw, call: () => ReturnType<fc.IRawProperty<unknown>['run']>): Repeat =>
+  async (change) => {
+    const outcomes: PartOutcome[] = [];
+    draw.attempt = { rerun: { change, outcomes } };
+    const hasThrown = 'error' in ((await call()) ?? {});
+    return hasThrown && outcomes.length > 0 && !hasFailure(outcomes)
+      ? [...outcomes, OWN_ASSERTION]
+      : outcomes;
+  };
+
+/** Throws if a passed property has left something untested. Not called if it has only repeated a recorded run. */
 function judgePassed({ numRuns }: fc.RunDetails<unknown>, property: PropertyTotals): Promise<void> | void {
-  const { series, ownChecks, running } = property;
-  const { isStrict } = series;
-  checkRepeat(isStrict);
-  warnOfReplacedChecks(ownChecks, property.isExplicit);
-  for (const name of property.overlooked)
-    warnOnce(withSwitch(`the property has passed although ${name} failed; ${wordsFor(name)}`));
-  if (running > 0) warnOrThrow(`the property has ended before its runs; ${FORGOTTEN_AWAIT}`, isStrict);
+  checkRepeat();
+  if (property.running > 0) throw new TypeError(`the property has ended before its runs; ${FORGOTTEN_AWAIT}`);
   // A synchronous property must not get a Promise. It returns here, since none of its runs with client code has ended.
-  if (!series.canBeControlled) return tellVerdict(series, numRuns);
+  if (!property.series.canBeControlled) return tell(verdictOfRuns(property, numRuns), property);
   return judgeCode(property, numRuns);
 }
 
-async function judgeCode({ series, testOfTest }: PropertyTotals, runs: number): Promise<void> {
-  const { currentTestName } = runningTest();
-  const named = (text: string): string => (currentTestName ? `${printable(currentTestName)}: ${text}` : text);
+async function judgeCode(property: PropertyTotals, runs: number): Promise<void> {
+  const { series, testOfTest } = property;
   const controls = await series.control(makeCodeControl);
-  tellVerdict(series, runs);
-  const { lines = [], flaw, doubts = [] } = await testOfTest.judge({ parts: series.parts, controls });
-  for (const line of lines) process.stderr.write(`Zabsim: ${named(line)}\n`);
-  for (const doubt of doubts) warnOnce(named(doubt));
-  if (flaw === undefined) return;
-  if (testOfTest.mustBeAbleToFail) throw new Error(flaw);
-  warnOnce(named(flaw));
+  tell(verdictOfRuns(property, runs), property);
+  tell(await testOfTest.judge({ parts: series.parts, controls }), property);
 }
 
-function tellVerdict({ parts, verdict }: PropertyTotals['series'], runs: number): void {
-  warnOfSubjects(parts);
-  for (const { name } of parts.filter(({ needsNoLock }) => needsNoLock))
-    warnOnce(`${name} holds even if the clients cannot coordinate; does each client have values of its own?`);
-  const lines = untestedLines(verdict.untested, runs);
-  if (verdict.notShown) throw new Error(lines.join('\n'));
-  for (const line of lines) warnOnce(line);
+function verdictOfRuns({ series, searches }: PropertyTotals, runs: number): TestVerdict {
+  const spots = [...searches].map(({ blindSpots }) => blindSpots);
+  const untested = [...series.verdict.untested, ...spots.flatMap(({ outOfReach }) => outOfReach)];
+  const withoutLock = series.parts
+    .filter(({ needsNoLock }) => needsNoLock)
+    .map(
+      ({ name }) =>
+        `${name} holds even if the clients cannot coordinate; does each client have values of its own?`,
+    );
+  return {
+    ...(untested.length > 0 && { flaw: untestedLines(untested, runs).join('\n') }),
+    doubts: [...spots.flatMap(({ remarks }) => remarks), ...withoutLock],
+  };
+}
+
+function tell(verdict: TestVerdict, { isStrict }: PropertyTotals): void {
+  const { currentTestName } = runningTest();
+  const named = (text: string): string => (currentTestName ? `${printable(currentTestName)}: ${text}` : text);
+  for (const line of verdict.lines ?? []) process.stderr.write(`Zabsim: ${named(line)}\n`);
+  applyVerdict(verdict, isStrict, named);
 }
 
 /** The last value of ZABSIM_REPEAT that a property has repeated. */
 let usedRepeat: string | undefined;
+/** Each of these functions withdraws the failure of a test whose property has not used ZABSIM_REPEAT. */
+const unusedRepeats: (() => void)[] = [];
+
+function useRepeat(): void {
+  usedRepeat = process.env[REPEAT];
+  for (const withdraw of unusedRepeats.splice(0)) withdraw();
+}
 
 /** Prints what the pass of the repeated run means, and returns whether the property should go on with new runs. */
 function needsUsualRuns({ plan, attempt: { result }, ownFaults }: Draw, { recorded }: Repeated): boolean {
@@ -168,16 +184,11 @@ function needsUsualRuns({ plan, attempt: { result }, ownFaults }: Draw, { record
 
 const UNUSED_REPEAT = `no property has used ${REPEAT} so far, so new runs were generated. It is for a property with another scenario or other clients`;
 
-/** Warns if no property has used ZABSIM_REPEAT. A later one may, so `strict` fails only as the test or process ends. */
-function checkRepeat(isStrict: boolean): void {
+/** Fails if no property has used ZABSIM_REPEAT. A later one may, so that is decided as the test or the process ends. */
+function checkRepeat(): void {
   const { [REPEAT]: given = '' } = process.env;
   if (given === '' || given === usedRepeat || givenToken()?.test === WITHOUT_PROPERTY) return;
-  warnOnce(UNUSED_REPEAT);
-  if (!isStrict) return;
-  const atEnd = runningTask()?.context?.onTestFinished ?? ((hook) => process.once('beforeExit', hook));
-  atEnd(() => {
-    if (given !== usedRepeat) throw new Error(UNUSED_REPEAT);
-  });
+  unusedRepeats.push(endOfTest().failWith(() => UNUSED_REPEAT));
 }
 
 /** The property's arguments as ZABSIM_REPEAT records them. Undefined if one is missing or has the wrong type. */

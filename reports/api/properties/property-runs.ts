@@ -35,8 +35,8 @@ export class PropertyRuns extends fc.Arbitrary<ScenarioRun> {
   constructor(runs: fc.Arbitrary<AimedRun & Partial<RepeatedRun>>, drawing: Drawing) {
     super();
     this.#runs = runs.map((drawn) => {
-      const { seed, watch, repeated } = drawn;
-      const facts = { ...drawing, seed, watch, repeated, recorded: repeated?.recorded, attempt: {} };
+      const { seed, watch, search, repeated } = drawn;
+      const facts = { ...drawing, seed, watch, search, repeated, recorded: repeated?.recorded, attempt: {} };
       const draw: PropertyDraw = withLazyPlan(() => drawn.plan, facts);
       const run = withLazyPlan(() => markedPlan(draw), { seed });
       DRAWS.set(run, draw);

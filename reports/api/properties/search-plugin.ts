@@ -2,7 +2,6 @@
 import type fc from 'fast-check';
 import { printable } from '../../text/display-width.ts';
 import { runningTest } from '../matchers/reproduction.ts';
-import { warnOnce } from '../warnings.ts';
 import { generateFor, observedBefore, type Searches } from './search.ts';
 
 export function searchPlugin(): fc.PluginInstance<unknown> {
@@ -35,11 +34,9 @@ export function searchPlugin(): fc.PluginInstance<unknown> {
       },
     onAllRunsComplete({ failed }) {
       if (failed) return;
-      for (const { summary, cautions } of searches.values()) {
-        // Use stderr: some projects fail a test that calls `console`, and some programs write their data to stdout.
+      // Use stderr: some projects fail a test that calls `console`, and some programs write their data to stdout.
+      for (const { summary } of searches.values())
         if (summary !== undefined) process.stderr.write(`Zabsim: ${named(summary)}\n`);
-        for (const caution of cautions) warnOnce(named(caution));
-      }
     },
   };
 }

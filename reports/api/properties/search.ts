@@ -3,29 +3,40 @@
  * arbitrary, so that the same seed gives the same runs when an arbitrary is used again.
  */
 import { OBSERVED_RUNS, PLAIN_RUN } from '../../../scenarios/fuzz/added-faults/added-faults.ts';
-import { shortRunCautions, shortWorkCautions } from '../../../scenarios/fuzz/added-faults/blind-spots.ts';
+import {
+  type BlindSpots,
+  blindSpotsOf,
+  neededDurationMs,
+} from '../../../scenarios/fuzz/added-faults/blind-spots.ts';
 import type { Setting } from '../../../scenarios/fuzz/added-faults/setting.ts';
 import { StepWatcher } from '../../../scenarios/fuzz/added-faults/step-watcher.ts';
 import type { ObservedSteps } from '../../../scenarios/fuzz/added-faults/steps.ts';
 import { joinStruck, NOTHING_STRUCK, struckIn } from '../../../scenarios/fuzz/added-faults/struck.ts';
+import { Work } from '../../../scenarios/series/work.ts';
 import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
 import { counted } from '../../../sim/kernel/numbers.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
-import { printable } from '../../text/display-width.ts';
+import { notTested } from '../../../sim/trace/outcome.ts';
 import { struckText } from '../../text/struck-text.ts';
 import type { RunWatch } from '../matchers/property.ts';
 
-const NEVER_RUN =
-  'No call of `simulate` got the drawn plan, so the property has tested none of its faults. Pass `plan`, and not the name of the scenario.';
+const NEVER_RUN = 'no call of `simulate` got the drawn plan; pass `plan`, and not the name of the scenario';
+const NO_FAULT =
+  'no run had a fault; pass the drawn `plan` with its timeline, and make more runs: the first has no faults';
 
 /** The runs that one arbitrary has given to one property. */
 export class Search {
   #setting: Setting;
   #runs = 0;
   #struck = NOTHING_STRUCK;
+  /** Whether a fault was injected, also one of the scenario's own. */
+  #hadFault = false;
+  /** What the code does in the run without added faults. */
+  readonly #work: Work;
 
   constructor(setting: Setting) {
     this.#setting = setting;
+    this.#work = new Work(setting.plan);
   }
 
   /** The steps observed before run `number`. Its own are excluded, so that its faults stay the same in shrinking. */
@@ -41,9 +52,10 @@ export class Search {
     const watcher = isObserved ? new StepWatcher(plan, targets) : undefined;
     this.#runs++;
     return {
-      sinks: watcher ? [watcher] : [],
+      sinks: [...(watcher ? [watcher] : []), ...(number === PLAIN_RUN ? [this.#work] : [])],
       onResult: ({ faults }) => {
         this.#struck = joinStruck(this.#struck, struckIn(plan, faults));
+        this.#hadFault ||= faults.length > 0;
         if (watcher === undefined) return;
         this.#setting = { ...setting, observations: [...observations, watcher.observation(setting)] };
       },
@@ -55,9 +67,18 @@ export class Search {
     return `In ${counted(this.#runs, 'run')}, ${struckText(this.#struck, this.#setting.observations)}`;
   }
 
-  get cautions(): readonly string[] {
-    if (this.#runs === 0) return [NEVER_RUN];
-    return [...shortRunCautions(this.#setting), ...shortWorkCautions(this.#setting)].map(printable);
+  get blindSpots(): BlindSpots {
+    if (this.#hadFault) return blindSpotsOf(this.#setting, this.#work.reliance);
+    const why = this.#runs === 0 ? NEVER_RUN : NO_FAULT;
+    return {
+      outOfReach: [{ kind: 'clients', name: 'the behaviour under faults', ...notTested(why) }],
+      remarks: [],
+    };
+  }
+
+  /** The duration in which a session can expire and its client can recover, if the runs were too short for that. */
+  get neededDurationMs(): number | undefined {
+    return neededDurationMs(this.#setting);
   }
 }
 

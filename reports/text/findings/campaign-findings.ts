@@ -27,14 +27,7 @@ import {
   replayRunCommand,
   runOfFile,
 } from '../reproduce.ts';
-import {
-  caution,
-  exceptionTexts,
-  guessCautions,
-  javaCautions,
-  remarkFindings,
-  uncontrolledCautions,
-} from './cautions.ts';
+import { caution, exceptionTexts, javaCautions, remarkFindings, uncontrolledCautions } from './cautions.ts';
 import { type Finding, firstLines, ranked, type Reasons, withFailingDoubt } from './finding.ts';
 import { blameOf } from './defect-advice.ts';
 import { whatBroke } from './promise-findings.ts';
@@ -276,7 +269,6 @@ export const nonFailures = (report: ShownCampaign, isVerbose = false): readonly 
     ...allowedFindings(report),
     ...untestedFindings(report),
     ...remarkFindings(report.tested?.parts ?? []),
-    ...guessCautions(report.tested?.parts ?? []),
     ...javaCautions(report.tested ?? {}),
     ...secondRunCautions(report, isVerbose),
     ...(report.around?.remarks ?? []).map((text) => caution(text)),

@@ -7,7 +7,6 @@ import { isHandWritten, type RunPlan } from '../../../sim/plan/plan.ts';
 import { whyNoHandshakes } from '../../../sim/plan/server-traits.ts';
 import { isDoubt, lookupsOf, type PartOutcome } from '../../../sim/trace/outcome.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
-import { guessesIn } from '../guessed-subjects.ts';
 import { partText } from '../outcome-text.ts';
 import { type Finding, firstLines, notShown } from './finding.ts';
 
@@ -96,13 +95,6 @@ export const caution = (what: string, details: Partial<Finding> = {}): Finding =
   what,
   ...details,
 });
-
-export const guessCautions = (parts: readonly PartOutcome[]): Finding[] =>
-  guessesIn(parts).map(({ what, words }) =>
-    caution(`The check ${what}.`, {
-      next: [`${words}. In Java, these are methods of Sim, and Sim.explicit() makes this fail.`],
-    }),
-  );
 
 /** Cautions about Java code that may have stopped working without failing any check. */
 export function javaCautions({

@@ -55,7 +55,7 @@ const exceptionFor = (defects: readonly string[], release: string | undefined): 
   release === undefined || versionIn(release) === undefined
     ? []
     : [
-        `To test without ${defects.length === 1 ? 'it' : 'them'}, give \`release: ${withoutDefects(release, defects)}\`.`,
+        `To test without ${defects.length === 1 ? 'it' : 'them'}, give \`release: '${withoutDefects(release, defects)}'\`.`,
       ];
 
 const acceptanceText = (ids: readonly string[]): string =>

@@ -15,7 +15,6 @@ import {
   caution,
   exceptionTexts,
   gapCautions,
-  guessCautions,
   javaCautions,
   remarkFindings,
   uncontrolledCautions,
@@ -153,7 +152,6 @@ function withHarms(
 
 const cautionsOf = ({ plan, result, ofOtherSeeds }: WholeRun): Finding[] => [
   ...(ofOtherSeeds && result.verdict === 'kept' ? [ofOtherSeeds] : absentFailureCautions(plan, result)),
-  ...guessCautions(result.outcomes),
   ...javaCautions(result),
   ...unrepeatableText('The run', result.javaClients ?? {}, true).map((text) => caution(text)),
   ...(areCallsTelling(result) ? uncontrolledCautions(result) : []),

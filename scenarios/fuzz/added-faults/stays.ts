@@ -20,11 +20,14 @@ export class Stays {
   readonly #longest = new Map<string, Stay>();
   /** The patterns of the sections declared with `needsNoRival`. A stay in them is never reported as too short. */
   readonly #private = new Set<string>();
+  /** The patterns of `group`. The longest stay of a group stands for all. */
+  readonly #groups = new Set<string>();
   #overlapMs = 0;
 
   onEvent(atMs: number, client: string, event: TraceEvent): void {
     const visits = getOrAdd(this.#open, client, () => new Map<string, Visit>());
     if (event.type === 'stated' && event.word === 'needsNoRival') this.#private.add(event.names);
+    if (event.type === 'stated' && event.word === 'group') this.#groups.add(event.names);
     if (event.type === 'crashed') visits.clear();
     if (event.type === 'entered') {
       const { section, overlapMs } = event;
@@ -54,9 +57,15 @@ export class Stays {
     for (const visits of this.#open.values())
       for (const [section, visit] of visits) if (this.#longest.has(section)) this.#add(section, visit, endMs);
     const matchers = [...this.#private].map(matcherOf);
-    const stays = [...this.#longest.values()].filter(
+    const groups = [...this.#groups].map(matcherOf);
+    const all = [...this.#longest.values()].filter(
       ({ section }) => !matchers.some((one) => one.test(section)),
     );
+    const isOutdone = ({ section, ms }: Stay): boolean =>
+      groups.some(
+        (group) => group.test(section) && all.some((other) => group.test(other.section) && other.ms > ms),
+      );
+    const stays = all.filter((stay) => !isOutdone(stay));
     return { stays, overlapMs: this.#overlapMs };
   }
 }

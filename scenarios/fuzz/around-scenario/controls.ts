@@ -7,6 +7,7 @@ import type { Control, PlannedRun } from '../../../sim/plan/plan.ts';
 import { hasFailure, type PartOutcome } from '../../../sim/trace/outcome.ts';
 import type { CampaignReport } from '../campaign/report.ts';
 import type { Tested } from '../campaign/tested.ts';
+import { campaignVerdict } from '../kinds/verdict.ts';
 import { noCheckCanFail } from '../../series/assertions.ts';
 import { testsExclusion } from '../../series/control-rules.ts';
 import { type ControlledSum, controlledSum, type MakeControl } from '../../series/controls.ts';
@@ -22,7 +23,12 @@ export async function controlled(report: CampaignReport, make: MakeControl): Pro
   const plain = { plan: plainPlanOf(around.draws), seed };
   const runAt = (index: number) => drawRunOfScenario({ around: around.draws, seed }, index);
   const sum = await controlledSum({ parts: tested.parts, plain, runAt }, make);
-  const shown = report.only === undefined && (await abilityToFail(sum, around.reliance, plain, once(make)));
+  // A crash that `allowKnown` excuses does not show that the test's own checks can fail.
+  const isExcused = ({ name, outcome }: PartOutcome): boolean =>
+    name === 'code-survives' && outcome === 'failed' && campaignVerdict(report) === 'kept';
+  const counted = { ...sum, parts: sum.parts.filter((part) => !isExcused(part)) };
+  const shown =
+    report.only === undefined && (await abilityToFail(counted, around.reliance, plain, once(make)));
   return { ...report, tested: { ...tested, parts: sum.parts, ...shown } };
 }
 
@@ -33,6 +39,7 @@ async function abilityToFail(
   make: MakeControl,
 ): Promise<Pick<Tested, 'cannotFail' | 'sabotages' | 'noticesNothing'>> {
   const { parts } = sum;
+  if (reliance?.includes('progress') === true) return {};
   // Sabotages (runs that break a feature on purpose) are skipped with TLS, as they cannot change encrypted requests.
   if (reliance === undefined || hasFailure(parts) || plain.plan.clients.some(({ java }) => java?.tls))
     return (await noCheckCanFail(parts, plain, make)) ? { cannotFail: true } : {};

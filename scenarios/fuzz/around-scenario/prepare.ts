@@ -12,7 +12,7 @@ import { needsProgram } from '../../explain/replay/judge-replay.ts';
 import { repeatsCode } from '../../explain/replay/other-seeds.ts';
 import { writeScenario } from '../../format/scenario.ts';
 import { addedFaults, OBSERVED_RUNS, OBSERVED_SEED, withFaults } from '../added-faults/added-faults.ts';
-import { shortRunCautions, shortWorkCautions } from '../added-faults/blind-spots.ts';
+import { blindSpotsOf } from '../added-faults/blind-spots.ts';
 import type { Setting } from '../added-faults/setting.ts';
 import { StepWatcher } from '../added-faults/step-watcher.ts';
 import type { FuzzedScenario } from '../campaign/stored-fields.ts';
@@ -89,8 +89,9 @@ export async function prepareScenario(
     release: plan.release,
     draws: oneAtATime ? draws : { ...draws, observations: setting.observations },
     ...(java && { reliance: work.reliance }),
-    outOfReach: hasRoom ? [] : [tooShortFor(sessionMs, wantedMs)],
-    remarks: [...(hasRoom ? shortRunCautions(setting) : []), ...shortWorkCautions(setting)],
+    ...(hasRoom
+      ? blindSpotsOf(setting, work.reliance)
+      : { outOfReach: [tooShortFor(sessionMs, wantedMs)], remarks: [] }),
   };
 }
 

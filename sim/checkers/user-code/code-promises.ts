@@ -32,7 +32,7 @@ function decideResources(resources: readonly Resource[]): Decision {
   const name = resources[0]?.name;
   return notTested(
     count === 0
-      ? `no resource got tokens of two clients under the name \`${name}\`; let another client use it`
+      ? `no resource got tokens of two clients under the name \`${name}\`; let another client use it, or say needsNoRival("${name}")`
       : `the tokens do not come from ZooKeeper; give \`${name}\` a number such as the czxid of the lock's znode`,
   );
 }
@@ -47,7 +47,7 @@ function decideResources(resources: readonly Resource[]): Decision {
  */
 export class RisingTokens extends CodeChecker {
   readonly name = 'rising-tokens';
-  readonly #names = new StatedNames('group', 'needsNoRival');
+  readonly #names = new StatedNames('needsNoRival', 'group');
   readonly handlers: EventHandlers = {
     parts: [this.#names.handlers],
     tokenUsed: (party, { resource, token }) => this.#use(resource, { party, token, at: this.now }),

@@ -57,7 +57,7 @@ export class MutualExclusion extends CodeChecker {
   readonly #disruptions = new Disruptions(this.context);
   readonly #rivals = new Rivals(this.context);
   readonly #unnoticed = new UnnoticedCloses(this.context);
-  readonly #names = new StatedNames('group', 'needsNoRival');
+  readonly #names = new StatedNames('needsNoRival', 'group');
   readonly handlers: EventHandlers = {
     parts: [
       this.#disruptions.handlers,

@@ -6,67 +6,56 @@ import {
   notTested,
   type SubjectOutcome,
 } from '../../trace/outcome.ts';
-import { bySubject, joinMembers, matcherOf } from '../../trace/subjects.ts';
+import { matcherOf, needsNoRival } from '../../trace/subjects.ts';
 import { type EventHandlers, TraceReader } from '../trace-reader.ts';
 
 type Decide<Named> = (members: readonly Named[]) => Decision & { readonly lacks?: Lack };
 
 /**
- * Groups the names of one check into subjects, each of which gets one outcome. Calls of `group` and `needsNoRival` by
- * any client decide that for the whole run. Other names are merged by their spelling, unless the test says `explicit`.
+ * Forms the subjects of one check, each of which gets one outcome. Every name is a subject of its own, unless a call of
+ * `group` or `needsNoRival` by any client covers it.
  */
 export class StatedNames extends TraceReader {
   readonly handlers: EventHandlers = {
-    stated: (_party, { word, names }) => {
-      if (word === 'explicit') this.#isExplicit = true;
-      else if (this.#words.includes(word)) this.#patterns[word].set(names, matcherOf(names));
-    },
+    stated: (_party, { word, names }) => void this.#patterns.get(word)?.set(names, matcherOf(names)),
   };
-  readonly #words: readonly Intent[];
-  readonly #patterns = { needsNoRival: new Map<string, RegExp>(), group: new Map<string, RegExp>() };
-  #isExplicit = false;
+  readonly #patterns: ReadonlyMap<Intent, Map<string, RegExp>>;
 
-  /** `words`: which of the statements `group` and `needsNoRival` apply to this check. */
+  /** `words` are the statements that apply to this check. If two of them cover a name, the earlier word wins. */
   constructor(...words: readonly Intent[]) {
     super();
-    this.#words = words;
+    this.#patterns = new Map(words.map((word) => [word, new Map()]));
   }
 
   subjectsOf<Named extends { readonly name: string }>(
     all: readonly Named[],
     decide: Decide<Named>,
   ): readonly SubjectOutcome[] {
-    const bySaying = groupBy(all, ({ name }) => this.#statementOn(name)?.name);
-    const guessed = bySubject(bySaying.get(undefined) ?? []).map(([name, named]): SubjectOutcome => {
-      const subject = { name, ...decide(named) };
-      if (named.every((one) => one.name === name)) return subject;
-      const members = named.map((one) => ({
-        name: one.name,
-        isTested: decide([one]).outcome !== 'notTested',
-      }));
-      return { ...subject, members: joinMembers(members) };
-    });
-    const stated = [...bySaying.values()].flatMap((named): SubjectOutcome | [] => {
-      const statement = this.#statementOn(named[0].name);
-      if (statement === undefined) return [];
-      const decision = decide(named);
-      if (decision.outcome !== 'notTested' || !statement.stated.includes('needsNoRival'))
-        return { ...statement, ...decision };
+    return [...groupBy(all, ({ name }) => this.#subjectOf(name).name).values()].map((named) => {
+      const subject = this.#subjectOf(named[0].name);
+      const decided: SubjectOutcome = { ...subject, ...decide(named) };
+      if (decided.outcome !== 'notTested') return decided;
+      if (!needsNoRival(decided)) return { ...decided, why: decided.why + groupAdvice(decided) };
       return {
-        ...statement,
-        ...notTested(`the test says that \`${statement.name}\` needs no rival`),
+        ...subject,
+        ...notTested(`the test says that \`${subject.name}\` needs no rival`),
         remark: true,
       };
     });
-    return [...guessed, ...stated];
   }
 
-  /** Finds the call of `needsNoRival` or `group` that covers a name. The first pattern that matches names the group. */
-  #statementOn(name: string): { readonly name: string; readonly stated: readonly Intent[] } | undefined {
-    const explicit = this.#isExplicit ? (['explicit'] as const) : [];
-    for (const word of ['needsNoRival', 'group'] as const)
-      for (const [pattern, matcher] of this.#patterns[word])
-        if (matcher.test(name)) return { name: pattern, stated: [word, ...explicit] };
-    return this.#isExplicit ? { name, stated: explicit } : undefined;
+  /** The first pattern that matches a name is its subject. */
+  #subjectOf(name: string): Pick<SubjectOutcome, 'name' | 'stated'> {
+    for (const [word, patterns] of this.#patterns)
+      for (const [pattern, matcher] of patterns)
+        if (matcher.test(name)) return { name: pattern, stated: [word] };
+    return { name };
   }
+}
+
+/** Code often computes a name such as `job-17`, and tests only a few of its kind. The test can then say `job-*`. */
+function groupAdvice({ name, stated }: SubjectOutcome): string {
+  const pattern = name.replace(/(?:\b[\da-f]*)?\d.*/s, '*');
+  if (stated !== undefined || pattern === name) return '';
+  return `; if one of several such names may stand for all, say group("${pattern}")`;
 }

@@ -71,6 +71,41 @@ describe('check', () => {
     await expect(check({ alice: member }, { ...FEW, scenario })).rejects.toThrow('/other');
   });
 
+  describe('of a lock', () => {
+    const holder =
+      (work: string, delay = '0s'): ClientFunction =>
+      async (zk, { sleep, enter, leave }) => {
+        zk.on('connecting', () => process.exit(1));
+        await sleep(delay);
+        const tryLock = () =>
+          zk.create('/lock', '', constants.ZOO_EPHEMERAL).catch((error: Error) => parseInt(error.message));
+        let answer;
+        while ((answer = await tryLock()) === constants.ZNODEEXISTS) await sleep('500ms');
+        if (answer !== '/lock') process.exit(1);
+        enter('job', { overlap: '3s' });
+        await sleep(work);
+        leave('job');
+        zk.close();
+      };
+    const both = (code: ClientFunction) => ({ alice: code, bob: code });
+    const SOME = { runs: 4, seed: 1 };
+
+    it('rejects work that ends before a session can expire', async () => {
+      await expect(check(both(holder('5s')), SOME)).rejects.toThrow('Work of 10s would do');
+    });
+
+    it('lengthens its default duration if a session could not expire in it', async () => {
+      await expect(check(both(holder('10s', '15s')), SOME)).resolves.toBeUndefined();
+    });
+
+    it('rejects a given duration that is too short, and names one that will do', async () => {
+      const lasting = (duration: string) => check(both(holder('10s', '15s')), { ...SOME, duration });
+      const message = await lasting('30s').catch(String);
+      const [, longer = ''] = /too short.*A duration of (\d+s) would do/.exec(String(message)) ?? [];
+      await expect(lasting(longer)).resolves.toBeUndefined();
+    });
+  });
+
   it.each([
     ['a function in place of the clients', member, {}, 'expected the clients by name'],
     ['no clients', {}, {}, 'expected the clients by name'],

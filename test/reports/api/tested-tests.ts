@@ -1,4 +1,4 @@
-/** Small tests of users. All of them pass. The sound ones are able to fail, and the flawed ones are not. */
+/** Small tests of users. No check of theirs fails. The sound ones are able to fail, and the flawed ones are not. */
 import assert from 'node:assert';
 import {
   type ClientFunction,
@@ -235,17 +235,41 @@ export const SOUND: readonly (readonly [string, UserTest, string])[] = [
     }),
     '(`noError`)',
   ],
+  ['a lock with a new fake database for each run', () => withFakeDatabase(new Set()), '(`mutual-exclusion`)'],
   [
-    'a lock with a new fake database for each run',
-    () => withFakeDatabase(new Set()),
-    'do not repeat their run',
+    'a watcher that acts once for each change',
+    same({
+      clients: {
+        alice: async (zk, { sleep }) => {
+          await ensure(zk, '/config');
+          for (const data of ['a', 'b']) await sleep('1s').then(() => zk.set('/config', data, -1));
+        },
+        bob: async (zk, { sleep, once }) => {
+          await sleep('500ms');
+          const follow = (hasChanged: boolean): Promise<unknown> =>
+            zk
+              .w_get('/config', () => void follow(true))
+              .then(([{ version }]) => hasChanged && once('redraw', version), String);
+          await follow(false);
+        },
+      },
+    }),
+    'doubled watch events (`only-once`)',
+  ],
+  [
+    'a member that leaves nothing behind',
+    same({
+      clients: { alice: (zk) => zk.create('/alice', '', constants.ZOO_EPHEMERAL).finally(() => zk.close()) },
+      endChecks: { isGone: (_, znodes) => !znodes.has('/alice') },
+    }),
+    'lasting ephemerals (`isGone`)',
   ],
 ];
 
 const UNNOTICED = 'noticed no sabotage';
 const ABANDONED = 'later runs no longer do the work of the first';
 
-/** Each test is made anew, because some have state. It comes with its warning. */
+/** Each test is made anew, because some have state. It comes with the reason for which it fails. */
 export const FLAWED: readonly (readonly [string, () => UserTest, string])[] = [
   [
     'a lock whose check allows two holders',

@@ -8,7 +8,7 @@ import {
   type PartOutcome,
   type SubjectOutcome,
 } from '../../../sim/trace/outcome.ts';
-import { bySubject, MAX_SUBJECTS, withSubjects } from '../../../sim/trace/subjects.ts';
+import { withSubjects } from '../../../sim/trace/subjects.ts';
 
 const CHECK = { kind: 'check', name: 'mutual-exclusion' } as const;
 const tested = (name: string): SubjectOutcome => ({ name, ...held(name, { count: 1 }) });
@@ -22,21 +22,6 @@ const run = (...subjects: SubjectOutcome[]): PartOutcome[] => [
 const control = (...subjects: SubjectOutcome[]): PartOutcome[] => [{ ...CHECK, ...failed('two'), subjects }];
 const sum = (...runs: (readonly PartOutcome[])[]) => sumOf(runs.map((parts, index) => ({ index, parts })));
 
-it.each([
-  [
-    ['mail', 'billing'],
-    ['mail', 'billing'],
-  ],
-  [
-    ['job-17', 'job:acme', 'job3', 'job'],
-    ['job*', 'job'],
-  ],
-  [['17', 'ab12cd34-77aa', 'deadbeef-0001', ''], ['#']],
-  ['a b c d e f g h i j k'.split(' '), ['*']],
-])('the names %j are the subjects %j', (names, subjects) => {
-  expect(bySubject(names.map(tested)).map(([subject]) => subject)).toEqual(subjects);
-});
-
 it('different runs may test different subjects', () => {
   expect(sum(run(tested('a'), apart('b')), run(apart('a'), tested('b')))).toMatchObject([
     { outcome: 'held' },
@@ -49,16 +34,16 @@ it('a run without a subject does not test it, in either order', () => {
   expect(sumOf(runs.toReversed())).toEqual(sumOf(runs));
 });
 
-it('ever new names become one subject, for which one test is enough', () => {
-  const others = Array.from({ length: 10 * MAX_SUBJECTS }, (_, number) => run(alone(`${number}`)));
-  expect(sum(run(tested('a')), ...others)).toMatchObject([{ outcome: 'held', subjects: [{ name: '*' }] }]);
+it('one tested name does not stand for many others', () => {
+  const others = Array.from({ length: 100 }, (_, number) => run(alone(`${number}`)));
+  expect(sum(run(tested('a')), ...others)).toMatchObject([{ outcome: 'notTested' }]);
 });
 
 it.each<[string, SubjectOutcome, SubjectOutcome[], RegExp]>([
   ['is not tested if its clients miss each other', tested('b'), [apart('b')], /^notTested: `b` did not fail/],
   ['is not tested if it has one client there too', alone('b'), [alone('b')], /^notTested: b/],
   ['is tested if it fails too', apart('b'), [broken('b')], /^held/],
-  ['is only named if no control comes to it', alone('b'), [], /^held.*control run came to `b`/],
+  ['is not tested if no control comes to it', alone('b'), [], /^notTested: b/],
 ])(
   'beside a section that fails in a control, another one %s, also after a merge',
   (_, second, inControl, text) => {

@@ -12,7 +12,7 @@ import {
   withOwnLibrary,
   ZooKeeper,
 } from '../../../reports/api/index.ts';
-import { originOf } from '../../../reports/api/simulate.ts';
+import { originOf } from '../../../reports/api/origin.ts';
 import { asTimeline } from '../../../sim/plan/chain.ts';
 import type { Target } from '../../../sim/catalogues/targets.ts';
 import type { Fault } from '../../../sim/plan/fault-plan.ts';

@@ -9,7 +9,7 @@ import {
   writeScenario,
   ZooKeeper,
 } from '../../../reports/api/index.ts';
-import { originOf } from '../../../reports/api/simulate.ts';
+import { originOf } from '../../../reports/api/origin.ts';
 import '../../../reports/api/vitest.ts';
 import { planOf } from '../../support/scenarios/scenario-text.ts';
 import { BASE_PLAN } from '../../reports/api/recipes/recipe.ts';

@@ -55,10 +55,11 @@ async function seenWith(control: Control | undefined, client: Client) {
     told.push(await calls.get('/a'), await calls.get('/a'));
     await calls.remove('/gone');
   });
-  const { promises } = await simulate(
+  const { outcomes } = await simulate(
     { ...PLAN, control },
     {
       clients: { alice },
+      controls: false,
       endChecks: {
         look(_, znodes) {
           const own = [...znodes].filter(([path]) => !/^\/($|zookeeper)/.test(path));
@@ -68,7 +69,7 @@ async function seenWith(control: Control | undefined, client: Client) {
       },
     },
   );
-  const hasCrashed = promises.some(({ name, kept }) => name === 'code-survives' && !kept);
+  const hasCrashed = outcomes.some(({ name, outcome }) => name === 'code-survives' && outcome === 'failed');
   return `${told.join(' ').replace(/0{9}/, '')} | ${tree.join(' ')}${hasCrashed ? ' | crashed' : ''}`.trim();
 }
 
@@ -90,6 +91,21 @@ describe.each([
     ['refusedWrites', '|  | crashed'],
   ])('in the control %s is told, and leaves behind: %s', async (control, expected) => {
     expect(await seenWith(control, client)).toBe(expected);
+  });
+
+  it.each<[Control | undefined, number]>([
+    [undefined, 1],
+    ['doubledEvents', 2],
+  ])('that watches again gets, in the control %s, %i events for one change', async (control, count) => {
+    let events = 0;
+    const alice = client(async (calls) => {
+      const watch = (): Promise<unknown> => calls.get('/a', () => void (events++, watch()));
+      await calls.create('/a', 0);
+      await watch();
+      await calls.set('/a', '1');
+    });
+    await simulate({ ...PLAN, control }, { clients: { alice }, controls: false });
+    expect(events).toBe(count);
   });
 
   it('gets no answer if answers are dropped', async () => {

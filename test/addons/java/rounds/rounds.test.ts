@@ -10,7 +10,7 @@ import { runRound } from '../../../../sim/addons/java/servers/round.ts';
 import { runSimulation } from '../../../../sim/run/simulation.ts';
 import { isBroken, type RunResult } from '../../../../sim/trace/result.ts';
 import { REAL_SERVERS } from '../../../../sim/addons/java/proxy/real-server-kind.ts';
-import { runSimulation as runInLibrary } from '../../../../reports/api/plans.ts';
+import { runSimulation as runInLibrary } from '../../../../reports/api/simulate.ts';
 import { newFolder } from '../../../support/reports/real-command-line.ts';
 import { planOf } from '../../../support/scenarios/scenario-text.ts';
 import { MAIN, statesIn } from './command.ts';

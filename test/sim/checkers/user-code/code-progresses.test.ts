@@ -6,7 +6,7 @@ import {
   simulate,
   type ZooKeeper,
 } from '../../../../reports/api/index.ts';
-import { originOf } from '../../../../reports/api/simulate.ts';
+import { originOf } from '../../../../reports/api/origin.ts';
 import { writeScenario } from '../../../../scenarios/format/scenario.ts';
 import { planOf } from '../../../support/scenarios/scenario-text.ts';
 import {

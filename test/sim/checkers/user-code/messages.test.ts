@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { defined } from '../../../../protocol/assert.ts';
 import type { ClientFunction } from '../../../../reports/api/index.ts';
-import { originOf } from '../../../../reports/api/simulate.ts';
+import { originOf } from '../../../../reports/api/origin.ts';
 import { findingsText } from '../../../support/reports/findings.ts';
 import { run } from './waiting-code.ts';
 

@@ -5,7 +5,6 @@ import { runInThisContext } from 'node:vm';
 import { describe, expect, it } from 'vitest';
 import type { ClientFunction, ZooKeeper } from '../../../../reports/api/index.ts';
 import { newFolder } from '../../../support/reports/real-command-line.ts';
-import { warningsOf } from '../../../support/reports/warnings.ts';
 import { brokenIn, evidenceOf, ignore, run } from '../../checkers/user-code/waiting-code.ts';
 
 const swallowing =
@@ -47,10 +46,10 @@ describe('an assertion of node:assert', () => {
     filename: '/project/node_modules/library/index.js',
   });
 
-  /** A client whose file has this body in line 2, and a `catch` in an unrelated statement. */
+  /** A client whose file has this body in line 2. */
   function clientIn(file: string, body: string): ClientFunction {
     const filename = join(newFolder(), file);
-    const source = `(assert, swallow) => async () => {\n  ${body}\n};\nfunction other() { try {} catch {} }`;
+    const source = `(assert, swallow) => async () => {\n  ${body}\n};`;
     mkdirSync(dirname(filename), { recursive: true });
     writeFileSync(filename, source);
     return (runInThisContext(source, { filename }) as (...given: unknown[]) => ClientFunction)(
@@ -65,12 +64,11 @@ describe('an assertion of node:assert', () => {
     ['latest.js', 'try { assert.equal(1, 2); } catch {}'],
     ['a.js', 'await Promise.resolve().then(() => assert.fail()).catch(() => {});'],
     ['a.js', 'await swallow(() => { try { assert(false);\n\n  } catch {} });'],
-  ])('is named once, and passes, if it validates input in %s: %j', async (file, body) => {
+  ])('fails, and names the line that allows it, if it is caught in %s: %j', async (file, body) => {
     const alice = clientIn(file, body);
-    const warnings = await warningsOf(async () => expect(brokenIn(await run({ alice }))).toEqual([]));
-    expect(warnings.filter((text) => text.includes('assertion'))).toEqual([
-      expect.stringContaining(`${file}:2:`),
-    ]);
+    expect(evidenceOf(await run({ alice }))).toContain(`mayCatch('${file}')`);
+    const allowed: ClientFunction = (zk, context) => (context.mayCatch(file), alice(zk, context));
+    expect(brokenIn(await run({ alice: allowed }))).toEqual([]);
   });
 
   it.each([
@@ -84,12 +82,8 @@ describe('an assertion of node:assert', () => {
     ['a helper of tests compares with it', 'test/fake.js', 'try { assert.equal(1, 2); } catch {}'],
     ['a library swallows it', 'a.js', 'await swallow(() => assert(false));'],
     ['a library swallows it later', 'a.js', 'await swallow(async () => { await 0; assert(false); });'],
-  ])('fails without a warning if %s', async (_, file, body) => {
-    const alice = clientIn(file, body);
-    const warnings = await warningsOf(async () =>
-      expect(brokenIn(await run({ alice }))).toEqual(['code-survives']),
-    );
-    expect(warnings).toEqual([]);
+  ])('fails if %s', async (_, file, body) => {
+    expect(brokenIn(await run({ alice: clientIn(file, body) }))).toEqual(['code-survives']);
   });
 });
 

@@ -1,8 +1,5 @@
-import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { isTestFile } from '../../../../sim/user-code/runtime/project-paths.ts';
 import { locationsIn } from '../../../../sim/user-code/runtime/source-locations.ts';
-import { newFolder } from '../../../support/reports/real-command-line.ts';
 
 it.each([
   ['lock (/app (copy)/a.js:1:2)', ['/app (copy)/a.js:1:2']],
@@ -16,10 +13,4 @@ it.each([
   ['eval (eval at lock (/a.js:1:2), <anonymous>:3:4)', []],
 ])('the frame %s has the locations %j', (frame, locations) => {
   expect(locationsIn({ name: 'Error', message: '', stack: `Error\n    at ${frame}` })).toEqual(locations);
-});
-
-it('only the folders inside its package make a file a test', () => {
-  const folder = newFolder({ 'tests/app/package.json': '{}', 'tests/app/test/package.json': '{}' });
-  expect(isTestFile(join(folder, 'tests/app/src/lock.js'))).toBe(false);
-  expect(isTestFile(join(folder, 'tests/app/test/helper.js'))).toBe(true);
 });

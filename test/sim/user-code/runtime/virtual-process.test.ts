@@ -7,7 +7,7 @@ import {
   withOwnLibrary,
   ZooKeeper,
 } from '../../../../reports/api/index.ts';
-import { originOf } from '../../../../reports/api/simulate.ts';
+import { originOf } from '../../../../reports/api/origin.ts';
 import { writeScenario } from '../../../../scenarios/format/scenario.ts';
 import { planOf as planOfFile } from '../../../support/scenarios/scenario-text.ts';
 import { worker } from '../../../reports/api/recipes/manual-lock.ts';

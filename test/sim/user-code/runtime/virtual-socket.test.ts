@@ -16,7 +16,7 @@ import {
   writeScenario,
 } from '../../../../reports/api/index.ts';
 import { loadText as loadLines } from '../../../../reports/text/load-text.ts';
-import { originOf } from '../../../../reports/api/simulate.ts';
+import { originOf } from '../../../../reports/api/origin.ts';
 import { loadText } from '../../../../scenarios/format/loader.ts';
 import { asTimeline } from '../../../../sim/plan/chain.ts';
 import type { ClientPlan } from '../../../../sim/plan/client-plan.ts';

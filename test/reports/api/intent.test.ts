@@ -13,15 +13,14 @@ import {
   type SimulateCodeOptions,
   writeScenario,
 } from '../../../reports/api/index.ts';
-import { originOf } from '../../../reports/api/simulate.ts';
+import { originOf } from '../../../reports/api/origin.ts';
 import { warningsOf } from '../../support/reports/warnings.ts';
+import { CALM_PLAN as PLAN } from '../../support/reports/calm-plan.ts';
 import { planOf } from '../../support/scenarios/scenario-text.ts';
 
 type Options = Partial<SimulateCodeOptions>;
 type Say = (context: SimulatedContext) => unknown;
 
-const PLAN = planOf('{ ensemble: { servers: 1, tickTime: 500ms }, duration: 8s }');
-const [STRICT, EXPLICIT] = [{ strict: true }, { explicit: true }];
 const nothing = (): undefined => undefined;
 
 /** Does the work under the ephemeral lock of this name. */
@@ -40,7 +39,7 @@ async function stay({ enter, sleep, leave }: SimulatedContext, section: string, 
   leave(section);
 }
 
-async function judged(code: ClientFunction, options: Options) {
+async function judged(code: ClientFunction, options: Options = {}) {
   let result!: RunResult;
   const warnings = await warningsOf(async () => {
     result = await simulate(PLAN, { clients: { alice: code, bob: code }, ...options });
@@ -49,14 +48,13 @@ async function judged(code: ClientFunction, options: Options) {
 }
 
 const PASSES = { verdict: 'kept', warnings: [] };
-const warns = (words: RegExp) => ({ verdict: 'kept', warnings: [expect.stringMatching(words)] });
 const reportOf = ({ promises, outcomes }: RunResult): string =>
   [...promises.flatMap(({ evidence = [] }) => evidence), ...outcomes.map(({ why }) => why)].join('\n');
 
-/** The runs have no faults, and get their number. */
+/** The runs have no drawn faults, and get their number. */
 function property(
   codeOf: (run: number) => ClientFunction,
-  options: Options,
+  options: Options = {},
   look = (result: RunResult): unknown => result,
 ) {
   let run = 0;
@@ -65,7 +63,10 @@ function property(
     async ({ plan, seed }) => {
       const code = codeOf(run++);
       look(
-        await simulate({ ...plan, timeline: [] }, { seed, clients: { alice: code, bob: code }, ...options }),
+        await simulate(
+          { ...plan, timeline: PLAN.timeline },
+          { seed, clients: { alice: code, bob: code }, ...options },
+        ),
       );
     },
   );
@@ -76,18 +77,14 @@ describe('a second entry of one process', () => {
   const twice = (first = {}, second = first): ClientFunction =>
     locked('lock', (context) => Promise.all([stay(context, 'till', first), stay(context, 'till', second)]));
 
-  it('passes with a warning that shows the words', async () => {
-    expect(await judged(twice(), STRICT)).toMatchObject(warns(/reentrant: true.*reentrant: false.*explicit/));
-  });
-
-  it('fails an explicit test with those words, and its stored plan fails too', async () => {
-    const { result, verdict } = await judged(twice({ overlap: '1s' }), EXPLICIT);
+  it('fails a test with those words, and its stored plan fails too', async () => {
+    const { result, verdict } = await judged(twice({ overlap: '1s' }));
     expect([verdict, explain(result)]).toEqual([
       'broken',
       expect.stringMatching(/two tasks or threads of \w+ were in.*reentrant/is),
     ]);
     const stored = planOf(writeScenario(originOf(result)?.plan ?? PLAN));
-    expect(runSimulation(stored, result.seed).fingerprint).toBe(result.fingerprint);
+    expect(runSimulation(stored, result.seed)).toMatchObject({ verdict, fingerprint: result.fingerprint });
   });
 
   it('fails any test that calls it another task', async () => {
@@ -97,8 +94,8 @@ describe('a second entry of one process', () => {
   it.each([
     ['first', twice({ reentrant: true }, {})],
     ['second', twice({}, { reentrant: true })],
-  ])('passes an explicit test whose %s entry is reentrant', async (_, code) => {
-    expect(await judged(code, EXPLICIT)).toMatchObject(PASSES);
+  ])('passes a test whose %s entry is reentrant', async (_, code) => {
+    expect(await judged(code)).toMatchObject(PASSES);
   });
 });
 
@@ -110,36 +107,29 @@ describe('a caught assertion', () => {
       await zk.exists('/', false).then(check).catch(nothing);
     };
 
-  it('passes with a warning that shows the words', async () => {
-    expect(await judged(catching(nothing), STRICT)).toMatchObject(warns(/mayCatch\('explicit.test.ts'\)/));
-  });
-
   it.each<[string, Say]>([
     ['says nothing', nothing],
     ['names another message', ({ mayCatch }) => mayCatch('no name')],
-    ['names another file', ({ mayCatch }) => mayCatch('cit.test.ts')],
-  ])('fails an explicit test that %s', async (_, say) => {
-    const { result, verdict } = await judged(catching(say), EXPLICIT);
+    ['names another file', ({ mayCatch }) => mayCatch('tent.test.ts')],
+  ])('fails a test that %s', async (_, say) => {
+    const { result, verdict } = await judged(catching(say));
     expect([verdict, reportOf(result)]).toEqual(['broken', expect.stringMatching(/no price.*mayCatch/s)]);
   });
 
-  it.each(['no price', 'api/explicit.test.ts'])(
-    'passes an explicit test after mayCatch(%j)',
-    async (text) => {
-      const code = catching(
-        ({ mayCatch }) => mayCatch(text),
-        () => assert.equal(1, 2, 'no price at all'),
-      );
-      expect(await judged(code, EXPLICIT)).toMatchObject(PASSES);
-    },
-  );
+  it.each(['no price', 'api/intent.test.ts'])('passes a test after mayCatch(%j)', async (text) => {
+    const code = catching(
+      ({ mayCatch }) => mayCatch(text),
+      () => assert.equal(1, 2, 'no price at all'),
+    );
+    expect(await judged(code)).toMatchObject(PASSES);
+  });
 
   it('is not excused by mayCatch if nothing catches it', async () => {
     const code: ClientFunction = (_, { mayCatch }) => {
       mayCatch('no price');
       assert.fail('no price');
     };
-    expect((await judged(code, EXPLICIT)).verdict).toBe('broken');
+    expect((await judged(code)).verdict).toBe('broken');
   });
 });
 
@@ -149,25 +139,26 @@ describe('a section without a rival', () => {
     async (zk, context) => {
       say(context);
       await locked('lock', () => stay(context, shared))(zk, context);
-      for (const section of own(context.name)) await stay(context, section, { overlap: '100ms' });
+      for (const section of own(context.name))
+        await stay(context, section, { overlap: section.endsWith('cache') ? '100ms' : 0 });
     };
   const caches = (say?: Say) => beside('orders', (client) => [`${client}-cache`], say);
   const similar = (say?: Say) => beside('/locks/a', (client) => (client === 'bob' ? [] : ['/locks/b']), say);
   const private_: Say = ({ needsNoRival }) => needsNoRival('*-cache');
 
-  it('fails a strict test, which shows the words', async () => {
-    const { result, verdict } = await judged(caches(), STRICT);
+  it('fails a test, which shows the words', async () => {
+    const { result, verdict } = await judged(caches());
     expect([verdict, reportOf(result)]).toEqual(['failed', expect.stringContaining('needsNoRival("')]);
   });
 
   it('passes a run and a property that say so, and is not called tested', async () => {
-    const ended = await judged(caches(private_), EXPLICIT);
+    const ended = await judged(caches(private_));
     expect(ended).toMatchObject(PASSES);
     expect(ended.result.outcomes.find(({ name }) => name === 'mutual-exclusion')?.subjects).toMatchObject([
       { name: 'orders', outcome: 'held' },
       { name: '*-cache', outcome: 'notTested', remark: true },
     ]);
-    expect((await property(() => caches(private_), EXPLICIT)).join()).not.toMatch(/mutual-exclusion|cache/);
+    expect((await property(() => caches(private_))).join()).not.toMatch(/mutual-exclusion|cache/);
   });
 
   it('may be the only section, also if some runs do not come to it', async () => {
@@ -179,41 +170,36 @@ describe('a section without a rival', () => {
         if (run > 0) await stay(context, `${context.name}-cache`);
         else expect(context.enter).toBeDefined();
       };
-    expect((await judged(only(1), EXPLICIT)).verdict).toBe('kept');
-    expect((await property(only, EXPLICIT)).join()).not.toContain('mutual-exclusion');
+    expect((await judged(only(1))).verdict).toBe('kept');
+    expect((await property(only, { testsProgress: true })).join()).not.toContain('mutual-exclusion');
   });
 
   it('still fails if two clients meet in it', async () => {
     const code: ClientFunction = (_, context) => (private_(context), stay(context, 'one-cache'));
-    expect((await judged(code, EXPLICIT)).verdict).toBe('broken');
+    expect((await judged(code)).verdict).toBe('broken');
   });
 
-  it('passes beside a similar name with a warning that names it', async () => {
-    expect(await judged(similar(), STRICT)).toMatchObject(warns(/`\/locks\/b`.*group\("\/locks\*"\)/));
-  });
-
-  it('fails an explicit test beside a similar name, unless both are a group', async () => {
-    const { result, verdict } = await judged(similar(), EXPLICIT);
+  it('fails a test beside a similar name, unless both are a group', async () => {
+    const { result, verdict } = await judged(similar());
     expect([verdict, reportOf(result)]).toEqual(['failed', expect.stringContaining('`/locks/b`')]);
-    expect(
-      await judged(
-        similar(({ group }) => group('/locks/*')),
-        EXPLICIT,
-      ),
-    ).toMatchObject(PASSES);
+    expect(await judged(similar(({ group }) => group('/locks/*')))).toMatchObject(PASSES);
   });
 
   it('is not hidden among eleven sections', async () => {
     const names = 'ant bee cat dog eel fox gnu hen ibis jay'.split(' ');
     const code = beside('orders', (client) => (client === 'bob' ? [] : names));
-    expect(await judged(code, STRICT)).toMatchObject(warns(/`ant`.*group\("\*"\)/));
-    await expect(property(() => code, EXPLICIT)).rejects.toThrow('only one client entered `ant`');
+    await expect(property(() => code)).rejects.toThrow('only one client entered `ant`');
   });
 
-  it('gives no warning if another run of the property has tested its name', async () => {
+  it('shows the group for a computed name', async () => {
+    const { result } = await judged(beside('job-1', (client) => (client === 'bob' ? [] : ['job-27'])));
+    expect(reportOf(result)).toContain('group("job-*")');
+  });
+
+  it('passes if another run of the property has tested its name', async () => {
     const swapped = (run: number): ClientFunction =>
       beside(`shelf-${run % 2}`, (client) => (client === 'bob' ? [] : [`shelf-${(run + 1) % 2}`]));
-    expect((await property(swapped, STRICT)).join()).not.toContain('group(');
+    await expect(property(swapped)).resolves.toBeDefined();
   });
 });
 
@@ -226,42 +212,33 @@ describe('a property whose runs break a check', () => {
       matchers[matcher].call({}, result, name);
 
   it.each<[string, Options, (result: RunResult) => unknown]>([
-    ['says mayBreak', { ...EXPLICIT, mayBreak: 'mutual-exclusion' }, logs],
-    ['uses toBreakPromise', EXPLICIT, calls('toBreakPromise', 'mutual-exclusion')],
-  ])('passes in silence if it %s', async (_, options, look) => {
-    expect((await property(unlocked, options, look)).join()).not.toContain('has passed although');
-  });
-
-  it('passes with a warning that shows the words if it only reads the verdict', async () => {
-    expect((await property(unlocked, STRICT, logs)).join()).toContain("{ mayBreak: 'mutual-exclusion' }");
+    ['says mayBreak', { mayBreak: 'mutual-exclusion' }, logs],
+    ['uses toBreakPromise', {}, calls('toBreakPromise', 'mutual-exclusion')],
+  ])('passes if it %s', async (_, options, look) => {
+    await expect(property(unlocked, options, look)).resolves.toEqual([]);
   });
 
   it.each<[string, Options, (result: RunResult) => unknown]>([
     ['only reads the verdict', {}, logs],
     ['expects another failure', { mayBreak: ['only-once'] }, logs],
     ['judges another check', {}, calls('toKeepPromise', 'code-survives')],
-  ])('fails if it is explicit, and %s', async (_, options, look) => {
-    await expect(property(unlocked, { ...EXPLICIT, ...options }, look)).rejects.toThrow(
-      /entered `till`.*mayBreak/s,
-    );
+  ])('fails if it %s', async (_, options, look) => {
+    await expect(property(unlocked, options, look)).rejects.toThrow(/entered `till`.*mayBreak/s);
   });
 });
 
 describe('a check of the test', () => {
   const code: ClientFunction = (_, { report }) => report('up');
 
-  it("is a warning if it replaces Zabsim's check, and fails an explicit test", async () => {
-    const checks: Options['checks'] = { 'only-once': (reports) => reports.length < 9 };
-    expect(await judged(code, { ...STRICT, checks })).toMatchObject(
-      warns(/replaces Zabsim's check.*explicit/),
-    );
-    await expect(judged(code, { ...EXPLICIT, checks })).rejects.toThrow('replaces');
-    await expect(property(() => code, { ...EXPLICIT, checks })).rejects.toThrow('replaces');
+  it('may not replace a check of Zabsim', async () => {
+    const checks = { 'only-once': () => true };
+    await expect(judged(code, { checks })).rejects.toThrow('Zabsim has a promise `only-once` itself');
+    await expect(judged(code, { endChecks: checks })).rejects.toThrow('another promise or check `only-once`');
   });
 
   it('may be named in `mayBreak`, which refuses a name that nothing has', async () => {
     const checks: Options['checks'] = { 'few-reports': (reports) => reports.length < 9 };
-    const saying = (mayBreak: string) => judged(code, { ...EXPLICIT, checks, mayBreak });
+    const saying = (mayBreak: string) => judged(code, { checks, mayBreak, controls: false });
     await expect(saying('few-reports')).resolves.toMatchObject({ result: { verdict: 'kept' } });
     await expect(saying('mutual-exclusoin')).rejects.toThrow('did you mean `mutual-exclusion`?');
   });

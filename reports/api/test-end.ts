@@ -1,0 +1,84 @@
+/** Lets Zabsim fail a test at its end, for what the test has left undone. Each test runner has another way to do that. */
+import { asError } from '../../sim/kernel/errors.ts';
+import { runningTask, type VitestTask } from './matchers/property.ts';
+
+type Duty = () => Promise<void> | void;
+
+export interface TestEnd {
+  /** Fails the test at its end with this message, unless the returned function is called before. */
+  failWith(message: () => string): () => void;
+  /** Does the work at the end of the test, which fails if the work throws. Later work replaces that with its key. */
+  defer(key: string, work: Duty): void;
+}
+
+/** The end of the test that runs now. Without Vitest and Jest, as under `node --test`, that is the end of the process. */
+export function endOfTest(): TestEnd {
+  const task = runningTask();
+  if (task !== undefined) return endWith(dutiesOfTask(task));
+  return 'JEST_WORKER_ID' in process.env && 'expect' in globalThis ? END_IN_JEST : endWith(dutiesOfProcess());
+}
+
+const endWith = (duties: Map<unknown, Duty>): TestEnd => ({
+  failWith(message) {
+    duties.set(message, () => {
+      throw new Error(message());
+    });
+    return () => void duties.delete(message);
+  },
+  defer: (key, work) => void duties.set(key, work),
+});
+
+const DUTIES = new WeakMap<object, Map<unknown, Duty>>();
+
+/** The duties of a test or of the process. The first call arranges with `atEnd` that they are done. */
+function dutiesOf(owner: object, atEnd: (doAll: () => Promise<void>) => void): Map<unknown, Duty> {
+  const known = DUTIES.get(owner);
+  if (known !== undefined) return known;
+  const duties = new Map<unknown, Duty>();
+  DUTIES.set(owner, duties);
+  atEnd(async () => {
+    DUTIES.delete(owner);
+    for (const duty of duties.values()) await duty();
+  });
+  return duties;
+}
+
+const NO_TIME_LIMIT = 0;
+
+/** A test that has failed by itself gets no second error. */
+const dutiesOfTask = (task: VitestTask): Map<unknown, Duty> =>
+  dutiesOf(task, (doAll) =>
+    task.context?.onTestFinished?.(() => {
+      if (task.result?.state === 'fail') DUTIES.get(task)?.clear();
+      return doAll();
+    }, NO_TIME_LIMIT),
+  );
+
+const dutiesOfProcess = (): Map<unknown, Duty> =>
+  dutiesOf(process, (doAll) => process.once('beforeExit', () => void doAll().catch(failProcess)));
+
+function failProcess(error: unknown): void {
+  process.stderr.write(`Zabsim: ${asError(error).message}\n`);
+  process.exitCode = 1;
+}
+
+/** Jest fails a test with the `suppressedErrors` of its `expect` (jestAdapter of jest-circus), but calls no hook. */
+const END_IN_JEST: TestEnd = {
+  failWith(message) {
+    const { suppressedErrors } = (Reflect.get(globalThis, 'expect') as JestExpect).getState();
+    // The message is made only if Jest prints it, because that saves a failure file.
+    const error = Object.defineProperties(new Error(), {
+      message: { get: message },
+      stack: { get: message },
+    });
+    suppressedErrors.push(error);
+    return () => {
+      if (suppressedErrors.includes(error)) suppressedErrors.splice(suppressedErrors.indexOf(error), 1);
+    };
+  },
+  defer: () => undefined,
+};
+
+interface JestExpect {
+  getState(): { readonly suppressedErrors: Error[] };
+}
