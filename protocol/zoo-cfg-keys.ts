@@ -8,10 +8,18 @@ type Use =
   | 'simulated'
   /** No client and no other server could notice a difference: logs, metrics, sizes of thread pools. */
   | 'no effect'
-  /** A real ensemble may do something else. `instead`: what the simulation does. */
-  | { readonly instead: string; readonly unless?: string; readonly only?: string }
+  /** A real ensemble may do something else. `instead` says what the simulation does. */
+  | Difference
   /** ZooKeeper ignores it in a zoo.cfg. `write`: what has the intended effect. */
   | { readonly write: string };
+
+interface Difference {
+  readonly instead: string;
+  readonly unless?: string;
+  readonly only?: string;
+  /** It changes who serves after a failure, or when. So a run without it does not show how long clients wait. */
+  readonly decidesWaits?: true;
+}
 
 /** Real servers in lockstep get the user's line, if the value and the jars fit. */
 interface PassedOn {
@@ -41,6 +49,7 @@ const unless = (usual: string, instead: string): ZooCfgKey => ({ use: { unless: 
 /** Only this value makes a difference. */
 const only = (value: string, instead: string): ZooCfgKey => ({ use: { only: value, instead } });
 const always = (instead: string): ZooCfgKey => ({ use: { instead } });
+const deciding = (use: Difference): ZooCfgKey => ({ use: { ...use, decidesWaits: true } });
 const write = (right: string): ZooCfgKey => ({ use: { write: right } });
 const int = (key: ZooCfgKey): ZooCfgKey => ({ ...key, type: 'int' });
 const long = (key: ZooCfgKey): ZooCfgKey => ({ ...key, type: 'long' });
@@ -86,20 +95,29 @@ const OTHER_KEYS: Readonly<Record<string, ZooCfgKey>> & Partial<Record<OwnKey, n
   dynamicConfigFile: SIMULATED,
   version: unless('0', 'the configuration of the ensemble has version 0'),
   peerType: NO_EFFECT, // The server lines decide.
-  oraclePath: always('there is no oracle'),
-  observerMasterPort: passed(int(unless('0', 'observers connect to the leader')), SINCE_3_6),
+  oraclePath: deciding({ instead: 'there is no oracle' }),
+  observerMasterPort: passed(
+    int(deciding({ unless: '0', instead: 'observers connect to the leader' })),
+    SINCE_3_6,
+  ),
   'observerMaster.sizeLimit': passed(NO_EFFECT, SINCE_3_6),
   'follower.skipLearnerRequestToNextProcessor': NO_EFFECT, // Only for the learners of an observer master.
-  'multiAddress.enabled': boolean(only('true', 'each server has one address')),
+  'multiAddress.enabled': boolean(deciding({ only: 'true', instead: 'each server has one address' })),
   'multiAddress.reachabilityCheckEnabled': boolean(NO_EFFECT),
   'multiAddress.reachabilityCheckTimeoutMs': int(NO_EFFECT),
 
   // times
   electionAlg: NO_EFFECT, // Only one value is valid.
-  quorumCnxnTimeoutMs: unless('-1', 'election connections have a timeout of syncLimit ticks'),
+  quorumCnxnTimeoutMs: deciding({
+    unless: '-1',
+    instead: 'election connections have a timeout of syncLimit ticks',
+  }),
   'quorum.cnxn.threads.size': passed(int(NO_EFFECT)),
   maxTimeToWaitForEpoch: write('leader.maxTimeToWaitForEpoch'),
-  'observer.reconnectDelayMs': passed(unless('0', 'an observer connects to the leader at once'), SINCE_3_6),
+  'observer.reconnectDelayMs': passed(
+    deciding({ unless: '0', instead: 'an observer connects to the leader at once' }),
+    SINCE_3_6,
+  ),
   tcpKeepAlive: only('true', 'connections between servers are not probed'),
   clientTcpKeepAlive: only('true', 'connections to clients are not probed'),
   'nio.sessionlessCnxnTimeout': unless('10000', 'a connection without a session is closed after 10 s'),
@@ -123,7 +141,7 @@ const OTHER_KEYS: Readonly<Record<string, ZooCfgKey>> & Partial<Record<OwnKey, n
   'commitProcessor.maxReadBatchSize': passed(unless('-1', ONE_THREAD), SINCE_3_6),
   'commitProcessor.maxCommitBatchSize': passed(unless('1', ONE_THREAD), SINCE_3_6),
   'commitProcessor.shutdownTimeout': NO_EFFECT,
-  leaderServes: passed(only('no', 'the leader has clients too')),
+  leaderServes: passed(deciding({ only: 'no', instead: 'the leader has clients too' })),
   forward_learner_requests_to_commit_processor_disabled: only(
     'true',
     "the leader's commit processor sees the requests of learners; the release ZABSIM-6 has the difference",
@@ -135,7 +153,10 @@ const OTHER_KEYS: Readonly<Record<string, ZooCfgKey>> & Partial<Record<OwnKey, n
   'learner.closeSocketAsync': passed(NO_EFFECT, SINCE_3_7), // To close a simulated connection takes no time.
   'leader.closeSocketAsync': passed(NO_EFFECT, SINCE_3_7),
   'leader.ackLoggingFrequency': NO_EFFECT,
-  forceSnapshotSync: only('true', 'a learner gets a snapshot only if txns are not enough'),
+  forceSnapshotSync: deciding({
+    only: 'true',
+    instead: 'a learner gets a snapshot only if txns are not enough',
+  }),
   'leader.maxConcurrentSnapSyncs': passed(
     unless('10', 'any number of observers synchronize at the same time'),
     SINCE_3_6,
@@ -175,7 +196,10 @@ const OTHER_KEYS: Readonly<Record<string, ZooCfgKey>> & Partial<Record<OwnKey, n
   secureClientPortAddress: NO_EFFECT,
   clientPortListenBacklog: int(unless('-1', '51 connections can wait to be accepted')),
   maxCnxns: passed(unless('0', 'only the connections of one host are limited'), SINCE_3_6),
-  connection_throttle_tokens: passed(unless('0', 'connections are not throttled'), SINCE_3_6),
+  connection_throttle_tokens: passed(
+    deciding({ unless: '0', instead: 'connections are not throttled' }),
+    SINCE_3_6,
+  ),
   connectionMaxTokens: write('connection_throttle_tokens'),
   'connection_throttle_*': passed(NO_EFFECT, SINCE_3_6), // These need connection_throttle_tokens.
   connectionTokenFillTime: write('connection_throttle_fill_time'),

@@ -1,13 +1,15 @@
 import { existingRelease } from '../../scenarios/format/existing-release.ts';
+import type { Review } from '../../scenarios/format/zoo-cfg/objections.ts';
 import type { Problem } from '../../scenarios/io/problem.ts';
 import {
   type CheckedFile,
   checkFile,
   type CheckOptions,
-  mayNotStart,
+  reviewOfFile,
 } from '../../scenarios/load/check-file.ts';
-import { checkedFileJson } from '../formats/command-json.ts';
-import { checkedFilesText, checkedFileText, strictFailureText } from '../text/check-text.ts';
+import { isGreen } from '../../scenarios/series/green.ts';
+import { checkedFileJson, reviewJson } from '../formats/command-json.ts';
+import { checkedFilesText, checkedFileText, reviewText } from '../text/check-text.ts';
 import { problemsText } from '../text/problem-text.ts';
 import type { CommandLineDeps } from './deps.ts';
 import { ExitStatus } from './exit-status.ts';
@@ -17,6 +19,8 @@ import { deploymentsAmong } from '../../scenarios/format/loader.ts';
 export interface CheckFlags extends CheckOptions {
   readonly json?: boolean;
   readonly strict?: boolean;
+  /** The path of the team's statement. The add-on `deployments` reads it. */
+  readonly statement?: string;
 }
 
 /** The result of `zabsim check` for one file. */
@@ -26,19 +30,23 @@ export interface FileReport {
   readonly output: string;
   readonly problems: readonly Problem[];
   readonly warnings: readonly Problem[];
-  readonly failsStrict?: boolean;
+  readonly review: Review;
   readonly isZooCfg?: boolean;
-  readonly isPartlyRead?: boolean;
 }
 
-export const fileReport = (name: string, checked: CheckedFile, { json }: CheckFlags): FileReport => ({
-  name,
-  output: json ? checkedFileJson(name, checked) : checkedFileText(name, checked),
-  problems: checked.problems,
-  warnings: checked.warnings,
-  failsStrict: mayNotStart(checked),
-  isZooCfg: checked.kind === 'zooCfg',
-});
+export function fileReport(name: string, checked: CheckedFile, flags: CheckFlags): FileReport {
+  const review = reviewOfFile(checked, flags.exceptions);
+  return {
+    name,
+    output: flags.json
+      ? checkedFileJson(name, checked, reviewJson(review, flags.strict))
+      : checkedFileText(name, checked),
+    problems: checked.problems,
+    warnings: checked.warnings,
+    review,
+    isZooCfg: checked.kind === 'zooCfg',
+  };
+}
 
 /**
  * `zabsim check`: reads scenarios and zoo.cfg files and reports their mistakes, but runs nothing. An add-on passes
@@ -57,21 +65,18 @@ export async function checkFiles(
   const names = scenariosIn(deps, given, (file) => deploymentsAmong([file], inputFiles).length > 0);
   const reports =
     checkAll?.(names) ?? names.map((name) => fileReport(name, checkFile(name, flags, inputFiles), flags));
-  for (const { output, problems, warnings } of reports) {
+  for (const { name, output, problems, warnings, review } of reports) {
     if (!json) stderr.write(problemsText(problems) + problemsText(warnings, 'warning'));
     stdout.write(output);
+    if (!json) stderr.write(reviewText(name, review, flags));
   }
   if (reports.filter(({ isZooCfg }) => isZooCfg).length > 1 && !json)
     stderr.write(
       'note: each file was checked alone. To compare the files of one ensemble, join their names with commas.\n',
     );
   const wrong = reports.filter(({ problems }) => problems.length > 0).length;
-  const failed = reports.filter(({ failsStrict }) => failsStrict).map(({ name }) => name);
-  if (strict && wrong === 0 && failed.length > 0) {
-    if (!json) stderr.write(strictFailureText(failed));
-    return ExitStatus.FAILED;
-  }
-  const partlyRead = reports.filter(({ isPartlyRead }) => isPartlyRead).length;
-  if (reports.length > 1 && !json) stdout.write(checkedFilesText(reports.length, wrong, partlyRead));
-  return wrong === 0 ? ExitStatus.PASSED : ExitStatus.USAGE;
+  const red = reports.filter(({ review }) => !isGreen(review, strict)).length;
+  if (reports.length > 1 && !json) stdout.write(checkedFilesText(reports.length, wrong, red));
+  if (wrong > 0) return ExitStatus.USAGE;
+  return red > 0 ? ExitStatus.FAILED : ExitStatus.PASSED;
 }

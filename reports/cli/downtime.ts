@@ -1,11 +1,15 @@
-import { type Failure, isOfDisk } from '../../scenarios/downtime/failures.ts';
+import type { Failure } from '../../scenarios/downtime/failures.ts';
 import { type DowntimeOptions, type LoadedSetup, loadSetup } from '../../scenarios/downtime/setup.ts';
 import { type Row, simulateRow } from '../../scenarios/downtime/table.ts';
 import { writeScenario } from '../../scenarios/format/scenario.ts';
+import type { Exceptions } from '../../scenarios/format/zoo-cfg/objections.ts';
 import { UsageError } from '../../scenarios/io/errors.ts';
 import { isGreen } from '../../scenarios/series/green.ts';
-import { neverEnds, withStart } from '../../scenarios/downtime/start.ts';
+import { reviewOfTable } from '../../scenarios/downtime/review.ts';
+import { withStart } from '../../scenarios/downtime/start.ts';
 import { downtimeJson } from '../formats/downtime-json.ts';
+import { reviewJson } from '../formats/command-json.ts';
+import { reviewText } from '../text/check-text.ts';
 import { printable } from '../text/display-width.ts';
 import { describedPlan, type DowntimeTable, downtimeText, failureTitle } from '../text/downtime-text.ts';
 import { problemsText } from '../text/problem-text.ts';
@@ -25,9 +29,11 @@ export interface DowntimeFlags extends DowntimeOptions {
   readonly save?: string;
   /** The file for the page with the overview. */
   readonly report?: string;
-  /** This flag and the next two belong to `--to`, and are refused without it. */
-  readonly toRelease?: string | undefined;
+  /** The path of the team's statement. The add-on `deployments` reads it, and adds `exceptions` and `stated`. */
   readonly statement?: string | undefined;
+  readonly exceptions?: Exceptions | undefined;
+  /** This flag and the next belong to `--to`, and are refused without it. */
+  readonly toRelease?: string | undefined;
   readonly credentials?: string;
 }
 
@@ -42,7 +48,7 @@ export async function showDowntime(
   return unlessInterrupted(deps, async () => {
     const loaded = await loadStarted(deps, file, options);
     const rows = await simulateRows(deps, loaded, options);
-    return reportTable(deps, { file, setup: loaded.setup, seeds: options.seeds, rows }, options);
+    return reportTable(deps, { file, ...loaded, seeds: options.seeds, rows }, options);
   });
 }
 
@@ -75,7 +81,6 @@ export async function loadStarted(
 ): Promise<LoadedSetup> {
   if (options.toRelease !== undefined)
     throw new UsageError('--to-release needs --to, which may name the same file');
-  if (options.statement !== undefined) throw new UsageError('--statement needs --to');
   const loaded = loadSetup(file, options, await deps.inputFiles());
   return {
     ...loaded,
@@ -104,13 +109,17 @@ export const positionText = ({ setup, failures }: LoadedSetup, failure: Failure)
 
 export async function reportTable(
   deps: CommandLineDeps,
-  table: DowntimeTable,
+  table: DowntimeTable & Pick<LoadedSetup, 'warnings'>,
   options: DowntimeFlags,
 ): Promise<ExitStatus> {
   const { json = false, save, strict, report: path } = options;
-  deps.stdout.write(json ? downtimeJson(table) : downtimeText(table, tableStyle(deps)));
+  const review = reviewOfTable(table, options.exceptions);
+  deps.stdout.write(
+    json ? downtimeJson(table, reviewJson(review, strict)) : downtimeText(table, tableStyle(deps)),
+  );
+  if (!json) deps.stderr.write(reviewText(table.file, review, options));
   if (save !== undefined) saveScenarios(deps, table, save);
-  const status = statusOf(deps, table, strict);
+  const status = isGreen(review, strict) ? ExitStatus.PASSED : ExitStatus.FAILED;
   if (path === undefined) return status;
   const { downtimePage } = await import('./downtime-page.ts');
   const html = await downtimePage(deps, table, status === ExitStatus.FAILED);
@@ -118,20 +127,6 @@ export async function reportTable(
   page.write(html);
   page.close();
   return status;
-}
-
-function statusOf(deps: CommandLineDeps, table: DowntimeTable, strict: boolean | undefined): ExitStatus {
-  // Writes lost in disk failures do not fail the command, so that a file that passed in older versions still passes.
-  const losesWrites = table.rows.some(
-    ({ failure, figures, real }) =>
-      !isOfDisk(failure) && figures.runsWithLostWrites + (real?.runsWithLostWrites ?? 0) > 0,
-  );
-  const { failedStart, assumed = [] } = table.setup;
-  if (losesWrites || neverEnds(failedStart)) return ExitStatus.FAILED;
-  if (isGreen({ outcome: failedStart || assumed.length > 0 ? 'notTested' : 'held' }, strict))
-    return ExitStatus.PASSED;
-  deps.stderr.write('With --strict, this fails, because a part of the file was not read or not run.\n');
-  return ExitStatus.FAILED;
 }
 
 function saveScenarios(deps: CommandLineDeps, { setup, rows }: DowntimeTable, folder: string): void {

@@ -1,4 +1,6 @@
 /** The JSON of `zabsim check`, `zabsim history` and `zabsim why`. Fields may be added, never renamed. */
+import type { Review } from '../../scenarios/format/zoo-cfg/objections.ts';
+import { whyRed } from '../../scenarios/series/green.ts';
 import { interval, probability, type Estimate } from '../../scenarios/explain/why/estimate.ts';
 import { shapeOf, type Explanation } from '../../scenarios/explain/why/explain.ts';
 import type { DefectRecord } from '../../scenarios/history/catalogue/record.ts';
@@ -14,6 +16,12 @@ export function checkedFileJson(file: string, checked: CheckedFile, additions?: 
   const { problems, warnings } = checked;
   return `${JSON.stringify({ file, ...contentsJson(checked), ...additions, problems, warnings })}\n`;
 }
+
+/** The answer of `check` or `downtime` about a configuration. */
+export const reviewJson = (review: Review, isStrict?: boolean): object => ({
+  ...fields(review, 'outcome', 'toState'),
+  ...whyRed(review, isStrict),
+});
 
 function contentsJson(checked: CheckedFile): object {
   if (checked.kind === 'zooCfg') {

@@ -7,7 +7,10 @@ import { scenarioNames } from '../../sim/plan/text/names.ts';
 import { awayText, type DowntimeTable, failureTitle } from '../text/downtime-text.ts';
 
 /** One line of JSON. */
-export function downtimeJson({ file, setup, seeds, rows, realRelease }: DowntimeTable): string {
+export function downtimeJson(
+  { file, setup, seeds, rows, realRelease }: DowntimeTable,
+  answer?: object,
+): string {
   const { ensemble, release, data } = setup.plan;
   const nameOf = scenarioNames(ensemble.servers, []);
   const sessions = setup.sessionsMs.map((askedMs) => ({
@@ -34,7 +37,7 @@ export function downtimeJson({ file, setup, seeds, rows, realRelease }: Downtime
   const { failedStart } = setup;
   const isStartUnknown = failedStart?.isCutOff;
   const neverStarts = failedStart && !isStartUnknown ? awayText(failedStart) : undefined;
-  return `${JSON.stringify({ file, release, realRelease, seeds: seeds.text, data, assumed: setup.assumed, neverStarts, isStartUnknown, sessions, strandedLibraries: setup.stranded, failures })}\n`;
+  return `${JSON.stringify({ file, ...answer, release, realRelease, seeds: seeds.text, data, assumed: setup.assumed, neverStarts, isStartUnknown, sessions, strandedLibraries: setup.stranded, failures })}\n`;
 }
 
 const waitsJson = ({ runs, everybodyMs, clients }: Figures): object => ({ runs, everybodyMs, clients });

@@ -1,6 +1,13 @@
 import type { EnsembleConfig } from '../../protocol/config.ts';
 import { type Sid, sid as toSid } from '../../protocol/ids.ts';
-import { type CheckedFile, gigabytes, MEGABYTES_PER_SECOND } from '../../scenarios/load/check-file.ts';
+import {
+  type CheckedFile,
+  gigabytes,
+  MEGABYTES_PER_SECOND,
+  stopsServer,
+} from '../../scenarios/load/check-file.ts';
+import type { Review } from '../../scenarios/format/zoo-cfg/objections.ts';
+import { whyRed } from '../../scenarios/series/green.ts';
 import type { Problem } from '../../scenarios/io/problem.ts';
 import {
   clientPortOf,
@@ -11,12 +18,12 @@ import {
 import type { Survival } from '../../scenarios/format/zoo-cfg/survival.ts';
 import type { QuorumPeerConfig } from '../../scenarios/format/zoo-cfg/verdict.ts';
 import { groupBy } from '../../sim/kernel/get-or-add.ts';
-import { counted, cutList, duration, grouped, listed } from '../../sim/kernel/numbers.ts';
+import { counted, duration, grouped, listed } from '../../sim/kernel/numbers.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import { type CauseId, CAUSES } from '../../sim/catalogues/causes.ts';
-import { printable, shortened } from './display-width.ts';
+import { joinLines, printable, shortened } from './display-width.ts';
 import { tableLines } from './table.ts';
-import { BROKEN, KEPT } from './outcome-text.ts';
+import { BROKEN, KEPT, UNKNOWN } from './outcome-text.ts';
 
 /** What the text about a deployment has beyond the text about its zoo.cfg files. */
 export interface Additions {
@@ -46,18 +53,32 @@ export function checkedFileText(name: string, checked: CheckedFile, additions: A
   return zooCfgText(file, { ...loaded, config, zookeeper, files, warnings, survival, ...additions });
 }
 
-export function checkedFilesText(files: number, wrong: number, notRead: number): string {
+export function checkedFilesText(files: number, wrong: number, red: number): string {
   if (wrong > 0) return `${BROKEN} Errors in ${grouped(wrong)} of ${counted(files, 'file')}.\n`;
-  if (notRead > 0)
-    return `Parts of ${grouped(notRead)} of ${counted(files, 'file')} were not read. The rest has no error.\n`;
+  if (red > 0) return `${BROKEN} ${grouped(red)} of ${counted(files, 'file')} did not pass.\n`;
   return `${KEPT} No error in ${counted(files, 'file')}.\n`;
 }
 
-export const strictFailureText = (names: readonly string[]): string =>
-  `${BROKEN} --strict: the ensemble is not known to start with ${cutList(
-    names.map((name) => printable(name)),
-    5,
-  )}.\n`;
+/** Says why a configuration is red, and how a statement accepts that. Empty if it is green, or has errors. */
+export function reviewText(
+  name: string,
+  review: Review,
+  {
+    strict,
+    statement = 'a file for --statement',
+  }: { readonly strict?: boolean; readonly statement?: string | undefined },
+): string {
+  const { outcome, toState } = review;
+  if (whyRed(review, strict).failsStrict)
+    return joinLines([printable(`${BROKEN} ${name}: with --strict, advice fails too.`)]);
+  if (toState.length === 0) return '';
+  const answer = outcome === 'failed' ? `${BROKEN} ${name}: failed` : `${UNKNOWN} ${name}: not shown`;
+  const lines = [
+    `${answer}. If that is as you intend, say so in ${statement}:`,
+    ...toState.map((line) => `  ${line}`),
+  ];
+  return joinLines(lines.map((line) => printable(line)));
+}
 
 /** Counts what a plan contains. The keys serve both as plural nouns in the text and as fields of the JSON. */
 export const planContents = ({
@@ -108,14 +129,14 @@ export function obstacleText(who: string, warnings: readonly Problem[]): string 
     return `${who} cannot open all its ports, because one is used twice`;
   if (warnings.some(({ cause }) => cause === 'defect'))
     return `a known defect of ${who} keeps a server from serving`;
-  return undefined;
+  return warnings.some(stopsServer) ? `not all servers of ${who} can serve` : undefined;
 }
 
 function summary(read: AcceptedZooCfg): string {
   const { version, missingFlag, zookeeper, config, warnings } = read;
   const who = read.isReleaseUnknown ? 'ZooKeeper' : `ZooKeeper ${version}`;
   const obstacle = (read.obstacleText ?? obstacleText)(who, warnings);
-  if (obstacle !== undefined) return `${obstacle}: see the warnings.`;
+  if (obstacle !== undefined && read.survival?.servers !== -1) return `${obstacle}: see the warnings.`;
   const start = `${who} ${missingFlag === undefined ? '' : `needs ${missingFlag}, and then `}starts`;
   const losses = warnings.filter(({ cause }) => cause !== undefined && CAUSES[cause].harm === 'dataLost');
   const isWarned = losses.some(({ cause }) => cause !== read.expectedLoss);

@@ -8,6 +8,7 @@ import { duration, grouped } from '../../sim/kernel/numbers.ts';
 import { DEFAULT_SESSION_MS } from '../../sim/plan/new-client.ts';
 import { existingRelease } from '../format/existing-release.ts';
 import type { StatedServers } from '../format/zoo-cfg/zoo-cfg.ts';
+import { defectsShownBy } from '../format/zoo-cfg/known-defects.ts';
 import type { OwnFiles } from '../format/zoo-cfg/own-file.ts';
 import { type LoadedZooCfg, loadEnsemble, loadText } from '../format/loader.ts';
 import { Names, withShortHosts } from '../format/names.ts';
@@ -86,7 +87,9 @@ export function tryInput(path: string, options: DowntimeOptions, inputFiles: Inp
 export function loadSetup(path: string, options: DowntimeOptions, inputFiles: InputFiles): LoadedSetup {
   const input = tryInput(path, options, inputFiles);
   if (!('config' in input)) throw new BadInput(input.problems);
-  const { config, hosting, warnings } = input;
+  const { config, hosting, files } = input;
+  const defects = defectsShownBy(files).flatMap(({ warning }) => (warning.objection ? [warning] : []));
+  const warnings = [...defects, ...input.warnings];
   if (input.isRefused) throw new BadInput(input.conflicts);
   checkLimits(config, options);
   const hasPods = hosting?.hasPods ?? false;

@@ -8,6 +8,7 @@ import {
   settingDifferences,
 } from './zoo-cfg/compare-files.ts';
 import { conflictsOf } from './zoo-cfg/conflicts.ts';
+import { failing } from './zoo-cfg/objections.ts';
 import { risksOfSettings } from './zoo-cfg/risks.ts';
 import { type OwnFile, type OwnFiles, withOwners } from './zoo-cfg/own-file.ts';
 import { portsOpenedTwice } from './zoo-cfg/own-ports.ts';
@@ -149,10 +150,12 @@ export function asWhole(
   if (first === undefined || read.problems.length > 0) return { ...read, config: undefined };
   const files = withOwners([first, ...others]);
   const { problems, warnings } = conflictsIn(files);
+  const config = mergedConfig(files);
+  const isUnreachable = config.servers.every(({ clientPort }) => clientPort === 0);
   return {
     ...read,
     files,
-    config: mergedConfig(files),
+    config,
     conflicts: problems,
     warnings: [
       ...(problems.some(({ cause }) => cause === 'sharedPort') ? [] : files.flatMap(portsOpenedTwice)),
@@ -161,7 +164,9 @@ export function asWhole(
       ...memberDifferences(files),
       ...clientPortDifferences(files),
       ...settingDifferences(files),
-      ...read.warnings,
+      ...read.warnings.map((one) =>
+        isUnreachable && one.cause === 'noClientPort' ? failing(one.cause, one) : one,
+      ),
     ],
   };
 }

@@ -19,6 +19,8 @@ export interface Problem {
   readonly suggestion?: string;
   /** For a risky setting in a `zoo.cfg`: its id in the table of causes, which says what it does and what helps. */
   readonly cause?: CauseId;
+  /** Marks a warning that is more than advice, unless its `cause` says so already. A statement accepts its `name`. */
+  readonly objection?: Objection;
   /** Marks a warning that the simulation assumes something that your files do not say. */
   readonly isAssumption?: true;
   /** Marks a warning that a line of the `zoo.cfg` is not simulated, and takes effect only on real servers. */
@@ -32,6 +34,13 @@ export interface Problem {
   readonly exceedsJvm?: true;
   /** `clientPort` if no server has a client port, or `release` if an image tells no release. */
   readonly lacks?: 'clientPort' | 'release';
+}
+
+/** A reason why a configuration fails, or is not shown to work. */
+export interface Objection {
+  readonly outcome: 'failed' | 'notTested';
+  /** The one thing that it is about: a cause, a setting or a defect. */
+  readonly name: string;
 }
 
 /** With more mistakes than this, a file is not examined to its end. */

@@ -3,15 +3,17 @@ import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { versionIn, versionsWith } from '../../protocol/release/release.ts';
 import { duration } from '../../sim/kernel/numbers.ts';
-import type { CauseId } from '../../sim/catalogues/causes.ts';
+import { type CauseId, CAUSES } from '../../sim/catalogues/causes.ts';
 import { loadZooCfg, type LoadedZooCfg, type LoadResult } from '../format/loader.ts';
 import { versionsText } from '../history/defect-releases.ts';
 import { DISK } from '../io/files.ts';
 import { type Problem, toProblem } from '../io/problem.ts';
 import { defectsShownBy } from '../format/zoo-cfg/known-defects.ts';
 import { risksOfMachines, ownWildcards, WILDCARD_DEFECT } from '../format/zoo-cfg/risks.ts';
+import { type Exceptions, type Review, reviewOf } from '../format/zoo-cfg/objections.ts';
 import type { OwnFiles } from '../format/zoo-cfg/own-file.ts';
 import { type Survival, survivalOf } from '../format/zoo-cfg/survival.ts';
+import type { StatedServers } from '../format/zoo-cfg/zoo-cfg.ts';
 import { loadWithConfig, type SourceOptions } from './sources.ts';
 import type { InputFiles } from '../format/ensemble-reader.ts';
 import type { EnsembleConfig } from '../../protocol/config.ts';
@@ -19,6 +21,9 @@ import type { EnsembleConfig } from '../../protocol/config.ts';
 export interface CheckOptions extends Pick<SourceOptions, 'config' | 'release'> {
   /** Options of the JVM of a server: `-Djute.maxbuffer=4194304`. */
   readonly jvmFlags?: string;
+  /** These two are from the team's statement. */
+  readonly stated?: StatedServers | undefined;
+  readonly exceptions?: Exceptions | undefined;
 }
 
 interface Findings {
@@ -46,14 +51,25 @@ const HIDES_SURVIVAL: ReadonlySet<CauseId> = new Set([
   'sharedPort',
 ]);
 
-export const leavesStartOpen = ({ isAssumption, cause }: Problem): boolean =>
-  isAssumption === true || (cause !== undefined && HIDES_SURVIVAL.has(cause));
+/** A warning without a cause fails a file only if it keeps a server from running. */
+export const stopsServer = ({ cause, objection }: Problem): boolean =>
+  cause === undefined && objection?.outcome === 'failed';
 
-/** Whether a file without an error fails `--strict`: its ensemble never starts, or it is unknown whether it does. */
-export function mayNotStart(checked: CheckedFile): boolean {
-  if (checked.kind !== 'zooCfg') return checked.warnings.some(leavesStartOpen);
-  const { survival, loaded } = checked;
-  return survival === undefined || survival.servers < 0 || loaded.missingFlag !== undefined;
+/** Undefined if a warning leaves open which servers run. Weights that allow no quorum leave nothing open. */
+export function survivalDespite(warnings: readonly Problem[], config: EnsembleConfig): Survival | undefined {
+  const survival = survivalOf(config);
+  const isOpen = warnings.some((one) => stopsServer(one) || (one.cause && HIDES_SURVIVAL.has(one.cause)));
+  return isOpen && survival.servers >= 0 ? undefined : survival;
+}
+
+export function reviewOfFile(checked: CheckedFile, exceptions?: Exceptions): Review {
+  const { kind, loaded, problems, warnings } = checked;
+  if (problems.length > 0) return { outcome: 'failed', hasDoubts: false, toState: [] };
+  // A scenario may be about the loss of data, and then its expectations say so.
+  const counts = ({ cause }: Problem): boolean => cause === undefined || CAUSES[cause].harm !== 'dataLost';
+  if (kind === 'scenario') return reviewOf(warnings.filter(counts), exceptions);
+  const unseenFlag = { outcome: 'notTested', name: 'multiAddress.enabled' } as const;
+  return reviewOf(warnings, exceptions, loaded.missingFlag === undefined ? [] : [unseenFlag]);
 }
 
 export function checkFile(name: string, options: CheckOptions, files: InputFiles): CheckedFile {
@@ -82,8 +98,7 @@ export function checkZooCfg(name: string, loaded: LoadedZooCfg, { release }: Che
     ...risksOfAddresses(files, config, versionIn(release)),
     ...snapshotWarnings(name, loaded),
   ];
-  const survival = warnings.some(leavesStartOpen) ? undefined : survivalOf(config);
-  return { kind: 'zooCfg', loaded, problems, warnings, survival };
+  return { kind: 'zooCfg', loaded, problems, warnings, survival: survivalDespite(warnings, config) };
 }
 
 export const risksOfAddresses = (

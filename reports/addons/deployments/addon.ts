@@ -14,4 +14,11 @@ export const deployments: Addon = {
     refuseOptionsOfReal(options);
     return import('./change.ts').then(({ showChange }) => showChange);
   },
+
+  async around(_deps, { options }, command) {
+    if (!('statement' in options) || typeof options.statement !== 'string') return command(options);
+    const { loadStatement } = await import('../../../scenarios/addons/deployments/change/statement.ts');
+    const statement = loadStatement(options.statement);
+    return command({ ...options, stated: statement.servers, exceptions: statement });
+  },
 };

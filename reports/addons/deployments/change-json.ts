@@ -23,7 +23,7 @@ function givenIn({ given, isIdle }: ChangeReport): Tried | undefined {
 }
 
 /** One line of JSON. */
-export function changeJson(report: ChangeReport): string {
+export function changeJson(report: ChangeReport, answer?: object): string {
   const { change, offered, rejected, mistakes, hurdles } = report;
   const given = givenIn(report);
   const nameOf = namesIn(change);
@@ -55,7 +55,7 @@ export function changeJson(report: ChangeReport): string {
     realRelease: report.realRelease,
     seeds: report.seeds.text,
     verdict: verdictOf(report),
-    failsStrict: report.failsStrict,
+    ...answer,
     stops: change.after.deployment && namesOfStopped(change),
     toState: linesToState(report),
     errors: [...mistakes, ...hurdles],

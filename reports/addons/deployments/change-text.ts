@@ -38,7 +38,6 @@ import { withheldTexts } from '../java/text/settings-text.ts';
 export interface ChangeReport extends Rehearsal {
   readonly seeds: Seeds;
   readonly realRelease?: string;
-  readonly failsStrict?: true;
 }
 
 export function changeText(report: ChangeReport, style: TableStyle): string {
@@ -126,8 +125,7 @@ function headline(report: ChangeReport): string {
   if (verdict === 'safe' && report.isIdle)
     return `✔ The change from ${files} is safe: no server stops, and nothing that a server reads changes.`;
   if (verdict === 'safe') return `✔ The change from ${files} is safe, whichever server leads.`;
-  if (verdict === 'unknown')
-    return `? It is unknown whether the change from ${files} is safe: see below.${report.failsStrict ? ' With --strict, that fails.' : ''}`;
+  if (verdict === 'unknown') return `? It is unknown whether the change from ${files} is safe: see below.`;
   const runs = allRuns(given);
   const ofRuns =
     figuresOf(runs).troubles.length > 0

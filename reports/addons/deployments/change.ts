@@ -10,7 +10,7 @@ import {
   verdictOf,
 } from '../../../scenarios/addons/deployments/change/rehearsal.ts';
 import { isInLockstep } from '../../../scenarios/addons/java/servers/servers.ts';
-import { isGreen } from '../../../scenarios/series/green.ts';
+import { isGreen, whyRed } from '../../../scenarios/series/green.ts';
 import { writeScenario } from '../../../scenarios/format/scenario.ts';
 import { UsageError } from '../../../scenarios/io/errors.ts';
 import { duration } from '../../../sim/kernel/numbers.ts';
@@ -105,17 +105,17 @@ async function simulate(deps: CommandLineDeps, change: Change, { seeds }: Option
 
 const OUTCOMES = { safe: 'held', unsafe: 'failed', unknown: 'notTested' } as const;
 
-function report(deps: CommandLineDeps, given: ChangeReport, options: Options): ExitStatus {
-  const { json = false, save, strict } = options;
-  const outcome = OUTCOMES[verdictOf(given)];
-  const found: ChangeReport =
-    outcome === 'notTested' && !isGreen({ outcome }, strict) ? { ...given, failsStrict: true } : given;
-  deps.stdout.write(json ? changeJson(found) : changeText(found, tableStyle(deps)));
+function report(deps: CommandLineDeps, found: ChangeReport, options: Options): ExitStatus {
+  const { json = false, save } = options;
+  const outcome = OUTCOMES[verdictOf(found)];
+  deps.stdout.write(
+    json ? changeJson(found, { outcome, ...whyRed({ outcome }) }) : changeText(found, tableStyle(deps)),
+  );
   if (save !== undefined) {
     saveWorstRun(deps, found.given, joinPath(save, 'change.yaml'), options);
     if (found.offered) saveWorstRun(deps, found.offered, joinPath(save, 'instead.yaml'), options);
   }
-  return outcome === 'failed' || found.failsStrict ? ExitStatus.FAILED : ExitStatus.PASSED;
+  return isGreen({ outcome }) ? ExitStatus.PASSED : ExitStatus.FAILED;
 }
 
 /** A problem of real servers comes first. Its scenario has their credentials, and its command their jars. */

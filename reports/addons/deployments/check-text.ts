@@ -10,7 +10,8 @@ import {
   zooCfgText,
 } from '../../../scenarios/addons/deployments/read/zoo-cfgs.ts';
 import type { Problem } from '../../../scenarios/io/problem.ts';
-import type { CheckedZooCfg } from '../../../scenarios/load/check-file.ts';
+import { unreadPartIn } from '../../../scenarios/format/zoo-cfg/objections.ts';
+import { type CheckedZooCfg, stopsServer } from '../../../scenarios/load/check-file.ts';
 import { grouped } from '../../../sim/kernel/numbers.ts';
 import { checkedFileText, obstacleText } from '../../text/check-text.ts';
 import { printable, shortened } from '../../text/display-width.ts';
@@ -26,7 +27,8 @@ export function deploymentText(name: string, checked: CheckedZooCfg, deployment:
   const start = `${printable(name)}: this is ${FORMS[deployment.form]}`;
   const remarks = developmentLines(deployment, checked.warnings);
   if (deployment.declined.length > 0) return '';
-  if (deployment.notRead.length > 0 && !conflicts.some(({ cause }) => cause)) {
+  const isBroken = conflicts.some(({ cause }) => cause) || checked.warnings.some(stopsServer);
+  if (checked.warnings.some(unreadPartIn) && !isBroken) {
     const unknown = `${start} of which a part was not read, so it is unknown how its servers run. That part may change the other findings.`;
     return `${[unknown, ...remarks].join('\n')}\n`;
   }

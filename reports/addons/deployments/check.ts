@@ -1,17 +1,15 @@
-import {
-  type CheckedInput,
-  checkTogether,
-  hindersContainers,
-} from '../../../scenarios/addons/deployments/check.ts';
+import { ZOO_CFG_WORDS } from '../../../scenarios/addons/deployments/change/gaps.ts';
+import { type CheckedInput, checkTogether } from '../../../scenarios/addons/deployments/check.ts';
 import type { Deployment } from '../../../scenarios/addons/deployments/read/deployment.ts';
 import { knownId, mebibytes } from '../../../scenarios/addons/deployments/read/findings.ts';
 import type { DeployedServer } from '../../../scenarios/addons/deployments/read/server.ts';
 import { mergedByMessage, zooCfgText } from '../../../scenarios/addons/deployments/read/zoo-cfgs.ts';
-import { mayNotStart } from '../../../scenarios/load/check-file.ts';
+import { reviewOf } from '../../../scenarios/format/zoo-cfg/objections.ts';
+import { reviewOfFile } from '../../../scenarios/load/check-file.ts';
 import { checkFiles, type CheckFlags, fileReport, type FileReport } from '../../cli/check.ts';
 import type { CommandLineDeps } from '../../cli/deps.ts';
 import type { ExitStatus } from '../../cli/exit-status.ts';
-import { checkedFileJson } from '../../formats/command-json.ts';
+import { checkedFileJson, reviewJson } from '../../formats/command-json.ts';
 import { fields } from '../../formats/json.ts';
 import { deploymentText, derivedFilesText, partText, shownWarnings } from './check-text.ts';
 
@@ -28,24 +26,24 @@ export const checkWithDeployments = (
   checkFiles(deps, given, flags, (names) => checkTogether(names, flags).map((one) => reportOf(one, flags)));
 
 function reportOf({ name, checked, deployment, isPart }: CheckedInput, flags: Flags): FileReport {
-  // A scenario can name a deployment too.
-  const failsStrict = mayNotStart(checked) || checked.warnings.some(hindersContainers);
-  if (deployment === undefined || checked.kind === 'scenario')
-    return { ...fileReport(name, checked, flags), failsStrict };
+  if (deployment === undefined || checked.kind === 'scenario') return fileReport(name, checked, flags);
   if (isPart) {
-    const findings = { problems: [], warnings: [] };
-    const json = `${JSON.stringify({ file: name, form: deployment.form, containers: [], ...findings })}\n`;
-    return { name, output: flags.json ? json : partText(name), ...findings };
+    const [findings, review] = [{ problems: [], warnings: [] }, reviewOf([])];
+    const json = { file: name, form: deployment.form, containers: [], ...reviewJson(review), ...findings };
+    return { name, output: flags.json ? `${JSON.stringify(json)}\n` : partText(name), review, ...findings };
   }
+  const review = deployment.servers.some(({ declined }) => declined)
+    ? ({ outcome: 'notTested', hasDoubts: false, toState: [ZOO_CFG_WORDS] } as const)
+    : reviewOfFile(checked, flags.exceptions);
+  const json = { ...deploymentJson(deployment), ...reviewJson(review, flags.strict) };
   const text = (): string =>
     flags.print ? derivedFilesText(deployment) : deploymentText(name, checked, deployment);
   return {
     name,
-    output: flags.json ? checkedFileJson(name, checked, deploymentJson(deployment)) : text(),
+    output: flags.json ? checkedFileJson(name, checked, json) : text(),
     problems: checked.problems,
     warnings: shownWarnings(deployment, checked.warnings),
-    failsStrict,
-    isPartlyRead: deployment.notRead.length > 0,
+    review,
   };
 }
 

@@ -19,6 +19,8 @@ import {
   timeOption,
 } from '../../cli/shared-options.ts';
 
+const NO_ADVICE = ['--strict', 'changes nothing here, because this command has no advice to give'] as const;
+
 export const serve = (command: Command): Command =>
   command
     .argument('[scenario]', `${SCENARIO}; by default an ensemble whose network and disks take no time`)
@@ -50,7 +52,7 @@ export const serve = (command: Command): Command =>
     )
     .option('--speed <n>', 'virtual seconds per real second', wholeNumber(1), 1)
     .option('--tape <file>', 'record what the clients do, for `zabsim replay` and `zabsim view`')
-    .option('--strict', 'at the end, fail if a promise or check is broken, or if a check was not tested');
+    .option(...NO_ADVICE);
 
 export const control = (command: Command): Command =>
   command
@@ -72,10 +74,7 @@ export const control = (command: Command): Command =>
       '--host <address>',
       `the address of the ensemble; by default that in ZABSIM_CONTROL, or else ${DEFAULT_HOST}`,
     )
-    .option(
-      '--strict',
-      'with `promises`: fail if a promise or check is broken, or if a check was not tested',
-    );
+    .option(...NO_ADVICE);
 
 export const hunt = (command: Command): Command =>
   command
@@ -127,5 +126,5 @@ export const hunt = (command: Command): Command =>
     .option(...RELEASE)
     .addOption(seedOption('that of --repeat, or else ZABSIM_SEED, or else a random one'))
     .option('--failures <folder>', 'the folder for the files of a failure', HUNT_FOLDER)
-    .option('--strict', 'also fail if no fault was injected')
+    .option(...NO_ADVICE)
     .option(...JSON_OBJECT);

@@ -4,7 +4,7 @@ import {
   type ControlRequest,
   sendControlRequest,
 } from '../../../scenarios/addons/serve/control-client.ts';
-import type { ServedVerdict } from '../../../scenarios/addons/serve/recorded-ensemble.ts';
+import type { ServedVerdict } from '../../../scenarios/addons/serve/verdicts.ts';
 import type { CommandLineDeps } from '../../cli/deps.ts';
 import { ExitStatus } from '../../cli/exit-status.ts';
 import { DEFAULT_CONTROL_PORT, DEFAULT_HOST } from '../../cli/option-values.ts';
@@ -23,11 +23,11 @@ export async function control(
   flags: ControlFlags,
 ): Promise<ExitStatus> {
   const request = requestFor(words);
-  const [isJudging, isStrict] = [request.path === '/promises', flags.strict === true];
-  if (isStrict && !isJudging) throw new UsageError('--strict can only be used with `control promises`');
+  const isJudging = request.path === '/promises';
+  if (flags.strict && !isJudging) throw new UsageError('--strict can only be used with `control promises`');
   const response = await sendControlRequest(addressOf(deps, flags), request);
   deps.stdout.write(`${JSON.stringify(response, undefined, 2)}\n`);
-  return isJudging ? servedStatus(deps, response as readonly ServedVerdict[], isStrict) : ExitStatus.PASSED;
+  return isJudging ? servedStatus(deps, response as readonly ServedVerdict[]) : ExitStatus.PASSED;
 }
 
 /** `zabsim hunt` gives its program the address in ZABSIM_CONTROL. Flags take precedence over that variable. */

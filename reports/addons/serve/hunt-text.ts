@@ -30,9 +30,9 @@ import type { TextStyle } from '../../text/colours.ts';
 import { printable, joinLines } from '../../text/display-width.ts';
 import { indented } from '../../text/evidence-text.ts';
 import { faultsCommand, type HuntWords, repeatCommand, repeatLines } from '../../text/reproduce.ts';
-import { BROKEN, KEPT, UNKNOWN, WARNING } from '../../text/outcome-text.ts';
+import { BROKEN, KEPT, UNKNOWN } from '../../text/outcome-text.ts';
 import { option } from '../../text/shell-words.ts';
-import type { HuntAnswer } from '../../../scenarios/addons/serve/hunt/judge-rounds.ts';
+import { type HuntAnswer, untestedBy } from '../../../scenarios/addons/serve/hunt/judge-rounds.ts';
 import { IN_REAL_TIME, notStruckText, realTimeLines } from '../../text/replay-text.ts';
 
 /** What `zabsim hunt --json` prints. reports/manual/other-languages.md describes the fields. */
@@ -45,6 +45,7 @@ export interface HuntReport {
   readonly seconds: number;
   readonly faultsStruck: number;
   readonly checked: readonly string[];
+  readonly untested: readonly string[];
   readonly jobs: number;
   readonly failure?: ReportedFailure;
   readonly unconfirmed?: ReportedUnconfirmed;
@@ -82,10 +83,9 @@ type HuntContext = HuntWords & {
   readonly files: HuntFiles | undefined;
 };
 
-/** A hunt in which no fault has struck has tested nothing. */
-export function huntOutcome({ verdict, rounds, finding }: HuntResult): Outcome {
-  if (finding !== undefined) return 'failed';
-  return verdict === 'kept' && rounds.some(({ injected }) => injected.length > 0) ? 'held' : 'notTested';
+export function huntOutcome(result: HuntResult): Outcome {
+  if (result.finding !== undefined) return 'failed';
+  return result.verdict === 'kept' && untestedBy(result).length === 0 ? 'held' : 'notTested';
 }
 
 export function huntReport(result: HuntResult, context: HuntContext): HuntReport {
@@ -100,6 +100,7 @@ export function huntReport(result: HuntResult, context: HuntContext): HuntReport
     seconds: Math.round(ms) / 1000,
     faultsStruck: sum(rounds.map(({ injected }) => injected.length)),
     checked: [...new Set(rounds.flatMap(({ checked }) => checked))],
+    untested: finding ? [] : untestedBy(result),
     jobs,
     ...(finding && { failure: reportedFailure(finding, context) }),
     ...(unconfirmed && { unconfirmed: reportedUnconfirmed(unconfirmed, context) }),
@@ -231,7 +232,7 @@ function unconfirmedLines(unconfirmed: ReportedUnconfirmed, style: TextStyle): r
 }
 
 function passedLines(
-  { verdict, outcome, faultsStruck, checked }: HuntReport,
+  { verdict, outcome, faultsStruck, checked, untested }: HuntReport,
   { palette }: TextStyle,
 ): readonly string[] {
   const injected = `${counted(faultsStruck, 'fault')} injected`;
@@ -239,7 +240,7 @@ function passedLines(
   const passed =
     outcome === 'held'
       ? palette.good(`${KEPT} no round failed; ${injected}`)
-      : palette.warning(`${WARNING} not tested: no round failed, but no fault took effect`);
+      : palette.bad(printable(`${UNKNOWN} not shown: no round failed, but ${untested.join('; ')}`));
   const own = checked.filter((name) => !isPromise(name));
   return [
     verdict === 'kept'

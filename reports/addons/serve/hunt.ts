@@ -52,7 +52,6 @@ interface HuntFlags extends EnsembleFlags {
   /** A timeline in the syntax of a scenario. */
   readonly faults?: string;
   readonly failures: string;
-  readonly strict?: boolean;
   readonly json?: boolean;
   /** Only for `replay`: the seeds of further rounds. */
   readonly otherSeeds?: readonly string[];
@@ -61,8 +60,7 @@ interface HuntFlags extends EnsembleFlags {
 /** The search lasts this long if neither `--time` nor `--rounds` is given. */
 const DEFAULT_TIME_MS = 300_000;
 
-const STATUS: Readonly<Record<HuntResult['verdict'], ExitStatus>> = {
-  kept: ExitStatus.PASSED,
+const STATUS: Readonly<Record<Exclude<HuntResult['verdict'], 'kept'>, ExitStatus>> = {
   broken: ExitStatus.FAILED,
   'not-reproduced': ExitStatus.NOT_REPRODUCED,
   interrupted: ExitStatus.INTERRUPTED,
@@ -75,8 +73,8 @@ export async function hunt(
   flags: HuntFlags,
 ): Promise<ExitStatus> {
   const result = await huntAndReport(deps, command, flags);
-  const failsStrict = result.verdict === 'kept' && !isGreen({ outcome: huntOutcome(result) }, flags.strict);
-  return failsStrict ? ExitStatus.FAILED : STATUS[result.verdict];
+  if (result.verdict !== 'kept') return STATUS[result.verdict];
+  return isGreen({ outcome: huntOutcome(result) }) ? ExitStatus.PASSED : ExitStatus.FAILED;
 }
 
 /** `zabsim replay TOKEN -- COMMAND`, and the same with the file of a hunt. */

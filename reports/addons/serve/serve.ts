@@ -32,7 +32,6 @@ interface ServeFlags extends EnsembleFlags {
   readonly host: string;
   readonly speed: number;
   readonly tape?: string;
-  readonly strict?: boolean;
 }
 
 const PORT_FLAGS = { clientPort: '--client-port', adminPort: '--admin-port', controlPort: '--control-port' };
@@ -59,9 +58,8 @@ export async function serve(
     formatProblems: problemsText,
   };
   let status: ExitStatus = ExitStatus.PASSED;
-  // A replay of a long session takes time, so only a strict command makes one.
   const judge = async ({ recorded }: ControlledEnsemble): Promise<void> => {
-    if (flags.strict === true) status = servedStatus(deps, await recorded.verdicts(), true);
+    status = servedStatus(deps, await recorded.verdicts());
   };
   try {
     await serveEnsemble(options, deps.interruptSignal(), (service) => announce(deps, service, flags), judge);

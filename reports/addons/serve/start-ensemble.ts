@@ -2,6 +2,8 @@ import { BadInput } from '../../../scenarios/io/errors.ts';
 import { BadRequest, RecordedEnsemble } from '../../../scenarios/addons/serve/recorded-ensemble.ts';
 import { type AssertionKind, readAssertion } from '../../../scenarios/addons/serve/request-bodies.ts';
 import { quickPlan } from '../../../scenarios/addons/serve/served-plan.ts';
+import { outcomeOf } from '../../../scenarios/addons/serve/verdicts.ts';
+import { isGreen } from '../../../scenarios/series/green.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { timeText } from '../../../sim/kernel/quantities.ts';
 import type { PromiseResult } from '../../../sim/trace/result.ts';
@@ -10,6 +12,7 @@ import type { OwnChecks } from '../../../sim/user-code/reports.ts';
 import { problemsText } from '../../text/problem-text.ts';
 import { planAt, ScenarioError } from '../../api/plans.ts';
 import { checkOptions } from '../../api/warnings.ts';
+import { verdictsText } from './served-status.ts';
 
 export interface StartOptions {
   /** The number of servers. The default is 3. */
@@ -55,7 +58,10 @@ export interface RunningEnsemble {
   client(name: string): ClientStatements;
   /** Repeats the run so far, and resolves to a `PromiseResult` for each promise and check. */
   promises(): Promise<readonly PromiseResult[]>;
-  /** Stops the ensemble and closes its ports. */
+  /**
+   * Stops the ensemble and closes its ports. Rejects if a check was not tested, or if a promise or check is broken and
+   * your test has not read its `kept` from `promises`.
+   */
   stop(): Promise<void>;
 }
 
@@ -66,15 +72,32 @@ export async function startEnsemble(options: StartOptions = {}): Promise<Running
   const plan = scenario === undefined ? planWith(servers) : planAt(scenario);
   const recorded = await RecordedEnsemble.start({ plan, seed: String(seed), speed, checks });
   const { ensemble } = recorded;
+  const seen = new Set<string>();
+  let stopped: Promise<void> | undefined;
   return {
     connectString: ensemble.connectString,
     strike: (fault) => asPromise(() => withProblemsAsText(() => recorded.inject(fault))),
     heal: () => asPromise(() => ensemble.perform({ kind: 'heal' })),
     advance: (ms) => asPromise(() => ensemble.advance(ms)),
     client: (name) => assertionsOf(name, recorded),
-    promises: () => recorded.promises(),
-    stop: () => asPromise(() => recorded.stop()),
+    promises: async () => (await recorded.promises()).map((promise) => watched(promise, seen)),
+    stop: () => (stopped ??= judgeAndStop(recorded, seen)),
   };
+}
+
+/** Adds the name of a broken promise to `seen` as soon as the test reads that it is broken. */
+const watched = (promise: PromiseResult, seen: Set<string>): PromiseResult => ({
+  ...promise,
+  get kept() {
+    if (!promise.kept) seen.add(promise.name);
+    return promise.kept;
+  },
+});
+
+async function judgeAndStop(recorded: RecordedEnsemble, seen: ReadonlySet<string>): Promise<void> {
+  const verdicts = await recorded.verdicts().finally(() => recorded.stop());
+  const unseen = verdicts.filter(({ name }) => !seen.has(name));
+  if (!isGreen({ outcome: outcomeOf(unseen) })) throw new Error(verdictsText(unseen).trimEnd());
 }
 
 function assertionsOf(client: string, recorded: RecordedEnsemble): ClientStatements {

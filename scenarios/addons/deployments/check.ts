@@ -2,8 +2,8 @@
 import { versionIn, versionsWith } from '../../../protocol/release/release.ts';
 import { deploymentsAmong, type LoadedZooCfg, loadZooCfg } from '../../format/loader.ts';
 import { defectsShownBy, defectWarning } from '../../format/zoo-cfg/known-defects.ts';
+import { isAccepted } from '../../format/zoo-cfg/objections.ts';
 import type { OwnFiles } from '../../format/zoo-cfg/own-file.ts';
-import { survivalOf } from '../../format/zoo-cfg/survival.ts';
 import type { Launch } from '../../format/zoo-cfg/zoo-cfg.ts';
 import type { Problem } from '../../io/problem.ts';
 import {
@@ -12,8 +12,8 @@ import {
   type CheckOptions,
   checkScenario,
   checkZooCfg,
-  leavesStartOpen,
   risksOfAddresses,
+  survivalDespite,
 } from '../../load/check-file.ts';
 import { WITH_DEPLOYMENTS } from './deployment-files.ts';
 import { deploymentOf } from './hosting.ts';
@@ -29,14 +29,12 @@ export interface CheckedInput {
   readonly isPart?: boolean;
 }
 
-export const hindersContainers = (warning: Problem): boolean =>
-  endsContainer(warning) || blocksStart(warning);
-
 /** A Compose file or manifest without a server is no mistake if another file of the command has one. */
 export function checkTogether(names: readonly string[], options: CheckOptions): readonly CheckedInput[] {
   const together = deploymentsAmong(names, WITH_DEPLOYMENTS);
   const version = versionIn(options.release);
-  const launch = { version, jvmFlags: options.jvmFlags, ...(together.length > 0 && { together }) };
+  const { jvmFlags, stated } = options;
+  const launch = { version, jvmFlags, stated, ...(together.length > 0 && { together }) };
   const all = names.map((name) => checkInput(name, options, launch));
   const servers = all.flatMap(({ deployment }) =>
     deployment && !deployment.isPart ? deployment.servers : [],
@@ -56,31 +54,35 @@ function checkInput(name: string, options: CheckOptions, launch: Launch): Checke
   if (loaded === undefined) return { name, checked: checkScenario(name, options, WITH_DEPLOYMENTS) };
   const deployment = deploymentOf(loaded);
   if (deployment === undefined) return { name, checked: checkZooCfg(name, loaded, options) };
-  return { name, checked: checkDeployment(deployment, loaded, launch), deployment };
+  return { name, checked: checkDeployment(deployment, loaded, options), deployment };
 }
 
-function checkDeployment(deployment: Deployment, loaded: LoadedZooCfg, { version }: Launch): CheckedZooCfg {
+function checkDeployment(
+  deployment: Deployment,
+  loaded: LoadedZooCfg,
+  { release, exceptions }: CheckOptions,
+): CheckedZooCfg {
   const { files, config } = loaded;
   const problems = [...loaded.problems, ...loaded.conflicts];
-  const notRead = mergedByMessage(deployment.notRead);
+  const notRead = mergedByMessage(deployment.notRead).filter((one) => !isAccepted(one, exceptions));
   const found = { kind: 'zooCfg', loaded, problems } as const;
   if (files === undefined || config === undefined || problems.length > 0)
     return { ...found, warnings: [...notRead, ...loaded.warnings], survival: undefined };
   const risks = [
     ...defectsShownBy(files).map(({ warning }) => warning),
     ...staleAddresses(deployment, files),
-    ...risksOfAddresses(files, config, version ?? deployment.servers[0]?.release),
+    ...risksOfAddresses(files, config, versionIn(release) ?? deployment.servers[0]?.release),
   ];
   // In a container, the volumes decide whether a folder lasts, and no folder is on this machine.
   const warnings = byWeight([
     ...loaded.warnings,
     ...mergedByMessage(placed(risks, deployment)).filter(({ cause }) => cause !== 'temporaryData'),
   ]);
-  const isUnknown = notRead.length > 0 || warnings.some(leavesStartOpen) || warnings.some(hindersContainers);
+  const isUnknown = notRead.length > 0 || warnings.some(endsContainer) || warnings.some(blocksStart);
   return {
     ...found,
     warnings: [...notRead, ...warnings],
-    survival: isUnknown ? undefined : survivalOf(config),
+    survival: isUnknown ? undefined : survivalDespite(warnings, config),
   };
 }
 

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { createServer, type IncomingMessage } from 'node:http';
-import { listen } from '../../../sim/addons/serve/listen.ts';
+import { hasForeignHost, listen } from '../../../sim/addons/serve/listen.ts';
 import { LOOPBACK } from '../../../sim/addons/serve/served-ensemble.ts';
 import { messageOf } from '../../../sim/kernel/errors.ts';
 import { BadInput } from '../../io/errors.ts';
@@ -37,7 +37,7 @@ export async function startControl(
         .end(`${JSON.stringify(body)}\n`);
     const textOf = (error: unknown): string =>
       error instanceof BadInput ? formatProblems(error.problems).trimEnd() : messageOf(error);
-    respond(recorded, request, token).then(
+    respond(recorded, request, host, token).then(
       (body) => send(200, body),
       (error: unknown) => send(httpStatusOf(error), { error: textOf(error) }),
     );
@@ -59,11 +59,13 @@ const MAX_BODY_BYTES = 2 ** 20;
 async function respond(
   recorded: RecordedEnsemble,
   request: IncomingMessage,
+  host: string,
   token: string | undefined,
 ): Promise<unknown> {
   const { method = '', url: path = '', headers } = request;
   // A page in a browser must not control the ensemble.
   if (headers.origin !== undefined) throw new HttpError(403, 'browsers are not allowed');
+  if (hasForeignHost(request, host)) throw new HttpError(403, 'the header `Host` must name this machine');
   if (token !== undefined && headers.authorization !== `Bearer ${token}`)
     throw new HttpError(401, 'the header `Authorization: Bearer TOKEN` is missing or wrong');
   return handleRequest(recorded, { method, path, body: await readBody(request) });

@@ -9,7 +9,6 @@ import {
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import type { ClientAssertion } from '../../../sim/plan/tape.ts';
 import { VERSION } from '../../../sim/run/version.ts';
-import { untestedIn } from '../../../sim/trace/outcome.ts';
 import type { PromiseResult, RunResult } from '../../../sim/trace/result.ts';
 import { type OwnChecks, Reports } from '../../../sim/user-code/reports.ts';
 import { loadText } from '../../format/loader.ts';
@@ -23,12 +22,7 @@ import { BadInput } from '../../io/errors.ts';
 import { runToEnd } from '../../io/run-to-end.ts';
 import { servedPlan, withRealPorts } from './served-plan.ts';
 import { type Tape, TapeWriter, temporaryTape } from './tape.ts';
-
-/** An entry in the answer to `GET /promises`. */
-export interface ServedVerdict extends Pick<PromiseResult, 'name' | 'kept' | 'checked'> {
-  readonly evidence?: readonly string[] | undefined;
-  readonly untested?: string | undefined;
-}
+import { type ServedVerdict, verdictsOf } from './verdicts.ts';
 
 export interface RecordedEnsembleOptions extends Omit<
   ServedEnsembleOptions,
@@ -128,12 +122,7 @@ export class RecordedEnsemble {
 
   /** The same results, with the reason for each check that the assertions of clients ask for and have not tested. */
   async verdicts(): Promise<readonly ServedVerdict[]> {
-    const { promises, outcomes } = await this.#replay();
-    const checks = untestedIn(outcomes).filter(({ kind }) => kind === 'check');
-    return promises.map(({ name, kept, checked, evidence }) => {
-      const untested = checks.find((part) => part.name === name)?.why;
-      return { name, kept, checked, evidence, untested };
-    });
+    return verdictsOf(await this.#replay());
   }
 
   async #replay(): Promise<RunResult> {

@@ -65,6 +65,7 @@ export function checkFlags(settings: Settings, problemList: ProblemList): void {
         FILE_START,
         `-D${name}=${value} has no effect in the simulation: ${use.instead}`,
         otherKeyOf(name) !== undefined,
+        use.decidesWaits && key,
       );
   }
 }
@@ -86,6 +87,7 @@ function checkKey(key: string, { use, type }: ZooCfgKey, settings: Settings, pro
     position,
     `${key}=${value} has no effect in the simulation: ${use.instead}`,
     isOtherKey(key),
+    use.decidesWaits && key,
   );
 }
 
@@ -101,7 +103,8 @@ function warnOfUnknown(key: string, settings: Settings, problemList: ProblemList
     );
   } else {
     const message = `${quotedKey(key)} is not a ZooKeeper setting; ZooKeeper ignores it silently`;
-    problemList.warning(position, message, 'a ZooKeeper setting', meant);
+    if (meant.startsWith('server.')) problemList.obstacle(meant, position, message, 'a server line', meant);
+    else problemList.warning(position, message, 'a ZooKeeper setting', meant);
   }
 }
 

@@ -164,6 +164,7 @@ export function checkServers(
   lines: readonly ServerLine[],
   settings: Settings,
   problemList: ProblemList,
+  hasOtherFiles: boolean,
 ): void {
   const participants = lines.filter(isParticipant);
   const hasObservers = participants.length < lines.length;
@@ -204,7 +205,7 @@ export function checkServers(
     );
   }
   if (isDistributed(lines, settings)) checkElectionPorts(participants, problemList);
-  checkClientAddresses(lines, settings, problemList);
+  checkClientAddresses(lines, settings, problemList, hasOtherFiles);
 }
 
 /** Up to 3.4, a server line without an election port can be parsed, so a missing port is refused here. */
@@ -224,6 +225,7 @@ function checkClientAddresses(
   lines: readonly ServerLine[],
   settings: Settings,
   problemList: ProblemList,
+  hasOtherFiles: boolean,
 ): void {
   const [first] = lines;
   const owners = ownersOf(lines, settings);
@@ -231,12 +233,12 @@ function checkClientAddresses(
   if (owners.length > 0) {
     // If the owner's line has a client port too, each server usually has its own file, so no warning is needed.
     if (owners.every(({ clientPort }) => clientPort !== undefined)) return;
-    for (const { sid, position } of lines.filter((line) => !owners.includes(line)))
-      problemList.warning(
-        position,
-        `server ${sid} does not start with this file: its line has another client address than \`clientPort\` says`,
-        'the same address in both, or another file for this server',
-      );
+    for (const { sid, position } of lines.filter((line) => !owners.includes(line))) {
+      const message = `server ${sid} does not start with this file: its line has another client address than \`clientPort\` says`;
+      const expected = 'the same address in both, or another file for this server';
+      if (hasOtherFiles) problemList.warning(position, message, expected);
+      else problemList.obstacle(`server.${sid}`, position, message, expected);
+    }
     return;
   }
   const address = settings.text('clientPortAddress');

@@ -2,6 +2,7 @@ import type { EnsembleConfig, ServerSpec } from '../../../protocol/config.ts';
 import { definitionOf, SETTING_NAMES, zooCfgKey } from '../../../protocol/settings.ts';
 import { type Problem, sortProblems, toProblem } from '../../io/problem.ts';
 import { isWildcard } from './addresses.ts';
+import { failing } from './objections.ts';
 import {
   clientPortOf,
   hostOf,
@@ -90,7 +91,8 @@ export function settingDifferences([first, ...others]: OwnFiles): readonly Probl
     const unequal = simulated
       .flatMap(difference(first, other))
       .map((one): Problem => ({ ...one, isOfUnequalServers: true }));
-    return sortProblems([...unequal, ...agreed.flatMap(difference(first, other))]);
+    const apart = agreed.flatMap((key) => difference(first, other)(key).map((one) => failing(key, one)));
+    return sortProblems([...unequal, ...apart]);
   });
 }
 

@@ -10,7 +10,9 @@ export function conflictsOf(files: OwnFiles): Record<'problems' | 'warnings', re
   const ports = files.flatMap((file) => CLIENT_PORTS.flatMap((key) => sharedPort(file, key, files)));
   return {
     problems: [...folders.filter(({ isCertain }) => isCertain).map(({ problem }) => problem), ...ports],
-    warnings: folders.filter(({ isCertain }) => !isCertain).map(({ problem }) => problem),
+    warnings: folders
+      .filter(({ isCertain }) => !isCertain)
+      .map(({ problem }) => ({ ...problem, objection: { outcome: 'notTested', name: problem.cause ?? '' } })),
   };
 }
 

@@ -35,5 +35,7 @@ export function checkDnsFlags(flags: Flags, problemList: ProblemList): void {
     problemList.note(
       FILE_START,
       `-D${TTL}=${flags.get(TTL)} has no effect in the simulation: it takes 0 to ${MAX_SECONDS} seconds`,
+      false,
+      TTL,
     );
 }

@@ -2,6 +2,7 @@
 import { behavioursWith, factsOf, fixedIn, versionsWith } from '../../../protocol/release/release.ts';
 import { listed } from '../../../sim/kernel/numbers.ts';
 import { type Problem, toProblem } from '../../io/problem.ts';
+import { failing } from './objections.ts';
 import { type OwnFile, placeOf, propertyOf } from './own-file.ts';
 
 interface Condition {
@@ -143,7 +144,8 @@ function shownBy(file: OwnFile, condition: Condition): readonly ShownDefects[] {
   const issues = condition.issues.filter((issue) => versionsWith(issue).includes(file.version));
   if (issues.length === 0) return [];
   const warning = defectWarning(issues, condition.text, file, key);
-  return [{ issues, warning: condition.stopsServer ? { ...warning, cause: 'defect' } : warning }];
+  const stopping = failing(issues.join('+'), { ...warning, cause: 'defect' });
+  return [{ issues, warning: condition.stopsServer ? stopping : warning }];
 }
 
 /** A warning about known defects. One defect is described; several are only named, as `zabsim history` has each. */

@@ -91,7 +91,10 @@ function withoutRepeated(properties: readonly Property[], problemList: ProblemLi
     if (last === property) return true;
     if (property.key.startsWith('server.')) {
       const message = `\`${property.key}\` is given again in line ${last?.keyAt.line ?? 0}, and only that line counts`;
-      problemList.warning(property.keyAt, message, 'each server number once');
+      const expected = 'each server number once';
+      // The machine of the earlier line is no member, so its server does not start.
+      if (last?.value === property.value) problemList.warning(property.keyAt, message, expected);
+      else problemList.obstacle(property.key, property.keyAt, message, expected);
     }
     return false;
   });

@@ -2,6 +2,7 @@ import type { CauseId } from '../../../sim/catalogues/causes.ts';
 import type { DecodedText } from '../../io/decode-text.ts';
 import { type Problem, toProblem } from '../../io/problem.ts';
 import { asJavaReads } from './java-text.ts';
+import { failing } from './objections.ts';
 
 /** Line and column count from 1. */
 export type Position = Pick<Problem, 'line' | 'column'>;
@@ -78,19 +79,29 @@ export class ProblemList {
     this.warnings.push({ ...this.#at(position, message, expected), cause });
   }
 
-  note(position: Position, message: string, isOfOtherLines = false): void {
-    this.notes.push({ ...this.#at(position, message, ''), ...(isOfOtherLines && { isOfOtherLines }) });
+  /** Adds a warning that the line with this `key` keeps a server from running. */
+  obstacle(key: string, position: Position, message: string, expected: string, suggestion?: string): void {
+    this.warnings.push(failing(key, this.#at(position, message, expected, suggestion)));
+  }
+
+  /** `deciding` names the setting if it can change how long clients wait. */
+  note(position: Position, message: string, isOfOtherLines = false, deciding?: string): void {
+    this.notes.push({
+      ...this.#at(position, message, ''),
+      ...(isOfOtherLines && { isOfOtherLines }),
+      ...(deciding !== undefined && { objection: { outcome: 'notTested', name: deciding } }),
+    });
   }
 
   /** Turns the problems of this line into warnings. */
-  tolerate(line: number): void {
+  tolerate(key: string, line: number): void {
     for (const problem of this.problems.splice(0))
       if (problem.line !== line) this.problems.push(problem);
-      else this.warnings.push({ ...problem, message: `no real server would start: ${problem.message}` });
+      else this.obstacle(key, problem, `no real server would start: ${problem.message}`, problem.expected);
   }
 
   #at(position: Position, message: string, expected: string, suggestion?: string): Problem {
-    return toProblem({ file: this.file, ...position }, message, expected, suggestion);
+    return toProblem({ ...position, file: this.file }, message, expected, suggestion);
   }
 }
 

@@ -155,7 +155,8 @@ class ServerLineReader {
     }
     const mistake = /^[\w.-]*$/.test(host.text) ? undefined : mistakeIn(host.text);
     if (mistake !== undefined)
-      this.#problemList.warning(
+      this.#problemList.obstacle(
+        key,
         positionIn(this.#property, host.offset),
         `\`${host.text}\` will not resolve: ${mistake}`,
         'a host name or an IP address',

@@ -109,7 +109,7 @@ export function parseZooCfg(
   const settings = new Settings(own, problemList, rules, systemProperties(jvmFlags));
   const members = readMembers(properties, settings, openDynamicFile, problemList);
   const lines = readServerLines(members, settings);
-  checkServers(lines, settings, members.problemList);
+  checkServers(lines, settings, members.problemList, hasOtherFiles);
   checkFile(settings, problemList);
   const config: EnsembleConfig = {
     ...readServerSettings(settings, isDistributed(lines, settings), given),
@@ -122,7 +122,7 @@ export function parseZooCfg(
   checkFlags(settings, problemList);
   checkDnsFlags(settings.flags, problemList);
   if (isLenient && config.servers.some(({ clientPort }) => clientPort > 0))
-    for (const { key, keyAt } of own) if (LENIENT_KEYS.test(key)) problemList.tolerate(keyAt.line);
+    for (const { key, keyAt } of own) if (LENIENT_KEYS.test(key)) problemList.tolerate(key, keyAt.line);
   const found = [...new Set([problemList, members.problemList])];
   const error = firstError(found.flatMap(({ refusals }) => refusals));
   const all = sortProblems(found.flatMap((one) => one.problems));
@@ -178,7 +178,8 @@ function checkQuorums(config: EnsembleConfig, lines: readonly ServerLine[], prob
   const verifier = createVerifier(config);
   if (problemList.refusals.length > 0 || verifier.containsQuorum(verifier.votingMembers)) return;
   const message = 'no quorum is possible with these groups and weights, so there will never be a leader';
-  problemList.warning(
+  problemList.obstacle(
+    'weight',
     lines[0]?.position ?? FILE_START,
     message,
     'participants with weight in most of the groups',

@@ -1,4 +1,5 @@
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
+import { hasForeignHost } from './listen.ts';
 import { ServerPort } from './server-port.ts';
 
 interface AdminTarget {
@@ -24,7 +25,10 @@ export class AdminPort extends ServerPort<AdminTarget> {
   #waiting: readonly Exchange[] = [];
 
   protected createServer(): Server {
-    this.#server = createServer((request, response) => this.#answer({ request, response }));
+    this.#server = createServer((request, response) => {
+      if (hasForeignHost(request, this.host)) response.writeHead(403).end();
+      else this.#answer({ request, response });
+    });
     return this.#server;
   }
 

@@ -1,3 +1,4 @@
+import type { IncomingMessage } from 'node:http';
 import { createServer, type Server } from 'node:net';
 
 const REASONS: Readonly<Record<string, string>> = {
@@ -38,6 +39,15 @@ export async function listen(server: Server, host: string, port: number): Promis
   server.off('error', onError).close();
   return listen(server, host, 0);
 }
+
+/**
+ * Whether a request to a port that only this machine can reach names another host. A web page sends such a request
+ * after it has pointed its own name at 127.0.0.1, and could then read the answer.
+ */
+export const hasForeignHost = ({ headers }: IncomingMessage, boundHost: string): boolean =>
+  LOCAL_HOST.test(boundHost) && !LOCAL_HOST.test(headers.host?.replace(/:\d+$/, '') ?? boundHost);
+
+const LOCAL_HOST = /^(localhost|127(\.\d+){3}|\[?::1\]?)$/i;
 
 /** Returns `count` consecutive ports from `first` on. If `first` is 0, all of them are 0, which means any free port. */
 export const portsFrom = (first: number, count: number): readonly number[] =>

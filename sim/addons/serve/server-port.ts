@@ -9,7 +9,7 @@ interface RefusingTarget {
 /** A real TCP port in front of a simulated server. Both refuse connections at the same times. */
 export abstract class ServerPort<Target extends RefusingTarget = RefusingTarget> {
   protected readonly target: Target;
-  readonly #host: string;
+  protected readonly host: string;
   #number = 0;
   /** Undefined while connections are refused. */
   #server: Server | undefined = undefined;
@@ -18,7 +18,7 @@ export abstract class ServerPort<Target extends RefusingTarget = RefusingTarget>
   #isClosed = false;
 
   constructor(host: string, target: Target) {
-    this.#host = host;
+    this.host = host;
     this.target = target;
   }
 
@@ -29,7 +29,7 @@ export abstract class ServerPort<Target extends RefusingTarget = RefusingTarget>
   async open(port: number): Promise<number> {
     const server = this.createServer();
     this.#server = server;
-    this.#number = await listen(server, this.#host, port);
+    this.#number = await listen(server, this.host, port);
     if (!this.#isClosed) reservedPorts.add(this.#number);
     this.#isTaken = false;
     // The simulated server may have crashed in the meantime.

@@ -69,9 +69,9 @@ describe('`zabsim check` with the files of servers on one machine', () => {
     expect(await check(files)).toEqual({ status: 2, text: expect.stringContaining(words) as string });
   });
 
-  it('only warns of a relative dataDir, because servers may start in different folders', async () => {
+  it('does not show servers with one relative dataDir to work, because servers may start in different folders', async () => {
     const { status, text } = await check(local((n) => `clientPort=218${n}\ndataDir=data`));
-    expect(status).toBe(0);
+    expect([status, text]).toEqual([1, expect.stringContaining('not shown')]);
     expect(text).toContain('if both are started in the same folder');
   });
 
@@ -124,7 +124,7 @@ describe('`zabsim check` with files that differ', () => {
 
   it('shows the line of a setting, and not the settings that follow from it', async () => {
     const { text } = await check([THREE, `${THREE}tickTime=500\nsslQuorum=true`, THREE]);
-    expect(text.match(/.*warning.*/g)).toEqual([
+    expect(text.match(/.*warning:.*/g)).toEqual([
       '2.cfg:9:1: warning: tickTime is 500 here and 2000 in 1.cfg',
       '2.cfg:10:1: warning: sslQuorum is true here and not set in 1.cfg',
     ]);
@@ -178,7 +178,7 @@ describe('`zabsim check` does not reassure', () => {
   });
 
   it('but does if only an observer shares the machine of a voter', async () => {
-    const { text } = await check([`${THREE}server.4=a:1:2:observer;3`]);
+    const { text } = await check([`${THREE}server.4=a:1:2:observer`]);
     expect(text).toContain('It survives the failure of 1.');
   });
 

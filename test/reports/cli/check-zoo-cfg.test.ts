@@ -37,27 +37,27 @@ const ending = (status: number, words: string): object => ({
 describe('`zabsim check` with a zoo.cfg', () => {
   it.each([
     ['one-address', 0, 'in its own file'],
-    ['single-server', 0, 'starts a single server on port 2181'],
+    ['single-server', 1, 'starts a single server on port 2181'],
     ['servers-in-both-files', 2, 'must be in a separate dynamic config file'],
     ['key-in-other-case', 2, ':2:1: error: initLimit is not set: ZooKeeper does not know `initlimit`'],
-    ['two-addresses', 0, 'needs -Dzookeeper.multiAddress.enabled=true, and then starts'],
+    ['two-addresses', 1, 'needs -Dzookeeper.multiAddress.enabled=true, and then starts'],
     ['missing', 2, "can't read the zoo.cfg: no such file"],
   ])('judges %s.cfg as `run --config` does', async (name, status, words) => {
     const path = `${OPERATORS}/${name}.cfg`;
     expect(await check(path)).toEqual(ending(status, words));
-    expect(loadScenarioOn(path, 'first', DISK).ok).toBe(status === 0);
+    expect(loadScenarioOn(path, 'first', DISK).ok).toBe(status !== 2);
   });
 
   it.each([
     ['# {{ ansible_managed }}\ninitLimit=x', 2, 'error: initLimit is `x`'],
     ['{% for h in hosts %}\nserver.{{ i }}={{ h }}:2888:3888', 2, ':9:1: error: this is a template'],
-    ['server.3={{ host }}:2888:3888', 0, 'will not resolve: this is a template'],
+    ['server.3={{ host }}:2888:3888', 1, 'will not resolve: this is a template'],
     ['dataLogDir=/log # fast disk', 0, 'a comment needs a line of its own'],
     ['dataLogDir=D:\\zk\\log', 0, 'a backslash in a path must be written twice'],
     ['\u00a0snapCount=5', 0, 'invisible character U+00A0'],
     ['forceSync=false', 0, 'forceSync=false has no effect'],
     ['skipACL="yes"', 0, 'the quotes are a part of the value'],
-    ['server.1=zk1:2888:3888;2182', 0, 'server 1 does not start with this file'],
+    ['server.1=zk1:2888:3888;2182', 1, 'server 1 does not start with this file'],
     ['multiAddress.enabled=true\nserver.3=a:1:2|b:x:3', 2, '`x` is not a valid quorum port'],
     ['tickTime=1\\u001b[2J', 2, 'tickTime is `1 [2J`'],
   ])('names the mistake in %j', async (lines, status, words) => {
@@ -78,9 +78,13 @@ describe('`zabsim check` with a zoo.cfg', () => {
     [4, '', 'survives the failure of 1.'],
     [9, 'group.1=1:2:3\ngroup.2=4:5:6\ngroup.3=7:8:9', 'survives the failure of any 3.'],
     [3, 'group.1=1:2:3\nweight.1=2', 'The failure of one can stop it.'],
-    [2, 'group.1=1:2\nweight.1=0\nweight.2=0', 'can never elect a leader'],
   ])('says how many of %i servers may fail with %j', async (count, lines, words) => {
     expect(await check(saved('zoo.cfg', SETTINGS + servers(count) + lines))).toEqual(ending(0, words));
+  });
+
+  it('fails for weights that allow no quorum', async () => {
+    const text = `${SETTINGS}${servers(2)}group.1=1:2\nweight.1=0\nweight.2=0`;
+    expect(await check(saved('zoo.cfg', text))).toEqual(ending(1, 'can never elect a leader'));
   });
 
   it('promises nothing of servers with the same address', async () => {

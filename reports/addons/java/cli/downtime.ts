@@ -46,6 +46,6 @@ export async function showRealDowntime(
     } finally {
       progress.clear();
     }
-    return reportTable(deps, { file, setup, seeds, rows, realRelease: servers.release }, options);
+    return reportTable(deps, { file, ...loaded, seeds, rows, realRelease: servers.release }, options);
   });
 }

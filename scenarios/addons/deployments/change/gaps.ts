@@ -1,5 +1,6 @@
 /** Takes the team's word for what no run has, and finds the lines of a statement that would decide the rest. */
 import { textKey } from '../../../../sim/kernel/keyed-draws.ts';
+import { exceptionLines } from '../../../format/zoo-cfg/objections.ts';
 import { lacksZooCfg } from '../read/stated.ts';
 import { type Change, serversOf, type Version } from './change.ts';
 
@@ -45,7 +46,7 @@ export function afterStatement(change: Change, { facts, differences }: Gaps): Ga
   };
 }
 
-const ZOO_CFG_WORDS = 'zooCfg: | # the lines that your script writes, from a running server';
+export const ZOO_CFG_WORDS = 'zooCfg: | # the lines that your script writes, from a running server';
 const RELEASE_WORDS = 'release: 3.8.4 # that of your image, from `echo srvr | nc HOST 2181`';
 
 /** The lines that would let Zabsim read the servers. */
@@ -74,15 +75,13 @@ export function wordsForImages({ before, after }: Change, { differences }: Gaps)
 
 export function wordsFor({ facts }: Gaps): readonly string[] {
   const probes = facts.flatMap((gap) => PROBE.exec(gap)?.[1] ?? []);
-  const others = facts
-    .filter((gap) => !spoilsRuns(gap))
-    .map((gap) => JSON.stringify(gap.replace(NOT_READ, '')));
+  const harmless = facts.filter((gap) => !spoilsRuns(gap)).map((gap) => gap.replace(NOT_READ, ''));
   return [
     ...(probes.length > 0
       ? [
           `probes: { ${probes.map((kind) => `${kind}: ruok`).join(', ')} } # what each asks: tcp, ruok or serving`,
         ]
       : []),
-    ...(others.length > 0 ? ['harmless:', ...others.map((gap) => `  - ${gap}`)] : []),
+    ...exceptionLines({ harmless }),
   ];
 }

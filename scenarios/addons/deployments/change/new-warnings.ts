@@ -2,6 +2,7 @@
 import { CAUSES } from '../../../../sim/catalogues/causes.ts';
 import { groupBy } from '../../../../sim/kernel/get-or-add.ts';
 import { isRoutine } from '../read/zoo-cfgs.ts';
+import { isAccepted } from '../../../format/zoo-cfg/objections.ts';
 import type { Problem } from '../../../io/problem.ts';
 import type { Change, Version } from './change.ts';
 import { honoursMaxUnavailable } from './platform/kubernetes-releases.ts';
@@ -38,9 +39,11 @@ export function newWarnings({ before, after, untold, statement }: Change): reado
   );
 }
 
-/** The new warnings with a harm. */
+/** The new warnings with a harm that the team has not accepted. */
 export const risksOf = (change: Change): readonly Problem[] =>
-  newWarnings(change).filter(({ cause }) => cause !== undefined && CAUSES[cause].harm !== 'none');
+  newWarnings(change)
+    .filter(({ cause }) => cause !== undefined && CAUSES[cause].harm !== 'none')
+    .filter((one) => !isAccepted(one, change.statement));
 
 /** The risk that makes a change unsafe. One that the old file has too has only spread. */
 export const graveRisk = (change: Change): Problem | undefined =>

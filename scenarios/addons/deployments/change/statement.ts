@@ -33,6 +33,7 @@ const schema = z.strictObject({
   zooCfg: z.string({ error: 'the lines of a zoo.cfg, after `|`' }).optional(),
   probes: z.strictObject({ startup: question, liveness: question, readiness: question }).optional(),
   harmless: texts('a list of the sentences that a report has printed'),
+  accepts: texts('a list of the names that a report has printed'),
   reviewed: z.string({ error: 'the name of a change, as a report has printed it' }).optional(),
 });
 
@@ -40,7 +41,7 @@ type Written = z.output<typeof schema>;
 
 export interface Statement extends Pick<
   Written,
-  'restarts' | 'sessionsMayEnd' | 'clients' | 'featureGates' | 'harmless' | 'reviewed'
+  'restarts' | 'sessionsMayEnd' | 'clients' | 'featureGates' | 'harmless' | 'accepts' | 'reviewed'
 > {
   /** Undefined if the team has given none. */
   readonly path?: string;

@@ -1,8 +1,9 @@
 /** The lines of a statement with which a change would pass, or would at least be decided. */
 import { BY_HAND } from '../../../downtime/plans.ts';
+import { exceptionLines, objectionOf } from '../../../format/zoo-cfg/objections.ts';
 import { type ProcedureRun, figuresOf, isAcceptable } from './procedure-run.ts';
 import { nameOfChange } from './gaps.ts';
-import { risksOf } from './new-warnings.ts';
+import { graveRisk, risksOf } from './new-warnings.ts';
 import { GATE_WORDS, isParallel, KUBERNETES_WORDS, makesPause } from './platform/kubernetes-releases.ts';
 import { allRuns, type Rehearsal, verdictOf } from './rehearsal.ts';
 import type { Procedure } from './procedures.ts';
@@ -14,6 +15,7 @@ export function linesToState(rehearsal: Rehearsal): readonly string[] {
   const review = `reviewed: ${nameOfChange(change)} # only for these two files: you have checked the rest yourself`;
   const isOpen = change.untold === undefined && (needsReview || risksOf(change).length > 0);
   const isWide = verdict === 'unknown' && risksOf(change).some(({ cause }) => cause === 'wideRollout');
+  const grave = graveRisk(change);
   const needsRelease =
     offered?.procedure.id === 'minReady' && isParallel(change.after.setup) && !makesPause(change.statement);
   return [
@@ -21,6 +23,7 @@ export function linesToState(rehearsal: Rehearsal): readonly string[] {
     ...(needsRelease ? [KUBERNETES_WORDS] : []),
     ...wordsOfOutage(allRuns(offered ?? given)),
     ...words,
+    ...exceptionLines({ accepts: grave ? [objectionOf(grave)?.name ?? grave.cause ?? ''] : [] }),
     ...failingClusters.map(({ cluster }) => cluster.words),
     ...(isWide && failingClusters.every(({ cluster }) => cluster.words !== GATE_WORDS) ? [GATE_WORDS] : []),
     ...(verdict === 'unknown' && isOpen ? [review] : []),

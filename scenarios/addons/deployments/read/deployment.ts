@@ -2,11 +2,13 @@
 import { cutList, grouped } from '../../../../sim/kernel/numbers.ts';
 import { type Problem, toProblem } from '../../../io/problem.ts';
 import { isLocal } from '../../../format/zoo-cfg/addresses.ts';
+import { failing } from '../../../format/zoo-cfg/objections.ts';
 import type { Launch } from '../../../format/zoo-cfg/zoo-cfg.ts';
 import { assumedEnsemble, withListsOfPeers } from './assumed-members.ts';
 import { type OpenBeside, readCompose } from './compose.ts';
 import { MAX_CONTAINERS, type Platform } from './container.ts';
 import {
+  foreignAddress,
   knownId,
   localMistakes,
   sharedFolders,
@@ -99,7 +101,7 @@ export interface Deployment {
   readonly isMerged?: boolean;
   /** Only the pods of a manifest have one, and only if their zoo.cfg files have no problem. */
   readonly operation?: PlatformRules;
-  /** No server has a volume for data. */
+  /** No server of a Compose file has a volume for data, as in the examples of the images. */
   readonly isForDevelopment?: boolean;
   /** The file is valid and starts no server, but it may complete another one. */
   readonly isPart?: boolean;
@@ -203,6 +205,10 @@ function judged(
     return { form, servers, declined, notRead: merged, mistakes: [], warnings, isMerged: true };
   }
   const containers = servers.map(({ container }) => container);
+  const hasVolume = containers.some(({ mounts }) => mounts.some(({ path }) => mayHoldData(path)));
+  const isForDevelopment = form === 'compose' && declined.length === 0 && !hasVolume;
+  const weighed = (one: Problem): Problem =>
+    one.cause === 'noLastingVolume' && !isForDevelopment ? failing(one.cause, one) : one;
   const found = mistakesOf(servers, platform, form === 'compose');
   return {
     form,
@@ -216,13 +222,13 @@ function judged(
             servers,
             found.mistakes.some(({ cause }) => cause),
           ),
-    isForDevelopment:
-      declined.length === 0 && !containers.some(({ mounts }) => mounts.some(({ path }) => mayHoldData(path))),
+    isForDevelopment,
     isPart: containers.every(({ image }) => form === 'manifest' && image.text === ''),
     warnings: [
       ...separateReplicas(running),
       ...leftOut(servers, running),
-      ...servers.flatMap(findingsOf),
+      ...(form === 'compose' ? foreignAddress(servers) : []),
+      ...servers.flatMap(findingsOf).map(weighed),
       ...(servers.length > 1 ? platform.findings(containers) : []),
     ],
   };
@@ -266,7 +272,10 @@ function leftOut(servers: readonly DeployedServer[], running: readonly DeployedS
     (one) => listedServers(one).length > 1 || unknownSettings(one).length === 0,
   );
   const message = `these servers are not ${isCertain ? '' : 'known to be '}in one ensemble with ${first ?? ''}, and are left out: ${cutList(names, 5)}`;
-  return others.slice(0, 1).map(({ container }) => toProblem(container.countAt, message, ''));
+  return others.slice(0, 1).map(({ container }) => ({
+    ...toProblem(container.countAt, message, ''),
+    objection: { outcome: 'notTested', name: container.name },
+  }));
 }
 
 /** Names are unique only within a namespace, so a server reaches another one only by a host that has its namespace. */

@@ -1,8 +1,10 @@
 /** Finds what lets the servers of a deployment start, and yet run out of memory, lose their data or lack a quorum. */
+import { NEWEST } from '../../../../protocol/release/versions.ts';
 import { cutList, grouped, listed } from '../../../../sim/kernel/numbers.ts';
-import type { Problem } from '../../../io/problem.ts';
+import { type Problem, toProblem } from '../../../io/problem.ts';
 import { risk } from '../../../format/zoo-cfg/risks.ts';
-import { isLocal } from '../../../format/zoo-cfg/addresses.ts';
+import { isLocal, isLoopback } from '../../../format/zoo-cfg/addresses.ts';
+import { failing } from '../../../format/zoo-cfg/objections.ts';
 import type { Place } from '../../../format/zoo-cfg/own-file.ts';
 import { isIn, type Mount, type Platform } from './container.ts';
 import { namespaceOf } from './objects.ts';
@@ -34,6 +36,7 @@ export const serverFindings = (server: DeployedServer, isDocker: boolean): reado
   ...(server.exits === undefined ? [] : [risk('imageExits', server.container.image.at, server.exits)]),
   ...unwritableConfig(server),
   ...misplacedId(server),
+  ...ownClientsOnly(server),
   ...lostFolders(server, isDocker),
   ...foldersOfNode(server),
   ...heapAboveLimit(server),
@@ -45,9 +48,20 @@ export const serverFindings = (server: DeployedServer, isDocker: boolean): reado
 function misplacedId(server: DeployedServer): readonly Problem[] {
   const { myid, image } = server;
   const dataDir = settingOf(server, 'dataDir');
-  if (!myid?.strayFolder || !image || !dataDir || listedServers(server).length < 2) return [];
-  const message = `${image.title} writes the file myid to ${myid.strayFolder}, but the server needs it in ${dataDir.text}, and does not start on a new volume`;
+  if (!myid?.mishap || !image || !dataDir || listedServers(server).length < 2) return [];
+  const message = `${image.title} ${myid.mishap}, but the server needs it in ${dataDir.text}, and does not start on a new volume`;
   return [risk('wrongId', dataDir.at, message)];
+}
+
+/** The loopback interface of a container is its own, so a published port or a Service does not lead there. */
+function ownClientsOnly(server: DeployedServer): readonly Problem[] {
+  const line = settingOf(server, `server.${idOf(server) ?? 1}`);
+  const inLine = /;(.+):\d+\s*$/.exec(line?.text ?? '')?.[1];
+  const address = line && inLine ? { ...line, text: inLine } : settingOf(server, 'clientPortAddress');
+  if (!address?.text || !isLoopback(address.text)) return [];
+  if (server.container.usesHostNetwork || settingOf(server, 'secureClientPort')) return [];
+  const message = `the client port is bound to \`${address.text}\`, so no client outside of the container reaches it`;
+  return [failing('clientPortAddress', toProblem(address.at, message, '0.0.0.0'))];
 }
 
 function unwritableConfig({
@@ -69,15 +83,17 @@ function foldersOfNode(server: DeployedServer): readonly Problem[] {
     : [];
 }
 
-function heapAboveLimit({ heap, container: { memoryLimit } }: DeployedServer): readonly Problem[] {
+/** The default heap of an image is only a maximum, which a small ensemble may never reach. */
+function heapAboveLimit(server: DeployedServer): readonly Problem[] {
+  const { heap, image, release = NEWEST } = server;
+  const { memoryLimit } = server.container;
   if (heap === undefined || memoryLimit === undefined || heap.bytes < memoryLimit.bytes) return [];
   const [wanted, limit] = [heap, memoryLimit].map(({ bytes }) => grouped(mebibytes(bytes)));
+  const message = `the heap may grow to ${wanted} MiB, and the memory limit is ${limit} MiB`;
+  const warning = risk('heapAboveLimit', memoryLimit.at, message);
+  const usualFlags = image?.flags(() => undefined, release, false).toLowerCase();
   return [
-    risk(
-      'heapAboveLimit',
-      memoryLimit.at,
-      `the heap may grow to ${wanted} MiB, and the memory limit is ${limit} MiB`,
-    ),
+    usualFlags?.includes(`-xmx${mebibytes(heap.bytes)}m`) ? warning : failing('heapAboveLimit', warning),
   ];
 }
 
@@ -212,6 +228,29 @@ export function wrongIds(servers: readonly DeployedServer[]): readonly Problem[]
     ];
   });
 }
+
+/**
+ * A server binds the address of its own line (QuorumCnxManager.Listener, Leader). A host that the lines of several
+ * containers share is their machine, whose addresses no container on a bridge network has.
+ */
+export function foreignAddress(servers: readonly DeployedServer[]): readonly Problem[] {
+  return servers.flatMap((server) => {
+    const { usesHostNetwork, redirected, hostname, unknown } = server.container;
+    const members = listedServers(server);
+    const own = members.find(({ id }) => id === knownId(server));
+    if (!own || usesHostNetwork || unknown.length > 0 || !bindsOwnAddress(server)) return [];
+    const { host, at } = own;
+    const isOwn = isLocal(host) || isAt(server, host) || [hostname, ...redirected].includes(host);
+    const isShared = members.filter((one) => one.host === host).length > 1;
+    if (isOwn || !isShared || server.container.answersTo({ ...own, isBound: true })) return [];
+    const message = `a container cannot listen on \`${host}\`, the address of its machine`;
+    const expected = "0.0.0.0 and the container's ports in its own line, or quorumListenOnAllIPs=true";
+    return [failing('quorumListenOnAllIPs', toProblem(at, message, expected))];
+  });
+}
+
+export const bindsOwnAddress = (server: DeployedServer): boolean =>
+  settingOf(server, 'quorumListenOnAllIPs')?.text.toLowerCase() !== 'true';
 
 /** The members that nothing runs. A host in another domain than the running ones may be in another cluster. */
 export function missingMembers(servers: readonly DeployedServer[], platform: Platform): readonly Problem[] {

@@ -24,6 +24,8 @@ export interface Image {
   readonly id: readonly [string, string?];
   /** The folder into which it writes `myid`, if the zoo.cfg can name another dataDir. */
   idFolder?(env: Env): string;
+  /** It writes `myid` only if that folder is empty. */
+  readonly needsEmptyFolder?: true;
   /** Docker gives each of these an anonymous volume, also below a folder that is mounted. */
   readonly volumes: readonly string[];
   /** The values that its Dockerfile sets. They are exported, and a default in a script does not count. */
@@ -136,6 +138,7 @@ const BITNAMI: Image = {
   hasPrometheus: true,
   id: ['ZOO_SERVER_ID', '1'],
   idFolder: () => BITNAMI_DATA,
+  needsEmptyFolder: true,
   list: 'ZOO_SERVERS',
   addsClientPort: true,
   volumes: [],

@@ -6,8 +6,8 @@ import { idsOfHelper, startOf } from './start-script.ts';
 import { unknownIn, type Word } from './value.ts';
 
 export interface Myid extends Word {
-  /** The image writes the file into this folder, in which the server does not look. */
-  readonly strayFolder?: string;
+  /** What the image does instead of writing the file where the server looks for it. */
+  readonly mishap?: string;
 }
 
 /**
@@ -30,9 +30,15 @@ export function myidOf(
     return other === undefined ? computed(stored, container) : undefined;
   const id = maker && idInVariable(container, maker, path);
   const folder = maker?.idFolder?.(env);
-  if (id === undefined || folder === undefined || normalPath(`${folder}/myid`) === path) return id;
+  if (id === undefined || folder === undefined) return id;
+  const inside = container.mounts.find((mount) => isIn(folder, mount.path) && !isIn(mount.path, folder));
+  const isStray = normalPath(`${folder}/myid`) !== path;
+  if (!isStray && !(maker?.needsEmptyFolder && inside)) return id;
+  const mishap = isStray
+    ? `writes the file myid to ${folder}`
+    : `writes the file myid only into an empty folder, and ${inside?.path ?? ''} is mounted in it`;
   const isCertain = isUnderstood(container) && !mayExist(container, path) && !unknownIn(folder);
-  return isCertain && !container.secretSource ? { ...id, strayFolder: folder } : undefined;
+  return isCertain && !container.secretSource ? { ...id, mishap } : undefined;
 }
 
 function idInVariable(container: Container, { id: [name, fallback] }: Image, path: string): Word | undefined {

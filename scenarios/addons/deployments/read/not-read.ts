@@ -3,7 +3,7 @@ import { type Problem, toProblem } from '../../../io/problem.ts';
 import { isLocal } from '../../../format/zoo-cfg/addresses.ts';
 import { withoutSecrets } from '../../../format/zoo-cfg/secrets.ts';
 import { isIn } from './container.ts';
-import { idOf, isAt, listedServers, shareNetwork } from './findings.ts';
+import { bindsOwnAddress, idOf, isAt, listedServers, shareNetwork } from './findings.ts';
 import { HARMLESS_PATH, PROGRAM_PATH } from './known.ts';
 import { idsOfHelper, startOf } from './start-script.ts';
 import { copyText, placeOf, type DeployedServer, settingOf } from './server.ts';
@@ -120,13 +120,12 @@ function unknownId(server: DeployedServer): readonly Word[] {
 function unknownAddresses(server: DeployedServer, servers: readonly DeployedServer[]): readonly Word[] {
   const members = listedServers(server);
   const { hostname, redirected } = server.container;
-  const bindsOwnAddress = settingOf(server, 'quorumListenOnAllIPs')?.text.toLowerCase() !== 'true';
   const isOneMachine = new Set(members.map(({ host }) => host).filter((host) => !isLocal(host))).size === 1;
   const unknown = members.find(({ id, host, ports }) => {
     const target = servers.find((one) => idOf(one) === id);
     if (target === undefined || redirected.includes(host)) return true;
     if (isLocal(host) || (target === server && host === hostname)) return false;
-    const isBound = target === server && bindsOwnAddress;
+    const isBound = target === server && bindsOwnAddress(server);
     // If all members have one host, and publish their ports, that host is their machine. No container can bind it.
     const isMachine = isOneMachine && !isBound && !servers.some((one) => isAt(one, host));
     if (isMachine && ports.every((port) => target.container.publishedPorts?.includes(port))) return false;

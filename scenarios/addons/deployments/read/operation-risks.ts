@@ -4,6 +4,7 @@ import { duration } from '../../../../sim/kernel/numbers.ts';
 import { PROBE_KINDS, type ProbeKind } from '../../../../sim/catalogues/health-probes.ts';
 import { type Problem, toProblem } from '../../../io/problem.ts';
 import { dropsWithoutQuorum, NETTY_DEFECT } from '../../../format/zoo-cfg/known-defects.ts';
+import { failing } from '../../../format/zoo-cfg/objections.ts';
 import { risk } from '../../../format/zoo-cfg/risks.ts';
 import { survivalOf } from '../../../format/zoo-cfg/survival.ts';
 import type { Pod } from './container.ts';
@@ -100,11 +101,11 @@ function probesOfQuorumPort(_: PlatformRules, { config }: Pods, pod: Pod): reado
     if (config.servers.length < 2 || config.servers.some(({ quorumPort }) => String(quorumPort) !== port))
       return [];
     const message = `the ${kind}Probe opens the quorum port, at which only the leader listens, so it fails on all other servers`;
-    return [
+    const warning =
       kind === 'readiness'
         ? toProblem(probe.at, message, 'the client port')
-        : risk('probeKill', probe.at, message),
-    ];
+        : risk('probeKill', probe.at, message);
+    return [failing(`${kind}Probe`, warning)];
   });
 }
 

@@ -1,5 +1,6 @@
 import type { TimelineEntry } from '../../../../sim/plan/fault-plan.ts';
 import type { TraceRecord } from '../../../../sim/trace/trace.ts';
+import { type ServedVerdict, verdictsOf } from '../verdicts.ts';
 import { fewerFaults, TRIES } from './fewer-faults.ts';
 import type { Chain } from '../../../../sim/trace/chain.ts';
 import { chainOf, lastEvents } from './last-events.ts';
@@ -63,6 +64,8 @@ export interface RoundSummary extends RoundProgress {
   readonly injected: readonly string[];
   /** The promises that had something to check. */
   readonly checked: readonly string[];
+  /** The checks that the program has asked for, and that this round has not tested, each with the reason. */
+  readonly untested: readonly ServedVerdict[];
   readonly broken: readonly string[];
   /** Whether no other round ran at any time during this one. */
   readonly isAlone: boolean;
@@ -395,6 +398,7 @@ const summaryOf = ({
   faults: plan.timeline,
   injected: result.faults.flatMap(({ text, struck }) => (struck.length > 0 ? text : [])),
   checked: result.promises.flatMap(({ name, checked }) => (checked > 0 ? [name] : [])),
+  untested: verdictsOf(result).filter(({ untested }) => untested !== undefined),
   broken: failures.map(({ promise }) => promise),
 });
 

@@ -1,7 +1,25 @@
-/** Decides what the rounds of a replay show about a failure of a real program. */
+/** Decides what the rounds of a hunt, or those of a replay, show about a real program. */
 import { TRIES } from './fewer-faults.ts';
 import type { HuntResult } from './hunt.ts';
 import { isOfExit } from './round.ts';
+
+/** What the user has asked for, and no round has tested. Only the faults of a search may miss. */
+export function untestedBy({ rounds }: HuntResult): readonly string[] {
+  const injected = new Set(rounds.flatMap((round) => round.injected));
+  const given = rounds.find(({ purpose }) => purpose === 'repeat')?.faults ?? [];
+  const idle = given
+    .filter(({ text }) => !injected.has(text))
+    .map(({ text }) => `\`${text}\` took no effect`);
+  const isTested = (name: string): boolean =>
+    rounds.some(
+      ({ checked, untested }) => checked.includes(name) && untested.every((one) => one.name !== name),
+    );
+  const checks = new Map(rounds.flatMap(({ untested }) => untested).map((one) => [one.name, one.untested]));
+  return [
+    ...(injected.size === 0 ? ['no fault took effect'] : idle),
+    ...[...checks].filter(([name]) => !isTested(name)).map(([name, why]) => `${name}: ${why}`),
+  ];
+}
 
 export type HuntAnswer =
   | { readonly kind: 'brokenAgain' }

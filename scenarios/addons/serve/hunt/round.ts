@@ -1,10 +1,11 @@
 import { setTimeout } from 'node:timers/promises';
 import type { RunPlan } from '../../../../sim/plan/plan.ts';
-import { isBroken, type RunResult } from '../../../../sim/trace/result.ts';
+import type { RunResult } from '../../../../sim/trace/result.ts';
 import { loadText } from '../../../format/loader.ts';
 import { BadInput, UsageError } from '../../../io/errors.ts';
 import { runToEnd } from '../../../io/run-to-end.ts';
 import { POLL_INTERVAL_MS, type ServeOptions, type ControlledEnsemble, withService } from '../serve.ts';
+import { hasFailed, verdictsOf } from '../verdicts.ts';
 import { ProgramActivity } from './program-activity.ts';
 import { Program, type ProgramStatus } from './program.ts';
 
@@ -82,10 +83,12 @@ export async function playRound(
   return { command, plan, seed, timeoutMs, ...recording, replay, result, activity, failures };
 }
 
-const brokenPromises = ({ promises }: RunResult, endMs: number): readonly RoundFailure[] =>
-  promises
-    .filter(isBroken)
+function brokenPromises(result: RunResult, endMs: number): readonly RoundFailure[] {
+  const failed = verdictsOf(result).filter(hasFailed);
+  return result.promises
+    .filter(({ name }) => failed.some((one) => one.name === name))
     .map(({ name, evidence = [], atMs = endMs }) => ({ kind: 'broken', promise: name, evidence, atMs }));
+}
 
 function programFailures(
   status: ProgramRun['status'],

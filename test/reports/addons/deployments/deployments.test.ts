@@ -19,15 +19,15 @@ describe('`zabsim check --strict`', () => {
   const neverStarts = manifest({ container: { readinessProbe: SERVING } });
 
   it.each([
-    ['a warning', 'zk.yaml', compose({ ZOO_AUTOPURGE_PURGEINTERVAL: 0 }), [0, 0]],
+    ['a warning', 'zk.yaml', compose({ ZOO_AUTOPURGE_PURGEINTERVAL: 0 }), [0, 1]],
     ['a single server', 'zk.yaml', 'dataDir=/data\nclientPort=2181\n', [0, 0]],
-    ['a part that is not read', 'zk.yaml --json', unread, [0, 1]],
-    ['pods that wait for each other', 'zk.yaml', neverStarts, [0, 1]],
-    ['an image that exits', 'zk.yaml', compose({}, { read_only: true }), [0, 1]],
+    ['a part that is not read', 'zk.yaml --json', unread, [1, 1]],
+    ['pods that wait for each other', 'zk.yaml', neverStarts, [1, 1]],
+    ['an image that exits', 'zk.yaml', compose({}, { read_only: true }), [1, 1]],
     ['an error', 'zk.yaml', manifest({ set: { replicas: 1 } }), [2, 2]],
     ['a scenario', 'first --config zk.yaml', compose(), [0, 0]],
-    ['a scenario whose ensemble is not read', 'first --config zk.yaml', unread, [0, 1]],
-    ['a scenario whose ensemble never starts', 'first --config zk.yaml', neverStarts, [0, 1]],
+    ['a scenario whose ensemble is not read', 'first --config zk.yaml', unread, [1, 1]],
+    ['a scenario whose ensemble never starts', 'first --config zk.yaml', neverStarts, [1, 1]],
   ])('has the right status for %s, as has the command without the flag', async (_, args, text, statuses) => {
     const [plain, strict] = [
       await zabsim(`check ${args}`, text),
@@ -39,7 +39,7 @@ describe('`zabsim check --strict`', () => {
 
   it('names the file that fails, and prints no tick', async () => {
     const { stdout, stderr } = await zabsim('check first zk.yaml --strict', neverStarts);
-    expect(stderr).toContain('not known to start with zk.yaml.');
+    expect(stderr).toContain('✘ zk.yaml: failed');
     expect(stdout).not.toContain('No error');
   });
 });
@@ -158,7 +158,7 @@ describe('a deployment of which a part is not read', () => {
 
   it('gets no check mark, and no word about what it survives', async () => {
     const { status, stdout } = await zabsim('check zk.yaml first', text);
-    expect([status, stdout]).toEqual([0, expect.not.stringMatching(/✔|survives|goes on/)]);
+    expect([status, stdout]).toEqual([1, expect.not.stringMatching(/✔|survives|goes on/)]);
     const json: unknown = JSON.parse((await zabsim('check zk.yaml --json', text)).stdout);
     expect(json).not.toHaveProperty('survives');
     expect(json).toHaveProperty('notRead.length', 1);

@@ -1,4 +1,6 @@
+import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
+import { get, type IncomingMessage } from 'node:http';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
@@ -33,11 +35,11 @@ describe('zabsim serve', () => {
     await served.stop();
   });
 
-  it('and `control promises` fail with --strict if a check is not tested or is broken', async () => {
-    const served = await Served.start('--strict');
+  it('and `control promises` fail if a check is not tested or is broken', async () => {
+    const served = await Served.start();
     const control = (words: string) =>
       realCommandLine(['control', ...words.split(' '), '--control-port', new URL(served.controlUrl).port]);
-    const judged = async (words = 'promises --strict') => {
+    const judged = async (words = 'promises') => {
       const { status, stderr } = await control(words);
       return `${status} ${stderr}`;
     };
@@ -45,17 +47,29 @@ describe('zabsim serve', () => {
     await control('enter alice lock');
     const alone = await judged();
     await control('enter bob lock');
-    const [broken, lenient, stray] = [
+    const [broken, strict, stray] = [
       await judged(),
-      await judged('promises'),
+      await judged('promises --strict'),
       await judged('state --strict'),
     ];
     expect(await served.stop()).toBe(1);
     expect(idle).toBe('0 ');
     expect(alone).toMatch(/^1 mutual-exclusion was not tested/);
     expect(broken).toMatch(/^1 mutual-exclusion is broken/);
-    expect(lenient).toMatch(/^0 warning: broken: mutual-exclusion; add --strict/);
+    expect(strict).toBe(broken);
     expect(stray).toMatch(/^2 .*only be used with `control promises`/);
+  });
+
+  it('answers no request whose Host names another machine', async () => {
+    const served = await Served.start();
+    const statusFor = async (host: string): Promise<number | undefined> => {
+      const request = get(`${served.controlUrl}/state`, { headers: { host } });
+      const [response] = (await once(request, 'response')) as [IncomingMessage];
+      return response.resume().statusCode;
+    };
+    const statuses = [await statusFor('localhost:2180'), await statusFor('localhost.example:2180')];
+    await served.stop();
+    expect(statuses).toEqual([200, 403]);
   });
 
   it('names the option for a port that is in use', async () => {

@@ -9,6 +9,6 @@ it.runIf(process.platform === 'linux')(
     const judged = withRoomFor(10, () => ensemble.heal().then(() => ensemble.promises()));
     await expect(judged).rejects.toThrow(/^cannot write the temporary tape in .*: no space left/);
     await expect(ensemble.promises()).rejects.toThrow('no space left');
-    await ensemble.stop();
+    await expect(ensemble.stop()).rejects.toThrow('no space left');
   },
 );

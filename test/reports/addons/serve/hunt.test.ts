@@ -126,6 +126,18 @@ describe('zabsim hunt', () => {
     expect(status).toBe(expected);
   });
 
+  it.each([
+    ['[{ at: 10m, pause: zk2, for: 100ms }]', 'no fault took effect'],
+    ['[{ at: 0s, pause: zk1, for: 100ms }, { at: 10m, crash: zk2 }]', '`crash: zk2` took no effect'],
+    ['[{ at: 0s, pause: zk1, for: 100ms }]', 'mutual-exclusion: '],
+  ])('is red and not shown with the faults %s and a lone holder', async (faults, reason) => {
+    const { status, stdout } = await zabsim(...HUNT, '--faults', faults, '--rounds', '1', '--', ...PROGRAM);
+    expect([status, stdout]).toEqual([
+      1,
+      expect.stringContaining(`not shown: no round failed, but ${reason}`),
+    ]);
+  });
+
   it('stops a program at the time limit', async () => {
     const { stderr } = await zabsim(...HUNT, '--round-timeout', '1ms', '--', 'sleep', '1000');
     expect(stderr).toContain('the program still ran after 1ms');

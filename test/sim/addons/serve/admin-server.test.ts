@@ -1,4 +1,6 @@
+import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
+import { type IncomingMessage, request } from 'node:http';
 import { afterEach, describe, expect, it } from 'vitest';
 import { defined } from '../../../../protocol/assert.ts';
 import { quickScenario, servedPlan } from '../../../../scenarios/addons/serve/served-plan.ts';
@@ -41,6 +43,18 @@ describe('the admin server', () => {
 
   const get = async ({ adminPort = 0 }: ServedServer, command: string): Promise<string> =>
     (await fetch(`http://127.0.0.1:${adminPort}/commands/${command}`)).text();
+
+  it('answers no request whose Host names another machine', async () => {
+    const port = (await start(1)).servers[0]?.adminPort;
+    const sent = request({
+      host: '127.0.0.1',
+      port,
+      path: '/commands/ruok',
+      headers: { host: 'page.example' },
+    });
+    const [response] = (await once(sent.end(), 'response')) as [IncomingMessage];
+    expect(response.resume().statusCode).toBe(403);
+  });
 
   it.each([
     ['standalone', 1],

@@ -29,9 +29,9 @@ const isAmong = (rows: Values, { key, next }: ChangedKey): boolean => {
 const FLAG = /^(true|false)$/;
 
 const IN_ANY_RELEASE: Values = [
-  // These only change what is logged or counted, or let the kernel probe idle connections.
+  // These only change what is logged or counted.
   [/^(fsync\.warningthresholdms|jvm\.pause\..+|leader\.ackLoggingFrequency)$/, /^([1-9]\d*|true|false|)$/],
-  [/^(audit\.enable|(t|clientT)cpKeepAlive|(pathStats|messageTracker)\.enabled)$/, /^(\d+|true|false|)$/],
+  [/^(audit\.enable|(pathStats|messageTracker)\.enabled)$/, /^(\d+|true|false|)$/],
   [/^metricsProvider\.exportJvmInfo$/, FLAG],
   [/^admin\.idleTimeout$/, /^[1-9]\d{3,6}$/],
   // A server works with any of these sizes of its pools and caches.
@@ -49,6 +49,12 @@ const IN_ONE_RELEASE: Values = [
 const hasHarmlessValue: LineJudge = (line, { before, after }) =>
   isAmong(IN_ANY_RELEASE, line) ||
   (before.release === after.release && isChanged(line) && isAmong(IN_ONE_RELEASE, line));
+
+/** Without keep-alive, a firewall may drop an idle connection, such as that for elections, and no run has one. */
+const keepsConnectionsAlive: LineJudge = (line) => {
+  const [old, next] = valuesOf(line).map((value) => value?.toLowerCase() === 'true');
+  return /^(t|clientT)cpKeepAlive$/.test(line.key) && (next === true || old === false);
+};
 
 /** The limits with their defaults. */
 const LIMITS: ReadonlyMap<string, number> = new Map([
@@ -124,6 +130,7 @@ const ofPrometheus: LineJudge = (line, change) => {
 
 export const HARMLESS_LINES: readonly LineJudge[] = [
   hasHarmlessValue,
+  keepsConnectionsAlive,
   raisesLimit,
   ofAdminServer,
   ofPrometheus,

@@ -89,8 +89,7 @@ describe('the change of a zoo.cfg', () => {
   });
 
   it.each([
-    ['oraclePath=/oracle', [], 0],
-    ['oraclePath=/oracle', ['--strict'], 1],
+    ['oraclePath=/oracle', [], 1],
     ['maxClientCnxns=100', ['--strict'], 0],
   ])('to %s with %j has the status %i', async (line, words, status) => {
     expect(await downtime(cfg(0), cfg(0, line), ...words)).toMatchObject({ status });
@@ -298,12 +297,10 @@ describe('`zabsim downtime`', () => {
     expect([status, stderr]).toEqual([2, expect.stringContaining(message)]);
   });
 
-  it('fails its table with --strict if a probe is not read', async () => {
+  it('fails its table if a probe is not read', async () => {
     const disk = { zk: alone(1).replace('port: 2181', 'port: 7') };
-    const { status, stderr } = await commandInFolder(['downtime', 'zk', '--seeds', '1..1', '--strict'], {
-      disk,
-    });
-    expect([status, stderr]).toEqual([1, expect.stringContaining('With --strict')]);
+    const { status, stderr } = await commandInFolder(['downtime', 'zk', '--seeds', '1..1'], { disk });
+    expect([status, stderr]).toEqual([1, expect.stringContaining('not shown')]);
   });
 
   it('says first that the ensemble of its table never starts', async () => {

@@ -304,7 +304,7 @@ describe('a known defect whose conditions a file shows', () => {
     .join(' ');
 
   async function checked(lines: string, release: string): Promise<readonly [number, string]> {
-    const words = ['check', 'zoo.cfg', '--strict', '--release', release];
+    const words = ['check', 'zoo.cfg', '--release', release];
     const { status, stderr } = await commandInFolder(words, { disk: { 'zoo.cfg': cfg(lines) } });
     return [status, [...new Set(stderr.match(/(?<=known defect.*)(ZOOKEEPER|ZABSIM)-\d+/g))].join()];
   }

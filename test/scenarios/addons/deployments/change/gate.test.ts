@@ -1,4 +1,4 @@
-/** `downtime --to --strict` with a statement, from the files to the exit status. */
+/** `downtime --to` with a statement, from the files to the exit status. */
 import { describe, expect, it } from 'vitest';
 import { commandInFolder } from '../../../../support/reports/real-command-line.ts';
 import { type Changes, compose, manifest, SERVING } from '../read/files.ts';
@@ -13,7 +13,7 @@ interface Answer {
 }
 
 async function gate(old: string, next: string, ...lines: readonly string[]): Promise<Answer> {
-  const words = 'downtime old --to next --seeds 1..1 --strict --json'.split(' ');
+  const words = 'downtime old --to next --seeds 1..1 --json'.split(' ');
   const { status, stdout } = await commandInFolder(
     [...words, ...(lines.length > 0 ? ['--statement', 'ours'] : [])],
     {

@@ -258,6 +258,7 @@ describe('a Compose file', () => {
       'containers behind one host name',
       compose({
         ZOO_SERVERS: [1, 2, 3].map((id) => `server.${id}=host.lan:288${id}:388${id};218${id}`).join(' '),
+        ZOO_CFG_EXTRA: 'quorumListenOnAllIPs=true',
       }),
     ],
     [

@@ -47,7 +47,7 @@ describe('a list of servers that the variables lack', () => {
     const env = [{ name: 'ZOO_SERVERS', valueFrom: { secretKeyRef: { name: 'a', key: 'b' } } }];
     const zk = manifest({ container: { image: 'bitnami/zookeeper:3.9.3', command: undefined, env } });
     const { status, stdout, stderr } = await commandInFolder(['check', 'zk'], { disk: { zk } });
-    expect([status, stderr]).toEqual([0, expect.stringContaining('not read: the members in `ZOO_SERVERS`')]);
+    expect([status, stderr]).toEqual([1, expect.stringContaining('not read: the members in `ZOO_SERVERS`')]);
     expect(stderr + stdout).not.toMatch(/standalone|single server/);
   });
 });
@@ -121,7 +121,7 @@ describe('containers that name their machine', () => {
   it.each([
     ['fail with it', compose(env, published), 'It stops if the machine 192.0.2.7 fails'],
     ['must publish their ports', compose(env), 'not read: where'],
-    ['cannot bind its address', compose({ ZOO_SERVERS }, published), 'not read: where'],
+    ['cannot bind its address', compose({ ZOO_SERVERS }, published), 'cannot listen on `192.0.2.7`'],
     ['cannot share a client port in its network', compose(env, { network_mode: 'host' }), 'listens at'],
   ])('%s', async (_, text, answer) => {
     expect(await checked({ 'zk.yaml': text })).toContain(answer);
@@ -129,11 +129,18 @@ describe('containers that name their machine', () => {
 
   it.each([
     ['their server lines', env],
-    ['clientPort', { ZOO_SERVERS: ZOO_SERVERS.replaceAll(';2181', ''), ZOO_CFG_EXTRA: 'clientPort=2181' }],
+    [
+      'clientPort',
+      {
+        ZOO_SERVERS: ZOO_SERVERS.replaceAll(';2181', ''),
+        ZOO_CFG_EXTRA: `${env.ZOO_CFG_EXTRA} clientPort=2181`,
+      },
+    ],
   ])('can be simulated, although they have the same port in %s', async (_, variables) => {
     const disk = {
       'zk.yaml': compose(variables, published),
-      'story.yaml': 'ensemble: { config: zk.yaml }\nduration: 2s',
+      'story.yaml':
+        'ensemble: { config: zk.yaml }\nclients: { ann: { does: [{ at: 2s, create: /a }] } }\nduration: 4s',
     };
     const { status } = await commandInFolder(['run', 'story.yaml', '--seed', '1'], {
       disk,

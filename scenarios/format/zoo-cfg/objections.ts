@@ -1,0 +1,94 @@
+/** Tells the warnings with which a configuration fails from those that are only advice. */
+import type { CauseId } from '../../../sim/catalogues/causes.ts';
+import type { Objection, Problem } from '../../io/problem.ts';
+
+/** With these causes, servers do not start, or can lose acknowledged writes. */
+const FAILING: ReadonlySet<CauseId> = new Set([
+  'sharedPort',
+  'localAddress',
+  'missingMembers',
+  'separateNetworks',
+  'wrongId',
+  'imageExits',
+  'readOnlyRoot',
+  'orderedStart',
+  'unpublished',
+  'refusedProbe',
+  'failingCheck',
+  'sharedDataDir',
+  'sharedLogDir',
+  'membersDiffer',
+  'twoQuorums',
+  'soleQuorum',
+  'noFsync',
+  'temporaryData',
+  'dataOnNode',
+]);
+
+/** Finds the part in a warning `not read`. The numbers of further lines do not belong to its name. */
+export const unreadPartIn = ({ message }: Problem): string | undefined =>
+  /^not read: (.*?)( \(also in line [^(]*\))?$/s.exec(message)?.[1];
+
+export const failing = (name: string, warning: Problem): Problem => ({
+  ...warning,
+  objection: { outcome: 'failed', name },
+});
+
+/** Undefined for advice. */
+export function objectionOf(warning: Problem): Objection | undefined {
+  const { objection, cause } = warning;
+  const part = unreadPartIn(warning);
+  if (part !== undefined) return { outcome: 'notTested', name: part };
+  return objection ?? (cause && FAILING.has(cause) ? { outcome: 'failed', name: cause } : undefined);
+}
+
+/** The keys of a statement with which a team takes warnings upon itself. */
+export interface Exceptions {
+  /** Parts that were not read. */
+  readonly harmless?: readonly string[] | undefined;
+  /** The names of objections, and the causes of advice. */
+  readonly accepts?: readonly string[] | undefined;
+}
+
+export function isAccepted(warning: Problem, { harmless = [], accepts = [] }: Exceptions = {}): boolean {
+  const name = objectionOf(warning)?.name ?? warning.cause;
+  return name !== undefined && (unreadPartIn(warning) === undefined ? accepts : harmless).includes(name);
+}
+
+/** The lines of a statement that has these exceptions. */
+export function exceptionLines({ accepts = [], harmless = [] }: Exceptions): readonly string[] {
+  const list = (key: string, names: readonly string[]): readonly string[] =>
+    names.length === 0 ? [] : [`${key}:`, ...[...new Set(names)].map((name) => `  - ${name}`)];
+  const quoted = harmless.map((part) => JSON.stringify(part));
+  return [...list('accepts', accepts), ...list('harmless', quoted)];
+}
+
+/** What the warnings about a configuration show. */
+export interface Review {
+  readonly outcome: 'held' | Objection['outcome'];
+  /** There is advice that the team has not accepted. */
+  readonly hasDoubts: boolean;
+  /** The lines of a statement with which the configuration would pass. */
+  readonly toState: readonly string[];
+}
+
+/** `found` are the objections that runs have shown, beside those of the warnings. */
+export function reviewOf(
+  warnings: readonly Problem[],
+  exceptions: Exceptions = {},
+  found: readonly Objection[] = [],
+): Review {
+  const open = warnings.filter((one) => !isAccepted(one, exceptions));
+  const harmless = open.flatMap((one) => unreadPartIn(one) ?? []);
+  const objections = [
+    ...open.flatMap((one) => (unreadPartIn(one) === undefined ? (objectionOf(one) ?? []) : [])),
+    ...found.filter(({ name }) => !exceptions.accepts?.includes(name)),
+  ];
+  const toState = exceptionLines({ harmless, accepts: objections.map(({ name }) => name) });
+  const hasFailed = objections.some(({ outcome }) => outcome === 'failed');
+  return {
+    outcome: hasFailed ? 'failed' : toState.length > 0 ? 'notTested' : 'held',
+    hasDoubts: open.some((one) => objectionOf(one) === undefined && !one.isAssumption),
+    toState,
+  };
+}
