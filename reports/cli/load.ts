@@ -6,6 +6,7 @@ import { cutList } from '../../sim/kernel/numbers.ts';
 import { printable } from '../text/display-width.ts';
 import { problemsText } from '../text/problem-text.ts';
 import { comparedText } from '../text/replay-text.ts';
+import { scenarioNamed } from './defect-names.ts';
 import type { CommandLineDeps, Terminal } from './deps.ts';
 import { givenSeed, type SeedOptions } from './seeds.ts';
 
@@ -27,7 +28,8 @@ export async function loadSources(
   names: readonly string[],
   options: SourceOptions,
 ): Promise<readonly PlanSource[]> {
-  const { sources, warnings } = loadPlanSources(names, { ...options, files: await inputFiles() });
+  const words = names.map((name) => scenarioNamed(name, options));
+  const { sources, warnings } = loadPlanSources(words, { ...options, files: await inputFiles() });
   stderr.write(problemsText(warnings, 'warning'));
   return sources;
 }

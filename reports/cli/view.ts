@@ -15,7 +15,6 @@ import { UsageError } from '../../scenarios/io/errors.ts';
 import type { SourceOptions } from '../../scenarios/load/sources.ts';
 import { type LoadedRun, loadSources, warnOfOtherRun } from './load.ts';
 import { givenSeed, type SeedOptions } from './seeds.ts';
-import { viewedName } from './viewed-defect.ts';
 
 interface ViewOptions extends SourceOptions, Pick<SeedOptions, 'seed'> {
   /** False after `--no-open`. */
@@ -79,11 +78,7 @@ async function loadViewedRun(
   scenario: string | undefined,
   options: RunOptions,
 ): Promise<LoadedRun> {
-  const sources = await loadSources(
-    deps,
-    scenario === undefined ? [] : [viewedName(scenario, options.release)],
-    options,
-  );
+  const sources = await loadSources(deps, scenario === undefined ? [] : [scenario], options);
   const source = defined(sources[0], 'the source of the plan');
   const seed = options.seed ?? source.recorded?.seed ?? givenSeed(options, deps) ?? DEFAULT_SEED;
   return { scenario: source.scenario, seed, plan: source.planOf(seed).plan, source };

@@ -1,3 +1,4 @@
+import { REPAIRED } from '../../protocol/release/release.ts';
 import type { FuzzedScenario, Target } from '../../scenarios/fuzz/campaign/stored-fields.ts';
 import { type ClassOptions, classOptionsOf } from '../../sim/plan/java-clients.ts';
 import { DEFAULT_STRATEGY, seedOfRun, type StrategyName } from '../../scenarios/fuzz/strategies.ts';
@@ -176,7 +177,7 @@ export function replayRunCommand(run: Draws & { readonly index: number }): strin
   if ((run.around ?? run.real?.realTime ?? run.real?.baseline) !== undefined || !/^\w/.test(run.seed))
     return fuzzCommand(run);
   const scenario = seedOfRun(run.seed, run.index);
-  return repeatCommand('replay', { ...codeOf(run), scenario, release: run.release }, drawWords(run));
+  return repeatCommand('replay', { ...runsOf(run), scenario, seed: undefined }, drawWords(run));
 }
 
 /** The run that a word such as `75/3` names: run 3 of the campaign with the seed 75. Undefined for other words. */
@@ -202,6 +203,7 @@ const runsOf = ({ seed, release, real, around }: Draws): NamedRun => ({
   config: around?.config,
   seed,
   release,
+  ownRelease: around === undefined ? REPAIRED : undefined,
 });
 
 /** The options that decide which plans a campaign draws. */

@@ -152,7 +152,8 @@ function inputsOf(
   // The run of an old token has another release than its scenario has today.
   const migrated = loaded.release === loaded.ownRelease ? undefined : loaded.release;
   return {
-    ...(text === undefined ? { scenario, hash: scenarioHash(loaded), ownRelease: loaded.release } : { text }),
+    ...(text === undefined ? { scenario, hash: scenarioHash(loaded) } : { text }),
+    ownRelease: loaded.release,
     ...(alone?.ok === true && {
       ownHash: scenarioHash(alone.plan),
       stretch:

@@ -1,7 +1,12 @@
 /** Loads the plan of a token (the word with which a log names a failed run) that was given in place of a scenario. */
 import { existsSync } from 'node:fs';
-import { REPAIRED } from '../../protocol/release/release.ts';
-import { generatedPlan, IN_TOKEN, readToken, savedRunOf } from '../explain/replay/token-plan.ts';
+import {
+  generatedPlan,
+  IN_TOKEN,
+  onRecordedRelease,
+  readToken,
+  savedRunOf,
+} from '../explain/replay/token-plan.ts';
 import { isToken, type Token } from '../explain/replay/token.ts';
 import { namedPath } from '../format/library.ts';
 import { type LoadResult, loadScenario, onEnsembleOf } from '../format/loader.ts';
@@ -38,9 +43,7 @@ export function loadOfToken(
 ): LoadResult {
   const nameOrPath = token.scenario ?? IN_TOKEN;
   const loaded =
-    token.scenario === undefined
-      ? generatedPlan(token)
-      : onRecordedRelease(loadScenario(token.scenario, files), token);
+    token.scenario === undefined ? generatedPlan(token) : loadNamed(token, token.scenario, files);
   if (config === undefined) return loaded;
   const moved = onEnsembleOf(config, { nameOrPath, loaded, stretch: stretchOf(token) }, files, release);
   // Moving a plan to another ensemble drops `recorded`, but a token of `zabsim hunt` still needs it.
@@ -49,11 +52,11 @@ export function loadOfToken(
     : moved;
 }
 
-/** Up to Zabsim 0.7.0, a scenario without a release ran on the repaired model, and its token named no release. */
-const onRecordedRelease = (loaded: LoadResult, { ownRelease }: Token): LoadResult =>
-  loaded.ok && (loaded.namedRelease ?? ownRelease) === undefined
-    ? { ...loaded, plan: { ...loaded.plan, release: REPAIRED } }
-    : loaded;
+function loadNamed(token: Token, scenario: string, files: InputFiles): LoadResult {
+  const loaded = loadScenario(scenario, files);
+  if (!loaded.ok) return loaded;
+  return { ...loaded, plan: onRecordedRelease(loaded.plan, token, loaded.namedRelease !== undefined) };
+}
 
 /** The factor by which the scenario's times were scaled to fit the zoo.cfg of `--config`; 1 if there was none. */
 export const stretchOf = ({ config, stretch }: Token): number | undefined =>

@@ -8,6 +8,7 @@ import {
   addedEntries,
   generatedInputs,
   generatedPlan,
+  onRecordedRelease,
   readToken,
   withAddedEntries,
 } from '../../../scenarios/explain/replay/token-plan.ts';
@@ -29,7 +30,10 @@ export const WITHOUT_PROPERTY = 'test';
 /** The token that repeats a generated run. `result` is missing if the property failed before it simulated. */
 export function tokenOfDraw(draw: Draw, result: RunResult | undefined): string {
   const { arbitrary: test, plan, seed, ownFaults, attempt } = draw;
-  const inputs = ownFaults === undefined ? generatedInputs(plan) : { added: addedEntries(plan, ownFaults) };
+  const inputs =
+    ownFaults === undefined
+      ? generatedInputs(plan)
+      : { added: addedEntries(plan, ownFaults), ownRelease: plan.release };
   const run = result && recordingOf(plan, result, failuresOfRun(result)[0]);
   // Records the generated seed and not that of the result, because the test may have given `simulate` another one.
   return writeToken({
@@ -76,7 +80,7 @@ function readOldValue(value: string): Token {
 
 /** The plan of a token. `around` is the scenario of the arbitrary, if the arbitrary draws only faults. */
 export function repeatedPlan(token: Token, around: RunPlan | undefined): LoadResult {
-  if (around !== undefined) return withAddedEntries(around, token.added ?? []);
+  if (around !== undefined) return withAddedEntries(onRecordedRelease(around, token), token.added ?? []);
   const read = generatedPlan(token);
   // Drop `recorded`, so that the test gets the plan exactly as the arbitrary had generated it.
   return read.ok ? { ...read, plan: { ...read.plan, recorded: undefined } } : read;

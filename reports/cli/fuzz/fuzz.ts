@@ -1,6 +1,6 @@
 import { JUDGE } from '../../../scenarios/fuzz/kinds/judge.ts';
 import { runCampaign } from '../../../scenarios/fuzz/campaign/campaign.ts';
-import { ObsoleteJournal } from '../../../scenarios/fuzz/campaign/earlier-campaign.ts';
+import { ObsoleteJournal, releaseOfJournal } from '../../../scenarios/fuzz/campaign/earlier-campaign.ts';
 import { journalPath } from '../../../scenarios/fuzz/campaign/journal.ts';
 import {
   type CampaignCallbacks,
@@ -70,8 +70,11 @@ export async function fuzz(
   if (scenario === undefined) return fuzzOn({}, deps, flags);
   const { loadRun } = await import('../load.ts');
   const { withFuzzedScenario } = await import('./fuzzed-scenario.ts');
+  const options = campaignOptions(deps, flags, false);
+  const resumed =
+    flags.resume === true ? releaseOfJournal(filesOf(deps), journalPath(options), options.judge) : undefined;
   // The seed does not matter here, because a scenario has the same plan for every seed.
-  const run = await loadRun(deps, scenario, { ...flags, seed: '' });
+  const run = await loadRun(deps, scenario, { ...flags, seed: '', release: flags.release ?? resumed });
   return withFuzzedScenario(deps, run, flags, (options) => fuzzOn(options, deps, flags));
 }
 

@@ -1,4 +1,5 @@
 /** `zabsim fuzz SCENARIO` is a usual campaign whose workers add random faults to that scenario. */
+import { NEWEST } from '../../../protocol/release/versions.ts';
 import { KindWorker } from '../../../scenarios/fuzz/kinds/worker.ts';
 import { controlled } from '../../../scenarios/fuzz/around-scenario/controls.ts';
 import { drawRunOfScenario } from '../../../scenarios/fuzz/around-scenario/draw.ts';
@@ -6,6 +7,7 @@ import { prepareScenario, type ScenarioFlags } from '../../../scenarios/fuzz/aro
 import { withSecondRun } from '../../../scenarios/fuzz/around-scenario/second-run.ts';
 import { unlessAborted } from '../../../scenarios/fuzz/campaign/campaign.ts';
 import type { CampaignOptions } from '../../../scenarios/fuzz/campaign/options.ts';
+import { repairedHashOf } from '../../../scenarios/fuzz/campaign/scenario-hash.ts';
 import type { FuzzedScenario } from '../../../scenarios/fuzz/campaign/stored-fields.ts';
 import { addedEntries } from '../../../scenarios/explain/replay/token-plan.ts';
 import type { PlannedRun, RunPlan } from '../../../sim/plan/plan.ts';
@@ -43,6 +45,8 @@ export async function withFuzzedScenario<Result>(
       around,
       // Each scenario has its own folder of failures, because a failure file has a copy of one scenario.
       subfolder: around.hash,
+      // Up to Zabsim 0.7.0, the same command ran the scenario on the repaired model.
+      formerSubfolder: plan.release === NEWEST ? repairedHashOf(around.draws.text) : undefined,
       createWorker: (limits) => unused.pop() ?? new KindWorker(limits, { around: setup }),
       drawPlan: ({ draws, index }) => attached(drawRunOfScenario(draws, index).plan, [java, servers]),
       inputsOf(failed) {

@@ -1,6 +1,7 @@
 import type { JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { VERSIONS } from '../../../protocol/release/versions.ts';
+import { REPAIRED } from '../../../protocol/release/release.ts';
+import { NEWEST, VERSIONS } from '../../../protocol/release/versions.ts';
 import type * as EditorBundle from '../editor/editor.ts';
 import type { Mark } from '../editor/editor.ts';
 import { unpack } from '../model/packed.ts';
@@ -56,9 +57,6 @@ const STATES: Readonly<Record<DraftState['kind'], string>> = {
 };
 const RECORDING = 'This run repeats a recording, which fits only this text. So the text cannot be changed.';
 
-/** The release without known defects. */
-const REPAIRED = 'default';
-
 function Releases({
   state,
   onChange,
@@ -66,10 +64,10 @@ function Releases({
   state: DraftState;
   onChange: (release: string) => void;
 }): JSX.Element {
-  const { release = REPAIRED, isRecording } = state;
+  const { release = NEWEST, isRecording } = state;
   const names = new Set([
-    REPAIRED,
     ...(VERSIONS.includes(release) ? [] : [release]),
+    REPAIRED,
     ...VERSIONS.toReversed(),
   ]);
   return (
@@ -82,7 +80,7 @@ function Releases({
       >
         {[...names].map((name) => (
           <option key={name} value={name}>
-            {name === REPAIRED ? 'the newest, repaired' : name}
+            {name}
           </option>
         ))}
       </select>

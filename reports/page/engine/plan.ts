@@ -1,3 +1,4 @@
+import { currentName, REPAIRED } from '../../../protocol/release/release.ts';
 import { addFaults } from '../../../scenarios/format/editing/change-text.ts';
 import { DISK } from '../../../scenarios/io/files.ts';
 import { namedPath } from '../../../scenarios/format/library.ts';
@@ -27,7 +28,7 @@ export const textOf = ({ scenario, text, faults }: RunRequest): string =>
   addFaults(text ?? read(pathOf(scenario)), faults);
 
 function readPlan(request: RunRequest): RunPlan {
-  const { scenario, release, faults, real } = request;
+  const { scenario, faults, real } = request;
   const loaded = loadText(pathOf(scenario), textOf(request));
   if (!loaded.ok)
     throw new Error(
@@ -37,7 +38,15 @@ function readPlan(request: RunRequest): RunPlan {
     const recording = JSON.parse(real.recording) as RealRecording;
     return { ...loaded.plan, real: { ...recording, kind: SERVER_KINDS[0] } };
   }
+  const release = requestedRelease(request);
   return release === undefined ? loaded.plan : { ...loaded.plan, release };
+}
+
+/** The release that replaces that of the scenario. */
+export function requestedRelease(request: RunRequest): string | undefined {
+  if (request.release !== undefined) return currentName(request.release);
+  const loaded = request.isOfOldLink && loadText(pathOf(request.scenario), textOf(request));
+  return loaded?.ok === true && loaded.namedRelease === undefined ? REPAIRED : undefined;
 }
 
 /** The message for a wrong fault. It names no file or line, because the user has typed only the fault. */

@@ -6,7 +6,7 @@ import { isTape, parsed, tapeHead } from '../../../scenarios/format/tape/tape-li
 import type { FileReader } from '../../../scenarios/io/files.ts';
 import type { Problem } from '../../../scenarios/io/problem.ts';
 import type { RunRequest } from '../run-request.ts';
-import { pathOf, textOf } from './plan.ts';
+import { pathOf, requestedRelease, textOf } from './plan.ts';
 
 export interface ShownText {
   readonly text: string;
@@ -23,7 +23,8 @@ export interface CheckedText {
 /** The text for the editor. It includes the request's release and added faults, so only the seed is missing. */
 export function shownText(request: RunRequest): ShownText {
   const written = textOf(request);
-  const text = request.release === undefined ? written : setRelease(written, request.release);
+  const release = requestedRelease(request);
+  const text = release === undefined ? written : setRelease(written, release);
   if (!isTape(text)) return { text, isRecording: request.real !== undefined };
   return { text: parsed(tapeHead, text.slice(0, text.indexOf('\n')))?.scenario ?? '', isRecording: true };
 }
@@ -39,7 +40,7 @@ export function checkText(scenario: string, text: string): CheckedText {
   return {
     errors: loaded.ok ? [] : loaded.problems.map(placed),
     warnings: (loaded.warnings ?? []).map(placed),
-    release: releaseIn(text),
+    release: loaded.ok ? loaded.plan.release : releaseIn(text),
   };
 }
 

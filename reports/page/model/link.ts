@@ -1,3 +1,4 @@
+import { NEWEST } from '../../../protocol/release/versions.ts';
 import { CRC_START, crcString, crcValue } from '../../../protocol/database/crc32.ts';
 import type { RunRequest } from '../run-request.ts';
 import { pack, TooLarge, unpack } from './packed.ts';
@@ -15,7 +16,9 @@ export interface PageLink {
 export async function writeLink({ request, moment, axis, visible }: PageLink): Promise<string> {
   const { scenario, text, seed, release, faults } = request;
   const fields = new URLSearchParams({ scenario, seed });
+  // `default` is the release of a scenario that names none.
   if (release !== undefined) fields.set('release', release);
+  else if (!request.isOfOldLink) fields.set('default', NEWEST);
   if (request.isStrict) fields.set('strict', '1');
   for (const fault of faults) fields.append('fault', fault);
   if (moment !== undefined) fields.set('t', inSeconds(moment));
@@ -65,6 +68,8 @@ export async function readLink(hash: string): Promise<PageLink | undefined> {
       seed: seed ?? '1',
       faults: fields.getAll('fault'),
       ...(release !== undefined && { release }),
+      // Each link that a page has written has a seed.
+      ...(seed !== undefined && release === undefined && !fields.has('default') && { isOfOldLink: true }),
       ...(fields.has('strict') && { isStrict: true }),
       ...(file !== undefined && { text: await scenarioIn(file) }),
     },

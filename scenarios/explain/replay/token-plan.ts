@@ -2,7 +2,8 @@
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { z } from 'zod';
-import { currentName } from '../../../protocol/release/release.ts';
+import { NEWEST } from '../../../protocol/release/versions.ts';
+import { currentName, REPAIRED } from '../../../protocol/release/release.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { partyNamesOf } from '../../../sim/plan/text/names.ts';
 import { type LoadResult, loadText } from '../../format/loader.ts';
@@ -71,6 +72,16 @@ export function generatedPlan({ text = '', recorded }: Token): LoadResult {
   );
   return loaded.ok ? { ...loaded, plan: { ...loaded.plan, recorded } } : loaded;
 }
+
+/**
+ * The plan of a token's scenario or test. Up to Zabsim 0.7.0, one that named no release ran on the repaired model.
+ * A plan alone does not tell whether its release is named, so by default the newest one counts as not named.
+ */
+export const onRecordedRelease = (
+  plan: RunPlan,
+  { ownRelease }: Token,
+  isNamed = plan.release !== NEWEST,
+): RunPlan => (isNamed || ownRelease !== undefined ? plan : { ...plan, release: REPAIRED });
 
 export function withAddedEntries(plan: RunPlan, entries: readonly string[]): LoadResult {
   const read = compileEntries(IN_TOKEN, plan, entries);

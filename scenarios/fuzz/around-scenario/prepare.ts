@@ -1,5 +1,4 @@
 /** Decides once for a whole campaign how faults are drawn around a scenario. */
-import { createHash } from 'node:crypto';
 import { classOptionsOf, hasAtEnd } from '../../../sim/plan/java-clients.ts';
 import { JUDGED_BY } from '../../../sim/checkers/promise-names.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
@@ -15,6 +14,7 @@ import { addedFaults, OBSERVED_RUNS, OBSERVED_SEED, withFaults } from '../added-
 import { blindSpotsOf } from '../added-faults/blind-spots.ts';
 import type { Setting } from '../added-faults/setting.ts';
 import { StepWatcher } from '../added-faults/step-watcher.ts';
+import { scenarioHashOf } from '../campaign/scenario-hash.ts';
 import type { FuzzedScenario } from '../campaign/stored-fields.ts';
 import { SHORT_MS } from '../generator/client-faults.ts';
 import { type Period, recoveryMs } from '../generator/single-faults.ts';
@@ -85,7 +85,7 @@ export async function prepareScenario(
   return {
     ...given,
     ...classOptionsOf(java),
-    hash: createHash('sha256').update(text).digest('hex').slice(0, 8),
+    hash: scenarioHashOf(text),
     release: plan.release,
     draws: oneAtATime ? draws : { ...draws, observations: setting.observations },
     ...(java && { reliance: work.reliance }),

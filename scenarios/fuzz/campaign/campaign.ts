@@ -5,6 +5,7 @@
  * and the queue only on demand, and a campaign starts sooner.
  */
 import { availableParallelism } from 'node:os';
+import { joinPath } from '../../io/files.ts';
 import type { UsageError } from '../../io/errors.ts';
 import { nodeFiles, type Files } from '../../io/node-files.ts';
 import type { CannotWrite } from '../../io/whole-file.ts';
@@ -133,10 +134,11 @@ class Campaign {
     const [worker] = this.#workers;
     if (earlier?.regressions !== undefined) return earlier.regressions;
     if (isOneOff(options) || worker === undefined) return [];
-    const folder = failuresFolder(options);
+    const { failures, formerSubfolder } = options;
+    const former = formerSubfolder === undefined ? [] : [joinPath(failures, formerSubfolder)];
     const regressions = await runRegressions(
       files,
-      folder,
+      [failuresFolder(options), ...former],
       {
         ...settings,
         judge: options.judge,

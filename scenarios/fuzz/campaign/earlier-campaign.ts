@@ -9,7 +9,12 @@ import { entryIn, savedFailure, type SavedFailure } from './journal.ts';
 import type { CampaignJudge } from './judge.ts';
 import type { CampaignNotice } from './options.ts';
 import type { Regression } from './report.ts';
-import { settingsForThisBuild, type CampaignLength, type CampaignSettings } from './settings.ts';
+import {
+  settingsForThisBuild,
+  withCurrentRelease,
+  type CampaignLength,
+  type CampaignSettings,
+} from './settings.ts';
 import { subjectOf } from './stored-fields.ts';
 
 /** The content of a journal, as far as this build can use it. */
@@ -34,11 +39,7 @@ export function readEarlierCampaign(
   judge: CampaignJudge,
   onNotice: (notice: CampaignNotice) => void,
 ): EarlierCampaign {
-  const lines = (): Iterable<string> => {
-    const pieces = files.pieces(path);
-    if (pieces === undefined) throw new UsageError(`--resume: there is no journal ${path}`);
-    return linesOf(pieces);
-  };
+  const lines = (): Iterable<string> => linesOfJournal(files, path);
   const started = startedSettings(path, lines(), judge);
   // The campaign appends lines in UTF-8, so it cannot continue a file in another encoding.
   if (files.beginningOf(path).includes('\0'))
@@ -60,6 +61,16 @@ export function readEarlierCampaign(
     settings: settingsForThisBuild(settings),
     isOfOtherBuild: build !== BUILD_ID,
   };
+}
+
+/** The release that replaces that of the campaign's scenario, if any. Throws like `readEarlierCampaign`. */
+export const releaseOfJournal = (files: Files, path: string, judge: CampaignJudge): string | undefined =>
+  withCurrentRelease(startedSettings(path, linesOfJournal(files, path), judge)).release;
+
+function linesOfJournal(files: Files, path: string): Iterable<string> {
+  const pieces = files.pieces(path);
+  if (pieces === undefined) throw new UsageError(`--resume: there is no journal ${path}`);
+  return linesOf(pieces);
 }
 
 /** No line of a journal comes near this length. A longer line is damage, and must not fill the memory. */

@@ -1,4 +1,5 @@
 import { dirname, join } from 'node:path';
+import { withCurrentRelease } from './settings.ts';
 import { defined } from '../../../protocol/assert.ts';
 import { currentShape } from '../../../sim/evidence/stored-shapes.ts';
 import { listed, sum } from '../../../sim/kernel/numbers.ts';
@@ -66,7 +67,7 @@ function readReport(files: Files, path: string, judge: CampaignJudge): CampaignR
   try {
     const report: unknown = JSON.parse(text);
     if (isReport(report) && optional(judge.isSummary)(notesOf(report as Noted)))
-      return report as CampaignReport;
+      return withCurrentRelease(report as CampaignReport);
   } catch {
     if (text.startsWith('{"version":') && !text.endsWith(']}'))
       throw new UsageError(`${path} is cut off: ${again}`);

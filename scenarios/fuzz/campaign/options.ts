@@ -26,6 +26,8 @@ export interface CampaignOptions extends GivenSettings {
   readonly failures: string;
   /** The campaign reads and writes only the failure files in this subfolder. */
   readonly subfolder?: string;
+  /** A further subfolder whose failure files are run again. */
+  readonly formerSubfolder?: string | undefined;
   /** The path of the journal, by default that of `journalPath`. A new campaign replaces that of an ended one. */
   readonly journal?: string | undefined;
   /** Continues the campaign of the journal. */

@@ -30,22 +30,23 @@ type Campaign = GivenSettings &
 const FIXED_FOLDER = 'fixed';
 
 /**
- * Runs every failure file of a folder that was found with the same release. A fixed failure is moved to
+ * Runs every failure file of these folders that was found with the same release. A fixed failure is moved to
  * `FOLDER/fixed`, where it does not run again but can still become a test. After an abort, the result has only the
  * files that were finished.
  */
 export async function runRegressions(
   files: Files,
-  folder: string,
+  folders: readonly string[],
   campaign: Campaign,
   run: PlanRunner,
 ): Promise<readonly Regression[]> {
   const regressions: Regression[] = [];
-  for (const name of files.list(folder).filter((file) => file.endsWith('.yaml'))) {
-    const regression = await runRegression(files, folder, name, campaign, run);
-    if (regression === undefined) break;
-    regressions.push(regression);
-  }
+  for (const folder of folders)
+    for (const name of files.list(folder).filter((file) => file.endsWith('.yaml'))) {
+      const regression = await runRegression(files, folder, name, campaign, run);
+      if (regression === undefined) return regressions;
+      regressions.push(regression);
+    }
   return regressions;
 }
 

@@ -1,4 +1,6 @@
 import { randomInt } from 'node:crypto';
+import { RELEASE_LINE } from './scenario-hash.ts';
+import { currentName, REPAIRED } from '../../../protocol/release/release.ts';
 import { nearestWord } from '../../../sim/kernel/nearest-word.ts';
 import { VERSION } from '../../../sim/run/version.ts';
 import { BUILD_ID } from '../../io/build-id.ts';
@@ -56,7 +58,7 @@ export async function checkSettings(given: GivenSettings): Promise<CheckedSettin
     ...(seed !== undefined && { seed }),
     ...named,
     ...(strategy !== undefined && { strategy: strategyNamed(strategy) }),
-    ...(release !== undefined && { release }),
+    ...(release !== undefined && { release: currentName(release) }),
     ...subjectOf(given),
     ...(shard !== undefined && { shard }),
     ...(length !== undefined && { length }),
@@ -103,7 +105,8 @@ const randomSeed = (): string => String(randomInt(1, 2 ** 47));
 export function newSettings(given: CheckedSettings, chooseSeed = randomSeed): CampaignSettings {
   const { seed = chooseSeed(), strategy = DEFAULT_STRATEGY, shard } = given;
   const turns = shard && ({ shardsTakeTurns: true } as const);
-  return { ...DEFAULTS, ...given, ...turns, version: VERSION, build: BUILD_ID, seed, strategy };
+  const drawn = given.around === undefined && { release: REPAIRED };
+  return { ...DEFAULTS, ...drawn, ...given, ...turns, version: VERSION, build: BUILD_ID, seed, strategy };
 }
 
 /**
@@ -111,7 +114,7 @@ export function newSettings(given: CheckedSettings, chooseSeed = randomSeed): Ca
  * profile of the same name, or profiles with fewer keys.
  */
 export const settingsForThisBuild = (stored: CampaignSettings): CampaignSettings => ({
-  ...stored,
+  ...withCurrentRelease(stored),
   profileContent: builtInProfile(stored.profile) ?? {
     ...PROFILE.default,
     ...NO_ADDITIONS,
@@ -120,6 +123,17 @@ export const settingsForThisBuild = (stored: CampaignSettings): CampaignSettings
   version: VERSION,
   build: BUILD_ID,
 });
+
+/**
+ * Names the release of a stored campaign, unless it is that of the campaign's scenario. Up to Zabsim 0.7.0, a campaign
+ * ran on the repaired model if neither named one.
+ */
+export function withCurrentRelease<Stored extends Pick<CampaignSettings, 'release' | 'around'>>(
+  stored: Stored,
+): Stored {
+  const isOfScenario = stored.release === undefined && RELEASE_LINE.test(stored.around?.draws.text ?? '');
+  return isOfScenario ? stored : { ...stored, release: currentName(stored.release) };
+}
 
 const SAME_WHEN_RESUMED = ['seed', 'profile', 'strategy', 'release', 'shard'] as const;
 

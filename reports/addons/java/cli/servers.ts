@@ -1,5 +1,6 @@
 /** What all commands with `--real` do first: they open the servers, and load the scenarios for them. */
-import { exactName } from '../../../../protocol/release/release.ts';
+import { NEWEST } from '../../../../protocol/release/versions.ts';
+import { exactName, versionIn } from '../../../../protocol/release/release.ts';
 import { BadInput, UsageError } from '../../../../scenarios/io/errors.ts';
 import type { RunRequest } from '../../../../scenarios/io/run-to-end.ts';
 import { loadPlanSources } from '../../../../scenarios/load/sources.ts';
@@ -167,8 +168,10 @@ export function releaseNote({ scenario, plan }: RunRequest, servers: RealServers
     named === undefined || real === undefined || exactName(named) === real
       ? ''
       : `${printable(`note: ${withShortTokens(scenario)} names the release ${named}, but runs as ${real}, which the real servers have`)}\n`;
-  const ofRestarts = otherReleasesIn(plan).map((named) => note(named, releases[jarFor(named, releases)]));
-  return [note(plan.release, servers.release), ...ofRestarts].join('');
+  const ofRestarts = otherReleasesIn(plan).map((name) => note(name, releases[jarFor(name, releases)]));
+  // A scenario that names no version has the newest one, or else the repaired model.
+  const named = [NEWEST, undefined].includes(versionIn(plan.release)) ? undefined : plan.release;
+  return [note(named, servers.release), ...ofRestarts].join('');
 }
 
 /** For commands whose reports are not those of rounds, which say this themselves. */

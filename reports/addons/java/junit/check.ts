@@ -41,7 +41,11 @@ import { refuseEarly } from '../../../../scenarios/addons/java/clients/early-ref
 import { withFairLimits } from '../../../../scenarios/fuzz/around-scenario/fair-limits.ts';
 import { failuresIn } from '../../../../scenarios/explain/replay/failures.ts';
 import { courseOf, recordingOf, ruleOf } from '../../../../scenarios/explain/replay/recording.ts';
-import { readToken, withAddedEntries } from '../../../../scenarios/explain/replay/token-plan.ts';
+import {
+  onRecordedRelease,
+  readToken,
+  withAddedEntries,
+} from '../../../../scenarios/explain/replay/token-plan.ts';
 import type { Token } from '../../../../scenarios/explain/replay/token.ts';
 import { writeScenario } from '../../../../scenarios/format/scenario.ts';
 import type { RunResult } from '../../../../sim/trace/result.ts';
@@ -109,7 +113,7 @@ async function repeatRun(
 ): Promise<{ readonly failed?: TestResult; readonly note?: string } | undefined> {
   context.progress.update(() => 'repeating the recorded run');
   const read = withAddedEntries(
-    { ...own, idleFaults: undefined, recorded: token.recorded },
+    { ...onRecordedRelease(own, token), idleFaults: undefined, recorded: token.recorded },
     token.added ?? [],
   );
   if (!read.ok) return { note: passedRepeatText(token.recorded, undefined) };

@@ -73,8 +73,8 @@ function repeatOfRun(
   test: string,
 ) {
   if (token === undefined) return repeatOf(`${test}:${seed}`);
-  const { recorded, added } = readToken(token);
-  return repeatOf(writeToken({ test, added, recorded }), fingerprint);
+  const { recorded, added, ownRelease } = readToken(token);
+  return repeatOf(writeToken({ test, added, ownRelease, recorded }), fingerprint);
 }
 
 export function testWithoutFailure(report: CampaignReport, test: string): TestResult {

@@ -96,7 +96,7 @@ function lossText({ asItWas: { broken, atRisk }, release, seeds, matchesLogs }: 
   const runs = counted(seeds, 'run');
   const risks = [...RISKS].flatMap(([name, text]) => (name in broken ? [`in ${broken[name]}, ${text}`] : []));
   if (atRisk > 0)
-    return `Data was at risk in ${atRisk} of ${runs} with ${release ?? 'the default release'}: ${risks.join('; ')}. That need not be a loss on all servers, and it does not say that it happened to you.`;
+    return `Data was at risk in ${atRisk} of ${runs} with ${release}: ${risks.join('; ')}. That need not be a loss on all servers, and it does not say that it happened to you.`;
   if (release === undefined)
     return `Unknown, because the logs name no release that Zabsim knows; give yours with --release. Without known defects, no committed write was lost in ${runs}.`;
   return `No committed write was lost in ${runs} with the known defects of ${release}. That is no proof: a rare race needs more seeds.`;

@@ -1,4 +1,5 @@
 /** Writes what happened to a session as a scenario, in which the same happens to the first session of any program. */
+import { NEWEST } from '../../../../protocol/release/versions.ts';
 import { DEFAULT_SESSION_MS } from '../../../../sim/plan/new-client.ts';
 import type { RunPlan } from '../../../../sim/plan/plan.ts';
 import { timeText } from '../../../../sim/kernel/quantities.ts';
@@ -89,6 +90,7 @@ export async function repeatSession(
     name: 'session',
     description: `The fate of a real session: ${story}.`,
     generated: true,
+    release: NEWEST,
     ensemble: {
       servers: Array.from({ length: size }, (_, index) => `zk${index + 1}`),
       ...{ tickTime: timeText(TICK_MS), minSessionTimeout: timeout, maxSessionTimeout: timeout },

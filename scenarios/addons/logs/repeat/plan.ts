@@ -5,7 +5,7 @@
  */
 import type { EnsembleConfig } from '../../../../protocol/config.ts';
 import { MAX_SERVERS, type Sid, sid as toSid } from '../../../../protocol/ids.ts';
-import { nearestVersion, versionNamed } from '../../../../protocol/release/versions.ts';
+import { nearestVersion, NEWEST, versionNamed } from '../../../../protocol/release/versions.ts';
 import {
   defaultOf,
   definitionOf,
@@ -71,7 +71,7 @@ export function planOf(
     name: 'outage',
     description: descriptionOf(episode),
     generated: true,
-    release: change?.release ?? release,
+    release: change?.release ?? release ?? NEWEST,
     ensemble: {
       servers,
       ...Object.fromEntries(changed.map((name) => [fileKey(name), settingText(name, settings)])),

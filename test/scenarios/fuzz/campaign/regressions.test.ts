@@ -22,7 +22,7 @@ async function regressionsIn(disk: Readonly<Record<string, string>>, run = simul
   const folder = newFolder(disk);
   const regressions = await runRegressions(
     nodeFiles(() => undefined),
-    folder,
+    [folder],
     { release, judge: JUDGE, signal: new AbortController().signal },
     run,
   );
@@ -130,7 +130,7 @@ describe('the failure files of earlier campaigns', () => {
     expect(
       await runRegressions(
         nodeFiles(() => undefined),
-        join(newFolder(), 'none'),
+        [join(newFolder(), 'none')],
         { release: DEFECT, judge: JUDGE, signal: new AbortController().signal },
         simulate,
       ),
