@@ -33,7 +33,7 @@ const cfg = (servers: number, more = ''): string =>
   Array.from({ length: servers }, (_, i) => `server.${i + 1}=zk${i + 1}:2888:3888\n`).join('');
 
 describe('a standalone server', () => {
-  it.each(['default', '3.8.0', '3.4.14'])(
+  it.each(['repaired', '3.8.0', '3.4.14'])(
     'has no election and no epoch, and counts on after a restart: %s',
     (release) => {
       const { result, all, broken } = run({

@@ -47,7 +47,7 @@ describe('the order in which a learner handles NEWLEADER', () => {
   ]);
 
   it.each([
-    ['default', ['flush', 'epoch', 'ACK']],
+    ['repaired', ['flush', 'epoch', 'ACK']],
     ['ZOOKEEPER-3911', ['epoch', 'ACK']],
     ['ZOOKEEPER-4643', ['epoch', 'flush', 'ACK']],
     ['ZOOKEEPER-4646', ['epoch', 'flush', 'ACK']],
@@ -185,7 +185,7 @@ describe('a learner with ZABSIM-10', () => {
     expect(ends(bench)).toEqual([z(1, 4), z(1, 4)]);
   });
 
-  it.each(['default', 'ZOOKEEPER-4394'])('differs from one with %s', (name) => {
+  it.each(['repaired', 'ZOOKEEPER-4394'])('differs from one with %s', (name) => {
     expect(synced(name).context.database.lastProcessedZxid).toBe(z(1, 4));
   });
 });
@@ -284,7 +284,7 @@ function logEndsOf(learner: LearnerBench): readonly number[] {
 
 describe('a txn that is not logged yet when a follower leaves its leader', () => {
   it('is in the tree already', () => {
-    const { context } = withQueuedTxns('default');
+    const { context } = withQueuedTxns('repaired');
     expect([context.storage.log.lastZxid, context.database.lastProcessedZxid]).toEqual([
       z(EPOCH, 1),
       z(EPOCH, 3),
@@ -292,7 +292,7 @@ describe('a txn that is not logged yet when a follower leaves its leader', () =>
   });
 
   it('is logged at once', () => {
-    expect(logEndsOf(withQueuedTxns('default'))).toEqual([z(EPOCH, 3), z(EPOCH, 3)]);
+    expect(logEndsOf(withQueuedTxns('repaired'))).toEqual([z(EPOCH, 3), z(EPOCH, 3)]);
   });
 
   it('is logged later in releases with ZOOKEEPER-4712', () => {
@@ -328,7 +328,7 @@ describe('the tree after a TRUNC', () => {
   const hasCut = ({ context }: LearnerBench): boolean => context.database.tree.getNode('/cut') !== undefined;
 
   it('does not include the truncated txns', () => {
-    expect(hasCut(truncated('default'))).toBe(false);
+    expect(hasCut(truncated('repaired'))).toBe(false);
   });
 
   it('includes truncated txns from a newer snapshot in releases with ZOOKEEPER-4837', () => {

@@ -28,7 +28,7 @@ const committed = (counter: number): QuorumPacket[] => [proposal(txnAt(1, counte
 
 /** A learner with the history (1, 1) … (1, 3), which has handled these packets. */
 function after(version: string, packets: readonly QuorumPacket[], init: BenchInit = {}): LearnerBench {
-  const release = version === 'default' ? DEFAULT_RELEASE : releaseOf(version);
+  const release = version === 'repaired' ? DEFAULT_RELEASE : releaseOf(version);
   const bench = new LearnerBench({ durable: diskWith(txnsOf(1, 1, 3), 1), release, ...init }).join(1);
   bench.receive(...packets);
   bench.settle();
@@ -37,7 +37,7 @@ function after(version: string, packets: readonly QuorumPacket[], init: BenchIni
 
 describe('a learner that loses its leader before NEWLEADER', () => {
   it.each([
-    ['default', 'drops', 'TRUNC'],
+    ['repaired', 'drops', 'TRUNC'],
     ['3.9.7', 'keeps', 'TRUNC'],
     ['3.4.10', 'keeps', 'TRUNC'],
     ['3.4.9', 'drops', 'TRUNC'],
@@ -52,7 +52,7 @@ describe('a learner that loses its leader before NEWLEADER', () => {
 
 describe('the committed log of a learner that gets a txn after a TRUNC', () => {
   it.each([
-    ['default', [1, 2, 3]],
+    ['repaired', [1, 2, 3]],
     ['3.9.4', [1, 2, 3]],
     ['3.8.6', [1, 2]],
   ])('has in %s the txns %j', (version, counters) => {
@@ -82,7 +82,7 @@ describe('an observer that is informed of a reconfiguration while it synchronize
     { type: 'INFORM', txn: txnAt(1, 6) },
   ];
 
-  it.each(['default', '3.9.3'])('accepts the next txn in %s', (version) => {
+  it.each(['repaired', '3.9.3'])('accepts the next txn in %s', (version) => {
     expect(after(version, packets, OBSERVER).ended).toEqual([]);
   });
 
@@ -95,7 +95,7 @@ describe('an observer that is informed of a reconfiguration while it synchronize
 
 describe('a learner that gets a DIFF', () => {
   it('writes its own members into /zookeeper/config again', () => {
-    const bench = after('default', []);
+    const bench = after('repaired', []);
     const { database, membership, host } = bench.context;
     database.tree.setConfig('what a client has set');
     bench.advance(100);

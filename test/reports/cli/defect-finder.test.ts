@@ -122,8 +122,8 @@ describe('DefectFinder', () => {
     expect(searches[2]?.reruns).toBe(1);
   });
 
-  it('does not look for known defects in the default release', async () => {
-    const found = await search(new DefectFinder(2, NEVER), SEEDS[0] ?? '', { ...plan, release: 'default' });
+  it('does not look for known defects in the repaired model', async () => {
+    const found = await search(new DefectFinder(2, NEVER), SEEDS[0] ?? '', { ...plan, release: 'repaired' });
     expect(found).toEqual({ reruns: 0, defects: [] });
   });
 });

@@ -54,13 +54,13 @@ describe('the exit status', () => {
     ],
     [
       'a replay of a defect that has been fixed',
-      'replay found.yaml --release default',
+      'replay found.yaml --release repaired',
       recorded({ build: '0' }),
       0,
     ],
     [
       'an interrupt while a replay tries other seeds',
-      'replay found.yaml --release default',
+      'replay found.yaml --release repaired',
       {
         ...recorded({ build: '0' }),
         clockStepMs: 1000,
@@ -113,7 +113,7 @@ describe('a defect of Zabsim', () => {
     const run = await withCrashingSimulator(
       new AssertionFailure('impossible'),
       // With a release, no further run compares the first seed with the newest one.
-      () => zabsim('run quiet.yaml --seeds 1..9 --release default'),
+      () => zabsim('run quiet.yaml --seeds 1..9 --release repaired'),
       2,
     );
     expect(run.status).toBe(70);
@@ -148,7 +148,7 @@ describe('an interrupt', () => {
 
   it('between two runs prints the summary of those that ended, and completes the report files', async () => {
     // The command reads the clock once at its start, and three times for each of these runs.
-    const run = await zabsim('run quiet.yaml --seeds 1..9 --release default --report junit=out.xml', {
+    const run = await zabsim('run quiet.yaml --seeds 1..9 --release repaired --report junit=out.xml', {
       interruptWhen: afterSteps(7),
     });
     expect(run.status).toBe(130);

@@ -81,8 +81,8 @@ describe('zabsim history --release', () => {
     expect(await listed('--all --release 3.9.4')).toEqual(['ZABSIM-42', 'ZOOKEEPER-4689']);
   });
 
-  it('finds none in the default release', async () => {
-    const run = await zabsim('history --release default');
+  it('finds none in the repaired model', async () => {
+    const run = await zabsim('history --release repaired');
     expect(run.stdout).toContain(' known defects, default has none.');
   });
 

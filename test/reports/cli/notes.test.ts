@@ -19,7 +19,7 @@ import { DISK } from '../../../scenarios/io/files.ts';
 describe('zabsim notes', () => {
   it.each([
     ['--seed 2', []],
-    ['--seed 3 --release default', ['hung-candidate', 'failing-candidate', 'left-out']],
+    ['--seed 3 --release repaired', ['hung-candidate', 'failing-candidate', 'left-out']],
   ])('shows the statement of each scenario with %s, except for repaired defects', async (words, repaired) => {
     const { status, stdout, stderr } = await zabsim(`notes --json ${words}`);
     const { statements } = JSON.parse(stdout) as NotesReport;
@@ -48,7 +48,7 @@ describe('zabsim notes', () => {
   it.each(exceptionsTo({ name: 'majority', says: '' }, NOTES_RELEASE).filter(({ defect }) => defect))(
     'blames $defect for $name, which happens with only that defect, and not without it',
     (exception) => {
-      const outcomes = [exception.defect, 'default'].map((release) => {
+      const outcomes = [exception.defect, 'repaired'].map((release) => {
         const [source] = loadPlanSources([scenarioOf(exception)], { release, files: DISK }).sources;
         return runSimulation(defined(source, 'the scenario').planOf('1').plan, '1', { slices: false })
           .outcome;

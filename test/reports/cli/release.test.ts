@@ -14,7 +14,7 @@ const OF_3_9_4 = { disk: { 'mine.yaml': `${QUIET}release: 3.9.4\n` } };
 const OLD = 'run quiet.yaml --seed 1 --release 3.4.13';
 
 describe('zabsim run --release', () => {
-  it.each(['3.4.13', 'ZOOKEEPER-1419', '3.4.13,ZOOKEEPER-1419', 'default'])(
+  it.each(['3.4.13', 'ZOOKEEPER-1419', '3.4.13,ZOOKEEPER-1419', 'repaired'])(
     'runs %s instead of the release of the scenario',
     async (release) => {
       const run = await zabsim(`run mine.yaml --seed 1 --json --release ${release}`, OF_3_9_4);
@@ -100,7 +100,7 @@ describe('a run with an older release', () => {
 
   it('is the default run if the release is `default`', () => {
     const plan = libraryPlan('watches');
-    const [today, byName] = [plan, { ...plan, release: 'default' }].map((each) => runSimulation(each, '1'));
+    const [today, byName] = [plan, { ...plan, release: 'repaired' }].map((each) => runSimulation(each, '1'));
     expect(byName?.fingerprint).toBe(today?.fingerprint);
   });
 });

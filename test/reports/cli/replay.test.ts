@@ -176,7 +176,7 @@ describe('the answer of `replay` with another build', () => {
   });
 });
 
-describe('a failure that only the default release has lost', () => {
+describe('a failure that only the repaired model has lost', () => {
   const RESTART = `ensemble: { servers: 3, tickTime: 200ms, initLimit: 6, syncLimit: 3 }
 clients: { app: { servers: [zk1, zk3], does: [{ every: 1s, set: /, data: a }] } }
 timeline: [{ at: 2s, partition: [[zk1], [zk2]] }, { at: 2s, restart: zk1 }]
@@ -189,7 +189,7 @@ expect: [{ server: zk1, state: FOLLOWING, at: 9s }]
 
   it('is not called fixed by `replay`, which names the release and the defect', async () => {
     const { words } = repeatIn((await zabsim('run restart.yaml --seed 1 --release 3.9.7', disk)).stdout);
-    const { status, stdout } = await zabsim([...words, '--release', 'default'], disk);
+    const { status, stdout } = await zabsim([...words, '--release', 'repaired'], disk);
     expect([status, stdout]).toEqual([3, expect.stringMatching(NAMED)]);
   });
 

@@ -192,7 +192,7 @@ describe('the text of a campaign', () => {
     [{ state: 'troubled', ...HUNG }, '\n✘ 1 run with an error.\n'],
     [
       { state: 'otherRelease', release: '3.4.13' },
-      '1 earlier failure of 3.4.13 was not run again, because this campaign tests the default release.\n',
+      '1 earlier failure of 3.4.13 was not run again, because this campaign tests the repaired model.\n',
     ],
   ] as const)('has the regressions (%#)', (regression, says) => {
     expect(text({ remembered: [{ file: FILE, ...regression }] })).toContain(says);

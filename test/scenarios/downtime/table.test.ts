@@ -217,7 +217,7 @@ describe('a sick disk in `zabsim downtime`', () => {
     });
   });
 
-  it('costs the default release one initLimit at an election, and its saved plan is hardly longer', async () => {
+  it('costs the repaired model one initLimit at an election, and its saved plan is hardly longer', async () => {
     const { figures, decidedBy, standstill, plan } = await rowOf(three(), 'election-disk-hung');
     expect(figures.everybodyMs.median).toBeGreaterThan(20_000);
     expect(figures.everybodyMs.median).toBeLessThan(25_000);

@@ -172,7 +172,7 @@ describe('the search for responsible defects', () => {
     expect(explain(plan, ['ZOOKEEPER-335'], is790).brokenBy).toEqual({});
   });
 
-  it('makes no runs for the default release, or if no promise is broken', () => {
+  it('makes no runs for the repaired model, or if no promise is broken', () => {
     expect(
       explain(
         planOf(),

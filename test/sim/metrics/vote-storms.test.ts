@@ -25,7 +25,7 @@ describe('a storm of votes', () => {
   });
 
   it('is repaired by default', () => {
-    const result = run('partition: [[zk1], [zk2], [zk3], [zk4], [zk5]], for: 13s', 'default');
+    const result = run('partition: [[zk1], [zk2], [zk3], [zk4], [zk5]], for: 13s', 'repaired');
     expect([result.verdict, result.voteStorm]).toEqual(['kept', undefined]);
   });
 

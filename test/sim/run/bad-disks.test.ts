@@ -17,7 +17,7 @@ describe('a simulated server with a bad disk does what a real one does', () => {
 
 describe('a damaged log ends a follower that loses its leader', () => {
   it.each([
-    ['by default', 'default', true],
+    ['by default', 'repaired', true],
     ['in a release that loads its tree for each election', '3.4.6', true],
     ['but not in a release that reads nothing then', '3.4.10', false],
   ])('%s', (_, release, exits) => {

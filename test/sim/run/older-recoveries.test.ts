@@ -40,7 +40,7 @@ describe('a leader that has stepped down with a txn that only it has logged', ()
   };
 
   it('votes with the zxid of that txn', () => {
-    expect(votedWith(deposed('default'), 3, '/alone')).toEqual([z(1, 3), true]);
+    expect(votedWith(deposed('repaired'), 3, '/alone')).toEqual([z(1, 3), true]);
   });
 
   it('votes with the zxid that it has applied, although its log is longer (ZOOKEEPER-2845)', () => {
@@ -62,7 +62,7 @@ describe('a follower that cannot log a txn that it has applied', () => {
   };
 
   it('loads its tree from the disk again, and votes with that zxid', () => {
-    const ensemble = failing('default');
+    const ensemble = failing('repaired');
     expect(votedWith(ensemble, 1, '/unlogged')).toEqual([z(1, 2), false]);
     expect(ensemble.events('reloaded', ensemble.server(1).party)).toHaveLength(1);
   });
@@ -74,7 +74,7 @@ describe('a follower that cannot log a txn that it has applied', () => {
   });
 
   it('does not find the txn in a snapshot either', () => {
-    const ensemble = ledBy3('default', { snapCount: 2, maxBatchSize: 1 });
+    const ensemble = ledBy3('repaired', { snapCount: 2, maxBatchSize: 1 });
     const target = [serverTarget(1)];
     ensemble.inject({ kind: 'slowDisk', target, fsync: constant(50), throughput: undefined });
     for (const path of ['/logged', '/also', '/unlogged']) ensemble.request(2, createNode(path));
@@ -104,7 +104,7 @@ describe('a follower that loses its leader while its disk is busy', () => {
   };
 
   it('waits for the disk before it looks for a leader', () => {
-    expect(pause('default')).toBeGreaterThan(250);
+    expect(pause('repaired')).toBeGreaterThan(250);
   });
 
   it('does not wait for the disk (ZOOKEEPER-4712)', () => {

@@ -91,7 +91,7 @@ const arbitraryPast = (
 ): fc.Arbitrary<
   Pick<RunPlan, 'release' | 'serverReleases' | 'gaps' | 'healthy' | 'inspections' | 'history' | 'recorded'>
 > => {
-  const release = fc.constantFrom('3.4.13', '3.9.4', 'default', 'ZOOKEEPER-1419', '3.5.5,ZOOKEEPER-1419');
+  const release = fc.constantFrom('3.4.13', '3.9.4', 'repaired', 'ZOOKEEPER-1419', '3.5.5,ZOOKEEPER-1419');
   const sids = fc.subarray(
     servers.map((server) => server.sid),
     { minLength: 1 },

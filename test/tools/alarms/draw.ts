@@ -36,7 +36,7 @@ function randomRun(seed: number): Drawn {
 }
 
 function operatorFile(seed: number): Drawn {
-  const text = drawFile(seed);
+  const text = `release: repaired\n${drawFile(seed)}`;
   const loaded = loadText(`drawn-${seed}.yaml`, text);
   if (!loaded.ok)
     throw new Error(`the file is refused: ${loaded.problems.map(({ message }) => message).join('; ')}`);

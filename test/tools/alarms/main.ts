@@ -1,5 +1,5 @@
 /**
- * `random|files A..B [JOBS]`: looks for false alarms. The default release must keep every promise in every run, and at
+ * `random|files A..B [JOBS]`: looks for false alarms. The repaired model must keep every promise in every run, and at
  * most 1 % of the runs may be "not judged". Each run that is reported is written to `.zabsim/alarms`.
  */
 import { mkdirSync, writeFileSync } from 'node:fs';

@@ -79,12 +79,12 @@ export const drawScenarioForCode = (random: RandomSource, kind: FaultKind): Mapp
   duration: '5500ms',
 });
 
-/** The scenario as YAML, with one line for each fault and each expectation. */
+/** The scenario as YAML, on the repaired model, with one line for each fault and each expectation. */
 export function textOf(scenario: Mapping): string {
   const flow = (value: unknown): string => ` ${JSON.stringify(value)}\n`;
   const block = (value: unknown): string =>
     Array.isArray(value) ? `\n${value.map((item) => `  -${flow(item)}`).join('')}` : flow(value);
-  return Object.entries(scenario)
+  return Object.entries({ release: 'repaired', ...scenario })
     .map(([key, value]) => `${key}:${block(value)}`)
     .join('');
 }

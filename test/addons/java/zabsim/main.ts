@@ -31,6 +31,6 @@ const clientPort = Number(setting(text, 'clientPort'));
 const config = { ...parsed.config, servers: servers.map((server) => ({ ...server, clientPort })) };
 const folder = join(dataDir, 'version-2');
 mkdirSync(folder, { recursive: true });
-const release = releaseNamed(process.argv[3] ?? 'default');
+const release = releaseNamed(process.argv[3] ?? 'repaired');
 if ('unknown' in release) throw new Error(`there is no release ${release.unknown}`);
 new RealServer({ sid: myid.sid, config, release, folder, log }).start();

@@ -27,7 +27,7 @@ const replay = (text: string, ...words: string[]) =>
   commandInFolder(['replay', 'f.yaml', ...words], { disk: { 'f.yaml': text } });
 
 /** The same scenario without the defect. */
-const repaired = (text: string): string => text.replace(`release: ${DEFECT}`, 'release: default');
+const repaired = (text: string): string => text.replace(`release: ${DEFECT}`, 'release: repaired');
 
 describe('zabsim replay of the failure file of a campaign', () => {
   it('needs no seed, reproduces the run bit for bit, and fails because a promise is broken', async () => {
@@ -100,7 +100,7 @@ describe('zabsim replay of the failure file of a campaign', () => {
   });
 
   it('says whether another release has the defect', async () => {
-    const run = await replay(saved, '--release', 'default');
+    const run = await replay(saved, '--release', 'repaired');
     expect(run.stdout).toContain('fixed: legal-packets is no longer broken');
     expect(run.status).toBe(0);
   });

@@ -35,7 +35,7 @@ describe('the verdict of a report', () => {
 });
 
 it.each([
-  ['default', /^ZooKeeper [\d.]+ with its known defects repaired$/],
+  ['repaired', /^ZooKeeper [\d.]+ with its known defects repaired$/],
   ['3.4', /^ZooKeeper 3\.4 \(3\.4\.14\) with its known defects$/],
   ['ZABSIM-1', /^ZooKeeper [\d.]+, repaired except for ZABSIM-1$/],
   ['3.4.13,-ZOOKEEPER-3911', /^ZooKeeper 3\.4\.13 with its known defects, but without ZOOKEEPER-3911$/],

@@ -46,7 +46,7 @@ describe('a known defect', () => {
 
   it('and its repaired version are compared with each other', () => {
     const repaired = counterpartOf(recordedRun(defect));
-    expect(repaired).toEqual({ ...defect, release: 'default' });
+    expect(repaired).toEqual({ ...defect, release: 'repaired' });
     expect(repaired && counterpartOf(recordedRun(repaired))).toEqual(defect);
     expect([defect, repaired ?? defect].map((one) => labelOf(recordedRun(one)))).toEqual([
       'with the defect',

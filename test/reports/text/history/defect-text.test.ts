@@ -203,7 +203,7 @@ describe('the check of defects', () => {
     const id = 'ZOOKEEPER-1667';
     const sometimes = {
       ...defect(id, 'a wrong event', 'watches'),
-      plan: { ...planOfText(UNLUCKY), release: 'default' },
+      plan: { ...planOfText(UNLUCKY), release: 'repaired' },
     };
     const seeds = parseSeedRange('1..10') ?? expect.fail('no seeds');
     const checks = await checkDefects([sometimes], seeds, new AbortController().signal);

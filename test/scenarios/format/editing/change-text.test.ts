@@ -44,8 +44,8 @@ describe('a chosen release', () => {
     ['ensemble: { release: 3.4.13 }\n', 'A,B', 'ensemble: { release: "A,B" }\n'],
     [
       'name: a\nensemble: { servers: 3 }\n',
-      'default',
-      'name: a\nrelease: default\nensemble: { servers: 3 }\n',
+      'repaired',
+      'name: a\nrelease: repaired\nensemble: { servers: 3 }\n',
     ],
     ['release:\nname: a\n', '3.9.7', 'release: 3.9.7\nname: a\n'],
   ])('goes into %j', (before, release, after) => {

@@ -105,7 +105,7 @@ describe('a saved failure', () => {
   );
 
   it('must break its promise', async () => {
-    const kept = { ...withoutResult, plan: { ...broken, release: 'default' } };
+    const kept = { ...withoutResult, plan: { ...broken, release: 'repaired' } };
     await expect(saveFailure(emptyFolder(), kept)).rejects.toThrow('does not break liveness');
   });
 });

@@ -57,7 +57,7 @@ describe('the failure files of earlier campaigns', () => {
 
   it('are not judged if they only record what the code of a test did', async () => {
     const disk = { 'code.yaml': readFileSync('test/testdata/version-1/failure-of-code.yaml', 'utf8') };
-    const { regressions, files } = await regressionsIn(disk, simulate, 'default');
+    const { regressions, files } = await regressionsIn(disk, simulate, 'repaired');
     expect(regressions).toMatchObject([
       { state: 'unusable', why: expect.stringContaining('it needs the code of its test') as unknown },
     ]);
@@ -106,11 +106,11 @@ describe('the failure files of earlier campaigns', () => {
   });
 
   it('are only run again with the release that they were found with', async () => {
-    const repaired = olderBuild(text.replace(`release: ${DEFECT}`, 'release: default'));
+    const repaired = olderBuild(text.replace(`release: ${DEFECT}`, 'release: repaired'));
     const { regressions, files, at } = await regressionsIn(
       { 'a.yaml': text, 'b.yaml': repaired },
       simulate,
-      'default',
+      'repaired',
     );
     expect(regressions).toMatchObject([
       { file: at('a.yaml'), state: 'otherRelease', release: DEFECT },

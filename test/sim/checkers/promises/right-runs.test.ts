@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { repairedUnlessNamed } from '../../../support/scenarios/repaired-plan.ts';
 import { loadText } from '../../../../scenarios/format/loader.ts';
 import { runSimulation } from '../../../../sim/run/simulation.ts';
 
@@ -62,9 +63,8 @@ describe('every promise is kept', () => {
     ['when an operator has left servers out of the members', LEFT_OUT, 'settlingReached'],
   ])('%s', (name, scenario, event, seed = '1') => {
     const loaded = loadText('right.yaml', `name: right\ndescription: A run ${name}.${scenario}`);
-    if (!loaded.ok) throw new Error('the scenario does not load');
     const types: string[] = [];
-    const { promises } = runSimulation(loaded.plan, seed, {
+    const { promises } = runSimulation(repairedUnlessNamed(loaded), seed, {
       sinks: [{ onEvent: (_at, _party, { type }) => void types.push(type) }],
     });
     expect(types).toContain(event);

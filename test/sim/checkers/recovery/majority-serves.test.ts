@@ -49,7 +49,7 @@ describe('a healthy quorum', () => {
       'joiningNeedsOthers',
     ],
   ])(
-    'does not serve with %s and %s, and serves in the default release',
+    'does not serve with %s and %s, and serves in the repaired model',
     (issue, _, timeline, rule, reason) => {
       const more = issue === 'ZABSIM-50' ? FAR : '';
       const { chain, ...broken } = defined(
@@ -114,7 +114,7 @@ describe('a healthy quorum', () => {
   });
 });
 
-describe('in the default release, three healthy servers of five serve', () => {
+describe('in the repaired model, three healthy servers of five serve', () => {
   it.each([
     [
       'if two of them reach no other follower',

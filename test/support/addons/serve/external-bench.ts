@@ -1,3 +1,4 @@
+import { repairedUnlessNamed } from '../../scenarios/repaired-plan.ts';
 import { defined } from '../../../../protocol/assert.ts';
 import { errorName } from '../../../../protocol/errors.ts';
 import { sid } from '../../../../protocol/ids.ts';
@@ -15,11 +16,7 @@ import { Simulation } from '../../../../sim/run/simulation.ts';
 import { isClient, type Party } from '../../../../sim/trace/party.ts';
 import type { TraceEvent } from '../../../../sim/trace/trace-events.ts';
 
-export function planOf(scenario: string): RunPlan {
-  const loaded = loadText('test.yaml', scenario);
-  if (!loaded.ok) throw new Error(loaded.problems.map(({ message }) => message).join('\n'));
-  return loaded.plan;
-}
+export const planOf = (scenario: string): RunPlan => repairedUnlessNamed(loadText('test.yaml', scenario));
 
 /** 2030-01-01. */
 export const STARTED_MS = Date.UTC(2030, 0, 1);

@@ -56,7 +56,7 @@ describe('the answers of a round', () => {
 
   it('do not differ because another client has won a race', () => {
     expect(
-      compared('count: 5, does: [{ every: 100ms, from: 4s, create: /n-, sequential: true }]', 'default')
+      compared('count: 5, does: [{ every: 100ms, from: 4s, create: /n-, sequential: true }]', 'repaired')
         .differences,
     ).toEqual([]);
   });

@@ -60,7 +60,7 @@ describe.each(Object.entries(SIGNS))('the sign of %s', (issue, defectsOf) => {
   it('explains no other promise, no txn that stays uncommitted, and nothing in a repaired release', () => {
     expect(defectsOf(undefined, 'liveness/no-leader(isWinnerSick)')).toEqual([]);
     expect(defectsOf(undefined, 'majority-serves/nothing-committed(isWinnerSick)')).toEqual([]);
-    expect(defectsOf(undefined, undefined, 'default')).toEqual([]);
+    expect(defectsOf(undefined, undefined, 'repaired')).toEqual([]);
   });
 });
 

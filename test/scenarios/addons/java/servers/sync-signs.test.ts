@@ -104,7 +104,7 @@ describe('the sign of a defect of synchronization', () => {
   it.each(CASES)('explains %s on %s, but not %s', (issue, release, _, shape, ofDefect, ofBug) => {
     expect(defectsOf(release, ofDefect, shape)).toEqual([issue]);
     expect(defectsOf(release, ofBug, shape)).toEqual([]);
-    expect(defectsOf('default', ofDefect, shape)).toEqual([]);
+    expect(defectsOf('repaired', ofDefect, shape)).toEqual([]);
   });
 
   it('names ZOOKEEPER-2418 only if the log of the leader ends before its SNAP', () => {
