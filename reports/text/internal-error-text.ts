@@ -45,6 +45,7 @@ function reproduceLine({ scenario, plan, seed, options }: RunRequest): string {
   const command = repeatCommand('run', {
     config: plan.config,
     release: plan.release,
+    ownRelease: plan.ownRelease,
     ...classOptionsOf(plan.java),
     scenario,
     seed,

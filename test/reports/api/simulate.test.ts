@@ -25,7 +25,7 @@ describe('simulate', () => {
   it('runs the given release', () => {
     const result = simulate('ZOOKEEPER-4685', { release: 'ZOOKEEPER-4685' });
     expect(result).toMatchObject({ release: 'ZOOKEEPER-4685', verdict: 'broken' });
-    expect(simulate('ZOOKEEPER-4685').verdict).not.toBe('broken');
+    expect(simulate('ZOOKEEPER-4685', { release: 'repaired' }).verdict).not.toBe('broken');
   });
 
   it('runs a scenario on the ensemble of a zoo.cfg', () => {

@@ -112,20 +112,12 @@ describe('a defect of Zabsim', () => {
   it('ends the command after the results so far have been printed', async () => {
     const run = await withCrashingSimulator(
       new AssertionFailure('impossible'),
-      // With a release, no further run compares the first seed with the newest one.
-      () => zabsim('run quiet.yaml --seeds 1..9 --release repaired'),
+      () => zabsim('run quiet.yaml --seeds 1..9'),
       2,
     );
     expect(run.status).toBe(70);
     expect(run.stdout).toContain('2 of 9 seeds (1..9), then stopped');
     expect(run.stderr).toContain('npx zabsim run quiet.yaml --seed 3');
-  });
-
-  it('fails nothing if it strikes only the comparison with the newest release, which nobody has asked for', async () => {
-    const crashing = (words: string) =>
-      withCrashingSimulator(new AssertionFailure('impossible'), () => zabsim(words), 1);
-    expect(await crashing('run quiet.yaml --seed 1 --no-causes')).toMatchObject({ status: 0, stderr: '' });
-    expect((await crashing('run quiet.yaml --seeds 1..2 --no-causes')).status).toBe(70);
   });
 });
 
@@ -148,7 +140,7 @@ describe('an interrupt', () => {
 
   it('between two runs prints the summary of those that ended, and completes the report files', async () => {
     // The command reads the clock once at its start, and three times for each of these runs.
-    const run = await zabsim('run quiet.yaml --seeds 1..9 --release repaired --report junit=out.xml', {
+    const run = await zabsim('run quiet.yaml --seeds 1..9 --report junit=out.xml', {
       interruptWhen: afterSteps(7),
     });
     expect(run.status).toBe(130);
@@ -157,7 +149,7 @@ describe('an interrupt', () => {
   });
 
   it.each([4, 5, 6, 7])(
-    'after %i steps, also in a comparison with the newest release, reports only runs that ended',
+    'after %i steps reports only runs that ended',
     async (steps) => {
       const run = await zabsim('run quiet.yaml --seeds 1..9 --report junit=out.xml', {
         interruptWhen: afterSteps(steps),

@@ -41,7 +41,7 @@ expect: [{ outage: { atMost: 5s } }]
     const env = { GITHUB_ACTIONS: 'true', GITHUB_STEP_SUMMARY: 's.md' };
     const { files } = await zabsim('run quiet.yaml unlucky.yaml --seed 1 --report html=p.html', { env });
     const [release] = overviewIn(files.get('p.html')).facts[0]?.texts ?? [];
-    expect(release).toMatch(/with its known defects repaired and .* except for ZOOKEEPER-1667$/);
+    expect(release).toMatch(/with its known defects and the repaired model with ZOOKEEPER-1667$/);
     expect(files.get('s.md')).toContain(`Tested on ${release}.`);
   });
 });
@@ -61,8 +61,8 @@ it('a pass of many seeds with --config does not claim expectations that were lef
 
 describe('a campaign', () => {
   it.each([
-    [QUIET, /with its known defects repaired$/],
-    [UNLUCKY, /except for ZOOKEEPER-1667$/],
+    [QUIET, /^ZooKeeper [\d.]+ with its known defects$/],
+    [UNLUCKY, /^the repaired model with ZOOKEEPER-1667$/],
   ])('around a scenario names the release of that scenario (%#)', async (text, release) => {
     const disk = { 'mine.yaml': text.replace(/duration: .*/, 'duration: 60s') };
     const words =

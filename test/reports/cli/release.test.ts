@@ -90,17 +90,17 @@ describe('zabsim run --release', () => {
 });
 
 describe('a run with an older release', () => {
-  it('differs from the default run if the release behaves differently', () => {
+  it('differs from that of the repaired model if the release behaves differently', () => {
     const plan = libraryPlan('watches');
     const [today, then] = [plan, { ...plan, release: '3.4.3' }].map((each) => runSimulation(each, '1'));
     expect(then?.release).toBe('3.4.3');
-    expect(today?.release).toBeUndefined();
+    expect(today?.release).toBe('repaired');
     expect(then?.fingerprint).not.toBe(today?.fingerprint);
   });
 
-  it('is the default run if the release is `default`', () => {
+  it('is that of the repaired model if the release has its old name, `default`', () => {
     const plan = libraryPlan('watches');
-    const [today, byName] = [plan, { ...plan, release: 'repaired' }].map((each) => runSimulation(each, '1'));
+    const [today, byName] = [plan, { ...plan, release: 'default' }].map((each) => runSimulation(each, '1'));
     expect(byName?.fingerprint).toBe(today?.fingerprint);
   });
 });

@@ -184,7 +184,7 @@ duration: 10s
 expect: [{ server: zk1, state: FOLLOWING, at: 9s }]
 `;
   const disk = { 'restart.yaml': RESTART };
-  const FUZZ = 'fuzz restart.yaml --runs 1 --seed 1 --jobs 1';
+  const FUZZ = 'fuzz restart.yaml --runs 1 --seed 1 --jobs 1 --release repaired';
   const NAMED = /The newest\s+release,\s+3\.9\.\d+,\s+still\s+has\s+this\s+failure\.[^]*ZABSIM-51/;
 
   it('is not called fixed by `replay`, which names the release and the defect', async () => {

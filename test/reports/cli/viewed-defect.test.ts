@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { requestedPlan } from '../../../reports/page/engine/plan.ts';
 import { Engine } from '../../../reports/page/engine/engine.ts';
 import type { RunRequest } from '../../../reports/page/run-request.ts';
 import { realDefectNames } from '../../../scenarios/format/library.ts';
@@ -16,7 +17,9 @@ describe('`view` of a known defect', () => {
     ['zabsim-1', 'ZABSIM-1'],
     ['2845', 'ZOOKEEPER-2845'],
   ])('shows that defect: %s', async (word, issue) => {
-    expect(await viewed(word)).toMatchObject({ scenario: issue, release: issue, seed: '1' });
+    const request = await viewed(word);
+    expect(request).toMatchObject({ scenario: issue, seed: '1' });
+    expect(requestedPlan(request).release).toBe(issue);
   });
 
   it('keeps the release that the user names', async () => {

@@ -136,7 +136,7 @@ describe('a campaign that passes', () => {
       jobSummary(fuzzJob(report)),
       JSON.stringify(overviewOf({})),
     ])
-      expect(text).toMatch(/ZooKeeper [\d.]+ with its known defects repaired/);
+      expect(text).toMatch(/the repaired model \(ZooKeeper [\d.]+ without its known defects\)/);
   });
 
   it('does not say so of a release with defects', () => {

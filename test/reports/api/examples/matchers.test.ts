@@ -16,5 +16,5 @@ it.each(['a', 'b', 'c'])('keeps what it has committed while a link flaps, with s
 
 it('diverges on ZooKeeper 3.3.3, but not on the newest release', () => {
   expect(simulate('ZOOKEEPER-1154', { release: '3.3.3' })).toBreakPromise('committed-logs-agree');
-  expect(simulate('ZOOKEEPER-1154')).not.toBreakPromise('committed-logs-agree');
+  expect(simulate('ZOOKEEPER-1154', { release: '3.9.7' })).not.toBreakPromise('committed-logs-agree');
 });

@@ -37,7 +37,7 @@ interface Case {
   readonly remedy?: string;
 }
 
-const REPAIRED = 'with its known defects repaired';
+const RELEASED = 'ZooKeeper 3.9.7 with its known defects';
 
 const CASES: readonly Case[] = [
   {
@@ -45,14 +45,14 @@ const CASES: readonly Case[] = [
     words: 'ZABSIM-1 --release 3.9.4',
     names: ['ZooKeeper 3.9.4', 'ZABSIM-1 (not fixed in'],
   },
-  { kind: 'failed', words: 'slow.yaml', names: [REPAIRED], remedy: 'Lower syncLimit' },
-  { kind: 'failed', words: 'slow.yaml --config zoo.cfg', names: [REPAIRED] },
-  { kind: 'notJudged', words: 'short.yaml', names: [REPAIRED] },
-  { kind: 'harm', words: 'harm.yaml', names: [REPAIRED] },
-  { kind: 'notTested', words: 'idle.yaml', names: [REPAIRED] },
-  { kind: 'caution', words: 'ZABSIM-2', names: [REPAIRED] },
+  { kind: 'failed', words: 'slow.yaml', names: [RELEASED], remedy: 'Lower syncLimit' },
+  { kind: 'failed', words: 'slow.yaml --config zoo.cfg', names: [RELEASED] },
+  { kind: 'notJudged', words: 'short.yaml', names: [RELEASED] },
+  { kind: 'harm', words: 'harm.yaml', names: [RELEASED] },
+  { kind: 'notTested', words: 'idle.yaml', names: [RELEASED] },
+  { kind: 'caution', words: 'sync-at-the-leader', names: ['ZooKeeper 3.9.5'] },
   { kind: 'held', words: 'quiet.yaml --release 3.9.4', names: ['ZooKeeper 3.9.4'] },
-  { kind: 'held', words: 'wiped-voter', names: [REPAIRED, 'Data lost'] },
+  { kind: 'held', words: 'wiped-voter', names: [RELEASED, 'Data lost'] },
 ];
 
 /** The page sets code in another font instead of quoting it. */
@@ -153,7 +153,7 @@ async function expectOneVerdict(driver: PageDriver, run: string, view?: string):
 }
 
 async function expectDefectBesideRepair(driver: PageDriver, issue: string): Promise<void> {
-  await expectOneVerdict(driver, `${issue} --release ${issue}`, `view ${issue}`);
+  await expectOneVerdict(driver, issue, `view ${issue}`);
   const runs = driver.page.getByRole('tablist', { name: 'Runs' }).getByRole('tab');
   await expect
     .poll(() => runs.allTextContents())
@@ -172,7 +172,7 @@ function reportTests(driver: PageDriver): void {
   };
 
   it('of the scenario of a known defect opens on the repaired run that has passed', async () => {
-    expect((await expectReportOf('run ZOOKEEPER-2845 --seed 1')).headline).toMatch(/^✔/);
+    expect((await expectReportOf('run ZOOKEEPER-2845 --seed 1 --release repaired')).headline).toMatch(/^✔/);
   });
 
   it('of a strict run fails as the command did, also after a reload', async () => {

@@ -36,8 +36,8 @@ describe('a run with another fault', () => {
 describe('a known defect', () => {
   it('begins to differ from the repaired version where the server behaves differently', () => {
     const difference = differenceBetween(
-      request('ZOOKEEPER-2845', { release: 'ZOOKEEPER-2845' }),
       request('ZOOKEEPER-2845'),
+      request('ZOOKEEPER-2845', { release: 'repaired' }),
     );
     const modes = [difference?.first, difference?.second].map((events = []) =>
       events.flatMap(({ event }) => (event.type === 'syncDecision' ? event.mode : [])),

@@ -35,9 +35,9 @@ describe('the verdict of a report', () => {
 });
 
 it.each([
-  ['repaired', /^ZooKeeper [\d.]+ with its known defects repaired$/],
+  ['repaired', /^the repaired model \(ZooKeeper [\d.]+ without its known defects\)$/],
   ['3.4', /^ZooKeeper 3\.4 \(3\.4\.14\) with its known defects$/],
-  ['ZABSIM-1', /^ZooKeeper [\d.]+, repaired except for ZABSIM-1$/],
+  ['ZABSIM-1', /^the repaired model with ZABSIM-1$/],
   ['3.4.13,-ZOOKEEPER-3911', /^ZooKeeper 3\.4\.13 with its known defects, but without ZOOKEEPER-3911$/],
 ])('the verdict names the release %s', (release, text) => {
   expect(recordedRun(request('quiet', { text: QUIET, release })).release?.text).toMatch(text);

@@ -56,7 +56,7 @@ describe('the present step', () => {
 });
 
 it('a run that keeps its promises has no evidence', () => {
-  expect(evidenceOf(recordedRun(request('ZOOKEEPER-2845')))).toEqual([]);
+  expect(evidenceOf(recordedRun(request('ZOOKEEPER-2845', { release: 'repaired' })))).toEqual([]);
 });
 
 it('two runs differ in the steps that read differently', () => {

@@ -38,7 +38,7 @@ describe('the messages on the timeline', () => {
 
 describe('the messages on their way', () => {
   it('are those that were sent before a moment and arrive after it', () => {
-    const at = 5_002_100;
+    const at = (messages.sentAt.find((sentAt) => sentAt > 5_000_000) ?? 0) + 1;
     const expected = [...messages.sentAt.keys()].filter(
       (message) => (messages.sentAt[message] ?? 0) <= at && !((messages.endedAt[message] ?? NaN) < at),
     );

@@ -153,8 +153,8 @@ describe('the text about the two runs of a defect', () => {
       'in the trace:',
       '1.000 s zk1 established epoch=1',
       'Without it: ✔ every promise is kept, in 7 checks',
-      'npx zabsim run ZOOKEEPER-1419 --seed 1 --release ZOOKEEPER-1419  # with the defect',
-      'npx zabsim run ZOOKEEPER-1419 --seed 1  # without it',
+      'npx zabsim run ZOOKEEPER-1419 --seed 1  # with the defect',
+      'npx zabsim run ZOOKEEPER-1419 --seed 1 --release repaired  # without it',
     ];
     const offsets = inOrder.map((part) => text.indexOf(part));
     expect(offsets).not.toContain(-1);
