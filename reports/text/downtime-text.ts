@@ -1,7 +1,8 @@
 /** The standard output of `zabsim downtime`. */
+import { isRepaired, REPAIRED } from '../../protocol/release/release.ts';
 import { CLIENT_LIBRARIES } from '../../protocol/client/libraries/libraries.ts';
 import { isStandalone } from '../../protocol/config.ts';
-import { isNewerThanKnown, NEWEST } from '../../protocol/release/versions.ts';
+import { isNewerThanKnown } from '../../protocol/release/versions.ts';
 import { releaseName } from './history/versions-text.ts';
 import type { Setting } from '../../scenarios/downtime/deciders.ts';
 import { type Failure, isAtElection } from '../../scenarios/downtime/failures.ts';
@@ -311,13 +312,13 @@ export function strandedText(stranded: readonly StrandedLibrary[]): readonly str
 }
 
 export function assumedText(setup: Setup): string {
-  const { ensemble, data, release } = setup.plan;
-  const named = release ?? `${NEWEST} without its known defects`;
-  const version = isNewerThanKnown(named) ? releaseName(named) : named;
+  const { ensemble, data, release = REPAIRED } = setup.plan;
+  const version = isNewerThanKnown(release) ? releaseName(release) : release;
+  const servers = isRepaired(release) ? 'the repaired model' : `ZooKeeper ${version}`;
   const timeouts = setup.sessionsMs.map((ms) => seconds(grantedMs(ms, ensemble)));
   const clients = `${clientsPerTimeout(ensemble)} Java clients${timeouts.length > 1 ? ' for each of the session timeouts' : ' with sessions of'} ${timeouts.join(' / ')}`;
   const stated = data && `${dataSizeText(data.bytes)} of data in ${counted(data.znodes, 'znode')}`;
-  return `Assumed: ${listed([`ZooKeeper ${version} (--release)`, `${clients} (--sessions)`, `${stated ?? 'little data'} (--data)`, 'a quiet network'])}.`;
+  return `Assumed: ${listed([`${servers} (--release)`, `${clients} (--sessions)`, `${stated ?? 'little data'} (--data)`, 'a quiet network'])}.`;
 }
 
 export function notes({ setup, seeds, rows }: DowntimeTable): readonly string[] {

@@ -22,7 +22,7 @@ import * as rules from './synced-reads.rules.ts';
  * - A read does not show a write that was answered after the sync was invoked.
  * - With ZOOKEEPER-1675 a sync does not prove that the leader still leads. If a server has that behaviour, a
  *   missing write is reported as a known gap and the promise counts as kept, unless the scenario has
- *   `gaps: broken`.
+ *   `gaps: broken` or an expectation about this promise.
  * Not looked at:
  * - What a read shows. Only its zxid counts; session-reads compares the answer with the tree at that zxid.
  * - Writes that were committed, but not answered yet, when the sync was invoked.
@@ -121,4 +121,6 @@ export class SyncedReads extends PromiseChecker {
 
 /** Some server has ZOOKEEPER-1675, and the plan does not insist on synced reads. */
 export const isSyncGapKnown = (plan: RunPlan): boolean =>
-  plan.gaps !== 'broken' && someServerHas(plan, 'syncSkipsLeadershipProof');
+  plan.gaps !== 'broken' &&
+  !plan.expectations.some((one) => one.kind === 'promise' && one.promise === 'synced-reads') &&
+  someServerHas(plan, 'syncSkipsLeadershipProof');

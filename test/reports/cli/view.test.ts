@@ -92,7 +92,9 @@ describe('--report html', () => {
   });
 
   it('holds the first run if none has failed', async () => {
-    const { files } = await zabsim('run ZOOKEEPER-1667 --release repaired --seeds 1..3 --report html=runs.html');
+    const { files } = await zabsim(
+      'run ZOOKEEPER-1667 --release repaired --seeds 1..3 --report html=runs.html',
+    );
     expect(runsIn(files.get('runs.html'))).toMatchObject([
       { scenario: 'ZOOKEEPER-1667', release: 'repaired', seed: '1', faults: [] },
     ]);

@@ -43,7 +43,6 @@ function printedInFull(): Printed {
     promises: [filled('PromiseResult')],
     warnings: [],
     maven: [],
-    newestRelease: { release: '3.9.7', defects: [] },
   } as unknown as RunResult;
   const real = { command: 'x', json: {} } as RunRecord['real'];
   return JSON.parse(runJson(result, [], {} as RunRecord['znode'], real, 'x')) as Printed;

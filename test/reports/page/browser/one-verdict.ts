@@ -18,10 +18,22 @@ timeline: [{ at: 5s, pause: leader, for: 15s }]
 duration: 30s
 `;
 
+/** The old leader answers a sync, which is a known gap. */
+const STALE_AFTER_SYNC = `ensemble: { servers: 3, tickTime: 1s }
+clients:
+  ann: { servers: [zk3], session: 20s, does: [{ at: 6s, sync: / }, { at: 6s, get: / }] }
+  bob: { servers: [zk1, zk2], session: 20s, does: [{ every: 500ms, from: 4s, until: 6s, set: /, data: new }] }
+timeline:
+  - { at: 3s, partition: [[zk3], [zk1, zk2]], for: 4s }
+  - { at: 3s, disconnect: [[zk1, zk2], zk3], told: first }
+duration: 15s
+`;
+
 const DISK = {
   'slow.yaml': `${PAUSED}expect: [{ outage: { atMost: 5s } }]\n`,
   'harm.yaml': PAUSED.replace('servers: [zk1], session: 30s', 'session: 4s'),
   'idle.yaml': `${QUIET}expect: [{ answers: failed, to: delete, times: 0 }]\n`,
+  'gap.yaml': STALE_AFTER_SYNC,
   'short.yaml': 'ensemble: { servers: 3 }\nznodes: { /app: x }\nduration: 10ms\n',
   'zoo.cfg':
     'tickTime=1000\ninitLimit=10\nsyncLimit=7\nclientPort=2181\ndataDir=/d\nserver.1=a:2888:3888\nserver.2=b:2888:3888\nserver.3=c:2888:3888\n',
@@ -50,7 +62,7 @@ const CASES: readonly Case[] = [
   { kind: 'notJudged', words: 'short.yaml', names: [RELEASED] },
   { kind: 'harm', words: 'harm.yaml', names: [RELEASED] },
   { kind: 'notTested', words: 'idle.yaml', names: [RELEASED] },
-  { kind: 'caution', words: 'sync-at-the-leader', names: ['ZooKeeper 3.9.5'] },
+  { kind: 'caution', words: 'gap.yaml', names: [RELEASED] },
   { kind: 'held', words: 'quiet.yaml --release 3.9.4', names: ['ZooKeeper 3.9.4'] },
   { kind: 'held', words: 'wiped-voter', names: [RELEASED, 'Data lost'] },
 ];

@@ -87,7 +87,9 @@ export function overviewTests(driver: PageDriver): void {
       expect(command.stdout.replace(/\s+/g, ' ').slice(0, shown.length)).toBe(shown);
       const isRed = (await headline().getAttribute('data-tone')) === 'bad';
       expect([isRed, command.status]).toEqual(name.includes('fail') ? [true, 1] : [false, 0]);
-      expect(await region('What was tested').textContent()).toMatch(/Release(the repaired model|ZooKeeper 3\.\d)/);
+      expect(await region('What was tested').textContent()).toMatch(
+        /Release(the repaired model|ZooKeeper 3\.\d)/,
+      );
     });
 
     it('has no finding by axe-core in light and dark, and does not scroll sideways on a phone', async () => {

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { HEAD, planOf } from '../../../support/scenarios/scenario-text.ts';
 import { OPEN_ACL_UNSAFE } from '../../../../protocol/database/txn.ts';
 import { ErrorCode } from '../../../../protocol/errors.ts';
 import { NO_SESSION, sid } from '../../../../protocol/ids.ts';
@@ -141,6 +142,12 @@ describe(`${NAME} with ZOOKEEPER-1675`, () => {
     const { trace, readOldData } = setUp('synced', { release: 'ZOOKEEPER-1675', gaps: 'broken' });
     expect(readOldData().broken).toEqual([NAME]);
     expect(trace.checker(NAME).knownGap).toBeUndefined();
+  });
+
+  it('is broken when the scenario expects it to be kept', () => {
+    const { expectations } = planOf(`${HEAD}expect: [{ promise: ${NAME}, is: kept }]`);
+    const { readOldData } = setUp('synced', { release: 'ZOOKEEPER-1675', expectations });
+    expect(readOldData().broken).toEqual([NAME]);
   });
 
   it('is broken when the servers have only another known defect', () => {
