@@ -331,3 +331,8 @@ export function hasEffect(value: string, use: { readonly unless?: string; readon
   const isValue = (other: string | undefined): boolean => value.toLowerCase() === other?.toLowerCase();
   return !isValue(use.unless) && (use.only === undefined || isValue(use.only));
 }
+
+export function decidesWaits(key: string, value: string): boolean {
+  const { use } = rowOf(key) ?? {};
+  return typeof use === 'object' && 'decidesWaits' in use && hasEffect(value, use);
+}

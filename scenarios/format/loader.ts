@@ -17,6 +17,7 @@ import { allMistakes } from './hints/all-mistakes.ts';
 import { loadTape } from './tape/tape-file.ts';
 import { isTape } from './tape/tape-lines.ts';
 import { FEW_KEYS, validate } from './yaml/validate.ts';
+import { leftOutBy } from './zoo-cfg/objections.ts';
 import { YamlSource } from './yaml/yaml-source.ts';
 import { deploymentKind, type InputFiles } from './ensemble-reader.ts';
 
@@ -124,7 +125,13 @@ export function onEnsembleOf(
   const plan = tagged === undefined ? probed : { ...probed, release: tagged, ownRelease: tagged };
   const dropped = loaded.plan.expectations.length - plan.expectations.length;
   const notes = dropped === 0 ? [] : [toProblem(wholeFile, droppedText(nameOrPath, dropped), '')];
-  return { ok: true, plan, warnings: [...read.warnings, ...read.notes, ...loaded.warnings, ...notes] };
+  const ofFiles = [...read.warnings, ...read.notes];
+  const { leftOut: _ofOwnFiles, ...rest } = plan;
+  return {
+    ok: true,
+    plan: { ...rest, ...leftOutBy(ofFiles) },
+    warnings: [...ofFiles, ...loaded.warnings, ...notes],
+  };
 }
 
 const droppedText = (name: string, count: number): string =>
@@ -215,7 +222,7 @@ export function loadText(path: string, text: string, files: InputFiles = DISK): 
   const namedRelease = releaseNamedIn(written);
   return {
     ok: true,
-    plan,
+    plan: { ...plan, ...leftOutBy(warnings) },
     warnings,
     ...(addedLines && { addedLines }),
     ...(namedRelease && { namedRelease }),

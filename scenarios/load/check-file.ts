@@ -10,7 +10,7 @@ import { DISK } from '../io/files.ts';
 import { type Problem, toProblem } from '../io/problem.ts';
 import { defectsShownBy } from '../format/zoo-cfg/known-defects.ts';
 import { risksOfMachines, ownWildcards, WILDCARD_DEFECT } from '../format/zoo-cfg/risks.ts';
-import { type Exceptions, type Review, reviewOf } from '../format/zoo-cfg/objections.ts';
+import { type Exceptions, isAccepted, type Review, reviewOf } from '../format/zoo-cfg/objections.ts';
 import type { OwnFiles } from '../format/zoo-cfg/own-file.ts';
 import { type Survival, survivalOf } from '../format/zoo-cfg/survival.ts';
 import type { StatedServers } from '../format/zoo-cfg/zoo-cfg.ts';
@@ -67,7 +67,14 @@ export function reviewOfFile(checked: CheckedFile, exceptions?: Exceptions): Rev
   if (problems.length > 0) return { outcome: 'failed', hasDoubts: false, toState: [] };
   // A scenario may be about the loss of data, and then its expectations say so.
   const counts = ({ cause }: Problem): boolean => cause === undefined || CAUSES[cause].harm !== 'dataLost';
-  if (kind === 'scenario') return reviewOf(warnings.filter(counts), exceptions);
+  if (kind === 'scenario') {
+    const mayLeaveOut = loaded.ok ? loaded.plan.mayLeaveOut : [];
+    const stated = { accepts: mayLeaveOut, harmless: mayLeaveOut };
+    return reviewOf(
+      warnings.filter((one) => counts(one) && !isAccepted(one, stated)),
+      exceptions,
+    );
+  }
   const unseenFlag = { outcome: 'notTested', name: 'multiAddress.enabled' } as const;
   return reviewOf(warnings, exceptions, loaded.missingFlag === undefined ? [] : [unseenFlag]);
 }

@@ -52,6 +52,8 @@ export interface RunPlan {
   readonly suspend?: readonly string[] | undefined;
   /** The settings that the run need not apply, although they could change its result. */
   readonly mayLeaveOut?: readonly string[] | undefined;
+  /** What the files of the ensemble have and no run does, each with the reason. Scenario files do not store it. */
+  readonly leftOut?: readonly (readonly [name: string, why: string])[] | undefined;
   /** Undefined: a process that has ended stays down until something starts it. */
   readonly supervisor?: SupervisorPlan | undefined;
   /** Without it, names always resolve and addresses never change. */

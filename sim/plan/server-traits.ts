@@ -3,6 +3,7 @@
  * depends on, and never for the kind of the servers.
  */
 import { pairsIn } from '../../protocol/other-lines.ts';
+import { decidesWaits } from '../../protocol/zoo-cfg-keys.ts';
 import type { Micros } from '../kernel/time.ts';
 import { valuesOf } from './plan-settings.ts';
 import type { RunPlan } from './plan.ts';
@@ -63,7 +64,7 @@ export interface ServerTraits {
   readonly leaderRefusesClients: boolean;
   /** Why the run has no TLS or SASL handshakes. Undefined if a server or a client uses TLS or SASL. */
   readonly whyNoHandshakes: string | undefined;
-  /** The TLS and SASL settings that the plan has but the run cannot apply, each with the reason. */
+  /** The settings that could change the result, and that the plan has but the run cannot apply, each with the reason. */
   readonly unmetSettings: readonly (readonly [name: string, why: string])[];
 }
 
@@ -92,8 +93,16 @@ export const simulatedTraits = (plan: RunPlan): ServerTraits => ({
   throttlesRequests: false,
   leaderRefusesClients: false,
   whyNoHandshakes: ONLY_IN_LOCKSTEP,
-  unmetSettings: securitySettingsIn(plan).map((name) => [name, ONLY_IN_LOCKSTEP]),
+  unmetSettings: [...securitySettingsIn(plan), ...decidingLinesIn(plan)].map((name) => [
+    name,
+    ONLY_IN_LOCKSTEP,
+  ]),
 });
+
+function decidingLinesIn(plan: RunPlan): ReadonlySet<string> {
+  const lines = [...valuesOf(plan, 'otherLines')].flatMap((text) => [...pairsIn(text)]);
+  return new Set(lines.flatMap(([key, value]) => (decidesWaits(key, value) ? [key] : [])));
+}
 
 function securitySettingsIn(plan: RunPlan): readonly string[] {
   const names = new Set<string>();

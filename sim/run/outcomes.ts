@@ -274,11 +274,12 @@ function unreadProbeParts(plan: RunPlan): readonly PartOutcome[] {
 
 /** Reports each setting that could change the result, and that the run has left out, unless the scenario allows that. */
 function settingParts(plan: RunPlan): readonly PartOutcome[] {
-  return traitsOf(plan)
-    .unmetSettings.filter(([name]) => plan.mayLeaveOut?.includes(name) !== true)
+  const written = (name: string): string => (/^[\w.-]+$/.test(name) ? name : JSON.stringify(name));
+  return [...traitsOf(plan).unmetSettings, ...(plan.leftOut ?? [])]
+    .filter(([name]) => plan.mayLeaveOut?.includes(name) !== true)
     .map(([name, why]) => ({
       kind: 'setting',
       name,
-      ...notTested(`${why}; to run without it, add \`mayLeaveOut: [${name}]\` to the scenario`),
+      ...notTested(`${why}; to run without it, add \`mayLeaveOut: [${written(name)}]\` to the scenario`),
     }));
 }

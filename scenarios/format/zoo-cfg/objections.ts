@@ -1,23 +1,29 @@
 /** Tells the warnings with which a configuration fails from those that are only advice. */
 import type { CauseId } from '../../../sim/catalogues/causes.ts';
+import type { RunPlan } from '../../../sim/plan/plan.ts';
 import type { Objection, Problem } from '../../io/problem.ts';
 
-/** With these causes, servers do not start, or can lose acknowledged writes. */
-const FAILING: ReadonlySet<CauseId> = new Set([
+/** With these causes, real servers do not all run together, although simulated ones do. */
+const NOT_SIMULATED: ReadonlySet<CauseId> = new Set([
   'sharedPort',
-  'localAddress',
+  'sharedDataDir',
+  'sharedLogDir',
+  'membersDiffer',
   'missingMembers',
   'separateNetworks',
   'wrongId',
   'imageExits',
   'readOnlyRoot',
+]);
+
+/** With these causes, servers do not start, or can lose acknowledged writes. */
+const FAILING: ReadonlySet<CauseId> = new Set([
+  ...NOT_SIMULATED,
+  'localAddress',
   'orderedStart',
   'unpublished',
   'refusedProbe',
   'failingCheck',
-  'sharedDataDir',
-  'sharedLogDir',
-  'membersDiffer',
   'twoQuorums',
   'soleQuorum',
   'noFsync',
@@ -40,6 +46,26 @@ export function objectionOf(warning: Problem): Objection | undefined {
   const part = unreadPartIn(warning);
   if (part !== undefined) return { outcome: 'notTested', name: part };
   return objection ?? (cause && FAILING.has(cause) ? { outcome: 'failed', name: cause } : undefined);
+}
+
+/**
+ * What a run of these files would leave out, each with the reason. A run itself shows known defects and weights without a quorum, and
+ * reports the probes and the `otherLines` that it lacks.
+ */
+export function leftOutBy(warnings: readonly Problem[]): Pick<RunPlan, 'leftOut'> {
+  const leftOut = new Map<string, string>();
+  for (const warning of warnings) {
+    const { cause, message, isOfOtherLines } = warning;
+    const name = objectionOf(warning)?.name;
+    if (name === undefined || isOfOtherLines || /^weight$|Probe$/.test(name)) continue;
+    if (
+      cause === undefined ||
+      NOT_SIMULATED.has(cause) ||
+      (cause === 'localAddress' && !/ZOOKEEPER-/.test(message))
+    )
+      leftOut.set(name, unreadPartIn(warning) === undefined ? message : 'Zabsim has not read it');
+  }
+  return leftOut.size === 0 ? {} : { leftOut: [...leftOut] };
 }
 
 /** The keys of a statement with which a team takes warnings upon itself. */

@@ -25,7 +25,7 @@ describe('`zabsim check --strict`', () => {
     ['pods that wait for each other', 'zk.yaml', neverStarts, [1, 1]],
     ['an image that exits', 'zk.yaml', compose({}, { read_only: true }), [1, 1]],
     ['an error', 'zk.yaml', manifest({ set: { replicas: 1 } }), [2, 2]],
-    ['a scenario', 'first --config zk.yaml', compose(), [0, 0]],
+    ['a scenario that loses expectations', 'first --config zk.yaml', compose(), [0, 1]],
     ['a scenario whose ensemble is not read', 'first --config zk.yaml', unread, [1, 1]],
     ['a scenario whose ensemble never starts', 'first --config zk.yaml', neverStarts, [1, 1]],
   ])('has the right status for %s, as has the command without the flag', async (_, args, text, statuses) => {
@@ -166,7 +166,7 @@ describe('a deployment of which a part is not read', () => {
 
   it('runs with `--config`, which says what it has assumed', async () => {
     const { status, stderr } = await zabsim('run first --seed 1 --config zk.yaml', text);
-    expect([status, stderr]).toEqual([0, expect.stringMatching(/has assumed[^]*not read: `build`/)]);
+    expect([status, stderr]).toEqual([1, expect.stringMatching(/has assumed[^]*not read: `build`/)]);
   });
 });
 

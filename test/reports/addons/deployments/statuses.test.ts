@@ -1,5 +1,6 @@
 /** What `check` and `downtime` answer for a configuration, and which line of a statement changes that. */
 import { describe, expect, it } from 'vitest';
+import type { RunResult } from '../../../../sim/trace/result.ts';
 import { cfg } from '../../../scenarios/addons/deployments/change/changes.ts';
 import {
   compose,
@@ -167,5 +168,56 @@ describe('`zabsim downtime --to`', () => {
     const first = await answer(LINE, cfg(), undefined, NO_FSYNC);
     expect(first).toMatchObject({ status: 1, outcome: 'failed', toState: ['accepts:', '  - noFsync'] });
     expect((await answer(LINE, cfg(), first.toState, NO_FSYNC)).status).toBe(0);
+  });
+});
+
+describe('a run with the files of an ensemble', () => {
+  const STORY = 'clients: { ann: { does: [{ at: 2s, create: /a }] } }\nduration: 4s\n';
+
+  async function run(zk: string, lines: string): Promise<readonly (readonly [number, string])[]> {
+    const disk = {
+      zk,
+      'own.yaml': `ensemble: { config: zk }\n${STORY}${lines}`,
+      'other.yaml': `ensemble: { servers: 3 }\n${STORY}${lines}`,
+    };
+    const ended = [
+      await commandInFolder(['run', 'own.yaml', '--seed', '1', '--json'], { disk }),
+      await commandInFolder(['run', 'other.yaml', '--config', 'zk', '--seed', '1', '--json'], { disk }),
+    ];
+    return ended.map(({ status, stdout }) => {
+      const { outcomes } = JSON.parse(stdout) as RunResult;
+      return [status, /add `(mayLeaveOut.*)` to/.exec(outcomes.map(({ why }) => why).join('\n'))?.[1] ?? ''];
+    });
+  }
+
+  it.each([
+    ['a setting that only real servers get', cfg('leaderServes=no'), 'leaderServes'],
+    ['a setting that no server gets', cfg('quorumCnxnTimeoutMs=500'), 'quorumCnxnTimeoutMs'],
+    ['a part that is not read', UNREAD, '"`invented`"'],
+    ['two servers with one id', compose({ ZOO_MY_ID: 1 }), 'wrongId'],
+  ])('is not shown with %s, until the scenario may leave that out', async (_, text, name) => {
+    const line = `mayLeaveOut: [${name}]`;
+    expect(await run(text, '')).toEqual([
+      [1, line],
+      [1, line],
+    ]);
+    expect(await run(text, line)).toEqual([
+      [0, ''],
+      [0, ''],
+    ]);
+  });
+
+  it('passes without a setting that changes no wait, and with a risk that it does not meet', async () => {
+    expect(await run(cfg('sslQuorum=true forceSync=no'), '')).toEqual([
+      [0, ''],
+      [0, ''],
+    ]);
+  });
+
+  it('is not shown if no real server would start', async () => {
+    const { status, stdout } = await commandInFolder(['run', 'own.yaml', '--seed', '1'], {
+      disk: { zk: cfg('peerType=boss'), 'own.yaml': `ensemble: { config: zk }\n${STORY}` },
+    });
+    expect([status, stdout]).toEqual([1, expect.stringContaining('no real server would start')]);
   });
 });

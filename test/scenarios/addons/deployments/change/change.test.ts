@@ -165,7 +165,7 @@ describe('the change of a deployment', () => {
     const text = pods(asking('/own/check.sh'));
     const { status, stdout } = await downtime(text, text);
     expect([status, stdout]).toEqual([
-      0,
+      1,
       expect.stringMatching(/^\? [^✔]*not read: the readinessProbe[^✔]*$/),
     ]);
   });
@@ -300,7 +300,7 @@ describe('`zabsim downtime`', () => {
   it('fails its table if a probe is not read', async () => {
     const disk = { zk: alone(1).replace('port: 2181', 'port: 7') };
     const { status, stderr } = await commandInFolder(['downtime', 'zk', '--seeds', '1..1'], { disk });
-    expect([status, stderr]).toEqual([1, expect.stringContaining('not shown')]);
+    expect([status, stderr]).toEqual([1, expect.stringContaining('- "the readinessProbe"')]);
   });
 
   it('says first that the ensemble of its table never starts', async () => {
