@@ -57,8 +57,7 @@ export const FOR_GUIDES: Expectations = {
     'npx zabsim init --java ../billing': WITH_MAVEN,
     'mvn test': WITH_MAVEN,
     "npx zabsim run locks.yaml --class-path 'src/test/java/example/Worker.java:lib/*' --seed 7": WITH_MAVEN,
-    "npx zabsim fuzz locks.yaml --class-path 'src/test/java/example/Worker.java:lib/*' --runs 5 --allow-known":
-      WITH_MAVEN,
+    "npx zabsim fuzz locks.yaml --class-path 'src/test/java/example/Worker.java:lib/*' --runs 5": WITH_MAVEN,
     // concepts.md
     'npx zabsim doctor first --seed 1': { prints: /^The same in other processes/m },
   },

@@ -9,10 +9,10 @@ class BillingTest {
 
   @Test
   void noInvoiceIsSentTwice() {
-    Zabsim.check(sim -> {
+    Zabsim.test(sim -> {
       Mailer mailer = sim.shared(Mailer.class, FakeMailer::new);
       sim.processes(3, p -> new Billing(p.connectString(), mailer).run());
       sim.atEnd(() -> assertEquals(20, mailer.count()));
-    });
+    }).check();
   }
 }
