@@ -20,7 +20,7 @@ export const SETUP_MAIN = 'zabsim.SetupMain';
 export const AT_END = 'atEnd';
 
 /** The part of a Java test that says whether any of its checks could fail. It holds if the test says `testsProgress`. */
-export const ABILITY_TO_FAIL = { kind: 'clients', name: 'whether the test can fail' } as const;
+export const ABILITY_TO_FAIL = { kind: 'clients', name: 'the ability of the test to fail' } as const;
 
 export const hasAtEnd = ({ clients }: RunPlan): boolean =>
   clients.some(({ java }) => java?.main === SETUP_MAIN && java.args[1] === AT_END);

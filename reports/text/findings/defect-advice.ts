@@ -32,7 +32,7 @@ export function blameOf(promise: Broken, release: string | undefined, namedStep?
   if (libraryDefect !== undefined)
     return {
       why: [`This is the known defect ${libraryDefect.id}. ${libraryDefect.title}`],
-      next: [libraryDefect.workaround, acceptanceText(idsOf(libraryDefect))],
+      next: [`${libraryDefect.workaround} ${acceptanceText(idsOf(libraryDefect))}`],
     };
   if (givenUpBy !== undefined) return settingReasons(name, givenUpBy);
   if (!isPromise(name)) return {};
@@ -59,7 +59,7 @@ const exceptionFor = (defects: readonly string[], release: string | undefined): 
       ];
 
 const acceptanceText = (ids: readonly string[]): string =>
-  `To accept it, add .allowKnown("${ids.join('", "')}") to a Java test, or --allow-known ${ids.join()} to a campaign.`;
+  `Or accept the defect: add .allowKnown("${ids.join('", "')}") to a Java test, or --allow-known ${ids.join()} to a campaign.`;
 
 function settingReasons(name: string, givenUpBy: NonNullable<Broken['givenUpBy']>): Reasons {
   const why = [`With ${givenUpBy}, the ensemble gives ${name} up.`];

@@ -237,7 +237,7 @@ export class RunningClients implements JavaRun {
     if (event.type === 'codeEnded') this.#work.get(name)?.onEnded(event.error);
     if (event.type === 'fakeCalling') this.#work.get(name)?.onCheck();
     if (event.type === 'keeperState') this.#work.get(name)?.onState(event.state);
-    if (event.type === 'stated') this.#testsProgress ||= (event.word as string) === 'testsProgress';
+    if (event.type === 'stated') this.#testsProgress ||= event.word === 'testsProgress';
     if (event.type === 'fault' && event.struck.length > 0)
       for (const work of this.#work.values()) work.onFault();
     if (event.type === 'streamOpened')

@@ -6,7 +6,8 @@ import { runUsersJavac } from '../rounds/java-25.ts';
 import { CURATOR, SIM_SOURCE } from './class-paths.ts';
 
 const RECIPES = 'scenarios/history/curator';
-const SCENARIO = readFileSync(`${RECIPES}/counted-twice.yaml`, 'utf8');
+/** The run has to outlast the deadline of the program, which is otherwise not tested. */
+const SCENARIO = readFileSync(`${RECIPES}/counted-twice.yaml`, 'utf8').replace('25s', '120s');
 const { title, workaround } = CURATOR_DEFECTS['curator/counted-twice'];
 const NAMED = `the known defect curator/counted-twice. ${title} ${workaround}`;
 

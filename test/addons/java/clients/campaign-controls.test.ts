@@ -59,8 +59,9 @@ describe('mutual exclusion in a campaign', () => {
     const a = await zabsim(`${FUZZ} --shard 1/2 --resume`, first);
     const b = await zabsim(`${FUZZ} --shard 2/2`, withDelay(2000));
     const merged = await zabsim('merge a b --json', { disk: { a: a.stdout, b: b.stdout } });
-    for (const { status, part } of [first, a, merged])
-      expect([status, part?.why]).toEqual([1, expect.stringContaining('control run')]);
+    for (const { part } of [first, a, merged]) expect(part?.why).toContain('control run');
+    // Another shard may test what one has not, so only the merge decides.
+    expect([first.status, a.status, merged.status]).toEqual([0, 0, 1]);
   });
 });
 

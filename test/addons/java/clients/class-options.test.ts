@@ -61,7 +61,7 @@ describe('a program that never reaches its peer', () => {
   it.each([
     ['run --seed 1', /^! Caution: app could not reach app:81/m],
     ['run --seeds 1..2', /^! Caution: app could not reach app:81[^]*Runs +2 of 2/m],
-    ['fuzz --seed 1 --runs 2 --jobs 1', /^! Every promise was kept/m],
+    ['fuzz --seed 1 --runs 2 --jobs 1 --no-controls', /^! Every promise was kept/m],
   ])('gets a warning in place of the tick from %s', async (command, verdict) => {
     const disk = {
       'app.yaml': 'ensemble: { servers: 3 }\nclients: { app: { java: WrongPort } }\nduration: 40s',

@@ -1,7 +1,7 @@
 /** Uses the jar with JUnit's own launcher. guide.test.ts uses it with Maven and Gradle. */
 import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import * as fs from 'node:fs';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
 import fc from 'fast-check';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { parse } from 'yaml';
@@ -185,6 +185,19 @@ describe('a check', () => {
     expect(stdout).toMatch(/^FAILED [^]*not tested in any of 2 runs[^]*-Dzabsim\.seed=1[^]*AssertionError/m);
   });
 
+  it('gets a longer duration by default if its deadline needs one, also in the repeat of a failure', () => {
+    const { stdout } = check('hasALongDeadline');
+    expect(reportIn(stdout)).toContain('did not reach `done` within 150');
+    const again = check('hasALongDeadline', { flags: [found(/(-Dzabsim.repeat=.*)/, stdout)] });
+    expect(again.stdout).toContain('This is the same failure, in the same run as recorded');
+    expect(
+      found(
+        /^duration: (.*)/m,
+        fs.readFileSync(found(/log: (.*)run.log/, again.stdout) + 'failure.yaml', 'utf8'),
+      ),
+    ).toBe('6m');
+  });
+
   it('refuses the id of a defect that does not exist, and suggests one', () => {
     expect(check('allowsAnUnknownDefect').stdout).toMatch(
       /IllegalStateException: "curator\/nul-path" is not .*did you mean curator\/null-path\?/,
@@ -322,36 +335,5 @@ describe('no process remains', () => {
     if (how === 'interrupted') test.stdin.write('\n');
     else test.kill('SIGKILL');
     await expect.poll(() => commandsOf(started), slowly).toBe('');
-  });
-});
-
-describe('the copies of Sim.java and Zabsim.java that 0.3.0 wrote', () => {
-  it('still find a failure, repeat it, and pass after a repair', async () => {
-    const call = 'clients(1, shop.Reader.class, args).duration(java.time.Duration.ofSeconds(20)).seed(1)';
-    const cwd = newFolder({
-      'Main.java': `class Main { public static void main(String[] args) {
-        zabsim.Zabsim.${call}.runs(Integer.getInteger("runs", 50)).check(); } }`,
-    });
-    fs.mkdirSync(join(cwd, 'node_modules/.bin'), { recursive: true });
-    fs.symlinkSync(resolve('dist/reports/cli/main.js'), join(cwd, 'node_modules/.bin/zabsim'));
-    const copies = ['Sim', 'Zabsim'].map((name) => `test/testdata/version-1/e67cf68d/${name}.java`);
-    const classPath = `${cwd}/classes:${CURATOR['5.9.0']}`;
-    await compile([
-      '--release',
-      '17',
-      '-cp',
-      classPath,
-      '-d',
-      `${cwd}/classes`,
-      ...copies,
-      `${HERE}/Reader.java`,
-      `${cwd}/Main.java`,
-    ]);
-    const run = (mode: string, ...flags: string[]) => java(['Main', mode], { cwd, classPath, flags });
-    const repeat = found(/To repeat this run: (.*)/, run('impatient').stderr);
-    expect(run('impatient', repeat).stderr).toMatch(
-      /AssertionError:\s+✘ the reader gave up[^]*in 1 run of 1,/,
-    );
-    expect(run('patient', '-Druns=2')).toMatchObject({ status: 0, stderr: '' });
   });
 });

@@ -34,6 +34,7 @@ import java.util.stream.Stream;
  */
 public final class Zabsim {
 
+  private static final Duration USUAL_DURATION = Duration.ofMinutes(3);
   private static final String ENSEMBLE = "ensemble: { servers: 3, tickTime: 2s, initLimit: 5, syncLimit: 2 }";
 
   /** Gives the clients of a scenario as text, and may write a folder for the class path. Null if there is a file. */
@@ -41,7 +42,8 @@ public final class Zabsim {
   private final Path file;
   private final List<String> options = new ArrayList<>();
   private final Map<String, String> properties = new TreeMap<>();
-  private Duration duration = Duration.ofMinutes(3);
+  /** Null unless the test has given one. */
+  private Duration duration;
   private int runs = 100;
   private String seed = Build.setting("seed").orElse(Integer.toString(new Random().nextInt(Integer.MAX_VALUE)));
 
@@ -88,7 +90,7 @@ public final class Zabsim {
     return this;
   }
 
-  /** The virtual time of each run, by default three minutes. */
+  /** The virtual time of each run, by default three minutes, or more if sessions and deadlines need that. */
   public Zabsim duration(Duration duration) {
     if (file != null) throw new IllegalStateException("Write the duration into " + file + ".");
     if (duration.toMillis() < 1) throw new IllegalArgumentException("duration needs a positive time: " + duration);
@@ -165,7 +167,7 @@ public final class Zabsim {
     if (!result.get("outcome").equals("passed")) throw test.thrown(new IllegalStateException(message));
   }
 
-  /** These are the words of {@code zabsim fuzz}, and two that only the engine takes. */
+  /** These are the words of {@code zabsim fuzz}, and three that only the engine takes. */
   private List<String> words(TestMethod test, Path folder) throws IOException {
     if (!seed.matches("-?\\d+")) throw new IllegalStateException("zabsim.seed must be a whole number: " + seed);
     Path classes = folder.resolve("classes");
@@ -173,6 +175,7 @@ public final class Zabsim {
     List<String> words = new ArrayList<>(options);
     words.addAll(Repeat.optionsFor(test, List.of("--seed=" + seed, "--runs=" + runs)));
     words.add("--test=" + test.id());
+    if (file == null && duration == null) words.add("--stretch");
     String classPath = TestJvm.classPath() + (Files.exists(classes) ? File.pathSeparator + classes : "");
     words.add("--class-path=@" + Files.writeString(folder.resolve("class-path.txt"), classPath));
     words.addAll(List.of("--", scenario.toString()));
@@ -180,7 +183,8 @@ public final class Zabsim {
   }
 
   private String scenarioText(Path classes) {
-    return ENSEMBLE + "\nclients: " + clients.apply(classes) + "\nduration: " + duration.toMillis() + "ms\n";
+    long millis = Objects.requireNonNullElse(duration, USUAL_DURATION).toMillis();
+    return ENSEMBLE + "\nclients: " + clients.apply(classes) + "\nduration: " + millis + "ms\n";
   }
 
   /** Completes the engine's report, and keeps it in a file. */

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.Set;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.Test;
+import zabsim.Sim;
 import zabsim.Zabsim;
 
 /** Tests as a user writes them. */
@@ -85,6 +86,18 @@ public class Checks {
   @Test
   void isTooCalm() {
     Zabsim.scenario("slots.yaml").allowKnown().calm(Duration.ofMinutes(3)).check();
+  }
+
+  @Test
+  void hasALongDeadline() {
+    Zabsim.test(sim ->
+      sim.processes(1, p -> {
+        Sim.within(Duration.ofSeconds(150), "done");
+        Thread.sleep(Long.MAX_VALUE);
+      })
+    )
+      .seed(1)
+      .check();
   }
 
   @Test
