@@ -10,6 +10,7 @@ import { judgedCampaign } from '../../../../scenarios/fuzz/kinds/verdict.ts';
 import { withJavaClients } from '../../../../scenarios/addons/java/clients/with-java-clients.ts';
 import { loadScenario } from '../../../../scenarios/format/loader.ts';
 import { runCampaign } from '../../../../scenarios/fuzz/campaign/campaign.ts';
+import type { CampaignOptions } from '../../../../scenarios/fuzz/campaign/options.ts';
 import type { CampaignReport, ReportedFailure } from '../../../../scenarios/fuzz/campaign/report.ts';
 import { BadInput } from '../../../../scenarios/io/errors.ts';
 import { type RunRequest, runToEnd } from '../../../../scenarios/io/run-to-end.ts';
@@ -60,6 +61,9 @@ interface Check {
   readonly test: string;
 }
 
+/** With `stretch`, the test has given no duration, so Zabsim may choose a longer one. */
+type CheckFlags = FuzzFlags & { readonly stretch?: boolean };
+
 /** The words are those of `zabsim fuzz`, with the id of the test, and the token of a run to repeat first. */
 export async function check(
   deps: CommandLineDeps,
@@ -69,10 +73,11 @@ export async function check(
   const command = withFuzzOptions(new Command())
     .option('--test <id>')
     .option('--repeat <token>')
+    .option('--stretch')
     .parse(words, { from: 'user' });
   refuseEarly(command.args, await deps.inputFiles());
   const { test, repeat, ...given } = withKnownIds(
-    command.opts<FuzzFlags & ClassOptions & { test: string; repeat?: string }>(),
+    command.opts<CheckFlags & ClassOptions & { test: string; repeat?: string }>(),
   );
   const token = repeat === undefined ? undefined : readToken(repeat);
   const flags = {
@@ -88,7 +93,9 @@ export async function check(
       const run = await loadRun(quiet, defined(command.args[0], 'a scenario'), { ...flags, java, seed: '' });
       const search = () => usualRuns(context, run, { ...flags, java });
       if (token === undefined) return search();
-      const repeated = await repeatRun(context, run, token, flags);
+      const repeated = await withRoom(quiet, run, { ...flags, java }, (_, own) =>
+        repeatRun(context, own, token, flags),
+      );
       if (repeated?.note === undefined) return repeated?.failed;
       const result = await search();
       return result && withNote(result, repeated.note);
@@ -96,7 +103,27 @@ export async function check(
   );
 }
 
-async function usualRuns(context: Check, run: LoadedRun, flags: FuzzFlags): Promise<TestResult | undefined> {
+/** The factors of the default duration that are tried. */
+const STRETCHES = [1, 2, 4, 8];
+
+/** Prepares the campaign with the first duration that is long enough for the sessions and deadlines of the code. */
+async function withRoom<Result>(
+  deps: CommandLineDeps,
+  run: LoadedRun,
+  flags: CheckFlags,
+  work: (options: Partial<CampaignOptions>, run: LoadedRun) => Promise<Result>,
+): Promise<Result> {
+  for (const factor of flags.stretch === true ? STRETCHES : []) {
+    const longer = { ...run, plan: { ...run.plan, durationMs: factor * run.plan.durationMs } };
+    const done = await withFuzzedScenario(deps, longer, flags, async (options) =>
+      options.around?.outOfReach.length === 0 ? { result: await work(options, longer) } : undefined,
+    );
+    if (done !== undefined) return done.result;
+  }
+  return withFuzzedScenario(deps, run, flags, (options) => work(options, run));
+}
+
+async function usualRuns(context: Check, run: LoadedRun, flags: CheckFlags): Promise<TestResult | undefined> {
   const report = await campaign(context, run, flags);
   const failure = worstFailure(report);
   return failure
@@ -146,7 +173,7 @@ const jobsFor = (runs = 1): number =>
 async function campaign(
   { deps, progress }: Check,
   run: LoadedRun,
-  flags: FuzzFlags,
+  flags: CheckFlags,
 ): Promise<CampaignReport> {
   const options = {
     ...campaignOptions(deps, flags, false),
@@ -154,7 +181,7 @@ async function campaign(
     isOneOff: true,
   };
   progress.update(() => 'making a run without faults');
-  const { report, error } = await withFuzzedScenario(deps, run, flags, (around) =>
+  const { report, error } = await withRoom(deps, run, flags, (around) =>
     runCampaign({ ...options, ...around }, deps.interruptSignal(), {
       onProgress(state) {
         const hasFailed = state.phase === 'runs' && state.failures > 0 && flags.allowKnown === undefined;
