@@ -21,6 +21,8 @@ export interface Problem {
   readonly cause?: CauseId;
   /** Marks a warning that is more than advice, unless its `cause` says so already. A statement accepts its `name`. */
   readonly objection?: Objection;
+  /** For a warning `not read`: the part, in the words with which a statement calls it harmless. */
+  readonly unread?: string;
   /** Marks a warning that the simulation assumes something that your files do not say. */
   readonly isAssumption?: true;
   /** Marks a warning that a line of the `zoo.cfg` is not simulated, and takes effect only on real servers. */

@@ -10,7 +10,6 @@ import {
   zooCfgText,
 } from '../../../scenarios/addons/deployments/read/zoo-cfgs.ts';
 import type { Problem } from '../../../scenarios/io/problem.ts';
-import { unreadPartIn } from '../../../scenarios/format/zoo-cfg/objections.ts';
 import { type CheckedZooCfg, stopsServer } from '../../../scenarios/load/check-file.ts';
 import { grouped } from '../../../sim/kernel/numbers.ts';
 import { checkedFileText, obstacleText } from '../../text/check-text.ts';
@@ -28,7 +27,7 @@ export function deploymentText(name: string, checked: CheckedZooCfg, deployment:
   const remarks = developmentLines(deployment, checked.warnings);
   if (deployment.declined.length > 0) return '';
   const isBroken = conflicts.some(({ cause }) => cause) || checked.warnings.some(stopsServer);
-  if (checked.warnings.some(unreadPartIn) && !isBroken) {
+  if (checked.warnings.some(({ unread }) => unread) && !isBroken) {
     const unknown = `${start} of which a part was not read, so it is unknown how its servers run. That part may change the other findings.`;
     return `${[unknown, ...remarks].join('\n')}\n`;
   }

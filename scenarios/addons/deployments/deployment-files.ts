@@ -2,6 +2,7 @@
 import { type Deployment, formOf, FORMS, readDeployment } from './read/deployment.ts';
 import { healthChecksOf } from './read/health-checks.ts';
 import { healthRisks } from './read/health-risks.ts';
+import { notRead } from './read/not-read.ts';
 import { operationOf, type Pods, refusedWord } from './read/operation.ts';
 import { operationRisks } from './read/operation-risks.ts';
 import { blocksStart, byWeight, endsContainer, mergedByMessage, placed, zooCfgOf } from './read/zoo-cfgs.ts';
@@ -43,19 +44,19 @@ function deploymentIn(paths: readonly string[], open: OpenFile, launch: Launch):
   const leftOut = others
     .flatMap(({ servers }) => servers[0]?.container.image.at ?? [])
     .filter(({ file }) => !counted.has(file));
-  const notRead = leftOut.map((at) =>
-    toProblem(at, 'not read: the servers of this file', 'the files of one ensemble'),
+  const unread = leftOut.map((at) =>
+    notRead({ text: 'the servers of this file', at }, 'the files of one ensemble'),
   );
-  return { ...first, notRead: [...first.notRead, ...notRead] };
+  return { ...first, notRead: [...first.notRead, ...unread] };
 }
 
 /** Says what a simulation takes for granted. */
-function assumptionsOf({ servers, notRead, mistakes, warnings }: Deployment): readonly Problem[] {
+function assumptionsOf({ servers, notRead: unread, mistakes, warnings }: Deployment): readonly Problem[] {
   const obstacles = [...mistakes, ...warnings.filter(endsContainer)];
-  const [first] = [...notRead, ...obstacles];
+  const [first] = [...unread, ...obstacles];
   if (first === undefined) return [];
-  const message = assumptionText(servers, notRead.length > 0);
-  return [{ ...toProblem(first, message, ''), isAssumption: true }, ...mergedByMessage(notRead)];
+  const message = assumptionText(servers, unread.length > 0);
+  return [{ ...toProblem(first, message, ''), isAssumption: true }, ...mergedByMessage(unread)];
 }
 
 function assumptionText(servers: Deployment['servers'], hasUnreadParts: boolean): string {

@@ -31,10 +31,6 @@ const FAILING: ReadonlySet<CauseId> = new Set([
   'dataOnNode',
 ]);
 
-/** Finds the part in a warning `not read`. The numbers of further lines do not belong to its name. */
-export const unreadPartIn = ({ message }: Problem): string | undefined =>
-  /^not read: (.*?)( \(also in line [^(]*\))?$/s.exec(message)?.[1];
-
 export const failing = (name: string, warning: Problem): Problem => ({
   ...warning,
   objection: { outcome: 'failed', name },
@@ -42,9 +38,8 @@ export const failing = (name: string, warning: Problem): Problem => ({
 
 /** Undefined for advice. */
 export function objectionOf(warning: Problem): Objection | undefined {
-  const { objection, cause } = warning;
-  const part = unreadPartIn(warning);
-  if (part !== undefined) return { outcome: 'notTested', name: part };
+  const { objection, cause, unread } = warning;
+  if (unread !== undefined) return { outcome: 'notTested', name: unread };
   return objection ?? (cause && FAILING.has(cause) ? { outcome: 'failed', name: cause } : undefined);
 }
 
@@ -58,12 +53,8 @@ export function leftOutBy(warnings: readonly Problem[]): Pick<RunPlan, 'leftOut'
     const { cause, message, isOfOtherLines } = warning;
     const name = objectionOf(warning)?.name;
     if (name === undefined || isOfOtherLines || /^weight$|Probe$/.test(name)) continue;
-    if (
-      cause === undefined ||
-      NOT_SIMULATED.has(cause) ||
-      (cause === 'localAddress' && !/ZOOKEEPER-/.test(message))
-    )
-      leftOut.set(name, unreadPartIn(warning) === undefined ? message : 'Zabsim has not read it');
+    if (cause === undefined || NOT_SIMULATED.has(cause) || (cause === 'localAddress' && name === cause))
+      leftOut.set(name, warning.unread === undefined ? message : 'Zabsim has not read it');
   }
   return leftOut.size === 0 ? {} : { leftOut: [...leftOut] };
 }
@@ -78,7 +69,7 @@ export interface Exceptions {
 
 export function isAccepted(warning: Problem, { harmless = [], accepts = [] }: Exceptions = {}): boolean {
   const name = objectionOf(warning)?.name ?? warning.cause;
-  return name !== undefined && (unreadPartIn(warning) === undefined ? accepts : harmless).includes(name);
+  return name !== undefined && (warning.unread === undefined ? accepts : harmless).includes(name);
 }
 
 /** The lines of a statement that has these exceptions. */
@@ -105,9 +96,9 @@ export function reviewOf(
   found: readonly Objection[] = [],
 ): Review {
   const open = warnings.filter((one) => !isAccepted(one, exceptions));
-  const harmless = open.flatMap((one) => unreadPartIn(one) ?? []);
+  const harmless = open.flatMap((one) => one.unread ?? []);
   const objections = [
-    ...open.flatMap((one) => (unreadPartIn(one) === undefined ? (objectionOf(one) ?? []) : [])),
+    ...open.flatMap((one) => (one.unread === undefined ? (objectionOf(one) ?? []) : [])),
     ...found.filter(({ name }) => !exceptions.accepts?.includes(name)),
   ];
   const toState = exceptionLines({ harmless, accepts: objections.map(({ name }) => name) });

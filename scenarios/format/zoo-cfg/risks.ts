@@ -8,6 +8,7 @@ import type { CauseId } from '../../../sim/catalogues/causes.ts';
 import { type Problem, toProblem } from '../../io/problem.ts';
 import { isLocal, isLoopback } from './addresses.ts';
 import { folderOf, FOLDERS } from './conflicts.ts';
+import { failing } from './objections.ts';
 import {
   membersOf,
   type OwnFile,
@@ -61,7 +62,7 @@ function dialledWildcards(files: OwnFiles, version: string): readonly Problem[] 
   const [repaired] = fixedIn(WILDCARD_DEFECT, version);
   return ownWildcards(files).map(({ sid, at }) => {
     const message = `server ${sid} has 0.0.0.0 as its own address: in ${version}, such a server may never join those with a higher id after a start (${WILDCARD_DEFECT}, fixed in ${repaired})`;
-    return risk('localAddress', at, message);
+    return failing(WILDCARD_DEFECT, risk('localAddress', at, message));
   });
 }
 

@@ -9,8 +9,10 @@ import { idsOfHelper, startOf } from './start-script.ts';
 import { copyText, placeOf, type DeployedServer, settingOf } from './server.ts';
 import type { Word } from './value.ts';
 
-export const notRead = ({ text, at }: Word, wayForward: string): Problem =>
-  toProblem(at, `not read: ${withoutSecrets(text)}`, wayForward);
+export const notRead = ({ text, at }: Word, wayForward: string): Problem => {
+  const unread = withoutSecrets(text);
+  return { ...toProblem(at, `not read: ${unread}`, wayForward), unread };
+};
 
 /** If the ensemble `isBroken`, its errors say more than a note on an address would. */
 export const notReadOf = (servers: readonly DeployedServer[], isBroken: boolean): readonly Problem[] => [
