@@ -22,7 +22,8 @@ describe('the answer of `replay` after a repair of a Compose file', () => {
       .join('')}`;
   const diskWith = (syncLimits: readonly number[]): Disk => ({
     'compose.yaml': composeWith(syncLimits),
-    'cut.yaml': `ensemble: { servers: 3, tickTime: 500ms }
+    'cut.yaml': `generated: true
+ensemble: { servers: 3, tickTime: 500ms }
 timeline: [{ at: 3s, isolate: leader, for: 20s }]
 duration: 25s
 expect: [{ outage: { atMost: 9s } }]\n`,
