@@ -9,11 +9,10 @@ import {
 import type { ExplainedSession } from '../../../scenarios/addons/logs/clients/explain.ts';
 import type { DataReport } from '../../../scenarios/addons/logs/data/data-report.ts';
 import type { Logs } from '../../../scenarios/addons/logs/facts.ts';
-import { writeAnonymizedCopies } from '../../../scenarios/addons/logs/files/anonymized-copies.ts';
+import { gistOf, writeAnonymizedCopies } from '../../../scenarios/addons/logs/files/anonymized-copies.ts';
 import { readDataFolders } from '../../../scenarios/addons/logs/files/data-folders.ts';
 import { STANDARD_INPUT } from '../../../scenarios/io/files.ts';
 
-import type { Sources } from '../../../scenarios/addons/logs/files/sources.ts';
 import type { Analysis } from '../../../scenarios/addons/logs/incident.ts';
 import type { RealEnsemble } from '../../../scenarios/addons/logs/repeat/plan.ts';
 import { repeatIncident, type RepetitionOptions } from '../../../scenarios/addons/logs/repeat/repeat.ts';
@@ -83,10 +82,14 @@ async function explain(
     throw new UsageError(
       'give the logs of the servers, or their folder: zabsim logs zk1.log zk2.log zk3.log',
     );
-  const input = await analyze(deps, paths.length === 0 ? [STANDARD_INPUT] : paths, options);
-  const { sources, logs, analysis } = input;
+  const given = await analyze(deps, paths.length === 0 ? [STANDARD_INPUT] : paths, options);
   const needsLogs = wantsRepetition(options) || options.report !== undefined || options.neutral !== undefined;
-  if (analysis === undefined && (needsLogs || sources.dataFolders.length === 0)) throw nothingUsable(logs);
+  if (given.analysis === undefined && (needsLogs || given.sources.dataFolders.length === 0))
+    throw nothingUsable(given.logs);
+  const input =
+    options.neutral === undefined ? given : await anonymize(deps, given, options.neutral, options);
+  if (input === undefined) return ExitStatus.INTERRUPTED;
+  const { logs, analysis } = input;
 
   const json = analysis === undefined ? jsonWithoutLogs(logs) : incidentJson(analysis);
   let status: ExitStatus = ExitStatus.PASSED;
@@ -123,7 +126,11 @@ async function* partsOf(
   else if (options.json !== true)
     yield* [{ lines: answerLines(analysis, style) }, { lines: timelineText(analysis, style) }];
   if (analysis !== undefined && options.report !== undefined) yield writePage(deps, analysis, options.report);
-  if (options.neutral !== undefined) yield await writeCopies(deps, sources, options.neutral, style);
+  if (options.neutral !== undefined) {
+    const copies = [...sources.logs, ...sources.configs];
+    const text = `Wrote ${counted(copies.length, 'anonymized file')} to ${options.neutral}. This is their report.`;
+    yield { lines: wrap(printable(text), style.columns), json: { neutral: copies } };
+  }
   let workload: DataReport | undefined;
   if (sources.dataFolders.length > 0) {
     workload = await examineData(deps, input);
@@ -265,18 +272,25 @@ function writePage(deps: CommandLineDeps, analysis: Analysis, path: string): Par
   return { lines: [printable(`Wrote the page ${path}.`)] };
 }
 
-async function writeCopies(
+/** Writes the copies and reads them, so that the report and the page can be published with them. */
+async function anonymize(
   deps: CommandLineDeps,
-  sources: Sources,
+  given: AnalyzedFiles,
   folder: string,
-  { columns }: TextStyle,
-): Promise<Part | undefined> {
+  options: LogsOptions,
+): Promise<AnalyzedFiles | undefined> {
   const progress = showProgress(deps);
   const onProgress = (share: number): void =>
     progress.update(() => `writing anonymized logs: ${Math.floor(share * 100)} %`);
   const control = { signal: deps.interruptSignal(), onProgress };
-  const copies = await writeAnonymizedCopies(sources, folder, control).finally(() => progress.clear());
+  const copies = await writeAnonymizedCopies(given.sources, folder, control).finally(() => progress.clear());
   if (copies === undefined) return undefined;
-  const text = `Wrote ${counted(copies.length, 'anonymized file')} to ${folder}. Look through the copies before you publish them.`;
-  return { lines: wrap(text, columns), json: { neutral: copies } };
+  const copied = await analyze(deps, copies, options);
+  const differs = gistOf(copied.analysis) !== gistOf(given.analysis);
+  const warnings = [...problemsOf(given.logs), ...(differs ? [OTHER_DIAGNOSIS] : [])];
+  for (const warning of warnings) deps.stderr.write(joinLines([printable(`warning: ${warning}`)]));
+  return { ...copied, sources: { ...copied.sources, dataFolders: given.sources.dataFolders } };
 }
+
+const OTHER_DIAGNOSIS =
+  'the copies give another diagnosis than the logs; leave out --neutral to see that of the logs';

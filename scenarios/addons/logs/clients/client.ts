@@ -1,5 +1,6 @@
 /** Follows the sessions of one library in one process. */
 import { detached } from '../read/lines.ts';
+import { withoutDumps } from '../read/secrets.ts';
 import type { FailureId } from './failures.ts';
 import type { Library, Said } from './messages.ts';
 import { isConnected, isOver, type Loss, type Session } from './session.ts';
@@ -10,7 +11,8 @@ export type ClientLine = Said & Pick<Session, 'file' | 'origin' | 'line' | 'zone
 /** The wrappers use the Java client, so their lines are about its sessions. */
 export const WRAPPERS: ReadonlySet<Library> = new Set(['curator', 'kafka', 'zkClient']);
 /** So many characters of a line are quoted. */
-export const MAX_QUOTE = 200;
+const MAX_QUOTE = 200;
+export const quoteOf = (words: string): string => detached(withoutDumps(words).slice(0, MAX_QUOTE));
 /** The Java client has this id until it gets a session. */
 const NO_ID = '0x0';
 /** An open connection cannot end with one of these. */
@@ -219,7 +221,7 @@ export class Client {
 }
 
 function annotate(loss: Loss, { event, words, ms, limitMs }: ClientLine): void {
-  loss.quote ??= detached(words.slice(0, MAX_QUOTE));
+  loss.quote ??= quoteOf(words);
   loss.limitMs ??= limitMs;
   if (event === 'givenUp') loss.waitedMs = ms;
   if (event === 'lost' && words.includes('LOST')) loss.doubt = 'lost';

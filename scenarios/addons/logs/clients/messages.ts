@@ -281,7 +281,7 @@ const messageOf = (library: Library, [pattern, event, more]: Row): ClientMessage
   ...more,
 });
 const rowsOf = (library: Library): ClientMessage[] => TABLE[library].map((row) => messageOf(library, row));
-const CLIENT_MESSAGES: readonly ClientMessage[] = [
+export const CLIENT_MESSAGES: readonly ClientMessage[] = [
   ...(Object.keys(TABLE) as Library[]).filter((library) => library !== 'other').flatMap(rowsOf),
   ...BEFORE_CODE.filter(([library]) => library !== 'other').map(codeRow),
   ...rowsOf('other'),

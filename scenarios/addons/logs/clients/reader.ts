@@ -1,7 +1,7 @@
 /** Finds the lines of clients among those of all files, and keeps their sessions in bounded memory. */
 import { detached } from '../read/lines.ts';
 import { completed, indexOfStamp, type Stamp, stampAt } from '../read/stamps.ts';
-import { Client, MAX_QUOTE, type ClientLine, WRAPPERS } from './client.ts';
+import { Client, type ClientLine, quoteOf, WRAPPERS } from './client.ts';
 import { type FailureId, failureIn } from './failures.ts';
 import { MAX_TEXT, type Said, saidIn } from './messages.ts';
 import { byFate, type ClientLogs, type ClientSymptom, type Session, type Stall } from './session.ts';
@@ -135,7 +135,7 @@ export class ClientsReader {
         line,
         library,
         release,
-        quote: detached(words.slice(0, MAX_QUOTE)),
+        quote: quoteOf(words),
         count: 1,
       });
   }

@@ -2,6 +2,7 @@
 import { existsSync, lstatSync, rmSync, utimesSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { bareLineOf } from '../clients/reader.ts';
+import type { Analysis } from '../incident.ts';
 import { dateInName, FileReader } from '../read/file-reader.ts';
 import { FormReader } from '../read/form.ts';
 import { letters, Anonymizer } from '../read/anonymizer.ts';
@@ -35,12 +36,11 @@ export async function writeAnonymizedCopies(
     throw new UsageError(
       `--neutral reads each log twice, which ${nameOfSource(pipe)} does not allow; save it as a file first`,
     );
-  const total = 2 * totalSize([...sources.logs, ...sources.configs]);
+  const total = 2 * totalSize(sources.logs) + totalSize(sources.configs);
   let bytes = 0;
   const copier = new Copier((count) => onProgress?.((bytes += count) / total), signal);
   const logs: string[] = [];
-  for (const path of sources.logs) if (await copier.learn(path)) logs.push(path);
-  for (const path of sources.configs) await copier.learn(path);
+  for (const path of sources.logs) if (await copier.isLog(path)) logs.push(path);
   if (signal.aborted) return undefined;
   const configNames = sources.configs.map(
     (path, index) => [path, index === 0 ? 'zoo.cfg' : `zoo_${letters(index + 1)}.cfg`] as const,
@@ -64,6 +64,18 @@ export async function writeAnonymizedCopies(
   } finally {
     if (made.length < copies.length) for (const path of made) rmSync(path, { force: true });
   }
+}
+
+/** The part of a diagnosis that the copies must share with the logs. Names and quotations differ. */
+export function gistOf(analysis: Analysis | undefined): string {
+  const { verdict, outages = [], faults = [], symptoms = [], sessions = [] } = analysis?.incident ?? {};
+  return [
+    verdict,
+    ...outages.map(({ from, to, causes, servers }) => [from, to, causes, servers].join(' ')),
+    ...faults.map(({ kind, sid, from }) => `${kind} ${sid} ${from}`),
+    ...symptoms.map(({ id, sid, severity }) => `${id} ${sid} ${severity}`).sort(),
+    ...sessions.map(({ fate, cause }) => `${fate} ${cause}`),
+  ].join('\n');
 }
 
 /** The new names keep only what the reader uses: which files belong together, the server's number, and the date. */
@@ -98,21 +110,14 @@ class Copier {
     this.#onBytes = onBytes;
   }
 
-  /** Teaches the anonymizer the names in a file, and returns whether the file is the log of a server or a client. */
-  async learn(path: string): Promise<boolean> {
+  /** Whether the file is the log of a server or a client. */
+  async isLog(path: string): Promise<boolean> {
     const file = new FileReader(path, modifiedAt(path), new Streams());
-    const lines = new FormReader(({ text }) => this.#anonymizer.learn(text), true);
-    await readText(path, this.#onBytes, (text) => {
-      const isText = file.write(text);
-      if (isText) lines.write(text);
-      return isText && !this.#signal.aborted;
-    });
-    lines.end();
+    await readText(path, this.#onBytes, (text) => file.write(text) && !this.#signal.aborted);
     file.end();
-    for (const origin of file.origins) this.#anonymizer.learnHosts(origin);
     const hasServer = file.streams.some(({ isOfServer }) => isOfServer);
     if (file.hasClient && !hasServer) this.#ofApplications.add(path);
-    return hasServer || this.#ofApplications.has(path);
+    return hasServer || file.hasClient || file.isTimeless || file.problem === undefined;
   }
 
   /** Returns false if the signal aborts. */
@@ -121,8 +126,9 @@ class Copier {
     const isConfig = basename(to).endsWith('.cfg');
     const pending: string[] = [];
     const onLine = (line: string): void => {
+      if (!isConfig) pending.push(this.#anonymizer.anonymize(line), '\n');
       // The comments of a zoo.cfg are left out, because they may say anything.
-      if (!isConfig || !/^\s*[#!]/.test(line)) pending.push(this.#anonymizer.anonymize(line), '\n');
+      else if (!/^\s*[#!]/.test(line)) pending.push(this.#anonymizer.replaceNames(line), '\n');
     };
     const store = new Streams();
     store.clients.onStep = (step) => onLine(bareLineOf(step));

@@ -1,6 +1,7 @@
 /** Reads the exception and the stack trace of an entry. */
 import { DEFECT_MESSAGES, longestPartOf } from '../../../history/defect-messages.ts';
 import type { LoggedError, LearnerStage, LogEntry } from '../facts.ts';
+import { withoutDumps } from '../read/secrets.ts';
 
 /** Only so many characters of a line are read. A line may have any length, and what matters is at its start. */
 export const MAX_TEXT = 400;
@@ -71,11 +72,8 @@ export function errorOf({ text, more }: LogEntry): string {
       ? EXCEPTION.exec(line.slice(0, MAX_TEXT))?.[1]
       : undefined;
   const line = more.findLast((one) => errorIn(one) !== undefined) ?? text;
-  return (
-    errorIn(line)
-      ?.trim()
-      .replace(/: null$/, '') ?? ''
-  );
+  const error = errorIn(line);
+  return error === undefined ? '' : withoutDumps(error.trim().replace(/: null$/, ''));
 }
 
 export const howOf = (error: string): LoggedError['how'] =>

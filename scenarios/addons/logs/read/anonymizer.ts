@@ -1,13 +1,18 @@
 /**
- * Replaces what identifies a site. The same name gets the same replacement in all files. FormReader has removed the
- * secrets before.
+ * Copies only what Zabsim understands of a line. In a message that it knows, and in the layout around every message,
+ * other words are replaced; the same word gets the same replacement in all files. Of any other message only the known
+ * words remain, without numbers. FormReader has removed the secrets before.
  */
 import { saidIn } from '../clients/messages.ts';
-import { MESSAGES } from '../messages/messages.ts';
-import { withoutColours } from './collectors.ts';
-import { fieldsIn, LABELS, objectIn, podIn } from './fields.ts';
+import { isFrame } from '../messages/exceptions.ts';
+import { LineParser, TRACE, withoutColours } from './collectors.ts';
+import { fieldsIn, LABELS, type LogField, objectIn, podIn } from './fields.ts';
+import { bareHead } from './layout.ts';
 import { detached } from './lines.ts';
-import { numberInName } from './writers.ts';
+import { withoutDumps } from './secrets.ts';
+import { STAMP } from './stamps.ts';
+import { isKnownWord, PHRASES } from './vocabulary.ts';
+import { isOfScript, numberInName, sidOf } from './writers.ts';
 
 /** Further values of a kind share one replacement, so that memory is bounded. */
 const MAX_VALUES = 250_000;
@@ -16,12 +21,8 @@ const MAX_VALUES = 250_000;
 class Numbering {
   readonly #numbers = new Map<string, number>();
 
-  has(value: string): boolean {
-    return this.#numbers.has(value);
-  }
-
   of(value: string): number {
-    if (!this.has(value) && this.#numbers.size < MAX_VALUES)
+    if (!this.#numbers.has(value) && this.#numbers.size < MAX_VALUES)
       this.#numbers.set(detached(value), this.#numbers.size + 1);
     return this.#numbers.get(value) ?? MAX_VALUES + 1;
   }
@@ -31,162 +32,123 @@ class Numbering {
 export const letters = (number: number): string =>
   number === 0 ? '' : letters(Math.floor((number - 1) / 26)) + String.fromCharCode(97 + ((number - 1) % 26));
 
-const NAME = String.raw`(\w[\w.-]{0,252})`;
-const START = String.raw`(?<![\w.$-])`;
-const DOMAINS =
-  'com|net|org|edu|gov|mil|biz|cloud|dev|local|localdomain|internal|intra|intranet|corp|lan|svc|consul|example|io|ai|co|eu|us|uk|de|fr|nl|ch|se|it|es|pl|ru|cn|jp|kr|in|au|br|ca';
-/** The contexts in which a word is the name of a host. */
-const HOSTS = [
-  // InetSocketAddress.toString writes `name/address`.
-  String.raw`${START}${NAME}/(?:\[?\d{1,3}\.\d{1,3}\.\d{1,3}\.\d|<unresolved>)`,
-  String.raw`${START}${NAME}:(?:\d{2,5}:\d{4,5}|2[12]8\d)\b`,
-  String.raw`(?:\b(?:address|to|from|at|server|port|host|leader):? |Factory:|Thread\(|Connector-|Handler-|plain=|secure=|connectString=|\d[,|]|;)${NAME}:\d{4,5}\b`,
-  String.raw`(?:host\.name=|\b[Hh]ost[Nn]ame(?:=|: )|\bserver\.\d{1,15} ?= ?|(?:Address|Host) ?= ?|UnknownHostException: |resolve address: |resolve host |lookup |dial tcp |canonicalize address |for quorum server |Certificate for <|://)${NAME}`,
-  String.raw`${START}(\w[\w.-]{0,240}\.(?:${DOMAINS}))(?![\w(=-]|\.\w)`,
-].map((pattern) => new RegExp(pattern, 'g'));
-const USERS = new RegExp(
-  String.raw`(?:\buser(?:\.?[Nn]ame)?(?:=|: )|\bUser '|\bauth(?:entication|orization|orized)ID(?:=|: )|Authenticated Id '(?!\w{1,3}=)|(?:logout|re-login) for |[Pp]rincipal(?:=|: | is )|/home/|/Users/)${NAME}`,
-  'g',
-);
-/** The name of a host may follow these prefixes, because threads are named after the address that they serve. */
-const THREAD_PREFIX = /^(?:[A-Z][A-Za-z]{0,40}(?:Handler|Connector|Acceptor|Thread)|Sender)-/;
+const HAS_PHRASE = new RegExp(PHRASES.map((phrase) => phrase.replace(/[^\p{L}\d ]/gu, '\\$&')).join('|'));
 
-/** A host or user with such a name keeps it, because the name identifies nobody, and the messages need the word. */
-const COMMON_WORDS = new Set([
-  ...MESSAGES.flatMap(({ words }) => words.toLowerCase().split(/\W+/)),
-  ...'zookeeper localhost java main null pod myid info warn stdout stderr disabled participant host user sid cport'.split(
-    ' ',
-  ),
-]);
+/** `==>` begins the title that `head` and `tail` write above each file. */
+const isUnderstood = (message: string): boolean =>
+  HAS_PHRASE.test(message) ||
+  isFrame(message) ||
+  isOfScript(message) ||
+  /^(?:==> |\.\.\. \d+ )/.test(message) ||
+  (saidIn(message) ?? sidOf(bareHead(message))) !== undefined;
 
-const PRINCIPAL =
-  /(?<![\w./$-])([\w.-]{1,64})(?:\/([\w.-]{1,253}))?@([A-Z][A-Z\d.-]{2,252}\b|[a-z][\w-]{0,62}\.[\w.-]{2,190})/g;
-const CERTIFICATE = /\b(CN|OU|O|L|ST|DC)=([^,'"\]\n]{1,100})/g;
-const SESSION =
-  /(?:([Ss]ession ?(?:[Ii]d)?[:= ]{1,3}|client: )0x([\da-f]{5,16})|\b0x([\da-f]{15,16})|(?<![\w.])(-?\d{17,19}|(?<=ted: id=)\d{1,16}))\b/g;
-const IPV4 = /(?<![\d.]|version=)\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3}(?!\d|\.\d)/g;
-const GROUP = '[\\da-f]{1,4}';
+const GROUP = '[\\da-fA-F]{1,4}';
 const GROUPS = `${GROUP}(?::${GROUP}){0,6}`;
-const IPV6 = new RegExp(
-  String.raw`(?<![\w.])((?:${GROUP}:){7}${GROUP}|${GROUPS}::(?:${GROUPS})?|(?<=[[/ =])::${GROUPS}(?!\.\d))(?:%\w{1,20})?(?!\w)`,
-  'gi',
+const PACKAGES = String.raw`javax?|jdk|sun|com\.sun|org\.apache|o\.a|org\.eclipse|org\.slf4j|io\.netty`;
+/** The parts of a text, each kind in a group. The first that matches counts. */
+const PART = new RegExp(
+  Object.entries({
+    // A class of Java or of a library, with the method and line of a stack frame.
+    java: String.raw`\b(?:${PACKAGES})(?:\.[a-z]\w{0,30}){0,9}\.[A-Z][\w$]{0,90}(?:\.[\w$<>]{1,90}\([\w.: ]{0,90}\))?`,
+    // These words have no blank after them: those of Asian languages, and `Packet len1213486160`.
+    phrase: PHRASES.filter((phrase) => /\p{Lo}/u.test(phrase))
+      .concat('len(?=\\d)')
+      .join('|'),
+    ipv6: String.raw`(?<![\w.])(?:(?:${GROUP}:){7}${GROUP}|${GROUPS}::(?:${GROUPS})?|(?<=[[/ =])::${GROUPS}(?!\.\d))(?:%\w{1,20})?(?!\w)`,
+    ipv4: String.raw`(?<![\d.]|version=)\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3}(?!\d|\.\d)`,
+    session: String.raw`(?:(?<=[Ss]ession ?(?:[Ii]d)?[:= ]{1,3}|client: )0x[\da-f]{5,16}|0x[\da-f]{14,16}|(?<![\w.])-?\d{14,19}|(?<=ted: id=)\d{1,13})\b`,
+    number: String.raw`${STAMP}|(?:0x[\da-f]{1,13}|(?<=(?:log|snapshot)\.|version=)[\da-f]{1,13}|\d{1,13})(?![\p{L}\p{N}])`,
+    word: String.raw`[\p{L}\p{N}]+`,
+  })
+    .map(([kind, pattern]) => `(?<${kind}>${pattern})`)
+    .join('|'),
+  'gu',
 );
-/** The segments of a path. Only those before a backslash may have spaces, as folders of Windows often do. */
-const SEGMENTS = String.raw`(?:[\w .()-]{1,80}\\){0,20}[^\s:;,'"()[\]{}<>|]+`;
-/**
- * A path of a file or znode. An address (`/10.0.0.1:2181`) and a class with its module (`java.base/java.net.Socket`) do
- * not match.
- */
-const PATH = new RegExp(
-  String.raw`(?:(?<![\w/\]).-])\.{0,2}/(?!/|[\d.]{7,15}(?![\w/])|${GROUP}:[\da-f]{0,4}:)|/(?<=(?::\d{4,5}|://[\w.-]{0,253})/)|\b[A-Z]:\\|(?<=^data(?:Log)?Dir ?= ?)|(?<=[Dd]ir[ =:]{1,3}|from: )(?=[\w.-]{1,99}[/\\][a-zA-Z])|(?<![\w./-])(?=[\w./-]{1,200}/version-2))${SEGMENTS}`,
-  'g',
-);
-/** These segments of a path stay, because every installation has them. */
-const COMMON_SEGMENT =
-  /^(?:[\W_]+|[A-Z]:|version-2|zoo\.cfg|myid|zookeeper|(?:log|snapshot)\.[\da-f]+(?:\.gz|\.snappy)?|(?:current|accepted)Epoch(?:\.tmp)?)\.?$/;
-const WORD = /\w(?:[\w.-]*\w)?/g;
+type Part = Readonly<Record<string, string | undefined>>;
+
+const isFixed = ({ java, phrase, word }: Part): boolean =>
+  (java ?? phrase) !== undefined || (word !== undefined && isKnownWord(word));
+
+const withParts = (text: string, change: (text: string, part: Part) => string): string =>
+  withoutDumps(text).replace(PART, (all, ...found: unknown[]) => change(all, found.at(-1) as Part));
+
+/** Unknown words get no replacements here, because their pattern would show something of the data. */
+const onlyKnownWords = (message: string): string =>
+  withParts(message, (text, part) => (isFixed(part) && !/^\d/.test(text) ? text : '…')).replace(
+    /…[^\p{L}]*…/gu,
+    '…',
+  );
 
 export class Anonymizer {
-  readonly #hosts = new Numbering();
-  readonly #users = new Numbering();
+  readonly #names = new Numbering();
   readonly #addresses = new Numbering();
-  readonly #segments = new Numbering();
   readonly #sessions = new Numbering();
+  readonly #parser = new LineParser();
+  /** Whether Zabsim knows the last message, and so the exception below it. */
+  #isInKnownEntry = false;
 
   /**
-   * Collects the names in a line. All lines must be learned before any is anonymized, because a name is recognized by
-   * the words around it in one line, and then replaced in all lines.
-   */
-  learn(line: string): void {
-    if (line.startsWith('\tat ')) return;
-    // IPv6 addresses are masked first, because their groups look like a host and its ports.
-    const text = withoutColours(line)
-      .replace(IPV6, '0.0.0.0')
-      .replace(/\\[nt]/g, ' ')
-      .replaceAll('\\/', '/')
-      .replaceAll('\\u003c', '<')
-      .replaceAll('\\u003e', '>');
-    for (const pattern of HOSTS) for (const name of namesIn(text, pattern)) this.learnHosts(name);
-    const { hosts = '', server = '' } = saidIn(text) ?? {};
-    this.learnHosts(`${hosts.replace(/\/.*/, '')} ${server}`);
-    for (const name of namesIn(text, USERS)) if (isIdentifying(name)) this.#users.of(name);
-  }
-
-  /** Takes every word in the text for the name of a host. */
-  learnHosts(text: string): void {
-    for (const word of text.replace(THREAD_PREFIX, '').toLowerCase().match(WORD) ?? [])
-      for (const name of [word, word.split('.', 1).join()]) if (isIdentifying(name)) this.#hosts.of(name);
-  }
-
-  /**
-   * Of JSON and of labels only the fields that Zabsim reads are kept. Collectors add namespaces and ids of machines,
-   * which have no form to recognize them by.
+   * Of JSON and of labels only the fields that Zabsim reads are kept. Collectors add namespaces and ids of machines.
    */
   anonymize(line: string): string {
     const start = line.indexOf('{"');
     const record = start < 0 ? undefined : objectIn(line.slice(start));
     const onlyPod = (labels: string): string =>
-      podIn(labels) ? `{pod="${this.#origin(podIn(labels))}"}` : '{}';
-    if (record === undefined) return this.#text(line.replace(LABELS, onlyPod));
+      podIn(labels) ? `{pod="${podIn(labels).replace(/[^\w.@-]/g, '-')}"}` : '{}';
+    // rsyslog joins the lines of an entry, and writes their ends and tabs in octal.
+    if (record === undefined)
+      return withoutColours(line.replace(LABELS, onlyPod))
+        .replaceAll('#011', '\t')
+        .split('#012')
+        .map((one) => this.#line(one))
+        .join('#012');
     const kept = Object.entries(fieldsIn(record)).map(([field, value]) => [
       field,
-      field === 'pod'
-        ? this.#origin(value)
-        : field === 'time' && /^[\d.]+$/.test(value)
-          ? value
-          : this.anonymize(value),
+      this.#field(field as LogField, value),
     ]);
-    return this.#text(line.slice(0, start)) + JSON.stringify(Object.fromEntries(kept));
+    return this.replaceNames(line.slice(0, start)) + JSON.stringify(Object.fromEntries(kept));
   }
 
-  #text(text: string): string {
-    return withoutColours(text)
-      .replace(/^(\[pod\/[\w.-]+\/)[\w.-]+/, '$1zookeeper')
-      .replace(PATH, (path) => path.replace(/[^/\\]+/g, (segment) => this.#segment(segment)))
-      .replace(IPV6, (_, address: string) => this.#ipv6(address))
-      .replace(WORD, (word) => this.#word(word))
-      .replace(PRINCIPAL, (_, user: string, host: string | undefined) => this.#principal(user, host))
-      .replace(CERTIFICATE, (_, key: string, value: string) => `${key}=${this.#segment(value)}`)
-
-      .replace(IPV4, (address) => this.#ipv4(address))
-      .replace(SESSION, (all, words: string | undefined, named?: string, long?: string) => {
-        const hex = named ?? long;
-        return hex === undefined
-          ? String(this.#session(BigInt(all)))
-          : `${words ?? ''}0x${this.#session(BigInt(`0x${hex}`)).toString(16)}`;
-      });
+  /** Replaces all but known words and short numbers, in a text whose form is known. */
+  replaceNames(text: string): string {
+    return withParts(text, (all, part) => {
+      if (isFixed(part) || part.number !== undefined) return all;
+      if (part.ipv4 !== undefined) return this.#ipv4(all);
+      if (part.ipv6 !== undefined) return this.#ipv6(all.replace(/%.*/, ''));
+      if (part.session === undefined) return this.#name(all);
+      const id = this.#session(BigInt(all));
+      return all.startsWith('0x') ? `0x${id.toString(16)}` : String(id);
+    });
   }
 
-  #word(word: string): string {
-    const prefix = THREAD_PREFIX.exec(word)?.[0] ?? '';
-    const name = word.slice(prefix.length).toLowerCase();
-    if (this.#hosts.has(name)) return prefix + this.#host(name);
-    return this.#users.has(word) ? this.#user(word) : word;
+  #field(field: LogField, value: string): string {
+    if (field === 'time' && /^[\d.]{1,20}$/.test(value)) return value;
+    const hasLines = field === 'log' || field === 'stack' || field === 'thrownMessage';
+    return hasLines ? value.replace(/.+/g, (line) => this.anonymize(line)) : this.replaceNames(value);
   }
 
-  #origin(names: string): string {
-    return names.replace(/[^@]+/g, (name) => this.#host(name));
+  #line(line: string): string {
+    const { head, body } = this.#parser.parse(line);
+    const found = head?.text ?? body;
+    const message = line.includes(found) ? found : line;
+    const continues = head === undefined && TRACE.test(message);
+    const isKnown = isUnderstood(message) || (continues && this.#isInKnownEntry);
+    if (!continues) this.#isInKnownEntry = isKnown;
+    if (isKnown) return this.replaceNames(line);
+    const start = line.lastIndexOf(message);
+    const [before, after] = [line.slice(0, start), line.slice(start + message.length)];
+    return this.replaceNames(before) + onlyKnownWords(message) + this.replaceNames(after);
   }
 
-  /** The number in a name stays, because it may be all that tells which server wrote a line. */
-  #host(name: string): string {
-    return `host${numberInName(name) ?? ''}-${letters(this.#hosts.of(name.toLowerCase()))}`;
-  }
-
-  #user(name: string): string {
-    return `user-${letters(this.#users.of(name))}`;
-  }
-
-  /** Replaces a Kerberos principal. Its user and host may have been replaced as words already. */
-  #principal(user: string, host: string | undefined): string {
-    const isDone = (name: string): boolean =>
-      !isIdentifying(name) || /^(?:user|host\d*)-[a-z]{1,4}$/.test(name);
-    const instance = host === undefined ? '' : `/${isDone(host) ? host : this.#host(host)}`;
-    return `${isDone(user) ? user : this.#user(user)}${instance}@EXAMPLE.COM`;
-  }
-
-  #segment(segment: string): string {
-    return COMMON_SEGMENT.test(segment) ? segment : `name-${letters(this.#segments.of(segment))}`;
+  /**
+   * The number in a name stays, because it may be all that tells which server wrote a line. So does the form of a class
+   * or an exception.
+   */
+  #name(word: string): string {
+    const kind =
+      numberInName(word, false) !== undefined ? 'host' : /^[A-Z].*[a-z]/.test(word) ? 'Name' : 'name';
+    const end = /(?:Exception|Error)$/.exec(word)?.[0] ?? '';
+    return `${kind}${numberInName(word) ?? ''}_${letters(this.#names.of(word.toLowerCase()))}${end}`;
   }
 
   /**
@@ -223,17 +185,3 @@ export class Anonymizer {
     return (id & 0xff00_0000_0000_ffffn) | (BigInt(this.#sessions.of(String(id >> 16n))) << 16n);
   }
 }
-
-function namesIn(text: string, pattern: RegExp): string[] {
-  const names: string[] = [];
-  for (let found = pattern.exec(text); found !== null; found = pattern.exec(text)) {
-    names.push((found[1] ?? '').replace(/\.$/, ''));
-    // The search goes back by one character, because the last digit of a port also introduces the next host of a list.
-    pattern.lastIndex--;
-  }
-  return names;
-}
-
-/** A name can identify a site unless it is a number, a single letter or a common word. */
-const isIdentifying = (name: string): boolean =>
-  /[a-z]/i.test(name) && name.length > 1 && !COMMON_WORDS.has(name.toLowerCase());

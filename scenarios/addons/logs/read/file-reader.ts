@@ -127,11 +127,6 @@ export class FileReader {
     return this.#form.lines;
   }
 
-  /** The containers and hosts that the lines name. */
-  get origins(): string[] {
-    return [...this.#origins.keys()];
-  }
-
   get hasClient(): boolean {
     return [...this.#origins.values()].some(({ hasClient }) => hasClient);
   }

@@ -43,6 +43,18 @@ export function withoutSecrets(line: string): string {
   return shown.replace(BY_FORM, `:${HIDDEN}`);
 }
 
+/** Bytes in hex, also as Jute writes them after `#`, and lists of bytes. No id of ZooKeeper has more than 20 digits. */
+const DUMP =
+  /(?:0x)?[\da-f]{21,}|(?<=,)#[\da-f]+|(?<![\w.:])(?:-?(?:0x)?[\da-f]{1,3}(?:, ?| )){7,}-?\w+|(?:\b[\da-f]{2}:){8,}\w+/gi;
+const BASE64 = /(?<![\w.])[A-Za-z\d+/]{24,}=*/g;
+/** Unlike a path or the name of a class, Base64 has about as many capital letters as small ones. */
+const isMixed = (text: string): boolean =>
+  [/[A-Z]/g, /[a-z]/g].every((letter) => (text.match(letter)?.length ?? 0) >= text.length / 4);
+
+/** Removes dumps of data from a text that a report may quote. Servers dump a request that they cannot process. */
+export const withoutDumps = (text: string): string =>
+  text.replace(DUMP, '…').replace(BASE64, (word) => (isMixed(word) ? '…' : word));
+
 /** A value goes on in the next line, in all indented lines and items of a list, or up to a closing character. */
 type Rest = 'line' | 'block' | '"' | "'" | ']';
 

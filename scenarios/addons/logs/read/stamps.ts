@@ -33,7 +33,7 @@ const DATE_FIELDS = DATES.map((date) => new RegExp(`^${date}$`));
 const ANY_DATE = DATES.join('|').replaceAll(/\?<\w>/g, '?:');
 const TIME = String.raw`([012]?\d):([0-5]\d):([0-6]\d)(?:[,.:](\d{1,9}))?( [AP]M\b)?`;
 const ZONE = String.raw`( ?[+-][01]\d:?[0-5]\d\b|[+-][01]\d\b|Z| UTC\b| GMT\b| (?:[A-Z]{1,2}[SD]|[CEW]E)T\b)?`;
-const STAMP = `(?:(?:(?:Mon|Tue|Wed|Thu|Fri|Sat|Sun) )?(${ANY_DATE})(?:[T_:-]| {1,2}))?${TIME}${ZONE}`;
+export const STAMP = `(?:(?:(?:Mon|Tue|Wed|Thu|Fri|Sat|Sun) )?(${ANY_DATE})(?:[T_:-]| {1,2}))?${TIME}${ZONE}`;
 const STAMP_HERE = new RegExp(STAMP, 'y');
 /** A year may follow a letter directly, because JUnit and some layouts put a letter such as `E` before it. */
 const STAMP_ANYWHERE = new RegExp(String.raw`(?:\b|(?<=\b[A-Z])(?=\d{4}-))${STAMP}`);

@@ -4,6 +4,7 @@ import { cutList } from '../../../../sim/kernel/numbers.ts';
 import type { LogEntry, Logs } from '../facts.ts';
 import { EXITING, MAX_TEXT, mentions } from '../messages/exceptions.ts';
 import { detached } from '../read/lines.ts';
+import { withoutDumps } from '../read/secrets.ts';
 import { SEVERITIES, type Sighting, type Symptom } from './symptom.ts';
 import type { NamedRow } from './table.ts';
 
@@ -95,7 +96,7 @@ export class SymptomTally<Source> {
     const key = `${sid} ${kind}`;
     const group = groups.get(key) ?? {
       ...{ row, kind: detached(kind), sid, line: place.line, level: entry.level, peers: new Set<Sid>() },
-      ...{ quote: detached(entry.text.slice(0, MAX_TEXT).trim()), error: detached(error) },
+      ...{ quote: detached(withoutDumps(entry.text.slice(0, MAX_TEXT)).trim()), error: detached(error) },
       ...{ count: 0, firstAt: undefined, lastAt: undefined },
       isStandalone: STANDALONE_FRAMES.some((frame) => mentions(entry, frame)),
     };

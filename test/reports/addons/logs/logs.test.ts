@@ -87,12 +87,13 @@ describe('zabsim logs', () => {
         ({ fate, cause }) => `${fate} ${cause}`,
       );
     };
-    const before = await fates(join(folder, 'acme.log'), '--neutral', join(folder, 'out'));
+    const before = await fates(join(folder, 'acme.log'));
     expect(before).toEqual([
       'notConnected unresolved',
       'disconnected notListening',
       'disconnected unresolved',
     ]);
+    expect(await fates(join(folder, 'acme.log'), '--neutral', join(folder, 'out'))).toEqual(before);
     expect(await fates(join(folder, 'out'))).toEqual(before);
     expect(readFileSync(join(folder, 'out/zk.log'), 'utf8')).not.toMatch(
       /acme|alice|10\.1\.2|183066a|97949300/,

@@ -1,10 +1,15 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { analyzeLogs } from '../../../../../scenarios/addons/logs/analysis.ts';
 import { incidentOf } from '../../../../../scenarios/addons/logs/diagnose/diagnose.ts';
-import { writeAnonymizedCopies } from '../../../../../scenarios/addons/logs/files/anonymized-copies.ts';
+import {
+  gistOf,
+  writeAnonymizedCopies,
+} from '../../../../../scenarios/addons/logs/files/anonymized-copies.ts';
 import { findSources, readLogs } from '../../../../../scenarios/addons/logs/files/sources.ts';
-import { folderWith, ZK1, ZK2, ZK3 } from '../read/samples.ts';
+import { folderWith, line, ZK1, ZK2, ZK3 } from '../read/samples.ts';
+import { EXAMPLES } from '../symptoms/examples.ts';
 
 const NEVER_ABORTED = { signal: new AbortController().signal };
 
@@ -37,6 +42,31 @@ describe('anonymized copies', () => {
     );
     expect(incidentOf(await readLogs(findSources([folder])))).toEqual({ ...incident, symptoms });
   });
+
+  const below = (folder: string): string[] =>
+    readdirSync(`test/testdata/logs/${folder}`)
+      .filter((name) => name !== 'README.md')
+      .map((name) => `test/testdata/logs/${folder}/${name}`);
+
+  async function expectSameDiagnosis(path: string): Promise<void> {
+    const { sources, analysis } = await analyzeLogs({ paths: [path] });
+    const paths = (await writeAnonymizedCopies(sources, folderWith({}), NEVER_ABORTED)) ?? [];
+    expect(gistOf((await analyzeLogs({ paths })).analysis)).toBe(gistOf(analysis));
+  }
+
+  it.each(['recorded', 'standstills', 'clients'].flatMap(below))(
+    'of %s give its diagnosis',
+    expectSameDiagnosis,
+  );
+
+  it.each(Object.entries(EXAMPLES))('show the symptom %s', (_, entry) =>
+    expectSameDiagnosis(folderWith({ 'zk1.log': line(0, entry) })),
+  );
+
+  it.each([
+    'Unable to start AdminServer, exiting abnormally',
+    'java.io.IOException: Packet len1213486160 is out of range!',
+  ])('of the excerpt %j give its diagnosis', (text) => expectSameDiagnosis(folderWith({ 'a.log': text })));
 
   it('are not written at all if one would replace a file', async () => {
     const folder = folderWith({ 'zk3.log': 'mine' });

@@ -49,15 +49,14 @@ it('no report, JSON, page or anonymized copy has a part of a secret', async () =
     SECRET,
     fc.constantFrom(...PLACES),
     fc.constantFrom(...FORMS),
-    fc.subarray(['--json', '--report=html=page.html']),
+    fc.subarray(['--json', '--report=html=page.html', '--neutral=out']),
     async (secret, place, form, flags) => {
-      const disk = { 'zk1.log': form(error(`Odd ${place(secret)}\njava.io.IOException: ${place(secret)}`)) };
-      const { stdout, stderr, files } = await commandInFolder(
-        ['logs', 'zk1.log', '--neutral', 'out', ...flags],
-        { disk },
-      );
-      for (const text of [stdout, files.get('out/zk1.log'), files.get('page.html') ?? stdout])
-        expect(text).toContain('Odd');
+      const disk = {
+        'zk1.log': form(error(`Failed ${place(secret)}\njava.io.IOException: ${place(secret)}`)),
+      };
+      const { stdout, stderr, files } = await commandInFolder(['logs', 'zk1.log', ...flags], { disk });
+      for (const text of [stdout, files.get('out/zk1.log') ?? stdout, files.get('page.html') ?? stdout])
+        expect(text).toContain('Failed');
       expect([stdout, stderr, files.get('out/zk1.log')].join()).not.toContain(MARK);
       expect(files.get('page.html')?.includes(MARK)).not.toBe(true);
     },
