@@ -5,7 +5,7 @@
  */
 import type { Acl, Data, Id } from '../database/txn.ts';
 import type { AuthenticationProvider } from './authentication-provider.ts';
-import { digestAuthenticationProvider } from './digest-authentication-provider.ts';
+import { digestAuthenticationProvider, isSuperUser } from './digest-authentication-provider.ts';
 import { ipAuthenticationProvider } from './ip-authentication-provider.ts';
 
 export const Perms = { READ: 1, WRITE: 2, CREATE: 4, DELETE: 8, ADMIN: 16 } as const;
@@ -29,7 +29,7 @@ export function authenticate(
 ): readonly Id[] | undefined {
   const id = PROVIDERS.get(scheme)?.authenticate(auth, remoteHost);
   if (id === undefined) return undefined;
-  return scheme === 'digest' && id === superDigest ? [SUPER, { scheme, id }] : [{ scheme, id }];
+  return scheme === 'digest' && isSuperUser(id, superDigest) ? [SUPER, { scheme, id }] : [{ scheme, id }];
 }
 
 /** ServerCnxn.addAuthInfo, for several identities. */

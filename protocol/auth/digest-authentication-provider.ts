@@ -8,6 +8,20 @@ export function generateDigest(idPassword: string): string {
   return `${user}:${base64(sha1(new TextEncoder().encode(idPassword)))}`;
 }
 
+/**
+ * The credentials that stand for a secret digest in plans, which people share: `super:stand-in-3fa1`. They keep 16 bits
+ * of it, enough to tell two digests apart, and too few to find the password.
+ */
+export function standInFor(digest: string): string {
+  const [user = ''] = digest.split(':', 1);
+  const [high = 0, low = 0] = sha1(new TextEncoder().encode(digest));
+  return `${user}:stand-in-${(256 * high + low).toString(16)}`;
+}
+
+/** Differs: a `superDigest` that is a stand-in also accepts the real password, which a user's program may send. */
+export const isSuperUser = (id: string, superDigest = ''): boolean =>
+  superDigest !== '' && (id === superDigest || generateDigest(standInFor(id)) === superDigest);
+
 /** Accepts every password, because nothing but ACLs knows the users. */
 export const digestAuthenticationProvider: AuthenticationProvider = {
   isAuthenticated: true,

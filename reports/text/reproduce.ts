@@ -1,4 +1,5 @@
 import { REPAIRED } from '../../protocol/release/release.ts';
+import { withoutSecrets } from '../../scenarios/format/zoo-cfg/secrets.ts';
 import type { FuzzedScenario, Target } from '../../scenarios/fuzz/campaign/stored-fields.ts';
 import { type ClassOptions, classOptionsOf } from '../../sim/plan/java-clients.ts';
 import { DEFAULT_STRATEGY, seedOfRun, type StrategyName } from '../../scenarios/fuzz/strategies.ts';
@@ -65,14 +66,14 @@ const pathOption = (name: string, path: string | undefined): readonly string[] =
 const realWords = ({ realTime, zookeeper, property }: RealWords): readonly string[] => [
   realTime === true ? '--real-time' : '--real',
   ...repeated('--zookeeper', zookeeper),
-  ...repeated('--property', property),
+  ...repeated('--property', property?.map(withoutSecrets)),
 ];
 
 const repeated = (name: string, values: readonly string[] = []): readonly string[] =>
   values.flatMap((value) => option(name, value));
 
 export const propertiesText = (properties: readonly string[]): string =>
-  otherCommand(repeated('--property', properties));
+  otherCommand(repeated('--property', properties.map(withoutSecrets)));
 
 /** Real servers get this seed instead of a random one, because in real time their runs differ anyway. */
 export const DEFAULT_REAL_SEED = '1';

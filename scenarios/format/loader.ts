@@ -13,6 +13,7 @@ import { replaceEnsemble, stretchFactor } from './other-ensemble/replace-ensembl
 import { type Problem, sortProblems, toProblem } from '../io/problem.ts';
 import { whyJavaCannotRead } from './zoo-cfg/java-text.ts';
 import type { Launch } from './zoo-cfg/zoo-cfg.ts';
+import { withStandIns } from './stand-ins.ts';
 import { allMistakes } from './hints/all-mistakes.ts';
 import { loadTape } from './tape/tape-file.ts';
 import { isTape } from './tape/tape-lines.ts';
@@ -129,7 +130,7 @@ export function onEnsembleOf(
   const { leftOut: _ofOwnFiles, ...rest } = plan;
   return {
     ok: true,
-    plan: { ...rest, ...leftOutBy(ofFiles) },
+    plan: withStandIns({ ...rest, ...leftOutBy(ofFiles) }),
     warnings: [...ofFiles, ...loaded.warnings, ...notes],
   };
 }
@@ -222,7 +223,7 @@ export function loadText(path: string, text: string, files: InputFiles = DISK): 
   const namedRelease = releaseNamedIn(written);
   return {
     ok: true,
-    plan: { ...plan, ...leftOutBy(warnings) },
+    plan: withStandIns({ ...plan, ...leftOutBy(warnings) }),
     warnings,
     ...(addedLines && { addedLines }),
     ...(namedRelease && { namedRelease }),

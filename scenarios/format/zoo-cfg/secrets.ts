@@ -5,6 +5,8 @@ import { endsInOddBackslashes } from './java-text.ts';
 export const SECRET_NAME =
   /passw|passphrase|(?:store|key)pass|pwd|secret|token(?!s|Fill)|superDigest|credential|(?:api|access|private)[._-]?key/i;
 
+export const HIDDEN = '(hidden)';
+
 const NAME = `(?:${SECRET_NAME.source})[\\w.-]{0,200}["']?`;
 /** A secret's name and all text after it. `secret-host:2888` does not match, because a port after `:` marks a host. */
 const AFTER_NAME = new RegExp(`(${NAME}(?:\\s*=|\\s*:(?!\\d{1,5}(?:[:;]|$))|\\s(?=\\s*\\S))).*`, 'is');
@@ -16,13 +18,13 @@ const IN_URL = /(\/\/[^\s:/@]{0,200}:)\S{1,200}(?=@)/g;
 /** Hides all that follows the name of a secret, because a secret may contain any separator. */
 export const withoutSecrets = (setting: string): string =>
   [AFTER_NAME, AFTER_KEY, AFTER_USER, IN_URL].reduce(
-    (text, secret) => text.replace(secret, '$1(hidden)'),
+    (text, secret) => text.replace(secret, `$1${HIDDEN}`),
     setting,
   );
 
-/** Like `withoutSecrets`, but keeps a well-formed superDigest, which a run needs. That is hidden when printed. */
+/** Like `withoutSecrets`, but keeps a well-formed superDigest, of which `readServerSettings` makes a stand-in. */
 export const asRead = (setting: string): string =>
-  /^[\w.]*DigestAuthenticationProvider\.superDigest[\s=:]+[^\s:=]+:\S+\s*$/.test(setting)
+  /^[\w.-]*DigestAuthenticationProvider\.superDigest[\s=:]+[^\s:=]+:\S+\s*$/.test(setting)
     ? setting
     : withoutSecrets(setting);
 

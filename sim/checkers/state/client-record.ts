@@ -1,3 +1,4 @@
+import { isSuperUser } from '../../../protocol/auth/digest-authentication-provider.ts';
 import { isSessionOver, type KeeperState } from '../../../protocol/client-events.ts';
 import { type AuthRequest, needsTxn, type RequestBody } from '../../../protocol/client-packets.ts';
 import type { Id } from '../../../protocol/database/txn.ts';
@@ -205,7 +206,8 @@ export class ClientIdentities {
    */
   of(client: Party): readonly Id[] | undefined {
     const { ids, pending } = this.#identities(client);
-    const isDisputed = this.#superDigests.size > 1 && ids.some(({ id }) => this.#superDigests.has(id));
+    const isSuper = ({ id }: Id): boolean => [...this.#superDigests].some((one) => isSuperUser(id, one));
+    const isDisputed = this.#superDigests.size > 1 && ids.some(isSuper);
     return pending === 0 && !isDisputed && !this.areHidden ? ids : undefined;
   }
 

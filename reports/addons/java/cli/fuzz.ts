@@ -1,3 +1,4 @@
+import { shownProperties } from '../../../../scenarios/addons/java/servers/properties.ts';
 import { readProfile } from '../../../../scenarios/fuzz/campaign/settings.ts';
 import { isInLockstep, type RealServers } from '../../../../scenarios/addons/java/servers/servers.ts';
 import type { CommandLineDeps } from '../../../cli/deps.ts';
@@ -93,7 +94,9 @@ function inRealTime(
 ): Partial<CampaignOptions> {
   const fill = (recorded: RecordedRound, folder: string) => fillKeptRound(deps, recorded, folder, flags);
   return {
-    ...settingsOn(servers, flags, { realTime: { release: servers.release, properties: flags.property } }),
+    ...settingsOn(servers, flags, {
+      realTime: { release: servers.release, properties: flags.property && shownProperties(flags.property) },
+    }),
     ...realTimeWorkers({ servers, signal: deps.interruptSignal(), fill }, flags.jobs),
   };
 }

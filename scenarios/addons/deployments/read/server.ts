@@ -2,7 +2,7 @@
 import { NEWEST } from '../../../../protocol/release/versions.ts';
 import { type Problem, toProblem } from '../../../io/problem.ts';
 import type { Place } from '../../../format/zoo-cfg/own-file.ts';
-import { linesWithoutSecrets, withoutSecrets } from '../../../format/zoo-cfg/secrets.ts';
+import { asRead, linesWithoutSecrets, withoutSecrets } from '../../../format/zoo-cfg/secrets.ts';
 import type { StatedServers } from '../../../format/zoo-cfg/zoo-cfg.ts';
 import { CONFIG_FILE, type Container, JVM_FILES, memoryLimitOf } from './container.ts';
 import { SECURITY_VARIABLE } from './image-security.ts';
@@ -25,6 +25,8 @@ export interface DeployedServer {
   readonly heap?: Container['memoryLimit'];
   /** Only the options for the heap and for ZooKeeper are kept, because others may have secrets. */
   readonly jvmFlags: string;
+  /** The same with the superDigest, of which a run needs a stand-in. They must not be printed. */
+  readonly flagsForRuns?: string;
   /** The lines of its zoo.cfg, each with the place that it comes from. None if it is `declined`. */
   readonly lines: readonly Word[];
   /** The path of the mounted zoo.cfg that it reads. */
@@ -95,6 +97,7 @@ export function serverIn(
     (maker?.flags(valueOf, assumed, own !== undefined) ?? byScript).match(
       /(?:(?<==)"[^"]*"|(?<==)'[^']*'|\S)+/g,
     ) ?? [];
+  const serverFlags = flags.filter((flag) => SERVER_FLAG.test(flag) && !unknownIn(flag));
   // A variable that the image only checks still has no effect, so this comes before `exits`.
   const unused = unread();
   return {
@@ -103,10 +106,8 @@ export function serverIn(
     ...members,
     myid: myidOf(container, maker, settingOf({ lines }, 'dataDir')?.text ?? '', valueOf),
     heap: hasJvmFile(container) ? undefined : heapOf(flags, container.image.at),
-    jvmFlags: flags
-      .filter((flag) => SERVER_FLAG.test(flag) && !unknownIn(flag))
-      .map(withoutSecrets)
-      .join(' '),
+    jvmFlags: serverFlags.map(withoutSecrets).join(' '),
+    flagsForRuns: serverFlags.map(asRead).join(' '),
     exits: container.secretSource ? undefined : maker?.exits?.(valueOf, own !== undefined),
     writesConfig: own === undefined,
     ignored: maker ? unused.filter((name) => isIgnored(name, container, maker, lines)) : [],

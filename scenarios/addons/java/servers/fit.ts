@@ -11,6 +11,7 @@ import { LockstepHost } from '../../../../sim/addons/java/servers/lockstep-host.
 import { runRound } from '../../../../sim/addons/java/servers/round.ts';
 import { JudgedRun } from '../../../../sim/run/judged-run.ts';
 import { loadText } from '../../../format/loader.ts';
+import { shownProperties } from './properties.ts';
 import { DUTIES, HookDuties } from './hook-duties.ts';
 import { inRoundFolder } from './round-folder.ts';
 
@@ -51,7 +52,7 @@ export async function checkFit(
   const hooks = javaSources('hooks').map((file) => readFileSync(file, 'utf8'));
   const key = [...hooks, ...DUTIES.flat(), ...SCENARIOS, ...jars.entries.flatMap(stampsOf)];
   // A property can switch on code that passes the hooks by.
-  const build = [jars.path, ...runner.properties].join(' with ');
+  const build = [jars.path, ...shownProperties(runner.properties)].join(' with ');
   await new Cache(temporary).folder([...key, ...runner.properties], async () => {
     for (const scenario of SCENARIOS) {
       const misfit = await misfitIn(planOf(scenario, release), runner, signal);

@@ -2,6 +2,7 @@
 import { definitionOf, SETTING_NAMES } from '../../../../protocol/settings.ts';
 import type { RunPlan } from '../../../../sim/plan/plan.ts';
 import { FIXED_PROPERTIES } from '../../../../sim/addons/java/servers/server-files.ts';
+import { HIDDEN, withoutSecrets } from '../../../format/zoo-cfg/secrets.ts';
 import { UsageError } from '../../../io/errors.ts';
 
 const nameOf = (property: string): string => property.replace(/=.*/s, '');
@@ -21,9 +22,14 @@ export function checkedProperties(given: readonly string[] = []): readonly strin
   return [...new Map(given.map((property) => [nameOf(property), property])).values()].sort();
 }
 
+/** The properties as reports, tokens and files have them. */
+export const shownProperties = (properties: readonly string[]): readonly string[] =>
+  properties.map(withoutSecrets);
+
 function refusalOf(property: string): string | undefined {
   if (!/^\w[^\s=]*=/.test(property))
     return 'expected NAME=VALUE without -D, such as zookeeper.learner.asyncSending=true';
+  if (property.includes(HIDDEN)) return `put the secret in place of ${HIDDEN}; Zabsim prints and stores none`;
   const name = nameOf(property);
   if (name.startsWith('zabsim.') || RESERVED.includes(name))
     return 'Zabsim needs its own value to keep the servers in the simulation; leave it out';

@@ -20,7 +20,7 @@ import { writing } from '../../../io/whole-file.ts';
 import { type Problem, sortProblems, toProblem } from '../../../io/problem.ts';
 import { YamlSource } from '../../../format/yaml/yaml-source.ts';
 import { checkFit } from './fit.ts';
-import { checkedProperties } from './properties.ts';
+import { checkedProperties, shownProperties } from './properties.ts';
 import { isRestart } from '../../../../sim/plan/fault-plan.ts';
 import { removeFolder } from '../../../../sim/addons/java/jvm/remove-folder.ts';
 
@@ -66,7 +66,7 @@ export async function withRealServers<Result>(
     const classes = realTime ? undefined : await lockstepClasses(jars, folder, signal);
     runner =
       typeof classes === 'object'
-        ? new LockstepHost({ ...classes, properties }, folder)
+        ? new LockstepHost({ ...classes, properties, shownProperties: shownProperties(properties) }, folder)
         : await Launcher.open(zookeeper, signal, properties);
     const servers = serversOf(runner, options);
     // Of several builds of one release, only the first ever runs.

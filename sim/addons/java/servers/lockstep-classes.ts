@@ -17,6 +17,8 @@ export interface LockstepClasses {
   readonly releases: readonly (PreparedProgram & ServerBuild)[];
   /** The system properties that the user gives each server. */
   readonly properties?: readonly string[];
+  /** The same without secrets. Only these are recorded. */
+  readonly shownProperties?: readonly string[];
 }
 
 /** Returns the reason if this JDK cannot run in lockstep. `temporary` stands in for a cache that cannot be used. */

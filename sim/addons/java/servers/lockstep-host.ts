@@ -88,9 +88,9 @@ export class LockstepHost {
 
   /** What a failure file records of these servers. */
   get recorded(): RecordedServers {
-    const { jdk, releases } = this.classes;
+    const { jdk, releases, shownProperties: properties = [] } = this.classes;
     const build = { zookeeper: this.releases.join(), jars: releases.map(({ hash }) => hash).join(), jdk };
-    return this.properties.length === 0 ? build : { ...build, properties: this.properties };
+    return properties.length === 0 ? build : { ...build, properties };
   }
 
   /** The plan on these servers. It runs like any other, but each run that begins ends the one before. */

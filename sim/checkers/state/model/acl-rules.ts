@@ -1,9 +1,9 @@
 /**
  * The rules of access control (ZooKeeperServer.checkACL, PrepRequestProcessor.fixupACL, and the providers `digest` and
  * `ip`). The checkers have their own copy, so that a mistake in the protocol shows. They share only the hash of a
- * password, the syntax of IP addresses and the ranges of IPv6 with it.
+ * password and its stand-in, the syntax of IP addresses and the ranges of IPv6 with it.
  */
-import { generateDigest } from '../../../../protocol/auth/digest-authentication-provider.ts';
+import { generateDigest, isSuperUser } from '../../../../protocol/auth/digest-authentication-provider.ts';
 import { ipAuthenticationProvider } from '../../../../protocol/auth/ip-authentication-provider.ts';
 import type { AuthRequest } from '../../../../protocol/client-packets.ts';
 import type { Acl, Id } from '../../../../protocol/database/txn.ts';
@@ -20,7 +20,7 @@ export function withIdentity(
   if (scheme !== 'digest' || auth === null) return known;
   const id = generateDigest(new TextDecoder().decode(auth));
   if (known.some((other) => other.scheme === scheme && other.id === id)) return known;
-  return [...known, ...(id === superDigest ? [{ scheme: 'super', id: '' }] : []), { scheme, id }];
+  return [...known, ...(isSuperUser(id, superDigest) ? [{ scheme: 'super', id: '' }] : []), { scheme, id }];
 }
 
 /** Whether the ACL gives one of these permissions to one of these identities. An empty ACL permits everything. */

@@ -15,6 +15,7 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -78,6 +79,7 @@ final class ClientHooks {
       Link.report("listen: channel", "client");
     });
     registerConnections();
+    registerSuperUser();
     registerThrottling();
     NettyHooks.register();
     try {
@@ -94,6 +96,22 @@ final class ClientHooks {
       String javaHosts = System.getProperty("zabsim.javaHosts");
       Bridge bridge = javaHosts == null ? null : bridgeOf(invoke(remote, call.arguments[0]));
       return bridge != null && !List.of(javaHosts.split(",")).contains(bridge.host) ? true : call.proceed();
+    });
+  }
+
+  /** The superDigest may be a stand-in, which also accepts the real password. See `standInFor` in protocol/auth. */
+  private static void registerSuperUser() {
+    String provider = ".server.auth.DigestAuthenticationProvider";
+    Method generate = method(provider, "String generateDigest(String)");
+    Hooks.after(method(provider, "Code handleAuthentication(ServerCnxn, byte[])"), call -> {
+      String superDigest = System.getProperty("zookeeper.DigestAuthenticationProvider.superDigest");
+      if (superDigest == null || call.arguments[1] == null) return;
+      String digest = invoke(generate, null, new String((byte[]) call.arguments[1]));
+      String[] parts = Members.<String>invoke(generate, null, digest).split(":");
+      char bits = ByteBuffer.wrap(Base64.getDecoder().decode(parts[1])).getChar();
+      if (superDigest.equals(invoke(generate, null, parts[0] + ":stand-in-" + Integer.toHexString(bits)))) {
+        identities.<Collection<Object>>of(call.arguments[0]).add(identity.newInstance("super", ""));
+      }
     });
   }
 
