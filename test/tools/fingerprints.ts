@@ -9,12 +9,12 @@
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { faultsAround, fc } from '../../reports/api/fast-check.ts';
-import { simulate } from '../../reports/api/index.ts';
 import { libraryNames } from '../../scenarios/format/library.ts';
 import { drawSwarm } from '../../scenarios/fuzz/swarm.ts';
 import { runSimulation } from '../../sim/run/simulation.ts';
 import { RECIPES } from '../reports/api/recipes/recipes.ts';
 import { service } from '../sim/user-code/service.ts';
+import { simulateOnce } from '../support/reports/simulate-once.ts';
 import { libraryPlan } from '../support/scenarios/library-plan.ts';
 import { print } from './print.ts';
 
@@ -56,7 +56,7 @@ async function printCodeRuns(numRuns: number): Promise<void> {
       seed: 1,
       numRuns,
     }))
-      print(`${name} ${seed} ${(await simulate(plan, { seed, clients: clients('wrong') })).fingerprint}`);
+      print(`${name} ${seed} ${(await simulateOnce(plan, { seed, clients: clients('wrong') })).fingerprint}`);
 }
 
 function outputOf(command: string, ...words: readonly string[]): readonly string[] {

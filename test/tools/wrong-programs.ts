@@ -60,8 +60,9 @@ async function inJavaScript(file: string, seed: number): Promise<Trial> {
     if (!pass) console.log(explain(result));
     return pass;
   });
-  const details = await fc.check(holds, { numRuns: Number(values.runs), seed, endOnFailure: true });
-  return { failedIn: details.failed ? details.numRuns : undefined, drawn, faults };
+  // A property that has only left something untested throws, and has not found the bug.
+  const details = await fc.check(holds, { numRuns: Number(values.runs), seed, endOnFailure: true }).catch(() => undefined);
+  return { failedIn: details?.failed ? details.numRuns : undefined, drawn, faults };
 }
 
 async function inJava(program: string, seed: number): Promise<Trial> {

@@ -69,15 +69,14 @@ const waitingLines = ({ waiting = [] }: RunResult): readonly string[] =>
  */
 function withKnownDefect(result: RunResult): RunResult {
   const { plan } = runOf(result);
-  const broken = result.promises.find((promise) => isBroken(promise) && isPromise(promise.name));
-  if (plan === undefined || broken === undefined) return result;
-  const draw = drawOf(plan);
-  if (draw !== undefined && draw.ownFaults === undefined) return result;
-  const brokenBy = responsibleFor(broken.name, plan, result.seed);
-  return {
-    ...result,
-    promises: result.promises.map((one) => (one === broken && brokenBy ? { ...one, brokenBy } : one)),
-  };
+  const draw = plan && drawOf(plan);
+  if (plan === undefined || (draw !== undefined && draw.ownFaults === undefined)) return result;
+  const promises = result.promises.map((promise) => {
+    const isOfZooKeeper = isBroken(promise) && isPromise(promise.name);
+    const brokenBy = isOfZooKeeper ? responsibleFor(promise.name, plan, result.seed) : undefined;
+    return brokenBy === undefined ? promise : { ...promise, brokenBy };
+  });
+  return { ...result, promises };
 }
 
 const runOf = (result: RunResult): Run => ({ result, plan: originOf(result)?.plan });

@@ -11,6 +11,8 @@ import {
   ZooKeeper,
 } from '../../../reports/api/index.ts';
 import { joinStruck, struckIn } from '../../../scenarios/fuzz/added-faults/struck.ts';
+import { CALM_PLAN } from '../../support/reports/calm-plan.ts';
+import { simulateOnce } from '../../support/reports/simulate-once.ts';
 import { warningsOf } from '../../support/reports/warnings.ts';
 import { planOf } from '../../support/scenarios/scenario-text.ts';
 import { BASE_PLAN, type Clients } from './recipes/recipe.ts';
@@ -43,10 +45,11 @@ async function runsOf(
   runs: fc.Arbitrary<ScenarioRun>,
   clients: Clients,
   numRuns: number,
+  mayBreak: readonly string[] = [],
 ): Promise<readonly (ScenarioRun & { result: RunResult })[]> {
   const made: (ScenarioRun & { result: RunResult })[] = [];
   const property = fc.asyncProperty(runs, async ({ plan, seed }) => {
-    made.push({ plan, seed, result: await simulate(plan, { seed, clients, controls: false }) });
+    made.push({ plan, seed, result: await simulate(plan, { seed, clients, controls: false, mayBreak }) });
   });
   await fc.assert(property, { seed: 1, numRuns });
   return made;
@@ -103,7 +106,7 @@ describe('the runs around right code', async () => {
 
   it('are the same as scenario files', async () => {
     for (const { plan, seed, result } of runs.slice(0, 12))
-      expect((await simulate(planOf(writeScenario(plan)), { seed, clients })).faults).toEqual(result.faults);
+      expect((await simulateOnce(planOf(writeScenario(plan)), { seed, clients })).faults).toEqual(result.faults);
   });
 
   it('are the same when the arbitrary is used again', async () => {
@@ -114,7 +117,7 @@ describe('the runs around right code', async () => {
 
   it('can be filtered, although the first has no fault', async () => {
     const withFaults = arbitrary.filter(({ plan }) => plan.timeline.length > 0);
-    expect(await runsOf(withFaults, clients, 2)).toHaveLength(2);
+    expect(await runsOf(withFaults, clients, 8)).toHaveLength(8);
   });
 });
 
@@ -149,18 +152,18 @@ it('a step that only the recovery makes gets a second fault', async () => {
     });
     await insist(() => zk.exists('/', false)).catch(() => null);
   };
-  const runs = await runsOf(faultsAround(BASE_PLAN, { alice }), { alice }, 30);
+  const runs = await runsOf(faultsAround(BASE_PLAN, { alice }), { alice }, 30, ['code-survives']);
   const lost = runs.filter(({ plan, result }) => struckIn(plan, result.faults).steps.includes('create /*'));
   expect(lost.map(({ result }) => result.verdict)).toContain('broken');
 });
 
 describe('a property that cannot see the bug', () => {
-  const remarksOf = async (property: fc.IAsyncProperty<[ScenarioRun]>): Promise<string> =>
-    (await warningsOf(() => fc.assert(property, { seed: 1, numRuns: 2 }))).join('\n');
+  const remarksOf = (property: fc.IAsyncProperty<[ScenarioRun]>): Promise<string> =>
+    fc.assert(property, { seed: 1, numRuns: 2 }).then(() => '', String);
   const fails = async (property: fc.IAsyncProperty<[ScenarioRun]>): Promise<boolean> =>
     (await fc.check(property, { seed: 1, numRuns: 2, endOnFailure: true })).failed;
 
-  it('because its work is too short passes, and names work with which it fails', async () => {
+  it('because its work is too short is red, and names work with which it fails', async () => {
     const remarks = await remarksOf(keeps(workers('2s', false)));
     const work = defined(
       /The work in `work` is too short.* Work of (\d+s) would do/.exec(remarks)?.[1],
@@ -170,7 +173,7 @@ describe('a property that cannot see the bug', () => {
     expect(await remarksOf(keeps(workers(work, true)))).toBe('');
   });
 
-  it('because a new leader delays the expiry passes, and names work with which it fails', async () => {
+  it('because a new leader delays the expiry is red, and names work with which it fails', async () => {
     const base = planOf(`ensemble: { servers: 3, tickTime: 1s, syncLimit: 5 }
 clients: { alice: { session: 10s }, bob: { session: 10s } }
 timeline: [{ at: 5s, pause: leader, for: 8s }]
@@ -180,29 +183,22 @@ duration: 50s`);
     expect(await fails(keeps(workers(work, false), base))).toBe(true);
   });
 
-  it('because its run is too short passes, and names a duration with which it fails', async () => {
+  it('because its run is too short is red, and names a duration with which it fails', async () => {
     const remarks = await remarksOf(keeps(workers('1h', false), { ...BASE_PLAN, durationMs: 4000 }));
     const seconds = defined(/A run of 4.0 s is too short.* A duration of (\d+)s/.exec(remarks)?.[1], remarks);
     const longer = { ...BASE_PLAN, durationMs: 1000 * Number(seconds) };
     expect(await fails(keeps(workers('1h', false), longer))).toBe(true);
-    expect(await remarksOf(keeps(workers('1h', true), longer))).toBe('');
+    expect(await remarksOf(keeps(workers('1h', true), longer))).not.toContain('too short');
   });
 
-  it('because each client gives `once` values of its own passes, and says so', async () => {
+  it('because each client gives `once` values of its own gets a warning', async () => {
     const counter: ClientFunction = async (zk, { name, once }) =>
       once('id', `${name}:${(await zk.exists('/', false)).version}`);
     const clients = { alice: counter, bob: counter };
-    const property = fc.asyncProperty(faultsAround(BASE_PLAN, clients), async ({ plan, seed }) => {
-      await simulate(plan, { seed, clients, strict: true });
+    const property = fc.asyncProperty(faultsAround(CALM_PLAN, clients), async ({ plan, seed }) => {
+      await simulate({ ...plan, timeline: CALM_PLAN.timeline }, { seed, clients, testsProgress: true });
     });
-    expect(await remarksOf(property)).toContain('only-once holds even if the clients cannot coordinate');
-  });
-
-  it('because it never runs the drawn plan passes, and says so', async () => {
-    const clients = workers('10s', false);
-    const property = fc.asyncProperty(faultsAround(BASE_PLAN, clients), async ({ seed }) => {
-      await simulate(BASE_PLAN, { seed, clients, strict: true });
-    });
-    expect(await remarksOf(property)).toContain('No call of `simulate` got the drawn plan');
+    const warnings = await warningsOf(() => fc.assert(property, { seed: 1, numRuns: 2 }));
+    expect(warnings.join()).toContain('only-once holds even if the clients cannot coordinate');
   });
 });

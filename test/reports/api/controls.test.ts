@@ -8,15 +8,17 @@ import {
 } from '../../../reports/api/index.ts';
 import type { Control } from '../../../sim/plan/plan.ts';
 import { planOf } from '../../support/scenarios/scenario-text.ts';
+import { simulateOnce } from '../../support/reports/simulate-once.ts';
 import { acquire } from './recipes/lock.ts';
 
 const PLAN = planOf(`
 ensemble: { servers: 1, tickTime: 500ms }
-clients: { app: { does: [{ at: 2500ms, create: /ready }] } }
-duration: 10s`);
+clients: { app: { does: [{ at: 2500ms, create: /ready }] }, alice: { session: 2s }, bob: { session: 2s } }
+timeline: [{ at: 13s, pause: zk1, for: 1ms }]
+duration: 14s`);
 
 const work: ClientFunction = async (_, { enter, sleep, leave }) => {
-  enter('work', { overlap: '3s' });
+  enter('work');
   await sleep('1s');
   leave('work');
 };
@@ -66,7 +68,7 @@ const leads = (section?: string): ClientFunction =>
 const stay =
   (section: string, inside?: ClientFunction): ClientFunction =>
   async (zk, context) => {
-    context.enter(section);
+    context.enter(section, { reentrant: true });
     await context.sleep('100ms');
     await inside?.(zk, context);
     context.leave(section);
@@ -79,7 +81,10 @@ const withSecondSection: ClientFunction = async (zk, context) => {
   await stay('billing')(zk, context);
 };
 
-const withOwnJob = locked((zk, context) => stay('job-1', stay(`job-of-${context.name}`))(zk, context));
+const withOwnJob = locked((zk, context) => {
+  context.group('job-*');
+  return stay('job-1', stay(`job-of-${context.name}`))(zk, context);
+});
 
 /** Both clients fence `disk`, but only one ever writes to `archive`. */
 const withSecondResource = locked(async (zk, { name, useToken }) => {
@@ -101,8 +106,8 @@ function property(code: ClientFunction, options: Partial<SimulateCodeOptions> = 
   const clients = { alice: code, bob: code };
   const holds = fc.asyncProperty(faultsAround(PLAN, clients), async ({ plan, seed }) => {
     const { verdict } = await simulate(
-      { ...plan, timeline: [] },
-      { seed, clients, strict: true, ...options },
+      { ...plan, timeline: PLAN.timeline },
+      { seed, clients, ...options },
     );
     expect(verdict).toBe('kept');
   });
@@ -117,7 +122,7 @@ it.each<[string, Control, ClientFunction, string]>([
   ['a queue that the scenario creates', 'trees', queued, 'kept'],
   ['a queue that the scenario creates', 'ephemerals', queued, 'broken'],
 ])('%s in a control with own %s gets its verdict', async (_, control, code, verdict) => {
-  const { promises } = await simulate({ ...PLAN, control }, { clients: { alice: code, bob: code } });
+  const { promises } = await simulateOnce({ ...PLAN, control }, { clients: { alice: code, bob: code } });
   expect(promises.filter(({ kept }) => !kept).map(({ name }) => name)).toEqual(
     verdict === 'kept' ? [] : ['mutual-exclusion'],
   );
@@ -131,7 +136,7 @@ it.each<[string, ClientFunction]>([
   ['a persistent lock that waits for the scenario', whenReady(locked(work, 0))],
   ['a lock after a barrier', afterBarrier],
   ['a leader that is never replaced', leads('leader')],
-])('a strict property of %s passes', async (_, code) => {
+])('a property of %s passes', async (_, code) => {
   await expect(property(code)).resolves.toBeUndefined();
 });
 
@@ -143,12 +148,12 @@ it.each<[string, ClientFunction, string]>([
   ['a resource of one client beside a shared one', withSecondResource, '`archive`'],
   ['an empty deadline beside a real one', withSecondDeadline, '`done`'],
   ['code that does nothing', () => undefined, 'the code sent no request'],
-])('a strict property of %s is not tested', async (_, code, why) => {
+])('a property of %s is not tested', async (_, code, why) => {
   await expect(property(code)).rejects.toThrow(why);
 });
 
 it.each([
-  [true, 6],
+  [true, 10],
   [false, 4],
 ])(
   'with controls: %s, two runs of two clients with a lock call the code %i times',
@@ -165,12 +170,12 @@ it.each([
   },
 );
 
-it('a strict property that does not wait for its runs fails', async () => {
+it('a property that does not wait for its runs fails', async () => {
   const runs: Promise<unknown>[] = [];
   const clients = { alice: work };
   const holds = fc.property(
     faultsAround(PLAN, clients),
-    ({ plan }) => void runs.push(simulate(plan, { clients, strict: true })),
+    ({ plan }) => void runs.push(simulate(plan, { clients })),
   );
   expect(() => fc.assert(holds, { numRuns: 1 })).toThrow('an `await` is missing');
   await Promise.all(runs);
@@ -179,11 +184,11 @@ it('a strict property that does not wait for its runs fails', async () => {
 it.each([
   ['one section', 'leader', true, 'held'],
   ['a section each', undefined, true, 'notTested'],
-  ['one section, but without strict,', 'leader', false, 'notTested'],
+  ['one section, but without controls,', 'leader', false, 'notTested'],
 ])(
   'a single run of a leader and its standby with %s has its outcome',
-  async (_, section, strict, outcome) => {
-    const result = await simulate(PLAN, { strict, clients: { alice: leads(section), bob: leads(section) } });
+  async (_, section, controls, outcome) => {
+    const result = await simulate(PLAN, { controls, clients: { alice: leads(section), bob: leads(section) } });
     expect(result.outcome).toBe(outcome);
     expect(result.promises.some(({ notTested }) => notTested !== undefined)).toBe(outcome === 'notTested');
   },

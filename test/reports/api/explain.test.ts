@@ -350,7 +350,7 @@ it('node:test gets the reason of the verdict `failed`, the file and its own comm
 it('no line in the message of a check looks like a stack frame', async () => {
   const alice: ClientFunction = (_zk, { report }) => report('done');
   const checks = { mine: () => 'at first (/a.js:1:2)\n  at second (/a.js:3:4)' };
-  const result = await simulate(planWith(), { clients: { alice }, checks });
+  const result = await simulate(planWith(), { clients: { alice }, checks, mayBreak: 'mine' });
   const text = explain(result, { folder: newFolder() });
   expect(text).toMatch(/\n +↳ at first \(\/a.js:1:2\)\n +↳ at second \(\/a.js:3:4\)\n/);
   expect(text).not.toMatch(/^\s*at /m);
@@ -360,7 +360,7 @@ describe('the evidence of a check of the user', () => {
   const evidenceOf = async (end: (zk: ZooKeeper) => unknown, timeline = ''): Promise<string> => {
     const alice: ClientFunction = (zk) => zk.create('/a', null).then(() => end(zk));
     const endChecks = { 'no znode is left': () => '/a is left' };
-    const result = await simulate(planWith(timeline), { clients: { alice }, endChecks });
+    const result = await simulate(planWith(timeline), { clients: { alice }, endChecks, mayBreak: 'code-survives' });
     return matchers.toKeepPromise.call({ folder: newFolder() }, result, 'no znode is left').message();
   };
 
@@ -392,6 +392,7 @@ it('swapped letters in the name of a client are refused, and a similar name gets
   const warning = new Promise<Error>((resolve) => {
     process.once('warning', resolve);
   });
-  await simulate(planWith(), { clients: { alice2: idle, rob: idle } });
+  const plan = planOf('{ ensemble: { servers: 1 }, clients: { bob: { does: [{ create: /a }] } }, duration: 3s }');
+  await simulate(plan, { clients: { rob: (zk) => zk.sync('/') } });
   expect((await warning).message).toContain('no client `rob`; did you mean `bob`?');
 });

@@ -235,7 +235,7 @@ describe('a property that fails', () => {
     expect(errorOf(below(77), 2)).toContain('Counterexample: [77,no faults]');
     expect(errorOf(below(78), 2)).toContain('Counterexample: [78,no faults]');
     expect(seen.slice(0, 2)).toEqual([77, 77]);
-    expect(errorOf(below(Infinity), 2)).toBe('it holds');
+    expect(errorOf(below(Infinity), 2)).toContain('not tested in any of 100 runs');
   });
 
   it('says so if its command cannot hold an argument', () => {

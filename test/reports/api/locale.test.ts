@@ -3,6 +3,8 @@ import { afterEach, describe, expect, it, vi } from 'vitest';
 import { faultsAround, fc } from '../../../reports/api/fast-check.ts';
 import { type ClientFunction, explain, simulate } from '../../../reports/api/index.ts';
 import { planOf } from '../../support/scenarios/scenario-text.ts';
+import { CALM_PLAN } from '../../support/reports/calm-plan.ts';
+import { simulateOnce } from '../../support/reports/simulate-once.ts';
 
 const PLAN = planOf('{ ensemble: { servers: 1 }, clients: { alice: {}, bob: {} }, duration: 3s }');
 const half = (): string => (0.5).toLocaleString();
@@ -16,7 +18,7 @@ describe('the option `locale`', () => {
         new Date().toLocaleString('default', { month: 'long' }),
         new Intl.NumberFormat('en-US').format(0.5),
       ]);
-    for (const locale of ['de-DE', undefined]) await simulate(PLAN, { clients: { alice }, locale });
+    for (const locale of ['de-DE', undefined]) await simulateOnce(PLAN, { clients: { alice }, locale });
     expect(texts).toEqual([
       ['0,5', 'Januar', '0.5'],
       ['0.5', 'January', '0.5'],
@@ -30,8 +32,8 @@ describe('the option `locale`', () => {
       await zk.create('/lock', '', 1).then(() => enter('lock'), String);
     };
     const clients = { alice, bob: alice };
-    const property = fc.asyncProperty(faultsAround(PLAN, clients), async ({ plan, seed }) => {
-      await simulate(plan, { seed, clients, locale: 'de-DE' });
+    const property = fc.asyncProperty(faultsAround(CALM_PLAN, clients), async ({ plan, seed }) => {
+      await simulate({ ...plan, timeline: CALM_PLAN.timeline }, { seed, clients, locale: 'de-DE' });
     });
     await fc.assert(property, { numRuns: 1 });
     expect(texts.length).toBeGreaterThan(2);
@@ -39,7 +41,7 @@ describe('the option `locale`', () => {
   });
 
   it.each(['de_DE.UTF-8', 'german', '', 7])('refuses %j', (locale) => {
-    expect(() => simulate(PLAN, { clients: {}, locale: locale as string })).toThrow(
+    expect(() => simulateOnce(PLAN, { clients: {}, locale: locale as string })).toThrow(
       "locale: expected a language tag that Node knows, such as 'de-DE'",
     );
   });
@@ -57,7 +59,7 @@ describe('the report of a failure', () => {
   function failOn(machine: string, work: () => string, locale?: string) {
     onMachine(machine);
     const alice = () => Promise.reject(new Error(work()));
-    return simulate(PLAN, { clients: { alice }, locale });
+    return simulateOnce(PLAN, { clients: { alice }, locale });
   }
 
   it('names the option if the code has used the locale and the machine has another, in the same run', async () => {
@@ -70,7 +72,7 @@ describe('the report of a failure', () => {
     onMachine('de-DE');
     const clients = { alice: () => void half() };
     const property = fc.asyncProperty(faultsAround(PLAN, clients), ({ plan, seed }) =>
-      simulate(plan, { seed, clients }).then(() => false),
+      simulateOnce(plan, { seed, clients }).then(() => false),
     );
     await expect(fc.assert(property, { endOnFailure: true })).rejects.toThrow("locale: 'de-DE'");
   });
@@ -90,6 +92,6 @@ it('a DateTimeFormat that gets no date reads the virtual clock, even if it is ol
   const alice = () => {
     texts = [new Intl.DateTimeFormat().format(), older.formatToParts()[0]?.value, older.format(0)];
   };
-  await simulate(PLAN, { clients: { alice } });
+  await simulateOnce(PLAN, { clients: { alice } });
   expect(texts).toEqual(['1/1/2026', '2026', '1970']);
 });

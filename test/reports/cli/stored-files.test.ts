@@ -145,7 +145,7 @@ describe.each([
   const { seed = '', fingerprint } = plan.recorded ?? {};
 
   it('when the file is run', () => {
-    expect(runSimulation(plan, seed).fingerprint).toBe(fingerprint);
+    expect(runSimulation(plan, seed)).toMatchObject({ fingerprint, verdict: expect.any(String) as string });
   });
 
   it('when this release writes the file anew', () => {
@@ -153,7 +153,8 @@ describe.each([
       ...plan,
       recorded: plan.recorded && { ...plan.recorded, version: VERSION },
     });
-    expect(runSimulation(planOf(again), seed).fingerprint).toBe(runSimulation(plan, seed).fingerprint);
+    const { verdict, fingerprint: same } = runSimulation(plan, seed);
+    expect(runSimulation(planOf(again), seed)).toMatchObject({ verdict, fingerprint: same });
   });
 });
 

@@ -1,9 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { type ClientFunction, type Report, simulate } from '../../../reports/api/index.ts';
+import { type ClientFunction, type Report } from '../../../reports/api/index.ts';
 import { writeScenario } from '../../../scenarios/format/scenario.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
 import type { TraceSink } from '../../../sim/trace/trace-events.ts';
 import { HEAD, planOf, problemsOf } from '../../support/scenarios/scenario-text.ts';
+import { simulateOnce } from '../../support/reports/simulate-once.ts';
 
 const DATA = `${HEAD}  tickTime: 500ms\nznodes: { /app/config: öld, /app/jobs/a: '', /app: 7 }\n`;
 
@@ -20,7 +21,7 @@ const reader: ClientFunction = async (zk, { report }) => {
 async function seenIn(plan: ReturnType<typeof planOf>, seed: number) {
   const seen: unknown[] = [];
   const checks = { sees: (reports: readonly Report[]) => seen.push(reports.at(-1)?.value) > 0 };
-  return { result: await simulate(plan, { seed, clients: { reader }, checks }), seen };
+  return { result: await simulateOnce(plan, { seed, clients: { reader }, checks }), seen };
 }
 
 describe('the znodes of a scenario', () => {

@@ -186,7 +186,7 @@ describe('a process', () => {
     const program = `import { asProcess, planAt, simulate } from 'zabsim';
       const plan = { ...planAt('test/reports/api/recipes/ensemble.yaml'), durationMs: 2000 };
       const modules = [];
-      const alice = asProcess(async ({ load }) => modules.push(new WeakRef((await load(process.argv[1])).kept)));
+      const alice = asProcess(async ({ load, report }) => report('loaded', modules.push(new WeakRef((await load(process.argv[1])).kept))));
       for (const seed of [1, 2, 3, 4]) await simulate(plan, { seed, clients: { alice } });
       await new Promise(setImmediate);
       gc();

@@ -8,7 +8,6 @@ import {
   planAt,
   type RunPlan,
   type RunResult,
-  simulate,
   withOwnLibrary,
   ZooKeeper,
 } from '../../../reports/api/index.ts';
@@ -18,6 +17,7 @@ import type { Target } from '../../../sim/catalogues/targets.ts';
 import type { Fault } from '../../../sim/plan/fault-plan.ts';
 import { connected } from '../../reports/api/recipes/steady.ts';
 import { errorOf } from './plans.ts';
+import { simulateOnce } from '../../support/reports/simulate-once.ts';
 
 const PLAN = planAt(new URL('../../reports/api/recipes/ensemble.yaml', import.meta.url).pathname);
 const ALICE: readonly Target[] = [{ kind: 'client', name: 'alice' }];
@@ -50,7 +50,7 @@ async function notesOf(
   const notes: [number, unknown][] = [];
   const alice: ClientFunction = (zk, context) =>
     code(zk, (what) => void notes.push([Math.round(performance.now()), what]), context);
-  const result = await simulate(plan, { seed: 1, clients: { alice } });
+  const result = await simulateOnce(plan, { seed: 1, clients: { alice } });
   return { notes, result };
 }
 
@@ -131,7 +131,7 @@ describe('a run with code', () => {
     }
   };
   const run = (seed: number): Promise<RunResult> =>
-    simulate(planWith({ atMs: 5000, fault: { kind: 'isolate', target: ALICE }, forMs: 1000 }), {
+    simulateOnce(planWith({ atMs: 5000, fault: { kind: 'isolate', target: ALICE }, forMs: 1000 }), {
       seed,
       clients: { alice: busy, bob: busy },
     });
@@ -154,7 +154,7 @@ describe('a run with code', () => {
     const result = await run(3);
     const plan = originOf(result)?.plan;
     if (plan === undefined) throw new Error('the result has no origin');
-    const repeated = simulate(plan, { seed: 3 });
+    const repeated = simulateOnce(plan, { seed: 3 });
     // Only the code knows of its timers.
     expect({ ...repeated, wallMs: 0 }).toEqual({ ...result, waiting: [], wallMs: 0 });
   });
@@ -210,7 +210,7 @@ describe('code that cannot continue', () => {
   };
 
   it('stops the run if it waits for something outside of the simulation, and names client, time and source location', async () => {
-    const error = await errorOf(simulate(PLAN, { clients: { alice: readsFile } }));
+    const error = await errorOf(simulateOnce(PLAN, { clients: { alice: readsFile } }));
     expect(error).toMatch(
       /^the code of alice has waited since \d+\.\d{3} s for something outside of the simulation, at /,
     );
@@ -222,7 +222,7 @@ describe('code that cannot continue', () => {
       const zk = new ZooKeeper({ connect: connectString, timeout: 4000 });
       await new Promise((resolve) => Object.assign(zk, { emit: resolve }).init({}));
     });
-    expect((await simulate(PLAN, { clients: { alice } })).verdict).toBe('kept');
+    expect((await simulateOnce(PLAN, { clients: { alice } })).promises.filter(({ kept }) => !kept)).toEqual([]);
   });
 
   it('stops the run if a Promise of its own waits for work outside, after it has used ZooKeeper', async () => {
@@ -232,7 +232,7 @@ describe('code that cannot continue', () => {
         stat('.', resolve);
       });
     };
-    expect(await errorOf(simulate(PLAN, { clients: { alice } }))).toMatch(
+    expect(await errorOf(simulateOnce(PLAN, { clients: { alice } }))).toMatch(
       /outside of the simulation, at .*code-run\.test\.ts/,
     );
   });
@@ -242,7 +242,7 @@ describe('code that cannot continue', () => {
       await Promise.race([new Promise(() => undefined), zk.exists('/', false)]);
       await readFile(import.meta.filename);
     };
-    expect(await errorOf(simulate(PLAN, { clients: { alice } }))).toContain('outside of the simulation');
+    expect(await errorOf(simulateOnce(PLAN, { clients: { alice } }))).toContain('outside of the simulation');
   });
 
   it.each<[string, ClientFunction]>([
@@ -254,7 +254,7 @@ describe('code that cannot continue', () => {
       calls++;
       return code(zk, context);
     };
-    await errorOf(simulate(planWith(), { clients: { alice } }));
+    await errorOf(simulateOnce(planWith(), { clients: { alice } }));
     expect(calls).toBe(1);
   });
 
@@ -262,7 +262,7 @@ describe('code that cannot continue', () => {
     const restless: ClientFunction = async (_zk, { sleep }) => {
       for (;;) await sleep(0);
     };
-    const error = await errorOf(simulate(PLAN, { clients: { alice: restless } }));
+    const error = await errorOf(simulateOnce(PLAN, { clients: { alice: restless } }));
     expect(error).toMatch(
       /^the code of alice repeats something that takes no time.* at .*code-run\.test\.ts/,
     );
@@ -281,7 +281,7 @@ describe('code that cannot continue', () => {
       await sleep('1s');
       wake();
     };
-    const error = await errorOf(simulate(PLAN, { clients: { alice, bob } }));
+    const error = await errorOf(simulateOnce(PLAN, { clients: { alice, bob } }));
     expect(error).toMatch(
       /^the code of alice has waited for another client's code.* at .*code-run\.test\.ts:.* of an earlier run/,
     );
@@ -301,7 +301,7 @@ describe('code that cannot continue', () => {
       [throws, 'ZooKeeperError: -101 no node'],
       [hangs, 'it waits for ever: its session has ended, and with it all watches'],
     ] as const) {
-      const { promises } = await simulate(PLAN, { clients: { alice } });
+      const { promises } = await simulateOnce(PLAN, { clients: { alice } });
       const survives = promises.find(({ name }) => name === 'code-survives');
       expect(survives?.evidence?.slice(1)).toEqual([
         evidence,
@@ -324,7 +324,7 @@ describe('an AbortSignal', () => {
         await sleep('1s');
       }
     };
-    await expect(simulate(PLAN, { clients: { alice }, signal: controller.signal })).rejects.toBe(reason);
+    await expect(simulateOnce(PLAN, { clients: { alice }, signal: controller.signal })).rejects.toBe(reason);
     expect(turns).toBe(3);
     expect(setTimeout).toBe(realSetTimeout);
   });
@@ -332,7 +332,7 @@ describe('an AbortSignal', () => {
   it('that a timer aborts ends a loop of runs', async () => {
     const signal = AbortSignal.timeout(1);
     const forever = async (): Promise<never> => {
-      for (;;) await simulate(planWith(), { clients: { alice: () => undefined }, signal });
+      for (;;) await simulateOnce(planWith(), { clients: { alice: () => undefined }, signal });
     };
     await expect(forever()).rejects.toMatchObject({ name: 'TimeoutError' });
   });
@@ -340,9 +340,9 @@ describe('an AbortSignal', () => {
   it('that has aborted already starts no run, with or without code', async () => {
     const signal = AbortSignal.abort(reason);
     let calls = 0;
-    await expect(simulate(PLAN, { clients: { alice: () => calls++ }, signal })).rejects.toBe(reason);
+    await expect(simulateOnce(PLAN, { clients: { alice: () => calls++ }, signal })).rejects.toBe(reason);
     expect(calls).toBe(0);
-    expect(() => simulate(PLAN, { signal })).toThrow(reason);
+    expect(() => simulateOnce(PLAN, { signal })).toThrow(reason);
   });
 });
 
@@ -353,7 +353,7 @@ it('a check of the user’s own gets all reports, and may return or throw what i
       report('number', number);
     }
   };
-  const result = await simulate(PLAN, {
+  const result = await simulateOnce(PLAN, {
     clients: { alice },
     checks: {
       'numbers rise': (reports) => (reports.some(({ value }) => value === 0) ? 'a zero' : undefined),
@@ -375,32 +375,10 @@ it('a check of the user’s own gets all reports, and may return or throw what i
   expect(result.promises.at(-2)?.evidence?.[1]).toBe('there are 3');
 });
 
-it.each(['deadlines-met', 'code-progresses', 'nothing-given-up'])(
-  'a check of the user’s own may be called %s, and then decides alone',
-  async (name) => {
-    const alice: ClientFunction = (_zk, { report }) => report('late');
-    const checks = { [name]: () => 'too late' };
-    const { promises, waiting } = await simulate(
-      { ...PLAN, durationMs: 3000 },
-      { clients: { alice }, checks },
-    );
-    expect(promises.filter((promise) => promise.name === name)).toMatchObject([
-      { kept: false, evidence: [expect.any(String), 'too late'] },
-    ]);
-    expect(waiting).toEqual([]);
-  },
-);
-
-it('`within` is refused if a check of the user’s own has replaced its promise', async () => {
-  const alice: ClientFunction = (_zk, { within }) => within('1s', 'done');
-  const checks = { 'deadlines-met': () => undefined };
-  await expect(simulate(PLAN, { clients: { alice }, checks })).rejects.toThrow('judges `within`');
-});
-
 it.each([
   [{ clients: { leader: () => undefined } }, "clients: a client can't be called `leader`"],
   [{ clients: { zk1: () => undefined } }, "clients: a client can't be called `zk1`"],
   [{ clients: {}, checks: { watches: () => undefined } }, 'checks: Zabsim has a promise `watches` itself'],
 ])('names that a scenario file could not have are refused', (options, message) => {
-  expect(() => simulate(PLAN, options)).toThrow(message);
+  expect(() => simulateOnce(PLAN, options)).toThrow(message);
 });

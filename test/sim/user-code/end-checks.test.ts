@@ -11,6 +11,7 @@ import {
   simulate,
 } from '../../../reports/api/index.ts';
 import { HEAD, planOf } from '../../support/scenarios/scenario-text.ts';
+import { simulateOnce } from '../../support/reports/simulate-once.ts';
 
 const STORY = HEAD.replace('20s', '3s');
 const PLAN = planOf(STORY);
@@ -21,7 +22,7 @@ const alice: ClientFunction = async (zk, { report }) => {
 };
 
 const checkedBy = (end: EndCheck, plan = PLAN): Promise<RunResult> =>
-  simulate(plan, { clients: { alice }, endChecks: { end } });
+  simulateOnce(plan, { clients: { alice }, endChecks: { end } });
 
 it('a check of the end runs once, with all reports and the znodes of the clients', async () => {
   const calls: Parameters<EndCheck>[] = [];
@@ -44,7 +45,7 @@ it.each(['checks', 'endChecks'])(
       for (let n = 0; n < 30; n++) await zk.create(`/other${n}`, '', 0);
       report('done', true);
     };
-    const { promises } = await simulate(PLAN, {
+    const { promises } = await simulateOnce(PLAN, {
       clients: { writer },
       [kind]: { own: () => 'no status in /job.' },
     });
@@ -63,7 +64,7 @@ it('a check that fails has evidence, and its failure file repeats the verdict wi
   );
   const file = defined(/saved {2}(.*)/.exec(text)?.[1], 'a failure file');
   expect(simulate(file)).toMatchObject({ verdict: 'broken', fingerprint: result.fingerprint });
-  expect((await simulate(file, { clients: { alice }, endChecks: { end: () => undefined } })).verdict).toBe(
+  expect((await simulateOnce(file, { clients: { alice }, endChecks: { end: () => undefined } })).verdict).toBe(
     'kept',
   );
 });
@@ -85,7 +86,7 @@ it('the outcome is unknown if no quorum is left', async () => {
 
 it('a check needs a name of its own, and `clients`', () => {
   const check = (): undefined => undefined;
-  expect(() => simulate(PLAN, { clients: {}, endChecks: { liveness: check } })).toThrow('another promise');
-  expect(() => simulate(PLAN, { clients: {}, checks: { a: check }, endChecks: { a: check } })).toThrow('`a`');
-  expect(() => simulate(PLAN, { endChecks: { a: check } } as object)).toThrow('`clients: {}`');
+  expect(() => simulateOnce(PLAN, { clients: {}, endChecks: { liveness: check } })).toThrow('another promise');
+  expect(() => simulateOnce(PLAN, { clients: {}, checks: { a: check }, endChecks: { a: check } })).toThrow('`a`');
+  expect(() => simulateOnce(PLAN, { endChecks: { a: check } } as object)).toThrow('`clients: {}`');
 });

@@ -121,9 +121,9 @@ describe('several sessions of one process through sockets', () => {
       for (const path of ['/a', '/b', '/c']) void member(connectString, path);
     });
     const holds = fc.asyncProperty(
-      faultsAround({ ...BASE_PLAN, durationMs: 14_000 }, { alice }),
+      faultsAround({ ...BASE_PLAN, durationMs: 20_000 }, { alice }),
       async ({ plan, seed }) => {
-        expect(await simulate(plan, { seed, clients: { alice, bob } })).toKeepEveryPromise();
+        expect(await simulate(plan, { seed, clients: { alice, bob }, testsProgress: true })).toKeepEveryPromise();
       },
     );
     await fc.assert(holds, { numRuns: 5, endOnFailure: true });

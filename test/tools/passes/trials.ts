@@ -1,11 +1,12 @@
 /** Compares what Zabsim says about the runs of one seed with the truth. */
 import { toKeepEveryPromise, toKeepPromise } from '../../../reports/api/matchers/matchers.ts';
-import { simulate } from '../../../reports/api/simulate.ts';
 import { isPromise } from '../../../sim/checkers/promise-names.ts';
 import { defined } from '../../../protocol/assert.ts';
 import { randomFor } from '../../../scenarios/fuzz/generator/random-source.ts';
 import { definitionOf, SIMULATED_KINDS, type FaultKind } from '../../../sim/catalogues/fault-kinds.ts';
+import { runSimulation } from '../../../sim/run/simulation.ts';
 import type { ExpectationResult, RunResult } from '../../../sim/trace/result.ts';
+import { simulateOnce } from '../../support/reports/simulate-once.ts';
 import { CLAIMS, type Truth } from './claims.ts';
 import { drawScenario, drawScenarioForCode, load, type Mapping, ms } from './draw.ts';
 import { Facts } from './facts.ts';
@@ -55,7 +56,7 @@ interface WrittenClaim {
 
 function tryClaims(scenario: Mapping, seed: number, claims: readonly WrittenClaim[]): readonly Trial[] {
   const file = { ...scenario, expect: claims.map(({ written }) => written) };
-  const { expectations } = simulate(load(file), { seed });
+  const { expectations } = runSimulation(load(file), String(seed));
   return claims.map(({ kind, truth, written }, index) => {
     const result = defined(expectations[index], 'the result of an expectation');
     return {
@@ -90,7 +91,7 @@ export async function tryMistake(
   { scenario, fault, seed }: { scenario: Mapping; fault: FaultKind; seed: number },
 ): Promise<readonly Trial[]> {
   let mistakes = 0;
-  const result = await simulate(load(scenario), { seed, ...code(() => `mistake ${++mistakes}`) });
+  const result = await simulateOnce(load(scenario), { seed, ...code(() => `mistake ${++mistakes}`) });
   if (mistakes === 0 || !result.faults.some(({ kind }) => kind === fault)) return [];
   const passes =
     result.verdict === 'kept' ||

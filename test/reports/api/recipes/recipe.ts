@@ -73,7 +73,8 @@ export const play = (
   { clients, checks }: Recipe,
   version: Version,
   { plan, seed }: ScenarioRun,
-): Promise<RunResult> => simulate(plan, { seed, clients: clients(version), checks });
+  controls = false,
+): Promise<RunResult> => simulate(plan, { seed, clients: clients(version), checks, controls });
 
 export const brokenIn = ({ promises }: RunResult): readonly string[] =>
   promises.filter(isBroken).map(({ name }) => name);

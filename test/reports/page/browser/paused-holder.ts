@@ -31,7 +31,7 @@ export async function pausedHolder(): Promise<RunRequest> {
   const scenario = join(folder, 'paused-holder.yaml');
   writeFileSync(scenario, SCENARIO);
   const clients = { ann: holder(0), ben: holder(3500), cat: holder(9000) };
-  explain(await simulate(scenario, { seed: '1', clients }), { folder });
+  explain(await simulate(scenario, { seed: '1', clients, mayBreak: 'mutual-exclusion' }), { folder });
   const failures = join(folder, '.zabsim', 'failures');
   const file = defined(
     readdirSync(failures).find((name) => name.endsWith('.yaml')),

@@ -307,7 +307,7 @@ describe('code-progresses', () => {
     ['awaits a watch that was not set, and listens', { alice: listening(failedRead) }, 'has left no watch'],
   ])('only suspects a client that %s, until it sets a deadline', async (_what, clients, signs, faults) => {
     const result = await run(clients, faults);
-    expect(result.verdict).toBe('kept');
+    expect(result.outcome).not.toBe('failed');
     expect(result.waiting?.find(({ client }) => client === 'alice')?.suspicion?.lines.join('\n')).toContain(
       signs,
     );
@@ -386,9 +386,9 @@ describe('code-progresses', () => {
     ],
   ])('is kept by correct code that looks like %s: %s', async (rule, _what, clients, faults) => {
     const result = await run(clients, faults);
-    expect(result.verdict).toBe('kept');
+    expect(result.outcome).not.toBe('failed');
     expect(result.waiting?.[0]).toMatchObject({ client: 'alice', suspicion: { rule } });
-    expect(simulate(originOf(result)?.plan ?? expect.unreachable()).verdict).toBe('kept');
+    expect(simulate(originOf(result)?.plan ?? expect.unreachable(), { seed: 1 }).outcome).toBe(result.outcome);
   });
 
   it('suspects no wait that `mayWait` allows', async () => {

@@ -43,5 +43,5 @@ it.each([
   [() => undefined, true],
 ])('the report names an open deadline only if the code has not failed', async (bob, isNamed) => {
   const alice: ClientFunction = (_zk, { within }) => within('1h', 'done');
-  expect((await reportOf({ alice, bob })).includes('Not tested')).toBe(isNamed);
+  expect((await reportOf({ alice, bob })).includes('Not shown')).toBe(isNamed);
 });

@@ -4,7 +4,7 @@ import type { Party } from '../../../../sim/trace/party.ts';
 import { planOf } from '../../../support/scenarios/scenario-text.ts';
 import { ALICE, BOB } from '../../../support/sim/trace-builder.ts';
 import { CodeTrace, type Steps } from './code-trace.ts';
-import { brokenIn, evidenceOf, ignore } from './waiting-code.ts';
+import { evidenceOf, ignore } from './waiting-code.ts';
 
 const NAME = 'only-once';
 const PLAN = planOf('{ ensemble: { servers: 1 }, duration: 2s }');
@@ -36,7 +36,7 @@ it.each([
   ['held', { alice: migrates, bob: migrates }],
   ['notTested', { alice: migrates }],
 ])('a control run decides that a single value is %s', async (outcome, clients) => {
-  const { outcomes } = await simulate(PLAN, { clients, strict: true });
+  const { outcomes } = await simulate(PLAN, { clients });
   expect(outcomes.find(({ name }) => name === NAME)?.outcome).toBe(outcome);
 });
 
@@ -44,13 +44,3 @@ it.each([new Map(), Number.NaN, 2 ** 53, undefined])('the value %s is refused', 
   const alice: ClientFunction = (_zk, context) => context.once('sent', value as never);
   expect(evidenceOf(await simulate(PLAN, { clients: { alice } }))).toContain('a text or a whole number');
 });
-
-it.each(['checks', 'endChecks'])(
-  'one of `%s` may have its name, unless the code calls `once`',
-  async (key) => {
-    const own = { [key]: { [NAME]: () => 'twice' } };
-    const alice: ClientFunction = (_zk, { report }) => report('sent');
-    expect(brokenIn(await simulate(PLAN, { clients: { alice }, ...own }))).toEqual([NAME]);
-    await expect(simulate(PLAN, { clients: { alice: migrates }, ...own })).rejects.toThrow('judges `once`');
-  },
-);

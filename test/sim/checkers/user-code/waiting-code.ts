@@ -2,15 +2,15 @@ import {
   type ClientFunction,
   constants,
   type RunResult,
-  simulate,
   type ZooKeeper,
 } from '../../../../reports/api/index.ts';
 import { planOf } from '../../../support/scenarios/scenario-text.ts';
+import { simulateOnce } from '../../../support/reports/simulate-once.ts';
 
 export type Clients = Readonly<Record<string, ClientFunction>>;
 
 export const run = (clients: Clients, faults = ''): Promise<RunResult> =>
-  simulate(
+  simulateOnce(
     planOf(`
 name: progress
 description: One server is enough to wait for.

@@ -6,7 +6,7 @@ import { withCode } from '../../../../sim/user-code/code-plan.ts';
 import { runCode } from '../../../../sim/user-code/code-run.ts';
 import { planOf } from '../plans.ts';
 
-const PLAN = planOf('ensemble: { servers: 1 }\nclients: { alice: {} }\nduration: 8s');
+const PLAN = planOf('ensemble: { servers: 1 }\nclients: { alice: {} }\ntimeline: [{ at: 7s, pause: zk1, for: 1ms }]\nduration: 8s');
 
 /** Ends the run at its first warning. */
 async function firstWarningOf(alice: ClientFunction): Promise<unknown> {
@@ -22,7 +22,8 @@ async function firstWarningOf(alice: ClientFunction): Promise<unknown> {
 async function runOfProperty(alice: ClientFunction): Promise<RunResult | undefined> {
   let result: RunResult | undefined;
   const property = fc.asyncProperty(faultsAround(PLAN, { alice }), async ({ plan, seed }) => {
-    result = await simulate(plan, { seed, clients: { alice } });
+    const made = await simulate(plan, { seed, clients: { alice }, testsProgress: true });
+    result ??= made;
   });
   await fc.assert(property, { numRuns: 1, seed: 1 });
   return result;

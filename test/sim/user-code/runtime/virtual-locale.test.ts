@@ -24,7 +24,7 @@ if (process.env.HIDES_TZ) {
 }
 const print = () => console.log((${PROBE})());
 print();
-await simulate('test/reports/api/recipes/ensemble.yaml', { seed: 1, clients: { alice: print } });
+await simulate('test/reports/api/recipes/ensemble.yaml', { seed: 1, clients: { alice: (zk) => (print(), zk.sync('/')) } });
 print();`;
 
 const linesOf = (code: string, env: Readonly<Record<string, string>>): readonly string[] =>

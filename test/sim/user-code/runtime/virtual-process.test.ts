@@ -3,7 +3,6 @@ import { describe, expect, it } from 'vitest';
 import {
   type ClientFunction,
   type RunResult,
-  simulate,
   withOwnLibrary,
   ZooKeeper,
 } from '../../../../reports/api/index.ts';
@@ -12,9 +11,10 @@ import { writeScenario } from '../../../../scenarios/format/scenario.ts';
 import { planOf as planOfFile } from '../../../support/scenarios/scenario-text.ts';
 import { worker } from '../../../reports/api/recipes/manual-lock.ts';
 import { brokenIn, planOf } from '../plans.ts';
+import { simulateOnce } from '../../../support/reports/simulate-once.ts';
 
 const run = (clients: Readonly<Record<string, ClientFunction>>, faults = ''): Promise<RunResult> =>
-  simulate(
+  simulateOnce(
     planOf(`
 ensemble: { servers: [zk1], tickTime: 500ms }
 clients: { alice: { session: 4s }, bob: { session: 4s } }
@@ -135,7 +135,7 @@ describe('several sessions of one process', () => {
     expect(brokenIn(result)).toEqual([]);
     expect(seen).toEqual({ losses, ephemerals });
     const saved = planOfFile(writeScenario(originOf(result)?.plan ?? expect.unreachable()));
-    expect(simulate(saved, { seed: 1 }).fingerprint).toBe(result.fingerprint);
+    expect(simulateOnce(saved, { seed: 1 }).fingerprint).toBe(result.fingerprint);
   });
 
   it('can all be opened by the service itself, with the address that it has in production', async () => {
@@ -172,7 +172,7 @@ it('a client takes its servers in the order given, and moves when set_servers dr
   const plan = planOf(
     'ensemble: { servers: [zk1, zk2, zk3] }\nclients: { alice: { start: 3s } }\nduration: 5s',
   );
-  expect(brokenIn(await simulate(plan, { seed: 1, clients: { alice } }))).toEqual([]);
+  expect(brokenIn(await simulateOnce(plan, { seed: 1, clients: { alice } }))).toEqual([]);
   expect(seen).toEqual(['3', 'lost', '3']);
 });
 
@@ -240,7 +240,7 @@ it('a library that asks for a session again and again during an election breaks 
   const plan = planOf(
     'ensemble: { servers: [zk1, zk2, zk3], tickTime: 500ms }\ntimeline: [{ at: 2s, crash: majority, restartAfter: 500ms }]\nduration: 5s',
   );
-  const result = await simulate(plan, { seed: 1, clients: { alice: withOwnLibrary(dial) } });
+  const result = await simulateOnce(plan, { seed: 1, clients: { alice: withOwnLibrary(dial) } });
   expect(brokenIn(result)).toEqual([]);
   expect(attempts).toBeGreaterThan(100);
   // The second session gets its own session slot, because the library might still return to the first.

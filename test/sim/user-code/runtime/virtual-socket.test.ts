@@ -11,7 +11,6 @@ import {
   planAt,
   type RunPlan,
   type RunResult,
-  simulate,
   withOwnLibrary,
   writeScenario,
 } from '../../../../reports/api/index.ts';
@@ -23,6 +22,7 @@ import type { ClientPlan } from '../../../../sim/plan/client-plan.ts';
 import type { Target } from '../../../../sim/catalogues/targets.ts';
 import type { Fault } from '../../../../sim/plan/fault-plan.ts';
 import { service } from '../service.ts';
+import { simulateOnce } from '../../../support/reports/simulate-once.ts';
 
 const PLAN = planAt(new URL('../../../reports/api/recipes/ensemble.yaml', import.meta.url).pathname);
 const ALICE: readonly Target[] = [{ kind: 'client', name: 'alice' }];
@@ -65,7 +65,7 @@ async function notesOf(
   const notes: [number, unknown][] = [];
   const note: Note = (what) => void notes.push([Math.round(performance.now()), what]);
   const alice = withOwnLibrary((context) => code(note, context));
-  const result = await simulate(plan, { seed: 1, clients: { alice, ...others } });
+  const result = await simulateOnce(plan, { seed: 1, clients: { alice, ...others } });
   return { notes, result };
 }
 
@@ -217,14 +217,14 @@ it('is stopped if it computes without end in a callback of its library', async (
     });
     client.connect();
   });
-  await expect(simulate(PLAN, { clients: { alice }, busyLimit: '500ms' })).rejects.toThrow(
+  await expect(simulateOnce(PLAN, { clients: { alice }, busyLimit: '500ms' })).rejects.toThrow(
     /^the code of alice has computed since .* at .*virtual-socket\.test\.ts:\d+/,
   );
 });
 
 describe('a run with a service that brings its own library', () => {
   const run = (seed: number): Promise<RunResult> =>
-    simulate(planWith({ kind: 'pause', target: ALICE }, 9000), {
+    simulateOnce(planWith({ kind: 'pause', target: ALICE }, 9000), {
       seed,
       clients: { alice: service, bob: service },
     });
@@ -243,12 +243,12 @@ describe('a run with a service that brings its own library', () => {
     const loaded = loadText('saved.yaml', writeScenario(plan));
     if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
     for (const saved of [plan, loaded.plan])
-      expect(simulate(saved, { seed: 3 }).fingerprint).toBe(result.fingerprint);
+      expect(simulateOnce(saved, { seed: 3 }).fingerprint).toBe(result.fingerprint);
   });
 
   it('opens another session when the last one has expired', async () => {
     const registered: unknown[] = [];
-    await simulate(planWith({ kind: 'pause', target: ALICE }, 9000), {
+    await simulateOnce(planWith({ kind: 'pause', target: ALICE }, 9000), {
       clients: { alice: service },
       checks: {
         registrations: (reports) => {

@@ -4,10 +4,11 @@ import { connect } from 'node:net';
 import timerPromises from 'node:timers/promises';
 import fc from 'fast-check';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { simulate, withOwnLibrary } from '../../../../reports/api/index.ts';
+import { withOwnLibrary } from '../../../../reports/api/index.ts';
 import { errorOf } from '../plans.ts';
 import { inClient, ONE_CLIENT } from './in-client.ts';
 import { programs, runProgram } from './timer-programs.ts';
+import { simulateOnce } from '../../../support/reports/simulate-once.ts';
 
 const { setTimeout: keptDelay, setImmediate: keptYield } = timerPromises;
 const keptTimeout = setTimeout;
@@ -79,7 +80,7 @@ describe('a timer of a client', () => {
       setImmediate(late);
       process.exit();
     };
-    await simulate(ONE_CLIENT, { clients: { alice } });
+    await simulateOnce(ONE_CLIENT, { clients: { alice } });
     await keptDelay(1);
     expect(late).not.toHaveBeenCalled();
   });
@@ -94,7 +95,7 @@ describe('a timer of a client', () => {
     const alice = (): void => {
       for (;;) clearTimeout(setTimeout(() => undefined, 5));
     };
-    expect(await errorOf(simulate(ONE_CLIENT, { clients: { alice }, busyLimit: '100ms' }))).toContain(
+    expect(await errorOf(simulateOnce(ONE_CLIENT, { clients: { alice }, busyLimit: '100ms' }))).toContain(
       'has computed',
     );
     expect(await timeOf(() => keptDelay(3000))).toBe(3000);
@@ -121,7 +122,7 @@ describe('AsyncLocalStorage', () => {
       const [host, port] = connectString.split(':');
       storage.run('mine', () => connect(Number(port), host, () => (store ??= storage.getStore())));
     });
-    await simulate(ONE_CLIENT, { clients: { alice } });
+    await simulateOnce(ONE_CLIENT, { clients: { alice } });
     expect(store).toBe('mine');
   });
 
@@ -131,7 +132,7 @@ describe('AsyncLocalStorage', () => {
       seen.push(storage.getStore());
       storage.enterWith('of a client');
     };
-    await simulate(ONE_CLIENT, { clients: { alice: client, bob: client }, controls: false });
+    await simulateOnce(ONE_CLIENT, { clients: { alice: client, bob: client }, controls: false });
     expect(seen).toEqual([undefined, undefined]);
   });
 });

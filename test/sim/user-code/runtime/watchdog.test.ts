@@ -53,8 +53,9 @@ describe('code that computes without end', () => {
         seen.push('finally');
       }
     };
-    const bob: ClientFunction = async (_zk, { sleep }) => {
+    const bob: ClientFunction = async (zk, { sleep }) => {
       await sleep('3s');
+      await zk.sync('/');
       seen.push('awake');
     };
     const fingerprint = async (): Promise<string> => (await simulate(PLAN, { clients: { bob } })).fingerprint;
@@ -80,11 +81,11 @@ describe('code that computes without end', () => {
   it('is watched by a thread that does not keep the process alive', () => {
     const program = `
       import { simulate } from '${LIBRARY}';
-      const { scenario } = await simulate('first', { clients: { alice: () => undefined } });
-      console.log(scenario);`;
+      const { scenario, verdict } = await simulate('first', { seed: 1, clients: { alice: () => undefined } });
+      console.log(scenario, verdict);`;
     const { stdout, status } = spawnSync(process.execPath, ['--input-type=module', '--eval', program], {
       encoding: 'utf8',
     });
-    expect([stdout, status]).toEqual(['first\n', 0]);
+    expect([stdout, status]).toEqual(['first failed\n', 0]);
   });
 });
