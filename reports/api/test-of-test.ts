@@ -97,7 +97,7 @@ export class TestOfTest {
 async function sabotage({ repeat }: SeenRun, first: SeenRun, basis: SabotageBasis): Promise<TestVerdict> {
   const make = (control: Control) => repeat(({ plain }) => ({ ...plain, plan: { ...plain.plan, control } }));
   const trials = await trySabotages(basis, make, true);
-  if (!noticesNothing(trials, basis.reliance))
+  if (!noticesNothing(trials, basis))
     return { lines: noticedTexts(trials, basis.parts), doubts: doubtsOf(trials, basis) };
   // Leftover state, such as a store that refuses old tokens, may hide a sabotage and change only the step count.
   if ((await repeated(first, 'run')).work.amount !== first.amount) return { lines: [NOT_REPEATABLE] };

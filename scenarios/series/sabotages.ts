@@ -6,6 +6,7 @@
 import { isBuiltIn } from '../../sim/checkers/promise-names.ts';
 import type { Control } from '../../sim/plan/plan.ts';
 import type { PartOutcome } from '../../sim/trace/outcome.ts';
+import { testsExclusion } from './control-rules.ts';
 import type { Reliance } from './work.ts';
 
 type Parts = readonly PartOutcome[];
@@ -160,8 +161,11 @@ export const mayNoticeNothing = (reliance: readonly Reliance[]): boolean =>
   reliance.includes('timeouts') || reliance.includes('progress');
 
 /**
- * Whether the test has passed in every run with a deliberate defect, and so cannot fail. A test of a timeout is exempt:
- * it is right to pass, because its code has to be on time whatever ZooKeeper does. So is one that says `testsProgress`.
+ * Whether the test has passed in every run with a deliberate defect, and so cannot fail. A test of a timeout is exempt,
+ * because its code has to be on time whatever ZooKeeper does, and so is one that says `testsProgress`. Nor does a test
+ * need a sabotage if its clients were seen to compete for a section: each sabotage may stop them before they get there.
  */
-export const noticesNothing = (trials: readonly Trial[], reliance: readonly Reliance[]): boolean =>
-  !mayNoticeNothing(reliance) && trials.every(({ noticedBy }) => noticedBy?.length === 0);
+export const noticesNothing = (trials: readonly Trial[], { parts, reliance }: SabotageBasis): boolean =>
+  !mayNoticeNothing(reliance) &&
+  !testsExclusion(parts) &&
+  trials.every(({ noticedBy }) => noticedBy?.length === 0);

@@ -74,7 +74,9 @@ async function findWrong(recipe: Recipe): Promise<void> {
 
 async function tryRight(name: string, clients: Clients, play: Play): Promise<void> {
   const property = fc.asyncProperty(runsOf(clients), async (run) => void (await play(run)));
-  const failure = await fc.assert(property, { numRuns: Number(count), seed: seedOf(name), endOnFailure: true }).catch(String);
+  const failure = await fc
+    .assert(property, { numRuns: Number(count), seed: seedOf(name), endOnFailure: true })
+    .catch(String);
   rightPrograms++;
   if (failure === undefined) return print(name, `right: green in ${count} runs`);
   accused++;

@@ -61,7 +61,9 @@ async function inJavaScript(file: string, seed: number): Promise<Trial> {
     return pass;
   });
   // A property that has only left something untested throws, and has not found the bug.
-  const details = await fc.check(holds, { numRuns: Number(values.runs), seed, endOnFailure: true }).catch(() => undefined);
+  const details = await fc
+    .check(holds, { numRuns: Number(values.runs), seed, endOnFailure: true })
+    .catch(() => undefined);
   return { failedIn: details?.failed ? details.numRuns : undefined, drawn, faults };
 }
 

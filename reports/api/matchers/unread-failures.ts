@@ -65,7 +65,8 @@ export class UnreadFailures {
       .map(({ name }) => name);
     const missing = 'No assertion has looked at this. Is `expect(result).toKeepEveryPromise()` missing?';
     const isMissed = this.#reasons.some((one) => one.outcome === 'failed' && isExpectation(one));
-    if (names.length === 0) return isMissed ? `${missing} If you expect the miss, use not.toMeetEveryExpectation.` : missing;
+    if (names.length === 0)
+      return isMissed ? `${missing} If you expect the miss, use not.toMeetEveryExpectation.` : missing;
     const list = names.map((name) => `'${name}'`).join(', ');
     return `${missing} If you expect the failure, use toBreakPromise, or give \`simulate\` the option { mayBreak: ${names.length > 1 ? `[${list}]` : list} }.`;
   }

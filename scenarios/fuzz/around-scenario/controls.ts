@@ -43,13 +43,14 @@ async function abilityToFail(
   // Sabotages (runs that break a feature on purpose) are skipped with TLS, as they cannot change encrypted requests.
   if (reliance === undefined || hasFailure(parts) || plain.plan.clients.some(({ java }) => java?.tls))
     return (await noCheckCanFail(parts, plain, make)) ? { cannotFail: true } : {};
-  const sabotages = await trySabotages({ ...sum, reliance }, (control) =>
+  const basis = { ...sum, reliance };
+  const sabotages = await trySabotages(basis, (control) =>
     make({ ...plain, plan: { ...plain.plan, control } }),
   );
   // A test without checks may have failed in those runs only because it crashed. So it is also run without locks.
   const hasWorkingChecks = statedChecks(parts).length > 0 && isProven(parts, sabotages);
   if (!hasWorkingChecks && (await noCheckCanFail(parts, plain, make))) return { sabotages, cannotFail: true };
-  return { sabotages, ...(noticesNothing(sabotages, reliance) && { noticesNothing: true }) };
+  return { sabotages, ...(noticesNothing(sabotages, basis) && { noticesNothing: true }) };
 }
 
 /** Caches the results of `make` by what the run breaks on purpose. All calls must be for the same plan and seed. */

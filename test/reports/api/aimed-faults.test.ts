@@ -106,7 +106,9 @@ describe('the runs around right code', async () => {
 
   it('are the same as scenario files', async () => {
     for (const { plan, seed, result } of runs.slice(0, 12))
-      expect((await simulateOnce(planOf(writeScenario(plan)), { seed, clients })).faults).toEqual(result.faults);
+      expect((await simulateOnce(planOf(writeScenario(plan)), { seed, clients })).faults).toEqual(
+        result.faults,
+      );
   });
 
   it('are the same when the arbitrary is used again', async () => {

@@ -105,10 +105,7 @@ const withSecondDeadline: ClientFunction = async (_, { within, sleep, report }) 
 function property(code: ClientFunction, options: Partial<SimulateCodeOptions> = {}): Promise<void> {
   const clients = { alice: code, bob: code };
   const holds = fc.asyncProperty(faultsAround(PLAN, clients), async ({ plan, seed }) => {
-    const { verdict } = await simulate(
-      { ...plan, timeline: PLAN.timeline },
-      { seed, clients, ...options },
-    );
+    const { verdict } = await simulate({ ...plan, timeline: PLAN.timeline }, { seed, clients, ...options });
     expect(verdict).toBe('kept');
   });
   return fc.assert(holds, { numRuns: 2, seed: 1, endOnFailure: true });
@@ -188,7 +185,10 @@ it.each([
 ])(
   'a single run of a leader and its standby with %s has its outcome',
   async (_, section, controls, outcome) => {
-    const result = await simulate(PLAN, { controls, clients: { alice: leads(section), bob: leads(section) } });
+    const result = await simulate(PLAN, {
+      controls,
+      clients: { alice: leads(section), bob: leads(section) },
+    });
     expect(result.outcome).toBe(outcome);
     expect(result.promises.some(({ notTested }) => notTested !== undefined)).toBe(outcome === 'notTested');
   },

@@ -360,7 +360,11 @@ describe('the evidence of a check of the user', () => {
   const evidenceOf = async (end: (zk: ZooKeeper) => unknown, timeline = ''): Promise<string> => {
     const alice: ClientFunction = (zk) => zk.create('/a', null).then(() => end(zk));
     const endChecks = { 'no znode is left': () => '/a is left' };
-    const result = await simulate(planWith(timeline), { clients: { alice }, endChecks, mayBreak: 'code-survives' });
+    const result = await simulate(planWith(timeline), {
+      clients: { alice },
+      endChecks,
+      mayBreak: 'code-survives',
+    });
     return matchers.toKeepPromise.call({ folder: newFolder() }, result, 'no znode is left').message();
   };
 
@@ -392,7 +396,9 @@ it('swapped letters in the name of a client are refused, and a similar name gets
   const warning = new Promise<Error>((resolve) => {
     process.once('warning', resolve);
   });
-  const plan = planOf('{ ensemble: { servers: 1 }, clients: { bob: { does: [{ create: /a }] } }, duration: 3s }');
+  const plan = planOf(
+    '{ ensemble: { servers: 1 }, clients: { bob: { does: [{ at: 2s, create: /a }] } }, duration: 3s }',
+  );
   await simulate(plan, { clients: { rob: (zk) => zk.sync('/') } });
   expect((await warning).message).toContain('no client `rob`; did you mean `bob`?');
 });

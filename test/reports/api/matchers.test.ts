@@ -156,7 +156,9 @@ describe('a plan that does not come from a file', () => {
   );
 
   it('is not saved if nothing fails', () => {
-    expect(matchers.toKeepEveryPromise.call({ folder }, simulate(plan, { seed: 1 })).pass).toBe(true);
+    expect(
+      matchers.toKeepEveryPromise.call({ folder }, simulate(plan, { seed: 1, release: 'repaired' })).pass,
+    ).toBe(true);
     expect(savedFiles()).toEqual([]);
   });
 });

@@ -9,7 +9,7 @@ describe('simulate', () => {
   it('returns the object that `--json` prints, with the given name, the seed, the build and the elapsed time', () => {
     const result = simulate('minority-partition', { seed: 3 });
     const { wallMs } = result;
-    const expected = runSimulation(libraryPlan('minority-partition'), '3');
+    const expected = runSimulation({ ...libraryPlan('minority-partition'), release: '3.9.7' }, '3');
     expect(result).toEqual({ ...expected, scenario: 'minority-partition', build: BUILD_ID, wallMs });
     expect(wallMs).toBeGreaterThan(0);
   });

@@ -10,6 +10,7 @@ import {
   type RunResult,
   withOwnLibrary,
   ZooKeeper,
+  simulate,
 } from '../../../reports/api/index.ts';
 import { originOf } from '../../../reports/api/origin.ts';
 import { asTimeline } from '../../../sim/plan/chain.ts';
@@ -154,7 +155,7 @@ describe('a run with code', () => {
     const result = await run(3);
     const plan = originOf(result)?.plan;
     if (plan === undefined) throw new Error('the result has no origin');
-    const repeated = simulateOnce(plan, { seed: 3 });
+    const repeated = simulate(plan, { seed: 3 });
     // Only the code knows of its timers.
     expect({ ...repeated, wallMs: 0 }).toEqual({ ...result, waiting: [], wallMs: 0 });
   });
@@ -222,7 +223,9 @@ describe('code that cannot continue', () => {
       const zk = new ZooKeeper({ connect: connectString, timeout: 4000 });
       await new Promise((resolve) => Object.assign(zk, { emit: resolve }).init({}));
     });
-    expect((await simulateOnce(PLAN, { clients: { alice } })).promises.filter(({ kept }) => !kept)).toEqual([]);
+    expect((await simulateOnce(PLAN, { clients: { alice } })).promises.filter(({ kept }) => !kept)).toEqual(
+      [],
+    );
   });
 
   it('stops the run if a Promise of its own waits for work outside, after it has used ZooKeeper', async () => {
@@ -342,7 +345,7 @@ describe('an AbortSignal', () => {
     let calls = 0;
     await expect(simulateOnce(PLAN, { clients: { alice: () => calls++ }, signal })).rejects.toBe(reason);
     expect(calls).toBe(0);
-    expect(() => simulateOnce(PLAN, { signal })).toThrow(reason);
+    expect(() => simulate(PLAN, { signal })).toThrow(reason);
   });
 });
 

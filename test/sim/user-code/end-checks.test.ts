@@ -64,9 +64,9 @@ it('a check that fails has evidence, and its failure file repeats the verdict wi
   );
   const file = defined(/saved {2}(.*)/.exec(text)?.[1], 'a failure file');
   expect(simulate(file)).toMatchObject({ verdict: 'broken', fingerprint: result.fingerprint });
-  expect((await simulateOnce(file, { clients: { alice }, endChecks: { end: () => undefined } })).verdict).toBe(
-    'kept',
-  );
+  expect(
+    (await simulateOnce(file, { clients: { alice }, endChecks: { end: () => undefined } })).verdict,
+  ).toBe('kept');
 });
 
 it.each<[string, () => unknown]>([
@@ -86,7 +86,11 @@ it('the outcome is unknown if no quorum is left', async () => {
 
 it('a check needs a name of its own, and `clients`', () => {
   const check = (): undefined => undefined;
-  expect(() => simulateOnce(PLAN, { clients: {}, endChecks: { liveness: check } })).toThrow('another promise');
-  expect(() => simulateOnce(PLAN, { clients: {}, checks: { a: check }, endChecks: { a: check } })).toThrow('`a`');
-  expect(() => simulateOnce(PLAN, { endChecks: { a: check } } as object)).toThrow('`clients: {}`');
+  expect(() => simulateOnce(PLAN, { clients: {}, endChecks: { liveness: check } })).toThrow(
+    'another promise',
+  );
+  expect(() => simulateOnce(PLAN, { clients: {}, checks: { a: check }, endChecks: { a: check } })).toThrow(
+    '`a`',
+  );
+  expect(() => simulate(PLAN, { endChecks: { a: check } } as object)).toThrow('`clients: {}`');
 });

@@ -123,7 +123,9 @@ describe('several sessions of one process through sockets', () => {
     const holds = fc.asyncProperty(
       faultsAround({ ...BASE_PLAN, durationMs: 20_000 }, { alice }),
       async ({ plan, seed }) => {
-        expect(await simulate(plan, { seed, clients: { alice, bob }, testsProgress: true })).toKeepEveryPromise();
+        expect(
+          await simulate(plan, { seed, clients: { alice, bob }, testsProgress: true }),
+        ).toKeepEveryPromise();
       },
     );
     await fc.assert(holds, { numRuns: 5, endOnFailure: true });

@@ -1,4 +1,9 @@
-import { type RunPlan, type RunResult, simulate, type SimulateCodeOptions } from '../../../reports/api/index.ts';
+import {
+  type RunPlan,
+  type RunResult,
+  simulate,
+  type SimulateCodeOptions,
+} from '../../../reports/api/index.ts';
 
 /**
  * For tests of the runtime and of reports, whose clients are no sound tests themselves. It runs their code exactly once,

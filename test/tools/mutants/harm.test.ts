@@ -19,13 +19,15 @@ it('each held-out mutant misses an expectation of its scenario, which passes wit
   const { mutation, NO_MUTANT } = load('./dist/test/tools/mutants/switch.js') as typeof Switch;
   const run = (name: string, active: number) => {
     mutation.active = active;
-    return simulate(join(folder, 'harm', `${name}.yaml`), { seed: 1 });
+    return simulate(join(folder, 'harm', `${name}.yaml`), { seed: 1, release: 'repaired' });
   };
 
   // The results have no names, so that a failure does not give the mutants away.
   const results = mutants.map(({ name }, at) => ({
     without: run(name, NO_MUTANT).outcome,
-    isHarmful: run(name, at).expectations.some(({ met }) => !met),
+    isHarmful: run(name, at).outcomes.some(
+      ({ kind, outcome }) => kind === 'expectation' && outcome === 'failed',
+    ),
   }));
 
   expect(results).toEqual(mutants.map(() => ({ without: 'held', isHarmful: true })));

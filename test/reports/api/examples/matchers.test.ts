@@ -15,6 +15,7 @@ it.each(['a', 'b', 'c'])('keeps what it has committed while a link flaps, with s
 });
 
 it('diverges on ZooKeeper 3.3.3, but not on the newest release', () => {
-  expect(simulate('ZOOKEEPER-1154', { release: '3.3.3' })).toBreakPromise('committed-logs-agree');
+  const mayBreak = ['one-leader-per-epoch', 'servers-equal'];
+  expect(simulate('ZOOKEEPER-1154', { release: '3.3.3', mayBreak })).toBreakPromise('committed-logs-agree');
   expect(simulate('ZOOKEEPER-1154', { release: '3.9.7' })).not.toBreakPromise('committed-logs-agree');
 });

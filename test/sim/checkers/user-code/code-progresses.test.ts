@@ -388,7 +388,9 @@ describe('code-progresses', () => {
     const result = await run(clients, faults);
     expect(result.outcome).not.toBe('failed');
     expect(result.waiting?.[0]).toMatchObject({ client: 'alice', suspicion: { rule } });
-    expect(simulate(originOf(result)?.plan ?? expect.unreachable(), { seed: 1 }).outcome).toBe(result.outcome);
+    expect(simulate(originOf(result)?.plan ?? expect.unreachable(), { seed: 1 }).outcome).toBe(
+      result.outcome,
+    );
   });
 
   it('suspects no wait that `mayWait` allows', async () => {

@@ -6,7 +6,9 @@ import { withCode } from '../../../../sim/user-code/code-plan.ts';
 import { runCode } from '../../../../sim/user-code/code-run.ts';
 import { planOf } from '../plans.ts';
 
-const PLAN = planOf('ensemble: { servers: 1 }\nclients: { alice: {} }\ntimeline: [{ at: 7s, pause: zk1, for: 1ms }]\nduration: 8s');
+const PLAN = planOf(
+  'ensemble: { servers: 1 }\nclients: { alice: {} }\ntimeline: [{ at: 7s, pause: zk1, for: 1ms }]\nduration: 8s',
+);
 
 /** Ends the run at its first warning. */
 async function firstWarningOf(alice: ClientFunction): Promise<unknown> {

@@ -5,6 +5,7 @@ import {
   type RunResult,
   withOwnLibrary,
   ZooKeeper,
+  simulate,
 } from '../../../../reports/api/index.ts';
 import { originOf } from '../../../../reports/api/origin.ts';
 import { writeScenario } from '../../../../scenarios/format/scenario.ts';
@@ -135,7 +136,10 @@ describe('several sessions of one process', () => {
     expect(brokenIn(result)).toEqual([]);
     expect(seen).toEqual({ losses, ephemerals });
     const saved = planOfFile(writeScenario(originOf(result)?.plan ?? expect.unreachable()));
-    expect(simulateOnce(saved, { seed: 1 }).fingerprint).toBe(result.fingerprint);
+    expect(simulate(saved, { seed: 1 })).toMatchObject({
+      verdict: result.verdict,
+      fingerprint: result.fingerprint,
+    });
   });
 
   it('can all be opened by the service itself, with the address that it has in production', async () => {

@@ -13,6 +13,7 @@ import {
   type RunResult,
   withOwnLibrary,
   writeScenario,
+  simulate,
 } from '../../../../reports/api/index.ts';
 import { loadText as loadLines } from '../../../../reports/text/load-text.ts';
 import { originOf } from '../../../../reports/api/origin.ts';
@@ -243,7 +244,10 @@ describe('a run with a service that brings its own library', () => {
     const loaded = loadText('saved.yaml', writeScenario(plan));
     if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
     for (const saved of [plan, loaded.plan])
-      expect(simulateOnce(saved, { seed: 3 }).fingerprint).toBe(result.fingerprint);
+      expect(simulate(saved, { seed: 3 })).toMatchObject({
+        verdict: result.verdict,
+        fingerprint: result.fingerprint,
+      });
   });
 
   it('opens another session when the last one has expired', async () => {
