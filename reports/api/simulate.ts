@@ -18,6 +18,7 @@ import { furtherSeeds } from '../../scenarios/series/further-seeds.ts';
 import { drive } from '../../scenarios/io/drive-search.ts';
 import { FORGOTTEN_AWAIT, ORIGIN, type RunOrigin } from './origin.ts';
 import { givenPlan, planAt, ScenarioError } from './plans.ts';
+import { addToSample } from './properties/samples.ts';
 import { type EndedRun, type LoneRun, rerun, runAlone, runInProperty, sourceOf } from './run-clients.ts';
 import { endOfTest, type TestEnd } from './test-end.ts';
 import { checkMayBreak, checkOptions, warnOnce } from './warnings.ts';
@@ -241,11 +242,13 @@ const stamped = (result: RunResult, { origin, startedMs }: RequestedRun): RunRes
 function finished(raw: RunResult, request: RequestedRun, source?: EndedRun['source']): RunResult {
   const { plan, doubts } = request.origin;
   const { isStrict } = request;
-  const attempt = drawOf(plan)?.attempt;
+  const draw = drawOf(plan);
+  const attempt = draw?.attempt;
   if (attempt?.rerun !== undefined) return raw;
   const property = attempt?.property;
   const hasDoubts = doubts.size > 0 || raw.waiting?.some(({ suspicion }) => suspicion !== undefined);
-  const result = { ...judged(raw, { isOneOfMany: property !== undefined, isStrict, hasDoubts }) };
+  const result = { ...judged(raw, { isOneOfMany: draw !== undefined, isStrict, hasDoubts }) };
+  if (draw !== undefined && property === undefined) addToSample(draw, raw, request.end);
   const unread = new UnreadFailures(result, plan, request.mayBreak);
   // The origin is not enumerable, so that the result equals one that was printed as JSON and read again.
   const origin = { value: { ...request.origin, result, unread } };
@@ -257,7 +260,7 @@ function finished(raw: RunResult, request: RequestedRun, source?: EndedRun['sour
     attempt.result = result;
     if (!unread.isEmpty) attempt.red?.push(result);
   } else if (!unread.isEmpty) {
-    unread.onRead = request.end.failWith(() => unreadText(result));
+    unread.onRead = request.end.failWith(unreadText(result));
     return Object.defineProperty(unread.watched(result), ORIGIN, origin);
   }
   return result;

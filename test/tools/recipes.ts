@@ -73,14 +73,17 @@ async function findWrong(recipe: Recipe): Promise<void> {
 }
 
 async function tryRight(name: string, clients: Clients, play: Play): Promise<void> {
-  const property = fc.asyncProperty(runsOf(clients), async (run) => void (await play(run)));
+  const property = fc.asyncProperty(runsOf(clients), async (run) => (await play(run)).verdict === 'kept');
   const failure = await fc
     .assert(property, { numRuns: Number(count), seed: seedOf(name), endOnFailure: true })
     .catch(String);
   rightPrograms++;
-  if (failure === undefined) return print(name, `right: green in ${count} runs`);
-  accused++;
-  print(name, `right: RED\n${failure}`, true);
+  if (failure !== undefined) accused++;
+  print(
+    name,
+    failure === undefined ? `right: green in ${count} runs` : `right: RED\n${failure}`,
+    failure !== undefined,
+  );
 }
 
 if (values.right !== true) for (const recipe of recipes) await findWrong(recipe);

@@ -56,9 +56,11 @@ export function failureText(result: RunResult, test: RunningTest): string {
   return [...doubts, ...linesOf(findings), reproduction(result, test, first?.name)].join('\n');
 }
 
-/** The message for a red run at which no assertion has looked. */
-export const unreadText = (result: RunResult): string =>
-  `${explain(result)}\n${originOf(result)?.unread.advice}`;
+/** Gives the message for a red run at which no assertion has looked. It may be called when another test runs. */
+export function unreadText(result: RunResult): () => string {
+  const { testPath, currentTestName } = runningTest();
+  return () => `${failureText(result, { testPath, currentTestName })}\n${originOf(result)?.unread.advice}`;
+}
 
 const waitingLines = ({ waiting = [] }: RunResult): readonly string[] =>
   waiting.map((client) => printableLines(waitingText(client)).replace(/^/gm, '  '));

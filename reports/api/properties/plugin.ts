@@ -104,7 +104,7 @@ function plugin(): fc.PluginInstance<unknown> {
 /** Fails a property whose test has ignored a red run, as a matcher would have done. */
 function unreadFailure({ red = [] }: PropertyRun): fc.PropertyFailure | null {
   const result = red.find((one) => originOf(one)?.unread.isEmpty === false);
-  return result === undefined ? null : { error: new Error(unreadText(result)) };
+  return result === undefined ? null : { error: new Error(unreadText(result)()) };
 }
 
 const OWN_ASSERTION: PartOutcome = { kind: 'expectation', name: 'the property', ...failed('it has thrown') };

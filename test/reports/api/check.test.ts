@@ -78,7 +78,9 @@ describe('check', () => {
         zk.on('connecting', () => process.exit(1));
         await sleep(delay);
         const tryLock = () =>
-          zk.create('/lock', '', constants.ZOO_EPHEMERAL).catch((error: Error) => parseInt(error.message));
+          zk
+            .create('/lock', '', constants.ZOO_EPHEMERAL)
+            .catch((error: unknown) => parseInt((error as Error).message));
         let answer;
         while ((answer = await tryLock()) === constants.ZNODEEXISTS) await sleep('500ms');
         if (answer !== '/lock') process.exit(1);

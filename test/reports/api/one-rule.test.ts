@@ -195,6 +195,23 @@ describe('a lone run that is red', () => {
   });
 });
 
+it('the runs of `fc.sample` test a check if one of them does', async () => {
+  const sampled = (firstWithDeadline: number) =>
+    failureAtEndOf(async () => {
+      const runs = fc.sample(faultsAround(planWith(), { one: withoutLock }), { numRuns: 2, seed: 1 });
+      for (const [number, { plan, seed }] of runs.entries()) {
+        const one: ClientFunction = async (_, { within, sleep, report }) => {
+          if (number >= firstWithDeadline) within('1s', 'x');
+          await sleep('1ms');
+          report('x');
+        };
+        expect((await simulate({ ...plan, timeline: [] }, { seed, clients: { one } })).verdict).toBe('kept');
+      }
+    });
+  expect(await sampled(2)).toContain('no client set a deadline');
+  expect(await sampled(1)).toBeUndefined();
+});
+
 it('a test that ends before its run lacks an `await`', async () => {
   let running: Promise<RunResult> | undefined;
   const one: ClientFunction = (zk) => zk.sync('/');

@@ -2,14 +2,13 @@ import { describe, expect, it, vi } from 'vitest';
 import { planAt, ScenarioError, simulate } from '../../../reports/api/index.ts';
 import { BUILD_ID } from '../../../scenarios/io/build-id.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
-import { libraryPlan } from '../../support/scenarios/library-plan.ts';
 import { ensembleOf, runPlan, serverSpecs } from '../../support/sim/plans.ts';
 
 describe('simulate', () => {
   it('returns the object that `--json` prints, with the given name, the seed, the build and the elapsed time', () => {
     const result = simulate('minority-partition', { seed: 3 });
     const { wallMs } = result;
-    const expected = runSimulation({ ...libraryPlan('minority-partition'), release: '3.9.7' }, '3');
+    const expected = runSimulation(planAt('minority-partition'), '3');
     expect(result).toEqual({ ...expected, scenario: 'minority-partition', build: BUILD_ID, wallMs });
     expect(wallMs).toBeGreaterThan(0);
   });

@@ -106,7 +106,7 @@ describe('a test of progress alone', () => {
   });
 
   it('still fails for a bug', async () => {
-    const test = retrying(() => JSON.parse('{') as void);
+    const test = retrying(() => void JSON.parse('{'));
     await expect(property(test, { testsProgress: true })).rejects.toThrow('code-survives');
   });
 });

@@ -11,6 +11,6 @@ import {
  */
 export const simulateOnce = (scenario: RunPlan | string, options: SimulateCodeOptions): Promise<RunResult> =>
   simulate(scenario, { controls: false, ...options }).then((result) => {
-    void result.verdict;
+    Reflect.get(result, 'verdict');
     return result;
   });

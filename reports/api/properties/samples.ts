@@ -1,0 +1,20 @@
+/** Sums the drawn runs that Zabsim's plugin does not see: those of `fc.sample`, and of another copy of fast-check. */
+import { Series } from '../../../scenarios/series/series.ts';
+import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
+import type { RunResult } from '../../../sim/trace/result.ts';
+import { untestedLines } from '../../text/outcome-text.ts';
+import type { Draw } from '../matchers/property.ts';
+import { runningTest } from '../matchers/reproduction.ts';
+import type { TestEnd } from '../test-end.ts';
+
+/** The runs of each test and arbitrary. `withdraw` takes back the failure for what they have not tested so far. */
+const SAMPLES = new Map<string, { readonly series: Series; withdraw?: () => void }>();
+
+export function addToSample({ arbitrary }: Draw, result: RunResult, end: TestEnd): void {
+  const key = `${arbitrary} ${runningTest().currentTestName}`;
+  const sample = getOrAdd(SAMPLES, key, () => ({ series: new Series() }));
+  sample.series.add(result);
+  sample.withdraw?.();
+  const { untested, notShown } = sample.series.verdict;
+  if (notShown) sample.withdraw = end.failWith(() => untestedLines(untested).join('\n'));
+}
