@@ -4,7 +4,6 @@ import type { DefectExplanation, ReportedFailure } from '../../scenarios/fuzz/ca
 import { coverageLabel } from './coverage-text.ts';
 import { campaignOutcome, countedOf, neverTestedIn } from '../../scenarios/fuzz/kinds/verdict.ts';
 import { counted, duration, grouped, listed } from '../../sim/kernel/numbers.ts';
-import { bySeverity } from '../../sim/catalogues/harm.ts';
 import { addedKindsTexts, idlePromisesTexts, witnessesOf } from './added-faults-text.ts';
 import type { TextStyle } from './colours.ts';
 import { joinLines, printable, wrap } from './display-width.ts';
@@ -26,7 +25,6 @@ import { suspectsText } from './java-evidence-text.ts';
 import { usable } from './layout.ts';
 import { noteLines, regressionNotes } from './regression-notes.ts';
 import { BROKEN, KEPT, UNKNOWN, WARNING } from './outcome-text.ts';
-import { fuzzCommand } from './reproduce.ts';
 import { releaseOfCampaign } from './tested-release.ts';
 import { UNWRAPPED } from './znode-history-text.ts';
 import type { ShownCampaign } from './shown-campaign.ts';
@@ -61,7 +59,7 @@ export function fuzzText(report: ShownCampaign, given: TextStyle): string {
   ]);
   const findings = isPlainPass ? [passOf(report)] : found;
   const lines = findingsLines(findings, style, Math.max(MIN_LINES, SCREEN_LINES - end.length - 1));
-  return joinLines(paragraphs([answer, lines, behaviour, linesForOldTests(report), end]));
+  return joinLines(paragraphs([answer, lines, behaviour, end]));
 }
 
 /** The first line of `fuzzText`. For a campaign without findings, this is its verdict. */
@@ -81,15 +79,6 @@ const releaseLines = (report: ShownCampaign, { columns }: TextStyle): string[] =
   report.real === undefined && report.runs > 0 && failuresOf(countedOf(report)).length === 0
     ? wrap(`Tested on ${releaseOfCampaign(report)} (--release).`, columns)
     : [];
-
-/** Lines for tests that use the Zabsim.java of 0.3.0, known by its class path. It finds failed runs only by them. */
-function linesForOldTests(report: ShownCampaign): readonly string[] {
-  if (!/^@.*\bclass-path\.txt$/s.test(report.around?.classPath ?? '')) return [];
-  const { failures, troubles } = countedOf(report);
-  return [...failures.toSorted(bySeverity), ...troubles].map(
-    ({ index }) => `    Without the file: ${fuzzCommand({ ...report, index })}`,
-  );
-}
 
 const passOf = (report: ShownCampaign): Finding => ({
   kind: 'held',

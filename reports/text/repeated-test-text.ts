@@ -2,14 +2,13 @@
 import { type Course, hasStruck, sameFailureIn } from '../../scenarios/explain/replay/recording.ts';
 import type { RecordedPlan } from '../../sim/plan/plan.ts';
 import type { RunResult } from '../../sim/trace/result.ts';
-import { cannotTellText, comparedText, notStruckText } from './replay-text.ts';
+import { comparedText, notStruckText } from './replay-text.ts';
 
-/** What is known of the recorded run. A value to repeat a run that 0.6.0 or earlier printed lacks these fields. */
+/** What is known of the recorded run. */
 export type Recording = Partial<Pick<RecordedPlan, 'fingerprint' | 'promise' | 'rule' | 'struck' | 'build'>>;
 
 /** The message for a test that has failed in the repeated run. It says whether the failure is the recorded one. */
 export function failedAgainText(recorded: Recording, result: RunResult): string {
-  if (recorded.fingerprint === undefined) return `Zabsim ${cannotTellText('this value')}.`;
   const compared = comparedText(result.fingerprint, recorded);
   // Without a recorded promise, the test had failed over an assertion of its own.
   const isSameRule = recorded.promise === undefined || sameFailureIn(result, recorded) !== undefined;

@@ -2,7 +2,6 @@
  * ZABSIM_REPEAT holds a generated run as one word, the token, so that the log of a test is enough to repeat the run.
  * The token contains the faults and not fast-check's seed, so it means the same run after an edit of the test.
  */
-import { inflateSync } from 'node:zlib';
 import { failuresOfRun, recordingOf } from '../../../scenarios/explain/replay/recording.ts';
 import {
   addedEntries,
@@ -51,31 +50,12 @@ export const tokenOfTest = (plan: RunPlan, result: RunResult): string =>
 export function givenToken(): Token | undefined {
   const { [REPEAT]: given = '' } = process.env;
   try {
-    if (isToken(given)) return readToken(given);
-    return given.startsWith(OLD_PREFIX) ? readOldValue(given) : undefined;
+    return isToken(given) ? readToken(given) : undefined;
   } catch (error) {
-    if (error instanceof UsageError || given.startsWith(OLD_PREFIX))
+    if (error instanceof UsageError)
       throw new ScenarioError(`${REPEAT} is incomplete or changed: copy the whole command from the log`);
     throw error;
   }
-}
-
-const OLD_PREFIX = 'run:';
-
-/** `drawn` is a whole scenario, or the entries that are added to the timeline of one. */
-type OldValue = readonly [
-  arbitrary: string,
-  seed: string,
-  drawn: string | readonly string[],
-  others?: Token['others'],
-];
-
-/** 0.6.0 and earlier releases printed this form, which has no fingerprint. zlib's checksum shows if it is whole. */
-function readOldValue(value: string): Token {
-  const json = inflateSync(Buffer.from(value.slice(OLD_PREFIX.length), 'base64url')).toString();
-  const [test, seed, drawn, others] = JSON.parse(json) as OldValue;
-  const inputs = typeof drawn === 'string' ? { text: drawn } : { added: drawn };
-  return { test, ...inputs, others, recorded: { seed, version: '0.6.0' } };
 }
 
 /** The plan of a token. `around` is the scenario of the arbitrary, if the arbitrary draws only faults. */

@@ -25,10 +25,9 @@ import { endOfTest } from '../test-end.ts';
 import { applyVerdict, type Repeat, TestOfTest, type TestVerdict } from '../test-of-test.ts';
 import { DRAWS } from './property-runs.ts';
 import { searchPlugin } from './search-plugin.ts';
-import { courseOf, hasStruck } from '../../../scenarios/explain/replay/recording.ts';
+import { courseOf } from '../../../scenarios/explain/replay/recording.ts';
 import { printable } from '../../text/display-width.ts';
 import { passedRepeatText } from '../../text/repeated-test-text.ts';
-import { cannotTellText } from '../../text/replay-text.ts';
 import type { Repeated } from './repeated-first.ts';
 
 let isInstalled = false;
@@ -82,7 +81,8 @@ function plugin(): fc.PluginInstance<unknown> {
         const failure = ofTest ?? unreadFailure(attempt);
         if (repeated === undefined) return failure;
         // Skip all further runs if the repeated run has failed, because fast-check would shrink its other arguments.
-        isOver = failure !== null || !needsUsualRuns(draw, repeated);
+        isOver = failure !== null;
+        if (!isOver) tellPassedRepeat(draw, repeated);
         return failure;
       };
       const ended = run(values);
@@ -169,17 +169,11 @@ function useRepeat(): void {
   for (const withdraw of unusedRepeats.splice(0)) withdraw();
 }
 
-/** Prints what the pass of the repeated run means, and returns whether the property should go on with new runs. */
-function needsUsualRuns({ plan, attempt: { result }, ownFaults }: Draw, { recorded }: Repeated): boolean {
-  const added = { ...plan, timeline: plan.timeline.slice(recorded.struck === undefined ? ownFaults : 0) };
-  const course = result && courseOf(added, result);
-  // A token of Zabsim 0.6.0 or earlier has no fingerprint. If its faults took effect, only its run is made, as then.
-  const isOnlyRun = recorded.fingerprint === undefined && course !== undefined && hasStruck(course, recorded);
-  const text = isOnlyRun
-    ? `The repeated run has passed. Zabsim ${cannotTellText('this value')}.`
-    : passedRepeatText(recorded, course);
-  process.stderr.write(`Zabsim: ${printable(text)}\n`);
-  return !isOnlyRun;
+/** Prints what the pass of the repeated run means. The property then goes on with new runs. */
+function tellPassedRepeat({ plan, attempt: { result } }: Draw, { recorded }: Repeated): void {
+  process.stderr.write(
+    `Zabsim: ${printable(passedRepeatText(recorded, result && courseOf(plan, result)))}\n`,
+  );
 }
 
 const UNUSED_REPEAT = `no property has used ${REPEAT} so far, so new runs were generated. It is for a property with another scenario or other clients`;

@@ -1,4 +1,3 @@
-import { currentShape, shapeOfStoredEvidence } from '../../../sim/evidence/stored-shapes.ts';
 import { UsageError } from '../../io/errors.ts';
 import { lockFile, lockPath } from '../../io/file-lock.ts';
 import type { Files } from '../../io/node-files.ts';
@@ -18,7 +17,7 @@ import {
 import type { CampaignJudge } from './judge.ts';
 import type { CampaignNotice, CampaignOptions } from './options.ts';
 import { EXPLANATION, isOutcome, isRegression } from './outcome-schema.ts';
-import { withCurrentShape, type DefectExplanation, type Regression } from './report.ts';
+import type { DefectExplanation, Regression } from './report.ts';
 import type { CampaignSettings } from './settings.ts';
 import { type CampaignSubject, SUBJECT, subjectOf, isOrigin } from './stored-fields.ts';
 import { joinPath } from '../../io/files.ts';
@@ -197,22 +196,19 @@ export function entryIn(line: string, judge: CampaignJudge): JournalEntry | unde
     const entry: unknown = JSON.parse(line);
     if (!isObject(entry) || ENTRY_CHECKS.get(entry.kind)?.(entry) !== true) return undefined;
     if (entry.kind === 'run' && !isOutcome(entry.outcome, judge)) return undefined;
-    return withCurrentShapes(entry as JournalEntry);
+    return withShapes(entry as JournalEntry);
   } catch {
     return undefined;
   }
 }
 
-/** Translates the failure shapes of Zabsim 0.1.0, so that its failures and new ones fall into the same groups. */
-function withCurrentShapes(entry: JournalEntry): JournalEntry {
-  if (entry.kind === 'saved') return { ...entry, shape: currentShape(entry.shape) };
-  if (entry.kind === 'retried') return { ...entry, failures: entry.failures.map(withCurrentShape) };
+/** Zabsim 0.1.0 stored no shape for a broken promise of a run. Its failures are then grouped by their promise. */
+function withShapes(entry: JournalEntry): JournalEntry {
   if (entry.kind !== 'run' || entry.outcome.broken.length === 0) return entry;
   return { ...entry, outcome: { ...entry.outcome, broken: entry.outcome.broken.map(withShape) } };
 }
 
-/** Gives a broken promise its current shape. Zabsim 0.1.0 stored only the evidence, from which the shape follows. */
 const withShape = (broken: Omit<BrokenPromise, 'shape'> & { readonly shape?: string }): BrokenPromise => ({
   ...broken,
-  shape: currentShape(broken.shape ?? shapeOfStoredEvidence(broken.promise, broken.evidence)),
+  shape: broken.shape ?? broken.promise,
 });

@@ -1,7 +1,6 @@
 import { dirname, join } from 'node:path';
 import { withCurrentRelease } from './settings.ts';
 import { defined } from '../../../protocol/assert.ts';
-import { currentShape } from '../../../sim/evidence/stored-shapes.ts';
 import { listed, sum } from '../../../sim/kernel/numbers.ts';
 import { UsageError } from '../../io/errors.ts';
 import type { Files } from '../../io/node-files.ts';
@@ -18,13 +17,7 @@ import {
   optional,
 } from './json-checks.ts';
 import { isBrokenPromise, isRegression } from './outcome-schema.ts';
-import {
-  isEarlier,
-  runsPerSecond,
-  withCurrentShape,
-  type CampaignReport,
-  type ReportedFailure,
-} from './report.ts';
+import { isEarlier, runsPerSecond, type CampaignReport, type ReportedFailure } from './report.ts';
 import { cycleOf, WHOLE } from './shard.ts';
 import type { CampaignJudge } from './judge.ts';
 import { type Noted, notesOf, SUBJECT } from './stored-fields.ts';
@@ -219,7 +212,7 @@ function mergedRegressions(reports: readonly CampaignReport[]): CampaignReport['
   const earlier = reports
     .flatMap(({ remembered }) => remembered)
     .filter(({ file }) => !newFiles.includes(file));
-  return [...new Map(earlier.map((one) => [one.file, withCurrentShape(one)])).values()];
+  return [...new Map(earlier.map((one) => [one.file, one])).values()];
 }
 
 function mergedCoverage(reports: readonly CampaignReport[]): CampaignReport['coverage'] {
@@ -235,7 +228,6 @@ function mergedFailures(
 ): CampaignReport['failures'] {
   // With the judge, failures that have their own reruns stay apart, so that no shard's reruns replace another's.
   const groups = new FailureGroups<ReportedFailure>(judge);
-  for (const failure of reports.flatMap(({ failures }) => failures))
-    groups.add({ ...failure, shape: currentShape(failure.shape) });
+  for (const failure of reports.flatMap(({ failures }) => failures)) groups.add(failure);
   return groups.sorted();
 }

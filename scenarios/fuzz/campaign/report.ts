@@ -1,6 +1,5 @@
 /** What a campaign has found. The names of the fields are those of `zabsim fuzz --json`, so they never change. */
 import type { Chain } from '../../../sim/trace/chain.ts';
-import { currentShape } from '../../../sim/evidence/stored-shapes.ts';
 import type { Meaning } from '../../../sim/catalogues/harm.ts';
 import type { BrokenBy, PromiseResult } from '../../../sim/trace/result.ts';
 import type { StrategyName } from '../strategies.ts';
@@ -157,10 +156,6 @@ export type NotRun =
 /** Whether an earlier campaign has saved the failure. A run that finds it again gets the file of that campaign. */
 export const isEarlier = ({ file }: InFile, { remembered }: Pick<CampaignReport, 'remembered'>): boolean =>
   remembered.some((old) => old.state === 'failing' && old.file === file);
-
-/** A regression from a journal or a report, with the shape that this build gives to its failure. */
-export const withCurrentShape = (stored: Regression): Regression =>
-  stored.state === 'failing' ? { ...stored, shape: currentShape(stored.shape) } : stored;
 
 export const toTenths = (value: number): number => Math.round(value * 10) / 10;
 

@@ -13,10 +13,6 @@ ensemble: { servers: [zk1, zk2, zk3], tickTime: 500ms }
 clients: { ben: { session: 4s } }
 duration: 3s`;
 
-/** What 0.6.0 has printed for the first property below. */
-const OF_RELEASE_6 =
-  'run:eJxNjcEKwyAQBX_l4XmhCaUXf6QH8SBmQaldg27SluC_l_TU6wzMOHNjng2Z2ZAzB16JxeIA7yxqkWWvD14Ir6zp5HXlFjRXsYiNgzJhDae6BAwMQqplsXChFIKmoFhbjdy7J1The_hYaNuYsInmYiH8VgxD5oD-3tdpenbCknusIhzVwv2HCKEUj2E8HcN_AZIpP-M';
-
 /** Vitest would transform Zabsim, because it is linked and not installed. That takes most of the time. */
 const CONFIG = 'export default { test: { server: { deps: { external: [/dist/] } } } };';
 
@@ -104,11 +100,5 @@ describe.skipIf(process.platform === 'win32')('the log of a failed property in V
     const again = inFreshCheckout(command, { path: '/renamed' });
     expect(again).toContain('This is not the recorded run. The recorded faults did not all take effect');
     expect(again).toMatch(/1 failed \| 1 skipped[^]*create \/renamed got CONNECTIONLOSS/);
-  }, 300_000);
-
-  it('of 0.6.0 has a line that still repeats its run, and cannot tell that it is the same', () => {
-    const [command = ''] = commandsIn(log);
-    const again = inFreshCheckout(command.replace(/=\S+/, `=${OF_RELEASE_6}`));
-    expect(again).toMatch(/cannot tell whether this is the run of the log[^]*Property failed after 1 tests/);
   }, 300_000);
 });

@@ -3,7 +3,6 @@ import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { planAt, runSimulation, VERSION, writeScenario } from '../../../reports/api/index.ts';
 import { fuzzJson, type FuzzJson } from '../../../reports/formats/fuzz-formats.ts';
-import { currentShape } from '../../../sim/evidence/stored-shapes.ts';
 import { filesIn, newFolder, realCommandLine } from '../../support/reports/real-command-line.ts';
 import {
   campaign,
@@ -262,8 +261,7 @@ describe("stored files in UTF-16, as PowerShell's > saves them,", () => {
     async (name) => {
       const { status, stdout } = await zabsim('merge', at(name), '--json');
       const { runs, failures } = JSON.parse(readFileSync(join(STORED, name), 'utf8')) as FuzzJson;
-      const translated = failures.map((failure) => ({ ...failure, shape: currentShape(failure.shape) }));
-      expect(JSON.parse(stdout)).toMatchObject({ runs, failures: translated });
+      expect(JSON.parse(stdout)).toMatchObject({ runs, failures });
       expect(status).toBe(1);
     },
   );

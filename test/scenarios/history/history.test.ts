@@ -11,7 +11,6 @@ import type { PromiseResult, RunResult } from '../../../sim/trace/result.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
 import { byIssue } from '../../support/scenarios/issue-order.ts';
 import { libraryPlan } from '../../support/scenarios/library-plan.ts';
-import { STORED_EVIDENCE } from '../../support/sim/planted/rules.ts';
 import { line, withTables } from '../../support/manual/readme-table.ts';
 import { DISK } from '../../../scenarios/io/files.ts';
 
@@ -136,8 +135,6 @@ describe('a known defect', () => {
         ),
       );
     });
-  /** No run of Zabsim 0.1.0 could fail as these defects do. */
-  const NEVER_STORED = ['ZOOKEEPER-1427', 'ZABSIM-27', 'ZABSIM-34', 'ZABSIM-49', 'ZABSIM-50', 'ZABSIM-51'];
 
   it.each(ISSUES)(
     'breaks the promise that its scenario names, and does the harm that it states: %s',
@@ -153,14 +150,6 @@ describe('a known defect', () => {
   it.each(ISSUES)('has the same shape with every seed: %s', (issue) => {
     const shapes = [...new Set(verdictsOf(issue).flatMap((named) => named?.shape ?? []))];
     expect(shapes).toHaveLength(1);
-  });
-
-  const SINCE_0_7 = /^(ZABSIM-5[4-7]|ZOOKEEPER-(2418|3642|5094))$/;
-  const released = ISSUES.filter((issue) => !SINCE_0_7.test(issue));
-
-  it.each(released)('keeps the shape of the failures that releases have stored: %s', (issue) => {
-    const today = verdictsOf(issue)[0]?.shape;
-    expect(STORED_EVIDENCE.some(({ shape }) => shape === today)).toBe(!NEVER_STORED.includes(issue));
   });
 
   it('has another shape than a defect with other evidence', () => {

@@ -39,7 +39,7 @@ import type { RunRecord } from '../../../text/run-record.ts';
 import { inNewJvm } from '../../../../scenarios/addons/java/servers/repeat.ts';
 import { option } from '../../../text/shell-words.ts';
 import { tokenIn } from '../../../../scenarios/load/tokens.ts';
-import { sameFailureIn, STRICT } from '../../../../scenarios/explain/replay/recording.ts';
+import { sameFailureIn, DOUBT } from '../../../../scenarios/explain/replay/recording.ts';
 import { reportedRound, roundOf } from '../reported-round.ts';
 
 type RealRunOptions = RunOptions & RealOptions;
@@ -77,7 +77,7 @@ export async function replayOnRealServers(
   const token = tokenIn(word);
   if (token === undefined && isCutShort(filesOf(deps), word))
     throw new UsageError(`${word} is not whole: ${CUT_SHORT}`);
-  return runAll(deps, [word], { ...options, isReplay: true, strict: token?.recorded.promise === STRICT });
+  return runAll(deps, [word], { ...options, isReplay: true, strict: token?.recorded.rule === DOUBT });
 }
 
 export async function defectOnRealServers(

@@ -52,15 +52,8 @@ export function jarFor(release: string | undefined, releases: readonly string[])
   const matches = [
     releases.findIndex((one) => exactName(one) === name),
     releases.findIndex((one) => nearestVersion(one) === name),
-    releases.findIndex((one, index) => index > 0 && formerName(one) === name),
   ];
   return matches.find((index) => index >= 0) ?? -1;
-}
-
-/** Zabsim 0.3.0 knew no later releases than these, so a scenario had to upgrade to newer jars under these names. */
-function formerName(release: string): string | undefined {
-  if (compareVersions(release, '3.9.5') > 0) return '3.9.5';
-  return release.startsWith('3.8.') && compareVersions(release, '3.8.6') > 0 ? '3.8.6' : undefined;
 }
 
 /** The settings that the ensemble changes, and that real servers of this release would silently ignore. */

@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import type { Rule } from '../../../../sim/checkers/rule.ts';
 import * as atomicity from '../../../../sim/checkers/promises/atomicity.rules.ts';
 import * as committedLogsAgree from '../../../../sim/checkers/promises/committed-logs-agree.rules.ts';
@@ -76,18 +75,3 @@ export const ALL_RULES: readonly Rule[] = [
   rulesIn(stateDifferences),
   USER_CODE_RULES,
 ].flat();
-
-interface StoredEvidence {
-  readonly promise: string;
-  readonly evidence: readonly string[];
-  readonly shape: string;
-}
-
-/** Evidence in the words of Zabsim 0.1.0, with its shape in this version. The words must never be updated. */
-export const STORED_EVIDENCE: readonly StoredEvidence[] = readFileSync(
-  'test/testdata/stored-evidence.jsonl',
-  'utf8',
-)
-  .trim()
-  .split('\n')
-  .map((line) => JSON.parse(line) as StoredEvidence);

@@ -90,8 +90,7 @@ describe('real servers', () => {
     ['3.19.0', ['3.18.0', '3.19.0'], 1],
     [NEWEST, ['3.19.0', NEWEST], 1],
     [NEWEST, ['3.19.0'], 0],
-    ['3.9.5', ['3.8.4', '3.9.6'], 1],
-    ['3.9.5', ['3.9.6'], -1],
+    ['3.9.5', ['3.8.4', '3.9.6'], -1],
     ['3.9.4', ['3.8.4', '3.9.6'], -1],
   ])('that restart as %s take from %j the jars at %i', (release, jars, index) => {
     expect(jarFor(release, jars)).toBe(index);
