@@ -3,6 +3,8 @@ export interface RunRequest {
   /** The name of a library scenario, or of the scenario whose file content is in `text`. */
   readonly scenario: string;
   readonly text?: string;
+  /** The reader has typed this text in the page, so no file has it. */
+  readonly isEdited?: true;
   readonly seed: string;
   /** The release that servers and clients run instead of the scenario's. */
   readonly release?: string;
@@ -26,3 +28,7 @@ export interface RunRequest {
 
 /** What `zabsim view --watch` tells the page when the file has changed: its run, or why it has none. */
 export type FileChange = { readonly request: RunRequest } | { readonly problems: string };
+
+/** The name under which the page saves the scenario. */
+export const fileNameOf = ({ scenario }: RunRequest): string =>
+  `${scenario.replace(/^.*\/|\.(?:ya?ml|tape)$/g, '')}.yaml`;

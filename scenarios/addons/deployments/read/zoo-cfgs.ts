@@ -30,7 +30,7 @@ export function zooCfgOf(server: DeployedServer, launch: Launch): ZooCfgResult {
     ...launch,
     hasOwnPorts: !usesHostNetwork,
     version: launch.version ?? server.release,
-    jvmFlags: `${server.jvmFlags} ${launch.jvmFlags ?? ''}`,
+    jvmFlags: `${server.flagsForRuns ?? ''} ${launch.jvmFlags ?? ''}`,
   });
   const id = Number(idOf(server));
   if (!read.ok) return read;
