@@ -1,3 +1,4 @@
+import { REPAIRED } from '../../../protocol/release/release.ts';
 import { labelledEvents, evidenceLines } from '../evidence-text.ts';
 import { clockTime } from '../../../sim/kernel/time.ts';
 import { isBroken } from '../../../sim/trace/result.ts';
@@ -55,7 +56,7 @@ export function defectText(runs: DefectRuns, divergence: Divergence | undefined,
     ...withoutLines(runs, style),
     '',
     `${palette.strong(repeatCommand('run', command))}  ${palette.faint('# with the defect')}`,
-    `${palette.strong(repeatCommand('run', { ...command, release: runs.without.release }))}  ${palette.faint('# without it')}`,
+    `${palette.strong(repeatCommand('run', { ...command, release: REPAIRED }))}  ${palette.faint('# without it')}`,
     ...commandLines(record, style),
   ]);
 }

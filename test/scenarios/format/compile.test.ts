@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { planOfText } from '../../support/reports/small-scenarios.ts';
 import { DEFAULT_CONFIG } from '../../../protocol/config.ts';
 import { QUIET_DISKS, QUIET_NETWORK, QUIET_PROCESSES } from '../../../sim/plan/plan-defaults.ts';
 import { loadText } from '../../../scenarios/format/loader.ts';
@@ -16,7 +17,7 @@ const expectation = (entry: string) =>
 
 describe('a minimal scenario', () => {
   it('gets every default', () => {
-    expect(planOf(HEAD)).toEqual({
+    expect(planOfText(HEAD)).toEqual({
       name: 'test',
       description: 'A test.',
       ensemble: {
@@ -40,6 +41,8 @@ describe('a minimal scenario', () => {
       expectations: [],
       durationMs: 20_000,
       settlingMs: 210_600,
+      release: '3.9.7',
+      ownRelease: '3.9.7',
     });
   });
 });

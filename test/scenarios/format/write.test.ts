@@ -35,7 +35,8 @@ describe('a plan that is written as a scenario file', () => {
   it('is the same after the file is loaded', () => {
     fc.assert(
       fc.property(arbitraryPlan, (plan) => {
-        expect(reload(plan)).toEqual(anywhere(plan));
+        const { release = 'repaired' } = plan;
+        expect(reload(plan)).toEqual(anywhere({ ...plan, release, ownRelease: release }));
       }),
       { numRuns: 60 },
     );

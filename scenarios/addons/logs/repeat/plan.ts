@@ -36,6 +36,8 @@ export interface RealEnsemble {
 
 export interface Planned {
   readonly plan: RunPlan;
+  /** The release of the real servers, if it is known. Otherwise the plan has the newest one. */
+  readonly release: string | undefined;
   /** What is guessed or differs from reality. Each note follows the words "The scenario has". */
   readonly notes: readonly string[];
 }
@@ -97,7 +99,7 @@ export function planOf(
       'sessions like those that expired (a guess)',
     episode.isShortened && `only the first ${duration(episode.to - episode.from)}`,
   ];
-  return { plan: loaded.plan, notes: [...notes.filter((note) => note !== false), ...clients.notes] };
+  return { plan: loaded.plan, release, notes: [...notes.filter((note) => note !== false), ...clients.notes] };
 }
 
 const detectionMs = ({ tickTime, initLimit, syncLimit }: ServerSettings): number =>

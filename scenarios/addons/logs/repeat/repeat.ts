@@ -88,7 +88,7 @@ export async function repeatIncident(
     isCutOff: isCutOff(episode),
     otherOutages: outages.length - episode.outages.length,
     seeds: seeds.count,
-    release: planned.plan.release,
+    release: planned.release,
     assumptions: planned.notes,
     // No scenario has different lists of members, and without an outage there is no length to compare.
     matchesLogs: splitBrains.length === 0 && verdict !== 'unknown' && matchesLogs(episode, asItWas),
