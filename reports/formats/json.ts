@@ -42,7 +42,7 @@ export function runJson(
     ),
     outsideModel: result.outsideModel.map((one) => fields(one, 'fault', 'atMs', 'promises')),
     ...fields(result, 'outages', 'readOutages', 'sessionsExpired', 'expiredSessions', 'latency', 'peaks'),
-    ...fields(result, 'release', 'config'),
+    ...fields(result, 'release', 'ownRelease', 'config'),
     ...fields(result, 'harm', 'lostWrites', 'observerLag', 'errors', 'failedBeforeService'),
     ...fields(result, 'splitBrains', 'absentServers', 'idleFaults', 'voteStorm', 'java', 'uncontrolled'),
     ...fields(

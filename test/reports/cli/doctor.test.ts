@@ -1,6 +1,7 @@
 import { chmodSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
+import { planAt } from '../../../reports/api/plans.ts';
 import { PLAIN } from '../../../reports/text/colours.ts';
 import { differentText } from '../../../reports/text/doctor-text.ts';
 import { compareRepeatedRuns, compareWithNode } from '../../../scenarios/explain/doctor/compare-runs.ts';
@@ -9,10 +10,9 @@ import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { RunComparison } from '../../../sim/run/run-comparison.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
 import { newFolder, type Outside, realCommandLine } from '../../support/reports/real-command-line.ts';
-import { libraryPlan } from '../../support/scenarios/library-plan.ts';
 
 const SCENARIO = 'ZOOKEEPER-3253';
-const PLAN = libraryPlan(SCENARIO);
+const PLAN = planAt(SCENARIO);
 const RUN = { scenario: SCENARIO, seed: '1', plan: PLAN };
 const STYLE = { columns: 100, palette: PLAIN };
 const NEVER = new AbortController().signal;

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { planAt } from '../../../reports/api/plans.ts';
 import { pageWith } from '../../../reports/formats/page-file.ts';
 import { pageName, runRequest } from '../../../reports/formats/page-request.ts';
 import { Engine } from '../../../reports/page/engine/engine.ts';
@@ -6,7 +7,6 @@ import { loadScenarioOn, loadText } from '../../../scenarios/format/loader.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
 import { planOf } from '../../support/scenarios/scenario-text.ts';
 import { DISK } from '../../../scenarios/io/files.ts';
-import { libraryPlan } from '../../support/scenarios/library-plan.ts';
 
 describe('a page with runs', () => {
   it('keeps texts that contain HTML', () => {
@@ -45,7 +45,7 @@ it.each([
 });
 
 it('the page gets a scenario of the library by name, but another plan of that name as text', () => {
-  const run = { scenario: 'majority-lost', seed: '1', plan: libraryPlan('majority-lost') };
+  const run = { scenario: 'majority-lost', seed: '1', plan: planAt('majority-lost') };
   expect(runRequest(run).text).toBeUndefined();
   expect(runRequest({ ...run, plan: { ...run.plan, durationMs: 99_000 } }).text).toContain('duration: 99s');
 });

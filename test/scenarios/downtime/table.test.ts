@@ -197,8 +197,8 @@ describe('a sick disk in `zabsim downtime`', () => {
       { columns: undefined, palette: PLAIN },
     ).replace(/\s+/g, ' ');
 
-  it('ends the service of 3.9.6 at an election, and the report names the defect and the way out, but no setting', async () => {
-    const loaded = three(['initLimit=3', 'syncLimit=2'], { release: '3.9.6' });
+  it('ends the service of the newest release at an election, and the report names the defect and the way out, but no setting', async () => {
+    const loaded = three(['initLimit=3', 'syncLimit=2']);
     const row = await rowOf(loaded, 'election-disk-hung');
     expect(textOf(loaded, row)).toMatch(
       /does not return: hung disk at an election\..*ZABSIM-49.*Way out: stop the server/,
@@ -218,7 +218,10 @@ describe('a sick disk in `zabsim downtime`', () => {
   });
 
   it('costs the repaired model one initLimit at an election, and its saved plan is hardly longer', async () => {
-    const { figures, decidedBy, standstill, plan } = await rowOf(three(), 'election-disk-hung');
+    const { figures, decidedBy, standstill, plan } = await rowOf(
+      three([], { release: 'repaired' }),
+      'election-disk-hung',
+    );
     expect(figures.everybodyMs.median).toBeGreaterThan(20_000);
     expect(figures.everybodyMs.median).toBeLessThan(25_000);
     expect([decidedBy.map(({ setting }) => setting), standstill]).toEqual([['initLimit'], undefined]);

@@ -38,13 +38,13 @@ describe('the library of known defects', () => {
   });
 
   it.each(ISSUES)('has a scenario for %s that loads', (issue) => {
-    expect(loadScenario(issue, DISK)).toMatchObject({ ok: true });
-    const { name, description, history, release } = libraryPlan(issue);
+    const loaded = loadScenario(issue, DISK);
+    expect(loaded).toMatchObject({ ok: true, plan: { release: issue } });
+    expect(loaded).not.toHaveProperty('namedRelease');
+    const { name, description, history } = libraryPlan(issue);
     expect({ name, issue: history?.issue }).toEqual({ name: issue.toLowerCase(), issue });
     expect(description.length).toBeGreaterThan(100);
     expect(history?.title).toMatch(/^[A-Z].{10,79}[^.]$/);
-    // What turns it red is the command line's to say.
-    expect(release).toBeUndefined();
     expect(behavioursOf(releaseWithIssue(issue))).not.toEqual([]);
   });
 

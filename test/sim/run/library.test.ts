@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { planAt } from '../../../reports/api/plans.ts';
 import { ErrorCode } from '../../../protocol/errors.ts';
 import { libraryNames } from '../../../scenarios/format/library.ts';
 import { EXPECTABLE_PROMISES, PROMISES } from '../../../sim/checkers/promise-names.ts';
@@ -42,6 +43,10 @@ describe('each scenario of the library', () => {
       }
     },
   );
+
+  it.each(NAMES)('passes on the release that users get, too: %s', (name) => {
+    expect(runSimulation(planAt(name), '1', { slices: false }).verdict).toBe('kept');
+  });
 
   it.each(NAMES)('is another run with another seed: %s', (name) => {
     const runs = runsOf(name);

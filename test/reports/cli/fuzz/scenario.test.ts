@@ -116,9 +116,9 @@ describe('a campaign around a scenario that misses an expectation', () => {
     expect(await earlier(FUZZ)).toMatchObject([{ state: 'failing', faults: failure().faults }]);
     expect(await earlier(FUZZ, STURDY)).toEqual([]);
     expect(await earlier('fuzz --profile quick')).toEqual([]);
-    expect(await earlier(`fuzz --profile quick --failures ${dirname(file())}`)).toMatchObject([
-      { state: 'unusable' },
-    ]);
+    expect(await earlier(`fuzz --profile quick --release 3.9.7 --failures ${dirname(file())}`)).toMatchObject(
+      [{ state: 'unusable' }],
+    );
   });
 });
 
