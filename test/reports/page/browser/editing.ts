@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import type { AxeResults } from 'axe-core';
 import type { Locator } from 'playwright-core';
 import { expect, it } from 'vitest';
+import { planAt } from '../../../../reports/api/plans.ts';
 import { readLink, writeLink } from '../../../../reports/page/model/link.ts';
 import { runSimulation } from '../../../../sim/run/simulation.ts';
-import { libraryPlan } from '../../../support/scenarios/library-plan.ts';
 import { newFolder } from '../../../support/reports/real-command-line.ts';
 import { planOfText } from '../../../support/reports/small-scenarios.ts';
 import { whileWatching } from '../../../support/reports/watched-file.ts';
@@ -140,7 +140,7 @@ export function editingTests(driver: PageDriver): void {
     await editor().press('ControlOrMeta+Home');
     await driver.page.keyboard.insertText('# changed\n');
     await reach('shown');
-    const fingerprints = [planOfText(await saved()), libraryPlan('first')].map(
+    const fingerprints = [planOfText(await saved()), planAt('first')].map(
       (plan) => runSimulation(plan, '3', { slices: false }).fingerprint,
     );
     expect(fingerprints[0]).toBe(fingerprints[1]);
