@@ -7,12 +7,18 @@ import type { Draw } from '../matchers/property.ts';
 import { runningTest } from '../matchers/reproduction.ts';
 import type { TestEnd } from '../test-end.ts';
 
-/** The runs of each test and arbitrary. `withdraw` takes back the failure for what they have not tested so far. */
-const SAMPLES = new Map<string, { readonly series: Series; withdraw?: () => void }>();
+interface Sample {
+  readonly series: Series;
+  /** Takes back the failure for what the runs have not tested so far. */
+  withdraw?: () => void;
+}
+
+/** The runs of each test and arbitrary. */
+const SAMPLES = new Map<string, Sample>();
 
 export function addToSample({ arbitrary }: Draw, result: RunResult, end: TestEnd): void {
   const key = `${arbitrary} ${runningTest().currentTestName}`;
-  const sample = getOrAdd(SAMPLES, key, () => ({ series: new Series() }));
+  const sample = getOrAdd(SAMPLES, key, (): Sample => ({ series: new Series() }));
   sample.series.add(result);
   sample.withdraw?.();
   const { untested, notShown } = sample.series.verdict;

@@ -8,6 +8,7 @@ import {
   type ClientFunction,
   constants,
   type EndCheck,
+  planAt,
 } from '../../../reports/api/index.ts';
 import { exampleProject, nodeIn } from '../../support/manual/example-project.ts';
 import { warningsOf } from '../../support/reports/warnings.ts';
@@ -69,6 +70,12 @@ describe('check', () => {
       '{ ensemble: { servers: 1 }, duration: 30s, expect: [{ znode: /other, exists: true }] }',
     );
     await expect(check({ alice: member }, { ...FEW, scenario })).rejects.toThrow('/other');
+  });
+
+  it('names the option that leaves out a known defect of ZooKeeper', async () => {
+    const scenario = { ...planAt('ZOOKEEPER-1653'), release: '3.9.7', expectations: [] };
+    const idle: ClientFunction = (zk) => zk.sync('/').catch(() => undefined);
+    await expect(check({ idle }, { ...FEW, scenario })).rejects.toThrow("release: '3.9.7,-ZOOKEEPER-1653'");
   });
 
   describe('of a lock', () => {
