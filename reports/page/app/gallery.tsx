@@ -39,7 +39,13 @@ function Gallery({ page, attached, onClose }: Props & { readonly onClose: () => 
       page.loadLibrary().catch((error: unknown) => page.set({ error: messageOf(error) }));
   }, []);
 
-  const own = attached.map((request) => ({ name: nameOf(request), title: '', request }));
+  const own = [...page.edits.values(), ...attached].map((request) => ({
+    name:
+      nameOf(request) +
+      (page.edits.has(request.scenario) && !request.isEdited ? ', without your changes' : ''),
+    title: request.isEdited ? 'With your changes' : '',
+    request,
+  }));
   const found = searchGallery([{ title: 'In this page', entries: own }, ...(library ?? [])], query);
   const count = sum(found, ({ entries }) => entries.length);
   const choose = (entry: GalleryEntry | undefined): void => {

@@ -87,9 +87,13 @@ const Rounds = ({ page, attached }: Props): JSX.Element => (
   </div>
 );
 
+const NOT_COPIED =
+  'No link was copied, because the text in the editor has no run yet. Correct its mistake, or save it as a file.';
+
 function CopyLink({ page }: PageProps): JSX.Element {
   const [isCopied, setIsCopied] = useState(false);
   const copy = async (): Promise<void> => {
+    if (page.drafts.has(page.run?.request.scenario ?? '')) return page.set({ error: NOT_COPIED });
     const address = (await addressOf(page)) ?? '';
     await navigator.clipboard.writeText(new URL(address, location.href).href);
     setIsCopied(true);

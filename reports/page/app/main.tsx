@@ -25,6 +25,8 @@ async function start(): Promise<void> {
   if ('records' in contents) page.openLogs(contents);
   const root = document.getElementById('app') ?? document.body;
   playAlong(page);
+  // The browser then asks before a reload or another page takes a typed text away.
+  addEventListener('beforeunload', (event) => page.drafts.size > 0 && event.preventDefault());
   if (overview !== null) {
     // The URL is read before the first render, so that a linked run appears at once with its initial view.
     followAddress(page, attached);
@@ -37,7 +39,7 @@ async function start(): Promise<void> {
   if (attached[0]?.real !== undefined) return page.open(attached[0]);
   if (!(await openAddress(page, attached))) await page.open(attached[0] ?? PLAYGROUND);
   keepAddress(page, attached);
-  followWatchedFile(page);
+  followWatchedFile(page, attached[0]);
 }
 
 /** For a report of many runs: opens a run only if the URL names one, so that the overview appears at once. */

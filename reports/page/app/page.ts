@@ -6,9 +6,10 @@ import { differentSteps, type FailureEvidence, presentStep, stepsOf } from '../m
 import type { LogsPage, PageOutage } from '../logs-page.ts';
 import { lessonAt, type Stop } from '../model/tour.ts';
 import { MESSAGE_KINDS } from '../model/message-kinds.ts';
+import { isPlayground } from '../model/playground.ts';
 import { readQuery } from '../model/query.ts';
 import { lowerBound } from '../../../sim/kernel/lower-bound.ts';
-import type { RunRequest } from '../run-request.ts';
+import { fileNameOf, type RunRequest } from '../run-request.ts';
 import { Examiner } from './examiner.ts';
 import { openingOf } from './opening.ts';
 import { chancesOf, INITIAL, loadRun, openedLogs } from './page-state.ts';
@@ -41,6 +42,11 @@ export class Page {
   timeline: TimelineHandle | undefined = undefined;
 
   readonly examiner: Examiner;
+
+  /** The last run of each scenario that the reader has edited, by the scenario's name. */
+  readonly edits = new Map<string, RunRequest>();
+  /** The typed texts that have no run, mostly because of a mistake. No address has them. */
+  readonly drafts = new Map<string, string>();
 
   constructor(engine: EngineClient) {
     this.#engine = engine;
@@ -133,6 +139,7 @@ export class Page {
   }
 
   #openLoaded(run: OpenRun): void {
+    if (run.request.isEdited) this.edits.set(run.request.scenario, run.request);
     this.#replaceRuns(run);
     void this.#openCounterpart();
   }
@@ -344,11 +351,19 @@ export class Page {
     this.set({ library: await this.#engine.call('library') });
   }
 
-  /** Downloads the run as a scenario file. */
+  /** Downloads the reader's own text. Any other scenario is written out, with the seed of its failure. */
   async save(): Promise<void> {
-    const { name = '', request, result } = this.run?.drawn.run ?? {};
-    if (result === undefined) return;
-    download(`${name}.yaml`, await this.#engine.call('scenarioFile', [request, result]));
+    const { request, result } = this.run?.drawn.run ?? {};
+    if (request === undefined) return;
+    const { scenario } = request;
+    const { text, isRecording } = await this.#engine.call('shownText', [request]);
+    const isWritten = request.text !== undefined && !isPlayground(request) && !/^generated: true/m.test(text);
+    const own =
+      this.drafts.get(scenario) ?? (request.isEdited || (isWritten && !isRecording) ? text : undefined);
+    if (own !== undefined)
+      download(fileNameOf(request), await this.#engine.call('savedText', [scenario, own]));
+    else if (result !== undefined)
+      download(fileNameOf(request), await this.#engine.call('scenarioFile', [request, result]));
   }
 
   /** Opens a scenario file, or a failure file with the seed that it was written for. */
@@ -398,7 +413,7 @@ export class Page {
   }
 }
 
-export function download(name: string, yaml: string): void {
+function download(name: string, yaml: string): void {
   const link = document.createElement('a');
   link.href = URL.createObjectURL(new Blob([yaml], { type: 'application/yaml' }));
   link.download = name;

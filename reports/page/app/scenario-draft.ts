@@ -3,7 +3,7 @@ import type { Problem } from '../../../scenarios/io/problem.ts';
 import type { Editor, Mark } from '../editor/editor.ts';
 import type { EngineClient } from '../engine/engine-client.ts';
 import type { RunRequest } from '../run-request.ts';
-import { download, type Page } from './page.ts';
+import type { Page } from './page.ts';
 
 /**
  * The state of the editor's text. `shown`: the page shows its run. `changed`: it is still being checked or run.
@@ -57,6 +57,7 @@ export class ScenarioDraft {
   }
 
   close(): void {
+    this.#changes++;
     clearTimeout(this.#timer);
     this.#unsubscribe();
     this.#editor.destroy();
@@ -71,12 +72,6 @@ export class ScenarioDraft {
     this.#set({ release, kind: 'changed' });
     this.#editor.show(await this.#checker.call('setRelease', [this.#editor.text, release]), false);
     this.#runAfter(0);
-  }
-
-  async save(): Promise<void> {
-    const scenario = this.#seen?.scenario ?? '';
-    const text = await this.#checker.call('savedText', [scenario, this.#editor.text]);
-    download(`${scenario.replace(/\.ya?ml$/, '')}.yaml`, text);
   }
 
   #set(change: Partial<DraftState>): void {
@@ -100,6 +95,8 @@ export class ScenarioDraft {
     this.#typed = undefined;
     if (isTyped) return;
     const isNewest = this.#begin();
+    const draft = this.#page.drafts.get(request.scenario);
+    if (draft !== undefined) return this.#resume(request.scenario, draft, isNewest);
     const { text, isRecording } = await this.#checker.call('shownText', [request]);
     if (!isNewest()) return;
     this.#editor.show(text, isRecording);
@@ -107,7 +104,17 @@ export class ScenarioDraft {
     if (isNewest()) this.#set({ kind: 'shown', isRecording });
   }
 
+  /** A text without a run stays in the editor, whichever run of its scenario the page shows. */
+  async #resume(scenario: string, draft: string, isNewest: () => boolean): Promise<void> {
+    this.#editor.show(draft, false);
+    const isRight = await this.#check(scenario, isNewest);
+    if (!isNewest()) return;
+    this.#set({ kind: 'wrong', isRecording: false });
+    if (isRight) this.#runAfter(0);
+  }
+
   #runAfter(ms: number): void {
+    this.#page.drafts.set(this.#seen?.scenario ?? '', this.#editor.text);
     const isNewest = this.#begin();
     const fail = (error: unknown): void => {
       if (isNewest()) this.#refuse(messageOf(error));
@@ -124,11 +131,19 @@ export class ScenarioDraft {
       this.#set({ kind: 'wrong' });
       return;
     }
-    this.#typed = { scenario, text: this.#editor.text, seed, faults: [], ...(isStrict && { isStrict }) };
+    this.#typed = {
+      scenario,
+      text: this.#editor.text,
+      isEdited: true,
+      seed,
+      faults: [],
+      ...(isStrict && { isStrict }),
+    };
     const problem = await this.#page.change(this.#typed);
     if (!isNewest()) return;
-    if (problem === undefined) this.#set({ kind: 'shown' });
-    else this.#refuse(problem);
+    if (problem !== undefined) return this.#refuse(problem);
+    this.#page.drafts.delete(scenario);
+    this.#set({ kind: 'shown' });
   }
 
   /** Shows an error that has no position in the text: the loader has accepted the text, but the run has thrown. */

@@ -35,7 +35,6 @@ export function ScenarioTab({ page, isShown }: PageProps & { readonly isShown: b
     <section class={isShown ? 'scenario-tab shown' : 'scenario-tab'} data-state={state.kind}>
       <div class="scenario-tools" hidden={!isShown}>
         <Releases state={state} onChange={(release) => void draft?.setRelease(release)} />
-        <button onClick={() => void draft?.save()}>Save the text</button>
       </div>
       <p class={`draft-state ${state.kind}`} aria-live="polite" hidden={!isShown && state.kind !== 'wrong'}>
         {state.isRecording ? RECORDING : STATES[state.kind]}

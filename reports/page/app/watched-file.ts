@@ -1,12 +1,21 @@
-import type { FileChange } from '../run-request.ts';
+import type { FileChange, RunRequest } from '../run-request.ts';
 import type { Page } from './page.ts';
 
 /** Runs the file of `zabsim view --watch` again whenever it is saved. Does nothing in a page without `--watch`. */
-export function followWatchedFile(page: Page): void {
+export function followWatchedFile(page: Page, embedded: RunRequest | undefined): void {
   const address = document.querySelector<HTMLMetaElement>('meta[name=changes]')?.content;
   if (address === undefined) return;
   const changes = new EventSource(address);
-  changes.onmessage = ({ data }: MessageEvent<string>) => void show(page, JSON.parse(data) as FileChange);
+  let known = embedded?.text;
+  changes.onmessage = ({ data }: MessageEvent<string>) => {
+    const change = JSON.parse(data) as FileChange;
+    if ('problems' in change) return refuse(page, change.problems);
+    // After a reload, the last change comes again.
+    const isNew = change.request.text !== known;
+    known = change.request.text;
+    if (!isEdited(page, change.request)) void show(page, change.request);
+    else if (isNew) askToReplace(page, change.request);
+  };
   changes.onerror = () => {
     // The next `view --watch` has another address, so it is of no use to try again.
     changes.close();
@@ -14,14 +23,20 @@ export function followWatchedFile(page: Page): void {
   };
 }
 
-async function show(page: Page, change: FileChange): Promise<void> {
-  if ('problems' in change) {
-    refuse(page, change.problems);
-    return;
-  }
+const isEdited = ({ run, drafts }: Page, { scenario }: RunRequest): boolean =>
+  drafts.has(scenario) || (run?.request.scenario === scenario && run.request.isEdited === true);
+
+function askToReplace(page: Page, request: RunRequest): void {
+  if (confirm('The file has changed. Should it replace the text that you have typed in this page?')) {
+    page.drafts.delete(request.scenario);
+    void show(page, request);
+  } else page.set({ error: 'The file has changed, but the page keeps the text that you have typed here.' });
+}
+
+async function show(page: Page, request: RunRequest): Promise<void> {
   // The reader may have chosen another seed in the page.
-  const { seed } = page.run?.request ?? change.request;
-  const problems = await page.change({ ...change.request, seed });
+  const { seed } = page.run?.request ?? request;
+  const problems = await page.change({ ...request, seed });
   if (problems !== undefined) refuse(page, problems);
 }
 

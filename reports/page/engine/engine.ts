@@ -18,7 +18,7 @@ import { failuresOf, logsByCopies } from '../model/stories.ts';
 import { onlyRealText } from '../../text/history/only-real-text.ts';
 import { faultWords } from '../../text/fault-sentences.ts';
 import { recordedFaults } from './faults.ts';
-import type { RunRequest } from '../run-request.ts';
+import { fileNameOf, type RunRequest } from '../run-request.ts';
 import { CaptionWatcher, RunRecorder } from './run-recorder.ts';
 import { findEvents } from './find-events.ts';
 import { readLibrary } from './library.ts';
@@ -115,7 +115,7 @@ export class Engine {
     const promise = promises.find(isBroken)?.name;
     const isRecording = promise !== undefined || plan.tape !== undefined;
     const recorded = isRecording ? { seed, promise, version, build: BUILD_ID, fingerprint } : undefined;
-    const command = repeatCommand('run', { scenario: `${plan.name}.yaml`, seed });
+    const command = repeatCommand('run', { scenario: fileNameOf(request), seed });
     const header = `Saved from a page of Zabsim ${version}. The same run: ${command}`;
     return writeScenario({ ...plan, recorded }, header);
   }

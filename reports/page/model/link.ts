@@ -20,6 +20,7 @@ export async function writeLink({ request, moment, axis, visible }: PageLink): P
   if (release !== undefined) fields.set('release', release);
   else if (!request.isOfOldLink) fields.set('default', NEWEST);
   if (request.isStrict) fields.set('strict', '1');
+  if (request.isEdited) fields.set('edited', '1');
   for (const fault of faults) fields.append('fault', fault);
   if (moment !== undefined) fields.set('t', inSeconds(moment));
   if (axis === 'clock') fields.set('axis', axis);
@@ -71,6 +72,7 @@ export async function readLink(hash: string): Promise<PageLink | undefined> {
       // Each link that a page has written has a seed.
       ...(seed !== undefined && release === undefined && !fields.has('default') && { isOfOldLink: true }),
       ...(fields.has('strict') && { isStrict: true }),
+      ...(fields.has('edited') && { isEdited: true }),
       ...(file !== undefined && { text: await scenarioIn(file) }),
     },
     ...(moment !== undefined && Number.isFinite(inMicros(moment)) && { moment: inMicros(moment) }),

@@ -24,6 +24,7 @@ expect:
   - { outage: { atMost: 1s } }
 `;
 const PASSING = MINE.replace('for: 5s', 'for: 200ms');
+const MISTYPED = PASSING.replace('pause:', 'pouse:');
 
 export function editingTests(driver: PageDriver): void {
   const editor = (): Locator => driver.page.getByRole('textbox', { name: 'Text of the scenario' });
@@ -62,8 +63,15 @@ export function editingTests(driver: PageDriver): void {
 
   async function saved(): Promise<string> {
     const download = driver.page.waitForEvent('download');
-    await driver.click('button', 'Save the text');
+    await driver.click('button', 'Save');
     return readFileSync(await (await download).path(), 'utf8');
+  }
+
+  /** Only the page of `--watch` may use a network, and only for the address of its server. */
+  async function expectOnlyOwnServer(): Promise<void> {
+    await driver.page.getByRole('alert').getByText('has ended').waitFor();
+    const requests = driver.problems.splice(0);
+    expect(requests.filter((one) => !one.startsWith('a request to http://127.0.0.1:'))).toEqual([]);
   }
 
   it('runs a changed text as Node does, and saves it as it was typed', async () => {
@@ -196,6 +204,96 @@ export function editingTests(driver: PageDriver): void {
     },
   );
 
+  it('keeps a text with a mistake through another seed, "What if", the gallery, the playground and Back', async () => {
+    const { page } = driver;
+    const expectKept = async (): Promise<void> => {
+      await driver.click('tab', 'Scenario');
+      await reach('wrong');
+      expect(await text()).toBe(MISTYPED);
+    };
+    await openMine();
+    await type(MISTYPED);
+    await reach('wrong');
+    await page.getByLabel('Seed').fill('4');
+    await page.getByLabel('Seed').press('Enter');
+    await page.waitForURL(/seed=4/);
+    await expectKept();
+    await driver.click('button', 'What if …');
+    await driver.click('button', 'The leader is cut off for 10 s');
+    await page.waitForURL(/fault=/);
+    await expectKept();
+    await driver.choose('first');
+    await page.waitForURL(/scenario=first/);
+    await openEditor();
+    await driver.choose('mine, seed 3');
+    await expectKept();
+    await driver.click('button', 'Playground');
+    await page.waitForURL(/scenario=playground/);
+    await page.goBack();
+    await expectKept();
+  });
+
+  it('copies no link to an older text, saves the mistake, and asks before a reload', async () => {
+    const { page } = driver;
+    await openMine();
+    await type(MISTYPED);
+    await reach('wrong');
+    await driver.click('button', 'Copy link');
+    await page.getByRole('alert').getByText('No link was copied').waitFor();
+    expect(await saved()).toBe(MISTYPED);
+    const asked = page.waitForEvent('dialog');
+    await page.evaluate('setTimeout(() => location.reload())');
+    expect((await asked).type()).toBe('beforeunload');
+    await (await asked).dismiss();
+    expect(await text()).toBe(MISTYPED);
+  });
+
+  it('opens the edited text from the gallery, and offers the text of the file beside it', async () => {
+    await openMine();
+    await type(PASSING);
+    await verdict('✔');
+    await driver.choose('mine, seed 3, without your changes');
+    await verdict('✘');
+    await driver.choose('mine, seed 3');
+    await verdict('✔');
+  });
+
+  it("saves the user's file with its name and its comments", async () => {
+    const unnamed = MINE.replace('name: mine\n', '');
+    await driver.open([{ scenario: 'failover.yaml', text: unnamed, seed: '3', faults: [] }]);
+    const download = driver.page.waitForEvent('download');
+    expect(await saved()).toBe(unnamed);
+    expect((await download).suggestedFilename()).toBe('failover.yaml');
+  });
+
+  it('keeps an edit through a reload with --watch, and asks before the file replaces it', async () => {
+    const path = join(newFolder({ 'mine.yaml': MINE }), 'mine.yaml');
+    const { page } = driver;
+    const saveAndAnswer = async (saved: string, answer: 'accept' | 'dismiss'): Promise<void> => {
+      const asked = page.waitForEvent('dialog');
+      writeFileSync(path, saved);
+      await (await asked)[answer]();
+    };
+    await whileWatching([path, '--seed', '3'], async (address) => {
+      await page.goto(address);
+      await openEditor();
+      writeFileSync(path, `# Saved once.\n${MINE}`);
+      await editor().getByText('Saved once').waitFor();
+      await type(PASSING);
+      await page.waitForURL(/edited=1/);
+      await reach('shown');
+      await page.reload();
+      await verdict('✔');
+      await saveAndAnswer(`# Saved twice.\n${MINE}`, 'dismiss');
+      await page.getByRole('alert').getByText('keeps the text').waitFor();
+      await openEditor();
+      expect(await text()).toBe(PASSING);
+      await saveAndAnswer(MINE, 'accept');
+      await verdict('✘');
+    });
+    await expectOnlyOwnServer();
+  });
+
   it("follows the user's own editor with --watch", async () => {
     const path = join(newFolder({ 'mine.yaml': MINE }), 'mine.yaml');
     const { page } = driver;
@@ -215,9 +313,6 @@ export function editingTests(driver: PageDriver): void {
       await page.goto(old);
       await verdict('✘');
     });
-    await page.getByRole('alert').getByText('has ended').waitFor();
-    // Only this page may use a network, and only for the address of its server.
-    const requests = driver.problems.splice(0);
-    expect(requests.filter((one) => !one.startsWith('a request to http://127.0.0.1:'))).toEqual([]);
+    await expectOnlyOwnServer();
   });
 }
