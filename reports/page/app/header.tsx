@@ -36,6 +36,8 @@ export const Header = ({ page, attached }: Props): JSX.Element => (
 
 function Scenarios({ page, attached }: Props): JSX.Element {
   const request = page.run?.request;
+  // Without this, each update of the page would put the run's seed back while the reader types.
+  const [typedSeed, setTypedSeed] = useState<string>();
   const isInPlayground = shownTurn(page) !== undefined;
   return (
     <>
@@ -46,9 +48,11 @@ function Scenarios({ page, attached }: Props): JSX.Element {
             Seed{' '}
             <input
               size={6}
-              value={request?.seed ?? '1'}
+              value={typedSeed ?? request?.seed ?? '1'}
+              onInput={({ currentTarget }) => setTypedSeed(currentTarget.value)}
               onChange={({ currentTarget }) => {
-                if (request !== undefined) void page.open({ ...request, seed: currentTarget.value });
+                const opened = request && page.open({ ...request, seed: currentTarget.value });
+                void opened?.then(() => setTypedSeed(undefined));
               }}
             />
           </label>
