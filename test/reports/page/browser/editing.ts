@@ -207,9 +207,9 @@ export function editingTests(driver: PageDriver): void {
   it('keeps a text with a mistake through another seed, "What if", the gallery, the playground and Back', async () => {
     const { page } = driver;
     const expectKept = async (): Promise<void> => {
-      await driver.click('tab', 'Scenario');
+      // A run that is still loading chooses its own tab when it ends.
+      await expect.poll(() => driver.click('tab', 'Scenario').then(text), { timeout: 60_000 }).toBe(MISTYPED);
       await reach('wrong');
-      expect(await text()).toBe(MISTYPED);
     };
     await openMine();
     await type(MISTYPED);
