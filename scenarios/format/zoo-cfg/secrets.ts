@@ -2,8 +2,9 @@
 import { ZOO_CFG_KEYS } from '../../../protocol/zoo-cfg-keys.ts';
 import { endsInOddBackslashes } from './java-text.ts';
 
+/** These words in the name of a key make its value a secret: in settings, options, variables and logs. */
 export const SECRET_NAME =
-  /passw|passphrase|(?:store|key)pass|pwd|secret|token(?!s|Fill)|superDigest|credential|(?:api|access|private)[._-]?key/i;
+  /passw(?:or)?d?|passphrase|(?:store|key)pass|[_.]pass\b|pwd|secret|token(?!s|Fill)|superDigest|credential|(?:api|access|private)[._-]?key/i;
 
 export const HIDDEN = '(hidden)';
 

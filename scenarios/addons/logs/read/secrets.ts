@@ -1,10 +1,10 @@
 /** Removes secrets from the lines of a file before anything else reads them, so that no report or copy can show one. */
+import { SECRET_NAME } from '../../../format/zoo-cfg/secrets.ts';
 import { LineParser, TRACE, withoutColours } from './collectors.ts';
 import { fieldsIn, objectIn } from './fields.ts';
 
 const HIDDEN = 'hidden';
-/** These words in the name of a key make its value a secret. */
-const WORD = String.raw`(?:passw(?:or)?d|passphrase|(?:store|key|[_.])(?:pass|pwd)\b|secret|superDigest|credential|token\b|(?:api|access)[_.-]?key)`;
+const WORD = `(?:${SECRET_NAME.source})`;
 /** `/run/secrets:` and `BadCredentialsException:` are no keys. */
 const NO_FOLDER_OR_EXCEPTION = String.raw`(?<!/[\w.-]{1,80}(?=:)|Exception)`;
 /** Nor is the server in `SendThread(secret1:2181)`. */

@@ -1,4 +1,5 @@
 import fc from 'fast-check';
+import { generateDigest, standInFor } from '../../../../protocol/auth/digest-authentication-provider.ts';
 import { describe, expect, it } from 'vitest';
 import { DEFAULT_CONFIG } from '../../../../protocol/config.ts';
 import { sid } from '../../../../protocol/ids.ts';
@@ -217,7 +218,10 @@ describe('a zoo.cfg', () => {
     ['snapCount=1', { snapCount: 2 }],
     ['snapCount=many', { snapCount: 100_000 }],
     ['skipACL=yes', { skipACL: true }],
-    ['DigestAuthenticationProvider.superDigest=super:hash', { superDigest: 'super:hash' }],
+    [
+      'DigestAuthenticationProvider.superDigest=super:hash',
+      { superDigest: generateDigest(standInFor('super:hash')) },
+    ],
     ['commitLogCount=10', { commitLogCount: 500 }],
     ['snapshotSizeFactor=2', { snapshotSizeFactor: 0.33 }],
     ['snapshotSizeFactor=-1', { snapshotSizeFactor: -1 }],
