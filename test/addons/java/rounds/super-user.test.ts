@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
-import { newFolder } from '../../../support/reports/real-command-line.ts';
-import { SUPER_PASSWORD, superUserFiles } from '../../../support/scenarios/super-user.ts';
+import { unpackToken } from '../../../../scenarios/explain/replay/token.ts';
+import { filesIn, newFolder } from '../../../support/reports/real-command-line.ts';
+import { SUPER_DIGEST, SUPER_PASSWORD, superUserFiles } from '../../../support/scenarios/super-user.ts';
 import { zabsimIn } from './command.ts';
 import { JAVA_25 } from './java-25.ts';
 
@@ -20,3 +21,16 @@ it.each([
     expect(status, stdout).toBe(0);
   },
 );
+
+it('a failure on real servers has no secret of --property or of the zoo.cfg', async () => {
+  const disk = superUserFiles(`super:${SUPER_PASSWORD}`, 'NOAUTH');
+  const folder = newFolder(disk);
+  const property = `--property acme.password=${SUPER_PASSWORD}`;
+  const words = `run super.yaml --real --seed 1 ${property} --report html=a.html --report json=a.json`;
+  const { stdout, stderr } = await zabsimIn({ folder, javaHome: JAVA_25 }, words);
+  const [token = ''] = /\S+:z[\w-]{24,}/.exec(stdout) ?? [];
+  expect(unpackToken(token)).toMatchObject({ real: { properties: ['acme.password=(hidden)'] } });
+  const written = [...filesIn(folder)].filter(([name]) => !(name in disk)).map(([, text]) => text);
+  for (const text of [stdout, stderr, ...written])
+    expect([SUPER_PASSWORD, SUPER_DIGEST].filter((secret) => text.includes(secret))).toEqual([]);
+});

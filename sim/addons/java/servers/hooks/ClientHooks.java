@@ -12,8 +12,11 @@ import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collection;
@@ -101,18 +104,22 @@ final class ClientHooks {
 
   /** The superDigest may be a stand-in, which also accepts the real password. See `standInFor` in protocol/auth. */
   private static void registerSuperUser() {
-    String provider = ".server.auth.DigestAuthenticationProvider";
-    Method generate = method(provider, "String generateDigest(String)");
-    Hooks.after(method(provider, "Code handleAuthentication(ServerCnxn, byte[])"), call -> {
+    Method scheme = method(".data.Id", "String getScheme()");
+    Method name = method(".data.Id", "String getId()");
+    Hooks.after(method(".server.ServerCnxn", "void addAuthInfo(Id)"), call -> {
       String superDigest = System.getProperty("zookeeper.DigestAuthenticationProvider.superDigest");
-      if (superDigest == null || call.arguments[1] == null) return;
-      String digest = invoke(generate, null, new String((byte[]) call.arguments[1]));
-      String[] parts = Members.<String>invoke(generate, null, digest).split(":");
-      char bits = ByteBuffer.wrap(Base64.getDecoder().decode(parts[1])).getChar();
-      if (superDigest.equals(invoke(generate, null, parts[0] + ":stand-in-" + Integer.toHexString(bits)))) {
-        identities.<Collection<Object>>of(call.arguments[0]).add(identity.newInstance("super", ""));
+      if (superDigest == null || !"digest".equals(invoke(scheme, call.arguments[0]))) return;
+      String digest = invoke(name, call.arguments[0]);
+      String user = digest.substring(0, digest.indexOf(':') + 1);
+      String standIn = user + "stand-in-" + Integer.toHexString(ByteBuffer.wrap(sha1(digest)).getChar());
+      if (superDigest.equals(user + Base64.getEncoder().encodeToString(sha1(standIn)))) {
+        identities.<Collection<Object>>of(call.self).add(identity.newInstance("super", ""));
       }
     });
+  }
+
+  private static byte[] sha1(String text) throws NoSuchAlgorithmException {
+    return MessageDigest.getInstance("SHA-1").digest(text.getBytes(StandardCharsets.UTF_8));
   }
 
   private static void registerConnections() {
