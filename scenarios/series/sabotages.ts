@@ -91,8 +91,8 @@ const STOP_ANY_CODE: readonly Control[] = ['refusedWrites', 'emptyReads', 'lasti
 
 /**
  * Whether this failed check or expectation means that the test has noticed what Zabsim broke on purpose (`sabotage`).
- * The user's code then often hangs, or crashes on a missing znode. That does not show that the test's checks work, so
- * it counts only if the test has none. An error that the code throws on purpose is an assertion, and always counts.
+ * The user's code then often hangs, or crashes on a missing znode. That does not show that the test checks anything, so
+ * it does not count. An error that the code throws on purpose is an assertion, and counts.
  */
 function notices({ kind, name, why = '' }: PartOutcome, sabotage: Control, basis: SabotageBasis): boolean {
   if (kind !== 'check') return kind === 'expectation';
@@ -101,7 +101,6 @@ function notices({ kind, name, why = '' }: PartOutcome, sabotage: Control, basis
       !LEAVE_NO_ZNODE.includes(sabotage) || !MISSING_VALUE.test(why) || !basis.reliance.includes('updates')
     );
   if (STOP_ANY_CODE.includes(sabotage)) return false;
-  if (statedChecks(basis.parts).length === 0) return true;
   return name === 'code-survives' && !ERROR_OF_ZOOKEEPER.test(why) && !MISSING_VALUE.test(why);
 }
 

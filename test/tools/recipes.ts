@@ -10,7 +10,9 @@ import { parseArgs } from 'node:util';
 import { fc, type ScenarioRun } from '../../reports/api/fast-check.ts';
 import { explain, type RunResult, simulate } from '../../reports/api/index.ts';
 import { originOf } from '../../reports/api/origin.ts';
+import { Series } from '../../scenarios/series/series.ts';
 import {
+  BASE_PLAN,
   brokenIn,
   type Clients,
   FINDING_RUNS,
@@ -44,19 +46,23 @@ const NAMES = [...RECIPES.map(({ name }) => name), ...Object.keys(SERVICES)];
 const seedOf = (name: string): number => (Number(values.seed) * 101 + NAMES.indexOf(name)) | 0;
 
 const stored = storedRuns();
-let [rightPrograms, accused] = [0, 0];
+let [rightRuns, accused] = [0, 0];
 
 function print(name: string, text: string, isFailure = false): void {
   if (isFailure) process.exitCode = 1;
   rowPrinter(-41, 0)([name, text]);
 }
 
+/** This tool judges the runs itself, so a failure must not end their property. */
+function lookedAt(result: RunResult): RunResult {
+  originOf(result)?.unread.lookAt(() => true);
+  return result;
+}
+
 async function findWrong(recipe: Recipe): Promise<void> {
   const { name, clients, breaks, culprit } = recipe;
   const isMissed = fc.asyncProperty(runsOf(clients('right')), async (run) => {
-    const result = await play(recipe, 'wrong', run);
-    // Another failure is not the one that is searched for.
-    originOf(result)?.unread.lookAt(() => true);
+    const result = lookedAt(await play(recipe, 'wrong', run));
     return !brokenIn(result).includes(breaks) || !culprit.test(explain(result, { test: name }));
   });
   const { counterexample, numRuns } = await fc.check(isMissed, {
@@ -73,25 +79,34 @@ async function findWrong(recipe: Recipe): Promise<void> {
 }
 
 async function tryRight(name: string, clients: Clients, play: Play): Promise<void> {
-  const property = fc.asyncProperty(runsOf(clients), async (run) => (await play(run)).verdict === 'kept');
-  const failure = await fc
-    .assert(property, { numRuns: Number(count), seed: seedOf(name), endOnFailure: true })
-    .catch(String);
-  rightPrograms++;
-  if (failure !== undefined) accused++;
-  print(
-    name,
-    failure === undefined ? `right: green in ${count} runs` : `right: RED\n${failure}`,
-    failure !== undefined,
-  );
+  const failures: RunResult[] = [];
+  const series = new Series();
+  const property = fc.asyncProperty(runsOf(clients), async (run) => {
+    const result = lookedAt(await play(run));
+    series.add(result, { run, plain: { ...run, plan: BASE_PLAN } });
+    if (result.verdict !== 'kept') failures.push(result);
+  });
+  // The recipes are short, so that many runs are cheap. The property rejects for that when it has made all its runs.
+  await fc.assert(property, { numRuns: Number(count), seed: seedOf(name) }).catch((error: unknown) => {
+    if (!String(error).startsWith('Error: not tested')) throw error;
+  });
+  await series.control(async (run) => (await play(run)).outcomes);
+  for (const part of series.verdict.untested)
+    print(name, `right: ${part.name} IS NOT TESTED: ${part.why}`, true);
+  rightRuns += Number(count);
+  accused += failures.length;
+  const [first] = failures;
+  const broken = [...new Set(failures.flatMap(brokenIn))].join(', ');
+  if (first === undefined) print(name, `right: kept in ${count} runs`);
+  else print(name, `right: ${failures.length} RUNS BREAK ${broken}\n${explain(first, { test: name })}`, true);
 }
 
 if (values.right !== true) for (const recipe of recipes) await findWrong(recipe);
 if (values.store === true) writeFileSync(FINDING_RUNS, storedText(stored));
 if (Number(count) > 0) {
   for (const recipe of recipes)
-    await tryRight(recipe.name, recipe.clients('right'), (run) => play(recipe, 'right', run, true));
+    await tryRight(recipe.name, recipe.clients('right'), (run) => play(recipe, 'right', run));
   for (const [name, clients] of services)
-    await tryRight(name, clients, ({ plan, seed }) => simulate(plan, { seed, clients, testsProgress: true }));
-  print('all right code', `${rightPrograms - accused} of ${rightPrograms} programs are green`);
+    await tryRight(name, clients, ({ plan, seed }) => simulate(plan, { seed, clients, controls: false }));
+  print('all right code', `${rightRuns - accused} of ${rightRuns} runs keep every promise`);
 }

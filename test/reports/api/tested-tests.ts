@@ -293,6 +293,11 @@ export const FLAWED: readonly (readonly [string, () => UserTest, string])[] = [
       }),
     UNNOTICED,
   ],
+  [
+    'a lock without any check, whose code crashes if its parent is lost',
+    () => same({ clients: both(locked((_, { sleep }) => sleep('1s'))) }),
+    UNNOTICED,
+  ],
   ['an election without any check', () => same({ clients: both(candidate) }), UNNOTICED],
   [
     'a queue whose check reads another path',

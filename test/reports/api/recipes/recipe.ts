@@ -73,8 +73,7 @@ export const play = (
   { clients, checks }: Recipe,
   version: Version,
   { plan, seed }: ScenarioRun,
-  controls = false,
-): Promise<RunResult> => simulate(plan, { seed, clients: clients(version), checks, controls });
+): Promise<RunResult> => simulate(plan, { seed, clients: clients(version), checks, controls: false });
 
 export const brokenIn = ({ promises }: RunResult): readonly string[] =>
   promises.filter(isBroken).map(({ name }) => name);
