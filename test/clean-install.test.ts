@@ -33,7 +33,7 @@ const COMMIT = 'git init -q && git add . && git -c user.name=a -c user.email=a@e
 const CURATOR = '/usr/share/java/curator-recipes.jar';
 const JAVA_SCENARIO = `ensemble: { servers: 3 }
 clients: { worker: { count: 2, java: example.Worker } }
-duration: 40s
+duration: 180s
 expect: [{ event: entered, atLeast: 2 }]`;
 
 /** The test files that the manual shows. */

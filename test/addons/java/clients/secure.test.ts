@@ -187,6 +187,7 @@ describe('a Java client of real servers', () => {
     expect(result.outcomes.filter(({ kind }) => kind === 'setting').map(({ name }) => name)).toEqual([
       'tls',
       'sasl',
+      'sessionRequireClientSASLAuth',
     ]);
   });
 });
