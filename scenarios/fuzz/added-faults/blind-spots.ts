@@ -4,6 +4,7 @@ import { notTested, type PartOutcome } from '../../../sim/trace/outcome.ts';
 import type { Reliance } from '../../series/work.ts';
 import { roomAfter } from './aim.ts';
 import { expiryMsOf, sessionMsOf, type Setting } from './setting.ts';
+import type { Stay } from './steps.ts';
 
 export interface BlindSpots {
   /** What the test is about, but cannot show. It is red for these. */
@@ -17,11 +18,15 @@ export function blindSpotsOf(setting: Setting, reliance: readonly Reliance[]): B
   const part =
     (name: string) =>
     (why: string): PartOutcome => ({ kind: 'clients', name, ...notTested(why) });
-  const shortWork = shortWorkCautions(setting).map(part('a holder that loses its session'));
+  // Work that outlasts the session and the overlap shows such a holder in some runs, so it only gets advice.
+  const isHopeless = ({ ms, overlapMs }: Stay): boolean => ms <= sessionMsOf(setting) + overlapMs;
+  const shortWork = shortWorkCautions(setting, isHopeless).map(part('a holder that loses its session'));
+  const advice = shortWorkCautions(setting, (stay) => !isHopeless(stay));
   const shortRun = shortRunCautions(setting);
   const hasSection = setting.observations[0]?.steps.some(({ kind }) => kind === 'section') === true;
-  if (!hasSection && !reliance.includes('ephemerals')) return { outOfReach: shortWork, remarks: shortRun };
-  return { outOfReach: [...shortRun.map(part('the expiry of a session')), ...shortWork], remarks: [] };
+  if (!hasSection && !reliance.includes('ephemerals'))
+    return { outOfReach: shortWork, remarks: [...shortRun, ...advice] };
+  return { outOfReach: [...shortRun.map(part('the expiry of a session')), ...shortWork], remarks: advice };
 }
 
 const inSeconds = (ms: number): string => `${Math.ceil(ms / 1000)}s`;
@@ -54,8 +59,9 @@ const delayText = ({ observations: [plain] }: Setting): string =>
 /** The most sections to name. Sections with computed names would all get the same caution. */
 const MAX_SECTIONS = 3;
 
-export const shortWorkCautions = (setting: Setting): readonly string[] =>
+const shortWorkCautions = (setting: Setting, counts: (stay: Stay) => boolean): readonly string[] =>
   (setting.observations[0]?.stays ?? [])
+    .filter(counts)
     .filter(({ ms, overlapMs }) => ms < expiryMsOf(setting, overlapMs))
     .slice(0, MAX_SECTIONS)
     .map(
