@@ -248,7 +248,7 @@ export const downtime = (command: Command): Command =>
       )
       .option(...OVERVIEW_PAGE, pageFile)
       .option('--statement <file>', 'what your files cannot tell, such as `restarts: oneAtATime`')
-      .option('--strict', 'without --to: also fail for advice on the file')
+      .option('--strict', 'also fail for advice on the file; with --to, only for what the change adds')
       .option(...JSON_OBJECT),
     'also let each failure happen to real ZooKeeper servers, and compare',
     'how often each failure happens; by default once',

@@ -37,6 +37,7 @@ export const PROSE_WIDTH = 100;
 export function downtimeText(table: DowntimeTable, style: TableStyle): string {
   const prose = (texts: readonly string[]): string[] =>
     texts.flatMap((text) => wrap(text, Math.min(style.columns ?? Infinity, PROSE_WIDTH)));
+  if (table.rows.length === 0) return joinLines(prose(answer(table)));
   const blocks = [
     ...cautions(table).map((text) => prose([text])),
     prose(answer(table)).map(style.palette.strong),
@@ -109,6 +110,8 @@ export const seconds = (ms: number): string =>
 // ------------------------------------------------------------------------------------------------ the answer
 
 function answer({ file, setup, rows, realRelease }: DowntimeTable): readonly string[] {
+  if (rows.length === 0)
+    return [`${file}: nothing was run, because a known defect keeps a server from serving.`];
   const titles = (some: readonly Row[]): string =>
     cutList(
       some.map(({ failure }) => failureTitle(failure, setup)),

@@ -127,28 +127,6 @@ export const regressionCommand = (
   { file, seed }: { file: string; seed?: string },
 ): string => repeatCommand(seed === undefined ? 'replay' : 'run', runOfFile(file, code, seed));
 
-/** The options that determine the ensemble of `zabsim hunt`. If `repeat` names a file, that file determines it. */
-export interface HuntWords extends Pick<NamedRun, 'config' | 'release'> {
-  readonly seed: string;
-  readonly servers?: number | undefined;
-  readonly repeat?: string | undefined;
-}
-
-/** The shell command that runs a program with the faults of a round. It needs only the files that the hunt needed. */
-export const faultsCommand = (
-  { seed, servers, config, release, repeat }: HuntWords,
-  round: {
-    readonly faults: readonly string[];
-    readonly timeoutMs: number;
-    readonly command: readonly string[];
-  },
-): string =>
-  repeatCommand('hunt', { seed, config, release, program: round.command }, [
-    ...(repeat === undefined ? ['--faults', `[${round.faults.join(', ')}]`] : pathOption('--repeat', repeat)),
-    ...option('--round-timeout', `${Math.ceil(round.timeoutMs)}ms`),
-    ...option('--servers', servers?.toString()),
-  ]);
-
 /** The options that determine a campaign. */
 export interface CampaignWords {
   readonly seed: string;

@@ -28,8 +28,7 @@ export function withKeysOfFiles<Scenario extends WrittenKeys>(
   launch: Launch,
 ): Scenario & { readonly deployedRelease?: string | undefined } {
   const { config }: WithFile = written.ensemble;
-  const read =
-    config === undefined ? undefined : reviewZooCfgs(config, named, { ...launch, isLenient: true });
+  const read = config === undefined ? undefined : reviewZooCfgs(config, named, launch);
   if (read === undefined || 'reason' in read) return withWhitelists(written, named, launch);
   // Add the deployment's probes first, because only a scenario with probes gets whitelists of four-letter words.
   const probed = withWhitelists(read.hosting?.inScenario(written) ?? written, named, launch);
@@ -52,7 +51,7 @@ function withWhitelists<Scenario extends WrittenKeys>(
   const whitelistOf = ({ config, release }: WithFile): object | undefined => {
     if (config === undefined) return undefined;
     const version = release === undefined ? launch.version : versionIn(release);
-    const read = reviewZooCfgs(config, named, { ...launch, version, isLenient: true });
+    const read = reviewZooCfgs(config, named, { ...launch, version });
     return 'reason' in read ? undefined : { whitelist: read.fourLetterWords };
   };
   const first = whitelistOf(ensemble);

@@ -36,11 +36,8 @@ const withoutTime = (problem: Problem): Problem =>
     : { ...problem, suggestion: problem.suggestion.replace(NOW, '') };
 
 /** Compiles entries such as `{ at: 8s, crash: leader }` for the timeline of a plan. */
-export const compileEntries = (file: string, plan: RunPlan, texts: readonly string[]): Compiled =>
-  compileTimeline(file, plan, texts.length === 0 ? '[]' : texts.map((text) => `\n  - ${text}`).join(''));
-
-/** Compiles the value of a scenario's `timeline` for the servers and clients of a plan. */
-export function compileTimeline(file: string, plan: RunPlan, timeline: string): Compiled {
+export function compileEntries(file: string, plan: RunPlan, texts: readonly string[]): Compiled {
+  const timeline = texts.length === 0 ? '[]' : texts.map((text) => `\n  - ${text}`).join('');
   const source = YamlSource.parse(file, `timeline: ${timeline}\n`);
   if (!(source instanceof YamlSource)) return { ok: false, problems: source };
   const written = validate(source, requests);

@@ -44,7 +44,7 @@ export function readEnsembleFile(
   named: NamedFiles,
   launch?: Launch,
 ): EnsembleConfig | undefined {
-  const read = reviewZooCfgs(written.config, named, { ...launch, isLenient: true });
+  const read = reviewZooCfgs(written.config, named, launch);
   if ('reason' in read) {
     const message = `can't read the zoo.cfg \`${read.file}\`: ${read.reason}`;
     location.at('config').problem(message, 'the path of a zoo.cfg, relative to this file');

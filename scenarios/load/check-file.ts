@@ -9,7 +9,7 @@ import { versionsText } from '../history/defect-releases.ts';
 import { DISK } from '../io/files.ts';
 import { type Problem, toProblem } from '../io/problem.ts';
 import { defectsShownBy } from '../format/zoo-cfg/known-defects.ts';
-import { risksOfMachines, ownWildcards, WILDCARD_DEFECT } from '../format/zoo-cfg/risks.ts';
+import { localClientsOnly, risksOfMachines, ownWildcards, WILDCARD_DEFECT } from '../format/zoo-cfg/risks.ts';
 import { type Exceptions, isAccepted, type Review, reviewOf } from '../format/zoo-cfg/objections.ts';
 import type { OwnFiles } from '../format/zoo-cfg/own-file.ts';
 import { type Survival, survivalOf } from '../format/zoo-cfg/survival.ts';
@@ -103,6 +103,7 @@ export function checkZooCfg(name: string, loaded: LoadedZooCfg, { release }: Che
     ...loaded.warnings,
     ...defectsShownBy(files).map(({ warning }) => warning),
     ...risksOfAddresses(files, config, versionIn(release)),
+    ...files.flatMap((file) => localClientsOnly(file, files)),
     ...snapshotWarnings(name, loaded),
   ];
   return { kind: 'zooCfg', loaded, problems, warnings, survival: survivalDespite(warnings, config) };

@@ -273,7 +273,7 @@ function unreadProbeParts(plan: RunPlan): readonly PartOutcome[] {
 }
 
 /** Reports each setting that could change the result, and that the run has left out, unless the scenario allows that. */
-function settingParts(plan: RunPlan): readonly PartOutcome[] {
+export function settingParts(plan: RunPlan): readonly PartOutcome[] {
   const written = (name: string): string => (/^[\w.-]+$/.test(name) ? name : JSON.stringify(name));
   return [...traitsOf(plan).unmetSettings, ...(plan.leftOut ?? [])]
     .filter(([name]) => plan.mayLeaveOut?.includes(name) !== true)

@@ -12,11 +12,13 @@ import {
 import { isInLockstep } from '../../../scenarios/addons/java/servers/servers.ts';
 import { isGreen, whyRed } from '../../../scenarios/series/green.ts';
 import { writeScenario } from '../../../scenarios/format/scenario.ts';
+import { isAccepted } from '../../../scenarios/format/zoo-cfg/objections.ts';
 import { UsageError } from '../../../scenarios/io/errors.ts';
 import { duration } from '../../../sim/kernel/numbers.ts';
 import { changeJson } from './change-json.ts';
 import { namesIn, PROCEDURE_WORDS } from './change-procedures.ts';
 import { type ChangeReport, changeText } from './change-text.ts';
+import { reviewText } from '../../text/check-text.ts';
 import { printable } from '../../text/display-width.ts';
 import { problemsText } from '../../text/problem-text.ts';
 import { repeatCommand } from '../../text/reproduce.ts';
@@ -106,16 +108,19 @@ async function simulate(deps: CommandLineDeps, change: Change, { seeds }: Option
 const OUTCOMES = { safe: 'held', unsafe: 'failed', unknown: 'notTested' } as const;
 
 function report(deps: CommandLineDeps, found: ChangeReport, options: Options): ExitStatus {
-  const { json = false, save } = options;
+  const { json = false, save, strict } = options;
   const outcome = OUTCOMES[verdictOf(found)];
+  const advice = newWarnings(found.change).filter((one) => !isAccepted(one, options.exceptions));
+  const shown = { outcome, hasDoubts: advice.length > 0 };
   deps.stdout.write(
-    json ? changeJson(found, { outcome, ...whyRed({ outcome }) }) : changeText(found, tableStyle(deps)),
+    json ? changeJson(found, { outcome, ...whyRed(shown, strict) }) : changeText(found, tableStyle(deps)),
   );
+  if (!json) deps.stderr.write(reviewText(options.to, { ...shown, toState: [] }, options));
   if (save !== undefined) {
     saveWorstRun(deps, found.given, joinPath(save, 'change.yaml'), options);
     if (found.offered) saveWorstRun(deps, found.offered, joinPath(save, 'instead.yaml'), options);
   }
-  return isGreen({ outcome }) ? ExitStatus.PASSED : ExitStatus.FAILED;
+  return isGreen(shown, strict) ? ExitStatus.PASSED : ExitStatus.FAILED;
 }
 
 /** A problem of real servers comes first. Its scenario has their credentials, and its command their jars. */

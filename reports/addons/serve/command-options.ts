@@ -19,8 +19,6 @@ import {
   timeOption,
 } from '../../cli/shared-options.ts';
 
-const NO_ADVICE = ['--strict', 'changes nothing here, because this command has no advice to give'] as const;
-
 export const serve = (command: Command): Command =>
   command
     .argument('[scenario]', `${SCENARIO}; by default an ensemble whose network and disks take no time`)
@@ -52,7 +50,7 @@ export const serve = (command: Command): Command =>
     )
     .option('--speed <n>', 'virtual seconds per real second', wholeNumber(1), 1)
     .option('--tape <file>', 'record what the clients do, for `zabsim replay` and `zabsim view`')
-    .option(...NO_ADVICE);
+    .option('--strict', 'also fail for a warning about the files, or a known gap that a client has met');
 
 export const control = (command: Command): Command =>
   command
@@ -74,7 +72,7 @@ export const control = (command: Command): Command =>
       '--host <address>',
       `the address of the ensemble; by default that in ZABSIM_CONTROL, or else ${DEFAULT_HOST}`,
     )
-    .option(...NO_ADVICE);
+    .option('--strict', 'with `promises`: also fail for a known gap that a client has met');
 
 export const hunt = (command: Command): Command =>
   command
@@ -115,16 +113,10 @@ export const hunt = (command: Command): Command =>
         'do not search, but inject the faults of this file, in up to 3 rounds or --rounds',
       ).conflicts(['servers', 'config', 'time']),
     )
-    .addOption(
-      new Option('--faults <list>', 'like --repeat, with the faults that a report has printed').conflicts([
-        'repeat',
-        'time',
-      ]),
-    )
     .addOption(serversOption())
     .option('--config <file>', 'use the servers and settings of this zoo.cfg')
     .option(...RELEASE)
     .addOption(seedOption('that of --repeat, or else ZABSIM_SEED, or else a random one'))
     .option('--failures <folder>', 'the folder for the files of a failure', HUNT_FOLDER)
-    .option(...NO_ADVICE)
+    .option('--strict', 'also fail for a warning about the files')
     .option(...JSON_OBJECT);

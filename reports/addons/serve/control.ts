@@ -27,7 +27,7 @@ export async function control(
   if (flags.strict && !isJudging) throw new UsageError('--strict can only be used with `control promises`');
   const response = await sendControlRequest(addressOf(deps, flags), request);
   deps.stdout.write(`${JSON.stringify(response, undefined, 2)}\n`);
-  return isJudging ? servedStatus(deps, response as readonly ServedVerdict[]) : ExitStatus.PASSED;
+  return isJudging ? servedStatus(deps, response as readonly ServedVerdict[], flags) : ExitStatus.PASSED;
 }
 
 /** `zabsim hunt` gives its program the address in ZABSIM_CONTROL. Flags take precedence over that variable. */

@@ -29,9 +29,8 @@ import type { TraceRecord } from '../../../sim/trace/trace.ts';
 import type { TextStyle } from '../../text/colours.ts';
 import { printable, joinLines } from '../../text/display-width.ts';
 import { indented } from '../../text/evidence-text.ts';
-import { faultsCommand, type HuntWords, repeatCommand, repeatLines } from '../../text/reproduce.ts';
+import { repeatCommand, repeatLines } from '../../text/reproduce.ts';
 import { BROKEN, KEPT, UNKNOWN } from '../../text/outcome-text.ts';
-import { option } from '../../text/shell-words.ts';
 import { type HuntAnswer, untestedBy } from '../../../scenarios/addons/serve/hunt/judge-rounds.ts';
 import { IN_REAL_TIME, notStruckText, realTimeLines } from '../../text/replay-text.ts';
 
@@ -51,16 +50,13 @@ export interface HuntReport {
   readonly unconfirmed?: ReportedUnconfirmed;
 }
 
-/** The paths and `reproduce` are missing if the files could not be written. */
+/** The paths are missing if the files could not be written. */
 interface ReportedRound extends Partial<HuntFiles> {
   readonly promise: string;
   readonly evidence: readonly string[];
   readonly output: readonly string[];
   readonly faults: readonly string[];
-  readonly reproduce?: string;
-  /** The same as `reproduce`, but it needs none of the files of this hunt. */
-  readonly withoutFile: string;
-  /** The command of the text report. It needs no file either, and tells whether the failure is fixed. */
+  /** The command of the text report. It needs no file, and tells whether the failure is fixed. */
   readonly replay: string;
 }
 
@@ -77,11 +73,13 @@ interface ReportedUnconfirmed extends ReportedRound, Pick<Unconfirmed, 'rounds' 
 }
 
 /** `ms` is the real time of the whole command, and `files` is where the finding was saved. */
-type HuntContext = HuntWords & {
+interface HuntContext {
+  readonly seed: string;
+  readonly config?: string | undefined;
   readonly jobs?: number;
   readonly ms: number;
   readonly files: HuntFiles | undefined;
-};
+}
 
 export function huntOutcome(result: HuntResult): Outcome {
   if (result.finding !== undefined) return 'failed';
@@ -125,7 +123,7 @@ function reportedUnconfirmed(unconfirmed: Unconfirmed, context: HuntContext): Re
   return { ...reportedRound(unconfirmed, context), rounds, passedAlone, ...(shared && { shared }) };
 }
 
-function reportedRound(failed: FailedRound, { files, ...words }: HuntContext): ReportedRound {
+function reportedRound(failed: FailedRound, { files, config }: HuntContext): ReportedRound {
   const { round, failure } = failed;
   const { plan, command } = round;
   const nameOf = partyNamesOf(plan);
@@ -135,12 +133,8 @@ function reportedRound(failed: FailedRound, { files, ...words }: HuntContext): R
     evidence: evidenceLines(failure),
     output: outputLines(round.output),
     faults,
-    ...(files && {
-      ...files,
-      reproduce: repeatCommand('hunt', { program: command }, option('--repeat', files.file)),
-    }),
-    withoutFile: faultsCommand(words, { ...round, faults }),
-    replay: repeatCommand('replay', { scenario: tokenOfRound(failed, words.config), program: command }),
+    ...files,
+    replay: repeatCommand('replay', { scenario: tokenOfRound(failed, config), program: command }),
   };
 }
 

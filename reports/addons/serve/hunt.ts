@@ -1,4 +1,3 @@
-import { compileTimeline } from '../../../scenarios/format/requested-faults.ts';
 import { type HuntFiles, saveFinding } from '../../../scenarios/addons/serve/hunt/failure-files.ts';
 import {
   type HuntListener,
@@ -8,10 +7,8 @@ import {
   NoSessionOpened,
   repeatHunt,
 } from '../../../scenarios/addons/serve/hunt/hunt.ts';
-import { huntedPlan } from '../../../scenarios/addons/serve/hunt/round-faults.ts';
-import { BadInput, UsageError } from '../../../scenarios/io/errors.ts';
+import { UsageError } from '../../../scenarios/io/errors.ts';
 import { allowedFourLetterWords } from '../../../scenarios/addons/serve/served-plan.ts';
-import { FOR_EVER } from '../../../sim/plan/plan-defaults.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import {
   huntAnswerText,
@@ -26,11 +23,12 @@ import {
 import { problemsText } from '../../text/problem-text.ts';
 import { repeatCommand } from '../../text/reproduce.ts';
 import { checkFolder, filesOf } from '../../cli/created-files.ts';
-import { isGreen } from '../../../scenarios/series/green.ts';
+import { isGreen, whyRed } from '../../../scenarios/series/green.ts';
 import type { CommandLineDeps } from '../../cli/deps.ts';
 import { ExitStatus } from '../../cli/exit-status.ts';
 import { showProgress } from '../../cli/progress.ts';
 import { type EnsembleFlags, planToServe } from './serve.ts';
+import { STRICT_TEXT } from './served-status.ts';
 import { givenSeed } from '../../cli/seeds.ts';
 import { textStyle } from '../../cli/terminal-output.ts';
 import {
@@ -49,8 +47,7 @@ interface HuntFlags extends EnsembleFlags {
   readonly shrinkTime: number;
   readonly roundTimeout?: number;
   readonly repeat?: string;
-  /** A timeline in the syntax of a scenario. */
-  readonly faults?: string;
+  readonly strict?: boolean;
   readonly failures: string;
   readonly json?: boolean;
   /** Only for `replay`: the seeds of further rounds. */
@@ -72,9 +69,12 @@ export async function hunt(
   command: readonly string[],
   flags: HuntFlags,
 ): Promise<ExitStatus> {
-  const result = await huntAndReport(deps, command, flags);
+  const { plan, hasWarnings } = await planToServe(deps, flags.repeat, flags);
+  const result = await huntAndReport(deps, command, plan, flags);
   if (result.verdict !== 'kept') return STATUS[result.verdict];
-  return isGreen({ outcome: huntOutcome(result) }) ? ExitStatus.PASSED : ExitStatus.FAILED;
+  const shown = { outcome: huntOutcome(result), hasDoubts: hasWarnings };
+  if (whyRed(shown, flags.strict).failsStrict) deps.stderr.write(`${STRICT_TEXT}\n`);
+  return isGreen(shown, flags.strict) ? ExitStatus.PASSED : ExitStatus.FAILED;
 }
 
 /** `zabsim replay TOKEN -- COMMAND`, and the same with the file of a hunt. */
@@ -85,14 +85,14 @@ export async function replayHunt(
   options: Pick<HuntFlags, 'seed' | 'config' | 'release' | 'json'>,
 ): Promise<ExitStatus> {
   const token = tokenIn(word);
-  const plan = await planToServe(deps, word, options);
+  const { plan } = await planToServe(deps, word, options);
   const promise = needsProgram(plan) ? plan.recorded?.promise : undefined;
   if (promise === undefined)
     throw new UsageError(`only a failure of \`hunt\` takes a program, so leave out ${command.join(' ')}`);
   const isSteady = token?.hunt === 'steady';
   const otherSeeds = isSteady ? seedsBesides(plan.recorded?.seed) : [];
   const flags = { config: token?.config, ...options, repeat: word, failures: HUNT_FOLDER, shrinkTime: 0 };
-  const result = await huntAndReport(deps, command, { ...flags, otherSeeds });
+  const result = await huntAndReport(deps, command, plan, { ...flags, otherSeeds });
   if (result.verdict === 'interrupted') return ExitStatus.INTERRUPTED;
   const answer = judgeRounds(result, { promise, isSteady });
   (options.json === true ? deps.stderr : deps.stdout).write(huntAnswerText(promise, answer));
@@ -111,10 +111,11 @@ const ANSWER_STATUS: Readonly<Record<HuntAnswer['kind'], ExitStatus>> = {
 async function huntAndReport(
   deps: CommandLineDeps,
   command: readonly string[],
+  plan: RunPlan,
   flags: HuntFlags,
 ): Promise<HuntResult> {
   const startedMs = deps.nowMs();
-  const options = await huntOptions(deps, command, flags);
+  const options = await huntOptions(deps, command, plan, flags);
   // The folder is checked before the search, so that no finding is lost.
   checkFolder(filesOf(deps), flags.failures);
   const result = await huntWithProgress(deps, options, flags);
@@ -136,10 +137,14 @@ async function huntAndReport(
 async function huntOptions(
   deps: CommandLineDeps,
   command: readonly string[],
+  plan: RunPlan,
   flags: HuntFlags,
 ): Promise<HuntOptions> {
   const { repeat } = flags;
-  const plan = await planToServe(deps, repeat, flags);
+  if (plan.expectations.length > 0)
+    throw new UsageError(
+      '`hunt` judges no `expect`; delete that key, or give the scenario to `zabsim serve`',
+    );
   if (repeat !== undefined && plan.tape !== undefined)
     throw new UsageError(
       `--repeat needs the .yaml file; a tape runs without the program: ${repeatCommand('replay', { scenario: repeat })}`,
@@ -147,20 +152,13 @@ async function huntOptions(
   return {
     command,
     env: deps.env,
-    plan: flags.faults === undefined ? plan : withFaults(huntedPlan(plan), flags.faults),
+    plan,
     seed: flags.seed ?? plan.recorded?.seed ?? givenSeed(flags, deps) ?? deps.drawSeed(),
     fourLetterWords: allowedFourLetterWords(flags, await deps.inputFiles()),
     roundTimeoutMs: flags.roundTimeout,
     jobs: flags.jobs,
     formatProblems: problemsText,
   };
-}
-
-/** A round ends with its program, so no fault is too late for it. */
-function withFaults(plan: RunPlan, timeline: string): RunPlan {
-  const compiled = compileTimeline('--faults', { ...plan, durationMs: FOR_EVER }, timeline);
-  if (!compiled.ok) throw new BadInput(compiled.problems.map((problem) => ({ ...problem, line: 0 })));
-  return { ...plan, timeline: compiled.faults };
 }
 
 async function huntWithProgress(
@@ -186,7 +184,7 @@ async function huntWithProgress(
     onUnconfirmed: (unconfirmed) => print(oneJobText(unconfirmed)),
   };
   try {
-    if ((flags.repeat ?? flags.faults) !== undefined)
+    if (flags.repeat !== undefined)
       return await repeatHunt({ ...options, rounds, otherSeeds: flags.otherSeeds ?? [] }, signal, listener);
     return await huntFaults(
       { ...options, searchRounds: rounds ?? Infinity, searchMs, shrinkMs },

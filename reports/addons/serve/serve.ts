@@ -2,6 +2,7 @@ import { defined } from '../../../protocol/assert.ts';
 import { MAX_SERVERS } from '../../../protocol/ids.ts';
 import { existingRelease } from '../../../scenarios/format/existing-release.ts';
 import { UsageError } from '../../../scenarios/io/errors.ts';
+import type { Problem } from '../../../scenarios/io/problem.ts';
 import type { SourceOptions } from '../../../scenarios/load/sources.ts';
 import {
   PortOptionUnusable,
@@ -32,6 +33,7 @@ interface ServeFlags extends EnsembleFlags {
   readonly host: string;
   readonly speed: number;
   readonly tape?: string;
+  readonly strict?: boolean;
 }
 
 const PORT_FLAGS = { clientPort: '--client-port', adminPort: '--admin-port', controlPort: '--control-port' };
@@ -43,7 +45,7 @@ export async function serve(
   flags: ServeFlags,
 ): Promise<ExitStatus> {
   const { tape: path, host, speed, clientPort, controlPort, adminPort } = flags;
-  const plan = await planToServe(deps, scenario, flags);
+  const { plan, hasWarnings } = await planToServe(deps, scenario, flags);
   if (path !== undefined) checkReplaceable(filesOf(deps), { path, kind: 'tape' });
   const options = {
     plan,
@@ -59,7 +61,7 @@ export async function serve(
   };
   let status: ExitStatus = ExitStatus.PASSED;
   const judge = async ({ recorded }: ControlledEnsemble): Promise<void> => {
-    status = servedStatus(deps, await recorded.verdicts());
+    status = servedStatus(deps, await recorded.verdicts(), { ...flags, hasWarnings });
   };
   try {
     await serveEnsemble(options, deps.interruptSignal(), (service) => announce(deps, service, flags), judge);
@@ -98,16 +100,20 @@ export async function planToServe(
   deps: CommandLineDeps,
   scenario: string | undefined,
   flags: EnsembleFlags,
-): Promise<RunPlan> {
+): Promise<{ readonly plan: RunPlan; readonly hasWarnings: boolean }> {
   const { servers, release } = flags;
   if (release !== undefined) existingRelease(release);
   if (scenario !== undefined) {
     if (servers !== undefined)
       throw new UsageError('--servers cannot be used with a scenario, which has its own');
     const [source] = await loadSources(deps, [scenario], flags);
-    return defined(source, 'the source of the plan').planOf('').plan;
+    const { plan } = defined(source, 'the source of the plan').planOf('');
+    return { plan, hasWarnings: source?.hasWarnings === true };
   }
   if (servers !== undefined && servers > MAX_SERVERS)
     throw new UsageError(`--servers is at most ${MAX_SERVERS}: a session id has one byte for the server`);
-  return quickPlan(flags, await deps.inputFiles());
+  const warnings: Problem[] = [];
+  const plan = quickPlan(flags, await deps.inputFiles(), warnings);
+  deps.stderr.write(problemsText(warnings, 'warning'));
+  return { plan, hasWarnings: warnings.length > 0 };
 }

@@ -4,6 +4,8 @@ import { joinLines, printable } from '../../text/display-width.ts';
 import type { CommandLineDeps } from '../../cli/deps.ts';
 import { ExitStatus } from '../../cli/exit-status.ts';
 
+export const STRICT_TEXT = 'With --strict, what is printed above fails too.';
+
 /** Names what is broken or not tested in a served ensemble. */
 export function verdictsText(verdicts: readonly ServedVerdict[]): string {
   const broken = verdicts
@@ -18,8 +20,15 @@ export function verdictsText(verdicts: readonly ServedVerdict[]): string {
   return joinLines([...broken, ...untested].map((line) => printable(line)));
 }
 
-export function servedStatus({ stderr }: CommandLineDeps, verdicts: readonly ServedVerdict[]): ExitStatus {
-  if (isGreen({ outcome: outcomeOf(verdicts) })) return ExitStatus.PASSED;
-  stderr.write(verdictsText(verdicts));
+export function servedStatus(
+  { stderr }: CommandLineDeps,
+  verdicts: readonly ServedVerdict[],
+  { strict, hasWarnings }: { readonly strict?: boolean; readonly hasWarnings?: boolean },
+): ExitStatus {
+  const gaps = verdicts.flatMap(({ knownGap = [] }) => knownGap);
+  const shown = { outcome: outcomeOf(verdicts), hasDoubts: hasWarnings === true || gaps.length > 0 };
+  if (isGreen(shown, strict)) return ExitStatus.PASSED;
+  const doubts = [...gaps, STRICT_TEXT].map((line) => printable(line));
+  stderr.write(shown.outcome === 'held' ? joinLines(doubts) : verdictsText(verdicts));
   return ExitStatus.FAILED;
 }

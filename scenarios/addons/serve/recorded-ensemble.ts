@@ -8,6 +8,7 @@ import {
 } from '../../../sim/addons/serve/served-ensemble.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import type { ClientAssertion } from '../../../sim/plan/tape.ts';
+import { settingParts } from '../../../sim/run/outcomes.ts';
 import { VERSION } from '../../../sim/run/version.ts';
 import type { PromiseResult, RunResult } from '../../../sim/trace/result.ts';
 import { type OwnChecks, Reports } from '../../../sim/user-code/reports.ts';
@@ -18,7 +19,7 @@ import { loadTapeInSteps } from '../../format/tape/tape-file.ts';
 import { tapeEndText, tapeHeadText } from '../../format/tape/tape-lines.ts';
 import { BUILD_ID } from '../../io/build-id.ts';
 import { driveAsync } from '../../io/drive-search.ts';
-import { BadInput } from '../../io/errors.ts';
+import { BadInput, UsageError } from '../../io/errors.ts';
 import { runToEnd } from '../../io/run-to-end.ts';
 import { servedPlan, withRealPorts } from './served-plan.ts';
 import { type Tape, TapeWriter, temporaryTape } from './tape.ts';
@@ -67,6 +68,9 @@ export class RecordedEnsemble {
   static async start(options: RecordedEnsembleOptions): Promise<RecordedEnsemble> {
     const { tape = temporaryTape(), seed, host = LOOPBACK, clientPort = 0, adminPort, checks } = options;
     try {
+      // A tape does not record what the plan leaves out, so no later answer could name it.
+      const [lacking] = settingParts(options.plan);
+      if (lacking) throw new UsageError(`the servers would run without ${lacking.name}: ${lacking.why}`);
       const ports = await clientPorts(options.plan, host, clientPort);
       const adminPorts = adminPort === undefined ? [] : portsFrom(adminPort, ports.length);
       const given = { ...options.plan, ...(checks && { ownChecks: Object.keys(checks) }) };

@@ -8,6 +8,7 @@ import type { ClockPlan } from '../../../sim/plan/environment-plan.ts';
 import { WALL_START_MS } from '../../../sim/process/simulated-process.ts';
 import { loadText, loadZooCfg } from '../../format/loader.ts';
 import { BadInput } from '../../io/errors.ts';
+import type { Problem } from '../../io/problem.ts';
 import type { InputFiles } from '../../format/ensemble-reader.ts';
 
 /** Real clients can have this many sessions at once, unless the scenario declares its own external clients. */
@@ -41,13 +42,18 @@ interface QuickEnsemble {
   readonly release?: string | undefined;
 }
 
-/** The plan of `quickScenario`. Throws BadInput if there can be no such ensemble. Only `config` needs `files`. */
+/**
+ * The plan of `quickScenario`. Throws BadInput if there can be no such ensemble. Only `config` needs `files`.
+ * The warnings about it are added to `warnings`.
+ */
 export function quickPlan(
   { servers = DEFAULT_SERVERS, config, release }: QuickEnsemble,
   files?: InputFiles,
+  warnings: Problem[] = [],
 ): RunPlan {
   const loaded = loadText('', quickScenario(config === undefined ? servers : { config }), files);
   if (!loaded.ok) throw new BadInput(loaded.problems, loaded.warnings);
+  if (config !== undefined) warnings.push(...loaded.warnings);
   return release === undefined ? loaded.plan : { ...loaded.plan, release };
 }
 

@@ -93,13 +93,6 @@ export class ProblemList {
     });
   }
 
-  /** Turns the problems of this line into warnings. */
-  tolerate(key: string, line: number): void {
-    for (const problem of this.problems.splice(0))
-      if (problem.line !== line) this.problems.push(problem);
-      else this.obstacle(key, problem, `no real server would start: ${problem.message}`, problem.expected);
-  }
-
   #at(position: Position, message: string, expected: string, suggestion?: string): Problem {
     return toProblem({ ...position, file: this.file }, message, expected, suggestion);
   }

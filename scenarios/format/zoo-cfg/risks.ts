@@ -133,6 +133,18 @@ function localAddresses(file: OwnFile, files: OwnFiles): readonly Problem[] {
   });
 }
 
+/** In an ensemble of several machines, a client cannot fail over to a server that listens only on loopback. */
+export function localClientsOnly(file: OwnFile, files: OwnFiles): readonly Problem[] {
+  const { value, at } = file.lines.get('clientPortAddress') ?? {};
+  const { servers } = file.config;
+  const isOneMachine = servers.every(({ sid }) =>
+    servers.every((other) => shareMachine(sid, other.sid, files)),
+  );
+  if (!value || !at || !isLoopback(value) || isOneMachine || file.lines.has('secureClientPort')) return [];
+  const message = `the client port is bound to \`${value}\`, so no client on another machine reaches it`;
+  return [failing('clientPortAddress', toProblem(at, message, '0.0.0.0, or the address of the machine'))];
+}
+
 function sharedMachine(file: OwnFile, config: EnsembleConfig): readonly Problem[] {
   const { servers, machines, fatalMachines } = survivalOf(config);
   const [crowded] = fatalMachines;

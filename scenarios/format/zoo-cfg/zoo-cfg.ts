@@ -66,8 +66,6 @@ export interface Launch {
   /** All Compose files and manifests that were given to the command. One may define what another refers to. */
   readonly together?: readonly { readonly file: string; readonly text: string }[];
   readonly stated?: StatedServers | undefined;
-  /** A mistake in one of the `LENIENT_KEYS` is only a warning. */
-  readonly isLenient?: boolean;
 }
 
 /** Facts that the user states about the servers of a deployment, in addition to what its files say. */
@@ -82,23 +80,12 @@ export interface StatedServers {
   readonly probes?: Partial<Record<ProbeKind, HealthProbe['ask']>> | undefined;
 }
 
-/** A run does not need these keys, and an earlier Zabsim ran scenarios whose zoo.cfg has mistakes in them. */
-const LENIENT_KEYS =
-  /^(peerType|version|cnxTimeout|clientPortAddress|secureClientPort.*|quorum\.auth\..*|ssl\.authProvider)$/;
-
 /** Never throws, whatever the text is. `file` is the name of the file in messages. */
 export function parseZooCfg(
   text: string,
   openDynamicFile: OpenDynamicFile = noFile,
   file = 'zoo.cfg',
-  {
-    version,
-    jvmFlags = '',
-    settings: given = {},
-    hasOtherFiles = false,
-    hasOwnPorts = false,
-    isLenient = false,
-  }: Launch = {},
+  { version, jvmFlags = '', settings: given = {}, hasOtherFiles = false, hasOwnPorts = false }: Launch = {},
   encoding?: DecodedText['encoding'],
 ): ZooCfgResult {
   const rules = rulesOf(version);
@@ -121,8 +108,6 @@ export function parseZooCfg(
   checkKeys(properties, settings, problemList);
   checkFlags(settings, problemList);
   checkDnsFlags(settings.flags, problemList);
-  if (isLenient && config.servers.some(({ clientPort }) => clientPort > 0))
-    for (const { key, keyAt } of own) if (LENIENT_KEYS.test(key)) problemList.tolerate(key, keyAt.line);
   const found = [...new Set([problemList, members.problemList])];
   const error = firstError(found.flatMap(({ refusals }) => refusals));
   const all = sortProblems(found.flatMap((one) => one.problems));

@@ -18,6 +18,7 @@ ensemble:
   config: conf/zoo.cfg
   myid: { zk1: conf/zk1/myid, zk2: conf/zk2/myid, zk3: conf/zk3/myid }
 duration: 10s
+expect: [{ leader: any }]
 `;
 
 const ZOO_CFG = `tickTime=2000

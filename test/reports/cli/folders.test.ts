@@ -196,7 +196,7 @@ describe('zabsim init below the top of a checkout', () => {
     const steps = await stepsWith({ 'packages/a/package-lock.json': '', 'yarn.lock': '' });
     expect(commandsIn(steps)).toEqual([
       'packages/a: npm ci',
-      'packages/a: npx zabsim run scenarios --seeds 1..20 --strict',
+      'packages/a: npx zabsim run scenarios --seeds 1..20',
       'packages/a: npx vitest run',
     ]);
     expect(steps[1]?.with).toMatchObject({ 'cache-dependency-path': 'packages/a/package-lock.json' });
@@ -207,7 +207,7 @@ describe('zabsim init below the top of a checkout', () => {
     expect(commandsIn(steps)).toEqual([
       '.: npm install --global pnpm',
       '.: pnpm install --frozen-lockfile',
-      'packages/a: pnpm exec zabsim run scenarios --seeds 1..20 --strict',
+      'packages/a: pnpm exec zabsim run scenarios --seeds 1..20',
       'packages/a: pnpm exec vitest run',
     ]);
   });

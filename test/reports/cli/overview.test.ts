@@ -46,7 +46,7 @@ expect: [{ outage: { atMost: 5s } }]
   });
 });
 
-it('a pass of many seeds with --config does not claim expectations that were left out', async () => {
+it("many seeds with --config keep the expectations of a user's scenario", async () => {
   const disk = {
     'mine.yaml': `${QUIET}expect: [{ leader: any, times: 9 }]\n`,
     'zoo.cfg': 'tickTime=500\ndataDir=/data\nclientPort=2181\n',
@@ -54,9 +54,7 @@ it('a pass of many seeds with --config does not claim expectations that were lef
   const { files } = await zabsim('run mine.yaml --config zoo.cfg --seeds 1..2 --report html=p.html', {
     disk,
   });
-  expect(overviewIn(files.get('p.html')).headline).toMatch(
-    /^✔ .*With --config, expectations are not checked/,
-  );
+  expect(overviewIn(files.get('p.html')).headline).toMatch(/^✘ .*missed `a leader is established 9 times`/);
 });
 
 describe('a campaign', () => {

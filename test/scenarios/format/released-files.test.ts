@@ -26,10 +26,11 @@ describe.each([
 ])('a zoo.cfg with %s', (line) => {
   const files = filesWith(`${WITHOUT_PORT}clientPort=2181\n${line}`);
 
-  it('runs in a scenario, with a warning', () => {
-    const loaded = loadText('old.yaml', SCENARIO, files);
-    expect(loaded.ok && runSimulation(loaded.plan, '1').verdict).toBe('kept');
-    expect(loaded.warnings?.map(({ message }) => message).join()).toContain('no real server would start');
+  it('is refused in a scenario, because no real server would start', () => {
+    expect(loadText('old.yaml', SCENARIO, files)).toMatchObject({
+      ok: false,
+      problems: [{ file: 'zoo.cfg' }],
+    });
   });
 
   it('has a problem when it is checked by itself', () => {

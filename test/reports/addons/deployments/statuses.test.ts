@@ -48,6 +48,11 @@ describe('`zabsim check`', () => {
     ['data in /tmp', cfg('dataDir=/tmp/zk'), 'temporaryData'],
     ['a setting that meets a defect', cfg('snapSizeLimitInKb=0'), 'ZABSIM-28'],
     ['two machines under one number', cfg('server.3=zk4:2888:3888'), 'server.3'],
+    [
+      'a client port on the loopback of several machines',
+      cfg('clientPortAddress=127.0.0.1'),
+      'clientPortAddress',
+    ],
     ['a misspelt server line', cfg('sever.4=zk4:2888:3888'), 'server.4'],
     ['pods that wait for each other', manifest({ container: { readinessProbe: SERVING } }), 'orderedStart'],
     ['pods without a volume', manifest({ container: { volumeMounts: [] } }), 'noLastingVolume'],
@@ -145,6 +150,11 @@ describe('`zabsim downtime`', () => {
     expect((await answer('downtime zk --seeds 1..1', text, first.toState)).status).toBe(0);
   });
 
+  it('runs nothing if a known defect keeps the servers from serving', async () => {
+    const expected = { status: 1, outcome: 'failed', failures: [], toState: ['accepts:', '  - ZABSIM-28'] };
+    expect(await answer('downtime zk', cfg('snapSizeLimitInKb=0'))).toMatchObject(expected);
+  });
+
   it('is green for outages, and for a setting that changes no wait', async () => {
     expect(await answer('downtime zk --seeds 1..1', cfg('tcpKeepAlive=true'))).toMatchObject({
       status: 0,
@@ -162,6 +172,17 @@ describe('`zabsim downtime --to`', () => {
   ])('is red and not shown for %s', async (_, before, after) => {
     const expected = { status: 1, verdict: 'unknown', outcome: 'notTested', notShown: true };
     expect(await answer(LINE, before, undefined, after)).toMatchObject(expected);
+  });
+
+  it.each([
+    ['only the new file', cfg(), 1],
+    ['both files', cfg('tcpKeepAlive=true'), 0],
+  ])('with --strict and advice on %s has the right status', async (_, before, status) => {
+    const after = cfg('tcpKeepAlive=true');
+    expect(await answer(`${LINE} --strict`, before, undefined, after)).toMatchObject({
+      status,
+      verdict: 'safe',
+    });
   });
 
   it('fails for a new risk, until the printed lines are stated', async () => {
@@ -212,12 +233,5 @@ describe('a run with the files of an ensemble', () => {
       [0, ''],
       [0, ''],
     ]);
-  });
-
-  it('is not shown if no real server would start', async () => {
-    const { status, stdout } = await commandInFolder(['run', 'own.yaml', '--seed', '1'], {
-      disk: { zk: cfg('peerType=boss'), 'own.yaml': `ensemble: { config: zk }\n${STORY}` },
-    });
-    expect([status, stdout]).toEqual([1, expect.stringContaining('no real server would start')]);
   });
 });

@@ -60,6 +60,38 @@ describe('zabsim serve', () => {
     expect(stray).toMatch(/^2 .*only be used with `control promises`/);
   });
 
+  function saved(name: string, text: string): string {
+    const path = join(temporaryFolder(), name);
+    writeFileSync(path, text);
+    return path;
+  }
+
+  it.each([
+    ['1ms', 1],
+    ['5s', 0],
+  ])('judges the expectation of an outage of at most %s', async (limit, status) => {
+    const scenario = `ensemble: { servers: 3 }
+timeline: [{ at: 1s, crash: leader }]
+duration: 9s
+expect: [{ outage: { atMost: ${limit} } }]`;
+    const served = await Served.start(saved('mine.yaml', scenario));
+    await realCommandLine(['control', 'advance', '9s', '--control-port', new URL(served.controlUrl).port]);
+    expect(await served.stop()).toBe(status);
+  });
+
+  it('refuses a setting that decides the waits, and that it would leave out', async () => {
+    const path = saved('zoo.cfg', `${ZOO_CFG}leaderServes=no`);
+    await expect(Served.start('--config', path)).rejects.toThrow('would run without leaderServes');
+  });
+
+  it.each([
+    ['', 0],
+    ['snapcount=5', 1],
+  ])('with --strict and the line %j has the status %i', async (line, status) => {
+    const served = await Served.start('--strict', '--config', saved('zoo.cfg', ZOO_CFG + line));
+    expect(await served.stop()).toBe(status);
+  });
+
   it('answers no request whose Host names another machine', async () => {
     const served = await Served.start();
     const statusFor = async (host: string): Promise<number | undefined> => {

@@ -31,7 +31,8 @@ describe('what the documentation says of zabsim serve', () => {
   it.each(argumentsOf('serve'))('it starts servers: zabsim serve %s', async (args) => {
     const { status, stdout } = await serveBriefly(inFolder(args));
     expect(stdout.match(/:\d+/g)).toHaveLength(args.includes('--servers 5') ? 5 : 3);
-    expect(status).toBe(0);
+    // A scenario that is stopped at once has not met its expectations.
+    expect(status).toBe(args.startsWith('first') ? 1 : 0);
   });
 
   it.each([

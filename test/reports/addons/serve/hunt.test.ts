@@ -1,10 +1,12 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { createServer, type Socket } from 'node:net';
+import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { defined } from '../../../../protocol/assert.ts';
 import type { HuntReport, ReportedFailure } from '../../../../reports/addons/serve/hunt-text.ts';
+import { quickScenario } from '../../../../scenarios/addons/serve/served-plan.ts';
 import { listen } from '../../../../sim/addons/serve/listen.ts';
 import { temporaryFolder } from '../../../addons/serve/temporary.ts';
 import { directedProgram } from '../../../scenarios/addons/serve/hunt/directed-program.ts';
@@ -18,6 +20,16 @@ const PROGRAM = [NODE, 'test/testdata/hunted-program.mjs'];
 const HUNT = ['hunt', '--failures', temporaryFolder(), '--seed', '1'];
 
 const zabsim = (...words: readonly string[]) => realCommandLine(words);
+
+/** The options that repeat a scenario with this timeline. */
+function repeating(timeline: string, more = ''): readonly string[] {
+  const path = join(temporaryFolder(), 'faults.yaml');
+  writeFileSync(
+    path,
+    `${quickScenario(3).replace('duration: 1s', 'duration: 2h')}timeline: ${timeline}\n${more}`,
+  );
+  return ['--repeat', path];
+}
 
 describe('zabsim hunt around a program that mishandles a lost answer', () => {
   let failure: Required<ReportedFailure>;
@@ -61,14 +73,6 @@ describe('zabsim hunt around a program that mishandles a lost answer', () => {
     expect(status).toBe(expected);
   });
 
-  it('has a command in its JSON that lists the faults', async () => {
-    const words = wordsOf(failure.withoutFile);
-    expect(words.slice(0, 4)).toEqual(['hunt', '--seed', expect.any(String), '--faults']);
-    const { status, stdout } = await zabsim(...HUNT, ...words.slice(1));
-    expect(stdout).toContain('mutual-exclusion is broken with 1 fault');
-    expect(status).toBe(1);
-  });
-
   it.each([
     ['wrong', 1, /^not fixed: mutual-exclusion is broken again\nanother run than recorded, because/m],
     ['right', 0, /^fixed: mutual-exclusion was broken in every round/m],
@@ -93,15 +97,22 @@ describe('zabsim hunt around a program that mishandles a lost answer', () => {
 
   it('prints a token that works with the zoo.cfg of its hunt', async () => {
     const config = ['--config', 'test/testdata/zoo-cfg/five-servers.cfg'];
-    const faults = ['--faults', `[${failure.faults.join()}]`];
-    const hunted = await zabsim(...HUNT, ...config, ...faults, '--', ...PROGRAM);
+    const hunted = await zabsim(...HUNT, ...config, '--rounds', '1', '--', ...PROGRAM);
     const { status, stdout } = await zabsim(...repeatIn(hunted.stdout).words);
     expect([status, stdout]).toEqual([1, expect.stringMatching(/zk5[^]*^not fixed: mutual-exclusion/m)]);
   });
 
   it('marks a fault whose moment the program does not reach', async () => {
     const faults = '[{ at: 0s, pause: zk1, for: 100ms }, { at: 10m, pause: zk2, for: 100ms }]';
-    const { stderr } = await zabsim(...HUNT, '--faults', faults, '--rounds', '1', '--', ...PROGRAM, 'right');
+    const { stderr } = await zabsim(
+      ...HUNT,
+      ...repeating(faults),
+      '--rounds',
+      '1',
+      '--',
+      ...PROGRAM,
+      'right',
+    );
     expect(stderr).toContain('pause: zk1, for: 100ms · pause: zk2, for: 100ms (not injected)');
   });
 
@@ -131,11 +142,21 @@ describe('zabsim hunt', () => {
     ['[{ at: 0s, pause: zk1, for: 100ms }, { at: 10m, crash: zk2 }]', '`crash: zk2` took no effect'],
     ['[{ at: 0s, pause: zk1, for: 100ms }]', 'mutual-exclusion: '],
   ])('is red and not shown with the faults %s and a lone holder', async (faults, reason) => {
-    const { status, stdout } = await zabsim(...HUNT, '--faults', faults, '--rounds', '1', '--', ...PROGRAM);
+    const { status, stdout } = await zabsim(...HUNT, ...repeating(faults), '--rounds', '1', '--', ...PROGRAM);
     expect([status, stdout]).toEqual([
       1,
       expect.stringContaining(`not shown: no round failed, but ${reason}`),
     ]);
+  });
+
+  it('refuses a scenario with expectations, which it would not judge', async () => {
+    const { status, stderr } = await zabsim(
+      ...HUNT,
+      ...repeating('[]', 'expect: [{ leader: any }]'),
+      '--',
+      'true',
+    );
+    expect([status, stderr]).toEqual([2, expect.stringContaining('judges no `expect`')]);
   });
 
   it('stops a program at the time limit', async () => {
@@ -182,7 +203,7 @@ describe('zabsim hunt --jobs', () => {
   });
 
   it('repeats given faults side by side, and has the unconfirmed failure in its JSON', async () => {
-    const { stdout } = await withSharedPort('--json', '--faults', '[{ at: 1h, crash: leader }]');
+    const { stdout } = await withSharedPort('--json', ...repeating('[{ at: 1h, crash: leader }]'));
     const report = JSON.parse(stdout) as HuntReport;
     expect(report).toMatchObject({
       verdict: 'not-reproduced',

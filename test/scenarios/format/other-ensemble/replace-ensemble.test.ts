@@ -37,8 +37,9 @@ const participants = (count: number): readonly string[] =>
 const load = (config: string, name = 'mine.yaml', scenario = SCENARIO): LoadResult =>
   loadScenarioOn('zoo.cfg', name, memoryFiles({ 'zoo.cfg': config, 'mine.yaml': scenario }));
 
+/** The scenario is loaded as one of the library, whose times and expectations belong to its own ensemble. */
 function planOn(config: string): RunPlan {
-  const loaded = load(config);
+  const loaded = load(config, 'mine.yaml', `generated: true\n${SCENARIO}`);
   if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
   return loaded.plan;
 }
