@@ -48,7 +48,11 @@ export function judged(result: RunResult, { isOneOfMany, isStrict, hasDoubts }: 
 }
 
 /** Whether a pass may mean less than it seems to. In a series, another run may remove the doubt about a part. */
-const raisesDoubts = ({ outcomes, promises, uncontrolled }: RunResult, isOneOfMany = false): boolean =>
+const raisesDoubts = (
+  { outcomes, promises, uncontrolled, javaClients }: RunResult,
+  isOneOfMany = false,
+): boolean =>
   (!isOneOfMany && outcomes.some(isDoubt)) ||
   promises.some(({ knownGap }) => knownGap !== undefined) ||
-  uncontrolled !== undefined;
+  // Most libraries of Java clients make such calls, which matter only if a second run has differed.
+  (javaClients === undefined ? uncontrolled !== undefined : javaClients.repeatable === false);
