@@ -29,7 +29,7 @@ import { UnreadFailures } from './matchers/unread-failures.ts';
 export interface SimulateOptions {
   /**
    * A string or a number. The default is the seed in the failure file, if you run one, or else `ZABSIM_SEED`, or else
-   * 1, and further seeds if that one leaves something untested.
+   * 1, and further seeds if that one does not test everything.
    */
   readonly seed?: string | number;
   /**

@@ -29,7 +29,7 @@ const testFile = ({ isRepaired = false, path = '/a' }: Code): string => `
   import 'zabsim/vitest';
   const clients = { ben: (zk) => zk.create('${path}', '', 0).catch(${isRepaired ? '() => null' : ''}) };
   const holds = (check) => fc.asyncProperty(faultsAround('short.yaml', clients), async ({ plan, seed }) => {
-    check(expect(await simulate(plan, { seed, clients })));
+    check(expect(await simulate(plan, { seed, clients, testsProgress: true })));
   });
   describe('a (lock)', { timeout: 0 }, () => {
     it(${JSON.stringify(NAME)}, () =>

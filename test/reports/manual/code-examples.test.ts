@@ -21,8 +21,8 @@ const filesEndingIn = (end: string): readonly string[] =>
 const USE_OF_REOPEN = `
   import { simulate } from 'zabsim';
   import { reopen } from './reopen.js';
-  const alice = async (zk) => console.log(zk.client_id !== (await reopen(zk)).client_id);
-  await simulate('my-cluster.yaml', { clients: { alice } });`;
+  const ann = async (zk) => console.log(zk.client_id !== (await reopen(zk)).client_id);
+  await simulate('my-cluster.yaml', { clients: { ann: (zk) => ann(zk).then(() => zk.sync('/')) } });`;
 
 /** CommonJS that requires the package. The file in `node_modules` stands for the package, and must not be loaded. */
 const USE_OF_CACHE = `
