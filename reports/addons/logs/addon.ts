@@ -32,7 +32,7 @@ const addOptions = (command: Command): Command =>
     )
     .option(
       '--neutral <folder>',
-      'write anonymized copies of the logs, without host names, addresses, paths and session ids',
+      'write copies of the logs without names, addresses and data, and report on the copies',
     );
 
 export const logs: Addon = {

@@ -97,7 +97,10 @@ const NOT_COPIED =
 function CopyLink({ page }: PageProps): JSX.Element {
   const [isCopied, setIsCopied] = useState(false);
   const copy = async (): Promise<void> => {
-    if (page.drafts.has(page.run?.request.scenario ?? '')) return page.set({ error: NOT_COPIED });
+    if (page.drafts.has(page.run?.request.scenario ?? '')) {
+      page.set({ error: NOT_COPIED });
+      return;
+    }
     const address = (await addressOf(page)) ?? '';
     await navigator.clipboard.writeText(new URL(address, location.href).href);
     setIsCopied(true);

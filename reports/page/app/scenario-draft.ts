@@ -141,9 +141,10 @@ export class ScenarioDraft {
     };
     const problem = await this.#page.change(this.#typed);
     if (!isNewest()) return;
-    if (problem !== undefined) return this.#refuse(problem);
-    this.#page.drafts.delete(scenario);
-    this.#set({ kind: 'shown' });
+    if (problem === undefined) {
+      this.#page.drafts.delete(scenario);
+      this.#set({ kind: 'shown' });
+    } else this.#refuse(problem);
   }
 
   /** Shows an error that has no position in the text: the loader has accepted the text, but the run has thrown. */

@@ -7,14 +7,17 @@ export function followWatchedFile(page: Page, embedded: RunRequest | undefined):
   if (address === undefined) return;
   const changes = new EventSource(address);
   let known = embedded?.text;
+  const onSaved = (request: RunRequest): void => {
+    // After a reload, the last change comes again.
+    const isNew = request.text !== known;
+    known = request.text;
+    if (!isEdited(page, request)) void show(page, request);
+    else if (isNew) askToReplace(page, request);
+  };
   changes.onmessage = ({ data }: MessageEvent<string>) => {
     const change = JSON.parse(data) as FileChange;
-    if ('problems' in change) return refuse(page, change.problems);
-    // After a reload, the last change comes again.
-    const isNew = change.request.text !== known;
-    known = change.request.text;
-    if (!isEdited(page, change.request)) void show(page, change.request);
-    else if (isNew) askToReplace(page, change.request);
+    if ('problems' in change) refuse(page, change.problems);
+    else onSaved(change.request);
   };
   changes.onerror = () => {
     // The next `view --watch` has another address, so it is of no use to try again.
