@@ -67,7 +67,7 @@ describe('the report about rounds on real servers', () => {
   it('begins with the harm, also after a fault that ZooKeeper does not promise to survive', () => {
     const wiped = observationOf({ promises: [{ ...LOSS, voidedBy: 'wipe: zk1' }] });
     expect(reported(roundsOf([wiped], [QUIET])).split('\n', 3)).toEqual([
-      '! Harm: Data lost. A leader lacked a write.',
+      '✘ Data lost. A leader lacked a write.',
       '  Runs   Real servers, ZooKeeper 3.8.0: in 1 of 1 round, but in the simulator with 0 of 1 seed.',
       '  Why    ZooKeeper does not promise to survive this fault: wipe: zk1.',
     ]);
@@ -177,7 +177,7 @@ describe('the first finding about real servers', () => {
       'a loss that no promise covers',
       [withOutage(20_000), wiped],
       [wiped],
-      /^! Harm: Data lost\..*round 2 of 2/s,
+      /^✘ Data lost\..*round 2 of 2/s,
     ],
     ['very different outages', [withOutage(1000)], [withOutage(9000)], /^! .* the simulator differ widely/s],
   ])('names %s, and no line has a tick', (_, real, simulated, line) => {

@@ -60,3 +60,13 @@ describe('a failure', () => {
     expect(buildWith({ origin: 'baseline' }, undefined)).toBeUndefined();
   });
 });
+
+it.each([
+  [['ZABSIM-1', 'ZABSIM-2'], true],
+  [['ZABSIM-1'], false],
+  [['ZABSIM-3'], false],
+])('with the ids %j, a failure by ZABSIM-1 and ZABSIM-2 is excused: %s', (allowsKnown, expected) => {
+  const failure = { origin: 'known', defects: ['ZABSIM-1', 'ZABSIM-2'] } as const;
+  expect(isExcused(failure, { allowsKnown })).toBe(expected);
+  expect(failsCampaign(failure, { allowsKnown })).toBe(!expected);
+});
