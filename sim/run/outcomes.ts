@@ -14,6 +14,7 @@ import { IDLE_REASONS, type IdleReason, IN_PLACE } from '../trace/idle-fault.ts'
 import type { Liveness } from '../trace/liveness.ts';
 import { type Decision, failed, held, notTested, type PartOutcome, worstOutcome } from '../trace/outcome.ts';
 import type { FaultResult, PromiseResult, RunResult } from '../trace/result.ts';
+import { leftOut } from './left-out.ts';
 import { unexpectedHarm } from './unexpected-harm.ts';
 
 /** The facts about a run that the decisions need, and that are not in its result. */
@@ -269,17 +270,11 @@ function expectsFailedWrites(expectation: Expectation): boolean {
 /** Reports each health probe that is not simulated, because it might have killed a server or held one back. */
 function unreadProbeParts(plan: RunPlan): readonly PartOutcome[] {
   const names = new Set(allProbes(plan).flatMap(({ unread = [] }) => unread));
-  return [...names].map((name) => ({ kind: 'probe', name, ...notTested('Zabsim has not read it') }));
+  return [...names].flatMap((name) => leftOut(plan, { kind: 'probe', name }, 'Zabsim has not read it'));
 }
 
-/** Reports each setting that could change the result, and that the run has left out, unless the scenario allows that. */
-export function settingParts(plan: RunPlan): readonly PartOutcome[] {
-  const written = (name: string): string => (/^[\w.-]+$/.test(name) ? name : JSON.stringify(name));
-  return [...traitsOf(plan).unmetSettings, ...(plan.leftOut ?? [])]
-    .filter(([name]) => plan.mayLeaveOut?.includes(name) !== true)
-    .map(([name, why]) => ({
-      kind: 'setting',
-      name,
-      ...notTested(`${why}; to run without it, add \`mayLeaveOut: [${written(name)}]\` to the scenario`),
-    }));
-}
+/** Reports each setting that could change the result, and that the run has left out. */
+export const settingParts = (plan: RunPlan): readonly PartOutcome[] =>
+  [...traitsOf(plan).unmetSettings, ...(plan.leftOut ?? [])].flatMap(([name, why]) =>
+    leftOut(plan, { kind: 'setting', name }, why),
+  );

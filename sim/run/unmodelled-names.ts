@@ -5,12 +5,14 @@ import { SimulatedClient } from '../process/simulated-client.ts';
 import { lookupsOf, notTested, type PartOutcome } from '../trace/outcome.ts';
 import { serverParty } from '../trace/party.ts';
 import type { Cluster } from './cluster.ts';
+import { leftOut } from './left-out.ts';
 
 export function unmodelledNames(cluster: Cluster): readonly PartOutcome[] {
   return cluster.plan.clients.flatMap((client, index) => {
     const part = { kind: 'clients', name: lookupsOf(client) } as const;
     const why = whyUnmodelled(cluster, client, index);
-    if (why !== undefined) return { ...part, ...notTested(why) };
+    const lacking = (reason: string) => leftOut(cluster.plan, part, reason, 'lookups');
+    if (why !== undefined) return lacking(why);
     const process = cluster.processes.clients[index];
     const older = process instanceof SimulatedClient ? process.olderFailure : undefined;
     if (older !== undefined) return { ...part, ...notTested(`${older}, as in this run`), remark: true };
@@ -18,7 +20,7 @@ export function unmodelledNames(cluster: Cluster): readonly PartOutcome[] {
     if (harm === undefined) return [];
     // Most container images put client ports into the `server.N` lines, but a scenario seldom says so.
     return cluster.plan.ensemble.servers.some(({ clientAddress }) => clientAddress !== undefined)
-      ? { ...part, ...notTested(`${TRACKING}, ${harm}`) }
+      ? lacking(`${TRACKING}, ${harm}`)
       : {
           ...part,
           ...notTested(`if the lines server.N have client ports, ${TRACKING}, ${harm}`),

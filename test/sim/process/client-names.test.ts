@@ -50,8 +50,8 @@ function run(text: string, seed = '1') {
 
 describe("Curator's tracking of the ensemble", () => {
   const PUBLISHED = "[{ name: zk1, clientAddress: 'zk1:2181' }, zk2, zk3]";
-  const partOf = (client: string, faults: string, servers = '[zk1, zk2, zk3]') => {
-    const plan = planOf(scenario(client, faults).replace('[zk1, zk2, zk3]', servers));
+  const partOf = (client: string, faults: string, servers = '[zk1, zk2, zk3]', more = '') => {
+    const plan = planOf(`${scenario(client, faults).replace('[zk1, zk2, zk3]', servers)}\n${more}`);
     const { outcomes } = runSimulation({ ...plan, durationMs: 45_000 }, '1', { slices: false });
     return outcomes.find(({ name }) => name === 'how app finds its servers');
   };
@@ -68,6 +68,12 @@ describe("Curator's tracking of the ensemble", () => {
       kind: 'clients',
       name: 'how app finds its servers',
     });
+  });
+
+  it('may be left out with the line that the reason names, and with no other', () => {
+    const lacking = (more: string) => partOf('library: curator', REPLACE_ALL, PUBLISHED, more);
+    const [, line = ''] = /`(mayLeaveOut.*)`/.exec(lacking('')?.why ?? '') ?? [];
+    expect([lacking(line), lacking('mayLeaveOut: [leaderServes]')?.outcome]).toEqual([undefined, 'notTested']);
   });
 
   it.each([
