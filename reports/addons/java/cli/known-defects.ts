@@ -1,4 +1,5 @@
 /** Checks the ids of `--allow-known` and of `allowKnown`, so that a misspelt one does not go unnoticed. */
+import { libraryNames } from '../../../../scenarios/format/library.ts';
 import type { KnownAllowed } from '../../../../scenarios/fuzz/campaign/stored-fields.ts';
 import { findRecord, loadCatalogue } from '../../../../scenarios/history/runs/load-defects.ts';
 import { UsageError } from '../../../../scenarios/io/errors.ts';
@@ -14,6 +15,14 @@ export interface AllowOptions {
 export function withKnownIds<Given extends AllowOptions>(options: Given): Given {
   const { allowKnown: words, real = false } = options;
   if (typeof words !== 'object') return options;
+  // The option takes the next word for its ids, even if the user has meant the option without any.
+  const scenario = words.find(
+    (word) => /\.(ya?ml|json)$/.test(word) || (real && libraryNames().includes(word)),
+  );
+  if (scenario !== undefined)
+    throw new UsageError(
+      `--allow-known has taken ${scenario} for the id of a defect; put the scenario before it`,
+    );
   const ids = words.map((word) => (real ? findRecord(loadCatalogue(), word).id : idOfCurator(word)));
   return { ...options, allowKnown: [...new Set(ids)].sort() };
 }

@@ -19,6 +19,10 @@ describe('a command for real servers', () => {
     ['view quiet.yaml --real --property zookeeper.admin.enableServer=false', 'leave it out'],
     ['run quiet.yaml --real --property zookeeper.forceSync=no', 'set `forceSync` in the `ensemble`'],
     ['run quiet.yaml --real-time --property zookeeper.tickTime=5', 'set `tickTime` in the `ensemble`'],
+    ['fuzz --real --allow-known quiet.yaml', 'put the scenario before it'],
+    ['fuzz --real --allow-known first', 'put the scenario before it'],
+    ['fuzz --real --allow-known ZOOKEPER-4643', 'did you mean ZOOKEEPER-4643?'],
+    ['fuzz quiet.yaml --allow-known ZOOKEEPER-4643', 'only --real can allow'],
     ['history --real', '--real needs an issue'],
   ])('rejects %s', async (words, message) => {
     const { status, stdout, stderr } = await zabsim(words);
