@@ -1,7 +1,7 @@
 import { messageOf } from '../../../sim/kernel/errors.ts';
 import type { Problem } from '../../../scenarios/io/problem.ts';
 import type { Editor, Mark } from '../editor/editor.ts';
-import type { EngineClient } from '../engine/engine-client.ts';
+import { type EngineClient, EngineClosed } from '../engine/engine-client.ts';
 import type { RunRequest } from '../run-request.ts';
 import type { Page } from './page.ts';
 
@@ -52,8 +52,13 @@ export class ScenarioDraft {
       onChange: () => this.#runAfter(PAUSE_MS),
       complete: (text, cursor) => this.#checker.call('complete', [text, cursor, namesIn(page)]),
     });
-    this.#unsubscribe = page.subscribe(() => void this.#followPage());
-    void this.#followPage();
+    // The playground has no editor, so it closes this one while the checker still works on its text.
+    const follow = (): void =>
+      void this.#followPage().catch((error: unknown) => {
+        if (!(error instanceof EngineClosed)) throw error;
+      });
+    this.#unsubscribe = page.subscribe(follow);
+    follow();
   }
 
   close(): void {
