@@ -45,14 +45,29 @@ function dutiesOf(owner: object, atEnd: (doAll: () => Promise<void>) => void): M
 
 const NO_TIME_LIMIT = 0;
 
-/** A test that has failed by itself gets no second error. */
-const dutiesOfTask = (task: VitestTask): Map<unknown, Duty> =>
-  dutiesOf(task, (doAll) =>
+/**
+ * Outside of a test, Vitest's running task is a suite. What its `beforeAll` leaves undone fails its last test. While the
+ * file is still being loaded, the suite has no tests, and gets an `afterAll`.
+ */
+function dutiesOfTask(running: VitestTask): Map<unknown, Duty> {
+  const task = testsIn(running).at(-1);
+  if (task === undefined) return dutiesOf({}, (doAll) => vitest()?.afterAll(doAll, NO_TIME_LIMIT));
+  return dutiesOf(task, (doAll) =>
     task.context?.onTestFinished?.(() => {
+      // A test that has failed by itself gets no second error.
       if (task.result?.state === 'fail') DUTIES.get(task)?.clear();
       return doAll();
     }, NO_TIME_LIMIT),
   );
+}
+
+const testsIn = (task: VitestTask): readonly VitestTask[] =>
+  task.tasks?.filter(({ mode }) => mode !== 'skip' && mode !== 'todo').flatMap(testsIn) ?? [task];
+
+/** Vitest's exports, which it keeps in this global for `import.meta.vitest`. */
+const vitest = () =>
+  Reflect.get(globalThis, '__vitest_index__') as
+    { afterAll(hook: Duty, timeoutMs: number): void } | undefined;
 
 const dutiesOfProcess = (): Map<unknown, Duty> =>
   dutiesOf(process, (doAll) => process.once('beforeExit', () => void doAll().catch(failProcess)));

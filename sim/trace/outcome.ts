@@ -39,9 +39,10 @@ export type SubjectOutcome = Subject & Decision;
  * What a test can state about itself.
  * - `group`: these names of sections, resources or deadlines share one outcome.
  * - `needsNoRival`: no second client has to compete for these names.
+ * - `mayBeShort`: the work in these sections need not outlast a session.
  * - `testsProgress`: the test only shows that the code keeps working, so it need not notice a sabotage.
  */
-export type Intent = 'group' | 'needsNoRival' | 'testsProgress';
+export type Intent = 'group' | 'needsNoRival' | 'mayBeShort' | 'testsProgress';
 
 interface Subject extends Judged {
   /** What the test has stated about the subject's names, if anything. */

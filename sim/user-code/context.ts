@@ -1,6 +1,7 @@
 import { JUDGED_BY } from '../checkers/promise-names.ts';
 import { refuseUnknownOptions } from '../kernel/nearest-word.ts';
 import { inspect } from 'node:util';
+import type { Intent } from '../trace/outcome.ts';
 import type { EventOf } from '../trace/trace-events.ts';
 import type { CodeProcess } from './runtime/code-process.ts';
 import { type Time, toMilliseconds } from './time.ts';
@@ -16,7 +17,7 @@ export type ClientContext = Omit<SimulatedContext, AddedLater> &
   Partial<Pick<SimulatedContext, AddedLater>> &
   Partial<Record<AddedLater, any>>;
 
-type AddedLater = 'alwaysWithin' | 'group' | 'needsNoRival' | 'mayCatch';
+type AddedLater = 'alwaysWithin' | 'group' | 'needsNoRival' | 'mayBeShort' | 'mayCatch';
 
 /** The context that Zabsim gives to a client. It has all members. */
 export interface SimulatedContext {
@@ -71,6 +72,8 @@ export interface SimulatedContext {
   readonly group: (names: string) => void;
   /** Lets the sections or resources that match a pattern such as `*-cache` pass with only one client. */
   readonly needsNoRival: (names: string) => void;
+  /** Lets the work in the sections that match a pattern such as `job-*` end before a session could expire. */
+  readonly mayBeShort: (names: string) => void;
   /**
    * Says that this client validates input with assertions, and may catch their errors. This covers the assertions in a
    * file such as `src/parse.js`, or those whose message contains the text.
@@ -130,6 +133,8 @@ export function createContext(
   use: ContextUse,
 ): SimulatedContext {
   const entries: { readonly section: string; readonly reentrant: boolean | undefined }[] = [];
+  const state = (word: Intent) => (names: string) =>
+    process.emit({ type: 'stated', word, names: textOf(word, names, 'job-*') });
   let lastSleep: Sleep | undefined;
   return use.watched({
     name: process.client,
@@ -144,9 +149,9 @@ export function createContext(
         throw new TypeError(`mayWait: expected a path such as '/ready', or nothing, not ${inspect(path)}`);
       process.emit({ type: 'waitAllowed', path: path.replace(/(?<=.)\/$/, '') });
     },
-    group: (names) => process.emit({ type: 'stated', word: 'group', names: textOf('group', names, 'job-*') }),
-    needsNoRival: (names) =>
-      process.emit({ type: 'stated', word: 'needsNoRival', names: textOf('needsNoRival', names, '*-cache') }),
+    group: state('group'),
+    needsNoRival: state('needsNoRival'),
+    mayBeShort: state('mayBeShort'),
     mayCatch: (text) => void use.validations.add(textOf('mayCatch', text, 'src/parse.js')),
     enter: (section, { overlap = 0, reentrant, ...others } = {}) => {
       refuseUnknownOptions('enter', others, ['overlap', 'reentrant']);

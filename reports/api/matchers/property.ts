@@ -78,6 +78,7 @@ export interface VitestTask {
   readonly timeout?: number;
   readonly result?: { readonly startTime?: number; readonly state?: string };
   readonly concurrent?: boolean;
+  readonly mode?: string;
   /** Vitest aborts the signal when it gives the test up, for example at its time limit. */
   readonly context?: {
     readonly signal?: AbortSignal;

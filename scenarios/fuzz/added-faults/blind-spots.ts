@@ -66,5 +66,5 @@ const shortWorkCautions = (setting: Setting, counts: (stay: Stay) => boolean): r
     .slice(0, MAX_SECTIONS)
     .map(
       ({ section, ms, overlapMs }) =>
-        `The work in \`${section}\` is too short to show a holder that does not step down: it takes ${duration(ms)}, with a session of ${duration(sessionMsOf(setting))} and an overlap of ${duration(overlapMs)}. Work of ${inSeconds(expiryMsOf(setting, overlapMs))} would do.${delayText(setting)}`,
+        `The work in \`${section}\` is too short to show a holder that does not step down: it takes ${duration(ms)}, with a session of ${duration(sessionMsOf(setting))} and an overlap of ${duration(overlapMs)}. Work of ${inSeconds(expiryMsOf(setting, overlapMs))} would do.${delayText(setting)} If the test is about other mistakes, say mayBeShort("${section}").`,
     );

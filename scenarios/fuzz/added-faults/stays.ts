@@ -18,15 +18,16 @@ export class Stays {
   /** The visits that have not ended, by client and by section. */
   readonly #open = new Map<string, Map<string, Visit>>();
   readonly #longest = new Map<string, Stay>();
-  /** The patterns of the sections declared with `needsNoRival`. A stay in them is never reported as too short. */
-  readonly #private = new Set<string>();
+  /** The patterns of the sections declared with `needsNoRival` or `mayBeShort`. No stay in them is too short. */
+  readonly #exempt = new Set<string>();
   /** The patterns of `group`. The longest stay of a group stands for all. */
   readonly #groups = new Set<string>();
   #overlapMs = 0;
 
   onEvent(atMs: number, client: string, event: TraceEvent): void {
     const visits = getOrAdd(this.#open, client, () => new Map<string, Visit>());
-    if (event.type === 'stated' && event.word === 'needsNoRival') this.#private.add(event.names);
+    if (event.type === 'stated' && ['needsNoRival', 'mayBeShort'].includes(event.word))
+      this.#exempt.add(event.names);
     if (event.type === 'stated' && event.word === 'group') this.#groups.add(event.names);
     if (event.type === 'crashed') visits.clear();
     if (event.type === 'entered') {
@@ -56,7 +57,7 @@ export class Stays {
   until(endMs: number): Pick<ObservedSteps, 'stays' | 'overlapMs'> {
     for (const visits of this.#open.values())
       for (const [section, visit] of visits) if (this.#longest.has(section)) this.#add(section, visit, endMs);
-    const matchers = [...this.#private].map(matcherOf);
+    const matchers = [...this.#exempt].map(matcherOf);
     const groups = [...this.#groups].map(matcherOf);
     const all = [...this.#longest.values()].filter(
       ({ section }) => !matchers.some((one) => one.test(section)),

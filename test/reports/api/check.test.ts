@@ -100,7 +100,26 @@ describe('check', () => {
     const SOME = { runs: 4, seed: 1 };
 
     it('rejects work that ends before a session can expire', async () => {
-      await expect(check(both(holder('5s')), SOME)).rejects.toThrow('Work of 10s would do');
+      await expect(check(both(holder('5s')), SOME)).rejects.toThrow(
+        /Work of 10s would do.*mayBeShort\("job"\)/,
+      );
+    });
+
+    const saying = (names: string, code: ClientFunction) =>
+      both((zk, context) => (context.mayBeShort(names), code(zk, context)));
+
+    it('accepts short work in the section that mayBeShort names, and in no other', async () => {
+      await expect(check(saying('job', holder('5s')), SOME)).resolves.toBeUndefined();
+      await expect(check(saying('other', holder('5s')), SOME)).rejects.toThrow('too short');
+    });
+
+    it('still fails short work without any lock', async () => {
+      const unlocked: ClientFunction = async (_, { enter, sleep, leave }) => {
+        enter('job', { overlap: '3s' });
+        await sleep('1s');
+        leave('job');
+      };
+      await expect(check(saying('job', unlocked), SOME)).rejects.toThrow('mutual-exclusion is broken');
     });
 
     it('lengthens its default duration if a session could not expire in it', async () => {

@@ -1,4 +1,5 @@
 import { spawnSync } from 'node:child_process';
+import { resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { faultsAround, fc } from '../../../reports/api/fast-check.ts';
 import {
@@ -15,6 +16,7 @@ import {
 } from '../../../reports/api/index.ts';
 import { tokenOfDraw } from '../../../reports/api/matchers/repeat-token.ts';
 import { untestedIn } from '../../../sim/trace/outcome.ts';
+import { exampleProject, nodeIn } from '../../support/manual/example-project.ts';
 import { failureAtEndOf } from '../../support/reports/end-of-test.ts';
 import { warningsOf } from '../../support/reports/warnings.ts';
 import { planOf } from '../../support/scenarios/scenario-text.ts';
@@ -185,6 +187,30 @@ describe('a lone run that is red', () => {
 
   it('fails a test of runSimulation too', async () => {
     expect(await failureAtEndOf(() => runSimulation(MISSED, '1'))).toContain('No assertion has looked');
+  });
+
+  it('fails its suite if it is made in `beforeAll` or at the top level', () => {
+    const file = (body: string): string => `import { beforeAll, describe, expect, it } from 'vitest';
+      import { planAt, simulate } from 'zabsim';
+      const red = () => simulate({ ...planAt('first'), clients: [], durationMs: 1 }, { seed: 1 });
+      ${body}`;
+    const inHook = (last: string): string =>
+      file(
+        `let result; describe('a', () => { beforeAll(() => { result = red(); }); it('b', () => {}); it('c', () => { ${last} }); it.skip('d'); });`,
+      );
+    const LOOK = "expect(result.verdict).not.toBe('kept');";
+    const folder = exampleProject([
+      ['unread-hook.test.mjs', inHook('')],
+      ['read-hook.test.mjs', inHook(LOOK)],
+      ['unread-top.test.mjs', file("red(); it('a', () => {});")],
+      ['read-top.test.mjs', file(`const result = red(); it('a', () => {}); it('b', () => { ${LOOK} });`)],
+    ]);
+    const { output } = nodeIn(folder, resolve('node_modules/vitest/vitest.mjs'), 'run', '--maxWorkers=1');
+    expect([...new Set(output.match(/(?<=FAIL +)\S+/g))].sort()).toEqual([
+      'unread-hook.test.mjs',
+      'unread-top.test.mjs',
+    ]);
+    expect(output).toContain('No assertion has looked');
   });
 
   it('gives a plain script the status 1', () => {

@@ -59,6 +59,7 @@ const API_TABLES: Readonly<Record<string, TypeTable>> = {
       mayWait: '#code-that-hangs',
       group: '#names-and-subjects',
       needsNoRival: '#names-and-subjects',
+      mayBeShort: '#names-and-subjects',
       mayCatch: '#code-that-dies',
     },
   },

@@ -340,7 +340,7 @@ export const EVENT_MEANINGS: { readonly [Type in TraceEventType]: Meaning<Type> 
   stated: [
     'code',
     'The test states its intent for sections, resources and deadlines.',
-    { word: '`group`, `needsNoRival` or `testsProgress`', names: 'the pattern of their names' },
+    { word: '`group`, `needsNoRival`, `mayBeShort` or `testsProgress`', names: 'the pattern of their names' },
   ],
   waitAllowed: ['code', 'The code calls `mayWait`.', { path: 'the znode' }],
   rested: [
