@@ -1,5 +1,4 @@
 /** The texts of a campaign besides its report: progress, notices, and the comment at the top of a saved run. */
-import type { ObsoleteJournal } from '../../scenarios/fuzz/campaign/earlier-campaign.ts';
 import type { FailureToSave, FileHeader } from '../../scenarios/fuzz/campaign/failure-files.ts';
 import type { CampaignNotice, CampaignProgress } from '../../scenarios/fuzz/campaign/options.ts';
 import type { DefectExplanation } from '../../scenarios/fuzz/campaign/report.ts';
@@ -12,7 +11,6 @@ import { explanationLines } from './fuzz-text.ts';
 import {
   buildText,
   type CampaignCode,
-  campaignCommand,
   campaignRunIn,
   type CampaignWords,
   fuzzCommand,
@@ -100,15 +98,6 @@ export function runSeedNote(
 export function scenarioSeedNote(scenario: string, { seed, index }: { seed: string; index: number }): string {
   const command = repeatCommand('fuzz', { scenario, seed }, ['--only', String(index)]);
   return `note: if ${printable(seed)}/${index} is from \`fuzz SCENARIO\`, this is another run. That one needs the scenario and the options of its campaign: ${command}\n`;
-}
-
-export function obsoleteJournalText({ path, settings }: ObsoleteJournal): string {
-  const journal = `${path.replace(/\.jsonl$/, '')}-again.jsonl`;
-  return [
-    `--resume: ${path} was written by ${buildText(settings)}, whose campaigns this one cannot continue. The file stays as it is.`,
-    'To start the same campaign again, with another journal:',
-    campaignCommand({ ...settings, length: settings.asked }, journal),
-  ].join('\n');
 }
 
 /** Says what went wrong in a saved run, how it was found, and how to repeat it. */

@@ -136,7 +136,6 @@ export interface CampaignWords {
   readonly real?: Target | undefined;
   readonly around?: FuzzedScenario | undefined;
   readonly shard?: Shard | undefined;
-  readonly length: { readonly runs: number } | { readonly timeMs: number };
 }
 
 /** The shell command that repeats one run of a campaign. A run on a patch depends on the earlier ones of its shard. */
@@ -165,16 +164,7 @@ export function campaignRunIn(word: string): { seed: string; index: number } | u
   return seed === undefined ? undefined : { seed, index: Number(index) };
 }
 
-/** The shell command that starts a campaign again. */
-export function campaignCommand(campaign: CampaignWords, journal: string): string {
-  const { length, shard } = campaign;
-  const which = 'runs' in length ? ['--runs', String(length.runs)] : ['--time', `${length.timeMs}ms`];
-  const part = option('--shard', shard && `${shard.part}/${shard.of}`);
-  const own = [...which, ...part, ...drawWords(campaign), ...pathOption('--journal', journal)];
-  return repeatCommand('fuzz', runsOf(campaign), own);
-}
-
-type Draws = Omit<CampaignWords, 'length' | 'shard'>;
+type Draws = Omit<CampaignWords, 'shard'>;
 
 const runsOf = ({ seed, release, real, around }: Draws): NamedRun => ({
   ...codeOf({ real, around }),

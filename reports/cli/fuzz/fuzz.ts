@@ -1,6 +1,6 @@
 import { JUDGE } from '../../../scenarios/fuzz/kinds/judge.ts';
 import { runCampaign } from '../../../scenarios/fuzz/campaign/campaign.ts';
-import { ObsoleteJournal, releaseOfJournal } from '../../../scenarios/fuzz/campaign/earlier-campaign.ts';
+import { releaseOfJournal } from '../../../scenarios/fuzz/campaign/earlier-campaign.ts';
 import { journalPath } from '../../../scenarios/fuzz/campaign/journal.ts';
 import {
   type CampaignCallbacks,
@@ -12,13 +12,7 @@ import type { Shard } from '../../../scenarios/fuzz/campaign/shard.ts';
 import type { KnownAllowed } from '../../../scenarios/fuzz/campaign/stored-fields.ts';
 import { UsageError } from '../../../scenarios/io/errors.ts';
 import type { Files } from '../../../scenarios/io/node-files.ts';
-import {
-  noticeLine,
-  obsoleteJournalText,
-  progressText,
-  runSeedNote,
-  savedRunHeader,
-} from '../../text/fuzz-messages.ts';
+import { noticeLine, progressText, runSeedNote, savedRunHeader } from '../../text/fuzz-messages.ts';
 import { checkFolder, checkReplaceable, filesOf } from '../created-files.ts';
 import type { CommandLineDeps } from '../deps.ts';
 import type { ExitStatus } from '../exit-status.ts';
@@ -113,11 +107,7 @@ export async function fuzzOn(
       checkFailuresFolder(files, flags.failures);
       interrupt.listen();
     },
-  })
-    .catch((thrown: unknown) => {
-      throw thrown instanceof ObsoleteJournal ? new UsageError(obsoleteJournalText(thrown)) : thrown;
-    })
-    .finally(() => progress.clear());
+  }).finally(() => progress.clear());
   const status = await publish(deps, report, flags, reports, async (judged) =>
     (await import('./campaign-page.ts')).campaignPage(deps, judged, {
       ...flags,

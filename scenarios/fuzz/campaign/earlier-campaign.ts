@@ -9,12 +9,7 @@ import { entryIn, savedFailure, type SavedFailure } from './journal.ts';
 import type { CampaignJudge } from './judge.ts';
 import type { CampaignNotice } from './options.ts';
 import type { Regression } from './report.ts';
-import {
-  settingsForThisBuild,
-  withCurrentRelease,
-  type CampaignLength,
-  type CampaignSettings,
-} from './settings.ts';
+import { settingsForThisBuild, withCurrentRelease, type CampaignSettings } from './settings.ts';
 import { subjectOf } from './stored-fields.ts';
 
 /** The content of a journal, as far as this build can use it. */
@@ -177,40 +172,10 @@ function readRuns(
 const staysValid = ({ saved }: BuildChange, outcome: FuzzOutcome): boolean =>
   runErrorOf(outcome) === undefined && outcome.broken.every((broken) => saved.has(groupKey(broken)));
 
-/** The settings in the first line of a journal that is older than version 1 of the format. */
-type ObsoleteSettings = Pick<
-  CampaignSettings,
-  'version' | 'seed' | 'profile' | 'strategy' | 'release' | 'shard'
-> & {
-  readonly asked: CampaignLength;
-};
-
-/** The journal cannot be continued, but its settings are known, so the caller can start the same campaign again. */
-export class ObsoleteJournal extends UsageError {
-  readonly path: string;
-  readonly settings: ObsoleteSettings;
-
-  constructor(path: string, settings: ObsoleteSettings) {
-    super(`--resume: ${path} is in a format that this build cannot continue`);
-    this.path = path;
-    this.settings = settings;
-  }
-}
-
 function unreadableJournal(path: string, firstLine: string): UsageError {
   if (firstLine.startsWith('{"kind":"started",'))
     return new UsageError(`--resume: the first line of ${path} is cut off or damaged`);
-  const settings = obsoleteSettings(firstLine);
-  return settings === undefined
-    ? new UsageError(`--resume: ${path} is not the journal of a campaign`)
-    : new ObsoleteJournal(path, settings);
-}
-
-function obsoleteSettings(line: string): ObsoleteSettings | undefined {
-  if (!line.startsWith('{"kind":"begun",')) return undefined;
-  try {
-    return (JSON.parse(line) as { readonly begun?: ObsoleteSettings }).begun;
-  } catch {
-    return undefined;
-  }
+  if (firstLine.startsWith('{"kind":"begun",'))
+    return new UsageError(`--resume: ${path} is older than version 1 of the format; start a new campaign`);
+  return new UsageError(`--resume: ${path} is not the journal of a campaign`);
 }

@@ -85,7 +85,7 @@ it('--resume reads a journal that is larger than its heap', async () => {
   const journal = join(newFolder(), 'big.jsonl');
   const { files } = await zabsim(`fuzz --seed 7 --runs ${RUNS} --journal j`, INTERRUPTED);
   const lineOf = (index: number): string =>
-    `${JSON.stringify({ kind: 'run', ms: 1, outcome: outcomeOf(index, { coverage: { TRUNC: 1, ['x'.repeat(RUN_BYTES)]: 1 } }) })}\n`;
+    `${JSON.stringify({ kind: 'run', ms: 1, outcome: outcomeOf(index, { coverage: { TRUNC: 1, 'fault: crash': 1, ['x'.repeat(RUN_BYTES)]: 1 } }) })}\n`;
   writeFileSync(journal, files.get('j') ?? '');
   // A hole takes no room on the disk. It reads as zeros, like blocks that a power cut has lost. The larger one
   // makes the journal longer than a string can be.

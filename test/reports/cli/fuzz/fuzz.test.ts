@@ -256,22 +256,11 @@ describe('zabsim fuzz --resume', () => {
     expect([run.status, run.stderr, run.files]).toEqual([2, expect.stringContaining(message), files]);
   });
 
-  it('says who wrote a journal that is older than version 1, keeps it, and says what to do', async () => {
-    const begun = {
-      version: '0.1.0',
-      seed: '7',
-      profile: 'disk',
-      draws: {},
-      strategy: 'guided',
-      release: '3.4.13',
-      asked: { runs: 200 },
-    };
+  it('refuses a journal that is older than version 1, keeps it, and says what to do', async () => {
+    const begun = { version: '0.1.0', seed: '7' };
     const disk = { [JOURNAL]: `${JSON.stringify({ kind: 'begun', begun })}\n` };
     const run = await fuzz('--resume', { disk });
-    expect(run.stderr).toContain(`${JOURNAL} was written by Zabsim 0.1.0, an older build`);
-    expect(run.stderr).toContain(
-      'npx zabsim fuzz --seed 7 --runs 200 --strategy guided --profile disk --journal .zabsim/campaign-again.jsonl --release 3.4.13',
-    );
+    expect(run.stderr).toContain(`${JOURNAL} is older than version 1 of the format; start a new campaign`);
     expect([run.status, Object.fromEntries(run.files)]).toEqual([2, disk]);
   });
 });

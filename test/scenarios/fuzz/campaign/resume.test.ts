@@ -1,5 +1,4 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { ObsoleteJournal } from '../../../../scenarios/fuzz/campaign/earlier-campaign.ts';
 import { NO_ADDITIONS, PROFILE } from '../../../../scenarios/fuzz/generator/profiles.ts';
 import { BUILD_ID } from '../../../../scenarios/io/build-id.ts';
 import { CannotWrite } from '../../../../scenarios/io/whole-file.ts';
@@ -166,13 +165,6 @@ describe('a resumed campaign', () => {
     const disk = earlierJournal({ profile, profileContent: { clients: 1 } }, [0]);
     const { jobs } = await campaign({ resume: true, jobs: 1 }, { disk, turns: () => Infinity });
     expect(jobs.map(({ draws }) => draws.profile)).toEqual([expected]);
-  });
-
-  it('refuses a journal that is older than version 1 of the format, and gives its settings', async () => {
-    const begun = { version: '0.1.0', seed: '7', profile: 'disk', strategy: 'guided', asked: { runs: 200 } };
-    const resumed = resume([[JOURNAL, `${JSON.stringify({ kind: 'begun', begun })}\n`]]);
-    await expect(resumed).rejects.toThrow(ObsoleteJournal);
-    await expect(resumed).rejects.toMatchObject({ path: JOURNAL, settings: begun });
   });
 });
 
