@@ -12,7 +12,15 @@ import { ALL_WRITES } from '../plan/steps.ts';
 import { traitsOf } from '../plan/server-traits.ts';
 import { IDLE_REASONS, type IdleReason, IN_PLACE } from '../trace/idle-fault.ts';
 import type { Liveness } from '../trace/liveness.ts';
-import { type Decision, failed, held, notTested, type PartOutcome, worstOutcome } from '../trace/outcome.ts';
+import {
+  type Decision,
+  failed,
+  held,
+  notTested,
+  type PartOutcome,
+  UNWATCHED_FAULTS,
+  worstOutcome,
+} from '../trace/outcome.ts';
 import type { FaultResult, PromiseResult, RunResult } from '../trace/result.ts';
 import { leftOut } from './left-out.ts';
 import { unexpectedHarm } from './unexpected-harm.ts';
@@ -64,6 +72,7 @@ export function outcomesOf(
           ),
     ),
     ...(facts.expectations ?? []),
+    ...unwatchedFaultParts(plan, result, facts),
     ...faultParts(result, facts),
     ...code,
     ...(facts.unmodelledNames ?? []),
@@ -190,6 +199,25 @@ function faultParts(
     .toReversed()
     .map((name) => faultPart(name, reasons.get(name)?.pop(), injections.get(name)))
     .reverse();
+}
+
+/** The time from which an expectation sees nothing more. */
+function endOf(expectation: Expectation): number {
+  if ('untilMs' in expectation) return expectation.untilMs;
+  return ('atMs' in expectation ? expectation.atMs : undefined) ?? Infinity;
+}
+
+/** One expectation may be about the time before the faults. If all are, the scenario expects nothing of its faults. */
+function unwatchedFaultParts(
+  { expectations }: RunPlan,
+  { faults }: Judged,
+  { faults: written = [] }: RunFacts,
+): readonly PartOutcome[] {
+  const first = faults.find(({ text }) => written.includes(text));
+  if (first === undefined || expectations.length === 0) return [];
+  if (expectations.some((one) => endOf(one) >= first.atMs)) return [];
+  const why = `every expectation ends before the first fault, at ${duration(first.atMs)}`;
+  return [{ kind: 'clients', name: UNWATCHED_FAULTS, ...notTested(why) }];
 }
 
 function faultPart(

@@ -102,6 +102,9 @@ export const untestedIn = (parts: readonly PartOutcome[]): readonly PartOutcome[
 export const harmIn = (parts: readonly PartOutcome[]): readonly PartOutcome[] =>
   parts.filter(({ kind }) => kind === 'harm');
 
+/** The name of the part that is not tested if a scenario expects nothing of the time after its first fault. */
+export const UNWATCHED_FAULTS = 'what the faults do';
+
 const LOOKUPS = 'finds its servers';
 
 /** Names the part of a run that is reported as not tested if Zabsim does not simulate this client's DNS lookups. */

@@ -5,7 +5,7 @@ import { JUDGED_BY } from '../../../sim/checkers/promise-names.ts';
 import { counted, cutList } from '../../../sim/kernel/numbers.ts';
 import { isHandWritten, type RunPlan } from '../../../sim/plan/plan.ts';
 import { whyNoHandshakes } from '../../../sim/plan/server-traits.ts';
-import { isDoubt, lookupsOf, type PartOutcome } from '../../../sim/trace/outcome.ts';
+import { isDoubt, lookupsOf, type PartOutcome, UNWATCHED_FAULTS } from '../../../sim/trace/outcome.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
 import { partText } from '../outcome-text.ts';
 import { type Finding, firstLines, notShown } from './finding.ts';
@@ -18,6 +18,11 @@ const TO_TEST: Readonly<Partial<Record<PartOutcome['kind'], string>>> = {
   check: 'Change the clients, so that the check could fail.',
   clients: 'Give the scenario clients whose steps succeed, or expect their errors.',
 };
+
+const toTest = ({ kind, name }: PartOutcome): string | undefined =>
+  name === UNWATCHED_FAULTS
+    ? 'Expect something of the time after the fault, at least `{ live: true }`.'
+    : TO_TEST[kind];
 
 /** Advice for a check that JavaScript code switched on by taking a function from its context, but never called. */
 function toTestUncalled(
@@ -58,7 +63,7 @@ export function untestedFindings(
       ? [
           ...new Set(
             parts.flatMap(
-              (part) => toTestUncalled(part, plan) ?? toTestLookups(part, plan) ?? TO_TEST[part.kind] ?? [],
+              (part) => toTestUncalled(part, plan) ?? toTestLookups(part, plan) ?? toTest(part) ?? [],
             ),
           ),
         ]
@@ -75,10 +80,15 @@ export function untestedFindings(
 
 /** The findings for the parts that pass with a doubt. */
 export function remarkFindings(parts: readonly PartOutcome[], plan?: RunPlan): Finding[] {
-  const [unused, remarks] = [parts.filter(({ doubt }) => doubt), parts.filter((part) => isDoubt(part) && !part.doubt)];
-  const ofFaults = untestedFindings(unused, plan).map(
-    (finding): Finding => ({ ...finding, kind: 'caution', what: `Nothing ran into ${finding.what}` }),
-  );
+  const [unused, remarks] = [
+    parts.filter(({ doubt }) => doubt),
+    parts.filter((part) => isDoubt(part) && !part.doubt),
+  ];
+  const ofFaults = untestedFindings(unused, plan).map((finding): Finding => ({
+    ...finding,
+    kind: 'caution',
+    what: `Nothing ran into ${finding.what}`,
+  }));
   return [...untestedFindings(remarks, plan), ...ofFaults];
 }
 

@@ -70,10 +70,20 @@ describe('what is not tested', () => {
 
   it.each([
     ['a fault without a target', NO_TARGET],
-    ['a state that only healing brings', withFaults('{ at: 5s, crash: zk1 }', expecting('{ server: zk1, state: FOLLOWING }'))],
+    [
+      'a state that only healing brings',
+      withFaults('{ at: 5s, crash: zk1 }', expecting('{ server: zk1, state: FOLLOWING }')),
+    ],
     ['a leader that only the start has had', withFaults(CRASH, expecting('{ leader: any }'))],
+    [
+      'a limit that ends before the fault',
+      withFaults(CRASH, expecting('{ latency: writes, atMost: 1s, until: 4s }')),
+    ],
     ['a latency of hours', withFaults('', expecting('{ latency: writes, atMost: 500m }'))],
-    ['an outage of hours', withFaults('{ at: 5s, crash: leader }', expecting('{ outage: { atMost: 500m } }'))],
+    [
+      'an outage of hours',
+      withFaults('{ at: 5s, crash: leader }', expecting('{ outage: { atMost: 500m } }')),
+    ],
   ])('is red as "not shown": %s', async (_, files) => {
     const { status, stdout } = await zabsim(RUN, files);
     expect([status, stdout]).toEqual([1, expect.stringMatching(/^\? Not shown: /)]);
@@ -81,7 +91,11 @@ describe('what is not tested', () => {
 
   it('differs from a failure in JSON', async () => {
     const [open, failed] = [await zabsim(`${RUN} --json`, NO_TARGET), await zabsim(`${RUN} --json`, LOSS)];
-    expect(JSON.parse(open.stdout)).toMatchObject({ verdict: 'failed', outcome: 'notTested', notShown: true });
+    expect(JSON.parse(open.stdout)).toMatchObject({
+      verdict: 'failed',
+      outcome: 'notTested',
+      notShown: true,
+    });
     expect(JSON.parse(failed.stdout)).toMatchObject({ verdict: 'failed', outcome: 'failed' });
     expect(JSON.parse(failed.stdout)).not.toHaveProperty('notShown');
   });
@@ -119,7 +133,10 @@ describe('a right scenario is not red by luck', () => {
   it('if nothing runs into a fault, which only a strict run minds', async () => {
     const unused = withFaults('{ at: 5s, refuse: leader, for: 1s }');
     const [usual, strict] = [await zabsim(RUN, unused), await zabsim(`${RUN} --strict`, unused)];
-    expect([usual.status, usual.stdout]).toEqual([0, expect.stringMatching(/^! Caution: Nothing ran into the fault/)]);
+    expect([usual.status, usual.stdout]).toEqual([
+      0,
+      expect.stringMatching(/^! Caution: Nothing ran into the fault/),
+    ]);
     expect([strict.status, strict.stdout]).toEqual([1, expect.stringMatching(/^✘ .*A strict run fails/s)]);
     expect((await zabsim('run one.yaml --seeds 1..2 --strict', unused)).status).toBe(1);
     const again = await zabsim(repeatIn(strict.stdout).words, unused);
