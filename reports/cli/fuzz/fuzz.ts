@@ -69,7 +69,8 @@ export async function fuzz(
     flags.resume === true ? releaseOfJournal(filesOf(deps), journalPath(options), options.judge) : undefined;
   // The seed does not matter here, because a scenario has the same plan for every seed.
   const run = await loadRun(deps, scenario, { ...flags, seed: '', release: flags.release ?? resumed });
-  return withFuzzedScenario(deps, run, flags, (options) => fuzzOn(options, deps, flags));
+  const { hasWarnings } = run.source;
+  return withFuzzedScenario(deps, run, flags, (options) => fuzzOn(options, deps, { ...flags, hasWarnings }));
 }
 
 const ONLY_WITH_SCENARIO = ['classPath', 'maven', 'config', 'calm', 'oneAtATime'];

@@ -21,6 +21,8 @@ import type { AddonOptions } from './campaign-addon.ts';
 export interface PublishOptions extends AddonOptions {
   readonly json?: boolean;
   readonly strict?: boolean;
+  /** The scenario of the campaign has a warning, for which a strict campaign fails. */
+  readonly hasWarnings?: boolean | undefined;
   readonly junit?: string;
   /** The file for the page with the overview. */
   readonly report?: string;
@@ -61,13 +63,13 @@ export function openReports(files: Files, options: PublishOptions): ReportFiles 
 export async function publish(
   deps: CommandLineDeps,
   found: CampaignReport,
-  { json = false, verbose = false, strict = false, addon }: PublishOptions,
+  { json = false, verbose = false, strict = false, hasWarnings = false, addon }: PublishOptions,
   { junit, page }: ReportFiles,
   pageText: (judged: ShownCampaign) => Promise<string>,
 ): Promise<ExitStatus> {
   const shown = addon?.withParts(found) ?? found;
   const status = addon?.statusOf(shown) ?? STATUS[campaignVerdict(shown)];
-  const hasDoubts = hasCautions(shown);
+  const hasDoubts = hasWarnings || hasCautions(shown) || (shown.around?.remarks ?? []).length > 0;
   const report =
     status === ExitStatus.PASSED ? judgedCampaign(shown, { isStrict: strict, hasDoubts }) : shown;
   const html = page && (await pageText(report));

@@ -1,4 +1,5 @@
 /** Decides once for a whole campaign how faults are drawn around a scenario. */
+import { leftOut } from '../../../sim/run/left-out.ts';
 import { classOptionsOf, hasAtEnd } from '../../../sim/plan/java-clients.ts';
 import { JUDGED_BY } from '../../../sim/checkers/promise-names.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
@@ -82,6 +83,9 @@ export async function prepareScenario(
   const plain = withObservation(settingOf(draws), steps);
   // Also watch how Java code recovers from faults, to aim faults at those steps. `--one-at-a-time` aims no faults.
   const setting = java && !oneAtATime ? await withRecoveries(given.scenario, plan, plain, signal) : plain;
+  const { outOfReach, remarks } = hasRoom
+    ? blindSpotsOf(setting, work.reliance)
+    : { outOfReach: [tooShortFor(sessionMs, wantedMs)], remarks: [] };
   return {
     ...given,
     ...classOptionsOf(java),
@@ -89,9 +93,12 @@ export async function prepareScenario(
     release: plan.release,
     draws: oneAtATime ? draws : { ...draws, observations: setting.observations },
     ...(java && { reliance: work.reliance }),
-    ...(hasRoom
-      ? blindSpotsOf(setting, work.reliance)
-      : { outOfReach: [tooShortFor(sessionMs, wantedMs)], remarks: [] }),
+    // The workers read the plan from `text`, which does not say what the files of its ensemble have besides.
+    outOfReach: [
+      ...outOfReach,
+      ...(plan.leftOut ?? []).flatMap(([name, why]) => leftOut(plan, { kind: 'setting', name }, why)),
+    ],
+    remarks,
   };
 }
 

@@ -163,6 +163,15 @@ describe('--config', () => {
     expect(await statusWith('{ at: 5s, crash: zk1 }', '{ event: crashed, on: zk2 }')).toBe(1);
   });
 
+  it('does not show a campaign that leaves out a setting which decides the waits', async () => {
+    const statusOf = async (rest: string): Promise<number> => {
+      const files = withFaults('', rest, { 'zoo.cfg': [...lines, 'quorumCnxnTimeoutMs=500'].join('\n') });
+      return (await zabsim('fuzz one.yaml --config zoo.cfg --runs 1 --seed 1', files)).status;
+    };
+    expect(await statusOf('duration: 12s')).toBe(1);
+    expect(await statusOf('duration: 12s\nmayLeaveOut: [quorumCnxnTimeoutMs]')).toBe(0);
+  });
+
   it('says that a scenario of the library loses expectations', async () => {
     const files = { disk: { 'zoo.cfg': lines.join('\n') } };
     const { stderr } = await zabsim('run majority-lost --config zoo.cfg --seed 1 --no-causes', files);
