@@ -155,7 +155,9 @@ export const environmentKeys = {
   mayLeaveOut: z
     .array(z.string(), { error: 'a list of settings' })
     .optional()
-    .describe('The settings without which the run may pass, although they could change its result.'),
+    .describe(
+      'The settings and unsimulated defects without which the run may pass, although they could change its result.',
+    ),
   startLater: serverList
     .optional()
     .describe('The servers that are down until a `restart` starts them, or until they become members.'),

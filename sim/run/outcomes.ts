@@ -7,6 +7,7 @@ import { leastTested } from '../trace/subjects.ts';
 import type { ClientPlan } from '../plan/client-plan.ts';
 import { hasJava } from '../plan/java-clients.ts';
 import { REQUESTS_OF } from '../catalogues/operations.ts';
+import { unsimulatedRisksOf } from '../plan/plan-release.ts';
 import { allProbes, type Expectation, type RunPlan } from '../plan/plan.ts';
 import { ALL_WRITES } from '../plan/steps.ts';
 import { traitsOf } from '../plan/server-traits.ts';
@@ -83,6 +84,7 @@ export function outcomesOf(
     ...unexpectedHarm(plan, result),
     ...unreadProbeParts(plan),
     ...settingParts(plan),
+    ...defectParts(plan),
   ];
   return { outcome: worstOutcome(outcomes), outcomes };
 }
@@ -306,3 +308,8 @@ export const settingParts = (plan: RunPlan): readonly PartOutcome[] =>
   [...traitsOf(plan).unmetSettings, ...(plan.leftOut ?? [])].flatMap(([name, why]) =>
     leftOut(plan, { kind: 'setting', name }, why),
   );
+
+const ONLY_REAL = 'real servers may fail here by it, and only a run with --real has it';
+
+const defectParts = (plan: RunPlan): readonly PartOutcome[] =>
+  unsimulatedRisksOf(plan).flatMap((name) => leftOut(plan, { kind: 'defect', name }, ONLY_REAL));

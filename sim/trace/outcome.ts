@@ -61,7 +61,8 @@ interface Part extends Judged {
    * - `harm`: harm after a fault outside the fault model, or an unfinished rollout or start, which the scenario does
    *   not expect. It always fails.
    */
-  readonly kind: 'promise' | 'check' | 'expectation' | 'fault' | 'probe' | 'setting' | 'clients' | 'harm';
+  readonly kind:
+    'promise' | 'check' | 'expectation' | 'fault' | 'probe' | 'setting' | 'defect' | 'clients' | 'harm';
   readonly subjects?: readonly SubjectOutcome[];
   /** The entry of `expect` that would accept this harm. */
   readonly exception?: string;

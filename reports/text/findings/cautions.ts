@@ -1,6 +1,4 @@
 /** The findings that fail nothing by themselves, but say why a pass may mean less than it seems to. */
-import { behavioursWith, versionIn, versionsWith } from '../../../protocol/release/release.ts';
-import { zooCfgChangeOf } from '../../../sim/catalogues/zoo-cfg-change.ts';
 import { JUDGED_BY } from '../../../sim/checkers/promise-names.ts';
 import { counted, cutList } from '../../../sim/kernel/numbers.ts';
 import { isHandWritten, type RunPlan } from '../../../sim/plan/plan.ts';
@@ -159,22 +157,3 @@ export const gapCautions = ({ promises }: RunResult): Finding[] =>
           next: ['Do not let your code rely on it. With `gaps: broken`, such a run fails.'],
         }),
   );
-
-/** The defects around snapshot.trust.empty that an upgrade from 3.4 can meet, and that no simulated server has. */
-export function unsimulatedCautions({ ensemble, release, timeline, real }: RunPlan): Finding[] {
-  const has = (issue: string, name: string | undefined): boolean =>
-    versionsWith(issue).includes(versionIn(name) ?? '');
-  const values = timeline.map(({ fault }) => zooCfgChangeOf(fault).settings?.trustEmptySnapshot);
-  const isTrusted = ensemble.trustEmptySnapshot || values.includes(true);
-  if (real !== undefined || !isTrusted || !has('ZOOKEEPER-3056', release)) return [];
-  const followersLoseTrust = values.includes(false) && ensemble.servers.length > 1;
-  return ['ZOOKEEPER-3644', ...(followersLoseTrust ? ['ZOOKEEPER-3781'] : [])]
-    .filter((issue) => timeline.some(({ fault }) => 'release' in fault && has(issue, fault.release)))
-    .flatMap(behavioursWith)
-    .map(({ issue, does }) =>
-      caution(`Real servers may fail here: ${issue} is not simulated.`, {
-        why: [does],
-        next: ['Run it with --real.'],
-      }),
-    );
-}

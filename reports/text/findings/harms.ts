@@ -66,8 +66,12 @@ const expectsEvent = (run: WholeRun, ...events: readonly string[]): boolean =>
       expectation.kind === 'event' && events.includes(expectation.event) && expectation.min > 0,
   );
 
-export const expectsLostPromise = (run: WholeRun): boolean =>
-  expects(run, (expectation) => expectation.kind === 'promise' && expectation.is !== 'kept');
+/** Whether the scenario expects that a promise does not hold: one of `names`, or else any. */
+export const expectsLostPromise = (run: WholeRun, names?: readonly string[]): boolean =>
+  expects(
+    run,
+    (one) => one.kind === 'promise' && one.is !== 'kept' && names?.includes(one.promise) !== false,
+  );
 
 /** A scenario expects an outage if it allows one of that length, or if it wants requests to fail at that time. */
 const expectsOutage = (met: readonly Expectation[], outage: Outage): boolean =>

@@ -18,7 +18,6 @@ import {
   javaCautions,
   remarkFindings,
   uncontrolledCautions,
-  unsimulatedCautions,
   untestedFindings,
 } from './cautions.ts';
 import { outageText } from './chain-reasons.ts';
@@ -43,7 +42,10 @@ export function runFindings(run: WholeRun, isOneOfMany = false): Findings {
   const expectsAll = expectsLostPromise(run) && harmIn(result.outcomes).length === 0;
   const voided = violations
     .filter((finding) => !isFailure(finding))
-    .map((finding) => ({ ...finding, isExpected: expectsAll }));
+    .map((finding) => ({
+      ...finding,
+      isExpected: expectsAll || expectsLostPromise(run, subjectsOf(finding)),
+    }));
   // If the scenario expects a promise not to hold, the harm that follows counts as expected too.
   const following = (isBeside ? [] : harmsOf(run)).map((harm) =>
     expectsAll ? { ...harm, isExpected: true } : harm,
@@ -156,7 +158,6 @@ const cautionsOf = ({ plan, result, ofOtherSeeds }: WholeRun): Finding[] => [
   ...unrepeatableText('The run', result.javaClients ?? {}, true).map((text) => caution(text)),
   ...(areCallsTelling(result) ? uncontrolledCautions(result) : []),
   ...gapCautions(result),
-  ...unsimulatedCautions(plan),
 ];
 
 const expectedTexts = (harms: readonly HarmFinding[]): string[] =>

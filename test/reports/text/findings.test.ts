@@ -132,14 +132,14 @@ describe('the findings of a run', () => {
     expect(text).not.toMatch(/Why|Next/);
   });
 
-  it('give a campaign no tick for a limit that no run could miss, and do not fail it', async () => {
+  it('give a campaign no tick for a limit that no run could miss, and the status 1', async () => {
     const text = `${PAUSED_LEADER.replace(/^expect.*/m, '')}expect: [{ latency: writes, atMost: 500m }]`;
     const { stdout, status } = await zabsim('fuzz a.yaml --runs 1 --seed 1 --jobs 1', {
       disk: { 'a.yaml': text },
     });
-    expect(stdout).toMatch(/^! Not tested: .*500m/);
+    expect(stdout).toMatch(/^\? Not shown: .*500m/);
     expect(stdout).not.toContain('✔');
-    expect(status).toBe(0);
+    expect(status).toBe(1);
   });
 
   it('name a crash, however many other faults follow it', () => {
@@ -233,13 +233,15 @@ expect: [${wishes}]`);
   });
 });
 
-it('a scenario that expects a void promise gets no tick for a rollout that does not end', () => {
+it('a scenario that expects a void promise fails for a rollout that does not end, and not for the lost data', () => {
   const written = libraryPlan('wiped-voter');
   const [rollout] = planOfText(`ensemble: { servers: 3 }
 timeline: [{ at: ${written.durationMs - 100}ms, rollout: all, waitFor: serving, restartAfter: 5s }]
 duration: 10m`).timeline;
   const plan = { ...written, timeline: written.timeline.concat(rollout ?? []) };
-  expect(findingsText({ plan, result: runSimulation(plan, '1') })).toMatch(/^! Harm: The rollout/m);
+  expect(findingsText({ plan, result: runSimulation(plan, '1') })).toMatch(
+    /^✘ The rollout[^]*rolloutUnfinished[^]*Within the expectations: Data lost/,
+  );
 });
 
 describe('the strip', () => {

@@ -3,6 +3,8 @@ import { zabsim } from '../../support/reports/small-scenarios.ts';
 
 const UNTESTED = 'No write was acknowledged, so the loss of writes was not tested.';
 const doing = (step: string): string => `clients: { app: { does: [{ at: 3s, ${step} }] } }`;
+const NO_CLIENT = 'expect: [{ leader: any }]';
+const FAILING_WRITE = `${doing('delete: /none')}\nexpect: [{ answers: NONODE, to: delete }]`;
 
 async function reportOf(clients: string, seeds: string): Promise<string> {
   const disk = { 'mine.yaml': `ensemble: { servers: 3 }\nduration: 5s\n${clients}` };
@@ -12,18 +14,18 @@ async function reportOf(clients: string, seeds: string): Promise<string> {
 }
 
 it.each([
-  ['no client', '', 'No promise was broken.'],
+  ['no client', NO_CLIENT, 'No promise was broken.'],
   ['a reader', doing('get: /'), 'No client got a wrong answer.'],
-  ['a write that fails', doing('delete: /none'), `No promise was broken. ${UNTESTED}`],
+  ['a write that fails', FAILING_WRITE, `No promise was broken. ${UNTESTED}`],
   ['a write', doing('create: /a'), 'No acknowledged write was lost, and no client got a wrong answer.'],
 ])('a run with %s claims only what it has tested', async (_title, clients, claim) => {
   expect(await reportOf(clients, '--seed 1')).toMatch(
-    new RegExp(`(✔|fail the run\\.) ${claim} (Story|ZooKeeper kept)`),
+    new RegExp(`(✔|expectations?\\.) ${claim} (Story|ZooKeeper kept)`),
   );
 });
 
 it.each([
-  ['no client', '', 'kept the 6 promises that this run tests. It does not test crash-recovery.'],
+  ['no client', NO_CLIENT, 'kept the 6 promises that this run tests. It does not test crash-recovery.'],
   ['a reader', doing('get: /'), 'kept the 9 promises that this run tests. It does not test synced-reads,'],
   ['a write', doing('create: /a'), 'kept the 12 promises that this run tests.'],
 ])(
@@ -34,5 +36,5 @@ it.each([
 );
 
 it('many seeds without a write do not claim that none was lost', async () => {
-  expect(await reportOf(doing('delete: /none'), '--seeds 1..2')).toContain(UNTESTED);
+  expect(await reportOf(FAILING_WRITE, '--seeds 1..2')).toContain(UNTESTED);
 });

@@ -77,19 +77,26 @@ describe('snapshot.trust.empty', () => {
   });
 
   it.each([
-    ['3.6.3', /^! Caution: Real servers may fail here: ZOOKEEPER-3781/],
-    ['3.6.4', /^✔ /],
-  ])('is ended in a run of %s with the result %s', async (release, result) => {
-    const scenario = `ensemble: { servers: [zk1, zk2, zk3], release: 3.4.14 }
+    ['3.6.3', '', 1, /^\? Not shown: .*ZOOKEEPER-3781[^]*mayLeaveOut:\s+\[ZOOKEEPER-3781\]/],
+    ['3.6.3', 'ZOOKEEPER-3644', 1, /^\? Not shown: .*ZOOKEEPER-3781/],
+    ['3.6.3', 'ZOOKEEPER-3781', 0, /^✔ /],
+    ['3.6.4', '', 0, /^✔ /],
+  ])(
+    'is ended in a run of %s that may leave out [%s] with the status %i',
+    async (release, issue, status, result) => {
+      const scenario = `ensemble: { servers: [zk1, zk2, zk3], release: 3.4.14 }
 timeline:
   - { at: 3s, rollout: all, waitFor: serving, release: ${release}, settings: { trustEmptySnapshot: true } }
   - { then: 1s, rollout: all, waitFor: serving, settings: { trustEmptySnapshot: false } }
+mayLeaveOut: [${issue}]
 duration: 20s`;
-    const { stdout } = await commandInFolder(['run', 'a.yaml', '--seed', '1'], {
-      disk: { 'a.yaml': scenario },
-    });
-    expect(stdout).toMatch(result);
-  });
+      const run = await commandInFolder(['run', 'a.yaml', '--seed', '1'], {
+        disk: { 'a.yaml': scenario },
+      });
+      expect(run.stdout).toMatch(result);
+      expect(run.status).toBe(status);
+    },
+  );
 });
 
 it.each([
