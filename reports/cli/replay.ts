@@ -1,4 +1,5 @@
 import { existsSync } from 'node:fs';
+import { isGreen } from '../../scenarios/series/green.ts';
 import { defined } from '../../protocol/assert.ts';
 import type { PlanSource } from '../../scenarios/load/sources.ts';
 import {
@@ -227,9 +228,10 @@ function replayStatus({ result }: Replay, outcome: ReplayOutcome): ExitStatus {
     case 'interrupted':
       return ExitStatus.INTERRUPTED;
     case 'fixed':
+      return result.verdict === 'kept' ? ExitStatus.PASSED : ExitStatus.FAILED;
     case 'tapeWithoutFingerprint':
     case 'tapeReproduced':
     case 'tapeOfOtherBuild':
-      return result.verdict === 'kept' ? ExitStatus.PASSED : ExitStatus.FAILED;
+      return isGreen(result) ? ExitStatus.PASSED : ExitStatus.FAILED;
   }
 }

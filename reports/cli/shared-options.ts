@@ -16,7 +16,7 @@ export const FAILURE_OR_SCENARIO =
   'the token from the log of a failure, a failure file, a tape, a scenario file, or a name that `zabsim list` shows';
 export const RELEASE: Help = [
   '--release <version>',
-  'simulate this ZooKeeper release with its known defects (3.4.13), only these (ZOOKEEPER-1419), or none (repaired)',
+  'the ZooKeeper to simulate: a release (3.4.13), single defects (ZOOKEEPER-1419), or `repaired`',
 ];
 export const CONFIG: Help = [
   '--config <file>',

@@ -204,6 +204,9 @@ export function entryIn(line: string, judge: CampaignJudge): JournalEntry | unde
 
 /** Zabsim 0.1.0 stored no shape for a broken promise of a run. Its failures are then grouped by their promise. */
 function withShapes(entry: JournalEntry): JournalEntry {
+  // Its shapes of saved failures must fit those of the runs, or a resumed campaign would drop these failures.
+  if (entry.kind === 'saved' && entry.shape.startsWith(`${entry.promise} | `))
+    return { ...entry, shape: entry.promise };
   if (entry.kind !== 'run' || entry.outcome.broken.length === 0) return entry;
   return { ...entry, outcome: { ...entry.outcome, broken: entry.outcome.broken.map(withShape) } };
 }

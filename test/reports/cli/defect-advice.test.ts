@@ -53,7 +53,7 @@ const oneLine = (text: string): string => text.replace(/\s+/g, ' ');
 
 /** The first `Next` of a report, without its commands. */
 const nextIn = (report: string): string | undefined =>
-  / Next (.*?) (?:npx|Also|Seen) /.exec(oneLine(report))?.[1];
+  / Next (.*?) (?:To test without|npx|Also|Seen) /.exec(oneLine(report))?.[1];
 
 async function output(words: string, text = ''): Promise<string> {
   return (await zabsim(words, { disk: { 'a.yaml': text } })).stdout;

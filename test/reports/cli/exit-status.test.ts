@@ -123,7 +123,7 @@ describe('a defect of Zabsim', () => {
 
 describe('an interrupt', () => {
   it('during a run prints the timeline so far, without a verdict', async () => {
-    const run = await zabsim('run first --seed 1', { interruptWhen: afterSteps(4) });
+    const run = await zabsim('run first --seed 1', { interruptWhen: afterSteps(5) });
     expect(run.status).toBe(130);
     expect(run.stdout).toContain('leads epoch 1');
     expect(run.stdout).toMatch(/Interrupted after [\d.]+ s of virtual time: nothing is proven\./);
@@ -190,7 +190,8 @@ describe('bad input', () => {
 
   it('that is only doubtful is a warning, and the scenario runs', async () => {
     const disk = {
-      'mine.yaml': 'name: mine\ndescription: Mine.\nensemble: { config: zoo.cfg }\nduration: 1s\n',
+      'mine.yaml':
+        'name: mine\ndescription: Mine.\nensemble: { config: zoo.cfg }\nduration: 1s\nexpect: [{ live: true }]\n',
       'zoo.cfg': 'tickTme=500\ndataDir=/zk\nclientPort=2181\n',
     };
     const run = await zabsim('run mine.yaml --seed 1', { disk });

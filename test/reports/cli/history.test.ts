@@ -167,7 +167,7 @@ describe('zabsim history ISSUE', () => {
     const given = await zabsim('history 1667 --seed 17');
     expect(given.stdout).toContain('--seed 17 --release repaired');
     const fromEnv = await zabsim('history 1667', { env: { ZABSIM_SEED: '23' } });
-    expect(fromEnv.stdout).toContain('--seed 23 --release ZOOKEEPER-1667');
+    expect(fromEnv.stdout).toContain('--seed 23 --release repaired');
   });
 
   it.each(['history 1667', 'history 1667 --check'])(

@@ -10,7 +10,9 @@ import {
 import { libraryPlan } from '../../support/scenarios/library-plan.ts';
 import { tokenIn } from '../../support/reports/tokens.ts';
 
-const OF_3_9_4 = { disk: { 'mine.yaml': `${QUIET}release: 3.9.4\n` } };
+/** Clients of 3.4 need longer to find a server. */
+const LONGER = QUIET.replace('duration: 2s', 'duration: 4s');
+const OF_3_9_4 = { disk: { 'mine.yaml': `${LONGER}release: 3.9.4\n` } };
 const OLD = 'run quiet.yaml --seed 1 --release 3.4.13';
 
 describe('zabsim run --release', () => {
@@ -54,7 +56,7 @@ describe('zabsim run --release', () => {
   });
 
   it('is printed above the timeline and in the command that reproduces the run', async () => {
-    const run = await zabsim(`${OLD} --timeline`);
+    const run = await zabsim(`${OLD} --timeline`, { disk: { 'quiet.yaml': LONGER } });
     expect(run.stdout).toMatch(/^seed 1 · zoo.cfg: .* · release 3\.4\.13$/m);
     expect(lastLine(run.stdout)).toContain(`npx zabsim ${OLD}  # fingerprint`);
   });

@@ -49,8 +49,8 @@ describe('the seed', () => {
   });
 
   it('is joined to its option with = if it begins with a dash', async () => {
-    const run = await zabsim('run quiet.yaml --seed=-5');
-    expect(lastLine(run.stdout)).toContain('run quiet.yaml --seed=-5');
+    const run = await zabsim('run quiet.yaml --seed=-1');
+    expect(lastLine(run.stdout)).toContain('run quiet.yaml --seed=-1');
   });
 });
 
@@ -86,7 +86,7 @@ describe('zabsim run --seeds', () => {
     const disk = { 'idle.yaml': `${QUIET}timeline: ${timeline}\n` };
     const many = await zabsim('run idle.yaml --seeds 1..3', { disk });
     expect(many.stdout.replaceAll('\n', ' ')).toMatch(
-      /^! Not tested: the fault `crash: leader` \(it found no target\)/,
+      /^\? Not shown: the fault `crash: leader` \(it found no target\)/,
     );
     expect(many.stdout.replace(/\s+/g, ' ')).toMatch(
       /In 3 runs, .*No target for crash: leader.*The event of `when` never came for crash: slave01/,

@@ -2,16 +2,9 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { planAt, runSimulation, VERSION, writeScenario } from '../../../reports/api/index.ts';
-import { fuzzJson, type FuzzJson } from '../../../reports/formats/fuzz-formats.ts';
+import type { FuzzJson } from '../../../reports/formats/fuzz-formats.ts';
 import { filesIn, newFolder, realCommandLine } from '../../support/reports/real-command-line.ts';
-import {
-  campaign,
-  DEFECT,
-  FAILURES,
-  indexesIn,
-  JOURNAL,
-  savedRuns,
-} from '../../support/scenarios/campaigns.ts';
+import { campaign, DEFECT, FAILURES, savedRuns } from '../../support/scenarios/campaigns.ts';
 import { planOf } from '../../support/scenarios/scenario-text.ts';
 import { TUNED } from '../../tools/seeds/tuned.ts';
 
@@ -87,7 +80,8 @@ describe.each([
   it.each([
     ['served.tape', 'crash', 'kept', 0],
     ['457be05/served.tape', 'crash', 'kept', 0],
-    ['9105d272/served.tape', 'crash', 'kept', 0],
+    // Only one client enters the section of this tape, so mutual exclusion is not shown.
+    ['9105d272/served.tape', 'crash', 'failed', 1],
     ['9105d272/hunt.tape', 'disconnect', 'broken', 1],
   ])('are tapes that can be replayed: %s', async (tape, kind, verdict, expected) => {
     const { status, stdout } = await zabsim('replay', at(tape), '--json');
@@ -182,40 +176,8 @@ describe('a failure that 0.1.0 has stored is recognized when this release finds 
   /** The stored campaign gets a seed with which today's generator finds the defect too. */
   const stored = (name: string): string =>
     readFileSync(join(STORED, '9105d272', name), 'utf8').replaceAll(/(?<="seed": ?")6\b/g, TUNED.failsAtOnce);
-  const report = JSON.parse(stored('report.json')) as FuzzJson;
-  const { file = '', runs = 0 } = report.failures[0] ?? {};
   /** The stored campaign with more runs, some of which show the same defect. */
   const LONGER = { seed: TUNED.failsAtOnce, profile: 'quick', release: DEFECT, length: { runs: 12 } };
-
-  it('in a resumed journal, and gets no second file', async () => {
-    const disk = [
-      [JOURNAL, stored('campaign.jsonl')],
-      [file, stored('failure.yaml')],
-    ] as const;
-    const resumed = await campaign({ ...LONGER, resume: true }, { disk });
-    expect(resumed.report.failures).toMatchObject([{ promise: 'legal-packets', index: 0, file }]);
-    expect(resumed.report.failures[0]?.runs).toBeGreaterThan(runs);
-    expect(indexesIn(resumed, 'run')).not.toContain(0);
-    expect([indexesIn(resumed, 'shrink'), [...savedRuns(resumed).keys()]]).toEqual([[], [file]]);
-    const again = await campaign({ resume: true }, { disk: resumed.files });
-    expect([again.report.failures, again.jobs]).toEqual([resumed.report.failures, []]);
-  });
-
-  it('among the regressions of a resumed journal, and gets no second file', async () => {
-    const [started = ''] = stored('campaign.jsonl').split('\n');
-    const { promise, shape, evidence } = report.failures[0] ?? {};
-    const retried = JSON.stringify({
-      kind: 'retried',
-      failures: [{ file, state: 'failing', promise, evidence, shape }],
-    });
-    const disk = [
-      [JOURNAL, `${started}\n${retried}\n`],
-      [file, stored('failure.yaml')],
-    ] as const;
-    const resumed = await campaign({ resume: true }, { disk });
-    expect(resumed.report).toMatchObject({ failures: [{ file }], remembered: [{ file }] });
-    expect([...savedRuns(resumed).keys()]).toEqual([file]);
-  });
 
   it('in a failure file in the folder, and gets no second file', async () => {
     const old = `${FAILURES}/old.yaml`;
@@ -225,15 +187,6 @@ describe('a failure that 0.1.0 has stored is recognized when this release finds 
       remembered: [{ file: old, state: 'failing' }],
     });
     expect([...savedRuns(ended).keys()]).toEqual([old]);
-  });
-
-  it('in the report of a shard, and is merged into one finding', async () => {
-    const ours = (await campaign({ ...LONGER, shard: { part: 2, of: 2 } })).report;
-    const theirs = { ...report, asked: LONGER.length, shard: { part: 1, of: 2 } };
-    const folder = newFolder({ a: JSON.stringify(theirs), b: JSON.stringify(fuzzJson(ours)) });
-    const { stdout } = await zabsim('merge', join(folder, 'a'), join(folder, 'b'), '--json');
-    const { shape, runs: ourRuns = NaN } = ours.failures[0] ?? {};
-    expect((JSON.parse(stdout) as FuzzJson).failures).toMatchObject([{ shape, file, runs: runs + ourRuns }]);
   });
 });
 

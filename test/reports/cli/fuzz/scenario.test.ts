@@ -164,12 +164,12 @@ describe('a red run of many seeds', () => {
     ],
     [
       'never tested',
-      `${STURDY}  - { at: 3s, resume: zk1 }`,
-      /^✘ Not tested: the fault `resume/,
+      `${STURDY}  - { when: { event: sessionExpired, count: 99 }, pause: zk1, for: 1ms }`,
+      /^\? Not shown: the fault `pause/,
       'run mine.yaml --seed',
     ],
   ])('names what was %s, and has a command in JSON and JUnit', async (_, text, words, command) => {
-    const run = 'run mine.yaml --seeds 4..5 --strict';
+    const run = 'run mine.yaml --seeds 4..5';
     expect((await zabsim(run, text)).stdout).toMatch(words);
     const { status, stdout, files } = await zabsim(`${run} --json --junit j.xml`, text);
     expect([status, stdout]).toEqual([
@@ -188,7 +188,7 @@ describe('a campaign around a scenario', () => {
     const text =
       'ensemble: { servers: 3 }\nclients: { a: { does: [{ at: 2s, create: /x/y }] } }\nduration: 5s\n';
     const { stdout } = await zabsim(`${FUZZ} --runs 2`, text);
-    expect(stdout.replace(/\s+/g, ' ')).toMatch(/^! Not tested: the step .* \(with the seed 3\/0, it /);
+    expect(stdout.replace(/\s+/g, ' ')).toMatch(/^\? Not shown: the step .* \(with the seed 3\/0, it /);
   });
 
   it('holds if only some of its runs test a written fault', async () => {
@@ -197,17 +197,13 @@ describe('a campaign around a scenario', () => {
     expect([status, stdout]).toEqual([0, expect.stringContaining('✔')]);
   });
 
-  it.each([
-    ['', 0, '<skipped'],
-    [' --strict', 1, '<failure'],
-  ])('gets no tick if no run tests it, and with "%s" the status %i', async (flag, expected, element) => {
-    const { status, stdout, files } = await zabsim(`${FUZZ} --runs 3 --junit j.xml${flag}`, waitingFor(99));
-    expect(stdout).toMatch(/Not tested: the fault[^]*not tested in any of 3 runs/);
-    expect(stdout).not.toMatch(/^\? /m);
+  it('is not shown if no run tests it', async () => {
+    const { status, stdout, files } = await zabsim(`${FUZZ} --runs 3 --junit j.xml`, waitingFor(99));
+    expect(stdout).toMatch(/Not shown: the fault[^]*not tested in any of 3 runs/);
     expect([status, stdout.includes('✔'), files.get('j.xml')]).toEqual([
-      expected,
+      1,
       false,
-      expect.stringContaining(element),
+      expect.stringContaining('<failure'),
     ]);
   });
 
@@ -270,15 +266,15 @@ describe('a campaign around a scenario', () => {
     expect(await textOf(found)).toMatch(/✔ .*: tested in 2\d of 30 runs; .*the longest was [2-4]\./);
   });
 
-  it('names the run that lost data under --strict, with a command that repeats it', async () => {
+  it('names the run that lost data, with a command that repeats it', async () => {
     const text = `${STURDY}  - { at: 8s, wipe: all, restartAfter: 1s }\n`;
-    const found = await zabsim(`${FUZZ} --runs 3 --strict --json --junit j.xml`, text);
+    const found = await zabsim(`${FUZZ} --runs 3 --json --junit j.xml`, text);
     const { seed, reproduce = '' } = reportOf(found).untested?.find(({ name }) => name === 'data lost') ?? {};
-    expect([found.status, reportOf(found).failsStrict]).toEqual([1, true]);
+    expect([found.status, reportOf(found).outcome]).toEqual([1, 'failed']);
     const again = await zabsim(reproduce, text);
-    expect([again.status, again.stdout]).toEqual([1, expect.stringMatching(/✘ With --strict.*data lost/)]);
+    expect([again.status, again.stdout]).toEqual([1, expect.stringMatching(/✘ .*data lost/i)]);
     for (const output of [again.stdout, found.files.get('j.xml')])
-      expect(output?.replace(/^ +Next +/m, '')).toContain(`${seed}\n${reproduce}`);
+      expect(output).toMatch(new RegExp(`${seed}\\n(.*\\n)? *(Next +)?${reproduce}`));
   });
 
   it.each([
