@@ -86,10 +86,8 @@ export const replay = (command: Command): Command =>
       .option(...CONFIG)
       .option(...TIMELINE)
       .option(...VERBOSE)
-      .optionsGroup('A scenario, or a run such as 75/3, without proof that the run is the same:')
-      .addOption(seedOption('the recorded one, or else ZABSIM_SEED'))
-      .option('--profile <name>', 'for a run of a campaign: the profile of that campaign')
-      .option('--strategy <name>', 'for a run of a campaign: the strategy of that campaign'),
+      .optionsGroup('A scenario, without proof that the run is the same:')
+      .addOption(seedOption('the recorded one, or else ZABSIM_SEED')),
     ['save'],
   );
 

@@ -20,7 +20,7 @@ export const DEFAULT_CONTROL_PORT = 2180;
 export const DEFAULT_FAILURES = '.zabsim/failures';
 export const HUNT_FOLDER = '.zabsim/hunt';
 /**
- * The time and heap (MiB) that one run of a campaign may use, also when `replay` generates it again. PERF: V8 calls its
+ * The time and heap (MiB) that one run of a campaign may use. PERF: V8 calls its
  * builtins directly only if the heap may grow to 2 GiB (Isolate::InitializeIsShortBuiltinCallsEnabled).
  */
 export const DEFAULT_LIMITS = { runTimeout: '60s', runMemory: 2048 };

@@ -20,7 +20,6 @@ import type { RunRecord } from '../text/run-record.ts';
 import { filesOf } from './created-files.ts';
 import type { CommandLineDeps } from './deps.ts';
 import { ExitStatus } from './exit-status.ts';
-import type { DrawOptions } from './fuzz/find-again.ts';
 import { loadSources } from './load.ts';
 import { withProgress } from './progress.ts';
 import { type RunOptions, runSources } from './run.ts';
@@ -28,56 +27,15 @@ import { givenSeed } from './seeds.ts';
 
 /**
  * `zabsim replay` runs a token, a failure file or a tape, and compares the run with the recorded one.
- * `zabsim replay SCENARIO --seed N` is `zabsim run`, but never draws a seed. `zabsim replay 75/3` first makes the
- * failure file of that run of a campaign.
+ * `zabsim replay SCENARIO --seed N` is `zabsim run`, but never draws a seed.
  */
 export async function replayScenario(
   deps: CommandLineDeps,
   word: string,
   _program: readonly string[],
-  { profile, strategy, ...options }: RunOptions & DrawOptions,
-): Promise<ExitStatus> {
-  const run = campaignRunOf(word);
-  if (run === undefined) {
-    if ((profile ?? strategy) !== undefined)
-      throw new UsageError(
-        '--profile and --strategy can only be used with a run of a campaign, such as 75/3',
-      );
-    return replayRecorded(deps, word, options);
-  }
-  if ((options.seed ?? options.config) !== undefined)
-    throw new UsageError(`${word} has its own seed and servers, so leave out --seed and --config`);
-  const { findAgain } = await import('./fuzz/find-again.ts');
-  const found = await findAgain(deps, run, { ...options, profile, strategy });
-  // The file names the campaign's release already. It is new, so a match with it would not prove that the run is the
-  // one in the user's log.
-  const ofFile = { ...options, release: undefined };
-  const status =
-    typeof found === 'string'
-      ? await runSources(deps, await loadSources(deps, [found], ofFile), ofFile)
-      : found;
-  return withoutProof(deps, word, status, options);
-}
-
-/** Reads a word such as `75/3` as a run of a campaign, unless a file or a library scenario has that name. */
-export const campaignRunOf = (word: string): ReturnType<typeof campaignRunIn> =>
-  existsSync(word) || namedPath(word) !== undefined ? undefined : campaignRunIn(word);
-
-const answerStream = (deps: CommandLineDeps, { json }: RunOptions) =>
-  json === true ? deps.stderr : deps.stdout;
-
-/** Prints that `form`, such as `75/3`, has no fingerprint to prove that the run is the same. Returns `status`. */
-export function withoutProof(
-  deps: CommandLineDeps,
-  form: string,
-  status: ExitStatus,
   options: RunOptions,
-): ExitStatus {
-  if (status !== ExitStatus.INTERRUPTED) answerStream(deps, options).write(`\n${cannotTellText(form)}\n`);
-  return status;
-}
-
-async function replayRecorded(deps: CommandLineDeps, word: string, options: RunOptions): Promise<ExitStatus> {
+): Promise<ExitStatus> {
+  refuseRunOfCampaign(word);
   if (!existsSync(word) && /^\.zabsim[/\\][^:]*$/.test(word))
     throw new UsageError(
       `there is no file ${word}; the log has a command that needs none, below "To repeat this run"`,
@@ -89,9 +47,24 @@ async function replayRecorded(deps: CommandLineDeps, word: string, options: RunO
   checkReplayable(word, source, givenSeed(options, deps));
   if (recorded !== undefined && [undefined, recorded.seed].includes(options.seed))
     return replayAndJudge(deps, source, options, isCut);
-  const seed = givenSeed(options, deps) ?? '';
-  return withoutProof(deps, `--seed ${seed}`, await runSources(deps, [source], options), options);
+  const status = await runSources(deps, [source], options);
+  if (status !== ExitStatus.INTERRUPTED)
+    answerStream(deps, options).write(`\n${cannotTellText(`--seed ${givenSeed(options, deps) ?? ''}`)}\n`);
+  return status;
 }
+
+/** Throws UsageError for a word such as `75/3`, unless a file or a library scenario has that name. */
+export function refuseRunOfCampaign(word: string): void {
+  const run = existsSync(word) || namedPath(word) !== undefined ? undefined : campaignRunIn(word);
+  if (run === undefined) return;
+  const command = repeatCommand('fuzz', { seed: run.seed }, ['--only', String(run.index)]);
+  throw new UsageError(
+    `${printable(word)} is a run of a campaign, and no token. Add the scenario and the options of that campaign to: ${command}`,
+  );
+}
+
+const answerStream = (deps: CommandLineDeps, { json }: RunOptions) =>
+  json === true ? deps.stderr : deps.stdout;
 
 async function replayAndJudge(
   deps: CommandLineDeps,

@@ -14,7 +14,6 @@ import {
   campaignRunIn,
   type CampaignWords,
   fuzzCommand,
-  replayRunCommand,
   runOfFile,
   serversText,
   codeOf,
@@ -90,7 +89,7 @@ export function runSeedNote(
 ): string | undefined {
   const run = campaignRunIn(seed);
   if (run === undefined) return undefined;
-  const command = replayRunCommand({ ...run, profile, strategy, release, around });
+  const command = fuzzCommand({ ...run, profile, strategy, release, around });
   return `note: ${printable(seed)} looks like the seed of a run in a campaign, but here it generates other runs. To repeat that run, with the options of its campaign: ${command}\n`;
 }
 

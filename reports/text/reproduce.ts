@@ -2,7 +2,7 @@ import { REPAIRED } from '../../protocol/release/release.ts';
 import { withoutSecrets } from '../../scenarios/format/zoo-cfg/secrets.ts';
 import type { FuzzedScenario, Target } from '../../scenarios/fuzz/campaign/stored-fields.ts';
 import { type ClassOptions, classOptionsOf } from '../../sim/plan/java-clients.ts';
-import { DEFAULT_STRATEGY, seedOfRun, type StrategyName } from '../../scenarios/fuzz/strategies.ts';
+import { DEFAULT_STRATEGY, type StrategyName } from '../../scenarios/fuzz/strategies.ts';
 import type { Shard } from '../../scenarios/fuzz/campaign/shard.ts';
 import { printable } from './display-width.ts';
 import { option, otherCommand, unicodeEscapes, zabsimCommand } from './shell-words.ts';
@@ -46,7 +46,7 @@ export function repeatCommand(verb: Verb, run: NamedRun, own: readonly string[] 
   const release = run.release === run.ownRelease ? undefined : run.release;
   return zabsimCommand([
     verb,
-    ...(scenario === undefined ? [] : [campaignRunIn(scenario) ? scenario : withSlashes(scenario)]),
+    ...(scenario === undefined ? [] : [withSlashes(scenario)]),
     ...pathOption('--config', run.config),
     ...pathOption('--class-path', run.classPath),
     ...repeated('--maven', run.maven),
@@ -149,14 +149,6 @@ export function fuzzCommand(run: Draws & Sharded & { readonly index: number }): 
 }
 
 type Sharded = Pick<CampaignWords, 'shard'> & { readonly shards?: number | undefined };
-
-/** The `replay` command for a campaign's run. With a scenario, a patch, real time or a seed like `-1`, it is `fuzz`. */
-export function replayRunCommand(run: Draws & { readonly index: number }): string {
-  if ((run.around ?? run.real?.realTime ?? run.real?.baseline) !== undefined || !/^\w/.test(run.seed))
-    return fuzzCommand(run);
-  const scenario = seedOfRun(run.seed, run.index);
-  return repeatCommand('replay', { ...runsOf(run), scenario, seed: undefined }, drawWords(run));
-}
 
 /** The run that a word such as `75/3` names: run 3 of the campaign with the seed 75. Undefined for other words. */
 export function campaignRunIn(word: string): { seed: string; index: number } | undefined {

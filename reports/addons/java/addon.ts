@@ -29,8 +29,7 @@ export function refuseOptionsOfReal(options: object): void {
 
 /** `merge` and `fuzz --resume` may read the files of a campaign on real servers, also without `--real`. */
 async function withRealCampaigns({ name, options }: Invocation): Promise<object> {
-  const isNeeded =
-    name === 'merge' || (['fuzz', 'replay'].includes(name) && ('real' in options || 'resume' in options));
+  const isNeeded = name === 'merge' || (name === 'fuzz' && ('real' in options || 'resume' in options));
   return isNeeded ? { ...options, addon: (await import('./cli/campaign-addon.ts')).REAL_CAMPAIGNS } : options;
 }
 

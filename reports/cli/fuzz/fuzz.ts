@@ -100,10 +100,6 @@ export async function fuzzOn(
     onStart(started) {
       const note = flags.resume === true ? undefined : runSeedNote(started.seed, started);
       if (note !== undefined) deps.stderr.write(note);
-      if (started.strategy === 'guided')
-        deps.stderr.write(
-          'The strategy guided found no more than random, so it now chooses the same runs.\n',
-        );
       reports = openReports(files, flags);
       checkFailuresFolder(files, flags.failures);
       interrupt.listen();

@@ -24,7 +24,6 @@ import {
   type Repeat,
   repeatCommand,
   repeatOfToken,
-  replayRunCommand,
   runOfFile,
 } from '../reproduce.ts';
 import { caution, exceptionTexts, javaCautions, remarkFindings, uncontrolledCautions } from './cautions.ts';
@@ -85,7 +84,7 @@ export function findingOfError(error: RunWithError, report: ShownCampaign): Camp
   const text = report.real === undefined ? errorText(error) : `ended with an error\n${error.error ?? ''}`;
   return errorFinding(`run ${error.seed}`, text, {
     commands: error.file === undefined ? [] : [errorCommand(report, error)],
-    repeat: { command: replayRunCommand({ ...report, index: error.index }) },
+    repeat: { command: fuzzCommand({ ...report, index: error.index }) },
   });
 }
 
@@ -214,7 +213,7 @@ export function repeatOfFailure(report: ShownCampaign, failure: Repeatable): Rep
     command:
       'state' in failure
         ? regressionCommand(report, failure)
-        : replayRunCommand({ ...report, index: failure.index }),
+        : fuzzCommand({ ...report, index: failure.index }),
   };
 }
 

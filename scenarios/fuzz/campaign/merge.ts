@@ -1,4 +1,5 @@
 import { dirname, join } from 'node:path';
+import { currentStrategy } from '../strategies.ts';
 import { withCurrentRelease } from './settings.ts';
 import { defined } from '../../../protocol/assert.ts';
 import { listed, sum } from '../../../sim/kernel/numbers.ts';
@@ -59,8 +60,10 @@ function readReport(files: Files, path: string, judge: CampaignJudge): CampaignR
   if (text === '') throw new UsageError(`${path} is empty: ${again}`);
   try {
     const report: unknown = JSON.parse(text);
-    if (isReport(report) && optional(judge.isSummary)(notesOf(report as Noted)))
-      return withCurrentRelease(report as CampaignReport);
+    if (isReport(report) && optional(judge.isSummary)(notesOf(report as Noted))) {
+      const stored = report as CampaignReport;
+      return { ...withCurrentRelease(stored), strategy: currentStrategy(stored.strategy) };
+    }
   } catch {
     if (text.startsWith('{"version":') && !text.endsWith(']}'))
       throw new UsageError(`${path} is cut off: ${again}`);

@@ -6,7 +6,7 @@ import { VERSION } from '../../../sim/run/version.ts';
 import { BUILD_ID } from '../../io/build-id.ts';
 import { BadInput, UsageError } from '../../io/errors.ts';
 import { NO_ADDITIONS, PROFILE, PROFILES, type Profile } from '../generator/profiles.ts';
-import { DEFAULT_STRATEGY, STRATEGIES, type StrategyName } from '../strategies.ts';
+import { currentStrategy, DEFAULT_STRATEGY, STRATEGIES, type StrategyName } from '../strategies.ts';
 import type { CampaignJudge } from './judge.ts';
 import type { Shard, Sharded } from './shard.ts';
 import { checkCallsProfile, type CampaignSubject, subjectDrawsOf, subjectOf } from './stored-fields.ts';
@@ -115,6 +115,7 @@ export function newSettings(given: CheckedSettings, chooseSeed = randomSeed): Ca
  */
 export const settingsForThisBuild = (stored: CampaignSettings): CampaignSettings => ({
   ...withCurrentRelease(stored),
+  strategy: currentStrategy(stored.strategy),
   profileContent: builtInProfile(stored.profile) ?? {
     ...PROFILE.default,
     ...NO_ADDITIONS,

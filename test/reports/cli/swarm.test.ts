@@ -33,7 +33,7 @@ describe('zabsim run --swarm', () => {
 
   it("says that the seed of a campaign's run draws another run, and names the command for that one", async () => {
     const run = await zabsim('run --swarm --seed 17/25', WITHOUT_RUN);
-    expect(run.stderr).toMatch(/^note: .*: npx zabsim replay 17\/25\n$/);
+    expect(run.stderr).toMatch(/^note: .*: npx zabsim fuzz --seed 17 --only 25\n$/);
     expect((await zabsim('run --swarm --seed 17', WITHOUT_RUN)).stderr).toBe('');
   });
 
@@ -42,7 +42,7 @@ describe('zabsim run --swarm', () => {
       ...WITHOUT_RUN,
       env: { ZABSIM_SEED: '17/25' },
     });
-    expect(run.stderr).toMatch(/^note: .*: npx zabsim replay 17\/25 --release 3\.4\.13\n$/);
+    expect(run.stderr).toMatch(/^note: .*: npx zabsim fuzz --seed 17 --only 25 --release 3\.4\.13\n$/);
   });
 
   it('saves the release of --release', async () => {

@@ -109,7 +109,9 @@ describe('the overview of a campaign', () => {
   it('opens no run that hangs, but has its command', () => {
     const troubles = [{ kind: 'hung', index: 0, seed: '7/0', file: 'hung.yaml' }] as const;
     const rows = overviewOf({ troubles }).groups.flatMap((group) => group.rows);
-    expect(rows).toMatchObject([{ run: undefined, repeat: { command: 'npx zabsim replay 7/0' } }]);
+    expect(rows).toMatchObject([
+      { run: undefined, repeat: { command: 'npx zabsim fuzz --seed 7 --only 0' } },
+    ]);
   });
 
   it('is at most twice as large for 100,000 runs as for 1,000, also if failures and errors grow with the runs', () => {

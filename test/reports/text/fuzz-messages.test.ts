@@ -63,8 +63,8 @@ describe('a notice', () => {
 
 describe('the note on the seed of a run', () => {
   it.each([
-    ['17/25', 'npx zabsim replay 17/25\n'],
-    ['feature/x/0', 'npx zabsim replay feature/x/0\n'],
+    ['17/25', 'npx zabsim fuzz --seed 17 --only 25\n'],
+    ['feature/x/0', 'npx zabsim fuzz --seed feature/x --only 0\n'],
   ])('gives the command that repeats %s', (seed, command) => {
     expect(runSeedNote(seed)).toContain(command);
   });

@@ -59,7 +59,7 @@ describe('the text of a campaign', () => {
       expect(printed).toContain(
         'To repeat this run (fingerprint 0123456789abcdef):\nnpx zabsim replay 7/3:zAbc',
       );
-      expect(printed).toContain('To repeat this run:\nnpx zabsim replay 7/1 --release 3.6.3');
+      expect(printed).toContain('To repeat this run:\nnpx zabsim fuzz --seed 7 --only 1 --release 3.6.3');
     }
   });
 
@@ -72,7 +72,9 @@ describe('the text of a campaign', () => {
   });
 
   it('names the run of a failure that has no token, as in the report of a shard of 0.6.0', () => {
-    expect(text({ failures: [UNSAVED] })).toContain('To repeat this run:\nnpx zabsim replay 7/3\n');
+    expect(text({ failures: [UNSAVED] })).toContain(
+      'To repeat this run:\nnpx zabsim fuzz --seed 7 --only 3\n',
+    );
   });
 
   describe('with several failures', () => {
@@ -169,11 +171,11 @@ describe('the text of a campaign', () => {
     ] as const;
     const printed = text({ failures: [FAILURE], troubles });
     expect(printed).toContain(
-      'run 7/1: did not end: stopped after 60 s\nTo repeat this run:\nnpx zabsim replay 7/1\n',
+      'run 7/1: did not end: stopped after 60 s\nTo repeat this run:\nnpx zabsim fuzz --seed 7 --only 1\n',
     );
     expect(printed).toContain('run 7/2: used too much memory');
     expect(printed).toContain(
-      'run 7/4: failed an assertion of Zabsim: no such zxid\n  Next   npx zabsim run threw.yaml --seed 7/4\nTo repeat this run:\nnpx zabsim replay 7/4',
+      'run 7/4: failed an assertion of Zabsim: no such zxid\n  Next   npx zabsim run threw.yaml --seed 7/4\nTo repeat this run:\nnpx zabsim fuzz --seed 7 --only 4',
     );
     expect(printed).toMatch(/\n✘ 1 failure, 3 runs with an error: nothing-committed-lost\.\n$/);
   });
@@ -226,7 +228,7 @@ describe('the JUnit report of a campaign', () => {
       /<failure message="nothing-committed-lost is broken\.">[^<]*server 1 lost 0x100000007/,
     );
     expect(xml).toMatch(
-      /<error message="run 7\/1: did not end: stopped after 60 s">[^<]*npx zabsim run hung.yaml --seed 7\/1\nTo repeat this run:\nnpx zabsim replay 7\/1</,
+      /<error message="run 7\/1: did not end: stopped after 60 s">[^<]*npx zabsim run hung.yaml --seed 7\/1\nTo repeat this run:\nnpx zabsim fuzz --seed 7 --only 1</,
     );
   });
 

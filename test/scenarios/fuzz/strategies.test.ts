@@ -12,8 +12,7 @@ describe('The runs of a campaign', () => {
     expect(runsOf(strategy, INDEXES.toReversed()).toReversed()).toEqual(runsOf(strategy));
   });
 
-  it('are the same with guided as with random, and others with priorities', () => {
-    expect(runsOf('guided')).toEqual(runsOf('random'));
+  it('are others with priorities than with random', () => {
     expect(runsOf('priorities')).not.toEqual(runsOf('random'));
   });
 });

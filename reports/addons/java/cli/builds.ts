@@ -110,11 +110,7 @@ const buildsOf = (campaign: Builds['campaign'], host: LockstepHost, baseline?: L
   },
 });
 
-export function inLockstep(
-  servers: RealServers,
-  flags: BuildFlags,
-  host: LockstepHost,
-): Partial<CampaignOptions> {
+function inLockstep(servers: RealServers, flags: BuildFlags, host: LockstepHost): Partial<CampaignOptions> {
   const strikes = new Strikes(host);
   return {
     ...settingsOn(servers, flags, { servers: host.recorded, allowsKnown: flags.allowKnown }),

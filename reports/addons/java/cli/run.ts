@@ -18,11 +18,10 @@ import { DEFAULT_REAL_SEED, repeatCommand } from '../../../text/reproduce.ts';
 import { despiteErrors, filesOf } from '../../../cli/created-files.ts';
 import type { CommandLineDeps } from '../../../cli/deps.ts';
 import { ExitStatus } from '../../../cli/exit-status.ts';
-import { type DrawOptions, findAgain } from '../../../cli/fuzz/find-again.ts';
 import { scenariosIn } from '../../../cli/load.ts';
 import { type OpenReport, openOutputs, type TextReporter } from '../../../cli/outputs.ts';
 import { showProgress } from '../../../cli/progress.ts';
-import { campaignRunOf, judgeAndPrint, replayOf, withoutProof } from '../../../cli/replay.ts';
+import { judgeAndPrint, refuseRunOfCampaign, replayOf } from '../../../cli/replay.ts';
 import {
   openReports,
   type RunContext,
@@ -31,7 +30,6 @@ import {
   withTestedCauses,
 } from '../../../cli/run.ts';
 import { openTraces, traceFilter } from '../../../cli/traces.ts';
-import { inLockstep } from './builds.ts';
 import { fillKeptRound } from './kept-round.ts';
 import { hostOf, type RealOptions, type RealRun, realRuns, releaseNote, withServers } from './servers.ts';
 import { TimelineRecorder } from '../../../text/timeline-recorder.ts';
@@ -61,19 +59,10 @@ export async function replayOnRealServers(
   deps: CommandLineDeps,
   word: string,
   program: readonly string[],
-  options: RealRunOptions & DrawOptions,
+  options: RealRunOptions,
 ): Promise<ExitStatus> {
   if (program.length > 0) throw new UsageError(`--real takes one token or file, so leave out ${program[0]}`);
-  const run = campaignRunOf(word);
-  if (run !== undefined)
-    return withServers(deps, options, async (servers) => {
-      const host = hostOf(servers, `a run such as ${word}`);
-      const found = await findAgain(deps, run, options, inLockstep(servers, options, host));
-      const status = typeof found === 'string' ? await runOn(servers, deps, [found], options) : found;
-      return withoutProof(deps, word, status, options);
-    });
-  if ((options.profile ?? options.strategy) !== undefined)
-    throw new UsageError('--profile and --strategy can only be used with a run of a campaign, such as 75/3');
+  refuseRunOfCampaign(word);
   const token = tokenIn(word);
   if (token === undefined && isCutShort(filesOf(deps), word))
     throw new UsageError(`${word} is not whole: ${CUT_SHORT}`);
@@ -131,10 +120,7 @@ async function runOn(
   deps: CommandLineDeps,
   names: readonly string[],
   options: RealRunOptions,
-  { reports, text }: { readonly reports: readonly OpenReport[]; readonly text: TextReporter } = {
-    reports: openReports(filesOf(deps), options),
-    text: roundsReporter,
-  },
+  { reports, text }: { readonly reports: readonly OpenReport[]; readonly text: TextReporter },
 ): Promise<ExitStatus> {
   const runs = await realRuns(deps, names, options, servers);
   if (options.causes === true) hostOf(servers, '--causes');

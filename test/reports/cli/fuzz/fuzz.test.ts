@@ -16,7 +16,6 @@ import {
   savedRuns,
 } from '../../../support/scenarios/campaigns.ts';
 import { OLD_RELEASE, TUNED } from '../../../tools/seeds/tuned.ts';
-import { tokenIn } from '../../../support/reports/tokens.ts';
 
 /** `more` are words that contain spaces. */
 const fuzz = (words: string, outside: InFolder = {}, more: readonly string[] = []): Promise<EndedInFolder> =>
@@ -174,20 +173,15 @@ describe('zabsim fuzz', () => {
     expect(run.status).toBe(70);
   });
 
-  it('says in one line that guided chooses the runs of random, and ends with status 130 if interrupted', async () => {
-    const run = await fuzz('--seed 4 --strategy guided --shard 1/5 --json', {
-      interrupt: AbortSignal.abort(),
-    });
-    expect(run.stderr).toBe(
-      'The strategy guided found no more than random, so it now chooses the same runs.\n',
-    );
-    expect(reportIn(run)).toMatchObject({ strategy: 'guided', interrupted: true });
+  it('ends with status 130 if it is interrupted', async () => {
+    const run = await fuzz('--seed 4 --shard 1/5 --json', { interrupt: AbortSignal.abort() });
+    expect(reportIn(run)).toMatchObject({ interrupted: true });
     expect(run.status).toBe(130);
   });
 
   it('accepts the seed of a run as that of a campaign, but says how to repeat the run', async () => {
     const run = await fuzz('--seed 17/25 --release 3.6.3 --json', { interrupt: AbortSignal.abort() });
-    expect(run.stderr).toMatch(/^note: 17\/25 .*: npx zabsim replay 17\/25 --release 3\.6\.3\n$/);
+    expect(run.stderr).toMatch(/^note: 17\/25 .*: npx zabsim fuzz --seed 17 --only 25 --release 3\.6\.3\n$/);
     expect(reportIn(run).seed).toBe('17/25');
   });
 
@@ -210,7 +204,7 @@ describe('zabsim fuzz', () => {
     ['--runs 5 --time 1m', 'cannot be used with'],
     ['--time 10', 'a time with its unit'],
     ['--shard 3/2', 'Expected I/N'],
-    ['--strategy gided', 'expected one of random, guided, priorities, not gided (did you mean guided?)'],
+    ['--strategy randm', 'expected one of random, priorities, not randm (did you mean random?)'],
     ['--profile calm', '--profile: expected one of quick, default'],
     ['--release 3.4.99', '--release: expected'],
   ])('refuses %s', async (words, message) => {
@@ -265,14 +259,16 @@ describe('zabsim fuzz --resume', () => {
   });
 });
 
-it('`replay` of a run with several failures names the command for each that it does not show', async () => {
-  const run = await commandInFolder(
-    `replay ${TUNED.twoFailures}/0 --release ${OLD_RELEASE} --profile quick`.split(' '),
+it('prints a command for each failure of a run that has several', async () => {
+  const run = await fuzz(
+    `--seed ${TUNED.twoFailures} --only 0 --release ${OLD_RELEASE} --profile quick --json`,
   );
-  const [, name, token = ''] = /^ +(\S+): npx zabsim replay (\S+)$/m.exec(run.stderr) ?? [];
-  const other = await commandInFolder(['replay', token]);
-  expect(other.stdout).toContain(`reproduced bit for bit: ${name} is broken`);
-  expect(tokenIn(run.stdout).recorded.promise).not.toBe(name);
+  const { failures } = reportIn(run);
+  expect(failures.length).toBeGreaterThan(1);
+  for (const { promise, replay } of failures) {
+    const again = await commandInFolder(replay.split(' ').slice(2));
+    expect(again.stdout).toContain(`reproduced bit for bit: ${promise} is broken`);
+  }
 });
 
 describe('a campaign with several runs that fail', () => {
@@ -290,23 +286,8 @@ describe('a campaign with several runs that fail', () => {
     expect(run.status).toBe(1);
   });
 
-  it('has runs that `replay` makes from their seed alone, without calling them the same', async () => {
-    const [first] = brokenRuns();
-    const run = await commandInFolder(`replay ${FAILING.seed}/${first} ${draws}`.split(' '));
-    expect(run.stdout).toMatch(/legal-packets is broken[^]*^cannot tell whether this is the run of the log/m);
-    expect(run.stdout).not.toContain('bit for bit');
-    expect(run.status).toBe(1);
-  });
-
-  it('has runs that pass, of which `replay` says which options it assumed', async () => {
-    const run = await commandInFolder(`replay ${FAILING.seed}/0 ${draws}`.split(' '));
-    expect(run.stderr).toContain('only with the same --release, --profile and --strategy');
-    expect(run.status).toBe(0);
-  });
-
   it.each([
-    ['replay 4/0 --seed 1', 'has its own seed'],
-    ['replay first --seed 1 --profile quick', 'only be used with a run of a campaign'],
+    ['replay 4/0', 'npx zabsim fuzz --seed 4 --only 0'],
     ['replay .zabsim/failures/1-x.yaml', 'below "To repeat this run"'],
   ])('is not repeated by %s', async (command, message) => {
     const run = await commandInFolder(command.split(' '));

@@ -277,11 +277,10 @@ describe('a campaign around a scenario', () => {
       expect(output).toMatch(new RegExp(`${seed}\\n(.*\\n)? *(Next +)?${reproduce}`));
   });
 
-  it.each([
-    ['replay 1/1', 'SCENARIO'],
-    ['replay mine.yaml --seed 1/1', 'mine.yaml'],
-  ])('is not repeated by `%s`, which says so', async (words, scenario) => {
-    expect((await zabsim(words)).stderr).toContain(`npx zabsim fuzz ${scenario} --seed 1 --only 1`);
+  it('is not repeated by `replay` with the seed of its run, which says so', async () => {
+    expect((await zabsim('replay mine.yaml --seed 1/1')).stderr).toContain(
+      'npx zabsim fuzz mine.yaml --seed 1 --only 1',
+    );
   });
 
   it('lets servers fail if there are no clients', async () => {

@@ -186,8 +186,8 @@ describe('a failure', () => {
   it.each([
     [1, 'random'],
     [5, 'random'],
-    [2, 'guided'],
-    [40, 'guided'],
+    [2, 'random'],
+    [40, 'random'],
   ])('is the same with %i workers and in any order of runs, with the strategy %s', async (jobs, strategy) => {
     const one = await campaign({ ...FAILING, strategy, jobs: 1 });
     const many = await campaign({ ...FAILING, strategy, jobs }, { turns: (index) => (index * 37) % 11 });

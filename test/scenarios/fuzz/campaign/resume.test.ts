@@ -153,7 +153,7 @@ describe('a resumed campaign', () => {
       );
       const third = await campaign({ resume: true }, { disk: again.files });
       expect([indexesIn(again, 'run'), third.jobs]).toEqual([after, []]);
-      expect(third.report).toMatchObject({ runs: before.length + after.length, strategy: 'guided' });
+      expect(third.report).toMatchObject({ runs: before.length + after.length, strategy: 'random' });
       expect(third.report).not.toHaveProperty('shardsTakeTurns');
     },
   );

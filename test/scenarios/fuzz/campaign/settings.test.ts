@@ -41,7 +41,7 @@ describe('a resumed campaign', () => {
     [{ seed: '8' }, 'another seed: 7, not 8'],
     [{ profile: 'disk' }, 'another profile: mine.yaml, not disk'],
     [{ profile: 'mine.yaml', profileContent: PROFILE.clocks }, 'the profile mine.yaml has changed'],
-    [{ strategy: 'guided' }, 'another strategy: random, not guided'],
+    [{ strategy: 'priorities' }, 'another strategy: random, not priorities'],
     [{ release: '3.4.13' }, 'another release: none, not 3.4.13'],
     [{ shard: { part: 1, of: 4 } }, 'another shard: {"part":2,"of":4}, not {"part":1,"of":4}'],
     [{ length: { runs: 399 } }, 'another length: --runs 400, not --runs 399'],
