@@ -22,6 +22,7 @@ import {
   failuresByAge,
   repeatOfFailure,
 } from '../text/findings/campaign-findings.ts';
+import { exceptionTexts } from '../text/findings/cautions.ts';
 import { findingLines } from '../text/findings/findings-text.ts';
 import { UNWRAPPED } from '../text/znode-history-text.ts';
 import type { JobReport } from './github.ts';
@@ -141,7 +142,7 @@ function behaviourCases(report: ShownCampaign): readonly TestCase[] {
 const untestedCases = (report: ShownCampaign): readonly TestCase[] =>
   untestedRuns(report).map((part) => {
     const message = untestedText(part, report);
-    const text = `${message}\n${part.reproduce}`;
+    const text = [message, ...exceptionTexts([part]), part.reproduce].join('\n');
     return {
       className: 'zabsim.fuzz',
       name: part.name,

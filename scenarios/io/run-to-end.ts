@@ -104,7 +104,6 @@ export async function runWhatIf(
   whatIf: WhatIf,
   signal: AbortSignal,
 ): Promise<Service | undefined> {
-  const { startWhatIf } = await import('../../sim/run/what-if.ts');
   try {
     const started = startWhatIf(whatIf, run.seed);
     while (!signal.aborted) {

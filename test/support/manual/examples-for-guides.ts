@@ -34,7 +34,7 @@ export const FOR_GUIDES: Expectations = {
     'npm install --save-dev ./zabsim-0.7.0.tgz': INSTALLATION,
     'npx zabsim check typo.yaml': { prints: /did you mean any follower\?/, status: 2 },
     // ci.md
-    'npx zabsim run scenarios --seeds 1..20 --strict': INSTALLATION,
+    'npx zabsim run scenarios --seeds 1..20': INSTALLATION,
     'npx vitest run': INSTALLATION,
     // fuzzing.md
     'npx zabsim fuzz --runs 50 --seed ${{ github.run_number }} --junit zabsim.xml --report html=zabsim.html':
