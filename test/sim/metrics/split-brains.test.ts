@@ -48,7 +48,7 @@ describe('two halves with different members', () => {
         step: { atMs: 4000, changed: 'members' },
       },
     ]);
-    expect(report).toMatch(new RegExp(`^! Harm: ${sentence.source}`));
+    expect(report).toMatch(new RegExp(`^✘ ${sentence.source}`));
     expect(result.promises.filter(isBroken)).toEqual([]);
   });
 
@@ -131,7 +131,7 @@ describe('a split brain', () => {
       { ensemble: JOINING, clients: REPLACING },
     );
     expect(report).toMatch(
-      /^! Harm: Split brain: zk1 and zk3 both led .*, after a server had lost data \(wipe: zk2/,
+      /^✘ Split brain: zk1 and zk3 both led .*, after a server had lost data \(wipe: zk2/,
     );
   });
 

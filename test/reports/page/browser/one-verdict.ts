@@ -33,6 +33,7 @@ const DISK = {
   'slow.yaml': `${PAUSED}expect: [{ outage: { atMost: 5s } }]\n`,
   'harm.yaml': PAUSED.replace('servers: [zk1], session: 30s', 'session: 4s'),
   'idle.yaml': `${QUIET}expect: [{ answers: failed, to: delete, times: 0 }]\n`,
+  'miss.yaml': `${QUIET}timeline: [{ at: 1700ms, isolate: alice, for: 1ms }]\n`,
   'gap.yaml': STALE_AFTER_SYNC,
   'short.yaml': 'ensemble: { servers: 3 }\nznodes: { /app: x }\nduration: 10ms\n',
   'zoo.cfg':
@@ -61,7 +62,8 @@ const CASES: readonly Case[] = [
   { kind: 'failed', words: 'slow.yaml --config zoo.cfg', names: [RELEASED] },
   { kind: 'notJudged', words: 'short.yaml', names: [RELEASED] },
   { kind: 'harm', words: 'harm.yaml', names: [RELEASED] },
-  { kind: 'notTested', words: 'idle.yaml', names: [RELEASED] },
+  { kind: 'notShown', words: 'idle.yaml', names: [RELEASED] },
+  { kind: 'notTested', words: 'miss.yaml', names: [RELEASED] },
   { kind: 'caution', words: 'gap.yaml', names: [RELEASED] },
   { kind: 'held', words: 'quiet.yaml --release 3.9.4', names: ['ZooKeeper 3.9.4'] },
   { kind: 'held', words: 'wiped-voter', names: [RELEASED, 'Data lost'] },
@@ -188,7 +190,7 @@ function reportTests(driver: PageDriver): void {
   });
 
   it('of a strict run fails as the command did, also after a reload', async () => {
-    const printed = await expectReportOf('run idle.yaml --seed 1 --strict');
+    const printed = await expectReportOf('run gap.yaml --seed 1 --strict');
     expect(printed.headline).toMatch(/^✘/);
     await driver.page.waitForURL(/seed=/);
     await driver.page.reload();

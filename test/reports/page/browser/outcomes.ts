@@ -4,21 +4,20 @@ import { runRequest } from '../../../../reports/formats/page-request.ts';
 import { lastLine, planOfText, QUIET, zabsim } from '../../../support/reports/small-scenarios.ts';
 import type { PageDriver } from './page-driver.ts';
 
-/** What JUnit says of the expectation: nothing, `skipped` or `failure`. The last case of its name decides. */
+/** What JUnit says of the expectation: nothing, or `failure`. The last case of its name decides. */
 const inJunit = (xml = ''): string | undefined =>
   [...xml.matchAll(/name="the point" time="0"(?:\/>|>\s*<(\w+))/g)].at(-1)?.slice(1).join('');
 
 export function outcomeTests(driver: PageDriver): void {
   it.each([
     { outcome: 'held', entry: 'answers: failed, to: create', mark: '✔', junit: '', status: 0 },
-    { outcome: 'notTested', entry: 'answers: failed, to: delete', mark: '!', junit: 'skipped', status: 0 },
+    { outcome: 'notTested', entry: 'answers: failed, to: delete', mark: '?', junit: 'failure', status: 1 },
     { outcome: 'failed', entry: 'answers: ok, to: create', mark: '✘', junit: 'failure', status: 1 },
-  ])('$outcome is the same in every output', async ({ outcome, entry, ...lenient }) => {
+  ])('$outcome is the same in every output', async ({ outcome, entry, mark, junit, status }) => {
     const text = `${QUIET.replace('at: 1s', 'at: 3s').replace('2s', '4s')}expect: [{ ${entry}, times: 0, text: the point }]\n`;
     const plan = planOfText(text);
+    // None of these runs raises a doubt, so `strict` changes nothing.
     for (const strict of [false, true]) {
-      const { mark, junit, status } =
-        strict && outcome === 'notTested' ? { mark: '✘', junit: 'failure', status: 1 } : lenient;
       const run = (words: string) =>
         zabsim(`run one.yaml ${words} --junit x.xml --report json=x.json ${strict ? '--strict' : ''}`, {
           disk: { 'one.yaml': text },
@@ -39,8 +38,8 @@ export function outcomeTests(driver: PageDriver): void {
       expect(matchers.toMeetEveryExpectation.call({}, result).pass).toBe(status === 0);
     }
     await driver.open([runRequest({ plan, scenario: 'one.yaml', seed: '1' })]);
-    expect((await driver.page.locator('button.verdict').innerText())[0]).toBe(lenient.mark);
+    expect((await driver.page.locator('button.verdict').innerText())[0]).toBe(mark);
     await driver.click('tab', 'Promises');
-    expect(await driver.page.locator('.promises').innerText()).toContain(`${lenient.mark} the point`);
+    expect(await driver.page.locator('.promises').innerText()).toContain(`${mark} the point`);
   });
 }
