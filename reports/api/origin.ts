@@ -30,4 +30,4 @@ export const originOf = (result: RunResult & { readonly [ORIGIN]?: RunOrigin }):
   result[ORIGIN];
 
 export const FORGOTTEN_AWAIT =
-  'an `await` is missing: with `clients`, the result is a Promise. Write `await simulate(…)`';
+  'an `await` is missing: with `clients`, the result is a Promise. Put `await` before `check(…)`, `simulate(…)` or `fc.assert(…)`';

@@ -33,7 +33,7 @@ const DISK = {
   'slow.yaml': `${PAUSED}expect: [{ outage: { atMost: 5s } }]\n`,
   'harm.yaml': PAUSED.replace('servers: [zk1], session: 30s', 'session: 4s'),
   'idle.yaml': `${QUIET}expect: [{ answers: failed, to: delete, times: 0 }]\n`,
-  'miss.yaml': `${QUIET}timeline: [{ at: 1700ms, isolate: alice, for: 1ms }]\n`,
+  'curator.yaml': QUIET.replace('alice: {', 'alice: { library: curator, service: balanced,'),
   'gap.yaml': STALE_AFTER_SYNC,
   'short.yaml': 'ensemble: { servers: 3 }\nznodes: { /app: x }\nduration: 10ms\n',
   'zoo.cfg':
@@ -63,7 +63,7 @@ const CASES: readonly Case[] = [
   { kind: 'notJudged', words: 'short.yaml', names: [RELEASED] },
   { kind: 'harm', words: 'harm.yaml', names: [RELEASED] },
   { kind: 'notShown', words: 'idle.yaml', names: [RELEASED] },
-  { kind: 'notTested', words: 'miss.yaml', names: [RELEASED] },
+  { kind: 'notTested', words: 'curator.yaml', names: [RELEASED] },
   { kind: 'caution', words: 'gap.yaml', names: [RELEASED] },
   { kind: 'held', words: 'quiet.yaml --release 3.9.4', names: ['ZooKeeper 3.9.4'] },
   { kind: 'held', words: 'wiped-voter', names: [RELEASED, 'Data lost'] },

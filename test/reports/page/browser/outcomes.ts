@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
-import { matchers, type RunResult, simulate } from '../../../../reports/api/index.ts';
+import { matchers, type Outcome, type RunResult, simulate } from '../../../../reports/api/index.ts';
 import { runRequest } from '../../../../reports/formats/page-request.ts';
+import { OUTCOME_MARKS } from '../../../../reports/text/outcome-text.ts';
 import { lastLine, planOfText, QUIET, zabsim } from '../../../support/reports/small-scenarios.ts';
 import type { PageDriver } from './page-driver.ts';
 
@@ -40,6 +41,8 @@ export function outcomeTests(driver: PageDriver): void {
     await driver.open([runRequest({ plan, scenario: 'one.yaml', seed: '1' })]);
     expect((await driver.page.locator('button.verdict').innerText())[0]).toBe(mark);
     await driver.click('tab', 'Promises');
-    expect(await driver.page.locator('.promises').innerText()).toContain(`${mark} the point`);
+    expect(await driver.page.locator('.promises').innerText()).toContain(
+      `${OUTCOME_MARKS[outcome as Outcome]} the point`,
+    );
   });
 }
