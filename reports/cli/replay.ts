@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { isGreen } from '../../scenarios/series/green.ts';
+import { isGreen, judged } from '../../scenarios/series/green.ts';
 import { defined } from '../../protocol/assert.ts';
 import type { PlanSource } from '../../scenarios/load/sources.ts';
 import {
@@ -73,7 +73,7 @@ async function replayAndJudge(
   isCut: boolean,
 ): Promise<ExitStatus> {
   const isOfRule = source.recorded?.promise === STRICT;
-  const judged: Judged[] = [];
+  const answered: Judged[] = [];
   const reported: RunRecord[] = [];
   const runStatus = await runSources(
     deps,
@@ -85,14 +85,14 @@ async function replayAndJudge(
         if (isOfRule) return run;
         const replay = replayOf(source, run, options);
         const outcome = await judge(deps, replay);
-        judged.push({ replay, outcome });
+        answered.push({ replay, outcome });
         const isReproduced = outcome.kind === 'reproduced';
         return isCut ? run : { ...run, isReproduced, ofOtherSeeds: otherSeedsFinding(replay, outcome) };
       },
       afterReport: (run) => reported.push(run),
     },
   );
-  if (judged[0] !== undefined) return print(deps, judged[0], options, isCut);
+  if (answered[0] !== undefined) return print(deps, answered[0], options, isCut);
   if (reported[0] === undefined) return runStatus;
   return judgeAndPrint(deps, replayOf(source, reported[0], options), options);
 }
@@ -201,7 +201,8 @@ function replayStatus({ result }: Replay, outcome: ReplayOutcome): ExitStatus {
     case 'interrupted':
       return ExitStatus.INTERRUPTED;
     case 'fixed':
-      return result.verdict === 'kept' ? ExitStatus.PASSED : ExitStatus.FAILED;
+      // Other seeds have tested the repair, so this run need not test everything itself.
+      return judged(result, { isOneOfMany: true }).verdict === 'kept' ? ExitStatus.PASSED : ExitStatus.FAILED;
     case 'tapeWithoutFingerprint':
     case 'tapeReproduced':
     case 'tapeOfOtherBuild':

@@ -7,6 +7,7 @@ import { setFlagsFromString } from 'node:v8';
 import { messageOf } from '../../sim/kernel/errors.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import type { Service, WhatIf } from '../../sim/run/service-run.ts';
+import { startWhatIf } from '../../sim/run/what-if.ts';
 import type { Simulation, SimulationOptions } from '../../sim/run/simulation.ts';
 import type { RunResult } from '../../sim/trace/result.ts';
 import { BUILD_ID } from './build-id.ts';
