@@ -66,7 +66,7 @@ export async function checkFiles(
   const reports =
     checkAll?.(names) ?? names.map((name) => fileReport(name, checkFile(name, flags, inputFiles), flags));
   for (const { name, output, problems, warnings, review } of reports) {
-    if (!json) stderr.write(problemsText(problems) + problemsText(warnings, 'warning'));
+    if (!json) stderr.write(problemsText(problems) + problemsText(warnings, 'warning', review.reasons));
     stdout.write(output);
     if (!json) stderr.write(reviewText(name, review, flags));
   }

@@ -2,7 +2,7 @@ import type { Failure } from '../../scenarios/downtime/failures.ts';
 import { type DowntimeOptions, type LoadedSetup, loadSetup } from '../../scenarios/downtime/setup.ts';
 import { type Row, simulateRow } from '../../scenarios/downtime/table.ts';
 import { writeScenario } from '../../scenarios/format/scenario.ts';
-import { type Exceptions, isAccepted } from '../../scenarios/format/zoo-cfg/objections.ts';
+import { type Exceptions, reviewOf } from '../../scenarios/format/zoo-cfg/objections.ts';
 import { UsageError } from '../../scenarios/io/errors.ts';
 import { isGreen } from '../../scenarios/series/green.ts';
 import { reviewOfTable } from '../../scenarios/downtime/review.ts';
@@ -93,9 +93,10 @@ export async function simulateRows(
   loaded: LoadedSetup,
   { seeds, exceptions }: DowntimeFlags,
 ): Promise<readonly Row[]> {
-  deps.stderr.write(problemsText(loaded.warnings, 'warning'));
+  const { reasons } = reviewOf(loaded.warnings, exceptions);
+  deps.stderr.write(problemsText(loaded.warnings, 'warning', reasons));
   // If the servers never serve, each run lasts to its limit and measures nothing.
-  if (loaded.warnings.some((one) => one.cause === 'defect' && !isAccepted(one, exceptions))) return [];
+  if (reasons?.some(({ cause }) => cause === 'defect')) return [];
   return withProgress(deps, 'downtime', async (progress) => {
     const onRun = (failure: Failure): void => progress.update(() => positionText(loaded, failure));
     const control = { signal: deps.interruptSignal(), onRun };

@@ -136,11 +136,11 @@ function summary(read: AcceptedZooCfg): string {
   const { version, missingFlag, zookeeper, config, warnings } = read;
   const who = read.isReleaseUnknown ? 'ZooKeeper' : `ZooKeeper ${version}`;
   const obstacle = (read.obstacleText ?? obstacleText)(who, warnings);
-  if (obstacle !== undefined && read.survival?.servers !== -1) return `${obstacle}: see the warnings.`;
+  if (obstacle !== undefined && read.survival?.servers !== -1) return `${obstacle}: see above.`;
   const start = `${who} ${missingFlag === undefined ? '' : `needs ${missingFlag}, and then `}starts`;
   const losses = warnings.filter(({ cause }) => cause !== undefined && CAUSES[cause].harm === 'dataLost');
   const isWarned = losses.some(({ cause }) => cause !== read.expectedLoss);
-  const loss = isWarned ? ' It can lose acknowledged writes: see the warnings.' : '';
+  const loss = isWarned ? ' It can lose acknowledged writes: see above.' : '';
   if (zookeeper.mode === 'standalone') {
     const port = config.servers[0]?.clientPort ?? 0;
     return `${start} a single server${port > 0 ? ` on port ${port}` : ''}.${loss} If it fails, there is no service.`;
@@ -200,6 +200,9 @@ function wordLines(files: OwnFiles): readonly string[] {
   });
 }
 
+/** `duration` would round a few milliseconds to nothing. */
+const timeout = (ms: number): string => (ms < 100 ? `${ms} ms` : duration(ms));
+
 function settingLines({
   mode,
   tickTime,
@@ -212,18 +215,18 @@ function settingLines({
   const limits = [
     [
       'initLimit',
-      duration(initLimit * tickTime),
+      timeout(initLimit * tickTime),
       `for a learner to connect and get the data: ${gigabytes(most)} at ${MEGABYTES_PER_SECOND} MB/s`,
     ],
-    ['syncLimit', duration(syncLimit * tickTime), 'of silence, after which leader and learner disconnect'],
+    ['syncLimit', timeout(syncLimit * tickTime), 'of silence, after which leader and learner disconnect'],
   ];
   return tableLines([
     ['Setting', 'time', ''],
-    ['tickTime', duration(tickTime), ''],
+    ['tickTime', timeout(tickTime), ''],
     ...(mode === 'distributed' ? limits : []),
     [
       'sessions',
-      `${duration(minSessionTimeout)} to ${duration(maxSessionTimeout)}`,
+      `${timeout(minSessionTimeout)} to ${timeout(maxSessionTimeout)}`,
       'A client that asks for another timeout gets the nearest of these, without a message.',
     ],
   ]);

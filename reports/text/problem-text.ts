@@ -1,3 +1,4 @@
+import { objectionOf } from '../../scenarios/format/zoo-cfg/objections.ts';
 import type { Problem } from '../../scenarios/io/problem.ts';
 import { counted } from '../../sim/kernel/numbers.ts';
 import { CAUSES, type CauseId } from '../../sim/catalogues/causes.ts';
@@ -5,18 +6,29 @@ import { HARMS } from '../../sim/catalogues/harm.ts';
 import { remedyAdvice } from '../../sim/catalogues/remedies.ts';
 import { printable, shortened } from './display-width.ts';
 
-type Kind = 'error' | 'warning';
+type Kind = 'error' | 'warning' | 'failure' | 'not shown';
 
 /** More problems are only counted: most of them have the same cause as the first ones. */
 const MAX_PROBLEMS = 10;
 
-/** Each problem of a file, or of several files. Ends with a line break, unless there is no problem. */
-export function problemsText(problems: readonly Problem[], kind: Kind = 'error'): string {
+const kindOfReason = (reason: Problem): Kind =>
+  objectionOf(reason)?.outcome === 'failed' ? 'failure' : 'not shown';
+
+/**
+ * Each problem of a file, or of several files. Ends with a line break, unless there is no problem. `reasons` are those
+ * of the warnings that fail the command.
+ */
+export function problemsText(
+  problems: readonly Problem[],
+  kind: Kind = 'error',
+  reasons: readonly Problem[] = [],
+): string {
   const more = problems.length - MAX_PROBLEMS;
   return [
     ...problems.slice(0, MAX_PROBLEMS).map((problem, index) => {
       const { expected, cause } = problems[index - 1] ?? {};
-      const text = problemText(problem.expected === expected ? { ...problem, expected: '' } : problem, kind);
+      const own = reasons.includes(problem) ? kindOfReason(problem) : kind;
+      const text = problemText(problem.expected === expected ? { ...problem, expected: '' } : problem, own);
       return problem.cause === undefined || problem.cause === cause ? text : text + causeText(problem.cause);
     }),
     ...(more > 0 ? [`and ${counted(more, `more ${kind}`)}`] : []),

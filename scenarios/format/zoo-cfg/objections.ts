@@ -87,6 +87,8 @@ export interface Review {
   readonly hasDoubts: boolean;
   /** The lines of a statement with which the configuration would pass. */
   readonly toState: readonly string[];
+  /** The warnings that are the reasons for these lines. */
+  readonly reasons?: readonly Problem[];
 }
 
 /** `found` are the objections that runs have shown, beside those of the warnings. */
@@ -107,5 +109,6 @@ export function reviewOf(
     outcome: hasFailed ? 'failed' : toState.length > 0 ? 'notTested' : 'held',
     hasDoubts: open.some((one) => objectionOf(one) === undefined && !one.isAssumption),
     toState,
+    reasons: open.filter(objectionOf),
   };
 }

@@ -118,15 +118,15 @@ describe('`zabsim check` with files that differ', () => {
 
   it('finds none if one voter is added, and shows only that line', async () => {
     const { text } = await check([THREE, on('a', 'b', 'c', 'd')]);
-    expect(text).toMatch(/^2.cfg:10:1: warning: server.4 is d:2891:3891 here and not set in 1.cfg\n/);
+    expect(text).toMatch(/^2.cfg:10:1: failure: server.4 is d:2891:3891 here and not set in 1.cfg\n/);
     expect(text).not.toMatch(/separate|server\.[123]|It survives/);
   });
 
   it('shows the line of a setting, and not the settings that follow from it', async () => {
     const { text } = await check([THREE, `${THREE}tickTime=500\nsslQuorum=true`, THREE]);
-    expect(text.match(/.*warning:.*/g)).toEqual([
+    expect(text.match(/.*(warning|failure):.*/g)).toEqual([
       '2.cfg:9:1: warning: tickTime is 500 here and 2000 in 1.cfg',
-      '2.cfg:10:1: warning: sslQuorum is true here and not set in 1.cfg',
+      '2.cfg:10:1: failure: sslQuorum is true here and not set in 1.cfg',
     ]);
   });
 
@@ -155,7 +155,7 @@ describe('`zabsim check` with files that differ', () => {
   it('warns of 0.0.0.0 in the line of another server', async () => {
     const copied = THREE.replace('=a:', '=0.0.0.0:');
     const { text } = await check([copied, copied, THREE]);
-    expect(text).toContain('2.cfg:7:1: warning: server 1 has the address `0.0.0.0`');
+    expect(text).toContain('2.cfg:7:1: failure: server 1 has the address `0.0.0.0`');
     expect(text).not.toContain('It survives');
   });
 });

@@ -53,6 +53,11 @@ describe('`zabsim check`', () => {
       cfg('clientPortAddress=127.0.0.1'),
       'clientPortAddress',
     ],
+    ['a tickTime in seconds', cfg('tickTime=2'), 'tickTime'],
+    ['a single server with a tickTime in seconds', 'dataDir=/data\nclientPort=2181\ntickTime=3', 'tickTime'],
+    ['a container with a tickTime in seconds', compose({ ZOO_TICK_TIME: 2 }), 'tickTime'],
+    ['session timeouts in seconds', cfg('minSessionTimeout=4 maxSessionTimeout=40'), 'maxSessionTimeout'],
+    ['a syncLimit in milliseconds', cfg('syncLimit=10000'), 'syncLimit'],
     ['a misspelt server line', cfg('sever.4=zk4:2888:3888'), 'server.4'],
     ['pods that wait for each other', manifest({ container: { readinessProbe: SERVING } }), 'orderedStart'],
     ['pods without a volume', manifest({ container: { volumeMounts: [] } }), 'noLastingVolume'],
@@ -83,6 +88,8 @@ describe('`zabsim check`', () => {
 
   it.each([
     ['four voters', cfg('server.4=zk4:2888:3888')],
+    ['the short ticks of a test, set twice', cfg('tickTime=50 syncLimit=2')],
+    ['hours for much data, set twice', cfg('initLimit=30000')],
     ['a misspelt setting', cfg('snapcount=5000')],
     ['no disruption budget', manifest({ others: [] })],
     ['a stack without any volume', compose({}, { volumes: [] })],
@@ -112,6 +119,19 @@ describe('`zabsim check`', () => {
   ])('still fails for %s than the stated one', async (_, text, statement, line) => {
     const { status, toState } = await answer('check zk', text, statement);
     expect([status, toState.slice(1)]).toEqual([1, [line]]);
+  });
+
+  it('begins each finding with its kind, and prints short times in ms', async () => {
+    const disk = {
+      zk: compose({ ZOO_TICK_TIME: 2, ZOO_CFG_EXTRA: 'forceSync=no' }, { invented: 1 }),
+      stated: 'accepts: [noFsync]',
+    };
+    const { stderr } = await commandInFolder(['check', 'zk', '--statement', 'stated'], { disk });
+    expect(stderr).toMatch(/: not shown: not read: `invented`/);
+    expect(stderr).toMatch(/: failure: with tickTime=2, syncLimit is 4 ms/);
+    expect(stderr).toMatch(/: warning: with forceSync=no/);
+    const { stdout } = await commandInFolder(['check', 'zk'], { disk: { zk: cfg('tickTime=2') } });
+    expect(stdout).toMatch(/tickTime +2 ms/);
   });
 
   it('passes accepted advice with --strict', async () => {
