@@ -143,6 +143,11 @@ public final class Sim {
     emit("stated: names, word", notEmpty("needsNoRival", names), "needsNoRival");
   }
 
+  /** The work in the sections that match a pattern such as "job-*" may end before a session could expire. */
+  public static void mayBeShort(String names) {
+    emit("stated: names, word", notEmpty("mayBeShort", names), "mayBeShort");
+  }
+
   /**
    * The code validates input with assertions, and may catch them: those in a file such as "Parser.java", or those
    * whose message contains the text.
