@@ -227,9 +227,11 @@ describe('a campaign on a patched ZooKeeper', () => {
     expect(status).toBe(1);
   });
 
-  it('does not pass --strict if no run has reached the patch', async () => {
+  it('does not pass if no run has reached the patch', async () => {
     const builds = `--zookeeper ${planted('ZKDatabase.getACL=fail')} --baseline ${DEBIANS_JAR}`;
-    const { status, stdout } = await inNewFolder().zabsim(`${FUZZ} --strict ${builds}`);
+    const { status, stdout } = await inNewFolder().zabsim(
+      `${FUZZ.replace('--only 0', '--runs 1')} ${builds}`,
+    );
     expect(stdout).toMatch(/^The patch is not tested\..* 0 of \d+ changed lines/);
     expect(status).toBe(1);
   });
@@ -288,7 +290,8 @@ describe('a campaign on a patched ZooKeeper', () => {
 
 it('rounds take real time, with the reason, on a JDK whose classes cannot be rewritten', async () => {
   const folder = newFolder({
-    'one.yaml': 'name: one\ndescription: One server.\nensemble: { servers: [zk1] }\nduration: 1s\n',
+    'one.yaml':
+      'name: one\ndescription: One server.\nensemble: { servers: [zk1] }\nduration: 1s\nexpect: [{ promise: liveness, is: kept }]\n',
   });
   const failure = 'case "$*" in *JdkRewriter*) echo "this JDK lacks Thread.alive" >&2; exit 1;; esac';
   mkdirSync(join(folder, 'bin'));
