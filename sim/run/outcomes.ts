@@ -85,9 +85,19 @@ export function outcomesOf(
     ...unreadProbeParts(plan),
     ...settingParts(plan),
     ...defectParts(plan),
-  ];
+  ].map((part) => (isOnlyMeans(plan, part) ? ({ ...part, remark: true } as const) : part));
   return { outcome: worstOutcome(outcomes), outcomes };
 }
+
+/**
+ * In the scenario of a known defect, steps and faults only provoke the defect. Without the defect they may come to
+ * nothing, as when the write that it loses is never acknowledged.
+ */
+const isOnlyMeans = ({ history, real }: RunPlan, { kind, outcome }: PartOutcome): boolean =>
+  history !== undefined &&
+  real === undefined &&
+  outcome === 'notTested' &&
+  ['clients', 'fault'].includes(kind);
 
 // ------------------------------------------------------------------------------------------------ promises
 

@@ -144,6 +144,12 @@ describe('a right scenario is not red by luck', () => {
   });
 });
 
+it('the scenario of a defect fails, and passes without the defect, although its write then never succeeds', async () => {
+  const statusOf = async (words: string): Promise<number> =>
+    (await zabsim(`run ZABSIM-1 --seed 1 --no-causes ${words}`)).status;
+  expect([await statusOf(''), await statusOf('--release repaired')]).toEqual([1, 0]);
+});
+
 describe('--config', () => {
   const members = ['a', 'b', 'c'].map((host, index) => `server.${index + 11}=${host}:2888:3888`);
   const lines = ['tickTime=2000', 'initLimit=10', 'syncLimit=5', 'dataDir=/d', 'clientPort=2181', ...members];
