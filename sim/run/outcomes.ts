@@ -91,13 +91,13 @@ export function outcomesOf(
 
 /**
  * In the scenario of a known defect, steps and faults only provoke the defect. Without the defect they may come to
- * nothing, as when the write that it loses is never acknowledged.
+ * nothing, as when the write that it loses is never acknowledged. On real servers, a fault may also miss because their
+ * timing differs, and the run then has not tried the defect.
  */
 const isOnlyMeans = ({ history, real }: RunPlan, { kind, outcome }: PartOutcome): boolean =>
   history !== undefined &&
-  real === undefined &&
   outcome === 'notTested' &&
-  ['clients', 'fault'].includes(kind);
+  (kind === 'clients' || (kind === 'fault' && real === undefined));
 
 // ------------------------------------------------------------------------------------------------ promises
 

@@ -7,7 +7,7 @@ import { JAVA_25, planted, runJdk } from './java-25.ts';
 
 function withVendor(statement: string): (words: string) => Promise<Ended> {
   const folder = newFolder({
-    'short.yaml': '{ ensemble: { servers: 3 }, duration: 1s }',
+    'short.yaml': '{ ensemble: { servers: 3 }, duration: 1s, expect: [{ promise: liveness, is: kept }] }',
     'profile.yaml':
       'participants: { 3: 1 }\nduration: 2s..3s\nclients: 3\nworkloads: [registers]\nfaults: { isolate: 1 }\nactions: 1\n',
     'Planted.java':
