@@ -6,14 +6,14 @@ import { differentSteps, type FailureEvidence, presentStep, stepsOf } from '../m
 import type { LogsPage, PageOutage } from '../logs-page.ts';
 import { lessonAt, type Stop } from '../model/tour.ts';
 import { MESSAGE_KINDS } from '../model/message-kinds.ts';
-import { isPlayground } from '../model/playground.ts';
 import { readQuery } from '../model/query.ts';
 import { lowerBound } from '../../../sim/kernel/lower-bound.ts';
-import { fileNameOf, type RunRequest } from '../run-request.ts';
+import type { RunRequest } from '../run-request.ts';
 import { Examiner } from './examiner.ts';
 import { openingOf } from './opening.ts';
 import { chancesOf, INITIAL, loadRun, openedLogs } from './page-state.ts';
 import type { FirstDifference, OpenRun, PageState } from './page-state.ts';
+import { saveScenario } from './save.ts';
 import type { TimelineHandle } from './use-timeline.ts';
 
 export type { OpenRun } from './page-state.ts';
@@ -351,19 +351,9 @@ export class Page {
     this.set({ library: await this.#engine.call('library') });
   }
 
-  /** Downloads the reader's own text. Any other scenario is written out, with the seed of its failure. */
   async save(): Promise<void> {
-    const { request, result } = this.run?.drawn.run ?? {};
-    if (request === undefined) return;
-    const { scenario } = request;
-    const { text, isRecording } = await this.#engine.call('shownText', [request]);
-    const isWritten = request.text !== undefined && !isPlayground(request) && !/^generated: true/m.test(text);
-    const own =
-      this.drafts.get(scenario) ?? (request.isEdited || (isWritten && !isRecording) ? text : undefined);
-    if (own !== undefined)
-      download(fileNameOf(request), await this.#engine.call('savedText', [scenario, own]));
-    else if (result !== undefined)
-      download(fileNameOf(request), await this.#engine.call('scenarioFile', [request, result]));
+    const run = this.run?.drawn.run;
+    if (run !== undefined) await saveScenario(this.#engine, run, this.drafts.get(run.request.scenario));
   }
 
   /** Opens a scenario file, or a failure file with the seed that it was written for. */
@@ -411,12 +401,4 @@ export class Page {
     }
     if (run.request !== this.run?.request || at !== Math.floor(this.#state.moment)) void this.#readMoment();
   }
-}
-
-function download(name: string, yaml: string): void {
-  const link = document.createElement('a');
-  link.href = URL.createObjectURL(new Blob([yaml], { type: 'application/yaml' }));
-  link.download = name;
-  link.click();
-  URL.revokeObjectURL(link.href);
 }
