@@ -64,7 +64,7 @@ export interface ServerTraits {
   readonly leaderRefusesClients: boolean;
   /** Why the run has no TLS or SASL handshakes. Undefined if a server or a client uses TLS or SASL. */
   readonly whyNoHandshakes: string | undefined;
-  /** The settings that could change the result, and that the plan has but the run cannot apply, each with the reason. */
+  /** The plan's settings that could change the result, and that the run cannot apply, each with the reason. */
   readonly unmetSettings: readonly (readonly [name: string, why: string])[];
 }
 

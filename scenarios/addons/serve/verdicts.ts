@@ -1,4 +1,4 @@
-/** What a run with real clients has shown. `serve`, `control promises`, `hunt` and `startEnsemble` all judge by this. */
+/** What a run with real clients has shown. `serve`, `control promises`, `hunt` and `startEnsemble` judge by this. */
 import { type Outcome, type PartOutcome, untestedIn } from '../../../sim/trace/outcome.ts';
 import type { PromiseResult, RunResult } from '../../../sim/trace/result.ts';
 

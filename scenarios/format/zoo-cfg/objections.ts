@@ -44,8 +44,8 @@ export function objectionOf(warning: Problem): Objection | undefined {
 }
 
 /**
- * What a run of these files would leave out, each with the reason. A run itself shows known defects and weights without a quorum, and
- * reports the probes and the `otherLines` that it lacks.
+ * What a run of these files would leave out, each with the reason. A run itself shows known defects and weights
+ * without a quorum, and reports the probes and the `otherLines` that it lacks.
  */
 export function leftOutBy(warnings: readonly Problem[]): Pick<RunPlan, 'leftOut'> {
   const leftOut = new Map<string, string>();
