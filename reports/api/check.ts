@@ -34,7 +34,9 @@ export interface CheckOptions extends Pick<SimulateCodeOptions, (typeof OF_SIMUL
   readonly scenario?: RunPlan | string | undefined;
   /** Test data that exist before any client starts, such as `{ '/config': 'old' }`. Not with `scenario`. */
   readonly znodes?: Readonly<Record<string, string>> | undefined;
-  /** The virtual time of each run. The default is `30s`, or more if a session needs that to expire. Not with `scenario`. */
+  /**
+   * The virtual time of each run. The default is `30s`, or more if a session needs that to expire. Not with `scenario`.
+   */
   readonly duration?: Time | undefined;
   /** How long each run goes on without random faults at its end. The default is a third of the run. */
   readonly calm?: Time | undefined;

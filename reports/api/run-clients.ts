@@ -1,4 +1,6 @@
-/** Runs the user's clients, in a property or alone, and prepares the further runs that show whether the test can fail. */
+/**
+ * Runs the user's clients, in a property or alone, and prepares the further runs that show whether the test can fail.
+ */
 import { driveAsync } from '../../scenarios/io/drive-search.ts';
 import { furtherSeeds } from '../../scenarios/series/further-seeds.ts';
 import { type ControlSource, Series } from '../../scenarios/series/series.ts';
@@ -67,7 +69,9 @@ export async function runInProperty(
   return { ...ended, source };
 }
 
-/** Runs the user's clients outside of a property. What one run leaves untested, a control run or another seed may test. */
+/**
+ * Runs the user's clients outside of a property. What one run leaves untested, a control run or another seed may test.
+ */
 export async function runAlone(run: CodeRunOptions, request: LoneRun, options: Settings): Promise<EndedRun> {
   if (options.controls === false) return runWatched(run);
   const make = async (seed: string) => {

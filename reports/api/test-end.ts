@@ -1,4 +1,6 @@
-/** Lets Zabsim fail a test at its end, for what the test has left undone. Each test runner has another way to do that. */
+/**
+ * Lets Zabsim fail a test at its end, for what the test has left undone. Each test runner has another way to do that.
+ */
 import { asError } from '../../sim/kernel/errors.ts';
 import { runningTask, type VitestTask } from './matchers/property.ts';
 
@@ -11,7 +13,9 @@ export interface TestEnd {
   defer(key: string, work: Duty): void;
 }
 
-/** The end of the test that runs now. Without Vitest and Jest, as under `node --test`, that is the end of the process. */
+/**
+ * The end of the test that runs now. Without Vitest and Jest, as under `node --test`, that is the end of the process.
+ */
 export function endOfTest(): TestEnd {
   const task = runningTask();
   if (task !== undefined) return endWith(dutiesOfTask(task));
@@ -46,8 +50,8 @@ function dutiesOf(owner: object, atEnd: (doAll: () => Promise<void>) => void): M
 const NO_TIME_LIMIT = 0;
 
 /**
- * Outside of a test, Vitest's running task is a suite. What its `beforeAll` leaves undone fails its last test. While the
- * file is still being loaded, the suite has no tests, and gets an `afterAll`.
+ * Outside of a test, Vitest's running task is a suite. What its `beforeAll` leaves undone fails its last test. While
+ * the file is still being loaded, the suite has no tests, and gets an `afterAll`.
  */
 function dutiesOfTask(running: VitestTask): Map<unknown, Duty> {
   const task = testsIn(running).at(-1);

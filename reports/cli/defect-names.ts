@@ -7,8 +7,8 @@ import { onlyRealText } from '../text/history/only-real-text.ts';
 
 /**
  * Turns a name of a defect that `zabsim history` accepts, such as `2845`, into the name of its scenario. Other words
- * stay as they are. Throws UsageError for a defect that the simulator cannot show, as its run would pass, unless a release or
- * Java clients are given. Real servers give their release.
+ * stay as they are. Throws UsageError for a defect that the simulator cannot show, as its run would pass, unless a
+ * release or Java clients are given. Real servers give their release.
  */
 export function scenarioNamed(word: string, { release, java }: SourceOptions): string {
   const isIssue = /^((ZOOKEEPER|ZABSIM)-)?\d+$/i.test(word) && !existsSync(word);

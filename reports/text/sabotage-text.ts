@@ -55,7 +55,7 @@ export function noticedTexts(trials: readonly Trial[], parts: readonly PartOutco
 }
 
 /** Why a test that has noticed nothing seems unable to fail, as a clause. */
-export function unnoticedReason(trials: readonly Trial[]): string {
+function unnoticedReason(trials: readonly Trial[]): string {
   const missed = missedIn(trials);
   return missed.length === 0
     ? 'its code makes no request that Zabsim could sabotage'

@@ -104,7 +104,8 @@ export class SeedsSummary {
       ...untested.map((finding) => ({ ...finding, commands: [this.allRuns] })),
       ...(this.isComplete ? [] : [this.#stopped()]),
     ]);
-    const [first, ...others] = failsStrict && failures.length === 0 ? withFailingDoubt(found) : found;
+    if (failsStrict && failures.length === 0) return withFailingDoubt(found);
+    const [first, ...others] = found;
     return first === undefined ? [this.#pass(all[0])] : [first, ...others];
   }
 

@@ -1,6 +1,12 @@
 import { z } from 'zod';
-import { currentName, ISSUES, newerReleaseText, releaseNamed } from '../../protocol/release/release.ts';
-import { nearestVersion } from '../../protocol/release/versions.ts';
+import {
+  currentName,
+  ISSUES,
+  newerReleaseText,
+  releaseNamed,
+  REPAIRED,
+} from '../../protocol/release/release.ts';
+import { nearestVersion, NEWEST } from '../../protocol/release/versions.ts';
 import { nearestWord } from '../../sim/kernel/nearest-word.ts';
 import type { SourceLocation } from './source-location.ts';
 
@@ -25,4 +31,29 @@ export function expectedRelease(unknown: string): string {
   const nearest = nearestVersion(unknown) ?? nearestWord(unknown, ISSUES);
   const hint = nearest === undefined ? '' : ` (did you mean ${nearest}?)`;
   return `a version of ZooKeeper such as 3.4.13, or issues such as ZOOKEEPER-1419, not \`${unknown}\`${hint}`;
+}
+
+/** The keys of a scenario that decide its release. */
+interface Written {
+  readonly release?: string | undefined;
+  readonly ensemble: { readonly release?: string | undefined };
+  readonly generated?: boolean | undefined;
+  readonly recorded?: unknown;
+  readonly history?: { readonly issue: string } | undefined;
+}
+
+export const releaseNamedIn = ({ release, ensemble }: Written): string | undefined =>
+  release ?? ensemble.release;
+
+/**
+ * The release of a scenario that names none. Zabsim names the release in each file that it writes, but up to 0.7.0 it
+ * left out that of the repaired model.
+ */
+export function impliedRelease(
+  { generated, recorded, history }: Written,
+  deployed: string | undefined,
+): string {
+  if (generated === true || recorded !== undefined) return REPAIRED;
+  const defect = history !== undefined && ISSUES.includes(history.issue) ? history.issue : undefined;
+  return deployed ?? defect ?? NEWEST;
 }

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import type { EnsembleConfig } from '../../protocol/config.ts';
-import { currentName, ISSUES, REPAIRED, versionIn } from '../../protocol/release/release.ts';
+import { currentName, ISSUES, versionIn } from '../../protocol/release/release.ts';
 import { UNSIMULATED_DEFECTS } from '../../protocol/release/unsimulated-defects.ts';
 import { NEWEST, VERSIONS } from '../../protocol/release/versions.ts';
 import { EXPECTABLE_PROMISES } from '../../sim/checkers/promise-names.ts';
@@ -28,7 +28,7 @@ import { listOf, Names } from './names.ts';
 import type { SourceLocation } from './source-location.ts';
 import { time, wholeMs } from './yaml/quantities.ts';
 import { recordedRun } from './recorded.ts';
-import { release, warnOfNewerRelease } from './release.ts';
+import { impliedRelease, release, releaseNamedIn, warnOfNewerRelease } from './release.ts';
 import { readZnodes, znodeLines, znodes } from './test-data.ts';
 import { readTimeline, timelineEntry, timelineLines } from './timeline.ts';
 import { readEnvironment, environmentKeys, environmentLines } from './environment.ts';
@@ -282,22 +282,6 @@ export function readScenario(
     history: written.history,
     recorded: written.recorded,
   };
-}
-
-export const releaseNamedIn = ({ release, ensemble }: WrittenScenario): string | undefined =>
-  release ?? ensemble.release;
-
-/**
- * The release of a scenario that names none. Zabsim names the release in each file that it writes, but up to 0.7.0 it
- * left out that of the repaired model.
- */
-function impliedRelease(
-  { generated, recorded, history }: WrittenScenario,
-  deployed: string | undefined,
-): string {
-  if (generated === true || recorded !== undefined) return REPAIRED;
-  const defect = history !== undefined && ISSUES.includes(history.issue) ? history.issue : undefined;
-  return deployed ?? defect ?? NEWEST;
 }
 
 /** `any` is the default, so a plan does not have it. */

@@ -21,7 +21,7 @@ function violationShape({ rule, facts }: Violation): string {
 type NamedTrait = readonly [name: string, value: string | boolean | undefined];
 
 /** Formats a rule as `id(a, b=value)`. The traits are sorted by name, and a true one appears as its name alone. */
-export function ruleShape(id: string, traits: readonly NamedTrait[]): string {
+function ruleShape(id: string, traits: readonly NamedTrait[]): string {
   const texts = traits
     .filter(([, value]) => value !== undefined && value !== false)
     .toSorted(([a], [b]) => (a < b ? -1 : 1))

@@ -19,7 +19,9 @@ export const SETUP_MAIN = 'zabsim.SetupMain';
 /** The name of the check that stands for `sim.atEnd`. */
 export const AT_END = 'atEnd';
 
-/** The part of a Java test that says whether any of its checks could fail. It holds if the test says `testsProgress`. */
+/**
+ * The part of a Java test that says whether any of its checks could fail. It holds if the test says `testsProgress`.
+ */
 export const ABILITY_TO_FAIL = { kind: 'clients', name: 'the ability of the test to fail' } as const;
 
 export const hasAtEnd = ({ clients }: RunPlan): boolean =>

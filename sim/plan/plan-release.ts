@@ -109,7 +109,9 @@ export function unsimulatedDefectsOf(plan: RunPlan): readonly string[] {
   ).map(({ issue }) => issue);
 }
 
-/** The defects around snapshot.trust.empty that an upgrade from 3.4 in this plan can meet. No simulated server has them. */
+/**
+ * The defects around snapshot.trust.empty that an upgrade from 3.4 in this plan can meet. No simulated server has them.
+ */
 export function unsimulatedRisksOf({ ensemble, release, timeline, real }: RunPlan): readonly string[] {
   const has = (issue: string, name: string | undefined): boolean =>
     versionsWith(issue).includes(versionIn(name) ?? '');

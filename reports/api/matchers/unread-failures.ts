@@ -1,4 +1,6 @@
-/** A red run fails its test, unless an assertion has looked at each part that makes it red, or the test expects that. */
+/**
+ * A red run fails its test, unless an assertion has looked at each part that makes it red, or the test expects that.
+ */
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { type PartOutcome, untestedIn } from '../../../sim/trace/outcome.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
@@ -49,7 +51,9 @@ export class UnreadFailures {
     if (this.isEmpty) this.onRead();
   }
 
-  /** Returns a copy of the result in which reading a field counts as a look. Zabsim cannot see what is asserted on it. */
+  /**
+   * Returns a copy of the result in which reading a field counts as a look. Zabsim cannot see what is asserted on it.
+   */
   watched(result: RunResult): RunResult {
     const copy = { ...result };
     for (const [field, covers] of TELLING_FIELDS)

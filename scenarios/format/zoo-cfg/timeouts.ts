@@ -26,7 +26,7 @@ export function unusableTimeouts(file: OwnFile): readonly Problem[] {
     ...(written < 0 ? [['the longest session timeout', 20] as const] : []),
   ];
   const [what, ticks] = inTicks.find(([, count]) => count * tickTime < SHORTEST_MS) ?? [];
-  if (what !== undefined && ticks !== undefined)
+  if (what !== undefined)
     return objection(
       'tickTime',
       `with tickTime=${tickTime}, ${tooShort(what, ticks * tickTime)}`,

@@ -43,7 +43,7 @@ export function neededDurationMs(setting: Setting): number | undefined {
   return setting.plan.durationMs + missingMs * (setting.calmMs > 0 ? GROWTH_WITH_CALM : 1);
 }
 
-export function shortRunCautions(setting: Setting): readonly string[] {
+function shortRunCautions(setting: Setting): readonly string[] {
   const neededMs = neededDurationMs(setting);
   if (neededMs === undefined) return [];
   return [

@@ -9,7 +9,13 @@ import { NO_ADDITIONS, PROFILE, PROFILES, type Profile } from '../generator/prof
 import { currentStrategy, DEFAULT_STRATEGY, STRATEGIES, type StrategyName } from '../strategies.ts';
 import type { CampaignJudge } from './judge.ts';
 import type { Shard, Sharded } from './shard.ts';
-import { checkCallsProfile, type CampaignSubject, subjectDrawsOf, subjectOf } from './stored-fields.ts';
+import {
+  checkCallsProfile,
+  type CampaignSubject,
+  scenarioTextOf,
+  subjectDrawsOf,
+  subjectOf,
+} from './stored-fields.ts';
 import type { Draws } from './worker-jobs.ts';
 
 /** The length of a campaign, all shards together. */
@@ -105,7 +111,7 @@ const randomSeed = (): string => String(randomInt(1, 2 ** 47));
 export function newSettings(given: CheckedSettings, chooseSeed = randomSeed): CampaignSettings {
   const { seed = chooseSeed(), strategy = DEFAULT_STRATEGY, shard } = given;
   const turns = shard && ({ shardsTakeTurns: true } as const);
-  const drawn = given.around === undefined && { release: REPAIRED };
+  const drawn = scenarioTextOf(given) === undefined && { release: REPAIRED };
   return { ...DEFAULTS, ...drawn, ...given, ...turns, version: VERSION, build: BUILD_ID, seed, strategy };
 }
 
@@ -129,10 +135,10 @@ export const settingsForThisBuild = (stored: CampaignSettings): CampaignSettings
  * Names the release of a stored campaign, unless it is that of the campaign's scenario. Up to Zabsim 0.7.0, a campaign
  * ran on the repaired model if neither named one.
  */
-export function withCurrentRelease<Stored extends Pick<CampaignSettings, 'release' | 'around'>>(
+export function withCurrentRelease<Stored extends CampaignSubject & Pick<CampaignSettings, 'release'>>(
   stored: Stored,
 ): Stored {
-  const isOfScenario = stored.release === undefined && RELEASE_LINE.test(stored.around?.draws.text ?? '');
+  const isOfScenario = stored.release === undefined && RELEASE_LINE.test(scenarioTextOf(stored) ?? '');
   return isOfScenario ? stored : { ...stored, release: currentName(stored.release) };
 }
 

@@ -209,3 +209,6 @@ export const SUBJECT_DRAWS = {
 const isTally = objectWith({ seeds: isCount, failed: isCount });
 export const areReruns = objectWith({ patch: isTally, baseline: isTally });
 export const isOrigin = oneOf(['patch', 'baseline', 'both', 'known']);
+
+/** The text of the user's scenario. Undefined for a campaign that draws its scenarios. */
+export const scenarioTextOf = ({ around }: CampaignSubject): string | undefined => around?.draws.text;

@@ -28,7 +28,11 @@ it.each([
   (text, release, steps) => {
     const draws = { profile: profileOf(text), strategy: 'random', seed: '1', release } as const;
     const { plan, seed } = drawnRun({ draws, index: 0 });
-    expect(plan).toEqual({ ...planOf(drawDraft(PROFILE.default, seed), seed), release, steps });
+    expect(plan).toEqual({
+      ...planOf(drawDraft(PROFILE.default, seed), seed),
+      ...(release && { release }),
+      steps,
+    });
   },
 );
 

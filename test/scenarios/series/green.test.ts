@@ -11,17 +11,23 @@ it.each([
   ['notTested', true, true, false, { notShown: true }],
   ['failed', false, false, false, {}],
   ['failed', true, true, false, {}],
-] as const)('%s, with doubts: %s, and strict: %s, is green: %s', (outcome, hasDoubts, isStrict, green, why) => {
-  const shown = { outcome, hasDoubts };
-  expect([isGreen(shown, isStrict), whyRed(shown, isStrict)]).toEqual([green, why]);
-});
+] as const)(
+  '%s, with doubts: %s, and strict: %s, is green: %s',
+  (outcome, hasDoubts, isStrict, green, why) => {
+    const shown = { outcome, hasDoubts };
+    expect([isGreen(shown, isStrict), whyRed(shown, isStrict)]).toEqual([green, why]);
+  },
+);
 
 it.each([
   ['kept', 'notTested', false, 'failed'],
   ['kept', 'notTested', true, 'kept'],
   ['kept', 'failed', true, 'failed'],
   ['broken', 'failed', false, 'broken'],
-] as const)('a run that is %s and %s, as one of many: %s, has the verdict %s', (verdict, outcome, isOneOfMany, final) => {
-  const result = { verdict, outcome, outcomes: [], promises: [] } as unknown as RunResult;
-  expect(judged(result, { isOneOfMany }).verdict).toBe(final);
-});
+] as const)(
+  'a run that is %s and %s, as one of many: %s, has the verdict %s',
+  (verdict, outcome, isOneOfMany, final) => {
+    const result = { verdict, outcome, outcomes: [], promises: [] } as unknown as RunResult;
+    expect(judged(result, { isOneOfMany }).verdict).toBe(final);
+  },
+);

@@ -59,5 +59,8 @@ it('counts a fault that has held with a doubt above one that was not tested, and
   const doubted = [{ ...struck[0], doubt: 'nothing was sent' }];
   const idle = [{ ...cut, ...notTested('it found no target') }];
   expect([sum(idle, doubted), sum(doubted, idle)]).toMatchObject([doubted, doubted]);
-  expect([sum(struck, doubted), sum(doubted, struck)].flat().map(({ doubt }) => doubt)).toEqual([undefined, undefined]);
+  expect([sum(struck, doubted), sum(doubted, struck)].flat().map(({ doubt }) => doubt)).toEqual([
+    undefined,
+    undefined,
+  ]);
 });

@@ -73,7 +73,10 @@ describe("Curator's tracking of the ensemble", () => {
   it('may be left out with the line that the reason names, and with no other', () => {
     const lacking = (more: string) => partOf('library: curator', REPLACE_ALL, PUBLISHED, more);
     const [, line = ''] = /`(mayLeaveOut.*)`/.exec(lacking('')?.why ?? '') ?? [];
-    expect([lacking(line), lacking('mayLeaveOut: [leaderServes]')?.outcome]).toEqual([undefined, 'notTested']);
+    expect([lacking(line), lacking('mayLeaveOut: [leaderServes]')?.outcome]).toEqual([
+      undefined,
+      'notTested',
+    ]);
   });
 
   it.each([

@@ -173,12 +173,7 @@ describe('the first finding about real servers', () => {
   it.each([
     ['lost data, although the simulator agrees', [lost], [lost], /^✘ Data lost\./],
     ['the worst round', [QUIET, lost, QUIET], [QUIET, lost], /^✘ Data lost\..*round 2 of 3/s],
-    [
-      'a loss that no promise covers',
-      [withOutage(20_000), wiped],
-      [wiped],
-      /^✘ Data lost\..*round 2 of 2/s,
-    ],
+    ['a loss that no promise covers', [withOutage(20_000), wiped], [wiped], /^✘ Data lost\..*round 2 of 2/s],
     ['very different outages', [withOutage(1000)], [withOutage(9000)], /^! .* the simulator differ widely/s],
   ])('names %s, and no line has a tick', (_, real, simulated, line) => {
     const text = reported(roundsOf(real, simulated));

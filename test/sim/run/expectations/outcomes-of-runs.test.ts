@@ -110,7 +110,10 @@ describe('an expectation that is met', () => {
     ['watch: any, path: /none, times: 0', 'no watch that gives such an event was set in that time'],
     ['watch: any, path: /w, times: 0', undefined],
     ['znode: /typo, exists: false', 'no client tried to create it'],
-    ['znode: /x/y, exists: false', 'it never existed, because each create failed for lack of its parent (NONODE)'],
+    [
+      'znode: /x/y, exists: false',
+      'it never existed, because each create failed for lack of its parent (NONODE)',
+    ],
     ['znode: /undone, exists: false', undefined],
     ['promise: synced-reads, is: kept', 'nothing in this run could have broken it'],
     ['promise: atomicity, is: kept', undefined],
