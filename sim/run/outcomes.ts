@@ -221,12 +221,14 @@ function endOf(expectation: Expectation): number {
 
 /** One expectation may be about the time before the faults. If all are, the scenario expects nothing of its faults. */
 function unwatchedFaultParts(
-  { expectations }: RunPlan,
+  { expectations, timeline }: RunPlan,
   { faults }: Judged,
   { faults: written = [] }: RunFacts,
 ): readonly PartOutcome[] {
   const first = faults.find(({ text }) => written.includes(text));
   if (first === undefined || expectations.length === 0) return [];
+  // If a fault waits for an event, an early expectation may say that it does not come too soon.
+  if (timeline.some(({ trigger }) => trigger.kind === 'when')) return [];
   if (expectations.some((one) => endOf(one) >= first.atMs)) return [];
   const why = `every expectation ends before the first fault, at ${duration(first.atMs)}`;
   return [{ kind: 'clients', name: UNWATCHED_FAULTS, ...notTested(why) }];
