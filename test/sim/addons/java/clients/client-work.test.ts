@@ -37,7 +37,6 @@ function after(steps: readonly Step[], main = 'Worker'): ClientWork {
 }
 
 const IDLE = 'it made no request, and came to no check of Sim';
-const EXITED = 'it ended with the exit status 1 without a lost connection';
 
 describe('the code of a Java client', () => {
   it.each<[Step[], string | undefined]>([
@@ -46,29 +45,35 @@ describe('the code of a Java client', () => {
     [['end'], 'it had no connection to ZooKeeper or another process, and came to no check of Sim'],
     [['check'], undefined],
     [['peer'], undefined],
-    [['peer', 'exit1', 'end'], EXITED],
-    [['peer', 'fault', 'exit1', 'end'], undefined],
-    [['connect', 'peer', 'exit1', 'end'], EXITED],
-    [['connect', 'peer', 'fault', 'exit1', 'end'], undefined],
-    [['connect', 'read', 'fault', 'exit1', 'end'], EXITED],
-    [['connect', 'read', 'logOfClient', 'exit1', 'end'], undefined],
-    [['connect', 'read', 'logOfOther', 'exit1', 'end'], EXITED],
     [['connect', 'check'], undefined],
     [['connect', 'fail'], undefined],
     [['connect', 'end'], IDLE],
     [['connect', 'close'], IDLE],
     [['connect', 'trackConfig'], IDLE],
     [['connect', 'readConfig'], undefined],
-    [['connect', 'read', 'exit0', 'end'], undefined],
-    [['connect', 'read', 'exit1', 'end'], EXITED],
-    [['connect', 'read', 'close', 'exit1', 'end'], EXITED],
-    [['connect', 'read', 'exit1', 'lose', 'end'], undefined],
-    [['connect', 'read', 'lose', 'connect', 'exit1', 'end'], undefined],
-    [['connect', 'read', 'restart', 'exit1', 'end'], undefined],
-    [['connect', 'read', 'lose', 'restart', 'connect', 'exit1', 'end'], EXITED],
   ])('after %j has this reason to be not tested: %s', (steps, why) => {
     const work = after(steps);
     expect(work.whyIdle([work])).toBe(why);
+  });
+
+  it.each<[Step[], number | undefined]>([
+    [['peer', 'exit1', 'end'], 1],
+    [['peer', 'fault', 'exit1', 'end'], undefined],
+    [['connect', 'peer', 'exit1', 'end'], 1],
+    [['connect', 'peer', 'fault', 'exit1', 'end'], undefined],
+    [['connect', 'read', 'fault', 'exit1', 'end'], 1],
+    [['connect', 'read', 'logOfClient', 'exit1', 'end'], undefined],
+    [['connect', 'read', 'logOfOther', 'exit1', 'end'], 1],
+    [['connect', 'read', 'exit0', 'end'], undefined],
+    [['connect', 'read', 'exit1', 'end'], 1],
+    [['connect', 'read', 'close', 'exit1', 'end'], 1],
+    [['connect', 'read', 'exit1', 'lose', 'end'], undefined],
+    [['connect', 'read', 'lose', 'connect', 'exit1', 'end'], undefined],
+    [['connect', 'read', 'restart', 'exit1', 'end'], undefined],
+    [['connect', 'read', 'lose', 'restart', 'connect', 'exit1', 'end'], 1],
+  ])('after %j has exited with this status for no cause: %s', (steps, status) => {
+    const work = after(steps);
+    expect([work.failedExit, work.whyIdle([work])]).toEqual([status, undefined]);
   });
 
   it('may stand by while a client of the same class works, but not one of another class', () => {
