@@ -137,12 +137,15 @@ describe('a start script with a part that the reader cannot follow', () => {
   it.each([
     ['a manifest as --config', after('discover'), '{ servers: 3 }', ['--config', 'zk.yaml']],
     ['a Compose file as `ensemble.config`', WITHOUT_SHELL, '{ config: zk.yaml }', []],
-  ])('runs with that warning, in %s', async (_, text, ensemble, options) => {
+  ])('runs with that warning, and is not shown, in %s', async (_, text, ensemble, options) => {
     const disk = { 'zk.yaml': text, 'story.yaml': `ensemble: ${ensemble}\nduration: 5s` };
-    const { status, stderr } = await commandInFolder(['run', 'story.yaml', '--seed', '1', ...options], {
-      disk,
-    });
-    expect(status).toBe(0);
+    const { status, stdout, stderr } = await commandInFolder(
+      ['run', 'story.yaml', '--seed', '1', ...options],
+      {
+        disk,
+      },
+    );
+    expect([status, stdout]).toEqual([1, expect.stringContaining('mayLeaveOut')]);
     expect(stderr).toContain('not read: the command of the server');
   });
 
@@ -222,11 +225,12 @@ describe('a start script with a part that the reader cannot follow', () => {
     ['a setting with an unknown value', before('ZOO_TICK_TIME=$(date)')],
     ['unknown members', before('ZOO_SERVERS=$(date)')],
     ['too many steps', before(DOUBLINGS)],
-  ])('runs without a ✔, and fails a strict check, with %s', async (_, text) => {
+  ])('is not shown in a run or a check, with %s', async (_, text) => {
     const disk = { 'zk.yaml': text, 'story.yaml': 'ensemble: { config: zk.yaml }\nduration: 2s' };
     const run = await commandInFolder(['run', 'story.yaml', '--seed', '1'], { disk });
-    const check = await commandInFolder(['check', 'zk.yaml', '--strict'], { disk });
-    expect([run.status, check.status]).toEqual([0, 1]);
+    const check = await commandInFolder(['check', 'zk.yaml'], { disk });
+    expect([run.status, check.status]).toEqual([1, 1]);
+    expect(run.stdout).toContain('mayLeaveOut');
     expect(run.stderr).toContain('not read: ');
     expect(run.stdout).not.toMatch(/^✔/);
   });
