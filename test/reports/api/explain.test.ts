@@ -386,8 +386,8 @@ describe('the evidence of a check of the user', () => {
 it('a forgotten `await` is named', async () => {
   const running = simulate(planWith(), { clients: { alice: idle } });
   const mistaken = running as unknown as RunResult;
-  expect(() => explain(mistaken)).toThrow('await simulate');
-  expect(() => mistaken.verdict).toThrow('await simulate');
+  expect(() => explain(mistaken)).toThrow('an `await` is missing');
+  expect(() => mistaken.verdict).toThrow('an `await` is missing');
   await expect(running).resolves.toMatchObject({ verdict: 'kept' });
 });
 

@@ -192,8 +192,8 @@ describe('a campaign around a scenario', () => {
   });
 
   it('holds if only some of its runs test a written fault', async () => {
-    expect((await zabsim('run mine.yaml --seed 1 --strict', waitingFor(1))).status).toBe(1);
-    const { status, stdout } = await zabsim(`${FUZZ} --runs 30 --strict`, waitingFor(1));
+    expect((await zabsim('run mine.yaml --seed 1', waitingFor(1))).status).toBe(1);
+    const { status, stdout } = await zabsim(`${FUZZ} --runs 30`, waitingFor(1));
     expect([status, stdout]).toEqual([0, expect.stringContaining('✔')]);
   });
 
