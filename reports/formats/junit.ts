@@ -79,6 +79,7 @@ function caseOf(part: PartOutcome, promise: PromiseResult | undefined, run: Run)
 interface ManyRuns {
   readonly scenario: string;
   readonly planned: number;
+  made: number;
   /** The command that repeats the first run. That run usually shows everything that the runs have left untested. */
   command?: string;
 }
@@ -169,15 +170,17 @@ export function junitReporter(write: Write): Reporter {
   let many: ManyRuns | undefined;
   return {
     beginScenario(scenario, _seeds, planned) {
-      many = planned > 1 ? { scenario, planned } : undefined;
+      many = planned > 1 ? { scenario, planned, made: 0 } : undefined;
     },
     onRun(record) {
       const { result, real } = record;
+      if (many) many.made++;
       if (many) many.command ??= real?.command ?? repeatCommand('run', result);
       write((runs++ === 0 ? HEAD : '') + suiteXml(runSuite(record)));
     },
     endScenario({ untested, doubted = [], failsStrict }) {
-      if (many === undefined) return;
+      // If the series was stopped, the other runs might have tested the rest.
+      if (many === undefined || many.made < many.planned) return;
       for (const suite of neverTestedSuites(many, failsStrict ? doubted : untested)) write(suiteXml(suite));
     },
     end: () => write(runs === 0 ? junitXml([WITHOUT_RUNS]) : TAIL),

@@ -93,9 +93,9 @@ describe('a defect of the newest release', () => {
     expect(await run(`${words} --release repaired`)).toMatchObject({ status: 0 });
   });
 
-  it('is in the table of `downtime`', async () => {
-    const { stdout } = await run('downtime zoo.cfg --seeds 1..1 --sessions 2s');
-    expect(stdout).toMatch(/disk hung for 30 s +no end .* the defect ZABSIM-28/);
+  it('fails `downtime`, which names it', async () => {
+    const { status, stderr } = await run('downtime zoo.cfg --seeds 1..1 --sessions 2s');
+    expect([status, stderr]).toEqual([1, expect.stringContaining('ZABSIM-28')]);
   });
 });
 

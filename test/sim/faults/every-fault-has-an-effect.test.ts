@@ -1,3 +1,4 @@
+import { IN_PLACE } from '../../../sim/trace/idle-fault.ts';
 import { describe, expect, it } from 'vitest';
 import { loadText } from '../../../scenarios/format/loader.ts';
 import { definitionOf, SIMULATED_KINDS } from '../../../sim/catalogues/fault-kinds.ts';
@@ -144,7 +145,8 @@ describe('a fault that had no effect in the run', () => {
     expect(result.idleFaults).toMatchObject([{ why }]);
     const report = findingsText({ plan: planOf(withTimeline(timeline)), result });
     expect(report).toMatch(/^! /);
-    expect(report).toContain(`Not tested: the fault \`${result.idleFaults?.[0]?.text}\` (`);
+    const words = IN_PLACE.some((one) => one === why) ? 'Caution: Nothing ran into' : 'Not tested:';
+    expect(report).toContain(`${words} the fault \`${result.idleFaults?.[0]?.text}\` (`);
   });
 
   it('is not named if it repeats, and had an effect once', () => {

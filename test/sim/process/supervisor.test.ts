@@ -132,8 +132,8 @@ describe('an ordered start', () => {
       waitsFor: [{ server: 'zk1', why: 'noLeader' }],
       left: ['zk2', 'zk3'],
     });
-    expect(result.outcome).toBe('notTested');
-    expect(findingsText({ plan, result })).toContain('! Harm: The ordered start did not end.');
+    expect(result.outcome).toBe('failed');
+    expect(findingsText({ plan, result })).toContain('✘ The ordered start did not end.');
   });
 
   it.each([
