@@ -47,7 +47,7 @@ describe('a rollout', () => {
       'also changes a setting restarts all, and the first stays unfinished',
       ', syncLimit: 3',
       'zk3 zk3 zk2 zk1',
-      'notTested',
+      'failed',
     ],
   ])('that follows a stuck one and %s', (_, more, steps, outcome) => {
     const [stuck, back] = [

@@ -3,7 +3,7 @@ import { planAt } from '../../../reports/api/plans.ts';
 import { ErrorCode } from '../../../protocol/errors.ts';
 import { libraryNames } from '../../../scenarios/format/library.ts';
 import { EXPECTABLE_PROMISES, PROMISES } from '../../../sim/checkers/promise-names.ts';
-import { asksForMajority } from '../../../sim/checkers/recovery/majority-serves.ts';
+import { ClusterHealth } from '../../../sim/run/cluster-health.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
 import { runSimulation, Simulation } from '../../../sim/run/simulation.ts';
 import { libraryPlan } from '../../support/scenarios/library-plan.ts';
@@ -26,7 +26,7 @@ describe('each scenario of the library', () => {
       const broken = promises.filter(({ kept, voidedBy }) => !kept && voidedBy === undefined);
       const red = [...broken, ...expectations.filter(({ met }) => !met)];
       expect({ seed, verdict, red }).toEqual({ seed, verdict: 'kept', red: [] });
-      const all = asksForMajority(libraryPlan(name)) ? EXPECTABLE_PROMISES : PROMISES;
+      const all = ClusterHealth.concerns(libraryPlan(name)) ? EXPECTABLE_PROMISES : PROMISES;
       expect(promises.map((promise) => promise.name)).toEqual(all);
     }
   });

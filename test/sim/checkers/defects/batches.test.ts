@@ -1,3 +1,5 @@
+import { MAJORITY_PROMISE } from '../../../../sim/checkers/promise-names.ts';
+import { asksForMajority } from '../../../../sim/checkers/recovery/majority-serves.ts';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { drawnRun } from '../../../../scenarios/fuzz/campaign/worker-jobs.ts';
 import { PROFILE } from '../../../../scenarios/fuzz/generator/profiles.ts';
@@ -24,10 +26,11 @@ import {
 const drawn = (index: number) =>
   drawnRun({ draws: { profile: PROFILE.default, strategy: 'random', seed: 'batches' }, index });
 
+/** `majority-serves` needs the state after each event, so batches check it only if the plan asks for it. */
 function expectSameResults(plan: RunPlan, seed: string): void {
-  expect(new JudgedRun(plan, seed, { inBatches: true }).runToEnd()).toEqual(
-    new JudgedRun(plan, seed).runToEnd(),
-  );
+  const usual = new JudgedRun(plan, seed).runToEnd();
+  const promises = usual?.promises.filter(({ name }) => name !== MAJORITY_PROMISE || asksForMajority(plan));
+  expect(new JudgedRun(plan, seed, { inBatches: true }).runToEnd()).toEqual({ ...usual, promises });
 }
 
 describe('checkers that read the trace in batches', () => {
