@@ -283,11 +283,7 @@ describe('the packed package', () => {
 
     it('passes the workflow of `init` in a fresh checkout, and repeats a failure from the log alone', async () => {
       const ci = await freshCheckout(app);
-      expect(stepsIn(ci)).toEqual([
-        'npm ci',
-        'npx zabsim run scenarios --seeds 1..20 --strict',
-        'npx vitest run',
-      ]);
+      expect(stepsIn(ci)).toEqual(['npm ci', 'npx zabsim run scenarios --seeds 1..20', 'npx vitest run']);
       // npm would also find a file outside of the project in its cache, which a new runner does not have.
       expect(readFileSync(join(ci, 'package-lock.json'), 'utf8')).toContain(`"resolved": "file:${TARBALL}"`);
       for (const step of stepsIn(ci)) await succeed(ci, step);

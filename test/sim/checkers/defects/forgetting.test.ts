@@ -98,9 +98,10 @@ describe('checkers that forget as early as they can have the same verdicts', () 
     expect(plan.inspections).toBeGreaterThan(0);
     const { promises, remembering, forgetting, moves, forgottenTrees } = judgeTwice(plan, seed);
     expect(moves).toBeGreaterThan(0);
-    const expected = remembering.map((one) =>
-      one.name === 'servers-equal' ? { ...one, checked: one.checked - forgottenTrees } : one,
-    );
+    // The second set cannot see the health of the servers, and so lacks the checker that needs it.
+    const expected = remembering
+      .filter(({ name }) => name !== 'majority-serves')
+      .map((one) => (one.name === 'servers-equal' ? { ...one, checked: one.checked - forgottenTrees } : one));
     if (promises.every(({ kept }) => kept)) expect(forgetting).toEqual(expected);
     else expectSameVerdicts(promises, () => promisesOf(plan, seed));
   });
