@@ -73,13 +73,13 @@ describe('servers whose start script computes unknown members', () => {
 
   it('run a scenario that names the second server, and the run says what it assumes', async () => {
     const story = 'ensemble: { servers: 3 }\ntimeline: [{ at: 2s, crash: zk2 }]\nduration: 3s';
-    const { status, stderr } = await commandInFolder(
+    const { status, stdout, stderr } = await commandInFolder(
       ['run', 'story.yaml', '--seed', '1', '--config', 'zk.yaml'],
       {
         disk: { 'zk.yaml': pods(DISCOVERS), 'story.yaml': story },
       },
     );
-    expect(status).toBe(0);
+    expect([status, stdout]).toEqual([1, expect.stringContaining('mayLeaveOut')]);
     expect(stderr).toContain('has assumed that 3 servers of the file are the voters of one ensemble');
   });
 
