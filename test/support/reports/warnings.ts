@@ -8,8 +8,11 @@ export async function warningsOf(work: () => unknown): Promise<readonly string[]
   forgetWarnings();
   await setImmediate();
   process.on('warning', listener);
-  await work();
-  await setImmediate();
-  process.off('warning', listener);
+  try {
+    await work();
+    await setImmediate();
+  } finally {
+    process.off('warning', listener);
+  }
   return messages;
 }
