@@ -340,6 +340,8 @@ async function writeCommonJs() {
     external: (id) => !id.startsWith('.') && !isAbsolute(id) && !ONLY_ES_MODULES.test(id),
     plugins: [withModuleUrls],
     transform: { define: { 'import.meta.url': 'moduleUrl' } },
+    // The command line loads some modules late, which the API needs at once.
+    checks: { ineffectiveDynamicImport: false },
     output: {
       dir: 'dist/commonjs',
       format: 'cjs',

@@ -7,7 +7,6 @@ import { setFlagsFromString } from 'node:v8';
 import { messageOf } from '../../sim/kernel/errors.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import type { Service, WhatIf } from '../../sim/run/service-run.ts';
-import { startWhatIf } from '../../sim/run/what-if.ts';
 import type { Simulation, SimulationOptions } from '../../sim/run/simulation.ts';
 import type { RunResult } from '../../sim/trace/result.ts';
 import { BUILD_ID } from './build-id.ts';
@@ -105,6 +104,7 @@ export async function runWhatIf(
   whatIf: WhatIf,
   signal: AbortSignal,
 ): Promise<Service | undefined> {
+  const { startWhatIf } = await import('../../sim/run/what-if.ts');
   try {
     const started = startWhatIf(whatIf, run.seed);
     while (!signal.aborted) {

@@ -9,11 +9,15 @@ import {
   withWayOut,
 } from '../../support/scenarios/ways-out.ts';
 
-const verdictOf = (...given: Parameters<typeof withWayOut>) =>
-  runSimulation(withWayOut(...given), '1', { slices: false }).verdict;
+/** Whether service returns. The standstill itself may have lasted long enough to break `majority-serves`. */
+function ends(...given: Parameters<typeof withWayOut>): boolean {
+  const { promises, expectations } = runSimulation(withWayOut(...given), '1', { slices: false });
+  expect(promises.filter(({ name, kept }) => !kept && name !== 'majority-serves')).toEqual([]);
+  return expectations.every(({ met }) => met);
+}
 
 it.each(WAYS_OUT)('the standstill of %s ends by %s on %s', (...way) => {
-  expect(verdictOf(way)).toBe('kept');
+  expect(ends(way)).toBe(true);
 });
 
 it.each([
@@ -22,7 +26,7 @@ it.each([
   ['ZABSIM-51', 'restarting the server that is left out', '3.9.6', 'restart: zk1'],
   ['ZABSIM-51', 'restarting the leader', '3.4.13', 'restart: zk3'],
 ] as const)('the standstill of %s does not end by %s on %s', (...way) => {
-  expect(verdictOf(way)).toBe('failed');
+  expect(ends(way)).toBe(false);
 });
 
 const areMet = (plan: RunPlan): boolean =>
