@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import { NEWEST } from '../../../../protocol/release/versions.ts';
 import { runRequest } from '../../../../reports/formats/page-request.ts';
 import { drawSwarm } from '../../../../scenarios/fuzz/swarm.ts';
 import { loadScenarioOn, loadText } from '../../../../scenarios/format/loader.ts';
@@ -27,14 +28,19 @@ export const SPLIT = 'zabsim-14, seed 1';
 
 /** One run from each source of plans. */
 const RUNS: readonly ShownRun[] = [
-  { label: 'first, seed 1', scenario: 'first', seed: '1', plan: libraryPlan('first') },
+  {
+    label: 'first, seed 1',
+    scenario: 'first',
+    seed: '1',
+    plan: { ...libraryPlan('first'), release: NEWEST },
+  },
   { label: 'client-cut-off, seed 2', scenario: 'client-cut-off', seed: '2', plan: onOwnEnsemble.plan },
   { label: 'swarm, seed 7', scenario: '--swarm', seed: '7', plan: drawSwarm('7').plan },
   {
     label: 'half-open-connection, seed 1',
     scenario: 'half-open-connection',
     seed: '1',
-    plan: libraryPlan('half-open-connection'),
+    plan: { ...libraryPlan('half-open-connection'), release: NEWEST },
   },
   {
     label: SPLIT,
