@@ -20,7 +20,7 @@ export function addedFaultsTexts({ faults }: DefectExplanation): readonly string
 
 export type UntestedRun = PartOutcome & { readonly seed: string; readonly reproduce: string };
 
-/** Each unexpected harm, and each untested check or the like. Each has an example run. */
+/** Lists the campaign's unexpected harm, and what none of its runs has tested, each with a run that shows it. */
 export const untestedRuns = (report: JudgedReport): readonly UntestedRun[] =>
   [...harmIn(report.tested?.parts ?? []), ...neverTestedIn(report)].map((part) => {
     // Without an `index`, any run is an example. Take the last: on a patch, its command repeats the earlier ones too.

@@ -91,7 +91,7 @@ export const loadScenarioOn = (
 ): LoadResult =>
   onEnsembleOf(config, { nameOrPath, loaded: loadScenario(nameOrPath, files) }, files, release);
 
-/** Whether the user has written the scenario. It is then neither of the library nor generated. */
+/** Whether the scenario is the user's own file, and not one that Zabsim ships or has generated. */
 export const isOwnScenario = (nameOrPath: string, plan: RunPlan, files: InputFiles): boolean =>
   isHandWritten(plan) && namedPath(nameOrPath, files) === undefined;
 

@@ -12,7 +12,7 @@ type Parts = readonly PartOutcome[];
 export interface SeriesVerdict extends WhyRed {
   /** The promises, checks and expectations that no run has tested, each with the reason from its first run. */
   readonly untested: Parts;
-  /** The parts that have held with a doubt in every run that tested them. */
+  /** What passes with a caution in all runs, such as a fault that no run has felt. It fails a strict series. */
   readonly doubted?: Parts;
 }
 

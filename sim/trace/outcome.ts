@@ -72,7 +72,7 @@ interface Judged {
   readonly name: string;
   /** This part or subject was not tested, but the user had not asked for it. So the run's outcome does not change. */
   readonly remark?: true | undefined;
-  /** The part has held, but may show less than the user meant, for this reason. Only a strict run fails for it. */
+  /** Why this pass may prove little, such as a partition that no packet met. It fails only a strict run. */
   readonly doubt?: string | undefined;
   readonly lacks?: Lack | undefined;
   /** The check has also held in a control run, in which no lock could work. */

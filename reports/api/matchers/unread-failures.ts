@@ -62,7 +62,7 @@ export class UnreadFailures {
     return copy;
   }
 
-  /** Says what to add to the test. */
+  /** Names the assertion or the option with which the test would look at these failures, or expect them. */
   get advice(): string {
     const names = this.#reasons
       .filter((one) => one.outcome === 'failed' && isPromiseOrCheck(one))

@@ -91,7 +91,7 @@ export interface Review {
   readonly reasons?: readonly Problem[];
 }
 
-/** `found` are the objections that runs have shown, beside those of the warnings. */
+/** Decides whether a configuration passes, from its warnings and from what runs have `found`, such as lost writes. */
 export function reviewOf(
   warnings: readonly Problem[],
   exceptions: Exceptions = {},

@@ -42,7 +42,7 @@ export function shownBy(report: JudgedReport): Outcome {
   return isPart && outcome === 'notTested' ? 'held' : outcome;
 }
 
-/** Marks a campaign that is red although nothing has failed. */
+/** Sets `notShown` if no run has tested something that was asked for, or `failsStrict` if only a doubt fails it. */
 export const judgedCampaign = <Report extends JudgedReport>(
   report: Report,
   { isStrict, hasDoubts }: Judging = {},

@@ -151,7 +151,7 @@ export class RunningClients implements JavaRun {
     return distinctErrors([...this.#linkageErrors.values(), ...exceptions]);
   }
 
-  /** Describes an exception that the code has never looked at, or an exit for which the run gave no cause. */
+  /** The failure message if a task died of an unread exception, or a process exited with an error while connected. */
   get #unhandled(): string | undefined {
     for (const [client, { escaped }] of this.code) {
       const escape = [...escaped.values()].find(({ isOwed, isAllowed }) => isOwed && !isAllowed);
