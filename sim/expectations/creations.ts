@@ -44,9 +44,10 @@ export class Creations {
       this.#isNamed ||= createsIn(body).some((create) => create.path === path);
     });
     run.onRequest(undefined, (request) => {
-      // In a multi, NONODE may be the answer to another operation, which is meant to undo the create.
-      if (request.body.op === 'multi' || !hasResult('NONODE', request)) return;
-      if (count(request.body, -1)) this.lackedParent = true;
+      const { body } = request;
+      // In a longer multi, NONODE may be the answer to another operation, which is meant to undo the create.
+      if ((body.op === 'multi' && body.ops.length > 1) || !hasResult('NONODE', request)) return;
+      if (count(body, -1)) this.lackedParent = true;
     });
   }
 

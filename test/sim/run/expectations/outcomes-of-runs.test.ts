@@ -99,7 +99,7 @@ describe('a session that the servers have expired', () => {
 });
 
 describe('an expectation that is met', () => {
-  const does = `${WRITES}, { at: 3s, exists: /w, watch: true }, { at: 3s, get: /none, watch: true }, { at: 3s, create: /x/y }, { at: 3s, multi: [{ create: /undone }, { delete: /none }] }`;
+  const does = `${WRITES}, { at: 3s, exists: /w, watch: true }, { at: 3s, get: /none, watch: true }, { at: 3s, create: /x/y }, { at: 3s, multi: [{ create: /undone }, { delete: /none }] }, { at: 3s, multi: [{ create: /m/n }] }`;
   it.each([
     ['answers: unknown, from: 1m, times: 0', 'its time begins after the scenario'],
     ['leader: any, from: 15s, atMost: 1', 'its time begins after the scenario'],
@@ -115,6 +115,10 @@ describe('an expectation that is met', () => {
       'it never existed, because each create failed for lack of its parent (NONODE)',
     ],
     ['znode: /undone, exists: false', undefined],
+    [
+      'znode: /m/n, exists: false',
+      'it never existed, because each create failed for lack of its parent (NONODE)',
+    ],
     ['promise: synced-reads, is: kept', 'nothing in this run could have broken it'],
     ['promise: atomicity, is: kept', undefined],
     ['session: Expired, client: late, times: 0', 'there was no session in that time'],
