@@ -1,49 +1,55 @@
 /**
- * Builds `dist/`, and the few generated files that the package has beside it.
+ * Builds `dist/`. Each step runs only if its inputs have changed.
  *
- * It does nothing if no input has changed. `--types` also writes the declarations, and `--source-maps` lets a debugger
- * show the sources.
+ *     sources ─▶ modules ─┬─▶ bundle      the command line, its workers and the API
+ *                         ├─▶ page        with `--all`; `--page` builds only the page, from the last modules
+ *                         └─▶ JSON Schema with `--all`
+ *
+ * `--types` is `--all` with the declarations, and `--source-maps` lets a debugger show the sources of the modules.
  */
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import {
-  chmodSync,
-  cpSync,
-  existsSync,
-  mkdirSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  utimesSync,
-  writeFileSync,
-} from 'node:fs';
-import { basename, dirname, isAbsolute, join, posix, relative, resolve, sep } from 'node:path';
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
+import { basename, dirname, join, posix, relative, resolve, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
 import { deflateRawSync } from 'node:zlib';
 import { build } from 'rolldown';
 import { transformSync } from 'rolldown/utils';
 
-/** The folder `test` has the tools that measure Zabsim. */
-const FOLDERS = ['protocol', 'sim', 'scenarios', 'reports', 'test'];
+const PRODUCT = ['protocol', 'sim', 'scenarios', 'reports'];
 const SETTINGS = ['build.mjs', 'package.json', 'package-lock.json', 'tsconfig.json', 'tsconfig.build.json'];
-const NO_INPUT = /^test\/(testdata|golden)$|^reports\/site\/(node_modules|dist)$|\.(test\.ts|md|png)$|\/\./;
-/** Java is compiled on the machine that runs it, so that the build needs no JDK. */
-const COPIED = /^sim\/.*(\.java|(jdk|junit)-\w+\.txt)$/;
-/** Only the bundles of the page use these folders. */
-const NOT_COMPILED = /^reports\/page\/(app|editor|engine|overview|timeline)\/|\.d\.ts$/;
-/** Each finished step leaves a file here, with the hash of the inputs. */
-const STAMPS = 'dist/.stamps';
-const COMMAND_LINE = 'dist/command-line.cjs';
 const JSON_SCHEMA = 'scenarios/scenario.schema.json';
-const BUILD_ID_MODULE = 'dist/scenarios/io/build-id.js';
-const PAGE = 'reports/page';
+const NO_INPUT = /^test\/(testdata|golden)$|^reports\/site\/(node_modules|dist)$|\.(test\.ts|md|png)$|\/\./;
+const COMPILED = /(?<!\.d)\.tsx?$/;
+/** Java is compiled on the machine that runs it, so that the build needs no JDK. */
+const COPIED = /^sim\/.*(\.java|(jdk|junit)-\w+\.txt)$|^reports\/page\/.*\.(css|html)$/;
+const ONLY_IN_PAGE = /^reports\/page\/(app|editor|engine|overview|timeline)\/|\.(css|html)$/;
+/** Each finished step leaves a file here, with the hashes of its inputs. */
+const STAMPS = 'dist/.stamps';
+const BUNDLE = 'dist/bundle';
+const PAGE = 'dist/reports/page';
+const BUILT_PAGE = 'dist/page.html';
 const LIBRARY_MODULE = 'virtual:library';
 const LATE_STRING_WIDTH = 'virtual:string-width';
 const PACKAGE_FOLDER = /^.*node_modules.(@[\w.-]+.)?[\w.-]+/;
-/** These packages have no CommonJS form. The bundle of the command line has them too, and lists their licences. */
-const ONLY_ES_MODULES = /^(?:chalk|#.*|unbash|string-width|strip-ansi|ansi-regex|get-east-asian-width)$/;
 const RELATIVE_IMPORT = /(?<=(?:from |import |import\()['"])\.[^'"]+(?=\.[jt]s['"])/g;
+
+/** Each program becomes `dist/bin/NAME.cjs`. That of an add-on is left out if the add-on has been deleted. */
+const PROGRAMS = {
+  zabsim: 'dist/reports/cli/main.js',
+  'drawn-runs-worker': 'dist/scenarios/fuzz/campaign/worker-process.js',
+  'scenario-worker': 'dist/reports/cli/fuzz/campaign-process.js',
+  'print-events': 'dist/reports/cli/print-events.js',
+  junit: 'dist/reports/addons/java/junit/main.js',
+};
+
+/** The other entries of the bundle: the exports of the package, and the module that loads a program. */
+const LIBRARIES = {
+  api: 'dist/reports/api/index.js',
+  'api-fast-check': 'dist/reports/api/fast-check.js',
+  launcher: 'dist/reports/cli/start/launcher.js',
+};
 
 /** @param {string} path A compiled module, from `dist/`. */
 const compiled = (path) => import(pathToFileURL(resolve('dist', path)).href);
@@ -52,12 +58,17 @@ const compiled = (path) => import(pathToFileURL(resolve('dist', path)).href);
 const read = (path) => readFileSync(path, 'utf8');
 
 /**
- * Scripts of users know paths of earlier releases, so a file that programs read is copied to its old path.
- * @type {Record<string, string>}
+ * @param {string} path
+ * @param {string} text
+ * @param {number} [mode]
  */
-const OLD_PATHS = JSON.parse(read('reports/manual/old-paths.json'));
-/** These outputs may be beside the sources. */
-const GENERATED = [JSON_SCHEMA, ...Object.keys(OLD_PATHS)];
+function write(path, text, mode) {
+  mkdirSync(dirname(path), { recursive: true });
+  writeFileSync(path, text, { mode });
+}
+
+/** @param {string | Buffer} data */
+const hashOf = (data) => createHash('sha1').update(data).digest('hex');
 
 /**
  * @param {string} folder
@@ -66,37 +77,32 @@ const GENERATED = [JSON_SCHEMA, ...Object.keys(OLD_PATHS)];
 const inputsIn = (folder) =>
   readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
     const path = `${folder}/${entry.name}`;
-    if (NO_INPUT.test(path) || GENERATED.includes(path)) return [];
+    if (NO_INPUT.test(path) || path === JSON_SCHEMA) return [];
     return entry.isDirectory() ? inputsIn(path) : [path];
   });
 
-/** @param {readonly string[]} paths */
-function hashOf(paths) {
-  const hash = createHash('sha1');
-  for (const path of paths) hash.update(`\0${path}\0`).update(readFileSync(path));
-  return hash.digest('hex');
-}
+/** @typedef {Readonly<Record<string, string>>} Hashes The hash of each file, by its path. */
 
 /**
- * Runs a step unless it has finished with these inputs.
+ * @param {readonly string[]} paths
+ * @returns {Hashes}
+ */
+const hashesOf = (paths) => Object.fromEntries(paths.map((path) => [path, hashOf(readFileSync(path))]));
+
+/** @param {string} step */
+const stampOf = (step) => (existsSync(join(STAMPS, step)) ? read(join(STAMPS, step)) : undefined);
+
+/**
+ * Runs a step, unless it has finished with these inputs and its output is still there.
  * @param {string} name
- * @param {string} stamp
+ * @param {{ stamp: string, output: string }} finished
  * @param {() => unknown} step
  */
-async function once(name, stamp, step) {
-  const path = join(STAMPS, name);
-  if (existsSync(path) && read(path) === stamp) return;
+async function once(name, { stamp, output }, step) {
+  if (stampOf(name) === stamp && existsSync(output)) return;
+  rmSync(join(STAMPS, name), { force: true });
   await step();
-  write(path, stamp);
-}
-
-/**
- * @param {string} path
- * @param {string} text
- */
-function write(path, text) {
-  mkdirSync(dirname(path), { recursive: true });
-  writeFileSync(path, text);
+  write(join(STAMPS, name), stamp);
 }
 
 /**
@@ -106,7 +112,8 @@ function write(path, text) {
  */
 function compile(path, sourcemap) {
   const typescript = { onlyRemoveTypeImports: true, rewriteImportExtensions: true };
-  const { code, map, errors } = transformSync(path, read(path), { tsconfig: false, typescript, sourcemap });
+  const options = { tsconfig: false, typescript, jsx: { importSource: 'preact' }, sourcemap };
+  const { code, map, errors } = transformSync(path, read(path), options);
   if (errors.length > 0) {
     console.error(errors.map(({ message }) => message).join('\n'));
     process.exit(1);
@@ -116,30 +123,114 @@ function compile(path, sourcemap) {
   return `${code}//# sourceMappingURL=data:application/json;base64,${Buffer.from(json).toString('base64')}\n`;
 }
 
+/** @param {string} source */
+const outputOf = (source) => join('dist', source.replace(COMPILED, '.js'));
+
 /**
- * Empties `dist/` only when all modules are compiled, so that a syntax error leaves the last build in place.
- * @param {readonly string[]} inputs
+ * Compiles or copies each changed file, and deletes the outputs of deleted files. Other settings empty `dist/`. It
+ * writes only when all modules are compiled, so that a syntax error leaves the last build in place.
+ * @param {Hashes} inputs
+ * @param {string} settings
  * @param {boolean} hasSourceMaps
  */
-function writeModules(inputs, hasSourceMaps) {
-  const modules = inputs
-    .filter((path) => path.endsWith('.ts') && !NOT_COMPILED.test(path))
-    .map((path) => ({ path, code: compile(path, hasSourceMaps) }));
-  for (const folder of [STAMPS, 'dist']) rmSync(folder, { recursive: true, force: true });
-  for (const { path, code } of modules) write(join('dist', path.replace(/ts$/, 'js')), code);
-  for (const path of inputs) if (COPIED.test(path)) cpSync(path, join('dist', path));
-  chmodSync('dist/reports/cli/main.js', 0o755);
+function writeModules(inputs, settings, hasSourceMaps) {
+  const last = stampOf('settings') === settings ? stampOf('modules') : undefined;
+  /** @type {Hashes} */
+  const before = JSON.parse(last ?? '{}');
+  const outputs = Object.keys(inputs)
+    .filter((path) => inputs[path] !== before[path] && (COMPILED.test(path) || COPIED.test(path)))
+    .map((path) => ({ path, text: COMPILED.test(path) ? compile(path, hasSourceMaps) : read(path) }));
+  // A build that is interrupted from here on leaves no stamp, so the next one starts anew.
+  rmSync(last === undefined ? 'dist' : join(STAMPS, 'modules'), { recursive: true, force: true });
+  for (const path of Object.keys(before)) if (!(path in inputs)) rmSync(outputOf(path), { force: true });
+  for (const { path, text } of outputs) write(outputOf(path), text);
+  write(join(STAMPS, 'settings'), settings);
+  write(join(STAMPS, 'modules'), JSON.stringify(inputs));
+}
+
+/** Replaces the module that computes the id of the build by its value, because the package has no sources. */
+async function writeBuildId() {
+  const { hashOfSources } = await compiled('scenarios/io/hash-of-sources.js');
+  write('dist/scenarios/io/build-id.js', `export const BUILD_ID = '${hashOfSources('.')}';\n`);
 }
 
 /**
- * Replaces the module that computes the id of the build by its value, because the package has no sources.
- * @returns {Promise<string>}
+ * In the bundle, each module keeps its address in `dist/`, from which it finds the Java sources and the library.
+ * @type {import('rolldown').Plugin}
  */
-async function writeBuildId() {
-  const { hashOfSources } = await compiled('scenarios/io/hash-of-sources.js');
-  const id = hashOfSources('.');
-  writeFileSync(BUILD_ID_MODULE, `export const BUILD_ID = '${id}';\n`);
-  return id;
+const withModuleUrls = {
+  name: 'with-module-urls',
+  transform: {
+    filter: { code: 'import.meta.url' },
+    handler(code, id) {
+      const path = JSON.stringify(relative(BUNDLE, id).replaceAll(sep, '/'));
+      return code.replaceAll('import.meta.url', `new URL(${path}, import.meta.url).href`);
+    },
+  },
+};
+
+/**
+ * string-width takes 40 ms to load, because it parses a pattern of every emoji, and few reports need it. So the bundle
+ * loads it at its first call.
+ * @type {import('rolldown').Plugin}
+ */
+const withLateStringWidth = {
+  name: 'with-late-string-width',
+  resolveId: {
+    filter: { id: /^string-width$/ },
+    handler: (_id, _importer, { kind }) => (kind === 'import-statement' ? LATE_STRING_WIDTH : null),
+  },
+  load: {
+    filter: { id: new RegExp(`^${LATE_STRING_WIDTH}$`) },
+    handler: () => `export default (...given) => require('string-width').default(...given);`,
+  },
+};
+
+/**
+ * Bundles all that runs in Node, with its packages. The bundle is CommonJS, because Jest can `require` nothing else,
+ * and `import` takes it too. It is split into chunks, so that each command loads only what it uses. It is not
+ * minified, so that stack traces lead to code that people can read.
+ *
+ * fast-check stays outside, because Zabsim's plugin must be in the copy that a test imports. So `#fast-check` in
+ * package.json leads to its ES module wherever `require` can load one.
+ */
+async function writeBundle() {
+  const programs = Object.entries(PROGRAMS).filter(([, path]) => existsSync(path));
+  const { output } = await build({
+    input: { ...Object.fromEntries(programs), ...LIBRARIES },
+    platform: 'node',
+    tsconfig: false,
+    external: 'fast-check',
+    plugins: [withModuleUrls, withLateStringWidth],
+    // The command line loads some modules late, which the API needs at once.
+    checks: { ineffectiveDynamicImport: false },
+    output: {
+      dir: BUNDLE,
+      cleanDir: true,
+      format: 'cjs',
+      strict: true,
+      comments: false,
+      minify: false,
+      dynamicImportInCjs: false,
+      entryFileNames: '[name].cjs',
+      chunkFileNames: '[name].cjs',
+      paths: { 'fast-check': '#fast-check' },
+      // Node decodes ASCII several times as fast as other UTF-8, and V8 keeps it in half the memory.
+      charset: 'ascii',
+    },
+    logLevel: 'warn',
+  });
+  write(
+    `${BUNDLE}/licences.txt`,
+    licencesOf(output.flatMap((one) => ('moduleIds' in one ? one.moduleIds : []))),
+  );
+  // Vitest cannot be required, so its entry stays an ES module.
+  write(`${BUNDLE}/api-vitest.mjs`, read('dist/reports/api/vitest.js').replace('./index.js', './api.cjs'));
+  write(`${BUNDLE}/fast-check-module.mjs`, "export * from 'fast-check';\n");
+  for (const [name] of programs) {
+    const script = `#!/usr/bin/env node\nrequire('../bundle/launcher.cjs').launch('./${name}.cjs');\n`;
+    write(`dist/bin/${name}.cjs`, script, 0o755);
+  }
 }
 
 /** The scenario files of the library, with their `zoo.cfg` and `myid` files. */
@@ -159,9 +250,8 @@ function libraryTexts() {
 /** The page reads no files, so the imports with these endings are replaced. */
 const IN_PAGE = {
   [LIBRARY_MODULE]: LIBRARY_MODULE,
-  '/io/build-id.ts': resolve(BUILD_ID_MODULE),
-  '/io/files.ts': resolve(PAGE, 'engine/library-files.ts'),
-  '/io/run-to-end.ts': resolve(PAGE, 'engine/run-in-worker.ts'),
+  '/io/files.js': resolve(PAGE, 'engine/library-files.js'),
+  '/io/run-to-end.js': resolve(PAGE, 'engine/run-in-worker.js'),
 };
 
 /** @type {import('rolldown').Plugin} */
@@ -186,6 +276,7 @@ async function pageScript(entry, name) {
   const { output } = await build({
     input: join(PAGE, entry),
     platform: 'browser',
+    tsconfig: false,
     plugins: [withoutFiles],
     output: { format: 'iife', minify: true, ...(name !== undefined && { name }) },
     write: false,
@@ -223,22 +314,20 @@ const stylesOfParts = () =>
     .filter((path) => path.endsWith('.css') && path !== 'style.css')
     .sort((a, b) => (a < b ? -1 : 1));
 
-/**
- * Writes `dist/page.html`: one file that contains the simulator and the library, and makes no network request.
- * @param {string} buildId
- */
-async function writePage(buildId) {
+/** Writes the page: one file that contains the simulator and the library, and makes no network request. */
+async function writePage() {
+  const { BUILD_ID } = await compiled('scenarios/io/build-id.js');
   const { VERSION } = await compiled('sim/run/version.js');
-  const engine = await pageScript('engine/worker.ts');
-  const editor = await pageScript('editor/editor.ts', 'zabsimEditor');
-  const main = await pageScript('app/main.tsx');
+  const engine = await pageScript('engine/worker.js');
+  const editor = await pageScript('editor/editor.js', 'zabsimEditor');
+  const main = await pageScript('app/main.js');
   // These two texts change where a browser ends a script element.
   if (/<\/script|<!--/i.test(main.code))
     throw new Error('the script of the page contains "</script" or "<!--"');
   writeFileSync('dist/page.licences.txt', licencesOf([engine, editor, main].flatMap((one) => one.moduleIds)));
   /** @type {Readonly<Record<string, string>>} */
   const parts = {
-    version: `${VERSION}, build ${buildId}`,
+    version: `${VERSION}, build ${BUILD_ID}`,
     style: ['style.css', ...stylesOfParts()].map((path) => read(join(PAGE, path))).join('\n'),
     engine: packed(engine),
     editor: packed(editor),
@@ -246,114 +335,9 @@ async function writePage(buildId) {
   };
   const placeholder = /\/\* (version|style|engine|editor|main) \*\//g;
   writeFileSync(
-    'dist/page.html',
+    BUILT_PAGE,
     read(join(PAGE, 'page.html')).replace(placeholder, (_, name) => parts[name] ?? ''),
   );
-}
-
-/** Bundles the worker of a campaign, so that each of its processes loads one file instead of some hundred modules. */
-async function writeWorker() {
-  const folder = 'dist/scenarios/fuzz/campaign';
-  await build({
-    input: `./${folder}/worker-process.js`,
-    platform: 'node',
-    // Dependencies stay in their own packages, with their licences.
-    external: (id) => !id.startsWith('.') && !isAbsolute(id),
-    output: { file: `${folder}/worker-bundle.js`, format: 'esm', comments: false },
-    logLevel: 'warn',
-  });
-}
-
-/** The jar for Java tests has none of the modules, so it needs the loader of the command line's bundle as one file. */
-async function writeLoader() {
-  const folder = 'dist/reports/cli/start';
-  await build({
-    input: `./${folder}/bundle.js`,
-    platform: 'node',
-    output: { file: `${folder}/bundle-alone.js`, format: 'esm', codeSplitting: false, comments: false },
-    logLevel: 'warn',
-  });
-}
-
-/**
- * In the bundle of the command line, each module keeps its address in `dist/`, from which it finds workers, the page
- * and the library. reports/cli/start/bundle.ts gives the bundle `distUrl`.
- * @type {import('rolldown').Plugin}
- */
-const withModuleUrls = {
-  name: 'with-module-urls',
-  transform: {
-    filter: { code: 'import.meta.url' },
-    handler(code, id) {
-      const url = `new URL(${JSON.stringify(relative('dist', id).replaceAll(sep, '/'))}, distUrl).href`;
-      return { code: `const moduleUrl = ${url}; ${code}`, map: null };
-    },
-  },
-};
-
-/**
- * string-width takes 40 ms to load, because it parses a pattern of every emoji, and few reports need it. So the bundle
- * of the command line loads it at its first call.
- * @type {import('rolldown').Plugin}
- */
-const withLateStringWidth = {
-  name: 'with-late-string-width',
-  resolveId: {
-    filter: { id: /^string-width$/ },
-    handler: (_id, _importer, { kind }) => (kind === 'import-statement' ? LATE_STRING_WIDTH : null),
-  },
-  load: {
-    filter: { id: new RegExp(`^${LATE_STRING_WIDTH}$`) },
-    handler: () => `export default (...given) => require('string-width').default(...given);`,
-  },
-};
-
-/** Bundles the command line, and writes the licences of the packages in the bundle beside it. */
-async function writeCommandLine() {
-  const script = /** @type {const} */ ({
-    format: 'cjs',
-    strict: true,
-    codeSplitting: false,
-    comments: false,
-    // Node decodes ASCII several times as fast as other UTF-8, and V8 keeps it in half the memory.
-    charset: 'ascii',
-  });
-  const { output } = await build({
-    input: './dist/reports/cli/start/entry.js',
-    platform: 'node',
-    plugins: [withModuleUrls, withLateStringWidth],
-    transform: { define: { 'import.meta.url': 'moduleUrl' } },
-    output: { ...script, file: COMMAND_LINE, sourcemap: 'hidden', sourcemapExcludeSources: true },
-    logLevel: 'warn',
-  });
-  writeFileSync('dist/command-line.licences.txt', licencesOf(output[0].moduleIds));
-}
-
-/**
- * Bundles the API for loaders that cannot `require` an ES module, such as that of Jest. Node itself takes the condition
- * `module-sync` of package.json, so `require` and `import` share one copy there. The entries share their modules too.
- */
-async function writeCommonJs() {
-  await build({
-    input: ['./dist/reports/api/index.js', './dist/reports/api/fast-check.js'],
-    platform: 'node',
-    external: (id) => !id.startsWith('.') && !isAbsolute(id) && !ONLY_ES_MODULES.test(id),
-    plugins: [withModuleUrls],
-    transform: { define: { 'import.meta.url': 'moduleUrl' } },
-    // The command line loads some modules late, which the API needs at once.
-    checks: { ineffectiveDynamicImport: false },
-    output: {
-      dir: 'dist/commonjs',
-      format: 'cjs',
-      strict: true,
-      comments: false,
-      dynamicImportInCjs: false,
-      entryFileNames: '[name].cjs',
-      chunkFileNames: 'shared-[name].cjs',
-      intro: "const distUrl = new URL('..', require('node:url').pathToFileURL(__filename));",
-    },
-    logLevel: 'warn',
-  });
 }
 
 /** Editors complete and check scenario files with this schema. */
@@ -382,28 +366,42 @@ function writeDeclarations() {
   rmSync(all, { recursive: true });
 }
 
-const { values } = parseArgs({ options: { types: { type: 'boolean' }, 'source-maps': { type: 'boolean' } } });
-const hasSourceMaps = values['source-maps'] === true;
-// npm packs a git dependency without `prepack`, after an install with this variable (`GitFetcher` in pacote).
-const isPacking = values.types === true || '_PACOTE_NO_PREPARE_' in process.env;
-const startedAt = new Date();
-const inputs = [...SETTINGS.filter(existsSync), ...FOLDERS.filter(existsSync).flatMap(inputsIn)];
-const stamp = `${hashOf(inputs)} ${hasSourceMaps}`;
+/**
+ * Builds the modules and the bundle, and returns the stamp of the product's inputs.
+ * @param {{ hasTools: boolean, hasSourceMaps: boolean }} options The folder `test` has the tools that measure Zabsim.
+ */
+async function writeCode({ hasTools, hasSourceMaps }) {
+  const startedAt = new Date();
+  const product = hashesOf(PRODUCT.flatMap(inputsIn));
+  const tools = hasTools ? hashesOf(inputsIn('test')) : {};
+  const settings = JSON.stringify([hashesOf(SETTINGS.filter(existsSync)), hasSourceMaps]);
+  writeModules({ ...product, ...tools }, settings, hasSourceMaps);
+  const stamp = hashOf(JSON.stringify(product));
+  // Nobody may see an old page. `zabsim view` builds a missing one.
+  await once('product', { stamp, output: 'dist' }, () => rmSync(BUILT_PAGE, { force: true }));
+  const bundled = Object.entries(product).filter(([path]) => !ONLY_IN_PAGE.test(path));
+  await once('bundle', { stamp: hashOf(bundled.join()), output: BUNDLE }, async () => {
+    await writeBuildId();
+    await writeBundle();
+  });
+  // A clone warns if a source is newer than the bundle.
+  utimesSync(BUNDLE, startedAt, startedAt);
+  return stamp;
+}
 
-if (![COMMAND_LINE, ...GENERATED].every(existsSync)) rmSync(STAMPS, { recursive: true, force: true });
-await once('code', stamp, async () => {
-  writeModules(inputs, hasSourceMaps);
-  const buildId = await writeBuildId();
-  await Promise.all([
-    writePage(buildId),
-    writeWorker(),
-    writeLoader(),
-    writeJsonSchema(),
-    writeCommandLine(),
-    writeCommonJs(),
-  ]);
-  for (const [old, path] of Object.entries(OLD_PATHS)) cpSync(path, old, { recursive: true });
-});
-if (isPacking) await once('types', stamp, writeDeclarations);
-// A clone warns if a source is newer than this bundle.
-utimesSync(COMMAND_LINE, startedAt, startedAt);
+const FLAG = /** @type {const} */ ({ type: 'boolean', default: false });
+const { values } = parseArgs({ options: { all: FLAG, page: FLAG, types: FLAG, 'source-maps': FLAG } });
+// npm packs a git dependency without `prepack`, after an install with this variable (`GitFetcher` in pacote).
+const isGitDependency = '_PACOTE_NO_PREPARE_' in process.env;
+const hasTypes = values.types || isGitDependency;
+
+if (values.page) await writePage();
+else {
+  const hasTools = existsSync('test') && !isGitDependency;
+  const stamp = await writeCode({ hasTools, hasSourceMaps: values['source-maps'] });
+  if (values.all || hasTypes) {
+    if (!existsSync(BUILT_PAGE)) await writePage();
+    await once('schema', { stamp, output: JSON_SCHEMA }, writeJsonSchema);
+  }
+  if (hasTypes) await once('types', { stamp, output: 'dist/reports/api/index.d.ts' }, writeDeclarations);
+}

@@ -1,6 +1,7 @@
-import { cpSync, existsSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, readFileSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { BUILD_ID } from '../scenarios/io/build-id.ts';
 import { nodeIn } from './support/manual/example-project.ts';
 import { blocksOf, MANUAL } from './support/manual/examples.ts';
 import { updatedExcerpt } from './support/manual/excerpt.ts';
@@ -9,7 +10,7 @@ import { MADE_FOR_THE_SITE } from './support/repository-files.ts';
 
 const PAGE = `${MANUAL}/change-the-protocol.md`;
 const SOURCE = 'protocol/quorum.ts';
-const MAIN = 'dist/reports/cli/main.js';
+const MAIN = 'dist/bin/zabsim.cjs';
 
 describe('a built clone that is built again with the mistake of change-the-protocol.md', () => {
   const [edit = '', commands = '', shown = ''] = blocksOf(PAGE).map(({ text }) => text);
@@ -19,13 +20,19 @@ describe('a built clone that is built again with the mistake of change-the-proto
   const has = (path: string): boolean => existsSync(join(clone, path));
   const write = (path: string, text: string): void => writeFileSync(join(clone, path), text);
   const build = (): unknown => expect(nodeIn(clone, 'build.mjs')).toEqual({ status: 0, output: '' });
+  const writtenAt = (): readonly number[] =>
+    ['dist/protocol/quorum.js', 'dist/protocol/zxid.js'].map((path) => statSync(join(clone, path)).mtimeMs);
+  let writtenBefore: readonly number[] = [];
 
   beforeAll(() => {
     const filter = (path: string): boolean =>
       !/^(\.git|\.zabsim|node_modules|test.testdata)$/.test(path) && !MADE_FOR_THE_SITE.test(path);
     cpSync('.', clone, { recursive: true, filter });
     symlinkSync(resolve('node_modules'), join(clone, 'node_modules'), 'junction');
-    write('dist/sim/deleted.js', '');
+    write('sim/deleted.ts', 'export {};');
+    build();
+    rmSync(join(clone, 'sim/deleted.ts'));
+    writtenBefore = writtenAt();
     write(SOURCE, changed);
     build();
   });
@@ -38,21 +45,28 @@ describe('a built clone that is built again with the mistake of change-the-proto
     await expect(updated).toMatchFileSnapshot(resolve(PAGE));
   });
 
-  it('has the Java sources, but no module without a source and no declarations', () => {
-    const paths = [
-      'dist/sim/addons/java/clients/Sim.java',
-      'dist/sim/deleted.js',
-      'dist/reports/api/index.d.ts',
-    ];
-    expect(paths.map(has)).toEqual([true, false, false]);
+  it('has compiled only the changed module', () => {
+    expect(writtenAt().map((time, index) => time > Number(writtenBefore[index]))).toEqual([true, false]);
+  });
+
+  it('has the Java sources, but no module without a source', () => {
+    expect(['dist/sim/addons/java/clients/Sim.java', 'dist/sim/deleted.js'].map(has)).toEqual([true, false]);
+  });
+
+  it('builds its page when somebody looks at a run, with the changed simulator', () => {
+    expect(has('dist/page.html')).toBe(false);
+    const [, id = 'none'] = /build (\w+)/.exec(nodeIn(clone, MAIN, '--version').output) ?? [];
+    const [page = ''] = /\S+\.html/.exec(nodeIn(clone, MAIN, 'view', 'first', '--no-open').output) ?? [];
+    expect(id).not.toBe(BUILD_ID);
+    expect(readFileSync(page, 'utf8')).toContain(`build ${id}`);
   });
 
   it('keeps its build if a source was only saved again, and does not call that build old', () => {
-    write('dist/marker', '');
+    write('dist/bundle/marker', '');
     write(SOURCE, changed);
     expect(nodeIn(clone, MAIN, '--version').output).toContain('the build is older');
     build();
-    expect(has('dist/marker')).toBe(true);
+    expect(has('dist/bundle/marker')).toBe(true);
     expect(nodeIn(clone, MAIN, '--version').output).not.toContain('the build is older');
   });
 

@@ -7,7 +7,7 @@ import { newFolder } from './support/reports/real-command-line.ts';
 import { MADE_FOR_THE_SITE, repositoryFiles } from './support/repository-files.ts';
 
 const copy = newFolder();
-const zabsim = (words: string) => nodeIn(copy, 'dist/reports/cli/main.js', ...words.split(' '));
+const zabsim = (words: string) => nodeIn(copy, 'dist/bin/zabsim.cjs', ...words.split(' '));
 
 function edit(path: string, change: (text: string) => string): void {
   writeFileSync(join(copy, path), change(readFileSync(path, 'utf8')));
@@ -16,11 +16,6 @@ function edit(path: string, change: (text: string) => string): void {
 /** A list has only statements that import from add-ons, and arrays of what they have imported. */
 const emptied = (list: string): string =>
   `${list.replaceAll(/^(import|export) [^;]* from '[^']*\/addons\/[^']*';$/gm, '').replaceAll(/= \[[^\]]*\];/g, '= [];')}export {};\n`;
-
-const withoutAddons = (oldPaths: string): string =>
-  JSON.stringify(
-    JSON.parse(oldPaths, (_, path: unknown) => (String(path).includes('/addons/') ? undefined : path)),
-  );
 
 const LISTS = repositoryFiles('reports').filter((path) =>
   ['addons.ts', 'addon-exports.ts'].includes(basename(path)),
@@ -47,8 +42,7 @@ describe('the core without its add-ons', () => {
     symlinkSync(resolve('node_modules'), join(copy, 'node_modules'), 'junction');
     for (const list of LISTS) edit(list, emptied);
     writeFileSync(join(copy, 'writer.yaml'), WRITER);
-    edit('reports/manual/old-paths.json', withoutAddons);
-    expect(nodeIn(copy, 'build.mjs')).toEqual({ status: 0, output: '' });
+    expect(nodeIn(copy, 'build.mjs', '--all')).toEqual({ status: 0, output: '' });
   });
 
   it('compiles, with its tests and its page', () => {
@@ -80,7 +74,7 @@ describe('the core without its add-ons', () => {
     const words = 'run first --seed 1 --json';
     const fingerprintOf = ({ output }: { output: string }): string =>
       (JSON.parse(output) as { fingerprint: string }).fingerprint;
-    const whole = nodeIn('.', 'dist/reports/cli/main.js', ...words.split(' '));
+    const whole = nodeIn('.', 'dist/bin/zabsim.cjs', ...words.split(' '));
     expect(fingerprintOf(zabsim(words))).toBe(fingerprintOf(whole));
   });
 

@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { MANUAL, USER_PAGES } from './support/manual/examples.ts';
+import { USER_PAGES } from './support/manual/examples.ts';
 import { linksOf } from './support/manual/links.ts';
 import { packedFiles } from './support/packed-files.ts';
 import { repositoryFiles } from './support/repository-files.ts';
@@ -14,13 +13,14 @@ describe('the package', () => {
   const isPacked = (wanted: string): boolean =>
     paths.has(wanted) || files.some(({ path }) => path.startsWith(`${wanted}/`));
 
-  // This limit only catches an accident, such as packed test data. Raise it when the product comes near it.
-  it('has at most 50 MB', () => {
-    expect(files.reduce((bytes, { size }) => bytes + size, 0)).toBeLessThanOrEqual(50_000_000);
+  it('has at most 12 MB', () => {
+    expect(files.reduce((bytes, { size }) => bytes + size, 0)).toBeLessThanOrEqual(12_000_000);
   });
 
-  it('has the source map of the bundle, and none for the sources that it lacks', () => {
-    expect([...paths].filter((path) => path.includes('.map'))).toEqual(['dist/command-line.cjs.map']);
+  it('has the simulator once for Node, and no source map', () => {
+    const scripts = [...paths].filter((path) => /\.([cm]?js|map)$/.test(path));
+    expect(scripts.filter((path) => !/^dist\/(bin|bundle)\/.*js$/.test(path))).toEqual([]);
+    expect(scripts.filter((path) => /\bQuorumPeer = class\b/.test(read(path)))).toHaveLength(1);
   });
 
   it('contains the schema of scenarios, which is not in Git', () => {
@@ -35,11 +35,6 @@ describe('the package', () => {
 
   it('has every page of the manual', () => {
     expect(USER_PAGES.filter((page) => !isPacked(page))).toEqual([]);
-  });
-
-  it('has the files that programs read at their old paths too', () => {
-    const copies = JSON.parse(read(join(MANUAL, 'old-paths.json'))) as object;
-    expect(Object.keys(copies).filter((path) => !isPacked(path))).toEqual([]);
   });
 
   it('has every page that a message or a scenario names', () => {

@@ -1,7 +1,7 @@
 /** `zabsim/vitest`: import this in a test or a setup file to add matchers for the results of runs to `expect`. */
 import { expect } from 'vitest';
 import type { AnyPromiseName } from '../../sim/checkers/promise-names.ts';
-import * as matchers from './matchers/matchers.ts';
+import { matchers } from './index.ts';
 
 expect.extend({ ...matchers });
 

@@ -1,4 +1,4 @@
-/** The add-ons of the command line. What its bundle exports of them is in `addon-exports.ts`. */
+/** The add-ons of the command line. */
 import { deployments } from '../addons/deployments/addon.ts';
 import { java } from '../addons/java/addon.ts';
 import { logs } from '../addons/logs/addon.ts';

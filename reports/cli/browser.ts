@@ -1,22 +1,12 @@
 /** Puts a page where the user's browser can read it, and opens it there. */
 import type { ChildProcess } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { homedir, tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import type * as Open from 'open';
-import { UsageError } from '../../scenarios/io/errors.ts';
 import { writeWhole, writing } from '../../scenarios/io/whole-file.ts';
-
-/** The build writes the page into dist/, and this module into dist/reports/cli/. */
-const BUILT_PAGE = fileURLToPath(new URL('../../page.html', import.meta.url));
-
-export function builtPage(): string {
-  if (!existsSync(BUILT_PAGE)) throw new UsageError('the page has not been built; run `npm run build` first');
-  return readFileSync(BUILT_PAGE, 'utf8');
-}
 
 const FOLDER = 'zabsim-pages';
 /** A page is kept for a week, so that a tab of the browser can still be reloaded. */

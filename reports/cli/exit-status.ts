@@ -18,3 +18,9 @@ export const EXIT_STATUS_MEANINGS: Readonly<Record<ExitStatus, string>> = {
   70: 'a defect of Zabsim itself, such as a failed assertion; please report it',
   130: 'interrupted (Ctrl-C, SIGTERM, SIGHUP); the results so far are printed',
 };
+
+/** Gives the process the status of its work. Work that never ends, although nothing is left to wait for, is a bug. */
+export function endWith(work: Promise<number>): void {
+  process.exitCode = ExitStatus.INTERNAL_ERROR;
+  void work.then((status) => (process.exitCode = status));
+}

@@ -1,8 +1,9 @@
 import { randomInt } from 'node:crypto';
 import { fstatSync } from 'node:fs';
+import { builtPage } from '../../scenarios/io/built-files.ts';
 import { Interrupt } from '../../scenarios/io/signals.ts';
 import { CannotWrite, writeAll } from '../../scenarios/io/whole-file.ts';
-import { builtPage, openInBrowser, writePage } from './browser.ts';
+import { openInBrowser, writePage } from './browser.ts';
 import type { ProcessDeps, Output } from './deps.ts';
 import { ExitStatus } from './exit-status.ts';
 

@@ -1,6 +1,6 @@
 /**
  * Prints every event of a run as one line: the fingerprint up to and including the event, then the event.
- * `zabsim doctor` runs this script on several versions of Node: `node print-events.js SCENARIO SEED RELEASE
+ * `zabsim doctor` runs this script on several versions of Node: `node print-events.cjs SCENARIO SEED RELEASE
  * CONFIG`. An empty RELEASE or CONFIG stands for that of the scenario.
  */
 import { once } from 'node:events';
@@ -13,23 +13,27 @@ import { formatTraceEvent } from '../../sim/trace/trace-format.ts';
 import { loadInputFiles } from './input-files.ts';
 
 const EVENTS_PER_SLICE = 2_000;
-const [scenario = '', seed = '', release = '', config = ''] = process.argv.slice(2);
-const files = await loadInputFiles();
-const loaded = config === '' ? loadScenario(scenario, files) : loadScenarioOn(config, scenario, files);
-if (!loaded.ok) throw new Error(`${scenario} cannot be read`);
-const plan = release === '' ? loaded.plan : { ...loaded.plan, release };
 
-const fingerprint = new Fingerprint();
-let text = '';
-const printer: TraceSink = {
-  onEvent(at, party, event) {
-    if (isHashed(event.type)) hashEvent(fingerprint, at, party, event);
-    text += `${fingerprint.hex()} ${formatTraceEvent(at, party, event)}\n`;
-  },
-};
-const simulation = new Simulation(plan, seed, { checkers: false, sinks: [printer] });
-for (let isOver = false; !isOver;) {
-  isOver = simulation.advance(EVENTS_PER_SLICE) !== undefined;
-  if (!process.stdout.write(text)) await once(process.stdout, 'drain');
-  text = '';
+async function printEvents([scenario = '', seed = '', release = '', config = '']: string[]): Promise<void> {
+  const files = await loadInputFiles();
+  const loaded = config === '' ? loadScenario(scenario, files) : loadScenarioOn(config, scenario, files);
+  if (!loaded.ok) throw new Error(`${scenario} cannot be read`);
+  const plan = release === '' ? loaded.plan : { ...loaded.plan, release };
+
+  const fingerprint = new Fingerprint();
+  let text = '';
+  const printer: TraceSink = {
+    onEvent(at, party, event) {
+      if (isHashed(event.type)) hashEvent(fingerprint, at, party, event);
+      text += `${fingerprint.hex()} ${formatTraceEvent(at, party, event)}\n`;
+    },
+  };
+  const simulation = new Simulation(plan, seed, { checkers: false, sinks: [printer] });
+  for (let isOver = false; !isOver;) {
+    isOver = simulation.advance(EVENTS_PER_SLICE) !== undefined;
+    if (!process.stdout.write(text)) await once(process.stdout, 'drain');
+    text = '';
+  }
 }
+
+void printEvents(process.argv.slice(2));

@@ -17,7 +17,7 @@ import { EXIT_STATUS_MEANINGS, ExitStatus } from './exit-status.ts';
 import { argumentsOf, optionsOf } from './given-paths.ts';
 import { HELP } from './shared-options.ts';
 import { shortHelp } from './short-help.ts';
-import { withPlacesInModules } from './start/bundle.ts';
+import { withSourceNames } from './start/stack-places.ts';
 import { loadInputFiles } from './input-files.ts';
 
 export const PROGRAM = `zabsim ${VERSION}, build ${BUILD_ID}, node ${process.version}`;
@@ -139,6 +139,6 @@ function reportError(error: unknown, stderr: ProcessDeps['stderr']): ExitStatus 
     return ExitStatus.USAGE;
   }
   const [cause, run] = error instanceof RunCrashed ? [error.cause, error.run] : [error, undefined];
-  stderr.write(withPlacesInModules(internalErrorText(cause, PROGRAM, run)));
+  stderr.write(withSourceNames(internalErrorText(cause, PROGRAM, run)));
   return ExitStatus.INTERNAL_ERROR;
 }

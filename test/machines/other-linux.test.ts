@@ -32,14 +32,7 @@ it('a program sees the same properties and folders, and a Math that is strict', 
 
 it('a file can have any name in the locale C', () => {
   const cwd = newFolder({ 'one.yaml': scenarioOf('Observer') });
-  const words = [
-    resolve('dist/reports/cli/main.js'),
-    'run',
-    'one.yaml',
-    '--verbose',
-    '--class-path',
-    OBSERVER,
-  ];
+  const words = [resolve('dist/bin/zabsim.cjs'), 'run', 'one.yaml', '--verbose', '--class-path', OBSERVER];
   const env = { ...process.env, LC_ALL: 'C' };
   expect(spawnSync(process.execPath, words, { cwd, env, encoding: 'utf8' }).stdout).toContain(
     'names [grün-锁.txt]',

@@ -22,7 +22,7 @@ const HANGS_MS = 10 * 60_000;
 export const windowsPath = (path: string): string => `Z:${path.replaceAll('/', '\\')}`;
 
 /** Wine 8's cmd.exe ends without a word in the batch files that npm writes for commands, so npx starts nothing. */
-export const ZABSIM = 'node node_modules/zabsim/dist/reports/cli/main.js';
+export const ZABSIM = 'node node_modules/zabsim/dist/bin/zabsim.cjs';
 export const withoutNpx = (line: string): string => line.replace('npx zabsim', ZABSIM);
 
 const withoutTestRunner = (): Variables => ({

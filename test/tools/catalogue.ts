@@ -19,7 +19,7 @@ const script = (path: string, ...first: readonly string[]): Tool['command'] =>
 const vitest = (...first: readonly string[]): Tool['command'] =>
   node('node_modules/vitest/vitest.mjs', 'run', '--project', 'node', '--project', 'system', ...first);
 
-const ZABSIM_RUN = ['dist/reports/cli/main.js', 'run'];
+const ZABSIM_RUN = ['dist/bin/zabsim.cjs', 'run'];
 
 export const TOOLS: Readonly<Record<string, Tool>> = {
   renew: {

@@ -37,7 +37,7 @@ const { values, positionals } = parseArgs({
     zookeeper: { type: 'string', multiple: true, default: [] },
   },
 });
-const MAIN = resolve('dist/reports/cli/main.js');
+const MAIN = resolve('dist/bin/zabsim.cjs');
 const indexes = Array.from({ length: Number(values.runs) }, (_, index) => index);
 
 const withHost = (work: (host: LockstepHost, releases: readonly string[]) => unknown): Promise<unknown> =>

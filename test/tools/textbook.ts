@@ -44,7 +44,7 @@ duration: ${duration}`,
 
 function passes(name: string, options: Options): boolean {
   const words = [
-    ...[resolve('dist/reports/cli/main.js'), 'fuzz', writeScenario(name), '--class-path=@class-path.txt'],
+    ...[resolve('dist/bin/zabsim.cjs'), 'fuzz', writeScenario(name), '--class-path=@class-path.txt'],
     ...[`--runs=${options.runs}`, `--seed=${options.seed}`, `--journal=${name}.jsonl`],
     ...['--allow-known', '--strict', '--jobs=1', '--shrink-time=1ms', '--json'],
   ];

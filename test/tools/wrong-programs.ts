@@ -71,7 +71,7 @@ async function inJava(program: string, seed: number): Promise<Trial> {
   const { CURATOR } = await import('../addons/java/clients/class-paths.ts');
   const cwd = mkdtempSync(join(tmpdir(), 'zabsim-'));
   const words = [
-    join(load.resolve('zabsim/package.json'), '../dist/reports/cli/main.js'),
+    join(load.resolve('zabsim/package.json'), '../dist/bin/zabsim.cjs'),
     ...['fuzz', join(program, values.right ? 'right.yaml' : 'wrong.yaml')],
     ...['--class-path', `${join(program, 'Main.java')}:${CURATOR['5.9.0']}`],
     ...['--seed', String(seed), '--runs', values.runs, '--jobs', '1', '--shrink-time', '1ms'],

@@ -1,5 +1,7 @@
-/** The entry point of a worker process in scenarios/fuzz/kinds. It prefers the bundle, which loads much faster. */
-import { loadBundle } from '../start/bundle.ts';
+/** The program of a worker process in scenarios/fuzz/kinds. */
+import { serveCampaign } from '../../../scenarios/fuzz/kinds/serve.ts';
+import { describeFailure } from '../../text/added-faults-evidence.ts';
+import { ADDONS } from '../addons.ts';
 
-const { serveCampaignJobs } = (await loadBundle()) ?? (await import('../start/entry.ts'));
-await serveCampaignJobs();
+const kindsOfAddons = Promise.all(ADDONS.flatMap((addon) => addon.campaignKinds?.() ?? []));
+void kindsOfAddons.then((kinds) => serveCampaign(describeFailure, kinds));

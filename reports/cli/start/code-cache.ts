@@ -1,52 +1,66 @@
-/** Caches the V8 bytecode of a script in the user's cache folder. A broken cache only makes the start slower. */
+/**
+ * Caches the V8 bytecode of scripts in the user's cache folder. A broken cache only makes the start slower.
+ * Node 20 has no `module.enableCompileCache`, and without a cache the first scenario takes a sixth longer.
+ */
 import * as fs from 'node:fs';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { cachedDataVersionTag, setFlagsFromString } from 'node:v8';
 import { Script } from 'node:vm';
 import { crc32 } from 'node:zlib';
 import { cacheFolder } from '../../../sim/io/cache-folder.ts';
 
-/** How many cache files stay, the newest first. There is one for each build, version of Node and set of V8 flags. */
-const KEPT_FILES = 8;
-/** A cache file begins with the hash of the bytecode that follows. */
+/** How many folders stay, the newest first. There is one for each install, version of Node and set of V8 flags. */
+const KEPT_FOLDERS = 16;
+/** A cache file begins with the hash of its source and of the bytecode that follows. */
 const HASH_LENGTH = 8;
 
 /** Only the user can write the folder, so a checksum is enough. SHA-256 would take 50 ms at each start. */
-const hashOf = (data: string | Buffer): string => crc32(data).toString(16).padStart(HASH_LENGTH, '0');
+const hashOf = (data: string | Buffer, before = 0): string =>
+  crc32(data, before).toString(16).padStart(HASH_LENGTH, '0');
+
+let caches: string | undefined;
 
 /** Compiles a file as the body of a function with these parameters. */
-export async function cachedScript(filename: string, parameters: readonly string[]): Promise<Script> {
+export function cachedScript(filename: string, parameters: readonly string[]): Script {
   const body = fs.readFileSync(filename);
   const source = `(function (${parameters.join()}) {${body.toString()}\n})`;
   try {
-    // V8 checks only the length of the source, so the name of the cache file includes the source's hash.
-    const key = [process.version, process.arch, cachedDataVersionTag(), filename].join();
-    const path = join(cacheFolder('zabsim-bytecode'), hashOf(key) + hashOf(body));
+    caches ??= cacheFolder('zabsim-bytecode');
+    const key = [process.version, process.arch, cachedDataVersionTag(), dirname(filename)].join();
+    const path = join(caches, hashOf(key), basename(filename));
     const file = fs.existsSync(path) ? fs.readFileSync(path) : Buffer.alloc(0);
     const cachedData = file.subarray(HASH_LENGTH);
-    // Verify the checksum, because V8 does not detect damaged bytecode and may crash on it.
-    if (hashOf(cachedData) === file.toString('latin1', 0, HASH_LENGTH)) {
+    // V8 checks only the length of the source. It does not detect damaged bytecode, and may crash on it.
+    const checksumOf = (bytecode: Buffer): string => hashOf(bytecode, crc32(body));
+    if (checksumOf(cachedData) === file.toString('latin1', 0, HASH_LENGTH)) {
       const script = new Script(source, { filename, cachedData });
       if (script.cachedDataRejected !== true) return script;
     }
-    return await stored(path, source, filename);
+    makeFolder(dirname(path));
+    const script = compiledWhole(source, filename);
+    const bytecode = script.createCachedData();
+    fs.writeFileSync(path, Buffer.concat([Buffer.from(checksumOf(bytecode)), bytecode]));
+    return script;
   } catch {
     return new Script(source, { filename });
   }
 }
 
-/** Compiles the script and caches its bytecode. No function is left lazy, so that one file serves every command. */
-async function stored(path: string, source: string, filename: string): Promise<Script> {
-  const folder = dirname(path);
-  fs.accessSync(folder, fs.constants.W_OK);
+/** Leaves no function lazy, so that the bytecode serves every command. */
+function compiledWhole(source: string, filename: string): Script {
   setFlagsFromString('--no-lazy');
-  const script = new Script(source, { filename });
-  setFlagsFromString('--lazy');
-  const data = script.createCachedData();
-  const { writeWhole } = await import('../../../scenarios/io/whole-file.ts');
-  writeWhole(path, Buffer.concat([Buffer.from(hashOf(data)), data]));
-  const files = fs.readdirSync(folder).map((name) => join(folder, name));
-  files.sort((a, b) => fs.statSync(b).mtimeMs - fs.statSync(a).mtimeMs);
-  for (const old of files.slice(KEPT_FILES)) fs.rmSync(old);
-  return script;
+  try {
+    return new Script(source, { filename });
+  } finally {
+    setFlagsFromString('--lazy');
+  }
+}
+
+/** Throws if the folder cannot be written. A new folder takes the place of the oldest one. */
+function makeFolder(folder: string): void {
+  if (fs.existsSync(folder)) return fs.accessSync(folder, fs.constants.W_OK);
+  fs.mkdirSync(folder, { recursive: true });
+  const folders = fs.readdirSync(dirname(folder)).map((name) => join(dirname(folder), name));
+  folders.sort((a, b) => fs.statSync(b).mtimeMs - fs.statSync(a).mtimeMs);
+  for (const old of folders.slice(KEPT_FOLDERS)) fs.rmSync(old, { recursive: true });
 }

@@ -4,6 +4,7 @@
  */
 import { once } from 'node:events';
 import { SHARE_ENV, Worker } from 'node:worker_threads';
+import { builtProgram } from '../../../scenarios/io/built-files.ts';
 import { STOP_SIGNALS } from '../../../scenarios/io/signals.ts';
 import type { Output } from '../deps.ts';
 import { nodeDeps } from '../node-deps.ts';
@@ -13,7 +14,7 @@ import { Flag, type FromCommand, HEARTBEAT_MS, type ThreadData } from './message
 /** How long the JVMs may still work for the reports after an interrupt. That leaves 2 s of 5 s for cleaning up. */
 const GRACE_MS = 3000;
 
-/** Starts `program` again in a thread, with the same arguments, and returns its exit status. */
+/** Starts the built program of this name again in a thread, with the same arguments, and returns its exit status. */
 export const runInThread = (program: string): Promise<number> => new MainThread(program).status();
 
 const withoutWrite = ({ isTty, columns }: Output): Omit<Output, 'write'> => ({ isTty, columns });
@@ -36,7 +37,7 @@ class MainThread {
       stdout: withoutWrite(stdout),
       stderr: withoutWrite(stderr),
     };
-    this.#command = new Worker(new URL(program), {
+    this.#command = new Worker(builtProgram(program), {
       argv: process.argv.slice(2),
       env: SHARE_ENV,
       workerData: { zabsim },

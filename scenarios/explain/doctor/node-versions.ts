@@ -2,19 +2,9 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { delimiter, join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { fileURLToPath } from 'node:url';
+import { builtProgram } from '../../io/built-files.ts';
 import { DISK } from '../../io/files.ts';
 import type { RunRequest } from '../../io/run-to-end.ts';
-
-/** The script that prints a run. Older versions of Node cannot run TypeScript, so the sources use the last build. */
-const SCRIPT = fileURLToPath(
-  new URL(
-    import.meta.url.endsWith('.ts')
-      ? '../../../dist/reports/cli/print-events.js'
-      : '../../../reports/cli/print-events.js',
-    import.meta.url,
-  ),
-);
 
 /** `node20` or `node-22`, as package managers name several versions side by side. */
 const NODE = /^node-?\d+$/;
@@ -39,7 +29,7 @@ export async function* eventsOnNode(
   { scenario, seed, plan }: RunRequest,
   signal: AbortSignal,
 ): AsyncGenerator<string, undefined> {
-  const words = [SCRIPT, scenario, seed, plan.release ?? '', plan.config ?? ''];
+  const words = [builtProgram('print-events'), scenario, seed, plan.release ?? '', plan.config ?? ''];
   const child = spawn(command, words, { stdio: ['ignore', 'pipe', 'inherit'], signal });
   const ended = new Promise<Error | number | null>((resolve) => {
     child.on('error', resolve);

@@ -1,5 +1,4 @@
 import { fork, type ChildProcess, type Serializable } from 'node:child_process';
-import { fileURLToPath } from 'node:url';
 
 /** Why a process gave no result. `killed`: a signal from outside has ended the process. */
 export interface ProcessError {
@@ -27,8 +26,8 @@ export class JobProcess<Job extends Serializable> {
   readonly #replies: ProcessReply<unknown>[] = [];
   #onReply: () => void = () => undefined;
 
-  constructor(entry: URL, flags: readonly string[], heapMb: number) {
-    this.#process = fork(fileURLToPath(entry), {
+  constructor(entry: string, flags: readonly string[], heapMb: number) {
+    this.#process = fork(entry, {
       execArgv: [...flags, `--max-old-space-size=${heapMb}`],
       // The child opens no connection. With this variable, Node would parse all certificates when it starts.
       env: { ...process.env, NODE_EXTRA_CA_CERTS: undefined },

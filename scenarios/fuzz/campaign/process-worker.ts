@@ -1,4 +1,5 @@
 import { spawnSync } from 'node:child_process';
+import { builtProgram } from '../../io/built-files.ts';
 import { COMPILER_FLAGS } from '../../io/compiler-flags.ts';
 import type { FuzzOutcome } from '../run-one.ts';
 import { seedIn } from './guide.ts';
@@ -17,13 +18,6 @@ import type {
 import { withoutVerdict } from './campaign-totals.ts';
 
 export type Violated = Pick<ShrinkJob, 'promise' | 'origin' | 'rule' | 'shape'>;
-
-/** The program of a worker. `npm run build` bundles it, because one file loads much sooner than its modules. */
-export function builtEntry(): URL {
-  // Node cannot start the sources, so they use the workers of the last build.
-  const folder = import.meta.url.endsWith('.ts') ? '../../../dist/scenarios/fuzz/campaign' : '.';
-  return new URL(`${folder}/worker-bundle.js`, import.meta.url);
-}
 
 /**
  * Each worker has one core, so its garbage collector gets no helper threads, which would take time from other workers.
@@ -62,13 +56,18 @@ const RUNS_BESIDE_SHRINKING = 3;
 export class ProcessWorker implements FuzzWorker {
   protected readonly limits: WorkerLimits;
   readonly #flags: readonly string[];
-  readonly #entry: URL;
+  readonly #entry: string;
   readonly #setup: unknown;
   #process: JobProcess<WorkerJob & { readonly setup: unknown }> | undefined;
   #isClosed = false;
 
   /** The program at `entry` gets `setup` with each job. */
-  constructor(limits: WorkerLimits, flags = workerFlags(), entry = builtEntry(), setup?: unknown) {
+  constructor(
+    limits: WorkerLimits,
+    flags = workerFlags(),
+    entry = builtProgram('drawn-runs-worker'),
+    setup?: unknown,
+  ) {
     this.limits = limits;
     this.#flags = flags;
     this.#entry = entry;

@@ -2,4 +2,4 @@
 import { serveJobs } from './serve-jobs.ts';
 import { explainRun, makeRun, shrinkRun } from './worker-tasks.ts';
 
-await serveJobs(() => ({ makeRun, explainRun, shrinkRun }));
+void serveJobs(() => ({ makeRun, explainRun, shrinkRun }));

@@ -1,5 +1,6 @@
 import type { PlannedRun, RunPlan } from '../../../sim/plan/plan.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
+import { builtProgram } from '../../io/built-files.ts';
 import { ProcessWorker } from '../campaign/process-worker.ts';
 import type { DefectExplanation } from '../campaign/report.ts';
 import type { FuzzedScenario } from '../campaign/stored-fields.ts';
@@ -14,14 +15,10 @@ export interface WorkerSetup {
   readonly [kind: string]: object | undefined;
 }
 
-/** Node cannot start the sources, so they use the program of the last build. */
-const BUILT = import.meta.url.endsWith('.ts') ? '../../../dist' : '../../..';
-const PROGRAM = new URL(`${BUILT}/reports/cli/fuzz/campaign-process.js`, import.meta.url);
-
 /** A worker that sends its jobs to another process, where `Tasks` does them. */
 export class KindWorker extends ProcessWorker {
   constructor(limits: WorkerLimits, setup: WorkerSetup) {
-    super(limits, undefined, PROGRAM, setup);
+    super(limits, undefined, builtProgram('scenario-worker'), setup);
   }
 
   /** If shrinking fails, the original run is explained instead. That also shows whether the failure repeats. */

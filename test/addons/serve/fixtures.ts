@@ -50,7 +50,7 @@ async function installZabsim(folder: string): Promise<void> {
   probe.close();
   const bin = join(folder, 'node_modules/.bin');
   mkdirSync(bin, { recursive: true });
-  const main = join(process.cwd(), 'dist/reports/cli/main.js');
+  const main = join(process.cwd(), 'dist/bin/zabsim.cjs');
   writeFileSync(join(bin, 'zabsim'), `#!/bin/sh\nexec node ${main} "$@" --control-port ${port}\n`);
   chmodSync(join(bin, 'zabsim'), 0o755);
 }

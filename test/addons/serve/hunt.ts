@@ -62,7 +62,7 @@ function hunt({ files, build, command }: Hunted, seed: string): HuntReport | und
   const cwd = temporaryFolder();
   for (const [name, text] of Object.entries(files)) writeFileSync(join(cwd, name), text);
   if (build !== undefined && !run(cwd, build[0], build.slice(1))) return undefined;
-  const words = [resolve('dist/reports/cli/main.js'), 'hunt', '--json', '--seed', seed, '--', ...command];
+  const words = [resolve('dist/bin/zabsim.cjs'), 'hunt', '--json', '--seed', seed, '--', ...command];
   const { stdout } = spawnSync(process.execPath, words, {
     cwd,
     encoding: 'utf8',

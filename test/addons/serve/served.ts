@@ -2,7 +2,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 
-const ZABSIM = 'dist/reports/cli/main.js';
+const ZABSIM = 'dist/bin/zabsim.cjs';
 
 /** `zabsim serve` as a process of its own, on free ports. */
 export class Served {

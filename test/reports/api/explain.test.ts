@@ -32,13 +32,7 @@ describe('the explanation of a race', () => {
     text = explain(result, { folder, test: 'race' });
   });
   const zabsim = (command: string, ...words: string[]) =>
-    node(
-      folder,
-      resolve('dist/reports/cli/main.js'),
-      command,
-      /saved {2}(.*)/.exec(text)?.[1] ?? '',
-      ...words,
-    );
+    node(folder, resolve('dist/bin/zabsim.cjs'), command, /saved {2}(.*)/.exec(text)?.[1] ?? '', ...words);
 
   it('names the culprit and the source locations, as in the manual', async () => {
     expect(text).toMatch(

@@ -20,7 +20,7 @@ import { defined } from '../../../protocol/assert.ts';
  * What only real processes show: full disks, closed pipes and Ctrl-C. After each test the user's files are
  * compared.
  */
-const MAIN = resolve('dist/reports/cli/main.js');
+const MAIN = resolve('dist/bin/zabsim.cjs');
 
 const SCENARIO = `name: mine
 description: A scenario of mine.

@@ -12,7 +12,7 @@ import type { ProcessDeps } from '../../../reports/cli/deps.ts';
 import { withRoomFor } from '../../support/reports/full-disk.ts';
 import { filesIn, type Printed, realCommandLine } from '../../support/reports/real-command-line.ts';
 
-const MAIN = resolve('dist/reports/cli/main.js');
+const MAIN = resolve('dist/bin/zabsim.cjs');
 const FOLDER = join(mkdtempSync(join(tmpdir(), 'zabsim-')), 'out');
 const SCENARIO = join(FOLDER, '../mine.yaml');
 writeFileSync(SCENARIO, 'name: mine\ndescription: A scenario.\nensemble: { servers: [a] }\nduration: 3s\n');

@@ -92,7 +92,7 @@ it('--resume reads a journal that is larger than its heap', async () => {
   truncateSync(journal, inject('isFresh') ? 2 ** 29 : 2 ** 23);
   appendFileSync(journal, `\n${Array.from({ length: RUNS }, (_, index) => lineOf(index)).join('')}`);
   const words = [
-    'dist/reports/cli/main.js',
+    'dist/bin/zabsim.cjs',
     'fuzz',
     '--resume',
     '--json',

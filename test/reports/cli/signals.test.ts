@@ -10,7 +10,7 @@ import { defined } from '../../../protocol/assert.ts';
 import { STOP_SIGNALS } from '../../../scenarios/io/signals.ts';
 import { filesIn } from '../../support/reports/real-command-line.ts';
 
-const MAIN = resolve('dist/reports/cli/main.js');
+const MAIN = resolve('dist/bin/zabsim.cjs');
 const SCENARIO = join(mkdtempSync(join(tmpdir(), 'zabsim-')), 'mine.yaml');
 writeFileSync(
   SCENARIO,

@@ -7,7 +7,7 @@ import { BUILD_ID } from '../../../scenarios/io/build-id.ts';
 import { defectNames } from '../../../scenarios/format/library.ts';
 
 /** The built program in its own process, without any replaced dependency. `npm run build` builds it. */
-const MAIN = resolve('dist/reports/cli/main.js');
+const MAIN = resolve('dist/bin/zabsim.cjs');
 
 const zabsim = (...words: string[]): Ended => zabsimIn('.', ...words);
 

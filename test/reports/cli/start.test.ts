@@ -18,7 +18,7 @@ function node(words: readonly string[], env: NodeJS.ProcessEnv = {}) {
 describe('the code cache', () => {
   const PROGRAM = `
     import { cachedScript } from '${pathToFileURL('dist/reports/cli/start/code-cache.js').href}';
-    const script = await cachedScript(process.argv[1], []);
+    const script = cachedScript(process.argv[1], []);
     console.log(script.runInThisContext()(), script.cachedDataRejected === false ? 'from the cache' : 'compiled');`;
 
   /** A script, and a folder for caches. Each start has a process of its own, because V8 remembers what it compiled. */
@@ -32,8 +32,8 @@ describe('the code cache', () => {
       });
       return (stdout + stderr).trim();
     };
-    const files = (): readonly string[] => fs.readdirSync(folder).map((name) => join(folder, name));
-    return { script, folder, start, files };
+    const folders = (): readonly string[] => fs.readdirSync(folder).map((name) => join(folder, name));
+    return { script, folder, start, folders };
   }
 
   it('serves the second start, but not a changed script of the same length, or other flags of V8', () => {
@@ -48,9 +48,9 @@ describe('the code cache', () => {
     ['is cut off', (bytes) => bytes.subarray(0, -20)],
     ['has wrong bytes', (bytes) => bytes.fill(0xff, bytes.length - 100)],
   ])('replaces a file that %s', (_, damaged) => {
-    const { start, files } = setUp();
+    const { start, folders } = setUp();
     start();
-    const [file = ''] = files();
+    const file = join(...folders(), 'script.js');
     const { length } = fs.readFileSync(file);
     fs.writeFileSync(file, damaged(fs.readFileSync(file)));
     expect(start()).toBe('1 compiled');
@@ -70,29 +70,26 @@ describe('the code cache', () => {
     expect(start()).toBe('1 compiled');
   });
 
-  it('keeps the eight newest files', () => {
-    const { folder, start, files } = setUp();
+  it('keeps the sixteen newest folders', () => {
+    const { folder, start, folders } = setUp();
     fs.mkdirSync(folder, 0o700);
-    for (let second = 0; second < 10; second++) {
-      fs.writeFileSync(join(folder, `old-${second}`), '');
+    for (let second = 10; second < 30; second++) {
+      fs.mkdirSync(join(folder, `old-${second}`));
       fs.utimesSync(join(folder, `old-${second}`), second, second);
     }
     start();
-    expect(files()).toHaveLength(8);
-    expect(
-      files()
-        .flatMap((file) => /old-(\d)$/.exec(file)?.[1] ?? [])
-        .join(''),
-    ).toBe('3456789');
+    const old = folders().flatMap((path) => /old-(\d+)$/.exec(path)?.[1] ?? []);
+    expect([folders().length, old[0], old.at(-1)]).toEqual([16, '15', '29']);
   });
 });
 
 describe('the bundle of the command line', () => {
-  const BUNDLE = 'dist/command-line.cjs';
-  const MAIN = 'dist/reports/cli/main.js';
+  const BUNDLE = 'dist/bundle';
+  const MAIN = 'dist/bin/zabsim.cjs';
 
   it('has no `import()`, which a script from the cache cannot run', () => {
-    expect(fs.readFileSync(BUNDLE, 'utf8').match(/\bawait import\(.*/g)).toBeNull();
+    const code = fs.readdirSync(BUNDLE).map((name) => fs.readFileSync(join(BUNDLE, name), 'utf8'));
+    expect(code.join('\n').match(/\b(await|=>) import\(.*/g)).toBeNull();
   });
 
   it('loads string-width only for a report with unusual characters', () => {
@@ -107,32 +104,27 @@ describe('the bundle of the command line', () => {
   });
 
   it('has the licences of its packages, and of those that they need', () => {
-    const licences = fs.readFileSync('dist/command-line.licences.txt', 'utf8');
-    for (const name of ['chalk', 'commander', 'fast-check', 'pure-rand', 'yaml', 'zod'])
+    const licences = fs.readFileSync('dist/bundle/licences.txt', 'utf8');
+    for (const name of ['chalk', 'commander', 'yaml', 'zod'])
       expect(licences).toContain(
         fs.readFileSync(`node_modules/${name}/${name === 'chalk' ? 'license' : 'LICENSE'}`, 'utf8'),
       );
     expect(licences).toMatch(/Copyright \d+ David Bau/);
   });
 
-  it('names the module and its line in the stack of an internal error', () => {
+  it('names a readable line and its source in the stack of an internal error', () => {
     const broken = 'data:text/javascript,Math.imul = () => { throw new Error("broken") }';
     const { status, stderr } = node(['--import', broken, MAIN, 'run', 'first', '--seed', '1']);
-    const [, file = '', line] = /(dist\/[\w/-]+\.js):(\d+)/.exec(stderr) ?? [];
+    const [, file = '', line, source = ''] = /(dist\/[\w/-]+\.cjs):(\d+):\d+ of (\S+\.ts)/.exec(stderr) ?? [];
+    const code = fs.readFileSync(file, 'utf8').split('\n')[Number(line) - 1];
     expect(status).toBe(70);
-    expect(fs.readFileSync(file, 'utf8').split('\n')[Number(line) - 1]).toContain('Math.imul');
+    expect(code).toMatch(/^.{0,100}Math\.imul/);
+    expect(fs.readFileSync(source, 'utf8')).toContain('Math.imul');
   });
 
   it('warns of a source that is newer, but only in a clone', () => {
     const root = newFolder();
-    for (const path of [
-      MAIN,
-      BUNDLE,
-      'dist/reports/cli/start',
-      'dist/sim/io/cache-folder.js',
-      'package.json',
-    ])
-      fs.cpSync(path, join(root, path), { recursive: true });
+    for (const path of [MAIN, BUNDLE, 'package.json']) fs.cpSync(path, join(root, path), { recursive: true });
     for (const folder of ['protocol/leader', 'sim', 'scenarios', 'reports'])
       fs.mkdirSync(join(root, folder), { recursive: true });
     const source = resolve(root, 'protocol/leader/leader.ts');

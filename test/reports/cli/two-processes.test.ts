@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { realCommandLine } from '../../support/reports/real-command-line.ts';
 
 /** The built program, as smoke.test.ts runs it. */
-const MAIN = 'dist/reports/cli/main.js';
+const MAIN = 'dist/bin/zabsim.cjs';
 
 const WORDS = ['run', 'first', '--seed', '1', '--json'];
 

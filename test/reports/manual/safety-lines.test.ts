@@ -10,7 +10,7 @@ const SETUP = `import { fc } from 'zabsim/fast-check';
 fc.configureGlobal({ seed: 1, endOnFailure: true });`;
 
 const folder = exampleProject([['setup.mjs', SETUP], vitestConfig("setupFiles: ['./setup.mjs']")]);
-nodeIn(folder, resolve('dist/reports/cli/main.js'), 'init');
+nodeIn(folder, resolve('dist/bin/zabsim.cjs'), 'init');
 const TEST_OF_INIT = readFileSync(join(folder, 'test/lock.test.ts'), 'utf8');
 
 it('README.md shows the test that `init` writes, from its worker to its end', () => {

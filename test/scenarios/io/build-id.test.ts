@@ -48,7 +48,7 @@ describe('the id of the build', () => {
   });
 
   it('is the same from the sources, from the build and in the page', async () => {
-    expect(existsSync('dist/page.html'), 'run "npm run build" first').toBe(true);
+    expect(existsSync('dist/page.html'), 'run "npm run build -- --all" first').toBe(true);
     const built = (await import(
       new URL('../../../dist/scenarios/io/build-id.js', import.meta.url).href
     )) as object;

@@ -9,7 +9,7 @@ const CONSOLE_BLOCK = /(?<=^```console\n)[^]*?(?=^```$)/gm;
 const COMMAND_AND_OUTPUT = /^\$ ((?:.*\\\n)*.*)\n((?:(?!\$ ).*\n)*)/gm;
 
 /** `npx zabsim` runs the build of this repository. */
-const NPX = `npx() { shift; "${process.execPath}" "${resolve('dist/reports/cli/main.js')}" "$@"; }`;
+const NPX = `npx() { shift; "${process.execPath}" "${resolve('dist/bin/zabsim.cjs')}" "$@"; }`;
 
 export const PAGES_WITH_OUTPUT: readonly string[] = DOCUMENTS.filter((document) =>
   blocksOf(document).some(({ language }) => language === 'console'),

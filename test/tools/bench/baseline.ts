@@ -1,26 +1,15 @@
 import { execFileSync, spawnSync } from 'node:child_process';
-import {
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  renameSync,
-  rmSync,
-  symlinkSync,
-  unlinkSync,
-  writeFileSync,
-} from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync, symlinkSync, unlinkSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 
-/** The commits of the releases. Today's speed is compared with one of them, by default with the last. */
-export const RELEASES = ['457be05', '9105d272', 'e4e61dac', 'c3c72a9d', 'e67cf68d'] as const;
-export const BASELINE: string = RELEASES[4];
+/** The commit of the last release, with which today's speed is compared by default. */
+export const BASELINE = '63adf2bc';
 
 /** Git and all tools ignore this folder, and what is built in it finds today's dependencies. */
 const CACHE = 'node_modules/.cache/zabsim';
 /** The bundler ignores a tsconfig.json inside node_modules, so a release is built here. */
 const DRAFTS = '.zabsim';
-const COMPILER = 'node_modules/typescript7/bin/tsc';
 
 export class MissingCommit extends Error {
   override readonly name = 'MissingCommit';
@@ -40,7 +29,7 @@ export function builtBaseline(commit = BASELINE): string {
   try {
     const archive = execFileSync('git', ['archive', hash], { maxBuffer: Infinity });
     execFileSync('tar', ['-x', '-f', '-', '-C', unfinished], { input: archive });
-    build(unfinished, commit);
+    build(unfinished);
     if (!existsSync(folder)) renameSync(unfinished, folder);
   } finally {
     rmSync(unfinished, { recursive: true, force: true });
@@ -48,36 +37,26 @@ export function builtBaseline(commit = BASELINE): string {
   return folder;
 }
 
-function build(folder: string, commit: string): void {
-  const node = (...words: string[]): unknown =>
-    execFileSync(process.execPath, words, { cwd: folder, stdio: 'pipe' });
+function build(folder: string): void {
   const packages = join(folder, 'node_modules');
   symlinkSync(resolve('node_modules'), packages, 'junction');
-  // A release that has this file builds its tools only on request.
-  const withTools = ['test/tools/tsconfig.build.json'].filter((path) => existsSync(join(folder, path)));
-  if (existsSync(join(folder, 'build.mjs'))) node('build.mjs', ...withTools);
-  else {
-    node(COMPILER, '-p', 'tsconfig.build.json', '--noCheck');
-    // The release's own build replaces this module, which would hash the sources at each start of a worker.
-    writeFileSync(join(folder, 'dist/reports/build-id.js'), `export const BUILD_ID = '${commit}';\n`);
-  }
+  execFileSync(process.execPath, ['build.mjs'], { cwd: folder, stdio: 'pipe' });
   // The folder moves into node_modules, where the link would form a loop.
   unlinkSync(packages);
 }
 
-/** Where the older releases have the modules that are elsewhere today. */
+/** Where the baseline has the files that are elsewhere today. */
 const IN_BASELINE: Readonly<Record<string, string>> = {
-  'scenarios/fuzz/campaign/process-worker.js': 'reports/cli/fuzz/process-worker.js',
-  'scenarios/fuzz/campaign/worker-bundle.js': 'reports/cli/fuzz/worker-process.js',
-  'scenarios/history/responsible-defects.js': 'scenarios/responsible-defects.js',
-  'test/tools/detection/first-failure.js': 'test/tools/campaign/first-failure.js',
+  'bin/zabsim.cjs': 'reports/cli/main.js',
+  'bin/drawn-runs-worker.cjs': 'scenarios/fuzz/campaign/worker-bundle.js',
 };
 
-/** Loads a module of today's checkout or of the baseline, given its path in today's `dist/`. */
-export function load<Module>(root: string, path: string): Promise<Module> {
-  const existing = existsSync(join(root, 'dist', path)) ? path : (IN_BASELINE[path] ?? path);
-  return import(pathToFileURL(join(root, 'dist', existing)).href) as Promise<Module>;
-}
+/** Finds a file of today's checkout or of the baseline, given its path in today's `dist/`. */
+export const builtIn = (root: string, path: string): string =>
+  resolve(root, 'dist', existsSync(join(root, 'dist', path)) ? path : (IN_BASELINE[path] ?? path));
+
+export const load = <Module>(root: string, path: string): Promise<Module> =>
+  import(pathToFileURL(builtIn(root, path)).href) as Promise<Module>;
 
 function hashOf(commit: string): string {
   const words = ['rev-parse', '--verify', '--quiet', '--end-of-options', `${commit}^{commit}`];

@@ -2,12 +2,12 @@
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
 import { assert } from '../../../protocol/assert.ts';
 import type * as NodeDeps from '../../../reports/cli/node-deps.ts';
 import type * as Program from '../../../reports/cli/program.ts';
 import type * as Queue from '../../../sim/kernel/event-queue.ts';
-import { load } from './baseline.ts';
+import { builtIn, load } from './baseline.ts';
 import { cpuMs, type Measurement } from './figures.ts';
 
 const CAMPAIGN_RUNS = 1000;
@@ -23,7 +23,7 @@ function newFolder(): string {
 
 /** The CPU time of a command and its workers. The shell's `times` prints it last, as `0m1.5s 0m0.2s`. */
 function secondsOf(root: string, folder: string, words: string): number {
-  const command = [process.execPath, resolve(root, 'dist/reports/cli/main.js'), ...words.split(' ')];
+  const command = [process.execPath, builtIn(root, 'bin/zabsim.cjs'), ...words.split(' ')];
   const times = execFileSync('sh', ['-c', '"$@" > /dev/null && times', 'sh', ...command], {
     cwd: folder,
     env: { ...process.env, XDG_CACHE_HOME: folder, LC_ALL: 'C' },

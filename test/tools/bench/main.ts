@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url';
 import { Argument, Command, InvalidArgumentError, Option } from 'commander';
 import type * as Workers from '../../../scenarios/fuzz/campaign/process-worker.ts';
 import { rowPrinter } from '../print.ts';
-import { BASELINE, builtBaseline, load, MissingCommit, RELEASES } from './baseline.ts';
+import { BASELINE, builtBaseline, load, MissingCommit } from './baseline.ts';
 import { compare, figureText, type Pair } from './comparison.ts';
 import { cpuMs, type Figure } from './figures.ts';
 import { Measured } from './measure.ts';
@@ -81,9 +81,7 @@ function countOf(text: string): number {
 const program = new Command('npm run tool -- bench')
   .addArgument(new Argument('[measurement...]', 'by default all').choices(NAMES))
   .option('--processes <count>', 'new processes for each figure and each commit', countOf, 5)
-  .addOption(
-    new Option('--baseline <commit>', 'the release to compare with').choices(RELEASES).default(BASELINE),
-  )
+  .addOption(new Option('--baseline <commit>', 'the commit to compare with, from 0.7.0 on').default(BASELINE))
   .option('--long', 'adds the cost per event from 10⁵ to 10⁷ events, which takes minutes')
   .exitOverride(({ exitCode }) => process.exit(exitCode === 0 ? 0 : 2))
   .parse();

@@ -72,7 +72,7 @@ const start: Measurement = (root) =>
       resolve([{ title: 'start of a worker, ms', value: cpuMs(), better: 'less' }]);
       return true;
     };
-    load(root, 'scenarios/fuzz/campaign/worker-bundle.js').catch(reject);
+    load(root, 'bin/drawn-runs-worker.cjs').catch(reject);
   });
 
 /** Each needs a process of its own. */

@@ -133,7 +133,7 @@ export function missLines(one: Case): string[] {
     `    real: ${[spans(real), ...done].join('; ')}`,
     `    said: ${[verdict, spans(found), ...named].join('; ')}`,
     ...(one.hasSessions === false ? sessionLines(one) : []),
-    `    node dist/reports/cli/main.js logs ${path}`,
+    `    node dist/bin/zabsim.cjs logs ${path}`,
   ];
 }
 

@@ -1,5 +1,4 @@
 import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
 import { JobProcess, type ProcessError } from '../../../scenarios/fuzz/campaign/job-process.ts';
 import type { ProfileName } from '../../../scenarios/fuzz/generator/profiles.ts';
 import { DEFAULT_LIMITS } from '../../../reports/cli/option-values.ts';
@@ -48,7 +47,7 @@ export async function withRunner<Result>(
   { root, campaign, flags }: { root: string; campaign: MutantCampaign; flags: readonly string[] },
   use: (run: MutantRunner) => Promise<Result>,
 ): Promise<Result> {
-  const entry = pathToFileURL(join(root, 'dist/test/tools/mutants/runner-process.js'));
+  const entry = join(root, 'dist/test/tools/mutants/runner-process.js');
   const { profile, seed, steps, runSeconds } = campaign;
   let child: JobProcess<RunnerMessage> | undefined;
   // A process whose run hangs would not notice that the tool has ended.

@@ -39,7 +39,7 @@ const { values, positionals } = parseArgs({
     list: { type: 'string', default: 'held-out' },
     seed: { type: 'string', default: '1' },
     minutes: { type: 'string', default: '10' },
-    program: { type: 'string', default: 'dist/reports/cli/main.js' },
+    program: { type: 'string', default: 'dist/bin/zabsim.cjs' },
   },
 });
 const [clone = '.', ...issues] = positionals;

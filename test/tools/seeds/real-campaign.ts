@@ -16,7 +16,7 @@ export async function realCampaign(words: string, ...changes: readonly string[])
   const command = `fuzz --real --jobs 1 --shrink-time 1ms --json ${words}`.split(' ');
   const { stdout, stderr } = spawnSync(
     process.execPath,
-    [resolve('dist/reports/cli/main.js'), ...command, '--zookeeper', jars],
+    [resolve('dist/bin/zabsim.cjs'), ...command, '--zookeeper', jars],
     { cwd, env: { ...process.env, JAVA_HOME: JAVA_25 }, encoding: 'utf8' },
   );
   assert(stdout !== '', stderr);

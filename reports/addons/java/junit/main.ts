@@ -1,5 +1,23 @@
 /** The jar `zabsim-junit` starts this process for each check. */
-import { loadBundle } from '../../../cli/start/bundle.ts';
+import { endWith, ExitStatus } from '../../../cli/exit-status.ts';
+import { loadInputFiles } from '../../../cli/input-files.ts';
+import { connectToMainThread } from '../../../cli/thread/command-thread.ts';
+import { runInThread } from '../../../cli/thread/main-thread.ts';
+import { THREAD, type ThreadData } from '../../../cli/thread/messages.ts';
 
-const { checkForJunit } = (await loadBundle()) ?? (await import('../../../cli/start/entry.ts'));
-await checkForJunit(import.meta.url);
+async function inMainThread(): Promise<number> {
+  // The test's JVM holds standard input open for as long as it lives and waits. Windows has no real SIGTERM.
+  process.stdin.on('end', () => process.emit('SIGTERM', 'SIGTERM')).resume();
+  const status = await runInThread('junit');
+  process.stdin.destroy();
+  return status;
+}
+
+async function inCommandThread(thread: ThreadData): Promise<number> {
+  const [folder = '', ...words] = process.argv.slice(2);
+  const deps = { ...connectToMainThread(thread), inputFiles: loadInputFiles };
+  await (await import('./engine.ts')).serveJar(deps, folder, words);
+  return ExitStatus.PASSED;
+}
+
+endWith(THREAD === undefined ? inMainThread() : inCommandThread(THREAD));

@@ -2,9 +2,10 @@
 import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import * as fs from 'node:fs';
+import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
-import { basename, dirname, join, sep } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { basename, dirname, join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { junitApi } from '../../../../sim/addons/java/clients/seeded-tests/test-classes.ts';
 import { Cache } from '../../../../sim/addons/java/jvm/cache.ts';
@@ -12,7 +13,9 @@ import { findJdk, GET_NEW_JDK, jdkProgram } from '../../../../sim/addons/java/jv
 import { javaFiles, JVM_ENVIRONMENT, JVM_OPTIONS } from '../../../../sim/addons/java/jvm/jdk.ts';
 import { messageOf } from '../../../../sim/kernel/errors.ts';
 import { VERSION } from '../../../../sim/run/version.ts';
+import { builtFile, builtPage } from '../../../io/built-files.ts';
 import { UsageError } from '../../../io/errors.ts';
+import { withSlashes } from '../../../io/files.ts';
 import { writing } from '../../../io/whole-file.ts';
 
 /** The content of each file, by its path. */
@@ -25,19 +28,9 @@ interface JunitJar {
   readonly files: Contents;
 }
 
-const DIST = new URL(import.meta.url.endsWith('.ts') ? '../../../../dist/' : '../../../../', import.meta.url);
-
-/** The engine has these files of `dist/`, and the Java sources that it compiles for the sealed JVM. */
-const ENGINE_FILES = [
-  'command-line.cjs',
-  'page.html',
-  'reports/addons/java/junit/main.js',
-  'reports/cli/fuzz/campaign-process.js',
-];
-
 const JARS = ['.jar', '-sources.jar', '-javadoc.jar'];
 
-const built = (path: string): Buffer => fs.readFileSync(new URL(path, DIST));
+const built = (path: string): Buffer => fs.readFileSync(builtFile(path));
 
 /** Throws UsageError if there is no JDK that can build it. */
 export async function junitJar(signal?: AbortSignal): Promise<JunitJar> {
@@ -65,22 +58,37 @@ export async function junitJar(signal?: AbortSignal): Promise<JunitJar> {
 function sourceFiles(): Contents {
   const shared = ['sim/addons/java/clients/Sim.java', 'sim/addons/java/servers/hooks/Json.java'];
   const paths = [
-    ...shared.map((path) => fileURLToPath(new URL(path, DIST))),
-    ...javaFiles(new URL('sim/addons/java/clients/junit', DIST)),
+    ...shared.map(builtFile),
+    ...javaFiles(pathToFileURL(builtFile('sim/addons/java/clients/junit'))),
   ];
   return new Map(paths.map((path) => [`sources/zabsim/${basename(path)}`, fs.readFileSync(path)]));
 }
 
+/** The files of a folder whose paths match, under the name that the folder has in the engine. */
+function copyOf(folder: string, name: string, wanted = /./): readonly (readonly [string, Buffer])[] {
+  const paths = fs.readdirSync(folder, { recursive: true, encoding: 'utf8' }).map(withSlashes);
+  return paths
+    .filter((path) => wanted.test(path))
+    .sort()
+    .map((path) => [`engine/${name}/${path}`, fs.readFileSync(join(folder, path))]);
+}
+
+/** The Java sources that the engine compiles for the sealed JVM. Those in `project` are examples for users. */
+const OF_THE_JVM = /(?<!\/project)\/[^/]+\.(java|txt)$/;
+const OF_A_PACKAGE = /\.js$|package\.json$|^LICENSE$/;
+
+/** The engine is the package without its documents. fast-check and pure-rand, which it needs, are not in the bundle. */
 function engineFiles(): Contents {
-  const ofJvm = fs
-    .readdirSync(new URL('sim', DIST), { recursive: true, encoding: 'utf8' })
-    .filter((path) => /\.(java|txt)$/.test(path) && basename(dirname(path)) !== 'project')
-    .map((path) => `sim/${path.replaceAll(sep, '/')}`)
-    .sort();
+  const fastCheck = createRequire(import.meta.url).resolve('fast-check/package.json');
+  const pureRand = createRequire(fastCheck).resolve('pure-rand/package.json');
   return new Map([
-    ...[...ENGINE_FILES, ...ofJvm].map((path) => [`engine/dist/${path}`, built(path)] as const),
-    ['engine/dist/reports/cli/start/bundle.js', built('reports/cli/start/bundle-alone.js')],
-    ['engine/package.json', Buffer.from('{ "type": "module" }\n')],
+    ['engine/package.json', built('../package.json')],
+    ['engine/dist/page.html', Buffer.from(builtPage())],
+    ...copyOf(builtFile('bin'), 'dist/bin'),
+    ...copyOf(builtFile('bundle'), 'dist/bundle'),
+    ...copyOf(builtFile('sim'), 'dist/sim', OF_THE_JVM),
+    ...copyOf(dirname(fastCheck), 'node_modules/fast-check', OF_A_PACKAGE),
+    ...copyOf(dirname(pureRand), 'node_modules/pure-rand', OF_A_PACKAGE),
   ]);
 }
 
@@ -96,7 +104,7 @@ const metaFiles = (): Contents =>
       Buffer.from('zabsim.SeedEngine$Takeover\n'),
     ],
     ['jar/META-INF/LICENSE', built('../LICENSE')],
-    ['jar/META-INF/THIRD-PARTY-LICENSES', built('command-line.licences.txt')],
+    ['jar/META-INF/THIRD-PARTY-LICENSES', built('bundle/licences.txt')],
   ]);
 
 function hashOf(files: Contents): string {

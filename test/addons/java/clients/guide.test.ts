@@ -23,7 +23,7 @@ function link(target: string, path: string): void {
 }
 
 function withZabsim(folder: string): string {
-  link('dist/reports/cli/main.js', join(folder, 'node_modules/.bin/zabsim'));
+  link('dist/bin/zabsim.cjs', join(folder, 'node_modules/.bin/zabsim'));
   return folder;
 }
 

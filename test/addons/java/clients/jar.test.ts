@@ -118,9 +118,9 @@ describe('the cache', () => {
     const caches = newFolder();
     start(caches);
     const engine = join(caches, 'zabsim-engine', version, 'dist');
-    const bundle = join(engine, 'command-line.cjs');
+    const bundle = join(engine, 'bundle/junit.cjs');
     fs.writeFileSync(bundle, Buffer.alloc(fs.statSync(bundle).size));
-    fs.rmSync(join(engine, 'reports'), { recursive: true });
+    fs.rmSync(join(engine, 'bin'), { recursive: true });
     expect(start(caches)).toContain('Java clients need a JDK 25');
   });
 

@@ -28,7 +28,7 @@ function shell(command: string): { readonly status: number | null; readonly outp
 beforeAll(() => {
   mkdirSync(join(PROJECT, 'node_modules/.bin'), { recursive: true });
   symlinkSync(resolve('.'), join(PROJECT, 'node_modules/zabsim'));
-  symlinkSync(resolve('dist/reports/cli/main.js'), join(PROJECT, 'node_modules/.bin/zabsim'));
+  symlinkSync(resolve('dist/bin/zabsim.cjs'), join(PROJECT, 'node_modules/.bin/zabsim'));
 });
 
 describe('a Spring Boot service whose lock guards a database', () => {

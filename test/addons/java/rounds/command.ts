@@ -5,7 +5,7 @@ import { join, resolve } from 'node:path';
 import { expect } from 'vitest';
 import { type Ended, newFolder } from '../../../support/reports/real-command-line.ts';
 
-export const MAIN = resolve('dist/reports/cli/main.js');
+export const MAIN = resolve('dist/bin/zabsim.cjs');
 
 interface Options {
   readonly folder: string;

@@ -47,11 +47,10 @@ describe('`zabsim check --strict`', () => {
 describe('`zabsim check` with a deployment', () => {
   it('reads the standard input, and gives the line, the harm and the remedy', () => {
     const input = compose({ ZOO_AUTOPURGE_PURGEINTERVAL: 0 });
-    const { status, stdout, stderr } = spawnSync(
-      process.execPath,
-      ['dist/reports/cli/main.js', 'check', '-'],
-      { input, encoding: 'utf8' },
-    );
+    const { status, stdout, stderr } = spawnSync(process.execPath, ['dist/bin/zabsim.cjs', 'check', '-'], {
+      input,
+      encoding: 'utf8',
+    });
     expect(stderr).toMatch(/-:7:\d+: warning: autopurge.*\n {2}harm: service down.*\n {2}remedy: /);
     expect([status, stdout]).toEqual([0, expect.stringContaining('ZooKeeper 3.9.3 starts an ensemble of 3')]);
   });

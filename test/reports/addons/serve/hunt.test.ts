@@ -174,7 +174,7 @@ describe('zabsim hunt', () => {
       const server = createServer();
       const script = `process.on('SIGTERM', () => {}); net.connect(${await listen(server, '127.0.0.1', 0)}, '127.0.0.1')`;
       const command = ['sh', '-c', '"$0" -e "$1" >/dev/null 2>&1 & wait', NODE, script];
-      const hunt = spawn(NODE, ['dist/reports/cli/main.js', ...HUNT, '--', ...command], { stdio: 'ignore' });
+      const hunt = spawn(NODE, ['dist/bin/zabsim.cjs', ...HUNT, '--', ...command], { stdio: 'ignore' });
       const [grandchild] = (await once(server, 'connection')) as [Socket];
       hunt.kill(signal);
       await Promise.all([once(hunt, 'exit'), once(grandchild, 'close')]);

@@ -7,7 +7,7 @@ import { describe, expect, it } from 'vitest';
 import { DEFECT, TUNED } from '../../../tools/seeds/tuned.ts';
 
 /** The built program in its own process. */
-const MAIN = resolve('dist/reports/cli/main.js');
+const MAIN = resolve('dist/bin/zabsim.cjs');
 const KILLER = pathToFileURL('test/testdata/killed-process.mjs').href;
 const RUNS = 8;
 // The defect shows in many runs and is quickly shrunk, so that failures are written before the process is killed.

@@ -1,35 +1,33 @@
-import { readFileSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
-import { fileURLToPath, pathToFileURL } from 'node:url';
+import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import type * as Built from '../../../../scenarios/fuzz/campaign/process-worker.ts';
 
-/** The built files and the packages that these files load before they run. */
-function loadedBy(...files: readonly string[]): readonly string[] {
-  const loaded = new Set(files);
-  for (const file of loaded) {
-    const text = file.endsWith('.js') ? readFileSync(file, 'utf8') : '';
-    for (const [, name = ''] of text.matchAll(/^(?:import|export) [^;]* from ['"]([^'"]+)['"];$/gm))
-      loaded.add(name.startsWith('.') ? join(dirname(file), name) : name);
-  }
-  return [...loaded];
+const codeOf = (chunk: string): string => readFileSync(`dist/bundle/${chunk}`, 'utf8');
+
+/** The modules and packages of these chunks of the bundle, and of all chunks that they load before they run. */
+function loadedBy(...chunks: readonly string[]): readonly string[] {
+  const loaded = new Set(chunks);
+  for (const chunk of loaded)
+    for (const [, name = ''] of codeOf(chunk).matchAll(/^(?:\w+ \S+ = )?require\("\.\/(.*)"\);$/gm))
+      loaded.add(name);
+  return [...loaded].flatMap((chunk) => codeOf(chunk).match(/(?<=^\/\/ ).*|#fast-check/gm) ?? []);
 }
 
-const CLI = 'dist/reports/cli';
+const chunkWith = (module: string): string =>
+  readdirSync('dist/bundle').find((chunk) => codeOf(chunk).includes(`// ${module}\n`)) ?? module;
 
 describe('the start of a campaign', () => {
   it('loads neither the simulator, the generator nor the format of scenarios in its own process', () => {
-    const loaded = loadedBy(`${CLI}/start/entry.js`, `${CLI}/fuzz/fuzz.js`);
+    const loaded = loadedBy('zabsim.cjs', chunkWith('dist/reports/cli/fuzz/fuzz.js'));
     expect(loaded).toContain('dist/scenarios/fuzz/campaign/process-worker.js');
-    expect(loaded).toContain('commander');
+    expect(loaded).toContain('node_modules/commander/lib/command.js');
     expect(
-      loaded.filter((name) => /^(zod|yaml|fast-check|bullmq)$|quorum-peer|judged-run/.test(name)),
+      loaded.filter((name) => /\/(zod|yaml)\/.*\.js|fast-check|quorum-peer|judged-run/.test(name)),
     ).toEqual([]);
   });
 
-  it('loads one file of Zabsim in each worker', async () => {
-    const url = pathToFileURL(resolve('dist/scenarios/fuzz/campaign/process-worker.js')).href;
-    const entry = fileURLToPath(((await import(url)) as typeof Built).builtEntry());
-    expect(loadedBy(entry).filter((name) => name.endsWith('.js'))).toEqual([entry]);
+  it('loads neither the command line nor the format of scenarios in a worker for drawn runs', () => {
+    const loaded = loadedBy('drawn-runs-worker.cjs');
+    expect(loaded).toContain('dist/sim/run/judged-run.js');
+    expect(loaded.filter((name) => /reports\/cli|commander|format\/loader/.test(name))).toEqual([]);
   });
 });

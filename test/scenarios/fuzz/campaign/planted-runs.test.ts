@@ -1,4 +1,3 @@
-import { pathToFileURL } from 'node:url';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { defined } from '../../../../protocol/assert.ts';
 import { loadText } from '../../../../scenarios/format/loader.ts';
@@ -11,7 +10,7 @@ import { campaign } from '../../../support/scenarios/campaigns.ts';
 import { campaignVerdict } from '../../../../scenarios/fuzz/kinds/verdict.ts';
 
 /** Worker processes of the built program, in which the leader of runs 1, 2 and 3 has a defect. */
-const PLANTED = pathToFileURL('test/testdata/planted-runs.mjs');
+const PLANTED = 'test/testdata/planted-runs.mjs';
 const RUNS = 6;
 
 /** Only the run that never ends gets little time, so that no other one counts as hung on a busy machine. */

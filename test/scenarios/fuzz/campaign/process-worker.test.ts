@@ -2,13 +2,12 @@ import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
-import { pathToFileURL } from 'node:url';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { ProcessWorker } from '../../../../scenarios/fuzz/campaign/process-worker.ts';
 import { PROFILE } from '../../../../scenarios/fuzz/generator/profiles.ts';
 import type { FuzzOutcome } from '../../../../scenarios/fuzz/run-one.ts';
 
-const PLANTED = pathToFileURL('test/testdata/planted-process.mjs');
+const PLANTED = 'test/testdata/planted-process.mjs';
 
 const draws = { profile: PROFILE.default, strategy: 'random', seed: '7' } as const;
 

@@ -32,7 +32,7 @@ export interface StartOptions {
 
 /** Starts a command that finds `zabsim` in its PATH, and kills it at the end of the test. */
 export function start(words: readonly string[], options: StartOptions = {}): Started {
-  const { folder = newFolder(), env, main = 'dist/reports/cli/main.js' } = options;
+  const { folder = newFolder(), env, main = 'dist/bin/zabsim.cjs' } = options;
   const bin = newFolder();
   symlinkSync(resolve(main), join(bin, 'zabsim'));
   const child = spawn(defined(words[0], 'a command'), words.slice(1), {

@@ -235,9 +235,9 @@ describe.each(['redis', 'postgres'] as const)('a queue in %s', (kind) => {
     const other = newFolder();
     cpSync('dist', join(other, 'dist'), { recursive: true, filter: (path) => !/\.(map|ts)$/.test(path) });
     for (const name of ['package.json', 'node_modules']) symlinkSync(resolve(name), join(other, name));
-    const bundle = join(other, 'dist/command-line.cjs');
+    const bundle = join(other, 'dist/bundle/build-id.cjs');
     writeFileSync(bundle, readFileSync(bundle, 'utf8').replaceAll(BUILD_ID, '0badc0de'));
-    await worker({ main: join(other, 'dist/reports/cli/main.js') }).says('build 0badc0de, takes batches');
+    await worker({ main: join(other, 'dist/bin/zabsim.cjs') }).says('build 0badc0de, takes batches');
     const campaign = queued(PLAIN);
     await campaign.says(`Waiting for a worker of build ${BUILD_ID}`);
     await campaign.says('The workers of build 0badc0de would make other runs.');

@@ -31,7 +31,7 @@ import java.util.zip.ZipInputStream;
 /** Unpacks the simulator from this jar, and runs it with Node. Its side is reports/addons/java/junit/engine.ts. */
 final class Engine implements AutoCloseable {
 
-  private static final String MAIN = "dist/reports/addons/java/junit/main.js";
+  private static final String MAIN = "dist/bin/junit.cjs";
   private static final String CACHE = "zabsim-engine";
   private static final Set<PosixFilePermission> PRIVATE = PosixFilePermissions.fromString("rwx------");
 
