@@ -39,7 +39,7 @@ const LAYERS = {
   ],
   'sim/addons/java': [['plan', 'proxy'], ['jvm'], ['servers'], ['clients']],
   scenarios: [
-    ['io'],
+    ['io', 'stored'],
     ['series'],
     ['format'],
     ['history'],
@@ -75,6 +75,9 @@ const TESTS_OF_THE_WHOLE = '^test/(machines/|tools/|reports/manual/|reports/page
 /** A plan carries its kind of servers into each run that repeats it, so it has to name that type of the run. */
 const NAMES_THE_SERVER_KIND = '^sim/plan/real-recording\\.ts$';
 
+/** Each layer reads its stored data through this folder, whose schemas name the types of that layer. */
+const THE_DOOR = '^scenarios/stored/';
+
 const anyOf = (floor, folders) => `^${floor}/(${folders.join('|')})/`;
 
 /** One rule for each row, against imports from the later rows. */
@@ -85,7 +88,7 @@ const layerRules = ([floor, rows]) =>
       forbid(
         `${floor}-${row[0]}-imports-downwards`,
         'See LAYERS in .dependency-cruiser.cjs.',
-        { path: anyOf(floor, row), pathNot: NAMES_THE_SERVER_KIND },
+        { path: anyOf(floor, row), pathNot: `${NAMES_THE_SERVER_KIND}|${THE_DOOR}` },
         { path: anyOf(floor, rows.slice(index + 1).flat()) },
       ),
     );

@@ -31,7 +31,8 @@ const BUNDLE = 'dist/bundle';
 const PAGE = 'dist/reports/page';
 const BUILT_PAGE = 'dist/page.html';
 const LIBRARY_MODULE = 'virtual:library';
-const LATE_STRING_WIDTH = 'virtual:string-width';
+const LATE = 'virtual:late-';
+const OUR_WIDTH = 'virtual:width';
 const PACKAGE_FOLDER = /^.*node_modules.(@[\w.-]+.)?[\w.-]+/;
 const RELATIVE_IMPORT = /(?<=(?:from |import |import\()['"])\.[^'"]+(?=\.[jt]s['"])/g;
 
@@ -170,19 +171,25 @@ const withModuleUrls = {
 };
 
 /**
- * string-width takes 40 ms to load, because it parses a pattern of every emoji, and few reports need it. So the bundle
- * loads it at its first call.
+ * The packages for text take 50 ms to load, mostly for a pattern of every emoji, and few reports need them all. So the
+ * bundle loads each one at its first call, and they measure through `displayWidth`, which knows the usual characters.
  * @type {import('rolldown').Plugin}
  */
-const withLateStringWidth = {
-  name: 'with-late-string-width',
+const withLateTextPackages = {
+  name: 'with-late-text-packages',
   resolveId: {
-    filter: { id: /^string-width$/ },
-    handler: (_id, _importer, { kind }) => (kind === 'import-statement' ? LATE_STRING_WIDTH : null),
+    filter: { id: /^(string-width|wrap-ansi|cli-truncate)$/ },
+    handler(name, importer = '', { kind }) {
+      if (kind !== 'import-statement') return null;
+      return PACKAGE_FOLDER.test(relative('.', importer)) ? OUR_WIDTH : `${LATE}${name}`;
+    },
   },
   load: {
-    filter: { id: new RegExp(`^${LATE_STRING_WIDTH}$`) },
-    handler: () => `export default (...given) => require('string-width').default(...given);`,
+    filter: { id: new RegExp(`^(${LATE}|${OUR_WIDTH})`) },
+    handler: (id) =>
+      id === OUR_WIDTH
+        ? `export { displayWidth as default } from ${JSON.stringify(resolve('dist/reports/text/display-width.js'))};`
+        : `export default (...given) => require('${id.slice(LATE.length)}').default(...given);`,
   },
 };
 
@@ -201,7 +208,7 @@ async function writeBundle() {
     platform: 'node',
     tsconfig: false,
     external: 'fast-check',
-    plugins: [withModuleUrls, withLateStringWidth],
+    plugins: [withModuleUrls, withLateTextPackages],
     // The command line loads some modules late, which the API needs at once.
     checks: { ineffectiveDynamicImport: false },
     output: {

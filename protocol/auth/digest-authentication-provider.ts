@@ -1,11 +1,12 @@
 /** server/auth/DigestAuthenticationProvider: a user name and the SHA-1 of user name and password. */
 import type { AuthenticationProvider } from './authentication-provider.ts';
-import { sha1 } from './sha1.ts';
+import { toBase64 } from '@exodus/bytes/base64.js';
+import { sha1 } from '@noble/hashes/legacy.js';
 
 /** `alice:secret` → `alice:` and the hash of the whole text in Base64. */
 export function generateDigest(idPassword: string): string {
   const [user = ''] = idPassword.split(':', 1);
-  return `${user}:${base64(sha1(new TextEncoder().encode(idPassword)))}`;
+  return `${user}:${toBase64(sha1(new TextEncoder().encode(idPassword)))}`;
 }
 
 /**
@@ -31,16 +32,3 @@ export const digestAuthenticationProvider: AuthenticationProvider = {
   matches: (id, aclId) => id === aclId,
   userName: (id) => id.slice(0, id.indexOf(':')),
 };
-
-const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
-
-function base64(bytes: Uint8Array): string {
-  let text = '';
-  for (let at = 0; at < bytes.length; at += 3) {
-    const [first = 0, second = 0, third = 0] = bytes.subarray(at, at + 3);
-    const word = (first << 16) | (second << 8) | third;
-    for (const shift of [18, 12, 6, 0]) text += ALPHABET.charAt((word >>> shift) & 63);
-  }
-  const missing = (3 - (bytes.length % 3)) % 3;
-  return text.slice(0, text.length - missing) + '='.repeat(missing);
-}

@@ -17,11 +17,7 @@ export type Release = Readonly<Record<BehaviourName, boolean>>;
 /** The name of the repaired model: the newest release with its known defects repaired. No such ZooKeeper exists. */
 export const REPAIRED = 'repaired';
 
-/** Today's form of a stored name. Up to Zabsim 0.7.0, the repaired model was called `default`, or had no name. */
-export const currentName = (name = REPAIRED): string =>
-  name.replace(/(?<=^|,)\s*default\s*(?=,|$)/g, REPAIRED);
-
-export const isRepaired = (name: string | undefined): boolean => currentName(name) === REPAIRED;
+export const isRepaired = (name = REPAIRED): boolean => name === REPAIRED;
 
 /** The behaviours of the repaired model. */
 export const DEFAULT_RELEASE: Release = releaseWith(() => false);
@@ -137,9 +133,7 @@ const partsOf = (text: string): readonly string[] => namedParts(text).map(knownV
 
 /** Servers add their date to their version: `3.4.14-4c25d48, built on 03/06/2019 16:18 GMT`. */
 function namedParts(text: string): readonly string[] {
-  const parts = currentName(text)
-    .replace(/, built on .*$/, '')
-    .split(',');
+  const parts = text.replace(/, built on .*$/, '').split(',');
   return parts.map((part) => versionNamed(part.trim()) ?? part.trim());
 }
 

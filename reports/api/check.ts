@@ -1,5 +1,6 @@
 /** `check` tests the user's clients in one call: it runs a fast-check property over `faultsAround`. */
 import { loadText } from '../../scenarios/format/loader.ts';
+import { ScenarioError } from '../../scenarios/io/errors.ts';
 import { timeText } from '../../sim/kernel/quantities.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import type { ClientFunction } from '../../sim/user-code/client-function.ts';
@@ -10,7 +11,7 @@ import { faultsAround, fc } from './fast-check.ts';
 import { explain } from './matchers/explain.ts';
 import { drawOf } from './matchers/property.ts';
 import { originOf } from './origin.ts';
-import { givenPlan, planAt, ScenarioError } from './plans.ts';
+import { givenPlan, planAt } from './plans.ts';
 import { simulate, type SimulateCodeOptions } from './simulate.ts';
 import { checkOptions, warnOnce } from './warnings.ts';
 

@@ -4,6 +4,7 @@ import type fc from 'fast-check';
 import { DRAWN_NAME } from '../../scenarios/fuzz/generator/plan.ts';
 import type { ProfileName } from '../../scenarios/fuzz/generator/profiles.ts';
 import { type ScenarioRun, scenarios as wholeRuns } from '../../scenarios/fuzz/generator/scenarios.ts';
+import { ScenarioError } from '../../scenarios/io/errors.ts';
 import { timeText } from '../../sim/kernel/quantities.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import { withCode } from '../../sim/user-code/code-plan.ts';
@@ -15,7 +16,7 @@ import { AimedRuns } from './properties/aimed-runs.ts';
 import { PropertyRuns } from './properties/property-runs.ts';
 import { RepeatedFirst, type RepeatedRun } from './properties/repeated-first.ts';
 import { installPlugin } from './properties/plugin.ts';
-import { givenPlan, planAt, ScenarioError } from './plans.ts';
+import { givenPlan, planAt } from './plans.ts';
 import { checkOptions, warnOnce } from './warnings.ts';
 
 /** The copy of fast-check that made the arbitraries. A test that uses another copy may not pass the type checker. */

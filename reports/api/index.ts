@@ -2,7 +2,8 @@
 import { PACKAGE } from '../../sim/user-code/npm-client/simulated-zookeeper.ts';
 import type { ZooKeeper as Client, ZooKeeperClass } from '../../sim/user-code/npm-client/zookeeper.ts';
 
-export { planAt, ScenarioError, writeScenario } from './plans.ts';
+export { planAt, writeScenario } from './plans.ts';
+export { ScenarioError } from '../../scenarios/io/errors.ts';
 export { check, type CheckOptions } from './check.ts';
 export { runSimulation, simulate, type SimulateCodeOptions, type SimulateOptions } from './simulate.ts';
 export { explain, type ExplainOptions } from './matchers/explain.ts';

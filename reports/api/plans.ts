@@ -1,24 +1,13 @@
 /** Plans leave the API through `planAt`, and enter it through `givenPlan`. */
-import { loadScenario, loadScenarioOn, type Problem } from '../../scenarios/format/loader.ts';
+import { loadScenario, loadScenarioOn } from '../../scenarios/format/loader.ts';
 import { writeScenario as writePlan } from '../../scenarios/format/scenario.ts';
-import { restoredPlan, storablePlan } from '../../scenarios/format/stored-plan.ts';
+import { ScenarioError } from '../../scenarios/io/errors.ts';
+import { restoredPlan, storablePlan } from '../../scenarios/stored/plan.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import { problemsText } from '../text/problem-text.ts';
 import { SERVER_KINDS } from '../page/addons.ts';
-import { mistakeInPlan } from './plan-mistakes.ts';
 import { DISK } from '../../scenarios/io/files.ts';
 import { ENSEMBLE_READERS } from './addons.ts';
-
-/** The scenario or the plan can't be read, or the release does not exist. */
-export class ScenarioError extends Error {
-  override readonly name = 'ScenarioError';
-  readonly problems: readonly Problem[];
-
-  constructor(message: string, problems: readonly Problem[] = []) {
-    super(message);
-    this.problems = problems;
-  }
-}
 
 /**
  * Reads the plan of a scenario file, or of a scenario of the library by its name. `config` is the path of a
@@ -34,8 +23,6 @@ export function planAt(nameOrPath: string, config?: string): RunPlan {
 
 /** Accepts a plan of any release, also one that was read from JSON. Throws ScenarioError for anything else. */
 export function givenPlan(plan: RunPlan): RunPlan {
-  const mistake = mistakeInPlan(plan);
-  if (mistake !== undefined) throw new ScenarioError(mistake);
   const restored = restoredPlan(plan);
   return plan.real === undefined ? restored : { ...restored, real: { ...plan.real, kind: SERVER_KINDS[0] } };
 }

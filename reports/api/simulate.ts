@@ -1,6 +1,7 @@
 import { withExplanation } from '../../scenarios/explain/experiments/explain.ts';
 import { releaseNamed } from '../../protocol/release/release.ts';
 import { expectedRelease } from '../../scenarios/format/release.ts';
+import { ScenarioError } from '../../scenarios/io/errors.ts';
 import { refusalOfCalls } from '../../sim/plan/fault-plan.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import type { RunResult } from '../../sim/trace/result.ts';
@@ -17,7 +18,7 @@ import { judged } from '../../scenarios/series/green.ts';
 import { furtherSeeds } from '../../scenarios/series/further-seeds.ts';
 import { drive } from '../../scenarios/io/drive-search.ts';
 import { FORGOTTEN_AWAIT, ORIGIN, type RunOrigin } from './origin.ts';
-import { givenPlan, planAt, ScenarioError } from './plans.ts';
+import { givenPlan, planAt } from './plans.ts';
 import { addToSample } from './properties/samples.ts';
 import { type EndedRun, type LoneRun, rerun, runAlone, runInProperty, sourceOf } from './run-clients.ts';
 import { endOfTest, type TestEnd } from './test-end.ts';

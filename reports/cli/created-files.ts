@@ -1,13 +1,16 @@
 import { join } from 'node:path';
-import { CannotWrite, type OutputFile, writing } from '../../scenarios/io/whole-file.ts';
-import { type Files, nodeFiles } from '../../scenarios/io/node-files.ts';
+import { beginningOf } from '../../scenarios/io/files.ts';
+import {
+  CannotWrite,
+  OutputFile,
+  writing,
+  canonicalPath,
+  checkWritable,
+  writeWhole,
+} from '../../scenarios/io/whole-file.ts';
+import { FILES } from '../../scenarios/io/node-files.ts';
 import { UsageError } from '../../scenarios/io/errors.ts';
-import type { CommandLineDeps } from './deps.ts';
 import type { ReportFile } from './option-values.ts';
-
-/** File access for a command. The first write starts to catch interrupts, so that no temporary file is left behind. */
-export const filesOf = (deps: Pick<CommandLineDeps, 'interruptSignal'>): Files =>
-  nodeFiles(() => deps.interruptSignal());
 
 /** A file that the user names, and Zabsim writes. */
 export interface CreatedFile {
@@ -30,14 +33,14 @@ const BEGINNINGS: Readonly<
     begins: /^<\?xml [^>]*>\s*<testsuites name="zabsim">/,
   },
   shiviz: { otherwise: 'it is not a log for ShiViz', begins: /^\(\?<time>/ },
-  journal: { otherwise: 'it is not the journal of a campaign', begins: /^\{"kind":"(?:started|begun)",/ },
+  journal: { otherwise: 'it is not the journal of a campaign', begins: /^\{"kind":"started",/ },
   scenario: { otherwise: 'you may have edited it' },
   tape: { otherwise: 'it is not a tape of `zabsim serve`', begins: /^\{"zabsimTape":/ },
 };
 
 /** Throws UsageError if the path has a file that Zabsim must not overwrite, judging by how that file begins. */
-export function checkReplaceable(files: Files, { path, kind }: CreatedFile): void {
-  const beginning = writing(path, () => files.beginningOf(path));
+export function checkReplaceable({ path, kind }: CreatedFile): void {
+  const beginning = writing(path, () => beginningOf(path));
   const { otherwise, begins } = BEGINNINGS[kind];
   if (beginning !== '' && begins?.test(beginning) !== true)
     throw new UsageError(
@@ -46,10 +49,10 @@ export function checkReplaceable(files: Files, { path, kind }: CreatedFile): voi
 }
 
 /** Throws UsageError if two of the paths lead to the same file. */
-export function checkDistinct(files: Files, created: readonly CreatedFile[]): void {
+export function checkDistinct(created: readonly CreatedFile[]): void {
   const seen = new Map<string, CreatedFile>();
   for (const one of created) {
-    const path = files.canonicalPath(one.path);
+    const path = canonicalPath(one.path);
     const other = seen.get(path);
     if (other !== undefined) throw new UsageError(givenTwice(other, one));
     seen.set(path, one);
@@ -67,15 +70,15 @@ function givenTwice(first: CreatedFile, second: CreatedFile): string {
 }
 
 /** Opens a file that replaces an older one when it is closed. The path is checked at once. */
-export function createFile(files: Files, created: CreatedFile): OutputFile {
-  checkReplaceable(files, created);
-  return files.open(created.path, 'replace');
+export function createFile(created: CreatedFile): OutputFile {
+  checkReplaceable(created);
+  return new OutputFile(created.path);
 }
 
 /** Creates the folder of `--failures`, and throws UsageError if no file can be written in it. */
-export function checkFolder(files: Files, folder: string): void {
+export function checkFolder(folder: string): void {
   try {
-    files.open(join(folder, 'failure.yaml'), 'replace').discard();
+    checkWritable(join(folder, 'failure.yaml'));
   } catch (error) {
     if (!(error instanceof CannotWrite)) throw error;
     const { message } = new CannotWrite(`to ${folder}`, error.cause);
@@ -84,11 +87,11 @@ export function checkFolder(files: Files, folder: string): void {
 }
 
 /** Writes a scenario file. Throws UsageError if the path already has a file with other content. */
-export function saveScenario(files: Files, path: string, text: string): void {
+export function saveScenario(path: string, text: string): void {
   // `beginningOf` is empty for a device, which must not be read because that may never end.
-  if (writing(path, () => files.beginningOf(path)) !== '' && files.read(path) === text) return;
-  checkReplaceable(files, { path, kind: 'scenario' });
-  files.write(path, text);
+  if (writing(path, () => beginningOf(path)) !== '' && FILES.read(path) === text) return;
+  checkReplaceable({ path, kind: 'scenario' });
+  writeWhole(path, text);
 }
 
 /** Runs all steps even if some throw, so that one failed output does not stop the others. Rethrows the first error. */

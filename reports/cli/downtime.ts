@@ -13,7 +13,7 @@ import { reviewText } from '../text/check-text.ts';
 import { printable } from '../text/display-width.ts';
 import { describedPlan, type DowntimeTable, downtimeText, failureTitle } from '../text/downtime-text.ts';
 import { problemsText } from '../text/problem-text.ts';
-import { createFile, filesOf, saveScenario } from './created-files.ts';
+import { createFile, saveScenario } from './created-files.ts';
 import type { CommandLineDeps } from './deps.ts';
 import { ExitStatus } from './exit-status.ts';
 import { withProgress } from './progress.ts';
@@ -44,7 +44,7 @@ export async function showDowntime(
   options: DowntimeFlags,
 ): Promise<ExitStatus> {
   refuseCredentials(options);
-  checkPage(deps, options);
+  checkPage(options);
   return unlessInterrupted(deps, async () => {
     const loaded = await loadStarted(deps, file, options);
     const rows = await simulateRows(deps, loaded, options);
@@ -70,8 +70,8 @@ export function refuseCredentials({ credentials }: DowntimeFlags): void {
 }
 
 /** Throws if the page of `--report` cannot be written, so that the user learns of that before the runs. */
-export function checkPage(deps: CommandLineDeps, { report: path }: DowntimeFlags): void {
-  if (path !== undefined) createFile(filesOf(deps), { kind: 'html', path }).discard();
+export function checkPage({ report: path }: DowntimeFlags): void {
+  if (path !== undefined) createFile({ kind: 'html', path }).discard();
 }
 
 export async function loadStarted(
@@ -126,7 +126,7 @@ export async function reportTable(
   if (path === undefined) return status;
   const { downtimePage } = await import('./downtime-page.ts');
   const html = await downtimePage(deps, table, status === ExitStatus.FAILED);
-  const page = createFile(filesOf(deps), { kind: 'html', path });
+  const page = createFile({ kind: 'html', path });
   page.write(html);
   page.close();
   return status;
@@ -135,7 +135,7 @@ export async function reportTable(
 function saveScenarios(deps: CommandLineDeps, { setup, rows }: DowntimeTable, folder: string): void {
   for (const [index, row] of rows.entries()) {
     const path = joinPath(folder, `${index + 1}-${row.failure.id}.yaml`);
-    saveScenario(filesOf(deps), path, writeScenario(describedPlan(row, setup)));
+    saveScenario(path, writeScenario(describedPlan(row, setup)));
   }
   deps.stderr.write(`saved the scenario of each row in ${printable(folder)}\n`);
 }

@@ -1,8 +1,10 @@
 /** Makes the paths of a command mean the same in every shell. cmd.exe and PowerShell leave wildcards to the program. */
 import { existsSync } from 'node:fs';
+import { isAbsolute } from 'node:path';
 import type { Command } from 'commander';
+import { escapePath, globSync } from 'tinyglobby';
 import { UsageError } from '../../scenarios/io/errors.ts';
-import { DISK, localPath } from '../../scenarios/io/files.ts';
+import { localPath } from '../../scenarios/io/files.ts';
 
 /** The arguments and the options that name files to read. */
 const ARGUMENTS = new Set(['scenario', 'file', 'zoo.cfg']);
@@ -35,22 +37,13 @@ function pathsOf(word: string): readonly string[] {
   const path = localPath(word);
   if (existsSync(path)) return [path];
   if (!WILDCARD.test(word)) return [word];
-  const found = matches('', word.split(/[/\\]/));
+  // Only `*` and `?` are wildcards, as in cmd.exe.
+  const pattern = word.replaceAll('\\', '/').replace(/[^*?]+/g, (plain) => escapePath(plain));
+  const found = globSync(pattern, {
+    absolute: isAbsolute(word),
+    caseSensitiveMatch: process.platform !== 'win32',
+    onlyFiles: false,
+    expandDirectories: false,
+  }).sort();
   return found.length > 0 ? found : [word];
-}
-
-/** `folder` is empty, or ends with a slash. */
-function matches(folder: string, [part = '', ...below]: readonly string[]): readonly string[] {
-  const names = WILDCARD.test(part) ? DISK.list(folder || '.').filter(fits(part)) : [part];
-  const paths = names.toSorted().map((name) => folder + name);
-  return below.length > 0 ? paths.flatMap((path) => matches(`${path}/`, below)) : paths.filter(existsSync);
-}
-
-function fits(part: string): (name: string) => boolean {
-  const source = part
-    .replace(/[$()+.[\]^{|}]/g, '\\$&')
-    .replaceAll('?', '.')
-    .replace(/\*+/g, '.*');
-  const pattern = new RegExp(`^${source}$`, process.platform === 'win32' ? 'isu' : 'su');
-  return (name) => pattern.test(name) && (part.startsWith('.') || !name.startsWith('.'));
 }

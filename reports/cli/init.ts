@@ -2,10 +2,10 @@
 import { lstatSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathFrom, realFolder, shown, topOfCheckout, upwardsTo } from '../../scenarios/io/checkout.ts';
+import { FILES } from '../../scenarios/io/node-files.ts';
 import { writing } from '../../scenarios/io/whole-file.ts';
 import { printable } from '../text/display-width.ts';
 import { tableLines } from '../text/table.ts';
-import { filesOf } from './created-files.ts';
 import type { CommandLineDeps } from './deps.ts';
 import { ExitStatus } from './exit-status.ts';
 
@@ -51,11 +51,6 @@ it('lets one worker in at a time, whatever fails', { timeout: 120_000 }, async (
 
 /** The text of a file of the user's project, if it exists. */
 export type Read = (path: string) => string | undefined;
-
-export const readerOf =
-  (deps: CommandLineDeps): Read =>
-  (path) =>
-    filesOf(deps).read(path);
 
 /** npm and Corepack come with Node 24. pnpm and Corepack switch to the version in `packageManager`. */
 const MANAGERS = [
@@ -174,23 +169,18 @@ function nodeProject(folder: string, read: Read): Project {
 }
 
 /** Writes a file unless it exists, and returns its row of the report. */
-export function create(
-  deps: CommandLineDeps,
-  path: string,
-  text: string,
-  purpose: string,
-): readonly string[] {
+export function create(path: string, text: string, purpose: string): readonly string[] {
   // A symbolic link is kept like an existing file, even if its target is missing.
   if (writing(path, () => lstatSync(path, { throwIfNoEntry: false })) !== undefined)
     return ['kept', path, 'it exists already, and was not changed'];
-  filesOf(deps).write(path, text);
+  FILES.write(path, text);
   return ['wrote', path, purpose];
 }
 
 export type Paragraphs = readonly (readonly string[])[];
 
-export const initFiles = (deps: CommandLineDeps, { files, needs }: Project): Paragraphs => [
-  tableLines(files.map(([path, text, purpose]) => create(deps, path, text, purpose))),
+export const initFiles = ({ files, needs }: Project): Paragraphs => [
+  tableLines(files.map(([path, text, purpose]) => create(path, text, purpose))),
   needs,
 ];
 
@@ -201,4 +191,4 @@ export function printParagraphs({ stdout }: CommandLineDeps, paragraphs: Paragra
 }
 
 export const initProject = (deps: CommandLineDeps, folder: string): ExitStatus =>
-  printParagraphs(deps, initFiles(deps, nodeProject(folder, readerOf(deps))));
+  printParagraphs(deps, initFiles(nodeProject(folder, FILES.read)));

@@ -1,3 +1,4 @@
+/** Shows progress. The package log-update would hide the cursor, which stays hidden after a `kill -9`. */
 import { printable } from '../text/display-width.ts';
 import type { Terminal } from './deps.ts';
 import { withShortTokens } from '../../scenarios/explain/replay/token.ts';

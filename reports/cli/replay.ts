@@ -10,14 +10,13 @@ import {
 } from '../../scenarios/explain/replay/judge-replay.ts';
 import { DOUBT, STRICT } from '../../scenarios/explain/replay/recording.ts';
 import { namedPath } from '../../scenarios/format/library.ts';
-import { CUT_SHORT, isCutShort } from '../../scenarios/fuzz/campaign/failure-files.ts';
 import { UsageError } from '../../scenarios/io/errors.ts';
 import { withSlashes } from '../../scenarios/io/files.ts';
+import { CUT_SHORT, isCutShort } from '../../scenarios/stored/cut-short.ts';
 import { printable } from '../text/display-width.ts';
 import { cannotTellText, otherSeedsFinding, replayText } from '../text/replay-text.ts';
 import { campaignRunIn, repeatCommand } from '../text/reproduce.ts';
 import type { RunRecord } from '../text/run-record.ts';
-import { filesOf } from './created-files.ts';
 import type { CommandLineDeps } from './deps.ts';
 import { ExitStatus } from './exit-status.ts';
 import { loadSources } from './load.ts';
@@ -40,7 +39,7 @@ export async function replayScenario(
     throw new UsageError(
       `there is no file ${word}; the log has a command that needs none, below "To repeat this run"`,
     );
-  const isCut = existsSync(word) && isCutShort(filesOf(deps), word);
+  const isCut = existsSync(word) && isCutShort(word);
   if (isCut) deps.stderr.write(`warning: ${printable(word)} is not whole: ${CUT_SHORT}\n`);
   const source = defined((await loadSources(deps, [word], options))[0], 'the source of the plan');
   const { recorded } = source;

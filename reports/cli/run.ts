@@ -15,7 +15,6 @@ import { CannotWrite } from '../../scenarios/io/whole-file.ts';
 import { writeScenario } from '../../scenarios/format/scenario.ts';
 import { DefectFinder } from '../../scenarios/history/runs/defect-finder.ts';
 import { UsageError } from '../../scenarios/io/errors.ts';
-import type { Files } from '../../scenarios/io/node-files.ts';
 import { driveAsync } from '../../scenarios/io/drive-search.ts';
 import { explain } from '../../scenarios/explain/experiments/explain.ts';
 import { withChainsOfHarm } from '../../sim/run/explanations.ts';
@@ -24,14 +23,7 @@ import { type RunRequest, runToEnd, runWhatIf } from '../../scenarios/io/run-to-
 import type { Seeds } from '../../scenarios/io/seeds.ts';
 import type { RunsAhead } from '../../scenarios/fuzz/kinds/runs-ahead.ts';
 import type { PlanSource, SourceOptions } from '../../scenarios/load/sources.ts';
-import {
-  checkDistinct,
-  createFile,
-  type CreatedFile,
-  despiteErrors,
-  filesOf,
-  saveScenario,
-} from './created-files.ts';
+import { checkDistinct, createFile, type CreatedFile, despiteErrors, saveScenario } from './created-files.ts';
 import type { CommandLineDeps } from './deps.ts';
 import { ExitStatus } from './exit-status.ts';
 import { loadSources, scenariosIn } from './load.ts';
@@ -89,7 +81,7 @@ export async function runSources(
   const seedsOf = seedsFor(sources, options, deps);
   if (options.seeds === undefined)
     deps.stderr.write(campaignSeedNotes(sources, givenSeed(options, deps), options));
-  const reports = openReports(filesOf(deps), options);
+  const reports = openReports(options);
   for (const source of sources)
     if (options.save !== undefined) savePlan(deps, source, seedsOf(source).at(0), options.save);
   const progress = showProgress(deps);
@@ -166,13 +158,13 @@ function reporterFor(sources: readonly PlanSource[], { verbose, timeline, path }
 }
 
 /** Opens the report files. Call it before the runs, so that an unwritable path is reported at once. */
-export function openReports(files: Files, { report = [], junit, save }: RunOptions): readonly OpenReport[] {
+export function openReports({ report = [], junit, save }: RunOptions): readonly OpenReport[] {
   const reports = junit === undefined ? report : [...report, { format: 'junit' as const, file: junit }];
   const created = reports.map(({ format, file }): CreatedFile => ({ kind: format, path: file }));
-  checkDistinct(files, save === undefined ? created : [...created, { kind: 'scenario', path: save }]);
+  checkDistinct(save === undefined ? created : [...created, { kind: 'scenario', path: save }]);
   return reports.map(({ format, file }) => ({
     format,
-    file: createFile(files, { kind: format, path: file }),
+    file: createFile({ kind: format, path: file }),
   }));
 }
 
@@ -200,7 +192,7 @@ function savePlan(deps: CommandLineDeps, source: PlanSource, seed: string, path:
     ...source.planOf(seed).plan,
     recorded: recorded?.promise === undefined ? undefined : recorded,
   };
-  saveScenario(filesOf(deps), path, writeScenario(plan, header));
+  saveScenario(path, writeScenario(plan, header));
   deps.stderr.write(`saved as ${printable(path)}\n`);
 }
 

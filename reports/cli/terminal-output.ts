@@ -1,18 +1,30 @@
+import { WriteStream } from 'node:tty';
+import type { ColorSupportLevel } from 'chalk';
+import { FILES } from '../../scenarios/io/node-files.ts';
 import { annotations, jobSummary, type JobReport } from '../formats/github.ts';
-import { colourLevel, createPalette, detectedLevels, type TextStyle } from '../text/colours.ts';
+import { createPalette, type TextStyle } from '../text/colours.ts';
 import type { TableStyle } from '../text/table.ts';
 import { pathInCheckout, realFolder, topOfCheckout } from '../../scenarios/io/checkout.ts';
 import { CannotWrite } from '../../scenarios/io/whole-file.ts';
-import { filesOf } from './created-files.ts';
 import type { CommandLineDeps, Terminal } from './deps.ts';
 
 /** The width of text for a terminal that does not tell its own. */
 const DEFAULT_COLUMNS = 100;
 
+/** The levels of chalk, by the bits of a colour. */
+const LEVELS: Readonly<Record<number, ColorSupportLevel>> = { 4: 1, 8: 2, 24: 3 };
+
+/** Node reads FORCE_COLOR, NO_COLOR and the variables of terminals. A pipe gets colours only by force. */
+export function colourLevel(env: Terminal['env'], isTty: boolean): ColorSupportLevel {
+  const { FORCE_COLOR } = env;
+  if (FORCE_COLOR === undefined && !isTty) return 0;
+  return LEVELS[WriteStream.prototype.getColorDepth(FORCE_COLOR === undefined ? env : { FORCE_COLOR })] ?? 0;
+}
+
 /** The style of text on standard output. */
 export const textStyle = ({ stdout, env }: Terminal): TextStyle => ({
   columns: stdout.columns ?? DEFAULT_COLUMNS,
-  palette: createPalette(colourLevel(env, stdout.isTty, detectedLevels.stdout)),
+  palette: createPalette(colourLevel(env, stdout.isTty)),
 });
 
 /** The style of tables on standard output. If it is piped, no row is wrapped. */
@@ -38,7 +50,7 @@ export function writeForGithub(
   if (path === '') return;
   try {
     // Other commands of the same step write to this file too.
-    const file = filesOf(deps).open(path, 'append');
+    const file = FILES.open(path, 'append');
     file.write(jobSummary(report));
     file.close();
   } catch (error) {

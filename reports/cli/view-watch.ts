@@ -1,12 +1,12 @@
 /** `zabsim view FILE --watch`: serves the page on localhost, and notifies the page when the file has changed. */
 import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
-import { statSync } from 'node:fs';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { loadScenario, loadScenarioOn } from '../../scenarios/format/loader.ts';
 import { BadInput, UsageError } from '../../scenarios/io/errors.ts';
+import { statOf } from '../../scenarios/io/files.ts';
 import { pageWith } from '../formats/page-file.ts';
 import type { FileChange, RunRequest } from '../page/run-request.ts';
 import { printable } from '../text/display-width.ts';
@@ -83,12 +83,8 @@ function stampsOfInputs(
 
 /** A stamp is a text of a file's inode, size and times, which changes whenever the file does. */
 function stampOf(path: string): string {
-  try {
-    const { ino, size, ctimeMs, mtimeMs } = statSync(path);
-    return [ino, size, ctimeMs, mtimeMs].join();
-  } catch {
-    return 'missing';
-  }
+  const { ino, size, ctimeMs, mtimeMs } = statOf(path) ?? {};
+  return [ino, size, ctimeMs, mtimeMs].join();
 }
 
 /**

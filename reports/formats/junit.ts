@@ -1,3 +1,4 @@
+import { xmlOf } from '../../scenarios/io/xml.ts';
 import { absentServersText } from '../text/absent-servers-text.ts';
 import { splitBrainText } from '../text/split-brain-text.ts';
 import { type Finding, isFailure, subjectsOf, titleOf } from '../text/findings/finding.ts';
@@ -145,8 +146,6 @@ export type Problem =
 const HEAD = '<?xml version="1.0" encoding="UTF-8"?>\n<testsuites name="zabsim">\n';
 const TAIL = '</testsuites>\n';
 
-const suiteXml = (suite: Suite): string => `${suiteLines(suite).join('\n')}\n`;
-
 export const junitXml = (suites: readonly Suite[]): string => HEAD + suites.map(suiteXml).join('') + TAIL;
 
 const NO_RUN = 'the command was stopped before a run had ended, so nothing is proven';
@@ -187,55 +186,23 @@ export function junitReporter(write: Write): Reporter {
   };
 }
 
-function suiteLines({ name, seconds, properties, cases }: Suite): readonly string[] {
+function suiteXml({ name, seconds, properties = {}, cases }: Suite): string {
   const count = (kind: string): number => cases.filter(({ problem }) => problem?.kind === kind).length;
-  const head = attributes({
-    name,
-    tests: cases.length,
-    failures: count('failure'),
-    errors: count('error'),
-    skipped: count('skipped'),
-    time: seconds.toFixed(3),
+  const totals = { failures: count('failure'), errors: count('error'), skipped: count('skipped') };
+  const property = Object.entries(properties).map(([name, value]) => ({ $: { name, value } }));
+  return xmlOf({
+    testsuite: {
+      $: { name, tests: cases.length, ...totals, time: seconds.toFixed(3) },
+      ...(property.length > 0 && { properties: { property } }),
+      testcase: cases.map(caseElement),
+    },
   });
-  return [
-    `  <testsuite${head}>`,
-    ...(properties === undefined
-      ? []
-      : [
-          '    <properties>',
-          ...Object.entries(properties).map(
-            ([name, value]) => `      <property${attributes({ name, value })}/>`,
-          ),
-          '    </properties>',
-        ]),
-    ...cases.flatMap(caseLines),
-    '  </testsuite>',
-  ];
 }
 
-function caseLines({ className, name, problem, output }: TestCase): readonly string[] {
-  const head = `    <testcase${attributes({ classname: className, name, time: 0 })}`;
-  if (output !== undefined) return [`${head}><system-out>${escaped(output)}</system-out></testcase>`];
-  if (problem === undefined) return [`${head}/>`];
-  const { kind, message } = problem;
-  const start = `<${kind}${message === undefined ? '' : attributes({ message })}`;
-  if (kind === 'skipped') return [`${head}>${start}/></testcase>`];
-  return [`${head}>`, `      ${start}>${escaped(problem.text)}</${kind}>`, '    </testcase>'];
-}
-
-const attributes = (values: Readonly<Record<string, string | number>>): string =>
-  Object.entries(values)
-    .map(([name, value]) => ` ${name}="${escaped(String(value)).replaceAll('\n', '&#10;')}"`)
-    .join('');
-
-const ENTITIES: ReadonlyMap<string, string> = new Map([
-  ['&', '&amp;'],
-  ['<', '&lt;'],
-  ['>', '&gt;'],
-  ['"', '&quot;'],
-]);
-/** XML 1.0 cannot contain these characters, not even escaped. */
-const FORBIDDEN = /[\x00-\x08\x0b\x0c\x0e-\x1f\ufffe\uffff]/g;
-
-const escaped = (text: string): string =>
-  text.replace(FORBIDDEN, '\ufffd').replace(/[&<>"]/g, (character) => ENTITIES.get(character) ?? character);
+const caseElement = ({ className, name, problem, output }: TestCase): object => ({
+  $: { classname: className, name, time: 0 },
+  'system-out': output,
+  ...(problem && {
+    [problem.kind]: { $: { message: problem.message }, _: 'text' in problem ? problem.text : undefined },
+  }),
+});

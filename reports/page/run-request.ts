@@ -8,8 +8,8 @@ export interface RunRequest {
   readonly seed: string;
   /** The release that servers and clients run instead of the scenario's. */
   readonly release?: string;
-  /** The request is from a link of Zabsim 0.7.0 or older, in which a scenario without a release is `repaired`. */
-  readonly isOfOldLink?: true;
+  /** The release of a scenario that names none, if that is not the newest one. */
+  readonly defaultRelease?: string;
   /** The entries that the user has added to the timeline in the page: `{ at: 8s, crash: leader }`. */
   readonly faults: readonly string[];
   /** The run is judged as with `--strict`. */

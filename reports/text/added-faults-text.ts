@@ -1,7 +1,8 @@
 /** The parts of a campaign's report that exist only if the campaign adds faults to a user's scenario. */
 import { ADDED_KINDS } from '../../scenarios/fuzz/around-scenario/added-kinds.ts';
 import { expectationIn } from '../../scenarios/explain/replay/failures.ts';
-import type { CampaignReport, DefectExplanation } from '../../scenarios/fuzz/campaign/report.ts';
+import type { DefectExplanation } from '../../scenarios/stored/failures.ts';
+import type { CampaignReport } from '../../scenarios/stored/report.ts';
 import { harmIn, type PartOutcome } from '../../sim/trace/outcome.ts';
 import { seedOfRun } from '../../scenarios/fuzz/strategies.ts';
 import { PROMISES } from '../../sim/checkers/promise-names.ts';

@@ -1,4 +1,4 @@
-import { Chalk, supportsColor, supportsColorStderr, type ChalkInstance, type ColorSupportLevel } from 'chalk';
+import { Chalk, type ChalkInstance, type ColorSupportLevel } from 'chalk';
 import type { LaneState } from './timeline-rows.ts';
 
 /** The colours of reports. No information is in a colour alone: a mark or a word always says the same. */
@@ -22,25 +22,6 @@ export interface TextStyle {
   readonly verbose?: boolean;
   /** The report of a run has the whole timeline instead of the small picture. */
   readonly timeline?: boolean;
-}
-
-export type TerminalEnvironment = Readonly<Record<string, string | undefined>>;
-
-/** The colour level of the terminal, from 0 to 3, according to chalk. */
-export const detectedLevels = {
-  stdout: supportsColor === false ? 0 : supportsColor.level,
-  stderr: supportsColorStderr === false ? 0 : supportsColorStderr.level,
-} as const;
-
-/**
- * FORCE_COLOR takes precedence over NO_COLOR (no-color.org), and both over the terminal. Output to a pipe has
- * no colours by default. chalk does not know NO_COLOR, so the level is decided here.
- */
-export function colourLevel(env: TerminalEnvironment, isTty: boolean, detected: number): ColorSupportLevel {
-  const forced = forcedLevel(env.FORCE_COLOR);
-  if (forced !== undefined) return forced;
-  if (env.NO_COLOR !== undefined && env.NO_COLOR !== '') return 0;
-  return isTty ? asLevel(detected) : 0;
 }
 
 /**
@@ -80,17 +61,3 @@ const single =
     paint(text);
 
 export const PLAIN: Palette = createPalette(0);
-
-function forcedLevel(value: string | undefined): ColorSupportLevel | undefined {
-  if (value === undefined) return undefined;
-  if (value === '' || value === 'true') return 1;
-  if (value === 'false') return 0;
-  const level = Number.parseInt(value, 10);
-  return Number.isNaN(level) ? undefined : asLevel(level);
-}
-
-function asLevel(level: number): ColorSupportLevel {
-  if (level <= 0) return 0;
-  if (level === 1 || level === 2) return level;
-  return 3;
-}

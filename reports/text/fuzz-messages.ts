@@ -1,9 +1,9 @@
 /** The texts of a campaign besides its report: progress, notices, and the comment at the top of a saved run. */
 import type { FailureToSave, FileHeader } from '../../scenarios/fuzz/campaign/failure-files.ts';
 import type { CampaignNotice, CampaignProgress } from '../../scenarios/fuzz/campaign/options.ts';
-import type { DefectExplanation } from '../../scenarios/fuzz/campaign/report.ts';
 import { DEFAULT_STRATEGY } from '../../scenarios/fuzz/strategies.ts';
 import { BUILD_ID } from '../../scenarios/io/build-id.ts';
+import type { DefectExplanation } from '../../scenarios/stored/failures.ts';
 import { counted, duration, grouped, listed, sum } from '../../sim/kernel/numbers.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import { printable } from './display-width.ts';

@@ -1,6 +1,6 @@
 /** The report of a campaign in words: for the terminal, and in parts for JUnit and GitHub. */
-import type { Attribution } from '../../scenarios/fuzz/campaign/stored-fields.ts';
-import type { DefectExplanation, ReportedFailure } from '../../scenarios/fuzz/campaign/report.ts';
+import type { ReportedFailure } from '../../scenarios/fuzz/campaign/report.ts';
+import type { Attribution, DefectExplanation } from '../../scenarios/stored/failures.ts';
 import { coverageLabel } from './coverage-text.ts';
 import { campaignOutcome, countedOf, neverTestedIn } from '../../scenarios/fuzz/kinds/verdict.ts';
 import { counted, duration, grouped, listed } from '../../sim/kernel/numbers.ts';

@@ -1,5 +1,5 @@
-import { currentName, isRepaired } from '../../protocol/release/release.ts';
-import type { CampaignReport } from '../../scenarios/fuzz/campaign/report.ts';
+import { isRepaired, REPAIRED } from '../../protocol/release/release.ts';
+import type { CampaignReport } from '../../scenarios/stored/report.ts';
 import { counted, listed } from '../../sim/kernel/numbers.ts';
 import type { TextStyle } from './colours.ts';
 import { wrap } from './display-width.ts';
@@ -30,7 +30,7 @@ export function regressionNotes(report: CampaignReport): readonly RegressionNote
   const others = regressions.flatMap((one) => (one.state === 'otherRelease' ? [one.release] : []));
   if (others.length === 0) return texts;
   const releases = listed([...new Set(others)].sort().map(releaseText));
-  const text = `${counted(others.length, 'earlier failure')} of ${releases} ${others.length === 1 ? 'was' : 'were'} not run again, because this campaign tests ${releaseText(currentName(release))}`;
+  const text = `${counted(others.length, 'earlier failure')} of ${releases} ${others.length === 1 ? 'was' : 'were'} not run again, because this campaign tests ${releaseText(release ?? REPAIRED)}`;
   return [...texts, { outcome: 'leftOut', text }];
 }
 

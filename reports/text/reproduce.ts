@@ -1,6 +1,7 @@
 import { REPAIRED } from '../../protocol/release/release.ts';
 import { withoutSecrets } from '../../scenarios/format/zoo-cfg/secrets.ts';
-import type { FuzzedScenario, Target } from '../../scenarios/fuzz/campaign/stored-fields.ts';
+import type { Target } from '../../scenarios/fuzz/campaign/stored-fields.ts';
+import type { FuzzedScenario } from '../../scenarios/stored/tested.ts';
 import { type ClassOptions, classOptionsOf } from '../../sim/plan/java-clients.ts';
 import { DEFAULT_STRATEGY, type StrategyName } from '../../scenarios/fuzz/strategies.ts';
 import type { Shard } from '../../scenarios/fuzz/campaign/shard.ts';

@@ -1,4 +1,4 @@
-import type { RunInputs } from '../../scenarios/explain/replay/token.ts';
+import type { RunInputs } from '../../scenarios/stored/token.ts';
 import type { RecordedPlan, RunPlan } from '../../sim/plan/plan.ts';
 import type { RunResult } from '../../sim/trace/result.ts';
 import type { StoryStep } from '../../sim/trace/chain.ts';

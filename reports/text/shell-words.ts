@@ -2,6 +2,7 @@
  * Writes commands that mean the same in sh, PowerShell and cmd.exe, because a command from a report of CI is pasted on
  * another machine. These shells share only one kind of quotes, the double ones, and no escape within them. So a
  * command of Zabsim with a character that no quotes protect gets `--escaped`, and Zabsim itself reads `\u0024` as `$`.
+ * The package shell-quote writes only for sh.
  */
 
 /** PowerShell splits `a,b` and `-a.b`, and takes `@a` for a variable. */

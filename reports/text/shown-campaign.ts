@@ -1,7 +1,7 @@
 /** What an add-on puts into the text, the findings, the JSON, JUnit and the page of a campaign on its servers. */
-import type { DefectExplanation } from '../../scenarios/fuzz/campaign/report.ts';
 import type { Judged } from '../../scenarios/fuzz/campaign/judge.ts';
 import type { AddonRules, JudgedReport } from '../../scenarios/fuzz/kinds/verdict.ts';
+import type { DefectExplanation } from '../../scenarios/stored/failures.ts';
 import type { UncontrolledCall } from '../../sim/trace/java-evidence.ts';
 import type { TextStyle } from './colours.ts';
 

@@ -105,7 +105,7 @@ const idleRestarts = ({ faults }: RunResult, { timeline }: RunPlan): RunResult['
     return changes || leftRunning.length === struck.length;
   });
 
-/** Warns if a `restart` stops one process repeatedly. Earlier releases of Zabsim only started what was down. */
+/** Warns if a `restart` stops one process repeatedly, because most such entries are meant to start what is down. */
 function repeatedStopsText({ faults }: RunResult): string[] {
   const stops = new Set<string>();
   for (const { text, stopped = [] } of faults)

@@ -1,3 +1,4 @@
+/** Lays out tables. The package cli-table3 needs the widths of the columns, and finding them is all the work here. */
 import { sum } from '../../sim/kernel/numbers.ts';
 import type { Palette } from './colours.ts';
 import { displayWidth, pad, printable, wrap } from './display-width.ts';

@@ -7,6 +7,7 @@ import type { FieldKind } from '../../sim/trace/field-types.ts';
 import { clientParty, serverParty } from '../../sim/trace/party.ts';
 import type { TraceEventType } from '../../sim/trace/trace-events.ts';
 import { nearestWord } from '../../sim/kernel/nearest-word.ts';
+import { currentEvent } from '../stored/names.ts';
 import type { Context, Field, Fields } from './fields.ts';
 import { listOf, type Names, NO_SERVER } from './names.ts';
 import type { SourceLocation } from './source-location.ts';
@@ -19,17 +20,9 @@ const eventFields = z
 type Scalar = z.output<typeof scalar>;
 type WrittenFields = z.output<typeof eventFields>;
 
-/** Old names of events, which scenario files can still use. */
-const RENAMED_EVENTS: ReadonlyMap<string, string> = new Map([
-  ['calmBegan', 'settlingBegan'],
-  ['calmReached', 'settlingReached'],
-]);
-
-const typeOf = (word: string): string => RENAMED_EVENTS.get(word) ?? word;
-
 /** Reads `event:`. For an unknown name it reports a problem, and returns an arbitrary type so that reading goes on. */
 function readEventType(word: string, { location }: Context): TraceEventType {
-  const event = typeOf(word);
+  const event = currentEvent(word);
   if (isEventType(event)) return event;
   const known = eventTypes();
   location.problem(`there is no event \`${event}\``, listOf(known), nearestWord(event, known));
@@ -38,7 +31,7 @@ function readEventType(word: string, { location }: Context): TraceEventType {
 
 /** Reads the `with:` next to an `event:`. Servers are given by name or number. */
 function readEventFields(fields: WrittenFields, { written, names, location }: Context): FieldValues {
-  const event = typeOf(String(written.event));
+  const event = currentEvent(String(written.event));
   if (!isEventType(event)) return {};
   const kinds = fieldsOfEvent(event);
   const values = Object.entries(fields).map(([field, value]) => {
@@ -129,7 +122,7 @@ function readValue(kind: FieldKind, value: Scalar, names: Names, location: Sourc
   }
 }
 
-/** Reads a type, such as that of a packet. An unknown one is only a warning, because Zabsim 0.1.0 accepted it. */
+/** Reads a type, such as that of a packet. An unknown one is only a warning, because stored files have such types. */
 function readType(type: string, types: readonly string[], location: SourceLocation): string {
   if (!types.includes(type))
     location.warning(

@@ -77,24 +77,6 @@ export const readExpectations = (
     });
   });
 
-/**
- * Adds `heard: true` for files that are older than that key, so that only an expiry of which the client is told counts.
- * Such a file expects that the servers expire a session, and also that a client has no expiry in the same period. The
- * session must be that client's: there is no other client, or this one must get `Expired` afterwards.
- */
-export function withHeardExpiries(expectations: readonly Expectation[], clients: number): Expectation[] {
-  const required = expectations.filter((one) => 'min' in one).filter(({ min }) => min > 0);
-  const events = required.filter((one) => one.kind === 'event' && one.event === 'sessionExpired');
-  const news = required.filter((one) => one.kind === 'session').filter(({ state }) => state === 'Expired');
-  return expectations.map((one) => {
-    if (one.kind !== 'session' || one.state !== 'Expired') return one;
-    if (one.max > 0 || one.heard !== undefined || one.client === undefined) return one;
-    if (!events.some(({ fromMs, untilMs }) => fromMs >= one.fromMs && untilMs <= one.untilMs)) return one;
-    const isHeardLater = news.some(({ client, fromMs }) => client === one.client && fromMs >= one.untilMs);
-    return clients === 1 || isHeardLater ? { ...one, heard: true } : one;
-  });
-}
-
 function readExpectation(
   written: WrittenExpectation,
   names: Names,

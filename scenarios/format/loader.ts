@@ -2,6 +2,7 @@ import { nearestWord } from '../../sim/kernel/nearest-word.ts';
 import { versionIn } from '../../protocol/release/release.ts';
 import { counted } from '../../sim/kernel/numbers.ts';
 import { isHandWritten, type RunPlan } from '../../sim/plan/plan.ts';
+import { migrateScenario } from '../stored/scenario.ts';
 import { launchOf } from './ensemble.ts';
 import { warnOfUncountedLosses } from './uncounted-losses.ts';
 import { SourceLocation } from './source-location.ts';
@@ -63,23 +64,7 @@ export function loadScenario(nameOrPath: string, files: InputFiles): LoadResult 
     ]);
   const unsuitable = isZooCfg(path, file.text) ? whyJavaCannotRead(file) : undefined;
   if (unsuitable !== undefined) return refuse([toProblem({ file: path, line: 1, column: 1 }, ...unsuitable)]);
-  const loaded = loadText(path, file.text, files);
-  if (file.encoding !== 'Windows-1252') return loaded;
-  return { ...loaded, warnings: [guessedEncoding(path, file.text), ...(loaded.warnings ?? [])] };
-}
-
-/** Warns that the file was read as Windows-1252. That is a guess, so the warning shows the first non-ASCII word. */
-function guessedEncoding(file: string, text: string): Problem {
-  const offset = text.search(/[^\0-\x7f]/);
-  const above = text.slice(0, offset).split(/\r\n|\r|\n/);
-  const before = above.at(-1) ?? '';
-  const word =
-    (/\S*$/.exec(before.slice(-20))?.[0] ?? '') + (/^\S{0,20}/.exec(text.slice(offset))?.[0] ?? '');
-  return toProblem(
-    { file, line: above.length, column: before.length + 1 },
-    `the file is not in UTF-8 and was read as Windows-1252, which gives \`${word}\` here`,
-    'UTF-8, which editors offer when they save a file',
-  );
+  return loadText(path, file.text, files);
 }
 
 /** Loads a scenario with the ensemble of a zoo.cfg instead of its own: see `replaceEnsemble` for what this changes. */
@@ -207,7 +192,7 @@ function isZooCfg(path: string, text: string): boolean {
  */
 export function loadText(path: string, text: string, files: InputFiles = DISK): LoadResult {
   if (isTape(text)) return loadTape(path, text, (scenario) => loadText(path, scenario, files));
-  const source = YamlSource.parse(path, text);
+  const source = YamlSource.parse(path, text, { migrate: migrateScenario });
   if (!(source instanceof YamlSource)) return refuse(source);
   const written = validate(source, scenarioSchema, FEW_KEYS);
   const compile = (scenario: WrittenScenario, location: SourceLocation): RunPlan | undefined =>

@@ -1,23 +1,18 @@
 import { z } from 'zod';
-import {
-  currentName,
-  ISSUES,
-  newerReleaseText,
-  releaseNamed,
-  REPAIRED,
-} from '../../protocol/release/release.ts';
+import { ISSUES, newerReleaseText, releaseNamed } from '../../protocol/release/release.ts';
 import { nearestVersion, NEWEST } from '../../protocol/release/versions.ts';
 import { nearestWord } from '../../sim/kernel/nearest-word.ts';
+import { currentRelease } from '../stored/names.ts';
 import type { SourceLocation } from './source-location.ts';
 
 /** A version of ZooKeeper, or a list of issues whose defects alone are simulated. */
 export const release = z
   .string({ error: 'a version such as 3.4.13, or an issue such as ZOOKEEPER-1419' })
+  .overwrite(currentRelease)
   .superRefine((text, context) => {
     const found = releaseNamed(text);
     if ('unknown' in found) context.addIssue({ code: 'custom', message: expectedRelease(found.unknown) });
   })
-  .overwrite(currentName)
   .meta({ id: 'release' });
 
 /** Warns of a ZooKeeper release that is newer than Zabsim knows, because an older one is simulated in its place. */
@@ -37,23 +32,14 @@ export function expectedRelease(unknown: string): string {
 interface Written {
   readonly release?: string | undefined;
   readonly ensemble: { readonly release?: string | undefined };
-  readonly generated?: boolean | undefined;
-  readonly recorded?: unknown;
   readonly history?: { readonly issue: string } | undefined;
 }
 
 export const releaseNamedIn = ({ release, ensemble }: Written): string | undefined =>
   release ?? ensemble.release;
 
-/**
- * The release of a scenario that names none. Zabsim names the release in each file that it writes, but up to 0.7.0 it
- * left out that of the repaired model.
- */
-export function impliedRelease(
-  { generated, recorded, history }: Written,
-  deployed: string | undefined,
-): string {
-  if (generated === true || recorded !== undefined) return REPAIRED;
+/** The release of a scenario that names none. */
+export function impliedRelease({ history }: Written, deployed: string | undefined): string {
   const defect = history !== undefined && ISSUES.includes(history.issue) ? history.issue : undefined;
   return deployed ?? defect ?? NEWEST;
 }

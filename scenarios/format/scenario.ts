@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import type { EnsembleConfig } from '../../protocol/config.ts';
-import { currentName, ISSUES, versionIn } from '../../protocol/release/release.ts';
+import { ISSUES, versionIn, REPAIRED } from '../../protocol/release/release.ts';
 import { UNSIMULATED_DEFECTS } from '../../protocol/release/unsimulated-defects.ts';
 import { NEWEST, VERSIONS } from '../../protocol/release/versions.ts';
 import { EXPECTABLE_PROMISES } from '../../sim/checkers/promise-names.ts';
@@ -9,6 +9,8 @@ import { MAX_INSPECTIONS, type RunPlan, UNNAMED } from '../../sim/plan/plan.ts';
 import { partyNamesOf } from '../../sim/plan/text/names.ts';
 import { timeText } from '../../sim/kernel/quantities.ts';
 import { type Harm, HARMS } from '../../sim/catalogues/harm.ts';
+import { recordedRun } from '../stored/recorded.ts';
+import { withHeardExpiries } from '../stored/scenario.ts';
 import { parseTurn } from './tape/turn-lines.ts';
 import { tapeText } from './tape/tape-lines.ts';
 import { caption, captionLines, readCaptions } from './captions.ts';
@@ -22,17 +24,15 @@ import {
   readClients,
 } from './clients.ts';
 import { launchOf, readEnsemble, ensemble, ensembleLines } from './ensemble.ts';
-import { expectation, expectationLines, readExpectations, withHeardExpiries } from './expectations.ts';
+import { expectation, expectationLines, readExpectations } from './expectations.ts';
 import { block, item, type Lines, pair, pairs } from './lines.ts';
 import { listOf, Names } from './names.ts';
 import type { SourceLocation } from './source-location.ts';
 import { time, wholeMs } from './yaml/quantities.ts';
-import { recordedRun } from './recorded.ts';
 import { impliedRelease, release, releaseNamedIn, warnOfNewerRelease } from './release.ts';
 import { readZnodes, znodeLines, znodes } from './test-data.ts';
 import { readTimeline, timelineEntry, timelineLines } from './timeline.ts';
 import { readEnvironment, environmentKeys, environmentLines } from './environment.ts';
-import { impliedRoleInOn } from './emitters.ts';
 import { readRestartFiles } from './restart-files.ts';
 import type { NamedFiles } from './zoo-cfg-files.ts';
 import { codeTapeText, writtenCode } from './tape/code-tape.ts';
@@ -96,7 +96,6 @@ export const scenarioSchema = z
       .describe(
         'The time after `duration` in which a write must complete and all servers must become equal.',
       ),
-    calm: time.optional().describe('The old name of `settling`.'),
     gaps: z
       .literal('broken', { error: '`broken`' })
       .optional()
@@ -218,8 +217,6 @@ export function readScenario(
   const { name = UNNAMED, description = '', duration: durationMs, clients = {} } = written;
   if (durationMs === 0)
     file.at('duration').problem('the fault phase takes no time', 'a time above zero, such as 20s');
-  if (written.calm !== undefined && written.settling !== undefined)
-    file.at('calm').keyProblem('`calm` is the old name of `settling`', 'one of them');
   const release = releaseNamedIn(written);
   if (release !== (written.ensemble.release ?? release))
     file.at('ensemble', 'release').keyProblem('the top level has another `release`', 'one of them');
@@ -241,7 +238,7 @@ export function readScenario(
   const timeline = readTimeline(
     entries,
     names,
-    { ensemble, durationMs, ...environment, recorded: written.recorded, roleInOn: written.roleInOn },
+    { ensemble, durationMs, ...environment, roleInOn: written.roleInOn },
     file.at('timeline'),
   );
   const ownRelease = release ?? impliedRelease(written, probed.deployedRelease);
@@ -263,7 +260,7 @@ export function readScenario(
     endChecks: written.endChecks,
     places: written.places,
     timeline,
-    roleInOn: readRoleInOn(written, timeline),
+    roleInOn: written.roleInOn === 'first' ? 'first' : undefined,
     idleFaults: file.isGenerated ? written.idleFaults : 'reported',
     expectations: withHeardExpiries(
       readExpectations(written.expect ?? [], names, durationMs, file.at('expect')),
@@ -271,7 +268,7 @@ export function readScenario(
     ),
     captions: readCaptions(written.captions, names, durationMs, file.at('captions')),
     durationMs,
-    settlingMs: written.settling ?? written.calm ?? settlingOf({ ensemble, timeline }),
+    settlingMs: written.settling ?? settlingOf({ ensemble, timeline }),
     release: ownRelease,
     ownRelease,
     serverReleases: readServerReleases(written, ensemble),
@@ -282,14 +279,6 @@ export function readScenario(
     history: written.history,
     recorded: written.recorded,
   };
-}
-
-/** `any` is the default, so a plan does not have it. */
-function readRoleInOn(
-  { roleInOn, recorded }: WrittenScenario,
-  timeline: RunPlan['timeline'],
-): RunPlan['roleInOn'] {
-  return roleInOn === 'any' ? undefined : (roleInOn ?? impliedRoleInOn({ timeline, recorded }));
 }
 
 const USUAL_CLIENT_PORT = 2181;
@@ -375,7 +364,7 @@ function withoutCode(plan: RunPlan, header: string, layout: Layout): string {
     ...pairs({
       name,
       description: description === '' ? undefined : description,
-      release: currentName(plan.release),
+      release: plan.release ?? REPAIRED,
       gaps,
       steps,
       healthy,

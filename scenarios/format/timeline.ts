@@ -19,7 +19,7 @@ import { afterTheEnd } from './clients.ts';
 import { checkInterval, interval } from './distribution.ts';
 import { eventPattern } from './events.ts';
 import { ZOO_CFG_CHANGE } from '../../sim/catalogues/zoo-cfg-change.ts';
-import { type RoleMeaning, withAllEmitters } from './emitters.ts';
+import { type RoleInOn, withAllEmitters } from './emitters.ts';
 import { readFault } from './faults.ts';
 import { type Fields, keysOf, readFields } from './fields.ts';
 import { block, type Lines } from './lines.ts';
@@ -161,7 +161,7 @@ export type WrittenEntry = z.output<typeof timelineEntry>;
 export function readTimeline(
   written: readonly WrittenEntry[],
   names: Names,
-  plan: Pick<RunPlan, 'ensemble' | 'durationMs' | 'startLater'> & RoleMeaning,
+  plan: Pick<RunPlan, 'ensemble' | 'durationMs' | 'startLater'> & { readonly roleInOn?: RoleInOn },
   location: SourceLocation,
 ): TimelineEntry[] {
   const { ensemble, durationMs, startLater } = plan;
@@ -171,7 +171,7 @@ export function readTimeline(
     const start = readTrigger(entry, index === 0, durationMs, names, at);
     const fault = readFault(entry, names, at);
     const timing = { trigger: start, ending: readEnding(entry, fault, start, names, at) };
-    const { trigger, ending } = withAllEmitters(timing, plan, names, at);
+    const { trigger, ending } = withAllEmitters(timing, plan.roleInOn, at);
     return { trigger, fault, ending, text: faultText(fault, ending, names.nameOf), source: at.source };
   });
   checkNewZooCfgs({ timeline, ensemble }, names, location);

@@ -17,7 +17,7 @@ import { type Problem, toProblem } from '../io/problem.ts';
 import type { FileEnsemble } from './ensemble.ts';
 import { type Launch, parseMyid, parseZooCfg, type ZooCfgResult } from './zoo-cfg/zoo-cfg.ts';
 import { namesOfHost } from './names.ts';
-import { type JavaFile, whyJavaCannotRead } from './zoo-cfg/java-text.ts';
+import { type JavaFile, whyJavaCannotRead, javaTextOf } from './zoo-cfg/java-text.ts';
 import type { SourceLocation } from './source-location.ts';
 import { deploymentKind, type EnsembleReader, type Hosting } from './ensemble-reader.ts';
 
@@ -91,16 +91,13 @@ export function readZooCfg(path: string, named: NamedFiles, launch?: Launch): Re
     // The zoo.cfg has the path on the server. If no file is there, look for a copy in the folder of the zoo.cfg.
     return there.ok ? there : open(besideFile(path, dynamicFile.replace(/^.*[/\\]/, '')));
   };
-  const text = withMark(opened);
+  const { text, isLatin } = javaTextOf(opened);
   return {
     config: undefined,
     problems: [],
-    ...parseZooCfg(text, openDynamicFile, opened.file, launch, opened.encoding),
+    ...parseZooCfg(text, openDynamicFile, opened.file, launch, isLatin),
   };
 }
-
-/** Puts the byte order mark back, because ZooKeeper reads it as a part of the first line. */
-const withMark = ({ text, hasMark }: JavaFile): string => (hasMark === true ? `\ufeff${text}` : text);
 
 /** The result of reading all zoo.cfg files of an ensemble. `files` is missing if one file has a problem. */
 export type ReadFiles = Omit<ReadZooCfg, 'own'> & {
@@ -246,7 +243,7 @@ function checkMyid(
     return;
   }
   const result = parseMyid(
-    withMark(opened),
+    javaTextOf(opened).text,
     servers.map((server) => server.sid),
     file,
   );

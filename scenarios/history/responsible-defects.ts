@@ -1,5 +1,6 @@
 import { behaviourOf, type BehaviourName } from '../../protocol/release/behaviours.ts';
 import { behavioursOf, ISSUES, withoutDefects } from '../../protocol/release/release.ts';
+import { orElse } from '../../sim/kernel/errors.ts';
 import { knownRelease, releasesIn, unsimulatedDefectsOf } from '../../sim/plan/plan-release.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import { JudgedRun } from '../../sim/run/judged-run.ts';
@@ -81,11 +82,7 @@ export function responsibleFor(promise: string, plan: RunPlan, seed: string): Br
     const broken = new JudgedRun(of, seedFor(of, seed), { asked }).runUntilBroken(promise);
     return { promises: broken === undefined ? [] : [broken], asked };
   };
-  try {
-    return drive(explainBrokenPromises(plan, run(plan).promises), run)[0]?.brokenBy;
-  } catch {
-    return undefined;
-  }
+  return orElse(undefined, () => drive(explainBrokenPromises(plan, run(plan).promises), run)[0]?.brokenBy);
 }
 
 interface FinishedRun {

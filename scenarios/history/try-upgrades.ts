@@ -8,6 +8,7 @@ import {
   versionsWith,
 } from '../../protocol/release/release.ts';
 import { compareVersions, NEWEST } from '../../protocol/release/versions.ts';
+import { orElse } from '../../sim/kernel/errors.ts';
 import { knownRelease } from '../../sim/plan/plan-release.ts';
 import type { PlannedRun, RunPlan } from '../../sim/plan/plan.ts';
 import type { BrokenBy, TriedUpgrade } from '../../sim/trace/broken-by.ts';
@@ -66,13 +67,9 @@ export function defectsAndAdvice(
   const brokenBy = responsibleFor(name, plan, seed);
   if (brokenBy === undefined) return undefined;
   const explained = promises.map((one) => (one.name === name ? { ...one, brokenBy } : one));
-  const advised = drive(withAdvice({ plan, seed, promises: explained }), (run): UpgradeRun => {
-    try {
-      return runOf(run);
-    } catch {
-      return 'crashed';
-    }
-  });
+  const advised = drive(withAdvice({ plan, seed, promises: explained }), (run) =>
+    orElse<UpgradeRun>('crashed', () => runOf(run)),
+  );
   return advised.find((one) => one.name === name)?.brokenBy ?? brokenBy;
 }
 

@@ -17,3 +17,14 @@ export class BadInput extends Error {
     this.warnings = warnings;
   }
 }
+
+/** The scenario or the plan can't be read, or the release does not exist. */
+export class ScenarioError extends Error {
+  override readonly name = 'ScenarioError';
+  readonly problems: readonly Problem[];
+
+  constructor(message: string, problems: readonly Problem[] = []) {
+    super(message);
+    this.problems = problems;
+  }
+}

@@ -1,7 +1,11 @@
-/** A process that keeps writing a file says so in `FILE.lock`, which has its host and its pid. */
+/**
+ * A process that keeps writing a file says so in `FILE.lock`, which has its host and its pid. The package
+ * proper-lockfile stores no pid, so `--resume` would have to wait ten seconds for the lock of a killed campaign.
+ */
 import { readFileSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { hostname } from 'node:os';
-import { canonicalPath, codeOf, ifPossible, makeFolderOf, targetOf } from './whole-file.ts';
+import { ifPossible } from '../../sim/kernel/errors.ts';
+import { canonicalPath, codeOf, makeFolderOf, targetOf } from './whole-file.ts';
 
 /** A pid of another host or container cannot be looked up, so the owner touches its lock this often. */
 const TOUCH_MS = 2000;

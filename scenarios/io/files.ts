@@ -1,13 +1,23 @@
 import { constants } from 'node:buffer';
-import { closeSync, existsSync, fstatSync, openSync, readdirSync, readSync } from 'node:fs';
+import {
+  closeSync,
+  existsSync,
+  fstatSync,
+  openSync,
+  readdirSync,
+  readSync,
+  type Stats,
+  statSync,
+} from 'node:fs';
 import { dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { BEGINNING_BYTES, type DecodedText, decodeText } from './decode-text.ts';
+import { orElse } from '../../sim/kernel/errors.ts';
+import { decodeText } from './decode-text.ts';
 import { MAX_BYTES, tooLarge } from './text-file.ts';
 
-/** The text of a file, or why it is unreadable. Only a text from a disk has `encoding` and `hasMark`. */
+/** The text of a file, or why it is unreadable. Only a text from a disk has its `bytes`. */
 export type FileText =
-  | ({ readonly ok: true; readonly text: string } & Partial<DecodedText>)
+  | { readonly ok: true; readonly text: string; readonly bytes?: Uint8Array }
   | {
       readonly ok: false;
       readonly reason: string;
@@ -22,7 +32,7 @@ export interface FileReader {
    * unless `mayBeLarge` accepts its beginning.
    */
   read(path: string, mayBeLarge?: (beginning: string) => boolean): FileText;
-  /** The names of the files in a folder; none if there is no such folder. */
+  /** The names of the files in a folder, sorted; none if there is no such folder. */
   list(folder: string): readonly string[];
 }
 
@@ -34,13 +44,7 @@ export const DISK: FileReader = {
       return { ok: false, reason: reasonOf(error) };
     }
   },
-  list(folder) {
-    try {
-      return readdirSync(folder);
-    } catch {
-      return [];
-    }
-  },
+  list: (folder) => orElse([], () => readdirSync(folder).sort()),
 };
 
 /** The texts that pipes have delivered. The loader asks for a file more than once, but a pipe can be read only once. */
@@ -67,11 +71,18 @@ function readText(
   size: number | undefined,
   mayBeLarge: (beginning: string) => boolean,
 ): FileText {
-  const beginning = piecesOf(file, BEGINNING_BYTES);
-  const isLarge = mayBeLarge(decodeText(Buffer.concat(beginning)).text);
+  const beginning = nextBytes(file);
+  const isLarge = mayBeLarge(decodeText(beginning));
   const most = isLarge ? constants.MAX_STRING_LENGTH : MAX_BYTES;
-  const bytes = (size ?? 0) > most ? undefined : Buffer.concat([...beginning, ...piecesOf(file, most)]);
-  if (bytes !== undefined && bytes.length <= most) return { ok: true, ...decodeText(bytes) };
+  const pieces = [beginning];
+  while (
+    (size ?? 0) <= most &&
+    pieces.at(-1)?.length === PIECE_BYTES &&
+    (pieces.length - 1) * PIECE_BYTES <= most
+  )
+    pieces.push(nextBytes(file));
+  const bytes = Buffer.concat(pieces);
+  if (Math.max(size ?? 0, bytes.length) <= most) return { ok: true, text: decodeText(bytes), bytes };
   if (isLarge) return { ok: false, reason: 'the file is too large', expected: 'a tape of less than 512 MiB' };
   const [reason, expected] = tooLarge(size);
   return { ok: false, reason, expected };
@@ -79,17 +90,32 @@ function readText(
 
 const PIECE_BYTES = 65_536;
 
-/** Reads on until the file ends or `count` bytes are read. */
-function piecesOf(file: number, count: number): Buffer[] {
-  const pieces: Buffer[] = [];
-  const buffer = Buffer.allocUnsafe(PIECE_BYTES);
-  for (let left = count; left > 0;) {
-    const length = readSync(file, buffer, 0, Math.min(left, PIECE_BYTES), null);
-    if (length === 0) break;
-    pieces.push(Buffer.from(buffer.subarray(0, length)));
-    left -= length;
+/** Reads the next piece of a file, which is short only at the end. It loops because a pipe delivers smaller parts. */
+function nextBytes(file: number): Buffer {
+  const bytes = Buffer.allocUnsafe(PIECE_BYTES);
+  let length = 0;
+  for (let more = 1; more > 0 && length < PIECE_BYTES; length += more)
+    more = readSync(file, bytes, length, PIECE_BYTES - length, null);
+  return bytes.subarray(0, length);
+}
+
+/** The bytes of a file of any length. Throws the errors of the file system. */
+export function* piecesOf(path: string): Generator<Buffer, undefined> {
+  const file = openSync(path, 'r');
+  try {
+    for (let piece = nextBytes(file); piece.length > 0; piece = nextBytes(file)) yield piece;
+  } finally {
+    closeSync(file);
   }
-  return pieces;
+}
+
+/** Undefined if there is nothing at this path, or if it cannot be looked at. */
+export const statOf = (path: string): Stats | undefined => orElse(undefined, () => statSync(path));
+
+/** How a file begins. Empty if there is none, or if it is a pipe or a device, which cannot be read twice. */
+export function beginningOf(path: string): string {
+  const [first = Buffer.alloc(0)] = statOf(path)?.isFile() === true ? piecesOf(path) : [];
+  return decodeText(first);
 }
 
 const REASONS = new Map([

@@ -1,12 +1,9 @@
-/**
- * The one way in which Zabsim writes a file: all bytes go to a temporary file beside it, the draft, which is then
- * renamed ("published"). A reader finds the older file or the whole new one, whatever happens in between.
- */
-import { randomBytes } from 'node:crypto';
+/** Writes the files of users. A reader finds the older file or the whole new one, whatever happens in between. */
 import * as fs from 'node:fs';
-import { tmpdir } from 'node:os';
 import { basename, dirname, isAbsolute, join, resolve, sep } from 'node:path';
 import { getSystemErrorMap } from 'node:util';
+import writeFileAtomic from 'write-file-atomic';
+import { ifPossible, orElse } from '../../sim/kernel/errors.ts';
 import { reasonOf } from './files.ts';
 
 /** The file system has refused a file. The message names the file and the cause. */
@@ -43,59 +40,126 @@ export function writing<Result>(path: string, access: () => Result): Result {
   }
 }
 
-/** A file that is being written. Its methods throw CannotWrite, and do nothing after an error, `close` or `discard`. */
-export interface OutputFile {
-  /** Writes all of the text. If that fails, the draft is removed; a published file ends where it ended before. */
-  write(text: string | Uint8Array): void;
-  /** Puts the draft in its place and leaves it open, for a file that others may read while it grows. */
-  publish(): void;
-  /** Publishes the file and closes it. */
-  close(): void;
-  /** Closes the file without publishing it. Never throws. */
-  discard(): void;
-}
+/**
+ * No draft can take the place of a file that is mounted on its own, as Docker does it, whose folder is not the user's,
+ * or whose name leaves no room for the ending of a draft.
+ */
+const HAS_NO_DRAFT = [...FORBIDDEN, 'EBUSY', 'EXDEV', 'ENAMETOOLONG'];
 
 /** Creates or replaces a file, and creates its folder. Throws CannotWrite, and then leaves an older file as it was. */
-export function writeWhole(path: string, text: string | Uint8Array): void {
-  const file = openWhole(path);
-  file.write(text);
+export function writeWhole(path: string, data: string | Uint8Array): void {
+  const file = new OutputFile(path);
+  file.write(data);
   file.close();
 }
 
-/** Like `writeWhole`, in parts. Throws at once if the path cannot be written, so call it before a long run. */
-export const openWhole = (path: string): OutputFile =>
-  guarded(path, () => {
-    makeFolderOf(path);
-    const old = fs.statSync(path, { throwIfNoEntry: false });
-    const stream = old?.isFile() === true ? [1, 2].find((one) => isOpenAs(one, old)) : undefined;
-    // The file is the redirected stdout or stderr. A second descriptor would overwrite what the command prints.
-    if (stream !== undefined)
-      return { write: (text) => writeAll(stream, text), publish: nothing, close: nothing, discard: nothing };
-    const target = targetOf(path);
-    return target === undefined ? inPlace(fs.openSync(path, 'w')) : new Draft(target, old);
-  });
-
-/** Throws CannotWrite if `openWhole` would. A pipe is not opened, because closing it would end its reader. */
-export function checkWritable(path: string): void {
-  if (writing(path, () => fs.statSync(path, { throwIfNoEntry: false }))?.isFIFO() !== true)
-    openWhole(path).discard();
+function replace(target: string, bytes: Uint8Array): void {
+  try {
+    // The library's own write does not notice if a full disk takes only a part of the bytes.
+    writeFileAtomic.sync(target, '', { tmpfileCreated: (draft) => fs.writeFileSync(draft, bytes) });
+  } catch (error) {
+    if (!HAS_NO_DRAFT.includes(codeOf(error))) throw error;
+    fs.writeFileSync(target, bytes);
+  }
 }
 
-/** Opens a file to add to its end. Creates it and its folder if necessary. */
-export const openAtEnd = (path: string): OutputFile =>
-  guarded(path, () => {
+/** Creates the folder, and throws CannotWrite if the file could not be written. It opens nothing. */
+export function checkWritable(path: string): void {
+  writing(path, () => {
     makeFolderOf(path);
-    return inPlace(fs.openSync(path, 'a'));
+    const old = fs.statSync(path, { throwIfNoEntry: false });
+    if (old?.isDirectory() ?? /(^|[/\\])$/.test(path)) throw Object.assign(new Error(), { code: 'EISDIR' });
+    // A rename would replace even a write-protected file.
+    fs.accessSync(old === undefined ? dirname(targetOf(path) ?? path) : path, fs.constants.W_OK);
   });
+}
+
+/** A larger file is published before it is complete, so that the memory does not grow with it. */
+const MAX_KEPT_BYTES = 2 ** 24;
+
+/**
+ * A file that is written in parts. They are kept until the file is published, and then go straight to its end, as they
+ * always do for a pipe or a device. The methods throw CannotWrite, and do nothing after an error or the end.
+ */
+export class OutputFile {
+  readonly #path: string;
+  readonly #kept: Uint8Array[] = [];
+  #keptBytes = 0;
+  #descriptor: number | undefined;
+  #hasEnded = false;
+
+  /** Throws at once if the path cannot be written, so open a file before a long run. */
+  constructor(path: string, mode: 'replace' | 'append' = 'replace') {
+    this.#path = path;
+    checkWritable(path);
+    this.#attempt(() => {
+      this.#descriptor = redirectedTo(path);
+      if (mode === 'append' || targetOf(path) === undefined) this.#descriptor ??= fs.openSync(path, 'a');
+    });
+  }
+
+  /** If this fails, a published file ends where it ended before. */
+  write(data: string | Uint8Array): void {
+    const bytes = typeof data === 'string' ? Buffer.from(data) : data;
+    this.#attempt(() => {
+      if (this.#descriptor !== undefined) return addWhole(this.#descriptor, bytes);
+      this.#kept.push(bytes);
+      if ((this.#keptBytes += bytes.length) > MAX_KEPT_BYTES) this.publish();
+    });
+  }
+
+  /** Replaces the older file now, for a file that others may read while it grows. */
+  publish(): void {
+    this.#attempt(() => {
+      if (this.#descriptor !== undefined) return;
+      replace(targetOf(this.#path) ?? this.#path, Buffer.concat(this.#kept.splice(0)));
+      this.#descriptor = fs.openSync(this.#path, 'a');
+    });
+  }
+
+  /** Publishes the file and closes it. */
+  close(): void {
+    this.publish();
+    this.#attempt(() => this.#end());
+  }
+
+  /** Drops what is not published, and deletes a file that was published only for its size. Never throws. */
+  discard(): void {
+    if (this.#hasEnded) return;
+    ifPossible(() => this.#end());
+    if (this.#descriptor !== undefined && this.#keptBytes > MAX_KEPT_BYTES)
+      ifPossible(() => fs.rmSync(canonicalPath(this.#path)));
+  }
+
+  #end(): void {
+    this.#hasEnded = true;
+    if (this.#descriptor !== undefined && !STREAMS.includes(this.#descriptor)) fs.closeSync(this.#descriptor);
+  }
+
+  #attempt(step: () => void): void {
+    try {
+      if (!this.#hasEnded) writing(this.#path, step);
+    } catch (error) {
+      this.discard();
+      throw error;
+    }
+  }
+}
+
+/** The descriptors of standard output and standard error. */
+const STREAMS = [1, 2];
+
+/** The stream that is redirected to this file, if any. A second descriptor would overwrite what the command prints. */
+function redirectedTo(path: string): number | undefined {
+  const file = fs.statSync(path, { throwIfNoEntry: false });
+  const isOpenAs = ({ dev, ino }: fs.Stats): boolean => dev === file?.dev && ino === file.ino;
+  return file?.isFile() === true ? STREAMS.find((stream) => isOpenAs(fs.fstatSync(stream))) : undefined;
+}
 
 /** A path that is the same for all paths that lead to the same file, whether that file exists or not. */
 export function canonicalPath(path: string): string {
-  try {
-    const target = targetOf(path);
-    return target === undefined ? resolve(path) : realPathOf(target);
-  } catch {
-    return resolve(path);
-  }
+  const target = orElse(undefined, () => targetOf(path));
+  return target === undefined ? resolve(path) : realPathOf(target);
 }
 
 /** Writes all bytes, or throws. `writeSync` alone reports a full disk only by returning a smaller number. */
@@ -105,141 +169,12 @@ export function writeAll(descriptor: number, text: string | Uint8Array): void {
 }
 
 /** Adds the whole text to the end of a file, or nothing of it. */
-function addWhole(descriptor: number, text: string | Uint8Array): void {
+function addWhole(descriptor: number, text: Uint8Array): void {
   const { size } = fs.fstatSync(descriptor);
   try {
     writeAll(descriptor, text);
   } catch (error) {
     ifPossible(() => fs.ftruncateSync(descriptor, size));
-    throw error;
-  }
-}
-
-function guarded(path: string, open: () => OutputFile): OutputFile {
-  let file: OutputFile | undefined = writing(path, open);
-  const discard = (): void => {
-    ifPossible(() => file?.discard());
-    file = undefined;
-  };
-  const attempt = (step: () => void): void => {
-    try {
-      writing(path, step);
-    } catch (error) {
-      discard();
-      throw error;
-    }
-  };
-  return {
-    write: (text) => attempt(() => file?.write(text)),
-    publish: () => attempt(() => file?.publish()),
-    close() {
-      attempt(() => file?.publish());
-      const closed = file;
-      file = undefined;
-      writing(path, () => closed?.close());
-    },
-    discard,
-  };
-}
-
-const nothing = (): void => undefined;
-
-const inPlace = (descriptor: number): OutputFile => ({
-  write: (text) => addWhole(descriptor, text),
-  publish: nothing,
-  close: () => fs.closeSync(descriptor),
-  discard: () => fs.closeSync(descriptor),
-});
-
-/**
- * A rename fails with these codes if the file is mounted on its own, as Docker does it, or if its folder is not the
- * user's.
- */
-const CANNOT_RENAME = [...FORBIDDEN, 'EBUSY', 'EXDEV'];
-
-class Draft implements OutputFile {
-  readonly #target: string;
-  readonly #old: fs.Stats | undefined;
-  readonly #path: string;
-  /** Undefined until there is something to write, so that a process that is killed before that leaves no draft. */
-  #descriptor: number | undefined;
-  #isPublished = false;
-
-  constructor(target: string, old: fs.Stats | undefined) {
-    this.#target = target;
-    this.#old = old;
-    // Checks the permission, because a rename would replace even a write-protected file.
-    if (old !== undefined) fs.accessSync(target, fs.constants.W_OK);
-    try {
-      this.#path = freePathIn(dirname(target));
-    } catch (error) {
-      if (old === undefined || !FORBIDDEN.includes(codeOf(error))) throw error;
-      this.#path = freePathIn(tmpdir());
-    }
-  }
-
-  write(text: string | Uint8Array): void {
-    addWhole(this.#opened(), text);
-  }
-
-  publish(): void {
-    if (this.#isPublished) return;
-    const draft = this.#opened();
-    // NFS and quotas may report a full disk only now.
-    fs.fsyncSync(draft);
-    try {
-      fs.renameSync(this.#path, this.#target);
-    } catch (error) {
-      if (this.#old === undefined || !CANNOT_RENAME.includes(codeOf(error))) throw error;
-      this.#descriptor = copyOver(draft, this.#target);
-      fs.closeSync(draft);
-      fs.rmSync(this.#path);
-    }
-    this.#isPublished = true;
-  }
-
-  close(): void {
-    if (this.#descriptor !== undefined) fs.closeSync(this.#descriptor);
-  }
-
-  discard(): void {
-    ifPossible(() => this.close());
-    fs.rmSync(this.#path, { force: true });
-  }
-
-  #opened(): number {
-    if (this.#descriptor !== undefined) return this.#descriptor;
-    const old = this.#old;
-    const descriptor = fs.openSync(this.#path, 'wx+', old === undefined ? 0o666 : 0o600);
-    if (old !== undefined) {
-      ifPossible(() => fs.fchownSync(descriptor, old.uid, old.gid));
-      ifPossible(() => fs.fchmodSync(descriptor, old.mode & 0o777));
-    }
-    return (this.#descriptor = descriptor);
-  }
-}
-
-/** A path for a draft. Throws if no file can be created in the folder. */
-function freePathIn(folder: string): string {
-  const path = inFolder(folder, `.zabsim-${randomBytes(6).toString('hex')}.tmp`);
-  fs.closeSync(fs.openSync(path, 'wx'));
-  fs.rmSync(path);
-  return path;
-}
-
-const COPIED_AT_ONCE = 2 ** 20;
-
-/** Overwrites a file that a rename cannot replace, and returns its open descriptor. A failure leaves it empty. */
-function copyOver(draft: number, target: string): number {
-  const descriptor = fs.openSync(target, 'w');
-  const bytes = Buffer.allocUnsafe(COPIED_AT_ONCE);
-  try {
-    for (let at = 0, count; (count = fs.readSync(draft, bytes, 0, bytes.length, at)) > 0; at += count)
-      writeAll(descriptor, bytes.subarray(0, count));
-    return descriptor;
-  } catch (error) {
-    ifPossible(() => fs.ftruncateSync(descriptor));
-    fs.closeSync(descriptor);
     throw error;
   }
 }
@@ -254,15 +189,13 @@ const DESCRIPTORS = /^\/(?:dev|proc\/.+)\/fd$/;
 export function targetOf(path: string): string | undefined {
   // This throws if the links form a loop.
   const old = fs.statSync(path, { throwIfNoEntry: false });
-  if (old?.isFile() === false || path === '' || path.endsWith('/') || path.endsWith(sep)) return undefined;
+  if (old?.isFile() === false) return undefined;
   if (DESCRIPTORS.test(realPathOf(dirname(path)))) return undefined;
   if (fs.lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink() !== true) return path;
   const link = fs.readlinkSync(path);
-  return targetOf(isAbsolute(link) ? link : inFolder(dirname(path), link));
+  // `join` would remove `link/..`, which is wrong if `link` is a symbolic link.
+  return targetOf(isAbsolute(link) ? link : dirname(path) + sep + link);
 }
-
-/** Joins without normalizing. `join` would remove `link/..`, which is wrong if `link` is a symbolic link. */
-const inFolder = (folder: string, name: string): string => folder + sep + name;
 
 /** The absolute path without links, as far as it exists. */
 function realPathOf(path: string): string {
@@ -284,19 +217,5 @@ export function makeFolderOf(path: string): void {
   } catch (error) {
     // Another process may have been quicker.
     if (codeOf(error) !== 'EEXIST') throw error;
-  }
-}
-
-function isOpenAs(descriptor: number, { dev, ino }: fs.Stats): boolean {
-  const open = fs.fstatSync(descriptor);
-  return open.isFile() && open.dev === dev && open.ino === ino;
-}
-
-/** Runs a step and ignores its error, which would not matter to the user or would hide an earlier error. */
-export function ifPossible(step: () => void): void {
-  try {
-    step();
-  } catch {
-    // The caller goes on without this step.
   }
 }

@@ -1,8 +1,8 @@
 /** Finds the scenarios in the folders that `run` and `check` are given. */
-import { readdirSync, statSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { namedPath } from '../format/library.ts';
 import { UsageError } from '../io/errors.ts';
-import { DISK, joinPath } from '../io/files.ts';
+import { DISK, joinPath, statOf } from '../io/files.ts';
 import { reading } from '../io/node-files.ts';
 
 interface NamedScenarios {
@@ -21,7 +21,7 @@ export function withFoldersOpened(
 ): NamedScenarios {
   const skipped: string[] = [];
   const scenarios = names.flatMap((name) => {
-    if (namedPath(name) !== undefined || !isFolder(name)) return name;
+    if (namedPath(name) !== undefined || statOf(name)?.isDirectory() !== true) return name;
     const found: string[] = [];
     const files = yamlFilesIn(name);
     const counts = files.every(isOtherYaml) ? countsToo : (file: string) => !isOtherYaml(file);
@@ -33,15 +33,10 @@ export function withFoldersOpened(
   return { scenarios, skipped };
 }
 
-function isFolder(path: string): boolean {
-  try {
-    return statSync(path).isDirectory();
-  } catch {
-    return false;
-  }
-}
-
-/** Leaves out hidden names and node_modules. It follows no link to a folder, because links can form a circle. */
+/**
+ * Leaves out hidden names and node_modules. It follows no link to a folder, because links can form a circle. A search
+ * by glob would skip a folder that cannot be read, and the job would pass without its scenarios.
+ */
 const yamlFilesIn = (folder: string): readonly string[] =>
   reading(folder, () => readdirSync(folder, { withFileTypes: true }))
     .filter(({ name }) => !name.startsWith('.') && name !== 'node_modules')

@@ -1,17 +1,17 @@
 /** Loads the plans that a command names. */
-import { currentName, REPAIRED } from '../../protocol/release/release.ts';
+import { REPAIRED } from '../../protocol/release/release.ts';
 import { refusalOfCalls } from '../../sim/plan/fault-plan.ts';
 import type { JavaClients } from '../../sim/plan/java-clients.ts';
 import type { RecordedPlan, RunPlan } from '../../sim/plan/plan.ts';
 import { generatedInputs, scenarioHash, withAddedEntries } from '../explain/replay/token-plan.ts';
 import { repeatsCode } from '../explain/replay/other-seeds.ts';
-import type { RunInputs, Token } from '../explain/replay/token.ts';
 import { existingRelease } from '../format/existing-release.ts';
 import { isOwnScenario, loadScenario, loadScenarioOn, type LoadResult } from '../format/loader.ts';
 import { drawSwarm } from '../fuzz/swarm.ts';
 import { BadInput, UsageError } from '../io/errors.ts';
 import { withSlashes } from '../io/files.ts';
 import type { Problem } from '../io/problem.ts';
+import type { RunInputs, Token } from '../stored/token.ts';
 import { loadOfToken, stretchOf, tokenIn } from './tokens.ts';
 import { stretchFactor } from '../format/other-ensemble/replace-ensemble.ts';
 import type { InputFiles } from '../format/ensemble-reader.ts';
@@ -186,6 +186,6 @@ const withRelease = (source: PlanSource, release: string): PlanSource => ({
   ...source,
   planOf(seed) {
     const drawn = source.planOf(seed);
-    return { ...drawn, plan: { ...drawn.plan, release: currentName(release) } };
+    return { ...drawn, plan: { ...drawn.plan, release: release ?? REPAIRED } };
   },
 });

@@ -1,17 +1,12 @@
 /** Loads the plan of a token (the word with which a log names a failed run) that was given in place of a scenario. */
 import { existsSync } from 'node:fs';
-import {
-  generatedPlan,
-  IN_TOKEN,
-  onRecordedRelease,
-  readToken,
-  savedRunOf,
-} from '../explain/replay/token-plan.ts';
-import { isToken, type Token } from '../explain/replay/token.ts';
+import { generatedPlan, IN_TOKEN, savedRunOf } from '../explain/replay/token-plan.ts';
+import { isToken } from '../explain/replay/token.ts';
 import { namedPath } from '../format/library.ts';
 import { type LoadResult, loadScenario, onEnsembleOf } from '../format/loader.ts';
 import { UsageError } from '../io/errors.ts';
 import type { InputFiles } from '../format/ensemble-reader.ts';
+import { type Token, onRecordedRelease, readToken } from '../stored/token.ts';
 
 /** Reads a word as a token. Undefined if it is no token, or if a file has that name. */
 export function tokenIn(word: string): Token | undefined {

@@ -1,3 +1,5 @@
+import leven from 'leven';
+
 const LONGEST_WORD = 300;
 
 /**
@@ -14,7 +16,7 @@ export function nearestWord(word: string, candidates: Iterable<string>): string 
     // An issue with another number is another issue, so it is never suggested.
     const issue = /(?:ZOOKEEPER|ZABSIM)-(\d+)/i.exec(candidate)?.[1];
     if (issue !== undefined && !word.split(/\D+/).includes(issue)) continue;
-    const distance = editDistance(word.toLowerCase(), candidate.toLowerCase());
+    const distance = leven(word.toLowerCase(), candidate.toLowerCase());
     if (distance >= bestDistance) continue;
     best = candidate;
     bestDistance = distance;
@@ -29,18 +31,4 @@ export function refuseUnknownOptions(receiver: string, options: object, known: r
   const meant = nearestWord(key, known);
   const hint = meant === undefined ? `expected ${known.join(', ')}` : `did you mean \`${meant}\`?`;
   throw new TypeError(`${receiver} has no option \`${key}\`; ${hint}`);
-}
-
-/** The least number of insertions, deletions and replacements that turn `a` into `b`. */
-export function editDistance(a: string, b: string): number {
-  let previous = Array.from({ length: b.length + 1 }, (_, j) => j);
-  for (let i = 0; i < a.length; i++) {
-    const row = [i + 1];
-    for (let j = 0; j < b.length; j++) {
-      const replaced = (previous[j] ?? 0) + (a[i] === b[j] ? 0 : 1);
-      row.push(Math.min(replaced, (previous[j + 1] ?? 0) + 1, (row[j] ?? 0) + 1));
-    }
-    previous = row;
-  }
-  return previous[b.length] ?? 0;
 }

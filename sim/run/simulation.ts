@@ -1,4 +1,4 @@
-import { currentName } from '../../protocol/release/release.ts';
+import { REPAIRED } from '../../protocol/release/release.ts';
 import { idleFaults } from '../faults/idle-faults.ts';
 import { defined } from '../../protocol/assert.ts';
 import { fromMs, toMs, type Micros } from '../kernel/time.ts';
@@ -298,7 +298,7 @@ export class Simulation {
       scenario: this.#plan.name,
       seed: this.#seed,
       version: VERSION,
-      release: currentName(release),
+      release: release ?? REPAIRED,
       ...(ownRelease !== undefined && { ownRelease }),
       ...(config !== undefined && { config }),
       verdict: promises.some(failsItsRun) ? 'broken' : isMet ? 'kept' : 'failed',

@@ -5,7 +5,8 @@ import { traceText } from '../../reports/formats/trace/trace-formats.ts';
 import { RunRecorder } from '../../reports/page/engine/run-recorder.ts';
 import { MESSAGE_KINDS } from '../../reports/page/model/message-kinds.ts';
 import { javaCautions } from '../../reports/text/findings/cautions.ts';
-import { joinTested, type Tested } from '../../scenarios/fuzz/campaign/tested.ts';
+import { joinTested } from '../../scenarios/fuzz/campaign/tested.ts';
+import type { Tested } from '../../scenarios/stored/tested.ts';
 import { runSimulation } from '../../sim/run/simulation.ts';
 import { call, connect, LISTEN, runPrograms, send } from '../support/stream-programs.ts';
 

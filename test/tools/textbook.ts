@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import type { CampaignReport } from '../../scenarios/fuzz/campaign/report.ts';
+import type { CampaignReport } from '../../scenarios/stored/report.ts';
 import { CURATOR } from '../addons/java/clients/class-paths.ts';
 import { compile } from '../addons/java/clients/recipes/variants.ts';
 import { print } from './print.ts';

@@ -14,7 +14,7 @@ import { parseArgs } from 'node:util';
 import type * as Properties from '../../reports/api/fast-check.ts';
 import type * as Api from '../../reports/api/index.ts';
 import { struckIn } from '../../scenarios/fuzz/added-faults/struck.ts';
-import type { CampaignReport } from '../../scenarios/fuzz/campaign/report.ts';
+import type { CampaignReport } from '../../scenarios/stored/report.ts';
 import { sum } from '../../sim/kernel/numbers.ts';
 import { rowPrinter } from './print.ts';
 

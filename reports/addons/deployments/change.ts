@@ -22,7 +22,7 @@ import { reviewText } from '../../text/check-text.ts';
 import { printable } from '../../text/display-width.ts';
 import { problemsText } from '../../text/problem-text.ts';
 import { repeatCommand } from '../../text/reproduce.ts';
-import { filesOf, saveScenario } from '../../cli/created-files.ts';
+import { saveScenario } from '../../cli/created-files.ts';
 import type { CommandLineDeps } from '../../cli/deps.ts';
 import { ExitStatus } from '../../cli/exit-status.ts';
 import { withProgress } from '../../cli/progress.ts';
@@ -129,11 +129,7 @@ function saveWorstRun(deps: CommandLineDeps, tried: Tried, path: string, options
   const worst = worstOf(real.some(({ troubles }) => troubles.length > 0) ? real : runs);
   if (worst === undefined) return deps.stderr.write('nothing was run, so no scenario is saved\n');
   const description = `From \`zabsim downtime --to\`: ${PROCEDURE_WORDS[procedure.id]}. Faults before ${duration(worst.fromMs)} only choose the leader.`;
-  saveScenario(
-    filesOf(deps),
-    path,
-    writeScenario({ ...withOperatorClosing(fixedPlan(worst), worst.result), description }),
-  );
+  saveScenario(path, writeScenario({ ...withOperatorClosing(fixedPlan(worst), worst.result), description }));
   const run = { scenario: path, seed: worst.seed, real: worst.plan.real && options };
   deps.stderr.write(`saved: ${repeatCommand('run', run)}\n`);
 }

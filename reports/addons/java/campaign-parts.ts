@@ -8,7 +8,7 @@ import {
   type RealReport,
   releasesOf,
 } from '../../../scenarios/addons/java/servers/summary.ts';
-import type { CampaignReport } from '../../../scenarios/fuzz/campaign/report.ts';
+import type { CampaignReport } from '../../../scenarios/stored/report.ts';
 import type { FuzzJson } from '../../formats/fuzz-formats.ts';
 import type { AddonParts, ShownCampaign } from '../../text/shown-campaign.ts';
 import { behaviourLines, behaviourTexts, behaviourWarnings } from './text/behaviour-text.ts';

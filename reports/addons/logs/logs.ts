@@ -20,7 +20,6 @@ import type { Repetition } from '../../../scenarios/addons/logs/repeat/repetitio
 import { checkedWhatIf } from '../../../scenarios/addons/logs/repeat/what-if.ts';
 import { traceOf } from '../../../scenarios/addons/logs/trace/trace.ts';
 import { UsageError } from '../../../scenarios/io/errors.ts';
-import type { Files } from '../../../scenarios/io/node-files.ts';
 import { checkWritable } from '../../../scenarios/io/whole-file.ts';
 import { incidentJson, jsonLine, jsonWithoutLogs, repetitionJson } from './logs-json.ts';
 import { pageOf } from './logs-page.ts';
@@ -36,13 +35,7 @@ import { answerLines } from './text/text.ts';
 import { timelineOf } from './text/timeline.ts';
 import { timeText } from './text/times.ts';
 import { timelineLines } from '../../text/timeline-text.ts';
-import {
-  checkDistinct,
-  checkReplaceable,
-  createFile,
-  filesOf,
-  saveScenario,
-} from '../../cli/created-files.ts';
+import { checkDistinct, checkReplaceable, createFile, saveScenario } from '../../cli/created-files.ts';
 import type { CommandLineDeps } from '../../cli/deps.ts';
 import { ExitStatus } from '../../cli/exit-status.ts';
 import { showProgress, withProgress } from '../../cli/progress.ts';
@@ -77,7 +70,7 @@ async function explain(
   paths: readonly string[],
   options: LogsOptions,
 ): Promise<ExitStatus> {
-  checkOptions(filesOf(deps), options);
+  checkOptions(options);
   if (paths.length === 0 && process.stdin.isTTY)
     throw new UsageError(
       'give the logs of the servers, or their folder: zabsim logs zk1.log zk2.log zk3.log',
@@ -171,15 +164,15 @@ const wantsRepetition = ({ save, whatIf, seeds }: RepetitionOptions): boolean =>
   (save ?? whatIf ?? seeds) !== undefined;
 
 /** Options are checked before the logs are read, because reading can take a minute. */
-function checkOptions(files: Files, { release, report, save, whatIf = [] }: LogsOptions): void {
+function checkOptions({ release, report, save, whatIf = [] }: LogsOptions): void {
   if (release !== undefined && !/^3\.\d{1,2}\.\d{1,2}$/.test(release))
     throw new UsageError('--release: expected the version that the servers ran, such as 3.8.4');
   for (const change of whatIf) checkedWhatIf(change);
   if (save !== undefined) checkWritable(save);
   if (report === undefined) return;
   const page = { kind: 'html', path: report } as const;
-  if (save !== undefined) checkDistinct(files, [page, { kind: 'scenario', path: save }]);
-  checkReplaceable(files, page);
+  if (save !== undefined) checkDistinct([page, { kind: 'scenario', path: save }]);
+  checkReplaceable(page);
   checkWritable(report);
 }
 
@@ -227,7 +220,7 @@ function repeat(
     repeatIncident(real, options, {
       signal: deps.interruptSignal(),
       onProgress: (state) => progress.update(() => repetitionProgressText(state)),
-      ...(save !== undefined && { onScenario: (text: string) => saveScenario(filesOf(deps), save, text) }),
+      ...(save !== undefined && { onScenario: (text: string) => saveScenario(save, text) }),
     }),
   );
 }
@@ -238,7 +231,7 @@ async function saveSession(
   path: string,
   { columns }: TextStyle,
 ): Promise<Part | undefined> {
-  const onScenario = (text: string): void => saveScenario(filesOf(deps), path, text);
+  const onScenario = (text: string): void => saveScenario(path, text);
   const repeated = await repeatSession(session, path, { signal: deps.interruptSignal(), onScenario });
   return (
     repeated && {
@@ -266,7 +259,7 @@ function timelineText(analysis: Analysis, style: TextStyle): string[] {
 
 function writePage(deps: CommandLineDeps, analysis: Analysis, path: string): Part {
   const page = pageWith(deps.pages.built(), pageOf(analysis, traceOf(analysis)));
-  const file = createFile(filesOf(deps), { kind: 'html', path });
+  const file = createFile({ kind: 'html', path });
   file.write(page);
   file.close();
   return { lines: [printable(`Wrote the page ${path}.`)] };

@@ -5,6 +5,7 @@ import {
   sendControlRequest,
 } from '../../../scenarios/addons/serve/control-client.ts';
 import type { ServedVerdict } from '../../../scenarios/addons/serve/verdicts.ts';
+import { orElse } from '../../../sim/kernel/errors.ts';
 import type { CommandLineDeps } from '../../cli/deps.ts';
 import { ExitStatus } from '../../cli/exit-status.ts';
 import { DEFAULT_CONTROL_PORT, DEFAULT_HOST } from '../../cli/option-values.ts';
@@ -68,14 +69,9 @@ function assertionRequest(
   return { method: 'POST', path: `/${command}`, body: JSON.stringify(Object.fromEntries(entries)) };
 }
 
-function jsonOrText(word: string): unknown {
-  try {
-    // The number of a sequential znode begins with zeros, which JSON does not allow.
-    return JSON.parse(word.replace(/^0+(?=\d+$)/, ''));
-  } catch {
-    return word;
-  }
-}
+/** The number of a sequential znode begins with zeros, which JSON does not allow. */
+const jsonOrText = (word: string): unknown =>
+  orElse<unknown>(word, () => JSON.parse(word.replace(/^0+(?=\d+$)/, '')));
 
 /** Words that are no other command are a fault: `crash leader`, or `crash: leader, restartAfter: 3s`. */
 export function requestFor(words: readonly string[]): ControlRequest {

@@ -22,7 +22,7 @@ import {
 } from './hunt-text.ts';
 import { problemsText } from '../../text/problem-text.ts';
 import { repeatCommand } from '../../text/reproduce.ts';
-import { checkFolder, filesOf } from '../../cli/created-files.ts';
+import { checkFolder } from '../../cli/created-files.ts';
 import { isGreen, whyRed } from '../../../scenarios/series/green.ts';
 import type { CommandLineDeps } from '../../cli/deps.ts';
 import { ExitStatus } from '../../cli/exit-status.ts';
@@ -117,13 +117,13 @@ async function huntAndReport(
   const startedMs = deps.nowMs();
   const options = await huntOptions(deps, command, plan, flags);
   // The folder is checked before the search, so that no finding is lost.
-  checkFolder(filesOf(deps), flags.failures);
+  checkFolder(flags.failures);
   const result = await huntWithProgress(deps, options, flags);
   const ms = deps.nowMs() - startedMs;
   let files: HuntFiles | undefined;
   try {
     const failed = result.finding ?? result.unconfirmed;
-    files = failed && saveFinding(filesOf(deps), flags.failures, failed);
+    files = failed && saveFinding(flags.failures, failed);
   } finally {
     // The finding is printed even if its files cannot be written.
     const report = huntReport(result, { ...flags, seed: options.seed, ms, files });

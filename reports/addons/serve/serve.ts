@@ -14,7 +14,7 @@ import { fileTape } from '../../../scenarios/addons/serve/tape.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { problemsText } from '../../text/problem-text.ts';
 import { repeatCommand } from '../../text/reproduce.ts';
-import { checkReplaceable, filesOf } from '../../cli/created-files.ts';
+import { checkReplaceable } from '../../cli/created-files.ts';
 import type { CommandLineDeps } from '../../cli/deps.ts';
 import { ExitStatus } from '../../cli/exit-status.ts';
 import { loadSources } from '../../cli/load.ts';
@@ -46,7 +46,7 @@ export async function serve(
 ): Promise<ExitStatus> {
   const { tape: path, host, speed, clientPort, controlPort, adminPort } = flags;
   const { plan, hasWarnings } = await planToServe(deps, scenario, flags);
-  if (path !== undefined) checkReplaceable(filesOf(deps), { path, kind: 'tape' });
+  if (path !== undefined) checkReplaceable({ path, kind: 'tape' });
   const options = {
     plan,
     seed: givenSeed(flags, deps) ?? '1',
@@ -56,7 +56,7 @@ export async function serve(
     controlPort,
     adminPort,
     fourLetterWords: allowedFourLetterWords(flags, await deps.inputFiles()),
-    tape: path === undefined ? undefined : fileTape(filesOf(deps), path),
+    tape: path === undefined ? undefined : fileTape(path),
     formatProblems: problemsText,
   };
   let status: ExitStatus = ExitStatus.PASSED;

@@ -1,4 +1,4 @@
-import { BadInput } from '../../../scenarios/io/errors.ts';
+import { BadInput, ScenarioError } from '../../../scenarios/io/errors.ts';
 import { BadRequest, RecordedEnsemble } from '../../../scenarios/addons/serve/recorded-ensemble.ts';
 import { type AssertionKind, readAssertion } from '../../../scenarios/addons/serve/request-bodies.ts';
 import { quickPlan } from '../../../scenarios/addons/serve/served-plan.ts';
@@ -10,7 +10,7 @@ import type { PromiseResult } from '../../../sim/trace/result.ts';
 import type { Time } from '../../../sim/user-code/time.ts';
 import type { OwnChecks } from '../../../sim/user-code/reports.ts';
 import { problemsText } from '../../text/problem-text.ts';
-import { planAt, ScenarioError } from '../../api/plans.ts';
+import { planAt } from '../../api/plans.ts';
 import { checkOptions } from '../../api/warnings.ts';
 import { verdictsText } from './served-status.ts';
 

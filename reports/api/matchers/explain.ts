@@ -83,13 +83,12 @@ function withKnownDefect(result: RunResult): RunResult {
 
 const runOf = (result: RunResult): Run => ({ result, plan: originOf(result)?.plan });
 
-/** A result that was read from JSON has no plan. If an earlier release has printed it, it has no outcomes either. */
+/** A result that was read from JSON has no plan. */
 function findingsOf(result: RunResult, plan = runOf(result).plan): readonly Finding[] {
   if (plan !== undefined) return runFindings({ result, plan });
-  const outcomes = (result as Partial<RunResult>).outcomes ?? [];
   return [
     ...violationsOf({ result }),
-    ...untestedFindings(untestedIn(outcomes), plan, result.notShown),
+    ...untestedFindings(untestedIn(result.outcomes), plan, result.notShown),
     ...gapCautions(result),
   ];
 }

@@ -1,6 +1,6 @@
 /** The state that matchers and arbitraries share. It is in this file so that the matchers need not load fast-check. */
 import type { Series } from '../../../scenarios/series/series.ts';
-import { storablePlan } from '../../../scenarios/format/stored-plan.ts';
+import { storablePlan } from '../../../scenarios/stored/plan.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import type { PartOutcome } from '../../../sim/trace/outcome.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';

@@ -7,17 +7,15 @@ import {
   addedEntries,
   generatedInputs,
   generatedPlan,
-  onRecordedRelease,
-  readToken,
   withAddedEntries,
 } from '../../../scenarios/explain/replay/token-plan.ts';
-import { isToken, type Token, writeToken } from '../../../scenarios/explain/replay/token.ts';
+import { isToken, writeToken } from '../../../scenarios/explain/replay/token.ts';
 import type { LoadResult } from '../../../scenarios/format/loader.ts';
-import { UsageError } from '../../../scenarios/io/errors.ts';
+import { UsageError, ScenarioError } from '../../../scenarios/io/errors.ts';
+import { type Token, onRecordedRelease, readToken } from '../../../scenarios/stored/token.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { VERSION } from '../../../sim/run/version.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
-import { ScenarioError } from '../plans.ts';
 import type { Draw } from './property.ts';
 
 /** The environment variable with the run that a test repeats: a token, or the path of a failure file. */

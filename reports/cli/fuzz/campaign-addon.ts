@@ -1,8 +1,8 @@
 /** What an add-on gives to `fuzz`, `merge` and `worker`, as further options. */
 import type { CampaignJudge } from '../../../scenarios/fuzz/campaign/judge.ts';
 import type { CampaignOptions } from '../../../scenarios/fuzz/campaign/options.ts';
-import type { CampaignReport } from '../../../scenarios/fuzz/campaign/report.ts';
 import type { NumberedRun } from '../../../scenarios/fuzz/campaign/worker-jobs.ts';
+import type { CampaignReport } from '../../../scenarios/stored/report.ts';
 import type { JavaClients } from '../../../sim/plan/java-clients.ts';
 import type { PlannedRun } from '../../../sim/plan/plan.ts';
 import type { JvmHost } from '../../../sim/run/repeat.ts';

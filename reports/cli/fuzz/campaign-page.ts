@@ -1,9 +1,9 @@
+import { type Token, readToken } from '../../../scenarios/stored/token.ts';
 import type { PlannedRun } from '../../../sim/plan/plan.ts';
 import { loadScenario } from '../../../scenarios/format/loader.ts';
 import { drawnRun, type NumberedRun } from '../../../scenarios/fuzz/campaign/worker-jobs.ts';
 import type { Profile } from '../../../scenarios/fuzz/generator/profiles.ts';
-import { generatedPlan, readToken } from '../../../scenarios/explain/replay/token-plan.ts';
-import type { Token } from '../../../scenarios/explain/replay/token.ts';
+import { generatedPlan } from '../../../scenarios/explain/replay/token-plan.ts';
 import { UsageError } from '../../../scenarios/io/errors.ts';
 import { campaignOverview, type CampaignRun } from '../../formats/overview/campaign-overview.ts';
 import { runsOf, withRuns } from '../../formats/overview/parts.ts';

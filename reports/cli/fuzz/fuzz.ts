@@ -7,13 +7,13 @@ import {
   type CampaignOptions,
   isOneOff,
 } from '../../../scenarios/fuzz/campaign/options.ts';
-import type { CampaignReport } from '../../../scenarios/fuzz/campaign/report.ts';
 import type { Shard } from '../../../scenarios/fuzz/campaign/shard.ts';
 import type { KnownAllowed } from '../../../scenarios/fuzz/campaign/stored-fields.ts';
 import { UsageError } from '../../../scenarios/io/errors.ts';
-import type { Files } from '../../../scenarios/io/node-files.ts';
+import { FILES } from '../../../scenarios/io/node-files.ts';
+import type { CampaignReport } from '../../../scenarios/stored/report.ts';
 import { noticeLine, progressText, runSeedNote, savedRunHeader } from '../../text/fuzz-messages.ts';
-import { checkFolder, checkReplaceable, filesOf } from '../created-files.ts';
+import { checkFolder, checkReplaceable } from '../created-files.ts';
 import type { CommandLineDeps } from '../deps.ts';
 import type { ExitStatus } from '../exit-status.ts';
 import { DEFAULT_FAILURES, flagOf, workerLimits } from '../option-values.ts';
@@ -65,8 +65,7 @@ export async function fuzz(
   const { loadRun } = await import('../load.ts');
   const { withFuzzedScenario } = await import('./fuzzed-scenario.ts');
   const options = campaignOptions(deps, flags, false);
-  const resumed =
-    flags.resume === true ? releaseOfJournal(filesOf(deps), journalPath(options), options.judge) : undefined;
+  const resumed = flags.resume === true ? releaseOfJournal(journalPath(options), options.judge) : undefined;
   // The seed does not matter here, because a scenario has the same plan for every seed.
   const run = await loadRun(deps, scenario, { ...flags, seed: '', release: flags.release ?? resumed });
   const { hasWarnings } = run.source;
@@ -89,9 +88,8 @@ export async function fuzzOn(
   flags: FuzzFlags,
   afterReport?: (report: CampaignReport) => Promise<void>,
 ): Promise<ExitStatus> {
-  const files = filesOf(deps);
-  const options = { ...campaignOptions(deps, flags, servers.real !== undefined), ...servers, files };
-  checkFiles(files, flags, options);
+  const options = { ...campaignOptions(deps, flags, servers.real !== undefined), ...servers };
+  checkFiles(flags, options);
   const progress = showProgress(deps);
   const interrupt = lateInterrupt(deps);
   let reports: ReportFiles = {};
@@ -100,8 +98,8 @@ export async function fuzzOn(
     onStart(started) {
       const note = flags.resume === true ? undefined : runSeedNote(started.seed, started);
       if (note !== undefined) deps.stderr.write(note);
-      reports = openReports(files, flags);
-      checkFailuresFolder(files, flags.failures);
+      reports = openReports(flags);
+      checkFailuresFolder(flags.failures);
       interrupt.listen();
     },
   }).finally(() => progress.clear());
@@ -173,14 +171,13 @@ const printingCallbacks = (
 });
 
 /** Throws UsageError if a report or the journal would replace a file of the user, or each other. */
-function checkFiles(files: Files, flags: FuzzFlags, options: CampaignOptions): void {
+function checkFiles(flags: FuzzFlags, options: CampaignOptions): void {
   const journal = isOneOff(options) ? undefined : journalPath(options);
-  checkPaths(files, flags, journal);
-  if (journal !== undefined && flags.resume !== true)
-    checkReplaceable(files, { path: journal, kind: 'journal' });
+  checkPaths(flags, journal);
+  if (journal !== undefined && flags.resume !== true) checkReplaceable({ path: journal, kind: 'journal' });
 }
 
 /** Checks that the folder is writable, unless it has files and may be read-only on purpose, or is the default. */
-function checkFailuresFolder(files: Files, folder: string): void {
-  if (folder !== DEFAULT_FAILURES && files.list(folder).length === 0) checkFolder(files, folder);
+function checkFailuresFolder(folder: string): void {
+  if (folder !== DEFAULT_FAILURES && FILES.list(folder).length === 0) checkFolder(folder);
 }

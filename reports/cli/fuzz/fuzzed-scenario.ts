@@ -7,9 +7,9 @@ import { prepareScenario, type ScenarioFlags } from '../../../scenarios/fuzz/aro
 import { withSecondRun } from '../../../scenarios/fuzz/around-scenario/second-run.ts';
 import { unlessAborted } from '../../../scenarios/fuzz/campaign/campaign.ts';
 import type { CampaignOptions } from '../../../scenarios/fuzz/campaign/options.ts';
-import { repairedHashOf } from '../../../scenarios/fuzz/campaign/scenario-hash.ts';
-import type { FuzzedScenario } from '../../../scenarios/fuzz/campaign/stored-fields.ts';
 import { addedEntries } from '../../../scenarios/explain/replay/token-plan.ts';
+import { repairedHashOf } from '../../../scenarios/stored/campaign.ts';
+import type { FuzzedScenario } from '../../../scenarios/stored/tested.ts';
 import type { PlannedRun, RunPlan } from '../../../sim/plan/plan.ts';
 import { attached } from '../../../sim/run/repeat.ts';
 import type { CommandLineDeps } from '../deps.ts';

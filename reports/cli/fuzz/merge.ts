@@ -4,7 +4,6 @@ import { findFailureFile, mergeShards } from '../../../scenarios/fuzz/campaign/m
 import { readProfile } from '../../../scenarios/fuzz/campaign/settings.ts';
 import { printable } from '../../text/display-width.ts';
 import { buildsText } from '../../text/fuzz-text.ts';
-import { filesOf } from '../created-files.ts';
 import type { CommandLineDeps } from '../deps.ts';
 import type { ExitStatus } from '../exit-status.ts';
 import { openReports, publish, type PublishOptions } from './publish.ts';
@@ -17,8 +16,7 @@ export function mergeReports(
   paths: readonly string[],
   options: PublishOptions,
 ): Promise<ExitStatus> {
-  const files = filesOf(deps);
-  const report = mergeShards(files, paths, options.addon?.judge ?? JUDGE);
+  const report = mergeShards(paths, options.addon?.judge ?? JUDGE);
   const classes = report.around?.draws.java?.classes;
   if (options.report !== undefined && classes !== undefined && classes !== options.java?.recorded.classes)
     throw new UsageError(
@@ -37,10 +35,10 @@ export function mergeReports(
   const builds = buildsText(report);
   // Warn of shards from different builds only with --json, because the text report contains that warning.
   if (builds !== undefined && options.json === true) deps.stderr.write(`warning: ${printable(builds)}\n`);
-  return publish(deps, report, options, openReports(files, options), async (judged) => {
+  return publish(deps, report, options, openReports(options), async (judged) => {
     const { campaignPage } = await import('./campaign-page.ts');
     const profile = await readProfile(report.profile);
-    const pathOf = (file: string): string => findFailureFile(files, paths, file);
+    const pathOf = (file: string): string => findFailureFile(paths, file);
     return campaignPage(deps, judged, { ...options, command: 'zabsim merge', profile, pathOf });
   });
 }

@@ -1,4 +1,4 @@
-import type { CampaignReport } from '../../../scenarios/fuzz/campaign/report.ts';
+import type { CampaignReport } from '../../../scenarios/stored/report.ts';
 import { fuzzJob, fuzzJson, fuzzSuite } from '../../formats/fuzz-formats.ts';
 import { fuzzText, hasCautions } from '../../text/fuzz-text.ts';
 import type { OutputFile } from '../../../scenarios/io/whole-file.ts';
@@ -10,7 +10,6 @@ import {
   despiteErrors,
 } from '../created-files.ts';
 import type { CommandLineDeps } from '../deps.ts';
-import type { Files } from '../../../scenarios/io/node-files.ts';
 import { ExitStatus } from '../exit-status.ts';
 import { writeForGithub, textStyle } from '../terminal-output.ts';
 import { isGreen } from '../../../scenarios/series/green.ts';
@@ -37,22 +36,22 @@ export interface ReportFiles {
 }
 
 /** Throws UsageError if a report would replace a file of the user, another report or the journal. */
-export function checkPaths(files: Files, { junit, report }: PublishOptions, journal?: string): void {
+export function checkPaths({ junit, report }: PublishOptions, journal?: string): void {
   const reports: readonly CreatedFile[] = [
     ...(junit === undefined ? [] : [{ kind: 'junit' as const, path: junit }]),
     ...(report === undefined ? [] : [{ kind: 'html' as const, path: report }]),
   ];
-  checkDistinct(files, journal === undefined ? reports : [...reports, { kind: 'journal', path: journal }]);
-  for (const one of reports) checkReplaceable(files, one);
+  checkDistinct(journal === undefined ? reports : [...reports, { kind: 'journal', path: journal }]);
+  for (const one of reports) checkReplaceable(one);
 }
 
 /** Call this before the campaign, so that a path that cannot be written is reported before the runs. */
-export function openReports(files: Files, options: PublishOptions): ReportFiles {
+export function openReports(options: PublishOptions): ReportFiles {
   const { junit, report } = options;
-  checkPaths(files, options);
+  checkPaths(options);
   return {
-    ...(junit !== undefined && { junit: createFile(files, { path: junit, kind: 'junit' }) }),
-    ...(report !== undefined && { page: createFile(files, { path: report, kind: 'html' }) }),
+    ...(junit !== undefined && { junit: createFile({ path: junit, kind: 'junit' }) }),
+    ...(report !== undefined && { page: createFile({ path: report, kind: 'html' }) }),
   };
 }
 

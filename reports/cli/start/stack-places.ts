@@ -5,7 +5,7 @@ const PLACE_IN_BUNDLE = /(?<=bundle[/\\])([\w.-]+\.cjs):(\d+):\d+/g;
 /** The bundler begins the code of each module with such a comment. */
 const MODULE_START = /^\/\/ (?:dist\/(.*)\.js$|node_modules)/;
 
-/** Adds its source to each place of a stack trace: `quorum.cjs:40:7` becomes `quorum.cjs:40:7 of protocol/quorum.ts`. */
+/** Adds the source to each place of a stack trace, as in `plan.cjs:40:7 of protocol/quorum.ts`. */
 export const withSourceNames = (stack: string): string =>
   stack.replace(PLACE_IN_BUNDLE, (place, chunk: string, line: string) => {
     const path = builtFile(`bundle/${chunk}`);

@@ -6,6 +6,7 @@ import { once } from 'node:events';
 import { SHARE_ENV, Worker } from 'node:worker_threads';
 import { builtProgram } from '../../../scenarios/io/built-files.ts';
 import { STOP_SIGNALS } from '../../../scenarios/io/signals.ts';
+import { ifPossible } from '../../../sim/kernel/errors.ts';
 import type { Output } from '../deps.ts';
 import { nodeDeps } from '../node-deps.ts';
 import { showProgress } from '../progress.ts';
@@ -91,13 +92,8 @@ class MainThread {
   }
 
   #killJvms(): void {
-    for (const pid of this.#jvms) {
-      try {
-        process.kill(pid, 'SIGKILL');
-      } catch {
-        // The JVM has just ended.
-      }
-    }
+    // A JVM may just have ended.
+    for (const pid of this.#jvms) ifPossible(() => process.kill(pid, 'SIGKILL'));
     this.#jvms.clear();
   }
 }

@@ -1,4 +1,3 @@
-import { currentName, REPAIRED } from '../../../protocol/release/release.ts';
 import { addFaults } from '../../../scenarios/format/editing/change-text.ts';
 import { DISK } from '../../../scenarios/io/files.ts';
 import { namedPath } from '../../../scenarios/format/library.ts';
@@ -44,9 +43,10 @@ function readPlan(request: RunRequest): RunPlan {
 
 /** The release that replaces that of the scenario. */
 export function requestedRelease(request: RunRequest): string | undefined {
-  if (request.release !== undefined) return currentName(request.release);
-  const loaded = request.isOfOldLink && loadText(pathOf(request.scenario), textOf(request));
-  return loaded?.ok === true && loaded.namedRelease === undefined ? REPAIRED : undefined;
+  const { release, defaultRelease, scenario } = request;
+  if (release !== undefined || defaultRelease === undefined) return release;
+  const loaded = loadText(pathOf(scenario), textOf(request));
+  return loaded.ok && loaded.namedRelease === undefined ? defaultRelease : undefined;
 }
 
 /** The message for a wrong fault. It names no file or line, because the user has typed only the fault. */

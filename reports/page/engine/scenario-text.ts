@@ -2,9 +2,10 @@
 import { releaseIn, setRelease } from '../../../scenarios/format/editing/change-text.ts';
 import { loadText } from '../../../scenarios/format/loader.ts';
 import { writeScenario } from '../../../scenarios/format/scenario.ts';
-import { isTape, parsed, tapeHead } from '../../../scenarios/format/tape/tape-lines.ts';
+import { isTape } from '../../../scenarios/format/tape/tape-lines.ts';
 import type { FileReader } from '../../../scenarios/io/files.ts';
 import type { Problem } from '../../../scenarios/io/problem.ts';
+import { tapeHeadIn } from '../../../scenarios/stored/tape.ts';
 import type { RunRequest } from '../run-request.ts';
 import { pathOf, requestedRelease, textOf } from './plan.ts';
 
@@ -26,7 +27,7 @@ export function shownText(request: RunRequest): ShownText {
   const release = requestedRelease(request);
   const text = release === undefined ? written : setRelease(written, release);
   if (!isTape(text)) return { text, isRecording: request.real !== undefined };
-  return { text: parsed(tapeHead, text.slice(0, text.indexOf('\n')))?.scenario ?? '', isRecording: true };
+  return { text: tapeHeadIn(text.slice(0, text.indexOf('\n')))?.scenario ?? '', isRecording: true };
 }
 
 export function checkText(scenario: string, text: string): CheckedText {

@@ -9,7 +9,7 @@ export const isSameRun = (one: RunRequest | undefined, other: RunRequest | undef
   one?.real?.number === other?.real?.number &&
   one?.seed === other?.seed &&
   one?.release === other?.release &&
-  one?.isOfOldLink === other?.isOfOldLink &&
+  one?.defaultRelease === other?.defaultRelease &&
   one?.isStrict === other?.isStrict &&
   one?.faults.join() === other?.faults.join();
 

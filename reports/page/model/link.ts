@@ -1,5 +1,7 @@
+import { REPAIRED } from '../../../protocol/release/release.ts';
 import { NEWEST } from '../../../protocol/release/versions.ts';
 import { CRC_START, crcString, crcValue } from '../../../protocol/database/crc32.ts';
+import { linkFieldsIn } from '../../../scenarios/stored/link.ts';
 import type { RunRequest } from '../run-request.ts';
 import { pack, TooLarge, unpack } from './packed.ts';
 
@@ -16,9 +18,8 @@ export interface PageLink {
 export async function writeLink({ request, moment, axis, visible }: PageLink): Promise<string> {
   const { scenario, text, seed, release, faults } = request;
   const fields = new URLSearchParams({ scenario, seed });
-  // `default` is the release of a scenario that names none.
   if (release !== undefined) fields.set('release', release);
-  else if (!request.isOfOldLink) fields.set('default', NEWEST);
+  else fields.set('default', request.defaultRelease ?? NEWEST);
   if (request.isStrict) fields.set('strict', '1');
   if (request.isEdited) fields.set('edited', '1');
   for (const fault of faults) fields.append('fault', fault);
@@ -35,7 +36,7 @@ const checksumOf = (fields: URLSearchParams): string =>
   crcValue(crcString(CRC_START, fields.toString())).toString(16);
 
 /**
- * A link may lack the checksum: one that is written by hand, or by Zabsim 0.7.0. In a link whose first field only
+ * A link may lack the checksum: one that is written by hand, or a stored one. In a link whose first field only
  * resembles `sum=…`, the damage has hit the name of the checksum.
  */
 function isDamaged(hash: string): boolean {
@@ -52,31 +53,24 @@ export async function readLink(hash: string): Promise<PageLink | undefined> {
     throw new Error(
       'This link is damaged: its checksum does not fit. Was the whole link copied? If you have changed it on purpose, remove its part `sum=…&`.',
     );
-  const fields = new URLSearchParams(hash.replace(/^#/, ''));
-  const [scenario, seed, release, moment, visible, file] = [
-    'scenario',
-    'seed',
-    'release',
-    't',
-    'visible',
-    'file',
-  ].map((name) => fields.get(name) ?? undefined);
-  if (scenario === undefined) return undefined;
+  const stored = new URLSearchParams(hash.replace(/^#/, ''));
+  const fields = linkFieldsIn(stored);
+  if (fields === undefined) return undefined;
+  const { scenario, seed, release, t: moment, visible, file } = fields;
   const [from = NaN, to = NaN] = (visible ?? '').split('..').map(inMicros);
   return {
     request: {
       scenario,
-      seed: seed ?? '1',
-      faults: fields.getAll('fault'),
+      seed,
+      faults: stored.getAll('fault'),
       ...(release !== undefined && { release }),
-      // Each link that a page has written has a seed.
-      ...(seed !== undefined && release === undefined && !fields.has('default') && { isOfOldLink: true }),
-      ...(fields.has('strict') && { isStrict: true }),
-      ...(fields.has('edited') && { isEdited: true }),
+      ...(release === undefined && fields.default === REPAIRED && { defaultRelease: REPAIRED }),
+      ...(fields.strict !== undefined && { isStrict: true }),
+      ...(fields.edited !== undefined && { isEdited: true }),
       ...(file !== undefined && { text: await scenarioIn(file) }),
     },
     ...(moment !== undefined && Number.isFinite(inMicros(moment)) && { moment: inMicros(moment) }),
-    ...(fields.get('axis') === 'clock' && { axis: 'clock' }),
+    ...(fields.axis === 'clock' && { axis: 'clock' }),
     ...(to > from && Number.isFinite(to - from) && { visible: [from, to] }),
   };
 }

@@ -1,10 +1,9 @@
 /** Packs a text for a URL or for the HTML file of the page: deflate, then Base64 with the alphabet for URLs. */
+import { fromBase64url, toBase64url } from '@exodus/bytes/base64.js';
 
 export async function pack(text: string): Promise<string> {
   const stream = new Blob([text]).stream().pipeThrough(new CompressionStream('deflate-raw'));
-  const bytes = new Uint8Array(await new Response(stream).arrayBuffer());
-  const characters = Array.from(bytes, (byte) => String.fromCharCode(byte)).join('');
-  return btoa(characters).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
+  return toBase64url(new Uint8Array(await new Response(stream).arrayBuffer()));
 }
 
 /** A short packed text can unpack to a thousand times its size, and a link may come from anybody. */
@@ -29,17 +28,6 @@ export const unpackScript = (packed: string): Promise<Blob> =>
   new Response(inflated(packed), { headers: { 'content-type': 'text/javascript' } }).blob();
 
 const inflated = (packed: string): ReadableStream<Uint8Array> =>
-  new Blob([bytesOf(packed)]).stream().pipeThrough<Uint8Array>(new DecompressionStream('deflate-raw'));
-
-/** Browsers since 2025 have this function, which is several times as fast as ours. */
-const { fromBase64 } = Uint8Array as {
-  fromBase64?: (text: string, options: { alphabet: 'base64url' }) => Uint8Array<ArrayBuffer>;
-};
-
-function bytesOf(packed: string): Uint8Array<ArrayBuffer> {
-  if (fromBase64 !== undefined) return fromBase64(packed, { alphabet: 'base64url' });
-  const characters = atob(packed.replaceAll('-', '+').replaceAll('_', '/'));
-  const bytes = new Uint8Array(characters.length);
-  for (let index = 0; index < bytes.length; index++) bytes[index] = characters.charCodeAt(index);
-  return bytes;
-}
+  new Blob([fromBase64url(packed.trim())])
+    .stream()
+    .pipeThrough<Uint8Array>(new DecompressionStream('deflate-raw'));

@@ -9,8 +9,9 @@ import {
   type ReportedError,
   type ReportedFailure,
 } from '../../../scenarios/fuzz/campaign/report.ts';
-import { type Attribution, buildWith } from '../../../scenarios/fuzz/campaign/stored-fields.ts';
+import { buildWith } from '../../../scenarios/fuzz/campaign/stored-fields.ts';
 import { seedOfRun } from '../../../scenarios/fuzz/strategies.ts';
+import type { Attribution } from '../../../scenarios/stored/failures.ts';
 import { bySeverity } from '../../../sim/catalogues/harm.ts';
 import { counted, grouped } from '../../../sim/kernel/numbers.ts';
 import { addedFaultsTexts, type UntestedRun, untestedRuns } from '../added-faults-text.ts';

@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { tapeEntryText } from '../../format/tape/tape-lines.ts';
 import type { TapeEntry } from '../../../sim/plan/tape.ts';
-import type { Files } from '../../io/node-files.ts';
-import { writeAll, writing } from '../../io/whole-file.ts';
+import { FILES } from '../../io/node-files.ts';
+import { writeAll, writing, OutputFile } from '../../io/whole-file.ts';
 
 /** The file to which a run is recorded. The file can be read at any time. */
 export interface Tape {
@@ -70,12 +70,12 @@ export class TapeWriter {
 }
 
 /** The tape replaces an older file only when it is published, so that a port that is in use destroys nothing. */
-export function fileTape(files: Files, path: string): Tape {
-  const file = files.open(path, 'replace');
+export function fileTape(path: string): Tape {
+  const file = new OutputFile(path);
   let isPublished = false;
   return {
     write: (text) => file.write(text),
-    read: () => files.read(path) ?? '',
+    read: () => FILES.read(path) ?? '',
     publish() {
       file.publish();
       isPublished = true;

@@ -8,40 +8,8 @@
  */
 import { createHash } from 'node:crypto';
 import { deflateRawSync, inflateRawSync } from 'node:zlib';
-import type { RecordedPlan } from '../../../sim/plan/plan.ts';
-
-/** Everything besides the seed from which the plan of a run is made. */
-export interface RunInputs {
-  /** The user's scenario. The token has only its path, so a replay shows what an edit of the file changes. */
-  readonly scenario?: string | undefined;
-  /** The hash of that scenario, with the ensemble of `config`. */
-  readonly hash?: string | undefined;
-  /** Only with `config`: the hash of the scenario alone. */
-  readonly ownHash?: string | undefined;
-  /** The factor by which `config` stretched the scenario. It keeps a lowered timeout from shortening the faults. */
-  readonly stretch?: number | undefined;
-  /** The whole scenario, if Zabsim has generated it. */
-  readonly text?: string | undefined;
-  /** The seed draws the plan, as with `run --swarm`. */
-  readonly swarm?: true | undefined;
-  /** The entries that Zabsim has added to the timeline. */
-  readonly added?: readonly string[] | undefined;
-  /** These two are the options of the command. They replace the ensemble and the release of the scenario. */
-  readonly config?: string | undefined;
-  readonly release?: string | undefined;
-  /** The release of the scenario itself. Tokens of Zabsim 0.7.0 and older lack it. */
-  readonly ownRelease?: string | undefined;
-}
-
-export interface Token extends RunInputs {
-  readonly recorded: RecordedPlan;
-  /** The id of the test whose code the run needs. Such a token has no `scenario`. */
-  readonly test?: string | undefined;
-  /** The other arguments of a property as JSON, by position. An argument that JSON cannot hold is null. */
-  readonly others?: Readonly<Record<number, string | null>> | undefined;
-  /** Only for a hunt. `steady`: the program has failed in several rounds with these faults, and passed in none. */
-  readonly hunt?: 'steady' | 'flaky' | undefined;
-}
+import { orElse } from '../../../sim/kernel/errors.ts';
+import type { Token } from '../../stored/token.ts';
 
 /** Begins the compressed part. Another format, or another dictionary, needs another letter. */
 const FORMAT = 'z';
@@ -130,7 +98,7 @@ export function unpackToken(word: string): object | undefined {
   if (!checksumOf(shownSeed, body).equals(bytes.subarray(0, CHECKSUM_BYTES))) return undefined;
   const endOfHashes = 1 + (body[0] ?? 0);
   const hashes = body.subarray(1, endOfHashes).toString('hex');
-  const content = inflated(body.subarray(endOfHashes));
+  const content = orElse(undefined, () => inflated(body.subarray(endOfHashes)));
   if (content === undefined) return undefined;
   const { isTest, ...fields } = content;
   return {
@@ -144,13 +112,9 @@ export function unpackToken(word: string): object | undefined {
   };
 }
 
-function inflated(bytes: Buffer): Readonly<Record<string, unknown>> | undefined {
-  try {
-    const content = inflateRawSync(bytes, { dictionary: DICTIONARY, maxOutputLength: MAX_BYTES }).toString();
-    const endOfFields = content.indexOf('\n');
-    const text = content.slice(endOfFields + 1);
-    return { ...(JSON.parse(content.slice(0, endOfFields)) as object), ...(text !== '' && { text }) };
-  } catch {
-    return undefined;
-  }
+function inflated(bytes: Buffer): Readonly<Record<string, unknown>> {
+  const content = inflateRawSync(bytes, { dictionary: DICTIONARY, maxOutputLength: MAX_BYTES }).toString();
+  const endOfFields = content.indexOf('\n');
+  const text = content.slice(endOfFields + 1);
+  return { ...(JSON.parse(content.slice(0, endOfFields)) as object), ...(text !== '' && { text }) };
 }

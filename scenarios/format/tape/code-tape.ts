@@ -5,7 +5,8 @@
 import type { CodeTurn } from '../../../sim/plan/client-plan.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { UsageError } from '../../io/errors.ts';
-import { type TapeHead, tapeHeadText } from './tape-lines.ts';
+import type { TapeHead } from '../../stored/tape.ts';
+import { tapeHeadText } from './tape-lines.ts';
 import { parseTurn, turnText } from './turn-lines.ts';
 
 /** The limit counts characters. The loader accepts four times as many bytes, which is enough for any characters. */

@@ -1,10 +1,10 @@
+import { fromBase64 } from '@exodus/bytes/base64.js';
 import type { Sid } from '../../../protocol/ids.ts';
 import type { ExternalInput, TapeEntry } from '../../../sim/plan/tape.ts';
 import { toMs } from '../../../sim/kernel/time.ts';
 import type { TimelineEntry } from '../../../sim/plan/fault-plan.ts';
-import { bytesOf, parsed, tapeHead, type TapeHead, tapeLine, type TapeLine } from './tape-lines.ts';
+import { type TapeHead, type TapeLine, tapeHeadIn, tapeLineIn } from '../../stored/tape.ts';
 import { drive } from '../../io/drive-search.ts';
-import { knewOnlyFirst } from '../emitters.ts';
 import type { LoadResult } from '../loader.ts';
 import { toProblem } from '../../io/problem.ts';
 import { compileRequestedFaults } from '../requested-faults.ts';
@@ -25,7 +25,7 @@ export function* loadTapeInSteps(
 ): Generator<undefined, LoadResult> {
   const end = text.trimEnd().length;
   const firstEnd = endOfLine(text, text.search(/\S/), end);
-  const head = parsed(tapeHead, text.slice(0, firstEnd));
+  const head = tapeHeadIn(text.slice(0, firstEnd));
   if (head === undefined) return damaged(path, lineAt(text, firstEnd));
   if (head.code !== undefined) {
     const loaded = load(head.scenario);
@@ -37,7 +37,7 @@ export function* loadTapeInSteps(
   for (let start = firstEnd + 1; start < end;) {
     const lineEnd = endOfLine(text, start, end);
     const written = text.slice(start, lineEnd).trim();
-    const line = written === '' ? undefined : parsed(tapeLine, written);
+    const line = written === '' ? undefined : tapeLineIn(written);
     if (line !== undefined && line[0] >= (lines.at(-1)?.[0] ?? 0)) lines.push(line);
     // A process that is killed may leave an incomplete last line.
     else if (lineEnd < end && written !== '') return damaged(path, lineAt(text, start));
@@ -54,19 +54,13 @@ function endOfLine(text: string, start: number, end: number): number {
   return found === -1 ? end : Math.min(found, end);
 }
 
-/** Adds `roleInOn: first` to tapes of Zabsim 0.5 or older. Their scenario has no `recorded` that would imply it. */
-function scenarioOf({ version, scenario }: TapeHead): string {
-  const needsKey = knewOnlyFirst(version) && !/^roleInOn:/m.test(scenario);
-  return needsKey ? `${scenario}\nroleInOn: first\n` : scenario;
-}
-
 function* withTape(
   path: string,
   head: TapeHead,
   lines: readonly TapeLine[],
   load: (scenario: string) => LoadResult,
 ): Generator<undefined, LoadResult> {
-  const loaded = load(scenarioOf(head));
+  const loaded = load(head.scenario);
   if (!loaded.ok) return loaded;
   const written = lines.flatMap((line) => (line[1] === 'fault' ? [line[2]] : []));
   const compiled = compileRequestedFaults(path, loaded.plan, written);
@@ -112,10 +106,10 @@ function inputOf(line: TapeLine, faults: TimelineEntry[]): ExternalInput | undef
         kind: line[1],
         connection: line[2],
         sid: line[3] as Sid,
-        frame: bytesOf(line[4]),
+        frame: fromBase64(line[4]),
       };
     case 'send':
-      return { kind: line[1], connection: line[2], frame: bytesOf(line[3]) };
+      return { kind: line[1], connection: line[2], frame: fromBase64(line[3]) };
     case 'close':
       return { kind: line[1], connection: line[2] };
     case 'fault': {

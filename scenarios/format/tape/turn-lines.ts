@@ -1,7 +1,7 @@
 /** Writes and reads what the user's client code did between two waits, as one line: `12 [{"do":"submit", … }]`. */
+import { fromBase64, toBase64 } from '@exodus/bytes/base64.js';
 import type { CodeAction, CodeTurn } from '../../../sim/plan/client-plan.ts';
 import type { StreamAction } from '../../../sim/trace/streams.ts';
-import { base64Of, bytesOf } from './tape-lines.ts';
 
 /** Two frequent actions of Java code have short forms: an alarm is its time, a socket call a list of these fields. */
 const FIELDS_OF_CALL: Readonly<Record<StreamAction['call'], readonly string[]>> = {
@@ -60,7 +60,7 @@ function callOf([call, ...values]: readonly unknown[]): StreamAction | undefined
 }
 
 const replace = (_key: string, value: unknown): unknown =>
-  value instanceof Uint8Array ? { [BYTES]: base64Of(value) } : value;
+  value instanceof Uint8Array ? { [BYTES]: toBase64(value) } : value;
 
 const revive = (_key: string, value: unknown): unknown =>
-  typeof value === 'object' && value !== null && BYTES in value ? bytesOf(String(value[BYTES])) : value;
+  typeof value === 'object' && value !== null && BYTES in value ? fromBase64(String(value[BYTES])) : value;

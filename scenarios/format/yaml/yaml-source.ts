@@ -13,7 +13,7 @@ import {
 import { messageOf } from '../../../sim/kernel/errors.ts';
 import { type MistakeAt, parseBounded, resolveAliases } from './bounded-document.ts';
 import { type Problem, toProblem } from '../../io/problem.ts';
-import { codeOf, INVISIBLE, type Mistake, whyNoText } from '../../io/text-file.ts';
+import { codeOf, INVISIBLE, type Mistake, whyNoText, invalidByteIn, NOT_UTF_8 } from '../../io/text-file.ts';
 
 /** Leads to a value in the data of a file: keys of mappings and indices of lists. */
 export type Path = readonly PropertyKey[];
@@ -22,6 +22,11 @@ export type Path = readonly PropertyKey[];
 export interface ProblemSubject {
   readonly path: Path;
   readonly isKey: boolean;
+}
+
+interface ParseOptions {
+  readonly mayRepeatKeys?: boolean;
+  readonly migrate?: (document: Document) => void;
 }
 
 /** The data of a YAML file, with the line and column of every value and key. */
@@ -40,7 +45,12 @@ export class YamlSource {
     this.#lines = lines;
   }
 
-  static parse(file: string, saved: string, mayRepeatKeys = false): YamlSource | Problem[] {
+  /** `migrate` may change the document before its data are taken. */
+  static parse(
+    file: string,
+    saved: string,
+    { mayRepeatKeys = false, migrate }: ParseOptions = {},
+  ): YamlSource | Problem[] {
     // YAML allows a carriage return alone as a line end, but the parser does not.
     const text = saved.replace(/\r(?!\n)/g, '\n');
     const reason = whyNoText(text);
@@ -51,11 +61,12 @@ export class YamlSource {
     const document = parseBounded(text, lines);
     if (!('contents' in document)) return refuse([document]);
     // One mistake can make the rest of the file unreadable, so only the first is reported.
-    const first = hiddenMistake(document, text) ?? syntaxMistake(document);
+    const first = invalidByte(document, text) ?? hiddenMistake(document, text) ?? syntaxMistake(document);
     if (first !== undefined) return refuse([first]);
     keepSpelling(document);
     const mistakes = resolveAliases(document, text, mayRepeatKeys);
     if (mistakes.length > 0) return refuse(mistakes);
+    migrate?.(document);
     try {
       return new YamlSource(file, document.toJS(), document, lines);
     } catch (error) {
@@ -168,6 +179,20 @@ function keepSpelling(document: Document): void {
       value.value = value.source ?? value.value;
     },
   });
+}
+
+/** Finds the first byte that is not UTF-8 in a key or a value. In a comment, such a byte does no harm. */
+function invalidByte(document: Document, text: string): MistakeAt | undefined {
+  if (invalidByteIn(text) < 0) return undefined;
+  let found: MistakeAt | undefined;
+  visit(document, {
+    Scalar(_, { range, source = '' }) {
+      if (!range || invalidByteIn(source) < 0) return undefined;
+      found = [range[0] + invalidByteIn(text.slice(range[0])), ...NOT_UTF_8];
+      return visit.BREAK;
+    },
+  });
+  return found;
 }
 
 /** An invisible character where YAML needs a blank: in the indentation, or after `-` or a key. */

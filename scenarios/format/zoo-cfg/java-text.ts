@@ -1,17 +1,35 @@
-import type { DecodedText } from '../../io/decode-text.ts';
+/** How Java reads and reports the values of a file. */
+import { isomorphicDecode } from '@exodus/bytes/encoding-lite.js';
+import { orElse } from '../../../sim/kernel/errors.ts';
 import { codeOf, INVISIBLE, type Mistake, TEMPLATE, whyNoText } from '../../io/text-file.ts';
 
-/** How Java reads and reports the values of a file. */
+/** The content of a file. A text that does not come from a disk has no `bytes`, and stands for its UTF-8. */
+export interface JavaFile {
+  readonly text: string;
+  readonly bytes?: Uint8Array;
+}
 
-/** The content of a file. A text that does not come from a disk has no encoding and no byte order mark. */
-export type JavaFile = Pick<DecodedText, 'text'> & Partial<DecodedText>;
+const STRICT_UTF_8 = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 
-/** Why ZooKeeper cannot use the file at all, if so. Java reads it byte by byte, whatever its encoding is. */
-export function whyJavaCannotRead({ text, encoding }: JavaFile): Mistake | undefined {
-  const [wide] = /UTF-(?:16|32)/.exec(encoding ?? '') ?? [];
-  return wide === undefined
-    ? whyNoText(text)
-    : [`the file is in ${wide}, which ZooKeeper does not read`, 'ASCII, or UTF-8 without a byte order mark'];
+/**
+ * Properties.load reads ISO-8859-1, in which each byte is a character, also that of a byte order mark. Valid UTF-8
+ * keeps its own characters here, so that messages can name them; `asJavaReads` gives those of Java.
+ */
+export function javaTextOf({ text, bytes }: JavaFile): { readonly text: string; readonly isLatin: boolean } {
+  if (bytes === undefined) return { text, isLatin: false };
+  const utf8 = orElse(undefined, () => STRICT_UTF_8.decode(bytes));
+  return {
+    text: utf8 ?? isomorphicDecode(bytes).replace(/^\xef\xbb\xbf/, '\ufeff'),
+    isLatin: utf8 === undefined,
+  };
+}
+
+/** Why ZooKeeper cannot use the file at all, if so. */
+export function whyJavaCannotRead(file: JavaFile): Mistake | undefined {
+  const { text } = javaTextOf(file);
+  return /^(?:\xff\xfe|\xfe\xff)/.test(text)
+    ? ['the file is in UTF-16, which ZooKeeper does not read', 'ASCII, or UTF-8 without a byte order mark']
+    : whyNoText(text);
 }
 
 const BITS_OF_INT = 32;

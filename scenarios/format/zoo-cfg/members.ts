@@ -1,4 +1,4 @@
-import { type JavaFile, mistakeInPath, quotedKey, whyJavaCannotRead } from './java-text.ts';
+import { type JavaFile, mistakeInPath, quotedKey, whyJavaCannotRead, javaTextOf } from './java-text.ts';
 import { ProblemList, FILE_START } from './problem.ts';
 import { parseProperties, type Property } from './properties.ts';
 import { parseServerLine, type ServerLine } from './server-line.ts';
@@ -42,21 +42,22 @@ export function readMembers(
     );
     return { properties: [], problemList };
   }
-  const own = new ProblemList(opened.file, opened.encoding);
+  const { text, isLatin } = javaTextOf(opened);
+  const own = new ProblemList(opened.file, isLatin);
   const unsuitable = whyJavaCannotRead(opened);
   if (unsuitable !== undefined) {
     own.refuse({ step: 'dynamicKeys', error: 'Unrecognised parameter: ' }, FILE_START, ...unsuitable);
     return { properties: [], problemList: own };
   }
-  if (opened.hasMark === true) refuseMark(opened.text, own);
-  const members = parseProperties(opened.text, own);
+  if (text.startsWith('\ufeff')) refuseMark(text, own);
+  const members = parseProperties(text.replace(/^\ufeff/, ''), own);
   checkDynamicKeys(members, own);
   return { properties: withoutRepeated(members, own), problemList: own };
 }
 
 /** Java takes a byte order mark for the beginning of a key, also before a comment. */
 function refuseMark(text: string, problemList: ProblemList): void {
-  const error = `Unrecognised parameter: \ufeff${/^[^\s=:]*/.exec(text)?.[0] ?? ''}`;
+  const error = `Unrecognised parameter: ${/^[^\s=:]*/.exec(text)?.[0] ?? ''}`;
   problemList.refuse(
     { step: 'dynamicKeys', error },
     FILE_START,

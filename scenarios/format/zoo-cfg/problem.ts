@@ -1,5 +1,4 @@
 import type { CauseId } from '../../../sim/catalogues/causes.ts';
-import type { DecodedText } from '../../io/decode-text.ts';
 import { type Problem, toProblem } from '../../io/problem.ts';
 import { asJavaReads } from './java-text.ts';
 import { failing } from './objections.ts';
@@ -49,8 +48,8 @@ export class ProblemList {
   readonly isLatin: boolean;
   readonly file: string;
 
-  constructor(file: string, encoding?: DecodedText['encoding']) {
-    this.isLatin = encoding === 'Windows-1252';
+  constructor(file: string, isLatin = false) {
+    this.isLatin = isLatin;
     this.file = file;
   }
 

@@ -2,7 +2,6 @@ import type { HealthProbe, ProbeKind } from '../../../sim/catalogues/health-prob
 import type { EnsembleConfig } from '../../../protocol/config.ts';
 import { createVerifier } from '../../../protocol/quorum.ts';
 import type { ServerSettings } from '../../../protocol/settings.ts';
-import type { DecodedText } from '../../io/decode-text.ts';
 import { type Problem, sortProblems, toProblem } from '../../io/problem.ts';
 import { TEMPLATE } from '../../io/text-file.ts';
 import { checkFlags, checkKeys, knownTo } from './check-keys.ts';
@@ -86,10 +85,10 @@ export function parseZooCfg(
   openDynamicFile: OpenDynamicFile = noFile,
   file = 'zoo.cfg',
   { version, jvmFlags = '', settings: given = {}, hasOtherFiles = false, hasOwnPorts = false }: Launch = {},
-  encoding?: DecodedText['encoding'],
+  isLatin = false,
 ): ZooCfgResult {
   const rules = rulesOf(version);
-  const problemList = new ProblemList(file, encoding);
+  const problemList = new ProblemList(file, isLatin);
   const parsed = parseProperties(text, problemList);
   const properties = knownTo(rules, parsed, problemList);
   const own = properties.filter(({ key }) => !key.startsWith('server.'));

@@ -5,8 +5,8 @@
 import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
 import type { Control, PlannedRun } from '../../../sim/plan/plan.ts';
 import { hasFailure, type PartOutcome } from '../../../sim/trace/outcome.ts';
-import type { CampaignReport } from '../campaign/report.ts';
-import type { Tested } from '../campaign/tested.ts';
+import type { CampaignReport } from '../../stored/report.ts';
+import type { Tested } from '../../stored/tested.ts';
 import { campaignVerdict } from '../kinds/verdict.ts';
 import { noCheckCanFail } from '../../series/assertions.ts';
 import { testsExclusion } from '../../series/control-rules.ts';

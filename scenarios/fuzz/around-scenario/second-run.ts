@@ -1,6 +1,6 @@
 import type { PlannedRun } from '../../../sim/plan/plan.ts';
-import type { CampaignReport } from '../campaign/report.ts';
-import type { Tested } from '../campaign/tested.ts';
+import type { CampaignReport } from '../../stored/report.ts';
+import type { Tested } from '../../stored/tested.ts';
 import { drawRunOfScenario } from './draw.ts';
 
 /**

@@ -1,5 +1,5 @@
+import type { FuzzOutcome } from '../../stored/failures.ts';
 import type { Guide } from './guide.ts';
-import type { FuzzOutcome } from '../run-one.ts';
 import type { CampaignJudge } from './judge.ts';
 import type { Draws } from './worker-jobs.ts';
 

@@ -1,3 +1,12 @@
+import { isCutShort } from '../../stored/cut-short.ts';
+import {
+  type Attribution,
+  type DefectExplanation,
+  type FuzzOutcome,
+  explanationIn,
+  type SavedFailure,
+} from '../../stored/failures.ts';
+import type { CampaignReport } from '../../stored/report.ts';
 import { asksForNoFaults } from '../generator/profiles.ts';
 import type { Guide } from './guide.ts';
 import { dirname, join } from 'node:path';
@@ -5,7 +14,6 @@ import { setImmediate } from 'node:timers/promises';
 import { asError } from '../../../sim/kernel/errors.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { CannotWrite } from '../../io/whole-file.ts';
-import type { FuzzOutcome } from '../run-one.ts';
 import { Batches, type PlannedRuns, type RemoteRuns } from './batches.ts';
 import type { CampaignContext } from './campaign.ts';
 import {
@@ -16,20 +24,12 @@ import {
   type FailureGroup,
   type RunError,
 } from './campaign-totals.ts';
-import { isCutShort, recordFailure, saveFailure, saveRunError, tokenOf } from './failure-files.ts';
-import { explanationIn, savedFailure, type SavedFailure } from './journal.ts';
+import { recordFailure, saveFailure, saveRunError, tokenOf } from './failure-files.ts';
 import { type CampaignProgress, failuresFolder } from './options.ts';
-import {
-  runsPerSecond,
-  toTenths,
-  type CampaignReport,
-  type DefectExplanation,
-  type Regression,
-  type ReportedFailure,
-} from './report.ts';
+import { runsPerSecond, toTenths, type Regression, type ReportedFailure } from './report.ts';
 import { drawsOf } from './settings.ts';
 import { indexesOf, runsOfShard } from './shard.ts';
-import { type Attribution, notesOf, subjectOf } from './stored-fields.ts';
+import { notesOf, subjectOf } from './stored-fields.ts';
 import type { Draws, ExplainedFailure, CampaignWorker } from './worker-jobs.ts';
 import type { CampaignJudge, Judged } from './judge.ts';
 import { UsageError } from '../../io/errors.ts';
@@ -71,7 +71,7 @@ export class CampaignRunner {
   #wake: () => void = () => undefined;
 
   constructor(context: CampaignContext, regressions: readonly Regression[]) {
-    const { settings, earlier, files } = context;
+    const { settings, earlier } = context;
     this.#context = context;
     this.#regressions = regressions;
     this.#draws = drawsOf(settings);
@@ -84,12 +84,12 @@ export class CampaignRunner {
     const saved = [
       ...regressions.flatMap((one) =>
         one.state === 'failing' && !this.#isAcquitted(one)
-          ? [[groupKey(one), savedFailure(one.file, one)] as const]
+          ? [[groupKey(one), { file: one.file, ...explanationIn(one) }] as const]
           : [],
       ),
       ...(earlier?.saved ?? []),
     ];
-    this.#savedFailures = new Map(saved.filter(([, { file }]) => !isCutShort(files, file)));
+    this.#savedFailures = new Map(saved.filter(([, { file }]) => !isCutShort(file)));
     this.#handledGroups = new Set(this.#savedFailures.keys());
   }
 
@@ -339,7 +339,7 @@ export class CampaignRunner {
       return saveFailure({ files, path, header: callbacks.fileHeader }, failure, recorded);
     });
     if (file === undefined) return undefined;
-    const saved = savedFailure(file, this.#explanations.get(groupKey(group)));
+    const saved = { file, ...this.#explanations.get(groupKey(group)) };
     this.#savedFailures.set(groupKey(group), saved);
     return saved;
   }

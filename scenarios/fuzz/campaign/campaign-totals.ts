@@ -1,13 +1,13 @@
-import type { FuzzOutcome } from '../run-one.ts';
+import type { Attribution, FuzzOutcome } from '../../stored/failures.ts';
+import type { Tested } from '../../stored/tested.ts';
 import { NEVER_DRAWN, SITUATION_NAMES } from '../coverage.ts';
 import type { CampaignJudge } from './judge.ts';
-import { type Attribution, notesOf } from './stored-fields.ts';
-import { joinTested, type Tested } from './tested.ts';
+import { notesOf } from './stored-fields.ts';
+import { joinTested } from './tested.ts';
 
 /** Runs that probably show the same defect: they break the same promise with the same `shape` (signature). */
 export interface FailureGroup extends Attribution {
   readonly promise: string;
-  /** Missing if the first run of the group was made by 0.1.0. */
   readonly rule?: string;
   readonly shape: string;
   /** The lowest number of a run in the group, even if another run ended earlier. */

@@ -7,8 +7,10 @@
 import { availableParallelism } from 'node:os';
 import { joinPath } from '../../io/files.ts';
 import type { UsageError } from '../../io/errors.ts';
-import { nodeFiles, type Files } from '../../io/node-files.ts';
+import { type Files, FILES } from '../../io/node-files.ts';
 import type { CannotWrite } from '../../io/whole-file.ts';
+import type { CampaignSettings } from '../../stored/journal.ts';
+import type { CampaignReport } from '../../stored/report.ts';
 import type { CampaignQueue } from '../queue/campaign-queue.ts';
 import { CampaignRunner, isCausedByAbort } from './campaign-runner.ts';
 import { readEarlierCampaign, type EarlierCampaign } from './earlier-campaign.ts';
@@ -22,8 +24,8 @@ import {
 } from './options.ts';
 import { ProcessWorker } from './process-worker.ts';
 import { runRegressions } from './regressions.ts';
-import type { CampaignReport, Regression } from './report.ts';
-import { checkSettings, drawsOf, newSettings, resumedSettings, type CampaignSettings } from './settings.ts';
+import type { Regression } from './report.ts';
+import { checkSettings, drawsOf, newSettings, resumedSettings } from './settings.ts';
 import type { CampaignWorker } from './worker-jobs.ts';
 
 export interface CampaignResult {
@@ -47,7 +49,7 @@ export async function runCampaign(
   signal: AbortSignal,
   callbacks: CampaignCallbacks = {},
 ): Promise<CampaignResult> {
-  const { files = nodeFiles(() => undefined), only, limits, judge } = options;
+  const { files = FILES, only, limits, judge } = options;
   const { onNotice = () => undefined } = callbacks;
   const earlier =
     options.resume === true ? readEarlierCampaign(files, journalPath(options), judge, onNotice) : undefined;

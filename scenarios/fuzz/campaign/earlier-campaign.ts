@@ -1,15 +1,17 @@
 /** Reads the journal of a campaign that is resumed, one line at a time, because there may be millions. */
 import { BUILD_ID } from '../../io/build-id.ts';
 import { UsageError } from '../../io/errors.ts';
+import { piecesOf } from '../../io/files.ts';
 import type { Files } from '../../io/node-files.ts';
-import type { FuzzOutcome } from '../run-one.ts';
+import { FILES } from '../../io/node-files.ts';
+import { type FuzzOutcome, type SavedFailure, explanationIn } from '../../stored/failures.ts';
+import { entryIn, type CampaignSettings } from '../../stored/journal.ts';
 import { EndedRuns } from './batches.ts';
 import { CampaignTotals, groupKey, runErrorOf } from './campaign-totals.ts';
-import { entryIn, savedFailure, type SavedFailure } from './journal.ts';
 import type { CampaignJudge } from './judge.ts';
 import type { CampaignNotice } from './options.ts';
 import type { Regression } from './report.ts';
-import { settingsForThisBuild, withCurrentRelease, type CampaignSettings } from './settings.ts';
+import { settingsForThisBuild } from './settings.ts';
 import { subjectOf } from './stored-fields.ts';
 
 /** The content of a journal, as far as this build can use it. */
@@ -37,8 +39,9 @@ export function readEarlierCampaign(
   const lines = (): Iterable<string> => linesOfJournal(files, path);
   const started = startedSettings(path, lines(), judge);
   // The campaign appends lines in UTF-8, so it cannot continue a file in another encoding.
-  if (files.beginningOf(path).includes('\0'))
-    throw new UsageError(`--resume: ${path} is in UTF-16 or UTF-32: save it in UTF-8`);
+  const [beginning] = piecesOf(path);
+  if (beginning?.subarray(0, 4).includes(0))
+    throw new UsageError(`--resume: ${path} is in UTF-16: save it in UTF-8`);
   const { settings, buildChanges, ...outline } = readOutline(started, lines(), judge);
   const { discarded, ...runs } = readRuns(lines(), buildChanges, judge);
   const { version, build } = settings;
@@ -59,8 +62,8 @@ export function readEarlierCampaign(
 }
 
 /** The release that replaces that of the campaign's scenario, if any. Throws like `readEarlierCampaign`. */
-export const releaseOfJournal = (files: Files, path: string, judge: CampaignJudge): string | undefined =>
-  withCurrentRelease(startedSettings(path, linesOfJournal(files, path), judge)).release;
+export const releaseOfJournal = (path: string, judge: CampaignJudge): string | undefined =>
+  startedSettings(path, linesOfJournal(FILES, path), judge).release;
 
 function linesOfJournal(files: Files, path: string): Iterable<string> {
   const pieces = files.pieces(path);
@@ -88,7 +91,7 @@ function* linesOf(pieces: Iterable<string>): Generator<string, undefined> {
 function startedSettings(path: string, lines: Iterable<string>, judge: CampaignJudge): CampaignSettings {
   let first = '';
   for (first of lines) if (first.trim() !== '') break;
-  const entry = entryIn(first, judge);
+  const entry = entryIn(first, judge.notes);
   if (entry?.kind !== 'started') throw unreadableJournal(path, first);
   return entry.settings;
 }
@@ -122,9 +125,9 @@ function readOutline(
   for (const text of lines) {
     line++;
     isTorn = text !== '';
-    const entry = text.startsWith('{"kind":"run",') ? undefined : entryIn(text, judge);
+    const entry = text.startsWith('{"kind":"run",') ? undefined : entryIn(text, judge.notes);
     if (entry?.kind === 'retried') regressions = entry.failures;
-    if (entry?.kind === 'saved') saved.set(groupKey(entry), savedFailure(entry.file, entry));
+    if (entry?.kind === 'saved') saved.set(groupKey(entry), { file: entry.file, ...explanationIn(entry) });
     if (entry?.kind === 'resumed') {
       const { length, version = settings.version, build } = entry;
       goOnWith(build);
@@ -153,7 +156,7 @@ function readRuns(
   let discarded = 0;
   for (const text of lines) {
     line++;
-    const entry = entryIn(text, judge);
+    const entry = entryIn(text, judge.notes);
     if (entry?.kind === 'run' || entry?.kind === 'saved') spentMs = entry.ms;
     if (entry?.kind !== 'run' || ended.has(entry.outcome.index)) continue;
     const change = buildChanges.find((one) => one.line >= line);
@@ -175,7 +178,5 @@ const staysValid = ({ saved }: BuildChange, outcome: FuzzOutcome): boolean =>
 function unreadableJournal(path: string, firstLine: string): UsageError {
   if (firstLine.startsWith('{"kind":"started",'))
     return new UsageError(`--resume: the first line of ${path} is cut off or damaged`);
-  if (firstLine.startsWith('{"kind":"begun",'))
-    return new UsageError(`--resume: ${path} is older than version 1 of the format; start a new campaign`);
   return new UsageError(`--resume: ${path} is not the journal of a campaign`);
 }

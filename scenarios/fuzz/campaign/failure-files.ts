@@ -4,9 +4,9 @@ import type { RecordedPlan, RunPlan } from '../../../sim/plan/plan.ts';
 import { isBroken } from '../../../sim/trace/result.ts';
 import type { Files } from '../../io/node-files.ts';
 import { runToEnd } from '../../io/run-to-end.ts';
+import type { DefectExplanation } from '../../stored/failures.ts';
+import type { CampaignSettings } from '../../stored/journal.ts';
 import type { RunError } from './campaign-totals.ts';
-import type { DefectExplanation } from './report.ts';
-import type { CampaignSettings } from './settings.ts';
 import { needsJava, recordedCodeOf, type CampaignSubject, subjectOf } from './stored-fields.ts';
 import type { RecordedResult } from './worker-jobs.ts';
 import { failuresIn } from '../../explain/replay/failures.ts';
@@ -168,32 +168,3 @@ function isBeginningOf(body: string, text: string): boolean {
   const rest = text.replaceAll('\r\n', '\n').replace(/^(?:#.*(?:\n|$))*/, '');
   return rest.length < body.length && body.startsWith(rest);
 }
-
-/**
- * The layouts of failure files, the newest first. `sign` recognizes a layout by its header, or by the order of its
- * first keys, because a user may replace the header. `end` matches the last setting of a complete file.
- */
-const LAYOUTS = [
-  {
-    sign: /^(?:# Hash of the scenario: |generated: true\s+recorded:)/m,
-    end: /^duration:.*(?:[\r\n]|s$)/m,
-  },
-  {
-    sign: /^(?:# Hash of what follows: |recorded: .*\s+generated: true)/m,
-    end: /^(?:settling:.*(?:[\r\n]|s$)|expect:)/m,
-  },
-];
-
-/**
- * Whether a stored failure file has lost its end, which a full disk could cause in earlier builds. The remainder may
- * still be a valid scenario, but another one. The key `code` comes after all settings, so a file that has it is only
- * checked for a line break at its end.
- */
-export function isCutShort(files: Files, path: string): boolean {
-  const text = files.beginningOf(path).startsWith('# ') ? (files.read(path) ?? '') : '';
-  const layout = LAYOUTS.find(({ sign }) => sign.test(text));
-  if (layout === undefined) return false;
-  return /^code:/m.test(text) ? !/[\r\n]$/.test(text) : !layout.end.test(text);
-}
-
-export const CUT_SHORT = 'its end is cut off, perhaps by a full disk';

@@ -1,3 +1,4 @@
+/** Talks to a worker. The package execa would do little of this, and would slow the start of each campaign. */
 import { fork, type ChildProcess, type Serializable } from 'node:child_process';
 
 /** Why a process gave no result. `killed`: a signal from outside has ended the process. */

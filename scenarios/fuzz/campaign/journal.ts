@@ -2,52 +2,13 @@ import { UsageError } from '../../io/errors.ts';
 import { lockFile, lockPath } from '../../io/file-lock.ts';
 import type { Files } from '../../io/node-files.ts';
 import { CannotWrite, type OutputFile } from '../../io/whole-file.ts';
-import type { BrokenPromise, FuzzOutcome } from '../run-one.ts';
+import type { FuzzOutcome, SavedFailure } from '../../stored/failures.ts';
+import type { JournalEntry, CampaignSettings } from '../../stored/journal.ts';
 import type { GroupName } from './campaign-totals.ts';
-import {
-  isLength,
-  isNumber,
-  isObject,
-  isShard,
-  isText,
-  listOf,
-  objectWith,
-  optional,
-} from './json-checks.ts';
-import type { CampaignJudge } from './judge.ts';
 import type { CampaignNotice, CampaignOptions } from './options.ts';
-import { EXPLANATION, isOutcome, isRegression } from './outcome-schema.ts';
-import type { DefectExplanation, Regression } from './report.ts';
-import type { CampaignSettings } from './settings.ts';
-import { type CampaignSubject, SUBJECT, subjectOf, isOrigin } from './stored-fields.ts';
+import type { Regression } from './report.ts';
+import { subjectOf } from './stored-fields.ts';
 import { joinPath } from '../../io/files.ts';
-
-/** A line of the journal. `ms` is how long the campaign had been running. */
-type JournalEntry =
-  | { readonly kind: 'started'; readonly settings: CampaignSettings }
-  | ({ readonly kind: 'resumed' } & Pick<CampaignSettings, 'length' | 'build' | keyof CampaignSubject> &
-      Partial<Pick<CampaignSettings, 'version'>>)
-  | { readonly kind: 'retried'; readonly failures: readonly Regression[] }
-  | { readonly kind: 'run'; readonly ms: number; readonly outcome: FuzzOutcome }
-  | ({ readonly kind: 'saved'; readonly ms: number } & SavedFailure & GroupName);
-
-/** The file of a failure, and the defects that are responsible for the failure. */
-export interface SavedFailure extends DefectExplanation {
-  readonly file: string;
-}
-
-/** Takes only the fields of an explanation, and leaves out the plans and results beside them. */
-export function explanationIn(failure: DefectExplanation): DefectExplanation {
-  const fields = Object.entries(failure).filter(
-    ([name, value]) => Object.hasOwn(EXPLANATION, name) && value !== undefined,
-  );
-  return Object.fromEntries(fields);
-}
-
-export const savedFailure = (file: string, failure: DefectExplanation = {}): SavedFailure => ({
-  file,
-  ...explanationIn(failure),
-});
 
 /**
  * Records what a campaign finds as soon as it is found, so that the campaign can be resumed after it was killed. If the
@@ -159,59 +120,3 @@ export function openJournal(
     return undefined;
   }
 }
-
-const ENTRY_CHECKS = new Map<unknown, (entry: unknown) => boolean>(
-  Object.entries({
-    started: objectWith({
-      settings: objectWith({
-        version: isText,
-        seed: isText,
-        profile: isText,
-        profileContent: isObject,
-        strategy: isText,
-        release: optional(isText),
-        ...SUBJECT,
-        shard: optional(isShard),
-        length: isLength,
-      }),
-    }),
-    resumed: objectWith({ ...SUBJECT, length: isLength }),
-    retried: objectWith({ failures: listOf(isRegression) }),
-    run: objectWith({ ms: isNumber }),
-    saved: objectWith({
-      ms: isNumber,
-      promise: isText,
-      shape: isText,
-      file: isText,
-      origin: optional(isOrigin),
-      ...EXPLANATION,
-    }),
-  }),
-);
-
-/** Reads a line of any release. Returns undefined if the line is cut off or damaged. */
-export function entryIn(line: string, judge: CampaignJudge): JournalEntry | undefined {
-  if (!line.includes('}')) return undefined;
-  try {
-    const entry: unknown = JSON.parse(line);
-    if (!isObject(entry) || ENTRY_CHECKS.get(entry.kind)?.(entry) !== true) return undefined;
-    if (entry.kind === 'run' && !isOutcome(entry.outcome, judge)) return undefined;
-    return withShapes(entry as JournalEntry);
-  } catch {
-    return undefined;
-  }
-}
-
-/** Zabsim 0.1.0 stored no shape for a broken promise of a run. Its failures are then grouped by their promise. */
-function withShapes(entry: JournalEntry): JournalEntry {
-  // Its shapes of saved failures must fit those of the runs, or a resumed campaign would drop these failures.
-  if (entry.kind === 'saved' && entry.shape.startsWith(`${entry.promise} | `))
-    return { ...entry, shape: entry.promise };
-  if (entry.kind !== 'run' || entry.outcome.broken.length === 0) return entry;
-  return { ...entry, outcome: { ...entry.outcome, broken: entry.outcome.broken.map(withShape) } };
-}
-
-const withShape = (broken: Omit<BrokenPromise, 'shape'> & { readonly shape?: string }): BrokenPromise => ({
-  ...broken,
-  shape: broken.shape ?? broken.promise,
-});

@@ -1,10 +1,11 @@
+import type { z } from 'zod';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import type { BrokenBy } from '../../../sim/trace/result.ts';
+import type { Attribution, RerunCounts } from '../../stored/failures.ts';
 import type { Code } from '../queue/messages.ts';
-import type { JsonCheck } from './json-checks.ts';
 import type { NotRun } from './report.ts';
 import type { GivenSettings } from './settings.ts';
-import type { Attribution, CampaignSubject, SubjectDraws, RerunCounts } from './stored-fields.ts';
+import type { CampaignSubject, SubjectDraws } from './stored-fields.ts';
 
 export interface Judged extends Attribution {
   readonly trial?: RerunCounts | undefined;
@@ -38,7 +39,7 @@ export interface CampaignJudge {
   codeOf(draws: SubjectDraws): Code;
   /** Returns what the campaign tests, for its report, with the sum of the workers' notes on the runs or shards. */
   summarize(subject: CampaignSubject, notes: readonly object[]): CampaignSubject;
-  /** `areNotes` validates the stored notes of one run, and `isSummary` validates their sum in a report. */
-  readonly areNotes: JsonCheck;
-  readonly isSummary: JsonCheck;
+  /** The schemas of the stored notes of one run, and of their sum in a report. */
+  readonly notes: z.ZodType;
+  readonly summary: z.ZodType;
 }

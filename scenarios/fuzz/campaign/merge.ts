@@ -1,28 +1,16 @@
 import { dirname, join } from 'node:path';
-import { currentStrategy } from '../strategies.ts';
-import { withCurrentRelease } from './settings.ts';
+import { FILES } from '../../io/node-files.ts';
+import { cycleOf } from '../../stored/campaign.ts';
+import { type CampaignReport, readReport } from '../../stored/report.ts';
 import { defined } from '../../../protocol/assert.ts';
 import { listed, sum } from '../../../sim/kernel/numbers.ts';
 import { UsageError } from '../../io/errors.ts';
-import type { Files } from '../../io/node-files.ts';
 import { FailureGroups, joinNotJudged, type NotJudgedRuns } from './campaign-totals.ts';
-import {
-  isCount,
-  isCoverage,
-  isLength,
-  isNumber,
-  isShard,
-  isText,
-  listOf,
-  objectWith,
-  optional,
-} from './json-checks.ts';
-import { isBrokenPromise, isRegression } from './outcome-schema.ts';
-import { isEarlier, runsPerSecond, type CampaignReport, type ReportedFailure } from './report.ts';
-import { cycleOf, WHOLE } from './shard.ts';
+import { isEarlier, runsPerSecond, type ReportedFailure } from './report.ts';
+import { WHOLE } from './shard.ts';
 import type { CampaignJudge } from './judge.ts';
-import { type Noted, notesOf, SUBJECT } from './stored-fields.ts';
-import { joinTested, isTested } from './tested.ts';
+import { notesOf } from './stored-fields.ts';
+import { joinTested } from './tested.ts';
 import { localPath } from '../../io/files.ts';
 
 interface ShardFile {
@@ -34,8 +22,8 @@ interface ShardFile {
  * Combines the JSON reports of all shards into the report that the whole campaign would have given. Throws UsageError
  * if a file is not a report, or if the files are not exactly the shards of one campaign.
  */
-export function mergeShards(files: Files, paths: readonly string[], judge: CampaignJudge): CampaignReport {
-  const shards = paths.map((path) => ({ path, report: readReport(files, path, judge) }));
+export function mergeShards(paths: readonly string[], judge: CampaignJudge): CampaignReport {
+  const shards = paths.map((path) => ({ path, report: readReport(path, judge.summary) }));
   for (const shard of shards) checkSameCampaign(shards, shard, judge);
   checkComplete(shards);
   checkSameTurns(shards);
@@ -49,70 +37,10 @@ export function mergeShards(files: Files, paths: readonly string[], judge: Campa
  * Finds a failure file of a merged report beside one of the shards' reports. A shard names its files relative to the
  * folder in which it ran, and its report was written there too.
  */
-export function findFailureFile(files: Files, reportPaths: readonly string[], file: string): string {
+export function findFailureFile(reportPaths: readonly string[], file: string): string {
   const candidates = reportPaths.map((path) => localPath(join(dirname(path), file)));
-  return candidates.find((path) => files.read(path) !== undefined) ?? file;
+  return candidates.find((path) => FILES.read(path) !== undefined) ?? file;
 }
-
-function readReport(files: Files, path: string, judge: CampaignJudge): CampaignReport {
-  const text = readText(files, path).trim();
-  const again = 'its shard was killed, or its disk was full; `--resume` continues the shard';
-  if (text === '') throw new UsageError(`${path} is empty: ${again}`);
-  try {
-    const report: unknown = JSON.parse(text);
-    if (isReport(report) && optional(judge.isSummary)(notesOf(report as Noted))) {
-      const stored = report as CampaignReport;
-      return { ...withCurrentRelease(stored), strategy: currentStrategy(stored.strategy) };
-    }
-  } catch {
-    if (text.startsWith('{"version":') && !text.endsWith(']}'))
-      throw new UsageError(`${path} is cut off: ${again}`);
-  }
-  throw new UsageError(`${path} is not the output of \`zabsim fuzz --json\``);
-}
-
-/** A report has a few KiB, and about one more for each failure. A far larger file is something else. */
-const MAX_REPORT_MIB = 32;
-
-function readText(files: Files, path: string): string {
-  const pieces = files.pieces(path);
-  if (pieces === undefined) throw new UsageError(`there is no file ${path}`);
-  let text = '';
-  for (const piece of pieces) {
-    text += piece;
-    if (text.length > MAX_REPORT_MIB * 2 ** 20)
-      throw new UsageError(
-        `${path} has more than ${MAX_REPORT_MIB} MiB, so it is not the output of \`zabsim fuzz --json\``,
-      );
-  }
-  return text;
-}
-
-const isRun = objectWith({ index: isCount, seed: isText, reproduce: isText, file: optional(isText) });
-const isGroup = objectWith({ shape: isText, runs: isCount });
-
-/** Checks the fields that merging needs. */
-const isReport = objectWith({
-  seed: isText,
-  profile: isText,
-  strategy: isText,
-  release: optional(isText),
-  build: optional(isText),
-  builds: optional(listOf(isText)),
-  ...SUBJECT,
-  tested: optional(isTested),
-  asked: isLength,
-  shard: optional(isShard),
-  coverage: isCoverage,
-  notJudged: optional(objectWith({ runs: isCount, index: isCount, seed: isText, why: isText })),
-  runs: isCount,
-  seconds: isNumber,
-  events: isNumber,
-  virtualMs: isNumber,
-  failures: listOf((failure) => isRun(failure) && isGroup(failure) && isBrokenPromise(failure)),
-  troubles: listOf(isRun),
-  remembered: listOf(isRegression),
-});
 
 /** These fields must be the same in all shards. Version and build may differ, and `builds` then says so. */
 const SAME_IN_ALL_SHARDS = ['seed', 'asked', 'profile', 'strategy', 'release', 'only'] as const;

@@ -1,18 +1,20 @@
 /** What a caller gives to `runCampaign`, and what the callbacks receive while the campaign runs. */
+import type { Attribution } from '../../stored/failures.ts';
+import type { CampaignSettings } from '../../stored/journal.ts';
+import type { CampaignReport } from '../../stored/report.ts';
+import type { RunInputs } from '../../stored/token.ts';
 import type { Guide } from './guide.ts';
 import type { Files } from '../../io/node-files.ts';
 import type { CannotWrite } from '../../io/whole-file.ts';
 import type { QueueAddress } from '../queue/address.ts';
 import type { QueueNotice } from '../queue/queue-server.ts';
 import type { FileHeader } from './failure-files.ts';
-import type { CampaignSettings, GivenSettings } from './settings.ts';
-import type { Attribution, CampaignSubject } from './stored-fields.ts';
+import type { GivenSettings } from './settings.ts';
+import type { CampaignSubject } from './stored-fields.ts';
 import type { CampaignWorker, Draws, NumberedRun, WorkerLimits } from './worker-jobs.ts';
 import type { CampaignJudge } from './judge.ts';
-import type { CampaignReport } from './report.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { joinPath } from '../../io/files.ts';
-import type { RunInputs } from '../../explain/replay/token.ts';
 import type { InputFiles } from '../../format/ensemble-reader.ts';
 
 export interface CampaignOptions extends GivenSettings {

@@ -1,10 +1,9 @@
 import { spawnSync } from 'node:child_process';
 import { builtProgram } from '../../io/built-files.ts';
 import { COMPILER_FLAGS } from '../../io/compiler-flags.ts';
-import type { FuzzOutcome } from '../run-one.ts';
+import type { DefectExplanation, FuzzOutcome } from '../../stored/failures.ts';
 import { seedIn } from './guide.ts';
 import { JobProcess, type ProcessError, type ProcessReply } from './job-process.ts';
-import type { DefectExplanation } from './report.ts';
 import type {
   ExplainedFailure,
   ExplainJob,

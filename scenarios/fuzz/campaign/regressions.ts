@@ -5,9 +5,10 @@ import type { RecordedPlan, RunPlan } from '../../../sim/plan/plan.ts';
 import { BUILD_ID } from '../../io/build-id.ts';
 import type { Files } from '../../io/node-files.ts';
 import { hasOwnRepairs, OTHER_SEEDS } from '../../explain/replay/other-seeds.ts';
-import type { FuzzOutcome } from '../run-one.ts';
+import { CUT_SHORT, isCutShort } from '../../stored/cut-short.ts';
+import type { FuzzOutcome } from '../../stored/failures.ts';
 import { runErrorOf } from './campaign-totals.ts';
-import { CUT_SHORT, isCutShort, tokenOf } from './failure-files.ts';
+import { tokenOf } from './failure-files.ts';
 import type { CampaignOptions } from './options.ts';
 import type { Regression } from './report.ts';
 import type { GivenSettings } from './settings.ts';
@@ -60,9 +61,7 @@ async function runRegression(
   const file = joinPath(folder, name);
   const inputFiles = (await campaign.inputFiles?.()) ?? DISK;
   const loaded = (await import('../../format/loader.ts')).loadScenario(file, inputFiles);
-  const cutShort = isCutShort(files, file)
-    ? ({ file, state: 'unusable', why: CUT_SHORT } as const)
-    : undefined;
+  const cutShort = isCutShort(file) ? ({ file, state: 'unusable', why: CUT_SHORT } as const) : undefined;
   if (!loaded.ok)
     return cutShort ?? { file, state: 'unusable', why: loaded.problems[0]?.message ?? 'it cannot be read' };
   const { plan } = loaded;

@@ -5,9 +5,8 @@
 import type { PlannedRun } from '../../../sim/plan/plan.ts';
 import { setImmediate } from 'node:timers/promises';
 import { STOP_SIGNALS } from '../../io/signals.ts';
+import type { DefectExplanation, FuzzOutcome } from '../../stored/failures.ts';
 import type { PrepareJob, WorkerJob, ExplainJob, NumberedRun, ShrinkJob } from './worker-jobs.ts';
-import type { FuzzOutcome } from '../run-one.ts';
-import type { DefectExplanation } from './report.ts';
 
 interface Tasks {
   makeRun(run: NumberedRun | PlannedRun): FuzzOutcome | Promise<FuzzOutcome>;

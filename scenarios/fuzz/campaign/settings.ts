@@ -1,14 +1,15 @@
 import { randomInt } from 'node:crypto';
-import { RELEASE_LINE } from './scenario-hash.ts';
-import { currentName, REPAIRED } from '../../../protocol/release/release.ts';
+import type { CampaignLength } from '../../stored/campaign.ts';
+import type { CampaignSettings } from '../../stored/journal.ts';
+import { REPAIRED } from '../../../protocol/release/release.ts';
 import { nearestWord } from '../../../sim/kernel/nearest-word.ts';
 import { VERSION } from '../../../sim/run/version.ts';
 import { BUILD_ID } from '../../io/build-id.ts';
 import { BadInput, UsageError } from '../../io/errors.ts';
 import { NO_ADDITIONS, PROFILE, PROFILES, type Profile } from '../generator/profiles.ts';
-import { currentStrategy, DEFAULT_STRATEGY, STRATEGIES, type StrategyName } from '../strategies.ts';
+import { DEFAULT_STRATEGY, STRATEGIES, type StrategyName } from '../strategies.ts';
 import type { CampaignJudge } from './judge.ts';
-import type { Shard, Sharded } from './shard.ts';
+import type { Shard } from './shard.ts';
 import {
   checkCallsProfile,
   type CampaignSubject,
@@ -17,29 +18,6 @@ import {
   subjectOf,
 } from './stored-fields.ts';
 import type { Draws } from './worker-jobs.ts';
-
-/** The length of a campaign, all shards together. */
-export type CampaignLength = { readonly runs: number } | { readonly timeMs: number };
-
-/**
- * The settings decide which runs a campaign makes, and its journal stores them. A campaign can be resumed only with the
- * same settings, except for a greater length.
- */
-export interface CampaignSettings extends Sharded, CampaignSubject {
-  /** The version of Zabsim. A resumed campaign has the version and the build that resumed it. */
-  readonly version: string;
-  /** Undefined in the journals of older builds. */
-  readonly build?: string | undefined;
-  readonly seed: string;
-  /** The name or the path of the profile, as the user gave it. */
-  readonly profile: string;
-  /** The profile as it was when the campaign started, because its file can change. */
-  readonly profileContent: Profile;
-  readonly strategy: StrategyName;
-  readonly release?: string;
-  readonly shard?: Shard;
-  readonly length: CampaignLength;
-}
 
 /** The settings as a user names them. A missing one has its default, or its value in the journal that is resumed. */
 export interface GivenSettings extends CampaignSubject {
@@ -64,7 +42,7 @@ export async function checkSettings(given: GivenSettings): Promise<CheckedSettin
     ...(seed !== undefined && { seed }),
     ...named,
     ...(strategy !== undefined && { strategy: strategyNamed(strategy) }),
-    ...(release !== undefined && { release: currentName(release) }),
+    ...(release !== undefined && { release }),
     ...subjectOf(given),
     ...(shard !== undefined && { shard }),
     ...(length !== undefined && { length }),
@@ -120,8 +98,7 @@ export function newSettings(given: CheckedSettings, chooseSeed = randomSeed): Ca
  * profile of the same name, or profiles with fewer keys.
  */
 export const settingsForThisBuild = (stored: CampaignSettings): CampaignSettings => ({
-  ...withCurrentRelease(stored),
-  strategy: currentStrategy(stored.strategy),
+  ...stored,
   profileContent: builtInProfile(stored.profile) ?? {
     ...PROFILE.default,
     ...NO_ADDITIONS,
@@ -130,17 +107,6 @@ export const settingsForThisBuild = (stored: CampaignSettings): CampaignSettings
   version: VERSION,
   build: BUILD_ID,
 });
-
-/**
- * Names the release of a stored campaign, unless it is that of the campaign's scenario. Up to Zabsim 0.7.0, a campaign
- * ran on the repaired model if neither named one.
- */
-export function withCurrentRelease<Stored extends CampaignSubject & Pick<CampaignSettings, 'release'>>(
-  stored: Stored,
-): Stored {
-  const isOfScenario = stored.release === undefined && RELEASE_LINE.test(scenarioTextOf(stored) ?? '');
-  return isOfScenario ? stored : { ...stored, release: currentName(stored.release) };
-}
 
 const SAME_WHEN_RESUMED = ['seed', 'profile', 'strategy', 'release', 'shard'] as const;
 

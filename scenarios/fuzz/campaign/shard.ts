@@ -1,3 +1,5 @@
+import { cycleOf } from '../../stored/campaign.ts';
+
 /** The part of a campaign that one machine makes: the `part`-th of `of`, from 1. */
 export interface Shard {
   readonly part: number;
@@ -10,17 +12,9 @@ export const WHOLE: Shard = { part: 1, of: 1 };
 export interface Sharded {
   /** Undefined for a whole campaign. */
   readonly shard?: Shard | undefined;
-  /** The shards take turns, run by run. Missing in the journals and reports of earlier builds. */
+  /** The shards take turns, run by run. See `cycleOf`. */
   readonly shardsTakeTurns?: true | undefined;
 }
-
-/**
- * The number of runs after which the assignment of runs to shards repeats. With three shards, earlier builds used a
- * cycle of four runs, and gave two to the first shard. Their campaigns keep that, or a run would be in two shards or in
- * none.
- */
-export const cycleOf = ({ shard = WHOLE, shardsTakeTurns }: Sharded): number =>
-  shard.of === 3 && shardsTakeTurns !== true ? 4 : shard.of;
 
 /** The runs of a shard in ascending order, if the whole campaign has `runs`, which may be Infinity. */
 export function* indexesOf(sharded: Sharded, runs: number): Generator<number, undefined> {

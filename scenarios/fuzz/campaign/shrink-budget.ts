@@ -1,4 +1,4 @@
-import type { DefectExplanation } from './report.ts';
+import type { DefectExplanation } from '../../stored/failures.ts';
 
 /** An amount of work, in events. */
 export interface WorkLimit {

@@ -1,70 +1,11 @@
 /** Adds up what the runs of a user's scenario have tested. The sum does not depend on the order in which they end. */
 import { groupBy } from '../../../sim/kernel/get-or-add.ts';
-import {
-  distinctCalls,
-  distinctErrors,
-  type SwallowedError,
-  type UncontrolledCall,
-} from '../../../sim/trace/java-evidence.ts';
+import { distinctCalls, distinctErrors } from '../../../sim/trace/java-evidence.ts';
 import type { PartOutcome } from '../../../sim/trace/outcome.ts';
-import { distinctAddresses, type UnreachableAddress } from '../../../sim/trace/unreachable.ts';
-import type { Trial } from '../../series/sabotages.ts';
+import { distinctAddresses } from '../../../sim/trace/unreachable.ts';
 import { sumOf } from '../../series/sum.ts';
-import { joinStruck, type Struck } from '../added-faults/struck.ts';
-import { isCount, isCoverage, isNumber, isText, listOf, objectWith, optional } from './json-checks.ts';
-
-/** What one or more runs have shown besides their failures. `index` is the lowest of their numbers. */
-export interface Tested {
-  readonly index: number;
-  /** The result of each promise, check and expectation. It is `notTested` if none of the runs has tested it. */
-  readonly parts: readonly PartOutcome[];
-  readonly uncontrolled: readonly UncontrolledCall[];
-  /** The run with the most Java calls that Zabsim does not control, if there are any. In a tie, the first run. */
-  readonly leastControlled?: { readonly index: number; readonly calls: number; readonly fingerprint: string };
-  /** Whether the run of `leastControlled` was the same in a new JVM. Missing if that was not tried. */
-  readonly repeatable?: boolean;
-  readonly swallowed?: readonly SwallowedError[];
-  readonly unshared?: readonly string[];
-  /** The test seems unable to fail: it has passed even in extra runs whose Java processes could not coordinate. */
-  readonly cannotFail?: boolean;
-  /** The sabotages that were tried: extra runs that each break one thing on which the Java code relies. */
-  readonly sabotages?: readonly Trial[];
-  /** The user's test has passed in all runs of `sabotages`, although it should have failed in one. */
-  readonly noticesNothing?: boolean;
-  readonly unreachable?: readonly UnreachableAddress[];
-  /** In how many runs each kind of added fault took effect. Missing if an older build has made one of the runs. */
-  readonly faults?: Readonly<Record<string, number>>;
-  /** Counts of the faults that were generated and took effect. Missing if an older build has made one of the runs. */
-  readonly struck?: Struck;
-}
-
-const JUDGED = {
-  name: isText,
-  outcome: isText,
-  why: optional(isText),
-  witness: optional(isText),
-  controls: optional(objectWith({ rankBefore: isCount })),
-  measured: optional(objectWith({ ms: optional(isNumber) })),
-  index: optional(isCount),
-  runs: optional(isCount),
-};
-
-export const areParts = listOf(
-  objectWith({ kind: isText, ...JUDGED, subjects: optional(listOf(objectWith(JUDGED))) }),
-);
-
-export const isTested = objectWith({
-  index: isCount,
-  parts: areParts,
-  faults: optional(isCoverage),
-  struck: optional(objectWith({ drawn: isCount, faults: isCount, steps: listOf(isText) })),
-  unreachable: optional(listOf(objectWith({ client: isText, address: isText, hint: isText }))),
-  sabotages: optional(listOf(objectWith({ sabotage: isText, noticedBy: optional(listOf(isText)) }))),
-  unshared: optional(listOf(isText)),
-  swallowed: optional(listOf(objectWith({ error: isText, place: isText }))),
-  leastControlled: optional(objectWith({ index: isCount, calls: isCount, fingerprint: isText })),
-  uncontrolled: listOf(objectWith({ call: isText, place: isText })),
-});
+import type { Tested } from '../../stored/tested.ts';
+import { joinStruck } from '../added-faults/struck.ts';
 
 export function joinTested(sum: Tested | undefined, more: Tested | undefined): Tested | undefined {
   const both = [sum ?? [], more ?? []].flat().sort((a, b) => a.index - b.index);

@@ -1,15 +1,14 @@
 import { isRepaired } from '../../../protocol/release/release.ts';
+import type { Attribution, DefectExplanation, FuzzOutcome } from '../../stored/failures.ts';
 import type { Choice } from './guide.ts';
 import { planOf } from '../generator/plan.ts';
 import type { Profile } from '../generator/profiles.ts';
-import type { FuzzOutcome } from '../run-one.ts';
 import { drawRunSpec } from '../generator/run-spec.ts';
 import type { StrategyName } from '../strategies.ts';
 import type { ShrunkFailure } from '../shrink/failure.ts';
 import type { PlannedRun, RunPlan } from '../../../sim/plan/plan.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
-import type { DefectExplanation } from './report.ts';
-import type { Attribution, SubjectDraws } from './stored-fields.ts';
+import type { SubjectDraws } from './stored-fields.ts';
 
 /** The jobs that a worker can do. They are plain data, because they are sent to another process. */
 export type WorkerJob = RunJob | ReplayJob | ExplainJob | ShrinkJob | PrepareJob | SimulateJob | DrawJob;

@@ -5,9 +5,9 @@ import { runSimulation } from '../../../sim/run/simulation.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
 import { defectsAndAdvice } from '../../history/try-upgrades.ts';
 import { BUILD_ID } from '../../io/build-id.ts';
-import { runOne, type FuzzOutcome } from '../run-one.ts';
+import type { DefectExplanation, FuzzOutcome } from '../../stored/failures.ts';
+import { runOne } from '../run-one.ts';
 import { shrinkFailure } from '../shrink/failure.ts';
-import type { DefectExplanation } from './report.ts';
 import { ShrinkBudget, SIMULATED_WORK } from './shrink-budget.ts';
 import {
   drawnRun,

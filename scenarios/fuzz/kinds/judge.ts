@@ -1,18 +1,19 @@
 /** Every campaign loads this file, so it imports nothing that makes runs. */
 import { isDeepStrictEqual } from 'node:util';
-import { currentName } from '../../../protocol/release/release.ts';
+import { z } from 'zod';
+import { REPAIRED } from '../../../protocol/release/release.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { idsOf } from '../../../sim/trace/java-evidence.ts';
 import { EXPECTATION } from '../../explain/replay/failures.ts';
 import { repeatsCode } from '../../explain/replay/other-seeds.ts';
+import type { Attribution } from '../../stored/failures.ts';
+import type { FuzzedScenario } from '../../stored/tested.ts';
 import type { CampaignJudge } from '../campaign/judge.ts';
 import type { NotRun } from '../campaign/report.ts';
 import { differentSetting, type GivenSettings } from '../campaign/settings.ts';
 import {
   allows,
   buildWith,
-  type FuzzedScenario,
-  type Attribution,
   type CampaignSubject,
   subjectOf,
   type Target,
@@ -34,8 +35,8 @@ export const JUDGE: CampaignJudge = {
   codeOf: ({ real, around }) => codeWith(around?.java, real),
   // Simulated runs have no notes.
   summarize: subjectOf,
-  areNotes: () => false,
-  isSummary: () => false,
+  notes: z.never(),
+  summary: z.never(),
 };
 
 /** Whether `--allow-known` excuses the failure as a known defect of the library of Java clients. */
@@ -52,7 +53,7 @@ export const codeWith = (java: Code, real: Target | undefined): Code =>
 
 /** Names a release so that real and simulated servers never match, as a failure of one means nothing for the other. */
 const releaseText = (release: string | undefined, real?: object): string =>
-  currentName(release) + (real === undefined ? '' : ' on real servers');
+  (release ?? REPAIRED) + (real === undefined ? '' : ' on real servers');
 
 function whyNotRun(plan: RunPlan, { release, real, around }: GivenSettings): NotRun | undefined {
   const { recorded } = plan;

@@ -1,12 +1,11 @@
 import type { PlannedRun } from '../../../sim/plan/plan.ts';
 import type { JvmHost } from '../../../sim/run/repeat.ts';
 import type { PromiseResult, RunResult } from '../../../sim/trace/result.ts';
-import type { DefectExplanation } from '../campaign/report.ts';
+import type { Attribution, DefectExplanation, FuzzOutcome } from '../../stored/failures.ts';
 import type { ShrinkBudget } from '../campaign/shrink-budget.ts';
-import type { Attribution, Side } from '../campaign/stored-fields.ts';
+import type { Side } from '../campaign/stored-fields.ts';
 import type { Draws, NumberedRun, PrepareJob, ReplayJob, ShrinkJob } from '../campaign/worker-jobs.ts';
 import type { Coverage } from '../coverage.ts';
-import type { FuzzOutcome } from '../run-one.ts';
 import type { Shrunk } from '../shrink/shrink.ts';
 
 /** The JVMs that run a campaign's clients and servers. Clients or servers without a JVM are simulated. */

@@ -1,4 +1,5 @@
 import { defined } from '../../../protocol/assert.ts';
+import { orElse } from '../../../sim/kernel/errors.ts';
 import { isSummed } from '../../series/sum.ts';
 import { isPromise } from '../../../sim/checkers/promise-names.ts';
 import type { PlannedRun, RunPlan } from '../../../sim/plan/plan.ts';
@@ -7,10 +8,10 @@ import { runSimulation } from '../../../sim/run/simulation.ts';
 import type { PromiseResult, RunResult } from '../../../sim/trace/result.ts';
 import type { TraceSink } from '../../../sim/trace/trace-events.ts';
 import { failureNamed, failuresIn } from '../../explain/replay/failures.ts';
+import type { DefectExplanation } from '../../stored/failures.ts';
+import type { FuzzedScenario, ScenarioDraws } from '../../stored/tested.ts';
 import { struckIn } from '../added-faults/struck.ts';
-import type { DefectExplanation } from '../campaign/report.ts';
 import type { ShrinkBudget } from '../campaign/shrink-budget.ts';
-import type { FuzzedScenario, ScenarioDraws } from '../campaign/stored-fields.ts';
 import type { NumberedRun, PrepareJob } from '../campaign/worker-jobs.ts';
 import { brokenPromiseOf } from '../run-one.ts';
 import { addedFaultPasses } from '../shrink/added-faults.ts';
@@ -137,11 +138,7 @@ export class ScenarioCampaign implements CampaignKind {
 
   /** Runs a smaller plan to its end: a failure's signature names a known defect only if that explains the whole run. */
   #attempt(run: PlannedRun): RunResult | undefined {
-    try {
-      return this.runAgain(run, { slices: false });
-    } catch {
-      return undefined;
-    }
+    return orElse(undefined, () => this.runAgain(run, { slices: false }));
   }
 }
 

@@ -4,11 +4,10 @@ import { attached } from '../../../sim/run/repeat.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
 import { failureNamed, failuresIn } from '../../explain/replay/failures.ts';
+import type { Attribution, DefectExplanation, FuzzOutcome } from '../../stored/failures.ts';
 import { withoutVerdict } from '../campaign/campaign-totals.ts';
 import type { Violated } from '../campaign/process-worker.ts';
-import type { DefectExplanation } from '../campaign/report.ts';
 import { ShrinkBudget, SIMULATED_WORK, WORK_WITH_JVM } from '../campaign/shrink-budget.ts';
-import type { Attribution } from '../campaign/stored-fields.ts';
 import type {
   ExplainedFailure,
   ExplainJob,
@@ -18,7 +17,7 @@ import type {
 } from '../campaign/worker-jobs.ts';
 import { meaningOf, unshrunk } from '../campaign/worker-tasks.ts';
 import { Coverage } from '../coverage.ts';
-import { type FuzzOutcome, outcomeOf } from '../run-one.ts';
+import { outcomeOf } from '../run-one.ts';
 import { shrinkFailure } from '../shrink/failure.ts';
 import type { Shrunk } from '../shrink/shrink.ts';
 import { BUILD_ID } from '../../io/build-id.ts';

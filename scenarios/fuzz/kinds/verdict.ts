@@ -1,5 +1,6 @@
+import type { CampaignReport } from '../../stored/report.ts';
 import { JUDGE } from './judge.ts';
-import type { CampaignReport, Regression } from '../campaign/report.ts';
+import type { Regression } from '../campaign/report.ts';
 import { harmIn, type Outcome, type PartOutcome, untestedIn } from '../../../sim/trace/outcome.ts';
 import { inabilityIn } from '../../series/assertions.ts';
 import { type Judging, whyRed } from '../../series/green.ts';

@@ -1,10 +1,9 @@
 import type { PlannedRun, RunPlan } from '../../../sim/plan/plan.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
 import { builtProgram } from '../../io/built-files.ts';
+import type { DefectExplanation } from '../../stored/failures.ts';
+import type { Tested, FuzzedScenario } from '../../stored/tested.ts';
 import { ProcessWorker } from '../campaign/process-worker.ts';
-import type { DefectExplanation } from '../campaign/report.ts';
-import type { FuzzedScenario } from '../campaign/stored-fields.ts';
-import type { Tested } from '../campaign/tested.ts';
 import type { ExplainedFailure, ShrinkJob, WorkerLimits } from '../campaign/worker-jobs.ts';
 import type { ScenarioFlags } from '../around-scenario/prepare.ts';
 import type { ScenarioCampaignSetup } from './scenario-campaign.ts';

@@ -1,18 +1,11 @@
 import { createHash } from 'node:crypto';
-import {
-  isCount,
-  isObject,
-  isPositive,
-  isText,
-  objectWith,
-  oneOf,
-  optional,
-} from '../campaign/json-checks.ts';
+import { z } from 'zod';
+import { jsonIn } from '../../../sim/kernel/errors.ts';
+import { SUBJECT_DRAWS } from '../../stored/campaign.ts';
+import { type FuzzOutcome, isOutcome } from '../../stored/failures.ts';
+import { count, fits, objectOf, optionalText, text } from '../../stored/fields.ts';
 import type { CampaignJudge } from '../campaign/judge.ts';
-import { isOutcome } from '../campaign/outcome-schema.ts';
-import { SUBJECT_DRAWS } from '../campaign/stored-fields.ts';
 import { SITUATION_NAMES } from '../coverage.ts';
-import type { FuzzOutcome } from '../run-one.ts';
 import { STRATEGIES } from '../strategies.ts';
 import { BUILD_ID } from '../../io/build-id.ts';
 import { MAX_BATCH } from '../campaign/batches.ts';
@@ -65,32 +58,33 @@ export function batchJob(name: string, batch: Batch): BatchJob {
   return { id: `${name}-${hashOf(data)}`, data };
 }
 
-const isBatch = objectWith({
-  draws: objectWith({
+const batch = objectOf<Batch>({
+  draws: z.object({
     // The campaign has checked the profile, and the hash shows that it has not changed.
-    profile: isObject,
-    strategy: oneOf(STRATEGIES),
-    seed: isText,
-    release: optional(isText),
-    choice: optional(objectWith({ seed: isText })),
+    profile: z.object({}),
+    strategy: z.enum(STRATEGIES),
+    seed: text,
+    release: optionalText,
+    choice: z.object({ seed: text }).optional(),
     // A worker only compares the hashes in these fields with those of its own code, and opens none of the paths.
     ...SUBJECT_DRAWS,
   }),
-  indexes: (indexes) => Array.isArray(indexes) && indexes.length <= MAX_BATCH && indexes.every(isCount),
-  limits: objectWith({ timeoutMs: isPositive, heapMb: (mb) => isCount(mb) && isPositive(mb) }),
+  indexes: z.array(count).max(MAX_BATCH),
+  limits: z.object({ timeoutMs: z.number().positive(), heapMb: z.int().positive() }),
 });
 
 /** Undefined if the job is not as a campaign has written it. */
 export function batchIn(id: string, data: unknown): Batch | undefined {
   if (typeof data !== 'string' || !id.endsWith(`-${hashOf(data)}`)) return undefined;
-  const batch = parsed(data);
-  return isBatch(batch) ? (batch as Batch) : undefined;
+  const read = jsonIn(data);
+  return fits(batch, read) ? read : undefined;
 }
 
 export const resultMessage = (outcomes: readonly FuzzOutcome[]): string => JSON.stringify(outcomes);
 
 /** These fields of a result are dropped at any depth, because they have paths on the machine of the worker. */
-const PATHS = ['file', 'folder', 'saved'];
+const withoutPaths = (key: string, value: unknown): unknown =>
+  ['file', 'folder', 'saved'].includes(key) ? undefined : value;
 
 /** Undefined unless the result has one outcome for each run of the batch. */
 export function outcomesIn(
@@ -98,23 +92,14 @@ export function outcomesIn(
   { draws, indexes }: Batch,
   judge: CampaignJudge,
 ): readonly FuzzOutcome[] | undefined {
-  const outcomes = typeof result === 'string' ? parsed(result, PATHS) : undefined;
-  if (!Array.isArray(outcomes) || !outcomes.every((outcome) => isOutcome(outcome, judge))) return undefined;
-  if (outcomes.length !== indexes.length || !outcomes.every(isOfThisBuild)) return undefined;
+  const outcomes = typeof result === 'string' ? jsonIn(result, withoutPaths) : undefined;
+  if (!Array.isArray(outcomes) || !outcomes.every((outcome) => isOutcome(outcome, judge.notes)))
+    return undefined;
+  if (outcomes.length !== indexes.length || !outcomes.every(hasKnownCoverage)) return undefined;
   const isOfRun = ({ index, seed }: FuzzOutcome, at: number): boolean =>
     index === indexes[at] && seed === seedIn(draws, index);
   return outcomes.every(isOfRun) ? outcomes : undefined;
 }
 
-/** Refuses unknown names in the coverage, and failures without a shape. Only journals of earlier builds have those. */
-const isOfThisBuild = ({ coverage, broken }: FuzzOutcome): boolean =>
-  Object.keys(coverage).every((name) => SITUATION_NAMES.includes(name)) &&
-  broken.every(({ shape }) => isText(shape));
-
-function parsed(text: string, dropped: readonly string[] = []): unknown {
-  try {
-    return JSON.parse(text, (key, value: unknown) => (dropped.includes(key) ? undefined : value));
-  } catch {
-    return undefined;
-  }
-}
+const hasKnownCoverage = ({ coverage }: FuzzOutcome): boolean =>
+  Object.keys(coverage).every((name) => SITUATION_NAMES.includes(name));

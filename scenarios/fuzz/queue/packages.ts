@@ -1,5 +1,6 @@
 import { createRequire } from 'node:module';
 import type * as BullMQ from 'bullmq';
+import { orElse } from '../../../sim/kernel/errors.ts';
 import { UsageError } from '../../io/errors.ts';
 import type { QueueAddress } from './address.ts';
 
@@ -28,9 +29,5 @@ export function loadBull(server: QueueAddress['server'], from: string = import.m
 }
 
 function pathOf(name: string, from: string): string | undefined {
-  try {
-    return createRequire(from).resolve(name);
-  } catch {
-    return undefined;
-  }
+  return orElse(undefined, () => createRequire(from).resolve(name));
 }

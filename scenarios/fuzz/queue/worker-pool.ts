@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
+import type { FuzzOutcome } from '../../stored/failures.ts';
 import type { CampaignWorker, WorkerLimits } from '../campaign/worker-jobs.ts';
-import type { FuzzOutcome } from '../run-one.ts';
 import type { Batch } from './messages.ts';
 
 export type CreateWorker = (limits: WorkerLimits) => CampaignWorker;

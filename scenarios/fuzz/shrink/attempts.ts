@@ -1,3 +1,4 @@
+import { orElse } from '../../../sim/kernel/errors.ts';
 import { toMs } from '../../../sim/kernel/time.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { partyNamesOf } from '../../../sim/plan/text/names.ts';
@@ -97,17 +98,13 @@ function remembered(failureOf: FailureOf): FailureOf {
   const known = new Map<string, Failure | undefined>();
   return (plan) => {
     const key = keyOf(plan);
-    if (!known.has(key)) known.set(key, unlessItThrows(failureOf, plan));
+    if (!known.has(key))
+      known.set(
+        key,
+        orElse(undefined, () => failureOf(plan)),
+      );
     return known.get(key);
   };
-}
-
-function unlessItThrows(failureOf: FailureOf, plan: RunPlan): Failure | undefined {
-  try {
-    return failureOf(plan);
-  } catch {
-    return undefined;
-  }
 }
 
 class WatchedRun {

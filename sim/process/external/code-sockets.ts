@@ -1,3 +1,4 @@
+import { fromBase64 } from '@exodus/bytes/base64.js';
 import { defined } from '../../../protocol/assert.ts';
 import type { ServerPacket } from '../../../protocol/client-packets.ts';
 import type { ClientHost } from '../../../protocol/host.ts';
@@ -6,7 +7,6 @@ import type { Handshake } from '../../../protocol/packets.ts';
 import { connectRequest } from '../../../protocol/wire/client-codec.ts';
 import type { SocketAction } from '../../plan/client-plan.ts';
 import type { SocketNews } from '../../plan/client-code.ts';
-import { fromBase64 } from '../../kernel/base64.ts';
 import { handshakeOf, withBytes } from '../packet-bytes.ts';
 import { decoded, requestIn } from './client-frames.ts';
 import { ClientProxy } from './client-proxy.ts';

@@ -7,7 +7,7 @@ import { requestedPlan } from '../../../reports/page/engine/plan.ts';
 import { shownText } from '../../../reports/page/engine/scenario-text.ts';
 import { readLink, writeLink } from '../../../reports/page/model/link.ts';
 import { defined } from '../../../protocol/assert.ts';
-import { readToken } from '../../../scenarios/explain/replay/token-plan.ts';
+import { readToken } from '../../../scenarios/stored/token.ts';
 import { filesIn } from '../../support/reports/real-command-line.ts';
 import { planOfText, QUIET, zabsim } from '../../support/reports/small-scenarios.ts';
 
@@ -57,7 +57,7 @@ describe('the release of a run', () => {
     ['ZOOKEEPER-1667', 'ZOOKEEPER-1667'],
     ['--swarm', 'repaired'],
     ['old-name.yaml', 'repaired'],
-    ['quiet.yaml --release default', 'repaired'],
+    ['quiet.yaml --release repaired', 'repaired'],
   ])('of `run %s` is %s', async (words, release) => {
     expect(await jsonOf(`run ${words} --seed 1 --no-causes`)).toMatchObject({ release });
   });

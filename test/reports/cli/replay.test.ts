@@ -2,8 +2,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { defined } from '../../../protocol/assert.ts';
-import { readToken } from '../../../scenarios/explain/replay/token-plan.ts';
-import { type Token, writeToken } from '../../../scenarios/explain/replay/token.ts';
+import { writeToken } from '../../../scenarios/explain/replay/token.ts';
+import { type Token, readToken } from '../../../scenarios/stored/token.ts';
 import { seedCount } from '../../support/nightly.ts';
 import { commandInFolder, type EndedInFolder } from '../../support/reports/real-command-line.ts';
 import { lastLine, QUIET, UNLUCKY, unluckySeeds } from '../../support/reports/small-scenarios.ts';

@@ -5,7 +5,8 @@ import { junitXml } from '../../../reports/formats/junit.ts';
 import { PLAIN } from '../../../reports/text/colours.ts';
 import { fuzzText } from '../../../reports/text/fuzz-text.ts';
 import { harmSentence } from '../../../reports/text/harm-text.ts';
-import type { CampaignReport, ReportedFailure } from '../../../scenarios/fuzz/campaign/report.ts';
+import type { ReportedFailure } from '../../../scenarios/fuzz/campaign/report.ts';
+import type { CampaignReport } from '../../../scenarios/stored/report.ts';
 import type { Harm } from '../../../sim/catalogues/harm.ts';
 import { reportOf } from '../../support/scenarios/campaigns.ts';
 

@@ -1,19 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { loadText } from '../../../scenarios/format/loader.ts';
-import { writeScenario } from '../../../scenarios/format/scenario.ts';
-import { restoredPlan } from '../../../scenarios/format/stored-plan.ts';
+import { restoredPlan } from '../../../scenarios/stored/plan.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { planOf } from '../../support/scenarios/scenario-text.ts';
 
-function scenario(role: string, { servers = 5, observers = 2, clients = 2 } = {}): string {
-  const voters = Array.from({ length: servers }, (_, index) => `zk${index + 1}`);
-  const others = Array.from({ length: observers }, (_, index) => `{ name: o${index + 1}, role: observer }`);
-  return `ensemble: { servers: [${[...voters, ...others].join(', ')}] }
-clients: { app: { count: ${clients} } }
+const scenario = (role: string): string => `ensemble: { servers: 5 }
+clients: { app: { count: 2 } }
 timeline: [{ when: { event: started, on: ${role} }, crash: zk1 }]
 duration: 3s
 `;
-}
 
 function warningsOf(text: string): readonly string[] {
   const loaded = loadText('file', text);
@@ -24,37 +19,7 @@ function warningsOf(text: string): readonly string[] {
 const recordedBy = (version: string): string =>
   `recorded: { seed: '1', promise: atomicity, version: ${version}, fingerprint: 0123456789abcdef }\n`;
 
-describe('a role in `on` whose meaning has changed', () => {
-  it.each([
-    ['any follower', { servers: 3 }, { servers: 2 }],
-    ['any observer', { observers: 2 }, { observers: 1 }],
-    ['any server', { servers: 1, observers: 1 }, { servers: 1, observers: 0 }],
-    ['any client', { clients: 2 }, { clients: 1 }],
-    ['any holder', { clients: 2 }, { clients: 1 }],
-    ['minority', { servers: 3 }, { servers: 2 }],
-    ['minority with leader', { servers: 5 }, { servers: 4 }],
-    ['majority', { servers: 2 }, { servers: 1, observers: 0 }],
-  ])('gets a warning only if there is a choice: %s', (role, choice, noChoice) => {
-    expect(warningsOf(scenario(role, choice))).toEqual([expect.stringContaining(`\`on: ${role}\``)]);
-    expect(warningsOf(scenario(role, noChoice))).toEqual([]);
-  });
-
-  it('gets a warning at its place in `until`, with both ways to end that warning', () => {
-    const text = scenario('leader').replace(
-      'crash: zk1',
-      'pause: zk1,\n  until: { event: started, on: any server }',
-    );
-    const [warning] = loadText('file', text).warnings ?? [];
-    expect(warning).toMatchObject({ line: 4, column: 32 });
-    expect(warning?.expected).toMatch(/^`on: all`.*`roleInOn: first`/);
-  });
-
-  it.each(['first', 'any'])('gets no warning if the file says `roleInOn: %s`', (meaning) => {
-    expect(warningsOf(`${scenario('minority')}roleInOn: ${meaning}`)).toEqual([]);
-  });
-});
-
-it.each(['leader', 'followers', 'zk2'])('`on: %s` gets no warning', (role) => {
+it.each(['leader', 'followers', 'zk2', 'any follower', 'minority'])('`on: %s` gets no warning', (role) => {
   expect(warningsOf(scenario(role))).toEqual([]);
 });
 
@@ -78,10 +43,6 @@ describe('a failure file takes the first processes with a role', () => {
       roleInOn: undefined,
       timeline: [{ trigger: { on: { kind: 'followers' } } }],
     });
-  });
-
-  it('but is not written with that key if it has no such role', () => {
-    expect(writeScenario(planOf(scenario('leader') + recordedBy('0.5.0')))).not.toContain('roleInOn');
   });
 });
 

@@ -19,7 +19,7 @@ function profileOf(text: string): Profile {
 
 it.each([
   ['extends: default', undefined, 'judged'],
-  ['extends: default', 'default', 'judged'],
+  ['extends: default', 'repaired', 'judged'],
   ['extends: default', '3.9.4', undefined],
   ['steps: judged', '3.9.4', 'judged'],
   ['steps: ignored', undefined, undefined],

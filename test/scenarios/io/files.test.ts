@@ -31,7 +31,11 @@ describe('a scenario', () => {
   it.each([
     ['UTF-8 with a mark', `\ufeff${STORY}`],
     ['UTF-16 with CRLF', utf16(`\ufeff${STORY.replaceAll('\n', '\r\n')}`)],
-    ['big-endian UTF-16 without a mark', utf16(STORY).swap16()],
+    ['big-endian UTF-16', utf16(`\ufeff${STORY}`).swap16()],
+    [
+      'UTF-8, with a comment in Windows-1252,',
+      Buffer.concat([Buffer.from(STORY), Buffer.from('# M\xfcller', 'latin1')]),
+    ],
     ['lines that end with CR', STORY.replaceAll('\n', '\r')],
   ])('in %s gives the same plan as in UTF-8', (_, content) => {
     const clean = loadScenario(saved(STORY), DISK);
@@ -39,12 +43,24 @@ describe('a scenario', () => {
     expect(loadScenario(saved(content), DISK)).toEqual(clean);
   });
 
-  it('in Windows-1252 keeps Müller and Möller apart, and gets a warning', () => {
-    const clean = loadScenario(saved(STORY), DISK);
-    const message = 'the file is not in UTF-8 and was read as Windows-1252, which gives `Müller` here';
-    expect(loadScenario(saved(Buffer.from(STORY, 'latin1')), DISK)).toEqual({
-      ...clean,
-      warnings: [expect.objectContaining({ line: 7, column: 50, message })],
+  it('in Windows-1252 is refused at its first value that is not UTF-8, with a way to convert it', () => {
+    const { problems } = loadScenario(saved(Buffer.from(`${STORY}# M\xfcller`, 'latin1')), DISK) as {
+      problems: unknown;
+    };
+    const expected = expect.stringContaining('iconv -f WINDOWS-1252 -t UTF-8') as string;
+    expect(problems).toMatchObject([
+      { line: 7, column: 50, message: 'this byte is not valid UTF-8', expected },
+    ]);
+  });
+
+  it.each([
+    ['UTF-16LE without a mark', utf16(STORY)],
+    ['UTF-16BE without a mark', utf16(STORY).swap16()],
+    ['UTF-32LE', Buffer.from(`\xff\xfe\0\0${STORY.replace(/[^]/g, '$&\0\0\0')}`, 'latin1')],
+    ['UTF-32BE', Buffer.from(`\0\0\xfe\xff${STORY.replace(/[^]/g, '\0\0\0$&')}`, 'latin1')],
+  ])('in %s is refused with the cause', (_, content) => {
+    expect(loadScenario(saved(content), DISK)).toMatchObject({
+      problems: [{ message: expect.stringContaining('as in UTF-32, or in UTF-16 without') as string }],
     });
   });
 

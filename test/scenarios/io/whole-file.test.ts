@@ -5,7 +5,7 @@ import { join, resolve } from 'node:path';
 import { text as textOf } from 'node:stream/consumers';
 import { pathToFileURL } from 'node:url';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { openWhole, canonicalPath, writeWhole } from '../../../scenarios/io/whole-file.ts';
+import { canonicalPath, OutputFile, writeWhole } from '../../../scenarios/io/whole-file.ts';
 
 let folder = '';
 beforeEach(() => void (folder = fs.mkdtempSync(join(tmpdir(), 'zabsim-'))));
@@ -18,7 +18,7 @@ const BUILT = pathToFileURL(resolve('dist/scenarios/io/whole-file.js')).href;
 
 /** Runs code that uses the writer in a process of its own, and returns the message of its error. */
 function errorOf(code: string, shell = 'exec "$@"'): string {
-  const script = `import { openAtEnd, openWhole, writeWhole } from '${BUILT}';
+  const script = `import { OutputFile, writeWhole } from '${BUILT}';
     try { ${code} } catch (error) { console.error(error.message); }`;
   const words = ['-c', shell, 'sh', process.execPath, '--input-type=module', '-e', script];
   return spawnSync('sh', words, { cwd: folder, encoding: 'utf8' }).stderr;
@@ -27,7 +27,7 @@ function errorOf(code: string, shell = 'exec "$@"'): string {
 describe('a file that Zabsim writes', () => {
   it('replaces the older one only when it is closed, and gets its permissions', () => {
     fs.writeFileSync(at('a'), 'old', { mode: 0o640 });
-    const file = openWhole(at('a'));
+    const file = new OutputFile(at('a'));
     expect(names()).toEqual(['a']);
     file.write('new');
     expect(read('a')).toBe('old');
@@ -36,7 +36,7 @@ describe('a file that Zabsim writes', () => {
   });
 
   it('leaves nothing if it is discarded', () => {
-    const file = openWhole(at('a'));
+    const file = new OutputFile(at('a'));
     file.write('new');
     file.discard();
     file.close();
@@ -44,12 +44,26 @@ describe('a file that Zabsim writes', () => {
   });
 
   it('can be read while it grows, once it is published', () => {
-    const file = openWhole(at('new/folder/a'));
+    const file = new OutputFile(at('new/folder/a'));
     file.write('1');
     file.publish();
     file.write('2');
     file.discard();
     expect(read('new/folder/a')).toBe('12');
+  });
+
+  it('keeps no more than 16 MiB in memory, and is deleted if it is discarded after that', () => {
+    const file = new OutputFile(at('a'));
+    for (let mib = 0; mib < 20; mib++) file.write('x'.repeat(2 ** 20));
+    expect(fs.statSync(at('a')).size).toBe(20 * 2 ** 20);
+    file.discard();
+    expect(names()).toEqual([]);
+  });
+
+  it('leaves the older one if the disk takes only a part of it', () => {
+    fs.writeFileSync(at('a'), 'old');
+    expect(errorOf("writeWhole('a', 'x'.repeat(5000))", 'ulimit -f 1; exec "$@"')).toContain('no space left');
+    expect([names(), read('a')]).toEqual([['a'], 'old']);
   });
 
   it('may have the longest name that the file system allows', () => {
@@ -90,12 +104,13 @@ describe('a file that Zabsim writes', () => {
   ])('is refused before anything is written if %s', (cause, name) => {
     fs.writeFileSync(at('file'), '');
     fs.symlinkSync('loop', at('loop'));
-    expect(() => openWhole(at(name))).toThrow(`cannot write ${at(name)}: ${cause}`);
+    expect(() => new OutputFile(at(name))).toThrow(`cannot write ${at(name)}: ${cause}`);
     expect(names()).toEqual(['file', 'loop']);
   });
 
   it('ends with its last whole part if the disk fills up while it grows', () => {
-    const code = "const file = openAtEnd('a'); file.write('1\\n'); file.write('2'.repeat(5000))";
+    const code =
+      "const file = new OutputFile('a', 'append'); file.write('1\\n'); file.write('2'.repeat(5000))";
     expect(errorOf(code, 'ulimit -f 1; exec "$@"')).toContain('cannot write a: no space left on the device');
     expect(read('a')).toBe('1\n');
   });

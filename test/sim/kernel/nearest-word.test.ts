@@ -1,6 +1,5 @@
-import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { editDistance, nearestWord } from '../../../sim/kernel/nearest-word.ts';
+import { nearestWord } from '../../../sim/kernel/nearest-word.ts';
 
 describe('the nearest word', () => {
   it.each([
@@ -13,16 +12,5 @@ describe('the nearest word', () => {
     ['zk2', ['zk1', 'zk3'], 'zk1'],
   ])('to %s among %j is %s', (word, candidates, nearest) => {
     expect(nearestWord(word, candidates)).toBe(nearest);
-  });
-
-  it('is measured by a metric', () => {
-    const word = fc.string({ maxLength: 8 });
-    fc.assert(
-      fc.property(word, word, word, (a, b, c) => {
-        expect(editDistance(a, a)).toBe(0);
-        expect(editDistance(a, b)).toBe(editDistance(b, a));
-        expect(editDistance(a, c)).toBeLessThanOrEqual(editDistance(a, b) + editDistance(b, c));
-      }),
-    );
   });
 });

@@ -1,7 +1,7 @@
 /** Finds the commands that repeat failures in the text of a report, as a reader of a log does. */
 import { defined } from '../../../protocol/assert.ts';
-import { readToken } from '../../../scenarios/explain/replay/token-plan.ts';
-import { isToken, type Token } from '../../../scenarios/explain/replay/token.ts';
+import { isToken } from '../../../scenarios/explain/replay/token.ts';
+import { type Token, readToken } from '../../../scenarios/stored/token.ts';
 
 export interface PrintedRepeat {
   readonly fingerprint: string | undefined;

@@ -11,7 +11,6 @@ import type {
   CampaignNotice,
   CampaignOptions,
 } from '../../../scenarios/fuzz/campaign/options.ts';
-import type { CampaignReport, DefectExplanation } from '../../../scenarios/fuzz/campaign/report.ts';
 import type { FuzzWorker, NumberedRun } from '../../../scenarios/fuzz/campaign/worker-jobs.ts';
 import {
   explainRun,
@@ -20,11 +19,12 @@ import {
   shrinkRun,
   unshrunk,
 } from '../../../scenarios/fuzz/campaign/worker-tasks.ts';
+import type { DefectExplanation, FuzzOutcome } from '../../../scenarios/stored/failures.ts';
+import type { CampaignReport } from '../../../scenarios/stored/report.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
 import { PROFILE } from '../../../scenarios/fuzz/generator/profiles.ts';
-import type { FuzzOutcome } from '../../../scenarios/fuzz/run-one.ts';
-import { nodeFiles, type Files } from '../../../scenarios/io/node-files.ts';
-import { CannotWrite } from '../../../scenarios/io/whole-file.ts';
+import { type Files, FILES } from '../../../scenarios/io/node-files.ts';
+import { CannotWrite, OutputFile } from '../../../scenarios/io/whole-file.ts';
 import { filesIn, newFolder } from '../reports/real-command-line.ts';
 import { BROKEN_PROMISE, DEFECT, RUNS, TUNED } from '../../tools/seeds/tuned.ts';
 
@@ -238,24 +238,23 @@ export const withKeptPromise = (text: string): string =>
 
 /** The real disk, except that these paths fail. Permissions cannot do that, because the tests may run as root. */
 export function diskWith(code: 'EACCES' | 'ENOSPC', fails: (path: string) => boolean): Files {
-  const real = nodeFiles(() => undefined);
   const check = (path: string): void => {
     if (fails(path)) throw new CannotWrite(path, Object.assign(new Error(code), { code }));
   };
   return {
-    ...real,
+    ...FILES,
     write(path, text) {
       check(path);
-      real.write(path, text);
+      FILES.write(path, text);
     },
     open(path, mode) {
       if (code === 'EACCES') check(path);
-      const file = real.open(path, mode);
-      const write = (text: string): void => {
-        check(path);
-        file.write(text);
-      };
-      return { ...file, write };
+      return new (class extends OutputFile {
+        override write(text: string): void {
+          check(path);
+          super.write(text);
+        }
+      })(path, mode);
     },
   };
 }

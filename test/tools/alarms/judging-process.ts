@@ -1,5 +1,6 @@
 /** The process that makes runs. It answers one job at a time. */
-import { type FuzzOutcome, runOne } from '../../../scenarios/fuzz/run-one.ts';
+import { runOne } from '../../../scenarios/fuzz/run-one.ts';
+import type { FuzzOutcome } from '../../../scenarios/stored/failures.ts';
 import { type Source, SOURCES } from './draw.ts';
 
 export interface Job {

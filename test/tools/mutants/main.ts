@@ -5,11 +5,12 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Command, Option } from 'commander';
 import { ExitStatus } from '../../../reports/cli/exit-status.ts';
+import { colourLevel } from '../../../reports/cli/terminal-output.ts';
 import { messageOf } from '../../../sim/kernel/errors.ts';
 import { UsageError } from '../../../scenarios/io/errors.ts';
 import { supportedFlags } from '../../../scenarios/fuzz/campaign/process-worker.ts';
 import { seed, wholeNumber } from '../../../reports/cli/option-values.ts';
-import { colourLevel, createPalette, detectedLevels, type TextStyle } from '../../../reports/text/colours.ts';
+import { createPalette, type TextStyle } from '../../../reports/text/colours.ts';
 import { printable, joinLines } from '../../../reports/text/display-width.ts';
 import { PROFILES } from '../../../scenarios/fuzz/generator/profiles.ts';
 import { counted } from '../../../sim/kernel/numbers.ts';
@@ -62,7 +63,7 @@ const flags = supportedFlags();
 
 const style: TextStyle = {
   columns: process.stdout.isTTY ? process.stdout.columns : 200,
-  palette: createPalette(colourLevel(process.env, process.stdout.isTTY, detectedLevels.stdout)),
+  palette: createPalette(colourLevel(process.env, process.stdout.isTTY)),
 };
 const print = (...lines: readonly string[]): void => void process.stdout.write(joinLines(lines));
 

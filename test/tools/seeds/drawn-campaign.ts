@@ -1,10 +1,10 @@
 import { assert, defined } from '../../../protocol/assert.ts';
 import { type Draws, drawnRun } from '../../../scenarios/fuzz/campaign/worker-jobs.ts';
 import { explainRun, makeRun } from '../../../scenarios/fuzz/campaign/worker-tasks.ts';
-import type { DefectExplanation } from '../../../scenarios/fuzz/campaign/report.ts';
 import type { Profile } from '../../../scenarios/fuzz/generator/profiles.ts';
 import { loadProfile } from '../../../scenarios/fuzz/profile-file.ts';
 import { shrinkFailure, type ShrunkFailure } from '../../../scenarios/fuzz/shrink/failure.ts';
+import type { DefectExplanation } from '../../../scenarios/stored/failures.ts';
 import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
 import type { PlannedRun } from '../../../sim/plan/plan.ts';
 

@@ -22,7 +22,7 @@ export async function showRealDowntime(
   file: string,
   options: DowntimeFlags & RealOptions,
 ): Promise<ExitStatus> {
-  checkPage(deps, options);
+  checkPage(options);
   refuseCredentials(options);
   // A mistake in the input is reported before Java is looked for.
   loadSetup(file, options, await deps.inputFiles());

@@ -1,5 +1,4 @@
 /** `zabsim init --java`: the jar, an example and a workflow for a project of Maven or Gradle. */
-import { rmSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join, sep } from 'node:path';
 import { type Build, type Module, REPOSITORY } from '../../../../scenarios/addons/java/clients/init/build.ts';
@@ -13,7 +12,8 @@ import {
 } from '../../../../scenarios/addons/java/clients/init/setup.ts';
 import { junitJar } from '../../../../scenarios/addons/java/clients/junit-jar.ts';
 import { pathFrom, realFolder, shown, topOfCheckout } from '../../../../scenarios/io/checkout.ts';
-import { checkWritable, writeWhole, writing } from '../../../../scenarios/io/whole-file.ts';
+import { FILES } from '../../../../scenarios/io/node-files.ts';
+import { checkWritable, writeWhole } from '../../../../scenarios/io/whole-file.ts';
 import { OLDEST_JAVA } from '../../../../sim/addons/java/jvm/find-jdk.ts';
 import type { CommandLineDeps } from '../../../cli/deps.ts';
 import type { ExitStatus } from '../../../cli/exit-status.ts';
@@ -25,7 +25,6 @@ import {
   printParagraphs,
   type Project,
   type Read,
-  readerOf,
   runStep,
   workflow,
   workflowFile,
@@ -62,11 +61,10 @@ function javaWorkflow({ root, command }: Build, { jdks }: Module, read: Read): N
 }
 
 /** Nothing changes unless all build files can be written, and none of them ever names a jar that is not there. */
-function carryOut({ repository, edits, obsolete }: JavaSetup): void {
+function carryOut({ repository, edits }: JavaSetup): void {
   for (const { path } of edits) checkWritable(shown(path));
   for (const [path, bytes] of repository) writeWhole(shown(path), bytes);
   for (const { path, bytes } of edits) writeWhole(shown(path), bytes);
-  for (const path of obsolete) writing(shown(path), () => rmSync(path));
 }
 
 async function initBuild(
@@ -79,7 +77,7 @@ async function initBuild(
   const setup = javaSetup(build, module, jar, wantsExample);
   carryOut(setup);
   // An upgrade does not bring back a workflow that the user has deleted.
-  const created = [...setup.example, ...(module.hasJar ? [] : [javaWorkflow(build, module, readerOf(deps))])];
+  const created = [...setup.example, ...(module.hasJar ? [] : [javaWorkflow(build, module, FILES.read)])];
   const repository = shown(join(build.root, REPOSITORY));
   const rows = [
     [
@@ -88,8 +86,7 @@ async function initBuild(
       `zabsim-junit ${jar.version}; commit this folder`,
     ],
     ...setup.edits.map(({ path }) => ['changed', shown(path), 'see below']),
-    ...setup.obsolete.map((path) => ['removed', shown(path), 'the new jar replaces it']),
-    ...created.map(([path, text, purpose]) => create(deps, shown(path), text, purpose)),
+    ...created.map(([path, text, purpose]) => create(shown(path), text, purpose)),
   ];
   const place = shown(build.root) === '.' ? '' : ` in the folder ${shown(build.root)}`;
   const command = build.command.replace('/', sep);
@@ -113,7 +110,7 @@ async function initBuild(
 async function initJava(deps: CommandLineDeps, given: string, wantsExample: boolean): Promise<Paragraphs> {
   const folder = realFolder(given);
   const build = mavenBuild(folder, deps.env.HOME ?? homedir()) ?? gradleBuild(folder);
-  if (build === undefined) return initFiles(deps, javaWithoutBuild(given));
+  if (build === undefined) return initFiles(javaWithoutBuild(given));
   return initBuild(deps, build, chooseModule(build, folder), wantsExample);
 }
 

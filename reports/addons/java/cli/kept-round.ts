@@ -1,10 +1,11 @@
 import { join } from 'node:path';
+import { FILES } from '../../../../scenarios/io/node-files.ts';
+import type { CampaignReport } from '../../../../scenarios/stored/report.ts';
 import { classOptionsOf } from '../../../../sim/plan/java-clients.ts';
 import { writeScenario } from '../../../../scenarios/format/scenario.ts';
 import { type RunRequest, runToEnd } from '../../../../scenarios/io/run-to-end.ts';
 import { SHORT_SLICE } from '../../../../scenarios/addons/java/servers/observation.ts';
 import { loadScenario } from '../../../../scenarios/format/loader.ts';
-import type { CampaignReport } from '../../../../scenarios/fuzz/campaign/report.ts';
 import { messageOf } from '../../../../sim/kernel/errors.ts';
 import { explained } from '../../../../sim/addons/java/servers/errors.ts';
 import type { LockstepHost } from '../../../../sim/addons/java/servers/lockstep-host.ts';
@@ -20,7 +21,6 @@ import { TraceReader } from '../../../formats/trace/trace-entry.ts';
 import { traceText } from '../../../formats/trace/trace-formats.ts';
 import { printable } from '../../../text/display-width.ts';
 import { repeatCommand } from '../../../text/reproduce.ts';
-import { filesOf } from '../../../cli/created-files.ts';
 import type { CommandLineDeps } from '../../../cli/deps.ts';
 import { runTimeoutMs } from '../../../cli/option-values.ts';
 import type { RealOptions } from './servers.ts';
@@ -33,7 +33,7 @@ export async function fillKeptRound(
   folder: string,
   real: RealOptions,
 ): Promise<void> {
-  const files = filesOf(deps);
+  const files = FILES;
   const { seed } = round.observed.result;
   const scenario = join(folder, SCENARIO_FILE);
   const header = `On real servers: ${repeatCommand('run', { scenario, seed, real, ...classOptionsOf(plan.java) })}`;
@@ -54,7 +54,7 @@ export async function fillFailureFolders(
     ...remembered.filter((one) => one.state === 'failing'),
   ]) {
     // The worker of a queue has the folder on its own machine.
-    if (file === undefined || folder === undefined || filesOf(deps).list(folder).length === 0) continue;
+    if (file === undefined || folder === undefined || FILES.list(folder).length === 0) continue;
     const loaded = loadScenario(file, await deps.inputFiles());
     if (interrupt.aborted || !loaded.ok || loaded.plan.recorded === undefined) continue;
     const run = { scenario: file, seed: seed ?? loaded.plan.recorded.seed, plan: loaded.plan };
@@ -81,7 +81,7 @@ async function writePageAndTrace(
   real: Pick<Round, 'release' | 'number'>,
   folder: string,
 ): Promise<void> {
-  const [files, { plan }] = [filesOf(deps), run];
+  const [files, { plan }] = [FILES, run];
   files.write(join(folder, 'page.html'), pageWith(deps.pages.built(), [runRequest({ ...run, real })]));
   const file = files.open(join(folder, 'trace.txt'), 'replace');
   const trace = new TraceReader(new Map([[traceText(plan, (text) => file.write(text)), () => true]]));

@@ -1,6 +1,6 @@
 /** `zabsim run`, `replay` and `history` with `--real`. */
+import { CUT_SHORT, isCutShort } from '../../../../scenarios/stored/cut-short.ts';
 import { classOptionsOf } from '../../../../sim/plan/java-clients.ts';
-import { CUT_SHORT, isCutShort } from '../../../../scenarios/fuzz/campaign/failure-files.ts';
 import { findDefect, loadCatalogue } from '../../../../scenarios/history/runs/load-defects.ts';
 import { UsageError } from '../../../../scenarios/io/errors.ts';
 import type { RunRequest } from '../../../../scenarios/io/run-to-end.ts';
@@ -15,7 +15,7 @@ import { roundProgressText, roundsReporter } from '../text/rounds-text.ts';
 import type { Reporter, Write } from '../../../text/reporter.ts';
 import { LockstepHost } from '../../../../sim/addons/java/servers/lockstep-host.ts';
 import { DEFAULT_REAL_SEED, repeatCommand } from '../../../text/reproduce.ts';
-import { despiteErrors, filesOf } from '../../../cli/created-files.ts';
+import { despiteErrors } from '../../../cli/created-files.ts';
 import type { CommandLineDeps } from '../../../cli/deps.ts';
 import { ExitStatus } from '../../../cli/exit-status.ts';
 import { scenariosIn } from '../../../cli/load.ts';
@@ -64,8 +64,7 @@ export async function replayOnRealServers(
   if (program.length > 0) throw new UsageError(`--real takes one token or file, so leave out ${program[0]}`);
   refuseRunOfCampaign(word);
   const token = tokenIn(word);
-  if (token === undefined && isCutShort(filesOf(deps), word))
-    throw new UsageError(`${word} is not whole: ${CUT_SHORT}`);
+  if (token === undefined && isCutShort(word)) throw new UsageError(`${word} is not whole: ${CUT_SHORT}`);
   return runAll(deps, [word], { ...options, isReplay: true, strict: token?.recorded.rule === DOUBT });
 }
 
@@ -101,7 +100,7 @@ async function runAll(
 ): Promise<ExitStatus> {
   const possible = await realRuns(deps, names, options);
   if (options.traceOnly !== undefined) for (const { plan } of possible) traceFilter(options.traceOnly, plan);
-  const reports = openReports(filesOf(deps), options);
+  const reports = openReports(options);
   const status = await withServers(deps, options, (servers) => {
     for (const run of possible) deps.stderr.write(releaseNote(run, servers));
     return runOn(

@@ -11,10 +11,12 @@ import { withJavaClients } from '../../../../scenarios/addons/java/clients/with-
 import { loadScenario } from '../../../../scenarios/format/loader.ts';
 import { runCampaign } from '../../../../scenarios/fuzz/campaign/campaign.ts';
 import type { CampaignOptions } from '../../../../scenarios/fuzz/campaign/options.ts';
-import type { CampaignReport, ReportedFailure } from '../../../../scenarios/fuzz/campaign/report.ts';
+import type { ReportedFailure } from '../../../../scenarios/fuzz/campaign/report.ts';
 import { BadInput } from '../../../../scenarios/io/errors.ts';
 import { type RunRequest, runToEnd } from '../../../../scenarios/io/run-to-end.ts';
 import { writeWhole } from '../../../../scenarios/io/whole-file.ts';
+import type { CampaignReport } from '../../../../scenarios/stored/report.ts';
+import { type Token, onRecordedRelease, readToken } from '../../../../scenarios/stored/token.ts';
 import type { ClientHost } from '../../../../sim/addons/java/clients/client-host.ts';
 import type { ClassOptions } from '../../../../sim/plan/java-clients.ts';
 import { pageWith } from '../../../formats/page-file.ts';
@@ -42,12 +44,7 @@ import { refuseEarly } from '../../../../scenarios/addons/java/clients/early-ref
 import { withFairLimits } from '../../../../scenarios/fuzz/around-scenario/fair-limits.ts';
 import { failuresIn } from '../../../../scenarios/explain/replay/failures.ts';
 import { courseOf, recordingOf, ruleOf } from '../../../../scenarios/explain/replay/recording.ts';
-import {
-  onRecordedRelease,
-  readToken,
-  withAddedEntries,
-} from '../../../../scenarios/explain/replay/token-plan.ts';
-import type { Token } from '../../../../scenarios/explain/replay/token.ts';
+import { withAddedEntries } from '../../../../scenarios/explain/replay/token-plan.ts';
 import { writeScenario } from '../../../../scenarios/format/scenario.ts';
 import type { RunResult } from '../../../../sim/trace/result.ts';
 import { passedRepeatText } from '../../../text/repeated-test-text.ts';

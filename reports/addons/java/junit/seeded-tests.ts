@@ -6,6 +6,7 @@ import { withJavaFolder } from '../../../../scenarios/addons/java/clients/with-j
 import { UsageError } from '../../../../scenarios/io/errors.ts';
 import { parseSeedRange, type Seeds } from '../../../../scenarios/io/seeds.ts';
 import { writeWhole } from '../../../../scenarios/io/whole-file.ts';
+import { readToken } from '../../../../scenarios/stored/token.ts';
 import { NEEDS_PRIVATE_FOLDER } from '../../../../sim/addons/java/clients/process-start.ts';
 import { testClasses } from '../../../../sim/addons/java/clients/seeded-tests/test-classes.ts';
 import { TestHost } from '../../../../sim/addons/java/clients/seeded-tests/test-host.ts';
@@ -17,7 +18,6 @@ import { PREPARING } from '../text/java-test-text.ts';
 import type { CommandLineDeps } from '../../../cli/deps.ts';
 import { durationMs } from '../../../cli/option-values.ts';
 import { withProgress } from '../../../cli/progress.ts';
-import { readToken } from '../../../../scenarios/explain/replay/token-plan.ts';
 import { isToken } from '../../../../scenarios/explain/replay/token.ts';
 
 interface Job {

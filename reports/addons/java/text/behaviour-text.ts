@@ -1,12 +1,11 @@
 /** How a patch behaves differently from its baseline: on the API comparison, and in the runs. */
-import {
-  realOf,
-  type RealReport,
-  type ApiDifference,
-} from '../../../../scenarios/addons/java/servers/summary.ts';
-import type { SituationTally } from '../../../../scenarios/addons/java/servers/tallies.ts';
-import type { CampaignReport } from '../../../../scenarios/fuzz/campaign/report.ts';
+import type {
+  ApiDifference,
+  SituationTally,
+} from '../../../../scenarios/addons/java/servers/stored-summary.ts';
+import { realOf, type RealReport } from '../../../../scenarios/addons/java/servers/summary.ts';
 import { buildWith } from '../../../../scenarios/fuzz/campaign/stored-fields.ts';
+import type { CampaignReport } from '../../../../scenarios/stored/report.ts';
 import { counted, grouped } from '../../../../sim/kernel/numbers.ts';
 import type { TextStyle } from '../../../text/colours.ts';
 import { hanging, printable, wrap } from '../../../text/display-width.ts';

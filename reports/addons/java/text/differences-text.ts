@@ -1,11 +1,11 @@
 /** What a campaign on real servers also shows: differences from the simulator or baseline, and exceptions. */
 import { type RealReport, releasesOf } from '../../../../scenarios/addons/java/servers/summary.ts';
+import type { CampaignReport } from '../../../../scenarios/stored/report.ts';
 import { counted, grouped } from '../../../../sim/kernel/numbers.ts';
 import type { TextStyle } from '../../../text/colours.ts';
 import { hanging, wrap } from '../../../text/display-width.ts';
 import { fuzzCommand, repeatCommand, runOfFile } from '../../../text/reproduce.ts';
 import { differenceText, realServersText, unknownReleaseText } from './words.ts';
-import type { CampaignReport } from '../../../../scenarios/fuzz/campaign/report.ts';
 
 /** More runs are only counted. */
 const MAX_RUNS = 3;

@@ -1,5 +1,5 @@
 /** What the runs of a campaign have to do with the lines of a patch. */
-import type { DefectExplanation } from '../../../../scenarios/fuzz/campaign/report.ts';
+import type { DefectExplanation } from '../../../../scenarios/stored/failures.ts';
 import { counted, grouped } from '../../../../sim/kernel/numbers.ts';
 import { type ChangeCoverage, isUnreached } from '../../../../sim/addons/java/jvm/changed-lines.ts';
 import { printable } from '../../../text/display-width.ts';

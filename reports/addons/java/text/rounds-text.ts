@@ -9,7 +9,7 @@ import {
 import { compareAnswers } from '../../../../scenarios/addons/java/servers/fault-free-answers.ts';
 import type { Observation } from '../../../../scenarios/addons/java/servers/observation.ts';
 import type { Round, RoundProgress } from '../../../../scenarios/addons/java/servers/rounds.ts';
-import { FACT_KINDS } from '../../../../scenarios/addons/java/servers/summary.ts';
+import { FACT_KINDS } from '../../../../scenarios/addons/java/servers/stored-summary.ts';
 import { counted, duration, grouped, sum } from '../../../../sim/kernel/numbers.ts';
 import type { RunPlan } from '../../../../sim/plan/plan.ts';
 import type { TextStyle } from '../../../text/colours.ts';

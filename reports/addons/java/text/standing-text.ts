@@ -7,7 +7,8 @@ import {
   type Standing,
   standingOf,
 } from '../../../../scenarios/addons/java/servers/standing.ts';
-import type { Side, RerunCounts } from '../../../../scenarios/fuzz/campaign/stored-fields.ts';
+import type { Side } from '../../../../scenarios/fuzz/campaign/stored-fields.ts';
+import type { RerunCounts } from '../../../../scenarios/stored/failures.ts';
 import { isUnreached } from '../../../../sim/addons/java/jvm/changed-lines.ts';
 import { counted, grouped, listed } from '../../../../sim/kernel/numbers.ts';
 import type { TextStyle } from '../../../text/colours.ts';

@@ -48,7 +48,7 @@ export class Value implements Word {
       const moved = <At extends Place>(at: At): At => ({ ...at, line: at.line + offset });
       linesAbove += part.split('\n').length - 1;
       if (!wanted.test(part)) continue;
-      const source = YamlSource.parse(file, part, true);
+      const source = YamlSource.parse(file, part, { mayRepeatKeys: true });
       if (Array.isArray(source))
         return { values, problems: source.map((one) => moved(withoutQuote(one, part))) };
       values.push(new Value(source.root, (at) => moved(source.location(at)), moved(source.location(0))));

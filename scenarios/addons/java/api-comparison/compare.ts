@@ -12,8 +12,8 @@ import { scenarioNames } from '../../../../sim/plan/text/names.ts';
 import { JudgedRun } from '../../../../sim/run/judged-run.ts';
 import { serverParty } from '../../../../sim/trace/party.ts';
 import { operationWords } from '../../../format/operations.ts';
-import type { ApiComparison } from '../servers/summary.ts';
 import { SHORT_SLICE } from '../servers/observation.ts';
+import type { ApiComparison } from '../servers/stored-summary.ts';
 import {
   type RecordedAnswer,
   type FieldDifference,

@@ -6,7 +6,8 @@ import { JudgedRun } from '../../../../sim/run/judged-run.ts';
 import type { TraceEvent, TraceSink } from '../../../../sim/trace/trace-events.ts';
 import type { Draws, NumberedRun } from '../../../fuzz/campaign/worker-jobs.ts';
 import { drawForLockstep } from '../servers/draw.ts';
-import { type RealTotals, settingsOf } from '../servers/summary.ts';
+import type { RealTotals } from '../servers/stored-summary.ts';
+import { settingsOf } from '../servers/summary.ts';
 import type { ListedCall } from './places.ts';
 import { strikeNumber, Sweeps } from './sweeps.ts';
 

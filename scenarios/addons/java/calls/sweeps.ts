@@ -7,7 +7,7 @@ import { WALL_START_MS } from '../../../../sim/process/simulated-process.ts';
 import { JudgedRun } from '../../../../sim/run/judged-run.ts';
 import type { TraceEvent } from '../../../../sim/trace/trace-events.ts';
 import { randomFor } from '../../../fuzz/generator/random-source.ts';
-import type { CallTotals } from '../servers/summary.ts';
+import type { CallTotals } from '../servers/stored-summary.ts';
 import { type Aim, aimsAtPlace, callerOf, struckSurvey, wholeSurvey } from './aim.ts';
 import { keyOf, type ListedCall, type CallPlace, placesAmong, sweepOf, type Turn } from './places.ts';
 import { FIRST_FAULT_MS, SURVEY_MS, surveysFor } from './surveys.ts';

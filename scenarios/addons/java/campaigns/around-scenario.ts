@@ -2,7 +2,6 @@ import { ClientHost } from '../../../../sim/addons/java/clients/client-host.ts';
 import { LockstepHost } from '../../../../sim/addons/java/servers/lockstep-host.ts';
 import { isPromise } from '../../../../sim/checkers/promise-names.ts';
 import { attached } from '../../../../sim/run/repeat.ts';
-import type { DefectExplanation } from '../../../fuzz/campaign/report.ts';
 import type { Coverage } from '../../../fuzz/coverage.ts';
 import type { CampaignRun, FailedRun, Findings } from '../../../fuzz/kinds/kind.ts';
 import {
@@ -10,6 +9,7 @@ import {
   ScenarioCampaign,
   type ScenarioCampaignSetup,
 } from '../../../fuzz/kinds/scenario-campaign.ts';
+import type { DefectExplanation } from '../../../stored/failures.ts';
 import { besideSimulator } from '../servers/attribution.ts';
 import { Signs } from '../servers/signs.ts';
 import { totalsOf } from '../servers/summary.ts';

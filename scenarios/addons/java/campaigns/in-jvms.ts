@@ -8,8 +8,8 @@ import {
 import type { LockstepHost } from '../../../../sim/addons/java/servers/lockstep-host.ts';
 import { messageOf } from '../../../../sim/kernel/errors.ts';
 import { isRepeatable } from '../../../../sim/run/repeat.ts';
-import type { DefectExplanation } from '../../../fuzz/campaign/report.ts';
 import type { FailedRun, Thrown } from '../../../fuzz/kinds/kind.ts';
+import type { DefectExplanation } from '../../../stored/failures.ts';
 import { inNewJvm, keepScenario } from '../servers/repeat.ts';
 
 export interface JavaHosts {

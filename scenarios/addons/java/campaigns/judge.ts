@@ -5,14 +5,8 @@ import { subjectOf } from '../../../fuzz/campaign/stored-fields.ts';
 import { JUDGE } from '../../../fuzz/kinds/judge.ts';
 import { campaignVerdict, type JudgedReport } from '../../../fuzz/kinds/verdict.ts';
 import { failsCampaign, isExcused, standingOf } from '../servers/standing.ts';
-import {
-  areRealTotals,
-  coverageOf,
-  isRealReport,
-  realOf,
-  type RealTotals,
-  summarize,
-} from '../servers/summary.ts';
+import { type RealTotals, realReport, realTotals } from '../servers/stored-summary.ts';
+import { coverageOf, realOf, summarize } from '../servers/summary.ts';
 
 /** Also judges campaigns on real servers, whose failures count by their standing. */
 export const REAL_JUDGE: CampaignJudge = {
@@ -22,8 +16,8 @@ export const REAL_JUDGE: CampaignJudge = {
   needsOwnTrial: ({ origin }) => origin === 'patch',
   summarize: ({ real, around }, notes: readonly RealTotals[]) =>
     subjectOf({ real: real && summarize(real, notes), around }),
-  areNotes: areRealTotals,
-  isSummary: isRealReport,
+  notes: realTotals,
+  summary: realReport,
 };
 
 export const untestedOnRealServers = (report: JudgedReport): readonly PartOutcome[] => [

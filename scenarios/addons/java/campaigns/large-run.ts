@@ -1,6 +1,6 @@
-import type { DefectExplanation } from '../../../fuzz/campaign/report.ts';
 import { WORK_WITH_JVM } from '../../../fuzz/campaign/shrink-budget.ts';
 import type { ShrinkJob } from '../../../fuzz/campaign/worker-jobs.ts';
+import type { DefectExplanation } from '../../../stored/failures.ts';
 
 /**
  * Shrinking a run and keeping its logs takes at least five further runs. So a large run is saved as it is, if it is a

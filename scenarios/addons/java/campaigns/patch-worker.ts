@@ -1,7 +1,5 @@
 import type { PlannedRun } from '../../../../sim/plan/plan.ts';
 import type { Violated } from '../../../fuzz/campaign/process-worker.ts';
-import type { DefectExplanation } from '../../../fuzz/campaign/report.ts';
-import type { RerunCounts } from '../../../fuzz/campaign/stored-fields.ts';
 import type {
   ExplainedFailure,
   ExplainJob,
@@ -10,6 +8,7 @@ import type {
 } from '../../../fuzz/campaign/worker-jobs.ts';
 import type { TryJob } from '../../../fuzz/kinds/kind.ts';
 import { KindWorker } from '../../../fuzz/kinds/worker.ts';
+import type { RerunCounts, DefectExplanation } from '../../../stored/failures.ts';
 import { defectBehind } from '../patch/evidence.ts';
 import { makeReruns, sideOf } from '../patch/reruns.ts';
 import { standingOf } from '../servers/standing.ts';

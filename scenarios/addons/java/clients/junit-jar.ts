@@ -15,8 +15,8 @@ import { messageOf } from '../../../../sim/kernel/errors.ts';
 import { VERSION } from '../../../../sim/run/version.ts';
 import { builtFile, builtPage } from '../../../io/built-files.ts';
 import { UsageError } from '../../../io/errors.ts';
-import { withSlashes } from '../../../io/files.ts';
-import { writing } from '../../../io/whole-file.ts';
+import { findFiles } from '../../../io/find-files.ts';
+import { writing, writeWhole } from '../../../io/whole-file.ts';
 
 /** The content of each file, by its path. */
 type Contents = ReadonlyMap<string, Buffer>;
@@ -41,7 +41,8 @@ export async function junitJar(signal?: AbortSignal): Promise<JunitJar> {
   try {
     const cache = new Cache(temporary);
     const folder = await cache.folder(['zabsim-junit', version, tools.folder], async (to) => {
-      writeAll(temporary, new Map([...inputs, ['jar/zabsim/version.txt', Buffer.from(version)]]));
+      for (const [name, content] of [...inputs, ['jar/zabsim/version.txt', version] as const])
+        writeWhole(join(temporary, name), content);
       await buildJars(tools, temporary, join(to, 'built'), await junitApi(cache));
     });
     const name = `zabsim-junit-${version}`;
@@ -64,18 +65,13 @@ function sourceFiles(): Contents {
   return new Map(paths.map((path) => [`sources/zabsim/${basename(path)}`, fs.readFileSync(path)]));
 }
 
-/** The files of a folder whose paths match, under the name that the folder has in the engine. */
-function copyOf(folder: string, name: string, wanted = /./): readonly (readonly [string, Buffer])[] {
-  const paths = fs.readdirSync(folder, { recursive: true, encoding: 'utf8' }).map(withSlashes);
-  return paths
-    .filter((path) => wanted.test(path))
-    .sort()
-    .map((path) => [`engine/${name}/${path}`, fs.readFileSync(join(folder, path))]);
-}
+/** The files of a folder that match, under the name that the folder has in the engine. */
+const copyOf = (folder: string, name: string, patterns: readonly string[]): (readonly [string, Buffer])[] =>
+  findFiles(folder, patterns).map((path) => [`engine/${name}/${path}`, fs.readFileSync(join(folder, path))]);
 
-/** The Java sources that the engine compiles for the sealed JVM. Those in `project` are examples for users. */
-const OF_THE_JVM = /(?<!\/project)\/[^/]+\.(java|txt)$/;
-const OF_A_PACKAGE = /\.js$|package\.json$|^LICENSE$/;
+/** The engine compiles the Java sources for the sealed JVM. Those in `project` are examples for users. */
+const OF_THE_BUILD = ['{bin,bundle}/*', 'sim/**/*.{java,txt}', '!**/project/*'];
+const OF_A_PACKAGE = ['**/*.js', '**/package.json', 'LICENSE'];
 
 /** The engine is the package without its documents. fast-check and pure-rand, which it needs, are not in the bundle. */
 function engineFiles(): Contents {
@@ -84,9 +80,7 @@ function engineFiles(): Contents {
   return new Map([
     ['engine/package.json', built('../package.json')],
     ['engine/dist/page.html', Buffer.from(builtPage())],
-    ...copyOf(builtFile('bin'), 'dist/bin'),
-    ...copyOf(builtFile('bundle'), 'dist/bundle'),
-    ...copyOf(builtFile('sim'), 'dist/sim', OF_THE_JVM),
+    ...copyOf(builtFile('.'), 'dist', OF_THE_BUILD),
     ...copyOf(dirname(fastCheck), 'node_modules/fast-check', OF_A_PACKAGE),
     ...copyOf(dirname(pureRand), 'node_modules/pure-rand', OF_A_PACKAGE),
   ]);
@@ -111,14 +105,6 @@ function hashOf(files: Contents): string {
   const hash = createHash('sha256');
   for (const [path, content] of files) hash.update(`${path}\n${content.length}\n`).update(content);
   return hash.digest('hex').slice(0, 8);
-}
-
-function writeAll(folder: string, files: Contents): void {
-  for (const [name, content] of files)
-    writing(join(folder, name), () => {
-      fs.mkdirSync(dirname(join(folder, name)), { recursive: true });
-      fs.writeFileSync(join(folder, name), content);
-    });
 }
 
 /** `work` has the folders `sources`, `engine` and `jar`. The path of each jar begins with `prefix`. */

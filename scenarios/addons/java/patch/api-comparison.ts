@@ -3,10 +3,10 @@ import { join } from 'node:path';
 import { explained, RealServersError } from '../../../../sim/addons/java/servers/errors.ts';
 import { LockstepHost } from '../../../../sim/addons/java/servers/lockstep-host.ts';
 import { keepScenario } from '../servers/repeat.ts';
-import type { ApiComparison } from '../servers/summary.ts';
 import { SCENARIO_FILE } from '../servers/round-folder.ts';
 import { serversOf } from '../servers/servers.ts';
 import { compareApi, COMPARISON_SEED } from '../api-comparison/compare.ts';
+import type { ApiComparison } from '../servers/stored-summary.ts';
 import type { PatchSetup } from './prepare.ts';
 
 /**

@@ -7,8 +7,8 @@ import type { PlannedRun } from '../../../../sim/plan/plan.ts';
 import { JudgedRun } from '../../../../sim/run/judged-run.ts';
 import { type ChangedLine, lineOfProbe, rangesOf } from '../../../../sim/addons/java/jvm/changed-lines.ts';
 import { loadScenario } from '../../../format/loader.ts';
-import type { DefectExplanation } from '../../../fuzz/campaign/report.ts';
 import type { NumberedRun } from '../../../fuzz/campaign/worker-jobs.ts';
+import type { DefectExplanation } from '../../../stored/failures.ts';
 import { type PatchChoice, API_COMPARISON } from './choice.ts';
 import { DISK } from '../../../io/files.ts';
 

@@ -1,8 +1,9 @@
 /** Decides whether a failure belongs to one of the two builds. */
 import type { PromiseResult, RunResult } from '../../../../sim/trace/result.ts';
-import type { Side, RerunCounts } from '../../../fuzz/campaign/stored-fields.ts';
+import type { Side } from '../../../fuzz/campaign/stored-fields.ts';
 import type { ShrinkJob } from '../../../fuzz/campaign/worker-jobs.ts';
-import { type BrokenPromise, brokenPromiseOf } from '../../../fuzz/run-one.ts';
+import { brokenPromiseOf } from '../../../fuzz/run-one.ts';
+import type { RerunCounts, BrokenPromise } from '../../../stored/failures.ts';
 import { failsOften, otherSide, standingOf } from '../servers/standing.ts';
 import { brokenInOrder } from '../servers/suspects.ts';
 

@@ -6,7 +6,7 @@ import { isServer, type Party } from '../../../../sim/trace/party.ts';
 import { isBroken, type RunResult } from '../../../../sim/trace/result.ts';
 import type { TraceEvent, TraceSink } from '../../../../sim/trace/trace-events.ts';
 import { Coverage } from '../../../fuzz/coverage.ts';
-import type { SituationTally } from '../servers/tallies.ts';
+import type { SituationTally } from '../servers/stored-summary.ts';
 
 type Counts = ReadonlyMap<string, number>;
 

@@ -9,7 +9,7 @@ import { stateOfPromise, type RunResult } from '../../../../sim/trace/result.ts'
 import { compareAnswers } from './fault-free-answers.ts';
 import type { Milestone, Observation } from './observation.ts';
 import { wasOnlyTried } from '../../../../sim/checkers/promises/crash-recovery.rules.ts';
-import type { FACT_KINDS } from './summary.ts';
+import type { FACT_KINDS } from './stored-summary.ts';
 
 export type FactKind = (typeof FACT_KINDS)[number];
 

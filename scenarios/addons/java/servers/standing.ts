@@ -1,12 +1,7 @@
 /** Every release has known defects. So a campaign on real servers sorts its failures, and only some of them fail it. */
-import {
-  allows,
-  type Attribution,
-  type Side,
-  type RerunCounts,
-  type Target,
-} from '../../../fuzz/campaign/stored-fields.ts';
+import { allows, type Side, type Target } from '../../../fuzz/campaign/stored-fields.ts';
 import type { Judged } from '../../../fuzz/campaign/judge.ts';
+import type { Attribution, RerunCounts } from '../../../stored/failures.ts';
 
 export type Standing = 'new' | 'repaired' | 'undecided' | 'both' | 'unexplained' | 'known';
 

@@ -3,13 +3,7 @@
  * builds differ is the toss of a fair coin. So this is a sign test, in a form that holds however the runs are chosen.
  */
 import { groupBy } from '../../../../sim/kernel/get-or-add.ts';
-
-/** The numbers of the runs in which the patch has had the situation more times than the baseline, and fewer times. */
-export interface SituationTally {
-  readonly situation: string;
-  readonly more: readonly number[];
-  readonly fewer: readonly number[];
-}
+import type { SituationTally } from './stored-summary.ts';
 
 /** Chance gives a patch a shift in fewer than one of so many campaigns (Ville's inequality). */
 const ODDS_OF_SHIFT = 100;

@@ -8,7 +8,7 @@ import { FormReader } from '../read/form.ts';
 import { letters, Anonymizer } from '../read/anonymizer.ts';
 import { Streams } from '../read/stream.ts';
 import { nameOf, numberInName } from '../read/writers.ts';
-import { openWhole, writing } from '../../../io/whole-file.ts';
+import { writing, OutputFile } from '../../../io/whole-file.ts';
 import { UsageError } from '../../../io/errors.ts';
 import { STANDARD_INPUT } from '../../../io/files.ts';
 import { isFile, readText } from './file-text.ts';
@@ -122,7 +122,7 @@ class Copier {
 
   /** Returns false if the signal aborts. */
   async copy(from: string, to: string): Promise<boolean> {
-    const output = openWhole(to);
+    const output = new OutputFile(to);
     const isConfig = basename(to).endsWith('.cfg');
     const pending: string[] = [];
     const onLine = (line: string): void => {

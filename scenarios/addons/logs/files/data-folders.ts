@@ -1,15 +1,16 @@
 /** Reads the data folders that `zabsim logs` is given. Files are opened only for reading. */
-import { closeSync, createReadStream, openSync, readdirSync, readSync, statSync } from 'node:fs';
+import { createReadStream, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { pipeline } from 'node:stream';
 import { setImmediate } from 'node:timers/promises';
 import { createGunzip } from 'node:zlib';
 import { sid as toSid } from '../../../../protocol/ids.ts';
+import { orElse } from '../../../../sim/kernel/errors.ts';
+import { beginningOf, piecesOf } from '../../../io/files.ts';
 import { reading } from '../../../io/node-files.ts';
 import { type DataReport, reportOf } from '../data/data-report.ts';
 import { examine, type Known } from '../data/examine.ts';
 import { type Disk, type Folder, serversIn } from '../data/folders.ts';
-import { beginningOf } from './file-text.ts';
 
 const PIECE_BYTES = 2 ** 20;
 
@@ -74,20 +75,8 @@ const isFile = (path: string): boolean => statSync(path, { throwIfNoEntry: false
 
 /** Returns the number in a file such as `myid`, or undefined if there is no such file or it has other text. */
 function numberIn(path: string): number | undefined {
-  const text = beginningOf(path).trim();
+  const text = orElse('', () => beginningOf(path)).trim();
   return /^\d{1,15}$/.test(text) ? Number(text) : undefined;
-}
-
-/** Each piece overwrites the one before it. */
-function* piecesOf(path: string): Generator<Uint8Array> {
-  const file = openSync(path, 'r');
-  try {
-    const piece = new Uint8Array(PIECE_BYTES);
-    for (let count = readSync(file, piece); count > 0; count = readSync(file, piece))
-      yield piece.subarray(0, count);
-  } finally {
-    closeSync(file);
-  }
 }
 
 function streamOf(path: string): AsyncIterable<Uint8Array> {

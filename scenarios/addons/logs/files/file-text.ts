@@ -1,12 +1,14 @@
 /** Reads the text of a file or of standard input in pieces, whatever its compression and encoding. */
-import { closeSync, createReadStream, openSync, readSync, type Stats, statSync } from 'node:fs';
+import { createReadStream } from 'node:fs';
 import type { Readable } from 'node:stream';
 import { createGunzip } from 'node:zlib';
-import { reasonOf, STANDARD_INPUT } from '../../../io/files.ts';
-import { BEGINNING_BYTES, decodeText, pieceDecoder } from '../../../io/decode-text.ts';
+import { reasonOf, STANDARD_INPUT, statOf } from '../../../io/files.ts';
+import { pieceDecoder } from '../../../io/decode-text.ts';
 
 type Bytes = AsyncIterable<Buffer>;
 
+/** So many bytes show the format of a file. */
+const BEGINNING_BYTES = 512;
 const PIECE_BYTES = 65_536;
 /** Compressed bytes are unpacked in steps of this size, because gzip can expand a step a thousandfold. */
 const GZIP_STEP_BYTES = 8192;
@@ -101,28 +103,6 @@ async function* afterZeros(bytes: Bytes, path: string): Bytes {
     if (hasBegun) yield piece;
     else if ((zeros += piece.length) > MAX_ZEROS_MIB * 2 ** 20 && !isFile(path))
       throw new PastLimit(`has only zeros in its first ${MAX_ZEROS_MIB} MiB`);
-  }
-}
-
-/** Returns the text at the beginning of a regular file, or nothing if there is no such file or it cannot be read. */
-export function beginningOf(path: string): string {
-  if (!isFile(path)) return '';
-  let file: number | undefined;
-  try {
-    const piece = new Uint8Array(PIECE_BYTES);
-    return decodeText(piece.subarray(0, readSync((file = openSync(path, 'r')), piece))).text;
-  } catch {
-    return '';
-  } finally {
-    if (file !== undefined) closeSync(file);
-  }
-}
-
-export function statOf(path: string): Stats | undefined {
-  try {
-    return statSync(path);
-  } catch {
-    return undefined;
   }
 }
 

@@ -1,13 +1,14 @@
 /** Finds the files that `zabsim logs` is given, and reads the logs among them. */
 import { readdirSync, realpathSync, type Stats, statSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
+import { orElse } from '../../../../sim/kernel/errors.ts';
 import { sum } from '../../../../sim/kernel/numbers.ts';
 import { reading } from '../../../io/node-files.ts';
 import type { Logs } from '../facts.ts';
 import { LogsReader } from '../read/logs.ts';
 import { UsageError } from '../../../io/errors.ts';
-import { STANDARD_INPUT, joinPath } from '../../../io/files.ts';
-import { beginningOf, isFile, readText, statOf } from './file-text.ts';
+import { STANDARD_INPUT, joinPath, beginningOf, statOf } from '../../../io/files.ts';
+import { isFile, readText } from './file-text.ts';
 
 export interface Sources {
   /** `-` is standard input. */
@@ -31,20 +32,15 @@ const OF_LOG = /\b(?:INFO|WARN|ERROR)\b|"@?(?:message|textPayload|log|line)": *"
 /** The search ends here, because so many files suggest that a wrong folder was given, such as `/`. */
 const MAX_FILES = 10_000;
 
+const mayBeLog = (path: string): boolean =>
+  !NO_LOG.test(basename(path)) &&
+  (!OTHER_JSON.test(basename(path)) || OF_LOG.test(orElse('', () => beginningOf(path))));
+
 /** Returns undefined if the folder cannot be read. */
-function pathsIn(folder: string): string[] | undefined {
-  try {
-    return readdirSync(folder)
-      .filter(
-        (name) =>
-          !NO_LOG.test(name) && (!OTHER_JSON.test(name) || OF_LOG.test(beginningOf(joinPath(folder, name)))),
-      )
-      .sort()
-      .map((name) => joinPath(folder, name));
-  } catch {
-    return undefined;
-  }
-}
+const pathsIn = (folder: string): string[] | undefined =>
+  orElse(undefined, () => readdirSync(folder).sort())
+    ?.map((name) => joinPath(folder, name))
+    .filter(mayBeLog);
 
 const isConfig = (path: string): boolean => CONFIG.test(basename(path));
 const isData = (path: string): boolean =>

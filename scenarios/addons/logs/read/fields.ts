@@ -1,4 +1,5 @@
 /** Knows what JSON layouts, collectors and exports call the parts of an entry. */
+import { jsonIn } from '../../../../sim/kernel/errors.ts';
 import { type Stamp, stampAt } from './stamps.ts';
 
 /** The names of each field, the best first. Case and punctuation do not count, and a dot also stands for nesting. */
@@ -79,13 +80,8 @@ export function fieldsIn(record: object): LogFields {
 }
 
 /** Returns undefined if the text is no object of JSON. */
-export function objectIn(json: string): object | undefined {
-  try {
-    return /^\{\s*"/.test(json) ? (JSON.parse(json) as object) : undefined;
-  } catch {
-    return undefined;
-  }
-}
+export const objectIn = (json: string): object | undefined =>
+  /^\{\s*"/.test(json) ? (jsonIn(json) as object | undefined) : undefined;
 
 /** Reads logfmt, as in `ts=… level=info msg="…"`, and Loki's labels, as in `{pod="zk-0"}`. */
 export function pairsIn(text: string): object {

@@ -4,7 +4,7 @@ import { writeToken } from '../../../explain/replay/token.ts';
 import { VERSION } from '../../../../sim/run/version.ts';
 import { writeScenario } from '../../../format/scenario.ts';
 import { BUILD_ID } from '../../../io/build-id.ts';
-import type { Files } from '../../../io/node-files.ts';
+import { writeWhole } from '../../../io/whole-file.ts';
 import type { FailedRound, HuntFinding } from './hunt.ts';
 import { joinPath } from '../../../io/files.ts';
 
@@ -43,7 +43,7 @@ export function tokenOfRound(failed: FailedRound | HuntFinding, config: string |
  * Writes the three files of a failed round, or throws CannotWrite. Their names contain the fingerprint of the round,
  * so they replace no file of another round.
  */
-export function saveFinding(files: Files, folder: string, failed: FailedRound): HuntFiles {
+export function saveFinding(folder: string, failed: FailedRound): HuntFiles {
   const {
     round,
     failure: { promise },
@@ -51,17 +51,9 @@ export function saveFinding(files: Files, folder: string, failed: FailedRound): 
   const { fingerprint } = round.result;
   const path = joinPath(folder, `${promise.replace(/[^\w-]/g, '-')}-${fingerprint.slice(0, 8)}`);
   const saved = { file: `${path}.yaml`, tape: `${path}.tape`, log: `${path}.log` };
-  const contents = [
-    [saved.tape, round.tape],
-    [saved.log, round.output],
-    [saved.file, writeScenario(planOfFailure(failed), HEADER)],
-  ] as const;
-  // No file appears before all are written, because they belong together.
-  const written = contents.map(([name, text]) => {
-    const file = files.open(name, 'replace');
-    file.write(text);
-    return file;
-  });
-  for (const file of written) file.close();
+  // The failure file comes last, because it is of no use without the others.
+  writeWhole(saved.tape, round.tape);
+  writeWhole(saved.log, round.output);
+  writeWhole(saved.file, writeScenario(planOfFailure(failed), HEADER));
   return saved;
 }

@@ -1,7 +1,9 @@
+/** Runs the user's program. Packages such as execa end neither its children, nor the program if Zabsim is killed. */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { setTimeout } from 'node:timers/promises';
 import { stripVTControlCharacters } from 'node:util';
+import { ifPossible } from '../../../../sim/kernel/errors.ts';
 import { reasonOf } from '../../../io/files.ts';
 import { UsageError } from '../../../io/errors.ts';
 
@@ -84,11 +86,8 @@ export class Program {
 
   /** Ends all processes of the group that still run. */
   async stop(): Promise<void> {
-    try {
-      process.kill(-this.#pid, 'SIGTERM');
-    } catch {
-      // No process of the group is left.
-    }
+    // This fails if no process of the group is left.
+    ifPossible(() => process.kill(-this.#pid, 'SIGTERM'));
     await Promise.race([this.#closed, setTimeout(GRACE_MS, undefined, { ref: false })]);
     this.#guard.stdin?.destroy();
     await Promise.all([this.#guardEnded, this.ended]);

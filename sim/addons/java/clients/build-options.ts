@@ -1,4 +1,5 @@
 /** Reads what TestJvm.java has found in the JVM of a test. */
+import { orElse } from '../../../kernel/errors.ts';
 import { JavaClientsError } from '../servers/errors.ts';
 import { COVERAGE_OPTION } from '../jvm/sealed-jvm.ts';
 
@@ -41,9 +42,5 @@ const isOfJvm = (word: string): boolean => ACCESS_TO_JDK.test(word) || word.star
 
 /** A word with a wrong encoding becomes empty, which is no option. */
 function decoded(word: string): string {
-  try {
-    return decodeURIComponent(word);
-  } catch {
-    return '';
-  }
+  return orElse('', () => decodeURIComponent(word));
 }

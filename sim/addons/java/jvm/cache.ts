@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import * as fs from 'node:fs';
 import { join } from 'node:path';
 import { cacheFolder } from '../../../io/cache-folder.ts';
+import { ifPossible, orElse } from '../../../kernel/errors.ts';
 
 const KEPT_IN_CACHE = 48;
 /** A folder stays for a week after its use, because a long campaign starts new JVMs from it. */
@@ -43,19 +44,7 @@ function checksumOf(folder: string): string {
 }
 
 function isWhole(folder: string): boolean {
-  try {
-    return fs.readFileSync(join(folder, CHECKSUM), 'utf8') === checksumOf(folder);
-  } catch {
-    return false;
-  }
-}
-
-function removeDraft(draft: string): void {
-  try {
-    fs.rmSync(draft, { recursive: true, force: true });
-  } catch {
-    // An interrupted compiler may still be writing into the draft, which then goes with the other old folders.
-  }
+  return orElse(false, () => fs.readFileSync(join(folder, CHECKSUM), 'utf8') === checksumOf(folder));
 }
 
 /** Folders that are built again if they are damaged. Only those that were used last stay. */
@@ -91,7 +80,8 @@ export class Cache {
       // Another process may have been faster.
       if (!isWhole(folder)) throw error;
     } finally {
-      removeDraft(draft);
+      // An interrupted compiler may still be writing into the draft, which then goes with the other old folders.
+      ifPossible(() => fs.rmSync(draft, { recursive: true, force: true }));
     }
     this.#dropOld();
   }

@@ -20,12 +20,3 @@ export const pathFolders = (env: Environment): readonly string[] =>
     .split(delimiter)
     .map((folder) => (IS_WINDOWS ? folder.replaceAll('"', '') : folder))
     .filter((folder) => folder !== '');
-
-/** Most places of a search do not exist, and some cannot be read. */
-export function orElse<Value>(fallback: Value, read: () => Value): Value {
-  try {
-    return read();
-  } catch {
-    return fallback;
-  }
-}

@@ -2,7 +2,8 @@
 import { execFileSync } from 'node:child_process';
 import * as fs from 'node:fs';
 import { dirname, isAbsolute, join, resolve } from 'node:path';
-import { type Environment, IS_WINDOWS, orElse, pathFolders, variable } from './environment.ts';
+import { orElse } from '../../../kernel/errors.ts';
+import { type Environment, IS_WINDOWS, pathFolders, variable } from './environment.ts';
 import { foldersIn, installedJdks, textOf } from './installed-jdks.ts';
 
 /**

@@ -2,7 +2,8 @@
 import * as fs from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
-import { type Environment, IS_WINDOWS, orElse, variable } from './environment.ts';
+import { orElse } from '../../../kernel/errors.ts';
+import { type Environment, IS_WINDOWS, variable } from './environment.ts';
 
 /** On Windows, the installer of each vendor has a folder in `Program Files`. */
 const VENDORS = ['Eclipse Adoptium', 'Java', 'Microsoft', 'Amazon Corretto', 'Zulu', 'BellSoft'];

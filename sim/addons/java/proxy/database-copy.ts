@@ -1,11 +1,12 @@
 /** Reads the database of a real server, as DatabaseBytes.java has written it. */
+import { fromBase64 } from '@exodus/bytes/base64.js';
 import { DataNode } from '../../../../protocol/database/data-node.ts';
 import { session, ustring, vector, zxid } from '../../../../protocol/wire/codec.ts';
 import { JuteReader } from '../../../../protocol/wire/jute-reader.ts';
 import { aclList } from '../../../../protocol/wire/shared-records.ts';
 import { sessions, storedNode } from '../../../../protocol/wire/snapshot-codec.ts';
 import { type Database, LOST_ACL, type Tree } from '../../../checkers/state/inspection.ts';
-import { type Base64, fromBase64 } from '../../../kernel/base64.ts';
+import type { Base64 } from '../../../kernel/base64.ts';
 
 const strings = vector(ustring);
 

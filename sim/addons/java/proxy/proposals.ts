@@ -1,9 +1,10 @@
+import { fromBase64 } from '@exodus/bytes/base64.js';
 import { hasFailed, type Txn, type TxnBody } from '../../../../protocol/database/txn.ts';
 import { JuteReader } from '../../../../protocol/wire/jute-reader.ts';
 import { txn as txnCodec } from '../../../../protocol/wire/txn-codec.ts';
 import type { Zxid } from '../../../../protocol/zxid.ts';
 import { getOrAdd } from '../../../kernel/get-or-add.ts';
-import { type Base64, fromBase64 } from '../../../kernel/base64.ts';
+import type { Base64 } from '../../../kernel/base64.ts';
 
 /** Servers are seldom further apart than this many txns, and a long run must not keep the bytes of all. */
 const MAX_DECODED = 1000;

@@ -1,3 +1,4 @@
+import { fromBase64 } from '@exodus/bytes/base64.js';
 import { unreachable } from '../../../../protocol/assert.ts';
 import { clientAddress, type EnsembleConfig, type ServerSpec } from '../../../../protocol/config.ts';
 import type { Channel, ClientProcess } from '../../../../protocol/host.ts';
@@ -15,7 +16,6 @@ import { hasSasl, hasTls, isOn } from '../plan/real-settings.ts';
 import { pairsIn } from '../../../../protocol/other-lines.ts';
 import type { EffectRecorder } from '../../../process/effects.ts';
 import { BYTES_OF } from '../../../process/packet-bytes.ts';
-import { fromBase64 } from '../../../kernel/base64.ts';
 
 /** Learns from the packets of a server what that server does. */
 export interface PacketObserver {

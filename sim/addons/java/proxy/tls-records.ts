@@ -1,7 +1,7 @@
 /** Lets the checkers see what a Java client and a real server say to each other in TLS. */
+import { fromBase64 } from '@exodus/bytes/base64.js';
 import { ByteQueue } from '../../../../protocol/wire/byte-queue.ts';
 import { JuteWriter } from '../../../../protocol/wire/jute-writer.ts';
-import { fromBase64 } from '../../../kernel/base64.ts';
 
 export const NO_BYTES: Uint8Array = new Uint8Array();
 

@@ -1,3 +1,4 @@
+import { fromBase64 } from '@exodus/bytes/base64.js';
 import { DataNode } from '../../../../protocol/database/data-node.ts';
 import type { ZnodeView } from '../../../../protocol/database/data-tree.ts';
 import { addDigest, removeDigest } from '../../../../protocol/database/digest.ts';
@@ -8,7 +9,7 @@ import { JuteReader } from '../../../../protocol/wire/jute-reader.ts';
 import { storedNode } from '../../../../protocol/wire/snapshot-codec.ts';
 import { NO_TXNS, type Zxid } from '../../../../protocol/zxid.ts';
 import { sum } from '../../../kernel/numbers.ts';
-import { type Base64, fromBase64 } from '../../../kernel/base64.ts';
+import type { Base64 } from '../../../kernel/base64.ts';
 
 /** The znodes of a real server, as that server has reported them. No txn is applied here. */
 export class TreeCopy {

@@ -11,6 +11,7 @@ import { scanLogFile } from '../../../../protocol/wire/txn-log-codec.ts';
 import { WireError } from '../../../../protocol/wire/wire-error.ts';
 import type { Zxid } from '../../../../protocol/zxid.ts';
 import { damageOf, recoverableOf } from '../../../faults/data-faults.ts';
+import { orElse } from '../../../kernel/errors.ts';
 import type { Damage, FileChange } from '../../../plan/real-recording.ts';
 import type { EventOf } from '../../../trace/trace-events.ts';
 
@@ -195,11 +196,7 @@ const isCompressed = ({ name }: DataFile): boolean => name.endsWith('.gz');
 /** Of a compressed file that was not written to its end, this is the beginning or nothing. */
 function contentOf(file: DataFile): Buffer {
   if (!isCompressed(file)) return file.bytes;
-  try {
-    return gunzipSync(file.bytes, { finishFlush: constants.Z_SYNC_FLUSH });
-  } catch {
-    return Buffer.alloc(0);
-  }
+  return orElse(Buffer.alloc(0), () => gunzipSync(file.bytes, { finishFlush: constants.Z_SYNC_FLUSH }));
 }
 
 /** SnapStream.isValidSnapshot: otherwise the file was not written to its end. */

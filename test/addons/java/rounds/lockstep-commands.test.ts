@@ -5,9 +5,9 @@ import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import type { RealFuzzJson } from '../../../../reports/addons/java/campaign-parts.ts';
 import { REAL_JUDGE } from '../../../../scenarios/addons/java/campaigns/judge.ts';
+import { entryIn } from '../../../../scenarios/stored/journal.ts';
 import { seedCount } from '../../../support/nightly.ts';
 import { type Ended, newFolder } from '../../../support/reports/real-command-line.ts';
-import { entryIn } from '../../../../scenarios/fuzz/campaign/journal.ts';
 import { start } from '../../../scenarios/fuzz/queue/commands.ts';
 import { startServer } from '../../../support/scenarios/queue-servers.ts';
 import { MAIN, statesIn, zabsimIn } from './command.ts';
@@ -243,7 +243,7 @@ describe('a campaign on a patched ZooKeeper', () => {
       await zabsim(`fuzz --profile short.yaml --seed 1 --journal j.jsonl ${builds} ${words}`);
       const lines = readFileSync(join(folder, 'j.jsonl'), 'utf8')
         .split('\n')
-        .map((line) => entryIn(line, REAL_JUDGE));
+        .map((line) => entryIn(line, REAL_JUDGE.notes));
       return lines
         .flatMap((one) =>
           one?.kind === 'run' ? [[one.outcome.index, one.outcome.seed, one.outcome.events].join()] : [],

@@ -3,7 +3,8 @@ import { fuzzJson, fuzzSuite } from '../../../../reports/formats/fuzz-formats.ts
 import { PLAIN } from '../../../../reports/text/colours.ts';
 import { fuzzText } from '../../../../reports/text/fuzz-text.ts';
 import type { RealReport } from '../../../../scenarios/addons/java/servers/summary.ts';
-import type { CampaignReport, ReportedFailure } from '../../../../scenarios/fuzz/campaign/report.ts';
+import type { ReportedFailure } from '../../../../scenarios/fuzz/campaign/report.ts';
+import type { CampaignReport } from '../../../../scenarios/stored/report.ts';
 import { reportOf as plainReportOf } from '../../../support/scenarios/campaigns.ts';
 import { campaignVerdict } from '../../../../scenarios/fuzz/kinds/verdict.ts';
 import { type RealFuzzJson, withRealParts } from '../../../../reports/addons/java/campaign-parts.ts';

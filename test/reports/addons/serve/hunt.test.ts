@@ -7,12 +7,12 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { defined } from '../../../../protocol/assert.ts';
 import type { HuntReport, ReportedFailure } from '../../../../reports/addons/serve/hunt-text.ts';
 import { quickScenario } from '../../../../scenarios/addons/serve/served-plan.ts';
+import { readToken } from '../../../../scenarios/stored/token.ts';
 import { listen } from '../../../../sim/addons/serve/listen.ts';
 import { temporaryFolder } from '../../../addons/serve/temporary.ts';
 import { directedProgram } from '../../../scenarios/addons/serve/hunt/directed-program.ts';
 import { realCommandLine } from '../../../support/reports/real-command-line.ts';
 import { repeatIn, wordsOf } from '../../../support/reports/tokens.ts';
-import { readToken } from '../../../../scenarios/explain/replay/token-plan.ts';
 import { writeToken } from '../../../../scenarios/explain/replay/token.ts';
 
 const NODE = process.execPath;

@@ -11,7 +11,8 @@ import { strikesIn } from '../../../../scenarios/fuzz/around-scenario/strikes.ts
 import { libraryNames } from '../../../../scenarios/format/library.ts';
 import { loadScenario, loadText } from '../../../../scenarios/format/loader.ts';
 import { writeScenario } from '../../../../scenarios/format/scenario.ts';
-import { joinTested, type Tested } from '../../../../scenarios/fuzz/campaign/tested.ts';
+import { joinTested } from '../../../../scenarios/fuzz/campaign/tested.ts';
+import type { Tested } from '../../../../scenarios/stored/tested.ts';
 import { runSimulation } from '../../../../sim/run/simulation.ts';
 import { untestedIn } from '../../../../sim/trace/outcome.ts';
 import {

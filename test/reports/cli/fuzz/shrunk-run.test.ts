@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { FuzzJson } from '../../../../reports/formats/fuzz-formats.ts';
-import type { DefectExplanation } from '../../../../scenarios/fuzz/campaign/report.ts';
+import type { DefectExplanation } from '../../../../scenarios/stored/failures.ts';
 import type { RunResult } from '../../../../sim/trace/result.ts';
 import { commandInFolder } from '../../../support/reports/real-command-line.ts';
 

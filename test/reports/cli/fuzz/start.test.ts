@@ -21,7 +21,7 @@ describe('the start of a campaign', () => {
     expect(loaded).toContain('dist/scenarios/fuzz/campaign/process-worker.js');
     expect(loaded).toContain('node_modules/commander/lib/command.js');
     expect(
-      loaded.filter((name) => /\/(zod|yaml)\/.*\.js|fast-check|quorum-peer|judged-run/.test(name)),
+      loaded.filter((name) => /\/yaml\/.*\.js|fast-check|quorum-peer|judged-run|format\/scenario/.test(name)),
     ).toEqual([]);
   });
 

@@ -2,7 +2,8 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { startEnsemble } from '../../../../reports/addons/serve/start-ensemble.ts';
 import { readAssertion } from '../../../../scenarios/addons/serve/request-bodies.ts';
-import { parsed, tapeEntryText, tapeLine } from '../../../../scenarios/format/tape/tape-lines.ts';
+import { tapeEntryText } from '../../../../scenarios/format/tape/tape-lines.ts';
+import { tapeLineIn } from '../../../../scenarios/stored/tape.ts';
 
 describe('an assertion of a real client', () => {
   it('is judged by the checkers of code, under the names that clients chose', async () => {
@@ -51,7 +52,7 @@ describe('an assertion of a real client', () => {
       fc.property(fc.jsonValue({ maxDepth: 2 }), (value) => {
         const assertion = readAssertion('report', JSON.stringify({ client: 'a', name: 'b', value }));
         const line = tapeEntryText({ at: 1, input: { kind: 'say', ...assertion } });
-        expect(parsed(tapeLine, line)).toEqual([
+        expect(tapeLineIn(line)).toEqual([
           1,
           'say',
           'a',

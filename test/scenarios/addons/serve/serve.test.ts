@@ -2,7 +2,6 @@ import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { loadScenario } from '../../../../scenarios/format/loader.ts';
-import { nodeFiles } from '../../../../scenarios/io/node-files.ts';
 import { serve } from '../../../../scenarios/addons/serve/serve.ts';
 import { quickPlan } from '../../../../scenarios/addons/serve/served-plan.ts';
 import { fileTape } from '../../../../scenarios/addons/serve/tape.ts';
@@ -17,10 +16,7 @@ describe('serve', () => {
   it('completes its tape when it is aborted, and the tape replays as the same run', async () => {
     const path = join(temporaryFolder(), 'a.tape');
     const user = new AbortController();
-    const tape = fileTape(
-      nodeFiles(() => undefined),
-      path,
-    );
+    const tape = fileTape(path);
     await serve({ ...OPTIONS, tape }, user.signal, ({ recorded }) => {
       recorded.inject({ crash: 'zk1' });
       user.abort();

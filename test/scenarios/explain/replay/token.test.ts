@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { readToken } from '../../../../scenarios/explain/replay/token-plan.ts';
-import { isToken, type Token, writeToken } from '../../../../scenarios/explain/replay/token.ts';
+import { isToken, writeToken } from '../../../../scenarios/explain/replay/token.ts';
 import { UsageError } from '../../../../scenarios/io/errors.ts';
+import { type Token, readToken } from '../../../../scenarios/stored/token.ts';
 
 const text = fc.string({ unit: 'grapheme', minLength: 1 });
 const hex = (digits: number) => fc.stringMatching(new RegExp(`^[0-9a-f]{${digits}}$`));

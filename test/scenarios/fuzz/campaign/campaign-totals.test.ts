@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { CampaignTotals } from '../../../../scenarios/fuzz/campaign/campaign-totals.ts';
-import type { FuzzOutcome } from '../../../../scenarios/fuzz/run-one.ts';
+import type { FuzzOutcome } from '../../../../scenarios/stored/failures.ts';
 import { outcomeOf } from '../../../support/scenarios/campaigns.ts';
 
 const totalsOf = (outcomes: readonly FuzzOutcome[]): unknown => {

@@ -5,13 +5,13 @@ import { describe, expect, it } from 'vitest';
 import { loadText } from '../../../../scenarios/format/loader.ts';
 import { settlingOf } from '../../../../scenarios/format/phases.ts';
 import {
-  isCutShort,
   saveFailure,
   type FailureToSave,
   type RunFolder,
   saveRunError,
 } from '../../../../scenarios/fuzz/campaign/failure-files.ts';
-import { nodeFiles } from '../../../../scenarios/io/node-files.ts';
+import { FILES } from '../../../../scenarios/io/node-files.ts';
+import { isCutShort } from '../../../../scenarios/stored/cut-short.ts';
 import type { RunPlan } from '../../../../sim/plan/plan.ts';
 import { runSimulation } from '../../../../sim/run/simulation.ts';
 import { filesIn, newFolder } from '../../../support/reports/real-command-line.ts';
@@ -33,7 +33,7 @@ const withoutResult: FailureToSave = {
 const failure = { ...withoutResult, result: runSimulation(broken, '7/12', { slices: false }) };
 
 const emptyFolder = (): RunFolder => ({
-  files: nodeFiles(() => undefined),
+  files: FILES,
   path: newFolder(),
   header: (run, path) =>
     'failure' in run ? [`${basename(path)} of run ${run.failure.foundBy.index}`, ...run.evidence] : [],
@@ -93,7 +93,7 @@ describe('a saved failure', () => {
       const whole = readFileSync(path, 'utf8');
       const isCut = (text: string): boolean => {
         writeFileSync(path, text);
-        return isCutShort(folder.files, path);
+        return isCutShort(path);
       };
       expect(whole.includes('settling:')).toBe(isWritten);
       expect(loadText(path, whole)).toMatchObject({ plan: { settlingMs } });

@@ -7,10 +7,10 @@ import { BUILD_ID } from '../../../../scenarios/io/build-id.ts';
 import { UsageError } from '../../../../scenarios/io/errors.ts';
 import { readEarlierCampaign } from '../../../../scenarios/fuzz/campaign/earlier-campaign.ts';
 import { Journal } from '../../../../scenarios/fuzz/campaign/journal.ts';
-import type { CampaignSettings } from '../../../../scenarios/fuzz/campaign/settings.ts';
 import { groupKey } from '../../../../scenarios/fuzz/campaign/campaign-totals.ts';
 import { PROFILE } from '../../../../scenarios/fuzz/generator/profiles.ts';
-import { nodeFiles } from '../../../../scenarios/io/node-files.ts';
+import { FILES } from '../../../../scenarios/io/node-files.ts';
+import type { CampaignSettings } from '../../../../scenarios/stored/journal.ts';
 import { VERSION } from '../../../../sim/run/version.ts';
 import { newFolder } from '../../../support/reports/real-command-line.ts';
 import { outcomeOf } from '../../../support/scenarios/campaigns.ts';
@@ -36,7 +36,7 @@ const BROKEN = outcomeOf(1, {
 });
 
 const PATH = join(newFolder(), 'campaign.jsonl');
-const files = nodeFiles(() => undefined);
+const files = FILES;
 const ignore = (): void => undefined;
 
 /** The campaign in the text of a journal, with the numbers of the runs that have ended. */

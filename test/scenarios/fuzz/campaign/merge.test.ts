@@ -3,8 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { fuzzJson } from '../../../../reports/formats/fuzz-formats.ts';
 import { JUDGE } from '../../../../scenarios/fuzz/kinds/judge.ts';
 import { mergeShards } from '../../../../scenarios/fuzz/campaign/merge.ts';
-import type { CampaignReport } from '../../../../scenarios/fuzz/campaign/report.ts';
-import { nodeFiles } from '../../../../scenarios/io/node-files.ts';
+import type { CampaignReport } from '../../../../scenarios/stored/report.ts';
 import { newFolder } from '../../../support/reports/real-command-line.ts';
 import {
   brokenRuns,
@@ -30,7 +29,6 @@ function merge(reports: Readonly<Record<string, CampaignReport>>): CampaignRepor
   );
   const folder = newFolder(Object.fromEntries(texts));
   return mergeShards(
-    nodeFiles(() => undefined),
     texts.map(([name]) => join(folder, name)),
     JUDGE,
   );

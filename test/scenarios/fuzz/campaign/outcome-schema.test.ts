@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { JUDGE } from '../../../../scenarios/fuzz/kinds/judge.ts';
-import { entryIn } from '../../../../scenarios/fuzz/campaign/journal.ts';
 import { PROFILE } from '../../../../scenarios/fuzz/generator/profiles.ts';
 import { type Batch, outcomesIn } from '../../../../scenarios/fuzz/queue/messages.ts';
+import { entryIn } from '../../../../scenarios/stored/journal.ts';
 import { outcomeOf } from '../../../support/scenarios/campaigns.ts';
 
 const BATCH: Batch = {
@@ -23,7 +23,7 @@ it.each<[string, boolean, object]>([
   ['an error that is no text', false, { kind: 'threw', error: 1 }],
 ])('whether a journal and a queue accept an outcome with %s: %s', (_, isAccepted, changed) => {
   const outcome = outcomeOf(0, changed);
-  const inJournal = entryIn(JSON.stringify({ kind: 'run', ms: 1, outcome }), JUDGE);
+  const inJournal = entryIn(JSON.stringify({ kind: 'run', ms: 1, outcome }), JUDGE.notes);
   const inQueue = outcomesIn(JSON.stringify([outcome]), BATCH, JUDGE);
   expect([inJournal !== undefined, inQueue !== undefined]).toEqual([isAccepted, isAccepted]);
 });

@@ -5,7 +5,7 @@ import { setImmediate } from 'node:timers/promises';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { ProcessWorker } from '../../../../scenarios/fuzz/campaign/process-worker.ts';
 import { PROFILE } from '../../../../scenarios/fuzz/generator/profiles.ts';
-import type { FuzzOutcome } from '../../../../scenarios/fuzz/run-one.ts';
+import type { FuzzOutcome } from '../../../../scenarios/stored/failures.ts';
 
 const PLANTED = 'test/testdata/planted-process.mjs';
 

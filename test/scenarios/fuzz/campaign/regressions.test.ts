@@ -4,7 +4,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { JUDGE } from '../../../../scenarios/fuzz/kinds/judge.ts';
 import { runRegressions, type PlanRunner } from '../../../../scenarios/fuzz/campaign/regressions.ts';
 import { makeRun } from '../../../../scenarios/fuzz/campaign/worker-tasks.ts';
-import { nodeFiles } from '../../../../scenarios/io/node-files.ts';
+import { FILES } from '../../../../scenarios/io/node-files.ts';
 import { filesIn, newFolder } from '../../../support/reports/real-command-line.ts';
 import {
   BROKEN_PROMISE,
@@ -21,7 +21,7 @@ const keepsAll: PlanRunner = (_plan, seed) => Promise.resolve(outcomeOf(0, { see
 async function regressionsIn(disk: Readonly<Record<string, string>>, run = simulate, release = DEFECT) {
   const folder = newFolder(disk);
   const regressions = await runRegressions(
-    nodeFiles(() => undefined),
+    FILES,
     [folder],
     { release, judge: JUDGE, signal: new AbortController().signal },
     run,
@@ -129,7 +129,7 @@ describe('the failure files of earlier campaigns', () => {
   it('may be missing', async () => {
     expect(
       await runRegressions(
-        nodeFiles(() => undefined),
+        FILES,
         [join(newFolder(), 'none')],
         { release: DEFECT, judge: JUDGE, signal: new AbortController().signal },
         simulate,

@@ -1,11 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { JUDGE } from '../../../../scenarios/fuzz/kinds/judge.ts';
-import {
-  resumedSettings,
-  type CampaignSettings,
-  type CheckedSettings,
-} from '../../../../scenarios/fuzz/campaign/settings.ts';
+import { resumedSettings, type CheckedSettings } from '../../../../scenarios/fuzz/campaign/settings.ts';
 import { PROFILE } from '../../../../scenarios/fuzz/generator/profiles.ts';
+import type { CampaignSettings } from '../../../../scenarios/stored/journal.ts';
 
 const STARTED: CampaignSettings = {
   version: '0.1.0',

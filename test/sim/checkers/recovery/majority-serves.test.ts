@@ -12,7 +12,7 @@ const NAME = 'majority-serves';
 const EXPECTED = `expect: [{ promise: ${NAME}, is: kept }]`;
 
 /** zk3 leads at first. An attempt takes 1.6 s, so with one sick voter the deadline is 11.2 s. */
-const scenario = (timeline: string, more = '', release = 'default') =>
+const scenario = (timeline: string, more = '', release = 'repaired') =>
   planOf(`
 ensemble: { servers: 3, tickTime: 200ms, initLimit: 5, syncLimit: 3 }
 release: ${release}

@@ -2,8 +2,8 @@
 import { isUtf8 } from 'node:buffer';
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { getBOMEncoding, legacyHookDecode } from '@exodus/bytes/encoding-lite.js';
 import { shown } from '../../../../io/checkout.ts';
-import { decodeText } from '../../../../io/decode-text.ts';
 import { UsageError } from '../../../../io/errors.ts';
 import { reading } from '../../../../io/node-files.ts';
 
@@ -59,14 +59,14 @@ export const USUAL_JDK = 17;
 
 export function readBuildFile(path: string): BuildFile {
   const bytes = isFile(path) ? reading(shown(path), () => readFileSync(path)) : Buffer.alloc(0);
-  const { encoding } = decodeText(bytes);
-  const isWide = encoding.startsWith('UTF-16');
-  if (encoding.startsWith('UTF-32') || (isWide && bytes.length % 2 === 1))
-    throw new UsageError(`cannot read ${shown(path)} as ${encoding}; save it in UTF-8`);
+  const encoding = getBOMEncoding(bytes) ?? 'utf-8';
+  const isWide = encoding !== 'utf-8';
+  if (isWide ? bytes.length % 2 === 1 || legacyHookDecode(bytes).includes('\0') : bytes.includes(0))
+    throw new UsageError(`cannot read ${shown(path)}: it is neither UTF-8 nor UTF-16; save it in UTF-8`);
   // Latin-1 keeps the bytes of any encoding that extends ASCII, and all that is added is ASCII.
   const narrow = isUtf8(bytes) ? 'utf8' : 'latin1';
   const codec = isWide ? 'utf16le' : narrow;
-  const ordered = (some: Buffer): Buffer => (encoding === 'UTF-16BE' ? some.swap16() : some);
+  const ordered = (some: Buffer): Buffer => (encoding === 'utf-16be' ? some.swap16() : some);
   return { path, text: ordered(bytes).toString(codec), encode: (text) => ordered(Buffer.from(text, codec)) };
 }
 

@@ -4,7 +4,9 @@
  */
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { orElse } from '../../../../../sim/kernel/errors.ts';
 import { UsageError } from '../../../../io/errors.ts';
+import { findFiles } from '../../../../io/find-files.ts';
 import {
   type Build,
   type BuildFile,
@@ -21,10 +23,8 @@ import { shown, pathFrom, upwardsFrom } from '../../../../io/checkout.ts';
 import { SEEDS_SCRIPT, SEEDS_SCRIPT_TEXT } from './seeds.ts';
 
 const CATALOG = 'gradle/libs.versions.toml';
-/** These folders have the plugins in which a build states what its modules share. */
-const CONVENTIONS = ['buildSrc', 'build-logic'].flatMap((name) =>
-  ['groovy', 'kotlin'].map((language) => `${name}/src/main/${language}`),
-);
+/** These files are the plugins in which a build states what its modules share. */
+const CONVENTIONS = '{buildSrc,build-logic}/src/main/{groovy,kotlin}/*';
 const NO_MODULE = /^(?:\..*|src|build|buildSrc|target|node_modules)$/;
 
 /** The build that this folder belongs to. As for Gradle, the nearest settings file marks its root. */
@@ -57,19 +57,15 @@ const buildScriptIn = (folder: string): string | undefined =>
 
 const hasSources = (folder: string): boolean => existsSync(join(folder, 'src'));
 
-function namesIn(folder: string, kind: 'isFile' | 'isDirectory'): readonly string[] {
-  try {
-    const entries = readdirSync(folder, { withFileTypes: true });
-    return entries.flatMap((entry) => (entry[kind]() ? [entry.name] : [])).sort();
-  } catch {
-    // A project may have a folder of another user, such as the volume of a container.
-    return [];
-  }
-}
+/** A project may have a folder of another user, such as the volume of a container. */
+const foldersIn = (parent: string): readonly string[] =>
+  orElse([], () => readdirSync(parent, { withFileTypes: true }))
+    .flatMap((entry) => (entry.isDirectory() ? [entry.name] : []))
+    .sort();
 
 /** Settings may compute their modules, so each script counts. A module without a script must be named in them. */
 const projectsBelow = (parent: string, settings: string): string[] =>
-  namesIn(parent, 'isDirectory').flatMap((name) => {
+  foldersIn(parent).flatMap((name) => {
     const folder = join(parent, name);
     if (NO_MODULE.test(name) || scriptIn(folder, 'settings') !== undefined) return [];
     const isNamed = hasSources(folder) && settings.split(/['":]/).includes(name);
@@ -80,9 +76,7 @@ const projectsBelow = (parent: string, settings: string): string[] =>
   });
 
 const conventionsOf = (root: string): readonly string[] =>
-  CONVENTIONS.flatMap((folder) =>
-    namesIn(join(root, folder), 'isFile').map((name) => join(root, folder, name)),
-  );
+  findFiles(root, CONVENTIONS).map((path) => join(root, path));
 
 /** Strings are matched too, because an address or a pattern of files looks like the start of a comment. */
 const STRING_OR_COMMENT =

@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto';
 import { dirname, join, resolve } from 'node:path';
 import { parseXml, XmlElement } from '@rgrove/parse-xml';
 import { UsageError } from '../../../../io/errors.ts';
+import { xmlOf } from '../../../../io/xml.ts';
 import {
   type Addition,
   type Build,
@@ -137,7 +138,7 @@ function moduleOf(pom: Pom, root: string, mirrors: readonly string[]): Module {
   };
 }
 
-/** Maven never fetches a version twice, so this one must change with the text of `seedsFiles`. */
+/** Maven never fetches a version twice, so this one must change with the elements of `seedsFiles`. */
 const SEEDS = { groupId: 'zabsim', artifactId: 'zabsim-seeds', version: '1' };
 
 function hasOnlyJunit4(lineage: readonly Pom[]): boolean {
@@ -153,23 +154,16 @@ function hasOnlyJunit4(lineage: readonly Pom[]): boolean {
  * the user's pom, where an active one would turn off the profiles that are `activeByDefault`.
  */
 function seedsFiles(): Readonly<Record<string, string>> {
-  const profile = (name: string): readonly string[] =>
-    element('profile', [
-      `<id>${name}</id>`,
-      ...element('activation', entry('property', { name })),
-      ...element(
-        'dependencies',
-        FOR_JUNIT_4.flatMap((one) => entry('dependency', one)),
-      ),
-    ]);
-  const head = Object.entries({ modelVersion: '4.0.0', ...SEEDS, packaging: 'pom' });
-  const lines = element('project', [
-    ...head.map(([name, text]) => `<${name}>${text}</${name}>`),
-    ...element('profiles', ['zabsim.seeds', 'env.ZABSIM_SEEDS'].flatMap(profile)),
-  ]);
+  const profile = ['zabsim.seeds', 'env.ZABSIM_SEEDS'].map((name) => ({
+    id: name,
+    activation: { property: { name } },
+    dependencies: { dependency: FOR_JUNIT_4 },
+  }));
+  const text = xmlOf({
+    project: { modelVersion: '4.0.0', ...SEEDS, packaging: 'pom', profiles: { profile } },
+  });
   const { groupId, artifactId, version } = SEEDS;
   const path = `${groupId}/${artifactId}/${version}/${artifactId}-${version}.pom`;
-  const text = `${lines.join('\n')}\n`;
   return { [path]: text, [`${path}.sha1`]: createHash('sha1').update(text).digest('hex') };
 }
 

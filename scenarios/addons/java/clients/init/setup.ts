@@ -1,9 +1,8 @@
 /** Decides what `init --java` changes in a project. It writes nothing, so an error leaves the project as it was. */
-import { createHash } from 'node:crypto';
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { withoutMark } from '../../../../io/decode-text.ts';
 import { UsageError } from '../../../../io/errors.ts';
+import { findFiles } from '../../../../io/find-files.ts';
 import { reading } from '../../../../io/node-files.ts';
 import { type Build, type Module, REPOSITORY, VERSIONS, readBuildFile } from './build.ts';
 import { shown, pathFrom, upwardsFrom } from '../../../../io/checkout.ts';
@@ -24,8 +23,6 @@ export interface JavaSetup {
   /** The files of the repository that are missing or differ, by their paths. */
   readonly repository: readonly (readonly [path: string, bytes: Buffer])[];
   readonly edits: readonly Edit[];
-  /** Zabsim has written these sources earlier, and the jar replaces them. */
-  readonly obsolete: readonly string[];
   readonly example: readonly (readonly [path: string, text: string, purpose: string])[];
   /** What the user has yet to do, as sentences. */
   readonly needs: readonly string[];
@@ -60,15 +57,14 @@ export function javaSetup(build: Build, module: Module, jar: Jar, wantsExample =
   const edits = editsOf(build, module, jar.version, others);
   const texts = [...build.files.map(({ text }) => text), ...edits.flatMap(({ lines }) => lines)];
   const isNamed = texts.some((text) => text.includes(jar.version));
-  const [copies, sources] = [copiesIn(module), sourcesOf(module)];
+  const [copies, sources] = [hidingCopies(module), sourcesOf(module)];
   // An example that the user has replaced stays away.
   const isOffered = !wantsExample && !sources.some(usesZabsim);
   const cautions = isOffered ? unseenLibraries(build, module) : [];
-  const fits = isOffered && cautions.length === 0 && copies.needs.length === 0;
+  const fits = isOffered && cautions.length === 0 && copies.length === 0;
   return {
     repository: repositoryOf(build, jar),
     edits,
-    obsolete: copies.obsolete,
     example: wantsExample || fits ? exampleFor(module, sources) : [],
     needs: [
       ...(isNamed
@@ -77,7 +73,7 @@ export function javaSetup(build: Build, module: Module, jar: Jar, wantsExample =
             `Zabsim could not see which version of zabsim-junit your build names. Change it to ${jar.version}.`,
           ]),
       ...keptJars(build, others),
-      ...copies.needs,
+      ...copies,
       ...cautions,
       ...module.obstacles,
     ],
@@ -131,9 +127,6 @@ const versionsIn = ({ root, files }: Build): readonly string[] => [
   ),
 ];
 
-const pathsBelow = (folder: string): readonly string[] =>
-  existsSync(folder) ? reading(folder, () => readdirSync(folder, { recursive: true, encoding: 'utf8' })) : [];
-
 /** All modules are upgraded together, because they share the repository. */
 function editsOf(build: Build, module: Module, version: string, older: readonly string[]): readonly Edit[] {
   const upgraded = (text: string): string =>
@@ -155,37 +148,11 @@ function editsOf(build: Build, module: Module, version: string, older: readonly 
 export const javaSource = (path: string): string =>
   readFileSync(new URL(`../../../../../sim/addons/java/clients/${path}`, import.meta.url), 'utf8');
 
-/** These are the SHA-256 of the copies of Sim.java and Zabsim.java that releases have written into projects. */
-const RELEASED_COPIES = new Set([
-  '5dff027e7b2fe3d5d6c8e48a492566c9002aeb3a85c4344b7b7857cc31ceacbd',
-  '4e7d18fb77cb6ad3a322f28391fb1b5ead0f0e22f85e6dff703b6e5a72ac1f38',
-  '22dd8820e4bd24e9b417b12069101c6631b6e362df3101ad010a93d2c7fb6183',
-  '6f5f291ddcc556d7fec0fab61ae82f51617b85dcabda3171419bf9281554cd01',
-]);
-
-function isUnchanged(copy: string): boolean {
-  const text = withoutMark(readBuildFile(copy).text).replaceAll('\r\n', '\n');
-  return (
-    text === javaSource('Sim.java') || RELEASED_COPIES.has(createHash('sha256').update(text).digest('hex'))
+/** A project without a build gets Sim.java as a source. Once it has the jar, that copy hides the newer class. */
+const hidingCopies = ({ folder }: Module): readonly string[] =>
+  findFiles(folder, 'src/*/java/zabsim/{Sim,Zabsim}.java').map(
+    (path) => `${shown(join(folder, path))} hides the class in the jar, so delete it.`,
   );
-}
-
-/** A copy hides the class in the jar. It must stay if the user has changed it, or if production code may need it. */
-function copiesIn({ folder }: Module): Pick<JavaSetup, 'obsolete' | 'needs'> {
-  const copies = (sources: string): readonly string[] =>
-    ['Sim.java', 'Zabsim.java']
-      .map((name) => join(folder, 'src', sources, 'java/zabsim', name))
-      .filter(existsSync);
-  const obsolete = copies('test').filter(isUnchanged);
-  const kept = [...copies('main'), ...copies('test')].filter((path) => !obsolete.includes(path));
-  return {
-    obsolete,
-    needs: kept.map(
-      (path) =>
-        `${shown(path)} was kept, because you have changed or moved it. It hides the newer class in the jar, so delete it when you can.`,
-    ),
-  };
-}
 
 const TESTS = 'src/test/java';
 
@@ -223,9 +190,7 @@ const fromSiblings = ({ root, modules }: Build, { dependencies }: Module): reado
     .flatMap((sibling) => sibling.dependencies.match(/\bapi[ (]+['"][^'"]+/g) ?? []);
 
 const sourcesOf = ({ folder }: Module): readonly string[] =>
-  pathsBelow(join(folder, 'src'))
-    .filter((path) => /\.(?:java|kt|groovy|scala)$/.test(path))
-    .map((path) => join(folder, 'src', path));
+  findFiles(folder, 'src/**/*.{java,kt,groovy,scala}').map((path) => join(folder, path));
 
 const usesZabsim = (path: string): boolean => /\bzabsim\.(?:Zabsim|\*)/.test(readBuildFile(path).text);
 

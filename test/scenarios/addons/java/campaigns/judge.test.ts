@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { REAL_JUDGE } from '../../../../../scenarios/addons/java/campaigns/judge.ts';
-import { FACT_KINDS } from '../../../../../scenarios/addons/java/servers/summary.ts';
-import { entryIn } from '../../../../../scenarios/fuzz/campaign/journal.ts';
+import { FACT_KINDS } from '../../../../../scenarios/addons/java/servers/stored-summary.ts';
 import { PROFILE } from '../../../../../scenarios/fuzz/generator/profiles.ts';
 import { type Batch, outcomesIn, resultMessage } from '../../../../../scenarios/fuzz/queue/messages.ts';
+import { entryIn } from '../../../../../scenarios/stored/journal.ts';
 import { outcomeOf } from '../../../../support/scenarios/campaigns.ts';
 
 const BATCH: Batch = {
@@ -25,7 +25,7 @@ it.each<[string, boolean, object]>([
   ['notes that cannot be added up', false, { real: { rounds: 1 } }],
 ])('whether a journal and a queue accept an outcome with %s: %s', (_, isAccepted, changed) => {
   const outcome = outcomeOf(3, changed);
-  const inJournal = entryIn(JSON.stringify({ kind: 'run', ms: 1, outcome }), REAL_JUDGE);
+  const inJournal = entryIn(JSON.stringify({ kind: 'run', ms: 1, outcome }), REAL_JUDGE.notes);
   const inQueue = outcomesIn(JSON.stringify([outcome]), { ...BATCH, indexes: [3] }, REAL_JUDGE);
   expect([inJournal !== undefined, inQueue !== undefined]).toEqual([isAccepted, isAccepted]);
 });

@@ -1,4 +1,4 @@
-import { readFileSync, realpathSync, writeFileSync } from 'node:fs';
+import { realpathSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
@@ -20,7 +20,7 @@ function setupOf(project: Disk | string, at = '.', wantsExample = false) {
   const folder = join(root, at);
   const build = defined(mavenBuild(folder, root) ?? gradleBuild(folder), 'a build');
   const module = chooseModule(build, folder);
-  const { edits, obsolete, example, needs } = javaSetup(
+  const { edits, example, needs } = javaSetup(
     build,
     module,
     { version: NEW, files: new Map() },
@@ -30,7 +30,6 @@ function setupOf(project: Disk | string, at = '.', wantsExample = false) {
     jdks: module.jdks,
     bytes: edits[0]?.bytes,
     edited: Object.fromEntries(edits.map(({ path, bytes }) => [relative(root, path), bytes.toString()])),
-    obsolete: obsolete.map((path) => relative(root, path)),
     example: new Map(example.map(([path, text]) => [relative(root, path), text])),
     needs: needs.join('\n'),
   };
@@ -314,26 +313,26 @@ describe('an upgrade', () => {
   });
 
   it('finds the version in a property, and says that the old jar stays', () => {
-    const { edited, obsolete, needs } = setupOf({ ...withVersion(OLD), [jarOf(OLD)]: '' });
-    expect([edited, obsolete]).toEqual([withVersion(NEW), []]);
+    const { edited, needs } = setupOf({ ...withVersion(OLD), [jarOf(OLD)]: '' });
+    expect(edited).toEqual(withVersion(NEW));
     expect(needs).toContain(`${OLD} was kept`);
   });
 
   it('keeps the old jar if it cannot find the version, and says what to change', () => {
-    const { needs, obsolete } = setupOf({ ...withVersion('${elsewhere}'), [jarOf(OLD)]: '' });
-    expect([needs, obsolete]).toEqual([expect.stringContaining(`Change it to ${NEW}`), []]);
+    const { needs } = setupOf({ ...withVersion('${elsewhere}'), [jarOf(OLD)]: '' });
+    expect(needs).toContain(`Change it to ${NEW}`);
   });
 
   it('keeps a jar that an applied script names', () => {
     const dependency = `dependencies { testImplementation(files('../${jarOf(OLD)}')) }`;
-    const { edited, obsolete } = setupOf({
+    const { edited } = setupOf({
       'settings.gradle': "include 'a', 'b'",
       'a/build.gradle': JAVA + dependency,
       'b/build.gradle': `${JAVA}apply from: '../gradle/sim.gradle'`,
       'gradle/sim.gradle': dependency,
       [jarOf(OLD)]: '',
     });
-    expect([Object.keys(edited), obsolete]).toEqual([['a/build.gradle'], []]);
+    expect(Object.keys(edited)).toEqual(['a/build.gradle']);
   });
 
   it('replaces another build of its release, but no newer release', () => {
@@ -342,18 +341,16 @@ describe('an upgrade', () => {
     expect(() => from('0.10.0-0123abcd')).toThrow('newer than this Zabsim');
   });
 
-  it.each(['Sim.java', 'Zabsim.java'])('removes the %s of 0.3.0, unless it was changed or moved', (name) => {
-    const text = readFileSync(`test/testdata/version-1/e67cf68d/${name}`, 'utf8');
-    const path = `src/test/java/zabsim/${name}`;
-    expect(setupOf({ ...READY, [path]: text.replaceAll('\n', '\r\n') })).toMatchObject({
-      obsolete: [path],
-      needs: '',
-    });
-    for (const copy of [{ [path]: `${text}// Mine.` }, { [path.replace('test', 'main')]: text }]) {
-      const { obsolete, example, needs } = setupOf({ ...READY, ...copy });
-      expect([obsolete, example.size, needs]).toEqual([[], 0, expect.stringContaining(`${name} was kept`)]);
-    }
-  });
+  it.each(['src/test/java/zabsim/Sim.java', 'src/main/java/zabsim/Zabsim.java'])(
+    'says that %s hides the jar',
+    (path) => {
+      const { example, needs } = setupOf({ ...READY, [path]: '' });
+      expect([example.size, needs]).toEqual([
+        0,
+        expect.stringContaining(`${path} hides the class in the jar`),
+      ]);
+    },
+  );
 });
 
 describe('the example', () => {

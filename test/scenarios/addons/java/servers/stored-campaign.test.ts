@@ -5,7 +5,6 @@ import { fuzzJson } from '../../../../../reports/formats/fuzz-formats.ts';
 import { REAL_JUDGE } from '../../../../../scenarios/addons/java/campaigns/judge.ts';
 import { runCampaign } from '../../../../../scenarios/fuzz/campaign/campaign.ts';
 import { mergeShards } from '../../../../../scenarios/fuzz/campaign/merge.ts';
-import { nodeFiles } from '../../../../../scenarios/io/node-files.ts';
 import { newFolder } from '../../../../support/reports/real-command-line.ts';
 import { withRealParts } from '../../../../../reports/addons/java/campaign-parts.ts';
 
@@ -14,11 +13,7 @@ describe.each(['c3c72a9d', 'e67cf68d'])('a campaign of %s on real servers', (rel
   const read = (name: string): string => readFileSync(join(stored, name), 'utf8');
 
   it('has a report that keeps all its fields when it is merged', () => {
-    const merged = mergeShards(
-      nodeFiles(() => undefined),
-      [join(stored, 'report.json')],
-      REAL_JUDGE,
-    );
+    const merged = mergeShards([join(stored, 'report.json')], REAL_JUDGE);
     expect(fuzzJson(withRealParts(merged))).toMatchObject(JSON.parse(read('report.json')) as object);
   });
 

@@ -1,11 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import {
-  joinTallies,
-  oddsOf,
-  shiftsAmong,
-  type SituationTally,
-} from '../../../../../scenarios/addons/java/servers/tallies.ts';
+import type { SituationTally } from '../../../../../scenarios/addons/java/servers/stored-summary.ts';
+import { joinTallies, oddsOf, shiftsAmong } from '../../../../../scenarios/addons/java/servers/tallies.ts';
 import { Random } from '../../../../../sim/kernel/random.ts';
 import { upTo } from '../../../../support/scenarios/campaigns.ts';
 
