@@ -269,13 +269,6 @@ module.exports = {
       { pathNot: '^(reports/api/vitest\\.ts$|test/|vitest\\.config)' },
       { path: 'node_modules/vitest' },
     ),
-    forbid(
-      'no-dev-dependencies',
-      'What is published must not need a development dependency.',
-      // The page is bundled with what it needs.
-      { path: '^(protocol|sim|scenarios|reports)/', pathNot: '^reports/(api/vitest\\.ts$|page/)' },
-      { dependencyTypes: ['npm-dev'], dependencyTypesNot: ['type-only'] },
-    ),
   ],
   options: {
     doNotFollow: { path: 'node_modules' },

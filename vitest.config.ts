@@ -26,7 +26,8 @@ const builtSimulator: Plugin = {
 };
 
 /** These files are the longest of their tiers. If one began late, the other workers would be idle. */
-const LONGEST = /\/(random-runs|clean-install|machines\/windows|rounds\/[\w-]+|queue\/servers)\.test\.ts$/;
+const LONGEST =
+  /\/(random-runs|installed|clean-install|machines\/windows|rounds\/[\w-]+|queue\/servers)\.test\.ts$/;
 
 /** In a fresh clone, Vitest knows no durations. */
 class LongestFirst extends BaseSequencer {

@@ -6,8 +6,8 @@ on:
   pull_request:
   workflow_call:
     inputs:
-      all-seeds:
-        description: Gives the tests their further seeds and their whole matrices.
+      all:
+        description: Runs all tests, with their further seeds and their whole matrices.
         type: boolean
 
 permissions:
@@ -21,18 +21,18 @@ jobs:
       image: node:20-bookworm
       # Some tests kill processes, and wait until they are gone. That needs a process 1 that reaps orphans.
       options: --init
-    timeout-minutes: ${{ inputs.all-seeds && 180 || 90 }}
+    timeout-minutes: ${{ inputs.all && 180 || 90 }}
     steps:
       - uses: actions/checkout@v7
       # The runner's user owns the clone, and the container runs as root.
       - run: git config --global --add safe.directory '*'
       # Node 20 comes with npm 10, and the project is tested with npm 11.
       - run: npm install --global npm@11
-      # .ci/run installs Java 25, Gradle, Docker Compose, actionlint and two other Nodes with micromamba.
+      # .ci/run installs Java 25 with micromamba, and with --all Gradle, Docker Compose, actionlint and two Nodes.
       - uses: mamba-org/setup-micromamba@v3
-      - run: .ci/run
+      - run: .ci/run ${{ inputs.all && '--all' || '' }}
         env:
-          ALL_SEEDS: ${{ inputs.all-seeds && '1' || '0' }}
+          ALL_SEEDS: ${{ inputs.all && '1' || '0' }}
 
   fingerprints:
     runs-on: ubuntu-latest

@@ -1,5 +1,5 @@
 # Looks for false alarms, false passes and differences from real servers, with seeds that no earlier night has used.
-# It also runs all tests with their further seeds and their whole matrices.
+# It also calls `.ci/run --all`, and gives the tests their further seeds and their whole matrices.
 name: Nightly
 
 on:
@@ -11,10 +11,10 @@ permissions:
   contents: read
 
 jobs:
-  all-seeds:
+  all-tests:
     uses: ./.github/workflows/ci.yml
     with:
-      all-seeds: true
+      all: true
 
   false-alarms:
     runs-on: ubuntu-latest

@@ -34,14 +34,17 @@ export function hashOfSources(root: string): string {
   for (const path of paths.filter((path) => !LEFT_OUT.some((folder) => path.startsWith(folder))).sort())
     // Git on Windows may have changed the line ends.
     hash.update(`${path}\n${readFileSync(join(root, path), 'utf8').replaceAll('\r\n', '\n')}\n`);
-  const { dependencies } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as Package;
-  return hash.update(JSON.stringify(dependencies)).digest('hex').slice(0, 8);
+  const { dependencies, devDependencies } = JSON.parse(
+    readFileSync(join(root, 'package.json'), 'utf8'),
+  ) as Package;
+  return hash
+    .update(JSON.stringify([dependencies, devDependencies]))
+    .digest('hex')
+    .slice(0, 8);
 }
 
-/** Each dependency has an exact version. */
-interface Package {
-  readonly dependencies: Readonly<Record<string, string>>;
-}
+/** Each package has an exact version. Those in the bundle are among the `devDependencies`. */
+type Package = Readonly<Record<'dependencies' | 'devDependencies', object>>;
 
 const sourcesIn = (root: string, folder: string): readonly string[] =>
   readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })

@@ -1,4 +1,5 @@
 /** Writes the files of users. A reader finds the older file or the whole new one, whatever happens in between. */
+import { randomUUID } from 'node:crypto';
 import * as fs from 'node:fs';
 import { basename, dirname, isAbsolute, join, resolve, sep } from 'node:path';
 import { getSystemErrorMap } from 'node:util';
@@ -53,13 +54,14 @@ export function writeWhole(path: string, data: string | Uint8Array): void {
   file.close();
 }
 
-function replace(target: string, bytes: Uint8Array): void {
+/** `fill` writes the content to the path that it gets. */
+function replace(target: string, fill: (path: string) => void): void {
   try {
     // The library's own write does not notice if a full disk takes only a part of the bytes.
-    writeFileAtomic.sync(target, '', { tmpfileCreated: (draft) => fs.writeFileSync(draft, bytes) });
+    writeFileAtomic.sync(target, '', { tmpfileCreated: fill });
   } catch (error) {
     if (!HAS_NO_DRAFT.includes(codeOf(error))) throw error;
-    fs.writeFileSync(target, bytes);
+    fill(target);
   }
 }
 
@@ -74,7 +76,7 @@ export function checkWritable(path: string): void {
   });
 }
 
-/** A larger file is published before it is complete, so that the memory does not grow with it. */
+/** More than this waits in a hidden file beside the target, so that the memory does not grow with it. */
 const MAX_KEPT_BYTES = 2 ** 24;
 
 /**
@@ -85,6 +87,7 @@ export class OutputFile {
   readonly #path: string;
   readonly #kept: Uint8Array[] = [];
   #keptBytes = 0;
+  #overflow: string | undefined;
   #descriptor: number | undefined;
   #hasEnded = false;
 
@@ -104,7 +107,7 @@ export class OutputFile {
     this.#attempt(() => {
       if (this.#descriptor !== undefined) return addWhole(this.#descriptor, bytes);
       this.#kept.push(bytes);
-      if ((this.#keptBytes += bytes.length) > MAX_KEPT_BYTES) this.publish();
+      if ((this.#keptBytes += bytes.length) > MAX_KEPT_BYTES) this.#moveToDisk();
     });
   }
 
@@ -112,7 +115,10 @@ export class OutputFile {
   publish(): void {
     this.#attempt(() => {
       if (this.#descriptor !== undefined) return;
-      replace(targetOf(this.#path) ?? this.#path, Buffer.concat(this.#kept.splice(0)));
+      replace(targetOf(this.#path) ?? this.#path, (path) => {
+        if (this.#overflow !== undefined) fs.copyFileSync(this.#overflow, path);
+        fs.writeFileSync(path, Buffer.concat(this.#kept), { flag: this.#overflow === undefined ? 'w' : 'a' });
+      });
       this.#descriptor = fs.openSync(this.#path, 'a');
     });
   }
@@ -123,16 +129,22 @@ export class OutputFile {
     this.#attempt(() => this.#end());
   }
 
-  /** Drops what is not published, and deletes a file that was published only for its size. Never throws. */
-  discard(): void {
-    if (this.#hasEnded) return;
-    ifPossible(() => this.#end());
-    if (this.#descriptor !== undefined && this.#keptBytes > MAX_KEPT_BYTES)
-      ifPossible(() => fs.rmSync(canonicalPath(this.#path)));
+  /** Drops what is not published. Never throws. */
+  readonly discard = (): void => {
+    if (!this.#hasEnded) ifPossible(() => this.#end());
+  };
+
+  #moveToDisk(): void {
+    if (this.#overflow === undefined) process.once('exit', this.discard);
+    this.#overflow ??= join(dirname(this.#path), `.zabsim-${randomUUID()}.tmp`);
+    fs.appendFileSync(this.#overflow, Buffer.concat(this.#kept.splice(0)));
+    this.#keptBytes = 0;
   }
 
   #end(): void {
     this.#hasEnded = true;
+    process.off('exit', this.discard);
+    if (this.#overflow !== undefined) fs.rmSync(this.#overflow, { force: true });
     if (this.#descriptor !== undefined && !STREAMS.includes(this.#descriptor)) fs.closeSync(this.#descriptor);
   }
 

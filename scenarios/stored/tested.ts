@@ -102,7 +102,7 @@ export const fuzzedScenario = z.object({
   draws: scenarioDraws,
   /** The hash of the scenario's text. */
   hash: text,
-  /** The release that the scenario runs. Reports of 0.6.0 and earlier lack it. */
+  /** The release that the scenario runs. */
   release: optionalText,
   /** This field and the next five are as the user has given them. */
   scenario: text,

@@ -188,9 +188,9 @@ export interface RecordedPlan {
   readonly seed: string;
   /** The promise that the run broke; undefined if a tape was recorded. */
   readonly promise?: string | undefined;
-  /** The rule of that promise, or a hash of the missed expectation. Files of 0.6.0 and earlier lack it. */
+  /** The rule of that promise, or a hash of the missed expectation. */
   readonly rule?: string | undefined;
-  /** A hash of each fault that was injected. Files of 0.6.0 and earlier lack it. */
+  /** A hash of each fault that was injected. */
   readonly struck?: readonly string[] | undefined;
   /** The version of Zabsim. */
   readonly version: string;

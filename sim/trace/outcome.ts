@@ -79,7 +79,7 @@ interface Judged {
   readonly needsNoLock?: true;
   /**
    * In a summary of many runs, `runs` of them had this outcome, and run number `index` is shown. It is the first of
-   * them, or for a limit the closest to the limit. Older builds stored neither number, and no witness.
+   * them, or for a limit the closest to the limit.
    */
   readonly index?: number;
   readonly runs?: number;

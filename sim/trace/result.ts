@@ -36,7 +36,7 @@ export interface RunResult {
    * starts the run fills it in.
    */
   readonly build?: string;
-  /** The release of servers and clients. Results of Zabsim 0.7.0 and older lack it if it is `repaired`. */
+  /** The release of servers and clients. If missing, `repaired`. */
   readonly release?: string;
   /** The release that the scenario has without `--release`. */
   readonly ownRelease?: string;

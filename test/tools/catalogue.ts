@@ -17,7 +17,17 @@ const script = (path: string, ...first: readonly string[]): Tool['command'] =>
   node(`dist/test/${path}.js`, ...first);
 
 const vitest = (...first: readonly string[]): Tool['command'] =>
-  node('node_modules/vitest/vitest.mjs', 'run', '--project', 'node', '--project', 'system', ...first);
+  node(
+    'node_modules/vitest/vitest.mjs',
+    'run',
+    '--project',
+    'node',
+    '--project',
+    'system',
+    '--project',
+    'addons',
+    ...first,
+  );
 
 const ZABSIM_RUN = ['dist/bin/zabsim.cjs', 'run'];
 

@@ -1,16 +1,23 @@
 import { existsSync } from 'node:fs';
 
-/** The folders in which most tests make whole runs or start programs, and the slowest files of other folders. */
-const SLOW = [
-  'test/{addons,reports,support,tools}/**/*.test.ts',
-  'test/scenarios/{downtime,explain,format/yaml,fuzz/{added-faults,campaign,generator,queue,shrink},history}/**/*.test.ts',
+/** The slow tests of the add-ons and of the measuring tools. */
+const BESIDE_THE_CORE = [
+  'test/{addons,reports/addons,reports/serve,tools}/**/*.test.ts',
   'test/scenarios/addons/{deployments,java/api-comparison,logs,serve}/**/*.test.ts',
-  'test/sim/{chains,checkers/defects,checkers/user-code,addons/serve,addons/java/proxy,faults,metrics,process,user-code}/**/*.test.ts',
+  'test/scenarios/addons/java/{clients/init,patch/{guide,reruns},servers/attribution}.test.ts',
+  'test/sim/addons/{serve,java/proxy}/**/*.test.ts',
+  'test/sim/addons/java/plan/real-settings.test.ts',
+];
+
+/** The folders of the core in which most tests make whole runs or start programs, and its slowest other files. */
+const SLOW = [
+  'test/{reports,support}/**/*.test.ts',
+  'test/scenarios/{downtime,explain,format/yaml,fuzz/{added-faults,campaign,generator,queue,shrink},history}/**/*.test.ts',
+  'test/sim/{chains,checkers/defects,checkers/user-code,faults,metrics,process,user-code}/**/*.test.ts',
   // Outcomes and expectations decide every verdict, so they stay in the quick tier.
   'test/sim/run/!(outcomes*).test.ts',
   'test/sim/checkers/promises/linearizability/check-operations.test.ts',
-  'test/sim/{checkers/limits/nothing-given-up,network/{dns,messages,streams},addons/java/plan/real-settings}.test.ts',
-  'test/scenarios/addons/java/{clients/init,patch/{guide,reruns},servers/attribution}.test.ts',
+  'test/sim/{checkers/limits/nothing-given-up,network/{dns,messages,streams}}.test.ts',
   'test/protocol/{client/libraries/real-clients,database/fuzzy-snapshot}.test.ts',
   'test/scenarios/{fuzz/around-scenario/fair-limits,fuzz/coverage,fuzz/saved-swarm,fuzz/swarm,io/build-id}.test.ts',
   'test/scenarios/format/{hints/all-mistakes,java-client,loader,other-ensemble/*,tape/code-tape,write,zoo-cfg/secrets}.test.ts',
@@ -22,10 +29,15 @@ const SLOW = [
  */
 export const OTHER_PROJECTS = [
   {
+    name: 'installed',
+    needs: "npm's registry, Chromium, Java 25, and Debian's ZooKeeper",
+    files: ['test/{installed,package}.test.ts'],
+  },
+  {
     name: 'package',
     needs: "npm's registry, both servers, Java 25, and Debian's ZooKeeper and Curator",
     files: [
-      'test/{build,clean-install,core-alone,package,published-libraries}.test.ts',
+      'test/{build,clean-install,core-alone,published-libraries}.test.ts',
       'test/reports/manual/long-examples.test.ts',
     ],
   },
@@ -52,6 +64,7 @@ export const OTHER_PROJECTS = [
     needs: "Chromium and npm's registry",
     files: ['test/reports/page/browser/*.test.ts', 'test/reports/site/browser.test.ts'],
   },
+  { name: 'addons', needs: 'more time', files: BESIDE_THE_CORE },
   { name: 'system', needs: 'more time', files: SLOW },
 ] as const;
 

@@ -201,7 +201,7 @@ export type Repeatable = Attribution &
 
 /**
  * The command that repeats a failure. It uses the token, because the log of a CI job often outlives its files. A
- * failure has no token if it was allowed, if its run does not repeat, or if 0.6.0 or an earlier release found it.
+ * failure has no token if it was allowed, if its run does not repeat, or if a stored report has none for it.
  */
 export function repeatOfFailure(report: ShownCampaign, failure: Repeatable): Repeat {
   const { token, fingerprint } = failure;

@@ -51,7 +51,7 @@ export function failuresOfRun(result: RunResult): readonly RunFailure[] {
   ];
 }
 
-/** The recorded failure in this run, if any. Files up to 0.6.0 record no rule, so any rule of the promise matches. */
+/** The recorded failure in this run, if any. If no rule is recorded, any rule of the promise matches. */
 export const sameFailureIn = (
   result: RunResult,
   { promise, rule }: RecordedFailure,

@@ -38,7 +38,7 @@ interface Socket {
   /** The number by which the user's code knows the connection. */
   readonly connection: number;
   readonly sid: Sid;
-  /** Whether a new session on this connection ends the previous session. That is so in recordings of Zabsim 0.1.0. */
+  /** Whether a new session on this connection ends the previous session. */
   readonly replacesSession: boolean;
   /** The id of the connection on the simulated network. */
   id?: number;

@@ -52,12 +52,14 @@ describe('a file that Zabsim writes', () => {
     expect(read('new/folder/a')).toBe('12');
   });
 
-  it('keeps no more than 16 MiB in memory, and is deleted if it is discarded after that', () => {
+  it.each(['close', 'discard'] as const)('waits on the disk if it is large, until `%s`', (end) => {
+    fs.writeFileSync(at('a'), 'old');
     const file = new OutputFile(at('a'));
-    for (let mib = 0; mib < 20; mib++) file.write('x'.repeat(2 ** 20));
-    expect(fs.statSync(at('a')).size).toBe(20 * 2 ** 20);
-    file.discard();
-    expect(names()).toEqual([]);
+    const parts = Array.from({ length: 20 }, (_, mib) => String(mib % 10).repeat(2 ** 20));
+    for (const part of parts) file.write(part);
+    expect([names().length, read('a')]).toEqual([2, 'old']);
+    file[end]();
+    expect([names(), read('a') === (end === 'close' ? parts.join('') : 'old')]).toEqual([['a'], true]);
   });
 
   it('leaves the older one if the disk takes only a part of it', () => {

@@ -1,0 +1,121 @@
+/** Installs the packed package into an empty project, and uses each of its parts once. */
+import { spawnSync } from 'node:child_process';
+import { join, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { chromium } from 'playwright-core';
+import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { JAVA_25 } from './addons/java/rounds/java-25.ts';
+import { findBrowser } from './reports/page/browser/find-browser.ts';
+import { compose } from './scenarios/addons/deployments/read/files.ts';
+import { registryVariables } from './support/extra-certificates.ts';
+import { packed } from './support/packed-files.ts';
+import { newFolder } from './support/reports/real-command-line.ts';
+
+/** Both clients enter the section, and neither takes a lock. */
+const WRONG_LOCK = `
+const worker = async (zk, { sleep, enter, leave }) => {
+  await zk.exists('/lock', false).catch(() => undefined);
+  enter('lock');
+  await sleep('5s');
+  leave('lock');
+};
+test('passes a run', () => {
+  expect.extend(matchers);
+  expect(simulate('first', { seed: 1 })).toKeepEveryPromise();
+});
+test('fails a wrong lock', async () => {
+  await expect(check({ ann: worker, ben: worker }, { runs: 2 })).rejects.toThrow('mutual-exclusion');
+}, 600000);`;
+
+const FILES = {
+  'package.json': '{}',
+  'compose.yaml': compose({ ZOO_TICK_TIME: 700 }),
+  'required.test.cjs': `const { check, matchers, simulate } = require('zabsim');${WRONG_LOCK}`,
+  'imported.test.mjs': `import { check, matchers, simulate } from 'zabsim';${WRONG_LOCK}`,
+  'one-copy.mjs': `
+    import { createRequire } from 'node:module';
+    import { simulate } from 'zabsim';
+    import { fc } from 'zabsim/fast-check';
+    import own from 'fast-check';
+    console.log(createRequire(import.meta.url)('zabsim').simulate === simulate, fc.assert === own.assert);`,
+  'serve.mjs': `
+    import { createRequire } from 'node:module';
+    import { promisify } from 'node:util';
+    import { startEnsemble } from 'zabsim';
+    const { createClient } = createRequire(${JSON.stringify(resolve('package.json'))})('node-zookeeper-client');
+    const ensemble = await startEnsemble({ servers: 3 });
+    const client = createClient(ensemble.connectString);
+    client.connect();
+    console.log(await promisify(client.create).call(client, '/hello'));
+    client.close();
+    await ensemble.stop();`,
+};
+
+describe('the installed package', () => {
+  const project = newFolder(FILES);
+
+  function shell(command: string): { readonly status: number | null; readonly output: string } {
+    const inherited = Object.entries(process.env).filter(([name]) => !/^(VITEST|npm_|GITHUB_)/i.test(name));
+    const own = { ...registryVariables(), JAVA_25_HOME: JAVA_25, HOME: project, NO_COLOR: '1' };
+    const env = {
+      ...Object.fromEntries(inherited),
+      ...own,
+      ...(command.startsWith('npm') && { HOME: process.env.HOME }),
+    };
+    const { status, stdout, stderr } = spawnSync(command, {
+      cwd: project,
+      env,
+      shell: true,
+      encoding: 'utf8',
+    });
+    return { status, output: stdout + stderr };
+  }
+
+  const zabsim = (words: string) => shell(`${join('node_modules', '.bin', 'zabsim')} ${words}`);
+  const ending = (status: number, text: string) => ({
+    status,
+    output: expect.stringContaining(text) as string,
+  });
+
+  beforeAll(() => {
+    const install = `npm install --save-dev --prefer-offline --no-audit ${packed().tarball} jest@30.5.2`;
+    expect(shell(install)).toEqual(ending(0, 'added'));
+  });
+
+  it.each([
+    ['run first --seed 1', 0, 'npx zabsim run first --seed 1'],
+    ['fuzz --runs 5 --seed 1', 0, 'Every promise was kept in all 5 runs'],
+    ['logs node_modules/zabsim/test/testdata/logs/recorded/leader-paused', 0, 'leader'],
+    ['check compose.yaml --print', 0, 'tickTime=700'],
+    ['history ZABSIM-1 --real --seed 1', 1, 'The write to /order was lost'],
+  ])('does `zabsim %s`', (words, status, text) => {
+    expect(zabsim(words)).toEqual(ending(status, text));
+  });
+
+  it('serves a real client', () => {
+    expect(shell('node serve.mjs')).toEqual({ status: 0, output: '/hello\n' });
+  });
+
+  it('is one copy for `import` and `require`, and shares fast-check with the project', () => {
+    expect(shell('node one-copy.mjs')).toEqual({ status: 0, output: 'true true\n' });
+  });
+
+  it.each([
+    ['CommonJS, without any setting', '', 'required.test.cjs'],
+    ['ES modules', '--experimental-vm-modules', 'imported.test.mjs'],
+  ])('works under Jest in %s', (_, flags, file) => {
+    expect(shell(`node ${flags} node_modules/jest/bin/jest.js ${file}`)).toEqual(
+      ending(0, '2 passed, 2 total'),
+    );
+  });
+
+  it('writes a page that repeats the run in a browser', async () => {
+    const [path = ''] = /\S+\.html/.exec(zabsim('view first --seed 1 --no-open').output) ?? [];
+    const [, fingerprint = 'none'] = /fingerprint (\w+)/.exec(zabsim('run first --seed 1').output) ?? [];
+    const browser = await chromium.launch({ executablePath: findBrowser() });
+    onTestFinished(() => browser.close());
+    const page = await browser.newPage();
+    await page.goto(pathToFileURL(path).href);
+    await expect.poll(() => page.locator('body').textContent()).toContain(fingerprint);
+  });
+});
