@@ -93,12 +93,7 @@ const buildsOf = (campaign: Builds['campaign'], host: LockstepHost, baseline?: L
   async record(run, isOfBaseline, signal) {
     const servers = serversOf(isOfBaseline && baseline ? baseline : host);
     try {
-      const { plan } = await makeRound(run, servers, {
-        number: 1,
-        folder: '',
-        signal,
-        onProgress: () => undefined,
-      });
+      const { plan } = await makeRound(run, servers, { number: 1, folder: '', signal });
       return runRequest({ ...run, plan, real: { release: servers.release, number: 1 } });
     } catch (error) {
       throw explained(error);

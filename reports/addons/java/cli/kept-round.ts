@@ -33,11 +33,10 @@ export async function fillKeptRound(
   folder: string,
   real: RealOptions,
 ): Promise<void> {
-  const files = FILES;
   const { seed } = round.observed.result;
   const scenario = join(folder, SCENARIO_FILE);
   const header = `On real servers: ${repeatCommand('run', { scenario, seed, real, ...classOptionsOf(plan.java) })}`;
-  files.write(scenario, writeScenario(plan, header));
+  FILES.write(scenario, writeScenario(plan, header));
   await writePageAndTrace(deps, { scenario, seed, plan }, round, folder);
 }
 
@@ -60,12 +59,7 @@ export async function fillFailureFolders(
     const run = { scenario: file, seed: seed ?? loaded.plan.recorded.seed, plan: loaded.plan };
     const signal = AbortSignal.any([interrupt, AbortSignal.timeout(Math.ceil(runTimeout))]);
     try {
-      const { plan } = await makeRound(run, servers, {
-        number: 1,
-        folder,
-        signal,
-        onProgress: () => undefined,
-      });
+      const { plan } = await makeRound(run, servers, { number: 1, folder, signal });
       await writePageAndTrace(deps, { ...run, plan }, { release: servers.release, number: 1 }, folder);
     } catch (error) {
       deps.stderr.write(
@@ -81,9 +75,9 @@ async function writePageAndTrace(
   real: Pick<Round, 'release' | 'number'>,
   folder: string,
 ): Promise<void> {
-  const [files, { plan }] = [FILES, run];
-  files.write(join(folder, 'page.html'), pageWith(deps.pages.built(), [runRequest({ ...run, real })]));
-  const file = files.open(join(folder, 'trace.txt'), 'replace');
+  const { plan } = run;
+  FILES.write(join(folder, 'page.html'), pageWith(deps.pages.built(), [runRequest({ ...run, real })]));
+  const file = FILES.open(join(folder, 'trace.txt'), 'replace');
   const trace = new TraceReader(new Map([[traceText(plan, (text) => file.write(text)), () => true]]));
   const reading = { sinks: [trace], messages: trace, checkers: false };
   const ended = await runToEnd(

@@ -21,7 +21,7 @@ import { writing, writeWhole } from '../../../io/whole-file.ts';
 /** The content of each file, by its path. */
 type Contents = ReadonlyMap<string, Buffer>;
 
-interface JunitJar {
+export interface JunitJar {
   /** It has a hash of all that goes into the jar, because build tools never fetch a version twice. */
   readonly version: string;
   /** The files of this version in a Maven repository. */

@@ -68,7 +68,7 @@ interface RoundOptions {
   /** An empty folder for the files of servers in real time. */
   readonly folder: string;
   readonly signal: AbortSignal;
-  readonly onProgress: (atMs: number) => void;
+  readonly onProgress?: (atMs: number) => void;
 }
 
 /** Returns the plan with the recording of the round, and what the round has shown. */
@@ -97,6 +97,7 @@ export class Rounds {
   readonly #run: RunRequest;
   readonly #servers: RealServers;
   readonly #signal: AbortSignal;
+  /** The simulated runs that the comparisons have needed so far. */
   readonly #simulated: Observation[] = [];
   #count = 0;
 
@@ -105,11 +106,6 @@ export class Rounds {
     this.#run = { scenario, seed, plan: { ...plan, release: servers.simulatedRelease } };
     this.#servers = servers;
     this.#signal = signal;
-  }
-
-  /** The simulated runs that the comparisons have needed so far. */
-  get simulated(): readonly Observation[] {
-    return this.#simulated;
   }
 
   /** Makes one more round, which `sinks` read. Rejects with the reason of the signal, or with RealServersError. */
@@ -154,15 +150,10 @@ export class Rounds {
         ),
         lagMs,
         wallMs,
+        simulated: [...this.#simulated],
+        folder: isKept ? keepRoundFolder(folder, name) : undefined,
       };
-      return {
-        plan,
-        round: {
-          ...round,
-          simulated: [...this.#simulated],
-          folder: isKept ? keepRoundFolder(folder, name) : undefined,
-        },
-      };
+      return { plan, round };
     });
   }
 
@@ -187,15 +178,7 @@ export class Rounds {
   async compare(observed: Observation, onProgress?: OnProgress, most = MAX_SEEDS): Promise<Comparison> {
     if (strikesCalls(this.#run.plan)) return { agrees: true, differences: [] };
     const comparison = (): Comparison => compare(this.#run.plan, observed, this.#simulated);
-    await this.simulateUntil(
-      () => this.#simulated.length > 0 && comparison().differences.length === 0,
-      onProgress,
-      most,
-    );
-    return comparison();
-  }
-
-  async simulateUntil(isEnough: () => boolean, onProgress?: OnProgress, most = MAX_SEEDS): Promise<void> {
+    const isEnough = (): boolean => this.#simulated.length > 0 && comparison().differences.length === 0;
     const seeds = [...new Set([this.#run.seed, ...OTHER_SEEDS])].slice(this.#simulated.length, most);
     // What inspections find is not compared, and it would hide what is.
     const plan = { ...this.#run.plan, inspections: undefined };
@@ -204,5 +187,6 @@ export class Rounds {
       onProgress?.({ seeds: this.#simulated.length + 1 });
       this.#simulated.push(await observe({ ...this.#run, plan, seed }, this.#signal));
     }
+    return comparison();
   }
 }

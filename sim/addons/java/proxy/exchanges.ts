@@ -3,7 +3,6 @@ import { type ConnectionId, NO_SESSION, type Sid } from '../../../../protocol/id
 import type { Packet } from '../../../../protocol/packets.ts';
 import { epochOf, NO_TXNS, type Zxid } from '../../../../protocol/zxid.ts';
 import type { EventOf } from '../../../trace/trace-events.ts';
-import type { PacketObserver } from './sockets.ts';
 
 type Forwarding = Pick<
   EventOf<'syncDecision'>,
@@ -27,7 +26,7 @@ interface ExchangesInit {
 }
 
 /** Emits the events that the packets of a real server show: synchronizations, and sessions that attach or move. */
-export class Exchanges implements PacketObserver {
+export class Exchanges {
   readonly #init: ExchangesInit;
   readonly #connectRequests = new Map<ConnectionId, ConnectRequest>();
   readonly #learners = new Map<ConnectionId, Learner>();

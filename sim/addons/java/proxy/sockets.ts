@@ -7,6 +7,7 @@ import type { Handshake, Packet } from '../../../../protocol/packets.ts';
 import { ElectionStream } from '../../../../protocol/wire/election-stream.ts';
 import { QuorumStream } from '../../../../protocol/wire/quorum-stream.ts';
 import type { ConnectFailure } from '../../../network/machine.ts';
+import type { Exchanges } from './exchanges.ts';
 import type { Jvm, SocketReport } from './jvm.ts';
 import type { Proposals } from './proposals.ts';
 import { ClientStream, ServerStream, type StatOfCreated, type Stream } from './streams.ts';
@@ -17,15 +18,6 @@ import { pairsIn } from '../../../../protocol/other-lines.ts';
 import type { EffectRecorder } from '../../../process/effects.ts';
 import { BYTES_OF } from '../../../process/packet-bytes.ts';
 
-/** Learns from the packets of a server what that server does. */
-export interface PacketObserver {
-  onReceived(connection: ConnectionId, packet: Packet): void;
-  /** Is called before the packet is sent. */
-  beforeSent(connection: ConnectionId, packet: Packet): void;
-  onSent(connection: ConnectionId, packet: Packet): void;
-  onEnded(connection: ConnectionId, by: 'server' | 'peer'): void;
-}
-
 interface SocketsInit {
   readonly jvm: Jvm;
   readonly host: EffectRecorder;
@@ -33,7 +25,8 @@ interface SocketsInit {
   readonly config: Pick<EnsembleConfig, 'otherLines'>;
   readonly proposals: Proposals;
   readonly statOfCreated: StatOfCreated | undefined;
-  readonly observer: PacketObserver;
+  /** Learns from the packets of the server what that server does. */
+  readonly observer: Exchanges;
 }
 
 interface Connection {

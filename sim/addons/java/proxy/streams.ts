@@ -111,6 +111,7 @@ const LOGIN_REQUIRED = -124;
 const EVENT_PATH_OFFSET = REPLY_HEADER_BYTES + 8;
 
 interface ClientStreamInit {
+  /** Only for a release without create2. It gets a create, and the reply gets its Stat from the server's tree. */
   readonly statOfCreated: StatOfCreated | undefined;
   readonly sealed: Sealed;
   readonly onRefusal: (reason: RefusalReason) => void;
@@ -125,8 +126,6 @@ export class ClientStream implements Stream {
   /** DIGEST-MD5 begins with an empty request. Only the second one has the password. */
   #hasChallenged = false;
   readonly #received = new ByteQueue();
-  /** Only for a release without create2. It gets a create, and the reply gets its Stat from the server's tree. */
-  readonly #statOfCreated: StatOfCreated | undefined;
   /** The operations that await a reply, by xid. Pings and some other requests share their xid. */
   readonly #pending = new Map<number, OpName[]>();
   /** The txns of the watch events that are on their way from the JVM. */
@@ -135,7 +134,6 @@ export class ClientStream implements Stream {
 
   constructor(init: ClientStreamInit) {
     this.#init = init;
-    this.#statOfCreated = init.statOfCreated;
   }
 
   write(packet: Packet): Uint8Array {
@@ -161,7 +159,7 @@ export class ClientStream implements Stream {
       case 'request': {
         const { xid, body } = packet;
         getOrAdd(this.#pending, xid, () => []).push(body.op);
-        const known = this.#statOfCreated === undefined ? body : withoutCreate2(body);
+        const known = this.#init.statOfCreated === undefined ? body : withoutCreate2(body);
         to.withLength(() => requestPacket.write(to, { ...packet, body: known }));
         return to.take();
       }
@@ -224,14 +222,14 @@ export class ClientStream implements Stream {
     const asked = (xid: number): OpName =>
       this.#pending.get(xid)?.find((op) => xid >= 0 || (OPERATIONS[op].answer.length === 0) === isBare) ??
       'ping';
-    const isOld = this.#statOfCreated !== undefined;
+    const isOld = this.#init.statOfCreated !== undefined;
     const operationOf = (xid: number): OpName => (isOld && asked(xid) === 'create2' ? 'create' : asked(xid));
     const packet = readReply(from, operationOf, this.#mayBeWatchEvent(frame));
     if (packet.type === 'watcherEvent') return { ...packet, zxid: this.watchZxids.shift() ?? packet.zxid };
     const op = asked(packet.xid);
     this.#dropPending(packet.xid, op);
     const stat =
-      op === 'create2' && packet.body !== undefined ? this.#statOfCreated?.(packet.zxid) : undefined;
+      op === 'create2' && packet.body !== undefined ? this.#init.statOfCreated?.(packet.zxid) : undefined;
     return stat === undefined ? packet : { ...packet, body: { ...packet.body, stat } };
   }
 

@@ -6,11 +6,7 @@ import { findFiles } from '../../../../io/find-files.ts';
 import { reading } from '../../../../io/node-files.ts';
 import { type Build, type Module, REPOSITORY, VERSIONS, readBuildFile } from './build.ts';
 import { shown, pathFrom, upwardsFrom } from '../../../../io/checkout.ts';
-
-interface Jar {
-  readonly version: string;
-  readonly files: ReadonlyMap<string, Buffer>;
-}
+import type { JunitJar } from '../junit-jar.ts';
 
 interface Edit {
   readonly path: string;
@@ -51,7 +47,7 @@ export function chooseModule({ modules }: Build, folder: string): Module {
   throw new UsageError(`${reason}; write one of these folders after \`init --java\`: ${names}`);
 }
 
-export function javaSetup(build: Build, module: Module, jar: Jar, wantsExample = false): JavaSetup {
+export function javaSetup(build: Build, module: Module, jar: JunitJar, wantsExample = false): JavaSetup {
   const others = versionsIn(build).filter((version) => version !== jar.version);
   refuseDowngrade(others, jar);
   const edits = editsOf(build, module, jar.version, others);
@@ -81,7 +77,7 @@ export function javaSetup(build: Build, module: Module, jar: Jar, wantsExample =
 }
 
 /** The tests of the project may use what only the newer jar has. The hashes of one release have no order. */
-function refuseDowngrade(named: readonly string[], { version }: Jar): void {
+function refuseDowngrade(named: readonly string[], { version }: JunitJar): void {
   const release = (one: string): string => one.replace(/-.*/, '');
   const newer = named.find(
     (one) => release(one).localeCompare(release(version), 'en', { numeric: true }) > 0,
@@ -105,7 +101,7 @@ const keptJars = ({ root }: Build, replaced: readonly string[]): readonly string
 /** Many projects ignore `*.jar`, and a checkout that changed the line ends of the pom would break its checksum. */
 const FOR_GIT = { '.gitignore': '!*\n', '.gitattributes': '* -text\n' };
 
-const repositoryOf = ({ root, scripts }: Build, { version, files }: Jar): JavaSetup['repository'] =>
+const repositoryOf = ({ root, scripts }: Build, { version, files }: JunitJar): JavaSetup['repository'] =>
   [
     ...[...files].map(([name, bytes]) => [join(root, VERSIONS, version, name), bytes] as const),
     ...Object.entries({ ...FOR_GIT, ...scripts }).map(
