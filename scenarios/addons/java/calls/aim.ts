@@ -72,21 +72,27 @@ export const wholeSurvey = (survey: RunPlan): RunPlan =>
 export interface Strike extends Aim {
   readonly hangs: boolean;
   readonly calledBy: string | undefined;
+}
+
+export function faultOf({ call: { sid, kind, methods }, atMs, count, hangs, calledBy }: Strike): TimedFault {
+  const aimed = { target: named([sid]), call: kind, in: methods[0] ?? '', calledBy, count } as const;
+  return at(atMs, { kind: hangs ? 'hangCall' : 'failCall', ...aimed });
+}
+
+interface StrikeOfSurvey extends Strike {
   /** No fault follows, because an election or a restart would heal much of what the strike has done. */
   readonly isLast: boolean;
 }
 
-export function struckSurvey(
-  survey: RunPlan,
-  { call, atMs, count, hangs, calledBy, isLast }: Strike,
-): RunPlan {
-  const { sid, kind, methods } = call;
-  const aimed = { target: named([sid]), call: kind, in: methods[0] ?? '', calledBy, count } as const;
-  const strike = at(atMs, { kind: hangs ? 'hangCall' : 'failCall', ...aimed });
+export function struckSurvey(survey: RunPlan, aimed: StrikeOfSurvey): RunPlan {
+  const { call, hangs, isLast } = aimed;
+  const strike = faultOf(aimed);
   if (!isLast)
     return wholeSurvey(withFaults(survey, survey.timeline, [hangs ? lasting(HANG_MS, strike) : strike]));
   const before = survey.timeline.filter(({ trigger }) => trigger.kind === 'at' && trigger.atMs <= call.atMs);
-  const healthy = named(survey.ensemble.servers.flatMap((one) => (hangs && one.sid === sid ? [] : one.sid)));
+  const healthy = named(
+    survey.ensemble.servers.flatMap((one) => (hangs && one.sid === call.sid ? [] : one.sid)),
+  );
   return withFaults(survey, before, [strike, later(AFTER_STRIKE_MS, healOnly(healthy))]);
 }
 

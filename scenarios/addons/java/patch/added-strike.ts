@@ -3,9 +3,9 @@ import { callOf } from '../../../../sim/catalogues/call-faults.ts';
 import type { ChangedLine } from '../../../../sim/addons/java/jvm/changed-lines.ts';
 import { groupBy } from '../../../../sim/kernel/get-or-add.ts';
 import type { RunPlan } from '../../../../sim/plan/plan.ts';
-import { at, lasting, named } from '../../../fuzz/generator/builders.ts';
+import { lasting } from '../../../fuzz/generator/builders.ts';
 import { randomFor, type RandomSource } from '../../../fuzz/generator/random-source.ts';
-import { aimsAtPlace, callerOf, withFaults } from '../calls/aim.ts';
+import { aimsAtPlace, callerOf, faultOf, withFaults } from '../calls/aim.ts';
 import { type CallPlace, type ListedCall, placesAmong } from '../calls/places.ts';
 
 /** This share of the strikes goes to the places with a changed method on their stack, if there are any. */
@@ -32,19 +32,11 @@ export function withAddedStrike(
   const places = placesAmong(calls);
   const place = drawPlace(random, places, changes);
   const calledBy = callerOf(place, places);
-  const { call, atMs, count } = random.oneOf(aimsAtPlace(calls, place, calledBy));
+  const aim = random.oneOf(aimsAtPlace(calls, place, calledBy));
   const { tickTime, initLimit, syncLimit } = plan.ensemble;
-  const aimed = {
-    target: named([call.sid]),
-    call: call.kind,
-    in: call.methods[0] ?? '',
-    calledBy,
-    count,
-  } as const;
-  const strike =
-    callOf(place.kind).canHang && random.chance(HANGING_SHARE)
-      ? lasting(random.ms(20, (initLimit + syncLimit) * tickTime), at(atMs, { kind: 'hangCall', ...aimed }))
-      : at(atMs, { kind: 'failCall', ...aimed });
+  const hangs = callOf(place.kind).canHang && random.chance(HANGING_SHARE);
+  const fault = faultOf({ ...aim, hangs, calledBy });
+  const strike = hangs ? lasting(random.ms(20, (initLimit + syncLimit) * tickTime), fault) : fault;
   return withFaults(plan, plan.timeline, [strike]);
 }
 

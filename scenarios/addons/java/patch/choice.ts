@@ -1,13 +1,10 @@
 /** A choice says in a few words how to make the plan of a run, so that any worker can make it. */
 import { assert, defined } from '../../../../protocol/assert.ts';
-import { asTimeline } from '../../../../sim/plan/chain.ts';
 import type { ClientPlan } from '../../../../sim/plan/client-plan.ts';
 import type { Target } from '../../../../sim/catalogues/targets.ts';
 import { type Fault, strikesCalls } from '../../../../sim/plan/fault-plan.ts';
 import type { PlannedRun, RunPlan } from '../../../../sim/plan/plan.ts';
-import { scenarioNames } from '../../../../sim/plan/text/names.ts';
 import { defectNames } from '../../../format/library.ts';
-import { loadScenario } from '../../../format/loader.ts';
 import type { Choice } from '../../../fuzz/campaign/guide.ts';
 import type { Draws, NumberedRun } from '../../../fuzz/campaign/worker-jobs.ts';
 import * as faults from '../../../fuzz/generator/builders.ts';
@@ -20,16 +17,17 @@ import { randomFor, type RandomSource } from '../../../fuzz/generator/random-sou
 import { drawRunSpec } from '../../../fuzz/generator/run-spec.ts';
 import { seedOfRun } from '../../../fuzz/strategies.ts';
 import { knownDefectsOf } from '../../../history/responsible-defects.ts';
+import { withFaults } from '../calls/aim.ts';
 import type { Strikes } from '../calls/strikes.ts';
 import { drawForLockstep } from '../servers/draw.ts';
 import { fitPlan } from '../servers/fit-plan.ts';
 import { settingsOf } from '../servers/summary.ts';
+import { scenarioOfDefect } from '../servers/suspects.ts';
 import { movedTo, unknownIn } from '../api-comparison/forms.ts';
 import { requestListOf, stopsFor } from '../api-comparison/request-list.ts';
 import { formsWithPath } from '../api-comparison/stops.ts';
 import { withAddedStrike } from './added-strike.ts';
 import type { VisitMoment } from './visits.ts';
-import { DISK } from '../../../io/files.ts';
 
 /** The random run of this number. Without a profile, it has that of the campaign. */
 interface Source {
@@ -78,13 +76,9 @@ export const repairedDefects = (releases: readonly string[]): readonly string[] 
 
 function planOfDefect(issue: string, releases: readonly string[]): RunPlan | undefined {
   // A choice may come from a queue, so it must not name a file.
-  const loaded = defectNames().includes(issue) ? loadScenario(issue, DISK) : undefined;
-  assert(loaded?.ok === true, `the scenario ${issue} cannot be read`);
-  return fitPlan(
-    { ...loaded.plan, expectations: [], history: undefined, captions: undefined },
-    releases,
-    true,
-  );
+  const plan = scenarioOfDefect(issue);
+  assert(plan !== undefined, `the scenario ${issue} cannot be read`);
+  return fitPlan({ ...plan, expectations: [], history: undefined, captions: undefined }, releases, true);
 }
 
 function namedPlan(draws: Draws, name: string): RunPlan {
@@ -115,14 +109,10 @@ export const canBeVaried = (plan: RunPlan, draws: Draws | undefined): boolean =>
 export function chosenRun({ draws }: NumberedRun): PlannedRun {
   const { seed, base, mixes = [], faults: added = [], preempt, suspend } = choiceIn(draws);
   const plan = typeof base === 'string' ? namedPlan(draws, base) : mixedPlan(draws, base, mixes);
-  const names = scenarioNames(
-    plan.ensemble.servers,
-    plan.clients.map(({ name }) => name),
+  const timed = added.flatMap(({ moment, subSeed }) =>
+    faultsAt(moment, randomFor('at change', subSeed), plan),
   );
-  const entries = added
-    .flatMap(({ moment, subSeed }) => faultsAt(moment, randomFor('at change', subSeed), plan))
-    .map((fault) => ({ ...fault, source: 'fuzz' }));
-  const timeline = [...plan.timeline, ...asTimeline(entries, names)];
+  const { timeline } = withFaults(plan, plan.timeline, timed);
   const clients = suspend === undefined ? plan.clients : [...plan.clients, ...steadyClients(plan)];
   return { plan: { ...plan, clients, timeline, preempt: preempt ?? plan.preempt, suspend }, seed };
 }

@@ -6,16 +6,14 @@ import { folderName, LOG_FILE } from '../../../../sim/addons/java/servers/server
 import type { PlannedRun } from '../../../../sim/plan/plan.ts';
 import { JudgedRun } from '../../../../sim/run/judged-run.ts';
 import { type ChangedLine, lineOfProbe, rangesOf } from '../../../../sim/addons/java/jvm/changed-lines.ts';
-import { loadScenario } from '../../../format/loader.ts';
 import type { NumberedRun } from '../../../fuzz/campaign/worker-jobs.ts';
 import type { DefectExplanation } from '../../../stored/failures.ts';
-import { type PatchChoice, API_COMPARISON } from './choice.ts';
-import { DISK } from '../../../io/files.ts';
+import { scenarioOfDefect } from '../servers/suspects.ts';
+import type { PatchChoice } from './choice.ts';
 
 export function defectBehind({ draws }: NumberedRun): DefectExplanation['scenarioOf'] {
   const { base } = draws.choice as PatchChoice;
-  const loaded = typeof base === 'string' && base !== API_COMPARISON ? loadScenario(base, DISK) : undefined;
-  const history = loaded?.ok === true ? loaded.plan.history : undefined;
+  const history = typeof base === 'string' ? scenarioOfDefect(base)?.history : undefined;
   return history && { issue: history.issue, title: history.title };
 }
 

@@ -17,10 +17,16 @@ export const brokenInOrder = ({ promises, virtualMs }: RunResult): readonly Prom
 export const followsStruckCall = ({ atMs = Infinity }: PromiseResult, { faults }: RunResult): boolean =>
   faults.some((fault) => definitionOf(fault.kind).actsOn === 'calls' && fault.atMs <= atMs);
 
+/** Undefined for any other word than the id of a defect with a scenario, so it never reads a user's file. */
+export function scenarioOfDefect(issue: string): RunPlan | undefined {
+  const loaded = defectNames().includes(issue) ? loadScenario(issue, DISK) : undefined;
+  return loaded?.ok === true ? loaded.plan : undefined;
+}
+
 /** The scenario of this defect, if it has one that breaks the promise. */
 export function scenarioThatBreaks(issue: string, promise: string): RunPlan | undefined {
-  const loaded = defectNames().includes(issue) ? loadScenario(issue, DISK) : undefined;
-  return loaded?.ok === true && loaded.plan.history?.breaks === promise ? loaded.plan : undefined;
+  const plan = scenarioOfDefect(issue);
+  return plan?.history?.breaks === promise ? plan : undefined;
 }
 
 /**
