@@ -1,9 +1,10 @@
 /** Makes the API comparison on two sides, and compares every answer, watch event and tree. */
 import { setImmediate } from 'node:timers/promises';
+import { uniqBy } from 'es-toolkit/array';
 import type { ZnodeView } from '../../../../protocol/database/data-tree.ts';
 import { hasSession } from '../../../../protocol/database/ephemeral-type.ts';
 import { sid } from '../../../../protocol/ids.ts';
-import { getOrAdd } from '../../../../sim/kernel/get-or-add.ts';
+import { groupBy } from '../../../../sim/kernel/get-or-add.ts';
 import { fromMs } from '../../../../sim/kernel/time.ts';
 import type { OperationPlan } from '../../../../sim/plan/client-plan.ts';
 import type { RunPlan } from '../../../../sim/plan/plan.ts';
@@ -60,7 +61,7 @@ export async function compareApi(options: TourOptions): Promise<Tour> {
   const { releases, stops = stopsFor(releases) } = options;
   const { findings, requests, lost } = await compare(stops, options, COMPARISON_SEED);
   const examplesOf = (kinds: readonly Kind[]) =>
-    stops.filter((stop) => kinds.some(({ first }) => first.stop === stop));
+    stops.filter((stop) => kinds.some(([first]) => first.stop === stop));
   const foundAgainAt = async (chosen: readonly PlacedStop[]): Promise<readonly Finding[]> => {
     const subjects = new Set(
       (await compare(chosen, options, SECOND_SEED)).findings.map(({ subject }) => subject),
@@ -69,11 +70,11 @@ export async function compareApi(options: TourOptions): Promise<Tour> {
   };
   let kinds = byKind(findings);
   const confirmed = kinds.length === 0 ? [] : await foundAgainAt(examplesOf(kinds));
-  if (kinds.some(({ first }) => !confirmed.includes(first))) kinds = byKind(await foundAgainAt(stops));
+  if (kinds.some(([first]) => !confirmed.includes(first))) kinds = byKind(await foundAgainAt(stops));
   const examples = examplesOf(kinds);
   return {
     requests,
-    differences: kinds.map(({ first, count }) => ({ subject: first.subject, ...first.difference, count })),
+    differences: kinds.map((all) => ({ subject: all[0].subject, ...all[0].difference, count: all.length })),
     ...(lost > 0 && { incomplete: `neither side has answered ${lost} of its requests` }),
     ...(examples.length > 0 && { excerpt: { releases, folders: examples.map(({ folder }) => folder) } }),
     example: requestListOf(examples, releases).plan,
@@ -149,10 +150,8 @@ interface Finding {
   readonly difference: FieldDifference;
 }
 
-interface Kind {
-  readonly first: Finding;
-  count: number;
-}
+/** The findings that are alike. The first one stands for all. */
+type Kind = readonly [Finding, ...Finding[]];
 
 const placeText = ({ role, isAfterRestart }: StopPlace): string =>
   `on the ${role}${isAfterRestart ? ' after the restart' : ''}`;
@@ -192,18 +191,12 @@ function* inTrees(stops: readonly PlacedStop[], own: Travel, other: Travel): Gen
 
 /** Only the first finding of a stop counts, because the others mostly follow from it. */
 function byKind(findings: readonly Finding[]): readonly Kind[] {
-  const kinds = new Map<string, Kind>();
-  const seen = new Set<PlacedStop>();
-  for (const finding of findings) {
-    const {
-      stop,
-      difference: { field, own, other },
-    } = finding;
-    if (stop !== undefined && seen.has(stop)) continue;
-    if (stop !== undefined) seen.add(stop);
-    // Other values, the position in a multi and the name of a client vary from stop to stop.
-    const what = field === 'error' ? [own, other] : field.replace(/ \d+| for .*/, '');
-    getOrAdd(kinds, [stop?.operation.op, what].join(), () => ({ first: finding, count: 0 })).count++;
-  }
-  return [...kinds.values()];
+  const firsts = uniqBy(findings, (finding) => finding.stop ?? finding);
+  return [...groupBy(firsts, kindOf).values()];
+}
+
+/** Other values, the position in a multi and the name of a client vary from stop to stop. */
+function kindOf({ stop, difference: { field, own, other } }: Finding): string {
+  const what = field === 'error' ? [own, other] : field.replace(/ \d+| for .*/, '');
+  return [stop?.operation.op, what].join();
 }

@@ -2,6 +2,7 @@
  * The forms of each operation. They follow from the catalogue, so the API comparison also makes an operation that is
  * new.
  */
+import { uniqBy } from 'es-toolkit/array';
 import { defined } from '../../../../protocol/assert.ts';
 import type { OpName, RequestBody } from '../../../../protocol/client-packets.ts';
 import { isKnownOperation } from '../../../../protocol/release/unknown-operations.ts';
@@ -89,6 +90,5 @@ export function formsOf(kind: OperationKind): readonly OperationPlan[] {
       else single.push({ [name]: value });
     }
   const forms = [...combined, ...single].map((values) => operation(kind, values));
-  const requests = forms.map((form) => JSON.stringify(requestOf(form)));
-  return forms.filter((_, at) => requests.indexOf(requests[at] ?? '') === at);
+  return uniqBy(forms, (form) => JSON.stringify(requestOf(form)));
 }

@@ -1,4 +1,5 @@
 /** Puts the stops on servers and in order, and makes the plan. */
+import { partition } from 'es-toolkit/array';
 import { assert } from '../../../../protocol/assert.ts';
 import { generateDigest } from '../../../../protocol/auth/digest-authentication-provider.ts';
 import { sid } from '../../../../protocol/ids.ts';
@@ -96,10 +97,7 @@ export interface RequestList {
 /** The plan has only the settings that all of the releases know. */
 export function requestListOf(stops: readonly PlacedStop[], releases: readonly string[]): RequestList {
   const schedule = new Schedule();
-  const [early, late] = [
-    stops.filter((stop) => !stop.isAfterRestart),
-    stops.filter((stop) => stop.isAfterRestart),
-  ];
+  const [late, early] = partition(stops, (stop) => stop.isAfterRestart);
   schedule.pause(PAUSE_MS.election);
   for (const stop of early) schedule.add(stop, stop.steps, false);
   schedule.closeUsers();

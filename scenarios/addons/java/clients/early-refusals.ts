@@ -1,7 +1,7 @@
-import { existsSync, statSync } from 'node:fs';
 import { refusalOf } from '../../../../sim/addons/java/clients/process-start.ts';
 import { loadScenario } from '../../../format/loader.ts';
 import { BadInput, UsageError } from '../../../io/errors.ts';
+import { statOf } from '../../../io/files.ts';
 import type { InputFiles } from '../../../format/ensemble-reader.ts';
 
 /**
@@ -11,7 +11,7 @@ import type { InputFiles } from '../../../format/ensemble-reader.ts';
 export function refuseEarly(words: readonly unknown[], files: InputFiles): void {
   for (const word of words) {
     // A pipe can be read only once.
-    if (typeof word !== 'string' || !existsSync(word) || !statSync(word).isFile()) continue;
+    if (typeof word !== 'string' || statOf(word)?.isFile() !== true) continue;
     const loaded = loadScenario(word, files);
     if (!loaded.ok && loaded.problems.some(({ exceedsJvm }) => exceedsJvm === true))
       throw new BadInput(loaded.problems);

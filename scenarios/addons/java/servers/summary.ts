@@ -4,6 +4,7 @@ import {
   changeCoverage,
   type ChangedLine,
 } from '../../../../sim/addons/java/jvm/changed-lines.ts';
+import { groupBy } from '../../../../sim/kernel/get-or-add.ts';
 import { sum } from '../../../../sim/kernel/numbers.ts';
 import type { Target } from '../../../fuzz/campaign/stored-fields.ts';
 import type { CampaignReport } from '../../../stored/report.ts';
@@ -82,12 +83,9 @@ const joinCalls = ([first, ...others]: readonly CallTotals[]): CallTotals | unde
   };
 
 function joinUncaught(all: readonly Uncaught[]): readonly Uncaught[] {
-  const byFrame = new Map<string, Uncaught>();
-  for (const one of all.toSorted((a, b) => a.index - b.index)) {
-    const first = byFrame.get(one.frame) ?? { ...one, runs: 0 };
-    byFrame.set(one.frame, { ...first, runs: first.runs + one.runs });
-  }
-  return [...byFrame.values()];
+  const inOrder = all.toSorted((a, b) => a.index - b.index);
+  const byFrame = groupBy(inOrder, ({ frame }) => frame);
+  return [...byFrame.values()].map((same) => ({ ...same[0], runs: sum(same, ({ runs }) => runs) }));
 }
 
 /** The totals of one round that is compared with nothing. */

@@ -4,6 +4,7 @@ import { once } from 'node:events';
 import * as fs from 'node:fs';
 import { join } from 'node:path';
 import { throwIfStopped } from '../../../io/stopping.ts';
+import { orElse } from '../../../kernel/errors.ts';
 
 /** Even a slow disk removes so many files in about a second. */
 const MAX_AT_ONCE = 1000;
@@ -15,14 +16,9 @@ function* bottomUp(path: string): Generator<string> {
   yield path;
 }
 
-function namesIn(path: string): readonly string[] {
-  try {
-    return fs.lstatSync(path).isDirectory() ? fs.readdirSync(path) : [];
-  } catch {
-    // The path is gone, or its removal will report the error.
-    return [];
-  }
-}
+/** After an error there are none: the path is gone, or its removal will report the error. */
+const namesIn = (path: string): readonly string[] =>
+  orElse([], () => (fs.lstatSync(path).isDirectory() ? fs.readdirSync(path) : []));
 
 /** For the files of an earlier run. Throws JvmStopped. */
 export function removeUnlessStopped(path: string): void {

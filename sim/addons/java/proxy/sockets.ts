@@ -1,6 +1,6 @@
 import { fromBase64 } from '@exodus/bytes/base64.js';
 import { unreachable } from '../../../../protocol/assert.ts';
-import { clientAddress, type EnsembleConfig, type ServerSpec } from '../../../../protocol/config.ts';
+import { clientAddress, type EnsembleConfig, hostIn, type ServerSpec } from '../../../../protocol/config.ts';
 import type { Channel, ClientProcess } from '../../../../protocol/host.ts';
 import type { ConnectionId } from '../../../../protocol/ids.ts';
 import type { Handshake, Packet } from '../../../../protocol/packets.ts';
@@ -109,7 +109,7 @@ export class Sockets implements ClientProcess {
   // -------------------------------------------------------------------------------------------- from the network
 
   onAccept(id: ConnectionId, channel: Channel, remoteAddress: string): void {
-    const clientHost = remoteAddress.slice(0, remoteAddress.lastIndexOf(':'));
+    const clientHost = hostIn(remoteAddress);
     const connection: Connection =
       channel === 'client' ? this.#ofClient(clientHost) : { stream: this.#serverStream(channel, false) };
     this.#connections.set(id, connection);

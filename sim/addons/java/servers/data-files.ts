@@ -152,9 +152,9 @@ function readFolder(folder: string): Folder {
 }
 
 function readDataFile(folder: string, name: string): DataFile | undefined {
-  let handle: number | undefined;
+  const handle = orElse(undefined, () => fs.openSync(join(folder, name), 'r'));
+  if (handle === undefined) return undefined;
   try {
-    handle = fs.openSync(join(folder, name), 'r');
     const { size: length } = fs.fstatSync(handle);
     // A log file is read in ever larger parts, until its records end within the part.
     for (let wanted = name.startsWith('log.') ? CHUNK : length; ; wanted *= 4) {
@@ -162,11 +162,8 @@ function readDataFile(folder: string, name: string): DataFile | undefined {
       const bytes = buffer.subarray(0, fs.readSync(handle, buffer, 0, buffer.length, 0));
       if (wanted >= length || scanLogFile(bytes).end === 'zeros') return { name, bytes, length };
     }
-  } catch (error) {
-    if (handle !== undefined) throw error;
-    return undefined;
   } finally {
-    if (handle !== undefined) fs.closeSync(handle);
+    fs.closeSync(handle);
   }
 }
 

@@ -1,10 +1,11 @@
 /** What `init --java` knows of a build, whether Maven or Gradle runs it. Neither tool is started. */
 import { isUtf8 } from 'node:buffer';
-import { existsSync, readFileSync, statSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { getBOMEncoding, legacyHookDecode } from '@exodus/bytes/encoding-lite.js';
 import { shown } from '../../../../io/checkout.ts';
 import { UsageError } from '../../../../io/errors.ts';
+import { statOf } from '../../../../io/files.ts';
 import { reading } from '../../../../io/node-files.ts';
 
 /** All paths are absolute. */
@@ -72,7 +73,7 @@ export function readBuildFile(path: string): BuildFile {
 
 export const lineEndOf = (text: string): string => /\r\n|\n|\r/.exec(text)?.[0] ?? '\n';
 
-export const isFile = (path: string): boolean => existsSync(path) && statSync(path).isFile();
+export const isFile = (path: string): boolean => statOf(path)?.isFile() === true;
 
 /** A project that has a wrapper wants the version of the tool that the wrapper names. */
 export const programIn = (root: string, tool: string): string =>
