@@ -74,7 +74,9 @@ const runs =
       }));
 const folder = mkdtempSync(join(tmpdir(), 'zabsim-billing-'));
 const classes =
-  scenario === undefined ? compileBilling(folder) : { classPath: values['class-path'], maven: values.maven };
+  scenario === undefined
+    ? { classPath: compileBilling(folder) }
+    : { classPath: values['class-path'], maven: values.maven };
 await withJavaClients(classes, new AbortController().signal, (host) => {
   const first = fingerprintsOf(host, runs);
   print(`Failed or not tested: ${[...flaws].join('; ') || 'nothing'}.`);

@@ -3,7 +3,6 @@ import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import * as fs from 'node:fs';
 import { createRequire } from 'node:module';
-import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
@@ -16,7 +15,8 @@ import { VERSION } from '../../../../sim/run/version.ts';
 import { builtFile, builtPage } from '../../../io/built-files.ts';
 import { UsageError } from '../../../io/errors.ts';
 import { findFiles } from '../../../io/find-files.ts';
-import { writing, writeWhole } from '../../../io/whole-file.ts';
+import { writeWhole } from '../../../io/whole-file.ts';
+import { temporaryFolder } from '../servers/java-folder.ts';
 
 /** The content of each file, by its path. */
 type Contents = ReadonlyMap<string, Buffer>;
@@ -37,7 +37,7 @@ export async function junitJar(signal?: AbortSignal): Promise<JunitJar> {
   const tools = new JdkTools(signal);
   const inputs = new Map([...sourceFiles(), ...engineFiles(), ...metaFiles()]);
   const version = `${VERSION}-${hashOf(inputs)}`;
-  const temporary = writing(tmpdir(), () => fs.mkdtempSync(join(tmpdir(), 'zabsim-jar-')));
+  const temporary = temporaryFolder('jar');
   try {
     const cache = new Cache(temporary);
     const folder = await cache.folder(['zabsim-junit', version, tools.folder], async (to) => {

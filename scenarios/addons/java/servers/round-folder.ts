@@ -1,16 +1,12 @@
 /** The folder in which the servers of a round have their configuration, logs and data. */
 import * as fs from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { RealServersError } from '../../../../sim/addons/java/servers/errors.ts';
 import { writing } from '../../../io/whole-file.ts';
+import { temporaryFolder } from './java-folder.ts';
 
 const KEPT_ROUNDS = join('.zabsim', 'real');
 export const SCENARIO_FILE = 'scenario.yaml';
-
-const newRoundFolder = (): string => writing(tmpdir(), () => fs.mkdtempSync(join(tmpdir(), 'zabsim-round-')));
-
-const removeRoundFolder = (folder: string): void => fs.rmSync(folder, { recursive: true, force: true });
 
 /**
  * Gives `work` a temporary folder. If real servers fail, their files are kept under `name`, and the error says where.
@@ -20,7 +16,7 @@ export async function inRoundFolder<Result>(
   signal: AbortSignal,
   work: (folder: string) => Promise<Result>,
 ): Promise<Result> {
-  const folder = newRoundFolder();
+  const folder = temporaryFolder('round');
   try {
     return await work(folder);
   } catch (error) {
@@ -30,7 +26,7 @@ export async function inRoundFolder<Result>(
       `${error.message}\nThe logs of the servers are in ${keepRoundFolder(folder, name)}`,
     );
   } finally {
-    removeRoundFolder(folder);
+    fs.rmSync(folder, { recursive: true, force: true });
   }
 }
 

@@ -1,14 +1,10 @@
 /** Finds the real ZooKeeper of a command, and decides which scenarios it can carry out. */
-import { mkdtempSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { defined } from '../../../../protocol/assert.ts';
 import { exactName } from '../../../../protocol/release/release.ts';
 import { nearestVersion, NEWEST, versionNamed } from '../../../../protocol/release/versions.ts';
 import { Cache } from '../../../../sim/addons/java/jvm/cache.ts';
 import type { RunPlan } from '../../../../sim/plan/plan.ts';
 import { realRefusals } from '../../../../sim/addons/java/plan/real-refusals.ts';
-import { explained, RealServersError } from '../../../../sim/addons/java/servers/errors.ts';
 import { findJars } from '../../../../sim/addons/java/servers/installation.ts';
 import { Launcher } from '../../../../sim/addons/java/servers/launcher.ts';
 import { lockstepClasses } from '../../../../sim/addons/java/servers/lockstep-classes.ts';
@@ -16,13 +12,12 @@ import { LockstepHost } from '../../../../sim/addons/java/servers/lockstep-host.
 import { namedPath } from '../../../format/library.ts';
 import { UsageError } from '../../../io/errors.ts';
 import { DISK } from '../../../io/files.ts';
-import { writing } from '../../../io/whole-file.ts';
 import { type Problem, sortProblems, toProblem } from '../../../io/problem.ts';
 import { YamlSource } from '../../../format/yaml/yaml-source.ts';
 import { checkFit } from './fit.ts';
+import { inJavaFolder } from './java-folder.ts';
 import { checkedProperties, shownProperties } from './properties.ts';
 import { isRestart } from '../../../../sim/plan/fault-plan.ts';
-import { removeFolder } from '../../../../sim/addons/java/jvm/remove-folder.ts';
 
 export interface ServerOptions {
   /** The numbers or paths of the releases. The first is that of the ensemble. */
@@ -59,35 +54,26 @@ export async function withRealServers<Result>(
 ): Promise<Result | undefined> {
   const { zookeeper = [], realTime = false } = options;
   const properties = checkedProperties(options.property);
-  const folder = writing(tmpdir(), () => mkdtempSync(join(tmpdir(), 'zabsim-lockstep-')));
-  let runner: RealServers['runner'] | undefined;
-  try {
+  return inJavaFolder('lockstep', signal, async (folder) => {
     const jars = await findJars(zookeeper, new Cache(folder), signal);
     const classes = realTime ? undefined : await lockstepClasses(jars, folder, signal);
-    runner =
+    const runner =
       typeof classes === 'object'
         ? new LockstepHost({ ...classes, properties, shownProperties: shownProperties(properties) }, folder)
         : await Launcher.open(zookeeper, signal, properties);
-    const servers = serversOf(runner, options);
-    // Of several builds of one release, only the first ever runs.
-    for (const number of new Set(runner.releases)) {
-      const first = defined(jars[runner.releases.indexOf(number)], `the jars of ${number}`);
-      const release = versionNamed(number) ?? nearestVersion(number) ?? NEWEST;
-      await checkFit(runner, { jars: first, release }, folder, signal);
+    try {
+      const servers = serversOf(runner, options);
+      // Of several builds of one release, only the first ever runs.
+      for (const number of new Set(runner.releases)) {
+        const first = defined(jars[runner.releases.indexOf(number)], `the jars of ${number}`);
+        const release = versionNamed(number) ?? nearestVersion(number) ?? NEWEST;
+        await checkFit(runner, { jars: first, release }, folder, signal);
+      }
+      return await work({ ...servers, noLockstep: typeof classes === 'string' ? classes : undefined });
+    } finally {
+      await runner.close();
     }
-    return await work({
-      ...servers,
-      noLockstep: typeof classes === 'string' ? classes : undefined,
-    });
-  } catch (thrown) {
-    const error = explained(thrown);
-    // Ctrl-C also reaches the JVMs, whose end may be noticed first.
-    if (signal.aborted && (error === signal.reason || error instanceof RealServersError)) return undefined;
-    throw error instanceof RealServersError ? new UsageError(error.message) : error;
-  } finally {
-    await runner?.close();
-    await removeFolder(folder, signal);
-  }
+  });
 }
 
 export const isInLockstep = (

@@ -159,7 +159,8 @@ describe('a Java process', () => {
   it('makes the same runs with Log4j 2 and Jackson in another JVM and order', async () => {
     const runs = billingRuns({ runs: 4, seed: 1, processes: 3, libraries: true });
     const results: RunResult[] = [];
-    await withJavaClients(compileBilling(newFolder()), new AbortController().signal, (billing) => {
+    const classPath = compileBilling(newFolder());
+    await withJavaClients({ classPath }, new AbortController().signal, (billing) => {
       for (const order of [runs, runs.toReversed()]) {
         results.push(...order.map(({ plan, seed }) => runSimulation(billing.attach(plan), seed)));
         billing.close();

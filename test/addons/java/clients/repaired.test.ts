@@ -144,7 +144,7 @@ async function resultsOn(
   classPath: string,
   resultOf: (host: JavaClients, bug: Bug) => RunResult,
 ): Promise<(bug: Bug) => RunResult> {
-  const results = await withJavaClients(classPath, new AbortController().signal, (host) =>
+  const results = await withJavaClients({ classPath }, new AbortController().signal, (host) =>
     Promise.resolve(new Map(BUGS.map((bug) => [bug, resultOf(host, bug)]))),
   );
   return (bug) => defined(results?.get(bug), `the run of ${bug.issue}`);
