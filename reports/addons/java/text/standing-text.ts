@@ -134,25 +134,23 @@ export function standingTables(
   report: ShownCampaign,
   { columns, palette, verbose = false }: TextStyle,
 ): string[][] {
-  const rowOf = ({
-    promise,
-    rule,
-    shape,
-    origin,
-    runs,
-    brokenBy,
-    defects = brokenBy?.defects ?? [],
-    trial,
-  }: Failure): readonly string[] => [
-    realOf(report)?.baseline ? printable(shape) : rule === undefined ? promise : `${promise}/${rule}`,
-    runs === undefined ? 'earlier' : counted(runs, 'run'),
-    [
-      ...(origin === 'patch' || origin === 'baseline'
-        ? [`first on the ${origin}`, trial === undefined ? 'its reruns were not finished' : trialText(trial)]
-        : []),
-      ...(defects.length === 0 ? [] : [listed(defects)]),
-    ].join('; '),
-  ];
+  const rowOf = (failure: Failure): readonly string[] => {
+    const { promise, rule, shape, origin, runs, trial } = failure;
+    const defects = knownDefectsOf(failure);
+    return [
+      realOf(report)?.baseline ? printable(shape) : rule === undefined ? promise : `${promise}/${rule}`,
+      runs === undefined ? 'earlier' : counted(runs, 'run'),
+      [
+        ...(origin === 'patch' || origin === 'baseline'
+          ? [
+              `first on the ${origin}`,
+              trial === undefined ? 'its reruns were not finished' : trialText(trial),
+            ]
+          : []),
+        ...(defects.length === 0 ? [] : [listed(defects)]),
+      ].join('; '),
+    ];
+  };
   return TITLES.map(([standing, title]) => {
     const failures = failuresOf(report, standing);
     if (standing === 'both' && failures.length > 0 && !verbose)
