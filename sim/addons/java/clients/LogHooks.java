@@ -93,14 +93,11 @@ final class LogHooks {
   }
 
   private static ClassTransform aroundAppenders(Appending appending) {
-    return ClassTransform.transformingMethods(
+    return Transform.replacingCode(
       method ->
         method.methodName().equalsString(appending.method) &&
         method.methodType().stringValue().matches("\\(L[^;]*Event;.*"),
-      (to, part) -> {
-        if (part instanceof CodeModel old) to.withCode(code -> surround(code, old, appending));
-        else to.with(part);
-      }
+      (code, old) -> surround(code, old, appending)
     );
   }
 

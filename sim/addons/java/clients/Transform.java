@@ -11,6 +11,7 @@ import java.lang.constant.MethodTypeDesc;
 import java.lang.reflect.AccessFlag;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -36,7 +37,7 @@ public final class Transform implements Function<ClassModel, List<ClassTransform
     if (name.endsWith("zookeeper/proto/ConnectRequest")) return List.of(tellSession());
     List<ClassTransform> changes = new ArrayList<>();
     if (!libraries.matcher(name.replace('/', '.')).find()) {
-      changes.add(ClassTransform.transformingMethods(Transform::followErrors));
+      changes.add(replacingCode(_ -> true, (code, old) -> new ThrowHooks(old).write(code)));
       changes.add(ClassTransform.transformingMethodBodies(Transform::countWait));
       changes.addAll(copyHooks.of(type));
       if (isInterfaceOfKotlin(type)) changes.add(declareExceptions());
@@ -69,11 +70,6 @@ public final class Transform implements Function<ClassModel, List<ClassTransform
       method -> method.findAttribute(Attributes.exceptions()).isEmpty(),
       MethodTransform.endHandler(to -> to.with(ExceptionsAttribute.ofSymbols(CD_Exception)))
     );
-  }
-
-  private static void followErrors(MethodBuilder to, MethodElement part) {
-    if (part instanceof CodeModel old) to.withCode(new ThrowHooks(old)::write);
-    else to.with(part);
   }
 
   private static void countWait(CodeBuilder code, CodeElement element) {
@@ -117,8 +113,13 @@ public final class Transform implements Function<ClassModel, List<ClassTransform
   }
 
   static ClassTransform atStart(Predicate<MethodModel> methods, Consumer<CodeBuilder> added) {
+    return replacingCode(methods, (code, old) -> added.andThen(old::forEach).accept(code));
+  }
+
+  /** `writer` writes the new code of each of these methods, and gets the old one. */
+  static ClassTransform replacingCode(Predicate<MethodModel> methods, BiConsumer<CodeBuilder, CodeModel> writer) {
     return ClassTransform.transformingMethods(methods, (to, part) -> {
-      if (part instanceof CodeModel old) to.withCode(added.andThen(old::forEach));
+      if (part instanceof CodeModel old) to.withCode(code -> writer.accept(code, old));
       else to.with(part);
     });
   }

@@ -38,10 +38,7 @@ final class CopyHooks {
     String name = type.thisClass().asInternalName();
     List<ClassTransform> changes = new ArrayList<>();
     if (isOfTest(name)) changes.add(
-      ClassTransform.transformingMethods(
-        method -> !method.methodName().equalsString(CLASS_INIT_NAME),
-        this::watchStatics
-      )
+      Transform.replacingCode(method -> !method.methodName().equalsString(CLASS_INIT_NAME), this::watchStatics)
     );
     if (DRIVER.matcher(name).find()) changes.add(
       Transform.atStart(CopyHooks::takesUrl, code ->
@@ -70,12 +67,8 @@ final class CopyHooks {
     );
   }
 
-  private void watchStatics(MethodBuilder to, MethodElement part) {
-    if (part instanceof CodeModel old) to.withCode(code -> watchStatics(code, old.elementList()));
-    else to.with(part);
-  }
-
-  private void watchStatics(CodeBuilder code, List<CodeElement> elements) {
+  private void watchStatics(CodeBuilder code, CodeModel old) {
+    List<CodeElement> elements = old.elementList();
     for (int at = 0; at < elements.size(); at++) {
       CodeElement element = elements.get(at);
       if (element instanceof FieldInstruction write && isWatched(write, Opcode.PUTSTATIC)) show(code, write);
