@@ -44,11 +44,11 @@ public final class Changes {
     if (differing.stream().anyMatch(name -> name.matches(arguments[3]))) differing.removeIf(
       name -> !name.matches(arguments[3])
     );
-    Map<Method, List<Piece>> old = methodsIn(new Loader(result, before), differing);
+    Map<Method, List<Piece>> old = methodsIn(new Loader(result, before).models, differing);
     List<String> rows = new ArrayList<>();
     List<String> ofNeighbours = new ArrayList<>();
     List<String> newMethods = new ArrayList<>();
-    methodsIn(new Loader(result, now), differing).forEach((method, pieces) -> {
+    methodsIn(new Loader(result, now).models, differing).forEach((method, pieces) -> {
       if (!old.containsKey(method)) newMethods.add(method.name);
       Difference difference = changedIn(pieces, old.getOrDefault(method, List.of()));
       List<Piece> changed = new ArrayList<>(difference.changed);
@@ -69,18 +69,16 @@ public final class Changes {
   }
 
   /** Leaves out the classes and methods that a compiler has added. */
-  private static Map<Method, List<Piece>> methodsIn(Loader loader, Set<String> files) throws IOException {
+  private static Map<Method, List<Piece>> methodsIn(Models models, Set<String> files) {
     Map<Method, List<Piece>> methods = new LinkedHashMap<>();
-    try (loader) {
-      for (String file : files) {
-        ClassModel type = loader.models.get(file.substring(0, file.lastIndexOf('.')));
-        if (type == null || type.flags().has(AccessFlag.SYNTHETIC)) continue;
-        for (MethodModel method : type.methods()) {
-          boolean isLambda = method.methodName().stringValue().startsWith("lambda$");
-          if (method.code().isEmpty() || (method.flags().has(AccessFlag.SYNTHETIC) && !isLambda)) continue;
-          Method key = new Method(Probes.sourceOf(type), Probes.nameOf(type, method));
-          methods.computeIfAbsent(key, _ -> new ArrayList<>()).addAll(piecesOf(method, loader));
-        }
+    for (String file : files) {
+      ClassModel type = models.get(file.substring(0, file.lastIndexOf('.')));
+      if (type == null || type.flags().has(AccessFlag.SYNTHETIC)) continue;
+      for (MethodModel method : type.methods()) {
+        boolean isLambda = method.methodName().stringValue().startsWith("lambda$");
+        if (method.code().isEmpty() || (method.flags().has(AccessFlag.SYNTHETIC) && !isLambda)) continue;
+        Method key = new Method(Probes.sourceOf(type), Probes.nameOf(type, method));
+        methods.computeIfAbsent(key, _ -> new ArrayList<>()).addAll(piecesOf(method, models));
       }
     }
     // Compilers order lambdas differently.
@@ -88,9 +86,9 @@ public final class Changes {
     return methods;
   }
 
-  private static List<Piece> piecesOf(MethodModel method, Loader loader) {
+  private static List<Piece> piecesOf(MethodModel method, Models models) {
     CodeModel code = method.code().orElseThrow();
-    PlainCode plain = new PlainCode(code, loader);
+    PlainCode plain = new PlainCode(code, models);
     Map<Label, Integer> positions = plain.positions;
     List<Piece> pieces = new ArrayList<>();
     int position = 0;

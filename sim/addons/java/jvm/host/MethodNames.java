@@ -18,14 +18,13 @@ public final class MethodNames {
   public static void main(String[] arguments) throws IOException {
     List<String> classPath = List.of(arguments[1].split(":"));
     List<String> wanted = List.of(arguments[2].split(","));
-    try (Loader loader = new Loader(Path.of(arguments[0], Probes.FILE), classPath)) {
-      for (String file : new ClassPathHash(classPath).checksums.keySet()) {
-        String name = file.replaceFirst("\\.class$", "");
-        String owner = "$" + Probes.ownerOf(name) + "$";
-        boolean isWanted = wanted.stream().anyMatch(part -> owner.contains("$" + part + "$"));
-        ClassModel type = isWanted ? loader.models.get(name) : null;
-        if (type != null) for (MethodModel method : type.methods()) System.out.println(Probes.nameOf(type, method));
-      }
+    Models models = new Loader(Path.of(arguments[0], Probes.FILE), classPath).models;
+    for (String file : new ClassPathHash(classPath).checksums.keySet()) {
+      String name = file.replaceFirst("\\.class$", "");
+      String owner = "$" + Probes.ownerOf(name) + "$";
+      boolean isWanted = wanted.stream().anyMatch(part -> owner.contains("$" + part + "$"));
+      ClassModel type = isWanted ? models.get(name) : null;
+      if (type != null) for (MethodModel method : type.methods()) System.out.println(Probes.nameOf(type, method));
     }
   }
 }

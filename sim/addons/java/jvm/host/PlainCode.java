@@ -18,13 +18,13 @@ final class PlainCode {
   /** For each label, the index of the step that follows it. */
   final Map<Label, Integer> positions = new HashMap<>();
 
-  private final Loader loader;
+  private final Models models;
   /** The recipes of the concatenations that have begun. The innermost is first. */
   private final Deque<StringBuilder> recipes = new ArrayDeque<>();
   private int line;
 
-  PlainCode(CodeModel code, Loader loader) {
-    this.loader = loader;
+  PlainCode(CodeModel code, Models models) {
+    this.models = models;
     line = Probes.firstLineOf(code);
     CodeElement previous = null;
     for (CodeElement element : code) {
@@ -108,7 +108,7 @@ final class PlainCode {
   /** Null unless the compiler has added the method, as for the private members of a nested class. */
   private CodeModel addedMethod(InvokeInstruction call) {
     if (!(call.name().stringValue() + call.type()).matches("(access\\$|\\$values|<init>.*\\$\\d+;\\)).*")) return null;
-    ClassModel owner = loader.models.get(call.owner().asInternalName());
+    ClassModel owner = models.get(call.owner().asInternalName());
     for (MethodModel method : owner == null ? List.<MethodModel>of() : owner.methods()) {
       boolean isCalled =
         method.methodName().equalsString(call.name().stringValue()) &&
@@ -121,7 +121,7 @@ final class PlainCode {
   private void inline(InvokeInstruction call, CodeModel added) {
     // An added constructor has one more parameter, for which the caller passes null.
     if (call.name().equalsString("<init>")) steps.removeLast();
-    for (Step step : new PlainCode(added, loader).steps) {
+    for (Step step : new PlainCode(added, models).steps) {
       if (!(step.instruction instanceof LoadInstruction || step.instruction instanceof ReturnInstruction)) add(
         step.text,
         call
@@ -158,10 +158,7 @@ final class PlainCode {
   }
 
   private boolean isVolatile(FieldInstruction access) {
-    FieldModel field = loader.models.field(
-      loader.models.get(access.owner().asInternalName()),
-      access.name().stringValue()
-    );
+    FieldModel field = models.field(models.get(access.owner().asInternalName()), access.name().stringValue());
     return field != null && field.flags().has(AccessFlag.VOLATILE);
   }
 }
