@@ -98,10 +98,6 @@ public final class Interfaces {
     return !isLoopback(one);
   }
 
-  public static boolean isPointToPoint() {
-    return false;
-  }
-
   public static int mtu(NetworkInterface one) {
     return isLoopback(one) ? 65536 : 1500;
   }

@@ -176,7 +176,7 @@ public final class Machine {
     delayNanos = 1000 * delayMicros;
     probes.clear();
     state.enter();
-    if (tcp != null && !commands.isEmpty()) commands.removeIf(tcp::obey);
+    if (tcp != null && !commands.isEmpty()) commands.removeIf(tcp.wire::obey);
     if (calls != null && !commands.isEmpty()) commands.removeIf(calls::obey);
     if (reader != null && !commands.isEmpty()) reader.wake();
     for (Task task : tasks)

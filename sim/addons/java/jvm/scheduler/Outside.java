@@ -104,8 +104,6 @@ public final class Outside {
     else System.gc();
   }
 
-  public static void nothing() {}
-
   public static boolean always() {
     return true;
   }

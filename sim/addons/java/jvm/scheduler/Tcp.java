@@ -45,11 +45,6 @@ public final class Tcp {
     return machine.tcp;
   }
 
-  /** Returns whether the command was one for the sockets. */
-  boolean obey(String command) {
-    return wire.obey(command);
-  }
-
   void bind(TcpSocket socket, InetAddress address, int port) throws BindException {
     if (!wire.takesAllAddresses()) {
       if (!hosts.isLocal(address)) throw new BindException("Cannot assign requested address");

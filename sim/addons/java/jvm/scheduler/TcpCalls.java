@@ -26,10 +26,6 @@ public final class TcpCalls {
 
   private TcpCalls() {}
 
-  public static boolean always() {
-    return true;
-  }
-
   private static int add(TcpSocket socket) {
     int descriptor = FIRST_DESCRIPTOR + Math.floorMod(opened++, FIRST_DESCRIPTOR);
     Tcp.own().descriptors.put(descriptor, socket);
