@@ -130,13 +130,9 @@ final class ClassRewriter {
       .map(one -> one.asInternalName())
       .orElse("");
     boolean inheritsIdentity = parent.equals("java/lang/Object") || parent.equals("java/lang/Thread");
-    boolean hasOwn = type
-      .methods()
-      .stream()
-      .anyMatch(method -> method.methodName().equalsString("hashCode"));
     if (!inheritsIdentity || Statics.isInterface(type) || mayBeMirror()) return;
     to.withField(HASH, CD_int, ClassFile.ACC_PRIVATE | ClassFile.ACC_TRANSIENT | ClassFile.ACC_SYNTHETIC);
-    if (!hasOwn) addHashCode(to);
+    if (!Models.hasMethod(type, "hashCode")) addHashCode(to);
   }
 
   /** Byte Buddy generates such a class to learn the offsets in one of the JDK. A further field would move them. */

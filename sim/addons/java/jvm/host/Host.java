@@ -109,7 +109,7 @@ public final class Host {
       case "program" -> addProgram(decoded(words[1]), words[2].split(" "));
       case "release" -> {
         processes.values().forEach(Host::release);
-        ANSWERS.write(";\n".getBytes(StandardCharsets.ISO_8859_1));
+        answer(new StringBuilder());
       }
       case "run" -> beginRun();
       case "start" -> release(processes.put(words[1], start(words[2].split(" ", -1))));
@@ -122,11 +122,17 @@ public final class Host {
       case "advance" -> advance(processes.get(words[1]), words[2].split(" "));
       case "coverage" -> {
         saveCoverage();
-        ANSWERS.write(";\n".getBytes(StandardCharsets.ISO_8859_1));
+        answer(new StringBuilder());
       }
       case "threads" -> dumpThreads(processes.get(words[1]));
       default -> throw new IllegalArgumentException(line);
     }
+  }
+
+  /** Sends the text as one answer, and empties it. */
+  private static void answer(StringBuilder text) throws IOException {
+    ANSWERS.write(text.append(";\n").toString().getBytes(StandardCharsets.ISO_8859_1));
+    text.setLength(0);
   }
 
   private static String decoded(String word) {
@@ -194,8 +200,7 @@ public final class Host {
     long[] numbers = new long[words.length];
     for (int index = 0; index < words.length; index++) numbers[index] = Long.parseLong(words[index]);
     long alarm = process.turn(numbers[0], numbers[1], numbers[2], numbers[3]);
-    ANSWERS.write(process.reports.append(alarm).append(";\n").toString().getBytes(StandardCharsets.ISO_8859_1));
-    process.reports.setLength(0);
+    answer(process.reports.append(alarm));
   }
 
   /**
@@ -210,9 +215,7 @@ public final class Host {
     while (alarm >= 0 && alarm <= numbers[0] && System.nanoTime() - began < NANOS_PER_ANSWER) {
       alarm = process.ring(alarm, alarm + numbers[1], numbers[2]);
     }
-    String end = alarm + " " + Long.toHexString(process.schedule) + " ;\n";
-    ANSWERS.write(process.reports.append(end).toString().getBytes(StandardCharsets.ISO_8859_1));
-    process.reports.setLength(0);
+    answer(process.reports.append(alarm + " " + Long.toHexString(process.schedule) + " "));
   }
 
   /** The alarm of the first process rings now. The answer has its reports, and then a line with all alarms. */
@@ -222,15 +225,15 @@ public final class Host {
       String[] words = numbers.split(",");
       all.add(Timers.of(processes.get(words[0]), words));
     }
-    StringBuilder answer = new StringBuilder();
+    StringBuilder text = new StringBuilder();
     if (all.getFirst().ringsQuietly(0)) Timers.runAhead(all, quietMicros);
     else {
       StringBuilder reports = all.getFirst().process().reports;
-      answer.append(reports);
+      text.append(reports);
       reports.setLength(0);
     }
-    for (Timers timers : all) answer.append(timers.process().due()).append(' ');
-    ANSWERS.write(answer.append(";\n").toString().getBytes(StandardCharsets.ISO_8859_1));
+    for (Timers timers : all) text.append(timers.process().due()).append(' ');
+    answer(text);
   }
 
   /** Each line has the name of a thread, what it waits for, its monitors and its frames. */
@@ -242,7 +245,7 @@ public final class Host {
       words.replaceAll(word -> URLEncoder.encode(word, StandardCharsets.UTF_8).replace("+", "%20"));
       text.append(String.join(" ", words)).append('\n');
     }
-    ANSWERS.write(text.append(";\n").toString().getBytes(StandardCharsets.ISO_8859_1));
+    answer(text);
   }
 
   /** A turn reads no request, so it would not notice that Zabsim's process was killed, as the worker of a campaign is. */
@@ -284,7 +287,7 @@ public final class Host {
     StringBuilder text = new StringBuilder("!" + turning + " " + reason + "\n");
     for (StackTraceElement frame : stack) text.append(frame).append('\n');
     try {
-      ANSWERS.write(text.append(";\n").toString().getBytes(StandardCharsets.ISO_8859_1));
+      answer(text);
     } catch (IOException e) {
       // Zabsim has ended.
     }

@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.FieldModel;
+import java.lang.classfile.MethodModel;
 import java.lang.classfile.constantpool.ClassEntry;
 import java.net.URI;
 import java.net.URL;
@@ -104,6 +105,11 @@ final class Models {
       if (field(get(parent.asInternalName()), name) instanceof FieldModel field) return field;
     }
     return null;
+  }
+
+  static boolean hasMethod(ClassModel type, String name) {
+    for (MethodModel method : type.methods()) if (method.methodName().equalsString(name)) return true;
+    return false;
   }
 
   private Original parse(String internalName) {

@@ -13,6 +13,8 @@ import java.lang.reflect.Method;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** The changes that classes of the JDK and of a program have in common: monitors, waits and clocks lead to Vm. */
@@ -119,28 +121,11 @@ final class Redirects {
 
   /** A method calls `first` at its start, and gives the result to `last` however it ends. */
   static CodeTransform around(String first, String last) {
-    return new CodeTransform() {
-      private int slot;
-      private Label start;
-
-      @Override
-      public void atStart(CodeBuilder code) {
-        slot = code.allocateLocal(TypeKind.REFERENCE);
-        start = invoke(code, first).astore(slot).newBoundLabel();
-      }
-
-      @Override
-      public void accept(CodeBuilder code, CodeElement element) {
-        if (element instanceof ReturnInstruction) invoke(code.aload(slot), last);
-        code.with(element);
-      }
-
-      @Override
-      public void atEnd(CodeBuilder code) {
-        Label handler = code.newBoundLabel();
-        invoke(code.aload(slot), last).athrow().exceptionCatchAll(start, handler, handler);
-      }
-    };
+    return withFinally(code -> {
+      int slot = code.allocateLocal(TypeKind.REFERENCE);
+      invoke(code, first).astore(slot);
+      return end -> invoke(end.aload(slot), last);
+    });
   }
 
   static int withoutSynchronized(MethodModel method) {
@@ -151,30 +136,35 @@ final class Redirects {
   static CodeTransform asBlock(MethodModel method) {
     if (!method.flags().has(AccessFlag.SYNCHRONIZED)) return CodeTransform.ACCEPT_ALL;
     ClassDesc owner = method.parent().orElseThrow().thisClass().asSymbol();
-    boolean isStatic = method.flags().has(AccessFlag.STATIC);
-    return new CodeTransform() {
-      private Label start;
+    UnaryOperator<CodeBuilder> lock = code -> method.flags().has(AccessFlag.STATIC) ? code.ldc(owner) : code.aload(0);
+    return withFinally(code -> {
+      lock.apply(code).monitorenter();
+      return end -> lock.apply(end).monitorexit();
+    });
+  }
 
-      private CodeBuilder lock(CodeBuilder code) {
-        return isStatic ? code.ldc(owner) : code.aload(0);
-      }
+  /** Puts a method's code into a `try`. `begin` writes what comes before it, and returns the writer of `finally`. */
+  private static CodeTransform withFinally(Function<CodeBuilder, UnaryOperator<CodeBuilder>> begin) {
+    return new CodeTransform() {
+      private UnaryOperator<CodeBuilder> end;
+      private Label start;
 
       @Override
       public void atStart(CodeBuilder code) {
-        start = lock(code).monitorenter().newLabel();
-        code.labelBinding(start);
+        end = begin.apply(code);
+        start = code.newBoundLabel();
       }
 
       @Override
       public void accept(CodeBuilder code, CodeElement element) {
-        if (element instanceof ReturnInstruction) lock(code).monitorexit();
+        if (element instanceof ReturnInstruction) end.apply(code);
         code.with(element);
       }
 
       @Override
       public void atEnd(CodeBuilder code) {
-        Label handler = code.newLabel();
-        lock(code.labelBinding(handler)).monitorexit().athrow().exceptionCatchAll(start, handler, handler);
+        Label handler = code.newBoundLabel();
+        end.apply(code).athrow().exceptionCatchAll(start, handler, handler);
       }
     };
   }

@@ -42,10 +42,7 @@ final class Statics {
   }
 
   private boolean hasInitializer() {
-    return type
-      .methods()
-      .stream()
-      .anyMatch(method -> method.methodName().equalsString(CLASS_INIT_NAME));
+    return Models.hasMethod(type, CLASS_INIT_NAME);
   }
 
   /** A class inherits the static methods of its superclass, which may not be public, but not those of an interface. */
