@@ -21,14 +21,14 @@ export const lasting = (ms: number, fault: TimedFault): TimedFault => ({
 });
 
 /** Partitions these servers from everybody else, without closing any connection. */
-export const cutOff = (target: readonly Target[]): Fault => ({
+export const cutOff = (target: readonly Target[]): FaultOf<'partition'> => ({
   kind: 'partition',
   groups: [target, [{ kind: 'rest' }]],
   oneWay: false,
 });
 
 /** These servers lose their connections to all others, and both ends know it. */
-export const disconnectOf = (target: readonly Target[]): Fault => ({
+export const disconnectOf = (target: readonly Target[]): FaultOf<'disconnect'> => ({
   kind: 'disconnect',
   between: [target, ALL_SERVERS],
   told: 'both',
@@ -69,7 +69,14 @@ export const crashOf = (
 });
 
 /** The client loses its connection, and both ends know it. */
-export const dropOf = (name: string): Fault => disconnectOf([{ kind: 'client', name }]);
+export const dropOf = (name: string): FaultOf<'disconnect'> => disconnectOf([{ kind: 'client', name }]);
+
+/** Each fsync of these servers takes `ms`. */
+export const slowDiskOf = (target: readonly Target[], ms: number): Fault => ({
+  kind: 'slowDisk',
+  target,
+  fsync: { kind: 'constant', ms },
+});
 
 export const until = (
   event: TraceEventType,

@@ -3,12 +3,12 @@ import { DEFAULT_CONFIG } from '../../../protocol/config.ts';
 import type { TxnBody } from '../../../protocol/database/txn.ts';
 import type { Sid } from '../../../protocol/ids.ts';
 import type { ClientPlan, OperationPlan } from '../../../sim/plan/client-plan.ts';
-import { create, once, remove } from './clients.ts';
+import { create, once, remove, set } from './clients.ts';
 import { extraClient, type RunOutline } from './extra-clients.ts';
-import { EMPTY_RECONFIG, SUPER_DIGEST } from './operations.ts';
+import { EMPTY_RECONFIG, SUPER_DIGEST, SUPER_USER } from './operations.ts';
 import type { RandomSource } from './random-source.ts';
 import type { EnsembleSettings } from './settings.ts';
-import { ALL_PERMS, anyone, TEXT } from './values.ts';
+import { ALL_PERMS, anyone } from './values.ts';
 
 type Create = ReturnType<typeof create>;
 
@@ -18,7 +18,6 @@ interface Change {
   readonly during: readonly OperationPlan[];
 }
 
-export const set = (path: string): OperationPlan => ({ op: 'setData', path, data: TEXT, version: -1 });
 const multi = (...ops: readonly OperationPlan[]): OperationPlan => ({ op: 'multi', ops });
 const childOf = ({ path }: Create): string => `${path}/x`;
 const family = (node: Create) => [node, create(childOf(node))];
@@ -58,10 +57,7 @@ const CHANGES: Readonly<Record<TxnBody['type'], (node: Create, random: RandomSou
     during: [multi({ op: 'check', path: node.path, version: 0 }, set(node.path))],
   }),
   error: (node) => ({ during: [remove(node.path), multi(node, node)] }),
-  reconfig: () => ({
-    before: [{ op: 'auth', scheme: 'digest', credentials: 'super:test' }],
-    during: [EMPTY_RECONFIG],
-  }),
+  reconfig: () => ({ before: [SUPER_USER], during: [EMPTY_RECONFIG] }),
   // `drawBurst` opens and closes the sessions for these two.
   createSession: (node) => ({ during: [{ ...node, ephemeral: true }] }),
   closeSession: (node) => ({ before: [{ ...node, ephemeral: true }], during: [] }),

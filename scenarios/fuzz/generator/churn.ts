@@ -1,9 +1,9 @@
-import type { Activity, OperationPlan } from '../../../sim/plan/client-plan.ts';
+import type { Activity } from '../../../sim/plan/client-plan.ts';
 import type { Target } from '../../../sim/catalogues/targets.ts';
 import type { Fault } from '../../../sim/plan/fault-plan.ts';
 import type { RandomSource } from './random-source.ts';
-import { create, remove, TEXT } from './clients.ts';
-import { at, crashOf, disconnectOf, later, type TimedFault, until, when } from './builders.ts';
+import { create, remove, set } from './clients.ts';
+import { at, crashOf, disconnectOf, later, slowDiskOf, type TimedFault, until, when } from './builders.ts';
 import { extraClient, repeated } from './extra-clients.ts';
 import { after, drawDelay, moments } from './moments.ts';
 import type { RunSetup, Schedule } from './schedule.ts';
@@ -33,12 +33,7 @@ export function churn(random: RandomSource, setup: RunSetup): Schedule {
   const victim: Target = { kind: 'server', sid: random.oneOf(setup.servers).sid };
   const slow = random.some<Fault>(
     [
-      {
-        kind: 'slowDisk',
-        target: [victim],
-        fsync: { kind: 'constant', ms: random.ms(40, 200) },
-        throughput: undefined,
-      },
+      slowDiskOf([victim], random.ms(40, 200)),
       { kind: 'slowCpu', target: [victim], stage: { kind: 'uniform', minMs: 0, maxMs: random.ms(5, 30) } },
     ],
     0.7,
@@ -87,9 +82,8 @@ const breaksOf = (random: RandomSource, victim: Target): readonly TimedFault[] =
 /** Requests that keep deleting and rebuilding a small subtree, so that a snapshot mixes several versions of it. */
 function drawBursts(random: RandomSource, { durationMs }: RunSetup): readonly Activity[] {
   const rebuild = [remove('/t'), create('/t'), create('/t/x', { ephemeral: random.chance(0.3) })];
-  const set: OperationPlan = { op: 'setData', path: '/', data: TEXT, version: -1 };
   const asMulti = [create('/t'), { op: 'multi', ops: rebuild } as const];
-  const burst = [remove('/t/x'), set, ...(random.chance(0.7) ? rebuild : asMulti)];
+  const burst = [remove('/t/x'), set('/'), ...(random.chance(0.7) ? rebuild : asMulti)];
   const timing = { startMs: 500, everyMs: Math.floor(durationMs / random.int(18, 30)), untilMs: durationMs };
   return burst.map((operation) => repeated(operation, timing));
 }

@@ -1,7 +1,7 @@
 /** Faults that break no server and no session, but make clients learn things late or never. */
 import type { EnsembleConfig } from '../../../protocol/config.ts';
 import type { Fault } from '../../../sim/plan/fault-plan.ts';
-import { ALL_SERVERS } from './builders.ts';
+import { ALL_SERVERS, slowDiskOf } from './builders.ts';
 
 /**
  * The longest time that an fsync or a packet takes on a slow disk or link. It must be short: an fsync or packet that is
@@ -9,11 +9,7 @@ import { ALL_SERVERS } from './builders.ts';
  */
 export const maxDelayMs = ({ tickTime }: EnsembleConfig): number => Math.min(100, Math.ceil(tickTime / 4));
 
-export const slowDisks = (ms: number): Fault => ({
-  kind: 'slowDisk',
-  target: ALL_SERVERS,
-  fsync: { kind: 'constant', ms },
-});
+export const slowDisks = (ms: number): Fault => slowDiskOf(ALL_SERVERS, ms);
 
 export const slowLinks = (ms: number): Fault => ({
   kind: 'link',

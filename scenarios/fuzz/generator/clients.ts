@@ -1,33 +1,32 @@
-import type { ServerSpec } from '../../../protocol/config.ts';
 import type { DataPlan } from '../../../sim/catalogues/parameters.ts';
 import type { Activity, ClientPlan, OperationPlan, Repeat } from '../../../sim/plan/client-plan.ts';
 import { type RandomSource, randomFor } from './random-source.ts';
 import type { ClientDraft } from './draft.ts';
 import { drawOperation } from './operations.ts';
 import { TEXT, Values } from './values.ts';
+import type { RunOutline } from './extra-clients.ts';
 
 export const CLIENT_NAMES = ['alice', 'bob', 'carol', 'dave', 'erin', 'frank', 'grace', 'heidi'];
-export { TEXT };
 const TOP = ['/a', '/b', '/c'];
 const PATHS = [...TOP, '/a/x', '/a/y', '/b/z'];
 const SHORT_LIVED = ['/x', '/y'];
 
 /** What applications use ZooKeeper for. */
 const WORKLOADS = {
-  entries: (random) => [create('/{client}-{n}'), set(random), get(random, false)],
+  entries: (random) => [create('/{client}-{n}'), setAny(random), get(random, false)],
   /** Znodes that are created and deleted again and again. */
   toggles: (random) => {
     const path = random.oneOf(SHORT_LIVED);
     return [
       create(path, { ephemeral: random.chance(0.5) }),
-      { op: 'delete', path, version: -1 },
+      remove(path),
       { op: 'exists', path: random.oneOf(SHORT_LIVED), watch: random.chance(0.7) },
     ];
   },
   /** Each client waits for znodes that another one creates. */
   barriers: () => [{ op: 'exists', path: '/ready-{n}', watch: true }, create('/ready-{n}')],
-  registers: (random) => [createAny(random), set(random), get(random, false)],
-  counters: (random) => [set(random), setIfVersion(random), get(random, false)],
+  registers: (random) => [createAny(random), setAny(random), get(random, false)],
+  counters: (random) => [setAny(random), setIfVersion(random), get(random, false)],
   locks: () => [
     create('/a'),
     create('/a/lock-', { ephemeral: true, sequential: true }),
@@ -45,8 +44,14 @@ const WORKLOADS = {
     { op: 'delete', path: '/c/item-000000000{n}', version: -1 },
   ],
   transactions: (random) => [createAny(random), multi(random), multi(random)],
-  watches: (random) => [createAny(random), get(random, true), set(random), removeAny(random), exists(random)],
-  reads: (random) => [get(random, false), exists(random), { op: 'sync', path: '/' }, set(random)],
+  watches: (random) => [
+    createAny(random),
+    get(random, true),
+    setAny(random),
+    removeAny(random),
+    exists(random),
+  ],
+  reads: (random) => [get(random, false), exists(random), { op: 'sync', path: '/' }, setAny(random)],
   watchers: (random) => [
     get(random, true),
     exists(random),
@@ -59,11 +64,7 @@ export const WORKLOAD_NAMES = Object.keys(WORKLOADS) as WorkloadName[];
 export function clientOf(
   { workload, requests, firstXid, subSeed }: ClientDraft,
   index: number,
-  {
-    servers,
-    durationMs,
-    tickTime,
-  }: { readonly servers: readonly ServerSpec[]; readonly durationMs: number; readonly tickTime: number },
+  { servers, durationMs, settings: { tickTime } }: RunOutline,
 ): ClientPlan {
   const random = randomFor('client', subSeed);
   const operations = withRareOperations(WORKLOADS[workload](random), subSeed);
@@ -72,7 +73,7 @@ export function clientOf(
   const times = Math.max(1, Math.round(requests / operations.length));
   const activities = operations.map((operation) => drawActivity(random, operation, times, durationMs));
   const closeMs = random.int(Math.floor(durationMs / 2), durationMs - 1);
-  const close: Activity = { startMs: closeMs, repeat: { kind: 'once' }, operation: { op: 'close' } };
+  const close = once(closeMs, { op: 'close' });
   // Servers grant from 2 to 20 ticks, whatever a client asks for.
   const sessionTimeoutMs = tickTime * random.oneOf([2, 3, 6, 10, 20]) + random.oneOf([0, 0, 0, -1, 1]);
   const isSynced = random.chance(0.2);
@@ -162,18 +163,14 @@ function createAny(random: RandomSource): OperationPlan {
   return { op: 'create', path: random.oneOf(PATHS), data, ephemeral: false, sequential: false };
 }
 
-const set = (random: RandomSource): OperationPlan => ({
+export const set = (path: string, version = -1): Extract<OperationPlan, { op: 'setData' }> => ({
   op: 'setData',
-  path: random.oneOf(TOP),
+  path,
   data: TEXT,
-  version: -1,
+  version,
 });
-const setIfVersion = (random: RandomSource): OperationPlan => ({
-  op: 'setData',
-  path: random.oneOf(TOP),
-  data: TEXT,
-  version: random.int(0, 5),
-});
+const setAny = (random: RandomSource): OperationPlan => set(random.oneOf(TOP));
+const setIfVersion = (random: RandomSource): OperationPlan => set(random.oneOf(TOP), random.int(0, 5));
 export const remove = (path: string): OperationPlan => ({ op: 'delete', path, version: -1 });
 const removeAny = (random: RandomSource): OperationPlan => remove(random.oneOf(PATHS));
 const get = (random: RandomSource, watch: boolean): OperationPlan => ({
@@ -195,6 +192,6 @@ function multi(random: RandomSource): OperationPlan {
   };
   return {
     op: 'multi',
-    ops: [set(random), check, random.chance(0.5) ? create('/a/m-{client}-{n}') : removeAny(random)],
+    ops: [setAny(random), check, random.chance(0.5) ? create('/a/m-{client}-{n}') : removeAny(random)],
   };
 }

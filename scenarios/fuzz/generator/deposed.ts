@@ -1,10 +1,20 @@
 import type { Sid } from '../../../protocol/ids.ts';
-import type { ClientPlan, OperationPlan } from '../../../sim/plan/client-plan.ts';
+import type { ClientPlan } from '../../../sim/plan/client-plan.ts';
 import type { Target } from '../../../sim/catalogues/targets.ts';
-import type { Fault } from '../../../sim/plan/fault-plan.ts';
-import { at, crashOf, disconnectOf, lasting, later, LEADER, named, until, when } from './builders.ts';
+import {
+  at,
+  crashOf,
+  disconnectOf,
+  lasting,
+  later,
+  LEADER,
+  named,
+  slowDiskOf,
+  until,
+  when,
+} from './builders.ts';
 import type { TimedFault } from './builders.ts';
-import { create, once, TEXT } from './clients.ts';
+import { create, once, set } from './clients.ts';
 import { extraClient, repeated } from './extra-clients.ts';
 import { after, drawDelay, firstSince, moments } from './moments.ts';
 import type { RandomSource } from './random-source.ts';
@@ -67,11 +77,8 @@ export function deposed(random: RandomSource, setup: RunSetup): Schedule {
 }
 
 /** Slows a disk around the cut, so that its server has applied more than it has logged when it loses its leader. */
-function drawSlowDisk(random: RandomSource, sid: Sid): TimedFault {
-  const fsync = { kind: 'constant', ms: random.ms(50, 400) } as const;
-  const fault: Fault = { kind: 'slowDisk', target: named([sid]), fsync, throughput: undefined };
-  return lasting(2 * BUSY_MS, at(CUT_MS - BUSY_MS, fault));
-}
+const drawSlowDisk = (random: RandomSource, sid: Sid): TimedFault =>
+  lasting(2 * BUSY_MS, at(CUT_MS - BUSY_MS, slowDiskOf(named([sid]), random.ms(50, 400))));
 
 /**
  * A snapshot that the old leader begins after the cut is still under way when it steps down, because each turn of its
@@ -93,8 +100,6 @@ function drawReturn(random: RandomSource, old: readonly Target[], afterMs: numbe
   const succession = crashOf(LEADER, { restartAfterMs: random.ms(100, 2000) });
   return [...random.some([when(step, failure)], 0.6), ...random.some([when(hasCaughtUp, succession)], 0.7)];
 }
-
-const SET: OperationPlan = { op: 'setData', path: '/', data: TEXT, version: -1 };
 
 /** This client knows only the old leader. Either it goes on writing, or it syncs and reads. */
 function loyalist(random: RandomSource, outline: RunSetup, leader: Sid): ClientPlan {
@@ -125,6 +130,6 @@ function newcomer(
 ): ClientPlan {
   const startMs = CUT_MS + random.int(300, 600) + (random.chance(0.35) ? awayMs + TAKEOVER_MS : 0);
   const timing = { startMs, everyMs: random.int(150, 400), untilMs: outline.durationMs };
-  const write = random.oneOf([SET, create('/{client}-{n}')]);
+  const write = random.oneOf([set('/'), create('/{client}-{n}')]);
   return { ...extraClient('newcomer', outline, [repeated(write, timing)]), servers, startMs };
 }

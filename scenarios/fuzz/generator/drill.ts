@@ -124,7 +124,7 @@ function drawClientFault(random: RandomSource): FaultsAt {
   const target = [{ kind: 'client', name: random.oneOf(NAMES) } as const];
   const fault = random.weighted<Fault>([
     [3, disconnectOf(target)],
-    [1, { kind: 'disconnect', between: [target, ALL_SERVERS], told: 'first' }],
+    [1, { ...disconnectOf(target), told: 'first' }],
     [1, { kind: 'expire', target }],
     [1, crashOf(target, { restartAfterMs: 100 })],
   ]);

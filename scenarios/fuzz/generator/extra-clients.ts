@@ -1,7 +1,7 @@
 import type { ServerSpec } from '../../../protocol/config.ts';
 import type { Activity, ClientPlan, OperationPlan } from '../../../sim/plan/client-plan.ts';
 import { type RandomSource, randomFor } from './random-source.ts';
-import { create, TEXT } from './clients.ts';
+import { create, set } from './clients.ts';
 import type { RunDraft } from './draft.ts';
 import type { EnsembleSettings } from './settings.ts';
 
@@ -51,11 +51,10 @@ export const loadersOf = ({ load }: RunDraft, outline: RunOutline): readonly Cli
 function drawLoader(random: RandomSource, outline: RunOutline): ClientPlan {
   const untilMs = outline.durationMs;
   const sequential = create('/load-', { sequential: true, ephemeral: random.chance(0.2) });
-  const set = (data: typeof TEXT): OperationPlan => ({ op: 'setData', path: '/', data, version: -1 });
   const [operation, times, inFlight] = random.oneOf<readonly [OperationPlan, number, number]>([
     [{ op: 'multi', ops: Array.from({ length: 10 }, () => sequential) }, random.int(8, 25), 2],
-    [set(TEXT), random.oneOf([520, 520, 1350]) + random.int(0, 150), random.int(20, 80)],
-    [set({ kind: 'size', bytes: random.ms(20_000, 100_000) }), random.int(3, 8), 2],
+    [set('/'), random.oneOf([520, 520, 1350]) + random.int(0, 150), random.int(20, 80)],
+    [{ ...set('/'), data: { kind: 'size', bytes: random.ms(20_000, 100_000) } }, random.int(3, 8), 2],
   ]);
   const startMs = random.int(500, Math.floor(untilMs / 2));
   return extraClient('loader', outline, [

@@ -1,6 +1,17 @@
 import type { Target } from '../../../sim/catalogues/targets.ts';
 import type { Ending, Fault, Trigger } from '../../../sim/plan/fault-plan.ts';
-import { ALL_SERVERS, crashOf, later, LEADER, type TimedFault, until, when } from './builders.ts';
+import {
+  crashOf,
+  cutOff,
+  disconnectOf,
+  lasting,
+  later,
+  LEADER,
+  slowDiskOf,
+  type TimedFault,
+  until,
+  when,
+} from './builders.ts';
 import type { RandomSource } from './random-source.ts';
 import type { FaultContext } from './faults.ts';
 
@@ -36,17 +47,12 @@ function overthrow(
           [1, until('stoppedServing')],
           [2, { kind: 'untilNext' }],
         ]);
-  const partition = (oneWay: boolean): Fault => ({
-    kind: 'partition',
-    groups: [LEADER, [{ kind: 'rest' }]],
-    oneWay,
-  });
   /** The followers notice at once, the leader only by its timeouts. */
   const halfOpen: Fault = { kind: 'disconnect', between: [FOLLOWERS, LEADER], told: 'first' };
   return random.weighted<readonly TimedFault[]>([
-    [4, [{ trigger, fault: partition(false), ending }]],
-    [1, [{ trigger, fault: partition(true), ending }]],
-    [3, [when(trigger, halfOpen), { ...later(0, partition(false)), ending }]],
+    [4, [{ trigger, fault: cutOff(LEADER), ending }]],
+    [1, [{ trigger, fault: { ...cutOff(LEADER), oneWay: true }, ending }]],
+    [3, [when(trigger, halfOpen), { ...later(0, cutOff(LEADER)), ending }]],
     [2, [{ trigger, fault: { kind: 'pause', target: LEADER }, ending }]],
     [1, [{ trigger, fault: { kind: 'stallDisk', target: LEADER }, ending }]],
     [1, [{ trigger, fault: { kind: 'clog', target: LEADER }, ending }]],
@@ -87,10 +93,7 @@ function drawObstacle(random: RandomSource, { settings: { tickTime }, favouredSe
 const drawClientLoss = (random: RandomSource, clients: readonly Target[]): Fault =>
   random.weighted<Fault>([
     [5, { kind: 'expire', target: clients }],
-    [
-      2,
-      { kind: 'disconnect', between: [clients, ALL_SERVERS], told: random.oneOf(['both', 'first'] as const) },
-    ],
+    [2, { ...disconnectOf(clients), told: random.oneOf(['both', 'first'] as const) }],
     [4, crashOf(clients, { restartAfterMs: random.oneOf([0, 10, 100]) })],
   ]);
 
@@ -118,11 +121,10 @@ function handover(random: RandomSource, trigger: Trigger, context: FaultContext)
     ...later(0, { kind: 'refuse', target: LEADER, port: 'client' }),
     ending: orTicks(until('connected', client)),
   };
-  const drop: Fault = { kind: 'disconnect', between: [[client], ALL_SERVERS], told: 'both' };
   return [
     { trigger, fault: hold, ending },
     ...(random.chance(0.5) ? [leaderRefuses] : []),
-    later(random.oneOf([0, 0, 1, 20, tickTime]), drop),
+    later(random.oneOf([0, 0, 1, 20, tickTime]), disconnectOf([client])),
   ];
 }
 
@@ -143,19 +145,11 @@ function powerCutDuringFlush(
     [2, { kind: 'allServers' }],
   ]);
   const fsyncMs = random.ms(50, 2 * tickTime);
-  const fsync = { kind: 'constant', ms: fsyncMs } as const;
   const powerCut = crashOf([{ kind: 'lastStruck' }], {
     lose: random.oneOf(['all', 'some', 'some', 'torn'] as const),
     power: 'lost',
     restartAfterMs: random.oneOf([0, 10, 100, tickTime]),
   });
   const cutMs = Math.round(fsyncMs * random.oneOf([1.5, 2, 2.5, 3.5]));
-  return [
-    {
-      trigger,
-      fault: { kind: 'slowDisk', target: [target], fsync, throughput: undefined },
-      ending: { kind: 'for', ms: cutMs + 1 },
-    },
-    later(cutMs, powerCut),
-  ];
+  return [lasting(cutMs + 1, when(trigger, slowDiskOf([target], fsyncMs))), later(cutMs, powerCut)];
 }

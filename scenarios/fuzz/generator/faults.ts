@@ -6,15 +6,12 @@ import type { FaultChoices } from '../../../sim/catalogues/fault-choices.ts';
 import { definitionOf, FAULT_KINDS, type FaultKind } from '../../../sim/catalogues/fault-kinds.ts';
 import { drawCrashPoint } from '../../../sim/catalogues/process-faults.ts';
 import type { Fault } from '../../../sim/plan/fault-plan.ts';
-import { ALL_SERVERS, crashOf } from './builders.ts';
+import { ALL_SERVERS, crashOf, dropOf } from './builders.ts';
 import type { RandomSource } from './random-source.ts';
-import type { EnsembleSettings } from './settings.ts';
+import type { RunOutline } from './extra-clients.ts';
 
 /** What is known of a run when its faults are drawn. */
-export interface FaultContext {
-  readonly durationMs: number;
-  readonly settings: EnsembleSettings;
-  readonly servers: readonly ServerSpec[];
+export interface FaultContext extends RunOutline {
   readonly clients: readonly ClientPlan[];
   /** The observers that never get a vote. */
   readonly observers: readonly ServerSpec[];
@@ -43,8 +40,7 @@ const VARIANTS = {
   },
   /** A client loses its connection and has to find another server. */
   dropClient: (random, { clients }) => ({
-    kind: 'disconnect',
-    between: [[{ kind: 'client', name: random.oneOf(clients).name }], ALL_SERVERS],
+    ...dropOf(random.oneOf(clients).name),
     told: random.oneOf(['both', 'both', 'first'] as const),
   }),
 } satisfies Record<string, DrawFault>;

@@ -1,7 +1,7 @@
 import type { EnsembleConfig } from '../../../protocol/config.ts';
 import type { Activity, ClientPlan, OperationPlan } from '../../../sim/plan/client-plan.ts';
 import { type RandomSource, randomFor } from './random-source.ts';
-import { create, once, remove } from './clients.ts';
+import { create, once, remove, set } from './clients.ts';
 import type { RunDraft } from './draft.ts';
 import { at, crashOf, type TimedFault } from './builders.ts';
 import { extraClient, repeated, type RunOutline } from './extra-clients.ts';
@@ -77,11 +77,9 @@ function quotas(random: RandomSource, context: FeatureContext): FeatureUse {
     ...create(path),
     data: { kind: 'text', text },
   });
-  const set = (path: string): OperationPlan => ({
-    op: 'setData',
-    path,
+  const resize = (path: string): OperationPlan => ({
+    ...set(path),
     data: { kind: 'size', bytes: random.int(1, 60) },
-    version: -1,
   });
   const limits = `count=-1,bytes=-1=;byteHardLimit=${random.ms(20, 400)};countHardLimit=${random.int(1, 8)}`;
   const operations: readonly OperationPlan[] = [
@@ -91,9 +89,9 @@ function quotas(random: RandomSource, context: FeatureContext): FeatureUse {
     withText(`${quota}/zookeeper_stats`),
     { op: 'getData', path: `${quota}/zookeeper_stats`, watch: false },
     // The leader counts a znode for the quota before its create is applied.
-    ...(random.chance(0.6) ? [create(`${path}/q`), set(`${path}/q`), remove(`${path}/q`)] : []),
+    ...(random.chance(0.6) ? [create(`${path}/q`), resize(`${path}/q`), remove(`${path}/q`)] : []),
     create(`${path}/q-`, { sequential: true }),
-    set(path || '/'),
+    resize(path || '/'),
   ];
   const client = extraClient('quentin', context, regularly(operations, context));
   return { settings: { enforceQuota: true }, clients: [...context.clients, client] };
@@ -115,7 +113,7 @@ function expiringZnodes(random: RandomSource, context: FeatureContext): FeatureU
     [remove(path), create(path, { ephemeral: random.chance(0.3) })],
     [remove(path), expiring()],
     [create(child)],
-    [{ op: 'setData', path, data: { kind: 'none' }, version: -1 }],
+    [{ ...set(path), data: { kind: 'none' } }],
   ]);
   const timing = { startMs: 600, everyMs: random.int(400, 900), untilMs: context.durationMs };
   const unused = [remove(child), remove(path), expiring(), create(child), remove(child)];

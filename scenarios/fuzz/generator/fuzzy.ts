@@ -8,9 +8,9 @@ import {
   leaf,
   planter,
   READING_MS,
-  set,
   settingsForBursts,
 } from './bursts.ts';
+import { set } from './clients.ts';
 import { extraClient, repeated } from './extra-clients.ts';
 import { after, firstSince } from './moments.ts';
 import type { RandomSource } from './random-source.ts';

@@ -3,11 +3,12 @@ import type { ClientPlan, OperationPlan } from '../../../sim/plan/client-plan.ts
 import type { Target } from '../../../sim/catalogues/targets.ts';
 import type { Fault } from '../../../sim/plan/fault-plan.ts';
 import type { RandomSource } from './random-source.ts';
-import { create, TEXT } from './clients.ts';
+import { create, set } from './clients.ts';
 import { ALL_SERVERS, at, crashOf, dropOf, lasting, later, type TimedFault, when } from './builders.ts';
 import { extraClient, repeated } from './extra-clients.ts';
 import { after, drawDelay } from './moments.ts';
 import type { RunSetup, Schedule } from './schedule.ts';
+import { allowingLag } from './settings.ts';
 
 /** A lag must outlast the second that a client may need to reach its next server, and stay below syncLimit. */
 const LONGEST_LAG_MS = 2500;
@@ -25,12 +26,7 @@ export function laggard(random: RandomSource, setup: RunSetup): Schedule {
   // The voter with the highest number is the first leader.
   const slow = random.anyOf(sids.filter((sid) => sid !== voters.at(-1)?.sid)) ?? random.oneOf(sids);
   const other = random.anyOf(sids.filter((sid) => sid !== slow));
-  const { tickTime, syncLimit, maxSessionTimeout } = setup.settings;
-  const settings = {
-    ...setup.settings,
-    syncLimit: Math.max(syncLimit, 1 + Math.ceil(LONGEST_LAG_MS / tickTime)),
-    maxSessionTimeout: Math.max(maxSessionTimeout, 2 * LONGEST_LAG_MS),
-  };
+  const settings = allowingLag(setup.settings, LONGEST_LAG_MS);
   const outline = { ...setup, settings };
   const faults: TimedFault[] = [];
   for (let atMs = random.int(1000, 1500); atMs < durationMs;) {
@@ -41,7 +37,7 @@ export function laggard(random: RandomSource, setup: RunSetup): Schedule {
   const timing = { startMs: 600, everyMs: random.int(120, 300), untilMs: durationMs };
   const writer = extraClient('walter', outline, [
     repeated(create(PATH), { ...timing, everyMs: 1000 }, 3),
-    repeated({ op: 'setData', path: PATH, data: TEXT, version: -1 }, timing),
+    repeated(set(PATH), timing),
   ]);
   const mover = drawMover(random, outline, other === undefined ? [slow] : [slow, other]);
   return { settings, durationMs, faults, clients: [...setup.clients, writer, mover] };
@@ -89,9 +85,13 @@ const drawTakeover = (random: RandomSource): Fault => ({
 
 /** The mover knows two servers, so each lost connection moves it to the other one. */
 function drawMover(random: RandomSource, outline: RunSetup, servers: readonly Sid[]): ClientPlan {
-  const set: OperationPlan = { op: 'setData', path: PATH, data: TEXT, version: -1 };
   const others = random.some<OperationPlan>(
-    [{ op: 'sync', path: PATH }, set, { op: 'multi', ops: [set] }, create('/lock', { ephemeral: true })],
+    [
+      { op: 'sync', path: PATH },
+      set(PATH),
+      { op: 'multi', ops: [set(PATH)] },
+      create('/lock', { ephemeral: true }),
+    ],
     0.4,
   );
   const operations = [...others, { op: 'getData', path: PATH, watch: random.chance(0.5) } as const];

@@ -8,7 +8,7 @@ import { attemptMs, attemptsFor } from '../../../sim/checkers/recovery/majority-
 import type { ClientPlan } from '../../../sim/plan/client-plan.ts';
 import type { Fault, Trigger } from '../../../sim/plan/fault-plan.ts';
 import { at, atEvent, crashOf, LEADER, named, type TimedFault, when } from './builders.ts';
-import { TEXT } from './clients.ts';
+import { set } from './clients.ts';
 import type { RunDraft } from './draft.ts';
 import { extraClient, repeated } from './extra-clients.ts';
 import { drawFault, DRAWN_KINDS, type FaultContext, type SingleFaultName } from './faults.ts';
@@ -135,9 +135,6 @@ function writerOf(
   untilMs: number,
 ): ClientPlan {
   const everyMs = Math.ceil(attemptMs(context.settings) / 3);
-  const write = repeated(
-    { op: 'setData', path: '/', data: TEXT, version: -1 },
-    { startMs, everyMs, untilMs },
-  );
+  const write = repeated(set('/'), { startMs, everyMs, untilMs });
   return { ...extraClient('survivor', context, [write]), servers: healthy, startMs };
 }

@@ -1,11 +1,11 @@
 import type { ServerSpec } from '../../../protocol/config.ts';
+import { CONFIG_NODE } from '../../../protocol/database/path.ts';
 import type { Sid } from '../../../protocol/ids.ts';
 import type { LearnerType } from '../../../protocol/packets.ts';
 import type { Activity, ClientPlan, OperationPlan } from '../../../sim/plan/client-plan.ts';
-import { atEvent } from './builders.ts';
+import { atEvent, type TimedFault } from './builders.ts';
 import { type RandomSource, randomFor } from './random-source.ts';
 import type { RunDraft } from './draft.ts';
-import type { TimedFault } from './builders.ts';
 import type { FaultContext } from './faults.ts';
 import {
   FIRST_RECONFIG_MS,
@@ -16,7 +16,6 @@ import {
 } from './reconfigs.ts';
 import { faultsOfAction } from './timeline.ts';
 
-const CONFIG_NODE = '/zookeeper/config';
 /** The version of the members until the first reconfiguration, if the first leader is established in epoch 1. */
 const FIRST_VERSION = '100000000';
 /** A reconfiguration that moves a server adds this to its quorum port. */

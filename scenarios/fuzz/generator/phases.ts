@@ -7,10 +7,10 @@ import type { Target } from '../../../sim/catalogues/targets.ts';
 import type { Fault, When } from '../../../sim/plan/fault-plan.ts';
 import type { TraceEventType } from '../../../sim/trace/trace-events.ts';
 import { crashOf, cutOff, disconnectOf, dropOf, LEADER } from './builders.ts';
-import { create, remove } from './clients.ts';
+import { create, remove, set } from './clients.ts';
 import { drawCreate, drawOperation, drawSetData, EMPTY_RECONFIG, SUPER_USER } from './operations.ts';
 import type { EnsembleSettings } from './settings.ts';
-import { TEXT, type Values } from './values.ts';
+import type { Values } from './values.ts';
 
 export interface Phase {
   readonly begins: Pick<When, 'event' | 'fields'>;
@@ -42,8 +42,7 @@ export interface Stimulus {
 
 const on = (event: TraceEventType, fields: When['fields'] = {}): Phase['begins'] => ({ event, fields });
 
-const writes = (count: number): readonly OperationPlan[] =>
-  Array.from({ length: count }, () => ({ op: 'setData', path: '/', data: TEXT, version: -1 }));
+const writes = (count: number): readonly OperationPlan[] => Array.from({ length: count }, () => set('/'));
 
 /** The server misses some txns, and joins again: as a new process, or with what it has in memory. */
 const rejoin =

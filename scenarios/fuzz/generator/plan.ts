@@ -13,7 +13,7 @@ import { churn } from './churn.ts';
 import { clientOf } from './clients.ts';
 import type { RunDraft } from './draft.ts';
 import { drill, drillDuration } from './drill.ts';
-import { ALL_SERVERS, at, crashOf, type TimedFault } from './builders.ts';
+import { ALL_SERVERS, at, crashOf, named, type TimedFault } from './builders.ts';
 import { featureOf } from './features.ts';
 import { lossForGood, type FaultContext } from './faults.ts';
 import { explorersOf } from './explorers.ts';
@@ -56,7 +56,7 @@ export function planOf(drawn: RunDraft, seed: string): RunPlan {
     durationMs: draft.durationMs,
   };
   const { tickTime } = outline.settings;
-  const regulars = draft.clients.map((client, index) => clientOf(client, index, { ...outline, tickTime }));
+  const regulars = draft.clients.map((client, index) => clientOf(client, index, outline));
   const feature = featureOf(draft, regulars, outline);
   const explorers = explorersOf(draft, outline);
   const everybody = [
@@ -231,11 +231,9 @@ function quorumLoss(
   if (quorumLoss === undefined) return [];
   const random = randomFor('quorum loss', quorumLoss);
   const needed = servers.filter((one) => one.learnerType === 'PARTICIPANT' && !expendable.includes(one));
-  return [...expendable, random.oneOf(needed)].map(({ sid }) => ({
-    trigger: { kind: 'at', atMs: random.int(0, durationMs - 1) },
-    fault: lossForGood([{ kind: 'server', sid }]),
-    ending: undefined,
-  }));
+  return [...expendable, random.oneOf(needed)].map(({ sid }) =>
+    at(random.int(0, durationMs - 1), lossForGood(named([sid]))),
+  );
 }
 
 /** From the end of the drawn faults until the last restart. */
@@ -282,6 +280,6 @@ function lateStartOf(
   const startMs = random.int(Math.ceil(durationMs / 10), durationMs - 1);
   return {
     plan: { startLater: [sid] },
-    faults: [at(startMs, { kind: 'restart', target: [{ kind: 'server', sid }] })],
+    faults: [at(startMs, { kind: 'restart', target: named([sid]) })],
   };
 }

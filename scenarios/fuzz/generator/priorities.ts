@@ -3,10 +3,9 @@ import { exp, log } from '../../../sim/kernel/exact-math.ts';
 import type { Target } from '../../../sim/catalogues/targets.ts';
 import type { Fault, Trigger } from '../../../sim/plan/fault-plan.ts';
 import type { Distribution } from '../../../sim/kernel/distributions.ts';
-import { atEvent } from './builders.ts';
+import { at, atEvent, slowDiskOf, type TimedFault, when } from './builders.ts';
 import { type RandomSource, randomFor } from './random-source.ts';
 import type { RunDraft } from './draft.ts';
-import type { TimedFault } from './builders.ts';
 
 /** How long a message takes one way on the link with the lowest priority. */
 export const LAST_WAY_MS = 60;
@@ -34,16 +33,10 @@ export function prioritiesOf(
   if (priorities === undefined) return [];
   const random = randomFor('priorities', priorities);
   const delays = random.shuffled(delaysAmong(servers));
-  const initial = delays.map((delay, rank) => ({
-    trigger: { kind: 'at', atMs: 0 } as const,
-    fault: delay(wayMs(rank / delays.length)),
-    ending: undefined,
-  }));
-  const changes = Array.from({ length: random.int(1, MAX_CHANGES) }, () => ({
-    trigger: afterSomeMessages(random),
-    fault: random.oneOf(delays)(LAST_WAY_MS),
-    ending: undefined,
-  }));
+  const initial = delays.map((delay, rank) => at(0, delay(wayMs(rank / delays.length))));
+  const changes = Array.from({ length: random.int(1, MAX_CHANGES) }, () =>
+    when(afterSomeMessages(random), random.oneOf(delays)(LAST_WAY_MS)),
+  );
   return [...initial, ...changes];
 }
 
@@ -59,11 +52,7 @@ const named = ({ sid }: ServerSpec): readonly Target[] => [{ kind: 'server', sid
 const delaysAmong = (servers: readonly ServerSpec[]): readonly Delay[] =>
   servers.flatMap((server) => [
     ...servers.filter((other) => other !== server).map((other) => linkDelay(server, other)),
-    (ms: number): Fault => ({
-      kind: 'slowDisk',
-      target: named(server),
-      fsync: constant(ms * DISK_TIMES),
-    }),
+    (ms: number): Fault => slowDiskOf(named(server), ms * DISK_TIMES),
     (ms: number): Fault => ({ kind: 'slowCpu', target: named(server), stage: constant(ms * CPU_TIMES) }),
   ]);
 

@@ -36,16 +36,21 @@ export const FIRST_RECONFIG_MS = 800;
 export const hasReconfigs = ({ reconfigs, participants }: RunDraft): boolean =>
   reconfigs !== undefined && participants >= MIN_VOTERS;
 
+/** The server zk`n`, with the id `n` and the usual ports. */
+export const numberedServer = (n: number, learnerType: LearnerType): ServerSpec => ({
+  sid: toSid(n),
+  host: `zk${n}`,
+  quorumPort: 2888,
+  electionPort: 3888,
+  clientPort: 2181,
+  learnerType,
+});
+
 /** Servers that are not members at the start of the run. `first` is the id of the first of them. */
 export function joiningServers({ reconfigs = 0 }: RunDraft, first: number): readonly ServerSpec[] {
   const random = randomFor('joining servers', reconfigs);
   return Array.from({ length: random.oneOf([1, 2, 2]) }, (_, i) => ({
-    sid: toSid(first + i),
-    host: `zk${first + i}`,
-    quorumPort: 2888,
-    electionPort: 3888,
-    clientPort: 2181,
-    learnerType: drawRole(random),
+    ...numberedServer(first + i, drawRole(random)),
     joins: true,
   }));
 }

@@ -2,15 +2,13 @@
 import { Perms } from '../../../protocol/auth/acl.ts';
 import type { ErrorName } from '../../../protocol/errors.ts';
 import type { OperationPlan } from '../../../sim/plan/client-plan.ts';
-import { create, remove } from './clients.ts';
+import { create, remove, set } from './clients.ts';
 import { CREDENTIALS, EMPTY_RECONFIG, SUPER_USER, UNUSED_SID } from './operations.ts';
 import type { RandomSource } from './random-source.ts';
-import { ALL_PERMS, anyone, TEXT } from './values.ts';
+import { ALL_PERMS, anyone } from './values.ts';
 
 /** Servers refuse the last of these operations, if their settings call for that. `path` does not exist yet. */
 type Refusal = (path: string, random: RandomSource) => readonly OperationPlan[];
-
-const set = (path: string, version = -1): OperationPlan => ({ op: 'setData', path, data: TEXT, version });
 
 /** An `auth` that fails, because no provider has its scheme (ZooKeeperServer.processPacket). */
 const drawRefusedIdentity = (random: RandomSource): OperationPlan => ({

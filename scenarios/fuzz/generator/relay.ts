@@ -1,12 +1,13 @@
+import { difference } from 'es-toolkit/array';
 import type { Sid } from '../../../protocol/ids.ts';
 import type { Target } from '../../../sim/catalogues/targets.ts';
 import type { Fault, FaultOf, Trigger } from '../../../sim/plan/fault-plan.ts';
 import type { TraceEventType } from '../../../sim/trace/trace-events.ts';
 import type { RandomSource } from './random-source.ts';
 import { create } from './clients.ts';
-import { at, atEvent, crashOf, later, named, type TimedFault, when } from './builders.ts';
+import { at, crashOf, later, named, slowDiskOf, type TimedFault, when } from './builders.ts';
 import { extraClient, repeated } from './extra-clients.ts';
-import { after, drawDelay, moments } from './moments.ts';
+import { after, drawDelay, firstSince, moments } from './moments.ts';
 import type { RunSetup, Schedule } from './schedule.ts';
 
 /** The moments that every server passes when it joins a leader. */
@@ -98,8 +99,8 @@ function drawQuorum(
   all: readonly Sid[],
 ): readonly Sid[] {
   const drawn = random.shuffled(voters);
-  const stayers = random.chance(0.5) ? without(last.up, last.coming) : [];
-  const quorum = [...without(drawn, stayers), ...drawn.filter((sid) => stayers.includes(sid))].slice(
+  const stayers = random.chance(0.5) ? difference(last.up, last.coming) : [];
+  const quorum = [...difference(drawn, stayers), ...drawn.filter((sid) => stayers.includes(sid))].slice(
     0,
     Math.floor(voters.length / 2) + 1,
   );
@@ -114,8 +115,8 @@ interface Change extends Leg {
 function byCrash(random: RandomSource, last: Leg, up: readonly Sid[], all: readonly Sid[]): Change {
   const isBlackout = random.chance(0.6) || up.join() === last.up.join();
   const how = drawLoss(random);
-  const crash = crashOf(named(isBlackout ? all : without(all, up)), how);
-  const leg = { up, coming: without(up, last.up), hasElection: isBlackout };
+  const crash = crashOf(named(isBlackout ? all : difference(all, up)), how);
+  const leg = { up, coming: difference(up, last.up), hasElection: isBlackout };
   const restart = later(0, restartOf(up));
   if (!isBlackout && up.length === all.length)
     return { ...leg, faults: [when(drawMoment(random, last), restartOf(up))] };
@@ -130,17 +131,15 @@ function byCrash(random: RandomSource, last: Leg, up: readonly Sid[], all: reado
 
 /** The servers that are left out are cut off until the next change. They keep what they have in memory. */
 function byPartition(random: RandomSource, last: Leg, up: readonly Sid[], all: readonly Sid[]): Change {
-  const sides = [named(up), named(without(all, up))] as const;
+  const sides = [named(up), named(difference(all, up))] as const;
   const faults: readonly TimedFault[] = [
     when(drawMoment(random, last), restartOf(up)),
     later(0, { kind: 'disconnect', between: sides, told: random.oneOf(['first', 'both'] as const) }),
     { ...later(0, { kind: 'partition', groups: sides, oneWay: false }), ending: { kind: 'untilNext' } },
   ];
-  return { up, coming: without(up, last.up), hasElection: false, faults };
+  return { up, coming: difference(up, last.up), hasElection: false, faults };
 }
 
-const without = (all: readonly Sid[], some: readonly Sid[]): readonly Sid[] =>
-  all.filter((sid) => !some.includes(sid));
 const restartOf = (sids: readonly Sid[]): Fault => ({ kind: 'restart', target: named(sids) });
 
 export const drawLoss = (random: RandomSource): Partial<FaultOf<'crash'>> =>
@@ -161,24 +160,16 @@ const first = ({ fault }: TimedFault, random: RandomSource): TimedFault => at(ra
 
 /** One server loses power at a rare moment, and comes back at once. */
 function drawCut(random: RandomSource, all: readonly Sid[], durationMs: number): TimedFault {
-  const { event, fields = {} } = random.weighted(RARE);
+  const moment = random.weighted(RARE);
   const on: Target = { kind: 'server', sid: random.oneOf(all) };
   const afterMs = random.int(500, Math.floor(durationMs / 2));
-  return {
-    trigger: atEvent({ event, fields, on, afterMs, delayMs: drawDelay(random) }),
-    fault: crashOf([on], { ...drawLoss(random), restartAfterMs: 0 }),
-    ending: undefined,
-  };
+  const trigger = { ...firstSince(afterMs, moment, drawDelay(random)), on };
+  return when(trigger, crashOf([on], { ...drawLoss(random), restartAfterMs: 0 }));
 }
 
 /** One server applies txns long before it has logged them. */
 const drawSlowDisk = (random: RandomSource, all: readonly Sid[]): TimedFault =>
-  at(500, {
-    kind: 'slowDisk',
-    target: named([random.oneOf(all)]),
-    fsync: { kind: 'constant', ms: random.ms(30, 250) },
-    throughput: undefined,
-  });
+  at(500, slowDiskOf(named([random.oneOf(all)]), random.ms(30, 250)));
 
 /** Two writers. A client needs up to a second to find a server, but one of two writes soon after each election. */
 export const writers = (random: RandomSource, setup: RunSetup): Schedule['clients'] =>

@@ -137,3 +137,10 @@ export function constantsOf({ constants }: RunDraft): Pick<EnsembleSettings, 'co
   };
   return { constants: small };
 }
+
+/** Settings with which a server may be `ms` behind, and keep its leader and the sessions of its clients. */
+export const allowingLag = (settings: EnsembleSettings, ms: number): EnsembleSettings => ({
+  ...settings,
+  syncLimit: Math.max(settings.syncLimit, 1 + Math.ceil(ms / settings.tickTime)),
+  maxSessionTimeout: Math.max(settings.maxSessionTimeout, 2 * ms),
+});

@@ -1,7 +1,7 @@
 /** The subtree `/e`, in which clients use every operation. Other clients stay out, as an ACL may lock everybody out. */
 import { QUOTA_NODE } from '../../../protocol/database/path.ts';
 import type { Activity, OperationPlan } from '../../../sim/plan/client-plan.ts';
-import { create, once, remove } from './clients.ts';
+import { create, once, remove, set } from './clients.ts';
 import { CONTAINER_CHECK_MS } from './extra-clients.ts';
 import { SUPER_DIGEST } from './operations.ts';
 import type { RandomSource } from './random-source.ts';
@@ -84,16 +84,6 @@ function drawLimits(random: RandomSource): string {
 export const drawQuotaOperations = (random: RandomSource, quota: string): readonly OperationPlan[] =>
   random.weighted<readonly OperationPlan[]>([
     [3, [{ op: 'getData', path: statsOf(quota), watch: random.chance(0.3) }]],
-    [
-      1,
-      [
-        {
-          op: 'setData',
-          path: limitsOf(quota),
-          data: { kind: 'text', text: drawLimits(random) },
-          version: -1,
-        },
-      ],
-    ],
+    [1, [{ ...set(limitsOf(quota)), data: { kind: 'text', text: drawLimits(random) } }]],
     [1, [remove(limitsOf(quota)), remove(statsOf(quota)), ...random.some(setQuota(random, quota), 0.8)]],
   ]);

@@ -4,7 +4,7 @@ import { type Sid, sid } from '../../../protocol/ids.ts';
 import { createVerifier } from '../../../protocol/quorum.ts';
 import { type RandomSource, randomFor } from './random-source.ts';
 import type { RunDraft } from './draft.ts';
-import { firstMembers, hasReconfigs, joiningServers, likelyLeader } from './reconfigs.ts';
+import { firstMembers, hasReconfigs, joiningServers, likelyLeader, numberedServer } from './reconfigs.ts';
 
 /** The servers, and how they form quorums if a plain majority is not enough. */
 export type Topology = Pick<EnsembleConfig, 'servers' | 'groups' | 'weights'>;
@@ -32,7 +32,9 @@ function renumbered({ servers, groups, weights }: Topology, random: RandomSource
 
 function numberedFromOne(draft: RunDraft): Topology {
   const { participants, observers, groups } = draft;
-  const servers = Array.from({ length: participants + observers }, (_, i) => server(i + 1, i < participants));
+  const servers = Array.from({ length: participants + observers }, (_, i) =>
+    numberedServer(i + 1, i < participants ? 'PARTICIPANT' : 'OBSERVER'),
+  );
   // A reconfiguration cannot change groups.
   if (hasReconfigs(draft)) return { servers: [...servers, ...joiningServers(draft, servers.length + 1)] };
   const isGrouped = groups !== undefined && participants >= 3;
@@ -40,15 +42,6 @@ function numberedFromOne(draft: RunDraft): Topology {
     ? { servers, ...drawGroups(randomFor('groups', groups), servers.slice(0, participants)) }
     : { servers };
 }
-
-const server = (n: number, votes: boolean): ServerSpec => ({
-  sid: sid(n),
-  host: `zk${n}`,
-  quorumPort: 2888,
-  electionPort: 3888,
-  clientPort: 2181,
-  learnerType: votes ? 'PARTICIPANT' : 'OBSERVER',
-});
 
 /** Puts every participant in one group. A group with only weights of 0 has no vote, so the first has a weight. */
 function drawGroups(

@@ -2,17 +2,17 @@ import type { ClientPlan, OperationPlan } from '../../../sim/plan/client-plan.ts
 import type { Target } from '../../../sim/catalogues/targets.ts';
 import type { Fault, Trigger } from '../../../sim/plan/fault-plan.ts';
 import { ALL_SERVERS, at, dropOf, later, named, type TimedFault, when } from './builders.ts';
-import { create, TEXT } from './clients.ts';
+import { create, set } from './clients.ts';
 import { extraClient, repeated } from './extra-clients.ts';
 import { after, type Moment } from './moments.ts';
 import type { RandomSource } from './random-source.ts';
 import { firstMembers, likelyLeader } from './reconfigs.ts';
 import type { RunSetup, Schedule } from './schedule.ts';
-import { anyone } from './values.ts';
+import { ALL_PERMS, anyone } from './values.ts';
+import { allowingLag } from './settings.ts';
 
 /** A client needs up to this long to leave a server, be answered at another one, and come back. */
 const ROUND_TRIP_MS = 4000;
-const ALL_PERMISSIONS = 31;
 const NAME = 'wanderer';
 const WANDERER: Target = { kind: 'client', name: NAME };
 
@@ -26,12 +26,7 @@ export function wanderer(random: RandomSource, setup: RunSetup): Schedule {
   const home = random.anyOf(sids.filter((sid) => sid !== leader));
   if (home === undefined) return { ...setup, faults: [] };
   const away = random.oneOf(sids.filter((sid) => sid !== home));
-  const { tickTime, syncLimit, maxSessionTimeout } = setup.settings;
-  const settings = {
-    ...setup.settings,
-    syncLimit: Math.max(syncLimit, 1 + Math.ceil(ROUND_TRIP_MS / tickTime)),
-    maxSessionTimeout: Math.max(maxSessionTimeout, 2 * ROUND_TRIP_MS),
-  };
+  const settings = allowingLag(setup.settings, ROUND_TRIP_MS);
   const client = { ...drawWanderer(random, { ...setup, settings }), servers: [home, away] };
   // The client has to begin at the server that will be stuck.
   const refusal: TimedFault = {
@@ -60,7 +55,7 @@ function drawTrip(random: RandomSource, home: readonly Target[]): readonly Timed
     ],
   ]);
   // The server is not told, so it keeps the requests of this connection.
-  const leave: Fault = { kind: 'disconnect', between: [[WANDERER], ALL_SERVERS], told: 'first' };
+  const leave: Fault = { ...dropOf(NAME), told: 'first' };
   // A server that is behind refuses a client that has seen a newer txn, so the client often leaves before the answer.
   const hasWritten = random.chance(0.5) ? ofWanderer(answer, 0) : after({ event: 'proposed' }, 1, 0);
   return [
@@ -73,14 +68,13 @@ function drawTrip(random: RandomSource, home: readonly Target[]): readonly Timed
 
 /** The client sends several writes at once, so a busy leader has not prepared all of them when the session moves. */
 function drawWanderer(random: RandomSource, outline: RunSetup): ClientPlan {
-  const set: OperationPlan = { op: 'setData', path: '/', data: TEXT, version: -1 };
   const entry = create('/trip-', { sequential: true, ephemeral: random.chance(0.3) });
   const write = (): OperationPlan =>
     random.weighted<OperationPlan>([
-      [3, set],
+      [3, set('/')],
       [3, entry],
-      [2, { op: 'multi', ops: [set, entry] }],
-      [1, { op: 'setACL', path: '/', acl: [anyone(ALL_PERMISSIONS)], version: -1 }],
+      [2, { op: 'multi', ops: [set('/'), entry] }],
+      [1, { op: 'setACL', path: '/', acl: [anyone(ALL_PERMS)], version: -1 }],
     ]);
   const timing = { startMs: 600, everyMs: random.int(200, 300), untilMs: outline.durationMs };
   const activities = Array.from({ length: random.int(1, 4) }, () => repeated(write(), timing));
