@@ -2,6 +2,7 @@ import { Reason } from '../../protocol/reasons.ts';
 import { counterOf, isEpochStart } from '../../protocol/zxid.ts';
 import type { Party } from '../../sim/trace/party.ts';
 import { FAULT_KINDS } from '../../sim/catalogues/fault-kinds.ts';
+import { groupBy } from '../../sim/kernel/get-or-add.ts';
 import type { Micros } from '../../sim/kernel/time.ts';
 import { isResult, outcomeOfAnswer } from '../../sim/trace/answers.ts';
 import { DRAWN_KINDS } from './generator/faults.ts';
@@ -83,15 +84,10 @@ export const NEVER_DRAWN: ReadonlySet<string> = new Set(
   FAULT_KINDS.filter((kind) => !DRAWN_KINDS.includes(kind)).map((kind) => `fault: ${kind}`),
 );
 
-type Test = readonly [name: string, holds: (event: never) => boolean];
-const BY_EVENT: ReadonlyMap<TraceEventType, readonly Test[]> = indexed();
-
-function indexed(): ReadonlyMap<TraceEventType, readonly Test[]> {
-  const tests = new Map<TraceEventType, readonly Test[]>();
-  for (const [name, { event, holds }] of Object.entries(SITUATIONS))
-    tests.set(event, [...(tests.get(event) ?? []), [name, holds]]);
-  return tests;
-}
+const BY_EVENT = groupBy(
+  Object.entries(SITUATIONS).map(([name, situation]) => ({ name, ...situation })),
+  ({ event }): TraceEventType => event,
+);
 
 /** Counts the situations of one or more runs. */
 export class Coverage implements TraceSink {
@@ -113,7 +109,7 @@ export class Coverage implements TraceSink {
     }
     const situations = BY_EVENT.get(event.type);
     if (situations === undefined) return;
-    for (const [name, holds] of situations) if (holds(event as never)) this.#add(name);
+    for (const { name, holds } of situations) if (holds(event as never)) this.#add(name);
   }
 
   #add(name: string): void {

@@ -1,4 +1,4 @@
-import type { FaultKind } from '../../sim/catalogues/fault-kinds.ts';
+import { countBy } from 'es-toolkit/array';
 import { sum } from '../../sim/kernel/numbers.ts';
 import type { DnsPlan } from '../../sim/plan/environment-plan.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
@@ -67,9 +67,8 @@ function clientsText({ clients }: RunDraft, all: RunPlan['clients']): string {
 }
 
 function faultsText({ quorumLoss }: RunDraft, timeline: RunPlan['timeline']): string {
-  const counts = new Map<FaultKind, number>();
-  for (const { fault } of timeline) counts.set(fault.kind, (counts.get(fault.kind) ?? 0) + 1);
-  const kinds = [...counts].map(([kind, count]) => (count === 1 ? kind : `${count} × ${kind}`));
+  const counts = Object.entries(countBy(timeline, ({ fault }) => fault.kind));
+  const kinds = counts.map(([kind, count]) => (count === 1 ? kind : `${count} × ${kind}`));
   const text = kinds.length === 0 ? 'none' : kinds.join(', ');
   return quorumLoss === undefined ? text : `${text}; more is lost for good than a quorum can do without`;
 }

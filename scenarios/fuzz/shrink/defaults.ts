@@ -105,8 +105,8 @@ export function majority(plan: () => RunPlan, attempt: TryPlan): void {
 }
 
 export function withoutGroups(plan: RunPlan): RunPlan {
-  const entries = Object.entries(plan.ensemble).filter(([key]) => key !== 'groups' && key !== 'weights');
-  return { ...plan, ensemble: Object.fromEntries(entries) as unknown as EnsembleConfig };
+  const { groups: _groups, weights: _weights, ...ensemble } = plan.ensemble;
+  return { ...plan, ensemble };
 }
 
 const propertiesOf = <T extends object>(of: T, defaults: T): readonly Partial<T>[] =>

@@ -1,3 +1,4 @@
+import { combinations } from 'es-toolkit/array';
 import type { Sid } from '../../../protocol/ids.ts';
 import { Random } from '../../../sim/kernel/random.ts';
 import type { Target } from '../../../sim/catalogues/targets.ts';
@@ -27,7 +28,7 @@ export function onlyVoters(plan: () => RunPlan, attempt: TryPlan): void {
   const { servers: all } = plan().ensemble;
   if (all.length <= FEW_SERVERS) return;
   const voters = all.filter(isVoter);
-  for (const left of [...triples(voters).toReversed().slice(0, MAX_TRIPLES), voters])
+  for (const left of [...combinations(voters, FEW_SERVERS).toReversed().slice(0, MAX_TRIPLES), voters])
     if (left.length < all.length && attemptWith(plan(), left, attempt)) return;
 }
 
@@ -148,10 +149,3 @@ const attemptWith = (plan: RunPlan, left: Servers, attempt: TryPlan): boolean =>
     const smaller = withServers(base, left);
     return smaller !== undefined && attempt(smaller);
   });
-
-const triples = (servers: Servers): readonly Servers[] =>
-  servers.flatMap((one, first) =>
-    servers
-      .slice(first + 1)
-      .flatMap((other, second) => servers.slice(first + second + 2).map((third) => [one, other, third])),
-  );

@@ -1,4 +1,5 @@
 /** Replaces the targets that the seed chooses, such as `any server`, by the names of processes. */
+import { combinations } from 'es-toolkit/array';
 import type { Target } from '../../../sim/catalogues/targets.ts';
 import { mapTargets, withEntry } from '../../../sim/plan/edit-plan.ts';
 import { type Fault, sidesOf } from '../../../sim/plan/fault-plan.ts';
@@ -86,12 +87,4 @@ function drawOf({ kind }: Target, { ensemble: { servers }, clients }: RunPlan): 
   if (kind === 'anyClient')
     return { count: 1, among: clients.map(({ name }) => ({ name, target: { kind: 'client', name } })) };
   return undefined;
-}
-
-/** All choices of `count` items. Those with the first items come first. */
-function combinations<Item>(items: readonly Item[], count: number): readonly Item[][] {
-  if (count === 0) return [[]];
-  return items.flatMap((first, index) =>
-    combinations(items.slice(index + 1), count - 1).map((others) => [first, ...others]),
-  );
 }
