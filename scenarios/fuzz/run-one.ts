@@ -11,20 +11,17 @@ import { Coverage } from './coverage.ts';
 import { runSimulation } from '../../sim/run/simulation.ts';
 import { courseOf } from '../explain/replay/recording.ts';
 
+export type UntimedOutcome = Omit<FuzzOutcome, 'wallMs'>;
+
 /** Makes one run of a campaign. Never throws. The caller measures the time. */
-export function runOne(index: number, seed: string, plan: RunPlan): Omit<FuzzOutcome, 'wallMs'> {
+export function runOne(index: number, seed: string, plan: RunPlan): UntimedOutcome {
   if (plan.recorded !== undefined) return replayOne(index, seed, plan);
   // Checking in batches needs a second run if a tree is wrong, and the defects of other releases often cause that.
   const outcome = attempt(index, seed, plan, isRepaired(plan.release));
   return outcome.error === NEEDS_TREE ? attempt(index, seed, plan, false) : outcome;
 }
 
-function attempt(
-  index: number,
-  seed: string,
-  plan: RunPlan,
-  inBatches: boolean,
-): Omit<FuzzOutcome, 'wallMs'> {
+function attempt(index: number, seed: string, plan: RunPlan, inBatches: boolean): UntimedOutcome {
   const coverage = new Coverage();
   const simulation = new JudgedRun(plan, seed, { sinks: [coverage], inBatches });
   try {
@@ -37,7 +34,7 @@ function attempt(
 }
 
 /** Runs the plan of a failure file as a full `Simulation`, whose fingerprint and faults the comparison needs. */
-function replayOne(index: number, seed: string, plan: RunPlan): Omit<FuzzOutcome, 'wallMs'> {
+function replayOne(index: number, seed: string, plan: RunPlan): UntimedOutcome {
   const coverage = new Coverage();
   try {
     const result = runSimulation(plan, seed, { sinks: [coverage], slices: false });
@@ -47,12 +44,7 @@ function replayOne(index: number, seed: string, plan: RunPlan): Omit<FuzzOutcome
   }
 }
 
-function outcomeOfError(
-  index: number,
-  seed: string,
-  error: unknown,
-  coverage: Coverage,
-): Omit<FuzzOutcome, 'wallMs'> {
+function outcomeOfError(index: number, seed: string, error: unknown, coverage: Coverage): UntimedOutcome {
   const atMs = error instanceof SimulationFailure ? error.atMs : 0;
   const base = { index, seed, broken: [], coverage: reached(coverage), events: 0, virtualMs: atMs };
   return { ...base, kind: 'threw', error: messageOf(error) };
@@ -63,7 +55,7 @@ export function outcomeOf(
   seed: string,
   result: Pick<RunResult, 'promises' | 'events' | 'virtualMs'>,
   coverage: Coverage,
-): Omit<FuzzOutcome, 'wallMs'> {
+): UntimedOutcome {
   const broken = result.promises.filter(failsItsRun).map(brokenPromiseOf);
   const kind = broken.length > 0 ? 'broken' : 'kept';
   const { events, virtualMs } = result;

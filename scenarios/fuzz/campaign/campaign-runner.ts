@@ -387,14 +387,9 @@ export class CampaignRunner {
       const indexes = [...indexesOf({}, guide?.needsBelow(only) ?? 0), only];
       return { indexes: indexes.values(), count: indexes.length, timeLeftMs, guide };
     }
-    return 'runs' in length
-      ? {
-          indexes: indexesOf(settings, length.runs),
-          count: runsOfShard(settings, length.runs),
-          timeLeftMs,
-          guide,
-        }
-      : { indexes: indexesOf(settings, Infinity), count: Infinity, timeLeftMs, guide };
+    const runs = 'runs' in length ? length.runs : Infinity;
+    const count = runs === Infinity ? Infinity : runsOfShard(settings, runs);
+    return { indexes: indexesOf(settings, runs), count, timeLeftMs, guide };
   }
 }
 

@@ -1,4 +1,4 @@
-import type { Attribution, FuzzOutcome } from '../../stored/failures.ts';
+import type { Attribution, BrokenPromise, FuzzOutcome } from '../../stored/failures.ts';
 import type { Tested } from '../../stored/tested.ts';
 import { NEVER_DRAWN, SITUATION_NAMES } from '../coverage.ts';
 import type { CampaignJudge } from './judge.ts';
@@ -6,14 +6,11 @@ import { notesOf } from './stored-fields.ts';
 import { joinTested } from './tested.ts';
 
 /** Runs that probably show the same defect: they break the same promise with the same `shape` (signature). */
-export interface FailureGroup extends Attribution {
-  readonly promise: string;
-  readonly rule?: string;
-  readonly shape: string;
+export interface FailureGroup
+  extends Attribution, Pick<BrokenPromise, 'promise' | 'rule' | 'shape' | 'evidence'> {
   /** The lowest number of a run in the group, even if another run ended earlier. */
   readonly index: number;
   readonly seed: string;
-  readonly evidence: readonly string[];
   /** The failure file of that run. Present only if the worker has saved the file itself. */
   readonly file?: string;
   /** The number of runs in the group. */

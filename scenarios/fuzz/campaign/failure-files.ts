@@ -8,28 +8,17 @@ import type { DefectExplanation } from '../../stored/failures.ts';
 import type { CampaignSettings } from '../../stored/journal.ts';
 import type { RunError } from './campaign-totals.ts';
 import { needsJava, recordedCodeOf, type CampaignSubject, subjectOf } from './stored-fields.ts';
-import type { RecordedResult } from './worker-jobs.ts';
+import type { ExplainedFailure, RecordedResult } from './worker-jobs.ts';
 import { failuresIn } from '../../explain/replay/failures.ts';
 import { joinPath } from '../../io/files.ts';
 import { courseOf, ruleOf } from '../../explain/replay/recording.ts';
 import { writeToken } from '../../explain/replay/token.ts';
 import type { CampaignOptions } from './options.ts';
 
-/** A run that breaks a promise, after its plan was shrunk. */
-export interface FailureToSave extends DefectExplanation {
-  readonly plan: RunPlan;
+/** A run that breaks a promise, after its plan was shrunk. Without `result`, the plan is run once more. */
+export interface FailureToSave extends Omit<ExplainedFailure, 'evidence' | 'rule'> {
   readonly seed: string;
   readonly promise: string;
-  /** The plan before it was shrunk. */
-  readonly drawn: RunPlan;
-  /** The number of runs that shrinking has made. */
-  readonly attempts: number;
-  /** False if a limit has ended the shrinking. */
-  readonly isMinimal: boolean;
-  /** False if shrinking has changed the shape (signature) of the failure. */
-  readonly keepsShape: boolean;
-  /** The result of `plan`. Without it, the plan is run once more. */
-  readonly result?: RecordedResult;
   /** What the campaign tested. `foundBy` has the build that fails, which may be the baseline of a patch. */
   readonly foundOn?: CampaignSubject;
   /** The campaign, and the number of the run in it. */

@@ -1,5 +1,5 @@
 /** The failures in the report of a campaign. scenarios/stored/report.ts has the report as a whole. */
-import type { Attribution, DefectExplanation } from '../../stored/failures.ts';
+import type { BrokenPromise, DefectExplanation } from '../../stored/failures.ts';
 import type { CampaignReport } from '../../stored/report.ts';
 import type { FailureGroup, RunError } from './campaign-totals.ts';
 import type { RepairedDefects } from '../../explain/replay/judge-replay.ts';
@@ -14,16 +14,11 @@ export type ReportedError = RunError & InFile;
 
 /** A failure file of an earlier campaign, and what happened when it was run again. */
 export type Regression = { readonly file: string } & (
-  | (DefectExplanation &
-      Attribution & {
-        readonly state: 'failing';
-        readonly promise: string;
-        readonly evidence: readonly string[];
-        readonly rule?: string;
-        readonly shape: string;
-        /** The seed that breaks the promise, if the recorded seed does not. */
-        readonly seed?: string;
-      })
+  | (BrokenPromise & {
+      readonly state: 'failing';
+      /** The seed that breaks the promise, if the recorded seed does not. */
+      readonly seed?: string;
+    })
   /** The plan keeps its promise with its own seed and with `otherSeeds` others, so the file was moved. */
   | {
       readonly state: 'fixed';

@@ -17,7 +17,7 @@ import type {
 } from '../campaign/worker-jobs.ts';
 import { meaningOf, unshrunk } from '../campaign/worker-tasks.ts';
 import { Coverage } from '../coverage.ts';
-import { outcomeOf } from '../run-one.ts';
+import { outcomeOf, type UntimedOutcome } from '../run-one.ts';
 import { shrinkFailure } from '../shrink/failure.ts';
 import type { Shrunk } from '../shrink/shrink.ts';
 import { BUILD_ID } from '../../io/build-id.ts';
@@ -94,7 +94,7 @@ export class Tasks {
     return { ...failure, ...(await this.#explain(small, whole, hasLogs && tooLarge === undefined)) };
   }
 
-  async #outcomeOf(run: CampaignRun): Promise<Omit<FuzzOutcome, 'wallMs'>> {
+  async #outcomeOf(run: CampaignRun): Promise<UntimedOutcome> {
     const coverage = new Coverage();
     const { result, ms, ...found } = await this.#kind.run(run, coverage);
     if (run.draws !== undefined && ms !== undefined) this.#last = { index: run.index, result, ms };
@@ -103,7 +103,7 @@ export class Tasks {
     return { ...outcomeOf(run.index, run.seed, result, coverage), ...found, ...course, kind };
   }
 
-  #try(job: TryJob): Omit<FuzzOutcome, 'wallMs'> {
+  #try(job: TryJob): UntimedOutcome {
     const broken = this.#kind.makeTry?.(job);
     return outcomeOf(
       0,

@@ -4,7 +4,7 @@ import { builtProgram } from '../../io/built-files.ts';
 import type { DefectExplanation } from '../../stored/failures.ts';
 import type { Tested, FuzzedScenario } from '../../stored/tested.ts';
 import { ProcessWorker } from '../campaign/process-worker.ts';
-import type { ExplainedFailure, ShrinkJob, WorkerLimits } from '../campaign/worker-jobs.ts';
+import type { ExplainedFailure, ShrinkJob, WorkerJob, WorkerLimits } from '../campaign/worker-jobs.ts';
 import type { ScenarioFlags } from '../around-scenario/prepare.ts';
 import type { ScenarioCampaignSetup } from './scenario-campaign.ts';
 
@@ -26,12 +26,8 @@ export class KindWorker extends ProcessWorker {
   }
 
   /** Undefined if the job fails. It has no time limit, because its run must first instrument the Java classes. */
-  async prepare(plan: RunPlan, given: ScenarioFlags): Promise<FuzzedScenario | undefined> {
-    const reply = await this.reply<FuzzedScenario>(
-      { kind: 'prepare', plan: { ...plan, java: undefined }, given },
-      Infinity,
-    );
-    return 'error' in reply ? undefined : reply.result;
+  prepare(plan: RunPlan, given: ScenarioFlags): Promise<FuzzedScenario | undefined> {
+    return this.#resultOf({ kind: 'prepare', plan: { ...plan, java: undefined }, given }, Infinity);
   }
 
   /** Returns what the run has tested. Undefined if the run throws or does not end. */
@@ -40,15 +36,18 @@ export class KindWorker extends ProcessWorker {
   }
 
   /** Returns the whole result of a run, or undefined if the job fails. */
-  async simulate({ plan, seed }: PlannedRun): Promise<RunResult | undefined> {
+  simulate({ plan, seed }: PlannedRun): Promise<RunResult | undefined> {
     const job = { kind: 'simulate', plan: { ...plan, java: undefined }, seed } as const;
-    const reply = await this.reply<RunResult>(job, this.limits.timeoutMs);
-    return 'error' in reply ? undefined : reply.result;
+    return this.#resultOf(job, this.limits.timeoutMs);
   }
 
   /** Shrinks without the fallback of `shrink`. Undefined if the worker's process fails or hangs. */
-  protected async shrinkAlone(job: ShrinkJob): Promise<ExplainedFailure | DefectExplanation | undefined> {
-    const reply = await this.reply<DefectExplanation>(job, this.timeoutOfShrinking(job));
+  protected shrinkAlone(job: ShrinkJob): Promise<ExplainedFailure | DefectExplanation | undefined> {
+    return this.#resultOf(job, this.timeoutOfShrinking(job));
+  }
+
+  async #resultOf<Result>(job: WorkerJob, timeoutMs: number): Promise<Result | undefined> {
+    const reply = await this.reply<Result>(job, timeoutMs);
     return 'error' in reply ? undefined : reply.result;
   }
 }
