@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
-import { Header, type Props } from './header.tsx';
+import { Header } from './header.tsx';
 import { Help } from './help.tsx';
 import { handleKey } from './keyboard.ts';
 import { Panel } from './panel.tsx';
@@ -9,8 +9,9 @@ import { Playground } from './playground/playground.tsx';
 import { TimelineView } from './timeline-view.tsx';
 import { useTheme } from './use-theme.ts';
 import { Verdict } from './verdict.tsx';
+import type { AttachedProps } from './page.ts';
 
-export function App({ page, attached }: Props): JSX.Element {
+export function App({ page, attached }: AttachedProps): JSX.Element {
   const [, setState] = useState(page.state);
   // The first run starts right after the first render. `useEffect` would subscribe too late to see that change.
   useLayoutEffect(() => page.subscribe(() => setState(page.state)), [page]);

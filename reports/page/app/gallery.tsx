@@ -5,18 +5,13 @@ import { counted, sum } from '../../../sim/kernel/numbers.ts';
 import { isSameRun } from '../model/compared-runs.ts';
 import { bestEntry, type GalleryEntry, type GalleryGroup, searchGallery } from '../model/gallery.ts';
 import type { RunRequest } from '../run-request.ts';
-import type { PageProps } from './page.ts';
-
-interface Props extends PageProps {
-  /** The runs that are embedded in the HTML file. */
-  readonly attached: readonly RunRequest[];
-}
+import type { AttachedProps } from './page.ts';
 
 const nameOf = ({ scenario, seed, release }: RunRequest): string =>
   `${scenario}, seed ${seed}${release === undefined ? '' : `, ${release}`}`;
 
 /** Names the open scenario, and opens the gallery. */
-export function GalleryButton({ page, attached }: Props): JSX.Element {
+export function GalleryButton({ page, attached }: AttachedProps): JSX.Element {
   const [isOpen, setIsOpen] = useState(false);
   return (
     <>
@@ -29,7 +24,7 @@ export function GalleryButton({ page, attached }: Props): JSX.Element {
 }
 
 /** The runs of this page, the library and the known defects, in groups. */
-function Gallery({ page, attached, onClose }: Props & { readonly onClose: () => void }): JSX.Element {
+function Gallery({ page, attached, onClose }: AttachedProps & { readonly onClose: () => void }): JSX.Element {
   const dialog = useRef<HTMLDialogElement>(null);
   const [query, setQuery] = useState('');
   const { library } = page.state;

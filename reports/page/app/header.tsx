@@ -1,19 +1,13 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { VERSION } from '../../../sim/run/version.ts';
-import type { RunRequest } from '../run-request.ts';
 import { addressOf } from './address.ts';
 import { GalleryButton } from './gallery.tsx';
 import { startTour } from './keyboard.ts';
-import type { PageProps } from './page.ts';
+import type { AttachedProps, PageProps } from './page.ts';
 import { shownTurn, showPlayground } from './playground/controls.ts';
 
-export interface Props extends PageProps {
-  /** The runs that are embedded in the HTML file. */
-  readonly attached: readonly RunRequest[];
-}
-
-export const Header = ({ page, attached }: Props): JSX.Element => (
+export const Header = ({ page, attached }: AttachedProps): JSX.Element => (
   <header class="top">
     <h1>
       Zabsim <small>{VERSION}</small>
@@ -34,7 +28,7 @@ export const Header = ({ page, attached }: Props): JSX.Element => (
   </header>
 );
 
-function Scenarios({ page, attached }: Props): JSX.Element {
+function Scenarios({ page, attached }: AttachedProps): JSX.Element {
   const request = page.run?.request;
   // Without this, each update of the page would put the run's seed back while the reader types.
   const [typedSeed, setTypedSeed] = useState<string>();
@@ -71,7 +65,7 @@ function Scenarios({ page, attached }: Props): JSX.Element {
 }
 
 /** A page of runs on real servers offers only those runs, so that nobody mistakes a simulated run for a real one. */
-const Rounds = ({ page, attached }: Props): JSX.Element => (
+const Rounds = ({ page, attached }: AttachedProps): JSX.Element => (
   <div class="choice">
     <strong>Real servers, ZooKeeper {attached[0]?.real?.release}</strong>
     <select

@@ -25,6 +25,10 @@ export interface PageProps {
 export interface RunProps extends PageProps {
   readonly run: OpenRun;
 }
+export interface AttachedProps extends PageProps {
+  /** The runs that are embedded in the HTML file. */
+  readonly attached: readonly RunRequest[];
+}
 
 /** The state of the page, and everything that a reader can do with it. */
 export class Page {

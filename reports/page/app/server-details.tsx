@@ -86,7 +86,7 @@ function RunningDetails({ server, moment }: Props): JSX.Element {
       <Items
         title="Tree"
         items={server.znodes}
-        total={server.counts.znodes}
+        total={server.znodeCount}
         show={({ path, data, ephemeralOwner }) => (
           <>
             <code>{path}</code> {dataText(data)}{' '}

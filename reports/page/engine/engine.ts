@@ -76,7 +76,6 @@ export class Engine {
       const seen = recorder.recorded;
       return {
         request,
-        name: plan.name,
         title: plan.history?.title ?? (plan.name === UNNAMED ? request.scenario : plan.name),
         description: plan.description,
         faultPhaseEnd: plan.durationMs * 1000,

@@ -16,10 +16,8 @@ export interface EnsembleState {
   readonly clients: readonly ClientState[];
 }
 
-/** A server with only its last txns and its first znodes. `counts` has the full numbers. */
-export type MomentServer = ClusterServer & {
-  readonly counts: { readonly log: number; readonly znodes: number };
-};
+/** A server with only its last txns and its first znodes. `znodeCount` counts the other znodes too. */
+export type MomentServer = ClusterServer & { readonly znodeCount: number };
 
 /** The number of stops: evenly spaced times of a run, at each of which a paused simulation waits. */
 const STOPS = 8;
@@ -99,15 +97,8 @@ const stopsOf = ({ durationMs }: RunPlan): readonly Micros[] =>
   Array.from({ length: STOPS }, (_, index) => (durationMs * 1000 * (index + 1)) / (STOPS + 1));
 
 function shortened(server: ClusterServer): MomentServer {
-  const { storage } = server;
-  const log = storage.log.slice(-MAX_LOG);
-  if (server.process === 'down')
-    return { ...server, storage: { ...storage, log }, counts: { log: storage.log.length, znodes: 0 } };
+  const storage = { ...server.storage, log: server.storage.log.slice(-MAX_LOG) };
+  if (server.process === 'down') return { ...server, storage, znodeCount: 0 };
   const znodes = server.znodes.filter(({ path }) => !path.startsWith('/zookeeper') && path !== '/');
-  return {
-    ...server,
-    storage: { ...storage, log },
-    znodes: znodes.slice(0, MAX_ZNODES),
-    counts: { log: storage.log.length, znodes: znodes.length },
-  };
+  return { ...server, storage, znodes: znodes.slice(0, MAX_ZNODES), znodeCount: znodes.length };
 }

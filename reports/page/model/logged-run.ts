@@ -13,7 +13,6 @@ export function loggedRun(logs: LogsPage): RecordedRun {
   const never = { at: new Float64Array(), party: new Int32Array() };
   return {
     request: { scenario: title, seed: '', faults: [] },
-    name: title,
     title,
     description,
     faultPhaseEnd: end,

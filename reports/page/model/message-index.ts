@@ -1,3 +1,5 @@
+import { range } from 'es-toolkit/math';
+import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
 import { sum } from '../../../sim/kernel/numbers.ts';
 import { MESSAGE_KINDS } from './message-kinds.ts';
 import type { RecordedRun } from './recorded-run.ts';
@@ -46,7 +48,7 @@ export class MessageIndex {
     );
     if (last - first <= FEW) return [...earlier, ...range(first, last)];
     const level = Math.ceil(Math.log2(this.#scale.length / (unitsPerPixel * GAP)));
-    const kept = this.#atLevel(level);
+    const kept = getOrAdd(this.#levels, level, () => this.#atLevel(level));
     return [...earlier, ...kept.subarray(lowerBound(kept, first), lowerBound(kept, last))];
   }
 
@@ -64,8 +66,6 @@ export class MessageIndex {
    * and direction is kept from each cell.
    */
   #atLevel(level: number): Int32Array {
-    const known = this.#levels.get(level);
-    if (known !== undefined) return known;
     const { from, to, kind, isLost, sentAt } = this.#run.messages;
     const cells = 2 ** level / this.#scale.length;
     const lastCell = new Map<number, number>();
@@ -82,13 +82,8 @@ export class MessageIndex {
       lastCell.set(key, cell);
       kept.push(index);
     }
-    const result = Int32Array.from(kept);
-    this.#levels.set(level, result);
-    return result;
+    return Int32Array.from(kept);
   }
 }
 
 const isRare = (kind: number): boolean => kind <= MESSAGE_KINDS.indexOf('sync');
-
-const range = (first: number, last: number): readonly number[] =>
-  Array.from({ length: last - first }, (_, index) => first + index);

@@ -12,8 +12,6 @@ import type { Stop } from './tour.ts';
 /** Everything that the page draws of a run. Times are in µs of virtual time. The verdict comes when it ends. */
 export interface RecordedRun extends Partial<RunVerdict> {
   readonly request: RunRequest;
-  /** The name of the scenario. */
-  readonly name: string;
   readonly title: string;
   readonly description: string;
   /** The end of the scenario's `duration`, when Zabsim ends all faults and restarts the servers that are down. */

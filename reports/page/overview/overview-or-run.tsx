@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { addressOfAttached, namesRun } from '../app/address.ts';
 import { App } from '../app/app.tsx';
-import type { Props } from '../app/header.tsx';
+import type { AttachedProps } from '../app/page.ts';
 import type { Overview } from './overview.ts';
 import { OverviewView } from './overview-view.tsx';
 
@@ -11,7 +11,7 @@ export function OverviewOrRun({
   page,
   attached,
   overview,
-}: Props & { readonly overview: Overview }): JSX.Element {
+}: AttachedProps & { readonly overview: Overview }): JSX.Element {
   const [isRun, setIsRun] = useState(namesRun(attached));
   /** The URL fragment of the row that was opened last. That row gets the focus on the return to the overview. */
   const opened = useRef('');

@@ -1,3 +1,4 @@
+import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
 import { type FaultSpan, faultSpans } from '../model/faults.ts';
 import { type Lane, lanesOf } from '../model/lanes.ts';
 import { MessageIndex } from '../model/message-index.ts';
@@ -25,11 +26,9 @@ export class DrawnRun {
   }
 
   axis(axis: Axis): { readonly scale: TimeScale; readonly messages: MessageIndex } {
-    const known = this.#axes.get(axis);
-    if (known !== undefined) return known;
-    const scale = axis === 'compact' ? compactTime(this.run) : clockTime(this.run.end);
-    const made = { scale, messages: new MessageIndex(this.run, scale) };
-    this.#axes.set(axis, made);
-    return made;
+    return getOrAdd(this.#axes, axis, () => {
+      const scale = axis === 'compact' ? compactTime(this.run) : clockTime(this.run.end);
+      return { scale, messages: new MessageIndex(this.run, scale) };
+    });
   }
 }

@@ -5,33 +5,13 @@ import type { MessageKind } from '../model/message-kinds.ts';
  * the kind of a message. The hues of messages stay apart for people with protanopia,
  * deuteranopia and tritanopia.
  */
-export interface Theme {
-  readonly background: string;
-  /** Menus, fields and the details of a moment. */
-  readonly panel: string;
-  /** The background of a selected row. */
-  readonly selected: string;
-  readonly text: string;
-  readonly secondary: string;
-  readonly line: string;
-  readonly leader: string;
-  readonly leaderText: string;
-  readonly follower: string;
-  readonly followerText: string;
-  readonly looking: string;
-  readonly lookingText: string;
-  /** Violet is for faults and their effects, which a run that passes has too. */
-  readonly fault: string;
-  readonly faultArea: string;
-  /** Red is only for a failed check and its evidence. */
-  readonly bad: string;
-  readonly badArea: string;
-  readonly messages: Readonly<Record<MessageKind, string>>;
-}
+export type Theme = Readonly<typeof DARK>;
 
-export const DARK: Theme = {
+export const DARK = {
   background: '#0f1318',
+  /** Menus, fields and the details of a moment. */
   panel: '#161b22',
+  /** The background of a selected row. */
   selected: '#1e2630',
   text: '#e8ebef',
   secondary: '#9aa5b1',
@@ -42,8 +22,10 @@ export const DARK: Theme = {
   followerText: '#b9c5d3',
   looking: '#20262f',
   lookingText: '#93a0ae',
+  /** Violet is for faults and their effects, which a run that passes has too. */
   fault: '#b49cff',
   faultArea: 'rgba(180, 156, 255, 0.13)',
+  /** Red is only for a failed check and its evidence. */
   bad: '#f4593a',
   badArea: 'rgba(244, 89, 58, 0.13)',
   messages: {
@@ -55,7 +37,7 @@ export const DARK: Theme = {
     clients: '#8593a3',
     pings: '#5f6b78',
     streams: '#b5cc5a',
-  },
+  } satisfies Record<MessageKind, string>,
 };
 
 export const LIGHT: Theme = {
