@@ -1,4 +1,5 @@
 /** Reads from a run how long its clients waited beyond the fault, and sums up several runs. */
+import { joinNeighbours } from '../../sim/kernel/join-neighbours.ts';
 import { median } from '../../sim/kernel/quantile.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import type { Outage, RunResult } from '../../sim/trace/result.ts';
@@ -53,13 +54,12 @@ type Wait = readonly [fromMs: number, toMs: number];
 
 /** The waits of a client. Adjacent outages, such as the ensemble's and then the client's own, become one wait. */
 export function waitsOf(client: string, outages: readonly Outage[]): readonly Wait[] {
-  const waits: [number, number][] = [];
-  for (const { fromMs, toMs = Infinity } of outages.filter(({ clients }) => clients.includes(client))) {
-    const last = waits.at(-1);
-    if (last !== undefined && fromMs <= last[1]) last[1] = Math.max(last[1], toMs);
-    else waits.push([fromMs, toMs]);
-  }
-  return waits;
+  const waits = outages
+    .filter(({ clients }) => clients.includes(client))
+    .map(({ fromMs, toMs = Infinity }): Wait => [fromMs, toMs]);
+  return joinNeighbours(waits, ([from, to], next): Wait | undefined =>
+    next[0] <= to ? [from, Math.max(to, next[1])] : undefined,
+  );
 }
 
 /** The intersection of two lists of waits. */

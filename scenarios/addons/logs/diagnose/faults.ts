@@ -7,6 +7,7 @@
  */
 import type { Sid } from '../../../../protocol/ids.ts';
 import { groupBy } from '../../../../sim/kernel/get-or-add.ts';
+import { joinNeighbours } from '../../../../sim/kernel/join-neighbours.ts';
 import type { LoggedFault } from '../incident.ts';
 import type { Crash, Drop } from './crashes.ts';
 import type { Observed } from './ensemble.ts';
@@ -67,16 +68,11 @@ class FaultIndex {
   }
 }
 
-function merged(track: readonly LoggedFault[]): LoggedFault[] {
-  const faults: LoggedFault[] = [];
-  for (const fault of track) {
-    const last = faults.at(-1);
-    if (last === undefined || fault.from > (last.to ?? Infinity)) faults.push(fault);
-    else if ((fault.to ?? Infinity) > (last.to ?? Infinity))
-      faults[faults.length - 1] = { ...last, to: fault.to };
-  }
-  return faults;
-}
+const merged = (track: readonly LoggedFault[]): LoggedFault[] =>
+  joinNeighbours(track, (last, next) => {
+    if (next.from > (last.to ?? Infinity)) return undefined;
+    return (next.to ?? Infinity) > (last.to ?? Infinity) ? { ...last, to: next.to } : last;
+  });
 
 /** When a server was in touch with a leader again. */
 function rejoinedAt({ facts }: Observed, sid: Sid, after: number): number | undefined {

@@ -2,6 +2,7 @@
 import { definitionOf } from '../../../../sim/catalogues/fault-kinds.ts';
 import type { Sid } from '../../../../protocol/ids.ts';
 import { NO_TXNS } from '../../../../protocol/zxid.ts';
+import { joinNeighbours } from '../../../../sim/kernel/join-neighbours.ts';
 import { lastTimeOf, type Span } from '../facts.ts';
 import type { LoggedOutage } from '../incident.ts';
 import { explain, failedToSynchronize } from './causes.ts';
@@ -356,15 +357,11 @@ function outageOf(diagnosis: Diagnosis, interruption: Interruption): LoggedOutag
 export function outagesOf(diagnosis: Diagnosis): LoggedOutage[] {
   const writesResumeAt = (one: Interruption): number =>
     (one.before === one.after ? undefined : firstWriteAfter(diagnosis, one)) ?? one.to;
-  const joined: Interruption[] = [];
-  for (const next of [...underLeader(diagnosis), ...withoutLeader(diagnosis)].sort(
-    (a, b) => a.from - b.from,
-  )) {
-    const last = joined.at(-1);
-    if (last === undefined || next.from > writesResumeAt(last)) joined.push(next);
-    else if (next.to >= last.to) joined[joined.length - 1] = { ...last, to: next.to, after: next.after };
-  }
-  return joined
+  const all = [...underLeader(diagnosis), ...withoutLeader(diagnosis)].sort((a, b) => a.from - b.from);
+  return joinNeighbours(all, (last, next) => {
+    if (next.from > writesResumeAt(last)) return undefined;
+    return next.to >= last.to ? { ...last, to: next.to, after: next.after } : last;
+  })
     .map((interruption) => outageOf(diagnosis, interruption))
     .filter(({ hadLeader, from, to }) => !hadLeader || to - from >= SHORTEST_STALL_MS);
 }

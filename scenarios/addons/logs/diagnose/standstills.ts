@@ -4,6 +4,7 @@
  */
 import type { Sid } from '../../../../protocol/ids.ts';
 import { groupBy } from '../../../../sim/kernel/get-or-add.ts';
+import { joinNeighbours } from '../../../../sim/kernel/join-neighbours.ts';
 import { counted } from '../../../../sim/kernel/numbers.ts';
 import { lastTimeOf, type Span } from '../facts.ts';
 import { type ElectionAttempt, attemptsOf, isQuorum, type AttemptVote } from './attempts.ts';
@@ -71,19 +72,22 @@ function staysElected({ facts }: History, leader: Sid, { from, to }: Span): bool
   return last?.type === 'role' && last.role === 'LEADING' && last.at <= from + SAME_EVENT_MS;
 }
 
-/** A series of failures of one follower, and the time that it covers. */
+/** The failures of followers with one leader, and the time that they cover. */
 interface Evidence extends Span {
   readonly leader: Sid;
-  readonly first: Failure;
+  readonly followers: readonly Sid[];
+  /** The line with which the first failure begins. */
+  readonly fact: FactOf;
+  /** The length of the longest series of one follower. */
   readonly count: number;
 }
 
 function evidenceIn(failures: readonly Failure[]): Evidence[] {
   const [first, last] = [failures[0], failures.at(-1)];
   if (first === undefined || last === undefined || failures.length < MIN_FAILURES) return [];
-  return [
-    { leader: first.winner.from, first, count: failures.length, from: first.role.at, to: last.loss.at },
-  ];
+  const { sid, winner, role } = first;
+  const span = { from: role.at, to: last.loss.at };
+  return [{ leader: winner.from, followers: [sid], fact: role, count: failures.length, ...span }];
 }
 
 /** ZABSIM-49: the follower times out again and again, and the leader still answers with the vote of one election. */
@@ -167,29 +171,21 @@ function together(
   issue: LoggedStandstill['issue'],
   signOf: (count: number, witnesses: string) => string,
 ): LoggedStandstill[] {
-  const groups: Evidence[][] = [];
-  for (const ofLeader of groupBy(all, ({ leader }) => leader).values()) {
-    let end = -Infinity;
-    for (const one of ofLeader.toSorted((a, b) => a.from - b.from)) {
-      if (one.from > end) groups.push([]);
-      groups.at(-1)?.push(one);
-      end = Math.max(end, one.to);
-    }
-  }
-  return groups.flatMap((group) => {
-    const count = group.reduce((most, one) => Math.max(most, one.count), 0);
-    const to = group.reduce((latest, one) => Math.max(latest, one.to), -Infinity);
-    const sign = signOf(count, servers(group.map(({ first }) => first.sid)));
-    return group.slice(0, 1).map(({ leader, first, from }) => ({
+  const join = (last: Evidence, next: Evidence): Evidence | undefined => {
+    if (next.from > last.to) return undefined;
+    const followers = [...last.followers, ...next.followers];
+    return { ...last, followers, count: Math.max(last.count, next.count), to: Math.max(last.to, next.to) };
+  };
+  return [...groupBy(all, ({ leader }) => leader).values()]
+    .map((ofLeader) => ofLeader.toSorted((a, b) => a.from - b.from))
+    .flatMap((ofLeader) => joinNeighbours(ofLeader, join))
+    .map(({ leader, followers, count, ...seen }) => ({
+      ...seen,
       issue,
       sid: leader,
-      fact: first.role,
-      from,
-      to,
-      sign,
+      sign: signOf(count, servers(followers)),
       stopsAll: true,
     }));
-  });
 }
 
 /**

@@ -4,6 +4,7 @@
  * are dropped.
  */
 import type { Sid } from '../../../../protocol/ids.ts';
+import { joinNeighbours } from '../../../../sim/kernel/join-neighbours.ts';
 import { ClientsReader } from '../clients/reader.ts';
 import type { Meaning } from '../facts.ts';
 import { SymptomTally } from '../symptoms/tally.ts';
@@ -93,18 +94,13 @@ function detachedMeaning(meaning: Meaning): Meaning {
 }
 
 /** Joins spans, which must be sorted, wherever `isClose` says so. */
-export function joined(
+export const joined = (
   spans: readonly OpenSpan[],
   isClose: (end: number, next: number) => boolean,
-): OpenSpan[] {
-  const result: OpenSpan[] = [];
-  for (const span of spans) {
-    const last = result.at(-1);
-    if (last !== undefined && isClose(last.to, span.from)) last.to = Math.max(last.to, span.to);
-    else result.push(span);
-  }
-  return result;
-}
+): OpenSpan[] =>
+  joinNeighbours(spans, ({ from, to }, next) =>
+    isClose(to, next.from) ? { from, to: Math.max(to, next.to) } : undefined,
+  );
 
 /** Lines with less time between them are one span of activity. */
 export const SPAN_GAP_MS = 1000;

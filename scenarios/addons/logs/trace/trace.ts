@@ -1,5 +1,6 @@
 /** Turns facts and conclusions into a trace, so that the timeline and the page show logs like a simulated run. */
 import type { Sid } from '../../../../protocol/ids.ts';
+import { joinNeighbours } from '../../../../sim/kernel/join-neighbours.ts';
 import { lowerBound } from '../../../../sim/kernel/lower-bound.ts';
 import { listed } from '../../../../sim/kernel/numbers.ts';
 import { type Party, ENVIRONMENT } from '../../../../sim/trace/party.ts';
@@ -66,21 +67,12 @@ function commonFolder(paths: readonly string[]): string {
 }
 
 /** Expiries that follow each other closely become one fact, because a leader expires all sessions of a tick at once. */
-function withExpiriesJoined(facts: readonly Fact[]): readonly Fact[] {
-  const joined: Fact[] = [];
-  for (const fact of facts) {
-    const last = joined.at(-1);
-    if (
-      fact.type === 'expired' &&
-      last?.type === 'expired' &&
-      last.sid === fact.sid &&
-      fact.at - last.at < SAME_EVENT_MS
-    )
-      joined[joined.length - 1] = { ...last, repeated: { count: countOf([last, fact]), until: fact.at } };
-    else joined.push(fact);
-  }
-  return joined;
-}
+const withExpiriesJoined = (facts: readonly Fact[]): readonly Fact[] =>
+  joinNeighbours(facts, (last, next) => {
+    if (last.type !== 'expired' || next.type !== 'expired') return undefined;
+    if (last.sid !== next.sid || next.at - last.at >= SAME_EVENT_MS) return undefined;
+    return { ...last, repeated: { count: countOf([last, next]), until: next.at } };
+  });
 
 /** A fault event carries its description, as in the trace of a simulated run. */
 function faultText({ kind, sid, peers = [], isGuess }: LoggedFault): string {
