@@ -1,4 +1,5 @@
 /** Reads from a run how long its clients waited beyond the fault, and sums up several runs. */
+import { orderBy } from 'es-toolkit/array';
 import { joinNeighbours } from '../../sim/kernel/join-neighbours.ts';
 import { median } from '../../sim/kernel/quantile.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
@@ -78,18 +79,14 @@ export const hasReturned = ({ everybodyMs, clients, unfinished }: Sample): boole
  * greater `everybodyMs` decides, and then the greater `slowestMs`.
  */
 export function indexOfWorst(samples: readonly Sample[]): number {
-  const harmsOf = (sample: Sample): readonly number[] => [
-    Number(sample.losesWrites),
-    Number(!hasReturned(sample)),
-    sample.everybodyMs,
-    Math.max(...sample.clients.map(({ slowestMs }) => slowestMs)),
+  const harms: ((sample: Sample) => number)[] = [
+    (sample) => Number(sample.losesWrites),
+    (sample) => Number(!hasReturned(sample)),
+    (sample) => sample.everybodyMs,
+    (sample) => Math.max(...sample.clients.map(({ slowestMs }) => slowestMs)),
   ];
-  const isWorse = (one: readonly number[], other: readonly number[] = []): boolean => {
-    const first = one.findIndex((harm, at) => harm !== other[at]);
-    return (one[first] ?? 0) > (other[first] ?? 0);
-  };
-  const harms = samples.map(harmsOf);
-  return harms.reduce((worst, one, index) => (isWorse(one, harms[worst]) ? index : worst), 0);
+  const [worst] = orderBy(samples, harms, ['desc']);
+  return worst === undefined ? 0 : samples.indexOf(worst);
 }
 
 export interface Spread {

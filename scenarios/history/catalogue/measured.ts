@@ -1,4 +1,5 @@
 /** What the scenarios of defects have done on released jars. `npm run tool -- real-defects` writes measured.json. */
+import { once } from 'es-toolkit/function';
 import { assert } from '../../../protocol/assert.ts';
 import type { Meaning } from '../../../sim/catalogues/harm.ts';
 import { DISK, joinPath, libraryFolder } from '../../io/files.ts';
@@ -18,14 +19,10 @@ export type Measurements = Readonly<Record<string, Measurement>>;
 export const measuredFile = (): string => joinPath(libraryFolder(DISK), 'history/catalogue/measured.json');
 
 /** The file is read at its first use, because most commands do not need it. */
-const BY_ISSUE = new Map<string, Measurements>();
+const byIssue = once(() => {
+  const file = DISK.read(measuredFile());
+  assert(file.ok, 'the package lacks the measurements of defects');
+  return new Map(Object.entries(JSON.parse(file.text) as Record<string, Measurements>));
+});
 
-export function measurementsOf(issue: string): Measurements {
-  if (BY_ISSUE.size === 0) {
-    const file = DISK.read(measuredFile());
-    assert(file.ok, 'the package lacks the measurements of defects');
-    for (const entry of Object.entries(JSON.parse(file.text) as Record<string, Measurements>))
-      BY_ISSUE.set(...entry);
-  }
-  return BY_ISSUE.get(issue) ?? {};
-}
+export const measurementsOf = (issue: string): Measurements => byIssue().get(issue) ?? {};

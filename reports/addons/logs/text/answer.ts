@@ -1,4 +1,5 @@
 /** The sentences that answer what happened. The terminal and the page show the same ones. */
+import { groupBy } from '../../../../sim/kernel/get-or-add.ts';
 import { counted, grouped, listed, sum } from '../../../../sim/kernel/numbers.ts';
 import { INSTANT_MS, lengthText, servers } from '../../../../scenarios/addons/logs/diagnose/words.ts';
 import { type Logs, type Span, spanMs } from '../../../../scenarios/addons/logs/facts.ts';
@@ -66,12 +67,9 @@ export function outageWords(
 
 /** How many outages had each cause, the most frequent one first. */
 export function causesText({ outages }: Incident): string {
-  const counts = new Map<string, number>();
-  for (const { causes } of outages)
-    for (const cause of new Set(causes.length === 0 ? ['unknown'] : causes))
-      counts.set(cause, (counts.get(cause) ?? 0) + 1);
-  const sorted = [...counts].sort(([, a], [, b]) => b - a);
-  return `Causes: ${listed(sorted.map(([cause, count]) => `${cause} (${grouped(count)})`))}.`;
+  const all = outages.flatMap(({ causes }) => [...new Set(causes.length === 0 ? ['unknown'] : causes)]);
+  const sorted = [...groupBy(all, (cause) => cause)].sort(([, a], [, b]) => b.length - a.length);
+  return `Causes: ${listed(sorted.map(([cause, { length }]) => `${cause} (${grouped(length)})`))}.`;
 }
 
 const SUBJECTS: Readonly<Record<LogFinding['subject'], string>> = {

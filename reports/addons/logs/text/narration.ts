@@ -3,7 +3,7 @@ import { counted } from '../../../../sim/kernel/numbers.ts';
 import type { Note } from '../../../../sim/trace/event-definition.ts';
 import { eventText } from '../../../../sim/trace/event-kinds.ts';
 import type { TraceEvent } from '../../../../sim/trace/trace-events.ts';
-import { lengthText, servers } from '../../../../scenarios/addons/logs/diagnose/words.ts';
+import { lengthText, sentence, servers } from '../../../../scenarios/addons/logs/diagnose/words.ts';
 import type { Incident, LoggedOutage } from '../../../../scenarios/addons/logs/incident.ts';
 import {
   type Inference,
@@ -38,7 +38,7 @@ const logNote = (note: Note | string, text: string): Narration => ({
 });
 
 /** A band crosses all columns of the timeline. */
-const band = (text: string): Narration => logNote(text, `${text.charAt(0).toUpperCase()}${text.slice(1)}.`);
+const band = (text: string): Narration => logNote(text, sentence(text));
 
 const INFERENCES: Readonly<Record<Inference, readonly [note: string, text: string]>> = {
   follows: ['follows', 'is a follower'],

@@ -1,4 +1,6 @@
 /** The first sentences of the answer: a split brain, the verdict, or else what was seen. */
+import { maxBy } from 'es-toolkit/array';
+import { upperFirst } from 'es-toolkit/string';
 import { counted, sum } from '../../../../sim/kernel/numbers.ts';
 import { REJOIN_MS, SAME_EVENT_MS } from '../../../../scenarios/addons/logs/diagnose/thresholds.ts';
 import {
@@ -20,8 +22,6 @@ export interface Headline {
 }
 
 const NOT_TOLD = 'These lines do not tell whether the ensemble had an outage.';
-
-const titleOf = (clause: string): string => sentence(clause).slice(0, -1);
 
 function spanText({ logs, incident: { span } }: Analysis, { from, to }: Span): string {
   return `from ${timeText(logs, from, [span.from, span.to])} to ${timeText(logs, to, [from])}`;
@@ -51,7 +51,7 @@ function leaderlessWords({ incident }: Analysis, stretch: Leaderless): Headline 
   const open =
     isOnlyLog && !stretch.hasOnlyRefused ? 'These lines do not show whether the others had one.' : NOT_TOLD;
   return {
-    title: titleOf(`${server(stretch.sid)} ${leaderlessPhrase(stretch)}`),
+    title: upperFirst(`${server(stretch.sid)} ${leaderlessPhrase(stretch)}`),
     rest: ['.', stretch.advice, others.length > 0 && also, open].filter(Boolean).join(' '),
   };
 }
@@ -69,9 +69,8 @@ const keptOutOf = ({ incident: { leaderless, outages } }: Analysis): Leaderless 
 /** The longest outage in which TLS or SASL kept servers apart, with the remedy. */
 function handshakesText(analysis: Analysis): string | undefined {
   const { logs, incident } = analysis;
-  const [outage] = incident.outages
-    .filter(({ handshakes }) => handshakes)
-    .sort((a, b) => spanMs(b) - spanMs(a));
+  const withHandshakes = incident.outages.filter(({ handshakes }) => handshakes);
+  const outage = maxBy(withHandshakes, spanMs);
   if (outage?.handshakes === undefined) return undefined;
   const from = timeText(logs, outage.from, [incident.span.from, incident.span.to]);
   return `In the outage from ${from}, ${outage.handshakes}. ${outage.advice ?? ''}`.trim();
@@ -81,7 +80,7 @@ function handshakesText(analysis: Analysis): string | undefined {
 function seenWords(analysis: Analysis): Headline {
   const { logs, incident } = analysis;
   const rest = incident.isStandalone ? '.' : `. ${NOT_TOLD}`;
-  const told = (clause: string): Headline => ({ title: titleOf(clause), rest });
+  const told = (clause: string): Headline => ({ title: upperFirst(clause), rest });
   const stretches = incident.leaderless.toSorted((a, b) => spanMs(b) - spanMs(a));
   const grave = keptOutOf(analysis) ?? stretches.find((one) => one.isExplained || spanMs(one) >= REJOIN_MS);
   if (grave !== undefined) return leaderlessWords(analysis, grave);

@@ -1,4 +1,5 @@
 /** Finds which `version-2` folders belong to which server, and reads their files. */
+import { partition } from 'es-toolkit/array';
 import type { Sid } from '../../../../protocol/ids.ts';
 import { WireError } from '../../../../protocol/wire/wire-error.ts';
 import type { Zxid } from '../../../../protocol/zxid.ts';
@@ -49,28 +50,22 @@ const filesOf = (folders: readonly Folder[], pattern: RegExp): DataFile[] =>
  */
 export function serversIn(folders: readonly Folder[], disk: Disk): ServerData[] {
   const has = (folder: Folder, pattern: RegExp): boolean => folder.names.some((name) => pattern.test(name));
-  const logDirs = folders.filter(
+  const [logDirs, dataDirs] = partition(
+    folders,
     (folder) =>
       !has(folder, SNAPSHOT) &&
       folder.currentEpoch === undefined &&
       (folder.sid === undefined || has(folder, LOG)),
   );
-  const dataDirs = folders.filter((folder) => !logDirs.includes(folder));
   const partnerOf = (logDir: Folder): Folder | undefined => {
     const [dataDir, ...others] = mostLike(logDir, dataDirs).filter((folder) => !has(folder, LOG));
     if (dataDir === undefined || others.length > 0) return undefined;
     return mostLike(dataDir, logDirs).every((folder) => folder === logDir) ? dataDir : undefined;
   };
-  return [...dataDirs, ...logDirs.filter((logDir) => partnerOf(logDir) === undefined)]
+  const logDirsOf = (main: Folder | undefined): Folder[] => logDirs.filter((one) => partnerOf(one) === main);
+  return [...dataDirs, ...logDirsOf(undefined)]
     .toSorted((a, b) => (a.sid ?? Number.MAX_VALUE) - (b.sid ?? Number.MAX_VALUE))
-    .map(
-      (main) =>
-        new ServerData(
-          main,
-          logDirs.filter((logDir) => partnerOf(logDir) === main),
-          disk,
-        ),
-    );
+    .map((main) => new ServerData(main, logDirsOf(main), disk));
 }
 
 /** Returns the other folders whose paths share the most words and numbers with the path of `folder`. */

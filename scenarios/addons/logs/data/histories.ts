@@ -8,6 +8,7 @@ import {
   previousZxid,
   type Zxid,
 } from '../../../../protocol/zxid.ts';
+import { groupBy } from '../../../../sim/kernel/get-or-add.ts';
 import { areSame, type Merged } from './txn-log.ts';
 
 /** The data of one server. */
@@ -235,13 +236,7 @@ const lacks = (
 function joined(differences: readonly HistoryDifference[]): HistoryDifference[] {
   const keyOf = ({ kind, first, holders, others }: HistoryDifference): string =>
     JSON.stringify([kind, epochOf(first), holders, others]);
-  const all = new Map<string, HistoryDifference>();
-  for (const next of differences) {
-    const earlier = all.get(keyOf(next));
-    all.set(
-      keyOf(next),
-      earlier === undefined ? next : { ...earlier, last: next.last, txns: earlier.txns + next.txns },
-    );
-  }
-  return [...all.values()];
+  return [...groupBy(differences, keyOf).values()].map((parts) =>
+    parts.reduce((earlier, next) => ({ ...earlier, last: next.last, txns: earlier.txns + next.txns })),
+  );
 }

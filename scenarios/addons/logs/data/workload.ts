@@ -4,6 +4,7 @@ import { JuteReader } from '../../../../protocol/wire/jute-reader.ts';
 import { OpCode } from '../../../../protocol/wire/op-codes.ts';
 import { txn as txnCodec } from '../../../../protocol/wire/txn-codec.ts';
 import { WireError } from '../../../../protocol/wire/wire-error.ts';
+import { groupBy } from '../../../../sim/kernel/get-or-add.ts';
 import type { SnapshotSummary } from './snapshot.ts';
 import { HEADER_BYTES, intAt, type LoggedTxn } from './txn-log.ts';
 import { sum } from '../../../../sim/kernel/numbers.ts';
@@ -17,13 +18,10 @@ export interface Workload {
   readonly size: { readonly znodes: number; readonly bytes: number } | undefined;
 }
 
-export function byTimeout(timeouts: Iterable<number>): Workload['sessions'] {
-  const counts = new Map<number, number>();
-  for (const timeout of timeouts) counts.set(timeout, (counts.get(timeout) ?? 0) + 1);
-  return [...counts]
-    .map(([timeoutMs, count]) => ({ timeoutMs, count }))
+export const byTimeout = (timeouts: Iterable<number>): Workload['sessions'] =>
+  [...groupBy([...timeouts], (timeout) => timeout)]
+    .map(([timeoutMs, { length }]) => ({ timeoutMs, count: length }))
     .toSorted((a, b) => b.count - a.count || a.timeoutMs - b.timeoutMs);
-}
 
 /** The load is averaged over this time, which evens out bursts and still shows the load just before an outage. */
 const LOAD_WINDOW_MS = 60_000;

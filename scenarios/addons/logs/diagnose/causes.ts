@@ -2,8 +2,8 @@
  * Finds why an outage began, and why it lasted. Each function looks for one kind of reason, and `explain` joins them.
  * Reasons are facts, which the catalogue of causes puts into words.
  */
+import { uniqBy } from 'es-toolkit/array';
 import type { Sid } from '../../../../protocol/ids.ts';
-import { groupBy } from '../../../../sim/kernel/get-or-add.ts';
 import { countOf, type Span } from '../facts.ts';
 import type { LoggedFault, LoggedOutage } from '../incident.ts';
 import { distinct, type FactIndex, type FactOf } from './fact-index.ts';
@@ -62,7 +62,7 @@ export function faultReason(facts: FactIndex, fault: LoggedFault): Reason {
 /** The first fault of each cause and server. */
 function faultReasons({ facts }: Diagnosis, faults: readonly LoggedFault[]): Reason[] {
   const reasons = faults.map((fault) => faultReason(facts, fault));
-  return [...groupBy(reasons, ({ id, who }) => [id, who].join()).values()].map(([first]) => first);
+  return uniqBy(reasons, ({ id, who }) => [id, who].join());
 }
 
 /** A crash is named last, because the leader's other faults led up to it. */

@@ -1,6 +1,6 @@
 /** Indexes the facts by type, server and time, so that no question about them needs a pass over all of them. */
 import { sid, type Sid } from '../../../../protocol/ids.ts';
-import { groupBy } from '../../../../sim/kernel/get-or-add.ts';
+import { getOrAdd, groupBy } from '../../../../sim/kernel/get-or-add.ts';
 import { lowerBound } from '../../../../sim/kernel/lower-bound.ts';
 import { type Fact, lastTimeOf, type Logs, type Span } from '../facts.ts';
 import { LONGEST_SILENCE_MS, SAME_EVENT_MS } from './thresholds.ts';
@@ -114,17 +114,11 @@ export class FactIndex {
 
   /** The facts of these types, from one server or from all. */
   of<T extends FactType>(types: T | readonly T[], id?: Sid): TimeSeries<FactOf<T>> {
-    const key = `${String(types)} ${String(id)}`;
-    if (!this.#series.has(key)) {
+    return getOrAdd(this.#series, `${String(types)} ${String(id)}`, () => {
       const wanted = new Set<FactType>(typeof types === 'string' ? [types] : types);
-      this.#series.set(
-        key,
-        new TimeSeries(
-          (id === undefined ? this.#facts : this.own(id)).filter(({ type }) => wanted.has(type)),
-        ),
-      );
-    }
-    return this.#series.get(key) as TimeSeries<FactOf<T>>;
+      const facts = id === undefined ? this.#facts : this.own(id);
+      return new TimeSeries(facts.filter(({ type }) => wanted.has(type)));
+    }) as TimeSeries<FactOf<T>>;
   }
 
   hasLog(id: Sid): boolean {

@@ -1,4 +1,5 @@
 /** Puts findings into words, and gives names and lengths to the clauses of causes. No code reads these words back. */
+import { upperFirst } from 'es-toolkit/string';
 import type { Sid } from '../../../../protocol/ids.ts';
 import { groupBy } from '../../../../sim/kernel/get-or-add.ts';
 import { counted, cutList, duration, grouped } from '../../../../sim/kernel/numbers.ts';
@@ -29,7 +30,7 @@ export const server = (sid: Sid | undefined): string => servers([sid]);
 export const theLeader = (sid: Sid | undefined): string =>
   sid === undefined || sid < 0 ? 'the leader' : `${server(sid)}, the leader,`;
 
-export const sentence = (text: string): string => `${text.charAt(0).toUpperCase()}${text.slice(1)}.`;
+export const sentence = (text: string): string => `${upperFirst(text)}.`;
 
 export const withError = (text: string, { error }: Pick<LoggedError, 'error'>): string =>
   error === '' ? text : `${text} (${error})`;

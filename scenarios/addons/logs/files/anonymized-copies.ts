@@ -1,6 +1,7 @@
 /** Writes anonymized copies of logs, which can be attached to a public bug report (`zabsim logs --neutral`). */
 import { existsSync, lstatSync, rmSync, utimesSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { getOrAdd } from '../../../../sim/kernel/get-or-add.ts';
 import { bareLineOf } from '../clients/reader.ts';
 import type { Analysis } from '../incident.ts';
 import { dateInName, FileReader } from '../read/file-reader.ts';
@@ -89,9 +90,9 @@ function anonymizedNames(paths: readonly string[]): [path: string, name: string]
   };
   return paths.map((path) => {
     const family = nameOf({ path, name: '' });
-    const stem =
-      stems.get(family) ?? unique(`zk${numberInName(family) ?? ''}`, (count) => `_${letters(count + 1)}`);
-    stems.set(family, stem);
+    const stem = getOrAdd(stems, family, () =>
+      unique(`zk${numberInName(family) ?? ''}`, (count) => `_${letters(count + 1)}`),
+    );
     const date = dateInName(path);
     const day = date === undefined ? '' : `.${new Date(date).toISOString().slice(0, 10)}`;
     return [path, unique(`${stem}.log${day}`, (count) => `.${count}`)];

@@ -3,6 +3,7 @@
  * source.
  */
 import { NEWEST, type VersionRange } from '../../../../protocol/release/versions.ts';
+import { groupBy } from '../../../../sim/kernel/get-or-add.ts';
 import { beginningOf, EARLY_ACK, NO_CHANNEL, THREAD_DIED } from '../../../history/defect-messages.ts';
 import type { LogEntry, Meaning } from '../facts.ts';
 import { MAX_TEXT } from './exceptions.ts';
@@ -166,9 +167,8 @@ const keyOf = (text: string): number =>
   (text.charCodeAt(0) << 14) ^ (text.charCodeAt(3) << 7) ^ text.charCodeAt(5);
 
 /** Longer words come first, because the words of one message may begin with those of another. */
-const BY_KEY = new Map<number, Message[]>();
-for (const message of MESSAGES.toSorted((a, b) => b.words.length - a.words.length))
-  BY_KEY.set(keyOf(message.words), [...(BY_KEY.get(keyOf(message.words)) ?? []), message]);
+const LONGEST_FIRST = MESSAGES.toSorted((a, b) => b.words.length - a.words.length);
+const BY_KEY = groupBy(LONGEST_FIRST, ({ words }) => keyOf(words));
 
 /** RateLogger puts these words before a message. */
 const RATE_LIMITED = /^(?:\[\d+ times\] (?:Message: ?)?|Message: ?)/;

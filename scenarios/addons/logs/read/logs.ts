@@ -1,5 +1,6 @@
 /** Turns the text of log files into `Logs`: the facts of all servers on one clock. */
 import type { Sid } from '../../../../protocol/ids.ts';
+import { getOrAdd } from '../../../../sim/kernel/get-or-add.ts';
 import type { Fact, LogFile, Logs, Span } from '../facts.ts';
 import type { Writer } from '../symptoms/tally.ts';
 import { clockOffsets } from './clocks.ts';
@@ -17,7 +18,7 @@ import {
   Streams,
 } from './stream.ts';
 import { assignServers, isAmbiguous, sidsOf } from './writers.ts';
-import { sum } from '../../../../sim/kernel/numbers.ts';
+import { grouped, sum } from '../../../../sim/kernel/numbers.ts';
 
 /** Reads files that arrive in pieces, in bounded memory. */
 export class LogsReader {
@@ -79,7 +80,7 @@ export class LogsReader {
     const problem = [
       file.problem,
       this.#store.shortened.has(file.path) &&
-        `was used only in its latest part: the logs have more than ${MAX_FACTS.toLocaleString('en-US')} events; give a shorter excerpt to see earlier ones`,
+        `was used only in its latest part: the logs have more than ${grouped(MAX_FACTS)} events; give a shorter excerpt to see earlier ones`,
       nameless !== undefined &&
         `does not say which server wrote it${nameless.sid === undefined ? '' : `, and counts as server ${nameless.sid}`}; put the id into its name, as in zk2.log`,
       streams.some(isAmbiguous) &&
@@ -149,10 +150,8 @@ function alignDates(streams: readonly Stream[]): void {
   for (const stream of streams.toReversed()) {
     const { lacks, lastAt, sid } = stream;
     if (lacks === undefined) continue;
-    const key = [sid, lacks].join();
-    const shift = shifts.get(key) ?? completed({ local: lastAt, lacks }, near) - lastAt;
-    shifts.set(key, shift);
-    stream.shift(shift);
+    const shiftOfKind = (): number => completed({ local: lastAt, lacks }, near) - lastAt;
+    stream.shift(getOrAdd(shifts, [sid, lacks].join(), shiftOfKind));
   }
 }
 
@@ -171,11 +170,8 @@ function dropCopies(streams: readonly Stream[]): void {
   const most = new Map<string, number>();
   const floods = new Map<string, PendingFact[]>();
   const kindOf = ({ sid, meaning }: PendingFact): string => `${sid ?? ''} ${floodKey(meaning)}`;
-  const sized = streams.map((stream) => ({
-    stream,
-    size: sum(stream.facts, ({ count }) => count),
-  }));
-  for (const { stream } of sized.sort((a, b) => b.size - a.size)) {
+  const sizes = new Map(streams.map((stream) => [stream, sum(stream.facts, ({ count }) => count)]));
+  for (const [stream] of [...sizes].sort(([, a], [, b]) => b - a)) {
     const counts = new Map<string, number>();
     stream.facts = stream.facts.filter((fact) => {
       const kind = kindOf(fact);
@@ -186,8 +182,7 @@ function dropCopies(streams: readonly Stream[]): void {
       most.set(key, count);
       return floods.get(kind)?.every((flood) => keepOutside(fact, flood)) ?? true;
     });
-    for (const fact of stream.facts)
-      if (fact.count > 1) floods.set(kindOf(fact), [...(floods.get(kindOf(fact)) ?? []), fact]);
+    for (const fact of stream.facts) if (fact.count > 1) getOrAdd(floods, kindOf(fact), () => []).push(fact);
   }
 }
 

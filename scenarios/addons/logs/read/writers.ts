@@ -1,5 +1,6 @@
 /** Finds which program and which server wrote an entry. */
 import { type Sid, sid as sidFrom } from '../../../../protocol/ids.ts';
+import { groupBy } from '../../../../sim/kernel/get-or-add.ts';
 import { type Meaning, USUAL_SIZE } from '../facts.ts';
 import type { Head } from './layout.ts';
 import type { Origin, PendingFact, Stream } from './stream.ts';
@@ -171,15 +172,14 @@ const peersOf = (streams: readonly Stream[]): Sid[] =>
  * first member that has no log yet. Returns the streams whose server is a guess, or unknown.
  */
 export function assignServers(streams: readonly Stream[]): Stream[] {
-  const families = new Map<string, Stream[]>();
   for (const stream of streams) {
     const named = namedIn(stream);
     if (named.length === 1) stream.sid = named[0];
     if (named.length > 1 && stream.switches === named.length && !stream.origin.isCollected)
       assignInBlocks(stream.facts);
     if (named.length > 1) assignMixed(stream.facts);
-    families.set(nameOf(stream.origin), [...(families.get(nameOf(stream.origin)) ?? []), stream]);
   }
+  const families = groupBy(streams, ({ origin }) => nameOf(origin));
   assignByNames(families);
   const guessed = [...families.values()].filter((family) => family.flatMap(sidsOf).length === 0);
   const named = streams.filter((stream) => sidsOf(stream).length > 0);

@@ -1,4 +1,5 @@
 /** What the runs of a repetition show. `--json` prints it, so fields may be added but not renamed. */
+import { countBy } from 'es-toolkit/array';
 import { median, quantile } from '../../../../sim/kernel/quantile.ts';
 import type { PromiseName } from '../../../../sim/checkers/promise-names.ts';
 import { type BrokenBy, isBroken, type RunResult } from '../../../../sim/trace/result.ts';
@@ -68,9 +69,7 @@ export const RISKS: ReadonlyMap<string, string> = new Map<PromiseName, string>([
 ]);
 
 export function outcomeOf(runs: readonly RunResult[]): RepetitionFigures {
-  const broken: Record<string, number> = {};
-  for (const { name } of runs.flatMap(({ promises }) => promises.filter(isBroken)))
-    broken[name] = (broken[name] ?? 0) + 1;
+  const broken = runs.flatMap(({ promises }) => promises.filter(isBroken));
   return {
     seconds: spreadOf(runs.map((run) => Math.round(outageMsOf(run)) / 1000)),
     unfinished: runs.filter(({ outages }) =>
@@ -79,7 +78,7 @@ export function outcomeOf(runs: readonly RunResult[]): RepetitionFigures {
     sessionsExpired: spreadOf(runs.map(({ sessionsExpired }) => sessionsExpired)),
     atRisk: runs.filter(({ promises }) => promises.some((each) => RISKS.has(each.name) && isBroken(each)))
       .length,
-    broken,
+    broken: countBy(broken, ({ name }) => name),
   };
 }
 

@@ -1,4 +1,5 @@
 /** Counts the entries that show a symptom or an unknown error, in bounded memory. */
+import { pick } from 'es-toolkit/object';
 import { type Sid, sid as sidFrom } from '../../../../protocol/ids.ts';
 import { cutList } from '../../../../sim/kernel/numbers.ts';
 import type { LogEntry, Logs } from '../facts.ts';
@@ -183,8 +184,6 @@ function sightingOf({ sid, count, firstAt, lastAt, file, line, quote, error }: S
 }
 
 function symptomOf(group: Group & Sighting, row: NamedRow): Symptom {
-  const { id, cause, subject, advice, warning = '' } = row;
-  const { isStandalone } = group;
   const peers = [...group.peers].sort((a, b) => a - b);
   const names = `${peers.length === 1 ? 'server' : 'servers'} ${cutList(peers.map(String), MAX_PEERS)}`;
   const words = row.predicate
@@ -195,15 +194,12 @@ function symptomOf(group: Group & Sighting, row: NamedRow): Symptom {
   const isBrief = row.isUsualIfBrief === true && (group.lastAt ?? NaN) - (group.firstAt ?? NaN) < BRIEF_MS;
   const severity = hasExited ? 'fatal' : isBrief ? 'effect' : row.severity;
   return {
-    id,
-    cause,
+    ...pick(row, ['id', 'cause', 'subject', 'advice']),
     severity,
-    subject,
     peers,
     predicate,
-    advice,
-    warning,
-    isStandalone,
+    warning: row.warning ?? '',
+    isStandalone: group.isStandalone,
     ...sightingOf(group),
   };
 }
