@@ -9,6 +9,7 @@ import { symptomSentence } from './text/symptoms-text.ts';
 import { isoTime } from '../../text/dates.ts';
 
 const secondsIn = (ms: number): number => Math.round(ms) / 1000;
+const secondsOrNull = (ms: number | undefined): number | null => (ms === undefined ? null : secondsIn(ms));
 const timeOrNull = (at: number | undefined): string | null => (at === undefined ? null : isoTime(at));
 
 /** What `--json` prints. Fields may be added, but never renamed. What the logs do not tell is null. */
@@ -46,7 +47,7 @@ export function incidentJson({ logs, incident }: Analysis): object {
     missing: missing.map(({ text, advice }) => (advice === undefined ? text : `${text} ${advice}`)),
     from: isoTime(span.from),
     to: isoTime(span.to),
-    zoneSeconds: logs.zoneMs === undefined ? null : secondsIn(logs.zoneMs),
+    zoneSeconds: secondsOrNull(logs.zoneMs),
     settings: incident.settings,
     servers: servers.map(({ sid, isObserver, hasLog }) => ({
       sid,
@@ -106,7 +107,6 @@ function sightingJson({ sid, count, firstAt, lastAt, file, line, quote, error }:
 
 /** The fields about clients. Their times are in the zone of the servers' lines unless they have their own. */
 function clientsJson({ logs: { clients, zoneMs }, incident }: Analysis): object {
-  const seconds = (ms: number | undefined): number | null => (ms === undefined ? null : secondsIn(ms));
   return {
     sessions: incident.sessions.map((session) => {
       const { id = null, server = null, cause = null, loss } = session;
@@ -120,12 +120,12 @@ function clientsJson({ logs: { clients, zoneMs }, incident }: Analysis): object 
         cause,
         isGuess: session.evidence?.isGuess ?? session.conclusion !== undefined,
         advice: adviceOf(session) ?? null,
-        askedSeconds: seconds(session.askedMs),
-        grantedSeconds: seconds(session.grantedMs),
+        askedSeconds: secondsOrNull(session.askedMs),
+        grantedSeconds: secondsOrNull(session.grantedMs),
         losses: session.losses,
         from: time(loss?.at),
         to: time(loss?.until),
-        silentSeconds: seconds(loss?.silentMs),
+        silentSeconds: secondsOrNull(loss?.silentMs),
         expiredAt: timeOrNull(session.expiredBy?.at),
         isInOutage: session.isInOutage,
         file: session.file,

@@ -33,7 +33,7 @@ import { repetitionLines, repetitionProgressText } from './text/repetition-text.
 import { repeatedSessionText } from './text/sessions-text.ts';
 import { answerLines } from './text/text.ts';
 import { timelineOf } from './text/timeline.ts';
-import { timeText } from './text/times.ts';
+import { timeIn } from './text/times.ts';
 import { timelineLines } from '../../text/timeline-text.ts';
 import { checkDistinct, checkReplaceable, createFile, saveScenario } from '../../cli/created-files.ts';
 import type { CommandLineDeps } from '../../cli/deps.ts';
@@ -135,7 +135,7 @@ async function* partsOf(
   if (session !== undefined && options.save !== undefined)
     yield await saveSession(deps, session, options.save, style);
   else if (wantsRepetition(options)) {
-    const clock = (at: number): string => timeText(logs, at, [incident.span.from, incident.span.to]);
+    const clock = (at: number): string => timeIn(analysis, at);
     const repetition = await repeat(deps, { incident, facts: logs.facts, config, workload }, options);
     yield (
       repetition && {

@@ -12,7 +12,7 @@ import type {
 import { sessionItems } from './sessions-text.ts';
 import { isExcerpt, symptomSections } from './symptoms-text.ts';
 import { dateText, timeOfDay } from '../../../text/dates.ts';
-import { timeText, zoneText } from './times.ts';
+import { timeIn, timeText, zoneText } from './times.ts';
 import { verdictWords, type Headline } from './verdict-text.ts';
 import type { Section } from '../../../page/logs-page.ts';
 
@@ -42,13 +42,10 @@ export const outageLengthText = (outage: LoggedOutage): string =>
   `${outage.isCutOff ? 'at least ' : ''}${lengthText(spanMs(outage))}`;
 
 /** `title` says when and for how long, and `rest` continues its sentence. */
-export function outageWords(
-  { logs, incident: { span, isStandalone } }: Analysis,
-  outage: LoggedOutage,
-): Headline {
+export function outageWords(analysis: Analysis, outage: LoggedOutage): Headline {
   const { from, hadLeader, leaderAt, firstWriteAt, because, advice, isCutOff } = outage;
   const to = hadLeader ? outage.to : (leaderAt ?? outage.to);
-  const later = (at: number): string => timeText(logs, at, [from]);
+  const later = (at: number): string => timeText(analysis.logs, at, [from]);
   const times =
     isCutOff && to - from < INSTANT_MS
       ? 'on, for an unknown time'
@@ -60,7 +57,7 @@ export function outageWords(
     ...(firstWriteAt === undefined || hadLeader ? [] : [`The first write came at ${later(firstWriteAt)}.`]),
   ];
   return {
-    title: `${hadLeader || isStandalone ? 'No writes' : 'No leader'} from ${timeText(logs, from, [span.from, span.to])} ${times}`,
+    title: `${hadLeader || analysis.incident.isStandalone ? 'No writes' : 'No leader'} from ${timeIn(analysis, from)} ${times}`,
     rest: rest.join(' '),
   };
 }
@@ -86,20 +83,19 @@ const SUBJECTS: Readonly<Record<LogFinding['subject'], string>> = {
  */
 export function sectionsOf(analysis: Analysis, most: number): readonly Section[] {
   const { logs, incident } = analysis;
-  const { findings, missing, span } = incident;
+  const { findings, missing } = incident;
   const cut = (items: Section['items']): Section['items'] => {
     const more = { text: `… and ${grouped(items.length - most)} more, which --verbose lists.` };
     return withAdviceOnce(items.length <= most + 1 ? items : [...items.slice(0, most), more]);
   };
-  const timeOf = (at: number): string => timeText(logs, at, [span.from, span.to]);
   const { title: headline } = verdictWords(analysis);
   const about = (subject: string): Section['items'] =>
     findings
       .filter((finding) => finding.subject === subject && finding.symptom === undefined)
       .filter(({ text, advice }) => advice !== undefined || text !== `${headline}.` || !isExcerpt(logs))
-      .map(({ at, text, advice }) => ({ text: `${timeOf(at)} ${text}`, advice }));
+      .map(({ at, text, advice }) => ({ text: `${timeIn(analysis, at)} ${text}`, advice }));
   const unread = problemsOf(logs).map((problem) => ({ text: `${problem}.` }));
-  const symptoms = symptomSections(analysis, most === Infinity, headline, timeOf);
+  const symptoms = symptomSections(analysis, most === Infinity, headline);
   return [
     { title: 'Clients', items: cut(sessionItems(analysis, most === Infinity)) },
     ...symptoms.map(({ title, items }) => ({ title, items: cut(items) })),

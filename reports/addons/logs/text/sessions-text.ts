@@ -11,7 +11,7 @@ import type { Analysis } from '../../../../scenarios/addons/logs/incident.ts';
 import { printable, wrap } from '../../../text/display-width.ts';
 import type { Section } from '../../../page/logs-page.ts';
 import { timeOfDay } from '../../../text/dates.ts';
-import { timeText } from './times.ts';
+import { timeIn } from './times.ts';
 import type { Headline } from './verdict-text.ts';
 import { repeatCommand } from '../../../text/reproduce.ts';
 
@@ -152,7 +152,7 @@ export function adviceOf(session: ExplainedSession): string | undefined {
 }
 
 /** What the headline leaves out. */
-function detailsOf({ logs, incident: { span } }: Analysis, session: ExplainedSession): string[] {
+function detailsOf(analysis: Analysis, session: ExplainedSession): string[] {
   const { loss, losses, fate, server, expiredBy } = session;
   const later = (session.conclusion ? [] : (loss?.attempts ?? [])).filter(
     (id) => id !== mainFailureOf(session) || (session.evidence !== undefined && id !== 'silent'),
@@ -160,7 +160,6 @@ function detailsOf({ logs, incident: { span } }: Analysis, session: ExplainedSes
   const hasEnded = fate === 'expired' || fate === 'givenUp';
   const isQuoted =
     session.library === 'other' || session.conclusion !== undefined || mainFailureOf(session) === undefined;
-  const timeOf = (at: number): string => timeText(logs, at, [span.from, span.to]);
   const toServer = server === undefined ? '' : ` to ${server}`;
   return [
     timeoutSentence(session),
@@ -180,7 +179,7 @@ function detailsOf({ logs, incident: { span } }: Analysis, session: ExplainedSes
       loss?.doubt === 'lost' &&
       'Curator reported LOST; since 3.0, that means that the session has ended.',
     expiredBy !== undefined &&
-      sentence(`${servers([expiredBy.sid])} logged the expiry at ${timeOf(expiredBy.at)}`),
+      sentence(`${servers([expiredBy.sid])} logged the expiry at ${timeIn(analysis, expiredBy.at)}`),
     session.isInOutage && 'The logs of the servers show an outage at that time.',
     hasEnded && 'Its ephemeral znodes, locks and watches end with the session.',
     isQuoted &&

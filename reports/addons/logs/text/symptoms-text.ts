@@ -10,6 +10,7 @@ import {
   type UnknownError,
 } from '../../../../scenarios/addons/logs/symptoms/symptom.ts';
 import type { Section } from '../../../page/logs-page.ts';
+import { timeIn } from './times.ts';
 
 type Item = Section['items'][number];
 
@@ -28,21 +29,17 @@ export const symptomSentence = ({ sid, predicate }: Symptom): string =>
  * The sections Symptoms, Unknown and Harmless. Unless `isVerbose`, effects and harmless entries are listed only if
  * nothing else says as much, because every restart and election leaves several of them.
  */
-export function symptomSections(
-  { logs, incident }: Analysis,
-  isVerbose: boolean,
-  headline: string,
-  timeOf: (at: number) => string,
-): Section[] {
+export function symptomSections(analysis: Analysis, isVerbose: boolean, headline: string): Section[] {
+  const { logs, incident } = analysis;
   const names = logs.files.map(({ path }) => basename(path));
   const nameOf = (file: string): string => (new Set(names).size === names.length ? basename(file) : file);
   const place = ({ file, line, count, firstAt, lastAt }: Sighting): string => {
-    const [from, to] = [firstAt, lastAt].map((at) => at && timeOf(at));
+    const [from, to] = [firstAt, lastAt].map((at) => at && timeIn(analysis, at));
     const until = to === from ? '' : ` until ${to}`;
     return `${nameOf(file)}:${line}${count > 1 ? `, ${grouped(count)} times${until}` : ''}`;
   };
   const timed = ({ firstAt }: Sighting, text: string): string =>
-    firstAt === undefined ? text : `${timeOf(firstAt)} ${text}`;
+    firstAt === undefined ? text : `${timeIn(analysis, firstAt)} ${text}`;
   const quoted = ({ quote, error }: Sighting): string =>
     [shortened(quote, MAX_QUOTE), ...(quote.includes(error) ? [] : [shortened(error, MAX_QUOTE)])]
       .filter(Boolean)

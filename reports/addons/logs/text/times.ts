@@ -1,5 +1,6 @@
 /** Times are in ms since 1970. To get what the clocks of the servers showed, callers add the zone first. */
 import type { Logs } from '../../../../scenarios/addons/logs/facts.ts';
+import type { Analysis } from '../../../../scenarios/addons/logs/incident.ts';
 import { dateText, timeOfDay } from '../../../text/dates.ts';
 
 /** `UTC+05:30`. */
@@ -12,3 +13,7 @@ export function timeText({ zoneMs = 0 }: Logs, at: number, context: readonly num
   const isClear = context.every((other) => dateText(other + zoneMs) === date);
   return `${isClear ? '' : `${date} `}${timeOfDay(at + zoneMs)}`;
 }
+
+/** Writes a time of the incident, with its date unless the whole incident is on that day. */
+export const timeIn = ({ logs, incident: { span } }: Analysis, at: number): string =>
+  timeText(logs, at, [span.from, span.to]);

@@ -13,7 +13,7 @@ import {
 import { type Span, spanMs } from '../../../../scenarios/addons/logs/facts.ts';
 import type { Analysis, Leaderless, SplitBrain } from '../../../../scenarios/addons/logs/incident.ts';
 import { sessionWords } from './sessions-text.ts';
-import { timeText } from './times.ts';
+import { timeIn, timeText } from './times.ts';
 
 /** `title` has no full stop, and `rest` continues its sentence. */
 export interface Headline {
@@ -23,9 +23,8 @@ export interface Headline {
 
 const NOT_TOLD = 'These lines do not tell whether the ensemble had an outage.';
 
-function spanText({ logs, incident: { span } }: Analysis, { from, to }: Span): string {
-  return `from ${timeText(logs, from, [span.from, span.to])} to ${timeText(logs, to, [from])}`;
-}
+const spanText = (analysis: Analysis, { from, to }: Span): string =>
+  `from ${timeIn(analysis, from)} to ${timeText(analysis.logs, to, [from])}`;
 
 function splitBrainWords(analysis: Analysis, split: SplitBrain): Headline {
   const { span, splitBrains } = analysis.incident;
@@ -68,12 +67,10 @@ const keptOutOf = ({ incident: { leaderless, outages } }: Analysis): Leaderless 
 
 /** The longest outage in which TLS or SASL kept servers apart, with the remedy. */
 function handshakesText(analysis: Analysis): string | undefined {
-  const { logs, incident } = analysis;
-  const withHandshakes = incident.outages.filter(({ handshakes }) => handshakes);
+  const withHandshakes = analysis.incident.outages.filter(({ handshakes }) => handshakes);
   const outage = maxBy(withHandshakes, spanMs);
   if (outage?.handshakes === undefined) return undefined;
-  const from = timeText(logs, outage.from, [incident.span.from, incident.span.to]);
-  return `In the outage from ${from}, ${outage.handshakes}. ${outage.advice ?? ''}`.trim();
+  return `In the outage from ${timeIn(analysis, outage.from)}, ${outage.handshakes}. ${outage.advice ?? ''}`.trim();
 }
 
 /** What was seen, the gravest first. A short election that ends well comes after all trouble. */

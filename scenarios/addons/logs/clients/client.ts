@@ -204,7 +204,7 @@ export class Client {
     const isNew = isConnected(session) || hasReconnected;
     if (isNew) lose(session, at, line, this.#connectedAt);
     if (isNew || session.losses === 0) session.server = this.#server;
-    const loss = (session.loss ??= { at, until: at, line, failure: undefined, attempts: [] });
+    const loss = (session.loss ??= newLoss(at, line));
     loss.until = at ?? loss.until;
     // The Java client logs each silence twice.
     if (failure === undefined || (ms !== undefined && ms === loss.silentMs)) return;
@@ -230,12 +230,9 @@ function annotate(loss: Loss, { event, words, ms, limitMs }: ClientLine): void {
 function lose(session: Session, at: number | undefined, line: number, connectedAt = NaN): void {
   session.fate = 'disconnected';
   session.losses++;
-  session.loss = {
-    at,
-    until: at,
-    line,
-    failure: undefined,
-    attempts: [],
-    lastedMs: (at ?? NaN) - connectedAt,
-  };
+  session.loss = { ...newLoss(at, line), lastedMs: (at ?? NaN) - connectedAt };
+}
+
+function newLoss(at: number | undefined, line: number): Loss {
+  return { at, until: at, line, failure: undefined, attempts: [] };
 }

@@ -1,4 +1,5 @@
 /** Finds the lines of clients among those of all files, and keeps their sessions in bounded memory. */
+import { getOrAdd } from '../../../../sim/kernel/get-or-add.ts';
 import { detached } from '../read/lines.ts';
 import { completed, indexOfStamp, type Stamp, stampAt } from '../read/stamps.ts';
 import { Client, type ClientLine, quoteOf, WRAPPERS } from './client.ts';
@@ -114,30 +115,19 @@ export class ClientsReader {
     for (const client of this.#clients.values()) client.keep(kept);
   }
 
-  #count(
-    {
-      failure: id,
+  #count(step: Omit<ClientLine, 'event' | 'origin' | 'at' | 'zoneMs'>, above?: ClientLine): void {
+    const { failure: id, file, line, words, library, release } = step;
+    if (id === undefined || id === above?.failure || above?.event === 'closed') return;
+    const first = (): ClientSymptom => ({
+      id,
       file,
       line,
-      words,
       library,
       release,
-    }: Omit<ClientLine, 'event' | 'origin' | 'at' | 'zoneMs'>,
-    above?: ClientLine,
-  ): void {
-    if (id === undefined || id === above?.failure || above?.event === 'closed') return;
-    const known = this.#symptoms.get(id);
-    if (known !== undefined) known.count++;
-    else
-      this.#symptoms.set(id, {
-        id,
-        file,
-        line,
-        library,
-        release,
-        quote: quoteOf(words),
-        count: 1,
-      });
+      quote: quoteOf(words),
+      count: 0,
+    });
+    getOrAdd(this.#symptoms, id, first).count++;
   }
 
   #noteStall({ file, origin, line, at, ms = 0, lateMs = 0 }: ClientLine): void {

@@ -1,7 +1,7 @@
 /** Divides the log of one server into its elections, each with the attempt to follow the winner. */
 import type { Sid } from '../../../../protocol/ids.ts';
 import { epochOf } from '../../../../protocol/zxid.ts';
-import type { CountedVoters, Observed } from './ensemble.ts';
+import { isQuorum, type Observed } from './ensemble.ts';
 import type { FactOf } from './fact-index.ts';
 
 export type AttemptVote = FactOf<'vote'> & {
@@ -25,9 +25,6 @@ export interface ElectionAttempt {
   sync?: FactOf<'sync'>;
   loss?: FactOf<'leaderLost'>;
 }
-
-export const isQuorum = (members: CountedVoters, sids: readonly Sid[]): boolean =>
-  members.hasQuorumWithout({ has: (id) => !sids.includes(id) });
 
 /** No line of a follower names its leader in all releases, so the votes must tell: the last ones of a quorum agree. */
 function winnerOf({ ensemble }: Observed, { sid, votes }: ElectionAttempt): ElectionAttempt['winner'] {

@@ -6,6 +6,7 @@ import { uniqBy } from 'es-toolkit/array';
 import type { Sid } from '../../../../protocol/ids.ts';
 import { countOf, type Span } from '../facts.ts';
 import type { LoggedFault, LoggedOutage } from '../incident.ts';
+import { isQuorum } from './ensemble.ts';
 import { distinct, type FactIndex, type FactOf } from './fact-index.ts';
 import { type Diagnosis, followersThatLeft } from './faults.ts';
 import { handshakesOfOutage } from './handshakes.ts';
@@ -222,13 +223,9 @@ function followsWithoutQuorum({ facts, ensemble }: Diagnosis, { role, sid, at }:
   if (role !== 'FOLLOWING' || election === undefined) return false;
   const attempts = facts.of('noLeaderPort', sid).between(at, at + CLOSED_LEADER_PORT.withinMs);
   if (attempts.length < CLOSED_LEADER_PORT.attempts) return false;
-  const voters = new Set(
-    facts
-      .of('vote', sid)
-      .between(election.at - SAME_EVENT_MS, at)
-      .map((vote) => vote.from),
-  );
-  return voters.size > 1 && !ensemble.hasQuorumWithout({ has: (id) => id !== sid && !voters.has(id) });
+  const votes = facts.of('vote', sid).between(election.at - SAME_EVENT_MS, at);
+  const voters = distinct(votes.map((vote) => vote.from));
+  return voters.length > 1 && !isQuorum(ensemble, [sid, ...voters]);
 }
 
 /** Finds why an election found no leader. Connections to the `blamed` servers are expected to fail. */

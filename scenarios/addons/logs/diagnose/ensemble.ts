@@ -19,6 +19,9 @@ export interface CountedVoters {
   readonly hasQuorumWithout: (absent: Pick<ReadonlySet<Sid>, 'has'>) => boolean;
 }
 
+export const isQuorum = (members: CountedVoters, sids: readonly Sid[]): boolean =>
+  members.hasQuorumWithout({ has: (id) => !sids.includes(id) });
+
 /** Its own `CountedVoters` are those of all logs together. They stand in where the log of a leader does not tell. */
 export interface Ensemble extends CountedVoters {
   readonly members: readonly Sid[];
@@ -184,7 +187,7 @@ export function ensembleOf(facts: FactIndex, config: EnsembleConfig | undefined)
   const fitsConfig = (supporters: readonly Sid[]): boolean =>
     hasConfiguredQuorums &&
     supporters.every((id) => common.voters.includes(id)) &&
-    common.hasQuorumWithout({ has: (id) => !supporters.includes(id) });
+    isQuorum(common, supporters);
   return {
     ...common,
     members: members.toSorted((a, b) => a - b),

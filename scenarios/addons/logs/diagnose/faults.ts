@@ -66,6 +66,11 @@ class FaultIndex {
       .filter((fault) => (fault.to ?? Infinity) > from)
       .sort((a, b) => a.from - b.from);
   }
+
+  /** The servers that have a fault at some time from `from` to `to`. */
+  struck(from: number, to = from): Sid[] {
+    return this.during(from, to).map(({ sid }) => sid);
+  }
 }
 
 const merged = (track: readonly LoggedFault[]): LoggedFault[] =>

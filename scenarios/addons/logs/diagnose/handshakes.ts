@@ -17,8 +17,6 @@ type Failure = FactOf<'handshakeFailed'>;
 /** The waits of an election double, so a periodic check does not meet so many of them in a row this closely. */
 const IN_STEP = { waits: 5, withinMs: 100 };
 
-const downAt = ({ faults }: Diagnosis, at: number): Sid[] => faults.during(at).map(({ sid }) => sid);
-
 /** The waits for votes in a span. If they are too few, the later ones of the same election count too. */
 function waitsOf({ facts }: Diagnosis, sid: Sid, { from, to }: Span): FactOf<'noVotes'>[] {
   const logged = facts.of('noVotes', sid);
@@ -75,7 +73,7 @@ function failuresIn(diagnosis: Diagnosis, span: Span): Failure[] {
     ...logged.between(span.from, span.to).filter(({ isWithMember }) => isWithMember),
     ...facts.sids.flatMap((sid) => refusalsOf(diagnosis, sid, span)),
   ].filter(({ at, other }) => {
-    const down = new Set(downAt(diagnosis, at));
+    const down = new Set(diagnosis.faults.struck(at));
     return ensemble.hasQuorumWithout(down) && (other === undefined || !down.has(other));
   });
   // A process that ends abandons its handshakes too, but only at one moment.
@@ -140,7 +138,7 @@ export function handshakesOfOutage(diagnosis: Diagnosis, span: Span): Reason | u
     candidates.some(
       ({ sid, apart }) => !down.includes(sid) && ensemble.hasQuorumWithout(new Set([...down, ...apart])),
     );
-  return failures.every(({ at }) => canElect(downAt(diagnosis, at)))
+  return failures.every(({ at }) => canElect(diagnosis.faults.struck(at)))
     ? undefined
     : reasonOf(diagnosis, failures);
 }
@@ -154,7 +152,7 @@ export function handshakesOfServer(diagnosis: Diagnosis, id: Sid, span: Span): R
   const keepsOut = ({ at }: Failure): boolean => {
     const term = terms.last(-Infinity, at);
     if (term?.leader !== undefined && term.to > at && apart.includes(term.leader)) return true;
-    return !ensemble.hasQuorumWithout(new Set([...apart, ...unseen, ...downAt(diagnosis, at)]));
+    return !ensemble.hasQuorumWithout(new Set([...apart, ...unseen, ...diagnosis.faults.struck(at)]));
   };
   const reason = failures.some(keepsOut) ? reasonOf(diagnosis, failures) : undefined;
   const others = failures.flatMap(({ sid, other }) => (sid === id ? (other ?? []) : sid));

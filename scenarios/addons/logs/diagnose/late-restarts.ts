@@ -12,7 +12,7 @@ import { ELECTION_MS, LONGEST_LOOKING_SILENCE_MS, REJOIN_MS, SAME_EVENT_MS } fro
 function timesWithQuorum({ facts, ensemble, faults }: Diagnosis, { from, to }: Span): Span[] {
   const isTrying = (sid: Sid, at: number): boolean =>
     (facts.of(['started', 'role', 'noVotes'], sid).last(from, at)?.type ?? 'started') !== 'started' &&
-    faults.during(at).every((fault) => fault.sid !== sid);
+    !faults.struck(at).includes(sid);
   const edges = [
     ...facts
       .of(['started', 'role', 'noVotes'])

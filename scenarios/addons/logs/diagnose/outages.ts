@@ -54,7 +54,7 @@ function lastTimeWithoutQuorum({ facts, ensemble, faults }: Diagnosis, { from, t
   for (const fact of facts.of(LEADERLESS).between(from, to).filter(isLeaderless).reverse()) {
     leaderless.add(fact.sid);
     if (fact.type === 'noChannel') leaderless.add(fact.peer);
-    if (!ensemble.hasQuorumWithout(new Set([...leaderless, ...faults.during(fact.at).map(({ sid }) => sid)])))
+    if (!ensemble.hasQuorumWithout(new Set([...leaderless, ...faults.struck(fact.at)])))
       return lastTimeOf(fact);
   }
   return to;
@@ -74,7 +74,7 @@ function interruptionsBetween(
     at - since < silenceMs ||
     (type === 'started' &&
       at - since < LONGEST_SILENCE_MS &&
-      !ensemble.hasQuorumWithout(new Set(faults.during(since + SAME_EVENT_MS).map(({ sid }) => sid))));
+      !ensemble.hasQuorumWithout(new Set(faults.struck(since + SAME_EVENT_MS))));
   const signs = facts
     .of([...LEADERLESS, 'vote'])
     .between(before?.to ?? -Infinity, after?.at ?? Infinity)
@@ -190,9 +190,7 @@ function certainPart(diagnosis: Diagnosis, piece: Interruption): Interruption[] 
     drops.between(from, to).some(({ how }) => how === 'silent') || faults.during(from, to).length > 0;
   if (after === undefined && isOwnWord && !knowsWhy) return [];
   const absent =
-    after === undefined
-      ? new Set([...shownAbsent(diagnosis, piece), ...faults.during(from, to).map(({ sid }) => sid)])
-      : looking;
+    after === undefined ? new Set([...shownAbsent(diagnosis, piece), ...faults.struck(from, to)]) : looking;
   const isOpen =
     after === undefined && before?.endedBy !== undefined && before.endedBy.fact?.type !== 'threadDied';
   const othersMayHaveElected = (isOpen || after?.how === 'found') && ensemble.hasQuorumWithout(absent);

@@ -65,8 +65,7 @@ function isWitnessed({ facts }: Diagnosis, { at, to, leader, members }: Term): b
   const isWitness = (sid: Term['leader']): boolean =>
     sid !== undefined &&
     facts.hasFullLog(sid) &&
-    (facts.of('role', sid).first(-Infinity, to) !== undefined ||
-      facts.of('started', sid).first(-Infinity, to) !== undefined ||
+    (facts.of(['role', 'started'], sid).first(-Infinity, to) !== undefined ||
       (facts.lineAfter(sid, -Infinity) < at + MISSING_LINES_MS &&
         facts.lineBefore(sid, Infinity) > Math.min(to, facts.span.to) - MISSING_LINES_MS));
   return (
@@ -105,7 +104,7 @@ function gapsOf(diagnosis: Diagnosis, leaderless: readonly Leaderless[]): Note[]
       isOpen && sid !== undefined ? [sid] : [],
     ),
   );
-  const failing = faults.during(facts.span.to).flatMap(({ sid }) => (sid === first.leader ? [] : [sid]));
+  const failing = faults.struck(facts.span.to).filter((sid) => sid !== first.leader);
   const isNew = first.how === 'established' && first.epoch === 1;
   // A server that refuses clients for being ahead of it is lagging, unless it is just rejoining.
   const lagging = facts

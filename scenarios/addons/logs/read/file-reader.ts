@@ -2,7 +2,7 @@
 import type { Sid } from '../../../../protocol/ids.ts';
 import { saidIn } from '../clients/messages.ts';
 import { type ClientEntry, namesZooKeeper } from '../clients/reader.ts';
-import type { LogEntry } from '../facts.ts';
+import type { LogEntry, Meaning } from '../facts.ts';
 import { errorOf, isFrame, mentions } from '../messages/exceptions.ts';
 import { meaningOf } from '../messages/messages.ts';
 import { failedHandshakeOf } from '../symptoms/handshake.ts';
@@ -231,22 +231,13 @@ export class FileReader {
     this.#store.noteActivity(stream, sid, at);
     const sign = this.#noteSymptom(origin, head, entry, { source: stream, sid, at, line });
     const failure = sign && failedHandshakeOf(sign.row, entry, meaning);
-    if (failure !== undefined)
-      this.#store.note(stream, {
-        meaning: failure,
-        thread,
-        line,
-        beacon: undefined,
-        sid,
-        at,
-        until: at,
-        count: 1,
-      });
+    const note = (what: Meaning, beacon?: string): void =>
+      this.#store.note(stream, { meaning: what, thread, line, beacon, sid, at, until: at, count: 1 });
+    if (failure !== undefined) note(failure);
     if (meaning === undefined) return;
     // This line helps to compare clocks: Follower.processPacket logs it about a proposal, which all followers get at
     // once.
-    const beacon = text.startsWith('Got zxid 0x') ? detached(text.slice(0, BEACON_LENGTH)) : undefined;
-    this.#store.note(stream, { meaning, thread, line, beacon, sid, at, until: at, count: 1 });
+    note(meaning, text.startsWith('Got zxid 0x') ? detached(text.slice(0, BEACON_LENGTH)) : undefined);
   }
 
   /** An entry of a client tells nothing about a server, even if one runs in the same process. */

@@ -3,6 +3,7 @@
  * name, address, path or session id. The plan goes through the loader of scenarios, so that it can be saved and loaded
  * again.
  */
+import { pick } from 'es-toolkit/object';
 import type { EnsembleConfig } from '../../../../protocol/config.ts';
 import { MAX_SERVERS, type Sid, sid as toSid } from '../../../../protocol/ids.ts';
 import { nearestVersion, NEWEST, versionNamed } from '../../../../protocol/release/versions.ts';
@@ -11,6 +12,7 @@ import {
   definitionOf,
   type ServerSettings,
   SETTING_NAMES,
+  type SettingName,
   withDefaults,
 } from '../../../../protocol/settings.ts';
 import { settingText } from '../../../../sim/plan/text/settings.ts';
@@ -68,7 +70,6 @@ export function planOf(
   const clients = clientsOf(workload, faultPhaseMs);
   const servers = serversOf(real, episode);
   const release = nearestVersion(versionNamed(incident.release ?? '') ?? incident.release ?? '');
-  const changed = SETTING_NAMES.filter((name) => settings[name] !== defaultOf(name, settings));
   const written = {
     name: 'outage',
     description: descriptionOf(episode),
@@ -76,7 +77,7 @@ export function planOf(
     release: change?.release ?? release ?? NEWEST,
     ensemble: {
       servers,
-      ...Object.fromEntries(changed.map((name) => [fileKey(name), settingText(name, settings)])),
+      ...Object.fromEntries(changedIn(settings).map((name) => [fileKey(name), settingText(name, settings)])),
     },
     processes: { boot: timeText(BOOT_MS) },
     clients: clients.written,
@@ -101,6 +102,9 @@ export function planOf(
   ];
   return { plan: loaded.plan, release, notes: [...notes.filter((note) => note !== false), ...clients.notes] };
 }
+
+const changedIn = (settings: ServerSettings): SettingName[] =>
+  SETTING_NAMES.filter((name) => settings[name] !== defaultOf(name, settings));
 
 const detectionMs = ({ tickTime, initLimit, syncLimit }: ServerSettings): number =>
   tickTime * (initLimit + syncLimit);
@@ -130,15 +134,10 @@ function workloadOf({ workload, facts }: RealEnsemble): Workload {
  * change with it. Settings with text are left out, because such a text is the digest of a password.
  */
 function knownSettings({ incident, config }: RealEnsemble, { sessions }: Workload): Partial<ServerSettings> {
-  const names = SETTING_NAMES.filter(
-    (name) =>
-      config !== undefined &&
-      definitionOf(name).value.type !== 'text' &&
-      config[name] !== defaultOf(name, config),
-  );
+  const hasNoText = (name: SettingName): boolean => definitionOf(name).value.type !== 'text';
   const logged = Object.entries(incident.settings).filter(([, value]) => value > 0);
   const set: Partial<ServerSettings> = {
-    ...Object.fromEntries(names.map((name) => [name, config?.[name]])),
+    ...(config && pick(config, changedIn(config).filter(hasNoText))),
     ...Object.fromEntries(logged),
   };
   // The bounds of session timeouts are widened to include the real timeouts, because the servers have granted those.

@@ -106,10 +106,7 @@ function faultSteps(fault: LoggedFault, server: ServerTrace | undefined): readon
     server.faults--;
     return kind === 'pause' ? [{ type: 'resumed' }] : [];
   };
-  const steps: Step[] = [
-    { at: from, party: ENVIRONMENT, take: () => [{ type: 'fault', ...fields }] },
-    { at: from, party: sid, take: begin },
-  ];
+  const steps: Step[] = [observed(from, { type: 'fault', ...fields }), { at: from, party: sid, take: begin }];
   if (to === undefined) return steps;
   // This step comes 1 ms late, so that a line about the start goes first if the log has one.
   const runsAgain: Step = {
@@ -120,9 +117,7 @@ function faultSteps(fault: LoggedFault, server: ServerTrace | undefined): readon
   return [
     ...steps,
     { at: to, party: sid, take: end },
-    kind === 'crash'
-      ? runsAgain
-      : { at: to, party: ENVIRONMENT, take: () => [{ type: 'faultEnded', ...fields }] },
+    kind === 'crash' ? runsAgain : observed(to, { type: 'faultEnded', ...fields }),
   ];
 }
 
