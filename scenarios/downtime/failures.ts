@@ -91,7 +91,6 @@ export function failuresOf(
     if (id === 'site-lost') return voters.find((sid) => canLead(config, sid, struck));
     return id.startsWith('election') ? candidatesOf(config, voters)[1] : undefined;
   };
-  const verifier = createVerifier(config);
   return rows
     .filter(([, , struck]) => struck.length > 0)
     .map(([id, fate, struck]) => ({
@@ -99,8 +98,13 @@ export function failuresOf(
       fate,
       struck,
       leader: leaderIn(id, struck) ?? leader,
-      leavesQuorum: verifier.containsQuorum(new Set(voters.filter((sid) => !struck.includes(sid)))),
+      leavesQuorum: hasQuorumWithout(config, struck),
     }));
+}
+
+function hasQuorumWithout(config: EnsembleConfig, absent: readonly Sid[]): boolean {
+  const verifier = createVerifier(config);
+  return verifier.containsQuorum(new Set([...verifier.votingMembers].filter((sid) => !absent.includes(sid))));
 }
 
 const canLead = (config: EnsembleConfig, sid: Sid, among: readonly Sid[]): boolean =>
@@ -114,15 +118,13 @@ const candidatesOf = (config: EnsembleConfig, voters: readonly Sid[]): readonly 
 const dispensableWinner = (config: EnsembleConfig, voters: readonly Sid[]): readonly Sid[] =>
   candidatesOf(config, voters)
     .slice(0, 1)
-    .filter((best) => createVerifier(config).containsQuorum(new Set(voters.filter((sid) => sid !== best))));
+    .filter((best) => hasQuorumWithout(config, [best]));
 
 /** Sorts the voters: first those that every quorum needs, then those with more weight, then those with higher sids. */
 function byImportance(config: EnsembleConfig): readonly Sid[] {
   const verifier = createVerifier(config);
-  const voters = [...verifier.votingMembers];
-  const isSpare = (sid: Sid): number =>
-    Number(verifier.containsQuorum(new Set(voters.filter((other) => other !== sid))));
-  return voters.sort(
+  const isSpare = (sid: Sid): number => Number(hasQuorumWithout(config, [sid]));
+  return [...verifier.votingMembers].sort(
     (a, b) => isSpare(a) - isSpare(b) || verifier.weightOf(b) - verifier.weightOf(a) || b - a,
   );
 }

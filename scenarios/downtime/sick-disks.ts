@@ -1,6 +1,5 @@
 /** For failures in which a disk stays hung or full: decides when a run ends, and why the service stays down. */
 import { behaviourOf } from '../../protocol/release/behaviours.ts';
-import { fromMs } from '../../sim/kernel/time.ts';
 import { withTimeline } from '../../sim/plan/edit-plan.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import { SimulatedClient } from '../../sim/process/simulated-client.ts';
@@ -13,7 +12,7 @@ import { HELPING_SEEDS } from './deciders.ts';
 import { type Failure, isAtElection } from './failures.ts';
 import { type Figures, figuresOf, hasReturned, type Sample } from './measure.ts';
 import { entry, faultMs } from './plans.ts';
-import { endAt, EVENTS_PER_SLICE, LOOK_MS } from './watch.ts';
+import { Stepper } from './watch.ts';
 
 /** Within this time a write hits the full disk, and clients notice that their server has stopped. */
 const NOTICE_MS = 1000;
@@ -23,24 +22,16 @@ const NOTICE_MS = 1000;
  * PERF: the plan has minutes for elections that fail, and a server with a full disk tries to join without a pause.
  */
 export function untilConnected(failure: Failure): (simulation: Simulation) => RunResult | undefined {
-  let nowMs = 0;
+  const stepper = new Stepper();
   let connectedSinceMs = 0;
-  return (simulation) => {
-    const { queue, plan } = simulation.cluster;
-    const { syncLimit, tickTime } = plan.ensemble;
+  const isOver = (cluster: Cluster, nowMs: number): boolean => {
+    const { syncLimit, tickTime } = cluster.plan.ensemble;
     // A leader whose disk hangs may fall silent, which its followers notice only after syncLimit.
     const stableMs = NOTICE_MS + (failure.id === 'leader-disk-hung' ? syncLimit * tickTime : 0);
-    const until = queue.processed + EVENTS_PER_SLICE;
-    while (queue.processed < until) {
-      if (nowMs + LOOK_MS >= plan.durationMs) return simulation.advance(EVENTS_PER_SLICE);
-      nowMs += LOOK_MS;
-      const result = simulation.advanceTo(fromMs(nowMs));
-      if (result !== undefined) return result;
-      if (!isConnectedAfterFaults(simulation.cluster, failure)) connectedSinceMs = nowMs;
-      else if (nowMs >= connectedSinceMs + stableMs) return endAt(simulation, nowMs);
-    }
-    return undefined;
+    if (!isConnectedAfterFaults(cluster, failure)) connectedSinceMs = nowMs;
+    return nowMs >= connectedSinceMs + stableMs;
   };
+  return (simulation) => stepper.advance(simulation, isOver);
 }
 
 function isConnectedAfterFaults(
@@ -62,7 +53,7 @@ export interface StandstillReruns {
 }
 
 /** Runs a plan with the seed at this index. */
-type Run = (plan: RunPlan, index: number) => Promise<Sample>;
+export type Run = (plan: RunPlan, index: number, checkers?: boolean) => Promise<Sample>;
 
 /**
  * At most this many seeds are tried to find `HELPING_SEEDS` with which the service stays down. A rarer case is not

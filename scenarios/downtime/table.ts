@@ -22,7 +22,7 @@ import {
 import { type Failure, isOfDisk } from './failures.ts';
 import { type Figures, figuresOf, hasReturned, indexOfWorst, type Sample, sampleOf } from './measure.ts';
 import { faultMs, planOf, type Setup } from './plans.ts';
-import { explainStandstill, type StandstillReruns, untilConnected } from './sick-disks.ts';
+import { explainStandstill, type Run, type StandstillReruns, untilConnected } from './sick-disks.ts';
 
 export interface Row {
   readonly failure: Failure;
@@ -121,9 +121,6 @@ export async function simulateRow(
   const durationMs = isOfDisk(failure) ? Math.min(plan.durationMs, neededMs) : plan.durationMs;
   return { ...measured, plan: { ...plan, durationMs }, decidedBy, keepsSessions };
 }
-
-/** Runs a plan with the seed at this index. */
-type Run = (plan: RunPlan, index: number, checkers?: boolean) => Promise<Sample>;
 
 /** The runs with the ensemble's own settings. Runs with a changed setting are compared with them. */
 interface Baseline {

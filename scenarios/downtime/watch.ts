@@ -44,7 +44,7 @@ export interface Watched {
 export const LOOK_MS = 100;
 /** A `durationMs` that is never reached, for plans that `watchRun` ends. */
 export const OPEN_END_MS = 7 * 24 * 3_600_000;
-export const EVENTS_PER_SLICE = 5000;
+const EVENTS_PER_SLICE = 5000;
 /** The most events between two faults of the timeline. Only a storm of votes or a very short tick exceeds it. */
 const MAX_EVENTS = 1_000_000;
 
@@ -82,7 +82,29 @@ export const awayIn = ({ supervisor }: Cluster): readonly AwaitedServer[] =>
     return why === undefined ? [] : [{ server: server.name, why }];
   });
 
-export function endAt(simulation: Simulation, nowMs: number): RunResult {
+/** Advances a run in steps of `LOOK_MS`, so that a caller can look at the run and decide when it ends. */
+export class Stepper {
+  nowMs = 0;
+
+  /** Runs one slice. `isOver` is asked after each step. */
+  advance(
+    simulation: Simulation,
+    isOver: (cluster: Cluster, nowMs: number) => boolean,
+  ): RunResult | undefined {
+    const { cluster } = simulation;
+    const until = cluster.queue.processed + EVENTS_PER_SLICE;
+    while (cluster.queue.processed < until) {
+      if (this.nowMs + LOOK_MS >= cluster.plan.durationMs) return simulation.advance(EVENTS_PER_SLICE);
+      this.nowMs += LOOK_MS;
+      const result = simulation.advanceTo(fromMs(this.nowMs));
+      if (result !== undefined) return result;
+      if (isOver(cluster, this.nowMs)) return endAt(simulation, this.nowMs);
+    }
+    return undefined;
+  }
+}
+
+function endAt(simulation: Simulation, nowMs: number): RunResult {
   // Virtual time stops at the last event, which may be long before `nowMs`. An empty event moves it there.
   simulation.cluster.queue.schedule(fromMs(nowMs), () => undefined);
   simulation.advanceTo(fromMs(nowMs));
@@ -91,7 +113,7 @@ export function endAt(simulation: Simulation, nowMs: number): RunResult {
 
 class Watcher {
   readonly #watch: EndCondition;
-  #nowMs = 0;
+  readonly #stepper = new Stepper();
   #lastStep = { count: 0, atMs: 0, events: 0 };
   #backAtMs: number | undefined;
   #away: readonly AwaitedServer[] = [];
@@ -104,7 +126,7 @@ class Watcher {
   get seen(): Omit<Watched, 'result'> {
     return {
       backAtMs: this.#backAtMs,
-      endMs: this.#nowMs,
+      endMs: this.#stepper.nowMs,
       lastStepMs: this.#lastStep.atMs,
       away: this.#away,
       isCutOff: this.#isCutOff,
@@ -112,36 +134,28 @@ class Watcher {
   }
 
   advance(simulation: Simulation): RunResult | undefined {
-    const { cluster } = simulation;
-    const until = cluster.queue.processed + EVENTS_PER_SLICE;
-    while (cluster.queue.processed < until) {
-      if (this.#nowMs + LOOK_MS >= cluster.plan.durationMs) return simulation.advance(EVENTS_PER_SLICE);
-      this.#nowMs += LOOK_MS;
-      const result = simulation.advanceTo(fromMs(this.#nowMs));
-      if (result !== undefined) return result;
-      if (this.#nowMs < this.#watch.fromMs) continue;
-      this.#look(cluster);
+    return this.#stepper.advance(simulation, (cluster, nowMs) => {
+      if (nowMs < this.#watch.fromMs) return false;
+      this.#look(cluster, nowMs);
       // A run on real servers is not ended early, because their recorded answers fit only the recorded duration.
-      if (cluster.plan.real === undefined && this.#isOver()) return endAt(simulation, this.#nowMs);
-    }
-    return undefined;
+      return cluster.plan.real === undefined && this.#isOver(nowMs);
+    });
   }
 
-  #look(cluster: Cluster): void {
+  #look(cluster: Cluster, nowMs: number): void {
     const { faults, queue } = cluster;
     if (faults.injections.length > this.#lastStep.count)
-      this.#lastStep = { count: faults.injections.length, atMs: this.#nowMs, events: queue.processed };
+      this.#lastStep = { count: faults.injections.length, atMs: nowMs, events: queue.processed };
     this.#isCutOff = queue.processed - this.#lastStep.events > MAX_EVENTS;
-    const away = awayIn(cluster);
-    this.#away = away;
-    const isBack = away.length === 0 && this.#watch.isDone(cluster);
-    this.#backAtMs = isBack ? (this.#backAtMs ?? this.#nowMs) : undefined;
-    this.#watch.onLook?.(cluster, this.#nowMs);
+    this.#away = awayIn(cluster);
+    const isBack = this.#away.length === 0 && this.#watch.isDone(cluster);
+    this.#backAtMs = isBack ? (this.#backAtMs ?? nowMs) : undefined;
+    this.#watch.onLook?.(cluster, nowMs);
   }
 
-  #isOver(): boolean {
-    if (this.#backAtMs !== undefined) return this.#nowMs >= this.#backAtMs + this.#watch.calmMs;
-    return this.#isCutOff || this.#nowMs >= this.#lastStep.atMs + this.#watch.patienceMs;
+  #isOver(nowMs: number): boolean {
+    if (this.#backAtMs !== undefined) return nowMs >= this.#backAtMs + this.#watch.calmMs;
+    return this.#isCutOff || nowMs >= this.#lastStep.atMs + this.#watch.patienceMs;
   }
 }
 

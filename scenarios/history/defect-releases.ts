@@ -1,9 +1,12 @@
 /** All that Zabsim says about the releases of a known defect. `history`, `logs` and the reports of runs share it. */
+import { behaviourOf } from '../../protocol/release/behaviours.ts';
 import {
+  behavioursOf,
   behavioursWith,
   factsOf,
   fixedIn,
   ISSUES,
+  type Release,
   settingFor,
   versionIn,
   versionsWith,
@@ -18,9 +21,16 @@ export function releasesText(issue: string, release?: string): string {
   return `Releases with this defect: ${versions}. ${upgradeText(issue, release)}`;
 }
 
+/** The issues of the simulated behaviours that a release has, each once. */
+export const issuesOf = (release: Release): readonly string[] => [
+  ...new Set(behavioursOf(release).map((behaviour) => behaviourOf(behaviour).issue)),
+];
+
+export const harmsUpgrades = (issue: string): boolean =>
+  behavioursWith(issue).some((behaviour) => behaviour.harmsUpgrades);
+
 function upgradeText(issue: string, release: string | undefined): string {
-  if (behavioursWith(issue).some(({ harmsUpgrades }) => harmsUpgrades))
-    return 'It shows only after an upgrade from one of these.';
+  if (harmsUpgrades(issue)) return 'It shows only after an upgrade from one of these.';
   const repaired = repairsOf(issue, release);
   if (!isInNewest(issue))
     return repaired.length === 0

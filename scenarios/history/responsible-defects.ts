@@ -1,10 +1,11 @@
 import { behaviourOf, type BehaviourName } from '../../protocol/release/behaviours.ts';
-import { behavioursOf, ISSUES, withoutDefects } from '../../protocol/release/release.ts';
+import { ISSUES, withoutDefects } from '../../protocol/release/release.ts';
 import { orElse } from '../../sim/kernel/errors.ts';
 import { knownRelease, releasesIn, unsimulatedDefectsOf } from '../../sim/plan/plan-release.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import { JudgedRun } from '../../sim/run/judged-run.ts';
 import { isBroken, type BrokenBy, type PromiseResult } from '../../sim/trace/result.ts';
+import { issuesOf } from './defect-releases.ts';
 import { canBreak, onlyDelays } from './possible-causes.ts';
 import { drive } from '../io/drive-search.ts';
 import { isRestart } from '../../sim/plan/fault-plan.ts';
@@ -29,11 +30,7 @@ export interface Rerun {
 
 /** The simulated defects of all releases that a plan runs, by their issues. */
 export function knownDefectsOf(plan: RunPlan): readonly string[] {
-  const issues = new Set(
-    releasesIn(plan).flatMap((name) =>
-      behavioursOf(knownRelease(name)).map((behaviour) => behaviourOf(behaviour).issue),
-    ),
-  );
+  const issues = new Set(releasesIn(plan).map(knownRelease).flatMap(issuesOf));
   return ISSUES.filter((issue) => issues.has(issue));
 }
 

@@ -1,12 +1,5 @@
 /** Runs a failure on later releases, so that a report advises only an upgrade that was seen to help. */
-import { behaviourOf } from '../../protocol/release/behaviours.ts';
-import {
-  behavioursOf,
-  factsOf,
-  settingFor,
-  versionIn,
-  versionsWith,
-} from '../../protocol/release/release.ts';
+import { factsOf, settingFor, versionIn, versionsWith } from '../../protocol/release/release.ts';
 import { compareVersions, NEWEST } from '../../protocol/release/versions.ts';
 import { orElse } from '../../sim/kernel/errors.ts';
 import { knownRelease } from '../../sim/plan/plan-release.ts';
@@ -14,8 +7,9 @@ import type { PlannedRun, RunPlan } from '../../sim/plan/plan.ts';
 import type { BrokenBy, TriedUpgrade } from '../../sim/trace/broken-by.ts';
 import { isBroken, type PromiseResult, type RunResult } from '../../sim/trace/result.ts';
 import { drive, type SearchGenerator } from '../io/drive-search.ts';
+import { harmsUpgrades, issuesOf } from './defect-releases.ts';
 import { responsibleFor, type ReleaseOwner, withReleases } from './responsible-defects.ts';
-import { avoids, harmsUpgrades, upgradeCandidates } from './upgrade-candidates.ts';
+import { avoids, upgradeCandidates } from './upgrade-candidates.ts';
 import { changesRelease, withFittingWorkaround } from './workarounds.ts';
 
 /** The number of other seeds to try. Another release shifts the timing, so the original seed may miss the failure. */
@@ -29,7 +23,7 @@ export type UpgradeRun = Verdicts | 'crashed';
 type Trials<Found> = SearchGenerator<PlannedRun, UpgradeRun, Found>;
 
 /** A run that has ended, with its promises. Only promises that have `brokenBy` get advice. */
-interface JudgedPlan extends PlannedRun {
+export interface JudgedPlan extends PlannedRun {
   readonly promises: readonly PromiseResult[];
 }
 
@@ -160,16 +154,16 @@ const upgradedPlan = (plan: RunPlan, defects: readonly string[], version: string
 
 /** The defects that the new version has because of a setting, since an upgrade keeps the settings. */
 const chosenBySettings = (name: string, version: string): readonly string[] =>
-  issuesOf(name).filter((issue) => settingFor(issue) !== undefined && versionsWith(issue).includes(version));
+  issuesOf(knownRelease(name)).filter(
+    (issue) => settingFor(issue) !== undefined && versionsWith(issue).includes(version),
+  );
 
 function isAffected(name: string, owner: ReleaseOwner, defects: readonly string[]): boolean {
   const ownerOf = (issue: string): ReleaseOwner => (factsOf(issue).isOfClients ? 'client' : 'server');
-  return issuesOf(name).some((issue) => defects.includes(issue) && ['all', ownerOf(issue)].includes(owner));
+  return issuesOf(knownRelease(name)).some(
+    (issue) => defects.includes(issue) && ['all', ownerOf(issue)].includes(owner),
+  );
 }
-
-const issuesOf = (name: string): readonly string[] => [
-  ...new Set(behavioursOf(knownRelease(name)).map((behaviour) => behaviourOf(behaviour).issue)),
-];
 
 function releasesOf(plan: RunPlan): readonly { readonly name: string; readonly owner: ReleaseOwner }[] {
   const releases: { name: string; owner: ReleaseOwner }[] = [];

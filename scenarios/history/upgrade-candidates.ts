@@ -1,11 +1,8 @@
 /** Which releases may help against the defects of a failure, as far as the catalogue tells. */
-import { behavioursWith, versionsWith } from '../../protocol/release/release.ts';
+import { versionsWith } from '../../protocol/release/release.ts';
 import { compareVersions, lineOf, VERSIONS } from '../../protocol/release/versions.ts';
 import type { BrokenBy } from '../../sim/trace/broken-by.ts';
-import { repairsOf, successorsIn } from './defect-releases.ts';
-
-export const harmsUpgrades = (issue: string): boolean =>
-  behavioursWith(issue).some((behaviour) => behaviour.harmsUpgrades);
+import { harmsUpgrades, repairsOf, successorsIn } from './defect-releases.ts';
 
 /**
  * The releases after `release` that are worth a try, oldest first: the first one that avoids the failure, and then the

@@ -1,10 +1,9 @@
 /** Statements that introductions to ZooKeeper make, and whether the run of a scenario confirms each one. */
-import { behaviourOf } from '../../protocol/release/behaviours.ts';
-import { behavioursOf } from '../../protocol/release/release.ts';
 import { knownRelease } from '../../sim/plan/plan-release.ts';
 import type { PartOutcome } from '../../sim/trace/outcome.ts';
 import type { RunResult } from '../../sim/trace/result.ts';
 import { libraryPath } from '../format/library.ts';
+import { issuesOf } from '../history/defect-releases.ts';
 
 /** The release that the statements were written about. */
 export const NOTES_RELEASE = '3.4.13';
@@ -46,7 +45,7 @@ const EXCEPTIONS: Readonly<Record<string, readonly NoteStatement[]>> = {
 
 /** The exceptions that this release has. */
 export function exceptionsTo({ name }: NoteStatement, release: string): readonly NoteStatement[] {
-  const defects = behavioursOf(knownRelease(release)).map((behaviour) => behaviourOf(behaviour).issue);
+  const defects = issuesOf(knownRelease(release));
   return (EXCEPTIONS[name] ?? []).filter(({ defect }) => defect === undefined || defects.includes(defect));
 }
 

@@ -1,8 +1,13 @@
 /** Whose mistake a broken promise is, and what helps: an upgrade that was tried, or a workaround that fits the run. */
 import { factsOf, versionIn, versionsWith, withoutDefects } from '../../../protocol/release/release.ts';
 import { compareVersions, NEWEST } from '../../../protocol/release/versions.ts';
-import { fixedText, repairsOf, successorsIn } from '../../../scenarios/history/defect-releases.ts';
-import { harmsUpgrades, upgradeCandidates } from '../../../scenarios/history/upgrade-candidates.ts';
+import {
+  fixedText,
+  harmsUpgrades,
+  repairsOf,
+  successorsIn,
+} from '../../../scenarios/history/defect-releases.ts';
+import { upgradeCandidates } from '../../../scenarios/history/upgrade-candidates.ts';
 import { withFittingWorkaround } from '../../../scenarios/history/workarounds.ts';
 import { isPromise } from '../../../sim/checkers/promise-names.ts';
 import { groupBy } from '../../../sim/kernel/get-or-add.ts';

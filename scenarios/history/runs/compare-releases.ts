@@ -1,7 +1,8 @@
-import { behavioursWith, versionIn } from '../../../protocol/release/release.ts';
+import { partition } from 'es-toolkit/array';
+import { versionIn } from '../../../protocol/release/release.ts';
 import type { Meaning } from '../../../sim/catalogues/harm.ts';
 import { effectOn, recordOf } from '../catalogue/record.ts';
-import { replaces } from '../defect-releases.ts';
+import { harmsUpgrades, replaces } from '../defect-releases.ts';
 import type { KnownDefect } from '../known-defect.ts';
 import { defectsOfRelease } from './load-defects.ts';
 
@@ -23,22 +24,14 @@ export type Upgrade = Record<'from' | 'to', string> & Record<'repairs' | 'brings
 export function compareReleases(defects: readonly KnownDefect[], from: string, to: string): Upgrade {
   const before = traitsOf(defects, from);
   const after = traitsOf(defects, to);
-  const gone = onlyIn(before, after);
-  const added = onlyIn(after, before);
+  const [ofUpgrade, repairs] = partition(onlyIn(before, after), ({ id }) => harmsUpgrades(id));
+  const [added, replaced] = partition(onlyIn(after, before), ({ sameHarmAs }) => sameHarmAs === undefined);
   const common = after.flatMap((trait) => {
     const old = before.find(({ title }) => title === trait.title);
     if (old === undefined) return [];
     return old.harm === trait.harm ? trait : { ...trait, formerHarm: old.harm };
   });
-  const strikesInUpgrade = ({ id }: Trait): boolean =>
-    behavioursWith(id).some(({ harmsUpgrades }) => harmsUpgrades);
-  return {
-    from,
-    to,
-    repairs: gone.filter((trait) => !strikesInUpgrade(trait)),
-    brings: [...gone.filter(strikesInUpgrade), ...added.filter(({ sameHarmAs }) => sameHarmAs === undefined)],
-    both: [...added.filter(({ sameHarmAs }) => sameHarmAs !== undefined), ...common],
-  };
+  return { from, to, repairs, brings: [...ofUpgrade, ...added], both: [...replaced, ...common] };
 }
 
 const onlyIn = (traits: readonly Trait[], others: readonly Trait[]): readonly Trait[] =>

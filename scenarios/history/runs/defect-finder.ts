@@ -3,12 +3,16 @@ import { isBroken, type PromiseResult } from '../../../sim/trace/result.ts';
 import { driveAsync } from '../../io/drive-search.ts';
 import { RunCrashed, runToEnd, type RunRequest } from '../../io/run-to-end.ts';
 import { explainBrokenPromises, knownDefectsOf, seedFor } from '../responsible-defects.ts';
-import { needsAdvice, type UpgradeRun, withAdvice, withWorkarounds } from '../try-upgrades.ts';
+import {
+  type JudgedPlan,
+  needsAdvice,
+  type UpgradeRun,
+  withAdvice,
+  withWorkarounds,
+} from '../try-upgrades.ts';
 
 /** A run that has ended, with its promises. */
-interface JudgedRequest extends Pick<RunRequest, 'scenario' | 'plan' | 'seed'> {
-  readonly promises: readonly PromiseResult[];
-}
+type JudgedRequest = JudgedPlan & Pick<RunRequest, 'scenario'>;
 
 /** Is called after each run that the search makes, with the number of such runs so far. */
 type OnRerun = (reruns: number) => void;

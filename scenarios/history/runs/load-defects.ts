@@ -11,6 +11,7 @@ import { UNSIMULATED_DEFECTS } from '../../../protocol/release/unsimulated-defec
 import { nearestWord } from '../../../sim/kernel/nearest-word.ts';
 import { toProblem } from '../../io/problem.ts';
 import { curatorRecords, type DefectRecord, recordOf, zooKeeperRecord } from '../catalogue/record.ts';
+import { issuesOf } from '../defect-releases.ts';
 import { type KnownDefect, knownDefectOf } from '../known-defect.ts';
 import { BadInput, UsageError } from '../../io/errors.ts';
 import { existingRelease } from '../../format/existing-release.ts';
@@ -89,13 +90,10 @@ export interface ReleaseDefects {
  * there is no such release.
  */
 export function releaseHas(name: string, issue: string): boolean {
-  const withSetting = settingFor(issue) !== undefined && versionsWith(issue).includes(versionIn(name) ?? '');
-  const simulated = behavioursOf(existingRelease(withSetting ? `${name},${issue}` : name)).map(
-    (behaviour) => behaviourOf(behaviour).issue,
-  );
-  return ISSUES.includes(issue)
-    ? simulated.includes(issue)
-    : versionsWith(issue).includes(versionIn(name) ?? '');
+  const isInVersion = versionsWith(issue).includes(versionIn(name) ?? '');
+  const withSetting = settingFor(issue) !== undefined && isInVersion;
+  const simulated = issuesOf(existingRelease(withSetting ? `${name},${issue}` : name));
+  return ISSUES.includes(issue) ? simulated.includes(issue) : isInVersion;
 }
 
 export function defectsOfRelease(defects: readonly KnownDefect[], name: string): ReleaseDefects {
