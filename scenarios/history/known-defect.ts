@@ -3,48 +3,31 @@ import type { HistoryPlan, RunPlan } from '../../sim/plan/plan.ts';
 import { isBroken, type RunResult } from '../../sim/trace/result.ts';
 
 /** A defect of older ZooKeeper releases that a scenario of the library shows. */
-export interface KnownDefect {
+export interface KnownDefect extends Omit<HistoryPlan, 'issue' | 'breaks'> {
   /** The issue, which is also the name of the scenario: `ZOOKEEPER-1419`. */
   readonly id: string;
-  readonly title: string;
   /** The promise that is broken by the defect. */
   readonly promise: string;
-  /** What the broken promise means for users in the scenario. */
-  readonly harm?: HistoryPlan['harm'];
   /** Every version that has the defect, oldest first. */
   readonly versions: readonly string[];
   /** What servers or clients do wrong, one sentence per behaviour. */
   readonly does: readonly string[];
   /** Set if these versions have the defect only with this setting. */
   readonly onlyWith?: string | undefined;
-  /** The issue of ZooKeeper, if `id` is a name that Zabsim gave. */
-  readonly publishedAs?: string | undefined;
-  /** The releases of real servers that have shown the defect. */
-  readonly reproduced?: HistoryPlan['reproduced'];
-  /** Why real servers have not shown it. */
-  readonly notShown?: string | undefined;
-  /** The file that describes the defect for ZooKeeper's developers. */
-  readonly report?: string | undefined;
   readonly plan: RunPlan;
 }
 
 /** Undefined if the scenario shows no known defect. */
 export function knownDefectOf(plan: RunPlan): KnownDefect | undefined {
   if (plan.history === undefined) return undefined;
-  const { issue, title, breaks, harm, publishedAs, reproduced, notShown, report } = plan.history;
-  const does = behavioursWith(issue).map((behaviour) => behaviour.does);
+  const { issue, breaks, ...stated } = plan.history;
   return {
+    ...stated,
     id: issue,
-    title,
     promise: breaks,
-    harm,
     versions: versionsWith(issue),
-    does,
+    does: behavioursWith(issue).map(({ does }) => does),
     onlyWith: settingFor(issue),
-    publishedAs,
-    reproduced,
-    notShown,
-    report,
     plan,
   };
 }

@@ -1,9 +1,8 @@
 /** Sums up what the data folders show. `--json` prints the report, so fields may be added but not renamed. */
-import type { Sid } from '../../../../protocol/ids.ts';
 import { epochOf, formatZxid, type Zxid } from '../../../../protocol/zxid.ts';
 import { counted, sum } from '../../../../sim/kernel/numbers.ts';
 import type { Examined } from './examine.ts';
-import type { ServerData } from './folders.ts';
+import type { Folder, ServerData } from './folders.ts';
 import { type HistoryDifference, txnCountOf, type Stretch } from './histories.ts';
 import type { Workload } from './workload.ts';
 import type { Write } from './write-gaps.ts';
@@ -31,12 +30,9 @@ export interface DataReport extends Workload {
   readonly measuredAt: string | undefined;
 }
 
-interface ServerReport {
+interface ServerReport extends Pick<Folder, 'sid' | 'currentEpoch' | 'acceptedEpoch'> {
   readonly name: string;
-  readonly sid: Sid | undefined;
   readonly folders: readonly string[];
-  readonly currentEpoch: number | undefined;
-  readonly acceptedEpoch: number | undefined;
   readonly snapshot: string | undefined;
   readonly txns: number;
   readonly lastZxid: string;

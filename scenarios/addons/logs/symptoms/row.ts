@@ -33,10 +33,7 @@ export interface Row {
   readonly betweenServers?: string;
 }
 
-type Options = Pick<
-  Row,
-  'value' | 'isGeneric' | 'only' | 'overrules' | 'isUsualIfBrief' | 'warning' | 'reason' | 'betweenServers'
->;
+type Options = Omit<Row, 'severity' | 'cause' | 'signs' | 'predicate' | 'advice'>;
 
 const row =
   (severity: Severity) =>
