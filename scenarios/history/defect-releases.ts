@@ -11,7 +11,8 @@ import {
   versionIn,
   versionsWith,
 } from '../../protocol/release/release.ts';
-import { NEWEST, VERSIONS } from '../../protocol/release/versions.ts';
+import { NEWEST, type VersionRange, VERSIONS } from '../../protocol/release/versions.ts';
+import { joinNeighbours } from '../../sim/kernel/join-neighbours.ts';
 import { listed } from '../../sim/kernel/numbers.ts';
 
 /** Which releases have the defect, and whether an upgrade from `release` helps, in whole sentences. */
@@ -70,18 +71,14 @@ export const successorsIn = (version: string, issue: string): readonly string[] 
 
 /** Versions as people say them: `up to 3.3.4, 3.4.0–3.4.3`, `3.4.0 and newer`, `all`. */
 export function versionsText(versions: readonly string[]): string {
-  const ranges = VERSIONS.reduce<string[][]>((open, version) => {
-    if (!versions.includes(version)) return [...open, []];
-    const last = open.at(-1) ?? [];
-    return [...open.slice(0, -1), [...last, version]];
-  }, []);
-  const texts = ranges.filter((range) => range.length > 0).map(rangeText);
-  return texts.length === 0 ? 'none' : texts.join(', ');
+  const singles = VERSIONS.filter((one) => versions.includes(one)).map((one) => ({ first: one, last: one }));
+  const ranges = joinNeighbours(singles, ({ first, last }, next) =>
+    VERSIONS[VERSIONS.indexOf(last) + 1] === next.first ? { first, last: next.last } : undefined,
+  );
+  return ranges.length === 0 ? 'none' : ranges.map(rangeText).join(', ');
 }
 
-function rangeText(range: readonly string[]): string {
-  const first = range[0] ?? '';
-  const last = range.at(-1) ?? '';
+function rangeText({ first, last }: VersionRange): string {
   const isOldest = first === VERSIONS[0];
   const isNewest = last === VERSIONS.at(-1);
   if (isOldest && isNewest) return 'all';
