@@ -39,12 +39,10 @@ const USUAL_TIMEOUT_MS = { least: 4000, most: 180_000 };
 /** `expired` has only the expiries that took effect: a leader logs some after it has lost its quorum. */
 export function sessionsOf(
   { clients, zoneMs }: Logs,
-  expired: readonly Fact[],
+  expired: readonly (Fact & { readonly type: 'expired' })[],
   outages: readonly Span[],
 ): ExplainedSession[] {
-  const expiries = new Map(
-    expired.flatMap((fact) => (fact.type === 'expired' ? [[fact.session, fact] as const] : [])),
-  );
+  const expiries = new Map(expired.map((fact) => [fact.session, fact]));
   return clients.sessions
     .map((logged) => {
       const shiftMs = logged.zoneMs ?? zoneMs ?? 0;

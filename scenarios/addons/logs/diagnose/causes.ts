@@ -7,7 +7,7 @@ import type { Sid } from '../../../../protocol/ids.ts';
 import { countOf, type Span } from '../facts.ts';
 import type { LoggedFault, LoggedOutage } from '../incident.ts';
 import { isQuorum } from './ensemble.ts';
-import { distinct, type FactIndex, type FactOf } from './fact-index.ts';
+import { distinct, type FactIndex, type FactOf, peersIn, sidsOf } from './fact-index.ts';
 import { type Diagnosis, followersThatLeft } from './faults.ts';
 import { handshakesOfOutage } from './handshakes.ts';
 import { lateRestartsOf } from './late-restarts.ts';
@@ -28,7 +28,6 @@ const CLOSED_LEADER_PORT = { attempts: 3, withinMs: 5000 };
 /** A server's line about its exit and the closing of its connections may be this far apart, while the JVM ends. */
 const EXIT_MS = 2000;
 
-const sidsOf = (items: readonly { readonly sid: Sid }[]): Sid[] => distinct(items.map(({ sid }) => sid));
 const aboutLeader = ({ leader }: Term): Pick<Reason, 'who' | 'isLeader'> => ({
   who: [leader],
   isLeader: true,
@@ -244,7 +243,6 @@ function failedElection(
     .of('noChannel')
     .between(from, to)
     .filter(({ peer, at }) => !blamed.includes(peer) && at > (heardAt.get(peer) ?? -Infinity));
-  const peers = distinct(failures.map(({ peer }) => peer));
   const [first] = failures;
   const [obstacle] = obstaclesIn(facts.logs, { from, to });
   if (obstacle !== undefined) {
@@ -252,7 +250,8 @@ function failedElection(
     const id = cause === 'membersDiffer' ? cause : severity === 'fatal' ? 'cannotFollow' : 'noConnection';
     return { id, sign: 'symptom', who: [sid], detail: predicate };
   }
-  if (first !== undefined) return { id: 'noConnection', sign: 'noChannel', who: peers, error: first.error };
+  if (first !== undefined)
+    return { id: 'noConnection', sign: 'noChannel', who: peersIn(failures), error: first.error };
   const waiting = sidsOf(
     facts
       .of('noVotes')

@@ -5,7 +5,7 @@ import { createVerifier } from '../../../../protocol/quorum.ts';
 import { getOrAdd } from '../../../../sim/kernel/get-or-add.ts';
 import { USUAL_SIZE } from '../facts.ts';
 import type { Incident } from '../incident.ts';
-import { distinct, type FactIndex, UNNAMED } from './fact-index.ts';
+import { distinct, type FactIndex, peersIn, UNNAMED } from './fact-index.ts';
 
 /** Missing settings are assumed to be those of ZooKeeper's conf/zoo_sample.cfg, which most ensembles keep. */
 export const USUAL_SETTINGS = { tickTime: 2000, initLimit: 10, syncLimit: 5 };
@@ -52,15 +52,9 @@ function membersIn(facts: FactIndex): Sid[] {
   const peers = [
     ...facts.of('vote').all.flatMap(({ from, leader }) => [from, leader]),
     ...facts.of('established').all.flatMap(({ supporters }) => supporters),
-    ...facts
-      .of(['noChannel', 'learner', 'learnerClosed'])
-      .all.map(({ peer }) => peer)
-      .filter((peer) => peer > 0),
+    ...peersIn(facts.of(['noChannel', 'learner', 'learnerClosed']).all).filter((peer) => peer > 0),
     // A broken connection names a member only if the id is plausible, because anything can connect to an election port.
-    ...facts
-      .of('peerLost')
-      .all.map(({ peer }) => peer)
-      .filter((peer) => peer <= HIGHEST_USUAL_SID),
+    ...peersIn(facts.of('peerLost').all).filter((peer) => peer <= HIGHEST_USUAL_SID),
   ];
   return distinct([...facts.sids, ...peers]);
 }

@@ -14,6 +14,10 @@ export type FactType = Fact['type'];
 export type FactOf<T extends FactType = FactType> = Fact & { readonly type: T; readonly sid: Sid };
 
 export const distinct = <T>(values: readonly T[]): T[] => [...new Set(values)];
+export const sidsOf = (items: readonly { readonly sid: Sid }[]): Sid[] =>
+  distinct(items.map((one) => one.sid));
+export const peersIn = (items: readonly { readonly peer: Sid }[]): Sid[] =>
+  distinct(items.map(({ peer }) => peer));
 
 /** Items in the order of their times. Every range includes both of its bounds. */
 export class TimeSeries<T extends { readonly at: number }> {

@@ -11,7 +11,7 @@ import { joinNeighbours } from '../../../../sim/kernel/join-neighbours.ts';
 import type { LoggedFault } from '../incident.ts';
 import type { Crash, Drop } from './crashes.ts';
 import type { Observed } from './ensemble.ts';
-import { distinct, type FactOf, TimeSeries } from './fact-index.ts';
+import { type FactOf, sidsOf, TimeSeries } from './fact-index.ts';
 import type { LoggedStandstill } from './standstills.ts';
 import type { Term, Terms } from './term-index.ts';
 import {
@@ -174,7 +174,7 @@ function reportedFaults(history: TermHistory): LoggedFault[] {
 export function followersThatLeft({ facts, ensemble }: Observed, { to }: Term): Sid[] {
   const losses = facts.of('leaderLost').around(to + ensemble.syncMs, ensemble.tickMs);
   const timeouts = losses.filter(({ how, stage = 'broadcast' }) => how === 'silent' && stage === 'broadcast');
-  return distinct(timeouts.map(({ sid }) => sid));
+  return sidsOf(timeouts);
 }
 
 /** The faults that can explain a silence of syncLimit ticks are those that are present in the middle of it. */

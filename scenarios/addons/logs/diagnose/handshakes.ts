@@ -7,7 +7,7 @@ import type { Sid } from '../../../../protocol/ids.ts';
 import { countOf, lastTimeOf, type Span } from '../facts.ts';
 import { fitted } from '../symptoms/advice.ts';
 import { type NamedRow, ROWS } from '../symptoms/table.ts';
-import { distinct, type FactOf } from './fact-index.ts';
+import { distinct, type FactOf, peersIn, sidsOf } from './fact-index.ts';
 import type { Diagnosis } from './faults.ts';
 import { IMMEDIATE_MS } from './thresholds.ts';
 import type { Reason } from './words.ts';
@@ -42,14 +42,9 @@ function refusalsOf(diagnosis: Diagnosis, sid: Sid, { from, to }: Span): Failure
     .slice(0, 2 * IN_STEP.waits)
     .slice(-IN_STEP.waits);
   if (waits.length < IN_STEP.waits) return [];
-  const unreached = new Set(
-    facts
-      .of('noChannel', sid)
-      .between(from, to)
-      .map(({ peer }) => peer),
-  );
+  const unreached = peersIn(facts.of('noChannel', sid).between(from, to));
   return facts.sids
-    .filter((other) => other !== sid && !unreached.has(other))
+    .filter((other) => other !== sid && !unreached.includes(other))
     .flatMap((other) => {
       const logged = facts.of('handshakeFailed', other);
       const refusals = waits.flatMap(
@@ -115,7 +110,7 @@ function reasonOf(diagnosis: Diagnosis, failures: readonly Failure[]): Reason | 
   if (best === undefined) return undefined;
   const { reason, advice, betweenServers = advice } = rowOf(best);
   const alike = failures.filter(({ cause }) => cause === best.cause);
-  const who = distinct(alike.map(({ sid }) => sid));
+  const who = sidsOf(alike);
   const others = distinct(alike.flatMap(({ other }) => other ?? []));
   return {
     id: best.cause,

@@ -7,7 +7,7 @@ import { lastTimeOf, type Span } from '../facts.ts';
 import type { LoggedOutage } from '../incident.ts';
 import { explain, failedToSynchronize } from './causes.ts';
 import { isFinalStop } from './crashes.ts';
-import { distinct, type FactOf } from './fact-index.ts';
+import { distinct, type FactOf, sidsOf } from './fact-index.ts';
 import type { Diagnosis } from './faults.ts';
 import { lateRestartsOf } from './late-restarts.ts';
 import { isLeaderless, LEADERLESS } from './service.ts';
@@ -175,12 +175,7 @@ function certainPart(diagnosis: Diagnosis, piece: Interruption): Interruption[] 
   // A start to which nobody reacts is no outage: lines are missing, or that server no longer led.
   const hasReaction = facts.of(['role', 'exited', 'noData']).first(from, to) !== undefined;
   if (beganWithStart && after === undefined && !hasReaction) return [];
-  const looking = new Set(
-    facts
-      .of('role')
-      .between(from, to)
-      .map(({ sid }) => sid),
-  );
+  const looking = new Set(sidsOf(facts.of('role').between(from, to)));
   // A leader that only finds its connections closed may have been paused, and replaced long ago.
   const isOwnWord =
     before?.how === 'earlier' &&
@@ -246,8 +241,7 @@ function underLeader({ faults, terms }: Diagnosis): Interruption[] {
       .filter(({ isGuess, isUnseen }) => isGuess !== true && isUnseen !== true);
     const delays = present.filter(({ kind }) => definitionOf(kind).effect === 'suspends');
     const isLeaderPaused = delays.some(({ kind, sid }) => kind === 'pause' && sid === term.leader);
-    const isQuorumDelayed =
-      delays.length > 0 && !term.members.hasQuorumWithout(new Set(present.map(({ sid }) => sid)));
+    const isQuorumDelayed = delays.length > 0 && !term.members.hasQuorumWithout(new Set(sidsOf(present)));
     return isLeaderPaused || isQuorumDelayed
       ? [{ from, to: Math.min(to, term.to), before: term, after: term }]
       : [];

@@ -2,7 +2,7 @@
 import type { Sid } from '../../../../protocol/ids.ts';
 import { lastTimeOf } from '../facts.ts';
 import type { Observed } from './ensemble.ts';
-import { type FactOf, type FactType, named } from './fact-index.ts';
+import { type FactOf, type FactType, named, peersIn } from './fact-index.ts';
 import {
   CLIENTS_RETURN_MS,
   ELECTION_MS,
@@ -308,9 +308,7 @@ class ServiceTracker {
   #awaitedStart(before: number): number | undefined {
     const { facts, ensemble } = this.#observed;
     const attempts = facts.of('noChannel', this.#sid);
-    const absent = attempts
-      .around(attempts.last(this.#since, before)?.at ?? -Infinity)
-      .map(({ peer }) => peer);
+    const absent = peersIn(attempts.around(attempts.last(this.#since, before)?.at ?? -Infinity));
     return ensemble.hasQuorumWithout(new Set(absent))
       ? undefined
       : facts.of('started').first(this.#leaderlessAt, before)?.at;
