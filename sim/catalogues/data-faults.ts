@@ -11,6 +11,17 @@ function drawLoss(choose: FaultChoices) {
   return target && { target, restartAfterMs: drawRestart(choose) };
 }
 
+/** The traits of a fault that stops a server and takes data from it. */
+const DATA_LOSS = {
+  real: ON_FILES,
+  targetKind: 'servers',
+  actsOn: 'data',
+  effect: 'alters',
+  lasts: 'never',
+  harm: 'damagesData',
+  stopsServers: true,
+} as const;
+
 export const DATA_FAULTS = {
   flipBit: defineFault({
     description: 'Flips a bit in a durable log record or in the newest snapshot.',
@@ -31,31 +42,19 @@ export const DATA_FAULTS = {
     example: { fault: 'zk1', with: ['at: 3020ms, restart: zk1'], parameters: { in: 'snapshot' } },
   }),
   loseSnapshot: defineFault({
+    ...DATA_LOSS,
     description: 'Stops the server and deletes its newest snapshot.',
-    real: ON_FILES,
     cause: 'damagedData',
-    targetKind: 'servers',
-    actsOn: 'data',
-    effect: 'alters',
-    lasts: 'never',
-    harm: 'damagesData',
-    stopsServers: true,
     parameters: { restartAfterMs },
     weight: 1,
     draw: drawLoss,
     example: { fault: 'zk1', parameters: { restartAfterMs: '500ms' } },
   }),
   loseLog: defineFault({
+    ...DATA_LOSS,
     description:
       'Stops the server and deletes its newest log file. Its newest snapshot may be newer than what is left.',
-    real: ON_FILES,
     cause: 'damagedData',
-    targetKind: 'servers',
-    actsOn: 'data',
-    effect: 'alters',
-    lasts: 'never',
-    harm: 'damagesData',
-    stopsServers: true,
     parameters: { restartAfterMs },
     weight: {
       never:
@@ -65,31 +64,19 @@ export const DATA_FAULTS = {
     example: { fault: 'zk1', parameters: { restartAfterMs: '500ms' } },
   }),
   wipe: defineFault({
+    ...DATA_LOSS,
     description: 'Stops the server and empties its data directory.',
-    real: ON_FILES,
     cause: 'wipe',
-    targetKind: 'servers',
-    actsOn: 'data',
-    effect: 'alters',
-    lasts: 'never',
-    harm: 'damagesData',
-    stopsServers: true,
     parameters: { restartAfterMs },
     weight: 1,
     draw: drawLoss,
     example: { fault: 'zk1', parameters: { restartAfterMs: '500ms' } },
   }),
   copyData: defineFault({
+    ...DATA_LOSS,
     description:
       'Stops the server and replaces its data directory by a copy of another server’s, except for `myid`.',
-    real: ON_FILES,
     cause: 'damagedData',
-    targetKind: 'servers',
-    actsOn: 'data',
-    effect: 'alters',
-    lasts: 'never',
-    harm: 'damagesData',
-    stopsServers: true,
     parameters: { source: required('server'), restartAfterMs },
     weight: 1,
     draw: (choose) => {
@@ -121,15 +108,9 @@ export const DATA_FAULTS = {
     example: { fault: 'zk1', with: ['at: 1s, backup: zk1', 'at: 4s, restore: zk1'] },
   }),
   restore: defineFault({
+    ...DATA_LOSS,
     description: 'Stops the server and puts back the last backup of its data directory.',
-    real: ON_FILES,
     cause: 'damagedData',
-    targetKind: 'servers',
-    actsOn: 'data',
-    effect: 'alters',
-    lasts: 'never',
-    harm: 'damagesData',
-    stopsServers: true,
     needsEarlier: 'backup',
     parameters: { restartAfterMs },
     weight: 1,
