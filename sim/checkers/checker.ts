@@ -76,10 +76,19 @@ export type Expect = (isKept: boolean, contradiction: () => readonly [Scope, Vio
 /** A checker keeps only this many contradictions, because later ones are mostly consequences of the first ones. */
 const MAX_CONTRADICTIONS = 3;
 
-/** The base class of all checkers: counts comparisons and keeps the first contradictions. */
-export abstract class PromiseChecker extends TraceReader implements Checker {
-  abstract readonly name: string;
+/** A reader that also needs what the context knows about the run. */
+export abstract class ContextReader extends TraceReader {
   protected readonly context: CheckerContext;
+
+  constructor(context: CheckerContext) {
+    super();
+    this.context = context;
+  }
+}
+
+/** The base class of all checkers: counts comparisons and keeps the first contradictions. */
+export abstract class PromiseChecker extends ContextReader implements Checker {
+  abstract readonly name: string;
   readonly contradictions: Contradiction[] = [];
   readonly violations = new Map<string, Micros[]>();
   checked = 0;
@@ -87,11 +96,6 @@ export abstract class PromiseChecker extends TraceReader implements Checker {
   undecided: string | undefined;
   knownGap: Contradiction | undefined;
   libraryDefect: LibraryDefect | undefined;
-
-  constructor(context: CheckerContext) {
-    super();
-    this.context = context;
-  }
 
   /** Called once, after the last event. Most promises are checked completely during the run and do not need it. */
   finish?(final: FinalState): void;
@@ -150,13 +154,11 @@ export abstract class PromiseChecker extends TraceReader implements Checker {
 }
 
 /** A part of a promise that has state of its own. Its checker passes the events on, and counts its comparisons. */
-export abstract class CheckerPart extends TraceReader {
-  protected readonly context: CheckerContext;
+export abstract class CheckerPart extends ContextReader {
   protected readonly expect: Expect;
 
   constructor(context: CheckerContext, expect: Expect) {
-    super();
-    this.context = context;
+    super(context);
     this.expect = expect;
   }
 }

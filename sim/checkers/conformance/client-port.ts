@@ -93,7 +93,7 @@ export class ClientPort {
   onCreated(session: SessionId, isLocal: boolean): void {
     if (isLocal) this.localSessions.add(session);
     this.readOnly?.add(session);
-    this.newest?.setSession(session);
+    if (this.newest !== undefined) this.newest.session = session;
   }
 
   /** The session has ended or moved, or a client resumes it. The server may now close the session's old connections. */
@@ -172,10 +172,6 @@ class ClientConnection implements End {
     this.client = client;
   }
 
-  setSession(session: SessionId): void {
-    this.session = session;
-  }
-
   onRead(packet: Packet): void {
     this.life.onRead(packet, packet.type === 'request' && (this.#isThrottled || !this.#isAccepted));
     this.#port.unanswered++;
@@ -186,7 +182,7 @@ class ClientConnection implements End {
   #onConnectRequest(session: SessionId): void {
     this.#isResumed = session !== NO_SESSION;
     if (this.#isResumed) this.#port.onSessionLeft(session);
-    this.setSession(session);
+    this.session = session;
     this.#port.connections.add(this);
     this.#port.newest = this;
   }

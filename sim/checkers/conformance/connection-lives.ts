@@ -4,6 +4,7 @@ import { frameLength } from '../../../protocol/wire/frame-length.ts';
 import { fromMs, type Micros } from '../../kernel/time.ts';
 import type { Party } from '../../trace/party.ts';
 import { TOLERANCE } from '../limits/process-clocks.ts';
+import { grantedTimeout } from '../promises/sessions/handshakes.ts';
 import type { CheckedProcess } from './process.ts';
 import * as rules from './sessions-and-ephemerals.rules.ts';
 
@@ -61,13 +62,13 @@ export class ConnectionLife {
   /** `waits`: the server leaves the request in the socket for now, so it does not reset the connection's timeout. */
   onRead(packet: Packet, waits: boolean): void {
     const { server } = this.#all;
-    const { maxClientCnxns: limit, minSessionTimeout, maxSessionTimeout, juteMaxBuffer } = server.config;
+    const { maxClientCnxns: limit, juteMaxBuffer } = server.config;
     const client = this.#client;
     if (this.#isOneTooMany)
       server.fail(PROMISE, rules.tooManyConnections.with({ server: server.party, client, limit }), client);
     if (!waits) this.#used = server.now;
     if (packet.type === 'connectRequest')
-      this.timeout = fromMs(Math.min(Math.max(packet.timeOut, minSessionTimeout), maxSessionTimeout));
+      this.timeout = fromMs(grantedTimeout(packet.timeOut, server.config));
     else
       this.#mayBeClosed ||=
         packet.type !== 'request' || packet.body.op === 'closeSession' || frameLength(packet) > juteMaxBuffer;

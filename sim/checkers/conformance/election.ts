@@ -3,13 +3,12 @@ import { LOST_DATA } from '../../../protocol/zxid.ts';
 import { fromMs, type Micros } from '../../kernel/time.ts';
 import { type Party, partySid } from '../../trace/party.ts';
 import type { EventOf } from '../../trace/trace-events.ts';
+import { FINALIZE_WAIT } from '../recovery/deadline.ts';
 import * as rules from './one-leader-per-epoch.rules.ts';
 import type { Members } from './members.ts';
 import type { CheckedServer } from './roles.ts';
 
 const PROMISE = 'one-leader-per-epoch';
-/** FastLeaderElection.finalizeWait. */
-const FINALIZE_WAIT = fromMs(200);
 
 /** A notification that has reached the server. The server's notifications to itself are included. */
 interface Heard extends rules.SentVote {

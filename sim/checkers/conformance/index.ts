@@ -3,10 +3,11 @@ import { getOrAdd } from '../../kernel/get-or-add.ts';
 import type { Micros } from '../../kernel/time.ts';
 import type { DetailEvent, DetailOf, DetailSink } from '../../trace/detail-events.ts';
 import { clientIndex, isClient, isServer, type Party, serverParty } from '../../trace/party.ts';
+import { ContextReader } from '../checker.ts';
 import type { CheckerContext } from '../state/context.ts';
 import { membersChanged } from './one-leader-per-epoch.rules.ts';
 import type { ProcessClocks } from '../limits/process-clocks.ts';
-import { allOf, type EventHandlers, TraceReader } from '../trace-reader.ts';
+import { allOf, type EventHandlers } from '../trace-reader.ts';
 import { ClientProcess, isJavaClient } from './client.ts';
 import type { LeaderRole } from './leader-role.ts';
 import { KnownMembers } from './members.ts';
@@ -19,9 +20,8 @@ import { checkSynchronization } from './synchronization.ts';
  * own clock. This class passes each event to the process, role or connection that it concerns. The README of this
  * folder lists the rules.
  */
-export class Steps extends TraceReader implements DetailSink {
+export class Steps extends ContextReader implements DetailSink {
   readonly handlers: EventHandlers;
-  readonly #context: CheckerContext;
   readonly #judges: Judges;
   readonly #clocks: ProcessClocks;
   readonly #members: KnownMembers;
@@ -29,8 +29,7 @@ export class Steps extends TraceReader implements DetailSink {
   readonly #clients = new Map<Party, ClientProcess>();
 
   constructor(context: CheckerContext, judges: Judges, clocks: ProcessClocks) {
-    super();
-    this.#context = context;
+    super(context);
     this.#judges = judges;
     this.#clocks = clocks;
     this.#members = new KnownMembers(context);
@@ -48,7 +47,7 @@ export class Steps extends TraceReader implements DetailSink {
   }
 
   onDetail(at: Micros, party: Party, detail: DetailEvent): void {
-    this.#context.now = at;
+    this.context.now = at;
     switch (detail.type) {
       case 'sent':
         return this.#endOf(party, detail.connection)?.onSent(detail.packet);
@@ -90,7 +89,7 @@ export class Steps extends TraceReader implements DetailSink {
       clockChanged: (party) => this.#servers.get(party)?.learning?.onClockChanged(),
       keeperState: (party, event) => this.#clients.get(party)?.onState(event),
       answered: (party) => {
-        const body = this.#context.clients.answered?.body;
+        const body = this.context.clients.answered?.body;
         if (body !== undefined) this.#clients.get(party)?.watches.onAnswered(body);
       },
       watchEvent: (party, event) => this.#clients.get(party)?.watches.onEvent(event),
@@ -111,13 +110,13 @@ export class Steps extends TraceReader implements DetailSink {
 
   /** The checker of a Java client's steps, which is created at the client's first attempt to connect. */
   #clientOf(party: Party): ClientProcess | undefined {
-    const plan = isClient(party) ? this.#context.plan.clients[clientIndex(party)] : undefined;
+    const plan = isClient(party) ? this.context.plan.clients[clientIndex(party)] : undefined;
     if (plan === undefined || !isJavaClient(plan)) return undefined;
     return getOrAdd(this.#clients, party, () => new ClientProcess(this.#init(party), plan));
   }
 
   #init(party: Party): ProcessInit {
-    return { party, context: this.#context, judges: this.#judges, clock: this.#clocks.of(party) };
+    return { party, context: this.context, judges: this.#judges, clock: this.#clocks.of(party) };
   }
 
   #processOf(party: Party): ServerProcess | ClientProcess | undefined {
@@ -148,7 +147,7 @@ export class Steps extends TraceReader implements DetailSink {
         const server = this.#servers.get(party);
         server?.election.onReconfigured();
         server?.learning?.onReconfigured();
-        if (version > 0 && !this.#context.zooCfgs.of(party).reconfigEnabled)
+        if (version > 0 && !this.context.zooCfgs.of(party).reconfigEnabled)
           server?.fail('one-leader-per-epoch', membersChanged.with({ server: party, version }));
       },
     };

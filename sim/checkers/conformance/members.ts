@@ -3,9 +3,10 @@ import type { Sid } from '../../../protocol/ids.ts';
 import { type ConfigurationFiles, initialConfiguration } from '../../../protocol/membership.ts';
 import type { Zxid } from '../../../protocol/zxid.ts';
 import { type Party, partySid } from '../../trace/party.ts';
+import { ContextReader } from '../checker.ts';
 import type { CheckerContext } from '../state/context.ts';
 import { type Electorate, electorateOf, type Quorums } from '../state/quorums.ts';
-import { type EventHandlers, TraceReader } from '../trace-reader.ts';
+import type { EventHandlers } from '../trace-reader.ts';
 
 /** The committed and the proposed members that a server knows. A change makes a new object. */
 export class Members {
@@ -50,10 +51,10 @@ export class Members {
 }
 
 /** The members that each server knows, from the configurations that it has written. */
-export class KnownMembers extends TraceReader {
+export class KnownMembers extends ContextReader {
   readonly handlers: EventHandlers = {
     configurationWritten: (party, files) => {
-      if (this.#isDynamic) this.#members.set(party, new Members(files, this.#context.quorums));
+      if (this.#isDynamic) this.#members.set(party, new Members(files, this.context.quorums));
     },
     // Only a server that starts with another zoo.cfg has new members without a version.
     reconfigured: (_party, { version }) => {
@@ -67,7 +68,6 @@ export class KnownMembers extends TraceReader {
     },
     dataDamaged: (party) => this.#doubt(party),
   };
-  readonly #context: CheckerContext;
   readonly #isDynamic: boolean;
   readonly #members = new Map<Party, Members>();
   readonly #doubted = new Set<Party>();
@@ -75,9 +75,8 @@ export class KnownMembers extends TraceReader {
   #static: Members | undefined;
 
   constructor(context: CheckerContext) {
-    super();
+    super(context);
     const { reconfigEnabled, servers } = context.plan.ensemble;
-    this.#context = context;
     this.#isDynamic = reconfigEnabled;
     this.#hasOtherFiles = !reconfigEnabled && servers.some(({ joins }) => joins === true);
   }
@@ -91,7 +90,7 @@ export class KnownMembers extends TraceReader {
   }
 
   #initial(server: Party): Members {
-    const { plan, quorums } = this.#context;
+    const { plan, quorums } = this.context;
     return new Members({ current: initialConfiguration(plan.ensemble, partySid(server)) }, quorums);
   }
 

@@ -3,15 +3,11 @@ import type { Notification, ServerState } from '../../../protocol/packets.ts';
 import { formatZxid, type Zxid } from '../../../protocol/zxid.ts';
 import { voteValues } from '../../trace/packet-kinds.ts';
 import type { Party } from '../../trace/party.ts';
+import type { EventOf } from '../../trace/trace-events.ts';
 import { rule } from '../rule.ts';
 import { votersText, type Words } from '../words.ts';
 
-export interface SentVote {
-  readonly leader: Sid;
-  readonly zxid: Zxid;
-  readonly peerEpoch: number;
-  readonly round: number;
-}
+export type SentVote = Omit<EventOf<'voteChanged'>, 'type'>;
 
 interface OfVote {
   readonly server: Party;

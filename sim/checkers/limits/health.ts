@@ -6,6 +6,7 @@ import { allFaults, type HealthyPlan, type RunPlan } from '../../plan/plan.ts';
 import { changesZooCfg } from '../../catalogues/zoo-cfg-change.ts';
 import { serverParty, type Party } from '../../trace/party.ts';
 import type { EventOf } from '../../trace/trace-events.ts';
+import { grantedTimeout } from '../promises/sessions/handshakes.ts';
 import type { CheckerContext } from '../state/context.ts';
 import { Rests } from './rests.ts';
 
@@ -17,9 +18,9 @@ export function toleratedDelayMs(
   { ensemble, clients }: Pick<RunPlan, 'ensemble' | 'clients'>,
   answerMs: number,
 ): number {
-  const { syncLimit, tickTime, minSessionTimeout, maxSessionTimeout } = ensemble;
+  const { syncLimit, tickTime } = ensemble;
   const asked = Math.min(...clients.map(({ sessionTimeoutMs }) => sessionTimeoutMs));
-  const granted = Math.min(Math.max(asked, minSessionTimeout), maxSessionTimeout);
+  const granted = grantedTimeout(asked, ensemble);
   return Math.min((syncLimit - 1) * tickTime, granted / 3) - answerMs;
 }
 

@@ -1,6 +1,7 @@
 import { fromMs, type Micros } from '../../kernel/time.ts';
 import { libraryOf } from '../../plan/client-plan.ts';
 import type { RunPlan } from '../../plan/plan.ts';
+import { bySlowestClock } from '../recovery/deadline.ts';
 
 /**
  * Finds the rests of a run: the idle periods in which network, disks and threads have no work pending for any server or
@@ -20,10 +21,10 @@ export class Rests {
   #workedUntil: Micros = 0;
   #overloadedUntil: Micros = -Infinity;
 
-  constructor({ ensemble, clients, clocks }: RunPlan, shortestTimeout: Micros) {
-    const slowestClock = Math.min(1, ...clocks.map(({ driftPpm }) => 1 + driftPpm / 1e6));
+  constructor(plan: RunPlan, shortestTimeout: Micros) {
+    const { ensemble, clients } = plan;
     const pollMs = Math.min(ensemble.flushDelay, ensemble.maxWriteQueuePollTime);
-    this.#flushDelay = Math.ceil(fromMs(pollMs) / slowestClock);
+    this.#flushDelay = Math.ceil(bySlowestClock(plan, pollMs));
     this.#cleanup = fromMs(Math.max(0, ...clients.map((client) => libraryOf(client).cleanupDelayMs)));
     this.#tick = fromMs(ensemble.tickTime);
     this.#shortestTimeout = shortestTimeout;

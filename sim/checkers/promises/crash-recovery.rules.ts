@@ -3,7 +3,7 @@ import { formatZxid, type Zxid } from '../../../protocol/zxid.ts';
 import type { Micros } from '../../kernel/time.ts';
 import type { Party } from '../../trace/party.ts';
 import { rule, withoutValues } from '../rule.ts';
-import type { TestSnapshot, TriedCrash } from '../state/inspection.ts';
+import type { DiskInspection, TestSnapshot, TriedCrash } from '../state/inspection.ts';
 import { type Difference, differenceText } from '../state/model/differences.ts';
 import { type Words, zxidAndText } from '../words.ts';
 
@@ -30,10 +30,7 @@ export const refusedToStart = rule<{ server: Party; reason: string; end: Process
 
 // ------------------------------------------------------------------------------------------ recoveries that were tried
 
-interface OfCrash {
-  readonly server: Party;
-  readonly crash: TriedCrash;
-}
+type OfCrash = Pick<DiskInspection, 'server' | 'crash'>;
 
 const CRASHES: Readonly<Record<TriedCrash, string>> = {
   none: 'been killed',

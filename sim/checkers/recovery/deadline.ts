@@ -7,7 +7,7 @@ import type { WaitedFor } from '../../trace/liveness.ts';
 import type { Party } from '../../trace/party.ts';
 
 /** FastLeaderElection.finalizeWait. */
-const FINALIZE_WAIT = fromMs(200);
+export const FINALIZE_WAIT = fromMs(200);
 
 /**
  * The shortest time for which a server waits for others: from one heartbeat to the next (Leader.lead), or for a better

@@ -3,18 +3,19 @@ import { epochOf, type Zxid } from '../../../protocol/zxid.ts';
 import { getOrAdd } from '../../kernel/get-or-add.ts';
 import type { Micros } from '../../kernel/time.ts';
 import { type Party, partySid } from '../../trace/party.ts';
+import { ContextReader } from '../checker.ts';
 import type { CheckerContext } from '../state/context.ts';
-import { type EventHandlers, TraceReader } from '../trace-reader.ts';
+import type { EventHandlers } from '../trace-reader.ts';
 
 /** Knows how well servers serve: since when, under which leader, and whether they apply what is proposed. */
-export class HealthyService extends TraceReader {
+export class HealthyService extends ContextReader {
   readonly handlers: EventHandlers = {
     started: (party) => void this.#states.set(party, 'LOOKING'),
     state: (party, { to }) => void this.#states.set(party, to),
     established: (party, { epoch }) => void this.#leaders.set(party, epoch),
     serving: (party) => void this.#owed.delete(party),
     proposed: (_party, { txn: { zxid } }, since) => {
-      for (const [server, { epoch }] of this.#context.servers.serving)
+      for (const [server, { epoch }] of this.context.servers.serving)
         if (epoch === epochOf(zxid)) getOrAdd(this.#owed, server, () => ({ zxid, since })).zxid = zxid;
     },
     applied: (party, { txn }, at) => {
@@ -27,7 +28,6 @@ export class HealthyService extends TraceReader {
     packets: ['PING', 'PROPOSAL', 'ACK'],
     delivered: (party, { from }, at) => void getOrAdd(this.#heardAt, party, () => new Map()).set(from, at),
   };
-  readonly #context: CheckerContext;
   /** syncLimit ticks. */
   readonly #patience: Micros;
   readonly #states = new Map<Party, ServerState>();
@@ -41,21 +41,20 @@ export class HealthyService extends TraceReader {
   readonly #heardAt = new Map<Party, Map<Party, Micros>>();
 
   constructor(context: CheckerContext, patience: Micros) {
-    super();
-    this.#context = context;
+    super(context);
     this.#patience = patience;
   }
 
   /** Since when all these servers have served in the same epoch. Undefined if they do not all serve in one epoch. */
   servedSince(servers: readonly Party[]): Micros | undefined {
-    const services = servers.flatMap((server) => this.#context.servers.service(server) ?? []);
+    const services = servers.flatMap((server) => this.context.servers.service(server) ?? []);
     const isWhole =
       services.length === servers.length && services.every(({ epoch }) => epoch === services[0]?.epoch);
     return isWhole ? Math.max(...services.map(({ since }) => since)) : undefined;
   }
 
   absent(servers: readonly Party[]): readonly Party[] {
-    return servers.filter((server) => !this.#context.servers.isServing(server));
+    return servers.filter((server) => !this.context.servers.isServing(server));
   }
 
   /** Whether some of the servers do not serve, and all of those are LOOKING. */
@@ -66,7 +65,7 @@ export class HealthyService extends TraceReader {
 
   /** The serving servers that for syncLimit ticks have applied no pending proposal, or not heard from their leader. */
   stuck(servers: readonly Party[]): readonly Party[] {
-    const { now, servers: states } = this.#context;
+    const { now, servers: states } = this.context;
     return servers.filter((server) => {
       const service = states.service(server);
       if (service === undefined) return false;
@@ -85,7 +84,7 @@ export class HealthyService extends TraceReader {
 
   /** A server that has led from `since` on, and has exchanged packets with a quorum in the last syncLimit ticks. */
   steadyLeader(since: Micros): Party | undefined {
-    const { servers, quorums, now } = this.#context;
+    const { servers, quorums, now } = this.context;
     const hasHeard = (to: Party, from: Party): boolean =>
       now - (this.#heardAt.get(to)?.get(from) ?? -Infinity) <= this.#patience;
     const isSteady = ([leader, epoch]: readonly [Party, number]): boolean => {

@@ -3,6 +3,7 @@ import { formatZxid } from '../../../protocol/zxid.ts';
 import { clockTime, type Micros } from '../../kernel/time.ts';
 import type { Party } from '../../trace/party.ts';
 import { WAITED_FOR } from '../../trace/liveness.ts';
+import type { EventOf } from '../../trace/trace-events.ts';
 import { rule, type Traits } from '../rule.ts';
 import type { Absence, FinalServer, NotJudged } from '../state/final-state.ts';
 import { roundedMs, type Words } from '../words.ts';
@@ -27,10 +28,7 @@ export interface Unsettled {
 const exempt = ({ server, absence }: Exempt, { who }: Words): string =>
   `${who(server)} is exempt because it ${absence.kind === 'lost' ? 'is lost for good' : `refuses to start: ${absence.reason}`}`;
 
-export interface LastVote {
-  readonly leader: Sid;
-  readonly peerEpoch: number;
-}
+export type LastVote = Pick<EventOf<'voteChanged'>, 'leader' | 'peerEpoch'>;
 
 /** `zk1 LOOKING for zk3 at 0x100000007`, `zk2 DOWN`, `zk3 LEADING in SYNCHRONIZATION at 0x100000007`. */
 function stateText(server: FinalServer, vote: LastVote | undefined, { name }: Words): string {

@@ -2,19 +2,14 @@ import type { Zxid } from '../../../protocol/zxid.ts';
 import { getOrAdd } from '../../kernel/get-or-add.ts';
 import type { Micros } from '../../kernel/time.ts';
 import { isOfTracker } from '../../plan/java-clients.ts';
-import type { RunPlan } from '../../plan/plan.ts';
 import { clientIndex, clientParty, type Party } from '../../trace/party.ts';
-import { type ClientRecord, isConnected } from './client-record.ts';
+import { isConnected } from './client-record.ts';
 import { isSessionOver } from '../../../protocol/client-events.ts';
-import type { CommittedLog } from './committed-log.ts';
 import { type EventHandlers, TraceReader } from '../trace-reader.ts';
 import { Application } from './application.ts';
+import type { CheckerContext } from './context.ts';
 
-interface Sources {
-  readonly log: Readonly<CommittedLog>;
-  readonly clients: Readonly<ClientRecord>;
-  readonly plan: RunPlan;
-}
+type Sources = Pick<CheckerContext, 'plan' | 'log' | 'clients'>;
 
 /** Keeps an `Application` for each client that has code. A restart of a client's process starts a new one. */
 export class Applications extends TraceReader {

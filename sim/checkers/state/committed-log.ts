@@ -10,6 +10,7 @@ import {
 } from '../../../protocol/zxid.ts';
 import { getOrAdd } from '../../kernel/get-or-add.ts';
 import type { Party } from '../../trace/party.ts';
+import type { EventOf } from '../../trace/trace-events.ts';
 import { ForgottenHistory, Tail } from './forgetting.ts';
 import { TraceReader, type EventHandlers } from '../trace-reader.ts';
 
@@ -111,6 +112,12 @@ export class CommittedLog extends TraceReader {
     const index = this.#indexOf(zxid);
     if (index < 0 || index >= this.#txns.first || zxid < this.firstOf(epochOf(zxid))) return false;
     return zxid <= (this.#ends.get(epochOf(zxid)) ?? this.last);
+  }
+
+  /** Whether the txn at the zxid of an answer is that of its request. A forgotten txn is older than the request. */
+  hasTxnOf({ sessionId, xid, zxid }: EventOf<'answered'>): boolean {
+    const txn = this.isForgotten(zxid) ? undefined : this.committed(zxid);
+    return txn?.sessionId === sessionId && txn.cxid === xid;
   }
 
   forgetBefore(zxid: Zxid): void {

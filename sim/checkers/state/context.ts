@@ -74,7 +74,8 @@ export class CheckerContext {
    * `servers` sees each event after the checkers.
    */
   readonly readers: readonly TraceReader[];
-  readonly #nameOf: PartyNames;
+  /** The name of a party without its role: `alice`, and not `client alice`. */
+  readonly plainNameOf: PartyNames;
 
   constructor(plan: RunPlan, codeView?: CodeView) {
     this.plan = withProbe(plan);
@@ -107,7 +108,7 @@ export class CheckerContext {
       ...(plan.inspections === undefined ? [] : [this.states]),
       ...(plan.clients.some(({ code }) => code !== undefined) ? [this.applications] : []),
     ];
-    this.#nameOf = partyNames(plan);
+    this.plainNameOf = partyNames(plan);
   }
 
   /**
@@ -129,12 +130,10 @@ export class CheckerContext {
    * Whether the answer to this operation belongs to a txn. A read-only server refuses writes without one. The end of a
    * local session has none, because only the client's own server knows that session.
    */
-  hasTxn({ body }: Operation, { sessionId, xid, zxid, err }: EventOf<'answered'>): boolean {
-    if (err === ErrorCode.NOTREADONLY) return false;
+  hasTxn({ body }: Operation, answer: EventOf<'answered'>): boolean {
+    if (answer.err === ErrorCode.NOTREADONLY) return false;
     if (body.op !== 'closeSession' || !this.zooCfgs.wasOn('localSessionsEnabled')) return needsTxn(body);
-    // A txn that the log has forgotten is older than this open operation, so it cannot be the operation's txn.
-    const txn = this.log.isForgotten(zxid) ? undefined : this.log.committed(zxid);
-    return txn?.sessionId === sessionId && txn.cxid === xid;
+    return this.log.hasTxnOf(answer);
   }
 
   clientsWith(property: (client: ClientPlan) => boolean): Pick<ReadonlySet<Party>, 'has'> {
@@ -175,14 +174,9 @@ export class CheckerContext {
     return {
       at: this.now,
       events: this.eventCount(),
-      nameOf: this.#nameOf,
+      nameOf: this.plainNameOf,
       owners: new Map(this.clients.owners),
     };
-  }
-
-  /** The name of a party without its role: `alice`, and not `client alice`. */
-  plainNameOf(party: Party): string {
-    return this.#nameOf(party);
   }
 
   /** The words for a message that is needed at once, such as the reason why a promise is undecided. */

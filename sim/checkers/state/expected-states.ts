@@ -4,21 +4,16 @@ import { formatZxid, type Zxid } from '../../../protocol/zxid.ts';
 import type { Party } from '../../trace/party.ts';
 import { note, type Note } from '../rule.ts';
 import { type EventHandlers, TraceReader } from '../trace-reader.ts';
-import type { CommittedLog } from './committed-log.ts';
-import type { Horizon } from './horizon.ts';
+import type { CheckerContext } from './context.ts';
 import type { Database, Znodes } from './inspection.ts';
 import { digestedPartDiffers, type ExpectedTree, treeDiffers } from './model/compare-trees.ts';
 import { type Difference, differenceText } from './model/differences.ts';
 import type { NodeState } from './model/node-history.ts';
 import { quotaStats } from './model/quota-rules.ts';
-import { changesOf, type ReferenceModel, type ReferenceTree } from './model/reference-tree.ts';
+import { changesOf, type ReferenceTree } from './model/reference-tree.ts';
 import { sessionEntry } from './model/state-differences.ts';
 
-interface Sources {
-  readonly log: Readonly<CommittedLog>;
-  readonly model: Readonly<ReferenceModel>;
-  readonly horizon: Horizon;
-}
+type Sources = Pick<CheckerContext, 'log' | 'model' | 'horizon'>;
 
 /** A session, with the txns that have opened and closed it. */
 interface Lifetime {

@@ -1,11 +1,7 @@
 import { NO_TXNS, type Zxid } from '../../../protocol/zxid.ts';
 import { valuesOf } from '../../plan/plan-settings.ts';
-import type { RunPlan } from '../../plan/plan.ts';
 import { type Party, serverParty } from '../../trace/party.ts';
-import type { ClientRecord } from './client-record.ts';
-import type { CommittedLog } from './committed-log.ts';
-import type { DurablePositions } from './durable-positions.ts';
-import type { ServerStates } from './server-states.ts';
+import type { CheckerContext } from './context.ts';
 import { type EventHandlers, TraceReader } from '../trace-reader.ts';
 
 /** A reader that keeps or looks up a part of the history. Both methods are called between two events, and rarely. */
@@ -25,13 +21,7 @@ const FIRST_MOVE = 10_000;
 /** The commits and answers between two moves. They are few, so most entries die in V8's young generation. */
 const BETWEEN_MOVES = 500;
 
-interface Sources {
-  readonly plan: RunPlan;
-  readonly log: Readonly<CommittedLog>;
-  readonly disks: Readonly<DurablePositions>;
-  readonly servers: ServerStates;
-  readonly clients: Readonly<ClientRecord>;
-}
+type Sources = Pick<CheckerContext, 'plan' | 'log' | 'disks' | 'servers' | 'clients'>;
 
 /**
  * Decides how much of the history the checkers keep. The horizon is the oldest txn that somebody can still show:

@@ -1,7 +1,7 @@
 import type { Micros } from '../../kernel/time.ts';
 import { clientIndex, clientParty, type Party } from '../../trace/party.ts';
-import type { CheckerContext } from '../state/context.ts';
-import { type EventHandlers, TraceReader } from '../trace-reader.ts';
+import { ContextReader } from '../checker.ts';
+import type { EventHandlers } from '../trace-reader.ts';
 
 /** For one name: who has called `somebodyWithin` with it, and who has reported it or entered its section. */
 export class Roles {
@@ -13,7 +13,7 @@ export class Roles {
  * Knows which clients are absent: a fault has ended their process, and they have not started again. Others have to take
  * over from an absent client, so it excuses a deadline only if it serves other processes, or if nobody can replace it.
  */
-export class Absences extends TraceReader {
+export class Absences extends ContextReader {
   readonly handlers: EventHandlers = {
     fault: (_party, { struck }) => {
       for (const party of struck) this.#disrupted.add(party);
@@ -22,18 +22,17 @@ export class Absences extends TraceReader {
       if (state === 'Disconnected' || state === 'Expired') this.#disrupted.add(party);
     },
     crashed: (party, { isExit }) => {
-      if (!this.#context.hasCode(party)) return;
+      if (!this.context.hasCode(party)) return;
       this.#down.add(party);
       if (isExit !== true || this.#disrupted.has(party)) this.#absent.add(party);
     },
     started: (party) => {
-      if (this.#isAbsentService(party)) this.#servedSince = this.#context.now;
+      if (this.#isAbsentService(party)) this.#servedSince = this.context.now;
       for (const parties of [this.#down, this.#absent, this.#disrupted]) parties.delete(party);
     },
     streamOpened: (_party, { to }) => void this.#services.add(to),
     streamFailed: (_party, { to }) => void this.#services.add(to),
   };
-  readonly #context: CheckerContext;
   /** The clients that a fault or a lost connection has hit since their start. That may be why one of them exits. */
   readonly #disrupted = new Set<Party>();
   readonly #down = new Set<Party>();
@@ -41,11 +40,6 @@ export class Absences extends TraceReader {
   /** The services: clients to which another process has tried to connect. */
   readonly #services = new Set<Party>();
   #servedSince: Micros = 0;
-
-  constructor(context: CheckerContext) {
-    super();
-    this.#context = context;
-  }
 
   /**
    * The time since which no client that serves other processes has been down because of a fault, or Infinity if one is
@@ -57,9 +51,9 @@ export class Absences extends TraceReader {
 
   /** The clients with code whose process has not ended. */
   get running(): readonly Party[] {
-    return this.#context.plan.clients
+    return this.context.plan.clients
       .map((_, index) => clientParty(index))
-      .filter((party) => this.#context.hasCode(party))
+      .filter((party) => this.context.hasCode(party))
       .filter((party) => !this.#down.has(party));
   }
 
@@ -80,6 +74,6 @@ export class Absences extends TraceReader {
 
   /** The client's name without its number. The clients of a scenario entry with `count` run the same program. */
   #programOf(party: Party): string | undefined {
-    return this.#context.plan.clients[clientIndex(party)]?.name.replace(/-\d+$/, '-');
+    return this.context.plan.clients[clientIndex(party)]?.name.replace(/-\d+$/, '-');
   }
 }

@@ -7,9 +7,10 @@ import { getOrAdd } from '../../kernel/get-or-add.ts';
 import type { Micros } from '../../kernel/time.ts';
 import { isClient, type Party } from '../../trace/party.ts';
 import type { EventOf } from '../../trace/trace-events.ts';
-import type { CheckerContext } from '../state/context.ts';
+import { ContextReader } from '../checker.ts';
 import { parentOf } from '../state/model/argument-rules.ts';
-import { type EventHandlers, TraceReader } from '../trace-reader.ts';
+import type { EventHandlers } from '../trace-reader.ts';
+import type { Stay } from './rivals.ts';
 import { changesOf, type PathRequest, pathRequestsIn, type ZnodeChange } from './znode-changes.ts';
 
 /** An event that may cost a client process its lock, and of which the process may learn only later. */
@@ -34,10 +35,7 @@ export interface Disruption {
 /** The kinds of disruption, sorted by how well each explains why two clients were in a section at once, best first. */
 export const DISRUPTION_KINDS: readonly Disruption['kind'][] = ['loss', 'change', 'absence'];
 
-interface Holder {
-  readonly party: Party;
-  readonly since: Micros;
-}
+type Holder = Pick<Stay, 'party' | 'since'>;
 
 class Process {
   /** The last disruption of the process for each session, connection and path, and for `watch`, `pause`, `clock`. */
@@ -117,7 +115,7 @@ class Process {
  * Tracks the events that may cost a client its lock without its knowledge. After such an event, the option `overlap`
  * lets the client share its critical section for a while. The client's own actions never count as such events.
  */
-export class Disruptions extends TraceReader {
+export class Disruptions extends ContextReader {
   readonly handlers: EventHandlers = {
     paused: (party) => this.#onAbsent([party], 'pause', 'a pause'),
     resumed: (party, _event, at) => this.#processes.get(party)?.end('pause', at),
@@ -134,21 +132,15 @@ export class Disruptions extends TraceReader {
       if (body.op === 'closeSession') this.#of(party).isClosing = true;
     },
     answered: (party, { zxid }, at) => {
-      const body = this.#context.clients.answered?.body;
+      const body = this.context.clients.answered?.body;
       if (body?.op === 'closeSession') this.#of(party).isClosing = false;
       for (const request of pathRequestsIn(body)) this.#of(party).onAnswered(request, zxid, at);
     },
     committed: () => this.#onCommitted(),
     established: () => this.#onCommitted(),
   };
-  readonly #context: CheckerContext;
   readonly #processes = new Map<Party, Process>();
   #hasFault = false;
-
-  constructor(context: CheckerContext) {
-    super();
-    this.#context = context;
-  }
 
   /**
    * Returns the events that may have cost this client its lock, and so excuse that it shares its section now. `allowed`
@@ -156,8 +148,8 @@ export class Disruptions extends TraceReader {
    * of all clients count for it.
    */
   excusing({ party, since }: Holder, allowed: Micros): readonly Disruption[] {
-    const processes = this.#context.hasCode(party) ? [this.#of(party)] : [...this.#processes.values()];
-    const oldest = { loss: since - allowed, change: since, absence: this.#context.now - allowed };
+    const processes = this.context.hasCode(party) ? [this.#of(party)] : [...this.#processes.values()];
+    const oldest = { loss: since - allowed, change: since, absence: this.context.now - allowed };
     return processes.flatMap(({ disruptions }) =>
       [...disruptions.values()].filter(({ kind, until }) => until > oldest[kind]),
     );
@@ -198,13 +190,12 @@ export class Disruptions extends TraceReader {
   }
 
   #onCommitted(): void {
-    for (const txn of this.#context.log.added) {
+    for (const txn of this.context.log.added) {
       const changes = changesOf(txn.body);
       const [by] = [...this.#processes].find(([, { sessions }]) => sessions.has(txn.sessionId)) ?? [];
       for (const process of this.#processes.values())
         if (process.sessions.has(txn.sessionId)) this.#onOwn(process, txn, changes);
-        else
-          for (const change of changes) process.onChange(change, { zxid: txn.zxid, by }, this.#context.now);
+        else for (const change of changes) process.onChange(change, { zxid: txn.zxid, by }, this.context.now);
     }
   }
 
@@ -215,6 +206,6 @@ export class Disruptions extends TraceReader {
     }
     if (body.type !== 'closeSession' || process.isClosing) return;
     process.begin(sessionId, { kind: 'loss', what: 'the end of its session' });
-    if (process.sessions.get(sessionId) === false) process.end(sessionId, this.#context.now);
+    if (process.sessions.get(sessionId) === false) process.end(sessionId, this.context.now);
   }
 }

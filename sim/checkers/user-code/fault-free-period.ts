@@ -5,8 +5,9 @@ import type { Micros } from '../../kernel/time.ts';
 import { definitionOf } from '../../catalogues/fault-kinds.ts';
 import { clientIndex, isServer, type Party, serverParty } from '../../trace/party.ts';
 import type { EventOf } from '../../trace/trace-events.ts';
+import { ContextReader } from '../checker.ts';
 import type { CheckerContext } from '../state/context.ts';
-import { type EventHandlers, TraceReader } from '../trace-reader.ts';
+import type { EventHandlers } from '../trace-reader.ts';
 
 type Fault = EventOf<'fault' | 'faultEnded'>;
 
@@ -21,7 +22,7 @@ interface Session {
  * or its server hinders all clients. So does a fault that hits the leader or its quorum. The other servers are spare,
  * and their faults hinder only a client that still has to find a server.
  */
-export class FaultFreePeriod extends TraceReader {
+export class FaultFreePeriod extends ContextReader {
   readonly handlers: EventHandlers = {
     fault: (_party, fault) => this.#onFault(fault),
     faultEnded: (_party, fault) => this.#onFaultEnded(fault),
@@ -39,7 +40,6 @@ export class FaultFreePeriod extends TraceReader {
       if (!isServer(party)) this.#onSearch();
     },
   };
-  readonly #context: CheckerContext;
   readonly #beforeChange: () => void;
   /** The faults that are still active, and whether each has hindered the clients from its start. */
   readonly #faults = new Map<Fault, boolean>();
@@ -51,14 +51,13 @@ export class FaultFreePeriod extends TraceReader {
 
   /** `beforeChange` is called before the period restarts, so that its owner can still judge the old period. */
   constructor(context: CheckerContext, beforeChange: () => void) {
-    super();
-    this.#context = context;
+    super(context);
     this.#beforeChange = beforeChange;
   }
 
   /** The start of the client's current fault-free period, or Infinity if the client is not in one. */
   since(client: Party): Micros {
-    const { plan, servers } = this.#context;
+    const { plan, servers } = this.context;
     const known = plan.clients[clientIndex(client)]?.servers.map(serverParty) ?? [...servers.serving.keys()];
     if (!known.some((server) => servers.isServing(server))) return Infinity;
     const hasSession = [...this.#sessions.values()].some((session) => session.client === client);
@@ -69,7 +68,7 @@ export class FaultFreePeriod extends TraceReader {
 
   /** Whether clients are hindered if the parties in `struck` fail, besides those that active faults already impair. */
   #hinders(struck: readonly Party[]): boolean {
-    const { servers, quorums } = this.#context;
+    const { servers, quorums } = this.context;
     const impaired = [...struck, ...[...this.#faults.keys()].flatMap((fault) => this.#impairedBy(fault))];
     if (!impaired.every(isServer)) return true;
     const sound = new Set<Party | undefined>(servers.serving.keys());
@@ -98,7 +97,7 @@ export class FaultFreePeriod extends TraceReader {
     this.#onStruck(this.#impairedBy(ended));
     const fault = [...this.#faults.keys()].find((active) => faultKey(active) === faultKey(ended));
     if (fault === undefined) return;
-    if (this.#faults.get(fault) === true) this.#restartedAt = this.#context.now;
+    if (this.#faults.get(fault) === true) this.#restartedAt = this.context.now;
     this.#faults.delete(fault);
   }
 
@@ -109,7 +108,7 @@ export class FaultFreePeriod extends TraceReader {
     // A client library may drop a session without reporting its end, and open another one.
     for (const [id, old] of this.#sessions)
       if (old.client === client && old.server === undefined) this.#sessions.delete(id);
-    const spec = this.#context.plan.ensemble.servers.find((server) => clientAddress(server) === address);
+    const spec = this.context.plan.ensemble.servers.find((server) => clientAddress(server) === address);
     if (isSessionOver(state)) this.#sessions.delete(sessionId);
     else this.#sessions.set(sessionId, { client, server: state === 'SyncConnected' ? spec?.sid : undefined });
   }
@@ -118,18 +117,18 @@ export class FaultFreePeriod extends TraceReader {
   #onSearch(): void {
     if (this.#faults.size === 0) return;
     this.#beforeChange();
-    this.#struckAt = this.#context.now;
-    this.#restartedAt = this.#context.now;
+    this.#struckAt = this.context.now;
+    this.#restartedAt = this.context.now;
   }
 
   #onGone(server: Party): void {
-    if (this.#context.servers.isServing(server)) this.#onStruck([server]);
+    if (this.context.servers.isServing(server)) this.#onStruck([server]);
   }
 
   #onStruck(parties: readonly Party[]): void {
     this.#beforeChange();
-    this.#struckAt = this.#context.now;
-    if (this.#hinders(parties)) this.#restartedAt = this.#context.now;
+    this.#struckAt = this.context.now;
+    if (this.#hinders(parties)) this.#restartedAt = this.context.now;
   }
 }
 

@@ -2,10 +2,10 @@ import { CONFIG_NODE } from '../../../protocol/database/path.ts';
 import { getOrAdd } from '../../kernel/get-or-add.ts';
 import type { Micros } from '../../kernel/time.ts';
 import type { Party } from '../../trace/party.ts';
+import { ContextReader } from '../checker.ts';
 import { lockPathOf } from '../state/application.ts';
-import type { CheckerContext } from '../state/context.ts';
 import { isEphemeral, isSequential, parentOf } from '../state/model/argument-rules.ts';
-import { type EventHandlers, TraceReader } from '../trace-reader.ts';
+import type { EventHandlers } from '../trace-reader.ts';
 import { changesOf, type PathRequest, pathRequestsIn } from './znode-changes.ts';
 
 /** Only this many recent paths of a client are searched for its lock, so entering a section has a constant cost. */
@@ -60,10 +60,10 @@ class Client {
  * Finds the evidence that ZooKeeper has kept two clients apart: one asked for a znode of the holder, and entered only
  * after that znode had changed. Clients that merely come at different times would pass without any lock.
  */
-export class Rivals extends TraceReader {
+export class Rivals extends ContextReader {
   readonly handlers: EventHandlers = {
     answered: (party, _event, at) => {
-      for (const request of pathRequestsIn(this.#context.clients.answered?.body))
+      for (const request of pathRequestsIn(this.context.clients.answered?.body))
         this.#onAnswered(party, request, at);
     },
     watchEvent: (party, { path }, at) => this.#of(party).use(lockPathOf(path), { at, mayPrepare: false }),
@@ -72,23 +72,17 @@ export class Rivals extends TraceReader {
   };
   /** Whether any client has asked for a path that another client, which was in a section, had used for its lock. */
   hasAnyWaited = false;
-  readonly #context: CheckerContext;
   readonly #clients = new Map<Party, Client>();
   /** When each lock path, or the list of its children, last changed. */
   readonly #changedAt = new Map<string, Micros>();
-
-  constructor(context: CheckerContext) {
-    super();
-    this.#context = context;
-  }
 
   pathsOf(party: Party): readonly string[] {
     return [...this.#of(party).uses.keys()];
   }
 
   onLeft(stay: Stay): void {
-    this.#of(stay.party).leftAt.set(stay.section, this.#context.now);
-    for (const party of this.#clients.keys()) this.#noteWait(party, stay, this.#context.now);
+    this.#of(stay.party).leftAt.set(stay.section, this.context.now);
+    for (const party of this.#clients.keys()) this.#noteWait(party, stay, this.context.now);
   }
 
   /** Returns whether the client that enters now had to wait for another one. `holders` are still in the section. */
@@ -104,10 +98,10 @@ export class Rivals extends TraceReader {
   }
 
   #noteWait(party: Party, stay: Stay, freeAt: Micros): void {
-    if (party === stay.party || !this.#context.hasCode(party)) return;
+    if (party === stay.party || !this.context.hasCode(party)) return;
     // With `trees`, each client has a private tree to disable locks, so it waits for nobody even if paths are equal.
-    if (this.#context.plan.control === 'trees') return;
-    if (stay.since === this.#context.now) return;
+    if (this.context.plan.control === 'trees') return;
+    if (stay.since === this.context.now) return;
     const client = this.#of(party);
     const paths = stay.paths.filter((path) => client.wants(path, stay));
     if (paths.length === 0) return;
@@ -124,7 +118,7 @@ export class Rivals extends TraceReader {
   }
 
   #onCommitted(): void {
-    const { log, now } = this.#context;
+    const { log, now } = this.context;
     for (const { path } of log.added.flatMap(({ body }) => changesOf(body)))
       this.#changedAt.set(lockPathOf(path), now).set(parentOf(path), now);
   }

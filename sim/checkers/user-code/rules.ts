@@ -51,10 +51,8 @@ export const sectionOverlap = rule<SectionOverlap>(
 
 // ------------------------------------------------------------------------------------------------ rising-tokens
 
-export interface TokenUse {
-  readonly party: Party;
+export interface TokenUse extends ValueUse {
   readonly token: number;
-  readonly at: Micros;
 }
 
 export const tokenDoesNotRise = rule<{

@@ -2,15 +2,15 @@ import type { SessionId } from '../../../protocol/ids.ts';
 import { fromMs, type Micros } from '../../kernel/time.ts';
 import type { Party } from '../../trace/party.ts';
 import type { EventOf } from '../../trace/trace-events.ts';
-import type { CheckerContext } from '../state/context.ts';
-import { type EventHandlers, TraceReader } from '../trace-reader.ts';
+import { ContextReader } from '../checker.ts';
+import type { EventHandlers } from '../trace-reader.ts';
 
 /**
  * Knows when a client cannot tell that its session has ended. A client gives a silent connection up before its session
  * can time out. But the fault `expire` closes a session at once, and another fault may keep that news from the client.
  * This lasts until its connection ends, and at most for the timeout of the session.
  */
-export class UnnoticedCloses extends TraceReader {
+export class UnnoticedCloses extends ContextReader {
   readonly handlers: EventHandlers = {
     fault: (_party, { kind, struck }) => {
       if (kind === 'expire') this.#onStruck(struck);
@@ -19,7 +19,6 @@ export class UnnoticedCloses extends TraceReader {
     committed: () => this.#onCommitted(),
     established: () => this.#onCommitted(),
   };
-  readonly #context: CheckerContext;
   readonly #timeouts = new Map<SessionId, Micros>();
   readonly #struck = new Set<SessionId>();
   /** For each client that believes that it is connected, its session. */
@@ -27,19 +26,14 @@ export class UnnoticedCloses extends TraceReader {
   /** For each client, the last period in which it could not know that its session was closed. */
   readonly #periods = new Map<Party, { readonly from: Micros; to: Micros }>();
 
-  constructor(context: CheckerContext) {
-    super();
-    this.#context = context;
-  }
-
   /** For how long, between `since` and now, the client could not know that its session was closed. */
   timeOf(party: Party, since: Micros): Micros {
     const { from = 0, to = 0 } = this.#periods.get(party) ?? {};
-    return Math.max(0, Math.min(to, this.#context.now) - Math.max(from, since));
+    return Math.max(0, Math.min(to, this.context.now) - Math.max(from, since));
   }
 
   #onStruck(parties: readonly Party[]): void {
-    for (const [session, owner] of this.#context.clients.owners)
+    for (const [session, owner] of this.context.clients.owners)
       if (parties.includes(owner)) this.#struck.add(session);
   }
 
@@ -47,18 +41,18 @@ export class UnnoticedCloses extends TraceReader {
     if (state === 'SyncConnected') this.#connected.set(party, sessionId);
     else if (this.#connected.get(party) === sessionId) this.#connected.delete(party);
     const period = this.#periods.get(party);
-    if (period !== undefined) period.to = Math.min(period.to, this.#context.now);
+    if (period !== undefined) period.to = Math.min(period.to, this.context.now);
   }
 
   #onCommitted(): void {
-    for (const { body, sessionId } of this.#context.log.added) {
+    for (const { body, sessionId } of this.context.log.added) {
       if (body.type === 'createSession') this.#timeouts.set(sessionId, fromMs(body.timeOut));
       if (body.type === 'closeSession') this.#onClosed(sessionId);
     }
   }
 
   #onClosed(session: SessionId): void {
-    const { clients, now } = this.#context;
+    const { clients, now } = this.context;
     const owner = clients.ownerOf(session);
     if (this.#struck.delete(session) && owner !== undefined && this.#connected.get(owner) === session)
       this.#periods.set(owner, { from: now, to: now + (this.#timeouts.get(session) ?? 0) });

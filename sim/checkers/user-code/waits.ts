@@ -12,7 +12,6 @@ import { JUDGED_BY } from '../promise-names.ts';
 import type { CheckerContext } from '../state/context.ts';
 import { note, type Note, type Violation, violationLines } from '../rule.ts';
 import { isSession } from '../state/model/argument-rules.ts';
-import { wordsFor } from '../words.ts';
 import { type Application, lockPathOf, type WatchRequest } from '../state/application.ts';
 import { type Hang, Suspicions } from './suspicions.ts';
 
@@ -160,7 +159,7 @@ const worded = (
 ): Required<WaitingClient>['suspicion'] => ({
   rule: violation.rule.id,
   lines: [
-    ...violationLines(violation, wordsFor(context.naming())),
+    ...violationLines(violation, context.words()),
     "that is no proof of a hang; if the client has to get on, set a deadline in its code: within('10s', 'done')",
     mayWaitAdvice(path),
   ],

@@ -4,7 +4,6 @@ import {
   type MultiOp,
   type MultiRequest,
   type ReconfigRequest,
-  type ReplyBody,
   type RequestBody,
   type SetAclRequest,
   type TxnRequest,
@@ -30,10 +29,7 @@ export type TreeWrite = Exclude<TxnRequest, SetAclRequest | ReconfigRequest>;
 export type TreeRequest = TreeWrite | WatchableRead;
 
 /** The answer that a client got. */
-export interface ClientAnswer {
-  readonly err: number;
-  readonly body: ReplyBody | undefined;
-}
+export type ClientAnswer = Pick<EventOf<'answered'>, 'err' | 'body'>;
 
 /** A write, a synced read, or the end of a session, which deletes its ephemerals. */
 export interface TreeOperation {
@@ -103,7 +99,8 @@ export class ClientOperations {
     const { body: request, turn: invoked } = invocation;
     if (!needsTxn(request) && !(isOnTree(request) && this.#isSyncedRead(client, event))) return;
     if (zxid > NO_TXNS) {
-      if (request.op === 'closeSession' && isEndOfLocalSession(event, this.#log)) return;
+      // The end of a local session has no txn.
+      if (request.op === 'closeSession' && !this.#log.hasTxnOf(event)) return;
       // PERF: without spread, because this happens for every write.
       const { turn: answered } = this.#clients;
       const answer = { err, body };
@@ -227,15 +224,6 @@ function txnsOf(
 /** Whether the txn may be the operation's. With an unknown xid (0) any client txn fits, so they are paired in order. */
 const mayBelongTo = ({ cxid, body }: Txn, { invocation, xid }: Recorded): boolean =>
   invocation === undefined ? body.type === 'closeSession' : xid === 0 ? cxid > 0 : cxid === xid;
-
-/** Whether a closeSession has no txn, as for a local session. A forgotten txn is too old to belong to it. */
-function isEndOfLocalSession(
-  { sessionId, xid, zxid }: EventOf<'answered'>,
-  log: Readonly<CommittedLog>,
-): boolean {
-  const txn = log.isForgotten(zxid) ? undefined : log.committed(zxid);
-  return txn?.sessionId !== sessionId || txn.cxid !== xid;
-}
 
 const UNANSWERED = { answered: Infinity, answer: undefined, answeredAt: undefined };
 

@@ -47,7 +47,7 @@ export class Handshakes extends CheckerPart {
       if (packet.type === 'connectRequest')
         this.#onRequest(party, from, connection, {
           at,
-          granted: limited(packet.timeOut, this.context.zooCfgs.of(party)),
+          granted: grantedTimeout(packet.timeOut, this.context.zooCfgs.of(party)),
           reasonToRefuse: this.#whyRefuse(packet, party),
           ...packet,
         });
@@ -83,7 +83,9 @@ export class Handshakes extends CheckerPart {
   /** Checks the timeout in a committed createSession. The client may get its response before or after the commit. */
   onCreated(id: SessionId, timeOut: number, zxid: Zxid): void {
     const session = this.#session(id, timeOut);
-    const isPossible = this.context.zooCfgs.used.some((config) => limited(timeOut, config) === timeOut);
+    const isPossible = this.context.zooCfgs.used.some(
+      (config) => grantedTimeout(timeOut, config) === timeOut,
+    );
     this.expect(isPossible && this.#isGranted(session, timeOut), () => [
       { zxids: [zxid], sessions: [id] },
       rules.impossibleTimeout.with({ zxid, sessionId: id, timeOut }),
@@ -206,5 +208,7 @@ function widen(session: KnownSession, timeOut: number): void {
 }
 
 /** The timeout that a server must grant to a client that asks for this one. */
-const limited = (timeOut: number, { minSessionTimeout, maxSessionTimeout }: ServerSettings): number =>
-  Math.min(Math.max(timeOut, minSessionTimeout), maxSessionTimeout);
+export const grantedTimeout = (
+  timeOut: number,
+  { minSessionTimeout, maxSessionTimeout }: ServerSettings,
+): number => Math.min(Math.max(timeOut, minSessionTimeout), maxSessionTimeout);

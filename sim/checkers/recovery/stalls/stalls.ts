@@ -1,9 +1,10 @@
 import { getOrAdd } from '../../../kernel/get-or-add.ts';
 import { fromMs, type Micros } from '../../../kernel/time.ts';
 import { type Party, serverParty } from '../../../trace/party.ts';
+import { ContextReader } from '../../checker.ts';
 import type { CheckerContext } from '../../state/context.ts';
 import type { FinalServer } from '../../state/final-state.ts';
-import { allOf, type EventHandlers, TraceReader } from '../../trace-reader.ts';
+import { allOf, type EventHandlers } from '../../trace-reader.ts';
 import { ServerSteps } from './server-steps.ts';
 import { ServerWaits, type Wait } from './server-waits.ts';
 import { type Note, note } from '../../rule.ts';
@@ -55,9 +56,8 @@ const probeWaits = note<ProbeRequest & { probe: Party; leader: Party; isForwarde
 );
 
 /** Evidence for an ensemble that has not settled: where each server is stuck, or what it fails at again and again. */
-export class Stalls extends TraceReader {
+export class Stalls extends ContextReader {
   readonly handlers: EventHandlers;
-  readonly #context: CheckerContext;
   readonly #steps: ServerSteps;
   readonly #waits: ServerWaits;
   /** How each server has given up roles since `beginAgain`. Undefined before the first call of that method. */
@@ -66,8 +66,7 @@ export class Stalls extends TraceReader {
   #request: ProbeRequest | undefined;
 
   constructor(context: CheckerContext) {
-    super();
-    this.#context = context;
+    super(context);
     this.#steps = new ServerSteps(context.plan.ensemble.servers);
     this.#waits = new ServerWaits(context, this.#steps);
     const own: EventHandlers = {
@@ -105,7 +104,7 @@ export class Stalls extends TraceReader {
 
   /** A note on what the probe waits for, if it gets no answer although there is a leader. */
   ofProbe(): Note {
-    const { probe } = this.#context;
+    const { probe } = this.context;
     if (this.#request === undefined) return probeUnconnected({ probe });
     const { server, at } = this.#request;
     const leader = this.#steps.of(server).role?.leader ?? server;
@@ -123,7 +122,7 @@ export class Stalls extends TraceReader {
 
   /** Picks the step at which the server gives up most often, because a run ends at a random point of the cycle. */
   #usualSetback(party: Party): Setback | undefined {
-    const { now, zooCfgs } = this.#context;
+    const { now, zooCfgs } = this.context;
     const { initLimit, tickTime } = zooCfgs.of(party);
     const setbacks = [...(this.#setbacks?.get(party)?.values() ?? [])];
     const [usual] = setbacks.toSorted((a, b) => b.times - a.times);

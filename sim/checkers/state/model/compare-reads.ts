@@ -3,12 +3,11 @@ import type {
   MultiReadRequest,
   MultiResult,
   ReadRequest,
-  ReplyBody,
 } from '../../../../protocol/client-packets.ts';
 import type { Acl } from '../../../../protocol/database/txn.ts';
 import { ErrorCode } from '../../../../protocol/errors.ts';
-import type { SessionId } from '../../../../protocol/ids.ts';
 import type { Zxid } from '../../../../protocol/zxid.ts';
+import type { EventOf } from '../../../trace/trace-events.ts';
 import { Perms, withoutHashes } from './acl-rules.ts';
 import { parentOf } from './argument-rules.ts';
 import { sameAcl, statDiffers } from './compare.ts';
@@ -20,12 +19,7 @@ import * as differences from './differences.ts';
 import type { Difference } from './differences.ts';
 
 /** The answer to a read, and the session that asked. */
-interface ReadAnswer {
-  readonly sessionId: SessionId;
-  readonly zxid: Zxid;
-  readonly err: number;
-  readonly body: ReplyBody | undefined;
-}
+type ReadAnswer = Pick<EventOf<'answered'>, 'sessionId' | 'zxid' | 'err' | 'body'>;
 
 type NodeRead = Exclude<ReadRequest, GetEphemeralsRequest | MultiReadRequest>;
 

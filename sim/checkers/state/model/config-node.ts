@@ -8,10 +8,8 @@ import type { ReplyBody } from '../../../../protocol/client-packets.ts';
 import { configText } from '../../../../protocol/config.ts';
 import type { Data } from '../../../../protocol/database/txn.ts';
 import type { Zxid } from '../../../../protocol/zxid.ts';
-import type { Configurations } from '../configurations.ts';
+import type { CheckerContext } from '../context.ts';
 import type { MemoryInspection } from '../inspection.ts';
-import type { Quorums } from '../quorums.ts';
-import type { ZooCfgs } from '../zoo-cfgs.ts';
 import type { Difference } from './differences.ts';
 import { type NodeState, sameData } from './node-history.ts';
 
@@ -38,12 +36,7 @@ interface Watch {
 /** Whether a watch is on the data of /zookeeper/config. For child watches, setWatches uses the replicated pzxid. */
 export const watchesMembers = ({ path, kind }: Watch): boolean => isPerServer(path) && kind !== 'child';
 
-interface Sources {
-  readonly zooCfgs: ZooCfgs;
-  readonly quorums: Quorums;
-  readonly configurations: Configurations;
-  readonly model: { readonly tree: { at(path: string, zxid: Zxid): NodeState | undefined } };
-}
+type Sources = Pick<CheckerContext, 'zooCfgs' | 'quorums' | 'configurations' | 'model'>;
 
 /** Whether the mzxid may not show the change that must fire the watch. It shows only completed reconfigurations. */
 export const mayHideChange = ({ configurations }: Sources, watch: Watch): boolean =>

@@ -19,12 +19,12 @@ type Expected = { readonly err: number } | { readonly type: string; readonly pat
 
 type NoFacts = Record<string, never>;
 
-interface Counts {
-  readonly seen: number;
-  readonly expected: number;
+export interface Values<Value> {
+  readonly seen: Value;
+  readonly expected: Value;
 }
 
-interface OfPath {
+export interface OfPath {
   readonly path: string;
 }
 
@@ -44,7 +44,7 @@ export const txnOfOtherKind = rule<{ type: TxnBody['type']; expected: 'closeSess
   ({ expected }) => ({ expected }),
 );
 
-export const multiLength = rule<Counts>(
+export const multiLength = rule<Values<number>>(
   'multi-length',
   ({ seen, expected }) => `the multi has ${seen} operations instead of ${expected}`,
 );
@@ -56,18 +56,18 @@ export const otherTxn = rule<{ txn: TxnBody; expected: Expected }>(
   ({ txn, expected }) => ({ seen: errorIn(txn), expected: errorIn(expected) }),
 );
 
-export const txnVersion = rule<Counts & { field: 'version' | 'aversion' }>(
+export const txnVersion = rule<Values<number> & { field: 'version' | 'aversion' }>(
   'txn-version',
   ({ field, seen, expected }) => `the txn's ${field} is ${seen} instead of ${expected}`,
   ({ field }) => ({ field }),
 );
 
-export const txnOwner = rule<{ seen: string; expected: string }>(
+export const txnOwner = rule<Values<string>>(
   'txn-owner',
   ({ seen, expected }) => `the new node belongs to ${seen} instead of ${expected}`,
 );
 
-export const txnCreateCount = rule<Counts>(
+export const txnCreateCount = rule<Values<number>>(
   'txn-create-count',
   ({ seen, expected }) => `the txn counts ${seen} creates under the parent instead of ${expected}`,
 );
@@ -152,7 +152,7 @@ export const otherPath = rule<{ seen: string | undefined; expected: string }>(
   ({ seen = 'no path', expected }) => `the reply names ${seen}, not ${expected}`,
 );
 
-export const resultCount = rule<Counts>(
+export const resultCount = rule<Values<number>>(
   'result-count',
   ({ seen, expected }) => `the reply has ${seen} results instead of ${expected}`,
 );
@@ -166,7 +166,7 @@ export const otherResult = rule<{ type: string; expected: Expected }>(
 
 export const noStat = rule<NoFacts>('no-stat', () => 'the reply has no Stat');
 
-export const statField = rule<{ field: string; seen: number | string; expected: number | string }>(
+export const statField = rule<Values<number | string> & { field: string }>(
   'stat-field',
   ({ field, seen, expected }) => `${field} is ${seen} instead of ${expected}`,
   ({ field }) => ({ field }),
@@ -198,7 +198,7 @@ export const otherData = rule<NoFacts>('other-data', () => 'the data are differe
 
 export const otherAcl = rule<NoFacts>('other-acl', () => 'the ACL is different');
 
-export const childCount = rule<Counts>(
+export const childCount = rule<Values<number>>(
   'child-count',
   ({ seen, expected }) => `it had ${counted(expected, 'child', 'children')}, but the answer names ${seen}`,
 );
@@ -214,12 +214,12 @@ export const descendantCount = rule<{ seen: number | undefined; expected: number
     `it had ${counted(expected, 'node')} below it, but the answer is ${seen ?? 'nothing'}`,
 );
 
-export const otherEphemerals = rule<{ seen: readonly string[]; expected: readonly string[] }>(
+export const otherEphemerals = rule<Values<readonly string[]>>(
   'other-ephemerals',
   ({ seen, expected }) => `the session had the ephemerals [${expected.join(', ')}], not [${seen.join(', ')}]`,
 );
 
-export const multiReadLength = rule<Counts>(
+export const multiReadLength = rule<Values<number>>(
   'multi-read-length',
   ({ seen, expected }) => `there are ${seen} results instead of ${expected}`,
 );
@@ -244,7 +244,7 @@ export const otherConfiguration = rule<{ version: Zxid }>(
 
 // ------------------------------------------------------------------------------------------ the txn of a reconfig
 
-export const otherMembers = rule<{ seen: string; expected: string }>(
+export const otherMembers = rule<Values<string>>(
   'other-members',
   ({ seen, expected }) => `the new members are [${seen}] instead of [${expected}]`,
 );

@@ -3,15 +3,7 @@ import type { Acl, Data } from '../../../../protocol/database/txn.ts';
 import type { SessionId } from '../../../../protocol/ids.ts';
 import { formatZxid, type Zxid } from '../../../../protocol/zxid.ts';
 import { rule } from '../../rule.ts';
-
-interface OfPath {
-  readonly path: string;
-}
-
-interface Values<Value> {
-  readonly seen: Value;
-  readonly expected: Value;
-}
+import type { OfPath, Values } from './differences.ts';
 
 export const znodeMissing = rule<OfPath>('znode-missing', ({ path }) => `${path} is missing`);
 
