@@ -14,7 +14,7 @@ import {
   type When,
 } from './fault-plan.ts';
 import type { RunPlan } from './plan.ts';
-import { scenarioNames } from './text/names.ts';
+import { partyNamesOf } from './text/names.ts';
 
 /**
  * The plan with only these servers. Faults that aim at a removed server are removed too, and so is what
@@ -113,8 +113,7 @@ export function withClients(plan: RunPlan, clients: readonly ClientPlan[]): RunP
 
 /** Returns the plan with this timeline, and regenerates the `text` of each entry. */
 export function withTimeline(plan: RunPlan, timeline: readonly TimelineEntry[]): RunPlan {
-  const clientNames = plan.clients.map(({ name }) => name);
-  return { ...plan, timeline: asTimeline(timeline, scenarioNames(plan.ensemble.servers, clientNames)) };
+  return { ...plan, timeline: asTimeline(timeline, partyNamesOf(plan)) };
 }
 
 export const withEntry = (plan: RunPlan, index: number, change: Partial<TimelineEntry>): RunPlan =>

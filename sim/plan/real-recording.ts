@@ -4,9 +4,7 @@ import type { ConnectionId, Sid } from '../../protocol/ids.ts';
 import type { CallKind } from '../catalogues/call-faults.ts';
 import type { Micros } from '../kernel/time.ts';
 import type { ServerKind } from '../run/server-kind.ts';
-import type { ClientPlan } from './client-plan.ts';
-import type { DnsPlan, StatedDataPlan } from './environment-plan.ts';
-import type { TimelineEntry } from './fault-plan.ts';
+import type { RunPlan } from './plan.ts';
 
 /**
  * Everything that the JVMs of real servers have reported in one round. The rest of such a run is simulated, so the
@@ -43,15 +41,10 @@ export interface ServerBuild {
 }
 
 /** What the JVM needs of a plan. */
-export interface ServersPlan {
-  readonly ensemble: EnsembleConfig;
-  readonly timeline: readonly TimelineEntry[];
-  readonly clients: readonly ClientPlan[];
-  readonly data?: StatedDataPlan | undefined;
-  readonly dns?: DnsPlan | undefined;
-  readonly preempt?: readonly string[] | undefined;
-  readonly suspend?: readonly string[] | undefined;
-}
+export type ServersPlan = Pick<
+  RunPlan,
+  'ensemble' | 'timeline' | 'clients' | 'data' | 'dns' | 'preempt' | 'suspend'
+>;
 
 /** Is told which instrumented lines of a patch (`probes`) a server has executed since its last reported event. */
 export type OnReached = (sid: Sid, probes: readonly number[], at: Micros) => void;

@@ -2,17 +2,11 @@ import type { ZooKeeperClient } from '../../protocol/client/zookeeper-client.ts'
 import type { ClientHost, ClientProcess } from '../../protocol/host.ts';
 import { NO_TXNS } from '../../protocol/zxid.ts';
 import { ClientProxy } from './external/client-proxy.ts';
-import type { Party } from '../trace/party.ts';
 import type { TraceEvent } from '../trace/trace-events.ts';
 import type { ClientNames } from './client-names.ts';
-import type { Clock } from './clock.ts';
-import { type ProcessContext, SimulatedProcess } from './simulated-process.ts';
+import { type ProcessInit, SimulatedProcess } from './simulated-process.ts';
 
-interface ExtraSessionSlotInit {
-  readonly context: ProcessContext;
-  readonly party: Party;
-  readonly host: string;
-  readonly clock: Clock;
+interface ExtraSessionSlotInit extends ProcessInit {
   readonly names: ClientNames | undefined;
   readonly onEvent: (event: TraceEvent) => void;
 }

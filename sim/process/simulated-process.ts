@@ -29,6 +29,14 @@ export interface ProcessContext {
   readonly afterEffect: () => void;
 }
 
+export interface ProcessInit {
+  readonly context: ProcessContext;
+  readonly party: Party;
+  readonly host: string;
+  readonly addresses?: readonly string[];
+  readonly clock: Clock;
+}
+
 /** What a client needs from the ensemble. With `gaveUp`, its session has ended and it opens no other. */
 export type Demand = 'nothing' | 'service' | 'gaveUp';
 
@@ -74,13 +82,7 @@ export abstract class SimulatedProcess<Code extends ClientProcess = ClientProces
   /** Steps that became due during a pause. */
   #waiting: (() => void)[] = [];
 
-  constructor(init: {
-    context: ProcessContext;
-    party: Party;
-    host: string;
-    addresses?: readonly string[];
-    clock: Clock;
-  }) {
+  constructor(init: ProcessInit) {
     this.context = init.context;
     this.party = init.party;
     this.host = init.host;

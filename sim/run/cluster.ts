@@ -52,7 +52,6 @@ export class Cluster {
   readonly processes: Processes;
   readonly supervisor: Supervisor;
   readonly faults: FaultRunner;
-  readonly statedData: StatedData;
   readonly #random: Random;
   readonly #context: ProcessContext;
   readonly #timeline: Timeline;
@@ -73,7 +72,6 @@ export class Cluster {
     this.#random = random;
     const statedData = new StatedData(plan, traits, queue);
     if (plan.data !== undefined) trace.addSink(statedData);
-    this.statedData = statedData;
     this.network = new Network({
       queue,
       random,

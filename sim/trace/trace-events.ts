@@ -79,21 +79,9 @@ export type EnvironmentEvent =
   /** The configurations on this server's disk have changed. */
   | ({ readonly type: 'configurationWritten' } & ConfigurationFiles)
   /** A fault was injected. `text` is its entry in the timeline, `cause` what triggered it, and `struck` its targets. */
-  | {
-      readonly type: 'fault';
-      readonly kind: FaultKind;
-      readonly text: string;
-      readonly cause: string;
-      readonly struck: readonly Party[];
-    }
+  | ({ readonly type: 'fault' } & FaultFields)
   /** A fault ended. `cause` says why. */
-  | {
-      readonly type: 'faultEnded';
-      readonly kind: FaultKind;
-      readonly text: string;
-      readonly cause: string;
-      readonly struck: readonly Party[];
-    }
+  | ({ readonly type: 'faultEnded' } & FaultFields)
   /**
    * A server's clocks were set or changed their speed. They now show `elapsedMs` and `wallMs`, and advance by the rates
    * per unit of virtual time. A frozen clock has the rate 0.
@@ -138,6 +126,13 @@ export type EnvironmentEvent =
   | { readonly type: 'settlingReached' }
   /** A check of the user's own has judged the end of the run. `because` says what is wrong, if anything. */
   | { readonly type: 'endChecked'; readonly check: string; readonly because: string | undefined };
+
+interface FaultFields {
+  readonly kind: FaultKind;
+  readonly text: string;
+  readonly cause: string;
+  readonly struck: readonly Party[];
+}
 
 /** Events of probes and rollouts. Each step of a rollout is a `fault`. */
 export type SupervisorEvent =

@@ -46,11 +46,6 @@ export class PrivateZnodes implements Tampering {
     return news.type === 'received' ? { ...news, packet: this.#packet(news.packet) } : news;
   }
 
-  /** The path that the servers see when the code uses this one. */
-  pathOf(path: string): string {
-    return this.#marked(path);
-  }
-
   #request<Body extends object>(body: Body): Body {
     const { path, flags } = body as { readonly path?: string; readonly flags?: number };
     if (path !== undefined && EPHEMERAL_FLAGS.includes(flags)) this.#ephemerals.add(path);
@@ -59,12 +54,13 @@ export class PrivateZnodes implements Tampering {
   }
 
   #field(name: string, value: unknown): unknown {
-    if (name === 'path' || name === 'prefixPath') return this.#marked(value as string);
+    if (name === 'path' || name === 'prefixPath') return this.pathOf(value as string);
     if (name === 'ops') return (value as object[]).map((op) => this.#request(op));
-    return name.endsWith('Watches') ? (value as string[]).map((path) => this.#marked(path)) : value;
+    return name.endsWith('Watches') ? (value as string[]).map((path) => this.pathOf(path)) : value;
   }
 
-  #marked(path: string): string {
+  /** The path that the servers see when the code uses this one. */
+  pathOf(path: string): string {
     if (path === '/' || SYSTEM_PATH.test(path)) return path;
     if (this.#control !== 'ephemerals') return path.replace('/', `/${this.#mark}`);
     const isOwn = this.#ephemerals.has(path) || this.#ephemerals.has(path.replace(SEQUENCE_NUMBER, ''));

@@ -3,12 +3,13 @@ import type { ZooKeeperClientView } from '../../../protocol/client/zookeeper-cli
 import { clientAddress } from '../../../protocol/config.ts';
 import { type ConnectionId, connectionId, type SessionId, type Sid } from '../../../protocol/ids.ts';
 import { connectRequest } from '../../../protocol/wire/client-codec.ts';
+import type { ClientSetup } from '../client-setup.ts';
 import type { Processes } from '../processes.ts';
 import { fromMs } from '../../kernel/time.ts';
-import { type ClientPlan, hostOf } from '../../plan/client-plan.ts';
+import { hostOf } from '../../plan/client-plan.ts';
 import type { RunPlan } from '../../plan/plan.ts';
 import { Clock } from '../clock.ts';
-import { type Demand, type ProcessContext, SimulatedProcess } from '../simulated-process.ts';
+import { type Demand, SimulatedProcess } from '../simulated-process.ts';
 import { clientParty } from '../../trace/party.ts';
 import { decoded, requestIn } from './client-frames.ts';
 import { type ConnectPacket, type ExternalPeer, ClientProxy } from './client-proxy.ts';
@@ -104,13 +105,12 @@ export class ExternalClient extends SimulatedProcess {
   /** False from a crash until the client is started again. */
   #canConnect = true;
 
-  constructor(init: {
-    readonly context: ProcessContext;
-    readonly index: number;
-    readonly plan: ClientPlan;
-    readonly servers: readonly string[];
-  }) {
-    const { context, index, plan, servers } = init;
+  constructor({
+    context,
+    index,
+    plan,
+    servers,
+  }: Pick<ClientSetup, 'context' | 'index' | 'plan' | 'servers'>) {
     super({ context, party: clientParty(index), host: hostOf(plan), clock: new Clock({ elapsed: 0 }) });
     this.name = plan.name;
     this.servers = servers;

@@ -5,10 +5,8 @@ import type { Socket } from '../../network/socket.ts';
 import type { StreamAction, StreamEnding, StreamNews, StreamPacket } from '../../trace/streams.ts';
 import type { Party } from '../../trace/party.ts';
 import type { StreamEvent } from '../../trace/trace-events.ts';
+import type { ProcessContext } from '../simulated-process.ts';
 import { CONNECT_TIMEOUT_MS } from './code-sockets.ts';
-import type { EventQueue } from '../../kernel/event-queue.ts';
-import type { Network } from '../../network/network.ts';
-import type { Trace } from '../../trace/trace.ts';
 
 /** On the network, the ids below this one belong to the connections of the process to ZooKeeper. */
 const FIRST_ID = 2 ** 29;
@@ -26,11 +24,7 @@ const otherEnd = ({ peer }: Socket): Party => peer.machine.party;
 
 type Call<Name> = StreamAction & { readonly call: Name };
 
-interface Context {
-  readonly queue: EventQueue;
-  readonly network: Network;
-  readonly trace: Trace;
-}
+type Context = Pick<ProcessContext, 'queue' | 'network' | 'trace'>;
 
 interface Process extends Endpoint {
   schedule(at: number, step: () => void): void;
