@@ -1,7 +1,6 @@
 import { defined } from '../../protocol/assert.ts';
 import { clientAddress } from '../../protocol/config.ts';
 import type { Sid } from '../../protocol/ids.ts';
-import { typedLinesOf, withEvidence } from '../evidence/evidence-lines.ts';
 import { asError } from '../kernel/errors.ts';
 import { Random } from '../kernel/random.ts';
 import { clockTime, fromMs, toMs } from '../kernel/time.ts';
@@ -14,9 +13,9 @@ import type { TraceSink } from '../trace/trace-events.ts';
 import type { CodeView } from '../plan/client-code.ts';
 import { ClientCodeError, type CodeProblem } from './client-code-error.ts';
 import type { ClientFunction } from './client-function.ts';
+import { withCodeEvidence } from './code-evidence.ts';
 import { type EndChecks, EndOfRun } from './end-checks.ts';
 import { FunctionCode } from './function-code.ts';
-import { withIntentAdvice } from './intent-advice.ts';
 import { type OwnChecks, type Report, Reports } from './reports.ts';
 import {
   captureCall,
@@ -82,11 +81,9 @@ export async function runCode(options: CodeRunOptions): Promise<CodeRunResult> {
   for (const { client, machineReads } of run.codes)
     for (const warning of machineReads.warningsFor(client)) options.onWarning?.(warning);
   const result = defined(ended, 'the result of a run that was not aborted');
+  const advice = run.codes.flatMap(({ adviceByCheck }) => adviceByCheck);
   return {
-    result: withIntentAdvice(
-      withFailureLocation(result, run.failureLocation),
-      run.codes.flatMap(({ adviceByCheck }) => adviceByCheck),
-    ),
+    result: withCodeEvidence(result, run.failureLocation, advice),
     recordedPlan: run.recordedPlan(result),
     reports: run.reports,
     hasUsedDefaultLocale: run.locale.hasUsedDefault,
@@ -216,8 +213,8 @@ class CodeRun {
   #begin({ resolve, reject }: Settlers): void {
     this.#node.install();
     this.#undo = [
-      installTrackingHooks(this.#node, () => this.#current?.process.waits),
-      watchAssertions((error) => this.#current?.onAssertion(error)),
+      ...installTrackingHooks(this.#node, () => this.#current?.process.waits),
+      ...watchAssertions((error) => this.#current?.onAssertion(error)),
       watchRealClocks((clock, place) => this.#current?.machineReads.addClock(clock, place)),
       deepenStacks(),
     ];
@@ -382,18 +379,4 @@ function serversOf({ ensemble, clients }: RunPlan, name: string): ReadonlyMap<st
   const { servers = [] } = clients.find((client) => client.name === name) ?? {};
   const known = ensemble.servers.filter(({ sid }) => servers.includes(sid));
   return new Map(known.map((server) => [clientAddress(server), server.sid]));
-}
-
-/** Adds the location of the failure to the evidence of `code-survives`. The trace must not contain local paths. */
-function withFailureLocation(result: RunResult, location: string | undefined): RunResult {
-  if (location === undefined) return result;
-  const promises = result.promises.map((promise) =>
-    promise.name === 'code-survives' && !promise.kept
-      ? withEvidence(promise, [
-          ...typedLinesOf(promise),
-          { kind: 'location', text: `at ${location}`, place: location },
-        ])
-      : promise,
-  );
-  return { ...result, promises };
 }

@@ -5,6 +5,7 @@
 import { readFileSync, statSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, isAbsolute, resolve } from 'node:path';
+import { orElse } from '../../kernel/errors.ts';
 import { isOwnFile } from './source-locations.ts';
 
 /** Test runners and fast-check keep the real clocks on purpose. */
@@ -46,13 +47,8 @@ export function mayKeepClock(entries: readonly string[]): boolean {
   return false;
 }
 
-function isScript(path: string): boolean {
-  try {
-    return isAbsolute(path) && SCRIPT.test(path) && statSync(path).isFile();
-  } catch {
-    return false;
-  }
-}
+const isScript = (path: string): boolean =>
+  isAbsolute(path) && SCRIPT.test(path) && orElse(false, () => statSync(path).isFile());
 
 /** The files that an import may mean. In TypeScript, `./a` and `./a.js` may mean `./a.ts`. */
 function filesOf(name: string, from: string): readonly string[] {

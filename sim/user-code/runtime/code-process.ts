@@ -9,9 +9,7 @@ import { inThisContext } from './async-context.ts';
 import { captureCall } from './source-locations.ts';
 import { WaitTracker } from './wait-tracker.ts';
 
-interface PendingRequest {
-  readonly answered: (err: number, body: ReplyBody) => void;
-}
+type OnAnswer = (err: number, body: ReplyBody) => void;
 
 /** A ZooKeeper client that the code has opened. */
 export interface ProcessHandle {
@@ -82,7 +80,7 @@ export class CodeProcess {
   readonly #init: CodeProcessInit;
   #nextOperation: number;
   #lastTimer = 0;
-  readonly #pending = new Map<number, PendingRequest>();
+  readonly #pending = new Map<number, OnAnswer>();
   readonly #timers = new Map<number, () => void>();
   #lastConnection = 0;
   /** The sockets that are connecting or connected. */
@@ -211,15 +209,15 @@ export class CodeProcess {
     this.handles.get(news.handle)?.onNews(news);
   }
 
-  submit(handle: number, body: RequestBody, answered: PendingRequest['answered'], isLost = false): void {
+  submit(handle: number, body: RequestBody, answered: OnAnswer, isLost = false): void {
     this.do({ do: 'submit', body, ...(handle > 0 && { handle }), ...(isLost && { isLost }) });
-    this.#pending.set(this.#nextOperation++, { answered: inThisContext(answered) });
+    this.#pending.set(this.#nextOperation++, inThisContext(answered));
   }
 
   onAnswered(operation: number, err: number, body: ReplyBody): void {
-    const pending = this.#pending.get(operation);
+    const answered = this.#pending.get(operation);
     this.#pending.delete(operation);
-    pending?.answered(err, body);
+    answered?.(err, body);
   }
 
   setTimer(ms: number, run: () => void): number {

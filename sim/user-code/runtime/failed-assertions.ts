@@ -4,13 +4,10 @@ type Listener = (error: Error) => void;
 
 /**
  * Calls `onFailed` for each AssertionError while it is made, because a `catch` that is meant for errors of ZooKeeper
- * would swallow it later. Returns a function that removes the hooks.
+ * would swallow it later. Returns the functions that remove the hooks.
  */
-export function watchAssertions(onFailed: Listener): () => void {
-  const undo = [watchNode(onFailed), watchChai(onFailed)];
-  return () => {
-    for (const remove of undo) remove();
-  };
+export function watchAssertions(onFailed: Listener): readonly (() => void)[] {
+  return [watchNode(onFailed), watchChai(onFailed)];
 }
 
 /** The constructor of Node's AssertionError assigns this property. */

@@ -8,6 +8,7 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { compileFunction, runInThisContext } from 'node:vm';
 import type * as JitiPackage from 'jiti';
+import { orElse } from '../../kernel/errors.ts';
 import { VirtualNode } from './virtual-node.ts';
 
 /** The variables that a module sees. In translated code, those named `jiti…` replace `import` and `import.meta`. */
@@ -56,13 +57,8 @@ export function findModule(name: string, from: string, kind: 'require' | 'import
   return path;
 }
 
-function asNode(name: string, from: string): string | undefined {
-  try {
-    return createRequire(from).resolve(name);
-  } catch {
-    return undefined;
-  }
-}
+const asNode = (name: string, from: string): string | undefined =>
+  orElse(undefined, () => createRequire(from).resolve(name));
 
 function asJiti(name: string, from: string): string | undefined {
   const url = translator().esmResolve(name, { parentURL: pathToFileURL(from).href, try: true });

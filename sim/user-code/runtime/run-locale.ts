@@ -1,3 +1,5 @@
+import { orElse } from '../../kernel/errors.ts';
+
 /** The default does not come from the machine, so that a seed gives the same run everywhere. */
 export const DEFAULT_LOCALE = 'en-US';
 
@@ -35,10 +37,5 @@ export function checkLocale(locale: unknown): void {
   );
 }
 
-function isKnown(locale: string): boolean {
-  try {
-    return Intl.NumberFormat.supportedLocalesOf(locale).length > 0;
-  } catch {
-    return false;
-  }
-}
+const isKnown = (locale: string): boolean =>
+  orElse(false, () => Intl.NumberFormat.supportedLocalesOf(locale).length > 0);

@@ -5,27 +5,26 @@ import { CONTEXT_RESOURCE } from './async-context.ts';
 import { VirtualNode } from './virtual-node.ts';
 import type { Executor, WaitTracker } from './wait-tracker.ts';
 
+type Undo = () => void;
+
 /**
  * Tells the tracker of the current turn about each new `Promise`, each new listener, and any real input or output.
- * Offers each timer and job to `node` first. Returns a function that removes the hooks.
+ * Offers each timer and job to `node` first. Returns the functions that remove the hooks.
  */
-export function installTrackingHooks(node: VirtualNode, ofTurn: () => WaitTracker | undefined): () => void {
+export function installTrackingHooks(node: VirtualNode, ofTurn: () => WaitTracker | undefined): Undo[] {
   const current = (): WaitTracker | undefined => (VirtualNode.isInstalled ? ofTurn() : undefined);
-  const undo = [trackPromises(current), trackListeners(current), trackResources(node, current)];
-  return () => {
-    for (const one of undo) one();
-  };
+  return [trackPromises(current), ...trackListeners(current), trackResources(node, current)];
 }
 
 /** Listeners on streams are not counted, because Node adds such listeners itself, for example in `console.log`. */
-function trackListeners(current: () => WaitTracker | undefined): () => void {
+function trackListeners(current: () => WaitTracker | undefined): Undo[] {
   const methods = [
     [EventEmitter.prototype, 'on'],
     [EventEmitter.prototype, 'addListener'],
     [EventEmitter.prototype, 'prependListener'],
     [EventTarget.prototype, 'addEventListener'],
   ] as const;
-  const undo = methods.map(([of, name]) => {
+  return methods.map(([of, name]) => {
     const real = Reflect.get(of, name) as (...args: unknown[]) => unknown;
     Reflect.set(of, name, function (this: unknown, ...args: unknown[]) {
       if (!(this instanceof Stream)) current()?.onListener();
@@ -33,9 +32,6 @@ function trackListeners(current: () => WaitTracker | undefined): () => void {
     });
     return () => Reflect.set(of, name, real);
   });
-  return () => {
-    for (const one of undo) one();
-  };
 }
 
 /**
@@ -53,7 +49,7 @@ const HARMLESS_RESOURCES = new Set([
   'WRITEWRAP',
 ]);
 
-function trackResources(node: VirtualNode, current: () => WaitTracker | undefined): () => void {
+function trackResources(node: VirtualNode, current: () => WaitTracker | undefined): Undo {
   const hook = createHook({
     init: (_id, type, _trigger, resource) => {
       const waits = HARMLESS_RESOURCES.has(type) ? undefined : current();
@@ -67,7 +63,7 @@ function trackResources(node: VirtualNode, current: () => WaitTracker | undefine
  * Replaces the global `Promise` with a proxy that wraps each executor, and that still creates native `Promise`s. Node's
  * async hooks would not do, because they do not show when an executor runs.
  */
-function trackPromises(current: () => WaitTracker | undefined): () => void {
+function trackPromises(current: () => WaitTracker | undefined): Undo {
   const real = Promise;
   // The static methods are bound to the real class. With the proxy as `this`, they would wrap each `Promise` in another
   // one.
