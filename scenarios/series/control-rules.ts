@@ -17,7 +17,7 @@ import {
 import type { RunResult } from '../../sim/trace/result.ts';
 import { needsNoRival, withSubjects } from '../../sim/trace/subjects.ts';
 
-type Parts = readonly PartOutcome[];
+export type Parts = readonly PartOutcome[];
 
 export interface ControlBasis<OneRun> {
   /** The summed outcomes of the ordinary runs. */

@@ -1,9 +1,6 @@
 /** Makes the control runs: extra runs with locks disabled, in which a good test fails. See control-rules.ts. */
 import type { Control, PlannedRun } from '../../sim/plan/plan.ts';
-import type { PartOutcome } from '../../sim/trace/outcome.ts';
-import { type ControlBasis, CONTROLS, nextControl, withControls } from './control-rules.ts';
-
-type Parts = readonly PartOutcome[];
+import { type ControlBasis, CONTROLS, nextControl, type Parts, withControls } from './control-rules.ts';
 
 /** Makes one run with locks disabled, or with another deliberate defect. Returns no outcomes if it cannot be made. */
 export type MakeControl<Run = PlannedRun> = (control: Run) => Promise<Parts>;

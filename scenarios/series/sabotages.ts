@@ -6,10 +6,8 @@
 import { isBuiltIn } from '../../sim/checkers/promise-names.ts';
 import type { Control } from '../../sim/plan/plan.ts';
 import type { PartOutcome } from '../../sim/trace/outcome.ts';
-import { testsExclusion } from './control-rules.ts';
+import { type Parts, testsExclusion } from './control-rules.ts';
 import type { Reliance } from './work.ts';
-
-type Parts = readonly PartOutcome[];
 
 /** The result of one sabotage: a run in which Zabsim broke something on purpose. Campaigns store it as JSON. */
 export interface Trial {

@@ -1,12 +1,16 @@
 import type { PlannedRun } from '../../sim/plan/plan.ts';
-import { isDoubt, type PartOutcome, untestedIn, worstOutcome } from '../../sim/trace/outcome.ts';
+import { isDoubt, untestedIn, worstOutcome } from '../../sim/trace/outcome.ts';
 import type { RunResult } from '../../sim/trace/result.ts';
-import { awaitsControls, needsControls, resultWithControls, testsExclusion } from './control-rules.ts';
+import {
+  awaitsControls,
+  needsControls,
+  type Parts,
+  resultWithControls,
+  testsExclusion,
+} from './control-rules.ts';
 import { type ControlledSum, controlledSum, type MakeControl, makeControls } from './controls.ts';
 import { judged, whyRed, type WhyRed } from './green.ts';
 import { sumOf } from './sum.ts';
-
-type Parts = readonly PartOutcome[];
 
 /** What the runs show together, apart from their failures. */
 export interface SeriesVerdict extends WhyRed {
@@ -27,7 +31,7 @@ export interface ControlSource<Run> {
  * verify that the test can fail. Its memory does not grow with the number of runs.
  */
 export class Series<Run extends PlannedRun = PlannedRun> {
-  isStrict: boolean;
+  readonly #isStrict: boolean;
   #parts: Parts = [];
   #count = 0;
   #plain: Run | undefined;
@@ -37,7 +41,7 @@ export class Series<Run extends PlannedRun = PlannedRun> {
   #controls: readonly Parts[] = [];
 
   constructor(isStrict = false) {
-    this.isStrict = isStrict;
+    this.#isStrict = isStrict;
   }
 
   get parts(): Parts {
@@ -48,7 +52,7 @@ export class Series<Run extends PlannedRun = PlannedRun> {
     const untested = untestedIn(this.#parts);
     const doubted = this.#parts.filter(isDoubt);
     const shown = { outcome: worstOutcome(untested), hasDoubts: doubted.length > 0 };
-    return { untested, doubted, ...whyRed(shown, this.isStrict) };
+    return { untested, doubted, ...whyRed(shown, this.#isStrict) };
   }
 
   /** Whether `add` has received a run that can be repeated with locks disabled. */
@@ -56,13 +60,12 @@ export class Series<Run extends PlannedRun = PlannedRun> {
     return this.#plain !== undefined;
   }
 
-  /** Adds a run, and returns its result as judged within a series. One strict run makes the series strict. */
-  add(result: RunResult, source?: ControlSource<Run>, isStrict = this.isStrict): RunResult {
-    this.isStrict ||= isStrict;
+  /** Adds a run, and returns its result as judged within a series. */
+  add(result: RunResult, source?: ControlSource<Run>): RunResult {
     if (!this.canBeControlled || !testsExclusion(this.#parts)) this.#plain = source?.plain ?? this.#plain;
     if (source !== undefined) this.#runs.set(this.#count, source.run);
     this.addParts(result.outcomes);
-    return judged(result, { isOneOfMany: true, isStrict });
+    return judged(result, { isOneOfMany: true, isStrict: this.#isStrict });
   }
 
   addParts(parts: Parts): void {
