@@ -1,17 +1,15 @@
 /** `check` tests the user's clients in one call: it runs a fast-check property over `faultsAround`. */
 import { loadText } from '../../scenarios/format/loader.ts';
-import { ScenarioError } from '../../scenarios/io/errors.ts';
 import { timeText } from '../../sim/kernel/quantities.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import type { ClientFunction } from '../../sim/user-code/client-function.ts';
 import { withCode } from '../../sim/user-code/code-plan.ts';
 import { type Time, toMilliseconds } from '../../sim/user-code/time.ts';
-import { problemsText } from '../text/problem-text.ts';
 import { faultsAround, fc } from './fast-check.ts';
 import { explain } from './matchers/explain.ts';
 import { drawOf } from './matchers/property.ts';
 import { originOf } from './origin.ts';
-import { givenPlan, planAt } from './plans.ts';
+import { givenPlan, loadedPlan, planAt } from './plans.ts';
 import { simulate, type SimulateCodeOptions } from './simulate.ts';
 import { checkOptions, warnOnce } from './warnings.ts';
 
@@ -132,7 +130,5 @@ function planOf({ scenario, znodes, duration, calm = 0 }: CheckOptions, longerMs
   // ZABSIM_REPEAT finds its property by the name, so a run of a longer search must not have that of the first.
   const name = longerMs === undefined ? 'check' : `check-${length}`;
   // The loader checks the values as it does in a file. JSON is YAML too.
-  const loaded = loadText('check', JSON.stringify({ name, ensemble, znodes, duration: length }));
-  if (!loaded.ok) throw new ScenarioError(problemsText(loaded.problems).trimEnd(), loaded.problems);
-  return loaded.plan;
+  return loadedPlan(loadText('check', JSON.stringify({ name, ensemble, znodes, duration: length })));
 }

@@ -4,19 +4,17 @@ import type fc from 'fast-check';
 import { DRAWN_NAME } from '../../scenarios/fuzz/generator/plan.ts';
 import type { ProfileName } from '../../scenarios/fuzz/generator/profiles.ts';
 import { type ScenarioRun, scenarios as wholeRuns } from '../../scenarios/fuzz/generator/scenarios.ts';
-import { ScenarioError } from '../../scenarios/io/errors.ts';
 import { timeText } from '../../sim/kernel/quantities.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import { withCode } from '../../sim/user-code/code-plan.ts';
 import { type Time, toMilliseconds } from '../../sim/user-code/time.ts';
 import type { ClientFunction } from '../../sim/user-code/client-function.ts';
-import { problemsText } from '../text/problem-text.ts';
 import { givenToken, REPEAT, repeatedPlan } from './matchers/repeat-token.ts';
 import { AimedRuns } from './properties/aimed-runs.ts';
 import { PropertyRuns } from './properties/property-runs.ts';
 import { RepeatedFirst, type RepeatedRun } from './properties/repeated-first.ts';
 import { installPlugin } from './properties/plugin.ts';
-import { givenPlan, planAt } from './plans.ts';
+import { givenPlan, loadedPlan, planAt } from './plans.ts';
 import { checkOptions, warnOnce } from './warnings.ts';
 
 /** The copy of fast-check that made the arbitraries. A test that uses another copy may not pass the type checker. */
@@ -85,10 +83,9 @@ function repeatedRun(arbitrary: string, { name, clients, around }: Subject): Rep
   const token = givenToken();
   if (token !== undefined) {
     if (token.test !== arbitrary) return undefined;
-    const read = repeatedPlan(token, around);
-    if (!read.ok) throw new ScenarioError(problemsText(read.problems).trimEnd(), read.problems);
+    const plan = loadedPlan(repeatedPlan(token, around));
     const { recorded, others } = token;
-    return { plan: read.plan, seed: recorded.seed, repeated: { recorded, others } };
+    return { plan, seed: recorded.seed, repeated: { recorded, others } };
   }
   const plan = planAt(given);
   const isOwn =

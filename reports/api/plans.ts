@@ -1,5 +1,5 @@
 /** Plans leave the API through `planAt`, and enter it through `givenPlan`. */
-import { loadScenario, loadScenarioOn } from '../../scenarios/format/loader.ts';
+import { type LoadResult, loadScenarioOn } from '../../scenarios/format/loader.ts';
 import { writeScenario as writePlan } from '../../scenarios/format/scenario.ts';
 import { ScenarioError } from '../../scenarios/io/errors.ts';
 import { restoredPlan, storablePlan } from '../../scenarios/stored/plan.ts';
@@ -15,9 +15,12 @@ import { ENSEMBLE_READERS } from './addons.ts';
  */
 export function planAt(nameOrPath: string, config?: string): RunPlan {
   const files = { ...DISK, readers: ENSEMBLE_READERS };
-  const loaded =
-    config === undefined ? loadScenario(nameOrPath, files) : loadScenarioOn(config, nameOrPath, files);
-  if (loaded.ok) return storablePlan(loaded.plan);
+  return storablePlan(loadedPlan(loadScenarioOn(config, nameOrPath, files)));
+}
+
+/** Throws ScenarioError with all mistakes if there is no plan. */
+export function loadedPlan(loaded: LoadResult): RunPlan {
+  if (loaded.ok) return loaded.plan;
   throw new ScenarioError(problemsText(loaded.problems).trimEnd(), loaded.problems);
 }
 

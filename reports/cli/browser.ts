@@ -7,6 +7,7 @@ import { homedir, tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import type * as Open from 'open';
 import { writeWhole, writing } from '../../scenarios/io/whole-file.ts';
+import { orElse } from '../../sim/kernel/errors.ts';
 
 const FOLDER = 'zabsim-pages';
 /** A page is kept for a week, so that a tab of the browser can still be reloaded. */
@@ -30,8 +31,8 @@ export function writePage(name: string, text: string): string {
  * Returns undefined if the page cannot be written. The user of a container often has no home folder, or may not write
  * there.
  */
-function writeInHome(name: string, text: string): string | undefined {
-  try {
+const writeInHome = (name: string, text: string): string | undefined =>
+  orElse(undefined, () => {
     if (!statSync(homedir()).isDirectory()) return undefined;
     const folder = join(homedir(), FOLDER);
     mkdirSync(folder, { recursive: true, mode: 0o700 });
@@ -39,10 +40,7 @@ function writeInHome(name: string, text: string): string | undefined {
     const path = join(folder, createHash('sha256').update(text).digest('hex').slice(0, 12), name);
     writeWhole(path, text);
     return path;
-  } catch {
-    return undefined;
-  }
-}
+  });
 
 /** Deletes the pages that are older than a week. The system cleans /tmp, but not this folder. */
 function removeOldPages(folder: string): void {

@@ -39,14 +39,15 @@ export type OneRunOptions = Pick<SourceOptions, 'release' | 'config' | 'java'> &
 /** A run with the source of its plan. */
 export type LoadedRun = RunRequest & { readonly source: PlanSource };
 
-/** Loads the one run that `doctor` and `why` examine. */
+/** Loads the one run that `doctor`, `why` and `view` examine. With `--swarm`, there is no `word`. */
 export async function loadRun(
   deps: CommandLineDeps,
-  word: string,
+  word: string | undefined,
   options: OneRunOptions,
+  defaultSeed?: string,
 ): Promise<LoadedRun> {
-  const [source] = await loadSources(deps, [word], options);
-  const seed = options.seed ?? source?.recorded?.seed ?? givenSeed(options, deps);
+  const [source] = await loadSources(deps, word === undefined ? [] : [word], options);
+  const seed = options.seed ?? source?.recorded?.seed ?? givenSeed(options, deps) ?? defaultSeed;
   if (source === undefined || seed === undefined)
     throw new UsageError(`${word} is not a failure file, so the seed of the run is needed: --seed N`);
   return { scenario: source.scenario, seed, plan: source.planOf(seed).plan, source };

@@ -4,7 +4,7 @@
  * CONFIG`. An empty RELEASE or CONFIG stands for that of the scenario.
  */
 import { once } from 'node:events';
-import { loadScenario, loadScenarioOn } from '../../scenarios/format/loader.ts';
+import { loadScenarioOn } from '../../scenarios/format/loader.ts';
 import { hashEvent, isHashed } from '../../sim/trace/event-fields.ts';
 import { Fingerprint } from '../../sim/trace/fingerprint.ts';
 import { Simulation } from '../../sim/run/simulation.ts';
@@ -16,7 +16,7 @@ const EVENTS_PER_SLICE = 2_000;
 
 async function printEvents([scenario = '', seed = '', release = '', config = '']: string[]): Promise<void> {
   const files = await loadInputFiles();
-  const loaded = config === '' ? loadScenario(scenario, files) : loadScenarioOn(config, scenario, files);
+  const loaded = loadScenarioOn(config === '' ? undefined : config, scenario, files);
   if (!loaded.ok) throw new Error(`${scenario} cannot be read`);
   const plan = release === '' ? loaded.plan : { ...loaded.plan, release };
 

@@ -49,37 +49,25 @@ export function showProgress(terminal: Terminal): Progress {
   };
 }
 
-/** Shows `text` until `work` calls `onReady`, or ends. */
-export function whilePreparing<Result>(
-  terminal: Terminal,
-  text: string,
-  work: (onReady: () => void) => Promise<Result>,
-): Promise<Result> {
-  const progress = showProgress(terminal);
-  const timer = setInterval(() => progress.update(() => text), INTERVAL_MS);
-  const onReady = (): void => {
-    clearInterval(timer);
-    progress.clear();
-  };
-  return work(onReady).finally(onReady);
-}
-
 /**
  * Shows progress while `work` is being done, and clears it afterwards, also after an error. `title` is shown until the
- * first update, and the latest text is repeated during a long step.
+ * first update, and the latest text is repeated during a long step. `work` may `end` the display earlier.
  */
 export async function withProgress<Result>(
   terminal: Terminal,
   title: string,
-  work: (progress: Pick<Progress, 'update'>) => Promise<Result>,
+  work: (progress: Pick<Progress, 'update'> & { readonly end: () => void }) => Promise<Result>,
 ): Promise<Result> {
   const progress = showProgress(terminal);
   let last = (): string => title;
   const timer = setInterval(() => progress.update(last), INTERVAL_MS);
-  try {
-    return await work({ update: (text) => progress.update((last = text)) });
-  } finally {
+  const end = (): void => {
     clearInterval(timer);
     progress.clear();
+  };
+  try {
+    return await work({ update: (text) => progress.update((last = text)), end });
+  } finally {
+    end();
   }
 }

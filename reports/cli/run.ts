@@ -4,6 +4,7 @@ import { ZnodeHistory } from '../../sim/chains/evidence/znode-history.ts';
 import { historyOfPath } from '../../sim/chains/evidence/history-steps.ts';
 import { runSeries, type SeriesEnd } from '../../scenarios/series/run-series.ts';
 import { furtherSeeds } from '../../scenarios/series/further-seeds.ts';
+import { parseTraceFilter } from '../formats/trace/trace-filter.ts';
 import { printable } from '../text/display-width.ts';
 import { runSeedNote, scenarioSeedNote } from '../text/fuzz-messages.ts';
 import { campaignRunIn, repeatCommand } from '../text/reproduce.ts';
@@ -31,7 +32,7 @@ import { DEFAULT_LIMITS, type ReportFile } from './option-values.ts';
 import { openOutputs, type OpenReport, type OutputOptions, type TextReporter } from './outputs.ts';
 import { showProgress, type Progress } from './progress.ts';
 import { givenSeed, isSeedDrawn, type SeedOptions, seedsFor } from './seeds.ts';
-import { openTraces, traceFilter, type TraceOptions, type Traces } from './traces.ts';
+import { openTraces, type TraceOptions, type Traces } from './traces.ts';
 import { unlessStopped } from '../../sim/io/stopping.ts';
 import { BROKEN } from '../text/outcome-text.ts';
 import { WorstRuns } from '../text/worst-runs.ts';
@@ -90,7 +91,8 @@ export async function runSources(
     deps.stdout.write(text);
   };
   if (options.traceOnly !== undefined)
-    for (const source of sources) traceFilter(options.traceOnly, source.planOf(seedsOf(source).at(0)).plan);
+    for (const source of sources)
+      parseTraceFilter(options.traceOnly, source.planOf(seedsOf(source).at(0)).plan);
   const traces = openTraces(deps, options, reports, write);
   const overviewOf = sum(sources, (source) => seedsOf(source).count) > 1 ? sources.length : undefined;
   const outputs = openOutputs(

@@ -5,7 +5,7 @@ import type { PlanSource } from '../../scenarios/load/sources.ts';
 import type { CommandLineDeps, Terminal } from './deps.ts';
 
 export interface SeedOptions {
-  readonly seed?: string;
+  readonly seed?: string | undefined;
   readonly seeds?: Seeds;
 }
 

@@ -1,13 +1,11 @@
-import type { RunPlan } from '../../sim/plan/plan.ts';
 import { grouped } from '../../sim/kernel/numbers.ts';
 import type { Write } from '../text/reporter.ts';
 import { SHIVIZ_HEADER, SHIVIZ_KINDS, SHIVIZ_LIMIT, shivizLog } from '../formats/trace/shiviz.ts';
 import { type TraceFilter, TraceReader, type TraceWriter } from '../formats/trace/trace-entry.ts';
-import { parseTraceFilter, UnknownTraceWord } from '../formats/trace/trace-filter.ts';
+import { parseTraceFilter } from '../formats/trace/trace-filter.ts';
 import { traceJson, traceText } from '../formats/trace/trace-formats.ts';
 import { despiteErrors } from './created-files.ts';
 import type { CommandLineDeps } from './deps.ts';
-import { UsageError } from '../../scenarios/io/errors.ts';
 import type { OpenReport } from './outputs.ts';
 import type { RunRequest } from '../../scenarios/io/run-to-end.ts';
 
@@ -16,15 +14,6 @@ export interface TraceOptions {
   readonly 'trace=json'?: boolean;
   readonly traceOnly?: string;
   readonly json?: boolean;
-}
-
-/** Throws UsageError if the filter has a word that this scenario does not know. */
-export function traceFilter(text: string, plan: RunPlan): TraceFilter {
-  try {
-    return parseTraceFilter(text, plan);
-  } catch (error) {
-    throw error instanceof UnknownTraceWord ? new UsageError(error.message) : error;
-  }
 }
 
 /** The traces of all runs of a command. */
@@ -60,10 +49,13 @@ export function openTraces(
         );
       for (const file of files) {
         const log = shivizLog(plan, title, (text) => file.write(text), tellOmitted);
-        writers.set(log, traceFilter(traceOnly ?? SHIVIZ_KINDS, plan));
+        writers.set(log, parseTraceFilter(traceOnly ?? SHIVIZ_KINDS, plan));
       }
       if (isPrinted)
-        writers.set((asJson ? traceJson : traceText)(plan, writeTrace), traceFilter(traceOnly ?? '', plan));
+        writers.set(
+          (asJson ? traceJson : traceText)(plan, writeTrace),
+          parseTraceFilter(traceOnly ?? '', plan),
+        );
       return writers.size === 0 ? undefined : new TraceReader(writers);
     },
     end: () => despiteErrors(files.map((file) => () => file.close())),

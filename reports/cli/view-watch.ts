@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { loadScenario, loadScenarioOn } from '../../scenarios/format/loader.ts';
+import { loadScenarioOn } from '../../scenarios/format/loader.ts';
 import { BadInput, UsageError } from '../../scenarios/io/errors.ts';
 import { statOf } from '../../scenarios/io/files.ts';
 import { pageWith } from '../formats/page-file.ts';
@@ -76,8 +76,7 @@ function stampsOfInputs(
       return inputFiles.read(path, mayBeLarge);
     },
   };
-  if (config === undefined) loadScenario(scenario, files);
-  else loadScenarioOn(config, scenario, files);
+  loadScenarioOn(config, scenario, files);
   return stamps;
 }
 

@@ -1,4 +1,3 @@
-import { defined } from '../../protocol/assert.ts';
 import { pageWith } from '../formats/page-file.ts';
 import { pageName, runRequest } from '../formats/page-request.ts';
 import { tokenIn } from '../../scenarios/load/tokens.ts';
@@ -13,8 +12,8 @@ import { ExitStatus } from './exit-status.ts';
 import { messageOf } from '../../sim/kernel/errors.ts';
 import { UsageError } from '../../scenarios/io/errors.ts';
 import type { SourceOptions } from '../../scenarios/load/sources.ts';
-import { type LoadedRun, loadSources, warnOfOtherRun } from './load.ts';
-import { givenSeed, type SeedOptions } from './seeds.ts';
+import { type LoadedRun, loadRun, warnOfOtherRun } from './load.ts';
+import type { SeedOptions } from './seeds.ts';
 
 interface ViewOptions extends SourceOptions, Pick<SeedOptions, 'seed'> {
   /** False after `--no-open`. */
@@ -35,7 +34,7 @@ export async function viewRun(
     throw new UsageError('give either a scenario or --swarm; try `zabsim view first`');
   if (watch) return watchScenario(deps, scenario, options, open);
   if (scenario === undefined && options.swarm !== true) return viewPlayground(deps, options, open);
-  const run = await loadViewedRun(deps, scenario, options);
+  const run = await loadRun(deps, scenario, options, DEFAULT_SEED);
   await warnOfOtherRun(deps, run);
   const page = pageWith(deps.pages.built(), [requestOf(run, options)]);
   return showPage(deps, pageName(run.plan, run.scenario), page, open);
@@ -64,24 +63,13 @@ async function watchScenario(
       '--watch needs a scenario file of your own; try `zabsim view my-scenario.yaml --watch`',
     );
   const load = async (): Promise<RunRequest> =>
-    requestOf(await loadViewedRun(deps, scenario, options), options);
+    requestOf(await loadRun(deps, scenario, options, DEFAULT_SEED), options);
   const { watchFile } = await import('./view-watch.ts');
   await watchFile(deps, { scenario, config: options.config, load }, async (address) => {
     deps.stdout.write(`${address}\n`);
     if (open) await openPage(deps, address);
   });
   return ExitStatus.PASSED;
-}
-
-async function loadViewedRun(
-  deps: CommandLineDeps,
-  scenario: string | undefined,
-  options: RunOptions,
-): Promise<LoadedRun> {
-  const sources = await loadSources(deps, scenario === undefined ? [] : [scenario], options);
-  const source = defined(sources[0], 'the source of the plan');
-  const seed = options.seed ?? source.recorded?.seed ?? givenSeed(options, deps) ?? DEFAULT_SEED;
-  return { scenario: source.scenario, seed, plan: source.planOf(seed).plan, source };
 }
 
 /** The editor of the page shows the user's own text, with its comments, if that text alone gives the same plan. */

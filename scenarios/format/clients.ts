@@ -15,8 +15,8 @@ import { belowChroot, checkConnectString, CONNECT_STRING } from './connect-strin
 import { type Fields, keysOf, readFields, writeFields } from './fields.ts';
 import { JAVA_KEYS, javaLines, readJava } from './java-client.ts';
 import { block, item, type Lines, pair, pairs } from './lines.ts';
-import { type ClientGroups, type Names } from './names.ts';
-import { flag } from './parameters.ts';
+import { type ClientGroups, type Names, numbered } from './names.ts';
+import { flag, serverRef } from './parameters.ts';
 import type { Problem } from '../io/problem.ts';
 import type { SourceLocation } from './source-location.ts';
 import { release } from './release.ts';
@@ -24,7 +24,6 @@ import { size } from './yaml/quantities.ts';
 
 /** The `clients:` of a scenario. What they do is in `activities.ts`. */
 
-const serverRef = z.union([z.string(), z.int()], { error: "a server's name or number" });
 const XID = { error: 'a number from 1 to 4294967295' };
 const BUFFER = { error: 'a size of at least 4KiB and below 2048MiB' };
 /** A flag that turns `false` into undefined, because a plan leaves out the options that are off. */
@@ -217,7 +216,7 @@ export const clientGroups = (written: WrittenClients): ClientGroups =>
   new Map(
     Object.entries(written).map(([name, { count }]) => [
       name,
-      count === undefined ? [name] : Array.from({ length: Number(count) }, (_, i) => `${name}-${i + 1}`),
+      count === undefined ? [name] : numbered(`${name}-`, Number(count)),
     ]),
   );
 

@@ -51,13 +51,7 @@ export const interval = z
   .transform(toDistribution)
   .meta({ id: 'interval', description: 'The time between repetitions, fixed or random.' });
 
-type Written =
-  | number
-  | z.output<typeof uniform>
-  | z.output<typeof exponential>
-  | z.output<typeof logNormal>
-  | z.output<typeof bimodal>
-  | z.output<typeof recorded>;
+type Written = number | z.output<(typeof drawn)[number]>;
 
 function toDistribution(written: Written): Distribution {
   if (typeof written === 'number') return { kind: 'constant', ms: written };

@@ -8,6 +8,8 @@ import { fileKey } from '../../sim/kernel/quantities.ts';
 import { settingText } from '../../sim/plan/text/settings.ts';
 import { block, item, type Lines, pair, pairs } from './lines.ts';
 import { isReserved } from '../../sim/plan/new-client.ts';
+import { numbered } from './names.ts';
+import { port } from './parameters.ts';
 import type { SourceLocation } from './source-location.ts';
 import { settingKeys, settingsIn } from './settings.ts';
 import { release } from './release.ts';
@@ -23,7 +25,6 @@ const file = z.string({ error: 'the path of a file, relative to this one' }).min
 const serverName = z.string({ error: 'a host name' }).regex(/^(?![0-9]+$)[A-Za-z0-9[:][A-Za-z0-9._:\]-]*$/, {
   error: 'a host name or address: letters, digits, `.`, `_`, `:` and `-`',
 });
-const port = z.int().min(1).max(65_535).optional();
 
 const server = z.union(
   [
@@ -122,8 +123,7 @@ const TOO_FEW = { error: 'at least one server' };
 const TOO_MANY = { error: `at most ${MAX_SERVERS} servers, because their numbers go from 0 to 254` };
 
 /** `servers: 3` stands for `[zk1, zk2, zk3]`. */
-const numberedServers = (count: number): string[] =>
-  Array.from({ length: count }, (_, index) => `zk${index + 1}`);
+const numberedServers = (count: number): string[] => numbered('zk', count);
 
 const inline = z.strictObject({
   servers: z

@@ -10,6 +10,7 @@ import { nearestWord } from '../../sim/kernel/nearest-word.ts';
 import { currentEvent } from '../stored/names.ts';
 import type { Context, Field, Fields } from './fields.ts';
 import { listOf, type Names, NO_SERVER } from './names.ts';
+import { serverRef } from './parameters.ts';
 import type { SourceLocation } from './source-location.ts';
 
 const scalar = z.union([z.string(), z.number(), z.boolean()], { error: 'text, a number, true or false' });
@@ -54,7 +55,7 @@ function readEventFields(fields: WrittenFields, { written, names, location }: Co
 }
 
 export const server: Field<Sid> = {
-  type: z.union([z.string(), z.int()], { error: "a server's name or number" }),
+  type: serverRef,
   read: (word: string | number, { names, location }) => names.readServer(word, location) ?? NO_SERVER,
   write: (sid, nameOf) => nameOf(sid),
 };

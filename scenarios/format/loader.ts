@@ -2,6 +2,7 @@ import { nearestWord } from '../../sim/kernel/nearest-word.ts';
 import { versionIn } from '../../protocol/release/release.ts';
 import { counted } from '../../sim/kernel/numbers.ts';
 import { isHandWritten, type RunPlan } from '../../sim/plan/plan.ts';
+import type { Mistake } from '../io/text-file.ts';
 import { migrateScenario } from '../stored/scenario.ts';
 import { launchOf } from './ensemble.ts';
 import { warnOfUncountedLosses } from './uncounted-losses.ts';
@@ -23,8 +24,6 @@ import { FEW_KEYS, validate } from './yaml/validate.ts';
 import { leftOutBy } from './zoo-cfg/objections.ts';
 import { YamlSource } from './yaml/yaml-source.ts';
 import { deploymentKind, type InputFiles } from './ensemble-reader.ts';
-
-export type { Problem } from '../io/problem.ts';
 
 /**
  * Turns a scenario file into a plan in four steps: read the file, parse the YAML, validate it against the schema,
@@ -53,28 +52,28 @@ export function loadScenario(nameOrPath: string, files: InputFiles): LoadResult 
   const path = namedPath(nameOrPath, files) ?? nameOrPath;
   const file = files.read(path, isTape);
   if (!file.ok) return refuse([unreadable(nameOrPath, file, files)]);
+  const refuseFile = (...mistake: Mistake): LoadResult =>
+    refuse([toProblem({ file: path, line: 1, column: 1 }, ...mistake)]);
   const kind = deploymentKind(file.text, files);
   if (kind !== undefined)
-    return refuse([
-      toProblem(
-        { file: path, line: 1, column: 1 },
-        `this is ${kind}`,
-        'a scenario; give this file to `check`, `downtime` or `--config`',
-      ),
-    ]);
+    return refuseFile(`this is ${kind}`, 'a scenario; give this file to `check`, `downtime` or `--config`');
   const unsuitable = isZooCfg(path, file.text) ? whyJavaCannotRead(file) : undefined;
-  if (unsuitable !== undefined) return refuse([toProblem({ file: path, line: 1, column: 1 }, ...unsuitable)]);
-  return loadText(path, file.text, files);
+  return unsuitable === undefined ? loadText(path, file.text, files) : refuseFile(...unsuitable);
 }
 
-/** Loads a scenario with the ensemble of a zoo.cfg instead of its own: see `replaceEnsemble` for what this changes. */
-export const loadScenarioOn = (
-  config: string,
+/**
+ * Loads a scenario, with the ensemble of the zoo.cfg `config` if that is given: see `replaceEnsemble` for what this
+ * changes. `release` only decides how the zoo.cfg is read.
+ */
+export function loadScenarioOn(
+  config: string | undefined,
   nameOrPath: string,
   files: InputFiles,
   release?: string,
-): LoadResult =>
-  onEnsembleOf(config, { nameOrPath, loaded: loadScenario(nameOrPath, files) }, files, release);
+): LoadResult {
+  const loaded = loadScenario(nameOrPath, files);
+  return config === undefined ? loaded : onEnsembleOf(config, { nameOrPath, loaded }, files, release);
+}
 
 /** Whether the scenario is the user's own file, and not one that Zabsim ships or has generated. */
 export const isOwnScenario = (nameOrPath: string, plan: RunPlan, files: InputFiles): boolean =>

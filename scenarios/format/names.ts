@@ -51,6 +51,10 @@ export function withShortHosts(servers: readonly ServerSpec[]): readonly ServerS
   return servers.map((server) => ({ ...server, host: namesOfHost(server.host, hosts)[0] ?? server.host }));
 }
 
+/** `zk1`, `zk2` and so on. */
+export const numbered = (prefix: string, count: number): string[] =>
+  Array.from({ length: count }, (_, index) => `${prefix}${index + 1}`);
+
 /** The kinds of target that a key of the file accepts. */
 export interface Scope {
   readonly servers: boolean;

@@ -19,9 +19,8 @@ export const target = z
     description: 'A server by name or number, a client by name, or a role such as `leader`.',
   });
 
-export const serverList = z.array(z.union([z.string(), z.int()], { error: "a server's name or number" }), {
-  error: 'a list of servers',
-});
+export const serverRef = z.union([z.string(), z.int()], { error: "a server's name or number" });
+export const serverList = z.array(serverRef, { error: 'a list of servers' });
 
 export const PATH_SHAPE = /^\/([^/\0]+(\/[^/\0]+)*\/?)?$/;
 
@@ -66,7 +65,7 @@ export const method = z.string({ error: METHOD }).regex(/^[^\s.,]+\.[^\s.,]+$/, 
 const COUNT = 'a whole number from 1 to 100000';
 const wholeNumber = z.int({ error: COUNT }).min(1, { error: COUNT }).max(100_000, { error: COUNT });
 
-const port = z.int().min(1).max(65_535).optional();
+export const port = z.int().min(1).max(65_535).optional();
 
 const lines = z
   .array(

@@ -388,12 +388,7 @@ function withoutCode(plan: RunPlan, header: string, layout: Layout): string {
 }
 
 const codeLines = ([name, turns]: readonly [string, readonly string[]]): Lines =>
-  turns.length === 0
-    ? [pair(name, [])]
-    : block(
-        name,
-        turns.map((turn) => item(turn)),
-      );
+  turns.length === 0 ? [pair(name, [])] : block(name, turns.map(item));
 
 const comment = (text: string): Lines =>
   text === '' ? [] : text.split(/\r\n|\r|\n/).map((line) => `# ${line}`.trimEnd());

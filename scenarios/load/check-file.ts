@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { versionIn, versionsWith } from '../../protocol/release/release.ts';
 import { duration } from '../../sim/kernel/numbers.ts';
 import { type CauseId, CAUSES } from '../../sim/catalogues/causes.ts';
-import { loadZooCfg, type LoadedZooCfg, type LoadResult } from '../format/loader.ts';
+import { type LoadedZooCfg, type LoadResult, loadScenarioOn, loadZooCfg } from '../format/loader.ts';
 import { versionsText } from '../history/defect-releases.ts';
 import { DISK } from '../io/files.ts';
 import { type Problem, toProblem } from '../io/problem.ts';
@@ -14,7 +14,7 @@ import { type Exceptions, isAccepted, type Review, reviewOf } from '../format/zo
 import type { OwnFiles } from '../format/zoo-cfg/own-file.ts';
 import { type Survival, survivalOf } from '../format/zoo-cfg/survival.ts';
 import type { StatedServers } from '../format/zoo-cfg/zoo-cfg.ts';
-import { loadWithConfig, type SourceOptions } from './sources.ts';
+import type { SourceOptions } from './sources.ts';
 import type { InputFiles } from '../format/ensemble-reader.ts';
 import type { EnsembleConfig } from '../../protocol/config.ts';
 
@@ -85,7 +85,7 @@ export function checkFile(name: string, options: CheckOptions, files: InputFiles
 }
 
 export function checkScenario(name: string, options: CheckOptions, files: InputFiles): CheckedFile {
-  const loaded = loadWithConfig(name, { ...options, files });
+  const loaded = loadScenarioOn(options.config, name, files, options.release);
   return {
     kind: 'scenario',
     loaded,

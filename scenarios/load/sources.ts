@@ -1,4 +1,5 @@
 /** Loads the plans that a command names. */
+import { uniqBy } from 'es-toolkit/array';
 import { REPAIRED } from '../../protocol/release/release.ts';
 import { refusalOfCalls } from '../../sim/plan/fault-plan.ts';
 import type { JavaClients } from '../../sim/plan/java-clients.ts';
@@ -87,13 +88,10 @@ function named(word: string, options: LoadOptions): Named {
   return { ...options, word, token, release, config, swarm: options.swarm === true || token?.swarm === true };
 }
 
-/** Loads a scenario, with the ensemble of `config` if that is given. `release` only decides how the zoo.cfg is read. */
-export const loadWithConfig = (nameOrPath: string, { config, release, files }: LoadOptions): LoadResult =>
-  config === undefined ? loadScenario(nameOrPath, files) : loadScenarioOn(config, nameOrPath, files, release);
-
-function load({ word, token, ...options }: Named): LoadResult {
-  return token === undefined ? loadWithConfig(word, options) : loadOfToken(token, options, options.files);
-}
+const load = ({ word, token, config, release, files }: Named): LoadResult =>
+  token === undefined
+    ? loadScenarioOn(config, word, files, release)
+    : loadOfToken(token, { config, release }, files);
 
 /** The flag stands in for the name of a scenario in the command that reproduces a run. */
 const SWARM = '--swarm';
@@ -178,14 +176,13 @@ function withClasses(scenario: string, plan: RunPlan, classes: JavaClients | und
 }
 
 /** Removes duplicates: a problem in the zoo.cfg of `--config` is found again with every scenario. */
-const eachOnce = (problems: readonly Problem[]): readonly Problem[] => [
-  ...new Map(problems.map((problem) => [JSON.stringify(problem), problem])).values(),
-];
+const eachOnce = (problems: readonly Problem[]): readonly Problem[] =>
+  uniqBy(problems, (problem) => JSON.stringify(problem));
 
 const withRelease = (source: PlanSource, release: string): PlanSource => ({
   ...source,
   planOf(seed) {
     const drawn = source.planOf(seed);
-    return { ...drawn, plan: { ...drawn.plan, release: release ?? REPAIRED } };
+    return { ...drawn, plan: { ...drawn.plan, release } };
   },
 });

@@ -6,6 +6,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import fc from 'fast-check';
 import { Series } from '../../../scenarios/series/series.ts';
+import { orElse } from '../../../sim/kernel/errors.ts';
 import { hasFailure, failed, type PartOutcome } from '../../../sim/trace/outcome.ts';
 import { untestedLines } from '../../text/outcome-text.ts';
 import { explain, unreadText } from '../matchers/explain.ts';
@@ -202,14 +203,11 @@ const othersIn = (values: readonly unknown[], draw: Draw): NonNullable<PropertyR
     values.flatMap((value, index) => (DRAWS.get(value as object) === draw ? [] : [[index, jsonOf(value)]])),
   );
 
-function jsonOf(value: unknown): string | null {
-  try {
+const jsonOf = (value: unknown): string | null =>
+  orElse(null, () => {
     const json = JSON.stringify(value);
     return isDeepStrictEqual(JSON.parse(json), value) ? json : null;
-  } catch {
-    return null;
-  }
-}
+  });
 
 const INTERRUPTED = "Shrinking stopped at fast-check's time limit; raise it for a smaller counterexample.";
 

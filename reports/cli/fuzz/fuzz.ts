@@ -1,3 +1,4 @@
+import { pick } from 'es-toolkit/object';
 import { JUDGE } from '../../../scenarios/fuzz/kinds/judge.ts';
 import { runCampaign } from '../../../scenarios/fuzz/campaign/campaign.ts';
 import { releaseOfJournal } from '../../../scenarios/fuzz/campaign/earlier-campaign.ts';
@@ -24,26 +25,30 @@ import { lateInterrupt } from './late-interrupt.ts';
 import { checkPaths, openReports, publish, type PublishOptions, type ReportFiles } from './publish.ts';
 import { queueAddress } from './queue-option.ts';
 
+/** The flags that are options of the campaign as they are. */
+const PASSED_ON = [
+  'seed',
+  'only',
+  'bail',
+  'jobs',
+  'profile',
+  'strategy',
+  'release',
+  'failures',
+  'resume',
+  'journal',
+] as const;
+
 /** The flags of `zabsim fuzz`. Times are in ms. */
-export interface FuzzFlags extends PublishOptions {
+export interface FuzzFlags extends PublishOptions, Pick<CampaignOptions, (typeof PASSED_ON)[number]> {
   readonly runs?: number;
   readonly time?: number;
-  readonly seed?: string;
-  readonly only?: number;
-  readonly bail?: boolean;
-  readonly jobs?: number;
   readonly shard?: Shard | AutoShard;
-  readonly profile?: string;
-  readonly strategy?: string;
-  readonly release?: string;
   readonly config?: string;
   readonly calm?: number;
   readonly oneAtATime?: boolean;
   readonly controls?: boolean;
   readonly allowKnown?: KnownAllowed;
-  readonly failures: string;
-  readonly resume?: boolean;
-  readonly journal?: string;
   readonly shrinkTime?: number;
   readonly runTimeout?: number;
   readonly runMemory: number;
@@ -117,21 +122,11 @@ export async function fuzzOn(
 }
 
 export function campaignOptions(deps: CommandLineDeps, flags: FuzzFlags, isReal: boolean): CampaignOptions {
-  const { runs, time, seed, only, jobs, profile, strategy, release, failures, resume, journal, queue } =
-    flags;
+  const { runs, time, queue } = flags;
   return {
-    seed,
-    only,
-    jobs,
-    profile,
-    strategy,
-    release,
-    failures,
-    resume,
-    journal,
+    ...pick(flags, PASSED_ON),
     judge: flags.addon?.judge ?? JUDGE,
     inputFiles: deps.inputFiles,
-    bail: flags.bail,
     shard: shardOption(deps, flags),
     length: time !== undefined ? { timeMs: time } : runs !== undefined ? { runs } : undefined,
     shrinkMs: flags.shrinkTime,

@@ -1,3 +1,4 @@
+import { UsageError } from '../../../scenarios/io/errors.ts';
 import { nearestWord } from '../../../sim/kernel/nearest-word.ts';
 import type { Micros } from '../../../sim/kernel/time.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
@@ -7,15 +8,11 @@ import { partyNames } from '../../../sim/plan/party-names.ts';
 import { clientParty, type Party, serverParty } from '../../../sim/trace/party.ts';
 import { kindOf, partiesOf, type TraceFilter } from './trace-entry.ts';
 
-/** A word of a filter that means nothing in this scenario. */
-export class UnknownTraceWord extends Error {
-  override readonly name = 'UnknownTraceWord';
-}
-
 /**
  * Reads the value of `--trace-only`: names of servers and clients, kinds of events, and times, in any order.
  * With several words of the same sort an entry must match one of them: `zk1,zk2,election,8s..9s` is every
- * election event of zk1 or zk2 in that second. A message belongs to its sender and its receiver.
+ * election event of zk1 or zk2 in that second. A message belongs to its sender and its receiver. Throws UsageError
+ * for a word that this scenario does not know.
  */
 export function parseTraceFilter(text: string, plan: RunPlan): TraceFilter {
   const names = namesIn(plan);
@@ -60,7 +57,7 @@ function parseTime(text: string): Micros | undefined {
   return micros >= 0 ? Math.round(micros) : undefined;
 }
 
-function unknownWord(word: string, names: readonly string[]): UnknownTraceWord {
+function unknownWord(word: string, names: readonly string[]): UsageError {
   const nearest = nearestWord(word, [...names, ...TRACE_KINDS]);
   const lines = [
     `--trace-only does not know "${word}"${nearest === undefined ? '' : `; did you mean ${nearest}?`}`,
@@ -68,5 +65,5 @@ function unknownWord(word: string, names: readonly string[]): UnknownTraceWord {
     `  kinds of events: ${TRACE_KINDS.join(', ')}`,
     '  times: 8s..9s, 8s.. or ..9s',
   ];
-  return new UnknownTraceWord(lines.join('\n'));
+  return new UsageError(lines.join('\n'));
 }

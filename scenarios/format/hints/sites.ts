@@ -1,5 +1,6 @@
 import { MAX_SERVERS } from '../../../protocol/ids.ts';
 import { sum } from '../../../sim/kernel/numbers.ts';
+import { numbered } from '../names.ts';
 import { type Guess, isMapping, itemsOf, mappingOf } from './guess.ts';
 import { isAmong, SITE } from './usual-words.ts';
 
@@ -8,9 +9,6 @@ export const siteKeyOf = (process: unknown): string | undefined =>
 
 const countOf = (value: unknown): number =>
   typeof value === 'number' ? Math.max(0, Math.min(value, MAX_SERVERS)) : itemsOf(value).length;
-
-const numbered = (prefix: string, count: number): string[] =>
-  Array.from({ length: count }, (_, index) => `${prefix}${index + 1}`);
 
 function serverNames({ servers, observers }: Guess): unknown[] {
   const listed = itemsOf(servers).map((server) => mappingOf(server).name ?? server);

@@ -118,7 +118,7 @@ function countUpTo(last: ServerSpec, servers: readonly ServerSpec[]): string {
   const count = servers.filter(
     ({ sid, learnerType }) => learnerType === last.learnerType && sid <= last.sid,
   ).length;
-  return `${String(count)} ${last.learnerType.toLowerCase()}${count === 1 ? '' : 's'}`;
+  return counted(count, last.learnerType.toLowerCase());
 }
 
 /** The sentences that are added to the description, to say how the scenario has changed on the other ensemble. */

@@ -1,5 +1,6 @@
 /** Writes and reads what the user's client code did between two waits, as one line: `12 [{"do":"submit", … }]`. */
 import { fromBase64, toBase64 } from '@exodus/bytes/base64.js';
+import { orElse } from '../../../sim/kernel/errors.ts';
 import type { CodeAction, CodeTurn } from '../../../sim/plan/client-plan.ts';
 import type { StreamAction } from '../../../sim/trace/streams.ts';
 
@@ -35,12 +36,10 @@ function actionText(action: CodeAction): string {
 export function parseTurn(text: string): CodeTurn | undefined {
   const [, turn, json] = /^(\d+) (\[.*\])$/s.exec(text) ?? [];
   if (turn === undefined || json === undefined) return undefined;
-  try {
+  return orElse(undefined, () => {
     const actions = (JSON.parse(json, json.includes(BYTES) ? revive : undefined) as unknown[]).map(actionOf);
     return actions.every((action) => action !== undefined) ? { turn: Number(turn), actions } : undefined;
-  } catch {
-    return undefined;
-  }
+  });
 }
 
 function actionOf(written: unknown): CodeAction | undefined {

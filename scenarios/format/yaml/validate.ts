@@ -91,7 +91,7 @@ function expectedOf(issue: z.core.$ZodRawIssue): string {
     case 'invalid_type':
       return NOUNS.get(issue.expected) ?? issue.expected;
     case 'invalid_value':
-      return oneOf(issue.values.map((value) => String(value)));
+      return oneOf(issue.values.map(String));
     case 'too_small':
       return `at least ${String(issue.minimum)}`;
     case 'too_big':
@@ -279,10 +279,7 @@ function suggestValue(issue: Issue, written: unknown): string | undefined {
   if (issue.code !== 'invalid_value' || typeof written !== 'string') {
     return suggestQuantity(issue.message, written);
   }
-  return nearestWord(
-    written,
-    issue.values.map((value) => String(value)),
-  );
+  return nearestWord(written, issue.values.map(String));
 }
 
 // ------------------------------------------------------------------------------------------ what was meant
@@ -319,7 +316,7 @@ function commonUnknownKeys(branches: readonly (readonly Issue[])[]): string[] {
 
 /** The branch with the least severe issues. Undefined if no branch stands out. */
 function bestBranch(branches: readonly (readonly Issue[])[]): number | undefined {
-  const costs = branches.map((issues) => sum(issues, (issue) => cost(issue)));
+  const costs = branches.map((issues) => sum(issues, cost));
   const least = Math.min(...costs);
   const best = costs.indexOf(least);
   const isTie = costs.lastIndexOf(least) !== best;

@@ -2,6 +2,7 @@ import {
   type Document,
   type ErrorCode,
   isMap,
+  isNode,
   isScalar,
   isSeq,
   LineCounter,
@@ -159,9 +160,6 @@ function locationOf(file: string, lines: LineCounter, offset: number): FileLocat
   const { line, col } = lines.linePos(offset);
   return { file, line: Math.max(line, 1), column: Math.max(col, 1) };
 }
-
-const isNode = (value: unknown): value is Node =>
-  typeof value === 'object' && value !== null && 'range' in value;
 
 const textOf = (key: unknown): string | undefined =>
   typeof key === 'object' && key !== null && 'value' in key ? String(key.value) : undefined;

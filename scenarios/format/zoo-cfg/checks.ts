@@ -9,16 +9,16 @@ import type { Settings } from './settings.ts';
 /** The checks of QuorumPeerConfig.parseProperties that concern several settings, or particular values. */
 export function checkFile(settings: Settings, problemList: ProblemList): void {
   checkWords(settings);
-  checkSasl(settings, problemList);
+  checkSasl(settings);
   if (!settings.has('dataDir')) {
     const refusal: ConfigRefusal = { step: 'dataDir', error: 'dataDir is not set' };
     settings.refuseMissing('dataDir', '`dataDir=` and a folder, such as `/var/lib/zookeeper`', refusal);
   }
   checkFolders(settings, problemList);
-  checkPort('clientPort', settings, problemList);
-  checkPort('secureClientPort', settings, problemList);
-  checkSslAuthentication(settings, problemList);
-  checkSessionTimeouts(settings, problemList);
+  checkPort('clientPort', settings);
+  checkPort('secureClientPort', settings);
+  checkSslAuthentication(settings);
+  checkSessionTimeouts(settings);
 }
 
 /** ZooKeeper takes any text for the name of a folder, and then does not find its data. */
@@ -65,7 +65,7 @@ const SASL = 'quorum.auth.enableSasl';
 const SERVER = 'quorum.auth.serverRequireSasl';
 const LEARNER = 'quorum.auth.learnerRequireSasl';
 
-function checkSasl(settings: Settings, problemList: ProblemList): void {
+function checkSasl(settings: Settings): void {
   for (const [needed, key] of [
     [SASL, SERVER],
     [SASL, LEARNER],
@@ -73,16 +73,11 @@ function checkSasl(settings: Settings, problemList: ProblemList): void {
   ] as const) {
     if (settings.flag(needed, false) || !settings.flag(key, false)) continue;
     const error = `${needed} is disabled, so cannot enable ${key}`;
-    problemList.refuse({ step: 'sasl', error }, settings.keyPosition(key), error, `\`${needed}=true\``);
-    return;
+    return settings.refuseKey(key, `\`${needed}=true\``, { step: 'sasl', error });
   }
 }
 
-function checkPort(
-  key: 'clientPort' | 'secureClientPort',
-  settings: Settings,
-  problemList: ProblemList,
-): void {
+function checkPort(key: 'clientPort' | 'secureClientPort', settings: Settings): void {
   const { anyPort, dynamicFiles } = settings.rules;
   const port = settings.int(key, 0, 'a port number');
   const isSet = settings.has(key) && (port !== 0 || anyPort);
@@ -103,12 +98,8 @@ function checkPort(
     );
   } else if (!isSet && settings.has(`${key}Address`)) {
     const error = `${key}Address is set but ${key} is not set`;
-    problemList.refuse(
-      { step: key, error },
-      settings.keyPosition(`${key}Address`),
-      error,
-      `\`${key}=${key === 'clientPort' ? 2181 : 2281}\``,
-    );
+    const expected = `\`${key}=${key === 'clientPort' ? 2181 : 2281}\``;
+    settings.refuseKey(`${key}Address`, expected, { step: key, error });
   } else if (!isSet && !dynamicFiles && key === 'clientPort') {
     settings.refuseMissing(key, '`clientPort=2181`', { step: key, error: 'clientPort is not set' });
   }
@@ -122,33 +113,29 @@ export function sessionTimeouts(settings: Settings): readonly [min: number, max:
   return [min === -1 ? 2 * tickTime : min, max === -1 ? 20 * tickTime : max];
 }
 
-function checkSessionTimeouts(settings: Settings, problemList: ProblemList): void {
+function checkSessionTimeouts(settings: Settings): void {
   const [min, max] = sessionTimeouts(settings);
   if (min <= max) return;
   const key = settings.has('minSessionTimeout') ? 'minSessionTimeout' : 'maxSessionTimeout';
   const message = `minSessionTimeout (${min}) is above maxSessionTimeout (${max})`;
   const error = 'minSessionTimeout must not be larger than maxSessionTimeout';
-  const position = settings.keyPosition(settings.has(key) ? key : 'tickTime');
-  problemList.refuse(
+  const expected = 'a minimum that is not above the maximum';
+  settings.refuseKey(
+    settings.has(key) ? key : 'tickTime',
+    expected,
     { step: 'sessionTimeouts', error },
-    position,
     message,
-    'a minimum that is not above the maximum',
   );
 }
 
 /** QuorumPeerConfig.configureSSLAuth. */
-function checkSslAuthentication(settings: Settings, problemList: ProblemList): void {
+function checkSslAuthentication(settings: Settings): void {
   const scheme = settings.text('ssl.authProvider') ?? 'x509';
   if (!settings.has('secureClientPort') || scheme === 'x509' || settings.has(`authProvider.${scheme}`))
     return;
   const error = `No auth provider configured for the SSL authentication scheme '${scheme}'.`;
-  problemList.refuse(
-    { step: 'secureClientPort', error },
-    settings.keyPosition('ssl.authProvider'),
-    error,
-    `\`authProvider.${scheme}=\` and a class`,
-  );
+  const expected = `\`authProvider.${scheme}=\` and a class`;
+  settings.refuseKey('ssl.authProvider', expected, { step: 'secureClientPort', error });
 }
 
 const isParticipant = ({ learnerType }: ServerLine): boolean => learnerType === 'PARTICIPANT';

@@ -1,4 +1,5 @@
 /** Finds the known defects of a release that the settings of a zoo.cfg can trigger. */
+import type { ServerSpec } from '../../../protocol/config.ts';
 import { behavioursWith, factsOf, fixedIn, versionsWith } from '../../../protocol/release/release.ts';
 import { listed } from '../../../sim/kernel/numbers.ts';
 import { type Problem, toProblem } from '../../io/problem.ts';
@@ -17,15 +18,13 @@ interface Condition {
   readonly isOfAnyServer?: true;
 }
 
-type Member = OwnFile['config']['servers'][number];
-
 const isOn = (file: OwnFile, key: string): boolean => propertyOf(file, key)?.toLowerCase() === 'true';
-const isObserver = ({ learnerType }: Member): boolean => learnerType === 'OBSERVER';
+const isObserver = ({ learnerType }: ServerSpec): boolean => learnerType === 'OBSERVER';
 
 const withKey = (key: string, holds: (file: OwnFile) => boolean) => (file: OwnFile) =>
   holds(file) ? key : undefined;
 
-const withMember = (holds: (member: Member, file: OwnFile) => boolean) => (file: OwnFile) => {
+const withMember = (holds: (member: ServerSpec, file: OwnFile) => boolean) => (file: OwnFile) => {
   const member = file.config.servers.find((one) => holds(one, file));
   return member && `server.${member.sid}`;
 };

@@ -1,4 +1,5 @@
 /** Finds a port that one server opens twice. These are warnings, because a simulated server runs with such a file. */
+import type { ServerSpec } from '../../../protocol/config.ts';
 import { compareVersions } from '../../../protocol/release/versions.ts';
 import { type Problem, toProblem } from '../../io/problem.ts';
 import { overlap, type Socket } from './conflicts.ts';
@@ -8,8 +9,6 @@ interface OwnSocket extends Socket {
   /** The key of the zoo.cfg line that sets the port. */
   readonly key: string;
 }
-
-type Member = OwnFile['config']['servers'][number];
 
 const ADMIN = 'the port of the AdminServer';
 const IN_LINE = 'the client port in its server line';
@@ -33,7 +32,7 @@ const takeTurns = (first: Socket, later: Socket): boolean =>
   first.name === QUORUM && later.name === 'observerMasterPort';
 
 /** The sockets of a server, in the order in which it opens them (QuorumPeerMain.runFromConfig, QuorumPeer.start). */
-function socketsOf(file: OwnFile, owner: Member): readonly OwnSocket[] {
+function socketsOf(file: OwnFile, owner: ServerSpec): readonly OwnSocket[] {
   const valueOf = (key: string): string | undefined => file.lines.get(key)?.value;
   const setting = (key: string, host: string | undefined, usual = 0): OwnSocket => ({
     key,

@@ -104,6 +104,11 @@ export class Settings {
     );
   }
 
+  /** Reports a key with which QuorumPeerConfig throws an exception. The message is by default that of ZooKeeper. */
+  refuseKey(key: string, expected: string, refusal: ConfigRefusal, message = refusal.error): void {
+    this.#problemList.refuse(refusal, this.keyPosition(key), message, expected);
+  }
+
   /** Reports that a required setting is missing. If the file has a similar key, the message points to that key. */
   refuseMissing(key: string, example: string, refusal: ConfigRefusal): void {
     const similar = this.similarTo(key);

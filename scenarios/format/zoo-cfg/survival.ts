@@ -1,7 +1,7 @@
 import type { EnsembleConfig } from '../../../protocol/config.ts';
 import type { Sid } from '../../../protocol/ids.ts';
 import { createVerifier } from '../../../protocol/quorum.ts';
-import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
+import { groupBy } from '../../../sim/kernel/get-or-add.ts';
 import { sum } from '../../../sim/kernel/numbers.ts';
 import { machineOf } from './addresses.ts';
 
@@ -32,11 +32,9 @@ export function survivalOf(config: EnsembleConfig): Survival {
 
 /** The machines that have voters, those with most voters first. */
 export function machinesOf({ servers }: EnsembleConfig): readonly Machine[] {
-  const voters = new Map<string, Sid[]>();
-  for (const { sid, host, learnerType } of servers)
-    if (learnerType === 'PARTICIPANT') getOrAdd(voters, machineOf(host), () => []).push(sid);
-  return [...voters]
-    .map(([name, sids]) => ({ name, voters: sids }))
+  const voters = servers.filter(({ learnerType }) => learnerType === 'PARTICIPANT');
+  return [...groupBy(voters, ({ host }) => machineOf(host))]
+    .map(([name, own]) => ({ name, voters: own.map(({ sid }) => sid) }))
     .sort((a, b) => b.voters.length - a.voters.length);
 }
 

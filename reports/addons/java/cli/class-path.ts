@@ -3,7 +3,7 @@ import { withJavaClients } from '../../../../scenarios/addons/java/clients/with-
 import type { ClientHost } from '../../../../sim/addons/java/clients/client-host.ts';
 import type { CommandLineDeps } from '../../../cli/deps.ts';
 import { ExitStatus } from '../../../cli/exit-status.ts';
-import { whilePreparing } from '../../../cli/progress.ts';
+import { withProgress } from '../../../cli/progress.ts';
 
 /** What every command with `--class-path` or `--maven` does first. The command gets the host as its option `java`. */
 export const withClassPath = async (
@@ -11,12 +11,12 @@ export const withClassPath = async (
   options: ClassOptions,
   command: (java: ClientHost) => Promise<ExitStatus>,
 ): Promise<ExitStatus> =>
-  (await whilePreparing(
+  (await withProgress(
     deps,
     `${options.maven ? 'getting the jars of --maven, and ' : ''}preparing Java for the class path`,
-    (onReady) =>
+    ({ end }) =>
       withJavaClients(options, deps.interruptSignal(), (host) => {
-        onReady();
+        end();
         return command(host);
       }),
   )) ?? ExitStatus.INTERRUPTED;

@@ -9,6 +9,7 @@ import { isInLockstep, type RealServers } from '../../../../scenarios/addons/jav
 import { isRepeatable } from '../../../../sim/run/repeat.ts';
 import type { RunResult } from '../../../../sim/trace/result.ts';
 import { runSeries } from '../../../../scenarios/series/run-series.ts';
+import { parseTraceFilter } from '../../../formats/trace/trace-filter.ts';
 import { realDefectJson } from '../real-json.ts';
 import { printable } from '../../../text/display-width.ts';
 import { roundProgressText, roundsReporter } from '../text/rounds-text.ts';
@@ -29,7 +30,7 @@ import {
   type RunOptions,
   withTestedCauses,
 } from '../../../cli/run.ts';
-import { openTraces, traceFilter } from '../../../cli/traces.ts';
+import { openTraces } from '../../../cli/traces.ts';
 import { fillKeptRound } from './kept-round.ts';
 import { hostOf, type RealOptions, type RealRun, realRuns, releaseNote, withServers } from './servers.ts';
 import { TimelineRecorder } from '../../../text/timeline-recorder.ts';
@@ -99,7 +100,8 @@ async function runAll(
   text: TextReporter = roundsReporter,
 ): Promise<ExitStatus> {
   const possible = await realRuns(deps, names, options);
-  if (options.traceOnly !== undefined) for (const { plan } of possible) traceFilter(options.traceOnly, plan);
+  if (options.traceOnly !== undefined)
+    for (const { plan } of possible) parseTraceFilter(options.traceOnly, plan);
   const reports = openReports(options);
   const status = await withServers(deps, options, (servers) => {
     for (const run of possible) deps.stderr.write(releaseNote(run, servers));

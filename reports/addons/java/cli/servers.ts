@@ -26,7 +26,7 @@ import { DEFAULT_REAL_SEED, propertiesText } from '../../../text/reproduce.ts';
 import type { CommandLineDeps } from '../../../cli/deps.ts';
 import { ExitStatus } from '../../../cli/exit-status.ts';
 import type { LoadedRun, OneRunOptions } from '../../../cli/load.ts';
-import { whilePreparing } from '../../../cli/progress.ts';
+import { withProgress } from '../../../cli/progress.ts';
 import { givenSeed } from '../../../cli/seeds.ts';
 import { LockstepSettings } from '../../../../sim/addons/java/plan/real-settings.ts';
 import { withShortTokens } from '../../../../scenarios/explain/replay/token.ts';
@@ -43,12 +43,12 @@ export async function withServers(
   options: ServerOptions,
   work: (servers: RealServers) => Promise<ExitStatus>,
 ): Promise<ExitStatus> {
-  const status = await whilePreparing(
+  const status = await withProgress(
     deps,
     'getting the jars, and fitting the hooks to Java and ZooKeeper',
-    (onReady) =>
+    ({ end }) =>
       withRealServers(options, deps.interruptSignal(), (servers) => {
-        onReady();
+        end();
         if (servers.noLockstep !== undefined)
           deps.stderr.write(
             `note: rounds take real time and none repeats, because ${printable(servers.noLockstep)}. With a JDK 25 in JAVA_25_HOME, a seed repeats a round, and failures are shrunk.\n`,
