@@ -1,12 +1,11 @@
 import { z } from 'zod';
-import { defined } from '../../../protocol/assert.ts';
-import type { SessionId, Sid } from '../../../protocol/ids.ts';
+import type { SessionId } from '../../../protocol/ids.ts';
 import { shownState } from '../../../protocol/quorum-peer-view.ts';
 import { formatZxid } from '../../../protocol/zxid.ts';
 import { time } from '../../format/yaml/quantities.ts';
 import { isSettled } from '../../../sim/run/settling.ts';
 import type { RecordedEnsemble } from './recorded-ensemble.ts';
-import { type AssertionKind, readAssertion, readBody } from './request-bodies.ts';
+import { ASSERTION_KINDS, type AssertionKind, readAssertion, readBody } from './request-bodies.ts';
 
 /** A request is refused with this status of HTTP. */
 export class HttpError extends Error {
@@ -26,6 +25,7 @@ interface RouteRequest {
   readonly body: string;
 }
 
+/** A route that returns nothing answers with an empty object. */
 type Route = (recorded: RecordedEnsemble, request: RouteRequest) => unknown;
 
 const advanceBody = z.strictObject({ time });
@@ -36,33 +36,20 @@ const waitBody = z.strictObject({
   within: time,
 });
 
-const reporting =
-  (kind: AssertionKind): Route =>
-  (recorded, { body }) => {
-    recorded.report(readAssertion(kind, body));
-    return {};
-  };
+const reporting = (kind: AssertionKind): readonly [string, Route] => [
+  `POST /${kind}`,
+  (recorded, { body }) => recorded.report(readAssertion(kind, body)),
+];
 
 /** All queries and commands, by method and path. `reports/manual/openapi.json` describes them. */
 export const ROUTES: Readonly<Record<string, Route>> = {
   'GET /state': state,
-  'POST /faults': (recorded, { body }) => {
-    recorded.inject(readBody(z.looseObject({}), body));
-    return {};
-  },
-  'DELETE /faults': ({ ensemble }) => {
-    ensemble.perform({ kind: 'heal' });
-    return {};
-  },
+  'POST /faults': (recorded, { body }) => recorded.inject(readBody(z.looseObject({}), body)),
+  'DELETE /faults': ({ ensemble }) => ensemble.perform({ kind: 'heal' }),
   'GET /sessions': sessions,
-  'POST /sessions/{id}/expire': (recorded, { id }) => {
-    recorded.inject({ expire: clientOf(recorded, id) });
-    return {};
-  },
-  'POST /sessions/{id}/disconnect': (recorded, { id }) => {
-    recorded.inject({ disconnect: [clientOf(recorded, id), 'all'] });
-    return {};
-  },
+  'POST /sessions/{id}/expire': (recorded, { id }) => recorded.inject({ expire: clientOf(recorded, id) }),
+  'POST /sessions/{id}/disconnect': (recorded, { id }) =>
+    recorded.inject({ disconnect: [clientOf(recorded, id), 'all'] }),
   'POST /advance': (recorded, { body }) => {
     recorded.ensemble.advance(readBody(advanceBody, body).time);
     return state(recorded);
@@ -71,13 +58,7 @@ export const ROUTES: Readonly<Record<string, Route>> = {
     const { until, within } = readBody(waitBody, body);
     return { reached: await recorded.ensemble.waitFor(conditionOf(recorded, until), within) };
   },
-  'POST /enter': reporting('enter'),
-  'POST /leave': reporting('leave'),
-  'POST /useToken': reporting('useToken'),
-  'POST /report': reporting('report'),
-  'POST /within': reporting('within'),
-  'POST /somebodyWithin': reporting('somebodyWithin'),
-  'POST /once': reporting('once'),
+  ...Object.fromEntries(ASSERTION_KINDS.map(reporting)),
   'GET /promises': (recorded) => recorded.verdicts(),
 };
 
@@ -91,7 +72,7 @@ export async function handleRequest(
   const route = Object.hasOwn(ROUTES, name) ? ROUTES[name] : undefined;
   if (route === undefined)
     throw new HttpError(404, `there is no ${name}; try ${Object.keys(ROUTES).join(', ')}`);
-  return await route(recorded, { id, body });
+  return (await route(recorded, { id, body })) ?? {};
 }
 
 function state({ ensemble }: RecordedEnsemble): object {
@@ -100,9 +81,10 @@ function state({ ensemble }: RecordedEnsemble): object {
     seconds: ensemble.nowMs / 1000,
     leader: processes.leader()?.name,
     settled: isSettled(processes),
-    servers: processes.servers.map(({ sid, name, peer, isPaused, refusal }) => ({
+    servers: processes.servers.map(({ name, peer, isPaused, refusal }, index) => ({
       name,
-      ...portsOf(ensemble, sid),
+      port: ensemble.servers[index]?.port,
+      adminPort: ensemble.servers[index]?.adminPort,
       process: peer === undefined ? 'down' : isPaused ? 'paused' : 'up',
       ...(peer !== undefined && {
         state: shownState(peer.view),
@@ -112,14 +94,6 @@ function state({ ensemble }: RecordedEnsemble): object {
       ...(refusal !== undefined && { refusal }),
     })),
   };
-}
-
-function portsOf({ servers }: RecordedEnsemble['ensemble'], sid: Sid): object {
-  const { port, adminPort } = defined(
-    servers.find((server) => server.sid === sid),
-    `server ${sid}`,
-  );
-  return { port, ...(adminPort !== undefined && { adminPort }) };
 }
 
 function sessions({ ensemble }: RecordedEnsemble): object {

@@ -64,6 +64,7 @@ const ASSERTIONS = {
 } as const;
 
 export type AssertionKind = keyof typeof ASSERTIONS;
+export const ASSERTION_KINDS = Object.keys(ASSERTIONS) as readonly AssertionKind[];
 
 export const readAssertion = (kind: AssertionKind, json: string): ClientAssertion =>
   readBody(ASSERTIONS[kind], json);
