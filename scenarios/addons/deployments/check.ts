@@ -16,7 +16,7 @@ import {
   survivalDespite,
 } from '../../load/check-file.ts';
 import { WITH_DEPLOYMENTS } from './deployment-files.ts';
-import { deploymentOf } from './hosting.ts';
+import { deploymentOf, membersAtPods } from './hosting.ts';
 import type { Deployment } from './read/deployment.ts';
 import { blocksStart, byWeight, endsContainer, mergedByMessage, placed } from './read/zoo-cfgs.ts';
 
@@ -89,10 +89,8 @@ function checkDeployment(
 const LOOKUP_DEFECT = 'ZOOKEEPER-1506';
 
 /** The name of a pod gets another address when the pod is replaced. */
-function staleAddresses({ servers }: Deployment, [file]: OwnFiles): readonly Problem[] {
-  const member = file.config.servers.find(({ host }) =>
-    servers.some(({ container: { podHost } }) => podHost && `${host}.`.startsWith(podHost)),
-  );
+function staleAddresses(deployment: Deployment, [file]: OwnFiles): readonly Problem[] {
+  const [member] = membersAtPods(deployment, file.config);
   return member && file.isDistributed && versionsWith(LOOKUP_DEFECT).includes(file.version)
     ? [defectWarning([LOOKUP_DEFECT], 'the names of pods', file, `server.${member.sid}`)]
     : [];

@@ -45,6 +45,12 @@ export const deploymentOf = ({
   readonly hosting?: Hosting | undefined;
 }): Deployment | undefined => (hosting instanceof Containers ? hosting.deployment : undefined);
 
+/** The members whose server lines have the name of a pod. */
+export const membersAtPods = ({ servers }: Deployment, config: EnsembleConfig): EnsembleConfig['servers'] =>
+  config.servers.filter(({ host }) =>
+    servers.some(({ container: { podHost } }) => podHost && `${host}.`.startsWith(podHost)),
+  );
+
 /**
  * DNS caches matter only if the server lines name pods, because a service keeps its address. The kubelet writes only
  * the host name and the full name of a pod into /etc/hosts (managedHostsFileContent).
@@ -55,16 +61,13 @@ function dnsOf(
   files: OwnFiles,
   usual: DnsPlan,
 ): DnsPlan | undefined {
-  const containers = deployment.servers.map(({ container }) => container);
-  const named = config.servers.filter(({ host }) =>
-    containers.some(({ podHost }) => podHost && `${host}.`.startsWith(podHost)),
-  );
+  const named = membersAtPods(deployment, config);
   const onlyReady = deployment.operation?.onlyReady;
   if (named.length === 0)
     return onlyReady ? { ...usual, cacheMs: 0, negativeCacheMs: 0, onlyReady } : undefined;
   const ownNameInHostsFile =
     named.every(({ host, wildcard }) => wildcard ?? /\.svc\../.test(host)) ||
-    containers.some(({ script }) => script.text.search(OWN_NAME_REPLACED) >= 0);
+    deployment.servers.some(({ container }) => container.script.text.search(OWN_NAME_REPLACED) >= 0);
   const cacheMs = files[0].dnsCacheMs ?? usual.cacheMs;
   return { ...usual, cacheMs, ownNameInHostsFile, ...(onlyReady && { onlyReady }) };
 }

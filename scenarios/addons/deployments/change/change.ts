@@ -1,4 +1,5 @@
 /** Reads the two files of `zabsim downtime --to`. */
+import { difference, intersection, uniq, uniqWith } from 'es-toolkit/array';
 import { defined } from '../../../../protocol/assert.ts';
 import { type EnsembleConfig, isStandalone, quorumAddress } from '../../../../protocol/config.ts';
 import type { Sid } from '../../../../protocol/ids.ts';
@@ -16,6 +17,7 @@ import { onCluster } from './platform/kubernetes-releases.ts';
 import { withMovedMounts } from './platform/project-folders.ts';
 import { loadStatement, type Statement } from './statement.ts';
 import { Containers } from '../hosting.ts';
+import type { Container } from '../read/container.ts';
 
 export interface ChangeOptions extends DowntimeOptions {
   readonly toRelease?: string | undefined;
@@ -43,13 +45,23 @@ export const sidsOf = ({ servers }: Pick<EnsembleConfig, 'servers'>): readonly S
 
 /** The servers of `one` that `other` lacks, from the lowest number up. */
 export const onlyIn = (one: EnsembleConfig, other: EnsembleConfig): readonly Sid[] =>
-  sidsOf(one).filter((sid) => !sidsOf(other).includes(sid));
+  difference(sidsOf(one), sidsOf(other));
+
+/** The servers that are in both, from the highest number down. */
+export const keptIn = (from: EnsembleConfig, to: EnsembleConfig): readonly Sid[] =>
+  intersection(sidsOf(from), sidsOf(to)).toReversed();
 
 /** The container of a member, with its settings. */
 export const deployedAs = ({ deployment, config }: Input, sid: Sid): DeployedServer | undefined =>
   deployment?.servers.find((one) => isStandalone(config) || idOf(one) === String(sid));
 
 export const serversOf = ({ deployment }: Input): readonly DeployedServer[] => deployment?.servers ?? [];
+
+export const allServers = ({ before, after }: Change): readonly DeployedServer[] =>
+  [before, after].flatMap(serversOf);
+
+export const serverNamed = (input: Input, name: string | undefined): DeployedServer | undefined =>
+  serversOf(input).find(({ container }) => container.name === name);
 
 /** A single zoo.cfg stands for those of all servers. */
 export const fileOf = ({ files }: Input, sid: Sid): OwnFile =>
@@ -63,12 +75,14 @@ export function filePairs({ before, after }: Change): readonly (readonly [old: O
       ownerOf(next) === undefined ? [[before.files[index] ?? before.files[0], next] as const] : [],
     ),
   ];
-  return pairs.filter(([old, next], index) => pairs.findIndex(([a, b]) => a === old && b === next) === index);
+  return uniqWith(pairs, ([old, next], [a, b]) => a === old && b === next);
 }
 
-export const keysOf = (...maps: readonly ReadonlyMap<string, unknown>[]): readonly string[] => [
-  ...new Set(maps.flatMap((map) => [...map.keys()])),
-];
+export const keysOf = (...maps: readonly ReadonlyMap<string, unknown>[]): readonly string[] =>
+  uniq(maps.flatMap((map) => [...map.keys()]));
+
+export const changedVariables = ({ env: old }: Container, { env: next }: Container): readonly string[] =>
+  keysOf(old, next).filter((name) => old.get(name)?.text !== next.get(name)?.text);
 
 const kindOf = ({ deployment }: Input): string => (deployment ? FORMS[deployment.form] : 'a zoo.cfg');
 

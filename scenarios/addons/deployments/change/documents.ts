@@ -2,7 +2,7 @@
 import type { Deployment } from '../read/deployment.ts';
 import { normalWorkload } from '../read/normal-workload.ts';
 import { objectsIn } from '../read/objects.ts';
-import { Value } from '../read/value.ts';
+import { HAS_CONTENT, Value } from '../read/value.ts';
 import type { Input } from './inputs.ts';
 
 interface Documents {
@@ -21,7 +21,7 @@ export function documentsOf({ deployment }: Input): Documents {
 }
 
 function readDocuments({ files = [] }: Deployment): Documents {
-  const all = files.map(({ file, text }) => Value.documents(file, text, /^ *[^#\s]/m));
+  const all = files.map(({ file, text }) => Value.documents(file, text, HAS_CONTENT));
   return {
     objects: objectsIn(all.flatMap(({ values }) => values)).map(normalWorkload),
     isValid: all.every(({ problems }) => problems.length === 0),

@@ -2,7 +2,7 @@
 import { textKey } from '../../../../sim/kernel/keyed-draws.ts';
 import { exceptionLines } from '../../../format/zoo-cfg/objections.ts';
 import { lacksZooCfg } from '../read/stated.ts';
-import { type Change, serversOf, type Version } from './change.ts';
+import { allServers, type Change, type Version } from './change.ts';
 
 /** What no run has, in words. */
 export interface Gaps {
@@ -50,8 +50,9 @@ export const ZOO_CFG_WORDS = 'zooCfg: | # the lines that your script writes, fro
 const RELEASE_WORDS = 'release: 3.8.4 # that of your image, from `echo srvr | nc HOST 2181`';
 
 /** The lines that would let Zabsim read the servers. */
-export function wordsForUntold({ untold = [], before, after, statement }: Change): readonly string[] {
-  const servers = [before, after].flatMap(serversOf);
+export function wordsForUntold(change: Change): readonly string[] {
+  const { untold = [], before, statement } = change;
+  const servers = allServers(change);
   const needsRelease = untold.some(({ lacks }) => lacks === 'release');
   const needsZooCfg =
     untold.some(({ expected }) => /zoo\.cfg|server line/.test(expected)) || servers.some(lacksZooCfg);
@@ -64,11 +65,9 @@ export function wordsForUntold({ untold = [], before, after, statement }: Change
   ];
 }
 
-export function wordsForImages({ before, after }: Change, { differences }: Gaps): readonly string[] {
+export function wordsForImages(change: Change, { differences }: Gaps): readonly string[] {
   if (!differences.some((gap) => /^the (new|change of the) image,/.test(gap))) return [];
-  const images = new Map(
-    [before, after].flatMap(serversOf).map(({ container, release }) => [container.image.text, release]),
-  );
+  const images = new Map(allServers(change).map(({ container, release }) => [container.image.text, release]));
   const pairs = [...images].map(([name, release = '3.8.4']) => `${JSON.stringify(name)}: ${release}`);
   return [`images: { ${pairs.join(', ')} } # their releases, if they differ in nothing else`];
 }

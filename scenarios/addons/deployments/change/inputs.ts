@@ -1,7 +1,7 @@
 /** Reads the two files of a change, also if one of them has an error, or does not tell its zoo.cfg. */
 import * as core from '../../../downtime/setup.ts';
 import type { Deployment } from '../read/deployment.ts';
-import type { DeployedServer } from '../read/server.ts';
+import { type DeployedServer, keyOf } from '../read/server.ts';
 import { linesOf, type Word } from '../read/value.ts';
 import { BadInput } from '../../../io/errors.ts';
 import { DISK } from '../../../io/files.ts';
@@ -104,12 +104,6 @@ function linesIn(attempt: Attempt): ReadonlyMap<string, readonly Word[]> {
   const at = { file: attempt.path, line: 0, column: 1 };
   return new Map(file.ok ? [['', linesOf({ text: file.text, at, isBlock: true })]] : []);
 }
-
-const keyOf = ({ text }: Word): string =>
-  text
-    .trim()
-    .split(/[\s=:]/, 1)
-    .join();
 
 /** Only the lines with an error differ, so the servers have run with all others before. */
 function isRepair(old: Attempt, next: Input): boolean {

@@ -87,9 +87,7 @@ function folderAt(path: string, server: DeployedServer | undefined, project: Val
   const written = pod?.container.get('volumeMounts').items[mounts.indexOf(mount)];
   const name = written?.get('name').text;
   const claim = pod?.workload.get('spec.volumeClaimTemplates').items.find((one) => nameOf(one) === name);
-  const volume = pod?.workload
-    .get('spec.template.spec.volumes')
-    .items.find((one) => one.get('name').text === name);
+  const volume = pod?.workload.get('spec.template.spec.volumes').itemNamed(name);
   // An anonymous volume is found again by its path.
   const source = claim ? name : (volume?.canonical ?? mount.shared ?? `${owner}:${mount.path}`);
   const isCreated = claim

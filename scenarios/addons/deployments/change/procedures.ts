@@ -1,4 +1,5 @@
 /** The procedures from the old ensemble to the new one: the one that the files imply, and others. */
+import { difference } from 'es-toolkit/array';
 import { configText, type EnsembleConfig, type ServerSpec } from '../../../../protocol/config.ts';
 import type { Sid } from '../../../../protocol/ids.ts';
 import { versionIn } from '../../../../protocol/release/release.ts';
@@ -7,7 +8,7 @@ import { changesMembers, changeTo, withMembers } from '../../../../sim/catalogue
 import { groupBy } from '../../../../sim/kernel/get-or-add.ts';
 import { survivalOf } from '../../../format/zoo-cfg/survival.ts';
 import { BY_HAND, findingMs, type Pace, paceOf } from '../../../downtime/plans.ts';
-import { type Change, deployedAs, onlyIn, sidsOf } from './change.ts';
+import { type Change, deployedAs, keptIn, onlyIn, sidsOf } from './change.ts';
 import { isParallel, makesPause } from './platform/kubernetes-releases.ts';
 import { furtherStops, heldBackIn, needsOwnRestart, redefinedIn, stoppedIn } from './platform/stops.ts';
 import { dropsTrustedLog } from './side-effects.ts';
@@ -49,12 +50,6 @@ const step = (
   config: EnsembleConfig,
   pace = together(servers),
 ): readonly ProcedureStep[] => (servers.length === 0 ? [] : [{ does, servers, config, pace }]);
-
-/** The servers that are in both, from the highest number down. */
-const keptIn = (from: EnsembleConfig, to: EnsembleConfig): readonly Sid[] =>
-  sidsOf(from)
-    .filter((sid) => sidsOf(to).includes(sid))
-    .toReversed();
 
 export const givenProcedure = (change: Change): Procedure =>
   statedProcedure(change) ?? usualProcedure(change);
@@ -128,9 +123,7 @@ function wavesOf(change: Change): readonly (readonly Sid[])[] {
 
 function replacedIn(change: Change): readonly Sid[] {
   if (!needsOwnRestart(change)) return stoppedIn(change);
-  return sidsOf(change.after.ensemble)
-    .filter((sid) => !heldBackIn(change).includes(sid))
-    .toReversed();
+  return difference(sidsOf(change.after.ensemble), heldBackIn(change)).toReversed();
 }
 
 const canReconfigure = ({ before: { ensemble: from, files }, after: { ensemble: to } }: Change): boolean =>
@@ -240,9 +233,8 @@ export const votersOf = ({ servers }: Pick<EnsembleConfig, 'servers'>): readonly
 /** Files of which each has one voter more or less than the one before. The last is the new one. */
 function stagesOf(from: EnsembleConfig, to: EnsembleConfig): readonly EnsembleConfig[] {
   if (from.groups !== undefined || to.groups !== undefined) return [to];
-  const gained = votersOf(to).filter((sid) => !votersOf(from).includes(sid));
-  const lost = votersOf(from).filter((sid) => !votersOf(to).includes(sid));
-  const changed = [...gained, ...lost.toReversed()];
+  const [old, next] = [votersOf(from), votersOf(to)];
+  const changed = [...difference(next, old), ...difference(old, next).toReversed()];
   return changed.map((_, index) => {
     const isLater = ({ sid }: ServerSpec): boolean => changed.indexOf(sid) > index;
     const servers = [...to.servers.filter((one) => !isLater(one)), ...from.servers.filter(isLater)];

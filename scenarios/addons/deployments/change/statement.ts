@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { versionNamed } from '../../../../protocol/release/versions.ts';
 import type { StatedServers } from '../../../format/zoo-cfg/zoo-cfg.ts';
-import { Value } from '../read/value.ts';
+import { HAS_CONTENT, Value } from '../read/value.ts';
 import { time } from '../../../format/yaml/quantities.ts';
 import { validate } from '../../../format/yaml/validate.ts';
 import { YamlSource } from '../../../format/yaml/yaml-source.ts';
@@ -55,18 +55,12 @@ export interface Statement extends Pick<
 /** Throws BadInput. */
 export function loadStatement(path: string, files: FileReader = DISK): Statement {
   const file = files.read(path);
-  if (!file.ok) {
-    const message = `can't read the statement: ${file.reason}`;
-    throw new BadInput([toProblem({ file: path, line: 1, column: 1 }, message, 'a YAML file')]);
-  }
+  const start = { file: path, line: 1, column: 1 };
+  if (!file.ok) refuse({ at: start }, `can't read the statement: ${file.reason}`, 'a YAML file');
   const source = YamlSource.parse(path, file.text);
   const stated = source instanceof YamlSource ? validate(source, schema) : source;
   if (Array.isArray(stated)) throw new BadInput(stated);
-  const [root = Value.of('', { file: path, line: 1, column: 1 })] = Value.documents(
-    path,
-    file.text,
-    /^ *[^#\s]/m,
-  ).values;
+  const [root = Value.of('', start)] = Value.documents(path, file.text, HAS_CONTENT).values;
   if (stated.pause !== undefined && !/^(oneAtATime|leaderLast)$/.test(stated.restarts ?? ''))
     refuse(
       root.get('pause'),
@@ -88,7 +82,7 @@ export function loadStatement(path: string, files: FileReader = DISK): Statement
   };
 }
 
-function refuse({ at }: Value, message: string, expected: string): never {
+function refuse({ at }: Pick<Value, 'at'>, message: string, expected: string): never {
   throw new BadInput([toProblem(at, message, expected)]);
 }
 

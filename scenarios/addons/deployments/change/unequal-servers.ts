@@ -1,4 +1,5 @@
 /** Tells which settings each server has in the runs, if the servers of a file differ. */
+import { difference, intersection } from 'es-toolkit/array';
 import type { Sid } from '../../../../protocol/ids.ts';
 import { SETTING_NAMES } from '../../../../protocol/settings.ts';
 import type { OwnFile } from '../../../format/zoo-cfg/own-file.ts';
@@ -21,8 +22,8 @@ const isLikeFirst = (version: Version, sid: Sid, model: Version): boolean =>
 /** The servers that keep their definition while others get a new one. */
 function stayingIn(change: Change): readonly Sid[] {
   const redefined = redefinedIn(change);
-  const kept = sidsOf(change.before.ensemble).filter((sid) => sidsOf(change.after.ensemble).includes(sid));
-  return redefined.length === 0 ? [] : kept.filter((sid) => !redefined.includes(sid));
+  const kept = intersection(sidsOf(change.before.ensemble), sidsOf(change.after.ensemble));
+  return redefined.length === 0 ? [] : difference(kept, redefined);
 }
 
 /** The servers that already have what this change gives to others. */

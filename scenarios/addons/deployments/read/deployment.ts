@@ -28,7 +28,7 @@ import type { PlatformRules } from './operation.ts';
 import { notRead, notReadOf, unknownSettings } from './not-read.ts';
 import { type DeployedServer, serverIn, WHOLE_FILE } from './server.ts';
 import { withStatedZooCfg } from './stated.ts';
-import { Value } from './value.ts';
+import { HAS_CONTENT, Value } from './value.ts';
 
 export const FORMS = {
   compose: 'a Compose file',
@@ -108,7 +108,7 @@ export interface Deployment {
 }
 
 const documentsOf = (form: Form, file: string, text: string): ReturnType<typeof Value.documents> =>
-  Value.documents(file, text, form === 'manifest' ? READ_KINDS : /^ *[^#\s]/m);
+  Value.documents(file, text, form === 'manifest' ? READ_KINDS : HAS_CONTENT);
 
 /** A file is parsed once for all the others of its command. */
 const COMPANIONS = new WeakMap<

@@ -9,7 +9,7 @@ import type { Place } from '../../../format/zoo-cfg/own-file.ts';
 import { isIn, type Mount, type Platform } from './container.ts';
 import { namespaceOf } from './objects.ts';
 import { startOf } from './start-script.ts';
-import { type DeployedServer, settingOf } from './server.ts';
+import { dataFoldersOf, type DeployedServer, settingOf } from './server.ts';
 
 export const mebibytes = (bytes: number): number => Math.round(bytes / 2 ** 20);
 
@@ -76,8 +76,9 @@ function unwritableConfig({
 }
 
 function foldersOfNode(server: DeployedServer): readonly Problem[] {
-  const folders = ['dataDir', 'dataLogDir'].flatMap((key) => settingOf(server, key)?.text ?? []);
-  const mount = folders.map((folder) => mountOf(server, folder, false)).find((one) => one?.isOnAnyNode);
+  const mount = dataFoldersOf(server)
+    .map((folder) => mountOf(server, folder, false))
+    .find((one) => one?.isOnAnyNode);
   return mount
     ? [risk('dataOnNode', mount.at, `${mount.path} is a hostPath, and nothing ties each pod to one node`)]
     : [];
@@ -193,40 +194,26 @@ export const localMistakes = (servers: readonly DeployedServer[]): readonly Prob
       : [];
   });
 
-export function wrongIds(servers: readonly DeployedServer[]): readonly Problem[] {
-  return servers.flatMap((server, index) => {
-    const { container, myid, image } = server;
-    const [earlier, members] = [servers.slice(0, index), listedServers(server)];
-    const at = (myid ?? container.image).at;
-    if (myid && knownId(server) === undefined && members.length > 0)
-      return [
-        risk(
-          'wrongId',
-          at,
-          `${image?.id[0] ?? 'the id'} is not a number, and goes into the file myid as it is`,
-        ),
-      ];
-    if (members.length < 2) return [];
-    const twin = myid && earlier.find((one) => one.myid?.text === myid.text);
-    if (twin)
-      return [
-        risk(
-          'wrongId',
-          at,
-          `${container.name} has the id ${myid.text}, as ${twin.container.name} has; ${image?.title ?? ''} takes it from ${image?.id[0] ?? ''}`,
-        ),
-      ];
-    const line = members.find(({ id }) => id === myid?.text);
-    const other = line && !isAt(server, line.host) ? servers.find((one) => isAt(one, line.host)) : undefined;
-    if (myid === undefined || (line && !other)) return [];
-    return [
-      risk(
-        'wrongId',
-        at,
-        `${container.name} has the id ${myid.text}, which ${other ? `is that of ${other.container.name}` : 'no server line has'}`,
-      ),
-    ];
+export const wrongIds = (servers: readonly DeployedServer[]): readonly Problem[] =>
+  servers.flatMap((server) => {
+    const message = whyIdIsWrong(server, servers);
+    return message && server.myid ? risk('wrongId', server.myid.at, message) : [];
   });
+
+function whyIdIsWrong(server: DeployedServer, servers: readonly DeployedServer[]): string | undefined {
+  const { container, myid, image } = server;
+  const members = listedServers(server);
+  if (myid === undefined || members.length === 0) return undefined;
+  if (knownId(server) === undefined)
+    return `${image?.id[0] ?? 'the id'} is not a number, and goes into the file myid as it is`;
+  if (members.length < 2) return undefined;
+  const twin = servers.slice(0, servers.indexOf(server)).find((one) => one.myid?.text === myid.text);
+  if (twin)
+    return `${container.name} has the id ${myid.text}, as ${twin.container.name} has; ${image?.title ?? ''} takes it from ${image?.id[0] ?? ''}`;
+  const line = members.find(({ id }) => id === myid.text);
+  const other = line && !isAt(server, line.host) ? servers.find((one) => isAt(one, line.host)) : undefined;
+  if (line && !other) return undefined;
+  return `${container.name} has the id ${myid.text}, which ${other ? `is that of ${other.container.name}` : 'no server line has'}`;
 }
 
 /**

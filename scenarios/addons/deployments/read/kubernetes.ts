@@ -15,6 +15,7 @@ import {
 import { mayHoldData, POD, POD_CONTAINER, POD_VOLUME, unknownKeys, WORKLOAD } from './known.ts';
 import { KUSTOMIZATION_TEXT, readKustomizations } from './kustomization.ts';
 import {
+  containersIn,
   hasLabels,
   isKind,
   labelsOf,
@@ -24,6 +25,7 @@ import {
   nodeOf,
   objectsIn,
   publishesUnready,
+  sidecarsOf,
   templateOf,
 } from './objects.ts';
 import { normalWorkload } from './normal-workload.ts';
@@ -57,9 +59,7 @@ export function readManifest(
     workloads.flatMap((workload) => {
       if (owners.size > MAX_CONTAINERS) return [];
       const manifest = manifestOf(workload);
-      const server = templateOf(workload)
-        .get('spec.containers')
-        .items.find((one) => isServer(containerOf(one, workload, manifest)));
+      const server = containersIn(workload).find((one) => isServer(containerOf(one, workload, manifest)));
       const pods = server
         ? podsOf(workload, manifest, (pod) => containerOf(server, workload, manifest, pod))
         : [];
@@ -244,9 +244,6 @@ function containerOf(container: Value, workload: Value, manifest: Manifest, podN
       )
       .map(({ mount }) => mount.get('name').text);
   const written = new Set(writtenBy(container));
-  const sidecars = pod
-    .get('containers')
-    .items.filter((one) => one.get('name').text !== container.get('name').text);
   return {
     name: nameOf(workload),
     pod: { workload, container, replicas: replicasOf(workload) },
@@ -258,7 +255,7 @@ function containerOf(container: Value, workload: Value, manifest: Manifest, podN
       .get('hostAliases')
       .items.flatMap((one) => one.get('hostnames').items.map(({ text }) => text)),
     unknown: unknownPartsOf(container, workload),
-    helpers: [...pod.get('initContainers').items, ...sidecars]
+    helpers: [...pod.get('initContainers').items, ...sidecarsOf({ workload, container })]
       .filter((one) => writtenBy(one).some((name) => written.has(name)))
       .map((one) => ({ ...processOf(one, one), sharedFolders: sharedFolders(container, one) })),
     image: container.get('image'),

@@ -8,6 +8,7 @@ import { composeWords } from './command-words.ts';
 import { type Container, memoryLimitOf, normalPath } from './container.ts';
 import { UNKNOWN } from './shell/system.ts';
 import { Value, type Word } from './value.ts';
+import { sum } from '../../../../sim/kernel/numbers.ts';
 
 type Filled = (word: Word) => Word;
 type Entries = readonly (readonly [string, Value])[];
@@ -69,9 +70,7 @@ const SECONDS: Readonly<Record<string, number>> = { h: 3600, m: 60, s: 1, ms: 0.
 function normalTime(time: Value): Value {
   if (!/^([\d.]{1,20}(ms|[hms])){1,4}$/.test(time.text)) return time;
   const parts = [...time.text.matchAll(/([\d.]+)(ms|[hms])/g)];
-  const ms = Math.round(
-    parts.reduce((sum, [, count, unit = '']) => sum + Number(count) * (SECONDS[unit] ?? 0), 0) * 1000,
-  );
+  const ms = Math.round(sum(parts, ([, count, unit = '']) => Number(count) * (SECONDS[unit] ?? 0)) * 1000);
   return textOf(ms % 1000 === 0 ? `${ms / 1000}s` : `${ms}ms`, time);
 }
 

@@ -6,7 +6,7 @@ import { isIn } from './container.ts';
 import { bindsOwnAddress, idOf, isAt, listedServers, shareNetwork } from './findings.ts';
 import { HARMLESS_PATH, PROGRAM_PATH } from './known.ts';
 import { idsOfHelper, startOf } from './start-script.ts';
-import { copyText, placeOf, type DeployedServer, settingOf } from './server.ts';
+import { copyText, dataFoldersOf, type DeployedServer, placeOf } from './server.ts';
 import type { Word } from './value.ts';
 
 export const notRead = ({ text, at }: Word, wayForward: string): Problem => {
@@ -75,7 +75,7 @@ function unknownScripts({ container }: DeployedServer): readonly Word[] {
 
 function unknownMounts(server: DeployedServer): readonly Word[] {
   const { mounts, files, script } = server.container;
-  const folders = ['dataDir', 'dataLogDir'].flatMap((key) => settingOf(server, key)?.text ?? []);
+  const folders = dataFoldersOf(server);
   const holdsData = (path: string): boolean => folders.some((folder) => isIn(path, folder));
   const isKnown = (path: string): boolean =>
     !path.includes('${') &&
@@ -99,7 +99,7 @@ function unknownMounts(server: DeployedServer): readonly Word[] {
 function coveredMounts(server: DeployedServer): readonly Word[] {
   const { container, image } = server;
   if (container.podHost === undefined) return [];
-  const folders = ['dataDir', 'dataLogDir'].flatMap((key) => settingOf(server, key)?.text ?? []);
+  const folders = dataFoldersOf(server);
   return (image?.volumes ?? []).flatMap((volume) => {
     const above = container.mounts.find(({ path, lasts }) => lasts && isIn(path, volume));
     const isMounted = container.mounts.some(({ path }) => isIn(volume, path));

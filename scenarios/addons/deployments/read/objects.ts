@@ -2,6 +2,7 @@
 import { getOrAdd } from '../../../../sim/kernel/get-or-add.ts';
 import { isTrue } from './booleans.ts';
 import { boundedValues, type Value } from './value.ts';
+import type { Pod } from './container.ts';
 
 /** The objects that a workload can refer to. */
 export interface Manifest {
@@ -17,6 +18,12 @@ export const nameOf = (object: Value): string => object.get('metadata.name').tex
 export const isKind = (object: Value, kind: string): boolean => object.get('kind').text === kind;
 export const templateOf = (workload: Value): Value =>
   isKind(workload, 'Pod') ? workload : workload.get('spec.template');
+
+export const containersIn = (workload: Value): readonly Value[] =>
+  templateOf(workload).get('spec.containers').items;
+
+export const sidecarsOf = ({ workload, container }: Pick<Pod, 'workload' | 'container'>): readonly Value[] =>
+  containersIn(workload).filter((one) => one.get('name').text !== container.get('name').text);
 
 export const namespaceOf = (object: Value): string => object.get('metadata.namespace').text;
 const folderOf = ({ at }: Value): string => at.file.replace(/[^/\\]*$/, '');
@@ -48,6 +55,12 @@ export function manifestsOf(objects: readonly Value[], namespace?: string): (wor
     dataOf: ({ text }) => nearestTo(workload, named('ConfigMap').get(text))?.get('data').entries,
     valueOf,
   });
+}
+
+/** Where a port of a Service leads. `targetPort` is the port itself by default, and may be a name in the container. */
+export function targetOf(port: Value, container: Value | undefined): string {
+  const target = port.get('targetPort').text || port.get('port').text;
+  return container?.get('ports').itemNamed(target)?.get('containerPort').text ?? target;
 }
 
 export const publishesUnready = (service: Value): boolean =>

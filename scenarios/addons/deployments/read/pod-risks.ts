@@ -1,7 +1,7 @@
 /** Finds what can take several pods away at once, or keep them from finding each other. */
 import type { Problem } from '../../../io/problem.ts';
 import { risk } from '../../../format/zoo-cfg/risks.ts';
-import { type Manifest, nameOf, publishesUnready, selects, templateOf } from './objects.ts';
+import { containersIn, type Manifest, nameOf, publishesUnready, selects, templateOf } from './objects.ts';
 import type { Value } from './value.ts';
 
 /** How many of the pods a budget lets go at once. Kubernetes rounds a percentage up. */
@@ -52,7 +52,7 @@ export function risksOf(workload: Value, manifest: Manifest, members: number): r
   const service = manifest
     .all('Service')
     .find((one) => nameOf(one) === workload.get('spec.serviceName').text);
-  const hasProbe = pod.get('containers').items.some((one) => one.get('readinessProbe').exists);
+  const hasProbe = containersIn(workload).some((one) => one.get('readinessProbe').exists);
   return [
     ...budgetRisks(workload, manifest, members),
     ...(isSpread(workload) ? [] : [risk('mayShareNode', pod.at, 'the pods have no anti-affinity')]),

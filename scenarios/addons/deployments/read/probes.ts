@@ -71,9 +71,7 @@ export function commandOf(probe: Value, container: Container): readonly string[]
 /** The handler of a probe has the number of its port, or the name that the container gives it. */
 export function portOf(handler: Value, pod: Pod | undefined): string {
   const written = handler.get('port').text;
-  const named = pod?.container
-    .get('ports')
-    .items.find((one) => written !== '' && one.get('name').text === written);
+  const named = written === '' ? undefined : pod?.container.get('ports').itemNamed(written);
   return named?.get('containerPort').text ?? written;
 }
 

@@ -15,6 +15,7 @@ import { scriptsOf, type ServerVariables, variablesOf } from './server-variables
 import { startOf } from './start-script.ts';
 import { standInsFor } from './untold-settings.ts';
 import { linesOf, unknownIn, type Word } from './value.ts';
+import { FOLDERS } from '../../../format/zoo-cfg/conflicts.ts';
 
 export interface DeployedServer {
   readonly container: Container;
@@ -57,11 +58,17 @@ const WRITES_CONFIG =
 const SERVER_FLAG = /^-(Xm|Dzookeeper\.|Djute\.|Dnetworkaddress\.|Dsun\.net\.inetaddr\.)/;
 const STARTS_SERVER = /zkServer\.sh|zookeeper-server-start/;
 
+export const keyOf = ({ text }: Word): string => text.trim().split(/[\s=:]/, 1)[0] ?? '';
+
 /** The line of a setting that counts, with its value as the text. */
 export function settingOf({ lines }: Pick<DeployedServer, 'lines'>, key: string): Word | undefined {
-  const line = lines.findLast(({ text }) => text.trim().split(/[\s=:]/, 1)[0] === key);
+  const line = lines.findLast((one) => keyOf(one) === key);
   return line && { text: line.text.replace(/^\s*[^\s=:]+[\s=:]*/, ''), at: line.at };
 }
+
+/** Those of dataDir and dataLogDir that are set. */
+export const dataFoldersOf = (server: DeployedServer): readonly string[] =>
+  FOLDERS.flatMap((key) => settingOf(server, key)?.text ?? []);
 
 /** `version` replaces the release of the tag. */
 export function serverIn(
@@ -80,8 +87,7 @@ export function serverIn(
   const { made, untold, ...members } =
     maker && !own ? madeLines(container, maker, assumed, variables) : NO_LINES;
   const written = own ? linesOf(own) : made.map(([text, name]) => ({ text, at: placeOf(name, container) }));
-  const shown = linesWithoutSecrets(written.map(({ text }) => text.replace(/[\r\n]/g, ' ')));
-  const lines = written.map(({ at }, index) => ({ text: shown[index] ?? '', at }));
+  const lines = withSecretsHidden(written);
   const isScripted =
     WRITES_CONFIG.test(scriptsOf(container)) || (!own && (!maker || isCovered(container, maker)));
   // The official image has a client port of its own only up to 3.4.
@@ -119,6 +125,11 @@ export function serverIn(
       ...uncertain(),
     ],
   };
+}
+
+export function withSecretsHidden(lines: readonly Word[]): readonly Word[] {
+  const shown = linesWithoutSecrets(lines.map(({ text }) => text.replace(/[\r\n]/g, ' ')));
+  return lines.map(({ at }, index) => ({ text: shown[index] ?? '', at }));
 }
 
 export const placeOf = (name: string, { env, image }: Container): Place => (env.get(name) ?? image).at;

@@ -2,12 +2,11 @@
 import { counted } from '../../../../sim/kernel/numbers.ts';
 import { toProblem } from '../../../io/problem.ts';
 import { isLocal } from '../../../format/zoo-cfg/addresses.ts';
-import { linesWithoutSecrets } from '../../../format/zoo-cfg/secrets.ts';
 import type { StatedServers } from '../../../format/zoo-cfg/zoo-cfg.ts';
 import { hostOf } from './assumed-members.ts';
 import { mayHoldData } from './known.ts';
 import { isAt, listedServers } from './findings.ts';
-import type { DeployedServer } from './server.ts';
+import { type DeployedServer, withSecretsHidden } from './server.ts';
 import { linesOf, type Word } from './value.ts';
 
 export const lacksZooCfg = ({ declined, hasUnknownMembers }: DeployedServer): boolean =>
@@ -19,9 +18,7 @@ export function withStatedZooCfg(
 ): readonly DeployedServer[] {
   if (zooCfg === 'any') return withLines(servers, usualLines(servers));
   if (zooCfg === undefined || !servers.some(lacksZooCfg)) return servers;
-  const written = linesOf(zooCfg);
-  const shown = linesWithoutSecrets(written.map(({ text }) => text));
-  const lines = written.map(({ at }, index) => ({ text: shown[index] ?? '', at }));
+  const lines = withSecretsHidden(linesOf(zooCfg));
   const count = Math.max(1, listedServers({ lines }).length);
   if (count === servers.length) return withLines(servers, lines);
   const message = `the stated zoo.cfg has ${counted(count, 'server')}, and this file has ${servers.length}`;

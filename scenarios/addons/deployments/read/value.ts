@@ -24,6 +24,9 @@ export const linesOf = ({ text, at, isBlock = false }: Word): Word[] =>
     at: isBlock ? { ...at, line: at.line + index + 1, column: 1 } : at,
   }));
 
+/** A document with such a line has more than comments. */
+export const HAS_CONTENT = /^ *[^#\s]/m;
+
 export class Value implements Word {
   readonly at: Place;
   readonly #node: unknown;
@@ -121,6 +124,11 @@ export class Value implements Word {
     const step = (value: Value, key: string): Value =>
       value.entries.get(key) ?? new Value(undefined, this.#placeOf, value.at);
     return path.split('.').reduce(step, this);
+  }
+
+  /** The first item of a list that has this `name`. */
+  itemNamed(name: string | undefined): Value | undefined {
+    return this.items.find((item) => item.get('name').text === name);
   }
 
   #readEntries(): ReadonlyMap<string, Value> {

@@ -1,6 +1,7 @@
 /** Reads the zoo.cfg of each server of a deployment, and leads what is found there back to the user's file. */
+import { uniq } from 'es-toolkit/array';
 import { sid } from '../../../../protocol/ids.ts';
-import { getOrAdd } from '../../../../sim/kernel/get-or-add.ts';
+import { groupBy } from '../../../../sim/kernel/get-or-add.ts';
 import { cutList } from '../../../../sim/kernel/numbers.ts';
 import type { Problem } from '../../../io/problem.ts';
 import { withoutSecrets } from '../../../format/zoo-cfg/secrets.ts';
@@ -52,13 +53,9 @@ export const placed = (problems: readonly Problem[], { servers }: Deployment): r
 
 /** Merges findings with the same message into the first one, and adds the numbers of their lines. */
 export function mergedByMessage(problems: readonly Problem[]): readonly Problem[] {
-  const groups = new Map<string, readonly [Problem, Set<string>]>();
-  for (const one of problems)
-    getOrAdd(groups, `${one.file} ${one.message}`, () => [one, new Set<string>()] as const)[1].add(
-      String(one.line),
-    );
-  return [...groups.values()].map(([first, lines]) => {
-    const others = [...lines].slice(1);
+  return [...groupBy(problems, ({ file, message }) => `${file} ${message}`).values()].map((group) => {
+    const [first] = group;
+    const others = uniq(group.map(({ line }) => String(line))).slice(1);
     return others.length === 0
       ? first
       : { ...first, message: `${first.message} (also in line ${cutList(others, 4)})` };

@@ -1,12 +1,20 @@
 /** The fields of a Compose file that are known to be harmless. The judges do not validate a file as Compose does. */
-import { groupBy } from '../../../../../sim/kernel/get-or-add.ts';
 import { isIn, normalPath } from '../../read/container.ts';
-import { settingOf } from '../../read/server.ts';
+import { dataFoldersOf } from '../../read/server.ts';
 import type { Value } from '../../read/value.ts';
-import { deployedAs, serversOf, type Version } from '../change.ts';
+import { allServers, deployedAs, serverNamed, serversOf, type Version } from '../change.ts';
 import { movedData } from '../moved-data.ts';
-import { publishedOf } from '../platform/entrances.ts';
-import { areDistinct, type Context, fits, isAt, type FieldJudge, onlyGets, SCRATCH_FOLDER } from './field.ts';
+import { byPublishedPort, publishedOf } from '../platform/entrances.ts';
+import {
+  areDistinct,
+  type Context,
+  type FieldJudge,
+  fits,
+  isAt,
+  itemsOnlyIn,
+  onlyGets,
+  SCRATCH_FOLDER,
+} from './field.ts';
 import { ACTS_ON_SERVERS, isNamedByServers, namesServer, notRun } from './neighbours.ts';
 
 /** Docker starts the container again in more cases. */
@@ -84,10 +92,7 @@ const isOfRuntime: FieldJudge = (field) => {
 };
 
 function areOwnPorts(ports: readonly Value[], { siblings }: Context): boolean {
-  const all = groupBy(
-    siblings.flatMap((service) => service.get('ports').items),
-    publishedOf,
-  );
+  const all = byPublishedPort(siblings);
   return ports
     .map(publishedOf)
     .every((own) => own === '' || (!all.has(undefined) && all.get(own)?.length === 1));
@@ -102,15 +107,15 @@ const isUnused = (port: Value, { before }: Context): boolean =>
 
 const publishesMore: FieldJudge = (field, context) =>
   isAt(field, 'service', /^ports$/) &&
-  (field.old?.items ?? []).every(
-    (port) =>
-      isUnused(port, context) || field.next?.items.some(({ canonical }) => canonical === port.canonical),
-  ) &&
+  itemsOnlyIn(field.old, field.next).every((port) => isUnused(port, context)) &&
   areOwnPorts(field.next?.items ?? [], context) &&
   'The runs assume that the newly published ports are free on the machine. Otherwise a container does not start.';
 
 const haveOwnNames = (services: readonly Value[]): boolean =>
   areDistinct(services.map((service) => service.get('container_name').text).filter(Boolean));
+
+const isUnambiguous = (host: Value | undefined, version: Version): boolean =>
+  serversOf(version).filter(({ container }) => container.hosts.includes(host?.text ?? '')).length <= 1;
 
 /** A further name leads to a container, and no other service may have it. */
 const getsName: FieldJudge = (field, { siblings, after, project }) =>
@@ -120,7 +125,7 @@ const getsName: FieldJudge = (field, { siblings, after, project }) =>
   haveOwnNames(siblings) &&
   (field.next?.text === field.owner.key ||
     project?.get('services').entries.has(field.next?.text ?? '') === false) &&
-  serversOf(after).filter(({ container }) => container.hosts.includes(field.next?.text ?? '')).length <= 1;
+  isUnambiguous(field.next, after);
 
 /** A named volume for the text logs gets the owner of the image's folder. */
 const mountsLogs: FieldJudge = (field, { after, project }) => {
@@ -145,7 +150,7 @@ const mountsEmptyVolumes: FieldJudge = (field, context) => {
     .emptied.map((sid) => deployedAs(context.after, sid))
     .find((one) => one?.container.name === field.owner.key);
   if (server === undefined) return false;
-  const folders = ['dataDir', 'dataLogDir'].flatMap((key) => settingOf(server, key)?.text ?? []);
+  const folders = dataFoldersOf(server);
   const othersOf = (volumes: Value | undefined): string =>
     (volumes?.items ?? [])
       .filter(({ text }) => {
@@ -167,26 +172,22 @@ const startsLater: FieldJudge = (field) =>
   );
 
 /** No known image reads the host name. If a server line needs the old one, the reader names that address. */
-const hasOtherHostname: FieldJudge = (field, { before, after }) =>
+const hasOtherHostname: FieldJudge = (field, context) =>
   isAt(field, 'service', /^hostname$/) &&
   (field.old === undefined || field.old.text === field.owner.key) &&
-  [before, after]
-    .flatMap(serversOf)
-    .every(({ container, image, isStated }) => image && !isStated && container.command.length === 0) &&
-  serversOf(after).filter(({ container }) => container.hosts.includes(field.next?.text ?? '')).length <= 1;
+  allServers(context).every(
+    ({ container, image, isStated }) => image && !isStated && container.command.length === 0,
+  ) &&
+  isUnambiguous(field.next, context.after);
 
 /** A server joins a further network, or gets an address for a name that no server line has. */
 const reachesMore: FieldJudge = (field, context) => {
   if (field.of !== 'service') return false;
   const [, host] = /^extra_hosts\.(.*)/.exec(field.path) ?? [];
-  const containers = [context.before, context.after].map(
-    (version) => serversOf(version).find(({ container }) => container.name === field.owner.key)?.container,
-  );
-  const hosts = [context.before, context.after].flatMap(({ config }) =>
-    config.servers.map((one) => one.host),
-  );
+  const versions = [context.before, context.after];
+  const hosts = versions.flatMap(({ config }) => config.servers.map((one) => one.host));
   if (host !== undefined) return field.old === undefined && !hosts.includes(host);
-  const [had = [], has = []] = containers.map((one) => one?.networks);
+  const [had = [], has = []] = versions.map((one) => serverNamed(one, field.owner.key)?.container.networks);
   return (
     /^networks\.[^.]+$/.test(field.path) &&
     (field.old ?? field.next)?.entries.size === 0 &&
@@ -272,9 +273,7 @@ function leavesServersAlone(old: Value | undefined, service: Value, context: Con
 const isOtherService: FieldJudge = (field, context) => {
   const { old, next, key = '' } = field.owner;
   if (field.of !== 'neighbour' || isNamedByServers(key, context)) return false;
-  const isServer = [context.before, context.after]
-    .flatMap(serversOf)
-    .some(({ container }) => container.name === key);
+  const isServer = allServers(context).some(({ container }) => container.name === key);
   if (isServer || (old && ACTS_ON_SERVERS.test(old.canonical))) return false;
   if (field.path.startsWith('networks') && next && namesServer(old, context)) return false;
   const isHarmless =
@@ -286,10 +285,7 @@ const isOtherService: FieldJudge = (field, context) => {
 
 /** The variables may be one list, of which only some items change. */
 const losesServers: FieldJudge = ({ old, next }, context) =>
-  (old?.items ?? []).some(
-    (item) =>
-      namesServer(item, context) && !next?.items.some(({ canonical }) => canonical === item.canonical),
-  );
+  itemsOnlyIn(old, next).some((item) => namesServer(item, context));
 
 export const COMPOSE_JUDGES: readonly FieldJudge[] = [
   restartsMore,

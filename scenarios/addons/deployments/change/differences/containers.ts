@@ -8,7 +8,7 @@ import { idOf } from '../../read/findings.ts';
 import { DESCRIBING_VARIABLE } from '../../read/known.ts';
 import type { DeployedServer } from '../../read/server.ts';
 import { SECRET_NAME } from '../../../../format/zoo-cfg/secrets.ts';
-import { type Change, keysOf, serversOf } from '../change.ts';
+import { type Change, changedVariables, keysOf, serverNamed, serversOf } from '../change.ts';
 import { LOG_SETTINGS } from './field.ts';
 import { type Account, isUserPort, judged } from './judgement.ts';
 import { isHarmlessOption, JVM_VARIABLE } from './jvm-options.ts';
@@ -17,7 +17,7 @@ import { judgeHeap } from './resources.ts';
 export function accountOfContainers(change: Change): Account {
   const { before, after } = change;
   const pairs = serversOf(after).flatMap((next) => {
-    const old = serversOf(before).find(({ container }) => container.name === next.container.name);
+    const old = serverNamed(before, next.container.name);
     return old ? [[old, next] as const] : [];
   });
   const heaps = judged(pairs, [(pair) => judgeHeap(...pair)]);
@@ -107,11 +107,9 @@ function inVariables(old: DeployedServer, next: DeployedServer): readonly string
     (onlyDescribes(name, old) && onlyDescribes(name, next)) ||
     opensMetrics(name, next);
   // A script that nobody has read may take anything from any variable.
-  const isInput = (name: string): boolean =>
-    old.container.env.get(name)?.text !== next.container.env.get(name)?.text;
-  const names = keysOf(old.container.env, next.container.env);
-  if (old.isStated ?? next.isStated) return names.filter(isInput).map((name) => `the variable ${name}`);
-  return names
+  if (old.isStated ?? next.isStated)
+    return changedVariables(old.container, next.container).map((name) => `the variable ${name}`);
+  return keysOf(old.container.env, next.container.env)
     .filter((name) => !isHarmless(name) && !isSameId(name))
     .filter((name) => !isDeepStrictEqual(oldWords(name), newWords(name)))
     .map((name) => `the variable ${name}`);

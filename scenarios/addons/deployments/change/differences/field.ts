@@ -1,4 +1,5 @@
 /** A changed field of a Compose file or a manifest, and what its judges share. */
+import { differenceBy } from 'es-toolkit/array';
 import { type Keys, unknownKeys } from '../../read/known.ts';
 import type { Value } from '../../read/value.ts';
 import type { Change } from '../change.ts';
@@ -41,21 +42,19 @@ export const isAt = ({ of, path }: ChangedField, wanted: ChangedField['of'], pat
 export const fits = (value: Value, keys: Keys): boolean =>
   value.items.every((item) => item.canonical.startsWith('{')) && unknownKeys(value, keys).length === 0;
 
+/** The items of the first list that the second one lacks. */
+export const itemsOnlyIn = (one: Value | undefined, other: Value | undefined): readonly Value[] =>
+  differenceBy(one?.items ?? [], other?.items ?? [], ({ canonical }) => canonical);
+
 /** Whether the list at this path keeps all its items, and gets only harmless ones. */
 export function onlyGets(
   { owner }: ChangedField,
   path: string,
   isHarmless: (item: Value) => boolean,
 ): boolean {
-  const [olds = [], nexts = []] = [owner.old, owner.next].map((one) => one?.get(path).items);
-  const [had, has] = [
-    new Set(olds.map(({ canonical }) => canonical)),
-    new Set(nexts.map(({ canonical }) => canonical)),
-  ];
+  const [old, next] = [owner.old, owner.next].map((one) => one?.get(path));
   return (
-    owner.next?.get(path).isList === true &&
-    olds.every(({ canonical }) => has.has(canonical)) &&
-    nexts.every((item) => had.has(item.canonical) || isHarmless(item))
+    next?.isList === true && itemsOnlyIn(old, next).length === 0 && itemsOnlyIn(next, old).every(isHarmless)
   );
 }
 

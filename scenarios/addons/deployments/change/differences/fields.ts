@@ -1,7 +1,7 @@
 /** Lists the changed fields of a Compose file or a manifest, also those that its reader skips. */
 import { isKind, nameOf, namespaceOf, templateOf } from '../../read/objects.ts';
 import type { Value } from '../../read/value.ts';
-import { type Change, keysOf, serversOf, type Version } from '../change.ts';
+import { allServers, type Change, keysOf, serversOf, type Version } from '../change.ts';
 import { documentsOf, servicesOf } from '../documents.ts';
 import { COMPOSE_JUDGES } from './compose-judges.ts';
 import type { ChangedField } from './field.ts';
@@ -79,7 +79,7 @@ const besideServices = (project: Value | undefined): Values =>
 /** The runs start and stop the services that only one file has as servers. */
 function inProject(change: Change): readonly ChangedField[] {
   const [old, next] = [change.before.deployment?.project, change.after.deployment?.project];
-  const names = [change.before, change.after].flatMap(serversOf).map(({ container }) => container.name);
+  const names = allServers(change).map(({ container }) => container.name);
   const [olds, nexts] = [servicesOf(change.before), servicesOf(change.after)];
   const inServices = keysOf(olds, nexts).flatMap((key): ChangedField[] => {
     const owner = { old: olds.get(key), next: nexts.get(key), key };
@@ -109,9 +109,7 @@ const titleOf = (object: Value): string =>
 const byTitle = (objects: readonly Value[]): Values => new Map(objects.map((one) => [titleOf(one), one]));
 
 const containerIn = (workload: Value, name: string | undefined): Value | undefined =>
-  templateOf(workload)
-    .get('spec.containers')
-    .items.find((container) => container.get('name').text === name);
+  templateOf(workload).get('spec.containers').itemNamed(name);
 
 function inObjects(change: Change, olds: Values, nexts: Values): readonly ChangedField[] {
   const pods = serversOf(change.after).flatMap(({ container }) => container.pod ?? []);

@@ -2,7 +2,7 @@
 import type { Container } from '../../read/container.ts';
 import { hasLabels, isKind, labelsOf, nameOf } from '../../read/objects.ts';
 import type { Value } from '../../read/value.ts';
-import { type Change, serversOf } from '../change.ts';
+import { allServers, type Change, serversOf } from '../change.ts';
 import type { Context } from './field.ts';
 
 /** Such a container may run a server, change znodes, or stop other containers. */
@@ -15,19 +15,17 @@ const templateOrService = ({ pod, revision, definition }: Container): string =>
   pod ? revision : definition.canonical;
 
 /** Whether the definition or the zoo.cfg of a server has this name, as that of a proxy or a dependency. */
-export const isNamedByServers = (name: string, { before, after }: Change): boolean =>
-  [before, after].flatMap(serversOf).some(({ container, lines }) => {
+export const isNamedByServers = (name: string, change: Change): boolean =>
+  allServers(change).some(({ container, lines }) => {
     const texts = [templateOrService(container), container.podHost ?? '', ...lines.map(({ text }) => text)];
     return texts.some((text) => wordsIn(text).includes(name));
   });
 
-export const selectsServer = (service: Value, { before, after }: Change): boolean =>
-  [before, after]
-    .flatMap(serversOf)
-    .some(
-      ({ container: { pod, name } }) =>
-        pod && hasLabels(service.get('spec.selector'), labelsOf(pod.workload, name)),
-    );
+export const selectsServer = (service: Value, change: Change): boolean =>
+  allServers(change).some(
+    ({ container: { pod, name } }) =>
+      pod && hasLabels(service.get('spec.selector'), labelsOf(pod.workload, name)),
+  );
 
 /** Whether a value may tell a client where the servers are: it has a name of one or of a Service, or their port. */
 export function namesServer(value: Value | undefined, context: Context): boolean {

@@ -1,15 +1,12 @@
 /** The changes of a manifest's other objects that leave its servers alone. */
 import type { DeployedServer } from '../../read/server.ts';
 import { isTrue } from '../../read/booleans.ts';
-import { hasLabels, isKind, labelsOf, nameOf, selects, templateOf } from '../../read/objects.ts';
+import { hasLabels, isKind, labelsOf, nameOf, selects, targetOf, templateOf } from '../../read/objects.ts';
 import type { Value } from '../../read/value.ts';
-import { serversOf, type Version } from '../change.ts';
+import { allServers, serversOf, type Version } from '../change.ts';
 import { areDistinct, type Context, type ChangedField, fits, isAt, type FieldJudge } from './field.ts';
 import { ACTS_ON_SERVERS, isNamedByServers, namesServer, notRun, selectsServer } from './neighbours.ts';
 import { isPort } from './pod-judges.ts';
-
-const allServers = ({ before, after }: Context): readonly DeployedServer[] =>
-  [before, after].flatMap(serversOf);
 
 const versionsOf = ({ owner }: ChangedField): readonly Value[] =>
   [owner.old, owner.next].flatMap((one) => one ?? []);
@@ -19,14 +16,11 @@ const isOfKind = (field: ChangedField, kinds: RegExp): boolean =>
 
 // ------------------------------------------------------------------------------------------------ services
 
-/** A port of a Service as what it does. `targetPort` is the port itself by default, and may be a container's name. */
+/** A port of a Service as what it does. */
 function routeOf(port: Value, version: Version): string {
-  const target = port.get('targetPort').text || port.get('port').text;
-  const named = serversOf(version)[0]
-    ?.container.pod?.container.get('ports')
-    .items.find((one) => one.get('name').text === target);
+  const target = targetOf(port, serversOf(version)[0]?.container.pod?.container);
   const others = ['port', 'nodePort', 'appProtocol'].map((key) => port.get(key).text);
-  return [named?.get('containerPort').text ?? target, port.get('protocol').text || 'TCP', ...others].join();
+  return [target, port.get('protocol').text || 'TCP', ...others].join();
 }
 
 const SERVICE_PORT = {

@@ -1,4 +1,5 @@
 /** The fields of a server's pod that are known to be harmless. The judges check only a part of what Kubernetes does. */
+import { differenceBy } from 'es-toolkit/array';
 import { isKind, nameOf, namespaceOf } from '../../read/objects.ts';
 import { amountOf } from '../../read/quantity.ts';
 import type { Value } from '../../read/value.ts';
@@ -61,16 +62,14 @@ const namesMorePorts: FieldJudge = (field) => {
   const keyOf = (port: Value): string =>
     ['name', 'containerPort', 'hostPort', 'hostIP'].map((key) => port.get(key).text).join() +
     (port.get('protocol').text || 'TCP');
-  const [had, has] = [new Set(olds.map(keyOf)), new Set(nexts.map(keyOf))];
-  const isNew = (port: Value): boolean => !had.has(keyOf(port));
   const keys = {
     name: /^(?=.*[a-z])(?!.{16})[a-z\d]+(-[a-z\d]+)*$/,
     containerPort: true,
     protocol: /^TCP$/,
   } as const;
   return (
-    [...had].every((key) => has.has(key)) &&
-    nexts.filter(isNew).every((port) => fits(port, keys) && isPort(port.get('containerPort'))) &&
+    differenceBy(olds, nexts, keyOf).length === 0 &&
+    differenceBy(nexts, olds, keyOf).every((port) => fits(port, keys) && isPort(port.get('containerPort'))) &&
     areDistinct(nexts.map((port) => port.get('name').text).filter(Boolean))
   );
 };

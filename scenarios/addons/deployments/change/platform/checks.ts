@@ -2,7 +2,7 @@
 import { type HealthCheck, healthChecksOf } from '../../read/health-checks.ts';
 import { waitingFor } from '../../read/health-risks.ts';
 import type { Problem } from '../../../../io/problem.ts';
-import { type Change, serversOf, type Version } from '../change.ts';
+import { type Change, serverNamed, serversOf, type Version } from '../change.ts';
 import { servicesOf } from '../documents.ts';
 import type { Gaps } from '../gaps.ts';
 import { needsOfOtherChecks, possibleNeeds } from './unread-checks.ts';
@@ -24,7 +24,7 @@ export function doubtsAboutChecks(change: Change): Gaps {
   const [olds = [], nexts = []] = [before, after].map((one) => healthChecksOf(serversOf(one), one.files));
   const doubts = nexts.map((next) => {
     const named = olds.filter(({ name }) => name === next.name);
-    const isNewServer = serversOf(before).every(({ container }) => container.name !== nameOf(next));
+    const isNewServer = serverNamed(before, nameOf(next)) === undefined;
     // A server that joins is compared with one of the others.
     return doubtsAbout(
       isNewServer ? named[0] : named.find((old) => nameOf(old) === nameOf(next)),

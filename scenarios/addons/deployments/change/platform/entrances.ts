@@ -1,11 +1,12 @@
 /** Finds the addresses at which clients reach the old ensemble, and no longer reach the new one. */
 import { listed } from '../../../../../sim/kernel/numbers.ts';
-import { hasLabels, isKind, labelsOf, nameOf } from '../../read/objects.ts';
+import { hasLabels, isKind, labelsOf, nameOf, targetOf } from '../../read/objects.ts';
 import type { Value } from '../../read/value.ts';
 import { type Problem, toProblem } from '../../../../io/problem.ts';
 import { placeOf } from '../../../../format/zoo-cfg/own-file.ts';
 import { type Change, serversOf, type Version } from '../change.ts';
 import { documentsOf } from '../documents.ts';
+import { groupBy } from '../../../../../sim/kernel/get-or-add.ts';
 
 const PUBLISHED = /^(?:(?:127\.0\.0\.1|0\.0\.0\.0):)?(?:(\d{0,5}):)?(\d{1,5})$/;
 
@@ -14,6 +15,14 @@ export function publishedOf({ text }: Value): string | undefined {
   const found = PUBLISHED.exec(text);
   return found === null ? undefined : (found[1] ?? '');
 }
+
+export const byPublishedPort = (
+  services: readonly Value[],
+): ReadonlyMap<string | undefined, readonly Value[]> =>
+  groupBy(
+    services.flatMap((service) => service.get('ports').items),
+    publishedOf,
+  );
 
 const clientPortsOf = ({ config }: Version): readonly string[] => [
   ...new Set(config.servers.map(({ clientPort }) => String(clientPort))),
@@ -38,13 +47,10 @@ function entrancesOf(service: Value, version: Version): readonly string[] {
   // The name of a headless Service leads to all ports of its pods.
   if (pod === undefined || service.get('spec.clusterIP').text === 'None')
     return pod ? clientPortsOf(version) : [];
-  return service.get('spec.ports').items.flatMap((port) => {
-    const target = port.get('targetPort').text || port.get('port').text;
-    const named = pod.container.get('ports').items.find((one) => one.get('name').text === target);
-    return clientPortsOf(version).includes(named?.get('containerPort').text ?? target)
-      ? port.get('port').text
-      : [];
-  });
+  return service
+    .get('spec.ports')
+    .items.filter((port) => clientPortsOf(version).includes(targetOf(port, pod.container)))
+    .map((port) => port.get('port').text);
 }
 
 const KEEP = 'the old address beside the new one, until all clients have that';

@@ -1,6 +1,6 @@
 /** Finds what a Compose file leaves behind when it moves to another folder of its checkout. */
 import { mountOf } from '../../read/findings.ts';
-import { settingOf } from '../../read/server.ts';
+import { dataFoldersOf } from '../../read/server.ts';
 import { type Problem, toProblem } from '../../../../io/problem.ts';
 import { type Change, serversOf, type Version } from '../change.ts';
 import { isCertain, type Move, movedMounts, moveOf } from './project-folders.ts';
@@ -50,8 +50,7 @@ function otherName(move: Move, { before, after }: Change): readonly Problem[] {
 const emptyFolders = (move: Move, { before, after }: Change): readonly Problem[] =>
   serversOf(after).flatMap((server) => {
     const moved = movedMounts(move, before, server.container);
-    const mount = ['dataDir', 'dataLogDir']
-      .flatMap((key) => settingOf(server, key)?.text ?? [])
+    const mount = dataFoldersOf(server)
       .map((folder) => mountOf(server, folder, true))
       .find((one) => one !== undefined && moved.includes(one));
     if (mount === undefined) return [];

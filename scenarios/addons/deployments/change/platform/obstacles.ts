@@ -1,14 +1,13 @@
 /** Finds what keeps a new container from starting beside the rest of its file. */
-import { groupBy } from '../../../../../sim/kernel/get-or-add.ts';
 import { isTrue } from '../../read/booleans.ts';
-import { isKind, nameOf, namespaceOf, templateOf } from '../../read/objects.ts';
+import { containersIn, isKind, nameOf, namespaceOf, sidecarsOf, templateOf } from '../../read/objects.ts';
 import { amountOf } from '../../read/quantity.ts';
 import { type DeployedServer, settingOf } from '../../read/server.ts';
 import type { Value } from '../../read/value.ts';
 import { type Problem, toProblem } from '../../../../io/problem.ts';
 import { type Change, serversOf, type Version } from '../change.ts';
 import { documentsOf, servicesOf } from '../documents.ts';
-import { publishedOf } from './entrances.ts';
+import { byPublishedPort, publishedOf } from './entrances.ts';
 import { redefinedIn, stoppedIn } from './stops.ts';
 
 /** An obstacle that the old file has too may be void for a reason that no file shows, unless it is certain. */
@@ -107,9 +106,9 @@ export function portsBeside(server: DeployedServer): ReadonlyMap<string, string>
   const ofAgents = [...env.values()].flatMap(({ text }) =>
     [...text.matchAll(PORT_OF_AGENT)].map(([, agent, jmx]) => agent ?? jmx ?? ''),
   );
-  const ofSidecars = (pod ? templateOf(pod.workload).get('spec.containers').items : [])
-    .filter((one) => one.get('name').text !== pod?.container.get('name').text)
-    .flatMap((one) => one.get('ports').items.map((port) => port.get('containerPort').text));
+  const ofSidecars = (pod ? sidecarsOf(pod) : []).flatMap((one) =>
+    one.get('ports').items.map((port) => port.get('containerPort').text),
+  );
   return new Map([
     ...[...ofAgents, env.get('JMXPORT')?.text ?? ''].map(
       (port) => [port, 'JMX or an agent of the JVM'] as const,
@@ -139,10 +138,7 @@ const takenPort: Finder = (server) => {
 const takenHostPort: Finder = ({ container: { definition, mayBeInSwarm, pod } }, version) => {
   if (pod !== undefined || mayBeInSwarm === true) return [];
   const running = [...servicesOf(version).values()].filter((service) => !service.get('profiles').exists);
-  const all = groupBy(
-    running.flatMap((service) => service.get('ports').items),
-    publishedOf,
-  );
+  const all = byPublishedPort(running);
   return definition.get('ports').items.flatMap((port) => {
     const number = publishedOf(port);
     const message = `port ${number} of the machine is published twice, so one of the containers cannot start`;
@@ -159,8 +155,8 @@ export function possibleObstacles(change: Change): readonly string[] {
   const { before, after } = change;
   const resourcesIn = (version: Version): string =>
     serversOf(version)
-      .map(({ container }) => templateOf(container.definition).get('spec.containers').items)
-      .flatMap((containers) => containers.map((one) => one.get('resources').canonical))
+      .flatMap(({ container }) => containersIn(container.definition))
+      .map((one) => one.get('resources').canonical)
       .join();
   const quota = serversOf(after).flatMap((server) => objectsBeside(server, after, 'ResourceQuota'))[0];
   return [

@@ -1,5 +1,6 @@
 /** Works out which servers the platform stops when it gets the new file. */
 import { isDeepStrictEqual } from 'node:util';
+import { intersection } from 'es-toolkit/array';
 import type { Sid } from '../../../../../protocol/ids.ts';
 import { isTrue } from '../../read/booleans.ts';
 import { type Container, textsOf } from '../../read/container.ts';
@@ -7,21 +8,13 @@ import { hashedPartOf } from '../../read/normal-service.ts';
 import { waitsForDeletion } from '../../read/operation.ts';
 import type { DeployedServer } from '../../read/server.ts';
 import type { Value } from '../../read/value.ts';
-import { type Change, deployedAs, serversOf, sidsOf, type Version } from '../change.ts';
+import { type Change, deployedAs, keptIn, serversOf, sidsOf, type Version } from '../change.ts';
 import { servicesOf } from '../documents.ts';
 
-/** The servers that are in both files, from the highest number down. */
-const keptIn = ({ before, after }: Change): readonly Sid[] =>
-  sidsOf(before.ensemble)
-    .filter((sid) => sidsOf(after.ensemble).includes(sid))
-    .toReversed();
-
 /** A platform replaces a container whose definition has changed. A mounted file is no part of that. */
-export const redefinedIn = (change: Change): readonly Sid[] =>
-  keptIn(change).filter(
-    (sid) =>
-      deployedAs(change.before, sid)?.container.revision !==
-      deployedAs(change.after, sid)?.container.revision,
+export const redefinedIn = ({ before, after }: Change): readonly Sid[] =>
+  keptIn(before.ensemble, after.ensemble).filter(
+    (sid) => deployedAs(before, sid)?.container.revision !== deployedAs(after, sid)?.container.revision,
   );
 
 /** The pods below the `partition` of a StatefulSet keep their template. */
@@ -62,15 +55,14 @@ export interface FurtherStop {
 }
 
 /** This mirrors planStopDependents and planRecreateNetworks of Compose. */
-export function furtherStops(change: Change): readonly FurtherStop[] {
-  const { before, after } = change;
+export function furtherStops({ before, after }: Change): readonly FurtherStop[] {
   const [olds, nexts] = [servicesOf(before), servicesOf(after)];
   const isReplaced = (name: string): boolean => {
     const [old, next] = [olds.get(name), nexts.get(name)];
     return old !== undefined && next !== undefined && hashedPartOf(old) !== hashedPartOf(next);
   };
   const servers = serversOf(after).map(({ container }) => container.name);
-  return keptIn(change).flatMap((sid) => {
+  return keptIn(before.ensemble, after.ensemble).flatMap((sid) => {
     const { definition, networks = [] } = deployedAs(after, sid)?.container ?? {};
     const had = deployedAs(before, sid)?.container.networks ?? [];
     return [
@@ -91,7 +83,7 @@ export function stoppedIn(change: Change): readonly Sid[] {
     return !heldBackIn(change).includes(sid) && !(workload && waitsForDeletion(workload));
   };
   const all = [...redefinedIn(change).filter(isReplaced), ...furtherStops(change).map(({ sid }) => sid)];
-  return keptIn(change).filter((sid) => all.includes(sid));
+  return intersection(keptIn(change.before.ensemble, change.after.ensemble), all);
 }
 
 export const namesOfStopped = (change: Change): readonly string[] =>

@@ -2,11 +2,11 @@
 import { isAllowed, PROBE_KINDS } from '../../../../../sim/catalogues/health-probes.ts';
 import type { HealthCheck } from '../../read/health-checks.ts';
 import { type ProbedServer, probedServer } from '../../read/listeners.ts';
-import { templateOf } from '../../read/objects.ts';
+import { containersIn } from '../../read/objects.ts';
 import { FOUR_LETTER_WORDS } from '../../read/probe-answers.ts';
 import { rolesOf } from '../../read/probes.ts';
 import type { Value } from '../../read/value.ts';
-import { type Change, keysOf, serversOf, type Version } from '../change.ts';
+import { type Change, changedVariables, serversOf, type Version } from '../change.ts';
 import { documentsOf, servicesOf } from '../documents.ts';
 
 type Side = Pick<HealthCheck, 'file' | 'probed'>;
@@ -67,9 +67,6 @@ export function possibleNeeds(old: HealthCheck, next: HealthCheck): readonly str
   const mayAsk = (what: string): boolean => isOpaque || named.has(what);
   const stated = next.kind && next.server.statedProbes?.[next.kind];
   const readsAnswer = stated === undefined && (isOpaque || /grep|awk|sed|\[|test/.test(command));
-  const changed = keysOf(was.env, is.env).filter(
-    (name) => was.env.get(name)?.text !== is.env.get(name)?.text,
-  );
   const hosts = was.hosts.filter((host) => !is.hosts.includes(host) && command.includes(host));
   return [
     // The runs have the word of a probe that is stated as `ruok`, and one that is stated as `tcp` has none.
@@ -83,7 +80,7 @@ export function possibleNeeds(old: HealthCheck, next: HealthCheck): readonly str
     ...(readsAnswer && rolesOf(old.server, old.file).join() !== rolesOf(next.server, next.file).join()
       ? ['the old role of its server']
       : []),
-    ...changed
+    ...changedVariables(was, is)
       .filter((name) => named.has(name) || (name.includes('LOG') && /\blogs?\b/.test(command)))
       .map((name) => `the old value of ${name}`),
     ...hosts.map((host) => `the name ${host}`),
@@ -100,7 +97,7 @@ function otherChecks(version: Version): readonly (readonly [name: string, check:
     .map(([name, service]) => [`healthcheck of ${name}`, service.get('healthcheck.test')] as const);
   const own = new Set(servers.map(({ pod }) => pod?.container.get('image').text));
   const containers = documentsOf(version)
-    .objects.flatMap((object) => templateOf(object).get('spec.containers').items)
+    .objects.flatMap(containersIn)
     .filter((one) => !own.has(one.get('image').text));
   return [
     ...services,
