@@ -233,7 +233,10 @@ async function writeBundle() {
   );
   // Vitest cannot be required, so its entry stays an ES module.
   write(`${BUNDLE}/api-vitest.mjs`, read('dist/reports/api/vitest.js').replace('./index.js', './api.cjs'));
-  write(`${BUNDLE}/fast-check-module.mjs`, "export * from 'fast-check';\n");
+  write(
+    `${BUNDLE}/fast-check-module.mjs`,
+    "export * from 'fast-check';\nexport { default } from 'fast-check';\n",
+  );
   for (const [name] of programs) {
     const script = `#!/usr/bin/env node\nrequire('../bundle/launcher.cjs').launch('./${name}.cjs');\n`;
     write(`dist/bin/${name}.cjs`, script, 0o755);
@@ -285,7 +288,7 @@ async function pageScript(entry, name) {
     platform: 'browser',
     tsconfig: false,
     plugins: [withoutFiles],
-    output: { format: 'iife', minify: true, ...(name !== undefined && { name }) },
+    output: { format: 'iife', minify: true, comments: false, ...(name !== undefined && { name }) },
     write: false,
     logLevel: 'warn',
   });

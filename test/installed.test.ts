@@ -111,11 +111,11 @@ describe('the installed package', () => {
 
   it('writes a page that repeats the run in a browser', async () => {
     const [path = ''] = /\S+\.html/.exec(zabsim('view first --seed 1 --no-open').output) ?? [];
-    const [, fingerprint = 'none'] = /fingerprint (\w+)/.exec(zabsim('run first --seed 1').output) ?? [];
     const browser = await chromium.launch({ executablePath: findBrowser() });
     onTestFinished(() => browser.close());
     const page = await browser.newPage();
     await page.goto(pathToFileURL(path).href);
-    await expect.poll(() => page.locator('body').textContent()).toContain(fingerprint);
+    const verdict = page.getByText('The run met 16 of 16 expectations.');
+    await expect.poll(() => verdict.count()).toBe(1);
   });
 });

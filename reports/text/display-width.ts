@@ -1,7 +1,6 @@
 import cliTruncate from 'cli-truncate';
 import stringWidth from 'string-width';
 import wrapAnsi from 'wrap-ansi';
-import { sum } from '../../sim/kernel/numbers.ts';
 
 /** Control characters, and those of Unicode that end a line or reverse the direction of the text. */
 const CONTROL = /[\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]+/g;
@@ -17,7 +16,9 @@ const PIECE = new RegExp(`.{1,${LONGEST_LINE}}`, 'gsu');
 
 /** How many columns of a terminal a text takes. Names and descriptions can be in any script. */
 export const displayWidth = (text: string): number =>
-  NARROW.test(text) ? text.length : sum(text.match(PIECE) ?? [], (piece) => stringWidth(piece));
+  NARROW.test(text)
+    ? text.length
+    : [...text.matchAll(PIECE)].reduce((width, [piece]) => width + stringWidth(piece), 0);
 
 /** Makes a text safe to print, because a name from a scenario file must not control the terminal or the job of CI. */
 export const printable = (text: string): string =>

@@ -202,7 +202,7 @@ export type WrittenScenario = z.output<typeof scenarioSchema>;
 /** The JSON Schema (draft 7, which editors understand) of what a person may write, as the text of a file. */
 export function scenarioJsonSchema(): string {
   const schema = z.toJSONSchema(scenarioSchema, { io: 'input', target: 'draft-7' });
-  return `${JSON.stringify(schema, null, 2)}\n`;
+  return `${JSON.stringify(schema)}\n`;
 }
 
 /**

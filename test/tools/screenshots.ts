@@ -1,4 +1,5 @@
-import { mkdirSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { mkdirSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { defined } from '../../protocol/assert.ts';
 import type { RunRequest } from '../../reports/page/run-request.ts';
@@ -56,3 +57,7 @@ await driver.page.waitForTimeout(SETTLED_MS);
 const { y } = defined((await driver.page.locator('.toolbar').boundingBox()) ?? undefined, 'the legend');
 await driver.page.screenshot({ path: join(FOLDER, 'first.png'), clip: { x: 0, y, width: 898, height: 292 } });
 await driver.stop();
+
+// With a palette, a picture takes a third of the room in the package.
+const pictures = readdirSync(FOLDER).filter((name) => name.endsWith('.png'));
+execFileSync('pngquant', ['--force', '--strip', '--nofs', '--ext', '.png', ...pictures], { cwd: FOLDER });
