@@ -140,7 +140,7 @@ module.exports = {
       'jvm-knows-no-zookeeper',
       'The sealed JVM runs any Java code.',
       { path: '^sim/addons/java/jvm/' },
-      { path: '^(protocol|sim)/', pathNot: '^sim/(io|addons/java/jvm)/' },
+      { path: '^(protocol|sim)/', pathNot: '^sim/(io/|addons/java/jvm/|kernel/errors)' },
     ),
     forbid(
       'checkers-share-no-judge',

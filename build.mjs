@@ -178,7 +178,7 @@ const withModuleUrls = {
 const withLateTextPackages = {
   name: 'with-late-text-packages',
   resolveId: {
-    filter: { id: /^(string-width|wrap-ansi|cli-truncate)$/ },
+    filter: { id: /^(string-width|wrap-ansi)$/ },
     handler(name, importer = '', { kind }) {
       if (kind !== 'import-statement') return null;
       return PACKAGE_FOLDER.test(relative('.', importer)) ? OUR_WIDTH : `${LATE}${name}`;

@@ -1,4 +1,5 @@
 /** `check` tests the user's clients in one call: it runs a fast-check property over `faultsAround`. */
+import { refuseUnknownOptions } from '../../sim/kernel/nearest-word.ts';
 import { loadText } from '../../scenarios/format/loader.ts';
 import { timeText } from '../../sim/kernel/quantities.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
@@ -11,7 +12,7 @@ import { drawOf } from './matchers/property.ts';
 import { originOf } from './origin.ts';
 import { givenPlan, loadedPlan, planAt } from './plans.ts';
 import { simulate, type SimulateCodeOptions } from './simulate.ts';
-import { checkOptions, warnOnce } from './warnings.ts';
+import { warnOnce } from './warnings.ts';
 
 const OF_SIMULATE = [
   'checks',
@@ -71,7 +72,7 @@ export async function check(
   clients: Readonly<Record<string, ClientFunction>>,
   options: CheckOptions = {},
 ): Promise<void> {
-  checkOptions('check', options, OPTIONS);
+  refuseUnknownOptions('check', options, OPTIONS);
   const { scenario, znodes: _znodes, duration, calm, runs = DEFAULT_RUNS, seed, ...ofSimulate } = options;
   if (!Number.isInteger(runs) || runs < 1)
     throw new RangeError(`runs: expected a whole number from 1 on, and not ${runs}`);

@@ -1,4 +1,5 @@
 /** `zabsim/fast-check`: arbitraries that generate runs. */
+import { refuseUnknownOptions } from '../../sim/kernel/nearest-word.ts';
 import { createHash } from 'node:crypto';
 import type fc from 'fast-check';
 import { DRAWN_NAME } from '../../scenarios/fuzz/generator/plan.ts';
@@ -15,7 +16,7 @@ import { PropertyRuns } from './properties/property-runs.ts';
 import { RepeatedFirst, type RepeatedRun } from './properties/repeated-first.ts';
 import { installPlugin } from './properties/plugin.ts';
 import { givenPlan, loadedPlan, planAt } from './plans.ts';
-import { checkOptions, warnOnce } from './warnings.ts';
+import { warnOnce } from './warnings.ts';
 
 /** The copy of fast-check that made the arbitraries. A test that uses another copy may not pass the type checker. */
 export { default as fc } from 'fast-check';
@@ -39,7 +40,7 @@ export function faultsAround(
   clients: Readonly<Record<string, ClientFunction>>,
   { calm = 0, ...others }: { readonly calm?: Time | undefined } = {},
 ): fc.Arbitrary<ScenarioRun> {
-  checkOptions('faultsAround', others, ['calm']);
+  refuseUnknownOptions('faultsAround', others, ['calm']);
   const plan = typeof scenario === 'string' ? planAt(scenario) : givenPlan(scenario);
   const names = Object.keys(clients);
   const around = withCode(plan, { clients, onWarning: warnOnce });

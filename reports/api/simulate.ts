@@ -1,3 +1,4 @@
+import { refuseUnknownOptions } from '../../sim/kernel/nearest-word.ts';
 import { withExplanation } from '../../scenarios/explain/experiments/explain.ts';
 import { releaseNamed } from '../../protocol/release/release.ts';
 import { expectedRelease } from '../../scenarios/format/release.ts';
@@ -22,7 +23,7 @@ import { givenPlan, planAt } from './plans.ts';
 import { addToSample } from './properties/samples.ts';
 import { type EndedRun, type LoneRun, rerun, runAlone, runInProperty, sourceOf } from './run-clients.ts';
 import { endOfTest, type TestEnd } from './test-end.ts';
-import { checkMayBreak, checkOptions, warnOnce } from './warnings.ts';
+import { checkMayBreak, warnOnce } from './warnings.ts';
 import { unreadText } from './matchers/explain.ts';
 import { drawOf } from './matchers/property.ts';
 import { UnreadFailures } from './matchers/unread-failures.ts';
@@ -105,7 +106,7 @@ export function simulate(
   scenario: RunPlan | string,
   options: SimulateOptions | SimulateCodeOptions = {},
 ): RunResult | Promise<RunResult> {
-  checkOptions('simulate', options, OPTIONS);
+  refuseUnknownOptions('simulate', options, OPTIONS);
   const request = requestedRun(scenario, options);
   const own = options.clients === undefined ? {} : { ...options.checks, ...options.endChecks };
   checkMayBreak(request.mayBreak, Object.keys(own));
@@ -130,7 +131,7 @@ export function simulate(
  * Throws SimulationFailure for a bug of Zabsim, never for one of ZooKeeper.
  */
 export function runSimulation(plan: RunPlan, seed: string, options: SimulationOptions = {}): RunResult {
-  checkOptions('runSimulation', options, OPTIONS_OF_RUN);
+  refuseUnknownOptions('runSimulation', options, OPTIONS_OF_RUN);
   const request = requestedRun(givenPlan(plan), { seed });
   return finished(runWithoutCode(request.origin.plan, request.seed, options), request);
 }

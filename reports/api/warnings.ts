@@ -1,6 +1,6 @@
 /** Warnings are for doubts and advice, which fail only a `strict` test. A mistake in the options is an error. */
 import { CODE_PROMISES, EXPECTABLE_PROMISES, HEALTHY_PROMISE } from '../../sim/checkers/promise-names.ts';
-import { nearestWord, refuseUnknownOptions } from '../../sim/kernel/nearest-word.ts';
+import { nearestWord } from '../../sim/kernel/nearest-word.ts';
 
 const warned = new Set<string>();
 
@@ -23,14 +23,4 @@ export function checkMayBreak(names: readonly string[], own: readonly string[]):
   const meant = nearestWord(name, known);
   const advice = meant === undefined ? '' : `; did you mean \`${meant}\`?`;
   throw new TypeError(`mayBreak: no promise or check has the name \`${name}\`${advice}`);
-}
-
-/** Throws for an unknown option. Test runners check no types, so a misspelt option would be silently ignored. */
-export function checkOptions(receiver: string, options: object, known: readonly string[]): void {
-  const gone = ['explicit', 'mustBeAbleToFail'].find((name) => name in options);
-  if (gone !== undefined)
-    throw new TypeError(
-      `${receiver} no longer has the option \`${gone}\`; remove it, since every test now works that way`,
-    );
-  refuseUnknownOptions(receiver, options, known);
 }

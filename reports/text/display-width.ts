@@ -1,4 +1,3 @@
-import cliTruncate from 'cli-truncate';
 import stringWidth from 'string-width';
 import wrapAnsi from 'wrap-ansi';
 
@@ -34,8 +33,13 @@ export const shortened = (text: string): string =>
 export const joinLines = (lines: readonly string[]): string => `${lines.join('\n')}\n`;
 
 /** Cuts a text to `width` columns. If something is missing, the last column is `…`. */
-export const truncate = (text: string, width: number): string =>
-  displayWidth(text) <= width ? text : cliTruncate(text.slice(0, LONGEST_LINE), width);
+export function truncate(text: string, width: number): string {
+  if (displayWidth(text) <= width) return text;
+  if (width < 1) return '';
+  const options = { hard: true, wordWrap: false, trim: false };
+  const [first = ''] = wrapAnsi(text.slice(0, LONGEST_LINE), Math.max(1, width - 1), options).split('\n', 1);
+  return `${displayWidth(first) < width ? first : ''}…`;
+}
 
 /** Appends `fill`, which is one column wide, up to `width` columns. */
 export function pad(text: string, width: number, fill = ' '): string {
@@ -53,9 +57,9 @@ const NO_BREAK = '\u00a0';
  * longer word is cut. There is at least one line.
  */
 export function wrap(text: string, width: number): string[] {
-  const words = printable(text).trim().replace(/\s+/g, ' ');
+  const words = printable(text).trim().replace(/\s+/g, ' ').replace(LONG_WORD, shortened);
   if (displayWidth(words) <= width) return [words];
-  const joined = words.replace(LONG_WORD, shortened).replace(/(?<=\d) (?=s\b)/g, NO_BREAK);
+  const joined = words.replace(/(?<=\d) (?=s\b)/g, NO_BREAK);
   // A line must have room for one wide character.
   return wrapAnsi(joined, Math.max(2, width), { hard: true }).replaceAll(NO_BREAK, ' ').split('\n');
 }

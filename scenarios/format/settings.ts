@@ -11,23 +11,9 @@ import {
 import { fileKey, sizeText, timeText } from '../../sim/kernel/quantities.ts';
 import { size, wholeMs, wholeMsOrNone } from './yaml/quantities.ts';
 
-/** Settings that have no description in the JSON Schema. reports/manual/settings.md describes all settings. */
-const WITHOUT_DESCRIPTION: ReadonlySet<SettingName> = new Set([
-  'tickTime',
-  'minSessionTimeout',
-  'maxSessionTimeout',
-  'maxBatchSize',
-  'minNotificationInterval',
-  'maxNotificationInterval',
-  'cnxTimeout',
-  'leaderConnectDelayDuringRetryMs',
-  'observerElectionDelayMs',
-]);
-
 export function settingSchema(name: SettingName): z.ZodType {
   const { value, description } = definitionOf(name);
-  const schema = valueSchema(value).optional();
-  return WITHOUT_DESCRIPTION.has(name) ? schema : schema.describe(description);
+  return valueSchema(value).optional().describe(description);
 }
 
 function valueSchema(value: SettingDefinition['value']): z.ZodType {

@@ -33,7 +33,7 @@ export interface FileReader {
    */
   read(path: string, mayBeLarge?: (beginning: string) => boolean): FileText;
   /** The names of the files in a folder, sorted; none if there is no such folder. */
-  list(folder: string): readonly string[];
+  readonly list: (folder: string) => readonly string[];
 }
 
 export const DISK: FileReader = {

@@ -3,6 +3,7 @@ import { orElse } from '../../sim/kernel/errors.ts';
 import { decodeText, pieceDecoder } from './decode-text.ts';
 import { UsageError } from './errors.ts';
 import { beginningOf, DISK, piecesOf, reasonOf } from './files.ts';
+import { invalidByteIn, NOT_UTF_8 } from './text-file.ts';
 import { makeFolderOf, OutputFile, writeWhole, writing } from './whole-file.ts';
 
 /** The text files of a campaign or a command. The methods that write create the folder too, and throw CannotWrite. */
@@ -37,6 +38,18 @@ function* textsOf(path: string): Generator<string, undefined> {
     throw cannotRead(path, error);
   }
   yield decode?.() ?? '';
+}
+
+/**
+ * Throws UsageError for the first line that has an invalid byte and `matters`. Call it if a piece has U+FFFD, which may
+ * also be a valid character of the file.
+ */
+export function refuseInvalidByte(path: string, matters: (line: string) => boolean): void {
+  const lines = FILES.read(path)?.split(/\r\n?|\n/) ?? [];
+  const index = lines.findIndex((line) => invalidByteIn(line) >= 0 && matters(line));
+  const [, expected] = NOT_UTF_8;
+  if (index >= 0)
+    throw new UsageError(`${path}:${index + 1}: a byte of this line is invalid; expected ${expected}`);
 }
 
 const cannotRead = (path: string, error: unknown): UsageError =>

@@ -3,6 +3,7 @@ import { randomUUID } from 'node:crypto';
 import * as fs from 'node:fs';
 import { basename, dirname, isAbsolute, join, resolve, sep } from 'node:path';
 import { getSystemErrorMap } from 'node:util';
+import { once } from 'es-toolkit/function';
 import writeFileAtomic from 'write-file-atomic';
 import { ifPossible, orElse } from '../../sim/kernel/errors.ts';
 import { reasonOf } from './files.ts';
@@ -54,8 +55,15 @@ export function writeWhole(path: string, data: string | Uint8Array): void {
   file.close();
 }
 
+/**
+ * Node ignores the signal for a file beyond `ulimit -f`, so that the write fails with an error. The library listens to
+ * that signal while it writes, and once the last listener is removed, the signal would kill the process.
+ */
+const ignoreSizeSignal = once(() => process.on('SIGXFSZ', () => undefined));
+
 /** `fill` writes the content to the path that it gets. */
 function replace(target: string, fill: (path: string) => void): void {
+  ignoreSizeSignal();
   try {
     // The library's own write does not notice if a full disk takes only a part of the bytes.
     writeFileAtomic.sync(target, '', { tmpfileCreated: fill });

@@ -61,7 +61,7 @@ export const attribution = z.object({
 export type Attribution = TypeOf<typeof attribution>;
 
 /** Explains a failure: what its shrunk run means for users, and which known defects are responsible. */
-export const explanation = z.object({
+const explanation = z.object({
   harm: z.enum(SEVERITIES).exactOptional(),
   meaning: text.exactOptional(),
   message: optionalText,

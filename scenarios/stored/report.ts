@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { jsonIn } from '../../sim/kernel/errors.ts';
 import type { ReportedError, ReportedFailure } from '../fuzz/campaign/report.ts';
 import { UsageError } from '../io/errors.ts';
-import { FILES } from '../io/node-files.ts';
+import { FILES, refuseInvalidByte } from '../io/node-files.ts';
 import { CAMPAIGN, length, migrateCampaign } from './campaign.ts';
 import { brokenPromise, regression } from './failures.ts';
 import { tested } from './tested.ts';
@@ -86,5 +86,6 @@ function readText(path: string): string {
         `${path} has more than ${MAX_REPORT_MIB} MiB, so it is not the output of \`zabsim fuzz --json\``,
       );
   }
+  if (text.includes('\ufffd')) refuseInvalidByte(path, () => true);
   return text;
 }

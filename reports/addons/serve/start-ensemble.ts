@@ -1,3 +1,4 @@
+import { refuseUnknownOptions } from '../../../sim/kernel/nearest-word.ts';
 import { BadInput, ScenarioError } from '../../../scenarios/io/errors.ts';
 import { BadRequest, RecordedEnsemble } from '../../../scenarios/addons/serve/recorded-ensemble.ts';
 import { type AssertionKind, readAssertion } from '../../../scenarios/addons/serve/request-bodies.ts';
@@ -11,7 +12,6 @@ import type { Time } from '../../../sim/user-code/time.ts';
 import type { OwnChecks } from '../../../sim/user-code/reports.ts';
 import { problemsText } from '../../text/problem-text.ts';
 import { planAt } from '../../api/plans.ts';
-import { checkOptions } from '../../api/warnings.ts';
 import { verdictsText } from './served-status.ts';
 
 export interface StartOptions {
@@ -67,7 +67,7 @@ export interface RunningEnsemble {
 
 /** Starts an ensemble for real clients. Resolves when all servers answer. */
 export async function startEnsemble(options: StartOptions = {}): Promise<RunningEnsemble> {
-  checkOptions('startEnsemble', options, ['servers', 'scenario', 'seed', 'speed', 'checks']);
+  refuseUnknownOptions('startEnsemble', options, ['servers', 'scenario', 'seed', 'speed', 'checks']);
   const { servers, scenario, seed = 1, speed = 1, checks } = options;
   const plan = scenario === undefined ? planWith(servers) : planAt(scenario);
   const recorded = await RecordedEnsemble.start({ plan, seed: String(seed), speed, checks });

@@ -1,3 +1,4 @@
+import { refuseUnknownOptions } from '../../../sim/kernel/nearest-word.ts';
 import { responsibleFor } from '../../../scenarios/history/responsible-defects.ts';
 import { isPromise } from '../../../sim/checkers/promise-names.ts';
 import { waitingText } from '../../../sim/checkers/user-code/waits.ts';
@@ -12,7 +13,7 @@ import { promiseFinding } from '../../text/findings/promise-findings.ts';
 import type { Run } from '../../text/findings/reasons.ts';
 import { runFindings, violationsOf } from '../../text/findings/run-findings.ts';
 import { UNWRAPPED } from '../../text/znode-history-text.ts';
-import { checkOptions, STRICT_DOUBTS } from '../warnings.ts';
+import { STRICT_DOUBTS } from '../warnings.ts';
 import { FORGOTTEN_AWAIT, originOf } from '../origin.ts';
 import { drawOf } from './property.ts';
 import { reproduction, runningTest, type RunningTest } from './reproduction.ts';
@@ -32,7 +33,7 @@ export interface ExplainOptions {
  * repeats the run, and a failure file is saved.
  */
 export function explain(given: RunResult, { test, folder = '', ...others }: ExplainOptions = {}): string {
-  checkOptions('explain', others, ['test', 'folder']);
+  refuseUnknownOptions('explain', others, ['test', 'folder']);
   const result = resultOf(given);
   const { verdict } = result;
   if (verdict === 'kept')

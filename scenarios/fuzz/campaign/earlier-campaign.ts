@@ -3,7 +3,7 @@ import { BUILD_ID } from '../../io/build-id.ts';
 import { UsageError } from '../../io/errors.ts';
 import { piecesOf } from '../../io/files.ts';
 import type { Files } from '../../io/node-files.ts';
-import { FILES } from '../../io/node-files.ts';
+import { FILES, refuseInvalidByte } from '../../io/node-files.ts';
 import { type FuzzOutcome, type SavedFailure, explanationIn } from '../../stored/failures.ts';
 import { entryIn, type CampaignSettings } from '../../stored/journal.ts';
 import { EndedRuns } from './batches.ts';
@@ -42,6 +42,8 @@ export function readEarlierCampaign(
   const [beginning] = piecesOf(path);
   if (beginning?.subarray(0, 4).includes(0))
     throw new UsageError(`--resume: ${path} is in UTF-16: save it in UTF-8`);
+  // A line that was cut off may end inside a character, and is skipped anyway.
+  if (hasReplacement(lines())) refuseInvalidByte(path, (line) => line.endsWith('}'));
   const { settings, buildChanges, ...outline } = readOutline(started, lines(), judge);
   const { discarded, ...runs } = readRuns(lines(), buildChanges, judge);
   const { version, build } = settings;
@@ -69,6 +71,11 @@ function linesOfJournal(files: Files, path: string): Iterable<string> {
   const pieces = files.pieces(path);
   if (pieces === undefined) throw new UsageError(`--resume: there is no journal ${path}`);
   return linesOf(pieces);
+}
+
+function hasReplacement(lines: Iterable<string>): boolean {
+  for (const line of lines) if (line.includes('\ufffd')) return true;
+  return false;
 }
 
 /** No line of a journal comes near this length. A longer line is damage, and must not fill the memory. */

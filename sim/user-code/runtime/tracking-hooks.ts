@@ -1,5 +1,7 @@
 import { createHook } from 'node:async_hooks';
 import { EventEmitter } from 'node:events';
+// When Node first loads this module, it copies the methods of EventEmitter. A copy of our hooks would keep a run alive.
+import 'node:fs/promises';
 import { Stream } from 'node:stream';
 import { CONTEXT_RESOURCE } from './async-context.ts';
 import { VirtualNode } from './virtual-node.ts';

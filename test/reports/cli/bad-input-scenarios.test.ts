@@ -64,9 +64,9 @@ const TEXTS: readonly Case[] = [
   [
     'UTF-16 with a mark',
     Buffer.from(`\ufeff${SCENARIO}`, 'utf16le').toString('utf8'),
-    'the file is in UTF-16',
+    'the file has zero bytes',
   ],
-  ['UTF-16 without a mark', Buffer.from(SCENARIO, 'utf16le').toString('utf8'), 'the file is in UTF-16'],
+  ['UTF-16 without a mark', Buffer.from(SCENARIO, 'utf16le').toString('utf8'), 'the file has zero bytes'],
 ];
 
 const VALUES: readonly Case[] = [

@@ -107,7 +107,7 @@ const CASES: readonly Case[] = [
     what: 'a zoo.cfg in UTF-16',
     files: { ...CONFIGURED, 'conf/zoo.cfg': Buffer.from(ZOO_CFG, 'utf16le').toString('utf8') },
     location: 'mine.yaml:4:11',
-    says: ["can't read the zoo.cfg `conf/zoo.cfg`: the file is in UTF-16"],
+    says: ["can't read the zoo.cfg `conf/zoo.cfg`: the file has zero bytes", 'UTF-16'],
   },
   {
     what: 'a scenario in the place of the zoo.cfg',

@@ -111,7 +111,7 @@ describe('files as people save them', () => {
 
   it.each([
     ['UTF-16', utf16(THREE), 2, 'the file is in UTF-16, which ZooKeeper does not read'],
-    ['UTF-16 without a mark', utf16(THREE).subarray(2), 2, 'the file is in UTF-16'],
+    ['UTF-16 without a mark', utf16(THREE).subarray(2), 2, 'in UTF-16 without a byte order mark'],
     ['carriage returns', THREE.replaceAll('\n', '\r'), 0, '3 participants'],
     [
       'a path in UTF-8',

@@ -9,6 +9,7 @@ import { toKeepEveryPromise } from '../../../reports/api/matchers/matchers.ts';
 import { simulate } from '../../../reports/api/simulate.ts';
 import { writePage } from '../../../reports/cli/browser.ts';
 import type { ProcessDeps } from '../../../reports/cli/deps.ts';
+import { OutputFile, writeWhole } from '../../../scenarios/io/whole-file.ts';
 import { withRoomFor } from '../../support/reports/full-disk.ts';
 import { filesIn, type Printed, realCommandLine } from '../../support/reports/real-command-line.ts';
 
@@ -166,3 +167,14 @@ it('standard output that is cut short in its last write ends the command with st
   expect(stderr).toMatch(/^error: cannot write to standard output: no space left on the device.*\n$/);
   expect(status).toBe(2);
 });
+
+it.runIf(process.platform === 'linux')(
+  'a file beyond `ulimit -f` is an error also after a whole file was written',
+  async () => {
+    const folder = mkdtempSync(join(tmpdir(), 'zabsim-'));
+    writeWhole(join(folder, 'first'), 'text');
+    const file = new OutputFile(join(folder, 'first'), 'append');
+    const grow = (): Promise<void> => Promise.resolve(file.write('x'.repeat(100)));
+    await expect(withRoomFor(10, grow)).rejects.toThrow('no space left');
+  },
+);

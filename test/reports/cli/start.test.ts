@@ -92,9 +92,9 @@ describe('the bundle of the command line', () => {
     expect(code.join('\n').match(/\b(await|=>) import\(.*/g)).toBeNull();
   });
 
-  it('loads string-width only for a report with unusual characters', () => {
+  it('segments text only for a report with unusual characters', () => {
     const broken =
-      'data:text/javascript,Intl.Segmenter = class { constructor() { throw new Error("loaded") } }';
+      'data:text/javascript,Intl.Segmenter.prototype.segment = () => { throw new Error("loaded") }';
     const file = join(newFolder(), 'wide.yaml');
     fs.writeFileSync(file, 'description: 集群的领导者\nensemble: { servers: [a, b, c] }\nduration: 2s\n');
     const words = [MAIN, 'run', file, '--seed', '1', '--verbose'];

@@ -153,19 +153,8 @@ describe.each([
 
 describe('a scenario that passed in 0.5.0 because `on: any follower` was the first follower', () => {
   const file = `${STORED}/30957ddf/any-follower.yaml`;
-  const warning = /any-follower.yaml:5:\d+.*`on: any follower` counts the events of all[^]*`roleInOn: first`/;
 
-  it('gets a warning at that line from `check`', async () => {
-    const { status, stderr } = await zabsim('check', file);
-    expect([status, stderr]).toEqual([0, expect.stringMatching(warning)]);
-  });
-
-  it('fails with that warning', async () => {
-    const { status, stderr } = await zabsim('run', file, '--seed', '1');
-    expect([status, stderr]).toEqual([1, expect.stringMatching(warning)]);
-  });
-
-  it('passes again with the line that the warning offers', async () => {
+  it('passes again with the line of the changelog', async () => {
     const folder = newFolder({ 'old.yaml': `${readFileSync(file, 'utf8')}roleInOn: first\n` });
     const { status, stderr } = await zabsim('run', join(folder, 'old.yaml'), '--seeds', '1..5');
     expect([status, stderr]).toEqual([0, '']);
@@ -232,11 +221,12 @@ describe("stored files in UTF-16, as PowerShell's > saves them,", () => {
   });
 });
 
-it('a journal and a report in Windows-1252 keep their seed', async () => {
+it('a journal and a report in Windows-1252 are refused with the line, and with how to convert them', async () => {
   const at = copies((text) => Buffer.from(text.replace('"seed":"6"', '"seed":"Müller"'), 'latin1'));
   const resumed = await resume(at('9105d272/campaign.jsonl'));
   const merged = await zabsim('merge', at('9105d272/report.json'), '--json');
-  for (const { stdout } of [resumed, merged]) expect(JSON.parse(stdout)).toMatchObject({ seed: 'Müller' });
+  for (const { status, stderr } of [resumed, merged])
+    expect([status, stderr]).toEqual([2, expect.stringMatching(/\.jsonl?:1: .* invalid.*iconv/)]);
 });
 
 describe('a file that a release has left cut off', () => {

@@ -53,7 +53,7 @@ describe('the JUnit report', () => {
     const promises = [{ name: 'synced-reads', kept: true, checked: 3, knownGap: ['a < b'] }];
     const xml = xmlOf(resultOf({ promises, expectations: [] }));
     expect(xml).toContain('failures="0" errors="0" skipped="0"');
-    expect(xml).toContain('<system-out>missed, but not promised:\na &lt; b</system-out></testcase>');
+    expect(xml).toContain('<system-out>missed, but not promised:\na &lt; b</system-out>');
   });
 
   it('contains the events that led to a broken promise, the responsible defect, and commands to go on with', () => {
@@ -68,7 +68,7 @@ describe('the JUnit report', () => {
       },
     ];
     const xml = xmlOf(resultOf({ verdict: 'broken', release: '3.4.13', promises, expectations: [] }));
-    expect(/<failure[^>]*>([^<]*)/.exec(xml)?.[1]?.split('\n')).toEqual([
+    expect(/<failure[^>]*>([^<]*)/.exec(xml)?.[1]?.replaceAll('&apos;', "'").split('\n')).toEqual([
       '✘ watches is broken.',
       expect.stringMatching(/^ {2}Why +watches was broken by ZOOKEEPER-1419 /),
 

@@ -70,7 +70,6 @@ const KEY_TABLES: Readonly<Record<string, KeyTable>> = {
     dns: 'your-ensemble.md#kubernetes',
     roleInOn: 'events.md#roles-in-on',
     settling: '#settling',
-    calm: '#settling',
     healthy: '#healthy-runs',
     inspections: '#inspections',
     steps: '#step-rules',

@@ -68,7 +68,7 @@ describe('a text in a column', () => {
       fc.property(text, fc.integer({ min: 2, max: 20 }), (words, width) => {
         const lines = wrap(words, width);
         for (const line of lines) expect(displayWidth(line)).toBeLessThanOrEqual(width);
-        expect(lines.join('').replace(/\s/g, '')).toBe(words.replace(/\s/g, ''));
+        expect(lines.join('').replace(/\s/g, '').normalize()).toBe(words.replace(/\s/g, '').normalize());
       }),
     );
   });
@@ -84,8 +84,11 @@ describe('a text in a column', () => {
 
 describe('a very long word', () => {
   it('is cut into full lines, and never inside a character', () => {
-    const lines = wrap('あ👨‍👩‍👧e\u0301'.repeat(20_000), 100);
-    expect(new Set(lines)).toEqual(new Set(['あ👨‍👩‍👧e\u0301'.repeat(20)]));
-    expect(lines).toHaveLength(1000);
+    const lines = wrap('あ👨‍👩‍👧é'.repeat(180), 100);
+    expect(lines).toEqual(Array.from({ length: 9 }, () => 'あ👨‍👩‍👧é'.repeat(20)));
+  });
+
+  it('loses its middle if it fills many lines, and shows that', () => {
+    expect(wrap(`<${'あ'.repeat(200_000)}>`, 100).join('')).toMatch(/^<あ{999} ?… ?あ{499}>$/);
   });
 });

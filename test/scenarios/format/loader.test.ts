@@ -419,7 +419,7 @@ describe('a scenario that contradicts itself', () => {
     ['timeline: [{ at: 1s, partition: [clients, rest, any client] }]', 'any client', 'in group 1 already'],
     ['clocks: { 1: { offset: 1s }, zk1: { offset: 2s } }', 'zk1: {', 'zk1 is named already'],
     ['clients: { a: { count: 2 }, a-2: {} }', 'a:', 'one of them is `a-2`'],
-    ['settling: 5s\ncalm: 5s', 'calm', '`calm` is the old name of `settling`'],
+    ['settling: 5s\ncalm: 5s', 'calm', 'unknown key `calm`'],
     ['clients: { leader: {} }', 'leader', "can't be called `leader`"],
     ['clients: { zk1: {} }', 'zk1: {}', '`zk1` is a server already'],
     ['clients: { a: { servers: [zk1, 1] } }', '1] }', 'in the list already'],

@@ -250,11 +250,11 @@ describe('zabsim fuzz --resume', () => {
     expect([run.status, run.stderr, run.files]).toEqual([2, expect.stringContaining(message), files]);
   });
 
-  it('refuses a journal that is older than version 1, keeps it, and says what to do', async () => {
+  it('refuses a file with other lines than a journal has, and keeps it', async () => {
     const begun = { version: '0.1.0', seed: '7' };
     const disk = { [JOURNAL]: `${JSON.stringify({ kind: 'begun', begun })}\n` };
     const run = await fuzz('--resume', { disk });
-    expect(run.stderr).toContain(`${JOURNAL} is older than version 1 of the format; start a new campaign`);
+    expect(run.stderr).toContain(`${JOURNAL} is not the journal of a campaign`);
     expect([run.status, Object.fromEntries(run.files)]).toEqual([2, disk]);
   });
 });

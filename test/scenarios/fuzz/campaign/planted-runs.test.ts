@@ -1,3 +1,4 @@
+import { resolve } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { defined } from '../../../../protocol/assert.ts';
 import { loadText } from '../../../../scenarios/format/loader.ts';
@@ -11,7 +12,7 @@ import { campaign } from '../../../support/scenarios/campaigns.ts';
 import { campaignVerdict } from '../../../../scenarios/fuzz/kinds/verdict.ts';
 
 /** Worker processes of the built program, in which the leader of runs 1, 2 and 3 has a defect. */
-const PLANTED = 'test/testdata/planted-runs.mjs';
+const PLANTED = resolve('test/testdata/planted-runs.mjs');
 const RUNS = 6;
 
 /** Only the run that never ends gets little time, so that no other one counts as hung on a busy machine. */

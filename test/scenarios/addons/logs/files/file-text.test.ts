@@ -26,8 +26,10 @@ function saved(content: Buffer): string {
 }
 
 describe('the text of a log', () => {
-  it('keeps the letters of Windows-1252', async () => {
-    expect(await read(saved(Buffer.from('/müller\n/café', 'latin1')))).toEqual({ text: '/müller\n/café' });
+  it('keeps all around an invalid byte', async () => {
+    expect(await read(saved(Buffer.from('/müller\n/café', 'latin1')))).toEqual({
+      text: '/m\ufffdller\n/caf\ufffd',
+    });
   });
 
   it('is not read from a small gzip file that holds a large one', async () => {

@@ -160,9 +160,9 @@ describe('a repetition', () => {
 
   it('names the defect that puts data at risk, and a run of the saved file that shows it', async () => {
     const outages = [outage(2000, 4000, fault('crash', 2, 0, 3500), fault('crash', 3, 2000))];
-    const options = { save: 'a.yaml', whatIf: ['release=default'] };
+    const options = { save: 'a.yaml', whatIf: ['release=repaired'] };
     const { text, scenario } = await repeat(incidentWith({ outages, release: '3.8.0' }), options);
-    expect(text).toMatch(/repeated .* 1 of 1\n +with release=default .* 0 of 1/);
+    expect(text).toMatch(/repeated .* 1 of 1\n +with release=repaired .* 0 of 1/);
     expect(text).toContain('it does not say that it happened to you');
     expect(text).toMatch(/quorum-commits was broken by ZOOKEEPER-4646.*\n.*npx zabsim run a.yaml --seed 1/);
     const loaded = loadText('a.yaml', scenario);
