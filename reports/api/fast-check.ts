@@ -1,4 +1,5 @@
 /** `zabsim/fast-check`: arbitraries that generate runs. */
+import { existsSync } from 'node:fs';
 import { refuseUnknownOptions } from '../../sim/kernel/nearest-word.ts';
 import { createHash } from 'node:crypto';
 import type fc from 'fast-check';
@@ -16,6 +17,7 @@ import { PropertyRuns } from './properties/property-runs.ts';
 import { RepeatedFirst, type RepeatedRun } from './properties/repeated-first.ts';
 import { installPlugin } from './properties/plugin.ts';
 import { givenPlan, loadedPlan, planAt } from './plans.ts';
+import { ScenarioError } from '../../scenarios/io/errors.ts';
 import { warnOnce } from './warnings.ts';
 
 /** The copy of fast-check that made the arbitraries. A test that uses another copy may not pass the type checker. */
@@ -88,6 +90,10 @@ function repeatedRun(arbitrary: string, { name, clients, around }: Subject): Rep
     const { recorded, others } = token;
     return { plan, seed: recorded.seed, repeated: { recorded, others } };
   }
+  if (!existsSync(given))
+    throw new ScenarioError(
+      `${REPEAT} is neither a token nor a failure file: copy the whole command from the log`,
+    );
   const plan = planAt(given);
   const isOwn =
     plan.name === name && clients.every((client) => plan.clients.some((one) => one.name === client));

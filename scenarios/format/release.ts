@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { ISSUES, newerReleaseText, releaseNamed } from '../../protocol/release/release.ts';
+import { ISSUES, newerReleaseText, releaseNamed, REPAIRED } from '../../protocol/release/release.ts';
 import { nearestVersion, NEWEST } from '../../protocol/release/versions.ts';
 import { nearestWord } from '../../sim/kernel/nearest-word.ts';
 import { currentRelease } from '../stored/names.ts';
@@ -25,7 +25,7 @@ export function warnOfNewerRelease(name: string | undefined, at: SourceLocation)
 export function expectedRelease(unknown: string): string {
   const nearest = nearestVersion(unknown) ?? nearestWord(unknown, ISSUES);
   const hint = nearest === undefined ? '' : ` (did you mean ${nearest}?)`;
-  return `a version of ZooKeeper such as 3.4.13, or issues such as ZOOKEEPER-1419, not \`${unknown}\`${hint}`;
+  return `a version of ZooKeeper such as 3.4.13, \`${REPAIRED}\`, or issues such as ZOOKEEPER-1419, not \`${unknown}\`${hint}`;
 }
 
 /** The keys of a scenario that decide its release. */
