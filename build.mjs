@@ -194,6 +194,19 @@ const withLateTextPackages = {
 };
 
 /**
+ * The bundler would look at each property of an imported `process`. On Windows, a look at `title` aborts a process that
+ * has no console, such as the engine of a Java test. So packages use the global `process`.
+ * @type {import('rolldown').Plugin}
+ */
+const withGlobalProcess = {
+  name: 'with-global-process',
+  transform: {
+    filter: { code: 'node:process' },
+    handler: (code) => code.replace("import process from 'node:process';", ''),
+  },
+};
+
+/**
  * Bundles all that runs in Node, with its packages. The bundle is CommonJS, because Jest can `require` nothing else,
  * and `import` takes it too. It is split into chunks, so that each command loads only what it uses. It is not
  * minified, so that stack traces lead to code that people can read.
@@ -208,7 +221,7 @@ async function writeBundle() {
     platform: 'node',
     tsconfig: false,
     external: 'fast-check',
-    plugins: [withModuleUrls, withLateTextPackages],
+    plugins: [withModuleUrls, withLateTextPackages, withGlobalProcess],
     // The command line loads some modules late, which the API needs at once.
     checks: { ineffectiveDynamicImport: false },
     output: {

@@ -248,6 +248,11 @@ describe('a property that fails', () => {
     expect(() => faultsAround(SHORT, clients)).toThrow('ZABSIM_REPEAT is incomplete');
   });
 
+  it('names the variable if it has neither a token nor a file', () => {
+    vi.stubEnv('ZABSIM_REPEAT', 'run:abc');
+    expect(() => faultsAround(SHORT, clients)).toThrow('ZABSIM_REPEAT is neither a token nor a failure file');
+  });
+
   it.each([
     ['expire', 'at 261ms, another process took over the session of alice'],
     ['hold', 'the answer to the 3rd write is lost'],
