@@ -23,6 +23,12 @@ describe('the package', () => {
     expect(scripts.filter((path) => /\bQuorumPeer = class\b/.test(read(path)))).toHaveLength(1);
   });
 
+  it('has declarations that need no package that users lack', () => {
+    const declarations = [...paths].filter((path) => path.endsWith('.d.ts')).map(read);
+    const imported = declarations.join('').match(/(?<=(?:from |import\()['"])(?!\.|node:)[^'"]+/g);
+    expect(new Set(imported)).toEqual(new Set(['fast-check', 'zookeeper']));
+  });
+
   it('contains the schema of scenarios, which is not in Git', () => {
     expect(paths).toContain('scenarios/scenario.schema.json');
   });

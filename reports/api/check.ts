@@ -10,7 +10,8 @@ import { faultsAround, fc } from './fast-check.ts';
 import { explain } from './matchers/explain.ts';
 import { drawOf } from './matchers/property.ts';
 import { originOf } from './origin.ts';
-import { givenPlan, loadedPlan, planAt } from './plans.ts';
+import { loadedPlan } from './loaded-plan.ts';
+import { givenPlan, planAt } from './plans.ts';
 import { simulate, type SimulateCodeOptions } from './simulate.ts';
 import { warnOnce } from './warnings.ts';
 

@@ -16,7 +16,8 @@ import { AimedRuns } from './properties/aimed-runs.ts';
 import { PropertyRuns } from './properties/property-runs.ts';
 import { RepeatedFirst, type RepeatedRun } from './properties/repeated-first.ts';
 import { installPlugin } from './properties/plugin.ts';
-import { givenPlan, loadedPlan, planAt } from './plans.ts';
+import { loadedPlan } from './loaded-plan.ts';
+import { givenPlan, planAt } from './plans.ts';
 import { ScenarioError } from '../../scenarios/io/errors.ts';
 import { warnOnce } from './warnings.ts';
 

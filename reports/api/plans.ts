@@ -1,10 +1,9 @@
 /** Plans leave the API through `planAt`, and enter it through `givenPlan`. */
-import { type LoadResult, loadScenarioOn } from '../../scenarios/format/loader.ts';
+import { loadScenarioOn } from '../../scenarios/format/loader.ts';
 import { writeScenario as writePlan } from '../../scenarios/format/scenario.ts';
-import { ScenarioError } from '../../scenarios/io/errors.ts';
 import { restoredPlan, storablePlan } from '../../scenarios/stored/plan.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
-import { problemsText } from '../text/problem-text.ts';
+import { loadedPlan } from './loaded-plan.ts';
 import { SERVER_KINDS } from '../page/addons.ts';
 import { DISK } from '../../scenarios/io/files.ts';
 import { ENSEMBLE_READERS } from './addons.ts';
@@ -16,12 +15,6 @@ import { ENSEMBLE_READERS } from './addons.ts';
 export function planAt(nameOrPath: string, config?: string): RunPlan {
   const files = { ...DISK, readers: ENSEMBLE_READERS };
   return storablePlan(loadedPlan(loadScenarioOn(config, nameOrPath, files)));
-}
-
-/** Throws ScenarioError with all mistakes if there is no plan. */
-export function loadedPlan(loaded: LoadResult): RunPlan {
-  if (loaded.ok) return loaded.plan;
-  throw new ScenarioError(problemsText(loaded.problems).trimEnd(), loaded.problems);
 }
 
 /** Accepts a plan of any release, also one that was read from JSON. Throws ScenarioError for anything else. */
