@@ -62,9 +62,9 @@ describe('a built clone that is built again with the mistake of change-the-proto
   });
 
   it('keeps its build if a source was only saved again, and does not call that build old', () => {
-    write('dist/bundle/marker', '');
     write(SOURCE, changed);
     expect(nodeIn(clone, MAIN, '--version').output).toContain('the build is older');
+    write('dist/bundle/marker', '');
     build();
     expect(has('dist/bundle/marker')).toBe(true);
     expect(nodeIn(clone, MAIN, '--version').output).not.toContain('the build is older');
