@@ -2,7 +2,7 @@
  * Runs `init --java` with the real jar. test/scenarios/addons/java/clients/init.test.ts has the forms of build files.
  */
 import { execFileSync } from 'node:child_process';
-import { readFileSync, rmSync } from 'node:fs';
+import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
@@ -64,18 +64,18 @@ describe('zabsim init --java', () => {
     expect([...files.keys()].filter((name) => files.get(name) !== before.get(name))).toEqual([]);
   });
 
-  it('adds its jar beside an older one, and removes the copies of 0.3.0', async () => {
+  it('adds its jar beside an older one, and deletes no source of the user', async () => {
     const old = 'zabsim-repository/zabsim/zabsim-junit/0.2.9-0123abcd/zabsim-junit-0.2.9-0123abcd.jar';
     const copy = 'src/test/java/zabsim/Zabsim.java';
     const { files } = await init({
       disk: {
         'build.gradle': `${SCRIPT}dependencies { testImplementation files("${old}") }`,
         [old]: '',
-        [copy]: readFileSync('test/testdata/version-1/e67cf68d/Zabsim.java', 'utf8'),
+        [copy]: 'package zabsim;',
       },
     });
     const [named = ''] = /zabsim-repository.*\.jar/.exec(files.get('build.gradle') ?? '') ?? [];
-    expect([named, old, copy].map((path) => files.has(path))).toEqual([true, true, false]);
+    expect([named, old, copy].map((path) => files.has(path))).toEqual([true, true, true]);
     expect(named).not.toBe(old);
   });
 
