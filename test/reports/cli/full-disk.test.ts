@@ -174,7 +174,7 @@ it.runIf(process.platform === 'linux')(
     const folder = mkdtempSync(join(tmpdir(), 'zabsim-'));
     writeWhole(join(folder, 'first'), 'text');
     const file = new OutputFile(join(folder, 'first'), 'append');
-    const grow = (): Promise<void> => Promise.resolve(file.write('x'.repeat(100)));
+    const grow = (): Promise<void> => Promise.resolve().then(() => file.write('x'.repeat(100)));
     await expect(withRoomFor(10, grow)).rejects.toThrow('no space left');
   },
 );
