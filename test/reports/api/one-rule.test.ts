@@ -134,8 +134,8 @@ it('an unknown option is an error with the right word', async () => {
   expect(promises.find(({ kept }) => !kept)?.evidence?.join()).toContain('did you mean `overlap`?');
 });
 
-it.each(['explicit', 'mustBeAbleToFail'])('the option %s has to be removed', (name) => {
-  expect(() => simulate(planWith(), { [name]: false })).toThrow(`\`${name}\`; remove it`);
+it.each(['explicit', 'mustBeAbleToFail'])('the option %s is refused', (name) => {
+  expect(() => simulate(planWith(), { [name]: false })).toThrow(`has no option \`${name}\``);
 });
 
 it('a misspelt name of an idle client is an error', () => {
