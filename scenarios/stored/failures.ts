@@ -153,7 +153,7 @@ const outcome = z.object({
   isRefused: mark,
   /** What the run has tested. Set only for a user's scenario. */
   tested: tested.optional(),
-  /** What is compared with the recording in a failure file. Set only for the plan of such a file. */
+  /** Only if the run repeats a failure file: how it went, to be compared with the run that the file records. */
   course: objectOf<Course>().optional(),
 });
 export type FuzzOutcome = TypeOf<typeof outcome>;

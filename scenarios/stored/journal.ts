@@ -35,7 +35,10 @@ const entry = z.discriminatedUnion('kind', [
 ]);
 export type JournalEntry = TypeOf<typeof entry>;
 
-/** Reads a line of any release. Returns undefined if the line is cut off or damaged. See `isOutcome` for `notes`. */
+/**
+ * Reads a line that any release of Zabsim has written. Returns undefined if the line is cut off or damaged. `notes`
+ * validates the fields that an add-on has added to the outcome of a run.
+ */
 export function entryIn(line: string, notes: z.ZodType): JournalEntry | undefined {
   // Few lines need a migration, and a reviver makes JSON.parse several times as slow.
   const read = line.includes('}') && jsonIn(line, /"(settings|promise)":/.test(line) ? migrate : undefined);

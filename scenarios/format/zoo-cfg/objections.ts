@@ -91,7 +91,10 @@ export interface Review {
   readonly reasons?: readonly Problem[];
 }
 
-/** Decides whether a configuration passes, from its warnings and from what runs have `found`, such as lost writes. */
+/**
+ * Decides whether a configuration passes. Its warnings count, and so does `found`, which is the harm that runs have
+ * shown, such as lost writes.
+ */
 export function reviewOf(
   warnings: readonly Problem[],
   exceptions: Exceptions = {},
