@@ -36,7 +36,8 @@ describe.each([
     runs: seedCount({ always: 5, nightly: 100 }),
     disk: {
       'pom.xml': block('<project'),
-      '.mvn/maven.config': '-B --strict-checksums',
+      // Maven takes one option from each line.
+      '.mvn/maven.config': '-B\n--strict-checksums',
       '.mvn/jvm.config': QUICK_START,
     },
   },
