@@ -8,6 +8,7 @@ import type { ZKDatabase } from './database/zk-database.ts';
 import type { ServerEvent } from './events.ts';
 import type { Channel, DiskWrite, ServerProcess, Stage } from './host.ts';
 import { type ConnectionId, NO_SESSION, type SessionId, type Sid } from './ids.ts';
+import type { LeaderHistory } from './leader/sync-follower.ts';
 import type { Configuration } from './membership.ts';
 import type { Packet, ServerState, ZabState } from './packets.ts';
 import type { QuorumVerifier } from './quorum.ts';
@@ -76,6 +77,18 @@ export abstract class ServerMain implements ServerProcess {
   /** For reading only. */
   get database(): Pick<ZKDatabase, 'tree' | 'sessionsWithTimeouts' | 'lastProcessedZxid'> {
     return this.context.database;
+  }
+
+  /** The history that this server would offer if it led now, without a limit for the size of a DIFF. */
+  get offeredHistory(): LeaderHistory {
+    const { database, storage } = this.context;
+    const { lastProcessedZxid } = database;
+    return {
+      lastProcessedZxid,
+      lastCommitted: lastProcessedZxid,
+      committedLog: database.committedLog.toArray(),
+      txnLogFrom: (zxid) => storage.proposalsFrom(zxid, 0),
+    };
   }
 
   /** As much of the tree as real servers show too. */
