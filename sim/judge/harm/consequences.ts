@@ -147,6 +147,9 @@ const OF_STEP_RULES: Readonly<Record<string, Consequence>> = {
     text: 'A client could not create an ephemeral znode, although the settings allow it.',
   },
   'too-many-watches-fired': { text: 'A watcher got an event that was not meant for it.' },
+  'wrong-relative-zxid': {
+    text: 'A client set its watches again with a wrong zxid, so it may miss an event.',
+  },
   'closed-without-cause': NEEDLESS_LOSS,
   'throttled-without-cause': { text: 'A server let requests wait although it had room for them.' },
   'too-many-connections': { text: 'A server let one host have more connections than its limit allows.' },
@@ -185,6 +188,14 @@ export const OF_RULES: Readonly<Record<string, Consequence>> = {
   'would-refuse-to-start': WOULD_NOT_START,
   'trial-snapshot-refused': WOULD_NOT_START,
   'would-lose-txns': WOULD_RECOVER_WRONGLY,
+  'would-sync-wrongly': {
+    text: 'As a leader, a server would give a lagging learner a wrong history. No such learner came in this run.',
+  },
+  'commit-left-out': {
+    text: 'A leader did not commit a txn that had its quorum, so writes may stop.',
+    interrupts: true,
+  },
+  'would-have-other-vote': WOULD_RECOVER_WRONGLY,
   'would-have-other-epoch': WOULD_RECOVER_WRONGLY,
   'would-have-old-members': WOULD_RECOVER_WRONGLY,
   'would-restore-other-state': WOULD_RECOVER_WRONGLY,

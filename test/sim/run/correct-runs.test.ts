@@ -41,6 +41,7 @@ const RUNS = [
   ['attempt-outlasts-the-limit-by-rounding', '307931', 'clockChanged'],
   ['flush-syncs-many-log-files', '900563', 'snapshotTaken'],
   ['log-file-for-each-txn', '920336', 'snapshotTaken'],
+  ['recursive-watch-on-the-empty-path', '1', 'answered'],
 ] as const;
 
 const planOf = (name: string): RunPlan => ({

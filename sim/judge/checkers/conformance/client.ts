@@ -2,6 +2,7 @@ import { isSessionOver } from '../../../../protocol/client-events.ts';
 import type { Packet } from '../../../../protocol/packets.ts';
 import { Reason } from '../../../../protocol/reasons.ts';
 import { frameLength } from '../../../../protocol/wire/frame-length.ts';
+import { NO_TXNS, type Zxid } from '../../../../protocol/zxid.ts';
 import { fromMs, type Micros, micros } from '../../../kernel/time.ts';
 import type { ClientPlan } from '../../../model/plan/client-plan.ts';
 import { allFaults } from '../../../model/plan/plan.ts';
@@ -12,12 +13,15 @@ import { ApplicationWatches } from './client-watches.ts';
 import { TOLERANCE } from '../limits/process-clocks.ts';
 import { type End, CheckedProcess, type ProcessInit } from './process.ts';
 import { ServerChoice } from './server-choice.ts';
+import { wrongRelativeZxid } from './watches.rules.ts';
 
 const PROMISE = 'sessions-and-ephemerals';
 /** ClientCnxn.SendThread.run: a client that is woken after a second without sending pings a second earlier. */
 const PING_MARGIN = fromMs(1000);
 /** MAX_SEND_PING_INTERVAL: a client that is woken after this time without sending pings at once. */
 const MAX_PING_INTERVAL = fromMs(10_000);
+
+type Reply = Extract<Packet, { type: 'reply' }>;
 
 /** Whether this client uses Zabsim's simulated library, with the timing of the Java client. */
 export const isJavaClient = ({ code, external, library }: ClientPlan): boolean =>
@@ -28,7 +32,9 @@ export class ClientProcess extends CheckedProcess {
   /** When the client sent the closeSession of its current session. */
   closedAt: Micros | undefined;
   /** The last reply that the client has read. */
-  reply: Extract<Packet, { type: 'reply' }> | undefined;
+  #reply: Reply | undefined;
+  /** The highest zxid in a reply that the client has read. A watch event does not count (ClientCnxn.lastZxid). */
+  #repliedZxid = NO_TXNS;
   readonly watches = new ApplicationWatches(this);
   /** Checks which server it tries next. Undefined if the list of servers may change, has duplicates or needs DNS. */
   choice: ServerChoice | undefined;
@@ -58,12 +64,24 @@ export class ClientProcess extends CheckedProcess {
     this.choice &&= new ServerChoice(this, this.#plan.servers.length);
   }
 
+  onReply(reply: Reply): void {
+    this.#reply = reply;
+    if (reply.zxid > this.#repliedZxid) this.#repliedZxid = reply.zxid;
+  }
+
+  /** A server fires only the watches whose znodes have changed after this zxid (DataTree.setWatches). */
+  onWatchesSet(zxid: Zxid): void {
+    this.expect('watches', zxid <= this.#repliedZxid, () =>
+      wrongRelativeZxid.with({ client: this.party, zxid }),
+    );
+  }
+
   /** Checks that the refused reply was too long. ClientCnxnSocket.readLength accepts one of exactly the limit. */
   #onReplyRefused(): void {
     const { plan } = this.context;
     const own = this.#plan;
-    if (this.reply === undefined) return;
-    const length = frameLength(this.reply);
+    if (this.#reply === undefined) return;
+    const length = frameLength(this.#reply);
     const factor = releaseOfClient(plan, own).clientsAcceptLongReplies ? 4 : 1;
     const limit = own.juteMaxBuffer ?? factor * plan.ensemble.juteMaxBuffer;
     this.expect(PROMISE, length > limit, () =>
@@ -92,7 +110,7 @@ class Connection implements End {
     const client = this.#client;
     const { now } = client;
     this.#checkPinged(now);
-    if (packet.type === 'reply') client.reply = packet;
+    if (packet.type === 'reply') client.onReply(packet);
     else if (packet.type === 'isroAnswer' && packet.answer === 'rw') this.#choice?.onReadWriteServer();
     else if (packet.type === 'connectResponse' && packet.timeOut > 0) {
       this.#choice?.onAccepted(packet.readOnly === true);
@@ -111,6 +129,7 @@ class Connection implements End {
     this.#checkPinged(now);
     if (packet.type === 'request' && this.#interval !== undefined) {
       if (packet.body.op === 'closeSession') client.closedAt = client.context.now;
+      else if ('relativeZxid' in packet.body) client.onWatchesSet(packet.body.relativeZxid);
       this.#pingDue = micros(now + this.#interval);
     }
     this.#sent = now;

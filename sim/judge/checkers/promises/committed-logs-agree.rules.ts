@@ -109,3 +109,18 @@ export const txnHasWrongDigest = rule<OfTxn & { digest: number; expected: number
     `but ${who(server)} had the znodes that the committed txns give ${when()}, and their digest is ${digest.toString(16)}`,
   ],
 );
+
+/** Where the history of a learner would go wrong: `sent` would follow `after`, or nothing would. */
+export interface SyncMistake {
+  readonly after: Zxid;
+  readonly sent: Zxid | undefined;
+}
+
+export const wouldSyncWrongly = rule<SyncMistake & { server: Party; learner: Zxid }>(
+  'would-sync-wrongly',
+  ({ server, learner, after, sent }, { who, when }) => [
+    `if ${who(server)} had led ${when()}, a learner at ${formatZxid(learner)} would have got a history ${sent === undefined ? 'that ends with' : `in which ${formatZxid(sent)} follows`} ${formatZxid(after)}`,
+    `but that is not the committed history that ${who(server)} serves`,
+  ],
+  ({ sent }) => ({ ends: sent === undefined }),
+);

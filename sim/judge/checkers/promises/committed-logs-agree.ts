@@ -1,3 +1,4 @@
+import { defined } from '../../../../protocol/assert.ts';
 import type { Txn } from '../../../../protocol/database/txn.ts';
 import { NO_TXNS, type Zxid } from '../../../../protocol/zxid.ts';
 import type { Party } from '../../../model/trace/party.ts';
@@ -6,6 +7,7 @@ import { Checksums } from '../state/checksums.ts';
 import type { CheckerContext } from '../state/context.ts';
 import type { Note } from '../rule.ts';
 import { Tail } from '../state/forgetting.ts';
+import type { Inspection, TestSync } from '../state/inspection.ts';
 import { sameTxn } from '../state/model/compare.ts';
 import { getOrAdd } from '../../../kernel/get-or-add.ts';
 import * as rules from './committed-logs-agree.rules.ts';
@@ -30,7 +32,7 @@ import * as rules from './committed-logs-agree.rules.ts';
  * - What a digest leaves out: the entries of ACLs, the session table, the counts of quotas, /zookeeper/config.
  *   servers-equal compares these in runs with `inspections`.
  * - Snapshots and log files that no server loads, except that crash-recovery loads them in runs with `inspections`.
- * - The txns in a leader's memory that it sends to no learner.
+ * - The txns in a leader's memory that it sends to no learner, except their zxids in runs with `inspections`.
  * - Whether a learner is synchronized in the cheapest way (DIFF, TRUNC or SNAP), and when snapshots are taken.
  * Planted defects: 'commit out of order', 'txn applied twice', 'applied when proposed', 'TRUNC not done'.
  */
@@ -68,6 +70,29 @@ export class CommittedLogsAgree extends PromiseChecker {
   constructor(context: CheckerContext) {
     super(context);
     context.horizon.add(this);
+  }
+
+  override inspect(inspection: Inspection): void {
+    if (inspection.kind !== 'syncs' || this.context.log.isForked) return;
+    const { server, lastZxid, syncs } = inspection;
+    for (const sync of syncs) {
+      const mistake = this.#mistakeOf(sync, lastZxid);
+      this.expect(mistake === undefined, () => [
+        { zxids: [sync.learner, lastZxid], parties: [server] },
+        rules.wouldSyncWrongly.with({ server, learner: sync.learner, ...defined(mistake, 'a mistake') }),
+      ]);
+    }
+  }
+
+  /** The learner must keep only committed txns of its own, and get all that follow them up to `lastZxid`. */
+  #mistakeOf({ learner, kept, sent }: TestSync, lastZxid: Zxid): rules.SyncMistake | undefined {
+    const { log } = this.context;
+    const [start, end] = [kept, lastZxid].map((zxid) => log.positionOf(zxid));
+    if (end === undefined) return undefined;
+    if (start === undefined || !log.isPrefix(kept, learner)) return { after: kept, sent: sent[0] };
+    const wrong = sent.findIndex((zxid, at) => log.positionOf(zxid) !== start + at + 1);
+    if (wrong >= 0) return { after: sent[wrong - 1] ?? kept, sent: sent[wrong] };
+    return start + sent.length === end ? undefined : { after: sent.at(-1) ?? kept, sent: undefined };
   }
 
   override finish(): void {

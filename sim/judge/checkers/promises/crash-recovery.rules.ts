@@ -2,6 +2,7 @@ import type { EpochFile } from '../../../../protocol/host.ts';
 import { formatZxid, type Zxid } from '../../../../protocol/zxid.ts';
 import type { Micros } from '../../../kernel/time.ts';
 import type { Party } from '../../../model/trace/party.ts';
+import { wouldSyncWrongly } from './committed-logs-agree.rules.ts';
 import { rule, withoutValues } from '../rule.ts';
 import type { DiskInspection, TestSnapshot, TriedCrash } from '../state/inspection.ts';
 import { type Difference, differenceText } from '../state/model/differences.ts';
@@ -58,6 +59,15 @@ export const wouldLose = rule<OfCrash & { lastZxid: Zxid; committed: Zxid }>(
     `${hadCrashed(facts, words)}, it would have recovered the txns up to ${formatZxid(facts.lastZxid)}`,
     `but it had the committed txn ${formatZxid(facts.committed)} on its disk`,
   ],
+);
+
+export const wouldHaveOtherVote = rule<OfCrash & { lastZxid: Zxid; votedZxid: Zxid }>(
+  'would-have-other-vote',
+  ({ lastZxid, votedZxid, ...facts }, words) => [
+    `${hadCrashed(facts, words)}, it would have recovered the txns up to ${formatZxid(lastZxid)}`,
+    `but it began an election with a history up to ${formatZxid(votedZxid)}`,
+  ],
+  ({ lastZxid, votedZxid }) => ({ shorter: lastZxid < votedZxid }),
 );
 
 export const wouldHaveOtherEpoch = rule<OfCrash & { file: EpochFile; seen: number; expected: number }>(
@@ -118,6 +128,8 @@ export const snapshotRestoresOtherState = rule<OfTest & { difference: Difference
 const OF_TESTS = [
   wouldRefuse,
   wouldLose,
+  wouldHaveOtherVote,
+  wouldSyncWrongly,
   wouldHaveOtherEpoch,
   wouldRestoreOtherState,
   wouldHaveOldMembers,
@@ -125,5 +137,5 @@ const OF_TESTS = [
   snapshotRestoresOtherState,
 ];
 
-/** Whether the rule is about loading a running server's data as a test, rather than about a real start of a server. */
+/** Whether the rule is about what a running server would load or send, rather than about what it has done. */
 export const wasOnlyTried = (id: string | undefined): boolean => OF_TESTS.some((one) => one.id === id);

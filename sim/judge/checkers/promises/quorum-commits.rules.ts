@@ -1,6 +1,7 @@
 import type { Sid } from '../../../../protocol/ids.ts';
 import { formatZxid, type Zxid } from '../../../../protocol/zxid.ts';
-import type { Party } from '../../../model/trace/party.ts';
+import { listed } from '../../../kernel/numbers.ts';
+import { type Party, serverParty } from '../../../model/trace/party.ts';
 import { rule } from '../rule.ts';
 import { positionsText, votersText, type Words } from '../words.ts';
 
@@ -100,4 +101,12 @@ export const membersNotWritten = rule<OfTxn & { voter: Party }>(
     `but ${who(voter)} had acknowledged it without writing the new members to its disk`,
   ],
   ({ server, voter }) => ({ sameServer: voter === server }),
+);
+
+export const commitLeftOut = rule<{ server: Party; zxid: Zxid; acks: readonly Sid[] }>(
+  'commit-left-out',
+  ({ server, zxid, acks }, { who, when }) => [
+    `${who(server)} changed its members ${when()}, and did not commit its oldest proposal ${formatZxid(zxid)}`,
+    `but ${listed(acks.map((sid) => who(serverParty(sid))))} had acknowledged it, which is a quorum`,
+  ],
 );

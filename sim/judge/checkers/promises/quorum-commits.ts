@@ -5,6 +5,7 @@ import { serverParty, type Party } from '../../../model/trace/party.ts';
 import { PromiseChecker, type Scope, type EventHandlers } from '../checker.ts';
 import * as rules from './quorum-commits.rules.ts';
 import type { Violation } from '../rule.ts';
+import type { Inspection } from '../state/inspection.ts';
 
 /**
  * Promise: a leader is established, and a txn committed, only when a quorum has the history on disk. Proposals and
@@ -23,8 +24,8 @@ import type { Violation } from '../rule.ts';
  *   instead.
  * - What the records on a disk contain: a disk reports only its last zxid. After a start, that is the zxid that the
  *   server says it has recovered.
- * - Whether a txn that has its quorum is ever committed (liveness), and whether a COMMIT reaches every learner
- *   (committed-logs-agree, servers-equal).
+ * - Whether a txn that has its quorum is ever committed (liveness), except by an inspection after a reconfiguration.
+ * - Whether a COMMIT reaches every learner (committed-logs-agree, servers-equal).
  * - Without step rules, or while the members change: whether a leader makes sure that it still has a quorum before it
  *   answers a sync.
  * Planted defects: 'acknowledged before the flush', 'vote counted twice', 'proposal left out',
@@ -76,6 +77,16 @@ export class QuorumCommits extends PromiseChecker {
   readonly #exempt = new Set<Party>();
   /** By epoch: its leader, and how far that leader has proposed and committed. */
   readonly #terms = new Map<number, Term>();
+
+  /** Txns behind a reconfig may have their quorum already. No further ACK need come, so the leader commits them now. */
+  override inspect(inspection: Inspection): void {
+    if (inspection.kind !== 'proposal') return;
+    const { server, zxid, acks } = inspection;
+    this.expect(!this.context.quorums.canCommit(zxid, acks, server), () => [
+      { zxids: [zxid], parties: [server] },
+      rules.commitLeftOut.with({ server, zxid, acks }),
+    ]);
+  }
 
   /** The previous reconfig must be committed, as two pending ones may have disjoint quorums (ReconfigInProgress). */
   #onReconfig(term: Term, zxid: Zxid): void {

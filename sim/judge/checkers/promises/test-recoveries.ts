@@ -57,6 +57,7 @@ export class TestRecoveries extends CheckerPart {
     this.#judge(
       { parties: [server], zxids: [recovered.snapshotZxid, recovered.lastZxid] },
       this.#lostTxns(inspection, recovered) ??
+        this.#otherVote(inspection, recovered) ??
         this.#wrongEpochs(inspection, recovered) ??
         this.#wrongContents(inspection, outcome, recovered),
     );
@@ -87,6 +88,14 @@ export class TestRecoveries extends CheckerPart {
     const committed = log.lastCommittedIn(disks.of(server));
     if (isRemovingTxns || log.isForked || log.isPrefix(committed, lastZxid)) return undefined;
     return rules.wouldLose.with({ server, crash, lastZxid, committed });
+  }
+
+  /** A server votes with the history on its disk. A leader sends it only what comes after the zxid of that vote. */
+  #otherVote({ server, crash, votedZxid }: DiskInspection, { lastZxid }: Recovered): Violation | undefined {
+    const { log } = this.context;
+    if (votedZxid === undefined || log.isForked) return undefined;
+    const isSame = log.isPrefix(votedZxid, lastZxid) && log.isPrefix(lastZxid, votedZxid);
+    return isSame ? undefined : rules.wouldHaveOtherVote.with({ server, crash, lastZxid, votedZxid });
   }
 
   /**

@@ -4,7 +4,7 @@
  */
 import type { DataTree } from '../../../../protocol/database/data-tree.ts';
 import type { Acl, Txn } from '../../../../protocol/database/txn.ts';
-import type { SessionId } from '../../../../protocol/ids.ts';
+import type { SessionId, Sid } from '../../../../protocol/ids.ts';
 import type { Configuration } from '../../../../protocol/membership.ts';
 import type { ServerMain } from '../../../../protocol/server-main.ts';
 import type { Zxid } from '../../../../protocol/zxid.ts';
@@ -33,7 +33,8 @@ export const LOST_ACL: readonly Acl[] = [];
 
 export type Znodes = ServerMain['znodes'];
 
-export type Inspection = MemoryInspection | DiskInspection | TestSnapshot | NoInspection;
+export type Inspection =
+  MemoryInspection | DiskInspection | TestSnapshot | SyncInspection | ProposalInspection | NoInspection;
 
 /** A build of real servers could not be inspected, and the run makes no further attempt. */
 interface NoInspection {
@@ -64,7 +65,32 @@ export interface DiskInspection {
   readonly membersVersion: Zxid | undefined;
   /** The epoch in currentEpoch or currentEpoch.tmp, whichever is later; 0 without these files. */
   readonly newestEpochOnDisk: number;
+  /** Only for a server that begins an election: the last zxid of its tree, with which it votes. */
+  readonly votedZxid?: Zxid | undefined;
   readonly outcome: StartRefusal | (Restored & { readonly recovered: EventOf<'recovered'> });
+}
+
+/** What a server that serves the history up to `lastZxid` would send to learners, if it led. */
+export interface SyncInspection {
+  readonly kind: 'syncs';
+  readonly server: Party;
+  readonly lastZxid: Zxid;
+  readonly syncs: readonly TestSync[];
+}
+
+/** A DIFF or a TRUNC for a learner whose log ends at `learner`. It keeps its txns up to `kept`, and then gets `sent`. */
+export interface TestSync {
+  readonly learner: Zxid;
+  readonly kept: Zxid;
+  readonly sent: readonly Zxid[];
+}
+
+/** The oldest proposal of a leader that has just changed its members, and the servers that have acknowledged it. */
+export interface ProposalInspection {
+  readonly kind: 'proposal';
+  readonly server: Party;
+  readonly zxid: Zxid;
+  readonly acks: readonly Sid[];
 }
 
 /** A test snapshot was written while the committed txns `first` to `last` were applied, and has been restored. */

@@ -158,8 +158,9 @@ export class PersistentWatches {
   }
 }
 
+/** A server accepts a watch on the empty path, but PathParentIterator never visits that path. */
 const isAtOrBelow = (path: string, top: string): boolean =>
-  path === top || top === '/' || path.startsWith(`${top}/`);
+  path === top || top === '/' || (top !== '' && path.startsWith(`${top}/`));
 
 const count = (events: readonly WatchEvent[], { eventType, path, zxid }: WatchEvent): number =>
   events.filter((event) => event.eventType === eventType && event.path === path && event.zxid === zxid)
