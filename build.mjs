@@ -56,7 +56,7 @@ const LIBRARIES = {
 const compiled = (path) => import(pathToFileURL(resolve('dist', path)).href);
 
 /** @param {string} path */
-const read = (path) => readFileSync(path, 'utf8');
+const read = (path) => probed.get(path) ?? readFileSync(path, 'utf8');
 
 /**
  * @param {string} path
@@ -88,7 +88,8 @@ const inputsIn = (folder) =>
  * @param {readonly string[]} paths
  * @returns {Hashes}
  */
-const hashesOf = (paths) => Object.fromEntries(paths.map((path) => [path, hashOf(readFileSync(path))]));
+const hashesOf = (paths) =>
+  Object.fromEntries(paths.map((path) => [path, hashOf(probed.get(path) ?? readFileSync(path))]));
 
 /** @param {string} step */
 const stampOf = (step) => (existsSync(join(STAMPS, step)) ? read(join(STAMPS, step)) : undefined);
@@ -417,6 +418,8 @@ const { values } = parseArgs({ options: { all: FLAG, page: FLAG, types: FLAG, 's
 // npm packs a git dependency without `prepack`, after an install with this variable (`GitFetcher` in pacote).
 const isGitDependency = '_PACOTE_NO_PREPARE_' in process.env;
 const hasTypes = values.types || isGitDependency;
+/** @type {ReadonlyMap<string, string>} The texts that take the place of some sources, if `protocol/` is changed. */
+const probed = isGitDependency ? new Map() : (await import('./scenarios/io/probes.ts')).changedSources();
 
 if (values.page) await writePage();
 else {

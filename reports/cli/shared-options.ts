@@ -36,7 +36,7 @@ export const JVM_FLAGS: Help = ['--jvm-flags <text>', "the server's JVMFLAGS: -D
 export const JUNIT: Help = ['--junit <file>', 'also write a JUnit report'];
 export const COVERAGE: Help = [
   '--verbose',
-  'also show the evidence of every failure, and how often the runs reached each coverage point, such as a TRUNC or an expired session',
+  'also show the evidence of every failure, and what no run has reached, such as a multi during a TRUNC',
 ];
 export const OVERVIEW_PAGE: Help = [
   '--report <html=file>',

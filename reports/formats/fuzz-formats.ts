@@ -1,3 +1,4 @@
+import { changedLinesText, missingPairs, reachedText } from '../text/campaign/coverage-text.ts';
 import type { CampaignReport } from '../../scenarios/stored/report.ts';
 import type { Outcome } from '../../sim/model/trace/outcome.ts';
 import type { ReportedError, ReportedFailure } from '../../scenarios/fuzz/campaign/report.ts';
@@ -9,8 +10,6 @@ import {
   campaignVerdictText,
   freshTitle,
   nameText,
-  neverReached,
-  reachedText,
   notShownReasons,
   warningsOf,
 } from '../text/campaign/fuzz-text.ts';
@@ -176,7 +175,7 @@ function listsOf(report: ShownCampaign): readonly string[] {
     'Still there': earlier.map(nameText),
     Fixed: report.remembered.flatMap((old) => (old.state === 'fixed' ? [old.promise] : [])),
     'Not shown': report.notShown ? notShownReasons(report) : [],
-    'Never reached': neverReached(report),
+    'Never reached': missingPairs(report),
   };
   return Object.entries(lists)
     .filter(([, names]) => names.length > 0)
@@ -188,7 +187,8 @@ export const fuzzJob = (report: ShownCampaign): JobReport => ({
   title: `zabsim fuzz: ${briefVerdictText(report)}`,
   text: [
     `Tested on ${releaseOfCampaign(report)}.`,
-    `${amountText(report)}: ${duration(report.seconds * 1000)}, ${reachedText(report)} reached.`,
+    ...[changedLinesText(report) ?? []].flat(),
+    `${amountText(report)}: ${[duration(report.seconds * 1000), reachedText(report) ?? []].flat().join(', ')}.`,
     ...listsOf(report),
     ...warningsOf(report),
     ...(report.addon?.behaviour ?? []),

@@ -1,3 +1,4 @@
+import { ignoredRules } from './ignored-rules.ts';
 import { z } from 'zod';
 import type { EnsembleConfig } from '../../protocol/config.ts';
 import { ISSUES, versionIn, REPAIRED } from '../../protocol/release/release.ts';
@@ -108,6 +109,7 @@ export const scenarioSchema = z
       .describe(
         '`judged`: each action of a server or client must follow the protocol, even if a wrong one does no harm.',
       ),
+    ignoredRules: ignoredRules.optional(),
     healthy: z
       .strictObject(
         {
@@ -274,6 +276,7 @@ export function readScenario(
     serverReleases: readServerReleases(written, ensemble),
     gaps: written.gaps,
     steps: written.steps,
+    ignoredRules: written.ignoredRules,
     healthy: written.healthy && { answersWithinMs: written.healthy.answersWithin },
     inspections: written.inspections,
     history: written.history,
@@ -367,6 +370,7 @@ function withoutCode(plan: RunPlan, header: string, layout: Layout): string {
       release: plan.release ?? REPAIRED,
       gaps,
       steps,
+      ignoredRules: plan.ignoredRules,
       healthy,
       inspections: plan.inspections,
       history,

@@ -1,118 +1,97 @@
-import { Reason } from '../../protocol/reasons.ts';
-import { counterOf, isEpochStart } from '../../protocol/zxid.ts';
-import type { Party } from '../../sim/model/trace/party.ts';
-import { FAULT_KINDS } from '../../sim/model/catalogues/fault-kinds.ts';
-import { groupBy } from '../../sim/kernel/get-or-add.ts';
+/**
+ * What a run has tested: its pairs, its kinds of fault, and the changed statements of the protocol. A _pair_ is a kind
+ * of request that waited for its answer while some server was in a phase, such as `multi during the SNAP`.
+ */
+import { getOrAdd, groupBy } from '../../sim/kernel/get-or-add.ts';
 import type { Micros } from '../../sim/kernel/time.ts';
-import { isResult, outcomeOfAnswer } from '../../sim/model/trace/answers.ts';
+import { FAULT_KINDS } from '../../sim/model/catalogues/fault-kinds.ts';
+import { matchesFields } from '../../sim/model/trace/event-fields.ts';
+import type { Party } from '../../sim/model/trace/party.ts';
+import type { TraceEvent, TraceEventType, TraceSink } from '../../sim/model/trace/trace-events.ts';
+import { CHANGED, executed } from '../io/changed-lines.ts';
+import { changedPoint, faultPoint, pairPoint } from './coverage-points.ts';
 import { DRAWN_KINDS } from './generator/faults.ts';
-import type { EventOf, TraceEvent, TraceEventType, TraceSink } from '../../sim/model/trace/trace-events.ts';
+import { PHASES } from './generator/phases.ts';
+import { REQUEST_KINDS } from './generator/request-kinds.ts';
 
-/** An event shows the situation if it has this type and `holds` returns true for it. */
-interface Situation<Type extends TraceEventType> {
-  readonly event: Type;
-  readonly holds: (event: EventOf<Type>) => boolean;
-}
+/** A phase that concerns only the requests for one znode or session is no moment of the protocol. */
+const MOMENTS = [...PHASES].flatMap(([name, { shares, begins, ends }]) =>
+  shares === undefined ? { name, begins, ends: new Set<TraceEventType>([...ends, 'crashed', 'exited']) } : [],
+);
+type Moment = (typeof MOMENTS)[number];
 
-const when = <Type extends TraceEventType>(
-  event: Type,
-  holds: (event: EventOf<Type>) => boolean = () => true,
-): Situation<Type> => ({ event, holds });
+const BEGUN_BY = groupBy(MOMENTS, ({ begins }) => begins.event);
+const READ = new Set<TraceEventType>([...BEGUN_BY.keys(), ...MOMENTS.flatMap(({ ends }) => [...ends])]);
 
-/** Named situations of the protocol. A campaign should reach each one, or it has not tested that situation. */
-const SITUATIONS = {
-  'elected while all looked': when('elected', (event) => event.path === 'looking'),
-  'elected by those outside the election': when('elected', (event) => event.path === 'outofelection'),
-  'leader established': when('established'),
-  'leader stepped down': when('state', (event) => event.from === 'LEADING'),
-  'follower lost its leader': when('state', (event) => event.from === 'FOLLOWING'),
-  'observer lost its leader': when('state', (event) => event.from === 'OBSERVING'),
-  'learner dropped by the leader': when('learnerDropped'),
-  'epoch rollover': when('stoppedServing', (event) => event.reason === Reason.ZXID_ROLLOVER),
-  'DIFF, nothing missing': when('syncDecision', (event) => event.mode === 'DIFF' && event.queued === 0),
-  'DIFF with txns': when('syncDecision', (event) => event.mode === 'DIFF' && event.queued > 0),
-  TRUNC: when('syncDecision', (event) => event.mode === 'TRUNC'),
-  SNAP: when('syncDecision', (event) => event.mode === 'SNAP'),
-  'log truncated': when('logTruncated'),
-  'tree taken over': when('snapshotInstalled'),
-  'committed while synchronizing': when('applied', (event) => event.cause === 'syncCommit'),
-  'log replayed at start': when('recovered', (event) => event.replayed > 0),
-  'tree brought to the end of the log': when('applied', (event) => event.cause === 'fastForward'),
-  'torn record found': when('recovered', (event) => event.tornRecords > 0),
-  'unflushed txns lost': when('crashed', (event) => event.lost > 0),
-  'snapshot taken': when('snapshotTaken'),
-  'first txn of an epoch committed': when('committed', (event) => counterOf(event.zxid) === 1),
-  'session opened': when('sessionAttached', (event) => event.isNew),
-  'session taken up again': when('sessionAttached', (event) => !event.isNew),
-  'session moved': when('sessionMoved'),
-  'request of a moved session refused': when('sessionMovedRefused'),
-  'session expired': when('sessionExpired'),
-  'session refused': when('sessionRefused'),
-  'client throttled': when('throttled'),
-  'client saw its session expire': when('keeperState', (event) => event.state === 'Expired'),
-  'watch fired': when('watchEvent'),
-  'outcome unknown': when('answered', (event) => event.sent && outcomeOfAnswer(event) === 'unknown'),
-  'version did not match': when('answered', (event) => isResult('BADVERSION', event)),
-  'transaction took place': when(
-    'answered',
-    (event) => isResult('ok', event) && event.body?.results !== undefined,
-  ),
-  'write refused': when('applied', (event) => event.txn.body.type === 'error' && event.cause === 'commit'),
-  'ephemerals went with their session': when(
-    'applied',
-    ({ txn: { body }, cause }) => body.type === 'closeSession' && body.paths.length > 0 && cause === 'commit',
-  ),
-  'connection refused': when('connectFailed', (event) => event.reason === 'refused'),
-  'connect timed out': when('connectFailed', (event) => event.reason === 'timeout'),
-  'connection reset': when('disconnected', (event) => event.reset),
-  'write failed': when('writeFailed'),
-  'process exited by itself': when('exited'),
-  'refused to start': when('dataDamaged', (event) => event.refuses),
-  'packet ignored': when('ignored'),
-  'members changed': when('reconfigured', (event) => !isEpochStart(event.version)),
-  'next leader named by a reconfiguration': when('elected', (event) => event.path === 'reconfig'),
-} as const;
+const PAIRS = MOMENTS.flatMap((moment) => REQUEST_KINDS.map(({ name }) => pairPoint(name, moment.name)));
 
-/** Everything that is counted: the situations, and the faults of each kind that had a target. */
-export const SITUATION_NAMES: readonly string[] = [
-  ...Object.keys(SITUATIONS),
-  ...FAULT_KINDS.map((kind) => `fault: ${kind}`),
+/** All that a campaign should reach. */
+export const WANTED_POINTS: readonly string[] = [
+  ...PAIRS,
+  ...DRAWN_KINDS.map(faultPoint),
+  ...CHANGED.map(changedPoint),
 ];
 
-/** The fuzzer never generates these faults, so their counts may stay at zero. */
-export const NEVER_DRAWN: ReadonlySet<string> = new Set(
-  FAULT_KINDS.filter((kind) => !DRAWN_KINDS.includes(kind)).map((kind) => `fault: ${kind}`),
-);
+/** Scenarios may also have the faults that the fuzzer never draws. */
+export const ALL_POINTS: ReadonlySet<string> = new Set([...WANTED_POINTS, ...FAULT_KINDS.map(faultPoint)]);
 
-const BY_EVENT = groupBy(
-  Object.entries(SITUATIONS).map(([name, situation]) => ({ name, ...situation })),
-  ({ event }): TraceEventType => event,
-);
-
-/** Counts the situations of one or more runs. */
+/** Reads one run. No other run may be made in this process until `counts` is read. */
 export class Coverage implements TraceSink {
-  readonly #counts = new Map<string, number>(SITUATION_NAMES.map((name) => [name, 0]));
+  readonly #faults = new Map<string, number>();
+  /** By moment: the servers that are in it. A moment without any has no entry. */
+  readonly #serversIn = new Map<Moment, Set<Party>>();
+  /** By client and by the number of its request: the names of the kinds that the request has. */
+  readonly #waiting = new Map<Party, Map<number, readonly string[]>>();
+  readonly #pairs = new Map<Moment, Set<string>>();
 
-  /** How often each situation was reached, in a fixed order and including zeros. */
-  get counts(): ReadonlyMap<string, number> {
-    return this.#counts;
+  constructor() {
+    executed.clear();
+  }
+
+  /** The points that the run has reached. A kind of fault counts each time that it had a target, and others once. */
+  get counts(): Readonly<Record<string, number>> {
+    const pairs = [...this.#pairs].flatMap(([{ name }, kinds]) =>
+      [...kinds].map((one) => pairPoint(one, name)),
+    );
+    const changed = CHANGED.filter((place) => !place.includes(':') || executed.has(place)).map(changedPoint);
+    return Object.fromEntries([
+      ...[...pairs, ...changed].map((point) => [point, 1] as const),
+      ...this.#faults,
+    ]);
   }
 
   reads(type: TraceEventType): boolean {
-    return type === 'fault' || BY_EVENT.has(type);
+    return type === 'fault' || type === 'invoked' || type === 'answered' || READ.has(type);
   }
 
-  onEvent(_at: Micros, _party: Party, event: TraceEvent): void {
-    if (event.type === 'fault') {
-      if (event.struck.length > 0 || event.kind === 'heal') this.#add(`fault: ${event.kind}`);
-      return;
-    }
-    const situations = BY_EVENT.get(event.type);
-    if (situations === undefined) return;
-    for (const { name, holds } of situations) if (holds(event as never)) this.#add(name);
+  onEvent(_at: Micros, party: Party, event: TraceEvent): void {
+    if (event.type === 'invoked') {
+      const kinds = REQUEST_KINDS.filter(({ is }) => is(event.body)).map(({ name }) => name);
+      getOrAdd(this.#waiting, party, () => new Map()).set(event.op, kinds);
+      for (const moment of this.#serversIn.keys()) this.#add(moment, kinds);
+    } else if (event.type === 'answered') this.#waiting.get(party)?.delete(event.op);
+    else if (event.type !== 'fault') this.#onStep(party, event);
+    else if (event.struck.length > 0 || event.kind === 'heal')
+      this.#faults.set(faultPoint(event.kind), (this.#faults.get(faultPoint(event.kind)) ?? 0) + 1);
   }
 
-  #add(name: string): void {
-    this.#counts.set(name, (this.#counts.get(name) ?? 0) + 1);
+  #onStep(party: Party, event: TraceEvent): void {
+    if (event.type === 'crashed') this.#waiting.delete(party);
+    for (const [moment, servers] of this.#serversIn)
+      if (moment.ends.has(event.type) && servers.delete(party) && servers.size === 0)
+        this.#serversIn.delete(moment);
+    for (const moment of BEGUN_BY.get(event.type) ?? [])
+      if (matchesFields(event, moment.begins.fields)) this.#begin(moment, party);
+  }
+
+  #begin(moment: Moment, server: Party): void {
+    if (!this.#serversIn.has(moment))
+      for (const requests of this.#waiting.values())
+        for (const kinds of requests.values()) this.#add(moment, kinds);
+    getOrAdd(this.#serversIn, moment, () => new Set()).add(server);
+  }
+
+  #add(moment: Moment, kinds: readonly string[]): void {
+    for (const kind of kinds) getOrAdd(this.#pairs, moment, () => new Set()).add(kind);
   }
 }

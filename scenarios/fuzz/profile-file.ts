@@ -3,6 +3,7 @@ import { RUN_KINDS } from './generator/run-kinds.ts';
 import { MAX_TICKS } from './generator/settings.ts';
 import { DISK, type FileReader } from '../io/files.ts';
 import { sortProblems, toProblem, type Problem } from '../io/problem.ts';
+import { ignoredRules } from '../format/ignored-rules.ts';
 import { validate } from '../format/yaml/validate.ts';
 import { YamlSource } from '../format/yaml/yaml-source.ts';
 import { z } from 'zod';
@@ -110,6 +111,7 @@ const profileSchema = z
     lastRestarts: percent.exactOptional(),
     lateStarts: percent.exactOptional(),
     lastingFaults: percent.exactOptional(),
+    stalls: percent.exactOptional(),
     dns: percent.exactOptional(),
     calls: percent.exactOptional(),
     priorities: percent.exactOptional(),
@@ -120,6 +122,7 @@ const profileSchema = z
     load: percent.exactOptional(),
     stories: weights(RUN_KINDS).exactOptional(),
     steps: z.enum(['judged', 'ignored'], { error: '`judged` or `ignored`' }).exactOptional(),
+    ignoredRules: ignoredRules.exactOptional(),
   })
   .meta({ title: 'Zabsim profile', description: 'What the runs of a fuzzing campaign are like.' });
 

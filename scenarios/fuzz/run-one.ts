@@ -51,7 +51,7 @@ function replayOne(index: number, seed: string, plan: RunPlan): UntimedOutcome {
 
 function outcomeOfError(index: number, seed: string, error: unknown, coverage: Coverage): UntimedOutcome {
   const atMs = error instanceof SimulationFailure ? error.atMs : 0;
-  const base = { index, seed, broken: [], coverage: reached(coverage), events: 0, virtualMs: atMs };
+  const base = { index, seed, broken: [], coverage: coverage.counts, events: 0, virtualMs: atMs };
   return { ...base, kind: 'threw', error: messageOf(error) };
 }
 
@@ -65,7 +65,7 @@ export function outcomeOf(
   const kind = broken.length > 0 ? 'broken' : 'kept';
   const { events, virtualMs } = result;
   const notJudged = result.promises.find((promise) => stateOfPromise(promise) === 'unknown')?.unknown;
-  const outcome = { index, seed, kind, broken, coverage: reached(coverage), events, virtualMs } as const;
+  const outcome = { index, seed, kind, broken, coverage: coverage.counts, events, virtualMs } as const;
   return notJudged === undefined ? outcome : { ...outcome, notJudged };
 }
 
@@ -84,6 +84,3 @@ export const brokenPromiseOf = ({
   ...(libraryDefect && { libraryDefect }),
   ...(isOfOtherLines(givenUpBy) && { givenUpBy }),
 });
-
-const reached = (coverage: Coverage): Readonly<Record<string, number>> =>
-  Object.fromEntries([...coverage.counts].filter(([, times]) => times > 0));

@@ -142,7 +142,7 @@ const outcome = z.object({
   broken: listOf(brokenPromise),
   /** Why a promise was not judged, if one was not. That alone does not make the run a failure. */
   notJudged: optionalText,
-  /** How often the run reached each named situation, without zeros. */
+  /** How often the run reached each coverage point, without zeros. */
   coverage: counts,
   events: count,
   virtualMs: duration,

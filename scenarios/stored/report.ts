@@ -28,6 +28,8 @@ const report = z.object({
   builds: texts.optional(),
   /** Present if the profile is meant for runs without faults, so that their absence leaves nothing untested. */
   asksForNoFaults: mark,
+  /** The rules that the profile has switched off. */
+  ignoredRules: texts.optional(),
   /** What the runs have tested. Only for a campaign that adds faults to a user's scenario. */
   tested: tested.optional(),
   /** The number of merged shards. Only if their reports had notes, as those on real servers do. */
@@ -48,7 +50,7 @@ const report = z.object({
   runsPerSecond: z.number(),
   events: z.number(),
   virtualMs: z.number(),
-  /** How often runs reached each named situation, including the situations that no run reached. */
+  /** How often runs reached each coverage point, including those that no run reached. */
   coverage: counts,
   failures: listOf(objectOf<ReportedFailure>({ ...brokenPromise.shape, ...RUN, runs: count })),
   /** Missing if every promise was judged in every run. */

@@ -1,4 +1,5 @@
 /** The overview of `zabsim fuzz` and `zabsim merge`. */
+import { missingPairs, neverReached } from '../../text/campaign/coverage-text.ts';
 import { campaignOutcome, countedOf } from '../../../scenarios/fuzz/kinds/verdict.ts';
 import type { Regression } from '../../../scenarios/fuzz/campaign/report.ts';
 import { seedOfRun } from '../../../scenarios/fuzz/strategies.ts';
@@ -26,7 +27,6 @@ import {
   defectsOf,
   freshTitle,
   markOf,
-  neverReached,
 } from '../../text/campaign/fuzz-text.ts';
 import { regressionNotes } from '../../text/campaign/regression-notes.ts';
 import { buildText, fuzzCommand, regressionCommand } from '../../text/run/reproduce.ts';
@@ -107,7 +107,7 @@ function countsOf(report: ShownCampaign): readonly Count[] {
       ? [count('Still there', earlier, 'bad'), count('Fixed', fixed, 'good')]
       : []),
     ...(errors.length === 0 ? [] : [count('Errors', errors, 'bad')]),
-    count('Coverage points never reached', neverReached(report), 'warning'),
+    count('Pairs never reached', missingPairs(report), 'warning'),
   ];
 }
 

@@ -1,13 +1,48 @@
-/** Plain words for the coverage points whose keys in JSON only a reader of the source would understand. */
-const LABELS: Readonly<Record<string, string>> = {
-  'elected while all looked': 'leader elected by LOOKING servers',
-  'elected by those outside the election': 'LOOKING server found an existing leader',
-  'tree taken over': "leader's snapshot installed",
-  'tree brought to the end of the log': 'logged txns applied at the end of a role',
-  'session taken up again': 'client reconnected to its session',
-  'transaction took place': 'multi succeeded',
-  'ephemerals went with their session': 'ephemerals deleted with their session',
-};
+/** What the runs of a campaign have reached, and what they have not. */
+import { changesIn, faultsIn, pairPoint, pairsIn } from '../../../scenarios/fuzz/coverage-points.ts';
+import { groupBy } from '../../../sim/kernel/get-or-add.ts';
+import { counted, grouped, sum } from '../../../sim/kernel/numbers.ts';
+import type { ShownCampaign } from './shown-campaign.ts';
 
-/** What a report calls the coverage point with this key. */
-export const coverageLabel = (key: string): string => LABELS[key] ?? key;
+/** `79 % of 560 pairs of a request and a moment reached`. Undefined for a stored report without pairs. */
+export function reachedText(report: ShownCampaign): string | undefined {
+  const all = pairsIn(report);
+  if (all.length === 0) return undefined;
+  const reached = all.filter(({ runs }) => runs > 0).length;
+  const percent = Math.floor((100 * reached) / all.length);
+  return `${percent} % of ${counted(all.length, 'pair')} of a request and a moment reached`;
+}
+
+/** One line for each moment that lacks a kind of request, and one for the kinds of fault that no run had. */
+export function neverReached(report: ShownCampaign): readonly string[] {
+  const moments = [...groupBy(pairsIn(report), ({ moment }) => moment)].flatMap(([moment, pairs]) => {
+    const missing = pairs.filter(({ runs }) => runs === 0).map(({ request }) => request);
+    if (missing.length === 0) return [];
+    return `during the ${moment}: ${missing.length === pairs.length ? 'any request' : missing.join(', ')}`;
+  });
+  const faults = unreached(faultsIn(report));
+  return [...moments, ...(faults.length === 0 ? [] : [`faults: ${faults.join(', ')}`])];
+}
+
+/** Such as `multi during the TRUNC`. Those with a common kind of request come first, because they matter most. */
+export const missingPairs = (report: ShownCampaign): readonly string[] =>
+  [...groupBy(pairsIn(report), ({ request }) => request).values()]
+    .toSorted((a, b) => sum(b, ({ runs }) => runs) - sum(a, ({ runs }) => runs))
+    .flatMap((pairs) => pairs.filter(({ runs }) => runs === 0))
+    .map(({ request, moment }) => pairPoint(request, moment));
+
+export const hasChangedProtocol = (report: ShownCampaign): boolean =>
+  report.real === undefined && changesIn(report).length > 0;
+
+/** Says which changed lines of `protocol/` no run has executed. Undefined if no statement is changed. */
+export function changedLinesText(report: ShownCampaign): string | undefined {
+  const lines = changesIn(report).filter(([place]) => place.includes(':'));
+  if (!hasChangedProtocol(report) || lines.length === 0) return undefined;
+  const never = unreached(lines);
+  return never.length === 0
+    ? 'The runs have executed every changed line.'
+    : `No run has executed ${grouped(never.length)} of ${counted(lines.length, 'changed line')}: ${never.join(', ')}.`;
+}
+
+const unreached = (points: ReturnType<typeof faultsIn>): readonly string[] =>
+  points.filter(([, times]) => times === 0).map(([name]) => name);

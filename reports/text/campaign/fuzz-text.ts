@@ -2,7 +2,7 @@
 import type { ReportedFailure } from '../../../scenarios/fuzz/campaign/report.ts';
 import { runsOfShard } from '../../../scenarios/fuzz/campaign/shard.ts';
 import type { Attribution, DefectExplanation } from '../../../scenarios/stored/failures.ts';
-import { coverageLabel } from './coverage-text.ts';
+import { changedLinesText, missingPairs, neverReached, reachedText } from './coverage-text.ts';
 import { campaignOutcome, countedOf, neverTestedIn } from '../../../scenarios/fuzz/kinds/verdict.ts';
 import { counted, duration, grouped, listed } from '../../../sim/kernel/numbers.ts';
 import { addedKindsTexts, idlePromisesTexts, witnessesOf } from './added-faults-text.ts';
@@ -25,7 +25,7 @@ import { causeLines } from '../history/broken-by-text.ts';
 import { suspectsText } from '../explanations/java-evidence-text.ts';
 import { usable } from '../layout/layout.ts';
 import { noteLines, regressionNotes } from './regression-notes.ts';
-import { BROKEN, KEPT, UNKNOWN, WARNING } from '../run/outcome-text.ts';
+import { BROKEN, ignoredRulesText, KEPT, UNKNOWN, WARNING } from '../run/outcome-text.ts';
 import { releaseOfCampaign } from './tested-release.ts';
 import { UNWRAPPED } from '../explanations/znode-history-text.ts';
 import type { ShownCampaign } from './shown-campaign.ts';
@@ -39,7 +39,7 @@ export function fuzzText(report: ShownCampaign, given: TextStyle): string {
   const { columns: width, palette, verbose = false } = style;
   const [mark, colour] = markOf(report, style);
   const builds = buildsText(report);
-  const cost = `${costText(report)}${verbose ? '' : ' (--verbose lists them)'}.`;
+  const cost = `${costText(report)}${verbose || neverReached(report).length === 0 ? '' : ' (--verbose lists the others)'}.`;
   const {
     answer = [],
     behaviour = [],
@@ -78,8 +78,17 @@ const withoutTabled = (report: ShownCampaign): ShownCampaign => report.addon?.wi
 /** Names the release, for which alone a pass holds. Not for real servers, whose jars the user has chosen. */
 const releaseLines = (report: ShownCampaign, { columns }: TextStyle): string[] =>
   report.real === undefined && report.runs > 0 && failuresOf(countedOf(report)).length === 0
-    ? wrap(`Tested on ${releaseOfCampaign(report)} (--release).`, columns)
+    ? wrap(testedOnText(report), columns)
     : [];
+
+const testedOnText = (report: ShownCampaign): string =>
+  [
+    `Tested on ${releaseOfCampaign(report)} (--release).`,
+    changedLinesText(report) ?? [],
+    report.ignoredRules ? ignoredRulesText(report.ignoredRules) : [],
+  ]
+    .flat()
+    .join(' ');
 
 const passOf = (report: ShownCampaign): Finding => ({
   kind: 'held',
@@ -90,8 +99,14 @@ const passOf = (report: ShownCampaign): Finding => ({
       ? addedText(report)
       : `Each run had a random ensemble and random clients${report.asksForNoFaults ? '' : ' and faults'} (--profile).`,
   ],
-  next: ['That is no proof. More runs, or another seed, test more cases.'],
+  next: [`That is no proof. More runs, or another seed, test more cases${exampleText(report)}.`],
 });
+
+/** More runs of a user's scenario bring no other requests, so it gets no example. */
+function exampleText(report: ShownCampaign): string {
+  const [pair] = report.around ? [] : missingPairs(report);
+  return pair === undefined ? '' : `, such as \`${printable(pair)}\``;
+}
 
 const addedText = ({ tested }: ShownCampaign): string =>
   tested?.struck?.faults === 0
@@ -131,13 +146,9 @@ export const hasCautions = ({ tested }: ShownCampaign): boolean =>
   tested?.repeatable === false ||
   [...javaCautions(tested ?? {}), ...remarkFindings(tested?.parts ?? [])].length > 0;
 
-function coverageLines({ coverage }: ShownCampaign, { palette }: TextStyle): string[] {
-  const widest = Math.max(...Object.values(coverage).map((times) => grouped(times).length));
-  const lines = Object.entries(coverage).map(([name, times]) => {
-    const line = `${grouped(times).padStart(widest)}  ${coverageLabel(name)}`;
-    return times === 0 ? palette.warning(line) : line;
-  });
-  return [palette.strong('How often runs reached each coverage point'), ...lines];
+function coverageLines(report: ShownCampaign, { columns, palette }: TextStyle): string[] {
+  const lines = neverReached(report).flatMap((line) => wrap(printable(line), columns));
+  return lines.length === 0 ? [] : [palette.strong('No run has reached'), ...lines];
 }
 
 const MS_PER_HOUR = 3_600_000;
@@ -148,7 +159,8 @@ export function costText(report: ShownCampaign): string {
     virtualMs < MS_PER_HOUR
       ? `${duration(virtualMs)} of virtual time`
       : `${(virtualMs / MS_PER_HOUR).toFixed(1)} virtual hours`;
-  return `${amountText(report)} in ${duration(seconds * 1000)} (${runsPerSecond} runs/s): ${virtual}, ${reachedText(report)} reached`;
+  const done = [virtual, reachedText(report) ?? []].flat().join(', ');
+  return `${amountText(report)} in ${duration(seconds * 1000)} (${runsPerSecond} runs/s): ${done}`;
 }
 
 /** Names the known defects that are responsible for a failure, for the top of its file. */
@@ -247,14 +259,3 @@ export function amountText({ runs, seed, shard, asked, interrupted, bailed }: Sh
 export const buildsText = ({ builds }: ShownCampaign): string | undefined =>
   builds &&
   `The shards were run by different builds of Zabsim (${listed(builds)}), which make different runs from the same seed. No single build repeats this campaign.`;
-
-export const neverReached = ({ coverage }: ShownCampaign): readonly string[] =>
-  Object.keys(coverage)
-    .filter((name) => coverage[name] === 0)
-    .map(coverageLabel);
-
-/** `58 of 63 coverage points` */
-export function reachedText({ coverage }: ShownCampaign): string {
-  const times = Object.values(coverage);
-  return `${grouped(times.filter((count) => count > 0).length)} of ${counted(times.length, 'coverage point')}`;
-}

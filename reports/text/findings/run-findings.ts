@@ -1,4 +1,5 @@
 /** Turns the result of a run into its ranked findings. */
+import { ignoredRulesText } from '../run/outcome-text.ts';
 import { assert } from '../../../protocol/assert.ts';
 import { newerReleaseText } from '../../../protocol/release/release.ts';
 import { isHandWritten } from '../../../sim/model/plan/plan.ts';
@@ -299,5 +300,6 @@ export function balanceText(run: WholeRun, [first]: Findings): string {
     ...(idle.length === 0 || isFailure(first)
       ? []
       : [`It does not test ${listed(idle.map(({ name }) => name))}.`]),
+    ...(run.plan.ignoredRules ? [ignoredRulesText(run.plan.ignoredRules)] : []),
   ].join(' ');
 }

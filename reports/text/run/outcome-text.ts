@@ -1,5 +1,5 @@
 /** The words and marks for outcomes, which all outputs share. */
-import { counted } from '../../../sim/kernel/numbers.ts';
+import { counted, listed } from '../../../sim/kernel/numbers.ts';
 import type { Outcome, PartOutcome } from '../../../sim/model/trace/outcome.ts';
 import { printable } from '../layout/display-width.ts';
 
@@ -23,3 +23,6 @@ export const untestedLines = (parts: readonly PartOutcome[], runs = 1): string[]
     const never = runs === 1 ? 'not tested' : `not tested in any of ${counted(runs, 'run')}`;
     return `${part.kind === 'harm' ? 'not expected' : never}: ${partText(part)}`;
   });
+
+export const ignoredRulesText = (rules: readonly string[]): string =>
+  printable(`Zabsim did not check ${listed(rules)} (ignoredRules).`);

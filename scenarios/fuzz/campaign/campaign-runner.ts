@@ -157,6 +157,7 @@ export class CampaignRunner {
     const { settings, options } = this.#context;
     const { version, build, seed, profile, strategy, release, shard, shardsTakeTurns, length } = settings;
     const { runs, events, virtualMs, coverage, notJudged, tested, errors } = this.#totals;
+    const { ignoredRules } = settings.profileContent;
     const seconds = this.#elapsedMs / 1000;
     const summary = this.#judge.summarize(settings, this.#totals.notes);
     return {
@@ -165,6 +166,7 @@ export class CampaignRunner {
       seed,
       profile,
       ...(asksForNoFaults(settings.profileContent) && { asksForNoFaults: true }),
+      ...(ignoredRules && { ignoredRules }),
       strategy,
       ...(release !== undefined && { release }),
       ...(this.#guide?.conclude?.(summary) ?? summary),

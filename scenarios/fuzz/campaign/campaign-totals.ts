@@ -1,6 +1,6 @@
 import type { Attribution, BrokenPromise, FuzzOutcome } from '../../stored/failures.ts';
 import type { Tested } from '../../stored/tested.ts';
-import { NEVER_DRAWN, SITUATION_NAMES } from '../coverage.ts';
+import { WANTED_POINTS } from '../coverage.ts';
 import type { CampaignJudge } from './judge.ts';
 import { notesOf } from './stored-fields.ts';
 import { joinTested } from './tested.ts';
@@ -45,9 +45,7 @@ export class CampaignTotals {
   runs = 0;
   events = 0;
   virtualMs = 0;
-  readonly #coverage = new Map<string, number>(
-    SITUATION_NAMES.filter((name) => !NEVER_DRAWN.has(name)).map((name) => [name, 0]),
-  );
+  readonly #coverage = new Map<string, number>(WANTED_POINTS.map((name) => [name, 0]));
   readonly #groups: FailureGroups<FailureGroup>;
   readonly #errors: RunError[] = [];
   readonly notes: object[] = [];
@@ -58,7 +56,7 @@ export class CampaignTotals {
     this.#groups = new FailureGroups(judge);
   }
 
-  /** How often the runs reached each named situation, in a fixed order and with zeros included. */
+  /** How often the runs reached each coverage point, in a fixed order and with zeros included. */
   get coverage(): Readonly<Record<string, number>> {
     return Object.fromEntries(this.#coverage);
   }

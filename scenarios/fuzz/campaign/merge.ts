@@ -110,6 +110,7 @@ function mergedReport(reports: readonly CampaignReport[], judge: CampaignJudge):
     seed,
     profile,
     ...(reports.some(({ asksForNoFaults }) => asksForNoFaults) && { asksForNoFaults: true }),
+    ...(first.ignoredRules && { ignoredRules: first.ignoredRules }),
     strategy,
     ...(release !== undefined && { release }),
     ...(notes.length > 0 && { shards: first.shard?.of ?? first.shards }),

@@ -19,20 +19,22 @@ export type Violated = Pick<ShrinkJob, 'promise' | 'origin' | 'rule' | 'shape'>;
 
 /**
  * Each worker has one core, so its garbage collector gets no helper threads, which would take time from other workers.
- * Runs leave much garbage, so the young generation is larger, and keeps its size.
+ * Runs leave much garbage, so the young generation is larger, and keeps its size. The time of a run is spread over
+ * thousands of functions, so V8's best compiler costs more than it saves, except for the hottest ones.
  */
-const GC_FLAGS = [
+const V8_FLAGS = [
   '--single-threaded-gc',
   '--max-semi-space-size=32',
   '--min-semi-space-size=32',
   '--no-memory-reducer',
+  '--invocation-count-for-turbofan=100000',
 ];
 
 /** The flags for workers that this Node accepts. The flags belong to V8, which may drop them in any version. */
 export function supportedFlags(further: readonly string[] = []): readonly string[] {
   const accepts = (...flags: readonly string[]): boolean =>
     spawnSync(process.execPath, [...flags, '--version']).status === 0;
-  const all = [...GC_FLAGS, ...further];
+  const all = [...V8_FLAGS, ...further];
   return accepts(...all) ? all : all.filter((flag) => accepts(flag));
 }
 

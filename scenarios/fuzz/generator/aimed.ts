@@ -1,7 +1,6 @@
 import type { ClientPlan, OperationPlan } from '../../../sim/model/plan/client-plan.ts';
 import type { Target } from '../../../sim/model/catalogues/targets.ts';
 import type { Fault, Trigger } from '../../../sim/model/plan/fault-plan.ts';
-import { definitionOf, OPERATION_KINDS } from '../../../sim/model/catalogues/operations.ts';
 import { ALL_SERVERS, at, atEvent, type EventTrigger, lasting, type TimedFault, when } from './builders.ts';
 import { create, once } from './clients.ts';
 import { extraClient } from './extra-clients.ts';
@@ -11,7 +10,7 @@ import { drawOperation } from './operations.ts';
 import { type Stimulus, type Phase, PHASES } from './phases.ts';
 import { DATA_FAULTS } from './fault-weights.ts';
 import type { RandomSource } from './random-source.ts';
-import { drawLastOperation } from './refusals.ts';
+import { REQUEST_KINDS } from './request-kinds.ts';
 import type { RunSetup, Schedule } from './schedule.ts';
 import type { EnsembleSettings } from './settings.ts';
 import { drawSubtree, plantingOf, type Subtree } from './subtree.ts';
@@ -25,7 +24,8 @@ const FIRST_CYCLE_MS = 1200;
 const RECOVERY_MS = 1100;
 const QUIET_CYCLE_MS = 500;
 
-const OPERATIONS = OPERATION_KINDS.filter((kind) => !definitionOf(kind).isPart);
+/** Other kinds of run seldom have a request in a rare phase, so these weigh more. */
+const WEIGHTED_PHASES = [...PHASES.values()].map((phase) => [phase.isRare ? 3 : 1, phase] as const);
 /** Faults that destroy data need an observer as their target. Most ensembles have none, so these weigh more. */
 const FAULTS = SINGLE_FAULTS.map((kind) => [kind in DATA_FAULTS ? 3 : 1, kind] as const);
 const THAT_PROCESS: Target = { kind: 'thatProcess' };
@@ -36,7 +36,7 @@ const THAT_PROCESS: Target = { kind: 'thatProcess' };
  */
 export function aimed(random: RandomSource, setup: RunSetup): Schedule {
   const subtree = drawSubtree(random, true);
-  const phases = Array.from({ length: 3 }, () => random.oneOf([...PHASES.values()]));
+  const phases = Array.from({ length: 3 }, () => random.weighted(WEIGHTED_PHASES));
   const settings = phases.reduce(withSettingsOf, { ...setup.settings, ...subtree.settings });
   const outline = { ...setup, settings };
   const planter = extraClient('xavier', outline, plantingOf(random, subtree));
@@ -183,9 +183,9 @@ function drawVisit(
 
 /** The operations of the guest. A `close` comes last, because a client sends nothing after it. */
 const drawVisits = (values: Values): readonly OperationPlan[] =>
-  Array.from({ length: values.random.int(2, 5) }, () => values.random.oneOf(OPERATIONS))
-    .toSorted((a, b) => Number(a === 'close') - Number(b === 'close'))
-    .map((kind) => (kind === 'close' ? drawLastOperation(values.random) : drawOperation(kind, values)));
+  Array.from({ length: values.random.int(2, 6) }, () => values.random.oneOf(REQUEST_KINDS))
+    .toSorted((a, b) => Number(a.name === 'close') - Number(b.name === 'close'))
+    .map(({ draw }) => draw(values));
 
 function clientOf(
   role: string,

@@ -46,10 +46,13 @@ export interface RunDraft {
   readonly lateStart: number | undefined;
   readonly schedule: { readonly kind: RunKind; readonly subSeed: number };
   readonly steps: Profile['steps'];
+  readonly ignoredRules: Profile['ignoredRules'];
   /** The seed for a minority that keeps its faults longer (lasting.ts). Undefined if all faults end together. */
   readonly lasting: number | undefined;
   /** Undefined: servers keep their names and addresses. */
   readonly dns: number | undefined;
+  /** Undefined: no stall repeats for about as long as a limit of the servers. */
+  readonly stalls: number | undefined;
 }
 
 export interface SettingsDraft extends Pick<
@@ -153,6 +156,8 @@ export function drafts(profile: Profile, fewestActions = 0): fc.Arbitrary<RunDra
     steps: fc.constant(profile.steps),
     lasting: sometimes(profile.lastingFaults),
     dns: sometimes(profile.dns),
+    stalls: sometimes(profile.stalls),
+    ignoredRules: fc.constant(profile.ignoredRules),
   });
 }
 

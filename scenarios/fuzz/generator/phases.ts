@@ -1,6 +1,6 @@
 /**
  * The catalogue of the phases of a server: how a trace shows each, and how a run brings it about. `aimed` runs send
- * every operation and inject every fault during every phase.
+ * every operation and inject every fault during every phase, and `Coverage` counts which of them a campaign has had.
  */
 import type { OperationPlan } from '../../../sim/model/plan/client-plan.ts';
 import type { Target } from '../../../sim/model/catalogues/targets.ts';
@@ -16,6 +16,8 @@ export interface Phase {
   readonly begins: Pick<When, 'event' | 'fields'>;
   /** The phase ends with the first of these events on the same server, or with the end of the process. */
   readonly ends: readonly TraceEventType[];
+  /** With equal weights, a typical kind of request meets this phase in fewer than one run of 40. */
+  readonly isRare?: true;
   /** An operation tests the phase only if it has this in common with the txn that begins the phase. */
   readonly shares?: 'path' | 'parent' | 'session';
   readonly settings?: Partial<EnsembleSettings>;
@@ -127,7 +129,12 @@ const CATALOGUE = {
     cause: (occasion) => (occasion.values.random.chance(0.5) ? replaceLeader : rejoin(1))(occasion),
   },
   DIFF: { begins: on('delivered', { packet: 'DIFF' }), ends: LEARNER_ENDS, cause: rejoin(1) },
-  TRUNC: { begins: on('delivered', { packet: 'TRUNC' }), ends: LEARNER_ENDS, cause: strandTxns },
+  TRUNC: {
+    isRare: true,
+    begins: on('delivered', { packet: 'TRUNC' }),
+    ends: LEARNER_ENDS,
+    cause: strandTxns,
+  },
   SNAP: {
     begins: on('syncDecision', { mode: 'SNAP' }),
     ends: ['newLeaderSent', 'state'],
@@ -157,6 +164,7 @@ const CATALOGUE = {
     }),
   },
   'read-only mode': {
+    isRare: true,
     begins: on('servingReadOnly'),
     ends: ['elected'],
     settings: { ...LOCAL_SESSIONS, readOnlyModeEnabled: true },
@@ -175,6 +183,7 @@ const CATALOGUE = {
     cause: ({ path }) => ({ operations: [remove(path), create(path, { ephemeral: true }), { op: 'close' }] }),
   },
   'expiry of a session': {
+    isRare: true,
     begins: on('sessionExpired'),
     ends: ['applied', 'stoppedServing'],
     guest: 'shortest session',
@@ -187,7 +196,15 @@ const CATALOGUE = {
     guest: 'no wait',
     cause: ({ guest }) => ({ faults: [[2, dropOf(guest)]] }),
   },
+  'reconnection of a client': {
+    begins: on('sessionAttached', { isNew: false }),
+    ends: ['applied', 'stoppedServing'],
+    guest: 'no wait',
+    // The guest may watch the znode, which changes while it is away.
+    cause: ({ values, guest, path }) => ({ faults: [[0, dropOf(guest)]], ...writeTo(values, path) }),
+  },
   'deletion of a container': {
+    isRare: true,
     begins: on('proposed', { txn: 'deleteContainer' }),
     ends: TXN_ENDS,
     cause: ({ values: { random }, path }) => ({
@@ -212,6 +229,7 @@ const CATALOGUE = {
     cause: ({ values, path }) => writeTo(values, path.slice(0, path.lastIndexOf('/'))),
   },
   reconfig: {
+    isRare: true,
     begins: on('proposed', { txn: 'reconfig' }),
     ends: TXN_ENDS,
     settings: { reconfigEnabled: true },

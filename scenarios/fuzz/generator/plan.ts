@@ -31,6 +31,7 @@ import { rejoin } from './rejoin.ts';
 import { relay } from './relay.ts';
 import { reshuffle } from './reshuffle.ts';
 import { rolling } from './rolling.ts';
+import { stallsOf } from './stalls.ts';
 import { stutter } from './stutter.ts';
 import { wanderer } from './wanderer.ts';
 import { deposed } from './deposed.ts';
@@ -94,6 +95,7 @@ export function planOf(drawn: RunDraft, seed: string): RunPlan {
   const settlingMs = defaultSettlingMs(settings);
   const lasting = lastingOf(draft, { ...context, durationMs: endMs }, settlingMs);
   const pods = podsOf(draft, context);
+  const stalls = stallsOf(draft, context);
   const parts: readonly (readonly TimedFault[])[] = [
     prioritiesOf(draft, servers),
     lateStart.faults,
@@ -102,11 +104,12 @@ export function planOf(drawn: RunDraft, seed: string): RunPlan {
     faultsAtReconfigs(draft, context),
     feature.faults ?? [],
     pods.faults,
+    stalls.faults,
     quorumLoss(draft, servers, context.expendable),
     lastRestart(draft),
     lasting.faults,
   ];
-  const allClients = [...clients, ...lasting.clients];
+  const allClients = [...clients, ...stalls.clients, ...lasting.clients];
   const clientNames = allClients.map((client) => client.name);
   const nameOf = scenarioNames(schedule.servers ?? servers, clientNames);
   return {
@@ -140,6 +143,7 @@ export function planOf(drawn: RunDraft, seed: string): RunPlan {
     release: REPAIRED,
     ownRelease: REPAIRED,
     ...(draft.steps === 'judged' && { steps: draft.steps }),
+    ...(draft.ignoredRules && { ignoredRules: draft.ignoredRules }),
     ...(healthy && { healthy }),
     inspections: schedule.inspections ?? 1,
   };
@@ -168,13 +172,16 @@ const SCHEDULES: Readonly<Record<RunKind, (random: RandomSource, setup: RunSetup
 /** The draft without the parts that would spoil its run kind. */
 export function fitted(draft: RunDraft): RunDraft {
   const { schedule, actions, clients } = draft;
-  if (schedule.kind === 'mixed') return draft;
+  // Among many faults, no leader would live through a stall.
+  if (schedule.kind === 'mixed')
+    return draft.stalls === undefined ? draft : { ...draft, actions: actions.slice(0, 3) };
   const plain = { ...draft, reconfigs: undefined, quorumLoss: undefined };
   if (schedule.kind === 'calm')
     return {
       ...plain,
       actions: [],
       priorities: undefined,
+      stalls: undefined,
       lastRestart: undefined,
       clients: clients.slice(0, 2),
       explorers: schedule.subSeed % 2 === 0 ? schedule.subSeed : undefined,
@@ -182,7 +189,7 @@ export function fitted(draft: RunDraft): RunDraft {
   const bare = { ...plain, actions: [], clients: clients.slice(0, 1), explorers: undefined, load: undefined };
   if (schedule.kind === 'aimed') return bare;
   if (schedule.kind === 'fuzzy' || schedule.kind === 'rejoin')
-    return { ...bare, lastRestart: undefined, feature: undefined };
+    return { ...bare, lastRestart: undefined, feature: undefined, stalls: undefined };
   if (schedule.kind === 'drill')
     return {
       ...bare,

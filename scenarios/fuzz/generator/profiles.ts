@@ -1,3 +1,4 @@
+import type { RunPlan } from '../../../sim/model/plan/plan.ts';
 import type { Weights } from './random-source.ts';
 import type { WorkloadName } from './clients.ts';
 import { SEQUENCES, type SequenceName } from './fault-sequences.ts';
@@ -72,6 +73,8 @@ export interface Profile {
   readonly lateStarts: number;
   /** Share of runs at whose end the faults of a quorum end first, while the other servers keep theirs. */
   readonly lastingFaults: number;
+  /** Share of runs in which a stall repeats, for about as long as a limit of the servers. */
+  readonly stalls: number;
   /** Share of runs whose servers are pods, with addresses that change. */
   readonly dns: number;
   /** Share of runs on real servers with a fault in one call to a file or a socket. They ignore all other keys. */
@@ -93,6 +96,7 @@ export interface Profile {
   readonly stories: Readonly<Partial<Record<RunKind, number>>>;
   /** Whether step rules are checked. If this is missing, a campaign checks them only for the repaired model. */
   readonly steps?: 'judged' | 'ignored';
+  readonly ignoredRules?: RunPlan['ignoredRules'];
 }
 
 const DEFAULT: Profile = {
@@ -149,6 +153,7 @@ const DEFAULT: Profile = {
   lastRestarts: 30,
   lateStarts: 0,
   lastingFaults: 0,
+  stalls: 0,
   dns: 8,
   calls: 0,
   priorities: 0,
@@ -165,8 +170,8 @@ const DEFAULT: Profile = {
 const WITHOUT_OWN_FAULTS: readonly string[] = ['mixed', 'tour'] satisfies RunKind[];
 
 /** Whether the profile is meant for runs without faults: it has no actions, and no run kind that adds faults. */
-export const asksForNoFaults = ({ actions, stories }: Profile): boolean =>
-  actions === 0 &&
+export const asksForNoFaults = ({ actions, stalls, stories }: Profile): boolean =>
+  actions + stalls === 0 &&
   Object.entries(stories).every(([kind, weight]) => weight === 0 || WITHOUT_OWN_FAULTS.includes(kind));
 
 /** These changes leave a profile with only its drawn clients and actions. */
@@ -176,6 +181,7 @@ export const NO_ADDITIONS: Partial<Profile> = {
   load: 0,
   lateStarts: 0,
   lastingFaults: 0,
+  stalls: 0,
   dns: 0,
   calls: 0,
 };
@@ -188,6 +194,7 @@ export const PROFILE: Readonly<Record<ProfileName, Profile>> = {
     groups: 8,
     lateStarts: 8,
     lastingFaults: 8,
+    stalls: 30,
     calls: 15,
     reconfigs: 10,
     features: 25,
@@ -200,7 +207,7 @@ export const PROFILE: Readonly<Record<ProfileName, Profile>> = {
       churn: 7,
       aimed: 16,
       tour: 10,
-      reshuffle: 7,
+      reshuffle: 14,
       rolling: 1,
       deposed: 5,
       stutter: 1,

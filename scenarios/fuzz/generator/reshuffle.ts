@@ -170,7 +170,7 @@ function loss(random: RandomSource, scene: Scene): readonly TimedFault[] {
 
 /** One group acknowledges the reconfiguration late, and the other followers acknowledge the next writes late. */
 function slowAcks(random: RandomSource, scene: Scene): readonly TimedFault[] {
-  const late = random.chance(0.7) ? scene.next : scene.old;
+  const late = random.chance(0.5) ? scene.next : scene.old;
   const others = othersThan(late, scene);
   const ms = random.int(100, Math.max(100, Math.min(AHEAD_MS, Math.floor(scene.syncMs / 2))));
   return [

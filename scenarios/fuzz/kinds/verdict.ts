@@ -1,4 +1,5 @@
 import type { CampaignReport } from '../../stored/report.ts';
+import { faultsIn } from '../coverage-points.ts';
 import { JUDGE } from './judge.ts';
 import type { Regression } from '../campaign/report.ts';
 import { harmIn, type Outcome, type PartOutcome, untestedIn } from '../../../sim/model/trace/outcome.ts';
@@ -63,10 +64,10 @@ export const neverTestedIn = (report: JudgedReport): readonly PartOutcome[] =>
  * report has no counts of faults, or the campaign is on a user's scenario, whose own checks say what was tested.
  */
 function missingFaults(report: CampaignReport): readonly PartOutcome[] {
-  const { runs, coverage, around, asksForNoFaults, troubles } = report;
+  const { runs, around, asksForNoFaults, troubles } = report;
   // A run that has hung or thrown has not counted its faults.
   if (around || asksForNoFaults || troubles.length > 0) return [];
-  const counts = Object.entries(coverage).filter(([name]) => name.startsWith('fault: '));
+  const counts = faultsIn(report);
   if (runs === 0 || counts.length === 0 || counts.some(([, times]) => times > 0)) return [];
   const why = 'no run had a fault; try more runs, or a profile with more `actions`';
   return [{ kind: 'check', name: 'the behaviour under faults', outcome: 'notTested', why }];

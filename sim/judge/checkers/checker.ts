@@ -119,8 +119,9 @@ export abstract class PromiseChecker extends ContextReader implements Checker {
     else this.fail(...contradiction());
   };
 
-  /** Counts a comparison that showed a contradiction. */
+  /** Counts a comparison that showed a contradiction, unless the plan says that its rule does not apply. */
   protected fail(scope: Scope, violation: Violation, ...notes: readonly Note[]): void {
+    if (this.context.plan.ignoredRules?.some((id) => id === violation.rule.id)) return;
     this.checked++;
     getOrAdd(this.violations, innermostRule(violation), () => []).push(this.now);
     if (this.contradictions.length < MAX_CONTRADICTIONS)

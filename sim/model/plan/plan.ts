@@ -1,3 +1,4 @@
+import type { MajorityRule } from '../catalogues/majority-rules.ts';
 import type { ExpectationPlan } from '../expectations/catalogue.ts';
 import type { EnsembleConfig } from '../../../protocol/config.ts';
 import type { Sid } from '../../../protocol/ids.ts';
@@ -82,6 +83,8 @@ export interface RunPlan {
   readonly gaps?: 'broken' | undefined;
   /** `judged`: each decision of a server or client must be right, even if a wrong one does no harm in this run. */
   readonly steps?: 'judged' | undefined;
+  /** The rules that do not apply to a changed protocol, because its quorums are no majorities. */
+  readonly ignoredRules?: readonly MajorityRule[] | undefined;
   /** Network, disks and load stay well within ZooKeeper's limits, so the promise `nothing-given-up` applies. */
   readonly healthy?: HealthyPlan | undefined;
   /**

@@ -74,6 +74,7 @@ const KEY_TABLES: Readonly<Record<string, KeyTable>> = {
     healthy: '#healthy-runs',
     inspections: '#inspections',
     steps: '#step-rules',
+    ignoredRules: 'change-the-protocol.md#other-quorums',
     gaps: '#gaps-what-zookeeper-does-not-guarantee',
     captions: '#captions',
   }),

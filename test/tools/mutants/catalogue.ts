@@ -50,7 +50,9 @@ const GOALS = new Map([
   ['history/odd', 85],
   ['history/even', 65],
   ['studied', 75],
-  ['held-out', 75],
+  ['subtle', 75],
+  ['deep', 90],
+  ['held-out', 80],
 ]);
 const OTHER_GOAL = 90;
 

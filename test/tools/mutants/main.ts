@@ -15,6 +15,7 @@ import { printable, joinLines } from '../../../reports/text/layout/display-width
 import { PROFILES } from '../../../scenarios/fuzz/generator/profiles.ts';
 import { counted } from '../../../sim/kernel/numbers.ts';
 import { catalogueNamed, CATALOGUES, readCatalogue, select, type Mutant } from './catalogue.ts';
+import { type Find, findsLine, findsOf, kindsOf, needLines } from './kinds.ts';
 import { writeMutatedBuild } from './mutated-build.ts';
 import {
   evidenceLines,
@@ -41,6 +42,7 @@ interface Options extends MutantCampaign {
   readonly catalogue: string;
   readonly only?: number;
   readonly list?: true;
+  readonly kinds?: number;
 }
 
 const command = new Command('npm run tool -- mutants')
@@ -54,6 +56,7 @@ const command = new Command('npm run tool -- mutants')
   .option('--run-seconds <n>', 'the real time after which a run counts as hung', wholeNumber(1), 60)
   .option('--only <n>', 'print the evidence of the run with this number, from 0', wholeNumber(0))
   .option('--catalogue <name>', `${CATALOGUES.join(', ')}, or a folder with .yaml files`, 'catalogue')
+  .option('--kinds <runs>', 'measure which kinds of run a campaign of this length needs', wholeNumber(1))
   .option('--list', 'compile the mutants and print them, without a run')
   .exitOverride(({ exitCode }) => process.exit(exitCode === 0 ? ExitStatus.PASSED : ExitStatus.USAGE))
   .parse();
@@ -121,6 +124,23 @@ async function tryAll(copy: string, mutants: readonly Mutant[]): Promise<MutantR
   return results;
 }
 
+/** Counts runs, not time, so one process tries many mutants. */
+async function measureKinds(copy: string, mutants: readonly Mutant[], runs: number): Promise<void> {
+  const kinds = kindsOf(options, runs);
+  const all: Find[][] = [];
+  const waiting = mutants.entries();
+  const work = async (run: MutantRunner): Promise<void> => {
+    for (const [id, { name, equivalent }] of waiting) {
+      if (equivalent !== undefined) continue;
+      const finds = await findsOf(run, id, kinds);
+      all.push(finds);
+      print(findsLine(name, finds));
+    }
+  };
+  await Promise.all(Array.from({ length: options.jobs }, () => inBuild(copy, work)));
+  print('', ...needLines(all));
+}
+
 async function measure(copy: string, mutants: readonly Mutant[]): Promise<ExitStatus> {
   const campaign = `profile ${options.profile}, seed ${printable(options.seed)}${options.steps ? '' : ', without step rules'}`;
   print(
@@ -141,6 +161,7 @@ try {
   const copy = build(mutants);
   if (options.list === true) print(...listLines(mutants, style));
   else if (options.only !== undefined) await showEvidence(copy, mutants, options.only);
+  else if (options.kinds !== undefined) await measureKinds(copy, mutants, options.kinds);
   else process.exitCode = await measure(copy, mutants);
 } catch (error) {
   process.stderr.write(`${messageOf(error)}\n`);

@@ -5,31 +5,28 @@ import { errorOfAnswer } from '../../../../sim/model/trace/answers.ts';
 import { isServer, type Party } from '../../../../sim/model/trace/party.ts';
 import { isBroken, type RunResult } from '../../../../sim/model/trace/result.ts';
 import type { TraceEvent, TraceSink } from '../../../../sim/model/trace/trace-events.ts';
-import { Coverage } from '../../../fuzz/coverage.ts';
 import type { SituationTally } from '../servers/stored-summary.ts';
+import { situationsOf } from './named-situations.ts';
 
 type Counts = ReadonlyMap<string, number>;
 
 /**
- * Adds answers, packets and files to the situations of `Coverage`. No name has a text or a place of ZooKeeper's code,
+ * Adds answers, packets and files to the named situations. No name has a text or a place of ZooKeeper's code,
  * because a harmless patch may reword or move those.
  */
 export class Situations implements TraceSink {
-  readonly #coverage = new Coverage();
   readonly #counts = new Map<string, number>();
   /** The operation of each request, by its client and number. */
   readonly #operations = new Map<string, string>();
 
-  onEvent(at: Micros, party: Party, event: TraceEvent): void {
+  onEvent(_at: Micros, party: Party, event: TraceEvent): void {
     if (event.type === 'invoked') this.#operations.set(`${party} ${event.op}`, event.body.op);
-    if (event.type !== 'fault') this.#coverage.onEvent(at, party, event);
-    const name = this.#nameOf(party, event);
-    if (name !== undefined) this.#counts.set(name, (this.#counts.get(name) ?? 0) + 1);
+    for (const name of [...situationsOf(event), this.#nameOf(party, event)])
+      if (name !== undefined) this.#counts.set(name, (this.#counts.get(name) ?? 0) + 1);
   }
 
   countsWith({ promises, java = [] }: Pick<RunResult, 'promises' | 'java'>): Counts {
     return new Map([
-      ...this.#coverage.counts,
       ...this.#counts,
       ...promises.filter(isBroken).map(({ name }) => [`${name} broken`, 1] as const),
       ['thread ended by an exception', java.filter(({ kind }) => kind === 'uncaught').length],

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import { writeScenario } from '../../../../scenarios/format/scenario.ts';
-import { Coverage } from '../../../../scenarios/fuzz/coverage.ts';
 import { TXN_KINDS } from '../../../../scenarios/fuzz/generator/bursts.ts';
 import { drawDraft } from '../../../../scenarios/fuzz/generator/draft.ts';
 import { planOf } from '../../../../scenarios/fuzz/generator/plan.ts';
@@ -18,12 +17,9 @@ const plansOf = (changes: Partial<Profile>, count: number): readonly RunPlan[] =
   );
 
 /** The events of runs that keep every promise. */
-function eventsOf(plans: readonly RunPlan[], coverage = new Coverage()): readonly TraceEvent[] {
+function eventsOf(plans: readonly RunPlan[]): readonly TraceEvent[] {
   const events: TraceEvent[] = [];
-  const sinks = [
-    coverage,
-    { onEvent: (_at: number, _party: number, event: TraceEvent) => void events.push(event) },
-  ];
+  const sinks = [{ onEvent: (_at: number, _party: number, event: TraceEvent) => void events.push(event) }];
   expect(plans.map((plan) => runSimulation(plan, '1', { sinks }).verdict)).toEqual(plans.map(() => 'kept'));
   return events;
 }
@@ -60,10 +56,9 @@ describe('Drawn runs', () => {
   });
 
   it('of a relay have many leaders, and lose txns that were not flushed', () => {
-    const coverage = new Coverage();
-    eventsOf(plansOf({ stories: { relay: 1 } }, 6), coverage);
-    expect(coverage.counts.get('leader established')).toBeGreaterThan(18);
-    expect(coverage.counts.get('unflushed txns lost')).toBeGreaterThan(0);
+    const events = eventsOf(plansOf({ stories: { relay: 1 } }, 6));
+    expect(events.filter(({ type }) => type === 'established').length).toBeGreaterThan(18);
+    expect(events.some((event) => event.type === 'crashed' && event.lost > 0)).toBe(true);
   });
 
   it('of the kind fuzzy replay every kind of txn onto a snapshot, and read afterwards', () => {
@@ -121,6 +116,16 @@ describe('Drawn runs', () => {
     );
     expect(waiting.length).toBeGreaterThan(50);
     expect(come.length / waiting.length).toBeGreaterThan(0.6);
+  });
+
+  it('with stalls pause the leader for more than a tick, and let a session end just after that', () => {
+    const plans = plansOf({ stories: { mixed: 1 }, stalls: 100, actions: 0, lastRestarts: 0 }, 12);
+    const expiresAtResume = (plan: RunPlan): boolean => {
+      const types = eventsOf([plan]).map(({ type }) => type);
+      const steps = types.filter((type) => ['resumed', 'sessionExpired', 'committed'].includes(type));
+      return steps.some((type, at) => type === 'resumed' && steps[at + 1] === 'sessionExpired');
+    };
+    expect(plans.filter(expiresAtResume).length).toBeGreaterThan(1);
   });
 
   it('have server ids from 0 to 254, and observers with lower ones than voters', () => {
