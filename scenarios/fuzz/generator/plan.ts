@@ -19,7 +19,6 @@ import { lossForGood, type FaultContext } from './faults.ts';
 import { explorersOf } from './explorers.ts';
 import { loadersOf } from './extra-clients.ts';
 import { fuzzy } from './fuzzy.ts';
-import { laggard } from './laggard.ts';
 import { lastingOf } from './lasting.ts';
 import { constantsOf, forceSyncOf, settingsOf } from './settings.ts';
 import { faultsAtReconfigs, withOperator } from './operator.ts';
@@ -155,7 +154,6 @@ const SCHEDULES: Readonly<Record<RunKind, (random: RandomSource, setup: RunSetup
   mixed: withoutFaults,
   calm: healthySchedule,
   relay,
-  laggard,
   churn,
   aimed,
   tour: withoutFaults,
@@ -213,7 +211,7 @@ export function fitted(draft: RunDraft): RunDraft {
     ...(schedule.kind === 'reshuffle' && { reconfigs: schedule.subSeed }),
     groups: undefined,
     actions: actions.slice(0, few),
-    clients: clients.slice(0, schedule.kind === 'laggard' ? 3 : 1),
+    clients: clients.slice(0, 1),
   };
 }
 

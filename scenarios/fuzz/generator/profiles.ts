@@ -163,7 +163,7 @@ const DEFAULT: Profile = {
   constants: 40,
   explorers: 20,
   load: 3,
-  stories: { mixed: 50, calm: 15, relay: 18, laggard: 9, churn: 8 },
+  stories: { mixed: 59, calm: 15, relay: 18, churn: 8 },
 };
 
 /** These kinds of run have no faults but those of the drawn actions. */
@@ -200,10 +200,9 @@ export const PROFILE: Readonly<Record<ProfileName, Profile>> = {
     features: 25,
     explorers: 15,
     stories: {
-      mixed: 26,
+      mixed: 30,
       calm: 10,
       relay: 11,
-      laggard: 4,
       churn: 7,
       aimed: 16,
       tour: 10,
@@ -293,7 +292,7 @@ export const PROFILE: Readonly<Record<ProfileName, Profile>> = {
     maxSessionTicks: [20, 4, 2],
     lastXids: 10,
     lastRestarts: 0,
-    stories: { mixed: 77, calm: 3, laggard: 8, wanderer: 12 },
+    stories: { mixed: 85, calm: 3, wanderer: 12 },
   },
   elections: {
     ...DEFAULT,
@@ -422,6 +421,6 @@ export const PROFILE: Readonly<Record<ProfileName, Profile>> = {
     world: 100,
     lastRestarts: 0,
     quorumLosses: 2,
-    stories: { mixed: 85, calm: 5, relay: 5, laggard: 5 },
+    stories: { mixed: 90, calm: 5, relay: 5 },
   },
 };

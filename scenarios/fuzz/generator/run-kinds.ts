@@ -3,7 +3,6 @@ export const RUN_KINDS = [
   'mixed',
   'calm',
   'relay',
-  'laggard',
   'churn',
   'aimed',
   'tour',

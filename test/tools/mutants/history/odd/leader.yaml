@@ -158,7 +158,7 @@
   from: |-
     (reason) => leader.notifyStopping(reason)
   to: |-
-    () => (context.cnxns.closeAll(), this.shutdown())
+    () => (context.cnxns.closeAll(), this.shutdown({ leader } as LeaderOwner))
 
 - name: 2819-members-spread-without-reconfig
   mistake: >-
