@@ -1,3 +1,4 @@
+import { pastedToken, splitToken } from '../../scenarios/explain/replay/pasted-token.ts';
 import { existsSync } from 'node:fs';
 import { isGreen, judged } from '../../scenarios/series/green.ts';
 import { defined } from '../../protocol/assert.ts';
@@ -30,10 +31,11 @@ import { givenSeed } from './seeds.ts';
  */
 export async function replayScenario(
   deps: CommandLineDeps,
-  word: string,
-  _program: readonly string[],
+  first: string,
+  rest: readonly string[],
   options: RunOptions,
 ): Promise<ExitStatus> {
+  const word = splitToken(first, rest) ?? pastedToken(first);
   refuseRunOfCampaign(word);
   if (!existsSync(word) && /^\.zabsim[/\\][^:]*$/.test(word))
     throw new UsageError(

@@ -1,6 +1,7 @@
 /** Loads the plan of a token (the word with which a log names a failed run) that was given in place of a scenario. */
 import { existsSync } from 'node:fs';
 import { generatedPlan, IN_TOKEN, savedRunOf } from '../explain/replay/token-plan.ts';
+import { resemblesToken } from '../explain/replay/pasted-token.ts';
 import { isToken } from '../explain/replay/token.ts';
 import { namedPath } from '../format/library.ts';
 import { type LoadResult, loadScenario, onEnsembleOf } from '../format/loader.ts';
@@ -10,7 +11,7 @@ import { type Token, onRecordedRelease, readToken } from '../stored/token.ts';
 
 /** Reads a word as a token. Undefined if it is no token, or if a file has that name. */
 export function tokenIn(word: string): Token | undefined {
-  if (!isToken(word) || existsSync(word)) return undefined;
+  if (!(isToken(word) || resemblesToken(word)) || existsSync(word)) return undefined;
   const token = readToken(word);
   if (token.test !== undefined) return withoutCode(token);
   const { scenario } = token;

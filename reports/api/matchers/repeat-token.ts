@@ -9,6 +9,7 @@ import {
   generatedPlan,
   withAddedEntries,
 } from '../../../scenarios/explain/replay/token-plan.ts';
+import { resemblesToken } from '../../../scenarios/explain/replay/pasted-token.ts';
 import { isToken, writeToken } from '../../../scenarios/explain/replay/token.ts';
 import type { LoadResult } from '../../../scenarios/format/loader.ts';
 import { UsageError, ScenarioError } from '../../../scenarios/io/errors.ts';
@@ -48,7 +49,7 @@ export const tokenOfTest = (plan: RunPlan, result: RunResult): string =>
 export function givenToken(): Token | undefined {
   const { [REPEAT]: given = '' } = process.env;
   try {
-    return isToken(given) ? readToken(given) : undefined;
+    return isToken(given) || resemblesToken(given) ? readToken(given) : undefined;
   } catch (error) {
     if (error instanceof UsageError)
       throw new ScenarioError(`${REPEAT} is incomplete or changed: copy the whole command from the log`);
