@@ -55,6 +55,8 @@ export default defineConfig(({ mode }) => {
         isFresh: mode === 'fresh',
         isRenewing: process.argv.some((word) => /^(-u|--update)/.test(word)),
       },
+      // Tests share their folder and their names with earlier runs, whose failures they must not replay.
+      env: { ZABSIM_REGRESSIONS: '0' },
       setupFiles: ['test/support/property-seed.ts', 'test/support/end-with-parent.ts'],
       server: { deps: { external: [/\/dist\/(protocol|sim|scenarios)\//] } },
       testTimeout: HANGS_MS,

@@ -6,6 +6,8 @@ import { commandInFolder, filesIn } from './support/reports/real-command-line.ts
 
 /** The newest released major version of each action. All of them run on Node 24. */
 const CURRENT = new Set([
+  'actions/cache/restore@v5',
+  'actions/cache/save@v5',
   'actions/checkout@v7',
   'actions/configure-pages@v6',
   'actions/deploy-pages@v5',
@@ -32,13 +34,15 @@ describe('a workflow passes actionlint and uses current actions', () => {
     'from `init` beside %s',
     async (lock) => {
       const { files } = await commandInFolder(['init'], { disk: { [lock]: '' } });
-      expectSound(files.get('.github/workflows/zabsim.yml') ?? '');
+      for (const name of ['zabsim', 'zabsim-nightly'])
+        expectSound(files.get(`.github/workflows/${name}.yml`) ?? '');
     },
   );
 
   it('from `init` below the top of a checkout', async () => {
     const { files } = await commandInFolder(['init', 'front end'], { disk: { '.git': '' } });
-    expectSound(files.get('.github/workflows/zabsim.yml') ?? '');
+    for (const name of ['zabsim', 'zabsim-nightly'])
+      expectSound(files.get(`.github/workflows/${name}.yml`) ?? '');
   });
 
   it.each(['.', 'back end'])('from `init --java` for a build in the folder %j', async (build) => {

@@ -26,6 +26,7 @@ const OF_SIMULATE = [
   'testsProgress',
   'strict',
   'locale',
+  'beforeEach',
 ] as const;
 
 export interface CheckOptions extends Pick<SimulateCodeOptions, (typeof OF_SIMULATE)[number]> {
@@ -46,6 +47,8 @@ export interface CheckOptions extends Pick<SimulateCodeOptions, (typeof OF_SIMUL
   readonly runs?: number | undefined;
   /** A number that gives the same runs again. By default each call has a new one. */
   readonly seed?: number | undefined;
+  /** With `true`, a pass also says where faults have struck, and which sabotages the test has noticed. */
+  readonly verbose?: boolean | undefined;
 }
 
 const OPTIONS: readonly (keyof CheckOptions)[] = [
@@ -55,6 +58,7 @@ const OPTIONS: readonly (keyof CheckOptions)[] = [
   'calm',
   'runs',
   'seed',
+  'verbose',
   ...OF_SIMULATE,
 ];
 
@@ -75,19 +79,30 @@ export async function check(
   options: CheckOptions = {},
 ): Promise<void> {
   refuseUnknownOptions('check', options, OPTIONS);
-  const { scenario, znodes: _znodes, duration, calm, runs = DEFAULT_RUNS, seed, ...ofSimulate } = options;
+  const {
+    scenario,
+    znodes: _znodes,
+    duration,
+    calm,
+    runs = DEFAULT_RUNS,
+    seed,
+    verbose = false,
+    ...ofSimulate
+  } = options;
   if (!Number.isInteger(runs) || runs < 1)
     throw new RangeError(`runs: expected a whole number from 1 on, and not ${runs}`);
   const mayGrow = scenario === undefined && duration === undefined;
   // Returns a longer duration at once, if the run without faults shows that the default is too short.
-  async function search(longerMs?: number): Promise<number | undefined> {
+  async function searchWith(longerMs?: number): Promise<number | undefined> {
     const around = supervised(clients, options, longerMs);
     const faults = faultsAround(around, clients, { calm: calm ?? Math.round(around.durationMs / 3) });
     let neededMs: number | undefined;
     const holds = fc.asyncProperty(faults, async (run) => {
+      const { search } = drawOf(run.plan) ?? {};
+      if (search !== undefined) search.isBrief = !verbose;
       const result = await simulate(run.plan, { ...ofSimulate, seed: run.seed, clients });
       if (originOf(result)?.unread.isEmpty === false) throw new Error(explain(result));
-      if (mayGrow && longerMs === undefined) neededMs = drawOf(run.plan)?.search?.neededDurationMs;
+      if (mayGrow && longerMs === undefined) neededMs = search?.neededDurationMs;
       if (neededMs !== undefined) throw new fc.PreconditionFailure(true);
     });
     await fc.assert(holds, { numRuns: runs, ...(seed !== undefined && { seed }) }).catch((error: unknown) => {
@@ -95,8 +110,8 @@ export async function check(
     });
     return neededMs;
   }
-  const longerMs = await search();
-  if (longerMs !== undefined) await search(Math.ceil(longerMs / 1000) * 1000);
+  const longerMs = await searchWith();
+  if (longerMs !== undefined) await searchWith(Math.ceil(longerMs / 1000) * 1000);
 }
 
 /** The plan with these clients. Each is restarted after it has failed; the scenario may say how soon. */

@@ -8,7 +8,7 @@ import { type CodeRunOptions, runCode } from '../../sim/user-code/code-run.ts';
  * checks. Returns no outcomes if the client code throws, as it may when it misses the znodes of other clients.
  */
 export async function makeCodeControl(run: CodeRunOptions): Promise<readonly PartOutcome[]> {
-  const { plan, seed, clients, busyLimitMs, locale, slowsLoopsFromMs } = run;
+  const { plan, seed, clients, busyLimitMs, locale, beforeEach, slowsLoopsFromMs } = run;
   try {
     const { result } = await runCode({
       plan,
@@ -17,6 +17,7 @@ export async function makeCodeControl(run: CodeRunOptions): Promise<readonly Par
       checks: {},
       busyLimitMs,
       locale,
+      beforeEach,
       slowsLoopsFromMs,
     });
     return result.outcomes;

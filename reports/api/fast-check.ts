@@ -15,6 +15,7 @@ import { givenToken, REPEAT, repeatedPlan } from './matchers/repeat-token.ts';
 import { AimedRuns } from './properties/aimed-runs.ts';
 import { PropertyRuns } from './properties/property-runs.ts';
 import { RepeatedFirst, type RepeatedRun } from './properties/repeated-first.ts';
+import { savedFailures } from './properties/saved-failures.ts';
 import { installPlugin } from './properties/plugin.ts';
 import { loadedPlan } from './loaded-plan.ts';
 import { givenPlan, planAt } from './plans.ts';
@@ -50,7 +51,7 @@ export function faultsAround(
   const calmMs = toMilliseconds(calm);
   if (calmMs >= plan.durationMs)
     throw new RangeError(`the fault phase has to be longer than the option calm, ${timeText(calmMs)}`);
-  const subject = { name: plan.name, clients: names, around };
+  const subject = { name: plan.name, clients: names, around, calmFromMs: plan.durationMs - calmMs };
   const setting = { plan: around, targets: names, calmMs, observations: [] };
   return drawnRuns(new AimedRuns(idOf(subject), setting), subject);
 }
@@ -60,6 +61,7 @@ interface Subject {
   readonly name: string;
   readonly clients: readonly string[];
   readonly around?: RunPlan;
+  readonly calmFromMs?: number;
 }
 
 /** The number of hex digits in an arbitrary's id: enough for one test file, and short in a printed command. */
@@ -71,13 +73,15 @@ const idOf = ({ name, clients }: Subject): string =>
     .digest('hex')
     .slice(0, ID_LENGTH);
 
-/** Wraps `runs` for use in a property. If ZABSIM_REPEAT holds a run of this arbitrary, that run comes first. */
+/** Wraps `runs` for use in a property. The run in ZABSIM_REPEAT comes first, or else the saved failures. */
 function drawnRuns(runs: fc.Arbitrary<ScenarioRun>, subject: Subject): fc.Arbitrary<ScenarioRun> {
   installPlugin();
+  const { around, calmFromMs } = subject;
   const arbitrary = idOf(subject);
-  const repeated = repeatedRun(arbitrary, subject);
-  const drawing = { arbitrary, ownFaults: subject.around?.timeline.length };
-  return new PropertyRuns(repeated === undefined ? runs : new RepeatedFirst(repeated, runs), drawing);
+  const given = repeatedRun(arbitrary, subject);
+  const drawing = { arbitrary, ownFaults: around?.timeline.length, calmFromMs };
+  const repeated = () => (given ? [given] : savedFailures(drawing, around));
+  return new PropertyRuns(new RepeatedFirst(repeated, runs), drawing);
 }
 
 /** Returns the run in ZABSIM_REPEAT, unless it is of another arbitrary: some runners always start a whole file. */

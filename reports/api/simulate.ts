@@ -77,13 +77,24 @@ export interface SimulateCodeOptions extends Omit<SimulateOptions, 'clients' | '
   readonly controls?: boolean;
   /** With `true`, the test only has to show that the code keeps working, so it need not notice a sabotage. */
   readonly testsProgress?: boolean | undefined;
+  /** Called before each run, also before control runs and sabotages. Make fresh state here, such as a fake database. */
+  readonly beforeEach?: (() => unknown) | undefined;
   /** The locale that the code sees during the run, such as `de-DE`. The default is `en-US` on every machine. */
   readonly locale?: string | undefined;
 }
 
 const OPTIONS: readonly (keyof SimulateOptions | keyof SimulateCodeOptions)[] = [
   ...(['seed', 'release', 'config', 'signal', 'explain', 'strict', 'mayBreak'] as const),
-  ...(['clients', 'checks', 'endChecks', 'busyLimit', 'controls', 'testsProgress', 'locale'] as const),
+  ...([
+    'clients',
+    'checks',
+    'endChecks',
+    'busyLimit',
+    'controls',
+    'testsProgress',
+    'locale',
+    'beforeEach',
+  ] as const),
 ];
 
 const OPTIONS_OF_RUN: readonly (keyof SimulationOptions)[] = [
@@ -164,6 +175,7 @@ function codeRunOf(
     endChecks,
     busyLimitMs: toMilliseconds(busyLimit),
     locale,
+    beforeEach: options.beforeEach,
     signal,
     onWarning,
     // The message is printed at once, because the test may reach its time limit before it can report the error.

@@ -76,10 +76,11 @@ export function workflow(
   title: string,
   steps: readonly string[],
   nodeOptions: readonly string[] = [],
+  on = '[push, pull_request]',
 ): string {
   return `# If a step fails, its log says how to repeat the failure in any checkout of this commit.
 name: ${title}
-on: [push, pull_request]
+on: ${on}
 jobs:
   zabsim:
     runs-on: ubuntu-latest
@@ -137,17 +138,45 @@ function npmCache(path: string): readonly string[] {
   return path === '' ? ['cache: npm'] : ['cache: npm', `cache-dependency-path: ${lock}`];
 }
 
-function nodeWorkflow({ folder, top, installedIn, manager }: NodePackage, read: Read): NewFile {
-  const { name, setup, exec } = manager;
-  const install = setup === undefined ? ['npm ci'] : [setup, `${name} install --frozen-lockfile`];
-  const tests = [`${exec} zabsim run scenarios --seeds 1..20`, `${exec} vitest run`];
-  const steps = [
-    ...install.map((command) => runStep(command, pathFrom(top, installedIn))),
-    ...tests.map((command) => runStep(command, pathFrom(top, folder))),
+const NIGHTLY = "{ schedule: [{ cron: '0 3 * * *' }], workflow_dispatch: {} }";
+
+/** A cache cannot change, so each night saves a new one. `actions/cache` alone would save none after a red night. */
+function keepingFailures(step: string, title: string, path: string): readonly string[] {
+  const folder = `path: ${JSON.stringify(path === '' ? '.zabsim' : `${path}/.zabsim`)}`;
+  const cache = `${folder}, key: "${title}-\${{ github.run_id }}-\${{ github.run_attempt }}"`;
+  return [
+    `uses: actions/cache/restore@v5\n        with: { ${cache}, restore-keys: ${title}- }`,
+    step,
+    `uses: actions/cache/save@v5\n        if: always()\n        with: { ${cache} }`,
   ];
+}
+
+function nodeWorkflows({ folder, top, installedIn, manager }: NodePackage, read: Read): readonly NewFile[] {
+  const { name, setup, exec } = manager;
+  const path = pathFrom(top, folder);
+  const install = (setup === undefined ? ['npm ci'] : [setup, `${name} install --frozen-lockfile`]).map(
+    (command) => runStep(command, pathFrom(top, installedIn)),
+  );
+  const options = name === 'npm' ? npmCache(pathFrom(top, installedIn)) : [];
+  const tests = [`${exec} zabsim run scenarios --seeds 1..20`, `${exec} vitest run`].map((one) =>
+    runStep(one, path),
+  );
+  const fuzz = `${exec} zabsim fuzz scenarios/leader-crash.yaml --time 10m --seed \${{ github.run_number }} --allow-known`;
   const title = workflowTitle('zabsim', top, folder, read);
-  const text = workflow(title, steps, name === 'npm' ? npmCache(pathFrom(top, installedIn)) : []);
-  return [shown(workflowFile(top, title)), text, 'runs both on GitHub'];
+  const nightly = workflowTitle('zabsim-nightly', top, folder, read);
+  const night = [...install, ...keepingFailures(runStep(fuzz, path), nightly, path)];
+  return [
+    [
+      shown(workflowFile(top, title)),
+      workflow(title, [...install, ...tests], options),
+      'runs both on GitHub',
+    ],
+    [
+      shown(workflowFile(top, nightly)),
+      workflow(nightly, night, options, NIGHTLY),
+      'fuzzes the scenario each night',
+    ],
+  ];
 }
 
 function nodeProject(folder: string, read: Read): Project {
@@ -162,7 +191,7 @@ function nodeProject(folder: string, read: Read): Project {
     files: [
       [join(folder, 'scenarios/leader-crash.yaml'), SCENARIO, `a scenario: ${exec} zabsim run scenarios`],
       [join(folder, `test/lock.test.${ending}`), TEST, `a test under random faults: ${exec} vitest run`],
-      nodeWorkflow(found, read),
+      ...nodeWorkflows(found, read),
     ],
     needs: missing.length === 0 ? [] : [`Install what the test needs: ${name} add -D ${missing.join(' ')}`],
   };

@@ -1,4 +1,10 @@
-import { changedLinesText, missingPairs, reachedText } from '../text/campaign/coverage-text.ts';
+import {
+  changedLinesText,
+  excusedTexts,
+  missingPairs,
+  reachedText,
+  totalsTexts,
+} from '../text/campaign/coverage-text.ts';
 import type { CampaignReport } from '../../scenarios/stored/report.ts';
 import type { Outcome } from '../../sim/model/trace/outcome.ts';
 import type { ReportedError, ReportedFailure } from '../../scenarios/fuzz/campaign/report.ts';
@@ -189,6 +195,8 @@ export const fuzzJob = (report: ShownCampaign): JobReport => ({
     `Tested on ${releaseOfCampaign(report)}.`,
     ...[changedLinesText(report) ?? []].flat(),
     `${amountText(report)}: ${[duration(report.seconds * 1000), reachedText(report) ?? []].flat().join(', ')}.`,
+    ...totalsTexts(report),
+    ...excusedTexts(report),
     ...listsOf(report),
     ...warningsOf(report),
     ...(report.addon?.behaviour ?? []),

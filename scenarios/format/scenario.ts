@@ -358,6 +358,7 @@ function withoutCode(plan: RunPlan, header: string, layout: Layout): string {
   const history = plan.history && { ...plan.history };
   const recorded = plan.recorded && {
     ...plan.recorded,
+    around: plan.recorded.around && { ...plan.recorded.around },
     real: plan.recorded.real && { ...plan.recorded.real },
     java: plan.recorded.java && { ...plan.recorded.java },
   };

@@ -4,10 +4,13 @@ import type { CampaignReport } from '../stored/report.ts';
 const DURING = ' during the ';
 const FAULT = 'fault: ';
 const CHANGED = 'changed: ';
+const ALLOWED = 'allowed: ';
 
 export const pairPoint = (request: string, moment: string): string => request + DURING + moment;
 export const faultPoint = (kind: string): string => FAULT + kind;
 export const changedPoint = (place: string): string => CHANGED + place;
+
+export const allowedPoint = (defect: string): string => ALLOWED + defect;
 
 type Counted = Pick<CampaignReport, 'coverage'>;
 
@@ -33,3 +36,5 @@ const pointsOf =
 export const faultsIn = pointsOf(FAULT);
 /** The changed files of `protocol/`, which every run counts, and their changed statements. */
 export const changesIn = pointsOf(CHANGED);
+/** The runs that each allowed defect has made fail. */
+export const excusesIn = pointsOf(ALLOWED);

@@ -2,6 +2,7 @@
  * What a run has tested: its pairs, its kinds of fault, and the changed statements of the protocol. A _pair_ is a kind
  * of request that waited for its answer while some server was in a phase, such as `multi during the SNAP`.
  */
+import { ISSUES } from '../../protocol/release/release.ts';
 import { getOrAdd, groupBy } from '../../sim/kernel/get-or-add.ts';
 import type { Micros } from '../../sim/kernel/time.ts';
 import { FAULT_KINDS } from '../../sim/model/catalogues/fault-kinds.ts';
@@ -9,7 +10,7 @@ import { matchesFields } from '../../sim/model/trace/event-fields.ts';
 import type { Party } from '../../sim/model/trace/party.ts';
 import type { TraceEvent, TraceEventType, TraceSink } from '../../sim/model/trace/trace-events.ts';
 import { CHANGED, executed } from '../io/changed-lines.ts';
-import { changedPoint, faultPoint, pairPoint } from './coverage-points.ts';
+import { allowedPoint, changedPoint, faultPoint, pairPoint } from './coverage-points.ts';
 import { DRAWN_KINDS } from './generator/faults.ts';
 import { PHASES } from './generator/phases.ts';
 import { REQUEST_KINDS } from './generator/request-kinds.ts';
@@ -32,8 +33,12 @@ export const WANTED_POINTS: readonly string[] = [
   ...CHANGED.map(changedPoint),
 ];
 
-/** Scenarios may also have the faults that the fuzzer never draws. */
-export const ALL_POINTS: ReadonlySet<string> = new Set([...WANTED_POINTS, ...FAULT_KINDS.map(faultPoint)]);
+/** Runs may also have faults that the fuzzer never draws, and allowed defects. */
+export const ALL_POINTS: ReadonlySet<string> = new Set([
+  ...WANTED_POINTS,
+  ...FAULT_KINDS.map(faultPoint),
+  ...ISSUES.map(allowedPoint),
+]);
 
 /** Reads one run. No other run may be made in this process until `counts` is read. */
 export class Coverage implements TraceSink {

@@ -35,6 +35,8 @@ export const CAMPAIGN = {
   strategy: z.enum(STRATEGIES),
   /** The release that servers and clients run. Missing if it is that of the user's scenario. */
   release: optionalText,
+  /** `--allow-known`, for the defects of simulated servers. */
+  allowsKnown: z.literal(true).or(texts).optional(),
   /** Missing if the whole campaign runs on one machine. */
   shard: z.object({ part, of: part }).optional(),
   shardsTakeTurns: mark,

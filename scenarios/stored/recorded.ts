@@ -10,6 +10,12 @@ export const recordedRun = z.strictObject({
   build: z.string().optional().describe('The build of Zabsim. Only the same one must give the same run.'),
   fingerprint: z.string().regex(/^[0-9a-f]{16}$/, { error: '16 hexadecimal digits' }),
   test: z.string().optional().describe('The command that runs the test whose code the clients had.'),
+  around: z
+    .strictObject({ scenario: z.string(), config: z.string().optional(), ownFaults: z.int().min(0) })
+    .optional()
+    .describe(
+      'The scenario to which a campaign has added faults, and how many entries of the timeline are its own.',
+    ),
   real: z
     .strictObject({
       zookeeper: z.string(),

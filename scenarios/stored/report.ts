@@ -22,6 +22,18 @@ import {
 
 const RUN = { index: count, seed: text, reproduce: text, file: optionalText };
 
+/** What the campaigns of a folder have tested together, with this build and this version of their subject. */
+const totals = z.object({
+  campaigns: count,
+  runs: count,
+  virtualMs: z.number(),
+  /** How many pairs some run has reached. */
+  pairs: count,
+  /** The days on which campaigns of any build first and last had each failure. */
+  seen: listOf(z.object({ shape: text, first: text, last: text })),
+});
+export type Totals = TypeOf<typeof totals>;
+
 const report = z.object({
   ...CAMPAIGN,
   /** Only if the shards of the campaign had several builds. A report without a build counts as `older`. */
@@ -32,6 +44,8 @@ const report = z.object({
   ignoredRules: texts.optional(),
   /** What the runs have tested. Only for a campaign that adds faults to a user's scenario. */
   tested: tested.optional(),
+  /** Missing if the campaign had no journal, and in a merged report. */
+  totals: totals.optional(),
   /** The number of merged shards. Only if their reports had notes, as those on real servers do. */
   shards: count.optional(),
   /** The length of the campaign, all shards together. */

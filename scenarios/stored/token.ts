@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { REPAIRED } from '../../protocol/release/release.ts';
 import { NEWEST } from '../../protocol/release/versions.ts';
 import type { RecordedPlan, RunPlan } from '../../sim/model/plan/plan.ts';
+import { pastedToken } from '../explain/replay/pasted-token.ts';
 import { unpackToken } from '../explain/replay/token.ts';
 import { UsageError } from '../io/errors.ts';
 import { optionalText, texts, type TypeOf } from './fields.ts';
@@ -30,7 +31,7 @@ const runInputs = z.object({
   ownRelease: optionalText,
 });
 
-const token = runInputs.extend({
+export const token = runInputs.extend({
   /** The id of the test whose code the run needs. Such a token has no `scenario`. */
   test: optionalText,
   /** The other arguments of a property as JSON, by position. An argument that JSON cannot hold is null. */
@@ -47,7 +48,7 @@ const packedFields = token.extend(recordedRun.partial({ promise: true, fingerpri
 
 /** Throws UsageError unless the token is as Zabsim has printed it. */
 export function readToken(word: string): Token {
-  const read = packedFields.safeParse(unpackToken(word));
+  const read = packedFields.safeParse(unpackToken(pastedToken(word)));
   if (!read.success)
     throw new UsageError('the token is incomplete or changed: copy the whole line from the log');
   const { seed, promise, rule, struck, version, build, fingerprint, real, java, ...inputs } = read.data;

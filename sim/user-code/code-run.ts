@@ -47,6 +47,8 @@ export interface CodeRunOptions {
   /** How much processor time one turn may use. */
   readonly busyLimitMs: number;
   readonly locale?: string | undefined;
+  /** The user's function that makes fresh state. The run waits for it. */
+  readonly beforeEach?: (() => unknown) | undefined;
   /** From this virtual time on, Zabsim delays the requests of a busy loop, so that the run has fewer events. */
   readonly slowsLoopsFromMs?: number | undefined;
   readonly sinks?: readonly TraceSink[] | undefined;
@@ -75,6 +77,7 @@ export interface CodeRunResult {
  * signal aborts.
  */
 export async function runCode(options: CodeRunOptions): Promise<CodeRunResult> {
+  if (options.beforeEach !== undefined) await options.beforeEach();
   prepareClockWatch();
   const run = new CodeRun(options);
   const ended = await run.run();

@@ -3,7 +3,7 @@ import { UsageError } from '../../../scenarios/io/errors.ts';
 import type { ClassOptions } from '../../../sim/model/plan/java-clients.ts';
 import type { Addon, CommandCode, Invocation } from '../../cli/addon.ts';
 import { flagOf } from '../../cli/option-values.ts';
-import type { AllowOptions } from './cli/known-defects.ts';
+import type { AllowOptions } from '../../cli/fuzz/known-defects.ts';
 
 /** The code of each command that has `--real`. */
 const ON_REAL_SERVERS: Readonly<Record<string, () => Promise<CommandCode>>> = {
@@ -47,7 +47,7 @@ export const java: Addon = {
   async around(deps, invocation, command) {
     const given: ClassOptions & AllowOptions = await withRealCampaigns(invocation);
     const options =
-      'allowKnown' in given ? (await import('./cli/known-defects.ts')).withKnownIds(given) : given;
+      'allowKnown' in given ? (await import('../../cli/fuzz/known-defects.ts')).withKnownIds(given) : given;
     if (options.classPath === undefined && options.maven === undefined) return command(options);
     const { refuseEarly } = await import('../../../scenarios/addons/java/clients/early-refusals.ts');
     refuseEarly(invocation.words.flat(), await deps.inputFiles());

@@ -37,9 +37,13 @@ export const serve: Addon = {
       ],
     },
   ],
-  codeFor({ name, words: [, program] }) {
+  codeFor({ name, words: [word, program] }) {
     // `zabsim replay FILE -- PROGRAM` repeats a failure of `hunt`.
     if (name !== 'replay' || !Array.isArray(program) || program.length === 0) return undefined;
-    return import('./hunt.ts').then(({ replayHunt }) => replayHunt);
+    return import('../../../scenarios/explain/replay/pasted-token.ts').then(async ({ splitToken }) =>
+      splitToken(String(word), program) === undefined
+        ? (await import('./hunt.ts')).replayHunt
+        : (await import('../../cli/replay.ts')).replayScenario,
+    );
   },
 };

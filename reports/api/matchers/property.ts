@@ -18,6 +18,8 @@ export interface Draw {
   readonly seed: string;
   /** How many entries of the timeline are the scenario's own. Undefined if the whole plan is drawn. */
   readonly ownFaults: number | undefined;
+  /** The time from which the arbitrary adds no faults. */
+  readonly calmFromMs?: number | undefined;
   /** The last call of the property with this run. fast-check makes several while it shrinks other arguments. */
   attempt: PropertyRun;
   /** What ZABSIM_REPEAT records of the original run, such as its fingerprint. Only if this run repeats it. */

@@ -26,8 +26,12 @@ import { endOfTest } from '../test-end.ts';
 import { applyVerdict, type Repeat, TestOfTest, type TestVerdict } from '../test-of-test.ts';
 import { DRAWS } from './property-runs.ts';
 import { searchPlugin } from './search-plugin.ts';
-import { courseOf } from '../../../scenarios/explain/replay/recording.ts';
-import { printable } from '../../text/layout/display-width.ts';
+import { noLongerAppliesText } from '../../../scenarios/stored/saved-runs.ts';
+import { counted } from '../../../sim/kernel/numbers.ts';
+import { briefPassText } from '../../text/seeds/sabotage-text.ts';
+import { named, print } from './print.ts';
+import { saveFailure } from './saved-failures.ts';
+import { courseOf, hasStruck } from '../../../scenarios/explain/replay/recording.ts';
 import { passedRepeatText } from '../../text/commands/repeated-test-text.ts';
 import type { Repeated } from './repeated-first.ts';
 
@@ -46,6 +50,8 @@ const drawIn = (values: unknown): ReturnType<typeof DRAWS.get> =>
     .map((value) => DRAWS.get(value as object))
     .find((draw) => draw !== undefined);
 
+const MORE_TIME = 'Give it a longer time limit, or fewer runs.';
+
 function plugin(): fc.PluginInstance<unknown> {
   const attempts = new WeakMap<object, PropertyRun>();
   const signal = signalOfTest();
@@ -58,6 +64,13 @@ function plugin(): fc.PluginInstance<unknown> {
   };
   let hasDrawn = false;
   let isOver = false;
+  let passed = 0;
+  const test = runningTest();
+  const tellProgress = (): void => {
+    if (hasDrawn)
+      print(`The test was ended after ${counted(passed, 'run')} without a failure. ${MORE_TIME}`, test);
+  };
+  signal?.addEventListener('abort', tellProgress);
   return {
     decorateGenerate: (generate) => (random, runId) => {
       const drawn = generate(random, runId);
@@ -72,7 +85,7 @@ function plugin(): fc.PluginInstance<unknown> {
       signal?.throwIfAborted();
       if (isOver) return null;
       if (draw.repeated === undefined) hasDrawn = true;
-      else useRepeat();
+      else if (draw.repeated.recorded.file === undefined) useRepeat();
       if (draw.search !== undefined) property.searches.add(draw.search);
       const repeat = repeatOf(draw, () => run(values));
       draw.attempt = { property, others: othersIn(values as unknown[], draw), red: [], repeat };
@@ -80,21 +93,27 @@ function plugin(): fc.PluginInstance<unknown> {
       const { attempt, repeated } = draw;
       const judged = <Failure>(ofTest: Failure | null) => {
         const failure = ofTest ?? unreadFailure(attempt);
+        if (failure === null) passed++;
+        else signal?.removeEventListener('abort', tellProgress);
         if (repeated === undefined) return failure;
         // Skip all further runs if the repeated run has failed, because fast-check would shrink its other arguments.
         isOver = failure !== null;
-        if (!isOver) tellPassedRepeat(draw, repeated);
-        return failure;
+        if (isOver) return failure;
+        tellPassedRepeat(draw, repeated);
+        // fast-check does not count a skipped run, so saved failures take no runs away from the search.
+        return repeated.recorded.file === undefined ? null : new fc.PreconditionFailure();
       };
       const ended = run(values);
       return ended !== null && 'then' in ended ? ended.then(judged) : judged(ended);
     },
     onAllRunsComplete(details) {
+      signal?.removeEventListener('abort', tellProgress);
       const { counterexample, runConfiguration: configuration } = details;
       if (hasDrawn && !details.failed) return judgePassed(details, property);
       const draw = drawIn(counterexample);
       if (draw === undefined) return undefined;
       draw.attempt = attempts.get(counterexample as object) ?? draw.attempt;
+      if (draw.repeated === undefined) saveFailure(draw, test);
       // An error from here would also end `fc.check`. Only `fc.assert` calls the reporter, see `reportRunDetails`.
       if (configuration.asyncReporter === undefined) configuration.reporter ??= () => report(details, draw);
       return undefined;
@@ -127,15 +146,22 @@ function judgePassed({ numRuns }: fc.RunDetails<unknown>, property: PropertyTota
   checkRepeat();
   if (property.running > 0) throw new TypeError(`the property has ended before its runs; ${FORGOTTEN_AWAIT}`);
   // A synchronous property must not get a Promise. It returns here, since none of its runs with client code has ended.
-  if (!property.series.canBeControlled) return tell(verdictOfRuns(property, numRuns), property);
-  return judgeCode(property, numRuns);
+  if (property.series.canBeControlled) return judgeCode(property, numRuns);
+  tellLast(verdictOfRuns(property, numRuns), property, numRuns);
 }
 
 async function judgeCode(property: PropertyTotals, runs: number): Promise<void> {
   const { series, testOfTest } = property;
   const controls = await series.control(makeCodeControl);
   tell(verdictOfRuns(property, runs), property);
-  tell(await testOfTest.judge({ parts: series.parts, controls }), property);
+  tellLast(await testOfTest.judge({ parts: series.parts, controls }), property, runs);
+}
+
+function tellLast({ lines = [], ...verdict }: TestVerdict, property: PropertyTotals, runs: number): void {
+  const [search] = property.searches;
+  if (search?.isBrief !== true) return tell({ ...verdict, lines }, property);
+  tell(verdict, property);
+  print(briefPassText(runs, search.faults, lines), runningTest());
 }
 
 function verdictOfRuns({ series, searches }: PropertyTotals, runs: number): TestVerdict {
@@ -154,10 +180,9 @@ function verdictOfRuns({ series, searches }: PropertyTotals, runs: number): Test
 }
 
 function tell(verdict: TestVerdict, { isStrict }: PropertyTotals): void {
-  const { currentTestName } = runningTest();
-  const named = (text: string): string => (currentTestName ? `${printable(currentTestName)}: ${text}` : text);
-  for (const line of verdict.lines ?? []) process.stderr.write(`Zabsim: ${named(line)}\n`);
-  applyVerdict(verdict, isStrict, named);
+  const test = runningTest();
+  for (const line of verdict.lines ?? []) print(line, test);
+  applyVerdict(verdict, isStrict, (text) => named(text, test));
 }
 
 /** The last value of ZABSIM_REPEAT that a property has repeated. */
@@ -172,9 +197,10 @@ function useRepeat(): void {
 
 /** Prints what the pass of the repeated run means. The property then goes on with new runs. */
 function tellPassedRepeat({ plan, attempt: { result } }: Draw, { recorded }: Repeated): void {
-  process.stderr.write(
-    `Zabsim: ${printable(passedRepeatText(recorded, result && courseOf(plan, result)))}\n`,
-  );
+  const course = result && courseOf(plan, result);
+  if (recorded.file === undefined) print(passedRepeatText(recorded, course));
+  else if (course !== undefined && !hasStruck(course, recorded))
+    print(noLongerAppliesText(recorded.file, 'its faults no longer take effect'), runningTest());
 }
 
 const UNUSED_REPEAT = `no property has used ${REPEAT} so far, so new runs were generated. It is for a property with another scenario or other clients`;

@@ -15,7 +15,7 @@ import { repetition, runningTest } from '../matchers/reproduction.ts';
 import { type AimedRun, withLazyPlan } from './aimed-runs.ts';
 import type { Repeated, RepeatedRun } from './repeated-first.ts';
 
-type Drawing = Pick<Draw, 'arbitrary' | 'ownFaults'>;
+type Drawing = Pick<Draw, 'arbitrary' | 'ownFaults' | 'calmFromMs'>;
 
 type PropertyDraw = Draw & { readonly repeated: Repeated | undefined };
 

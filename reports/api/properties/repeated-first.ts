@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import type { ScenarioRun } from '../../../scenarios/fuzz/generator/scenarios.ts';
+import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
 import type { Recording } from '../../text/commands/repeated-test-text.ts';
 import type { PropertyRun } from '../matchers/property.ts';
 import { currentDraw, generateFor, type Searches } from './search.ts';
@@ -13,31 +14,39 @@ export interface Repeated {
 export type RepeatedRun = ScenarioRun & { readonly repeated: Repeated };
 
 /**
- * Gives each property the run in ZABSIM_REPEAT, and then the usual runs. So a property whose repeated run passes
- * goes on with its search. The repeated run does not shrink.
+ * Gives each property the run in ZABSIM_REPEAT or its saved failures, and then the usual runs. So a property whose
+ * repeated runs pass goes on with its search. A repeated run does not shrink.
  */
 export class RepeatedFirst extends fc.Arbitrary<ScenarioRun> {
-  readonly #repeated: RepeatedRun;
+  readonly #repeatedNow: () => readonly RepeatedRun[];
   readonly #usual: fc.Arbitrary<ScenarioRun>;
-  /** The index of the first run of each property. */
-  readonly #firsts = new WeakMap<Searches, number>();
+  /** For each property: the index of its first run, and its repeated runs. */
+  readonly #properties = new WeakMap<Searches, { first: number; repeated: readonly RepeatedRun[] }>();
 
-  constructor(repeated: RepeatedRun, usual: fc.Arbitrary<ScenarioRun>) {
+  /** `repeatedNow` is asked when a property begins, because several tests may share one arbitrary. */
+  constructor(repeatedNow: () => readonly RepeatedRun[], usual: fc.Arbitrary<ScenarioRun>) {
     super();
-    this.#repeated = repeated;
+    this.#repeatedNow = repeatedNow;
     this.#usual = usual;
   }
 
   generate(random: fc.Random, bias: number | undefined): fc.Value<ScenarioRun> {
     const draw = currentDraw();
-    // Without Zabsim's plugin, the index of the run in its property is unknown, so every run is the repeated one.
-    if (draw === undefined) return new fc.Value(this.#repeated, undefined);
+    // Without Zabsim's plugin, the index of the run in its property is unknown, so only ZABSIM_REPEAT can be repeated.
+    if (draw === undefined) {
+      const given = this.#repeatedNow().find(({ repeated }) => repeated.recorded.file === undefined);
+      return given ? new fc.Value(given, undefined) : this.#usual.generate(random, bias);
+    }
     const { searches, index } = draw;
-    const first = this.#firsts.get(searches) ?? index;
-    this.#firsts.set(searches, first);
-    if (index === first) return new fc.Value(this.#repeated, undefined);
+    const { first, repeated } = getOrAdd(this.#properties, searches, () => ({
+      first: index,
+      repeated: this.#repeatedNow(),
+    }));
+    const next = repeated[index - first];
+    if (next !== undefined) return new fc.Value(next, undefined);
+    if (repeated.length === 0) return this.#usual.generate(random, bias);
     // Number the usual runs from 0, because later runs aim their faults by what the first ones have shown.
-    return generateFor(searches, index - first - 1, () => this.#usual.generate(random, bias));
+    return generateFor(searches, index - first - repeated.length, () => this.#usual.generate(random, bias));
   }
 
   canShrinkWithoutContext(_value: unknown): _value is ScenarioRun {
@@ -45,6 +54,6 @@ export class RepeatedFirst extends fc.Arbitrary<ScenarioRun> {
   }
 
   shrink(run: ScenarioRun, context: unknown): fc.Stream<fc.Value<ScenarioRun>> {
-    return run === this.#repeated ? fc.Stream.nil() : this.#usual.shrink(run, context);
+    return 'repeated' in run ? fc.Stream.nil() : this.#usual.shrink(run, context);
   }
 }

@@ -1,13 +1,12 @@
 /** A fast-check plugin that lets `faultsAround` learn from a property's runs, and prints what the faults have hit. */
 import type fc from 'fast-check';
-import { printable } from '../../text/layout/display-width.ts';
 import { runningTest } from '../matchers/reproduction.ts';
+import { print } from './print.ts';
 import { generateFor, observedBefore, type Searches } from './search.ts';
 
 export function searchPlugin(): fc.PluginInstance<unknown> {
   const searches: Searches = new Map();
-  const { currentTestName } = runningTest();
-  const named = (text: string): string => (currentTestName ? `${printable(currentTestName)}: ${text}` : text);
+  const test = runningTest();
   let nextIndex = 0;
   /**
    * With a `path`, fast-check skips the first runs. This list generates those in which Zabsim observes the user's code.
@@ -34,9 +33,8 @@ export function searchPlugin(): fc.PluginInstance<unknown> {
       },
     onAllRunsComplete({ failed }) {
       if (failed) return;
-      // Use stderr: some projects fail a test that calls `console`, and some programs write their data to stdout.
-      for (const { summary } of searches.values())
-        if (summary !== undefined) process.stderr.write(`Zabsim: ${named(summary)}\n`);
+      for (const { summary, isBrief } of searches.values())
+        if (summary !== undefined && !isBrief) print(summary, test);
     },
   };
 }

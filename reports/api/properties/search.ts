@@ -26,6 +26,8 @@ const NO_FAULT =
 
 /** The runs that one arbitrary has given to one property. */
 export class Search {
+  /** A pass prints one short line, as that of `check` does. */
+  isBrief = false;
   #setting: Setting;
   #runs = 0;
   #struck = NOTHING_STRUCK;
@@ -60,6 +62,11 @@ export class Search {
         this.#setting = { ...setting, observations: [...observations, watcher.observation(setting)] };
       },
     };
+  }
+
+  /** How many added faults have taken effect. */
+  get faults(): number {
+    return this.#struck.faults;
   }
 
   get summary(): string | undefined {

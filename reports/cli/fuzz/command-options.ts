@@ -177,7 +177,7 @@ const realServerOptions = (command: Command): Command =>
     .addOption(
       new Option(
         '--allow-known [ids]',
-        'failures by these known defects, such as curator/null-path,ZOOKEEPER-4689, do not give status 1; without ids, those by any. Defects of Curator need --class-path. Those of ZooKeeper need --real, which then looks for no differences from the simulator',
+        'failures by these known defects, such as curator/null-path,ZOOKEEPER-4689, do not give status 1; without ids, those by any. A simulated run must pass without them. --real then looks for no differences from the simulator',
       )
         .argParser((ids, earlier: unknown) => [
           ...(Array.isArray(earlier) ? (earlier as string[]) : []),

@@ -64,8 +64,6 @@ export async function fuzz(
   flags: FuzzFlags,
 ): Promise<ExitStatus> {
   checkFlags(scenario, flags);
-  if (flags.allowKnown !== undefined && flags.java === undefined)
-    throw new UsageError('--allow-known can only be used with --real, --class-path or --maven');
   if (scenario === undefined) return fuzzOn({}, deps, flags);
   const { loadRun } = await import('../load.ts');
   const { withFuzzedScenario } = await import('./fuzzed-scenario.ts');
@@ -125,6 +123,7 @@ export function campaignOptions(deps: CommandLineDeps, flags: FuzzFlags, isReal:
   const { runs, time, queue } = flags;
   return {
     ...pick(flags, PASSED_ON),
+    allowsKnown: isReal ? undefined : flags.allowKnown,
     judge: flags.addon?.judge ?? JUDGE,
     inputFiles: deps.inputFiles,
     shard: shardOption(deps, flags),

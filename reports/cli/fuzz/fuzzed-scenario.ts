@@ -3,6 +3,7 @@ import { NEWEST } from '../../../protocol/release/versions.ts';
 import { KindWorker } from '../../../scenarios/fuzz/kinds/worker.ts';
 import { controlled } from '../../../scenarios/fuzz/around-scenario/controls.ts';
 import { drawRunOfScenario } from '../../../scenarios/fuzz/around-scenario/draw.ts';
+import { editsOf } from '../../../scenarios/fuzz/around-scenario/edits.ts';
 import { prepareScenario, type ScenarioFlags } from '../../../scenarios/fuzz/around-scenario/prepare.ts';
 import { withSecondRun } from '../../../scenarios/fuzz/around-scenario/second-run.ts';
 import { unlessAborted } from '../../../scenarios/fuzz/campaign/campaign.ts';
@@ -43,10 +44,11 @@ export async function withFuzzedScenario<Result>(
     Object.assign(setup, { around: around.draws });
     return await campaign({
       around,
-      // Each scenario has its own folder of failures, because a failure file has a copy of one scenario.
+      // Each version of a scenario has its own folder of failures, because a failure file has a copy of it.
       subfolder: around.hash,
       // Up to Zabsim 0.7.0, the same command ran the scenario on the repaired model.
       formerSubfolder: plan.release === NEWEST ? repairedHashOf(around.draws.text) : undefined,
+      edits: editsOf(around),
       createWorker: (limits) => unused.pop() ?? new KindWorker(limits, { around: setup }),
       drawPlan: ({ draws, index }) => attached(drawRunOfScenario(draws, index).plan, [java, servers]),
       inputsOf(failed) {

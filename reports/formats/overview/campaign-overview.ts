@@ -1,5 +1,5 @@
 /** The overview of `zabsim fuzz` and `zabsim merge`. */
-import { missingPairs, neverReached } from '../../text/campaign/coverage-text.ts';
+import { excusedTexts, missingPairs, neverReached, totalsTexts } from '../../text/campaign/coverage-text.ts';
 import { campaignOutcome, countedOf } from '../../../scenarios/fuzz/kinds/verdict.ts';
 import type { Regression } from '../../../scenarios/fuzz/campaign/report.ts';
 import { seedOfRun } from '../../../scenarios/fuzz/strategies.ts';
@@ -113,15 +113,12 @@ function countsOf(report: ShownCampaign): readonly Count[] {
 
 const FAILURE_COLUMNS = ['Failure', 'Runs', 'First seed', 'Caused by'];
 
-const UNSAVED = 'No earlier campaign has saved these.';
-const UNSAVED_FOR_SCENARIO = `${UNSAVED} Those with another text of the scenario or its zoo.cfg are not compared.`;
-
 function failureGroups(report: ShownCampaign): readonly Group<CampaignRun>[] {
   const { fresh, earlier } = failuresByAge(countedOf(report));
   const rowOf = (failure: Failure): CampaignRow => failureRow(failure, report);
   const head =
     report.only === undefined
-      ? { title: 'New failures', note: report.around === undefined ? UNSAVED : UNSAVED_FOR_SCENARIO }
+      ? { title: 'New failures', note: 'No earlier campaign has saved these.' }
       : { title: 'Failures', note: 'With --only, they are not compared with earlier ones.' };
   return [
     ...groupOf({ ...head, columns: FAILURE_COLUMNS }, fresh, rowOf),
@@ -282,7 +279,7 @@ function factsOf(report: ShownCampaign, lacksServers: boolean): readonly Fact[] 
       releaseOfCampaign(report),
       ...(lacksServers ? ['But the rows open simulated runs, because `merge` had no servers.'] : []),
     ],
-    Runs: [`${costText(report)}.`],
+    Runs: [`${costText(report)}.`, ...totalsTexts(report), ...excusedTexts(report)],
     Plans: around
       ? [
           `${around.scenario}${around.config === undefined ? '' : ` on ${around.config}`}, with added faults.`,

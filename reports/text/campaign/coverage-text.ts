@@ -1,7 +1,14 @@
 /** What the runs of a campaign have reached, and what they have not. */
-import { changesIn, faultsIn, pairPoint, pairsIn } from '../../../scenarios/fuzz/coverage-points.ts';
+import {
+  changesIn,
+  excusesIn,
+  faultsIn,
+  pairPoint,
+  pairsIn,
+} from '../../../scenarios/fuzz/coverage-points.ts';
 import { groupBy } from '../../../sim/kernel/get-or-add.ts';
-import { counted, grouped, sum } from '../../../sim/kernel/numbers.ts';
+import { counted, duration, grouped, sum } from '../../../sim/kernel/numbers.ts';
+import { printable } from '../layout/display-width.ts';
 import type { ShownCampaign } from './shown-campaign.ts';
 
 /** `79 % of 560 pairs of a request and a moment reached`. Undefined for a stored report without pairs. */
@@ -30,6 +37,29 @@ export const missingPairs = (report: ShownCampaign): readonly string[] =>
     .toSorted((a, b) => sum(b, ({ runs }) => runs) - sum(a, ({ runs }) => runs))
     .flatMap((pairs) => pairs.filter(({ runs }) => runs === 0))
     .map(({ request, moment }) => pairPoint(request, moment));
+
+const MS_PER_HOUR = 3_600_000;
+
+export const virtualText = (ms: number): string =>
+  ms < MS_PER_HOUR ? `${duration(ms)} of virtual time` : `${(ms / MS_PER_HOUR).toFixed(1)} virtual hours`;
+
+/** What all campaigns of the folder have tested. There is no such line for the first one. */
+export function totalsTexts(report: ShownCampaign): readonly string[] {
+  const { campaigns = 0, runs = 0, virtualMs = 0, pairs = 0 } = report.totals ?? {};
+  const percent = Math.floor((100 * pairs) / pairsIn(report).length);
+  const all = `${counted(runs, 'run')}, ${virtualText(virtualMs)}, ${percent} % of the pairs`;
+  return campaigns < 2 ? [] : [`All ${grouped(campaigns)} campaigns of this build together: ${all}.`];
+}
+
+/** How many runs each known defect has made fail, which `--allow-known` has excused. */
+export function excusedTexts(report: ShownCampaign): readonly string[] {
+  const counts = excusesIn(report)
+    .toSorted(([, a], [, b]) => b - a)
+    .map(([id, runs]) => `${id} in ${counted(runs, 'run')}`);
+  return counts.length === 0
+    ? []
+    : [printable(`Allowed: ${counts.join(', ')}. These runs pass without those defects.`)];
+}
 
 export const hasChangedProtocol = (report: ShownCampaign): boolean =>
   report.real === undefined && changesIn(report).length > 0;

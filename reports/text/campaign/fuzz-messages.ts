@@ -24,7 +24,9 @@ import { addedFaultsTexts } from './added-faults-text.ts';
 /** `120 of 1,000 runs, 45 runs/s, 1 failure` */
 export function progressText(progress: CampaignProgress): string {
   if (progress.phase === 'regressions')
-    return printable(`earlier failures: ${progress.name} with the seed ${progress.seed}`);
+    return printable(
+      `earlier failures: ${progress.name} with the seed ${progress.seed}, ${grouped(progress.left)} more to come`,
+    );
   const { planned, runs, runsPerSecond, failures, shrinking, errors } = progress;
   const length =
     'runs' in planned ? `of ${counted(planned.runs, 'run')}` : `runs, ${duration(planned.timeMs)} in all`;

@@ -2,7 +2,15 @@
 import type { ReportedFailure } from '../../../scenarios/fuzz/campaign/report.ts';
 import { runsOfShard } from '../../../scenarios/fuzz/campaign/shard.ts';
 import type { Attribution, DefectExplanation } from '../../../scenarios/stored/failures.ts';
-import { changedLinesText, missingPairs, neverReached, reachedText } from './coverage-text.ts';
+import {
+  changedLinesText,
+  excusedTexts,
+  missingPairs,
+  neverReached,
+  reachedText,
+  totalsTexts,
+  virtualText,
+} from './coverage-text.ts';
 import { campaignOutcome, countedOf, neverTestedIn } from '../../../scenarios/fuzz/kinds/verdict.ts';
 import { counted, duration, grouped, listed } from '../../../sim/kernel/numbers.ts';
 import { addedKindsTexts, idlePromisesTexts, witnessesOf } from './added-faults-text.ts';
@@ -53,10 +61,15 @@ export function fuzzText(report: ShownCampaign, given: TextStyle): string {
     ...tables,
     regressionNotes(report).flatMap((note) => noteLines(note, style)),
     totals,
+    excusedTexts(report).flatMap((text) => wrap(`${WARNING} ${text}`, width).map(palette.warning)),
     builds === undefined ? [] : wrap(`${UNKNOWN} ${builds}`, width).map(palette.warning),
     verbose || campaignFailures(report).length === 0 ? testedLines(report, style) : [],
     verbose ? coverageLines(report, style) : [],
-    [...releaseLines(report, style), ...wrap(cost, width), ...verdict.map(colour)],
+    [
+      ...releaseLines(report, style),
+      ...[cost, ...totalsTexts(report)].flatMap((text) => wrap(text, width)),
+      ...verdict.map(colour),
+    ],
   ]);
   const findings = isPlainPass ? [passOf(report)] : found;
   const lines = findingsLines(findings, style, Math.max(MIN_LINES, SCREEN_LINES - end.length - 1));
@@ -151,15 +164,9 @@ function coverageLines(report: ShownCampaign, { columns, palette }: TextStyle): 
   return lines.length === 0 ? [] : [palette.strong('No run has reached'), ...lines];
 }
 
-const MS_PER_HOUR = 3_600_000;
-
 export function costText(report: ShownCampaign): string {
   const { seconds, runsPerSecond, virtualMs } = report;
-  const virtual =
-    virtualMs < MS_PER_HOUR
-      ? `${duration(virtualMs)} of virtual time`
-      : `${(virtualMs / MS_PER_HOUR).toFixed(1)} virtual hours`;
-  const done = [virtual, reachedText(report) ?? []].flat().join(', ');
+  const done = [virtualText(virtualMs), reachedText(report) ?? []].flat().join(', ');
   return `${amountText(report)} in ${duration(seconds * 1000)} (${runsPerSecond} runs/s): ${done}`;
 }
 
@@ -188,7 +195,7 @@ export function campaignVerdictText(report: ShownCampaign): string {
 function countsText(report: ShownCampaign): string {
   const { fresh, earlier } = failuresByAge(countedOf(report));
   const errors = errorsOf(report);
-  const noun = report.remembered.length === 0 ? 'failure' : 'new failure';
+  const noun = report.remembered.every(({ state }) => state === 'stillFixed') ? 'failure' : 'new failure';
   return [
     ...(fresh.length === 0 ? [] : [counted(fresh.length, noun)]),
     ...(earlier.length === 0 ? [] : [`${counted(earlier.length, 'earlier failure')} not fixed`]),

@@ -10,7 +10,8 @@ import { repeatCommand, runOfFile } from '../run/reproduce.ts';
 /** Notes on earlier failures that are not findings: fixed ones, undecided ones, and those of other releases. */
 export function regressionNotes(report: CampaignReport): readonly RegressionNote[] {
   const { remembered: regressions, release } = report;
-  const texts = regressions.flatMap((one): readonly RegressionNote[] => {
+  const fixed = regressions.filter(({ state }) => state === 'stillFixed').length;
+  const ofFiles = regressions.flatMap((one): readonly RegressionNote[] => {
     if (one.state === 'fixed') {
       const { movedTo, promise, otherSeeds } = one;
       const tried = otherSeeds === undefined ? '' : `, neither with its seed nor with ${otherSeeds} others`;
@@ -27,6 +28,11 @@ export function regressionNotes(report: CampaignReport): readonly RegressionNote
       return [{ outcome: 'open', text: `${one.file} could not be run again: ${one.why}` }];
     return [];
   });
+  const stillFixed = {
+    outcome: 'leftOut',
+    text: `${counted(fixed, 'fixed failure')} did not come back`,
+  } as const;
+  const texts = fixed === 0 ? ofFiles : [...ofFiles, stillFixed];
   const others = regressions.flatMap((one) => (one.state === 'otherRelease' ? [one.release] : []));
   if (others.length === 0) return texts;
   const releases = listed([...new Set(others)].sort().map(releaseText));

@@ -5,10 +5,17 @@ import type { RunResult } from '../../../sim/model/trace/result.ts';
 import { comparedText, notStruckText } from './replay-text.ts';
 
 /** What is known of the recorded run. */
-export type Recording = Partial<Pick<RecordedPlan, 'fingerprint' | 'promise' | 'rule' | 'struck' | 'build'>>;
+export type Recording = Partial<
+  Pick<RecordedPlan, 'fingerprint' | 'promise' | 'rule' | 'struck' | 'build'>
+> & {
+  /** The file from which a test has taken the run by itself. */
+  readonly file?: string;
+};
 
 /** The message for a test that has failed in the repeated run. It says whether the failure is the recorded one. */
 export function failedAgainText(recorded: Recording, result: RunResult): string {
+  if (recorded.file !== undefined)
+    return `This is the saved failure ${recorded.file}, which the test replays first.`;
   const compared = comparedText(result.fingerprint, recorded);
   // Without a recorded promise, the test had failed over an assertion of its own.
   const isSameRule = recorded.promise === undefined || sameFailureIn(result, recorded) !== undefined;

@@ -185,7 +185,9 @@ const meaningOf = ({ harm, meaning, message, libraryDefect, givenUpBy }: Failure
 const CUT_BY_TIME = '. --shrink-time has ended its shrinking early.';
 
 function runsText(failure: Failure, report: ShownCampaign, isOfExpectation: boolean): string {
-  const notFixed = `${isOfExpectation ? 'earlier, and ' : ''}still not fixed`;
+  const { first, last } = report.totals?.seen.find(({ shape }) => shape === failure.shape) ?? {};
+  const since = first === last ? '' : ` since ${first}`;
+  const notFixed = `${isOfExpectation ? 'earlier, and ' : ''}still not fixed${since}`;
   if ('runs' in failure) {
     const how = isEarlier(failure, report) ? `${notFixed}: found again ` : isOfExpectation ? '' : 'broken ';
     return `${how}in ${counted(failure.runs, 'run')} of ${grouped(report.runs)}, first with the seed ${failure.seed}${failure.shrinkingCut === 'time' ? CUT_BY_TIME : ''}`;

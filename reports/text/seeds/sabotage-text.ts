@@ -1,6 +1,6 @@
 /** Says which sabotages a test has noticed, and which it has missed. */
 import { type Trial, unmovedChecks } from '../../../scenarios/series/sabotages.ts';
-import { cutList, listed } from '../../../sim/kernel/numbers.ts';
+import { counted, cutList, listed } from '../../../sim/kernel/numbers.ts';
 import type { Control } from '../../../sim/model/plan/plan.ts';
 import type { PartOutcome } from '../../../sim/model/trace/outcome.ts';
 import { printable } from '../layout/display-width.ts';
@@ -85,3 +85,10 @@ export const abandonedWorkText = (steps: readonly string[]): string =>
 
 export const NOT_REPEATABLE =
   'Sabotages show nothing here, because the clients or checks do not repeat their run when they are called again.';
+
+/** The one line of a `check` that has passed. `lines` are those on its sabotages. */
+export function briefPassText(runs: number, faults: number, lines: readonly string[]): string {
+  const passed = `${counted(runs, 'run')} passed, with ${counted(faults, 'fault')}.`;
+  if (lines.includes(NOT_REPEATABLE)) return `${passed} ${NOT_REPEATABLE}`;
+  return lines.length === 0 ? passed : `${passed} The test noticed sabotage, so it can fail.`;
+}

@@ -6,7 +6,6 @@ import { lasting, when } from '../generator/builders.ts';
 import {
   built,
   CLIENT_FAULTS,
-  type FaultBuilder,
   MAX_FAULTS,
   POWER_CUTS,
   SERVER_FAULTS,
@@ -23,6 +22,7 @@ import {
 import type { RandomSource, Weights } from '../generator/random-source.ts';
 import { aimedAt, delayOf, roomAfter, triggerAt, weightOf } from './aim.ts';
 import { caseFaults } from './cases.ts';
+import { type Injection, networkFault } from './network-faults.ts';
 import { hasCode, lastMsOf, sessionMsOf, type Setting, stepsOf } from './setting.ts';
 import { type Chain, STEP_FAULTS, type StepFault } from './step-faults.ts';
 import type { CodeStep } from './steps.ts';
@@ -32,15 +32,21 @@ type Draw = (setting: Setting, random: RandomSource) => readonly Chain[];
 
 /**
  * The share of `scattered` runs in scenarios about servers, or about Java processes that talk to each other. No other
- * kind of run injects faults between servers or between such processes.
+ * kind of run injects faults between such processes.
  */
 const SCATTERED_SHARE = 0.7;
+
+/** In every fourth turn, such a run has a bad network instead. */
+const NETWORK_TURN = 4;
 
 /** The kinds of random run take turns, so that a test with few runs has each of them. */
 export function randomFaults(setting: Setting, random: RandomSource, turn?: number): readonly Chain[] {
   const hasStreams = setting.habits?.some(({ partners }) => partners.length > 0) === true;
   if ((hasStreams || !hasCode(setting.plan)) && random.chance(SCATTERED_SHARE))
-    return scattered(setting, random);
+    return (turn !== undefined && turn % NETWORK_TURN === NETWORK_TURN - 1 ? badNetwork : scattered)(
+      setting,
+      random,
+    );
   const draw =
     turn === undefined ? random.oneOf(TURNS) : defined(TURNS[turn % TURNS.length], 'a kind of run');
   const chains = draw(setting, random);
@@ -138,6 +144,14 @@ const scattered: Draw = (setting, random) =>
     return [built(build, target, anyTrigger(ms, setting, random), ms)];
   });
 
+/** A bad network needs time to do harm, and other faults would hide what it does. */
+const badNetwork: Draw = (setting, random) =>
+  Array.from({ length: random.int(1, 2) }, () => {
+    const [build, target] = networkFault(setting, random);
+    const ms = random.int(Math.ceil(longestMsOf(setting) / 4), longestMsOf(setting));
+    return [built(build, target, anyTrigger(ms, setting, random), ms)];
+  });
+
 /** The order of the kinds of random run. Faults that the first fixed cases lack come first. */
 const TURNS: readonly Draw[] = [
   only(STEP_FAULTS.absence),
@@ -149,7 +163,7 @@ const TURNS: readonly Draw[] = [
   only(STEP_FAULTS.slowWrite),
   scattered,
   atSteps,
-  together,
+  badNetwork,
   atSteps,
   scattered,
   inRecovery(WEIGHTED_FAULTS),
@@ -157,9 +171,10 @@ const TURNS: readonly Draw[] = [
   learnerBehind,
   atSteps,
   scattered,
+  badNetwork,
+  together,
+  badNetwork,
 ];
-
-type Injection = readonly [FaultBuilder, Target];
 
 /** A fault of one client. A process that does not use ZooKeeper gets the same kinds of fault as a server. */
 function ofClient({ targets, habits }: Setting, random: RandomSource): Injection {

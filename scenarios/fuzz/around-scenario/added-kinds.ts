@@ -16,6 +16,9 @@ export const ADDED_KINDS: Readonly<Record<string, string>> = {
   disconnect: 'broken connections',
   expire: 'expired sessions',
   partition: 'partitions',
+  bridge: 'bridges',
+  loss: 'lossy links',
+  siteLoss: 'lost sites',
 };
 
 /** Returns a count of 1 for each kind of added fault that took effect in one run. */
@@ -23,6 +26,8 @@ export const addedKindsIn = (strikes: readonly Strike[]): Readonly<Record<string
   Object.fromEntries(strikes.filter(({ isAdded }) => isAdded).map((strike) => [kindOf(strike), 1]));
 
 function kindOf({ fault, isOfServer }: Strike): string {
+  if (fault.kind === 'link' && fault.loss !== undefined) return 'loss';
+  if (fault.kind === 'crash' && fault.target[0]?.kind === 'site') return 'siteLoss';
   if (fault.kind === 'crash' && fault.power === 'lost') return 'powerCut';
   const ofClient = `${fault.kind}Client`;
   return !isOfServer && ofClient in ADDED_KINDS ? ofClient : fault.kind;

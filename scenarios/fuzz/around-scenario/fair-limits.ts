@@ -1,6 +1,6 @@
 /**
  * A limit on outages fails a run only if an ensemble could have met it. No ensemble can while added faults take the
- * quorum, or stop all clients that the limit is about. So that time is subtracted from the outage, and the rest may be
+ * quorum, stop all clients that the limit is about, or let only some packets through. So that time is subtracted from the outage, and the rest may be
  * as long as the limit times the number of faults involved. A longer outage still fails.
  */
 import { sum } from '../../../sim/kernel/numbers.ts';
@@ -72,7 +72,10 @@ function isExcused(outage: Period, maxMs: number, run: MissedRun): boolean {
   // Several failed servers may still leave a quorum, so they excuse only as much time as was measured without one.
   let unexplainedMs = msWithoutQuorum(outage, run);
   for (const { ms, active } of stretchesOf(outage, run.strikes)) {
-    const certain = [...active.filter(stopsQuorum), ...stoppingAll(run.clients, active)];
+    const certain = [
+      ...active.filter((one) => stopsQuorum(one) || isGrey(one)),
+      ...stoppingAll(run.clients, active),
+    ];
     const strikes = certain.length > 0 ? certain : onSeveralServers(active);
     if (!strikes.some(({ isAdded }) => isAdded)) continue;
     const excusedMs = certain.length > 0 ? ms : Math.min(ms, unexplainedMs);
@@ -86,7 +89,7 @@ function isExcused(outage: Period, maxMs: number, run: MissedRun): boolean {
 
 /** Splits a period wherever a harmful fault begins or ends. Yields the length and the active faults of each piece. */
 function* stretchesOf(period: Period, strikes: readonly Strike[]) {
-  const harmful = strikes.filter(({ fault }) => definitionOf(fault.kind).harm !== 'none');
+  const harmful = strikes.filter((one) => definitionOf(one.fault.kind).harm !== 'none' || isGrey(one));
   for (let nowMs = period.fromMs; nowMs < period.toMs;) {
     const left = harmful.filter(({ toMs }) => toMs > nowMs);
     const changes = left.map(({ fromMs, toMs }) => (fromMs > nowMs ? fromMs : toMs));
@@ -102,6 +105,15 @@ function stopsQuorum({ fault }: Strike): boolean {
   return 'target' in fault && fault.target.some(({ kind }) => ['majority', 'allServers'].includes(kind));
 }
 
+/**
+ * An added fault that lets some packets of a server through. No timeout need end such a link: the leader may go on with
+ * it for as long as it lasts, or be elected again because its votes arrive.
+ */
+const isGrey = ({ fault, isAdded, isOfServer }: Strike): boolean =>
+  isAdded &&
+  isOfServer &&
+  (fault.kind === 'link' ? fault.loss !== undefined : fault.kind === 'partition' && fault.oneWay);
+
 function stoppingAll(clients: readonly string[], active: readonly Strike[]): readonly Strike[] {
   const strikes = active
     .filter(({ isBetweenClients }) => !isBetweenClients)
@@ -113,9 +125,11 @@ function stoppingAll(clients: readonly string[], active: readonly Strike[]): rea
 function onSeveralServers(active: readonly Strike[]): readonly Strike[] {
   const strikes = active
     .filter(({ isOfServer }) => isOfServer)
-    .filter(({ isAdded, fault }) => !isAdded || definitionOf(fault.kind).stopsServers);
+    .filter(({ isAdded, fault }) => !isAdded || definitionOf(fault.kind).stopsServers || cutsServers(fault));
   return processesOf(strikes) > 1 ? strikes : [];
 }
+
+const cutsServers = ({ kind }: Fault): boolean => kind === 'partition' || kind === 'bridge';
 
 const processesOf = (strikes: readonly Strike[]): number =>
   new Set(strikes.map(({ process }) => process)).size;

@@ -167,6 +167,7 @@ export class CampaignRunner {
       profile,
       ...(asksForNoFaults(settings.profileContent) && { asksForNoFaults: true }),
       ...(ignoredRules && { ignoredRules }),
+      ...(settings.allowsKnown && { allowsKnown: settings.allowsKnown }),
       strategy,
       ...(release !== undefined && { release }),
       ...(this.#guide?.conclude?.(summary) ?? summary),
@@ -340,7 +341,7 @@ export class CampaignRunner {
         foundOn: subjectOf(settings),
         foundBy: { ...settings, ...this.#judge.subjectWith(group, settings), index },
       };
-      const recorded = await recordFailure(failure);
+      const recorded = await recordFailure(failure, options.edits?.recorded);
       const token = await tokenOf(recorded.plan, options);
       this.#explain(group, { details: recorded.evidence, ...shrunk, ...token });
       const subfolder = this.#isAcquitted({ ...group, ...shrunk }) ? ACQUITTED_FOLDER : '';

@@ -5,7 +5,7 @@
  * and the queue only on demand, and a campaign starts sooner.
  */
 import { availableParallelism } from 'node:os';
-import { joinPath } from '../../io/files.ts';
+import { orElse } from '../../../sim/kernel/errors.ts';
 import type { UsageError } from '../../io/errors.ts';
 import { type Files, FILES } from '../../io/node-files.ts';
 import type { CannotWrite } from '../../io/whole-file.ts';
@@ -13,19 +13,15 @@ import type { CampaignSettings } from '../../stored/journal.ts';
 import type { CampaignReport } from '../../stored/report.ts';
 import type { CampaignQueue } from '../queue/campaign-queue.ts';
 import { CampaignRunner, isCausedByAbort } from './campaign-runner.ts';
+import { earlierFiles } from './earlier-files.ts';
 import { readEarlierCampaign, type EarlierCampaign } from './earlier-campaign.ts';
 import { journalPath, openJournal, type Journal } from './journal.ts';
-import {
-  type CampaignCallbacks,
-  type CampaignOptions,
-  type CampaignProgress,
-  isOneOff,
-  failuresFolder,
-} from './options.ts';
+import { type CampaignCallbacks, type CampaignOptions, type CampaignProgress, isOneOff } from './options.ts';
 import { ProcessWorker } from './process-worker.ts';
 import { runRegressions } from './regressions.ts';
 import type { Regression } from './report.ts';
 import { checkSettings, drawsOf, newSettings, resumedSettings } from './settings.ts';
+import { addToTotals } from './totals-file.ts';
 import type { CampaignWorker } from './worker-jobs.ts';
 
 export interface CampaignResult {
@@ -113,12 +109,27 @@ class Campaign {
       await runner.stop();
       journal?.close();
       const report = await this.#concluded(runner.report(isFinished !== true || queue?.error !== undefined));
-      return { report, settings, error: queue?.error ?? runner.writeError ?? journal?.error };
+      return {
+        report: this.#withTotals(report),
+        settings,
+        error: queue?.error ?? runner.writeError ?? journal?.error,
+      };
     } finally {
       clearInterval(timer);
       journal?.close();
       await Promise.all(this.#workers.map((worker) => worker.close()));
     }
+  }
+
+  /** Totals that cannot be written are left out, because the journal has reported the same trouble. */
+  #withTotals(report: CampaignReport): CampaignReport {
+    const { files, options, journal } = this.#context;
+    if (journal === undefined) return report;
+    const day = new Date().toISOString().slice(0, 'YYYY-MM-DD'.length);
+    return orElse(report, () => ({
+      ...report,
+      totals: addToTotals(files, journalPath(options), report, day),
+    }));
   }
 
   async #concluded(report: CampaignReport): Promise<CampaignReport> {
@@ -136,22 +147,21 @@ class Campaign {
     const [worker] = this.#workers;
     if (earlier?.regressions !== undefined) return earlier.regressions;
     if (isOneOff(options) || worker === undefined) return [];
-    const { failures, formerSubfolder } = options;
-    const former = formerSubfolder === undefined ? [] : [joinPath(failures, formerSubfolder)];
     const regressions = await runRegressions(
       files,
-      [failuresFolder(options), ...former],
+      earlierFiles(files, options),
       {
         ...settings,
         judge: options.judge,
         inputsOf: options.inputsOf,
         inputFiles: options.inputFiles,
+        edits: options.edits,
         signal,
       },
-      async (plan, seed) => {
-        this.#progress = () => ({ phase: 'regressions', name: plan.name, seed });
+      async (plan, seed, left) => {
+        this.#progress = () => ({ phase: 'regressions', name: plan.name, seed, left });
         const outcome = await unlessAborted(signal, async () =>
-          worker.replay?.({ kind: 'replay', plan, seed }),
+          worker.replay?.({ kind: 'replay', plan, seed, allowsKnown: settings.allowsKnown }),
         );
         return outcome === undefined || (await isCausedByAbort(outcome, signal)) ? undefined : outcome;
       },

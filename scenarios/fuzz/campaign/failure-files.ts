@@ -50,7 +50,10 @@ interface RecordedFailure {
   readonly evidence: readonly string[];
 }
 
-export async function recordFailure(failure: FailureToSave): Promise<RecordedFailure> {
+export async function recordFailure(
+  failure: FailureToSave,
+  around?: RecordedPlan['around'],
+): Promise<RecordedFailure> {
   const { seed, promise } = failure;
   const result = failure.result ?? (await runAgain(failure));
   const { promises, version, build } = result;
@@ -70,7 +73,17 @@ export async function recordFailure(failure: FailureToSave): Promise<RecordedFai
     // Faults without effect are not reported: the fuzzer may add such faults, and the file does not mark them.
     idleFaults: undefined,
     description: `Breaks ${promise}: ${evidence[0] ?? 'without evidence'}.`,
-    recorded: { seed, promise, rule: ruleOf(broken), struck, version, build, fingerprint, ...code },
+    recorded: {
+      seed,
+      promise,
+      rule: ruleOf(broken),
+      struck,
+      version,
+      build,
+      fingerprint,
+      ...(around && { around }),
+      ...code,
+    },
   };
   return { plan, evidence };
 }

@@ -110,6 +110,7 @@ function mergedReport(reports: readonly CampaignReport[], judge: CampaignJudge):
     seed,
     profile,
     ...(reports.some(({ asksForNoFaults }) => asksForNoFaults) && { asksForNoFaults: true }),
+    ...(first.allowsKnown && { allowsKnown: first.allowsKnown }),
     ...(first.ignoredRules && { ignoredRules: first.ignoredRules }),
     strategy,
     ...(release !== undefined && { release }),

@@ -13,7 +13,7 @@ import type { GivenSettings } from './settings.ts';
 import type { CampaignSubject } from './stored-fields.ts';
 import type { CampaignWorker, Draws, NumberedRun, WorkerLimits } from './worker-jobs.ts';
 import type { CampaignJudge } from './judge.ts';
-import type { RunPlan } from '../../../sim/model/plan/plan.ts';
+import type { RecordedPlan, RunPlan } from '../../../sim/model/plan/plan.ts';
 import { joinPath } from '../../io/files.ts';
 import type { InputFiles } from '../../format/ensemble-reader.ts';
 
@@ -30,6 +30,8 @@ export interface CampaignOptions extends GivenSettings {
   readonly subfolder?: string;
   /** A further subfolder whose failure files are run again. */
   readonly formerSubfolder?: string | undefined;
+  /** Only for a user's scenario, whose edits must not hide its failures. */
+  readonly edits?: ScenarioEdits | undefined;
   /** The path of the journal, by default that of `journalPath`. A new campaign replaces that of an ended one. */
   readonly journal?: string | undefined;
   /** Continues the campaign of the journal. */
@@ -58,10 +60,19 @@ export interface CampaignOptions extends GivenSettings {
   readonly judge: CampaignJudge;
 }
 
+export interface ScenarioEdits {
+  /** What a failure file records, so that a campaign knows it as its own after an edit. */
+  readonly recorded: NonNullable<RecordedPlan['around']>;
+  /** Today's scenario with the added faults of a failure file, or why they no longer fit. */
+  readonly today: (failed: RunPlan) => RunPlan | string;
+}
+
 export const isOneOff = (options: CampaignOptions): boolean => options.isOneOff ?? options.only !== undefined;
 
-export const failuresFolder = ({ failures, subfolder = '' }: CampaignOptions): string =>
-  joinPath(failures, subfolder);
+export const failuresFolder = ({
+  failures,
+  subfolder = '',
+}: Pick<CampaignOptions, 'failures' | 'subfolder'>): string => joinPath(failures, subfolder);
 
 export interface QueueOptions {
   readonly address: QueueAddress;
@@ -85,8 +96,8 @@ export interface CampaignCallbacks {
 }
 
 export type CampaignProgress =
-  /** The plan of this name, from a failure file, is running with this seed. */
-  | { readonly phase: 'regressions'; readonly name: string; readonly seed: string }
+  /** The plan of this name, from a failure file, is running with this seed. `left` files come after it. */
+  | { readonly phase: 'regressions'; readonly name: string; readonly seed: string; readonly left: number }
   | {
       readonly phase: 'runs';
       /** The length of the campaign. For a shard, only its own runs are counted. */

@@ -88,7 +88,7 @@ export class ProcessWorker implements FuzzWorker {
     const { plan, seed } = job;
     const outcome = await this.runPlan(job);
     const failure = outcome.broken.find(({ promise }) => promise === plan.recorded?.promise);
-    if (failure === undefined) return outcome;
+    if (failure === undefined || (job.allowsKnown && failure.origin === 'known')) return outcome;
     const explanation = await this.explain({ plan, seed }, failure);
     return {
       ...outcome,

@@ -1,5 +1,6 @@
 /** A regression is a failure file of an earlier campaign. Each campaign runs the regressions again first. */
 import { isDeepStrictEqual } from 'node:util';
+import { sum } from '../../../sim/kernel/numbers.ts';
 import { isPromise } from '../../../sim/judge/checkers/promise-names.ts';
 import type { RecordedPlan, RunPlan } from '../../../sim/model/plan/plan.ts';
 import { BUILD_ID } from '../../io/build-id.ts';
@@ -8,6 +9,7 @@ import { hasOwnRepairs, OTHER_SEEDS } from '../../explain/replay/other-seeds.ts'
 import { CUT_SHORT, isCutShort } from '../../stored/cut-short.ts';
 import type { FuzzOutcome } from '../../stored/failures.ts';
 import { runErrorOf } from './campaign-totals.ts';
+import { type EarlierFile, fixedPathOf } from './earlier-files.ts';
 import { tokenOf } from './failure-files.ts';
 import type { CampaignOptions } from './options.ts';
 import type { Regression } from './report.ts';
@@ -16,73 +18,91 @@ import { recordedCodeOf } from './stored-fields.ts';
 import { joinTested } from './tested.ts';
 import { untestedIn } from '../../../sim/model/trace/outcome.ts';
 import { UsageError } from '../../io/errors.ts';
-import { DISK, joinPath } from '../../io/files.ts';
+import { DISK } from '../../io/files.ts';
 import { NEWEST } from '../../../protocol/release/versions.ts';
 import { VERSION } from '../../../sim/run/version.ts';
 import { hasStruck, idleInAll, ruleOf } from '../../explain/replay/recording.ts';
 
-/** Runs a plan in a worker, where a hang or crash does no harm. Returns undefined if the campaign is aborted. */
+/**
+ * Runs a plan in a worker, where a hang or crash does no harm. Returns undefined if the campaign is aborted. `left` is
+ * the number of files that come after this one.
+ */
+type RunnerOfAll = (plan: RunPlan, seed: string, left: number) => Promise<FuzzOutcome | undefined>;
 export type PlanRunner = (plan: RunPlan, seed: string) => Promise<FuzzOutcome | undefined>;
 
 type Campaign = GivenSettings &
-  Pick<CampaignOptions, 'judge' | 'inputsOf' | 'inputFiles'> & { readonly signal: AbortSignal };
+  Pick<CampaignOptions, 'judge' | 'inputsOf' | 'inputFiles' | 'edits'> & { readonly signal: AbortSignal };
 
-/** The folder for fixed failures, inside the folder of failures. */
-const FIXED_FOLDER = 'fixed';
+/** Further seeds of all files together may take about a quarter of a campaign, or these events if that is more. */
+const LEAST_EVENTS = 1_000_000;
+const EVENTS = { ofRun: 3000, ofMs: 50 };
+
+function eventsForOtherSeeds({ length = { runs: 0 } }: Campaign): number {
+  const whole = 'runs' in length ? length.runs * EVENTS.ofRun : length.timeMs * EVENTS.ofMs;
+  return Math.max(LEAST_EVENTS, whole / 4);
+}
 
 /**
- * Runs every failure file of these folders that was found with the same release. A fixed failure is moved to
- * `FOLDER/fixed`, where it does not run again but can still become a test. After an abort, the result has only the
- * files that were finished.
+ * Runs every failure file that was found with the same release. A fixed failure is moved to the folder `fixed`, where
+ * it stays as a regression test, and back if it fails again. After an abort, the result has only the finished files.
  */
 export async function runRegressions(
   files: Files,
-  folders: readonly string[],
+  earlier: readonly EarlierFile[],
   campaign: Campaign,
-  run: PlanRunner,
+  run: RunnerOfAll,
 ): Promise<readonly Regression[]> {
   const regressions: Regression[] = [];
-  for (const folder of folders)
-    for (const name of files.list(folder).filter((file) => file.endsWith('.yaml'))) {
-      const regression = await runRegression(files, folder, name, campaign, run);
-      if (regression === undefined) return regressions;
-      regressions.push(regression);
-    }
+  const events = eventsForOtherSeeds(campaign) / earlier.filter(({ fixedFrom }) => !fixedFrom).length;
+  for (const [index, one] of earlier.entries()) {
+    const runOne: PlanRunner = (plan, seed) => run(plan, seed, earlier.length - index - 1);
+    const regression = await runRegression(files, { ...one, events }, campaign, runOne);
+    if (regression === undefined) return regressions;
+    if (regression === 'foreign') continue;
+    const { file, fixedFrom } = one;
+    if (regression.state === 'failing' && fixedFrom !== undefined) files.move(file, fixedFrom);
+    regressions.push(
+      regression.state === 'failing' ? { ...regression, file: fixedFrom ?? file } : regression,
+    );
+  }
   return regressions;
 }
 
 async function runRegression(
   files: Files,
-  folder: string,
-  name: string,
+  { file, fixedFrom, isOfOtherText, events }: EarlierFile & { readonly events: number },
   campaign: Campaign,
   run: PlanRunner,
-): Promise<Regression | undefined> {
-  const file = joinPath(folder, name);
+): Promise<Regression | 'foreign' | undefined> {
   const inputFiles = (await campaign.inputFiles?.()) ?? DISK;
   const loaded = (await import('../../format/loader.ts')).loadScenario(file, inputFiles);
   const cutShort = isCutShort(file) ? ({ file, state: 'unusable', why: CUT_SHORT } as const) : undefined;
   if (!loaded.ok)
     return cutShort ?? { file, state: 'unusable', why: loaded.problems[0]?.message ?? 'it cannot be read' };
-  const { plan } = loaded;
-  const { recorded } = plan;
+  const { recorded } = loaded.plan;
   if (recorded?.promise === undefined)
     return { file, state: 'unusable', why: 'it records no run, so it is not a failure file' };
   const { promise } = recorded;
-  const { judge } = campaign;
+  const { judge, edits } = campaign;
+  if (isOfOtherText && !isSameScenario(recorded.around, edits?.recorded)) return 'foreign';
+  const plan = isOfOtherText && edits ? edits.today(loaded.plan) : loaded.plan;
+  if (typeof plan === 'string') return { file, state: 'unusable', why: `it no longer applies: ${plan}` };
   const notRun = judge.whyNotRun(plan, campaign);
-  if (notRun !== undefined) return { file, ...notRun };
-  const isSameBuild = Object.entries({ build: BUILD_ID, ...recordedCodeOf(campaign) }).every(([key, value]) =>
-    isDeepStrictEqual(Reflect.get(recorded, key), value),
-  );
+  if (notRun !== undefined) return fixedFrom === undefined ? { file, ...notRun } : 'foreign';
+  const isSameBuild =
+    !isOfOtherText &&
+    Object.entries({ build: BUILD_ID, ...recordedCodeOf(campaign) }).every(([key, value]) =>
+      isDeepStrictEqual(Reflect.get(recorded, key), value),
+    );
   const lacksCode = judge.lacksCode(plan, campaign);
   // The user's code is only replayed from a recording, so a check of that code would fail even if the user fixed it.
   if (lacksCode && !isPromise(promise)) return needsCode(file, recorded.test ?? promise);
-  const others = isSameBuild || lacksCode ? [] : OTHER_SEEDS;
+  const others = isSameBuild || lacksCode || fixedFrom !== undefined ? [] : OTHER_SEEDS;
   const earlier = { file, plan, recorded, promise, campaign };
   let allowed: Regression | undefined;
   const passed: FuzzOutcome[] = [];
   for (const seed of [recorded.seed, ...others]) {
+    if (sum(passed.slice(1), (one) => one.events) > events) break;
     const outcome = await run(plan, seed);
     if (outcome === undefined) return undefined;
     if (outcome.isRefused) throw new UsageError(`in the run of ${file}, ${outcome.error}`);
@@ -93,18 +113,22 @@ async function runRegression(
     else return { ...failed, ...(seed !== recorded.seed && { seed }) };
   }
   if (allowed !== undefined) return allowed;
+  if (fixedFrom !== undefined) return { file, state: 'stillFixed' };
   // A truncated file does not count as fixed, because its missing part may be what broke the promise.
   if (cutShort !== undefined) return cutShort;
   // This build has recorded the failure, so the run cannot have passed because of a fix.
   if (isSameBuild) return { file, state: 'unusable', why: whyChanged(promise) };
   if (lacksCode) return needsCode(file, recorded.test ?? promise);
-  const doubt = missingEvidence(earlier, passed) ?? (await onNewestRelease(earlier, run));
+  const doubt = missingEvidence(earlier, passed) ?? (await onNewestRelease(earlier, passed.length, run));
   if (campaign.signal.aborted) return undefined;
   if (doubt !== undefined) return doubt;
-  const movedTo = joinPath(folder, FIXED_FOLDER, name);
+  const movedTo = fixedPathOf(file);
   files.move(file, movedTo);
-  return { file, state: 'fixed', promise, movedTo, otherSeeds: others.length };
+  return { file, state: 'fixed', promise, movedTo, otherSeeds: passed.length - 1 };
 }
+
+const isSameScenario = (one: RecordedPlan['around'], other: RecordedPlan['around']): boolean =>
+  one !== undefined && one.scenario === other?.scenario && one.config === other.config;
 
 /** A failure file that belongs to this campaign. */
 interface Earlier {
@@ -142,11 +166,12 @@ function missingEvidence(
  */
 async function onNewestRelease(
   { file, plan, recorded, promise, campaign }: Earlier,
+  seeds: number,
   run: PlanRunner,
 ): Promise<Regression | undefined> {
   // A failure of the repaired model can only have been fixed by another build of Zabsim.
   if (!hasOwnRepairs(plan) || recorded.build === BUILD_ID) return undefined;
-  for (const seed of [recorded.seed, ...OTHER_SEEDS]) {
+  for (const seed of [recorded.seed, ...OTHER_SEEDS].slice(0, seeds)) {
     const outcome = await run({ ...plan, release: NEWEST }, seed);
     if (outcome === undefined) return undefined;
     const broken = outcome.broken.find((one) => one.promise === promise);

@@ -26,6 +26,8 @@ export type Regression = { readonly file: string } & (
       readonly movedTo: string;
       readonly otherSeeds?: number;
     }
+  /** A fixed failure has kept its promise again, with its own seed. */
+  | { readonly state: 'stillFixed' }
   /** No run has failed, but in no run did the recorded faults take effect. `idle` lists those that never did. */
   | { readonly state: 'notStruck'; readonly promise: string; readonly idle: readonly string[] }
   /**

@@ -13,6 +13,7 @@ import type { Shard } from './shard.ts';
 import {
   checkCallsProfile,
   type CampaignSubject,
+  type KnownAllowed,
   scenarioTextOf,
   subjectDrawsOf,
   subjectOf,
@@ -26,6 +27,7 @@ export interface GivenSettings extends CampaignSubject {
   readonly profile?: string | undefined;
   readonly strategy?: string | undefined;
   readonly release?: string | undefined;
+  readonly allowsKnown?: KnownAllowed | undefined;
   readonly shard?: Shard | undefined;
   readonly length?: CampaignLength | undefined;
 }
@@ -34,7 +36,7 @@ export type CheckedSettings = Partial<Omit<CampaignSettings, 'version' | 'build'
 
 /** Looks the names up and reads the profile. Throws UsageError for an unknown name, and BadInput for a bad profile. */
 export async function checkSettings(given: GivenSettings): Promise<CheckedSettings> {
-  const { seed, profile, strategy, release, shard, length } = given;
+  const { seed, profile, strategy, release, allowsKnown, shard, length } = given;
   if (release !== undefined) (await import('../../format/existing-release.ts')).existingRelease(release);
   const named = profile === undefined ? undefined : { profile, profileContent: await readProfile(profile) };
   if (named !== undefined) checkCallsProfile(given, named.profile, named.profileContent);
@@ -43,6 +45,7 @@ export async function checkSettings(given: GivenSettings): Promise<CheckedSettin
     ...named,
     ...(strategy !== undefined && { strategy: strategyNamed(strategy) }),
     ...(release !== undefined && { release }),
+    ...(allowsKnown && { allowsKnown }),
     ...subjectOf(given),
     ...(shard !== undefined && { shard }),
     ...(length !== undefined && { length }),
@@ -108,7 +111,7 @@ export const settingsForThisBuild = (stored: CampaignSettings): CampaignSettings
   build: BUILD_ID,
 });
 
-const SAME_WHEN_RESUMED = ['seed', 'profile', 'strategy', 'release', 'shard'] as const;
+const SAME_WHEN_RESUMED = ['seed', 'profile', 'strategy', 'release', 'allowsKnown', 'shard'] as const;
 
 /**
  * Throws UsageError if a given setting differs from the one that the campaign was started with. Another build may have
@@ -152,6 +155,13 @@ export function differentSetting(name: string, started: unknown, given: unknown)
 }
 
 export function drawsOf(settings: CampaignSettings): Draws {
-  const { profileContent: profile, strategy, seed, release } = settings;
-  return { profile, strategy, seed, ...(release !== undefined && { release }), ...subjectDrawsOf(settings) };
+  const { profileContent: profile, strategy, seed, release, allowsKnown } = settings;
+  return {
+    profile,
+    strategy,
+    seed,
+    ...(release !== undefined && { release }),
+    ...(allowsKnown && { allowsKnown }),
+    ...subjectDrawsOf(settings),
+  };
 }

@@ -8,7 +8,7 @@ import type { StrategyName } from '../strategies.ts';
 import type { ShrunkFailure } from '../shrink/failure.ts';
 import type { PlannedRun, RunPlan } from '../../../sim/model/plan/plan.ts';
 import type { RunResult } from '../../../sim/model/trace/result.ts';
-import type { SubjectDraws } from './stored-fields.ts';
+import type { KnownAllowed, SubjectDraws } from './stored-fields.ts';
 
 /** The jobs that a worker can do. They are plain data, because they are sent to another process. */
 export type WorkerJob = RunJob | ReplayJob | ExplainJob | ShrinkJob | PrepareJob | SimulateJob | DrawJob;
@@ -19,6 +19,7 @@ export interface Draws extends SubjectDraws {
   readonly strategy: StrategyName;
   readonly seed: string;
   readonly release?: string | undefined;
+  readonly allowsKnown?: KnownAllowed | undefined;
   /** What the campaign's guide has chosen for the run. With a guide, each batch has only one run. */
   readonly choice?: Choice | undefined;
 }
@@ -56,9 +57,14 @@ export interface ExplainJob {
   readonly promise: string;
 }
 
+/** The known defects that a job of runs allows. */
+export const allowedIn = (run: NumberedRun | Omit<ReplayJob, 'kind'>): KnownAllowed | undefined =>
+  ('draws' in run ? run.draws : run).allowsKnown;
+
 /** Runs the plan of a failure file. */
 export interface ReplayJob extends PlannedRun {
   readonly kind: 'replay';
+  readonly allowsKnown?: KnownAllowed | undefined;
 }
 
 /** Makes a run for `zabsim run`, which needs its whole result. */

@@ -7,10 +7,12 @@ import { rerun } from '../../history/responsible-defects.ts';
 import { defectsAndAdvice } from '../../history/try-upgrades.ts';
 import { BUILD_ID } from '../../io/build-id.ts';
 import type { DefectExplanation, FuzzOutcome } from '../../stored/failures.ts';
+import { withAllowedDefects } from '../allowed-defects.ts';
 import { runOne } from '../run-one.ts';
 import { shrinkFailure } from '../shrink/failure.ts';
 import { ShrinkBudget, SIMULATED_WORK } from './shrink-budget.ts';
 import {
+  allowedIn,
   drawnRun,
   type ExplainedFailure,
   type ExplainJob,
@@ -24,7 +26,12 @@ export const planned = (run: NumberedRun | PlannedRun): PlannedRun => ('plan' in
 export function makeRun(run: NumberedRun | PlannedRun): FuzzOutcome {
   const startedMs = performance.now();
   const { plan, seed } = planned(run);
-  return { ...runOne('index' in run ? run.index : 0, seed, plan), wallMs: performance.now() - startedMs };
+  const outcome = runOne('index' in run ? run.index : 0, seed, plan);
+  const passes = (repaired: RunPlan): boolean => runOne(0, seed, repaired).kind === 'kept';
+  return {
+    ...withAllowedDefects(outcome, plan, allowedIn(run), passes),
+    wallMs: performance.now() - startedMs,
+  };
 }
 
 export function explainRun({ run, promise }: ExplainJob): DefectExplanation {

@@ -23,8 +23,8 @@ import { UsageError } from '../../io/errors.ts';
 
 /** Judges campaigns on simulated servers. It recognizes campaigns on real servers, but an add-on must judge those. */
 export const JUDGE: CampaignJudge = {
-  isExcused: (failure, { around }) => isAllowed(failure, around),
-  fails: (failure, { around }) => !isAllowed(failure, around),
+  isExcused,
+  fails: (failure, subject) => !isExcused(failure, subject),
   needsOwnTrial: () => false,
   subjectWith: (failure, { real, around }) => subjectOf({ real: buildWith(failure, real), around }),
   whyNotRun,
@@ -44,6 +44,11 @@ export const isAllowed = (
   { libraryDefect }: Attribution,
   around: Pick<FuzzedScenario, 'allowsKnown'> | undefined,
 ): boolean => libraryDefect !== undefined && allows(around?.allowsKnown, idsOf(libraryDefect));
+
+/** On simulated servers, a failure is `known` only if its run has passed without the allowed defects. */
+function isExcused(failure: Attribution, { real, around }: CampaignSubject): boolean {
+  return isAllowed(failure, around) || (real === undefined && failure.origin === 'known');
+}
 
 /** The real servers of a campaign without their paths, which differ between machines. */
 export const serversIn = (real: Target | undefined): Code => real && [real.servers, real.baseline?.servers];

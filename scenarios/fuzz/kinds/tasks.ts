@@ -5,15 +5,18 @@ import { runSimulation } from '../../../sim/run/simulation.ts';
 import type { RunResult } from '../../../sim/model/trace/result.ts';
 import { failureNamed, failuresIn } from '../../explain/replay/failures.ts';
 import type { Attribution, DefectExplanation, FuzzOutcome } from '../../stored/failures.ts';
+import { withAllowedDefects } from '../allowed-defects.ts';
 import { withoutVerdict } from '../campaign/campaign-totals.ts';
 import type { Violated } from '../campaign/process-worker.ts';
 import { ShrinkBudget, SIMULATED_WORK, WORK_WITH_JVM } from '../campaign/shrink-budget.ts';
-import type {
-  ExplainedFailure,
-  ExplainJob,
-  NumberedRun,
-  PrepareJob,
-  ShrinkJob,
+import type { KnownAllowed } from '../campaign/stored-fields.ts';
+import {
+  allowedIn,
+  type ExplainedFailure,
+  type ExplainJob,
+  type NumberedRun,
+  type PrepareJob,
+  type ShrinkJob,
 } from '../campaign/worker-jobs.ts';
 import { meaningOf, unshrunk } from '../campaign/worker-tasks.ts';
 import { Coverage } from '../coverage.ts';
@@ -55,7 +58,8 @@ export class Tasks {
     const startedMs = performance.now();
     const run = 'plan' in job ? { ...job, index: 0 } : { ...job, ...this.#kind.draw(job) };
     try {
-      const outcome = 'until' in job ? this.#try(job) : await this.#outcomeOf(run);
+      const outcome =
+        'until' in job ? this.#try(job) : this.#withAllowed(await this.#outcomeOf(run), run, allowedIn(job));
       return { ...outcome, wallMs: performance.now() - startedMs };
     } catch (thrown) {
       const { isRefused, ...error }: Thrown = this.#kind.errorOf?.(thrown) ?? {
@@ -101,6 +105,13 @@ export class Tasks {
     const kind = found.broken.length > 0 ? 'broken' : 'kept';
     const course = run.plan.recorded && { course: courseOf(run.plan, result) };
     return { ...outcomeOf(run.index, run.seed, result, coverage), ...found, ...course, kind };
+  }
+
+  #withAllowed(outcome: UntimedOutcome, { plan, seed }: PlannedRun, allowed?: KnownAllowed): UntimedOutcome {
+    return withAllowedDefects(outcome, plan, allowed, (repaired) => {
+      const result = this.#kind.runAgain?.({ plan: repaired, seed }, { slices: false });
+      return result !== undefined && failuresIn(result).length === 0;
+    });
   }
 
   #try(job: TryJob): UntimedOutcome {

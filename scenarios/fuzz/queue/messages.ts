@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { z } from 'zod';
 import { jsonIn } from '../../../sim/kernel/errors.ts';
-import { SUBJECT_DRAWS } from '../../stored/campaign.ts';
+import { CAMPAIGN, SUBJECT_DRAWS } from '../../stored/campaign.ts';
 import { type FuzzOutcome, isOutcome } from '../../stored/failures.ts';
 import { count, fits, objectOf, optionalText, text } from '../../stored/fields.ts';
 import type { CampaignJudge } from '../campaign/judge.ts';
@@ -18,7 +18,7 @@ import { seedIn } from '../campaign/guide.ts';
  */
 
 /** Raise this number when a message changes, because the id of the build does not cover this folder. */
-const FORMAT = 8;
+const FORMAT = 9;
 
 /**
  * Each build has its own queue, because another build makes other runs from the same seed. The name is a part of the
@@ -65,6 +65,7 @@ const batch = objectOf<Batch>({
     strategy: z.enum(STRATEGIES),
     seed: text,
     release: optionalText,
+    allowsKnown: CAMPAIGN.allowsKnown,
     choice: z.object({ seed: text }).optional(),
     // A worker only compares the hashes in these fields with those of its own code, and opens none of the paths.
     ...SUBJECT_DRAWS,

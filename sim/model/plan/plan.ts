@@ -196,6 +196,10 @@ export interface RecordedPlan {
   readonly promise?: string | undefined;
   /** The rule of that promise, or a hash of the missed expectation. */
   readonly rule?: string | undefined;
+  /** The scenario to which a campaign has added faults. The first `ownFaults` entries of the timeline are its own. */
+  readonly around?:
+    | { readonly scenario: string; readonly config?: string | undefined; readonly ownFaults: number }
+    | undefined;
   /** A hash of each fault that was injected. */
   readonly struck?: readonly string[] | undefined;
   /** The version of Zabsim. */

@@ -110,6 +110,7 @@ describe('zabsim init', () => {
   it('writes a scenario that passes, a test and a workflow', async () => {
     const { folder, files } = await zabsim('init', {});
     expect([...files.keys()]).toEqual([
+      '.github/workflows/zabsim-nightly.yml',
       '.github/workflows/zabsim.yml',
       'scenarios/leader-crash.yaml',
       'test/lock.test.ts',
@@ -187,6 +188,7 @@ describe('zabsim init below the top of a checkout', () => {
     const top = newFolder({ '.git': '', 'packages/a/package.json': '{}' });
     const { stdout } = await commandInFolder(['init'], { folder: join(top, 'packages/a') });
     expect([...filesIn(top).keys()].filter((name) => name.includes('.github'))).toEqual([
+      '.github/workflows/zabsim-nightly.yml',
       '.github/workflows/zabsim.yml',
     ]);
     expect(stdout).toMatch(/^wrote +\.\.\/\.\.\/\.github\/workflows\/zabsim.yml/m);
@@ -216,6 +218,8 @@ describe('zabsim init below the top of a checkout', () => {
     const { folder } = await zabsim('init packages/a', { '.git': '' });
     for (const name of ['b', 'a', 'b']) await commandInFolder(['init', `packages/${name}`], { folder });
     expect([...filesIn(join(folder, '.github/workflows')).keys()]).toEqual([
+      'zabsim-nightly-packages-b.yml',
+      'zabsim-nightly.yml',
       'zabsim-packages-b.yml',
       'zabsim.yml',
     ]);

@@ -39,7 +39,9 @@ export const FOR_GUIDES: Expectations = {
     // fuzzing.md
     'npx zabsim fuzz --runs 50 --seed ${{ github.run_number }} --junit zabsim.xml --report html=zabsim.html':
       keptIn(50),
-    [`npx zabsim fuzz --runs 4 --seed ${TUNED.acceptedDefect} --release 3.5.9,-ZABSIM-24`]: keptIn(4),
+    [`npx zabsim fuzz --runs 4 --seed ${TUNED.acceptedDefect} --release 3.5.9 --allow-known ZABSIM-24`]: {
+      prints: /Allowed: ZABSIM-24 in/,
+    },
     // repeat-a-failure.md
     'npx zabsim view failover.yaml --seed 7': { prints: /\.html$/m },
     'npx zabsim run failover.yaml --seed 7 --trace-only alice,5s..9s': { prints: /alice → zk\d/, status: 1 },

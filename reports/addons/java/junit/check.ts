@@ -16,6 +16,7 @@ import { BadInput } from '../../../../scenarios/io/errors.ts';
 import { type RunRequest, runToEnd } from '../../../../scenarios/io/run-to-end.ts';
 import { writeWhole } from '../../../../scenarios/io/whole-file.ts';
 import type { CampaignReport } from '../../../../scenarios/stored/report.ts';
+import { noLongerAppliesText, savedRunsOf, saveRun } from '../../../../scenarios/stored/saved-runs.ts';
 import { type Token, onRecordedRelease, readToken } from '../../../../scenarios/stored/token.ts';
 import type { ClientHost } from '../../../../sim/addons/java/clients/client-host.ts';
 import type { ClassOptions } from '../../../../sim/model/plan/java-clients.ts';
@@ -33,7 +34,7 @@ import {
   withNote,
   worstFailure,
 } from '../text/java-test-text.ts';
-import { withKnownIds } from '../cli/known-defects.ts';
+import { withKnownIds } from '../../../cli/fuzz/known-defects.ts';
 import type { CommandLineDeps } from '../../../cli/deps.ts';
 import { withFuzzedScenario } from '../../../cli/fuzz/fuzzed-scenario.ts';
 import { fuzz as withFuzzOptions } from '../../../cli/fuzz/command-options.ts';
@@ -43,7 +44,7 @@ import { type Progress, withProgress } from '../../../cli/progress.ts';
 import { refuseEarly } from '../../../../scenarios/addons/java/clients/early-refusals.ts';
 import { withFairLimits } from '../../../../scenarios/fuzz/around-scenario/fair-limits.ts';
 import { failuresIn } from '../../../../scenarios/explain/replay/failures.ts';
-import { courseOf, recordingOf, ruleOf } from '../../../../scenarios/explain/replay/recording.ts';
+import { courseOf, hasStruck, recordingOf, ruleOf } from '../../../../scenarios/explain/replay/recording.ts';
 import { withAddedEntries } from '../../../../scenarios/explain/replay/token-plan.ts';
 import { writeScenario } from '../../../../scenarios/format/scenario.ts';
 import type { RunResult } from '../../../../sim/model/trace/result.ts';
@@ -120,12 +121,43 @@ async function withRoom<Result>(
   return withFuzzedScenario(deps, run, flags, (options) => work(options, run));
 }
 
-async function usualRuns(context: Check, run: LoadedRun, flags: CheckFlags): Promise<TestResult | undefined> {
-  const report = await campaign(context, run, flags);
-  const failure = worstFailure(report);
-  return failure
-    ? examined(context, report, failure)
-    : testWithoutFailure(judgedCampaign(report), context.test);
+/** Replays the saved failures of the test, and then searches. It saves a new failure. */
+function usualRuns(context: Check, given: LoadedRun, flags: CheckFlags): Promise<TestResult | undefined> {
+  context.progress.update(() => 'making a run without faults');
+  return withRoom(context.deps, given, flags, async (options, run) => {
+    const calmFromMs = run.plan.durationMs - (options.around?.draws.calmMs ?? 0);
+    const test = { name: context.test, id: [context.test], calmFromMs };
+    const notes: string[] = [];
+    for (const saved of flags.only === undefined ? savedRunsOf(test) : []) {
+      const { file } = saved;
+      const repeated =
+        'token' in saved ? await repeatRun(context, run, { ...saved.token, test: context.test }, flags) : {};
+      if (repeated === undefined) return undefined;
+      if (repeated.failed)
+        return withNote(repeated.failed, `The test replays this failure first, from ${file}.`);
+      if (repeated.hasStruck !== true)
+        notes.push(
+          noLongerAppliesText(file, 'why' in saved ? saved.why : 'its faults no longer take effect'),
+        );
+    }
+    const report = await campaign(context, options, flags);
+    const failure = worstFailure(report);
+    if (failure?.token !== undefined) {
+      const { added, ownRelease, recorded } = readToken(failure.token);
+      saveRun(test, { added, ownRelease, recorded });
+    }
+    const result = failure
+      ? await examined(context, report, failure)
+      : testWithoutFailure(judgedCampaign(report), context.test);
+    return result && notes.reduce(withNote, result);
+  });
+}
+
+interface Repeated {
+  readonly failed?: TestResult;
+  readonly note?: string;
+  /** Whether the recorded faults took effect in a run that has passed. */
+  readonly hasStruck?: boolean;
 }
 
 /** Makes the run of a token. If it passes, or no longer fits the test, a note says so. Undefined after an abort. */
@@ -134,7 +166,7 @@ async function repeatRun(
   { plan: own }: LoadedRun,
   token: Token,
   { allowKnown }: FuzzFlags,
-): Promise<{ readonly failed?: TestResult; readonly note?: string } | undefined> {
+): Promise<Repeated | undefined> {
   context.progress.update(() => 'repeating the recorded run');
   const read = withAddedEntries(
     { ...onRecordedRelease(own, token), idleFaults: undefined, recorded: token.recorded },
@@ -148,7 +180,9 @@ async function repeatRun(
   const result = withFairLimits(plan, own.timeline.length, made);
   const failures = failuresIn(result).filter((one) => !isAllowed(one, { allowsKnown: allowKnown }));
   const failure = failures.find(({ name }) => name === token.recorded.promise) ?? failures[0];
-  if (failure === undefined) return { note: passedRepeatText(token.recorded, courseOf(plan, result)) };
+  const course = courseOf(plan, result);
+  if (failure === undefined)
+    return { note: passedRepeatText(token.recorded, course), hasStruck: hasStruck(course, token.recorded) };
   const recorded = {
     ...recordingOf(plan, result, { promise: failure.name, rule: ruleOf(failure) }),
     java: context.java.recorded,
@@ -169,7 +203,7 @@ const jobsFor = (runs = 1): number =>
 
 async function campaign(
   { deps, progress }: Check,
-  run: LoadedRun,
+  around: Partial<CampaignOptions>,
   flags: CheckFlags,
 ): Promise<CampaignReport> {
   const options = {
@@ -177,17 +211,14 @@ async function campaign(
     jobs: flags.jobs ?? jobsFor(flags.runs),
     isOneOff: true,
   };
-  progress.update(() => 'making a run without faults');
-  const { report, error } = await withRoom(deps, run, flags, (around) =>
-    runCampaign({ ...options, ...around }, deps.interruptSignal(), {
-      onProgress(state) {
-        const hasFailed = state.phase === 'runs' && state.failures > 0 && flags.allowKnown === undefined;
-        progress.update(() =>
-          hasFailed ? 'a run has failed; looking for the faults that matter' : progressText(state),
-        );
-      },
-    }),
-  );
+  const { report, error } = await runCampaign({ ...options, ...around }, deps.interruptSignal(), {
+    onProgress(state) {
+      const hasFailed = state.phase === 'runs' && state.failures > 0 && flags.allowKnown === undefined;
+      progress.update(() =>
+        hasFailed ? 'a run has failed; looking for the faults that matter' : progressText(state),
+      );
+    },
+  });
   deps.interruptSignal().throwIfAborted();
   if (error !== undefined) throw error;
   return report;

@@ -18,7 +18,7 @@ import { PREPARING } from '../text/java-test-text.ts';
 import type { CommandLineDeps } from '../../../cli/deps.ts';
 import { durationMs } from '../../../cli/option-values.ts';
 import { withProgress } from '../../../cli/progress.ts';
-import { isToken } from '../../../../scenarios/explain/replay/token.ts';
+import { resemblesToken } from '../../../../scenarios/explain/replay/pasted-token.ts';
 
 interface Job {
   readonly seeds: string;
@@ -38,7 +38,7 @@ export async function runSeededTests(
   if (IS_WINDOWS)
     throw new UsageError(`With zabsim.seeds, a test changes only copies of files, ${NEEDS_PRIVATE_FOLDER}.`);
   const job = JSON.parse(readFileSync(join(folder, 'tests.json'), 'utf8')) as Job;
-  const recorded = isToken(job.seeds.trim()) ? readToken(job.seeds.trim()).recorded : undefined;
+  const recorded = resemblesToken(job.seeds) ? readToken(job.seeds).recorded : undefined;
   const seeds = seedsOf(recorded?.seed ?? job.seeds.trim());
   const timeoutMs = timeoutOf(job);
   const signal = deps.interruptSignal();

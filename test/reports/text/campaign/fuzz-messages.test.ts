@@ -26,7 +26,10 @@ describe('the progress of a campaign', () => {
       /^1,200 runs, 30.* s in all, .*, 2 runs with an error$/,
     ],
     [{ ...progress, planned: { runs: 4000 }, failures: 3, shrinking: 2 }, /, 3 failures, shrinking 2$/],
-    [{ phase: 'regressions', name: 'atomicity', seed: '3' }, /^earlier failures: atomicity with the seed 3$/],
+    [
+      { phase: 'regressions', name: 'atomicity', seed: '3', left: 2 },
+      /^earlier failures: atomicity with the seed 3, 2 more to come$/,
+    ],
   ] as const)('is one line (%#)', (state, line) => {
     expect(progressText(state)).toMatch(line);
   });

@@ -49,6 +49,12 @@ describe('a missed limit on outages', () => {
     ['the quorum is gone in the last moment', ['at: 29995ms, pause: all, for: 9s'], {}],
     ['its client is cut off', ['at: 3s, isolate: ann, for: 6s'], OF_ANN],
     ['no server can answer reads', [MAJORITY], OF_READS],
+    ['the links of the leader lose most packets', ['at: 3s, link: [leader, all], loss: 70%, for: 20s'], {}],
+    [
+      'two partitions leave no quorum',
+      ['at: 3s, partition: [zk1, rest], for: 7s', 'at: 4s, partition: [zk2, rest], for: 5s'],
+      {},
+    ],
     ['its client has no quorum', [MAJORITY], OF_ANN],
   ])('is not tested if %s', (_, timeline, changes) => {
     expect(outcomes(timeline, changes)).toEqual(['failed', 'notTested']);
@@ -57,6 +63,12 @@ describe('a missed limit on outages', () => {
   it.each([
     ['the failover is too slow', [FAILOVER], SLOW],
     ['only the links of the leader are held', [FAILOVER.replace('pause', 'clog')], SLOW],
+    ['a partition leaves a quorum', ['at: 15s, partition: [leader, rest], for: 12s'], SLOW],
+    [
+      'that failover comes after a lossy time',
+      ['at: 3s, link: [leader, all], loss: 20%, for: 5s', FAILOVER],
+      SLOW,
+    ],
     ['that failover is open at the end', ['at: 29s, pause: leader, for: 12s'], SLOW],
     ['the quorum was gone in another outage', [MAJORITY, FAILOVER], SLOW],
     ['the quorum was gone for a moment of it', [FAILOVER, 'at: 16s, stallDisk: all, for: 100ms'], SLOW],

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { JUDGE } from '../../../../scenarios/fuzz/kinds/judge.ts';
+import { earlierFiles } from '../../../../scenarios/fuzz/campaign/earlier-files.ts';
 import { runRegressions, type PlanRunner } from '../../../../scenarios/fuzz/campaign/regressions.ts';
 import { makeRun } from '../../../../scenarios/fuzz/campaign/worker-tasks.ts';
 import { FILES } from '../../../../scenarios/io/node-files.ts';
@@ -22,7 +23,7 @@ async function regressionsIn(disk: Readonly<Record<string, string>>, run = simul
   const folder = newFolder(disk);
   const regressions = await runRegressions(
     FILES,
-    [folder],
+    earlierFiles(FILES, { failures: folder }),
     { release, judge: JUDGE, signal: new AbortController().signal },
     run,
   );
@@ -52,7 +53,12 @@ describe('the failure files of earlier campaigns', () => {
     ]);
     expect([files.has('b-fixed.yaml'), files.get('fixed/b-fixed.yaml')]).toEqual([false, fixed]);
     const again = await regressionsIn(Object.fromEntries(files));
-    expect(again.regressions.map(({ state }) => state)).not.toContain('fixed');
+    expect(again.regressions.map(({ state }) => state)).toEqual([
+      'failing',
+      'unusable',
+      'unusable',
+      'stillFixed',
+    ]);
   });
 
   it('are not judged if they only record what the code of a test did', async () => {
@@ -130,7 +136,7 @@ describe('the failure files of earlier campaigns', () => {
     expect(
       await runRegressions(
         FILES,
-        [join(newFolder(), 'none')],
+        earlierFiles(FILES, { failures: join(newFolder(), 'none') }),
         { release: DEFECT, judge: JUDGE, signal: new AbortController().signal },
         simulate,
       ),

@@ -1,0 +1,34 @@
+/** Moves the added faults of a failure file to today's version of its scenario. */
+import { relative } from 'node:path';
+import { EXPECTATION } from '../../explain/replay/failures.ts';
+import { addedEntries, withAddedEntries } from '../../explain/replay/token-plan.ts';
+import { withSlashes } from '../../io/files.ts';
+import type { FuzzedScenario } from '../../stored/tested.ts';
+import type { ScenarioEdits } from '../campaign/options.ts';
+import { plainPlanOf } from './draw.ts';
+
+/** `./a.yaml` and `a.yaml` are one scenario, on every machine. */
+const normal = (path: string): string => withSlashes(relative('', path));
+
+export function editsOf({ scenario, config, draws }: FuzzedScenario): ScenarioEdits {
+  const plan = plainPlanOf(draws);
+  return {
+    recorded: {
+      scenario: normal(scenario),
+      config: config && normal(config),
+      ownFaults: plan.timeline.length,
+    },
+    today(failed) {
+      const { recorded, durationMs } = failed;
+      if (recorded?.promise === EXPECTATION && plan.expectations.length === 0)
+        return 'the scenario expects nothing';
+      // The faults could reach into the time in which right code must have none.
+      if (draws.calmMs > 0 && durationMs > plan.durationMs) return 'the scenario has become shorter';
+      const read = withAddedEntries(
+        { ...plan, recorded },
+        addedEntries(failed, recorded?.around?.ownFaults ?? 0),
+      );
+      return read.ok ? read.plan : (read.problems[0]?.message ?? 'its faults do not fit');
+    },
+  };
+}
