@@ -151,9 +151,11 @@ export class Storage {
     return txns.filter((txn) => txn.zxid > endOfHole);
   }
 
+  /** A purge may have deleted the snapshot that showed a hole, so the log before the oldest one is not trusted. */
   #endOfLastHole(): Zxid {
     if (this.#release.logSyncCrossesHoles) return NO_TXNS;
-    return this.snapshots.findLast(({ zxid }) => !this.log.has(zxid))?.zxid ?? NO_TXNS;
+    const { snapshots } = this;
+    return (snapshots.findLast(({ zxid }) => !this.log.has(zxid)) ?? snapshots[0])?.zxid ?? NO_TXNS;
   }
 
   /** ZKDatabase.getTxnCount: how many txns were logged since the last snapshot was started, in any role. */

@@ -42,6 +42,7 @@ const RUNS = [
   ['flush-syncs-many-log-files', '900563', 'snapshotTaken'],
   ['log-file-for-each-txn', '920336', 'snapshotTaken'],
   ['recursive-watch-on-the-empty-path', '1', 'answered'],
+  ['hole-whose-snapshot-is-purged', 'jan8-new/7492', 'purged'],
 ] as const;
 
 const planOf = (name: string): RunPlan => ({
