@@ -33,6 +33,7 @@ const LAYERS = {
     ['history'],
     ['explain'],
     ['load', 'notes', 'fuzz'],
+    ['compare'],
     ['downtime'],
     ['addons'],
   ],

@@ -45,6 +45,12 @@ const VERBOSE = [
   'show the timeline, all evidence, and every promise, expectation and server',
 ] as const;
 
+const varyOption = (): Option =>
+  new Option(
+    '--vary <key=a,b>',
+    'compare these values of a key, such as ensemble.syncLimit=2,5; can be repeated',
+  ).argParser(repeatable);
+
 export const run = (command: Command): Command =>
   runOptions(
     command
@@ -55,12 +61,17 @@ export const run = (command: Command): Command =>
       .optionsGroup(USUAL_OPTIONS)
       .addOption(seedOption('that of a failure file, or else ZABSIM_SEED, or else a random one'))
       .addOption(option('--seeds <first..last>', 'run each of these seeds: 1..100', seedRange, 'seed'))
+      .addOption(varyOption().conflicts('swarm'))
       .option(...RELEASE)
       .option(...CONFIG)
       .option(...TIMELINE)
       .option(...VERBOSE)
       .optionsGroup('Many runs and random scenarios:')
-      .option('--jobs <n>', 'with --seeds: how many processes make the runs; by default one', jobs)
+      .option(
+        '--jobs <n>',
+        'with --seeds: how many processes make the runs; by default one, and for variants one per core',
+        jobs,
+      )
       .option(...BAIL)
       .option(
         '--swarm',
@@ -211,6 +222,7 @@ export const downtime = (command: Command): Command =>
           .conflicts('site')
           .implies({ seeds: seedRange('1..3') }),
       )
+      .addOption(varyOption().conflicts(['to', 'toRelease', 'save', 'real']).implies({ seeds: undefined }))
       .option(...RELEASE)
       .option(
         '--to-release <version>',

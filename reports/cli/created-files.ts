@@ -28,6 +28,7 @@ const BEGINNINGS: Readonly<
   html: { otherwise: 'it is not a page of Zabsim', begins: /^<!doctype html>\s*<!-- Zabsim / },
   text: { otherwise: 'it is not a text report of Zabsim', begins: /^Report of Zabsim / },
   json: { otherwise: 'it is not a JSON report of Zabsim', begins: /^\{"scenario":/ },
+  csv: { otherwise: 'it is not a comparison of Zabsim', begins: /^scenario,vary / },
   junit: {
     otherwise: 'it is not a JUnit report of Zabsim',
     begins: /^<\?xml [^>]*>\s*<testsuites name="zabsim">/,

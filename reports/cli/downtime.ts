@@ -28,6 +28,7 @@ import type { Seeds } from '../../scenarios/io/seeds.ts';
 
 export interface DowntimeFlags extends DowntimeOptions {
   readonly seeds: Seeds;
+  readonly vary?: readonly string[];
   readonly json?: boolean;
   readonly strict?: boolean;
   /** The folder that gets the scenarios. */
@@ -51,6 +52,8 @@ export async function showDowntime(
   refuseCredentials(options);
   checkPage(options);
   return unlessInterrupted(deps, async () => {
+    if (options.vary !== undefined)
+      return (await import('./downtime-variants.ts')).compareDowntime(deps, file, options);
     const loaded = await loadStarted(deps, file, options);
     const rows = await simulateRows(deps, loaded, options);
     return reportTable(deps, { file, ...loaded, seeds: options.seeds, rows }, options);
@@ -140,7 +143,7 @@ export async function reportTable(
 function saveScenarios(deps: CommandLineDeps, { setup, rows }: DowntimeTable, folder: string): void {
   for (const [index, row] of rows.entries()) {
     const path = joinPath(folder, `${index + 1}-${row.failure.id}.yaml`);
-    saveScenario(path, writeScenario(describedPlan(row, setup)));
+    saveScenario(path, writeScenario(describedPlan(row, setup), '', 'byHand'));
   }
   deps.stderr.write(`saved the scenario of each row in ${printable(folder)}\n`);
 }

@@ -1,3 +1,4 @@
+import { splitVariant, variantsOf } from '../../scenarios/format/variants.ts';
 import { UsageError } from '../../scenarios/io/errors.ts';
 import { type RunRequest, runToEnd } from '../../scenarios/io/run-to-end.ts';
 import { withFoldersOpened } from '../../scenarios/load/folders.ts';
@@ -32,6 +33,28 @@ export async function loadSources(
   const { sources, warnings } = loadPlanSources(words, { ...options, files: await inputFiles() });
   stderr.write(problemsText(warnings, 'warning'));
   return sources;
+}
+
+/** Replaces each scenario that has variants by their names. */
+export async function variantsIn(
+  deps: CommandLineDeps,
+  names: readonly string[],
+  options: SourceOptions & { readonly vary?: readonly string[] },
+): Promise<readonly string[]> {
+  const { vary = [], release, config } = options;
+  const files = await deps.inputFiles();
+  const words = names.flatMap((name) =>
+    variantsOf(vary.length > 0 ? scenarioNamed(name, options) : name, vary, files),
+  );
+  const varies = (key: RegExp): boolean =>
+    words.some((word) => splitVariant(word, files).choices.some((one) => key.test(one)));
+  if (release !== undefined && varies(/^release=/))
+    throw new UsageError('--release would give all variants the same release; leave it out');
+  if (config !== undefined && varies(/^ensemble[.=]/))
+    throw new UsageError(
+      '--config would give all variants the same ensemble; give --vary ensemble.config=FILE instead',
+    );
+  return words;
 }
 
 export type OneRunOptions = Pick<SourceOptions, 'release' | 'config' | 'java'> & Pick<SeedOptions, 'seed'>;

@@ -83,7 +83,7 @@ export function seedRange(text: string): Seeds {
   return seeds;
 }
 
-export const REPORT_FORMATS = ['html', 'text', 'json', 'junit', 'shiviz'] as const;
+export const REPORT_FORMATS = ['html', 'text', 'json', 'junit', 'csv', 'shiviz'] as const;
 
 export interface ReportFile {
   readonly format: (typeof REPORT_FORMATS)[number];

@@ -42,9 +42,9 @@ export function openOutputs(
 ): Required<Reporter> {
   const reporters = [
     json ? jsonReporter(write) : forPeople(write, { ...textStyle(deps), verbose, timeline }),
-    // The logs for ShiViz are written by traces.ts.
+    // The logs for ShiViz are written by traces.ts, and CSV by compare.ts.
     ...reports.flatMap(({ format, file }) =>
-      format === 'shiviz'
+      format === 'shiviz' || format === 'csv'
         ? []
         : [
             closing(
@@ -92,7 +92,7 @@ const jsonReporter = (write: Write): Reporter => ({
 
 function reporterFor(
   { pages }: CommandLineDeps,
-  format: Exclude<ReportFile['format'], 'shiviz'>,
+  format: Exclude<ReportFile['format'], 'shiviz' | 'csv'>,
   write: Write,
   { overviewOf, ...details }: Omit<OutputOptions, 'json'>,
   forPeople: TextReporter,

@@ -1,3 +1,4 @@
+import { judged } from '../../scenarios/series/green.ts';
 import { removableDefectsOf } from '../../scenarios/history/plan-defects.ts';
 import { budgetFor, type Budget } from '../../scenarios/series/experiment.ts';
 import { isPromise } from '../../sim/judge/checkers/promise-names.ts';
@@ -36,7 +37,7 @@ import type { PlanSource, SourceOptions } from '../../scenarios/load/sources.ts'
 import { checkDistinct, createFile, type CreatedFile, despiteErrors, saveScenario } from './created-files.ts';
 import type { CommandLineDeps } from './deps.ts';
 import { ExitStatus } from './exit-status.ts';
-import { loadSources, scenariosIn } from './load.ts';
+import { loadSources, scenariosIn, variantsIn } from './load.ts';
 import { DEFAULT_LIMITS, type ReportFile } from './option-values.ts';
 import { openOutputs, type OpenReport, type OutputOptions, type TextReporter } from './outputs.ts';
 import { showProgress, type Progress } from './progress.ts';
@@ -49,6 +50,7 @@ import type { ScenarioCampaignSetup } from '../../scenarios/fuzz/kinds/scenario-
 import type { JavaClients } from '../../sim/model/plan/java-clients.ts';
 
 export interface RunOptions extends SeedOptions, OutputOptions, SourceOptions, TraceOptions {
+  readonly vary?: readonly string[];
   readonly report?: readonly ReportFile[];
   /** The same as `--report junit=FILE`. */
   readonly junit?: string;
@@ -72,7 +74,23 @@ export async function runScenarios(
   options: RunOptions,
 ): Promise<ExitStatus> {
   checkOptions(names, options);
-  return runSources(deps, await loadSources(deps, scenariosIn(deps, names), options), options);
+  const scenarios = scenariosIn(deps, names);
+  const sources = await loadSources(deps, await variantsIn(deps, scenarios, options), options);
+  const { seed, timeline, path, bail, report = [] } = options;
+  const isOfSingleRuns =
+    (seed ?? timeline ?? path ?? bail ?? options.trace ?? options['trace=json'] ?? options.traceOnly) !==
+      undefined || report.some(({ format }) => format === 'shiviz');
+  const comparing =
+    sources.length > Math.max(1, scenarios.length) && !isOfSingleRuns
+      ? await import('./compare.ts')
+      : undefined;
+  const subjects = comparing?.subjectsOf(sources);
+  return comparing && subjects
+    ? comparing.compareVariants(deps, subjects, openReports(options, true), {
+        ...options,
+        command: 'zabsim run',
+      })
+    : runSources(deps, sources, options);
 }
 
 /** Callbacks with which `zabsim replay` compares its run with the recorded one. */
@@ -169,7 +187,12 @@ function reporterFor(sources: readonly PlanSource[], { verbose, timeline, path }
 }
 
 /** Opens the report files. Call it before the runs, so that an unwritable path is reported at once. */
-export function openReports({ report = [], junit, save }: RunOptions): readonly OpenReport[] {
+export function openReports(
+  { report = [], junit, save }: RunOptions,
+  isComparison = false,
+): readonly OpenReport[] {
+  if (!isComparison && report.some(({ format }) => format === 'csv'))
+    throw new UsageError('--report csv is for a comparison of variants; add --vary, and leave out --seed');
   const reports = junit === undefined ? report : [...report, { format: 'junit' as const, file: junit }];
   const created = reports.map(({ format, file }): CreatedFile => ({ kind: format, path: file }));
   checkDistinct(save === undefined ? created : [...created, { kind: 'scenario', path: save }]);
@@ -299,7 +322,8 @@ function seedRunner(
     const position = (at: Micros): string =>
       seeds.count === 1 ? reachedText(at, plan) : `${grouped(index + 1)} of ${counted(seeds.count, 'seed')}`;
     const passed = await passedRun?.(index);
-    if (passed === undefined)
+    // The report of a failure or of an error needs more than a result.
+    if (passed === undefined || judged(passed, { isOneOfMany: true }).verdict !== 'kept')
       return { ...(await runOnce(context, { scenario, seed, plan }, position)), ...(drawn && { drawn }) };
     progress.update(() => `${scenario}  ${position(micros(0))}`);
     // The timeline can stay empty, because a report of many seeds never shows the timeline of a passed run.

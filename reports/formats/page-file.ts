@@ -25,7 +25,8 @@ export const pageWith = (page: string, runs: readonly RunRequest[] | LogsPage): 
 /** Writes an overview into the built page, with the runs that its rows open. */
 export function overviewPage(page: string, overview: Overview<RunRequest>): string {
   const runs = runsOf(overview);
-  const numbered = withRuns(overview, (run) => runs.indexOf(run));
+  const numbers = new Map(runs.map((run, index) => [run, index]));
+  const numbered = withRuns(overview, (run) => numbers.get(run));
   return withData(pageWith(page, withSharedTexts(runs)), 'overview', numbered);
 }
 

@@ -1,15 +1,18 @@
 /** The runs that a command writes into the page. Many seeds of one scenario file share its text. */
+import { getOrAdd } from '../../sim/kernel/get-or-add.ts';
 import type { RunRequest } from './run-request.ts';
 
 /** `textOf` is the index of an earlier run with the same text. */
 export type AttachedRun = RunRequest & { readonly textOf?: number };
 
-export const withSharedTexts = (runs: readonly RunRequest[]): readonly AttachedRun[] =>
-  runs.map(({ text, ...run }, index) => {
+export function withSharedTexts(runs: readonly RunRequest[]): readonly AttachedRun[] {
+  const firsts = new Map<string, number>();
+  return runs.map(({ text, ...run }, index) => {
     if (text === undefined) return run;
-    const textOf = runs.findIndex((other) => other.text === text);
+    const textOf = getOrAdd(firsts, text, () => index);
     return textOf < index ? { ...run, textOf } : { ...run, text };
   });
+}
 
 export const withOwnTexts = (runs: readonly AttachedRun[]): readonly RunRequest[] =>
   runs.map(({ textOf, ...run }) => {

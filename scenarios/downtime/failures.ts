@@ -2,6 +2,7 @@
 import { type EnsembleConfig, isStandalone } from '../../protocol/config.ts';
 import type { Sid } from '../../protocol/ids.ts';
 import { createVerifier } from '../../protocol/quorum.ts';
+import { candidatesOf } from '../format/first-leader.ts';
 import { machinesOf, survivalOf } from '../format/zoo-cfg/survival.ts';
 
 /** What happens to the servers. `killed`: only the process ends, so its peers are told at once. */
@@ -66,7 +67,7 @@ export function failuresOf(
   const [leader] = voters;
   if (leader === undefined) return [];
   const all = config.servers.map(({ sid }) => sid).sort((a, b) => a - b);
-  const winner = dispensableWinner(config, voters);
+  const winner = dispensableWinner(config);
   // `--save` numbers its files in this order, so new rows come last.
   const rows: readonly Row[] = [
     ['leader-killed', 'killed', [leader]],
@@ -89,7 +90,7 @@ export function failuresOf(
   const leaderIn = (id: FailureId, struck: readonly Sid[]): Sid | undefined => {
     // Losing a site costs most if the leader is in it, so a voter of that site is made the leader.
     if (id === 'site-lost') return voters.find((sid) => canLead(config, sid, struck));
-    return id.startsWith('election') ? candidatesOf(config, voters)[1] : undefined;
+    return id.startsWith('election') ? candidatesOf(config)[1] : undefined;
   };
   return rows
     .filter(([, , struck]) => struck.length > 0)
@@ -110,13 +111,9 @@ function hasQuorumWithout(config: EnsembleConfig, absent: readonly Sid[]): boole
 const canLead = (config: EnsembleConfig, sid: Sid, among: readonly Sid[]): boolean =>
   among.includes(sid) && createVerifier(config).weightOf(sid) > 0;
 
-/** The voters that can lead, in the order in which they win elections if their histories are equal. */
-const candidatesOf = (config: EnsembleConfig, voters: readonly Sid[]): readonly Sid[] =>
-  voters.filter((sid) => canLead(config, sid, voters)).sort((a, b) => b - a);
-
 /** The voter that wins an election among equal histories. Empty if the other voters are no quorum without it. */
-const dispensableWinner = (config: EnsembleConfig, voters: readonly Sid[]): readonly Sid[] =>
-  candidatesOf(config, voters)
+const dispensableWinner = (config: EnsembleConfig): readonly Sid[] =>
+  candidatesOf(config)
     .slice(0, 1)
     .filter((best) => hasQuorumWithout(config, [best]));
 

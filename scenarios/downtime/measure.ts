@@ -1,9 +1,8 @@
 /** Reads from a run how long its clients waited beyond the fault, and sums up several runs. */
 import { orderBy } from 'es-toolkit/array';
-import { joinNeighbours } from '../../sim/kernel/join-neighbours.ts';
-import { median } from '../../sim/kernel/quantile.ts';
+import { type Spread, spreadOf, type Wait, waitsByClient } from '../compare/measures.ts';
 import type { RunPlan } from '../../sim/model/plan/plan.ts';
-import type { Outage, RunResult } from '../../sim/model/trace/result.ts';
+import type { RunResult } from '../../sim/model/trace/result.ts';
 import type { Unfinished } from '../../sim/model/trace/supervision.ts';
 import { type Failure, isAtElection } from './failures.ts';
 import { clientName, clientsPerTimeout, faultMs, type Setup } from './plans.ts';
@@ -29,15 +28,17 @@ export function sampleOf(setup: Setup, failure: Failure, plan: RunPlan, result: 
   const fromMs = faultAtMs + (failure.leavesQuorum ? 0 : forMs);
   const longest = (waits: readonly Wait[]): number =>
     Math.max(0, ...waits.map(([from, to]) => to - Math.max(from, fromMs)));
+  const byClient = waitsByClient(result.outages);
+  const waitsOf = (name: string): readonly Wait[] => byClient.get(name) ?? [];
   const ended = new Set(result.expiredSessions.map(({ client }) => client));
   const clients = setup.sessionsMs.map((_, timeout) => {
     const names = Array.from({ length: clientsPerTimeout(plan.ensemble) }, (_name, index) =>
       clientName(timeout, index),
     );
-    const slowestMs = longest(names.flatMap((name) => waitsOf(name, result.outages)));
+    const slowestMs = longest(names.flatMap(waitsOf));
     return { slowestMs, ended: names.filter((name) => ended.has(name)).length };
   });
-  const ofAll = plan.clients.map(({ name }) => waitsOf(name, result.outages)).reduce(common);
+  const ofAll = plan.clients.map(({ name }) => waitsOf(name)).reduce(common);
   const overAtMs = Math.max(
     (result.faults.at(-1)?.atMs ?? 0) + forMs,
     ...[...result.outages, ...(result.rollouts ?? [])].map(({ toMs = Infinity }) => toMs),
@@ -49,18 +50,6 @@ export function sampleOf(setup: Setup, failure: Failure, plan: RunPlan, result: 
     overAtMs,
     unfinished: result.rollouts?.[0]?.unfinished,
   };
-}
-
-type Wait = readonly [fromMs: number, toMs: number];
-
-/** The waits of a client. Adjacent outages, such as the ensemble's and then the client's own, become one wait. */
-export function waitsOf(client: string, outages: readonly Outage[]): readonly Wait[] {
-  const waits = outages
-    .filter(({ clients }) => clients.includes(client))
-    .map(({ fromMs, toMs = Infinity }): Wait => [fromMs, toMs]);
-  return joinNeighbours(waits, ([from, to], next): Wait | undefined =>
-    next[0] <= to ? [from, Math.max(to, next[1])] : undefined,
-  );
 }
 
 /** The intersection of two lists of waits. */
@@ -89,11 +78,6 @@ export function indexOfWorst(samples: readonly Sample[]): number {
   return worst === undefined ? 0 : samples.indexOf(worst);
 }
 
-export interface Spread {
-  readonly median: number;
-  readonly worst: number;
-}
-
 /** The summary of several runs of one failure. */
 export interface Figures {
   readonly runs: number;
@@ -105,10 +89,8 @@ export interface Figures {
 }
 
 export function figuresOf(samples: readonly Sample[]): Figures {
-  const spread = (valueOf: (sample: Sample) => number | undefined): Spread => {
-    const values = samples.map((sample) => Math.round(valueOf(sample) ?? 0));
-    return { median: median(values), worst: Math.max(...values) };
-  };
+  const spread = (valueOf: (sample: Sample) => number | undefined): Spread =>
+    spreadOf(samples.map((sample) => Math.round(valueOf(sample) ?? 0)));
   return {
     runs: samples.length,
     everybodyMs: spread(({ everybodyMs }) => everybodyMs),

@@ -1,5 +1,5 @@
 /** Makes the plan in which one failure happens to an ensemble with its clients. */
-import { defined } from '../../protocol/assert.ts';
+import { ledBy } from '../format/first-leader.ts';
 import { type EnsembleConfig, isStandalone } from '../../protocol/config.ts';
 import type { Sid } from '../../protocol/ids.ts';
 import { attemptsMs } from '../../sim/judge/checkers/recovery/majority-serves.ts';
@@ -95,9 +95,10 @@ export function faultMs({ fate, leavesQuorum }: Failure, config: EnsembleConfig)
 
 /** The plan for one failure. `patience` multiplies the time that the run leaves for the service to return. */
 export function planOf(setup: Setup, failure: Failure, patience: number): RunPlan {
-  const { ensemble, renamed } = isAtElection(failure)
+  const { ensemble: led, renamed } = isAtElection(failure)
     ? { ensemble: setup.plan.ensemble, renamed: (sid: Sid) => sid }
     : ledBy(setup.plan.ensemble, failure.leader);
+  const ensemble = { ...led, servers: led.servers.toSorted((a, b) => a.sid - b.sid) };
   // A probe may kill a server whose disk has failed, and a supervisor starts one again that has exited.
   const plan = { ...(replacesPods(failure) || isOfDisk(failure) ? podPlan(setup) : setup.plan), ensemble };
   // A server that starts before its peer caches the failed lookup of that peer's name for some time.
@@ -115,7 +116,11 @@ export function planOf(setup: Setup, failure: Failure, patience: number): RunPla
   const startMs =
     upMs + handover.length * (2 * START_UP_MS + dataMs(plan) + namesMs + readyMs(plan.supervisor));
   const faultAtMs = startMs + START_UP_MS;
-  const clients = clientsOf({ ...setup, plan }, startMs, (index) => [requests(faultAtMs, index === 0)]);
+  const readers = clientsOf({ ...setup, plan }, startMs, () => [requests(faultAtMs, false)]);
+  const writer = readers
+    .slice(0, 1)
+    .map((one) => ({ ...one, name: 'writer', activities: [requests(faultAtMs, true)] }));
+  const clients = [...readers, ...writer];
   const forMs = faultMs(failure, ensemble);
   // Elections may fail for a long time and still succeed, so they get the deadline of the promise `majority-serves`.
   const electingMs = isAtElection(failure) ? attemptsMs(plan, 1) : 0;
@@ -159,7 +164,7 @@ const QUIET_MS = 500;
 
 function soonAfter(fromMs: number): Trigger {
   const interval = { kind: 'uniform', minMs: 1, maxMs: SPREAD_MS } as const;
-  return { kind: 'every', interval, fromMs, untilMs: FOR_EVER, times: 1 };
+  return { kind: 'every', interval, fromMs, untilMs: fromMs + SPREAD_MS + 1000, times: 1 };
 }
 
 /**
@@ -177,24 +182,6 @@ function requests(faultAtMs: number, writes: boolean): Activity {
 
 export const WRITE = { op: 'setData', path: '/', data: { kind: 'text', text: '{n}' }, version: -1 } as const;
 const READ = { op: 'exists', path: '/', watch: false } as const;
-
-/** Makes `leader` win the first election, by swapping its sid with that of the voter with the highest sid. */
-function ledBy(
-  config: EnsembleConfig,
-  leader: Sid,
-): { ensemble: EnsembleConfig; renamed: (sid: Sid) => Sid } {
-  const voters = config.servers.filter(({ learnerType }) => learnerType === 'PARTICIPANT');
-  const highest = defined(voters.toSorted((a, b) => b.sid - a.sid)[0], 'a voter').sid;
-  const renamed = (sid: Sid): Sid => (sid === leader ? highest : sid === highest ? leader : sid);
-  const { servers, groups, weights } = config;
-  const ensemble = {
-    ...config,
-    servers: servers.map((server) => ({ ...server, sid: renamed(server.sid) })).sort((a, b) => a.sid - b.sid),
-    ...(groups && { groups: new Map([...groups].map(([group, sids]) => [group, sids.map(renamed)])) }),
-    ...(weights && { weights: new Map([...weights].map(([sid, weight]) => [renamed(sid), weight])) }),
-  };
-  return { ensemble, renamed };
-}
 
 function timelineOf(
   setup: Setup,

@@ -1,4 +1,8 @@
 /** Reads the files and options of `zabsim downtime`. */
+import type { RunPlan } from '../../sim/model/plan/plan.ts';
+import { writeScenario } from '../format/scenario.ts';
+import { changesOf } from '../format/variants.ts';
+import { NO_FILES } from '../io/files.ts';
 import { assert } from '../../protocol/assert.ts';
 import type { EnsembleConfig } from '../../protocol/config.ts';
 import type { Sid } from '../../protocol/ids.ts';
@@ -34,6 +38,8 @@ export interface DowntimeOptions {
   readonly data?: string | undefined;
   readonly znodes?: number | undefined;
   readonly stated?: StatedServers | undefined;
+  /** The choices of one variant, such as `ensemble.syncLimit=2`. */
+  readonly choices?: readonly string[] | undefined;
 }
 
 export interface LoadedSetup {
@@ -87,14 +93,18 @@ export function tryInput(path: string, options: DowntimeOptions, inputFiles: Inp
 export function loadSetup(path: string, options: DowntimeOptions, inputFiles: InputFiles): LoadedSetup {
   const input = tryInput(path, options, inputFiles);
   if (!('config' in input)) throw new BadInput(input.problems);
-  const { config, hosting, files } = input;
+  const { hosting, files } = input;
   const defects = defectsShownBy(files).flatMap(({ warning }) => (warning.objection ? [warning] : []));
   const warnings = [...defects, ...input.warnings];
   if (input.isRefused) throw new BadInput(input.conflicts);
+  const own = setupOf(input, { ...input.config, servers: withShortHosts(input.config.servers) }, options);
+  const plan = varied(own.plan, options.choices ?? []);
+  const config = plan === own.plan ? input.config : plan.ensemble;
   checkLimits(config, options);
   const hasPods = hosting?.hasPods ?? false;
   const setup = {
-    ...setupOf(input, { ...config, servers: withShortHosts(config.servers) }, options),
+    ...own,
+    plan,
     ...(hasPods && { stranded: strandedLibraries() }),
   };
   const sites = (options.site ?? []).map((servers) => siteOf(servers, config));
@@ -104,6 +114,19 @@ export function loadSetup(path: string, options: DowntimeOptions, inputFiles: In
   );
   const isUnequal = warnings.some(({ isOfUnequalServers }) => isOfUnequalServers);
   return { setup: isUnequal ? { ...setup, settingsOf: input.files[0].file } : setup, failures, warnings };
+}
+
+/** Changes the ensemble and its environment as the same choices would change a scenario. */
+function varied(plan: RunPlan, choices: readonly string[]): RunPlan {
+  if (choices.length === 0) return plan;
+  const loaded = loadText(
+    '--vary',
+    writeScenario(plan, '', 'byHand'),
+    NO_FILES,
+    changesOf(choices, '', NO_FILES),
+  );
+  if (!loaded.ok) throw new BadInput(loaded.problems);
+  return loaded.plan;
 }
 
 export function setupOf(input: Input, ensemble: EnsembleConfig, options: DowntimeOptions): Setup {

@@ -3,13 +3,11 @@ import type { RunPlan } from '../../sim/model/plan/plan.ts';
 import type { RunResult } from '../../sim/model/trace/result.ts';
 import { runToEnd } from '../io/run-to-end.ts';
 import type { Seeds } from '../io/seeds.ts';
-import { SEEDS } from '../series/experiment.ts';
+import { sum } from '../../sim/kernel/numbers.ts';
+import { pairedTest } from '../compare/paired-test.ts';
+import { LEVEL } from '../compare/ranking.ts';
+import { LEFT, SEEDS } from '../series/experiment.ts';
 import {
-  endedIn,
-  standingOf,
-  type SeedVote,
-  votesOnSessions,
-  votesOnWaits,
   longerSessions,
   type Setting,
   type SettingVariation,
@@ -17,7 +15,7 @@ import {
   variationsForDisk,
   tried,
   valuesOf,
-} from './deciders.ts';
+} from './variations.ts';
 import { type Failure, isOfDisk } from './failures.ts';
 import { type Figures, figuresOf, hasReturned, indexOfWorst, type Sample, sampleOf } from './measure.ts';
 import { faultMs, planOf, type Setup } from './plans.ts';
@@ -28,7 +26,7 @@ export interface Row {
   /** The scenario of the row's runs. */
   readonly plan: RunPlan;
   readonly figures: Figures;
-  /** For each seed, the longest time in which nobody could write. */
+  /** For each seed, the longest time in which nobody could write, with the time of the fault. */
   readonly waitsMs: readonly number[];
   readonly worstSeed: string;
   /** The settings for which another value made clients wait less. */
@@ -96,7 +94,9 @@ export async function simulateRow(
   const measured = {
     failure,
     figures: figuresOf(shown),
-    waitsMs: shown.map(({ everybodyMs }) => everybodyMs),
+    waitsMs: shown.map(
+      ({ everybodyMs }) => everybodyMs + (failure.leavesQuorum ? 0 : (faultMs(failure, plan.ensemble) ?? 0)),
+    ),
     worstSeed: seeds.at(indexOfWorst(shown)),
   };
   const usual = async (index: number): Promise<Sample> => (samples[index] ??= await run(plan, index));
@@ -147,29 +147,47 @@ async function usualRuns(
   return { plan, samples };
 }
 
-/**
- * Runs a plan with changed settings, one seed after another. Returns these runs as soon as enough seeds show that one
- * figure, such as the longest wait, has improved. Returns undefined if they do not show that.
- */
-async function confirmedRuns(
-  { run, usual }: Baseline,
+/** A figure of a run, and the least gain in it that is worth a change. */
+type Goal = readonly [of: (sample: Sample) => number, least: number];
+
+const endedIn = ({ clients }: Sample): number => sum(clients, ({ ended }) => ended);
+
+/** A single client needs a larger gain, because it sleeps for up to 1 s before it connects. */
+const waitsIn = ({ clients }: RunPlan): readonly Goal[] => [
+  [({ everybodyMs, unfinished }) => (unfinished ? Infinity : everybodyMs), 300],
+  ...[...new Set(clients.map(({ sessionTimeoutMs }) => sessionTimeoutMs))].map((_, timeout): Goal => [
+    (sample) => (sample.unfinished ? Infinity : (sample.clients[timeout]?.slowestMs ?? 0)),
+    750,
+  ]),
+];
+
+/** The paired test is made after so many seeds, with a share of the level for each time. */
+const LOOKS = [SEEDS.few, SEEDS.some, 8];
+
+/** Runs a changed plan with one seed after another. Returns its runs if they show a gain in one of the goals. */
+async function betterRuns(
+  { run, plan, usual }: Baseline,
   planAfter: (usual: Sample) => RunPlan,
-  votesOn: (sample: Sample, usual: Sample) => readonly SeedVote[],
+  goals: readonly Goal[],
 ): Promise<readonly Sample[] | undefined> {
-  const samples: Sample[] = [];
-  const votes: SeedVote[][] = [];
-  for (let index = 0; index < SEEDS.some; index++) {
+  const pairs: (readonly [changed: Sample, usual: Sample])[] = [];
+  for (let index = 0; index < Math.max(...LOOKS); index++) {
     const before = await usual(index);
-    // If the unchanged run with this seed had no wait or lost session to improve on, the changed plan is not run.
-    const isSilent = votesOn(before, before).every((vote) => vote === 'silent');
-    const sample = isSilent ? before : await run(planAfter(before), index);
-    if (!isSilent) samples.push(sample);
-    for (const [figure, vote] of votesOn(sample, before).entries()) (votes[figure] ??= []).push(vote);
-    const standings = votes.map(standingOf);
-    if (standings.includes('confirmed')) return samples;
-    // Stop once no figure can be shown to improve. A figure is ignored if no seed so far had anything to improve in it.
-    const heard = votes.filter((all) => all.some((vote) => vote !== 'silent'));
-    if (heard.length > 0 && heard.every((all) => standingOf(all) === 'refuted')) break;
+    // Nobody may have had to wait, for example because no client was on the failed server.
+    if (goals.every(([of]) => of(before) === 0)) {
+      if (pairs.length === 0 && index === SEEDS.few - 1) break;
+      continue;
+    }
+    pairs.push([await run(planAfter(before), index), before]);
+    const tests = goals.map(([of, least]) => {
+      const side = (at: 0 | 1): number[] => pairs.map((pair) => Math.min(plan.durationMs, of(pair[at])));
+      const test = pairedTest(side(0), side(1));
+      return { ...test, isGain: test.gain > least && test.share >= 1 - LEFT.shorter };
+    });
+    const isShown = tests.some(({ isGain, p }) => isGain && p / 2 <= LEVEL / LOOKS.length);
+    if (isShown && LOOKS.includes(pairs.length)) return pairs.map(([changed]) => changed);
+    // One seed may have bad luck. But if it has the same waits to the microsecond, the setting has no part in them.
+    if (!tests.some(({ isGain, differing }) => isGain || (pairs.length === 1 && differing > 0))) break;
   }
   return undefined;
 }
@@ -181,10 +199,10 @@ async function deciders(
 ): Promise<readonly SettingChange[]> {
   const { plan } = baseline;
   const changed = variations.reduce(tried, plan);
-  const samples = await confirmedRuns(
+  const samples = await betterRuns(
     baseline,
     ({ overAtMs }) => ({ ...changed, durationMs: Math.min(plan.durationMs, overAtMs + VARIATION_MARGIN_MS) }),
-    votesOnWaits,
+    waitsIn(plan),
   );
   if (samples === undefined) return [];
   const found: SettingChange[] = [];
@@ -200,7 +218,7 @@ async function sessionKeeper(baseline: Baseline, forMs: number): Promise<Setting
   const changed = tried(plan, variation);
   // Clients with longer sessions notice a silent server later.
   const durationMs = plan.durationMs + Math.max(...valuesOf(changed, 'sessionTimeout'));
-  const samples = await confirmedRuns(baseline, () => ({ ...changed, durationMs }), votesOnSessions);
+  const samples = await betterRuns(baseline, () => ({ ...changed, durationMs }), [[endedIn, 0]]);
   return samples && whatIf(variation, plan, changed, samples);
 }
 

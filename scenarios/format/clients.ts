@@ -308,11 +308,15 @@ function checkSession(asked: number, config: EnsembleConfig, location: SourceLoc
 
 // ---------------------------------------------------------------------------------------------- writing
 
-export const clientLines = ({ ensemble, clients, durationMs }: RunPlan, nameOf: NameOf): Lines => {
+export const clientLines = (
+  { ensemble, clients, durationMs }: RunPlan,
+  nameOf: NameOf,
+  foldsAll = false,
+): Lines => {
   const reachable = ensemble.servers.filter(({ clientPort }) => clientPort > 0).map(({ sid }) => sid);
   return block(
     'clients',
-    externalGroups(clients).flatMap(({ client, name, count }) => {
+    groupsOf(clients, foldsAll).flatMap(({ client, name, count }) => {
       const { servers, activities, java } = client;
       const lines = [
         ...pairs({
@@ -340,20 +344,25 @@ interface Entry {
   readonly count: number | undefined;
 }
 
-/** Folds equal external clients into one entry with a `count`. `zabsim serve` adds `client-1` to `client-1000`. */
-function externalGroups(clients: readonly ClientPlan[]): readonly Entry[] {
+/**
+ * Folds equal clients into one entry with a `count`. By default only external ones are folded, of which `zabsim serve`
+ * adds up to 1,000, because tokens have the hash of the text with all others spelt out.
+ */
+function groupsOf(clients: readonly ClientPlan[], foldsAll: boolean): readonly Entry[] {
   const entries: Entry[] = [];
   for (let index = 0; index < clients.length; index += entries.at(-1)?.count ?? 1) {
     const client = defined(clients[index], 'a client');
     const name = client.name.replace(/-1$/, '');
     let count = 0;
-    while (isTwin(clients[index + count], client, `${name}-${count + 1}`)) count++;
+    while (
+      (foldsAll || client.external === true) &&
+      isTwin(clients[index + count], client, `${name}-${count + 1}`)
+    )
+      count++;
     entries.push(count > 1 ? { name, client, count } : { name: client.name, client, count: undefined });
   }
   return entries;
 }
 
 const isTwin = (client: ClientPlan | undefined, of: ClientPlan, name: string): boolean =>
-  client?.external === true &&
-  client.name === name &&
-  JSON.stringify({ ...client, name: '' }) === JSON.stringify({ ...of, name: '' });
+  client?.name === name && JSON.stringify({ ...client, name: '' }) === JSON.stringify({ ...of, name: '' });

@@ -254,6 +254,7 @@ function checkGroups(groups: readonly (readonly Target[])[], names: Names, locat
 
 const OVERLAPPING = new Set([
   'leader+minorityWithLeader',
+  'leader+siteOfLeader',
   'anyFollower+followers',
   'followers+minority',
   'anyObserver+observers',

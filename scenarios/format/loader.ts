@@ -22,6 +22,9 @@ import { loadTape } from './tape/tape-file.ts';
 import { isTape } from './tape/tape-lines.ts';
 import { FEW_KEYS, validate } from './yaml/validate.ts';
 import { leftOutBy } from './zoo-cfg/objections.ts';
+import { changesOf, splitVariant } from './variants.ts';
+import type { Change } from './yaml/changes.ts';
+import { BadInput } from '../io/errors.ts';
 import { YamlSource } from './yaml/yaml-source.ts';
 import { deploymentKind, type InputFiles } from './ensemble-reader.ts';
 
@@ -47,8 +50,9 @@ export type LoadResult =
       readonly warnings?: readonly Problem[];
     };
 
-/** Loads a scenario of the library, a known defect, or a file. Never throws, whatever the files contain. */
-export function loadScenario(nameOrPath: string, files: InputFiles): LoadResult {
+/** Loads a scenario of the library, a known defect, a file, or a variant of one. Never throws for their content. */
+export function loadScenario(word: string, files: InputFiles): LoadResult {
+  const { scenario: nameOrPath, choices } = splitVariant(word, files);
   const path = namedPath(nameOrPath, files) ?? nameOrPath;
   const file = files.read(path, isTape);
   if (!file.ok) return refuse([unreadable(nameOrPath, file, files)]);
@@ -58,7 +62,13 @@ export function loadScenario(nameOrPath: string, files: InputFiles): LoadResult 
   if (kind !== undefined)
     return refuseFile(`this is ${kind}`, 'a scenario; give this file to `check`, `downtime` or `--config`');
   const unsuitable = isZooCfg(path, file.text) ? whyJavaCannotRead(file) : undefined;
-  return unsuitable === undefined ? loadText(path, file.text, files) : refuseFile(...unsuitable);
+  if (unsuitable !== undefined) return refuseFile(...unsuitable);
+  try {
+    return loadText(path, file.text, files, changesOf(choices, path, files));
+  } catch (error) {
+    if (error instanceof BadInput) return refuse(error.problems);
+    throw error;
+  }
 }
 
 /**
@@ -77,7 +87,7 @@ export function loadScenarioOn(
 
 /** Whether the scenario is the user's own file, and not one that Zabsim ships or has generated. */
 export const isOwnScenario = (nameOrPath: string, plan: RunPlan, files: InputFiles): boolean =>
-  isHandWritten(plan) && namedPath(nameOrPath, files) === undefined;
+  isHandWritten(plan) && namedPath(splitVariant(nameOrPath, files).scenario, files) === undefined;
 
 interface LoadedScenario {
   readonly nameOrPath: string;
@@ -189,9 +199,14 @@ function isZooCfg(path: string, text: string): boolean {
  * Loads the text of a scenario. Messages call it `path`, and the files that it names are relative to that. Only a text
  * that may name a deployment needs `files`.
  */
-export function loadText(path: string, text: string, files: InputFiles = DISK): LoadResult {
-  if (isTape(text)) return loadTape(path, text, (scenario) => loadText(path, scenario, files));
-  const source = YamlSource.parse(path, text, { migrate: migrateScenario });
+export function loadText(
+  path: string,
+  text: string,
+  files: InputFiles = DISK,
+  changes?: readonly Change[],
+): LoadResult {
+  if (isTape(text)) return loadTape(path, text, (scenario) => loadText(path, scenario, files, changes));
+  const source = YamlSource.parse(path, text, { changes, migrate: migrateScenario });
   if (!(source instanceof YamlSource)) return refuse(source);
   const written = validate(source, scenarioSchema, FEW_KEYS);
   const compile = (scenario: WrittenScenario, location: SourceLocation): RunPlan | undefined =>

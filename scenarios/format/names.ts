@@ -23,6 +23,7 @@ const OPEN_TARGETS: ReadonlySet<Target['kind']> = new Set<Target['kind']>([
   'thatProcess',
   'rest',
   'site',
+  'siteOfLeader',
 ]);
 
 /** The words that name a server by its role, such as `leader`. */
@@ -160,6 +161,8 @@ export class Names {
       location.problem(`\`${word}\` is a server`, listOf(known()));
     } else if (target.kind === 'rest' && !scope.rest) {
       location.problem('`rest` has a meaning only among the groups of a partition', listOf(known()));
+    } else if (target.kind === 'siteOfLeader' && this.sites.length === 0) {
+      location.problem('the scenario has no `sites`', '`leader`, or `sites` with the servers of each');
     } else {
       return target;
     }
@@ -180,6 +183,7 @@ export class Names {
     const roles = [...ROLES].filter(
       ([word, role]) =>
         (word !== 'rest' || scope.rest) &&
+        (role.kind !== 'siteOfLeader' || this.sites.length > 0) &&
         (!isOfClients(role) || scope.clients) &&
         (!isOfServers(role) || scope.servers),
     );

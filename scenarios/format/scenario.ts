@@ -1,3 +1,5 @@
+import { firstLeader, withFirstLeader } from './first-leader.ts';
+import { vary } from './variants.ts';
 import { ignoredRules } from './ignored-rules.ts';
 import { z } from 'zod';
 import type { EnsembleConfig } from '../../protocol/config.ts';
@@ -65,6 +67,7 @@ export const scenarioSchema = z
       .describe(
         `The version of ZooKeeper that servers and clients run, single defects to simulate, or \`repaired\`. The default is ${NEWEST}.`,
       ),
+    firstLeader,
     ...environmentKeys,
     znodes: znodes.optional(),
     library: library.optional().describe('The library of all clients that name no other, such as `kazoo`.'),
@@ -86,6 +89,7 @@ export const scenarioSchema = z
       .array(expectation, { error: 'a list of expectations' })
       .optional()
       .describe('Your assertions about the run.'),
+    vary,
     captions: z
       .array(caption, { error: 'a list of captions' })
       .min(1)
@@ -230,7 +234,7 @@ export function readScenario(
   const probed = withKeysOfFiles(written, named, launch);
   const { ensemble, timeline: entries } = readRestartFiles(
     probed.timeline ?? [],
-    first,
+    withFirstLeader(first, written, file.at('firstLeader')),
     file.at('timeline'),
     { named, launch },
   );
@@ -375,14 +379,14 @@ function withoutCode(plan: RunPlan, header: string, layout: Layout): string {
       healthy,
       inspections: plan.inspections,
       history,
-      ...(layout === 'full' ? { recorded, generated: true } : { generated: true, recorded }),
-      idleFaults: plan.idleFaults,
+      ...(layout === 'full' && { recorded }),
+      ...(layout !== 'byHand' && { generated: true, recorded, idleFaults: plan.idleFaults }),
       roleInOn: plan.roleInOn,
     }),
     ...ensembleLines(ensemble, plan.serverReleases),
-    ...environmentLines(plan, nameOf),
+    ...environmentLines(layout === 'byHand' ? { ...plan, cpu: undefined } : plan, nameOf),
     ...znodeLines(plan),
-    ...clientLines(plan, nameOf),
+    ...clientLines(plan, nameOf, layout === 'byHand'),
     ...timelineLines(plan, nameOf),
     ...phaseLines(plan, layout),
     ...expectationLines(expectations, nameOf),

@@ -1,4 +1,8 @@
 /** Reads a scenario or a zoo.cfg for `zabsim check`, and runs nothing. */
+import { defined } from '../../protocol/assert.ts';
+import { orElse } from '../../sim/kernel/errors.ts';
+import { variantsOf } from '../format/variants.ts';
+import { eachOnce } from './sources.ts';
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { versionIn, versionsWith } from '../../protocol/release/release.ts';
@@ -85,12 +89,15 @@ export function checkFile(name: string, options: CheckOptions, files: InputFiles
 }
 
 export function checkScenario(name: string, options: CheckOptions, files: InputFiles): CheckedFile {
-  const loaded = loadScenarioOn(options.config, name, files, options.release);
+  const variants = orElse([name], () => variantsOf(name, [], files));
+  const all = variants.map((variant) => loadScenarioOn(options.config, variant, files, options.release));
+  const ofAll = (of: (one: LoadResult) => readonly Problem[]): readonly Problem[] =>
+    eachOnce(all.flatMap(of));
   return {
     kind: 'scenario',
-    loaded,
-    problems: loaded.ok ? [] : loaded.problems,
-    warnings: loaded.warnings ?? [],
+    loaded: all.find(({ ok }) => !ok) ?? defined(all[0], 'a variant'),
+    problems: ofAll((one) => (one.ok ? [] : one.problems)),
+    warnings: ofAll(({ warnings = [] }) => warnings),
   };
 }
 

@@ -176,7 +176,7 @@ function withClasses(scenario: string, plan: RunPlan, classes: JavaClients | und
 }
 
 /** Removes duplicates: a problem in the zoo.cfg of `--config` is found again with every scenario. */
-const eachOnce = (problems: readonly Problem[]): readonly Problem[] =>
+export const eachOnce = (problems: readonly Problem[]): readonly Problem[] =>
   uniqBy(problems, (problem) => JSON.stringify(problem));
 
 const withRelease = (source: PlanSource, release: string): PlanSource => ({

@@ -1,4 +1,6 @@
 /** Loads the plan of a token (the word with which a log names a failed run) that was given in place of a scenario. */
+import { splitVariant } from '../format/variants.ts';
+import { DISK } from '../io/files.ts';
 import { existsSync } from 'node:fs';
 import { generatedPlan, IN_TOKEN, savedRunOf } from '../explain/replay/token-plan.ts';
 import { resemblesToken } from '../explain/replay/pasted-token.ts';
@@ -14,7 +16,7 @@ export function tokenIn(word: string): Token | undefined {
   if (!(isToken(word) || resemblesToken(word)) || existsSync(word)) return undefined;
   const token = readToken(word);
   if (token.test !== undefined) return withoutCode(token);
-  const { scenario } = token;
+  const scenario = token.scenario && splitVariant(token.scenario, DISK).scenario;
   if (scenario !== undefined && !existsSync(scenario) && namedPath(scenario) === undefined)
     throw new UsageError(
       `the token is of a run of ${scenario}, and there is no such file; run the command in the folder in which the job ran`,

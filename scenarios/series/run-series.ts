@@ -60,7 +60,7 @@ export async function runSeries<Made extends { readonly result: RunResult }>(
  * For a Java test, makes the extra runs with locks disabled, and adds what they show to the result. With the first
  * run, it also checks whether the test's assertions can fail at all.
  */
-async function withJavaControls(
+export async function withJavaControls(
   series: Series<RunRequest>,
   alone: RunResult,
   run: RunRequest,

@@ -30,16 +30,9 @@ import { notesOf } from './change-notes.ts';
 import { namesIn, procedureText, stepLines } from './change-procedures.ts';
 import { procedureRunText, PROBLEM_WORDS } from './change-problems.ts';
 import { joinLines, printable, wrap } from '../../text/layout/display-width.ts';
-import {
-  awayText,
-  painted,
-  type PaintedRow,
-  plain,
-  PROSE_WIDTH,
-  seconds,
-} from '../../text/commands/downtime-text.ts';
+import { awayText, seconds } from '../../text/commands/downtime-text.ts';
 import { problemsText } from '../../text/commands/problem-text.ts';
-import type { TableStyle } from '../../text/layout/table.ts';
+import { painted, type PaintedRow, plain, PROSE_WIDTH, type TableStyle } from '../../text/layout/table.ts';
 import { withheldTexts } from '../java/text/settings-text.ts';
 
 export interface ChangeReport extends Rehearsal {

@@ -61,8 +61,9 @@ export interface FuzzFlags extends PublishOptions, Pick<CampaignOptions, (typeof
 export async function fuzz(
   deps: CommandLineDeps,
   scenario: string | undefined,
-  flags: FuzzFlags,
+  given: FuzzFlags,
 ): Promise<ExitStatus> {
+  const flags = 'allowKnown' in given ? (await import('./known-defects.ts')).withKnownIds(given) : given;
   checkFlags(scenario, flags);
   if (scenario === undefined) return fuzzOn({}, deps, flags);
   const { loadRun } = await import('../load.ts');

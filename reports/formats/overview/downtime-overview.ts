@@ -1,4 +1,5 @@
 /** The overview of `zabsim downtime`. */
+import { orderBy } from 'es-toolkit/array';
 import { agreesWithReal, type Row as TableRow } from '../../../scenarios/downtime/table.ts';
 import { quantile } from '../../../sim/kernel/quantile.ts';
 import type { Group, Overview, Row } from '../../page/overview/overview.ts';
@@ -29,7 +30,7 @@ export function downtimeOverview(
   const { file, setup, rows, realRelease } = table;
   const [headline = '', ...answer] = openingTexts(table).map(asPrinted);
   const columns = ['Failure', ...FIGURE_TITLES, 'the wait is decided by'];
-  const note = `Each row opens its worst ${realRelease === undefined ? '' : 'simulated '}run.`;
+  const note = `The worst comes first. Each row opens its worst ${realRelease === undefined ? '' : 'simulated '}run.`;
   return {
     command: 'zabsim downtime',
     headline,
@@ -39,7 +40,11 @@ export function downtimeOverview(
     groups: [
       ...groupOf(
         { title: 'Failures', note, columns },
-        rows,
+        orderBy(
+          rows,
+          [({ figures }) => figures.runsWithLostWrites, ({ waitsMs }) => Math.max(...waitsMs)],
+          ['desc'],
+        ),
         (row) => rowOf(row, table, worstRuns.get(row)),
         Infinity,
       ),

@@ -52,9 +52,13 @@ export function spreadOf(quantile: (share: number) => number): Spread {
 /** Every run that the overview opens, once. */
 export const runsOf = <Run>({ groups, lists }: Overview<Run>): readonly Run[] => [
   ...new Set(
-    [...groups.flatMap(({ rows }) => rows), ...lists.flatMap(({ items }) => items)].flatMap(
-      ({ run }) => run ?? [],
-    ),
+    [
+      ...groups.flatMap(({ rows }) => rows),
+      ...groups.flatMap(({ strips = [] }) =>
+        strips.flatMap((plot) => plot.strips.flatMap(({ points }) => points)),
+      ),
+      ...lists.flatMap(({ items }) => items),
+    ].flatMap(({ run }) => run ?? []),
   ),
 ];
 
@@ -69,7 +73,14 @@ export function withRuns<From, To>(
   });
   return {
     ...overview,
-    groups: overview.groups.map((group) => ({ ...group, rows: group.rows.map(changed) })),
+    groups: overview.groups.map((group) => ({
+      ...group,
+      rows: group.rows.map(changed),
+      strips: group.strips?.map((plot) => ({
+        ...plot,
+        strips: plot.strips.map((strip) => ({ ...strip, points: strip.points.map(changed) })),
+      })),
+    })),
     lists: overview.lists.map((list) => ({ ...list, items: list.items.map(changed) })),
   };
 }

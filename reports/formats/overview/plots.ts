@@ -30,7 +30,7 @@ export function discoveryPlot(firsts: readonly number[], runs: number): Plot {
     text: `The runs found ${found} in run ${grouped(last)}. ${rest}`,
     tone: 'bad',
     unit: 'failure',
-    ends: ['run 0', `run ${grouped(runs - 1)}`],
+    axis: ['run 0', `run ${grouped(runs - 1)}`],
     bars,
   };
 }
@@ -48,7 +48,7 @@ export function failedSeedsPlot(bars: readonly SeedsBar[], runs: number, firstFa
     text: `${grouped(sum(bars, ({ failed }) => failed))} of ${counted(runs, 'run')} failed, first with the seed ${firstFailed}.`,
     tone: 'bad',
     unit: 'run',
-    ends: [`seed ${bars[0]?.first}`, `seed ${bars.at(-1)?.last}`],
+    axis: [`seed ${bars[0]?.first}`, `seed ${bars.at(-1)?.last}`],
     bars: bars.map(({ first, last, failed }) => ({
       label: first === last ? `seed ${first}` : `seeds ${first}..${last}`,
       value: failed,
@@ -56,27 +56,29 @@ export function failedSeedsPlot(bars: readonly SeedsBar[], runs: number, firstFa
   };
 }
 
-/** Reports print tenths of a second, so no bar is narrower. */
-const TENTH_MS = 100;
+/** An axis has so many steps, of 1, 2 or 5 times a power of ten. */
+const STEPS = 5;
 
-/** The smallest of 1, 2, 5, 10, 20 and so on with which `MAX_BARS` bars reach beyond `most`. */
-function roundWidth(most: number): number {
-  const power = 10 ** Math.floor(Math.log10(Math.max(1, most / MAX_BARS)));
-  return power * ([1, 2, 5].find((factor) => factor * power * MAX_BARS > most) ?? 10);
+/** An axis from zero that reaches beyond `value`, which is a count or else a time in ms. */
+export function axisOf(value: number, isCount = false): { most: number; labels: readonly string[] } {
+  const power = 10 ** Math.floor(Math.log10(Math.max(1, value / STEPS)));
+  const step = power * ([1, 2, 5].find((factor) => factor * power * STEPS > value) ?? 10);
+  const label = (at: number): string =>
+    isCount || at === 0 ? grouped(at) : step < 100 ? `${at} ms` : `${at / 1000} s`;
+  return { most: STEPS * step, labels: Array.from({ length: STEPS + 1 }, (_, index) => label(index * step)) };
 }
 
-/** How many runs had an outage of each length. */
-export function outagePlot(title: string, outages: Distribution): Plot {
-  const tenthsOf = (ms: number): number => Math.round(ms / TENTH_MS);
-  const { frequencies } = outages;
-  const most = tenthsOf(outages.quantile(1));
-  const width = roundWidth(most);
-  const count = Math.floor(most / width) + 1;
-  const start = (bar: number): string => (bar === 0 ? '0 s' : duration(bar * width * TENTH_MS));
-  const bars = Array.from({ length: count }, (_, bar) => ({
+/** How many runs had an outage of each length. `limitMs` is what the scenario expects. */
+export function outagePlot(title: string, outages: Distribution, limitMs?: number): Plot {
+  // Reports print tenths of a second, so no bar is narrower.
+  const { most, labels } = axisOf(Math.max(outages.quantile(1), limitMs ?? 0, 100 * MAX_BARS));
+  const width = most / MAX_BARS;
+  const start = (bar: number): string => `${(bar * width) / 1000} s`;
+  const bars = Array.from({ length: MAX_BARS }, (_, bar) => ({
     label: `${start(bar)} to ${start(bar + 1)}`,
-    value: sum(frequencies, ({ value, runs }) => (Math.floor(tenthsOf(value) / width) === bar ? runs : 0)),
+    value: sum(outages.frequencies, ({ value, runs }) => (Math.floor(value / width) === bar ? runs : 0)),
   }));
   const text = `Over ${counted(outages.runs, 'seed')}: ${spreadText(outages)}`;
-  return { title, text, tone: 'plain', unit: 'run', ends: [start(0), start(count)], bars };
+  const limit = limitMs === undefined ? undefined : { place: limitMs / most, text: duration(limitMs) };
+  return { title, text, tone: 'plain', unit: 'run', axis: labels, limit, bars };
 }

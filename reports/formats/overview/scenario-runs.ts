@@ -1,3 +1,4 @@
+import type { RunPlan } from '../../../sim/model/plan/plan.ts';
 import type { RunRequest } from '../../page/run-request.ts';
 import { type Repeat, repeatCommand } from '../../text/run/reproduce.ts';
 import type { RunRecord } from '../../text/run/run-record.ts';
@@ -20,6 +21,7 @@ export class ScenarioRuns {
   readonly failedSeeds: string[] = [];
   readonly bars: SeedsBar[] = [];
   firstSeed: string | undefined;
+  plan: RunPlan | undefined;
   runs = 0;
   failed = 0;
   readonly #kept = new Map<string, KeptRun>();
@@ -34,6 +36,7 @@ export class ScenarioRuns {
     const { seed, verdict } = record.result;
     this.summary.add(record);
     this.firstSeed ??= seed;
+    this.plan ??= record.plan;
     this.#count(seed, verdict !== 'kept');
     this.#keep(record);
   }

@@ -1,4 +1,5 @@
 /** The overview of `zabsim run` with several seeds or scenarios. */
+import { limitOf } from '../../../scenarios/compare/measures.ts';
 import { withShortTokens } from '../../../scenarios/explain/replay/token.ts';
 import { counted, cutList, duration, grouped, sum } from '../../../sim/kernel/numbers.ts';
 import { VERSION } from '../../../sim/run/version.ts';
@@ -153,13 +154,28 @@ function exampleGroup(runs: ScenarioRuns): readonly Group<RunRequest>[] {
   }));
 }
 
-function plotsOf({ summary, bars, runs, failed, failedSeeds: [firstFailed] }: ScenarioRuns): readonly Plot[] {
+function plotsOf({
+  plan,
+  summary,
+  bars,
+  runs,
+  failed,
+  failedSeeds: [firstFailed],
+}: ScenarioRuns): readonly Plot[] {
   const { outages, clientOutages } = summary.figures;
   return [
-    ...(outages.aboveZero === 0 ? [] : [outagePlot('Longest time without a committed write', outages)]),
+    ...(outages.aboveZero === 0
+      ? []
+      : [outagePlot('Longest time without a committed write', outages, plan && limitOf(plan, 'noWritesMs'))]),
     ...(clientOutages.aboveZero === 0
       ? []
-      : [outagePlot('Longest outage of a single client', clientOutages)]),
+      : [
+          outagePlot(
+            'Longest outage of a single client',
+            clientOutages,
+            plan && limitOf(plan, 'slowestClientMs'),
+          ),
+        ]),
     ...(firstFailed === undefined || failed === runs ? [] : [failedSeedsPlot(bars, runs, firstFailed)]),
   ];
 }

@@ -4,6 +4,7 @@ import { repeatTitle } from '../../text/run/reproduce.ts';
 import { addressOfAttached } from '../app/address.ts';
 import type { Group, Row, Tone } from './overview.ts';
 import { SpreadPlot } from './plots.tsx';
+import { StripPlot } from './strip-plot.tsx';
 
 /** A mark for each tone, so that rows can be told apart without their colour. */
 const MARKS: Readonly<Record<Tone, string>> = { bad: '✘', warning: '!', good: '✔', plain: '' };
@@ -17,7 +18,7 @@ interface GroupProps {
 }
 
 export function GroupTable({ group, scaleMs }: GroupProps): JSX.Element {
-  const { title, note, columns, rows, more } = group;
+  const { title, note, columns, rows, more, strips = [] } = group;
   const longestMs = rows.some(({ spread }) => spread) ? scaleMs : undefined;
   const hasCommands = rows.some(({ repeat }) => repeat);
   return (
@@ -41,9 +42,12 @@ export function GroupTable({ group, scaleMs }: GroupProps): JSX.Element {
       </table>
       {longestMs !== undefined && (
         <p class="many-legend">
-          A bar ends at the median. Its line goes from the shortest outage to the longest.
+          A bar ends at the median. Its line goes from the shortest outage to the longest, and ▸ has no end.
         </p>
       )}
+      {strips.map((plot) => (
+        <StripPlot plot={plot} />
+      ))}
       {more !== undefined && <p class="many-more">{more}</p>}
     </section>
   );

@@ -41,6 +41,7 @@ export interface Group<Run = number> {
   /** The column titles: first that of the rows' names, then one for each cell. */
   readonly columns: readonly string[];
   readonly rows: readonly Row<Run>[];
+  readonly strips?: readonly Strips<Run>[] | undefined;
   /** A line about the rows that were left out. */
   readonly more?: string | undefined;
 }
@@ -75,9 +76,33 @@ export interface Plot {
   readonly tone: Tone;
   /** What the height of a bar counts: `run`. */
   readonly unit: string;
-  /** The labels of both ends of the axis. */
-  readonly ends: readonly [string, string];
+  /** The labels of the axis, at equal distances from end to end. */
+  readonly axis: readonly string[];
+  readonly limit?: Limit | undefined;
   readonly bars: readonly { readonly label: string; readonly value: number }[];
+}
+
+/** What the scenario expects. A `place` is a share of the axis. */
+export interface Limit {
+  readonly place: number;
+  readonly text: string;
+}
+
+/** One measure of several variants. A wait without an end has the place null. */
+export interface Strips<Run = number> {
+  readonly title: string;
+  readonly axis: readonly string[];
+  readonly strips: readonly {
+    readonly name: string;
+    readonly median: number | null;
+    readonly limit?: Limit | undefined;
+    readonly points: readonly {
+      readonly place: number | null;
+      readonly text: string;
+      readonly hasFailed: boolean;
+      readonly run?: Run | undefined;
+    }[];
+  }[];
 }
 
 /** Short names, which may open a run. */

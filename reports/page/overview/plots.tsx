@@ -10,7 +10,7 @@ const MIN_HEIGHT = 2;
 const GAP = 0.12;
 
 export function BarPlot({
-  plot: { title, text, tone, unit, ends, bars },
+  plot: { title, text, tone, unit, axis, limit, bars },
 }: {
   readonly plot: Plot;
 }): JSX.Element {
@@ -37,15 +37,24 @@ export function BarPlot({
             <title>{words}</title>
           </rect>
         ))}
+        {limit && <line x1={limit.place * bars.length} x2={limit.place * bars.length} y1="0" y2={HEIGHT} />}
       </svg>
-      <div class="many-axis">
-        <small>{ends[0]}</small>
-        <small>{ends[1]}</small>
-      </div>
-      <figcaption>{text}</figcaption>
+      <Axis labels={axis} />
+      <figcaption>
+        {text}
+        {limit && ` The dashed line is the expected limit of ${limit.text}.`}
+      </figcaption>
     </figure>
   );
 }
+
+export const Axis = ({ labels }: { readonly labels: readonly string[] }): JSX.Element => (
+  <div class="many-axis">
+    {labels.map((label) => (
+      <small>{label}</small>
+    ))}
+  </div>
+);
 
 /** The longest outage that has ended. */
 export const longestIn = (groups: readonly Group[]): number =>
@@ -55,7 +64,7 @@ export const longestIn = (groups: readonly Group[]): number =>
   );
 
 /** The percentage of the width that the longest ended outage gets. An outage that never ended gets the whole width. */
-const SCALE = 88;
+const SCALE = 70;
 
 /** A bar up to the median, and a line from the shortest outage to the longest. */
 export function SpreadPlot({
@@ -74,6 +83,11 @@ export function SpreadPlot({
       <rect width={place(median)} y="3" height="10" />
       <line x1={place(least)} x2={place(worst)} y1="8" y2="8" />
       {[least, worst].map((ms) => ms !== null && <line x1={place(ms)} x2={place(ms)} y1="3" y2="13" />)}
+      {worst === null && (
+        <text x="100%" y="13">
+          ▸
+        </text>
+      )}
     </svg>
   );
 }

@@ -4,9 +4,10 @@ import { CLIENT_LIBRARIES } from '../../../protocol/client/libraries/libraries.t
 import { isStandalone } from '../../../protocol/config.ts';
 import { isNewerThanKnown } from '../../../protocol/release/versions.ts';
 import { releaseName } from '../history/versions-text.ts';
-import type { Setting } from '../../../scenarios/downtime/deciders.ts';
+import type { Setting } from '../../../scenarios/downtime/variations.ts';
 import { type Failure, isAtElection } from '../../../scenarios/downtime/failures.ts';
-import type { Figures, Spread } from '../../../scenarios/downtime/measure.ts';
+import type { Spread } from '../../../scenarios/compare/measures.ts';
+import type { Figures } from '../../../scenarios/downtime/measure.ts';
 import { clientsPerTimeout, faultMs, NEW_POD_MS, type Setup } from '../../../scenarios/downtime/plans.ts';
 import { grantedMs } from '../../../scenarios/explain/experiments/other-settings.ts';
 import type { StrandedLibrary } from '../../../scenarios/downtime/stranded-libraries.ts';
@@ -19,7 +20,7 @@ import { scenarioNames } from '../../../sim/model/plan/text/names.ts';
 import { dataSizeText } from '../../../sim/kernel/quantities.ts';
 import { awaitedText, waitText } from '../../../sim/model/trace/supervision.ts';
 import { joinLines, printable, wrap } from '../layout/display-width.ts';
-import { tableRows, type TableStyle } from '../layout/table.ts';
+import { painted, type PaintedRow, plain, PROSE_WIDTH, type TableStyle } from '../layout/table.ts';
 import type { Watched } from '../../../scenarios/downtime/watch.ts';
 import { supervisorText } from '../metrics/supervision-text.ts';
 
@@ -30,9 +31,6 @@ export interface DowntimeTable {
   readonly rows: readonly Row[];
   readonly realRelease?: string;
 }
-
-/** Sentences are wrapped at this width if the output is piped. */
-export const PROSE_WIDTH = 100;
 
 export function downtimeText(table: DowntimeTable, style: TableStyle): string {
   const prose = (texts: readonly string[]): string[] =>
@@ -74,13 +72,18 @@ const unequalText = (file: string): string =>
   `The servers have different settings, but all of them were simulated with those of ${printable(file)}: see the warnings. Name another file first to see the times with its settings.`;
 
 /** The title of a row, such as `leader paused for 12 s`. Names in it come from the user and are not escaped. */
-export function failureTitle(failure: Failure, { plan: { ensemble } }: Setup): string {
+export function failureTitle(failure: Failure, setup: Setup): string {
+  const forMs = faultMs(failure, setup.plan.ensemble);
+  return failureName(failure, setup) + (forMs === undefined ? '' : ` for ${seconds(forMs)}`);
+}
+
+export function failureName(failure: Failure, { plan: { ensemble } }: Setup): string {
   const { id, struck, leader } = failure;
   const isAlone = isStandalone(ensemble);
   const head = isAlone ? 'server' : 'leader';
   const voters = ensemble.servers.filter(({ learnerType }) => learnerType === 'PARTICIPANT').length;
   const site = cutList(struck.map(scenarioNames(ensemble.servers, [])), 3);
-  const title = {
+  return {
     'leader-killed': `${head} killed`,
     'leader-paused': `${head} paused`,
     'leader-cut-off': `${head} cut off`,
@@ -99,8 +102,6 @@ export function failureTitle(failure: Failure, { plan: { ensemble } }: Setup): s
     'election-disk-hung': 'hung disk at an election',
     'election-disk-full': 'full disk at an election',
   }[id];
-  const forMs = faultMs(failure, ensemble);
-  return forMs === undefined ? title : `${title} for ${seconds(forMs)}`;
 }
 
 /** A setting or the length of a fault: `10 s`, `2.5 s`. */
@@ -134,11 +135,11 @@ function answer({ file, setup, rows, realRelease }: DowntimeTable): readonly str
           'The rest holds for servers that run all the same, without their probes.',
         ]
       : []),
+    ...line('Acknowledged writes are lost', ({ figures }) => figures.runsWithLostWrites > 0),
     `${file}: ${leaderText(rows, setup)}`,
     ...rows.flatMap(({ failure, figures: { unfinished } }) =>
       unfinished ? [`The ${failureTitle(failure, setup)} does not end: ${waitText(unfinished)}.`] : [],
     ),
-    ...line('Acknowledged writes are lost', ({ figures }) => figures.runsWithLostWrites > 0),
     ...line('The service does not return', ({ figures }) => figures.everybodyMs.worst === Infinity),
     ...rows.flatMap((row) => standstillText(row, setup)),
     ...line('Sessions end', ({ figures }) => figures.clients.some(({ ended }) => ended.worst > 0)),
@@ -172,19 +173,6 @@ function leaderText(rows: readonly Row[], { plan }: Setup): string {
 }
 
 // ------------------------------------------------------------------------------------------------ tables
-
-type Paint = (text: string) => string;
-export type PaintedRow = readonly [paint: Paint, cells: readonly string[]];
-
-export const plain: Paint = (text) => text;
-
-export function painted(lines: readonly PaintedRow[], { columns }: TableStyle): readonly string[] {
-  const rows = tableRows(
-    lines.map(([, cells]) => cells),
-    columns,
-  );
-  return lines.flatMap(([paint], index) => (rows[index] ?? []).map((line) => paint(line)));
-}
 
 export const FIGURE_TITLES = ['nobody writes', 'slowest client', 'sessions ended'];
 
@@ -335,7 +323,7 @@ export function notes({ setup, seeds, rows }: DowntimeTable): readonly string[] 
       : `Medians of ${counted(seeds.count, 'seed')}; a worst run that stands out is in brackets.`,
     ...(hasRepair ? ['+: nobody can write while the fault lasts, and this time comes after its end.'] : []),
     ...(rows.some((row) => row.decidedBy.length === 0)
-      ? ['A setting is named only if runs with another value were faster, with at least three seeds.']
+      ? ['A setting is named only if runs with another value were faster, by a paired test.']
       : []),
     ...(rows.some(({ failure }) => isAtElection(failure))
       ? ['At an election: the disk of the follower that will win it fails, and then the leader is restarted.']

@@ -6,6 +6,7 @@ import { finderBy } from '../../../sim/kernel/get-or-add.ts';
 import { counted, duration, grouped } from '../../../sim/kernel/numbers.ts';
 import type { Expectation, RunPlan } from '../../../sim/model/plan/plan.ts';
 import {
+  clientsWithLostSession,
   LONG_OUTAGE_MS,
   type Outage,
   type RunResult,
@@ -202,10 +203,6 @@ function noServiceAtEnd(run: WholeRun): HarmFinding | undefined {
     isExpected,
   };
 }
-
-/** The number of clients that lost at least one session. */
-export const clientsWithLostSession = ({ expiredSessions }: RunResult): number =>
-  new Set(expiredSessions.filter(({ abandoned }) => !abandoned).map(({ client }) => client)).size;
 
 function lostSessions(run: WholeRun): HarmFinding | undefined {
   const lost = run.result.expiredSessions.filter(({ abandoned }) => !abandoned);

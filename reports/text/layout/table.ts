@@ -24,6 +24,22 @@ export function tableRows(rows: readonly (readonly string[])[], width = Infinity
   return rows.map((row) => rowLines(row, widths));
 }
 
+/** Sentences are wrapped at this width if the output is piped. */
+export const PROSE_WIDTH = 100;
+
+type Paint = (text: string) => string;
+export type PaintedRow = readonly [paint: Paint, cells: readonly string[]];
+
+export const plain: Paint = (text) => text;
+
+export function painted(lines: readonly PaintedRow[], { columns }: TableStyle): readonly string[] {
+  const rows = tableRows(
+    lines.map(([, cells]) => cells),
+    columns,
+  );
+  return lines.flatMap(([paint], index) => (rows[index] ?? []).map((line) => paint(line)));
+}
+
 interface RowGroup {
   readonly title: string;
   readonly rows: readonly (readonly string[])[];

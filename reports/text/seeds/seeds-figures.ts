@@ -1,11 +1,11 @@
 import { counted, duration, grouped, latencyText } from '../../../sim/kernel/numbers.ts';
 import type { Latency } from '../../../sim/model/trace/load.ts';
-import type { Outage, RunResult } from '../../../sim/model/trace/result.ts';
+import { clientsWithLostSession, type Outage, type RunResult } from '../../../sim/model/trace/result.ts';
 import { printable } from '../layout/display-width.ts';
 import { Distribution } from './seeds-distribution.ts';
 import { longestOf } from '../findings/reasons.ts';
 import { hasWriters, NOTHING_WRITTEN } from '../findings/run-findings.ts';
-import { clientsWithLostSession, type WholeRun } from '../findings/harms.ts';
+import type { WholeRun } from '../findings/harms.ts';
 import { becauseText } from '../metrics/outages-text.ts';
 
 /** The 95th percentile is shown only from this many runs on. With fewer, it equals the worst value. */

@@ -135,7 +135,7 @@ const votersIn = ({ ensemble }: RunPlan): number =>
   ensemble.servers.filter(({ learnerType }) => learnerType === 'PARTICIPANT').length;
 
 export const isServerTarget = ({ kind }: Target): boolean =>
-  !['client', 'clients', 'anyClient', 'anyHolder', 'site'].includes(kind);
+  !['client', 'clients', 'anyClient', 'anyHolder', 'site', 'siteOfLeader'].includes(kind);
 
 /** Adds a supervisor that restarts crashed servers. It cannot help after a power cut or a stop by an operator. */
 export function withSupervisor(plan: RunPlan): RunPlan {

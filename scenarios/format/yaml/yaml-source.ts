@@ -13,6 +13,7 @@ import {
 } from 'yaml';
 import { messageOf } from '../../../sim/kernel/errors.ts';
 import { type MistakeAt, parseBounded, resolveAliases } from './bounded-document.ts';
+import { applyChanges, type Change, originAt } from './changes.ts';
 import { type Problem, toProblem } from '../../io/problem.ts';
 import { codeOf, INVISIBLE, type Mistake, whyNoText, invalidByteIn, NOT_UTF_8 } from '../../io/text-file.ts';
 
@@ -27,6 +28,7 @@ export interface ProblemSubject {
 
 interface ParseOptions {
   readonly mayRepeatKeys?: boolean;
+  readonly changes?: readonly Change[] | undefined;
   readonly migrate?: (document: Document) => void;
 }
 
@@ -35,41 +37,48 @@ export class YamlSource {
   readonly file: string;
   readonly data: unknown;
   readonly #document: Document;
-  readonly #lines: LineCounter;
+  /** The place of an offset. */
+  readonly location: (offset: number) => FileLocation;
   readonly #pairs = new Map<YAMLMap, ReadonlyMap<string | undefined, Pair>>();
   readonly #subjects = new WeakMap<Problem, ProblemSubject>();
 
-  private constructor(file: string, data: unknown, document: Document, lines: LineCounter) {
+  private constructor(file: string, data: unknown, document: Document, location: YamlSource['location']) {
     this.file = file;
     this.data = data;
     this.#document = document;
-    this.#lines = lines;
+    this.location = location;
   }
 
   /** `migrate` may change the document before its data are taken. */
   static parse(
     file: string,
     saved: string,
-    { mayRepeatKeys = false, migrate }: ParseOptions = {},
+    { mayRepeatKeys = false, changes = [], migrate }: ParseOptions = {},
   ): YamlSource | Problem[] {
     // YAML allows a carriage return alone as a line end, but the parser does not.
     const text = saved.replace(/\r(?!\n)/g, '\n');
     const reason = whyNoText(text);
     if (reason !== undefined) return [toProblem({ file, line: 1, column: 1 }, ...reason)];
     const lines = new LineCounter();
+    const location = (offset: number): FileLocation => {
+      const origin = originAt(offset, changes);
+      return origin === undefined ? locationOf(file, lines, offset) : { file: origin, line: 0, column: 0 };
+    };
     const refuse = (mistakes: readonly MistakeAt[]): Problem[] =>
-      mistakes.map(([offset, ...mistake]) => toProblem(locationOf(file, lines, offset), ...mistake));
+      mistakes.map(([offset, ...mistake]) => toProblem(location(offset), ...mistake));
     const document = parseBounded(text, lines);
     if (!('contents' in document)) return refuse([document]);
     // One mistake can make the rest of the file unreadable, so only the first is reported.
     const first = invalidByte(document, text) ?? hiddenMistake(document, text) ?? syntaxMistake(document);
     if (first !== undefined) return refuse([first]);
-    keepSpelling(document);
     const mistakes = resolveAliases(document, text, mayRepeatKeys);
     if (mistakes.length > 0) return refuse(mistakes);
+    const unchangeable = applyChanges(document, changes);
+    if (unchangeable !== undefined) return refuse([unchangeable]);
+    keepSpelling(document);
     migrate?.(document);
     try {
-      return new YamlSource(file, document.toJS(), document, lines);
+      return new YamlSource(file, document.toJS(), document, location);
     } catch (error) {
       // Mistakes in rare tags, such as `!!pairs`, show only when the document is converted.
       return refuse([[0, messageOf(error), 'YAML without tags']]);
@@ -115,10 +124,6 @@ export class YamlSource {
   /** The parsed document, without aliases. */
   get root(): unknown {
     return this.#document.contents;
-  }
-
-  location(offset: number): FileLocation {
-    return locationOf(this.file, this.#lines, offset);
   }
 
   /** The offset of the value, or of the innermost existing value around it. */

@@ -1,21 +1,17 @@
-/** For `run --seeds --jobs`: makes later runs of a series in advance, in the worker processes that campaigns use. */
+/** Makes later runs of a series in advance, in the worker processes that campaigns use. */
 import { defined } from '../../../protocol/assert.ts';
 import type { PlannedRun } from '../../../sim/model/plan/plan.ts';
 import type { RunResult } from '../../../sim/model/trace/result.ts';
 import { unlessAborted } from '../campaign/campaign.ts';
 import type { WorkerLimits } from '../campaign/worker-jobs.ts';
-import { judged } from '../../series/green.ts';
 import type { ScenarioCampaignSetup } from './scenario-campaign.ts';
 import { KindWorker } from './worker.ts';
 
 /** Each worker is at most this many runs ahead. That evens out slow runs, and limits the results held in memory. */
 const RUNS_AHEAD = 8;
 
-/**
- * Returns the result of the run with this number if it has passed. Otherwise the caller has to make the run itself,
- * because the report of a failure or of an error needs more than a result. Call it with ascending numbers.
- */
-type PassedRun = (index: number) => Promise<RunResult | undefined>;
+/** Returns the result of the run with this number, unless it had an error. Call it with ascending numbers. */
+type RunAhead = (index: number) => Promise<RunResult | undefined>;
 
 export class RunsAhead {
   readonly #lanes: readonly { readonly worker: KindWorker; last: Promise<RunResult | undefined> }[];
@@ -27,7 +23,7 @@ export class RunsAhead {
     }));
   }
 
-  begin(count: number, runAt: (index: number) => PlannedRun, signal: AbortSignal): PassedRun {
+  begin(count: number, runAt: (index: number) => PlannedRun, signal: AbortSignal): RunAhead {
     const waiting = new Map<number, Promise<RunResult | undefined>>();
     let next = 0;
     return async (index) => {
@@ -35,7 +31,7 @@ export class RunsAhead {
       for (; next < end; next++) waiting.set(next, this.#enqueue(next, runAt(next)));
       const result = await unlessAborted(signal, () => defined(waiting.get(index), 'a waiting run'));
       waiting.delete(index);
-      return result && judged(result, { isOneOfMany: true }).verdict === 'kept' ? result : undefined;
+      return result;
     };
   }
 

@@ -22,7 +22,7 @@ interface Session {
   isGlobal: boolean;
   /** The critical sections that the client's code is in with this session. A crash or exit does not clear them. */
   sections: readonly string[];
-  /** The client's process has exited on purpose while the session was connected. */
+  /** The client's process has exited on purpose, or lost its power, while the session was connected. */
   isAbandoned?: true;
   end: { readonly atMs: number; why: EndReason; readonly sections: readonly string[] } | undefined;
   /** The effects of the session's closeSession txn. */
@@ -124,11 +124,11 @@ export class ExpiredSessions implements TraceSink {
   }
 
   /** The session keeps its critical sections, because it still holds the locks. The next process has a new session. */
-  #onCrashed(client: Party, { isExit }: EventOf<'crashed'>): void {
+  #onCrashed(client: Party, { isExit, hasLostPower }: EventOf<'crashed'>): void {
     this.#lastOf.delete(client);
     for (const session of this.#connected) {
       if (session.client !== client) continue;
-      if (isExit === true && session.end === undefined) session.isAbandoned = true;
+      if ((isExit ?? hasLostPower) === true && session.end === undefined) session.isAbandoned = true;
       this.#connected.delete(session);
     }
   }

@@ -25,6 +25,8 @@ export const ROLE_WORDS = {
   minorityWithLeader: 'minority with leader',
   /** One participant more than a minority: the others are no quorum. */
   majority: 'majority',
+  /** The servers and clients of the site that the leader is in. */
+  siteOfLeader: 'site of leader',
   allServers: 'all',
   anyClient: 'any client',
   clients: 'clients',

@@ -20,6 +20,12 @@ export class Sites {
     return [...this.#siteOf].filter(([, { name }]) => name === site).map(([party]) => party);
   }
 
+  /** The same for the site of this server. A server in no site is alone. */
+  partiesWith(server: Party): readonly Party[] {
+    const site = this.#siteOf.get(server);
+    return site === undefined ? [server] : this.partiesIn(site.name);
+  }
+
   /** The extra latency between the sites of two processes. It is 0 if either process is in no site. */
   latencyMs(from: Party, to: Party): number {
     const a = this.#siteOf.get(processOf(from));

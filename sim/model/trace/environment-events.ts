@@ -158,6 +158,7 @@ export const ENVIRONMENT_EVENTS: Definitions<EnvironmentEvent> = {
       cutAfterZxid: optional(number),
       isExit: derived,
       isAbnormal: derived,
+      hasLostPower: derived,
     },
     kind: 'faults',
     mattersTo: 'process',

@@ -352,7 +352,7 @@ export interface ExpiredSession {
   readonly timeoutMs: number;
   /** Why it expired: `silent`, `gaveUp`, `takenOver` or `refused`. */
   readonly why: WhyExpired;
-  /** `true` if its program had ended on purpose without closing it. Reports do not count it as lost. */
+  /** `true` if its program had ended on purpose, or lost its power, without closing it. Reports do not count it as lost. */
   readonly abandoned?: true;
   /** The ephemeral znodes that the servers deleted with it. */
   readonly ephemerals: readonly string[];
@@ -363,6 +363,10 @@ export interface ExpiredSession {
   /** Why it expired, as a chain of causes. Only the first few sessions that clients have lost have a chain. */
   readonly chain?: Chain | undefined;
 }
+
+/** The number of clients that lost at least one session. */
+export const clientsWithLostSession = ({ expiredSessions }: RunResult): number =>
+  new Set(expiredSessions.filter(({ abandoned }) => !abandoned).map(({ client }) => client)).size;
 
 /** What keeps one client, or all clients, from being served at some moment. */
 export type Obstacle =

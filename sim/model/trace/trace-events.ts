@@ -52,6 +52,8 @@ export type EnvironmentEvent =
       readonly isExit?: true;
       /** The code has exited with a status other than 0, or has died of an uncaught error. */
       readonly isAbnormal?: true;
+      /** Only for a client: its machine has lost power. */
+      readonly hasLostPower?: true;
     }
   /** ZooKeeper ended its own process. */
   | {

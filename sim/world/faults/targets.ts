@@ -37,6 +37,8 @@ function resolveTarget(target: Target, processes: Processes, context: TargetCont
   if (target.kind === 'client')
     return processes.clients.filter(({ name }) => name === target.name).map(partyOf);
   if (target.kind === 'site') return processes.sites.partiesIn(target.name);
+  if (target.kind === 'siteOfLeader')
+    return leaderOf(processes).flatMap(({ party }) => processes.sites.partiesWith(party));
   if (target.kind === 'lastStruck') return context.lastStruck;
   return WHO_IS[target.kind](processes, context).map(partyOf);
 }
@@ -62,7 +64,10 @@ type Process = Server | Client;
 const partyOf = ({ party }: Process): Party => party;
 
 const WHO_IS: Readonly<
-  Record<Exclude<Role, 'lastStruck'>, (processes: Processes, context: TargetContext) => readonly Process[]>
+  Record<
+    Exclude<Role, 'lastStruck' | 'siteOfLeader'>,
+    (processes: Processes, context: TargetContext) => readonly Process[]
+  >
 > = {
   leader: (processes) => leaderOf(processes),
   anyFollower: (processes, { draw }) => oneOf(processes.learners('PARTICIPANT'), draw),

@@ -58,7 +58,7 @@ export class ExtraSessionSlot extends SimulatedProcess {
     this.proxy = undefined;
     this.client = undefined;
     this.die(powerLost);
-    this.record({ type: 'crashed', lost: 0, durableZxid: NO_TXNS });
+    this.record({ type: 'crashed', lost: 0, durableZxid: NO_TXNS, ...(powerLost && { hasLostPower: true }) });
   }
 
   protected override record(event: TraceEvent): void {

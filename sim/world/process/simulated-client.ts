@@ -313,7 +313,13 @@ export class SimulatedClient extends SimulatedProcess implements CodeHost {
     this.#isRunning = false;
     this.die(powerLost);
     for (const slot of this.#extraSlots) slot.crash(powerLost);
-    this.record({ type: 'crashed', lost: 0, durableZxid: NO_TXNS, ...how });
+    this.record({
+      type: 'crashed',
+      lost: 0,
+      durableZxid: NO_TXNS,
+      ...how,
+      ...(powerLost && { hasLostPower: true }),
+    });
   }
 
   /** Sends SIGTERM. Returns false if the process is down or paused, or does not catch the signal. */

@@ -51,7 +51,8 @@ duration: 20s`;
 
   it('loses packets, and so fails code that takes a few slow answers for a broken server', async () => {
     const impatient: ClientFunction = async (zk, { sleep }) => {
-      for (let spikes = 0, wasFast = false; spikes < 8; await sleep('100ms')) {
+      for (let spikes = 0, wasFast = false; spikes < 8;) {
+        await sleep('100ms');
         const before = Date.now();
         await zk.exists('/', false).catch(() => undefined);
         const ms = Date.now() - before;

@@ -77,6 +77,8 @@ const KEY_TABLES: Readonly<Record<string, KeyTable>> = {
     ignoredRules: 'change-the-protocol.md#other-quorums',
     gaps: '#gaps-what-zookeeper-does-not-guarantee',
     captions: '#captions',
+    firstLeader: '#sites-data-centres-and-zones',
+    vary: 'compare.md',
   }),
   'keys of generated files': {
     path: [],

@@ -5,7 +5,6 @@ import { defined } from '../../../protocol/assert.ts';
 import { downtimeJson } from '../../../reports/formats/downtime-json.ts';
 import { downtimeText, failureTitle } from '../../../reports/text/commands/downtime-text.ts';
 import { PLAIN } from '../../../reports/text/layout/colours.ts';
-import { standingOf, type SeedVote } from '../../../scenarios/downtime/deciders.ts';
 import type { FailureId } from '../../../scenarios/downtime/failures.ts';
 import { type Sample, sampleOf } from '../../../scenarios/downtime/measure.ts';
 import { crash, entry, planOf } from '../../../scenarios/downtime/plans.ts';
@@ -92,17 +91,6 @@ describe('the setting that a row of `zabsim downtime` names', () => {
       'leader-paused',
     );
     expect(decidedBy).toMatchObject([{ setting: 'syncLimit', from: [4000], to: [2000] }]);
-  });
-
-  it.each([
-    ['helps helps helps', 'confirmed'],
-    ['fails helps helps helps helps', 'confirmed'],
-    ['fails helps helps helps', 'open'],
-    ['helps silent silent silent', 'refuted'],
-    ['helps fails fails', 'refuted'],
-    ['unchanged', 'refuted'],
-  ])('is, after the votes "%s" of its seeds, %s', (votes, standing) => {
-    expect(standingOf(votes.split(' ') as SeedVote[])).toBe(standing);
   });
 
   it('is initLimit if the service does not return because of it', async () => {
@@ -315,7 +303,7 @@ describe('`zabsim downtime`', () => {
     ]);
     expect(status).toBe(1);
     expect(stdout.replace(/\s+/g, ' ')).toMatch(
-      /^\S+ if the server is killed, nobody can write until it is started again, and then for [01]\.\d s\. Acknowledged writes are lost: power failure for 30 s\./,
+      /^Acknowledged writes are lost: power failure for 30 s\. \S+ if the server is killed, nobody can write until it is started again, and then for [01]\.\d s\./,
     );
     expect(
       (await realCommandLine(['run', join(folder, '5-power-failure.yaml'), '--seeds', '1..3'])).status,

@@ -57,5 +57,5 @@ export const FOR_OPERATORS: Expectations = {
       testedBy: 'test/scenarios/addons/logs/data/data-folders.test.ts',
     },
   ],
-  longPages: [`${MANUAL}/your-ensemble.md`, `${MANUAL}/logs.md`],
+  longPages: [`${MANUAL}/your-ensemble.md`, `${MANUAL}/compare.md`, `${MANUAL}/logs.md`],
 };

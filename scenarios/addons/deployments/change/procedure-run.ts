@@ -6,7 +6,7 @@ import type { Cluster } from '../../../../sim/run/cluster.ts';
 import { type Outage, type PromiseResult, timeIn } from '../../../../sim/model/trace/result.ts';
 import { grantedMs } from '../../../explain/experiments/other-settings.ts';
 import { survivalOf } from '../../../format/zoo-cfg/survival.ts';
-import { waitsOf } from '../../../downtime/measure.ts';
+import { waitsByClient } from '../../../compare/measures.ts';
 import {
   awayIn,
   LOOK_MS,
@@ -129,7 +129,7 @@ export async function runProcedure(
   const outages = result.outages.filter(({ toMs = Infinity }) => toMs > beganMs);
   const lengthOf = ({ toMs = Infinity, ...one }: Outage): number => toMs - one.fromMs;
   const [outage] = outages.filter(({ ensemble }) => ensemble).sort((a, b) => lengthOf(b) - lengthOf(a));
-  const waits = plan.clients.flatMap(({ name }) => (isApplication(name) ? waitsOf(name, outages) : []));
+  const waits = [...waitsByClient(outages)].flatMap(([name, own]) => (isApplication(name) ? own : []));
   const expired = result.expiredSessions.filter(
     ({ client, atMs }) => isApplication(client) && atMs >= beganMs,
   );

@@ -3,7 +3,7 @@ import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { clientsWithLostSession } from '../../../../reports/text/findings/harms.ts';
+import { clientsWithLostSession } from '../../../../sim/model/trace/result.ts';
 import { withJavaClients } from '../../../../scenarios/addons/java/clients/with-java-clients.ts';
 import { writeScenario } from '../../../../scenarios/format/scenario.ts';
 import { clientClasses } from '../../../../sim/addons/java/clients/client-classes.ts';

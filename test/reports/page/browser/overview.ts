@@ -45,6 +45,10 @@ const COMMANDS = {
   'seeds that pass': () => withPage('run quiet.yaml --seeds 1..3'),
   'seeds with outages': () =>
     withPage('run crashes.yaml --seeds 1..5', { disk: { 'crashes.yaml': CRASHES } }),
+  'variants that differ': () =>
+    withPage('run crashes.yaml --vary network.latency=1ms,20ms --seeds 1..4 --jobs 1', {
+      disk: { 'crashes.yaml': CRASHES },
+    }),
   'a downtime that passes': () => withPage(DOWNTIME, { disk: ONE_SERVER }),
   'a downtime that fails': () =>
     withPage(DOWNTIME, { disk: { 'zoo.cfg': `${ONE_SERVER['zoo.cfg']}forceSync=no\n` } }),
@@ -75,6 +79,14 @@ export function overviewTests(driver: PageDriver): void {
     await promises.click();
     return /\w{16}/.exec((await driver.page.getByText(/^Fingerprint/).textContent()) ?? '')?.[0];
   };
+
+  it('opens the run of a point in the plot of a comparison', async () => {
+    const { folder } = await open('variants that differ');
+    const plot = driver.page.getByRole('group', { name: 'typical write of network.latency=20ms' });
+    await plot.getByRole('link', { name: /^seed 3:/ }).click();
+    const { stdout } = await zabsim('run crashes.yaml@network.latency=20ms --seed 3 --json', { folder });
+    expect(stdout).toContain(`"fingerprint":"${await shownFingerprint()}"`);
+  });
 
   describe.each(Object.keys(COMMANDS) as Name[])('of %s', (name) => {
     let command: EndedInFolder;

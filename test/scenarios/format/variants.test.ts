@@ -1,0 +1,152 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { loadScenario } from '../../../scenarios/format/loader.ts';
+import { variantsOf } from '../../../scenarios/format/variants.ts';
+import { BadInput, UsageError } from '../../../scenarios/io/errors.ts';
+import type { FileReader } from '../../../scenarios/io/files.ts';
+import type { RunPlan } from '../../../sim/model/plan/plan.ts';
+import { runSimulation } from '../../../sim/run/simulation.ts';
+
+const SCENARIO = `ensemble: { servers: 3 }
+clients:
+  ann: &same { session: 6s, does: [{ every: 1s, set: / }] }
+  ben: *same
+timeline: [{ at: 3s, pause: leader, for: 2s }]
+duration: 8s
+`;
+const VARY = `vary:
+  ensemble.syncLimit: [2, 0]
+  size:
+    small: {}
+    large: { ensemble.servers: 5, clients.ann.count: 3 }
+`;
+const ZOO_CFG = 'tickTime=700\ninitLimit=5\nsyncLimit=3\ndataDir=/d\nclientPort=2181\n';
+
+function filesWith(text: string): FileReader {
+  const texts = new Map([
+    ['s.yaml', text],
+    ['other.yaml', SCENARIO + VARY],
+    ['zoo.cfg', ZOO_CFG],
+  ]);
+  const read: FileReader['read'] = (path) => {
+    const found = texts.get(path);
+    return found === undefined ? { ok: false, reason: 'no such file' } : { ok: true, text: found };
+  };
+  return { read, list: () => [] };
+}
+
+function planOf(word: string, text = SCENARIO + VARY): RunPlan {
+  const loaded = loadScenario(word, filesWith(text));
+  if (!loaded.ok) throw new BadInput(loaded.problems);
+  return loaded.plan;
+}
+
+function problemOf(word: string, text = SCENARIO + VARY): string {
+  const loaded = loadScenario(word, filesWith(text));
+  const [first] = loaded.ok ? [] : loaded.problems;
+  return `${first?.file}:${first?.line} ${first?.message}`;
+}
+
+describe('the variants of a scenario', () => {
+  it.each([
+    ['none', SCENARIO, [], ['']],
+    ['those of an option', SCENARIO, ['a=1,x', 'b={ c: 2 }'], ['@a=1@b={"c":2}', '@a=x@b={"c":2}']],
+    [
+      'narrowed by options',
+      SCENARIO + VARY,
+      ['ensemble.syncLimit=4'],
+      ['@ensemble.syncLimit=4@size=small', '@ensemble.syncLimit=4@size=large'],
+    ],
+    [
+      'those of another file',
+      `${SCENARIO}vary: other.yaml`,
+      ['size=large'],
+      ['@ensemble.syncLimit=2@size=large', '@ensemble.syncLimit=0@size=large'],
+    ],
+  ])('may be %s', (_, text, given, names) => {
+    expect(variantsOf('s.yaml', given, filesWith(text))).toEqual(names.map((name) => `s.yaml${name}`));
+  });
+
+  it('are refused from 65 on', () => {
+    const given = ['a=1,2,3,4,5', 'b=1,2,3,4,5,6,7,8,9,10,11,12,13'];
+    expect(() => variantsOf('s.yaml', given, filesWith(SCENARIO))).toThrow('these are 65 variants');
+  });
+
+  it('are read or refused, whatever the option says', () => {
+    const key = fc.constantFrom('ensemble', 'clients.*', 'timeline.0.at', 'size', '__proto__.x', 'vary', '');
+    const value = fc.string({ unit: fc.constantFrom(...'[]{},:"\'*&@=#! \n1ax'.split('')), maxLength: 8 });
+    const isReadOrRefused = (text: string): boolean => {
+      const files = filesWith(SCENARIO + VARY);
+      try {
+        return variantsOf('s.yaml', [text], files).every((word) => 'ok' in loadScenario(word, files));
+      } catch (error) {
+        return error instanceof BadInput || error instanceof UsageError;
+      }
+    };
+    fc.assert(fc.property(key, value, (one, other) => isReadOrRefused(`${one}=${other}`)));
+  });
+});
+
+describe('a variant', () => {
+  const sessions = ({ clients }: RunPlan) => clients.map(({ sessionTimeoutMs }) => sessionTimeoutMs);
+
+  it.each<[string, (plan: RunPlan) => unknown, unknown]>([
+    ['size=large', ({ ensemble, clients }) => [ensemble.servers.length, clients.length], [5, 4]],
+    ['clients.ann.session=9s', sessions, [9000, 6000]],
+    ['clients.*.session=9s', sessions, [9000, 9000]],
+    ['clients.ben=null', sessions, [6000]],
+    ['timeline.0.for=1s', ({ timeline }) => timeline[0]?.ending, { kind: 'for', ms: 1000 }],
+    ['network.loss=2%', ({ network }) => network.loss, 0.02],
+    ['release=3.4.10', ({ release }) => release, '3.4.10'],
+    ['ensemble.config=zoo.cfg', ({ ensemble }) => [ensemble.tickTime, ensemble.servers.length], [700, 1]],
+  ])('with %s changes just that', (choice, part, expected) => {
+    expect(part(planOf(`s.yaml@${choice}`))).toEqual(expected);
+  });
+
+  it.each([
+    ['ensemble.syncLimit=0', /^s\.yaml:8 /],
+    ['ensemble.tickTime=fast', /^--vary ensemble\.tickTime=fast:0 /],
+    ['ensemble.synclimit=2', /^--vary ensemble\.synclimit=2:0 .*synclimit/],
+    ['clients.an.count=2', /the scenario has no `clients\.an`/],
+    ['timeline.1.for=1s', /the scenario has no `timeline\.1`/],
+    ['size=huge', /`size` has no variant `huge`/],
+  ])('with %s is refused at the place of that value', (choice, problem) => {
+    expect(problemOf(`s.yaml@${choice}`)).toMatch(problem);
+  });
+});
+
+describe('in a scenario with sites', () => {
+  const SITES = `ensemble: { servers: 5 }
+sites:
+  east: { servers: [zk1, zk2], clients: [ann], latency: { west: 20ms } }
+  west: { servers: [zk3, zk4, zk5], clients: [ben] }
+firstLeader: east
+clients: { ann: { session: 4s, does: [{ at: 2s, create: /a, ephemeral: true }] }, ben: { session: 30s } }
+timeline: [{ at: 4s, crash: site of leader, power: lost }]
+duration: 25s
+`;
+
+  it.each(['1', '2', '3'])(
+    'the first leader is where it is wanted, and its site is struck (seed %s)',
+    (seed) => {
+      const struck = (word: string) => runSimulation(planOf(word, SITES), seed).faults[0]?.struck.toSorted();
+      expect(struck('s.yaml')).toEqual(['ann', 'zk1', 'zk2']);
+      expect(struck('s.yaml@firstLeader=zk3')).toEqual(['ben', 'zk3', 'zk4', 'zk5']);
+    },
+  );
+
+  it.each([
+    ['lost', true],
+    ['kept', undefined],
+  ])('the session of a client that crashes with its power %s is abandoned: %s', (power, abandoned) => {
+    const { expiredSessions } = runSimulation(planOf(`s.yaml@timeline.0.power=${power}`, SITES), '1');
+    expect(expiredSessions.map((one) => [one.client, one.abandoned])).toEqual([['ann', abandoned]]);
+  });
+
+  it.each([
+    ['firstLeader=south', 'no voter is called `south`'],
+    ['sites=null@firstLeader=zk1', 'the scenario has no `sites`'],
+  ])('%s is refused', (choice, message) => {
+    expect(problemOf(`s.yaml@${choice}`, SITES)).toContain(message);
+  });
+});
