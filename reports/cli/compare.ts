@@ -76,7 +76,7 @@ export async function compareVariants(
   const workers = jobs === 1 ? undefined : new RunsAhead(jobs, limits, flags.java?.forWorkers);
   const signal = deps.interruptSignal();
   try {
-    const comparison = await withProgress(deps, 'comparing', async ({ update }) => {
+    const comparison = await withProgress(deps, 'comparing: the first runs', async ({ update }) => {
       const onRun = (done: number, planned: number): void =>
         update(() => `comparing: ${grouped(done)} of ${counted(planned, 'run')}`);
       return compare(subjects, { seeds, isStrict: strict, fails, workers, signal, onRun });

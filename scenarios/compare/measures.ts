@@ -20,6 +20,10 @@ const limitsLatency = (share: number) => (one: Expectation) =>
 const limitsOutage = (isOfClient: boolean) => (one: Expectation) =>
   one.kind === 'outage' && one.requests !== 'reads' && (one.client !== undefined) === isOfClient;
 
+/** A service that does not return has answered only the writes before its failure, so it would seem the fastest. */
+const writesOf = ({ latency, outages }: RunResult): RunResult['latency']['writes'] =>
+  outages.some(({ ensemble, toMs }) => ensemble && toMs === undefined) ? undefined : latency.writes;
+
 /** The most harmful comes first. The keys are the fields of JSON and the columns of CSV. */
 export const MEASURES = {
   lostWrites: { title: 'lost writes', unit: 'count', of: ({ lostWrites }) => lostWrites },
@@ -39,13 +43,13 @@ export const MEASURES = {
   writeP99Ms: {
     title: 'p99 write',
     unit: 'latency',
-    of: ({ latency }) => latency.writes?.p99Ms,
+    of: (result) => writesOf(result)?.p99Ms,
     hasLimit: limitsLatency(0.99),
   },
   writeMedianMs: {
     title: 'typical write',
     unit: 'latency',
-    of: ({ latency }) => latency.writes?.medianMs,
+    of: (result) => writesOf(result)?.medianMs,
     hasLimit: limitsLatency(0.5),
   },
 } as const satisfies Record<string, Definition>;

@@ -28,11 +28,13 @@ export interface Difference<Cell extends Measured = Measured> extends Paired {
 export interface Ranking<Cell extends Measured = Measured> {
   /** The variants that have failed in no scenario. */
   readonly passing: readonly string[];
+  /** Those that pass, or all if none does. */
+  readonly candidates: readonly string[];
   /** The differences that the seeds have shown, the largest first. */
   readonly shown: readonly Difference<Cell>[];
   /** The variants to choose from. Each other one fails, or is worse than one of these and better in nothing. */
   readonly contenders: readonly string[];
-  /** Groups of variants between which no difference is shown. */
+  /** Groups of contenders between which no difference is shown. */
   readonly alike: readonly (readonly string[])[];
   /** Whether further seeds are unlikely to change the contenders. */
   readonly isClear: boolean;
@@ -58,8 +60,8 @@ export function ranked<Cell extends Measured>(cells: readonly Cell[], looks: num
     one.share + 2 * one.error >= SOUGHT_SHARE &&
     [one.better, one.worse].every(({ variant }) => candidates.includes(variant)) &&
     [one.better, one.worse].some(({ variant }) => contenders.includes(variant));
-  const alike = groupsOf(variants, (one, other) => !beats(one, other) && !beats(other, one));
-  return { passing, shown, contenders, alike, isClear: !all.some(isOpen) };
+  const alike = groupsOf(contenders, (one, other) => !beats(one, other) && !beats(other, one));
+  return { passing, candidates, shown, contenders, alike, isClear: !all.some(isOpen) };
 }
 
 const differencesIn = <Cell extends Measured>(cells: readonly Cell[]): readonly Difference<Cell>[] =>

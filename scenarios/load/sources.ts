@@ -11,7 +11,8 @@ import { isOwnScenario, loadScenario, loadScenarioOn, type LoadResult } from '..
 import { drawSwarm } from '../fuzz/swarm.ts';
 import { BadInput, UsageError } from '../io/errors.ts';
 import { withSlashes } from '../io/files.ts';
-import type { Problem } from '../io/problem.ts';
+import { type Problem, toProblem } from '../io/problem.ts';
+import { splitVariant } from '../format/variants.ts';
 import type { RunInputs, Token } from '../stored/token.ts';
 import { loadOfToken, stretchOf, tokenIn } from './tokens.ts';
 import { stretchFactor } from '../format/other-ensemble/replace-ensemble.ts';
@@ -73,12 +74,26 @@ export function loadPlanSources(words: readonly string[], options: LoadOptions):
   const loaded = all.map((one) => ({ ...one, result: one.swarm === true ? undefined : load(one) }));
   const warnings = eachOnce(loaded.flatMap(({ result }) => result?.warnings ?? []));
   const problems = eachOnce(loaded.flatMap(({ result }) => (result?.ok === false ? result.problems : [])));
-  if (problems.length > 0) throw new BadInput(problems, warnings);
+  const wrong = loaded.filter(({ result }) => result?.ok === false).map(({ word }) => word);
+  if (problems.length > 0)
+    throw new BadInput([...problems, ...variantsAmong(wrong, words, options)], warnings);
   const sources = loaded.map(({ result, ...one }) => {
     const source = result?.ok ? scenarioSource(one, result.plan, result.warnings) : swarmSource(one);
     return one.release === undefined ? source : withRelease(source, one.release);
   });
   return { sources, warnings };
+}
+
+/** A value may be wrong only in some combinations, so the place of the mistake does not tell which. */
+function variantsAmong(wrong: readonly string[], all: readonly string[], { files }: LoadOptions): Problem[] {
+  const variants = wrong.filter((word) => splitVariant(word, files).choices.length > 1);
+  return (wrong.length < all.length ? variants.slice(0, 1) : []).map((file) =>
+    toProblem(
+      { file, line: 0, column: 0 },
+      'this is the first variant with a mistake',
+      'values that fit each other, or named variants',
+    ),
+  );
 }
 
 function named(word: string, options: LoadOptions): Named {

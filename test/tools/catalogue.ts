@@ -67,6 +67,11 @@ export const TOOLS: Readonly<Record<string, Tool>> = {
     usage: '[A..B]',
     command: (words) => [...supportedFlags(), ...script('tools/passes/main')(words)],
   },
+  comparisons: {
+    does: 'compares ten pairs of variants that differ by a fifth, and 100 pairs that only differ by chance',
+    usage: '',
+    command: script('tools/comparisons'),
+  },
   answers: {
     does: 'alters one answer or watch event of a good run, and demands that a checker objects; by default 1..100',
     usage: '[A..B] [--tries N] [--no-tour]',

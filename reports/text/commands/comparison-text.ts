@@ -47,7 +47,7 @@ export const tablesOf = ({ cells: all }: Comparison): readonly ScenarioTable[] =
     ];
     const measures = MEASURE_NAMES.filter((measure) => textsOf(measure).length > 1);
     const same = MEASURE_NAMES.filter((measure) => !measures.includes(measure))
-      .filter((measure) => cells.some((cell) => valuesIn(cell, measure).some((value) => value > 0)))
+      .filter((measure) => cells.some((cell) => valuesIn(cell, measure).length > 0))
       .map((measure) => `${MEASURES[measure].title} ${textsOf(measure).join()}`);
     return {
       scenario,
@@ -57,39 +57,40 @@ export const tablesOf = ({ cells: all }: Comparison): readonly ScenarioTable[] =
     };
   });
 
-export const headlineOf = (comparison: Comparison): string =>
-  `${KINDS[comparison.cells.some(({ hasFailed }) => hasFailed) ? 'failed' : 'held'].mark} ${verdictText(comparison)}`;
-
-function verdictText({ cells, passing, contenders }: Comparison): string {
+export function headlineOf({ cells, passing, contenders }: Comparison): string {
   const count = new Set(cells.map(({ variant }) => variant)).size;
-  const [first = ''] = contenders;
-  if (passing.length === 1) return `Only ${first} passes, of ${counted(count, 'variant')}.`;
-  const who = passing.length === count ? `All ${count}` : `${passing.length || 'None'} of ${count}`;
-  const best = passing.length === 0 ? 'Least bad' : 'Best';
-  return `${contenders.length === 1 ? `${best}: ${first}.` : 'No variant is best.'} ${who} variants ${passing.length === 0 ? 'passes' : 'pass'}.`;
+  const failing = count - passing.length;
+  const verdict =
+    failing === 0
+      ? `${KINDS.held.mark} All ${count} variants pass.`
+      : `${KINDS.failed.mark} ${failing} of ${count} variants ${failing === 1 ? 'fails' : 'fail'}.`;
+  if (passing.length === 1) return `${verdict} Only ${passing.join()} passes.`;
+  if (contenders.length > 1) return `${verdict} None is best.`;
+  return `${verdict} ${passing.length === 0 ? 'Least bad' : 'Best'}: ${contenders.join()}.`;
 }
 
-/** The sentences below the headline: what speaks for each contender, and what the seeds leave open. */
-export function answerOf({ cells, passing, contenders, shown, alike, seeds }: Comparison): readonly string[] {
+/** The sentences below the headline: where each candidate loses most to a contender, and what the seeds leave open. */
+export function answerOf({
+  cells,
+  candidates,
+  contenders,
+  shown,
+  alike,
+  seeds,
+}: Comparison): readonly string[] {
   const isOfSeveral = cells.some(({ scenario }) => scenario !== cells[0]?.scenario);
-  const winOf = (variant: string): Difference<Cell> | undefined =>
-    shown.find(
-      ({ better, worse }) =>
-        better.variant === variant && (contenders.length === 1 || contenders.includes(worse.variant)),
-    );
-  const winText = ({ better, worse, measure }: Difference<Cell>): string =>
-    `${better.variant} is better in "${MEASURES[measure].title}"${isOfSeveral ? ` of ${better.scenario}` : ''}: ${spreadText(better, measure)}, against ${spreadText(worse, measure)} with ${worse.variant}.`;
-  const leaders = contenders.filter(
-    (one) => !alike.some((group) => group.indexOf(one) > 0 && contenders.includes(group[0] ?? '')),
-  );
-  const hasFailures = cells.some(({ hasFailed }) => hasFailed);
+  const lossOf = (variant: string): Difference<Cell> | undefined =>
+    shown.find(({ better, worse }) => worse.variant === variant && contenders.includes(better.variant));
+  const lossText = ({ better, worse, measure }: Difference<Cell>): string =>
+    `${better.variant} beats ${worse.variant} in "${MEASURES[measure].title}"${isOfSeveral ? ` of ${better.scenario}` : ''}: ${spreadText(better, measure)} against ${spreadText(worse, measure)}.`;
+  const isShortList =
+    contenders.length > 1 && contenders.length < new Set(cells.map(({ variant }) => variant)).size;
   return [
-    ...(hasFailures && passing.length > 1 ? [`These pass: ${cutList(passing, FEW)}.`] : []),
-    ...(contenders.length > 1 && leaders.length > 1 ? [`Choose among ${cutList(contenders, 2 * FEW)}.`] : []),
-    ...leaders
-      .flatMap((one) => winOf(one) ?? [])
-      .slice(0, 2 * FEW)
-      .map(winText),
+    ...(isShortList ? [`Choose among ${cutList(contenders, 2 * FEW)}.`] : []),
+    ...[...new Set([...contenders, ...candidates])]
+      .flatMap((variant) => lossOf(variant) ?? [])
+      .slice(0, FEW)
+      .map(lossText),
     ...alike.map(
       (group) => `${counted(seeds.count, 'seed')} cannot tell these apart: ${cutList(group, FEW)}.`,
     ),

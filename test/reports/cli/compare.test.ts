@@ -11,27 +11,27 @@ duration: 9s
 const disk = {
   'p.yaml': PAUSE,
   '=1+1.yaml': PAUSE,
-  'limit.yaml': `${PAUSE}expect: [{ outage: { atMost: 2500ms } }]\nvary: { ensemble.syncLimit: [3, 15] }\n`,
+  'limit.yaml': `${PAUSE}expect: [{ outage: { atMost: 3s } }]\nvary: { ensemble.syncLimit: [3, 15] }\n`,
 };
 const run = (words: string) => zabsim(`run ${words} --jobs 1`, { disk });
 
 describe('a comparison of variants', () => {
   it('names the best one first, and leaves out the columns in which nothing differs', async () => {
     const { stdout, status } = await run('p.yaml --vary ensemble.syncLimit=15,3 --seeds 1..12');
-    expect([status, stdout.split('\n')[0]]).toEqual([0, '✔ Best: syncLimit=3. All 2 variants pass.']);
+    expect([status, stdout.split('\n')[0]]).toEqual([0, '✔ All 2 variants pass. Best: syncLimit=3.']);
     expect(stdout).toMatch(/^p\.yaml +no writes .*slowest client/m);
   });
 
   it('stops adding seeds, and names no winner, if the variants have the same runs', async () => {
     const { stdout } = await run('p.yaml --vary description=one,other');
     expect(stdout).toMatch(
-      /^✔ No variant is best\..*\n16 seeds cannot tell these apart: description=one and/,
+      /^✔ All 2 variants pass\. None is best\.\n16 seeds cannot tell these apart: description=one and/,
     );
   });
 
   it('fails if one variant fails, and its `replay` line repeats that run', async () => {
     const { stdout, status, folder, files } = await run('limit.yaml --seeds 1..2 --junit j.xml');
-    expect([status, stdout.split('\n')[0]]).toEqual([1, '✘ Only syncLimit=3 passes, of 2 variants.']);
+    expect([status, stdout.split('\n')[0]]).toEqual([1, '✘ 1 of 2 variants fails. Only syncLimit=3 passes.']);
     expect(files.get('j.xml')?.match(/failures="\d"/g)).toEqual(['failures="0"', 'failures="1"']);
     const [, command = ''] = /npx zabsim (replay \S+=15:\S+)/.exec(stdout) ?? [];
     expect((await zabsim(command, { folder })).stdout).toContain('the same failure, reproduced bit for bit');
@@ -42,6 +42,22 @@ describe('a comparison of variants', () => {
       'p.yaml --vary timeline.0.pause=leader,observers --vary ensemble.observers=1 --vary timeline.0.at=0s --seeds 1..2',
     );
     expect([status, stdout]).toEqual([1, expect.stringContaining('Not shown')]);
+  });
+
+  it('says why the best one beats a rival that passes, and not one that fails', async () => {
+    const { stdout } = await run('limit.yaml --vary ensemble.syncLimit=2,7,15 --seeds 1..16');
+    expect(stdout.split('\n').slice(0, 3)).toEqual([
+      '✘ 1 of 3 variants fails. Best: syncLimit=2.',
+      expect.stringMatching(/^syncLimit=2 beats syncLimit=7 in /),
+      '',
+    ]);
+  });
+
+  it('has no latency for a variant whose service does not return', async () => {
+    const { stdout } = await run(
+      'p.yaml --vary timeline.0.for=null --vary ensemble.servers=2,3 --seeds 1..2',
+    );
+    expect(stdout).toMatch(/servers=2 +no end .* unknown +unknown/);
   });
 
   it('has the same rows with workers', async () => {
@@ -74,6 +90,10 @@ describe('a comparison of variants', () => {
 
   it.each([
     ['p.yaml --vary release=3.8.4,3.9.7 --release 3.5.9', 'the same release'],
+    [
+      'p.yaml --vary ensemble.servers=3,5 --vary firstLeader=zk1,zk5',
+      'servers=3@firstLeader=zk5: error: this is the first',
+    ],
     ['p.yaml --vary syncLimit', 'this is no key with values'],
     ['p.yaml --report csv=c.csv', 'is for a comparison'],
   ])('refuses %s', async (words, message) => {
@@ -91,7 +111,10 @@ describe('`zabsim downtime`', () => {
   it('compares variants in each failure, and fails the one that loses writes', async () => {
     const words = 'downtime zoo.cfg --sessions 2s --seeds 1..4 --vary ensemble.forceSync=true,false';
     const { stdout, status } = await zabsim(words, { disk: ONE_SERVER });
-    expect([status, stdout.split('\n')[0]]).toEqual([1, '✘ Only forceSync=true passes, of 2 variants.']);
+    expect([status, stdout.split('\n')[0]]).toEqual([
+      1,
+      '✘ 1 of 2 variants fails. Only forceSync=true passes.',
+    ]);
     expect(stdout).toMatch(/^power failure +lost writes/m);
   });
 
