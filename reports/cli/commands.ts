@@ -64,7 +64,7 @@ const CORE_GROUPS: readonly CommandGroup[] = [
         name: 'init',
         summary: 'add a scenario, a property test and a workflow to your project',
         description:
-          'Writes a scenario, a Vitest file with a fast-check property over faults, and a GitHub workflow that runs both. It overwrites none of them.',
+          'Writes a scenario, a Vitest file with a fast-check property over faults, a GitHub workflow that runs both, and one that fuzzes each night. It overwrites none of them.',
         page: 'ci.md',
         addOptions: options.init,
         load: async () => (await import('./init.ts')).initProject,

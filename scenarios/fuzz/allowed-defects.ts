@@ -1,7 +1,8 @@
 /** `--allow-known` on simulated servers. A failed run is excused only if it passes without the allowed defects. */
 import { chunk } from 'es-toolkit/array';
-import type { RunPlan } from '../../sim/model/plan/plan.ts';
+import type { PlannedRun, RunPlan } from '../../sim/model/plan/plan.ts';
 import { knownDefectsOf, repairedPlan } from '../history/plan-defects.ts';
+import { responsibleFor } from '../history/responsible-defects.ts';
 import type { FuzzOutcome } from '../stored/failures.ts';
 import type { KnownAllowed } from './campaign/stored-fields.ts';
 import { allowedPoint } from './coverage-points.ts';
@@ -11,7 +12,7 @@ type Judged = Pick<FuzzOutcome, 'broken' | 'coverage'>;
 /** Marks the failures of an excused run as `known`, and counts the run for each of its defects. */
 export function withAllowedDefects<Outcome extends Judged>(
   outcome: Outcome,
-  plan: RunPlan,
+  { plan, seed }: PlannedRun,
   allowed: KnownAllowed | undefined,
   passes: (plan: RunPlan) => boolean,
 ): Outcome {
@@ -19,7 +20,11 @@ export function withAllowedDefects<Outcome extends Judged>(
   const suspects = knownDefectsOf(plan).filter((id) => allowed === true || allowed.includes(id));
   const passesWithout = (defects: readonly string[]): boolean => passes(repairedPlan(plan, defects));
   if (suspects.length === 0 || !passesWithout(suspects)) return outcome;
-  const defects = enoughOf(suspects, (kept) => !passesWithout(suspects.filter((id) => !kept.includes(id))));
+  const enough = enoughOf(suspects, (kept) => !passesWithout(suspects.filter((id) => !kept.includes(id))));
+  // Several are often left only because each shifts the timing. The search of the report tells which one is to blame.
+  const promise = enough.length > 1 && plan.java === undefined ? outcome.broken[0]?.promise : undefined;
+  const blamed = (promise && responsibleFor(promise, plan, seed)?.defects) || [];
+  const defects = blamed.length > 0 && blamed.every((id) => suspects.includes(id)) ? blamed : enough;
   return {
     ...outcome,
     broken: outcome.broken.map((one) => ({ ...one, origin: 'known', defects })),

@@ -1,4 +1,5 @@
 /** The texts of a campaign besides its report: progress, notices, and the comment at the top of a saved run. */
+import { UNNAMED } from '../../../sim/model/plan/plan.ts';
 import type { FailureToSave, FileHeader } from '../../../scenarios/fuzz/campaign/failure-files.ts';
 import type { CampaignNotice, CampaignProgress } from '../../../scenarios/fuzz/campaign/options.ts';
 import { DEFAULT_STRATEGY } from '../../../scenarios/fuzz/strategies.ts';
@@ -25,7 +26,7 @@ import { addedFaultsTexts } from './added-faults-text.ts';
 export function progressText(progress: CampaignProgress): string {
   if (progress.phase === 'regressions')
     return printable(
-      `earlier failures: ${progress.name} with the seed ${progress.seed}, ${grouped(progress.left)} more to come`,
+      `earlier failures: ${progress.name === UNNAMED ? 'a run' : progress.name} with the seed ${progress.seed}, ${grouped(progress.left)} more to come`,
     );
   const { planned, runs, runsPerSecond, failures, shrinking, errors } = progress;
   const length =

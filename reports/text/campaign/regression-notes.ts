@@ -24,6 +24,10 @@ export function regressionNotes(report: CampaignReport): readonly RegressionNote
       const text = `${one.file} is not fixed in ZooKeeper. ${stillOnNewestText(one)}`;
       return [{ outcome: 'open', text, command: repeatCommand('run', run) }];
     }
+    if (one.state === 'failing' && one.origin === 'known' && report.real === undefined)
+      return [
+        { outcome: 'leftOut', text: `Allowed: ${one.file} still fails, by ${listed(one.defects ?? [])}` },
+      ];
     if (one.state === 'unusable')
       return [{ outcome: 'open', text: `${one.file} could not be run again: ${one.why}` }];
     return [];

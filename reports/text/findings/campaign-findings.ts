@@ -187,7 +187,8 @@ const CUT_BY_TIME = '. --shrink-time has ended its shrinking early.';
 function runsText(failure: Failure, report: ShownCampaign, isOfExpectation: boolean): string {
   const { first, last } = report.totals?.seen.find(({ shape }) => shape === failure.shape) ?? {};
   const since = first === last ? '' : ` since ${first}`;
-  const notFixed = `${isOfExpectation ? 'earlier, and ' : ''}still not fixed${since}`;
+  const cameBack = report.remembered.some((one) => one.file === failure.file && 'cameBack' in one);
+  const notFixed = `${isOfExpectation ? 'earlier, and ' : ''}${cameBack ? 'back after its fix' : `still not fixed${since}`}`;
   if ('runs' in failure) {
     const how = isEarlier(failure, report) ? `${notFixed}: found again ` : isOfExpectation ? '' : 'broken ';
     return `${how}in ${counted(failure.runs, 'run')} of ${grouped(report.runs)}, first with the seed ${failure.seed}${failure.shrinkingCut === 'time' ? CUT_BY_TIME : ''}`;

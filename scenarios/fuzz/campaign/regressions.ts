@@ -60,10 +60,9 @@ export async function runRegressions(
     if (regression === undefined) return regressions;
     if (regression === 'foreign') continue;
     const { file, fixedFrom } = one;
-    if (regression.state === 'failing' && fixedFrom !== undefined) files.move(file, fixedFrom);
-    regressions.push(
-      regression.state === 'failing' ? { ...regression, file: fixedFrom ?? file } : regression,
-    );
+    const cameBack = regression.state === 'failing' && fixedFrom !== undefined;
+    if (cameBack) files.move(file, fixedFrom);
+    regressions.push(cameBack ? { ...regression, file: fixedFrom, cameBack } : regression);
   }
   return regressions;
 }

@@ -18,6 +18,8 @@ export type Regression = { readonly file: string } & (
       readonly state: 'failing';
       /** The seed that breaks the promise, if the recorded seed does not. */
       readonly seed?: string;
+      /** An earlier campaign had found it fixed. */
+      readonly cameBack?: true;
     })
   /** The plan keeps its promise with its own seed and with `otherSeeds` others, so the file was moved. */
   | {

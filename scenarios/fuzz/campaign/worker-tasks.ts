@@ -29,7 +29,7 @@ export function makeRun(run: NumberedRun | PlannedRun): FuzzOutcome {
   const outcome = runOne('index' in run ? run.index : 0, seed, plan);
   const passes = (repaired: RunPlan): boolean => runOne(0, seed, repaired).kind === 'kept';
   return {
-    ...withAllowedDefects(outcome, plan, allowedIn(run), passes),
+    ...withAllowedDefects(outcome, { plan, seed }, allowedIn(run), passes),
     wallMs: performance.now() - startedMs,
   };
 }

@@ -108,7 +108,7 @@ export class Tasks {
   }
 
   #withAllowed(outcome: UntimedOutcome, { plan, seed }: PlannedRun, allowed?: KnownAllowed): UntimedOutcome {
-    return withAllowedDefects(outcome, plan, allowed, (repaired) => {
+    return withAllowedDefects(outcome, { plan, seed }, allowed, (repaired) => {
       const result = this.#kind.runAgain?.({ plan: repaired, seed }, { slices: false });
       return result !== undefined && failuresIn(result).length === 0;
     });

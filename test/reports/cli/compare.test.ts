@@ -11,6 +11,7 @@ duration: 9s
 const disk = {
   'p.yaml': PAUSE,
   '=1+1.yaml': PAUSE,
+  'long.yaml': `${PAUSE.replace(', for: 4s', '').replace('9s', '15s')}expect: [{ outage: { atMost: 7s } }]\n`,
   'limit.yaml': `${PAUSE}expect: [{ outage: { atMost: 3s } }]\nvary: { ensemble.syncLimit: [3, 15] }\n`,
 };
 const run = (words: string) => zabsim(`run ${words} --jobs 1`, { disk });
@@ -45,10 +46,10 @@ describe('a comparison of variants', () => {
   });
 
   it('says why the best one beats a rival that passes, and not one that fails', async () => {
-    const { stdout } = await run('limit.yaml --vary ensemble.syncLimit=2,7,15 --seeds 1..16');
+    const { stdout } = await run('long.yaml --vary ensemble.syncLimit=2,10,40 --seeds 1..16');
     expect(stdout.split('\n').slice(0, 3)).toEqual([
       '✘ 1 of 3 variants fails. Best: syncLimit=2.',
-      expect.stringMatching(/^syncLimit=2 beats syncLimit=7 in /),
+      expect.stringMatching(/^syncLimit=2 beats syncLimit=10 in /),
       '',
     ]);
   });

@@ -38,6 +38,7 @@ describe('the nights of one folder', () => {
 
     const again = await night('a.yaml --seed 5 --runs 50 --bail', scenario(17));
     expect([again.status, again.text]).toEqual([1, expect.stringContaining('1 earlier failure not fixed')]);
+    expect(again.text).toContain('back after its fix');
     expect(again.text).toContain('0 runs of 50');
     expect(again.paths.filter((path) => path.includes('/fixed/'))).toEqual([]);
   });
@@ -74,6 +75,15 @@ describe('--allow-known on a simulated release', () => {
       expect([status, text]).toEqual([0, expect.stringMatching(/Allowed: ZOOKEEPER-335 in \d runs/)]);
     },
   );
+
+  it('names the defect that the report blames, and none that only shifts the timing', async () => {
+    const night = nightsIn(newFolder());
+    const words = '--seed 79 --runs 4 --shrink-time 1ms --release 3.4.13';
+    const [, blamed] = /was broken by (\S+)/.exec((await night(words)).text) ?? [];
+    const { text } = await night(`${words} --allow-known`);
+    expect(text).toContain(`Allowed: ${blamed} in 1 run. `);
+    expect(text).toMatch(new RegExp(`Allowed: \\S+\\.yaml still fails, by ${blamed}`));
+  });
 
   it('still fails for a defect that is not allowed', async () => {
     const words = `${RUNS} ZOOKEEPER-335,ZOOKEEPER-4685 --allow-known ZOOKEEPER-4685`;
