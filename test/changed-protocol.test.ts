@@ -52,7 +52,7 @@ describe('a clone in which two of five voters commit, and four elect', () => {
     const { status, output } = fuzz(PROFILE + IGNORED, 30);
     expect(status, output).toBe(0);
     expect(output).toContain('Tested on your changed protocol/ (--release).');
-    expect(output).toMatch(/No run has executed 1 of 9 changed lines: protocol\/quorum\.ts:\d+\./);
+    expect(output).toMatch(/No run has executed 1 of 10 changed lines: protocol\/quorum\.ts:\d+\./);
     expect(output).toContain('Zabsim did not check too-few-acks, too-few-disks');
   });
 

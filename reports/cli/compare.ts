@@ -26,7 +26,7 @@ import { ExitStatus } from './exit-status.ts';
 import { DEFAULT_LIMITS, type ReportFile } from './option-values.ts';
 import type { OpenReport } from './outputs.ts';
 import { withProgress } from './progress.ts';
-import type { RunOptions } from './run.ts';
+import type { RunOptions } from './run-options.ts';
 import { tableStyle, writeForGithub } from './terminal-output.ts';
 
 type Flags = Pick<RunOptions, 'seeds' | 'strict' | 'jobs' | 'java' | 'json' | 'verbose'> &
@@ -36,8 +36,15 @@ type Flags = Pick<RunOptions, 'seeds' | 'strict' | 'jobs' | 'java' | 'json' | 'v
 export const variantTitle = (choices: readonly string[]): string =>
   choices.map((choice) => choice.replace(/^ensemble\./, '')).join(' ');
 
-/** Undefined unless all scenarios have the same variants, and several of them. */
-export function subjectsOf(sources: readonly PlanSource[]): readonly Subject[] | undefined {
+const OF_SINGLE_RUNS = ['seed', 'bail', 'timeline', 'path', 'trace', 'trace=json', 'traceOnly'];
+
+/** Undefined if an option asks for single runs, or unless all scenarios have the same variants. */
+export function subjectsOf(
+  sources: readonly PlanSource[],
+  options: RunOptions,
+): readonly Subject[] | undefined {
+  const hasLog = options.report?.some(({ format }) => format === 'shiviz') === true;
+  if (hasLog || OF_SINGLE_RUNS.some((name) => name in options)) return undefined;
   const subjects = sources.map((source) => {
     const { scenario: name, inputs, hasWarnings } = source;
     const { scenario, choices } = splitVariant(name, DISK);

@@ -22,7 +22,8 @@ import type { CommandLineDeps } from './deps.ts';
 import { ExitStatus } from './exit-status.ts';
 import { loadSources } from './load.ts';
 import { withProgress } from './progress.ts';
-import { type RunOptions, runSources } from './run.ts';
+import type { RunOptions } from './run-options.ts';
+import { runSources } from './run.ts';
 import { givenSeed } from './seeds.ts';
 
 /**

@@ -26,46 +26,26 @@ import { TimelineRecorder } from '../text/timeline/timeline-recorder.ts';
 import { CannotWrite } from '../../scenarios/io/whole-file.ts';
 import { writeScenario } from '../../scenarios/format/scenario.ts';
 import { DefectFinder } from '../../scenarios/history/runs/defect-finder.ts';
-import { UsageError } from '../../scenarios/io/errors.ts';
 import { driveAsync } from '../../scenarios/io/drive-search.ts';
 import { explain } from '../../scenarios/explain/experiments/explain.ts';
 import { withChainsOfHarm } from '../../sim/run/explanations.ts';
 import { type RunRequest, runToEnd, runWhatIf } from '../../scenarios/io/run-to-end.ts';
 import type { Seeds } from '../../scenarios/io/seeds.ts';
 import type { RunsAhead } from '../../scenarios/fuzz/kinds/runs-ahead.ts';
-import type { PlanSource, SourceOptions } from '../../scenarios/load/sources.ts';
-import { checkDistinct, createFile, type CreatedFile, despiteErrors, saveScenario } from './created-files.ts';
+import type { PlanSource } from '../../scenarios/load/sources.ts';
+import { despiteErrors, saveScenario } from './created-files.ts';
 import type { CommandLineDeps } from './deps.ts';
 import { ExitStatus } from './exit-status.ts';
 import { loadSources, scenariosIn, variantsIn } from './load.ts';
-import { DEFAULT_LIMITS, type ReportFile } from './option-values.ts';
-import { openOutputs, type OpenReport, type OutputOptions, type TextReporter } from './outputs.ts';
+import { DEFAULT_LIMITS } from './option-values.ts';
+import { openOutputs, type TextReporter } from './outputs.ts';
 import { showProgress, type Progress } from './progress.ts';
-import { givenSeed, isSeedDrawn, type SeedOptions, seedsFor } from './seeds.ts';
-import { openTraces, type TraceOptions, type Traces } from './traces.ts';
+import { givenSeed, isSeedDrawn, seedsFor } from './seeds.ts';
+import { openTraces, type Traces } from './traces.ts';
 import { unlessStopped } from '../../sim/io/stopping.ts';
 import { BROKEN } from '../text/run/outcome-text.ts';
 import { WorstRuns } from '../text/seeds/worst-runs.ts';
-import type { ScenarioCampaignSetup } from '../../scenarios/fuzz/kinds/scenario-campaign.ts';
-import type { JavaClients } from '../../sim/model/plan/java-clients.ts';
-
-export interface RunOptions extends SeedOptions, OutputOptions, SourceOptions, TraceOptions {
-  readonly vary?: readonly string[];
-  readonly report?: readonly ReportFile[];
-  /** The same as `--report junit=FILE`. */
-  readonly junit?: string;
-  /** The file that gets the plan as a scenario, if the plan comes from `--swarm` or from a token. */
-  readonly save?: string;
-  /** The znode whose history is printed. */
-  readonly path?: string;
-  /** No run starts after the first one that fails. */
-  readonly bail?: boolean;
-  readonly strict?: boolean;
-  readonly jobs?: number;
-  readonly java?: (JavaClients & { readonly forWorkers: ScenarioCampaignSetup['clients'] }) | undefined;
-  /** False after `--no-causes`. */
-  readonly causes?: boolean;
-}
+import { checkOptions, openReports, type RunOptions } from './run-options.ts';
 
 /** `zabsim run`: every scenario with every seed. */
 export async function runScenarios(
@@ -76,21 +56,11 @@ export async function runScenarios(
   checkOptions(names, options);
   const scenarios = scenariosIn(deps, names);
   const sources = await loadSources(deps, await variantsIn(deps, scenarios, options), options);
-  const { seed, timeline, path, bail, report = [] } = options;
-  const isOfSingleRuns =
-    (seed ?? timeline ?? path ?? bail ?? options.trace ?? options['trace=json'] ?? options.traceOnly) !==
-      undefined || report.some(({ format }) => format === 'shiviz');
-  const comparing =
-    sources.length > Math.max(1, scenarios.length) && !isOfSingleRuns
-      ? await import('./compare.ts')
-      : undefined;
-  const subjects = comparing?.subjectsOf(sources);
-  return comparing && subjects
-    ? comparing.compareVariants(deps, subjects, openReports(options, true), {
-        ...options,
-        command: 'zabsim run',
-      })
-    : runSources(deps, sources, options);
+  if (sources.length <= Math.max(1, scenarios.length)) return runSources(deps, sources, options);
+  const { compareVariants, subjectsOf } = await import('./compare.ts');
+  const subjects = subjectsOf(sources, options);
+  if (subjects === undefined) return runSources(deps, sources, options);
+  return compareVariants(deps, subjects, openReports(options, true), { ...options, command: 'zabsim run' });
 }
 
 /** Callbacks with which `zabsim replay` compares its run with the recorded one. */
@@ -184,36 +154,6 @@ function reporterFor(sources: readonly PlanSource[], { verbose, timeline, path }
   if (sources.length === 1) return textReporter;
   const isBrief = verbose !== true && timeline !== true && path === undefined;
   return (write, style) => scenariosReporter(write, style, sources.length, isBrief);
-}
-
-/** Opens the report files. Call it before the runs, so that an unwritable path is reported at once. */
-export function openReports(
-  { report = [], junit, save }: RunOptions,
-  isComparison = false,
-): readonly OpenReport[] {
-  if (!isComparison && report.some(({ format }) => format === 'csv'))
-    throw new UsageError('--report csv is for a comparison of variants; add --vary, and leave out --seed');
-  const reports = junit === undefined ? report : [...report, { format: 'junit' as const, file: junit }];
-  const created = reports.map(({ format, file }): CreatedFile => ({ kind: format, path: file }));
-  checkDistinct(save === undefined ? created : [...created, { kind: 'scenario', path: save }]);
-  return reports.map(({ format, file }) => ({
-    format,
-    file: createFile({ kind: format, path: file }),
-  }));
-}
-
-function checkOptions(names: readonly string[], { swarm = false, save, seeds, config }: RunOptions): void {
-  if (!swarm && names.length === 0)
-    throw new UsageError('no scenario is given; try `zabsim run first`, or `zabsim run --swarm`');
-  if (swarm && names.length > 0)
-    throw new UsageError(
-      `--swarm generates a scenario itself and cannot be used with the scenario ${names.join(' ')}`,
-    );
-  if (swarm && config !== undefined)
-    throw new UsageError('--swarm generates the ensemble as well and cannot be used with --config');
-  if (save !== undefined && !swarm) throw new UsageError('--save can only be used with --swarm');
-  if (save !== undefined && seeds !== undefined)
-    throw new UsageError('--save writes one scenario, so give --seed instead of --seeds');
 }
 
 /** Writes a plan from `--swarm` or a token as a scenario file. With the same seed the file gives the same run. */

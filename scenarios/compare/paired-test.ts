@@ -17,7 +17,8 @@ export function pairedTest(one: readonly number[], other: readonly number[]): Pa
   const gains = one.map((value, index) => (other[index] ?? value) - value);
   const differing = gains.filter((gain) => gain !== 0).length;
   if (differing === 0) return { gain: 0, share: 0, error: 0, p: 1, differing };
-  const [gain, scale] = [mean(gains), Math.max(mean(one), mean(other))];
+  const gain = mean(gains);
+  const scale = Math.max(mean(one), mean(other));
   const spread = gains.length < 2 ? Infinity : stdev(gains, true);
   const p = spread === Infinity ? 1 : spread === 0 ? 0 : ttest(0, gains, 2);
   return { gain, share: gain / scale, error: spread / Math.sqrt(gains.length) / scale, p, differing };

@@ -3,7 +3,9 @@
  * before each changed statement. In all other builds it is empty.
  */
 
-/** The files that differ, such as `protocol/quorum.ts`, and their changed statements, such as `protocol/quorum.ts:35`. */
+/**
+ * The files that differ, such as `protocol/quorum.ts`, and their changed statements, such as `protocol/quorum.ts:35`.
+ */
 export const CHANGED: string[] = [];
 
 /** The probes add their statements here. */

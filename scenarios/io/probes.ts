@@ -1,4 +1,6 @@
-/** A part of the build: finds the changed lines of `protocol/`, and lets each note that it has run (changed-lines.ts). */
+/**
+ * A part of the build: finds the changed lines of `protocol/`, and lets each note that it has run (changed-lines.ts).
+ */
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { posix } from 'node:path';

@@ -28,7 +28,8 @@ export function spreadText(cell: Cell, measure: Measure): string {
   const values = valuesIn(cell, measure);
   if (values.length === 0) return 'unknown';
   const { median, worst } = spreadOf(values);
-  const [usual, most] = [valueText(measure, median), valueText(measure, worst)];
+  const usual = valueText(measure, median);
+  const most = valueText(measure, worst);
   return usual === most ? usual : `${usual} (${most})`;
 }
 

@@ -14,13 +14,15 @@ const lossOf =
   (loss: number): FaultBuilder =>
   (target): Fault => ({ kind: 'link', between: [target, ALL_SERVERS], oneWay: false, loss });
 
-export function networkFault({ plan, targets }: Setting, random: RandomSource): Injection {
+export function networkFault({ plan, targets, habits = [] }: Setting, random: RandomSource): Injection {
   const { servers } = plan.ensemble;
   const side: Target = {
     kind: random.oneOf(['minority', 'minorityWithLeader', 'minorityWithLeader'] as const),
   };
   const server: Target = { kind: random.oneOf(['leader', 'anyServer'] as const) };
-  const client = random.anyOf(targets);
+  const client = random.anyOf(
+    targets.filter((name) => !habits.some((one) => one.name === name && !one.usesZooKeeper)),
+  );
   const site = random.anyOf(plan.sites ?? []);
   const lossy = lossOf(random.oneOf(LOSSES));
   // With fewer than three servers, there is no minority, and no server between two others.

@@ -12,12 +12,14 @@ const normal = (path: string): string => withSlashes(relative('', path));
 
 export function editsOf({ scenario, config, draws }: FuzzedScenario): ScenarioEdits {
   const plan = plainPlanOf(draws);
+  const own = {
+    scenario: normal(scenario),
+    config: config && normal(config),
+    ownFaults: plan.timeline.length,
+  };
   return {
-    recorded: {
-      scenario: normal(scenario),
-      config: config && normal(config),
-      ownFaults: plan.timeline.length,
-    },
+    recorded: { around: own },
+    isOwn: ({ around }) => around?.scenario === own.scenario && around.config === own.config,
     today(failed) {
       const { recorded, durationMs } = failed;
       if (recorded?.promise === EXPECTATION && plan.expectations.length === 0)

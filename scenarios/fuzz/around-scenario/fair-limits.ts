@@ -1,7 +1,8 @@
 /**
  * A limit on outages fails a run only if an ensemble could have met it. No ensemble can while added faults take the
- * quorum, stop all clients that the limit is about, or let only some packets through. So that time is subtracted from the outage, and the rest may be
- * as long as the limit times the number of faults involved. A longer outage still fails.
+ * quorum, stop all clients that the limit is about, or let only some packets through. So that time is subtracted from
+ * the outage, and the rest may be as long as the limit times the number of faults involved. A longer outage still
+ * fails.
  */
 import { sum } from '../../../sim/kernel/numbers.ts';
 import { definitionOf } from '../../../sim/model/catalogues/fault-kinds.ts';
@@ -129,7 +130,8 @@ function onSeveralServers(active: readonly Strike[]): readonly Strike[] {
   return processesOf(strikes) > 1 ? strikes : [];
 }
 
-const cutsServers = ({ kind }: Fault): boolean => kind === 'partition' || kind === 'bridge';
+const cutsServers = ({ kind }: Fault): boolean =>
+  definitionOf(kind).targetKind === 'groups' || kind === 'bridge';
 
 const processesOf = (strikes: readonly Strike[]): number =>
   new Set(strikes.map(({ process }) => process)).size;

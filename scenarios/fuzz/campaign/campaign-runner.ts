@@ -8,7 +8,7 @@ import {
   type SavedFailure,
 } from '../../stored/failures.ts';
 import type { CampaignReport } from '../../stored/report.ts';
-import { asksForNoFaults } from '../generator/profiles.ts';
+import { asksForNoFaults } from '../generator/run-kinds.ts';
 import type { Guide } from './guide.ts';
 import { dirname, join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';

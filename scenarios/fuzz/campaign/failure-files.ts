@@ -1,3 +1,4 @@
+import type { RecordedScenario } from './stored-fields.ts';
 import { createHash } from 'node:crypto';
 import { assert, defined } from '../../../protocol/assert.ts';
 import type { RecordedPlan, RunPlan } from '../../../sim/model/plan/plan.ts';
@@ -52,7 +53,7 @@ interface RecordedFailure {
 
 export async function recordFailure(
   failure: FailureToSave,
-  around?: RecordedPlan['around'],
+  scenario?: RecordedScenario,
 ): Promise<RecordedFailure> {
   const { seed, promise } = failure;
   const result = failure.result ?? (await runAgain(failure));
@@ -81,7 +82,7 @@ export async function recordFailure(
       version,
       build,
       fingerprint,
-      ...(around && { around }),
+      ...scenario,
       ...code,
     },
   };

@@ -1,4 +1,5 @@
 /** What a caller gives to `runCampaign`, and what the callbacks receive while the campaign runs. */
+import type { RecordedScenario } from './stored-fields.ts';
 import type { Attribution } from '../../stored/failures.ts';
 import type { CampaignSettings } from '../../stored/journal.ts';
 import type { CampaignReport } from '../../stored/report.ts';
@@ -62,7 +63,8 @@ export interface CampaignOptions extends GivenSettings {
 
 export interface ScenarioEdits {
   /** What a failure file records, so that a campaign knows it as its own after an edit. */
-  readonly recorded: NonNullable<RecordedPlan['around']>;
+  readonly recorded: RecordedScenario;
+  readonly isOwn: (failed: RecordedPlan) => boolean;
   /** Today's scenario with the added faults of a failure file, or why they no longer fit. */
   readonly today: (failed: RunPlan) => RunPlan | string;
 }

@@ -83,7 +83,7 @@ async function runRegression(
     return { file, state: 'unusable', why: 'it records no run, so it is not a failure file' };
   const { promise } = recorded;
   const { judge, edits } = campaign;
-  if (isOfOtherText && !isSameScenario(recorded.around, edits?.recorded)) return 'foreign';
+  if (isOfOtherText && edits?.isOwn(recorded) !== true) return 'foreign';
   const plan = isOfOtherText && edits ? edits.today(loaded.plan) : loaded.plan;
   if (typeof plan === 'string') return { file, state: 'unusable', why: `it no longer applies: ${plan}` };
   const notRun = judge.whyNotRun(plan, campaign);
@@ -125,9 +125,6 @@ async function runRegression(
   files.move(file, movedTo);
   return { file, state: 'fixed', promise, movedTo, otherSeeds: passed.length - 1 };
 }
-
-const isSameScenario = (one: RecordedPlan['around'], other: RecordedPlan['around']): boolean =>
-  one !== undefined && one.scenario === other?.scenario && one.config === other.config;
 
 /** A failure file that belongs to this campaign. */
 interface Earlier {

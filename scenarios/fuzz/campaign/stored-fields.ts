@@ -45,6 +45,23 @@ export const recordedCodeOf = ({
   java: around?.draws.java,
 });
 
+/** What a failure file records of the user's scenario. */
+export type RecordedScenario = Pick<NonNullable<RunPlan['recorded']>, 'around'>;
+
+/**
+ * Names what a campaign tests: `lasting` stays the same after an edit of the scenario or the code, `today` does not.
+ */
+export const identityOf = (
+  subject: CampaignSubject,
+  profile: string,
+): { lasting: unknown; today: unknown } => {
+  const { real, around } = subject;
+  return {
+    lasting: [around?.scenario ?? profile, around?.config, real?.paths],
+    today: [around?.hash, recordedCodeOf(subject)],
+  };
+};
+
 /** Refuses a profile that only injects faults into method calls, unless real servers run in lockstep. */
 export function checkCallsProfile(
   { real }: CampaignSubject,

@@ -8,7 +8,7 @@ import type { Files } from '../../io/node-files.ts';
 import { count, text, texts } from '../../stored/fields.ts';
 import type { CampaignReport, Totals } from '../../stored/report.ts';
 import { pairPoint, pairsIn } from '../coverage-points.ts';
-import { recordedCodeOf } from './stored-fields.ts';
+import { identityOf } from './stored-fields.ts';
 
 const line = z.object({
   /** What was tested, whatever its version: the scenario or the profile, and the release. */
@@ -57,11 +57,12 @@ export function addToTotals(files: Files, journal: string, report: CampaignRepor
 }
 
 function lineOf(report: CampaignReport, day: string): Line {
-  const { around, profile, strategy, release, real, build, seed, shard, runs, virtualMs } = report;
+  const { profile, strategy, release, build, seed, shard, runs, virtualMs } = report;
+  const { lasting, today } = identityOf(report, profile);
   const failing = [...report.failures, ...report.remembered.filter((one) => one.state === 'failing')];
   return {
-    subject: JSON.stringify([around?.scenario ?? profile, around?.config, release, real?.paths]),
-    version: JSON.stringify([build, around?.hash, recordedCodeOf(report)]),
+    subject: JSON.stringify([lasting, release]),
+    version: JSON.stringify([build, today]),
     draws: JSON.stringify([seed, strategy, shard]),
     day,
     runs,

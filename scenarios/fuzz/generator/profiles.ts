@@ -166,14 +166,6 @@ const DEFAULT: Profile = {
   stories: { mixed: 59, calm: 15, relay: 18, churn: 8 },
 };
 
-/** These kinds of run have no faults but those of the drawn actions. */
-const WITHOUT_OWN_FAULTS: readonly string[] = ['mixed', 'tour'] satisfies RunKind[];
-
-/** Whether the profile is meant for runs without faults: it has no actions, and no run kind that adds faults. */
-export const asksForNoFaults = ({ actions, stalls, stories }: Profile): boolean =>
-  actions + stalls === 0 &&
-  Object.entries(stories).every(([kind, weight]) => weight === 0 || WITHOUT_OWN_FAULTS.includes(kind));
-
 /** These changes leave a profile with only its drawn clients and actions. */
 export const NO_ADDITIONS: Partial<Profile> = {
   stories: { mixed: 1 },

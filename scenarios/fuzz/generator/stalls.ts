@@ -1,6 +1,6 @@
 /**
- * One kind of stall, again and again, for about as long as one of the servers' own limits. Most end before anybody gives
- * up. All that has waited then happens at once, so events coincide that are usually far apart.
+ * One kind of stall, again and again, for about as long as one of the servers' own limits. Most end before anybody
+ * gives up. All that has waited then happens at once, so events coincide that are usually far apart.
  */
 import { definitionOf, type NumberValue, SETTING_NAMES } from '../../../protocol/settings.ts';
 import type { Target } from '../../../sim/model/catalogues/targets.ts';

@@ -352,7 +352,7 @@ export interface ExpiredSession {
   readonly timeoutMs: number;
   /** Why it expired: `silent`, `gaveUp`, `takenOver` or `refused`. */
   readonly why: WhyExpired;
-  /** `true` if its program had ended on purpose, or lost its power, without closing it. Reports do not count it as lost. */
+  /** `true` if its program had exited or lost its power without closing it. Reports do not count it as lost. */
   readonly abandoned?: true;
   /** The ephemeral znodes that the servers deleted with it. */
   readonly ephemerals: readonly string[];

@@ -34,7 +34,8 @@ const isRoleChange = (type: TraceEventType): type is RoleChange => ROLE_CHANGES.
  * server, what a server would recover after a crash, and test snapshots. It changes nothing, and has its own draws.
  *
  * Most inspections come at random moments. A server of the repaired model is also inspected at each change of its role
- * or its members, because what it keeps then may do harm only several faults later. Known defects would fail that often.
+ * or its members, because what it keeps then may do harm only several faults later. Known defects would fail that
+ * often.
  */
 export class Inspector implements ServerInspector {
   readonly #cluster: Cluster;
@@ -45,7 +46,9 @@ export class Inspector implements ServerInspector {
   readonly #syncs: TestSyncs;
   readonly #isRepaired: boolean;
   readonly #schedule: Schedule;
-  /** The changes in the current step. A step reports its events when it has made all of them, so these wait for its end. */
+  /**
+   * The changes in the current step. A step reports its events when it has made all of them, so these wait for its end.
+   */
   readonly #changes: (readonly [server: SimulatedServer, change: RoleChange])[] = [];
   /** The inspector's own copy of the committed txns, because the checkers' copy may be one batch of events behind. */
   readonly #log: CommittedLog;

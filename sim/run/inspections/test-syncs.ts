@@ -25,7 +25,9 @@ export class TestSyncs {
     this.#lastOfEpochs.set(epochOf(zxid), zxid);
   }
 
-  /** One learner is at the oldest txn of the committed log, and one just before it, where the log on disk takes over. */
+  /**
+   * One learner is at the oldest txn of the committed log, and one just before it, where the log on disk takes over.
+   */
   of(history: LeaderHistory, release: Release): readonly TestSync[] {
     const oldest = this.#proposed.lastIndexOf(history.committedLog[0]?.zxid ?? NO_TXNS);
     const learners = new Set([

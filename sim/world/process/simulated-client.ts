@@ -313,13 +313,8 @@ export class SimulatedClient extends SimulatedProcess implements CodeHost {
     this.#isRunning = false;
     this.die(powerLost);
     for (const slot of this.#extraSlots) slot.crash(powerLost);
-    this.record({
-      type: 'crashed',
-      lost: 0,
-      durableZxid: NO_TXNS,
-      ...how,
-      ...(powerLost && { hasLostPower: true }),
-    });
+    const ended = powerLost ? ({ hasLostPower: true } as const) : how;
+    this.record({ type: 'crashed', lost: 0, durableZxid: NO_TXNS, ...ended });
   }
 
   /** Sends SIGTERM. Returns false if the process is down or paused, or does not catch the signal. */

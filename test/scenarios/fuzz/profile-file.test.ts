@@ -91,9 +91,10 @@ describe('a profile file', () => {
         'serverIds',
         'lateStarts',
         'lastingFaults',
+        'stalls',
       ].includes(key),
     );
-    expect(named).toHaveLength(22);
+    expect(named).toHaveLength(23);
     const profile = profileOf(named.map(([key, value]) => `${key}: ${value}`).join('\n'));
     const sorted = (one: Profile): unknown => ({ ...one, participants: new Set(one.participants) });
     // A file that names its clients gets only `mixed` runs, and none that strikes a call.

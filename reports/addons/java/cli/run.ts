@@ -1,4 +1,5 @@
 /** `zabsim run`, `replay` and `history` with `--real`. */
+import { openReports, type RunOptions } from '../../../cli/run-options.ts';
 import { CUT_SHORT, isCutShort } from '../../../../scenarios/stored/cut-short.ts';
 import { classOptionsOf } from '../../../../sim/model/plan/java-clients.ts';
 import { findDefect, loadCatalogue } from '../../../../scenarios/history/runs/load-defects.ts';
@@ -23,13 +24,7 @@ import { scenariosIn, variantsIn } from '../../../cli/load.ts';
 import { type OpenReport, openOutputs, type TextReporter } from '../../../cli/outputs.ts';
 import { showProgress } from '../../../cli/progress.ts';
 import { judgeAndPrint, refuseRunOfCampaign, replayOf } from '../../../cli/replay.ts';
-import {
-  openReports,
-  type RunContext,
-  runOnce,
-  type RunOptions,
-  withTestedCauses,
-} from '../../../cli/run.ts';
+import { type RunContext, runOnce, withTestedCauses } from '../../../cli/run.ts';
 import { openTraces } from '../../../cli/traces.ts';
 import { fillKeptRound } from './kept-round.ts';
 import { hostOf, type RealOptions, type RealRun, realRuns, releaseNote, withServers } from './servers.ts';

@@ -78,7 +78,9 @@ export interface SyncInspection {
   readonly syncs: readonly TestSync[];
 }
 
-/** A DIFF or a TRUNC for a learner whose log ends at `learner`. It keeps its txns up to `kept`, and then gets `sent`. */
+/**
+ * A DIFF or a TRUNC for a learner whose log ends at `learner`. It keeps its txns up to `kept`, and then gets `sent`.
+ */
 export interface TestSync {
   readonly learner: Zxid;
   readonly kept: Zxid;

@@ -1,7 +1,8 @@
 /** The command with real worker processes. test/scenarios/fuzz/campaign has the tests of the engine. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { FuzzJson } from '../../../../reports/formats/fuzz-formats.ts';
-import { asksForNoFaults, PROFILE } from '../../../../scenarios/fuzz/generator/profiles.ts';
+import { PROFILE } from '../../../../scenarios/fuzz/generator/profiles.ts';
+import { asksForNoFaults } from '../../../../scenarios/fuzz/generator/run-kinds.ts';
 import {
   commandInFolder,
   type EndedInFolder,
