@@ -61,12 +61,12 @@ export const run = (command: Command): Command =>
       .optionsGroup(USUAL_OPTIONS)
       .addOption(seedOption('that of a failure file, or else ZABSIM_SEED, or else a random one'))
       .addOption(option('--seeds <first..last>', 'run each of these seeds: 1..100', seedRange, 'seed'))
-      .addOption(varyOption().conflicts('swarm'))
       .option(...RELEASE)
       .option(...CONFIG)
       .option(...TIMELINE)
       .option(...VERBOSE)
       .optionsGroup('Many runs and random scenarios:')
+      .addOption(varyOption().conflicts('swarm'))
       .option(
         '--jobs <n>',
         'with --seeds: how many processes make the runs; by default one, and for variants one per core',

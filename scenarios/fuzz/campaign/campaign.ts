@@ -5,10 +5,9 @@
  * and the queue only on demand, and a campaign starts sooner.
  */
 import { availableParallelism } from 'node:os';
-import { orElse } from '../../../sim/kernel/errors.ts';
 import type { UsageError } from '../../io/errors.ts';
 import { type Files, FILES } from '../../io/node-files.ts';
-import type { CannotWrite } from '../../io/whole-file.ts';
+import { CannotWrite } from '../../io/whole-file.ts';
 import type { CampaignSettings } from '../../stored/journal.ts';
 import type { CampaignReport } from '../../stored/report.ts';
 import type { CampaignQueue } from '../queue/campaign-queue.ts';
@@ -109,11 +108,8 @@ class Campaign {
       await runner.stop();
       journal?.close();
       const report = await this.#concluded(runner.report(isFinished !== true || queue?.error !== undefined));
-      return {
-        report: this.#withTotals(report),
-        settings,
-        error: queue?.error ?? runner.writeError ?? journal?.error,
-      };
+      const error = queue?.error ?? runner.writeError ?? journal?.error;
+      return error === undefined ? { settings, ...this.#withTotals(report) } : { report, settings, error };
     } finally {
       clearInterval(timer);
       journal?.close();
@@ -121,15 +117,16 @@ class Campaign {
     }
   }
 
-  /** Totals that cannot be written are left out, because the journal has reported the same trouble. */
-  #withTotals(report: CampaignReport): CampaignReport {
+  #withTotals(report: CampaignReport): { report: CampaignReport; error: CannotWrite | undefined } {
     const { files, options, journal } = this.#context;
-    if (journal === undefined) return report;
     const day = new Date().toISOString().slice(0, 'YYYY-MM-DD'.length);
-    return orElse(report, () => ({
-      ...report,
-      totals: addToTotals(files, journalPath(options), report, day),
-    }));
+    try {
+      const totals = journal && addToTotals(files, journalPath(options), report, day);
+      return { report: { ...report, ...(totals && { totals }) }, error: undefined };
+    } catch (error) {
+      if (error instanceof CannotWrite) return { report, error };
+      throw error;
+    }
   }
 
   async #concluded(report: CampaignReport): Promise<CampaignReport> {

@@ -30,12 +30,11 @@ type Line = z.output<typeof line>;
 export function addToTotals(files: Files, journal: string, report: CampaignReport, day: string): Totals {
   const path = joinPath(dirname(journal), 'totals.jsonl');
   const own = lineOf(report, day);
-  const earlier = (files.read(path) ?? '')
-    .split('\n')
-    .flatMap((one) => line.safeParse(jsonIn(one)).data ?? []);
-  const file = files.open(path, 'append');
-  // The line break comes first, in case that the last line was cut off.
-  file.write(`\n${JSON.stringify(own)}`);
+  const stored = files.read(path);
+  const earlier = (stored ?? '').split('\n').flatMap((one) => line.safeParse(jsonIn(one)).data ?? []);
+  // A new file appears only when it is whole. The last line of an older one may have been cut off.
+  const file = files.open(path, stored === undefined ? 'replace' : 'append');
+  file.write(`${stored === undefined || stored.endsWith('\n') ? '' : '\n'}${JSON.stringify(own)}\n`);
   file.close();
   const ofSubject = [...earlier, own].filter(({ subject }) => subject === own.subject);
   const byLength = ofSubject

@@ -1,3 +1,4 @@
+import { TUNED } from '../../tools/seeds/tuned.ts';
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { FuzzJson } from '../../../reports/formats/fuzz-formats.ts';
@@ -133,7 +134,7 @@ describe('the advice to upgrade', () => {
 });
 
 describe('the advice of a campaign', () => {
-  const FUZZ = 'fuzz --seed 107 --only 116 --release 3.4.13';
+  const FUZZ = `fuzz --seed ${TUNED.singleRun} --only 116 --release 3.4.13`;
   const ADVICE = `Upgrade to 3.9.3. ${kept('crash-recovery')}`;
 
   it('is the same in its report, in JUnit, in a replay and after a merge', async () => {

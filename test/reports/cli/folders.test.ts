@@ -160,7 +160,7 @@ describe('zabsim init', () => {
 
   it('changes no file that exists, and writes the others', async () => {
     const { files, stdout } = await zabsim('init app', { 'app/test/lock.test.ts': 'mine' });
-    expect([files.size, files.get('app/test/lock.test.ts')]).toEqual([3, 'mine']);
+    expect([files.size, files.get('app/test/lock.test.ts')]).toEqual([4, 'mine']);
     expect(stdout).toMatch(/^kept +app\/test\/lock.test.ts/m);
   });
 });

@@ -1,3 +1,4 @@
+import { TUNED } from '../../tools/seeds/tuned.ts';
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -180,7 +181,8 @@ it.runIf(process.platform === 'linux')(
 );
 
 it.runIf(process.platform === 'linux')('a failure that cannot be saved keeps its known defect', () => {
-  const words = `fuzz --only 3 --seed 79 --release 3.4.13 --jobs 1 --failures ${FOLDER}-unsaved`.split(' ');
+  const words =
+    `fuzz --only 3 --seed ${TUNED.readme} --release 3.4.13 --jobs 1 --failures ${FOLDER}-unsaved`.split(' ');
   const shell = ['-c', 'ulimit -f 1; exec "$@"', 'sh', process.execPath, MAIN, ...words];
   const { stdout } = spawnSync('sh', shell, { encoding: 'utf8', cwd: tmpdir() });
   expect(stdout).toContain('was broken by ZOOKEEPER-3911');

@@ -40,7 +40,7 @@ const COMMANDS = {
     words: `fuzz --seed 1 --time 1h --profile quick --jobs 1 --json --journal j.jsonl ${REPORTS}`,
     hasBegun: (folder) => existsSync(join(folder, 'j.jsonl')),
     status: 130,
-    files: ['j.jsonl', 'r.html', 'r.xml'],
+    files: ['j.jsonl', 'r.html', 'r.xml', 'totals.jsonl'],
     prints: /^\{.*"interrupted":true.*"troubles":\[\].*\}\n$/,
   },
   serve: {

@@ -60,7 +60,7 @@ describe('a campaign with a new failure, one that recurs, one that only its file
       'New (1): atomicity.',
       'Still there (2): watches (data lost) and liveness.',
       'Fixed (1): servers-equal.',
-      'Never reached (1): SNAP.',
+      'Never reached (1): create during the SNAP.',
     ]);
     expect(overviewOf(report).counts.map(({ count }) => count)).toEqual([1, 2, 1, 1]);
     expect(namesIn(report)).toEqual({

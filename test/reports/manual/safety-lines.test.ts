@@ -31,10 +31,10 @@ describe.each([
     return nodeIn(folder, resolve('node_modules/vitest/vitest.mjs'), 'run', test);
   }
 
-  it('passes without a remark, and says what was struck', () => {
+  it('passes without a remark, and says how many faults have struck', () => {
     const { status, output } = runWithout();
     expect(output).toMatch(
-      /^Zabsim: lets one worker in.*: In \d+ runs, \d+ of \d+ added faults took effect/m,
+      /^Zabsim: lets one worker in.*: \d+ runs passed, with \d+ faults\. The test noticed sabotage/m,
     );
     expect(output).not.toContain('ZabsimWarning');
     expect([status, forSafety.length]).toEqual([0, 2]);

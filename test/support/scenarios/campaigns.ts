@@ -59,7 +59,7 @@ export const reportOf = (report: Partial<CampaignReport> = {}): CampaignReport =
   runsPerSecond: 4,
   events: 800,
   virtualMs: 8000,
-  coverage: { TRUNC: 3, SNAP: 0 },
+  coverage: { 'create during the TRUNC': 3, 'create during the SNAP': 0 },
   failures: [],
   troubles: [],
   remembered: [],
@@ -69,6 +69,7 @@ export const reportOf = (report: Partial<CampaignReport> = {}): CampaignReport =
 /** A report without the time that its campaign took. */
 export const timeless = <Report extends CampaignReport>(report: Report): Report => ({
   ...report,
+  totals: undefined,
   seconds: 0,
   runsPerSecond: 0,
 });

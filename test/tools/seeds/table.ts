@@ -45,10 +45,10 @@ export const TABLE: Readonly<Record<SeedName, Row>> = {
     isCheap: (seed) => quick(seed).isQuicklyShrunk(0),
   },
   failsLater: {
-    shows: `${DEFECT} first in run 3, as an outage that needs its timing, and again before the last run`,
+    shows: `${DEFECT} first in run 3, as an outage that needs its timing, and again in the first of two shards`,
     fits: (seed) => {
       const campaign = quick(seed);
-      if (!hasOneFailure(campaign, 3, runsBelow(RUNS - 1).slice(4))) return false;
+      if (!hasOneFailure(campaign, 3, [4, 6, 8, 10])) return false;
       const { plan } = campaign.run(3);
       return (
         campaign.explanation(3).harm === 'serviceDown' && passesWithSomeSeed(plan) && failsWithSomeSeed(plan)

@@ -29,7 +29,7 @@ describe('--shard in a parallel job', () => {
   ])('reads %s with %j as shard %i of 4', async (words, env, part) => {
     const run = await fuzz(`${words} --seed 7`, env);
     expect(JSON.parse(run.stdout)).toMatchObject({ shard: { part, of: 4 } });
-    expect([...run.files.keys()]).toEqual([`.zabsim/campaign-${part}-of-4.jsonl`]);
+    expect([...run.files.keys()]).toEqual([`.zabsim/campaign-${part}-of-4.jsonl`, '.zabsim/totals.jsonl']);
   });
 
   it('makes only the runs of that shard', async () => {

@@ -83,6 +83,10 @@ describe('a campaign that is killed', () => {
     const resumed = await zabsim(killed, ['--resume', '--jobs', '1']);
     expect(resumed).toEqual(whole);
     expect(failuresIn(killed)).toEqual(failuresIn(undisturbed));
-    expect(readdirSync(join(killed, '.zabsim')).sort()).toEqual(['campaign.jsonl', 'failures']);
+    expect(readdirSync(join(killed, '.zabsim')).sort()).toEqual([
+      'campaign.jsonl',
+      'failures',
+      'totals.jsonl',
+    ]);
   });
 });

@@ -52,7 +52,7 @@ describe('zabsim merge', () => {
 
   it('prints a whole campaign with --json as that campaign did', async () => {
     const json = JSON.stringify(
-      fuzzJson({ ...(await campaign(FAILING)).report, seconds: 2, runsPerSecond: 6 }),
+      fuzzJson({ ...(await campaign(FAILING)).report, seconds: 2, runsPerSecond: 6, totals: undefined }),
     );
     expect((await merge({ 'a.json': json }, '--json')).stdout).toBe(`${json}\n`);
   });

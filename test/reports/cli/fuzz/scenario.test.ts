@@ -106,6 +106,7 @@ describe('a campaign around a scenario that misses an expectation', () => {
     const merged = reportOf(await zabsim('merge b a --json', '', { disk }));
     expect(merged).toEqual({
       ...reportOf(found),
+      totals: undefined,
       virtualMs: expect.closeTo(reportOf(found).virtualMs) as number,
     });
     expect((await zabsim('merge a c', '', { disk })).stderr).toContain('one has another scenario');
@@ -115,7 +116,13 @@ describe('a campaign around a scenario that misses an expectation', () => {
     const earlier = async (words: string, text?: string) =>
       reportOf(await zabsim(`${words} --runs 1 --json`, text, saved())).remembered;
     expect(await earlier(FUZZ)).toMatchObject([{ state: 'failing', faults: failure().faults }]);
-    expect(await earlier(FUZZ, STURDY)).toEqual([]);
+    const { files } = await zabsim('check mine.yaml');
+    const other = {
+      disk: { ...saved().disk, 'other.yaml': `${files.get('mine.yaml')}\ndescription: other\n` },
+    };
+    expect(
+      reportOf(await zabsim(`${FUZZ.replace('mine', 'other')} --runs 1 --json`, undefined, other)).remembered,
+    ).toEqual([]);
     expect(await earlier('fuzz --profile quick')).toEqual([]);
     expect(await earlier(`fuzz --profile quick --release 3.9.7 --failures ${dirname(file())}`)).toMatchObject(
       [{ state: 'unusable' }],
@@ -227,7 +234,15 @@ describe('a campaign around a scenario', () => {
   it('says in text and JSON which kinds of fault have struck, and which were not added', async () => {
     const found = await zabsim(`${FUZZ} --runs 40 --json`, SERVERS);
     const { tested } = reportOf(found);
-    expect(Object.keys(tested?.faults ?? {})).toEqual(['crash', 'isolate', 'pause', 'powerCut']);
+    expect(Object.keys(tested?.faults ?? {})).toEqual([
+      'bridge',
+      'crash',
+      'isolate',
+      'loss',
+      'partition',
+      'pause',
+      'powerCut',
+    ]);
     const text = await textOf(found);
     expect(text).toContain(` ${tested?.faults?.powerCut} with power cuts`);
     expect(text).toMatch(/Not added: slow disks, .*crashed clients/);
@@ -293,7 +308,7 @@ describe('a campaign around a scenario', () => {
     ['fuzz --calm 1s', '--calm can only be used with a scenario'],
     [`${FUZZ} --profile quick`, '--profile cannot be used with a scenario'],
     [`${FUZZ} --real-time`, '--real-time cannot be used with a scenario'],
-    [`${FUZZ} --allow-known`, 'only be used with --real, --class-path or --maven'],
+    [`${FUZZ} --allow-known ZABSIM-999`, 'is not one of the defects that Zabsim simulates'],
     [`${FUZZ} --calm 12s`, 'leaves no time for faults'],
     ['fuzz --one-at-a-time', '--one-at-a-time can only be used with a scenario'],
     ['fuzz code.yaml', 'code.yaml is a recording'],

@@ -14,10 +14,10 @@ const explanationOf = ({
   brokenBy,
 });
 
-/** Shrinking changes the explanation of both runs. In the first, it removes a later failure that hides the harm. */
+/** Shrinking changes the explanation of the first run: it removes a later failure that hides the harm. */
 it.each([
   ['harm', '--release 3.5.10 --seed a3.5.10 --only 4'],
-  ['responsible defects', '--release 3.5.10 --seed a3.5.10 --only 11'],
+  ['responsible defects', '--release 3.5.10 --seed a3.5.10 --only 1'],
 ])('a campaign and the replay of its file name the same %s', async (_, words) => {
   const found = await commandInFolder(`fuzz ${words} --jobs 1 --json`.split(' '));
   const { failures } = JSON.parse(found.stdout) as FuzzJson;

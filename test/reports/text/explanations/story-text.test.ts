@@ -71,10 +71,10 @@ describe('one mistake that breaks several promises', () => {
   });
 
   it('is told once in a campaign, where each failure keeps its command', async () => {
-    const { stdout } = await zabsim('fuzz --release ZOOKEEPER-2845 --seed 1 --only 1');
+    const { stdout } = await zabsim('fuzz --release ZOOKEEPER-2845 --seed 1 --only 14');
     const count = (pattern: RegExp): number => stdout.match(pattern)?.length ?? 0;
     expect(marksIn(stdout)).toBe(1);
-    expect(count(/The same mistake as for [a-z-]+ with the seed 1\/1\./g)).toBeGreaterThan(0);
+    expect(count(/The same mistake as for [a-z-]+ with the seed 1\/14\./g)).toBeGreaterThan(0);
     expect(count(/^npx zabsim replay/gm)).toBe(1 + count(/The same mistake/g));
   });
 });

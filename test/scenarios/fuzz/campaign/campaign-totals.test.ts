@@ -17,7 +17,7 @@ const lost = (zxid: string): FuzzOutcome['broken'] => [
 
 describe('The totals of a campaign', () => {
   const outcomes = [
-    outcomeOf(0, { events: 10, coverage: { TRUNC: 2 } }),
+    outcomeOf(0, { events: 10, coverage: { 'create during the TRUNC': 2 } }),
     outcomeOf(1, { kind: 'broken', broken: lost('0x100000007') }),
     outcomeOf(2, { kind: 'hung', error: 'stopped after 60 s' }),
     outcomeOf(3, { kind: 'broken', broken: lost('0x200000001') }),
@@ -26,7 +26,7 @@ describe('The totals of a campaign', () => {
       broken: [{ promise: 'watches', shape: 'twice', evidence: ['a watch fired twice'] }],
     }),
     outcomeOf(5, { kind: 'threw', error: 'assertion' }),
-    outcomeOf(6, { coverage: { TRUNC: 1, SNAP: 1 } }),
+    outcomeOf(6, { coverage: { 'create during the TRUNC': 1, 'create during the SNAP': 1 } }),
   ];
 
   it('do not depend on the order in which runs end', () => {
@@ -106,7 +106,12 @@ describe('The totals of a campaign', () => {
   it('contain the coverage, with zeros, but without faults that are never drawn', () => {
     const campaign = new CampaignTotals();
     for (const outcome of outcomes) campaign.add(outcome);
-    expect(campaign.coverage).toMatchObject({ TRUNC: 3, SNAP: 1, 'epoch rollover': 0, 'fault: crash': 0 });
+    expect(campaign.coverage).toMatchObject({
+      'create during the TRUNC': 3,
+      'create during the SNAP': 1,
+      'multi during the SNAP': 0,
+      'fault: crash': 0,
+    });
     expect(campaign.coverage).not.toHaveProperty('fault: loseLog');
   });
 });

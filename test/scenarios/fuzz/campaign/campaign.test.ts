@@ -41,7 +41,7 @@ describe('a campaign', () => {
     expect(timeless(report)).toEqual(timeless((await campaign(settings)).report));
   });
 
-  it('passes if every promise is kept, and writes only its journal', async () => {
+  it('passes if every promise is kept, and writes only its journal and its totals', async () => {
     const { report, error, files, notices } = await campaign(PASSING);
     expect(report).toMatchObject({
       runs: RUNS,
@@ -54,7 +54,7 @@ describe('a campaign', () => {
       'kept',
       undefined,
       [],
-      [JOURNAL],
+      [JOURNAL, '.zabsim/totals.jsonl'],
     ]);
   });
 

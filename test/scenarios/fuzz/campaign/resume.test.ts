@@ -173,8 +173,11 @@ describe('the journal of a campaign', () => {
 
   it('is named after the shard, or as the options say', async () => {
     const shard = await campaign({ ...FEW, shard: { part: 2, of: 4 } });
-    expect([...shard.files.keys()]).toEqual(['.zabsim/campaign-2-of-4.jsonl']);
-    expect([...(await campaign({ ...FEW, journal: 'x.jsonl' })).files.keys()]).toEqual(['x.jsonl']);
+    expect([...shard.files.keys()]).toEqual(['.zabsim/campaign-2-of-4.jsonl', '.zabsim/totals.jsonl']);
+    expect([...(await campaign({ ...FEW, journal: 'x.jsonl' })).files.keys()]).toEqual([
+      'x.jsonl',
+      'totals.jsonl',
+    ]);
   });
 
   it('replaces the one before, but not if only one run is made', async () => {

@@ -33,7 +33,7 @@ describe('a second campaign in the same folder', () => {
   it('writes a journal of its own, and both can be resumed', async () => {
     const second = await during(() => run({ ...PASSING, seed: 'b', length: { runs: 1 } }));
     expect(second.notices).toEqual([{ kind: 'otherJournal', journal: SECOND }]);
-    expect(readdirSync('.zabsim').sort()).toEqual(['campaign.2.jsonl', 'campaign.jsonl']);
+    expect(readdirSync('.zabsim').sort()).toEqual(['campaign.2.jsonl', 'campaign.jsonl', 'totals.jsonl']);
     expect(await run({ resume: true }, AbortSignal.abort())).toMatchObject({ seed: 'a' });
     expect(await run({ resume: true, journal: SECOND, length: { runs: 2 } })).toMatchObject({
       seed: 'b',

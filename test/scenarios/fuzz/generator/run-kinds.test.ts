@@ -99,8 +99,8 @@ describe('Drawn runs', () => {
     expect(events.some((event) => event.type === 'recovered' && event.behindHole > 0)).toBe(true);
   });
 
-  it('of a drill bring a client to a server that is behind it', () => {
-    const events = eventsOf(plansOf({ stories: { drill: 1 } }, 30));
+  it('of a wanderer bring a client to a server that is behind it', () => {
+    const events = eventsOf(plansOf({ stories: { wanderer: 1 } }, 20));
     expect(
       events.some((event) => event.type === 'sessionRefused' && event.reason === 'behind the client'),
     ).toBe(true);

@@ -22,7 +22,7 @@ const BROKEN = {
   broken: [{ promise: 'atomicity', evidence: ['half of it'], rule: 'half', shape: 'half' }],
 } as const;
 const OUTCOMES = [
-  outcomeOf(3, { ...BROKEN, coverage: { TRUNC: 2 } }),
+  outcomeOf(3, { ...BROKEN, coverage: { 'create during the TRUNC': 2 } }),
   outcomeOf(5, { kind: 'hung', error: 'stopped' }),
 ];
 
