@@ -64,7 +64,7 @@ describe('servers that lag', () => {
 describe('the drawn faults', () => {
   const idle: ClientFunction = () => undefined;
   const clients = { alice: idle, bob: idle };
-  const runs = fc.sample(faultsAround(BASE_PLAN, clients, { calm: '10s' }), { seed: 1, numRuns: 60 });
+  const runs = fc.sample(faultsAround(BASE_PLAN, clients, { calm: '10s' }), { seed: 1, numRuns: 150 });
   /** The runs with lost answers, without their other faults. */
   const losing = runs.flatMap(({ plan, seed }) => {
     const first = plan.timeline.findIndex(({ ending }) => ending?.kind === 'untilNext');
@@ -101,7 +101,8 @@ describe('the drawn faults', () => {
     };
     const holds = fc.asyncProperty(fc.constantFrom(...losing), async ({ plan, seed }) => {
       const options = { seed, clients: { alice: writer, bob: writer }, endChecks };
-      const result = await simulate({ ...plan, durationMs: 3000 }, options);
+      // The writers have finished by then, so no create is still on its way.
+      const result = await simulate({ ...plan, durationMs: 14_000 }, options);
       if (result.verdict !== 'kept') throw new Error(explain(result, { folder: newFolder() }));
     });
     const { errorInstance } = await fc.check(holds, { seed: 1, endOnFailure: true });

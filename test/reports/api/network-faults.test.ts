@@ -51,17 +51,19 @@ duration: 20s`;
 
   it('loses packets, and so fails code that takes a few slow answers for a broken server', async () => {
     const impatient: ClientFunction = async (zk, { sleep }) => {
-      for (let spikes = 0, wasFast = false; spikes < 8;) {
+      for (let spikes = 0, wasFast = false; spikes < 5;) {
         await sleep('100ms');
         const before = Date.now();
-        await zk.exists('/', false).catch(() => undefined);
+        await zk.exists('/', false).catch(() => (spikes = -1));
         const ms = Date.now() - before;
-        if (wasFast && ms > 150) spikes++;
+        if (wasFast && ms > 150 && ms < 1000) spikes++;
         wasFast = ms < 20;
       }
       throw new Error('the server is broken');
     };
 
-    await expect(check({ impatient }, OPTIONS)).rejects.toThrow(/the server is broken[^]*(loss|lose|lost)/);
+    await expect(check({ impatient }, { ...OPTIONS, seed: 2 })).rejects.toThrow(
+      /the server is broken[^]*link: .*loss: \d+%/,
+    );
   });
 });

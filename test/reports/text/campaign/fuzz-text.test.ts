@@ -38,8 +38,8 @@ describe('the text of a campaign', () => {
     expect(text({})).toMatch(
       /^8 runs from the seed 7 in .*: 8\.0+ s of virtual time, 50 % of 2 pairs of a request and a moment reached/m,
     );
-    expect(text({})).not.toContain('TRUNC');
-    expect(text({}, true)).toMatch(/^ *3 {2}TRUNC$/m);
+    expect(text({})).not.toContain('No run has reached');
+    expect(text({}, true)).toContain('No run has reached\nduring the SNAP: any request\n');
     for (const verbose of [false, true])
       expect(text({}, verbose)).toMatch(/^✔ Every promise was kept in all 8 runs\.\n/);
   });
