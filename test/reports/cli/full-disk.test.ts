@@ -79,7 +79,9 @@ const COMMANDS: readonly (readonly [name: string, words: string, change: Change]
  * that name a file only if there is one.
  */
 const steady = (text: string): string =>
-  text.replace(/npx zabsim [^<\n]*|"[A-Za-z\d+/=]{12,}"|zabsim-\w{6}\b|\b[\da-f]{8,}\b|\d[\d.]*/g, '#');
+  text
+    .replace(/^ +Next +npx zabsim run .*\n/gm, '')
+    .replace(/npx zabsim [^<\n]*|"[A-Za-z\d+/=]{12,}"|zabsim-\w{6}\b|\b[\da-f]{8,}\b|\d[\d.]*/g, '#');
 
 const GROWING = ['.jsonl', '.tape'];
 

@@ -78,7 +78,7 @@ describe('zabsim fuzz without a failure', () => {
   it('passes, and prints the coverage with --verbose, how much ran, and the verdict last', () => {
     expect(run.stdout).toMatch(/^No run has reached\nduring the start: [^]*^4 runs from the seed 4 in /m);
     expect(run.stdout).toMatch(/^✔ Every promise was kept in all 4 runs\.\n/);
-    expect([run.status, [...run.files.keys()]]).toEqual([0, [JOURNAL, 'found.html']]);
+    expect([run.status, [...run.files.keys()]]).toEqual([0, [JOURNAL, '.zabsim/totals.jsonl', 'found.html']]);
   });
 
   it('prints the seed that it has drawn first', () => {

@@ -175,8 +175,8 @@ describe('the journal of a campaign', () => {
     const shard = await campaign({ ...FEW, shard: { part: 2, of: 4 } });
     expect([...shard.files.keys()]).toEqual(['.zabsim/campaign-2-of-4.jsonl', '.zabsim/totals.jsonl']);
     expect([...(await campaign({ ...FEW, journal: 'x.jsonl' })).files.keys()]).toEqual([
-      'x.jsonl',
       'totals.jsonl',
+      'x.jsonl',
     ]);
   });
 
