@@ -3,7 +3,7 @@ import { getOrAdd } from '../../sim/kernel/get-or-add.ts';
 import { joinNeighbours } from '../../sim/kernel/join-neighbours.ts';
 import { median } from '../../sim/kernel/quantile.ts';
 import type { Expectation, RunPlan } from '../../sim/model/plan/plan.ts';
-import { clientsWithLostSession, type Outage, type RunResult } from '../../sim/model/trace/result.ts';
+import { clientsWithLostSession, endOf, type Outage, type RunResult } from '../../sim/model/trace/result.ts';
 
 interface Definition {
   readonly title: string;
@@ -58,8 +58,14 @@ export type Measure = keyof typeof MEASURES;
 export const MEASURE_NAMES = Object.keys(MEASURES) as readonly Measure[];
 export type Values = Readonly<Record<Measure, number | undefined>>;
 
-export const valuesOf = (result: RunResult): Values =>
-  Object.fromEntries(MEASURE_NAMES.map((name) => [name, MEASURES[name].of(result)])) as Values;
+/** On a lossy network, a short wait is often open by chance when the scenario ends. It counts as far as it got. */
+const SHORT_MS = 3000;
+
+export function valuesOf(result: RunResult): Values {
+  const outages = result.outages.map((one) => (one.ms < SHORT_MS ? { toMs: endOf(one), ...one } : one));
+  const entries = MEASURE_NAMES.map((name) => [name, MEASURES[name].of({ ...result, outages })]);
+  return Object.fromEntries(entries) as Values;
+}
 
 /** The lowest limit that the scenario expects for this measure. */
 export function limitOf({ expectations }: RunPlan, measure: Measure): number | undefined {

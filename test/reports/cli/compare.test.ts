@@ -61,6 +61,13 @@ describe('a comparison of variants', () => {
     expect(stdout).toMatch(/servers=2 +no end .* unknown +unknown/);
   });
 
+  it('does not take a short wait at the end of the scenario for one without an end', async () => {
+    const { stdout } = await run(
+      'p.yaml --vary duration=2500ms,7s --vary timeline.0.for=null --vary ensemble.servers=2 --seeds 1..2',
+    );
+    expect(stdout).toMatch(/duration=2500ms .*=2 +0\.5 s .*\n.*duration=7s .*=2 +no end /);
+  });
+
   it('has the same rows with workers', async () => {
     const words = 'run limit.yaml --seeds 1..3 --json --jobs';
     const [alone, together] = [await zabsim(`${words} 1`, { disk }), await zabsim(`${words} 2`, { disk })];
