@@ -136,19 +136,19 @@ function scenarioRow(finding: SeedsFinding, runs: ScenarioRuns): Row<RunRequest>
   };
 }
 
-/** A sample row: the run with the longest outage unless a finding shows it, or the first run if no row has a run. */
+/** A sample row: the run with the longest outage, or the first run if no row has a run. */
 function exampleGroup(runs: ScenarioRuns): readonly Group<RunRequest>[] {
   const { findings, figures } = runs.summary;
   const toldSeeds = findings.flatMap(({ told }) => told?.toldBy ?? []);
   const seed = figures.worstSeed ?? (toldSeeds.length === 0 ? runs.firstSeed : undefined);
-  const run = seed === undefined || toldSeeds.includes(seed) ? undefined : runs.runWith(seed);
+  const run = runs.runWith(seed);
   const text = figures.worstSeed === undefined ? 'The first run.' : 'The run with the longest outage.';
   return groupOf({ title: 'An example', columns: ['Run'] }, run ? [run] : [], ({ request, repeat }) => ({
     tone: 'plain',
     name: `seed ${request.seed}`,
     text,
     cells: [],
-    next: figures.causeText().map(asPrinted),
+    next: toldSeeds.includes(request.seed) ? [] : figures.causeText().map(asPrinted),
     run: request,
     repeat,
   }));

@@ -1,5 +1,7 @@
 import { isPromise } from '../../../sim/judge/checkers/promise-names.ts';
 import { fromMs, micros } from '../../../sim/kernel/time.ts';
+import { LONG_OUTAGE_MS } from '../../../sim/model/trace/result.ts';
+import { longestOf } from '../../text/findings/reasons.ts';
 import { overlapsOf } from '../model/sections.ts';
 import { CROWDED } from '../model/time-scale.ts';
 import type { OpenRun, PageState } from './page-state.ts';
@@ -13,8 +15,9 @@ const MARGIN_SHARE = 0.12;
 const MIN_MARGIN = 12;
 
 /**
- * Chooses the initial view of a run: its failure, or else its first fault. A run that has neither, or is still being
- * simulated, is shown whole. A story opens on the step that violates a rule, with all its steps in sight.
+ * Chooses the initial view of a run: its failure, the fault before a long outage, or else its first fault. A run that
+ * has none, or is still being simulated, is shown whole. A story opens on the step that violates a rule, with all its
+ * steps in sight.
  */
 export function openingOf(open: OpenRun): Pick<PageState, 'moment' | 'visible' | 'tab'> & { step?: number } {
   const { run, faults } = open.drawn;
@@ -37,10 +40,14 @@ export function openingOf(open: OpenRun): Pick<PageState, 'moment' | 'visible' |
   }
   const failure = brokenSpan(open) ?? missedSpan(open, begin);
   if (failure === undefined) {
-    const visible = starts.length > 0 ? around(begin, moved(begin, WIDEST)) : undefined;
+    const outage = longestOf(
+      run.result.outages.filter(({ ensemble, ms }) => ensemble && ms >= LONG_OUTAGE_MS),
+    );
+    const at = (outage && starts.findLast((start) => start <= fromMs(outage.fromMs))) ?? begin;
+    const visible = starts.length > 0 ? around(at, moved(at, WIDEST)) : undefined;
     const [finding] = run.findings ?? [];
     const isPlainPass = finding?.kind === 'held' && finding.expectedHarm === undefined;
-    return { moment: micros(begin), visible, tab: isPlainPass ? 'moment' : 'promises' };
+    return { moment: micros(at), visible, tab: isPlainPass ? 'moment' : 'promises' };
   }
   const [from, to] = failure;
   // A failed check of user code shows less of the time before it, because elections would crowd out its few events.
@@ -70,8 +77,10 @@ function missedSpan({ drawn: { run } }: OpenRun, begin: number): Span | undefine
     return [missed.fromMs === 0 && begin < until ? begin : fromMs(missed.fromMs), until];
   }
   if (missed?.kind !== 'outage') return [begin, run.end];
-  const [longest] = run.result.outages
-    .filter((one) => (missed.client === undefined ? one.ensemble : one.clients.includes(missed.client)))
-    .toSorted((a, b) => b.ms - a.ms);
+  const longest = longestOf(
+    run.result.outages.filter((one) =>
+      missed.client === undefined ? one.ensemble : one.clients.includes(missed.client),
+    ),
+  );
   return longest ? [fromMs(longest.fromMs), fromMs(longest.fromMs + longest.ms)] : [begin, run.end];
 }

@@ -16,7 +16,7 @@ describe('the page of `zabsim run`', () => {
     expect(dataIn(files.get('p.html'), 'overview').trim()).toBe('null');
   });
 
-  it('has the remedy of a missed expectation, as the terminal has it for many seeds', async () => {
+  it('has the remedy of a missed expectation, as the terminal has it, and names the worst run', async () => {
     const paused = `ensemble: { servers: 3, tickTime: 2s, initLimit: 10, syncLimit: 5 }
 clients: { app: { session: 6s, does: [{ every: 200ms, from: 2s, create: /job-, sequential: true }] } }
 timeline: [{ at: 5s, pause: leader, for: 15s }]
@@ -29,6 +29,9 @@ expect: [{ outage: { atMost: 5s } }]
     const [remedy] = overviewIn(files.get('p.html')).groups[0]?.rows[0]?.next ?? [];
     expect(remedy).toMatch(/^Lower syncLimit/);
     expect(stdout.replace(/\s+/g, ' ')).toContain(remedy);
+    expect(overviewIn(files.get('p.html')).groups.at(-1)?.rows).toMatchObject([
+      { name: expect.stringMatching(/^seed [12]$/) as string, text: 'The run with the longest outage.' },
+    ]);
   });
 
   it('is not green if the command was stopped before its last seed', async () => {

@@ -186,6 +186,12 @@ export function openingTests(driver: PageDriver): void {
     expect((await sightOf(driver)).at).toBeCloseTo(13, 2);
   });
 
+  it('opens on the fault behind a long outage, and not on a harmless one before it', async () => {
+    const faults = '[{ at: 4s, pause: follower, for: 1s }, { at: 8s, crash: all, restartAfter: 12s }]';
+    await driver.open([request('long', { text: `${CALM.replace('14s', '25s')}timeline: ${faults}\n` })]);
+    expect((await sightOf(driver)).at).toBeCloseTo(8, 2);
+  });
+
   it('keeps labels apart in a random run with eight servers, at every zoom', async () => {
     await driver.open(REQUESTS.filter(({ scenario }) => scenario === 'swarm'));
     for (const key of ['0', 'f', 'w']) {

@@ -88,6 +88,14 @@ export function overviewTests(driver: PageDriver): void {
     expect(stdout).toContain(`"fingerprint":"${await shownFingerprint()}"`);
   });
 
+  it.each([1120, 800])('shows the whole table of downtime in a window of %i px', async (width) => {
+    onTestFinished(() => driver.page.setViewportSize({ width: 1440, height: 900 }));
+    await open('a downtime that fails');
+    await driver.page.setViewportSize({ width, height: 900 });
+    const hidden = await region('Failures').evaluate((table) => table.scrollWidth - table.clientWidth);
+    expect(hidden).toBe(0);
+  });
+
   describe.each(Object.keys(COMMANDS) as Name[])('of %s', (name) => {
     let command: EndedInFolder;
     beforeAll(async () => void (command = await open(name)));
