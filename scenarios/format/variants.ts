@@ -15,7 +15,7 @@ import { validate } from './yaml/validate.ts';
 import { YamlSource } from './yaml/yaml-source.ts';
 
 /** Nobody reads a longer table, and each further variant needs more seeds for all of them. */
-export const MAX_VARIANTS = 64;
+const MAX_VARIANTS = 64;
 
 const KEY = String.raw`[\w*-]+(?:\.[\w*-]+)*`;
 const PLAIN = /^[\w.+%/-]+$/;

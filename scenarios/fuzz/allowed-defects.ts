@@ -23,7 +23,7 @@ export function withAllowedDefects<Outcome extends Judged>(
   const enough = enoughOf(suspects, (kept) => !passesWithout(suspects.filter((id) => !kept.includes(id))));
   // Several are often left only because each shifts the timing. The search of the report tells which one is to blame.
   const promise = enough.length > 1 && plan.java === undefined ? outcome.broken[0]?.promise : undefined;
-  const blamed = (promise && responsibleFor(promise, plan, seed)?.defects) || [];
+  const blamed = promise === undefined ? [] : (responsibleFor(promise, plan, seed)?.defects ?? []);
   const defects = blamed.length > 0 && blamed.every((id) => suspects.includes(id)) ? blamed : enough;
   return {
     ...outcome,

@@ -83,7 +83,7 @@ export interface Plot {
 }
 
 /** What the scenario expects. A `place` is a share of the axis. */
-export interface Limit {
+interface Limit {
   readonly place: number;
   readonly text: string;
 }

@@ -71,7 +71,7 @@ export interface DiskInspection {
 }
 
 /** What a server that serves the history up to `lastZxid` would send to learners, if it led. */
-export interface SyncInspection {
+interface SyncInspection {
   readonly kind: 'syncs';
   readonly server: Party;
   readonly lastZxid: Zxid;
@@ -88,7 +88,7 @@ export interface TestSync {
 }
 
 /** The oldest proposal of a leader that has just changed its members, and the servers that have acknowledged it. */
-export interface ProposalInspection {
+interface ProposalInspection {
   readonly kind: 'proposal';
   readonly server: Party;
   readonly zxid: Zxid;

@@ -20,8 +20,8 @@
 - name: hole-only-at-newest-snapshot
   mistake: Only the newest snapshot is searched for in the log ("a SNAP deletes all older files").
   file: protocol/storage/storage.ts
-  from: this.snapshots.findLast(({ zxid }) => !this.log.has(zxid))
-  to: this.snapshots.slice(-1).find(({ zxid }) => !this.log.has(zxid))
+  from: snapshots.findLast(({ zxid }) => !this.log.has(zxid))
+  to: snapshots.slice(-1).find(({ zxid }) => !this.log.has(zxid))
 - name: pending-acked-at-uptodate
   mistake: At UPTODATE a learner acknowledges all pending proposals, also those that are only in memory.
   file: protocol/learner/learner-sync.ts
