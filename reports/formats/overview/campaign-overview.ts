@@ -1,5 +1,5 @@
 /** The overview of `zabsim fuzz` and `zabsim merge`. */
-import { excusedTexts, missingPairs, neverReached, totalsTexts } from '../../text/campaign/coverage-text.ts';
+import { excusedTexts, missingFaults, missingPairs, totalsTexts } from '../../text/campaign/coverage-text.ts';
 import { campaignOutcome, countedOf } from '../../../scenarios/fuzz/kinds/verdict.ts';
 import type { Regression } from '../../../scenarios/fuzz/campaign/report.ts';
 import { seedOfRun } from '../../../scenarios/fuzz/strategies.ts';
@@ -309,8 +309,14 @@ function plotsOf(report: ShownCampaign): readonly Plot[] {
   return [onlySaved === 0 ? plot : { ...plot, text: `${plot.text} ${rest}` }];
 }
 
+/** A short campaign misses hundreds of pairs, which would push all else out of sight. */
+const MAX_UNREACHED = 6;
+
 function unreachedLists(report: ShownCampaign): readonly List<CampaignRun>[] {
-  const items = neverReached(report).map((name) => ({ name }));
-  const note = 'The campaign says nothing about these.';
+  const names = [...missingPairs(report), ...missingFaults(report).map((kind) => `the fault ${kind}`)];
+  const items = names.slice(0, MAX_UNREACHED).map((name) => ({ name }));
+  const more = names.length - items.length;
+  const others = more === 0 ? '' : `, or about ${grouped(more)} more, which --verbose lists`;
+  const note = `The campaign says nothing about these${others}.`;
   return items.length === 0 ? [] : [{ title: 'Never reached', note, items }];
 }

@@ -27,9 +27,11 @@ export function neverReached(report: ShownCampaign): readonly string[] {
     if (missing.length === 0) return [];
     return `during the ${moment}: ${missing.length === pairs.length ? 'any request' : missing.join(', ')}`;
   });
-  const faults = unreached(faultsIn(report));
+  const faults = missingFaults(report);
   return [...moments, ...(faults.length === 0 ? [] : [`faults: ${faults.join(', ')}`])];
 }
+
+export const missingFaults = (report: ShownCampaign): readonly string[] => unreached(faultsIn(report));
 
 /** Such as `multi during the TRUNC`. Those with a common kind of request come first, because they matter most. */
 export const missingPairs = (report: ShownCampaign): readonly string[] =>
