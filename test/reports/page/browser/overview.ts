@@ -92,7 +92,9 @@ export function overviewTests(driver: PageDriver): void {
     onTestFinished(() => driver.page.setViewportSize({ width: 1440, height: 900 }));
     await open('a downtime that fails');
     await driver.page.setViewportSize({ width, height: 900 });
-    const hidden = await region('Failures').evaluate((table) => table.scrollWidth - table.clientWidth);
+    const hidden = await region('Failures').evaluate(
+      (table: { scrollWidth: number; clientWidth: number }) => table.scrollWidth - table.clientWidth,
+    );
     expect(hidden).toBe(0);
   });
 
