@@ -205,7 +205,8 @@ describe('a lone run that is red', () => {
       ['unread-top.test.mjs', file("red(); it('a', () => {});")],
       ['read-top.test.mjs', file(`const result = red(); it('a', () => {}); it('b', () => { ${LOOK} });`)],
     ]);
-    const { output } = nodeIn(folder, resolve('node_modules/vitest/vitest.mjs'), 'run', '--maxWorkers=1');
+    const options = ['--maxWorkers=1', '--testTimeout=0', '--hookTimeout=0'];
+    const { output } = nodeIn(folder, resolve('node_modules/vitest/vitest.mjs'), 'run', ...options);
     expect([...new Set(output.match(/(?<=FAIL +)\S+/g))].sort()).toEqual([
       'unread-hook.test.mjs',
       'unread-top.test.mjs',
