@@ -187,7 +187,7 @@ export const why = (command: Command): Command =>
     .addOption(mavenOption())
     .argument('<scenario>', FAILURE_OR_SCENARIO)
     .addOption(seedOption('the recorded one, or else ZABSIM_SEED'))
-    .option('--futures <n>', 'how often the run is continued from each moment', wholeNumber(5), 40)
+    .option('--futures <n>', 'the most times that the run is continued from each moment', wholeNumber(5), 40)
     .option(...RELEASE)
     .option(...CONFIG)
     .option(...JSON_OBJECT);

@@ -37,7 +37,7 @@ export function whyText(
     ).map(palette.strong),
     ...evidence.flatMap((line) => indented(line, width)),
     '',
-    ...wrap(`How likely the failure was before, according to ${futures} drawn from each moment:`, width),
+    ...wrap(`How likely the failure was before, judging by up to ${futures} drawn from each moment:`, width),
     ...plotLines(explanation, style),
     '',
     ...conclusionLines(explanation, style),

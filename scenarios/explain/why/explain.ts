@@ -51,12 +51,15 @@ type RunSearch<Found> = SearchGenerator<NeededRun, RunResult, Found>;
 const GRID = 16;
 const REFINEMENTS = 24;
 
+/** The search leaves a moment once so many futures have all failed, or have all passed. Most moments are like that. */
+const AGREEING = 8;
+
 /** The most runs of a search: the first, the last, and the futures of each moment and again of the jump's sides. */
 export const maxRuns = (futures: number): number => 2 + (GRID + REFINEMENTS + 2) * futures;
 
 /**
  * Finds the moment at which a failure became likely. For a moment, the run is repeated up to it, and from
- * there on with other random draws, `futures` times. The share of these futures that fail estimates how
+ * there on with other random draws, up to `futures` times. The share of these futures that fail estimates how
  * likely the failure was at that moment. `onEstimate` gets each estimate during the search. Returns undefined
  * if no promise is broken.
  */
@@ -71,13 +74,19 @@ export function* explainFailure(
   const promise = explainedPromise(promises, plan);
   if (promise === undefined) return undefined;
   const times = moments.until(fromMs(promise.atMs ?? Infinity));
-  const estimate = (moment: number, firstFuture: number): RunSearch<Estimate> =>
-    estimateAt(seed, promise.name, { moment, at: defined(times[moment], 'its time') }, firstFuture, futures);
+  const estimate = (moment: number, first: number, least = futures): RunSearch<Estimate> =>
+    estimateAt(
+      seed,
+      promise.name,
+      { moment, at: defined(times[moment], 'its time') },
+      { first, least, most: futures },
+    );
 
   const grid = evenly(times, GRID);
   const search = new JumpSearch({ last: times.length, grid, futures, refinements: REFINEMENTS });
   for (let moment = search.next(); moment !== undefined; moment = search.next()) {
-    const found = yield* estimate(moment, 0);
+    // The beginning gets all futures, because it decides whether the failure was always likely.
+    const found = yield* estimate(moment, 0, moment === 0 ? futures : AGREEING);
     search.add(found);
     onEstimate?.(defined(times[moment], 'its time'), found);
   }
@@ -108,12 +117,12 @@ function* estimateAt(
   seed: string,
   promise: string,
   { moment, at }: { readonly moment: number; readonly at: Micros },
-  firstFuture: number,
-  futures: number,
+  { first, least, most }: Record<'first' | 'least' | 'most', number>,
 ): RunSearch<Estimate> {
   let failed = 0;
-  for (let future = firstFuture; future < firstFuture + futures; future++) {
-    const other = `${seed}/future ${String(future)}`;
+  let futures = 0;
+  while (futures < most && (futures < least || (failed > 0 && failed < futures))) {
+    const other = `${seed}/future ${String(first + futures++)}`;
     // At the beginning nothing has been drawn yet, so the futures are runs with other seeds.
     const { promises } = yield at === 0
       ? { seed: other, options: {} }

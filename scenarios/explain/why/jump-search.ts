@@ -38,9 +38,8 @@ export class JumpSearch {
   next(): number | undefined {
     const moment = this.#grid.shift();
     if (moment !== undefined) return moment;
-    const jump = this.#largest();
-    if (this.#refinements === 0 || jump === undefined || size(jump) < MIN_JUMP || isClose(jump))
-      return undefined;
+    const { jump } = this;
+    if (this.#refinements === 0 || jump === undefined || isClose(jump)) return undefined;
     this.#refinements--;
     return Math.floor((jump.before.moment + jump.after.moment) / 2);
   }
@@ -54,17 +53,12 @@ export class JumpSearch {
     return this.#known;
   }
 
-  /** Undefined if the failure was always likely, or became likely gradually. */
+  /** The largest jump, which may be chance. Undefined if the failure was always likely, or became likely gradually. */
   get jump(): Jump | undefined {
-    const jump = this.#largest();
-    return jump !== undefined && isClear(jump) ? jump : undefined;
-  }
-
-  #largest(): Jump | undefined {
     const jumps = this.#known
       .slice(1)
       .map((after, index) => ({ before: defined(this.#known[index], 'the one before'), after }));
-    return jumps.toSorted((a, b) => size(b) - size(a))[0];
+    return jumps.filter((jump) => size(jump) >= MIN_JUMP).toSorted((a, b) => size(b) - size(a))[0];
   }
 }
 
