@@ -1,5 +1,6 @@
+import { parse } from 'yaml';
+import type { RunPlan } from '../../sim/model/plan/plan.ts';
 import { DISK, displayPath, type FileReader, joinPath, libraryFolder } from '../io/files.ts';
-import { YamlSource } from './yaml/yaml-source.ts';
 
 /** A scenario that comes with Zabsim. Its name is that of its YAML file without the extension. */
 export interface LibraryEntry {
@@ -57,14 +58,22 @@ export function namedPath(name: string, files: FileReader = DISK): string | unde
 
 export function listLibrary(files: FileReader = DISK): LibraryEntry[] {
   return [...libraryNames(files), ...tlsNames(files)].map((name) => {
-    const description = descriptionOf(libraryPath(name, files), files);
-    return { name, title: /^.*?[.!?](?= |$)/.exec(description)?.[0] ?? description, description };
+    const { description = '' } = keyOfLibrary(name, 'description', files);
+    const text = description.replace(/\s+/g, ' ').trim();
+    return { name, title: /^.*?[.!?](?= |$)/.exec(text)?.[0] ?? text, description: text };
   });
 }
 
-function descriptionOf(path: string, files: FileReader): string {
-  const file = files.read(path);
-  const source = file.ok ? YamlSource.parse(path, file.text) : [];
-  const description = source instanceof YamlSource ? source.at(['description']) : undefined;
-  return typeof description === 'string' ? description.replace(/\s+/g, ' ').trim() : '';
+/**
+ * Reads one key of a scenario of the library: its line, and the indented lines below it. Loading each scenario whole
+ * would take most of the time of a command that lists them. The tests of the library validate each file.
+ */
+export function keyOfLibrary<Key extends 'description' | 'history'>(
+  name: string,
+  key: Key,
+  files: FileReader = DISK,
+): Partial<Pick<RunPlan, Key>> {
+  const file = files.read(libraryPath(name, files));
+  const [lines = '{}'] = (file.ok && new RegExp(`^${key}:.*(?:[\\r\\n]+ .*)*`, 'm').exec(file.text)) || [];
+  return parse(lines) as Pick<RunPlan, Key>;
 }

@@ -18,9 +18,11 @@ export interface KnownDefect extends Omit<HistoryPlan, 'issue' | 'breaks'> {
 }
 
 /** Undefined if the scenario shows no known defect. */
-export function knownDefectOf(plan: RunPlan): KnownDefect | undefined {
-  if (plan.history === undefined) return undefined;
-  const { issue, breaks, ...stated } = plan.history;
+export const knownDefectOf = (plan: RunPlan): KnownDefect | undefined =>
+  plan.history && statedDefect(plan.history, () => plan);
+
+/** `planOf` is called only when the plan is read, because a list of defects needs no plans. */
+export function statedDefect({ issue, breaks, ...stated }: HistoryPlan, planOf: () => RunPlan): KnownDefect {
   return {
     ...stated,
     id: issue,
@@ -28,7 +30,9 @@ export function knownDefectOf(plan: RunPlan): KnownDefect | undefined {
     versions: versionsWith(issue),
     does: behavioursWith(issue).map(({ does }) => does),
     onlyWith: settingFor(issue),
-    plan,
+    get plan() {
+      return planOf();
+    },
   };
 }
 

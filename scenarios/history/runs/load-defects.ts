@@ -1,3 +1,5 @@
+import { once } from 'es-toolkit/function';
+import { defined } from '../../../protocol/assert.ts';
 import { behaviourOf } from '../../../protocol/release/behaviours.ts';
 import {
   behavioursOf,
@@ -9,34 +11,37 @@ import {
 } from '../../../protocol/release/release.ts';
 import { UNSIMULATED_DEFECTS } from '../../../protocol/release/unsimulated-defects.ts';
 import { nearestWord } from '../../../sim/kernel/nearest-word.ts';
-import { toProblem } from '../../io/problem.ts';
+import type { RunPlan } from '../../../sim/model/plan/plan.ts';
 import { curatorRecords, type DefectRecord, recordOf, zooKeeperRecord } from '../catalogue/record.ts';
 import { issuesOf } from '../defect-releases.ts';
-import { type KnownDefect, knownDefectOf } from '../known-defect.ts';
+import { type KnownDefect, statedDefect } from '../known-defect.ts';
 import { BadInput, UsageError } from '../../io/errors.ts';
 import { existingRelease } from '../../format/existing-release.ts';
-import { defectNames, realDefectNames } from '../../format/library.ts';
+import { defectNames, keyOfLibrary, realDefectNames } from '../../format/library.ts';
 import { loadScenario } from '../../format/loader.ts';
 import { DISK } from '../../io/files.ts';
 
 /** Loads known defects, in the order of the table of behaviours, which groups them by the part of ZooKeeper. */
-export function loadKnownDefects(names: readonly string[] = defectNames()): readonly KnownDefect[] {
-  const loaded = names.map((name) => ({ name, result: loadScenario(name, DISK) }));
-  const problems = loaded.flatMap(({ name, result }) => {
-    if (!result.ok) return result.problems;
-    if (result.plan.history !== undefined) return [];
-    const at = { file: name, line: 1, column: 1 };
-    return [toProblem(at, 'this scenario shows no defect', 'a scenario with `history`')];
-  });
-  if (problems.length > 0) throw new BadInput(problems);
-  return loaded
-    .flatMap(({ result }) => (result.ok ? (knownDefectOf(result.plan) ?? []) : []))
+export const loadKnownDefects = (folder = 'history', names = defectNames()): readonly KnownDefect[] =>
+  names
+    .map((name) => {
+      const { history } = keyOfLibrary(`${folder}/${name}`, 'history');
+      return statedDefect(
+        defined(history, `the key history of ${name}`),
+        once(() => planNamed(name)),
+      );
+    })
     .toSorted((a, b) => ISSUES.indexOf(a.id) - ISSUES.indexOf(b.id));
+
+function planNamed(name: string): RunPlan {
+  const loaded = loadScenario(name, DISK);
+  if (!loaded.ok) throw new BadInput(loaded.problems);
+  return loaded.plan;
 }
 
 /** Every defect that a report can name. Those with a simulated scenario are first. */
 export function loadCatalogue(): readonly DefectRecord[] {
-  const shown = [...loadKnownDefects(), ...loadKnownDefects(realDefectNames())].map(recordOf);
+  const shown = [...loadKnownDefects(), ...loadKnownDefects('history/real', realDefectNames())].map(recordOf);
   const issues = new Set([...ISSUES, ...UNSIMULATED_DEFECTS.map(({ issue }) => issue)]);
   for (const { id } of shown) issues.delete(id);
   return [...shown, ...[...issues].map((issue) => zooKeeperRecord(issue)), ...curatorRecords()];

@@ -2,7 +2,8 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { AssertionFailure } from '../../../protocol/assert.ts';
 import { ISSUES } from '../../../protocol/release/release.ts';
 import { defectNames, realDefectNames } from '../../../scenarios/format/library.ts';
-import { loadKnownDefects } from '../../../scenarios/history/runs/load-defects.ts';
+import { knownDefectOf } from '../../../scenarios/history/known-defect.ts';
+import { findDefect, loadCatalogue } from '../../../scenarios/history/runs/load-defects.ts';
 import { Simulation } from '../../../sim/run/simulation.ts';
 import {
   afterSteps,
@@ -44,12 +45,9 @@ describe('zabsim history', () => {
     );
   });
 
-  it('refuses a scenario that shows no defect', () => {
-    expect(() => loadKnownDefects(['first'])).toThrow(
-      expect.objectContaining({
-        problems: [expect.objectContaining({ file: 'first', message: 'this scenario shows no defect' })],
-      }),
-    );
+  it('have the facts that their whole scenarios state', () => {
+    const defects = loadCatalogue().flatMap(({ scenario }) => scenario ?? []);
+    expect(defects).toEqual(defects.map(({ plan }) => knownDefectOf(plan)));
   });
 });
 
@@ -185,7 +183,7 @@ describe('zabsim history ISSUE', () => {
     'fails if the defect has no effect: %s',
     async (words) => {
       // Every defect of the library has its effect, so both runs get the result of a run without faults.
-      const { plan } = loadKnownDefects(['ZOOKEEPER-1667'])[0] ?? expect.fail('no defect');
+      const { plan } = findDefect(loadCatalogue(), 'ZOOKEEPER-1667');
       const harmless = new Simulation({ ...plan, timeline: [] }, '1').advance(Infinity);
       const spy = vi.spyOn(Simulation.prototype, 'advance').mockReturnValue(harmless);
       onTestFinished(() => spy.mockRestore());
