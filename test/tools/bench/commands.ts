@@ -1,102 +1,145 @@
-/** The measurements of whole commands, as users give them. */
+/** The measurements of what people call: each command and the API, on a small input and on one ten times as large. */
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { assert } from '../../../protocol/assert.ts';
-import type * as NodeDeps from '../../../reports/cli/node-deps.ts';
-import type * as Program from '../../../reports/cli/program.ts';
-import type * as Queue from '../../../sim/kernel/event-queue.ts';
-import { builtIn, load } from './baseline.ts';
-import { cpuMs, type Measurement } from './figures.ts';
+import { join, resolve } from 'node:path';
+import { builtIn } from './baseline.ts';
+import type { Measurement } from './figures.ts';
+import { lockTest, manyZnodes, monitoringLog, realClient, scenario, zooCfg } from './inputs.ts';
 
-const CAMPAIGN_RUNS = 1000;
-/** A command whose time grows faster than its events may take hours, so it is interrupted after this CPU time. */
-const LIMIT_S = 60;
+/** Lines for `sh`, in which `zabsim` is the checkout's program, and `fails` demands the exit status 1. */
+interface Job {
+  readonly title: string;
+  readonly files?: Readonly<Record<string, string>>;
+  /** This runs first, and its time does not count. */
+  readonly prepare?: string;
+  readonly script: string;
+}
 
-/** Each measurement has a process of its own, and the folder ends with it. */
-function newFolder(): string {
+const PRELUDE = 'set -e; zabsim() { node "$ZABSIM" "$@"; }; fails() { "$@" && s=0 || s=$?; [ $s = 1 ]; }';
+
+/** A project in which the checkout is installed. Each measurement has a process of its own, and the folder ends with it. */
+export function projectWith(root: string, files: Job['files'] = {}): string {
   const folder = mkdtempSync(join(tmpdir(), 'zabsim-bench-'));
   process.on('exit', () => rmSync(folder, { recursive: true }));
+  mkdirSync(join(folder, 'node_modules'));
+  symlinkSync(root, join(folder, 'node_modules/zabsim'));
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
   return folder;
 }
 
-/** The CPU time of a command and its workers. The shell's `times` prints it last, as `0m1.5s 0m0.2s`. */
-function secondsOf(root: string, folder: string, words: string): number {
-  const command = [process.execPath, builtIn(root, 'bin/zabsim.cjs'), ...words.split(' ')];
-  const times = execFileSync('sh', ['-c', '"$@" > /dev/null && times', 'sh', ...command], {
+export const shell = (root: string, folder: string, script: string): string =>
+  execFileSync('sh', ['-c', `${PRELUDE}\n${script}`], {
     cwd: folder,
-    env: { ...process.env, XDG_CACHE_HOME: folder, LC_ALL: 'C' },
+    env: { ...process.env, ZABSIM: builtIn(root, 'bin/zabsim.cjs'), XDG_CACHE_HOME: folder, LC_ALL: 'C' },
     encoding: 'utf8',
     stdio: 'pipe',
   });
-  return [...times.matchAll(/(\d+)m([\d.]+)s/g)]
+
+/** The CPU time of a job and its workers. The shell's `times` prints it last, as `0m1.5s 0m0.2s`. */
+function secondsOf(root: string, { files, prepare = 'zabsim run first --seed 1', script }: Job): number {
+  const folder = projectWith(root, files);
+  shell(root, folder, prepare);
+  return [...shell(root, folder, `{ ${script}\n} > /dev/null; times`).matchAll(/(\d+)m([\d.]+)s/g)]
     .slice(-2)
     .reduce((all, [, minutes, seconds]) => all + 60 * Number(minutes) + Number(seconds), 0);
 }
 
-export const first: Measurement = (root) => {
-  const folder = newFolder();
-  return ['first', 'second'].map((start) => ({
-    title: `run first, ${start} start, s`,
-    value: secondsOf(root, folder, 'run first --seed 1'),
-    better: 'less',
-  }));
-};
+const timed =
+  (...jobs: readonly Job[]): Measurement =>
+  (root) =>
+    jobs.map((job) => ({ title: `${job.title}, s`, value: secondsOf(root, job), better: 'less' }));
 
-export const campaign: Measurement = (root) => {
-  const seconds = secondsOf(root, newFolder(), `fuzz --runs ${CAMPAIGN_RUNS} --seed bench --jobs 1`);
-  return [{ title: 'fuzz --runs 1000, runs/s', value: CAMPAIGN_RUNS / seconds, better: 'more' }];
-};
+const twoSizes = (small: number, jobOf: (size: number) => Job): Measurement =>
+  timed(jobOf(small), jobOf(10 * small));
 
-/** Runs a command with one file in this process, because only here the events of all its runs can be counted. */
-const perEvent =
-  (title: string, command: string, file: { readonly name: string; readonly text: string }): Measurement =>
-  async (root) => {
-    const path = join(newFolder(), file.name);
-    writeFileSync(path, file.text);
-    const { runCommandLine } = await load<typeof Program>(root, 'reports/cli/program.js');
-    const { nodeDeps } = await load<typeof NodeDeps>(root, 'reports/cli/node-deps.js');
-    const { EventQueue } = await load<typeof Queue>(root, 'sim/kernel/event-queue.js');
-    const runNext = Reflect.get(EventQueue.prototype, 'runNext');
-    let events = 0;
-    EventQueue.prototype.runNext = function (...given) {
-      events++;
-      return runNext.apply(this, given);
-    };
-    const limit = new AbortController();
-    setInterval(() => cpuMs() > LIMIT_S * 1000 && limit.abort(), 100).unref();
-    const quiet = { isTty: false, columns: undefined, write: () => undefined };
-    const deps = { ...nodeDeps(), stdout: quiet, stderr: quiet, interruptSignal: () => limit.signal };
-    const status = await runCommandLine(deps, [...command.split(' '), path]);
-    assert(events > 0 && (status === 0 || limit.signal.aborted), `${title}: the status is ${status}`);
-    return [
-      { title: `${title}, s (stops at ${LIMIT_S})`, value: cpuMs() / 1000, better: 'less' },
-      { title: `${title}, events`, value: events },
-      { title: `${title}, µs/event`, value: (cpuMs() * 1000) / events, better: 'less' },
-    ];
-  };
+const plain = (words: string): Job => ({ title: words, script: `zabsim ${words}` });
 
-export const clients = (count: number): Measurement =>
-  perEvent(`${count} clients`, 'run --seed 1', {
-    name: 'clients.yaml',
-    text: `name: clients
-description: The leader pauses while many clients hold ephemerals.
-ensemble: { servers: [zk1, zk2, zk3] }
-clients:
-  app:
-    count: ${count}
-    does: [{ at: 3s, create: '/{client}', ephemeral: true, everySession: true }]
-timeline: [{ at: 5s, pause: leader, for: 12s }]
-duration: 25s
-`,
-  });
+const passing = (seconds: number): Job['files'] => ({ 's.yaml': scenario({ seconds }) });
+const failing = (seconds: number): Job['files'] => ({ 's.yaml': scenario({ seconds, outage: '2s' }) });
 
-export const downtime = (servers: number): Measurement =>
-  perEvent(`downtime of ${servers}`, 'downtime --seeds 1..1', {
-    name: 'zoo.cfg',
-    text: [
-      'tickTime=2000\ninitLimit=10\nsyncLimit=5\ndataDir=/d\nclientPort=2181\n',
-      ...Array.from({ length: servers }, (_, index) => `server.${index + 1}=zk${index + 1}:2888:3888\n`),
-    ].join(''),
-  });
+const SERVE = `
+mkfifo output
+node "$ZABSIM" serve --client-port 0 --control-port 0 > output 2>&1 &
+exec 3< output
+read -r ZABSIM_CONNECT <&3; read -r _ ZABSIM_CONTROL <&3; export ZABSIM_CONNECT ZABSIM_CONTROL
+node client.cjs; zabsim control state
+kill $!; cat <&3; wait`;
+
+export const COMMANDS = {
+  first: timed({ ...plain('run first --seed 1'), title: 'run first, first start', prepare: 'true' }),
+  sizeless: timed(...['run first --seed 1', 'list', 'init', 'notes'].map(plain)),
+  history: timed(...['history', 'history ZOOKEEPER-1154', 'history --release 3.5.7'].map(plain)),
+  check: twoSizes(1500, (count) => ({
+    title: `check, ${count} znodes`,
+    files: { 's.yaml': manyZnodes(count) },
+    script: 'zabsim check s.yaml',
+  })),
+  run: twoSizes(40, (seconds) => ({
+    title: `run, a pass of ${seconds} s`,
+    files: passing(seconds),
+    script: 'zabsim run s.yaml --seed 1',
+  })),
+  failure: twoSizes(40, (seconds) => ({
+    title: `run, a failure of ${seconds} s`,
+    files: failing(seconds),
+    script: 'fails zabsim run s.yaml --seed 1',
+  })),
+  clients: twoSizes(30, (clients) => ({
+    title: `run, ${clients} clients`,
+    files: { 's.yaml': scenario({ clients }) },
+    script: 'zabsim run s.yaml --seed 1',
+  })),
+  seeds: twoSizes(4, (seeds) => ({
+    title: `run, ${seeds} seeds`,
+    files: passing(40),
+    script: `zabsim run s.yaml --seeds 1..${seeds}`,
+  })),
+  fuzz: twoSizes(20, (runs) => ({
+    title: `fuzz, ${runs} runs`,
+    script: `zabsim fuzz --runs ${runs} --seed bench --jobs 1`,
+  })),
+  merge: twoSizes(2, (runs) => ({
+    title: `merge, 2 shards of ${runs} runs`,
+    prepare: `for i in 1 2; do zabsim fuzz --runs ${2 * runs} --seed bench --shard $i/2 --json > $i.json; done`,
+    script: 'zabsim merge 1.json 2.json',
+  })),
+  replay: twoSizes(40, (seconds) => ({
+    title: `replay, a failure of ${seconds} s`,
+    files: failing(seconds),
+    prepare: 'fails zabsim run s.yaml --seed 1 --no-causes > log',
+    script: `fails eval "$(grep -o 'zabsim replay .*' log)"`,
+  })),
+  why: twoSizes(4, (futures) => ({
+    title: `why, ${futures} futures`,
+    script: `zabsim why ZOOKEEPER-1154 --seed 1 --futures ${futures}`,
+  })),
+  doctor: twoSizes(40, (seconds) => ({
+    title: `doctor, a run of ${seconds} s`,
+    files: passing(seconds),
+    script: 'zabsim doctor s.yaml --seed 1',
+  })),
+  downtime: twoSizes(1, (seeds) => ({
+    title: `downtime, 5 servers, seeds 1..${seeds}`,
+    files: { 'zoo.cfg': zooCfg(5) },
+    script: `zabsim downtime zoo.cfg --seeds 1..${seeds}`,
+  })),
+  logs: twoSizes(8000, (lines) => ({
+    title: `logs, ${lines} further lines`,
+    files: { 'monitoring.txt': monitoringLog(lines) },
+    prepare: `zabsim list; cp '${resolve('test/testdata/logs/recorded/leader-killed')}'/zk* .
+      gunzip zk*.gz; cat zk1.log >> monitoring.txt; mv monitoring.txt zk1.log`,
+    script: 'zabsim logs zk1.log zk2.log zk3.log',
+  })),
+  serve: twoSizes(300, (writes) => ({
+    title: `serve and control, ${writes} writes`,
+    files: { 'client.cjs': realClient(writes) },
+    script: SERVE,
+  })),
+  api: twoSizes(2, (clients) => ({
+    title: `check(), 20 runs of ${clients} clients`,
+    files: { 'lock.mjs': lockTest(clients) },
+    prepare: 'true',
+    script: 'node lock.mjs',
+  })),
+} as const satisfies Readonly<Record<string, Measurement>>;

@@ -4,9 +4,10 @@ import type * as Profiles from '../../../scenarios/fuzz/generator/profiles.ts';
 import type * as RunOne from '../../../scenarios/fuzz/run-one.ts';
 import { load } from './baseline.ts';
 import type * as Kernel from './bare-kernel.ts';
-import { campaign, clients, downtime, first } from './commands.ts';
+import { COMMANDS } from './commands.ts';
 import { cpuMs, type Figure, type Measurement } from './figures.ts';
 import type * as Measure from './measure.ts';
+import { page } from './page.ts';
 import type * as Plans from './plans.ts';
 
 const HOUR_MS = 3_600_000;
@@ -84,12 +85,8 @@ export const MEASUREMENTS = {
   idle,
   runs,
   start,
-  first,
-  campaign,
-  clients200: clients(200),
-  clients2000: clients(2000),
-  downtime3: downtime(3),
-  downtime15: downtime(15),
+  ...COMMANDS,
+  page,
 } as const satisfies Readonly<Record<string, Measurement>>;
 
 export type MeasurementName = keyof typeof MEASUREMENTS;
