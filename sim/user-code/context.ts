@@ -58,7 +58,7 @@ export interface SimulatedContext {
   readonly somebodyWithin: (time: Time, name: string) => void;
   /** Like `within`, but the time also runs during faults, unless this process is paused. Use it to test a timeout. */
   readonly alwaysWithin: (time: Time, name: string) => void;
-  /** Makes a report. `only-once` checks that no client calls `once` with this name and value again. */
+  /** Makes a report, and `only-once` checks that no client calls `once` with this name and value again. */
   readonly once: (name: string, value: string | number) => void;
   /**
    * Declares that waiting forever for this znode or its descendants is not a hang, which would fail `code-progresses`.

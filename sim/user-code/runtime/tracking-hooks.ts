@@ -63,7 +63,8 @@ function trackResources(node: VirtualNode, current: () => WaitTracker | undefine
 
 /**
  * Replaces the global `Promise` with a proxy that wraps each executor, and that still creates native `Promise`s. Node's
- * async hooks would not do, because they do not show when an executor runs.
+ * async hooks would not do, because they do not show when an executor runs. The `constructor` of a `Promise` stays
+ * Node's class, because `await` would otherwise change the order of callbacks.
  */
 function trackPromises(current: () => WaitTracker | undefined): Undo {
   const real = Promise;

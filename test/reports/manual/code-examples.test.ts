@@ -24,19 +24,12 @@ const USE_OF_REOPEN = `
   const ann = async (zk) => console.log(zk.client_id !== (await reopen(zk)).client_id);
   await simulate('my-cluster.yaml', { clients: { ann: (zk) => ann(zk).then(() => zk.sync('/')) } });`;
 
-/** CommonJS that requires the package. The file in `node_modules` stands for the package, and must not be loaded. */
-const USE_OF_CACHE = `
-  import './replace-zookeeper.mjs';
-  import { createRequire } from 'node:module';
-  import { ZooKeeper } from 'zabsim';
-  console.log(createRequire(import.meta.url)('zookeeper') === ZooKeeper);`;
-
 let folder = '';
 beforeAll(() => {
   folder = exampleProject([
     ...FILES,
     ['use-reopen.js', USE_OF_REOPEN],
-    ['use-cache.js', USE_OF_CACHE],
+    // This file stands for the package, and must not be loaded.
     ['node_modules/zookeeper.js', 'throw new Error("the real package");'],
   ]);
   expect(compileIn(folder, filesEndingIn('.ts'))).toBe('');
@@ -45,7 +38,6 @@ beforeAll(() => {
 it.each([
   ['count-events.js', /^[1-9]\d*\n$/],
   ['use-reopen.js', /^true\n$/],
-  ['use-cache.js', /^true\n$/],
   ['node-test.mjs', /pass 1$/m],
 ])('the example %s does what its page says', (file, prints) => {
   const { status, output } = nodeIn(folder, file);
@@ -62,6 +54,6 @@ it('the tests with client libraries pass', () => {
     '--testTimeout=0',
     ...tests,
   );
-  expect(output).toContain('4 passed (4)');
+  expect(output).toContain('3 passed (3)');
   expect(status).toBe(0);
 });

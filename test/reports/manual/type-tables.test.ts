@@ -11,7 +11,18 @@ const API_TABLES: Readonly<Record<string, TypeTable>> = {
   'options of check': {
     type: 'CheckOptions',
     head: 'option',
-    without: ['checks', 'endChecks', 'mayBreak', 'release', 'busyLimit', 'controls', 'locale'],
+    without: [
+      'checks',
+      'endChecks',
+      'mayBreak',
+      'release',
+      'strict',
+      'busyLimit',
+      'controls',
+      'testsProgress',
+      'beforeEach',
+      'locale',
+    ],
     links: { znodes: 'properties.md#test-data' },
   },
   'options of simulate': {
@@ -47,6 +58,7 @@ const API_TABLES: Readonly<Record<string, TypeTable>> = {
   'members of the context': {
     type: 'SimulatedContext',
     head: 'member',
+    shortensLinked: true,
     links: {
       enter: '#mutual-exclusion',
       leave: '#mutual-exclusion',

@@ -56,8 +56,6 @@ export const FOR_DEVELOPERS: Expectations = {
       '// member.mjs',
       '// members.test.mjs',
       '// registry.test.mjs',
-      '// replace-zookeeper.mjs',
-      '// own-library.test.mjs',
       '// reopen.ts',
       '// real-client.test.mjs',
     ),

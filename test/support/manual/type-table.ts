@@ -14,6 +14,8 @@ export interface TypeTable {
   readonly without?: readonly string[];
   /** Whether a `?` follows the name of a field that may be missing. */
   readonly marksOptional?: boolean;
+  /** Whether a member with a link gets only the first sentence of its comment, because the link leads to the rest. */
+  readonly shortensLinked?: boolean;
   readonly links?: Links;
 }
 
@@ -67,12 +69,15 @@ function commentOf(member: ts.Symbol): string {
   return text.replaceAll(/\s+/g, ' ').replaceAll('|', '\\|');
 }
 
+const firstSentence = (text: string): string => text.replace(/(?<=\.) .*/, '');
+
 export function typeTable({
   type,
   head,
   beyond,
   without = [],
   marksOptional = false,
+  shortensLinked = false,
   links = {},
 }: TypeTable): string {
   const leftOut = [...without, ...(beyond === undefined ? [] : memberNames(beyond))];
@@ -80,6 +85,11 @@ export function typeTable({
   if (unknown.length > 0) throw new Error(`${type} has no member ${unknown.join(', ')}`);
   const rows = membersOf(type)
     .filter(({ name }) => !leftOut.includes(name))
-    .map((member) => [linked(code(labelOf(member, marksOptional)), links[member.name]), commentOf(member)]);
+    .map((member) => {
+      const link = links[member.name];
+      const comment = commentOf(member);
+      const meaning = shortensLinked && link !== undefined ? firstSentence(comment) : comment;
+      return [linked(code(labelOf(member, marksOptional)), link), meaning];
+    });
   return table([head, 'meaning'], rows);
 }
