@@ -1,4 +1,7 @@
-/** Runs the packed package with Node for Windows under Wine, and in the same folder on Linux. */
+/**
+ * Runs the packed package with Node for Windows under Wine, and in the same folder on Linux. It is packed on Linux,
+ * because TypeScript's compiler and the bundler need `bcryptprimitives.dll`, which Wine 8 lacks.
+ */
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
