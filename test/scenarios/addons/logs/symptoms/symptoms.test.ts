@@ -23,7 +23,7 @@ describe('the table of symptoms', () => {
   });
 
   it(`stands in the manual (otherwise run: ${UPDATE})`, async () => {
-    const rows = ROWS.map(({ id, severity, cause, signs: [sign = ''], predicate }) => [
+    const rows = ROWS.map(({ id, severity, cause, signs: [sign = ''] }) => [
       code(id),
       code(
         phrasesOf(sign)
@@ -31,9 +31,8 @@ describe('the table of symptoms', () => {
           .join(' … '),
       ),
       `${severity}, ${code(cause)}`,
-      predicate.replace('{peers}', 'another server').replace('{value}', '…'),
     ]);
-    const head = ['symptom', 'one of its signs', 'severity and cause', 'the server …'];
+    const head = ['symptom', 'one of its signs', 'severity and cause'];
     const expected = await withTables(PAGE, [
       { name: 'symptoms', update: UPDATE, rows: [table(head, rows)] },
     ]);
