@@ -97,7 +97,8 @@ const parameterRows = (kind: Kind): readonly (readonly string[])[] =>
   Object.entries(definitionOf(kind).parameters ?? {}).map(([name, parameter]) => {
     const key = fileKey(name);
     const meaning = defined(parameter.description ?? MEANINGS[key], `the meaning of ${kind}.${key}`);
-    return [code(kind), code(key), valueText(parameter), meaning];
+    const value = key === 'call' ? '[a call](#single-calls), required' : valueText(parameter);
+    return [code(kind), code(key), value, meaning];
   });
 
 async function expectList(page: string, name: string, rows: readonly string[]): Promise<void> {
