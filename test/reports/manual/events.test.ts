@@ -58,6 +58,7 @@ const LISTS: Readonly<Record<string, string>> = {
 
 function valuesText(field: string, kind: FieldKind): string {
   if (field === 'operation') return 'operation';
+  if (field === 'call') return '[call](faults.md#single-calls)';
   if (kind === 'boolean') return '`true`, `false`';
   if (kind === 'party') return 'server or client';
   if (typeof kind === 'string') return kind;
@@ -88,10 +89,11 @@ function linesOf(type: TraceEventType): readonly string[] {
     .filter(([field]) => !common.includes(field))
     .map(([field, kind]) => {
       const meaning = defined(meanings[field], `the meaning of ${type}.${field}`);
-      return wrapped(`  - ${code(field)} (${valuesText(field, kind)}): ${meaning}`, '    ');
+      const head = `  - ${code(field)} (${valuesText(field, kind)})`;
+      return wrapped(meaning === '' ? head : `${head}: ${meaning}`, '    ');
     });
   return [
-    wrapped(`- **${code(type)}** (${emitterText(emitter)}). ${happens}`, '  '),
+    wrapped(`- **${code(type)}**${emitterText(emitter)}. ${happens}`, '  '),
     ...(common.length === 0 ? [] : [`  - ${common.map(code).join(', ')}`]),
     ...others,
   ];

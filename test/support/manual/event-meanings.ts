@@ -1,18 +1,20 @@
 import type { EventOf, TraceEventType } from '../../../sim/model/trace/trace-events.ts';
 
 const EMITTERS = {
-  server: 'any server',
   leader: 'the leader',
   learner: 'a follower or an observer',
   client: 'a client',
   process: 'a server or a client',
-  code: 'a client that runs your code',
+  code: 'your code',
   java: 'a Java client',
   simulator: 'the simulator',
 } as const;
 
-export type Emitter = keyof typeof EMITTERS;
-export const emitterText = (emitter: Emitter): string => EMITTERS[emitter];
+export type Emitter = keyof typeof EMITTERS | 'server';
+
+/** Most events come from any server, so the page names only the other emitters. */
+export const emitterText = (emitter: Emitter): string =>
+  emitter === 'server' ? '' : ` (${EMITTERS[emitter]})`;
 
 type FieldMeanings<Type extends TraceEventType> = Partial<
   Record<keyof EventOf<Type> | (Type extends 'invoked' ? 'operation' | 'path' : never), string>
@@ -38,15 +40,18 @@ export const COMMON_FIELDS: Readonly<Record<string, string>> = {
 
 const FAKE_CALL = {
   method: 'such as `Mailer.send`',
-  args: 'the arguments, as text',
+  args: '',
   place: 'the line of the call',
 };
-const PROBE = { probe: 'the probe', why: 'why it has failed' };
-const FAULT = { kind: 'the fault', text: 'its entry in the timeline', cause: 'what triggered this' };
+const PROBE = { probe: '', why: '' };
+const FAULT = { kind: '', text: 'its entry in the timeline', cause: 'what triggered this' };
 
-/** For reports/manual/events.md: who emits each event, what has happened then, and what its fields mean. */
+/**
+ * For reports/manual/events.md: who emits each event, what has happened then, and what its fields mean. A meaning is
+ * empty if the name and the values of the field say all.
+ */
 export const EVENT_MEANINGS: { readonly [Type in TraceEventType]: Meaning<Type> } = {
-  state: ['server', 'The server changes its state.', { from: 'the old state', to: 'the new state' }],
+  state: ['server', 'The server changes its state.', { from: '', to: '' }],
   roundStarted: ['server', 'The server starts an election.'],
   voteChanged: [
     'server',
@@ -62,14 +67,14 @@ export const EVENT_MEANINGS: { readonly [Type in TraceEventType]: Meaning<Type> 
       path: 'which votes decided; `looking`: those of a quorum without a leader',
     },
   ],
-  zabState: ['server', 'The server enters a phase of Zab.', { to: 'the new phase' }],
+  zabState: ['server', 'The server enters a phase of Zab.', { to: '' }],
   epochFixed: ['leader', 'A quorum has connected, and the leader has chosen the new epoch.'],
   epochAcked: ['leader', 'A quorum has accepted the new epoch.'],
   syncDecision: [
     'leader',
     'The leader has decided how a learner catches up.',
     {
-      mode: 'send txns, remove txns, or send a snapshot',
+      mode: '',
       peerLastZxid: "the learner's last txn",
       minCommittedLog: "the first txn in the leader's memory",
       maxCommittedLog: "the last txn in the leader's memory",
@@ -157,13 +162,9 @@ export const EVENT_MEANINGS: { readonly [Type in TraceEventType]: Meaning<Type> 
   sessionStep: [
     'server',
     'Something happens to a session that has no event of its own. `touched` is only the sign of life that comes in the last tick before the expiry.',
-    { step: 'what happens to the session' },
+    { step: '' },
   ],
-  sessionAttached: [
-    'server',
-    'A client has connected with a session.',
-    { isNew: 'whether the session is new' },
-  ],
+  sessionAttached: ['server', 'A client has connected with a session.', { isNew: '' }],
   sessionRefused: ['server', 'The server has refused the session of a client.'],
   throttled: [
     'server',
@@ -175,7 +176,7 @@ export const EVENT_MEANINGS: { readonly [Type in TraceEventType]: Meaning<Type> 
     'The application submits an operation.',
     {
       op: "the number of the client's operation, from 1",
-      body: 'the type of the request',
+      body: '',
       operation: 'the [operation](#select-a-request), as scenarios call it',
       path: 'the path of the request; `*` stands for any characters',
     },
@@ -185,7 +186,7 @@ export const EVENT_MEANINGS: { readonly [Type in TraceEventType]: Meaning<Type> 
     'An operation ends, with or without a reply.',
     {
       op: "the number of the client's operation, from 1",
-      xid: 'the xid of the request',
+      xid: '',
       err: 'an [error](#error-codes), by code or name',
       sent: 'whether the request was sent at all',
       zxid: 'the zxid in the reply, or 0',
@@ -195,7 +196,7 @@ export const EVENT_MEANINGS: { readonly [Type in TraceEventType]: Meaning<Type> 
     'client',
     'A watch event arrives.',
     {
-      eventType: 'what has happened',
+      eventType: '',
       path: 'the znode',
       zxid: 'the txn that caused it',
       watches: 'how many watches it fires',
@@ -204,12 +205,16 @@ export const EVENT_MEANINGS: { readonly [Type in TraceEventType]: Meaning<Type> 
   keeperState: [
     'client',
     'The state of the session changes, or an attempt to connect has failed.',
-    { state: 'the new state', server: 'the address, if connected' },
+    { state: '', server: 'the address, if connected' },
   ],
-  delivered: ['process', 'A packet has arrived.', { from: 'the sender', packet: 'the type of the packet' }],
+  delivered: ['process', 'A packet has arrived.', { from: 'the sender', packet: '' }],
   connected: ['process', 'A TCP connection is open. Both ends emit this event.', { to: 'the other end' }],
   streamOpened: ['java', 'The process has connected to another Java process.', { to: 'the other process' }],
-  streamFailed: ['java', 'An attempt to connect to another process has failed.', { to: 'the other process' }],
+  streamFailed: [
+    'java',
+    'An attempt to connect to another process has failed.',
+    { to: 'the other process', reason: '' },
+  ],
   streamEnded: [
     'java',
     'The other process has closed a connection, or it broke.',
@@ -220,7 +225,11 @@ export const EVENT_MEANINGS: { readonly [Type in TraceEventType]: Meaning<Type> 
     'The process has written to another Java process.',
     { to: 'the other process', length: 'the number of bytes', hash: 'their checksum' },
   ],
-  connectFailed: ['process', 'An attempt to connect has failed.', { address: 'the host and port' }],
+  connectFailed: [
+    'process',
+    'An attempt to connect has failed.',
+    { address: 'the host and port', reason: '' },
+  ],
   lookedUp: [
     'client',
     'A library that resolves names only once has done so. This needs `dns` or `service`.',
@@ -264,12 +273,12 @@ export const EVENT_MEANINGS: { readonly [Type in TraceEventType]: Meaning<Type> 
     "Threads of a real server wait for each other's locks.",
     { threads: 'who waits for what' },
   ],
-  handshakeRefused: ['server', 'A real server or its Java client refuses TLS or SASL.', { reason: 'why' }],
+  handshakeRefused: ['server', 'A real server or its Java client refuses TLS or SASL.', { reason: '' }],
   dataLoaded: ['server', 'The server has finished the loading that `loadingData` announced.'],
   logFlushed: ['server', 'An fsync of the log has ended.', { zxid: 'the last durable txn' }],
   logTruncated: ['server', 'The log on the disk was truncated.', { zxid: 'its last txn now' }],
   logsDeleted: ['server', 'All log files were deleted.'],
-  epochWritten: ['server', 'An epoch is on the disk.', { file: 'the file', epoch: 'the epoch' }],
+  epochWritten: ['server', 'An epoch is on the disk.', { file: '', epoch: '' }],
   snapshotWritten: [
     'server',
     'A snapshot was written.',
@@ -280,13 +289,13 @@ export const EVENT_MEANINGS: { readonly [Type in TraceEventType]: Meaning<Type> 
     'server',
     'A fault lets one call of a real server fail or hang.',
     {
-      call: 'the kind of call',
+      call: '',
       hangs: 'false if the call fails',
       method: "ZooKeeper's innermost method on the stack",
       aim: 'counts the waits for a call in this run',
     },
   ],
-  writeFailed: ['server', 'A write to the disk has failed.', { write: 'what was to be written' }],
+  writeFailed: ['server', 'A write to the disk has failed.', { write: '' }],
   dataDamaged: [
     'server',
     "A fault has changed the files on the server's disk.",
@@ -329,7 +338,7 @@ export const EVENT_MEANINGS: { readonly [Type in TraceEventType]: Meaning<Type> 
     },
   ],
   left: ['code', 'The code leaves a critical section.'],
-  tokenUsed: ['code', 'The code uses a fencing token.', { resource: 'the resource', token: 'the token' }],
+  tokenUsed: ['code', 'The code uses a fencing token.', { resource: '', token: '' }],
   reported: [
     'code',
     'The code calls `report` or `once`.',
@@ -338,7 +347,7 @@ export const EVENT_MEANINGS: { readonly [Type in TraceEventType]: Meaning<Type> 
   expected: [
     'code',
     'The code sets a deadline with `within`, `somebodyWithin` or `alwaysWithin`.',
-    { name: 'the report or section that is due', withinMs: 'the time, in ms' },
+    { name: 'the report or section that is due', withinMs: '' },
   ],
   fakeCalling: ['code', 'Java code is about to call a shared fake.', FAKE_CALL],
   fakeCalled: [
