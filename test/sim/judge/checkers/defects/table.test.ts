@@ -7,6 +7,7 @@ import {
   CODE_PROMISES,
   HEALTHY_PROMISE,
   EXPECTABLE_PROMISES,
+  PROMISES,
 } from '../../../../../sim/judge/checkers/promise-names.ts';
 import type { PromiseResult } from '../../../../../sim/model/trace/result.ts';
 import { byIssue } from '../../../../support/scenarios/issue-order.ts';
@@ -88,11 +89,23 @@ const checkerTable = (): readonly string[] => [
   ),
 ];
 
+/** Such an item ends with other promises in parentheses. It is a limit of one checker, and none of a run. */
+function isLeftToOthers(item: string): boolean {
+  const names = /\(([^()]+)\)\.$/.exec(item)?.[1]?.split(', ');
+  return names?.every((name) => PROMISES.some((promise) => promise === name)) ?? false;
+}
+
+const limitsOf = (promise: string): string =>
+  partOf(promise, 'Not looked at')
+    .split('\n')
+    .filter((item) => !isLeftToOthers(item))
+    .join('\n');
+
 const promiseSection = (name: string): string =>
   [
     `### ${name}`,
     wrapped(capitalized(partOf(name, 'Promise'))),
-    labelled('Not checked', partOf(name, 'Not looked at')),
+    labelled('Not checked', limitsOf(name)),
     labelled('Rules', `${brokenRulesOf(name).map(code).join(', ')}.${stepRulesOf(name)}`),
   ].join('\n\n') + '\n';
 
