@@ -78,7 +78,12 @@ describe('a session without any server', () => {
 it(`the documentation compares the libraries (otherwise run: ${UPDATE})`, async () => {
   const names = Object.keys(QUESTIONS) as (keyof LibraryFacts)[];
   const rows = names.flatMap((name) => {
-    const answers = merged(Object.values(CLIENT_LIBRARIES).map(({ title, facts }) => [title, facts[name]]));
+    const answers = merged(
+      Object.values(CLIENT_LIBRARIES).map(({ title, facts }) => [
+        title.replace("ZooKeeper's ", ''),
+        facts[name],
+      ]),
+    );
     return answers.map((answer, index) => [index === 0 ? QUESTIONS[name] : ''].concat(answer));
   });
   const expected = await withTables(PAGE, [
