@@ -26,11 +26,11 @@ export const WAIT_REASONS = {
   minReady: '`minReady` is not over',
 };
 
-export type WaitReason = keyof typeof WAIT_REASONS;
+export type AwaitedReason = keyof typeof WAIT_REASONS;
 
 export interface AwaitedServer {
   readonly server: string;
-  readonly why: WaitReason;
+  readonly why: AwaitedReason;
 }
 
 /** What a rollout or an ordered start had left to do when the fault phase ended, or the next rollout began. */

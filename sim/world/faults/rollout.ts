@@ -16,7 +16,7 @@ import type { Server } from '../process/server.ts';
 import { whyNotServing } from '../process/supervisor/ask.ts';
 import { SYNC_PERIOD_MS } from '../process/supervisor/supervisor.ts';
 import { ENVIRONMENT } from '../../model/trace/party.ts';
-import type { AwaitedServer, RolloutResult, WaitReason } from '../../model/trace/supervision.ts';
+import type { AwaitedServer, RolloutResult, AwaitedReason } from '../../model/trace/supervision.ts';
 import type { FaultContext } from './prepared-fault.ts';
 
 interface RolloutInit extends Pick<FaultContext, 'queue' | 'trace' | 'processes' | 'supervisor'> {
@@ -172,7 +172,7 @@ export class Rollout {
     });
   }
 
-  #whyAwaited(server: Server): WaitReason | undefined {
+  #whyAwaited(server: Server): AwaitedReason | undefined {
     const { fault, queue, supervisor } = this.#init;
     if (fault.waitFor === 'ready') return supervisor.podOf(server).whyUnavailable(fault.minReadyMs);
     const why = WHY_NOT_BACK[fault.waitFor](server);
@@ -206,4 +206,4 @@ const WHY_NOT_BACK = {
   serving: (server) => (server.isUp ? whyNotServing(server) : 'down'),
   started: (server) => (server.isUp ? undefined : 'down'),
   nothing: () => undefined,
-} satisfies Record<string, (server: Server) => WaitReason | undefined>;
+} satisfies Record<string, (server: Server) => AwaitedReason | undefined>;

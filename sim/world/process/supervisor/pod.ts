@@ -1,7 +1,7 @@
 import type { Random } from '../../../kernel/random.ts';
 import { fromMs, type Micros, toMs, micros } from '../../../kernel/time.ts';
 import { type HealthProbes, PROBE_KINDS, type ProbeKind } from '../../../model/catalogues/health-probes.ts';
-import type { ProbeFailure, WaitReason } from '../../../model/trace/supervision.ts';
+import type { ProbeFailure, AwaitedReason } from '../../../model/trace/supervision.ts';
 import type { SupervisorEvent } from '../../../model/trace/trace-events.ts';
 import type { Server } from '../server.ts';
 import type { ProcessContext } from '../simulated-process.ts';
@@ -57,7 +57,7 @@ export class Pod {
   }
 
   /** Why the pod is not available. Undefined if the server has been ready for `minReadyMs`. */
-  whyUnavailable(minReadyMs: number): WaitReason | undefined {
+  whyUnavailable(minReadyMs: number): AwaitedReason | undefined {
     const { context, server, probes } = this.#init;
     const { readySince } = this;
     if (readySince !== undefined)
