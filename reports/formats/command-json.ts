@@ -1,4 +1,4 @@
-/** The JSON of `zabsim check`, `zabsim history` and `zabsim why`. Fields may be added, never renamed. */
+/** The JSON of `zabsim check`, `zabsim history` and `zabsim why`. */
 import type { Review } from '../../scenarios/format/zoo-cfg/objections.ts';
 import { whyRed } from '../../scenarios/series/green.ts';
 import { interval, probability, type Estimate } from '../../scenarios/explain/why/estimate.ts';

@@ -1,4 +1,4 @@
-/** The JSON of `zabsim downtime`. Fields may be added, never renamed. A wait that did not end is null. */
+/** The JSON of `zabsim downtime`. A wait that did not end is null. */
 import type { Figures } from '../../scenarios/downtime/measure.ts';
 import { clientsPerTimeout, faultMs } from '../../scenarios/downtime/plans.ts';
 import { grantedMs } from '../../scenarios/explain/experiments/other-settings.ts';

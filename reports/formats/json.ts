@@ -6,7 +6,7 @@ import type { RunRecord } from '../text/run/run-record.ts';
 export const fields = <Of extends object>(of: Of, ...names: readonly (keyof Of)[]): Partial<Of> =>
   Object.fromEntries(names.map((name) => [name, of[name]])) as Partial<Of>;
 
-/** A run as one line of JSON. Fields may be added, but not renamed or reordered. */
+/** A run as one line of JSON. */
 export function runJson(
   result: RunResult,
   drawn?: RunRecord['drawn'],

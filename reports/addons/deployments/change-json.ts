@@ -1,4 +1,4 @@
-/** The JSON of `zabsim downtime --to`. Fields may be added, never renamed. A time that did not end is null. */
+/** The JSON of `zabsim downtime --to`. A time that did not end is null. */
 import {
   byLeader,
   type ProcedureRun,

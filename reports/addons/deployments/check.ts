@@ -47,7 +47,6 @@ function reportOf({ name, checked, deployment, isPart }: CheckedInput, flags: Fl
   };
 }
 
-/** Fields may be added, never renamed. */
 const deploymentJson = ({ form, servers, notRead, operation, isForDevelopment }: Deployment): object => ({
   form,
   containers: servers.map(containerJson),

@@ -16,7 +16,7 @@ import { callLines, differencesLines, inspectionLines, uncaughtLines } from './t
 import { exceptionLines, patchEvidenceTexts } from './text/patch-text.ts';
 import { rerunTexts, standingAnswerLines, standingTables, withoutKnown } from './text/standing-text.ts';
 
-/** The object that `zabsim fuzz --real --json` prints. Fields may be added, never renamed. */
+/** The object that `zabsim fuzz --real --json` prints. */
 export interface RealFuzzJson extends FuzzJson {
   readonly real?: RealReport;
   readonly failures: readonly (FuzzJson['failures'][number] & { readonly standing?: Standing })[];

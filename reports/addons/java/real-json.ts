@@ -1,4 +1,4 @@
-/** The JSON of `history --real`. Fields may be added, never renamed. */
+/** The JSON of `history --real`. */
 import type { KnownDefect } from '../../../scenarios/history/known-defect.ts';
 import type { Round } from '../../../scenarios/addons/java/servers/rounds.ts';
 import { breaks } from './text/round-findings.ts';

@@ -22,7 +22,6 @@ export const reportedRound = (
 /** The whole round of a record, for the reports of this add-on. Only `reportedRound` makes a `RealRound`. */
 export const roundOf = ({ real }: RunRecord): Round | undefined => real as ReportedRound | undefined;
 
-/** Fields may be added, never renamed. */
 const roundJson = (real: Round): object => ({
   ...fields(
     real,

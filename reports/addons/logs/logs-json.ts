@@ -12,7 +12,7 @@ const secondsIn = (ms: number): number => Math.round(ms) / 1000;
 const secondsOrNull = (ms: number | undefined): number | null => (ms === undefined ? null : secondsIn(ms));
 const timeOrNull = (at: number | undefined): string | null => (at === undefined ? null : isoTime(at));
 
-/** What `--json` prints. Fields may be added, but never renamed. What the logs do not tell is null. */
+/** What `--json` prints. What the logs do not tell is null. */
 export function incidentJson({ logs, incident }: Analysis): object {
   const { outages, sessionsExpired, release, missing, span, servers, leaders, faults, findings } = incident;
   return {

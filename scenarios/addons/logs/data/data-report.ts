@@ -1,4 +1,4 @@
-/** Sums up what the data folders show. `--json` prints the report, so fields may be added but not renamed. */
+/** Sums up what the data folders show. `--json` prints the report. */
 import { epochOf, formatZxid, type Zxid } from '../../../../protocol/zxid.ts';
 import { counted, sum } from '../../../../sim/kernel/numbers.ts';
 import type { Examined } from './examine.ts';

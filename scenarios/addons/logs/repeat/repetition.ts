@@ -1,4 +1,4 @@
-/** What the runs of a repetition show. `--json` prints it, so fields may be added but not renamed. */
+/** What the runs of a repetition show. `--json` prints it. */
 import { countBy } from 'es-toolkit/array';
 import { median, quantile } from '../../../../sim/kernel/quantile.ts';
 import type { PromiseName } from '../../../../sim/judge/checkers/promise-names.ts';
