@@ -29,8 +29,9 @@ describe('the package', () => {
     expect(new Set(imported)).toEqual(new Set(['fast-check', 'zookeeper']));
   });
 
-  it('contains the schema of scenarios, which is not in Git', () => {
+  it('contains the schema of scenarios, which is not in Git, and that of the output', () => {
     expect(paths).toContain('scenarios/scenario.schema.json');
+    expect(paths).toContain('reports/output.schema.json');
   });
 
   it('contains every file that its documentation links to', () => {

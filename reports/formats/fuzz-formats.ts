@@ -48,19 +48,23 @@ import { expectationIn } from '../../scenarios/explain/replay/failures.ts';
 import type { ShownCampaign } from '../text/campaign/shown-campaign.ts';
 
 interface WithCommand {
-  /** The shell command that repeats the run. */
+  /** The shell command that repeats the run, with its failure file if it has one. */
   readonly reproduce: string;
 }
 
-/** The object that `zabsim fuzz --json` prints. Fields may be added, never renamed. */
+/** The object that `zabsim fuzz --json` prints. */
 export interface FuzzJson extends CampaignReport {
+  /** `held`, `failed`, or `notTested` if the campaign made no run, was stopped, or left something not shown. */
   readonly outcome: Outcome;
   readonly failures: readonly (ReportedFailure &
     WithCommand & {
+      /** The command that the report prints, which needs no file. */
       readonly replay: string;
+      /** The text of the missed expectation. */
       readonly expectation?: string | undefined;
     })[];
   readonly notJudged?: NonNullable<CampaignReport['notJudged']> & Partial<WithCommand>;
+  /** For your own scenario: unexpected harm, and what no run has tested, such as an expectation. */
   readonly untested?: readonly UntestedRun[];
   readonly troubles: readonly (ReportedError & WithCommand)[];
 }

@@ -27,18 +27,21 @@ export const SUBJECT_DRAWS = {
 export const CAMPAIGN = {
   /** The version of Zabsim. A resumed campaign has the version and the build that resumed it. */
   version: text,
-  /** Missing if the shards of the campaign had several builds. */
+  /** The build of Zabsim. Missing if the shards of the campaign had several builds. */
   build: optionalText,
+  /** The seed of the campaign. */
   seed: text,
-  /** The name or the path of the profile, as the user gave it. */
+  /** The name or the path of the profile. */
   profile: text,
+  /** The strategy that has ordered the events. */
   strategy: z.enum(STRATEGIES),
-  /** The release that servers and clients run. Missing if it is that of the user's scenario. */
+  /** The release that servers and clients run. Missing if it is that of your scenario. */
   release: optionalText,
-  /** `--allow-known`, for the defects of simulated servers. */
+  /** The ids of `--allow-known`, or `true` for all. `coverage` counts the excused runs as `allowed: ID`. */
   allowsKnown: z.literal(true).or(texts).optional(),
-  /** Missing if the whole campaign runs on one machine. */
+  /** Such as `{part: 1, of: 4}` for `--shard 1/4`. */
   shard: z.object({ part, of: part }).optional(),
+  /** `true` in the report of a shard. */
   shardsTakeTurns: mark,
   ...SUBJECT,
 };

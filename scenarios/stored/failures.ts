@@ -64,6 +64,7 @@ export type Attribution = TypeOf<typeof attribution>;
 const explanation = z.object({
   harm: z.enum(SEVERITIES).exactOptional(),
   meaning: text.exactOptional(),
+  /** One line with the message of your failed check, the missed deadline, or the value that was repeated. */
   message: optionalText,
   /** Missing if the release has no known defects. */
   brokenBy: brokenBy.optional(),
@@ -82,13 +83,15 @@ const explanation = z.object({
   faults: texts.optional(),
   /** The lines of the evidence of the shrunk run. */
   details: texts.optional(),
-  /** For a short report: `place` is the line of user code at which the shrunk run failed; `chain` has the causes. */
+  /** The line of your code at which the shrunk run failed. */
   place: optionalText,
+  /** The story or the chain of causes of the shrunk run. */
   chain: chain.optional(),
   /** If the shrunk run breaks a step rule (a check of a single decision): the promises that the run breaks later. */
   goesOnToBreak: texts.optional(),
   /** Sentences of the checker on the likely cause, such as why a client hangs. */
   clues: texts.optional(),
+  /** Lines of evidence. A short report shows those with the lowest ranks. */
   excerpt: listOf(z.object({ text, rank: duration })).optional(),
   /** The repeat token and the fingerprint of the saved run. */
   token: optionalText,
@@ -113,11 +116,12 @@ export type SavedFailure = TypeOf<typeof savedFailure>;
 export const brokenPromise = z.object({
   ...attribution.shape,
   ...explanation.shape,
-  /** The name becomes a part of the name of a file. */
+  /** What was broken. The name becomes a part of the name of a file. */
   promise: text.regex(/^[\w-]+$/),
+  /** The lines of the evidence before shrinking. */
   evidence: texts,
   rule: text.exactOptional(),
-  /** The signature of the failure. Failures with the same signature probably show the same defect. */
+  /** The signature, written as `PROMISE/RULE(FACTS)`. Failures with the same one probably show the same defect. */
   shape: text,
   /** A worker that cannot repeat its runs saves them itself. Such a failure is not shrunk. */
   saved: savedFailure.optional(),

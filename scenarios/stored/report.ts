@@ -36,42 +36,48 @@ export type Totals = TypeOf<typeof totals>;
 
 const report = z.object({
   ...CAMPAIGN,
-  /** Only if the shards of the campaign had several builds. A report without a build counts as `older`. */
+  /** In a merged report whose shards had several builds: these builds. A report without one counts as `older`. */
   builds: texts.optional(),
-  /** Present if the profile is meant for runs without faults, so that their absence leaves nothing untested. */
+  /** The profile has `actions: 0`, and no run kind with faults of its own. */
   asksForNoFaults: mark,
   /** The rules that the profile has switched off. */
   ignoredRules: texts.optional(),
-  /** What the runs have tested. Only for a campaign that adds faults to a user's scenario. */
+  /** For a campaign around your own scenario: what the runs have tested. */
   tested: tested.optional(),
-  /** Missing if the campaign had no journal, and in a merged report. */
+  /** What this folder's campaigns have tested together. Missing without a journal, and in a merged report. */
   totals: totals.optional(),
-  /** The number of merged shards. Only if their reports had notes, as those on real servers do. */
+  /** In a merged report of runs on real servers: the number of shards. */
   shards: count.optional(),
-  /** The length of the campaign, all shards together. */
+  /** The requested length of the campaign, for all shards together. */
   asked: length,
-  /** The number of the only run that was made. */
+  /** The number that was given to `--only`. */
   only: count.optional(),
-  /** Nothing has failed, but the campaign is red because no run has tested something that the user asked for. */
+  /** No run has failed, but the campaign is red because something was not tested. */
   notShown: mark,
-  /** The campaign is red only because it was strict, and Zabsim has a doubt or an advice. */
+  /** The campaign is red only for a doubt or an advice, under `--strict`. */
   failsStrict: mark,
+  /** Whether a signal has stopped the campaign. */
   interrupted: z.boolean(),
   /** Present if `--bail` has ended the campaign at a failure. */
   bailed: mark,
+  /** The number of finished runs. */
   runs: count,
+  /** The real time, including shrinking. A merged report has the time of the slowest shard. */
   seconds: z.number(),
+  /** The rate of finished runs. */
   runsPerSecond: z.number(),
+  /** The events of all runs. */
   events: z.number(),
+  /** The virtual time of all runs. */
   virtualMs: z.number(),
-  /** How often runs reached each coverage point, including those that no run reached. */
+  /** Counts, with zeros, of the runs with each pair or changed line, and of the faults of each kind. */
   coverage: counts,
   failures: listOf(objectOf<ReportedFailure>({ ...brokenPromise.shape, ...RUN, runs: count })),
-  /** Missing if every promise was judged in every run. */
+  /** How many `runs` have left a promise not judged. The other fields describe the first of them. */
   notJudged: z.object({ runs: count, index: count, seed: text, why: text }).exactOptional(),
-  /** The errors: runs without a verdict, because of a defect of Zabsim. */
+  /** The runs that ended with an error. */
   troubles: listOf(objectOf<ReportedError>(RUN)),
-  /** The regressions: failure files of earlier campaigns, which were run again first. */
+  /** One entry for each failure file of an earlier campaign, which was run again first. */
   remembered: listOf(regression),
 });
 export type CampaignReport = TypeOf<typeof report>;

@@ -12,7 +12,17 @@ interface InFile {
 export type ReportedFailure = FailureGroup & InFile & DefectExplanation;
 export type ReportedError = RunError & InFile;
 
-/** A failure file of an earlier campaign, and what happened when it was run again. */
+/**
+ * A failure file of an earlier campaign. Its `state` tells what happened when it was run again.
+ * - `failing`: the file still fails.
+ * - `fixed`: it keeps its promise with its own seed and with `otherSeeds` others, so it was moved.
+ * - `stillFixed`: a fixed failure has kept its promise again, with its own seed.
+ * - `notStruck`: no run has failed, but in none did the recorded faults take effect. `idle` has those that never did.
+ * - `repairedByDefault`: it passes on the repaired model, but with `seed` it still fails on the newest real release.
+ * - `troubled`: the run ended with an error.
+ * - `otherRelease`: the file is for another release than that of the campaign, so it was not run.
+ * - `unusable`: the file cannot be read, or is not a failure file. This does not make the campaign fail.
+ */
 export type Regression = { readonly file: string } & (
   | (BrokenPromise & {
       readonly state: 'failing';
@@ -21,27 +31,19 @@ export type Regression = { readonly file: string } & (
       /** An earlier campaign had found it fixed. */
       readonly cameBack?: true;
     })
-  /** The plan keeps its promise with its own seed and with `otherSeeds` others, so the file was moved. */
   | {
       readonly state: 'fixed';
       readonly promise: string;
       readonly movedTo: string;
       readonly otherSeeds?: number;
     }
-  /** A fixed failure has kept its promise again, with its own seed. */
   | { readonly state: 'stillFixed' }
-  /** No run has failed, but in no run did the recorded faults take effect. `idle` lists those that never did. */
   | { readonly state: 'notStruck'; readonly promise: string; readonly idle: readonly string[] }
-  /**
-   * The run passes on the repaired model, which lacks known defects. With this seed it still fails on the newest
-   * real release of ZooKeeper.
-   */
   | ({
       readonly state: 'repairedByDefault';
       readonly promise: string;
       readonly seed: string;
     } & RepairedDefects)
-  /** The run gave no verdict, because of a defect of Zabsim. */
   | {
       readonly state: 'troubled';
       readonly kind: RunError['kind'];
@@ -52,9 +54,7 @@ export type Regression = { readonly file: string } & (
 );
 
 export type NotRun =
-  /** The failure was found with another release than that of the campaign, so it was not run. */
   | { readonly state: 'otherRelease'; readonly release: string }
-  /** The file cannot be read, or is not a failure file. This does not make the campaign fail. */
   | { readonly state: 'unusable'; readonly why: string };
 
 /** Whether an earlier campaign has saved the failure. A run that finds it again gets the file of that campaign. */

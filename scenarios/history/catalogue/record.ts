@@ -19,20 +19,23 @@ interface Effect {
 }
 
 export interface DefectRecord extends Pick<KnownDefect, 'id' | 'does' | 'versions' | 'onlyWith'> {
-  /** Whose defect it is, and so whose releases the record names. */
+  /** `ZooKeeper` or `Curator`: whose defect it is, and so whose releases the record names. */
   readonly of: 'ZooKeeper' | 'Curator';
-  /** Empty without a scenario. */
+  /** The harm by release. Empty without a scenario. */
   readonly effects: readonly Effect[];
   /** The scenario of a defect of Curator is not loaded, because it needs classes. */
   readonly scenario?: KnownDefect | undefined;
   /** The Java files of these classes. */
   readonly sources?: readonly string[];
-  /** How a run recognizes it, and how a log does. */
+  /** The events by which Zabsim recognizes it in a run. */
   readonly signs: readonly string[];
+  /** The messages that affected servers log. */
   readonly messages: readonly string[];
+  /** What avoids it without an upgrade. */
   readonly workaround?: string | undefined;
   /** The releases whose own code has shown it. The other `versions` were read from the source. */
   readonly shownOn: readonly string[];
+  /** For each release whose real jars were tried: whether they have shown it. */
   readonly measured: Measurements;
 }
 

@@ -10,6 +10,7 @@ export type Harm = keyof typeof HARMS;
 
 /** What a broken promise meant in one run. `unknown`: the run does not show whether clients were harmed. */
 export interface Meaning {
+  /** The kind of harm. */
   readonly harm: Harm | 'unknown';
   /** The harm in whole sentences, with what the run shows. */
   readonly meaning: string;

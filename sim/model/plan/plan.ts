@@ -173,10 +173,11 @@ export interface ServerRelease {
 export interface HistoryPlan {
   /** `ZOOKEEPER-1419`. */
   readonly issue: string;
+  /** What goes wrong, in a few words. */
   readonly title: string;
   /** The promise that releases with the defect break. */
   readonly breaks: string;
-  /** The harm that a run finds for that promise. It is stated so that the list of defects needs no runs. */
+  /** The harm that a run finds for the broken promise. */
   readonly harm?: Harm | undefined;
   /** The issue of ZooKeeper that describes a defect that was first found with Zabsim. */
   readonly publishedAs?: string | undefined;

@@ -14,7 +14,7 @@ export interface BrokenBy {
    * no release can help, and missing if Zabsim has not tried any.
    */
   readonly upgrades?: readonly TriedUpgrade[];
-  /** The defects whose workaround is applicable to this run's plan. Missing if that was not examined. */
+  /** The defects whose workaround applies to this run, if that was examined. `history ISSUE --json` has its text. */
   readonly workarounds?: readonly string[];
 }
 

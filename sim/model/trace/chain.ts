@@ -156,9 +156,10 @@ export interface CheckStory {
 export interface StoryStep {
   /** For a write the time of its commit, otherwise that of the answer. */
   readonly atMs: number;
-  /** Missing for a fault. */
+  /** The client. Missing for a fault. */
   readonly who?: string;
   readonly text: string;
+  /** Only for a write. */
   readonly change?: 'created' | 'changed' | 'deleted';
   readonly session?: string;
   /** The text already contains the id of the session, so reports do not repeat it. */

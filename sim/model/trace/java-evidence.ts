@@ -39,7 +39,7 @@ export interface JavaLogEntry {
 export interface ClientEvidence {
   readonly threads: readonly ClientThreads[];
   readonly log: readonly JavaLogEntry[];
-  /** How many entries are missing, because the log was too long. */
+  /** How many entries are missing, because the log was too long. It keeps at least 10,000. */
   readonly droppedEntries: number;
   /** Whether a rerun in a new JVM had the same fingerprint. Missing if that was not tried. */
   readonly repeatable?: boolean;

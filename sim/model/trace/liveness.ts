@@ -7,7 +7,7 @@ export interface Liveness {
   readonly live: boolean;
   /** When the write completed. */
   readonly atMs?: number;
-  /** Present if that write came long after the faults had ended: the delay, and what the ensemble mostly waited for. */
+  /** Present if that write came over 10 s after the faults had ended: the delay, and what the servers waited for. */
   readonly late?: { readonly ms: number; readonly waitedFor: WaitedFor };
   /** Why no write could complete. */
   readonly excuse?: string;

@@ -46,7 +46,10 @@ export interface Slowness {
   readonly p99Ms: number;
 }
 
-/** How long clients waited for replies. */
+/**
+ * The time from a request to its reply, which may be an error. Operations without a reply are left out, and so are
+ * `sync`, `auth`, `close` and requests about watches.
+ */
 export interface Latency {
   /** The number of measured replies. */
   readonly replies: number;

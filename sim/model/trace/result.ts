@@ -25,15 +25,16 @@ import type { HandshakeRefusal, OfOtherLines } from '../catalogues/refusals.ts';
 
 export type { BrokenBy };
 
-/** The result of a run, as `--json` prints it. */
+/** The result of a run, as `--json` prints it. An optional list of findings is missing if it would be empty. */
 export interface RunResult {
+  /** The scenario that was run. */
   readonly scenario: string;
+  /** The seed of the run. */
   readonly seed: string;
+  /** The version of Zabsim. */
   readonly version: string;
-  /**
-   * The build of Zabsim: the same one gives the same run. The simulated world does not know it, so the caller that
-   * starts the run fills it in.
-   */
+  // The simulated world does not know the build, so the caller that starts the run fills it in.
+  /** The build of Zabsim: the same one gives the same run. */
   readonly build?: string;
   /** The release of servers and clients. If missing, `repaired`. */
   readonly release?: string;
@@ -41,93 +42,100 @@ export interface RunResult {
   readonly ownRelease?: string;
   /** The path of the zoo.cfg whose ensemble has replaced that of the scenario. */
   readonly config?: string;
-  /** The values of `--class-path` and `--maven`, if Java clients have run. */
+  /** With Java clients: the value of `--class-path`. */
   readonly classPath?: string;
+  /** With Java clients: the values of `--maven`. */
   readonly maven?: readonly string[];
-  /** Once the run is judged by the rule of `green.ts`, it is `kept` only if the run is green. */
+  /** `kept` if the run is green, `broken` if a promise was broken, and `failed` for any other failure. */
   readonly verdict: 'kept' | 'broken' | 'failed';
-  /** The worst of `outcomes`. */
+  /** The worst result in `outcomes`: `held`, `notTested` or `failed`. */
   readonly outcome: Outcome;
-  /** The outcome of each part of the run. Those for `promises` come first, and then those for `expectations`. */
+  /** The result of each promise, check, expectation and fault. Promises come first, and then expectations. */
   readonly outcomes: readonly PartOutcome[];
-  /** Nothing has failed, but the run is red because something that the user asked for was not tested. */
+  /** Nothing has failed, but the run is red because something was not tested. Never in a run of many. */
   readonly notShown?: true;
-  /** The run is red only because it was strict, and Zabsim has a doubt or an advice. */
+  /** The run is red only for a doubt or an advice, under `--strict`. */
   readonly failsStrict?: true;
   /** A hash of all trace events, 16 hex digits. */
   readonly fingerprint: string;
+  /** How long the run took in virtual time. */
   readonly virtualMs: number;
+  /** How long the run took in real time. */
   readonly wallMs: number;
   /** The number of events that the event queue has run. */
   readonly events: number;
   /** The number of delivered packets. */
   readonly messages: number;
-  /** Each request of the scenario's clients is in one of these counts. One without any answer is `unknown`. */
+  /** The numbers of client requests. An `unknown` one got no reply, and may have taken effect. */
   readonly operations: { readonly ok: number; readonly failed: number; readonly unknown: number };
-  /** The operations that have ended with an error, by the names of their errors. */
+  /** How many operations ended with each error, such as `{"NONODE": 4}`. */
   readonly errors: Readonly<Record<string, number>>;
   /** How many of the operations in `errors` had ended before any server served. */
   readonly failedBeforeService: number;
+  /** Each leader that was established, in order. A standalone server is not listed. */
   readonly leaders: readonly { readonly epoch: number; readonly sid: Sid; readonly atMs: number }[];
+  /** The state of each server at the end. */
   readonly servers: readonly ServerResult[];
   readonly promises: readonly PromiseResult[];
   /** The worst harm among the promises that did not hold. Missing if all held. */
   readonly harm?: Meaning['harm'];
-  /**
-   * How many writes a new leader lacked although they had been acknowledged to clients. Missing if there was none, but
-   * the run does not rule out that writes were lost in another way.
-   */
+  /** How many acknowledged writes a new leader lacked. Missing instead of 0 if another kind of loss is possible. */
   readonly lostWrites?: number;
   /** No write of a client has succeeded during the scenario, so none could be lost. */
   readonly nothingWritten?: true;
+  /** Each entry of the scenario's `expect`, and whether it was met. */
   readonly expectations: readonly ExpectationResult[];
+  /** Whether and when a write succeeded after all faults had ended. */
   readonly liveness: Liveness;
   /** The times in which clients could not write, oldest first. */
   readonly outages: readonly Outage[];
   /** The times in which clients could not read. */
   readonly readOutages: readonly Outage[];
-  /** How many sessions of clients expired: the length of `expiredSessions`. */
+  /** The length of `expiredSessions`. */
   readonly sessionsExpired: number;
-  /** In order of time. */
+  /** The sessions that expired, in order of time. */
   readonly expiredSessions: readonly ExpiredSession[];
   /** How long clients waited for replies to their reads and writes. Missing for a kind without replies. */
   readonly latency: { readonly reads?: Latency; readonly writes?: Latency };
   /** The most connection attempts and the most requests that clients made in one second. */
   readonly peaks: { readonly connectionAttempts?: Peak; readonly requests?: Peak };
-  /** The times in which a server was saturated, the worst first. Missing if there was none. */
+  /** The times in which a server was saturated, the longest wait first. */
   readonly overloads?: readonly Overload[] | undefined;
-  /** How far each observer was behind its leader. Missing if no observer has served during a commit. */
+  /** How far each observer that served during a commit was behind its leader. */
   readonly observerLag?: readonly ObserverLag[];
-  /** The times in which several leaders could commit, oldest first. Missing if there was none. */
+  /** The times in which several leaders could commit, oldest first. */
   readonly splitBrains?: readonly SplitBrain[];
-  /** The members that did not serve when the fault phase ended. Missing if there was none. */
+  /** The members that did not serve when the fault phase ended. */
   readonly absentServers?: readonly AbsentServer[];
-  /** The members that took long to rejoin the ensemble, in the order of their return. Missing if there was none. */
+  /** The members that needed 10 s or more to rejoin the ensemble, in the order of their return. */
   readonly longAbsences?: readonly LongAbsence[];
+  /** The largest storm of votes between an observer and the voters. */
   readonly voteStorm?: VoteStorm;
-  /** The rollouts that have begun, in order. Missing if there was none. */
+  /** The rolling restarts that have begun, in order. */
   readonly rollouts?: readonly RolloutResult[];
   /** Present if an ordered start still held a pod back when the fault phase ended. */
   readonly blockedStart?: Unfinished;
-  /** Missing if no probe has killed a server. */
+  /** The servers that were killed because a health probe failed. */
   readonly probeKills?: readonly ProbeKills[];
-  /** Thread dumps of real servers, in order of time. Missing if there is none. */
+  /** With `--real`: the threads of each deadlock, uncaught exception, stuck server and busy thread. */
   readonly java?: readonly JavaEvidence[];
-  /** Only if Java clients have run. */
+  /** With Java clients: their threads and their log. */
   readonly javaClients?: ClientEvidence;
-  /** Errors in the code of Java clients that went unnoticed. Missing if there is none. */
+  /** The errors that Java code has left unhandled, and that fail no run. */
   readonly swallowed?: readonly SwallowedError[];
-  /** State, such as a static field, of which several Java processes have each changed their own copy. */
+  /** The fields, captured values and in-memory databases of which each Java process has changed its own copy. */
   readonly unshared?: readonly string[];
+  /** The addresses that Java code has tried to reach, but that do not exist in the simulation. */
   readonly unreachable?: readonly UnreachableAddress[];
-  /** Calls of Java clients or lockstep servers whose results the seed does not decide. Missing if there is none. */
+  /** The calls of Java code whose results do not follow from the seed. */
   readonly uncontrolled?: readonly UncontrolledCall[];
+  /** The handshakes that were refused. */
   readonly refusals?: readonly HandshakeRefusal[];
   /** All faults that were injected, in order. */
   readonly faults: readonly FaultResult[];
-  /** The faults that had no effect. Absent if there are none, or if the plan does not ask for them. */
+  /** The faults that had no effect, if the plan asks for them. */
   readonly idleFaults?: readonly IdleFault[];
-  /** The faults that ZooKeeper does not promise to survive. */
+  /** The faults outside the fault model, and what is not promised after them. */
   readonly outsideModel: readonly OutsideFault[];
   /** The clients with user code that were still waiting when the fault phase ended. That need not be a mistake. */
   readonly waiting?: readonly WaitingClient[];
@@ -151,6 +159,7 @@ export interface WaitingClient {
 /** A promise that did not hold has `harm` and `meaning`, also after a fault that ZooKeeper need not survive. */
 export interface PromiseResult extends Partial<Meaning> {
   readonly name: string;
+  /** False also if the promise has `voidedBy` or `unknown`. */
   readonly kept: boolean;
   /** The promise is broken, and the scenario expects that with `is: broken`. */
   readonly isExpected?: true;
@@ -196,11 +205,14 @@ export interface PromiseResult extends Partial<Meaning> {
   readonly chain?: Chain | undefined;
   /** An earlier fault that ZooKeeper need not survive, and that so excuses the failure: `wipe: zk3 at 12.000 s`. */
   readonly voidedBy?: string;
-  /** The configuration because of which ZooKeeper does not give this promise. */
+  /**
+   * The configuration because of which ZooKeeper does not give this promise. `forceSync=no` is named if a power failure
+   * has destroyed acknowledged txns. Only real servers give `refused handshakes` and `settings that need a follower`.
+   */
   readonly givenUpBy?: 'forceSync=no' | 'a disagreement about the voters' | OfOtherLines;
-  /** The known defects of the release that have broken the promise. Missing if that was not examined. */
+  /** The responsible known defects. Missing if none that can do this harm makes a difference, or with `unexplained`. */
   readonly brokenBy?: BrokenBy;
-  /** Why Zabsim has not looked for these defects, as a clause. */
+  /** Why Zabsim has not looked for these defects, as a clause. One reason is `--no-causes`. */
   readonly unexplained?: string | undefined;
   /** Only for Java clients: the known defect of Curator whose typical events explain every contradiction. */
   readonly libraryDefect?: LibraryDefect;
@@ -294,9 +306,9 @@ export interface Outage {
   /** Missing if the outage lasted until the fault phase ended. */
   readonly toMs?: number;
   readonly ms: number;
-  /** True if no client could have been served. False if only one client had no service, while others had. */
+  /** True if no client could have been served. Such an outage ends when the first client is back. */
   readonly ensemble: boolean;
-  /** The clients that had no service. */
+  /** The clients that had no service. One that comes back later than the others gets an outage of its own. */
   readonly clients: readonly string[];
   /** The affected client has no step that writes, so a report does not say that it could not write. */
   readonly neverWrites?: true;
@@ -330,17 +342,15 @@ export const LONG_OUTAGE_MS = 10_000;
  */
 export const MAX_STARTUP_MS = 3000;
 
-export type WhyExpired =
-  /** The servers had not heard from the client for the whole timeout of the session. */
-  | 'silent'
-  /** Another process had taken the session over, and closed it. */
-  | 'takenOver'
-  /** The client gave the session up, because no server had answered for longer than its timeout. */
-  | 'gaveUp'
-  /** A server did not know the session, for example because it was a local session of another one. */
-  | 'refused';
+/**
+ * - `silent`: the servers had not heard from the client for the whole timeout of the session.
+ * - `takenOver`: another process had taken the session over, and closed it.
+ * - `gaveUp`: the client gave the session up, because no server had answered for longer than its timeout.
+ * - `refused`: a server did not know the session, for example because it was a local session of another one.
+ */
+export type WhyExpired = 'silent' | 'takenOver' | 'gaveUp' | 'refused';
 
-/** A session that ended in the fault phase, although its client had not closed it. */
+/** A session that ended in the fault phase, although its client had got its id, and had not closed it. */
 export interface ExpiredSession {
   /** The client whose session it was. */
   readonly client: string;
@@ -352,7 +362,7 @@ export interface ExpiredSession {
   readonly timeoutMs: number;
   /** Why it expired: `silent`, `gaveUp`, `takenOver` or `refused`. */
   readonly why: WhyExpired;
-  /** `true` if its program had exited or lost its power without closing it. Reports do not count it as lost. */
+  /** Its program had exited on purpose, or lost its power, without closing it. Reports do not count it as lost. */
   readonly abandoned?: true;
   /** The ephemeral znodes that the servers deleted with it. */
   readonly ephemerals: readonly string[];

@@ -21,11 +21,14 @@ export interface SplitBrain {
   readonly toMs?: number;
   /** The names of each leader, and of the servers that last served with it. */
   readonly sides: readonly { readonly leader: string; readonly learners: readonly string[] }[];
-  /** The earlier fault outside the fault model that explains it. If missing, ZooKeeper is to blame. */
+  /**
+   * The earlier fault outside the fault model that explains it. It has `changed` the voters (`members`) or the files of
+   * a server (`data`). If missing, ZooKeeper is to blame.
+   */
   readonly step?: { readonly fault: string; readonly atMs: number; readonly changed: 'members' | 'data' };
 }
 
-/** A member that did not serve when the fault phase ended. */
+/** A member that did not serve when the fault phase ended, unless it was only LOOKING for lack of a leader. */
 export interface AbsentServer {
   /** The id of the server. */
   readonly sid: Sid;

@@ -1,7 +1,7 @@
 /** Holds the tables of the reference pages to the types behind them. */
 import { resolve } from 'node:path';
 import { expect, it } from 'vitest';
-import { type Links, withTables } from '../../support/manual/readme-table.ts';
+import { withTables } from '../../support/manual/readme-table.ts';
 import { type TypeTable, typeTable } from '../../support/manual/type-table.ts';
 
 const UPDATE = 'npm run tool -- renew tables';
@@ -89,25 +89,14 @@ const API_TABLES: Readonly<Record<string, TypeTable>> = {
   'fields of a problem': { type: 'Problem', head: 'field', links: { cause: 'causes.md#all-causes' } },
 };
 
-const fieldsOf = (type: string, head: string, links: Links = {}): TypeTable => ({
-  type,
-  head,
-  links,
-  marksOptional: true,
-});
-
-/** The tables of output-formats.md whose types are printed as they are. json-fields.test.ts checks further ones. */
-const JSON_TABLES: Readonly<Record<string, TypeTable>> = {
-  'fields of a waiting client': fieldsOf('WaitingClient', 'field of `waiting`', {
-    suspicion: 'api.md#code-that-hangs',
-  }),
-  'fields of a cause': fieldsOf('RunResult.outages.chain.suspects', 'field', { id: 'causes.md#all-causes' }),
-  'fields of an expired session': fieldsOf('RunResult.expiredSessions', 'field', {
-    chain: '#the-chain-of-causes',
-  }),
-  'fields of an absent server': fieldsOf('RunResult.absentServers', 'field'),
-  'fields of an overload': fieldsOf('RunResult.overloads', 'field'),
-  'fields of a latency': fieldsOf('RunResult.latency.writes', 'field of `reads` and `writes`'),
+/** Only the API has this field of a result, so it is not in the schema of `--json`. */
+const RESULT_TABLES: Readonly<Record<string, TypeTable>> = {
+  'fields of a waiting client': {
+    type: 'WaitingClient',
+    head: 'field of `waiting`',
+    links: { suspicion: 'api.md#code-that-hangs' },
+    marksOptional: true,
+  },
 };
 
 async function expectTables(page: string, types: Readonly<Record<string, TypeTable>>): Promise<void> {
@@ -123,6 +112,6 @@ it(`the API reference has the doc comments of the exported types (otherwise run:
   await expectTables(resolve('reports/manual/api.md'), API_TABLES);
 });
 
-it(`the tables of JSON fields have the doc comments of their types (otherwise run: ${UPDATE})`, async () => {
-  await expectTables(resolve('reports/manual/output-formats.md'), JSON_TABLES);
+it(`the table of waiting clients has the doc comments of its type (otherwise run: ${UPDATE})`, async () => {
+  await expectTables(resolve('reports/manual/output-formats.md'), RESULT_TABLES);
 });

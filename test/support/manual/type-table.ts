@@ -4,7 +4,7 @@ import { defined } from '../../../protocol/assert.ts';
 import { code, linked, type Links, table } from './readme-table.ts';
 
 export interface TypeTable {
-  /** An exported type, or the type of one of its fields, such as `RunResult.outages`. A list stands for its items. */
+  /** An exported type. */
   readonly type: string;
   /** The heading of the first column. */
   readonly head: string;
@@ -36,23 +36,12 @@ const EXPORTS = checker.getExportsOfModule(defined(entry, ENTRY));
 const propertiesOf = (type: ts.Type): readonly ts.Symbol[] =>
   type.isUnion() ? type.types.flatMap(propertiesOf) : type.getProperties();
 
-function typeOfField(owner: ts.Type, name: string): ts.Type {
-  const field = propertiesOf(owner).find((one) => one.name === name);
-  const type = checker.getTypeOfSymbol(defined(field, `the field ${name}`)).getNonNullableType();
-  return type.getNumberIndexType() ?? type;
-}
-
 function membersOf(type: string): readonly ts.Symbol[] {
-  const [name = '', ...fields] = type.split('.');
-  const exported = EXPORTS.find((one) => one.name === name);
-  const root = checker.getDeclaredTypeOfSymbol(checker.getAliasedSymbol(defined(exported, name)));
-  return propertiesOf(fields.reduce(typeOfField, root));
+  const exported = EXPORTS.find(({ name }) => name === type);
+  return propertiesOf(checker.getDeclaredTypeOfSymbol(checker.getAliasedSymbol(defined(exported, type))));
 }
 
-/** The names of the members of a type, which is written as in `TypeTable`. */
-export const memberNames = (type: string): readonly string[] => [
-  ...new Set(membersOf(type).map(({ name }) => name)),
-];
+const memberNames = (type: string): readonly string[] => membersOf(type).map(({ name }) => name);
 
 /** The name of a member, with the parameters of a function: `report(name, value)`. */
 function labelOf(member: ts.Symbol, marksOptional: boolean): string {

@@ -1,6 +1,6 @@
 /**
- * `npm run tool -- renew [STEP…]` writes recordings anew. The JSON Schema needs no step, because `npm run tool` builds
- * first, and each build writes it.
+ * `npm run tool -- renew [STEP…]` writes recordings anew. The JSON Schema of scenarios needs no step, because
+ * `npm run tool` builds first, and each build writes it.
  */
 import { spawnSync } from 'node:child_process';
 import { ExitStatus } from '../../../reports/cli/exit-status.ts';
@@ -8,7 +8,9 @@ import { print, rowPrinter } from '../print.ts';
 import { chosenSteps, STEPS } from './steps.ts';
 
 function printHelp(): void {
-  print('Usage: npm run tool -- renew [STEP…]\n\nThe build before the steps writes the JSON Schema.\n');
+  print(
+    'Usage: npm run tool -- renew [STEP…]\n\nThe build before the steps writes the schema of scenarios.\n',
+  );
   for (const [name, { writes, needs }] of Object.entries(STEPS))
     rowPrinter(-11)([name, needs === undefined ? writes : `${writes} (only if named; needs ${needs})`]);
 }

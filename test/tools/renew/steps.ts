@@ -31,7 +31,10 @@ export const STEPS: Readonly<Record<RecordingKind | 'seeds' | 'real-seeds' | 'sc
     command: tool('seeds', '--real'),
   },
   traces: { writes: 'test/testdata/traces', command: testsOf('traces') },
-  tables: { writes: 'the generated tables in documents', command: testsOf('tables') },
+  tables: {
+    writes: 'the generated tables in documents, and the schema of --json',
+    command: testsOf('tables'),
+  },
   snapshots: {
     writes: 'test/golden, the page of commands, and all other snapshots of tests',
     command: testsOf('snapshots'),
