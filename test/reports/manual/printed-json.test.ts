@@ -1,6 +1,7 @@
 /** Holds the shipped schema of `--json` to what the commands print. */
 import { readFileSync } from 'node:fs';
 import { Ajv } from 'ajv';
+import { isPlainObject } from 'es-toolkit';
 import ts from 'typescript';
 import { describe, expect, it } from 'vitest';
 import { exampleFiles } from '../../support/manual/examples.ts';
@@ -10,7 +11,7 @@ const TEXT = readFileSync('reports/output.schema.json', 'utf8');
 
 /** The shipped schema accepts further fields. Here each printed field must be described. */
 function closed(_key: string, value: unknown): unknown {
-  const isObjectType = value instanceof Object && 'type' in value && 'properties' in value;
+  const isObjectType = isPlainObject(value) && 'type' in value && 'properties' in value;
   return isObjectType ? { additionalProperties: false, ...value } : value;
 }
 

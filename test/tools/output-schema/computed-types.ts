@@ -41,8 +41,8 @@ function primitiveOf(type: ts.Type): BaseType | undefined {
 }
 
 /** The interface or the alias that declares the type, unless it is generic. */
-function declarationOf({ aliasSymbol, symbol }: ts.Type): ts.Node | undefined {
-  const node = (aliasSymbol ?? (symbol as ts.Symbol | undefined))?.declarations?.[0];
+function declarationOf(type: ts.Type): ts.Node | undefined {
+  const node = (type.aliasSymbol ?? type.getSymbol())?.declarations?.[0];
   if (node === undefined || !(ts.isInterfaceDeclaration(node) || ts.isTypeAliasDeclaration(node)))
     return undefined;
   return node.typeParameters === undefined ? node : undefined;
