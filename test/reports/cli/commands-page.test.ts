@@ -41,28 +41,30 @@ const OPTIONS = COMMANDS.flatMap(({ name, addOptions }) =>
 const firstCommandWith = (option: Option): string | undefined =>
   OPTIONS.find(({ row }) => row === rowOf(option).join())?.name;
 
-/** Only the first command with an option explains it, so that a table shows what is special about its command. */
-function optionRows(command: Command, options: readonly Option[]): readonly (readonly string[])[] {
-  const explainedBy = (name: string): Option[] => options.filter((one) => firstCommandWith(one) === name);
-  const references = COMMANDS.filter(
-    ({ name }) => name !== command.name() && explainedBy(name).length > 0,
-  ).map(({ name }) => [
-    `as for [${code(name)}](#zabsim-${name})`,
-    explainedBy(name)
-      .map(({ long = '' }) => code(long))
-      .join(', '),
-  ]);
-  return [...explainedBy(command.name()).map(rowOf), ...references];
+/** For each earlier command, the options that it has explained already. */
+function referenceRows(command: Command): readonly (readonly string[])[] {
+  return COMMANDS.filter(({ name }) => name !== command.name()).flatMap(({ name }) => {
+    const shared = command.options.filter((option) => firstCommandWith(option) === name);
+    const flags = shared.map(({ long = '' }) => code(long)).join(', ');
+    return shared.length === 0 ? [] : [[`as for [${code(name)}](#zabsim-${name})`, flags]];
+  });
 }
 
-/** One table for each group of options, below the heading that the group has in the help. */
+/**
+ * One table for each group of options, below the heading that the group has in the help. Only the first command with an
+ * option explains it, so that the tables show what is special about a command. A last table names the other options.
+ */
 function optionTables(command: Command): readonly string[] {
-  const headings = new Set(command.options.map(({ helpGroupHeading }) => helpGroupHeading));
-  return [...headings].flatMap((heading) => {
-    const options = command.options.filter(({ helpGroupHeading }) => helpGroupHeading === heading);
-    const rows = table(['option', 'meaning'], optionRows(command, options));
-    return heading === undefined ? [rows] : [`**${heading}**`, rows];
-  });
+  const own = command.options.filter((option) => firstCommandWith(option) === command.name());
+  const groups = [...Map.groupBy(own, ({ helpGroupHeading }) => helpGroupHeading)];
+  const references = referenceRows(command);
+  const tableOf = (rows: readonly (readonly string[])[]): string => table(['option', 'meaning'], rows);
+  if (groups.every(([heading]) => heading === undefined))
+    return command.options.length === 0 ? [] : [tableOf([...own.map(rowOf), ...references])];
+  return [
+    ...groups.flatMap(([heading, options]) => [`**${heading}**`, tableOf(options.map(rowOf))]),
+    ...(references.length === 0 ? [] : ['**Further options:**', tableOf(references)]),
+  ];
 }
 
 function commandSection(definition: CommandDefinition): readonly string[] {
@@ -120,7 +122,7 @@ const pageText = (): string =>
     ...COMMAND_GROUPS.flatMap(({ job, commands }) => [`## ${job}`, ...commands.flatMap(commandSection)]),
     '## Exit status',
     table(['exit status', 'meaning'], Object.entries(EXIT_STATUS_MEANINGS)),
-    'Status 1 covers every negative answer. Besides a broken promise or a missed expectation, that is a run that was [not judged](output-formats.md#results), a change that `downtime --to` finds unsafe, or a statement that `notes` could not show. With `--strict`, it is also something that was not tested. Some commands have rules of their own:',
+    'Status 1 is for a result that is [not green](output-formats.md#results), and for a statement that `notes` could not show. Some commands have rules of their own:',
     [
       '- [`zabsim fuzz`](fuzzing-reference.md#exit-status) and [`zabsim hunt`](other-languages.md#exit-status-and-json) make many runs. Their pages say which status applies if the runs have different results.',
       '- `zabsim why` exits with 0 if it has explained a failure, and with 1 if the run breaks no promise.',
