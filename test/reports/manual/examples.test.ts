@@ -16,7 +16,8 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { loadText, loadZooCfg } from '../../../scenarios/format/loader.ts';
+import { loadScenario, loadZooCfg } from '../../../scenarios/format/loader.ts';
+import { variantsOf } from '../../../scenarios/format/variants.ts';
 import { loadProfile } from '../../../scenarios/fuzz/profile-file.ts';
 import { PAGES_WITH_OUTPUT, withTodaysOutput } from '../../support/manual/console-blocks.ts';
 import { documentedCommands, EXPECTED } from '../../support/manual/documented-commands.ts';
@@ -131,11 +132,14 @@ describe('an example of a file', () => {
 
   const others = yaml.filter((block) => !isWorkflow(block) && !isCompose(block) && !isStatement(block));
 
+  /** A file with `vary` may be whole only together with a variant. */
+  const loadFirstVariant = (path: string) => loadScenario(variantsOf(path, [], DISK)[0] ?? path, DISK);
+
   it.each(others)('is a scenario or a profile: $title', (block) => {
     const name = fileNameOf(block);
     const path = join(folder, name ?? 'profile.yaml');
     writeFileSync(path, block.text);
-    const scenario = name === undefined ? loadFragment(block.text, folder) : loadText(path, block.text);
+    const scenario = name === undefined ? loadFragment(block.text, folder) : loadFirstVariant(path);
     // A zoo.cfg that the block names may have warnings on purpose, and `otherLines` are meant for real servers.
     const problems = scenario.ok
       ? scenario.warnings.filter(({ file, isOfOtherLines }) => !file.endsWith('.cfg') && !isOfOtherLines)
