@@ -26,12 +26,12 @@ export const FOR_GUIDES: Expectations = {
     'npm ci && npm start': INSTALLATION,
     'npm cit': { notRunBecause: 'it runs these tests' },
     'mkdir ../try-zabsim && cd ../try-zabsim && npm init -y': INSTALLATION,
-    'npm install --save-dev ./zabsim-0.7.0.tgz vitest @types/node': INSTALLATION,
+    'npm install --save-dev ./zabsim-0.8.0.tgz vitest @types/node': INSTALLATION,
     'npx zabsim init': INSTALLATION,
     'npx zabsim run ZABSIM-1 --real --zookeeper 3.9.4 --seed 1': WITH_JAVA,
     // getting-started.md
     'npm pack ../zabsim': INSTALLATION,
-    'npm install --save-dev ./zabsim-0.7.0.tgz': INSTALLATION,
+    'npm install --save-dev ./zabsim-0.8.0.tgz': INSTALLATION,
     'npx zabsim check typo.yaml': { prints: /did you mean any follower\?/, status: 2 },
     // ci.md
     'npx zabsim run scenarios --seeds 1..20': INSTALLATION,

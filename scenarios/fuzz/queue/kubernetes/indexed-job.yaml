@@ -32,7 +32,7 @@ spec:
       securityContext: { fsGroup: 1000 }
       containers:
         - name: fuzz
-          image: zabsim:0.7.0
+          image: zabsim:0.8.0
           workingDir: /results
           command:
             - sh

@@ -15,7 +15,7 @@ spec:
       automountServiceAccountToken: false
       containers:
         - name: worker
-          image: zabsim:0.7.0
+          image: zabsim:0.8.0
           # Without --jobs, the worker may start a process for each core of the node instead of those of the pod.
           command: [zabsim, worker, --jobs, '2']
           env:
