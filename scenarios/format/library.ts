@@ -74,6 +74,6 @@ export function keyOfLibrary<Key extends 'description' | 'history'>(
   files: FileReader = DISK,
 ): Partial<Pick<RunPlan, Key>> {
   const file = files.read(libraryPath(name, files));
-  const [lines = '{}'] = (file.ok && new RegExp(`^${key}:.*(?:[\\r\\n]+ .*)*`, 'm').exec(file.text)) || [];
-  return parse(lines) as Pick<RunPlan, Key>;
+  const lines = new RegExp(`^${key}:.*(?:[\\r\\n]+ .*)*`, 'm').exec(file.ok ? file.text : '');
+  return parse(lines?.[0] ?? '{}') as Pick<RunPlan, Key>;
 }

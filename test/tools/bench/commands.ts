@@ -7,10 +7,13 @@ import { builtIn } from './baseline.ts';
 import type { Measurement } from './figures.ts';
 import { lockTest, manyZnodes, monitoringLog, realClient, scenario, zooCfg } from './inputs.ts';
 
+/** The text of each file, by its name. */
+type Files = Readonly<Record<string, string>>;
+
 /** Lines for `sh`, in which `zabsim` is the checkout's program, and `fails` demands the exit status 1. */
 interface Job {
   readonly title: string;
-  readonly files?: Readonly<Record<string, string>>;
+  readonly files?: Files;
   /** This runs first, and its time does not count. */
   readonly prepare?: string;
   readonly script: string;
@@ -19,7 +22,7 @@ interface Job {
 const PRELUDE = 'set -e; zabsim() { node "$ZABSIM" "$@"; }; fails() { "$@" && s=0 || s=$?; [ $s = 1 ]; }';
 
 /** A project in which the checkout is installed. Each measurement has a process of its own, and the folder ends with it. */
-export function projectWith(root: string, files: Job['files'] = {}): string {
+export function projectWith(root: string, files: Files = {}): string {
   const folder = mkdtempSync(join(tmpdir(), 'zabsim-bench-'));
   process.on('exit', () => rmSync(folder, { recursive: true }));
   mkdirSync(join(folder, 'node_modules'));
@@ -55,8 +58,8 @@ const twoSizes = (small: number, jobOf: (size: number) => Job): Measurement =>
 
 const plain = (words: string): Job => ({ title: words, script: `zabsim ${words}` });
 
-const passing = (seconds: number): Job['files'] => ({ 's.yaml': scenario({ seconds }) });
-const failing = (seconds: number): Job['files'] => ({ 's.yaml': scenario({ seconds, outage: '2s' }) });
+const passing = (seconds: number): Files => ({ 's.yaml': scenario({ seconds }) });
+const failing = (seconds: number): Files => ({ 's.yaml': scenario({ seconds, outage: '2s' }) });
 
 const SERVE = `
 mkfifo output

@@ -1,9 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { planAt } from '../../../../reports/api/index.ts';
-import { explainFailure, shapeOf } from '../../../../scenarios/explain/why/explain.ts';
+import { explainFailure, type Moments, shapeOf } from '../../../../scenarios/explain/why/explain.ts';
 import { micros } from '../../../../sim/kernel/time.ts';
 import type { RunResult } from '../../../../sim/model/trace/result.ts';
-import type { TraceSink } from '../../../../sim/model/trace/trace-events.ts';
 
 const FUTURES = 40;
 const END = 1000;
@@ -17,8 +16,8 @@ const resultOf = (fails: boolean): RunResult =>
 function explained(everyNth: (at: number) => number) {
   const search = explainFailure({ plan: planAt('first'), seed: 'a' }, FUTURES);
   let step = search.next();
-  const [moments] = step.done === true ? [] : (step.value.options.sinks as Pick<TraceSink, 'onEvent'>[]);
-  for (let at = 0; at <= END; at++) Reflect.apply(moments?.onEvent ?? expect.fail, moments, [micros(at)]);
+  const moments = (step.done === true ? undefined : step.value.options.sinks?.[0]) as Moments;
+  for (let at = 0; at <= END; at++) moments.onEvent(micros(at));
   step = search.next(resultOf(true));
   for (let run = 1; step.done !== true; run++)
     step = search.next(resultOf(run % everyNth(step.value.options.redraw?.at ?? 0) === 0));
