@@ -21,7 +21,7 @@ interface Job {
 
 const PRELUDE = 'set -e; zabsim() { node "$ZABSIM" "$@"; }; fails() { "$@" && s=0 || s=$?; [ $s = 1 ]; }';
 
-/** A project in which the checkout is installed. Each measurement has a process of its own, and the folder ends with it. */
+/** A project in which the checkout is installed. The folder ends with the process of the measurement. */
 export function projectWith(root: string, files: Files = {}): string {
   const folder = mkdtempSync(join(tmpdir(), 'zabsim-bench-'));
   process.on('exit', () => rmSync(folder, { recursive: true }));
