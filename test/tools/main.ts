@@ -20,8 +20,10 @@ function main([name = '--help', ...words]: readonly string[]): number {
     return 0;
   }
   const tool = Object.hasOwn(TOOLS, name) ? TOOLS[name] : undefined;
+  // A search that first replays a saved failure would seem to find its bug in the first run.
+  const env = { ...process.env, ZABSIM_REGRESSIONS: '0' };
   if (tool !== undefined)
-    return spawnSync(process.execPath, tool.command(words), { stdio: 'inherit' }).status ?? 130;
+    return spawnSync(process.execPath, tool.command(words), { stdio: 'inherit', env }).status ?? 130;
   const nearest = nearestWord(name, Object.keys(TOOLS));
   const hint = nearest === undefined ? '`npm run tool` lists them' : `did you mean ${nearest}?`;
   process.stderr.write(`error: there is no tool ${name}; ${hint}\n`);
