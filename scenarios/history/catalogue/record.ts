@@ -107,3 +107,7 @@ export const curatorRecords = (): readonly DefectRecord[] =>
       measured: {},
     }),
   );
+
+/** A defect without a scenario has the first sentence of its description as its title. */
+export const titleOfDefect = ({ scenario, does }: DefectRecord): string =>
+  scenario?.title ?? does.join(' ').replace(/\.( .*)?$/, '');

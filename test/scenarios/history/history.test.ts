@@ -1,32 +1,49 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { behavioursOf, releaseWithIssue } from '../../../protocol/release/release.ts';
-import { libraryPath, defectNames, realDefectNames } from '../../../scenarios/format/library.ts';
+import { behavioursOf, factsOf, releaseWithIssue } from '../../../protocol/release/release.ts';
+import { libraryPath, defectNames } from '../../../scenarios/format/library.ts';
 import { loadScenario, loadText } from '../../../scenarios/format/loader.ts';
 import { writeScenario } from '../../../scenarios/format/scenario.ts';
+import { type DefectRecord, titleOfDefect } from '../../../scenarios/history/catalogue/record.ts';
+import { versionsText } from '../../../scenarios/history/defect-releases.ts';
+import { loadCatalogue } from '../../../scenarios/history/runs/load-defects.ts';
 import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
 import type { RunPlan } from '../../../sim/model/plan/plan.ts';
 import type { PromiseResult, RunResult } from '../../../sim/model/trace/result.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
-import { byIssue } from '../../support/scenarios/issue-order.ts';
 import { libraryPlan } from '../../support/scenarios/library-plan.ts';
-import { line, withTables } from '../../support/manual/readme-table.ts';
+import { code, withTables, wrapped } from '../../support/manual/readme-table.ts';
 import { DISK } from '../../../scenarios/io/files.ts';
 
 const ISSUES = defectNames();
 const SEEDS = ['1', '2'];
 
 const README = 'scenarios/history/README.md';
-const UPDATE = 'npx vitest run test/scenarios/history/history.test.ts -t "found with Zabsim" -u';
+const UPDATE = 'npx vitest run test/scenarios/history/history.test.ts -t "in its README" -u';
 
 const isOurs = (issue: string): boolean => issue.startsWith('ZABSIM-');
 
-function factsOf(issue: string): readonly string[] {
-  const { title = '', publishedAs, report } = libraryPlan(issue).history ?? {};
-  const id =
-    report === undefined ? issue : `[${issue}](${report.replace('scenarios/history/README.md', '')})`;
-  return [id, title, publishedAs ?? ''];
+/** A defect with a report has its anchor at that report. The site's search takes each other item as a section. */
+function itemOf(defect: DefectRecord): string {
+  const { id, scenario, versions, onlyWith, of } = defect;
+  const title = `${id}: ${titleOfDefect(defect)}.`;
+  const head =
+    scenario?.report === undefined
+      ? `<a id="${id.toLowerCase().replace('/', '-')}"></a>**${title}**`
+      : `**[${title}](${scenario.report.replace(README, '')})**`;
+  const does = defect.does.join(' ').replace(`${titleOfDefect(defect)}.`, '');
+  const releases = of === 'Curator' ? versions.join(', ') : versionsText(versions);
+  const setting = onlyWith === undefined ? '' : `, with ${code(onlyWith)}`;
+  const otherIds = [scenario?.publishedAs, factsOf(id).alsoReportedAs, factsOf(id).advisory];
+  const aliases = otherIds.flatMap((other) => (other === undefined ? [] : `Also known as ${other}.`));
+  const sentences = [head, does.trim(), `Releases: ${releases}${setting}.`, ...aliases];
+  return wrapped(`- ${sentences.filter((text) => text !== '').join(' ')}`, '  ');
+}
+
+function listOf({ id, of }: DefectRecord): string {
+  if (of === 'Curator') return 'curator';
+  return isOurs(id) ? 'found' : 'published';
 }
 
 const runsOf = (plan: RunPlan): readonly RunResult[] =>
@@ -61,14 +78,14 @@ describe('the library of known defects', () => {
     expect(files.filter((file) => (file.includes('#') ? !exists(file) : !existsSync(file)))).toEqual([]);
   });
 
-  it(`has the defects that were found with Zabsim in its README (otherwise run: ${UPDATE})`, async () => {
-    const head = ['issue', 'what goes wrong', "ZooKeeper's issue"];
-    const rows = [
-      head,
-      head.map(() => '---'),
-      ...[...ISSUES, ...realDefectNames()].filter(isOurs).toSorted(byIssue).map(factsOf),
-    ].map(line);
-    const expected = await withTables(README, [{ name: 'found', update: UPDATE, rows }]);
+  it(`has each defect with a title and an anchor in its README (otherwise run: ${UPDATE})`, async () => {
+    const defects = loadCatalogue().toSorted((a, b) => a.id.localeCompare(b.id, 'en', { numeric: true }));
+    const lists = ['found', 'published', 'curator'].map((name) => ({
+      name,
+      update: UPDATE,
+      rows: defects.filter((defect) => listOf(defect) === name).map(itemOf),
+    }));
+    const expected = await withTables(README, lists);
     await expect(expected).toMatchFileSnapshot(join(process.cwd(), README));
   });
 
