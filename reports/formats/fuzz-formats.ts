@@ -14,7 +14,6 @@ import {
   briefVerdictText,
   buildsText,
   campaignVerdictText,
-  freshTitle,
   nameText,
   notShownReasons,
   warningsOf,
@@ -181,7 +180,8 @@ const MAX_NAMED = 5;
 function listsOf(report: ShownCampaign): readonly string[] {
   const { fresh, earlier } = failuresByAge(countedOf(report));
   const lists = {
-    [freshTitle(report)]: fresh.map(nameText),
+    // With `--only`, no earlier failure is run again, so the campaign cannot tell which of its failures are new.
+    [report.only === undefined ? 'New' : 'Failures']: fresh.map(nameText),
     'Still there': earlier.map(nameText),
     Fixed: report.remembered.flatMap((old) => (old.state === 'fixed' ? [old.promise] : [])),
     'Not shown': report.notShown ? notShownReasons(report) : [],

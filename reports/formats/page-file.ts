@@ -3,6 +3,7 @@ import type { LogsPage } from '../page/logs-page.ts';
 import type { Overview } from '../page/overview/overview.ts';
 import type { RunRequest } from '../page/run-request.ts';
 import type { Reporter, Write } from '../text/run/reporter.ts';
+import { defectLists } from './overview/known-defects.ts';
 import { MAX_ROWS, runsOf, withRuns } from './overview/parts.ts';
 import { ScenarioRuns } from './overview/scenario-runs.ts';
 import { scenariosOverview, seedsOverview } from './overview/seeds-overview.ts';
@@ -27,7 +28,9 @@ export function overviewPage(page: string, overview: Overview<RunRequest>): stri
   const runs = runsOf(overview);
   const numbers = new Map(runs.map((run, index) => [run, index]));
   const numbered = withRuns(overview, (run) => numbers.get(run));
-  return withData(pageWith(page, withSharedTexts(runs)), 'overview', numbered);
+  const isReal = runs.some(({ real }) => real !== undefined);
+  const lists = [...defectLists(numbered, isReal), ...numbered.lists];
+  return withData(pageWith(page, withSharedTexts(runs)), 'overview', { ...numbered, lists });
 }
 
 /** Writes the overview of `count` scenarios, or of the seeds of one. */

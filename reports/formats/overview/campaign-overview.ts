@@ -4,6 +4,7 @@ import { campaignOutcome, countedOf } from '../../../scenarios/fuzz/kinds/verdic
 import type { Regression } from '../../../scenarios/fuzz/campaign/report.ts';
 import { seedOfRun } from '../../../scenarios/fuzz/strategies.ts';
 import { counted, grouped } from '../../../sim/kernel/numbers.ts';
+import { definitionOf, FAULT_KINDS } from '../../../sim/model/catalogues/fault-kinds.ts';
 import type { Count, Fact, Group, List, Overview, Plot, Row, Tone } from '../../page/overview/overview.ts';
 import { addedKindsTexts, idlePromisesTexts, witnessesOf } from '../../text/campaign/added-faults-text.ts';
 import {
@@ -25,14 +26,13 @@ import {
   campaignVerdictText,
   costText,
   defectsOf,
-  freshTitle,
   markOf,
 } from '../../text/campaign/fuzz-text.ts';
 import { regressionNotes } from '../../text/campaign/regression-notes.ts';
 import { buildText, fuzzCommand, regressionCommand } from '../../text/run/reproduce.ts';
 import { releaseOfCampaign } from '../../text/campaign/tested-release.ts';
 import { UNWRAPPED } from '../../text/explanations/znode-history-text.ts';
-import { asPrinted, factsWith, findingRow, groupOf } from './parts.ts';
+import { asPrinted, factsWith, findingRow, groupOf, tileOf } from './parts.ts';
 import { discoveryPlot } from './plots.ts';
 import type { ShownCampaign } from '../../text/campaign/shown-campaign.ts';
 
@@ -94,20 +94,17 @@ function toneOfCampaign(report: ShownCampaign): Tone {
 
 function countsOf(report: ShownCampaign): readonly Count[] {
   const { fresh, earlier } = failuresByAge(countedOf(report));
-  const count = (label: string, { length }: readonly unknown[], tone: Tone): Count => ({
-    label,
-    count: length,
-    tone: length === 0 ? 'plain' : tone,
-  });
   const errors = errorsOf(report);
   const fixed = report.remembered.filter(({ state }) => state === 'fixed');
+  const byAge = [
+    tileOf(fresh.length, 'new failures', 'bad'),
+    tileOf(earlier.length, 'failures still there', 'bad'),
+    tileOf(fixed.length, 'failures fixed', 'good'),
+  ];
   return [
-    count(freshTitle(report), fresh, 'bad'),
-    ...(report.only === undefined
-      ? [count('Still there', earlier, 'bad'), count('Fixed', fixed, 'good')]
-      : []),
-    ...(errors.length === 0 ? [] : [count('Errors', errors, 'bad')]),
-    count('Pairs never reached', missingPairs(report), 'warning'),
+    ...(report.only === undefined ? byAge : [tileOf(fresh.length, 'failures', 'bad')]),
+    ...(errors.length === 0 ? [] : [tileOf(errors.length, 'errors', 'bad')]),
+    tileOf(missingPairs(report).length, 'pairs never reached', 'warning'),
   ];
 }
 
@@ -313,7 +310,10 @@ function plotsOf(report: ShownCampaign): readonly Plot[] {
 const MAX_UNREACHED = 6;
 
 function unreachedLists(report: ShownCampaign): readonly List<CampaignRun>[] {
-  const names = [...missingPairs(report), ...missingFaults(report).map((kind) => `the fault ${kind}`)];
+  const faults = FAULT_KINDS.filter((kind) => missingFaults(report).includes(kind)).map(
+    (kind) => `the fault ${kind}: ${definitionOf(kind).description}`,
+  );
+  const names = [...missingPairs(report), ...faults];
   const items = names.slice(0, MAX_UNREACHED).map((name) => ({ name }));
   const more = names.length - items.length;
   const others = more === 0 ? '' : `, or about ${grouped(more)} more, which --verbose lists`;

@@ -1,6 +1,6 @@
 /** The parts from which each command makes its overview. */
 import { duration, grouped } from '../../../sim/kernel/numbers.ts';
-import type { Fact, Group, Overview, Row, Spread, Tone } from '../../page/overview/overview.ts';
+import type { Count, Fact, Group, Overview, Row, Spread, Tone } from '../../page/overview/overview.ts';
 import { printable, shortened } from '../../text/layout/display-width.ts';
 import { type Finding, KINDS, titleOf } from '../../text/findings/finding.ts';
 
@@ -18,6 +18,13 @@ export const findingRow = (finding: Finding): Omit<Row<never>, 'cells'> => ({
   text: asPrinted(titleOf(finding)),
   next: (finding.next ?? []).map(asPrinted),
   repeat: finding.repeat,
+});
+
+/** A tile such as `2 failures fixed`. For a count of 1, the first plural of the label loses its `s`. */
+export const tileOf = (count: number, label: string, tone: Tone): Count => ({
+  count,
+  label: count === 1 ? label.replace(/s\b/, '') : label,
+  tone: count === 0 ? 'plain' : tone,
 });
 
 /** Leaves out the labels that have no text. */

@@ -11,7 +11,7 @@ import { scenariosLine } from '../../text/run/reporter.ts';
 import { buildText } from '../../text/run/reproduce.ts';
 import type { SeedsFinding } from '../../text/seeds/seeds-summary.ts';
 import { UNWRAPPED } from '../../text/explanations/znode-history-text.ts';
-import { asPrinted, factsWith, findingRow, groupOf, MAX_ROWS, spreadOf, toneOf } from './parts.ts';
+import { asPrinted, factsWith, findingRow, groupOf, MAX_ROWS, spreadOf, toneOf, tileOf } from './parts.ts';
 import { failedSeedsPlot, outagePlot } from './plots.ts';
 import type { ScenarioRuns } from './scenario-runs.ts';
 
@@ -104,10 +104,7 @@ const storyOf = ({ kind, why = [] }: SeedsFinding): readonly string[] =>
 function runCounts(all: readonly ScenarioRuns[]): readonly Count[] {
   const failed = sum(all, (runs) => runs.failed);
   const passed = sum(all, ({ runs }) => runs) - failed;
-  return [
-    { label: 'Runs failed', count: failed, tone: failed > 0 ? 'bad' : 'plain' },
-    { label: 'Runs passed', count: passed, tone: passed > 0 ? 'good' : 'plain' },
-  ];
+  return [tileOf(failed, 'runs failed', 'bad'), tileOf(passed, 'runs passed', 'good')];
 }
 
 /** A finding's row. If it is about all runs together, as an untested check is, it has a command but opens no run. */

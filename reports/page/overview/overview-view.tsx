@@ -31,7 +31,7 @@ export function OverviewView({ page, overview }: PageProps & { readonly overview
           {groups.map((group) => (
             <GroupTable group={group} scaleMs={longestIn(groups)} />
           ))}
-          {lists.filter(opensRuns).map((list) => (
+          {lists.filter(hasLinks).map((list) => (
             <Names list={list} />
           ))}
         </div>
@@ -41,7 +41,7 @@ export function OverviewView({ page, overview }: PageProps & { readonly overview
             <BarPlot plot={plot} />
           ))}
           {lists
-            .filter((list) => !opensRuns(list))
+            .filter((list) => !hasLinks(list))
             .map((list) => (
               <Names list={list} />
             ))}
@@ -51,8 +51,9 @@ export function OverviewView({ page, overview }: PageProps & { readonly overview
   );
 }
 
-/** A list with links to runs is shown among the results. Any other list is shown beside "What was tested". */
-const opensRuns = ({ items }: List): boolean => items.some(({ run }) => run !== undefined);
+/** A list with links is shown among the results. Any other list is shown beside "What was tested". */
+const hasLinks = ({ items }: List): boolean =>
+  items.some(({ run, address }) => (run ?? address) !== undefined);
 
 const Answer = ({
   overview: { headline, tone, answer, counts },
@@ -100,8 +101,8 @@ const Names = ({ list: { title, note, items } }: { readonly list: List }): JSX.E
       {title} <small>{note}</small>
     </h3>
     <ul class="many-names">
-      {items.map(({ name, run }) => (
-        <li>{run === undefined ? name : <a href={addressOfAttached(run)}>{name}</a>}</li>
+      {items.map(({ name, run, address = run === undefined ? undefined : addressOfAttached(run) }) => (
+        <li>{address === undefined ? name : <a href={address}>{name}</a>}</li>
       ))}
     </ul>
   </section>

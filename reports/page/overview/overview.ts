@@ -105,9 +105,13 @@ export interface Strips<Run = number> {
   }[];
 }
 
-/** Short names, which may open a run. */
+/** Names, which may open a run, or lead to another address. */
 export interface List<Run = number> {
   readonly title: string;
   readonly note: string;
-  readonly items: readonly { readonly name: string; readonly run?: Run | undefined }[];
+  readonly items: readonly {
+    readonly name: string;
+    readonly run?: Run | undefined;
+    readonly address?: string | undefined;
+  }[];
 }

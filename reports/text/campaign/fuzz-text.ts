@@ -203,9 +203,6 @@ function countsText(report: ShownCampaign): string {
   ].join(', ');
 }
 
-/** With `--only`, no earlier failure is run again, so the campaign cannot tell which of its failures are new. */
-export const freshTitle = ({ only }: ShownCampaign): string => (only === undefined ? 'New' : 'Failures');
-
 /** The verdict without names and reasons, so that it fits into a heading. */
 export function briefVerdictText(report: ShownCampaign): string {
   const { remembered: regressions, runs } = countedOf(report);

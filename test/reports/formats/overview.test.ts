@@ -4,8 +4,10 @@ import { fuzzJob, fuzzSuite } from '../../../reports/formats/fuzz-formats.ts';
 import { jobSummary } from '../../../reports/formats/github.ts';
 import { junitXml } from '../../../reports/formats/junit.ts';
 import { campaignOverview } from '../../../reports/formats/overview/campaign-overview.ts';
+import { withRuns } from '../../../reports/formats/overview/parts.ts';
 import { discoveryPlot, outagePlot } from '../../../reports/formats/overview/plots.ts';
-import { overviewReporter } from '../../../reports/formats/page-file.ts';
+import { overviewPage, overviewReporter } from '../../../reports/formats/page-file.ts';
+import type { RunRequest } from '../../../reports/page/run-request.ts';
 import { fuzzText } from '../../../reports/text/campaign/fuzz-text.ts';
 import { Distribution } from '../../../reports/text/seeds/seeds-distribution.ts';
 import { UNWRAPPED } from '../../../reports/text/explanations/znode-history-text.ts';
@@ -107,6 +109,17 @@ describe('the overview of a campaign', () => {
     expect(namesIn({ only: 1, failures: [failure('atomicity', 1)] })).toEqual({ Failures: ['atomicity'] });
   });
 
+  it('says what each tile counts, in the singular for one', () => {
+    const { counts } = overviewOf({ only: 1, failures: [failure('atomicity', 1)] });
+    expect(counts.map(({ label }) => label)).toEqual(['failure', 'pair never reached']);
+    expect(overviewOf({}).counts[0]).toMatchObject({ count: 0, label: 'new failures' });
+  });
+
+  it('says what a fault does that it has never reached', () => {
+    const [unreached] = overviewOf({ coverage: { 'fault: isolate': 0 } }).lists;
+    expect(unreached?.items.at(-1)?.name).toMatch(/^the fault isolate: Each target is cut off/);
+  });
+
   it('opens no run that hangs, but has its command', () => {
     const troubles = [{ kind: 'hung', index: 0, seed: '7/0', file: 'hung.yaml' }] as const;
     const rows = overviewOf({ troubles }).groups.flatMap((group) => group.rows);
@@ -128,6 +141,38 @@ describe('the overview of a campaign', () => {
       2000,
       expect.stringContaining('1,980 more'),
     ]);
+  });
+});
+
+describe('the known defects in an overview', () => {
+  const PAGE = '<script type="application/json" id="overview">null</script>';
+  const SIMULATED: RunRequest = { scenario: 'first', seed: '1', faults: [] };
+  const defectsIn = (text: string, run = SIMULATED) => {
+    const overview = withRuns(overviewOf({}), () => run);
+    const { lists } = overviewIn(overviewPage(PAGE, { ...overview, answer: [text] }));
+    return lists.find(({ title }) => title === 'Known defects')?.items;
+  };
+
+  it.each([
+    ['ZABSIM-10', 'A server forgets what it has logged when its leader fails', '#scenario=ZABSIM-10&seed=1'],
+    [
+      'ZOOKEEPER-491',
+      'A server of weight 0 can be elected',
+      'https://issues.apache.org/jira/browse/ZOOKEEPER-491',
+    ],
+    ['ZABSIM-36', 'A leader skips its first txn', undefined],
+    ['curator/null-path', 'A protected create returns null if its connection is lost twice', undefined],
+  ])('have a title, and a link if there is a run or an issue: %s', (id, title, address) => {
+    expect(defectsIn(`It is ${id}, and again ${id}.`)).toEqual([{ name: `${id}: ${title}`, address }]);
+  });
+
+  it('lead to no simulated run from a page of real servers', () => {
+    const real = { ...SIMULATED, real: { release: '3.9.4', number: 1, recording: '{}' } };
+    expect(defectsIn('ZOOKEEPER-2845', real)?.[0]?.address).toMatch(/^https:/);
+  });
+
+  it('are no section if the overview names none', () => {
+    expect(defectsIn('ZOOKEEPER-0 is no defect.')).toBeUndefined();
   });
 });
 

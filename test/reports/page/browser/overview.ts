@@ -161,7 +161,12 @@ export function overviewTests(driver: PageDriver): void {
       .getByRole('listitem')
       .allTextContents();
     const never = Number.parseInt(counts.at(-1) ?? '');
-    expect(counts).toEqual(['1 New', '1 Still there', '1 Fixed', `${never} Pairs never reached`]);
+    expect(counts).toEqual([
+      '1 new failure',
+      '1 failure still there',
+      '1 failure fixed',
+      `${never} pairs never reached`,
+    ]);
     expect(Math.floor((100 * (Number(pairs) - never)) / Number(pairs))).toBe(Number(percent));
     expect(await region('Never reached').getByRole('listitem').count()).toBe(6);
     expect(await driver.page.getByRole('img').getAttribute('aria-label')).toMatch(
@@ -171,6 +176,16 @@ export function overviewTests(driver: PageDriver): void {
       const { y, height } = (await region(name).boundingBox()) ?? expect.fail(`no ${name}`);
       expect(y + height).toBeLessThan(900);
     }
+  });
+
+  it('has the title of a defect that it names, and opens the run of that defect', async () => {
+    await open('seeds that fail');
+    await region('Known defects')
+      .getByRole('link', { name: /^ZOOKEEPER-1667: \w+ / })
+      .click();
+    await driver.page.getByRole('tab', { name: 'with the defect' }).waitFor();
+    await driver.click('link', '← Overview of zabsim run');
+    await headline().waitFor();
   });
 
   it('has the figures of each row of `downtime` as the terminal has them', async () => {
