@@ -13,11 +13,17 @@ export function Runs({ page }: PageProps): JSX.Element | null {
   const { runs, current } = page.state;
   if (runs.length < 2) return null;
   const difference = page.run?.difference;
+  // The texts above the tabs differ between the runs. A phone scrolls by that much, so the tab stays under the finger.
+  const show = (index: number, { currentTarget: tab }: { currentTarget: Element }): void => {
+    const { top } = tab.getBoundingClientRect();
+    page.show(index);
+    requestAnimationFrame(() => scrollBy(0, tab.getBoundingClientRect().top - top));
+  };
   return (
     <div class="runs">
       <div role="tablist" aria-label="Runs">
         {runs.map((run, index) => (
-          <button role="tab" aria-selected={index === current} onClick={() => page.show(index)}>
+          <button role="tab" aria-selected={index === current} onClick={(event) => show(index, event)}>
             <Mark run={run} /> {run.label}
             <Caveat run={run} />
           </button>

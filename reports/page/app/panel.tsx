@@ -51,17 +51,19 @@ export function Panel({ page, run }: RunProps): JSX.Element {
           </button>
         ))}
       </div>
-      <SplitBrain page={page} run={run} />
-      {lesson !== undefined && <Lesson page={page} lesson={lesson} />}
-      {lesson === undefined && captions !== undefined && shown !== 'scenario' && (
-        <button class="captions" onClick={() => page.teach(captions)}>
-          Explain this run in {captions.length} steps
-        </button>
-      )}
-      {followed > 0 && <WriteTable page={page} run={run} zxid={followed} />}
-      {shown !== 'moment' && <Heard page={page} run={run} />}
-      {hasEditor.current && <ScenarioTab page={page} isShown={shown === 'scenario'} />}
-      <Shown page={page} run={run} />
+      <div class="details">
+        <SplitBrain page={page} run={run} />
+        {lesson !== undefined && <Lesson page={page} lesson={lesson} />}
+        {lesson === undefined && captions !== undefined && shown !== 'scenario' && (
+          <button class="captions" onClick={() => page.teach(captions)}>
+            Explain this run in {captions.length} steps
+          </button>
+        )}
+        {followed > 0 && <WriteTable page={page} run={run} zxid={followed} />}
+        {shown !== 'moment' && <Heard page={page} run={run} />}
+        {hasEditor.current && <ScenarioTab page={page} isShown={shown === 'scenario'} />}
+        <Shown page={page} run={run} />
+      </div>
     </aside>
   );
 }

@@ -105,7 +105,8 @@ export function StoryInBrief({ page, failure }: Props): JSX.Element {
   const begin = (): void => {
     page.set({ promise: 0 });
     page.goToStep(0);
-    document.querySelector('aside')?.scrollIntoView();
+    // The buttons stick to the top of the window. If they begin there, no later step moves them.
+    requestAnimationFrame(() => document.querySelector('.story-steps')?.scrollIntoView());
   };
   return (
     <div class="summary clue">

@@ -13,7 +13,7 @@ export async function tooWide({ page }: PageDriver): Promise<readonly string[]> 
   for (const tab of await page.getByRole('tablist', { name: 'Details' }).getByRole('tab').all()) {
     await tab.tap();
     const scrolls = await page.evaluate<boolean>(
-      "[...document.querySelectorAll('html, aside')].some((each) => each.scrollWidth > each.clientWidth)",
+      "[...document.querySelectorAll('html, aside, .details')].some((each) => each.scrollWidth > each.clientWidth)",
     );
     if (scrolls) found.push(await tab.innerText());
   }

@@ -80,6 +80,56 @@ function steppingTests(driver: PageDriver): void {
   });
 }
 
+/** The page with the defect of the library, when the repaired run has opened beside it. */
+async function openBothRuns(driver: PageDriver, size: typeof PHONE): Promise<void> {
+  await driver.page.setViewportSize(size);
+  await driver.open([request('ZABSIM-1')]);
+  await driver.page.getByRole('tab', { name: 'Difference' }).waitFor();
+  await driver.page.getByText('Not final').waitFor({ state: 'hidden' });
+}
+
+const nextFrame = ({ page }: PageDriver): Promise<unknown> =>
+  page.evaluate('new Promise(requestAnimationFrame)');
+
+/** Taps a control, and returns by how many pixels it has moved on the screen. */
+async function shiftByTap(driver: PageDriver, control: Locator): Promise<number> {
+  await control.scrollIntoViewIfNeeded();
+  const before = await control.boundingBox();
+  await control.tap();
+  await nextFrame(driver);
+  const after = await control.boundingBox();
+  return Math.abs((after?.y ?? NaN) - (before?.y ?? NaN));
+}
+
+function steadyControlTests(driver: PageDriver): void {
+  it.each([1280, 1024])('covers no tab with the bar of its steps at %d px', async (width) => {
+    await openBothRuns(driver, { width, height: 800 });
+    const covered = await driver.page.evaluate(`[...document.querySelectorAll('aside [role=tab]')]
+      .filter((tab) => {
+        const { x, y, width, height } = tab.getBoundingClientRect();
+        return document.elementFromPoint(x + width / 2, y + height / 2) !== tab;
+      })
+      .map((tab) => tab.textContent)`);
+    expect(covered).toEqual([]);
+    await expectInSight(driver);
+  });
+
+  it('keeps the tab of a run under the finger on a phone', async () => {
+    await openBothRuns(driver, PHONE);
+    for (const name of ['repaired', 'with the defect'])
+      expect(await shiftByTap(driver, driver.page.getByRole('tab', { name }))).toBeLessThan(2);
+  });
+
+  it('keeps the buttons of the steps under the finger on a phone', async () => {
+    await openBothRuns(driver, PHONE);
+    await driver.page.getByRole('button', { name: 'Step through the story' }).tap();
+    await nextFrame(driver);
+    for (const name of ['Next step', 'Previous step'])
+      for (const _ of toldChain(LOST_WRITE).links.slice(1))
+        expect(await shiftByTap(driver, driver.page.getByRole('button', { name }))).toBeLessThan(2);
+  });
+}
+
 export function storyTests(driver: PageDriver): void {
   afterEach(() => driver.page.setViewportSize({ width: 1440, height: 900 }));
 
@@ -119,4 +169,5 @@ export function storyTests(driver: PageDriver): void {
   });
 
   steppingTests(driver);
+  steadyControlTests(driver);
 }
