@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { Header } from './header.tsx';
 import { Help } from './help.tsx';
 import { handleKey } from './keyboard.ts';
@@ -22,6 +22,7 @@ export function App({ page, attached }: AttachedProps): JSX.Element {
   }, [page]);
   const { isDark, error, task, isHelpOpen } = page.state;
   useTheme(isDark);
+  useKeptFocus();
   const turn = shownTurn(page);
   return (
     <main
@@ -56,4 +57,14 @@ export function App({ page, attached }: AttachedProps): JSX.Element {
       {isHelpOpen && <Help page={page} />}
     </main>
   );
+}
+
+/** If a change removes the control that has the focus, the heading of the run gets it. */
+function useKeptFocus(): void {
+  const focused = useRef<Element | null>(null);
+  if (document.activeElement !== document.body) focused.current = document.activeElement;
+  useLayoutEffect(() => {
+    if (focused.current?.isConnected === false && document.activeElement === document.body)
+      document.querySelector<HTMLElement>('h2[tabindex]')?.focus({ preventScroll: true });
+  });
 }

@@ -45,8 +45,9 @@ function Scenarios({ page, attached }: AttachedProps): JSX.Element {
               value={typedSeed ?? request?.seed ?? '1'}
               onInput={({ currentTarget }) => setTypedSeed(currentTarget.value)}
               onChange={({ currentTarget }) => {
-                const opened = request && page.open({ ...request, seed: currentTarget.value });
-                void opened?.then(() => setTypedSeed(undefined));
+                const seed = currentTarget.value.trim();
+                if (request === undefined || seed === '') setTypedSeed(undefined);
+                else void page.open({ ...request, seed }).then(() => setTypedSeed(undefined));
               }}
             />
           </label>

@@ -17,7 +17,7 @@ export function TimelineView({ page, run }: RunProps): JSX.Element {
   const height = HEAD + placeLanes(run.drawn, 0, 0).hidden + footOf(run.drawn, run.chances);
   return (
     <section class="timeline" aria-label="Timeline">
-      <h2>{title}</h2>
+      <h2 tabIndex={-1}>{title}</h2>
       <Summary page={page} run={run} />
       <Description text={description} />
       <Runs page={page} />

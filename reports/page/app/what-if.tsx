@@ -18,7 +18,14 @@ export function WhatIf({ page, menu: { x, y, target } }: Props): JSX.Element {
 
   const parties = page.run?.drawn.run.parties ?? [];
   const isClient = parties.some(({ name, kind }) => name === target && kind === 'client');
-  const add = async (fault: string): Promise<void> => setProblem(await page.addFault(fault));
+  // The menu stays open until the new run has ended. A second click in that time must not add the fault again.
+  const isAdding = useRef(false);
+  const add = async (fault: string): Promise<void> => {
+    if (isAdding.current) return;
+    isAdding.current = true;
+    setProblem(await page.addFault(fault));
+    isAdding.current = false;
+  };
   return (
     <div
       ref={dialog}

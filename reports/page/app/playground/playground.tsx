@@ -22,7 +22,7 @@ export function Playground({ page, run, turn }: RunProps & { readonly turn: Turn
   return (
     <section class="playground" aria-label="Playground">
       <div class="headline">
-        <h2 aria-live="polite">
+        <h2 aria-live="polite" tabIndex={-1}>
           {isBeforeFaults
             ? 'Three servers, one client. Break something.'
             : headlineOf(serversAt(recorded, lanes, turn.from - 1), servers)}

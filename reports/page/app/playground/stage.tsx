@@ -35,6 +35,10 @@ const injectOnClick =
     if (fault !== undefined && detail < 2) injectFault(page, fault);
   };
 
+/** Adds the server to the label of an action, unless the action is for all servers. */
+const withTarget = (label: string, { name }: ServerCondition): string =>
+  label.endsWith(' all') ? label : `${label} ${name}`;
+
 function Buttons({ page, turn, server }: TurnProps & { readonly server: ServerCondition }): JSX.Element {
   return (
     <div class="actions" role="group" aria-label={server.name}>
@@ -42,7 +46,7 @@ function Buttons({ page, turn, server }: TurnProps & { readonly server: ServerCo
       {actionsFor(server).map(({ label, meaning, fault, repairs }) => (
         <button
           class={repairs ? 'repairs' : undefined}
-          aria-label={`${label} ${server.name}`}
+          aria-label={withTarget(label, server)}
           aria-disabled={fault === undefined || turn.isLast}
           title={meaning}
           onClick={injectOnClick(page, fault)}
@@ -120,7 +124,7 @@ function Server({ server, circle: { x, y, radius }, page }: ServerProps): JSX.El
       transform={`translate(${x} ${y})`}
       onClick={injectOnClick(page, fault)}
     >
-      <title>{`${label} ${server.name}`}</title>
+      <title>{withTarget(label, server)}</title>
       {server.isCutOff && <circle class="fence" r={radius + 9} />}
       <circle r={radius} />
       <text class="name" y="-1">

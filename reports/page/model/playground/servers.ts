@@ -132,6 +132,6 @@ export const actionsFor = ({ name, role, isCutOff }: ServerCondition): readonly 
     ? repair('Resume', 'The process goes on where it stood.', `resume: ${name}`)
     : harm('Pause', role === 'down' ? undefined : `pause: ${name}`),
   isCutOff
-    ? repair('Reconnect', 'The network works again, for all servers.', 'heal: all')
+    ? repair('Reconnect all', 'The network works again, for all servers.', 'heal: all')
     : harm('Cut off', `isolate: ${name}`),
 ];

@@ -10,6 +10,12 @@ const [DESKTOP, PHONE] = [
   { width: 390, height: 844 },
 ];
 const CALM = 'Three servers, one client. Break something.';
+const SMALL = {
+  scenario: 'small.yaml',
+  text: 'ensemble: { servers: 3 }\nduration: 2s',
+  seed: '1',
+  faults: [],
+};
 /** No path of these tests has more stops. */
 const MOST_TABS = 60;
 
@@ -66,6 +72,17 @@ export function firstMinuteTests(driver: PageDriver): void {
   describe('the playground', () => playgroundTests(driver));
   describe('the gallery', () => galleryTests(driver));
   describe('the header', () => headerTests(driver));
+
+  it('adds a fault of "What if" once, although it is chosen twice', async () => {
+    const { page } = driver;
+    await driver.open([SMALL]);
+    await driver.click('button', 'What if …');
+    await page.getByRole('dialog', { name: 'What if' }).waitFor();
+    await page.evaluate("for (const _ of [1, 2]) document.querySelector('.menu button').click()");
+    await page.getByRole('tab', { name: 'Difference' }).waitFor();
+    await page.getByText('Running the simulation').waitFor({ state: 'hidden' });
+    expect(await page.getByRole('tablist', { name: 'Runs' }).getByRole('tab').count()).toBe(2);
+  });
 
   it.each([
     ['Light', DESKTOP],
@@ -167,6 +184,25 @@ function playgroundTests(driver: PageDriver): void {
     await heading(driver, CALM).waitFor();
   });
 
+  it.each(['Start over', 'Undo', 'Show every message'])(
+    'gives the focus to the heading when the button "%s" has gone',
+    async (name) => {
+      await strikeAndSkip(driver, 'Crash zk3', 'zk3 crashed.');
+      await pressByKeys(driver, name);
+      await button(driver, name).waitFor({ state: 'detached' });
+      await driver.page.getByRole('heading', { level: 2 }).waitFor();
+      expect(await hasFocus(driver.page.getByRole('heading', { level: 2 }))).toBe(true);
+    },
+  );
+
+  it('says on the button that it reconnects all servers', async () => {
+    await strikeAndSkip(driver, 'Cut off zk1', 'zk1 was cut off');
+    await strikeAndSkip(driver, 'Cut off zk2', 'zk2 was cut off');
+    expect(await button(driver, 'Reconnect all').allInnerTexts()).toEqual(['Reconnect all', 'Reconnect all']);
+    await driver.page.setViewportSize(PHONE);
+    expect(await scrollsSideways(driver)).toBe(false);
+  });
+
   it('leads to the tour, and back', async () => {
     await driver.click('button', 'Tour');
     await heading(driver, 'How to read the picture').waitFor();
@@ -217,13 +253,22 @@ function headerTests(driver: PageDriver): void {
       .map((one) => one.getBoundingClientRect()).filter(({ width }) => width > 0)
       .map(({ y, height }) => Math.round((y + height / 2) / 4))).size`);
 
+  it.each(['', '  '])('puts the seed of the run back in place of the blank seed "%s"', async (blank) => {
+    await driver.open([SMALL]);
+    const seed = driver.page.getByRole('textbox', { name: 'Seed', exact: true });
+    await seed.fill(blank);
+    await seed.press('Enter');
+    await driver.page.getByText('Running the simulation').waitFor({ state: 'hidden' });
+    expect(await seed.inputValue()).toBe('1');
+  });
+
   it.each([
     [1440, 1],
     [768, 1],
     [390, 2],
   ])('has at %d px %d line(s), also with a wide font and a long name', async (width, count) => {
     const scenario = `${'a-long-path/'.repeat(20)}<b>.yaml`;
-    await driver.open([{ scenario, text: 'ensemble: { servers: 3 }\nduration: 2s', seed: '1', faults: [] }]);
+    await driver.open([{ ...SMALL, scenario }]);
     await driver.page.addStyleTag({ content: "body { font-family: 'DejaVu Sans', Verdana }" });
     await driver.page.setViewportSize({ width, height: 900 });
     expect(await button(driver, /^Gallery/).textContent()).toContain(scenario);
