@@ -18,7 +18,11 @@ const contentOf = (id: string): string => document.getElementById(id)?.textConte
 
 async function start(): Promise<void> {
   const page = new Page(new EngineClient(await unpackScript(contentOf('engine'))));
-  page.set({ isDark: matchMedia('(prefers-color-scheme: dark)').matches });
+  // The site has set `colorScheme` if the reader has chosen a theme.
+  const chosen = document.documentElement.style.colorScheme;
+  page.set({
+    isDark: chosen === '' ? matchMedia('(prefers-color-scheme: dark)').matches : chosen === 'dark',
+  });
   const contents = JSON.parse(contentOf('runs')) as readonly AttachedRun[] | LogsPage;
   const attached = 'records' in contents ? [] : withOwnTexts(contents);
   const overview = JSON.parse(contentOf('overview')) as Overview | null;

@@ -56,22 +56,49 @@ function extendMarkdown(md) {
   for (const type of ['text', 'code_inline']) afterRule(md, type, (html) => html.replaceAll('{', '&#123;'));
 }
 
-/** The text for the index. VitePress removes tags without a trace, which would join the lines of a table's cell. */
+/** An item of the list of known defects, with its anchor and its title. */
+const DEFECT = /<li><a id="([\w-]+)"><\/a><strong>([^<]*: [^<]*)<\/strong>/g;
+
+/**
+ * The text for the index, in which each known defect is a section. VitePress removes tags without a trace, which would
+ * join the lines of a table's cell, and hide from `tokenize` what is code. U+2063 is an invisible mark for that.
+ */
 function searchedHtml(markdown, env, md) {
   const html = md.render(markdown, env);
   if (env.frontmatter?.search === false) return '';
   return html
     .replaceAll(/<p class="open-scenario">.*|<span class="lang">\w*<\/span>/g, '')
-    .replaceAll(/<br ?\/?>|&(?:#123|quot|lt|gt|amp|#39|#x3C|#x26);/g, ' ');
+    .replaceAll(/<br ?\/?>|&(?:#123|quot|lt|gt|amp|#39|#x3C|#x26);/g, ' ')
+    .replaceAll(/<code>([^<]*)<\/code>/g, '\u2063$1\u2063')
+    .replaceAll(DEFECT, (_, id, title) => `<h3>${title.replaceAll('\n', ' ')}<a href="#${id}"></a></h3>`);
 }
 
 /** VitePress sends these functions to the browser as text, so they can use nothing else of this file. */
 const words = {
-  // The default would keep `tickTime=2000` as one word.
-  tokenize: (text) => text.split(/[^\p{L}\p{N}]+/u),
+  /**
+   * Returns the words, the whole ids of defects, and pairs of neighbouring words, by which a message is found although
+   * its words are common. To keep the index small, only titles and code have pairs. A query has no `field`.
+   */
+  tokenize(text, field) {
+    const isQuery = field === undefined;
+    // Of a pasted error, the place, the user's own words and the advice say nothing about its kind.
+    // The page's editor shows neither the place nor `error:`.
+    const ERROR = /^(.*\.ya?ml[:\d ]*)?(?:\W*error: |(?=.* expected: ))(.*?)(?:expected:|did you mean|$)/is;
+    const [, place, message] = (isQuery && ERROR.exec(text)) || [];
+    const kept = message?.replaceAll(/^\w+: |`[^`]*`/g, ' ') ?? text;
+    const wordsOf = (part) => part.match(/[\p{L}\p{N}]+/gu) ?? [];
+    const ids = kept.match(/\b(?:(?:zookeeper|zabsim|curator|cve-\d+)-\d+|curator\/[a-z-]+)/gi) ?? [];
+    // A question quotes no message.
+    if (isQuery && /^(?:what|how|why|which|can|does|is there) /i.test(text))
+      return [...wordsOf(kept), ...ids];
+    const phrases = field === 'text' ? (kept.match(/\u2063[^\u2063]*\u2063/g) ?? []) : [kept];
+    const pairs = phrases.map(wordsOf).flatMap((all) => all.slice(1).map((word, at) => `${all[at]} ${word}`));
+    // Each section of the page about errors has this pair, because it is the title of that page.
+    return [...wordsOf(kept), ...ids, ...pairs, ...(place === undefined ? [] : ['scenario errors'])];
+  },
   // Readers type whole questions, whose small words would match every section.
   processTerm: (term) =>
-    /^(?:an?|and|are|be|by|can|do|does|for|how|i|if|in|is|it|my|of|on|or|that|the|to|what|when|with|)$/i.test(
+    /^(?:an?|and|are|be|by|can|do|does|for|has|here|how|i|if|in|is|it|my|no|not|of|on|or|that|the|there|this|to|what|when|with)$/i.test(
       term,
     )
       ? null
@@ -79,10 +106,19 @@ const words = {
 };
 
 const searchOptions = {
-  // A page about the subject comes before a section with the same title in another page.
-  boostDocument: (_id, _term, { titles }) => (titles.length === 0 ? 2 : 1),
-  // Only a long word may have a typing mistake. The number of an issue has to be exact.
-  fuzzy: (term) => (/^\D{5,}$/.test(term) ? 0.2 : false),
+  boostDocument(id, term, { title, titles }) {
+    const [, defect] = (id.includes('/history/') && /^(\S+): /.exec(title.toLowerCase())) || [];
+    if (defect === term) return 10;
+    // The many defects must not hide the manual, so their words count less than the number of an issue.
+    if (defect !== undefined) return /^\d{3,}$/.test(term) ? 1 : 0.2;
+    // Errors are short and made of common words, so a pair counts more where such a message is quoted.
+    if (id.includes('/scenario-errors.') && term.includes(' ')) return 4;
+    // A page about the subject comes before a section with the same title in another page.
+    return titles.length === 0 ? 2 : 1;
+  },
+  // Only a long word may have a typing mistake, or be the start of another word. Ids and pairs have to be exact.
+  fuzzy: (term) => (/^\p{L}{5,}$/u.test(term) ? 0.2 : false),
+  prefix: (term) => /^\p{L}{3,}$/u.test(term),
 };
 
 export default defineConfig({

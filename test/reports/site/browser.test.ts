@@ -2,9 +2,10 @@ import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { type Browser, chromium, type Page } from 'playwright-core';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { MANUAL_PAGES } from '../../support/manual/examples.ts';
 import { registryVariables } from '../../support/extra-certificates.ts';
+import { BROKEN_SCENARIOS, errorOf } from './broken-scenarios.ts';
 import { findBrowser } from '../page/browser/find-browser.ts';
 
 interface Document {
@@ -137,6 +138,92 @@ describe('the site', () => {
     expect(lines.filter((line) => line.includes(word) && !line.startsWith('|'))).toEqual([]);
     await page.goto(`${home}README.html?search=${word}`);
     expect((await search()).join(' ')).toContain('/settings.html');
+  });
+
+  async function firstHit(query: string): Promise<string | null | undefined> {
+    await page.goto(`${home}README.html?search=${encodeURIComponent(query)}`);
+    return (await search())[0];
+  }
+
+  it.each(BROKEN_SCENARIOS)('leads from a pasted error to the section "%s": %s', async (section, text) => {
+    expect(await firstHit(errorOf(text))).toBe(`/zabsim/reports/manual/scenario-errors.html#${section}`);
+  });
+
+  it.each([
+    ['unknown key', 'scenario-errors.html#unknown-key'],
+    ['`app` is a client', 'scenario-errors.html#unknown-names'],
+    [
+      '`5` is not valid here Expected: a time with its unit: 500ms or 2s',
+      'scenario-errors.html#invalid-values',
+    ],
+    ['What is ZOOKEEPER-3911?', 'history/README.html#zookeeper-3911'],
+    ['3911', 'history/README.html#zookeeper-3911'],
+    ['zabsim-3', 'history/README.html#zabsim-3'],
+    ['ZABSIM-1', 'history/README.html#zabsim-1'],
+    ['CVE-2017-5637', 'history/README.html#cve-2017-5637'],
+    ['curator/null-path', 'history/README.html#curator-null-path'],
+  ])('answers "%s" with %s', async (query, address) => {
+    expect((await firstHit(query))?.slice(-address.length)).toBe(address);
+  });
+
+  it.each(['rolling restart', 'snapshot', 'What is the fault phase?', 'error: Connection refused'])(
+    'answers "%s" neither with a defect nor with an error of a scenario',
+    async (query) => {
+      expect(await firstHit(query)).toMatch(/\/manual\/(?!scenario-errors)/);
+    },
+  );
+
+  it('does not take a small word for the start of a longer one', async () => {
+    await page.goto(`${home}README.html?search=${encodeURIComponent('sw zzzz')}`);
+    expect(await search()).toEqual([]);
+  });
+
+  it('returns from a scenario to the same place in the guide', async () => {
+    await page.goto(`${home}reports/manual/getting-started.html`);
+    const link = page.getByRole('link', { name: 'Run this scenario' }).first();
+    await hasStarted();
+    await link.scrollIntoViewIfNeeded();
+    const place = await page.evaluate<number>('scrollY');
+    // The browser's own attempt races with VitePress, which scrolls to the top, and only sometimes wins.
+    await page.evaluate("history.scrollRestoration = 'manual'");
+    await link.click();
+    await expectResult();
+    await page.goBack();
+    await hasStarted();
+    expect([place > 0, await page.evaluate('scrollY')]).toEqual([true, place]);
+  });
+
+  /** Waits until the scripts of a page of the manual have taken over, and have scrolled it. */
+  async function hasStarted(): Promise<void> {
+    await page.locator('.VPDocAsideOutline.has-outline').waitFor({ state: 'attached' });
+    await page.evaluate('new Promise(requestAnimationFrame)');
+  }
+
+  it('keeps the chosen theme between the manual and the page', async () => {
+    onTestFinished(() => page.evaluate('localStorage.clear()'));
+    await page.goto(`${home}README.html`);
+    await hasStarted();
+    await page.getByRole('switch').first().click();
+    await page.goto(home);
+    const theme = page.locator('button.theme');
+    expect(await theme.innerText()).toBe('Light');
+    await theme.click();
+    await page.getByRole('button', { name: 'Dark' }).waitFor();
+    await page.goto(`${home}README.html`);
+    expect(await page.locator('html.dark').count()).toBe(0);
+  });
+
+  it.each([1280, 1366, 1440, 1920])('has room for a sample of 100 columns at %d px', async (width) => {
+    onTestFinished(() => page.setViewportSize({ width: 1440, height: 900 }));
+    await page.setViewportSize({ width, height: 900 });
+    await page.goto(`${home}reports/manual/getting-started.html`);
+    await hasStarted();
+    const hidden = await page.evaluate(`{
+      const sample = document.querySelector('.language-console pre');
+      sample.firstChild.textContent = 'x'.repeat(100);
+      sample.scrollWidth - sample.clientWidth;
+    }`);
+    expect(hidden).toBe(0);
   });
 
   it('opens a scenario of a guide with one click', async () => {

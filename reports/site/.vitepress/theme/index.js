@@ -11,9 +11,24 @@ function openAskedSearch() {
   document.querySelector('#local-search button').click();
 }
 
+/**
+ * VitePress remembers the place in a page only if its router follows a link, and scrolls to the top when it starts. So
+ * the way back from a scenario needs both steps here.
+ */
+function keepPlace() {
+  const place = history.state?.scrollPosition;
+  if (place !== undefined) requestAnimationFrame(() => scrollTo(0, place));
+  addEventListener('click', ({ target }) => {
+    if (target.closest('a[target=_self]')) history.replaceState({ scrollPosition: scrollY }, '');
+  });
+}
+
 export default {
   extends: DefaultTheme,
-  setup: () => onMounted(openAskedSearch),
+  setup() {
+    onMounted(keepPlace);
+    onMounted(openAskedSearch);
+  },
   enhanceApp({ router, siteData }) {
     // The router cannot show the front door, to which the page for a wrong address links.
     router.onBeforeRouteChange = (to) => {
