@@ -61,7 +61,7 @@ export const OTHER_PROJECTS = [
   { name: 'workflows', needs: 'actionlint and a JDK', files: ['test/workflows.test.ts'] },
   {
     name: 'browser',
-    needs: "Chromium and npm's registry",
+    needs: "Chromium, Firefox and npm's registry",
     files: ['test/reports/page/browser/*.test.ts', 'test/reports/site/browser.test.ts'],
   },
   { name: 'addons', needs: 'more time', files: BESIDE_THE_CORE },

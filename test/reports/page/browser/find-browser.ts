@@ -1,17 +1,21 @@
 import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 
-const NAMES = ['chromium', 'chromium-browser', 'google-chrome'];
-
 /** The path of an installed Chromium: ZABSIM_BROWSER, or else what is on the PATH. Throws if there is none. */
-export function findBrowser(): string {
-  const { ZABSIM_BROWSER: named = '', PATH = '' } = process.env;
-  const onPath = NAMES.flatMap((name) => PATH.split(delimiter).map((folder) => join(folder, name)));
+export const findBrowser = (): string =>
+  find('Chromium', 'ZABSIM_BROWSER', ['chromium', 'chromium-browser', 'google-chrome']);
+
+export const findFirefox = (): string => find('Firefox', 'ZABSIM_FIREFOX', ['firefox-esr', 'firefox']);
+
+/** The first of the `names` is also that of Debian's package. */
+function find(browser: string, variable: string, names: readonly string[]): string {
+  const { [variable]: named = '', PATH = '' } = process.env;
+  const onPath = names.flatMap((name) => PATH.split(delimiter).map((folder) => join(folder, name)));
   const found = (named === '' ? onPath : [named]).find(existsSync);
   if (found !== undefined) return found;
   throw new Error(
     named === ''
-      ? 'There is no Chromium. `apt-get install chromium` gets one, or set ZABSIM_BROWSER to its path.'
-      : `ZABSIM_BROWSER is ${named}, but there is no such file`,
+      ? `There is no ${browser}. \`apt-get install ${names[0]}\` gets one, or set ${variable} to its path.`
+      : `${variable} is ${named}, but there is no such file`,
   );
 }
