@@ -24,11 +24,12 @@ const CONFIG = {
 const unwrapped = (key: string, value: unknown): unknown =>
   key === 'description' && typeof value === 'string' ? value.replaceAll(/\s*\n(?!- ) */g, ' ') : value;
 
+/** Like the schema of scenarios, it is one line, because indentation would be two fifths of its size. */
 export function outputSchemaText(): string {
   const program = createProgram(CONFIG);
   const parser = createParser(program, CONFIG, (chain) => {
     chain.addNodeParser(new ComputedTypes(program.getTypeChecker(), chain as typeof chain & NodeParser));
   });
   const generator = new SchemaGenerator(program, parser, createFormatter(CONFIG), CONFIG);
-  return `${JSON.stringify(generator.createSchema(CONFIG.type), unwrapped, 2)}\n`;
+  return `${JSON.stringify(generator.createSchema(CONFIG.type), unwrapped)}\n`;
 }
