@@ -113,7 +113,7 @@ export const COMMANDS = {
     prepare: 'fails zabsim run s.yaml --seed 1 --no-causes > log',
     script: `fails eval "$(grep -o 'zabsim replay .*' log)"`,
   })),
-  why: twoSizes(4, (futures) => ({
+  why: twoSizes(5, (futures) => ({
     title: `why, ${futures} futures`,
     script: `zabsim why ZOOKEEPER-1154 --seed 1 --futures ${futures}`,
   })),
