@@ -225,8 +225,6 @@ async function writeBundle() {
     plugins: [withModuleUrls, withLateTextPackages, withGlobalProcess],
     // The command line loads some modules late, which the API needs at once.
     checks: { ineffectiveDynamicImport: false },
-    // A comment with the path of each module would add a tenth of a megabyte to the package.
-    experimental: { attachDebugInfo: 'none' },
     output: {
       dir: BUNDLE,
       cleanDir: true,

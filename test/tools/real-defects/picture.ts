@@ -21,12 +21,17 @@ const LINES = [...new Set(RUNNABLE.map(lineOf))];
 const xOf = (release: string): number =>
   LEFT + RUNNABLE.indexOf(release) * CELL + LINES.indexOf(lineOf(release)) * GAP;
 
-const text = (x: number, y: number, words: string, more = ''): string =>
+/** With a list as `x`, each character has a place of its own. */
+const text = (x: number | string, y: number, words: string, more = ''): string =>
   `<text x="${x}" y="${y + 11}"${more}>${words.replaceAll('&', '&amp;').replaceAll('<', '&lt;')}</text>`;
-const inCell = (release: string, y: number, words: string): string =>
-  text(xOf(release) + 7, y, words, ' text-anchor="middle"');
-const boxes = (xs: readonly number[], y: number, colour: string): string =>
-  `<path fill="${colour}" d="${xs.map((x) => `M${x} ${y}h14v14h-14z`).join('')}"/>`;
+const CENTRED = ' text-anchor="middle"';
+const middleOf = (release: string): number => xOf(release) + 7;
+
+/** Each box is a short line that is as thick as it is long. */
+const boxes = (xs: readonly number[], y: number, colour: string): string => {
+  const steps = xs.map((x, index) => `m${x - (xs[index - 1] ?? -14) - 14} 0h14`);
+  return `<path stroke="${colour}" d="M0 ${y + 7}${steps.join('')}"/>`;
+};
 
 function row(record: DefectRecord, index: number): string {
   const y = TOP + index * CELL;
@@ -35,7 +40,7 @@ function row(record: DefectRecord, index: number): string {
   );
   const marks = RUNNABLE.flatMap((release) => {
     const mark = MARKS[record.shownOn.includes(release) ? 'present' : standingOf(record, release)];
-    return mark === undefined ? [] : inCell(release, y, mark);
+    return mark === undefined ? [] : { x: middleOf(release), mark };
   });
   const stripe = index % 2 === 0 ? `<rect y="${y}" width="100%" height="14" fill="#f3f3f3"/>` : '';
   return [
@@ -43,7 +48,7 @@ function row(record: DefectRecord, index: number): string {
     text(GAP, y, record.id),
     text(120, y, record.scenario?.title ?? ''),
     ...harms,
-    ...marks,
+    text(marks.map(({ x }) => x).join(' ') || 0, y, marks.map(({ mark }) => mark).join(''), CENTRED),
   ].join('');
 }
 
@@ -59,7 +64,7 @@ export function pictureOf(records: readonly DefectRecord[]): string {
   ];
   const firsts = LINES.flatMap((line) => RUNNABLE.find((release) => lineOf(release) === line) ?? []);
   return [
-    `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${width} ${height}" font-family="sans-serif" font-size="10.5">`,
+    `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${width} ${height}" font-family="sans-serif" font-size="10.5" stroke-width="14">`,
     '<title>The known defects of ZooKeeper by release</title><rect width="100%" height="100%" fill="#fff"/>',
     ...SEVERITIES.map((harm, index) => {
       const x = GAP + index * 130;
@@ -69,7 +74,9 @@ export function pictureOf(records: readonly DefectRecord[]): string {
     ...firsts.map((release) =>
       text(xOf(release), TOP - 2 * CELL, `${lineOf(release)}.x`, ' font-weight="bold"'),
     ),
-    RUNNABLE.map((release) => inCell(release, TOP - CELL, release.replace(/.*\./, ''))).join(''),
+    RUNNABLE.map((release) => text(middleOf(release), TOP - CELL, release.replace(/.*\./, ''), CENTRED)).join(
+      '',
+    ),
     ...sorted.map(row),
     '</svg>\n',
   ].join('\n');
