@@ -87,7 +87,9 @@ describe('--report html', () => {
     const failing = unluckySeeds(70);
     const { files } = await zabsim(`run unlucky.yaml --seeds 1..${failing[21]} --report html=runs.html`);
     const page = files.get('runs.html');
-    const listed = overviewIn(page).lists[0]?.items.map(({ run = NaN }) => runsIn(page)[run]?.seed);
+    const listed = overviewIn(page)
+      .lists.at(-1)
+      ?.items.map(({ run = NaN }) => runsIn(page)[run]?.seed);
     expect(listed).toEqual(failing.slice(0, 20));
   });
 

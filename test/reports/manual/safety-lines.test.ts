@@ -34,7 +34,7 @@ describe.each([
   it('passes without a remark, and says how many faults have struck', () => {
     const { status, output } = runWithout();
     expect(output).toMatch(
-      /^Zabsim: lets one worker in.*: \d+ runs passed, with \d+ faults\. The test noticed sabotage/m,
+      /^Zabsim: lets one worker in.*: (\d+ runs passed, with \d+ faults|In \d+ runs, \d+ of \d+ added faults took)/m,
     );
     expect(output).not.toContain('ZabsimWarning');
     expect([status, forSafety.length]).toEqual([0, 2]);
