@@ -5,7 +5,7 @@ description: >
   system takes half a minute to write them. (1) zk1 gets busy just before its hourly purge, and takes a snapshot every
   second. (2) PurgeTxnLog.purge keeps the three newest snapshots, as autopurge.snapRetainCount says. All three are only in
   memory. (3) zk1 loses power, and with it all its snapshots. The log is still there, but begins too late. zk1 refuses to
-  start until an operator deletes its data. Releases since 3.4.0 have this defect. By default Zabsim's servers keep
+  start until an operator deletes its data. Releases since 3.4.0 have this defect. The servers of `repaired` keep
   one snapshot more if the others are too new.
 history:
   issue: ZABSIM-24

@@ -6,7 +6,7 @@ description: >
   has saved the snapshot and before it has written the epoch file. Its data are complete, and newer than its
   epoch file. (3) zk3 takes this for corruption and exits at every start until an operator repairs the file.
   A second server in this state would cost the quorum. Releases 3.4.0 to 3.4.5 have this defect, and so do
-  all releases since 3.5.0, in the moment before the epoch file is written. By default Zabsim's servers then
+  all releases since 3.5.0, in the moment before the epoch file is written. The servers of `repaired` then
   enter the epoch of their data, because they had accepted that epoch, and the data came from its leader.
 history:
   issue: ZOOKEEPER-1653

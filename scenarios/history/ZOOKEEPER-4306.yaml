@@ -7,7 +7,7 @@ description: >
   proposes it. (3) Each follower fails to read the proposal, and looks for a leader again. (4) Without
   followers, zk3 steps down, and fails to read its own log. It never comes back. (5) The session is still
   open. When it expires, the next leader proposes the same txn and is lost too, and with it the quorum. All
-  releases since 3.6.0 have this defect. By default Zabsim's servers can read such a txn.
+  releases since 3.6.0 have this defect. The servers of `repaired` can read such a txn.
 history:
   issue: ZOOKEEPER-4306
   title: A session with too many ephemeral nodes destroys each leader that closes it

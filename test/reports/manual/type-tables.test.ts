@@ -86,7 +86,15 @@ const API_TABLES: Readonly<Record<string, TypeTable>> = {
     head: 'member',
     links: { strike: 'faults.md' },
   },
-  'fields of a problem': { type: 'Problem', head: 'field', links: { cause: 'causes.md#all-causes' } },
+  'fields of a problem': {
+    type: 'Problem',
+    head: 'field',
+    links: {
+      cause: 'causes.md#all-causes',
+      objection: 'your-ensemble.md#accept-a-warning',
+      unread: 'your-ensemble.md#what-is-not-read',
+    },
+  },
 };
 
 /** Only the API has this field of a result, so it is not in the schema of `--json`. */
