@@ -60,4 +60,6 @@ await driver.stop();
 
 // With a palette, a picture takes a third of the room in the package.
 const pictures = readdirSync(FOLDER).filter((name) => name.endsWith('.png'));
-execFileSync('pngquant', ['--force', '--strip', '--nofs', '--ext', '.png', ...pictures], { cwd: FOLDER });
+execFileSync('pngquant', ['--force', '--strip', '--nofs', '--ext', '.png', '64', ...pictures], {
+  cwd: FOLDER,
+});
