@@ -115,7 +115,7 @@ export const COMMANDS = {
   })),
   why: twoSizes(5, (futures) => ({
     title: `why, ${futures} futures`,
-    script: `zabsim why ZOOKEEPER-1154 --seed 1 --futures ${futures}`,
+    script: `zabsim why ZOOKEEPER-1154 --release ZOOKEEPER-1154 --seed 1 --futures ${futures}`,
   })),
   doctor: twoSizes(40, (seconds) => ({
     title: `doctor, a run of ${seconds} s`,
