@@ -18,11 +18,16 @@ it('README.md shows the test that `init` writes, from its worker to its end', ()
   expect(shown?.text).toBe(TEST_OF_INIT.slice(TEST_OF_INIT.indexOf('const worker')));
 });
 
+const LINE_OF_CHECK =
+  /^Zabsim: lets one worker in.*: \d+ runs passed, with \d+ faults\. The test noticed sabotage/m;
+const LINES_OF_PROPERTY =
+  /^Zabsim: lets one worker in.*: In \d+ runs, \d+ of \d+ added faults took effect.*\n.*Sabotages that the test noticed/m;
+
 describe.each([
-  ['the first test of the guide', 'lock.ts', 'check.test.ts'],
-  ['the guide to properties', 'lock.ts', 'property.test.ts'],
-  ['`init`', 'test/lock.test.ts', 'test/lock.test.ts'],
-])('the property of %s', (_, source, test) => {
+  ['the first test of the guide', 'lock.ts', 'check.test.ts', LINE_OF_CHECK],
+  ['the guide to properties', 'lock.ts', 'property.test.ts', LINES_OF_PROPERTY],
+  ['`init`', 'test/lock.test.ts', 'test/lock.test.ts', LINE_OF_CHECK],
+])('the property of %s', (_, source, test, passLine) => {
   const lines = readFileSync(join(folder, source), 'utf8').split('\n');
   const forSafety = lines.filter((line) => line.includes('process.exit'));
 
@@ -33,9 +38,7 @@ describe.each([
 
   it('passes without a remark, and says how many faults have struck', () => {
     const { status, output } = runWithout();
-    expect(output).toMatch(
-      /^Zabsim: lets one worker in.*: (\d+ runs passed, with \d+ faults|In \d+ runs, \d+ of \d+ added faults took)/m,
-    );
+    expect(output).toMatch(passLine);
     expect(output).not.toContain('ZabsimWarning');
     expect([status, forSafety.length]).toEqual([0, 2]);
   });
