@@ -133,7 +133,7 @@ function scenarioRow(finding: SeedsFinding, runs: ScenarioRuns): Row<RunRequest>
   };
 }
 
-/** A sample row: the run with the longest outage, or the first run if no row has a run. */
+/** A row that opens the run with the longest outage. Without an outage or a finding, it opens the first run. */
 function exampleGroup(runs: ScenarioRuns): readonly Group<RunRequest>[] {
   const { findings, figures } = runs.summary;
   const toldSeeds = findings.flatMap(({ told }) => told?.toldBy ?? []);

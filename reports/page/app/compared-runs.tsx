@@ -13,7 +13,7 @@ export function Runs({ page }: PageProps): JSX.Element | null {
   const { runs, current } = page.state;
   if (runs.length < 2) return null;
   const difference = page.run?.difference;
-  // The texts above the tabs differ between the runs. A phone scrolls by that much, so the tab stays under the finger.
+  // Another run has texts of another height above the tabs. So scroll until the tapped tab is back where it was.
   const show = (index: number, { currentTarget: tab }: { currentTarget: Element }): void => {
     const { top } = tab.getBoundingClientRect();
     page.show(index);

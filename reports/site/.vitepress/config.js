@@ -81,7 +81,7 @@ const words = {
    */
   tokenize(text, field) {
     const isQuery = field === undefined;
-    // Of a pasted error, the place, the user's own words and the advice say nothing about its kind.
+    // Only the message tells the kind of a pasted error. So drop its file and line, the quoted words and the advice.
     // The page's editor shows neither the place nor `error:`.
     const ERROR = /^(.*\.ya?ml[:\d ]*)?(?:\W*error: |(?=.* expected: ))(.*?)(?:expected:|did you mean|$)/is;
     const [, place, message] = (isQuery && ERROR.exec(text)) || [];
@@ -93,7 +93,7 @@ const words = {
       return [...wordsOf(kept), ...ids];
     const phrases = field === 'text' ? (kept.match(/\u2063[^\u2063]*\u2063/g) ?? []) : [kept];
     const pairs = phrases.map(wordsOf).flatMap((all) => all.slice(1).map((word, at) => `${all[at]} ${word}`));
-    // Each section of the page about errors has this pair, because it is the title of that page.
+    // An error that names a YAML file also searches for the title "Scenario errors", so that this page comes first.
     return [...wordsOf(kept), ...ids, ...pairs, ...(place === undefined ? [] : ['scenario errors'])];
   },
   // Readers type whole questions, whose small words would match every section.

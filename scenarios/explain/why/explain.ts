@@ -51,7 +51,7 @@ type RunSearch<Found> = SearchGenerator<NeededRun, RunResult, Found>;
 const GRID = 16;
 const REFINEMENTS = 24;
 
-/** The search leaves a moment once so many futures have all failed, or have all passed. Most moments are like that. */
+/** If this many futures of a moment all fail or all pass, the search draws no more of them. That saves most runs. */
 const AGREEING = 8;
 
 /** The most runs of a search: the first, the last, and the futures of each moment and again of the jump's sides. */
