@@ -1,7 +1,7 @@
 /** Holds the shipped schema of `--json` to what the commands print. */
 import { readFileSync } from 'node:fs';
 import { Ajv } from 'ajv';
-import { isPlainObject } from 'es-toolkit';
+import { difference, isPlainObject } from 'es-toolkit';
 import ts from 'typescript';
 import { describe, expect, it } from 'vitest';
 import { exampleFiles } from '../../support/manual/examples.ts';
@@ -113,6 +113,13 @@ function fieldsNamedIn(node: ts.Node): readonly string[] {
 const fieldsPrintedBy = (path: string): readonly string[] =>
   fieldsNamedIn(ts.createSourceFile(path, readFileSync(path, 'utf8'), ts.ScriptTarget.Latest, true));
 
+/** The names of all properties in a part of the schema, at any depth. */
+function fieldsDescribedIn(part: unknown): readonly string[] {
+  if (typeof part !== 'object' || part === null) return [];
+  const own = 'properties' in part && isPlainObject(part.properties) ? Object.keys(part.properties) : [];
+  return [...own, ...Object.values(part).flatMap(fieldsDescribedIn)];
+}
+
 /** No command prints all optional fields, so these tests read the code that selects the fields. */
 describe('also the rare fields', () => {
   const { definitions } = JSON.parse(TEXT) as { definitions: Record<string, { properties?: object }> };
@@ -123,9 +130,8 @@ describe('also the rare fields', () => {
     'reports/formats/downtime-json.ts',
     'reports/addons/deployments/change-json.ts',
   ])('that %s prints are in the schema', (path) => {
-    const lacking = fieldsPrintedBy(path).filter((name) => !TEXT.includes(`"${name}": {`));
-    // This key belongs to a value that change-json.ts computes, and does not print.
-    expect(lacking.filter((name) => name !== 'procedure')).toEqual([]);
+    // `procedure` belongs to a value that change-json.ts computes, and does not print.
+    expect(difference(fieldsPrintedBy(path), [...fieldsDescribedIn(definitions), 'procedure'])).toEqual([]);
   });
 
   it.each(['RunJson', 'PromiseJson', 'OutageJson', 'FaultJson', 'ExpectationResult', 'ServerResult'])(
