@@ -22,7 +22,7 @@ interface Exchange {
 /** The real HTTP port of a simulated server's AdminServer (JettyAdminServer). */
 export class AdminPort extends ServerPort<AdminTarget> {
   #server: Server | undefined = undefined;
-  #waiting: readonly Exchange[] = [];
+  readonly #waiting: Exchange[] = [];
 
   protected createServer(): Server {
     this.#server = createServer((request, response) => {
@@ -34,9 +34,7 @@ export class AdminPort extends ServerPort<AdminTarget> {
 
   /** Opens or closes the port as the simulated server does, and answers the requests that had to wait. */
   override follow(): void {
-    const waiting = this.#waiting;
-    this.#waiting = [];
-    for (const exchange of waiting) this.#answer(exchange);
+    for (const exchange of this.#waiting.splice(0)) this.#answer(exchange);
     if (this.target.refuses()) this.#server?.closeAllConnections();
     super.follow();
   }
@@ -50,7 +48,7 @@ export class AdminPort extends ServerPort<AdminTarget> {
   #answer(exchange: Exchange): void {
     const { request, response } = exchange;
     const answer = this.target.answerAdminCommand(request.url ?? '');
-    if (answer === undefined) this.#waiting = [...this.#waiting, exchange];
+    if (answer === undefined) this.#waiting.push(exchange);
     else response.writeHead(answer.status, { 'content-type': answer.type }).end(answer.body);
   }
 }

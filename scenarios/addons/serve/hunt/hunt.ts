@@ -164,9 +164,7 @@ interface Suspect extends FailedRound {
   readonly passed: string[];
 }
 
-interface Running {
-  readonly number: number;
-  readonly purpose: RoundPurpose;
+interface Running extends Pick<RoundProgress, 'number' | 'purpose'> {
   readonly startedMs: number;
   isAlone: boolean;
 }

@@ -66,9 +66,9 @@ function newValues(server: ServingServer): Values {
   const { stats, version, config, process, now, details } = server;
   const { leader, serverState, zabState } = details;
   const isAlone = isStandalone(server);
-  const { looking, diffs, snaps, digestMismatches, expired } = process.counts;
+  const { roundStarted = 0, syncDecision = 0, digestMismatch = 0, sessionExpired = 0 } = process.counts;
   // Only a Leader counts proposals and commits.
-  const { proposals, commits } = isAlone ? { proposals: 0, commits: 0 } : process.counts;
+  const { proposed = 0, committed = 0 } = isAlone ? {} : process.counts;
   const uptime = toWholeMs(micros(now - process.servingSince));
   return {
     version: fullVersion(version),
@@ -105,13 +105,13 @@ function newValues(server: ServingServer): Values {
         leader_uptime: uptime,
         ...proposalSizes(server),
       }),
-    looking_count: isAlone ? 0 : looking,
-    proposal_count: proposals,
-    commit_count: commits,
-    diff_count: diffs,
-    snap_count: snaps,
-    digest_mismatches_count: digestMismatches,
-    stale_sessions_expired: expired,
+    looking_count: isAlone ? 0 : roundStarted,
+    proposal_count: proposed,
+    commit_count: committed,
+    diff_count: syncDecision - process.snaps,
+    snap_count: process.snaps,
+    digest_mismatches_count: digestMismatch,
+    stale_sessions_expired: sessionExpired,
     connection_request_count: stats.connectRequests,
     bytes_received_count: stats.bytesReceived,
     ...(!isAlone && summary('election_time', process.elections)),
