@@ -125,15 +125,8 @@ export function failedTest(
       : `${found.subject} fails in the repeated run ${failure.seed}. Zabsim ${cannotTellText('this value')}.`;
   const explained = withChain(found, broken?.chain, broken && checkerCluesOf(broken));
   const cautions = nonFailures(report).filter(({ kind }) => kind === 'caution');
-  const [, ...details] = linesOf([{ ...explained, runs, place, evidence }, ...cautions], MAX.lines);
-  return {
-    outcome: 'failed',
-    mark: BROKEN,
-    headline: cut(found.what),
-    details: block(details) + filesText(files),
-    seed: report.seed,
-    ...repeatOfRun(failure, test),
-  };
+  const shown = shownFailure(found.what, [{ ...explained, runs, place, evidence }, ...cautions], files);
+  return { ...shown, seed: report.seed, ...repeatOfRun(failure, test) };
 }
 
 export interface RunFiles {
@@ -141,8 +134,12 @@ export interface RunFiles {
   readonly log: string;
 }
 
-const filesText = ({ page, log }: RunFiles): string =>
-  joinLines([`The run as a page: ${page}`, `Its whole log: ${printable(log)}`]);
+/** The headline takes the place of the first line of the findings. */
+function shownFailure(what: string, findings: readonly Finding[], { page, log }: RunFiles) {
+  const [, ...details] = linesOf(findings, MAX.lines);
+  const files = joinLines([`The run as a page: ${page}`, `Its whole log: ${printable(log)}`]);
+  return { outcome: 'failed', mark: BROKEN, headline: cut(what), details: block(details) + files } as const;
+}
 
 /** The run of `token` has failed again. `recorded` is this run, which changed code may have made another one. */
 export function failedRepeat(
@@ -153,15 +150,8 @@ export function failedRepeat(
 ): TestResult {
   const [finding] = runFindings({ ...run, plan: { ...run.plan, recorded } });
   const runs = failedAgainText(token.recorded, run.result);
-  const [, ...details] = linesOf([{ ...finding, runs }], MAX.lines);
-  return {
-    outcome: 'failed',
-    mark: BROKEN,
-    headline: cut(finding.what),
-    details: block(details) + filesText(files),
-    seed: recorded.seed,
-    ...repeatOf(writeToken({ ...token, recorded }), recorded.fingerprint),
-  };
+  const repeat = repeatOf(writeToken({ ...token, recorded }), recorded.fingerprint);
+  return { ...shownFailure(finding.what, [{ ...finding, runs }], files), seed: recorded.seed, ...repeat };
 }
 
 /** Puts a note about the repeated run before the details of the usual runs. */

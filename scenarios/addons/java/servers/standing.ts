@@ -23,8 +23,7 @@ export const otherSide = (side: Side): Side => (side === 'patch' ? 'baseline' : 
 
 export function standingOf({ origin, trial, brokenBy }: Judged): Standing {
   if (origin === undefined) return brokenBy?.defects[0] === undefined ? 'unexplained' : 'known';
-  if (origin === 'known') return 'known';
-  if (origin === 'both') return 'both';
+  if (origin === 'known' || origin === 'both') return origin;
   if (trial === undefined) return 'undecided';
   const other = trial[otherSide(origin)];
   if (other.failed > 0) return 'both';
@@ -48,6 +47,5 @@ export function isExcused({ origin, defects = [] }: Attribution, options: Option
 export function failsCampaign(failure: Judged, options: Options): boolean {
   const standing = standingOf(failure);
   if (standing === 'known') return !allows(options?.allowsKnown, knownDefectsOf(failure));
-  if (standing === 'new') return true;
-  return standing === 'unexplained';
+  return standing === 'new' || standing === 'unexplained';
 }
