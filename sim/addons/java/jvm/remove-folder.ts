@@ -28,11 +28,7 @@ export function removeUnlessStopped(path: string): void {
   }
 }
 
-function isLarge(folder: string): boolean {
-  const entries = bottomUp(folder);
-  for (let count = 0; count <= MAX_AT_ONCE; count++) if (entries.next().done === true) return false;
-  return true;
-}
+const isLarge = (folder: string): boolean => bottomUp(folder).some((_, index) => index >= MAX_AT_ONCE);
 
 /** Another process removes a large folder. If `signal` aborts, that process finishes alone. */
 export async function removeFolder(folder: string, signal: AbortSignal): Promise<void> {

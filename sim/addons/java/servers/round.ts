@@ -58,13 +58,11 @@ class Round {
   #timer: NodeJS.Timeout | undefined;
   #isBusy = true;
   #isOver = false;
-  readonly #ended: Promise<Error | undefined>;
-  #onEnded: (error: Error | undefined) => void = () => undefined;
+  readonly #ended = Promise.withResolvers<Error | undefined>();
 
   constructor(plan: RunPlan, seed: string, options: RoundOptions) {
     this.#plan = plan;
     this.#options = options;
-    this.#ended = new Promise((resolve) => (this.#onEnded = resolve));
     for (const { sid, host } of plan.ensemble.servers) {
       const listener = {
         onReport: (line: string) => this.#onReport(sid, line),
@@ -79,11 +77,11 @@ class Round {
   }
 
   async run(): Promise<RunPlan> {
-    await Promise.race([this.#awaitJvms(), this.#ended]);
+    await Promise.race([this.#awaitJvms(), this.#ended.promise]);
     this.#clock.start();
     this.#isBusy = false;
     this.#tick();
-    const error = await this.#ended;
+    const error = await this.#ended.promise;
     if (error !== undefined) throw error;
     return {
       ...this.#plan,
@@ -95,7 +93,7 @@ class Round {
     this.#isOver = true;
     clearTimeout(this.#ticker);
     clearTimeout(this.#timer);
-    this.#onEnded(error);
+    this.#ended.resolve(error);
   }
 
   async close(): Promise<void> {

@@ -18,7 +18,7 @@ import {
   programIn,
   readBuildFile,
 } from './build.ts';
-import { shown, pathFrom, upwardsFrom } from '../../../../io/checkout.ts';
+import { shown, pathFrom, upwardsFrom, upwardsTo } from '../../../../io/checkout.ts';
 import { SEEDS_SCRIPT, SEEDS_SCRIPT_TEXT } from './seeds.ts';
 
 const CATALOG = 'gradle/libs.versions.toml';
@@ -88,8 +88,8 @@ const COMPUTES_MODULES = /\binclude\b(?:[\s(]*[^\s('"]|.*[$+])|\bapply[\s(]+from
 
 function moduleOf(folder: string, root: string, settings: string): Module {
   const file = readBuildFile(buildScriptIn(folder) ?? join(folder, 'build.gradle'));
-  const parents = upwardsFrom(folder)
-    .filter((above) => above !== folder && upwardsFrom(above).includes(root))
+  const parents = upwardsTo(root, folder)
+    .slice(1)
     .flatMap((above) => buildScriptIn(above) ?? [])
     .map(codeOf)
     .filter((one) => /\b(?:subprojects|allprojects|project\s*\(.*\)\s*\{)/.test(one));
