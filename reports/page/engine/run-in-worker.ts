@@ -1,5 +1,4 @@
 import { messageOf } from '../../../sim/kernel/errors.ts';
-import { Simulation } from '../../../sim/run/simulation.ts';
 import type * as runs from '../../../scenarios/io/run-to-end.ts';
 import { startPromiseRun } from '../../../sim/run/what-if.ts';
 
@@ -10,23 +9,6 @@ import { startPromiseRun } from '../../../sim/run/what-if.ts';
 type Runs = typeof runs;
 
 export class RunCrashed extends Error {}
-
-const EVENTS_PER_SLICE = 5_000;
-
-export const runToEnd: Runs['runToEnd'] = (run, signal) => {
-  const { plan, seed, options = {}, eventsPerSlice = EVENTS_PER_SLICE } = run;
-  try {
-    const simulation = new Simulation(plan, seed, options);
-    while (!signal.aborted) {
-      const result = run.advance ? run.advance(simulation) : simulation.advance(eventsPerSlice);
-      run.onSlice?.();
-      if (result !== undefined) return Promise.resolve(result);
-    }
-    return Promise.resolve(undefined);
-  } catch (error) {
-    return Promise.reject(new RunCrashed(messageOf(error), { cause: error }));
-  }
-};
 
 export const runForPromises: Runs['runForPromises'] = (_run, whatIf) => {
   try {

@@ -15,10 +15,6 @@ export class Viewport {
     this.#to = scale.length;
   }
 
-  get scale(): TimeScale {
-    return this.#scale;
-  }
-
   /** Switches to another scale, and keeps the same stretch of time visible. */
   set scale(scale: TimeScale) {
     const [from, to] = this.times;
