@@ -7,9 +7,7 @@ import type { Lesson } from '../model/tour.ts';
 import type { MessageKind } from '../model/message-kinds.ts';
 import { type Axis, DrawnRun } from '../timeline/drawn-run.ts';
 import type { Explanation } from '../../../scenarios/explain/why/explain.ts';
-import type { EngineClient } from '../engine/engine-client.ts';
-import type { LogsPage } from '../logs-page.ts';
-import { loggedRun, loggedSentences } from '../model/logged-run.ts';
+import { loggedSentences } from '../model/logged-run.ts';
 import { labelOf } from '../model/compared-runs.ts';
 import { type FailureEvidence, evidenceOf, type EvidenceStep } from '../model/evidence.ts';
 import { type Sentence, sentencesOf } from '../model/sentences.ts';
@@ -108,7 +106,7 @@ export interface OpenRun {
 }
 
 /** The first difference between this run and another one. */
-export interface FirstDifference {
+interface FirstDifference {
   readonly other: RunRequest;
   readonly at: Micros;
   /** The next events that only this run has, and those that only the other one has. */
@@ -116,38 +114,15 @@ export interface FirstDifference {
   readonly others: readonly EvidenceStep[];
 }
 
-/**
- * Runs a request in the engine, and calls `onPart` with the part that has been simulated so far. Throws an error with
- * all mistakes if the scenario or an added fault is wrong.
- */
-export async function loadRun(
-  engine: EngineClient,
-  request: RunRequest,
-  onPart: (part: OpenRun) => void,
-): Promise<OpenRun> {
-  const opened = (run: RecordedRun): OpenRun => ({
-    request,
-    label: labelOf(run),
-    drawn: new DrawnRun(run),
-    sentences: sentencesOf(run),
-    evidence: evidenceOf(run),
-    chances: [],
-  });
-  return opened(await engine.call('run', [request], (part) => onPart(opened(part))));
-}
-
-export function openedLogs(logs: LogsPage): OpenRun {
-  const run = loggedRun(logs);
-  const { request, title: label } = run;
-  return {
-    request,
-    label,
-    drawn: new DrawnRun(run),
-    sentences: loggedSentences(logs),
-    evidence: [],
-    chances: [],
-  };
-}
+/** Derives what the page shows of a run, or of the part that has been simulated so far. */
+export const opened = (request: RunRequest, run: RecordedRun): OpenRun => ({
+  request,
+  label: labelOf(run),
+  drawn: new DrawnRun(run),
+  sentences: run.logs === undefined ? sentencesOf(run) : loggedSentences(run.logs),
+  evidence: evidenceOf(run),
+  chances: [],
+});
 
 /** How likely the failure was at each moment that was examined. */
 export const chancesOf = ({ estimates, times, brokenAt }: Explanation): readonly Chance[] =>

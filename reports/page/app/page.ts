@@ -6,21 +6,14 @@ import { counterpartOf, entryAt, withDefect } from '../model/compared-runs.ts';
 import { differentSteps, type FailureEvidence, presentStep, stepsOf } from '../model/evidence.ts';
 import type { LogsPage, PageOutage } from '../logs-page.ts';
 import { lessonAt, type Stop } from '../model/tour.ts';
+import { loggedRun } from '../model/logged-run.ts';
 import { MESSAGE_KINDS } from '../model/message-kinds.ts';
 import { readQuery } from '../model/query.ts';
 import { lowerBound } from '../../../sim/kernel/lower-bound.ts';
 import type { RunRequest } from '../run-request.ts';
 import { Examiner } from './examiner.ts';
 import { openingOf } from './opening.ts';
-import {
-  chancesOf,
-  INITIAL,
-  loadRun,
-  openedLogs,
-  type FirstDifference,
-  type OpenRun,
-  type PageState,
-} from './page-state.ts';
+import { chancesOf, INITIAL, opened, type OpenRun, type PageState } from './page-state.ts';
 import { saveScenario } from './save.ts';
 import type { TimelineHandle } from './use-timeline.ts';
 
@@ -99,7 +92,8 @@ export class Page {
 
   /** Shows the logs of real servers, beginning at their longest outage. */
   openLogs(logs: LogsPage): void {
-    this.set({ runs: [openedLogs(logs)], tab: 'outages' });
+    const run = loggedRun(logs);
+    this.set({ runs: [opened(run.request, run)], tab: 'outages' });
     const [longest] = logs.outages.toSorted((a, b) => b.ms - a.ms);
     if (longest !== undefined) this.showOutage(longest);
   }
@@ -218,14 +212,8 @@ export class Page {
     const { at } = found;
     const steps = [stepsOf(found.first, first.drawn.run), stepsOf(found.second, second.drawn.run)] as const;
     const [own, others] = differentSteps(...steps);
-    const difference = (
-      other: OpenRun,
-      parts: Pick<FirstDifference, 'own' | 'others'>,
-    ): Partial<OpenRun> => ({
-      difference: { other: other.request, at, ...parts },
-    });
-    this.#update(first, difference(second, { own, others }));
-    this.#update(second, difference(first, { own: others, others: own }));
+    this.#update(first, { difference: { other: second.request, at, own, others } });
+    this.#update(second, { difference: { other: first.request, at, own: others, others: own } });
   }
 
   #update({ request }: OpenRun, change: Partial<OpenRun>): void {
@@ -390,7 +378,8 @@ export class Page {
       error: undefined,
     });
     try {
-      return await loadRun(this.#engine, request, onPart);
+      const run = await this.#engine.call('run', [request], (part) => onPart(opened(request, part)));
+      return opened(request, run);
     } catch (error) {
       return error instanceof EngineClosed ? undefined : messageOf(error);
     } finally {
