@@ -1,3 +1,4 @@
+import { omit } from 'es-toolkit/object';
 import { isPromise } from '../../../sim/judge/checkers/promise-names.ts';
 import { isBroken } from '../../../sim/model/trace/result.ts';
 import type { LoggedRecord } from '../logs-page.ts';
@@ -44,11 +45,8 @@ function segmentsOf(events: readonly LoggedRecord[], first: ServerStatus, end: n
   return [...segments, segment(status, from, end)];
 }
 
-const segment = ({ role, phase, epoch, isPaused }: ServerStatus, from: number, to: number): Segment => ({
-  role,
-  phase,
-  epoch,
-  isPaused,
+const segment = (status: ServerStatus, from: number, to: number): Segment => ({
+  ...omit(status, ['leader']),
   from,
   to,
 });

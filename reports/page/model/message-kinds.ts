@@ -14,15 +14,14 @@ export const MESSAGE_KINDS = [
 export type MessageKind = (typeof MESSAGE_KINDS)[number];
 
 export function messageKind(packet: AnyPacket): MessageKind {
-  switch (kindOfPacket(packet)) {
+  const kind = kindOfPacket(packet);
+  switch (kind) {
     case 'election':
       return 'votes';
     case 'sync':
-      return 'sync';
     case 'pings':
-      return 'pings';
     case 'streams':
-      return 'streams';
+      return kind;
     case 'writes':
       if (packet.type === 'PROPOSAL') return 'proposals';
       if (packet.type === 'ACK') return 'acks';

@@ -1,8 +1,8 @@
 import type { TraceRecord } from '../../../sim/model/trace/trace.ts';
 import type { TraceEventType } from '../../../sim/model/trace/trace-events.ts';
 import { duration } from '../../../sim/kernel/numbers.ts';
-import { reasonOfElection } from '../../../sim/explain/chains/election.ts';
 import { namesOf, type RecordedRun } from './recorded-run.ts';
+import { type Sentence, sentencesOf } from './sentences.ts';
 
 /**
  * Explains the picture and the protocol with a run in which the leader crashes and comes back, as in the
@@ -13,12 +13,8 @@ export function tourOf(run: RecordedRun): readonly Stop[] {
   const nameOf = namesOf(run);
   const find = (type: TraceEventType, from = 0): TraceRecord | undefined =>
     events.find((each) => each.event.type === type && each.at >= from);
-  const won = (from: number): TraceRecord | undefined =>
-    events.find(({ at, party, event }) => at >= from && event.type === 'elected' && event.leader === party);
-  const reason = (record: TraceRecord): string =>
-    record.event.type === 'elected'
-      ? reasonOfElection(events.slice(0, events.indexOf(record)), record.event, nameOf)
-      : '';
+  const victories = sentencesOf(run).filter(({ reason }) => reason !== undefined);
+  const won = (from: number): Sentence | undefined => victories.find(({ at }) => at >= from);
 
   const started = find('started');
   const vote = find('voteChanged');
@@ -56,7 +52,7 @@ export function tourOf(run: RecordedRun): readonly Stop[] {
       `Why did ${nameOf(elected?.party ?? 0)} win?`,
       elected === undefined
         ? ''
-        : `A quorum votes for it, because ${reason(elected)}. The newest log always wins, so that no committed write is lost. Numbers only decide between equal logs.`,
+        : `A quorum votes for it, because ${elected.reason}. The newest log always wins, so that no committed write is lost. Numbers only decide between equal logs.`,
       around(vote?.at, established?.at),
     ),
     ...stop(
@@ -88,7 +84,7 @@ export function tourOf(run: RecordedRun): readonly Stop[] {
       `Why does ${nameOf(next?.party ?? 0)} win now?`,
       next === undefined
         ? ''
-        : `Because ${reason(next)}. Its epoch is higher than the last one, so that messages of the old leader can be told apart.`,
+        : `Because ${next.reason}. Its epoch is higher than the last one, so that messages of the old leader can be told apart.`,
       around(crash?.at, next?.at),
     ),
     ...stop(

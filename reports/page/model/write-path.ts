@@ -1,3 +1,4 @@
+import { maxBy } from 'es-toolkit/array';
 import type { Party } from '../../../sim/model/trace/party.ts';
 import type { MessageColumns } from './recorded-run.ts';
 
@@ -38,12 +39,10 @@ export function writePath(messages: MessageColumns, zxid: number): readonly Leg[
     first('COMMIT', ({ to }) => to === reply?.from) ??
     first('INFORM', ({ to }) => to === reply?.from) ??
     first('COMMIT');
-  const ack = sent
-    .filter(({ type, to, endedAt }) => type === 'ACK' && to === leader && endedAt <= (commit?.sentAt ?? 0))
-    .reduce<Sent | undefined>(
-      (last, each) => (each.endedAt > (last?.endedAt ?? -1) ? each : last),
-      undefined,
-    );
+  const acks = sent.filter(
+    ({ type, to, endedAt }) => type === 'ACK' && to === leader && endedAt <= (commit?.sentAt ?? 0),
+  );
+  const ack = maxBy(acks, ({ endedAt }) => endedAt);
   const proposal = first('PROPOSAL', ({ to }) => to === ack?.from) ?? anyProposal;
   const isCommitOnTheWay = commit !== undefined && commit.to === reply?.from;
   return connected([

@@ -1,6 +1,6 @@
 /** Tells what the client of the playground has gone through. Each sentence comes from the trace or the result. */
 import { counted, duration, sum } from '../../../../sim/kernel/numbers.ts';
-import { fromMs, toMs, micros, type Micros } from '../../../../sim/kernel/time.ts';
+import { fromMs, MICROS_PER_MS, type Micros } from '../../../../sim/kernel/time.ts';
 import { type AnswerOutcome, OUTCOMES } from '../../../../sim/model/trace/answers.ts';
 import { namesOf, type RecordedRun } from '../recorded-run.ts';
 
@@ -66,6 +66,7 @@ export type Account = Readonly<Record<'Connection' | 'Writes' | 'Requests' | 'Se
 
 const spared = (text: string): Fact => ({ text, isHit: false });
 const hit = (text: string): Fact => ({ text, isHit: true });
+const lengthText = (time: number): string => duration(time / MICROS_PER_MS);
 
 /** What has happened to the client during `span`. It gives away nothing that happens later. */
 export function accountOf(run: RecordedRun, span: Span): Account {
@@ -90,9 +91,7 @@ function connectionFact(first: string | undefined, changes: readonly Connection[
   if (loss === undefined || last === undefined) return spared(`It has kept its connection to ${first}.`);
   if (last.server === undefined) return hit(`It lost its connection to ${first}, and has no new one yet.`);
   const move = last.server === first ? 'came back' : `moved to ${last.server}`;
-  return hit(
-    `It lost its connection to ${first}, and ${move} after ${duration(toMs(micros(last.at - loss.at)))}.`,
-  );
+  return hit(`It lost its connection to ${first}, and ${move} after ${lengthText(last.at - loss.at)}.`);
 }
 
 /** An outage is measured from its beginning, even if an earlier fault caused it before `span`. */
@@ -100,10 +99,9 @@ function writesFact(run: RecordedRun, span: Span): Fact {
   const gaps = timesWithoutWrites(run).filter(({ from, to }) => from <= span.to && to > span.from);
   const last = gaps.at(-1);
   if (last === undefined) return spared('It could write all the time.');
-  if (last.to >= span.to)
-    return hit(`It cannot write, for ${duration(toMs(micros(span.to - last.from)))} so far.`);
+  if (last.to >= span.to) return hit(`It cannot write, for ${lengthText(span.to - last.from)} so far.`);
   return hit(
-    `It could not write for ${duration(toMs(micros(sum(gaps, ({ from, to }) => to - from))))}. Now it can again.`,
+    `It could not write for ${lengthText(sum(gaps, ({ from, to }) => to - from))}. Now it can again.`,
   );
 }
 
