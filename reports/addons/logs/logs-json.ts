@@ -1,5 +1,5 @@
 import { adviceOn, FAILURES } from '../../../scenarios/addons/logs/clients/failures.ts';
-import { type Logs, spanMs } from '../../../scenarios/addons/logs/facts.ts';
+import { type Logs, type Span, spanMs } from '../../../scenarios/addons/logs/facts.ts';
 import type { Analysis } from '../../../scenarios/addons/logs/incident.ts';
 import type { Repetition } from '../../../scenarios/addons/logs/repeat/repetition.ts';
 import type { Sighting } from '../../../scenarios/addons/logs/symptoms/symptom.ts';
@@ -11,14 +11,14 @@ import { isoTime } from '../../text/layout/dates.ts';
 const secondsIn = (ms: number): number => Math.round(ms) / 1000;
 const secondsOrNull = (ms: number | undefined): number | null => (ms === undefined ? null : secondsIn(ms));
 const timeOrNull = (at: number | undefined): string | null => (at === undefined ? null : isoTime(at));
+const spanJson = ({ from, to }: Span): object => ({ from: isoTime(from), to: isoTime(to) });
 
 /** What `--json` prints. What the logs do not tell is null. */
 export function incidentJson({ logs, incident }: Analysis): object {
   const { outages, sessionsExpired, release, missing, span, servers, leaders, faults, findings } = incident;
   return {
     outages: outages.map((outage) => ({
-      from: isoTime(outage.from),
-      to: isoTime(outage.to),
+      ...spanJson(outage),
       seconds: secondsIn(spanMs(outage)),
       causes: outage.causes,
       servers: outage.servers,
@@ -29,15 +29,13 @@ export function incidentJson({ logs, incident }: Analysis): object {
       phases: outage.phases.map(({ name, ms }) => ({ name, seconds: secondsIn(ms) })),
     })),
     verdict: incident.verdict,
-    splitBrains: incident.splitBrains.map(({ from, to, sides }) => ({
-      from: isoTime(from),
-      to: isoTime(to),
-      sides: sides.map(({ leader = null, followers }) => ({ leader, followers })),
+    splitBrains: incident.splitBrains.map((split) => ({
+      ...spanJson(split),
+      sides: split.sides.map(({ leader = null, followers }) => ({ leader, followers })),
     })),
-    leaderless: incident.leaderless.map(({ sid = null, from, to, isCutOff, because = null }) => ({
+    leaderless: incident.leaderless.map(({ sid = null, isCutOff, because = null, ...stretch }) => ({
       sid,
-      from: isoTime(from),
-      to: isoTime(to),
+      ...spanJson(stretch),
       isCutOff,
       because,
     })),
@@ -45,8 +43,7 @@ export function incidentJson({ logs, incident }: Analysis): object {
     ...clientsJson({ logs, incident }),
     release: release ?? null,
     missing: missing.map(({ text, advice }) => (advice === undefined ? text : `${text} ${advice}`)),
-    from: isoTime(span.from),
-    to: isoTime(span.to),
+    ...spanJson(span),
     zoneSeconds: secondsOrNull(logs.zoneMs),
     settings: incident.settings,
     servers: servers.map(({ sid, isObserver, hasLog }) => ({
@@ -55,12 +52,7 @@ export function incidentJson({ logs, incident }: Analysis): object {
       hasLog,
       clockCorrectionSeconds: secondsIn(-(logs.clockOffsets.get(sid) ?? 0)),
     })),
-    leaders: leaders.map(({ sid = null, epoch = null, from, to }) => ({
-      sid,
-      epoch,
-      from: isoTime(from),
-      to: isoTime(to),
-    })),
+    leaders: leaders.map(({ sid = null, epoch = null, ...term }) => ({ sid, epoch, ...spanJson(term) })),
     faults: faults.map(({ kind, sid, peers = [], from, to, isGuess = false }) => ({
       kind,
       sid,
