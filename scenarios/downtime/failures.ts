@@ -88,9 +88,10 @@ export function failuresOf(
     ['election-disk-full', 'diskFull', winner],
   ];
   const leaderIn = (id: FailureId, struck: readonly Sid[]): Sid | undefined => {
+    const candidates = candidatesOf(config);
     // Losing a site costs most if the leader is in it, so a voter of that site is made the leader.
-    if (id === 'site-lost') return voters.find((sid) => canLead(config, sid, struck));
-    return id.startsWith('election') ? candidatesOf(config)[1] : undefined;
+    if (id === 'site-lost') return voters.find((sid) => struck.includes(sid) && candidates.includes(sid));
+    return id.startsWith('election') ? candidates[1] : undefined;
   };
   return rows
     .filter(([, , struck]) => struck.length > 0)
@@ -107,9 +108,6 @@ function hasQuorumWithout(config: EnsembleConfig, absent: readonly Sid[]): boole
   const verifier = createVerifier(config);
   return verifier.containsQuorum(new Set([...verifier.votingMembers].filter((sid) => !absent.includes(sid))));
 }
-
-const canLead = (config: EnsembleConfig, sid: Sid, among: readonly Sid[]): boolean =>
-  among.includes(sid) && createVerifier(config).weightOf(sid) > 0;
 
 /** The voter that wins an election among equal histories. Empty if the other voters are no quorum without it. */
 const dispensableWinner = (config: EnsembleConfig): readonly Sid[] =>

@@ -111,54 +111,6 @@ function endAt(simulation: Simulation, nowMs: number): RunResult {
   return simulation.endFaultPhase().result;
 }
 
-class Watcher {
-  readonly #watch: EndCondition;
-  readonly #stepper = new Stepper();
-  #lastStep = { count: 0, atMs: 0, events: 0 };
-  #backAtMs: number | undefined;
-  #away: readonly AwaitedServer[] = [];
-  #isCutOff = false;
-
-  constructor(watch: EndCondition) {
-    this.#watch = watch;
-  }
-
-  get seen(): Omit<Watched, 'result'> {
-    return {
-      backAtMs: this.#backAtMs,
-      endMs: this.#stepper.nowMs,
-      lastStepMs: this.#lastStep.atMs,
-      away: this.#away,
-      isCutOff: this.#isCutOff,
-    };
-  }
-
-  advance(simulation: Simulation): RunResult | undefined {
-    return this.#stepper.advance(simulation, (cluster, nowMs) => {
-      if (nowMs < this.#watch.fromMs) return false;
-      this.#look(cluster, nowMs);
-      // A run on real servers is not ended early, because their recorded answers fit only the recorded duration.
-      return cluster.plan.real === undefined && this.#isOver(nowMs);
-    });
-  }
-
-  #look(cluster: Cluster, nowMs: number): void {
-    const { faults, queue } = cluster;
-    if (faults.injections.length > this.#lastStep.count)
-      this.#lastStep = { count: faults.injections.length, atMs: nowMs, events: queue.processed };
-    this.#isCutOff = queue.processed - this.#lastStep.events > MAX_EVENTS;
-    this.#away = awayIn(cluster);
-    const isBack = this.#away.length === 0 && this.#watch.isDone(cluster);
-    this.#backAtMs = isBack ? (this.#backAtMs ?? nowMs) : undefined;
-    this.#watch.onLook?.(cluster, nowMs);
-  }
-
-  #isOver(nowMs: number): boolean {
-    if (this.#backAtMs !== undefined) return nowMs >= this.#backAtMs + this.#watch.calmMs;
-    return this.#isCutOff || nowMs >= this.#lastStep.atMs + this.#watch.patienceMs;
-  }
-}
-
 /** Runs the plan until `watch` ends it. If aborted, rejects with the signal's reason. */
 export async function watchRun(
   plan: RunPlan,
@@ -166,14 +118,34 @@ export async function watchRun(
   watch: EndCondition,
   { signal, ...control }: RunControl,
 ): Promise<Watched> {
-  const watcher = new Watcher(watch);
-  const advance = (simulation: Simulation): RunResult | undefined => watcher.advance(simulation);
+  const stepper = new Stepper();
+  let lastStep = { count: 0, atMs: 0, events: 0 };
+  let seen: Pick<Watched, 'backAtMs' | 'away' | 'isCutOff'> = {
+    backAtMs: undefined,
+    away: [],
+    isCutOff: false,
+  };
+  const isOver = (cluster: Cluster, nowMs: number): boolean => {
+    if (nowMs < watch.fromMs) return false;
+    const { faults, queue } = cluster;
+    if (faults.injections.length > lastStep.count)
+      lastStep = { count: faults.injections.length, atMs: nowMs, events: queue.processed };
+    const away = awayIn(cluster);
+    const backAtMs = away.length === 0 && watch.isDone(cluster) ? (seen.backAtMs ?? nowMs) : undefined;
+    seen = { backAtMs, away, isCutOff: queue.processed - lastStep.events > MAX_EVENTS };
+    watch.onLook?.(cluster, nowMs);
+    // A run on real servers is not ended early, because their recorded answers fit only the recorded duration.
+    if (cluster.plan.real !== undefined) return false;
+    if (backAtMs !== undefined) return nowMs >= backAtMs + watch.calmMs;
+    return seen.isCutOff || nowMs >= lastStep.atMs + watch.patienceMs;
+  };
+  const advance = (simulation: Simulation): RunResult | undefined => stepper.advance(simulation, isOver);
   const result = await runToEnd(
     { ...control, scenario: plan.name, plan, seed, options: { slices: false }, advance },
     signal,
   );
   if (result === undefined) throw signal.reason;
-  return { ...watcher.seen, result };
+  return { ...seen, endMs: stepper.nowMs, lastStepMs: lastStep.atMs, result };
 }
 
 /** Runs the first start of the servers. The plan has no clients, and its timeline only starts servers. */

@@ -1,9 +1,9 @@
 /** Runs a change with each server as the leader. If it is unsafe, further runs look for a better procedure. */
 import type { Sid } from '../../../../protocol/ids.ts';
-import { createVerifier } from '../../../../protocol/quorum.ts';
 import type { Seeds } from '../../../io/seeds.ts';
 import { neverEnds, withStart } from '../../../downtime/start.ts';
 import { type RunControl, type Watched, watchStart } from '../../../downtime/watch.ts';
+import { candidatesOf } from '../../../format/first-leader.ts';
 import type { Change } from './change.ts';
 import {
   type ProcedureRun,
@@ -72,8 +72,7 @@ export async function rehearse(loaded: Change, seeds: Seeds, control: RehearsalC
   const setup = await withStart(loaded.before.setup, seeds.at(0), control);
   const change = { ...loaded, before: { ...loaded.before, setup } };
   const { failedStart } = await withStart(change.after.setup, seeds.at(0), control);
-  const verifier = createVerifier(change.before.ensemble);
-  const leaders = votersOf(change.before.ensemble).filter((sid) => verifier.weightOf(sid) > 0);
+  const leaders = candidatesOf(change.before.ensemble).toReversed();
   const cases = (await startsOf(change, seeds, control)).flatMap((start) =>
     leaders.map((leader): Case => [start, leader]),
   );
