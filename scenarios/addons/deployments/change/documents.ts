@@ -1,4 +1,5 @@
 /** The whole content of a deployment, in the normal spelling. */
+import { getOrAdd } from '../../../../sim/kernel/get-or-add.ts';
 import type { Deployment } from '../read/deployment.ts';
 import { normalWorkload } from '../read/normal-workload.ts';
 import { objectsIn } from '../read/objects.ts';
@@ -15,9 +16,7 @@ const READ = new WeakMap<Deployment, Documents>();
 
 export function documentsOf({ deployment }: Input): Documents {
   if (deployment?.form !== 'manifest') return { objects: [], isValid: true };
-  const read = READ.get(deployment) ?? readDocuments(deployment);
-  READ.set(deployment, read);
-  return read;
+  return getOrAdd(READ, deployment, () => readDocuments(deployment));
 }
 
 function readDocuments({ files = [] }: Deployment): Documents {

@@ -1,5 +1,6 @@
 /** Recognizes the files with which people deploy ZooKeeper, and reads those that tell its settings. */
 import { cutList, grouped } from '../../../../sim/kernel/numbers.ts';
+import { getOrAdd } from '../../../../sim/kernel/get-or-add.ts';
 import { type Problem, toProblem } from '../../../io/problem.ts';
 import { isLocal } from '../../../format/zoo-cfg/addresses.ts';
 import { failing } from '../../../format/zoo-cfg/objections.ts';
@@ -120,13 +121,11 @@ function companionsOf(form: Form, file: string, together: Launch['together'] = [
   return together
     .filter((one) => one.file !== file)
     .flatMap((one) => {
-      const its = COMPANIONS.get(one)?.form ?? formOf(one.text);
-      const parsed = COMPANIONS.get(one) ?? {
-        form: its,
-        values: its ? documentsOf(its, one.file, one.text).values : [],
-      };
-      COMPANIONS.set(one, parsed);
-      return its === form ? parsed.values : [];
+      const parsed = getOrAdd(COMPANIONS, one, () => {
+        const its = formOf(one.text);
+        return { form: its, values: its ? documentsOf(its, one.file, one.text).values : [] };
+      });
+      return parsed.form === form ? parsed.values : [];
     });
 }
 
