@@ -25,11 +25,10 @@ import type {
 } from '../../sim/model/plan/environment-plan.ts';
 import { probeWords } from '../../sim/model/plan/text/health-probes.ts';
 import { healthProbes } from './health-probes.ts';
-import { nearestWord } from '../../sim/kernel/nearest-word.ts';
 import { UNLIMITED } from '../stored/names.ts';
 import { type Fields, keysOf, readFields, writeFields } from './fields.ts';
 import { block, type Lines, pair, pairs } from './lines.ts';
-import { listOf, type Names } from './names.ts';
+import { insteadOf, type Names } from './names.ts';
 import type { SourceLocation } from './source-location.ts';
 import { method, serverList } from './parameters.ts';
 import { readSites, siteLines, sites } from './sites.ts';
@@ -235,7 +234,7 @@ export function readEnvironment(
     ...(preempt && { preempt }),
     ...(suspend && { suspend }),
     ...(mayLeaveOut && { mayLeaveOut }),
-    ...(startLater && { startLater: readStartLater(startLater, names, file.at('startLater')) }),
+    ...(startLater && { startLater: [...new Set(names.readServers(startLater, file.at('startLater')))] }),
     ...(supervisor && { supervisor: readFields(SUPERVISOR, supervisor, names, file) }),
     ...(dns && { dns: readFields(DNS, dns, names, file) }),
   };
@@ -269,14 +268,6 @@ function checkNetwork(plan: NetworkPlan, ensemble: EnsembleConfig, network: Sour
 const slowestLatencyMs = ({ servers }: EnsembleConfig): number =>
   Math.floor(PROBE_TIMEOUT_MS / servers.length / 4);
 
-function readStartLater(
-  written: readonly (string | number)[],
-  names: Names,
-  location: SourceLocation,
-): Sid[] {
-  return [...new Set(written.flatMap((word, index) => names.readServer(word, location.at(index)) ?? []))];
-}
-
 const medianMs = (distribution: Distribution): number => toMs(sample(distribution, 0.5, 0.25));
 
 function readClocks(
@@ -289,8 +280,7 @@ function readClocks(
     const location = clocks.at(word);
     const sid = names.sidOf(word);
     if (sid === undefined) {
-      const known = names.serverNames();
-      location.keyProblem(`there is no server \`${word}\``, listOf(known), nearestWord(word, known));
+      location.keyProblem(`there is no server \`${word}\``, ...insteadOf(word, names.serverNames()));
       return [];
     }
     if (seen.has(sid)) location.keyProblem(`${names.nameOf(sid)} is named already`, 'each server once');

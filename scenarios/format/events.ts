@@ -14,7 +14,7 @@ import type { TraceEventType } from '../../sim/model/trace/trace-events.ts';
 import { nearestWord } from '../../sim/kernel/nearest-word.ts';
 import { currentEvent } from '../stored/names.ts';
 import type { Context, Field, Fields } from './fields.ts';
-import { listOf, type Names, NO_SERVER } from './names.ts';
+import { insteadOf, listOf, type Names, NO_SERVER } from './names.ts';
 import { serverRef } from './parameters.ts';
 import type { SourceLocation } from './source-location.ts';
 
@@ -30,8 +30,7 @@ type WrittenFields = z.output<typeof eventFields>;
 function readEventType(word: string, { location }: Context): TraceEventType {
   const event = currentEvent(word);
   if (isEventType(event)) return event;
-  const known = eventTypes();
-  location.problem(`there is no event \`${event}\``, listOf(known), nearestWord(event, known));
+  location.problem(`there is no event \`${event}\``, ...insteadOf(event, eventTypes()));
   return 'committed';
 }
 
@@ -123,7 +122,7 @@ function readValue(kind: FieldKind, value: Scalar, names: Names, location: Sourc
     default:
       if ('types' in kind) return readType(String(value), kind.types, location);
       if (!kind.includes(String(value)))
-        location.problem(`\`${value}\` does not occur there`, listOf(kind), nearestWord(String(value), kind));
+        location.problem(`\`${value}\` does not occur there`, ...insteadOf(String(value), kind));
       return value;
   }
 }
@@ -131,11 +130,7 @@ function readValue(kind: FieldKind, value: Scalar, names: Names, location: Sourc
 /** Reads a type, such as that of a packet. An unknown one is only a warning, because stored files have such types. */
 function readType(type: string, types: readonly string[], location: SourceLocation): string {
   if (!types.includes(type))
-    location.warning(
-      `\`${type}\` does not occur there, so no event matches`,
-      listOf(types),
-      nearestWord(type, types),
-    );
+    location.warning(`\`${type}\` does not occur there, so no event matches`, ...insteadOf(type, types));
   return type;
 }
 

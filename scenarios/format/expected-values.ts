@@ -5,12 +5,11 @@ import { ErrorCode } from '../../protocol/errors.ts';
 import { EXPECTABLE_PROMISES } from '../../sim/judge/checkers/promise-names.ts';
 import { REQUESTS_OF } from '../../sim/model/catalogues/operations.ts';
 import type { ExpectedType, Key } from '../../sim/model/expectations/definition.ts';
-import { nearestWord } from '../../sim/kernel/nearest-word.ts';
 import { timeText } from '../../sim/kernel/quantities.ts';
 import type { Flow } from '../../sim/model/plan/text/flow.ts';
 import { eventPattern, server } from './events.ts';
 import type { Context, Field, Fields } from './fields.ts';
-import { listOf } from './names.ts';
+import { insteadOf } from './names.ts';
 import { text } from './parameters.ts';
 import { delay, time } from './yaml/quantities.ts';
 
@@ -18,7 +17,7 @@ import { delay, time } from './yaml/quantities.ts';
 const oneOf =
   (known: readonly string[], messageFor: (word: string) => string) =>
   (word: string, { location }: Context): string => {
-    if (!known.includes(word)) location.problem(messageFor(word), listOf(known), nearestWord(word, known));
+    if (!known.includes(word)) location.problem(messageFor(word), ...insteadOf(word, known));
     return word;
   };
 

@@ -1,4 +1,3 @@
-import type { Sid } from '../../protocol/ids.ts';
 import type { FaultDefinition } from '../../sim/model/catalogues/fault-definition.ts';
 import { FAULT_KINDS, definitionOf } from '../../sim/model/catalogues/fault-kinds.ts';
 import { defaultOf, type MemberLine, type Parameter } from '../../sim/model/catalogues/parameters.ts';
@@ -69,7 +68,9 @@ export function readZooCfgChange(entry: object, names: Names, location: SourceLo
 /** Resolves the names of servers in a parameter's value. The schema has already converted all other values. */
 function readValue(written: unknown, { type }: Parameter, names: Names, location: SourceLocation): unknown {
   if (type === 'server') return readOneServer(written, names, location);
-  if (type === 'members' || type === 'servers') return readMembers(written, names, location);
+  if (written === undefined) return undefined;
+  if (type === 'members' || type === 'servers')
+    return names.readServers(written as WrittenTarget[], location);
   return type === 'lines' ? readLines(written, names, location) : written;
 }
 
@@ -140,18 +141,9 @@ function readOneServer(written: unknown, names: Names, location: SourceLocation)
   return server;
 }
 
-function readMembers(written: unknown, names: Names, location: SourceLocation): readonly Sid[] | undefined {
-  const words = written as readonly WrittenTarget[] | undefined;
-  return words?.flatMap((word, index) => names.readServer(word, location.at(index)) ?? []);
-}
-
-function readLines(
-  written: unknown,
-  names: Names,
-  location: SourceLocation,
-): readonly MemberLine[] | undefined {
-  const lines = written as readonly { readonly name: WrittenTarget }[] | undefined;
-  return lines?.flatMap(({ name, ...line }, index) => {
+function readLines(written: unknown, names: Names, location: SourceLocation): readonly MemberLine[] {
+  const lines = written as readonly { readonly name: WrittenTarget }[];
+  return lines.flatMap(({ name, ...line }, index) => {
     const sid = names.readServer(name, location.at(index, 'name'));
     return sid === undefined ? [] : [{ sid, ...line }];
   });

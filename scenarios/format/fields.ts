@@ -55,8 +55,8 @@ export function readFields<Plan>(
   const values = entriesOf(fields).map(([name, key, field]) => {
     const value = written[key];
     if (value === undefined || value === field.none) return [name, field.default];
-    const { read = asIs } = field;
-    return [name, read(value as never, { names, location: location.at(key), written })];
+    if (field.read === undefined) return [name, value];
+    return [name, field.read(value as never, { names, location: location.at(key), written })];
   });
   return Object.fromEntries(values) as Plan;
 }
@@ -75,5 +75,3 @@ export function writeFields<Plan extends object>(fields: Fields<Plan>, plan: Pla
   });
   return Object.fromEntries(words) as FlowMap;
 }
-
-const asIs = (value: unknown): unknown => value;

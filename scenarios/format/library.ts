@@ -56,9 +56,9 @@ export function namedPath(name: string, files: FileReader = DISK): string | unde
   return found && libraryPath(joinPath(found, file), files);
 }
 
-export function listLibrary(files: FileReader = DISK): LibraryEntry[] {
-  return [...libraryNames(files), ...tlsNames(files)].map((name) => {
-    const { description = '' } = keyOfLibrary(name, 'description', files);
+export function listLibrary(): LibraryEntry[] {
+  return [...libraryNames(), ...tlsNames()].map((name) => {
+    const { description = '' } = keyOfLibrary(name, 'description');
     const text = description.replace(/\s+/g, ' ').trim();
     return { name, title: /^.*?[.!?](?= |$)/.exec(text)?.[0] ?? text, description: text };
   });
@@ -71,9 +71,8 @@ export function listLibrary(files: FileReader = DISK): LibraryEntry[] {
 export function keyOfLibrary<Key extends 'description' | 'history'>(
   name: string,
   key: Key,
-  files: FileReader = DISK,
 ): Partial<Pick<RunPlan, Key>> {
-  const file = files.read(libraryPath(name, files));
+  const file = DISK.read(libraryPath(name));
   const lines = new RegExp(`^${key}:.*(?:[\\r\\n]+ .*)*`, 'm').exec(file.ok ? file.text : '');
   return parse(lines?.[0] ?? '{}') as Pick<RunPlan, Key>;
 }

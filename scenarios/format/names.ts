@@ -128,6 +128,11 @@ export class Names {
     return undefined;
   }
 
+  /** Leaves out the words that name no server. */
+  readServers(words: readonly Word[], location: SourceLocation): Sid[] {
+    return words.flatMap((word, index) => this.readServer(word, location.at(index)) ?? []);
+  }
+
   readClient(word: string, location: SourceLocation): string | undefined {
     if (this.#clientSet.has(word)) return word;
     this.#reportUnknown('client', word, () => this.clients, location);
@@ -231,6 +236,12 @@ export function listOf(words: readonly string[]): string {
   return `one of ${shown.map((word) => `\`${word}\``).join(', ')}`;
 }
 const MAX_LISTED = 100;
+
+/** The rest of a problem with an unknown word: what is expected, and the word that may be meant. */
+export const insteadOf = (word: string, known: readonly string[]): [string, string | undefined] => [
+  listOf(known),
+  nearestWord(word, known),
+];
 
 /** A placeholder for the sid of an unknown server, so that compilation can go on after reporting the problem. */
 export const NO_SERVER = toSid(-1);

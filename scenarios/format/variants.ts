@@ -4,12 +4,11 @@
  */
 import { isMap, isScalar, isSeq, type Node, type Pair, Scalar, type YAMLMap } from 'yaml';
 import { z } from 'zod';
-import { nearestWord } from '../../sim/kernel/nearest-word.ts';
 import { BadInput, UsageError } from '../io/errors.ts';
 import { besideFile, type FileReader } from '../io/files.ts';
 import { toProblem } from '../io/problem.ts';
 import { namedPath } from './library.ts';
-import { listOf } from './names.ts';
+import { insteadOf } from './names.ts';
 import type { Change } from './yaml/changes.ts';
 import { validate } from './yaml/validate.ts';
 import { YamlSource } from './yaml/yaml-source.ts';
@@ -87,9 +86,8 @@ function givenAxis(text: string, ofFile: Axes): readonly [string, ReadonlyMap<st
   const isNamed = [...written.values()].some(([first]) => first?.key !== key);
   const choices = list.root.items.map((value) => {
     const name = textOf(value);
-    const names = [...written.keys()];
     if (isNamed && !written.has(name))
-      throw refusal(`\`${key}\` has no variant \`${name}\``, listOf(names), nearestWord(name, names));
+      throw refusal(`\`${key}\` has no variant \`${name}\``, ...insteadOf(name, [...written.keys()]));
     return [name, written.get(name) ?? setting(key, value, `--vary ${key}=${name}`)] as const;
   });
   return [key, new Map(choices)];

@@ -1,6 +1,6 @@
 import { type EnsembleConfig, quorumAddress, type ServerSpec } from '../../protocol/config.ts';
 import { defined } from '../../protocol/assert.ts';
-import { besideFile } from '../io/files.ts';
+import { besideFile, type FileText } from '../io/files.ts';
 import {
   clientPortDifferences,
   memberDifferences,
@@ -17,16 +17,12 @@ import { type Problem, toProblem } from '../io/problem.ts';
 import type { FileEnsemble } from './ensemble.ts';
 import { type Launch, parseMyid, parseZooCfg, type ZooCfgResult } from './zoo-cfg/zoo-cfg.ts';
 import { namesOfHost } from './names.ts';
-import { type JavaFile, whyJavaCannotRead, javaTextOf } from './zoo-cfg/java-text.ts';
+import { whyJavaCannotRead, javaTextOf } from './zoo-cfg/java-text.ts';
 import type { SourceLocation } from './source-location.ts';
 import { deploymentKind, type EnsembleReader, type Hosting } from './ensemble-reader.ts';
 
 /** Reads a file that the scenario names. `path` is as the scenario has it, `file` as messages call it. */
-export type OpenFile = (
-  path: string,
-) =>
-  | ({ readonly ok: true; readonly file: string } & JavaFile)
-  | { readonly ok: false; readonly file: string; readonly reason: string };
+export type OpenFile = (path: string) => FileText & { readonly file: string };
 
 /** The files that a scenario or a command names. */
 export interface NamedFiles {

@@ -3,7 +3,7 @@ import { MAX_MISTAKES, type Problem } from '../../io/problem.ts';
 import { SourceLocation } from '../source-location.ts';
 import { FEW_KEYS, validate } from '../yaml/validate.ts';
 import type { Path, YamlSource } from '../yaml/yaml-source.ts';
-import { HARMLESS, isInside, mappingOf, take } from './guess.ts';
+import { HARMLESS, isInside, leaveOut, mappingOf, put, take } from './guess.ts';
 import { withExample } from './kinds.ts';
 import { misplacedEntries } from './misplaced-entries.ts';
 import { correctPlace } from './misplaced-keys.ts';
@@ -62,11 +62,6 @@ function isMisspelled(source: YamlSource, item: Path, found: readonly Problem[])
   const own = found.filter((problem) => isInside(source.subjectOf(problem).path, item));
   if (Object.keys(mappingOf(source.at(item))).length === 1) return false;
   return own.length > 0 && own.every(({ suggestion }) => suggestion !== undefined);
-}
-
-function put(source: YamlSource, path: Path, value: unknown): void {
-  const parent = source.at(path.slice(0, -1));
-  if (typeof parent === 'object' && parent !== null) Reflect.set(parent, path.at(-1) ?? '', value);
 }
 
 function problemsOf(source: YamlSource, schema: z.ZodType): readonly Problem[] {
@@ -140,7 +135,9 @@ function validPart<Written>(
     if (!Array.isArray(written)) return { written, gaps };
     const wrong = written.map((problem) => removablePart(source, source.subjectOf(problem).path));
     if (wrong.some((path) => NAMING.test(path.join()))) break;
-    for (const path of wrong) leaveOut(source, path);
+    for (const path of wrong)
+      if (path.join() === 'duration') put(source, path, LONG_ENOUGH);
+      else leaveOut(source, path);
     gaps.push(...wrong);
   }
   return { gaps };
@@ -151,13 +148,6 @@ function removablePart(source: YamlSource, path: Path): Path {
   const isRemovable =
     typeof path.at(-1) === 'number' ? HARMLESS.has(path.at(-2)) : source.at(path) !== undefined;
   return isRemovable ? path : removablePart(source, path.slice(0, -1));
-}
-
-function leaveOut(source: YamlSource, path: Path): void {
-  const last = path.at(-1);
-  if (path.join() === 'duration') put(source, path, LONG_ENOUGH);
-  else if (typeof last === 'number') put(source, path, { ...HARMLESS.get(path.at(-2)) });
-  else take(mappingOf(source.at(path.slice(0, -1))), String(last));
 }
 
 /** Whether the removal of `gap` may have caused the problem: it is in or around the gap, or at a key beside it. */

@@ -1,6 +1,6 @@
 import { type Flow, flowText } from '../../../sim/model/plan/text/flow.ts';
 import { time } from '../yaml/quantities.ts';
-import type { Path } from '../yaml/yaml-source.ts';
+import type { Path, YamlSource } from '../yaml/yaml-source.ts';
 
 /** A mapping as the user wrote it, perhaps guessing the syntax. No schema has checked it, so values may be anything. */
 export type Guess = Record<string, unknown>;
@@ -46,6 +46,17 @@ export const HARMLESS = new Map<unknown, object>([
   ['does', { get: '/' }],
   ['expect', { live: true }],
 ]);
+
+export function put(source: YamlSource, path: Path, value: unknown): void {
+  const parent = source.at(path.slice(0, -1));
+  if (typeof parent === 'object' && parent !== null) Reflect.set(parent, path.at(-1) ?? '', value);
+}
+
+/** Removes a key, or replaces an item of a list by a harmless one. */
+export function leaveOut(source: YamlSource, path: Path): void {
+  if (typeof path.at(-1) === 'number') put(source, path, { ...HARMLESS.get(path.at(-2)) });
+  else take(mappingOf(source.at(path.slice(0, -1))), String(path.at(-1)));
+}
 
 /** The value as YAML in one line. A key without a value gets an empty text, because `flowText` takes no null. */
 export const guessText = (value: unknown): string =>

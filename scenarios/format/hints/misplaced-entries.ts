@@ -5,7 +5,7 @@ import { RESULTS } from '../expected-values.ts';
 import { namesOfVariants, type Schema, schemasAt } from '../yaml/schema-shape.ts';
 import type { Path, YamlSource } from '../yaml/yaml-source.ts';
 import { meantOperation } from './entries.ts';
-import { type Guess, guessText, HARMLESS, isMapping, itemsOf, mappingOf, take } from './guess.ts';
+import { type Guess, guessText, isMapping, itemsOf, leaveOut, mappingOf, take } from './guess.ts';
 import { EXPECTED_KEYS, isAmong } from './usual-words.ts';
 
 const LISTS = {
@@ -30,10 +30,6 @@ export function* misplacedEntries(source: YamlSource, schema: Schema): Generator
       const problem = inWrongList(source, schema, path) ?? withExpectation(source, schema, path);
       if (problem !== undefined) yield problem;
     }
-}
-
-function leaveOut(source: YamlSource, path: Path): void {
-  itemsOf(source.at(path.slice(0, -1)))[Number(path.at(-1))] = { ...HARMLESS.get(path.at(-2)) };
 }
 
 function inWrongList(source: YamlSource, schema: Schema, path: Path): Problem | undefined {

@@ -98,12 +98,6 @@ function expectedOf(issue: z.core.$ZodRawIssue): string {
       return `at most ${String(issue.maximum)}`;
     case 'unrecognized_keys':
       return 'a key that belongs here';
-    case 'invalid_format':
-    case 'invalid_union':
-    case 'invalid_key':
-    case 'invalid_element':
-    case 'not_multiple_of':
-    case 'custom':
     default:
       return 'another value';
   }
@@ -191,11 +185,9 @@ class IssueReader {
     const unknown = fitting.length === 0 ? [] : commonUnknownKeys(fitting);
     if (unknown.length > 0) return this.#readKeys(unknown, schemas, path);
     const best = bestBranch(branches);
-    if (best === undefined) return [this.#readValue(issue, path)];
-    const option = schemas.flatMap(optionsOf)[best];
-    return option === undefined
-      ? [this.#readValue(issue, path)]
-      : this.read(issue.errors[best] ?? [], option, path);
+    const option = best === undefined ? undefined : schemas.flatMap(optionsOf)[best];
+    if (best === undefined || option === undefined) return [this.#readValue(issue, path)];
+    return this.read(issue.errors[best] ?? [], option, path);
   }
 
   /**
@@ -259,14 +251,9 @@ function invalid(key: PropertyKey | undefined, written: unknown, issue?: Issue):
 const keyed = (key: PropertyKey | undefined): string => (typeof key === 'string' ? `${key}: ` : '');
 
 function show(written: unknown): string {
-  switch (typeof written) {
-    case 'string':
-    case 'number':
-    case 'boolean':
-      return `\`${shortened(String(written), MAX_SHOWN)}\``;
-    default:
-      return Array.isArray(written) ? 'a list' : 'a mapping';
-  }
+  if (typeof written === 'string' || typeof written === 'number' || typeof written === 'boolean')
+    return `\`${shortened(String(written), MAX_SHOWN)}\``;
+  return Array.isArray(written) ? 'a list' : 'a mapping';
 }
 
 const MAX_SHOWN = 60;
