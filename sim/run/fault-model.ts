@@ -10,9 +10,10 @@ import type { Fault } from '../model/plan/fault-plan.ts';
 import { allFaults, type RunPlan } from '../model/plan/plan.ts';
 import type { OutsideFault } from '../model/trace/result.ts';
 import { clockTime, fromMs, toMs, type Micros, micros } from '../kernel/time.ts';
-import type { EventOf, TraceEvent, TraceSink, EnvironmentEvent } from '../model/trace/trace-events.ts';
+import type { EventOf } from '../model/trace/trace-events.ts';
+import { type EventHandlers, SelectiveReader } from '../judge/checkers/trace-reader.ts';
 
-type Damage = Extract<EnvironmentEvent, { type: 'dataDamaged' }>;
+type Damage = EventOf<'dataDamaged'>;
 
 /** The data that a voter's disk has held. The disk must still hold them when the voter starts again. */
 interface Owed {
@@ -51,11 +52,31 @@ interface Owed {
  * - Unreadable data may become readable, because a snapshot that was only in the page cache hides the damaged file.
  * - A running server without a vote goes on logging behind the gap that the damage has left. It must not get a vote.
  */
-export class FaultModel implements TraceSink {
+export class FaultModel extends SelectiveReader {
+  readonly handlers: EventHandlers = {
+    fault: (_party, { text }, at) => void (this.#fault = { text, at }),
+    dataDamaged: (party, damage, at) => this.#onDamage(at, party, damage),
+    snapshotWritten: (party, { durable, zxid }) => {
+      if (durable) this.#onInstalled(party, zxid);
+    },
+    logTruncated: (party, { zxid }) => this.#onTruncated(party, zxid),
+    started: (party, { zooCfg }, at) => {
+      if (zooCfg !== undefined) this.#addVoters(at, initialConfiguration(zooCfg));
+      this.#running.add(party);
+      this.#unbrokenAtStart.set(party, this.unbroken);
+    },
+    crashed: (party) => void this.#running.delete(party),
+    exited: (party) => void this.#running.delete(party),
+    recovered: (party, event, at) => this.#onRecovered(at, party, event),
+    proposed: (_party, { txn: { body } }, at) => {
+      if (body.type === 'reconfig') this.#addVoters(at, configurationIn(body));
+    },
+  };
+
   readonly outside: OutsideFault[] = [];
   readonly #checkers: () => readonly Checker[];
   /** Servers that have or had a vote in a proposed reconfiguration, or in the zoo.cfg of any server. */
-  readonly #voters: Set<Party>;
+  readonly #voters = new Set<Party>();
   readonly #nameOf: PartyNames;
   readonly #faults: ReturnType<typeof allFaults>;
   /** By server whose data is unreadable: the data that it had. Data that replaces it is compared with this. */
@@ -75,10 +96,10 @@ export class FaultModel implements TraceSink {
   }
 
   constructor(plan: RunPlan, checkers: () => readonly Checker[]) {
+    super();
     this.#checkers = checkers;
     this.#nameOf = partyNames(plan);
     this.#faults = allFaults(plan);
-    this.#voters = new Set();
     this.#addVoters(micros(0), initialConfiguration(plan.ensemble));
   }
 
@@ -98,36 +119,6 @@ export class FaultModel implements TraceSink {
       ({ name, contradictions }) =>
         isPromise(name) && contradictions.some(({ scope }) => scope.until <= failedAt),
     );
-  }
-
-  onEvent(at: Micros, party: Party, event: TraceEvent): void {
-    switch (event.type) {
-      case 'fault':
-        this.#fault = { text: event.text, at };
-        return;
-      case 'dataDamaged':
-        return this.#onDamage(at, party, event);
-      case 'snapshotWritten':
-        return event.durable ? this.#onInstalled(party, event.zxid) : undefined;
-      case 'logTruncated':
-        return this.#onTruncated(party, event.zxid);
-      case 'started':
-        if (event.zooCfg !== undefined) this.#addVoters(at, initialConfiguration(event.zooCfg));
-        this.#running.add(party);
-        this.#unbrokenAtStart.set(party, this.unbroken);
-        return;
-      case 'crashed':
-      case 'exited':
-        this.#running.delete(party);
-        return;
-      case 'recovered':
-        return this.#onRecovered(at, party, event);
-      case 'proposed':
-        return event.txn.body.type === 'reconfig'
-          ? this.#addVoters(at, configurationIn(event.txn.body))
-          : undefined;
-      default:
-    }
   }
 
   #addVoters(at: Micros, configuration: Configuration): void {

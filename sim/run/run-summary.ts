@@ -8,30 +8,33 @@ import type { RunPlan } from '../model/plan/plan.ts';
 import type { Server } from '../world/process/server.ts';
 import { partyNames } from '../model/plan/party-names.ts';
 import { clientIndex, isClient, partySid, type Party, type PartyNames } from '../model/trace/party.ts';
-import type { EventOf, TraceEvent, TraceEventType, TraceSink } from '../model/trace/trace-events.ts';
+import type { EventOf, TraceEvent, TraceEventType } from '../model/trace/trace-events.ts';
 import { errorOfAnswer, outcomeOfAnswer } from '../model/trace/answers.ts';
 import { ClientLoad, LOAD_EVENTS } from '../judge/metrics/load/client-load.ts';
 import type { FaultResult, RunResult } from '../model/trace/result.ts';
 import type { ServerResult } from '../model/trace/server-findings.ts';
+import { type EventHandlers, SelectiveReader } from '../judge/checkers/trace-reader.ts';
 
 type FaultEvent = EventOf<'fault' | 'faultEnded'>;
 
-const READ: ReadonlySet<TraceEventType> = new Set([
-  ...LOAD_EVENTS,
-  'invoked',
-  'answered',
-  'established',
-  'serving',
-  'started',
-  'crashed',
-  'exited',
-  'fault',
-  'faultEnded',
-  'settlingBegan',
-] as const);
-
 /** Collects the operations and the load of the clients, the leaders and the faults, for the result of the run. */
-export class RunSummary implements TraceSink {
+export class RunSummary extends SelectiveReader {
+  readonly handlers: EventHandlers = {
+    invoked: (party, event, at) => this.#onOperation(at, party, event),
+    answered: (party, event, at) => this.#onOperation(at, party, event),
+    // A write that succeeds only after healing has not tested the scenario.
+    settlingBegan: () => this.#firstWrites.clear(),
+    serving: () => void (this.#hasServed = true),
+    started: (party) => void this.#running.add(party),
+    exited: (party) => void this.#running.delete(party),
+    crashed: (party, _event, at) => this.#onCrashed(at, party),
+    established: (party, { epoch, standalone }, at) => {
+      if (!standalone) this.leaders.push({ epoch, sid: partySid(party), atMs: toMs(at) });
+    },
+    fault: (_party, event, at) => this.#onFault(at, event),
+    faultEnded: (_party, event, at) => this.#onFaultEnded(at, event),
+  };
+
   readonly leaders: RunResult['leaders'][number][] = [];
   readonly faults: FaultResult[] = [];
   readonly #clients: number;
@@ -50,50 +53,26 @@ export class RunSummary implements TraceSink {
   readonly load: ClientLoad;
 
   constructor(plan: RunPlan) {
+    super();
     this.#clients = plan.clients.length;
     this.#nameOf = partyNames(plan);
     this.load = new ClientLoad(plan.clients);
   }
 
-  reads(type: TraceEventType): boolean {
-    return READ.has(type);
+  override reads(type: TraceEventType): boolean {
+    return LOAD_EVENTS.some((one) => one === type) || super.reads(type);
   }
 
-  onEvent(at: Micros, party: Party, event: TraceEvent): void {
+  override onEvent(at: Micros, party: Party, event: TraceEvent): void {
     if (isClient(party)) this.load.onEvent(at, clientIndex(party), event);
-    switch (event.type) {
-      case 'invoked':
-      case 'answered':
-        if (!isClient(party) || clientIndex(party) >= this.#clients) return;
-        if (this.writes.succeededMs === undefined) this.#lookForWrite(at, party, event);
-        if (event.type === 'answered') this.#onAnswered(event);
-        else this.operations.unknown++;
-        return;
-      case 'settlingBegan':
-        // A write that succeeds only after healing has not tested the scenario.
-        return this.#firstWrites.clear();
-      case 'serving':
-        this.#hasServed = true;
-        return;
-      case 'started':
-        this.#running.add(party);
-        return;
-      case 'exited':
-        this.#running.delete(party);
-        return;
-      case 'crashed':
-        return this.#onCrashed(at, party);
-      case 'established':
-        if (!event.standalone)
-          this.leaders.push({ epoch: event.epoch, sid: partySid(party), atMs: toMs(at) });
-        return;
-      case 'fault':
-        return this.#onFault(at, event);
-      case 'faultEnded':
-        return this.#onFaultEnded(at, event);
-      default:
-        return;
-    }
+    super.onEvent(at, party, event);
+  }
+
+  #onOperation(at: Micros, party: Party, event: EventOf<'invoked' | 'answered'>): void {
+    if (!isClient(party) || clientIndex(party) >= this.#clients) return;
+    if (this.writes.succeededMs === undefined) this.#lookForWrite(at, party, event);
+    if (event.type === 'answered') this.#onAnswered(event);
+    else this.operations.unknown++;
   }
 
   #lookForWrite(at: Micros, party: Party, event: EventOf<'invoked' | 'answered'>): void {

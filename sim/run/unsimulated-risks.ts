@@ -12,7 +12,7 @@ import { READ_ONLY_GRACE_MS } from '../../protocol/quorum-peer.ts';
 import { Reason } from '../../protocol/reasons.ts';
 import { versionIn, versionsWith } from '../../protocol/release/release.ts';
 import type { Zxid } from '../../protocol/zxid.ts';
-import { type EventHandlers, TraceReader } from '../judge/checkers/trace-reader.ts';
+import { type EventHandlers, SelectiveReader } from '../judge/checkers/trace-reader.ts';
 import { fromMs, type Micros } from '../kernel/time.ts';
 import { changesMembers, zooCfgChangeOf } from '../model/catalogues/zoo-cfg-change.ts';
 import { hasBehaviour, releasesIn } from '../model/plan/plan-release.ts';
@@ -33,7 +33,7 @@ const OVERFLOWING_BUFFER = 2 ** 30;
 /** A session id begins with the id of its server, so it is negative above this one. */
 const MAX_SIGNED_SID = 127;
 
-export class UnsimulatedRisks extends TraceReader {
+export class UnsimulatedRisks extends SelectiveReader {
   readonly handlers: EventHandlers = {
     invoked: (_client, { body }) => {
       for (const op of body.op === 'multi' ? body.ops : [body]) this.#onOperation(op, body.op === 'multi');

@@ -28,6 +28,13 @@ export abstract class TraceReader implements TraceSink {
   }
 }
 
+/** A reader that is itself a sink of the trace, and asks only for the types of events that it has handlers for. */
+export abstract class SelectiveReader extends TraceReader {
+  reads(type: TraceEventType): boolean {
+    return tablesIn(this.handlers).some((table) => type in table);
+  }
+}
+
 /** One table of handlers that calls those of all these tables, in this order. */
 export const allOf = (...parts: readonly EventHandlers[]): EventHandlers => ({ parts });
 

@@ -6,8 +6,9 @@ import { toMs, type Micros } from '../../kernel/time.ts';
 import type { RunPlan } from '../../model/plan/plan.ts';
 import { partyNames } from '../../model/plan/party-names.ts';
 import type { Party, PartyNames } from '../../model/trace/party.ts';
-import type { EventOf, TraceEvent, TraceEventType, TraceSink } from '../../model/trace/trace-events.ts';
+import type { EventOf, TraceEvent } from '../../model/trace/trace-events.ts';
 import type { ExpiredSession } from '../../model/trace/result.ts';
+import { type EventHandlers, SelectiveReader } from '../checkers/trace-reader.ts';
 
 type EndReason = ExpiredSession['why'] | 'closed';
 
@@ -39,11 +40,6 @@ interface CloseSession {
   readonly ephemerals: readonly string[];
 }
 
-const READ: ReadonlySet<TraceEventType> = new Set<TraceEventType>([
-  ...(['proposed', 'committed', 'established', 'sessionAttached', 'sessionExpired'] as const),
-  ...(['keeperState', 'entered', 'left', 'crashed', 'settlingBegan'] as const),
-]);
-
 /**
  * Finds out which sessions expired during the fault phase, whether or not their clients learned of it. A session ends
  * when its closeSession is committed, and not when the leader decides to expire it: if the leader dies in between, the
@@ -51,7 +47,24 @@ const READ: ReadonlySet<TraceEventType> = new Set<TraceEventType>([
  *
  * After a split brain, both sides have a copy of each session. An expiry on the side without the client is ignored.
  */
-export class ExpiredSessions implements TraceSink {
+export class ExpiredSessions extends SelectiveReader {
+  readonly handlers: EventHandlers = {
+    proposed: (party, event) => this.#onProposed(party, event),
+    committed: (party, { zxid }, at) => this.#onCommitted(at, party, zxid),
+    established: (party, event, at) => this.#onEstablished(at, party, event),
+    sessionAttached: (server, { sessionId, timeOut }) =>
+      void Object.assign(this.#session(sessionId), { timeoutMs: timeOut, server }),
+    sessionExpired: (party, { sessionId }, at) => this.#onSessionExpired(at, party, this.#session(sessionId)),
+    keeperState: (party, event, at) => this.#onKeeperState(at, party, event),
+    entered: (party, { section }) => this.#setSections(party, (sections) => [...sections, section]),
+    left: (party, { section }) =>
+      this.#setSections(party, (sections) =>
+        sections.filter((_, index) => index !== sections.lastIndexOf(section)),
+      ),
+    crashed: (party, event) => this.#onCrashed(party, event),
+    settlingBegan: () => void (this.#isOver = true),
+  };
+
   readonly #nameOf: PartyNames;
   readonly #areApart: (one: Party, other: Party) => boolean;
   readonly #sessions = new Map<SessionId, Session>();
@@ -68,6 +81,7 @@ export class ExpiredSessions implements TraceSink {
   #isOver = false;
 
   constructor(plan: RunPlan, areApart: (one: Party, other: Party) => boolean = () => false) {
+    super();
     this.#areApart = areApart;
     this.#nameOf = partyNames(plan);
   }
@@ -82,39 +96,8 @@ export class ExpiredSessions implements TraceSink {
     });
   }
 
-  reads(type: TraceEventType): boolean {
-    return READ.has(type);
-  }
-
-  onEvent(at: Micros, party: Party, event: TraceEvent): void {
-    if (this.#isOver) return;
-    switch (event.type) {
-      case 'proposed':
-        return this.#onProposed(party, event);
-      case 'committed':
-        return this.#onCommitted(at, party, event.zxid);
-      case 'established':
-        return this.#onEstablished(at, party, event);
-      case 'sessionAttached':
-        Object.assign(this.#session(event.sessionId), { timeoutMs: event.timeOut, server: party });
-        return;
-      case 'sessionExpired':
-        return this.#onSessionExpired(at, party, this.#session(event.sessionId));
-      case 'keeperState':
-        return this.#onKeeperState(at, party, event);
-      case 'entered':
-        return this.#setSections(party, (sections) => [...sections, event.section]);
-      case 'left':
-        return this.#setSections(party, (sections) =>
-          sections.filter((_, index) => index !== sections.lastIndexOf(event.section)),
-        );
-      case 'crashed':
-        return this.#onCrashed(party, event);
-      case 'settlingBegan':
-        this.#isOver = true;
-        return;
-      default:
-    }
+  override onEvent(at: Micros, party: Party, event: TraceEvent): void {
+    if (!this.#isOver) super.onEvent(at, party, event);
   }
 
   #session(id: SessionId): Session {

@@ -7,30 +7,40 @@ import type { RunPlan } from '../../model/plan/plan.ts';
 import { scenarioNames } from '../../model/plan/text/names.ts';
 import type { Party } from '../../model/trace/party.ts';
 import type { ObserverLag } from '../../model/trace/load.ts';
-import type { TraceEvent, TraceEventType, TraceSink } from '../../model/trace/trace-events.ts';
+import type { TraceEventType } from '../../model/trace/trace-events.ts';
 import { Histogram } from './load/latency.ts';
-
-const READ: readonly TraceEventType[] = [
-  'state',
-  'serving',
-  'committed',
-  'applied',
-  'stoppedServing',
-  'crashed',
-  'exited',
-];
+import { type EventHandlers, SelectiveReader } from '../checkers/trace-reader.ts';
 
 /**
  * Measures how old the answers of observers can be: the time from the commit of a txn until an observer has applied it.
  * Only txns that are committed while the observer serves are measured, because it answers no client otherwise. If it
  * stops serving before it has a txn, the lag of that txn ends then.
  */
-export class ObserverLags implements TraceSink {
+export class ObserverLags extends SelectiveReader {
+  readonly handlers: EventHandlers = {
+    committed: (_party, { zxid }, at) => {
+      for (const observer of this.#observers.values()) observer.onCommitted(at, zxid);
+    },
+    applied: (party, { txn }, at) => this.#observers.get(party)?.catchUp(at, txn.zxid),
+    state: (party, { to }, at) => {
+      if (to === 'OBSERVING') getOrAdd(this.#observers, party, () => new Observer()).state = 'joins';
+      else this.#observers.get(party)?.stop(at);
+    },
+    serving: (party) => {
+      const observer = this.#observers.get(party);
+      if (observer?.state === 'joins') observer.state = 'serves';
+    },
+    stoppedServing: (party, _event, at) => this.#observers.get(party)?.stop(at),
+    crashed: (party, _event, at) => this.#observers.get(party)?.stop(at),
+    exited: (party, _event, at) => this.#observers.get(party)?.stop(at),
+  };
+
   readonly #plan: RunPlan;
   readonly #mayHaveObservers: boolean;
   readonly #observers = new Map<Party, Observer>();
 
   constructor(plan: RunPlan) {
+    super();
     const { servers } = plan.ensemble;
     this.#plan = plan;
     this.#mayHaveObservers =
@@ -39,32 +49,8 @@ export class ObserverLags implements TraceSink {
       servers.some(({ learnerType }) => learnerType === 'OBSERVER');
   }
 
-  reads(type: TraceEventType): boolean {
-    return this.#mayHaveObservers && READ.includes(type);
-  }
-
-  onEvent(at: Micros, party: Party, event: TraceEvent): void {
-    const observer = this.#observers.get(party);
-    switch (event.type) {
-      case 'committed':
-        for (const one of this.#observers.values()) one.onCommitted(at, event.zxid);
-        return;
-      case 'applied':
-        return observer?.catchUp(at, event.txn.zxid);
-      case 'state':
-        if (event.to === 'OBSERVING') getOrAdd(this.#observers, party, () => new Observer()).state = 'joins';
-        else observer?.stop(at);
-        return;
-      case 'serving':
-        if (observer?.state === 'joins') observer.state = 'serves';
-        return;
-      case 'stoppedServing':
-      case 'crashed':
-      case 'exited':
-        return observer?.stop(at);
-      default:
-        return;
-    }
+  override reads(type: TraceEventType): boolean {
+    return this.#mayHaveObservers && super.reads(type);
   }
 
   /** Ends the measurement. An observer is left out if no txn was committed while it served. */
