@@ -134,22 +134,6 @@ class Route implements TraceSink {
   }
 }
 
-/** A route whose events wait in the backlog. */
-class BatchedRoute implements TraceSink {
-  readonly knowsSeats = true;
-  readonly #backlog: Backlog;
-  readonly #route: Route;
-
-  constructor(backlog: Backlog, route: Route) {
-    this.#backlog = backlog;
-    this.#route = route;
-  }
-
-  onEvent(at: Micros, party: Party, event: TraceEvent): void {
-    this.#backlog.add(this.#route, at, party, event);
-  }
-}
-
 function treeHasChanged(): never {
   throw new Error(NEEDS_TREE);
 }
@@ -264,7 +248,9 @@ export class CheckerSuite implements TraceSink {
 
   only(type: TraceEventType, packet?: PacketType): TraceSink {
     const route = new Route(this.#context, this.#handlers.of(type, packet));
-    return this.#backlog === undefined ? route : new BatchedRoute(this.#backlog, route);
+    const backlog = this.#backlog;
+    if (backlog === undefined) return route;
+    return { knowsSeats: true, onEvent: (at, party, event) => backlog.add(route, at, party, event) };
   }
 
   onEvent(at: Micros, party: Party, event: TraceEvent): void {

@@ -1,6 +1,7 @@
 import type { SessionId } from '../../../../protocol/ids.ts';
 import { type Micros, micros } from '../../../kernel/time.ts';
 import type { ProcessClock } from './process-clocks.ts';
+import { getOrAdd } from '../../../kernel/get-or-add.ts';
 
 /**
  * Works out when one leader's SessionTracker must last have heard of each session. The leader is judged by its own
@@ -97,12 +98,8 @@ export class ExpectedSessionTracker {
   }
 
   #signsOf(session: SessionId): SignsOfLife {
-    let signs = this.#signs.get(session);
-    if (signs === undefined) {
-      signs = { latest: this.#start, touched: this.#start, touchedBefore: this.#start };
-      this.#signs.set(session, signs);
-    }
-    return signs;
+    const start = this.#start;
+    return getOrAdd(this.#signs, session, () => ({ latest: start, touched: start, touchedBefore: start }));
   }
 }
 

@@ -107,8 +107,6 @@ export class RequestsAnswered extends PromiseChecker {
   readonly #sessionEnds = new Map<Party, SessionEnd>();
   /** The library of these clients sends a sync of its own before each read. */
   readonly #syncing = this.context.clientsWith(({ reads }) => reads === 'synced');
-  /** The clients that run user code. It may open more handles, and may continue a session with one of them. */
-  readonly #withCode = this.context.clientsWith(({ code }) => code !== undefined);
   readonly #failingWithEachAttempt = this.context.clientsWith(
     (client) => libraryOf(client).waitingRequestsFail === 'with each attempt',
   );
@@ -166,8 +164,9 @@ export class RequestsAnswered extends PromiseChecker {
       );
   }
 
+  /** User code may open more handles, and may continue a session with one of them. */
   #hasOwnHandles(client: Party): boolean {
-    return this.#withCode.has(client) || this.context.isExternal(client);
+    return this.context.hasCode(client) || this.context.isExternal(client);
   }
 
   #onReply(client: Party, requests: OutstandingRequests, xid: number): void {
@@ -210,7 +209,7 @@ export class RequestsAnswered extends PromiseChecker {
   }
 
   #isRefusedAtOnce({ client, invokedAt }: Operation): boolean {
-    return invokedAt === this.now && (this.#closing.has(client) || this.#withCode.has(client));
+    return invokedAt === this.now && (this.#closing.has(client) || this.context.hasCode(client));
   }
 
   /**

@@ -1,6 +1,5 @@
 import type { Sid } from '../../../../protocol/ids.ts';
 import { type Micros, micros } from '../../../kernel/time.ts';
-import { allFaults } from '../../../model/plan/plan.ts';
 import { isWritten } from '../../../model/plan/probe-plan.ts';
 import { isMeantFor } from '../../../model/catalogues/zoo-cfg-change.ts';
 import { type Party, partySid, serverParty } from '../../../model/trace/party.ts';
@@ -46,9 +45,12 @@ export class Liveness extends PromiseChecker {
       this.#settlingBegan = this.now;
     },
     fault: (_party, { text, struck }) => {
-      if (this.#crashesForGood.has(text)) for (const party of struck) this.#targetsForGood.add(party);
-      const rollout = this.#rollouts.get(text);
-      for (const party of struck) if (rollout && !isMeantFor(partySid(party), rollout)) this.#lost.add(party);
+      const fault = this.context.faults.get(text);
+      for (const party of struck) {
+        if (fault?.kind === 'crash' && fault.forGood) this.#targetsForGood.add(party);
+        // A rollout removes each target that is not among its new members.
+        if (fault?.kind === 'rollout' && !isMeantFor(partySid(party), fault)) this.#lost.add(party);
+      }
     },
     crashed: (party) => {
       if (this.#targetsForGood.has(party)) this.#lost.add(party);
@@ -71,20 +73,8 @@ export class Liveness extends PromiseChecker {
   #writtenAt: Micros | undefined;
   /** The last vote of each server. */
   readonly #votes = new Map<Party, rules.LastVote>();
-  /** The text of each crash in the timeline after which the server is not started again. */
-  readonly #crashesForGood: ReadonlySet<string> = new Set(
-    allFaults(this.context.plan).flatMap(({ fault, text }) =>
-      fault.kind === 'crash' && fault.forGood ? [text] : [],
-    ),
-  );
-  /** The targets of those permanent crashes. A crash may take effect later, or never. */
+  /** The targets of crashes after which the server is not started again. A crash may take effect later, or never. */
   readonly #targetsForGood = new Set<Party>();
-  /** The `rollout` faults, by their texts. A rollout removes each target that is not among its new members. */
-  readonly #rollouts = new Map(
-    allFaults(this.context.plan).flatMap(({ fault, text }) =>
-      fault.kind === 'rollout' ? [[text, fault] as const] : [],
-    ),
-  );
   readonly #lost = new Set<Party>();
   /** The servers whose process had not read its data when the settling phase began, or was started later. */
   readonly #starting = new Set<Party>();

@@ -152,10 +152,9 @@ export class MajorityServes extends PromiseChecker {
   #ownHandlers(): EventHandlers {
     const review = (): void => this.#review();
     const onChange = (): void => this.#onHealthChanged();
-    const faults = new Map(allFaults(this.context.plan).map(({ text, fault }) => [text, fault]));
     return {
       fault: (_party, { text }) => {
-        const fault = faults.get(text);
+        const fault = this.context.faults.get(text);
         if (fault !== undefined && changesMembers(fault)) this.#stop(OTHER_MEMBERS);
         if (fault?.kind === 'healOnly') this.#onHealOnly(fault.endsEarly);
         else onChange();

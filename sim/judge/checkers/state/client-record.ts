@@ -37,7 +37,7 @@ export class ClientRecord extends TraceReader {
       this.turn++;
       const open = getOrAdd(this.#open, client, () => new Map<number, Operation>());
       if (body.op === 'auth') this.#onAuth(client, open);
-      const authInfo = this.#identities.of(client);
+      const authInfo = this.identities.of(client);
       open.set(op, { client, op, body, invokedAt: at, turn: this.turn, ackedBefore: this.acked, authInfo });
     },
     answered: (client, { op, zxid, err }) => {
@@ -53,24 +53,24 @@ export class ClientRecord extends TraceReader {
         isNewerTxn(zxid, this.acked)
       )
         this.acked = zxid;
-      if (body?.op === 'auth') this.#identities.onAnswered(client, body, err);
+      if (body?.op === 'auth') this.identities.onAnswered(client, body, err);
     },
     keeperState: (client, { sessionId, state }) => {
       this.#owners.set(sessionId, client);
       if (isConnected(state)) this.#sessions.set(client, sessionId);
       if (state === 'ConnectedReadOnly') this.#readOnly.add(client);
       else this.#readOnly.delete(client);
-      if (isSessionOver(state)) this.#identities.forget(client);
+      if (isSessionOver(state)) this.identities.forget(client);
     },
     crashed: (party) => {
       if (!isClient(party)) return;
-      this.#identities.forget(party);
+      this.identities.forget(party);
       this.#abandoned.push(...this.#waiting(party));
       this.#open.delete(party);
       this.#sessions.delete(party);
     },
   };
-  readonly #identities: ClientIdentities;
+  readonly identities: ClientIdentities;
   readonly #open = new Map<Party, Map<number, Operation>>();
   /** Operations of clients that crashed while they waited for the answers. */
   readonly #abandoned: UnansweredOperation[] = [];
@@ -92,23 +92,13 @@ export class ClientRecord extends TraceReader {
 
   constructor(plan: RunPlan) {
     super();
-    this.#identities = new ClientIdentities(plan);
+    this.identities = new ClientIdentities(plan);
   }
 
   /** Marks the identities of open operations as unknown, because the auth request may be sent before them. */
   #onAuth(client: Party, open: ReadonlyMap<number, Operation>): void {
-    this.#identities.onInvoked(client);
+    this.identities.onInvoked(client);
     for (const operation of open.values()) operation.authInfo = undefined;
-  }
-
-  /** The identities of a client. Undefined while it is adding one. */
-  identitiesOf(client: Party): readonly Id[] | undefined {
-    return this.#identities.of(client);
-  }
-
-  /** Whether the identities of all clients are unknown in this run. */
-  get areIdentitiesHidden(): boolean {
-    return this.#identities.areHidden;
   }
 
   /** Whether the client is connected to a read-only server, whose tree may contain txns that are never committed. */
@@ -229,12 +219,10 @@ export class ClientIdentities {
   }
 
   #identities(client: Party): Identities {
-    let identities = this.#clients.get(client);
-    if (identities === undefined) {
-      identities = { ids: [{ scheme: 'ip', id: this.#hostOf(client) }], pending: 0 };
-      this.#clients.set(client, identities);
-    }
-    return identities;
+    return getOrAdd(this.#clients, client, () => ({
+      ids: [{ scheme: 'ip', id: this.#hostOf(client) }],
+      pending: 0,
+    }));
   }
 
   #hostOf(client: Party): string {

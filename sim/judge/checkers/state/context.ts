@@ -4,7 +4,7 @@ import type { Sid } from '../../../../protocol/ids.ts';
 import type { Zxid } from '../../../../protocol/zxid.ts';
 import { micros } from '../../../kernel/time.ts';
 import type { ClientPlan } from '../../../model/plan/client-plan.ts';
-import type { RunPlan } from '../../../model/plan/plan.ts';
+import { type RunPlan, allFaults } from '../../../model/plan/plan.ts';
 import { probeParty, withProbe } from '../../../model/plan/probe-plan.ts';
 import {
   clientIndex,
@@ -36,6 +36,7 @@ import { QuotaDecisions } from './model/quota-rules.ts';
 import type { TraceReader } from '../trace-reader.ts';
 import { type Naming, type Words, wordsFor } from '../words.ts';
 import { ZooCfgs } from './zoo-cfgs.ts';
+import type { Fault } from '../../../model/plan/fault-plan.ts';
 
 /**
  * All checkers share this context: the plan, the names for evidence, and everything that is worked out from the trace
@@ -76,6 +77,8 @@ export class CheckerContext {
   readonly readers: readonly TraceReader[];
   /** The name of a party without its role: `alice`, and not `client alice`. */
   readonly plainNameOf: PartyNames;
+  /** The faults of the plan, by the text that their events have. */
+  readonly faults: ReadonlyMap<string, Fault>;
 
   constructor(plan: RunPlan, codeView?: CodeView) {
     this.plan = withProbe(plan);
@@ -109,6 +112,7 @@ export class CheckerContext {
       ...(plan.clients.some(({ code }) => code !== undefined) ? [this.applications] : []),
     ];
     this.plainNameOf = partyNames(plan);
+    this.faults = new Map(allFaults(plan).map(({ text, fault }) => [text, fault]));
   }
 
   /**

@@ -242,36 +242,17 @@ function isOnTree(body: RequestBody): body is TreeRequest {
  * the log. They count as unanswered operations, which the search may leave out.
  */
 function deletedContainers(txns: readonly Txn[]): readonly ClientOperation[] {
-  const deletions: ClientOperation[] = [];
-  for (const { body, zxid } of txns) {
-    if (body.type !== 'deleteContainer') continue;
-    const request = { op: body.type, path: body.path };
-    deletions.push({
-      request,
-      session: NO_SESSION,
-      invocation: undefined,
-      xid: 0,
-      invoked: 0,
-      zxid,
-      ...UNANSWERED,
-    });
-  }
-  return deletions;
+  return txns.flatMap(({ body, zxid }) =>
+    body.type === 'deleteContainer' ? unrequested({ op: body.type, path: body.path }, NO_SESSION, zxid) : [],
+  );
 }
 
 export const asksForEphemeral = ({ request }: TreeOperation): boolean =>
-  request.op === 'multi' ? request.ops.some(createsEphemeral) : createsEphemeral(request);
-
-const createsEphemeral = (op: Exclude<TreeRequest, MultiRequest> | MultiOp): boolean =>
-  isCreate(op) && isEphemeral(op);
+  operationsOf(request).some((op) => isCreate(op) && isEphemeral(op));
 
 /** The end of a session as an operation. It is invoked at time 0, as it may come long before the client notices. */
-const endOf = (session: SessionId): ClientOperation => ({
-  request: { op: 'closeSession' },
-  session,
-  invocation: undefined,
-  xid: 0,
-  invoked: 0,
-  zxid: NO_TXNS,
-  ...UNANSWERED,
-});
+const endOf = (session: SessionId): ClientOperation => unrequested({ op: 'closeSession' }, session, NO_TXNS);
+
+function unrequested(request: TreeRequest, session: SessionId, zxid: Zxid): ClientOperation {
+  return { request, session, invocation: undefined, xid: 0, invoked: 0, zxid, ...UNANSWERED };
+}

@@ -45,8 +45,6 @@ export class ErrorCodes extends CheckerPart {
   /** The clients whose handle has ended with AuthFailed. */
   readonly #refused = new Set<Party>();
   readonly #syncing = this.context.clientsWith(({ reads }) => reads === 'synced');
-  /** The clients that run user code. After AuthFailed, it may have opened a handle that has not connected yet. */
-  readonly #withCode = this.context.clientsWith(({ code }) => code !== undefined);
 
   #isPossible(operation: Operation, answer: Answer): boolean {
     if (answer.zxid === NO_TXNS && this.#isOfLibrary(operation, answer)) return true;
@@ -66,7 +64,8 @@ export class ErrorCodes extends CheckerPart {
     if (sent && this.#isSyncedRead(operation) && this.#mayRefuseSync(err)) return true;
     if (err === ErrorCode.AUTHFAILED) return this.#refused.has(client);
     const isLost = err === ErrorCode.CONNECTIONLOSS || err === ErrorCode.SESSIONEXPIRED;
-    return isLost && (!this.#refused.has(client) || this.#withCode.has(client));
+    // After AuthFailed, user code may have opened a handle that has not connected yet.
+    return isLost && (!this.#refused.has(client) || this.context.hasCode(client));
   }
 
   /** Whether the client's library sends a sync before this read. The read then fails with any error of that sync. */

@@ -27,7 +27,7 @@ interface Connection {
  */
 export class Identities extends CheckerPart {
   readonly handlers: EventHandlers = {
-    packets: this.context.clients.areIdentitiesHidden ? [] : ['request', 'reply'],
+    packets: this.context.clients.identities.areHidden ? [] : ['request', 'reply'],
     delivered: (party, { from, connection, packet }) => {
       if (packet.type === 'reply') return this.#onReply(party, connection, packet);
       if (packet.type !== 'request') return;

@@ -20,7 +20,7 @@ export class WatchPermissions {
 
   /** Records the client's identities. Not for a real library, which may send them only after its setWatches. */
   onReply(client: Party): void {
-    const identities = this.#context.clients.identitiesOf(client);
+    const identities = this.#context.clients.identities.of(client);
     if (identities !== undefined && !this.#context.isExternal(client)) this.#proven.set(client, identities);
   }
 
@@ -57,7 +57,7 @@ export class WatchPermissions {
 
   /** Whether no possible ACL lets the client read the node at the txn `zxid`. */
   isDenied(client: Party, path: string, zxid: Zxid): boolean {
-    const identities = this.#context.clients.identitiesOf(client);
+    const identities = this.#context.clients.identities.of(client);
     return identities !== undefined && !this.#mayRead(path, zxid, identities).some(Boolean);
   }
 

@@ -70,7 +70,7 @@ export const isStoredAsItIs = (acl: readonly Acl[]): boolean =>
       entry.scheme !== 'auth' && acl.findIndex((other) => isSameEntry(entry, other)) === index,
   );
 
-const isSameEntry = (a: Acl, b: Acl): boolean =>
+export const isSameEntry = (a: Acl, b: Acl): boolean =>
   a.perms === b.perms && a.scheme === b.scheme && a.id === b.id;
 
 const forUsers = ({ perms }: Acl, identities: readonly Id[]): readonly Acl[] =>

@@ -9,6 +9,7 @@ import type { MultiOutcome, OperationOutcome, ExpectedOutcome } from './expected
 import { NO_LOG, type NodeState, sameData } from './node-history.ts';
 import * as differences from './differences.ts';
 import type { Difference } from './differences.ts';
+import { isSameEntry } from './acl-rules.ts';
 
 /**
  * Comparisons of txns and answers with what the reference model expects. Each returns the first difference, or
@@ -202,9 +203,7 @@ export const sameAcl = (a: readonly Acl[] | undefined, b: readonly Acl[]): boole
   a === b || (a?.length === b.length && hasEntries(a, b) && hasEntries(b, a));
 
 const hasEntries = (acl: readonly Acl[], entries: readonly Acl[]): boolean =>
-  entries.every(({ perms, scheme, id }) =>
-    acl.some((other) => other.perms === perms && other.scheme === scheme && other.id === id),
-  );
+  entries.every((entry) => acl.some((other) => isSameEntry(entry, other)));
 
 /** Deep equality of txns. Simulated servers share txn objects, so `a === b` is nearly always enough. */
 export function sameTxn(a: unknown, b: unknown): boolean {

@@ -1,6 +1,7 @@
 import type { StatPersisted } from '../../../../../protocol/database/stat.ts';
 import type { Acl, Data } from '../../../../../protocol/database/txn.ts';
 import { NO_TXNS, previousZxid, type Zxid } from '../../../../../protocol/zxid.ts';
+import { lowerBound } from '../../../../kernel/lower-bound.ts';
 
 /** A node at one moment. As in ZooKeeper's own storage, `cversion` counts only the creates of children. */
 export interface NodeState extends StatPersisted {
@@ -117,14 +118,6 @@ export class NodeHistory {
    * tried first.
    */
   #indexAfter(zxid: Zxid): number {
-    let low = 0;
-    let high = this.#zxids.length;
-    if (high > 0 && (this.#zxids[high - 1] ?? NO_TXNS) <= zxid) return high;
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if ((this.#zxids[middle] ?? NO_TXNS) <= zxid) low = middle + 1;
-      else high = middle;
-    }
-    return low;
+    return this.lastZxid <= zxid ? this.#zxids.length : lowerBound(this.#zxids, zxid + 1);
   }
 }

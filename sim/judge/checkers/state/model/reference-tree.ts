@@ -209,12 +209,7 @@ function firstReason<T>(
   items: readonly T[],
   apply: (item: T) => Difference | undefined,
 ): Difference | undefined {
-  let first: Difference | undefined;
-  for (const item of items) {
-    const reason = apply(item);
-    first ??= reason;
-  }
-  return first;
+  return items.map(apply).find((reason) => reason !== undefined);
 }
 
 /** Applies each committed txn to the reference tree, once for all checkers. */
