@@ -10,21 +10,13 @@ import type { Violation } from '../checkers/rule.ts';
 export const failureShape = (promise: string, violation: Violation): string =>
   `${promise}/${violationShape(violation)}`;
 
-function violationShape({ rule, facts }: Violation): string {
-  const traits = Object.entries(rule.traits(facts));
-  return ruleShape(
-    rule.id,
-    traits.map(([name, value]) => [name, typeof value === 'object' ? violationShape(value) : value]),
-  );
-}
-
-type NamedTrait = readonly [name: string, value: string | boolean | undefined];
-
 /** Formats a rule as `id(a, b=value)`. The traits are sorted by name, and a true one appears as its name alone. */
-function ruleShape(id: string, traits: readonly NamedTrait[]): string {
-  const texts = traits
+function violationShape({ rule, facts }: Violation): string {
+  const texts = Object.entries(rule.traits(facts))
     .filter(([, value]) => value !== undefined && value !== false)
     .toSorted(([a], [b]) => (a < b ? -1 : 1))
-    .map(([name, value]) => (value === true ? name : `${name}=${String(value)}`));
-  return texts.length === 0 ? id : `${id}(${texts.join(', ')})`;
+    .map(([name, value]) =>
+      value === true ? name : `${name}=${typeof value === 'object' ? violationShape(value) : String(value)}`,
+    );
+  return texts.length === 0 ? rule.id : `${rule.id}(${texts.join(', ')})`;
 }

@@ -36,10 +36,7 @@ export function withHarm(
   run: RunEvidence,
 ): Pick<RunResult, 'promises' | 'harm' | 'lostWrites'> {
   const meanings = new Map(
-    run.checkers.map((checker) => [
-      checker.name,
-      withMessage(withBlame(meaningOf(checker, run), checker), checker),
-    ]),
+    run.checkers.map((checker) => [checker.name, withOrigin(meaningOf(checker, run), checker)]),
   );
   const harm = worstOf([...meanings.values()].flatMap((meaning) => meaning ?? []))?.harm;
   return {
@@ -62,20 +59,15 @@ const withSetting = (promise: PromiseResult): PromiseResult =>
 
 const BLAMES_MODEL = "This is a mistake in Zabsim's model of ZooKeeper, and says nothing about real servers.";
 
-const withBlame = (
-  meaning: Meaning | undefined,
-  { contradictions: [first] }: Checker,
-): Meaning | undefined =>
-  meaning !== undefined && first?.violation.isOfStep === true
-    ? { ...meaning, meaning: `${BLAMES_MODEL} ${meaning.meaning}` }
-    : meaning;
-
-function withMessage(
-  meaning: Meaning | undefined,
-  { contradictions: [first] }: Checker,
-): Meaning | undefined {
-  const message = first && userMessage(first.violation, wordsFor(first.naming));
-  return meaning === undefined || message === undefined ? meaning : { ...meaning, message };
+/** Adds what the first contradiction tells: that the model is to blame, and the message of the user's code. */
+function withOrigin(meaning: Meaning | undefined, { contradictions: [first] }: Checker): Meaning | undefined {
+  if (meaning === undefined || first === undefined) return meaning;
+  const message = userMessage(first.violation, wordsFor(first.naming));
+  return {
+    ...meaning,
+    ...(first.violation.isOfStep && { meaning: `${BLAMES_MODEL} ${meaning.meaning}` }),
+    ...(message !== undefined && { message }),
+  };
 }
 
 const consequencesOf = ({ name, violations }: Checker): readonly Consequence[] =>

@@ -12,6 +12,7 @@ import {
   type TimelineEntry,
   type Trigger,
   type When,
+  sidesOf,
 } from './fault-plan.ts';
 import type { RunPlan } from './plan.ts';
 import { partyNamesOf } from './text/names.ts';
@@ -202,14 +203,12 @@ const withoutTargets = (plan: RunPlan, isRemoved: IsRemoved): RunPlan =>
 /** Returns the fault without the removed targets, or undefined if too few targets are left for it. */
 function withoutRemoved(fault: Fault, isRemoved: IsRemoved): Fault | undefined {
   const left = mapTargets(fault, (targets) => targets.filter((target) => !isRemoved(target)));
-  if (left.kind === 'heal') return left;
   if (left.kind === 'partition') {
     const groups = left.groups.filter((group) => group.length > 0);
     return groups.length < 2 ? undefined : { ...left, groups };
   }
-  if ('between' in left) return left.between.some((side) => side.length === 0) ? undefined : left;
   const lacksSource = left.kind === 'copyData' && isRemoved(left.source);
-  return lacksSource || left.target.length === 0 ? undefined : left;
+  return lacksSource || sidesOf(left).some((side) => side.length === 0) ? undefined : left;
 }
 
 const isAbout = (moment: Trigger | Ending | undefined, isRemoved: IsRemoved): boolean =>
