@@ -37,6 +37,9 @@ interface Filter<Type extends TraceEventType> {
   readonly where?: (event: Recorded<Type>['event']) => boolean;
 }
 
+/** After each of these events, a server no longer serves in its role. */
+export const ROLE_ENDS = ['stoppedServing', 'crashed', 'exited'] as const;
+
 export class RunHistory {
   readonly plan: RunPlan;
   readonly nameOf: PartyNames;
@@ -77,6 +80,14 @@ export class RunHistory {
 
   last<Type extends TraceEventType>(type: Type, filter: Filter<Type> = {}): Recorded<Type> | undefined {
     return this.#ofType(type).findLast((record) => fits(record, filter));
+  }
+
+  /** The first event of one of these types. If several have the same time, the type that is listed first wins. */
+  firstOf<Type extends TraceEventType>(
+    types: readonly Type[],
+    filter: Filter<Type>,
+  ): Recorded<Type> | undefined {
+    return types.flatMap((type) => this.first(type, filter) ?? []).toSorted((a, b) => a.at - b.at)[0];
   }
 
   /** The last event of one of these types. If several have the same time, the type that is listed last wins. */
@@ -130,6 +141,11 @@ export class RunHistory {
   /** The last event up to `until` that told the client that it was connected. */
   connectionOf(client: Party, until: Micros): Recorded<'keeperState'> | undefined {
     return this.last('keeperState', { of: client, until, where: ({ state }) => isConnected(state) });
+  }
+
+  /** The first event in the period that told the client that it was connected. */
+  nextConnectionOf(client: Party, from: Micros, until: Micros): Recorded<'keeperState'> | undefined {
+    return this.first('keeperState', { of: client, from, until, where: ({ state }) => isConnected(state) });
   }
 
   // ------------------------------------------------------------------------------------------------ sessions
@@ -188,8 +204,7 @@ export class RunHistory {
   }
 
   isServing(server: Party, until: Micros): boolean {
-    const types = ['serving', 'stoppedServing', 'crashed', 'exited'] as const;
-    return this.lastOf(types, { of: server, until })?.event.type === 'serving';
+    return this.lastOf(['serving', ...ROLE_ENDS], { of: server, until })?.event.type === 'serving';
   }
 
   /** Whether the server answers reads without a leader. */

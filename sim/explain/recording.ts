@@ -172,8 +172,7 @@ export class Recording implements TraceSink, DetailSink {
     from: Moment,
     types: readonly Type[],
   ): Moment<Type> | undefined {
-    for (const moment of this.after(party, from)) if (is(moment, ...types)) return moment;
-    return undefined;
+    return this.after(party, from).find((moment) => is(moment, ...types));
   }
 
   /** The events of the party after `from`, in their order. */

@@ -10,14 +10,16 @@ import {
   damageOf,
   faultAmong,
   faultLink,
+  hindersForwarding,
   hindrance,
   isBetween,
   isBlocking,
   isOfDisk,
   isOfProcess,
   type PastFault,
+  type Period,
 } from './faults.ts';
-import type { RunHistory } from '../history.ts';
+import { ROLE_ENDS, type RunHistory } from '../history.ts';
 import { absenceLink, eventLink, asCause } from '../links.ts';
 import { type Answer, joined, type Questions, type Rule, UNKNOWN } from '../question.ts';
 import { lacksQuorum } from './quorum.ts';
@@ -201,9 +203,7 @@ function whyLost(history: RunHistory, { client, attached, lost, at }: Loss): Ans
   const isReset = (one: PastFault) => one.cause.id === 'brokenConnection' && isBetween(one, client, server);
   const reset = isSilence ? undefined : faultAmong(history, { at: until, since }, isReset);
   const cut = reset ?? hindrance(history, client, server, { at: until, since });
-  const end = (['stoppedServing', 'crashed', 'exited'] as const)
-    .flatMap((type) => history.first(type, { of: server, from: attached.at, until }) ?? [])
-    .toSorted((a, b) => a.at - b.at)[0];
+  const end = history.firstOf(ROLE_ENDS, { of: server, from: attached.at, until });
   const isCutFirst =
     cut !== undefined &&
     isBlocking(cut) &&
@@ -229,19 +229,11 @@ function whyLost(history: RunHistory, { client, attached, lost, at }: Loss): Ans
 }
 
 /** Explains a running server that lacked its leader or a quorum, and so could not forward pings or commit writes. */
-function whyNoLeader(
-  history: RunHistory,
-  server: Party,
-  period: { readonly at: Micros; readonly since: Micros },
-): Answer | undefined {
+function whyNoLeader(history: RunHistory, server: Party, period: Period): Answer | undefined {
   const { at } = period;
   const leader = history.last('elected', { of: server, until: at })?.event.leader ?? server;
   if (lacksQuorum(history, at, server)) return { asks: [{ about: 'quorum', at, server }] };
   if (history.isDown(leader, at)) return { asks: [{ about: 'process', party: leader, at }] };
-  const fault = faultAmong(
-    history,
-    period,
-    (one) => isBetween(one, server, leader) || isOfProcess(one, leader) || isOfDisk(one, server),
-  );
+  const fault = faultAmong(history, period, hindersForwarding(server, leader));
   return fault && { links: [faultLink(fault)] };
 }

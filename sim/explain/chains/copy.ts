@@ -5,7 +5,7 @@ import type { ClientCall, ZnodeChange } from '../code/znode-history.ts';
 import { latencyText } from '../../kernel/numbers.ts';
 import { type Micros, toMs, micros } from '../../kernel/time.ts';
 import type { Party } from '../../model/trace/party.ts';
-import { damageOf, faultAmong, faultLink, isBetween, isOfDisk, isOfProcess } from './faults.ts';
+import { damageOf, faultAmong, faultLink, makesLag } from './faults.ts';
 import type { RunHistory } from '../history.ts';
 import { callerOf, changeLink, commitOf, eventLink, namesOf, resultLink } from '../links.ts';
 import type { Answer, Questions, WantedZnode } from '../question.ts';
@@ -91,11 +91,7 @@ export function whyBehind(history: RunHistory, { server, change, at }: Questions
   });
   if (had !== undefined) return { links: [committed, faultLink(damageOf(history, [server], at))] };
   if (!history.isServing(server, at)) return { links: [committed], asks: [{ about: 'role', server, at }] };
-  const fault = faultAmong(
-    history,
-    { at, since: change.at },
-    (one) => isBetween(one, server, leader) || isOfProcess(one, server) || isOfDisk(one, server),
-  );
+  const fault = faultAmong(history, { at, since: change.at }, makesLag(server, leader));
   if (fault !== undefined) return { links: [faultLink(fault), committed] };
   const applied = history.first('applied', {
     of: server,

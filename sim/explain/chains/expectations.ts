@@ -95,11 +95,8 @@ function read(history: RunHistory, expectation: Wanted<'read'>): Start {
       (one) =>
         errorOf(one) !== ErrorCode.OK || differenceOf(history, path, wanted, momentOf(one)) !== undefined,
     );
-  if (call === undefined)
-    return [
-      endOf(history, expectation),
-      { asks: [{ about: 'znode', path, wanted, at: endOf(history, expectation) }] },
-    ];
+  const end = endOf(history, expectation);
+  if (call === undefined) return [end, { asks: [{ about: 'znode', path, wanted, at: end }] }];
   const moment = momentOf(call);
   if (errorOf(call) !== ErrorCode.OK)
     return [moment.at, { asks: [{ about: 'request', call, at: moment.at }] }];
@@ -270,12 +267,7 @@ function whyEvent(history: RunHistory, record: Recorded): Answer {
     return whyState(history, { party, at, event });
   if (event.type === 'watchEvent') return whyTold(history, { party, at, event });
   if (event.type === 'established') return whyNewLeader(history, { party, at, event });
-  if (
-    event.type === 'crashed' ||
-    event.type === 'exited' ||
-    event.type === 'killed' ||
-    event.type === 'paused'
-  )
+  if (['crashed', 'exited', 'killed', 'paused'].includes(event.type))
     return { asks: [{ about: 'process', party, at }] };
   const links = [narrated(history, record)];
   if (event.type === 'syncDecision')

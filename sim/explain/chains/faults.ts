@@ -1,4 +1,5 @@
 /** Finds the fault that affected a process or a network link at some moment. A chain names no other fault. */
+import { getOrAdd } from '../../kernel/get-or-add.ts';
 import { causeClause } from '../../model/catalogues/cause-clause.ts';
 import { type Cause, CAUSES } from '../../model/catalogues/causes.ts';
 import type { FaultDefinition } from '../../model/catalogues/fault-definition.ts';
@@ -21,11 +22,12 @@ export interface PastFault extends Injection {
 const FAULTS = new WeakMap<RunHistory, readonly PastFault[]>();
 
 /** The faults that can do harm and have found a target, oldest first. */
-export function faultsIn(history: RunHistory): readonly PastFault[] {
-  const known = FAULTS.get(history);
-  if (known !== undefined) return known;
+export const faultsIn = (history: RunHistory): readonly PastFault[] =>
+  getOrAdd(FAULTS, history, () => readFaults(history));
+
+function readFaults(history: RunHistory): readonly PastFault[] {
   const { plan, nameOf, run } = history;
-  const faults = history.all('fault').flatMap(({ at }, index) => {
+  return history.all('fault').flatMap(({ at }, index) => {
     const injection = run.injections[index];
     const struck = injection?.connected ? { ...injection, sides: injection.connected } : injection;
     const cause = struck && causeOfFault(struck, { at, index, leader: leaderBefore(history, at) }, nameOf);
@@ -41,8 +43,6 @@ export function faultsIn(history: RunHistory): readonly PastFault[] {
       cause: { ...cause, ...(hasEnded && { forMs: (endedAt - at) / 1000 }) },
     };
   });
-  FAULTS.set(history, faults);
-  return faults;
 }
 
 /** Describes a fault as a cause. Undefined if it can do no harm, or has found no target. */
@@ -78,8 +78,7 @@ function leaderBefore(history: RunHistory, at: Micros): Party | undefined {
   const established = history.last('established', { until: at });
   if (established === undefined || history.plan.ensemble.servers.length === 1) return undefined;
   const since = { of: established.party, from: micros(established.at + 1), until: micros(at - 1) };
-  const hasEnded = (['state', 'crashed', 'exited'] as const).some((type) => history.first(type, since));
-  return hasEnded ? undefined : established.party;
+  return history.firstOf(['state', 'crashed', 'exited'], since) ? undefined : established.party;
 }
 
 /** When the fault ended. A pause ends early if all its processes crash, because a restarted process is not paused. */
@@ -134,9 +133,9 @@ export function suspectsOf(
 }
 
 /** The time in which a fault must have been active. Without `since`, that is the moment `at`. */
-interface Period {
+export interface Period {
   readonly at: Micros;
-  readonly since?: Micros | undefined;
+  readonly since?: Micros;
 }
 
 /**
@@ -191,17 +190,40 @@ export const isOfProcess = (fault: PastFault, ...parties: readonly Party[]): boo
 export const isOfDisk = (fault: PastFault, ...servers: readonly Party[]): boolean =>
   isOf(fault, 'disk', servers);
 
-/** The fault that kept two running processes from talking to each other. */
+/** The fault that kept two running processes from talking to each other, or that hit the disk of one of `disks`. */
 export const hindrance = (
   history: RunHistory,
   one: Party,
   other: Party,
   period: Period,
+  disks: readonly Party[] = [],
 ): PastFault | undefined =>
-  faultAmong(history, period, (fault) => isBetween(fault, one, other) || isOfProcess(fault, one, other));
+  faultAmong(
+    history,
+    period,
+    (fault) => isBetween(fault, one, other) || isOfProcess(fault, one, other) || isOfDisk(fault, ...disks),
+  );
+
+/** Matches a fault that keeps a server from passing requests on: of its disk, of its leader, or of their link. */
+export const hindersForwarding =
+  (server: Party, leader: Party) =>
+  (fault: PastFault): boolean =>
+    isBetween(fault, server, leader) || isOfProcess(fault, leader) || isOfDisk(fault, server);
+
+/** Matches a fault that makes a server lag behind its leader: of its process, of its disk, or of their link. */
+export const makesLag =
+  (server: Party, leader: Party) =>
+  (fault: PastFault): boolean =>
+    isBetween(fault, server, leader) || isOfProcess(fault, server) || isOfDisk(fault, server);
 
 /** Whether a fault stops things altogether, and does not only slow them. */
 export const isBlocking = ({ cause }: PastFault): boolean => CAUSES[cause.id].isMild !== true;
+
+/** Whether the leader was down, or a fault kept the server from talking to it at all. */
+export function isCutOff(history: RunHistory, server: Party, leader: Party, at: Micros): boolean {
+  const fault = hindrance(history, server, leader, { at });
+  return history.isDown(leader, at) || (fault !== undefined && isBlocking(fault));
+}
 
 /** The last fault up to that time that has changed the files of one of these servers. */
 export const damageOf = (history: RunHistory, servers: readonly Party[], at: Micros): PastFault | undefined =>

@@ -9,6 +9,7 @@
  * The three answers know nothing of each other, and their links are sorted by time.
  */
 import { assert } from '../../../protocol/assert.ts';
+import { groupBy } from '../../kernel/get-or-add.ts';
 import { fromMs, toMs, type Micros, micros } from '../../kernel/time.ts';
 import type { Chain, ChainLink } from '../../model/trace/chain.ts';
 import { whyDisconnected, whyStopped } from './connection.ts';
@@ -101,9 +102,8 @@ function keyOf({ fault, path, text, proof }: ChainLink): string {
 }
 
 function firstOfEach<Item>(items: readonly (Item | undefined)[], key: (item: Item) => string): Item[] {
-  const firsts = new Map<string, Item>();
-  for (const item of items) if (item !== undefined && !firsts.has(key(item))) firsts.set(key(item), item);
-  return [...firsts.values()];
+  const present = items.filter((item) => item !== undefined);
+  return [...groupBy(present, key).values()].map(([first]) => first);
 }
 
 /** Sorts links by time. At equal times, faults come first, and links about something that did not happen come last. */

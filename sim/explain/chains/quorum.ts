@@ -2,7 +2,7 @@
 import type { ReconfigRequest } from '../../../protocol/client-packets.ts';
 import type { EnsembleConfig } from '../../../protocol/config.ts';
 import type { Sid } from '../../../protocol/ids.ts';
-import { initialConfiguration } from '../../../protocol/membership.ts';
+import { type Configuration, initialConfiguration } from '../../../protocol/membership.ts';
 import { createVerifier } from '../../../protocol/quorum.ts';
 import { remedyAdvice } from '../../model/catalogues/remedies.ts';
 import { plainResultOf } from '../../judge/checkers/state/model/reconfig-rules.ts';
@@ -19,7 +19,7 @@ import {
   isOfDisk,
   type PastFault,
 } from './faults.ts';
-import type { RunHistory } from '../history.ts';
+import { ROLE_ENDS, type RunHistory } from '../history.ts';
 import { absenceLink, namesOf } from '../links.ts';
 import { type Answer, type Questions, type Rule, UNKNOWN } from '../question.ts';
 import { majorityRule, rule } from '../rules.ts';
@@ -35,8 +35,10 @@ interface Members {
  */
 export function membersAt(history: RunHistory, until: Micros, server?: Party): Members {
   const reconfigured = history.last('reconfigured', { of: server, until });
-  if (reconfigured !== undefined) return reconfigured.event;
-  const { servers } = initialConfiguration(history.configOf(server, until));
+  return reconfigured?.event ?? membersOf(initialConfiguration(history.configOf(server, until)));
+}
+
+export function membersOf({ servers }: Pick<Configuration, 'servers'>): Members {
   const of = (type: string): readonly Party[] =>
     servers.filter((one) => one.learnerType === type).map(({ sid }) => sid);
   return { voters: of('PARTICIPANT'), observers: of('OBSERVER') };
@@ -152,7 +154,7 @@ export function whyNoQuorum(history: RunHistory, { at, server, onlyFaults }: Que
   );
   // A closed port leaves open connections alone. So the quorum is lost only when the servers stop serving.
   const parted = faults.some(({ cause }) => cause.id === 'closedPort')
-    ? voters.map((of) => history.lastOf(['stoppedServing', 'crashed', 'exited'], { of, until: at })?.at ?? 0)
+    ? voters.map((of) => history.lastOf(ROLE_ENDS, { of, until: at })?.at ?? 0)
     : [];
   const returns = together.map((of) => history.lastOf(['started', 'resumed'], { of, until: at })?.at ?? 0);
   const from = micros(Math.max(0, ...ends, ...returns, ...parted, ...faults.map((fault) => fault.at)));
@@ -200,10 +202,7 @@ export function whyNoNewQuorum(history: RunHistory, request: ReconfigRequest, at
   const next = plainResultOf(request, initialConfiguration(history.configOf(history.leaderAt(at), at)));
   const hasChanged = history.changes.some((one) => one.txn.type === 'reconfig' && one.at <= at);
   if (next === undefined || hasChanged) return UNKNOWN;
-  const voters = next.servers
-    .filter(({ learnerType }) => learnerType === 'PARTICIPANT')
-    .map(({ sid }) => sid);
-  const absent = voters.filter((one) => !history.isServing(one, at));
+  const absent = membersOf(next).voters.filter((one) => !history.isServing(one, at));
   return { asks: absent.map((server) => ({ about: 'role', server, at })) };
 }
 

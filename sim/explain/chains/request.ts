@@ -139,6 +139,8 @@ const only = (found: Rule): Answer => ({ rules: [found] });
 
 /** Explains each error that a server can answer with. For an error without an entry, the chain ends at the reply. */
 const WHY_REFUSED: Readonly<Partial<Record<ErrorName, (failed: AnsweredOperation) => Answer>>> = {
+  // The rule of a refusal is its whole explanation, unless an entry below says more.
+  ...Object.fromEntries(Object.entries(REFUSALS).map(([id, text]) => [id, () => only({ id, text })])),
   NONODE: whyNoNode,
   NODEEXISTS: ({ path, moment }) => ({
     asks: [{ about: 'znode', path, ...moment, wanted: { exists: false } }],
@@ -176,17 +178,11 @@ const WHY_REFUSED: Readonly<Partial<Record<ErrorName, (failed: AnsweredOperation
       asks: [server === undefined ? undefined : { about: 'role', server, at }],
     };
   },
-  AUTHFAILED: () => only(refusal('AUTHFAILED')),
-  INVALIDACL: () => only(refusal('INVALIDACL')),
-  NOWATCHER: () => only(refusal('NOWATCHER')),
-  QUOTAEXCEEDED: () => only(refusal('QUOTAEXCEEDED')),
-  SESSIONMOVED: () => only(refusal('SESSIONMOVED')),
   NEWCONFIGNOQUORUM: ({ history, part, moment }) =>
     joined(
       only(refusal('NEWCONFIGNOQUORUM')),
       part.op === 'reconfig' ? whyNoNewQuorum(history, part, moment.at) : undefined,
     ),
-  RECONFIGINPROGRESS: () => only(refusal('RECONFIGINPROGRESS')),
 };
 
 /** Explains NONODE. For a create, the parent is missing. For a read, the znode may exist, and the server may lag. */

@@ -10,10 +10,12 @@ import {
   hindrance,
   isBetween,
   isBlocking,
+  isCutOff,
   isOfDisk,
   isOfProcess,
+  type Period,
 } from './faults.ts';
-import type { RunHistory } from '../history.ts';
+import { ROLE_ENDS, type RunHistory } from '../history.ts';
 import { absenceLink, changeLink, eventLink } from '../links.ts';
 import { type Answer, joined, type Questions, UNKNOWN } from '../question.ts';
 import { lacksQuorum, membersAt } from './quorum.ts';
@@ -48,12 +50,6 @@ export function whyRole(history: RunHistory, asked: Questions['role']): Answer {
   return whyElected(history, elected);
 }
 
-/** Whether the leader was down, or a fault kept the server from talking to it at all. */
-const isCutOff = (history: RunHistory, server: Party, leader: Party, at: Micros): boolean => {
-  const fault = hindrance(history, server, leader, { at });
-  return history.isDown(leader, at) || (fault !== undefined && isBlocking(fault));
-};
-
 /**
  * Explains why a running server did not serve. It tries these explanations in order:
  * 1. The server had no quorum.
@@ -67,12 +63,12 @@ function whyLooking(history: RunHistory, server: Party, at: Micros): Answer {
   const name = history.nameOf(server);
   const start = history.last('started', { of: server, until: at });
   const left = history.last('stoppedServing', { of: server, from: start?.at, until: at });
-  const late = whyNotSynchronized(history, micros(Math.max(left?.at ?? 0, start?.at ?? 0)), at, server);
-  if (late !== undefined) return late;
-  const standstill =
-    whyNoLeaderCame(history, micros(Math.max(left?.at ?? 0, start?.at ?? 0)), at) ??
+  const from = micros(Math.max(left?.at ?? 0, start?.at ?? 0));
+  const obstacle =
+    whyNotSynchronized(history, from, at, server) ??
+    whyNoLeaderCame(history, from, at) ??
     whyLeftOut(history, server, at);
-  if (standstill !== undefined) return standstill;
+  if (obstacle !== undefined) return obstacle;
   const serving = history.first('serving', { of: server, from: at });
   const later = serving && eventLink(history, serving, `${name} began to serve.`);
   if (left !== undefined)
@@ -115,14 +111,7 @@ export function whyNotSynchronized(
   if (end === undefined || sync === undefined) return undefined;
   const { learner, mode } = sync.event;
   const period = { at: end.at, since: sync.at };
-  const fault = faultAmong(
-    history,
-    period,
-    (one) =>
-      isBetween(one, end.party, learner) ||
-      isOfProcess(one, end.party, learner) ||
-      isOfDisk(one, end.party, learner),
-  );
+  const fault = hindrance(history, end.party, learner, period, [end.party, learner]);
   return {
     links: [
       faultLink(fault ?? (mode === 'SNAP' ? damageOf(history, [learner], sync.at) : undefined)),
@@ -214,7 +203,7 @@ export function whyElected(history: RunHistory, elected: Recorded<'elected'>): A
   if (server === event.leader) return { links: [victoryLink()], rules: [rule('newestWins')] };
 
   const start = history.last('started', { of: server, until: at });
-  const left = history.lastOf(['stoppedServing', 'crashed', 'exited'], { of: server, until: at });
+  const left = history.lastOf(ROLE_ENDS, { of: server, until: at });
   const whyItLeft = left && ({ about: 'roleEnd', server, at: left.at } as const);
   const joinLinks = [
     start !== undefined && start.at > won.at ? eventLink(history, start, `${name} started.`) : undefined,
@@ -253,7 +242,7 @@ const TICKS_AFTER_RECONFIG = 1;
  * reconfigured, stepped down as the leader, or lost its leader.
  */
 export function whyLeft(history: RunHistory, { server, at: until }: Questions['roleEnd']): Answer {
-  const end = history.lastOf(['stoppedServing', 'crashed', 'exited'], { of: server, until });
+  const end = history.lastOf(ROLE_ENDS, { of: server, until });
   if (end === undefined) return UNKNOWN;
   const { at, event } = end;
   if (event.type !== 'stoppedServing') return { asks: [{ about: 'process', party: server, at }] };
@@ -293,17 +282,11 @@ export function whyLeft(history: RunHistory, { server, at: until }: Questions['r
   return joined({ links, rules: [hasTimedOut ? syncLimitRule(config) : undefined] }, why);
 }
 
-/** The time from `since` to `at`, in which a fault must have been active to be the cause. */
-interface Period {
-  readonly at: Micros;
-  readonly since: Micros;
-}
-
 /**
  * Explains why a leader gave up. It looks for a pause of the leader, then for a lost quorum, for voters that have
  * restarted, and for a fault of the last follower that it dropped. If it dropped none, its disk may have been stuck.
  */
-function whySteppedDown(history: RunHistory, server: Party, period: Period): Answer {
+function whySteppedDown(history: RunHistory, server: Party, period: Required<Period>): Answer {
   const own = faultAmong(history, period, (fault) => isOfProcess(fault, server) && isBlocking(fault));
   if (own !== undefined) return { links: [faultLink(own)] };
   const dropped = history.last('learnerDropped', { of: server, from: period.since, until: period.at });
@@ -321,29 +304,16 @@ function whySteppedDown(history: RunHistory, server: Party, period: Period): Ans
       ],
     };
   const { learner } = dropped.event;
-  const fault = faultAmong(
-    history,
-    period,
-    (one) => isBetween(one, server, learner) || isOfProcess(one, server, learner) || isOfDisk(one, learner),
-  );
-  return { links: [faultLink(fault)] };
+  return { links: [faultLink(hindrance(history, server, learner, period, [learner]))] };
 }
 
 /**
  * Explains why a learner left its leader. If the leader's role had ended too, the chain goes on with that end. But a
  * cut between the two that still lasts takes priority, because the learner could not have noticed the leader's end.
  */
-function whyLostLeader(history: RunHistory, server: Party, leader: Party, period: Period): Answer {
-  const ofLeader = history.lastOf(['stoppedServing', 'crashed', 'exited'], {
-    of: leader,
-    from: period.since,
-    until: period.at,
-  });
-  const fault = faultAmong(
-    history,
-    period,
-    (one) => isBetween(one, server, leader) || isOfProcess(one, server, leader) || isOfDisk(one, server),
-  );
+function whyLostLeader(history: RunHistory, server: Party, leader: Party, period: Required<Period>): Answer {
+  const ofLeader = history.lastOf(ROLE_ENDS, { of: leader, from: period.since, until: period.at });
+  const fault = hindrance(history, server, leader, period, [server]);
   const isFaultFirst =
     fault !== undefined &&
     isBlocking(fault) &&
@@ -370,10 +340,7 @@ export function whyNewLeader(history: RunHistory, established: Recorded<'establi
     return joined({ links }, elected && whyElected(history, elected));
   }
   const left = [...new Set([before.party, ...event.acks])]
-    .flatMap(
-      (of) =>
-        history.lastOf(['stoppedServing', 'crashed', 'exited'], { of, from: before.at, until: at }) ?? [],
-    )
+    .flatMap((of) => history.lastOf(ROLE_ENDS, { of, from: before.at, until: at }) ?? [])
     .toSorted((a, b) => a.at - b.at);
   const decisive = left.find(({ party }) => party === before.party) ?? left.at(-1);
   return { links, asks: [decisive && { about: 'roleEnd', server: decisive.party, at: decisive.at }] };

@@ -8,7 +8,7 @@ import { latencyText, sum } from '../../kernel/numbers.ts';
 import { fromMs, type Micros, toMs, micros } from '../../kernel/time.ts';
 import { type Party, processOf } from '../../model/trace/party.ts';
 import { outageAt } from './connection.ts';
-import { faultAmong, faultLink, hindrance, isBetween, isOfDisk, isOfProcess } from './faults.ts';
+import { faultAmong, faultLink, hindersForwarding, hindrance, isOfProcess, makesLag } from './faults.ts';
 import type { RunHistory } from '../history.ts';
 import { callLink, eventLink, namesOf, requestOf, absenceLink, asCause } from '../links.ts';
 import { type Answer, joined, type Questions, type Rule } from '../question.ts';
@@ -219,11 +219,7 @@ function whySlowCommit(history: RunHistory, call: ClientCall, server: Party): An
   const { party: leader, event } = committed;
   const took = micros(committed.at - proposed.at);
   if (took < (at - since) / 2) {
-    const fault = faultAmong(
-      history,
-      { at, since },
-      (one) => isBetween(one, server, leader) || isOfProcess(one, leader) || isOfDisk(one, server),
-    );
+    const fault = faultAmong(history, { at, since }, hindersForwarding(server, leader));
     return fault && { links: [faultLink(fault)], rules: [rule('writeNeedsLeader')] };
   }
   // Any majority can commit, so a fault of a voter whose ACK came too late has also delayed the commit.
@@ -231,13 +227,7 @@ function whySlowCommit(history: RunHistory, call: ClientCall, server: Party): An
   const down = voters.filter((voter) => history.isDown(voter, committed.at));
   const faults = voters
     .filter((voter) => !down.includes(voter))
-    .map((voter) =>
-      faultAmong(
-        history,
-        { at: committed.at, since: proposed.at },
-        (one) => isOfDisk(one, voter) || isOfProcess(one, voter) || isBetween(one, voter, leader),
-      ),
-    );
+    .map((voter) => faultAmong(history, { at: committed.at, since: proposed.at }, makesLag(voter, leader)));
   // If the run has measured waits, their breakdown already shows this delay, so the link is left out.
   const hasParts = history.run.retransmissions !== undefined;
   const text = `${history.nameOf(leader)} had waited ${latencyText(toMs(took))} until ${namesOf(history, event.acks)} had logged that write.`;

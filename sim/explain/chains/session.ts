@@ -111,13 +111,7 @@ const MARGIN = 1.5;
 
 /** The rule for an expiry. It advises a longer timeout only if the client has reconnected during the fault phase. */
 function silenceRule(history: RunHistory, { client, name, timeoutMs }: Session, expiredAt: Micros): Rule {
-  const until = fromMs(history.plan.durationMs);
-  const back = history.first('keeperState', {
-    of: client,
-    from: expiredAt,
-    until,
-    where: ({ state }) => isConnected(state),
-  });
+  const back = history.nextConnectionOf(client, expiredAt, fromMs(history.plan.durationMs));
   if (back === undefined || history.hasCode(client)) return rule('silenceExpires');
   const ms = 1000 * Math.ceil((MARGIN * (toMs(micros(back.at - expiredAt)) + timeoutMs)) / 1000);
   const limit = ms > history.plan.ensemble.maxSessionTimeout ? ' and maxSessionTimeout' : '';
@@ -153,12 +147,7 @@ function afterwards(
       isWaiting ? absenceLink(history, absence, `${name} had not been told of the expiry.`) : undefined,
     ];
   }
-  const next = history.first('keeperState', {
-    of: client,
-    from: told.at,
-    until,
-    where: ({ state }) => isConnected(state),
-  });
+  const next = history.nextConnectionOf(client, told.at, until);
   const learned =
     told.event.reason === Reason.NOT_HEARD
       ? `${name} gave its session up, because no server had answered`

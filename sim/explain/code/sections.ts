@@ -111,9 +111,7 @@ export function lostLock(client: ClientAtFailure): Answer | undefined {
         : 'Let a client delete only its own znode. That of a dead holder goes with its session.';
     return { links, rules: [rule('lockIsItsZnode', remedy)] };
   }
-  return joined({ links }, whyHolderWentOn(client, created, deleted), {
-    asks: [{ about: 'expiry', session: deleted.session, at: deleted.at }],
-  });
+  return joined({ links }, whyHolderWentOn(client, created, deleted));
 }
 
 /**
@@ -140,9 +138,7 @@ export function workedAfterExpiry(client: ClientAtFailure): Answer | undefined {
     changeLink(history, deleted),
     eventLink(history, use, text, use.event.place),
   ];
-  return joined({ links }, whyHolderWentOn(client, created, deleted), {
-    asks: [{ about: 'expiry', session: deleted.session, at: deleted.at }],
-  });
+  return joined({ links }, whyHolderWentOn(client, created, deleted));
 }
 
 /**
@@ -196,9 +192,7 @@ function whyHolderWentOn(
     from: micros((connected?.at ?? 0) + 1),
     until: history.run.endedAt,
   });
-  const left = (['left', 'crashed'] as const)
-    .flatMap((type) => history.first(type, { of: party, from: deleted.at }) ?? [])
-    .toSorted((a, b) => a.at - b.at)[0];
+  const left = history.firstOf(['left', 'crashed'], { of: party, from: deleted.at });
   const isPrompt = told !== undefined && left?.at === told.at;
   // A test may allow two holders to overlap for some time. A warning within that time is early enough.
   const overlap = fromMs(entriesOf(history, party, deleted.at).at(-1)?.event.overlapMs ?? 0);
@@ -229,7 +223,8 @@ function whyHolderWentOn(
       ? rule('deafLibrary', `Use a library with a read timeout, or ${USE_FENCING}`)
       : rule('toldAfterwards', `To be safe in between, ${USE_FENCING}`);
   };
-  return { links, rules: [ruleOf()] };
+  const { session } = deleted;
+  return { links, rules: [ruleOf()], asks: [session && { about: 'expiry', session, at: deleted.at }] };
 }
 
 /** Whether a fault that has hit this client, such as a cut link, still lasted at that time. */

@@ -1,4 +1,5 @@
 /** A step is one sentence of a story. Other modules offer steps, and this one chooses those that the story keeps. */
+import { joinNeighbours } from '../../kernel/join-neighbours.ts';
 import type { RuleId } from '../rules.ts';
 import type { Moment, Recording } from '../recording.ts';
 import { whatHappened } from './sentences.ts';
@@ -98,20 +99,11 @@ const SHARED: ReadonlySet<string> = new Set([
 ]);
 
 /** Merges consecutive steps in which different servers do the same into one, at the time of the last. */
-function together(steps: readonly Step[]): readonly Step[] {
-  const joined: Step[] = [];
-  for (const step of steps) {
-    const before = joined.at(-1);
-    const also = before === undefined ? [] : [...(before.also ?? []), before.moment];
+const together = (steps: readonly Step[]): readonly Step[] =>
+  joinNeighbours(steps, (before, step): Step | undefined => {
+    const also = [...(before.also ?? []), before.moment];
     const isAlike =
-      before?.did === step.did && before.violates === step.violates && SHARED.has(step.moment.event.type);
-    if (!isAlike || also.some(({ party }) => party === step.moment.party)) joined.push(step);
-    else
-      joined.splice(-1, 1, {
-        ...step,
-        also,
-        weight: before.weight > step.weight ? before.weight : step.weight,
-      });
-  }
-  return joined;
-}
+      before.did === step.did && before.violates === step.violates && SHARED.has(step.moment.event.type);
+    if (!isAlike || also.some(({ party }) => party === step.moment.party)) return undefined;
+    return { ...step, also, weight: before.weight > step.weight ? before.weight : step.weight };
+  });

@@ -12,6 +12,7 @@ import { NO_SESSION, type SessionId } from '../../../protocol/ids.ts';
 import { type Configuration, configurationIn } from '../../../protocol/membership.ts';
 import type { Notification } from '../../../protocol/packets.ts';
 import { epochOf, formatZxid, isEpochStart, type Zxid } from '../../../protocol/zxid.ts';
+import { membersOf } from '../chains/quorum.ts';
 import { callText, dataText, few } from '../code/history-steps.ts';
 import { counted, listed } from '../../kernel/numbers.ts';
 import { timeText } from '../../kernel/quantities.ts';
@@ -73,11 +74,8 @@ export function aclOf(holder: object): readonly string[] {
 }
 
 /** Names the members, as in `voters zk1 and zk2, observer zk3`. */
-export function membersText(recording: Recording, { servers }: Pick<Configuration, 'servers'>): string {
-  const ofType = (type: string): Party[] =>
-    servers.flatMap((one) => (one.learnerType === type ? one.sid : []));
-  return rolesText(recording, { voters: ofType('PARTICIPANT'), observers: ofType('OBSERVER') });
-}
+export const membersText = (recording: Recording, configuration: Pick<Configuration, 'servers'>): string =>
+  rolesText(recording, membersOf(configuration));
 
 export function rolesText(
   recording: Recording,

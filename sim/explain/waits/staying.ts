@@ -12,7 +12,7 @@ import type { WaitReason } from '../../model/trace/wait.ts';
 import type { RunHistory } from '../history.ts';
 import { accepts, blockedStretches, momentIn, steadySpans, whyUnusable } from './blocked.ts';
 import { criticalPath, ofLibrary, type Purpose, type Span, type Stretch, within } from './critical-path.ts';
-import { hindrance, isBlocking } from '../chains/faults.ts';
+import { hindrance, isBlocking, isCutOff } from '../chains/faults.ts';
 
 /** The waits that end by themselves, whatever the client does. */
 const PASSIVE: readonly WaitReason[] = ['fault', 'untilFault', 'retransmission', 'start'];
@@ -51,8 +51,7 @@ export function wastedStretches(
 function hasLeader(history: RunHistory, server: Party, at: Micros): boolean {
   if (history.isReadOnly(server, at)) return true;
   const leader = history.last('elected', { of: server, until: at })?.event.leader ?? server;
-  const fault = hindrance(history, server, leader, { at });
-  return !history.isDown(leader, at) && (fault === undefined || !isBlocking(fault));
+  return !isCutOff(history, server, leader, at);
 }
 
 /** Says at which server the client waits, for a reply or for its session. Undefined if it has no TCP connection. */

@@ -187,8 +187,7 @@ function stretchesOfClient(history: RunHistory, waiting: Waiting, span: Span): S
  * run ends before there is one, this returns the client's last such entry.
  */
 function nextAttempt(history: RunHistory, of: Party, from: Micros): Scheduled | undefined {
-  const next = ATTEMPTS.flatMap((type) => history.first(type, { of, from }) ?? []);
-  return (next.toSorted((a, b) => a.at - b.at)[0] ?? history.lastOf(ATTEMPTS, { of, until: from }))?.entry;
+  return (history.firstOf(ATTEMPTS, { of, from }) ?? history.lastOf(ATTEMPTS, { of, until: from }))?.entry;
 }
 
 /** Measures an outage of the ensemble. It lasts until the first client finds a server, so it is that client's wait. */
