@@ -8,7 +8,7 @@ import type { TraceEvent, TraceSink } from '../../../sim/model/trace/trace-event
 import type { SearchGenerator } from '../../io/drive-search.ts';
 import { interval, type Estimate } from './estimate.ts';
 import { JumpSearch, isClear, isClose, type Jump } from './jump-search.ts';
-import type { Party, PartyNames } from '../../../sim/model/trace/party.ts';
+import type { Party } from '../../../sim/model/trace/party.ts';
 import { isMessageEvent } from '../../../sim/model/trace/event-kinds.ts';
 import { formatTraceEvent } from '../../../sim/model/trace/trace-format.ts';
 import type { RecordedDraw } from '../../../sim/kernel/recording-random.ts';
@@ -132,15 +132,27 @@ function* estimateAt(
   return { moment, failed, futures };
 }
 
-function* watchJump({ plan, seed }: PlannedRun, times: readonly Micros[], jump: Jump): RunSearch<JumpWindow> {
-  const window = new JumpWindow({
-    from: times[jump.before.moment] ?? micros(0),
-    to: times[jump.after.moment] ?? micros(Infinity),
-    hasMessages: isClose(jump),
-    nameOf: partyNames(plan),
-  });
-  yield { seed, options: { sinks: [window], onDraw: (at, draw) => window.onDraw(at, draw) } };
-  return window;
+/** Collects the events of the jump, and the purposes of its random draws, each once. */
+function* watchJump(
+  { plan, seed }: PlannedRun,
+  times: readonly Micros[],
+  jump: Jump,
+): RunSearch<Pick<Explanation, 'events' | 'draws'>> {
+  const from = times[jump.before.moment] ?? 0;
+  const to = times[jump.after.moment] ?? Infinity;
+  const isDuringJump = (at: Micros): boolean => from <= at && at < to;
+  const nameOf = partyNames(plan);
+  const events: string[] = [];
+  const draws = new Set<string>();
+  const onEvent = (at: Micros, party: Party, event: TraceEvent): void => {
+    if (isDuringJump(at) && (isClose(jump) || !isMessageEvent(event.type)))
+      events.push(formatTraceEvent(at, party, event, nameOf));
+  };
+  const onDraw = (at: Micros, draw: RecordedDraw): void => {
+    if (isDuringJump(at)) draws.add(drawText(draw, nameOf));
+  };
+  yield { seed, options: { sinks: [{ onEvent }], onDraw } };
+  return { events, draws: [...draws] };
 }
 
 /** Collects the times at which something happens in a run. */
@@ -164,44 +176,6 @@ export function evenly(times: readonly Micros[], count: number): readonly number
     times.findIndex((at) => at >= (end * index) / count),
   );
   return [...new Set(moments)];
-}
-
-interface JumpWindowOptions {
-  readonly from: Micros;
-  /** The window ends just before this time. */
-  readonly to: Micros;
-  readonly hasMessages: boolean;
-  readonly nameOf: PartyNames;
-}
-
-/** Collects the events and the random draws of a run within a stretch of time, as text. */
-class JumpWindow implements TraceSink {
-  readonly events: string[] = [];
-  readonly #draws = new Set<string>();
-  readonly #options: JumpWindowOptions;
-
-  constructor(options: JumpWindowOptions) {
-    this.#options = options;
-  }
-
-  /** The purposes of the random draws, each once. */
-  get draws(): readonly string[] {
-    return [...this.#draws];
-  }
-
-  onEvent(at: Micros, party: Party, event: TraceEvent): void {
-    const { hasMessages, nameOf } = this.#options;
-    if (!this.#contains(at) || (!hasMessages && isMessageEvent(event.type))) return;
-    this.events.push(formatTraceEvent(at, party, event, nameOf));
-  }
-
-  onDraw(at: Micros, draw: RecordedDraw): void {
-    if (this.#contains(at)) this.#draws.add(drawText(draw, this.#options.nameOf));
-  }
-
-  #contains(at: Micros): boolean {
-    return at >= this.#options.from && at < this.#options.to;
-  }
 }
 
 /** The broken promise that a failure file was written for, or else the first one. */
