@@ -2,7 +2,7 @@ import { withSharedTexts } from '../page/attached-runs.ts';
 import type { LogsPage } from '../page/logs-page.ts';
 import type { Overview } from '../page/overview/overview.ts';
 import type { RunRequest } from '../page/run-request.ts';
-import type { Reporter, Write } from '../text/run/reporter.ts';
+import { type Reporter, summingReporter, type Write } from '../text/run/reporter.ts';
 import { defectLists } from './overview/known-defects.ts';
 import { MAX_ROWS, runsOf, withRuns } from './overview/parts.ts';
 import { ScenarioRuns } from './overview/scenario-runs.ts';
@@ -34,22 +34,11 @@ export function overviewPage(page: string, overview: Overview<RunRequest>): stri
 }
 
 /** Writes the overview of `count` scenarios, or of the seeds of one. */
-export function overviewReporter(write: Write, page: string, count: number): Reporter {
-  const all: ScenarioRuns[] = [];
-  return {
-    beginScenario: (...scenario) => void all.push(new ScenarioRuns(...scenario)),
-    onRun: (record) => all.at(-1)?.add(record),
-    onExplained: (record) => all.at(-1)?.explain(record),
-    endScenario(verdict) {
-      const runs = all.at(-1);
-      if (runs !== undefined) runs.summary.verdict = verdict;
-    },
-    end() {
-      const [first] = all;
-      write(overviewPage(page, count === 1 && first ? seedsOverview(first) : scenariosOverview(all, count)));
-    },
-  };
-}
+export const overviewReporter = (write: Write, page: string, count: number): Reporter =>
+  summingReporter(ScenarioRuns, (all) => {
+    const [first] = all;
+    write(overviewPage(page, count === 1 && first ? seedsOverview(first) : scenariosOverview(all, count)));
+  });
 
 /**
  * Writes the page of one run. If a scenario ran several times on real servers, the page has the first rounds that

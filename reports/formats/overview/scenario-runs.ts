@@ -1,4 +1,3 @@
-import type { RunPlan } from '../../../sim/model/plan/plan.ts';
 import type { RunRequest } from '../../page/run-request.ts';
 import { type Repeat, repeatCommand } from '../../text/run/reproduce.ts';
 import type { RunRecord } from '../../text/run/run-record.ts';
@@ -13,37 +12,21 @@ export interface KeptRun {
 }
 
 /** Collects the runs of one scenario for an overview. It keeps only those that the overview can open. */
-export class ScenarioRuns {
-  readonly scenario: string;
-  readonly planned: number;
-  readonly summary: SeedsSummary;
+export class ScenarioRuns extends SeedsSummary {
   /** The seeds of the first runs that have failed. */
   readonly failedSeeds: string[] = [];
   readonly bars: SeedsBar[] = [];
-  firstSeed: string | undefined;
-  plan: RunPlan | undefined;
-  runs = 0;
-  failed = 0;
   readonly #kept = new Map<string, KeptRun>();
 
-  constructor(scenario: string, seeds: string, planned: number, isStrict?: boolean) {
-    this.scenario = scenario;
-    this.planned = planned;
-    this.summary = new SeedsSummary(scenario, seeds, planned, isStrict);
-  }
-
-  add(record: RunRecord): void {
-    const { seed, verdict } = record.result;
-    this.summary.add(record);
-    this.firstSeed ??= seed;
-    this.plan ??= record.plan;
-    this.#count(seed, verdict !== 'kept');
+  override add(record: RunRecord): void {
+    this.#count(record.result.seed, record.result.verdict !== 'kept');
+    super.add(record);
     this.#keep(record);
   }
 
   /** Takes a run whose causes have been tested. It may become the run that the report shows for a finding. */
-  explain(record: RunRecord): void {
-    this.summary.explain(record);
+  override explain(record: RunRecord): void {
+    super.explain(record);
     this.#keep(record);
   }
 
@@ -52,7 +35,7 @@ export class ScenarioRuns {
   }
 
   #count(seed: string, hasFailed: boolean): void {
-    const bar = (this.bars[Math.floor(this.runs++ / runsPerBar(this.planned))] ??= {
+    const bar = (this.bars[Math.floor(this.runs / runsPerBar(this.planned))] ??= {
       first: seed,
       last: seed,
       failed: 0,
@@ -60,13 +43,13 @@ export class ScenarioRuns {
     bar.last = seed;
     if (!hasFailed) return;
     bar.failed++;
-    if (this.failed++ < MAX_ROWS) this.failedSeeds.push(seed);
+    if (this.failedSeeds.length < MAX_ROWS) this.failedSeeds.push(seed);
   }
 
   /** Keeps a run that the overview links to. Only a row's run includes its findings; the page computes the others'. */
   #keep({ plan, result }: RunRecord): void {
     const { scenario, seed, fingerprint } = result;
-    const ofRows = [this.firstSeed, this.summary.figures.worstSeed, ...this.summary.tellingSeeds];
+    const ofRows = [this.first?.result.seed, this.figures.worstSeed, ...this.tellingSeeds];
     const isWanted = (one: string): boolean => ofRows.includes(one) || this.failedSeeds.includes(one);
     if (!isWanted(seed)) return;
     for (const kept of this.#kept.keys()) if (!isWanted(kept)) this.#kept.delete(kept);

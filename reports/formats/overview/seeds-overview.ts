@@ -1,5 +1,5 @@
 /** The overview of `zabsim run` with several seeds or scenarios. */
-import { limitOf } from '../../../scenarios/compare/measures.ts';
+import { limitOf, type Measure } from '../../../scenarios/compare/measures.ts';
 import { withShortTokens } from '../../../scenarios/explain/replay/token.ts';
 import { counted, cutList, duration, grouped, sum } from '../../../sim/kernel/numbers.ts';
 import { VERSION } from '../../../sim/run/version.ts';
@@ -9,6 +9,7 @@ import type { RunRequest } from '../../page/run-request.ts';
 import { headlineOf, isFailure, ranked } from '../../text/findings/finding.ts';
 import { scenariosLine } from '../../text/run/reporter.ts';
 import { buildText } from '../../text/run/reproduce.ts';
+import type { Distribution } from '../../text/seeds/seeds-distribution.ts';
 import type { SeedsFinding } from '../../text/seeds/seeds-summary.ts';
 import { UNWRAPPED } from '../../text/explanations/znode-history-text.ts';
 import { asPrinted, factsWith, findingRow, groupOf, MAX_ROWS, spreadOf, toneOf, tileOf } from './parts.ts';
@@ -20,7 +21,7 @@ const BUILD = [buildText({ version: VERSION, build: BUILD_ID })];
 
 /** The seeds of one scenario. */
 export function seedsOverview(runs: ScenarioRuns): Overview<RunRequest> {
-  const { findings, figures, release, countText } = runs.summary;
+  const { findings, figures, release, countText } = runs;
   const [first] = findings;
   const rowOf = (finding: SeedsFinding): Row<RunRequest> => rowWithRun(finding, runs);
   const columns = ['Finding', 'Runs', 'Seed'];
@@ -53,13 +54,11 @@ export function seedsOverview(runs: ScenarioRuns): Overview<RunRequest> {
 
 /** The overview of several scenarios. Its headline is the line in which the terminal sums them all up. */
 export function scenariosOverview(all: readonly ScenarioRuns[], count: number): Overview<RunRequest> {
-  const ended = all.filter(({ summary }) => summary.hasFailed || summary.isComplete);
-  const firsts = ended.map(({ summary }) => summary.findings[0]);
+  const ended = all.filter(({ hasFailed, isComplete }) => hasFailed || isComplete);
+  const firsts = ended.map(({ findings }) => findings[0]);
   const [worst] = ranked(firsts);
   const hasFailed = worst !== undefined && isFailure(worst);
-  const found = all.flatMap((runs) =>
-    runs.summary.findings.slice(0, MAX_ROWS).map((finding) => ({ finding, runs })),
-  );
+  const found = all.flatMap((runs) => runs.findings.slice(0, MAX_ROWS).map((finding) => ({ finding, runs })));
   const group = (title: string, tone: Row['tone']): readonly Group<RunRequest>[] =>
     groupOf(
       { title, columns: ['Scenario', 'Runs', 'Seed', 'Longest outage'] },
@@ -67,7 +66,7 @@ export function scenariosOverview(all: readonly ScenarioRuns[], count: number): 
       ({ finding, runs }) => scenarioRow(finding, runs),
       Infinity,
     );
-  const releases = [...new Set(all.flatMap(({ summary }) => summary.release ?? []))];
+  const releases = [...new Set(all.flatMap(({ release }) => release ?? []))];
   return {
     command: COMMAND,
     headline: scenariosLine(firsts, count, UNWRAPPED),
@@ -110,7 +109,7 @@ function runCounts(all: readonly ScenarioRuns[]): readonly Count[] {
 /** A finding's row. If it is about all runs together, as an untested check is, it has a command but opens no run. */
 function rowWithRun(finding: SeedsFinding, runs: ScenarioRuns): Row<RunRequest> {
   const isOfEveryRun = finding.kind === 'held' || runs.planned === 1;
-  const told = isOfEveryRun ? { count: runs.runs, toldBy: runs.firstSeed } : finding.told;
+  const told = isOfEveryRun ? { count: runs.runs, toldBy: runs.first?.result.seed } : finding.told;
   const run = runs.runWith(told?.toldBy);
   const command = finding.commands?.at(-1);
   return {
@@ -123,7 +122,7 @@ function rowWithRun(finding: SeedsFinding, runs: ScenarioRuns): Row<RunRequest> 
 
 function scenarioRow(finding: SeedsFinding, runs: ScenarioRuns): Row<RunRequest> {
   const row = rowWithRun(finding, runs);
-  const { outages } = runs.summary.figures;
+  const { outages } = runs.figures;
   return {
     ...row,
     name: asPrinted(withShortTokens(runs.scenario)),
@@ -135,9 +134,9 @@ function scenarioRow(finding: SeedsFinding, runs: ScenarioRuns): Row<RunRequest>
 
 /** A row that opens the run with the longest outage. Without an outage or a finding, it opens the first run. */
 function exampleGroup(runs: ScenarioRuns): readonly Group<RunRequest>[] {
-  const { findings, figures } = runs.summary;
+  const { findings, figures } = runs;
   const toldSeeds = findings.flatMap(({ told }) => told?.toldBy ?? []);
-  const seed = figures.worstSeed ?? (toldSeeds.length === 0 ? runs.firstSeed : undefined);
+  const seed = figures.worstSeed ?? (toldSeeds.length === 0 ? runs.first?.result.seed : undefined);
   const run = runs.runWith(seed);
   const text = figures.worstSeed === undefined ? 'The first run.' : 'The run with the longest outage.';
   return groupOf({ title: 'An example', columns: ['Run'] }, run ? [run] : [], ({ request, repeat }) => ({
@@ -151,28 +150,14 @@ function exampleGroup(runs: ScenarioRuns): readonly Group<RunRequest>[] {
   }));
 }
 
-function plotsOf({
-  plan,
-  summary,
-  bars,
-  runs,
-  failed,
-  failedSeeds: [firstFailed],
-}: ScenarioRuns): readonly Plot[] {
-  const { outages, clientOutages } = summary.figures;
+function plotsOf({ first, figures, bars, runs, failed, failedSeeds }: ScenarioRuns): readonly Plot[] {
+  const { outages, clientOutages } = figures;
+  const [firstFailed] = failedSeeds;
+  const plotOf = (title: string, lengths: Distribution, measure: Measure): readonly Plot[] =>
+    lengths.aboveZero === 0 ? [] : [outagePlot(title, lengths, first && limitOf(first.plan, measure))];
   return [
-    ...(outages.aboveZero === 0
-      ? []
-      : [outagePlot('Longest time without a committed write', outages, plan && limitOf(plan, 'noWritesMs'))]),
-    ...(clientOutages.aboveZero === 0
-      ? []
-      : [
-          outagePlot(
-            'Longest outage of a single client',
-            clientOutages,
-            plan && limitOf(plan, 'slowestClientMs'),
-          ),
-        ]),
+    ...plotOf('Longest time without a committed write', outages, 'noWritesMs'),
+    ...plotOf('Longest outage of a single client', clientOutages, 'slowestClientMs'),
     ...(firstFailed === undefined || failed === runs ? [] : [failedSeedsPlot(bars, runs, firstFailed)]),
   ];
 }

@@ -15,7 +15,7 @@ import { campaignOutcome, countedOf, neverTestedIn } from '../../../scenarios/fu
 import { counted, duration, grouped, listed } from '../../../sim/kernel/numbers.ts';
 import { addedKindsTexts, idlePromisesTexts, witnessesOf } from './added-faults-text.ts';
 import type { TextStyle } from '../layout/colours.ts';
-import { joinLines, printable, wrap } from '../layout/display-width.ts';
+import { joinLines, paragraphs, printable, wrap } from '../layout/display-width.ts';
 import {
   campaignFailures,
   campaignFindings,
@@ -125,9 +125,6 @@ const addedText = ({ tested }: ShownCampaign): string =>
   tested?.struck?.faults === 0
     ? 'But no added fault took effect, so the runs tested only the scenario as it is written.'
     : 'Zabsim added faults to the runs of the scenario.';
-
-const paragraphs = (parts: readonly (readonly string[])[]): string[] =>
-  parts.flatMap((lines) => (lines.length === 0 ? [] : ['', ...lines])).slice(1);
 
 /** What the runs have tested: the expectations and checks that held, the added faults, and the untested promises. */
 const testedLines = (report: ShownCampaign, { columns, palette }: TextStyle): string[] => [

@@ -21,7 +21,7 @@ import { groupBy } from '../../../sim/kernel/get-or-add.ts';
 import { counted, duration, grouped, listed } from '../../../sim/kernel/numbers.ts';
 import type { RunPlan } from '../../../sim/model/plan/plan.ts';
 import { type CauseId, CAUSES } from '../../../sim/model/catalogues/causes.ts';
-import { joinLines, printable, shortened } from '../layout/display-width.ts';
+import { joinLines, paragraphs, printable, shortened } from '../layout/display-width.ts';
 import { tableLines } from '../layout/table.ts';
 import { BROKEN, KEPT, UNKNOWN } from '../run/outcome-text.ts';
 
@@ -117,10 +117,7 @@ function zooCfgText(file: string, read: AcceptedZooCfg): string {
     settingLines(read.zookeeper),
     wordLines(read.files),
   ];
-  return `${blocks
-    .filter((lines) => lines.length > 0)
-    .map((lines) => lines.join('\n'))
-    .join('\n\n')}\n`;
+  return joinLines(paragraphs(blocks));
 }
 
 /** Says why the servers will not serve, if a warning tells it. `who` is `ZooKeeper`, perhaps with its release. */

@@ -4,7 +4,7 @@ import { type Measure, MEASURE_NAMES, MEASURES, spreadOf } from '../../../scenar
 import { type Difference, LEAST_SHARE } from '../../../scenarios/compare/ranking.ts';
 import { counted, cutList, duration, grouped, latencyText } from '../../../sim/kernel/numbers.ts';
 import { KINDS, titleOf } from '../findings/finding.ts';
-import { joinLines, wrap } from '../layout/display-width.ts';
+import { joinLines, paragraphs, wrap } from '../layout/display-width.ts';
 import { painted, type PaintedRow, plain, PROSE_WIDTH, type TableStyle } from '../layout/table.ts';
 import type { Repeat } from '../run/reproduce.ts';
 import { findingsOfRecord } from '../run/run-record.ts';
@@ -138,10 +138,7 @@ export function comparisonText(comparison: Comparison, style: TableStyle, isVerb
         (repeated === cells ? '' : ' --verbose prints the command for each worst run.'),
     ).map(faint),
   ];
-  return blocks
-    .filter(({ length }) => length > 0)
-    .map(joinLines)
-    .join('\n');
+  return joinLines(paragraphs(blocks));
 }
 
 function tableOf({ scenario, cells, measures }: ScenarioTable, style: TableStyle): readonly string[] {

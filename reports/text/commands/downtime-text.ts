@@ -19,7 +19,7 @@ import type { RunPlan } from '../../../sim/model/plan/plan.ts';
 import { scenarioNames } from '../../../sim/model/plan/text/names.ts';
 import { dataSizeText } from '../../../sim/kernel/quantities.ts';
 import { awaitedText, waitText } from '../../../sim/model/trace/supervision.ts';
-import { joinLines, printable, wrap } from '../layout/display-width.ts';
+import { joinLines, paragraphs, printable, wrap } from '../layout/display-width.ts';
 import { painted, type PaintedRow, plain, PROSE_WIDTH, type TableStyle } from '../layout/table.ts';
 import type { Watched } from '../../../scenarios/downtime/watch.ts';
 import { supervisorText } from '../metrics/supervision-text.ts';
@@ -44,10 +44,7 @@ export function downtimeText(table: DowntimeTable, style: TableStyle): string {
     prose(strandedText(table.setup.stranded ?? [])),
     prose(notes(table)).map(style.palette.faint),
   ];
-  return blocks
-    .filter(({ length }) => length > 0)
-    .map(joinLines)
-    .join('\n');
+  return joinLines(paragraphs(blocks));
 }
 
 /** The sentences above the tables. */

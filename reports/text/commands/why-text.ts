@@ -83,16 +83,13 @@ function conclusionLines(explanation: Explanation, { columns: width, palette }: 
   const from = timeText(explanation, jump.before);
   const to = timeText(explanation, jump.after);
   const change = `from ${percent(probability(jump.before))} to ${percent(probability(jump.after))}`;
-  if (!isClose(jump))
-    return [
-      ...wrap(`It jumps ${change} between ${from} and ${to}. In between:`, width).map(palette.strong),
-      ...cut(events).flatMap((event) => eventLines(event, width, 2)),
-    ];
+  const when = isClose(jump) ? `with what happened at ${from}` : `between ${from} and ${to}. In between`;
+  const ofMoment = isClose(jump) ? draws : [];
   return [
-    ...wrap(`It jumps ${change} with what happened at ${from}:`, width).map(palette.strong),
+    ...wrap(`It jumps ${change} ${when}:`, width).map(palette.strong),
     ...cut(events).flatMap((event) => eventLines(event, width, 2)),
-    ...(draws.length === 0 ? [] : ['  random draws at that moment:']),
-    ...cut(draws).flatMap((draw) => eventLines(draw, width, 4)),
+    ...(ofMoment.length === 0 ? [] : ['  random draws at that moment:']),
+    ...cut(ofMoment).flatMap((draw) => eventLines(draw, width, 4)),
   ];
 }
 

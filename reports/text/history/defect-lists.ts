@@ -1,7 +1,14 @@
 import { joinLines, wrap } from '../layout/display-width.ts';
 import { counted, listed, grouped } from '../../../sim/kernel/numbers.ts';
 import { defectGroups } from '../../../scenarios/history/defect-groups.ts';
-import { groupedTableLines, tableLines, tableRows, type TableStyle } from '../layout/table.ts';
+import {
+  groupedTableLines,
+  painted,
+  type PaintedRow,
+  plain,
+  tableLines,
+  type TableStyle,
+} from '../layout/table.ts';
 import { type KnownDefect, isConfirmed, type DefectCheck } from '../../../scenarios/history/known-defect.ts';
 import { versionsText } from '../../../scenarios/history/defect-releases.ts';
 import { harmWords } from '../explanations/harm-text.ts';
@@ -178,23 +185,19 @@ const hintLines = ({ columns, palette }: TableStyle): string[] =>
 const CHECK_HEAD = ['issue', 'promise', 'broken with the defect', 'all kept without it'];
 
 /** The output of `zabsim history --check`. */
-export function checkText(checks: readonly DefectCheck[], { columns, palette }: TableStyle): string {
-  const rows = checks.map(({ defect, runs, broken, passed }) => [
-    defect.id,
-    defect.promise,
-    shareText(broken, runs),
-    shareText(passed, runs),
-  ]);
-  const [head = [], ...lines] = tableRows([CHECK_HEAD, ...rows], columns);
+export function checkText(checks: readonly DefectCheck[], style: TableStyle): string {
+  const { palette } = style;
+  const rows = checks.map((check): PaintedRow => {
+    const { defect, runs, broken, passed } = check;
+    const cells = [defect.id, defect.promise, shareText(broken, runs), shareText(passed, runs)];
+    return [isConfirmed(check) ? plain : palette.bad, cells];
+  });
   const failed = checks.filter((check) => !isConfirmed(check)).length;
   const conclusion =
     failed === 0
       ? palette.good(`${KEPT} Every defect breaks its promise, and nothing is broken without it.`)
       : palette.bad(`${BROKEN} ${grouped(failed)} of ${grouped(checks.length)} defects are not confirmed.`);
-  const coloured = checks.flatMap((check, index) =>
-    (lines[index] ?? []).map((line) => (isConfirmed(check) ? line : palette.bad(line))),
-  );
-  return joinLines([...head.map(palette.strong), ...coloured, '', conclusion]);
+  return joinLines([...painted([[palette.strong, CHECK_HEAD], ...rows], style), '', conclusion]);
 }
 
 function shareText(count: number, runs: number): string {

@@ -32,6 +32,10 @@ export const shortened = (text: string): string =>
 
 export const joinLines = (lines: readonly string[]): string => `${lines.join('\n')}\n`;
 
+/** The lines of all parts, with an empty line between two. Empty parts are left out. */
+export const paragraphs = (parts: readonly (readonly string[])[]): string[] =>
+  parts.flatMap((lines) => (lines.length === 0 ? [] : ['', ...lines])).slice(1);
+
 /** Cuts a text to `width` columns. If something is missing, the last column is `…`. */
 export function truncate(text: string, width: number): string {
   if (displayWidth(text) <= width) return text;

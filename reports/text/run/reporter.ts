@@ -25,6 +25,24 @@ export interface Reporter {
 
 export type Write = (text: string) => void;
 
+/** Adds up the runs of each scenario in a `Summary`, and passes all of these on at the end. */
+export function summingReporter<Sum extends SeedsSummary>(
+  Summary: new (...scenario: ConstructorParameters<typeof SeedsSummary>) => Sum,
+  onEnd: (summaries: readonly Sum[]) => void,
+): Reporter {
+  const summaries: Sum[] = [];
+  return {
+    beginScenario: (...scenario) => void summaries.push(new Summary(...scenario)),
+    onRun: (record) => summaries.at(-1)?.add(record),
+    onExplained: (record) => summaries.at(-1)?.explain(record),
+    endScenario(verdict) {
+      const summary = summaries.at(-1);
+      if (summary !== undefined) summary.verdict = verdict;
+    },
+    end: () => onEnd(summaries),
+  };
+}
+
 /** How many failed runs `--verbose` reports completely if a scenario is run with many seeds. */
 export const MAX_REPORTS = 3;
 

@@ -24,9 +24,9 @@ export type SeedsFinding = Finding & { readonly told?: Pick<Counted, 'count' | '
 
 /** Adds up the runs of one scenario. */
 export class SeedsSummary {
-  readonly #scenario: string;
+  readonly scenario: string;
   readonly #seeds: string;
-  readonly #planned: number;
+  readonly planned: number;
   readonly #isStrict: boolean;
   /** The reporter sets the verdict when the last run has ended. */
   verdict: SeriesVerdict = { untested: [] };
@@ -34,23 +34,25 @@ export class SeedsSummary {
   /** The notes that are no findings, such as a fault that had no effect with some seeds. */
   readonly #notes = new FindingTally();
   readonly figures = new SeedsFigures();
-  readonly #sums = { runs: 0, failed: 0, events: 0, virtualMs: 0, wallMs: 0 };
-  #first: Run | undefined;
+  runs = 0;
+  failed = 0;
+  readonly #sums = { events: 0, virtualMs: 0, wallMs: 0 };
+  first: Run | undefined;
 
   /** `seeds` is the range as the user wrote it: `1..500`. */
   constructor(scenario: string, seeds: string, planned: number, isStrict = false) {
-    this.#scenario = scenario;
+    this.scenario = scenario;
     this.#seeds = seeds;
-    this.#planned = planned;
+    this.planned = planned;
     this.#isStrict = isStrict;
   }
 
   add(run: Run): void {
     const { result } = run;
-    this.#first ??= run;
-    this.#sums.runs++;
+    this.first ??= run;
+    this.runs++;
     for (const key of ['events', 'virtualMs', 'wallMs'] as const) this.#sums[key] += result[key];
-    if (result.verdict !== 'kept') this.#sums.failed++;
+    if (result.verdict !== 'kept') this.failed++;
     this.figures.add(run);
     this.#findings.add(result.seed, this.#findingsOf(run));
     const notes = Object.entries(notesOn(run)).filter(([, texts]) => texts.length > 0);
@@ -67,16 +69,16 @@ export class SeedsSummary {
   }
 
   #findingsOf(run: Run): Finding[] {
-    return findingsOfRecord(run, this.#planned > 1).map((finding) => withCommand(finding, run));
+    return findingsOfRecord(run, this.planned > 1).map((finding) => withCommand(finding, run));
   }
 
   get hasFailed(): boolean {
-    return this.#sums.failed > 0 || isRed(this.verdict);
+    return this.failed > 0 || isRed(this.verdict);
   }
 
   /** The ZooKeeper that the runs have tested. Undefined before the first run. */
   get release(): string | undefined {
-    const { plan, real } = this.#first ?? {};
+    const { plan, real } = this.first ?? {};
     return real === undefined ? plan && releaseOfPlan(plan) : `real servers of ZooKeeper ${real.release}`;
   }
 
@@ -86,15 +88,15 @@ export class SeedsSummary {
   }
 
   get isComplete(): boolean {
-    return this.#sums.runs === this.#planned;
+    return this.runs === this.planned;
   }
 
   /** The ranked findings. They are a pass only if all runs held, and some run tested each check and expectation. */
   get findings(): readonly [SeedsFinding, ...SeedsFinding[]] {
     const all = this.#findings.counted;
     const [only, ...rest] = all.map(({ finding }) => finding);
-    if (this.#planned === 1 && only !== undefined) return [only, ...rest];
-    const { plan } = this.#first ?? {};
+    if (this.planned === 1 && only !== undefined) return [only, ...rest];
+    const { plan } = this.first ?? {};
     const failures = all.map(({ finding }) => finding).filter(isFailure);
     const parts = plan ? withoutExplainedSteps(this.verdict.untested, failures, plan) : this.verdict.untested;
     const { notShown, failsStrict, doubted = [] } = this.verdict;
@@ -114,12 +116,12 @@ export class SeedsSummary {
     return {
       ...finding,
       told: { count, toldBy },
-      runs: `${grouped(count)} of ${grouped(this.#sums.runs)}${seeds}. This is the seed ${toldBy}.`,
+      runs: `${grouped(count)} of ${grouped(this.runs)}${seeds}. This is the seed ${toldBy}.`,
     };
   }
 
   #stopped(): Finding {
-    const left = counted(this.#planned - this.#sums.runs, 'seed');
+    const left = counted(this.planned - this.runs, 'seed');
     return {
       kind: 'notTested',
       subject: 'the other seeds',
@@ -129,13 +131,13 @@ export class SeedsSummary {
 
   #pass(example: Counted | undefined): Finding {
     const hasExpectedHarm = example?.finding.covers?.length !== 0;
-    const story = [this.#first && faultsText(this.#first), hasExpectedHarm && example?.finding.what].filter(
+    const story = [this.first && faultsText(this.first), hasExpectedHarm && example?.finding.what].filter(
       Boolean,
     );
     return {
       kind: 'held',
       subject: 'all runs',
-      what: `All ${counted(this.#sums.runs, 'run')} passed: no promise was broken, and no expectation was missed.`,
+      what: `All ${counted(this.runs, 'run')} passed: no promise was broken, and no expectation was missed.`,
       why: [`With the seed ${example?.toldBy}: ${story.join(' ')}`],
       next: ['Compare the figures below with what your clients can bear.'],
     };
@@ -181,14 +183,14 @@ export class SeedsSummary {
 
   /** `failover.yaml: 20 seeds (1..20): 3 failed, 17 passed.` */
   get countText(): string {
-    const { runs, failed } = this.#sums;
-    const seeds = `${counted(this.#planned, 'seed')} (${this.#seeds})`;
+    const { runs, failed } = this;
+    const seeds = `${counted(this.planned, 'seed')} (${this.#seeds})`;
     const amount = this.isComplete ? seeds : `${grouped(runs)} of ${seeds}, then stopped`;
     const why = this.verdict.notShown
       ? 'But none has tested all that you asked for'
       : 'Together they fail with --strict';
     const together = failed === 0 && this.hasFailed ? ` ${why}.` : '';
-    return `${withShortTokens(this.#scenario)}: ${amount}: ${grouped(failed)} failed, ${grouped(runs - failed)} passed.${together}`;
+    return `${withShortTokens(this.scenario)}: ${amount}: ${grouped(failed)} failed, ${grouped(runs - failed)} passed.${together}`;
   }
 
   /** The command that repeats the first failure of the report, or all runs if none has failed. */
@@ -202,7 +204,7 @@ export class SeedsSummary {
   }
 
   get allRuns(): string {
-    const run = { ...this.#first?.result, scenario: this.#scenario, failsStrict: this.#isStrict };
+    const run = { ...this.first?.result, scenario: this.scenario, failsStrict: this.#isStrict };
     return repeatCommand('run', { ...run, seed: undefined }, ['--seeds', this.#seeds]);
   }
 }

@@ -1,6 +1,7 @@
 /** The small picture of a run: one line for each server, with time from left to right. */
 import type { Sid } from '../../../protocol/ids.ts';
 import { createVerifier } from '../../../protocol/quorum.ts';
+import { joinNeighbours } from '../../../sim/kernel/join-neighbours.ts';
 import { definitionOf } from '../../../sim/model/catalogues/fault-kinds.ts';
 import type { Role, Target } from '../../../sim/model/catalogues/targets.ts';
 import { duration, sum } from '../../../sim/kernel/numbers.ts';
@@ -94,15 +95,11 @@ export function stripLines(record: RunRecord, { columns, palette }: TextStyle): 
 }
 
 /** A mark stays in one line with its meaning, unless that line is too narrow for both. */
-function legendLines(entries: readonly string[], columns: number): readonly string[] {
-  const lines: string[] = [];
-  for (const entry of entries) {
-    const longer = lines.length === 0 ? undefined : `${lines.at(-1)} · ${entry}`;
-    if (longer !== undefined && displayWidth(longer) <= columns) lines.splice(-1, 1, longer);
-    else lines.push(entry);
-  }
-  return lines.flatMap((line) => wrap(line, columns));
-}
+const legendLines = (entries: readonly string[], columns: number): readonly string[] =>
+  joinNeighbours(entries, (line, entry) => {
+    const longer = `${line} · ${entry}`;
+    return displayWidth(longer) <= columns ? longer : undefined;
+  }).flatMap((line) => wrap(line, columns));
 
 interface Lane {
   readonly host: string;

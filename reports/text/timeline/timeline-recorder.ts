@@ -4,12 +4,7 @@ import { fromMs, type Micros, micros } from '../../../sim/kernel/time.ts';
 import { partyNamesWithSids } from '../../../sim/model/plan/party-names.ts';
 import type { Target } from '../../../sim/model/catalogues/targets.ts';
 import { sidesOf } from '../../../sim/model/plan/fault-plan.ts';
-import type {
-  EventOf,
-  TraceEvent,
-  TraceSink,
-  EnvironmentEvent,
-} from '../../../sim/model/trace/trace-events.ts';
+import type { EventOf, TraceEvent, TraceSink } from '../../../sim/model/trace/trace-events.ts';
 import { type Column, columnsOf } from './timeline-columns.ts';
 import { cutList } from '../../../sim/kernel/numbers.ts';
 import { changesLane, ServerLanes, LastingFaults } from './server-lanes.ts';
@@ -43,6 +38,11 @@ const BUCKET_SECONDS = [1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 1800, 3600, 7200
 
 /** The most settling time that the bucket length allows for. Most runs settle long before their deadline. */
 const USUAL_SETTLING_MS = 120_000;
+
+const SETTLING = {
+  settlingBegan: 'the scenario ends; Zabsim heals all faults',
+  settlingReached: 'all running servers are serving, and equal to each other',
+};
 
 /** A timeline shows a run, or the logs of real servers. */
 interface TimelineSubject {
@@ -103,9 +103,15 @@ export class TimelineRecorder implements TraceSink {
         return this.#lanes.onProposed(event.txn);
       case 'fault':
       case 'faultEnded':
+        this.#flushBulk(at);
+        this.#faults.onFault(event);
+        if (event.type === 'faultEnded') return this.#band(at, 'faultEnded', event.text);
+        return this.#band(at, event.kind === 'heal' ? 'other' : 'fault', this.#faultText(event));
       case 'settlingBegan':
       case 'settlingReached':
-        return this.#onEnvironment(at, event);
+        this.#flushBulk(at);
+        this.#faults.clear();
+        return this.#band(at, 'other', SETTLING[event.type]);
       case 'rolloutEnded':
         this.#flushBulk(at);
         return this.#band(at, 'other', 'the rollout has ended');
@@ -152,25 +158,6 @@ export class TimelineRecorder implements TraceSink {
       lanes: this.#lanes.now(),
       endedAt: this.#endedAt,
     };
-  }
-
-  #onEnvironment(
-    at: Micros,
-    event: Extract<EnvironmentEvent, { type: 'fault' | 'faultEnded' | 'settlingBegan' | 'settlingReached' }>,
-  ): void {
-    this.#flushBulk(at);
-    if (event.type === 'fault' || event.type === 'faultEnded') this.#faults.onFault(event);
-    else this.#faults.clear();
-    switch (event.type) {
-      case 'fault':
-        return this.#band(at, event.kind === 'heal' ? 'other' : 'fault', this.#faultText(event));
-      case 'faultEnded':
-        return this.#band(at, 'faultEnded', event.text);
-      case 'settlingBegan':
-        return this.#band(at, 'other', 'the scenario ends; Zabsim heals all faults');
-      case 'settlingReached':
-        return this.#band(at, 'other', 'all running servers are serving, and equal to each other');
-    }
   }
 
   #band(at: Micros, mark: BandRow['mark'], text: string): void {

@@ -101,8 +101,7 @@ export function addNote(cell: CellNote[], note: CellNote): void {
 export class BoundedRows {
   readonly #capacity: number;
   readonly #first: (TimelineRow | GapRow)[] = [];
-  /** Up to twice the capacity, because rows are removed in bulk. */
-  #last: (TimelineRow | GapRow)[] = [];
+  readonly #last: (TimelineRow | GapRow)[] = [];
   #leftOut = 0;
 
   constructor(capacity: number) {
@@ -110,21 +109,16 @@ export class BoundedRows {
   }
 
   add(row: TimelineRow | GapRow): void {
-    if (this.#first.length < this.#capacity) {
-      this.#first.push(row);
-      return;
-    }
-    this.#last.push(row);
-    if (this.#last.length < 2 * this.#capacity) return;
-    this.#leftOut += this.#capacity;
-    this.#last = this.#last.slice(this.#capacity);
+    if (this.#first.length < this.#capacity) this.#first.push(row);
+    else this.#last.push(row);
+    if (this.#last.length <= this.#capacity) return;
+    this.#last.shift();
+    this.#leftOut++;
   }
 
   all(): (TimelineRow | GapRow)[] {
-    const surplus = Math.max(0, this.#last.length - this.#capacity);
-    const leftOut = this.#leftOut + surplus;
-    const gap: GapRow[] = leftOut > 0 ? [{ kind: 'gap', what: 'rows', leftOut }] : [];
-    return [...this.#first, ...gap, ...this.#last.slice(surplus)];
+    const gap: GapRow[] = this.#leftOut > 0 ? [{ kind: 'gap', what: 'rows', leftOut: this.#leftOut }] : [];
+    return [...this.#first, ...gap, ...this.#last];
   }
 }
 

@@ -1,3 +1,4 @@
+import { joinNeighbours } from '../../../sim/kernel/join-neighbours.ts';
 import { secondsOf } from '../../../sim/kernel/time.ts';
 import type { TextStyle } from '../layout/colours.ts';
 import { pad, padStart, printable, wrap, displayWidth, truncate } from '../layout/display-width.ts';
@@ -160,13 +161,11 @@ const MIN_ROOM = 16;
 
 /** Writes numbers as ranges: `1–3,5`. */
 function ranges(numbers: readonly number[]): string {
-  const all: [from: number, to: number][] = [];
-  for (const each of numbers.toSorted((a, b) => a - b)) {
-    const last = all.at(-1);
-    if (last?.[1] === each - 1) last[1] = each;
-    else all.push([each, each]);
-  }
-  return all.map(([from, to]) => (from === to ? String(from) : `${from}–${to}`)).join(',');
+  const singles = numbers.toSorted((a, b) => a - b).map((each) => ({ from: each, to: each }));
+  const all = joinNeighbours(singles, ({ from, to }, next) =>
+    next.from === to + 1 ? { from, to: next.to } : undefined,
+  );
+  return all.map(({ from, to }) => (from === to ? String(from) : `${from}–${to}`)).join(',');
 }
 
 /** A column for which there is no room gets lines of its own. */
