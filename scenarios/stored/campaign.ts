@@ -2,12 +2,13 @@
 import { createHash } from 'node:crypto';
 import { z } from 'zod';
 import { REPAIRED } from '../../protocol/release/release.ts';
+import { NEWEST } from '../../protocol/release/versions.ts';
 import type { Sharded } from '../fuzz/campaign/shard.ts';
 import type { Target } from '../fuzz/campaign/stored-fields.ts';
 import { STRATEGIES } from '../fuzz/strategies.ts';
 import { mark, objectOf, optionalText, text, type TypeOf, count, texts } from './fields.ts';
 import { currentRelease, withoutUsualCpu } from './names.ts';
-import { fuzzedScenario, scenarioDraws } from './tested.ts';
+import { fuzzedScenario, scenarioDraws, type FuzzedScenario } from './tested.ts';
 
 /** `--shard` takes six digits. */
 const part = z.int().min(1).max(999_999);
@@ -82,8 +83,15 @@ const hashOf = (text: string): string =>
   createHash('sha256').update(withoutUsualCpu(text)).digest('hex').slice(0, 8);
 
 /** The hash on the repaired model. Up to Zabsim 0.7.0 that had no line, and its journals and folders must still fit. */
-export const repairedHashOf = (text: string): string => hashOf(text.replace(RELEASE_LINE, ''));
+const repairedHashOf = (text: string): string => hashOf(text.replace(RELEASE_LINE, ''));
 
 /** The hash that identifies the scenario of a campaign, and names the folder of its failures. */
 export const scenarioHashOf = (text: string): string =>
   RELEASE_LINE.exec(text)?.[1] === REPAIRED ? repairedHashOf(text) : hashOf(text);
+
+/**
+ * A further folder with failures of this scenario. Up to Zabsim 0.7.0, a command that now runs the newest release ran
+ * the repaired model.
+ */
+export const formerHashOf = ({ release, draws }: FuzzedScenario): string | undefined =>
+  release === NEWEST ? repairedHashOf(draws.text) : undefined;

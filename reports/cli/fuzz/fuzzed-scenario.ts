@@ -1,5 +1,4 @@
 /** `zabsim fuzz SCENARIO` is a usual campaign whose workers add random faults to that scenario. */
-import { NEWEST } from '../../../protocol/release/versions.ts';
 import { KindWorker } from '../../../scenarios/fuzz/kinds/worker.ts';
 import { controlled } from '../../../scenarios/fuzz/around-scenario/controls.ts';
 import { drawRunOfScenario } from '../../../scenarios/fuzz/around-scenario/draw.ts';
@@ -9,7 +8,6 @@ import { withSecondRun } from '../../../scenarios/fuzz/around-scenario/second-ru
 import { unlessAborted } from '../../../scenarios/fuzz/campaign/campaign.ts';
 import type { CampaignOptions } from '../../../scenarios/fuzz/campaign/options.ts';
 import { addedEntries } from '../../../scenarios/explain/replay/token-plan.ts';
-import { repairedHashOf } from '../../../scenarios/stored/campaign.ts';
 import type { FuzzedScenario } from '../../../scenarios/stored/tested.ts';
 import type { PlannedRun, RunPlan } from '../../../sim/model/plan/plan.ts';
 import { attached } from '../../../sim/run/repeat.ts';
@@ -44,10 +42,6 @@ export async function withFuzzedScenario<Result>(
     Object.assign(setup, { around: around.draws });
     return await campaign({
       around,
-      // Each version of a scenario has its own folder of failures, because a failure file has a copy of it.
-      subfolder: around.hash,
-      // Up to Zabsim 0.7.0, the same command ran the scenario on the repaired model.
-      formerSubfolder: plan.release === NEWEST ? repairedHashOf(around.draws.text) : undefined,
       edits: editsOf(around),
       createWorker: (limits) => unused.pop() ?? new KindWorker(limits, { around: setup }),
       drawPlan: ({ draws, index }) => attached(drawRunOfScenario(draws, index).plan, [java, servers]),
