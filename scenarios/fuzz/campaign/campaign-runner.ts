@@ -1,3 +1,4 @@
+import { pick } from 'es-toolkit/object';
 import { isRepaired } from '../../../protocol/release/release.ts';
 import { isCutShort } from '../../stored/cut-short.ts';
 import {
@@ -302,16 +303,9 @@ export class CampaignRunner {
 
   async #shrink(worker: CampaignWorker, group: FailureGroup): Promise<void> {
     const { options, journal, callbacks } = this.#context;
-    const { index, promise, rule, shape, seed, origin } = group;
-    const job = {
-      draws: this.#drawsFor([index]),
-      index,
-      promise,
-      rule,
-      shape,
-      timeMs: options.shrinkMs,
-      origin,
-    };
+    const { index, promise, seed } = group;
+    const failure = pick(group, ['index', 'promise', 'rule', 'shape', 'origin']);
+    const job = { ...failure, draws: this.#drawsFor([index]), timeMs: options.shrinkMs };
     const shrunk: ExplainedFailure | DefectExplanation =
       (await worker.shrink?.({ kind: 'shrink', ...job })) ?? {};
     if (this.#isStopped) return;

@@ -1,9 +1,11 @@
+import { pick } from 'es-toolkit/object';
 import type { Attribution, BrokenPromise, FuzzOutcome } from '../../stored/failures.ts';
 import type { Tested } from '../../stored/tested.ts';
 import { WANTED_POINTS } from '../coverage.ts';
 import type { CampaignJudge } from './judge.ts';
 import { notesOf } from './stored-fields.ts';
-import { joinTested } from './tested.ts';
+import { joinTested, addCounts } from './tested.ts';
+import type { CampaignReport } from '../../stored/report.ts';
 
 /** Runs that probably show the same defect: they break the same promise with the same `shape` (signature). */
 export interface FailureGroup
@@ -28,17 +30,15 @@ export interface RunError {
 }
 
 /** The runs in which a promise was not judged: how many, and the one with the lowest number. */
-export interface NotJudgedRuns {
-  readonly runs: number;
-  readonly index: number;
-  readonly seed: string;
-  readonly why: string;
-}
+export type NotJudgedRuns = NonNullable<CampaignReport['notJudged']>;
 
 export const joinNotJudged = (before: NotJudgedRuns | undefined, more: NotJudgedRuns): NotJudgedRuns => ({
   ...(before !== undefined && before.index <= more.index ? before : more),
   runs: more.runs + (before?.runs ?? 0),
 });
+
+/** The fields that a group takes from the broken promise of its first run. */
+const OF_GROUP = ['promise', 'rule', 'shape', 'origin', 'defects', 'libraryDefect', 'givenUpBy'] as const;
 
 /** Adds up the outcomes of a campaign. The totals do not depend on the order in which runs end. */
 export class CampaignTotals {
@@ -76,37 +76,13 @@ export class CampaignTotals {
     this.tested = joinTested(this.tested, outcome.tested);
     this.events += outcome.events;
     this.virtualMs += outcome.virtualMs;
-    for (const [name, times] of Object.entries(outcome.coverage))
-      this.#coverage.set(name, (this.#coverage.get(name) ?? 0) + times);
+    addCounts(this.#coverage, outcome.coverage);
     const error = runErrorOf(outcome);
     if (error !== undefined) this.#errors.push(error);
     const { index, seed, notJudged: why } = outcome;
     if (why !== undefined) this.notJudged = joinNotJudged(this.notJudged, { runs: 1, index, seed, why });
-    for (const {
-      promise,
-      rule,
-      shape,
-      evidence,
-      origin,
-      defects,
-      libraryDefect,
-      givenUpBy,
-      saved,
-    } of outcome.broken)
-      this.#groups.add({
-        promise,
-        ...(rule !== undefined && { rule }),
-        shape,
-        ...(origin !== undefined && { origin }),
-        ...(defects !== undefined && { defects }),
-        ...(libraryDefect && { libraryDefect }),
-        ...(givenUpBy && { givenUpBy }),
-        ...saved,
-        index,
-        seed,
-        evidence,
-        runs: 1,
-      });
+    for (const { evidence, saved, ...broken } of outcome.broken)
+      this.#groups.add({ ...pick(broken, OF_GROUP), ...saved, index, seed, evidence, runs: 1 });
   }
 }
 
@@ -166,9 +142,7 @@ export class FailureGroups<Group extends FailureGroup> {
     const key = this.#judge?.needsOwnTrial(group) ? `${groupKey(group)} ${group.index}` : groupKey(group);
     const before = this.#byKey.get(key);
     const first = before !== undefined && before.index <= group.index ? before : group;
-    const defects = [...new Set([...(before?.defects ?? []), ...(group.defects ?? [])])].sort((a, b) =>
-      a < b ? -1 : 1,
-    );
+    const defects = [...new Set([...(before?.defects ?? []), ...(group.defects ?? [])])].sort();
     this.#byKey.set(key, {
       ...first,
       ...(defects.length > 0 && { defects }),

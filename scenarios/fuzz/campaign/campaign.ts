@@ -4,6 +4,7 @@
  * The workers draw and simulate the runs. So this process loads the simulator, the generator, the format of scenarios
  * and the queue only on demand, and a campaign starts sooner.
  */
+import { pick } from 'es-toolkit/object';
 import { availableParallelism } from 'node:os';
 import type { UsageError } from '../../io/errors.ts';
 import { type Files, FILES } from '../../io/node-files.ts';
@@ -62,7 +63,7 @@ export async function runCampaign(
     const journal = isOneOff(options) ? undefined : openJournal(files, options, onNotice);
     if (earlier === undefined) journal?.started(settings);
     else journal?.resumed(settings, earlier.isTorn);
-    return await new Campaign({ options, callbacks, signal, files, settings, earlier, journal, queue }).run();
+    return await runStarted({ options, callbacks, signal, files, settings, earlier, journal, queue });
   } finally {
     await queue?.close();
   }
@@ -85,87 +86,69 @@ export interface CampaignContext {
 /** A progress line that is rewritten this often looks fluent. */
 const PROGRESS_MS = 100;
 
-/** A campaign that has started. It owns the workers and the timer of the progress. */
-class Campaign {
-  readonly #context: CampaignContext;
-  readonly #workers: readonly CampaignWorker[];
-  #progress: (() => CampaignProgress) | undefined;
-
-  constructor(context: CampaignContext) {
-    const { only, limits, jobs = availableParallelism() } = context.options;
-    const { createWorker = () => new ProcessWorker(limits) } = context.options;
-    this.#context = context;
-    this.#workers = Array.from({ length: only === undefined ? jobs : 1 }, () => createWorker(limits));
+/** Runs a campaign that has started. This function owns the workers and the timer of the progress. */
+async function runStarted(context: CampaignContext): Promise<CampaignResult> {
+  const { options, callbacks, settings, signal, journal, queue } = context;
+  const { only, limits, jobs = availableParallelism(), conclude } = options;
+  const { createWorker = () => new ProcessWorker(limits) } = options;
+  const workers = Array.from({ length: only === undefined ? jobs : 1 }, () => createWorker(limits));
+  let progress: (() => CampaignProgress) | undefined;
+  const timer = setInterval(() => progress && callbacks.onProgress?.(progress()), PROGRESS_MS);
+  try {
+    const regressions = await regressionsOf(context, workers, (state) => (progress = () => state));
+    const runner = new CampaignRunner(context, regressions);
+    progress = () => runner.progress();
+    const isFinished = await unlessAborted(signal, () => runner.run(workers).then(() => true));
+    await runner.stop();
+    journal?.close();
+    const found = runner.report(isFinished !== true || queue?.error !== undefined);
+    const concluded = conclude === undefined ? found : await unlessAborted(signal, () => conclude(found));
+    const report = concluded ?? { ...found, interrupted: true };
+    const error = queue?.error ?? runner.writeError ?? journal?.error;
+    return error === undefined ? withTotals(context, report) : { report, settings, error };
+  } finally {
+    clearInterval(timer);
+    journal?.close();
+    await Promise.all(workers.map((worker) => worker.close()));
   }
+}
 
-  async run(): Promise<CampaignResult> {
-    const { callbacks, settings, signal, journal, queue } = this.#context;
-    const timer = setInterval(() => this.#progress && callbacks.onProgress?.(this.#progress()), PROGRESS_MS);
-    try {
-      const runner = new CampaignRunner(this.#context, await this.#regressions());
-      this.#progress = () => runner.progress();
-      const isFinished = await unlessAborted(signal, () => runner.run(this.#workers).then(() => true));
-      await runner.stop();
-      journal?.close();
-      const report = await this.#concluded(runner.report(isFinished !== true || queue?.error !== undefined));
-      const error = queue?.error ?? runner.writeError ?? journal?.error;
-      return error === undefined ? { settings, ...this.#withTotals(report) } : { report, settings, error };
-    } finally {
-      clearInterval(timer);
-      journal?.close();
-      await Promise.all(this.#workers.map((worker) => worker.close()));
-    }
+function withTotals(
+  { files, options, settings, journal }: CampaignContext,
+  report: CampaignReport,
+): CampaignResult {
+  const day = new Date().toISOString().slice(0, 'YYYY-MM-DD'.length);
+  try {
+    const totals = journal && addToTotals(files, journalPath(options), report, day);
+    return { report: { ...report, ...(totals && { totals }) }, settings, error: undefined };
+  } catch (error) {
+    if (error instanceof CannotWrite) return { report, settings, error };
+    throw error;
   }
+}
 
-  #withTotals(report: CampaignReport): { report: CampaignReport; error: CannotWrite | undefined } {
-    const { files, options, journal } = this.#context;
-    const day = new Date().toISOString().slice(0, 'YYYY-MM-DD'.length);
-    try {
-      const totals = journal && addToTotals(files, journalPath(options), report, day);
-      return { report: { ...report, ...(totals && { totals }) }, error: undefined };
-    } catch (error) {
-      if (error instanceof CannotWrite) return { report, error };
-      throw error;
-    }
-  }
-
-  async #concluded(report: CampaignReport): Promise<CampaignReport> {
-    const {
-      options: { conclude },
-      signal,
-    } = this.#context;
-    if (conclude === undefined) return report;
-    return (await unlessAborted(signal, () => conclude(report))) ?? { ...report, interrupted: true };
-  }
-
-  /** Runs the failure files of earlier campaigns. They come first, because they need no luck to find their failures. */
-  async #regressions(): Promise<readonly Regression[]> {
-    const { options, files, settings, signal, earlier, journal } = this.#context;
-    const [worker] = this.#workers;
-    if (earlier?.regressions !== undefined) return earlier.regressions;
-    if (isOneOff(options) || worker === undefined) return [];
-    const regressions = await runRegressions(
-      files,
-      earlierFiles(files, options),
-      {
-        ...settings,
-        judge: options.judge,
-        inputsOf: options.inputsOf,
-        inputFiles: options.inputFiles,
-        edits: options.edits,
-        signal,
-      },
-      async (plan, seed, left) => {
-        this.#progress = () => ({ phase: 'regressions', name: plan.name, seed, left });
-        const outcome = await unlessAborted(signal, async () =>
-          worker.replay?.({ kind: 'replay', plan, seed, allowsKnown: settings.allowsKnown }),
-        );
-        return outcome === undefined || (await isCausedByAbort(outcome, signal)) ? undefined : outcome;
-      },
-    );
-    if (!signal.aborted) journal?.regressionsEnded(regressions);
-    return regressions;
-  }
+/** Runs the failure files of earlier campaigns. They come first, because they need no luck to find their failures. */
+async function regressionsOf(
+  { options, files, settings, signal, earlier, journal }: CampaignContext,
+  [worker]: readonly CampaignWorker[],
+  onProgress: (progress: CampaignProgress) => void,
+): Promise<readonly Regression[]> {
+  if (earlier?.regressions !== undefined) return earlier.regressions;
+  if (isOneOff(options) || worker === undefined) return [];
+  const regressions = await runRegressions(
+    files,
+    earlierFiles(files, options),
+    { ...settings, ...pick(options, ['judge', 'inputsOf', 'inputFiles', 'edits']), signal },
+    async (plan, seed, left) => {
+      onProgress({ phase: 'regressions', name: plan.name, seed, left });
+      const outcome = await unlessAborted(signal, async () =>
+        worker.replay?.({ kind: 'replay', plan, seed, allowsKnown: settings.allowsKnown }),
+      );
+      return outcome === undefined || (await isCausedByAbort(outcome, signal)) ? undefined : outcome;
+    },
+  );
+  if (!signal.aborted) journal?.regressionsEnded(regressions);
+  return regressions;
 }
 
 /** Returns undefined as soon as `signal` aborts, without waiting for the work. */

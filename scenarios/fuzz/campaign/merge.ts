@@ -10,7 +10,7 @@ import { isEarlier, runsPerSecond, type ReportedFailure } from './report.ts';
 import { WHOLE } from './shard.ts';
 import type { CampaignJudge } from './judge.ts';
 import { notesOf } from './stored-fields.ts';
-import { joinTested } from './tested.ts';
+import { joinTested, addCounts } from './tested.ts';
 import { localPath } from '../../io/files.ts';
 
 interface ShardFile {
@@ -99,6 +99,7 @@ function mergedReport(reports: readonly CampaignReport[], judge: CampaignJudge):
   const builds = [...new Set(reports.flatMap((report) => report.builds ?? report.build ?? 'older'))];
   const total = (field: 'runs' | 'events' | 'virtualMs'): number => sum(reports, (report) => report[field]);
   const runs = total('runs');
+  const coverage = reports.map((report) => report.coverage).reduce(addCounts, new Map<string, number>());
   // The shards run at the same time, so the slowest decides how long it took.
   const seconds = Math.max(...reports.map((report) => report.seconds));
   const notJudged = reports
@@ -126,7 +127,7 @@ function mergedReport(reports: readonly CampaignReport[], judge: CampaignJudge):
     runsPerSecond: runsPerSecond(runs, seconds),
     events: total('events'),
     virtualMs: total('virtualMs'),
-    coverage: mergedCoverage(reports),
+    coverage: Object.fromEntries(coverage),
     ...(notJudged && { notJudged }),
     failures: mergedFailures(reports, judge),
     troubles: reports.flatMap(({ troubles }) => troubles).sort((a, b) => a.index - b.index),
@@ -146,13 +147,6 @@ function mergedRegressions(reports: readonly CampaignReport[]): CampaignReport['
     .flatMap(({ remembered }) => remembered)
     .filter(({ file }) => !newFiles.includes(file));
   return [...new Map(earlier.map((one) => [one.file, one])).values()];
-}
-
-function mergedCoverage(reports: readonly CampaignReport[]): CampaignReport['coverage'] {
-  const total = new Map<string, number>();
-  for (const { coverage } of reports)
-    for (const [name, times] of Object.entries(coverage)) total.set(name, (total.get(name) ?? 0) + times);
-  return Object.fromEntries(total);
 }
 
 function mergedFailures(

@@ -39,12 +39,17 @@ export function joinTested(sum: Tested | undefined, more: Tested | undefined): T
 const byKey = <Value>(map: ReadonlyMap<string, Value>): [string, Value][] =>
   [...map].sort(([a], [b]) => (a < b ? -1 : 1));
 
-function joinFaults(all: readonly Tested[]): Readonly<Record<string, number>> {
-  const counts = new Map<string, number>();
-  for (const { faults = {} } of all)
-    for (const [kind, runs] of Object.entries(faults)) counts.set(kind, (counts.get(kind) ?? 0) + runs);
-  return Object.fromEntries(byKey(counts));
+/** Adds each count to the total of its name, and returns the totals. */
+export function addCounts(
+  totals: Map<string, number>,
+  counts: Readonly<Record<string, number>> = {},
+): Map<string, number> {
+  for (const [name, count] of Object.entries(counts)) totals.set(name, (totals.get(name) ?? 0) + count);
+  return totals;
 }
+
+const joinFaults = (all: readonly Tested[]): Readonly<Record<string, number>> =>
+  Object.fromEntries(byKey(all.map(({ faults }) => faults).reduce(addCounts, new Map<string, number>())));
 
 /** Parts are sorted, because the order in which they first appear depends on the order of the runs. */
 const sorted = (parts: readonly PartOutcome[]): readonly PartOutcome[] =>
