@@ -1,7 +1,16 @@
 import type { ClientPlan, OperationPlan } from '../../../sim/model/plan/client-plan.ts';
 import type { Target } from '../../../sim/model/catalogues/targets.ts';
 import type { Fault, Trigger } from '../../../sim/model/plan/fault-plan.ts';
-import { ALL_SERVERS, at, atEvent, type EventTrigger, lasting, type TimedFault, when } from './builders.ts';
+import {
+  ALL_SERVERS,
+  at,
+  atEvent,
+  type EventTrigger,
+  lasting,
+  type TimedFault,
+  when,
+  pausedUntil,
+} from './builders.ts';
 import { create, once } from './clients.ts';
 import { extraClient } from './extra-clients.ts';
 import { type FaultContext, SINGLE_FAULTS } from './faults.ts';
@@ -159,7 +168,7 @@ function drawVisit(
   setup: RunSetup,
   aim: Aim,
   { operations: causes = [] }: Stimulus,
-  { event, fields, on, count, afterMs }: EventTrigger,
+  beginning: EventTrigger,
 ): Omit<Cycle, 'ms'> {
   const { random } = values;
   const { phase, atMs } = aim;
@@ -173,12 +182,8 @@ function drawVisit(
     clientOf('guest', setup, aim, [...(isOneClient ? causes : []), ...visits]),
     atMs,
   );
-  const pause: TimedFault = {
-    ...at(atMs, { kind: 'pause', target: [{ kind: 'client', name: guest.name }] }),
-    ending: { kind: 'untilEvent', event, fields, on, count, afterMs },
-  };
   const waits = phase.guest === undefined ? !isOneClient && random.chance(0.7) : phase.guest !== 'no wait';
-  return { clients: [...hosts, guest], faults: waits ? [pause] : [] };
+  return { clients: [...hosts, guest], faults: waits ? [pausedUntil(guest.name, atMs, beginning)] : [] };
 }
 
 /** The operations of the guest. A `close` comes last, because a client sends nothing after it. */

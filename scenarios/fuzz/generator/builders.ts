@@ -1,4 +1,5 @@
 /** Short forms for the faults, triggers and endings that the generators put into timelines. */
+import { pick } from 'es-toolkit/object';
 import type { Sid } from '../../../protocol/ids.ts';
 import { ALL_SERVERS } from '../../../sim/model/catalogues/fault-choices.ts';
 import type { Target } from '../../../sim/model/catalogues/targets.ts';
@@ -76,6 +77,12 @@ export const slowDiskOf = (target: readonly Target[], ms: number): Fault => ({
   kind: 'slowDisk',
   target,
   fsync: { kind: 'constant', ms },
+});
+
+/** Pauses a client from `atMs` until the event of the trigger. */
+export const pausedUntil = (name: string, atMs: number, trigger: EventTrigger): TimedFault => ({
+  ...at(atMs, { kind: 'pause', target: [{ kind: 'client', name }] }),
+  ending: { kind: 'untilEvent', ...pick(trigger, ['event', 'fields', 'on', 'count', 'afterMs']) },
 });
 
 export const until = (

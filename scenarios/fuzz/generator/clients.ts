@@ -160,7 +160,7 @@ export function create(
 
 function createAny(random: RandomSource): OperationPlan {
   const data: DataPlan = random.chance(0.1) ? { kind: 'size', bytes: random.int(1, 20_000) } : TEXT;
-  return { op: 'create', path: random.oneOf(PATHS), data, ephemeral: false, sequential: false };
+  return { ...create(random.oneOf(PATHS)), data };
 }
 
 export const set = (path: string, version = -1): Extract<OperationPlan, { op: 'setData' }> => ({

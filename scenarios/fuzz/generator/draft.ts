@@ -1,3 +1,4 @@
+import { pick } from 'es-toolkit/object';
 import fc from 'fast-check';
 import { defined } from '../../../protocol/assert.ts';
 import { Random } from '../../../sim/kernel/random.ts';
@@ -55,10 +56,9 @@ export interface RunDraft {
   readonly stalls: number | undefined;
 }
 
-export interface SettingsDraft extends Pick<
-  Profile,
-  'tickTime' | 'snapCount' | 'maxSessionTicks' | 'lastZxids'
-> {
+const SETTING_CHOICES = ['tickTime', 'snapCount', 'maxSessionTicks', 'lastZxids'] as const;
+
+export interface SettingsDraft extends Pick<Profile, (typeof SETTING_CHOICES)[number]> {
   readonly subSeed: number;
 }
 
@@ -164,15 +164,9 @@ export function drafts(profile: Profile, fewestActions = 0): fc.Arbitrary<RunDra
 const runKindsOf = ({ stories }: Profile): Weights<RunKind> =>
   RUN_KINDS.flatMap((kind) => (stories[kind] === undefined ? [] : [[stories[kind], kind] as const]));
 
-const settings = ({
-  limits: percent,
-  tickTime,
-  snapCount,
-  maxSessionTicks,
-  lastZxids,
-}: Profile): fc.Arbitrary<SettingsDraft | undefined> =>
-  sometimes(percent).map((subSeed) =>
-    subSeed === undefined ? undefined : { tickTime, snapCount, maxSessionTicks, lastZxids, subSeed },
+const settings = (profile: Profile): fc.Arbitrary<SettingsDraft | undefined> =>
+  sometimes(profile.limits).map((subSeed) =>
+    subSeed === undefined ? undefined : { ...pick(profile, SETTING_CHOICES), subSeed },
   );
 
 /** One of the last 12 xids before a signed or an unsigned number of 32 bits overflows. */

@@ -15,6 +15,7 @@ import {
   type PlannedReconfig,
 } from './reconfigs.ts';
 import { faultsOfAction } from './timeline.ts';
+import { repeated } from './extra-clients.ts';
 
 /** The version of the members until the first reconfiguration, if the first leader is established in epoch 1. */
 const FIRST_VERSION = '100000000';
@@ -66,9 +67,8 @@ function drawRequest(
   untilMs: number,
 ): Activity {
   const operation = requestOf(reconfig, servers, random.chance(0.15) ? FIRST_VERSION : undefined);
-  const interval = { kind: 'constant', ms: random.int(100, 1000) } as const;
-  const times = random.oneOf([1, 1, 2, 3, 6]);
-  return { startMs: reconfig.atMs, repeat: { kind: 'every', interval, untilMs, times }, operation };
+  const timing = { startMs: reconfig.atMs, everyMs: random.int(100, 1000), untilMs };
+  return repeated(operation, timing, random.oneOf([1, 1, 2, 3, 6]));
 }
 
 function lookAtMembers(random: RandomSource, durationMs: number): Activity {

@@ -1,11 +1,11 @@
 import type { ServerSpec } from '../../../protocol/config.ts';
 import { exp, log } from '../../../sim/kernel/exact-math.ts';
-import type { Target } from '../../../sim/model/catalogues/targets.ts';
 import type { Fault, Trigger } from '../../../sim/model/plan/fault-plan.ts';
 import type { Distribution } from '../../../sim/kernel/distributions.ts';
-import { at, atEvent, slowDiskOf, type TimedFault, when } from './builders.ts';
+import { at, atEvent, slowDiskOf, type TimedFault, when, named } from './builders.ts';
 import { type RandomSource, randomFor } from './random-source.ts';
 import type { RunDraft } from './draft.ts';
+import type { Sid } from '../../../protocol/ids.ts';
 
 /** How long a message takes one way on the link with the lowest priority. */
 export const LAST_WAY_MS = 60;
@@ -32,7 +32,7 @@ export function prioritiesOf(
 ): readonly TimedFault[] {
   if (priorities === undefined) return [];
   const random = randomFor('priorities', priorities);
-  const delays = random.shuffled(delaysAmong(servers));
+  const delays = random.shuffled(delaysAmong(servers.map(({ sid }) => sid)));
   const initial = delays.map((delay, rank) => at(0, delay(wayMs(rank / delays.length))));
   const changes = Array.from({ length: random.int(1, MAX_CHANGES) }, () =>
     when(afterSomeMessages(random), random.oneOf(delays)(LAST_WAY_MS)),
@@ -47,20 +47,13 @@ const afterSomeMessages = (random: RandomSource): Trigger =>
   atEvent({ event: 'delivered', count: random.int(1, MAX_MESSAGES) });
 
 const constant = (ms: number): Distribution => ({ kind: 'constant', ms });
-const named = ({ sid }: ServerSpec): readonly Target[] => [{ kind: 'server', sid }];
-
-const delaysAmong = (servers: readonly ServerSpec[]): readonly Delay[] =>
-  servers.flatMap((server) => [
-    ...servers.filter((other) => other !== server).map((other) => linkDelay(server, other)),
-    (ms: number): Fault => slowDiskOf(named(server), ms * DISK_TIMES),
-    (ms: number): Fault => ({ kind: 'slowCpu', target: named(server), stage: constant(ms * CPU_TIMES) }),
+const delaysAmong = (sids: readonly Sid[]): readonly Delay[] =>
+  sids.flatMap((sid) => [
+    ...sids.filter((other) => other !== sid).map((other) => linkDelay(sid, other)),
+    (ms: number): Fault => slowDiskOf(named([sid]), ms * DISK_TIMES),
+    (ms: number): Fault => ({ kind: 'slowCpu', target: named([sid]), stage: constant(ms * CPU_TIMES) }),
   ]);
 
 const linkDelay =
-  (from: ServerSpec, to: ServerSpec): Delay =>
-  (ms) => ({
-    kind: 'link',
-    between: [named(from), named(to)],
-    oneWay: true,
-    latency: constant(ms),
-  });
+  (from: Sid, to: Sid): Delay =>
+  (ms) => ({ kind: 'link', between: [named([from]), named([to])], oneWay: true, latency: constant(ms) });

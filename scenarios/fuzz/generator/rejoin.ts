@@ -12,6 +12,7 @@ import {
   named,
   type TimedFault,
   when,
+  pausedUntil,
 } from './builders.ts';
 import {
   type Burst,
@@ -91,11 +92,7 @@ function drawCycle(random: RandomSource, outline: RunOutline, first: Mode, burst
     0,
   );
   const clients = drawBurst(random, outline, burst);
-  const { event, fields, on, count, afterMs } = atSync(MS.second);
-  const wait: TimedFault = {
-    ...at(afterMs, { kind: 'pause', target: [{ kind: 'client', name: clients[0].name }] }),
-    ending: { kind: 'untilEvent', event, fields, on, count, afterMs },
-  };
+  const secondSync = atSync(MS.second);
   const restart = crashOf(random.chance(0.7) ? target : ALL_SERVERS, {
     ...drawLoss(random),
     restartAfterMs: 0,
@@ -105,8 +102,8 @@ function drawCycle(random: RandomSource, outline: RunOutline, first: Mode, burst
     ...random.some([noRetry(target, prepareMs + MS.second + LEAVING_MS - 1)], 0.7),
     // A power cut resets no connection, so without this the writer would notice it only when it sends its burst.
     at(prepareMs + MS.second + 2 * LEAVING_MS, dropOf(clients[0].name)),
-    wait,
-    lasting(random.ms(30, 300), when(atSync(MS.second), drawObstacle(random, target))),
+    pausedUntil(clients[0].name, secondSync.afterMs, secondSync),
+    lasting(random.ms(30, 300), when(secondSync, drawObstacle(random, target))),
     at(prepareMs + MS.restart, restart),
   ];
   return [

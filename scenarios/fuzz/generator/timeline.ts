@@ -93,16 +93,13 @@ const onScale = (share: number, longestMs: number): number =>
 
 function limitMs(limit: TimeLimit, { settings, clients }: FaultContext): number {
   const { tickTime, syncLimit, initLimit } = settings;
-  switch (limit) {
-    case 'tick':
-      return tickTime;
-    case 'syncLimit':
-      return syncLimit * tickTime;
-    case 'initLimit':
-      return initLimit * tickTime;
-    case 'session':
-      return clients[0]?.sessionTimeoutMs ?? 2 * tickTime;
-  }
+  const limits = {
+    tick: tickTime,
+    syncLimit: syncLimit * tickTime,
+    initLimit: initLimit * tickTime,
+    session: clients[0]?.sessionTimeoutMs ?? 2 * tickTime,
+  };
+  return limits[limit];
 }
 
 function untilTime(share: number, trigger: Trigger, { durationMs }: FaultContext): Ending {

@@ -18,17 +18,19 @@ export function topologyOf(draft: RunDraft): Topology {
 const EDGE_SIDS = [0, 0, 1, 2, 3, 4, 5, 9, 10, 11, 16, 17, 100, 126, 127, 128, 128, 129, 200, 253, 254, 254];
 
 /** Gives the servers other ids. The voters keep their order, and observers and joining servers may get any id. */
-function renumbered({ servers, groups, weights }: Topology, random: RandomSource): Topology {
+function renumbered(topology: Topology, random: RandomSource): Topology {
+  const { servers } = topology;
   const drawn = [...new Set(random.shuffled(EDGE_SIDS))].slice(0, servers.length);
   const voters = servers.filter(({ learnerType, joins }) => learnerType === 'PARTICIPANT' && !joins).length;
   const numbers = [...drawn.slice(0, voters).toSorted((a, b) => a - b), ...drawn.slice(voters)];
-  const sidOf = (old: Sid): Sid => sid(defined(numbers[old - 1], 'a number for each server'));
-  return {
-    servers: servers.map((one) => ({ ...one, sid: sidOf(one.sid) })),
-    ...(groups && { groups: new Map([...groups].map(([group, members]) => [group, members.map(sidOf)])) }),
-    ...(weights && { weights: new Map([...weights].map(([old, weight]) => [sidOf(old), weight])) }),
-  };
+  return withSids(topology, (old) => sid(defined(numbers[old - 1], 'a number for each server')));
 }
+
+export const withSids = ({ servers, groups, weights }: Topology, sidOf: (old: Sid) => Sid): Topology => ({
+  servers: servers.map((one) => ({ ...one, sid: sidOf(one.sid) })),
+  ...(groups && { groups: new Map([...groups].map(([group, members]) => [group, members.map(sidOf)])) }),
+  ...(weights && { weights: new Map([...weights].map(([old, weight]) => [sidOf(old), weight])) }),
+});
 
 function numberedFromOne(draft: RunDraft): Topology {
   const { participants, observers, groups } = draft;

@@ -41,14 +41,8 @@ function afterPrevious(subSeed: number, previous: Trigger | undefined, context: 
 
 /** The earliest time at which a trigger can fire. Undefined if it waits for the previous fault. */
 function earliestOf(trigger: Exclude<Trigger, { kind: 'every' }>): number | undefined {
-  switch (trigger.kind) {
-    case 'at':
-      return trigger.atMs;
-    case 'when':
-      return trigger.afterPrevious ? undefined : trigger.afterMs;
-    case 'then':
-      return undefined;
-  }
+  if (trigger.kind === 'at') return trigger.atMs;
+  return trigger.kind === 'then' || trigger.afterPrevious ? undefined : trigger.afterMs;
 }
 
 /** The fault comes at the event or a little later. */

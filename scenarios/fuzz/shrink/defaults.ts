@@ -6,25 +6,19 @@ import { settlingOf } from '../../format/phases.ts';
 import { HEARTBEAT_MS, JOINING_MS } from '../generator/settings.ts';
 import type { TryPlan } from './passes.ts';
 
+const QUIET = { network: QUIET_NETWORK, disks: QUIET_DISKS, processes: QUIET_PROCESSES };
+
 /** Tries the default network, disks, threads and clocks: first all together, then one property after the other. */
 export function environment(plan: () => RunPlan, attempt: TryPlan): void {
-  const { network, disks, processes } = plan();
-  attemptChange(plan, attempt, {
-    network: QUIET_NETWORK,
-    disks: QUIET_DISKS,
-    processes: QUIET_PROCESSES,
-    clocks: [],
-  });
-  for (const property of propertiesOf(network, QUIET_NETWORK))
-    attemptChange(plan, attempt, { network: { ...plan().network, ...property } });
-  for (const property of propertiesOf(disks, QUIET_DISKS))
-    attemptChange(plan, attempt, { disks: { ...plan().disks, ...property } });
-  for (const property of propertiesOf(processes, QUIET_PROCESSES))
-    attemptChange(plan, attempt, { processes: { ...plan().processes, ...property } });
-  if (plan().preempt !== undefined) attempt({ ...plan(), preempt: undefined });
-  if (plan().suspend !== undefined) attempt({ ...plan(), suspend: undefined });
+  const before = plan();
+  attempt({ ...before, ...QUIET, clocks: [] });
+  for (const part of ['network', 'disks', 'processes'] as const)
+    for (const key of Object.keys(before[part]))
+      attempt({ ...plan(), [part]: { ...plan()[part], [key]: Reflect.get(QUIET[part], key) as unknown } });
+  attempt({ ...plan(), preempt: undefined });
+  attempt({ ...plan(), suspend: undefined });
   for (const { sid } of plan().clocks)
-    attemptChange(plan, attempt, { clocks: plan().clocks.filter((clock) => clock.sid !== sid) });
+    attempt({ ...plan(), clocks: plan().clocks.filter((clock) => clock.sid !== sid) });
 }
 
 /** These settings are also reset together, because the limits that suffice depend on the length of a tick. */
@@ -42,7 +36,7 @@ export function settings(plan: () => RunPlan, attempt: TryPlan): void {
     const ensemble = withoutSettings(plan().ensemble, names);
     // The time to settle depends on the limits.
     if (leavesTime(plan(), ensemble))
-      attemptChange(plan, attempt, { ensemble, settlingMs: settlingOf({ ...plan(), ensemble }) });
+      attempt({ ...plan(), ensemble, settlingMs: settlingOf({ ...plan(), ensemble }) });
   }
 }
 
@@ -95,25 +89,15 @@ export const MANY_INSPECTIONS = 20;
 export function inspections(plan: () => RunPlan, attempt: TryPlan): void {
   const { inspections: rate, ...without } = plan();
   if (rate !== undefined && !attempt(without))
-    attemptChange(plan, attempt, { inspections: Math.max(rate, MANY_INSPECTIONS) });
+    attempt({ ...plan(), inspections: Math.max(rate, MANY_INSPECTIONS) });
 }
 
 /** Plain majorities instead of groups and weights. */
 export function majority(plan: () => RunPlan, attempt: TryPlan): void {
-  const { groups, weights } = plan().ensemble;
-  if (groups !== undefined || weights !== undefined) attempt(withoutGroups(plan()));
+  attempt(withoutGroups(plan()));
 }
 
 export function withoutGroups(plan: RunPlan): RunPlan {
   const { groups: _groups, weights: _weights, ...ensemble } = plan.ensemble;
   return { ...plan, ensemble };
-}
-
-const propertiesOf = <T extends object>(of: T, defaults: T): readonly Partial<T>[] =>
-  Object.keys(of).map((key) => ({ [key]: defaults[key as keyof T] }) as Partial<T>);
-
-/** Makes no run if nothing would change. */
-function attemptChange(plan: () => RunPlan, attempt: TryPlan, change: Partial<RunPlan>): void {
-  const smaller = { ...plan(), ...change };
-  if (JSON.stringify(smaller) !== JSON.stringify(plan())) attempt(smaller);
 }

@@ -66,16 +66,29 @@ export function clientOptions(plan: () => RunPlan, attempt: TryPlan): void {
   }
 }
 
+/** An activity as it was when the pass began. */
+interface ActivityToShrink extends Activity {
+  readonly client: ClientPlan;
+  readonly tryWith: (change: Partial<Activity>) => boolean;
+  readonly operationNow: () => OperationPlan | undefined;
+}
+
+export const activitiesOf = (plan: () => RunPlan, attempt: TryPlan): readonly ActivityToShrink[] =>
+  plan().clients.flatMap((client, at) =>
+    client.activities.map((activity, index) => ({
+      ...activity,
+      client,
+      tryWith: (change) => attempt(withActivity(plan(), at, index, (one) => ({ ...one, ...change }))),
+      operationNow: () => plan().clients[at]?.activities[index]?.operation,
+    })),
+  );
+
 export function activityOptions(plan: () => RunPlan, attempt: TryPlan): void {
-  for (const [at, client] of plan().clients.entries())
-    for (const [index, { repeat }] of client.activities.entries()) {
-      const change = (by: Partial<Activity>): boolean =>
-        attempt(withActivity(plan(), at, index, (activity) => ({ ...activity, ...by })));
-      const endless = repeat.kind === 'once' ? [] : [{ repeat: { ...repeat, untilMs: plan().durationMs } }];
-      allThenEach([{ startMs: client.startMs }, { everySession: undefined }, ...endless], change);
-      const operation = (): OperationPlan | undefined => plan().clients[at]?.activities[index]?.operation;
-      whileAnyFails(operation, plainerOperations, (plainer) => change({ operation: plainer }));
-    }
+  for (const { client, repeat, tryWith, operationNow } of activitiesOf(plan, attempt)) {
+    const endless = repeat.kind === 'once' ? [] : [{ repeat: { ...repeat, untilMs: plan().durationMs } }];
+    allThenEach([{ startMs: client.startMs }, { everySession: undefined }, ...endless], tryWith);
+    whileAnyFails(operationNow, plainerOperations, (operation) => tryWith({ operation }));
+  }
 }
 
 /** Replaces the part by a variant that still fails, again and again, until no variant does. */

@@ -2,13 +2,7 @@ import type { ClientPlan } from '../../../sim/model/plan/client-plan.ts';
 import type { Trigger } from '../../../sim/model/plan/fault-plan.ts';
 import type { RunPlan } from '../../../sim/model/plan/plan.ts';
 import { constants, inspections, settings, majority, environment } from './defaults.ts';
-import {
-  withActivity,
-  withClient,
-  withClients,
-  withEntry,
-  withTimeline,
-} from '../../../sim/model/plan/edit-plan.ts';
+import { withClient, withClients, withEntry, withTimeline } from '../../../sim/model/plan/edit-plan.ts';
 import { onlyVoters, servers, serversVaried } from './fewer-servers.ts';
 import { namedTargets } from './named-targets.ts';
 import {
@@ -17,6 +11,7 @@ import {
   entryOptions,
   planOptions,
   serverOptions,
+  activitiesOf,
 } from './optional-parts.ts';
 import { effectiveTimes, inOrderOfTime, roundTimes } from './round-times.ts';
 import { usualIds, usualNames } from './usual-ids.ts';
@@ -25,7 +20,10 @@ import { duration, endings, repetitions, triggers, unusedParts, waits } from './
 import { type Distribution, sample } from '../../../sim/kernel/distributions.ts';
 import { toMs } from '../../../sim/kernel/time.ts';
 
-/** Runs a smaller plan. True if it still fails: then it replaces the current plan. */
+/**
+ * Runs a smaller plan. True if it still fails: then it replaces the current plan. A plan that has been tried, such as
+ * the current one, costs no run and gives false.
+ */
 export type TryPlan = (smaller: RunPlan) => boolean;
 
 /** What a failing run has shown. */
@@ -118,16 +116,8 @@ function joinedClients(plan: () => RunPlan, attempt: TryPlan): void {
       startMs: Math.min(heir.startMs, gone.startMs),
       activities: [...heir.activities, ...gone.activities],
     });
-    for (const heir of others)
-      if (
-        attempt(
-          withClients(
-            plan(),
-            others.map((one) => (one === heir ? joined(one) : one)),
-          ),
-        )
-      )
-        break;
+    for (const [index, heir] of others.entries())
+      if (attempt(withClients(plan(), others.with(index, joined(heir))))) break;
   }
 }
 
@@ -142,36 +132,24 @@ function activities(plan: () => RunPlan, attempt: TryPlan): void {
 
 /** Fewer operations in each multi. */
 function operations(plan: () => RunPlan, attempt: TryPlan): void {
-  for (const [at, { activities }] of plan().clients.entries())
-    for (const [index, { operation }] of activities.entries())
-      if (operation.op === 'multi')
-        minimizeList(
-          operation.ops,
-          (ops) =>
-            ops.length > 0 &&
-            attempt(withActivity(plan(), at, index, (one) => ({ ...one, operation: { ...operation, ops } }))),
-        );
+  for (const { operation, tryWith } of activitiesOf(plan, attempt))
+    if (operation.op === 'multi')
+      minimizeList(operation.ops, (ops) => ops.length > 0 && tryWith({ operation: { ...operation, ops } }));
 }
 
 /** Tries the defaults for each client's start, reads and servers, so that the file need not mention them. */
 function clientSettings(plan: () => RunPlan, attempt: TryPlan): void {
   const all = plan().ensemble.servers.map(({ sid }) => sid);
   const defaults: readonly Partial<ClientPlan>[] = [{ startMs: 0 }, { reads: 'local' }, { servers: all }];
-  for (const [index, client] of plan().clients.entries())
-    for (const change of defaults)
-      if (JSON.stringify({ ...client, ...change }) !== JSON.stringify(client))
-        attempt(withClient(plan(), index, change));
+  for (const index of plan().clients.keys())
+    for (const change of defaults) attempt(withClient(plan(), index, change));
 }
 
 /** Fixed intervals instead of drawn ones, and a fixed time for a fault that is not repeated. */
 function intervals(plan: () => RunPlan, attempt: TryPlan): void {
-  for (const [at, client] of plan().clients.entries())
-    for (const [index, { repeat }] of client.activities.entries()) {
-      if (repeat.kind !== 'every') continue;
-      fixInterval(repeat.interval, (interval) =>
-        attempt(withActivity(plan(), at, index, (one) => ({ ...one, repeat: { ...repeat, interval } }))),
-      );
-    }
+  for (const { repeat, tryWith } of activitiesOf(plan, attempt))
+    if (repeat.kind === 'every')
+      fixInterval(repeat.interval, (interval) => tryWith({ repeat: { ...repeat, interval } }));
   for (const [index, { trigger }] of plan().timeline.entries())
     if (trigger.kind === 'every') triggerInterval(plan, attempt, index, trigger);
 }

@@ -1,10 +1,11 @@
 import type { Activity, ClientPlan, Repeat } from '../../../sim/model/plan/client-plan.ts';
 import type { Trigger } from '../../../sim/model/plan/fault-plan.ts';
 import type { RunPlan } from '../../../sim/model/plan/plan.ts';
-import { withActivity, withClients, withEntry, withTimeline } from '../../../sim/model/plan/edit-plan.ts';
+import { withClients, withEntry, withTimeline } from '../../../sim/model/plan/edit-plan.ts';
 import { beginsAt, moved } from '../../../sim/model/plan/move-times.ts';
 import { minimizeNumber, minimizeTime } from './minimize.ts';
 import type { TryPlan, FailedRun } from './passes.ts';
+import { activitiesOf } from './optional-parts.ts';
 
 const SHORTEST_PHASE_MS = 1_000;
 
@@ -91,21 +92,12 @@ export const momentsOf = ({ clients, timeline, durationMs }: RunPlan): readonly 
 
 /** Fewer repetitions of what clients do. */
 export function repetitions(plan: () => RunPlan, attempt: TryPlan): void {
-  for (const [at, client] of plan().clients.entries()) {
-    for (const [index, { repeat }] of client.activities.entries()) {
-      if (repeat.kind === 'once') continue;
-      const limit = Math.min(repeat.times, 1_000);
-      minimizeNumber(limit, 1, (times) =>
-        attempt(withActivity(plan(), at, index, (activity) => repeating(activity, times))),
+  for (const { repeat, tryWith } of activitiesOf(plan, attempt))
+    if (repeat.kind !== 'once')
+      minimizeNumber(Math.min(repeat.times, 1_000), 1, (times) =>
+        tryWith({ repeat: times === 1 ? { kind: 'once' } : { ...repeat, times } }),
       );
-    }
-  }
 }
-
-const repeating = (activity: Activity, times: number): Activity => {
-  if (activity.repeat.kind === 'once') return activity;
-  return { ...activity, repeat: times === 1 ? { kind: 'once' } : { ...activity.repeat, times } };
-};
 
 /** Removes the endings of faults, so that they last until the end of the fault phase. */
 export function endings(plan: () => RunPlan, attempt: TryPlan): void {

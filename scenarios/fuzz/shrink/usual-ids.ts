@@ -3,6 +3,7 @@ import type { OperationPlan } from '../../../sim/model/plan/client-plan.ts';
 import { withSubstitutes, withTimeline } from '../../../sim/model/plan/edit-plan.ts';
 import type { RunPlan } from '../../../sim/model/plan/plan.ts';
 import type { TryPlan } from './passes.ts';
+import { withSids } from '../generator/topology.ts';
 
 type NewSid = (old: Sid) => Sid;
 
@@ -37,7 +38,6 @@ function renamed(plan: RunPlan, newHost: (old: string) => string): RunPlan {
 
 function renumbered(plan: RunPlan, newSid: NewSid): RunPlan {
   const { ensemble, sites, startLater, serverReleases } = plan;
-  const { groups, weights } = ensemble;
   const withSid = <Owner extends { readonly sid: Sid }>(one: Owner): Owner => ({
     ...one,
     sid: newSid(one.sid),
@@ -46,12 +46,7 @@ function renumbered(plan: RunPlan, newSid: NewSid): RunPlan {
     list.replace(LISTED_ID, (id) => String(newSid(Number(id) as Sid)));
   const other: RunPlan = {
     ...plan,
-    ensemble: {
-      ...ensemble,
-      servers: ensemble.servers.map(withSid),
-      ...(groups && { groups: new Map([...groups].map(([group, sids]) => [group, sids.map(newSid)])) }),
-      ...(weights && { weights: new Map([...weights].map(([sid, weight]) => [newSid(sid), weight])) }),
-    },
+    ensemble: { ...ensemble, ...withSids(ensemble, newSid) },
     clocks: plan.clocks.map(withSid),
     clients: withReconfigs(plan, withIds).map((one) => ({ ...one, servers: one.servers.map(newSid) })),
     ...(sites && { sites: sites.map((site) => ({ ...site, servers: site.servers.map(newSid) })) }),
