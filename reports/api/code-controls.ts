@@ -1,3 +1,4 @@
+import { pick } from 'es-toolkit/object';
 import type { PartOutcome } from '../../sim/model/trace/outcome.ts';
 import type { RunResult } from '../../sim/model/trace/result.ts';
 import { ClientCodeError } from '../../sim/user-code/client-code-error.ts';
@@ -8,18 +9,17 @@ import { type CodeRunOptions, runCode } from '../../sim/user-code/code-run.ts';
  * checks. Returns no outcomes if the client code throws, as it may when it misses the znodes of other clients.
  */
 export async function makeCodeControl(run: CodeRunOptions): Promise<readonly PartOutcome[]> {
-  const { plan, seed, clients, busyLimitMs, locale, beforeEach, slowsLoopsFromMs } = run;
+  const kept = pick(run, [
+    'plan',
+    'seed',
+    'clients',
+    'busyLimitMs',
+    'locale',
+    'beforeEach',
+    'slowsLoopsFromMs',
+  ]);
   try {
-    const { result } = await runCode({
-      plan,
-      seed,
-      clients,
-      checks: {},
-      busyLimitMs,
-      locale,
-      beforeEach,
-      slowsLoopsFromMs,
-    });
+    const { result } = await runCode({ ...kept, checks: {} });
     return result.outcomes;
   } catch (error) {
     if (error instanceof ClientCodeError) return [];

@@ -1,7 +1,7 @@
 /** `zabsim/fast-check`: arbitraries that generate runs. */
 import { existsSync } from 'node:fs';
 import { refuseUnknownOptions } from '../../sim/kernel/nearest-word.ts';
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import type fc from 'fast-check';
 import { DRAWN_NAME } from '../../scenarios/fuzz/generator/plan.ts';
 import type { ProfileName } from '../../scenarios/fuzz/generator/profiles.ts';
@@ -68,10 +68,7 @@ interface Subject {
 const ID_LENGTH = 4;
 
 const idOf = ({ name, clients }: Subject): string =>
-  createHash('sha256')
-    .update([name, ...clients].join())
-    .digest('hex')
-    .slice(0, ID_LENGTH);
+  hash('sha256', [name, ...clients].join()).slice(0, ID_LENGTH);
 
 /** Wraps `runs` for use in a property. The run in ZABSIM_REPEAT comes first, or else the saved failures. */
 function drawnRuns(runs: fc.Arbitrary<ScenarioRun>, subject: Subject): fc.Arbitrary<ScenarioRun> {

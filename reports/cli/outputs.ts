@@ -40,25 +40,16 @@ export function openOutputs(
   write: Write,
   forPeople: TextReporter = textReporter,
 ): Required<Reporter> {
+  const inFile = ({ format, file }: OpenReport): readonly Reporter[] => {
+    // The logs for ShiViz are written by traces.ts, and CSV by compare.ts.
+    if (format === 'shiviz' || format === 'csv') return [];
+    const writeFile: Write = (text) => file.write(text);
+    const details = { verbose, timeline, overviewOf };
+    return [closing(file, reporterFor(deps, format, writeFile, details, forPeople))];
+  };
   const reporters = [
     json ? jsonReporter(write) : forPeople(write, { ...textStyle(deps), verbose, timeline }),
-    // The logs for ShiViz are written by traces.ts, and CSV by compare.ts.
-    ...reports.flatMap(({ format, file }) =>
-      format === 'shiviz' || format === 'csv'
-        ? []
-        : [
-            closing(
-              file,
-              reporterFor(
-                deps,
-                format,
-                (text) => file.write(text),
-                { verbose, timeline, overviewOf },
-                forPeople,
-              ),
-            ),
-          ],
-    ),
+    ...reports.flatMap(inFile),
     githubReporter((job) => writeForGithub(deps, job)),
   ];
   const tell = (how: (reporter: Reporter) => void): void =>

@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import { mkdirSync } from 'node:fs';
 import { dirname, isAbsolute, relative } from 'node:path';
 import {
@@ -219,10 +219,8 @@ function commandOfTest({ testPath, currentTestName }: RunningTest, shell: Shell)
  * one remains. Tests without a name get one file per run, so that they do not overwrite each other's files.
  */
 function failureFilePath(run: string, test: RunningTest, promise = 'test'): string {
-  const hash = createHash('sha256')
-    .update(JSON.stringify([fromHere(test.testPath ?? process.argv[1] ?? ''), test.currentTestName ?? run]))
-    .digest('hex');
-  return joinPath(test.folder ?? '', FAILURES, `${hash.slice(0, 8)}-${fileName(promise)}.yaml`);
+  const id = JSON.stringify([fromHere(test.testPath ?? process.argv[1] ?? ''), test.currentTestName ?? run]);
+  return joinPath(test.folder ?? '', FAILURES, `${hash('sha256', id).slice(0, 8)}-${fileName(promise)}.yaml`);
 }
 
 /** The user's own checks may have any name, so characters that are unsafe in a file name are replaced. */
