@@ -17,6 +17,8 @@ const table = (head: readonly string[], rows: readonly (readonly string[])[]): s
 
 const code = (text: string): string => `\`${text}\``;
 
+const linkTo = (command: string): string => `[${code(command)}](#zabsim-${command})`;
+
 /** Sets flags, variables and URLs as code, unless they are in code already. */
 const withCode = (help: string): string =>
   help.replace(/`[^`]*`|--[a-z-]+|ZABSIM_[A-Z]+|\w+:\/\/…/g, (found) =>
@@ -46,7 +48,7 @@ function referenceRows(command: Command): readonly (readonly string[])[] {
   return COMMANDS.filter(({ name }) => name !== command.name()).flatMap(({ name }) => {
     const shared = command.options.filter((option) => firstCommandWith(option) === name);
     const flags = shared.map(({ long = '' }) => code(long)).join(', ');
-    return shared.length === 0 ? [] : [[`as for [${code(name)}](#zabsim-${name})`, flags]];
+    return shared.length === 0 ? [] : [[`as for ${linkTo(name)}`, flags]];
   });
 }
 
@@ -67,16 +69,26 @@ function optionTables(command: Command): readonly string[] {
   ];
 }
 
+const ARGUMENTS = COMMANDS.flatMap(({ name, addOptions }) =>
+  addOptions(new Command()).registeredArguments.map(({ description }) => ({ name, description })),
+);
+
+/** Only the first command with an argument explains it. */
+function argumentHelp(command: string, description: string): string {
+  const first = ARGUMENTS.find((one) => one.description === description)?.name ?? command;
+  return first === command ? withCode(description) : `as for ${linkTo(first)}`;
+}
+
 function commandSection(definition: CommandDefinition): readonly string[] {
-  const { name, description, examples = [], page, addOptions } = definition;
+  const { name, description, page, addOptions } = definition;
   const command = addOptions(new Command(name).helpOption(false));
-  const lines = examples.map((words) => code(`zabsim ${words}`));
   return [
     `### ${code(`zabsim ${name}`)}`,
     `${description} See [${page}](${page}).`,
     `Usage: ${code(`zabsim ${name} ${command.usage()}`.trim())}`,
-    ...command.registeredArguments.map((one) => `${code(one.name())}: ${withCode(one.description)}.`),
-    ...(lines.length === 0 ? [] : ['Examples:', lines.map((line) => `- ${line}`).join('\n')]),
+    ...command.registeredArguments.map(
+      (one) => `${code(one.name())}: ${argumentHelp(name, one.description)}.`,
+    ),
     ...optionTables(command),
   ];
 }
@@ -108,16 +120,10 @@ const pageText = (): string =>
   [
     '# Commands',
     '<!-- Generated from reports/cli/commands.ts: npx vitest run test/reports/cli/commands-page.test.ts -u -->',
-    '`zabsim COMMAND --help` prints the same help as this page. `zabsim --version` prints the version as its first word, and then the [build](concepts.md#builds). A time is a number with one of the units `us`, `ms`, `s`, `m` and `h`, such as `90s` or `1.5h`. The [glossary](concepts.md#glossary) defines the words.',
+    '`zabsim COMMAND --help` prints the help of this page, with examples for `run` and `fuzz`. `zabsim --version` prints the version as its first word, and then the [build](concepts.md#builds). A time is a number with one of the units `us`, `ms`, `s`, `m` and `h`, such as `90s` or `1.5h`. The [glossary](concepts.md#glossary) defines the words.',
     table(
-      ['job', 'command', 'what it does'],
-      COMMAND_GROUPS.flatMap(({ job, commands }) =>
-        commands.map(({ name, summary }, index) => [
-          index === 0 ? job : '',
-          `[${code(name)}](#zabsim-${name})`,
-          summary,
-        ]),
-      ),
+      ['job', 'commands'],
+      COMMAND_GROUPS.map(({ job, commands }) => [job, commands.map(({ name }) => linkTo(name)).join(', ')]),
     ),
     ...COMMAND_GROUPS.flatMap(({ job, commands }) => [`## ${job}`, ...commands.flatMap(commandSection)]),
     '## Exit status',
@@ -130,7 +136,7 @@ const pageText = (): string =>
       '- `zabsim serve` exits with 0 after an interrupt, and `zabsim worker` after SIGTERM, because that is the normal way to stop them.',
     ].join('\n'),
     'After Ctrl-C, `SIGTERM` or `SIGHUP`, a command writes its reports for the runs that have finished, and then exits. It exits at once if no run has begun, or if `zabsim logs` is still reading its files. A closed pipe, as in `zabsim run first | head -1`, stops a command in the same way, but without a message.',
-    'If a JVM is running when you interrupt a command, Zabsim gives the JVM three seconds and then stops it, so that the command exits within five seconds. Unfinished work is missing from the reports. For example, a failure that was still being shrunk has no failure file yet; `fuzz --resume` writes that file. If there are more than 1,000 temporary files, Zabsim deletes them in the background.',
+    'If a JVM is running when you interrupt a command, Zabsim gives the JVM three seconds and then stops it, so that the command exits within five seconds. Unfinished work is missing from the reports. For example, a failure that was still being shrunk has no failure file yet; `fuzz --resume` writes that file.',
     '## Environment variables',
     table(['variable', 'meaning'], ENVIRONMENT),
   ].join('\n\n');

@@ -121,11 +121,14 @@ it(`the faults that set \`last struck\` stand in the documentation (otherwise ru
 it(`the faults that are never drawn stand in the documentation (otherwise run: ${UPDATE})`, async () => {
   const reasons = FAULT_KINDS.flatMap((kind) => {
     const { weight } = definitionOf(kind);
-    return typeof weight === 'number'
-      ? []
-      : [wrapped(`The fuzzer never draws ${code(kind)}. ${weight.never}`)];
+    return typeof weight === 'number' ? [] : [[code(kind), weight.never]];
   });
-  await expectList('reports/manual/fuzzing-reference.md', 'never drawn', reasons);
+  const items = merged(reasons).map((cells) => wrapped(`- ${cells.join(': ')}`, '  '));
+  await expectList('reports/manual/fuzzing-reference.md', 'never drawn', [
+    'The fuzzer never draws these faults:',
+    '',
+    ...items,
+  ]);
 });
 
 it(`the catalogue of faults stands in the documentation (otherwise run: ${UPDATE})`, async () => {

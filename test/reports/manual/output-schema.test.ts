@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import type { Definition } from 'ts-json-schema-generator';
 import { expect, it } from 'vitest';
 import { defined } from '../../../protocol/assert.ts';
-import { code, linked, type Links, table, withTables } from '../../support/manual/readme-table.ts';
+import { code, linked, type Links, table, withTables, wrapped } from '../../support/manual/readme-table.ts';
 import { outputSchemaText } from '../../tools/output-schema/generate.ts';
 
 const UPDATE = 'npm run tool -- renew tables';
@@ -16,12 +16,14 @@ interface FieldTable {
   /** The table leaves out these fields. */
   readonly without?: readonly string[];
   readonly links?: Links;
+  /** Whether the page only names the fields, and leaves their meanings to the schema. */
+  readonly namesOnly?: boolean;
 }
 
 const fieldsOf = (definition: string): Readonly<Record<string, Definition>> =>
   defined(definitions[definition]?.properties, definition) as Record<string, Definition>;
 
-function fieldTable({ definition, without = [], links = {} }: FieldTable): string {
+function fieldTable({ definition, without = [], links = {}, namesOnly = false }: FieldTable): string {
   const fields = fieldsOf(definition);
   expect(Object.keys(fields)).toEqual(expect.arrayContaining([...without, ...Object.keys(links)]));
   const required = definitions[definition]?.required ?? [];
@@ -31,6 +33,7 @@ function fieldTable({ definition, without = [], links = {} }: FieldTable): strin
       linked(code(required.includes(name) ? name : `${name}?`), links[name]),
       defined(description, `a doc comment of ${name} in ${definition}`),
     ]);
+  if (namesOnly) return wrapped(rows.map(([name]) => name).join(', '));
   return table(['field', 'meaning'], rows);
 }
 
@@ -38,9 +41,6 @@ const SETTINGS = [
   ...['mode', 'myid', 'servers', 'quorums', 'clientPort', 'secureClientPort'],
   ...['tickTime', 'initLimit', 'syncLimit', 'minSessionTimeout', 'maxSessionTimeout'],
 ];
-
-/** The page describes these for `check`. */
-const ANSWER = ['outcome', 'toState', 'notShown', 'failsStrict'];
 
 /** The tables of each page, by the names in their marks. */
 const PAGES: Readonly<Record<string, Readonly<Record<string, FieldTable>>>> = {
@@ -64,22 +64,24 @@ const PAGES: Readonly<Record<string, Readonly<Record<string, FieldTable>>>> = {
         real: 'real-servers.md#json',
       },
     },
-    'fields of a defect': { definition: 'DefectJson' },
+    'fields of a defect': { definition: 'DefectJson', namesOnly: true },
     'fields of a checked file': {
       definition: 'CheckedZooCfgJson',
+      namesOnly: true,
       without: SETTINGS,
       links: { outcome: '#results', toState: 'your-ensemble.md#accept-a-warning' },
     },
     'fields of a deployment': {
       definition: 'CheckedDeploymentJson',
+      namesOnly: true,
       without: Object.keys(fieldsOf('CheckedZooCfgJson')),
       links: {
         notRead: 'your-ensemble.md#what-is-not-read',
         kubernetes: 'your-ensemble.md#probes-and-rollouts',
       },
     },
-    'fields of downtime': { definition: 'DowntimeJson', without: ANSWER },
-    'fields of a change': { definition: 'ChangeJson', links: { toState: 'changes.md#the-statement' } },
+    'fields of downtime': { definition: 'DowntimeJson', namesOnly: true },
+    'fields of a change': { definition: 'ChangeJson', namesOnly: true },
   },
   'fuzzing-reference.md': {
     'fields of a campaign': {

@@ -89,6 +89,7 @@ const API_TABLES: Readonly<Record<string, TypeTable>> = {
   'fields of a problem': {
     type: 'Problem',
     head: 'field',
+    without: ['isAssumption', 'isOfOtherLines', 'isOfUnequalServers', 'exceedsJvm', 'lacks'],
     links: {
       cause: 'causes.md#all-causes',
       objection: 'your-ensemble.md#accept-a-warning',

@@ -36,6 +36,9 @@ export const COMMON_FIELDS: Readonly<Record<string, string>> = {
   txn: 'the type of the txn',
   standalone: 'set if the server is standalone; it has no epoch of its own',
   section: 'the name of the section',
+  op: "the number of the client's operation, from 1",
+  check: 'the name of the check',
+  text: "the fault's entry in the timeline",
 };
 
 const FAKE_CALL = {
@@ -44,7 +47,7 @@ const FAKE_CALL = {
   place: 'the line of the call',
 };
 const PROBE = { probe: '', why: '' };
-const FAULT = { kind: '', text: 'its entry in the timeline', cause: 'what triggered this' };
+const FAULT = { kind: '', cause: 'what triggered this' };
 
 /**
  * For reports/manual/events.md: who emits each event, what has happened then, and what its fields mean. A meaning is
@@ -175,7 +178,6 @@ export const EVENT_MEANINGS: { readonly [Type in TraceEventType]: Meaning<Type> 
     'client',
     'The application submits an operation.',
     {
-      op: "the number of the client's operation, from 1",
       body: '',
       operation: 'the [operation](#select-a-request), as scenarios call it',
       path: 'the path of the request; `*` stands for any characters',
@@ -185,7 +187,6 @@ export const EVENT_MEANINGS: { readonly [Type in TraceEventType]: Meaning<Type> 
     'client',
     'An operation ends, with or without a reply.',
     {
-      op: "the number of the client's operation, from 1",
       xid: '',
       err: 'an [error](#error-codes), by code or name',
       sent: 'whether the request was sent at all',
@@ -317,15 +318,10 @@ export const EVENT_MEANINGS: { readonly [Type in TraceEventType]: Meaning<Type> 
   notReady: ['server', 'The readiness probe of the server has failed too often.'],
   heldBack: ['server', 'An ordered start delays the pod of this server until earlier pods are ready.'],
   startUnfinished: ['simulator', 'The fault phase ends while an ordered start holds a pod back.'],
-  rolloutEnded: [
-    'simulator',
-    'All servers of a rollout are back. Each step was a `fault`.',
-    { text: FAULT.text },
-  ],
+  rolloutEnded: ['simulator', 'All servers of a rollout are back. Each step was a `fault`.'],
   rolloutUnfinished: [
     'simulator',
     'The fault phase ends, or another rollout begins, before this rollout has finished.',
-    { text: FAULT.text },
   ],
   settlingBegan: ['simulator', 'The fault phase has ended. No trigger fires any more.'],
   settlingReached: ['simulator', 'The ensemble has settled. No trigger fires any more.'],
@@ -368,15 +364,7 @@ export const EVENT_MEANINGS: { readonly [Type in TraceEventType]: Meaning<Type> 
       rest: 'the code waits for a reply or timer, for a watch, for something that cannot happen, or only in callbacks',
     },
   ],
-  contradicted: [
-    'code',
-    'A check of your own has found a contradiction.',
-    { check: 'the name of the check', because: 'its message' },
-  ],
-  endChecked: [
-    'simulator',
-    'A check of your own has judged the end of the run.',
-    { check: 'the name of the check' },
-  ],
+  contradicted: ['code', 'A check of your own has found a contradiction.', { because: 'its message' }],
+  endChecked: ['simulator', 'A check of your own has judged the end of the run.'],
   codeEnded: ['code', "The client's function has returned or thrown."],
 };

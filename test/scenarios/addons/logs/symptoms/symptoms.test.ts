@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { logsOf } from '../logs-of.ts';
 import { phrasesOf } from '../../../../../scenarios/addons/logs/symptoms/row.ts';
 import { ROWS } from '../../../../../scenarios/addons/logs/symptoms/table.ts';
-import { code, table, withTables } from '../../../../support/manual/readme-table.ts';
+import { code, withTables } from '../../../../support/manual/readme-table.ts';
 import { line, NOON, ZK1 } from '../read/samples.ts';
 import { EXAMPLES } from './examples.ts';
 
@@ -16,6 +16,30 @@ const idsIn = (log: string) => {
   return [...symptoms.map(({ id }) => id), ...unknownErrors.map(({ quote }) => quote)];
 };
 
+type Row = (typeof ROWS)[number];
+
+const SEVERITIES: Readonly<Record<Row['severity'], string>> = {
+  fatal: 'The server cannot start, exits, or cannot take part in the ensemble.',
+  trouble: 'The server goes on, but something is wrong with it or with a client.',
+  effect: 'The message usually follows from a problem elsewhere, or from a restart.',
+  harmless: 'Healthy ensembles log it too.',
+};
+
+function symptomItem({ id, signs: [sign = ''] }: Row): string {
+  const phrases = phrasesOf(sign).map(([words = '']) => words.replace('~', ''));
+  return `  - ${code(id)}: ${code(phrases.join(' … '))}`;
+}
+
+/** The meaning of a severity, and a list of its causes, each with its symptoms. */
+function severityLines([severity, meaning]: readonly [string, string]): readonly string[] {
+  const rows = ROWS.filter((row) => row.severity === severity);
+  const items = [...Map.groupBy(rows, ({ cause }) => cause)].flatMap(([cause, symptoms]) => [
+    `- **${code(cause)}**`,
+    ...symptoms.map(symptomItem),
+  ]);
+  return [`**Severity ${code(severity)}.** ${meaning}`, '', ...items, ''];
+}
+
 describe('the table of symptoms', () => {
   it.each(ROWS.map(({ id }) => id))('finds %s in an entry, and in its bare message', (id) => {
     const example = EXAMPLES[id] ?? '';
@@ -23,19 +47,8 @@ describe('the table of symptoms', () => {
   });
 
   it(`stands in the manual (otherwise run: ${UPDATE})`, async () => {
-    const rows = ROWS.map(({ id, severity, cause, signs: [sign = ''] }) => [
-      code(id),
-      code(
-        phrasesOf(sign)
-          .map(([words = '']) => words.replace('~', ''))
-          .join(' … '),
-      ),
-      `${severity}, ${code(cause)}`,
-    ]);
-    const head = ['symptom', 'one of its signs', 'severity and cause'];
-    const expected = await withTables(PAGE, [
-      { name: 'symptoms', update: UPDATE, rows: [table(head, rows)] },
-    ]);
+    const rows = Object.entries(SEVERITIES).flatMap(severityLines);
+    const expected = await withTables(PAGE, [{ name: 'symptoms', update: UPDATE, rows }]);
     await expect(expected).toMatchFileSnapshot(join(process.cwd(), PAGE));
   });
 });
