@@ -73,7 +73,7 @@ const KEY_TABLES: Readonly<Record<string, KeyTable>> = {
     settling: '#settling',
     healthy: '#healthy-runs',
     inspections: '#inspections',
-    steps: '#step-rules',
+    steps: 'promises.md#step-rules',
     ignoredRules: 'change-the-protocol.md#other-quorums',
     gaps: '#gaps-what-zookeeper-does-not-guarantee',
     captions: '#captions',
