@@ -1,6 +1,6 @@
 /** `12,345`. `toLocaleString` is not used, because it depends on the machine. */
 export function grouped(value: number): string {
-  return String(value).replace(/\B(?=(\d{3})+(?!\d))/g, ',');
+  return String(value).replace(/(?<!\.\d*)\B(?=(\d{3})+(?!\d))/g, ',');
 }
 
 /** `1 txn`, `12,345 txns`. */

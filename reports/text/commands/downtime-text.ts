@@ -102,8 +102,7 @@ export function failureName(failure: Failure, { plan: { ensemble } }: Setup): st
 }
 
 /** A setting or the length of a fault: `10 s`, `2.5 s`. */
-export const seconds = (ms: number): string =>
-  `${grouped(Math.floor(ms / 1000))}${String(ms / 1000).replace(/^\d+/, '')} s`;
+export const seconds = (ms: number): string => `${grouped(ms / 1000)} s`;
 
 // ------------------------------------------------------------------------------------------------ the answer
 

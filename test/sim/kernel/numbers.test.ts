@@ -8,7 +8,9 @@ describe('texts of numbers', () => {
     [999, '999'],
     [1000, '1,000'],
     [12_345_678, '12,345,678'],
-  ])('%i is grouped by thousands', (value, text) => {
+    [0.0625, '0.0625'],
+    [-1234.5678, '-1,234.5678'],
+  ])('%d is grouped by thousands', (value, text) => {
     expect(grouped(value)).toBe(text);
   });
 
