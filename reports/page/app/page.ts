@@ -154,7 +154,13 @@ export class Page {
     const { speed, axis, hidden, isDark, library, task, tab, showsDetails } = this.#state;
     // A reader who edits a scenario stays in the editor. Any other scenario opens on the tab that `openingOf` chooses.
     const isEdited = tab === 'scenario' && this.run?.request.scenario === run.request.scenario;
-    const opening = { ...openingOf(run), ...(isEdited && { tab, showsDetails }) };
+    // The page shows a run while it is simulated, so the reader may have chosen the full view before its end.
+    const hasGrown = this.run?.request === run.request && this.run.drawn.run.result === undefined;
+    const opening = {
+      ...openingOf(run),
+      ...(isEdited && { tab }),
+      ...((isEdited || hasGrown) && { showsDetails }),
+    };
     this.set({ ...INITIAL, speed, axis, hidden, isDark, library, task, runs: [run], ...opening });
     this.goTo(this.#state.moment);
   }

@@ -27,6 +27,15 @@ const gallery = ({ page }: PageDriver): Locator => page.getByRole('dialog', { na
 const hasFocus = async (control: Locator): Promise<boolean> =>
   (await control.and(control.page().locator(':focus')).count()) > 0;
 
+/** A script that clicks "Show every message" as soon as the button appears. */
+const CLICK_AT_ONCE = `new MutationObserver((_, observer) => {
+  const button = document.querySelector('.ways-on button');
+  if (button === null) return;
+  observer.disconnect();
+  button.click();
+  globalThis.hasClicked = true;
+}).observe(document, { childList: true, subtree: true });`;
+
 /** Presses a button as somebody without a pointer does. */
 async function pressByKeys(driver: PageDriver, name: string | RegExp): Promise<void> {
   const target = button(driver, name);
@@ -167,6 +176,13 @@ function playgroundTests(driver: PageDriver): void {
     await driver.page.getByRole('tab', { name: 'zk3 crashed', selected: true }).waitFor();
     await driver.click('button', 'Playground');
     await button(driver, 'Restart zk3').waitFor();
+  });
+
+  it('stays in the full view if the reader asks for it before the first run has ended', async () => {
+    await driver.load([], '', CLICK_AT_ONCE);
+    await driver.page.waitForFunction('globalThis.hasClicked');
+    await driver.runHasEnded();
+    expect(await heading(driver, CALM).count()).toBe(0);
   });
 
   it('can be broken and stepped through with the keyboard alone, also without motion', async () => {

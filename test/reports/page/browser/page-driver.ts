@@ -45,12 +45,13 @@ export class PageDriver {
   async open(runs: readonly RunRequest[], link = ''): Promise<void> {
     await this.load(runs, link);
     await this.page.getByRole('tab', { name: 'Promises' }).waitFor();
-    await this.#runHasEnded();
+    await this.runHasEnded();
   }
 
-  async load(contents: Parameters<typeof pageWith>[1], link = ''): Promise<void> {
+  async load(contents: Parameters<typeof pageWith>[1], link = '', script?: string): Promise<void> {
     const file = join(mkdtempSync(join(tmpdir(), 'zabsim-')), 'page.html');
     writeFileSync(file, pageWith(readFileSync('dist/page.html', 'utf8'), contents));
+    await using _script = script === undefined ? undefined : await this.page.addInitScript(script);
     await this.page.goto(`${pathToFileURL(file).href}#${link}`);
   }
 
@@ -60,10 +61,10 @@ export class PageDriver {
     const gallery = this.page.getByRole('dialog', { name: 'Gallery' });
     await gallery.getByRole('listitem').getByText(label, { exact: true }).first().click();
     await gallery.waitFor({ state: 'hidden' });
-    await this.#runHasEnded();
+    await this.runHasEnded();
   }
 
-  async #runHasEnded(): Promise<void> {
+  async runHasEnded(): Promise<void> {
     await this.page.getByText('Running the simulation').waitFor({ state: 'hidden' });
   }
 
