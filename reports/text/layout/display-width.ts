@@ -7,7 +7,7 @@ const CONTROL = /[\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]+/g;
 const WORKFLOW_COMMAND =
   /(?<!\S):(?=:(?:error|warning|notice|debug|echo|(?:end)?group|(?:add|remove|set|save|stop)-[a-z]+)\b)|##(?=\[)/gi;
 /** One-column characters of usual reports. PERF: for non-ASCII text, string-width compiles a pattern of all emoji. */
-const NARROW = /^[ -~\u00a0·µ×…→✔✘▼\u2500-\u259f]*$/;
+const NARROW = /^[ -~\u00a0·µ×–−‘’“”…←→≠≤✔✘▶▼\u2500-\u259f]*$/;
 /** Node's segmenter, on which the libraries rely, takes quadratic time. So they get no longer text or word. */
 const LONGEST_LINE = 2000;
 const LONG_WORD = new RegExp(`\\S{${LONGEST_LINE},}`, 'g');
