@@ -69,6 +69,17 @@ read -r ZABSIM_CONNECT <&3; read -r _ ZABSIM_CONTROL <&3; export ZABSIM_CONNECT 
 node client.cjs; zabsim control state
 kill $!; cat <&3; wait`;
 
+/** The time of the campaign and of Redis counts too. */
+const withWorker = (runs: number): string => `
+port=$(node -e "const s = net.createServer().listen(0, '127.0.0.1', () => console.log(s.address().port) ?? s.close())")
+redis-server --bind 127.0.0.1 --port $port --save '' & redis=$!
+trap 'kill $redis $worker || true' EXIT
+until redis-cli -p $port ping; do sleep 0.1; done
+export ZABSIM_QUEUE=redis://127.0.0.1:$port
+node "$ZABSIM" worker --queue --jobs 1 & worker=$!
+zabsim fuzz --queue --jobs 1 --runs ${runs} --seed bench
+kill $worker; wait $worker || true; kill $redis; wait`;
+
 export const COMMANDS = {
   first: timed({ ...plain('run first --seed 1'), title: 'run first, first start', prepare: 'true' }),
   sizeless: timed(...['run first --seed 1', 'list', 'init', 'notes'].map(plain)),
@@ -139,6 +150,12 @@ export const COMMANDS = {
     files: { 'client.cjs': realClient(writes) },
     script: SERVE,
   })),
+  hunt: twoSizes(1, (rounds) => ({
+    title: `hunt, ${rounds} rounds with faults`,
+    files: { 'client.cjs': realClient(30) },
+    script: `zabsim hunt --rounds ${rounds} --seed bench -- sh -c 'timeout 3 node client.cjs; true'`,
+  })),
+  worker: twoSizes(20, (runs) => ({ title: `worker, ${runs} runs from Redis`, script: withWorker(runs) })),
   api: twoSizes(2, (clients) => ({
     title: `check(), 20 runs of ${clients} clients`,
     files: { 'lock.mjs': lockTest(clients) },
