@@ -8,6 +8,7 @@ import { withSecondRun } from '../../../scenarios/fuzz/around-scenario/second-ru
 import { unlessAborted } from '../../../scenarios/fuzz/campaign/campaign.ts';
 import type { CampaignOptions } from '../../../scenarios/fuzz/campaign/options.ts';
 import { addedEntries } from '../../../scenarios/explain/replay/token-plan.ts';
+import { formerHashOf } from '../../../scenarios/stored/campaign.ts';
 import type { FuzzedScenario } from '../../../scenarios/stored/tested.ts';
 import type { PlannedRun, RunPlan } from '../../../sim/model/plan/plan.ts';
 import { attached } from '../../../sim/run/repeat.ts';
@@ -42,6 +43,9 @@ export async function withFuzzedScenario<Result>(
     Object.assign(setup, { around: around.draws });
     return await campaign({
       around,
+      // Each version of a scenario has its own folder of failures, because a failure file has a copy of it.
+      subfolder: around.hash,
+      formerSubfolder: formerHashOf(around),
       edits: editsOf(around),
       createWorker: (limits) => unused.pop() ?? new KindWorker(limits, { around: setup }),
       drawPlan: ({ draws, index }) => attached(drawRunOfScenario(draws, index).plan, [java, servers]),

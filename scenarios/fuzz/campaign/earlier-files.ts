@@ -3,7 +3,6 @@ import { basename, dirname } from 'node:path';
 import { joinPath } from '../../io/files.ts';
 import type { Files } from '../../io/node-files.ts';
 import { type CampaignOptions, failuresFolder } from './options.ts';
-import { formerHashOf } from '../../stored/campaign.ts';
 
 export interface EarlierFile {
   readonly file: string;
@@ -22,13 +21,15 @@ export const fixedPathOf = (file: string): string => joinPath(dirname(file), FIX
 /** The files that have not been fixed come first, because they fail most often. */
 export function earlierFiles(
   files: Files,
-  options: Pick<CampaignOptions, 'failures' | 'around' | 'edits'>,
+  options: Pick<CampaignOptions, 'failures' | 'subfolder' | 'formerSubfolder' | 'edits'>,
 ): readonly EarlierFile[] {
-  const { failures, around, edits } = options;
-  const former = around && formerHashOf(around);
-  const own = [failuresFolder(options), ...(former === undefined ? [] : [joinPath(failures, former)])];
+  const { failures, subfolder, formerSubfolder, edits } = options;
+  const own = [
+    failuresFolder(options),
+    ...(formerSubfolder === undefined ? [] : [joinPath(failures, formerSubfolder)]),
+  ];
   const others = (edits === undefined ? [] : files.list(failures))
-    .filter((name) => OF_SCENARIO.test(name) && name !== around?.hash && name !== former)
+    .filter((name) => OF_SCENARIO.test(name) && name !== subfolder && name !== formerSubfolder)
     .map((name) => joinPath(failures, name));
   const namesIn = (folder: string) => files.list(folder).filter((name) => name.endsWith('.yaml'));
   const found = [...own, ...others].flatMap((folder) => {

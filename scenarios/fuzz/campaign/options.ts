@@ -27,6 +27,10 @@ export interface CampaignOptions extends GivenSettings {
   readonly bail?: boolean | undefined;
   /** The folder of the failure files. Runs without a verdict are saved beside it, in `troubles`. */
   readonly failures: string;
+  /** The campaign reads and writes only the failure files in this subfolder. */
+  readonly subfolder?: string;
+  /** A further subfolder whose failure files are run again. */
+  readonly formerSubfolder?: string | undefined;
   /** Only for a user's scenario, whose edits must not hide its failures. */
   readonly edits?: ScenarioEdits | undefined;
   /** The path of the journal, by default that of `journalPath`. A new campaign replaces that of an ended one. */
@@ -67,9 +71,10 @@ export interface ScenarioEdits {
 
 export const isOneOff = (options: CampaignOptions): boolean => options.isOneOff ?? options.only !== undefined;
 
-/** Each version of a scenario has its own folder of failures, because a failure file has a copy of it. */
-export const failuresFolder = ({ failures, around }: Pick<CampaignOptions, 'failures' | 'around'>): string =>
-  joinPath(failures, around?.hash ?? '');
+export const failuresFolder = ({
+  failures,
+  subfolder = '',
+}: Pick<CampaignOptions, 'failures' | 'subfolder'>): string => joinPath(failures, subfolder);
 
 export interface QueueOptions {
   readonly address: QueueAddress;
