@@ -11,6 +11,7 @@ const BESIDE_THE_CORE = [
 
 /** The folders of the core in which most tests make whole runs or start programs, and its slowest other files. */
 const SLOW = [
+  'test/changed-protocol.test.ts',
   'test/{reports,support}/**/*.test.ts',
   'test/scenarios/{downtime,explain,format/yaml,fuzz/{added-faults,campaign,generator,queue,shrink},history}/**/*.test.ts',
   'test/sim/{explain,judge/{checkers/{defects,user-code},metrics},user-code,world/{faults,process}}/**/*.test.ts',
