@@ -14,7 +14,7 @@ type Files = Readonly<Record<string, string>>;
 interface Job {
   readonly title: string;
   readonly files?: Files;
-  /** This runs first, and its time does not count. */
+  /** This runs first, and its time does not count. It also fills the cache of bytecode for what it loads. */
   readonly prepare?: string;
   readonly script: string;
 }
@@ -141,8 +141,8 @@ export const COMMANDS = {
   logs: twoSizes(8000, (lines) => ({
     title: `logs, ${lines} further lines`,
     files: { 'monitoring.txt': monitoringLog(lines) },
-    prepare: `zabsim list; cp '${resolve('test/testdata/logs/recorded/leader-killed')}'/zk* .
-      gunzip zk*.gz; cat zk1.log >> monitoring.txt; mv monitoring.txt zk1.log`,
+    prepare: `cp '${resolve('test/testdata/logs/recorded/leader-killed')}'/zk* .
+      gunzip zk*.gz; cat zk1.log >> monitoring.txt; mv monitoring.txt zk1.log; zabsim logs zk2.log`,
     script: 'zabsim logs zk1.log zk2.log zk3.log',
   })),
   serve: twoSizes(300, (writes) => ({
