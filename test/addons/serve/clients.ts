@@ -38,7 +38,7 @@ export async function runClients(print: (text: string) => void): Promise<boolean
 
 /** Its native part has to be built, which newer versions of npm only do for packages that are named. */
 function installNpmClients(folder: string): void {
-  const dependencies = { 'node-zookeeper-client': '1.1.3', zookeeper: '7.3.0' };
+  const dependencies = { 'node-zookeeper-client': '1.2.1', zookeeper: '7.3.0' };
   writeFileSync(
     join(folder, 'package.json'),
     JSON.stringify({ dependencies, allowScripts: { zookeeper: true } }),
