@@ -1,4 +1,5 @@
 /** `check` tests the user's clients in one call: it runs a fast-check property over `faultsAround`. */
+import { crc32 } from 'node:zlib';
 import { ScenarioError } from '../../scenarios/io/errors.ts';
 import { refuseUnknownOptions } from '../../sim/kernel/nearest-word.ts';
 import { loadText } from '../../scenarios/format/loader.ts';
@@ -45,8 +46,8 @@ export interface CheckOptions extends Pick<SimulateCodeOptions, (typeof OF_SIMUL
   readonly calm?: Time | undefined;
   /** How many runs the search makes. The default is 100. */
   readonly runs?: number | undefined;
-  /** A number that gives the same runs again. By default each call has a new one. */
-  readonly seed?: number | undefined;
+  /** A string or a number that gives the same runs again. By default each call has a new one. */
+  readonly seed?: string | number | undefined;
   /** With `true`, a pass also says where faults have struck, and which sabotages the test has noticed. */
   readonly verbose?: boolean | undefined;
 }
@@ -91,6 +92,7 @@ export async function check(
   } = options;
   if (!Number.isInteger(runs) || runs < 1)
     throw new RangeError(`runs: expected a whole number from 1 on, and not ${runs}`);
+  const parameters = { numRuns: runs, ...(seed !== undefined && { seed: seedNumber(seed) }) };
   const mayGrow = scenario === undefined && duration === undefined;
   // Returns a longer duration at once, if the run without faults shows that the default is too short.
   async function searchWith(longerMs?: number): Promise<number | undefined> {
@@ -105,7 +107,7 @@ export async function check(
       if (mayGrow && longerMs === undefined) neededMs = search?.neededDurationMs;
       if (neededMs !== undefined) throw new fc.PreconditionFailure(true);
     });
-    await fc.assert(holds, { numRuns: runs, ...(seed !== undefined && { seed }) }).catch((error: unknown) => {
+    await fc.assert(holds, parameters).catch((error: unknown) => {
       if (neededMs === undefined) throw error;
     });
     return neededMs;
@@ -113,6 +115,10 @@ export async function check(
   const longerMs = await searchWith();
   if (longerMs !== undefined) await searchWith(Math.ceil(longerMs / 1000) * 1000);
 }
+
+/** fast-check needs a number. It would make the same runs for every word, such as the hash of a commit. */
+const seedNumber = (seed: string | number): number =>
+  Number.isFinite(Number(seed)) ? Number(seed) : crc32(String(seed));
 
 /** The plan with these clients. Each is restarted after it has failed; the scenario may say how soon. */
 function supervised(

@@ -54,7 +54,7 @@ const worker = async (zk, { sleep, enter, leave }) => {
   zk.close();
 };
 const workers = Object.fromEntries(Array.from({ length: ${clients} }, (_, i) => ['w' + i, worker]));
-await check(workers, { runs: 20, duration: '25s', seed: 'bench' });
+await check(workers, { runs: 20, duration: '25s', seed: 0 });
 `;
 
 /** A real client that writes one znode after the other. It finds the ensemble in ZABSIM_CONNECT. */
