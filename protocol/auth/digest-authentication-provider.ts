@@ -19,9 +19,18 @@ export function standInFor(digest: string): string {
   return `${user}:stand-in-${(256 * high + low).toString(16)}`;
 }
 
-/** Differs: a `superDigest` that is a stand-in also accepts the real password, which a user's program may send. */
+/**
+ * Differs: a digest also matches that of its stand-in, because a user's program sends the real password while the
+ * scenario around it has the stand-in.
+ */
+export const isSameUser = (a: string, b: string): boolean =>
+  a === b || (a.startsWith(b.slice(0, b.indexOf(':') + 1)) && (standsFor(a, b) || standsFor(b, a)));
+
+const standsFor = (standIn: string, digest: string): boolean =>
+  generateDigest(standInFor(digest)) === standIn;
+
 export const isSuperUser = (id: string, superDigest = ''): boolean =>
-  superDigest !== '' && (id === superDigest || generateDigest(standInFor(id)) === superDigest);
+  superDigest !== '' && isSameUser(id, superDigest);
 
 /** Accepts every password, because nothing but ACLs knows the users. */
 export const digestAuthenticationProvider: AuthenticationProvider = {
@@ -29,6 +38,6 @@ export const digestAuthenticationProvider: AuthenticationProvider = {
   authenticate: (auth) => (auth === null ? undefined : generateDigest(new TextDecoder().decode(auth))),
   // Java's split drops empty parts at the end.
   isValid: (aclId) => aclId.replace(/:+$/, '').split(':').length === 2,
-  matches: (id, aclId) => id === aclId,
+  matches: isSameUser,
   userName: (id) => id.slice(0, id.indexOf(':')),
 };

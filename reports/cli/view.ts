@@ -5,6 +5,7 @@ import { setRelease } from '../../scenarios/format/editing/change-text.ts';
 import { namedPath } from '../../scenarios/format/library.ts';
 import { loadText } from '../../scenarios/format/loader.ts';
 import { writeScenario } from '../../scenarios/format/scenario.ts';
+import { mayHaveSecrets } from '../../scenarios/format/stand-ins.ts';
 import { DISK, NO_FILES, STANDARD_INPUT } from '../../scenarios/io/files.ts';
 import type { RunRequest } from '../page/run-request.ts';
 import type { CommandLineDeps } from './deps.ts';
@@ -72,14 +73,15 @@ async function watchScenario(
   return ExitStatus.PASSED;
 }
 
-/** The editor of the page shows the user's own text, with its comments, if that text alone gives the same plan. */
+/** The page shows the user's own text, with its comments, if it has no secret and alone gives the same plan. */
 function requestOf(run: LoadedRun, { release, strict }: RunOptions): RunRequest {
   const request: RunRequest = { ...runRequest(run), ...(strict === true && { isStrict: true }) };
   const file = request.text === undefined ? undefined : DISK.read(run.scenario);
   if (file?.ok !== true) return request;
   const text = release === undefined ? file.text : setRelease(file.text, release);
   const alone = loadText(request.scenario, text, NO_FILES);
-  return alone.ok && writeScenario(alone.plan) === request.text ? { ...request, text } : request;
+  if (!alone.ok || mayHaveSecrets(text, alone.plan)) return request;
+  return writeScenario(alone.plan) === request.text ? { ...request, text } : request;
 }
 
 export async function showPage(

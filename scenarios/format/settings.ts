@@ -1,5 +1,6 @@
 /** The keys for server settings, which occur under `ensemble` and in the `settings` of a restart. */
 import { z } from 'zod';
+import { otherLinesOf } from '../../protocol/other-lines.ts';
 import {
   definitionOf,
   type NumberValue,
@@ -9,12 +10,19 @@ import {
   type SettingName,
 } from '../../protocol/settings.ts';
 import { fileKey, sizeText, timeText } from '../../sim/kernel/quantities.ts';
+import { SECRET_NAME } from './zoo-cfg/secrets.ts';
 import { size, wholeMs, wholeMsOrNone } from './yaml/quantities.ts';
 
 export function settingSchema(name: SettingName): z.ZodType {
   const { value, description } = definitionOf(name);
   return valueSchema(value).optional().describe(description);
 }
+
+/** No real server gets a secret from `otherLines`, so dropping it changes no run: `ssl.keyStore.password=?`. */
+const withoutSecretValues = (lines: string): string =>
+  lines.replace(/(?<!\S)([\w.-]+)=(\S*)/g, (line, key: string, value: string) =>
+    SECRET_NAME.test(key) ? otherLinesOf([[key, value]]) : line,
+  );
 
 function valueSchema(value: SettingDefinition['value']): z.ZodType {
   switch (value.type) {
@@ -24,7 +32,7 @@ function valueSchema(value: SettingDefinition['value']): z.ZodType {
         error: '`true` or `false`',
       });
     case 'text':
-      return z.string().regex(value.pattern, { error: value.expected });
+      return z.string().overwrite(withoutSecretValues).regex(value.pattern, { error: value.expected });
     case 'ms':
       return value.min === 0
         ? within(wholeMsOrNone, 0, value, timeText)

@@ -1,12 +1,63 @@
+/**
+ * Replaces the passwords in a plan with stand-ins: `alice:hunter2` becomes `alice:stand-in-3fa1`. Pages, tokens,
+ * journals and failure files are all written from plans, so none of them gets the password. A stand-in is never
+ * replaced again, so a saved plan loads unchanged and keeps its fingerprint.
+ */
+import { pick } from 'es-toolkit/object';
 import { generateDigest, standInFor } from '../../protocol/auth/digest-authentication-provider.ts';
+import type { Activity, ClientPlan } from '../../sim/model/plan/client-plan.ts';
 import { valuesOf } from '../../sim/model/plan/plan-settings.ts';
 import type { RunPlan } from '../../sim/model/plan/plan.ts';
+import { withoutSecrets } from './zoo-cfg/secrets.ts';
+
+/** The credentials in the fuzzer's plans and in the built-in scenarios. They're public, so they stay as they are. */
+const EXAMPLES = new Set(['ann:secret', 'ann:guessed', 'ben:secret', 'super:test', 'alice:secret']);
+
+const STAND_IN = /^([^:]*:)?stand-in-[\da-f]{1,4}\+*(-\{n\}|-\d+)?$/;
+
+/** The stand-in for schemes other than `digest`. Servers ignore or refuse their credentials without reading them. */
+const UNREAD = 'stand-in-0';
+
+/** The hash in a digest: SHA-1 in Base64. */
+const HASH = /[A-Za-z\d+/]{27}=/g;
+
+/** With `{n}` in the credentials, this many repetitions still match the digests that a scenario spells out. */
+const MATCHED_REPETITIONS = 100;
+
+/** The parts of a plan before its passwords were replaced. They're kept outside the plan so that nothing saves them. */
+const AS_WRITTEN = new WeakMap<RunPlan['clients'], Partial<RunPlan>>();
+
+/** Replaces the credentials of each `auth`, and their digests in ACLs and in `superDigest`. */
+export function withStandIns(written: RunPlan): RunPlan {
+  const plan = withSuperUser(written);
+  // A Java client may log in with the same password, and real servers accept only the super user's for its stand-in.
+  if (plan.clients.some(({ java }) => java !== undefined)) return plan;
+  const standIns = new StandIns();
+  const clients = plan.clients.map((client) => standIns.inClient(client));
+  if (standIns.isEmpty) return plan;
+  const hidden = withTexts({ ...plan, clients }, (text) => standIns.inValue(text));
+  AS_WRITTEN.set(hidden.clients, pick(plan, ['clients', 'ensemble', 'znodes', 'expectations']));
+  return { ...hidden, description: standIns.inProse(hidden.description) };
+}
+
+/**
+ * The plan with its real passwords, if `withStandIns` has replaced any. Up to 0.8.0, fingerprints depended on them, so
+ * only this plan has the fingerprint of such a failure. Never write it anywhere.
+ */
+export function withPasswords(plan: RunPlan): RunPlan | undefined {
+  const written = AS_WRITTEN.get(plan.clients);
+  return written && { ...plan, ...written };
+}
+
+/** Whether the text of a scenario may contain a secret, even in a comment or in a variant that the plan doesn't use. */
+export const mayHaveSecrets = (text: string, plan: RunPlan): boolean =>
+  AS_WRITTEN.has(plan.clients) || /\bauth\b(?!::)/.test(text) || withoutSecrets(text) !== text;
 
 /**
  * The `superDigest` of a zoo.cfg has been replaced by a stand-in. If the scenario has that user's password, as in
  * `auth`, or the digest, as in an ACL, they are replaced to match.
  */
-export function withStandIns(plan: RunPlan): RunPlan {
+function withSuperUser(plan: RunPlan): RunPlan {
   const digests = [...valuesOf(plan, 'superDigest')].filter((digest) => digest !== '');
   if (digests.length === 0) return plan;
   const isReplaced = (digest: string): boolean => digests.includes(generateDigest(standInFor(digest)));
@@ -15,6 +66,66 @@ export function withStandIns(plan: RunPlan): RunPlan {
     if (isReplaced(generateDigest(text))) return standInFor(generateDigest(text));
     return isReplaced(text) ? generateDigest(standInFor(text)) : text;
   });
+}
+
+const hashOf = (credentials: string): string => generateDigest(credentials).replace(/^.*:/s, '');
+const numbered = (template: string, n: number): string => template.replaceAll('{n}', String(n));
+
+/** The stand-ins of one plan. */
+class StandIns {
+  readonly #byCredentials = new Map<string, string>();
+  readonly #byHash = new Map<string, string>();
+  readonly #taken = new Set<string>();
+  isEmpty = true;
+
+  inClient(client: ClientPlan): ClientPlan {
+    return { ...client, activities: client.activities.map((one) => this.#inActivity(one, client.name)) };
+  }
+
+  /** Replaces a value that equals some `user:password`, and the hashes within any value. */
+  inValue(text: string): string {
+    const whole = text.includes(':') ? this.#byCredentials.get(text) : undefined;
+    return whole ?? text.replace(HASH, (hash) => this.#byHash.get(hash) ?? hash);
+  }
+
+  inProse(text: string): string {
+    return [...this.#byCredentials]
+      .filter(([credentials]) => credentials.includes(':'))
+      .reduce((prose, [credentials, standIn]) => prose.replaceAll(credentials, () => standIn), text);
+  }
+
+  #inActivity(activity: Activity, client: string): Activity {
+    const { operation, repeat, everySession } = activity;
+    if (operation.op !== 'auth' || STAND_IN.test(operation.credentials)) return activity;
+    const template = operation.credentials.replaceAll('{client}', () => client);
+    const given = repeat.kind === 'once' && !everySession ? numbered(template, 1) : template;
+    if (given === '' || EXAMPLES.has(given)) return activity;
+    this.isEmpty = false;
+    const credentials = operation.scheme === 'digest' ? this.#standInOf(given) : UNREAD;
+    return { ...activity, operation: { ...operation, credentials } };
+  }
+
+  /** Keeps the user name. Without a colon, the whole text may be a password. */
+  #standInOf(credentials: string): string {
+    const hasUser = credentials.includes(':');
+    const known = this.#byCredentials.get(credentials);
+    if (known !== undefined) return known;
+    let standIn = standInFor(generateDigest(credentials));
+    if (!hasUser) standIn = standIn.replace(/^.*:/s, '');
+    // Two passwords of one user share their 16 bits once in 65,536 times, and a wrong password must stay wrong.
+    while (this.#taken.has(standIn)) standIn += '+';
+    this.#taken.add(standIn);
+    if (!credentials.includes('{n}')) return this.#add(credentials, standIn);
+    const template = /^[^:]*:.*\{n\}/s.test(credentials) || !hasUser ? `${standIn}-{n}` : standIn;
+    for (let n = 1; n <= MATCHED_REPETITIONS; n++) this.#add(numbered(credentials, n), numbered(template, n));
+    return this.#add(credentials, template);
+  }
+
+  #add(credentials: string, standIn: string): string {
+    this.#byCredentials.set(credentials, standIn);
+    this.#byHash.set(hashOf(credentials), hashOf(standIn));
+    return standIn;
+  }
 }
 
 function withTexts<Value>(value: Value, change: (text: string) => string): Value {

@@ -1,65 +1,16 @@
 /** Plants secrets in all inputs that can have one, and looks for them in all that Zabsim prints and writes. */
-import { inflateRawSync } from 'node:zlib';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { generateDigest } from '../../protocol/auth/digest-authentication-provider.ts';
 import { repeatCommand } from '../../reports/text/run/reproduce.ts';
 import { checkedProperties, shownProperties } from '../../scenarios/addons/java/servers/properties.ts';
-import { unpackToken } from '../../scenarios/explain/replay/token.ts';
 import { compose, manifest } from '../scenarios/addons/deployments/read/files.ts';
 import { line } from '../scenarios/addons/logs/read/samples.ts';
-import { commandInFolder, type EndedInFolder } from '../support/reports/real-command-line.ts';
+import { expectNowhere, hex } from '../support/reports/leaks.ts';
+import { commandInFolder } from '../support/reports/real-command-line.ts';
 import { SUPER_DIGEST, SUPER_PASSWORD, superUserFiles } from '../support/scenarios/super-user.ts';
 
 const SECRET = fc.noShrink(fc.stringMatching(/^[a-z]{4}[A-Z]{4}\d[a-z]{5}$/));
-const hex = (text: string): string => Buffer.from(text).toString('hex');
-
-/** Base64 writes a text in one of three ways, by its offset. The ends depend on the neighbours. */
-const inBase64 = (text: string): readonly string[] =>
-  ['', 'x', 'xx'].flatMap((before) =>
-    (['base64', 'base64url'] as const).map((form) =>
-      Buffer.from(before + text)
-        .toString(form)
-        .slice(4, -4),
-    ),
-  );
-
-const formsOf = (secret: string): readonly string[] => [
-  secret,
-  encodeURIComponent(secret),
-  hex(secret),
-  hex(secret).toUpperCase(),
-  hex(secret).replace(/..(?=.)/g, '$& '),
-  [...Buffer.from(secret)].join(', '),
-  ...inBase64(secret),
-];
-
-function inflated(packed: string): string {
-  try {
-    return inflateRawSync(Buffer.from(packed, 'base64url')).toString();
-  } catch {
-    return '';
-  }
-}
-
-/** The text, and what its tokens and its packed parts hold. The scripts of a page are too long to be a run. */
-const unpacked = (text: string): string =>
-  [
-    text,
-    ...(text.match(/[\w./+-]{1,99}:z[\w-]{24,}/g) ?? []).map((token) => JSON.stringify(unpackToken(token))),
-    ...(text.match(/[\w-]{40,}/g) ?? []).filter(({ length }) => length < 50_000).map(inflated),
-  ].join('\n');
-
-function expectNowhere(secrets: readonly string[], ended: EndedInFolder, inputs: object): void {
-  const written = [...ended.files].filter(([name]) => !(name in inputs));
-  for (const [name, text] of [['stdout', ended.stdout], ['stderr', ended.stderr], ...written] as const) {
-    const whole = unpacked(text);
-    expect(
-      secrets.flatMap(formsOf).filter((form) => whole.includes(form)),
-      name,
-    ).toEqual([]);
-  }
-}
 
 const settings = (secret: string): readonly string[] => [
   `DigestAuthenticationProvider.superDigest=${generateDigest(`super:${secret}`)}`,
@@ -107,7 +58,6 @@ describe.each(Object.entries(CONFIGS))('no secret of %s', (_, config) => {
 });
 
 describe('the stand-in of a superDigest', () => {
-  // A placeholder hides the password from the loader, so it reaches the server as that of a program does.
   it.each([
     [`super:${SUPER_PASSWORD}`, 'ok'],
     [`{client}:${SUPER_PASSWORD}`, 'ok'],

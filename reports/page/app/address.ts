@@ -10,10 +10,12 @@ const INTERVAL_MS = 400;
 /** The URL fragment that links to the run and the moment that the reader sees. */
 export async function addressOf({
   run,
+  sharedTexts,
   state: { moment, axis, visible },
 }: Page): Promise<string | undefined> {
   if (run === undefined) return undefined;
-  const { request } = run;
+  const text = sharedTexts.get(run.request.text ?? '');
+  const request = text === undefined ? run.request : { ...run.request, text };
   return `#${await writeLink({ request, moment, axis, ...(visible !== undefined && { visible }) })}`;
 }
 

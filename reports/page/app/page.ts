@@ -34,6 +34,8 @@ export interface AttachedProps extends PageProps {
 /** The state of the page, and everything that a reader can do with it. */
 export class Page {
   #state = INITIAL;
+  /** For each typed scenario that may contain a secret, the text that links have instead. */
+  readonly sharedTexts = new Map<string, string>();
   readonly #engine: EngineClient;
   readonly #listeners = new Set<() => void>();
   #isReadingMoment = false;

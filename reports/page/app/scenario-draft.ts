@@ -159,10 +159,9 @@ export class ScenarioDraft {
 
   /** Marks the problems of the text. Returns false if it has an error. */
   async #check(scenario: string, isNewest: () => boolean): Promise<boolean> {
-    const { errors, warnings, release } = await this.#checker.call('checkText', [
-      scenario,
-      this.#editor.text,
-    ]);
+    const { text } = this.#editor;
+    const { errors, warnings, release, shared } = await this.#checker.call('checkText', [scenario, text]);
+    if (shared !== undefined) this.#page.sharedTexts.set(text, shared);
     const marks = [
       ...errors.map((one) => markOf(one, 'error')),
       ...warnings.map((one) => markOf(one, 'warning')),

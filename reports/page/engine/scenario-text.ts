@@ -2,6 +2,7 @@
 import { releaseIn, setRelease } from '../../../scenarios/format/editing/change-text.ts';
 import { loadText } from '../../../scenarios/format/loader.ts';
 import { writeScenario } from '../../../scenarios/format/scenario.ts';
+import { mayHaveSecrets } from '../../../scenarios/format/stand-ins.ts';
 import { isTape } from '../../../scenarios/format/tape/tape-lines.ts';
 import type { FileReader } from '../../../scenarios/io/files.ts';
 import type { Problem } from '../../../scenarios/io/problem.ts';
@@ -19,6 +20,8 @@ export interface CheckedText {
   readonly errors: readonly Problem[];
   readonly warnings: readonly Problem[];
   readonly release: string | undefined;
+  /** The text for links, if the typed one may contain a secret. It gives the same run. */
+  readonly shared?: string;
 }
 
 /** The text for the editor. It includes the request's release and added faults, so only the seed is missing. */
@@ -42,6 +45,7 @@ export function checkText(scenario: string, text: string): CheckedText {
     errors: loaded.ok ? [] : loaded.problems.map(placed),
     warnings: (loaded.warnings ?? []).map(placed),
     release: loaded.ok ? loaded.plan.release : releaseIn(text),
+    ...(loaded.ok && mayHaveSecrets(text, loaded.plan) && { shared: writeScenario(loaded.plan) }),
   };
 }
 

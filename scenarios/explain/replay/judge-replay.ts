@@ -5,6 +5,7 @@ import { NEWEST } from '../../../protocol/release/versions.ts';
 import type { RecordedPlan, RecordedServers, RunPlan } from '../../../sim/model/plan/plan.ts';
 import type { WhatIf } from '../../../sim/run/service-run.ts';
 import type { BrokenBy, PromiseResult, RunResult } from '../../../sim/model/trace/result.ts';
+import { withPasswords } from '../../format/stand-ins.ts';
 import { explainBrokenPromises } from '../../history/responsible-defects.ts';
 import { findResponsibleDefects } from '../../history/runs/defect-finder.ts';
 import { driveAsync } from '../../io/drive-search.ts';
@@ -99,11 +100,25 @@ export async function judgeReplay(replay: Replay, control: Control): Promise<Rep
   const { promise } = recorded;
   if (promise === undefined) return { kind: judgeTape(replay) };
   const isBrokenAgain = sameFailureIn(result, recorded) !== undefined;
-  if (isBrokenAgain && result.fingerprint === recorded.fingerprint) return { kind: 'reproduced', promise };
+  if (isRecordedRun(result, recorded) || (await recursWithPasswords(replay, control)))
+    return { kind: 'reproduced', promise };
   if (mustBeSameRun(replay)) return { kind: 'notReproduced', promise, isBrokenAgain };
   if (isBrokenAgain) return { kind: 'stillBroken', promise };
   if (repeatsCode(plan)) return { kind: 'needsCode', promise };
   return withOtherSeeds(replay, promise, control);
+}
+
+const isRecordedRun = (result: RunResult, recorded: RecordedPlan): boolean =>
+  result.fingerprint === recorded.fingerprint && sameFailureIn(result, recorded) !== undefined;
+
+/** Up to 0.8.0, runs had the passwords of `auth` instead of stand-ins, which changes fingerprints and packet sizes. */
+async function recursWithPasswords(replay: Replay, { signal }: Control): Promise<boolean> {
+  const { result, recorded } = replay;
+  const plan = recorded.build === result.build ? undefined : withPasswords(replay.plan);
+  if (plan === undefined || replay.real !== undefined) return false;
+  const { scenario, seed } = result;
+  const run = await runToEnd({ scenario, plan, seed, options: { slices: false } }, signal);
+  return run !== undefined && isRecordedRun(run, recorded);
 }
 
 async function withOtherSeeds(replay: Replay, promise: string, control: Control): Promise<ReplayOutcome> {

@@ -67,7 +67,7 @@ const VALUES: Omit<Values, 'server' | 'members' | 'servers' | 'lines'> = {
   wholeMs: fc.integer({ min: 1, max: 100_000 }),
   path: fc.constantFrom('/a', '/a/b', '/{client}-{n}', "/it's", '/with blank', '/0x10', '/ä: #'),
   data,
-  credentials: fc.constantFrom('alice:secret', '{client}:{n}', ''),
+  credentials: fc.constantFrom('alice:secret', '{client}:stand-in-3fa1-{n}', ''),
   version: fc.integer({ min: -1, max: 9 }),
   configVersion: fc.constantFrom('100000000', '1e5', '20000000a'),
   acl,

@@ -10,6 +10,6 @@
   mistake: A digest identity matches an ACL entry with the same user, whatever the password.
   file: protocol/auth/digest-authentication-provider.ts
   from: |-
-    id === aclId
+    matches: isSameUser
   to: |-
-    id.split(':')[0] === aclId.split(':')[0]
+    matches: (id, aclId) => id.split(':')[0] === aclId.split(':')[0]

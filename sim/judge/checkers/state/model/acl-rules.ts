@@ -3,7 +3,11 @@
  * `ip`). The checkers have their own copy, so that a mistake in the protocol shows. They share only the hash of a
  * password and its stand-in, the syntax of IP addresses and the ranges of IPv6 with it.
  */
-import { generateDigest, isSuperUser } from '../../../../../protocol/auth/digest-authentication-provider.ts';
+import {
+  generateDigest,
+  isSameUser,
+  isSuperUser,
+} from '../../../../../protocol/auth/digest-authentication-provider.ts';
 import { ipAuthenticationProvider } from '../../../../../protocol/auth/ip-authentication-provider.ts';
 import type { AuthRequest } from '../../../../../protocol/client-packets.ts';
 import type { Acl, Id } from '../../../../../protocol/database/txn.ts';
@@ -31,10 +35,8 @@ export function permits(acl: readonly Acl[], perms: number, identities: readonly
 
 function isFor(entry: Acl, identities: readonly Id[]): boolean {
   if (entry.scheme === 'world') return entry.id === 'anyone';
-  return identities.some(
-    ({ scheme, id }) =>
-      scheme === entry.scheme && (scheme === 'ip' ? isInRange(id, entry.id) : id === entry.id),
-  );
+  const matches = entry.scheme === 'ip' ? isInRange : isSameUser;
+  return identities.some(({ scheme, id }) => scheme === entry.scheme && matches(id, entry.id));
 }
 
 const IPV4 = /^\d+(?:\.\d+){3}$/;
