@@ -222,10 +222,11 @@ function readInline(written: InlineEnsemble, location: SourceLocation): Ensemble
     ...readGroups(all, servers, location.at('servers')),
     servers,
   };
+  // Failure files of Zabsim 0.8.0 and earlier may have such limits, and must still open.
   if (config.minSessionTimeout > config.maxSessionTimeout) {
     location
       .at('minSessionTimeout' in written ? 'minSessionTimeout' : 'maxSessionTimeout')
-      .problem('minSessionTimeout is above maxSessionTimeout', 'a minimum below the maximum');
+      .pointless('minSessionTimeout is above maxSessionTimeout', 'a minimum below the maximum');
   }
   return config;
 }

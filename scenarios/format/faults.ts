@@ -51,6 +51,8 @@ export function readFault(entry: WrittenEntry, names: Names, location: SourceLoc
     location
       .at('sessions')
       .needless(`the ${fault.port} port gives no sessions`, '`port: client`, or no `sessions`');
+  if (Array.isArray(written.resume) && written.resume.length === 0)
+    location.at(kind).pointless('resume: the list is empty', 'a target or a list of targets');
   if (fault.kind === 'copyData' && isSameProcess(fault.target, [fault.source]))
     location.at('source').pointlessKey('it is the same server', 'another server');
   return fault;
@@ -225,7 +227,8 @@ function checkRestart(restart: FaultOf<'restart'>, names: Names, location: Sourc
 
 /**
  * The groups of a partition must not share a member. This compares names, and roles that always have a member in
- * common. Other overlaps (`leader` and the name of a server) are resolved when the partition is injected.
+ * common. Other overlaps (`leader` and the name of a server) are resolved when the partition is injected. So are those
+ * in a generated file, where the shrinker may have put one server in the place of another.
  */
 function checkGroups(groups: readonly (readonly Target[])[], names: Names, location: SourceLocation): void {
   for (const [index, group] of groups.entries()) {
@@ -236,7 +239,7 @@ function checkGroups(groups: readonly (readonly Target[])[], names: Names, locat
       if (other >= 0)
         location
           .at(index)
-          .problem(
+          .pointless(
             `${describe(target, names)} is in group ${other + 1} already`,
             'groups without a common member',
           );

@@ -126,6 +126,13 @@ const TARGET_SCHEMAS: Readonly<Record<FaultDefinition['targetKind'], z.ZodType>>
   everything: z.literal(['all', true]),
 };
 
+const OWN_TARGET_SCHEMAS: Readonly<Partial<Record<FaultKind, z.ZodType>>> = {
+  // `disconnect` needs both ends, because people who write `disconnect: zk1` may mean `isolate`.
+  disconnect: sides,
+  // In a generated file, `resume: []` stands in for a fault that an experiment left out.
+  resume: z.union([target, z.array(target)], { error: 'a target or a list of targets' }),
+};
+
 /** The timing keys of an entry. The type has `for` for all faults, but the schema allows it only on those that end. */
 type Timing = typeof trigger & typeof lasting;
 
@@ -148,8 +155,7 @@ function faultSchema(kind: FaultKind): z.ZodObject<Timing, z.core.$strict> {
   const shape = {
     ...trigger,
     ...((lasts !== 'never' || stops(kind)) && lasting),
-    // `disconnect` needs both ends, because people who write `disconnect: zk1` may mean `isolate`.
-    [kind]: kind === 'disconnect' ? sides : TARGET_SCHEMAS[targetKind],
+    [kind]: OWN_TARGET_SCHEMAS[kind] ?? TARGET_SCHEMAS[targetKind],
     ...parameterKeys(parameters),
     ...(hasParameter(kind, 'settings') && RESTART_WITH_FILE),
   };
@@ -261,7 +267,7 @@ function readTrigger(
   const hasNone = [entry.at, entry.from, entry.times, entry.after].every((value) => value === undefined);
   if (hasNone) location.problem('this entry has no time', TIMES);
   const atMs = entry.at ?? 0;
-  if (atMs >= durationMs) location.at('at').problem(...afterTheEnd(atMs, durationMs));
+  if (atMs >= durationMs) location.at('at').pointless(...afterTheEnd(atMs, durationMs));
   return { kind: 'at', atMs };
 }
 

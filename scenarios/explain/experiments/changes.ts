@@ -7,6 +7,7 @@ import {
   type RemedyId,
 } from '../../../sim/model/catalogues/remedies.ts';
 import { type ClientPlan, hostOf } from '../../../sim/model/plan/client-plan.ts';
+import { withTimeline } from '../../../sim/model/plan/edit-plan.ts';
 import type { FaultOf, TimelineEntry } from '../../../sim/model/plan/fault-plan.ts';
 import type { RunPlan } from '../../../sim/model/plan/plan.ts';
 import type { ChainRemedy, Chain } from '../../../sim/model/trace/chain.ts';
@@ -107,17 +108,19 @@ const CHANGES: Readonly<Partial<Record<RemedyId, (outage: ExplainedOutage) => re
     const to = grantedMs(Math.round(from / 2), plan.ensemble);
     return to < from ? [{ from, to, plan: withClient(plan, outage, { sessionTimeoutMs: to }) }] : [];
   },
-  raiseClientMaxBuffer: ({ plan, outage }) => {
-    const to = roomFor(outage);
-    return [{ from: outage.limit?.limit, to, plan: withClient(plan, outage, { juteMaxBuffer: to }) }];
-  },
-  raiseServerMaxBuffer: ({ plan, outage }) => [setting(plan, 'juteMaxBuffer', roomFor(outage))],
+  raiseClientMaxBuffer: ({ plan, outage }) =>
+    roomFor(outage).map((to) => ({
+      from: outage.limit?.limit,
+      to,
+      plan: withClient(plan, outage, { juteMaxBuffer: to }),
+    })),
+  raiseServerMaxBuffer: ({ plan, outage }) => roomFor(outage).map((to) => setting(plan, 'juteMaxBuffer', to)),
   raiseMaxClientCnxns: ({ plan, outage }) => {
     const needed = plan.clients.filter((client) => hostOf(client) === outage.limit?.detail).length;
     return [setting(plan, 'maxClientCnxns', Math.max(needed, 2 * plan.ensemble.maxClientCnxns))];
   },
   restartClient: ({ plan, outage: { clients, fromMs } }) => [
-    { plan: { ...plan, timeline: [...plan.timeline, restartOf(clients, fromMs + RESTART_MS)] } },
+    { plan: withTimeline(plan, [...plan.timeline, restartOf(clients, fromMs + RESTART_MS)]) },
   ],
   newSession: ({ plan, outage }) => [{ plan: withClient(plan, outage, { afterExpiry: undefined }) }],
   parallelStart: ({ plan }) => [{ plan: { ...plan, supervisor: { ...plan.supervisor, start: 'parallel' } } }],
@@ -139,7 +142,7 @@ const CHANGES: Readonly<Partial<Record<RemedyId, (outage: ExplainedOutage) => re
   deletePod: ({ plan }) =>
     plan.dns === undefined
       ? []
-      : [{ plan: { ...plan, timeline: plan.timeline.map(asDeletedPod) }, beside: 'scenario' }],
+      : [{ plan: withTimeline(plan, plan.timeline.map(asDeletedPod)), beside: 'scenario' }],
 };
 
 export const waitsFor = (outage: Outage, ...obstacles: readonly Obstacle[]): boolean =>
@@ -153,8 +156,9 @@ const setting = (plan: RunPlan, name: NumericSetting, to: number): Values => ({
   plan: OTHER_SETTINGS[name].changed(plan, () => to),
 });
 
-/** The next power of two that leaves room for the packet to double. */
-const roomFor = ({ limit }: Outage): number => 2 ** (32 - Math.clz32(2 * (limit?.bytes ?? 1) - 1));
+/** The next power of two that leaves room for the packet to double. Empty if the packet's size is unknown. */
+const roomFor = ({ limit }: Outage): readonly number[] =>
+  limit?.bytes === undefined ? [] : [2 ** (32 - Math.clz32(2 * limit.bytes - 1))];
 
 const withClient = (plan: RunPlan, { clients }: Outage, change: Partial<ClientPlan>): RunPlan => ({
   ...plan,
@@ -198,7 +202,7 @@ const restartOf = (clients: readonly string[], atMs: number): TimelineEntry => (
     forGood: false,
   },
   ending: undefined,
-  text: 'the remedy: restart the client',
+  text: '',
   source: 'remedy',
 });
 
@@ -210,9 +214,12 @@ const askingThePort = <Probes extends HealthProbes>(probes: Probes): Probes => (
   liveness: probes.liveness && { ...probes.liveness, ask: 'tcp', word: undefined },
 });
 
-const withRollouts = (plan: RunPlan, change: (rollout: Rollout) => Partial<Rollout>): RunPlan => ({
-  ...plan,
-  timeline: plan.timeline.map((entry) =>
-    entry.fault.kind === 'rollout' ? { ...entry, fault: { ...entry.fault, ...change(entry.fault) } } : entry,
-  ),
-});
+const withRollouts = (plan: RunPlan, change: (rollout: Rollout) => Partial<Rollout>): RunPlan =>
+  withTimeline(
+    plan,
+    plan.timeline.map((entry) =>
+      entry.fault.kind === 'rollout'
+        ? { ...entry, fault: { ...entry.fault, ...change(entry.fault) } }
+        : entry,
+    ),
+  );

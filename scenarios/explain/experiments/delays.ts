@@ -1,5 +1,6 @@
 import type { Distribution } from '../../../sim/kernel/distributions.ts';
 import { definitionOf, FAULT_KINDS, type FaultKind } from '../../../sim/model/catalogues/fault-kinds.ts';
+import { withTimeline } from '../../../sim/model/plan/edit-plan.ts';
 import { NO_FAULT } from '../../../sim/model/plan/fault-plan.ts';
 import type { RunPlan } from '../../../sim/model/plan/plan.ts';
 import type { Delay } from '../../../sim/model/trace/load.ts';
@@ -28,9 +29,10 @@ export function withoutDelay(plan: RunPlan, delay: Delay): RunPlan {
 }
 
 /** Turns faults of these kinds into no-ops. Their entries stay, because later entries may be timed from them. */
-export const withoutFaults = (plan: RunPlan, kinds: readonly FaultKind[]): RunPlan => ({
-  ...plan,
-  timeline: plan.timeline.map((entry) =>
-    kinds.includes(entry.fault.kind) ? { ...entry, fault: NO_FAULT } : entry,
-  ),
-});
+export const withoutFaults = (plan: RunPlan, kinds: readonly FaultKind[]): RunPlan =>
+  withTimeline(
+    plan,
+    plan.timeline.map((entry) =>
+      kinds.includes(entry.fault.kind) ? { ...entry, fault: NO_FAULT, ending: undefined } : entry,
+    ),
+  );

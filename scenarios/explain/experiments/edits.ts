@@ -1,12 +1,13 @@
 /** What each remedy changes in a plan. `changes.ts` picks edits for an outage, and a chain of causes has its own. */
 import { unreachable } from '../../../protocol/assert.ts';
 import type { ServerSpec } from '../../../protocol/config.ts';
-import type { Sid } from '../../../protocol/ids.ts';
+import { MAX_SERVERS, type Sid } from '../../../protocol/ids.ts';
 import { behaviourOf } from '../../../protocol/release/behaviours.ts';
 import { REPAIRED, withoutDefects } from '../../../protocol/release/release.ts';
 import { definitionOf } from '../../../sim/model/catalogues/fault-kinds.ts';
 import type { Target } from '../../../sim/model/catalogues/targets.ts';
 import type { Activity, ClientPlan } from '../../../sim/model/plan/client-plan.ts';
+import { withTimeline } from '../../../sim/model/plan/edit-plan.ts';
 import { isRestart, type TimelineEntry } from '../../../sim/model/plan/fault-plan.ts';
 import type { RunPlan } from '../../../sim/model/plan/plan.ts';
 import { type PlanEdit, MORE_CORES, RAISED } from '../../../sim/model/trace/chain.ts';
@@ -38,6 +39,9 @@ export function planWithEdit(plan: RunPlan, edit: PlanEdit): RunPlan | undefined
   if (edit.do === 'checkContainers')
     return { ...plan, ensemble: { ...ensemble, containerCheckIntervalMs: edit.ms } };
   if (edit.do === 'observersVote') {
+    const grouped = ensemble.groups && [...ensemble.groups.values()].flat();
+    // If there are groups, ZooKeeper refuses a voter that is in none.
+    if (grouped && edit.sids.some((sid) => !grouped.includes(sid as Sid))) return undefined;
     const servers = ensemble.servers.map((server) =>
       edit.sids.includes(server.sid) ? { ...server, learnerType: 'PARTICIPANT' as const } : server,
     );
@@ -49,10 +53,9 @@ export function planWithEdit(plan: RunPlan, edit: PlanEdit): RunPlan | undefined
     return plan.cpu && { ...plan, cpu: { ...plan.cpu, cores: MORE_CORES * plan.cpu.cores } };
   if (edit.do === 'noDelay') return withoutDelay(plan, edit.of);
   if (edit.do === 'supervisor') return withSupervisor(plan);
+  if (edit.do === 'moreVoters') return withMoreVoters(plan);
   // A server without a weight has the weight 1.
-  return edit.do === 'sameWeights'
-    ? { ...plan, ensemble: { ...ensemble, weights: new Map() } }
-    : withMoreVoters(plan);
+  return ensemble.groups && { ...plan, ensemble: { ...ensemble, weights: new Map() } };
 }
 
 function editedClient(
@@ -124,6 +127,7 @@ function withMoreVoters(plan: RunPlan): RunPlan | undefined {
     host: `voter-${String(sid)}`,
     learnerType: 'PARTICIPANT',
   }));
+  if (added.some(({ sid }) => sid >= MAX_SERVERS)) return undefined;
   const all = [...servers, ...added];
   const clients = plan.clients.map((client) =>
     client.servers.length === servers.length ? { ...client, servers: all.map(({ sid }) => sid) } : client,
@@ -148,8 +152,7 @@ export function withSupervisor(plan: RunPlan): RunPlan {
     };
   });
   return {
-    ...plan,
-    timeline,
+    ...withTimeline(plan, timeline),
     supervisor: { ...plan.supervisor, restartAfterMs: RESTART_MS, onlyKilled: undefined },
   };
 }

@@ -1,5 +1,6 @@
 import type { ServerSpec } from '../../../protocol/config.ts';
 import { exp, log } from '../../../sim/kernel/exact-math.ts';
+import { fromMs, toMs } from '../../../sim/kernel/time.ts';
 import type { Fault, Trigger } from '../../../sim/model/plan/fault-plan.ts';
 import type { Distribution } from '../../../sim/kernel/distributions.ts';
 import { at, atEvent, slowDiskOf, type TimedFault, when, named } from './builders.ts';
@@ -46,11 +47,13 @@ const wayMs = (share: number): number => FIRST_WAY_MS * exp(share * log(LAST_WAY
 const afterSomeMessages = (random: RandomSource): Trigger =>
   atEvent({ event: 'delivered', count: random.int(1, MAX_MESSAGES) });
 
-const constant = (ms: number): Distribution => ({ kind: 'constant', ms });
+/** Runs and scenario files count whole microseconds. */
+const rounded = (ms: number): number => toMs(fromMs(ms));
+const constant = (ms: number): Distribution => ({ kind: 'constant', ms: rounded(ms) });
 const delaysAmong = (sids: readonly Sid[]): readonly Delay[] =>
   sids.flatMap((sid) => [
     ...sids.filter((other) => other !== sid).map((other) => linkDelay(sid, other)),
-    (ms: number): Fault => slowDiskOf(named([sid]), ms * DISK_TIMES),
+    (ms: number): Fault => slowDiskOf(named([sid]), rounded(ms * DISK_TIMES)),
     (ms: number): Fault => ({ kind: 'slowCpu', target: named([sid]), stage: constant(ms * CPU_TIMES) }),
   ]);
 

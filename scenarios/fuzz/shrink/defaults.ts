@@ -34,8 +34,9 @@ const TICKS: readonly SettingName[] = [
 export function settings(plan: () => RunPlan, attempt: TryPlan): void {
   for (const names of [SETTING_NAMES, TICKS, ...SETTING_NAMES.map((name) => [name])]) {
     const ensemble = withoutSettings(plan().ensemble, names);
+    const canStart = ensemble.minSessionTimeout <= ensemble.maxSessionTimeout;
     // The time to settle depends on the limits.
-    if (leavesTime(plan(), ensemble))
+    if (canStart && leavesTime(plan(), ensemble))
       attempt({ ...plan(), ensemble, settlingMs: settlingOf({ ...plan(), ensemble }) });
   }
 }

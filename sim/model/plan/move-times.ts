@@ -5,12 +5,14 @@ import type { RunPlan } from './plan.ts';
 
 /** Maps every point in time of the plan through `move`, which must keep their order. */
 export function moved(plan: RunPlan, move: (ms: number) => number): RunPlan {
-  const lasting = <Moment extends Repeat | Trigger>(moment: Moment): Moment =>
-    'untilMs' in moment ? { ...moment, untilMs: move(moment.untilMs) } : moment;
+  const durationMs = move(plan.durationMs);
+  const lasting = <Moment extends Repeat | Trigger>(moment: Moment, lastMs = Infinity): Moment =>
+    'untilMs' in moment ? { ...moment, untilMs: Math.min(move(moment.untilMs), lastMs) } : moment;
   const activity = (one: Activity): Activity => ({
     ...one,
     startMs: move(one.startMs),
-    repeat: lasting(one.repeat),
+    // Clients stop with the fault phase, and the loader cuts their repetitions there too.
+    repeat: lasting(one.repeat, durationMs),
   });
   const clients = plan.clients.map((client) => ({
     ...client,
@@ -22,7 +24,7 @@ export function moved(plan: RunPlan, move: (ms: number) => number): RunPlan {
     trigger: beginningAt(limitMoved(lasting(entry.trigger), move), move(beginsAt(entry.trigger))),
     ending: endingMoved(entry.ending, move),
   }));
-  return withTimeline({ ...plan, clients, durationMs: move(plan.durationMs) }, timeline);
+  return withTimeline({ ...plan, clients, durationMs }, timeline);
 }
 
 function beginningAt(trigger: Trigger, ms: number): Trigger {

@@ -229,6 +229,12 @@ it('a journal and a report in Windows-1252 are refused with the line, and with h
     expect([status, stderr]).toEqual([2, expect.stringMatching(/\.jsonl?:1: .* invalid.*iconv/)]);
 });
 
+it('a failure that 0.8.0 shrank to a partition with overlapping groups reproduces its recorded run', async () => {
+  const { status, stdout } = await zabsim('replay', join(STORED, 'e00b0a00/overlapping-groups.yaml'));
+  expect(stdout).toContain('the same run as recorded: fingerprint 3db7c17ba2350811');
+  expect(status).toBe(1);
+});
+
 describe('a file that a release has left cut off', () => {
   const cutBefore = (part: string) => copies((text) => text.slice(0, text.lastIndexOf(part)));
 
