@@ -15,7 +15,8 @@ clients:
     session: 2s
     does:
       # prettier-ignore
-      - everySession: true
+      - at: 0s
+        everySession: true
         multiRead: [&list { children: /members }, *list, *list, *list, *list, *list, *list, *list,
           *list, *list, *list, *list, *list, *list, *list, *list]
   patient: { <<: *app, servers: [zk2], session: 10s }

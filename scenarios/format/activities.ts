@@ -10,7 +10,7 @@ import { checkInterval, interval } from './distribution.ts';
 import { operationKeys, operationWords, readOperation } from './operations.ts';
 import { flag } from './parameters.ts';
 import type { SourceLocation } from './source-location.ts';
-import { time } from './yaml/quantities.ts';
+import { time, timeOr } from './yaml/quantities.ts';
 
 /**
  * What a client does: an operation and its times. Once (`at`), at intervals (`every`), or as fast as answers arrive
@@ -20,8 +20,15 @@ import { time } from './yaml/quantities.ts';
 /** The limit on a client's `count` and on its unanswered requests. More would only use up the memory. */
 export const MAX = 10_000;
 
+/** The value of `at` for a step that waits until its client has a session. */
+const CONNECTED = 'connected';
+
 const timing = {
-  at: time.optional().describe('The operation happens once, at this time.'),
+  at: timeOr(CONNECTED)
+    .optional()
+    .describe(
+      'The operation happens once, at this time. Default: `connected`, as soon as the client has a session.',
+    ),
   every: interval.optional().describe('It repeats at this interval, whether or not answers arrive.'),
   backToBack: z
     .int()
@@ -72,7 +79,9 @@ interface Limits {
 export function readActivity(written: WrittenActivity, limits: Limits, location: SourceLocation): Activity {
   const repeat = readRepeat(written, limits.durationMs, location);
   const isOnce = repeat.kind === 'once';
-  const startMs = (isOnce ? written.at : written.from) ?? limits.startMs;
+  // The client library holds an `auth` until it's connected, and then sends it before everything else.
+  const { at = 'auth' in written ? limits.startMs : CONNECTED, from = limits.startMs } = written;
+  const startMs = isOnce ? (at === CONNECTED ? limits.startMs : at) : from;
   const start = location.at(isOnce ? 'at' : 'from');
   if (startMs < limits.startMs) {
     start.pointless(
@@ -94,6 +103,7 @@ export function readActivity(written: WrittenActivity, limits: Limits, location:
     location.at('everySession').keyProblem('`everySession` does not go with repetition', '`at`, or nothing');
   return {
     startMs,
+    ...(isOnce && at === CONNECTED && { waitsForSession: true }),
     everySession: everySession || undefined,
     repeat,
     operation: readOperation(written, limits.juteMaxBuffer, location),
@@ -124,16 +134,23 @@ function readRepeat(written: WrittenActivity, durationMs: number, location: Sour
 type Timing = 'at' | 'from' | 'until' | 'times' | 'backToBack';
 const TIMINGS = '`at`; or `every` or `backToBack`, with `from`, `until` and `times`';
 
-/** Writes an activity as the mapping that stands for it in a scenario file. */
+/**
+ * Writes an activity as the mapping that stands for it in a scenario file. A file with `generated: true` can leave out
+ * an `at` that equals the client's start, because `migrateScenario` adds it. Leaving it out keeps the hashes by which
+ * journals and saved failures know their scenarios.
+ */
 export function activityWords(
-  { startMs, everySession, repeat, operation }: Activity,
+  { startMs, waitsForSession, everySession, repeat, operation }: Activity,
   client: ClientPlan,
   durationMs: number,
   nameOf: NameOf,
+  isGenerated: boolean,
 ): FlowMap {
   const start = startMs === client.startMs ? undefined : timeText(startMs);
   const words = operationWords(operation, nameOf);
-  if (repeat.kind === 'once') return { at: start, everySession, ...words };
+  const at = isGenerated ? start : timeText(startMs);
+  if (repeat.kind === 'once')
+    return { at: waitsForSession === true ? CONNECTED : at, everySession, ...words };
   return {
     every: repeat.kind === 'every' ? distributionWords(repeat.interval) : undefined,
     backToBack: repeat.kind === 'backToBack' ? repeat.inFlight : undefined,

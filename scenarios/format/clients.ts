@@ -311,12 +311,12 @@ function checkSession(asked: number, config: EnsembleConfig, location: SourceLoc
 export const clientLines = (
   { ensemble, clients, durationMs }: RunPlan,
   nameOf: NameOf,
-  foldsAll = false,
+  isByHand = false,
 ): Lines => {
   const reachable = ensemble.servers.filter(({ clientPort }) => clientPort > 0).map(({ sid }) => sid);
   return block(
     'clients',
-    groupsOf(clients, foldsAll).flatMap(({ client, name, count }) => {
+    groupsOf(clients, isByHand).flatMap(({ client, name, count }) => {
       const { servers, activities, java } = client;
       const lines = [
         ...pairs({
@@ -330,7 +330,7 @@ export const clientLines = (
         ...(java ? javaLines(java) : []),
         ...block(
           'does',
-          activities.map((activity) => item(activityWords(activity, client, durationMs, nameOf))),
+          activities.map((activity) => item(activityWords(activity, client, durationMs, nameOf, !isByHand))),
         ),
       ];
       return lines.length === 0 ? [pair(name, {})] : block(name, lines);

@@ -30,7 +30,7 @@ clients:
     servers: [zk2]
     start: 5s
     does:
-      - { create: /new }
+      - { at: 5s, create: /new }
 timeline:
   - { at: 1900ms, slowDisk: zk1, fsync: 500ms, until: { event: writeFailed, on: zk1 } }
   - { at: 2200ms, fullDisk: zk1, until: { event: writeFailed, on: zk1 } }

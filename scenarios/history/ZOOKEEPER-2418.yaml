@@ -29,7 +29,7 @@ clients:
     session: 10s
     start: 8s
     does:
-      - { create: /missing }
+      - { at: 8s, create: /missing }
 timeline:
   - { at: 2500ms, crash: zk4 }
   - { when: { event: proposed, since: 3s }, isolate: zk3, until: { event: committed, since: 8s } }

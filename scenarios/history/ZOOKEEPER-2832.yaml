@@ -27,7 +27,7 @@ clients:
     servers: [zk2]
     start: 6s
     does:
-      - { create: /new }
+      - { at: 6s, create: /new }
 timeline:
   - { when: { event: proposed, since: 2s }, isolate: zk3, until: { event: serving, on: zk1 } }
   - { when: { event: logFlushed, on: zk3, since: 2s }, crash: zk3 }

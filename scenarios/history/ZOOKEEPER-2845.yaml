@@ -26,7 +26,7 @@ clients:
     servers: [zk2]
     start: 6s
     does:
-      - { create: /new }
+      - { at: 6s, create: /new }
 timeline:
   - { when: { event: proposed, since: 2s }, isolate: zk3, until: { event: serving, on: zk2 } }
   - { when: { event: logFlushed, on: zk3, since: 6s }, crash: zk3, restartAfter: 100ms }

@@ -31,7 +31,7 @@ clients:
     servers: [zk2]
     start: 8s
     does:
-      - { create: /missing }
+      - { at: 8s, create: /missing }
       - { at: 10s, create: /new }
 timeline:
   - { at: 2500ms, crash: zk4 }

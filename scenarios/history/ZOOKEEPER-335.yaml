@@ -25,7 +25,7 @@ clients:
     servers: [zk2]
     start: 5s
     does:
-      - { create: /from-bob }
+      - { at: 5s, create: /from-bob }
 timeline:
   - { at: 0s, isolate: zk1, until: { event: proposed } }
   - { when: { event: proposed }, isolate: zk3, for: 5s }

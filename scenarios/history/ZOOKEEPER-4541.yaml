@@ -33,7 +33,7 @@ clients:
     servers: [zk2]
     start: 5s
     does:
-      - { create: /new }
+      - { at: 5s, create: /new }
 timeline:
   - { at: 2500ms, slowDisk: zk1, fsync: 300ms, for: 1s }
   - { when: { event: committed, count: 2, since: 3s }, after: 5ms, crash: zk3 }

@@ -30,13 +30,13 @@ clients:
     servers: [zk2]
     start: 7s
     does:
-      - { create: /new }
+      - { at: 7s, create: /new }
       - { at: 11s, create: /late }
   carol:
     servers: [zk3]
     start: 15s
     does:
-      - { create: /last }
+      - { at: 15s, create: /last }
 timeline:
   - { at: 2s, slowDisk: zk1, fsync: 300ms, for: 2s }
   - { when: { event: committed, since: 3s }, partition: [[zk2], [zk3]], for: 4s }

@@ -1,5 +1,5 @@
 /** Brings a scenario file or a failure file to today's format. The loader then validates it with `scenarioSchema`. */
-import { type Document, isMap, isScalar } from 'yaml';
+import { type Document, isMap, isScalar, isSeq } from 'yaml';
 import { REPAIRED } from '../../protocol/release/release.ts';
 import type { Expectation } from '../../sim/model/plan/plan.ts';
 import { knewOnlyFirst, UNLIMITED } from './names.ts';
@@ -17,6 +17,22 @@ export function migrateScenario(file: Document): void {
   if (isWrittenByZabsim && !file.has('release') && !file.hasIn(['ensemble', 'release']))
     file.set('release', REPAIRED);
   if (isWrittenByZabsim && !file.has('cpu')) file.set('cpu', UNLIMITED);
+  if (isWrittenByZabsim) addStepTimes(file);
+}
+
+/**
+ * Gives each single step without `at` the start time of its client. Up to 0.8.0 such a step ran at that time, whereas
+ * today it would wait for a session.
+ */
+function addStepTimes(file: Document): void {
+  const clients = file.get('clients');
+  for (const { value: client } of isMap(clients) ? clients.items : []) {
+    if (!isMap(client)) continue;
+    const steps = client.get('does');
+    for (const step of isSeq(steps) ? steps.items : [])
+      if (isMap(step) && !['at', 'every', 'backToBack'].some((key) => step.has(key)))
+        step.set('at', client.get('start', true) ?? '0s');
+  }
 }
 
 /**

@@ -4,6 +4,7 @@ import { NEWEST } from '../../protocol/release/versions.ts';
 import type { RecordedPlan, RunPlan } from '../../sim/model/plan/plan.ts';
 import { pastedToken } from '../explain/replay/pasted-token.ts';
 import { unpackToken } from '../explain/replay/token.ts';
+import { scenarioHash } from '../explain/replay/token-plan.ts';
 import { UsageError } from '../io/errors.ts';
 import { optionalText, texts, type TypeOf } from './fields.ts';
 import { currentRelease } from './names.ts';
@@ -60,9 +61,27 @@ export function readToken(word: string): Token {
  * scenario that named no release ran on the repaired model. A plan alone does not tell whether its release is named, so
  * by default the newest one counts as not named.
  */
-export const onRecordedRelease = (
-  plan: RunPlan,
-  { ownRelease }: Token,
-  isNamed = plan.release !== NEWEST,
-): RunPlan =>
-  ownRelease === undefined ? { ...plan, cpu: undefined, ...(!isNamed && { release: REPAIRED }) } : plan;
+export const onRecordedRelease = (plan: RunPlan, token: Token, isNamed = plan.release !== NEWEST): RunPlan =>
+  withRecordedSteps(
+    token.ownRelease === undefined
+      ? { ...plan, cpu: undefined, ...(!isNamed && { release: REPAIRED }) }
+      : plan,
+    token,
+  );
+
+/** The build of the released Zabsim 0.8.0. */
+const BUILD_OF_0_8_0 = '4f65a1d0';
+
+/**
+ * Up to Zabsim 0.8.0, a step without `at` ran when its client started, and didn't wait for a session. Later builds may
+ * still call themselves 0.8.0, so a token of that version is old only if its build or its scenario's hash says so.
+ */
+function withRecordedSteps(plan: RunPlan, { hash, ownHash, recorded }: Token): RunPlan {
+  if (!plan.clients.some(({ activities }) => activities.some((step) => step.waitsForSession))) return plan;
+  const clients = plan.clients.map((client) => ({
+    ...client,
+    activities: client.activities.map((step) => ({ ...step, waitsForSession: false })),
+  }));
+  const isOld = /^0\.[1-7]\./.test(recorded.version) || recorded.build === BUILD_OF_0_8_0;
+  return isOld || scenarioHash({ ...plan, clients }) === (ownHash ?? hash) ? { ...plan, clients } : plan;
+}

@@ -106,6 +106,12 @@ export const delay = inMicroseconds(DELAY).meta({
   description: 'A time with its unit: us, ms, s, m or h.',
 });
 
+/** A time, or a word that stands for a moment which only the run knows. */
+export const timeOr = <Word extends string>(
+  word: Word,
+): z.ZodUnion<readonly [typeof time, z.ZodLiteral<Word>]> =>
+  z.union([time, z.literal(word)], { error: TIME.expected });
+
 export const timeAboveZero = time.refine((ms) => ms > 0, { error: 'a time above zero' });
 
 export const signedTime = inMicroseconds(SIGNED_TIME).meta({

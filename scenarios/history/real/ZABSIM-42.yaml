@@ -23,7 +23,7 @@ clients:
   bob:
     servers: [zk1]
     start: 9s
-    does: [{ create: /later }]
+    does: [{ at: 9s, create: /later }]
 timeline:
   - { at: 3s, partition: [[zk1, zk2, bob], [zk3, alice]], for: 4s }
   - { at: 3s, failWrites: zk3, for: 3s }

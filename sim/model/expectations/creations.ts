@@ -2,16 +2,16 @@
 import type { RequestBody } from '../../../protocol/client-packets.ts';
 import { createModeOf } from '../../../protocol/create-mode.ts';
 import { parentPath, ROOT } from '../../../protocol/database/path.ts';
-import { hasResult } from './requests.ts';
-import type { RunObserver } from './run-observer.ts';
+import { ErrorCode } from '../../../protocol/errors.ts';
+import { hasResult, partsOf, refusedPart } from './requests.ts';
+import type { EndedRequest, RunObserver } from './run-observer.ts';
 
 interface Create {
   readonly path: string;
   readonly flags: number;
 }
 
-const createsIn = (body: RequestBody): readonly Create[] =>
-  (body.op === 'multi' ? body.ops : [body]).filter((one) => 'flags' in one);
+const createsIn = (body: RequestBody): readonly Create[] => partsOf(body).filter((one) => 'flags' in one);
 
 /** Whether the create could make this path. A sequential znode has ten digits after the path of its request. */
 function makes(create: Create, path: string): boolean {
@@ -22,6 +22,27 @@ function makes(create: Create, path: string): boolean {
 export const mayCreate = (body: RequestBody, path: string): boolean =>
   createsIn(body).some((create) => makes(create, path));
 
+const parentOf = ({ path }: Create): string => parentPath(path) || ROOT;
+
+/**
+ * The creates of a failed request that had no parent. A multi reports only its first error, so this asks the servers
+ * about the other creates. A parent that the multi itself would have created is fine.
+ */
+function orphansIn(request: EndedRequest, run: RunObserver): readonly Create[] {
+  const { body } = request;
+  if (!hasResult('failed', request)) return [];
+  const refused = refusedPart(request, ErrorCode.NONODE);
+  if (body.op !== 'multi') return refused === undefined ? [] : createsIn(body);
+  const made = new Set<string>([ROOT]);
+  const exists = (path: string): boolean =>
+    made.has(path) || run.servers().some((server) => server.znode(path) !== undefined);
+  return createsIn(body).filter((create) => {
+    const isOrphan = create === refused || !exists(parentOf(create));
+    if (!isOrphan) made.add(create.path);
+    return isOrphan;
+  });
+}
+
 /** Counts the requests that have tried to create a znode, and those that have tried to create a child of it. */
 export class Creations {
   ofZnode = 0;
@@ -31,23 +52,19 @@ export class Creations {
   #isNamed = false;
 
   constructor(path: string, run: RunObserver) {
-    const count = (body: RequestBody, step: number): boolean => {
-      const creates = createsIn(body);
+    const count = (creates: readonly Create[], step: number): boolean => {
       const isOfZnode = creates.some((create) => makes(create, path));
-      const isOfChild = creates.some((create) => (parentPath(create.path) || ROOT) === path);
+      const isOfChild = creates.some((create) => parentOf(create) === path);
       if (isOfZnode) this.ofZnode += step;
       if (isOfChild) this.ofChildren += step;
       return isOfZnode || isOfChild;
     };
     run.onClient('invoked', undefined, ({ body }) => {
-      count(body, 1);
+      count(createsIn(body), 1);
       this.#isNamed ||= createsIn(body).some((create) => create.path === path);
     });
     run.onRequest(undefined, (request) => {
-      const { body } = request;
-      // In a longer multi, NONODE may be the answer to another operation, which is meant to undo the create.
-      if ((body.op === 'multi' && body.ops.length > 1) || !hasResult('NONODE', request)) return;
-      if (count(body, -1)) this.lackedParent = true;
+      if (count(orphansIn(request, run), -1)) this.lackedParent = true;
     });
   }
 

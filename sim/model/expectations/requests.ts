@@ -1,6 +1,7 @@
 /** Tells how and when a request has ended. */
+import type { RequestBody } from '../../../protocol/client-packets.ts';
 import { fromMs, toMs, micros } from '../../kernel/time.ts';
-import { hasReply, isResult } from '../trace/answers.ts';
+import { errorOfAnswer, hasReply, isResult } from '../trace/answers.ts';
 import type { EndedRequest, RunObserver } from './run-observer.ts';
 import { isInWindow, type Window } from './window.ts';
 
@@ -11,6 +12,17 @@ export const isHealed = (request: EndedRequest): boolean => request.atEnd === 's
 export function hasResult(result: string, { answer, atEnd }: EndedRequest): boolean {
   if (answer !== undefined) return isResult(result, answer);
   return result === 'unknown' && atEnd !== 'onItsWay';
+}
+
+/** The operations of a multi, or else the request itself. */
+export const partsOf = (body: RequestBody): readonly RequestBody[] =>
+  body.op === 'multi' ? body.ops : [body];
+
+/** The operation that caused this error, if the request ended with it. A multi fails at its first bad operation. */
+export function refusedPart({ body, answer }: EndedRequest, err: number): RequestBody | undefined {
+  if (answer === undefined || errorOfAnswer(answer) !== err) return undefined;
+  if (body.op !== 'multi') return body;
+  return body.ops[answer.body?.results?.findIndex((one) => one.type === 'error' && one.err === err) ?? -1];
 }
 
 /**

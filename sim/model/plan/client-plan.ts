@@ -189,6 +189,11 @@ export const hostOf = ({ address, name }: ClientPlan): string => address ?? name
 /** An operation that a client does once or repeatedly. The activities of a client are independent of each other. */
 export interface Activity {
   readonly startMs: number;
+  /**
+   * The step runs when the client first has a session, instead of at `startMs`. Only for activities whose `repeat` is
+   * `once`. `false` marks the steps of a run that was recorded before steps could wait.
+   */
+  readonly waitsForSession?: boolean | undefined;
   /** The client does the operation again in each new session. Only for activities whose `repeat` is `once`. */
   readonly everySession?: boolean | undefined;
   readonly repeat: Repeat;

@@ -13,8 +13,10 @@ export const ALL_WRITES = 'the writes of the clients';
 const MAX_NAMED = 2;
 
 /** Describes a step that does not repeat. Steps with the same description share one outcome. */
-export const stepText = ({ operation, startMs }: Activity): string =>
-  `the step \`${definitionOf(operation.op).word}${'path' in operation ? ` ${operation.path}` : ''}\` at ${timeText(startMs)}`;
+export function stepText({ operation, startMs, waitsForSession }: Activity): string {
+  const words = `${definitionOf(operation.op).word}${'path' in operation ? ` ${operation.path}` : ''}`;
+  return `the step \`${words}\`${waitsForSession === true ? '' : ` at ${timeText(startMs)}`}`;
+}
 
 /** The name of the outcome of a step that does not repeat. `text` is its `stepText`. */
 export const singleStepName = (text: string, clients: readonly string[]): string =>

@@ -14,6 +14,7 @@ import { SimulatedClient } from '../../world/process/simulated-client.ts';
 import { clientIndex, type Party } from '../../model/trace/party.ts';
 import { expectationKind } from '../../model/expectations/catalogue.ts';
 import type { EndedRequest, RunObserver } from '../../model/expectations/run-observer.ts';
+import { Conflicts } from './conflicts.ts';
 
 /** Tells which activity of a client has made a request, if that activity does not repeat. */
 export type StepOf = (party: Party, body: RequestBody) => Activity | undefined;
@@ -27,6 +28,7 @@ export const stepsIn =
 
 interface Step {
   readonly client: string;
+  readonly activity: Activity;
   /** A step that runs in each session of the client has several requests. */
   readonly requests: EndedRequest[];
 }
@@ -39,7 +41,7 @@ export function watchSteps(plan: RunPlan, run: RunObserver, stepOf: StepOf): () 
   const ofClients = plan.clients.map(({ name, activities, code }) => {
     const single = code === undefined ? activities.filter(({ repeat }) => repeat.kind === 'once') : [];
     const steps = new Map(
-      single.map((activity): [Activity, Step] => [activity, { client: name, requests: [] }]),
+      single.map((activity): [Activity, Step] => [activity, { client: name, activity, requests: [] }]),
     );
     for (const [activity, step] of steps) getOrAdd(groups, stepText(activity), () => []).push(step);
     return steps;
@@ -53,8 +55,10 @@ export function watchSteps(plan: RunPlan, run: RunObserver, stepOf: StepOf): () 
       else ofClients[index]?.get(activity)?.requests.push(request);
     });
   });
+  if (groups.size === 0) return () => repeated.parts;
+  const conflicts = new Conflicts(plan, run);
   return () => [
-    ...[...groups].map(([text, steps]) => partOf(text, steps, expectationsOf)),
+    ...[...groups].map(([text, steps]) => partOf(text, steps, expectationsOf, conflicts)),
     ...repeated.parts,
   ];
 }
@@ -95,10 +99,25 @@ function byClient(expectations: readonly Expectation[]): ExpectationsOf {
   return (client) => [...listOf(undefined), ...listOf(client)];
 }
 
-function partOf(text: string, steps: readonly Step[], expectationsOf: ExpectationsOf): PartOutcome {
+function partOf(
+  text: string,
+  steps: readonly Step[],
+  expectationsOf: ExpectationsOf,
+  conflicts: Conflicts,
+): PartOutcome {
   const clients = steps.map(({ client }) => client);
   const part = { kind: 'clients', name: singleStepName(text, clients) } as const;
-  const fates = steps.map(({ client, requests }) => fateOf(requests, expectationsOf(client)));
+  // Clients that do the same thing at the same time are meant to race, so it's enough that one of them wins.
+  const hasWinner = steps.some(({ requests }) => requests.some(isDone));
+  const fates = steps.map((step) =>
+    fateOf(
+      step,
+      (request) =>
+        isAccepted(request, expectationsOf(step.client)) ||
+        (hasWinner && conflicts.cameSecond(request)) ||
+        conflicts.isIntended(request),
+    ),
+  );
   const missing = fates.find((fate) => fate?.outcome === 'notTested');
   if (missing !== undefined) return { ...part, ...missing };
   const [first, ...others] = fates.filter((fate) => fate !== undefined);
@@ -110,12 +129,15 @@ function partOf(text: string, steps: readonly Step[], expectationsOf: Expectatio
 
 /** Judges one step. Undefined if it may have taken effect without its client knowing, which many scenarios intend. */
 function fateOf(
-  requests: readonly EndedRequest[],
-  expectations: readonly Expectation[],
+  { activity, requests }: Step,
+  counts: (request: EndedRequest) => boolean,
 ): Decision | undefined {
   const last = requests.at(-1);
-  if (last === undefined) return notTested('its client never came to it');
-  const done = requests.find((request) => isAccepted(request, expectations));
+  if (last === undefined)
+    return notTested(
+      activity.waitsForSession === true ? 'its client never got a session' : 'its client never came to it',
+    );
+  const done = requests.find(counts);
   if (done !== undefined) return accepted(done);
   if (last.atEnd === 'stuck') return notTested('it had no answer when the scenario ended');
   if (requests.some(mayHaveHappened)) return undefined;

@@ -35,15 +35,19 @@ interface WorkloadInit {
   readonly hasGetEphemerals: boolean;
 }
 
+interface ScheduledActivity {
+  readonly startAt: Micros;
+  readonly everySession: boolean;
+  readonly running: RunningActivity;
+}
+
 /** The application that uses one client. Its activities run independently of each other. */
 export class Workload implements ActivityHost {
   readonly #init: WorkloadInit;
   #client: ZooKeeperClient;
-  #activities: readonly {
-    readonly startAt: Micros;
-    readonly everySession: boolean;
-    readonly running: RunningActivity;
-  }[] = [];
+  #activities: readonly ScheduledActivity[] = [];
+  /** The activities that begin when the client gets its first session, in the order of the plan. */
+  readonly #held = new Set<ScheduledActivity>();
   /** The activities that wait for an answer, by the number of the operation. */
   readonly #waiting = new Map<number, RunningActivity>();
   /** The activities that do not repeat, by the request that each of them sends. */
@@ -60,12 +64,22 @@ export class Workload implements ActivityHost {
     const clientStartsAt = micros(Math.max(this.now, fromMs(this.#init.plan.startMs)));
     this.schedule(clientStartsAt, () => this.#client.start());
     const streamOf = streamNames(this.#init.plan.name);
-    this.#activities = this.#init.plan.activities.map((activity) => ({
-      startAt: micros(Math.max(clientStartsAt, fromMs(activity.startMs))),
-      everySession: activity.everySession === true,
-      running: this.#running(activity, streamOf(activity)),
-    }));
-    for (const { startAt, running } of this.#activities) this.schedule(startAt, () => running.begin());
+    this.#activities = this.#init.plan.activities.map((activity) => {
+      const waits = activity.waitsForSession === true;
+      const scheduled = {
+        startAt: waits ? clientStartsAt : micros(Math.max(clientStartsAt, fromMs(activity.startMs))),
+        everySession: activity.everySession === true,
+        running: this.#running(activity, streamOf(activity)),
+      };
+      // Steps that are due at the start keep their order, so `get /a` can't overtake a waiting `create /a` above it.
+      if (waits || (this.#held.size > 0 && scheduled.startAt === clientStartsAt)) this.#held.add(scheduled);
+      return scheduled;
+    });
+    for (const { startAt, running } of this.#released) this.schedule(startAt, () => running.begin());
+  }
+
+  get #released(): readonly ScheduledActivity[] {
+    return this.#activities.filter((activity) => !this.#held.has(activity));
   }
 
   /**
@@ -77,7 +91,7 @@ export class Workload implements ActivityHost {
     this.#client = client;
     this.#waiting.clear();
     this.schedule(micros(Math.max(now, fromMs(this.#init.plan.startMs))), () => client.start());
-    for (const { startAt, running } of this.#activities) {
+    for (const { startAt, running } of this.#released) {
       if (startAt > now) this.schedule(startAt, () => running.begin());
       else this.schedule(now, () => running.resume());
     }
@@ -87,7 +101,7 @@ export class Workload implements ActivityHost {
   openSession(client: ZooKeeperClient): void {
     this.#client = client;
     this.schedule(this.now, () => client.start());
-    for (const { startAt, running, everySession } of this.#activities)
+    for (const { startAt, running, everySession } of this.#released)
       if (everySession && startAt <= this.now) this.schedule(this.now, () => running.resume());
   }
 
@@ -99,9 +113,18 @@ export class Workload implements ActivityHost {
   onEvent(event: ClientEvent): void {
     if (event.type === 'answered') this.#onAnswered(event);
     else if (event.type === 'keeperState' && ['SyncConnected', 'ConnectedReadOnly'].includes(event.state))
-      this.#tellEverySession((activity) => activity.onConnected?.());
+      this.#onConnected();
     else if (event.type === 'watchEvent' && ['NodeDeleted', 'NodeDataChanged'].includes(event.eventType))
       this.#tellEverySession((activity) => activity.onWatchEvent?.(event));
+  }
+
+  #onConnected(): void {
+    this.#tellEverySession((activity) => activity.onConnected?.());
+    if (this.#held.size === 0) return;
+    this.schedule(this.now, () => {
+      for (const { running } of this.#held) running.begin();
+      this.#held.clear();
+    });
   }
 
   #tellEverySession(tell: (activity: RunningActivity) => void): void {

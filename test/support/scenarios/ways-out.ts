@@ -66,7 +66,7 @@ export function withLateWrite(version: number, release: string): RunPlan {
  */
 export function afterInterruptedTrunc(step: 'wipe' | 'crash', release: string): RunPlan {
   const reader = (name: string, start: string): string =>
-    `\n  ${name}: { servers: [zk1], start: ${start}, does: [{ get: /a }] }`;
+    `\n  ${name}: { servers: [zk1], start: ${start}, does: [{ at: ${start}, get: /a }] }`;
   const text = readFileSync(libraryPath('history/ZOOKEEPER-5094'), 'utf8')
     .replace('clients:', `clients:${reader('early', '10s')}${reader('late', '14s')}`)
     .replace(/^duration: .*/m, `  - { at: 12s, ${step}: zk1, restartAfter: 100ms }\nduration: 16s`);

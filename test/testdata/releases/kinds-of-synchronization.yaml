@@ -23,7 +23,7 @@ clients:
     servers: [zk1, zk2]
     start: 18s
     does:
-      - { create: /next }
+      - { at: 18s, create: /next }
 timeline:
   - { at: 3s, crash: zk1, restartAfter: 2s }
   - { at: 7s, crash: zk1, restartAfter: 5s }

@@ -15,7 +15,7 @@ clients:
     servers: [zk2]
     start: 7s
     does:
-      - { create: /new }
+      - { at: 7s, create: /new }
 timeline:
   - { at: 2900ms, slowCpu: zk1, stage: 600ms, for: 200ms }
   - { at: 2900ms, partition: [[zk2], [zk3]] }

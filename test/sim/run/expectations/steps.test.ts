@@ -26,6 +26,8 @@ describe('a single step', () => {
     ['at: 3s, set: /, data: x, version: 7', '', refused('BADVERSION')],
     [`${ORPHAN}, everySession: true`, '', REFUSED],
     ['at: 0s, create: /a', '', refused('CONNECTIONLOSS')],
+    ['create: /a', 'timeline: [{ at: 0s, isolate: ann, for: 3s }]', expect.stringMatching(/^✔.* OK at [34]/)],
+    ['create: /a', 'timeline: [{ at: 0s, isolate: ann }]', '! its client never got a session'],
     [CREATE, 'timeline: [{ at: 2s, crash: ann }]', '! its client never came to it'],
     [CREATE, 'timeline: [{ at: 2500ms, pause: zk1 }]', '! it had no answer when the scenario ended'],
     [CREATE, 'timeline: [{ at: 3000050us, crash: zk1 }]', '- its outcome is unknown'],
@@ -50,13 +52,15 @@ describe('a single step', () => {
     expect(stepsOf(`ann: { does: [{ ${step} }] }, ben: {}`, more).map(shown)).toEqual([decision]);
   });
 
-  it('of a group is one part, which a single client can spoil', () => {
+  it('of a group is one part, which a single client can spoil unless it only lost a race', () => {
     const steps = stepsOf(
-      `w: { count: 3, does: [{ ${CREATE} }, { at: 4s, delete: /a }, { at: 4500ms, close: session }] }`,
+      `w: { count: 3, does: [{ ${CREATE} }, { at: 4s, delete: /a }, { at: 4200ms, get: '/{client}' }, { at: 4500ms, close: session }] }`,
+      'znodes: { /w-1: x }',
     );
     expect(steps.map((part) => [part.kind, part.name, shown(part)])).toEqual([
       ['clients', 'the step `create /a` at 3s of w-1, w-2 and w-3', '✔ it was answered 3 times'],
-      ['clients', 'the step `delete /a` at 4s of w-1, w-2 and w-3', REFUSED],
+      ['clients', 'the step `delete /a` at 4s of w-1, w-2 and w-3', '✔ it was answered 3 times'],
+      ['clients', 'the step `get /{client}` at 4200ms of w-1, w-2 and w-3', REFUSED],
       ['clients', 'the step `close` at 4500ms of w-1, w-2 and w-3', '✔ it was answered 3 times'],
     ]);
   });
@@ -65,6 +69,75 @@ describe('a single step', () => {
     expect(stepsOf(`ann: { does: [{ every: 1s, get: /a }, { ${CREATE} }] }`)).toHaveLength(1);
     expect(stepsOf(`ann: { does: [{ ${ORPHAN} }] }`, 'generated: true')).toEqual([]);
   });
+});
+
+describe('a step that conflicts with the state of a znode', () => {
+  const LOCK = 'create: /a, ephemeral: true';
+  const CREATE = 'create: /a, data: x';
+  const ON_A = '{ znode: /a }';
+  it.each([
+    [LOCK, LOCK, '{ znode: /a, owner: ann }', true],
+    [LOCK, LOCK, '{ znode: /, children: [a, zookeeper] }', true],
+    [LOCK, LOCK, '{ answers: ok, to: create, times: 1 }', true],
+    [LOCK, LOCK, '{ answers: ok, to: create }, { znode: / }, { leader: any }', false],
+    [CREATE, 'set: /a, data: y, version: 7', '{ znode: /a, data: x }', true],
+    [CREATE, 'multi: [{ check: /a, version: 7 }, { set: /a, data: y }]', ON_A, true],
+    [CREATE, 'multi: [{ set: /a, data: y }, { set: /typo, data: y }]', ON_A, false],
+    [CREATE, 'delete: /typo', '{ znode: /typo, exists: false }', false],
+    [`${CREATE}, acl: ['world:anyone:r']`, 'set: /a, data: y', ON_A, false],
+    [`${CREATE} }, { at: 2500ms, delete: /a`, 'set: /a, data: y', '{ znode: /a, exists: false }', true],
+    ['delete: /a', CREATE, ON_A, true],
+    ['delete: /a', CREATE, '{ leader: any }', false],
+    [`delete: /a }, { at: 2500ms, ${CREATE}`, 'get: /a', '{ leader: any }', true],
+    [`get: /a }, { at: 2500ms, ${CREATE}`, 'get: /a', '{ leader: any }', true],
+    ['get: /a, watch: true', CREATE, ON_A, false],
+    ['set: /a, data: y', CREATE, ON_A, false],
+    ['create: /a/b', CREATE, '{ znode: /a, children: 0 }', false],
+  ])(
+    "ann's { %s } and then ben's { %s }, expecting %s, are tested: %s",
+    (first, second, expected, isTested) => {
+      const steps = stepsOf(
+        `ann: { does: [{ at: 2s, ${first} }] }, ben: { does: [{ at: 3s, ${second} }] }`,
+        `expect: [${expected}]`,
+      );
+      expect(steps.filter(({ outcome }) => outcome !== 'held')).toHaveLength(isTested ? 0 : 1);
+    },
+  );
+});
+
+describe('a step without `at`', () => {
+  it.each([
+    ['at the first election', ''],
+    ['across a restart of its client', 'timeline: [{ at: 50ms, crash: ann, restartAfter: 10ms }]'],
+  ])('waits for its session %s, and keeps its place among the steps of the start', (_, timeline) => {
+    const plan = planOf(`
+ensemble: { servers: 3 }
+duration: 4s
+clients:
+  ann:
+    does:
+      - { create: /a }
+      - { create: /a/b, ephemeral: true, everySession: true }
+      - { every: 1s, times: 2, get: /a/b }
+expect: [{ answers: ok, times: 4 }, { answers: unknown, times: 0 }]
+${timeline}`);
+    expect(runSimulation(plan, '1').expectations.filter(({ met }) => !met)).toEqual([]);
+  });
+});
+
+it.each([
+  ['{ create: /typo/a }, { set: /, data: x }', '/typo/a', 'notTested'],
+  ['{ check: /, version: 7 }, { create: /typo/a }', '/typo/a', 'notTested'],
+  ['{ create: /typo/a }, { create: /typo/a/b }', '/typo/a/b', 'notTested'],
+  ['{ create: /a }, { create: /typo/a }', '/a', 'held'],
+  ['{ create: /a }, { create: /a/b }, { check: /, version: 7 }', '/a/b', 'held'],
+])('after the failed multi [%s], the absence of %s is %s', (multi, path, outcome) => {
+  const parts = stepsOf(
+    `ann: { does: [{ at: 2s, multi: [${multi}] }] }`,
+    `expect: [{ znode: ${path}, exists: false }]`,
+    path,
+  );
+  expect(parts.map((part) => part.outcome)).toEqual([outcome]);
 });
 
 it.each([

@@ -1,0 +1,3 @@
+{"zabsimTape":1,"version":"0.8.0","build":"4f65a1d0","seed":"1","scenario":"name: unnamed\nrelease: 3.9.7\ngenerated: true\nidleFaults: reported\nensemble:\n  servers: [zk1, zk2, zk3]\n  purgeInterval: 10s\nclocks:\n  zk1: { offset: 32280736516ms }\n  zk2: { offset: 32280736516ms }\n  zk3: { offset: 32280736516ms }\ncpu: { cores: 4, speed: 1 }\nclients:\n  app:\n    does:\n      - { create: /config, data: v1 }\n  late:\n    start: 2s\n    does:\n      - { create: /late }\n  client:\n    count: 6000\n    address: 127.0.0.1\n    external: true\nduration: 87600h\nsettling: 210600ms\nexpect:\n  - { znode: /config, data: v1 }\n"}
+[17350116,"advanced"]
+[17350117,"end","9629990e4fdf5da0"]
