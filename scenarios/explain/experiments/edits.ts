@@ -90,10 +90,12 @@ function editedStep(step: Activity, edit: Extract<PlanEdit, { path: string }>): 
         ? { ...step, everySession: true }
         : step;
     case 'ephemeral':
-    case 'persistent':
+      // An ephemeral znode can't also be a container or have a TTL.
       return operation.op === 'create'
-        ? { ...step, operation: { ...operation, ephemeral: edit.do === 'ephemeral' } }
+        ? { ...step, operation: { ...operation, ephemeral: true, container: undefined, ttlMs: undefined } }
         : step;
+    case 'persistent':
+      return operation.op === 'create' ? { ...step, operation: { ...operation, ephemeral: false } } : step;
     default:
       return unreachable(edit.do, 'editedStep');
   }

@@ -6,9 +6,10 @@ import type { RandomSource } from '../../../scenarios/fuzz/generator/random-sour
 import type { FailedRun, Pass } from '../../../scenarios/fuzz/shrink/passes.ts';
 import { shrinkPlan } from '../../../scenarios/fuzz/shrink/shrink.ts';
 import { knownDefectsOf, repairedPlan, withOnlyDefects } from '../../../scenarios/history/plan-defects.ts';
-import { type CauseId, CAUSES } from '../../../sim/model/catalogues/causes.ts';
+import { CAUSES } from '../../../sim/model/catalogues/causes.ts';
+import { withTimeline } from '../../../sim/model/plan/edit-plan.ts';
 import type { RunPlan } from '../../../sim/model/plan/plan.ts';
-import type { PlanEdit } from '../../../sim/model/trace/chain.ts';
+import type { ChainLink, PlanEdit } from '../../../sim/model/trace/chain.ts';
 import type { Obstacle } from '../../../sim/model/trace/result.ts';
 
 const ATTEMPTS_PER_PASS = 8;
@@ -48,9 +49,15 @@ export const experimentPlans = (plan: RunPlan, random: RandomSource): (readonly 
     return [`${name} × ${factor}`, setting.changed(plan, (value) => value * factor)] as const;
   }),
   ...outageRemedies(plan, random),
-  ['without some defects', repairedPlan(plan, random.some(knownDefectsOf(plan), 0.5))],
-  ['with only some defects', withOnlyDefects(plan, random.some(knownDefectsOf(plan), 0.5))],
+  ['without some defects', retitled(repairedPlan(plan, random.some(knownDefectsOf(plan), 0.5)))],
+  ['with only some defects', retitled(withOnlyDefects(plan, random.some(knownDefectsOf(plan), 0.5)))],
 ];
+
+/**
+ * A known exception: when the search for defects changes the release of a `restart`, the fault keeps its old text on
+ * purpose. The text keys its random draws, and the rerun must differ only in the defects. Zabsim never saves that plan.
+ */
+const retitled = (plan: RunPlan): RunPlan => withTimeline(plan, plan.timeline);
 
 /** One edit of each kind. A new kind of `PlanEdit` doesn't compile until it has a row here. */
 function editsOf({ clients, ensemble }: RunPlan, random: RandomSource): Record<PlanEdit['do'], object> {
@@ -107,7 +114,8 @@ function outageRemedies(plan: RunPlan, random: RandomSource): (readonly [string,
       { id: 'requestTooLong', who: [client.name], bytes: random.int(2 ** 20, 2 ** 23) } as const,
     ]),
   };
-  const links = (Object.keys(CAUSES) as CauseId[]).map((cause) => ({ atMs: 0, text: '', cause }));
+  // Remedies read only the cause of a link.
+  const links = Object.keys(CAUSES).map((cause) => ({ cause }) as ChainLink);
   return remediesOfOutage(plan, outage, { atMs: 0, links, rules: [], remedies: [] }).map(
     ({ remedy, plan: changed }) => [remedy.text, changed],
   );
