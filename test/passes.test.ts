@@ -4,7 +4,7 @@ import { defined } from '../protocol/assert.ts';
 import { randomFor } from '../scenarios/fuzz/generator/random-source.ts';
 import { SIMULATED_KINDS } from '../sim/model/catalogues/fault-kinds.ts';
 import { drawScenarioForCode, load, writerOf } from './tools/passes/draw.ts';
-import { type Trial, tryExpectations, tryMistake } from './tools/passes/trials.ts';
+import { type Trial, tryExpectations, tryMistake, tryStaleness } from './tools/passes/trials.ts';
 import { MISTAKES } from './tools/passes/wrong-code.ts';
 
 const findings = (trials: readonly Trial[]): readonly string[] =>
@@ -46,6 +46,17 @@ describe('npm run tool -- passes', () => {
       ]);
     },
   );
+
+  it('finds that only the true limits on staleness hold for a reader whose server is cut off', () => {
+    const clients = { alice: { ...BASE.clients.alice, servers: ['zk3'] } };
+    const trials = tryStaleness(3, {
+      ...BASE,
+      clients,
+      timeline: [{ at: '2s', partition: ['zk1'], for: '1s' }],
+    });
+    expect(trials.map(({ truth }) => truth)).toEqual(expect.arrayContaining(['true', 'false']));
+    expect(findings(trials)).toEqual([]);
+  });
 
   it.each(SIMULATED_KINDS)('draws a valid file from the record of %s', (kind) => {
     const { timeline } = load(drawScenarioForCode(randomFor(kind, 1), kind));

@@ -55,8 +55,8 @@ export const expectation = z
 type WrittenExpectation = z.output<typeof expectation>;
 
 /**
- * Reads the `expect:` of a scenario. An expectation without a window counts the whole run. One that names a client with
- * a `count` must hold for each of these clients.
+ * Reads the `expect:` of a scenario. An expectation without a window counts the whole run. One that names a list or a
+ * group of clients must hold for each of them separately.
  */
 export const readExpectations = (
   written: readonly WrittenExpectation[],
@@ -66,8 +66,8 @@ export const readExpectations = (
 ): Expectation[] =>
   written.flatMap((expectation, index) => {
     const at = location.at(index);
-    const { client, text } = expectation as { readonly client?: string; readonly text?: string };
-    const clients = client === undefined ? [] : names.readClients(client, at.at('client'));
+    const { client, text } = expectation as { readonly client?: string | string[]; readonly text?: string };
+    const clients = readClients(client ?? [], names, at.at('client'));
     const first = readExpectation(expectation, names, at);
     checkExpectation(first, durationMs, at);
     const plans = clients.length === 0 ? [first] : clients.map((one) => ({ ...first, client: one }));
@@ -76,6 +76,19 @@ export const readExpectations = (
       return { ...plan, text: own ?? expectationText(plan, names.nameOf), source: at.source };
     });
   });
+
+/** A client that's named twice, such as `crowd-1` beside its group `crowd`, counts once. */
+const readClients = (
+  written: string | readonly string[],
+  names: Names,
+  location: SourceLocation,
+): string[] => [
+  ...new Set(
+    typeof written === 'string'
+      ? names.readClients(written, location)
+      : written.flatMap((word, index) => names.readClients(word, location.at(index))),
+  ),
+];
 
 function readExpectation(
   written: WrittenExpectation,

@@ -28,6 +28,7 @@ const requestsOf = (words: string | readonly string[]): readonly OpName[] => [
   ...new Set([words].flat().flatMap((word) => REQUESTS_OF.get(word) ?? [])),
 ];
 
+const CLIENTS = { error: "a client's name, or a list such as [ann, ben]" };
 const clientName = z.string({ error: "a client's name" });
 
 function readChildren(children: number | readonly string[], { location }: Context): typeof children {
@@ -44,8 +45,10 @@ function readChildren(children: number | readonly string[], { location }: Contex
 type Form = Omit<Field<unknown>, 'write'> & Pick<Field<never>, 'write'>;
 
 const FORMS: Readonly<Record<ExpectedType, Form>> = {
-  // `readExpectations` checks this name, because it makes one expectation for each client of a group.
-  clients: { type: clientName },
+  // `readExpectations` checks these names, because it makes one expectation for each client of a list or group.
+  clients: {
+    type: z.union([clientName, z.array(clientName).min(1, CLIENTS)], CLIENTS),
+  },
   oneClient: {
     type: clientName,
     read: (name: string, { names, location }) => names.readClient(name, location),

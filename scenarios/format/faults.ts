@@ -7,7 +7,7 @@ import {
   ZOO_CFG_CHANGE,
   type ZooCfgChange,
 } from '../../sim/model/catalogues/zoo-cfg-change.ts';
-import type { Target } from '../../sim/model/catalogues/targets.ts';
+import { hasRest, type Target } from '../../sim/model/catalogues/targets.ts';
 import type { Fault, FaultOf, FaultWith } from '../../sim/model/plan/fault-plan.ts';
 import { fileKey } from '../../sim/kernel/quantities.ts';
 import type { WrittenEntry, WrittenSides, WrittenTarget, WrittenTargets } from './timeline.ts';
@@ -87,11 +87,15 @@ function readTargetFields(
       return {};
     case 'links': {
       const between = (written as WrittenSides).map((side, index) =>
-        readTargets(side, ANY_PROCESS, names, location.at(index)),
+        readTargets(side, GROUP, names, location.at(index)),
       );
       const [left = [], right = []] = between;
       if (isSameProcess(left, right))
         location.at(1).pointless('it is the other end as well', 'another server or client');
+      else if (hasRest(left) && hasRest(right))
+        location.at(1).problem('`rest` is on the other side already', 'a server, a client or a role');
+      else if (hasRest([...left, ...right]) && between.flat().some(({ kind }) => kind === 'allServers'))
+        location.pointless('`all` leaves no server for `rest`', 'two sides such as [zk1, rest]');
       else if (
         left.length * right.length > 0 &&
         between.flat().every(isOfClients) &&

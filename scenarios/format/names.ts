@@ -65,7 +65,7 @@ export interface Scope {
 export const SERVERS: Scope = { servers: true, clients: false, rest: false };
 export const CLIENTS: Scope = { servers: false, clients: true, rest: false };
 export const ANY_PROCESS: Scope = { servers: true, clients: true, rest: false };
-/** A group of a partition. */
+/** A group of a partition, or one side of a fault such as `link`. */
 export const GROUP: Scope = { servers: true, clients: true, rest: true };
 
 /** The clients that each name of the file stands for: one of this name, or `name-1` to `name-n`. */
@@ -165,7 +165,10 @@ export class Names {
     } else if (isOfServers(target) && !scope.servers) {
       location.problem(`\`${word}\` is a server`, listOf(known()));
     } else if (target.kind === 'rest' && !scope.rest) {
-      location.problem('`rest` has a meaning only among the groups of a partition', listOf(known()));
+      location.problem(
+        '`rest` has a meaning only in a fault with sides, such as `partition` or `link`',
+        listOf(known()),
+      );
     } else if (target.kind === 'siteOfLeader' && this.sites.length === 0) {
       location.problem('the scenario has no `sites`', '`leader`, or `sites` with the servers of each');
     } else {

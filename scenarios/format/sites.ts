@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { nearestWord } from '../../sim/kernel/nearest-word.ts';
+import { counted } from '../../sim/kernel/numbers.ts';
 import type { SitePlan } from '../../sim/model/plan/environment-plan.ts';
 import { CLIENT_NAME, isReserved } from '../../sim/model/plan/new-client.ts';
 import type { NameOf } from '../../sim/model/plan/text/names.ts';
@@ -15,7 +16,10 @@ const MAX_SITES = 100;
 
 const site = z.strictObject({
   servers: serverList.optional(),
-  clients: z.array(z.string(), { error: 'a list of clients' }).optional(),
+  clients: z
+    .array(z.string(), { error: 'a list of clients' })
+    .optional()
+    .describe('Clients and groups. A group that several sites list is spread over them in turn.'),
   latency: z
     .record(z.string(), delay, { error: 'a mapping from other sites to times, such as { west: 35ms }' })
     .optional()
@@ -67,7 +71,7 @@ export function readSites(
         return sid ?? [];
       }),
       clients: clients.flatMap((word, index) => {
-        const group = names.readClients(word, here.at('clients', index));
+        const group = shareOf(word, name, written, names, here.at('clients', index));
         for (const client of group) place(client, here.at('clients', index));
         return group;
       }),
@@ -79,6 +83,29 @@ export function readSites(
   if (unplaced !== undefined && location.problems.length === 0)
     location.pointlessKey(`${unplaced} is in no site`, 'every server and every client in one of the sites');
   return plans;
+}
+
+/**
+ * The clients of a group that are in this site. The sites that list a group take turns: with `app` in east and west,
+ * `app-1` and `app-3` are in east, and `app-2` is in west.
+ */
+function shareOf(
+  word: string,
+  site: string,
+  written: WrittenSites,
+  names: Names,
+  location: SourceLocation,
+): readonly string[] {
+  const group = names.groupOf(word);
+  if (group === undefined) return names.readClients(word, location);
+  const sharing = Object.keys(written).filter((name) => written[name]?.clients?.includes(word));
+  const share = group.filter((_, index) => sharing[index % sharing.length] === site);
+  if (share.length === 0)
+    location.problem(
+      `\`${word}\` has only ${counted(group.length, 'client')} for ${sharing.length} sites`,
+      `a \`count\` of at least ${sharing.length}, or fewer sites`,
+    );
+  return share;
 }
 
 function checkName(name: string, names: Names, location: SourceLocation): void {

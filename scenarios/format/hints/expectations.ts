@@ -8,7 +8,7 @@ interface Phrase {
   /** All keys and values except the client's name and the path, as words in lower case. */
   readonly words: string;
   readonly limit: string | undefined;
-  readonly client: string | undefined;
+  readonly client: string | readonly string[] | undefined;
   readonly path: string | undefined;
   readonly requests: 'reads' | 'writes' | undefined;
   readonly isDenied: boolean;
@@ -53,10 +53,14 @@ function tokensOf(value: unknown): readonly string[] {
 function phraseOf(guess: unknown, file: Guess): Phrase {
   const { from, until, text: _, ...said } = mappingOf(guess);
   const tokens = tokensOf(isMapping(guess) ? said : guess);
-  const client = tokens.findLast((token) => Object.hasOwn(mappingOf(file.clients), token));
+  const isClient = (token: string): boolean => Object.hasOwn(mappingOf(file.clients), token);
+  const listed = Object.values(said).find(
+    (value) => Array.isArray(value) && value.length > 1 && tokensOf(value).every(isClient),
+  );
+  const client = listed === undefined ? tokens.findLast(isClient) : tokensOf(listed);
   const path = tokens.find((token) => token.startsWith('/'));
   const words = tokens
-    .filter((token) => token !== client && token !== path)
+    .filter((token) => ![client].flat().includes(token) && token !== path)
     .flatMap(partsOf)
     .join(' ');
   const isDenied = /\b(no|not|none|never|false|zero)\b/.test(words);
@@ -138,12 +142,14 @@ const errorIn = ({ words }: Phrase): string | undefined =>
   );
 
 const WRITERS: Readonly<Record<keyof typeof SUBJECTS, (phrase: Phrase) => Guess | undefined>> = {
+  staleness: ({ limit, path, client, window }) =>
+    limit === undefined ? undefined : { staleness: { atMost: limit }, path, client, ...window },
   expiry,
   leader,
   latency,
   outage,
   errors: (phrase) => answers(errorIn(phrase) ?? 'failed')(phrase),
-  // No hint for stale reads (ZooKeeper allows them), latency or outages: a count of answers cannot express these.
+  // A count of answers can't express staleness, latency or outages.
   successes: (phrase) => (/stale|latenc|outage/.test(phrase.words) ? undefined : answers('ok')(phrase)),
   watch: ({ path, client, count, window }) => ({ watch: 'any', path, client, ...count, ...window }),
   znode: ({ words, path, isDenied, at }) =>

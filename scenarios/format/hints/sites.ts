@@ -5,7 +5,7 @@ import { type Guess, isMapping, itemsOf, mappingOf } from './guess.ts';
 import { isAmong, SITE } from './usual-words.ts';
 
 export const siteKeyOf = (process: unknown): string | undefined =>
-  Object.keys(mappingOf(process)).find((key) => isAmong(key, SITE));
+  Object.keys(mappingOf(process)).find((key) => isAmong(key.replace(/s$/, ''), SITE));
 
 const countOf = (value: unknown): number =>
   typeof value === 'number' ? Math.max(0, Math.min(value, MAX_SERVERS)) : itemsOf(value).length;
@@ -39,10 +39,11 @@ export function meantSites(zones: unknown, file: Guess): Guess {
   const counted = sum(Object.values(mappingOf(zones)), countOf);
   const sites = new Map(withServers(zones, serverNames({ servers: counted, ...ensemble })));
   const place = (list: string, name: unknown, process: unknown, usual?: string): void => {
-    const site = mappingOf(process)[siteKeyOf(process) ?? ''] ?? usual;
-    if (typeof site !== 'string') return;
     if ([...sites.values()].some((other) => itemsOf(other[list]).includes(name))) return;
-    sites.set(site, { ...sites.get(site), [list]: [...itemsOf(sites.get(site)?.[list]), name] });
+    // A group of clients may name several sites, and is then spread over them.
+    for (const site of [mappingOf(process)[siteKeyOf(process) ?? ''] ?? usual].flat())
+      if (typeof site === 'string')
+        sites.set(site, { ...sites.get(site), [list]: [...itemsOf(sites.get(site)?.[list]), name] });
   };
   for (const server of itemsOf(ensemble.servers)) place('servers', mappingOf(server).name, server);
   for (const [name, client] of Object.entries(mappingOf(file.clients)))

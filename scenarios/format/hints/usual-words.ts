@@ -197,8 +197,7 @@ export const ADVICE: UsualWords = {
   "a client that does `{ at: 5s, reconfig: { add: 'server.4=zk4:2888:3888;2181', remove: '3' } }`, with `servers: [zk1, zk2, zk3, { name: zk4, joins: true }], reconfigEnabled: true, skipACL: true` in the ensemble":
     'addServer removeServer add remove join leave reconfig scale',
   '`create` with `ephemeral: true`; a whole recipe needs code as the client': 'lock acquire elect',
-  'no such expectation, because reads may be stale; every run checks the promise `session-reads`':
-    'staleReads noStaleReads staleness',
+  'a limit such as `{ staleness: { atMost: 5s } }`, because reads may be stale': 'staleReads noStaleReads',
   'a list of targets such as `[zk1, zk2]`, or `minority`, or `majority`': 'count',
   '`oneWay: true`, for the direction from the first side to the second': 'direction',
   'a fault of its own for one port: `{ at: 5s, refuse: zk1, port: election, for: 10s }`': 'port ports',
@@ -218,6 +217,7 @@ export const ADVICE_ON_SETTINGS: UsualWords = {
 
 /** Patterns that find the subject of a guessed expectation, which users often write as a whole phrase. */
 export const SUBJECTS = {
+  staleness: /stale|fresh|\blag\b/,
   expiry: /expir|session/,
   leader: /leader|elect|failover/,
   latency: /latenc|\bp\d\d\b|response time/,

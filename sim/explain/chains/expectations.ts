@@ -26,6 +26,7 @@ import { isKept, type Recorded } from '../recording.ts';
 import { errorOf, momentOf } from './request.ts';
 import { whyElected, whyNewLeader, whyStays } from './role.ts';
 import { rule } from '../rules.ts';
+import { whyStale } from './staleness.ts';
 import { differenceOf, partsOf } from './tree.ts';
 import { whyTold } from './watch.ts';
 import { whyTooFewEvents } from './watch-events.ts';
@@ -338,6 +339,9 @@ function outage(history: RunHistory, { requests, client }: Wanted<'outage'>): St
   ];
 }
 
+const staleness = (history: RunHistory, wanted: Wanted<'staleness'>): Start =>
+  whyStale(history, wanted, callsOf(history, wanted.client)) ?? [endOf(history, wanted), undefined];
+
 const live = ({ run: { endedAt: at } }: RunHistory, wanted: Wanted<'live'>): Start => [
   at,
   wanted.live ? { asks: [{ about: 'quorum', at }] } : undefined,
@@ -355,5 +359,6 @@ const STARTS: { readonly [Kind in ExpectationKind]?: (history: RunHistory, wante
     event,
     latency,
     outage,
+    staleness,
     live,
   };

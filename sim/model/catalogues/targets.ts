@@ -40,3 +40,5 @@ export const ROLE_WORDS = {
   rest: 'rest',
 } as const;
 export type Role = keyof typeof ROLE_WORDS;
+
+export const hasRest = (targets: readonly Target[]): boolean => targets.some(({ kind }) => kind === 'rest');

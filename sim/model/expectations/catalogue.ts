@@ -10,6 +10,7 @@ import { promise } from './kinds/promise.ts';
 import { read } from './kinds/read.ts';
 import { session } from './kinds/session.ts';
 import { splitBrain } from './kinds/split-brain.ts';
+import { staleness } from './kinds/staleness.ts';
 import { state } from './kinds/state.ts';
 import { watch } from './kinds/watch.ts';
 import { znode } from './kinds/znode.ts';
@@ -29,6 +30,7 @@ const KINDS = {
   live,
   splitBrain,
   outage,
+  staleness,
 };
 
 export type ExpectationKind = keyof typeof KINDS;

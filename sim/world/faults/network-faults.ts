@@ -4,7 +4,8 @@ import { fromMs, type Micros, micros } from '../../kernel/time.ts';
 import type { Network } from '../network/network.ts';
 import type { DialBlock } from '../network/ports.ts';
 import type { NetworkFaultKind } from '../../model/catalogues/fault-kinds.ts';
-import type { Target } from '../../model/catalogues/targets.ts';
+import { ALL_SERVERS } from '../../model/catalogues/fault-choices.ts';
+import { hasRest, type Target } from '../../model/catalogues/targets.ts';
 import { isServer, type Party } from '../../model/trace/party.ts';
 import {
   type FaultContext,
@@ -52,12 +53,9 @@ function cutLinks({
       ? { ...aim, inject }
       : onLinks(network, pairs, { ...aim, inject });
   return {
-    /** The target `rest` means all servers that are in no other group. Clients in no group reach every server. */
-    partition: ({ groups, oneWay }, { resolve }) => {
-      const resolved = groups.map(resolve);
-      const named = new Set(resolved.flat());
-      const rest = servers.filter((party) => !named.has(party));
-      const members = resolved.map((group, i) => (hasRest(groups[i]) ? [...group, ...rest] : group));
+    /** Clients in no group reach every server. */
+    partition: ({ groups, oneWay }, targets) => {
+      const members = membersOf(groups, targets);
       const pairs = pairsAcross(members, oneWay);
       return cutting(pairs, { targets: members.flat(), foremost: members[0] ?? [], sides: members });
     },
@@ -290,17 +288,26 @@ function connections({
   };
 }
 
-const sidesOf = (
-  [left, right]: readonly [readonly Target[], readonly Target[]],
+/** Resolves the groups or sides of a fault. `rest` stands for the servers that none of them has otherwise. */
+function membersOf(
+  groups: readonly (readonly Target[])[],
   { resolve }: TargetResolver,
-): Sides => [resolve(left), resolve(right)];
+): readonly (readonly Party[])[] {
+  const resolved = groups.map((targets) => ({ targets, parties: resolve(targets) }));
+  const named = new Set(resolved.flatMap(({ parties }) => parties));
+  return resolved.map(({ targets, parties }) =>
+    hasRest(targets) ? [...parties, ...resolve(ALL_SERVERS).filter((party) => !named.has(party))] : parties,
+  );
+}
+
+function sidesOf(between: readonly (readonly Target[])[], targets: TargetResolver): Sides {
+  const [left = [], right = []] = membersOf(between, targets);
+  return [left, right];
+}
 
 /** The targets of a fault between two sides. There are none if one side is empty. */
 const bothOf = ([left, right]: Sides): readonly Party[] =>
   left.length === 0 || right.length === 0 ? [] : [...new Set([...left, ...right])];
-
-const hasRest = (group: readonly Target[] | undefined): boolean =>
-  group?.some(({ kind }) => kind === 'rest') === true;
 
 /** The two ends of a directed link. */
 type Pair = readonly [from: Party, to: Party];

@@ -92,7 +92,7 @@ const WHO_IS: Readonly<
   anyHolder: (processes, { draw }) => oneOf(holders(processes), draw),
   thatProcess: ({ servers, clients }, { emitter }) =>
     [...servers, ...clients].filter(({ party }) => emitter !== undefined && party === processOf(emitter)),
-  // The partition itself finds out which servers are left.
+  // A fault with sides finds out which servers are left.
   rest: () => [],
 };
 

@@ -85,7 +85,7 @@ it('the usual faults of the cheat sheet run without a warning, and meet their ex
   const text =
     blocksOf('reports/manual/cheat-sheet.md').find((block) => block.text.includes('next server'))?.text ?? '';
   expect(loadText('a.yaml', text).warnings).toEqual([]);
-  expect(runSimulation(planOf(text), '1').expectations.map(({ met }) => met)).toEqual(Array(10).fill(true));
+  expect(runSimulation(planOf(text), '1').expectations.map(({ met }) => met)).toEqual(Array(12).fill(true));
 });
 
 it('read-only mode gets a warning unless there are local sessions', () => {

@@ -14,6 +14,7 @@ const SITES = `sites:
   east: { servers: [zk2, zk3] }
   west: { servers: [zk1], clients: [app], latency: { east: 40ms } }
 `;
+const SPREAD = SITES.replace('zk3] }', 'zk3], clients: [app] }');
 const run = (lines: string) => runSimulation(planOf(HEAD + lines), '1');
 
 describe('sites', () => {
@@ -37,6 +38,19 @@ describe('sites', () => {
     const plan = planOf(`${HEAD}${SITES}timeline: [{ at: 6s, partition: [east, west] }]`);
     const again = planOf(writeScenario(plan));
     expect([again.sites, again.timeline[0]?.fault]).toEqual([plan.sites, plan.timeline[0]?.fault]);
+  });
+
+  it('take turns getting the clients of a group that several of them list', () => {
+    const plan = planOf(HEAD.replace('count: 2', 'count: 3') + SPREAD);
+    expect(plan.sites?.map(({ clients }) => clients)).toEqual([['app-1', 'app-3'], ['app-2']]);
+    expect(planOf(writeScenario(plan)).sites).toEqual(plan.sites);
+  });
+
+  it.each([
+    ['a group that is too small', 'count: 1, ', '`app` has only 1 client for 2 sites'],
+    ['a single client', '', 'app is in the site east already'],
+  ])("can't share %s", (_, count, message) => {
+    expect(problemsOf(HEAD.replace('count: 2, ', count) + SPREAD)).toMatchObject([{ message }]);
   });
 
   it('go to the servers of another ensemble only if it has as many', () => {

@@ -121,6 +121,16 @@ export const CASES: Readonly<Record<ExpectationKind, readonly Case[]>> = {
     ['outage: { atMost: 1s }', '✔ there was no outage'],
     ['outage: { atMost: 1s }, client: bob', '✘ it was without writes'],
   ],
+  staleness: [
+    ['staleness: { atMost: 1s }', "✔ at 5.5 s, bob's read of /app was 2"],
+    ['staleness: { atMost: 200ms }', "✘ at 5.5 s, bob's read of /app was 2"],
+    ['staleness: { atMost: 200ms }, client: alice', '✔ none of 6 reads was stale'],
+    ['staleness: { atMost: 200ms }, until: 5s', '✔ none of 2 reads was stale'],
+    ['staleness: { atMost: 1s }, client: bob', '! no read came more than 1s after another'],
+    ['staleness: { atMost: 1s }, path: /none', '! no read came more than 1s after another'],
+    ['staleness: { atMost: 1s }, client: carol', '! no such `get`, `exists` or `children` got a reply'],
+    ['staleness: { atMost: 1s }, until: 1m', '! the scenario ends before its time does'],
+  ],
 };
 
 const ALL_CASES = Object.values(CASES).flat();

@@ -1,4 +1,5 @@
 /** Writes expectations of every kind that the facts of a run make just true or just false. */
+import { ErrorCode } from '../../../protocol/errors.ts';
 import type { Txn } from '../../../protocol/database/txn.ts';
 import { epochOf } from '../../../protocol/zxid.ts';
 import type { RandomSource } from '../../../scenarios/fuzz/generator/random-source.ts';
@@ -141,6 +142,29 @@ function hasLostCommit(facts: Facts): boolean {
     );
 }
 
+/**
+ * Bounds on the staleness of a client's reads of `/a`, in µs, from the `mzxid` in each reply. A write is committed no
+ * earlier than it's proposed, and no later than its `committed` event.
+ */
+function stalenessBounds({ facts, party }: Context): [least: number, most: number] {
+  const sets = facts.of(['proposed']).filter(({ event }) => /^(setData|create)/.test(event.txn.body.type));
+  const ofZnode = sets.filter(({ event: { txn } }) => 'path' in txn.body && txn.body.path === '/a');
+  const commits = new Map(facts.of(['committed']).map(({ atMs, event }) => [event.zxid, atMs]));
+  const invoked = facts.of(['invoked'], party);
+  let [least, most] = [0, 0];
+  for (const { atMs, event } of facts.of(['answered'], party)) {
+    const request = invoked.findLast((one) => one.event.op === event.op && one.atMs <= atMs);
+    if (request?.event.body.op !== 'getData' || (event.body === undefined && event.err !== ErrorCode.NONODE))
+      continue;
+    for (const write of ofZnode.filter((one) => one.event.txn.zxid > (event.body?.stat?.mzxid ?? 0))) {
+      const committedMs = atMs < facts.plan.durationMs ? commits.get(write.event.txn.zxid) : undefined;
+      least = Math.max(least, request.atMs - (committedMs ?? Infinity));
+      most = Math.max(most, request.atMs - write.atMs);
+    }
+  }
+  return [Math.round(least * 1000), Math.round(most * 1000)];
+}
+
 export const CLAIMS: Readonly<Partial<Record<Expectation['kind'], (context: Context) => readonly Claim[]>>> =
   {
     leader(context) {
@@ -237,6 +261,21 @@ export const CLAIMS: Readonly<Partial<Record<Expectation['kind'], (context: Cont
           ['false', { ...what, data: `${data}0` }],
         ),
         ['nothing', { read: '/unread', data }],
+      ];
+    },
+    staleness(context) {
+      const { facts, client } = context;
+      const [least, most] = stalenessBounds(context);
+      const limit = (micros: number): Mapping => ({
+        staleness: { atMost: `${micros}us` },
+        path: '/a',
+        client,
+      });
+      return [
+        ['absent', limit(most)],
+        ...when(least > 0 && isIntact(facts) && !hasLostCommit(facts), ['false', limit(least - 1)]),
+        ['nothing', { ...limit(0), path: '/unread' }],
+        ['nothing', limit(1000 * facts.plan.durationMs)],
       ];
     },
     state({ random, facts }) {

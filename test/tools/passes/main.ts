@@ -10,7 +10,7 @@ import { counted, grouped } from '../../../sim/kernel/numbers.ts';
 import { print, rowPrinter } from '../print.ts';
 import { CLAIMS } from './claims.ts';
 import { textOf } from './draw.ts';
-import { type Trial, tryCode, tryExpectations } from './trials.ts';
+import { type Trial, tryCode, tryExpectations, tryStaleness } from './trials.ts';
 import { MISTAKES } from './wrong-code.ts';
 
 const FOLDER = '.zabsim/alarms';
@@ -74,7 +74,7 @@ function printTable(kinds: readonly string[]): void {
 process.removeAllListeners('warning');
 for (let seed = first; seed <= last; seed++) {
   try {
-    record(seed, tryExpectations(seed));
+    record(seed, [...tryExpectations(seed), ...tryStaleness(seed)]);
     record(seed, await tryCode(seed));
   } catch (error) {
     add('errors');

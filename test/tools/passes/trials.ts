@@ -48,6 +48,24 @@ export function tryExpectations(
   return tryClaims(scenario, seed, claims);
 }
 
+/** A client that writes can't read stale data, so the claims about staleness get a run with one that only reads. */
+export function tryStaleness(
+  seed: number,
+  drawn = drawScenario(randomFor('passes', seed)),
+): readonly Trial[] {
+  const random = randomFor('passes/staleness', seed);
+  const reader = { servers: [`zk${1 + (seed % 3)}`], does: [{ every: '30ms', from: '1500ms', get: '/a' }] };
+  const scenario = { ...drawn, clients: { ...(drawn.clients as Mapping), reader } };
+  const facts = new Facts(load(scenario), String(seed));
+  const context = { random, facts, longer: facts, ...defined(facts.clients.at(-1), 'the reader') };
+  const claims = defined(CLAIMS.staleness, 'the claims about staleness')(context);
+  return tryClaims(
+    scenario,
+    seed,
+    claims.map(([truth, written]) => ({ kind: 'staleness', truth, written })),
+  );
+}
+
 interface WrittenClaim {
   readonly kind: string;
   readonly truth: Truth;

@@ -71,6 +71,8 @@ describe('a guess gets a line that can be pasted', () => {
     ['{ leader: zk2, at: 5s }', 'server: zk2, state: LEADING, at: 5s'],
     ['{ get: /a, returns: x, client: app }', 'read: /a, data: x, client: app'],
     ['{ znode: /a, ownedBy: app, server: zk1 }', 'znode: /a, owner: app, on: zk1'],
+    ['{ staleness: 5s }', 'staleness: { atMost: 5s }'],
+    ['{ maxStaleReads: 5s, client: app }', 'staleness: { atMost: 5s }, client: app'],
     ['recovers', 'live: true'],
   ])('for the expectation %s', (guess, line) => {
     expect(linesFor(`${APP}timeline: [{ at: 4s, crash: leader }]\nexpect: [${guess}]`)).toEqual([
@@ -86,6 +88,14 @@ describe('a guess gets a line that can be pasted', () => {
       'sites: { a: { servers: [zk1, zk3] }, b: { servers: [zk2], clients: [c] } }',
     ],
     ['sites: { a: [1, 2, 3] }\nclients: { c: {} }', 'sites: { a: { servers: [1, 2, 3], clients: [c] } }'],
+    [
+      'zones: [a, b]\nclients: { c: { count: 2, zones: [a, b] } }',
+      'sites: { a: { servers: [zk1, zk3], clients: [c] }, b: { servers: [zk2], clients: [c] } }',
+    ],
+    [
+      'clients: { c: {}, d: {} }\nexpect: [{ sessionSurvives: [c, d] }]',
+      '{ session: Expired, client: [c, d], times: 0 }',
+    ],
     ['clients: { c: { connectTo: zk1 } }', 'servers: zk1'],
     ['clients: { c: { does: [{ write: /a, value: x }] } }', '{ set: /a, data: x }'],
     [

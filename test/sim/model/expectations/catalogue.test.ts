@@ -30,6 +30,7 @@ it.each([
   ['znode: /a, exists: false, on: zk2, at: 5s', '/a is not on zk2 at 5s'],
   ['read: /a, data: x, client: bob, from: 5s', 'every read of /a by bob after 5s returns "x"'],
   ['read: /a, children: [], at: 5s', 'the first read of /a from 5s on returns no children'],
+  ['staleness: { atMost: 5s }, path: /a, client: bob', 'all reads of /a by bob are at most 5s stale'],
 ])('{ %s } reads "%s"', (entry, text) => {
   expect(storyWith([entry]).expectations).toMatchObject([{ text }]);
 });
@@ -39,11 +40,34 @@ it.each([
   ['znode: /a, owner: nobody', 'there is no client `nobody`'],
   ['znode: /a, owner: app, exists: false', 'a znode that does not exist has no owner'],
   ['znode: /a, children: [/a/b]', '`/a/b` is a path'],
+  ['session: Expired, client: [app, ap]', 'there is no client `ap`'],
   ['read: /a', 'a read returns data or children'],
   ['read: /a, data: x, children: 1', 'a read returns data or children'],
   ['read: /a, data: x, at: 2s, until: 3s', '`at` does not go with `from` or `until`'],
 ])('{ %s } is refused', (entry, message) => {
   expect(problemsOf(`${HEAD}clients: { app: {} }\nexpect: [{ ${entry} }]`)).toMatchObject([{ message }]);
+});
+
+it.each(
+  Object.values(CASES).flatMap((cases) => cases.find(([entry]) => entry.includes('client: '))?.[0] ?? []),
+)('{ %s } with a list of clients is one expectation for each of them', (entry) => {
+  const of = (...clients: string[]) =>
+    storyWith(clients.map((client) => entry.replace(/client: \w+/, `client: ${client}`))).expectations.map(
+      (one) => ({ ...one, source: '' }),
+    );
+  expect(of('[bob, alice]')).toEqual(of('bob', 'alice'));
+});
+
+it('a list of clients may have groups, and a client that it names twice counts once', () => {
+  const clients = 'clients: { ann: {}, app: { count: 2 } }';
+  const plan = planOf(`${HEAD}${clients}\nexpect: [{ watch: any, client: [app-2, ann, app], times: 2 }]`);
+  expect(plan.expectations).toMatchObject(
+    ['app-2', 'ann', 'app-1'].map((client) => ({ client, min: 2, max: 2 })),
+  );
+});
+
+it('an empty list of clients is refused, since it would mean all of them', () => {
+  expect(problemsOf(`${HEAD}expect: [{ watch: any, client: [] }]`)).toHaveLength(1);
 });
 
 it('a time that a shortened scenario does not reach is not tested', () => {

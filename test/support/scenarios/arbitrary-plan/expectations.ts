@@ -69,6 +69,12 @@ export function expectation({ servers, clients }: Roster): fc.Arbitrary<Expectat
         ({ limits: { fromMs, untilMs }, ...what }) =>
           ({ kind: 'latency', fromMs, untilMs, ...what }) as const,
       ),
+    fc
+      .record({ maxMs: timeAbove, path: fc.constantFrom('/a', undefined), client, limits })
+      .map(
+        ({ limits: { fromMs, untilMs }, ...what }) =>
+          ({ kind: 'staleness', fromMs, untilMs, ...what }) as const,
+      ),
     fc.record({
       kind: fc.constant('znode' as const),
       path: fc.constant('/a'),
