@@ -215,7 +215,7 @@ export class FileReader {
     const isServers = !isClients && isOfServer(head, meaning);
     const stamp = combined(head.stamp, collected);
     if (!isServers && this.#isTakenByClient(origin, head, { body, more, stamp, line })) return;
-    const named = isClients ? undefined : sidOf(head);
+    const named = isClients ? undefined : sidOf(head, more);
     origin.hasServer ||= isServers || (head.logger === undefined && isOfScript(body));
     origin.hasOthers ||= !isServers && !isBare;
     if (named !== undefined && origin.sids.size < 2) origin.sids.add(named);

@@ -9,6 +9,7 @@ import { DISK_FULL, RESET } from '../messages/exceptions.ts';
 import { MESSAGES } from '../messages/messages.ts';
 import { phrasesOf } from '../symptoms/row.ts';
 import { ROWS } from '../symptoms/table.ts';
+import { SID_PATTERNS } from './writers.ts';
 
 /** The words by which Zabsim knows a message of a server. */
 export const PHRASES: readonly string[] = [
@@ -46,7 +47,7 @@ const TEXT = [
   ...[...PHRASES, ...ZOO_CFG_KEYS.keys(), ...SETTING_NAMES, ...Object.keys(ErrorCode), OTHER_WORDS],
   ...MESSAGES.map(({ javaClass }) => javaClass),
   ...DEFECT_MESSAGES.flatMap(({ text, from }) => [text, from]),
-  ...[...CLIENT_MESSAGES.map(({ pattern }) => pattern), ...ROWS.map(({ only }) => only)]
+  ...[...CLIENT_MESSAGES.map(({ pattern }) => pattern), ...ROWS.map(({ only }) => only), ...SID_PATTERNS]
     .concat(Object.values(FAILURES).map(({ error }) => error))
     .flatMap((pattern) => (pattern === undefined ? [] : [fixedTextOf(pattern)])),
 ].join(' ');

@@ -7,17 +7,55 @@ import type { Origin, PendingFact, Stream } from './stream.ts';
 
 /** The number 0 in the name of a processor is no id, because a standalone server has it whatever its id is. */
 const SID_IN_THREAD = /myid=(\d{1,15})\]|(?:SyncThread:|Processor:|LearnerSender:|\(sid:)([1-9]\d{0,14})/;
-const SID_IN_TEXT =
-  /^(?:New election\. My id = +|Starting quorum peer, myid=|(?:Connection broken|Send worker leaving|Exception when using channel).{0,50}my id = |(?:Have smaller server|Interrupting SendWorker).{0,70}myId: ?|Have smaller server.{0,50}\(\d{1,15}, |fsync-ing the write ahead log in SyncThread:(?!0)|(?=\d{1,15} is accepting connections))(\d{1,15})/;
+
+/** Joins the beginnings of messages into a pattern whose only group is the id that follows them. */
+const idAfter = (...starts: readonly RegExp[]): RegExp =>
+  new RegExp(`^(?:${starts.map(({ source }) => source).join('|')})(\\d{1,15})`);
+
+/** The messages in which a server gives its own id. Many also have a peer's id, which must not count. */
+const SID_IN_TEXT = idAfter(
+  /Starting quorum peer, myid=/,
+  /PrepRequestProcessor \(sid:(?!0)/,
+  /fsync-ing the write ahead log in SyncThread:(?!0)/,
+  /(?:New election|Receive new notification message|Sending new notification)\. My id = */,
+  /I am an? (?:participant|observer): /,
+  /About to leave FLE instance.{0,80}my id=/,
+  /Sending Notification: .{0,120}\(recipient\), (?=\d+ \(myid\))/,
+  /(?:Connection broken|Send worker leaving|Exception when using channel).{0,50}my id = /,
+  /(?:Have (?:smaller|larger) server|startConnection|Listener thread|(?:Interrupting )?(?:Send|Recv)Worker).{0,70}myId: ?/,
+  /Have smaller server.{0,50}\(\d{1,15}, /,
+  /(?:Severe unrecoverable error, from thread :|Exception occurred from thread) (?:QuorumPeer\[myid=|(?:SyncThread|\w+Processor):(?!0))/,
+  /(?=\d{1,15} (?:is accepting connections|setQuorumVerifier called|Received version:))/,
+);
+
+/** The exceptions with which a server refuses to start. Its log often has no other line with an id. */
+const SID_IN_EXCEPTION = idAfter(
+  /(?:Caused by: )?(?:[\w.$]{1,120}: )?(?:My id (?=\d+ not in the peer list)|No QuorumServer correspoding to myid |client address for this server \(id = )/,
+);
+
+/** Anonymized copies must keep the words of these patterns, or they'd lose the id. */
+export const SID_PATTERNS: readonly RegExp[] = [SID_IN_TEXT, SID_IN_EXCEPTION];
+
+function idInException(lines: readonly string[]): string | undefined {
+  for (const line of lines) {
+    const found = line.startsWith('at ') ? null : SID_IN_EXCEPTION.exec(line);
+    if (found) return found[1];
+  }
+  return undefined;
+}
 
 /**
  * The id in the thread's name goes before `myid`. Where several servers share a process, a thread may inherit the
- * `myid` of another server.
+ * `myid` of another server. `more` has the lines below the message, such as its exception.
  */
-export function sidOf({ thread = '', myid = '', text }: Head): Sid | undefined {
+export function sidOf({ thread = '', myid = '', text }: Head, more: readonly string[] = []): Sid | undefined {
   const inThread = SID_IN_THREAD.exec(thread);
   const digits =
-    inThread?.[1] ?? inThread?.[2] ?? (/^\d{1,15}$/.test(myid) ? myid : SID_IN_TEXT.exec(text)?.[1]);
+    inThread?.[1] ??
+    inThread?.[2] ??
+    (/^\d{1,15}$/.test(myid)
+      ? myid
+      : ((SID_IN_TEXT.exec(text) ?? SID_IN_EXCEPTION.exec(text))?.[1] ?? idInException(more)));
   return digits === undefined ? undefined : sidFrom(Number(digits));
 }
 

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { logsOf } from '../logs-of.ts';
+import { Anonymizer } from '../../../../../scenarios/addons/logs/read/anonymizer.ts';
 import { MAX_FACTS } from '../../../../../scenarios/addons/logs/read/stream.ts';
 import { essence, line, NOON, shifted, ZK1, ZK2, ZK3 } from './samples.ts';
 
@@ -33,6 +34,42 @@ describe('servers', () => {
       Object.fromEntries(paths.split(' ').map((path) => [path, line(0, 'LOOKING', '')])),
     );
     expect(files.flatMap((file) => file.sids).join(' ')).toBe(sids);
+  });
+
+  const exception = (text: string) => `Unexpected exception, exiting abnormally\n${text}`;
+
+  it.each([
+    exception('java.lang.RuntimeException: My id 42 not in the peer list'),
+    exception('java.io.IOException: x\nCaused by: java.lang.RuntimeException: My id 42 not in the peer list'),
+    exception('java.lang.IllegalArgumentException: No QuorumServer correspoding to myid 42'),
+    exception(
+      'org.apache.zookeeper.server.quorum.QuorumPeerConfig$ConfigException: client address for this server (id = 42) in static config file is /0.0.0.0:2181',
+    ),
+    'PrepRequestProcessor (sid:42) started, reconfigEnabled=false',
+    'Receive new notification message. My id = 42',
+    'Sending new notification. My id =42 recipient=7 zxid=0x0 leader=7 config version = 0',
+    'I am an observer: 42',
+    'About to leave FLE instance: leader=7, zxid=0x0, my id=42, my state=FOLLOWING',
+    'Sending Notification: 7 (n.leader), 0x0 (n.zxid), 0x1 (n.round), 7 (recipient), 42 (myid), 0x0 (n.peerEpoch)',
+    'Listener thread started, myId: 42',
+    'RecvWorker.finish called. sid: 7. myId: 42',
+    'SendWorker thread started towards 7. myId: 42',
+    'startConnection (myId:42 --> sid:7)',
+    'Have larger server identifier, so keeping the connection: (myId:42 --> sid:7)',
+    'Severe unrecoverable error, from thread : SyncThread:42',
+    'Exception occurred from thread QuorumPeer[myid=42](plain=0.0.0.0:2181)(secure=disabled)',
+    '42 setQuorumVerifier called with known or old config 7. Current version: 7',
+    '42 Received version: 7 my version: 0',
+  ])("take their id from their own message, not from the file's name: %j", (text) => {
+    const log = line(0, text, '');
+    const anonymizer = new Anonymizer();
+    const copy = log.replace(/.+/g, (one) => anonymizer.anonymize(one));
+    expect([log, copy].map((one) => logsOf({ 'zk2.log': one }).files[0]?.sids)).toEqual([[42], [42]]);
+  });
+
+  it("don't take the id 0 from a standalone server's threads", () => {
+    const log = line(0, 'Severe unrecoverable error, from thread : SyncThread:0', '');
+    expect(logsOf({ 'zk2.log': log }).files[0]?.sids).toEqual([2]);
   });
 
   it('have equal clocks although one gets the first txn of an epoch late, when it joins', () => {
