@@ -36,9 +36,9 @@ export interface Hosting {
   readonly isRefused: boolean | undefined;
   /** The servers run in pods, so a server that is replaced gets a new address. */
   readonly hasPods: boolean;
-  /** Adds the probes and policies to a scenario that names the deployment in `ensemble.config`. */
+  /** Adds the probes, policies and CPU limit to a scenario that names the deployment in `ensemble.config`. */
   inScenario<Scenario extends WrittenKeys>(written: Scenario): Scenario;
-  /** Replaces the probes of a plan whose ensemble was replaced with `--config`. */
+  /** Replaces the probes and limits the cores of a plan whose ensemble was replaced with `--config`. */
   inPlan(plan: RunPlan): RunPlan;
   /** Returns how the pods behave in the runs of `downtime`. `usualDns` has the defaults of the scenario key `dns`. */
   podRules(config: EnsembleConfig, files: OwnFiles, usualDns: DnsPlan): PodRules;

@@ -162,11 +162,11 @@ export function readEnsemble(
   written: FileEnsemble | InlineEnsemble,
   location: SourceLocation,
   named: NamedFiles,
-  version?: string,
+  { version, dataBytes }: Pick<Launch, 'version' | 'dataBytes'> = {},
 ): EnsembleConfig | undefined {
   const config =
     'config' in written
-      ? readEnsembleFile(written, location, named, { version, ...launchOf(written) })
+      ? readEnsembleFile(written, location, named, { version, dataBytes, ...launchOf(written) })
       : readInline(written, location);
   const opensGlobalSessions = version !== undefined && releaseOf(version).readOnlyServersMakeTxns;
   if (config?.readOnlyModeEnabled === true && !config.localSessionsEnabled && !opensGlobalSessions)

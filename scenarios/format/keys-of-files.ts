@@ -15,6 +15,7 @@ export interface WrittenKeys {
   readonly ensemble: object;
   readonly supervisor?: object | undefined;
   readonly dns?: object | undefined;
+  readonly cpu?: object | string | undefined;
   readonly timeline?: readonly object[] | undefined;
 }
 

@@ -104,7 +104,8 @@ export function onEnsembleOf(
   release?: string,
 ): LoadResult {
   const named = release ?? (loaded.ok ? loaded.namedRelease : undefined);
-  const read = loadEnsemble(config, { version: versionIn(named) }, files);
+  const dataBytes = loaded.ok ? loaded.plan.data?.bytes : undefined;
+  const read = loadEnsemble(config, { version: versionIn(named), dataBytes }, files);
   const wholeFile = { file: config, line: 0, column: 0 };
   if (!loaded.ok || read.config === undefined)
     return refuse([...read.problems, ...(loaded.ok ? [] : loaded.problems)], read.warnings);

@@ -26,7 +26,7 @@ export const settlingOf = (plan: Pick<RunPlan, 'ensemble' | 'timeline'>): number
 /**
  * How a file is written. `brief` leaves out a default `settling`, and puts any other before `duration`, so a truncated
  * file that still has `duration` has lost no setting. Only `brief` has `generated` before `recorded`. `byHand` is
- * brief, and is read like a person's file. So it fits only a plan with the usual cores, whose restarts find their
+ * brief, and is read like a person's file. So it fits only a plan with limited cores, whose restarts find their
  * targets up.
  */
 export type Layout = 'full' | 'brief' | 'byHand';

@@ -9,6 +9,7 @@ import { NEWEST, VERSIONS } from '../../protocol/release/versions.ts';
 import { EXPECTABLE_PROMISES } from '../../sim/judge/checkers/promise-names.ts';
 import type { ClientPlan } from '../../sim/model/plan/client-plan.ts';
 import { MAX_INSPECTIONS, type RunPlan, UNNAMED } from '../../sim/model/plan/plan.ts';
+import { USUAL_CPU } from '../../sim/model/plan/plan-defaults.ts';
 import { partyNamesOf } from '../../sim/model/plan/text/names.ts';
 import { timeText } from '../../sim/kernel/quantities.ts';
 import { type Harm, HARMS } from '../../sim/model/catalogues/harm.ts';
@@ -228,7 +229,10 @@ export function readScenario(
     file.at('ensemble', 'release').keyProblem('the top level has another `release`', 'one of them');
   warnOfNewerRelease(written.release, file.at('release'));
   warnOfNewerRelease(written.ensemble.release, file.at('ensemble', 'release'));
-  const first = readEnsemble(written.ensemble, file.at('ensemble'), named, versionIn(release));
+  const first = readEnsemble(written.ensemble, file.at('ensemble'), named, {
+    version: versionIn(release),
+    dataBytes: written.data?.size,
+  });
   if (first === undefined || !checkClientCount(clients, file.at('clients'))) return undefined;
   const launch = { ...launchOf(written.ensemble), version: versionIn(release) };
   const probed = withKeysOfFiles(written, named, launch);
@@ -384,7 +388,10 @@ function withoutCode(plan: RunPlan, header: string, layout: Layout): string {
       roleInOn: plan.roleInOn,
     }),
     ...ensembleLines(ensemble, plan.serverReleases),
-    ...environmentLines(layout === 'byHand' ? { ...plan, cpu: undefined } : plan, nameOf),
+    ...environmentLines(
+      layout === 'byHand' && hasUsualCpu(plan) ? { ...plan, cpu: undefined } : plan,
+      nameOf,
+    ),
     ...znodeLines(plan),
     ...clientLines(plan, nameOf, layout === 'byHand'),
     ...timelineLines(plan, nameOf),
@@ -395,6 +402,9 @@ function withoutCode(plan: RunPlan, header: string, layout: Layout): string {
     ...pairs({ endChecks: plan.endChecks?.map(({ check, because }) => ({ check, because })) }),
   ]);
 }
+
+const hasUsualCpu = ({ cpu }: RunPlan): boolean =>
+  cpu?.cores === USUAL_CPU.cores && cpu.speed === USUAL_CPU.speed;
 
 const codeLines = ([name, turns]: readonly [string, readonly string[]]): Lines =>
   turns.length === 0 ? [pair(name, [])] : block(name, turns.map(item));

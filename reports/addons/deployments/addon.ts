@@ -15,10 +15,10 @@ export const deployments: Addon = {
     return import('./change.ts').then(({ showChange }) => showChange);
   },
 
-  async around(_deps, { options }, command) {
+  async around(_deps, invocation, command) {
+    const { options } = invocation;
     if (!('statement' in options) || typeof options.statement !== 'string') return command(options);
-    const { loadStatement } = await import('../../../scenarios/addons/deployments/change/statement.ts');
-    const statement = loadStatement(options.statement);
-    return command({ ...options, stated: statement.servers, exceptions: statement });
+    const { optionsOfStatement } = await import('./statement.ts');
+    return command({ ...options, ...optionsOfStatement(options.statement, invocation) });
   },
 };

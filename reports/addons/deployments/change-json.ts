@@ -6,7 +6,7 @@ import {
   worstOf,
 } from '../../../scenarios/addons/deployments/change/procedure-run.ts';
 import { newWarnings } from '../../../scenarios/addons/deployments/change/new-warnings.ts';
-import { allRuns, type Tried, verdictOf } from '../../../scenarios/addons/deployments/change/rehearsal.ts';
+import { allRuns, type Tried } from '../../../scenarios/addons/deployments/change/rehearsal.ts';
 import { namesOfStopped } from '../../../scenarios/addons/deployments/change/platform/stops.ts';
 import { linesToState } from '../../../scenarios/addons/deployments/change/to-state.ts';
 import { votersOf } from '../../../scenarios/addons/deployments/change/procedures.ts';
@@ -23,7 +23,8 @@ function givenIn({ given, isIdle }: ChangeReport): Tried | undefined {
 }
 
 /** One line of JSON. */
-export function changeJson(report: ChangeReport, answer?: object): string {
+export function changeJson(report: ChangeReport): string {
+  const { passes: _passes, ...answer } = report.answer;
   const { change, offered, rejected, mistakes, hurdles } = report;
   const given = givenIn(report);
   const nameOf = namesIn(change);
@@ -54,7 +55,6 @@ export function changeJson(report: ChangeReport, answer?: object): string {
     toRelease: change.after.release,
     realRelease: report.realRelease,
     seeds: report.seeds.text,
-    verdict: verdictOf(report),
     ...answer,
     stops: change.after.deployment && namesOfStopped(change),
     toState: linesToState(report),

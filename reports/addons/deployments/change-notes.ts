@@ -4,6 +4,7 @@ import { newWarnings } from '../../../scenarios/addons/deployments/change/new-wa
 import { heldBackIn, needsOwnRestart } from '../../../scenarios/addons/deployments/change/platform/stops.ts';
 import { type Change, serversOf } from '../../../scenarios/addons/deployments/change/change.ts';
 import { whyNotByHand } from '../../../scenarios/addons/deployments/change/procedures.ts';
+import { coresOf } from '../../../scenarios/addons/deployments/simulated-limits.ts';
 import { NEW_POD_MS } from '../../../scenarios/downtime/plans.ts';
 import { counted, cutList, listed } from '../../../sim/kernel/numbers.ts';
 import { namesIn } from './change-procedures.ts';
@@ -41,10 +42,16 @@ function notesOfRuns({ change, given, moved, seeds, realRelease }: ChangeReport)
   const plan = given.runs[0]?.plan;
   if (plan === undefined) return [];
   const oldWarnings = after.warnings.length - newWarnings(change).length;
+  const cores = after.deployment && coresOf(after.deployment);
   const held = heldBackIn(change).map(namesIn(change));
   return [
     `Each figure is ${seeds.count === 1 ? 'of one seed' : `the worst of up to ${seeds.count} seeds`}. No spare: the time in which the ensemble is stopped, or one more failure would stop it.`,
     `${assumedText({ ...before.setup, plan })} The clients know all old and new servers.`,
+    ...(cores === undefined
+      ? []
+      : [
+          `Each simulated server has the lowest CPU limit in the new file (${cores}).${realRelease ? ' Real servers have no limit.' : ''}`,
+        ]),
     ...(before.release === after.release
       ? []
       : [`The new release is ${after.release ?? 'unknown'} (--to-release).`]),

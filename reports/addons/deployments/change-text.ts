@@ -1,4 +1,5 @@
 /** The standard output of `zabsim downtime --to`. */
+import type { Answer } from '../../../scenarios/addons/deployments/change/answer.ts';
 import type { Change } from '../../../scenarios/addons/deployments/change/change.ts';
 import {
   byLeader,
@@ -10,7 +11,6 @@ import {
   allRuns,
   type Rehearsal,
   type Tried,
-  verdictOf,
 } from '../../../scenarios/addons/deployments/change/rehearsal.ts';
 import { credentialsToTry } from '../../../scenarios/addons/deployments/change/real-runs.ts';
 import { linesToState } from '../../../scenarios/addons/deployments/change/to-state.ts';
@@ -36,13 +36,14 @@ import { painted, type PaintedRow, plain, PROSE_WIDTH, type TableStyle } from '.
 import { withheldTexts } from '../java/text/settings-text.ts';
 
 export interface ChangeReport extends Rehearsal {
+  readonly answer: Answer;
   readonly seeds: Seeds;
   readonly realRelease?: string;
 }
 
 export function changeText(report: ChangeReport, style: TableStyle): string {
   const { good, bad, warning, strong, faint } = style.palette;
-  const { change, given, offered, mistakes, hurdles } = report;
+  const { answer, change, given, offered, mistakes, hurdles } = report;
   const prose = (texts: readonly string[], indent = ''): string[] =>
     texts
       .flatMap((text) =>
@@ -60,7 +61,7 @@ export function changeText(report: ChangeReport, style: TableStyle): string {
           section(`${title}: ${procedureText(tried.procedure)}`, stepLines(tried.procedure, change)),
           leaderLines(tried, change, style, tried === given && report.losesWrites),
         ];
-  const paint = { safe: good, unsafe: bad, unknown: warning }[verdictOf(report)];
+  const paint = answer.passes ? good : answer.notShown ? warning : bad;
   const toState = linesToState(report);
   const blocks = [
     [
@@ -121,7 +122,11 @@ function endsText({ before, after }: Change): string {
 function headline(report: ChangeReport): string {
   const { change, given, mistakes, hurdles } = report;
   const files = endsText(change);
-  const verdict = verdictOf(report);
+  const { verdict, failsStrict, interrupted } = report.answer;
+  if (failsStrict)
+    return `✘ The change from ${files} is safe, but it adds warnings, which fail with --strict.`;
+  if (interrupted && verdict === 'unknown')
+    return `? Interrupted, so it's unknown whether the change from ${files} is safe.`;
   if (verdict === 'safe' && report.isIdle)
     return `✔ The change from ${files} is safe: no server stops, and nothing that a server reads changes.`;
   if (verdict === 'safe') return `✔ The change from ${files} is safe, whichever server leads.`;
@@ -373,6 +378,7 @@ export function gapsOf({
   lateNames,
   mistakes,
   isIdle,
+  isInterrupted,
 }: ChangeReport): readonly string[] {
   if (mistakes.length > 0) return [];
   if (isIdle) return notRehearsed;
@@ -380,8 +386,9 @@ export function gapsOf({
     .flatMap(({ result }) => result.promises)
     .find(({ unknown }) => unknown);
   return [
+    ...(isInterrupted ? ['the remaining runs, because the command was interrupted'] : []),
     ...notRehearsed,
-    ...(given.real?.length === 0 && given.runs.length > 0
+    ...(given.real?.length === 0 && given.runs.length > 0 && !isInterrupted
       ? ['the change on real servers, which did not start']
       : []),
     ...(given.procedure.steps.length === 0

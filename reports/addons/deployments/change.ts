@@ -1,3 +1,4 @@
+import { answerOf } from '../../../scenarios/addons/deployments/change/answer.ts';
 import { type Change, loadChange } from '../../../scenarios/addons/deployments/change/change.ts';
 import { fixedPlan, worstOf } from '../../../scenarios/addons/deployments/change/procedure-run.ts';
 import { newWarnings } from '../../../scenarios/addons/deployments/change/new-warnings.ts';
@@ -7,18 +8,14 @@ import {
   type Rehearsal,
   rehearse,
   type Tried,
-  verdictOf,
 } from '../../../scenarios/addons/deployments/change/rehearsal.ts';
 import { isInLockstep } from '../../../scenarios/addons/java/servers/servers.ts';
-import { isGreen, whyRed } from '../../../scenarios/series/green.ts';
 import { writeScenario } from '../../../scenarios/format/scenario.ts';
-import { isAccepted } from '../../../scenarios/format/zoo-cfg/objections.ts';
 import { UsageError } from '../../../scenarios/io/errors.ts';
 import { duration } from '../../../sim/kernel/numbers.ts';
 import { changeJson } from './change-json.ts';
 import { namesIn, PROCEDURE_WORDS } from './change-procedures.ts';
 import { type ChangeReport, changeText } from './change-text.ts';
-import { reviewText } from '../../text/commands/check-text.ts';
 import { printable } from '../../text/layout/display-width.ts';
 import { problemsText } from '../../text/commands/problem-text.ts';
 import { repeatCommand } from '../../text/run/reproduce.ts';
@@ -29,20 +26,18 @@ import { withProgress } from '../../cli/progress.ts';
 import { type RealOptions, withServers } from '../java/cli/servers.ts';
 import { tableStyle } from '../../cli/terminal-output.ts';
 import { joinPath } from '../../../scenarios/io/files.ts';
-import { type DowntimeFlags, refuseCredentials, unlessInterrupted } from '../../cli/downtime.ts';
+import { type DowntimeFlags, refuseCredentials } from '../../cli/downtime.ts';
 
 interface Options extends DowntimeFlags, RealOptions {
   readonly to: string;
 }
 
 /** `zabsim downtime OLD --to NEW`: what the change from one file to the other does to the clients. */
-export function showChange(deps: CommandLineDeps, file: string, options: Options): Promise<ExitStatus> {
+export async function showChange(deps: CommandLineDeps, file: string, options: Options): Promise<ExitStatus> {
   refuseCredentials(options);
   refusePage(options);
-  return unlessInterrupted(deps, async () => {
-    const rehearsal = await simulate(deps, loadChange(file, options.to, options), options);
-    return report(deps, { ...rehearsal, seeds: options.seeds }, options);
-  });
+  const rehearsal = await simulate(deps, loadChange(file, options.to, options), options);
+  return report(deps, { ...rehearsal, seeds: options.seeds }, options);
 }
 
 /** The same with `--real`. The first jars are the old release, and an upgrade needs those of the new one too. */
@@ -73,9 +68,10 @@ export function showRealChange(deps: CommandLineDeps, file: string, options: Opt
       );
     const given = await repeat(rehearsal.given);
     const offered = rehearsal.offered && (await repeat(rehearsal.offered));
+    const ended = deps.interruptSignal().aborted ? ({ isInterrupted: true } as const) : {};
     return report(
       deps,
-      { ...withRealProcedure(rehearsal, given), offered, seeds, realRelease: servers.release },
+      { ...withRealProcedure(rehearsal, given), ...ended, offered, seeds, realRelease: servers.release },
       options,
     );
   });
@@ -105,22 +101,20 @@ async function simulate(deps: CommandLineDeps, change: Change, { seeds }: Option
   return rehearsal;
 }
 
-const OUTCOMES = { safe: 'held', unsafe: 'failed', unknown: 'notTested' } as const;
-
-function report(deps: CommandLineDeps, found: ChangeReport, options: Options): ExitStatus {
+function report(
+  deps: CommandLineDeps,
+  rehearsed: Omit<ChangeReport, 'answer'>,
+  options: Options,
+): ExitStatus {
   const { json = false, save, strict } = options;
-  const outcome = OUTCOMES[verdictOf(found)];
-  const advice = newWarnings(found.change).filter((one) => !isAccepted(one, options.exceptions));
-  const shown = { outcome, hasDoubts: advice.length > 0 };
-  deps.stdout.write(
-    json ? changeJson(found, { outcome, ...whyRed(shown, strict) }) : changeText(found, tableStyle(deps)),
-  );
-  if (!json) deps.stderr.write(reviewText(options.to, { ...shown, toState: [] }, options));
+  const found = { ...rehearsed, answer: answerOf(rehearsed, strict) };
+  deps.stdout.write(json ? changeJson(found) : changeText(found, tableStyle(deps)));
   if (save !== undefined) {
     saveWorstRun(deps, found.given, joinPath(save, 'change.yaml'), options);
     if (found.offered) saveWorstRun(deps, found.offered, joinPath(save, 'instead.yaml'), options);
   }
-  return isGreen(shown, strict) ? ExitStatus.PASSED : ExitStatus.FAILED;
+  if (found.answer.interrupted) return ExitStatus.INTERRUPTED;
+  return found.answer.passes ? ExitStatus.PASSED : ExitStatus.FAILED;
 }
 
 /** A problem of real servers comes first. Its scenario has their credentials, and its command their jars. */

@@ -1,10 +1,12 @@
 import { ZOO_CFG_WORDS } from '../../../scenarios/addons/deployments/change/gaps.ts';
+import type { Statement } from '../../../scenarios/addons/deployments/change/statement.ts';
 import { type CheckedInput, checkTogether } from '../../../scenarios/addons/deployments/check.ts';
 import type { Deployment } from '../../../scenarios/addons/deployments/read/deployment.ts';
 import { knownId, mebibytes } from '../../../scenarios/addons/deployments/read/findings.ts';
 import type { DeployedServer } from '../../../scenarios/addons/deployments/read/server.ts';
 import { mergedByMessage, zooCfgText } from '../../../scenarios/addons/deployments/read/zoo-cfgs.ts';
 import { reviewOf } from '../../../scenarios/format/zoo-cfg/objections.ts';
+import { BadInput, UsageError } from '../../../scenarios/io/errors.ts';
 import { reviewOfFile } from '../../../scenarios/load/check-file.ts';
 import { checkFiles, type CheckFlags, fileReport, type FileReport } from '../../cli/check.ts';
 import type { CommandLineDeps } from '../../cli/deps.ts';
@@ -15,6 +17,7 @@ import { deploymentText, derivedFilesText, partText, shownWarnings } from './che
 
 interface Flags extends CheckFlags {
   readonly print?: boolean;
+  readonly exceptions?: Statement | undefined;
 }
 
 /** `zabsim check` for files among which there may be Compose files and manifests. */
@@ -23,7 +26,32 @@ export const checkWithDeployments = (
   given: readonly string[],
   flags: Flags,
 ): Promise<ExitStatus> =>
-  checkFiles(deps, given, flags, (names) => checkTogether(names, flags).map((one) => reportOf(one, flags)));
+  checkFiles(deps, given, flags, (names) => {
+    const inputs = checkTogether(names, flags);
+    refuseUnusedFlags(inputs, flags);
+    return inputs.map((one) => reportOf(one, flags));
+  });
+
+/** Each of these flags applies to only some kinds of file, so it's an error if the command has none of them. */
+function refuseUnusedFlags(
+  inputs: readonly CheckedInput[],
+  { config, jvmFlags, print, exceptions }: Flags,
+): void {
+  // A file that can't be read is of no kind, and its own error says more.
+  if (inputs.some(({ checked }) => checked.kind === 'scenario' && checked.problems.length > 0)) return;
+  const scenarios = inputs.filter(({ checked }) => checked.kind === 'scenario').length;
+  if (config !== undefined && scenarios === 0)
+    throw new UsageError(
+      `--config replaces the ensemble of a scenario, and none was given; to check ${config} itself, pass it as an argument`,
+    );
+  if (jvmFlags !== undefined && scenarios === inputs.length)
+    throw new UsageError(
+      '--jvm-flags needs a zoo.cfg, a Compose file or a manifest as an argument; in a scenario, set `ensemble.jvmFlags`',
+    );
+  if (inputs.some(({ deployment }) => deployment)) return;
+  if (print) throw new UsageError('--print needs a Compose file or a manifest as an argument');
+  if (exceptions?.needsDeployment) throw new BadInput([exceptions.needsDeployment]);
+}
 
 function reportOf({ name, checked, deployment, isPart }: CheckedInput, flags: Flags): FileReport {
   if (deployment === undefined || checked.kind === 'scenario') return fileReport(name, checked, flags);
@@ -62,5 +90,6 @@ const containerJson = (server: DeployedServer): object => ({
   myid: knownId(server) && Number(knownId(server)),
   heapMiB: server.heap && mebibytes(server.heap.bytes),
   memoryLimitMiB: server.container.memoryLimit && mebibytes(server.container.memoryLimit.bytes),
+  cpuLimit: server.container.cpuLimit?.cores,
   ...(server.declined === undefined && { jvmFlags: server.jvmFlags, zooCfg: zooCfgText(server) }),
 });

@@ -13,6 +13,7 @@ import { isTape } from '../../format/tape/tape-lines.ts';
 import { asWhole, type OpenFile, type ReadFiles } from '../../format/zoo-cfg-files.ts';
 import type { EnsembleReader, InputFiles } from '../../format/ensemble-reader.ts';
 import { Containers } from './hosting.ts';
+import { unequalCpuLimits, unsimulatedLimits } from './simulated-limits.ts';
 
 export const deploymentReader: EnsembleReader = { kindOf, read: reviewDeployment };
 
@@ -134,6 +135,10 @@ function reviewDeployment(paths: readonly string[], open: OpenFile, launch: Laun
     problems: mergedByMessage(placed(read.problems, deployment)),
     warnings: byWeight(mergedByMessage([...whole.warnings, ...placed(read.warnings, deployment)])),
     assumed: assumptionsOf(whole),
-    notes: placed(read.notes, deployment),
+    notes: [
+      ...placed(read.notes, deployment),
+      ...unsimulatedLimits(whole, launch.dataBytes),
+      ...unequalCpuLimits(whole),
+    ],
   };
 }

@@ -8,6 +8,7 @@ import type { OwnFiles, Place } from '../../format/zoo-cfg/own-file.ts';
 import { withManifest, withProbesOf } from './manifest-supervisor.ts';
 import type { Deployment } from './read/deployment.ts';
 import { OWN_NAME_REPLACED } from './read/start-script.ts';
+import { withCpuKey, withCpuLimit } from './simulated-limits.ts';
 
 export class Containers implements Hosting {
   readonly deployment: Deployment;
@@ -25,11 +26,11 @@ export class Containers implements Hosting {
   }
 
   inScenario<Scenario extends WrittenKeys>(written: Scenario): Scenario {
-    return withManifest(written, this.deployment.operation);
+    return withManifest(withCpuKey(written, this.deployment), this.deployment.operation);
   }
 
   inPlan(plan: RunPlan): RunPlan {
-    return withProbesOf(plan, this.deployment.operation);
+    return withProbesOf(withCpuLimit(plan, this.deployment), this.deployment.operation);
   }
 
   podRules(config: EnsembleConfig, files: OwnFiles, usualDns: DnsPlan): PodRules {

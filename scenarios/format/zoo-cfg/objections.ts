@@ -45,14 +45,14 @@ export function objectionOf(warning: Problem): Objection | undefined {
 
 /**
  * What a run of these files would leave out, each with the reason. A run itself shows known defects and weights
- * without a quorum, and reports the probes and the `otherLines` that it lacks.
+ * without a quorum, and reports the probes and the `otherLines` that it lacks. No run has a `healthcheck`.
  */
 export function leftOutBy(warnings: readonly Problem[]): Pick<RunPlan, 'leftOut'> {
   const leftOut = new Map<string, string>();
   for (const warning of warnings) {
     const { cause, message, isOfOtherLines } = warning;
     const name = objectionOf(warning)?.name;
-    if (name === undefined || isOfOtherLines || /^weight$|Probe$/.test(name)) continue;
+    if (name === undefined || isOfOtherLines || /^(weight|healthcheck)$|Probe$/.test(name)) continue;
     if (cause === undefined || NOT_SIMULATED.has(cause) || (cause === 'localAddress' && name === cause))
       leftOut.set(name, warning.unread === undefined ? message : 'Zabsim has not read it');
   }

@@ -65,6 +65,8 @@ export interface Launch {
   /** All Compose files and manifests that were given to the command. One may define what another refers to. */
   readonly together?: readonly { readonly file: string; readonly text: string }[];
   readonly stated?: StatedServers | undefined;
+  /** The size of the data in the runs. A deployment compares it with the memory of its containers. */
+  readonly dataBytes?: number | undefined;
 }
 
 /** Facts that the user states about the servers of a deployment, in addition to what its files say. */

@@ -30,6 +30,8 @@ export interface ContainerJson {
   readonly myid?: number;
   readonly heapMiB?: number;
   readonly memoryLimitMiB?: number;
+  /** In cores: 0.5 for `500m`. */
+  readonly cpuLimit?: number;
   /** Only the options for the heap and for ZooKeeper, because others may have secrets. */
   readonly jvmFlags?: string;
   /** The text of its zoo.cfg. */
@@ -54,6 +56,8 @@ export interface ChangeJson extends Omit<Answer, 'outcome' | 'toState'> {
   readonly verdict: 'safe' | 'unsafe' | 'unknown';
   /** `held` if the change is safe, `failed` if it is unsafe, and `notTested` if that is unknown. */
   readonly outcome: Answer['outcome'];
+  /** Ctrl-C has stopped the runs. `verdict` is `unsafe` if those that had ended show it, and otherwise `unknown`. */
+  readonly interrupted?: true;
   /** The reasons for `verdict`, in sentences. */
   readonly reasons: readonly string[];
   /** The containers or pods of both files that the platform stops by itself. */

@@ -4,6 +4,8 @@ import { defined } from '../../../../protocol/assert.ts';
 import { type EnsembleConfig, isStandalone, quorumAddress } from '../../../../protocol/config.ts';
 import type { Sid } from '../../../../protocol/ids.ts';
 import { SETTING_NAMES } from '../../../../protocol/settings.ts';
+import type { RunPlan } from '../../../../sim/model/plan/plan.ts';
+import { USUAL_CPU } from '../../../../sim/model/plan/plan-defaults.ts';
 import { FORMS } from '../read/deployment.ts';
 import { idOf } from '../read/findings.ts';
 import type { DeployedServer } from '../read/server.ts';
@@ -17,6 +19,7 @@ import { onCluster } from './platform/kubernetes-releases.ts';
 import { withMovedMounts } from './platform/project-folders.ts';
 import { loadStatement, type Statement } from './statement.ts';
 import { Containers } from '../hosting.ts';
+import { withCpuLimit } from '../simulated-limits.ts';
 import type { Container } from '../read/container.ts';
 
 export interface ChangeOptions extends DowntimeOptions {
@@ -126,7 +129,8 @@ export function loadChange(path: string, newPath: string, options: ChangeOptions
     const ensemble = { ...config, servers };
     const warnings = input.warnings.filter(({ isOfUnequalServers }) => !isOfUnequalServers);
     const hosted = input.deployment ? { ...input, hosting: new Containers(input.deployment) } : input;
-    return { ...input, warnings, ensemble, setup: onCluster(setupOf(hosted, ensemble, options), statement) };
+    const setup = onCluster(setupOf(hosted, ensemble, options), statement);
+    return { ...input, warnings, ensemble, setup: { ...setup, plan: withNewCores(setup.plan, next) } };
   };
   const [first, last] = [versionOf(old, before), versionOf(next, after)];
   // A standalone server has no line that tells how it is found.
@@ -134,6 +138,10 @@ export function loadChange(path: string, newPath: string, options: ChangeOptions
   const { old: _old, next: _next, ...flaws } = inputs;
   return { ...flaws, statement, before: { ...first, setup: { ...first.setup, dns } }, after: last };
 }
+
+/** All servers of a run have the same cores. They get the new limit, because each restart loads the data under it. */
+const withNewCores = (plan: RunPlan, { deployment }: Input): RunPlan =>
+  deployment ? withCpuLimit({ ...plan, cpu: USUAL_CPU }, deployment) : plan;
 
 /** `--release` also holds after the change, unless the image changes. */
 function readNew(old: Input | Unusable, path: string, options: ChangeOptions): Input | Unusable {

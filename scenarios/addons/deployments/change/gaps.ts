@@ -1,7 +1,7 @@
 /** Takes the team's word for what no run has, and finds the lines of a statement that would decide the rest. */
 import { textKey } from '../../../../sim/kernel/keyed-draws.ts';
 import { exceptionLines } from '../../../format/zoo-cfg/objections.ts';
-import { lacksZooCfg } from '../read/stated.ts';
+import { lacksZooCfg } from '../read/server.ts';
 import { allServers, type Change, type Version } from './change.ts';
 
 /** What no run has, in words. */

@@ -7,6 +7,7 @@ import {
   type Lines,
   lockstepSettingsOf,
 } from '../../../../sim/addons/java/plan/real-settings.ts';
+import { USUAL_CPU } from '../../../../sim/model/plan/plan-defaults.ts';
 import { inRoundFolder } from '../../java/servers/round-folder.ts';
 import { makeRound } from '../../java/servers/rounds.ts';
 import { checkRealPlan, type RoundsControl } from '../../java/downtime/real-rows.ts';
@@ -26,7 +27,7 @@ export function credentialsToTry({ before, after, lockstep }: Change): readonly 
   return names.map((name) => [lockstep.credentials, mechanism, name].filter(Boolean).join(' '));
 }
 
-/** Rejects with the reason of the signal, with UsageError, or with RealServersError. */
+/** If the signal aborts, this returns the rounds that have ended. Rejects with UsageError or RealServersError. */
 export async function withRealRuns(
   change: Change,
   tried: Tried,
@@ -40,7 +41,11 @@ export async function withRealRuns(
   const real: ProcedureRun[] = [];
   for (const credentials of credentialsToTry(change))
     for (const { run, number } of cases) {
-      const made = await realRun(change, run, { credentials, number, position: real.length + 1 }, control);
+      const round = { credentials, number, position: real.length + 1 };
+      const made = await realRun(change, run, round, control).catch((error: unknown) => {
+        if (!control.signal.aborted) throw error;
+      });
+      if (made === undefined) return { ...tried, real };
       // The old ensemble runs in production, so credentials with which it does not start are not the user's.
       if (credentials !== '' && made.leader === undefined) break;
       real.push(made);
@@ -78,7 +83,8 @@ async function realRun(
   const fixed = fixedPlan(simulated);
   const run = {
     scenario: fixed.name,
-    plan: { ...fixed, ensemble: { ...fixed.ensemble, credentials } },
+    // Real servers run on this machine, without the containers' CPU limit.
+    plan: { ...fixed, cpu: USUAL_CPU, ensemble: { ...fixed.ensemble, credentials } },
     seed: simulated.seed,
   };
   checkRealPlan(run.plan, servers);

@@ -48,6 +48,8 @@ export interface Rehearsal extends Review {
   }[];
   /** The first starts that do not end, or were cut off. */
   readonly failedStarts: Partial<Record<keyof Change, Watched | undefined>>;
+  /** The signal has stopped the rehearsal. `given` has the runs that had ended by then. */
+  readonly isInterrupted?: true;
 }
 
 export interface RehearsalControl extends RunControl {
@@ -56,10 +58,10 @@ export interface RehearsalControl extends RunControl {
 
 type Case = readonly [start: Start, leader: Sid];
 
-/** Rejects with the reason of the signal. */
+/** If the signal aborts, this returns what the finished runs have shown. */
 export async function rehearse(loaded: Change, seeds: Seeds, control: RehearsalControl): Promise<Rehearsal> {
   const procedure = givenProcedure(loaded);
-  const unrun = {
+  const unrun: Rehearsal = {
     ...review(loaded),
     change: loaded,
     given: { procedure, runs: [] },
@@ -69,6 +71,23 @@ export async function rehearse(loaded: Change, seeds: Seeds, control: RehearsalC
   };
   if (unrun.mistakes.length > 0 || unrun.isIdle || loaded.untold || procedure.steps.length === 0)
     return unrun;
+  let found = unrun;
+  try {
+    return await runAll(unrun, seeds, control, (partial) => (found = partial));
+  } catch (error) {
+    if (!control.signal.aborted) throw error;
+    return { ...found, isInterrupted: true };
+  }
+}
+
+/** `onProgress` gets the result so far after each run of the given procedure. Rejects with the reason of the signal. */
+async function runAll(
+  unrun: Rehearsal,
+  seeds: Seeds,
+  control: RehearsalControl,
+  onProgress: (partial: Rehearsal) => void,
+): Promise<Rehearsal> {
+  const [loaded, { procedure }] = [unrun.change, unrun.given];
   const setup = await withStart(loaded.before.setup, seeds.at(0), control);
   const change = { ...loaded, before: { ...loaded.before, setup } };
   const { failedStart } = await withStart(change.after.setup, seeds.at(0), control);
@@ -76,17 +95,19 @@ export async function rehearse(loaded: Change, seeds: Seeds, control: RehearsalC
   const cases = (await startsOf(change, seeds, control)).flatMap((start) =>
     leaders.map((leader): Case => [start, leader]),
   );
+  const started = { ...unrun, change, failedStarts: { before: setup.failedStart, after: failedStart } };
+  const onRuns = (runs: readonly ProcedureRun[]): void =>
+    onProgress({ ...started, given: { procedure, runs } });
+  onRuns([]);
   // More seeds cannot make up for a problem, so a leader that has had a lasting one gets no further run.
-  const given = await tryProcedure(change, procedure, cases, control, (runs, leader) =>
+  const given = await tryProcedure(change, procedure, cases, { ...control, onRuns }, (runs, leader) =>
     runs.some((one) => one.leader === leader && one.troubles.some(isLasting)),
   );
   const worst = worstOf(given.runs);
   return {
-    ...unrun,
-    change,
+    ...started,
     given: { ...given, runs: given.runs.map((one) => (one === worst ? withExplainedOutage(one) : one)) },
     untried: leaders.filter((sid) => given.runs.every(({ leader }) => leader !== sid)),
-    failedStarts: { before: setup.failedStart, after: failedStart },
     ...(worst && {
       defect: await defectBehind(change, worst, control),
       pushedOn: await pushedOn(change, worst, control),
@@ -131,7 +152,7 @@ async function tryProcedure(
   change: Change,
   procedure: Procedure,
   cases: readonly Case[],
-  control: RehearsalControl,
+  control: RehearsalControl & { readonly onRuns?: (runs: readonly ProcedureRun[]) => void },
   isDecided: (runs: readonly ProcedureRun[], leader: Sid) => boolean,
 ): Promise<Tried> {
   const runs: ProcedureRun[] = [];
@@ -140,6 +161,7 @@ async function tryProcedure(
     control.onRun?.(procedure, leader, start.seed);
     const run = await runProcedure(change, changePlan(change, procedure, start, leader), control);
     if (run.leader !== undefined) runs.push(run);
+    control.onRuns?.(runs);
   }
   return { procedure, runs };
 }
@@ -174,6 +196,7 @@ export function verdictOf(rehearsal: Rehearsal): 'safe' | 'unsafe' | 'unknown' {
   const runs = allRuns(given);
   if ([mistakes, hurdles, figuresOf(runs).troubles].some(({ length }) => length > 0)) return 'unsafe';
   if (neverEnds(failedStarts.after) || graveRisk(rehearsal.change)) return 'unsafe';
+  if (rehearsal.isInterrupted) return 'unknown';
   const isJudged = ({ takesMs, result }: ProcedureRun): boolean =>
     takesMs < Infinity && result.promises.every(({ unknown }) => unknown === undefined);
   const risks = isReviewed(rehearsal.change) ? [] : risksOf(rehearsal.change);

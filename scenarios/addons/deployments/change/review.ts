@@ -24,6 +24,7 @@ import { heldBackIn, leavesServersAlone } from './platform/stops.ts';
 import { givenProcedure, votersOf } from './procedures.ts';
 import { droppedLogs, newDefects, sideEffectsOf } from './side-effects.ts';
 import { unequalServers } from './unequal-servers.ts';
+import { untestedIn } from './untested.ts';
 
 export interface Review {
   /** Why the new file is not the ensemble that its server lines describe. Nothing is run then. */
@@ -43,6 +44,8 @@ export interface Review {
   readonly isIdle: boolean;
   /** The lines of a statement that would remove some of `notRehearsed`. */
   readonly words: readonly string[];
+  /** The names with which a statement's `accepts` would remove others. */
+  readonly toAccept: readonly string[];
   /** Some of them are parts of this very change. */
   readonly needsReview: boolean;
 }
@@ -59,6 +62,7 @@ export function review(change: Change): Review {
     facts: [...ofServers.facts, ...move.questions, ...(isIdle ? unseenFiles(change) : [])],
     differences: [...unrun, ...ofServers.differences],
   });
+  const untested = isIdle ? [] : untestedIn(change);
   const lost = lostEntrances(change);
   const losesClients = statement.clients === 'unchanged';
   return {
@@ -79,6 +83,7 @@ export function review(change: Change): Review {
       ...(losesClients ? lost : []),
     ],
     notRehearsed: [
+      ...untested.map(({ text }) => text),
       ...new Set(
         isIdle
           ? []
@@ -96,6 +101,7 @@ export function review(change: Change): Review {
       ...wordsFor(gaps),
       ...(lost.length > 0 && !losesClients ? ['clients: unchanged # they keep their connect strings'] : []),
     ],
+    toAccept: untested.map(({ name }) => name),
     needsReview: gaps.differences.length > 0,
   };
 }

@@ -8,7 +8,7 @@ import { validate } from '../../../format/yaml/validate.ts';
 import { YamlSource } from '../../../format/yaml/yaml-source.ts';
 import { BadInput } from '../../../io/errors.ts';
 import { DISK, type FileReader } from '../../../io/files.ts';
-import { toProblem } from '../../../io/problem.ts';
+import { type Problem, toProblem } from '../../../io/problem.ts';
 
 const RELEASE = 'a release of ZooKeeper, such as 3.8.4';
 const KUBERNETES = 'a release of Kubernetes, such as 1.34';
@@ -50,6 +50,8 @@ export interface Statement extends Pick<
   /** `1.34` or `1.34.3`. */
   readonly kubernetes?: string | undefined;
   readonly servers?: StatedServers;
+  /** The error for a command without a deployment. Undefined if no key of the statement needs one. */
+  readonly needsDeployment?: Problem | undefined;
 }
 
 /** Throws BadInput. */
@@ -73,6 +75,7 @@ export function loadStatement(path: string, files: FileReader = DISK): Statement
     pauseMs: stated.pause,
     outageMs: stated.outage,
     kubernetes: kubernetesIn(root.get('kubernetes')),
+    needsDeployment: keyForContainers(root),
     servers: {
       names: stated.servers,
       releases: releasesIn(root),
@@ -80,6 +83,13 @@ export function loadStatement(path: string, files: FileReader = DISK): Statement
       probes: stated.probes,
     },
   };
+}
+
+function keyForContainers(root: Value): Problem | undefined {
+  const key = ['servers', 'release', 'images', 'zooCfg', 'probes'].find((one) => root.get(one).exists);
+  if (key === undefined) return undefined;
+  const message = `\`${key}\` describes the containers in a Compose file or a manifest, and the command wasn't given one`;
+  return toProblem(root.get(key).at, message, key === 'release' ? '`--release` instead' : `no \`${key}\``);
 }
 
 function refuse({ at }: Pick<Value, 'at'>, message: string, expected: string): never {

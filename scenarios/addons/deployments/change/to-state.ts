@@ -11,6 +11,7 @@ import type { Procedure } from './procedures.ts';
 export function linesToState(rehearsal: Rehearsal): readonly string[] {
   const { change, given, offered, words, needsReview, failingClusters = [] } = rehearsal;
   const verdict = verdictOf(rehearsal);
+  if (rehearsal.isInterrupted) return [];
   if (verdict === 'safe' || rehearsal.mistakes.length + rehearsal.hurdles.length > 0) return [];
   const review = `reviewed: ${nameOfChange(change)} # only for these two files: you have checked the rest yourself`;
   const isOpen = change.untold === undefined && (needsReview || risksOf(change).length > 0);
@@ -23,7 +24,9 @@ export function linesToState(rehearsal: Rehearsal): readonly string[] {
     ...(needsRelease ? [KUBERNETES_WORDS] : []),
     ...wordsOfOutage(allRuns(offered ?? given)),
     ...words,
-    ...exceptionLines({ accepts: grave ? [objectionOf(grave)?.name ?? grave.cause ?? ''] : [] }),
+    ...exceptionLines({
+      accepts: [...rehearsal.toAccept, ...(grave ? [objectionOf(grave)?.name ?? grave.cause ?? ''] : [])],
+    }),
     ...failingClusters.map(({ cluster }) => cluster.words),
     ...(isWide && failingClusters.every(({ cluster }) => cluster.words !== GATE_WORDS) ? [GATE_WORDS] : []),
     ...(verdict === 'unknown' && isOpen ? [review] : []),

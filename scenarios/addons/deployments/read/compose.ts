@@ -15,7 +15,16 @@ import {
   startsZooKeeper,
 } from './container.ts';
 import { interpolator } from './interpolation.ts';
-import { HARMLESS_IN_SERVICE, mayHoldData, NETWORK, PROJECT, SERVICE, unknownKeys, VOLUME } from './known.ts';
+import {
+  HARMLESS_IN_OVERRIDE,
+  mayHoldData,
+  NETWORK,
+  PROJECT,
+  SERVICE,
+  unknownKeys,
+  VOLUME,
+} from './known.ts';
+import { limitsOfService } from './limits.ts';
 import { hashedPartOf, normalService, withVariables } from './normal-service.ts';
 import { Value, type Word } from './value.ts';
 
@@ -127,8 +136,10 @@ function mergedFiles(
     servers.flatMap(({ name }) => file.get('services').entries.get(name) ?? []);
   const changesServers = (file: Value): boolean =>
     unknownKeys(file, { version: true, name: true, services: true }).length > 0 ||
-    servicesIn(file).some((one) => unknownKeys(one, HARMLESS_IN_SERVICE).length > 0) ||
-    [...file.get('services').entries.values()].some((one) => one.get('image').text.includes('zookeeper'));
+    servicesIn(file).some((one) => unknownKeys(one, HARMLESS_IN_OVERRIDE).length > 0) ||
+    [...file.get('services').entries.values()].some(
+      (one) => one.get('image').text.includes('zookeeper') || servers.some(({ name }) => waitsFor(one, name)),
+    );
   const overrides = (hasDefaultName ? OVERRIDES : [])
     .flatMap((name) => read(name) ?? [])
     .filter(({ text, at }) => {
@@ -145,6 +156,9 @@ function mergedFiles(
     ...(root.get('services').exists ? unknownKeys(root, PROJECT) : []),
   ];
 }
+
+const waitsFor = (service: Value, name: string): boolean =>
+  service.get('depends_on').entries.get(name)?.get('condition').text === 'service_healthy';
 
 const OVERRIDES = ['compose', 'docker-compose'].flatMap((name) => [
   `${name}.override.yaml`,
@@ -178,6 +192,7 @@ function containerOf(name: string, service: Value, project: Project): Container 
     .map(({ text, at }) => ({ path: text, at, lasts: false }));
   const variables = variablesOf(service, project);
   const definition = normalService(service, variables.env, filled);
+  const limits = limitsOfService(definition);
   const profiles = words('profiles');
   // The volumes of another container may be anywhere.
   const borrowed = words('volumes_from').map(({ at }) => ({ path: '/', at, lasts: true }));
@@ -187,7 +202,8 @@ function containerOf(name: string, service: Value, project: Project): Container 
     profiles: profiles[0] && { text: profiles.map(({ text }) => text).join(' or '), at: profiles[0].at },
     mayBeInSwarm: service.get('deploy').exists,
     isInSwarm: SWARM_KEYS.some((key) => service.get('deploy').get(key).exists),
-    unknown: unknownPartsOf(service, project),
+    ...limits,
+    unknown: [...unknownPartsOf(service, project), ...limits.unknown],
     helpers: [],
     image: filled(service.get('image')),
     countAt: service.at,

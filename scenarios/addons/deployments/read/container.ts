@@ -60,8 +60,17 @@ export interface Container {
   /** The key with which it can write only to its mounts. */
   readonly readOnlyRoot: Word | undefined;
   readonly memoryLimit: { readonly bytes: number; readonly at: Place } | undefined;
+  readonly cpuLimit: CpuLimit | undefined;
+  /** The keys of its other limits that can slow or stop a server, such as `blkio_config.device_write_bps`. */
+  readonly unsimulated: readonly Word[];
   /** How a user runs a command in it: `docker compose exec zk1`. */
   readonly exec: string;
+}
+
+export interface CpuLimit {
+  /** 0.5 for Kubernetes' `500m`. */
+  readonly cores: number;
+  readonly at: Place;
 }
 
 /** What decides how the command of a container runs. */

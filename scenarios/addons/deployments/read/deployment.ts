@@ -28,7 +28,7 @@ import { KUSTOMIZATION_TEXT } from './kustomization.ts';
 import type { PlatformRules } from './operation.ts';
 import { notRead, notReadOf, unknownSettings } from './not-read.ts';
 import { type DeployedServer, serverIn, WHOLE_FILE } from './server.ts';
-import { withStatedZooCfg } from './stated.ts';
+import { withAnyZooCfg, withStatedIds } from './stated.ts';
 import { HAS_CONTENT, Value } from './value.ts';
 
 export const FORMS = {
@@ -135,8 +135,9 @@ export function readDeployment(
   file: string,
   text: string,
   open: OpenBeside,
-  { version, together, stated }: Launch,
+  launch: Launch,
 ): Deployment {
+  const { together, stated } = launch;
   const start = { file, line: 1, column: 1 };
   const decline = (as: Form, why: string, expected = INSTEAD[as]): Deployment => ({
     ...{ form: as, servers: [], mistakes: [], warnings: [], notRead: [] },
@@ -171,14 +172,15 @@ export function readDeployment(
     };
   const all: DeployedServer[] = [];
   for (const container of containers) {
-    const server = serverIn(container, version, stated);
+    const server = serverIn(container, launch);
     if (server.lines.length > MAX_LINES)
       return decline(form, 'with too many settings', `at most ${grouped(MAX_LINES)} lines in a zoo.cfg`);
     all.push(server);
   }
   const running = stated?.names ? all : withoutBystanders(all);
   const own = ensembleAmong(running.filter((one) => !isAlternative(one, running)));
-  const servers = withStatedZooCfg([...own, ...membersElsewhere(own, platform, version, stated)], stated);
+  const members = [...own, ...membersElsewhere(own, platform, launch)];
+  const servers = withStatedIds(stated?.zooCfg === 'any' ? withAnyZooCfg(members, launch) : members);
   const others = running.map((one) => servers.find(({ container }) => container === one.container) ?? one);
   return { ...judged(form, servers, others, platform), text, files: together, project: platform.project };
 }
@@ -299,24 +301,27 @@ const absentHosts = (servers: readonly DeployedServer[]): readonly string[] =>
 function membersElsewhere(
   own: readonly DeployedServer[],
   platform: Platform,
-  version: string | undefined,
-  stated: Launch['stated'],
+  launch: Launch,
 ): readonly DeployedServer[] {
   const hosts = absentHosts(own);
   const neighbours =
-    hosts.length > 0 ? (platform.neighbours?.() ?? []).map((one) => serverIn(one, version, stated)) : [];
+    hosts.length > 0 ? (platform.neighbours?.() ?? []).map((one) => serverIn(one, launch)) : [];
   const found = hosts.map((host) =>
     neighbours.filter((one) => isAt(one, host) && one.lines.length <= MAX_LINES),
   );
   return [...new Set(found.filter(({ length }) => length === 1).flat())];
 }
 
+/** The files alone don't tell the zoo.cfg of this server. */
+const isUntold = ({ declined, isStated }: DeployedServer): boolean =>
+  declined !== undefined || isStated === true;
+
 /** Beside a known image, an unknown one is an application, unless it is `zookeeper` or a server line names it. */
 function withoutBystanders(servers: readonly DeployedServer[]): readonly DeployedServer[] {
-  const hosts = hostsOf(servers);
+  const hosts = hostsOf(servers.filter(({ isStated }) => !isStated));
   const certain = servers.filter(
     (one) =>
-      !one.declined ||
+      !isUntold(one) ||
       /zookeeper(:|@|$)/.test(one.container.image.text) ||
       hosts.some((host) => isAt(one, host)),
   );
@@ -344,7 +349,7 @@ function ensembleAmong(servers: readonly DeployedServer[]): readonly DeployedSer
   return assumed.length > told.length ? assumed : withListsOfPeers(told);
 }
 
-/** Servers belong together if one names the other, or both name a third or the same members, or are declined. */
+/** Servers belong together if one names the other, or both name a third or the same members, or neither tells. */
 function largestEnsemble(servers: readonly DeployedServer[]): readonly DeployedServer[] {
   const hosts = new Map(servers.map((one) => [one, new Set(hostsOf([one]))]));
   const lists = new Map(
@@ -356,7 +361,7 @@ function largestEnsemble(servers: readonly DeployedServer[]): readonly DeployedS
     ]),
   );
   const names = (one: DeployedServer, other: DeployedServer): boolean =>
-    (one.declined !== undefined && other.declined !== undefined) ||
+    (isUntold(one) && isUntold(other)) ||
     (lists.get(one)?.includes(' ') === true && lists.get(one) === lists.get(other)) ||
     [...(hosts.get(one) ?? [])].some(
       (host) => isAt(other, host) || (!isLocal(host) && hosts.get(other)?.has(host)),
@@ -364,7 +369,7 @@ function largestEnsemble(servers: readonly DeployedServer[]): readonly DeployedS
   const knows = (one: DeployedServer, other: DeployedServer): boolean =>
     names(one, other) && mayReach(one, other, hosts.get(one) ?? []);
   const groups = servers
-    .toSorted((a, b) => Number(a.declined !== undefined) - Number(b.declined !== undefined))
+    .toSorted((a, b) => Number(isUntold(a)) - Number(isUntold(b)))
     .map((one) => servers.filter((other) => one === other || knows(one, other) || knows(other, one)));
   return groups.reduce((largest, group) => (group.length > largest.length ? group : largest));
 }

@@ -4,7 +4,7 @@ import type { OwnFile } from '../../../format/zoo-cfg/own-file.ts';
 import { isTrue } from './booleans.ts';
 import type { Container } from './container.ts';
 import { type ProbedServer, probedServer } from './listeners.ts';
-import { unknownSettings } from './not-read.ts';
+import { hasCertainSettings } from './not-read.ts';
 import { hasExactAnswer, type ProbedState } from './probe-answers.ts';
 import { tryCommand } from './probe-programs.ts';
 import { commandOf, rolesOf } from './probes.ts';
@@ -86,7 +86,7 @@ function judged({ command, ...check }: WrittenCheck, server: DeployedServer, fil
     result: passes ? 'passes' : fails ? 'fails' : undefined,
     obstacle: ends[0]?.obstacles[0],
     needsQuorum: passes && file.isDistributed && (endIn('looking')?.status ?? 0) !== 0,
-    isCertain: !server.isStated && unknownSettings(server).length === 0,
+    isCertain: hasCertainSettings(server),
   };
 }
 

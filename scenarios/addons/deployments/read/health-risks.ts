@@ -10,13 +10,30 @@ import type { Value } from './value.ts';
 
 /** `project` is the whole Compose file. */
 export function healthRisks(checks: readonly HealthCheck[], pods: Pods, project?: Value): readonly Problem[] {
-  const certain = checks.filter(({ isCertain }) => isCertain);
   const services = project?.get('services').entries ?? new Map<string, Value>();
+  const risksOf = (some: readonly HealthCheck[]): readonly Problem[] => [
+    ...some.filter(({ result }) => result === 'fails').map((check) => failing(check, services)),
+    ...waitForQuorum(some, pods, services),
+  ];
+  // A probe that may fail is already reported as not read.
+  const uncertain = checks.filter(({ isCertain, kind }) => !isCertain && kind === undefined);
   return [
-    ...certain.filter(({ result }) => result === 'fails').map((check) => failing(check, services)),
-    ...waitForQuorum(certain, pods, services),
+    ...risksOf(checks.filter(({ isCertain }) => isCertain)),
+    ...risksOf(uncertain)
+      .filter(({ cause }) => cause)
+      .map(asUntested),
   ];
 }
+
+/** Something that wasn't read, or another release, may let the check pass. So it's neither a failure nor a pass. */
+const asUntested = (found: Problem): Problem => ({
+  ...toProblem(
+    found,
+    `if Zabsim has the right release and settings, ${found.message}`,
+    'a check that a healthy server passes, or `--release` if yours is older',
+  ),
+  objection: { outcome: 'notTested', name: 'healthcheck' },
+});
 
 type Services = ReadonlyMap<string, Value>;
 

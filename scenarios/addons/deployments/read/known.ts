@@ -22,17 +22,21 @@ export const unknownKeys = (value: Value, known: Keys, above = ''): readonly Wor
 
 export const PROJECT = any('version name services networks volumes configs secrets models');
 
-export const HARMLESS_IN_SERVICE =
-  any(`annotations attach blkio_config cap_add cap_drop cgroup cgroup_parent cpu_count
-  cpu_percent cpu_period cpu_quota cpu_shares cpus cpuset depends_on dns dns_opt dns_search domainname expose group_add
-  healthcheck init ipc label_file labels log_driver log_opt logging mem_reservation mem_swappiness memswap_limit
-  oom_kill_disable oom_score_adj pids_limit platform ports privileged pull_policy restart security_opt shm_size
-  stdin_open stop_grace_period stop_signal sysctls tty ulimits user userns_mode working_dir`);
+/**
+ * Zabsim doesn't merge override files, so one may only have keys that change no finding and no run. `cpu_count` and
+ * `cpu_percent` apply only to Windows containers, and `cpu_shares` only while other containers compete for the CPU.
+ */
+export const HARMLESS_IN_OVERRIDE =
+  any(`annotations attach cap_add cap_drop cgroup cgroup_parent cpu_count cpu_percent cpu_shares depends_on dns dns_opt
+  dns_search domainname expose group_add init ipc label_file labels log_driver log_opt logging mem_reservation
+  mem_swappiness memswap_limit oom_kill_disable oom_score_adj platform ports privileged pull_policy restart security_opt
+  shm_size stdin_open stop_grace_period stop_signal tty user userns_mode working_dir`);
 
 export const SERVICE: Keys = {
-  ...HARMLESS_IN_SERVICE,
-  ...any(`command configs container_name entrypoint environment external_links extra_hosts hostname image links
-    mem_limit profiles secrets tmpfs`),
+  ...HARMLESS_IN_OVERRIDE,
+  ...any(`blkio_config command configs container_name cpu_period cpu_quota cpus cpuset entrypoint environment
+    external_links extra_hosts healthcheck hostname image links mem_limit pids_limit profiles secrets sysctls tmpfs
+    ulimits`),
   env_file: any('path required'),
   network_mode: /^(host|bridge|default)$/,
   networks: { '*': any('aliases ipv4_address ipv6_address mac_address priority gw_priority') },

@@ -14,6 +14,7 @@ import {
 } from './container.ts';
 import { mayHoldData, POD, POD_CONTAINER, POD_VOLUME, unknownKeys, WORKLOAD } from './known.ts';
 import { KUSTOMIZATION_TEXT, readKustomizations } from './kustomization.ts';
+import { limitsOfPod } from './limits.ts';
 import {
   containersIn,
   hasLabels,
@@ -29,12 +30,11 @@ import {
   templateOf,
 } from './objects.ts';
 import { normalWorkload } from './normal-workload.ts';
-import { amountOf } from './quantity.ts';
 import { risksOf } from './pod-risks.ts';
 import type { Value, Word } from './value.ts';
 
 const KINDS =
-  /\bkind"?: *["']?(StatefulSet|Deployment|ReplicationController|Pod|Service|ConfigMap|PodDisruptionBudget|HorizontalPodAutoscaler|Kustomization)\b/;
+  /\bkind"?: *["']?(StatefulSet|Deployment|ReplicationController|Pod|Service|ConfigMap|PodDisruptionBudget|HorizontalPodAutoscaler|LimitRange|Kustomization)\b/;
 
 /** Other objects, such as Secrets, are not even parsed unless they are in a list. */
 export const READ_KINDS = new RegExp(`${KINDS.source}|${KUSTOMIZATION_TEXT.source}`, 'm');
@@ -173,11 +173,6 @@ const forwards = (service: Value, { ports, isBound }: Address): boolean =>
   (!isBound &&
     ports.every((port) => service.get('spec.ports').items.some((one) => one.get('port').text === port)));
 
-function memoryOf(quantity: Word): Container['memoryLimit'] {
-  const bytes = amountOf(quantity);
-  return bytes > 0 ? { bytes, at: quantity.at } : undefined;
-}
-
 /** A claim replaces the volume with its name. The kind of a volume matters only if it may hold data. */
 function unknownPartsOf(container: Value, workload: Value): readonly Word[] {
   const pod = templateOf(workload).get('spec');
@@ -244,6 +239,7 @@ function containerOf(container: Value, workload: Value, manifest: Manifest, podN
       )
       .map(({ mount }) => mount.get('name').text);
   const written = new Set(writtenBy(container));
+  const limits = limitsOfPod(container, workload, manifest);
   return {
     name: nameOf(workload),
     pod: { workload, container, replicas: replicasOf(workload) },
@@ -254,7 +250,8 @@ function containerOf(container: Value, workload: Value, manifest: Manifest, podN
     redirected: pod
       .get('hostAliases')
       .items.flatMap((one) => one.get('hostnames').items.map(({ text }) => text)),
-    unknown: unknownPartsOf(container, workload),
+    ...limits,
+    unknown: [...unknownPartsOf(container, workload), ...limits.unknown],
     helpers: [...pod.get('initContainers').items, ...sidecarsOf({ workload, container })]
       .filter((one) => writtenBy(one).some((name) => written.has(name)))
       .map((one) => ({ ...processOf(one, one), sharedFolders: sharedFolders(container, one) })),
@@ -267,7 +264,6 @@ function containerOf(container: Value, workload: Value, manifest: Manifest, podN
       mountFrom(mount, claims.has(mount.get('name').text) ? undefined : volume, workload),
     ),
     readOnlyRoot: flagOf(container.get('securityContext'), 'readOnlyRootFilesystem'),
-    memoryLimit: memoryOf(container.get('resources.limits.memory')),
     exec: '',
   };
 }

@@ -52,7 +52,7 @@ function idInVariable(container: Container, { id: [name, fallback] }: Image, pat
   const hook = container.pod?.container.get('lifecycle.postStart').canonical ?? '';
   if ([script.text, preparation, hook, ...others].some((text) => text.includes('myid'))) return undefined;
   if (given) return /^$|\$\{\w+\}/.test(given.text) ? undefined : given;
-  return mayExist(container, path) || container.secretSource || fallback === undefined
+  return mayExist(container, path) || container.secretSource || container.hidden || fallback === undefined
     ? undefined
     : { text: fallback, at: image.at };
 }

@@ -2,7 +2,7 @@
 import { type Problem, toProblem } from '../../../io/problem.ts';
 import { isLocal } from '../../../format/zoo-cfg/addresses.ts';
 import { withoutSecrets } from '../../../format/zoo-cfg/secrets.ts';
-import { isIn } from './container.ts';
+import { isIn, type Mount } from './container.ts';
 import { bindsOwnAddress, idOf, isAt, listedServers, shareNetwork } from './findings.ts';
 import { HARMLESS_PATH, PROGRAM_PATH } from './known.ts';
 import { idsOfHelper, startOf } from './start-script.ts';
@@ -27,18 +27,30 @@ export const notReadOf = (servers: readonly DeployedServer[], isBroken: boolean)
   ),
 ];
 
-/** These parts can replace what the image does by default. A stated zoo.cfg already has their effect. */
-export const unknownSettings = (server: DeployedServer): readonly Word[] =>
-  server.isStated
-    ? []
-    : [
-        ...server.container.unknown,
-        ...unknownMembers(server),
-        ...server.unknown,
-        ...unknownSource(server),
-        ...unknownScripts(server),
-        ...unknownMounts(server),
-      ];
+/** These parts can replace what the image does by default. A stated zoo.cfg covers only those that write that file. */
+export function unknownSettings(server: DeployedServer): readonly Word[] {
+  const writers = [
+    ...server.container.unknown.filter(isBuild),
+    ...unknownMembers(server),
+    ...server.unknownStart,
+    ...unknownSource(server),
+    ...unknownScripts(server),
+    ...programMounts(server),
+  ];
+  return [
+    ...server.container.unknown.filter((one) => !isBuild(one)),
+    ...(server.isStated ? [] : writers),
+    ...server.unknown,
+    ...readOnlyData(server),
+  ];
+}
+
+/** Compose's `build` makes the image, and with it the start script. */
+const isBuild = ({ text }: Word): boolean => text === '`build`';
+
+/** Whether Zabsim knows the server's whitelist and ports for certain. Their defaults depend on the release. */
+export const hasCertainSettings = (server: DeployedServer): boolean =>
+  !server.mayBeOld && unknownSettings(server).length === 0;
 
 function unknownMembers({ hasUnknownMembers, assumed, image, container }: DeployedServer): readonly Word[] {
   if (!hasUnknownMembers || !image) return [];
@@ -73,26 +85,30 @@ function unknownScripts({ container }: DeployedServer): readonly Word[] {
   ];
 }
 
-function unknownMounts(server: DeployedServer): readonly Word[] {
+const holdsData = (server: DeployedServer, path: string): boolean =>
+  dataFoldersOf(server).some((folder) => isIn(path, folder));
+
+const mountWord = ({ path, at, isReadOnly }: Mount): Word => ({
+  text: `the ${isReadOnly ? 'read-only ' : ''}mount at ${path}`,
+  at,
+});
+
+const readOnlyData = (server: DeployedServer): readonly Word[] =>
+  server.container.mounts
+    .filter(({ path, isReadOnly }) => isReadOnly && holdsData(server, path))
+    .map(mountWord);
+
+/** The mounts that may replace a program or a setting of the image. */
+function programMounts(server: DeployedServer): readonly Word[] {
   const { mounts, files, script } = server.container;
-  const folders = dataFoldersOf(server);
-  const holdsData = (path: string): boolean => folders.some((folder) => isIn(path, folder));
   const isKnown = (path: string): boolean =>
     !path.includes('${') &&
     (!PROGRAM_PATH.test(path) ||
       HARMLESS_PATH.test(path) ||
-      holdsData(path) ||
+      holdsData(server, path) ||
       isIn(path, server.ownFile ?? '') ||
       (files.has(path) && script.text.includes(path)));
-  return mounts
-    .filter(
-      ({ path, isEmpty, isReadOnly }) =>
-        (isReadOnly === true && holdsData(path)) || !(isEmpty === true || isKnown(path)),
-    )
-    .map(({ path, at, isReadOnly }) => ({
-      text: `the ${isReadOnly ? 'read-only ' : ''}mount at ${path}`,
-      at,
-    }));
+  return mounts.filter(({ path, isEmpty }) => !isEmpty && !isKnown(path)).map(mountWord);
 }
 
 /** In a pod, it depends on the container runtime whether a volume that the image declares covers a mount above it. */

@@ -12,7 +12,7 @@ import type { Problem } from '../../../io/problem.ts';
 import type { OwnFile } from '../../../format/zoo-cfg/own-file.ts';
 import type { Pod } from './container.ts';
 import { idOf, listedServers } from './findings.ts';
-import { notRead, unknownSettings } from './not-read.ts';
+import { hasCertainSettings, notRead } from './not-read.ts';
 import { isKind, templateOf } from './objects.ts';
 import { readProbe } from './probes.ts';
 import type { DeployedServer } from './server.ts';
@@ -112,8 +112,7 @@ function probesOf(pod: Pod, pods: Pods): { probes: HealthProbes; unread: readonl
     const all = pods.servers.map((server) => probeOf(server, kind, pods));
     const [probe] = all;
     const differs = all.some((one) => JSON.stringify(one) !== JSON.stringify(probe));
-    const mayBeAllowed =
-      refusedWord(probe, pods.whitelist) && pods.servers.some((one) => unknownSettings(one).length > 0);
+    const mayBeAllowed = refusedWord(probe, pods.whitelist) && !pods.servers.every(hasCertainSettings);
     if (differs) unread.push({ text: `the ${key}, which differs between the servers`, at: written.at });
     else if (probe === undefined) unread.push({ text: `the ${key}`, at: written.at });
     else if (mayBeAllowed)

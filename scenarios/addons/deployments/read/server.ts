@@ -3,7 +3,7 @@ import { NEWEST } from '../../../../protocol/release/versions.ts';
 import { type Problem, toProblem } from '../../../io/problem.ts';
 import type { Place } from '../../../format/zoo-cfg/own-file.ts';
 import { asRead, linesWithoutSecrets, withoutSecrets } from '../../../format/zoo-cfg/secrets.ts';
-import type { StatedServers } from '../../../format/zoo-cfg/zoo-cfg.ts';
+import type { Launch, StatedServers } from '../../../format/zoo-cfg/zoo-cfg.ts';
 import { CONFIG_FILE, type Container, JVM_FILES, memoryLimitOf } from './container.ts';
 import { SECURITY_VARIABLE } from './image-security.ts';
 import type { Env, ZooCfgLine } from './image-variables.ts';
@@ -26,14 +26,18 @@ export interface DeployedServer {
   readonly heap?: Container['memoryLimit'];
   /** Only the options for the heap and for ZooKeeper are kept, because others may have secrets. */
   readonly jvmFlags: string;
-  /** The same with the superDigest, of which a run needs a stand-in. They must not be printed. */
+  /** The options from the files, with the superDigest, of which a run needs a stand-in. Never print them. */
   readonly flagsForRuns?: string;
   /** The lines of its zoo.cfg, each with the place that it comes from. None if it is `declined`. */
   readonly lines: readonly Word[];
   /** The path of the mounted zoo.cfg that it reads. */
   readonly ownFile: string | undefined;
-  /** The image, variables and options that are on no list of the reader, in words. */
+  /** The parts of its image, command and variables that may change its zoo.cfg, and that the reader doesn't know. */
+  readonly unknownStart: readonly Word[];
+  /** The JVM options that the reader doesn't know or can't see, in words. */
   readonly unknown: readonly Word[];
+  /** Neither its image nor the user gives its release, so it may have the defaults of any release. */
+  readonly mayBeOld: boolean;
   /** The variables that look like settings, and that nothing reads. */
   readonly ignored: readonly string[];
   /** Its `lines` lack the servers, because the file does not tell them. */
@@ -46,7 +50,7 @@ export interface DeployedServer {
   readonly exits?: string | undefined;
   /** The start script of its image writes its zoo.cfg. */
   readonly writesConfig?: boolean;
-  /** Its `lines` and its id are those that the team has stated. */
+  /** Its `lines` come from the team's statement. */
   readonly isStated?: boolean;
   readonly statedProbes?: StatedServers['probes'];
   /** Why the file does not tell the zoo.cfg. */
@@ -70,40 +74,58 @@ export function settingOf({ lines }: Pick<DeployedServer, 'lines'>, key: string)
 export const dataFoldersOf = (server: DeployedServer): readonly string[] =>
   FOLDERS.flatMap((key) => settingOf(server, key)?.text ?? []);
 
-/** `version` replaces the release of the tag. */
-export function serverIn(
+export const lacksZooCfg = ({ declined, hasUnknownMembers }: DeployedServer): boolean =>
+  declined !== undefined || hasUnknownMembers === true;
+
+/** A stated zoo.cfg counts only if the files don't tell the server's own. */
+export function serverIn(container: Container, launch: Launch): DeployedServer {
+  const derived = serverWith(container, launch);
+  const zooCfg = launch.stated?.zooCfg;
+  return typeof zooCfg === 'object' && lacksZooCfg(derived)
+    ? serverWith(container, launch, linesOf(zooCfg))
+    : derived;
+}
+
+/** Reads a server. `statedLines` take the place of its mounted zoo.cfg, or of the one that its image writes. */
+export function serverWith(
   container: Container,
-  version: string | undefined,
-  stated: StatedServers = {},
+  { version, stated = {}, jvmFlags = '' }: Launch,
+  statedLines?: readonly Word[],
 ): DeployedServer {
   const { image, release: tagged } = imageNamed(container.image.text);
   const release = stated.releases?.get(container.image.text) ?? tagged ?? stated.releases?.get('*');
   const maker = image && runsStartScript(container, image) ? image : undefined;
-  const ownFile = mountedFile(container, image, maker);
-  const own = container.files.get(ownFile ?? '');
+  const mounted = mountedFile(container, image, maker);
+  const own = container.files.get(mounted ?? '');
   const variables = variablesOf(container);
   const { valueOf, unread, uncertain } = variables;
   const assumed = version ?? release ?? NEWEST;
+  const given = statedLines ?? (own && linesOf(own));
   const { made, untold, ...members } =
-    maker && !own ? madeLines(container, maker, assumed, variables) : NO_LINES;
-  const written = own ? linesOf(own) : made.map(([text, name]) => ({ text, at: placeOf(name, container) }));
-  const lines = withSecretsHidden(written);
+    maker && !given ? madeLines(container, maker, assumed, variables) : NO_LINES;
+  const lines = withSecretsHidden(
+    given ?? made.map(([text, name]) => ({ text, at: placeOf(name, container) })),
+  );
   const isScripted =
     WRITES_CONFIG.test(scriptsOf(container)) || (!own && (!maker || isCovered(container, maker)));
+  const isReleaseAssumed = (version ?? release) === undefined;
   // The official image has a client port of its own only up to 3.4.
-  const needsTag =
-    (version ?? release) === undefined && !lines.some(({ text }) => /clientPort|;\d/i.test(text));
-  const declined = isScripted
-    ? scriptProblem(container, image)
-    : unknownPart(container, image, needsTag ? [...lines, container.image] : lines);
-  const server = { container, image, release, ownFile, declined, statedProbes: stated.probes };
-  if (declined) return { ...server, lines: [], jvmFlags: '', ignored: [], unknown: [] };
+  const needsTag = isReleaseAssumed && !lines.some(({ text }) => /clientPort|;\d/i.test(text));
+  const declined = statedLines
+    ? undefined
+    : isScripted
+      ? scriptProblem(container, image)
+      : unknownPart(container, image, needsTag ? [...lines, container.image] : lines);
+  const server = {
+    ...{ container, image, release, declined, statedProbes: stated.probes },
+    ...(statedLines ? { isStated: true, ownFile: undefined } : { ownFile: mounted }),
+    mayBeOld: isReleaseAssumed && image === undefined,
+  };
+  if (declined) return { ...server, lines: [], jvmFlags: '', ignored: [], unknown: [], unknownStart: [] };
+  const hasOwnFile = own !== undefined || isScripted;
   const byScript = container.script.text.includes('zkServer.sh') ? scriptFlags(valueOf, assumed) : '';
-  const flags =
-    (maker?.flags(valueOf, assumed, own !== undefined) ?? byScript).match(
-      /(?:(?<==)"[^"]*"|(?<==)'[^']*'|\S)+/g,
-    ) ?? [];
-  const serverFlags = flags.filter((flag) => SERVER_FLAG.test(flag) && !unknownIn(flag));
+  const ofFiles = flagsIn(maker?.flags(valueOf, assumed, hasOwnFile) ?? byScript);
+  const flags = [...ofFiles, ...flagsIn(jvmFlags)];
   // A variable that the image only checks still has no effect, so this comes before `exits`.
   const unused = unread();
   return {
@@ -112,22 +134,33 @@ export function serverIn(
     ...members,
     myid: myidOf(container, maker, settingOf({ lines }, 'dataDir')?.text ?? '', valueOf),
     heap: hasJvmFile(container) ? undefined : heapOf(flags, container.image.at),
-    jvmFlags: serverFlags.map(withoutSecrets).join(' '),
-    flagsForRuns: serverFlags.map(asRead).join(' '),
-    exits: container.secretSource ? undefined : maker?.exits?.(valueOf, own !== undefined),
-    writesConfig: own === undefined,
-    ignored: maker ? unused.filter((name) => isIgnored(name, container, maker, lines)) : [],
-    unknown: [
+    jvmFlags: flags.filter(isServerFlag).map(withoutSecrets).join(' '),
+    flagsForRuns: ofFiles.filter(isServerFlag).map(asRead).join(' '),
+    exits: (container.secretSource ?? container.hidden) ? undefined : maker?.exits?.(valueOf, hasOwnFile),
+    writesConfig: maker !== undefined && !hasOwnFile,
+    // The team's own script may read any variable.
+    ignored: maker && !isScripted ? unused.filter((name) => isIgnored(name, container, maker, lines)) : [],
+    unknownStart: [
       ...untold,
-      ...unknownStart(container, image, ownFile),
+      ...unknownStart(container, image, mounted),
       ...unknownVariables(container, image, assumed, unused),
-      ...unknownFlags(flags, container),
       ...uncertain(),
+    ],
+    unknown: [
+      ...(hasJvmFile(container)
+        ? [{ text: `the mounted ${JVM_FILES.join(' or ')}`, at: container.image.at }]
+        : []),
+      ...unknownFlags(ofFiles, container),
+      ...(maker || byScript ? [] : flagsForOwnScript(container)),
     ],
   };
 }
 
-export function withSecretsHidden(lines: readonly Word[]): readonly Word[] {
+const isServerFlag = (flag: string): boolean => SERVER_FLAG.test(flag) && !unknownIn(flag);
+
+const flagsIn = (text: string): readonly string[] => text.match(/(?:(?<==)"[^"]*"|(?<==)'[^']*'|\S)+/g) ?? [];
+
+function withSecretsHidden(lines: readonly Word[]): readonly Word[] {
   const shown = linesWithoutSecrets(lines.map(({ text }) => text.replace(/[\r\n]/g, ' ')));
   return lines.map(({ at }, index) => ({ text: shown[index] ?? '', at }));
 }
@@ -203,7 +236,6 @@ function unknownStart(
     ...(named === undefined || named === (ownFile ?? image?.config)
       ? []
       : ['the zoo.cfg that the command names']),
-    ...(hasJvmFile(container) ? [`the mounted ${JVM_FILES.join(' or ')}`] : []),
   ].map((text) => ({ text, at: container.image.at }));
 }
 
@@ -242,6 +274,15 @@ function unknownFlags(flags: readonly string[], { env, script }: Container): rea
   ];
   return [{ text: `an option of the JVM in ${name}`, at }];
 }
+
+/** Zabsim can't tell whether an unknown start script passes these ZooKeeper options on to the JVM. */
+const flagsForOwnScript = ({ env }: Container): readonly Word[] =>
+  [...env]
+    .filter(
+      ([name, { text }]) =>
+        SETTING_VARIABLE.test(name) && /-D(zookeeper|jute)\.(?!log\.|root\.logger)/.test(text),
+    )
+    .map(([name, { at }]) => ({ text: `an option of the JVM in ${name}`, at }));
 
 const runsStartScript = ({ script: { text }, keepsEntrypoint }: Container, image: Image): boolean =>
   text.trim() === '' ||

@@ -1,26 +1,23 @@
-/** Gives servers the zoo.cfg that their team has stated, because their own script or image writes it. */
+/**
+ * Matches the server lines of a stated zoo.cfg to the containers. `serverIn` has already read that file like a mounted
+ * one, so this adds only what a statement can't say: which container has which id.
+ */
 import { counted } from '../../../../sim/kernel/numbers.ts';
 import { toProblem } from '../../../io/problem.ts';
 import { isLocal } from '../../../format/zoo-cfg/addresses.ts';
-import type { StatedServers } from '../../../format/zoo-cfg/zoo-cfg.ts';
+import type { Launch } from '../../../format/zoo-cfg/zoo-cfg.ts';
 import { hostOf } from './assumed-members.ts';
 import { mayHoldData } from './known.ts';
-import { isAt, listedServers } from './findings.ts';
-import { type DeployedServer, withSecretsHidden } from './server.ts';
-import { linesOf, type Word } from './value.ts';
+import { isAt, knownId, listedServers } from './findings.ts';
+import { type DeployedServer, serverWith } from './server.ts';
+import type { Word } from './value.ts';
 
-export const lacksZooCfg = ({ declined, hasUnknownMembers }: DeployedServer): boolean =>
-  declined !== undefined || hasUnknownMembers === true;
-
-export function withStatedZooCfg(
-  servers: readonly DeployedServer[],
-  { zooCfg }: StatedServers = {},
-): readonly DeployedServer[] {
-  if (zooCfg === 'any') return withLines(servers, usualLines(servers));
-  if (zooCfg === undefined || !servers.some(lacksZooCfg)) return servers;
-  const lines = withSecretsHidden(linesOf(zooCfg));
-  const count = Math.max(1, listedServers({ lines }).length);
-  if (count === servers.length) return withLines(servers, lines);
+/** A statement must have a server line for each container, or it's out of date. */
+export function withStatedIds(servers: readonly DeployedServer[]): readonly DeployedServer[] {
+  const stated = servers.find(({ isStated, declined }) => isStated && !declined);
+  if (stated === undefined) return servers;
+  const count = Math.max(1, listedServers(stated).length);
+  if (count === servers.length) return withIds(servers, stated.lines);
   const message = `the stated zoo.cfg has ${counted(count, 'server')}, and this file has ${servers.length}`;
   return servers.map((server) => ({
     ...server,
@@ -28,13 +25,14 @@ export function withStatedZooCfg(
   }));
 }
 
-/** A server has the line with its name, or else the line at its place in the file. */
-function withLines(servers: readonly DeployedServer[], stated: readonly Word[]): readonly DeployedServer[] {
+/** Unless the files give a server its id, it gets the line with its name, or else the line at its place in the file. */
+function withIds(servers: readonly DeployedServer[], stated: readonly Word[]): readonly DeployedServer[] {
   const members = listedServers({ lines: stated });
   const areNamed = members.every(({ host }) => isLocal(host) || servers.some((one) => isAt(one, host)));
   const unnamed = members.find(({ host }) => isLocal(host));
   const ids = servers.map(
     (one, index) =>
+      knownId(one) ??
       (areNamed ? (members.find(({ host }) => isAt(one, host)) ?? unnamed) : members[index])?.id,
   );
   // The copy from a running server may have 0.0.0.0 in its own line.
@@ -46,10 +44,18 @@ function withLines(servers: readonly DeployedServer[], stated: readonly Word[]):
     text: text.replace(/^(\s*server\.(\d+)[\s=:]+)0\.0\.0\.0/, named),
     at,
   }));
-  return servers.map(({ container, image, release, statedProbes }, index) => ({
-    ...{ container, image, release, statedProbes, lines, isStated: true },
-    ...{ jvmFlags: '', ownFile: undefined, unknown: [], ignored: [], declined: undefined },
-    myid: { text: ids[index] ?? '1', at: container.image.at, isComputed: true },
+  return servers.map((server, index) => {
+    const myid = server.myid ?? { text: ids[index] ?? '1', at: server.container.image.at, isComputed: true };
+    return server.isStated ? { ...server, lines, myid } : server;
+  });
+}
+
+/** Gives all servers a typical zoo.cfg and new ids, for a caller that needs only their containers. */
+export function withAnyZooCfg(servers: readonly DeployedServer[], launch: Launch): readonly DeployedServer[] {
+  const lines = usualLines(servers);
+  return servers.map(({ container }) => ({
+    ...serverWith(container, launch, lines),
+    myid: undefined,
   }));
 }
 
@@ -57,7 +63,7 @@ function usualLines(servers: readonly DeployedServer[]): readonly Word[] {
   const [first] = servers;
   if (first === undefined) return [];
   const { mounts, image } = first.container;
-  const folder = mounts.find(({ path }) => mayHoldData(path))?.path ?? '/data';
+  const folder = mounts.find(({ path }) => mayHoldData(path) && !path.includes('${'))?.path ?? '/data';
   return [
     ...`tickTime=2000 initLimit=10 syncLimit=5 clientPort=2181 4lw.commands.whitelist=*`.split(' '),
     `dataDir=${folder}`,

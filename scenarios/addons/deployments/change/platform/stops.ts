@@ -1,4 +1,5 @@
 /** Works out which servers the platform stops when it gets the new file. */
+import { resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { intersection } from 'es-toolkit/array';
 import type { Sid } from '../../../../../protocol/ids.ts';
@@ -108,12 +109,16 @@ const readBy = ({ container, lines }: DeployedServer): readonly unknown[] => [
   [container, ...container.helpers].map(inputsOf),
 ];
 
+/** Both sides name one file, however they spell its path. */
+export const hasOneFile = ({ before, after }: Change): boolean =>
+  resolve(before.path) === resolve(after.path);
+
 /**
  * No server stops, and nothing that a server reads changes. So there is nothing to run, unless the user names one path
  * twice, which asks for a plain restart.
  */
 export const leavesServersAlone = (change: Change): boolean =>
-  change.before.path !== change.after.path &&
+  !hasOneFile(change) &&
   needsOwnRestart(change) &&
   change.before.release === change.after.release &&
   isDeepStrictEqual(

@@ -9,12 +9,12 @@ const cfg = (servers: number, ...lines: readonly string[]): string =>
     ...lines,
   ].join('\n');
 
-/** A text that does not change is one path, which asks for a plain restart. */
+/** A text that does not change is one path, which rehearses a plain restart. */
 const downtime = (before: string, after: string, ...words: readonly string[]): Promise<EndedInFolder> =>
   commandInFolder(
     ['downtime', 'old', '--to', before === after ? 'old' : 'new', '--seeds', '1..1', ...words],
     {
-      disk: { old: before, new: after, cluster: 'kubernetes: 1.37' },
+      disk: { old: before, new: after, cluster: 'kubernetes: 1.37\naccepts: [plainRestart]' },
     },
   );
 
@@ -163,7 +163,7 @@ describe('the change of a deployment', () => {
 
   it('gets no check mark with a probe that is not read', async () => {
     const text = pods(asking('/own/check.sh'));
-    const { status, stdout } = await downtime(text, text);
+    const { status, stdout } = await downtime(text, text, ...ON_CLUSTER);
     expect([status, stdout]).toEqual([
       1,
       expect.stringMatching(/^\? [^✔]*not read: the readinessProbe[^✔]*$/),

@@ -5,8 +5,19 @@ import { parse, stringify } from 'yaml';
 import { type Change, loadChange } from '../../../../../scenarios/addons/deployments/change/change.ts';
 import { namesOfStopped } from '../../../../../scenarios/addons/deployments/change/platform/stops.ts';
 import { review } from '../../../../../scenarios/addons/deployments/change/review.ts';
+import { objectionOf } from '../../../../../scenarios/format/zoo-cfg/objections.ts';
 import { commandInFolder, newFolder } from '../../../../support/reports/real-command-line.ts';
-import { compose, exec, type Fields, inBash, manifest, RUOK, serverLines, told } from '../read/files.ts';
+import {
+  compose,
+  exec,
+  type Fields,
+  findingsIn,
+  inBash,
+  manifest,
+  RUOK,
+  serverLines,
+  told,
+} from '../read/files.ts';
 import { cfg, changeOf } from './changes.ts';
 
 /** The errors, and then what is not rehearsed, each after `?`. */
@@ -133,9 +144,11 @@ describe('a healthcheck for which no service waits', () => {
     expect(told(unawaited('curl -s localhost:8080/commands/stat | grep version', {}, SWARM))).toEqual([]);
   });
 
-  it('is not accused if a part of the server is not read', () => {
+  it('is reported as not tested, not as a failure, if a part of the server is not read', () => {
     const text = unawaited(ASKS_RUOK, FEW_WORDS, { ...SWARM, runtime: 'own' });
-    expect(told(text)).toEqual([]);
+    expect(findingsIn(text).map(objectionOf)).toEqual(
+      Array(3).fill({ outcome: 'notTested', name: 'healthcheck' }),
+    );
   });
 });
 
