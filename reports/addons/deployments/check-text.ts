@@ -72,9 +72,10 @@ function developmentLines({ isForDevelopment }: Deployment, warnings: readonly P
 function containerLines(deployment: Deployment, isReleaseUnknown: boolean): readonly string[] {
   const size = (memory?: { readonly bytes: number }): string | undefined =>
     memory && `${grouped(mebibytes(memory.bytes))} MiB`;
+  const hasCpuLimit = deployment.servers.some(({ container }) => container.cpuLimit);
   const rows = deployment.servers.map((server) => {
     const {
-      container: { name, image, memoryLimit },
+      container: { name, image, memoryLimit, cpuLimit },
       release,
       heap,
     } = server;
@@ -85,11 +86,15 @@ function containerLines(deployment: Deployment, isReleaseUnknown: boolean): read
       release,
       size(heap),
       size(memoryLimit) ?? '-',
+      ...(hasCpuLimit ? [String(cpuLimit?.cores ?? '-')] : []),
     ];
     return cells.map((cell) => printable(shortened(cell ?? 'unknown')));
   });
   return [
-    ...tableLines([['Container', 'id', 'image', 'release', 'heap', 'memory limit'], ...rows]),
+    ...tableLines([
+      ['Container', 'id', 'image', 'release', 'heap', 'memory limit', ...(hasCpuLimit ? ['CPU limit'] : [])],
+      ...rows,
+    ]),
     ...new Set(deployment.servers.flatMap(({ release }) => newerReleaseText(release)?.concat('.') ?? [])),
     ...(isReleaseUnknown
       ? [`The file does not tell the release, so it was read as ${NEWEST} does. --release names another.`]

@@ -106,6 +106,7 @@ export function limitsOfPod(
 ): Limits & Pick<Container, 'memoryLimit'> {
   const [cpu, memory] = [limitOn('cpu', container, manifest), limitOn('memory', container, manifest)];
   const [template, bytes] = [templateOf(workload), amountOf(memory)];
+  const policy = template.get('spec.restartPolicy');
   const sysctls = template.get('spec.securityContext.sysctls').items;
   return {
     ...lowestOf(cpu ? [{ key: 'resources.limits.cpu', cores: amountOf(cpu), at: cpu.at }] : []),
@@ -114,6 +115,8 @@ export function limitsOfPod(
       ...[...template.get('metadata.annotations').entries]
         .filter(([name]) => /^kubernetes\.io\/(in|e)gress-bandwidth$/.test(name))
         .map(([name, value]) => named(name, value)),
+      // The runs restart a container that has ended, as every other policy does.
+      ...(policy.text === 'Never' ? [named('restartPolicy', policy)] : []),
       ...tcpTimeoutsAmong(sysctls.map((one) => [one.get('name').text, one])),
     ],
   };

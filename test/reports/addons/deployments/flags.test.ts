@@ -11,7 +11,7 @@ const disk = {
   'keep-alive.cfg': single('tcpKeepAlive=true'),
   'four.cfg': cfg('server.4=zk4:2888:3888'),
   'three.cfg': cfg(),
-  'compose.yaml': compose({}, { mem_limit: '2g' }),
+  'compose.yaml': compose({}, { mem_limit: '2g', cpus: 0.5 }),
   's.yaml': 'ensemble: { servers: 3 }\nduration: 1s',
   release: 'release: 3.4.6',
   restart: 'accepts: [plainRestart]',
@@ -32,6 +32,11 @@ it.each([
     stdout: '',
     stderr: expect.stringContaining(message) as string,
   });
+});
+
+it('`check` shows the CPU limit in its table and its JSON', async () => {
+  expect((await zabsim('check compose.yaml')).stdout).toMatch(/CPU limit\nzk1 .* 0\.5\n/);
+  expect((await zabsim('check compose.yaml --json')).stdout).toContain('"cpuLimit":0.5');
 });
 
 it('`check --jvm-flags` sets the heap, and `--print` shows it', async () => {
