@@ -366,8 +366,8 @@ async function writePage() {
 
 /** Editors complete and check scenario files with this schema. */
 async function writeJsonSchema() {
-  const { scenarioJsonSchema } = await compiled('scenarios/format/scenario.js');
-  writeFileSync(JSON_SCHEMA, scenarioJsonSchema());
+  const { editorJsonSchema } = await compiled('scenarios/format/editor-schema.js');
+  writeFileSync(JSON_SCHEMA, editorJsonSchema());
 }
 
 /**

@@ -1,11 +1,35 @@
 /** Apart from plans.ts, whose declarations users get: those of the loader need packages that users lack. */
-import type { LoadResult } from '../../scenarios/format/loader.ts';
+import { editPlan } from '../../scenarios/format/edit-plan.ts';
+import { type Overrides, overrideEdits } from '../../scenarios/format/edits.ts';
+import { type LoadResult, orRefusal, refuse } from '../../scenarios/format/load-result.ts';
+import { parseVariantName } from '../../scenarios/format/variant-name.ts';
 import { ScenarioError } from '../../scenarios/io/errors.ts';
+import { DISK } from '../../scenarios/io/files.ts';
+import { loadVariant } from '../../scenarios/load/load-variant.ts';
+import { onlyVariant } from '../../scenarios/load/one-variant.ts';
+import { storablePlan } from '../../scenarios/stored/plan.ts';
 import type { RunPlan } from '../../sim/model/plan/plan.ts';
 import { problemsText } from '../text/commands/problem-text.ts';
+import { ENSEMBLE_READERS } from './addons.ts';
 
 /** Throws ScenarioError with all mistakes if there is no plan. */
 export function loadedPlan(loaded: LoadResult): RunPlan {
   if (loaded.ok) return loaded.plan;
   throw new ScenarioError(problemsText(loaded.problems).trimEnd(), loaded.problems);
 }
+
+/** Loads a scenario or one of its variants. A scenario with several variants is refused, since a test runs one plan. */
+export function namedPlan(word: string, overrides: Overrides): RunPlan {
+  const files = { ...DISK, readers: ENSEMBLE_READERS };
+  const loaded = orRefusal(() => {
+    const { variant, untested } = onlyVariant(parseVariantName(word, files), files);
+    return untested === undefined
+      ? loadVariant(variant, files, overrideEdits(overrides))
+      : refuse([untested]);
+  });
+  return storablePlan(loadedPlan(loaded));
+}
+
+/** Applies the option `release` to a plan that the test passed in. */
+export const withOverrides = (plan: RunPlan, overrides: Overrides): RunPlan =>
+  loadedPlan({ warnings: [], ...editPlan(plan, overrideEdits(overrides)) });

@@ -19,7 +19,8 @@ import { judged } from '../../scenarios/series/green.ts';
 import { furtherSeeds } from '../../scenarios/series/further-seeds.ts';
 import { drive } from '../../scenarios/io/drive-search.ts';
 import { FORGOTTEN_AWAIT, ORIGIN, type RunOrigin } from './origin.ts';
-import { givenPlan, planAt } from './plans.ts';
+import { namedPlan, withOverrides } from './loaded-plan.ts';
+import { givenPlan } from './plans.ts';
 import { addToSample } from './properties/samples.ts';
 import { type EndedRun, type LoneRun, rerun, runAlone, runInProperty, sourceOf } from './run-clients.ts';
 import { endOfTest, type TestEnd } from './test-end.ts';
@@ -226,9 +227,10 @@ function requestedRun(
     throw new ScenarioError(
       'config: a plan has its ensemble already, so give the name or path of a scenario',
     );
-  const loaded = isFile ? planAt(scenario, config) : givenPlan(scenario);
   if (release !== undefined) checkRelease(release);
-  const plan = release === undefined ? loaded : { ...loaded, release };
+  const loaded = isFile ? namedPlan(scenario, { config, release }) : givenPlan(scenario);
+  const plan = withOverrides(loaded, { release });
+  const ownRelease = isFile ? loaded.ownRelease : loaded.release;
   const refusal = refusalOfCalls(plan);
   if (refusal !== undefined) throw new ScenarioError(refusal);
   const name = isFile ? scenario : plan.name;
@@ -241,7 +243,7 @@ function requestedRun(
     mayBreak: [mayBreak].flat(),
     startedMs: performance.now(),
     end: endOfTest(),
-    origin: { plan, name, isFile, release, ownRelease: loaded.release, hasCode: false, doubts: new Set() },
+    origin: { plan, name, isFile, release, ownRelease, hasCode: false, doubts: new Set() },
   };
 }
 

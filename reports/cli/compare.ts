@@ -1,7 +1,5 @@
 /** Compares variants, for `zabsim run` and `zabsim downtime`, and writes the reports. */
 import { uniqBy } from 'es-toolkit/array';
-import { splitVariant } from '../../scenarios/format/variants.ts';
-import { DISK } from '../../scenarios/io/files.ts';
 import type { PlanSource } from '../../scenarios/load/sources.ts';
 import { availableParallelism } from 'node:os';
 import {
@@ -47,7 +45,7 @@ export function subjectsOf(
   if (hasLog || OF_SINGLE_RUNS.some((name) => name in options)) return undefined;
   const subjects = sources.map((source) => {
     const { scenario: name, inputs, hasWarnings } = source;
-    const { scenario, choices } = splitVariant(name, DISK);
+    const { scenario, choices } = source.variant ?? { scenario: name, choices: [] };
     return {
       scenario,
       variant: variantTitle(choices),

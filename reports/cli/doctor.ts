@@ -30,7 +30,7 @@ export async function runDoctor(
   scenario: string,
   options: DoctorOptions,
 ): Promise<ExitStatus> {
-  const run = await loadRun(deps, scenario, options);
+  const run = await loadRun(deps, scenario, { ...options, variants: 'warn' });
   const outcome = await withProgress(deps, `doctor  repeating ${scenario}`, () =>
     compareRepeatedRuns(run, options.runs, deps.interruptSignal()),
   );

@@ -1,4 +1,3 @@
-import { splitVariant, variantsOf } from '../../scenarios/format/variants.ts';
 import { UsageError } from '../../scenarios/io/errors.ts';
 import { type RunRequest, runToEnd } from '../../scenarios/io/run-to-end.ts';
 import { withFoldersOpened } from '../../scenarios/load/folders.ts';
@@ -17,9 +16,11 @@ export function scenariosIn(
   names: readonly string[],
   countsToo?: (file: string) => boolean,
 ): readonly string[] {
-  const { scenarios, skipped } = withFoldersOpened(names, countsToo);
+  const { scenarios, skipped, bases } = withFoldersOpened(names, countsToo);
   if (skipped.length > 0)
     stderr.write(`note: skipped files that are not scenarios: ${printable(cutList(skipped, 5))}\n`);
+  if (bases.length > 0)
+    stderr.write(`note: skipped files that only serve as bases: ${printable(cutList(bases, 5))}\n`);
   return scenarios;
 }
 
@@ -35,29 +36,8 @@ export async function loadSources(
   return sources;
 }
 
-/** Replaces each scenario that has variants by their names. */
-export async function variantsIn(
-  deps: CommandLineDeps,
-  names: readonly string[],
-  options: SourceOptions & { readonly vary?: readonly string[] },
-): Promise<readonly string[]> {
-  const { vary = [], release, config } = options;
-  const files = await deps.inputFiles();
-  const words = names.flatMap((name) =>
-    variantsOf(vary.length > 0 ? scenarioNamed(name, options) : name, vary, files),
-  );
-  const varies = (key: RegExp): boolean =>
-    words.some((word) => splitVariant(word, files).choices.some((one) => key.test(one)));
-  if (release !== undefined && varies(/^release=/))
-    throw new UsageError('--release would give all variants the same release; leave it out');
-  if (config !== undefined && varies(/^ensemble[.=]/))
-    throw new UsageError(
-      '--config would give all variants the same ensemble; give --vary ensemble.config=FILE instead',
-    );
-  return words;
-}
-
-export type OneRunOptions = Pick<SourceOptions, 'release' | 'config' | 'java'> & Pick<SeedOptions, 'seed'>;
+export type OneRunOptions = Pick<SourceOptions, 'release' | 'config' | 'java' | 'variants'> &
+  Pick<SeedOptions, 'seed'>;
 
 /** A run with the source of its plan. */
 export type LoadedRun = RunRequest & { readonly source: PlanSource };

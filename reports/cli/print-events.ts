@@ -4,7 +4,8 @@
  * CONFIG`. An empty RELEASE or CONFIG stands for that of the scenario.
  */
 import { once } from 'node:events';
-import { loadScenarioOn } from '../../scenarios/format/loader.ts';
+import { defined } from '../../protocol/assert.ts';
+import { loadPlanSources } from '../../scenarios/load/sources.ts';
 import { hashEvent, isHashed } from '../../sim/model/trace/event-fields.ts';
 import { Fingerprint } from '../../sim/model/trace/fingerprint.ts';
 import { Simulation } from '../../sim/run/simulation.ts';
@@ -16,9 +17,9 @@ const EVENTS_PER_SLICE = 2_000;
 
 async function printEvents([scenario = '', seed = '', release = '', config = '']: string[]): Promise<void> {
   const files = await loadInputFiles();
-  const loaded = loadScenarioOn(config === '' ? undefined : config, scenario, files);
-  if (!loaded.ok) throw new Error(`${scenario} cannot be read`);
-  const plan = release === '' ? loaded.plan : { ...loaded.plan, release };
+  const overrides = { ...(release !== '' && { release }), ...(config !== '' && { config }) };
+  const { sources } = loadPlanSources([scenario], { ...overrides, files, variants: 'warn' });
+  const { plan } = defined(sources[0], 'the source of the plan').planOf(seed);
 
   const fingerprint = new Fingerprint();
   let text = '';

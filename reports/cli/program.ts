@@ -15,6 +15,7 @@ import { COMMAND_GROUPS } from './commands.ts';
 import type { ProcessDeps } from './deps.ts';
 import { EXIT_STATUS_MEANINGS, ExitStatus } from './exit-status.ts';
 import { argumentsOf, optionsOf } from './given-paths.ts';
+import { refuseCancelledOptions } from './repeated-options.ts';
 import { HELP } from './shared-options.ts';
 import { shortHelp } from './short-help.ts';
 import { withSourceNames } from './start/stack-places.ts';
@@ -28,7 +29,7 @@ export async function runCommandLine(deps: ProcessDeps, words: readonly string[]
   const program = createProgram(deps);
   for (const { job, commands } of COMMAND_GROUPS)
     for (const { name, summary, description, examples = [], page, addOptions, load } of commands)
-      addOptions(program.command(name))
+      refuseCancelledOptions(addOptions(program.command(name)))
         .helpGroup(`${job}:`)
         .summary(summary)
         .description(description)

@@ -101,7 +101,7 @@ async function replayAndJudge(
 
 /** Describes a replay: the run, the recorded run, and how their release, zoo.cfg and scenario file differ. */
 export function replayOf(
-  { token, recorded, recordedRelease, inputs, hasUnequalServers }: PlanSource,
+  { token, bases = [], recorded, recordedRelease, inputs, hasUnequalServers }: PlanSource,
   { plan, result }: Pick<RunRecord, 'plan' | 'result'>,
   given: Pick<RunOptions, 'release' | 'config'>,
 ): Replay {
@@ -111,7 +111,7 @@ export function replayOf(
   const isComparable = token?.hash !== undefined && config === undefined && recorded?.build === result.build;
   const isEdited = isComparable && inputs().hash !== token.hash;
   const isOfConfig = token?.ownHash !== undefined && token.ownHash === inputs().ownHash;
-  const changed = isOfConfig ? [token.config] : [token?.scenario, token?.config];
+  const changed = isOfConfig ? [token.config] : [token?.scenario, ...bases, token?.config];
   return {
     plan,
     result,

@@ -10,7 +10,6 @@ import type { SeedOptions } from './seeds.ts';
 import type { TraceOptions } from './traces.ts';
 
 export interface RunOptions extends SeedOptions, OutputOptions, SourceOptions, TraceOptions {
-  readonly vary?: readonly string[];
   readonly report?: readonly ReportFile[];
   /** The same as `--report junit=FILE`. */
   readonly junit?: string;

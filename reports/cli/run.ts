@@ -36,7 +36,7 @@ import type { PlanSource } from '../../scenarios/load/sources.ts';
 import { despiteErrors, saveScenario } from './created-files.ts';
 import type { CommandLineDeps } from './deps.ts';
 import { ExitStatus } from './exit-status.ts';
-import { loadSources, scenariosIn, variantsIn } from './load.ts';
+import { loadSources, scenariosIn } from './load.ts';
 import { DEFAULT_LIMITS } from './option-values.ts';
 import { openOutputs, type TextReporter } from './outputs.ts';
 import { showProgress, type Progress } from './progress.ts';
@@ -55,7 +55,7 @@ export async function runScenarios(
 ): Promise<ExitStatus> {
   checkOptions(names, options);
   const scenarios = scenariosIn(deps, names);
-  const sources = await loadSources(deps, await variantsIn(deps, scenarios, options), options);
+  const sources = await loadSources(deps, scenarios, { ...options, variants: 'all' });
   if (sources.length <= Math.max(1, scenarios.length)) return runSources(deps, sources, options);
   const { compareVariants, subjectsOf } = await import('./compare.ts');
   const subjects = subjectsOf(sources, options);

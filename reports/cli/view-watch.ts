@@ -4,7 +4,8 @@ import { once } from 'node:events';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { loadScenarioOn } from '../../scenarios/format/loader.ts';
+import { loadPlanSources } from '../../scenarios/load/sources.ts';
+import { orElse } from '../../sim/kernel/errors.ts';
 import { BadInput, UsageError } from '../../scenarios/io/errors.ts';
 import { statOf } from '../../scenarios/io/files.ts';
 import { pageWith } from '../formats/page-file.ts';
@@ -76,7 +77,8 @@ function stampsOfInputs(
       return inputFiles.read(path, mayBeLarge);
     },
   };
-  loadScenarioOn(config, scenario, files);
+  // Only the reads matter here. `load` reports the mistakes.
+  orElse(undefined, () => loadPlanSources([scenario], { config, files, variants: 'warn' }));
   return stamps;
 }
 

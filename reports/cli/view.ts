@@ -35,7 +35,7 @@ export async function viewRun(
     throw new UsageError('give either a scenario or --swarm; try `zabsim view first`');
   if (watch) return watchScenario(deps, scenario, options, open);
   if (scenario === undefined && options.swarm !== true) return viewPlayground(deps, options, open);
-  const run = await loadRun(deps, scenario, options, DEFAULT_SEED);
+  const run = await loadRun(deps, scenario, { ...options, variants: 'warn' }, DEFAULT_SEED);
   await warnOfOtherRun(deps, run);
   const page = pageWith(deps.pages.built(), [requestOf(run, options)]);
   return showPage(deps, pageName(run.plan, run.scenario), page, open);
@@ -64,7 +64,7 @@ async function watchScenario(
       '--watch needs a scenario file of your own; try `zabsim view my-scenario.yaml --watch`',
     );
   const load = async (): Promise<RunRequest> =>
-    requestOf(await loadRun(deps, scenario, options, DEFAULT_SEED), options);
+    requestOf(await loadRun(deps, scenario, { ...options, variants: 'warn' }, DEFAULT_SEED), options);
   const { watchFile } = await import('./view-watch.ts');
   await watchFile(deps, { scenario, config: options.config, load }, async (address) => {
     deps.stdout.write(`${address}\n`);

@@ -28,7 +28,7 @@ export async function showWhy(
   scenario: string,
   options: WhyOptions,
 ): Promise<ExitStatus> {
-  const run = await loadRun(deps, scenario, options);
+  const run = await loadRun(deps, scenario, { ...options, variants: 'warn' });
   await warnOfOtherRun(deps, run);
   return explainAndPrint(deps, run, options);
 }

@@ -1,7 +1,7 @@
 /** Reads the files and options of `zabsim downtime`. */
 import type { RunPlan } from '../../sim/model/plan/plan.ts';
 import { writeScenario } from '../format/scenario.ts';
-import { changesOf } from '../format/variants.ts';
+import { variantEdits } from '../format/variants.ts';
 import { NO_FILES } from '../io/files.ts';
 import { assert } from '../../protocol/assert.ts';
 import type { EnsembleConfig } from '../../protocol/config.ts';
@@ -123,7 +123,7 @@ function varied(plan: RunPlan, choices: readonly string[]): RunPlan {
     '--vary',
     writeScenario(plan, '', 'byHand'),
     NO_FILES,
-    changesOf(choices, '', NO_FILES),
+    variantEdits({ scenario: '', choices }, NO_FILES),
   );
   if (!loaded.ok) throw new BadInput(loaded.problems);
   return loaded.plan;

@@ -39,6 +39,8 @@ const recorded = z
   .describe('Measured times, each of them equally likely.');
 
 const drawn = [uniform, exponential, logNormal, bimodal, recorded] as const;
+/** The keys that choose a distribution, such as `uniform`. A mapping has only one of them. */
+export const SHAPE_NAMES: readonly string[] = drawn.flatMap(({ shape }) => Object.keys(shape));
 const SHAPES = '{uniform: …}, {exponential: …}, {logNormal: …}, {bimodal: …} or {recorded: …}';
 
 export const distribution = z

@@ -1,9 +1,7 @@
 import { nearestWord } from '../../sim/kernel/nearest-word.ts';
 import { versionIn } from '../../protocol/release/release.ts';
-import { counted } from '../../sim/kernel/numbers.ts';
 import { isHandWritten, type RunPlan } from '../../sim/model/plan/plan.ts';
 import type { Mistake } from '../io/text-file.ts';
-import { migrateScenario } from '../stored/scenario.ts';
 import { launchOf } from './ensemble.ts';
 import { warnOfUncountedLosses } from './uncounted-losses.ts';
 import { SourceLocation } from './source-location.ts';
@@ -12,7 +10,7 @@ import { readScenario, scenarioSchema, type WrittenScenario } from './scenario.t
 import { type NamedFiles, readZooCfgs, reviewZooCfgs } from './zoo-cfg-files.ts';
 import { besideFile, DISK, displayPath, type FileReader, type FileText, joinPath } from '../io/files.ts';
 import { libraryNames, defectNames, namedPath } from './library.ts';
-import { replaceEnsemble, stretchFactor } from './other-ensemble/replace-ensemble.ts';
+import { onEnsemble, type ReadEnsemble } from './other-ensemble/on-ensemble.ts';
 import { type Problem, sortProblems, toProblem } from '../io/problem.ts';
 import { whyJavaCannotRead } from './zoo-cfg/java-text.ts';
 import type { Launch } from './zoo-cfg/zoo-cfg.ts';
@@ -22,37 +20,42 @@ import { loadTape } from './tape/tape-file.ts';
 import { isTape } from './tape/tape-lines.ts';
 import { FEW_KEYS, validate } from './yaml/validate.ts';
 import { leftOutBy } from './zoo-cfg/objections.ts';
-import { changesOf, splitVariant } from './variants.ts';
-import type { Change } from './yaml/changes.ts';
-import { BadInput } from '../io/errors.ts';
-import { YamlSource } from './yaml/yaml-source.ts';
+import { readDocument } from './bases.ts';
+import { editPlan } from './edit-plan.ts';
+import { type Edit, editDocument, releaseOfEdits } from './edits.ts';
+import { type LoadResult, orRefusal, refuse } from './load-result.ts';
+import type { YamlSource } from './yaml/yaml-source.ts';
 import { deploymentKind, type InputFiles } from './ensemble-reader.ts';
 
-/**
- * Turns a scenario file into a plan in four steps: read the file, parse the YAML, validate it against the schema,
- * compile it (names, times, combinations, zoo.cfg and myid files). If one of the last two steps finds a problem,
- * `allMistakes` looks for the others.
- */
-export type LoadResult =
-  | {
-      readonly ok: true;
-      readonly plan: RunPlan;
-      readonly warnings: readonly Problem[];
-      /** The `otherLines` that the scenario itself adds to its ensemble, without those of a zoo.cfg that it names. */
-      readonly addedLines?: string;
-      /** The release that the scenario itself names. Without one, its plan has the default release. */
-      readonly namedRelease?: string;
-    }
-  | {
-      readonly ok: false;
-      readonly problems: readonly Problem[];
-      /** The warnings may say what has caused the problems. */
-      readonly warnings?: readonly Problem[];
-    };
+export type { LoadResult } from './load-result.ts';
 
-/** Loads a scenario of the library, a known defect, a file, or a variant of one. Never throws for their content. */
-export function loadScenario(word: string, files: InputFiles): LoadResult {
-  const { scenario: nameOrPath, choices } = splitVariant(word, files);
+/**
+ * Turns a built-in scenario, a known defect or a file into a plan. It parses the YAML, merges the bases, applies the
+ * edits, validates the result, and compiles it (names, times, combinations, zoo.cfg and myid files). It never throws
+ * because of a file's content.
+ */
+export function loadScenario(nameOrPath: string, files: InputFiles, edits: readonly Edit[] = []): LoadResult {
+  return withPlanEdits(nameOrPath, compileFile(nameOrPath, files, edits), files, edits);
+}
+
+/**
+ * Like `loadScenario`, for the text of a scenario. Messages call it `path`, and the files that it names are relative to
+ * that. Only a text that may name a deployment needs `files`.
+ */
+export function loadText(
+  path: string,
+  text: string,
+  files: InputFiles = DISK,
+  edits: readonly Edit[] = [],
+): LoadResult {
+  return withPlanEdits(path, compileText(path, text, files, edits), files, edits);
+}
+
+/** Whether the scenario is the user's own file, and not one that Zabsim ships or has generated. */
+export const isOwnScenario = (nameOrPath: string, plan: RunPlan, files: InputFiles): boolean =>
+  isHandWritten(plan) && namedPath(nameOrPath, files) === undefined;
+
+function compileFile(nameOrPath: string, files: InputFiles, edits: readonly Edit[]): LoadResult {
   const path = namedPath(nameOrPath, files) ?? nameOrPath;
   const file = files.read(path, isTape);
   if (!file.ok) return refuse([unreadable(nameOrPath, file, files)]);
@@ -62,77 +65,72 @@ export function loadScenario(word: string, files: InputFiles): LoadResult {
   if (kind !== undefined)
     return refuseFile(`this is ${kind}`, 'a scenario; give this file to `check`, `downtime` or `--config`');
   const unsuitable = isZooCfg(path, file.text) ? whyJavaCannotRead(file) : undefined;
-  if (unsuitable !== undefined) return refuseFile(...unsuitable);
-  try {
-    return loadText(path, file.text, files, changesOf(choices, path, files));
-  } catch (error) {
-    if (error instanceof BadInput) return refuse(error.problems);
-    throw error;
-  }
+  return unsuitable === undefined ? compileText(path, file.text, files, edits) : refuseFile(...unsuitable);
 }
 
-/**
- * Loads a scenario, with the ensemble of the zoo.cfg `config` if that is given: see `replaceEnsemble` for what this
- * changes. `release` only decides how the zoo.cfg is read.
- */
-export function loadScenarioOn(
-  config: string | undefined,
-  nameOrPath: string,
-  files: InputFiles,
-  release?: string,
-): LoadResult {
-  const loaded = loadScenario(nameOrPath, files);
-  return config === undefined ? loaded : onEnsembleOf(config, { nameOrPath, loaded }, files, release);
+function compileText(path: string, text: string, files: InputFiles, edits: readonly Edit[]): LoadResult {
+  if (isTape(text)) return loadTape(path, text, (scenario) => compileText(path, scenario, files, edits));
+  return orRefusal(() => {
+    const { source, bases } = readDocument(path, text, files);
+    const edited = editDocument(source, edits);
+    if (Array.isArray(edited)) return refuse(edited);
+    const loaded = compile(edited, namedFiles(files, path), releaseOfEdits(edits));
+    return loaded.ok && bases.length > 0 ? { ...loaded, bases } : loaded;
+  });
 }
 
-/** Whether the scenario is the user's own file, and not one that Zabsim ships or has generated. */
-export const isOwnScenario = (nameOrPath: string, plan: RunPlan, files: InputFiles): boolean =>
-  isHandWritten(plan) && namedPath(splitVariant(nameOrPath, files).scenario, files) === undefined;
-
-interface LoadedScenario {
-  readonly nameOrPath: string;
-  readonly loaded: LoadResult;
-  /** The factor by which the scenario's times are multiplied. By default it follows from the zoo.cfg's timeouts. */
-  readonly stretch?: number | undefined;
-}
-
-/** Like `loadScenarioOn`, for a scenario that is loaded already. */
-export function onEnsembleOf(
-  config: string,
-  { nameOrPath, loaded, stretch }: LoadedScenario,
-  files: InputFiles,
-  release?: string,
-): LoadResult {
-  const named = release ?? (loaded.ok ? loaded.namedRelease : undefined);
-  const dataBytes = loaded.ok ? loaded.plan.data?.bytes : undefined;
-  const read = loadEnsemble(config, { version: versionIn(named), dataBytes }, files);
-  const wholeFile = { file: config, line: 0, column: 0 };
-  if (!loaded.ok || read.config === undefined)
-    return refuse([...read.problems, ...(loaded.ok ? [] : loaded.problems)], read.warnings);
-  const isOwn = isOwnScenario(nameOrPath, loaded.plan, files) && (stretch ?? 1) === 1;
-  const borrowed = isOwn ? undefined : { stretch: stretch ?? stretchFactor(loaded.plan, read.config) };
-  const replaced = replaceEnsemble(loaded.plan, read.config, config, loaded.addedLines, borrowed);
-  if ('needs' in replaced) return refuse([toProblem(wholeFile, `${nameOrPath} needs ${replaced.needs}`, '')]);
-  const tagged = loaded.namedRelease === undefined ? read.hosting?.release : undefined;
-  const { dns } = replaced.plan;
-  const cacheMs = read.files?.[0].dnsCacheMs;
-  const cached =
-    dns && cacheMs !== undefined ? { ...replaced.plan, dns: { ...dns, cacheMs } } : replaced.plan;
-  const probed = read.hosting?.inPlan(cached) ?? cached;
-  const plan = tagged === undefined ? probed : { ...probed, release: tagged, ownRelease: tagged };
-  const dropped = loaded.plan.expectations.length - plan.expectations.length;
-  const notes = dropped === 0 ? [] : [toProblem(wholeFile, droppedText(nameOrPath, dropped), '')];
-  const ofFiles = [...read.warnings, ...read.notes];
-  const { leftOut: _ofOwnFiles, ...rest } = plan;
+/** Validates and compiles a document. If that finds a problem, `allMistakes` looks for the others. */
+function compile(source: YamlSource, named: NamedFiles, release: string | undefined): LoadResult {
+  const written = validate(source, scenarioSchema, FEW_KEYS);
+  const read = (scenario: WrittenScenario, location: SourceLocation): RunPlan | undefined =>
+    readScenario(scenario, location, named, release);
+  if (Array.isArray(written)) return refuse(allMistakes(source, written, scenarioSchema, read));
+  const whole = new SourceLocation(source, written.generated === true);
+  const plan = read(written, whole);
+  if (plan === undefined || whole.problems.length > 0)
+    return refuse(allMistakes(source, whole.problems, scenarioSchema, read), whole.warnings);
+  warnOfUncountedLosses(written, plan, whole);
+  // Warnings advise on how to write a file, so a file that Zabsim has generated gets none.
+  const warnings = whole.isGenerated ? [] : sortProblems(whole.warnings);
+  const addedLines = launchOf(written.ensemble).settings?.otherLines;
+  const namedRelease = releaseNamedIn(written);
   return {
     ok: true,
-    plan: withStandIns({ ...rest, ...leftOutBy(ofFiles) }),
-    warnings: [...ofFiles, ...loaded.warnings, ...notes],
+    plan: withStandIns({ ...plan, ...leftOutBy(warnings) }),
+    warnings,
+    ...(addedLines && { addedLines }),
+    ...(namedRelease && { namedRelease }),
+    ...(written.firstLeader !== undefined && { hasFirstLeader: true }),
   };
 }
 
-const droppedText = (name: string, count: number): string =>
-  `${name} runs without ${counted(count, 'expectation')} about its own ensemble; a copy of the file keeps all`;
+/** Applies the edits that need the compiled plan, because they match servers or refer to them by name. */
+export function withPlanEdits(
+  name: string,
+  compiled: LoadResult,
+  files: InputFiles,
+  edits: readonly Edit[],
+): LoadResult {
+  const loaded = withOtherEnsemble(name, compiled, files, edits);
+  return loaded.ok ? { ...loaded, ...editPlan(loaded.plan, edits) } : loaded;
+}
+
+function withOtherEnsemble(
+  name: string,
+  loaded: LoadResult,
+  files: InputFiles,
+  edits: readonly Edit[],
+): LoadResult {
+  const edit = edits.findLast((one) => one.kind === 'ensemble');
+  if (edit === undefined) return loaded;
+  const release = releaseOfEdits(edits) ?? (loaded.ok ? loaded.namedRelease : undefined);
+  const dataBytes = loaded.ok ? loaded.plan.data?.bytes : undefined;
+  const { config, ...read } = loadEnsemble(edit.config, { version: versionIn(release), dataBytes }, files);
+  if (!loaded.ok || config === undefined)
+    return refuse([...read.problems, ...(loaded.ok ? [] : loaded.problems)], read.warnings);
+  const isOwn = isOwnScenario(name, loaded.plan, files);
+  return onEnsemble({ name, loaded, isOwn }, edit, { ...read, config });
+}
 
 export const deploymentsAmong = (
   paths: readonly string[],
@@ -146,14 +144,7 @@ export const deploymentsAmong = (
   });
 
 /** Reads the zoo.cfg of a run, or one per server. */
-export function loadEnsemble(
-  config: string,
-  launch: Launch,
-  files: InputFiles,
-): Pick<
-  LoadedZooCfg,
-  'config' | 'files' | 'problems' | 'conflicts' | 'warnings' | 'notes' | 'hosting' | 'assumed'
-> {
+export function loadEnsemble(config: string, launch: Launch, files: InputFiles): ReadEnsemble {
   const inFolder = deploymentsAmong(
     files
       .list(config)
@@ -190,52 +181,12 @@ const ZOO_CFG_NAME = /\.(cfg|conf|properties|dynamic)$/i;
 /** Tells a zoo.cfg from a scenario by its top-level keys. The file's extension decides only if no key does. */
 function isZooCfg(path: string, text: string): boolean {
   if (isTape(text)) return false;
-  if (/^(name|description|ensemble|network|clients|timeline|duration|expect):/m.test(text)) return false;
+  if (/^(name|description|extends|ensemble|network|clients|timeline|duration|expect):/m.test(text))
+    return false;
   const hasSettings =
     /^[^\S\r\n]*(tickTime|initLimit|syncLimit|dataDir|clientPort|server\.\d+)\s*[=:]/im.test(text);
   return hasSettings || ZOO_CFG_NAME.test(path);
 }
-
-/**
- * Loads the text of a scenario. Messages call it `path`, and the files that it names are relative to that. Only a text
- * that may name a deployment needs `files`.
- */
-export function loadText(
-  path: string,
-  text: string,
-  files: InputFiles = DISK,
-  changes?: readonly Change[],
-): LoadResult {
-  if (isTape(text)) return loadTape(path, text, (scenario) => loadText(path, scenario, files, changes));
-  const source = YamlSource.parse(path, text, { changes, migrate: migrateScenario });
-  if (!(source instanceof YamlSource)) return refuse(source);
-  const written = validate(source, scenarioSchema, FEW_KEYS);
-  const compile = (scenario: WrittenScenario, location: SourceLocation): RunPlan | undefined =>
-    readScenario(scenario, location, namedFiles(files, path));
-  if (Array.isArray(written)) return refuse(allMistakes(source, written, scenarioSchema, compile));
-  const whole = new SourceLocation(source, written.generated === true);
-  const plan = compile(written, whole);
-  if (plan === undefined || whole.problems.length > 0)
-    return refuse(allMistakes(source, whole.problems, scenarioSchema, compile), whole.warnings);
-  warnOfUncountedLosses(written, plan, whole);
-  // Warnings advise on how to write a file, so a file that Zabsim has generated gets none.
-  const addedLines = launchOf(written.ensemble).settings?.otherLines;
-  const warnings = whole.isGenerated ? [] : sortProblems(whole.warnings);
-  const namedRelease = releaseNamedIn(written);
-  return {
-    ok: true,
-    plan: withStandIns({ ...plan, ...leftOutBy(warnings) }),
-    warnings,
-    ...(addedLines && { addedLines }),
-    ...(namedRelease && { namedRelease }),
-  };
-}
-
-const refuse = (problems: readonly Problem[], warnings: readonly Problem[] = []): LoadResult => ({
-  ok: false,
-  problems: sortProblems(problems),
-  warnings: sortProblems(warnings),
-});
 
 function unreadable(nameOrPath: string, file: FileText & { ok: false }, files: FileReader): Problem {
   const location = { file: nameOrPath, line: 1, column: 1 };

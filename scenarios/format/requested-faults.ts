@@ -1,6 +1,9 @@
+import type { YAMLMap } from 'yaml';
 import { z } from 'zod';
 import type { TimelineEntry } from '../../sim/model/plan/fault-plan.ts';
 import type { RunPlan } from '../../sim/model/plan/plan.ts';
+import { BadInput } from '../io/errors.ts';
+import { type Edit, flagOrigin } from './edits.ts';
 import { allMistakes } from './hints/all-mistakes.ts';
 import { Names } from './names.ts';
 import { SourceLocation } from './source-location.ts';
@@ -35,10 +38,22 @@ const withoutTime = (problem: Problem): Problem =>
     ? problem
     : { ...problem, suggestion: problem.suggestion.replace(NOW, '') };
 
+/** The edits for timeline entries that the user has typed, as in the viewer's "What if". Throws BadInput for bad YAML. */
+export function typedFaultEdits(entries: readonly string[]): readonly Edit[] {
+  if (entries.length === 0) return [];
+  const source = timelineSource('What if', entries);
+  if (Array.isArray(source)) throw new BadInput(source);
+  return [{ kind: 'merge', keys: source.portable(source.root as YAMLMap), origin: flagOrigin(source.file) }];
+}
+
+function timelineSource(file: string, entries: readonly string[]): YamlSource | Problem[] {
+  const timeline = entries.length === 0 ? '[]' : entries.map((text) => `\n  - ${text}`).join('');
+  return YamlSource.parse(file, `timeline: ${timeline}\n`);
+}
+
 /** Compiles entries such as `{ at: 8s, crash: leader }` for the timeline of a plan. */
 export function compileEntries(file: string, plan: RunPlan, texts: readonly string[]): Compiled {
-  const timeline = texts.length === 0 ? '[]' : texts.map((text) => `\n  - ${text}`).join('');
-  const source = YamlSource.parse(file, `timeline: ${timeline}\n`);
+  const source = timelineSource(file, texts);
   if (!(source instanceof YamlSource)) return { ok: false, problems: source };
   const written = validate(source, requests);
   if (Array.isArray(written)) return { ok: false, problems: allMistakes(source, written, requests) };

@@ -1,4 +1,5 @@
 import { firstLeader, withFirstLeader } from './first-leader.ts';
+import { extendsKey } from './bases.ts';
 import { vary } from './variants.ts';
 import { ignoredRules } from './ignored-rules.ts';
 import { z } from 'zod';
@@ -62,6 +63,7 @@ export const scenarioSchema = z
       .string({ error: 'a sentence or more that says what happens' })
       .optional()
       .describe('A text that reports print.'),
+    extends: extendsKey,
     ensemble,
     release: release
       .optional()
@@ -206,7 +208,7 @@ export const scenarioSchema = z
 
 export type WrittenScenario = z.output<typeof scenarioSchema>;
 
-/** The JSON Schema (draft 7, which editors understand) of what a person may write, as the text of a file. */
+/** The JSON Schema (draft 7, which editors understand) of a whole scenario, after its bases are merged. */
 export function scenarioJsonSchema(): string {
   const schema = z.toJSONSchema(scenarioSchema, { io: 'input', target: 'draft-7' });
   return `${JSON.stringify(schema)}\n`;
@@ -215,11 +217,13 @@ export function scenarioJsonSchema(): string {
 /**
  * Turns a scenario into the plan of its run, with every default filled in. Problems are reported at their source
  * locations. Undefined if the ensemble or the number of clients is wrong, because names then mean nothing.
+ * `otherRelease` is the one that an edit asks for. It decides how a zoo.cfg is read.
  */
 export function readScenario(
   written: WrittenScenario,
   file: SourceLocation,
   named: NamedFiles,
+  otherRelease?: string,
 ): RunPlan | undefined {
   const { name = UNNAMED, description = '', duration: durationMs, clients = {} } = written;
   if (durationMs === 0)
@@ -229,12 +233,11 @@ export function readScenario(
     file.at('ensemble', 'release').keyProblem('the top level has another `release`', 'one of them');
   warnOfNewerRelease(written.release, file.at('release'));
   warnOfNewerRelease(written.ensemble.release, file.at('ensemble', 'release'));
-  const first = readEnsemble(written.ensemble, file.at('ensemble'), named, {
-    version: versionIn(release),
-    dataBytes: written.data?.size,
-  });
+  const version = versionIn(otherRelease ?? release);
+  const dataBytes = written.data?.size;
+  const first = readEnsemble(written.ensemble, file.at('ensemble'), named, { version, dataBytes });
   if (first === undefined || !checkClientCount(clients, file.at('clients'))) return undefined;
-  const launch = { ...launchOf(written.ensemble), version: versionIn(release) };
+  const launch = { ...launchOf(written.ensemble), version };
   const probed = withKeysOfFiles(written, named, launch);
   const { ensemble, timeline: entries } = readRestartFiles(
     probed.timeline ?? [],

@@ -49,6 +49,18 @@ export function withPasswords(plan: RunPlan): RunPlan | undefined {
   return written && { ...plan, ...written };
 }
 
+/** The stand-in for the credentials of one `auth`, for a text that's shown outside of any plan. */
+export function publicCredentials(credentials: string): string {
+  if (credentials === '' || STAND_IN.test(credentials) || EXAMPLES.has(credentials)) return credentials;
+  return plainStandIn(credentials);
+}
+
+/** Keeps the user name. Without a colon, the whole text may be a password. */
+function plainStandIn(credentials: string): string {
+  const standIn = standInFor(generateDigest(credentials));
+  return credentials.includes(':') ? standIn : standIn.replace(/^.*:/s, '');
+}
+
 /** Whether the text of a scenario may contain a secret, even in a comment or in a variant that the plan doesn't use. */
 export const mayHaveSecrets = (text: string, plan: RunPlan): boolean =>
   AS_WRITTEN.has(plan.clients) || /\bauth\b(?!::)/.test(text) || withoutSecrets(text) !== text;
@@ -105,13 +117,11 @@ class StandIns {
     return { ...activity, operation: { ...operation, credentials } };
   }
 
-  /** Keeps the user name. Without a colon, the whole text may be a password. */
   #standInOf(credentials: string): string {
     const hasUser = credentials.includes(':');
     const known = this.#byCredentials.get(credentials);
     if (known !== undefined) return known;
-    let standIn = standInFor(generateDigest(credentials));
-    if (!hasUser) standIn = standIn.replace(/^.*:/s, '');
+    let standIn = plainStandIn(credentials);
     // Two passwords of one user share their 16 bits once in 65,536 times, and a wrong password must stay wrong.
     while (this.#taken.has(standIn)) standIn += '+';
     this.#taken.add(standIn);

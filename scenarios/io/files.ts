@@ -150,6 +150,10 @@ export function localPath(path: string): string {
 export const besideFile = (from: string, path: string): string =>
   localPath(isAbsolute(path) ? path : join(dirname(from), path));
 
+/** The inverse of `besideFile`: how the file `from` would name `path`. */
+export const relativeTo = (from: string, path: string): string =>
+  withSlashes(relative(dirname(resolve(from)), resolve(path)));
+
 /** The path relative to the working directory, or an absolute path for files outside of it. */
 export function displayPath(path: string): string {
   const fromHere = relative('', resolve(path));

@@ -1,6 +1,10 @@
 /** Reads a scenario or a zoo.cfg for `zabsim check`, and runs nothing. */
 import { defined } from '../../protocol/assert.ts';
-import { orElse } from '../../sim/kernel/errors.ts';
+import { type Edit, overrideEdits } from '../format/edits.ts';
+import { refuse } from '../format/load-result.ts';
+import { parseVariantName, type VariantName } from '../format/variant-name.ts';
+import { BadInput } from '../io/errors.ts';
+import { loadVariant } from './load-variant.ts';
 import { variantsOf } from '../format/variants.ts';
 import { eachOnce } from './sources.ts';
 import { statSync } from 'node:fs';
@@ -8,7 +12,7 @@ import { join } from 'node:path';
 import { versionIn, versionsWith } from '../../protocol/release/release.ts';
 import { duration } from '../../sim/kernel/numbers.ts';
 import { type CauseId, CAUSES } from '../../sim/model/catalogues/causes.ts';
-import { type LoadedZooCfg, type LoadResult, loadScenarioOn, loadZooCfg } from '../format/loader.ts';
+import { type LoadedZooCfg, type LoadResult, loadZooCfg } from '../format/loader.ts';
 import { versionsText } from '../history/defect-releases.ts';
 import { DISK } from '../io/files.ts';
 import { type Problem, toProblem } from '../io/problem.ts';
@@ -89,8 +93,7 @@ export function checkFile(name: string, options: CheckOptions, files: InputFiles
 }
 
 export function checkScenario(name: string, options: CheckOptions, files: InputFiles): CheckedFile {
-  const variants = orElse([name], () => variantsOf(name, [], files));
-  const all = variants.map((variant) => loadScenarioOn(options.config, variant, files, options.release));
+  const all = loadAllVariants(parseVariantName(name, files), overrideEdits(options), files);
   const ofAll = (of: (one: LoadResult) => readonly Problem[]): readonly Problem[] =>
     eachOnce(all.flatMap(of));
   return {
@@ -99,6 +102,19 @@ export function checkScenario(name: string, options: CheckOptions, files: InputF
     problems: ofAll((one) => (one.ok ? [] : one.problems)),
     warnings: ofAll(({ warnings = [] }) => warnings),
   };
+}
+
+function loadAllVariants(
+  name: VariantName,
+  edits: readonly Edit[],
+  files: InputFiles,
+): readonly LoadResult[] {
+  try {
+    return variantsOf(name, [], files).map((variant) => loadVariant(variant, files, edits));
+  } catch (error) {
+    if (error instanceof BadInput) return [refuse(error.problems)];
+    throw error;
+  }
 }
 
 export function checkZooCfg(name: string, loaded: LoadedZooCfg, { release }: CheckOptions): CheckedZooCfg {

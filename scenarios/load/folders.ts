@@ -1,14 +1,19 @@
 /** Finds the scenarios in the folders that `run` and `check` are given. */
 import { readdirSync } from 'node:fs';
+import { orElse } from '../../sim/kernel/errors.ts';
+import { readDocument, type ScenarioDocument } from '../format/bases.ts';
 import { namedPath } from '../format/library.ts';
+import { PROFILES } from '../fuzz/generator/profiles.ts';
 import { UsageError } from '../io/errors.ts';
-import { DISK, joinPath, statOf } from '../io/files.ts';
+import { DISK, displayPath, joinPath, statOf } from '../io/files.ts';
 import { reading } from '../io/node-files.ts';
 
 interface NamedScenarios {
   readonly scenarios: readonly string[];
   /** The other YAML files in the folders, such as profiles and workflows. */
   readonly skipped: readonly string[];
+  /** The files in the folders that only serve as bases of other scenarios. */
+  readonly bases: readonly string[];
 }
 
 /**
@@ -20,7 +25,7 @@ export function withFoldersOpened(
   countsToo: (file: string) => boolean = () => false,
 ): NamedScenarios {
   const skipped: string[] = [];
-  const scenarios = names.flatMap((name) => {
+  const all = names.flatMap((name) => {
     if (namedPath(name) !== undefined || statOf(name)?.isDirectory() !== true) return name;
     const found: string[] = [];
     const files = yamlFilesIn(name);
@@ -30,8 +35,32 @@ export function withFoldersOpened(
       throw new UsageError(`the folder ${name} has no scenario (.yaml or .yml); name other files one by one`);
     return found;
   });
-  return { scenarios, skipped };
+  const bases = mereBasesAmong(all).filter((file) => !names.includes(file));
+  return { scenarios: all.filter((file) => !bases.includes(file)), skipped, bases };
 }
+
+/** A file that another one extends still runs by itself if it has these keys. Otherwise it's only a base. */
+const KEYS_OF_A_SCENARIO = ['ensemble', 'duration', 'timeline'];
+
+function mereBasesAmong(files: readonly string[]): readonly string[] {
+  const extended = new Set(files.flatMap((file) => (mayExtend(file) ? (documentOf(file)?.bases ?? []) : [])));
+  return files.filter((file) => {
+    const source = extended.has(displayPath(file)) ? documentOf(file)?.source : undefined;
+    return source !== undefined && KEYS_OF_A_SCENARIO.some((key) => source.at([key]) === undefined);
+  });
+}
+
+function textOf(path: string): string {
+  const file = DISK.read(path);
+  return file.ok ? file.text : '';
+}
+
+/** Spares a large suite the parsing of files that have no base. */
+const mayExtend = (path: string): boolean => textOf(path).includes('extends');
+
+/** Undefined for a file with a mistake, which the loader then reports. */
+const documentOf = (path: string): ScenarioDocument | undefined =>
+  orElse(undefined, () => readDocument(path, textOf(path), DISK));
 
 /**
  * Leaves out hidden names and node_modules. It follows no link to a folder, because links can form a circle. A search
@@ -48,7 +77,10 @@ const yamlFilesIn = (folder: string): readonly string[] =>
 
 /** A file counts as a scenario unless its keys show otherwise, so that a mistake in it is reported and not skipped. */
 function isOtherYaml(path: string): boolean {
-  const file = DISK.read(path);
-  const keys = (file.ok ? file.text : '').match(/^(?!name:|description:)[\w-]+(?=:)/gm) ?? [];
+  const text = textOf(path);
+  // A fuzzing profile has `extends` too, but only with the name of a profile.
+  const base = /^extends:[ \t]*['"]?([^\s'"]*)/m.exec(text)?.[1];
+  if (base !== undefined && !PROFILES.some((profile) => profile === base)) return false;
+  const keys = text.match(/^(?!name:|description:)[\w-]+(?=:)/gm) ?? [];
   return keys.length > 0 && !keys.some((key) => /^(?:ensemble|servers|timeline|expect|duration)$/.test(key));
 }

@@ -1,27 +1,40 @@
 /** Loads the plans that a command names. */
 import { uniqBy } from 'es-toolkit/array';
+import { defined } from '../../protocol/assert.ts';
 import { REPAIRED } from '../../protocol/release/release.ts';
 import { refusalOfCalls } from '../../sim/model/plan/fault-plan.ts';
 import type { JavaClients } from '../../sim/model/plan/java-clients.ts';
 import type { RecordedPlan, RunPlan } from '../../sim/model/plan/plan.ts';
-import { generatedInputs, scenarioHash, withAddedEntries } from '../explain/replay/token-plan.ts';
 import { repeatsCode } from '../explain/replay/other-seeds.ts';
+import { generatedInputs, scenarioHash } from '../explain/replay/token-plan.ts';
+import { editPlan } from '../format/edit-plan.ts';
+import { addedFaultEdits, type Edit, flagOrigin, type Overrides, overrideEdits } from '../format/edits.ts';
+import type { InputFiles } from '../format/ensemble-reader.ts';
 import { existingRelease } from '../format/existing-release.ts';
-import { isOwnScenario, loadScenario, loadScenarioOn, type LoadResult } from '../format/loader.ts';
+import { type LoadedScenario, orRefusal } from '../format/load-result.ts';
+import { isOwnScenario, type LoadResult } from '../format/loader.ts';
+import { stretchFactor } from '../format/other-ensemble/replace-ensemble.ts';
+import { parseVariantName, type VariantName, variantNameText } from '../format/variant-name.ts';
+import { variantsOf } from '../format/variants.ts';
 import { drawSwarm } from '../fuzz/swarm.ts';
 import { BadInput, UsageError } from '../io/errors.ts';
 import { withSlashes } from '../io/files.ts';
 import { type Problem, toProblem } from '../io/problem.ts';
-import { splitVariant } from '../format/variants.ts';
-import type { RunInputs, Token } from '../stored/token.ts';
+import { onRecordedRelease, type RunInputs, type Token } from '../stored/token.ts';
+import { loadVariant } from './load-variant.ts';
+import { onlyVariant } from './one-variant.ts';
 import { loadOfToken, stretchOf, tokenIn } from './tokens.ts';
-import { stretchFactor } from '../format/other-ensemble/replace-ensemble.ts';
-import type { InputFiles } from '../format/ensemble-reader.ts';
 
 /** A scenario or the token of a failed run, each of which has one plan, or `--swarm`, which draws a plan per seed. */
 export interface PlanSource {
   /** As the user named it. A token that only names a scenario has the name of that scenario. */
   readonly scenario: string;
+  /** The word that names this source on a command line: a token, or the name of a scenario or variant. */
+  readonly word: string;
+  /** The scenario and the choices of the variant. A token that contains its scenario has none, nor has `--swarm`. */
+  readonly variant?: VariantName | undefined;
+  /** The files that the scenario extends. */
+  readonly bases?: readonly string[] | undefined;
   planOf(seed: string): DrawnPlan;
   /** The inputs that a token needs to repeat a run of this source. They are computed only when a run fails. */
   readonly inputs: () => RunInputs;
@@ -42,15 +55,18 @@ interface DrawnPlan {
   readonly drawn?: readonly (readonly [name: string, text: string])[];
 }
 
-export interface SourceOptions {
-  /** The release for servers and clients, instead of the scenario's. A server that names its own release keeps it. */
-  readonly release?: string | undefined;
-  /** The path of a zoo.cfg whose ensemble replaces those of the scenarios. */
-  readonly config?: string | undefined;
+export interface SourceOptions extends Overrides {
   readonly swarm?: boolean;
   /** The classes of `--class-path`. */
   readonly java?: JavaClients | undefined;
   readonly areServersReal?: boolean;
+  /** The values of `--vary`. */
+  readonly vary?: readonly string[];
+  /**
+   * What becomes of a scenario with several variants. With `all`, each one is a source. With `warn`, the file is used
+   * as it's written, with a warning. The default is an error, because a pass would hide the untested variants.
+   */
+  readonly variants?: 'all' | 'warn';
 }
 
 interface LoadOptions extends SourceOptions {
@@ -65,57 +81,100 @@ export interface LoadedSources {
 /** An argument that names a scenario or a token, with its options. The command's options override the token's. */
 interface Named extends LoadOptions {
   readonly word: string;
-  readonly token: Token | undefined;
+  readonly token?: Token | undefined;
+  readonly variant?: VariantName | undefined;
+  /** Says that the scenario has other variants, which this command doesn't test. */
+  readonly untested?: Problem | undefined;
 }
 
 /** Throws BadInput with the problems of all files, so that nothing runs unless all of them can be read. */
 export function loadPlanSources(words: readonly string[], options: LoadOptions): LoadedSources {
-  const all = (options.swarm === true ? [SWARM] : words).map((word) => named(word, options));
-  const loaded = all.map((one) => ({ ...one, result: one.swarm === true ? undefined : load(one) }));
-  const warnings = eachOnce(loaded.flatMap(({ result }) => result?.warnings ?? []));
+  if (options.release !== undefined) existingRelease(options.release);
+  const all =
+    options.swarm === true ? [{ ...options, word: SWARM }] : words.flatMap((word) => named(word, options));
+  const loaded = all.map((one: Named) => ({ ...one, result: one.swarm === true ? undefined : load(one) }));
+  const warnings = eachOnce(
+    loaded.flatMap(({ result, untested }) => [untested ?? [], result?.warnings ?? []].flat()),
+  );
   const problems = eachOnce(loaded.flatMap(({ result }) => (result?.ok === false ? result.problems : [])));
-  const wrong = loaded.filter(({ result }) => result?.ok === false).map(({ word }) => word);
+  const wrong = loaded.filter(({ result }) => result?.ok === false);
   if (problems.length > 0)
-    throw new BadInput([...problems, ...variantsAmong(wrong, words, options)], warnings);
-  const sources = loaded.map(({ result, ...one }) => {
-    const source = result?.ok ? scenarioSource(one, result.plan, result.warnings) : swarmSource(one);
-    return one.release === undefined ? source : withRelease(source, one.release);
-  });
+    throw new BadInput(
+      [...problems, ...(wrong.length < all.length ? firstWrongVariant(wrong) : [])],
+      warnings,
+    );
+  const sources = loaded.map(({ result, ...one }) =>
+    result?.ok ? scenarioSource(one, result) : swarmSource(one),
+  );
   return { sources, warnings };
 }
 
 /** A value may be wrong only in some combinations, so the place of the mistake does not tell which. */
-function variantsAmong(wrong: readonly string[], all: readonly string[], { files }: LoadOptions): Problem[] {
-  const variants = wrong.filter((word) => splitVariant(word, files).choices.length > 1);
-  return (wrong.length < all.length ? variants.slice(0, 1) : []).map((file) =>
-    toProblem(
-      { file, line: 0, column: 0 },
-      'this is the first variant with a mistake',
-      'values that fit each other, or named variants',
-    ),
-  );
-}
+const firstWrongVariant = (wrong: readonly Named[]): readonly Problem[] =>
+  wrong
+    .filter(({ variant }) => variant !== undefined && variant.choices.length > 1)
+    .slice(0, 1)
+    .map(({ word }) =>
+      toProblem(
+        { file: word, line: 0, column: 0 },
+        'this is the first variant with a mistake',
+        'values that fit each other, or named variants',
+      ),
+    );
 
-function named(word: string, options: LoadOptions): Named {
+/** Parses a word of the command line. It may stand for several variants. */
+function named(word: string, options: LoadOptions): readonly Named[] {
   const token = tokenIn(word);
-  const { release = token?.release, config = token?.config } = options;
-  if (release !== undefined) existingRelease(release);
-  return { ...options, word, token, release, config, swarm: options.swarm === true || token?.swarm === true };
+  if (token !== undefined) return [namedByToken(word, token, options)];
+  const { files, vary = [], variants } = options;
+  const name = parseVariantName(word, files);
+  const namedBy = (variant: VariantName): Named => ({ ...options, word: variantNameText(variant), variant });
+  if (variants === 'all') return variantsOf(name, vary, files).map(namedBy);
+  const { variant, untested } = onlyVariant(name, files);
+  if (untested !== undefined && variants !== 'warn') throw new BadInput([untested]);
+  return [{ ...namedBy(variant), untested }];
 }
 
-const load = ({ word, token, config, release, files }: Named): LoadResult =>
-  token === undefined
-    ? loadScenarioOn(config, word, files, release)
-    : loadOfToken(token, { config, release }, files);
+function namedByToken(word: string, token: Token, options: LoadOptions): Named {
+  const { release = token.release, config = token.config, vary = [], files } = options;
+  if (vary.length > 0)
+    throw new UsageError(
+      "--vary can't change a token; save its run first, with `zabsim replay TOKEN --save FILE`",
+    );
+  if (release !== undefined) existingRelease(release);
+  const variant = token.scenario === undefined ? undefined : parseVariantName(token.scenario, files);
+  return { ...options, word, token, variant, release, config, swarm: token.swarm === true };
+}
+
+function load(given: Named): LoadResult {
+  const { token, variant, files } = given;
+  if (token !== undefined) return orRefusal(() => loadOfToken(token, variant, given, files));
+  return loadVariant(defined(variant, 'the name of a scenario'), files, flagEdits(given));
+}
+
+/** With real servers, the release is that of their jars. */
+const flagEdits = (given: Named): readonly Edit[] =>
+  overrideEdits(given).map((edit) =>
+    edit.kind === 'release' && given.areServersReal === true
+      ? { ...edit, origin: flagOrigin(`--real (ZooKeeper ${edit.release})`) }
+      : edit,
+  );
+
+function edited(plan: RunPlan, edits: readonly Edit[]): RunPlan {
+  const result = editPlan(plan, edits);
+  if (!result.ok) throw new BadInput(result.problems);
+  return result.plan;
+}
 
 /** The flag stands in for the name of a scenario in the command that reproduces a run. */
 const SWARM = '--swarm';
 
-const swarmSource = ({ token, release }: Named): PlanSource => ({
+const swarmSource = ({ word, token, release }: Named): PlanSource => ({
   scenario: SWARM,
+  word,
   planOf(seed) {
     const { plan, options } = drawSwarm(seed);
-    return { plan, drawn: options };
+    return { plan: edited(plan, overrideEdits({ release })), drawn: options };
   },
   inputs: () => ({ swarm: true, release }),
   token,
@@ -123,36 +182,41 @@ const swarmSource = ({ token, release }: Named): PlanSource => ({
   recordedRelease: token?.release ?? REPAIRED,
 });
 
-function scenarioSource(given: Named, loaded: RunPlan, warnings: readonly Problem[]): PlanSource {
-  const { word, token, java, areServersReal } = given;
-  const refusal = areServersReal === true ? undefined : refusalOfCalls(loaded);
+function scenarioSource(given: Named, loaded: LoadedScenario): PlanSource {
+  const { word, token, variant, release, java, areServersReal } = given;
+  const own = ownPlan(loaded, token);
+  const refusal = areServersReal === true ? undefined : refusalOfCalls(own);
   if (refusal !== undefined) throw new UsageError(refusal);
   // If faults were added or the ensemble is replaced, the file alone gives other runs. So the token stays the name.
   const scenario = ((token?.added ?? given.config) === undefined ? token?.scenario : undefined) ?? word;
-  const plan = withClasses(token?.scenario ?? word, withAddedFaults(loaded, token), java);
+  // As in a failure file, the plan doesn't tell a token's faults from the scenario's own.
+  const recorded = token?.added && { idleFaults: undefined, recorded: token.recorded };
+  const edits = [...overrideEdits({ release }), ...addedFaultEdits(token?.added)];
+  const plan = withClasses(token?.scenario ?? word, edited({ ...own, ...recorded }, edits), java);
   let inputs: RunInputs | undefined;
   return {
     scenario,
+    word,
+    variant,
+    bases: loaded.bases,
     planOf: () => ({ plan }),
-    inputs: () => (inputs ??= inputsOf(given, loaded)),
+    inputs: () => (inputs ??= inputsOf(given, own)),
     token,
     recorded: token?.recorded ?? plan.recorded,
-    recordedRelease: token?.release ?? token?.ownRelease ?? loaded.release,
-    hasWarnings: warnings.length > 0,
-    hasUnequalServers: warnings.some(({ isOfUnequalServers }) => isOfUnequalServers),
+    recordedRelease: token?.release ?? token?.ownRelease ?? own.release,
+    hasWarnings: loaded.warnings.length > 0,
+    hasUnequalServers: loaded.warnings.some(({ isOfUnequalServers }) => isOfUnequalServers),
   };
 }
 
-/** Adds the token's faults. As in a failure file, the plan then does not tell them from the scenario's own faults. */
-function withAddedFaults(plan: RunPlan, token: Token | undefined): RunPlan {
-  if (token?.added === undefined) return plan;
-  const read = withAddedEntries({ ...plan, idleFaults: undefined, recorded: token.recorded }, token.added);
-  if (!read.ok) throw new BadInput(read.problems);
-  return read.plan;
+/** The plan on the scenario's own release. A token hashes this plan, and records `--release` separately. */
+function ownPlan({ plan, namedRelease }: LoadedScenario, token: Token | undefined): RunPlan {
+  const own = { ...plan, release: plan.ownRelease };
+  return token?.scenario === undefined ? own : onRecordedRelease(own, token, namedRelease !== undefined);
 }
 
 function inputsOf(
-  { word, token, files, config, release, areServersReal }: Named,
+  { word, token, variant, files, config, release, areServersReal }: Named,
   loaded: RunPlan,
 ): RunInputs {
   const scenario = withSlashes(token?.scenario ?? word);
@@ -161,7 +225,8 @@ function inputsOf(
   const isSaved =
     /(?:^|\/)\.zabsim\//.test(scenario) && (config ?? loaded.tape) === undefined && !repeatsCode(loaded);
   const { text } = token?.text === undefined && isSaved ? generatedInputs(loaded) : (token ?? {});
-  const alone = config === undefined || text !== undefined ? undefined : loadScenario(scenario, files);
+  const alone =
+    config === undefined || text !== undefined ? undefined : variant && loadVariant(variant, files);
   // The run of an old token has another release than its scenario has today.
   const migrated = loaded.release === loaded.ownRelease ? undefined : loaded.release;
   return {
@@ -171,7 +236,9 @@ function inputsOf(
       ownHash: scenarioHash(alone.plan),
       stretch:
         (token && stretchOf(token)) ??
-        (isOwnScenario(scenario, alone.plan, files) ? 1 : stretchFactor(alone.plan, loaded.ensemble)),
+        (isOwnScenario(variant?.scenario ?? scenario, alone.plan, files)
+          ? 1
+          : stretchFactor(alone.plan, loaded.ensemble)),
     }),
     added: token?.added,
     config: config && withSlashes(config),
@@ -193,11 +260,3 @@ function withClasses(scenario: string, plan: RunPlan, classes: JavaClients | und
 /** Removes duplicates: a problem in the zoo.cfg of `--config` is found again with every scenario. */
 export const eachOnce = (problems: readonly Problem[]): readonly Problem[] =>
   uniqBy(problems, (problem) => JSON.stringify(problem));
-
-const withRelease = (source: PlanSource, release: string): PlanSource => ({
-  ...source,
-  planOf(seed) {
-    const drawn = source.planOf(seed);
-    return { ...drawn, plan: { ...drawn.plan, release } };
-  },
-});

@@ -1,27 +1,22 @@
 /** Loads the plan of a token (the word with which a log names a failed run) that was given in place of a scenario. */
-import { splitVariant } from '../format/variants.ts';
-import { DISK } from '../io/files.ts';
 import { existsSync } from 'node:fs';
-import { generatedPlan, IN_TOKEN, savedRunOf } from '../explain/replay/token-plan.ts';
 import { resemblesToken } from '../explain/replay/pasted-token.ts';
+import { generatedPlan, savedRunOf } from '../explain/replay/token-plan.ts';
 import { isToken } from '../explain/replay/token.ts';
-import { namedPath } from '../format/library.ts';
-import { type LoadResult, loadScenario, onEnsembleOf } from '../format/loader.ts';
-import { UsageError } from '../io/errors.ts';
+import { type Edit, IN_TOKEN, type Overrides, overrideEdits, TOKEN_ORIGIN } from '../format/edits.ts';
 import type { InputFiles } from '../format/ensemble-reader.ts';
-import { type Token, onRecordedRelease, readToken } from '../stored/token.ts';
+import { namedPath } from '../format/library.ts';
+import { type LoadResult, loadScenario, withPlanEdits } from '../format/loader.ts';
+import type { VariantName } from '../format/variant-name.ts';
+import { variantEdits } from '../format/variants.ts';
+import { UsageError } from '../io/errors.ts';
+import { readToken, type Token } from '../stored/token.ts';
 
 /** Reads a word as a token. Undefined if it is no token, or if a file has that name. */
 export function tokenIn(word: string): Token | undefined {
   if (!(isToken(word) || resemblesToken(word)) || existsSync(word)) return undefined;
   const token = readToken(word);
-  if (token.test !== undefined) return withoutCode(token);
-  const scenario = token.scenario && splitVariant(token.scenario, DISK).scenario;
-  if (scenario !== undefined && !existsSync(scenario) && namedPath(scenario) === undefined)
-    throw new UsageError(
-      `the token is of a run of ${scenario}, and there is no such file; run the command in the folder in which the job ran`,
-    );
-  return token;
+  return token.test === undefined ? token : withoutCode(token);
 }
 
 /** Resolves the token of a user's test to the file that the test has saved, or else to the plan in the token. */
@@ -34,27 +29,36 @@ function withoutCode(token: Token): Token {
   );
 }
 
+/** Loads the scenario that a token names (`variant`) or contains, without the faults that the token adds. */
 export function loadOfToken(
   token: Token,
-  { config, release }: Pick<Token, 'config' | 'release'>,
+  variant: VariantName | undefined,
+  overrides: Overrides,
   files: InputFiles,
 ): LoadResult {
-  const nameOrPath = token.scenario ?? IN_TOKEN;
+  const edits = overrideEdits(overrides).map((edit) =>
+    edit.kind === 'ensemble' ? { ...edit, stretch: stretchOf(token) } : edit,
+  );
   const loaded =
-    token.scenario === undefined ? generatedPlan(token) : loadNamed(token, token.scenario, files);
-  if (config === undefined) return loaded;
-  const moved = onEnsembleOf(config, { nameOrPath, loaded, stretch: stretchOf(token) }, files, release);
+    variant === undefined
+      ? withPlanEdits(IN_TOKEN, generatedPlan(token), files, edits)
+      : loadScenario(existing(variant.scenario), files, [...recordedEdits(variant, files), ...edits]);
   // Moving a plan to another ensemble drops `recorded`, but a token of `zabsim hunt` still needs it.
-  return moved.ok && token.hunt !== undefined
-    ? { ...moved, plan: { ...moved.plan, recorded: token.recorded } }
-    : moved;
+  return loaded.ok && token.hunt !== undefined
+    ? { ...loaded, plan: { ...loaded.plan, recorded: token.recorded } }
+    : loaded;
 }
 
-function loadNamed(token: Token, scenario: string, files: InputFiles): LoadResult {
-  const loaded = loadScenario(scenario, files);
-  if (!loaded.ok) return loaded;
-  return { ...loaded, plan: onRecordedRelease(loaded.plan, token, loaded.namedRelease !== undefined) };
+function existing(scenario: string): string {
+  if (existsSync(scenario) || namedPath(scenario) !== undefined) return scenario;
+  throw new UsageError(
+    `the token is of a run of ${scenario}, and there is no such file; run the command in the folder in which the job ran`,
+  );
 }
+
+/** The edits of a token's variant. Flags may override them, as they may override everything else in a token. */
+const recordedEdits = (variant: VariantName, files: InputFiles): readonly Edit[] =>
+  variantEdits(variant, files).map((edit) => ({ ...edit, origin: { ...edit.origin, by: TOKEN_ORIGIN.by } }));
 
 /** The factor by which the scenario's times were scaled to fit the zoo.cfg of `--config`; 1 if there was none. */
 export const stretchOf = ({ config, stretch }: Token): number | undefined =>

@@ -1,7 +1,7 @@
 /** Measures how often a comparison names a winner among equal variants, and whether it finds known differences. */
 import { compare, type Comparison } from '../../scenarios/compare/compare.ts';
 import { loadText } from '../../scenarios/format/loader.ts';
-import { changesOf } from '../../scenarios/format/variants.ts';
+import { variantEdits } from '../../scenarios/format/variants.ts';
 import { BadInput } from '../../scenarios/io/errors.ts';
 import { NO_FILES } from '../../scenarios/io/files.ts';
 import { print, rowPrinter } from './print.ts';
@@ -31,7 +31,7 @@ const KNOWN: readonly (readonly [fault: string, key: string, usual: string, smal
 
 function compared(text: string, choices: readonly string[]): Promise<Comparison> {
   const subjects = choices.map((variant) => {
-    const loaded = loadText('', text, NO_FILES, changesOf([variant], '', NO_FILES));
+    const loaded = loadText('', text, NO_FILES, variantEdits({ scenario: '', choices: [variant] }, NO_FILES));
     if (!loaded.ok) throw new BadInput(loaded.problems);
     return {
       scenario: '',

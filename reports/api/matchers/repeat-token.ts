@@ -7,10 +7,11 @@ import {
   addedEntries,
   generatedInputs,
   generatedPlan,
-  withAddedEntries,
 } from '../../../scenarios/explain/replay/token-plan.ts';
 import { resemblesToken } from '../../../scenarios/explain/replay/pasted-token.ts';
 import { isToken, writeToken } from '../../../scenarios/explain/replay/token.ts';
+import { editPlan } from '../../../scenarios/format/edit-plan.ts';
+import { addedFaultEdits } from '../../../scenarios/format/edits.ts';
 import type { LoadResult } from '../../../scenarios/format/loader.ts';
 import { UsageError, ScenarioError } from '../../../scenarios/io/errors.ts';
 import { type Token, onRecordedRelease, readToken } from '../../../scenarios/stored/token.ts';
@@ -59,7 +60,8 @@ export function givenToken(): Token | undefined {
 
 /** The plan of a token. `around` is the scenario of the arbitrary, if the arbitrary draws only faults. */
 export function repeatedPlan(token: Token, around: RunPlan | undefined): LoadResult {
-  if (around !== undefined) return withAddedEntries(onRecordedRelease(around, token), token.added ?? []);
+  if (around !== undefined)
+    return { warnings: [], ...editPlan(onRecordedRelease(around, token), addedFaultEdits(token.added)) };
   const read = generatedPlan(token);
   // Drop `recorded`, so that the test gets the plan exactly as the arbitrary had generated it.
   return read.ok ? { ...read, plan: { ...read.plan, recorded: undefined } } : read;

@@ -28,3 +28,5 @@ export const joinPath: Files['joinPath'] = (...parts) => parts.join('/');
 export const besideFile: Files['besideFile'] = (from, path) =>
   path.startsWith('/') ? path : `${from.slice(0, from.lastIndexOf('/'))}/${path}`;
 export const withSlashes: Files['withSlashes'] = (path) => path;
+/** The page's only files are those of the library, whose paths are absolute and so fit any file. */
+export const relativeTo: Files['relativeTo'] = (_from, path) => path;

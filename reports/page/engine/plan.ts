@@ -1,4 +1,6 @@
-import { addFaults } from '../../../scenarios/format/editing/change-text.ts';
+import { overrideEdits } from '../../../scenarios/format/edits.ts';
+import { orRefusal } from '../../../scenarios/format/load-result.ts';
+import { typedFaultEdits } from '../../../scenarios/format/requested-faults.ts';
 import { DISK } from '../../../scenarios/io/files.ts';
 import { namedPath } from '../../../scenarios/format/library.ts';
 import { loadText } from '../../../scenarios/format/loader.ts';
@@ -22,30 +24,32 @@ export function requestedPlan(request: RunRequest): RunPlan {
 /** A scenario of the library keeps its path when a reader edits it, so that it still finds its zoo.cfg. */
 export const pathOf = (scenario: string): string => namedPath(scenario) ?? scenario;
 
-/** The scenario's text with the faults that the user has added in the page. */
-export const textOf = ({ scenario, text, faults }: RunRequest): string =>
-  addFaults(text ?? read(pathOf(scenario)), faults);
+/** The scenario's text, without the faults that the user has added in the page. */
+export const ownText = ({ scenario, text }: RunRequest): string => text ?? read(pathOf(scenario));
 
 function readPlan(request: RunRequest): RunPlan {
   const { scenario, faults, real } = request;
-  const loaded = loadText(pathOf(scenario), textOf(request));
+  const release = real === undefined ? requestedRelease(request) : undefined;
+  const loaded = orRefusal(() =>
+    loadText(pathOf(scenario), ownText(request), DISK, [
+      ...typedFaultEdits(faults),
+      ...overrideEdits({ release }),
+    ]),
+  );
   if (!loaded.ok)
     throw new Error(
       faults.length > 0 ? faultProblem(loaded.problems) : problemsText(loaded.problems).trimEnd(),
     );
-  if (real !== undefined) {
-    const recording = JSON.parse(real.recording) as RealRecording;
-    return { ...loaded.plan, real: { ...recording, kind: SERVER_KINDS[0] } };
-  }
-  const release = requestedRelease(request);
-  return release === undefined ? loaded.plan : { ...loaded.plan, release };
+  if (real === undefined) return loaded.plan;
+  const recording = JSON.parse(real.recording) as RealRecording;
+  return { ...loaded.plan, real: { ...recording, kind: SERVER_KINDS[0] } };
 }
 
 /** The release that replaces that of the scenario. */
 export function requestedRelease(request: RunRequest): string | undefined {
   const { release, defaultRelease, scenario } = request;
   if (release !== undefined || defaultRelease === undefined) return release;
-  const loaded = loadText(pathOf(scenario), textOf(request));
+  const loaded = loadText(pathOf(scenario), ownText(request));
   return loaded.ok && loaded.namedRelease === undefined ? defaultRelease : undefined;
 }
 

@@ -1,5 +1,5 @@
 /** The engine's functions for the page's tab "Scenario", in which the user edits the scenario's text. */
-import { releaseIn, setRelease } from '../../../scenarios/format/editing/change-text.ts';
+import { addFaults, releaseIn, setRelease } from '../../../scenarios/format/editing/change-text.ts';
 import { loadText } from '../../../scenarios/format/loader.ts';
 import { writeScenario } from '../../../scenarios/format/scenario.ts';
 import { mayHaveSecrets } from '../../../scenarios/format/stand-ins.ts';
@@ -8,7 +8,7 @@ import type { FileReader } from '../../../scenarios/io/files.ts';
 import type { Problem } from '../../../scenarios/io/problem.ts';
 import { tapeHeadIn } from '../../../scenarios/stored/tape.ts';
 import type { RunRequest } from '../run-request.ts';
-import { pathOf, requestedRelease, textOf } from './plan.ts';
+import { ownText, pathOf, requestedRelease } from './plan.ts';
 
 export interface ShownText {
   readonly text: string;
@@ -26,7 +26,7 @@ export interface CheckedText {
 
 /** The text for the editor. It includes the request's release and added faults, so only the seed is missing. */
 export function shownText(request: RunRequest): ShownText {
-  const written = textOf(request);
+  const written = addFaults(ownText(request), request.faults);
   const release = requestedRelease(request);
   const text = release === undefined ? written : setRelease(written, release);
   if (!isTape(text)) return { text, isRecording: request.real !== undefined };

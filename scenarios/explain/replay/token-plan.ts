@@ -6,16 +6,13 @@ import type { ClientPlan } from '../../../sim/model/plan/client-plan.ts';
 import type { RunPlan } from '../../../sim/model/plan/plan.ts';
 import { partyNamesOf } from '../../../sim/model/plan/text/names.ts';
 import { type LoadResult, loadText } from '../../format/loader.ts';
-import { compileEntries } from '../../format/requested-faults.ts';
+import { IN_TOKEN } from '../../format/edits.ts';
 import { writeScenario } from '../../format/scenario.ts';
 import { timelineEntryText } from '../../format/timeline.ts';
 import { joinPath, NO_FILES } from '../../io/files.ts';
 import { findFiles } from '../../io/find-files.ts';
 import { recordedRun } from '../../stored/recorded.ts';
 import type { RunInputs, Token } from '../../stored/token.ts';
-
-/** The name that error messages use for the scenario in a token. */
-export const IN_TOKEN = 'the token';
 
 /** The hash of a scenario is short, because it only has to reveal an edit, and every digit lengthens the token. */
 const HASH_DIGITS = 6;
@@ -58,12 +55,6 @@ export function generatedPlan({ text = '', recorded }: Token): LoadResult {
     NO_FILES,
   );
   return loaded.ok ? { ...loaded, plan: { ...loaded.plan, recorded } } : loaded;
-}
-
-export function withAddedEntries(plan: RunPlan, entries: readonly string[]): LoadResult {
-  const read = compileEntries(IN_TOKEN, plan, entries);
-  if (!read.ok) return read;
-  return { ok: true, plan: { ...plan, timeline: [...plan.timeline, ...read.faults] }, warnings: [] };
 }
 
 /** Tests in JavaScript, with Maven and with Gradle save their failed runs below these folders. */

@@ -51,8 +51,8 @@ export function allMistakes<Written>(
   return all.length > 0 ? all : found;
 }
 
-const isNew = ({ line, column }: Problem, known: readonly Problem[]): boolean =>
-  !known.some((old) => old.line === line && old.column === column);
+const isNew = ({ file, line, column }: Problem, known: readonly Problem[]): boolean =>
+  !known.some((old) => old.file === file && old.line === line && old.column === column);
 
 const withLine = (source: YamlSource, { problem, shown }: Hint): Problem =>
   shown === undefined ? problem : { ...problem, suggestion: lineAt(source, shown) };

@@ -13,7 +13,7 @@ import {
 } from 'yaml';
 import { messageOf } from '../../../sim/kernel/errors.ts';
 import { type MistakeAt, parseBounded, resolveAliases } from './bounded-document.ts';
-import { applyChanges, type Change, originAt } from './changes.ts';
+import { foreignPosition, portableCopy, type Position } from './tree-edits.ts';
 import { type Problem, toProblem } from '../../io/problem.ts';
 import { codeOf, INVISIBLE, type Mistake, whyNoText, invalidByteIn, NOT_UTF_8 } from '../../io/text-file.ts';
 
@@ -28,7 +28,6 @@ export interface ProblemSubject {
 
 interface ParseOptions {
   readonly mayRepeatKeys?: boolean;
-  readonly changes?: readonly Change[] | undefined;
   readonly migrate?: (document: Document) => void;
 }
 
@@ -38,7 +37,7 @@ export class YamlSource {
   readonly data: unknown;
   readonly #document: Document;
   /** The place of an offset. */
-  readonly location: (offset: number) => FileLocation;
+  readonly location: (offset: number) => Position;
   readonly #pairs = new Map<YAMLMap, ReadonlyMap<string | undefined, Pair>>();
   readonly #subjects = new WeakMap<Problem, ProblemSubject>();
 
@@ -53,17 +52,14 @@ export class YamlSource {
   static parse(
     file: string,
     saved: string,
-    { mayRepeatKeys = false, changes = [], migrate }: ParseOptions = {},
+    { mayRepeatKeys = false, migrate }: ParseOptions = {},
   ): YamlSource | Problem[] {
     // YAML allows a carriage return alone as a line end, but the parser does not.
     const text = saved.replace(/\r(?!\n)/g, '\n');
     const reason = whyNoText(text);
     if (reason !== undefined) return [toProblem({ file, line: 1, column: 1 }, ...reason)];
     const lines = new LineCounter();
-    const location = (offset: number): FileLocation => {
-      const origin = originAt(offset, changes);
-      return origin === undefined ? locationOf(file, lines, offset) : { file: origin, line: 0, column: 0 };
-    };
+    const location = (offset: number): Position => locationOf(file, lines, offset);
     const refuse = (mistakes: readonly MistakeAt[]): Problem[] =>
       mistakes.map(([offset, ...mistake]) => toProblem(location(offset), ...mistake));
     const document = parseBounded(text, lines);
@@ -73,34 +69,58 @@ export class YamlSource {
     if (first !== undefined) return refuse([first]);
     const mistakes = resolveAliases(document, text, mayRepeatKeys);
     if (mistakes.length > 0) return refuse(mistakes);
-    const unchangeable = applyChanges(document, changes);
-    if (unchangeable !== undefined) return refuse([unchangeable]);
-    keepSpelling(document);
     migrate?.(document);
+    return YamlSource.#of(file, document, location);
+  }
+
+  static #of(file: string, document: Document, location: YamlSource['location']): YamlSource | Problem[] {
+    keepSpelling(document);
     try {
       return new YamlSource(file, document.toJS(), document, location);
     } catch (error) {
       // Mistakes in rare tags, such as `!!pairs`, show only when the document is converted.
-      return refuse([[0, messageOf(error), 'YAML without tags']]);
+      return [toProblem(location(0), messageOf(error), 'YAML without tags')];
     }
   }
 
-  /** `file:line:column` of the value at `path`. */
+  /** A copy after `change` has edited its nodes, or the problems that `change` returns. Only a mapping is edited. */
+  edited(change: (root: YAMLMap) => Problem[]): YamlSource | Problem[] {
+    // Cloning also separates the places that share a node through an alias, so an edit changes only one of them.
+    const document = this.#document.clone();
+    const problems = isMap(document.contents) ? change(document.contents) : [];
+    return problems.length > 0 ? problems : YamlSource.#of(this.file, document, this.location);
+  }
+
+  /** A copy of one of this file's nodes. Errors about it point to this file, even if it's put into another one. */
+  portable<Kind extends Node>(node: Kind): Kind {
+    return portableCopy(node, this.location);
+  }
+
+  /** Where the value at `path` was written, or else the innermost existing value around it. */
+  position(path: Path): Position {
+    for (let length = path.length; length >= 0; length--) {
+      const position = this.#positionOf(this.#nodeAt(path.slice(0, length)));
+      if (position !== undefined) return position;
+    }
+    return this.location(0);
+  }
+
+  /** `file:line:column` of the value at `path`, or the flag that set it. */
   source(path: Path): string {
-    const { line, column } = this.location(this.#valueOffset(path));
-    return `${this.file}:${String(line)}:${String(column)}`;
+    const { file, line, column } = this.position(path);
+    return line === 0 ? file : `${file}:${line}:${column}`;
   }
 
   /** A problem with the value at `path`. If the value is missing, the problem points to the value around it. */
   problem(path: Path, message: string, expected: string, suggestion?: string): Problem {
-    const problem = toProblem(this.location(this.#valueOffset(path)), message, expected, suggestion);
+    const problem = toProblem(this.position(path), message, expected, suggestion);
     this.#subjects.set(problem, { path, isKey: false });
     return problem;
   }
 
   /** A problem with the key that `path` ends in. */
   keyProblem(path: Path, message: string, expected: string, suggestion?: string): Problem {
-    const problem = toProblem(this.location(this.#keyOffset(path)), message, expected, suggestion);
+    const problem = toProblem(this.#keyPosition(path), message, expected, suggestion);
     this.#subjects.set(problem, { path, isKey: true });
     return problem;
   }
@@ -126,20 +146,15 @@ export class YamlSource {
     return this.#document.contents;
   }
 
-  /** The offset of the value, or of the innermost existing value around it. */
-  #valueOffset(path: Path): number {
-    for (let length = path.length; length >= 0; length--) {
-      const range = this.#nodeAt(path.slice(0, length))?.range;
-      if (range) return range[0];
-    }
-    return 0;
+  #positionOf(node: unknown): Position | undefined {
+    if (!isNode(node)) return undefined;
+    return foreignPosition(node) ?? (node.range ? this.location(node.range[0]) : undefined);
   }
 
-  #keyOffset(path: Path): number {
+  #keyPosition(path: Path): Position {
     const parent = this.#nodeAt(path.slice(0, -1));
     const pair = isMap(parent) ? this.#pairIn(parent, path.at(-1)) : undefined;
-    const range = isNode(pair?.key) ? pair.key.range : undefined;
-    return range ? range[0] : this.#valueOffset(path);
+    return this.#positionOf(pair?.key) ?? this.position(path);
   }
 
   #nodeAt(path: Path): Node | undefined {
@@ -159,9 +174,7 @@ export class YamlSource {
   }
 }
 
-type FileLocation = Pick<Problem, 'file' | 'line' | 'column'>;
-
-function locationOf(file: string, lines: LineCounter, offset: number): FileLocation {
+function locationOf(file: string, lines: LineCounter, offset: number): Position {
   const { line, col } = lines.linePos(offset);
   return { file, line: Math.max(line, 1), column: Math.max(col, 1) };
 }

@@ -1,7 +1,9 @@
 /** Moves the added faults of a failure file to today's version of its scenario. */
 import { relative } from 'node:path';
 import { EXPECTATION } from '../../explain/replay/failures.ts';
-import { addedEntries, withAddedEntries } from '../../explain/replay/token-plan.ts';
+import { addedEntries } from '../../explain/replay/token-plan.ts';
+import { editPlan } from '../../format/edit-plan.ts';
+import { addedFaultEdits } from '../../format/edits.ts';
 import { withSlashes } from '../../io/files.ts';
 import type { FuzzedScenario } from '../../stored/tested.ts';
 import type { ScenarioEdits } from '../campaign/options.ts';
@@ -26,9 +28,9 @@ export function editsOf({ scenario, config, draws }: FuzzedScenario): ScenarioEd
         return 'the scenario expects nothing';
       // The faults could reach into the time in which right code must have none.
       if (draws.calmMs > 0 && durationMs > plan.durationMs) return 'the scenario has become shorter';
-      const read = withAddedEntries(
+      const read = editPlan(
         { ...plan, recorded },
-        addedEntries(failed, recorded?.around?.ownFaults ?? 0),
+        addedFaultEdits(addedEntries(failed, recorded?.around?.ownFaults ?? 0)),
       );
       return read.ok ? read.plan : (read.problems[0]?.message ?? 'its faults do not fit');
     },

@@ -2,7 +2,8 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { loadScenario, loadScenarioOn, loadZooCfg } from '../../../scenarios/format/loader.ts';
+import { overrideEdits } from '../../../scenarios/format/edits.ts';
+import { loadScenario, loadZooCfg } from '../../../scenarios/format/loader.ts';
 import { realCommandLine } from '../../support/reports/real-command-line.ts';
 import { HEAD } from '../../support/scenarios/scenario-text.ts';
 import { DISK } from '../../../scenarios/io/files.ts';
@@ -45,7 +46,7 @@ describe('`zabsim check` with a zoo.cfg', () => {
   ])('judges %s.cfg as `run --config` does', async (name, status, words) => {
     const path = `${OPERATORS}/${name}.cfg`;
     expect(await check(path)).toEqual(ending(status, words));
-    expect(loadScenarioOn(path, 'first', DISK).ok).toBe(status !== 2);
+    expect(loadScenario('first', DISK, overrideEdits({ config: path })).ok).toBe(status !== 2);
   });
 
   it.each([

@@ -97,12 +97,12 @@ describe('a comparison of variants', () => {
   });
 
   it.each([
-    ['p.yaml --vary release=3.8.4,3.9.7 --release 3.5.9', 'the same release'],
+    ['p.yaml --vary release=3.8.4,3.9.7 --release 3.5.9', 'would cancel --vary release=3.8.4'],
     [
       'p.yaml --vary ensemble.servers=3,5 --vary firstLeader=zk1,zk5',
       'servers=3@firstLeader=zk5: error: this is the first',
     ],
-    ['p.yaml --vary syncLimit', 'this is no key with values'],
+    ['p.yaml --vary syncLimit', "this isn't a key with values"],
     ['p.yaml --report csv=c.csv', 'is for a comparison'],
   ])('refuses %s', async (words, message) => {
     const { status, stderr } = await run(words);

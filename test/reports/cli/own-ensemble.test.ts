@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { loadScenarioOn } from '../../../scenarios/format/loader.ts';
+import { overrideEdits } from '../../../scenarios/format/edits.ts';
+import { loadScenario } from '../../../scenarios/format/loader.ts';
 import { toMs, micros } from '../../../sim/kernel/time.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
 import type { RunResult } from '../../../sim/model/trace/result.ts';
@@ -15,7 +16,7 @@ const CONFIG = 'test/testdata/zoo-cfg/five-servers.cfg';
 const zabsim = (...words: readonly string[]): Promise<Ended> => realCommandLine(words);
 
 function traceOf(seed: number): TraceRecorder['records'] {
-  const loaded = loadScenarioOn(CONFIG, 'majority-lost', DISK);
+  const loaded = loadScenario('majority-lost', DISK, overrideEdits({ config: CONFIG }));
   const trace = new TraceRecorder();
   if (loaded.ok) runSimulation(loaded.plan, String(seed), { sinks: [trace], checkers: false });
   return trace.records;

@@ -47,6 +47,7 @@ const SECRETS = [
 const TOKEN = /\S+:z[\w-]{24,}/;
 const REPORTS = '--report html=page.html --junit junit.xml';
 const RUN = `--seed 1 --no-causes --trace --report json=run.json ${REPORTS}`;
+const COMPARE = `--seeds 1..1 --jobs 1 --report csv=a.csv ${REPORTS}`;
 const FUZZ = `--runs 1 --seed 1 --jobs 1 --shrink-time 1ms --json ${REPORTS}`;
 
 const run = (command: string, where: object = { disk: DISK }): Promise<EndedInFolder> =>
@@ -61,6 +62,11 @@ describe('the passwords of a scenario', () => {
     [
       `run s.yaml --vary ensemble.syncLimit=2,5 --seeds 1..1 --jobs 1 --report csv=a.csv ${REPORTS}`,
       /syncLimit/,
+    ],
+    [`run file.yaml --vary ensemble.jvmFlags=${FLAGS},-Xmx1g ${COMPARE}`, /password=\?/],
+    [
+      `run s.yaml --vary clients.app.does.0.auth=app:pwOfTheAuthStep,app:pwOfAComment ${COMPARE}`,
+      /app:stand-in/,
     ],
     [`fuzz s.yaml ${FUZZ}`, /stand-in/],
     ['check s.yaml file.yaml --json', /s\.yaml/],
@@ -82,6 +88,18 @@ describe('the passwords of a scenario', () => {
     const { shared } = checkText('s.yaml', DISK['s.yaml']);
     expect(shared).toContain('app:stand-in-');
     expect(SECRETS.filter((secret) => shared?.includes(secret))).toEqual([]);
+  });
+
+  it("aren't needed to reproduce a variant that sets one", async () => {
+    const { folder, stdout } = await run(
+      `run s.yaml@clients.app.does.0.auth=app:pwOfTheAuthStep --seed 1 --no-causes --json`,
+    );
+    const { scenario, fingerprint } = JSON.parse(stdout) as { scenario: string; fingerprint: string };
+    expect(scenario).toContain('app:stand-in-');
+    expect((await run(`run ${scenario} --seed 1 --no-causes --json`, { folder })).stdout).toContain(
+      fingerprint,
+    );
+    expect(stdout).not.toContain('NOAUTH');
   });
 
   it("aren't needed to reproduce a failure from a saved file", async () => {

@@ -3,7 +3,8 @@ import { planAt } from '../../../reports/api/plans.ts';
 import { pageWith } from '../../../reports/formats/page-file.ts';
 import { pageName, runRequest } from '../../../reports/formats/page-request.ts';
 import { Engine } from '../../../reports/page/engine/engine.ts';
-import { loadScenarioOn, loadText } from '../../../scenarios/format/loader.ts';
+import { overrideEdits } from '../../../scenarios/format/edits.ts';
+import { loadScenario, loadText } from '../../../scenarios/format/loader.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
 import { planOf } from '../../support/scenarios/scenario-text.ts';
 import { DISK } from '../../../scenarios/io/files.ts';
@@ -20,7 +21,7 @@ describe('a page with runs', () => {
 
 describe('the request for a run with the ensemble of a zoo.cfg', () => {
   it('gives the same run without that file', () => {
-    const loaded = loadScenarioOn('scenarios/first/zoo.cfg', 'client-cut-off', DISK);
+    const loaded = loadScenario('client-cut-off', DISK, overrideEdits({ config: 'scenarios/first/zoo.cfg' }));
     if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
     const { plan } = loaded;
     const { text = '' } = runRequest({ scenario: 'client-cut-off', seed: '1', plan });

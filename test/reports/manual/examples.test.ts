@@ -16,7 +16,8 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { loadScenario, loadZooCfg } from '../../../scenarios/format/loader.ts';
+import { loadZooCfg } from '../../../scenarios/format/loader.ts';
+import { loadVariant } from '../../../scenarios/load/load-variant.ts';
 import { variantsOf } from '../../../scenarios/format/variants.ts';
 import { loadProfile } from '../../../scenarios/fuzz/profile-file.ts';
 import { PAGES_WITH_OUTPUT, withTodaysOutput } from '../../support/manual/console-blocks.ts';
@@ -133,7 +134,10 @@ describe('an example of a file', () => {
   const others = yaml.filter((block) => !isWorkflow(block) && !isCompose(block) && !isStatement(block));
 
   /** A file with `vary` may be whole only together with a variant. */
-  const loadFirstVariant = (path: string) => loadScenario(variantsOf(path, [], DISK)[0] ?? path, DISK);
+  const loadFirstVariant = (scenario: string) => {
+    const name = { scenario, choices: [] };
+    return loadVariant(variantsOf(name, [], DISK)[0] ?? name, DISK);
+  };
 
   it.each(others)('is a scenario or a profile: $title', (block) => {
     const name = fileNameOf(block);

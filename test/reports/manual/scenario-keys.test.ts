@@ -78,6 +78,7 @@ const KEY_TABLES: Readonly<Record<string, KeyTable>> = {
     gaps: '#gaps-what-zookeeper-does-not-guarantee',
     captions: '#captions',
     firstLeader: '#sites-data-centres-and-zones',
+    extends: 'suites.md',
     vary: 'compare.md',
   }),
   'keys of generated files': {

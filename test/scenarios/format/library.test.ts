@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { libraryNames, libraryPath, listLibrary } from '../../../scenarios/format/library.ts';
 import { loadScenario, loadText } from '../../../scenarios/format/loader.ts';
+import { editorJsonSchema } from '../../../scenarios/format/editor-schema.ts';
 import { scenarioJsonSchema } from '../../../scenarios/format/scenario.ts';
 import { exampleFiles } from '../../support/manual/examples.ts';
 import { DISK } from '../../../scenarios/io/files.ts';
@@ -64,7 +65,7 @@ describe('the library', () => {
 
 describe('scenario.schema.json', () => {
   it('is up to date; the build writes it', () => {
-    expect(readFileSync('scenarios/scenario.schema.json', 'utf8')).toBe(scenarioJsonSchema());
+    expect(readFileSync('scenarios/scenario.schema.json', 'utf8')).toBe(editorJsonSchema());
   });
 
   it('is draft 7 and refuses unknown keys', () => {

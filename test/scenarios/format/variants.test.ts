@@ -1,11 +1,14 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { loadScenario } from '../../../scenarios/format/loader.ts';
+import { type Overrides, overrideEdits } from '../../../scenarios/format/edits.ts';
+import { parseVariantName, variantNameText } from '../../../scenarios/format/variant-name.ts';
 import { variantsOf } from '../../../scenarios/format/variants.ts';
 import { BadInput, UsageError } from '../../../scenarios/io/errors.ts';
 import type { FileReader } from '../../../scenarios/io/files.ts';
+import { loadVariant } from '../../../scenarios/load/load-variant.ts';
 import type { RunPlan } from '../../../sim/model/plan/plan.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
+import { memoryFiles } from '../../support/scenarios/scenario-text.ts';
 
 const SCENARIO = `ensemble: { servers: 3 }
 clients:
@@ -35,14 +38,20 @@ function filesWith(text: string): FileReader {
   return { read, list: () => [] };
 }
 
+const load = (word: string, files: FileReader, flags: Overrides = {}) =>
+  loadVariant(parseVariantName(word, files), files, overrideEdits(flags));
+
+const namesOf = (given: readonly string[], files: FileReader): readonly string[] =>
+  variantsOf({ scenario: 's.yaml', choices: [] }, given, files).map(variantNameText);
+
 function planOf(word: string, text = SCENARIO + VARY): RunPlan {
-  const loaded = loadScenario(word, filesWith(text));
+  const loaded = load(word, filesWith(text));
   if (!loaded.ok) throw new BadInput(loaded.problems);
   return loaded.plan;
 }
 
-function problemOf(word: string, text = SCENARIO + VARY): string {
-  const loaded = loadScenario(word, filesWith(text));
+function problemOf(word: string, text = SCENARIO + VARY, flags: Overrides = {}): string {
+  const loaded = load(word, filesWith(text), flags);
   const [first] = loaded.ok ? [] : loaded.problems;
   return `${first?.file}:${first?.line} ${first?.message}`;
 }
@@ -64,12 +73,12 @@ describe('the variants of a scenario', () => {
       ['@ensemble.syncLimit=2@size=large', '@ensemble.syncLimit=0@size=large'],
     ],
   ])('may be %s', (_, text, given, names) => {
-    expect(variantsOf('s.yaml', given, filesWith(text))).toEqual(names.map((name) => `s.yaml${name}`));
+    expect(namesOf(given, filesWith(text))).toEqual(names.map((name) => `s.yaml${name}`));
   });
 
   it('are refused from 65 on', () => {
     const given = ['a=1,2,3,4,5', 'b=1,2,3,4,5,6,7,8,9,10,11,12,13'];
-    expect(() => variantsOf('s.yaml', given, filesWith(SCENARIO))).toThrow('these are 65 variants');
+    expect(() => namesOf(given, filesWith(SCENARIO))).toThrow('these are 65 variants');
   });
 
   it('are read or refused, whatever the option says', () => {
@@ -78,7 +87,7 @@ describe('the variants of a scenario', () => {
     const isReadOrRefused = (text: string): boolean => {
       const files = filesWith(SCENARIO + VARY);
       try {
-        return variantsOf('s.yaml', [text], files).every((word) => 'ok' in loadScenario(word, files));
+        return namesOf([text], files).every((word) => 'ok' in load(word, files));
       } catch (error) {
         return error instanceof BadInput || error instanceof UsageError;
       }
@@ -94,6 +103,8 @@ describe('a variant', () => {
     ['size=large', ({ ensemble, clients }) => [ensemble.servers.length, clients.length], [5, 4]],
     ['clients.ann.session=9s', sessions, [9000, 6000]],
     ['clients.*.session=9s', sessions, [9000, 9000]],
+    ['clients.b*.session=9s', sessions, [6000, 9000]],
+    ['clients.*.session=9s@clients.ann.session=7s', sessions, [7000, 9000]],
     ['clients.ben=null', sessions, [6000]],
     ['timeline.0.for=1s', ({ timeline }) => timeline[0]?.ending, { kind: 'for', ms: 1000 }],
     ['network.loss=2%', ({ network }) => network.loss, 0.02],
@@ -109,9 +120,57 @@ describe('a variant', () => {
     ['ensemble.synclimit=2', /^--vary ensemble\.synclimit=2:0 .*synclimit/],
     ['clients.an.count=2', /the scenario has no `clients\.an`/],
     ['timeline.1.for=1s', /the scenario has no `timeline\.1`/],
+    ['clients.x*.count=2', /the scenario has no `clients\.x\*`/],
+    ['extends=other.yaml', /a variant can't change `extends`/],
     ['size=huge', /`size` has no variant `huge`/],
   ])('with %s is refused at the place of that value', (choice, problem) => {
     expect(problemOf(`s.yaml@${choice}`)).toMatch(problem);
+  });
+});
+
+describe("a variant's name", () => {
+  it('gives back the same choices, whatever their values contain', () => {
+    const files = filesWith(SCENARIO);
+    const value = fc.string({ unit: fc.constantFrom(...'@=k"\'\\, '.split('')), maxLength: 8 });
+    fc.assert(
+      fc.property(value, value, (one, other) => {
+        const given = [`description=${JSON.stringify(one)}`, `name=${JSON.stringify(other)}`];
+        for (const variant of variantsOf({ scenario: 's.yaml', choices: [] }, given, files))
+          expect(parseVariantName(variantNameText(variant), files)).toEqual(variant);
+      }),
+    );
+  });
+
+  it('leaves the file as it is written with `@vary=null`', () => {
+    expect(namesOf(['vary=null'], filesWith(SCENARIO + VARY))).toEqual(['s.yaml@vary=null']);
+    expect(planOf('s.yaml@vary=null')).toEqual(planOf('s.yaml', SCENARIO));
+  });
+});
+
+describe('a flag that would cancel a variant or another flag', () => {
+  const config = { config: 'zoo.cfg' };
+  const release = { release: '3.8.4' };
+
+  it.each<[string, Overrides, string]>([
+    [
+      'size=large',
+      config,
+      "--config zoo.cfg:0 this would cancel the variant's `ensemble.servers` at s.yaml:11",
+    ],
+    ['ensemble.tickTime=1s', config, '--config zoo.cfg:0 this would cancel --vary ensemble.tickTime=1s'],
+    ['release=3.4.13', release, '--release 3.8.4:0 this would cancel --vary release=3.4.13'],
+    [
+      'ensemble.release=3.4.13',
+      release,
+      '--release 3.8.4:0 this would cancel --vary ensemble.release=3.4.13',
+    ],
+    ['release=3.4.13@ensemble.release=3.9.3', {}, 'this would cancel --vary release=3.4.13'],
+    ['duration=9s@duration=7s', {}, '--vary duration=7s:0 this would cancel duration=9s'],
+    ['size=large@ensemble.servers=7', {}, "this would cancel the variant's `ensemble.servers` at s.yaml:11"],
+    ['clients.ann.session=7s@clients.*.session=9s', {}, 'this would cancel --vary clients.ann.session=7s'],
+    ['ensemble.servers=5@ensemble.config=zoo.cfg', {}, 'this would cancel --vary ensemble.servers=5'],
+  ])('is refused, and the error names both: %s with %j', (choices, flags, message) => {
+    expect(problemOf(`s.yaml@${choices}`, SCENARIO + VARY, flags)).toContain(message);
   });
 });
 
@@ -134,6 +193,14 @@ duration: 25s
       expect(struck('s.yaml@firstLeader=zk3')).toEqual(['ben', 'zk3', 'zk4', 'zk5']);
     },
   );
+
+  it('the first leader stays in its site when --config replaces the ensemble', () => {
+    const servers = [1, 2, 3, 4, 5].map((sid) => `server.${sid}=zk${sid}:2888:3888\n`).join('');
+    const files = memoryFiles({ 's.yaml': SITES, 'zoo.cfg': ZOO_CFG + servers });
+    const loaded = load('s.yaml', files, { config: 'zoo.cfg' });
+    const struck = loaded.ok && runSimulation(loaded.plan, '1').faults[0]?.struck.toSorted();
+    expect(struck).toEqual(['ann', 'zk1', 'zk2']);
+  });
 
   it.each([
     ['lost', true],

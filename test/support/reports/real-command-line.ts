@@ -44,7 +44,7 @@ export interface Outside {
   readonly replace?: Replacements;
 }
 
-type Replacements = (deps: ProcessDeps, printed: Printed) => Partial<ProcessDeps>;
+export type Replacements = (deps: ProcessDeps, printed: Printed) => Partial<ProcessDeps>;
 
 /** Runs a command in the current folder. A function as `outside` is short for `{ replace }`. */
 export async function realCommandLine(

@@ -20,7 +20,7 @@ import { DEFAULT_REAL_SEED, repeatCommand } from '../../../text/run/reproduce.ts
 import { despiteErrors } from '../../../cli/created-files.ts';
 import type { CommandLineDeps } from '../../../cli/deps.ts';
 import { ExitStatus } from '../../../cli/exit-status.ts';
-import { scenariosIn, variantsIn } from '../../../cli/load.ts';
+import { scenariosIn } from '../../../cli/load.ts';
 import { type OpenReport, openOutputs, type TextReporter } from '../../../cli/outputs.ts';
 import { showProgress } from '../../../cli/progress.ts';
 import { judgeAndPrint, refuseRunOfCampaign, replayOf } from '../../../cli/replay.ts';
@@ -44,7 +44,7 @@ export async function runOnRealServers(
   options: RealRunOptions,
 ): Promise<ExitStatus> {
   if (names.length === 0) throw new UsageError('no scenario is given; try `zabsim run first --real`');
-  return runAll(deps, await variantsIn(deps, scenariosIn(deps, names), options), options);
+  return runAll(deps, scenariosIn(deps, names), { ...options, variants: 'all' });
 }
 
 /**

@@ -3,7 +3,8 @@ import { NEWEST } from '../../../../protocol/release/versions.ts';
 import { exactName, versionIn } from '../../../../protocol/release/release.ts';
 import { BadInput, UsageError } from '../../../../scenarios/io/errors.ts';
 import type { RunRequest } from '../../../../scenarios/io/run-to-end.ts';
-import { loadPlanSources } from '../../../../scenarios/load/sources.ts';
+import { pick } from 'es-toolkit/object';
+import { loadPlanSources, type SourceOptions } from '../../../../scenarios/load/sources.ts';
 import { missingProperties } from '../../../../scenarios/addons/java/servers/properties.ts';
 import {
   isInLockstep,
@@ -78,13 +79,11 @@ export type RealRun = LoadedRun & { readonly word: string };
 export async function realRuns(
   deps: CommandLineDeps,
   names: readonly string[],
-  options: OneRunOptions & RealOptions,
+  options: OneRunOptions & RealOptions & Pick<SourceOptions, 'vary'>,
   servers?: RealServers,
 ): Promise<readonly [RealRun, ...RealRun[]]> {
-  const { config, java } = options;
   const { sources, warnings } = loadPlanSources(names, {
-    config,
-    java,
+    ...pick(options, ['config', 'java', 'vary', 'variants']),
     release: servers?.simulatedRelease,
     areServersReal: true,
     files: await deps.inputFiles(),
@@ -96,10 +95,10 @@ export async function realRuns(
         'warning',
       ),
     );
-  const runs = sources.map((source, index): RealRun => {
+  const runs = sources.map((source): RealRun => {
     const seed = options.seed ?? source.recorded?.seed ?? givenSeed(options, deps) ?? DEFAULT_REAL_SEED;
     const { scenario } = source;
-    return { scenario, seed, plan: source.planOf(seed).plan, source, word: names[index] ?? scenario };
+    return { scenario, seed, plan: source.planOf(seed).plan, source, word: source.word };
   });
   if (servers !== undefined)
     for (const run of runs) {

@@ -45,7 +45,8 @@ import { refuseEarly } from '../../../../scenarios/addons/java/clients/early-ref
 import { withFairLimits } from '../../../../scenarios/fuzz/around-scenario/fair-limits.ts';
 import { failuresIn } from '../../../../scenarios/explain/replay/failures.ts';
 import { courseOf, hasStruck, recordingOf, ruleOf } from '../../../../scenarios/explain/replay/recording.ts';
-import { withAddedEntries } from '../../../../scenarios/explain/replay/token-plan.ts';
+import { editPlan } from '../../../../scenarios/format/edit-plan.ts';
+import { addedFaultEdits } from '../../../../scenarios/format/edits.ts';
 import { writeScenario } from '../../../../scenarios/format/scenario.ts';
 import type { RunResult } from '../../../../sim/model/trace/result.ts';
 import { passedRepeatText } from '../../../text/commands/repeated-test-text.ts';
@@ -168,9 +169,9 @@ async function repeatRun(
   { allowKnown }: FuzzFlags,
 ): Promise<Repeated | undefined> {
   context.progress.update(() => 'repeating the recorded run');
-  const read = withAddedEntries(
+  const read = editPlan(
     { ...onRecordedRelease(own, token), idleFaults: undefined, recorded: token.recorded },
-    token.added ?? [],
+    addedFaultEdits(token.added),
   );
   if (!read.ok) return { note: passedRepeatText(token.recorded, undefined) };
   const { plan } = read;

@@ -3,14 +3,19 @@ import { expect, it } from 'vitest';
 import { NEWEST } from '../../../../protocol/release/versions.ts';
 import { runRequest } from '../../../../reports/formats/page-request.ts';
 import { drawSwarm } from '../../../../scenarios/fuzz/swarm.ts';
-import { loadScenarioOn, loadText } from '../../../../scenarios/format/loader.ts';
+import { overrideEdits } from '../../../../scenarios/format/edits.ts';
+import { loadScenario, loadText } from '../../../../scenarios/format/loader.ts';
 import type { RunPlan } from '../../../../sim/model/plan/plan.ts';
 import { runSimulation } from '../../../../sim/run/simulation.ts';
 import { libraryPlan } from '../../../support/scenarios/library-plan.ts';
 import type { PageDriver } from './page-driver.ts';
 import { DISK } from '../../../../scenarios/io/files.ts';
 
-const onOwnEnsemble = loadScenarioOn('scenarios/first/zoo.cfg', 'client-cut-off', DISK);
+const onOwnEnsemble = loadScenario(
+  'client-cut-off',
+  DISK,
+  overrideEdits({ config: 'scenarios/first/zoo.cfg' }),
+);
 if (!onOwnEnsemble.ok) throw new Error(JSON.stringify(onOwnEnsemble.problems));
 
 interface ShownRun {

@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { DISK, type FileReader } from '../../../../scenarios/io/files.ts';
 import { libraryNames } from '../../../../scenarios/format/library.ts';
-import { loadScenarioOn, type LoadResult } from '../../../../scenarios/format/loader.ts';
+import { overrideEdits } from '../../../../scenarios/format/edits.ts';
+import { type LoadResult, loadScenario } from '../../../../scenarios/format/loader.ts';
 import type { RunPlan } from '../../../../sim/model/plan/plan.ts';
 import { valuesOf } from '../../../../sim/model/plan/plan-settings.ts';
 import { memoryFiles } from '../../../support/scenarios/scenario-text.ts';
@@ -35,7 +36,11 @@ const participants = (count: number): readonly string[] =>
   Array.from({ length: count }, (_, index) => `server.${index + 1}=node${index + 1}.example.com:2888:3888`);
 
 const load = (config: string, name = 'mine.yaml', scenario = SCENARIO): LoadResult =>
-  loadScenarioOn('zoo.cfg', name, memoryFiles({ 'zoo.cfg': config, 'mine.yaml': scenario }));
+  loadScenario(
+    name,
+    memoryFiles({ 'zoo.cfg': config, 'mine.yaml': scenario }),
+    overrideEdits({ config: 'zoo.cfg' }),
+  );
 
 /** The scenario is loaded as one of the library, whose times and expectations belong to its own ensemble. */
 function planOn(config: string): RunPlan {
@@ -114,7 +119,7 @@ describe('a scenario on the ensemble of a zoo.cfg', () => {
   });
 
   it('is refused without the zoo.cfg', () => {
-    expect(loadScenarioOn('zoo.cfg', 'first', DISK)).toMatchObject({
+    expect(loadScenario('first', DISK, overrideEdits({ config: 'zoo.cfg' }))).toMatchObject({
       ok: false,
       problems: [{ file: 'zoo.cfg', message: "can't read the zoo.cfg: no such file" }],
     });
@@ -151,7 +156,7 @@ describe('the library on the ensemble of a zoo.cfg', () => {
       list: (folder) => DISK.list(folder),
     };
     const problems = libraryNames().flatMap((name) => {
-      const loaded = loadScenarioOn('zoo.cfg', name, files);
+      const loaded = loadScenario(name, files, overrideEdits({ config: 'zoo.cfg' }));
       return loaded.ok ? [] : loaded.problems;
     });
     expect(problems.map(({ message }) => message)).toEqual(refusals);
@@ -169,7 +174,7 @@ duration: 10s`;
       'own.cfg': zooCfg([...participants(3), 'sslQuorum=true']),
       'mine.yaml': scenario,
     });
-    const loaded = loadScenarioOn('zoo.cfg', 'mine.yaml', files);
+    const loaded = loadScenario('mine.yaml', files, overrideEdits({ config: 'zoo.cfg' }));
     if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
     return loaded.plan;
   }

@@ -1,7 +1,8 @@
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { loadSetup } from '../../../../../scenarios/downtime/setup.ts';
-import { loadScenarioOn } from '../../../../../scenarios/format/loader.ts';
+import { overrideEdits } from '../../../../../scenarios/format/edits.ts';
+import { loadScenario } from '../../../../../scenarios/format/loader.ts';
 import { commandInFolder, newFolder } from '../../../../support/reports/real-command-line.ts';
 import { type Changes, exec, manifest, RUOK, SERVING } from './files.ts';
 import { WITH_DEPLOYMENTS } from '../../../../../scenarios/addons/deployments/deployment-files.ts';
@@ -68,7 +69,9 @@ it('the option of a manifest for the DNS cache reaches `downtime` and `--config`
   });
   const config = join(folder, 'zk.yaml');
   expect(loadSetup(config, {}, WITH_DEPLOYMENTS).setup.dns?.cacheMs).toBe(5000);
-  expect(loadScenarioOn(config, join(folder, 'story.yaml'), WITH_DEPLOYMENTS)).toMatchObject({
-    plan: { dns: { cacheMs: 5000 } },
-  });
+  expect(loadScenario(join(folder, 'story.yaml'), WITH_DEPLOYMENTS, overrideEdits({ config }))).toMatchObject(
+    {
+      plan: { dns: { cacheMs: 5000 } },
+    },
+  );
 });
