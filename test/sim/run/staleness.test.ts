@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { runSimulation } from '../../../../sim/run/simulation.ts';
-import { planOf } from '../../../support/scenarios/scenario-text.ts';
+import { runSimulation } from '../../../sim/run/simulation.ts';
+import { planOf } from '../../support/scenarios/scenario-text.ts';
 
 /** From 4s on, the observer gets each write 3s late. `writes` are the steps of the client `app`. */
 const scenario = (
