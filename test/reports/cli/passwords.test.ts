@@ -65,7 +65,7 @@ describe('the passwords of a scenario', () => {
     ],
     [`run file.yaml --vary ensemble.jvmFlags=${FLAGS},-Xmx1g ${COMPARE}`, /password=\?/],
     [
-      `run s.yaml --vary clients.app.does.0.auth=app:pwOfTheAuthStep,app:pwOfAComment ${COMPARE}`,
+      `run s.yaml --vary clients.guesser.does.1.auth=app:pwWithoutAUser,app:pwOfAComment ${COMPARE}`,
       /app:stand-in/,
     ],
     [`fuzz s.yaml ${FUZZ}`, /stand-in/],
