@@ -223,6 +223,12 @@ export const downtime = (command: Command): Command =>
           .implies({ seeds: seedRange('1..3') }),
       )
       .addOption(varyOption().conflicts(['to', 'toRelease', 'save', 'real']).implies({ seeds: undefined }))
+      .addOption(
+        option('--jobs <n>', 'with --vary: how many processes make the runs; by default one per core', jobs, [
+          'to',
+          'real',
+        ]),
+      )
       .option(...RELEASE)
       .option(
         '--to-release <version>',

@@ -2,33 +2,45 @@
 import { uniqBy } from 'es-toolkit/array';
 import type { PlanSource } from '../../scenarios/load/sources.ts';
 import { availableParallelism } from 'node:os';
-import {
-  compare,
-  type CompareOptions,
-  type Comparison,
-  type Subject,
-} from '../../scenarios/compare/compare.ts';
+import type { Cell, Subject } from '../../scenarios/compare/cell.ts';
+import { compare, type Comparison } from '../../scenarios/compare/compare.ts';
 import { RunsAhead } from '../../scenarios/fuzz/kinds/runs-ahead.ts';
+import { DefectFinder } from '../../scenarios/history/runs/defect-finder.ts';
+import { budgetFor } from '../../scenarios/series/experiment.ts';
 import { counted, grouped } from '../../sim/kernel/numbers.ts';
 import { VERSION } from '../../sim/run/version.ts';
 import { comparisonCsv, comparisonJson } from '../formats/comparison-rows.ts';
-import { junitReporter } from '../formats/junit.ts';
+import type { JobReport } from '../formats/github.ts';
+import { interruptedSuite, junitXml, runSuite } from '../formats/junit.ts';
 import { comparisonOverview } from '../formats/overview/comparison-overview.ts';
 import { overviewPage } from '../formats/page-file.ts';
-import { answerOf, comparisonText, headlineOf } from '../text/commands/comparison-text.ts';
+import {
+  answerOf,
+  headlineOf,
+  interruptionOf,
+  objectionFindings,
+} from '../text/commands/comparison-answer.ts';
+import {
+  type ComparisonReport,
+  comparisonText,
+  repeatOfWorst,
+  worstFinding,
+  worstOf,
+} from '../text/commands/comparison-text.ts';
 import { PLAIN } from '../text/layout/colours.ts';
-import { findingsOfRecord } from '../text/run/run-record.ts';
-import { TimelineRecorder } from '../text/timeline/timeline-recorder.ts';
+import { printable } from '../text/layout/display-width.ts';
+import { MAX_REPORTS } from '../text/run/reporter.ts';
+import { despiteErrors } from './created-files.ts';
 import type { CommandLineDeps } from './deps.ts';
-import { ExitStatus } from './exit-status.ts';
+import { type ExitStatus, STATUS_AFTER } from './exit-status.ts';
 import { DEFAULT_LIMITS, type ReportFile } from './option-values.ts';
 import type { OpenReport } from './outputs.ts';
 import { withProgress } from './progress.ts';
 import type { RunOptions } from './run-options.ts';
 import { tableStyle, writeForGithub } from './terminal-output.ts';
 
-type Flags = Pick<RunOptions, 'seeds' | 'strict' | 'jobs' | 'java' | 'json' | 'verbose'> &
-  Pick<CompareOptions, 'fails'> & { readonly command: string };
+type Flags = Pick<RunOptions, 'seeds' | 'strict' | 'jobs' | 'java' | 'json' | 'verbose' | 'causes'> &
+  Pick<ComparisonReport, 'command' | 'notes' | 'warnings'>;
 
 /** The title of a variant's row: `syncLimit=2 layout=five`. */
 export const variantTitle = (choices: readonly string[]): string =>
@@ -62,75 +74,109 @@ export function subjectsOf(
   return variants > 1 && scenarios * variants === subjects.length ? subjects : undefined;
 }
 
+/** Runs the comparison. Every output, including the exit status, is a view of its one result. */
 export async function compareVariants(
   deps: CommandLineDeps,
   subjects: readonly Subject[],
   reports: readonly OpenReport[],
   flags: Flags,
 ): Promise<ExitStatus> {
-  const {
-    command,
-    seeds,
-    fails,
-    strict = false,
-    jobs = availableParallelism(),
-    json,
-    verbose = false,
-  } = flags;
-  const limits = { timeoutMs: Infinity, heapMb: DEFAULT_LIMITS.runMemory };
-  const workers = jobs === 1 ? undefined : new RunsAhead(jobs, limits, flags.java?.forWorkers);
-  const signal = deps.interruptSignal();
+  const { command, notes, warnings, json, verbose = false } = flags;
   try {
-    const comparison = await withProgress(deps, 'comparing: the first runs', async ({ update }) => {
-      const onRun = (done: number, planned: number): void =>
-        update(() => `comparing: ${grouped(done)} of ${counted(planned, 'run')}`);
-      return compare(subjects, { seeds, isStrict: strict, fails, workers, signal, onRun });
-    });
-    deps.stdout.write(
-      json ? comparisonJson(comparison) : comparisonText(comparison, tableStyle(deps), verbose),
-    );
-    for (const { format, file } of reports) {
-      file.write(reportOf(deps, format, comparison, command));
-      file.close();
-    }
-    const failed = comparison.cells.filter(({ hasFailed }) => hasFailed);
-    writeForGithub(deps, {
-      title: `${command}: ${headlineOf(comparison)}`,
-      text: answerOf(comparison),
-      findings: failed.map(({ subject: { plan }, worst }) => findingsOfRecord({ plan, result: worst })[0]),
-    });
-    return failed.length > 0 ? ExitStatus.FAILED : ExitStatus.PASSED;
+    const report = { ...(await compared(deps, subjects, flags)), command, notes, warnings };
+    const writeFile =
+      ({ format, file }: OpenReport) =>
+      (): void => {
+        file.write(reportOf(deps, format, report, verbose));
+        file.close();
+      };
+    despiteErrors([
+      () =>
+        deps.stdout.write(json ? comparisonJson(report) : comparisonText(report, tableStyle(deps), verbose)),
+      ...reports.map(writeFile),
+      () => writeForGithub(deps, jobOf(report)),
+    ]);
+    if (json && report.end !== 'passed') deps.stderr.write(`${printable(headlineOf(report))}\n`);
+    return STATUS_AFTER[report.end];
   } catch (error) {
     for (const { file } of reports) file.discard();
-    if (signal.aborted) return ExitStatus.INTERRUPTED;
     throw error;
+  }
+}
+
+async function compared(
+  deps: CommandLineDeps,
+  subjects: readonly Subject[],
+  { seeds, strict = false, jobs = availableParallelism(), java, causes }: Flags,
+): Promise<Comparison> {
+  const limits = { timeoutMs: Infinity, heapMb: DEFAULT_LIMITS.runMemory };
+  const workers = jobs === 1 ? undefined : new RunsAhead(jobs, limits, java?.forWorkers);
+  const signal = deps.interruptSignal();
+  try {
+    return await withProgress(deps, 'comparing: the first runs', async ({ update }) => {
+      const onRun = (done: number, planned: number): void =>
+        update(() => `comparing: ${grouped(done)} of ${counted(planned, 'run')}`);
+      const afterRuns = async (cells: readonly Cell[]): Promise<void> => {
+        update(() => 'comparing: looking for the known defects behind broken promises');
+        await blameDefects(cells, signal);
+      };
+      return compare(subjects, {
+        seeds,
+        isStrict: strict,
+        workers,
+        signal,
+        onRun,
+        ...(causes !== false && { afterRuns }),
+      });
+    });
   } finally {
     await workers?.close();
   }
 }
 
+/** Finds the known defects that have broken a promise in the worst runs, as `run` does for a single scenario. */
+async function blameDefects(cells: readonly Cell[], signal: AbortSignal): Promise<void> {
+  const defects = new DefectFinder(MAX_REPORTS, signal);
+  for (const cell of cells.filter(({ haveRunsFailed }) => haveRunsFailed)) {
+    const { scenario, seed, promises, events } = worstOf(cell);
+    const run = { scenario, seed, promises, plan: cell.subject.plan, budget: budgetFor(events, true) };
+    cell.explainWorst((await defects.explain(run)) ?? promises);
+  }
+}
+
+const jobOf = (report: ComparisonReport): JobReport => ({
+  title: `${report.command}: ${headlineOf(report)}`,
+  text: [...answerOf(report), ...(report.warnings ?? [])],
+  findings: [
+    ...report.cells
+      .filter(({ haveRunsFailed }) => haveRunsFailed)
+      .map((cell) => ({
+        ...worstFinding(cell),
+        runs: `${cell.scenario}, ${cell.variant}`,
+        repeat: repeatOfWorst(cell),
+      })),
+    ...objectionFindings(report),
+  ],
+});
+
 function reportOf(
   { pages }: CommandLineDeps,
   format: ReportFile['format'],
-  comparison: Comparison,
-  command: string,
+  report: ComparisonReport,
+  isVerbose: boolean,
 ): string {
-  if (format === 'html') return overviewPage(pages.built(), comparisonOverview(comparison, command));
-  if (format === 'json') return comparisonJson(comparison);
-  if (format === 'csv') return comparisonCsv(comparison);
-  if (format === 'junit') return junitOf(comparison);
-  return `Report of Zabsim ${VERSION}\n\n${comparisonText(comparison, { columns: undefined, palette: PLAIN }, true)}`;
+  if (format === 'html') return overviewPage(pages.built(), comparisonOverview(report));
+  if (format === 'json') return comparisonJson(report);
+  if (format === 'csv') return comparisonCsv(report);
+  if (format === 'junit') return junitOf(report);
+  return `Report of Zabsim ${VERSION}\n\n${comparisonText(report, { columns: undefined, palette: PLAIN }, isVerbose)}`;
 }
 
 /** A suite for the worst run of each variant. */
-function junitOf({ cells }: Comparison): string {
-  let xml = '';
-  const reporter = junitReporter((text) => (xml += text));
-  for (const {
-    subject: { plan, inputs },
-    worst,
-  } of cells)
-    reporter.onRun({ plan, result: worst, inputs, timeline: new TimelineRecorder(plan).timeline() });
-  reporter.end?.();
-  return xml;
-}
+const junitOf = (comparison: Comparison): string =>
+  junitXml([
+    ...comparison.cells.flatMap(({ subject: { plan, inputs }, worst }) =>
+      worst === undefined ? [] : runSuite({ plan, result: worst, inputs }),
+    ),
+    ...(comparison.end === 'interrupted' ? [interruptedSuite(interruptionOf(comparison))] : []),
+  ]);

@@ -1,42 +1,46 @@
 /** `zabsim downtime --vary`: each usual failure is a scenario, which all variants meet. */
-import { loadSetup } from '../../scenarios/downtime/setup.ts';
-import { withStart } from '../../scenarios/downtime/start.ts';
-import type { Subject } from '../../scenarios/compare/compare.ts';
-import { isAtElection } from '../../scenarios/downtime/failures.ts';
-import { planOf } from '../../scenarios/downtime/plans.ts';
+import type { Subject } from '../../scenarios/compare/cell.ts';
+import { isOfVoters } from '../../scenarios/downtime/failures.ts';
+import { refusalIn, reviewOfTable } from '../../scenarios/downtime/review.ts';
+import { type LoadedSetup, loadSetup } from '../../scenarios/downtime/setup.ts';
+import { sharedFailures, type VariantFailure } from '../../scenarios/downtime/shared-failures.ts';
 import { generatedInputs } from '../../scenarios/explain/replay/token-plan.ts';
 import { combinations } from '../../scenarios/format/variants.ts';
 import { UsageError } from '../../scenarios/io/errors.ts';
 import { eachOnce } from '../../scenarios/load/sources.ts';
-import { isGreen } from '../../scenarios/series/green.ts';
-import { reviewOfTable } from '../../scenarios/downtime/review.ts';
+import { listed } from '../../sim/kernel/numbers.ts';
 import { reviewText } from '../text/commands/check-text.ts';
-import { failureName } from '../text/commands/downtime-text.ts';
+import { failureTitle, seconds } from '../text/commands/downtime-text.ts';
+import { warningText } from '../text/commands/downtime-verdict.ts';
 import { problemsText } from '../text/commands/problem-text.ts';
 import { compareVariants, variantTitle } from './compare.ts';
 import { createFile } from './created-files.ts';
 import type { CommandLineDeps } from './deps.ts';
 import type { DowntimeFlags } from './downtime.ts';
-import { ExitStatus } from './exit-status.ts';
+import type { ExitStatus } from './exit-status.ts';
 
 const ZOO_CFG = 'ensemble.config=';
 /** These keys are decided by `downtime` itself. */
 const OWN_KEYS = /^(clients|timeline|duration|settling|expect|firstLeader)\b/;
-/** The runs last twice as long as the service usually needs, so that a slow return is not taken for none. */
-const PATIENCE = 2;
+/** The flags that set a key, which `--vary` would replace without a word. */
+const FLAGS_OF_KEYS = [
+  ['release', '--release', /^release=/],
+  ['data', '--data', /^data(\.size)?=/],
+  ['znodes', '--znodes', /^data(\.znodes)?=/],
+] as const;
 
+type Variant = LoadedSetup & { readonly choices: readonly string[] };
+
+/** `withStart` adds to a variant how the first start of its pods goes. */
 export async function compareDowntime(
   deps: CommandLineDeps,
   file: string,
   options: DowntimeFlags,
+  withStart: (loaded: LoadedSetup) => Promise<LoadedSetup>,
 ): Promise<ExitStatus> {
-  const { vary = [], report: path, exceptions, strict } = options;
-  const own = vary.find((text) => OWN_KEYS.test(text));
-  if (own !== undefined)
-    throw new UsageError(
-      `--vary ${own}: \`downtime\` makes its own clients and faults; vary those with \`run\``,
-    );
-  const variants = [];
+  const { vary = [], report: path, exceptions } = options;
+  checkVaried(options);
+  const variants: Variant[] = [];
   for (const all of combinations(vary)) {
     const other = all.find((choice) => choice.startsWith(ZOO_CFG));
     const choices = all.filter((choice) => choice !== other);
@@ -45,45 +49,79 @@ export async function compareDowntime(
       { ...options, choices },
       await deps.inputFiles(),
     );
-    variants.push({
-      ...loaded,
-      all,
-      setup: await withStart(loaded.setup, '1', { signal: deps.interruptSignal() }),
-    });
+    variants.push({ ...(await withStart(withOwnWarnings(loaded))), choices: all });
   }
   if (variants.length < 2)
     throw new UsageError('--vary needs two values or more, such as ensemble.syncLimit=2,5');
   const warnings = eachOnce(variants.flatMap((variant) => variant.warnings));
-  const reviews = variants.map(({ setup }) => reviewOfTable({ setup, rows: [], warnings }, exceptions));
-  const red = reviews.find((review) => !isGreen(review, strict));
-  deps.stderr.write(problemsText(warnings, 'warning', red?.reasons));
-  // A failed disk at an election may stop the service for minutes, in which servers vote without a pause.
-  const subjects = variants.flatMap(({ all, setup, failures }) =>
-    failures
-      .filter((failure) => !isAtElection(failure))
-      .map((failure): Subject => {
-        const plan = planOf(setup, failure, PATIENCE);
-        const scenario = failure.id.endsWith('ority-lost')
-          ? `${failure.struck.length} voters lost`
-          : failureName(failure, setup);
-        return {
-          scenario,
-          variant: variantTitle(all),
-          choices: all,
-          name: failure.id,
-          plan,
-          inputs: () => generatedInputs(plan),
-        };
-      }),
+  const setup = variants.find((variant) => variant.setup.failedStart)?.setup ?? {};
+  const review = reviewOfTable({ setup, rows: [], warnings }, exceptions);
+  deps.stderr.write(problemsText(warnings, 'warning', review.reasons));
+  const failures = sharedFailures(variants);
+  const subjects = failures.flatMap((shared) =>
+    shared.map((one) => subjectOf(one, titleOf(shared), options)),
   );
+  const partial = failures.filter(({ length }) => length < variants.length).map(titleOf);
   const reports =
     path === undefined ? [] : [{ format: 'html', file: createFile({ kind: 'html', path }) } as const];
   const status = await compareVariants(deps, subjects, reports, {
     ...options,
     command: 'zabsim downtime',
-    fails: ({ harm }) => harm === 'dataLost',
+    causes: false,
+    warnings: warnings.map(warningText),
+    notes: [
+      'All variants get the same clients and faults. The waits include the fault itself.',
+      ...(partial.length === 0 ? [] : [`Not every variant can have these failures: ${listed(partial)}.`]),
+    ],
   });
-  if (red === undefined || status === ExitStatus.INTERRUPTED) return status;
-  deps.stderr.write(reviewText(file, red, options));
-  return ExitStatus.FAILED;
+  deps.stderr.write(reviewText(file, review, options));
+  return status;
+}
+
+function checkVaried(options: DowntimeFlags): void {
+  const { vary = [] } = options;
+  const own = vary.find((text) => OWN_KEYS.test(text));
+  if (own !== undefined)
+    throw new UsageError(
+      `--vary ${own}: \`downtime\` makes its own clients and faults; vary those with \`run\``,
+    );
+  for (const [option, flag, key] of FLAGS_OF_KEYS) {
+    const varied = vary.find((text) => key.test(text));
+    if (varied !== undefined && options[option] !== undefined)
+      throw new UsageError(`--vary ${varied} would replace ${flag}; leave out one of them`);
+  }
+}
+
+/** A variant that turns forceSync back on doesn't inherit the file's warning about forceSync=no. */
+const withOwnWarnings = (loaded: LoadedSetup): LoadedSetup => ({
+  ...loaded,
+  warnings: loaded.warnings.filter(
+    ({ cause }) => cause !== 'noFsync' || !loaded.setup.plan.ensemble.forceSync,
+  ),
+});
+
+/** The title has to fit all variants, so it doesn't say how many voters there are. */
+function titleOf([first]: readonly VariantFailure<Variant>[]): string {
+  if (first === undefined) return '';
+  const { failure, variant } = first;
+  if (!isOfVoters(failure)) return failureTitle(failure, variant.setup);
+  return `${failure.struck.length} voters lost${failure.forMs === undefined ? '' : ` for ${seconds(failure.forMs)}`}`;
+}
+
+function subjectOf(
+  { variant, failure, plan }: VariantFailure<Variant>,
+  scenario: string,
+  { exceptions, strict }: DowntimeFlags,
+): Subject {
+  const isAccepted = exceptions?.accepts?.includes(failure.id) === true;
+  return {
+    scenario,
+    variant: variantTitle(variant.choices),
+    choices: variant.choices,
+    name: failure.id,
+    plan,
+    inputs: () => generatedInputs(plan),
+    losesWrites: ({ harm }) => harm === 'dataLost' && !isAccepted,
+    objection: refusalIn(reviewOfTable({ ...variant, rows: [] }, exceptions), strict),
+  };
 }

@@ -4,8 +4,6 @@ import { type Row, simulateRow } from '../../scenarios/downtime/table.ts';
 import { writeScenario } from '../../scenarios/format/scenario.ts';
 import { type Exceptions, reviewOf } from '../../scenarios/format/zoo-cfg/objections.ts';
 import { UsageError } from '../../scenarios/io/errors.ts';
-import { isGreen } from '../../scenarios/series/green.ts';
-import { reviewOfTable } from '../../scenarios/downtime/review.ts';
 import { withStart } from '../../scenarios/downtime/start.ts';
 import { downtimeJson } from '../formats/downtime-json.ts';
 import { reviewJson } from '../formats/command-json.ts';
@@ -18,17 +16,20 @@ import {
   failureTitle,
 } from '../text/commands/downtime-text.ts';
 import { problemsText } from '../text/commands/problem-text.ts';
-import { createFile, saveScenario } from './created-files.ts';
+import { downtimeJob, downtimeResult } from '../text/commands/downtime-verdict.ts';
+import { createFile, despiteErrors, saveScenario } from './created-files.ts';
 import type { CommandLineDeps } from './deps.ts';
-import { ExitStatus } from './exit-status.ts';
+import { ExitStatus, STATUS_AFTER } from './exit-status.ts';
 import { withProgress } from './progress.ts';
-import { tableStyle } from './terminal-output.ts';
+import { tableStyle, writeForGithub } from './terminal-output.ts';
 import { joinPath } from '../../scenarios/io/files.ts';
 import type { Seeds } from '../../scenarios/io/seeds.ts';
 
 export interface DowntimeFlags extends DowntimeOptions {
   readonly seeds: Seeds;
   readonly vary?: readonly string[];
+  /** Only with `vary`. */
+  readonly jobs?: number;
   readonly json?: boolean;
   readonly strict?: boolean;
   /** The folder that gets the scenarios. */
@@ -50,28 +51,35 @@ export async function showDowntime(
   options: DowntimeFlags,
 ): Promise<ExitStatus> {
   refuseCredentials(options);
+  if (options.jobs !== undefined && options.vary === undefined)
+    throw new UsageError('--jobs can only be used with --vary');
   checkPage(options);
-  return unlessInterrupted(deps, async () => {
-    if (options.vary !== undefined)
-      return (await import('./downtime-variants.ts')).compareDowntime(deps, file, options);
-    const loaded = await loadStarted(deps, file, options);
-    const rows = await simulateRows(deps, loaded, options);
-    return reportTable(deps, { file, ...loaded, seeds: options.seeds, rows }, options);
-  });
+  if (options.vary !== undefined)
+    return (await import('./downtime-variants.ts')).compareDowntime(deps, file, options, (loaded) =>
+      started(deps, loaded, '1'),
+    );
+  const loaded = await loadStarted(deps, file, options);
+  const rows = await simulateRows(deps, loaded, options);
+  return reportTable(deps, { file, ...loaded, seeds: options.seeds, rows }, options);
 }
 
-/** The runs of `downtime` reject when the user interrupts them. This turns that rejection into the exit status. */
-export async function unlessInterrupted(
+/** The runs of `downtime` reject when the user interrupts them. This turns that rejection into undefined. */
+async function unlessStopped<Result>(
   deps: CommandLineDeps,
-  command: () => Promise<ExitStatus>,
-): Promise<ExitStatus> {
+  work: () => Promise<Result>,
+): Promise<Result | undefined> {
   try {
-    return await command();
+    return await work();
   } catch (error) {
-    if (deps.interruptSignal().aborted) return ExitStatus.INTERRUPTED;
+    if (deps.interruptSignal().aborted) return undefined;
     throw error;
   }
 }
+
+export const unlessInterrupted = async (
+  deps: CommandLineDeps,
+  command: () => Promise<ExitStatus>,
+): Promise<ExitStatus> => (await unlessStopped(deps, command)) ?? ExitStatus.INTERRUPTED;
 
 export function refuseCredentials({ credentials }: DowntimeFlags): void {
   if (credentials !== undefined) throw new UsageError('--credentials needs --to and --real');
@@ -89,13 +97,18 @@ export async function loadStarted(
 ): Promise<LoadedSetup> {
   if (options.toRelease !== undefined)
     throw new UsageError('--to-release needs --to, which may name the same file');
-  const loaded = loadSetup(file, options, await deps.inputFiles());
-  return {
-    ...loaded,
-    setup: await withStart(loaded.setup, options.seeds.at(0), { signal: deps.interruptSignal() }),
-  };
+  return started(deps, loadSetup(file, options, await deps.inputFiles()), options.seeds.at(0));
 }
 
+/** Adds how the first start of the pods goes. After an interrupt, returns the setup as it is. */
+async function started(deps: CommandLineDeps, loaded: LoadedSetup, seed: string): Promise<LoadedSetup> {
+  const setup = await unlessStopped(deps, () =>
+    withStart(loaded.setup, seed, { signal: deps.interruptSignal() }),
+  );
+  return { ...loaded, setup: setup ?? loaded.setup };
+}
+
+/** After an interrupt, returns the rows that are complete. */
 export async function simulateRows(
   deps: CommandLineDeps,
   loaded: LoadedSetup,
@@ -109,8 +122,10 @@ export async function simulateRows(
     const onRun = (failure: Failure): void => progress.update(() => positionText(loaded, failure));
     const control = { signal: deps.interruptSignal(), onRun };
     const rows: Row[] = [];
-    for (const failure of loaded.failures)
-      rows.push(await simulateRow(loaded.setup, failure, seeds, control));
+    await unlessStopped(deps, async () => {
+      for (const failure of loaded.failures)
+        rows.push(await simulateRow(loaded.setup, failure, seeds, control));
+    });
     return rows;
   });
 }
@@ -118,26 +133,35 @@ export async function simulateRows(
 export const positionText = ({ setup, failures }: LoadedSetup, failure: Failure): string =>
   printable(`${failures.indexOf(failure) + 1} of ${failures.length}: ${failureTitle(failure, setup)}`);
 
+/** Judges the table. Every output, including the exit status, is a view of that one result. */
 export async function reportTable(
   deps: CommandLineDeps,
-  table: DowntimeTable & Pick<LoadedSetup, 'warnings'>,
+  table: DowntimeTable & LoadedSetup,
   options: DowntimeFlags,
 ): Promise<ExitStatus> {
   const { json = false, save, strict, report: path } = options;
-  const review = reviewOfTable(table, options.exceptions);
-  deps.stdout.write(
-    json ? downtimeJson(table, reviewJson(review, strict)) : downtimeText(table, tableStyle(deps)),
-  );
-  if (!json) deps.stderr.write(reviewText(table.file, review, options));
-  if (save !== undefined) saveScenarios(deps, table, save);
-  const status = isGreen(review, strict) ? ExitStatus.PASSED : ExitStatus.FAILED;
-  if (path === undefined) return status;
-  const { downtimePage } = await import('./downtime-page.ts');
-  const html = await downtimePage(deps, table, status === ExitStatus.FAILED);
-  const page = createFile({ kind: 'html', path });
-  page.write(html);
-  page.close();
-  return status;
+  // The page needs further runs. They come first, so that an interrupt among them is part of the result.
+  const pageOf =
+    path === undefined ? undefined : await (await import('./downtime-page.ts')).preparePage(deps, table);
+  const result = downtimeResult(table, options, deps.interruptSignal().aborted);
+  const { review } = result;
+  const writePage = (): void => {
+    if (path === undefined || pageOf === undefined) return;
+    const page = createFile({ kind: 'html', path });
+    page.write(pageOf(result));
+    page.close();
+  };
+  despiteErrors([
+    () =>
+      deps.stdout.write(
+        json ? downtimeJson(result, reviewJson(review, strict)) : downtimeText(result, tableStyle(deps)),
+      ),
+    () => deps.stderr.write(json ? '' : reviewText(table.file, review, options)),
+    () => save !== undefined && saveScenarios(deps, table, save),
+    writePage,
+    () => writeForGithub(deps, downtimeJob(result)),
+  ]);
+  return STATUS_AFTER[result.end];
 }
 
 function saveScenarios(deps: CommandLineDeps, { setup, rows }: DowntimeTable, folder: string): void {

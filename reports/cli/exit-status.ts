@@ -10,6 +10,13 @@ export const ExitStatus = {
 
 export type ExitStatus = (typeof ExitStatus)[keyof typeof ExitStatus];
 
+/** The exit status for each way in which a command's result can end. */
+export const STATUS_AFTER = {
+  passed: ExitStatus.PASSED,
+  failed: ExitStatus.FAILED,
+  interrupted: ExitStatus.INTERRUPTED,
+} as const;
+
 export const EXIT_STATUS_MEANINGS: Readonly<Record<ExitStatus, string>> = {
   0: 'no promise was broken, and no expectation was missed',
   1: 'a broken promise, a missed expectation, or another negative answer, such as an unsafe change',

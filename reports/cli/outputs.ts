@@ -1,9 +1,10 @@
 import { PLAIN, type TextStyle } from '../text/layout/colours.ts';
 import { textReporter, type Reporter, type Write } from '../text/run/reporter.ts';
 import { githubReporter } from '../formats/github-reporter.ts';
-import { runJson } from '../formats/json.ts';
+import { runJson, seriesJson, type SeriesJson } from '../formats/json.ts';
 import { junitReporter } from '../formats/junit.ts';
-import { overviewReporter, pageReporter } from '../formats/page-file.ts';
+import { overviewReporter } from '../formats/overview/seeds-overview.ts';
+import { overviewPage, pageReporter } from '../formats/page-file.ts';
 import { VERSION } from '../../sim/run/version.ts';
 import type { OutputFile } from '../../scenarios/io/whole-file.ts';
 import { despiteErrors } from './created-files.ts';
@@ -11,7 +12,8 @@ import type { CommandLineDeps } from './deps.ts';
 import type { ReportFile } from './option-values.ts';
 import { textStyle, writeForGithub } from './terminal-output.ts';
 import { repeatOfRun } from '../text/run/run-token.ts';
-import { findingsOfRecord } from '../text/run/run-record.ts';
+import { findingsOfRecord, type RunRecord } from '../text/run/run-record.ts';
+import { type RunsResult, RunsTally } from '../text/run/runs-result.ts';
 
 /** The width of text in a file. */
 const FILE_COLUMNS = 120;
@@ -21,8 +23,10 @@ export interface OutputOptions {
   /** The text report lists everything that was checked. */
   readonly verbose?: boolean;
   readonly timeline?: boolean;
-  /** The number of scenarios, set only if the command makes several simulated runs. The page is then an overview. */
-  readonly overviewOf?: number | undefined;
+  /** The command makes several simulated runs, so its page is an overview. */
+  readonly isOverview?: boolean | undefined;
+  /** How many scenarios the command will run. */
+  readonly scenarios?: number | undefined;
 }
 
 export interface OpenReport {
@@ -32,19 +36,22 @@ export interface OpenReport {
 
 export type TextReporter = (write: Write, style: TextStyle) => Reporter;
 
+/** Takes the runs of a command. `end` completes the reports, and returns the result that they show. */
+export type Outputs = Omit<RunsTally, 'end'> & { end(): RunsResult };
+
 /** Passes each run to standard output, as text or JSON, and to every file of `--report`. */
 export function openOutputs(
   deps: CommandLineDeps,
-  { json = false, verbose = false, timeline = false, overviewOf }: OutputOptions,
+  { json = false, verbose = false, timeline = false, isOverview, scenarios }: OutputOptions,
   reports: readonly OpenReport[],
   write: Write,
   forPeople: TextReporter = textReporter,
-): Required<Reporter> {
+): Outputs {
   const inFile = ({ format, file }: OpenReport): readonly Reporter[] => {
     // The logs for ShiViz are written by traces.ts, and CSV by compare.ts.
     if (format === 'shiviz' || format === 'csv') return [];
     const writeFile: Write = (text) => file.write(text);
-    const details = { verbose, timeline, overviewOf };
+    const details = { verbose, timeline, isOverview };
     return [closing(file, reporterFor(deps, format, writeFile, details, forPeople))];
   };
   const reporters = [
@@ -52,47 +59,55 @@ export function openOutputs(
     ...reports.flatMap(inFile),
     githubReporter((job) => writeForGithub(deps, job)),
   ];
-  const tell = (how: (reporter: Reporter) => void): void =>
-    despiteErrors(reporters.map((reporter) => () => how(reporter)));
+  const tally = new RunsTally((how) => despiteErrors(reporters.map((reporter) => () => how(reporter))));
   return {
-    beginScenario: (...scenario) => tell((reporter) => reporter.beginScenario?.(...scenario)),
-    onRun: (record) => tell((reporter) => reporter.onRun(record)),
-    onExplained: (record) => tell((reporter) => reporter.onExplained?.(record)),
-    onInterrupted: (run) => tell((reporter) => reporter.onInterrupted?.(run)),
-    endScenario: (verdict) => tell((reporter) => reporter.endScenario?.(verdict)),
-    end: () => tell((reporter) => reporter.end?.()),
+    beginScenario: (...scenario) => tally.beginScenario(...scenario),
+    onRun: (record) => tally.onRun(record),
+    onExplained: (record) => tally.onExplained(record),
+    onInterrupted: (run) => tally.onInterrupted(run),
+    endScenario: (verdict) => tally.endScenario(verdict),
+    end: () => tally.end(deps.interruptSignal().aborted, scenarios),
   };
 }
 
 const closing = (file: OutputFile, reporter: Reporter): Reporter => ({
   ...reporter,
-  end() {
-    reporter.end?.();
+  end(result) {
+    reporter.end?.(result);
     file.close();
   },
 });
 
-/** Writes one object per run, each on one line. */
-const jsonReporter = (write: Write): Reporter => ({
-  onRun(record) {
+/** Writes one object per run, each on one line. The last of many seeds waits for the verdict on all of them. */
+function jsonReporter(write: Write): Reporter {
+  let last: RunRecord | undefined;
+  const writeRun = (record: RunRecord, series?: SeriesJson): void => {
     const { result, drawn, znode, real } = record;
     const repeat = result.verdict === 'kept' ? undefined : repeatOfRun(record, findingsOfRecord(record)[0]);
-    write(runJson(result, drawn, znode, real, repeat?.command));
-  },
-});
+    write(runJson(result, drawn, znode, real, { replay: repeat?.command, series }));
+  };
+  return {
+    onRun(record, { planned, isComplete }) {
+      if (planned > 1 && isComplete) last = record;
+      else writeRun(record);
+    },
+    endScenario(_verdict, summary) {
+      if (last !== undefined) writeRun(last, seriesJson(summary));
+      last = undefined;
+    },
+  };
+}
 
 function reporterFor(
   { pages }: CommandLineDeps,
   format: Exclude<ReportFile['format'], 'shiviz' | 'csv'>,
   write: Write,
-  { overviewOf, ...details }: Omit<OutputOptions, 'json'>,
+  { isOverview, ...details }: Omit<OutputOptions, 'json'>,
   forPeople: TextReporter,
 ): Reporter {
   switch (format) {
     case 'html':
-      return overviewOf === undefined
-        ? pageReporter(write, pages.built())
-        : overviewReporter(write, pages.built(), overviewOf);
+      return htmlReporter(write, pages.built(), isOverview);
     case 'text':
       write(`Report of Zabsim ${VERSION}\n\n`);
       return forPeople(write, { columns: FILE_COLUMNS, palette: PLAIN, ...details });
@@ -102,3 +117,8 @@ function reporterFor(
       return junitReporter(write);
   }
 }
+
+const htmlReporter = (write: Write, page: string, isOverview = false): Reporter =>
+  isOverview
+    ? overviewReporter((overview) => write(overviewPage(page, overview)))
+    : pageReporter(write, page);

@@ -13,14 +13,10 @@ import { parseTraceFilter } from '../formats/trace/trace-filter.ts';
 import { printable } from '../text/layout/display-width.ts';
 import { runSeedNote, scenarioSeedNote } from '../text/campaign/fuzz-messages.ts';
 import { campaignRunIn, repeatCommand } from '../text/run/reproduce.ts';
-import {
-  MAX_REPORTS,
-  type Reporter,
-  scenariosReporter,
-  textReporter,
-  type Write,
-} from '../text/run/reporter.ts';
+import { MAX_REPORTS, scenariosReporter, textReporter, type Write } from '../text/run/reporter.ts';
 import type { RunRecord, UnfinishedRun } from '../text/run/run-record.ts';
+import { interruptedAfter, runsIn, type RunsResult } from '../text/run/runs-result.ts';
+import { defined } from '../../protocol/assert.ts';
 import { counted, duration, grouped, sum } from '../../sim/kernel/numbers.ts';
 import { TimelineRecorder } from '../text/timeline/timeline-recorder.ts';
 import { CannotWrite } from '../../scenarios/io/whole-file.ts';
@@ -35,10 +31,10 @@ import type { RunsAhead } from '../../scenarios/fuzz/kinds/runs-ahead.ts';
 import type { PlanSource } from '../../scenarios/load/sources.ts';
 import { despiteErrors, saveScenario } from './created-files.ts';
 import type { CommandLineDeps } from './deps.ts';
-import { ExitStatus } from './exit-status.ts';
+import { type ExitStatus, STATUS_AFTER } from './exit-status.ts';
 import { loadSources, scenariosIn } from './load.ts';
 import { DEFAULT_LIMITS } from './option-values.ts';
-import { openOutputs, type TextReporter } from './outputs.ts';
+import { openOutputs, type Outputs, type TextReporter } from './outputs.ts';
 import { showProgress, type Progress } from './progress.ts';
 import { givenSeed, isSeedDrawn, seedsFor } from './seeds.ts';
 import { openTraces, type Traces } from './traces.ts';
@@ -58,7 +54,9 @@ export async function runScenarios(
   const sources = await loadSources(deps, scenarios, { ...options, variants: 'all' });
   if (sources.length <= Math.max(1, scenarios.length)) return runSources(deps, sources, options);
   const { compareVariants, subjectsOf } = await import('./compare.ts');
-  const subjects = subjectsOf(sources, options);
+  // ZABSIM_SEED asks for single runs, as --seed does.
+  const isOfOneSeed = options.seeds === undefined && givenSeed(options, deps) !== undefined;
+  const subjects = isOfOneSeed ? undefined : subjectsOf(sources, options);
   if (subjects === undefined) return runSources(deps, sources, options);
   return compareVariants(deps, subjects, openReports(options, true), { ...options, command: 'zabsim run' });
 }
@@ -91,17 +89,17 @@ export async function runSources(
     for (const source of sources)
       parseTraceFilter(options.traceOnly, source.planOf(seedsOf(source).at(0)).plan);
   const traces = openTraces(deps, options, reports, write);
-  const overviewOf = sum(sources, (source) => seedsOf(source).count) > 1 ? sources.length : undefined;
+  const isOverview = sum(sources, (source) => seedsOf(source).count) > 1;
   const outputs = openOutputs(
     deps,
-    { ...options, overviewOf },
+    { ...options, isOverview, scenarios: sources.length },
     reports,
     write,
     reporterFor(sources, options),
   );
   const { path, causes, bail = false, strict = false } = options;
   const workers = await openWorkers(options, traces);
-  let status: ExitStatus = ExitStatus.PASSED;
+  let result: RunsResult | undefined;
   try {
     for (const source of sources) {
       // A trace is that of one run, and a seed of `--swarm` draws another scenario.
@@ -111,11 +109,8 @@ export async function runSources(
         source,
         seedsOf(source),
       );
-      if (ended === 'interrupted') return ExitStatus.INTERRUPTED;
-      if (ended === 'failed') status = ExitStatus.FAILED;
-      if (ended === 'failed' && bail) break;
+      if (ended === 'interrupted' || (ended === 'failed' && bail)) break;
     }
-    return status;
   } catch (error) {
     // Discard all report files, because they would look complete although runs are missing.
     if (error instanceof CannotWrite) for (const { file } of reports) file.discard();
@@ -123,8 +118,15 @@ export async function runSources(
   } finally {
     await workers?.close();
     progress.clear();
-    despiteErrors([() => outputs.end(), () => traces.end()]);
+    despiteErrors([() => (result = outputs.end()), () => traces.end()]);
   }
+  return statusAfter(deps, defined(result, 'the result'));
+}
+
+/** An interrupt gets a line on standard error, because JSON and the report of a finished run don't mention it. */
+function statusAfter({ stderr }: CommandLineDeps, result: RunsResult): ExitStatus {
+  if (result.end === 'interrupted') stderr.write(`${interruptedAfter(runsIn(result))}\n`);
+  return STATUS_AFTER[result.end];
 }
 
 /** A report prints a seed such as `17/25` for a run of a campaign. Here it gives another run, which may well pass. */
@@ -153,7 +155,7 @@ async function openWorkers(
 function reporterFor(sources: readonly PlanSource[], { verbose, timeline, path }: RunOptions): TextReporter {
   if (sources.length === 1) return textReporter;
   const isBrief = verbose !== true && timeline !== true && path === undefined;
-  return (write, style) => scenariosReporter(write, style, sources.length, isBrief);
+  return (write, style) => scenariosReporter(write, style, isBrief);
 }
 
 /** Writes a plan from `--swarm` or a token as a scenario file. With the same seed the file gives the same run. */
@@ -173,7 +175,7 @@ function savePlan(deps: CommandLineDeps, source: PlanSource, seed: string, path:
 /** All runs of one command share this context. */
 export interface RunContext extends RunHooks {
   readonly deps: CommandLineDeps;
-  readonly outputs: Required<Reporter>;
+  readonly outputs: Outputs;
   readonly progress: Progress;
   readonly traces: Traces;
   readonly path: string | undefined;

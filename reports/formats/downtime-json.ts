@@ -1,6 +1,6 @@
 /** The JSON of `zabsim downtime`. A wait that did not end is null. */
 import type { Figures } from '../../scenarios/downtime/measure.ts';
-import { clientsPerTimeout, faultMs } from '../../scenarios/downtime/plans.ts';
+import { clientNames, faultMs } from '../../scenarios/downtime/plans.ts';
 import { grantedMs } from '../../scenarios/explain/experiments/other-settings.ts';
 import { agreesWithReal, type SettingChange } from '../../scenarios/downtime/table.ts';
 import { scenarioNames } from '../../sim/model/plan/text/names.ts';
@@ -8,15 +8,15 @@ import { awayText, type DowntimeTable, failureTitle } from '../text/commands/dow
 
 /** One line of JSON. */
 export function downtimeJson(
-  { file, setup, seeds, rows, realRelease }: DowntimeTable,
+  { file, setup, seeds, rows, realRelease, stoppedOf }: DowntimeTable,
   answer?: object,
 ): string {
   const { ensemble, release, data } = setup.plan;
   const nameOf = scenarioNames(ensemble.servers, []);
-  const sessions = setup.sessionsMs.map((askedMs) => ({
+  const sessions = setup.sessionsMs.map((askedMs, timeout) => ({
     askedMs,
     grantedMs: grantedMs(askedMs, ensemble),
-    clients: clientsPerTimeout(ensemble),
+    clients: clientNames(ensemble, timeout).length,
   }));
   const failures = rows.map((row) => ({
     id: row.failure.id,
@@ -37,7 +37,7 @@ export function downtimeJson(
   const { failedStart } = setup;
   const isStartUnknown = failedStart?.isCutOff;
   const neverStarts = failedStart && !isStartUnknown ? awayText(failedStart) : undefined;
-  return `${JSON.stringify({ file, ...answer, release, realRelease, seeds: seeds.text, data, assumed: setup.assumed, neverStarts, isStartUnknown, sessions, strandedLibraries: setup.stranded, failures })}\n`;
+  return `${JSON.stringify({ file, ...answer, interrupted: stoppedOf === undefined ? undefined : true, release, realRelease, seeds: seeds.text, data, assumed: setup.assumed, neverStarts, isStartUnknown, sessions, strandedLibraries: setup.stranded, failures })}\n`;
 }
 
 const waitsJson = ({ runs, everybodyMs, clients }: Figures): object => ({ runs, everybodyMs, clients });

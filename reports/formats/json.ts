@@ -1,10 +1,30 @@
 import type { PromiseResult, RunResult, Outage } from '../../sim/model/trace/result.ts';
 import { repeatCommand } from '../text/run/reproduce.ts';
 import type { RunRecord } from '../text/run/run-record.ts';
+import type { SeedsSummary } from '../text/seeds/seeds-summary.ts';
 
 /** The fields of an object, in this order. */
 export const fields = <Of extends object>(of: Of, ...names: readonly (keyof Of)[]): Partial<Of> =>
   Object.fromEntries(names.map((name) => [name, of[name]])) as Partial<Of>;
+
+/** What all seeds of a scenario show together. */
+export interface SeriesJson {
+  /** Whether the scenario passes. It can fail although each run has the verdict `kept`. */
+  readonly passed: boolean;
+  /** The number of runs. */
+  readonly runs: number;
+  /** How many of the runs have failed. */
+  readonly failed: number;
+  /** The names of the checks, expectations and faults that no run has tested. */
+  readonly notTested: readonly string[];
+}
+
+export const seriesJson = ({ hasFailed, runs, failed, verdict }: SeedsSummary): SeriesJson => ({
+  passed: !hasFailed,
+  runs,
+  failed,
+  notTested: verdict.untested.map(({ name }) => name),
+});
 
 /** A run as one line of JSON. */
 export function runJson(
@@ -12,7 +32,7 @@ export function runJson(
   drawn?: RunRecord['drawn'],
   znode?: RunRecord['znode'],
   real?: RunRecord['real'],
-  replay?: string,
+  { replay, series }: { readonly replay?: string | undefined; readonly series?: SeriesJson | undefined } = {},
 ): string {
   return `${JSON.stringify({
     ...fields(
@@ -66,6 +86,7 @@ export function runJson(
     znode,
     real: real?.json,
     replay,
+    series,
   })}\n`;
 }
 

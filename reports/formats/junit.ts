@@ -7,7 +7,10 @@ import { UNWRAPPED } from '../text/explanations/znode-history-text.ts';
 import { meaningTexts } from '../text/explanations/harm-text.ts';
 import { finderBy } from '../../sim/kernel/get-or-add.ts';
 import type { PromiseResult } from '../../sim/model/trace/result.ts';
-import type { Reporter, Write } from '../text/run/reporter.ts';
+import { isRed } from '../../scenarios/series/green.ts';
+import type { Write } from '../text/run/reporter.ts';
+import { interruptedAfter, type Reporter, runsIn } from '../text/run/runs-result.ts';
+import type { SeedsSummary } from '../text/seeds/seeds-summary.ts';
 import { repeatCommand, repeatLines } from '../text/run/reproduce.ts';
 import { repeatOfRun } from '../text/run/run-token.ts';
 import { findingsOfRecord, type RunRecord } from '../text/run/run-record.ts';
@@ -77,27 +80,20 @@ function caseOf(part: PartOutcome, promise: PromiseResult | undefined, run: Run)
   return { ...base, problem: { kind: 'skipped', message: [why, ...meaning].join('. ') } };
 }
 
-interface ManyRuns {
-  readonly scenario: string;
-  readonly planned: number;
-  made: number;
-  /** The command that repeats the first run. That run usually shows everything that the runs have left untested. */
-  command?: string;
-}
-
-/** An extra suite fails for whatever no run has tested. */
-function neverTestedSuites(
-  { scenario, planned, command }: ManyRuns,
-  untested: readonly PartOutcome[],
-): readonly Suite[] {
-  const cases = untested.map((part): TestCase => {
+/** An extra suite for whatever makes a scenario's runs fail together, such as a check that none has tested. */
+function suitesOfAllRuns({ scenario, planned, first, verdict }: SeedsSummary): readonly Suite[] {
+  const { untested, doubted = [], failsStrict } = verdict;
+  if (planned <= 1 || first === undefined || !isRed(verdict)) return [];
+  // The first run usually shows everything that the runs have left untested.
+  const command = repeatCommand('run', first.result);
+  const cases = (failsStrict ? doubted : untested).map((part): TestCase => {
     const [message = ''] = untestedLines([part], planned);
     return {
       ...namesOf(part, scenario),
       problem: { kind: 'failure', message, text: `${message}\n${command}` },
     };
   });
-  return cases.length === 0 ? [] : [{ name: `${scenario} (all runs)`, seconds: 0, cases }];
+  return [{ name: `${scenario} (all runs)`, seconds: 0, cases }];
 }
 
 /** CI servers list each promise as a test, so one that broke as a consequence fails too, and shows the main finding. */
@@ -148,41 +144,31 @@ const TAIL = '</testsuites>\n';
 
 export const junitXml = (suites: readonly Suite[]): string => HEAD + suites.map(suiteXml).join('') + TAIL;
 
-const NO_RUN = 'the command was stopped before a run had ended, so nothing is proven';
-
-/** The failing suite that is written if no run has ended, because CI servers show an empty report as a success. */
-const WITHOUT_RUNS: Suite = {
+/** The last suite after an interrupt. Without it, a CI server would show the runs so far as a success. */
+export const interruptedSuite = (message: string): Suite => ({
   name: 'zabsim run',
   seconds: 0,
   cases: [
     {
       className: 'zabsim.run',
-      name: 'a run has ended',
-      problem: { kind: 'error', message: NO_RUN, text: NO_RUN },
+      name: 'all runs have ended',
+      problem: { kind: 'error', message, text: message },
     },
   ],
-};
+});
 
 /** Writes each run as it ends, so that the memory does not grow with the number of seeds. */
 export function junitReporter(write: Write): Reporter {
-  let runs = 0;
-  let many: ManyRuns | undefined;
+  let head = HEAD;
+  const add = (suites: readonly Suite[], tail = ''): void => {
+    write(head + suites.map(suiteXml).join('') + tail);
+    head = '';
+  };
   return {
-    beginScenario(scenario, _seeds, planned) {
-      many = planned > 1 ? { scenario, planned, made: 0 } : undefined;
-    },
-    onRun(record) {
-      const { result, real } = record;
-      if (many) many.made++;
-      if (many) many.command ??= real?.command ?? repeatCommand('run', result);
-      write((runs++ === 0 ? HEAD : '') + suiteXml(runSuite(record)));
-    },
-    endScenario({ untested, doubted = [], failsStrict }) {
-      // If the series was stopped, the other runs might have tested the rest.
-      if (many === undefined || many.made < many.planned) return;
-      for (const suite of neverTestedSuites(many, failsStrict ? doubted : untested)) write(suiteXml(suite));
-    },
-    end: () => write(runs === 0 ? junitXml([WITHOUT_RUNS]) : TAIL),
+    onRun: (record) => add([runSuite(record)]),
+    endScenario: (_verdict, summary) => add(suitesOfAllRuns(summary)),
+    end: (result) =>
+      add(result.end === 'interrupted' ? [interruptedSuite(interruptedAfter(runsIn(result)))] : [], TAIL),
   };
 }
 

@@ -2,11 +2,9 @@ import { withSharedTexts } from '../page/attached-runs.ts';
 import type { LogsPage } from '../page/logs-page.ts';
 import type { Overview } from '../page/overview/overview.ts';
 import type { RunRequest } from '../page/run-request.ts';
-import { type Reporter, summingReporter, type Write } from '../text/run/reporter.ts';
+import type { Reporter, Write } from '../text/run/reporter.ts';
 import { defectLists } from './overview/known-defects.ts';
 import { MAX_ROWS, runsOf, withRuns } from './overview/parts.ts';
-import { ScenarioRuns } from './overview/scenario-runs.ts';
-import { scenariosOverview, seedsOverview } from './overview/seeds-overview.ts';
 import { runRequest } from './page-request.ts';
 
 /** Replaces the content of the element of the page that has this id. */
@@ -32,13 +30,6 @@ export function overviewPage(page: string, overview: Overview<RunRequest>): stri
   const lists = [...defectLists(numbered, isReal), ...numbered.lists];
   return withData(pageWith(page, withSharedTexts(runs)), 'overview', { ...numbered, lists });
 }
-
-/** Writes the overview of `count` scenarios, or of the seeds of one. */
-export const overviewReporter = (write: Write, page: string, count: number): Reporter =>
-  summingReporter(ScenarioRuns, (all) => {
-    const [first] = all;
-    write(overviewPage(page, count === 1 && first ? seedsOverview(first) : scenariosOverview(all, count)));
-  });
 
 /**
  * Writes the page of one run. If a scenario ran several times on real servers, the page has the first rounds that

@@ -1,38 +1,32 @@
-/** Decides which differences between variants the seeds have shown, and so which variant is best. */
-import { type Measure, MEASURE_NAMES, type Values } from './measures.ts';
-import { type Paired, pairedTest } from './paired-test.ts';
+/** Ranks variants: first by the scenario's expectations, and then by the differences that the seeds have shown. */
+import { sortBy } from 'es-toolkit/array';
+import { sum } from '../../sim/kernel/numbers.ts';
+import {
+  type Difference,
+  differencesIn,
+  LEAST_SHARE,
+  type Measured,
+  pairsIn,
+  scoresOfBoth,
+} from './differences.ts';
+import { missedShare } from './goals.ts';
+import type { Paired } from './paired-test.ts';
 
 /** At most this share of all comparisons claims a difference that is only chance. */
 export const LEVEL = 0.05;
-/** A smaller difference decides nothing, however many seeds show it. */
-export const LEAST_SHARE = 0.1;
 /** Seeds are added while a difference of this size is neither shown nor ruled out. */
 const SOUGHT_SHARE = 0.2;
 
-/** The runs of one variant of one scenario. */
-export interface Measured {
-  readonly scenario: string;
-  readonly variant: string;
-  readonly durationMs: number;
-  readonly rows: readonly { readonly values: Values }[];
-  readonly hasFailed: boolean;
-}
-
-/** `better` has the lower mean. */
-export interface Difference<Cell extends Measured = Measured> extends Paired {
-  readonly better: Cell;
-  readonly worse: Cell;
-  readonly measure: Measure;
-}
-
 export interface Ranking<Cell extends Measured = Measured> {
-  /** The variants that have failed in no scenario. */
+  /** The rank of each variant, the best first. All contenders have rank 1, and other equal variants share one too. */
+  readonly ranks: ReadonlyMap<string, number>;
+  /** The variants that pass in every scenario. */
   readonly passing: readonly string[];
-  /** Those that pass, or all if none does. */
+  /** Those that pass. If none does, those whose faults have all fired, or else all. */
   readonly candidates: readonly string[];
   /** The differences that the seeds have shown, the largest first. */
   readonly shown: readonly Difference<Cell>[];
-  /** The variants to choose from. Each other one fails, or is worse than one of these and better in nothing. */
+  /** The variants to choose from. Each other one is no candidate, or is outdone by one of these. */
   readonly contenders: readonly string[];
   /** Groups of contenders between which no difference is shown. */
   readonly alike: readonly (readonly string[])[];
@@ -42,55 +36,82 @@ export interface Ranking<Cell extends Measured = Measured> {
 
 /** `looks` is how often the same comparison may be ranked, with more and more seeds. They share the level. */
 export function ranked<Cell extends Measured>(cells: readonly Cell[], looks: number): Ranking<Cell> {
-  const variants = [...new Set(cells.map(({ variant }) => variant))];
-  const passing = variants.filter((one) =>
-    cells.every(({ variant, hasFailed }) => variant !== one || !hasFailed),
+  const cellsOf = Map.groupBy(cells, ({ variant }) => variant);
+  const variants = [...cellsOf.keys()];
+  const whose = (holds: (cell: Cell) => boolean): readonly string[] =>
+    variants.filter((variant) => cellsOf.get(variant)?.every(holds));
+  const passing = whose(({ outcome }) => outcome === 'held');
+  const withFaults = whose(({ scores }) =>
+    scores.every((one) => one.goal.id !== 'faults' || one.outcome === 'held'),
   );
+  const candidates = [passing, withFaults].find(({ length }) => length > 0) ?? variants;
+
   const all = differencesIn(cells);
   const significant = new Set(byHolm(all, LEVEL / looks));
-  const shown = [...significant]
-    .filter(({ share }) => share >= LEAST_SHARE)
-    .sort((a, b) => b.share - a.share);
-  const wins = new Set(shown.map(({ better, worse }) => `${better.variant}\n${worse.variant}`));
-  const beats = (one: string, other: string): boolean => wins.has(`${one}\n${other}`);
-  const candidates = passing.length > 0 ? passing : variants;
-  const contenders = contendersOf(candidates, (one, other) => beats(one, other) && !beats(other, one));
+  const isShown = (one: Difference<Cell>): boolean => significant.has(one) && one.share >= LEAST_SHARE;
+  const shown = all.filter(isShown).sort((a, b) => b.share - a.share);
+  const winsGoal = relationOf([
+    ...goalsMetAlone(cells),
+    ...shown.filter(({ measure }) => measure === undefined),
+  ]);
+  const winsMeasure = relationOf(shown.filter(({ measure }) => measure !== undefined));
+  const misses = new Map(
+    [...cellsOf].map(([variant, own]) => [variant, sum(own, ({ scores }) => sum(scores, missedShare))]),
+  );
+  const missesOf = (variant: string): number => misses.get(variant) ?? 0;
+  // Measures only break a tie in the goals, and never in favour of a variant that has missed them more often.
+  const outdoes: Relation = (one, other) =>
+    !winsGoal(other, one) &&
+    (winsGoal(one, other) ||
+      (missesOf(one) <= missesOf(other) && winsMeasure(one, other) && !winsMeasure(other, one)));
+  const contenders = contendersOf(candidates, outdoes);
+
   const isOpen = (one: Difference<Cell>): boolean =>
-    !(significant.has(one) && one.share >= LEAST_SHARE) &&
+    !isShown(one) &&
     one.share + 2 * one.error >= SOUGHT_SHARE &&
     [one.better, one.worse].every(({ variant }) => candidates.includes(variant)) &&
     [one.better, one.worse].some(({ variant }) => contenders.includes(variant));
-  const alike = groupsOf(contenders, (one, other) => !beats(one, other) && !beats(other, one));
-  return { passing, candidates, shown, contenders, alike, isClear: !all.some(isOpen) };
+  const wins: Relation = (one, other) => winsGoal(one, other) || winsMeasure(one, other);
+  const alike = groupsOf(contenders, (one, other) => !wins(one, other) && !wins(other, one));
+  const ranks = ranksOf(variants, contenders, (variant) => [
+    ...[contenders, passing, withFaults].map((group) => Number(!group.includes(variant))),
+    missesOf(variant),
+    variants.filter((other) => outdoes(other, variant)).length,
+  ]);
+  return { ranks, passing, candidates, shown, contenders, alike, isClear: !all.some(isOpen) };
 }
 
-const differencesIn = <Cell extends Measured>(cells: readonly Cell[]): readonly Difference<Cell>[] =>
-  cells
-    .flatMap((one, index) =>
-      cells
-        .slice(index + 1)
-        .filter(({ scenario }) => scenario === one.scenario)
-        .flatMap((other) => MEASURE_NAMES.map((measure) => difference(one, other, measure))),
-    )
-    .filter(({ differing }) => differing > 0);
+type Win = Pick<Difference, 'better' | 'worse'>;
 
-function difference<Cell extends Measured>(one: Cell, other: Cell, measure: Measure): Difference<Cell> {
-  // A wait without an end counts as the whole run, which is longer than any wait that ends.
-  const valueOf = (cell: Cell, index: number): number => {
-    const value = cell.rows[index]?.values[measure] ?? Number.NaN;
-    return value === Infinity ? Math.max(one.durationMs, other.durationMs) : value;
-  };
-  const known = [...one.rows.keys()].filter(
-    (index) => !Number.isNaN(valueOf(one, index) + valueOf(other, index)),
+/** A variant that meets a goal in every run is better than one that doesn't. That takes no statistics. */
+const goalsMetAlone = (cells: readonly Measured[]): readonly Win[] =>
+  pairsIn(cells).flatMap(([one, other]) =>
+    scoresOfBoth(one, other)
+      .filter(([ours, theirs]) => (ours.outcome === 'held') !== (theirs.outcome === 'held'))
+      .map(([ours]) =>
+        ours.outcome === 'held' ? { better: one, worse: other } : { better: other, worse: one },
+      ),
   );
-  const test = pairedTest(
-    known.map((index) => valueOf(one, index)),
-    known.map((index) => valueOf(other, index)),
+
+function relationOf(wins: readonly Win[]): Relation {
+  const pairs = new Set(wins.map(({ better, worse }) => `${better.variant}\n${worse.variant}`));
+  return (one, other) => pairs.has(`${one}\n${other}`);
+}
+
+/** Sorts by the keys, lowest first, and numbers the variants as in a race: 1, 1, 3. */
+function ranksOf(
+  variants: readonly string[],
+  contenders: readonly string[],
+  keysOf: (variant: string) => readonly number[],
+): ReadonlyMap<string, number> {
+  const keyed = variants.map((variant) => ({ variant, keys: keysOf(variant) }));
+  const criteria = (keyed[0]?.keys ?? []).map((_, at) => (one: (typeof keyed)[number]) => one.keys[at]);
+  const sorted = sortBy(keyed, criteria);
+  const rankOf = (keys: readonly number[]): number =>
+    1 + sorted.findIndex((one) => one.keys.join() === keys.join());
+  return new Map(
+    sorted.map(({ variant, keys }) => [variant, contenders.includes(variant) ? 1 : rankOf(keys)]),
   );
-  // Counts often differ by the same amount in a few seeds. That is no rarer than as many coins that fall alike.
-  const p = Math.max(test.p, 2 ** (1 - test.differing));
-  const [better, worse] = test.gain > 0 ? [one, other] : [other, one];
-  return { ...test, gain: Math.abs(test.gain), share: Math.abs(test.share), p, better, worse, measure };
 }
 
 /** Holm's method: the k-th smallest of n values of p is held against the level, divided by n - k + 1. */

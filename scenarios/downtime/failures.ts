@@ -44,6 +44,8 @@ export interface Failure {
   readonly leader: Sid;
   /** Whether the other servers are a quorum, so that the service can return before the failed servers do. */
   readonly leavesQuorum: boolean;
+  /** How long the fault lasts, if a comparison has fixed that for all its variants. See `faultMs`. */
+  readonly forMs?: number | undefined;
 }
 
 export const isOfDisk = ({ fate }: Failure): boolean => fate === 'diskHung' || fate === 'diskFull';
@@ -103,6 +105,23 @@ export function failuresOf(
       leavesQuorum: hasQuorumWithout(config, struck),
     }));
 }
+
+/** The failure in which `count` voters lose power, the leader first. Undefined if there aren't that many. */
+export function votersLost(config: EnsembleConfig, count: number): Failure | undefined {
+  const struck = byImportance(config).slice(0, count);
+  const [leader] = struck;
+  if (leader === undefined || struck.length < count) return undefined;
+  const leavesQuorum = hasQuorumWithout(config, struck);
+  return {
+    id: leavesQuorum ? 'minority-lost' : 'majority-lost',
+    fate: 'powerLost',
+    struck,
+    leader,
+    leavesQuorum,
+  };
+}
+
+export const isOfVoters = ({ id }: Failure): boolean => id === 'minority-lost' || id === 'majority-lost';
 
 function hasQuorumWithout(config: EnsembleConfig, absent: readonly Sid[]): boolean {
   const verifier = createVerifier(config);

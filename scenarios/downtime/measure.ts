@@ -1,11 +1,12 @@
 /** Reads from a run how long its clients waited beyond the fault, and sums up several runs. */
 import { orderBy } from 'es-toolkit/array';
 import { type Spread, spreadOf, type Wait, waitsByClient } from '../compare/measures.ts';
+import { sum } from '../../sim/kernel/numbers.ts';
 import type { RunPlan } from '../../sim/model/plan/plan.ts';
 import type { RunResult } from '../../sim/model/trace/result.ts';
 import type { Unfinished } from '../../sim/model/trace/supervision.ts';
 import { type Failure, isAtElection } from './failures.ts';
-import { clientName, clientsPerTimeout, faultMs, type Setup } from './plans.ts';
+import { clientNames, faultMs, type Setup } from './plans.ts';
 
 /** The measurements of one run. A time is Infinity if the service had not returned when the run ended. */
 export interface Sample {
@@ -32,9 +33,7 @@ export function sampleOf(setup: Setup, failure: Failure, plan: RunPlan, result: 
   const waitsOf = (name: string): readonly Wait[] => byClient.get(name) ?? [];
   const ended = new Set(result.expiredSessions.map(({ client }) => client));
   const clients = setup.sessionsMs.map((_, timeout) => {
-    const names = Array.from({ length: clientsPerTimeout(plan.ensemble) }, (_name, index) =>
-      clientName(timeout, index),
-    );
+    const names = clientNames(plan.ensemble, timeout);
     const slowestMs = longest(names.flatMap(waitsOf));
     return { slowestMs, ended: names.filter((name) => ended.has(name)).length };
   });
@@ -58,19 +57,22 @@ const common = (one: readonly Wait[], other: readonly Wait[]): readonly Wait[] =
     .flatMap(([from, to]) => other.map((wait): Wait => [Math.max(from, wait[0]), Math.min(to, wait[1])]))
     .filter(([from, to]) => from < to);
 
+export const endedIn = ({ clients }: Sample): number => sum(clients, ({ ended }) => ended);
+
 export const hasReturned = ({ everybodyMs, clients, unfinished }: Sample): boolean =>
   unfinished === undefined &&
   everybodyMs < Infinity &&
   clients.every(({ slowestMs }) => slowestMs < Infinity);
 
 /**
- * Returns the index of the worst run. Lost writes are worst, and then a service that stays down. Among the rest, the
- * greater `everybodyMs` decides, and then the greater `slowestMs`.
+ * Returns the index of the worst run. Lost writes are worst, and then a service that stays down. Among the rest, more
+ * ended sessions decide, then the greater `everybodyMs`, and then the greater `slowestMs`.
  */
 export function indexOfWorst(samples: readonly Sample[]): number {
   const harms: ((sample: Sample) => number)[] = [
     (sample) => Number(sample.losesWrites),
     (sample) => Number(!hasReturned(sample)),
+    endedIn,
     (sample) => sample.everybodyMs,
     (sample) => Math.max(...sample.clients.map(({ slowestMs }) => slowestMs)),
   ];

@@ -23,6 +23,8 @@ export interface Setup extends PodRules {
   readonly plan: RunPlan;
   /** The session timeouts that clients ask for. Each has its own clients. */
   readonly sessionsMs: readonly number[];
+  /** The number of clients for each session timeout, if a comparison has fixed that for all its variants. */
+  readonly clients?: number;
   /** Only for a Kubernetes manifest: the client libraries that keep using the addresses of pods that were replaced. */
   readonly stranded?: readonly StrandedLibrary[];
   /** How long the first start of the pods takes. If they never start, or the run is cut off, `failedStart` is set. */
@@ -37,7 +39,15 @@ export interface Setup extends PodRules {
 /** How many clients each session timeout gets: enough that almost every server has one. */
 export const clientsPerTimeout = ({ servers }: EnsembleConfig): number => Math.max(12, 3 * servers.length);
 
-export const clientName = (timeout: number, index: number): string => `app${timeout + 1}-${index + 1}`;
+const clientName = (timeout: number, index: number): string => `app${timeout + 1}-${index + 1}`;
+
+const WRITER = 'writer';
+
+/** The clients of a failure's run that have the session timeout with this index. The one writer has the first. */
+export const clientNames = (ensemble: EnsembleConfig, timeout: number): readonly string[] => [
+  ...Array.from({ length: clientsPerTimeout(ensemble) }, (_, index) => clientName(timeout, index)),
+  ...(timeout === 0 ? [WRITER] : []),
+];
 
 /** In this time the servers elect their first leader, or all clients find a server. */
 export const START_UP_MS = 3000;
@@ -66,11 +76,10 @@ export const findingMs = ({ plan: { ensemble }, dns }: Setup): number =>
 
 /** The clients for all session timeouts. `activitiesOf` gets a client's index in the returned list. */
 export function clientsOf(
-  { plan, sessionsMs }: Setup,
+  { plan, sessionsMs, clients: length = clientsPerTimeout(plan.ensemble) }: Setup,
   startMs: number,
   activitiesOf: (index: number) => readonly Activity[],
 ): readonly ClientPlan[] {
-  const length = clientsPerTimeout(plan.ensemble);
   return sessionsMs.flatMap((sessionTimeoutMs, timeout) =>
     Array.from({ length }, (_, index) => ({
       ...newClient(clientName(timeout, index), plan),
@@ -85,7 +94,8 @@ export function clientsOf(
  * How long the fault lasts, or undefined if the failed servers stay away or are restarted at once. A paused leader
  * resumes soon after the followers have given it up, because it does most harm while clients still look for a server.
  */
-export function faultMs({ fate, leavesQuorum }: Failure, config: EnsembleConfig): number | undefined {
+export function faultMs({ fate, leavesQuorum, forMs }: Failure, config: EnsembleConfig): number | undefined {
+  if (forMs !== undefined) return forMs;
   const silenceMs = isStandalone(config) ? undefined : config.syncLimit * config.tickTime;
   if (fate === 'restartedInTurn' || fate === 'replacedInTurn') return undefined;
   if (fate === 'evicted') return leavesQuorum ? undefined : NEW_POD_MS;
@@ -119,7 +129,7 @@ export function planOf(setup: Setup, failure: Failure, patience: number): RunPla
   const readers = clientsOf({ ...setup, plan }, startMs, () => [requests(faultAtMs, false)]);
   const writer = readers
     .slice(0, 1)
-    .map((one) => ({ ...one, name: 'writer', activities: [requests(faultAtMs, true)] }));
+    .map((one) => ({ ...one, name: WRITER, activities: [requests(faultAtMs, true)] }));
   const clients = [...readers, ...writer];
   const forMs = faultMs(failure, ensemble);
   // Elections may fail for a long time and still succeed, so they get the deadline of the promise `majority-serves`.

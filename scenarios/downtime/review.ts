@@ -1,6 +1,8 @@
 /** Judges a table of `downtime`. It measures, so an outage is no objection, but lost writes and gaps are. */
-import { type Exceptions, type Review, reviewOf } from '../format/zoo-cfg/objections.ts';
+import type { Subject } from '../compare/cell.ts';
+import { type Exceptions, objectionOf, type Review, reviewOf } from '../format/zoo-cfg/objections.ts';
 import type { Objection, Problem } from '../io/problem.ts';
+import { isGreen } from '../series/green.ts';
 import type { Setup } from './plans.ts';
 import { neverEnds } from './start.ts';
 import type { Row } from './table.ts';
@@ -8,14 +10,32 @@ import type { Row } from './table.ts';
 /** All servers get the settings of the first file. A warning about one of these begins with its key. */
 const DECIDING_SETTING = /^(tickTime|initLimit|syncLimit|\w+Timeout|fastleader\.\w+|localSessions\w+)\b/;
 
+export interface TableReview extends Review {
+  /** All that the team hasn't accepted. */
+  readonly objections: readonly Objection[];
+}
+
+/** Why the review isn't green, with the names of the settings, causes or failures that decide. Undefined if it is. */
+export function refusalIn(review: TableReview, isStrict = false): Subject['objection'] {
+  if (isGreen(review, isStrict)) return undefined;
+  const { outcome, objections } = review;
+  if (outcome === 'held') return { outcome: 'failed', names: ['a warning, with --strict'] };
+  const names = objections.filter((one) => one.outcome === outcome).map(({ name }) => name);
+  return { outcome, names: [...new Set(names)] };
+}
+
 export function reviewOfTable(
   {
     setup: { failedStart },
     rows,
     warnings,
-  }: { readonly setup: Setup; readonly rows: readonly Row[]; readonly warnings: readonly Problem[] },
+  }: {
+    readonly setup: Pick<Setup, 'failedStart'>;
+    readonly rows: readonly Row[];
+    readonly warnings: readonly Problem[];
+  },
   exceptions?: Exceptions,
-): Review {
+): TableReview {
   const losses = rows
     .filter(({ figures, real }) => figures.runsWithLostWrites + (real?.runsWithLostWrites ?? 0) > 0)
     .map(({ failure }): Objection => ({ outcome: 'failed', name: failure.id }));
@@ -25,5 +45,11 @@ export function reviewOfTable(
       ({ isOfUnequalServers, message }) => (isOfUnequalServers && DECIDING_SETTING.exec(message)?.[0]) ?? [],
     )
     .map((name): Objection => ({ outcome: 'notTested', name }));
-  return reviewOf(warnings, exceptions, [...losses, ...(failedStart ? [start] : []), ...unequal]);
+  const found = [...losses, ...(failedStart ? [start] : []), ...unequal];
+  const review = reviewOf(warnings, exceptions, found);
+  const objections = [
+    ...(review.reasons ?? []).flatMap((warning) => objectionOf(warning) ?? []),
+    ...found.filter(({ name }) => exceptions?.accepts?.includes(name) !== true),
+  ];
+  return { ...review, objections };
 }

@@ -3,7 +3,6 @@ import type { RunPlan } from '../../sim/model/plan/plan.ts';
 import type { RunResult } from '../../sim/model/trace/result.ts';
 import { runToEnd } from '../io/run-to-end.ts';
 import type { Seeds } from '../io/seeds.ts';
-import { sum } from '../../sim/kernel/numbers.ts';
 import { pairedTest } from '../compare/paired-test.ts';
 import { LEVEL } from '../compare/ranking.ts';
 import { LEFT, SEEDS } from '../series/experiment.ts';
@@ -17,7 +16,15 @@ import {
   valuesOf,
 } from './variations.ts';
 import { type Failure, isOfDisk } from './failures.ts';
-import { type Figures, figuresOf, hasReturned, indexOfWorst, type Sample, sampleOf } from './measure.ts';
+import {
+  endedIn,
+  type Figures,
+  figuresOf,
+  hasReturned,
+  indexOfWorst,
+  type Sample,
+  sampleOf,
+} from './measure.ts';
 import { faultMs, planOf, type Setup } from './plans.ts';
 import { explainStandstill, type Run, type StandstillReruns, untilConnected } from './sick-disks.ts';
 
@@ -149,8 +156,6 @@ async function usualRuns(
 
 /** A figure of a run, and the least gain in it that is worth a change. */
 type Goal = readonly [of: (sample: Sample) => number, least: number];
-
-const endedIn = ({ clients }: Sample): number => sum(clients, ({ ended }) => ended);
 
 /** A single client needs a larger gain, because it sleeps for up to 1 s before it connects. */
 const waitsIn = ({ clients }: RunPlan): readonly Goal[] => [

@@ -40,10 +40,11 @@ function compared(text: string, choices: readonly string[]): Promise<Comparison>
       name: variant,
       plan: loaded.plan,
       inputs: () => ({}),
+      losesWrites: () => false,
     };
   });
   const { signal } = new AbortController();
-  return compare(subjects, { isStrict: false, fails: () => false, signal, onRun: () => undefined });
+  return compare(subjects, { isStrict: false, signal, onRun: () => undefined });
 }
 
 const printRow = rowPrinter(-44, -8, 9);
@@ -64,7 +65,7 @@ for (let index = 0; index < COMPARISONS; index++) {
   );
   const { contenders, cells } = await compared(scenarioWith(fault, '7s'), choices);
   if (contenders.length === 1) winners++;
-  if (cells[0]?.worst.fingerprint !== cells[1]?.worst.fingerprint) differing++;
+  if (cells[0]?.worst?.fingerprint !== cells[1]?.worst?.fingerprint) differing++;
 }
 print(
   `${winners} of ${COMPARISONS} comparisons of equal variants have named a winner; ${differing} had other runs.`,

@@ -2,7 +2,7 @@
 import { orderBy } from 'es-toolkit/array';
 import { agreesWithReal, type Row as TableRow } from '../../../scenarios/downtime/table.ts';
 import { quantile } from '../../../sim/kernel/quantile.ts';
-import type { Group, Overview, Row } from '../../page/overview/overview.ts';
+import type { Group, List, Overview, Row } from '../../page/overview/overview.ts';
 import type { RunRequest } from '../../page/run-request.ts';
 import {
   decidersText,
@@ -11,30 +11,34 @@ import {
   FIGURE_TITLES,
   figureCells,
   notes,
-  openingTexts,
   strandedText,
   toneOfRow,
   valueText,
   whatIfsOf,
 } from '../../text/commands/downtime-text.ts';
+import { type DowntimeResult, verdictTexts, warningText } from '../../text/commands/downtime-verdict.ts';
+import type { Repeat } from '../../text/run/reproduce.ts';
 import { releaseOfPlan } from '../../text/history/versions-text.ts';
 import { asPrinted, factsWith, groupOf, spreadOf } from './parts.ts';
-import type { KeptRun } from './scenario-runs.ts';
 
-/** `worstRuns` has the run that each row opens. */
+/** The run that a row opens. */
+export interface WorstRun {
+  readonly request: RunRequest;
+  readonly repeat: Repeat | undefined;
+}
+
 export function downtimeOverview(
-  table: DowntimeTable,
-  worstRuns: ReadonlyMap<TableRow, KeptRun>,
-  hasFailed: boolean,
+  table: DowntimeResult,
+  worstRuns: ReadonlyMap<TableRow, WorstRun>,
 ): Overview<RunRequest> {
-  const { file, setup, rows, realRelease } = table;
-  const [headline = '', ...answer] = openingTexts(table).map(asPrinted);
+  const { file, setup, rows, realRelease, warnings, review, end } = table;
+  const [headline = '', ...answer] = verdictTexts(table).map(asPrinted);
   const columns = ['Failure', ...FIGURE_TITLES, 'the wait is decided by'];
   const note = `The worst comes first. Each row opens its worst ${realRelease === undefined ? '' : 'simulated '}run.`;
   return {
     command: 'zabsim downtime',
     headline,
-    tone: hasFailed ? 'bad' : 'plain',
+    tone: table.objection ? 'bad' : end === 'passed' ? 'plain' : 'warning',
     answer,
     counts: [],
     groups: [
@@ -51,6 +55,9 @@ export function downtimeOverview(
       ...whatIfGroup(table),
     ],
     facts: factsWith({
+      Warnings: warnings.map(warningText),
+      'To accept':
+        review.toState.length === 0 ? [] : ['Add this to the file of --statement:', ...review.toState],
       Release: [
         releaseOfPlan(setup.plan),
         ...(realRelease === undefined ? [] : [`Compared with real servers of ${realRelease}.`]),
@@ -60,11 +67,31 @@ export function downtimeOverview(
       Notes: notes(table),
     }),
     plots: [],
-    lists: [],
+    lists: longestWaits(table, worstRuns),
   };
 }
 
-function rowOf(row: TableRow, { setup }: DowntimeTable, worst: KeptRun | undefined): Row<RunRequest> {
+/** A row opens the run that lost most, and another seed may have waited longer. This list opens those runs. */
+function longestWaits(
+  { rows, setup, seeds }: DowntimeTable,
+  worstRuns: ReadonlyMap<TableRow, WorstRun>,
+): readonly List<RunRequest>[] {
+  const items = rows.flatMap((row) => {
+    const longestMs = Math.max(...row.waitsMs);
+    const longest = row.waitsMs.flatMap((ms, index) => (ms === longestMs ? seeds.at(index) : []));
+    const [seed] = longest;
+    const request = worstRuns.get(row)?.request;
+    if (seed === undefined || request === undefined || longest.includes(row.worstSeed)) return [];
+    return {
+      name: asPrinted(`${failureTitle(row.failure, setup)} (seed ${seed})`),
+      run: { ...request, seed },
+    };
+  });
+  const note = 'In these failures, the longest wait is in a different run than the one that lost most.';
+  return items.length === 0 ? [] : [{ title: 'Longest waits', note, items }];
+}
+
+function rowOf(row: TableRow, { setup }: DowntimeTable, worst: WorstRun | undefined): Row<RunRequest> {
   const { failure, figures, real, waitsMs } = row;
   const ofReal = real && figureCells(real, failure, setup).map((cell, at) => `${FIGURE_TITLES[at]}: ${cell}`);
   return {

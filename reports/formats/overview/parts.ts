@@ -1,8 +1,9 @@
 /** The parts from which each command makes its overview. */
-import { duration, grouped } from '../../../sim/kernel/numbers.ts';
+import { grouped } from '../../../sim/kernel/numbers.ts';
 import type { Count, Fact, Group, Overview, Row, Spread, Tone } from '../../page/overview/overview.ts';
 import { printable, shortened } from '../../text/layout/display-width.ts';
 import { type Finding, KINDS, titleOf } from '../../text/findings/finding.ts';
+import { waitText } from '../../text/seeds/seeds-figures.ts';
 
 /** The most rows in a group. Nobody reads more, and each row adds its scenario and its token to the page. */
 export const MAX_ROWS = 20;
@@ -11,6 +12,13 @@ export const toneOf = ({ kind }: Pick<Finding, 'kind'>): Tone => KINDS[kind].col
 
 /** A sentence as the terminal prints it. */
 export const asPrinted = (text: string): string => printable(shortened(text));
+
+/** After an interrupt, an overview says so first, and never looks like a pass. */
+export const asInterrupted = <Run>(overview: Overview<Run>, sentence: string): Overview<Run> => ({
+  ...overview,
+  tone: overview.tone === 'bad' ? 'bad' : 'warning',
+  answer: [sentence, ...overview.answer],
+});
 
 export const findingRow = (finding: Finding): Omit<Row<never>, 'cells'> => ({
   tone: toneOf(finding),
@@ -50,8 +58,7 @@ export function groupOf<Item, Run>(
 export function spreadOf(quantile: (share: number) => number): Spread {
   const finite = (share: number): number | null =>
     quantile(share) < Infinity ? Math.round(quantile(share)) : null;
-  const words = (share: number): string =>
-    quantile(share) < Infinity ? duration(quantile(share)) : 'no end';
+  const words = (share: number): string => waitText(quantile(share));
   const text = `shortest ${words(0)}, median ${words(0.5)}, longest ${words(1)}`;
   return { least: finite(0), median: finite(0.5), worst: finite(1), text };
 }

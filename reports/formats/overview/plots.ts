@@ -70,15 +70,25 @@ export function axisOf(value: number, isCount = false): { most: number; labels: 
 
 /** How many runs had an outage of each length. `limitMs` is what the scenario expects. */
 export function outagePlot(title: string, outages: Distribution, limitMs?: number): Plot {
+  const { frequencies } = outages;
+  const longestMs = frequencies.findLast(({ value }) => value < Infinity)?.value ?? 0;
   // Reports print tenths of a second, so no bar is narrower.
-  const { most, labels } = axisOf(Math.max(outages.quantile(1), limitMs ?? 0, 100 * MAX_BARS));
+  const { most, labels } = axisOf(Math.max(longestMs, limitMs ?? 0, 100 * MAX_BARS));
   const width = most / MAX_BARS;
   const start = (bar: number): string => `${(bar * width) / 1000} s`;
   const bars = Array.from({ length: MAX_BARS }, (_, bar) => ({
     label: `${start(bar)} to ${start(bar + 1)}`,
-    value: sum(outages.frequencies, ({ value, runs }) => (Math.floor(value / width) === bar ? runs : 0)),
+    value: sum(frequencies, ({ value, runs }) => (Math.floor(value / width) === bar ? runs : 0)),
   }));
   const text = `Over ${counted(outages.runs, 'seed')}: ${spreadText(outages)}`;
-  const limit = limitMs === undefined ? undefined : { place: limitMs / most, text: duration(limitMs) };
-  return { title, text, tone: 'plain', unit: 'run', axis: labels, limit, bars };
+  // Outages that never ended get one more step of the axis, with a bar at its end.
+  const endless = frequencies.find(({ value }) => value === Infinity)?.runs;
+  const beyond = Array.from({ length: endless === undefined ? 0 : MAX_BARS / STEPS }, (_, bar) => ({
+    label: 'no end',
+    value: bar === MAX_BARS / STEPS - 1 ? (endless ?? 0) : 0,
+  }));
+  const end = most + beyond.length * width;
+  const limit = limitMs === undefined ? undefined : { place: limitMs / end, text: duration(limitMs) };
+  const axis = endless === undefined ? labels : [...labels, 'no end'];
+  return { title, text, tone: 'plain', unit: 'run', axis, limit, bars: [...bars, ...beyond] };
 }

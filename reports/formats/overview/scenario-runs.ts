@@ -1,7 +1,7 @@
 import type { RunRequest } from '../../page/run-request.ts';
 import { type Repeat, repeatCommand } from '../../text/run/reproduce.ts';
 import type { RunRecord } from '../../text/run/run-record.ts';
-import { SeedsSummary } from '../../text/seeds/seeds-summary.ts';
+import type { SeedsSummary } from '../../text/seeds/seeds-summary.ts';
 import { runRequest } from '../page-request.ts';
 import { MAX_ROWS } from './parts.ts';
 import { runsPerBar, type SeedsBar } from './plots.ts';
@@ -11,23 +11,22 @@ export interface KeptRun {
   readonly repeat: Repeat;
 }
 
-/** Collects the runs of one scenario for an overview. It keeps only those that the overview can open. */
-export class ScenarioRuns extends SeedsSummary {
+/** The runs of one scenario that its overview can open, and which seeds have failed. */
+export class ScenarioRuns {
+  readonly summary: SeedsSummary;
   /** The seeds of the first runs that have failed. */
   readonly failedSeeds: string[] = [];
   readonly bars: SeedsBar[] = [];
   readonly #kept = new Map<string, KeptRun>();
 
-  override add(record: RunRecord): void {
-    this.#count(record.result.seed, record.result.verdict !== 'kept');
-    super.add(record);
-    this.#keep(record);
+  constructor(summary: SeedsSummary) {
+    this.summary = summary;
   }
 
-  /** Takes a run whose causes have been tested. It may become the run that the report shows for a finding. */
-  override explain(record: RunRecord): void {
-    super.explain(record);
-    this.#keep(record);
+  /** Call it after the summary has got the run. */
+  add(record: RunRecord): void {
+    this.#count(record.result.seed, record.result.verdict !== 'kept');
+    this.keep(record);
   }
 
   runWith(seed: string | undefined): KeptRun | undefined {
@@ -35,7 +34,8 @@ export class ScenarioRuns extends SeedsSummary {
   }
 
   #count(seed: string, hasFailed: boolean): void {
-    const bar = (this.bars[Math.floor(this.runs / runsPerBar(this.planned))] ??= {
+    const { runs, planned } = this.summary;
+    const bar = (this.bars[Math.floor((runs - 1) / runsPerBar(planned))] ??= {
       first: seed,
       last: seed,
       failed: 0,
@@ -47,9 +47,10 @@ export class ScenarioRuns extends SeedsSummary {
   }
 
   /** Keeps a run that the overview links to. Only a row's run includes its findings; the page computes the others'. */
-  #keep({ plan, result }: RunRecord): void {
+  keep({ plan, result }: RunRecord): void {
     const { scenario, seed, fingerprint } = result;
-    const ofRows = [this.first?.result.seed, this.figures.worstSeed, ...this.tellingSeeds];
+    const { first, figures, tellingSeeds } = this.summary;
+    const ofRows = [first?.result.seed, figures.worstSeed, ...tellingSeeds];
     const isWanted = (one: string): boolean => ofRows.includes(one) || this.failedSeeds.includes(one);
     if (!isWanted(seed)) return;
     for (const kept of this.#kept.keys()) if (!isWanted(kept)) this.#kept.delete(kept);

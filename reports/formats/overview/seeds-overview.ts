@@ -1,27 +1,58 @@
 /** The overview of `zabsim run` with several seeds or scenarios. */
 import { limitOf, type Measure } from '../../../scenarios/compare/measures.ts';
 import { withShortTokens } from '../../../scenarios/explain/replay/token.ts';
-import { counted, cutList, duration, grouped, sum } from '../../../sim/kernel/numbers.ts';
+import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
+import { counted, cutList, grouped, sum } from '../../../sim/kernel/numbers.ts';
 import { VERSION } from '../../../sim/run/version.ts';
 import { BUILD_ID } from '../../../scenarios/io/build-id.ts';
 import type { Count, Group, List, Overview, Plot, Row } from '../../page/overview/overview.ts';
 import type { RunRequest } from '../../page/run-request.ts';
 import { headlineOf, isFailure, ranked } from '../../text/findings/finding.ts';
-import { scenariosLine } from '../../text/run/reporter.ts';
+import { firstFindings, scenariosLine } from '../../text/run/reporter.ts';
+import { interruptedAfter, type Reporter, runsIn, type RunsResult } from '../../text/run/runs-result.ts';
 import { buildText } from '../../text/run/reproduce.ts';
 import type { Distribution } from '../../text/seeds/seeds-distribution.ts';
-import type { SeedsFinding } from '../../text/seeds/seeds-summary.ts';
+import type { SeedsFinding, SeedsSummary } from '../../text/seeds/seeds-summary.ts';
 import { UNWRAPPED } from '../../text/explanations/znode-history-text.ts';
-import { asPrinted, factsWith, findingRow, groupOf, MAX_ROWS, spreadOf, toneOf, tileOf } from './parts.ts';
+import {
+  asInterrupted,
+  asPrinted,
+  factsWith,
+  findingRow,
+  groupOf,
+  MAX_ROWS,
+  spreadOf,
+  toneOf,
+  tileOf,
+} from './parts.ts';
 import { failedSeedsPlot, outagePlot } from './plots.ts';
-import type { ScenarioRuns } from './scenario-runs.ts';
+import { ScenarioRuns } from './scenario-runs.ts';
 
 const COMMAND = 'zabsim run';
 const BUILD = [buildText({ version: VERSION, build: BUILD_ID })];
 
+/** Keeps the runs that the overview opens, and passes the overview on at the end. */
+export function overviewReporter(write: (overview: Overview<RunRequest>) => void): Reporter {
+  const kept = new Map<SeedsSummary, ScenarioRuns>();
+  const runsOf = (summary: SeedsSummary): ScenarioRuns =>
+    getOrAdd(kept, summary, () => new ScenarioRuns(summary));
+  return {
+    onRun: (record, summary) => runsOf(summary).add(record),
+    onExplained: (record, summary) => runsOf(summary).keep(record),
+    end(result) {
+      const all = result.scenarios.map(runsOf);
+      const overview =
+        result.planned === 1 && all[0] ? seedsOverview(all[0]) : scenariosOverview(all, result);
+      write(
+        result.end === 'interrupted' ? asInterrupted(overview, interruptedAfter(runsIn(result))) : overview,
+      );
+    },
+  };
+}
+
 /** The seeds of one scenario. */
-export function seedsOverview(runs: ScenarioRuns): Overview<RunRequest> {
-  const { findings, figures, release, countText } = runs;
+function seedsOverview(runs: ScenarioRuns): Overview<RunRequest> {
+  const { findings, figures, release, countText } = runs.summary;
   const [first] = findings;
   const rowOf = (finding: SeedsFinding): Row<RunRequest> => rowWithRun(finding, runs);
   const columns = ['Finding', 'Runs', 'Seed'];
@@ -31,7 +62,7 @@ export function seedsOverview(runs: ScenarioRuns): Overview<RunRequest> {
     headline: asPrinted(headlineOf(first)),
     tone: toneOf(first),
     answer: storyOf(first),
-    counts: runCounts([runs]),
+    counts: runCounts([runs.summary]),
     groups: [
       ...groupOf({ title: 'Failures', columns }, findings.filter(isFailure), rowOf),
       ...groupOf({ title: 'Harm, and what was not tested', columns }, cautions, rowOf),
@@ -53,12 +84,13 @@ export function seedsOverview(runs: ScenarioRuns): Overview<RunRequest> {
 }
 
 /** The overview of several scenarios. Its headline is the line in which the terminal sums them all up. */
-export function scenariosOverview(all: readonly ScenarioRuns[], count: number): Overview<RunRequest> {
-  const ended = all.filter(({ hasFailed, isComplete }) => hasFailed || isComplete);
-  const firsts = ended.map(({ findings }) => findings[0]);
+function scenariosOverview(all: readonly ScenarioRuns[], result: RunsResult): Overview<RunRequest> {
+  const { scenarios, planned: count } = result;
+  const firsts = firstFindings(result);
   const [worst] = ranked(firsts);
-  const hasFailed = worst !== undefined && isFailure(worst);
-  const found = all.flatMap((runs) => runs.findings.slice(0, MAX_ROWS).map((finding) => ({ finding, runs })));
+  const found = all.flatMap((runs) =>
+    runs.summary.findings.slice(0, MAX_ROWS).map((finding) => ({ finding, runs })),
+  );
   const group = (title: string, tone: Row['tone']): readonly Group<RunRequest>[] =>
     groupOf(
       { title, columns: ['Scenario', 'Runs', 'Seed', 'Longest outage'] },
@@ -66,13 +98,13 @@ export function scenariosOverview(all: readonly ScenarioRuns[], count: number): 
       ({ finding, runs }) => scenarioRow(finding, runs),
       Infinity,
     );
-  const releases = [...new Set(all.flatMap(({ release }) => release ?? []))];
+  const releases = [...new Set(scenarios.flatMap(({ release }) => release ?? []))];
   return {
     command: COMMAND,
     headline: scenariosLine(firsts, count, UNWRAPPED),
-    tone: worst === undefined || (!hasFailed && ended.length < count) ? 'warning' : toneOf(worst),
+    tone: worst === undefined ? 'warning' : toneOf(worst),
     answer: [],
-    counts: runCounts(all),
+    counts: runCounts(scenarios),
     groups: [
       ...group('Failures', 'bad'),
       ...group('Harm, and what was not tested', 'warning'),
@@ -80,12 +112,7 @@ export function scenariosOverview(all: readonly ScenarioRuns[], count: number): 
     ],
     facts: factsWith({
       Release: releases.length === 0 ? [] : [cutList(releases, MAX_RELEASES)],
-      Runs: [
-        `${counted(count, 'scenario')} with ${counted(
-          sum(all, ({ runs }) => runs),
-          'run',
-        )} in all.`,
-      ],
+      Runs: [`${counted(count, 'scenario')} with ${counted(runsIn(result), 'run')} in all.`],
       Build: BUILD,
     }),
     plots: [],
@@ -100,7 +127,7 @@ const MAX_RELEASES = 5;
 const storyOf = ({ kind, why = [] }: SeedsFinding): readonly string[] =>
   kind === 'held' ? why.map(asPrinted) : [];
 
-function runCounts(all: readonly ScenarioRuns[]): readonly Count[] {
+function runCounts(all: readonly SeedsSummary[]): readonly Count[] {
   const failed = sum(all, (runs) => runs.failed);
   const passed = sum(all, ({ runs }) => runs) - failed;
   return [tileOf(failed, 'runs failed', 'bad'), tileOf(passed, 'runs passed', 'good')];
@@ -108,13 +135,15 @@ function runCounts(all: readonly ScenarioRuns[]): readonly Count[] {
 
 /** A finding's row. If it is about all runs together, as an untested check is, it has a command but opens no run. */
 function rowWithRun(finding: SeedsFinding, runs: ScenarioRuns): Row<RunRequest> {
-  const isOfEveryRun = finding.kind === 'held' || runs.planned === 1;
-  const told = isOfEveryRun ? { count: runs.runs, toldBy: runs.first?.result.seed } : finding.told;
+  const { planned, runs: count, figures, first } = runs.summary;
+  // The row of a pass shows the longest outage, so it opens the run that had it.
+  const isOfEveryRun = finding.kind === 'held' || planned === 1;
+  const told = isOfEveryRun ? { count, toldBy: figures.worstSeed ?? first?.result.seed } : finding.told;
   const run = runs.runWith(told?.toldBy);
   const command = finding.commands?.at(-1);
   return {
     ...findingRow(finding),
-    cells: run && told ? [`${grouped(told.count)} of ${grouped(runs.runs)}`, run.request.seed] : ['–', '–'],
+    cells: run && told ? [`${grouped(told.count)} of ${grouped(count)}`, run.request.seed] : ['–', '–'],
     run: run?.request,
     repeat: finding.repeat ?? run?.repeat ?? (command === undefined ? undefined : { command }),
   };
@@ -122,21 +151,22 @@ function rowWithRun(finding: SeedsFinding, runs: ScenarioRuns): Row<RunRequest> 
 
 function scenarioRow(finding: SeedsFinding, runs: ScenarioRuns): Row<RunRequest> {
   const row = rowWithRun(finding, runs);
-  const { outages } = runs.figures;
+  const { summary } = runs;
+  const { outages } = summary.figures;
   return {
     ...row,
-    name: asPrinted(withShortTokens(runs.scenario)),
-    cells: [...row.cells, outages.aboveZero === 0 ? 'none' : duration(outages.worst.value)],
-    ...(finding.kind === 'held' && { next: runs.planned > 1 ? storyOf(finding) : [] }),
-    ...(runs.runs > 1 && { spread: spreadOf((share) => outages.quantile(share)) }),
+    name: asPrinted(withShortTokens(summary.scenario)),
+    cells: [...row.cells, outages.aboveZero === 0 ? 'none' : outages.text(outages.worst.value)],
+    ...(finding.kind === 'held' && { next: summary.planned > 1 ? storyOf(finding) : [] }),
+    ...(summary.runs > 1 && { spread: spreadOf((share) => outages.quantile(share)) }),
   };
 }
 
 /** A row that opens the run with the longest outage. Without an outage or a finding, it opens the first run. */
 function exampleGroup(runs: ScenarioRuns): readonly Group<RunRequest>[] {
-  const { findings, figures } = runs;
+  const { findings, figures, first } = runs.summary;
   const toldSeeds = findings.flatMap(({ told }) => told?.toldBy ?? []);
-  const seed = figures.worstSeed ?? (toldSeeds.length === 0 ? runs.first?.result.seed : undefined);
+  const seed = figures.worstSeed ?? (toldSeeds.length === 0 ? first?.result.seed : undefined);
   const run = runs.runWith(seed);
   const text = figures.worstSeed === undefined ? 'The first run.' : 'The run with the longest outage.';
   return groupOf({ title: 'An example', columns: ['Run'] }, run ? [run] : [], ({ request, repeat }) => ({
@@ -150,7 +180,8 @@ function exampleGroup(runs: ScenarioRuns): readonly Group<RunRequest>[] {
   }));
 }
 
-function plotsOf({ first, figures, bars, runs, failed, failedSeeds }: ScenarioRuns): readonly Plot[] {
+function plotsOf({ summary, bars, failedSeeds }: ScenarioRuns): readonly Plot[] {
+  const { first, figures, runs, failed } = summary;
   const { outages, clientOutages } = figures;
   const [firstFailed] = failedSeeds;
   const plotOf = (title: string, lengths: Distribution, measure: Measure): readonly Plot[] =>
@@ -163,7 +194,8 @@ function plotsOf({ first, figures, bars, runs, failed, failedSeeds }: ScenarioRu
 }
 
 function failedSeedsLists(runs: ScenarioRuns): readonly List<RunRequest>[] {
-  const { failedSeeds, failed, scenario } = runs;
+  const { failedSeeds } = runs;
+  const { failed, scenario } = runs.summary;
   if (failed < 2) return [];
   const which = failed > failedSeeds.length ? `The first ${failedSeeds.length} of ${grouped(failed)}. ` : '';
   return [

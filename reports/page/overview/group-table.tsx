@@ -62,12 +62,12 @@ interface RowProps {
 }
 
 function RowBody({ row, columns, longestMs, hasCommands }: RowProps): JSX.Element {
-  const { tone, name, text, next, cells, spread, run, repeat } = row;
+  const { tone, mark = MARKS[tone], name, text, next, cells, cellTones, spread, run, repeat } = row;
   const [isOpen, setIsOpen] = useState(false);
   return (
     <tbody data-tone={tone}>
       <tr>
-        <th scope="row" data-mark={MARKS[tone]}>
+        <th scope="row" data-mark={mark}>
           {run === undefined ? <b>{name}</b> : <a href={addressOfAttached(run)}>{name}</a>}
           {text !== undefined && <p>{text}</p>}
           {next.map((advice) => (
@@ -75,7 +75,9 @@ function RowBody({ row, columns, longestMs, hasCommands }: RowProps): JSX.Elemen
           ))}
         </th>
         {cells.map((cell, index) => (
-          <td data-label={columns[index + 1]}>{cell}</td>
+          <td data-label={columns[index + 1]} data-tone={cellTones?.[index]}>
+            {cell}
+          </td>
         ))}
         {longestMs !== undefined && (
           <td data-label={SPREAD_TITLE}>{spread && <SpreadPlot spread={spread} longestMs={longestMs} />}</td>

@@ -48,9 +48,13 @@ export interface Group<Run = number> {
 
 export interface Row<Run = number> {
   readonly tone: Tone;
+  /** Replaces the usual mark of the tone, as `?` does for a row that fails because it wasn't tested. */
+  readonly mark?: string | undefined;
   readonly name: string;
   readonly text?: string | undefined;
   readonly cells: readonly string[];
+  /** The colours of the first cells. */
+  readonly cellTones?: readonly Tone[] | undefined;
   readonly spread?: Spread | undefined;
   /** Advice on what to do about this result. */
   readonly next: readonly string[];

@@ -1,14 +1,20 @@
 /** The standard output of `zabsim downtime`. */
 import { isRepaired, REPAIRED } from '../../../protocol/release/release.ts';
 import { CLIENT_LIBRARIES } from '../../../protocol/client/libraries/libraries.ts';
-import { isStandalone } from '../../../protocol/config.ts';
+import { type EnsembleConfig, isStandalone } from '../../../protocol/config.ts';
 import { isNewerThanKnown } from '../../../protocol/release/versions.ts';
 import { releaseName } from '../history/versions-text.ts';
 import type { Setting } from '../../../scenarios/downtime/variations.ts';
 import { type Failure, isAtElection } from '../../../scenarios/downtime/failures.ts';
 import type { Spread } from '../../../scenarios/compare/measures.ts';
 import type { Figures } from '../../../scenarios/downtime/measure.ts';
-import { clientsPerTimeout, faultMs, NEW_POD_MS, type Setup } from '../../../scenarios/downtime/plans.ts';
+import {
+  clientNames,
+  clientsPerTimeout,
+  faultMs,
+  NEW_POD_MS,
+  type Setup,
+} from '../../../scenarios/downtime/plans.ts';
 import { grantedMs } from '../../../scenarios/explain/experiments/other-settings.ts';
 import type { StrandedLibrary } from '../../../scenarios/downtime/stranded-libraries.ts';
 import { versionsText } from '../../../scenarios/history/defect-releases.ts';
@@ -30,6 +36,8 @@ export interface DowntimeTable {
   readonly seeds: Seeds;
   readonly rows: readonly Row[];
   readonly realRelease?: string;
+  /** Only after an interrupt: the number of rows that were planned. */
+  readonly stoppedOf?: number | undefined;
 }
 
 export function downtimeText(table: DowntimeTable, style: TableStyle): string {
@@ -79,7 +87,7 @@ export function failureName(failure: Failure, { plan: { ensemble } }: Setup): st
   const isAlone = isStandalone(ensemble);
   const head = isAlone ? 'server' : 'leader';
   const voters = ensemble.servers.filter(({ learnerType }) => learnerType === 'PARTICIPANT').length;
-  const site = cutList(struck.map(scenarioNames(ensemble.servers, [])), 3);
+  const site = siteName(failure, ensemble);
   return {
     'leader-killed': `${head} killed`,
     'leader-paused': `${head} paused`,
@@ -106,16 +114,29 @@ export const seconds = (ms: number): string => `${grouped(ms / 1000)} s`;
 
 // ------------------------------------------------------------------------------------------------ the answer
 
-function answer({ file, setup, rows, realRelease }: DowntimeTable): readonly string[] {
+/** The sentence with which every report admits an interrupt. */
+const stoppedText = ({ rows, stoppedOf }: DowntimeTable): readonly string[] =>
+  stoppedOf === undefined ? [] : [`Interrupted after ${rows.length} of ${counted(stoppedOf, 'failure')}.`];
+
+/** `Sessions end: leader paused for 12 s.` Empty if no row qualifies. */
+function rowsText(
+  { rows, setup }: DowntimeTable,
+  label: string,
+  has: (row: Row) => boolean,
+): readonly string[] {
+  const titles = rows.filter(has).map(({ failure }) => failureTitle(failure, setup));
+  return titles.length === 0 ? [] : [`${label}: ${cutList(titles, 3)}.`];
+}
+
+export const lossText = (table: DowntimeTable): readonly string[] =>
+  rowsText(table, 'Acknowledged writes are lost', ({ figures }) => figures.runsWithLostWrites > 0);
+
+function answer(table: DowntimeTable): readonly string[] {
+  const { file, setup, rows, realRelease, stoppedOf } = table;
+  if (rows.length === 0 && stoppedOf !== undefined) return stoppedText(table);
   if (rows.length === 0)
     return [`${file}: nothing was run, because a known defect keeps a server from serving.`];
-  const titles = (some: readonly Row[]): string =>
-    cutList(
-      some.map(({ failure }) => failureTitle(failure, setup)),
-      3,
-    );
-  const line = (label: string, has: (row: Row) => boolean): readonly string[] =>
-    rows.some(has) ? [`${label}: ${titles(rows.filter(has))}.`] : [];
+  const line = (label: string, has: (row: Row) => boolean): readonly string[] => rowsText(table, label, has);
   const differing = line(
     `ZooKeeper ${realRelease} differs from the simulator`,
     (row) => agreesWithReal(row) === false,
@@ -123,6 +144,7 @@ function answer({ file, setup, rows, realRelease }: DowntimeTable): readonly str
   const skipped = line('Not repeated on real servers', ({ real }) => real === undefined);
   const agreement = `ZooKeeper ${realRelease} agrees with every ${skipped.length > 0 ? 'other ' : ''}wait, within 25 % or half a second.`;
   return [
+    ...stoppedText(table),
     ...(setup.failedStart
       ? [
           ...(setup.failedStart.isCutOff
@@ -131,8 +153,8 @@ function answer({ file, setup, rows, realRelease }: DowntimeTable): readonly str
           'The rest holds for servers that run all the same, without their probes.',
         ]
       : []),
-    ...line('Acknowledged writes are lost', ({ figures }) => figures.runsWithLostWrites > 0),
-    `${file}: ${leaderText(rows, setup)}`,
+    ...lossText(table),
+    ...[...sitesText(rows, setup), ...leaderText(rows, setup)].map((text) => `${file}: ${text}`),
     ...rows.flatMap(({ failure, figures: { unfinished } }) =>
       unfinished ? [`The ${failureTitle(failure, setup)} does not end: ${waitText(unfinished)}.`] : [],
     ),
@@ -154,18 +176,34 @@ function standstillText({ failure, standstill }: Row, setup: Setup): readonly st
   return [`${title.charAt(0).toUpperCase()}${title.slice(1)}: ${[cause, wayOut].filter(Boolean).join(' ')}`];
 }
 
-function leaderText(rows: readonly Row[], { plan }: Setup): string {
+/** A site without which there's no quorum stops the service for as long as it's down, which dwarfs every other wait. */
+const sitesText = (rows: readonly Row[], { plan: { ensemble } }: Setup): readonly string[] =>
+  rows
+    .filter(({ failure }) => failure.id === 'site-lost' && !failure.leavesQuorum)
+    .map(
+      ({ failure }) =>
+        `losing the site of ${siteName(failure, ensemble)} stops the service until that site is back, because the other servers are no quorum.`,
+    );
+
+const siteName = ({ struck }: Failure, { servers }: EnsembleConfig): string =>
+  cutList(struck.map(scenarioNames(servers, [])), 3);
+
+/** Empty if an interrupt came before the rows that this sentence needs. */
+function leaderText(rows: readonly Row[], { plan }: Setup): readonly string[] {
   const [killed, silent] = ['leader-killed', 'leader-cut-off'].map((id) =>
     rows.find(({ failure }) => failure.id === id),
   );
-  const wait = (row: Row | undefined): string => {
-    const ms = row?.figures.everybodyMs.median ?? Infinity;
+  const wait = (row: Row): string => {
+    const ms = row.figures.everybodyMs.median;
     return ms === Infinity ? 'until the end of the run' : `for ${duration(ms)}`;
   };
-  if (killed?.failure.leavesQuorum === true)
-    return `nobody can write ${wait(killed)} if the leader is killed, and ${wait(silent)} if it falls silent.`;
+  if (killed === undefined) return [];
+  if (killed.failure.leavesQuorum)
+    return silent
+      ? [`nobody can write ${wait(killed)} if the leader is killed, and ${wait(silent)} if it falls silent.`]
+      : [];
   const who = isStandalone(plan.ensemble) ? 'the server' : 'the leader';
-  return `if ${who} is killed, nobody can write until it is started again, and then ${wait(killed)}.`;
+  return [`if ${who} is killed, nobody can write until it is started again, and then ${wait(killed)}.`];
 }
 
 // ------------------------------------------------------------------------------------------------ tables
@@ -227,15 +265,16 @@ export function figureCells(
       ms === Infinity ? 'no end' : `${isAfterRepair ? '+' : ''}${ms === 0 ? '0 s' : text(ms)}`;
     return spreadText(spread, wait, 1.25 * spread.median + 500);
   };
-  const count = clientsPerTimeout(plan.ensemble);
-  const ended = (spread: Spread): string =>
-    spread.worst === 0 ? 'none' : `${spreadText(spread, String, spread.median)} of ${count}`;
+  const ended = (spread: Spread, timeout: number): string =>
+    spread.worst === 0
+      ? 'none'
+      : `${spreadText(spread, String, spread.median)} of ${clientNames(plan.ensemble, timeout).length}`;
   return [
     waits(everybodyMs, duration),
     clients.map(({ slowestMs }) => waits(slowestMs, clientWait)).join(' / '),
     clients.every((group) => group.ended.worst === 0)
       ? 'none'
-      : clients.map((group) => ended(group.ended)).join(' / '),
+      : clients.map((group, timeout) => ended(group.ended, timeout)).join(' / '),
   ];
 }
 
@@ -325,6 +364,7 @@ export function notes({ setup, seeds, rows }: DowntimeTable): readonly string[] 
       ? ['At an election: the disk of the follower that will win it fails, and then the leader is restarted.']
       : []),
     assumedText(setup),
+    `One more client writes${setup.sessionsMs.length > 1 ? ', with the shortest session timeout' : ''}.`,
     ...(rows.some(({ failure }) => failure.id === 'drain')
       ? [
           `A new pod starts ${seconds(NEW_POD_MS)} after the deletion, and needs no time to get into the DNS. Probes run only in the drain, the rollout and the failures of disks.`,

@@ -1,54 +1,26 @@
-import type { SeriesVerdict } from '../../../scenarios/series/series.ts';
 import { counted, grouped, listed } from '../../../sim/kernel/numbers.ts';
 import type { RunResult } from '../../../sim/model/trace/result.ts';
-import type { RunRecord, UnfinishedRun } from './run-record.ts';
+import type { RunRecord } from './run-record.ts';
+import type { Reporter, RunsResult } from './runs-result.ts';
 import type { TextStyle } from '../layout/colours.ts';
 import { joinLines, printable } from '../layout/display-width.ts';
 import { usable } from '../layout/layout.ts';
 import { repeatOfRun } from './run-token.ts';
 import { type Finding, isFailure, KINDS, ranked, titleOf } from '../findings/finding.ts';
-import { SeedsSummary, type SeedsFinding } from '../seeds/seeds-summary.ts';
+import type { SeedsFinding, SeedsSummary } from '../seeds/seeds-summary.ts';
 import { interruptedText, runText } from './terminal.ts';
 import { BROKEN, UNKNOWN } from './outcome-text.ts';
 
-/** Writes runs in one format as they end. */
-export interface Reporter {
-  /** `seeds` is what the user wrote, and `runs` how many they are. */
-  beginScenario?(scenario: string, seeds: string, runs: number, isStrict?: boolean): void;
-  onRun(record: RunRecord): void;
-  /** With many seeds, gets the worst run of each kind again before the end, now with the causes found by reruns. */
-  onExplained?(record: RunRecord): void;
-  onInterrupted?(run: UnfinishedRun): void;
-  endScenario?(verdict: SeriesVerdict): void;
-  end?(): void;
-}
+export type { Reporter };
 
 export type Write = (text: string) => void;
-
-/** Adds up the runs of each scenario in a `Summary`, and passes all of these on at the end. */
-export function summingReporter<Sum extends SeedsSummary>(
-  Summary: new (...scenario: ConstructorParameters<typeof SeedsSummary>) => Sum,
-  onEnd: (summaries: readonly Sum[]) => void,
-): Reporter {
-  const summaries: Sum[] = [];
-  return {
-    beginScenario: (...scenario) => void summaries.push(new Summary(...scenario)),
-    onRun: (record) => summaries.at(-1)?.add(record),
-    onExplained: (record) => summaries.at(-1)?.explain(record),
-    endScenario(verdict) {
-      const summary = summaries.at(-1);
-      if (summary !== undefined) summary.verdict = verdict;
-    },
-    end: () => onEnd(summaries),
-  };
-}
 
 /** How many failed runs `--verbose` reports completely if a scenario is run with many seeds. */
 export const MAX_REPORTS = 3;
 
 /** With one seed, writes the report of the run. With more, writes a summary when all have run. */
 export function textReporter(write: Write, style: TextStyle): Reporter {
-  let seeds: SeedsReport | undefined;
+  let failures = new FailedRuns(usable(style));
   let isFirst = true;
   /** There is an empty line between two parts. */
   const writePart = (text: string): void => {
@@ -56,73 +28,54 @@ export function textReporter(write: Write, style: TextStyle): Reporter {
     isFirst = false;
   };
   return {
-    beginScenario(scenario, text, runs, isStrict) {
-      seeds =
-        runs > 1
-          ? new SeedsReport(new SeedsSummary(scenario, text, runs, isStrict), usable(style))
-          : undefined;
+    onRun(record, { planned }): void {
+      if (planned === 1) writePart(runText(record, style));
+      else failures.add(record);
     },
-    onRun(record): void {
-      if (seeds === undefined) writePart(runText(record, style));
-      else seeds.add(record);
+    onInterrupted(run, { planned }) {
+      if (planned === 1) writePart(interruptedText(run, style));
     },
-    onExplained: (record) => seeds?.explain(record),
-    onInterrupted(run) {
-      if (seeds === undefined) writePart(interruptedText(run, style));
-    },
-    endScenario(verdict) {
-      if (seeds !== undefined) writePart(seeds.text(verdict));
+    endScenario(_verdict, summary) {
+      if (summary.planned > 1) writePart(failures.below(summary));
+      failures = new FailedRuns(usable(style));
     },
   };
 }
 
 /**
- * Writes the report of each of `count` scenarios, and one summary at the end. With `isBrief`, a scenario that passes
- * gets one line instead of its report.
+ * Writes the report of each scenario, and one summary at the end. With `isBrief`, a scenario that passes gets one line
+ * instead of its report.
  */
-export function scenariosReporter(write: Write, style: TextStyle, count: number, isBrief: boolean): Reporter {
-  const firsts: Finding[] = [];
-  const commands: string[] = [];
-  let name = '';
+export function scenariosReporter(write: Write, style: TextStyle, isBrief: boolean): Reporter {
   let report = '';
   let isAfterLine = false;
-  let summary: SeedsSummary;
-  let details: Reporter;
+  const newDetails = (): Reporter => textReporter((text) => (report += text), style);
+  let details = newDetails();
   return {
-    beginScenario(scenario, seeds, runs, isStrict) {
-      summary = new SeedsSummary(scenario, seeds, runs, isStrict);
-      details = textReporter((text) => (report += text), style);
-      details.beginScenario?.(scenario, seeds, runs, isStrict);
-      [name, report] = [printable(scenario), ''];
-    },
-    onRun(record) {
-      summary.add(record);
-      details.onRun(record);
-    },
-    onExplained(record) {
-      summary.explain(record);
-      details.onExplained?.(record);
-    },
-    onInterrupted: (run) => details.onInterrupted?.(run),
-    endScenario(verdict) {
-      summary.verdict = verdict;
-      details.endScenario?.(verdict);
-      const { findings } = summary;
-      const [first] = findings;
-      if (summary.hasFailed || summary.isComplete) firsts.push(first);
-      if (summary.hasFailed) commands.push(...summary.lastLines(style));
+    onRun: (record, summary) => details.onRun?.(record, summary),
+    onInterrupted: (run, summary) => details.onInterrupted?.(run, summary),
+    endScenario(verdict, summary) {
+      details.endScenario?.(verdict, summary);
+      const name = printable(summary.scenario);
       const isLine = isBrief && !summary.hasFailed && summary.isComplete;
       write(
         isLine
-          ? joinLines(findings.slice(0, 1).map((finding) => scenarioLine(name, finding, style)))
+          ? joinLines([scenarioLine(name, summary.findings[0], style)])
           : `${isAfterLine ? '\n' : ''}${style.palette.strong(name)}\n${report}\n`,
       );
-      isAfterLine = isLine;
+      [isAfterLine, report, details] = [isLine, '', newDetails()];
     },
-    end: () =>
-      write(joinLines([...(isAfterLine ? [''] : []), scenariosLine(firsts, count, style), ...commands])),
+    end(result) {
+      const commands = result.scenarios.flatMap((one) => (one.hasFailed ? one.lastLines(style) : []));
+      const line = scenariosLine(firstFindings(result), result.planned, style);
+      write(joinLines([...(isAfterLine ? [''] : []), line, ...commands]));
+    },
   };
 }
+
+/** The first finding of each scenario whose result is known: it has failed, or all its runs have ended. */
+export const firstFindings = ({ scenarios }: RunsResult): readonly Finding[] =>
+  scenarios.filter(({ hasFailed, isComplete }) => hasFailed || isComplete).map(({ findings }) => findings[0]);
 
 function scenarioLine(name: string, first: SeedsFinding, { palette }: TextStyle): string {
   const { mark, colour } = KINDS[first.kind];
@@ -153,21 +106,18 @@ export function scenariosLine(firsts: readonly Finding[], count: number, { palet
   return palette.strong(palette[colour](`${mark} ${counted(count, 'scenario')}: ${counts.join(', ')}.`));
 }
 
-/** The summary. `--verbose` adds the report of the first run that failed in each way, and a line for each other one. */
-class SeedsReport {
-  readonly #summary: SeedsSummary;
+/** What `--verbose` adds to a summary: the first run that failed in each way, and a line for each other failed run. */
+class FailedRuns {
   readonly #style: TextStyle;
   readonly #reports = new Map<string, string>();
   readonly #others: string[] = [];
 
-  constructor(summary: SeedsSummary, style: TextStyle) {
-    this.#summary = summary;
+  constructor(style: TextStyle) {
     this.#style = style;
   }
 
   add(record: RunRecord): void {
     const { result } = record;
-    this.#summary.add(record);
     if (result.verdict === 'kept' || this.#style.verbose !== true) return;
     const way = wayOfFailing(result);
     if (this.#reports.size < MAX_REPORTS && !this.#reports.has(way))
@@ -178,17 +128,12 @@ class SeedsReport {
       );
   }
 
-  explain(record: RunRecord): void {
-    this.#summary.explain(record);
-  }
-
-  text(verdict: SeriesVerdict): string {
-    this.#summary.verdict = verdict;
-    const summary = this.#summary.text(this.#style);
-    const last = this.#summary.lastLines(this.#style);
-    if (this.#reports.size === 0) return joinLines([...summary, ...last]);
-    const end = joinLines([...this.#others, printable(this.#summary.countText), ...last]);
-    return [joinLines(summary), ...this.#reports.values(), end].join('\n');
+  below(summary: SeedsSummary): string {
+    const lines = summary.text(this.#style);
+    const last = summary.lastLines(this.#style);
+    if (this.#reports.size === 0) return joinLines([...lines, ...last]);
+    const end = joinLines([...this.#others, printable(summary.countText), ...last]);
+    return [joinLines(lines), ...this.#reports.values(), end].join('\n');
   }
 }
 

@@ -16,7 +16,7 @@ export class Distribution {
   runs = 0;
   /** The number of runs whose value is not 0. */
   aboveZero = 0;
-  /** Of several runs with the highest value, this is the last. */
+  /** Of several runs with the highest value, this is the first, which is also the one that reports explain and open. */
   worst = { value: 0, seed: '' };
   readonly #byText = new Map<string, { readonly value: number; runs: number }>();
 
@@ -27,7 +27,7 @@ export class Distribution {
   add(value: number, seed: string): void {
     this.runs++;
     if (value > 0) this.aboveZero++;
-    if (value >= this.worst.value) this.worst = { value, seed };
+    if (this.runs === 1 || value > this.worst.value) this.worst = { value, seed };
     getOrAdd(this.#byText, this.text(value), () => ({ value, runs: 0 })).runs++;
   }
 

@@ -1,9 +1,9 @@
+import { lengthOf } from '../../../scenarios/compare/measures.ts';
 import { counted, duration, grouped, latencyText } from '../../../sim/kernel/numbers.ts';
 import type { Latency } from '../../../sim/model/trace/load.ts';
 import { clientsWithLostSession, type Outage, type RunResult } from '../../../sim/model/trace/result.ts';
 import { printable } from '../layout/display-width.ts';
 import { Distribution } from './seeds-distribution.ts';
-import { longestOf } from '../findings/reasons.ts';
 import { hasWriters, NOTHING_WRITTEN } from '../findings/run-findings.ts';
 import type { WholeRun } from '../findings/harms.ts';
 import { becauseText } from '../metrics/outages-text.ts';
@@ -11,11 +11,14 @@ import { becauseText } from '../metrics/outages-text.ts';
 /** The 95th percentile is shown only from this many runs on. With fewer, it equals the worst value. */
 const RUNS_FOR_PERCENTILE = 20;
 
+/** The length of a wait. Infinity stands for one that never ended. */
+export const waitText = (ms: number): string => (ms === Infinity ? 'no end' : duration(ms));
+
 /** What happened to the clients of one scenario, over many seeds. */
 export class SeedsFigures {
   /** The longest time in each run in which nobody could write, and the longest in which only some clients could not. */
-  readonly outages = new Distribution(duration);
-  readonly clientOutages = new Distribution(duration);
+  readonly outages = new Distribution(waitText);
+  readonly clientOutages = new Distribution(waitText);
   /** How many clients lost a session in each run. */
   readonly #expired = new Distribution(grouped);
   /** The number of lost writes in each run for which that number is known. */
@@ -33,7 +36,7 @@ export class SeedsFigures {
     const { plan, result } = run;
     const { seed, outages, lostWrites, latency } = result;
     const longestMs = (isOfEnsemble: boolean): number =>
-      longestOf(outages.filter(({ ensemble }) => ensemble === isOfEnsemble))?.ms ?? 0;
+      outages.reduce((ms, one) => (one.ensemble === isOfEnsemble ? Math.max(ms, lengthOf(one)) : ms), 0);
     this.outages.add(longestMs(true), seed);
     this.clientOutages.add(longestMs(false), seed);
     this.#hasOutageOfWriter ||= outages.some(({ ensemble, neverWrites }) => !ensemble && !neverWrites);
@@ -86,7 +89,7 @@ export class SeedsFigures {
       this.outages.aboveZero === 0
         ? 'The ensemble could always commit writes.'
         : `Longest time without a committed write: ${spreadText(this.outages)}`,
-      ...(this.clientOutages.aboveZero === 0 ? [] : [`${who}, for up to ${worstText(this.clientOutages)}.`]),
+      ...(this.clientOutages.aboveZero === 0 ? [] : [`${who}, ${upToText(this.clientOutages)}.`]),
     ];
   }
 
@@ -116,10 +119,10 @@ export class SeedsFigures {
 
 /** The longest outage of the ensemble, or else that of a client. */
 export const worstOutageOf = ({ outages }: RunResult): Outage | undefined =>
-  longestOf(outages.filter(({ ensemble }) => ensemble)) ?? longestOf(outages);
+  outages.reduce<Outage | undefined>((worst, one) => (isWorse(one, worst) ? one : worst), undefined);
 
 const isWorse = (one: Outage, other: Outage | undefined): boolean =>
-  other === undefined || (one.ensemble === other.ensemble ? one.ms > other.ms : one.ensemble);
+  other === undefined || (one.ensemble === other.ensemble ? lengthOf(one) > lengthOf(other) : one.ensemble);
 
 /** How long the replies to one kind of request took. */
 class Latencies {
@@ -144,8 +147,19 @@ class Latencies {
 const worstText = ({ worst, text }: Distribution): string =>
   `${text(worst.value)} (seed ${printable(worst.seed)})`;
 
+const upToText = (waits: Distribution): string =>
+  waits.worst.value === Infinity
+    ? `until the end of the scenario (seed ${printable(waits.worst.seed)})`
+    : `for up to ${worstText(waits)}`;
+
 /** `median 0.5 s, at most 0.7 s in 95 % of the runs, worst 1.2 s (seed 7).` */
 export function spreadText(figures: Distribution): string {
+  const { frequencies, runs, worst } = figures;
+  if (worst.value === Infinity) {
+    const ended = frequencies.at(-2);
+    const others = ended === undefined ? '' : `, and at most ${figures.text(ended.value)} in the others`;
+    return `no end in ${grouped(frequencies.at(-1)?.runs ?? 0)} of ${counted(runs, 'run')} (seed ${printable(worst.seed)})${others}.`;
+  }
   const at = (share: number): string => figures.text(figures.quantile(share));
   const high = figures.runs < RUNS_FOR_PERCENTILE ? '' : `at most ${at(0.95)} in 95 % of the runs, `;
   return `median ${at(0.5)}, ${high}worst ${worstText(figures)}.`;

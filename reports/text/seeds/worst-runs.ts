@@ -1,4 +1,5 @@
 /** Keeps the worst run for each missed expectation and kind of harm among many seeds. Only these get reruns. */
+import { lengthOf } from '../../../scenarios/compare/measures.ts';
 import { longestOf } from '../findings/reasons.ts';
 import type { RunRecord } from '../run/run-record.ts';
 import { worstOutageOf } from './seeds-figures.ts';
@@ -27,10 +28,10 @@ export class WorstRuns {
     const lost = result.expiredSessions.filter(({ abandoned }) => !abandoned).length;
     if (lost > 0) keepWorse(this.#harms, 'sessions', { record, size: lost });
     const worst = worstOutageOf(result);
-    if (worst?.ensemble === true) keepWorse(this.#harms, 'ensemble', { record, size: worst.ms });
+    if (worst?.ensemble === true) keepWorse(this.#harms, 'ensemble', { record, size: lengthOf(worst) });
     const ofClient = longestOf(result.outages.filter(({ ensemble }) => !ensemble));
     if (ofClient !== undefined && ofClient === longestOf(result.outages))
-      keepWorse(this.#harms, 'client', { record, size: ofClient.ms });
+      keepWorse(this.#harms, 'client', { record, size: lengthOf(ofClient) });
   }
 
   /** The failures come first. */

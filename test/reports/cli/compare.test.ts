@@ -1,19 +1,33 @@
 import { parse } from 'csv-parse/sync';
 import { describe, expect, it } from 'vitest';
 import { attachedIn, ONE_SERVER, overviewIn } from '../../support/reports/overviews.ts';
-import { zabsim } from '../../support/reports/small-scenarios.ts';
+import { unluckySeeds, zabsim } from '../../support/reports/small-scenarios.ts';
 
 const PAUSE = `ensemble: { servers: 3, tickTime: 200ms }
 clients: { app: { count: 6, session: 4s, does: [{ every: 500ms, from: 1s, set: / }] } }
 timeline: [{ at: 2s, pause: leader, for: 4s }]
 duration: 9s
 `;
+/** Each variant misses the first expectation. Only the short session misses the second. */
+const SESSIONS = `ensemble: { servers: 1, tickTime: 200ms }
+clients: { app: { count: 2, does: [{ every: 500ms, from: 1s, get: / }] } }
+timeline: [{ at: 2s, pause: app, for: 2s }]
+duration: 7s
+expect: [{ znode: /absent }, { session: Expired, client: app, times: 0 }]
+vary: { clients.app.session: [1s, 4s] }
+`;
 const disk = {
+  'sessions.yaml': SESSIONS,
   'p.yaml': PAUSE,
   '=1+1.yaml': PAUSE,
   'long.yaml': `${PAUSE.replace(', for: 4s', '').replace('9s', '15s')}expect: [{ outage: { atMost: 7s } }]\n`,
   'limit.yaml': `${PAUSE}expect: [{ outage: { atMost: 3s } }]\nvary: { ensemble.syncLimit: [3, 15] }\n`,
 };
+const rowsIn = (json = ''): readonly unknown[] =>
+  json
+    .trim()
+    .split('\n')
+    .map((line) => JSON.parse(line) as unknown);
 const run = (words: string) => zabsim(`run ${words} --jobs 1`, { disk });
 
 describe('a comparison of variants', () => {
@@ -26,7 +40,7 @@ describe('a comparison of variants', () => {
   it('stops adding seeds, and names no winner, if the variants have the same runs', async () => {
     const { stdout } = await run('p.yaml --vary description=one,other');
     expect(stdout).toMatch(
-      /^✔ All 2 variants pass\. None is best\.\n16 seeds cannot tell these apart: description=one and/,
+      /^✔ All 2 variants pass\. None is best\.\n16 seeds can't tell these apart: description=one and/,
     );
   });
 
@@ -45,13 +59,63 @@ describe('a comparison of variants', () => {
     expect([status, stdout]).toEqual([1, expect.stringContaining('Not shown')]);
   });
 
-  it('says why the best one beats a rival that passes, and not one that fails', async () => {
+  it('says which variants meet the expectation, and then what speaks for the best one', async () => {
     const { stdout } = await run('long.yaml --vary ensemble.syncLimit=2,10,40 --seeds 1..16');
     expect(stdout.split('\n').slice(0, 3)).toEqual([
       '✘ 1 of 3 variants fails. Best: syncLimit=2.',
-      expect.stringMatching(/^syncLimit=2 beats syncLimit=10 in /),
-      '',
+      'Only syncLimit=2 and syncLimit=10 meet `the ensemble is without writes for 7s at most`.',
+      expect.stringMatching(/^syncLimit=2 does better in "no writes"/),
     ]);
+  });
+
+  it('ranks failing variants by the expectations that they meet, and shows these as a grid', async () => {
+    const { stdout, files } = await run(
+      'sessions.yaml --seeds 1..2 --report html=p.html --report json=r.json',
+    );
+    expect(stdout).toMatch(
+      /^✘ 2 of 2 variants fail\. Least bad: clients\.app\.session=4s\.\nOnly \S+=4s meets `app-1 never/,
+    );
+    expect(stdout).toMatch(
+      /=4s +✘ 2 of 2 +✔ +2 of 2\n.*=1s +✘ 2 of 2 +✘ 2 of 2 +2 of 2\n\[1\] .*\/absent.*\n\[2\] app-1/,
+    );
+    const page = files.get('p.html');
+    const [best] = overviewIn(page).groups[0]?.rows ?? [];
+    expect(best?.cells).toEqual(['✘ 2 of 2', '✔', '2 of 2']);
+    expect(attachedIn(page)[best?.run ?? -1]?.scenario).toBe('sessions.yaml, clients.app.session=4s');
+    expect(rowsIn(files.get('r.json'))).toMatchObject([
+      ...Array<object>(2).fill({ rank: 2, expectations: [{ outcome: 'failed' }, { outcome: 'failed' }] }),
+      ...Array<object>(2).fill({ rank: 1, expectations: [{ outcome: 'failed' }, { outcome: 'held' }] }),
+    ]);
+  });
+
+  it('ranks a variant whose fault never fired below one that fails, and leaves out its figures', async () => {
+    const words =
+      'limit.yaml --vary ensemble.syncLimit=15 --vary timeline.0.pause=observers,leader --seeds 1..2';
+    const { stdout, files } = await run(`${words} --report json=r.json`);
+    expect(stdout).toMatch(/^✘ 1 of 2 variants fails, and 1 isn't fully tested\. Least bad: .*=leader\./);
+    expect(stdout).toMatch(/=observers, a fault never fired\.[^]*=observers +\? not tested +\? not tested /);
+    expect(stdout).toMatch(/^The same for all whose faults fired: lost writes 0, no writes [1-9]/m);
+    expect(rowsIn(files.get('r.json'))[0]).toMatchObject({
+      passed: false,
+      faultsFired: false,
+      notTested: expect.arrayContaining([expect.stringContaining('pause: observers')]) as unknown,
+    });
+  });
+
+  it('names the known defect that has broken a promise, unless --no-causes is given', async () => {
+    const [seed] = unluckySeeds(9);
+    const words = `unlucky.yaml --vary release=ZOOKEEPER-1667,repaired --seeds ${seed}..${seed}`;
+    const blame = /watches\s+was\s+broken\s+by\s+ZOOKEEPER-1667/;
+    expect((await run(words)).stdout).toMatch(blame);
+    expect((await run(`${words} --no-causes`)).stdout).not.toMatch(blame);
+  });
+
+  it('makes single runs with the seed of ZABSIM_SEED', async () => {
+    const { stdout } = await zabsim('run sessions.yaml --json --no-causes', {
+      disk,
+      env: { ZABSIM_SEED: '77' },
+    });
+    expect(rowsIn(stdout)).toMatchObject([{ seed: '77' }, { seed: '77' }]);
   });
 
   it('has no latency for a variant whose service does not return', async () => {
@@ -65,7 +129,7 @@ describe('a comparison of variants', () => {
     const { stdout } = await run(
       'p.yaml --vary duration=2500ms,7s --vary timeline.0.for=null --vary ensemble.servers=2 --seeds 1..2',
     );
-    expect(stdout).toMatch(/duration=2500ms .*=2 +0\.5 s .*\n.*duration=7s .*=2 +no end /);
+    expect(stdout).toMatch(/duration=2500ms .*=2 +≥ 0\.5 s .*\n.*duration=7s .*=2 +no end /);
   });
 
   it('has the same rows with workers', async () => {
@@ -85,7 +149,7 @@ describe('a comparison of variants', () => {
 
   it('plots a point for each run, and the expected limit between the two variants', async () => {
     const page = (await run('limit.yaml --seeds 1..3 --report html=p.html')).files.get('p.html');
-    const [fast, slow] = overviewIn(page).groups[0]?.strips?.[0]?.strips ?? [];
+    const [fast, slow] = overviewIn(page).groups[1]?.strips?.[0]?.strips ?? [];
     expect(slow?.points.map((point) => attachedIn(page)[point.run ?? -1]?.seed)).toEqual(['1', '2', '3']);
     const places = [fast?.median, fast?.limit?.place, slow?.median].map(Number);
     expect(places).toEqual(places.toSorted((a, b) => a - b));
@@ -117,13 +181,20 @@ describe('a comparison of variants', () => {
 
 describe('`zabsim downtime`', () => {
   it('compares variants in each failure, and fails the one that loses writes', async () => {
-    const words = 'downtime zoo.cfg --sessions 2s --seeds 1..4 --vary ensemble.forceSync=true,false';
+    const words = 'downtime zoo.cfg --sessions 2s --seeds 1..4 --jobs 1 --vary ensemble.forceSync=true,false';
     const { stdout, status } = await zabsim(words, { disk: ONE_SERVER });
     expect([status, stdout.split('\n')[0]]).toEqual([
       1,
       '✘ 1 of 2 variants fails. Only forceSync=true passes.',
     ]);
-    expect(stdout).toMatch(/^power failure +lost writes/m);
+    expect(stdout).toMatch(/^power failure for 30 s +lost writes/m);
+  });
+
+  it('refuses a --vary that would replace --release', async () => {
+    const { status, stderr } = await zabsim('downtime zoo.cfg --release 3.5.9 --vary release=3.8.4,3.9.7', {
+      disk: ONE_SERVER,
+    });
+    expect([status, stderr]).toEqual([2, expect.stringContaining('would replace --release')]);
   });
 
   it('saves short scenarios without a mistake, which have one entry for equal clients', async () => {
@@ -141,8 +212,9 @@ describe('`zabsim downtime`', () => {
     const { files } = await zabsim('downtime zoo.cfg --sessions 2s --seeds 1..3 --report html=p.html', {
       disk: lossy,
     });
-    const { headline, groups } = overviewIn(files.get('p.html'));
+    const { headline, answer, groups } = overviewIn(files.get('p.html'));
     expect(headline).toContain('Acknowledged writes are lost: power failure');
+    expect(answer[0]).toMatch(/^zoo\.cfg:6: .*forceSync=no/);
     expect(groups[0]?.rows[0]?.name).toBe('power failure for 30 s');
     expect(groups[0]?.rows[0]?.spread?.median).toBeGreaterThan(30_000);
   });

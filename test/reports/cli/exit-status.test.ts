@@ -145,14 +145,14 @@ describe('an interrupt', () => {
     });
     expect(run.status).toBe(130);
     expect(run.stdout).toContain('2 of 9 seeds (1..9), then stopped');
-    expect(run.files.get('out.xml')?.match(/<testsuite /g)).toHaveLength(2);
+    expect(run.files.get('out.xml')?.match(/<testsuite name="quiet/g)).toHaveLength(2);
   });
 
   it.each([4, 5, 6, 7])('after %i steps reports only runs that ended', async (steps) => {
     const run = await zabsim('run quiet.yaml --seeds 1..9 --report junit=out.xml', {
       interruptWhen: afterSteps(steps),
     });
-    const ended = run.files.get('out.xml')?.match(/<testsuite /g)?.length;
+    const ended = run.files.get('out.xml')?.match(/<testsuite name="quiet/g)?.length;
     expect(run.status).toBe(130);
     expect(run.stdout).toContain(`${ended} of 9 seeds (1..9), then stopped`);
   });

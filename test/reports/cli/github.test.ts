@@ -4,6 +4,7 @@ import { annotations, jobSummary, type JobReport } from '../../../reports/format
 import { githubReporter } from '../../../reports/formats/github-reporter.ts';
 import { type Finding, firstLines } from '../../../reports/text/findings/finding.ts';
 import { PLAIN } from '../../../reports/text/layout/colours.ts';
+import { RunsTally } from '../../../reports/text/run/runs-result.ts';
 import { runText } from '../../../reports/text/run/terminal.ts';
 import type { RunResult } from '../../../sim/model/trace/result.ts';
 import { commandInFolder, newFolder } from '../../support/reports/real-command-line.ts';
@@ -73,10 +74,11 @@ describe('the report for GitHub', () => {
 
   function reportOn(...runs: readonly Partial<RunResult>[]): JobReport {
     const reports: JobReport[] = [];
-    const reporter = githubReporter((report) => reports.push(report));
-    reporter.beginScenario?.('first', runs.map(({ seed }) => seed).join(), runs.length);
+    const github = githubReporter((report) => reports.push(report));
+    const reporter = new RunsTally((tell) => tell(github));
+    reporter.beginScenario('first', runs.map(({ seed }) => seed).join(), runs.length);
     for (const run of runs) reporter.onRun(record(run));
-    reporter.end?.();
+    reporter.end();
     return reports[0] ?? expect.fail('no report');
   }
 

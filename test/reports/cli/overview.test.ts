@@ -1,5 +1,8 @@
+import { maxBy } from 'es-toolkit/array';
 import { describe, expect, it } from 'vitest';
 import { indexOfWorst, type Sample } from '../../../scenarios/downtime/measure.ts';
+import { clientsWithLostSession, type RunResult } from '../../../sim/model/trace/result.ts';
+import { runSimulation } from '../../../sim/run/simulation.ts';
 import {
   attachedIn,
   dataIn,
@@ -8,7 +11,7 @@ import {
   ONE_SERVER,
   overviewIn,
 } from '../../support/reports/overviews.ts';
-import { QUIET, UNLUCKY, zabsim } from '../../support/reports/small-scenarios.ts';
+import { planOfText, QUIET, UNLUCKY, zabsim } from '../../support/reports/small-scenarios.ts';
 
 describe('the page of `zabsim run`', () => {
   it('is no overview for one run', async () => {
@@ -32,6 +35,28 @@ expect: [{ outage: { atMost: 5s } }]
     expect(overviewIn(files.get('p.html')).groups.at(-1)?.rows).toMatchObject([
       { name: expect.stringMatching(/^seed [12]$/) as string, text: 'The run with the longest outage.' },
     ]);
+  });
+
+  it('plots an outage that never ended beyond the axis, and opens the seed that it calls the worst', async () => {
+    const disk = { 'down.yaml': `${QUIET.replace('2s', '7s')}timeline: [{ at: 2s, crash: majority }]\n` };
+    const { files } = await zabsim('run down.yaml --seeds 1..3 --no-causes --report html=p.html', { disk });
+    const { plots, groups } = overviewIn(files.get('p.html'));
+    expect(plots[0]?.text).toBe('Over 3 seeds: no end in 3 of 3 runs (seed 1).');
+    expect(plots[0]?.bars.filter(({ value }) => value > 0)).toEqual([{ label: 'no end', value: 3 }]);
+    expect(groups.at(-1)?.rows[0]?.name).toBe('seed 1');
+  });
+
+  it('opens the run with the longest outage from the row of a scenario that passes', async () => {
+    const disk = { 'a.yaml': `${QUIET.replace('2s', '7s')}timeline: [{ at: 2s, crash: leader }]\n` };
+    const words = 'run a.yaml quiet.yaml --seeds 2..5 --no-causes --json --report html=p.html';
+    const { files, stdout } = await zabsim(words, { disk });
+    const runs = stdout.split('\n', 4).map((line) => JSON.parse(line) as RunResult);
+    const worst = maxBy(runs, ({ outages }) => outages.find(({ ensemble }) => ensemble)?.ms ?? 0);
+    expect(worst?.seed).not.toBe('2');
+    const row = overviewIn(files.get('p.html'))
+      .groups.flatMap(({ rows }) => rows)
+      .find(({ name }) => name === 'a.yaml');
+    expect(attachedIn(files.get('p.html'))[row?.run ?? -1]?.seed).toBe(worst?.seed);
   });
 
   it('is not green if the command was stopped before its last seed', async () => {
@@ -94,6 +119,18 @@ describe('zabsim downtime --report', () => {
     }
   });
 
+  it('counts the same sessions in a row as the run that the row opens', async () => {
+    const { files, stdout } = await zabsim(
+      'downtime zoo.cfg --seeds 1..1 --sessions 2s --report html=p.html',
+      { disk: ONE_SERVER },
+    );
+    const [row] =
+      overviewIn(files.get('p.html')).groups[0]?.rows.filter(({ name }) => name.startsWith('power')) ?? [];
+    const plan = planOfText(attachedIn(files.get('p.html'))[row?.run ?? -1]?.text ?? '');
+    const cell = `${clientsWithLostSession(runSimulation(plan, '1'))} of ${plan.clients.length}`;
+    expect([row?.cells[2], stdout]).toEqual([cell, expect.stringContaining(cell)]);
+  });
+
   it('refuses to replace its input, before any run', async () => {
     const ended = await zabsim('downtime zoo.cfg --report html=zoo.cfg', { disk: ONE_SERVER });
     expect(ended).toMatchObject({
@@ -103,7 +140,7 @@ describe('zabsim downtime --report', () => {
     });
   });
 
-  it('opens a run that loses writes before one with a longer wait, and else the longest wait', () => {
+  it('opens the run that loses writes, or else most sessions, or else has the longest wait', () => {
     const sample = (everybodyMs: number, slowestMs: number, losesWrites = false): Sample => ({
       everybodyMs,
       clients: [{ slowestMs, ended: 0 }],
@@ -112,5 +149,6 @@ describe('zabsim downtime --report', () => {
     });
     expect(indexOfWorst([sample(9, 9), sample(1, 1, true), sample(Infinity, Infinity)])).toBe(1);
     expect(indexOfWorst([sample(1, 9), sample(2, 2), sample(2, 3), sample(2, 3)])).toBe(2);
+    expect(indexOfWorst([sample(9, 9), { ...sample(1, 1), clients: [{ slowestMs: 1, ended: 3 }] }])).toBe(1);
   });
 });

@@ -6,7 +6,9 @@ import { junitXml } from '../../../reports/formats/junit.ts';
 import { campaignOverview } from '../../../reports/formats/overview/campaign-overview.ts';
 import { withRuns } from '../../../reports/formats/overview/parts.ts';
 import { discoveryPlot, outagePlot } from '../../../reports/formats/overview/plots.ts';
-import { overviewPage, overviewReporter } from '../../../reports/formats/page-file.ts';
+import { overviewReporter } from '../../../reports/formats/overview/seeds-overview.ts';
+import { overviewPage } from '../../../reports/formats/page-file.ts';
+import { RunsTally } from '../../../reports/text/run/runs-result.ts';
 import type { RunRequest } from '../../../reports/page/run-request.ts';
 import { fuzzText } from '../../../reports/text/campaign/fuzz-text.ts';
 import { Distribution } from '../../../reports/text/seeds/seeds-distribution.ts';
@@ -204,15 +206,16 @@ describe('the overview of seeds', () => {
   /** One run in 500 fails, and the outages have 2,000 different lengths. */
   function pageOf(runs: number): string {
     let page = '';
-    const reporter = overviewReporter((text) => (page = text), EMPTY_PAGE, 1);
-    reporter.beginScenario?.('mine.yaml', `1..${runs}`, runs);
+    const html = overviewReporter((overview) => (page = overviewPage(EMPTY_PAGE, overview)));
+    const reporter = new RunsTally((tell) => tell(html));
+    reporter.beginScenario('mine.yaml', `1..${runs}`, runs);
     for (let seed = 1; seed <= runs; seed++) {
       const ms = 1000 + ((seed * 37) % 2000);
       const outages = [{ fromMs: 0, toMs: ms, ms, obstacles: [], ensemble: true, clients: ['alice'] }];
       const result: RunResult = { ...record.result, scenario: 'mine.yaml', seed: String(seed), outages };
       reporter.onRun({ ...record, result: seed % 500 === 0 ? { ...result, ...broken } : result });
     }
-    reporter.end?.();
+    reporter.end();
     return page;
   }
 

@@ -51,6 +51,8 @@ export interface CheckedZooCfgJson extends Checked, Partial<QuorumPeerConfig> {
 export interface DowntimeJson extends Answer {
   /** The configuration file. */
   readonly file: string;
+  /** The command was interrupted, so `failures` may be incomplete, and `outcome` isn't `held`. */
+  readonly interrupted?: true;
   /** The simulated release. */
   readonly release?: string;
   /** With `--real`: the release of the real servers. */

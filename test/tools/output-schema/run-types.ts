@@ -1,4 +1,5 @@
 /** What `reports/formats/json.ts` prints: the result of a run without its internal fields, and a few additions. */
+import type { SeriesJson } from '../../../reports/formats/json.ts';
 import type { RunRecord } from '../../../reports/text/run/run-record.ts';
 import type { FaultResult, Outage, PromiseResult, RunResult } from '../../../sim/model/trace/result.ts';
 
@@ -28,6 +29,8 @@ export interface RunJson extends Omit<
   readonly znode?: RunRecord['znode'];
   /** With `--real`: the comparison of the real servers with the simulator. */
   readonly real?: object;
+  /** Only in the last run of `--seeds`: whether all seeds pass together. */
+  readonly series?: SeriesJson;
 }
 
 export type PromiseJson = Omit<

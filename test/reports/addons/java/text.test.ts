@@ -5,6 +5,7 @@ import { runJson } from '../../../../reports/formats/json.ts';
 import { PLAIN } from '../../../../reports/text/layout/colours.ts';
 import { roundsReporter } from '../../../../reports/addons/java/text/rounds-text.ts';
 import type { Reporter, Write } from '../../../../reports/text/run/reporter.ts';
+import { RunsTally } from '../../../../reports/text/run/runs-result.ts';
 import type { Round } from '../../../../scenarios/addons/java/servers/rounds.ts';
 import type { RunPlan } from '../../../../sim/model/plan/plan.ts';
 import { recordOf } from '../../../support/reports/report-runs.ts';
@@ -36,7 +37,8 @@ function reported(
   open: (write: Write) => Reporter = (write) => roundsReporter(write, STYLE),
 ): string {
   let text = '';
-  const reporter = open((piece) => (text += piece));
+  const opened = open((piece) => (text += piece));
+  const reporter = new RunsTally((tell) => tell(opened));
   for (const round of rounds)
     reporter.onRun({
       ...recordOf([], plan, round.observed.result),
@@ -44,8 +46,8 @@ function reported(
     });
   const series = new Series();
   for (const { observed } of rounds) series.add(observed.result);
-  reporter.endScenario?.(series.verdict);
-  reporter.end?.();
+  reporter.endScenario(series.verdict);
+  reporter.end();
   return text;
 }
 
@@ -203,9 +205,9 @@ describe('the first finding about real servers', () => {
       const reporter = roundsReporter(write, STYLE);
       return {
         ...reporter,
-        onRun(record) {
-          reporter.onRun(record);
-          reporter.endScenario?.(new Series().verdict);
+        onRun(record, summary) {
+          reporter.onRun?.(record, summary);
+          reporter.endScenario?.(new Series().verdict, summary);
         },
       };
     });

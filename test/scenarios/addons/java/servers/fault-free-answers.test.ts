@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { PLAIN } from '../../../../../reports/text/layout/colours.ts';
 import { roundsReporter } from '../../../../../reports/addons/java/text/rounds-text.ts';
+import { RunsTally } from '../../../../../reports/text/run/runs-result.ts';
 import { compare } from '../../../../../scenarios/addons/java/servers/comparison.ts';
 import { observeAtOnce } from '../../../../../scenarios/addons/java/servers/observation.ts';
 import { recordOf } from '../../../../support/reports/report-runs.ts';
@@ -35,13 +36,14 @@ describe('the answers of a round', () => {
       'ZOOKEEPER-4472',
     );
     let text = '';
-    const reporter = roundsReporter((piece) => (text += piece), { columns: 160, palette: PLAIN });
+    const rounds = roundsReporter((piece) => (text += piece), { columns: 160, palette: PLAIN });
+    const reporter = new RunsTally((tell) => tell(rounds));
     for (const round of roundsOf([real], [real]))
       reporter.onRun({
         ...recordOf([], plan, real.result),
         real: reportedRound({ ...round, ...comparison }, { command: '' }),
       });
-    reporter.endScenario?.({ untested: [] });
+    reporter.endScenario({ untested: [] });
     expect(text).toMatch(/^! Caution: Real servers and the simulator differ in an answer/);
     expect(text).not.toContain('no client got a wrong answer');
   });
