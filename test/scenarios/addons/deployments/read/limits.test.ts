@@ -1,7 +1,8 @@
 /** Each limit of a container reaches the run, or is reported as not tested. */
 import { describe, expect, it } from 'vitest';
 import { WITH_DEPLOYMENTS } from '../../../../../scenarios/addons/deployments/deployment-files.ts';
-import { loadScenarioOn, loadText } from '../../../../../scenarios/format/loader.ts';
+import { overrideEdits } from '../../../../../scenarios/format/edits.ts';
+import { loadScenario, loadText } from '../../../../../scenarios/format/loader.ts';
 import { writeScenario } from '../../../../../scenarios/format/scenario.ts';
 import type { RunPlan } from '../../../../../sim/model/plan/plan.ts';
 import { newFolder } from '../../../../support/reports/real-command-line.ts';
@@ -14,7 +15,7 @@ function planOf(way: Way, zk: string, lines = ''): RunPlan {
   const ensemble = way === '--config' ? '{ servers: 3 }' : '{ config: zk.yaml }';
   const folder = newFolder({ 'zk.yaml': zk, 's.yaml': `ensemble: ${ensemble}\nduration: 5s\n${lines}` });
   const config = way === '--config' ? `${folder}/zk.yaml` : undefined;
-  const loaded = loadScenarioOn(config, `${folder}/s.yaml`, WITH_DEPLOYMENTS);
+  const loaded = loadScenario(`${folder}/s.yaml`, WITH_DEPLOYMENTS, overrideEdits({ config }));
   if (!loaded.ok) throw new Error(loaded.problems[0]?.message);
   return loaded.plan;
 }
