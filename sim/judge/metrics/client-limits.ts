@@ -1,3 +1,4 @@
+import { isSessionOver } from '../../../protocol/client-events.ts';
 import { AUTH_XID, type RequestBody } from '../../../protocol/client-packets.ts';
 import { ErrorCode } from '../../../protocol/errors.ts';
 import type { PacketType } from '../../../protocol/packets.ts';
@@ -27,6 +28,11 @@ const operationText = (body: RequestBody): string => requestText(body).replace(/
 export class ClientLimits {
   /** The limit that has ended the client's last connection. The next connection clears it. */
   exceeded: Limit | undefined;
+  /**
+   * The packet that was too long is one that the library sends on every new connection, such as `setWatches`. So a new
+   * connection serves nothing, until a server replies on it or the session ends.
+   */
+  isLooping = false;
   /** The newest zxid that the client had seen when it last asked for its session. */
   zxidSeen: Zxid = NO_TXNS;
 
@@ -50,6 +56,7 @@ export class ClientLimits {
     if (event.type !== 'crashed') return;
     this.zxidSeen = NO_TXNS;
     this.exceeded = undefined;
+    this.isLooping = false;
   }
 
   #onDelivered(to: Party, { packet }: EventOf<'delivered'>): void {
@@ -57,9 +64,11 @@ export class ClientLimits {
       if (packet.xid > 0) this.#requests.push(packet.body);
       const limit = this.#cluster.processes.serverOf(to)?.config.juteMaxBuffer ?? Infinity;
       const bytes = frameLength(packet);
-      if (bytes > limit)
-        this.#pending = this.#limit('requestTooLong', { detail: operationText(packet.body), bytes, limit });
+      if (bytes <= limit) return;
+      this.#pending = this.#limit('requestTooLong', { detail: operationText(packet.body), bytes, limit });
+      this.isLooping = packet.xid < 0;
     } else if (packet.type === 'reply') {
+      if (this.#pending === undefined) this.isLooping = false;
       if (packet.xid > 0) this.#answered = this.#requests.shift();
       if (packet.xid !== AUTH_XID) this.#lastReply = packet;
       if (packet.err === ErrorCode.UNIMPLEMENTED && this.#answered !== undefined)
@@ -72,6 +81,7 @@ export class ClientLimits {
   }
 
   #onKeeperState({ state, reason }: EventOf<'keeperState'>): void {
+    if (isSessionOver(state)) this.isLooping = false;
     if (state === 'Disconnected')
       this.exceeded ??= reason === Reason.REPLY_TOO_LONG ? this.#replyTooLong() : this.#pending;
     else if (state === 'Closed') this.exceeded = undefined;

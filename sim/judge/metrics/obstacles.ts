@@ -81,6 +81,14 @@ export class Obstacles {
     return true;
   }
 
+  /** Continues the last interruption if it has only just ended, because the new connection turned out to be useless. */
+  reopen(at: Micros): void {
+    const last = this.#parts.at(-1);
+    if (this.#why !== undefined || last === undefined || at - last.to >= MIN_OUTAGE) return;
+    this.#since = last.to;
+    this.#why = last.why;
+  }
+
   /** Notes what is known of the present period without service. `isHindered` is asked only during the startup. */
   note(isHindered: () => boolean, limit?: Limit): void {
     this.#limit ??= limit;

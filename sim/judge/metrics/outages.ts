@@ -120,13 +120,22 @@ export class Outages implements TraceSink {
       for (const kind of KINDS) this.#unanswered[kind].onEvent(at, party, event);
     if (REQUEST_EVENTS.includes(type)) return;
     const client = type === 'delivered' && !isClient(party) ? event.from : party;
-    if (isClient(client)) this.#limits[clientIndex(client)]?.onEvent(party, event);
+    if (isClient(client)) this.#updateLimits(at, clientIndex(client), party, event);
     if (type === 'delivered') return;
     this.#troubles.onEvent(party, event);
     if (type === 'settlingBegan') this.#endedAt ??= at;
     if (!CHANGES.has(type)) return;
     if (isClient(party) && this.#clients.length > CROWD) this.#changed.add(clientIndex(party));
     else this.#sampleAt = this.#clientsAt = at;
+  }
+
+  #updateLimits(at: Micros, index: number, party: Party, event: TraceEvent): void {
+    const limits = this.#limits[index];
+    const wasLooping = limits?.isLooping;
+    limits?.onEvent(party, event);
+    if (limits?.isLooping === wasLooping) return;
+    this.#changed.add(index);
+    if (wasLooping === false) for (const kind of KINDS) this.#clients[index]?.[kind].reopen(at);
   }
 
   /** Must be called before the clock advances to `next`. The state that is sampled now holds until then. */
@@ -178,7 +187,7 @@ export class Outages implements TraceSink {
     const record = this.#clients[index];
     // Zabsim's own client, and outside programs that only report, have a process but are no clients of the plan.
     if (client === undefined || limits === undefined || record === undefined) return;
-    const service = (this.#services[index] = this.#state.of(client, limits.zxidSeen));
+    const service = (this.#services[index] = this.#state.of(client, limits));
     for (const kind of KINDS) {
       const obstacles = record[kind];
       const why = service?.[kind];
@@ -237,10 +246,16 @@ export class Outages implements TraceSink {
   #partsOf(kind: RequestKind, index: number | undefined, end: Micros): readonly Part[] {
     const obstacles = (index === undefined ? this.#ensemble : this.#clients[index])?.[kind];
     if (obstacles === undefined) return [];
-    const unanswered = this.#unanswered[kind];
+    const unanswered = this.#unansweredFor(kind, index);
     const periods = index === undefined ? unanswered.ensemble : unanswered.clients[index]?.periods;
     const parts = obstacles.partsUntil(end);
     return periods?.among(parts, obstacles.startUntil(end)) ?? parts;
+  }
+
+  /** A client that never writes can only show with its reads that it gets no replies. */
+  #unansweredFor(kind: RequestKind, index: number | undefined): UnansweredRequests {
+    const client = this.#cluster.plan.clients[index ?? -1];
+    return this.#unanswered[client === undefined || mayWrite(client) ? kind : 'reads'];
   }
 
   /** The times in which this client, or else the ensemble, had no service, for whatever reasons. */
@@ -268,7 +283,8 @@ export class Outages implements TraceSink {
     if (last?.to === end) return 'outage';
     // A request that began after `time` may still prolong an outage that had begun before.
     const until = micros(Math.max(time, last?.to ?? 0));
-    return this.#unanswered[kind].isOpenBefore(until, this.#indexes.get(client)) ? 'request' : undefined;
+    const index = this.#indexes.get(client);
+    return this.#unansweredFor(kind, index).isOpenBefore(until, index) ? 'request' : undefined;
   }
 
   /** The startup times of the ensemble and of each client. They are no outages, but are returned as `Outage`. */

@@ -45,6 +45,12 @@ export interface ClientService {
   readonly limit?: Limit | undefined;
 }
 
+/** What the earlier connections of a client have shown. See `ClientLimits`. */
+interface ClientHistory {
+  readonly zxidSeen: Zxid;
+  readonly isLooping: boolean;
+}
+
 const SERVED: ClientService = { writes: undefined, reads: undefined };
 
 /**
@@ -94,11 +100,12 @@ export class ServiceState {
     return this.sides.length === 0 ? undefined : Math.max(...this.sides.map(fsyncMsOf));
   }
 
-  /** Why the client cannot write or read, or undefined if it needs no service. `zxidSeen` is its newest zxid. */
-  of(client: Client, zxidSeen: Zxid): ClientService | undefined {
+  /** Why the client cannot write or read, or undefined if it needs no service. */
+  of(client: Client, { zxidSeen, isLooping }: ClientHistory): ClientService | undefined {
     const { demand } = client;
     if (demand === 'nothing') return undefined;
     if (demand === 'gaveUp') return { writes: 'gaveUp', reads: 'gaveUp' };
+    if (isLooping) return { writes: this.writes ?? 'refused', reads: this.reads ?? 'refused' };
     const { connection } = client;
     const server = connection && this.#reached('endpoint' in client ? client.endpoint : client, connection);
     if (server === undefined) {

@@ -193,3 +193,43 @@ describe('a slow first start', () => {
     expect(outagesOf('48')[0]?.fromMs).toBe(3611);
   });
 });
+
+describe('a client that only reads, and loses each connection to jute.maxbuffer,', () => {
+  const WATCHES = `{ every: 5ms, from: 2s, times: 30, exists: '/${'x'.repeat(300)}-{n}', watch: true }`;
+  const runReader = (reader: string, more: string): RunResult =>
+    runSimulation(
+      planOf(
+        `ensemble: { servers: 3, juteMaxBuffer: 8KiB }\nduration: 9s\nclients: { app: ${reader} }\n${more}`,
+      ),
+      '1',
+    );
+  const spans = (outages: readonly Outage[]) =>
+    outages.map(({ fromMs, toMs }) => [Math.round(fromMs / 100) / 10, toMs && Math.round(toMs / 1000)]);
+
+  it.each(['c', 'java'])(
+    'has one outage to the end if the setWatches of its %s library is too long',
+    (library) => {
+      const { outages, readOutages } = runReader(
+        `{ library: ${library}, does: [${WATCHES}] }`,
+        'timeline: [{ at: 4s, disconnect: [app, all] }]',
+      );
+      expect([spans(outages), spans(readOutages)]).toEqual([[[4, undefined]], [[4, undefined]]]);
+    },
+  );
+
+  it('has service again once a restart has dropped its watches', () => {
+    const { outages } = runReader(
+      `{ library: c, does: [${WATCHES}] }`,
+      'timeline: [{ at: 4s, disconnect: [app, all] }, { at: 6s, crash: app, restartAfter: 1s }]',
+    );
+    expect(spans(outages)).toEqual([[4, 6]]);
+  });
+
+  it('has one outage while all its replies are too long', () => {
+    const { outages } = runReader(
+      '{ juteMaxBuffer: 4KiB, does: [{ every: 1s, from: 3s, until: 8s, get: /big }] }',
+      `znodes: { /big: ${'x'.repeat(5000)} }`,
+    );
+    expect(outages.map(({ ms }) => ms > 4000)).toEqual([true]);
+  });
+});
