@@ -24,6 +24,7 @@ import {
 import type { FaultResult, PromiseResult, RunResult } from '../model/trace/result.ts';
 import { leftOut } from './left-out.ts';
 import { unexpectedHarm } from './unexpected-harm.ts';
+import { type FaultEffects, weaknessOf } from './weak-faults.ts';
 
 /** The facts about a run that the decisions need, and that are not in its result. */
 export interface RunFacts {
@@ -49,10 +50,8 @@ export interface RunFacts {
   readonly usedPromises?: readonly string[];
 }
 
-type Judged = Pick<
-  RunResult,
-  'promises' | 'liveness' | 'splitBrains' | 'faults' | 'idleFaults' | 'rollouts' | 'blockedStart'
->;
+type Judged = FaultEffects &
+  Pick<RunResult, 'promises' | 'liveness' | 'splitBrains' | 'idleFaults' | 'rollouts' | 'blockedStart'>;
 
 /** All outcomes of a run, and the worst of them. Promises come first, then expectations, in the result's order. */
 export function outcomesOf(
@@ -75,7 +74,7 @@ export function outcomesOf(
     ),
     ...(facts.expectations ?? []),
     ...unwatchedFaultParts(plan, result, facts),
-    ...faultParts(result, facts),
+    ...faultParts(result, facts).map((part) => withWeakness(part, plan, result)),
     ...code,
     ...(facts.unmodelledNames ?? []),
     ...[...(facts.awaitedAssertions ?? [])].map(waitPart),
@@ -213,6 +212,9 @@ function faultParts(
     .map((name) => faultPart(name, reasons.get(name)?.pop(), injections.get(name)))
     .reverse();
 }
+
+const withWeakness = (part: PartOutcome, plan: RunPlan, result: Judged): PartOutcome =>
+  part.outcome === 'held' ? { ...part, ...weaknessOf(part.name, plan, result) } : part;
 
 /** The time from which an expectation sees nothing more. */
 function endOf(expectation: Expectation): number {

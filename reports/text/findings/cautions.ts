@@ -78,16 +78,21 @@ export function untestedFindings(
 
 /** The findings for the parts that pass with a doubt. */
 export function remarkFindings(parts: readonly PartOutcome[], plan?: RunPlan): Finding[] {
-  const [unused, remarks] = [
-    parts.filter(({ doubt }) => doubt),
-    parts.filter((part) => isDoubt(part) && !part.doubt),
-  ];
+  const unused = parts.filter(({ doubt, advice }) => doubt !== undefined && advice === undefined);
+  const weak = parts.filter(({ advice }) => advice !== undefined);
+  const remarks = parts.filter((part) => isDoubt(part) && !part.doubt);
   const ofFaults = untestedFindings(unused, plan).map((finding): Finding => ({
     ...finding,
     kind: 'caution',
     what: `Nothing ran into ${finding.what}`,
   }));
-  return [...untestedFindings(remarks, plan), ...ofFaults];
+  const ofWeakFaults = untestedFindings(weak, plan).map((finding): Finding => ({
+    ...finding,
+    kind: 'caution',
+    what: `The run says little about ${finding.what}`,
+    next: [...new Set(weak.flatMap(({ advice = [] }) => advice))],
+  }));
+  return [...untestedFindings(remarks, plan), ...ofFaults, ...ofWeakFaults];
 }
 
 /** Says how a scenario accepts this harm. One line is given at a time, because it may accept the other harms too. */

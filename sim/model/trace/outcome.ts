@@ -74,6 +74,8 @@ interface Judged {
   readonly remark?: true | undefined;
   /** Why this pass may prove little, such as a partition that no packet met. It fails only a strict run. */
   readonly doubt?: string | undefined;
+  /** What to do about the `doubt`. Only a fault that fired but did little has it, such as a very short pause. */
+  readonly advice?: string | undefined;
   readonly lacks?: Lack | undefined;
   /** The check has also held in a control run, in which no lock could work. */
   readonly needsNoLock?: true;

@@ -19,7 +19,7 @@ interface Run {
 function partsOf({ result, facts = {}, ann, expected = '' }: Run): string[] {
   const plan = planOf(`${HEAD}clients: { ann: {} }\nexpect: [${expected}]`);
   const clients = plan.clients.map((client) => ({ ...client, ...ann }));
-  const judged = { promises: [], faults: [], liveness: { live: false }, ...result };
+  const judged = { promises: [], faults: [], outages: [], latency: {}, liveness: { live: false }, ...result };
   return outcomesOf({ ...plan, clients }, judged, facts).outcomes.map(
     (part) =>
       `${part.kind} ${part.name}: ${shown(part)}${part.lacks === undefined ? '' : ` (${part.lacks})`}`,
