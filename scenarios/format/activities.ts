@@ -2,6 +2,7 @@ import { z } from 'zod';
 import type { Activity, ClientPlan, Repeat } from '../../sim/model/plan/client-plan.ts';
 import { definitionOf, OPERATION_KINDS } from '../../sim/model/catalogues/operations.ts';
 import { FOR_EVER } from '../../sim/model/plan/plan-defaults.ts';
+import { isLimited } from '../../sim/model/plan/steps.ts';
 import { distributionWords } from '../../sim/model/plan/text/distributions.ts';
 import type { FlowMap } from '../../sim/model/plan/text/flow.ts';
 import type { NameOf } from '../../sim/model/plan/text/names.ts';
@@ -20,7 +21,7 @@ import { time, timeOr } from './yaml/quantities.ts';
 /** The limit on a client's `count` and on its unanswered requests. More would only use up the memory. */
 export const MAX = 10_000;
 
-/** The value of `at` for a step that waits until its client has a session. */
+/** The value of `at` or `from` for a step that waits until its client has a session. */
 const CONNECTED = 'connected';
 
 const timing = {
@@ -36,9 +37,11 @@ const timing = {
     .max(MAX, { error: 'a whole number from 1 to 10000' })
     .optional()
     .describe('It repeats as fast as answers arrive, with at most this many unanswered requests.'),
-  from: time
+  from: timeOr(CONNECTED)
     .optional()
-    .describe('With `every` or `backToBack`: when the repetitions begin. Default: when the client starts.'),
+    .describe(
+      'With `every` or `backToBack`: when the repetitions begin. Default: when the client starts, or `connected` with `times`.',
+    ),
   until: time
     .optional()
     .describe('With `every` or `backToBack`: when the repetitions end. Default: at the end of `duration`.'),
@@ -79,9 +82,10 @@ interface Limits {
 export function readActivity(written: WrittenActivity, limits: Limits, location: SourceLocation): Activity {
   const repeat = readRepeat(written, limits.durationMs, location);
   const isOnce = repeat.kind === 'once';
-  // The client library holds an `auth` until it's connected, and then sends it before everything else.
-  const { at = 'auth' in written ? limits.startMs : CONNECTED, from = limits.startMs } = written;
-  const startMs = isOnce ? (at === CONNECTED ? limits.startMs : at) : from;
+  // The client library itself holds an `auth` until it's connected, and then sends it before everything else.
+  const waitsByDefault = isLimited(repeat) && !('auth' in written);
+  const begin = (isOnce ? written.at : written.from) ?? (waitsByDefault ? CONNECTED : limits.startMs);
+  const startMs = begin === CONNECTED ? limits.startMs : begin;
   const start = location.at(isOnce ? 'at' : 'from');
   if (startMs < limits.startMs) {
     start.pointless(
@@ -103,7 +107,7 @@ export function readActivity(written: WrittenActivity, limits: Limits, location:
     location.at('everySession').keyProblem('`everySession` does not go with repetition', '`at`, or nothing');
   return {
     startMs,
-    ...(isOnce && at === CONNECTED && { waitsForSession: true }),
+    ...(begin === CONNECTED && { waitsForSession: true }),
     everySession: everySession || undefined,
     repeat,
     operation: readOperation(written, limits.juteMaxBuffer, location),
@@ -136,7 +140,7 @@ const TIMINGS = '`at`; or `every` or `backToBack`, with `from`, `until` and `tim
 
 /**
  * Writes an activity as the mapping that stands for it in a scenario file. A file with `generated: true` can leave out
- * an `at` that equals the client's start, because `migrateScenario` adds it. Leaving it out keeps the hashes by which
+ * an `at` or `from` that equals the client's start, because `migrateScenario` adds it. Leaving it out keeps the hashes by which
  * journals and saved failures know their scenarios.
  */
 export function activityWords(
@@ -146,11 +150,10 @@ export function activityWords(
   nameOf: NameOf,
   isGenerated: boolean,
 ): FlowMap {
-  const start = startMs === client.startMs ? undefined : timeText(startMs);
+  const isImplied = startMs === client.startMs && (isGenerated || !isLimited(repeat));
+  const start = waitsForSession === true ? CONNECTED : isImplied ? undefined : timeText(startMs);
   const words = operationWords(operation, nameOf);
-  const at = isGenerated ? start : timeText(startMs);
-  if (repeat.kind === 'once')
-    return { at: waitsForSession === true ? CONNECTED : at, everySession, ...words };
+  if (repeat.kind === 'once') return { at: start, everySession, ...words };
   return {
     every: repeat.kind === 'every' ? distributionWords(repeat.interval) : undefined,
     backToBack: repeat.kind === 'backToBack' ? repeat.inFlight : undefined,

@@ -21,17 +21,19 @@ export function migrateScenario(file: Document): void {
 }
 
 /**
- * Gives each single step without `at` the start time of its client. Up to 0.8.0 such a step ran at that time, whereas
- * today it would wait for a session.
+ * Gives each step without `at` or `from` the start time of its client. Up to 0.8.0 such a step ran at that time, whereas
+ * today it might wait for a session.
  */
 function addStepTimes(file: Document): void {
   const clients = file.get('clients');
   for (const { value: client } of isMap(clients) ? clients.items : []) {
     if (!isMap(client)) continue;
     const steps = client.get('does');
-    for (const step of isSeq(steps) ? steps.items : [])
-      if (isMap(step) && !['at', 'every', 'backToBack'].some((key) => step.has(key)))
-        step.set('at', client.get('start', true) ?? '0s');
+    for (const step of isSeq(steps) ? steps.items : []) {
+      if (!isMap(step)) continue;
+      const key = step.has('every') || step.has('backToBack') ? 'from' : 'at';
+      if (!step.has(key)) step.set(key, client.get('start', true) ?? '0s');
+    }
   }
 }
 

@@ -32,6 +32,8 @@ export interface RunFacts {
   readonly expectations?: readonly PartOutcome[];
   /** The steps of clients that a person has written. */
   readonly steps?: readonly PartOutcome[];
+  /** How many writes were refused as the scenario intends. See `JudgedSteps`. */
+  readonly needlessWrites?: number;
   /** The texts of the faults that a person has written. */
   readonly faults?: readonly string[];
   /** When the clients' first write succeeded in the fault phase, and how many writes they had invoked until then. */
@@ -279,14 +281,15 @@ function waitPart([place, count]: readonly [string, number]): PartOutcome {
   return { ...part, ...held(`it succeeded ${counted(count, 'time')}`, { count }) };
 }
 
-function writeParts({ expectations }: RunPlan, { writes }: RunFacts): readonly PartOutcome[] {
+function writeParts({ expectations }: RunPlan, { writes, needlessWrites }: RunFacts): readonly PartOutcome[] {
   if (writes === undefined || writes.invoked === 0) return [];
   const { invoked, succeededMs: atMs } = writes;
   const part = { kind: 'clients', name: ALL_WRITES } as const;
   if (atMs !== undefined)
     return [{ ...part, ...held(`the first succeeded at ${duration(atMs)}`, { count: 1, atMs }) }];
   const tried = `they tried ${counted(invoked, 'write')} without success`;
-  if (!expectations.some(expectsFailedWrites)) return [{ ...part, ...notTested(tried) }];
+  if (invoked !== needlessWrites && !expectations.some(expectsFailedWrites))
+    return [{ ...part, ...notTested(tried) }];
   return [{ ...part, ...held(`${tried}, as expected`, { count: invoked }) }];
 }
 

@@ -65,7 +65,7 @@ export class Simulation {
   readonly #run: JudgedRun;
   readonly #watched: RunObserver;
   readonly #expectations: ReturnType<typeof watchExpectations>;
-  readonly #steps: ReturnType<typeof watchSteps>;
+  readonly #steps: ReturnType<typeof watchSteps> | undefined;
   readonly #summary: RunSummary;
   readonly #outages: Outages;
   readonly #sessions: ExpiredSessions;
@@ -90,7 +90,7 @@ export class Simulation {
     this.#options = options;
     this.#watched = new RunObserver(plan, () => this.cluster.processes.servers.map(serverStateOf));
     this.#expectations = watchExpectations(plan, this.#watched);
-    this.#steps = plan.idleFaults === undefined ? () => [] : watchSteps(plan, this.#watched, this.#stepOf);
+    this.#steps = plan.idleFaults === undefined ? undefined : watchSteps(plan, this.#watched, this.#stepOf);
     this.#summary = new RunSummary(plan);
     this.#sessions = new ExpiredSessions(plan, (one, other) =>
       this.#outages.splitBrains.areApart(one, other),
@@ -223,7 +223,7 @@ export class Simulation {
     const { code = java?.code, usedPromises = () => [...(java?.usedPromises ?? [])] } = this.#options;
     const facts = {
       expectations: expected,
-      steps: this.#run.whyCutOff === undefined ? this.#steps() : [],
+      ...(this.#run.whyCutOff === undefined && this.#steps?.()),
       faults: this.#writtenFaults.map(({ text }) => text),
       writes: this.#summary.writes,
       withCode: [...(code?.keys() ?? [])],

@@ -3,6 +3,7 @@ import { withoutUsualCpu } from '../../stored/names.ts';
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import type { ClientPlan } from '../../../sim/model/plan/client-plan.ts';
+import { isLimited } from '../../../sim/model/plan/steps.ts';
 import type { RunPlan } from '../../../sim/model/plan/plan.ts';
 import { partyNamesOf } from '../../../sim/model/plan/text/names.ts';
 import { type LoadResult, loadText } from '../../format/loader.ts';
@@ -25,13 +26,13 @@ export const scenarioHash = (plan: RunPlan): string =>
     .slice(0, HASH_DIGITS);
 
 /**
- * Whether a user wrote the client's start time as the `at` of a step. `writeScenario` leaves that `at` out, so without
+ * Whether a user wrote the client's start time as a step's `at` or `from`. `writeScenario` leaves that time out, so without
  * this the file would hash like a 0.8.0 file without `at`, and `withRecordedSteps` would undo the edit that removes it.
  */
 const statesStartTime = ({ startMs, activities }: ClientPlan): boolean =>
   activities.some(
     ({ repeat, source, waitsForSession, startMs: atMs }) =>
-      repeat.kind === 'once' && source !== undefined && atMs === startMs && waitsForSession === undefined,
+      isLimited(repeat) && source !== undefined && atMs === startMs && waitsForSession === undefined,
   );
 
 /** The inputs for a generated scenario: the whole plan, without the parts that do not influence its run. */

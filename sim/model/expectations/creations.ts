@@ -3,6 +3,8 @@ import type { RequestBody } from '../../../protocol/client-packets.ts';
 import { createModeOf } from '../../../protocol/create-mode.ts';
 import { parentPath, ROOT } from '../../../protocol/database/path.ts';
 import { ErrorCode } from '../../../protocol/errors.ts';
+import { NO_SESSION } from '../../../protocol/ids.ts';
+import { errorOfAnswer, hasReply } from '../trace/answers.ts';
 import { hasResult, partsOf, refusedPart } from './requests.ts';
 import type { EndedRequest, RunObserver } from './run-observer.ts';
 
@@ -19,8 +21,20 @@ function makes(create: Create, path: string): boolean {
   return path.startsWith(create.path) && /^\d{10}$/.test(path.slice(create.path.length));
 }
 
-export const mayCreate = (body: RequestBody, path: string): boolean =>
-  createsIn(body).some((create) => makes(create, path));
+/**
+ * Whether expecting the znode to be absent shows that this request is meant to fail. It doesn't if the request was lost
+ * before its client had a session. Nor does it if a server refused an ephemeral or TTL znode: such a znode is expected
+ * to be absent because it should have been removed, and a refusal tests no removal.
+ */
+export function isMeantToFail(request: EndedRequest, path: string): boolean {
+  const { body, answer } = request;
+  const create = createsIn(body).find((one) => makes(one, path));
+  if (create === undefined || answer === undefined) return create !== undefined;
+  if (!answer.sent && answer.sessionId === NO_SESSION) return false;
+  const mode = createModeOf(create.flags);
+  if (mode?.isEphemeral !== true && mode?.isTtl !== true) return true;
+  return !hasReply(answer) || !Object.is(refusedPart(request, errorOfAnswer(answer)), create);
+}
 
 const parentOf = ({ path }: Create): string => parentPath(path) || ROOT;
 
@@ -43,7 +57,7 @@ function orphansIn(request: EndedRequest, run: RunObserver): readonly Create[] {
   });
 }
 
-/** Counts the requests that have tried to create a znode, and those that have tried to create a child of it. */
+/** Counts the attempts to create a znode, and those to create a child of it. Test data counts as an attempt. */
 export class Creations {
   ofZnode = 0;
   ofChildren = 0;
@@ -59,6 +73,10 @@ export class Creations {
       if (isOfChild) this.ofChildren += step;
       return isOfZnode || isOfChild;
     };
+    count(
+      run.testData.map((one) => ({ path: one, flags: 0 })),
+      1,
+    );
     run.onClient('invoked', undefined, ({ body }) => {
       count(createsIn(body), 1);
       this.#isNamed ||= createsIn(body).some((create) => create.path === path);

@@ -5,6 +5,7 @@ import { getOrAdd } from '../../kernel/get-or-add.ts';
 import { fromMs, type Micros, toMs, micros } from '../../kernel/time.ts';
 import { kindOf } from '../catalogues/operations.ts';
 import { allProbes, type RunPlan } from '../plan/plan.ts';
+import { withParents } from '../plan/test-data.ts';
 import type { HealthProbes } from '../catalogues/health-probes.ts';
 import { clientParty, type Party } from '../trace/party.ts';
 import type { Outage, RunResult } from '../trace/result.ts';
@@ -62,15 +63,18 @@ export class RunObserver implements TraceSink {
   /** The fuzzer has added faults, which the author of the expectations did not know. */
   readonly hasDrawnFaults: boolean;
   readonly probes: readonly HealthProbes[];
+  /** The paths of the scenario's `znodes` and of their parents. They exist before any client starts. */
+  readonly testData: readonly string[];
 
   constructor(
-    plan: Pick<RunPlan, 'clients' | 'durationMs' | 'supervisor' | 'timeline'>,
+    plan: Pick<RunPlan, 'clients' | 'durationMs' | 'supervisor' | 'timeline' | 'znodes'>,
     servers: () => readonly ObservedServer[],
   ) {
     this.servers = servers;
     this.endMs = plan.durationMs;
     this.hasDrawnFaults = plan.timeline.some(({ source }) => source === 'fuzz');
     this.probes = allProbes(plan);
+    this.testData = [...withParents(plan.znodes).keys()];
     this.#parties = new Map(plan.clients.map(({ name }, index) => [name, clientParty(index)]));
     this.#clients = new Map(plan.clients.map(({ name }, index) => [clientParty(index), name]));
     this.on('settlingBegan', undefined, (_, atMs) => {

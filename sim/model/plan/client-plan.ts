@@ -190,8 +190,8 @@ export const hostOf = ({ address, name }: ClientPlan): string => address ?? name
 export interface Activity {
   readonly startMs: number;
   /**
-   * The step runs when the client first has a session, instead of at `startMs`. Only for activities whose `repeat` is
-   * `once`. `false` marks the steps of a run that was recorded before steps could wait.
+   * The step begins when the client first has a session, instead of at `startMs`. `false` marks the steps of a run that
+   * was recorded before steps could wait.
    */
   readonly waitsForSession?: boolean | undefined;
   /** The client does the operation again in each new session. Only for activities whose `repeat` is `once`. */

@@ -2,9 +2,13 @@
 import { definitionOf } from '../catalogues/operations.ts';
 import { cutList } from '../../kernel/numbers.ts';
 import { timeText } from '../../kernel/quantities.ts';
-import type { Activity, ClientPlan } from './client-plan.ts';
+import type { Activity, ClientPlan, Repeat } from './client-plan.ts';
+import { FOR_EVER } from './plan-defaults.ts';
 
 export const isWriting = ({ operation }: Activity): boolean => definitionOf(operation.op).does === 'write';
+
+/** Whether a step makes a fixed number of requests. Those that it loses before its first session aren't made up for. */
+export const isLimited = (repeat: Repeat): boolean => repeat.kind === 'once' || repeat.times !== FOR_EVER;
 
 /** The name of the outcome that says whether any write of a client has succeeded. */
 export const ALL_WRITES = 'the writes of the clients';

@@ -8,97 +8,113 @@ import { parentPath, watchedPath } from '../../../protocol/database/path.ts';
 import { ErrorCode } from '../../../protocol/errors.ts';
 import { getOrAdd } from '../../kernel/get-or-add.ts';
 import { kindOf } from '../../model/catalogues/operations.ts';
-import { partsOf, refusedPart } from '../../model/expectations/requests.ts';
+import { hasResult, partsOf, refusedPart } from '../../model/expectations/requests.ts';
 import type { EndedRequest, RunObserver } from '../../model/expectations/run-observer.ts';
 import type { Expectation, RunPlan } from '../../model/plan/plan.ts';
-import { withParents } from '../../model/plan/test-data.ts';
 import { errorOfAnswer } from '../../model/trace/answers.ts';
 import type { Party } from '../../model/trace/party.ts';
 
 /** These errors prove that the znode exists. */
 const OF_EXISTING: readonly number[] = [ErrorCode.NODEEXISTS, ErrorCode.BADVERSION, ErrorCode.NOTEMPTY];
 
-/** When a client invoked a create that succeeded, or found the znode already there. Test data has no `party`. */
-interface Creation {
-  readonly party?: Party;
-  readonly invokedMs: number;
+/** When the creates of one znode were invoked. A create that found the znode already there counts too. */
+interface CreationTimes {
+  readonly firstMs: number;
+  readonly lastMsOf: Map<Party, number>;
 }
 
 export class Conflicts {
   readonly #expectations: readonly Expectation[];
-  readonly #creations = new Map<string, Creation[]>();
+  readonly #creations = new Map<string, CreationTimes>();
 
   constructor(plan: RunPlan, run: RunObserver) {
     this.#expectations = plan.expectations;
-    for (const path of withParents(plan.znodes).keys()) this.#creations.set(path, [{ invokedMs: 0 }]);
+    for (const path of run.testData) this.#creations.set(path, { firstMs: 0, lastMsOf: new Map() });
     run.onRequest(undefined, (request) => this.#addCreations(request));
   }
 
-  /** Whether the request was refused because another request had changed its znode first. */
+  /** Whether the request was refused because of the state of a znode that exists, or that once existed. */
   cameSecond(request: EndedRequest): boolean {
     const { answer, atEnd, atMs } = request;
     if (answer === undefined || atEnd === 'stuck') return false;
     if (OF_EXISTING.includes(errorOfAnswer(answer))) return true;
-    return this.#creationsOfMissing(request).some(({ invokedMs }) => invokedMs < atMs);
+    return (this.#creationsOfMissing(request)?.firstMs ?? Infinity) < atMs;
   }
 
-  /** Whether the scenario has provided for this refusal. Call it after the run, because later creates count too. */
-  isIntended(request: EndedRequest): boolean {
-    const isChecked = this.#expectations.some((expectation) => checksResultOf(request.body, expectation));
-    if (isChecked && this.cameSecond(request)) return true;
-    // A client may delete or read a znode just in case, before the znode is created.
-    return (
-      needsNoZnode(request.body) &&
-      this.#creationsOfMissing(request).some(
-        ({ party, invokedMs }) => isChecked || (party === request.party && invokedMs >= request.invokedMs),
-      )
-    );
+  /** Whether the request came second, and either an expectation confirms that, or its znode is deleted anyway. */
+  isSettled(request: EndedRequest): boolean {
+    if (!this.cameSecond(request)) return false;
+    const isGone = request.body.op === 'delete' && hasResult('NONODE', request);
+    return isGone || this.#isChecked(request);
+  }
+
+  /** Whether the request deleted or read a znode just in case, before it was created. Call this after the run. */
+  isPrecaution(request: EndedRequest): boolean {
+    const creations = needsNoZnode(request.body) ? this.#creationsOfMissing(request) : undefined;
+    if (creations === undefined) return false;
+    return (creations.lastMsOf.get(request.party) ?? -1) >= request.invokedMs || this.#isChecked(request);
+  }
+
+  #isChecked({ body }: EndedRequest): boolean {
+    return this.#expectations.some((expectation) => checksResultOf(body, expectation));
   }
 
   /** The creations of the znode for which the request got NONODE. A create gets NONODE for its parent instead. */
-  #creationsOfMissing(request: EndedRequest): readonly Creation[] {
+  #creationsOfMissing(request: EndedRequest): CreationTimes | undefined {
     const part = refusedPart(request, ErrorCode.NONODE);
-    if (part === undefined || 'flags' in part || !('path' in part)) return [];
-    return this.#creations.get(part.path) ?? [];
+    if (part === undefined || 'flags' in part || !('path' in part)) return undefined;
+    return this.#creations.get(part.path);
   }
 
   #addCreations(request: EndedRequest): void {
-    const { party, invokedMs, body, answer } = request;
-    if (answer === undefined) return;
-    const add = (path: string): void => {
-      // Only the first creation and a client's last one matter, so a lock that's taken again and again costs nothing.
-      const creations = getOrAdd(this.#creations, path, () => []);
-      const index = creations.findLastIndex((one) => one.party === party);
-      creations[index > 0 ? index : creations.length] = { party, invokedMs };
-    };
-    const existing = refusedPart(request, ErrorCode.NODEEXISTS);
-    if (existing !== undefined && 'path' in existing) add(existing.path);
-    if (errorOfAnswer(answer) !== ErrorCode.OK) return;
-    partsOf(body).forEach((part, index) => {
-      const reply = answer.body?.results?.[index] ?? answer.body;
-      // The reply has the full name of a sequential znode.
-      if ('flags' in part)
-        add(reply !== undefined && 'path' in reply ? (reply.path ?? part.path) : part.path);
-    });
+    const { party, invokedMs } = request;
+    for (const path of pathsCreatedBy(request))
+      getOrAdd(this.#creations, path, () => ({ firstMs: invokedMs, lastMsOf: new Map() })).lastMsOf.set(
+        party,
+        invokedMs,
+      );
   }
+}
+
+/** The znodes that the request created or found to exist. The reply has the full name of a sequential znode. */
+function pathsCreatedBy(request: EndedRequest): readonly string[] {
+  const { body, answer } = request;
+  const existing = refusedPart(request, ErrorCode.NODEEXISTS);
+  if (existing !== undefined && 'path' in existing) return [existing.path];
+  if (answer === undefined || errorOfAnswer(answer) !== ErrorCode.OK) return [];
+  return partsOf(body).flatMap((part, index) => {
+    if (!('flags' in part)) return [];
+    const reply = answer.body?.results?.[index] ?? answer.body ?? part;
+    return ('path' in reply ? reply.path : undefined) ?? part.path;
+  });
 }
 
 /** Whether the request has done its job even if the znode is missing. A read with a watch hasn't: it sets no watch. */
 const needsNoZnode = (body: RequestBody): boolean =>
   body.op === 'delete' || (kindOf(body) === 'reads' && !('watch' in body && body.watch));
 
-/** Whether the expectation looks at a znode of the request, or limits how many such requests succeed. */
+/** Whether the expectation looks at what the request would have changed, or says how many such requests succeed. */
 function checksResultOf(body: RequestBody, expectation: Expectation): boolean {
   if (expectation.kind === 'answers')
     return (
       expectation.result === 'ok' && expectation.ops.includes(body.op) && expectation.max === expectation.min
     );
-  if (!('path' in expectation)) return false;
-  const isOfChildren = 'children' in expectation && expectation.children !== undefined;
-  return partsOf(body).some(
-    (part) =>
-      'path' in part &&
-      (part.path === expectation.path ||
-        (isOfChildren && watchedPath(parentPath(part.path)) === expectation.path)),
-  );
+  if (expectation.kind !== 'znode' && expectation.kind !== 'read') return false;
+  return partsOf(body).some((part) => 'path' in part && showsResultOf(part, expectation));
+}
+
+/** `{ znode: /lock }` holds no matter which create won, whereas `owner` or `data` names the winner. */
+function showsResultOf(
+  part: RequestBody & { readonly path: string },
+  expected: Extract<Expectation, { kind: 'znode' | 'read' }>,
+): boolean {
+  if (part.path !== expected.path)
+    return (
+      part.op === 'delete' &&
+      expected.children !== undefined &&
+      watchedPath(parentPath(part.path)) === expected.path
+    );
+  if (needsNoZnode(part) || expected.data !== undefined) return true;
+  if (expected.kind === 'read') return false;
+  return 'flags' in part ? expected.owner !== undefined : !expected.exists;
 }

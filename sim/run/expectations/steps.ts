@@ -4,7 +4,7 @@ import { ErrorCode, errorName } from '../../../protocol/errors.ts';
 import { getOrAdd } from '../../kernel/get-or-add.ts';
 import { counted, duration } from '../../kernel/numbers.ts';
 import type { Activity } from '../../model/plan/client-plan.ts';
-import { definitionOf, OPERATION_KINDS } from '../../model/catalogues/operations.ts';
+import { definitionOf, kindOf, OPERATION_KINDS } from '../../model/catalogues/operations.ts';
 import type { Expectation, RunPlan } from '../../model/plan/plan.ts';
 import { repeatedStepName, singleStepName, stepText } from '../../model/plan/steps.ts';
 import { errorOfAnswer, hasReply, outcomeOfAnswer } from '../../model/trace/answers.ts';
@@ -14,6 +14,7 @@ import { SimulatedClient } from '../../world/process/simulated-client.ts';
 import { clientIndex, type Party } from '../../model/trace/party.ts';
 import { expectationKind } from '../../model/expectations/catalogue.ts';
 import type { EndedRequest, RunObserver } from '../../model/expectations/run-observer.ts';
+import { hasResult } from '../../model/expectations/requests.ts';
 import { Conflicts } from './conflicts.ts';
 
 /** Tells which activity of a client has made a request, if that activity does not repeat. */
@@ -33,10 +34,17 @@ interface Step {
   readonly requests: EndedRequest[];
 }
 
+export interface JudgedSteps {
+  readonly steps: readonly PartOutcome[];
+  /** How many single writes were refused as the scenario intends, such as a create of a znode that's already there. */
+  readonly needlessWrites: number;
+}
+
 /** Returns a function that gives the steps' outcomes after the run. Equal steps of several clients get one outcome. */
-export function watchSteps(plan: RunPlan, run: RunObserver, stepOf: StepOf): () => readonly PartOutcome[] {
+export function watchSteps(plan: RunPlan, run: RunObserver, stepOf: StepOf): () => JudgedSteps {
   const expectationsOf = byClient(plan.expectations);
-  const repeated = new RepeatedSteps();
+  const conflicts = new Conflicts(plan, run);
+  const repeated = new RepeatedSteps(conflicts);
   const groups = new Map<string, Step[]>();
   const ofClients = plan.clients.map(({ name, activities, code }) => {
     const single = code === undefined ? activities.filter(({ repeat }) => repeat.kind === 'once') : [];
@@ -55,12 +63,16 @@ export function watchSteps(plan: RunPlan, run: RunObserver, stepOf: StepOf): () 
       else ofClients[index]?.get(activity)?.requests.push(request);
     });
   });
-  if (groups.size === 0) return () => repeated.parts;
-  const conflicts = new Conflicts(plan, run);
-  return () => [
-    ...[...groups].map(([text, steps]) => partOf(text, steps, expectationsOf, conflicts)),
-    ...repeated.parts,
-  ];
+  return () => ({
+    steps: [
+      ...[...groups].map(([text, steps]) => partOf(text, steps, expectationsOf, conflicts)),
+      ...repeated.parts,
+    ],
+    needlessWrites: [...groups.values()]
+      .flatMap((steps) => steps.flatMap(({ requests }) => requests))
+      .filter((request) => kindOf(request.body) === 'writes' && hasResult('failed', request))
+      .filter((request) => isDone(request) || conflicts.isSettled(request)).length,
+  });
 }
 
 const WORDS = new Map(
@@ -73,6 +85,11 @@ const wordOf = ({ op }: RequestBody): string => WORDS.get(op) ?? op;
 /** Judges the steps that repeat. Refusals are normal, so a step is "not tested" only if it was refused every time. */
 class RepeatedSteps {
   readonly #decisions = new Map<string, Decision>();
+  readonly #conflicts: Conflicts;
+
+  constructor(conflicts: Conflicts) {
+    this.#conflicts = conflicts;
+  }
 
   add(request: EndedRequest, expectations: readonly Expectation[]): void {
     const { body, answer, atEnd } = request;
@@ -81,7 +98,10 @@ class RepeatedSteps {
     const name = repeatedStepName(wordOf(body), 'path' in body ? body.path : undefined);
     if (this.#decisions.get(name)?.outcome === 'held') return;
     // A client that waits for a lock gets NODEEXISTS again and again.
-    const isUseful = answer.err === ErrorCode.NODEEXISTS || isAccepted(request, expectations);
+    const isUseful =
+      answer.err === ErrorCode.NODEEXISTS ||
+      isAccepted(request, expectations) ||
+      this.#conflicts.isSettled(request);
     this.#decisions.set(name, isUseful ? accepted(request) : refused(request));
   }
 
@@ -115,7 +135,8 @@ function partOf(
       (request) =>
         isAccepted(request, expectationsOf(step.client)) ||
         (hasWinner && conflicts.cameSecond(request)) ||
-        conflicts.isIntended(request),
+        conflicts.isSettled(request) ||
+        conflicts.isPrecaution(request),
     ),
   );
   const missing = fates.find((fate) => fate?.outcome === 'notTested');

@@ -47,9 +47,13 @@ describe('a step without `at`, which Zabsim 0.8.0 ran before the client had a se
 it.each(['full', 'brief', 'byHand'] as const)(
   'a scenario written in the layout %s keeps apart steps that wait and steps at the start',
   (layout) => {
-    const plan = planOf(SCENARIO.replace('create: /late', 'at: 2s, create: /late'));
+    const batch = 'every: 1s, times: 2, get: /';
+    const plan = planOf(
+      SCENARIO.replace('create: /late', `at: 2s, create: /late }, { from: 2s, ${batch} }, { ${batch}`),
+    );
     const again = planOf(writeScenario(plan, '', layout));
-    expect(again.clients.map(({ activities }) => activities[0]?.waitsForSession)).toEqual([true, undefined]);
+    const steps = again.clients.flatMap(({ activities }) => activities);
+    expect(steps.map((step) => step.waitsForSession)).toEqual([true, undefined, undefined, true]);
     expect(runSimulation(again, '1').fingerprint).toBe(runSimulation(plan, '1').fingerprint);
   },
 );

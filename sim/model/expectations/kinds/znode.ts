@@ -4,7 +4,7 @@ import { counted, listed } from '../../../kernel/numbers.ts';
 import type { NameOf } from '../../plan/text/names.ts';
 import { type Decision, failed, held, notTested } from '../../trace/outcome.ts';
 import { type Children, childrenText, differenceOfChildren, differenceOfData } from '../contents.ts';
-import { Creations, mayCreate } from '../creations.ts';
+import { Creations, isMeantToFail } from '../creations.ts';
 import type { Definition, EndOfRun, Judge } from '../definition.ts';
 import { AT, atMoment, atEndOfScenario, momentText, ONLY_HEALED } from '../moment.ts';
 import type { RunObserver, ObservedServer, Znode } from '../run-observer.ts';
@@ -190,5 +190,5 @@ export const znode: Definition<StateOfZnode> = {
   },
   sentence,
   judge,
-  reckonsWith: ({ exists, path }, { body }) => !exists && mayCreate(body, path),
+  reckonsWith: ({ exists, path }, request) => !exists && isMeantToFail(request, path),
 };

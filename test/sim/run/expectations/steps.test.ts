@@ -41,6 +41,7 @@ describe('a single step', () => {
     [ORPHAN, 'expect: [{ answers: failed, client: ann }]', EXPECTED],
     [ORPHAN, 'expect: [{ answers: ok, times: 0 }]', EXPECTED],
     [ORPHAN, 'expect: [{ znode: /x/y, exists: false }]', EXPECTED],
+    ['at: 0s, create: /a', 'expect: [{ znode: /a, exists: false }]', refused('CONNECTIONLOSS')],
     [ORPHAN, 'expect: [{ znode: /x/y }, { znode: /z, exists: false }, { leader: any }]', REFUSED],
     [ORPHAN, 'expect: [{ answers: NOAUTH }, { answers: ok }, { answers: ok, from: 4s, times: 0 }]', REFUSED],
     [
@@ -74,10 +75,21 @@ describe('a single step', () => {
 describe('a step that conflicts with the state of a znode', () => {
   const LOCK = 'create: /a, ephemeral: true';
   const CREATE = 'create: /a, data: x';
-  const ON_A = '{ znode: /a }';
+  const ON_A = '{ znode: /a, data: x }';
   it.each([
     [LOCK, LOCK, '{ znode: /a, owner: ann }', true],
-    [LOCK, LOCK, '{ znode: /, children: [a, zookeeper] }', true],
+    [LOCK, LOCK, '{ znode: /a }, { znode: /, children: [a, zookeeper] }', false],
+    [CREATE, 'create: /a, data: y', '{ znode: /a, data: x }', true],
+    [CREATE, 'set: /a, data: y, version: 7', '{ znode: /a }', false],
+    [`${CREATE} }, { at: 2500ms, delete: /a`, 'delete: /a', '{ leader: any }', true],
+    [LOCK, 'create: /a/b', '{ znode: /a/b, exists: false }', true],
+    [LOCK, 'create: /a/b, ephemeral: true', '{ znode: /a/b, exists: false }', false],
+    [
+      CREATE,
+      'multi: [{ create: /b, ephemeral: true }, { create: /a }]',
+      '{ znode: /b, exists: false }',
+      true,
+    ],
     [LOCK, LOCK, '{ answers: ok, to: create, times: 1 }', true],
     [LOCK, LOCK, '{ answers: ok, to: create }, { znode: / }, { leader: any }', false],
     [CREATE, 'set: /a, data: y, version: 7', '{ znode: /a, data: x }', true],
@@ -105,7 +117,29 @@ describe('a step that conflicts with the state of a znode', () => {
   );
 });
 
+it.each([
+  ['{ create: /a, data: y }', '{ znode: /a, data: x }', 'held'],
+  ['{ create: /a, data: y }', '{ znode: /a }', 'notTested'],
+  ['{ delete: /a }', '{ znode: /a, exists: false }', 'held'],
+])('a run whose only step is %s, with /a as test data and expecting %s, is %s', (step, expected, outcome) => {
+  const plan = planOf(
+    `ensemble: { servers: 3 }\nduration: 4s\nclients: { ann: { does: [${step}] } }\nexpect: [${expected}]\nznodes: { /a: x }`,
+  );
+  expect(runSimulation(plan, '1').outcome).toBe(outcome);
+});
+
 describe('a step without `at`', () => {
+  it.each(['every: 10ms, times: 2', 'backToBack: 1, times: 2', 'every: 1s, from: connected'])(
+    'loses no request to the first election with `%s`',
+    (timing) => {
+      const plan = planOf(
+        `ensemble: { servers: 3 }\nduration: 4s\nclients: { ann: { does: [{ ${timing}, get: / }] } }`,
+      );
+      const { ok, unknown } = runSimulation(plan, '1').operations;
+      expect([ok > 1, unknown]).toEqual([true, 0]);
+    },
+  );
+
   it.each([
     ['at the first election', ''],
     ['across a restart of its client', 'timeline: [{ at: 50ms, crash: ann, restartAfter: 10ms }]'],
@@ -143,6 +177,13 @@ it.each([
 it.each([
   ["set: '/a-1{n}', data: x", '', 'set /a-{n}', refused('NONODE')],
   ['get: /a', 'expect: [{ answers: NONODE }]', 'get /a', '✔ it ended with NONODE at 3.0 s'],
+  ['set: /a, data: y, version: 7', 'znodes: { /a: x }', 'set /a', refused('BADVERSION')],
+  [
+    'set: /a, data: y, version: 7',
+    'znodes: { /a: x }\nexpect: [{ znode: /a, data: x }]',
+    'set /a',
+    '✔ it ended with BADVERSION at 3.0 s',
+  ],
   ['set: /, data: x, version: 0', '', 'set /', '✔ it ended with OK at 3.0 s'],
   ['create: /zookeeper, data: x', '', 'create /zookeeper', '✔ it ended with NODEEXISTS at 3.0 s'],
   ['multi: [{ delete: /a }]', 'timeline: [{ at: 3200ms, crash: zk1 }]', 'multi', refused('NONODE')],
