@@ -15,7 +15,7 @@ import { runSeedNote, scenarioSeedNote } from '../text/campaign/fuzz-messages.ts
 import { campaignRunIn, repeatCommand } from '../text/run/reproduce.ts';
 import { MAX_REPORTS, scenariosReporter, textReporter, type Write } from '../text/run/reporter.ts';
 import type { RunRecord, UnfinishedRun } from '../text/run/run-record.ts';
-import { interruptedAfter, runsIn, type RunsResult } from '../text/run/runs-result.ts';
+import { hasEveryRun, interruptedAfter, runsIn, type RunsResult } from '../text/run/runs-result.ts';
 import { defined } from '../../protocol/assert.ts';
 import { counted, duration, grouped, sum } from '../../sim/kernel/numbers.ts';
 import { TimelineRecorder } from '../text/timeline/timeline-recorder.ts';
@@ -120,12 +120,13 @@ export async function runSources(
     progress.clear();
     despiteErrors([() => (result = outputs.end()), () => traces.end()]);
   }
-  return statusAfter(deps, defined(result, 'the result'));
+  return statusAfter(deps, defined(result, 'the result'), options.json);
 }
 
-/** An interrupt gets a line on standard error, because JSON and the report of a finished run don't mention it. */
-function statusAfter({ stderr }: CommandLineDeps, result: RunsResult): ExitStatus {
-  if (result.end === 'interrupted') stderr.write(`${interruptedAfter(runsIn(result))}\n`);
+/** An interrupt gets a line on standard error unless a report that was cut short has mentioned it. */
+function statusAfter({ stderr }: CommandLineDeps, result: RunsResult, isJson = false): ExitStatus {
+  const isUntold = isJson || hasEveryRun(result);
+  if (result.end === 'interrupted' && isUntold) stderr.write(`${interruptedAfter(runsIn(result))}\n`);
   return STATUS_AFTER[result.end];
 }
 

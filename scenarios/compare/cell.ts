@@ -25,9 +25,14 @@ export interface Subject {
   readonly hasWarnings?: boolean | undefined;
   /** For a plan that only measures, as those of `downtime` do. Such a run fails only if this returns true. */
   readonly losesWrites?: ((result: RunResult) => boolean) | undefined;
-  /** Why the variant's configuration doesn't pass, whatever its runs show. `names` are settings or causes. */
-  readonly objection?:
-    { readonly outcome: Exclude<Outcome, 'held'>; readonly names: readonly string[] } | undefined;
+  /** Why the variant's configuration doesn't pass, whatever its runs show. */
+  readonly objection?: Objection | undefined;
+}
+
+/** Why a configuration doesn't pass. `names` are the settings, causes or failures that a statement could accept. */
+export interface Objection {
+  readonly outcome: Exclude<Outcome, 'held'>;
+  readonly names: readonly string[];
 }
 
 export interface RunRow extends Figures {

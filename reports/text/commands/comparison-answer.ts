@@ -8,7 +8,7 @@ import { counted, cutList, duration, grouped, sum } from '../../../sim/kernel/nu
 import { type Finding, KINDS } from '../findings/finding.ts';
 import { interruptedAfter } from '../run/runs-result.ts';
 import { type Column, MARKS, type ScenarioTable, tablesOf } from './comparison-tables.ts';
-import { objectionFinding } from './downtime-verdict.ts';
+import { objectionFinding } from './objection-finding.ts';
 
 /** The most variants that a sentence names, and the most sentences of one kind. */
 export const FEW = 4;

@@ -6,6 +6,7 @@ import { isNewerThanKnown } from '../../../protocol/release/versions.ts';
 import { releaseName } from '../history/versions-text.ts';
 import type { Setting } from '../../../scenarios/downtime/variations.ts';
 import { type Failure, isAtElection } from '../../../scenarios/downtime/failures.ts';
+import type { Objection } from '../../../scenarios/compare/cell.ts';
 import type { Spread } from '../../../scenarios/compare/measures.ts';
 import type { Figures } from '../../../scenarios/downtime/measure.ts';
 import {
@@ -29,6 +30,8 @@ import { joinLines, paragraphs, printable, wrap } from '../layout/display-width.
 import { painted, type PaintedRow, plain, PROSE_WIDTH, type TableStyle } from '../layout/table.ts';
 import type { Watched } from '../../../scenarios/downtime/watch.ts';
 import { supervisorText } from '../metrics/supervision-text.ts';
+import { KINDS } from '../findings/finding.ts';
+import { objectionFinding } from './objection-finding.ts';
 
 export interface DowntimeTable {
   readonly file: string;
@@ -38,13 +41,17 @@ export interface DowntimeTable {
   readonly realRelease?: string;
   /** Only after an interrupt: the number of rows that were planned. */
   readonly stoppedOf?: number | undefined;
+  /** Why the file or its runs don't pass. An interrupt is no objection. */
+  readonly objection?: Objection | undefined;
 }
 
 export function downtimeText(table: DowntimeTable, style: TableStyle): string {
   const prose = (texts: readonly string[]): string[] =>
     texts.flatMap((text) => wrap(text, Math.min(style.columns ?? Infinity, PROSE_WIDTH)));
-  if (table.rows.length === 0) return joinLines(prose(answer(table)));
+  const verdict = prose(verdictText(table)).map((line) => style.palette.strong(style.palette.bad(line)));
+  if (table.rows.length === 0) return joinLines([...verdict, ...prose(answer(table))]);
   const blocks = [
+    verdict,
     ...cautions(table).map((text) => prose([text])),
     prose(answer(table)).map(style.palette.strong),
     failureLines(table, style),
@@ -55,7 +62,16 @@ export function downtimeText(table: DowntimeTable, style: TableStyle): string {
   return joinLines(paragraphs(blocks));
 }
 
-/** The sentences above the tables. */
+/** The first line of every report if the command fails. Lost writes replace all other reasons. */
+export function verdictText(table: DowntimeTable): readonly string[] {
+  const { file, objection } = table;
+  if (objection === undefined) return [];
+  const { kind, what } = objectionFinding(file, objection);
+  const [loss] = kind === 'failed' ? lossText(table) : [];
+  return [`${KINDS[kind].mark} ${loss === undefined ? what : `${file} fails. ${loss}`}`];
+}
+
+/** The sentences between the verdict and the tables. */
 export const openingTexts = (table: DowntimeTable): readonly string[] => [
   ...cautions(table),
   ...answer(table),
@@ -114,7 +130,6 @@ export const seconds = (ms: number): string => `${grouped(ms / 1000)} s`;
 
 // ------------------------------------------------------------------------------------------------ the answer
 
-/** The sentence with which every report admits an interrupt. */
 const stoppedText = ({ rows, stoppedOf }: DowntimeTable): readonly string[] =>
   stoppedOf === undefined ? [] : [`Interrupted after ${rows.length} of ${counted(stoppedOf, 'failure')}.`];
 
@@ -128,7 +143,7 @@ function rowsText(
   return titles.length === 0 ? [] : [`${label}: ${cutList(titles, 3)}.`];
 }
 
-export const lossText = (table: DowntimeTable): readonly string[] =>
+const lossText = (table: DowntimeTable): readonly string[] =>
   rowsText(table, 'Acknowledged writes are lost', ({ figures }) => figures.runsWithLostWrites > 0);
 
 function answer(table: DowntimeTable): readonly string[] {
@@ -153,7 +168,7 @@ function answer(table: DowntimeTable): readonly string[] {
           'The rest holds for servers that run all the same, without their probes.',
         ]
       : []),
-    ...lossText(table),
+    ...(table.objection?.outcome === 'failed' ? [] : lossText(table)),
     ...[...sitesText(rows, setup), ...leaderText(rows, setup)].map((text) => `${file}: ${text}`),
     ...rows.flatMap(({ failure, figures: { unfinished } }) =>
       unfinished ? [`The ${failureTitle(failure, setup)} does not end: ${waitText(unfinished)}.`] : [],

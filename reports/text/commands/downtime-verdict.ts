@@ -1,21 +1,16 @@
 /** The one result of `zabsim downtime`, and its verdict in words. The exit status and every report are views of it. */
-import type { Subject } from '../../../scenarios/compare/cell.ts';
 import { refusalIn, reviewOfTable, type TableReview } from '../../../scenarios/downtime/review.ts';
 import type { LoadedSetup } from '../../../scenarios/downtime/setup.ts';
 import type { Exceptions } from '../../../scenarios/format/zoo-cfg/objections.ts';
 import type { Problem } from '../../../scenarios/io/problem.ts';
 import type { SeriesEnd } from '../../../scenarios/series/run-series.ts';
-import { cutList } from '../../../sim/kernel/numbers.ts';
-import { type Finding, KINDS, withFullStop } from '../findings/finding.ts';
-import { type DowntimeTable, lossText, openingTexts } from './downtime-text.ts';
-
-type Objection = NonNullable<Subject['objection']>;
+import { type Finding, withFullStop } from '../findings/finding.ts';
+import { type DowntimeTable, openingTexts, verdictText } from './downtime-text.ts';
+import { objectionFinding } from './objection-finding.ts';
 
 export interface DowntimeResult extends DowntimeTable, Pick<LoadedSetup, 'warnings'> {
   readonly end: SeriesEnd;
   readonly review: TableReview;
-  /** Why the file or its runs don't pass. An interrupt is no objection. */
-  readonly objection: Objection | undefined;
 }
 
 export function downtimeResult(
@@ -36,32 +31,16 @@ export function downtimeResult(
   };
 }
 
-/** `what` names the configuration, such as `zoo.cfg`. */
-export function objectionFinding(what: string, { outcome, names }: Objection): Finding {
-  const subject = 'the configuration';
-  const list = cutList(names, 5);
-  return outcome === 'failed'
-    ? { kind: 'failed', subject, what: `${what} fails: ${list}.` }
-    : { kind: 'notShown', subject, what: `${what} isn't fully tested, because the runs leave out ${list}.` };
-}
-
 /** `zoo.cfg:7: forceSync=no …` */
 export const warningText = ({ file, line, message }: Problem): string =>
   withFullStop(`${line > 0 ? `${file}:${line}` : file}: ${message}`);
 
-/** The headline and the answer for a reader who doesn't see the warnings on standard error. The verdict comes first. */
-export function verdictTexts(result: DowntimeResult): readonly string[] {
-  const { file, objection, review } = result;
-  if (objection === undefined) return openingTexts(result);
-  const { kind, what } = objectionFinding(file, objection);
-  const [loss] = lossText(result);
-  const verdict = loss !== undefined && kind === 'failed' ? `${file} fails. ${loss}` : what;
-  return [
-    `${KINDS[kind].mark} ${verdict}`,
-    ...(review.reasons ?? []).map(warningText),
-    ...openingTexts(result).filter((text) => text !== loss || kind !== 'failed'),
-  ];
-}
+/** The headline and the answer for a reader who doesn't see the warnings on standard error. */
+export const verdictTexts = (result: DowntimeResult): readonly string[] => [
+  ...verdictText(result),
+  ...(result.review.reasons ?? []).map(warningText),
+  ...openingTexts(result),
+];
 
 /** The result for a job of GitHub Actions. */
 export function downtimeJob(result: DowntimeResult): {

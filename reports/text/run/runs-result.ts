@@ -70,7 +70,7 @@ export class RunsTally {
   end(isInterrupted = false, planned = this.#scenarios.length): RunsResult {
     const scenarios = this.#scenarios;
     const hasFailed = scenarios.some((one) => one.hasFailed);
-    const isComplete = planned > 0 && scenarios.filter((one) => one.isComplete).length === planned;
+    const isComplete = hasEveryRun({ scenarios, planned });
     const end = isInterrupted ? 'interrupted' : hasFailed ? 'failed' : isComplete ? 'passed' : 'interrupted';
     const result = { end, scenarios, planned } as const;
     this.#tell((reporter) => reporter.end?.(result));
@@ -81,6 +81,9 @@ export class RunsTally {
     return this.#current ?? new SeedsSummary('', '', 0);
   }
 }
+
+export const hasEveryRun = ({ scenarios, planned }: Omit<RunsResult, 'end'>): boolean =>
+  planned > 0 && scenarios.filter(({ isComplete }) => isComplete).length === planned;
 
 export const runsIn = ({ scenarios }: RunsResult): number => sum(scenarios, ({ runs }) => runs);
 

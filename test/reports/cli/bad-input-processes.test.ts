@@ -107,11 +107,11 @@ describe('Ctrl-C', () => {
   it('during runs prints what was found, and completes the reports', async () => {
     const command = 'run mine.yaml --seeds 1..100000 --json --report junit=out.xml';
     const { status, stdout, stderr } = await interrupted(command, (printed) => printed !== '');
-    expect({ status, stderr }).toEqual({ status: 130, stderr: '' });
     const runs = stdout.trimEnd().split('\n');
+    expect([status, stderr]).toEqual([130, expect.stringMatching(/^Interrupted after [\d,]+ runs?\.\n$/)]);
     for (const line of runs) expect(JSON.parse(line)).toMatchObject({ verdict: 'kept' });
     const report = readFileSync(join(folder, 'out.xml'), 'utf8');
-    expect(report.match(/<testsuite /g)).toHaveLength(runs.length);
+    expect(report.match(/<testsuite name="mine/g)).toHaveLength(runs.length);
     expect(report.endsWith('</testsuites>\n')).toBe(true);
   });
 

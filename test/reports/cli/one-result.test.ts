@@ -14,10 +14,11 @@ import {
 } from '../../support/reports/claims.ts';
 import { afterSteps, zabsim } from '../../support/reports/small-scenarios.ts';
 
-const CFG = 'tickTime=2000\ninitLimit=5\nsyncLimit=2\ndataDir=/data\nclientPort=2181\n';
+/** Long ticks and sessions keep `downtime` quick: few pings, and no session to save by further runs. */
+const CFG = 'tickTime=10000\ninitLimit=5\nsyncLimit=2\ndataDir=/data\nclientPort=2181\n';
 const SCENARIO = `ensemble: { config: zoo.cfg }
-clients: { app: { session: 4s, does: [{ every: 1s, from: 1s, set: / }] } }
-duration: 14s
+clients: { app: { session: 20s, does: [{ every: 5s, from: 2s, set: / }] } }
+duration: 60s
 `;
 
 /** The lines that give each outcome: in a scenario for `run` and `fuzz`, and in a zoo.cfg for `downtime`. */
@@ -32,7 +33,7 @@ const OUTCOMES = {
   'a warning about a file': { status: 'ifStrict', scenario: '', cfg: 'snapcount=5000\n' },
   'a fault that nothing ran into': {
     status: 'ifStrict',
-    scenario: 'timeline: [{ at: 2100ms, stallDisk: all, for: 10ms }]\n',
+    scenario: 'timeline: [{ at: 3s, stallDisk: all, for: 10ms }]\n',
     cfg: 'snapcount=5000\n',
   },
 } as const;
@@ -53,7 +54,7 @@ interface Command {
 const FILE_CLAIMS = { html: claimOfPage, junit: claimOfJunit, text: claimOfText, csv: claimOfCsv };
 
 const RUN = { reports: ['html', 'junit', 'text', 'json'], claimOfJson: claimOfRuns, numRuns: 6 } as const;
-const DOWNTIME = 'downtime zoo.cfg --sessions 40s --seeds 1..1';
+const DOWNTIME = 'downtime zoo.cfg --sessions 200s --seeds 1..1';
 
 const COMMANDS: Readonly<Record<string, Command>> = {
   run: { ...RUN, words: 'run s.yaml --seed 1 --no-causes', steps: 6 },
@@ -61,7 +62,7 @@ const COMMANDS: Readonly<Record<string, Command>> = {
   'run with two scenarios': { ...RUN, words: 'run quiet.yaml s.yaml --seeds 1..2 --no-causes', steps: 16 },
   'run --vary': {
     ...RUN,
-    words: 'run s.yaml --vary clients.app.session=4s,5s --seeds 1..2 --jobs 1',
+    words: 'run s.yaml --vary clients.app.session=20s,21s --seeds 1..2 --jobs 1',
     reports: [...RUN.reports, 'csv'],
     claimOfJson: claimOfJsonRows,
     steps: 6,

@@ -119,7 +119,7 @@ describe('a row of `zabsim downtime`', () => {
 
   it('has the sessions of each timeout', () => {
     const { clients } = runOnce(three([], { sessions: [30_000, 6000] }), 'power-failure');
-    expect(clients.map(({ ended }) => ended)).toEqual([12, 0]);
+    expect(clients.map(({ ended }) => ended)).toEqual([13, 0]);
   });
 
   it('has the leader in the site that is lost, also if that has the lowest number', () => {
@@ -151,7 +151,7 @@ describe('a row of `zabsim downtime`', () => {
     const table = { file: 'zoo.cfg', setup: loaded.setup, seeds: SEEDS, rows: [row], realRelease: '3.8.0' };
     expect(downtimeText(table, { columns: undefined, palette: PLAIN })).toContain(mark);
     expect(JSON.parse(downtimeJson(table))).toMatchObject({
-      sessions: [{ askedMs: 60_000, grantedMs: 40_000, clients: 12 }],
+      sessions: [{ askedMs: 60_000, grantedMs: 40_000, clients: 13 }],
       failures: [{ id: 'leader-killed', struck: ['zk3'], everybodyMs: { median: 1000 }, real: { agrees } }],
     });
   });
@@ -303,7 +303,7 @@ describe('`zabsim downtime`', () => {
     ]);
     expect(status).toBe(1);
     expect(stdout.replace(/\s+/g, ' ')).toMatch(
-      /^Acknowledged writes are lost: power failure for 30 s\. \S+ if the server is killed, nobody can write until it is started again, and then for [01]\.\d s\./,
+      /^✘ \S+ fails\. Acknowledged writes are lost: power failure for 30 s\. \S+ if the server is killed, nobody can write until it is started again, and then for [01]\.\d s\./,
     );
     expect(
       (await realCommandLine(['run', join(folder, '5-power-failure.yaml'), '--seeds', '1..3'])).status,
