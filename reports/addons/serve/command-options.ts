@@ -25,7 +25,7 @@ export const serve = (command: Command): Command =>
     .addOption(serversOption())
     .option(...CONFIG)
     .option(...RELEASE)
-    .addOption(seedOption('ZABSIM_SEED, or else 1'))
+    .addOption(seedOption('that of a failure file, or else ZABSIM_SEED, or else 1'))
     .option(
       '--client-port <port>',
       'the port of the first server; the others follow. 0: any free ports',
@@ -111,7 +111,7 @@ export const hunt = (command: Command): Command =>
       new Option(
         '--repeat <file>',
         'do not search, but inject the faults of this file, in up to 3 rounds or --rounds',
-      ).conflicts(['servers', 'config', 'time']),
+      ).conflicts(['servers', 'config', 'time', 'shrinkTime']),
     )
     .addOption(serversOption())
     .option('--config <file>', 'use the servers and settings of this zoo.cfg')

@@ -22,6 +22,7 @@ import { eventText } from '../../../sim/model/trace/event-kinds.ts';
 import type { Chain } from '../../../sim/model/trace/chain.ts';
 import { chainReasons } from '../../text/findings/chain-reasons.ts';
 import { reasonLines } from '../../text/findings/findings-text.ts';
+import { whyRed } from '../../../scenarios/series/green.ts';
 import type { Outcome } from '../../../sim/model/trace/outcome.ts';
 import { partyNames } from '../../../sim/model/plan/party-names.ts';
 import { ENVIRONMENT, type PartyNames } from '../../../sim/model/trace/party.ts';
@@ -38,6 +39,8 @@ import { IN_REAL_TIME, notStruckText, realTimeLines } from '../../text/commands/
 export interface HuntReport {
   readonly verdict: HuntResult['verdict'];
   readonly outcome: Outcome;
+  /** No round failed, but there was a warning, which fails `--strict`. */
+  readonly failsStrict?: true;
   readonly seed: string;
   readonly version: string;
   readonly rounds: number;
@@ -79,19 +82,23 @@ interface HuntContext {
   readonly jobs?: number;
   readonly ms: number;
   readonly files: HuntFiles | undefined;
+  readonly strict?: boolean;
+  readonly hasWarnings?: boolean;
 }
 
-export function huntOutcome(result: HuntResult): Outcome {
+function huntOutcome(result: HuntResult): Outcome {
   if (result.finding !== undefined) return 'failed';
   return result.verdict === 'kept' && untestedBy(result).length === 0 ? 'held' : 'notTested';
 }
 
 export function huntReport(result: HuntResult, context: HuntContext): HuntReport {
   const { verdict, rounds, finding, unconfirmed } = result;
-  const { seed, ms, jobs = 1 } = context;
+  const { seed, ms, jobs = 1, strict, hasWarnings } = context;
+  const outcome = huntOutcome(result);
   return {
     verdict,
-    outcome: huntOutcome(result),
+    outcome,
+    ...(whyRed({ outcome, hasDoubts: hasWarnings }, strict).failsStrict && { failsStrict: true }),
     seed,
     version: VERSION,
     rounds: rounds.length,
@@ -226,11 +233,12 @@ function unconfirmedLines(unconfirmed: ReportedUnconfirmed, style: TextStyle): r
 }
 
 function passedLines(
-  { verdict, outcome, faultsStruck, checked, untested }: HuntReport,
+  { verdict, outcome, failsStrict, faultsStruck, checked, untested }: HuntReport,
   { palette }: TextStyle,
 ): readonly string[] {
   const injected = `${counted(faultsStruck, 'fault')} injected`;
   if (verdict === 'interrupted') return [palette.warning(`${UNKNOWN} no failure so far; ${injected}`)];
+  if (failsStrict) return [palette.bad(`${BROKEN} no round failed, but --strict fails on the warning above`)];
   const passed =
     outcome === 'held'
       ? palette.good(`${KEPT} no round failed; ${injected}`)

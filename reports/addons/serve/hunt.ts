@@ -12,8 +12,8 @@ import { allowedFourLetterWords } from '../../../scenarios/addons/serve/served-p
 import type { RunPlan } from '../../../sim/model/plan/plan.ts';
 import {
   huntAnswerText,
-  huntOutcome,
   huntReport,
+  type HuntReport,
   huntText,
   noSessionText,
   oneJobText,
@@ -23,12 +23,11 @@ import {
 import { problemsText } from '../../text/commands/problem-text.ts';
 import { repeatCommand } from '../../text/run/reproduce.ts';
 import { checkFolder } from '../../cli/created-files.ts';
-import { isGreen, whyRed } from '../../../scenarios/series/green.ts';
+import { isGreen } from '../../../scenarios/series/green.ts';
 import type { CommandLineDeps } from '../../cli/deps.ts';
 import { ExitStatus } from '../../cli/exit-status.ts';
 import { showProgress } from '../../cli/progress.ts';
 import { type EnsembleFlags, planToServe } from './serve.ts';
-import { STRICT_TEXT } from './served-status.ts';
 import { givenSeed } from '../../cli/seeds.ts';
 import { textStyle } from '../../cli/terminal-output.ts';
 import {
@@ -50,6 +49,8 @@ interface HuntFlags extends EnsembleFlags {
   readonly strict?: boolean;
   readonly failures: string;
   readonly json?: boolean;
+  /** Not a flag: loading the ensemble gave a warning. */
+  readonly hasWarnings?: boolean;
   /** Only for `replay`: the seeds of further rounds. */
   readonly otherSeeds?: readonly string[];
 }
@@ -70,11 +71,9 @@ export async function hunt(
   flags: HuntFlags,
 ): Promise<ExitStatus> {
   const { plan, hasWarnings } = await planToServe(deps, flags.repeat, flags);
-  const result = await huntAndReport(deps, command, plan, flags);
-  if (result.verdict !== 'kept') return STATUS[result.verdict];
-  const shown = { outcome: huntOutcome(result), hasDoubts: hasWarnings };
-  if (whyRed(shown, flags.strict).failsStrict) deps.stderr.write(`${STRICT_TEXT}\n`);
-  return isGreen(shown, flags.strict) ? ExitStatus.PASSED : ExitStatus.FAILED;
+  const { report } = await huntAndReport(deps, command, plan, { ...flags, hasWarnings });
+  if (report.verdict !== 'kept') return STATUS[report.verdict];
+  return isGreen(report) && !report.failsStrict ? ExitStatus.PASSED : ExitStatus.FAILED;
 }
 
 /** `zabsim replay TOKEN -- COMMAND`, and the same with the file of a hunt. */
@@ -92,7 +91,7 @@ export async function replayHunt(
   const isSteady = token?.hunt === 'steady';
   const otherSeeds = isSteady ? seedsBesides(plan.recorded?.seed) : [];
   const flags = { config: token?.config, ...options, repeat: word, failures: HUNT_FOLDER, shrinkTime: 0 };
-  const result = await huntAndReport(deps, command, plan, { ...flags, otherSeeds });
+  const { result } = await huntAndReport(deps, command, plan, { ...flags, otherSeeds });
   if (result.verdict === 'interrupted') return ExitStatus.INTERRUPTED;
   const answer = judgeRounds(result, { promise, isSteady });
   (options.json === true ? deps.stderr : deps.stdout).write(huntAnswerText(promise, answer));
@@ -113,7 +112,7 @@ async function huntAndReport(
   command: readonly string[],
   plan: RunPlan,
   flags: HuntFlags,
-): Promise<HuntResult> {
+): Promise<{ readonly result: HuntResult; readonly report: HuntReport }> {
   const startedMs = deps.nowMs();
   const options = await huntOptions(deps, command, plan, flags);
   // The folder is checked before the search, so that no finding is lost.
@@ -121,17 +120,18 @@ async function huntAndReport(
   const result = await huntWithProgress(deps, options, flags);
   const ms = deps.nowMs() - startedMs;
   let files: HuntFiles | undefined;
+  let report: HuntReport;
   try {
     const failed = result.finding ?? result.unconfirmed;
     files = failed && saveFinding(flags.failures, failed);
   } finally {
     // The finding is printed even if its files cannot be written.
-    const report = huntReport(result, { ...flags, seed: options.seed, ms, files });
+    report = huntReport(result, { ...flags, seed: options.seed, ms, files });
     deps.stdout.write(
       flags.json === true ? `${JSON.stringify(report)}\n` : huntText(report, textStyle(deps)),
     );
   }
-  return result;
+  return { result, report };
 }
 
 async function huntOptions(

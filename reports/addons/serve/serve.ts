@@ -49,7 +49,7 @@ export async function serve(
   if (path !== undefined) checkReplaceable({ path, kind: 'tape' });
   const options = {
     plan,
-    seed: givenSeed(flags, deps) ?? '1',
+    seed: flags.seed ?? plan.recorded?.seed ?? givenSeed(flags, deps) ?? '1',
     host,
     speed,
     clientPort,

@@ -4,7 +4,7 @@ import { joinLines, printable } from '../../text/layout/display-width.ts';
 import type { CommandLineDeps } from '../../cli/deps.ts';
 import { ExitStatus } from '../../cli/exit-status.ts';
 
-export const STRICT_TEXT = 'With --strict, what is printed above fails too.';
+const STRICT_TEXT = 'With --strict, what is printed above fails too.';
 
 /** Names what is broken or not tested in a served ensemble. */
 export function verdictsText(verdicts: readonly ServedVerdict[]): string {

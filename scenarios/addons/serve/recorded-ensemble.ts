@@ -23,7 +23,7 @@ import { BadInput, UsageError } from '../../io/errors.ts';
 import { runToEnd } from '../../io/run-to-end.ts';
 import { servedPlan, withRealPorts } from './served-plan.ts';
 import { type Tape, TapeWriter, temporaryTape } from './tape.ts';
-import { type ServedVerdict, verdictsOf } from './verdicts.ts';
+import { idlePartsOf, type ServedVerdict, verdictsOf } from './verdicts.ts';
 
 export interface RecordedEnsembleOptions extends Omit<
   ServedEnsembleOptions,
@@ -124,9 +124,10 @@ export class RecordedEnsemble {
     return (await this.#replay()).promises;
   }
 
-  /** The same results, with the reason for each check that the assertions of clients ask for and have not tested. */
+  /** The same results, with the reason for each check, fault or step that was asked for and not tested. */
   async verdicts(): Promise<readonly ServedVerdict[]> {
-    return verdictsOf(await this.#replay());
+    const result = await this.#replay();
+    return [...verdictsOf(result), ...idlePartsOf(this.ensemble.plan, result)];
   }
 
   async #replay(): Promise<RunResult> {

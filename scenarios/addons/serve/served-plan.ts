@@ -6,6 +6,7 @@ import type { ClientPlan } from '../../../sim/model/plan/client-plan.ts';
 import type { RunPlan } from '../../../sim/model/plan/plan.ts';
 import type { ClockPlan } from '../../../sim/model/plan/environment-plan.ts';
 import { WALL_START_MS } from '../../../sim/world/process/simulated-process.ts';
+import { overrideEdits } from '../../format/edits.ts';
 import { loadText, loadZooCfg } from '../../format/loader.ts';
 import { BadInput } from '../../io/errors.ts';
 import type { Problem } from '../../io/problem.ts';
@@ -52,10 +53,11 @@ export function quickPlan(
   files?: InputFiles,
   warnings: Problem[] = [],
 ): RunPlan {
-  const loaded = loadText('', quickScenario(config === undefined ? servers : { config }), files);
+  const text = quickScenario(config === undefined ? servers : { config });
+  const loaded = loadText('', text, files, overrideEdits({ release }));
   if (!loaded.ok) throw new BadInput(loaded.problems, loaded.warnings);
   if (config !== undefined) warnings.push(...loaded.warnings);
-  return release === undefined ? loaded.plan : { ...loaded.plan, release };
+  return loaded.plan;
 }
 
 /**

@@ -1,8 +1,9 @@
 /** What a run with real clients has shown. `serve`, `control promises`, `hunt` and `startEnsemble` judge by this. */
+import type { RunPlan } from '../../../sim/model/plan/plan.ts';
 import { type Outcome, type PartOutcome, untestedIn } from '../../../sim/model/trace/outcome.ts';
 import type { PromiseResult, RunResult } from '../../../sim/model/trace/result.ts';
 
-/** An entry in the answer to `GET /promises`: a promise, a check, or an expectation of the scenario. */
+/** An entry in the answer to `GET /promises`: a promise, a check, or an expectation, fault or step of the scenario. */
 export interface ServedVerdict extends Pick<PromiseResult, 'name' | 'kept' | 'checked'> {
   readonly evidence?: readonly string[] | undefined;
   /** Why it was not judged, or why a check that the assertions of clients ask for was not tested. */
@@ -25,6 +26,18 @@ export function verdictsOf({ promises, outcomes }: RunResult): readonly ServedVe
     ({ kind, remark }) => ['expectation', 'probe', 'harm'].includes(kind) && !remark,
   );
   return [...ofPromises, ...ofScenario.map(asVerdict)];
+}
+
+/**
+ * The faults and client steps of a served scenario that did nothing, such as a crash that found no target. `hunt`
+ * doesn't ask for these, because many of its random faults miss.
+ */
+export function idlePartsOf({ clients }: RunPlan, { outcomes }: RunResult): readonly ServedVerdict[] {
+  // Without simulated clients, the parts on clients describe the real ones, which may do whatever they like.
+  const hasSteps = clients.some(({ activities }) => activities.length > 0);
+  return untestedIn(outcomes)
+    .filter(({ kind }) => kind === 'fault' || (kind === 'clients' && hasSteps))
+    .map(asVerdict);
 }
 
 const asVerdict = ({ name, outcome, why = '' }: PartOutcome): ServedVerdict => ({

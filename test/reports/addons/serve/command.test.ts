@@ -79,6 +79,27 @@ expect: [{ outage: { atMost: ${limit} } }]`;
     expect(await served.stop()).toBe(status);
   });
 
+  it.each([
+    ['timeline: [{ at: 1s, crash: leader }]', 0, /^$/],
+    ['timeline: [{ at: 1s, crash: observers }]', 1, /^crash: observers was not tested/],
+    ['timeline: [{ at: 30m, crash: leader }]', 1, /^crash: leader was not tested/],
+    ['clients: { ann: { does: [{ at: 1s, create: /a }] } }', 0, /^$/],
+    ['clients: { ann: { does: [{ at: 1s, create: /no/parent }] } }', 1, /was not tested/],
+  ])('and `control promises` give a scenario with `%s` the status %i', async (line, status, says) => {
+    const served = await Served.start(saved('mine.yaml', `ensemble: { servers: 3 }\nduration: 1h\n${line}`));
+    await served.control('POST', '/advance', { time: '5s' });
+    const port = new URL(served.controlUrl).port;
+    const { status: midway, stderr } = await realCommandLine(['control', 'promises', '--control-port', port]);
+    expect([midway, await served.stop(), stderr]).toEqual([status, status, expect.stringMatching(says)]);
+  });
+
+  it('reads --config as the servers of --release do', async () => {
+    const path = saved('zoo.cfg', ZOO_CFG.replaceAll(':3888', ':3888;2181'));
+    await expect(Served.start('--config', path, '--release', '3.4.13')).rejects.toThrow(
+      'needs ZooKeeper 3.5.0',
+    );
+  });
+
   it('refuses a setting that decides the waits, and that it would leave out', async () => {
     const path = saved('zoo.cfg', `${ZOO_CFG}leaderServes=no`);
     await expect(Served.start('--config', path)).rejects.toThrow('would run without leaderServes');

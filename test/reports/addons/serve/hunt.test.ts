@@ -149,6 +149,16 @@ describe('zabsim hunt', () => {
     ]);
   });
 
+  it.each([
+    [[], 0, /^✔ no round failed/m],
+    [['--strict'], 1, /^✘ no round failed, but --strict/m],
+  ])('with a warning and the flags %j has the status %i, and says so', async (flags, expected, says) => {
+    const faults = repeating('[{ at: 0s, pause: zk1, for: 100ms }]', 'release: 3.9.99');
+    const { command } = await directedProgram(1, () => ({}));
+    const { status, stdout } = await zabsim(...HUNT, ...faults, '--rounds', '1', ...flags, '--', ...command);
+    expect([status, stdout]).toEqual([expected, expect.stringMatching(says)]);
+  });
+
   it('refuses a scenario with expectations, which it would not judge', async () => {
     const { status, stderr } = await zabsim(
       ...HUNT,
