@@ -1,5 +1,5 @@
 /** Finds out whether a Java test with nothing but assertions can fail. A passed assertion does not show that. */
-import { ABILITY_TO_FAIL, AT_END } from '../../sim/model/plan/java-clients.ts';
+import { ABILITY_TO_FAIL, OF_ASSERTIONS } from '../../sim/model/plan/java-clients.ts';
 import type { Control, PlannedRun } from '../../sim/model/plan/plan.ts';
 import { notTested, type PartOutcome, worstOutcome } from '../../sim/model/trace/outcome.ts';
 import { CONTROLS } from './control-rules.ts';
@@ -29,8 +29,6 @@ export const noCheckCanFail = async <Run extends PlannedRun>(
 ): Promise<boolean> =>
   restsOnAssertions(parts, plain) && (await passesControls(plain, make)) && !(await assertsData(plain, make));
 
-const OF_ASSERTIONS: readonly string[] = ['code-survives', AT_END];
-
 /**
  * Whether a test of several Java processes has passed, and has no checks but its assertions. Other tests need no extra
  * runs here, because expectations and the checks of the class Sim report what they have tested.
@@ -57,14 +55,13 @@ async function passesControls<Run extends PlannedRun>(plain: Run, make: MakeCont
 
 /** An assertion may be about the data of one process, which needs no lock. These sabotages falsify such data. */
 const SABOTAGES_OF_DATA: readonly Control[] = ['lostUpdates', 'doubledWrites', 'staleReads', 'droppedEvents'];
-/** The message of a failed assertion lacks its class. Code that only crashes of a sabotage has checked nothing. */
-const CRASH = /^[\w.$]+(Exception|Error)\b|^a (task or callback|process) ended /;
 
+/** Code that only crashes under a sabotage has checked nothing. */
 async function assertsData<Run extends PlannedRun>(plain: Run, make: MakeControl<Run>): Promise<boolean> {
   for (const control of SABOTAGES_OF_DATA) {
     const parts = await make({ ...plain, plan: { ...plain.plan, control } });
     const failed = parts.filter(({ kind, outcome }) => kind === 'check' && outcome === 'failed');
-    if (failed.some(({ why = '' }) => !CRASH.test(why))) return true;
+    if (failed.some(({ isCrash }) => isCrash !== true)) return true;
   }
   return false;
 }

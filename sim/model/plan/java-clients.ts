@@ -18,6 +18,8 @@ export const hasJava = ({ clients }: RunPlan): boolean => clients.some(({ java }
 export const SETUP_MAIN = 'zabsim.SetupMain';
 /** The name of the check that stands for `sim.atEnd`. */
 export const AT_END = 'atEnd';
+/** The checks that a failed assertion of Java code fails. A crash of that code fails them too. */
+export const OF_ASSERTIONS: readonly string[] = ['code-survives', AT_END];
 
 /**
  * The part of a Java test that says whether any of its checks could fail. It holds if the test says `testsProgress`.

@@ -66,6 +66,8 @@ interface Part extends Judged {
   readonly subjects?: readonly SubjectOutcome[];
   /** The entry of `expect` that would accept this harm. */
   readonly exception?: string;
+  /** Only in a control run of Java code: the check failed because the code crashed, not because an assertion failed. */
+  readonly isCrash?: true;
 }
 
 interface Judged {

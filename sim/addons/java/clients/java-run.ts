@@ -8,6 +8,7 @@ import type { CodeView } from '../../../model/plan/client-code.ts';
 import {
   ABILITY_TO_FAIL,
   AT_END,
+  OF_ASSERTIONS,
   hasAtEnd,
   type JavaRun,
   type JavaRunInit,
@@ -88,6 +89,8 @@ export class RunningClients implements JavaRun {
   readonly #ownCopies = new Map<string, Set<string>>();
   /** About the check that has broken last, the most telling first. */
   #hints: string[] = [];
+  /** For `code-survives` and `atEnd`: whether the first thing to end the code was a failed assertion. */
+  readonly #endedByAssertion = new Map<string, boolean>();
   #testsProgress = false;
   #hasFailed = false;
   #isOver = false;
@@ -172,7 +175,7 @@ export class RunningClients implements JavaRun {
     if (outcome !== 'held' && verdict !== 'broken') this.dumpThreads();
     const { threads, log, droppedEntries, swallowed, unshared } = this;
     const outcomes = [
-      ...judged,
+      ...(this.#plan.control === undefined ? judged : judged.map((part) => this.#withCrash(part))),
       ...unshared.map(unsharedPart),
       ...(this.#testsProgress ? [OF_PROGRESS] : []),
     ];
@@ -184,6 +187,11 @@ export class RunningClients implements JavaRun {
       ...(swallowed.length > 0 && { swallowed }),
       ...(unshared.length > 0 && { unshared }),
     };
+  }
+
+  #withCrash(part: PartOutcome): PartOutcome {
+    const isOfCode = part.outcome === 'failed' && OF_ASSERTIONS.includes(part.name);
+    return isOfCode && this.#endedByAssertion.get(part.name) !== true ? { ...part, isCrash: true } : part;
   }
 
   /** Only now is it certain that the code will not look at an exception. An earlier failure may have caused it. */
@@ -254,6 +262,10 @@ export class RunningClients implements JavaRun {
   }
 
   #onFinding(party: Party, finding: ProcessReport, client = this.#nameOf(party)): void {
+    if (finding.type === 'uncaught' || finding.type === 'deadlock') {
+      const isAssertion = finding.type === 'uncaught' && finding.isAssertion;
+      getOrAdd(this.#endedByAssertion, client === AT_END ? AT_END : 'code-survives', () => isAssertion);
+    }
     switch (finding.type) {
       case 'log': {
         const { type: _, ...entry } = finding;

@@ -366,7 +366,8 @@ public class SharingTest {
         Thread.sleep(3000);
         String path = zk.create("/" + p.name(), new byte[] { 0 }, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
         zk.setData(path, new byte[] { 1 }, 0);
-        assert zk.getData(path, false, null)[0] == 1 : "the write is lost";
+        // The message looks like that of an exception, but this is still an assertion.
+        assert zk.getData(path, false, null)[0] == 1 : "LostWriteError: it is gone";
       });
   }
 
