@@ -10,7 +10,10 @@ export const pairPoint = (request: string, moment: string): string => request + 
 export const faultPoint = (kind: string): string => FAULT + kind;
 export const changedPoint = (place: string): string => CHANGED + place;
 
-export const allowedPoint = (defect: string): string => ALLOWED + defect;
+/** The runs that pass without these defects: `allowed: ZOOKEEPER-335`, or `allowed: A,B` if both must go. */
+export const allowedPoint = (defects: readonly string[]): string => ALLOWED + defects.join();
+export const defectsOfPoint = (point: string): readonly string[] | undefined =>
+  point.startsWith(ALLOWED) ? point.slice(ALLOWED.length).split(',') : undefined;
 
 type Counted = Pick<CampaignReport, 'coverage'>;
 

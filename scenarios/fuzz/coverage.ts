@@ -10,7 +10,7 @@ import { matchesFields } from '../../sim/model/trace/event-fields.ts';
 import type { Party } from '../../sim/model/trace/party.ts';
 import type { TraceEvent, TraceEventType, TraceSink } from '../../sim/model/trace/trace-events.ts';
 import { CHANGED, executed } from '../io/changed-lines.ts';
-import { allowedPoint, changedPoint, faultPoint, pairPoint } from './coverage-points.ts';
+import { changedPoint, defectsOfPoint, faultPoint, pairPoint } from './coverage-points.ts';
 import { DRAWN_KINDS } from './generator/faults.ts';
 import { PHASES } from './generator/phases.ts';
 import { REQUEST_KINDS } from './generator/request-kinds.ts';
@@ -33,12 +33,11 @@ export const WANTED_POINTS: readonly string[] = [
   ...CHANGED.map(changedPoint),
 ];
 
-/** Runs may also have faults that the fuzzer never draws, and allowed defects. */
-export const ALL_POINTS: ReadonlySet<string> = new Set([
-  ...WANTED_POINTS,
-  ...FAULT_KINDS.map(faultPoint),
-  ...ISSUES.map(allowedPoint),
-]);
+/** Runs may also have faults that the fuzzer never draws. */
+const FIXED_POINTS: ReadonlySet<string> = new Set([...WANTED_POINTS, ...FAULT_KINDS.map(faultPoint)]);
+
+export const isKnownPoint = (point: string): boolean =>
+  FIXED_POINTS.has(point) || (defectsOfPoint(point)?.every((id) => ISSUES.includes(id)) ?? false);
 
 /** Reads one run. No other run may be made in this process until `counts` is read. */
 export class Coverage implements TraceSink {

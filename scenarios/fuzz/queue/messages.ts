@@ -5,7 +5,7 @@ import { CAMPAIGN, SUBJECT_DRAWS } from '../../stored/campaign.ts';
 import { type FuzzOutcome, isOutcome } from '../../stored/failures.ts';
 import { count, fits, objectOf, optionalText, text } from '../../stored/fields.ts';
 import type { CampaignJudge } from '../campaign/judge.ts';
-import { ALL_POINTS } from '../coverage.ts';
+import { isKnownPoint } from '../coverage.ts';
 import { STRATEGIES } from '../strategies.ts';
 import { BUILD_ID } from '../../io/build-id.ts';
 import { MAX_BATCH } from '../campaign/batches.ts';
@@ -102,5 +102,4 @@ export function outcomesIn(
   return outcomes.every(isOfRun) ? outcomes : undefined;
 }
 
-const hasKnownCoverage = ({ coverage }: FuzzOutcome): boolean =>
-  Object.keys(coverage).every((name) => ALL_POINTS.has(name));
+const hasKnownCoverage = ({ coverage }: FuzzOutcome): boolean => Object.keys(coverage).every(isKnownPoint);
