@@ -12,7 +12,6 @@ import { cutList, duration, grouped } from '../../sim/kernel/numbers.ts';
 import {
   amountText,
   briefVerdictText,
-  buildsText,
   campaignVerdictText,
   nameText,
   notShownReasons,
@@ -28,6 +27,7 @@ import {
   repeatOfFailure,
 } from '../text/findings/campaign-findings.ts';
 import { exceptionTexts } from '../text/findings/cautions.ts';
+import { isFailure } from '../text/findings/finding.ts';
 import { findingLines } from '../text/findings/findings-text.ts';
 import { UNWRAPPED } from '../text/explanations/znode-history-text.ts';
 import type { JobReport } from './github.ts';
@@ -41,7 +41,8 @@ import {
   untestedText,
   witnessesOf,
 } from '../text/campaign/added-faults-text.ts';
-import { regressionNotes } from '../text/campaign/regression-notes.ts';
+import { fileFindings } from '../text/campaign/input-findings.ts';
+import { plainNotes } from '../text/campaign/regression-notes.ts';
 import { fuzzCommand } from '../text/run/reproduce.ts';
 import { expectationIn } from '../../scenarios/explain/replay/failures.ts';
 import type { ShownCampaign } from '../text/campaign/shown-campaign.ts';
@@ -115,6 +116,7 @@ export function fuzzSuite(report: ShownCampaign): Suite {
       ...witnessesOf(report).map(({ name, text }) => ({ className: 'zabsim.fuzz', name, output: text })),
       ...behaviourCases(report),
       ...untestedCases(report),
+      ...fileCases(report),
       ...unfinishedCases(report),
     ],
   };
@@ -156,9 +158,21 @@ const untestedCases = (report: ShownCampaign): readonly TestCase[] =>
       className: 'zabsim.fuzz',
       name: part.name,
       problem:
-        report.notShown || part.kind === 'harm'
+        report.notShown || part.outcome === 'failed'
           ? { kind: 'failure', message, text }
           : { kind: 'skipped', message },
+    };
+  });
+
+/** A damaged failure file fails its test case. One that proves nothing for another reason is skipped. */
+const fileCases = (report: ShownCampaign): readonly TestCase[] =>
+  fileFindings(report).map((finding) => {
+    const { subject: name, what: message } = finding;
+    const text = findingLines(finding, UNWRAPPED).join('\n');
+    return {
+      className: 'zabsim.fuzz',
+      name,
+      problem: isFailure(finding) ? { kind: 'failure', message, text } : { kind: 'skipped', message },
     };
   });
 
@@ -204,9 +218,8 @@ export const fuzzJob = (report: ShownCampaign): JobReport => ({
     ...listsOf(report),
     ...warningsOf(report),
     ...(report.addon?.behaviour ?? []),
-    ...regressionNotes(report).map(({ text }) => `${text}.`),
+    ...plainNotes(report).map(({ text }) => `${text}.`),
     ...addedKindsTexts(report),
-    ...[buildsText(report) ?? []].flat(),
   ],
   findings: campaignFindings(report),
 });

@@ -140,6 +140,9 @@ export function reasonOf(error: unknown): string {
 /** Windows reads `/` too, so every path that Zabsim prints or stores has that separator. */
 export const withSlashes = (path: string): string => path.replaceAll(sep, '/');
 
+/** One spelling for each path, on every machine: `./a.yaml` becomes `a.yaml`. */
+export const normalPath = (path: string): string => withSlashes(relative('', path));
+
 /** Reads a path that may have been written on Windows. Elsewhere, a name may really contain a backslash. */
 export function localPath(path: string): string {
   const other = path.replaceAll('\\', '/');

@@ -38,6 +38,10 @@ const report = z.object({
   ...CAMPAIGN,
   /** In a merged report whose shards had several builds: these builds. A report without one counts as `older`. */
   builds: texts.optional(),
+  /** For a profile file: a hash of its content. */
+  profileHash: optionalText,
+  /** Loading your scenario gave a warning, which fails `--strict`. */
+  hasWarnings: mark,
   /** The profile has `actions: 0`, and no run kind with faults of its own. */
   asksForNoFaults: mark,
   /** The rules that the profile has switched off. */

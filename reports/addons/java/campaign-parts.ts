@@ -1,5 +1,9 @@
 /** The parts that real servers add to each report of a campaign. */
-import { REAL_JUDGE, untestedOnRealServers } from '../../../scenarios/addons/java/campaigns/judge.ts';
+import {
+  failedOnRealServers,
+  REAL_JUDGE,
+  untestedOnRealServers,
+} from '../../../scenarios/addons/java/campaigns/judge.ts';
 import { isDisagreement } from '../../../scenarios/addons/java/servers/comparison.ts';
 import { type Standing, standingOf } from '../../../scenarios/addons/java/servers/standing.ts';
 import {
@@ -39,6 +43,7 @@ export function withRealParts(report: CampaignReport): ShownCampaign {
 const partsOf = (report: CampaignReport, real: RealReport): AddonParts => ({
   fails: (failure, subject) => REAL_JUDGE.fails(failure, subject),
   untestedIn: untestedOnRealServers,
+  failedIn: failedOnRealServers,
   release: `real servers of ZooKeeper ${releasesOf(real)}${real.baseline ? ` with the patch, against ${releasesOf(real.baseline)}` : ''}`,
   behaviour: behaviourTexts(report),
   warnings: behaviourWarnings(report),

@@ -8,7 +8,6 @@ import type { PlannedRun } from '../../../sim/model/plan/plan.ts';
 import type { JvmHost } from '../../../sim/run/repeat.ts';
 import type { RunRequest } from '../../page/run-request.ts';
 import type { ShownCampaign } from '../../text/campaign/shown-campaign.ts';
-import type { ExitStatus } from '../exit-status.ts';
 
 export interface AddonOptions {
   readonly addon?: CampaignAddon | undefined;
@@ -22,8 +21,6 @@ export interface AddonOptions {
 export interface CampaignAddon {
   readonly judge: CampaignJudge;
   readonly withParts: (report: CampaignReport) => ShownCampaign;
-  /** Undefined if the usual exit status applies. */
-  readonly statusOf: (report: ShownCampaign) => ExitStatus | undefined;
 }
 
 interface ForWorkers {

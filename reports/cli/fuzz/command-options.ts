@@ -27,7 +27,6 @@ import {
   SCENARIO,
   seedOption,
   serverOptions,
-  timeOption,
   helpGroup,
   JAVA_OPTIONS,
   REAL_OPTIONS,
@@ -35,6 +34,8 @@ import {
   USUAL_OPTIONS,
   STRICT,
 } from '../shared-options.ts';
+
+export const DEFAULT_QUEUE_TIMEOUT = '10m';
 
 const calmMs = (text: string): number => (/^0(m?s)?$/.test(text) ? 0 : Math.ceil(durationMs(text)));
 
@@ -136,7 +137,11 @@ const parallelOptions = (command: Command): Command =>
       `let \`zabsim worker\` make the runs, on any number of machines. The URL is ${QUEUE_URL}`,
     )
     .addOption(
-      timeOption('--queue-timeout <time>', 'give up if no result comes from the queue for this time', '10m'),
+      option(
+        '--queue-timeout <time>',
+        `with --queue: give up if no result comes for this time; by default ${DEFAULT_QUEUE_TIMEOUT}`,
+        durationMs,
+      ),
     );
 
 const limitOptions = (command: Command): Command =>

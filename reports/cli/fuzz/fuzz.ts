@@ -17,10 +17,11 @@ import { noticeLine, progressText, runSeedNote, savedRunHeader } from '../../tex
 import { checkFolder, checkReplaceable } from '../created-files.ts';
 import type { CommandLineDeps } from '../deps.ts';
 import type { ExitStatus } from '../exit-status.ts';
-import { DEFAULT_FAILURES, flagOf, workerLimits } from '../option-values.ts';
+import { DEFAULT_FAILURES, durationMs, flagOf, workerLimits } from '../option-values.ts';
 import { showProgress, type Progress } from '../progress.ts';
 import { chooseSeeds, givenSeed } from '../seeds.ts';
 import { shardOfJob, type AutoShard } from './ci-shard.ts';
+import { DEFAULT_QUEUE_TIMEOUT } from './command-options.ts';
 import { lateInterrupt } from './late-interrupt.ts';
 import { checkPaths, openReports, publish, type PublishOptions, type ReportFiles } from './publish.ts';
 import { queueAddress } from './queue-option.ts';
@@ -54,7 +55,9 @@ export interface FuzzFlags extends PublishOptions, Pick<CampaignOptions, (typeof
   readonly runMemory: number;
   /** The URL, or true if the URL is in ZABSIM_QUEUE. */
   readonly queue?: string | true;
-  readonly queueTimeout: number;
+  readonly queueTimeout?: number;
+  /** Not a flag: loading the scenario gave a warning. */
+  readonly hasWarnings?: boolean | undefined;
 }
 
 /** `zabsim fuzz`: runs the failures of earlier campaigns again, then many new plans, and reports what was found. */
@@ -84,6 +87,12 @@ export function checkFlags(scenario: string | undefined, flags: FuzzFlags): void
     scenario === undefined ? [ONLY_WITH_SCENARIO, 'can only'] : [ONLY_WITHOUT_SCENARIO, 'cannot'];
   const stray = names.find((name) => name in flags);
   if (stray !== undefined) throw new UsageError(`${flagOf(stray)} ${verb} be used with a scenario`);
+  if (flags.queueTimeout !== undefined && flags.queue === undefined)
+    throw new UsageError('--queue-timeout can only be used with --queue');
+  if (flags.controls === false && flags.java === undefined)
+    throw new UsageError(
+      '--no-controls needs --class-path or --maven, because only Java clients get control runs',
+    );
 }
 
 export async function fuzzOn(
@@ -107,7 +116,8 @@ export async function fuzzOn(
       interrupt.listen();
     },
   }).finally(() => progress.clear());
-  const status = await publish(deps, report, flags, reports, async (judged) =>
+  const found = { ...report, ...(flags.hasWarnings === true && ({ hasWarnings: true } as const)) };
+  const status = await publish(deps, found, flags, reports, async (judged) =>
     (await import('./campaign-page.ts')).campaignPage(deps, judged, {
       ...flags,
       command: 'zabsim fuzz',
@@ -121,7 +131,7 @@ export async function fuzzOn(
 }
 
 export function campaignOptions(deps: CommandLineDeps, flags: FuzzFlags, isReal: boolean): CampaignOptions {
-  const { runs, time, queue } = flags;
+  const { runs, time, queue, queueTimeout = durationMs(DEFAULT_QUEUE_TIMEOUT) } = flags;
   return {
     ...pick(flags, PASSED_ON),
     allowsKnown: isReal ? undefined : flags.allowKnown,
@@ -132,9 +142,7 @@ export function campaignOptions(deps: CommandLineDeps, flags: FuzzFlags, isReal:
     shrinkMs: flags.shrinkTime,
     limits: workerLimits(flags, isReal),
     queue:
-      queue === undefined
-        ? undefined
-        : { address: queueAddress(queue, deps.env), timeoutMs: flags.queueTimeout },
+      queue === undefined ? undefined : { address: queueAddress(queue, deps.env), timeoutMs: queueTimeout },
   };
 }
 

@@ -1,6 +1,6 @@
 import type { CampaignReport } from '../../../scenarios/stored/report.ts';
 import { fuzzJob, fuzzJson, fuzzSuite } from '../../formats/fuzz-formats.ts';
-import { fuzzText, hasCautions } from '../../text/campaign/fuzz-text.ts';
+import { fuzzText, hasDoubts } from '../../text/campaign/fuzz-text.ts';
 import type { OutputFile } from '../../../scenarios/io/whole-file.ts';
 import {
   checkDistinct,
@@ -12,16 +12,19 @@ import {
 import type { CommandLineDeps } from '../deps.ts';
 import { ExitStatus } from '../exit-status.ts';
 import { writeForGithub, textStyle } from '../terminal-output.ts';
-import { isGreen } from '../../../scenarios/series/green.ts';
-import { campaignVerdict, judgedCampaign, shownBy } from '../../../scenarios/fuzz/kinds/verdict.ts';
+import {
+  campaignStatus,
+  type CampaignStatus,
+  countedOf,
+  failedPartsIn,
+  judgedCampaign,
+} from '../../../scenarios/fuzz/kinds/verdict.ts';
 import type { ShownCampaign } from '../../text/campaign/shown-campaign.ts';
 import type { AddonOptions } from './campaign-addon.ts';
 
 export interface PublishOptions extends AddonOptions {
   readonly json?: boolean;
   readonly strict?: boolean;
-  /** The scenario of the campaign has a warning, for which a strict campaign fails. */
-  readonly hasWarnings?: boolean | undefined;
   readonly junit?: string;
   /** The file for the page with the overview. */
   readonly report?: string;
@@ -62,15 +65,13 @@ export function openReports(options: PublishOptions): ReportFiles {
 export async function publish(
   deps: CommandLineDeps,
   found: CampaignReport,
-  { json = false, verbose = false, strict = false, hasWarnings = false, addon }: PublishOptions,
+  { json = false, verbose = false, strict = false, addon }: PublishOptions,
   { junit, page }: ReportFiles,
   pageText: (judged: ShownCampaign) => Promise<string>,
 ): Promise<ExitStatus> {
   const shown = addon?.withParts(found) ?? found;
-  const status = addon?.statusOf(shown) ?? STATUS[campaignVerdict(shown)];
-  const hasDoubts = hasWarnings || hasCautions(shown) || (shown.around?.remarks ?? []).length > 0;
-  const report =
-    status === ExitStatus.PASSED ? judgedCampaign(shown, { isStrict: strict, hasDoubts }) : shown;
+  // From here on nothing is decided: each output and the exit status are functions of this one report.
+  const report = judgedCampaign(shown, { isStrict: strict, hasDoubts: hasDoubts(shown) });
   const html = page && (await pageText(report));
   const xml = junit && (await import('../../formats/junit.ts')).junitXml([fuzzSuite(report)]);
   const text = json
@@ -86,13 +87,21 @@ export async function publish(
     () => complete(page, html),
     () => writeForGithub(deps, fuzzJob(report)),
   ]);
-  const isRed = status === ExitStatus.PASSED && !isGreen({ outcome: shownBy(report), hasDoubts }, strict);
-  return isRed ? ExitStatus.FAILED : status;
+  return exitStatusOf(report);
 }
 
-const STATUS = {
-  kept: ExitStatus.PASSED,
-  broken: ExitStatus.FAILED,
+const EXIT_STATUS: Readonly<Record<CampaignStatus, ExitStatus>> = {
+  passed: ExitStatus.PASSED,
+  failed: ExitStatus.FAILED,
+  notTested: ExitStatus.FAILED,
   error: ExitStatus.INTERNAL_ERROR,
   interrupted: ExitStatus.INTERRUPTED,
-} as const;
+};
+
+function exitStatusOf(report: ShownCampaign): ExitStatus {
+  const status = campaignStatus(report);
+  if (status !== 'error' || report.real === undefined) return EXIT_STATUS[status];
+  // On real servers an error may come from the user's jars, so it isn't reported as a bug in Zabsim.
+  const hasFailed = countedOf(report).failures.length + failedPartsIn(report).length > 0;
+  return hasFailed ? ExitStatus.FAILED : ExitStatus.USAGE;
+}

@@ -1,7 +1,8 @@
 /** The overview of `zabsim fuzz` and `zabsim merge`. */
 import { excusedTexts, missingFaults, missingPairs, totalsTexts } from '../../text/campaign/coverage-text.ts';
-import { campaignOutcome, countedOf } from '../../../scenarios/fuzz/kinds/verdict.ts';
+import { campaignOutcome, campaignStatus, countedOf } from '../../../scenarios/fuzz/kinds/verdict.ts';
 import type { Regression } from '../../../scenarios/fuzz/campaign/report.ts';
+import { defectsOfPoint } from '../../../scenarios/fuzz/coverage-points.ts';
 import { seedOfRun } from '../../../scenarios/fuzz/strategies.ts';
 import { counted, grouped } from '../../../sim/kernel/numbers.ts';
 import { definitionOf, FAULT_KINDS } from '../../../sim/model/catalogues/fault-kinds.ts';
@@ -21,13 +22,14 @@ import {
 import { type Finding, KINDS } from '../../text/findings/finding.ts';
 import {
   briefVerdictText,
-  buildsText,
   campaignHeadline,
   campaignVerdictText,
   costText,
   defectsOf,
+  isVerdictTheHeadline,
   markOf,
 } from '../../text/campaign/fuzz-text.ts';
+import { buildsText } from '../../text/campaign/input-findings.ts';
 import { regressionNotes } from '../../text/campaign/regression-notes.ts';
 import { buildText, fuzzCommand, regressionCommand } from '../../text/run/reproduce.ts';
 import { releaseOfCampaign } from '../../text/campaign/tested-release.ts';
@@ -63,20 +65,28 @@ export function campaignOverview(
     command,
     headline,
     tone: toneOfCampaign(report),
-    answer: answerOf(report, headline),
+    answer: answerOf(report),
     counts: countsOf(report),
     groups: [...failureGroups(report), ...earlierGroups(report), ...otherGroups(report)],
     facts: factsOf(report, report.real !== undefined && !hasServers),
     plots: plotsOf(report),
     lists: unreachedLists(report),
+    defects: [
+      ...failuresOf(report).flatMap(blamedFor),
+      ...Object.keys(report.coverage).flatMap((point) => defectsOfPoint(point) ?? []),
+      ...report.remembered.flatMap((old) => (old.state === 'repairedByDefault' ? old.defects : [])),
+    ],
   };
 }
 
 /** The sentence below the headline. It relates the headline's finding to the campaign, as "the worst of 3". */
-function answerOf(report: ShownCampaign, headline: string): readonly string[] {
+function answerOf(report: ShownCampaign): readonly string[] {
   const { fresh, earlier } = failuresByAge(countedOf(report));
   const verdict = asPrinted(report.notShown ? campaignVerdictText(report) : briefVerdictText(report));
-  if (fresh.length + earlier.length === 0) return headline.includes(verdict) ? [] : [verdict];
+  // The headline of a patch that has passed includes its verdict.
+  const isSaid =
+    isVerdictTheHeadline(report) || (report.real?.baseline && campaignStatus(report) === 'passed');
+  if (fresh.length + earlier.length === 0) return isSaid ? [] : [verdict];
   // With real servers, the headline already covers all failures.
   if (report.real?.servers !== undefined || report.only !== undefined) return [];
   const [worst] = fresh;
@@ -88,7 +98,7 @@ function answerOf(report: ShownCampaign, headline: string): readonly string[] {
 
 function toneOfCampaign(report: ShownCampaign): Tone {
   const [mark] = markOf(report, UNWRAPPED);
-  if (mark === KINDS.failed.mark || report.notShown) return 'bad';
+  if (mark === KINDS.failed.mark || campaignStatus(report) === 'notTested') return 'bad';
   return mark === KINDS.held.mark ? 'good' : 'warning';
 }
 
@@ -138,9 +148,8 @@ function failureGroups(report: ShownCampaign): readonly Group<CampaignRun>[] {
 }
 
 function failureRow(failure: Failure, report: ShownCampaign): CampaignRow {
-  const { file, token, origin, defects = [] } = failure;
+  const { file, token, origin } = failure;
   const found = 'runs' in failure ? failure : undefined;
-  const known = defectsOf(failure).length > 0 ? defectsOf(failure) : defects;
   const saved = report.remembered.find((old) => old.file === file);
   const row = findingRow(failureFinding(failure, report));
   return {
@@ -150,7 +159,7 @@ function failureRow(failure: Failure, report: ShownCampaign): CampaignRow {
     cells: [
       found === undefined ? 'only its file' : `${grouped(found.runs)} of ${grouped(report.runs)}`,
       found?.seed ?? '–',
-      defectsCell(known),
+      defectsCell(blamedFor(failure)),
     ],
     run: {
       file,
@@ -162,6 +171,9 @@ function failureRow(failure: Failure, report: ShownCampaign): CampaignRow {
     },
   };
 }
+
+const blamedFor = (failure: Failure): readonly string[] =>
+  defectsOf(failure).length > 0 ? defectsOf(failure) : (failure.defects ?? []);
 
 /** The most lines that a row's cell of known defects may have. */
 const MAX_DEFECTS = 3;
@@ -192,7 +204,7 @@ function earlierGroups(report: ShownCampaign): readonly Group<CampaignRun>[] {
     const file = old.state === 'fixed' ? old.movedTo : old.file;
     const other = old.state === 'repairedByDefault' ? { seed: old.seed, release: old.release } : {};
     return {
-      tone: old.state === 'fixed' ? 'good' : 'warning',
+      tone: old.state === 'fixed' ? 'good' : note?.outcome === 'damaged' ? 'bad' : 'warning',
       name: 'promise' in old ? old.promise : file,
       text: note && asPrinted(`${note.text}.`),
       cells: [],
@@ -208,7 +220,7 @@ function earlierGroups(report: ShownCampaign): readonly Group<CampaignRun>[] {
     ...groupOf({ title: 'Fixed', columns }, inState('fixed'), rowOf),
     ...groupOf(
       { title: 'Not shown to be fixed', columns },
-      inState('notStruck', 'repairedByDefault', 'unusable'),
+      inState('notStruck', 'repairedByDefault', 'unusable').filter((old) => !('isForeign' in old)),
       rowOf,
     ),
   ];

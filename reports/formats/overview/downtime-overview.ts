@@ -103,6 +103,7 @@ function rowOf(row: TableRow, { setup }: DowntimeTable, worst: WorstRun | undefi
     cells: [...figureCells(figures, failure, setup), decidersText(row, setup, '\n')],
     spread: spreadOf((share) => quantile(waitsMs, share)),
     next: [],
+    defects: [row.standstill?.defect ?? []].flat(),
     run: worst?.request,
     repeat: worst?.repeat,
   };

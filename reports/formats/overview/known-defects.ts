@@ -3,11 +3,10 @@ import { titleOfDefect } from '../../../scenarios/history/catalogue/record.ts';
 import { loadCatalogue } from '../../../scenarios/history/runs/load-defects.ts';
 import type { List, Overview } from '../../page/overview/overview.ts';
 
-const ID = /\b(?:(?:ZOOKEEPER|ZABSIM|CURATOR|CVE-\d+)-\d+|curator\/[a-z-]+)/g;
-
-/** The known defects that any text of the overview names. A page of real servers must not open a simulated run. */
+/** The known defects that the overview blames. A page of real servers must not open a simulated run. */
 export function defectLists(overview: Overview, isReal: boolean): readonly List[] {
-  const ids = new Set(JSON.stringify(overview).match(ID));
+  const rows = overview.groups.flatMap((group) => group.rows);
+  const ids = new Set([overview, ...rows].flatMap(({ defects = [] }) => defects));
   if (ids.size === 0) return [];
   const simulated = isReal ? [] : defectNames();
   const items = loadCatalogue()

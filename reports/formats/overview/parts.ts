@@ -26,6 +26,7 @@ export const findingRow = (finding: Finding): Omit<Row<never>, 'cells'> => ({
   text: asPrinted(titleOf(finding)),
   next: (finding.next ?? []).map(asPrinted),
   repeat: finding.repeat,
+  defects: finding.defects,
 });
 
 /** A tile such as `2 failures fixed`. For a count of 1, the first plural of the label loses its `s`. */

@@ -19,6 +19,8 @@ export interface Overview<Run = number> {
   readonly facts: readonly Fact[];
   readonly plots: readonly Plot[];
   readonly lists: readonly List<Run>[];
+  /** The ids of known defects that have no row, such as those that `--allow-known` excused. */
+  readonly defects?: readonly string[] | undefined;
 }
 
 export type Tone = 'bad' | 'warning' | 'good' | 'plain';
@@ -58,6 +60,8 @@ export interface Row<Run = number> {
   readonly spread?: Spread | undefined;
   /** Advice on what to do about this result. */
   readonly next: readonly string[];
+  /** The ids of the known defects that are to blame. The list "Known defects" gives their titles. */
+  readonly defects?: readonly string[] | undefined;
   /** Missing if the row is about no single run, or if the page cannot make that run. */
   readonly run?: Run | undefined;
   readonly repeat?: { readonly command: string; readonly fingerprint?: string | undefined } | undefined;

@@ -3,13 +3,13 @@ import { ADDED_KINDS } from '../../../scenarios/fuzz/around-scenario/added-kinds
 import { expectationIn } from '../../../scenarios/explain/replay/failures.ts';
 import type { DefectExplanation } from '../../../scenarios/stored/failures.ts';
 import type { CampaignReport } from '../../../scenarios/stored/report.ts';
-import { harmIn, type PartOutcome } from '../../../sim/model/trace/outcome.ts';
+import type { PartOutcome } from '../../../sim/model/trace/outcome.ts';
 import { seedOfRun } from '../../../scenarios/fuzz/strategies.ts';
 import { PROMISES } from '../../../sim/judge/checkers/promise-names.ts';
 import { counted, grouped, listed } from '../../../sim/kernel/numbers.ts';
-import { type JudgedReport, neverTestedIn } from '../../../scenarios/fuzz/kinds/verdict.ts';
+import { failedPartsIn, type JudgedReport, neverTestedIn } from '../../../scenarios/fuzz/kinds/verdict.ts';
 import { printable } from '../layout/display-width.ts';
-import { untestedLines } from '../run/outcome-text.ts';
+import { partText, untestedLines } from '../run/outcome-text.ts';
 import { fuzzCommand } from '../run/reproduce.ts';
 import { noticedTexts } from '../seeds/sabotage-text.ts';
 import { struckText } from './struck-text.ts';
@@ -23,7 +23,7 @@ export type UntestedRun = PartOutcome & { readonly seed: string; readonly reprod
 
 /** Lists the campaign's unexpected harm, and what none of its runs has tested, each with a run that shows it. */
 export const untestedRuns = (report: JudgedReport): readonly UntestedRun[] =>
-  [...harmIn(report.tested?.parts ?? []), ...neverTestedIn(report)].map((part) => {
+  [...failedPartsIn(report), ...neverTestedIn(report)].map((part) => {
     // Without an `index`, any run is an example. Take the last: on a patch, its command repeats the earlier ones too.
     const { index = report.only ?? report.tested?.index ?? Math.max(0, report.runs - 1) } = part;
     const reproduce = fuzzCommand({ ...report, index });
@@ -32,10 +32,12 @@ export const untestedRuns = (report: JudgedReport): readonly UntestedRun[] =>
 
 export function untestedText(part: UntestedRun, { runs }: CampaignReport): string {
   const where =
-    part.kind === 'harm'
+    part.outcome === 'failed'
       ? ` in ${counted(part.runs ?? 1, 'run')} of ${grouped(runs)}, first`
       : ', for example';
-  return `${untestedLines([part], runs).join()}${where} with the seed ${printable(part.seed)}`;
+  const isFailedCheck = part.kind === 'check' && part.outcome === 'failed';
+  const what = isFailedCheck ? `failed: ${partText(part)}` : untestedLines([part], runs).join();
+  return `${what}${where} with the seed ${printable(part.seed)}`;
 }
 
 /** For each expectation and check that held, a line on how it was tested. None if the campaign stopped early. */

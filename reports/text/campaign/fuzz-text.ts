@@ -11,7 +11,14 @@ import {
   totalsTexts,
   virtualText,
 } from './coverage-text.ts';
-import { campaignOutcome, countedOf, neverTestedIn } from '../../../scenarios/fuzz/kinds/verdict.ts';
+import {
+  campaignOutcome,
+  campaignStatus,
+  countedOf,
+  damagedFilesIn,
+  failedPartsIn,
+  neverTestedIn,
+} from '../../../scenarios/fuzz/kinds/verdict.ts';
 import { counted, duration, grouped, listed } from '../../../sim/kernel/numbers.ts';
 import { addedKindsTexts, idlePromisesTexts, witnessesOf } from './added-faults-text.ts';
 import type { TextStyle } from '../layout/colours.ts';
@@ -24,7 +31,6 @@ import {
   failuresOf,
   subjectOf,
 } from '../findings/campaign-findings.ts';
-import { harmIn } from '../../../sim/model/trace/outcome.ts';
 import { javaCautions, remarkFindings } from '../findings/cautions.ts';
 import { type Finding, headlineOf } from '../findings/finding.ts';
 import { findingsLines, SCREEN_LINES } from '../findings/findings-text.ts';
@@ -32,7 +38,8 @@ import { findingWords } from '../explanations/harm-text.ts';
 import { causeLines } from '../history/broken-by-text.ts';
 import { suspectsText } from '../explanations/java-evidence-text.ts';
 import { usable } from '../layout/layout.ts';
-import { noteLines, regressionNotes } from './regression-notes.ts';
+import { inputFindings } from './input-findings.ts';
+import { noteLines, plainNotes } from './regression-notes.ts';
 import { BROKEN, ignoredRulesText, KEPT, UNKNOWN, WARNING } from '../run/outcome-text.ts';
 import { releaseOfCampaign } from './tested-release.ts';
 import { UNWRAPPED } from '../explanations/znode-history-text.ts';
@@ -46,7 +53,6 @@ export function fuzzText(report: ShownCampaign, given: TextStyle): string {
   const style = usable(given);
   const { columns: width, palette, verbose = false } = style;
   const [mark, colour] = markOf(report, style);
-  const builds = buildsText(report);
   const cost = `${costText(report)}${verbose || neverReached(report).length === 0 ? '' : ' (--verbose lists the others)'}.`;
   const {
     answer = [],
@@ -59,10 +65,9 @@ export function fuzzText(report: ShownCampaign, given: TextStyle): string {
   const verdict = isPlainPass ? [] : wrap(`${mark} ${campaignVerdictText(report)}`, width);
   const end = paragraphs([
     ...tables,
-    regressionNotes(report).flatMap((note) => noteLines(note, style)),
+    plainNotes(report).flatMap((note) => noteLines(note, style)),
     totals,
     excusedTexts(report).flatMap((text) => wrap(`${WARNING} ${text}`, width).map(palette.warning)),
-    builds === undefined ? [] : wrap(`${UNKNOWN} ${builds}`, width).map(palette.warning),
     verbose || campaignFailures(report).length === 0 ? testedLines(report, style) : [],
     verbose ? coverageLines(report, style) : [],
     [
@@ -77,13 +82,16 @@ export function fuzzText(report: ShownCampaign, given: TextStyle): string {
 }
 
 /** The first line of `fuzzText`. For a campaign without findings, this is its verdict. */
-export function campaignHeadline(report: ShownCampaign): string {
+export const campaignHeadline = (report: ShownCampaign): string =>
+  leadingFinding(report) ?? `${markOf(report, UNWRAPPED)[0]} ${campaignVerdictText(report)}`;
+
+export const isVerdictTheHeadline = (report: ShownCampaign): boolean => leadingFinding(report) === undefined;
+
+function leadingFinding(report: ShownCampaign): string | undefined {
   const [answer] = report.addon?.paragraphs(report, UNWRAPPED).answer ?? [];
   if (answer !== undefined) return answer;
   const [first] = campaignFindings(withoutTabled(report));
-  return first === undefined
-    ? `${markOf(report, UNWRAPPED)[0]} ${campaignVerdictText(report)}`
-    : headlineOf(first);
+  return first && headlineOf(first);
 }
 
 const withoutTabled = (report: ShownCampaign): ShownCampaign => report.addon?.withoutTabled(report) ?? report;
@@ -136,23 +144,27 @@ export function markOf(
   report: ShownCampaign,
   { palette }: TextStyle,
 ): readonly [string, (text: string) => string] {
-  if (campaignFailures(report).length > 0 || hasHarm(report) || report.failsStrict)
-    return [BROKEN, palette.bad];
-  if (report.notShown) return [UNKNOWN, palette.bad];
-  if (report.runs === 0 || report.interrupted || report.notJudged) return [UNKNOWN, palette.warning];
-  const isPartlyTested = campaignOutcome(report) !== 'held' || isPartlyInspected(report);
-  return isPartlyTested || hasCautions(report) || warningsOf(report).length > 0
+  const status = campaignStatus(report);
+  const outcome = campaignOutcome(report);
+  if (status === 'failed' || outcome === 'failed') return [BROKEN, palette.bad];
+  if (status !== 'passed') return [UNKNOWN, status === 'interrupted' ? palette.warning : palette.bad];
+  const isPartlyTested = outcome !== 'held' || isPartlyInspected(report);
+  return isPartlyTested || hasDoubts(report) || warningsOf(report).length > 0
     ? [WARNING, palette.warning]
     : [KEPT, palette.good];
 }
-
-const hasHarm = ({ tested }: ShownCampaign): boolean => harmIn(tested?.parts ?? []).length > 0;
 
 const isPartlyInspected = ({ addon }: ShownCampaign): boolean => addon?.isPartlyInspected === true;
 
 export const warningsOf = ({ addon }: ShownCampaign): readonly string[] => addon?.warnings ?? [];
 
-export const hasCautions = ({ tested }: ShownCampaign): boolean =>
+/** Whether the campaign has a warning, and so fails with `--strict`. */
+export const hasDoubts = (report: ShownCampaign): boolean =>
+  report.hasWarnings === true ||
+  hasCautions(report) ||
+  (report.around?.remarks ?? []).length + inputFindings(report).length > 0;
+
+const hasCautions = ({ tested }: ShownCampaign): boolean =>
   tested?.repeatable === false ||
   [...javaCautions(tested ?? {}), ...remarkFindings(tested?.parts ?? [])].length > 0;
 
@@ -206,7 +218,9 @@ export function briefVerdictText(report: ShownCampaign): string {
   const counts = countsText(report);
   if (counts !== '') return `${counts}.`;
   if (runs === 0) return 'Nothing is proven.';
-  if (hasHarm(report)) return 'Runs came to harm that the scenario does not expect.';
+  const [failed] = failedPartsIn(report);
+  if (failed?.kind === 'harm') return 'Runs came to harm that the scenario does not expect.';
+  if (failed !== undefined) return `The check \`${failed.name}\` failed.`;
   if (report.notShown) return 'Not all was shown.';
   if (report.failsStrict) return 'With --strict, the campaign fails for a doubt.';
   if (report.interrupted && report.failures.length === 0) {
@@ -227,6 +241,7 @@ export function briefVerdictText(report: ShownCampaign): string {
 export const notShownReasons = (report: ShownCampaign): readonly string[] => [
   ...neverTestedIn(report).map(({ name }) => printable(`\`${name}\` was not tested`)),
   ...(report.notJudged === undefined ? [] : ['a promise was not judged']),
+  ...damagedFilesIn(report).map(({ file }) => printable(`${file} is damaged`)),
 ];
 
 /** `quorum-commits (data lost; ZOOKEEPER-3911)` */
@@ -255,8 +270,3 @@ export function amountText({ runs, seed, shard, asked, interrupted, bailed }: Sh
   const stopped = interrupted || bailed ? `${planned}, then stopped${bailed ? ' by --bail' : ''},` : '';
   return `${counted(runs, 'run')}${stopped} from the seed ${seed}${part}`;
 }
-
-/** Undefined unless shards of several builds were merged. */
-export const buildsText = ({ builds }: ShownCampaign): string | undefined =>
-  builds &&
-  `The shards were run by different builds of Zabsim (${listed(builds)}), which make different runs from the same seed. No single build repeats this campaign.`;

@@ -7,7 +7,7 @@ import { KEPT } from '../run/outcome-text.ts';
 import { notStruckText, stillOnNewestText } from '../commands/replay-text.ts';
 import { repeatCommand, runOfFile } from '../run/reproduce.ts';
 
-/** Notes on earlier failures that are not findings: fixed ones, undecided ones, and those of other releases. */
+/** Notes on earlier failures that don't fail now: fixed ones, undecided ones, and those that weren't replayed. */
 export function regressionNotes(report: CampaignReport): readonly RegressionNote[] {
   const { remembered: regressions, release } = report;
   const fixed = regressions.filter(({ state }) => state === 'stillFixed').length;
@@ -18,19 +18,25 @@ export function regressionNotes(report: CampaignReport): readonly RegressionNote
       return [{ outcome: 'fixed', text: `fixed: ${movedTo} no longer breaks ${promise}${tried}` }];
     }
     if (one.state === 'notStruck')
-      return [{ outcome: 'open', text: `${one.file} is not shown to be fixed. ${notStruckText(one.idle)}` }];
+      return [
+        {
+          outcome: 'open',
+          file: one.file,
+          text: `${one.file} is not shown to be fixed. ${notStruckText(one.idle)}`,
+        },
+      ];
     if (one.state === 'repairedByDefault') {
       const run = { ...runOfFile(one.file, report, one.seed), release: one.release };
       const text = `${one.file} is not fixed in ZooKeeper. ${stillOnNewestText(one)}`;
-      return [{ outcome: 'open', text, command: repeatCommand('run', run) }];
+      return [{ outcome: 'open', file: one.file, text, command: repeatCommand('run', run) }];
     }
     if (one.state === 'failing' && one.origin === 'known' && report.real === undefined)
       return [
         { outcome: 'leftOut', text: `Allowed: ${one.file} still fails, by ${listed(one.defects ?? [])}` },
       ];
-    if (one.state === 'unusable')
-      return [{ outcome: 'open', text: `${one.file} could not be run again: ${one.why}` }];
-    return [];
+    if (one.state !== 'unusable') return [];
+    const outcome = one.isDamaged ? 'damaged' : one.isForeign ? 'leftOut' : 'open';
+    return [{ outcome, file: one.file, text: `${one.file} could not be run again: ${one.why}` }];
   });
   const stillFixed = {
     outcome: 'leftOut',
@@ -47,17 +53,18 @@ export function regressionNotes(report: CampaignReport): readonly RegressionNote
 const releaseText = (name: string): string => (isRepaired(name) ? 'the repaired model' : name);
 
 interface RegressionNote {
-  readonly outcome: 'fixed' | 'open' | 'leftOut';
+  /** `open` and `damaged` notes become findings: see `fileFindings`. */
+  readonly outcome: 'fixed' | 'leftOut' | 'open' | 'damaged';
+  readonly file?: string;
   readonly text: string;
   readonly command?: string;
 }
 
-export function noteLines(
-  { outcome, text, command }: RegressionNote,
-  { columns, palette }: TextStyle,
-): string[] {
-  if (outcome === 'leftOut') return wrap(`${text}.`, columns).map(palette.faint);
-  const [mark, colour] = outcome === 'fixed' ? [KEPT, palette.good] : ['?', palette.warning];
-  const lines = wrap(`${mark} ${text}.`, columns).map(colour);
-  return command === undefined ? lines : [...lines, `  ${palette.strong(command)}`];
-}
+/** The notes that don't become findings. */
+export const plainNotes = (report: CampaignReport): readonly RegressionNote[] =>
+  regressionNotes(report).filter(({ outcome }) => outcome === 'fixed' || outcome === 'leftOut');
+
+export const noteLines = ({ outcome, text }: RegressionNote, { columns, palette }: TextStyle): string[] =>
+  outcome === 'fixed'
+    ? wrap(`${KEPT} ${text}.`, columns).map(palette.good)
+    : wrap(`${text}.`, columns).map(palette.faint);

@@ -15,6 +15,7 @@ import type { Attribution } from '../../../scenarios/stored/failures.ts';
 import { bySeverity } from '../../../sim/model/catalogues/harm.ts';
 import { counted, grouped } from '../../../sim/kernel/numbers.ts';
 import { addedFaultsTexts, type UntestedRun, untestedRuns } from '../campaign/added-faults-text.ts';
+import { inputFindings } from '../campaign/input-findings.ts';
 import { libraryDefectTexts } from '../explanations/evidence-text.ts';
 import { suspectsText, unrepeatableText } from '../explanations/java-evidence-text.ts';
 import { partText } from '../run/outcome-text.ts';
@@ -119,7 +120,7 @@ export function campaignFindings(report: ShownCampaign, isVerbose = false): read
       ? finding
       : toldBefore(finding, `The same run has broken ${ofRun.promise}. A replay tells this story too.`);
   });
-  const others = nonFailures(report, isVerbose);
+  const others = ranked([...nonFailures(report, isVerbose), ...inputFindings(report)]);
   const errors = campaignFailures(report).filter(({ isError }) => isError);
   return [...failures, ...errors, ...(report.failsStrict ? withFailingDoubt(others) : others)];
 }
@@ -277,6 +278,7 @@ export function subjectOf(failure: Pick<Failure, 'promise' | 'shape'>): string {
 export const nonFailures = (report: ShownCampaign, isVerbose = false): readonly Finding[] =>
   ranked([
     ...notJudgedFindings(report),
+    ...(report.runs === 0 && report.notShown && 'timeMs' in report.asked ? [NO_RUN] : []),
     ...allowedFindings(report),
     ...untestedFindings(report),
     ...remarkFindings(report.tested?.parts ?? []),
@@ -284,6 +286,12 @@ export const nonFailures = (report: ShownCampaign, isVerbose = false): readonly 
     ...secondRunCautions(report, isVerbose),
     ...(report.around?.remarks ?? []).map((text) => caution(text)),
   ]);
+
+const NO_RUN: Finding = {
+  kind: 'notShown',
+  subject: 'the campaign',
+  what: '--time was over before the first run started.',
+};
 
 function notJudgedFindings({ notJudged, ...report }: ShownCampaign): readonly Finding[] {
   if (notJudged === undefined) return [];
@@ -323,14 +331,15 @@ const withRunOfReason = (part: UntestedRun, { runs }: ShownCampaign): UntestedRu
 
 const untestedFindings = (report: ShownCampaign): readonly Finding[] =>
   untestedRuns(report).map((part) => ({
-    kind: part.kind === 'harm' ? 'failed' : report.notShown ? 'notShown' : 'notTested',
+    kind: part.outcome === 'failed' ? 'failed' : report.notShown ? 'notShown' : 'notTested',
     subject: part.name,
     what: `${partText(withRunOfReason(part, report))}.`,
     runs:
-      part.kind === 'harm'
+      part.outcome === 'failed'
         ? `in ${counted(part.runs ?? 1, 'run')} of ${grouped(report.runs)}, first with the seed ${part.seed}`
         : `not tested in any of ${counted(report.runs, 'run')}, for example with the seed ${part.seed}`,
     next: exceptionTexts([part]),
+    defects: part.kind === 'defect' ? [part.name] : [],
     commands: [part.reproduce],
   }));
 

@@ -56,6 +56,7 @@ export function untestedFindings(
     subject: first.name,
     covers: parts.map(({ name }) => name),
     what: `${cutList(parts.map(partText), MAX_NAMED)}.`,
+    defects: parts.flatMap(({ kind, name }) => (kind === 'defect' ? [name] : [])),
     place: written?.find(({ text }) => text === first.name)?.source,
     next: written
       ? [

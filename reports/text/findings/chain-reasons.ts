@@ -81,7 +81,14 @@ export function chainReasons(chain: Chain, result?: RunResult, isNamed = false):
     ...(hasPeriod ? [] : [`${lack} ${periodText(outage)}.`]),
     ...(chain.wait === undefined ? ruleTexts(chain) : []),
   ];
-  return { links: chain.links, why, ...waitReasons(chain, lack, isNamed), next: remedyTexts(chain) };
+  const blamed = chain.defect === undefined ? {} : { defects: [chain.defect] };
+  return {
+    links: chain.links,
+    why,
+    ...waitReasons(chain, lack, isNamed),
+    next: remedyTexts(chain),
+    ...blamed,
+  };
 }
 
 const defectTexts = ({ defect }: Chain): string[] =>

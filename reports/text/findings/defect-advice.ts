@@ -45,6 +45,7 @@ export function blameOf(promise: Broken, release: string | undefined, namedStep?
     return {
       why: [`This is the known defect ${libraryDefect.id}. ${libraryDefect.title}`],
       next: [`${libraryDefect.workaround} ${acceptanceText(idsOf(libraryDefect))}`],
+      defects: idsOf(libraryDefect),
     };
   if (givenUpBy !== undefined) return settingReasons(name, givenUpBy);
   if (!isPromise(name)) return {};
@@ -59,6 +60,7 @@ export function blameOf(promise: Broken, release: string | undefined, namedStep?
       why,
       next: [...againstDefects([promise], release), ...exceptionFor(brokenBy.defects, release)],
       commands: historyCommands(brokenBy.defects),
+      defects: brokenBy.defects,
     };
   const suspect = stepRule ? "Zabsim's model" : 'ZooKeeper or of Zabsim';
   return {
@@ -107,7 +109,8 @@ export const defectReasons = (
   defects: readonly string[],
   release: string | undefined,
   plan: RunPlan,
-): Record<'why' | 'next' | 'commands', readonly string[]> => ({
+): Record<'why' | 'next' | 'commands' | 'defects', readonly string[]> => ({
+  defects,
   why: defects.map(
     (issue) => `The trace shows a known defect of this release: ${issue} (${fixedText(issue, release)}).`,
   ),

@@ -57,6 +57,8 @@ export interface Reasons {
   /** The rules of the chain, if there is a `wait`. They are then printed after the wait, and not in `why`. */
   readonly rules?: readonly string[] | undefined;
   readonly next?: readonly string[];
+  /** The ids of the known defects that are to blame. An overview lists them with their titles. */
+  readonly defects?: readonly string[] | undefined;
   /** The reports of tests leave the commands out, so `next` must make sense without them. */
   readonly commands?: readonly string[];
 }

@@ -110,7 +110,10 @@ export function promiseFinding(
     ...steps,
     ...(voidedBy !== undefined && { next: againstVoiding(voidedBy, run) }),
     ...(further.length > 0 &&
-      !promise.givenUpBy && { next: againstDefects([promise, ...others], run.result.release) }),
+      !promise.givenUpBy && {
+        next: againstDefects([promise, ...others], run.result.release),
+        defects: [promise, ...others].flatMap(({ brokenBy }) => brokenBy?.defects ?? []),
+      }),
     evidence: evidenceOf(promise, others, run),
   };
 }

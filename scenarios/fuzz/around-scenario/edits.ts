@@ -1,22 +1,18 @@
 /** Moves the added faults of a failure file to today's version of its scenario. */
-import { relative } from 'node:path';
 import { EXPECTATION } from '../../explain/replay/failures.ts';
 import { addedEntries } from '../../explain/replay/token-plan.ts';
 import { editPlan } from '../../format/edit-plan.ts';
 import { addedFaultEdits } from '../../format/edits.ts';
-import { withSlashes } from '../../io/files.ts';
+import { normalPath } from '../../io/files.ts';
 import type { FuzzedScenario } from '../../stored/tested.ts';
 import type { ScenarioEdits } from '../campaign/options.ts';
 import { plainPlanOf } from './draw.ts';
 
-/** `./a.yaml` and `a.yaml` are one scenario, on every machine. */
-const normal = (path: string): string => withSlashes(relative('', path));
-
 export function editsOf({ scenario, config, draws }: FuzzedScenario): ScenarioEdits {
   const plan = plainPlanOf(draws);
   const own = {
-    scenario: normal(scenario),
-    config: config && normal(config),
+    scenario: normalPath(scenario),
+    config: config && normalPath(config),
     ownFaults: plan.timeline.length,
   };
   return {

@@ -29,7 +29,7 @@ import {
 import { recordFailure, saveFailure, saveRunError, tokenOf } from './failure-files.ts';
 import { type CampaignProgress, failuresFolder } from './options.ts';
 import { runsPerSecond, toTenths, type Regression, type ReportedFailure } from './report.ts';
-import { drawsOf } from './settings.ts';
+import { drawsOf, profileHashOf } from './settings.ts';
 import { indexesOf, runsOfShard } from './shard.ts';
 import { notesOf, subjectOf } from './stored-fields.ts';
 import type { Draws, ExplainedFailure, CampaignWorker } from './worker-jobs.ts';
@@ -159,6 +159,7 @@ export class CampaignRunner {
     const { version, build, seed, profile, strategy, release, shard, shardsTakeTurns, length } = settings;
     const { runs, events, virtualMs, coverage, notJudged, tested, errors } = this.#totals;
     const { ignoredRules } = settings.profileContent;
+    const profileHash = profileHashOf(profile, settings.profileContent);
     const seconds = this.#elapsedMs / 1000;
     const summary = this.#judge.summarize(settings, this.#totals.notes);
     return {
@@ -166,6 +167,7 @@ export class CampaignRunner {
       ...(build !== undefined && { build }),
       seed,
       profile,
+      ...(profileHash !== undefined && { profileHash }),
       ...(asksForNoFaults(settings.profileContent) && { asksForNoFaults: true }),
       ...(ignoredRules && { ignoredRules }),
       ...(settings.allowsKnown && { allowsKnown: settings.allowsKnown }),

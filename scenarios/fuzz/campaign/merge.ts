@@ -43,7 +43,15 @@ export function findFailureFile(reportPaths: readonly string[], file: string): s
 }
 
 /** These fields must be the same in all shards. Version and build may differ, and `builds` then says so. */
-const SAME_IN_ALL_SHARDS = ['seed', 'asked', 'profile', 'strategy', 'release', 'only'] as const;
+const SAME_IN_ALL_SHARDS = [
+  'seed',
+  'asked',
+  'profile',
+  'strategy',
+  'release',
+  'only',
+  'allowsKnown',
+] as const;
 
 function checkSameCampaign(
   [first]: readonly ShardFile[],
@@ -59,6 +67,9 @@ function checkSameCampaign(
     const other = valueText(report[key]);
     if (one !== other) throw different(`${key} ${one} and ${other}`);
   }
+  // Another build may fill the same file with other defaults.
+  if (first?.report.build === report.build && first?.report.profileHash !== report.profileHash)
+    throw different(`their profile files ${report.profile} differ`);
 }
 
 const valueText = (value: unknown): string => (value === undefined ? 'none' : JSON.stringify(value));
@@ -93,7 +104,7 @@ function checkSameTurns([first, ...others]: readonly ShardFile[]): void {
 
 function mergedReport(reports: readonly CampaignReport[], judge: CampaignJudge): CampaignReport {
   const first = defined(reports[0], 'a report');
-  const { version, build, seed, profile, strategy, release, asked, only } = first;
+  const { version, build, seed, profile, profileHash, strategy, release, asked, only } = first;
   const notes = reports.flatMap((report) => notesOf(report) ?? []);
   const tested = reports.map((report) => report.tested).reduce(joinTested);
   const builds = [...new Set(reports.flatMap((report) => report.builds ?? report.build ?? 'older'))];
@@ -110,6 +121,7 @@ function mergedReport(reports: readonly CampaignReport[], judge: CampaignJudge):
     ...(builds.length > 1 ? { builds } : build !== undefined && { build }),
     seed,
     profile,
+    ...(profileHash !== undefined && builds.length === 1 && { profileHash }),
     ...(reports.some(({ asksForNoFaults }) => asksForNoFaults) && { asksForNoFaults: true }),
     ...(first.allowsKnown && { allowsKnown: first.allowsKnown }),
     ...(first.ignoredRules && { ignoredRules: first.ignoredRules }),
@@ -132,6 +144,7 @@ function mergedReport(reports: readonly CampaignReport[], judge: CampaignJudge):
     failures: mergedFailures(reports, judge),
     troubles: reports.flatMap(({ troubles }) => troubles).sort((a, b) => a.index - b.index),
     remembered: mergedRegressions(reports),
+    ...(reports.some(({ hasWarnings }) => hasWarnings) && { hasWarnings: true }),
   };
 }
 

@@ -75,12 +75,17 @@ async function runRegression(
 ): Promise<Regression | 'foreign' | undefined> {
   const inputFiles = (await campaign.inputFiles?.()) ?? DISK;
   const loaded = (await import('../../format/loader.ts')).loadScenario(file, inputFiles);
-  const cutShort = isCutShort(file) ? ({ file, state: 'unusable', why: CUT_SHORT } as const) : undefined;
-  if (!loaded.ok)
-    return cutShort ?? { file, state: 'unusable', why: loaded.problems[0]?.message ?? 'it cannot be read' };
+  // A file in the folder of another text may belong to another scenario, so it must not fail this campaign.
+  const damaged = (why: string): Regression => ({
+    file,
+    state: 'unusable',
+    why,
+    ...(!isOfOtherText && { isDamaged: true }),
+  });
+  const cutShort = isCutShort(file) ? damaged(CUT_SHORT) : undefined;
+  if (!loaded.ok) return cutShort ?? damaged(loaded.problems[0]?.message ?? 'it cannot be read');
   const { recorded } = loaded.plan;
-  if (recorded?.promise === undefined)
-    return { file, state: 'unusable', why: 'it records no run, so it is not a failure file' };
+  if (recorded?.promise === undefined) return damaged('it records no run, so it is not a failure file');
   const { promise } = recorded;
   const { judge, edits } = campaign;
   if (isOfOtherText && edits?.isOwn(recorded) !== true) return 'foreign';
@@ -116,7 +121,7 @@ async function runRegression(
   // A truncated file does not count as fixed, because its missing part may be what broke the promise.
   if (cutShort !== undefined) return cutShort;
   // This build has recorded the failure, so the run cannot have passed because of a fix.
-  if (isSameBuild) return { file, state: 'unusable', why: whyChanged(promise) };
+  if (isSameBuild) return damaged(whyChanged(promise));
   if (lacksCode) return needsCode(file, recorded.test ?? promise);
   const doubt = missingEvidence(earlier, passed) ?? (await onNewestRelease(earlier, passed.length, run));
   if (campaign.signal.aborted) return undefined;
@@ -186,6 +191,7 @@ const needsCode = (file: string, test: string): Regression => ({
   file,
   state: 'unusable',
   why: `it needs the code of its test: ${test}`,
+  isForeign: true,
 });
 
 const whyChanged = (promise: string): string =>

@@ -21,7 +21,7 @@ export type ReportedError = RunError & InFile;
  * - `repairedByDefault`: it passes on the repaired model, but with `seed` it still fails on the newest real release.
  * - `troubled`: the run ended with an error.
  * - `otherRelease`: the file is for another release than that of the campaign, so it was not run.
- * - `unusable`: the file cannot be read, or is not a failure file. This does not make the campaign fail.
+ * - `unusable`: the file was not replayed. That's a warning, unless it has one of the marks below.
  */
 export type Regression = { readonly file: string } & (
   | (BrokenPromise & {
@@ -55,7 +55,14 @@ export type Regression = { readonly file: string } & (
 
 export type NotRun =
   | { readonly state: 'otherRelease'; readonly release: string }
-  | { readonly state: 'unusable'; readonly why: string };
+  | {
+      readonly state: 'unusable';
+      readonly why: string;
+      /** The file can't be read, is cut off, or no longer gives its recorded run. The campaign then can't pass. */
+      readonly isDamaged?: true;
+      /** The file belongs to a test or to another kind of campaign, so this one just leaves it out. */
+      readonly isForeign?: true;
+    };
 
 /** Whether an earlier campaign has saved the failure. A run that finds it again gets the file of that campaign. */
 export const isEarlier = ({ file }: InFile, { remembered }: Pick<CampaignReport, 'remembered'>): boolean =>

@@ -1,4 +1,4 @@
-import { randomInt } from 'node:crypto';
+import { hash, randomInt } from 'node:crypto';
 import type { CampaignLength } from '../../stored/campaign.ts';
 import type { CampaignSettings } from '../../stored/journal.ts';
 import { REPAIRED } from '../../../protocol/release/release.ts';
@@ -71,6 +71,10 @@ function builtInProfile(name: string): Profile | undefined {
   const known = PROFILES.find((one) => one === name);
   return known && PROFILE[known];
 }
+
+/** Tells the versions of a profile file apart. Undefined for a built-in profile, which changes only with the build. */
+export const profileHashOf = (name: string, content: Profile): string | undefined =>
+  builtInProfile(name) === undefined ? hash('sha256', JSON.stringify(content)).slice(0, 8) : undefined;
 
 function strategyNamed(name: string): StrategyName {
   const found = STRATEGIES.find((strategy) => strategy === name);

@@ -50,15 +50,17 @@ export type RecordedScenario = Pick<NonNullable<RunPlan['recorded']>, 'around'>;
 
 /**
  * Names what a campaign tests: `lasting` stays the same after an edit of the scenario or the code, `today` does not.
+ * `options` are the given flags that change the runs of a seed.
  */
 export const identityOf = (
   subject: CampaignSubject,
   profile: string,
-): { lasting: unknown; today: unknown } => {
+): { lasting: unknown; today: unknown; options: readonly unknown[] } => {
   const { real, around } = subject;
   return {
     lasting: [around?.scenario ?? profile, around?.config, real?.paths],
     today: [around?.hash, recordedCodeOf(subject)],
+    options: [around?.calmMs, around?.draws.gaps && 'oneAtATime'].filter((one) => one !== undefined),
   };
 };
 

@@ -66,11 +66,12 @@ function whyNotRun(plan: RunPlan, { release, real, around }: GivenSettings): Not
   if (failedRelease !== releaseText(around ? plan.release : release, real))
     return { state: 'otherRelease', release: failedRelease };
   if (around === undefined && (recorded?.java !== undefined || recorded?.promise === EXPECTATION))
-    return { state: 'unusable', why: 'it belongs to a campaign around a scenario' };
+    return { state: 'unusable', why: 'it belongs to a campaign around a scenario', isForeign: true };
   // With other values of `--property`, the servers may not reach the faulty code, so a pass would not show a fix.
   const properties = recorded?.real?.properties;
   if (isDeepStrictEqual(properties, real?.servers?.properties)) return undefined;
-  return { state: 'unusable', why: `its values of --property were ${properties?.join(', ') ?? 'none'}` };
+  const why = `its values of --property were ${properties?.join(', ') ?? 'none'}`;
+  return { state: 'unusable', why, isForeign: true };
 }
 
 function resumed(started: CampaignSubject, given: CampaignSubject, isOfOtherBuild: boolean): CampaignSubject {

@@ -11,6 +11,8 @@ import type { CampaignJudge, Judged } from '../campaign/judge.ts';
 export interface AddonRules extends Pick<CampaignJudge, 'fails'> {
   /** Returns further checks that the campaign has left untested, which only the add-on knows of. */
   untestedIn(report: JudgedReport): readonly PartOutcome[];
+  /** Returns further checks that fail the campaign, although no run has failed. */
+  failedIn(report: JudgedReport): readonly PartOutcome[];
 }
 
 /** A report carries the rules by which it is judged. They are no part of its JSON. */
@@ -32,23 +34,45 @@ export function campaignVerdict(report: JudgedReport): 'interrupted' | 'error' |
 /** A campaign has held only if it has made all its runs, and no promise was left "not judged" in any of them. */
 export function campaignOutcome(report: JudgedReport): Outcome {
   if (campaignVerdict({ ...report, interrupted: false }) !== 'kept') return 'failed';
-  if (harmIn(report.tested?.parts ?? []).length > 0) return 'failed';
-  if (neverTestedIn(report).length > 0) return 'notTested';
+  if (failedPartsIn(report).length > 0) return 'failed';
+  if (neverTestedIn(report).length > 0 || damagedFilesIn(report).length > 0) return 'notTested';
   return report.runs === 0 || report.interrupted || report.notJudged !== undefined ? 'notTested' : 'held';
 }
 
 /** The outcome that counts for green. A shard or one run is part of a campaign, whose other runs may test the rest. */
 export function shownBy(report: JudgedReport): Outcome {
   const outcome = campaignOutcome(report);
-  const isPart = (report.shard ?? report.only) !== undefined && report.notJudged === undefined;
-  return isPart && outcome === 'notTested' ? 'held' : outcome;
+  const isPart = (report.shard ?? report.only) !== undefined;
+  const othersMayHelp = isPart && report.notJudged === undefined && damagedFilesIn(report).length === 0;
+  return othersMayHelp && outcome === 'notTested' ? 'held' : outcome;
 }
+
+export type CampaignStatus = 'passed' | 'failed' | 'notTested' | 'error' | 'interrupted';
+
+/** How a campaign ended. Its exit status, its mark in the terminal and its page's colour all come from this. */
+export function campaignStatus(report: JudgedReport): CampaignStatus {
+  const verdict = campaignVerdict(report);
+  if (verdict === 'interrupted' || verdict === 'error') return verdict;
+  const shown = shownBy(report);
+  return shown !== 'held' ? shown : report.failsStrict ? 'failed' : 'passed';
+}
+
+/** What fails a campaign besides its failures: unexpected harm, and the checks of an add-on. */
+export const failedPartsIn = (report: JudgedReport): readonly PartOutcome[] => [
+  ...harmIn(report.tested?.parts ?? []),
+  ...(report.addon?.failedIn(report) ?? []),
+];
+
+/** The failure files that should have been replayed, but are damaged. Their bugs may still be there. */
+export const damagedFilesIn = ({ remembered }: CampaignReport): readonly Regression[] =>
+  remembered.filter((one) => one.state === 'unusable' && one.isDamaged === true);
 
 /** Sets `notShown` if no run has tested something that was asked for, or `failsStrict` if only a doubt fails it. */
 export const judgedCampaign = <Report extends JudgedReport>(
   report: Report,
   { isStrict, hasDoubts }: Judging = {},
-): Report => ({ ...report, ...whyRed({ outcome: shownBy(report), hasDoubts }, isStrict) });
+): Report =>
+  report.interrupted ? report : { ...report, ...whyRed({ outcome: shownBy(report), hasDoubts }, isStrict) };
 
 export const neverTestedIn = (report: JudgedReport): readonly PartOutcome[] =>
   untestedIn([

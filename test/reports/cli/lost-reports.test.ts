@@ -38,7 +38,7 @@ describe('a JUnit report', () => {
   it('skips its test if a shard has no run to make', async () => {
     const { status, files, stdout } = await zabsim('fuzz --seed 1 --runs 2 --shard 3/3 --junit j.xml');
     expect(files.get('j.xml')).toContain('tests="1" failures="0" errors="0" skipped="1"');
-    expect([status, stdout]).toEqual([0, expect.stringContaining('? Nothing is proven.')]);
+    expect([status, stdout]).toEqual([0, expect.stringContaining('! Nothing is proven.')]);
   });
 });
 

@@ -149,9 +149,10 @@ describe('the overview of a campaign', () => {
 describe('the known defects in an overview', () => {
   const PAGE = '<script type="application/json" id="overview">null</script>';
   const SIMULATED: RunRequest = { scenario: 'first', seed: '1', faults: [] };
-  const defectsIn = (text: string, run = SIMULATED) => {
-    const overview = withRuns(overviewOf({}), () => run);
-    const { lists } = overviewIn(overviewPage(PAGE, { ...overview, answer: [text] }));
+  const defectsIn = (defects: readonly string[], run = SIMULATED, seed = '7') => {
+    const failures = [{ ...failure('atomicity', 1), brokenBy: { defects } }];
+    const overview = withRuns(overviewOf({ failures, seed }), () => run);
+    const { lists } = overviewIn(overviewPage(PAGE, overview));
     return lists.find(({ title }) => title === 'Known defects')?.items;
   };
 
@@ -165,16 +166,21 @@ describe('the known defects in an overview', () => {
     ['ZABSIM-36', 'A leader skips its first txn', undefined],
     ['curator/null-path', 'A protected create returns null if its connection is lost twice', undefined],
   ])('have a title, and a link if there is a run or an issue: %s', (id, title, address) => {
-    expect(defectsIn(`It is ${id}, and again ${id}.`)).toEqual([{ name: `${id}: ${title}`, address }]);
+    expect(defectsIn([id, id])).toEqual([{ name: `${id}: ${title}`, address }]);
   });
 
   it('lead to no simulated run from a page of real servers', () => {
     const real = { ...SIMULATED, real: { release: '3.9.4', number: 1, recording: '{}' } };
-    expect(defectsIn('ZOOKEEPER-2845', real)?.[0]?.address).toMatch(/^https:/);
+    expect(defectsIn(['ZOOKEEPER-2845'], real)?.[0]?.address).toMatch(/^https:/);
   });
 
-  it('are no section if the overview names none', () => {
-    expect(defectsIn('ZOOKEEPER-0 is no defect.')).toBeUndefined();
+  it("include those that don't fit into the cell of their row", () => {
+    const ids = ['ZABSIM-10', 'ZOOKEEPER-2845', 'ZABSIM-3', 'ZOOKEEPER-2832'];
+    expect(defectsIn(ids)?.map(({ name }) => name.split(':')[0])).toEqual(expect.arrayContaining(ids));
+  });
+
+  it("don't include an id that only appears in the user's text", () => {
+    expect(defectsIn([], SIMULATED, 'ZOOKEEPER-2845')).toBeUndefined();
   });
 });
 

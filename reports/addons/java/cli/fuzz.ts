@@ -3,7 +3,7 @@ import { readProfile } from '../../../../scenarios/fuzz/campaign/settings.ts';
 import { isInLockstep, type RealServers } from '../../../../scenarios/addons/java/servers/servers.ts';
 import type { CommandLineDeps } from '../../../cli/deps.ts';
 import type { ExitStatus } from '../../../cli/exit-status.ts';
-import { flagOf } from '../../../cli/option-values.ts';
+import { DEFAULT_LIMITS, flagOf } from '../../../cli/option-values.ts';
 import { fillFailureFolders, fillKeptRound } from './kept-round.ts';
 import { realRuns, settingNotes, withServers } from './servers.ts';
 import { checkFlags, type FuzzFlags, fuzzOn } from '../../../cli/fuzz/fuzz.ts';
@@ -11,7 +11,7 @@ import type { CampaignOptions } from '../../../../scenarios/fuzz/campaign/option
 import { realTimeWorkers } from '../../../../scenarios/addons/java/servers/real-time-worker.ts';
 import type { RecordedRound } from '../../../../scenarios/addons/java/servers/rounds.ts';
 import { withFuzzedScenario } from '../../../cli/fuzz/fuzzed-scenario.ts';
-import { mergeReports } from '../../../cli/fuzz/merge.ts';
+import { checkMergeFlags, mergeReports } from '../../../cli/fuzz/merge.ts';
 import type { PublishOptions } from '../../../cli/fuzz/publish.ts';
 import { work, type WorkerFlags } from '../../../cli/fuzz/worker.ts';
 import { type BuildFlags, type Builds, settingsOn, withBuilds } from './builds.ts';
@@ -36,6 +36,13 @@ const ONLY_IN_LOCKSTEP = [
   'report',
 ] as const;
 
+/** Names a given limit. Rounds in real time aren't shrunk and don't run in workers, so they would ignore it. */
+function limitIn(flags: RealFuzzFlags): string | undefined {
+  const limit = (['shrinkTime', 'runTimeout'] as const).find((name) => flags[name] !== undefined);
+  if (limit !== undefined) return limit;
+  return flags.runMemory === DEFAULT_LIMITS.runMemory ? undefined : 'runMemory';
+}
+
 /** `zabsim fuzz --real` is a campaign like any other, with other workers. */
 export async function fuzzOnRealServers(
   deps: CommandLineDeps,
@@ -47,11 +54,15 @@ export async function fuzzOnRealServers(
   await readProfile(flags.profile ?? DEFAULTS.profile);
   const runs = flags.baseline === undefined ? DEFAULTS.runs : DEFAULTS.runsOfPatch;
   const hasLength = flags.time !== undefined || flags.resume === true;
-  const fuzz = (campaign: Partial<CampaignOptions>, builds?: Builds): Promise<ExitStatus> =>
-    fuzzOn(campaign, deps, { ...(!hasLength && { runs }), ...flags, builds }, async (report) => {
+  const fuzz = (
+    campaign: Partial<CampaignOptions>,
+    builds?: Builds,
+    hasWarnings?: boolean,
+  ): Promise<ExitStatus> =>
+    fuzzOn(campaign, deps, { ...(!hasLength && { runs }), ...flags, builds, hasWarnings }, async (report) => {
       if (builds?.baseline !== undefined) await fillFailureFolders(deps, report, builds.host, flags);
     });
-  const needed = ONLY_IN_LOCKSTEP.find((name) => flags[name] !== undefined);
+  const needed = ONLY_IN_LOCKSTEP.find((name) => flags[name] !== undefined) ?? limitIn(flags);
   const neededBy = scenario === undefined ? flagOf(needed ?? 'real') : 'a scenario';
   const hasTour = (flags.profile ?? DEFAULTS.profile) === DEFAULTS.profile;
   return withServers(deps, flags, (servers) => {
@@ -62,7 +73,7 @@ export async function fuzzOnRealServers(
       const [run] = await realRuns(deps, [scenario], flags, servers);
       deps.stderr.write(settingNotes(run, servers));
       return withFuzzedScenario(deps, run, { ...flags, builds }, (options) =>
-        fuzz({ ...builds.campaign, ...options }, builds),
+        fuzz({ ...builds.campaign, ...options }, builds, run.source.hasWarnings),
       );
     });
   });
@@ -76,16 +87,18 @@ export const workOnRealServers = (
     withBuilds(deps, { servers, neededBy: 'a worker' }, flags, (builds) => work(deps, { ...flags, builds })),
   );
 
-export const mergeOnRealServers = (
+export function mergeOnRealServers(
   deps: CommandLineDeps,
   paths: readonly string[],
   flags: PublishOptions & BuildFlags,
-): Promise<ExitStatus> =>
-  withServers(deps, flags, (servers) =>
+): Promise<ExitStatus> {
+  checkMergeFlags(flags);
+  return withServers(deps, flags, (servers) =>
     withBuilds(deps, { servers, neededBy: 'merge' }, flags, (builds) =>
       mergeReports(deps, paths, { ...flags, builds }),
     ),
   );
+}
 
 function inRealTime(
   deps: CommandLineDeps,

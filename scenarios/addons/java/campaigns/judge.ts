@@ -1,9 +1,10 @@
 import { isUnreached } from '../../../../sim/addons/java/jvm/changed-lines.ts';
-import type { PartOutcome } from '../../../../sim/model/trace/outcome.ts';
+import { failed, type PartOutcome } from '../../../../sim/model/trace/outcome.ts';
 import type { CampaignJudge } from '../../../fuzz/campaign/judge.ts';
 import { subjectOf } from '../../../fuzz/campaign/stored-fields.ts';
 import { JUDGE } from '../../../fuzz/kinds/judge.ts';
-import { campaignVerdict, type JudgedReport } from '../../../fuzz/kinds/verdict.ts';
+import { campaignVerdict, countedOf, type JudgedReport } from '../../../fuzz/kinds/verdict.ts';
+import { changesVerdict } from '../servers/comparison.ts';
 import { failsCampaign, isExcused, standingOf } from '../servers/standing.ts';
 import { type RealTotals, realReport, realTotals } from '../servers/stored-summary.ts';
 import { coverageOf, realOf, summarize } from '../servers/summary.ts';
@@ -24,6 +25,17 @@ export const untestedOnRealServers = (report: JudgedReport): readonly PartOutcom
   ...openOfPatch(report),
   ...openInspections(report),
 ];
+
+/** A promise that only the simulator breaks, or only the real servers, fails the campaign too. */
+export function failedOnRealServers(report: JudgedReport): readonly PartOutcome[] {
+  const differing = realOf(report)?.differences.filter((one) => one.stable && changesVerdict(one)) ?? [];
+  const indexes = new Set(differing.map(({ index }) => index));
+  // A failure already fails the campaign, and is usually the same finding.
+  if (indexes.size === 0 || countedOf(report).failures.length > 0) return [];
+  const why = 'the real servers and the simulator reach different verdicts';
+  const where = { index: Math.min(...indexes), runs: indexes.size };
+  return [{ kind: 'check', name: 'agreement with the simulator', ...failed(why), ...where }];
+}
 
 function openInspections(report: JudgedReport): readonly PartOutcome[] {
   const why = realOf(report)?.notInspected;

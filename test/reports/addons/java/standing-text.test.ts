@@ -6,7 +6,7 @@ import type { RealReport } from '../../../../scenarios/addons/java/servers/summa
 import type { ReportedFailure } from '../../../../scenarios/fuzz/campaign/report.ts';
 import type { CampaignReport } from '../../../../scenarios/stored/report.ts';
 import { reportOf as plainReportOf } from '../../../support/scenarios/campaigns.ts';
-import { campaignVerdict } from '../../../../scenarios/fuzz/kinds/verdict.ts';
+import { campaignStatus, campaignVerdict } from '../../../../scenarios/fuzz/kinds/verdict.ts';
 import { type RealFuzzJson, withRealParts } from '../../../../reports/addons/java/campaign-parts.ts';
 
 const servers = { zookeeper: '3.9.4', jars: 'a', jdk: '25' };
@@ -217,4 +217,13 @@ describe('the report of a campaign without a baseline', () => {
     expect(last(REAL)).toBe('✘ 1 failure: watches.');
     expect(last({ ...REAL, allowsKnown: true })).toBe('✔ No unexplained failure in 8 runs.');
   });
+});
+
+it('a promise that only the simulator breaks fails the campaign in the text, the JSON and JUnit alike', () => {
+  const fact = { kind: 'promise', subject: 'watches', real: 'kept', simulated: ['broken'] } as const;
+  const differences = [{ ...fact, stable: true, index: 2, seed: '7/2', rounds: 2, lagMs: 0 }];
+  const report = reportOf({ real: { ...REAL, differences } as RealReport });
+  expect([campaignStatus(report), fuzzJson(report).outcome]).toEqual(['failed', 'failed']);
+  expect(textOf(report)).toMatch(/^✘ .*agreement with the simulator[^]*\n✘ .*failed\.\n$/);
+  expect(fuzzSuite(report).cases.map(({ problem }) => problem?.kind)).toContain('failure');
 });

@@ -18,9 +18,13 @@ import {
 } from '../../../support/scenarios/campaigns.ts';
 import { OLD_RELEASE, TUNED } from '../../../tools/seeds/tuned.ts';
 
+const DEFAULT_FLAGS = Object.entries({ '--jobs': '1', '--run-timeout': '20m' });
+
 /** `more` are words that contain spaces. */
-const fuzz = (words: string, outside: InFolder = {}, more: readonly string[] = []): Promise<EndedInFolder> =>
-  commandInFolder([...`fuzz --jobs 1 --run-timeout 20m ${words}`.split(' '), ...more], outside);
+function fuzz(words: string, outside: InFolder = {}, more: readonly string[] = []): Promise<EndedInFolder> {
+  const defaults = DEFAULT_FLAGS.filter(([flag]) => !words.includes(flag)).flat();
+  return commandInFolder(['fuzz', ...defaults, ...words.split(' '), ...more], outside);
+}
 
 const reportIn = ({ stdout }: EndedInFolder): FuzzJson => JSON.parse(stdout) as FuzzJson;
 

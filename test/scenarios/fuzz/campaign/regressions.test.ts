@@ -48,8 +48,8 @@ describe('the failure files of earlier campaigns', () => {
     expect(regressions).toMatchObject([
       { file: at('a-fails.yaml'), state: 'failing', promise: BROKEN_PROMISE },
       { file: at('b-fixed.yaml'), state: 'fixed', movedTo: at('fixed/b-fixed.yaml'), otherSeeds: 100 },
-      { file: at('c-broken.yaml'), state: 'unusable' },
-      { file: at('d-scenario.yaml'), state: 'unusable' },
+      { file: at('c-broken.yaml'), state: 'unusable', isDamaged: true },
+      { file: at('d-scenario.yaml'), state: 'unusable', isDamaged: true },
     ]);
     expect([files.has('b-fixed.yaml'), files.get('fixed/b-fixed.yaml')]).toEqual([false, fixed]);
     const again = await regressionsIn(Object.fromEntries(files));
@@ -65,7 +65,11 @@ describe('the failure files of earlier campaigns', () => {
     const disk = { 'code.yaml': readFileSync('test/testdata/version-1/failure-of-code.yaml', 'utf8') };
     const { regressions, files } = await regressionsIn(disk, simulate, 'repaired');
     expect(regressions).toMatchObject([
-      { state: 'unusable', why: expect.stringContaining('it needs the code of its test') as unknown },
+      {
+        state: 'unusable',
+        isForeign: true,
+        why: expect.stringContaining('it needs the code of its test') as unknown,
+      },
     ]);
     expect([...files.keys()]).toEqual(['code.yaml']);
   });
@@ -87,7 +91,7 @@ describe('the failure files of earlier campaigns', () => {
   it('are kept if the build that recorded them no longer shows them, because nothing was repaired', async () => {
     const { regressions, files } = await regressionsIn({ 'a.yaml': withKeptPromise(text) });
     expect(regressions).toMatchObject([
-      { state: 'unusable', why: expect.stringContaining('defect of Zabsim') as string },
+      { state: 'unusable', isDamaged: true, why: expect.stringContaining('defect of Zabsim') as string },
     ]);
     expect(files.has('a.yaml')).toBe(true);
   });
