@@ -3,9 +3,8 @@ import type { RequestBody } from '../../../protocol/client-packets.ts';
 import { createModeOf } from '../../../protocol/create-mode.ts';
 import { parentPath, ROOT } from '../../../protocol/database/path.ts';
 import { ErrorCode } from '../../../protocol/errors.ts';
-import { NO_SESSION } from '../../../protocol/ids.ts';
 import { errorOfAnswer, hasReply } from '../trace/answers.ts';
-import { hasResult, partsOf, refusedPart } from './requests.ts';
+import { hasResult, lackedSession, partsOf, refusedPart } from './requests.ts';
 import type { EndedRequest, RunObserver } from './run-observer.ts';
 
 interface Create {
@@ -30,7 +29,7 @@ export function isMeantToFail(request: EndedRequest, path: string): boolean {
   const { body, answer } = request;
   const create = createsIn(body).find((one) => makes(one, path));
   if (create === undefined || answer === undefined) return create !== undefined;
-  if (!answer.sent && answer.sessionId === NO_SESSION) return false;
+  if (lackedSession(request)) return false;
   const mode = createModeOf(create.flags);
   if (mode?.isEphemeral !== true && mode?.isTtl !== true) return true;
   return !hasReply(answer) || !Object.is(refusedPart(request, errorOfAnswer(answer)), create);

@@ -1,5 +1,6 @@
 /** Tells how and when a request has ended. */
 import type { RequestBody } from '../../../protocol/client-packets.ts';
+import { NO_SESSION } from '../../../protocol/ids.ts';
 import { fromMs, toMs, micros } from '../../kernel/time.ts';
 import { errorOfAnswer, hasReply, isResult } from '../trace/answers.ts';
 import type { EndedRequest, RunObserver } from './run-observer.ts';
@@ -13,6 +14,10 @@ export function hasResult(result: string, { answer, atEnd }: EndedRequest): bool
   if (answer !== undefined) return isResult(result, answer);
   return result === 'unknown' && atEnd !== 'onItsWay';
 }
+
+/** Whether the client's library dropped the request because it couldn't get a session in time. */
+export const lackedSession = ({ answer }: EndedRequest): boolean =>
+  answer?.sent === false && answer.sessionId === NO_SESSION;
 
 /** The operations of a multi, or else the request itself. */
 export const partsOf = (body: RequestBody): readonly RequestBody[] =>

@@ -14,7 +14,7 @@ import { SimulatedClient } from '../../world/process/simulated-client.ts';
 import { clientIndex, type Party } from '../../model/trace/party.ts';
 import { expectationKind } from '../../model/expectations/catalogue.ts';
 import type { EndedRequest, RunObserver } from '../../model/expectations/run-observer.ts';
-import { hasResult } from '../../model/expectations/requests.ts';
+import { hasResult, lackedSession } from '../../model/expectations/requests.ts';
 import { Conflicts } from './conflicts.ts';
 
 /** Tells which activity of a client has made a request, if that activity does not repeat. */
@@ -162,6 +162,8 @@ function fateOf(
   if (done !== undefined) return accepted(done);
   if (last.atEnd === 'stuck') return notTested('it had no answer when the scenario ended');
   if (requests.some(mayHaveHappened)) return undefined;
+  if (lackedSession(last) && activity.waitsForSession !== true && hasResult('CONNECTIONLOSS', last))
+    return notTested(`${endingOf(last)} before its client had a session; leave out \`at\` to wait for one`);
   return refused(last);
 }
 

@@ -13,6 +13,8 @@ const refused = (error: string): string =>
   `! it ended with ${error}; if that is meant, expect \`answers: ${error}\``;
 
 describe('a single step', () => {
+  const TOO_EARLY =
+    '! it ended with CONNECTIONLOSS before its client had a session; leave out `at` to wait for one';
   const [ORPHAN, CREATE] = ['at: 3s, create: /x/y', 'at: 3s, create: /a'];
   const [REFUSED, EXPECTED] = [refused('NONODE'), '✔ it ended with NONODE at 3.0 s'];
   it.each([
@@ -25,7 +27,7 @@ describe('a single step', () => {
     ['at: 3s, get: /a', '', REFUSED],
     ['at: 3s, set: /, data: x, version: 7', '', refused('BADVERSION')],
     [`${ORPHAN}, everySession: true`, '', REFUSED],
-    ['at: 0s, create: /a', '', refused('CONNECTIONLOSS')],
+    ['at: 0s, create: /a', '', TOO_EARLY],
     ['create: /a', 'timeline: [{ at: 0s, isolate: ann, for: 3s }]', expect.stringMatching(/^✔.* OK at [34]/)],
     ['create: /a', 'timeline: [{ at: 0s, isolate: ann }]', '! its client never got a session'],
     [CREATE, 'timeline: [{ at: 2s, crash: ann }]', '! its client never came to it'],
@@ -41,7 +43,7 @@ describe('a single step', () => {
     [ORPHAN, 'expect: [{ answers: failed, client: ann }]', EXPECTED],
     [ORPHAN, 'expect: [{ answers: ok, times: 0 }]', EXPECTED],
     [ORPHAN, 'expect: [{ znode: /x/y, exists: false }]', EXPECTED],
-    ['at: 0s, create: /a', 'expect: [{ znode: /a, exists: false }]', refused('CONNECTIONLOSS')],
+    ['at: 0s, create: /a', 'expect: [{ znode: /a, exists: false }]', TOO_EARLY],
     [ORPHAN, 'expect: [{ znode: /x/y }, { znode: /z, exists: false }, { leader: any }]', REFUSED],
     [ORPHAN, 'expect: [{ answers: NOAUTH }, { answers: ok }, { answers: ok, from: 4s, times: 0 }]', REFUSED],
     [
