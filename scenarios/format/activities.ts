@@ -140,8 +140,8 @@ const TIMINGS = '`at`; or `every` or `backToBack`, with `from`, `until` and `tim
 
 /**
  * Writes an activity as the mapping that stands for it in a scenario file. A file with `generated: true` can leave out
- * an `at` or `from` that equals the client's start, because `migrateScenario` adds it. Leaving it out keeps the hashes by which
- * journals and saved failures know their scenarios.
+ * an `at` or `from` that equals the client's start, because `migrateScenario` adds it. Leaving it out keeps the hashes
+ * by which journals and saved failures know their scenarios.
  */
 export function activityWords(
   { startMs, waitsForSession, everySession, repeat, operation }: Activity,

@@ -21,8 +21,8 @@ export function migrateScenario(file: Document): void {
 }
 
 /**
- * Gives each step without `at` or `from` the start time of its client. Up to 0.8.0 such a step ran at that time, whereas
- * today it might wait for a session.
+ * Gives each step without `at` or `from` the start time of its client. Up to 0.8.0 such a step ran at that time,
+ * whereas today it might wait for a session.
  */
 function addStepTimes(file: Document): void {
   const clients = file.get('clients');

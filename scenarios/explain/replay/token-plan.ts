@@ -26,8 +26,9 @@ export const scenarioHash = (plan: RunPlan): string =>
     .slice(0, HASH_DIGITS);
 
 /**
- * Whether a user wrote the client's start time as a step's `at` or `from`. `writeScenario` leaves that time out, so without
- * this the file would hash like a 0.8.0 file without `at`, and `withRecordedSteps` would undo the edit that removes it.
+ * Whether a user wrote the client's start time as a step's `at` or `from`. `writeScenario` leaves that time out, so
+ * without this the file would hash like a 0.8.0 file without `at`, and `withRecordedSteps` would undo the edit that
+ * removes it.
  */
 const statesStartTime = ({ startMs, activities }: ClientPlan): boolean =>
   activities.some(
