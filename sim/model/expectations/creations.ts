@@ -3,7 +3,7 @@ import type { RequestBody } from '../../../protocol/client-packets.ts';
 import { createModeOf } from '../../../protocol/create-mode.ts';
 import { parentPath, ROOT } from '../../../protocol/database/path.ts';
 import { ErrorCode } from '../../../protocol/errors.ts';
-import { errorOfAnswer, hasReply } from '../trace/answers.ts';
+import { hasReply } from '../trace/answers.ts';
 import { hasResult, lackedSession, partsOf, refusedPart } from './requests.ts';
 import type { EndedRequest, RunObserver } from './run-observer.ts';
 
@@ -31,8 +31,7 @@ export function isMeantToFail(request: EndedRequest, path: string): boolean {
   if (create === undefined || answer === undefined) return create !== undefined;
   if (lackedSession(request)) return false;
   const mode = createModeOf(create.flags);
-  if (mode?.isEphemeral !== true && mode?.isTtl !== true) return true;
-  return !hasReply(answer) || !Object.is(refusedPart(request, errorOfAnswer(answer)), create);
+  return !hasReply(answer) || (mode?.isEphemeral !== true && mode?.isTtl !== true);
 }
 
 const parentOf = ({ path }: Create): string => parentPath(path) || ROOT;

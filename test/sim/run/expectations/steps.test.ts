@@ -90,7 +90,7 @@ describe('a step that conflicts with the state of a znode', () => {
       CREATE,
       'multi: [{ create: /b, ephemeral: true }, { create: /a }]',
       '{ znode: /b, exists: false }',
-      true,
+      false,
     ],
     [LOCK, LOCK, '{ answers: ok, to: create, times: 1 }', true],
     [LOCK, LOCK, '{ answers: ok, to: create }, { znode: / }, { leader: any }', false],
