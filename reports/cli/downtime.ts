@@ -19,7 +19,7 @@ import { problemsText } from '../text/commands/problem-text.ts';
 import { downtimeJob, downtimeResult } from '../text/commands/downtime-verdict.ts';
 import { createFile, despiteErrors, saveScenario } from './created-files.ts';
 import type { CommandLineDeps } from './deps.ts';
-import { ExitStatus, STATUS_AFTER } from './exit-status.ts';
+import { type ExitStatus, STATUS_AFTER } from './exit-status.ts';
 import { withProgress } from './progress.ts';
 import { tableStyle, writeForGithub } from './terminal-output.ts';
 import { joinPath } from '../../scenarios/io/files.ts';
@@ -75,11 +75,6 @@ async function unlessStopped<Result>(
     throw error;
   }
 }
-
-export const unlessInterrupted = async (
-  deps: CommandLineDeps,
-  command: () => Promise<ExitStatus>,
-): Promise<ExitStatus> => (await unlessStopped(deps, command)) ?? ExitStatus.INTERRUPTED;
 
 export function refuseCredentials({ credentials }: DowntimeFlags): void {
   if (credentials !== undefined) throw new UsageError('--credentials needs --to and --real');

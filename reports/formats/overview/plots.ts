@@ -89,6 +89,7 @@ export function outagePlot(title: string, outages: Distribution, limitMs?: numbe
   }));
   const end = most + beyond.length * width;
   const limit = limitMs === undefined ? undefined : { place: limitMs / end, text: duration(limitMs) };
-  const axis = endless === undefined ? labels : [...labels, 'no end'];
+  // The last time has no label then, because `no end` would overlap it.
+  const axis = endless === undefined ? labels : [...labels.slice(0, -1), '', 'no end'];
   return { title, text, tone: 'plain', unit: 'run', axis, limit, bars: [...bars, ...beyond] };
 }

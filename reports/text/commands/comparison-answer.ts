@@ -59,7 +59,7 @@ function choiceOf({ passing, contenders }: Comparison): string {
 
 /** First the user's expectations, then what else speaks for each contender, and last what limits the comparison. */
 export function answerOf(comparison: Comparison): readonly string[] {
-  const { cells, contenders, ranks, alike, end } = comparison;
+  const { cells, contenders, ranks, alike, isClear, end } = comparison;
   const tables = tablesOf(comparison);
   const hasRunAll = cells.every(({ rows }) => rows.length > 0);
   const seeds = counted(Math.min(...cells.map(({ rows }) => rows.length)), 'seed');
@@ -69,7 +69,11 @@ export function answerOf(comparison: Comparison): readonly string[] {
     ...(isShortList ? [`Choose among ${cutList(contenders, 2 * FEW)}.`] : []),
     ...(end === 'interrupted' && contenders.length === 1 ? [`Ahead so far: ${contenders.join()}.`] : []),
     ...contenders.slice(0, FEW).flatMap((variant) => strengthsOf(variant, comparison, tables.length > 1)),
-    ...alike.map((group) => `${seeds} can't tell these apart: ${cutList(group, FEW)}.`),
+    ...alike.map((group) =>
+      isClear
+        ? `${seeds} can't tell these apart: ${cutList(group, FEW)}.`
+        : `With only ${seeds}, the differences between ${cutList(group, FEW)} may be chance.`,
+    ),
   ];
   return [
     ...objectionFindings(comparison).map(({ what }) => what),

@@ -98,7 +98,7 @@ export function failureTitle(failure: Failure, setup: Setup): string {
   return failureName(failure, setup) + (forMs === undefined ? '' : ` for ${seconds(forMs)}`);
 }
 
-export function failureName(failure: Failure, { plan: { ensemble } }: Setup): string {
+function failureName(failure: Failure, { plan: { ensemble } }: Setup): string {
   const { id, struck, leader } = failure;
   const isAlone = isStandalone(ensemble);
   const head = isAlone ? 'server' : 'leader';
