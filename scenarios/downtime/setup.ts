@@ -72,7 +72,8 @@ export interface Unusable extends Pick<Input, 'path' | 'release' | 'hosting'> {
 export function tryInput(path: string, options: DowntimeOptions, inputFiles: InputFiles): Input | Unusable {
   const { jvmFlags, stated } = options;
   if (options.release !== undefined) existingRelease(options.release);
-  const read = loadEnsemble(path, { version: versionIn(options.release), jvmFlags, stated }, inputFiles);
+  const launch = { version: versionIn(options.release), jvmFlags, stated, dataBytes: dataOf(options)?.bytes };
+  const read = loadEnsemble(path, launch, inputFiles);
   const { config, files, hosting, conflicts } = read;
   const release = options.release ?? hosting?.release;
   if (config === undefined || files === undefined)
@@ -144,6 +145,8 @@ export function setupOf(input: Input, ensemble: EnsembleConfig, options: Downtim
       release: release ?? environment.release,
       settlingMs: defaultSettlingMs(ensemble),
       data: dataOf(options),
+      // Only some rows have the probes, so this takes just the CPU limit.
+      cpu: (hosting?.inPlan(empty.plan) ?? environment).cpu,
     },
     sessionsMs: sessionsOf(options),
     assumed: assumed?.map(({ message }) => message),

@@ -2,7 +2,7 @@
 import type { EnsembleConfig } from '../../protocol/config.ts';
 import { sum } from '../../sim/kernel/numbers.ts';
 import { fromMs } from '../../sim/kernel/time.ts';
-import { amountOfStated, loadingMs } from '../../sim/model/plan/data-times.ts';
+import { amountOfStated, loadingMs, threadSpeed } from '../../sim/model/plan/data-times.ts';
 import type { RunPlan } from '../../sim/model/plan/plan.ts';
 import type { HealthProbe, HealthProbes } from '../../sim/model/catalogues/health-probes.ts';
 import { whyNotServing } from '../../sim/world/process/supervisor/ask.ts';
@@ -49,7 +49,8 @@ const EVENTS_PER_SLICE = 5000;
 const MAX_EVENTS = 1_000_000;
 
 /** Three times the loading time: a server may load its data, wait for a new leader's snapshot, and get a SNAP. */
-export const dataMs = ({ data }: RunPlan): number => 3 * Math.ceil(loadingMs(amountOfStated(data)));
+export const dataMs = ({ data, cpu }: RunPlan): number =>
+  3 * Math.ceil(loadingMs(amountOfStated(data)) / threadSpeed(cpu));
 
 const decidingMs = (
   probe: HealthProbe | undefined,

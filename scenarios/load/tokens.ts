@@ -10,7 +10,7 @@ import { type LoadResult, loadScenario, withPlanEdits } from '../format/loader.t
 import type { VariantName } from '../format/variant-name.ts';
 import { variantEdits } from '../format/variants.ts';
 import { UsageError } from '../io/errors.ts';
-import { readToken, type Token } from '../stored/token.ts';
+import { filesOfToken, readToken, type Token } from '../stored/token.ts';
 
 /** Reads a word as a token. Undefined if it is no token, or if a file has that name. */
 export function tokenIn(word: string): Token | undefined {
@@ -34,8 +34,9 @@ export function loadOfToken(
   token: Token,
   variant: VariantName | undefined,
   overrides: Overrides,
-  files: InputFiles,
+  given: InputFiles,
 ): LoadResult {
+  const files = filesOfToken(given, token);
   const edits = overrideEdits(overrides).map((edit) =>
     edit.kind === 'ensemble' ? { ...edit, stretch: stretchOf(token) } : edit,
   );

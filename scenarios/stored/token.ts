@@ -5,6 +5,7 @@ import type { RecordedPlan, RunPlan } from '../../sim/model/plan/plan.ts';
 import { pastedToken } from '../explain/replay/pasted-token.ts';
 import { unpackToken } from '../explain/replay/token.ts';
 import { scenarioHash } from '../explain/replay/token-plan.ts';
+import type { EnsembleReader, InputFiles } from '../format/ensemble-reader.ts';
 import { UsageError } from '../io/errors.ts';
 import { optionalText, texts, type TypeOf } from './fields.ts';
 import { currentRelease } from './names.ts';
@@ -68,6 +69,16 @@ export const onRecordedRelease = (plan: RunPlan, token: Token, isNamed = plan.re
       : plan,
     token,
   );
+
+/** The files from which a token's scenario is loaded. Up to Zabsim 0.8.0, a deployment's CPU limit had no effect. */
+export function filesOfToken(files: InputFiles, { ownRelease, recorded }: Token): InputFiles {
+  if (ownRelease !== undefined && recorded.build !== BUILD_OF_0_8_0) return files;
+  const readers = (files.readers ?? []).map((reader): EnsembleReader => ({
+    ...reader,
+    read: (paths, open, launch) => reader.read(paths, open, { ...launch, ignoresCpuLimits: true }),
+  }));
+  return { ...files, readers };
+}
 
 /** The build of the released Zabsim 0.8.0. */
 const BUILD_OF_0_8_0 = '4f65a1d0';

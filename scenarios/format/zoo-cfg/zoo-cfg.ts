@@ -67,6 +67,8 @@ export interface Launch {
   readonly stated?: StatedServers | undefined;
   /** The size of the data in the runs. A deployment compares it with the memory of its containers. */
   readonly dataBytes?: number | undefined;
+  /** Read a deployment as Zabsim 0.8.0 did, to replay one of its tokens. */
+  readonly ignoresCpuLimits?: boolean;
 }
 
 /** Facts that the user states about the servers of a deployment, in addition to what its files say. */

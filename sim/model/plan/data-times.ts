@@ -5,7 +5,7 @@
  */
 import { type DataAmount, NO_DATA } from '../../../protocol/storage/data-amount.ts';
 import { STAT_BYTES } from '../../../protocol/storage/sizes.ts';
-import type { StatedDataPlan } from './environment-plan.ts';
+import type { CpuPlan, StatedDataPlan } from './environment-plan.ts';
 
 const MIB = 2 ** 20;
 
@@ -35,3 +35,7 @@ export const amountOfStated = (data: StatedDataPlan | undefined): DataAmount =>
   data === undefined
     ? NO_DATA
     : { bytes: data.bytes + data.znodes * STAT_BYTES, znodes: data.znodes, txns: 0 };
+
+/** How fast one thread of a server works. With less than one core, it can't run all the time. */
+export const threadSpeed = (cpu: CpuPlan | undefined): number =>
+  cpu === undefined ? 1 : cpu.speed * Math.min(1, cpu.cores);

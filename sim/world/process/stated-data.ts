@@ -1,7 +1,7 @@
 import { type DataAmount, NO_DATA } from '../../../protocol/storage/data-amount.ts';
 import type { EventQueue } from '../../kernel/event-queue.ts';
 import { fromMs, type Micros, micros } from '../../kernel/time.ts';
-import { amountOfStated, snapMs } from '../../model/plan/data-times.ts';
+import { amountOfStated, snapMs, threadSpeed } from '../../model/plan/data-times.ts';
 import type { RunPlan } from '../../model/plan/plan.ts';
 import type { ServerTraits } from '../../model/plan/server-traits.ts';
 import { isServer, type Party } from '../../model/trace/party.ts';
@@ -30,7 +30,7 @@ export class StatedData implements TraceSink {
   constructor({ data, cpu }: RunPlan, { measuresSnaps }: ServerTraits, queue: Pick<EventQueue, 'now'>) {
     this.planned = amountOfStated(data);
     this.#snapMs = measuresSnaps ? new Map() : undefined;
-    this.#speed = cpu === undefined ? 1 : cpu.speed * Math.min(1, cpu.cores);
+    this.#speed = threadSpeed(cpu);
     this.#queue = queue;
   }
 

@@ -78,7 +78,8 @@ export const lacksZooCfg = ({ declined, hasUnknownMembers }: DeployedServer): bo
   declined !== undefined || hasUnknownMembers === true;
 
 /** A stated zoo.cfg counts only if the files don't tell the server's own. */
-export function serverIn(container: Container, launch: Launch): DeployedServer {
+export function serverIn(given: Container, launch: Launch): DeployedServer {
+  const container = launch.ignoresCpuLimits ? { ...given, cpuLimit: undefined } : given;
   const derived = serverWith(container, launch);
   const zooCfg = launch.stated?.zooCfg;
   return typeof zooCfg === 'object' && lacksZooCfg(derived)

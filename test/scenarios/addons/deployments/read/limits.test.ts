@@ -3,9 +3,12 @@ import { describe, expect, it } from 'vitest';
 import { WITH_DEPLOYMENTS } from '../../../../../scenarios/addons/deployments/deployment-files.ts';
 import { overrideEdits } from '../../../../../scenarios/format/edits.ts';
 import { loadScenario, loadText } from '../../../../../scenarios/format/loader.ts';
+import { quickPlan } from '../../../../../scenarios/addons/serve/served-plan.ts';
+import { dataMs } from '../../../../../scenarios/downtime/watch.ts';
+import { loadSetup } from '../../../../../scenarios/downtime/setup.ts';
 import { writeScenario } from '../../../../../scenarios/format/scenario.ts';
 import type { RunPlan } from '../../../../../sim/model/plan/plan.ts';
-import { newFolder } from '../../../../support/reports/real-command-line.ts';
+import { commandInFolder, newFolder } from '../../../../support/reports/real-command-line.ts';
 import { changeOf, gapsOf } from '../change/changes.ts';
 import { compose, type Fields, load, manifest, objectOf } from './files.ts';
 
@@ -120,6 +123,49 @@ it.each([
 ])('an override file with %s is reported only if it can change the result', (_, service, isReported) => {
   const folder = newFolder({ 'compose.yaml': compose(), 'compose.override.yaml': `services:\n  ${service}` });
   expect(load(`${folder}/compose.yaml`)?.deployment?.notRead).toHaveLength(Number(isReported));
+});
+
+describe('a Compose file with `cpus: 0.05`', () => {
+  const folder = newFolder({ 'zk.yaml': compose({}, { cpus: 0.05 }) });
+  const config = `${folder}/zk.yaml`;
+
+  it('limits the cores in `downtime`, also with --vary', () => {
+    const coresWith = (choices: readonly string[]) =>
+      loadSetup(config, { choices }, WITH_DEPLOYMENTS).setup.plan.cpu?.cores;
+    expect([coresWith([]), coresWith(['ensemble.syncLimit=3']), coresWith(['cpu.cores=2'])]).toEqual([
+      0.05, 0.05, 2,
+    ]);
+  });
+
+  it("makes `downtime` report data that doesn't fit in the heap", () => {
+    const { warnings } = loadSetup(config, { data: '2GB' }, WITH_DEPLOYMENTS);
+    expect(warnings.map(({ objection }) => objection?.name)).toEqual(['memory']);
+  });
+
+  it('makes `downtime` wait 20 times as long for the data to load', () => {
+    const { plan } = loadSetup(config, { data: '900MB' }, WITH_DEPLOYMENTS).setup;
+    expect(dataMs(plan) / dataMs({ ...plan, cpu: undefined })).toBeCloseTo(20, 1);
+  });
+
+  it('limits the cores in `serve --config`', () => {
+    expect(quickPlan({ config }, WITH_DEPLOYMENTS).cpu?.cores).toBe(0.05);
+  });
+
+  it('has no limit in the replay of a token from 0.8.0', async () => {
+    const disk = {
+      'zk.yaml': 'services: { zk: { image: "zookeeper:3.9.3", cpus: 0.05 } }',
+      's.yaml': `ensemble: { config: zk.yaml }
+data: { size: 100MB }
+timeline: [{ at: 3s, crash: all, restartAfter: 1s }]
+clients: { app: { does: [{ every: 1s, from: 2s, create: /a-, sequential: true }] } }
+duration: 10s
+expect: [{ outage: { atMost: 500ms } }]
+`,
+    };
+    const token = 's.yaml:1:zl3FoDIObiuOAk3SET2Wh0EM1yYIYk0ySTC1RTEsxSzNXioUbmZZobppqpKSjlF-eF4TkQ0s9Y6VaLgA';
+    const { stdout } = await commandInFolder(['replay', token, '--json'], { disk });
+    expect(JSON.parse(stdout)).toMatchObject({ fingerprint: '839b8ae380937484' });
+  });
 });
 
 describe('`downtime --to`', () => {
