@@ -133,7 +133,9 @@ const explainingOptions = (command: Command): Command =>
       ),
     )
     .option('--trace', 'print every message and event of the run, one per line')
-    .option('--trace=json', 'print the trace as JSON lines, with all fields')
+    .addOption(
+      new Option('--trace=json', 'print the trace as JSON lines, with all fields').conflicts('trace'),
+    )
     .option(
       '--trace-only <words>',
       'trace only these servers and clients, kinds of events, and times: zk1,election,8s..9s',

@@ -54,8 +54,14 @@ export function openOutputs(
     const details = { verbose, timeline, isOverview };
     return [closing(file, reporterFor(deps, format, writeFile, details, forPeople))];
   };
+  const style = { ...textStyle(deps), verbose, timeline };
+  // With --json only the results go to standard output, so details that no text report shows go to standard error.
+  const hasUnshownDetails = json && (verbose || timeline) && !reports.some(({ format }) => format === 'text');
   const reporters = [
-    json ? jsonReporter(write) : forPeople(write, { ...textStyle(deps), verbose, timeline }),
+    json ? jsonReporter(write) : forPeople(write, style),
+    ...(hasUnshownDetails
+      ? [forPeople((text) => deps.stderr.write(text), { ...style, palette: PLAIN })]
+      : []),
     ...reports.flatMap(inFile),
     githubReporter((job) => writeForGithub(deps, job)),
   ];

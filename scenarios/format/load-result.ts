@@ -12,8 +12,8 @@ export interface LoadedScenario {
   readonly addedLines?: string;
   /** The release that the scenario or the image of `--config` names. Without one, the plan has the default release. */
   readonly namedRelease?: string;
-  /** The scenario has the key `firstLeader`. Its plan only shows the swapped server ids. */
-  readonly hasFirstLeader?: true;
+  /** The top-level keys that the scenario has. Its plan doesn't tell a stated `settling` from the default. */
+  readonly keys?: readonly string[];
 }
 
 export type LoadResult =

@@ -90,6 +90,7 @@ function compile(source: YamlSource, named: NamedFiles, release: string | undefi
   if (plan === undefined || whole.problems.length > 0)
     return refuse(allMistakes(source, whole.problems, scenarioSchema, read), whole.warnings);
   warnOfUncountedLosses(written, plan, whole);
+  warnOfThreadDelays(written, whole);
   // Warnings advise on how to write a file, so a file that Zabsim has generated gets none.
   const warnings = whole.isGenerated ? [] : sortProblems(whole.warnings);
   const addedLines = launchOf(written.ensemble).settings?.otherLines;
@@ -100,8 +101,15 @@ function compile(source: YamlSource, named: NamedFiles, release: string | undefi
     warnings,
     ...(addedLines && { addedLines }),
     ...(namedRelease && { namedRelease }),
-    ...(written.firstLeader !== undefined && { hasFirstLeader: true }),
+    keys: Object.keys(written),
   };
+}
+
+/** A known defect's scenario is written for both kinds of server, so it gets no warning. */
+function warnOfThreadDelays(written: WrittenScenario, file: SourceLocation): void {
+  for (const key of ['preempt', 'suspend'] as const)
+    if (written[key] !== undefined && written.history === undefined)
+      file.at(key).onlyForRealServers(`\`${key}\` has no effect on simulated servers`);
 }
 
 /** Applies the edits that need the compiled plan, because they match servers or refer to them by name. */

@@ -38,7 +38,7 @@ const withoutTime = (problem: Problem): Problem =>
     ? problem
     : { ...problem, suggestion: problem.suggestion.replace(NOW, '') };
 
-/** The edits for timeline entries that the user has typed, as in the viewer's "What if". Throws BadInput for bad YAML. */
+/** The edits for faults that the user typed, as in the viewer's "What if". Throws BadInput for bad YAML. */
 export function typedFaultEdits(entries: readonly string[]): readonly Edit[] {
   if (entries.length === 0) return [];
   const source = timelineSource('What if', entries);

@@ -81,13 +81,10 @@ export class SourceLocation implements Findings {
     if (!this.isGenerated) this.warnings.push(this.#file.keyProblem(this.#path, message, expected));
   }
 
-  onlyForRealServers(): void {
+  /** Warns that only `--real` applies this key. */
+  onlyForRealServers(message = 'these lines have no effect in the simulation'): void {
     if (this.isGenerated) return;
-    const warning = this.#file.keyProblem(
-      this.#path,
-      'these lines have no effect in the simulation',
-      '--real',
-    );
+    const warning = this.#file.keyProblem(this.#path, message, '--real');
     this.warnings.push({ ...warning, isOfOtherLines: true });
   }
 

@@ -25,7 +25,7 @@ export interface Problem {
   readonly unread?: string;
   /** Marks a warning that the simulation assumes something that your files do not say. */
   readonly isAssumption?: true;
-  /** Marks a warning that a line of the `zoo.cfg` is not simulated, and takes effect only on real servers. */
+  /** Marks a warning that a key, or a line of the `zoo.cfg`, isn't simulated and only affects real servers. */
   readonly isOfOtherLines?: true;
   /**
    * Marks a warning that the servers have different values for a setting that Zabsim simulates. `downtime --to` handles

@@ -5,7 +5,7 @@ import { type LoadResult, loadScenario } from '../format/loader.ts';
 import type { VariantName } from '../format/variant-name.ts';
 import { variantEdits } from '../format/variants.ts';
 
-/** Loads a variant of a scenario, and then applies `edits`, such as those of flags. Never throws for a file's content. */
+/** Loads a variant, and then applies `edits`, such as those of flags. Never throws for a file's content. */
 export const loadVariant = (
   variant: VariantName,
   files: InputFiles,

@@ -16,7 +16,7 @@ export function onlyVariant(
   const asWritten = variantNameText({ scenario: name.scenario, choices: [AS_WRITTEN] });
   const untested = toProblem(
     { file: variantNameText(name), line: 0, column: 0 },
-    `this scenario has ${counted(all.length, 'variant')}, and only \`zabsim run\` tests them all`,
+    `this scenario has ${counted(all.length, 'variant')} in \`vary\`, and only \`zabsim run\` tests them all`,
     `the name of one (${cutList(all.map(variantNameText), 4)}), or ${asWritten} for the file as it's written`,
   );
   return { variant: name, untested };

@@ -204,7 +204,7 @@ function scenarioSource(given: Named, loaded: LoadedScenario): PlanSource {
     token,
     recorded: token?.recorded ?? plan.recorded,
     recordedRelease: token?.release ?? token?.ownRelease ?? own.release,
-    hasWarnings: loaded.warnings.length > 0,
+    hasWarnings: loaded.warnings.some(({ isOfOtherLines }) => !(isOfOtherLines && areServersReal)),
     hasUnequalServers: loaded.warnings.some(({ isOfUnequalServers }) => isOfUnequalServers),
   };
 }

@@ -5,7 +5,7 @@ import { writeScenario } from '../../../scenarios/format/scenario.ts';
 import { mayHaveSecrets } from '../../../scenarios/format/stand-ins.ts';
 import { isTape } from '../../../scenarios/format/tape/tape-lines.ts';
 import type { FileReader } from '../../../scenarios/io/files.ts';
-import type { Problem } from '../../../scenarios/io/problem.ts';
+import { type Problem, toProblem } from '../../../scenarios/io/problem.ts';
 import { tapeHeadIn } from '../../../scenarios/stored/tape.ts';
 import type { RunRequest } from '../run-request.ts';
 import { ownText, pathOf, requestedRelease } from './plan.ts';
@@ -36,6 +36,7 @@ export function shownText(request: RunRequest): ShownText {
 export function checkText(scenario: string, text: string): CheckedText {
   const path = pathOf(scenario);
   const loaded = loadText(path, text);
+  const hasVariants = loaded.ok && loaded.keys?.includes('vary') === true;
   // The editor shows only the scenario, so a problem in another file, such as a zoo.cfg, is put on line 1.
   const placed = (problem: Problem): Problem =>
     problem.file === path
@@ -43,11 +44,18 @@ export function checkText(scenario: string, text: string): CheckedText {
       : { ...problem, line: 1, column: 1, message: `${problem.file}: ${problem.message}` };
   return {
     errors: loaded.ok ? [] : loaded.problems.map(placed),
-    warnings: (loaded.warnings ?? []).map(placed),
+    warnings: [...(loaded.warnings ?? []).map(placed), ...(hasVariants ? [variantsWarning(path)] : [])],
     release: loaded.ok ? loaded.plan.release : releaseIn(text),
     ...(loaded.ok && mayHaveSecrets(text, loaded.plan) && { shared: writeScenario(loaded.plan) }),
   };
 }
+
+const variantsWarning = (file: string): Problem =>
+  toProblem(
+    { file, line: 1, column: 1 },
+    "the viewer runs the file as it's written, without `vary`",
+    '`zabsim run`',
+  );
 
 const NO_FILES: FileReader = { read: () => ({ ok: false, reason: 'no such file' }), list: () => [] };
 

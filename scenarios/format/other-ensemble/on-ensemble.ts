@@ -23,15 +23,17 @@ export function onEnsemble(
   { config, stretch }: Edit & { readonly kind: 'ensemble' },
   read: ReadEnsemble & { readonly config: EnsembleConfig },
 ): LoadResult {
+  const { keys = [] } = loaded;
   const wholeFile = { file: config, line: 0, column: 0 };
   const lacking = (needs: string): LoadResult => refuse([toProblem(wholeFile, `${name} needs ${needs}`, '')]);
-  const ensemble = loaded.hasFirstLeader === true ? withSameLeader(loaded.plan, read.config) : read.config;
+  const ensemble = keys.includes('firstLeader') ? withSameLeader(loaded.plan, read.config) : read.config;
   if (ensemble === undefined) return lacking('the same servers for its `firstLeader`, by name or by number');
   const isBorrowed = !isOwn || (stretch ?? 1) !== 1;
   const borrowed = isBorrowed ? { stretch: stretch ?? stretchFactor(loaded.plan, ensemble) } : undefined;
   const replaced = replaceEnsemble(loaded.plan, ensemble, config, loaded.addedLines, borrowed);
   if ('needs' in replaced) return lacking(replaced.needs);
-  const { leftOut: _ofOwnFiles, ...plan } = hosted(replaced.plan, read);
+  const { settlingMs } = !isBorrowed && keys.includes('settling') ? loaded.plan : replaced.plan;
+  const { leftOut: _ofOwnFiles, ...plan } = hosted({ ...replaced.plan, settlingMs }, read);
   const tagged = loaded.namedRelease === undefined ? read.hosting?.release : undefined;
   const dropped = loaded.plan.expectations.length - plan.expectations.length;
   const notes = dropped === 0 ? [] : [toProblem(wholeFile, droppedText(name, dropped), '')];

@@ -7,7 +7,7 @@ import type { ClientPlan } from '../../../sim/model/plan/client-plan.ts';
 import type { Ending, Fault, Trigger } from '../../../sim/model/plan/fault-plan.ts';
 import { FOR_EVER } from '../../../sim/model/plan/plan-defaults.ts';
 import { expectationKind, expectationText } from '../../../sim/model/expectations/catalogue.ts';
-import type { Expectation, RunPlan } from '../../../sim/model/plan/plan.ts';
+import type { Caption, Expectation, RunPlan } from '../../../sim/model/plan/plan.ts';
 import { withShortHosts } from '../names.ts';
 import { defaultSettlingMs } from '../phases.ts';
 import { fieldsWithSubstitutes, withSubstitutes, withTimeline } from '../../../sim/model/plan/edit-plan.ts';
@@ -77,8 +77,8 @@ export function replaceEnsemble(
       const substitute = substitutes.get(sid);
       return substitute === undefined ? [] : [{ sid: substitute, release }];
     }),
-    // Captions explain what happens in the scenario's own ensemble.
-    captions: undefined,
+    // A borrowed scenario's captions explain what happens in its own ensemble.
+    captions: borrowed ? undefined : plan.captions?.map((one) => movedCaption(one, substituteOf)),
     recorded: undefined,
   };
   const description = `${plan.description}\n${differences(plan, replaced, zooCfg, borrowed?.stretch)}`.trim();
@@ -111,6 +111,13 @@ function movedExpectation(
   };
   const isWritten = expectation.text !== expectationText(expectation, scenarioNames(own, []));
   return isWritten ? other : { ...other, text: expectationText(other, scenarioNames(others, [])) };
+}
+
+function movedCaption(caption: Caption, substituteOf: (sid: Sid) => Sid): Caption {
+  if (!('when' in caption)) return caption;
+  const { when } = caption;
+  const server = when.server === undefined ? undefined : substituteOf(when.server);
+  return { ...caption, when: { ...when, server, fields: fieldsWithSubstitutes(when, substituteOf) } };
 }
 
 /** Says how many servers of its type an ensemble needs to have `last`: `4 participants` for the fourth one. */

@@ -1,4 +1,4 @@
-/** Edits the nodes of a parsed YAML file. Nodes keep their positions, so errors still point to where a value came from. */
+/** Edits the nodes of a parsed YAML file. Nodes keep their positions, so errors point to a value's origin. */
 import { isMap, isNode, isScalar, isSeq, type Node, Pair, Scalar, YAMLMap, type YAMLSeq } from 'yaml';
 
 /** The keys and list indices that lead to a node, such as `['timeline', '0', 'for']`. */
@@ -9,7 +9,7 @@ export const isNull = (node: unknown): boolean => node === null || (isScalar(nod
 const isMergeKey = ({ key }: Pair): boolean => isScalar(key) && typeof key.value === 'symbol';
 
 /** The pairs of a mapping, after replacing each `<<: *base` with the pairs that it inserts. */
-export function pairsOf(map: YAMLMap): Pair[] {
+function pairsOf(map: YAMLMap): Pair[] {
   if (!map.items.some(isMergeKey)) return map.items;
   const inserted = map.items
     .filter(isMergeKey)
@@ -91,7 +91,7 @@ export function putAt(
 }
 
 /**
- * Merges `over` into `base`, key by key. `null` removes a key of `base`, the lists under the keys `appended` are joined,
+ * Merges `over` into `base`, key by key. `null` removes a key of `base`, the lists under `appended` are joined,
  * and any other value replaces that of `base`.
  */
 export function mergeInto(base: YAMLMap, over: YAMLMap, appended: readonly string[] = []): void {
