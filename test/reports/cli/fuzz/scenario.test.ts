@@ -94,9 +94,9 @@ describe('a campaign around a scenario that misses an expectation', () => {
     const { folder } = await zabsim(`${FUZZ} --runs 20`);
     const changed = await zabsim(`${CAMPAIGN} --resume`, STURDY, { folder });
     expect([changed.status, changed.stderr]).toEqual([2, expect.stringContaining('with another scenario')]);
-    expect(reportOf(await zabsim(`${CAMPAIGN} --resume --jobs 2`, FRAGILE, { folder }))).toEqual(
-      reportOf(found),
-    );
+    expect(
+      reportOf(await zabsim(`${CAMPAIGN.replace('--jobs 1', '--jobs 2')} --resume`, FRAGILE, { folder })),
+    ).toEqual(reportOf(found));
   });
 
   it('gives the same report in shards, and refuses the shard of a changed scenario', async () => {
@@ -202,7 +202,7 @@ describe('a campaign around a scenario', () => {
   it('holds if only some of its runs test a written fault', async () => {
     expect((await zabsim('run mine.yaml --seed 1', waitingFor(1))).status).toBe(1);
     const { status, stdout } = await zabsim(`${FUZZ} --runs 30`, waitingFor(1));
-    expect([status, stdout]).toEqual([0, expect.stringContaining('✔')]);
+    expect([status, stdout]).toEqual([0, expect.stringContaining('Every promise was kept in all 30 runs')]);
   });
 
   it('is not shown if no run tests it', async () => {

@@ -6,14 +6,16 @@ import { libraryNames } from '../../../../scenarios/format/library.ts';
 import { loadText } from '../../../../scenarios/format/loader.ts';
 import { writeScenario } from '../../../../scenarios/format/scenario.ts';
 import { drawRunOfScenario } from '../../../../scenarios/fuzz/around-scenario/draw.ts';
-import { prepareScenario } from '../../../../scenarios/fuzz/around-scenario/prepare.ts';
+import { prepareScenario, type ScenarioFlags } from '../../../../scenarios/fuzz/around-scenario/prepare.ts';
 import { drawnRun } from '../../../../scenarios/fuzz/campaign/worker-jobs.ts';
 import { PROFILE, PROFILES } from '../../../../scenarios/fuzz/generator/profiles.ts';
 import { randomFor } from '../../../../scenarios/fuzz/generator/random-source.ts';
 import { addedFaultPasses } from '../../../../scenarios/fuzz/shrink/added-faults.ts';
 import { FINAL_PASSES, PASSES } from '../../../../scenarios/fuzz/shrink/passes.ts';
 import { keyOf, shrinkPlan } from '../../../../scenarios/fuzz/shrink/shrink.ts';
+import { UsageError } from '../../../../scenarios/io/errors.ts';
 import { NO_FILES } from '../../../../scenarios/io/files.ts';
+import type { ScenarioDraws } from '../../../../scenarios/stored/tested.ts';
 import type { PlannedRun, RunPlan } from '../../../../sim/model/plan/plan.ts';
 import { runSimulation } from '../../../../sim/run/simulation.ts';
 import { isNightly, seedCount } from '../../../support/nightly.ts';
@@ -57,6 +59,16 @@ function expectSameRun({ plan, seed }: PlannedRun): void {
   expect(fingerprintOf(reloaded(plan))).toBe(fingerprintOf(plan));
 }
 
+/** Undefined if `fuzz` refuses the scenario, for example because its own faults leave no room for more. */
+async function drawsOf(plan: RunPlan, flags: ScenarioFlags): Promise<ScenarioDraws | undefined> {
+  try {
+    return (await prepareScenario(plan, flags, new AbortController().signal)).draws;
+  } catch (error) {
+    if (error instanceof UsageError) return undefined;
+    throw error;
+  }
+}
+
 describe('a plan is saved, loads again and gives the same fingerprint', () => {
   it.each(numbersTo(seedCount({ always: 8, nightly: 200 })))('from the generator, run %i', (index) => {
     const run = generated(index);
@@ -86,7 +98,8 @@ describe('a plan is saved, loads again and gives the same fingerprint', () => {
       const random = randomFor(scenario, 1);
       for (const [name, one] of experimentPlans(own, random)) reloaded(one, name);
       for (const oneAtATime of [false, true]) {
-        const { draws } = await prepareScenario(own, { scenario, oneAtATime }, new AbortController().signal);
+        const draws = await drawsOf(own, { scenario, oneAtATime });
+        if (draws === undefined) continue;
         const runs = numbersTo(2).map((index) => drawRunOfScenario({ around: draws, seed: '1' }, index));
         for (const { plan } of runs)
           for (const one of [plan, ...shrinkSteps(plan, addedFaultPasses(own.timeline.length), random)])
