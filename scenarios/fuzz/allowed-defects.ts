@@ -1,5 +1,5 @@
 /** `--allow-known` on simulated servers. A failed run is excused only if it passes without the allowed defects. */
-import { chunk, difference, without } from 'es-toolkit/array';
+import { chunk, difference, intersection, without } from 'es-toolkit/array';
 import { memoize } from 'es-toolkit/function';
 import type { PlannedRun, RunPlan } from '../../sim/model/plan/plan.ts';
 import { knownDefectsOf, repairedPlan } from '../history/plan-defects.ts';
@@ -26,7 +26,7 @@ export function withAllowedDefects<Outcome extends Judged>(
   if (allowed === undefined || first === undefined) return outcome;
   const suspects = knownDefectsOf(run.plan).filter((id) => allowed === true || allowed.includes(id));
   const passesWithout = memoize((defects: readonly string[]) => passes(repairedPlan(run.plan, defects)), {
-    getCacheKey: (defects) => [...defects].sort().join(),
+    getCacheKey: (defects) => intersection(suspects, defects).join(),
   });
   if (suspects.length === 0 || !passesWithout(suspects)) return outcome;
   const blamed = blamedAmong(suspects, run, first.promise, passesWithout);
@@ -67,7 +67,7 @@ function allNeeded(
   }
   for (const id of found)
     if (found.length > 1 && passesWithout(without(found, id))) found = without(found, id);
-  return [...found].sort();
+  return intersection(suspects, found);
 }
 
 /**

@@ -23,8 +23,9 @@ function pointsOf(causes: readonly (readonly string[])[], allowed: KnownAllowed)
 }
 
 it('--allow-known counts a run under both ids together if either defect is enough to fail it', () => {
-  expect(pointsOf([['ZOOKEEPER-335'], ['ZOOKEEPER-3188']], true)).toEqual([
-    'allowed: ZOOKEEPER-3188,ZOOKEEPER-335',
+  const points = pointsOf([['ZOOKEEPER-335'], ['ZOOKEEPER-3188']], true);
+  expect(points.map((point) => new Set(defectsOfPoint(point)))).toEqual([
+    new Set(['ZOOKEEPER-335', 'ZOOKEEPER-3188']),
   ]);
 });
 
