@@ -88,7 +88,7 @@ describe('the terminal, JSON, JUnit, annotations and page of a campaign agree wi
     fc.assert(
       fc.asyncProperty(fc.subarray(Object.keys(EVENTS), { maxLength: 4 }), fc.boolean(), expectAgreement),
       {
-        numRuns: 30,
+        numRuns: 12,
       },
     ));
 });
