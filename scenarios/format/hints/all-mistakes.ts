@@ -26,7 +26,7 @@ export function allMistakes<Written>(
 ): readonly Problem[] {
   if (found.length >= MAX_MISTAKES || JSON.stringify(source.data).length > LARGEST_GUESS) return found;
   const ofLists = [...misplacedEntries(source, schema)];
-  const hints = [...reword(source, (item) => isMisspelled(source, item, found))];
+  const hints = [...reword(source, schema, (item) => isMisspelled(source, item, found))];
   const ofPlaces = correctPlaces(source, schema);
   const ofShape = correctShape(source, schema).map((problem) => withExample(source, problem));
   const lines = hints.map((hint) => withLine(source, hint));

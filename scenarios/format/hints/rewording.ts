@@ -6,6 +6,7 @@ import { activity } from '../activities.ts';
 import { expectation } from '../expectations.ts';
 import { sites } from '../sites.ts';
 import { timelineEntry } from '../timeline.ts';
+import { schemasAt } from '../yaml/schema-shape.ts';
 import type { Path, YamlSource } from '../yaml/yaml-source.ts';
 import { meantFault, meantOperation } from './entries.ts';
 import { meantExpectation, meantState } from './expectations.ts';
@@ -31,14 +32,18 @@ export function lineAt(source: YamlSource, path: Path): string {
  * Replaces common synonyms in the data of `source` by Zabsim's words, with a hint for each change. `isMisspelled` says
  * whether the spelling suggestions already correct an item.
  */
-export function* reword(source: YamlSource, isMisspelled: (item: Path) => boolean): Generator<Hint> {
+export function* reword(
+  source: YamlSource,
+  schema: z.ZodType,
+  isMisspelled: (item: Path) => boolean,
+): Generator<Hint> {
   const file = mappingOf(source.data);
   const { sites: _, ...topLevel } = TOP_LEVEL;
-  yield* rewordKeys(source, [], topLevel);
-  yield* rewordKeys(source, ['ensemble'], ENSEMBLE);
+  yield* rewordKeys(source, schema, [], topLevel);
+  yield* rewordKeys(source, schema, ['ensemble'], ENSEMBLE);
   yield* rewordSites(source);
   for (const name of Object.keys(mappingOf(file.clients))) {
-    yield* rewordKeys(source, ['clients', name], CLIENT);
+    yield* rewordKeys(source, schema, ['clients', name], CLIENT);
     yield* rewordList(source, ['clients', name, 'does'], (item) =>
       isMapping(item) && isWrong(item, activity) ? meantOperation(item) : undefined,
     );
@@ -93,11 +98,15 @@ const clashIn = (item: Guess): readonly [string, string] | undefined =>
 const isWrong = (item: Guess, schema: z.ZodType): boolean =>
   clashIn(item) !== undefined || !z.validate(schema, item);
 
-function* rewordKeys(source: YamlSource, path: Path, usual: UsualWords): Generator<Hint> {
+/** A synonym may also be a key of the format: `steps: judged` is valid, and only a list of `steps` is a `timeline`. */
+const isOwnKey = (source: YamlSource, schema: z.ZodType, path: Path): boolean =>
+  schemasAt(schema, path).length > 0 && typeof source.at(path) !== 'object';
+
+function* rewordKeys(source: YamlSource, schema: z.ZodType, path: Path, usual: UsualWords): Generator<Hint> {
   const mapping = mappingOf(source.at(path));
   for (const key of Object.keys(mapping)) {
     const ours = ourWord(key, usual);
-    if (ours === undefined || ours in mapping) continue;
+    if (ours === undefined || ours in mapping || isOwnKey(source, schema, [...path, key])) continue;
     const value = take(mapping, key);
     mapping[ours] = ours === 'release' && typeof value === 'number' ? String(value) : value;
     const problem = source.keyProblem([...path, key], `unknown key \`${key}\``, `\`${ours}\``);

@@ -198,3 +198,17 @@ it('the spellings of a zoo.cfg and of networks need no hint', () => {
   const plan = planOf('ensemble: { servers: 3, forceSync: no }\nnetwork: { bandwidth: 8Mbps }\nduration: 5s');
   expect([plan.ensemble.forceSync, plan.network.bandwidth]).toEqual([false, 1_000_000]);
 });
+
+describe('`steps`, which is a key of its own and a synonym of `timeline`', () => {
+  it.each([
+    ['steps: judged\ngaps: brokn', 'gaps'],
+    ['steps: judgd', 'steps'],
+  ])('is not taken for the timeline in %j', (lines, key) => {
+    const messages = problemsOf(`${APP}${lines}`).map(({ message }) => message);
+    expect(messages).toEqual([expect.stringMatching(`^${key}: `)]);
+  });
+
+  it('is taken for the timeline if it has a list', () => {
+    expect(linesFor(`${APP}steps: [{ at: 5s, crash: zk1 }]`)).toEqual(['timeline: [{ at: 5s, crash: zk1 }]']);
+  });
+});
