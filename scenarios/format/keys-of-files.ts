@@ -39,6 +39,17 @@ export function withKeysOfFiles<Scenario extends WrittenKeys>(
   return { ...probed, ...dns, deployedRelease: read.hosting?.release };
 }
 
+/** The four-letter words that the zoo.cfg of an ensemble or a restart allows. Undefined if it names no file. */
+export function fourLetterWordsOf(
+  written: object,
+  named: NamedFiles,
+  launch: Launch,
+): readonly string[] | undefined {
+  const { config }: WithFile = written;
+  const read = config === undefined ? undefined : reviewZooCfgs(config, named, launch);
+  return read === undefined || 'reason' in read ? undefined : read.fourLetterWords;
+}
+
 /** If the scenario has probes, adds the whitelist of four-letter words from each zoo.cfg that it names. */
 function withWhitelists<Scenario extends WrittenKeys>(
   written: Scenario,
@@ -50,10 +61,9 @@ function withWhitelists<Scenario extends WrittenKeys>(
     PROBE_KINDS.some((kind) => kind in (supervisor ?? {})) || timeline.some((entry) => 'probes' in entry);
   if (!isProbed) return written;
   const whitelistOf = ({ config, release }: WithFile): object | undefined => {
-    if (config === undefined) return undefined;
     const version = release === undefined ? launch.version : versionIn(release);
-    const read = reviewZooCfgs(config, named, { ...launch, version });
-    return 'reason' in read ? undefined : { whitelist: read.fourLetterWords };
+    const whitelist = fourLetterWordsOf({ config }, named, { ...launch, version });
+    return whitelist && { whitelist };
   };
   const first = whitelistOf(ensemble);
   return {

@@ -12,6 +12,8 @@ export interface LoadedScenario {
   readonly addedLines?: string;
   /** The release that the scenario or the image of `--config` names. Without one, the plan has the default release. */
   readonly namedRelease?: string;
+  /** The four-letter words that the zoo.cfg in the scenario's own `ensemble.config` allows. */
+  readonly fourLetterWords?: readonly string[];
   /** The top-level keys that the scenario has. Its plan doesn't tell a stated `settling` from the default. */
   readonly keys?: readonly string[];
 }

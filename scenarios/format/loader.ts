@@ -3,6 +3,7 @@ import { versionIn } from '../../protocol/release/release.ts';
 import { isHandWritten, type RunPlan } from '../../sim/model/plan/plan.ts';
 import type { Mistake } from '../io/text-file.ts';
 import { launchOf } from './ensemble.ts';
+import { fourLetterWordsOf } from './keys-of-files.ts';
 import { warnOfUncountedLosses } from './uncounted-losses.ts';
 import { SourceLocation } from './source-location.ts';
 import { releaseNamedIn } from './release.ts';
@@ -93,14 +94,17 @@ function compile(source: YamlSource, named: NamedFiles, release: string | undefi
   warnOfThreadDelays(written, whole);
   // Warnings advise on how to write a file, so a file that Zabsim has generated gets none.
   const warnings = whole.isGenerated ? [] : sortProblems(whole.warnings);
-  const addedLines = launchOf(written.ensemble).settings?.otherLines;
   const namedRelease = releaseNamedIn(written);
+  const launch = { ...launchOf(written.ensemble), version: versionIn(release ?? namedRelease) };
+  const addedLines = launch.settings?.otherLines;
+  const fourLetterWords = fourLetterWordsOf(written.ensemble, named, launch);
   return {
     ok: true,
     plan: withStandIns({ ...plan, ...leftOutBy(warnings) }),
     warnings,
     ...(addedLines && { addedLines }),
     ...(namedRelease && { namedRelease }),
+    ...(fourLetterWords && { fourLetterWords }),
     keys: Object.keys(written),
   };
 }

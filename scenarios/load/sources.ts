@@ -45,6 +45,8 @@ export interface PlanSource {
   readonly recordedRelease?: string | undefined;
   /** The servers' zoo.cfg files have different settings. Runs simulate only the settings of the first file. */
   readonly hasUnequalServers?: boolean;
+  /** The four-letter words that the scenario's own zoo.cfg allows, also if `--config` has replaced it. */
+  readonly fourLetterWords?: readonly string[] | undefined;
   /** The scenario or its zoo.cfg has a warning, for which a strict run fails. */
   readonly hasWarnings?: boolean;
 }
@@ -199,6 +201,7 @@ function scenarioSource(given: Named, loaded: LoadedScenario): PlanSource {
     word,
     variant,
     bases: loaded.bases,
+    fourLetterWords: loaded.fourLetterWords,
     planOf: () => ({ plan }),
     inputs: () => (inputs ??= inputsOf(given, own)),
     token,

@@ -8,8 +8,6 @@ import {
   repeatHunt,
 } from '../../../scenarios/addons/serve/hunt/hunt.ts';
 import { UsageError } from '../../../scenarios/io/errors.ts';
-import { allowedFourLetterWords } from '../../../scenarios/addons/serve/served-plan.ts';
-import type { RunPlan } from '../../../sim/model/plan/plan.ts';
 import {
   huntAnswerText,
   huntReport,
@@ -27,7 +25,7 @@ import { isGreen } from '../../../scenarios/series/green.ts';
 import type { CommandLineDeps } from '../../cli/deps.ts';
 import { ExitStatus } from '../../cli/exit-status.ts';
 import { showProgress } from '../../cli/progress.ts';
-import { type EnsembleFlags, planToServe } from './serve.ts';
+import { type EnsembleFlags, type PlanToServe, planToServe } from './serve.ts';
 import { givenSeed } from '../../cli/seeds.ts';
 import { textStyle } from '../../cli/terminal-output.ts';
 import {
@@ -70,8 +68,11 @@ export async function hunt(
   command: readonly string[],
   flags: HuntFlags,
 ): Promise<ExitStatus> {
-  const { plan, hasWarnings } = await planToServe(deps, flags.repeat, flags);
-  const { report } = await huntAndReport(deps, command, plan, { ...flags, hasWarnings });
+  const served = await planToServe(deps, flags.repeat, flags);
+  const { report } = await huntAndReport(deps, command, served, {
+    ...flags,
+    hasWarnings: served.hasWarnings,
+  });
   if (report.verdict !== 'kept') return STATUS[report.verdict];
   return isGreen(report) && !report.failsStrict ? ExitStatus.PASSED : ExitStatus.FAILED;
 }
@@ -84,14 +85,15 @@ export async function replayHunt(
   options: Pick<HuntFlags, 'seed' | 'config' | 'release' | 'json'>,
 ): Promise<ExitStatus> {
   const token = tokenIn(word);
-  const { plan } = await planToServe(deps, word, options);
+  const served = await planToServe(deps, word, options);
+  const { plan } = served;
   const promise = needsProgram(plan) ? plan.recorded?.promise : undefined;
   if (promise === undefined)
     throw new UsageError(`only a failure of \`hunt\` takes a program, so leave out ${command.join(' ')}`);
   const isSteady = token?.hunt === 'steady';
   const otherSeeds = isSteady ? seedsBesides(plan.recorded?.seed) : [];
   const flags = { config: token?.config, ...options, repeat: word, failures: HUNT_FOLDER, shrinkTime: 0 };
-  const { result } = await huntAndReport(deps, command, plan, { ...flags, otherSeeds });
+  const { result } = await huntAndReport(deps, command, served, { ...flags, otherSeeds });
   if (result.verdict === 'interrupted') return ExitStatus.INTERRUPTED;
   const answer = judgeRounds(result, { promise, isSteady });
   (options.json === true ? deps.stderr : deps.stdout).write(huntAnswerText(promise, answer));
@@ -110,11 +112,11 @@ const ANSWER_STATUS: Readonly<Record<HuntAnswer['kind'], ExitStatus>> = {
 async function huntAndReport(
   deps: CommandLineDeps,
   command: readonly string[],
-  plan: RunPlan,
+  served: PlanToServe,
   flags: HuntFlags,
 ): Promise<{ readonly result: HuntResult; readonly report: HuntReport }> {
   const startedMs = deps.nowMs();
-  const options = await huntOptions(deps, command, plan, flags);
+  const options = huntOptions(deps, command, served, flags);
   // The folder is checked before the search, so that no finding is lost.
   checkFolder(flags.failures);
   const result = await huntWithProgress(deps, options, flags);
@@ -134,12 +136,12 @@ async function huntAndReport(
   return { result, report };
 }
 
-async function huntOptions(
+function huntOptions(
   deps: CommandLineDeps,
   command: readonly string[],
-  plan: RunPlan,
+  { plan, fourLetterWords }: PlanToServe,
   flags: HuntFlags,
-): Promise<HuntOptions> {
+): HuntOptions {
   const { repeat } = flags;
   if (plan.expectations.length > 0)
     throw new UsageError(
@@ -154,7 +156,7 @@ async function huntOptions(
     env: deps.env,
     plan,
     seed: flags.seed ?? plan.recorded?.seed ?? givenSeed(flags, deps) ?? deps.drawSeed(),
-    fourLetterWords: allowedFourLetterWords(flags, await deps.inputFiles()),
+    fourLetterWords,
     roundTimeoutMs: flags.roundTimeout,
     jobs: flags.jobs,
     formatProblems: problemsText,

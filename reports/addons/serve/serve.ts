@@ -45,7 +45,7 @@ export async function serve(
   flags: ServeFlags,
 ): Promise<ExitStatus> {
   const { tape: path, host, speed, clientPort, controlPort, adminPort } = flags;
-  const { plan, hasWarnings } = await planToServe(deps, scenario, flags);
+  const { plan, hasWarnings, fourLetterWords } = await planToServe(deps, scenario, flags);
   if (path !== undefined) checkReplaceable({ path, kind: 'tape' });
   const options = {
     plan,
@@ -55,7 +55,7 @@ export async function serve(
     clientPort,
     controlPort,
     adminPort,
-    fourLetterWords: allowedFourLetterWords(flags, await deps.inputFiles()),
+    fourLetterWords,
     tape: path === undefined ? undefined : fileTape(path),
     formatProblems: problemsText,
   };
@@ -95,25 +95,34 @@ function announce(
   stderr.write('serving until you press Ctrl-C\n');
 }
 
+export interface PlanToServe {
+  readonly plan: RunPlan;
+  readonly hasWarnings: boolean;
+  readonly fourLetterWords: readonly string[];
+}
+
 /** The plan of the named scenario, or else that of `--config` or `--servers`, without simulated delays. */
 export async function planToServe(
   deps: CommandLineDeps,
   scenario: string | undefined,
   flags: EnsembleFlags,
-): Promise<{ readonly plan: RunPlan; readonly hasWarnings: boolean }> {
+): Promise<PlanToServe> {
   const { servers, release } = flags;
   if (release !== undefined) existingRelease(release);
+  const files = await deps.inputFiles();
   if (scenario !== undefined) {
     if (servers !== undefined)
       throw new UsageError('--servers cannot be used with a scenario, which has its own');
     const [source] = await loadSources(deps, [scenario], flags);
     const { plan } = defined(source, 'the source of the plan').planOf('');
-    return { plan, hasWarnings: source?.hasWarnings === true };
+    const config = flags.config ?? source?.token?.config;
+    const fourLetterWords = allowedFourLetterWords({ config, release }, files, source?.fourLetterWords);
+    return { plan, hasWarnings: source?.hasWarnings === true, fourLetterWords };
   }
   if (servers !== undefined && servers > MAX_SERVERS)
     throw new UsageError(`--servers is at most ${MAX_SERVERS}: a session id has one byte for the server`);
   const warnings: Problem[] = [];
-  const plan = quickPlan(flags, await deps.inputFiles(), warnings);
+  const plan = quickPlan(flags, files, warnings);
   deps.stderr.write(problemsText(warnings, 'warning'));
-  return { plan, hasWarnings: warnings.length > 0 };
+  return { plan, hasWarnings: warnings.length > 0, fourLetterWords: allowedFourLetterWords(flags, files) };
 }

@@ -62,13 +62,15 @@ export function quickPlan(
 
 /**
  * The whitelist of four-letter words. Without a zoo.cfg all words are allowed, so that programs can ask whether the
- * servers are ready. If each server has its own file, the first file decides, as for all settings.
+ * servers are ready. If each server has its own file, the first file decides, as for all settings. `config` replaces
+ * the ensemble of a scenario, and with it the list `ofScenario`.
  */
 export function allowedFourLetterWords(
   { config, release }: QuickEnsemble,
   files: InputFiles,
+  ofScenario?: readonly string[],
 ): readonly string[] {
-  if (config === undefined) return ['*'];
+  if (config === undefined) return ofScenario ?? ['*'];
   const launch = { version: versionIn(release) };
   const zooCfg = loadZooCfg(config, launch, files) ?? loadZooCfg(config.replace(/,.*/, ''), launch, files);
   return zooCfg?.fourLetterWords ?? ['*'];

@@ -35,6 +35,17 @@ describe('zabsim serve', () => {
     await served.stop();
   });
 
+  it('answers only the four-letter words that the zoo.cfg of a scenario allows', async () => {
+    const folder = temporaryFolder();
+    writeFileSync(join(folder, 'a.cfg'), ZOO_CFG);
+    writeFileSync(join(folder, 's.yaml'), 'ensemble: { config: a.cfg }\nduration: 1s\n');
+    const served = await Served.start(join(folder, 's.yaml'));
+    const [port = 0] = served.ports;
+    const answers = [await ask(port, 'ruok'), await ask(port, 'mntr')];
+    await served.stop();
+    expect(answers).toEqual(['imok', 'mntr is not executed because it is not in the whitelist.\n']);
+  });
+
   it('and `control promises` fail if a check is not tested or is broken', async () => {
     const served = await Served.start();
     const control = (words: string) =>
