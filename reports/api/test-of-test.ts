@@ -29,11 +29,15 @@ import { STRICT_DOUBTS, warnOnce } from './warnings.ts';
 export interface TestVerdict {
   /** The lines to print for a passed property, such as which sabotages its checks have noticed. */
   readonly lines?: readonly string[];
+  /** The test doesn't repeat its run when it's called again, so no sabotage could be judged. */
+  readonly isUnrepeatable?: true;
   /** Why the test seems unable to fail. */
   readonly flaw?: string;
   /** Signs that the test can fail but is too weak. Correct code may cause them too, so they fail only with `strict`. */
   readonly doubts?: readonly string[];
 }
+
+const UNREPEATABLE: TestVerdict = { lines: [NOT_REPEATABLE], isUnrepeatable: true };
 
 type Source = ControlSource<CodeRunOptions>;
 
@@ -77,7 +81,7 @@ export class TestOfTest {
     const reliance = [...work.reliance, ...(this.testsProgress ? (['progress'] as const) : [])];
     if (this.#isAsBefore(work, outcomes)) return sabotage(this.#chosen, this.#first, { ...known, reliance });
     const trials = trialsOfControls({ ...known, reliance });
-    return { lines: trials.length > 0 ? noticedTexts(trials, known.parts) : [NOT_REPEATABLE] };
+    return trials.length > 0 ? { lines: noticedTexts(trials, known.parts) } : UNREPEATABLE;
   }
 
   async #abandonedSteps(first: SeenRun): Promise<readonly string[]> {
@@ -100,7 +104,7 @@ async function sabotage({ repeat }: SeenRun, first: SeenRun, basis: SabotageBasi
   if (!noticesNothing(trials, basis))
     return { lines: noticedTexts(trials, basis.parts), doubts: doubtsOf(trials, basis) };
   // Leftover state, such as a store that refuses old tokens, may hide a sabotage and change only the step count.
-  if ((await repeated(first, 'run')).work.amount !== first.amount) return { lines: [NOT_REPEATABLE] };
+  if ((await repeated(first, 'run')).work.amount !== first.amount) return UNREPEATABLE;
   return { flaw: noticesNothingText(trials, basis.parts) };
 }
 

@@ -7,7 +7,7 @@ import type { Setup } from './plans.ts';
 import { neverEnds } from './start.ts';
 import type { Row } from './table.ts';
 
-/** All servers get the settings of the first file. A warning about one of these begins with its key. */
+/** All servers get the settings of the first file. These keys decide how long an outage lasts. */
 const DECIDING_SETTING = /^(tickTime|initLimit|syncLimit|\w+Timeout|fastleader\.\w+|localSessions\w+)\b/;
 
 export interface TableReview extends Review {
@@ -41,9 +41,7 @@ export function reviewOfTable(
     .map(({ failure }): Objection => ({ outcome: 'failed', name: failure.id }));
   const start: Objection = { outcome: neverEnds(failedStart) ? 'failed' : 'notTested', name: 'first-start' };
   const unequal = warnings
-    .flatMap(
-      ({ isOfUnequalServers, message }) => (isOfUnequalServers && DECIDING_SETTING.exec(message)?.[0]) ?? [],
-    )
+    .flatMap(({ setting = '' }) => DECIDING_SETTING.exec(setting)?.[0] ?? [])
     .map((name): Objection => ({ outcome: 'notTested', name }));
   const found = [...losses, ...(failedStart ? [start] : []), ...unequal];
   const review = reviewOf(warnings, exceptions, found);

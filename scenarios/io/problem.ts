@@ -1,4 +1,5 @@
 import type { CauseId } from '../../sim/model/catalogues/causes.ts';
+import type { ProbeKind } from '../../sim/model/catalogues/health-probes.ts';
 
 /**
  * A mistake in a scenario, a zoo.cfg or a myid file. The loader returns these and never throws because of the content
@@ -23,6 +24,8 @@ export interface Problem {
   readonly objection?: Objection;
   /** For a warning `not read`: the part, in the words with which a statement calls it harmless. */
   readonly unread?: string;
+  /** Set if the `unread` part is a health probe, the list of `members`, or the `servers` of a further file. */
+  readonly unreadKind?: ProbeKind | 'members' | 'servers';
   /** Marks a warning that the simulation assumes something that your files do not say. */
   readonly isAssumption?: true;
   /** Marks a warning that a key, or a line of the `zoo.cfg`, isn't simulated and only affects real servers. */
@@ -32,10 +35,15 @@ export interface Problem {
    * such differences itself.
    */
   readonly isOfUnequalServers?: true;
+  /** With `isOfUnequalServers`: the key of that setting in the `zoo.cfg`. */
+  readonly setting?: string;
   /** Marks the error that a scenario has more Java processes than one JVM can hold. */
   readonly exceedsJvm?: true;
-  /** `clientPort` if no server has a client port, or `release` if an image tells no release. */
-  readonly lacks?: 'clientPort' | 'release';
+  /**
+   * `clientPort` if no server has a client port, `release` if an image tells no release, or `zooCfg` if a deployment
+   * doesn't tell the `zoo.cfg` of its servers.
+   */
+  readonly lacks?: 'clientPort' | 'release' | 'zooCfg';
 }
 
 /** A reason why a configuration fails, or is not shown to work. */

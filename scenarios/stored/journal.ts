@@ -5,6 +5,7 @@ import type { Profile } from '../fuzz/generator/profiles.ts';
 import { CAMPAIGN, length, migrateCampaign, SUBJECT } from './campaign.ts';
 import { attribution, type FuzzOutcome, isOutcome, regression, savedFailure } from './failures.ts';
 import { count, fits, listOf, objectOf, optionalText, text, type TypeOf } from './fields.ts';
+import { migrateParts } from './tested.ts';
 
 /**
  * The settings decide which runs a campaign makes. A campaign can be resumed only with the same settings, except for a
@@ -35,13 +36,15 @@ const entry = z.discriminatedUnion('kind', [
 ]);
 export type JournalEntry = TypeOf<typeof entry>;
 
+const MAY_BE_OLD = /"(settings|promise)":|finds its servers"/;
+
 /**
  * Reads a line that any release of Zabsim has written. Returns undefined if the line is cut off or damaged. `notes`
  * validates the fields that an add-on has added to the outcome of a run.
  */
 export function entryIn(line: string, notes: z.ZodType): JournalEntry | undefined {
   // Few lines need a migration, and a reviver makes JSON.parse several times as slow.
-  const read = line.includes('}') && jsonIn(line, /"(settings|promise)":/.test(line) ? migrate : undefined);
+  const read = line.includes('}') && jsonIn(line, MAY_BE_OLD.test(line) ? migrate : undefined);
   return fits(entry, read) && (read.kind !== 'run' || isOutcome(read.outcome, notes)) ? read : undefined;
 }
 
@@ -51,6 +54,7 @@ export function entryIn(line: string, notes: z.ZodType): JournalEntry | undefine
  */
 function migrate(key: string, value: unknown): unknown {
   if (key === 'settings') return migrateCampaign(value);
+  if (key === 'parts') return migrateParts(key, value);
   const { kind, promise, evidence, shape } = Object(value) as Readonly<Record<string, unknown>>;
   if (typeof promise !== 'string') return value;
   const isOld =

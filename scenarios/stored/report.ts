@@ -6,7 +6,7 @@ import { UsageError } from '../io/errors.ts';
 import { FILES, refuseInvalidByte } from '../io/node-files.ts';
 import { CAMPAIGN, length, migrateCampaign } from './campaign.ts';
 import { brokenPromise, regression } from './failures.ts';
-import { tested } from './tested.ts';
+import { migrateParts, tested } from './tested.ts';
 import {
   count,
   counts,
@@ -89,7 +89,7 @@ export type CampaignReport = TypeOf<typeof report>;
 /** Throws UsageError unless the file has a report. `summary` is the schema of its sum of the workers' notes. */
 export function readReport(path: string, summary: z.ZodType): CampaignReport {
   const json = readText(path).trim();
-  const read = migrateCampaign(jsonIn(json));
+  const read = migrateCampaign(jsonIn(json, migrateParts));
   if (fits(report, read) && fits(summary.optional(), read.real)) return read;
   const again = 'its shard was killed, or its disk was full; `--resume` continues the shard';
   if (json === '') throw new UsageError(`${path} is empty: ${again}`);

@@ -13,6 +13,7 @@ import {
   count,
   counts,
   duration,
+  fits,
   flag,
   listOf,
   objectOf,
@@ -36,6 +37,15 @@ const JUDGED = {
 const parts = listOf(
   objectOf<PartOutcome>({ kind: text, ...JUDGED, subjects: listOf(z.object(JUDGED)).optional() }),
 );
+
+/** A reviver for JSON.parse. Up to Zabsim 0.8.0, only its name showed that a part is about a client's lookups. */
+export function migrateParts(key: string, value: unknown): unknown {
+  if (key !== 'parts' || !fits(parts, value)) return value;
+  return value.map((part) => {
+    const client = part.kind === 'clients' ? /^how (.+) finds its servers$/.exec(part.name)?.[1] : undefined;
+    return client === undefined ? part : { ...part, lookupsOf: client };
+  });
+}
 
 export const uncontrolledCalls = listOf(objectOf<UncontrolledCall>({ call: text, place: text }));
 

@@ -2,14 +2,18 @@
 import type { ClientPlan } from '../model/plan/client-plan.ts';
 import { hasBehaviour, releaseOfClient } from '../model/plan/plan-release.ts';
 import { SimulatedClient } from '../world/process/simulated-client.ts';
-import { lookupsOf, notTested, type PartOutcome } from '../model/trace/outcome.ts';
+import { notTested, type PartOutcome } from '../model/trace/outcome.ts';
 import { serverParty } from '../model/trace/party.ts';
 import type { Cluster } from './cluster.ts';
 import { leftOut } from './left-out.ts';
 
 export function unmodelledNames(cluster: Cluster): readonly PartOutcome[] {
   return cluster.plan.clients.flatMap((client, index) => {
-    const part = { kind: 'clients', name: lookupsOf(client) } as const;
+    const part = {
+      kind: 'clients',
+      name: `how ${client.name} finds its servers`,
+      lookupsOf: client.name,
+    } as const;
     const why = whyUnmodelled(cluster, client, index);
     const lacking = (reason: string) => leftOut(cluster.plan, part, reason, 'lookups');
     if (why !== undefined) return lacking(why);

@@ -161,7 +161,7 @@ function tellLast({ lines = [], ...verdict }: TestVerdict, property: PropertyTot
   const [search] = property.searches;
   if (search?.isBrief !== true) return tell({ ...verdict, lines }, property);
   tell(verdict, property);
-  print(briefPassText(runs, search.faults, lines), runningTest());
+  print(briefPassText(runs, search.faults, lines, verdict.isUnrepeatable === true), runningTest());
 }
 
 function verdictOfRuns({ series, searches }: PropertyTotals, runs: number): TestVerdict {

@@ -3,7 +3,7 @@ import { JUDGED_BY } from '../../../sim/judge/checkers/promise-names.ts';
 import { counted, cutList } from '../../../sim/kernel/numbers.ts';
 import { isHandWritten, type RunPlan } from '../../../sim/model/plan/plan.ts';
 import { whyNoHandshakes } from '../../../sim/model/plan/server-traits.ts';
-import { isDoubt, lookupsOf, type PartOutcome, UNWATCHED_FAULTS } from '../../../sim/model/trace/outcome.ts';
+import { isDoubt, type PartOutcome, UNWATCHED_FAULTS } from '../../../sim/model/trace/outcome.ts';
 import type { RunResult } from '../../../sim/model/trace/result.ts';
 import { partText } from '../run/outcome-text.ts';
 import { type Finding, firstLines, notShown } from './finding.ts';
@@ -33,8 +33,8 @@ function toTestUncalled(
   return `The code takes ${calls.join(' or ')} from its context, which asks for ${name}. Let it get to that call, or remove the name.`;
 }
 
-function toTestLookups({ name, remark }: PartOutcome, plan: RunPlan | undefined): string | undefined {
-  const client = plan?.clients.find((one) => lookupsOf(one) === name);
+function toTestLookups({ lookupsOf, remark }: PartOutcome, plan: RunPlan | undefined): string | undefined {
+  const client = plan?.clients.find(({ name }) => name === lookupsOf);
   if (client === undefined) return undefined;
   if (client.library?.name === 'curator' && client.external !== true)
     return 'The run holds for a Curator that is built with `ensembleTracker(false)`.';

@@ -87,8 +87,13 @@ export const NOT_REPEATABLE =
   'Sabotages show nothing here, because the clients or checks do not repeat their run when they are called again.';
 
 /** The one line of a `check` that has passed. `lines` are those on its sabotages. */
-export function briefPassText(runs: number, faults: number, lines: readonly string[]): string {
+export function briefPassText(
+  runs: number,
+  faults: number,
+  lines: readonly string[],
+  isUnrepeatable: boolean,
+): string {
   const passed = `${counted(runs, 'run')} passed, with ${counted(faults, 'fault')}.`;
-  if (lines.includes(NOT_REPEATABLE)) return `${passed} ${NOT_REPEATABLE}`;
+  if (isUnrepeatable) return `${passed} ${NOT_REPEATABLE}`;
   return lines.length === 0 ? passed : `${passed} The test noticed sabotage, so it can fail.`;
 }

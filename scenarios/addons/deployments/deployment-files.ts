@@ -46,7 +46,7 @@ function deploymentIn(paths: readonly string[], open: OpenFile, launch: Launch):
     .flatMap(({ servers }) => servers[0]?.container.image.at ?? [])
     .filter(({ file }) => !counted.has(file));
   const unread = leftOut.map((at) =>
-    notRead({ text: 'the servers of this file', at }, 'the files of one ensemble'),
+    notRead({ text: 'the servers of this file', at, unreadKind: 'servers' }, 'the files of one ensemble'),
   );
   return { ...first, notRead: [...first.notRead, ...unread] };
 }

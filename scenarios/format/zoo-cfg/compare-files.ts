@@ -88,9 +88,12 @@ export function settingDifferences([first, ...others]: OwnFiles): readonly Probl
     );
     const isOn = ({ lines }: OwnFile, key: string): boolean => lines.get(key)?.value.toLowerCase() === 'true';
     const agreed = AGREED_KEYS.filter((key) => isOn(first, key) !== isOn(other, key));
-    const unequal = simulated
-      .flatMap(difference(first, other))
-      .map((one): Problem => ({ ...one, isOfUnequalServers: true }));
+    const unequal = simulated.flatMap((setting) =>
+      difference(
+        first,
+        other,
+      )(setting).map((one): Problem => ({ ...one, isOfUnequalServers: true, setting })),
+    );
     const apart = agreed.flatMap((key) => difference(first, other)(key).map((one) => failing(key, one)));
     return sortProblems([...unequal, ...apart]);
   });

@@ -82,9 +82,12 @@ export function quotedKey(key: string): string {
   return char === undefined ? `\`${key}\`` : `\`${key}\` (with the invisible character ${codeOf(char)})`;
 }
 
+export const hasPlaceholder = (value: string): boolean =>
+  /\{\{|\}\}|\$\{?[A-Za-z_]|%[A-Za-z_]+%|<[^<]+>|@[A-Za-z_]+@/.test(value);
+
 /** Explains a common mistake in a value, such as a placeholder, a trailing comment, quotes or a unit. */
 export function mistakeIn(value: string): string | undefined {
-  if (/\{\{|\}\}|\$\{?[A-Za-z_]|%[A-Za-z_]+%|<[^<]+>|@[A-Za-z_]+@/.test(value)) return TEMPLATE;
+  if (hasPlaceholder(value)) return TEMPLATE;
   if (/[#!;]/.test(value)) return 'a comment needs a line of its own: here it is a part of the value';
   if (/["'`‘’“”„]/.test(value)) return 'the quotes are a part of the value';
   const [odd] = /[^\x20-\x7e]/u.exec(value) ?? [];

@@ -34,12 +34,13 @@ export function readMembers(
   if (!opened.ok) {
     const mistake = mistakeInPath(path);
     const cause = mistake === undefined ? '' : `: ${mistake}`;
-    problemList.refuse(
+    const problem = problemList.refuse(
       { step: 'dynamicFile', error: `FileNotFoundException: ${path} (No such file or directory)` },
       settings.keyPosition('dynamicConfigFile'),
       `can't read the dynamic configuration file, which has the server lines: ${opened.reason}${cause}`,
       `\`${path}\`, or a copy beside this file`,
     );
+    problemList.blame(path, problem);
     return { properties: [], problemList };
   }
   const { text, isLatin } = javaTextOf(opened);

@@ -1,6 +1,6 @@
 import type { CauseId } from '../../../sim/model/catalogues/causes.ts';
 import { type Problem, toProblem } from '../../io/problem.ts';
-import { asJavaReads } from './java-text.ts';
+import { asJavaReads, hasPlaceholder } from './java-text.ts';
 import { failing } from './objections.ts';
 
 /** Line and column count from 1. */
@@ -44,6 +44,8 @@ export class ProblemList {
   readonly warnings: Problem[] = [];
   readonly notes: Problem[] = [];
   readonly refusals: ConfigRefusal[] = [];
+  /** The `problems` that a placeholder of a template has caused. */
+  readonly ofPlaceholders: Problem[] = [];
   /** The file has one byte for each character, as Java assumes. */
   readonly isLatin: boolean;
   readonly file: string;
@@ -60,13 +62,20 @@ export class ProblemList {
     message: string,
     expected: string,
     suggestion?: string,
-  ): void {
+  ): Problem {
     this.refusals.push(this.isLatin ? refusal : { ...refusal, error: asJavaReads(refusal.error) });
-    this.problem(position, message, expected, suggestion);
+    return this.problem(position, message, expected, suggestion);
   }
 
-  problem(position: Position, message: string, expected: string, suggestion?: string): void {
-    this.problems.push(this.#at(position, message, expected, suggestion));
+  problem(position: Position, message: string, expected: string, suggestion?: string): Problem {
+    const problem = this.#at(position, message, expected, suggestion);
+    this.problems.push(problem);
+    return problem;
+  }
+
+  /** Records that `value` has caused the problem. */
+  blame(value: string, problem: Problem): void {
+    if (hasPlaceholder(value)) this.ofPlaceholders.push(problem);
   }
 
   warning(position: Position, message: string, expected: string, suggestion?: string): void {

@@ -213,7 +213,9 @@ class ServerLineReader {
     const text = cause === undefined ? message : `${message}: ${cause}`;
     const position = positionIn(this.#property, offset);
     const { nth } = this.#property;
-    this.#problemList.refuse({ step: this.#step, nth, error }, position, text, expected, suggestion);
+    const refusal = { step: this.#step, nth, error };
+    const problem = this.#problemList.refuse(refusal, position, text, expected, suggestion);
+    if (!isTooNew) this.#problemList.blame(this.#value, problem);
     throw new Refused();
   }
 

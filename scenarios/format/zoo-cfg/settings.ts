@@ -96,12 +96,13 @@ export class Settings {
     if (this.#refused.has(key)) return;
     this.#refused.add(key);
     const nth = this.#byKey.get(key)?.nth ?? 0;
-    this.#problemList.refuse(
+    const problem = this.#problemList.refuse(
       { nth, ...refusal },
       this.#valuePosition(key),
       this.#withCause(key, message),
       expected,
     );
+    this.#problemList.blame(this.text(key) ?? '', problem);
   }
 
   /** Reports a key with which QuorumPeerConfig throws an exception. The message is by default that of ZooKeeper. */
@@ -133,8 +134,13 @@ export class Settings {
 
   /** Reports a value that QuorumPeerConfig accepts, but with which the server does not start. */
   problem(key: string, message: string, expected: string): void {
-    if (!this.#refused.has(key))
-      this.#problemList.problem(this.#valuePosition(key), this.#withCause(key, message), expected);
+    if (this.#refused.has(key)) return;
+    const problem = this.#problemList.problem(
+      this.#valuePosition(key),
+      this.#withCause(key, message),
+      expected,
+    );
+    this.#problemList.blame(this.text(key) ?? '', problem);
     this.#refused.add(key);
   }
 

@@ -114,7 +114,8 @@ export function parseZooCfg(
   const found = [...new Set([problemList, members.problemList])];
   const error = firstError(found.flatMap(({ refusals }) => refusals));
   const all = sortProblems(found.flatMap((one) => one.problems));
-  const template = all.length > 0 ? templateProblem(file, properties, all) : undefined;
+  const blamed = all.find((one) => found.some(({ ofPlaceholders }) => ofPlaceholders.includes(one)));
+  const template = all.length > 0 ? templateProblem(file, properties, blamed) : undefined;
   const problems = template === undefined ? all : [template];
   const rest = {
     version: rules.version,
@@ -153,12 +154,11 @@ const linesOf = (properties: readonly Property[], file: string) =>
 function templateProblem(
   file: string,
   properties: readonly Property[],
-  problems: readonly Problem[],
+  ofPlaceholder: Problem | undefined,
 ): Problem | undefined {
   const first = properties.find(({ key, value }) => /\{[{%]|<%/.test(key + value));
   if (first === undefined) return undefined;
-  const named = problems.find(({ message }) => message.endsWith(TEMPLATE));
-  return named ?? toProblem({ file, ...first.keyAt }, TEMPLATE, 'the file as it is on a server');
+  return ofPlaceholder ?? toProblem({ file, ...first.keyAt }, TEMPLATE, 'the file as it is on a server');
 }
 
 /** Observers have no vote, but their weight counts in their group (QuorumHierarchical). */

@@ -68,6 +68,8 @@ interface Part extends Judged {
   readonly exception?: string;
   /** Only in a control run of Java code: the check failed because the code crashed, not because an assertion failed. */
   readonly isCrash?: true;
+  /** The name of a client, if this part says that Zabsim doesn't simulate how that client finds its servers. */
+  readonly lookupsOf?: string;
 }
 
 interface Judged {
@@ -110,14 +112,9 @@ export const harmIn = (parts: readonly PartOutcome[]): readonly PartOutcome[] =>
 /** The name of the part that is not tested if a scenario expects nothing of the time after its first fault. */
 export const UNWATCHED_FAULTS = 'what the faults do';
 
-const LOOKUPS = 'finds its servers';
-
-/** Names the part of a run that is reported as not tested if Zabsim does not simulate this client's DNS lookups. */
-export const lookupsOf = ({ name }: { readonly name: string }): string => `how ${name} ${LOOKUPS}`;
-
 /** Whether the part passes with a doubt: a fault had no effect, or a real client may find other servers. */
-export const isDoubt = ({ kind, name, remark, doubt }: PartOutcome): boolean =>
-  doubt !== undefined || (kind === 'clients' && name.endsWith(LOOKUPS) && remark === true);
+export const isDoubt = ({ lookupsOf, remark, doubt }: PartOutcome): boolean =>
+  doubt !== undefined || (lookupsOf !== undefined && remark === true);
 
 export const hasFailure = (parts: readonly PartOutcome[]): boolean =>
   parts.some(({ outcome }) => outcome === 'failed');

@@ -89,7 +89,15 @@ const API_TABLES: Readonly<Record<string, TypeTable>> = {
   'fields of a problem': {
     type: 'Problem',
     head: 'field',
-    without: ['isAssumption', 'isOfOtherLines', 'isOfUnequalServers', 'exceedsJvm', 'lacks'],
+    without: [
+      'isAssumption',
+      'isOfOtherLines',
+      'isOfUnequalServers',
+      'setting',
+      'unreadKind',
+      'exceedsJvm',
+      'lacks',
+    ],
     links: {
       cause: 'causes.md#all-causes',
       objection: 'your-ensemble.md#accept-a-warning',

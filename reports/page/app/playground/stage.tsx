@@ -1,7 +1,12 @@
 import type { JSX } from 'preact';
 import { flightsAt } from '../../model/in-flight.ts';
 import { serverOfClient, timesWithoutWrites } from '../../model/playground/client.ts';
-import { actionsFor, type ServerCondition, workingQuorum } from '../../model/playground/servers.ts';
+import {
+  type Action,
+  actionsFor,
+  type ServerCondition,
+  workingQuorum,
+} from '../../model/playground/servers.ts';
 import type { Page, PageProps } from '../page.ts';
 import { type Circle, Flights } from '../ring.tsx';
 import { injectFault } from './controls.ts';
@@ -36,22 +41,22 @@ const injectOnClick =
   };
 
 /** Adds the server to the label of an action, unless the action is for all servers. */
-const withTarget = (label: string, { name }: ServerCondition): string =>
-  label.endsWith(' all') ? label : `${label} ${name}`;
+const withTarget = ({ label = '', isForAll }: Partial<Action>, { name }: ServerCondition): string =>
+  isForAll ? label : `${label} ${name}`;
 
 function Buttons({ page, turn, server }: TurnProps & { readonly server: ServerCondition }): JSX.Element {
   return (
     <div class="actions" role="group" aria-label={server.name}>
       <b>{server.name}</b>
-      {actionsFor(server).map(({ label, meaning, fault, repairs }) => (
+      {actionsFor(server).map((action) => (
         <button
-          class={repairs ? 'repairs' : undefined}
-          aria-label={withTarget(label, server)}
-          aria-disabled={fault === undefined || turn.isLast}
-          title={meaning}
-          onClick={injectOnClick(page, fault)}
+          class={action.repairs ? 'repairs' : undefined}
+          aria-label={withTarget(action, server)}
+          aria-disabled={action.fault === undefined || turn.isLast}
+          title={action.meaning}
+          onClick={injectOnClick(page, action.fault)}
         >
-          {label}
+          {action.label}
         </button>
       ))}
     </div>
@@ -117,14 +122,14 @@ interface ServerProps extends PageProps {
 /** A click on a server repairs it if it has a fault, and otherwise crashes it. Its buttons serve the keyboard. */
 function Server({ server, circle: { x, y, radius }, page }: ServerProps): JSX.Element {
   const actions = actionsFor(server);
-  const { label = '', fault } = actions.find(({ repairs }) => repairs) ?? actions[0] ?? {};
+  const action: Partial<Action> = actions.find(({ repairs }) => repairs) ?? actions[0] ?? {};
   return (
     <g
       class={`server is-${server.role}`}
       transform={`translate(${x} ${y})`}
-      onClick={injectOnClick(page, fault)}
+      onClick={injectOnClick(page, action.fault)}
     >
-      <title>{withTarget(label, server)}</title>
+      <title>{withTarget(action, server)}</title>
       {server.isCutOff && <circle class="fence" r={radius + 9} />}
       <circle r={radius} />
       <text class="name" y="-1">

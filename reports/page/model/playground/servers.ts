@@ -100,6 +100,8 @@ export interface Action {
   readonly fault: string | undefined;
   /** The action undoes an earlier fault. */
   readonly repairs: boolean;
+  /** The action is for all servers, whichever server has the button. */
+  readonly isForAll?: true;
 }
 
 /** The three things that can go wrong, by the labels of their buttons. */
@@ -132,6 +134,6 @@ export const actionsFor = ({ name, role, isCutOff }: ServerCondition): readonly 
     ? repair('Resume', 'The process goes on where it stood.', `resume: ${name}`)
     : harm('Pause', role === 'down' ? undefined : `pause: ${name}`),
   isCutOff
-    ? repair('Reconnect all', 'The network works again, for all servers.', 'heal: all')
+    ? { ...repair('Reconnect all', 'The network works again, for all servers.', 'heal: all'), isForAll: true }
     : harm('Cut off', `isolate: ${name}`),
 ];

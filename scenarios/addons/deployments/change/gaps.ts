@@ -1,6 +1,9 @@
 /** Takes the team's word for what no run has, and finds the lines of a statement that would decide the rest. */
+import { uniqBy } from 'es-toolkit/array';
 import { textKey } from '../../../../sim/kernel/keyed-draws.ts';
+import { PROBE_KINDS, type ProbeKind } from '../../../../sim/model/catalogues/health-probes.ts';
 import { exceptionLines } from '../../../format/zoo-cfg/objections.ts';
+import type { Problem } from '../../../io/problem.ts';
 import { lacksZooCfg } from '../read/server.ts';
 import { allServers, type Change, type Version } from './change.ts';
 
@@ -12,10 +15,18 @@ export interface Gaps {
   readonly differences: readonly string[];
 }
 
-const NOT_READ = /^not read: /;
-const PROBE = /^not read: the (startup|liveness|readiness)Probe$/;
+/** A fact of `Gaps`. A statement calls it harmless by its `unread`, or else by its whole `message`. */
+export type Fact = Pick<Problem, 'message' | 'unread' | 'unreadKind'>;
+
+interface OpenGaps extends Pick<Gaps, 'differences'> {
+  readonly facts: readonly Fact[];
+}
+
+const nameOf = ({ unread, message }: Fact): string => unread ?? message;
+const probeOf = ({ unreadKind }: Fact): ProbeKind | undefined =>
+  PROBE_KINDS.find((kind) => kind === unreadKind);
 /** The runs lack servers or probes, so they tell nothing, whatever the team says. */
-const spoilsRuns = (gap: string): boolean => PROBE.test(gap) || gap.startsWith('not read: the members in');
+const spoilsRuns = (fact: Fact): boolean => probeOf(fact) !== undefined || fact.unreadKind === 'members';
 
 function contentOf({ deployment, files, release }: Version): readonly unknown[] {
   const lines = files.map((file) => [...file.lines].map(([key, { value }]) => [key, value]));
@@ -35,12 +46,12 @@ export const nameOfChange = ({ before, after }: Change): string =>
 export const isReviewed = (change: Change): boolean =>
   change.statement.reviewed !== undefined && change.statement.reviewed === nameOfChange(change);
 
-export function afterStatement(change: Change, { facts, differences }: Gaps): Gaps {
+export function afterStatement(change: Change, { facts, differences }: OpenGaps): OpenGaps {
   const { harmless = [] } = change.statement;
   const isCovered = isReviewed(change);
   return {
-    facts: [...new Set(facts)].filter(
-      (gap) => spoilsRuns(gap) || !(isCovered || harmless.includes(gap.replace(NOT_READ, ''))),
+    facts: uniqBy(facts, ({ message }) => message).filter(
+      (fact) => spoilsRuns(fact) || !(isCovered || harmless.includes(nameOf(fact))),
     ),
     differences: isCovered ? [] : [...new Set(differences)],
   };
@@ -54,8 +65,7 @@ export function wordsForUntold(change: Change): readonly string[] {
   const { untold = [], before, statement } = change;
   const servers = allServers(change);
   const needsRelease = untold.some(({ lacks }) => lacks === 'release');
-  const needsZooCfg =
-    untold.some(({ expected }) => /zoo\.cfg|server line/.test(expected)) || servers.some(lacksZooCfg);
+  const needsZooCfg = untold.some(({ lacks }) => lacks === 'zooCfg') || servers.some(lacksZooCfg);
   const lacksRelease = servers.some(({ release }) => release === undefined) && before.release === undefined;
   return [
     ...(needsZooCfg
@@ -65,16 +75,16 @@ export function wordsForUntold(change: Change): readonly string[] {
   ];
 }
 
-export function wordsForImages(change: Change, { differences }: Gaps): readonly string[] {
-  if (!differences.some((gap) => /^the (new|change of the) image,/.test(gap))) return [];
+/** The line that names the releases of the images, and says that they differ in nothing else. */
+export function wordsForImages(change: Change): readonly string[] {
   const images = new Map(allServers(change).map(({ container, release }) => [container.image.text, release]));
   const pairs = [...images].map(([name, release = '3.8.4']) => `${JSON.stringify(name)}: ${release}`);
   return [`images: { ${pairs.join(', ')} } # their releases, if they differ in nothing else`];
 }
 
-export function wordsFor({ facts }: Gaps): readonly string[] {
-  const probes = facts.flatMap((gap) => PROBE.exec(gap)?.[1] ?? []);
-  const harmless = facts.filter((gap) => !spoilsRuns(gap)).map((gap) => gap.replace(NOT_READ, ''));
+export function wordsFor(facts: readonly Fact[]): readonly string[] {
+  const probes = facts.flatMap((fact) => probeOf(fact) ?? []);
+  const harmless = facts.filter((fact) => !spoilsRuns(fact)).map(nameOf);
   return [
     ...(probes.length > 0
       ? [

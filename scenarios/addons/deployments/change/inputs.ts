@@ -78,7 +78,7 @@ const NO_RELEASE = 'the tag of this image tells no release';
  */
 function whatIsUntold(attempt: Attempt): readonly Problem[] {
   const { declined = [] } = attempt.deployment ?? {};
-  if (declined.length > 0) return declined;
+  if (declined.length > 0) return declined.map((one) => ({ ...one, lacks: 'zooCfg' }));
   const unknown = serversIn(attempt).find(
     ({ release, isStated }) => !release && (isStated ?? !isRead(attempt)),
   );

@@ -12,7 +12,7 @@ import { placeOf } from '../../../format/zoo-cfg/own-file.ts';
 import { endsContainer, placed } from '../read/zoo-cfgs.ts';
 import { type Change, deployedAs, imageOf, onlyIn, serversOf, sidsOf, type Version } from './change.ts';
 import { accountOf } from './differences/account.ts';
-import { afterStatement, type Gaps, wordsFor, wordsForImages, wordsForUntold } from './gaps.ts';
+import { afterStatement, type Fact, type Gaps, wordsFor, wordsForImages, wordsForUntold } from './gaps.ts';
 import { movedData, type MovedData, withoutSnapshots } from './moved-data.ts';
 import { brokenChecks, doubtsAboutChecks } from './platform/checks.ts';
 import { lostEntrances } from './platform/entrances.ts';
@@ -53,15 +53,17 @@ export interface Review {
 export function review(change: Change): Review {
   const { untold, statement } = change;
   const isIdle = leavesServersAlone(change);
-  const { open, conditions, questions } = accountOf(change);
+  const { open, conditions, questions, hasOtherImage } = accountOf(change);
   const ofServers = isIdle || untold ? NOTHING : reviewOfServers(change, questions);
   const move = movedProject(change);
   const ofData = [...otherOwner(change), ...move.errors];
   const unrun = [...open, ...ofServers.unrun];
   const gaps = afterStatement(change, {
-    facts: [...ofServers.facts, ...move.questions, ...(isIdle ? unseenFiles(change) : [])],
+    facts: [...ofServers.facts, ...move.questions.map(toFact), ...(isIdle ? unseenFiles(change) : [])],
     differences: [...unrun, ...ofServers.differences],
   });
+  const facts = gaps.facts.map(({ message }) => message);
+  const isImageOpen = gaps.differences.length > 0 && (hasOtherImage || ofServers.hasUnknownImage);
   const untested = isIdle ? [] : untestedIn(change);
   const lost = lostEntrances(change);
   const losesClients = statement.clients === 'unchanged';
@@ -69,7 +71,7 @@ export function review(change: Change): Review {
     isIdle,
     moved: ofServers.moved,
     losesWrites: ofData.length > 0 || ofServers.losesWrites,
-    hasUnrunParts: [...gaps.differences, ...gaps.facts].some((gap) =>
+    hasUnrunParts: [...gaps.differences, ...facts].some((gap) =>
       [...unrun, ...ofServers.questions].includes(gap),
     ),
     sideEffects: [...new Set([...ofServers.sideEffects, ...conditions])],
@@ -91,14 +93,14 @@ export function review(change: Change): Review {
               ({ file, line, message }) => `the restart of the servers, because ${message} (${file}:${line})`,
             ),
       ),
-      ...gaps.facts.filter((gap) => ofServers.questions.includes(gap)),
+      ...facts.filter((gap) => ofServers.questions.includes(gap)),
       ...gaps.differences,
-      ...gaps.facts.filter((gap) => !ofServers.questions.includes(gap)),
+      ...facts.filter((gap) => !ofServers.questions.includes(gap)),
     ],
     words: [
       ...(isIdle ? [] : wordsForUntold(change)),
-      ...wordsForImages(change, gaps),
-      ...wordsFor(gaps),
+      ...(isImageOpen ? wordsForImages(change) : []),
+      ...wordsFor(gaps.facts),
       ...(lost.length > 0 && !losesClients ? ['clients: unchanged # they keep their connect strings'] : []),
     ],
     toAccept: untested.map(({ name }) => name),
@@ -106,8 +108,14 @@ export function review(change: Change): Review {
   };
 }
 
+const toFact = (message: string): Fact => ({ message });
+
 interface OfServers
-  extends Gaps, Pick<Review, 'mistakes' | 'hurdles' | 'sideEffects' | 'moved' | 'losesWrites'> {
+  extends
+    Pick<Gaps, 'differences'>,
+    Pick<Review, 'mistakes' | 'hurdles' | 'sideEffects' | 'moved' | 'losesWrites'> {
+  readonly facts: readonly Fact[];
+  readonly hasUnknownImage: boolean;
   /** Those of the `facts` that a side effect brings. */
   readonly questions: readonly string[];
   /** The differences that every procedure has. */
@@ -118,6 +126,7 @@ const NOTHING: OfServers = {
   ...{ facts: [], differences: [], questions: [], unrun: [], mistakes: [], hurdles: [], sideEffects: [] },
   moved: { emptied: [], isUnknown: false },
   losesWrites: false,
+  hasUnknownImage: false,
 };
 
 /** What follows from the zoo.cfg of the servers, and from their restart. */
@@ -140,6 +149,7 @@ function reviewOfServers(change: Change, unknownsOfLines: readonly string[]): Of
   return {
     moved,
     questions,
+    hasUnknownImage: hasUnknownImage(change),
     losesWrites: halfLost.length > 0 || (mixed.length > 0 && !checksFolders(after)),
     sideEffects: sideEffects.map(({ text }) => text),
     mistakes: [...mistakesOf(after), ...unlistedPods(change), ...inFile(droppedLogs(change))],
@@ -155,8 +165,8 @@ function reviewOfServers(change: Change, unknownsOfLines: readonly string[]): Of
       ...(isInTurn ? lostPeers(change) : []),
     ],
     facts: [
-      ...questions,
-      ...[before, after].flatMap(({ deployment }) => deployment?.notRead ?? []).map(({ message }) => message),
+      ...questions.map(toFact),
+      ...[before, after].flatMap(({ deployment }) => deployment?.notRead ?? []),
     ],
     unrun: [
       ...checks.differences,
@@ -176,14 +186,16 @@ function reviewOfServers(change: Change, unknownsOfLines: readonly string[]): Of
   };
 }
 
+const HIDDEN_PART = 'a part of a server that stands in another file';
+
 /** These files may have changed a server, although the given ones have not. */
-const unseenFiles = ({ before, after }: Change): readonly string[] =>
+const unseenFiles = ({ before, after }: Change): readonly Fact[] =>
   [before, after].flatMap(({ deployment }) => [
-    ...(deployment?.notRead ?? [])
-      .map(({ message }) => message)
-      .filter((message) => deployment?.isMerged === true || message.endsWith('the servers of this file')),
+    ...(deployment?.notRead ?? []).filter(
+      ({ unreadKind }) => deployment?.isMerged === true || unreadKind === 'servers',
+    ),
     ...(deployment?.form === 'compose' && deployment.servers.some(({ container }) => container.hidden)
-      ? ['not read: a part of a server that stands in another file']
+      ? [{ message: `not read: ${HIDDEN_PART}`, unread: HIDDEN_PART }]
       : []),
   ]);
 
@@ -343,10 +355,14 @@ const laterNames = ({ before: { setup: old }, after: { setup: next } }: Change):
     ? []
     : ['the change of how pods get their names; it holds at once, so it can stop this rollout too'];
 
-function otherImage({ before, after }: Change): readonly string[] {
-  if (imageOf(before) === imageOf(after)) return [];
-  if (before.release === undefined || after.release === undefined)
+const hasUnknownImage = ({ before, after }: Change): boolean =>
+  imageOf(before) !== imageOf(after) && (before.release === undefined || after.release === undefined);
+
+function otherImage(change: Change): readonly string[] {
+  const { before, after } = change;
+  if (hasUnknownImage(change))
     return ['the new image, because a tag tells no release; give --release and --to-release'];
+  if (imageOf(before) === imageOf(after) || after.release === undefined) return [];
   return isNewerThanKnown(after.release) && after.release !== before.release
     ? [`ZooKeeper ${after.release}, which is newer than the releases that Zabsim knows, or does not exist`]
     : [];

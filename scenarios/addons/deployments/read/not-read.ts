@@ -9,9 +9,12 @@ import { idsOfHelper, startOf } from './start-script.ts';
 import { copyText, dataFoldersOf, type DeployedServer, placeOf } from './server.ts';
 import type { Word } from './value.ts';
 
-export const notRead = ({ text, at }: Word, wayForward: string): Problem => {
+/** A part of a deployment that Zabsim hasn't read. */
+export type UnreadPart = Word & Pick<Problem, 'unreadKind'>;
+
+export const notRead = ({ text, at, unreadKind }: UnreadPart, wayForward: string): Problem => {
   const unread = withoutSecrets(text);
-  return { ...toProblem(at, `not read: ${unread}`, wayForward), unread };
+  return { ...toProblem(at, `not read: ${unread}`, wayForward), unread, ...(unreadKind && { unreadKind }) };
 };
 
 /** If the ensemble `isBroken`, its errors say more than a note on an address would. */
@@ -28,7 +31,7 @@ export const notReadOf = (servers: readonly DeployedServer[], isBroken: boolean)
 ];
 
 /** These parts can replace what the image does by default. A stated zoo.cfg covers only those that write that file. */
-export function unknownSettings(server: DeployedServer): readonly Word[] {
+export function unknownSettings(server: DeployedServer): readonly UnreadPart[] {
   const writers = [
     ...server.container.unknown.filter(isBuild),
     ...unknownMembers(server),
@@ -52,10 +55,16 @@ const isBuild = ({ text }: Word): boolean => text === '`build`';
 export const hasCertainSettings = (server: DeployedServer): boolean =>
   !server.mayBeOld && unknownSettings(server).length === 0;
 
-function unknownMembers({ hasUnknownMembers, assumed, image, container }: DeployedServer): readonly Word[] {
+function unknownMembers({
+  hasUnknownMembers,
+  assumed,
+  image,
+  container,
+}: DeployedServer): readonly UnreadPart[] {
   if (!hasUnknownMembers || !image) return [];
   const instead = assumed ? `Zabsim assumes ${assumed.text}` : 'a simulation lacks all the others';
-  return [{ text: `the members in \`${image.list}\`; ${instead}`, at: placeOf(image.list, container) }];
+  const text = `the members in \`${image.list}\`; ${instead}`;
+  return [{ text, at: placeOf(image.list, container), unreadKind: 'members' }];
 }
 
 /** `env` wins over `envFrom`, so such a source can only add to the variables that were read. */

@@ -12,7 +12,7 @@ import type { Problem } from '../../../io/problem.ts';
 import type { OwnFile } from '../../../format/zoo-cfg/own-file.ts';
 import type { Pod } from './container.ts';
 import { idOf, listedServers } from './findings.ts';
-import { hasCertainSettings, notRead } from './not-read.ts';
+import { hasCertainSettings, notRead, type UnreadPart } from './not-read.ts';
 import { isKind, templateOf } from './objects.ts';
 import { readProbe } from './probes.ts';
 import type { DeployedServer } from './server.ts';
@@ -100,9 +100,9 @@ function isHiddenUntilReady(server: DeployedServer, servers: readonly DeployedSe
 }
 
 /** The simulation gives all servers the same probes, so probes that differ are not read. */
-function probesOf(pod: Pod, pods: Pods): { probes: HealthProbes; unread: readonly Word[] } {
+function probesOf(pod: Pod, pods: Pods): { probes: HealthProbes; unread: readonly UnreadPart[] } {
   const probes: Partial<Record<ProbeKind, HealthProbe>> = {};
-  const unread: Word[] = [];
+  const unread: UnreadPart[] = [];
   for (const kind of PROBE_KINDS) {
     const key = `${kind}Probe`;
     const written = pods.servers
@@ -114,7 +114,7 @@ function probesOf(pod: Pod, pods: Pods): { probes: HealthProbes; unread: readonl
     const differs = all.some((one) => JSON.stringify(one) !== JSON.stringify(probe));
     const mayBeAllowed = refusedWord(probe, pods.whitelist) && !pods.servers.every(hasCertainSettings);
     if (differs) unread.push({ text: `the ${key}, which differs between the servers`, at: written.at });
-    else if (probe === undefined) unread.push({ text: `the ${key}`, at: written.at });
+    else if (probe === undefined) unread.push({ text: `the ${key}`, at: written.at, unreadKind: kind });
     else if (mayBeAllowed)
       unread.push({ text: `the ${key}, whose word is in no whitelist of the file`, at: written.at });
     else probes[kind] = probe;

@@ -49,7 +49,18 @@ export const compile = (words: readonly string[], signal?: AbortSignal, jdk?: Jd
   );
 
 /** A program of the JDK has failed. The message has the first lines of its own. */
-export class JavaFailed extends Error {}
+export class JavaFailed extends Error {
+  /** The program has refused a file of the user, such as a damaged jar, which no other JDK would read either. */
+  readonly isBadInput: boolean;
+
+  constructor(message: string, exitStatus?: unknown) {
+    super(message);
+    this.isBadInput = exitStatus === BAD_INPUT;
+  }
+}
+
+/** EX_DATAERR of sysexits.h. ClassPathHash.java exits with it. */
+const BAD_INPUT = 65;
 
 /** All output of a program is in its pipes when it exits. This is ample time to read it. */
 const DRAIN_MS = 2000;
@@ -72,10 +83,14 @@ export async function runJava(
     return (await running).stdout;
   } catch (error) {
     signal?.throwIfAborted();
-    const { stderr: all = '', message } = error as Error & { readonly stderr?: string };
+    const {
+      stderr: all = '',
+      message,
+      code,
+    } = error as Error & { readonly stderr?: string; readonly code?: unknown };
     const stderr = all.replace(/^.* VM warning: .*/gm, '');
     // The compiler quotes the wrong line, and marks the place below it.
     const [ofCompiler] = /^.*\r?\n.*\r?\n[ \t]*\^/.exec(stderr) ?? [];
-    throw new JavaFailed(ofCompiler ?? (stderr.trim() || message).split(/\s*\n\s*/, 2).join(' '));
+    throw new JavaFailed(ofCompiler ?? (stderr.trim() || message).split(/\s*\n\s*/, 2).join(' '), code);
   }
 }

@@ -32,9 +32,7 @@ export function explained(error: unknown): unknown {
   for (let cause = error; cause instanceof Error; cause = cause.cause) {
     if (cause instanceof RealServersError) return cause;
     if (cause instanceof JvmStopped) return new RealServersError(cause.message, { cause });
-    // ClassPathHash.java names a damaged jar, which no other JDK would read either.
-    if (cause instanceof JavaFailed && cause.message.includes(' is no jar '))
-      return new RealServersError(cause.message);
+    if (cause instanceof JavaFailed && cause.isBadInput) return new RealServersError(cause.message);
     if (cause instanceof JavaFailed)
       return new RealServersError(
         `Java could not prepare the hooks: ${cause.message}\nReal servers need ${INSTALL_JDK}.`,

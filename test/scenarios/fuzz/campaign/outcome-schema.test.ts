@@ -3,6 +3,7 @@ import { JUDGE } from '../../../../scenarios/fuzz/kinds/judge.ts';
 import { PROFILE } from '../../../../scenarios/fuzz/generator/profiles.ts';
 import { type Batch, outcomesIn } from '../../../../scenarios/fuzz/queue/messages.ts';
 import { entryIn } from '../../../../scenarios/stored/journal.ts';
+import { isDoubt } from '../../../../sim/model/trace/outcome.ts';
 import { outcomeOf } from '../../../support/scenarios/campaigns.ts';
 
 const BATCH: Batch = {
@@ -26,4 +27,12 @@ it.each<[string, boolean, object]>([
   const inJournal = entryIn(JSON.stringify({ kind: 'run', ms: 1, outcome }), JUDGE.notes);
   const inQueue = outcomesIn(JSON.stringify([outcome]), BATCH, JUDGE);
   expect([inJournal !== undefined, inQueue !== undefined]).toEqual([isAccepted, isAccepted]);
+});
+
+it("a journal of Zabsim 0.8.0 keeps its doubt about a client's lookups, and gets no other", () => {
+  const remark = { kind: 'clients', outcome: 'notTested', why: 'unknown', remark: true };
+  const parts = ['how app finds its servers', 'the scenario'].map((name) => ({ ...remark, name }));
+  const outcome = { ...outcomeOf(0), tested: { index: 0, parts, uncontrolled: [] } };
+  const read = entryIn(JSON.stringify({ kind: 'run', ms: 1, outcome }), JUDGE.notes);
+  expect(read?.kind === 'run' && read.outcome.tested?.parts.map(isDoubt)).toEqual([true, false]);
 });

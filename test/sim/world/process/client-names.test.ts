@@ -62,11 +62,12 @@ describe("Curator's tracking of the ensemble", () => {
     ['library: curator, chroot: /app', '', 'loses its chroot'],
   ])('is not tested with %s %s', (client, faults, harm) => {
     const untested = { outcome: 'notTested', why: expect.stringContaining(harm) as string };
-    expect(partOf(client, faults)).toMatchObject({ ...untested, remark: true });
+    expect(partOf(client, faults)).toMatchObject({ ...untested, remark: true, lookupsOf: 'app' });
     expect(partOf(client, faults, PUBLISHED)).toEqual({
       ...untested,
       kind: 'clients',
       name: 'how app finds its servers',
+      lookupsOf: 'app',
     });
   });
 

@@ -8,11 +8,14 @@ import { accountOfFields } from './fields.ts';
 import type { Account } from './judgement.ts';
 import { accountOfLines } from './lines.ts';
 
-export function accountOf(change: Change): Required<Account> {
-  const [lines, ...around] = [accountOfLines(change), accountOfContainers(change), accountOfFields(change)];
+/** `hasOtherImage` says that one of the `open` differences is the image of a server. */
+export function accountOf(change: Change): Required<Account> & { readonly hasOtherImage: boolean } {
+  const containers = accountOfContainers(change);
+  const [lines, ...around] = [accountOfLines(change), containers, accountOfFields(change)];
   return {
     open: [...lines.open, ...around.flatMap(({ open }) => open).map((part) => `the change of ${part}`)],
     questions: lines.questions,
+    hasOtherImage: containers.hasOtherImage,
     conditions: [lines, ...around].flatMap(({ conditions }) => conditions),
   };
 }

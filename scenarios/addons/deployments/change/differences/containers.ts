@@ -14,7 +14,7 @@ import { type Account, isUserPort, judged } from './judgement.ts';
 import { isHarmlessOption, JVM_VARIABLE } from './jvm-options.ts';
 import { judgeHeap } from './resources.ts';
 
-export function accountOfContainers(change: Change): Account {
+export function accountOfContainers(change: Change): Account & { readonly hasOtherImage: boolean } {
   const { before, after } = change;
   const pairs = serversOf(after).flatMap((next) => {
     const old = serverNamed(before, next.container.name);
@@ -29,6 +29,7 @@ export function accountOfContainers(change: Change): Account {
       ...heaps.left.map(() => 'the size of the heap'),
     ],
     conditions: heaps.conditions,
+    hasOtherImage: pairs.some((pair) => inImage(...pair, change).length > 0),
   };
 }
 

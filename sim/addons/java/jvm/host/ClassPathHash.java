@@ -70,7 +70,7 @@ public final class ClassPathHash {
       if (others != null) for (String other : others.trim().split("\\s+")) add(entry.resolveSibling(pathOf(other)));
     } catch (ZipException e) {
       System.err.println(entry + " is no jar (" + e.getMessage() + "); get it again, or leave it out");
-      System.exit(1);
+      System.exit(65); // BAD_INPUT in jdk.ts
     }
   }
 
