@@ -49,7 +49,7 @@ export type Edit = { readonly origin: Origin } & (
       readonly stretch?: number | undefined;
     }
   | {
-      /** Appends faults that Zabsim generated, such as `{ at: 8s, crash: zk1 }`. They may turn out to have no effect. */
+      /** Appends faults that Zabsim generated, such as `{ at: 8s, crash: zk1 }`. They may have no effect. */
       readonly kind: 'faults';
       readonly entries: readonly string[];
     }

@@ -3,6 +3,8 @@ import type { Path, YamlSource } from './yaml/yaml-source.ts';
 
 /** What is wrong with a scenario beyond its shape: names, times and combinations. */
 interface Findings {
+  /** A person wrote the file. It only counts as generated because its wrong parts were removed. */
+  readonly isPartial?: boolean;
   readonly problems: Problem[];
   readonly warnings: Problem[];
 }
@@ -16,6 +18,7 @@ export class SourceLocation implements Findings {
   readonly warnings: Problem[];
   readonly #file: YamlSource;
   readonly isGenerated: boolean;
+  readonly isPartial: boolean;
   readonly #path: Path;
 
   /** `isGenerated`: no person wrote the file. `findings`: where problems and warnings are collected. */
@@ -30,6 +33,7 @@ export class SourceLocation implements Findings {
     this.#path = path;
     this.problems = findings.problems;
     this.warnings = findings.warnings;
+    this.isPartial = findings.isPartial === true;
   }
 
   at(...steps: Path): SourceLocation {
@@ -64,6 +68,11 @@ export class SourceLocation implements Findings {
   /** The value has no effect. That is a mistake if a person wrote it; generated files may have such values. */
   pointless(message: string, expected: string): void {
     if (!this.isGenerated) this.problem(message, expected);
+  }
+
+  /** Like `pointless`, for a value that has no effect even with the parts that were removed from the file. */
+  pointlessAnyway(message: string, expected: string): void {
+    if (!this.isGenerated || this.isPartial) this.problem(message, expected);
   }
 
   /** Like `pointless`, but for the key. */

@@ -267,7 +267,7 @@ function readTrigger(
   const hasNone = [entry.at, entry.from, entry.times, entry.after].every((value) => value === undefined);
   if (hasNone) location.problem('this entry has no time', TIMES);
   const atMs = entry.at ?? 0;
-  if (atMs >= durationMs) location.at('at').pointless(...afterTheEnd(atMs, durationMs));
+  if (atMs >= durationMs) location.at('at').pointlessAnyway(...afterTheEnd(atMs, durationMs));
   return { kind: 'at', atMs };
 }
 

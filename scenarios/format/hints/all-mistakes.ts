@@ -32,10 +32,10 @@ export function allMistakes<Written>(
   const lines = hints.map((hint) => withLine(source, hint));
   const { written, gaps } = validPart(source, schema);
   // A fault may lack an effect only because a part was removed. Marking the file as generated turns that check off.
-  const location = new SourceLocation(
-    source,
-    gaps.length + ofLists.length > 0 || source.at(['generated']) === true,
-  );
+  const isGenerated = source.at(['generated']) === true;
+  const isPartial = !isGenerated && gaps.length + ofLists.length > 0;
+  const findings = { problems: [], warnings: [], isPartial };
+  const location = new SourceLocation(source, isGenerated || isPartial, [], findings);
   if (written !== undefined) compile?.(written, location);
   const ofMeaning = location.problems
     .filter((problem) => isNew(problem, ofShape))
