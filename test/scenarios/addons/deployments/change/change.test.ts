@@ -10,13 +10,13 @@ const cfg = (servers: number, ...lines: readonly string[]): string =>
   ].join('\n');
 
 /** A text that does not change is one path, which rehearses a plain restart. */
+const withSeeds = (words: readonly string[]): readonly string[] =>
+  words.includes('--seeds') ? words : ['--seeds', '1..1', ...words];
+
 const downtime = (before: string, after: string, ...words: readonly string[]): Promise<EndedInFolder> =>
-  commandInFolder(
-    ['downtime', 'old', '--to', before === after ? 'old' : 'new', '--seeds', '1..1', ...words],
-    {
-      disk: { old: before, new: after, cluster: 'kubernetes: 1.37\naccepts: [plainRestart]' },
-    },
-  );
+  commandInFolder(['downtime', 'old', '--to', before === after ? 'old' : 'new', ...withSeeds(words)], {
+    disk: { old: before, new: after, cluster: 'kubernetes: 1.37\naccepts: [plainRestart]' },
+  });
 
 interface Procedure {
   readonly id: string;
@@ -308,7 +308,9 @@ describe('`zabsim downtime`', () => {
     const { status, stdout } = await commandInFolder(['downtime', 'zk', '--seeds', '1..1'], { disk });
     expect([status, stdout]).toEqual([
       1,
-      expect.stringMatching(/^zk: the first start .* never ends.\n.*OrderedReady/),
+      expect.stringMatching(
+        /^✘ zk fails: .*first-start.\n\nzk: the first start .* never ends.\n.*OrderedReady/,
+      ),
     ]);
   });
 });
