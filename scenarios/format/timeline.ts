@@ -126,12 +126,14 @@ const TARGET_SCHEMAS: Readonly<Record<FaultDefinition['targetKind'], z.ZodType>>
   everything: z.literal(['all', true]),
 };
 
-const OWN_TARGET_SCHEMAS: Readonly<Partial<Record<FaultKind, z.ZodType>>> = {
+function targetSchemaOf(kind: FaultKind, targetKind: FaultDefinition['targetKind']): z.ZodType {
   // `disconnect` needs both ends, because people who write `disconnect: zk1` may mean `isolate`.
-  disconnect: sides,
+  if (kind === 'disconnect') return sides;
   // In a generated file, `resume: []` stands in for a fault that an experiment left out.
-  resume: z.union([target, z.array(target)], { error: 'a target or a list of targets' }),
-};
+  if (kind === 'resume')
+    return z.union([target, z.array(target)], { error: 'a target or a list of targets' });
+  return TARGET_SCHEMAS[targetKind];
+}
 
 /** The timing keys of an entry. The type has `for` for all faults, but the schema allows it only on those that end. */
 type Timing = typeof trigger & typeof lasting;
@@ -155,7 +157,7 @@ function faultSchema(kind: FaultKind): z.ZodObject<Timing, z.core.$strict> {
   const shape = {
     ...trigger,
     ...((lasts !== 'never' || stops(kind)) && lasting),
-    [kind]: OWN_TARGET_SCHEMAS[kind] ?? TARGET_SCHEMAS[targetKind],
+    [kind]: targetSchemaOf(kind, targetKind),
     ...parameterKeys(parameters),
     ...(hasParameter(kind, 'settings') && RESTART_WITH_FILE),
   };
