@@ -12,7 +12,7 @@ interface NamedScenarios {
   readonly scenarios: readonly string[];
   /** The other YAML files in the folders, such as profiles and workflows. */
   readonly skipped: readonly string[];
-  /** The files in the folders that only serve as bases of other scenarios. */
+  /** The files that only serve as bases of other scenarios. */
   readonly bases: readonly string[];
 }
 
@@ -35,18 +35,20 @@ export function withFoldersOpened(
       throw new UsageError(`the folder ${name} has no scenario (.yaml or .yml); name other files one by one`);
     return found;
   });
-  const bases = mereBasesAmong(all).filter((file) => !names.includes(file));
+  const bases = mereBasesAmong(all, names);
   return { scenarios: all.filter((file) => !bases.includes(file)), skipped, bases };
 }
 
-/** A file that another one extends still runs by itself if it has these keys. Otherwise it's only a base. */
-const KEYS_OF_A_SCENARIO = ['ensemble', 'duration', 'timeline'];
-
-function mereBasesAmong(files: readonly string[]): readonly string[] {
-  const extended = new Set(files.flatMap((file) => (mayExtend(file) ? (documentOf(file)?.bases ?? []) : [])));
+/**
+ * The files that another one extends, and that aren't scenarios themselves. One without faults counts as one only if
+ * the user `named` it. One that can't run is skipped even then, because a shell expands `*.yaml` to the bases too.
+ */
+function mereBasesAmong(files: readonly string[], named: readonly string[]): readonly string[] {
+  const extended = new Set(files.filter(mayExtend).flatMap((file) => documentOf(file)?.bases ?? []));
   return files.filter((file) => {
     const source = extended.has(displayPath(file)) ? documentOf(file)?.source : undefined;
-    return source !== undefined && KEYS_OF_A_SCENARIO.some((key) => source.at([key]) === undefined);
+    const needed = ['ensemble', 'duration', ...(named.includes(file) ? [] : ['timeline'])];
+    return source !== undefined && needed.some((key) => source.at([key]) === undefined);
   });
 }
 
@@ -55,8 +57,9 @@ function textOf(path: string): string {
   return file.ok ? file.text : '';
 }
 
-/** Spares a large suite the parsing of files that have no base. */
-const mayExtend = (path: string): boolean => textOf(path).includes('extends');
+/** Spares a large suite the parsing of files that have no base. A pipe is left to the loader, which may read more. */
+const mayExtend = (path: string): boolean =>
+  statOf(path)?.isFile() === true && textOf(path).includes('extends');
 
 /** Undefined for a file with a mistake, which the loader then reports. */
 const documentOf = (path: string): ScenarioDocument | undefined =>

@@ -25,6 +25,15 @@ describe('a suite with base files', () => {
     expect(stderr).toContain('skipped files that only serve as bases: suite/base.yaml');
   });
 
+  it('`run *.yaml` skips a base that lacks a duration', async () => {
+    const disk = {
+      'base.yaml': 'ensemble: { servers: 1 }\n',
+      's.yaml': 'extends: base.yaml\nduration: 2s\n',
+    };
+    const { status, stderr } = await commandInFolder(['run', 'base.yaml', 's.yaml', ...QUICK], { disk });
+    expect([status, stderr]).toEqual([0, expect.stringContaining('only serve as bases: base.yaml')]);
+  });
+
   it('a report points to the expectation in the base, and its token notices a changed base', async () => {
     const { stdout, folder } = await commandInFolder(['run', 'suite/pause.yaml', ...QUICK], { disk: SUITE });
     expect(stdout).toContain('suite/base.yaml:4:10');

@@ -61,6 +61,15 @@ describe('zabsim view --watch', () => {
     });
   });
 
+  it('follows the base that the scenario extends', async () => {
+    const folder = newFolder({ 'a.yaml': 'extends: base.yaml\n', 'base.yaml': QUIET });
+    await whileWatching([join(folder, 'a.yaml')], async (address) => {
+      const next = await changesAt(address);
+      save(join(folder, 'base.yaml'), QUIET.replace('500ms', '777ms'));
+      expect(await next()).toMatchObject({ request: { text: expect.stringContaining('777ms') as string } });
+    });
+  });
+
   it('listens on loopback, and answers only at the address that it has printed', async () => {
     const path = join(newFolder({ 'a.yaml': QUIET }), 'a.yaml');
     await whileWatching([path], async (address) => {
