@@ -110,7 +110,7 @@ function runOptions(command: Command, notReal: string[]): Command {
     .option(...JUNIT)
     .option(
       '--report <format=file>',
-      `also write a report to a file; can be repeated. The formats are ${REPORT_FORMATS.join(', ')} (a log for the visualizer ShiViz)`,
+      `also write a report to a file; can be repeated. The formats are ${REPORT_FORMATS.join(', ')} (a log for the visualizer ShiViz). csv is only for a comparison of variants`,
       reportFile,
     );
   explainingOptions(command.optionsGroup('Explain a run:'));

@@ -37,7 +37,7 @@ import { DEFAULT_LIMITS, type ReportFile } from './option-values.ts';
 import type { OpenReport } from './outputs.ts';
 import { withProgress } from './progress.ts';
 import type { RunOptions } from './run-options.ts';
-import { tableStyle, writeForGithub } from './terminal-output.ts';
+import { stderrStyle, tableStyle, writeForGithub } from './terminal-output.ts';
 
 type Flags = Pick<RunOptions, 'seeds' | 'strict' | 'jobs' | 'java' | 'json' | 'verbose' | 'causes'> &
   Pick<ComparisonReport, 'command' | 'notes' | 'warnings'>;
@@ -96,7 +96,8 @@ export async function compareVariants(
       ...reports.map(writeFile),
       () => writeForGithub(deps, jobOf(report)),
     ]);
-    if (json && report.end !== 'passed') deps.stderr.write(`${printable(headlineOf(report))}\n`);
+    if (json && verbose) deps.stderr.write(comparisonText(report, stderrStyle(deps), verbose));
+    else if (json && report.end !== 'passed') deps.stderr.write(`${printable(headlineOf(report))}\n`);
     return STATUS_AFTER[report.end];
   } catch (error) {
     for (const { file } of reports) file.discard();

@@ -64,7 +64,7 @@ export async function showDowntime(
 }
 
 /** The runs of `downtime` reject when the user interrupts them. This turns that rejection into undefined. */
-async function unlessStopped<Result>(
+export async function unlessStopped<Result>(
   deps: CommandLineDeps,
   work: () => Promise<Result>,
 ): Promise<Result | undefined> {

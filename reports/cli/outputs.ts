@@ -10,7 +10,7 @@ import type { OutputFile } from '../../scenarios/io/whole-file.ts';
 import { despiteErrors } from './created-files.ts';
 import type { CommandLineDeps } from './deps.ts';
 import type { ReportFile } from './option-values.ts';
-import { textStyle, writeForGithub } from './terminal-output.ts';
+import { stderrStyle, textStyle, writeForGithub } from './terminal-output.ts';
 import { repeatOfRun } from '../text/run/run-token.ts';
 import { findingsOfRecord, type RunRecord } from '../text/run/run-record.ts';
 import { type RunsResult, RunsTally } from '../text/run/runs-result.ts';
@@ -55,12 +55,11 @@ export function openOutputs(
     return [closing(file, reporterFor(deps, format, writeFile, details, forPeople))];
   };
   const style = { ...textStyle(deps), verbose, timeline };
-  // With --json only the results go to standard output, so details that no text report shows go to standard error.
   const hasUnshownDetails = json && (verbose || timeline) && !reports.some(({ format }) => format === 'text');
   const reporters = [
     json ? jsonReporter(write) : forPeople(write, style),
     ...(hasUnshownDetails
-      ? [forPeople((text) => deps.stderr.write(text), { ...style, palette: PLAIN })]
+      ? [forPeople((text) => deps.stderr.write(text), { ...style, ...stderrStyle(deps) })]
       : []),
     ...reports.flatMap(inFile),
     githubReporter((job) => writeForGithub(deps, job)),

@@ -27,6 +27,13 @@ export const textStyle = ({ stdout, env }: Terminal): TextStyle => ({
   palette: createPalette(colourLevel(env, stdout.isTty)),
 });
 
+/**
+ * The style of text on standard error. With `--json` only the results go to standard output, so the text that
+ * `--verbose` or `--timeline` asks for goes there instead.
+ */
+export const stderrStyle = (terminal: Terminal): TextStyle =>
+  textStyle({ ...terminal, stdout: terminal.stderr });
+
 /** The style of tables on standard output. If it is piped, no row is wrapped. */
 export const tableStyle = (terminal: Terminal): TableStyle => ({
   ...textStyle(terminal),

@@ -101,7 +101,14 @@ export class Cell implements Measured {
   get untested(): readonly string[] {
     const { objection } = this.subject;
     const ofRuns = this.#failsTogether ? this.#series.verdict.untested.map(({ name }) => name) : [];
-    return [...ofRuns, ...(objection?.outcome === 'notTested' ? objection.names : [])];
+    // An expectation can hold in a run whose fault never fired, but the grid doesn't count that as a test.
+    const ofGoals = this.scores.flatMap(({ goal, outcome }) =>
+      outcome === 'notTested' ? [...goal.texts] : [],
+    );
+    return [
+      ...new Set([...ofRuns, ...ofGoals]),
+      ...(objection?.outcome === 'notTested' ? objection.names : []),
+    ];
   }
 
   /** Completes a run with the control runs that a Java test needs. Pass the result to `add`. */

@@ -2,11 +2,14 @@
  * Edits are the one way to change a scenario: a plan is a document plus an ordered list of edits. `extends:`, variants,
  * `--config`, `--release`, a token's added faults and the viewer's "What if" are all edits, which the loader applies.
  */
-import { isMap, type Node, type YAMLMap } from 'yaml';
+import { cutList } from '../../sim/kernel/numbers.ts';
+import { isMap, isScalar, type Node, type YAMLMap } from 'yaml';
 import { type Problem, toProblem } from '../io/problem.ts';
 import { SHAPE_NAMES } from './distribution.ts';
 import {
+  childrenOf,
   isNull,
+  nodeAt,
   leavesOf,
   mergeInto,
   placesOf,
@@ -135,7 +138,7 @@ function set(root: YAMLMap, edit: Edit & { readonly kind: 'set' }): Applied | Pr
   const { key, value, origin } = edit;
   const places = placesOf(root, key);
   if ('missing' in places)
-    return toProblem(origin, `the scenario has no \`${places.missing}\``, 'one of its keys');
+    return toProblem(origin, `the scenario has no \`${places.missing}\``, keysBeside(root, places.missing));
   const displaced = isNull(value) ? [] : places.flatMap(displacedBy);
   for (const steps of displaced) removeAt(root, steps);
   // Go backwards, so that removing a list item doesn't shift the remaining places.
@@ -143,6 +146,15 @@ function set(root: YAMLMap, edit: Edit & { readonly kind: 'set' }): Applied | Pr
     if (isNull(value)) removeAt(root, steps);
     else putAt(root, steps, value.clone() as Node, (name) => scalarAt(name, origin));
   return { edit, places, displaced };
+}
+
+/** Says what the scenario has where `key` is missing. */
+function keysBeside(root: YAMLMap, key: string): string {
+  const above = key.split('.').slice(0, -1);
+  const parent = nodeAt(root, above);
+  const names = childrenOf(parent).map(([name]) => name);
+  if (names.length > 0) return `one of its keys: ${cutList(names, 8)}`;
+  return isScalar(parent) ? `\`${above.join('.')}\` as a whole, which is a single value` : 'one of its keys';
 }
 
 function merge(root: YAMLMap, keys: YAMLMap): void {
@@ -170,6 +182,25 @@ function cancels(later: Applied, { edit, places }: Applied): boolean {
     return written.some(([section, key = '']) => section === 'ensemble' && !BESIDE_ZOO_CFG.includes(key));
   const overwritten = [...later.places, ...later.displaced];
   return written.every((steps) => overwritten.some((outer) => isInside(steps, outer)));
+}
+
+/**
+ * Refuses `edit` if a variant set one of the `overwritten` keys. `--config` needs this after the plan is compiled,
+ * because only its files tell whether it changes a key such as `cpu.cores`.
+ */
+export function cancelledBy(
+  edit: Edit,
+  overwritten: readonly Steps[],
+  edits: readonly Edit[],
+): Problem | undefined {
+  const variant = edits.find((one) => {
+    if (one.kind !== 'set' || one.origin.by === 'record') return false;
+    const written = leavesOf(one.value, one.key.split('.'));
+    return written.some(({ steps }) =>
+      overwritten.some((key) => isInside(steps, key) || isInside(key, steps)),
+    );
+  });
+  return variant && cancellation(edit, variant);
 }
 
 const originText = ({ file, line }: Origin): string => (line === 0 ? file : `${file}:${line}`);

@@ -141,7 +141,7 @@ function withOtherEnsemble(
   if (!loaded.ok || config === undefined)
     return refuse([...read.problems, ...(loaded.ok ? [] : loaded.problems)], read.warnings);
   const isOwn = isOwnScenario(name, loaded.plan, files);
-  return onEnsemble({ name, loaded, isOwn }, edit, { ...read, config });
+  return onEnsemble({ name, loaded, isOwn }, { edit, edits }, { ...read, config });
 }
 
 export const deploymentsAmong = (

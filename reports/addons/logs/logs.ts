@@ -39,7 +39,7 @@ import { checkDistinct, checkReplaceable, createFile, saveScenario } from '../..
 import type { CommandLineDeps } from '../../cli/deps.ts';
 import { ExitStatus } from '../../cli/exit-status.ts';
 import { showProgress, withProgress } from '../../cli/progress.ts';
-import { textStyle } from '../../cli/terminal-output.ts';
+import { stderrStyle, textStyle } from '../../cli/terminal-output.ts';
 
 interface LogsOptions extends RepetitionOptions {
   /** The folder for anonymized copies. */
@@ -93,13 +93,15 @@ async function explain(
       break;
     }
     Object.assign(json, part.json);
-    if (options.json === true || part.lines.length === 0) continue;
-    deps.stdout.write(gap + joinLines(part.lines));
+    if (!hasText(options) || part.lines.length === 0) continue;
+    (options.json === true ? deps.stderr : deps.stdout).write(gap + joinLines(part.lines));
     gap = '\n';
   }
   if (options.json === true) deps.stdout.write(jsonLine(json));
   return status;
 }
+
+const hasText = ({ json = false, verbose = false }: LogsOptions): boolean => !json || verbose;
 
 /** A part of the text, and the fields that it adds to the JSON object. */
 interface Part {
@@ -114,9 +116,12 @@ async function* partsOf(
   options: LogsOptions,
 ): AsyncGenerator<Part | undefined> {
   const { sources, config, logs, analysis } = input;
-  const style = usable({ ...textStyle(deps), verbose: options.verbose ?? false });
+  const style = usable({
+    ...(options.json === true ? stderrStyle : textStyle)(deps),
+    verbose: options.verbose ?? false,
+  });
   if (analysis === undefined) yield { lines: problemsOf(logs).map((problem) => printable(`${problem}.`)) };
-  else if (options.json !== true)
+  else if (hasText(options))
     yield* [{ lines: answerLines(analysis, style) }, { lines: timelineText(analysis, style) }];
   if (analysis !== undefined && options.report !== undefined) yield writePage(deps, analysis, options.report);
   if (options.neutral !== undefined) {

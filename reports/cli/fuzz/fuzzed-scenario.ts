@@ -35,10 +35,15 @@ export async function withFuzzedScenario<Result>(
   const second = new KindWorker(workerLimits(flags, servers !== undefined), { around: setup });
   // A control run that throws or hangs gives no outcomes, because the user's code need not work when it is sabotaged.
   const control = async (run: PlannedRun) => (await first.test(run))?.parts ?? [];
+  const signal = deps.interruptSignal();
   try {
     const around = await withProgress(deps, 'running the scenario without added faults', () =>
-      prepared(first, plan, { ...given, hasRealServers: servers !== undefined }, deps.interruptSignal()),
+      unlessAborted(signal, () =>
+        prepared(first, plan, { ...given, hasRealServers: servers !== undefined }, signal),
+      ),
     );
+    // After an interrupt, this campaign makes no run. It only writes the reports, and keeps the last journal.
+    if (around === undefined) return await campaign({ isOneOff: true, resume: false, queue: undefined });
     // Add to the shared `setup`, because the first worker needs `around` too if its process is restarted.
     Object.assign(setup, { around: around.draws });
     return await campaign({

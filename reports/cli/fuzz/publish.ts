@@ -11,7 +11,7 @@ import {
 } from '../created-files.ts';
 import type { CommandLineDeps } from '../deps.ts';
 import { ExitStatus } from '../exit-status.ts';
-import { writeForGithub, textStyle } from '../terminal-output.ts';
+import { stderrStyle, writeForGithub, textStyle } from '../terminal-output.ts';
 import {
   campaignStatus,
   type CampaignStatus,
@@ -83,6 +83,7 @@ export async function publish(
   };
   despiteErrors([
     () => deps.stdout.write(text),
+    () => deps.stderr.write(json && verbose ? fuzzText(report, { ...stderrStyle(deps), verbose }) : ''),
     () => complete(junit, xml),
     () => complete(page, html),
     () => writeForGithub(deps, fuzzJob(report)),

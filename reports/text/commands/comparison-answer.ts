@@ -101,7 +101,7 @@ function goalsText(tables: readonly ScenarioTable[], isSoFar: boolean): readonly
   if (missed.length === 0 && all.length > 0) {
     const goals =
       all.length === 1 ? `\`${all[0]?.title}\`${all[0]?.where}` : `all ${all.length} expectations`;
-    return [`${isSoFar ? 'So far, every' : 'Every'} variant meets ${goals}.`];
+    return [isSoFar ? 'So far, no variant has missed an expectation.' : `Every variant meets ${goals}.`];
   }
   return missed
     .toSorted((a, b) => Number(meeting(a).length === 0) - Number(meeting(b).length === 0))

@@ -250,7 +250,7 @@ const notReproducedLines = (replay: Replay, ...details: readonly string[]): read
   ...details,
   fingerprintLine(replay),
   'either the file has been changed, or this is a defect of Zabsim; this looks for its cause:',
-  repeatCommand('doctor', fileOf(replay)),
+  repeatCommand('doctor', { ...fileOf(replay), seed: replay.result.seed }),
 ];
 
 function differenceLines(replay: Replay): readonly string[] {

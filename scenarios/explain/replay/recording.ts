@@ -52,15 +52,14 @@ export function failuresOfRun(result: RunResult): readonly RunFailure[] {
 }
 
 /** The recorded failure in this run, if any. If no rule is recorded, any rule of the promise matches. */
-export const sameFailureIn = (
-  result: RunResult,
-  { promise, rule }: RecordedFailure,
-): RunFailure | undefined =>
-  failuresOfRun(result).find(
+export function sameFailureIn(result: RunResult, { promise, rule }: RecordedFailure): RunFailure | undefined {
+  // Among many seeds, a run can fail for a warning. Replayed alone, it fails first for what it didn't test.
+  const isAnyRule = rule === undefined || (rule === DOUBT && result.notShown === true);
+  return failuresOfRun(result).find(
     (failure) =>
-      failure.promise === promise &&
-      (rule === undefined ? failure.rule !== NOT_JUDGED : failure.rule === rule),
+      failure.promise === promise && (isAnyRule ? failure.rule !== NOT_JUDGED : failure.rule === rule),
   );
+}
 
 /** Whether the run could have had the recorded failure, and has kept its promise or met its expectation. */
 export function hasHeld(

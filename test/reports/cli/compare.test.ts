@@ -227,3 +227,33 @@ describe('`zabsim downtime`', () => {
     expect(groups[0]?.rows[0]?.spread?.median).toBeGreaterThan(30_000);
   });
 });
+
+describe('a comparison whose variants leave something untested', () => {
+  const ZOO_CFG = 'tickTime=500\ndataDir=/d\nclientPort=2181\nleaderServes=no\nsnapcount=5\n';
+  const disk = {
+    'zoo.cfg': ZOO_CFG,
+    's.yaml': `ensemble: { config: zoo.cfg }
+clients: { app: { does: [{ every: 500ms, from: 1s, set: / }] } }
+timeline: [{ at: 2s, crash: observers }]
+duration: 4s
+expect: [{ outage: { atMost: 2s } }]
+`,
+  };
+  const compared = async () => {
+    const words = 'run s.yaml --vary clients.app.session=4s,5s --seeds 1..1 --jobs 1 --strict --json';
+    const { stdout, folder } = await zabsim(words.split(' '), { disk });
+    return {
+      folder,
+      ...(JSON.parse(stdout.split('\n')[0] ?? '') as { replay: string; notTested: string[] }),
+    };
+  };
+
+  it('lists an expectation as not tested if the fault never fired', async () => {
+    expect((await compared()).notTested.join()).toContain('without writes');
+  });
+
+  it('prints a token that reproduces the failure of a strict run', async () => {
+    const { folder, replay } = await compared();
+    expect((await zabsim(replay.split(' ').slice(2), { folder })).status).toBe(1);
+  });
+});

@@ -1,6 +1,7 @@
 /** Every output of a command is a view of one result, so all of them agree with the exit status and with each other. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { defined } from '../../../protocol/assert.ts';
 import {
   type Claim,
   claimOfCsv,
@@ -160,4 +161,10 @@ describe('all outputs agree with the exit status and with each other', () => {
       );
     },
   );
+});
+
+it('`fuzz FILE` writes its reports if it is interrupted before the first run', async () => {
+  const one = { outcome: 'a pass', isStrict: false, isJson: true, interruptAfter: 0 } as const;
+  const { status, claims } = await claimsOf(defined(COMMANDS.fuzz, 'fuzz'), one);
+  expect([status, ...claims.map(([, claim]) => claim.isInterrupted)]).toEqual([130, true, true, true, true]);
 });

@@ -13,6 +13,7 @@ import {
   refuseCredentials,
   reportTable,
   simulateRows,
+  unlessStopped,
 } from '../../../cli/downtime.ts';
 import type { ExitStatus } from '../../../cli/exit-status.ts';
 import { showProgress } from '../../../cli/progress.ts';
@@ -60,7 +61,10 @@ export async function showRealDowntime(
             () =>
               `${positionText(loaded, row.failure)}  round ${round} of ${rounds} on ZooKeeper ${servers.release}  ${duration(Math.min(atMs, row.plan.durationMs))} of ${duration(row.plan.durationMs)}`,
           );
-        rows.push(await withRealRounds(setup, row, { seeds, rounds }, { servers, signal, onProgress }));
+        const measure = () => withRealRounds(setup, row, { seeds, rounds }, { servers, signal, onProgress });
+        const measured = await unlessStopped(deps, measure);
+        if (measured === undefined) break;
+        rows.push(measured);
       }
     } finally {
       progress.clear();

@@ -183,3 +183,18 @@ describe('`downtime --to`', () => {
     expect([gaps(), gaps('-Xmx8g')]).toEqual([expect.stringContaining("won't fit in the heap"), '']);
   });
 });
+
+describe('a CPU limit in --config', () => {
+  const disk = { 'zk.yaml': compose({}, { cpus: 1 }), 's.yaml': 'ensemble: { servers: 3 }\nduration: 2s\n' };
+  const run = (vary: string) =>
+    commandInFolder(`run s.yaml --config zk.yaml --seed 1 --vary ${vary}`.split(' '), { disk });
+
+  it.each(['cpu.cores=2,4', 'cpu=unlimited'])('is refused if it would cancel --vary %s', async (vary) => {
+    const { status, stderr } = await run(vary);
+    expect([status, stderr]).toEqual([2, expect.stringContaining('this would cancel --vary cpu')]);
+  });
+
+  it.each(['cpu.cores=0.5,1', 'cpu.speed=1,2'])('leaves --vary %s in effect', async (vary) => {
+    expect((await run(vary)).status).not.toBe(2);
+  });
+});
