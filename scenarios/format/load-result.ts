@@ -1,3 +1,4 @@
+import type { ServerSpec } from '../../protocol/config.ts';
 import type { RunPlan } from '../../sim/model/plan/plan.ts';
 import { BadInput } from '../io/errors.ts';
 import { type Problem, sortProblems } from '../io/problem.ts';
@@ -16,6 +17,8 @@ export interface LoadedScenario {
   readonly fourLetterWords?: readonly string[];
   /** The top-level keys that the scenario has. Its plan doesn't tell a stated `settling` from the default. */
   readonly keys?: readonly string[];
+  /** Only with `firstLeader`: the servers as they were before it swapped two ids. */
+  readonly unswapped?: readonly ServerSpec[] | undefined;
 }
 
 export type LoadResult =

@@ -106,6 +106,9 @@ function compile(source: YamlSource, named: NamedFiles, release: string | undefi
     ...(namedRelease && { namedRelease }),
     ...(fourLetterWords && { fourLetterWords }),
     keys: Object.keys(written),
+    ...(written.firstLeader !== undefined && {
+      unswapped: read({ ...written, firstLeader: undefined }, whole.muted())?.ensemble.servers,
+    }),
   };
 }
 

@@ -1,5 +1,5 @@
 /** Applies the `ensemble` edit, which `--config` makes, to a loaded scenario. */
-import { xorBy } from 'es-toolkit/array';
+import { xorBy, zip } from 'es-toolkit/array';
 import { parseDocument } from 'yaml';
 import type { EnsembleConfig } from '../../../protocol/config.ts';
 import { counted } from '../../../sim/kernel/numbers.ts';
@@ -15,7 +15,7 @@ import { withStandIns } from '../stand-ins.ts';
 import { leavesOf, type Steps } from '../yaml/tree-edits.ts';
 import type { ReadFiles } from '../zoo-cfg-files.ts';
 import { leftOutBy } from '../zoo-cfg/objections.ts';
-import { matchServers, replaceEnsemble, stretchFactor } from './replace-ensemble.ts';
+import { matchServers, replaceEnsemble, stretchFactor, type Substitutes } from './replace-ensemble.ts';
 
 export type ReadEnsemble = Pick<
   ReadFiles,
@@ -32,11 +32,18 @@ export function onEnsemble(
   const { keys = [] } = loaded;
   const wholeFile = { file: config, line: 0, column: 0 };
   const lacking = (needs: string): LoadResult => refuse([toProblem(wholeFile, `${name} needs ${needs}`, '')]);
-  const ensemble = keys.includes('firstLeader') ? withSameLeader(loaded.plan, read.config) : read.config;
-  if (ensemble === undefined) return lacking('the same servers for its `firstLeader`, by name or by number');
+  const { ensemble, substitutes } = matched(loaded, read.config);
+  const [leader] = candidatesOf(loaded.plan.ensemble);
+  if (loaded.unswapped && leader !== undefined && substitutes.get(leader) !== candidatesOf(ensemble)[0])
+    return lacking('a voter in the place of its `firstLeader`');
   const isBorrowed = !isOwn || (stretch ?? 1) !== 1;
   const borrowed = isBorrowed ? { stretch: stretch ?? stretchFactor(loaded.plan, ensemble) } : undefined;
-  const replaced = replaceEnsemble(loaded.plan, ensemble, config, loaded.addedLines, borrowed);
+  const replaced = replaceEnsemble(
+    loaded.plan,
+    { zooCfg: ensemble, config, substitutes },
+    loaded.addedLines,
+    borrowed,
+  );
   if ('needs' in replaced) return lacking(replaced.needs);
   const { settlingMs } = !isBorrowed && keys.includes('settling') ? loaded.plan : replaced.plan;
   const { leftOut: _ofOwnFiles, ...plan } = hosted({ ...replaced.plan, settlingMs }, read);
@@ -75,16 +82,25 @@ function hostedKeys(before: RunPlan, after: RunPlan): readonly Steps[] {
   return changed.map(({ steps }) => steps).filter(({ length }) => length > 0);
 }
 
-/** Lets the substitute of the scenario's first leader win the first election. Undefined if no server id swap can. */
-function withSameLeader({ ensemble: own }: RunPlan, other: EnsembleConfig): EnsembleConfig | undefined {
-  const [leader] = candidatesOf(own);
-  const substituteIn = ({ servers }: EnsembleConfig) =>
-    leader === undefined ? undefined : matchServers(own.servers, withShortHosts(servers)).get(leader);
-  const substitute = substituteIn(other);
-  if (substitute === undefined || !candidatesOf(other).includes(substitute)) return undefined;
-  const { ensemble } = ledBy(other, substitute);
-  // Servers with different names are matched by their ids, so the swap may have changed the substitute.
-  return substituteIn(ensemble) === candidatesOf(ensemble)[0] ? ensemble : undefined;
+/**
+ * Gives each server of the scenario its substitute in `other`. With `firstLeader`, the servers are matched as the user
+ * numbered them, and the first leader's substitute then gets the highest id.
+ */
+function matched(
+  { plan: { ensemble: own }, unswapped }: LoadedScenario,
+  other: EnsembleConfig,
+): { ensemble: EnsembleConfig; substitutes: Substitutes } {
+  const byWrittenId = matchServers(unswapped ?? own.servers, withShortHosts(other.servers));
+  if (unswapped === undefined) return { ensemble: other, substitutes: byWrittenId };
+  const pairs = zip(own.servers, unswapped).flatMap(([{ sid }, written]) => {
+    const substitute = byWrittenId.get(written.sid);
+    return substitute === undefined ? [] : [[sid, substitute] as const];
+  });
+  const leader = pairs.find(([sid]) => sid === candidatesOf(own)[0])?.[1];
+  if (leader === undefined || !candidatesOf(other).includes(leader))
+    return { ensemble: other, substitutes: new Map(pairs) };
+  const { ensemble, renamed } = ledBy(other, leader);
+  return { ensemble, substitutes: new Map(pairs.map(([sid, substitute]) => [sid, renamed(substitute)])) };
 }
 
 const droppedText = (name: string, count: number): string =>

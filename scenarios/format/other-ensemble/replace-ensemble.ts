@@ -29,15 +29,13 @@ import { moved } from '../../../sim/model/plan/move-times.ts';
  */
 export function replaceEnsemble(
   plan: RunPlan,
-  zooCfg: EnsembleConfig,
-  config: string,
+  { zooCfg, config, substitutes }: { zooCfg: EnsembleConfig; config: string; substitutes: Substitutes },
   addedLines = '',
   borrowed?: { readonly stretch: number },
 ): { readonly plan: RunPlan } | { readonly needs: string } {
   const otherLines = joinedLines(addedLines, zooCfg.otherLines);
   const ensemble = { ...zooCfg, otherLines, servers: withShortHosts(zooCfg.servers) };
   const { ensemble: own, clocks, serverReleases, sites, startLater } = plan;
-  const substitutes = matchServers(own.servers, ensemble.servers);
   /** The servers that must have a substitute. A server needs none just because a client connects to it. */
   const needed = new Set<Sid>([...clocks.map(({ sid }) => sid), ...(startLater ?? [])]);
   const substituteOf = (sid: Sid): Sid => {
@@ -185,7 +183,7 @@ function serversOf(
 }
 
 /** The server of another ensemble that takes the place of each server of a scenario, if there is one. */
-type Substitutes = ReadonlyMap<Sid, Sid>;
+export type Substitutes = ReadonlyMap<Sid, Sid>;
 
 /**
  * Chooses the substitutes. If the other ensemble has all server names of the scenario, servers are matched by name.

@@ -202,6 +202,14 @@ duration: 25s
     expect(struck).toEqual(['ann', 'zk1', 'zk2']);
   });
 
+  it('--config matches servers by the ids that the user wrote, and not by those that `firstLeader` swapped', () => {
+    const servers = [1, 2, 3, 4, 5].map((sid) => `server.${sid}=host${sid}:2888:3888\n`).join('');
+    const files = memoryFiles({ 's.yaml': SITES, 'zoo.cfg': ZOO_CFG + servers });
+    const loaded = load('s.yaml', files, { config: 'zoo.cfg' });
+    const struck = loaded.ok && runSimulation(loaded.plan, '1').faults[0]?.struck.toSorted();
+    expect(struck).toEqual(['ann', 'host1', 'host2']);
+  });
+
   it.each([
     ['lost', true],
     ['kept', undefined],

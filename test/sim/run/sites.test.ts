@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { replaceEnsemble } from '../../../scenarios/format/other-ensemble/replace-ensemble.ts';
+import { matchServers, replaceEnsemble } from '../../../scenarios/format/other-ensemble/replace-ensemble.ts';
 import { writeScenario } from '../../../scenarios/format/scenario.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
 import { placeOf, planOf, problemsOf } from '../../support/scenarios/scenario-text.ts';
@@ -55,18 +55,17 @@ describe('sites', () => {
 
   it('go to the servers of another ensemble only if it has as many', () => {
     const plan = planOf(HEAD + SITES);
-    const ensembleOf = (servers: string) =>
-      planOf(`name: a\ndescription: b\nduration: 1s\nensemble: { servers: ${servers} }`).ensemble;
-    expect(
-      replaceEnsemble(
-        plan,
-        ensembleOf('[{ name: a, id: 7 }, { name: b, id: 8 }, { name: c, id: 9 }]'),
-        'zoo.cfg',
-      ),
-    ).toMatchObject({
+    const on = (servers: string) => {
+      const zooCfg = planOf(
+        `name: a\ndescription: b\nduration: 1s\nensemble: { servers: ${servers} }`,
+      ).ensemble;
+      const substitutes = matchServers(plan.ensemble.servers, zooCfg.servers);
+      return replaceEnsemble(plan, { zooCfg, config: 'zoo.cfg', substitutes });
+    };
+    expect(on('[{ name: a, id: 7 }, { name: b, id: 8 }, { name: c, id: 9 }]')).toMatchObject({
       plan: { sites: [{ servers: [8, 9] }, { servers: [7] }] },
     });
-    expect(replaceEnsemble(plan, ensembleOf('[a, b, c, d, e]'), 'zoo.cfg')).toEqual({
+    expect(on('[a, b, c, d, e]')).toEqual({
       needs: 'exactly the 3 servers that its sites have',
     });
   });
