@@ -33,6 +33,8 @@ export interface Output {
   /** Undefined if the output is not a terminal. */
   readonly columns: number | undefined;
   write(text: string): void;
+  /** Whether a write has failed, as when `head` has closed the pipe. */
+  readonly isClosed?: () => boolean;
 }
 
 /** Shows runs as pages in a browser. */

@@ -72,6 +72,7 @@ function output(stream: StandardStream, onError: (error: unknown) => void): Outp
   return {
     isTty: stream.isTTY,
     columns: stream.isTTY ? stream.columns : undefined,
+    isClosed: () => hasFailed,
     write(text) {
       if (hasFailed) return;
       try {

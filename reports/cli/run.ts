@@ -124,8 +124,9 @@ export async function runSources(
 }
 
 /** An interrupt gets a line on standard error unless a report that was cut short has mentioned it. */
-function statusAfter({ stderr }: CommandLineDeps, result: RunsResult, isJson = false): ExitStatus {
-  const isUntold = isJson || hasEveryRun(result);
+function statusAfter({ stdout, stderr }: CommandLineDeps, result: RunsResult, isJson = false): ExitStatus {
+  // A reader such as `head` ends the command by closing the pipe, which needs no mention.
+  const isUntold = (isJson || hasEveryRun(result)) && stdout.isClosed?.() !== true;
   if (result.end === 'interrupted' && isUntold) stderr.write(`${interruptedAfter(runsIn(result))}\n`);
   return STATUS_AFTER[result.end];
 }

@@ -102,9 +102,7 @@ export class Cell implements Measured {
     const { objection } = this.subject;
     const ofRuns = this.#failsTogether ? this.#series.verdict.untested.map(({ name }) => name) : [];
     // An expectation can hold in a run whose fault never fired, but the grid doesn't count that as a test.
-    const ofGoals = this.scores.flatMap(({ goal, outcome }) =>
-      outcome === 'notTested' ? [...goal.texts] : [],
-    );
+    const ofGoals = lacksFault(this.#series.parts) ? this.#goals.flatMap(({ texts }) => [...texts]) : [];
     return [
       ...new Set([...ofRuns, ...ofGoals]),
       ...(objection?.outcome === 'notTested' ? objection.names : []),

@@ -28,11 +28,11 @@ export function toneOf(comparison: Comparison): 'good' | 'bad' | 'warning' {
   return comparison.end === 'passed' ? 'good' : 'warning';
 }
 
-export const interruptionOf = ({ cells, seeds }: Comparison): string =>
-  interruptedAfter(
-    sum(cells, ({ rows }) => rows.length),
-    cells.length * seeds.count,
-  );
+export function interruptionOf({ cells, seeds }: Comparison): string {
+  const runs = sum(cells, ({ rows }) => rows.length);
+  if (runs === 0) return 'Interrupted before all variants had finished a seed, so nothing is proven.';
+  return interruptedAfter(runs, cells.length * seeds.count);
+}
 
 export function headlineOf(comparison: Comparison): string {
   const { end, ranks } = comparison;
@@ -124,7 +124,7 @@ function goalText(column: Column & { readonly where: string }): string {
   if (unfired.length > 0) return `With ${cutList(unfired, FEW)}, a fault never fired${column.where}.`;
   if (met.length > 0) return `Only ${cutList(met, FEW)} ${met.length === 1 ? 'meets' : 'meet'} ${title}.`;
   const all = [...scores];
-  if (all.every(([, { outcome }]) => outcome === 'notTested')) return `No variant has tested ${title}.`;
+  if (all.every(([, { outcome }]) => outcome === 'notTested')) return `No variant has fully tested ${title}.`;
   const least = minBy(all, ([, score]) => missedShare(score));
   const isAlone = (score: Score): boolean =>
     all.filter(([, other]) => missedShare(other) === missedShare(score)).length === 1;

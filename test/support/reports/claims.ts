@@ -17,7 +17,7 @@ const SAYS_INTERRUPTED = /interrupted|was stopped|then stopped|not run to the en
 
 const runsAfterInterrupt = (text: string): number | undefined => {
   const [, count] = /Interrupted after (\d+) (?:of \d+ )?runs?\./.exec(text) ?? [];
-  return text.includes('Interrupted before any run') ? 0 : count === undefined ? undefined : Number(count);
+  return text.includes('Interrupted before') ? 0 : count === undefined ? undefined : Number(count);
 };
 
 /** A line with `?` fails the command, unless it only says that the rest wasn't run. */
