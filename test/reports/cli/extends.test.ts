@@ -28,7 +28,7 @@ describe('a suite with base files', () => {
   it('`run *.yaml` skips a base that lacks a duration', async () => {
     const disk = {
       'base.yaml': 'ensemble: { servers: 1 }\n',
-      's.yaml': 'extends: base.yaml\nduration: 2s\n',
+      's.yaml': 'extends: base.yaml\nclients: { app: { does: [{ create: /a }] } }\nduration: 2s\n',
     };
     const { status, stderr } = await commandInFolder(['run', 'base.yaml', 's.yaml', ...QUICK], { disk });
     expect([status, stderr]).toEqual([0, expect.stringContaining('only serve as bases: base.yaml')]);
