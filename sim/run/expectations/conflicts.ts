@@ -26,8 +26,11 @@ interface CreationTimes {
 export class Conflicts {
   readonly #expectations: readonly Expectation[];
   readonly #creations = new Map<string, CreationTimes>();
+  /** Only znodes with these names are remembered. Otherwise memory would grow with each create of a long run. */
+  readonly #names: ReadonlySet<string>;
 
   constructor(plan: RunPlan, run: RunObserver) {
+    this.#names = namesUsedBy(plan);
     this.#expectations = plan.expectations;
     for (const path of run.testData) this.#creations.set(path, { firstMs: 0, lastMsOf: new Map() });
     run.onRequest(undefined, (request) => this.#addCreations(request));
@@ -68,12 +71,38 @@ export class Conflicts {
 
   #addCreations(request: EndedRequest): void {
     const { party, invokedMs } = request;
-    for (const path of pathsCreatedBy(request))
+    for (const path of pathsCreatedBy(request).filter((one) => this.#names.has(nameOf(one))))
       getOrAdd(this.#creations, path, () => ({ firstMs: invokedMs, lastMsOf: new Map() })).lastMsOf.set(
         party,
         invokedMs,
       );
   }
+}
+
+/** The last part of a path, which a client's chroot doesn't change. */
+const nameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
+
+/** One accepted request is enough for a repeated step, so the first repetitions of a path with `{n}` will do. */
+const REMEMBERED_REPETITIONS = 100;
+
+/** The names of the znodes that the plan's steps read, change or delete. Only such a step can find one missing. */
+function namesUsedBy({ clients }: RunPlan): ReadonlySet<string> {
+  const templates = clients.flatMap(({ name, activities }) =>
+    activities
+      .flatMap(({ operation }): readonly { op: string; path?: string }[] =>
+        'ops' in operation ? operation.ops : [operation],
+      )
+      .flatMap((one) =>
+        one.op !== 'create' && one.path !== undefined
+          ? nameOf(one.path).replaceAll('{client}', () => name)
+          : [],
+      ),
+  );
+  const numbered = (template: string): readonly string[] =>
+    Array.from({ length: REMEMBERED_REPETITIONS }, (_, index) =>
+      template.replaceAll('{n}', String(index + 1)),
+    );
+  return new Set([...new Set(templates)].flatMap((one) => (one.includes('{n}') ? numbered(one) : one)));
 }
 
 /** The znodes that the request created or found to exist. The reply has the full name of a sequential znode. */
