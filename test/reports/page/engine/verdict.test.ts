@@ -20,7 +20,7 @@ describe('the verdict of a report', () => {
   it.each([
     { seed: '2' },
     { release: '3.9.4' },
-    { faults: ['{ at: 1500ms, pause: alice, for: 1ms }'] },
+    { faults: ['{ at: 1500ms, pause: alice, for: 300ms }'] },
     // This run has the same fingerprint.
     { text: `${QUIET}expect: [{ leader: any }]\n` },
   ])('does not count after a change: %j', (change) => {
