@@ -7,7 +7,7 @@ import type { RunPlan } from '../../../sim/model/plan/plan.ts';
 import type { ClockPlan } from '../../../sim/model/plan/environment-plan.ts';
 import { WALL_START_MS } from '../../../sim/world/process/simulated-process.ts';
 import { overrideEdits } from '../../format/edits.ts';
-import { loadText, loadZooCfg } from '../../format/loader.ts';
+import { loadEnsemble, loadText, loadZooCfg } from '../../format/loader.ts';
 import { BadInput } from '../../io/errors.ts';
 import type { Problem } from '../../io/problem.ts';
 import type { InputFiles } from '../../format/ensemble-reader.ts';
@@ -57,7 +57,9 @@ export function quickPlan(
   const loaded = loadText('', text, files, overrideEdits({ release }));
   if (!loaded.ok) throw new BadInput(loaded.problems, loaded.warnings);
   if (config !== undefined) warnings.push(...loaded.warnings);
-  return loaded.plan;
+  // `quickScenario` has `cpu: unlimited`, which would override the CPU limit of a deployment.
+  const hosting = config && files ? loadEnsemble(config, {}, files).hosting : undefined;
+  return hosting ? { ...loaded.plan, cpu: hosting.inPlan(loaded.plan).cpu } : loaded.plan;
 }
 
 /**
