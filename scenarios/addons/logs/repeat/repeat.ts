@@ -113,6 +113,10 @@ function changedPlan(real: RealEnsemble, episode: Episode, text: string): RunPla
   const change = checkedWhatIf(text);
   const planned = planOf(real, episode, change);
   if ('problem' in planned) throw wrongWhatIf(text, planned.problem);
+  // The loader accepts this in a generated scenario, so that old failure files open.
+  const { minSessionTimeout, maxSessionTimeout } = planned.plan.ensemble;
+  if (minSessionTimeout > maxSessionTimeout)
+    throw wrongWhatIf(text, 'minSessionTimeout is above maxSessionTimeout');
   const version = versionIn(planned.plan.release);
   for (const name of SETTING_NAMES.filter((each) => each in change.settings)) {
     const { since } = definitionOf(name).inZooKeeper;
