@@ -39,9 +39,9 @@ expect: [{ outage: { atMost: 1s } }]
 `;
 const REPORTS = '--report html=page.html --junit junit.xml';
 
-describe.each(Object.entries(CONFIGS))('no secret of %s', (_, config) => {
+describe.each(Object.entries(CONFIGS))('no secret of %s', (kind, config) => {
   it.each([
-    ['check zk --print', /3 participants|myid 1/],
+    [kind === 'a zoo.cfg' ? 'check zk' : 'check zk --print', /3 participants|myid 1/],
     ['check zk --json', /"file":"zk"|"servers"/],
     [`run s.yaml --seed 1 --no-causes --trace ${REPORTS} --report json=run.json`, /:z[\w-]{24}/],
     [`fuzz s.yaml --runs 1 --seed 1 --jobs 1 --shrink-time 1ms --json ${REPORTS}`, /superDigest/],

@@ -37,9 +37,10 @@ const disk = { 'zoo.cfg': ZOO_CFG };
 
 /** The scenario then misses an expectation because of an outage, which has causes to test. */
 const FAILING = {
-  timeline: '[{ at: 2s, pause: leader, for: 3s }]',
+  ensemble: '{ servers: 3, tickTime: 200ms, syncLimit: 15 }',
+  timeline: '[{ at: 2s, pause: leader, for: 5s }]',
   expect: '[{ outage: { atMost: 1200ms } }]',
-  duration: '6s',
+  duration: '9s',
   healthy: '',
   checks: '',
   endChecks: '',
@@ -96,8 +97,9 @@ const OF_RUNS = {
   '--trace': { changes: printed, partOf: ['--trace-only'] },
   '--trace=json': { changes: printed },
   '--trace-only': { value: '1s..1600ms', changes: printed },
-  '--causes': { changes: printed, on: FAILING },
-  '--no-causes': { changes: printed, on: FAILING, instead: '--causes' },
+  // The sample's zoo.cfg has a short syncLimit, which leaves no remedy to find. `--no-causes` covers `--seeds`.
+  '--causes': { changes: printed, on: FAILING, partOf: ['--config', '--seeds'] },
+  '--no-causes': { changes: printed, on: FAILING, instead: '--causes', partOf: ['--config'] },
 } satisfies CommandSample['effects'];
 
 const PLANS = '--report html=plans.html';
@@ -129,7 +131,7 @@ const RUN: CommandSample = {
     '--vary': { value: 'disks.fsync=1ms,2ms' },
     '--jobs': { value: '1', keeps: status },
     '--bail': { with: ['--seeds'], changes: stdout, on: FAILING },
-    '--strict': { changes: status, on: WARNED },
+    '--strict': { changes: printed, on: WARNED },
   },
 };
 
@@ -294,6 +296,9 @@ const NEEDS_FAILURE: Untested = {
 /** With these, there's no sample scenario that could fail. */
 const NO_SCENARIO = ['--profile', '--strategy'];
 
+/** Added faults can excuse an outage, but not a missing znode. */
+const ALWAYS_FAILING = { expect: '[{ znode: /absent }]' };
+
 const FUZZ_OPTIONS = {
   ...OF_CAMPAIGNS,
   ...OF_PLANS,
@@ -303,7 +308,7 @@ const FUZZ_OPTIONS = {
   '--bail': {
     changes: ({ stdout: text }) => /bail/i.test(text),
     with: ['--runs'],
-    on: FAILING,
+    on: ALWAYS_FAILING,
     partOf: NO_SCENARIO,
   },
   '--calm': { value: '1s' },
@@ -311,7 +316,7 @@ const FUZZ_OPTIONS = {
   '--profile': { value: 'quick', replacesArgument: true },
   '--strategy': { value: 'priorities', replacesArgument: true },
   '--strict': { changes: status, on: WARNED, partOf: NO_SCENARIO },
-  '--failures': { value: 'saved', changes: filesBelow('saved'), on: FAILING, partOf: NO_SCENARIO },
+  '--failures': { value: 'saved', changes: filesBelow('saved'), on: ALWAYS_FAILING, partOf: NO_SCENARIO },
   '--only': { because: 'it makes one run without a journal, from which this test reads the plan' },
   '--resume': { because: 'it needs the journal of an earlier command' },
   '--journal': { value: 'journal.jsonl', changes: file('journal.jsonl') },
@@ -335,7 +340,7 @@ const FUZZ: CommandSample = {
   plans: (ended) => settings(ended).replaceAll('\\n', '\n'),
   answer: settings,
   // `--one-at-a-time` needs time for a fault after the scenario's own.
-  keys: { duration: '9s' },
+  keys: { duration: '14s' },
   refuses: ['`vary`', 'the keys that Zabsim writes'],
   effects: FUZZ_OPTIONS,
 };
@@ -409,12 +414,13 @@ const DOWNTIME: CommandSample = {
   },
 };
 
-/** The gate tests these commands. `replay` shares most options, and their code, with `run`. */
-export const QUICK_SAMPLES: readonly CommandSample[] = [REPLAY, VIEW, CHECK];
-/** These commands start processes or servers, or make many runs. */
+/** The gate tests these commands, which make no runs. */
+export const QUICK_SAMPLES: readonly CommandSample[] = [VIEW, CHECK];
+/** These commands make runs, or start processes or servers. */
 export const SLOW_SAMPLES: readonly CommandSample[] = [
   RUN,
   RUN_SWARM,
+  REPLAY,
   FUZZ,
   SERVE,
   DOWNTIME,
