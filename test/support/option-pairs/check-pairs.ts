@@ -58,6 +58,8 @@ export interface CommandSample {
   readonly further?: (items: readonly string[]) => string;
   /** The keys that all its scenarios need. They replace those of the bundles. */
   readonly keys?: Keys;
+  /** The keys that don't show in its plans, for a reason that the sample gives. */
+  readonly unseenKeys?: readonly string[];
   /** The test then interrupts the command as soon as it has printed something. */
   readonly runsUntilInterrupted?: true;
   readonly disk?: Readonly<Record<string, string>>;
@@ -159,7 +161,8 @@ class SampledCommand {
       linesOfKey(key, keys).some((line) => plans.includes(line.trim().replace(/^description: /, ''))) ||
       ended.stderr.includes(`\`${key}\``);
     return Object.keys(defined(BUNDLES[bundle], bundle))
-      .filter((key) => keys[key] === BUNDLES[bundle]?.[key] && !overridden.includes(key) && !isHandled(key))
+      .filter((key) => keys[key] === BUNDLES[bundle]?.[key] && !overridden.includes(key))
+      .filter((key) => this.#sample.unseenKeys?.includes(key) !== true && !isHandled(key))
       .map((key) => `the key ${key} is ignored in: ${set.join(' ')}`);
   }
 

@@ -356,6 +356,8 @@ const SERVE: CommandSample = {
   disk,
   further: (items) => `--client-port 0 --control-port 0 ${unless(items, ['--tape'], '--tape usual.tape')}`,
   runsUntilInterrupted: true,
+  // A served plan has no end, so `duration` only ends its repetitions. A tape has no source locations.
+  unseenKeys: ['duration', 'places'],
   plans: (ended) => tapeHead(ended).replaceAll('\\n', '\n'),
   answer: tapeHead,
   refuses: ['`vary`'],
