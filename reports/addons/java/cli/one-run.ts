@@ -29,9 +29,9 @@ const withRealRun = async (
   options: Options,
   work: (run: RunRequest, servers: RealServers) => Promise<ExitStatus>,
 ): Promise<ExitStatus> => {
-  await realRuns(deps, [scenario], options);
+  await realRuns(deps, [scenario], { ...options, variants: 'warn' });
   return withServers(deps, options, async (servers) => {
-    const [run] = await realRuns(deps, [scenario], options, servers);
+    const [run] = await realRuns(deps, [scenario], { ...options, variants: 'warn' }, servers);
     deps.stderr.write(settingNotes(run, servers));
     return work(run, servers);
   });

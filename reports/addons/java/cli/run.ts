@@ -32,6 +32,8 @@ import { TimelineRecorder } from '../../../text/timeline/timeline-recorder.ts';
 import type { RunRecord } from '../../../text/run/run-record.ts';
 import { inNewJvm } from '../../../../scenarios/addons/java/servers/repeat.ts';
 import { option } from '../../../text/layout/shell-words.ts';
+import { pick } from 'es-toolkit/object';
+import { loadPlanSources } from '../../../../scenarios/load/sources.ts';
 import { tokenIn } from '../../../../scenarios/load/tokens.ts';
 import { sameFailureIn, DOUBT } from '../../../../scenarios/explain/replay/recording.ts';
 import { reportedRound, roundOf } from '../reported-round.ts';
@@ -44,7 +46,18 @@ export async function runOnRealServers(
   options: RealRunOptions,
 ): Promise<ExitStatus> {
   if (names.length === 0) throw new UsageError('no scenario is given; try `zabsim run first --real`');
-  return runAll(deps, scenariosIn(deps, names), { ...options, variants: 'all' });
+  // Name each variant first, so that `runAll` notices if real servers refuse one of them.
+  const { sources } = loadPlanSources(scenariosIn(deps, names), {
+    ...pick(options, ['config', 'java', 'vary']),
+    variants: 'all',
+    areServersReal: true,
+    files: await deps.inputFiles(),
+  });
+  return runAll(
+    deps,
+    sources.map(({ word }) => word),
+    options,
+  );
 }
 
 /**

@@ -4,7 +4,7 @@ import { exactName, versionIn } from '../../../../protocol/release/release.ts';
 import { BadInput, UsageError } from '../../../../scenarios/io/errors.ts';
 import type { RunRequest } from '../../../../scenarios/io/run-to-end.ts';
 import { pick } from 'es-toolkit/object';
-import { loadPlanSources, type SourceOptions } from '../../../../scenarios/load/sources.ts';
+import { loadPlanSources } from '../../../../scenarios/load/sources.ts';
 import { missingProperties } from '../../../../scenarios/addons/java/servers/properties.ts';
 import {
   isInLockstep,
@@ -79,11 +79,11 @@ export type RealRun = LoadedRun & { readonly word: string };
 export async function realRuns(
   deps: CommandLineDeps,
   names: readonly string[],
-  options: OneRunOptions & RealOptions & Pick<SourceOptions, 'vary'>,
+  options: OneRunOptions & RealOptions,
   servers?: RealServers,
 ): Promise<readonly [RealRun, ...RealRun[]]> {
   const { sources, warnings } = loadPlanSources(names, {
-    ...pick(options, ['config', 'java', 'vary', 'variants']),
+    ...pick(options, ['config', 'java', 'variants']),
     release: servers?.simulatedRelease,
     areServersReal: true,
     files: await deps.inputFiles(),
