@@ -24,7 +24,7 @@ const ZOO_CFG = 'ensemble.config=';
 const OWN_KEYS = /^(clients|timeline|duration|settling|expect|firstLeader)\b/;
 /** The flags that set a key, which `--vary` would replace without a word. */
 const FLAGS_OF_KEYS = [
-  ['release', '--release', /^release=/],
+  ['release', '--release', /^(ensemble\.)?release=/],
   ['data', '--data', /^data(\.size)?=/],
   ['znodes', '--znodes', /^data(\.znodes)?=/],
 ] as const;

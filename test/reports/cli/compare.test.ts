@@ -257,3 +257,9 @@ expect: [{ outage: { atMost: 2s } }]
     expect((await zabsim(replay.split(' ').slice(2), { folder })).status).toBe(1);
   });
 });
+
+it.each(['release', 'ensemble.release'])('`downtime --vary %s` is refused with --release', async (key) => {
+  const words = `downtime zoo.cfg --vary ${key}=3.4.13,3.9.7 --release 3.8.4 --seeds 1..1 --jobs 1 --sessions 2s`;
+  const { status, stderr } = await zabsim(words, { disk: ONE_SERVER });
+  expect([status, stderr]).toEqual([2, expect.stringContaining('would replace --release')]);
+});
