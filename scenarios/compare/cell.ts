@@ -77,7 +77,7 @@ export class Cell implements Measured {
     return this.#worst?.row.hasFailed === true || this.#failsTogether;
   }
 
-  /** Whether a run counts as passed. None does if the variant fails for something that all its runs have in common. */
+  /** Whether a run passed. No run passes if the whole variant fails, as when its fault never fires. */
   hasPassed({ hasFailed }: RunRow): boolean {
     return !hasFailed && !this.#failsTogether && this.subject.objection === undefined;
   }

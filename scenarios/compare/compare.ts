@@ -20,7 +20,7 @@ export interface CompareOptions {
   readonly workers?: RunsAhead | undefined;
   readonly signal: AbortSignal;
   readonly onRun: (done: number, planned: number) => void;
-  /** Is called after the last run, and may make further runs that explain the worst ones. */
+  /** Called after the last run. It may rerun the worst runs to explain them. */
   readonly afterRuns?: (cells: readonly Cell[]) => Promise<void>;
 }
 

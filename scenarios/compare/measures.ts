@@ -82,7 +82,7 @@ export const lengthOf = ({ toMs, ms }: Outage): number =>
 /** The measures of a run, and what a comparison must know in order to be fair. */
 export interface Figures {
   readonly values: Values;
-  /** A fault didn't fire, so tables and tests leave the values out. */
+  /** Whether a fault didn't fire in this run. If so, tables and statistical tests ignore the run's figures. */
   readonly lacksFault: boolean;
   /** The run ended early, or while the ensemble was down, or during its longest wait. Its values may be too low. */
   readonly isCutShort: boolean;

@@ -49,7 +49,7 @@ function blamedAmong(
 ): readonly string[] {
   const enough = enoughOf(suspects, (kept) => !passesWithout(difference(suspects, kept)));
   if (enough.length === 1 || plan.java !== undefined) return enough;
-  // Several are often left only because each shifts the timing. The search of the report tells which one is to blame.
+  // Several defects often remain only because each shifts the timing. `responsibleFor` finds the real culprit.
   const blamed = responsibleFor(promise, plan, seed)?.defects ?? [];
   return blamed.length > 0 && blamed.every((id) => suspects.includes(id)) ? blamed : enough;
 }

@@ -154,7 +154,7 @@ function load(given: Named): LoadResult {
   return loadVariant(defined(variant, 'the name of a scenario'), files, flagEdits(given));
 }
 
-/** With real servers, the release is that of their jars. */
+/** The edits for `--config` and `--release`. With `--real` the jars decide the release, so errors name that flag. */
 const flagEdits = (given: Named): readonly Edit[] =>
   overrideEdits(given).map((edit) =>
     edit.kind === 'release' && given.areServersReal === true

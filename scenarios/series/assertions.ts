@@ -56,7 +56,7 @@ async function passesControls<Run extends PlannedRun>(plain: Run, make: MakeCont
 /** An assertion may be about the data of one process, which needs no lock. These sabotages falsify such data. */
 const SABOTAGES_OF_DATA: readonly Control[] = ['lostUpdates', 'doubledWrites', 'staleReads', 'droppedEvents'];
 
-/** Code that only crashes under a sabotage has checked nothing. */
+/** Whether an assertion notices falsified data. A crash doesn't count, because it checks nothing. */
 async function assertsData<Run extends PlannedRun>(plain: Run, make: MakeControl<Run>): Promise<boolean> {
   for (const control of SABOTAGES_OF_DATA) {
     const parts = await make({ ...plain, plan: { ...plain.plan, control } });

@@ -37,7 +37,7 @@ function refuseUnusedFlags(
   inputs: readonly CheckedInput[],
   { config, jvmFlags, print, exceptions }: Flags,
 ): void {
-  // A file that can't be read is of no kind, and its own error says more.
+  // If a file can't be read, we don't know its kind, and its own error is more useful.
   if (inputs.some(({ checked }) => checked.kind === 'scenario' && checked.problems.length > 0)) return;
   const scenarios = inputs.filter(({ checked }) => checked.kind === 'scenario').length;
   if (config !== undefined && scenarios === 0)

@@ -136,7 +136,7 @@ function runCounts(all: readonly SeedsSummary[]): readonly Count[] {
 /** A finding's row. If it is about all runs together, as an untested check is, it has a command but opens no run. */
 function rowWithRun(finding: SeedsFinding, runs: ScenarioRuns): Row<RunRequest> {
   const { planned, runs: count, figures, first } = runs.summary;
-  // The row of a pass shows the longest outage, so it opens the run that had it.
+  // A passing row shows the longest outage, so clicking it opens the run with that outage.
   const isOfEveryRun = finding.kind === 'held' || planned === 1;
   const told = isOfEveryRun ? { count, toldBy: figures.worstSeed ?? first?.result.seed } : finding.told;
   const run = runs.runWith(told?.toldBy);

@@ -23,7 +23,7 @@ export interface Reporter {
   end?(result: RunsResult): void;
 }
 
-/** Builds the result from the runs, and passes each step on to the reporters. */
+/** Collects finished runs into a `RunsResult`, and notifies the reporters as each run or scenario ends. */
 export class RunsTally {
   readonly #tell: (how: (reporter: Reporter) => void) => void;
   readonly #scenarios: SeedsSummary[] = [];

@@ -65,7 +65,7 @@ export interface Launch {
   /** All Compose files and manifests that were given to the command. One may define what another refers to. */
   readonly together?: readonly { readonly file: string; readonly text: string }[];
   readonly stated?: StatedServers | undefined;
-  /** The size of the data in the runs. A deployment compares it with the memory of its containers. */
+  /** The simulated data size. The deployment reader checks that it fits into the containers' memory. */
   readonly dataBytes?: number | undefined;
   /** Read a deployment as Zabsim 0.8.0 did, to replay one of its tokens. */
   readonly ignoresCpuLimits?: boolean;

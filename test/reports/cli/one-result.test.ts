@@ -15,7 +15,7 @@ import {
 } from '../../support/reports/claims.ts';
 import { afterSteps, zabsim } from '../../support/reports/small-scenarios.ts';
 
-/** Long ticks and sessions keep `downtime` quick: few pings, and no session to save by further runs. */
+/** Long ticks and sessions keep `downtime` quick: there are few pings, and no expired sessions to explain. */
 const CFG = 'tickTime=10000\ninitLimit=5\nsyncLimit=2\ndataDir=/data\nclientPort=2181\n';
 const SCENARIO = `ensemble: { config: zoo.cfg }
 clients: { app: { session: 20s, does: [{ every: 5s, from: 2s, set: / }] } }

@@ -32,7 +32,7 @@ export interface DeployedServer {
   readonly lines: readonly Word[];
   /** The path of the mounted zoo.cfg that it reads. */
   readonly ownFile: string | undefined;
-  /** The parts of its image, command and variables that may change its zoo.cfg, and that the reader doesn't know. */
+  /** The unrecognized parts of the server's image, command and variables that could change its zoo.cfg. */
   readonly unknownStart: readonly Word[];
   /** The JVM options that the reader doesn't know or can't see, in words. */
   readonly unknown: readonly Word[];

@@ -29,7 +29,7 @@ it.each<[string, boolean, object]>([
   expect([inJournal !== undefined, inQueue !== undefined]).toEqual([isAccepted, isAccepted]);
 });
 
-it("a journal of Zabsim 0.8.0 keeps its doubt about a client's lookups, and gets no other", () => {
+it("a journal of Zabsim 0.8.0 keeps its warning about a client's lookups, and gains no others", () => {
   const remark = { kind: 'clients', outcome: 'notTested', why: 'unknown', remark: true };
   const parts = ['how app finds its servers', 'the scenario'].map((name) => ({ ...remark, name }));
   const outcome = { ...outcomeOf(0), tested: { index: 0, parts, uncontrolled: [] } };
