@@ -61,6 +61,8 @@ function withWhitelists<Scenario extends WrittenKeys>(
     PROBE_KINDS.some((kind) => kind in (supervisor ?? {})) || timeline.some((entry) => 'probes' in entry);
   if (!isProbed) return written;
   const whitelistOf = ({ config, release }: WithFile): object | undefined => {
+    // Only beside a `config` is `release` a version. On its own, it's the fault that lets held packets through.
+    if (config === undefined) return undefined;
     const version = release === undefined ? launch.version : versionIn(release);
     const whitelist = fourLetterWordsOf({ config }, named, { ...launch, version });
     return whitelist && { whitelist };
