@@ -4,8 +4,9 @@ import { runToEnd } from '../../scenarios/io/run-to-end.ts';
 import { downtimeOverview, type WorstRun } from '../formats/overview/downtime-overview.ts';
 import { overviewPage } from '../formats/page-file.ts';
 import { runRequest } from '../formats/page-request.ts';
-import { type DowntimeTable, describedPlan } from '../text/commands/downtime-text.ts';
-import type { DowntimeResult } from '../text/commands/downtime-verdict.ts';
+import type { DowntimeTable } from '../text/downtime/downtime-table.ts';
+import { describedPlan } from '../text/downtime/failure-titles.ts';
+import type { DowntimeResult } from '../text/downtime/downtime-verdict.ts';
 import { repeatOfRun } from '../text/run/run-token.ts';
 import type { CommandLineDeps } from './deps.ts';
 

@@ -9,14 +9,11 @@ import { downtimeJson } from '../formats/downtime-json.ts';
 import { reviewJson } from '../formats/command-json.ts';
 import { reviewText } from '../text/commands/check-text.ts';
 import { printable } from '../text/layout/display-width.ts';
-import {
-  describedPlan,
-  type DowntimeTable,
-  downtimeText,
-  failureTitle,
-} from '../text/commands/downtime-text.ts';
+import type { DowntimeTable } from '../text/downtime/downtime-table.ts';
+import { downtimeText } from '../text/downtime/downtime-text.ts';
+import { describedPlan, failureTitle } from '../text/downtime/failure-titles.ts';
 import { problemsText } from '../text/commands/problem-text.ts';
-import { downtimeJob, downtimeResult } from '../text/commands/downtime-verdict.ts';
+import { downtimeJob, downtimeResult } from '../text/downtime/downtime-verdict.ts';
 import { createFile, despiteErrors, saveScenario } from './created-files.ts';
 import type { CommandLineDeps } from './deps.ts';
 import { type ExitStatus, STATUS_AFTER } from './exit-status.ts';

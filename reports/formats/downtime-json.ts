@@ -4,7 +4,9 @@ import { clientNames, faultMs } from '../../scenarios/downtime/plans.ts';
 import { grantedMs } from '../../scenarios/explain/experiments/other-settings.ts';
 import { agreesWithReal, type SettingChange } from '../../scenarios/downtime/table.ts';
 import { scenarioNames } from '../../sim/model/plan/text/names.ts';
-import { awayText, type DowntimeTable, failureTitle } from '../text/commands/downtime-text.ts';
+import { awayText } from '../text/downtime/downtime-answer.ts';
+import type { DowntimeTable } from '../text/downtime/downtime-table.ts';
+import { failureTitle } from '../text/downtime/failure-titles.ts';
 
 /** One line of JSON. */
 export function downtimeJson(

@@ -9,7 +9,8 @@ import { NEW_POD_MS } from '../../../scenarios/downtime/plans.ts';
 import { counted, cutList, listed } from '../../../sim/kernel/numbers.ts';
 import { namesIn } from './change-procedures.ts';
 import type { ChangeReport } from './change-text.ts';
-import { assumedText, seconds } from '../../text/commands/downtime-text.ts';
+import { assumedText } from '../../text/downtime/downtime-notes.ts';
+import { seconds } from '../../text/downtime/failure-titles.ts';
 
 export const notesOf = (report: ChangeReport): readonly string[] => [
   ...notesOfRuns(report),

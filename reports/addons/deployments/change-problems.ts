@@ -9,7 +9,7 @@ import { becauseText } from '../../text/metrics/outages-text.ts';
 import { refusalReasons } from '../../text/findings/setting-findings.ts';
 import { splitBrainText } from '../../text/metrics/split-brain-text.ts';
 import { waitSentences } from '../../text/explanations/wait-text.ts';
-import { awayText } from '../../text/commands/downtime-text.ts';
+import { awayText } from '../../text/downtime/downtime-answer.ts';
 
 export const PROBLEM_WORDS: Readonly<Record<ProcedureProblem, string>> = {
   lostWrites: 'acknowledged writes are lost',

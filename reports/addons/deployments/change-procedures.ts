@@ -17,7 +17,7 @@ import { BY_HAND, type Pace } from '../../../scenarios/downtime/plans.ts';
 import { listed } from '../../../sim/kernel/numbers.ts';
 import { scenarioNames } from '../../../sim/model/plan/text/names.ts';
 import { withServersOf } from '../../../sim/model/catalogues/zoo-cfg-change.ts';
-import { seconds } from '../../text/commands/downtime-text.ts';
+import { seconds } from '../../text/downtime/failure-titles.ts';
 
 export const namesIn = ({ before, after }: Change): ((sid: Sid) => string) =>
   scenarioNames(withServersOf(before.ensemble, after.ensemble).servers, []);

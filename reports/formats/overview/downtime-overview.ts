@@ -6,17 +6,16 @@ import type { Group, List, Overview, Row } from '../../page/overview/overview.ts
 import type { RunRequest } from '../../page/run-request.ts';
 import {
   decidersText,
-  type DowntimeTable,
-  failureTitle,
   FIGURE_TITLES,
   figureCells,
-  notes,
-  strandedText,
   toneOfRow,
   valueText,
   whatIfsOf,
-} from '../../text/commands/downtime-text.ts';
-import { type DowntimeResult, verdictTexts, warningText } from '../../text/commands/downtime-verdict.ts';
+} from '../../text/downtime/downtime-cells.ts';
+import { notes, strandedText } from '../../text/downtime/downtime-notes.ts';
+import type { DowntimeTable } from '../../text/downtime/downtime-table.ts';
+import { failureTitle } from '../../text/downtime/failure-titles.ts';
+import { type DowntimeResult, verdictTexts, warningText } from '../../text/downtime/downtime-verdict.ts';
 import type { Repeat } from '../../text/run/reproduce.ts';
 import { releaseOfPlan } from '../../text/history/versions-text.ts';
 import { asPrinted, factsWith, groupOf, spreadOf } from './parts.ts';

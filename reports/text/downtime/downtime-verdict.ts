@@ -5,8 +5,9 @@ import type { Exceptions } from '../../../scenarios/format/zoo-cfg/objections.ts
 import type { Problem } from '../../../scenarios/io/problem.ts';
 import type { SeriesEnd } from '../../../scenarios/series/run-series.ts';
 import { type Finding, withFullStop } from '../findings/finding.ts';
-import { type DowntimeTable, openingTexts, verdictText } from './downtime-text.ts';
-import { objectionFinding } from './objection-finding.ts';
+import { openingTexts, verdictText } from './downtime-answer.ts';
+import type { DowntimeTable } from './downtime-table.ts';
+import { objectionFinding } from '../commands/objection-finding.ts';
 
 export interface DowntimeResult extends DowntimeTable, Pick<LoadedSetup, 'warnings'> {
   readonly end: SeriesEnd;
