@@ -12,6 +12,7 @@ import { type NamedFiles, readZooCfgs, reviewZooCfgs } from './zoo-cfg-files.ts'
 import { besideFile, DISK, displayPath, type FileReader, type FileText, joinPath } from '../io/files.ts';
 import { libraryNames, defectNames, namedPath } from './library.ts';
 import { onEnsemble, type ReadEnsemble } from './other-ensemble/on-ensemble.ts';
+import { rechecked } from './other-ensemble/recheck.ts';
 import { type Problem, sortProblems, toProblem } from '../io/problem.ts';
 import { whyJavaCannotRead } from './zoo-cfg/java-text.ts';
 import type { Launch } from './zoo-cfg/zoo-cfg.ts';
@@ -144,7 +145,10 @@ function withOtherEnsemble(
   if (!loaded.ok || config === undefined)
     return refuse([...read.problems, ...(loaded.ok ? [] : loaded.problems)], read.warnings);
   const isOwn = isOwnScenario(name, loaded.plan, files);
-  return onEnsemble({ name, loaded, isOwn }, { edit, edits }, { ...read, config });
+  const moved = onEnsemble({ name, loaded, isOwn }, { edit, edits }, { ...read, config });
+  return moved.ok
+    ? rechecked(loaded.plan, moved, { name, config: edit.config }, (text) => loadText(name, text, files))
+    : moved;
 }
 
 export const deploymentsAmong = (

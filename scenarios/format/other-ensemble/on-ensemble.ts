@@ -2,6 +2,7 @@
 import { xorBy, zip } from 'es-toolkit/array';
 import { parseDocument } from 'yaml';
 import type { EnsembleConfig } from '../../../protocol/config.ts';
+import { pairsIn } from '../../../protocol/other-lines.ts';
 import { counted } from '../../../sim/kernel/numbers.ts';
 import type { RunPlan } from '../../../sim/model/plan/plan.ts';
 import { partyNamesOf } from '../../../sim/model/plan/text/names.ts';
@@ -47,7 +48,8 @@ export function onEnsemble(
   if ('needs' in replaced) return lacking(replaced.needs);
   const { settlingMs } = !isBorrowed && keys.includes('settling') ? loaded.plan : replaced.plan;
   const { leftOut: _ofOwnFiles, ...plan } = hosted({ ...replaced.plan, settlingMs }, read);
-  const cancelled = cancelledBy(edit, hostedKeys(replaced.plan, plan), edits);
+  const overwritten = [...hostedKeys(replaced.plan, plan), ...overwrittenLines(loaded.addedLines, ensemble)];
+  const cancelled = cancelledBy(edit, overwritten, edits);
   if (cancelled !== undefined) return refuse([cancelled]);
   const tagged = loaded.namedRelease === undefined ? read.hosting?.release : undefined;
   const dropped = loaded.plan.expectations.length - plan.expectations.length;
@@ -80,6 +82,13 @@ function hostedKeys(before: RunPlan, after: RunPlan): readonly Steps[] {
     JSON.stringify([steps, node]),
   );
   return changed.map(({ steps }) => steps).filter(({ length }) => length > 0);
+}
+
+/** The key `ensemble.otherLines`, if the zoo.cfg has another value for one of the lines that the scenario adds. */
+function overwrittenLines(addedLines: string | undefined, { otherLines }: EnsembleConfig): readonly Steps[] {
+  const ofFile = pairsIn(otherLines);
+  const differs = [...pairsIn(addedLines ?? '')].some(([key, value]) => (ofFile.get(key) ?? value) !== value);
+  return differs ? [['ensemble', 'otherLines']] : [];
 }
 
 /**

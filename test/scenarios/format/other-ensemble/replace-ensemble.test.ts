@@ -4,6 +4,7 @@ import { libraryNames } from '../../../../scenarios/format/library.ts';
 import { overrideEdits } from '../../../../scenarios/format/edits.ts';
 import { type LoadResult, loadScenario } from '../../../../scenarios/format/loader.ts';
 import type { RunPlan } from '../../../../sim/model/plan/plan.ts';
+import { variantEdits } from '../../../../scenarios/format/variants.ts';
 import { valuesOf } from '../../../../sim/model/plan/plan-settings.ts';
 import { memoryFiles } from '../../../support/scenarios/scenario-text.ts';
 
@@ -192,8 +193,51 @@ duration: 10s`;
     expect(planWithLines(SWITCHES_OFF, 'sslQuorum=false').ensemble.otherLines).toBe('sslQuorum=false');
   });
 
+  it('are refused if a variant set them and the file would replace them', () => {
+    const files = memoryFiles({
+      'zoo.cfg': zooCfg([...participants(3), 'sslQuorum=false']),
+      'mine.yaml': 'ensemble: { servers: 3 }\nduration: 10s',
+    });
+    const choices = ['ensemble.otherLines=sslQuorum=true'];
+    const edits = [
+      ...variantEdits({ scenario: 'mine.yaml', choices }, files),
+      ...overrideEdits({ config: 'zoo.cfg' }),
+    ];
+    expect(loadScenario('mine.yaml', files, edits)).toMatchObject({
+      problems: [
+        {
+          file: '--config zoo.cfg',
+          message: 'this would cancel --vary ensemble.otherLines=sslQuorum=true',
+        },
+      ],
+    });
+  });
+
   it('lack the lines of the zoo.cfg that is replaced', () => {
     const plan = planWithLines('ensemble: { config: own.cfg, otherLines: leaderServes=no }\nduration: 10s');
     expect(plan.ensemble.otherLines).toBe('leaderServes=no');
+  });
+});
+
+describe('the loader checks a scenario again after --config has moved it', () => {
+  const messagesOf = (loaded: LoadResult): readonly string[] =>
+    [...(loaded.ok ? [] : loaded.problems), ...(loaded.warnings ?? [])].map(({ message }) => message);
+  const SHORT_SESSION = 'clients: { alice: { session: 3s } }\nduration: 10s';
+
+  it('warns of a session timeout that only the new servers change', () => {
+    const scenario = `ensemble: { servers: 3, tickTime: 500ms }\n${SHORT_SESSION}`;
+    expect(messagesOf(load(zooCfg(participants(3)), 'mine.yaml', scenario))).toEqual([
+      'mine.yaml has `session: 3s`: the servers will grant 4s instead of 3s',
+    ]);
+  });
+
+  it('drops the warning about a session timeout that only the old servers changed', () => {
+    const scenario = `ensemble: { servers: 3 }\n${SHORT_SESSION}`;
+    expect(messagesOf(load(zooCfg(participants(3), 500), 'mine.yaml', scenario))).toEqual([]);
+  });
+
+  it('keeps the line of a warning that holds for both ensembles', () => {
+    const loaded = load(zooCfg(participants(3)), 'mine.yaml', `ensemble: { servers: 3 }\n${SHORT_SESSION}`);
+    expect(loaded.warnings).toMatchObject([{ file: 'mine.yaml', line: 2 }]);
   });
 });
