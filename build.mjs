@@ -207,6 +207,25 @@ const withGlobalProcess = {
   },
 };
 
+const EXPORT_GETTER =
+  /^Object\.defineProperty\(exports, "([\w$]+)", \{\s+enumerable: true,\s+get: function \(\) \{\s+return ([\w$]+);\s+\}\s+\}\);/gm;
+const CONSTANT = /(?<=^(?:const|class|(?:async )?function\*?) )[\w$]+|(?<=^var )[\w$]+(?= = class\b)/gm;
+
+/**
+ * The bundler exports each name of a chunk through a getter, in case it's assigned later. Constants, functions and
+ * classes never are, so they become plain properties, which are faster to read and take a third of the bytes.
+ * @type {import('rolldown').Plugin}
+ */
+const withPlainExports = {
+  name: 'with-plain-exports',
+  renderChunk(code) {
+    const constants = new Set(code.match(CONSTANT));
+    return code.replace(EXPORT_GETTER, (getter, name, local) =>
+      constants.has(local) ? `exports.${name} = ${local};` : getter,
+    );
+  },
+};
+
 /**
  * Bundles all that runs in Node, with its packages. The bundle is CommonJS, because Jest can `require` nothing else,
  * and `import` takes it too. It is split into chunks, so that each command loads only what it uses. It is not
@@ -222,7 +241,7 @@ async function writeBundle() {
     platform: 'node',
     tsconfig: false,
     external: 'fast-check',
-    plugins: [withModuleUrls, withLateTextPackages, withGlobalProcess],
+    plugins: [withModuleUrls, withLateTextPackages, withGlobalProcess, withPlainExports],
     // The command line loads some modules late, which the API needs at once.
     checks: { ineffectiveDynamicImport: false },
     output: {

@@ -13,8 +13,8 @@ describe('the package', () => {
   const isPacked = (wanted: string): boolean =>
     paths.has(wanted) || files.some(({ path }) => path.startsWith(`${wanted}/`));
 
-  it('has at most 12.5 MB', () => {
-    expect(files.reduce((bytes, { size }) => bytes + size, 0)).toBeLessThanOrEqual(12_500_000);
+  it('has at most 12 MB', () => {
+    expect(files.reduce((bytes, { size }) => bytes + size, 0)).toBeLessThanOrEqual(12_000_000);
   });
 
   it('has the simulator once for Node, and no source map', () => {
