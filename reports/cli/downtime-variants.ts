@@ -22,12 +22,6 @@ import type { ExitStatus } from './exit-status.ts';
 const ZOO_CFG = 'ensemble.config=';
 /** These keys are decided by `downtime` itself. */
 const OWN_KEYS = /^(clients|timeline|duration|settling|expect|firstLeader)\b/;
-/** The flags that set a key, which `--vary` would replace without a word. */
-const FLAGS_OF_KEYS = [
-  ['release', '--release', /^(ensemble\.)?release=/],
-  ['data', '--data', /^data(\.size)?=/],
-  ['znodes', '--znodes', /^data(\.znodes)?=/],
-] as const;
 
 type Variant = LoadedSetup & { readonly choices: readonly string[] };
 
@@ -39,7 +33,7 @@ export async function compareDowntime(
   withStart: (loaded: LoadedSetup) => Promise<LoadedSetup>,
 ): Promise<ExitStatus> {
   const { vary = [], report: path, exceptions } = options;
-  checkVaried(options);
+  checkVaried(vary);
   const variants: Variant[] = [];
   for (const all of combinations(vary)) {
     const other = all.find((choice) => choice.startsWith(ZOO_CFG));
@@ -78,18 +72,12 @@ export async function compareDowntime(
   return status;
 }
 
-function checkVaried(options: DowntimeFlags): void {
-  const { vary = [] } = options;
+function checkVaried(vary: readonly string[]): void {
   const own = vary.find((text) => OWN_KEYS.test(text));
   if (own !== undefined)
     throw new UsageError(
       `--vary ${own}: \`downtime\` makes its own clients and faults; vary those with \`run\``,
     );
-  for (const [option, flag, key] of FLAGS_OF_KEYS) {
-    const varied = vary.find((text) => key.test(text));
-    if (varied !== undefined && options[option] !== undefined)
-      throw new UsageError(`--vary ${varied} would replace ${flag}; leave out one of them`);
-  }
 }
 
 /** A variant that turns forceSync back on doesn't inherit the file's warning about forceSync=no. */

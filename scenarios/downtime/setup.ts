@@ -1,6 +1,7 @@
 /** Reads the files and options of `zabsim downtime`. */
 import type { RunPlan } from '../../sim/model/plan/plan.ts';
 import { writeScenario } from '../format/scenario.ts';
+import { flagEdits, overrideEdits } from '../format/edits.ts';
 import { variantEdits } from '../format/variants.ts';
 import { NO_FILES } from '../io/files.ts';
 import { assert } from '../../protocol/assert.ts';
@@ -99,7 +100,7 @@ export function loadSetup(path: string, options: DowntimeOptions, inputFiles: In
   const warnings = [...defects, ...input.warnings];
   if (input.isRefused) throw new BadInput(input.conflicts);
   const own = setupOf(input, { ...input.config, servers: withShortHosts(input.config.servers) }, options);
-  const plan = varied(own.plan, options.choices ?? []);
+  const plan = varied(own.plan, options);
   const config = plan === own.plan ? input.config : plan.ensemble;
   checkLimits(config, options);
   const hasPods = hosting?.hasPods ?? false;
@@ -118,14 +119,15 @@ export function loadSetup(path: string, options: DowntimeOptions, inputFiles: In
 }
 
 /** Changes the ensemble and its environment as the same choices would change a scenario. */
-function varied(plan: RunPlan, choices: readonly string[]): RunPlan {
+function varied(plan: RunPlan, { choices = [], release, data, znodes }: DowntimeOptions): RunPlan {
   if (choices.length === 0) return plan;
-  const loaded = loadText(
-    '--vary',
-    writeScenario(plan, '', 'byHand'),
-    NO_FILES,
-    variantEdits({ scenario: '', choices }, NO_FILES),
-  );
+  // The plan already has the flags' values. They're edits too, so that the loader refuses a variant that cancels one.
+  const loaded = loadText('--vary', writeScenario(plan, '', 'byHand'), NO_FILES, [
+    ...flagEdits('--data', 'data.size', data),
+    ...flagEdits('--znodes', 'data.znodes', znodes),
+    ...variantEdits({ scenario: '', choices }, NO_FILES),
+    ...overrideEdits({ release }),
+  ]);
   if (!loaded.ok) throw new BadInput(loaded.problems);
   return loaded.plan;
 }

@@ -81,6 +81,13 @@ export function overrideEdits({ release, config }: Overrides): readonly Edit[] {
   return edits;
 }
 
+/** The edit of a flag that stands for one key, as `--data 5GB` does for `data.size`. None if the flag isn't given. */
+export function flagEdits(flag: string, key: string, given: string | number | undefined): readonly Edit[] {
+  if (given === undefined) return [];
+  const origin = flagOrigin(`${flag} ${given}`);
+  return [{ kind: 'set', key, value: scalarAt(given, origin), origin }];
+}
+
 export const addedFaultEdits = (entries: readonly string[] | undefined): readonly Edit[] =>
   entries === undefined ? [] : [{ kind: 'faults', entries, origin: TOKEN_ORIGIN }];
 

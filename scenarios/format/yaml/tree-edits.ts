@@ -142,5 +142,5 @@ export function portableCopy<Kind extends Node>(node: Kind, locate: (offset: num
 }
 
 /** A node for a text that comes from `position`. */
-export const scalarAt = (text: string | null, position: Position): Scalar =>
-  portableCopy(new Scalar(text), () => position);
+export const scalarAt = (value: string | number | null, position: Position): Scalar =>
+  portableCopy(new Scalar(value), () => position);

@@ -198,13 +198,6 @@ describe('`zabsim downtime`', () => {
     expect(stdout).toMatch(/^zoo\.cfg: losing the site of zk1 stops the service until that site is back/);
   });
 
-  it('refuses a --vary that would replace --release', async () => {
-    const { status, stderr } = await zabsim('downtime zoo.cfg --release 3.5.9 --vary release=3.8.4,3.9.7', {
-      disk: ONE_SERVER,
-    });
-    expect([status, stderr]).toEqual([2, expect.stringContaining('would replace --release')]);
-  });
-
   it('saves short scenarios without a mistake, which have one entry for equal clients', async () => {
     const { files, folder } = await zabsim('downtime zoo.cfg --sessions 2s --seeds 1..1 --save out', {
       disk: ONE_SERVER,
@@ -258,8 +251,17 @@ expect: [{ outage: { atMost: 2s } }]
   });
 });
 
-it.each(['release', 'ensemble.release'])('`downtime --vary %s` is refused with --release', async (key) => {
-  const words = `downtime zoo.cfg --vary ${key}=3.4.13,3.9.7 --release 3.8.4 --seeds 1..1 --jobs 1 --sessions 2s`;
-  const { status, stderr } = await zabsim(words, { disk: ONE_SERVER });
-  expect([status, stderr]).toEqual([2, expect.stringContaining('would replace --release')]);
+it.each([
+  ['release=3.4.13,3.9.7', '--release 3.8.4'],
+  ['ensemble.release=3.4.13,3.9.7', '--release 3.8.4'],
+  ['ensemble={servers:[a],release:3.4.13},{servers:[a]}', '--release 3.8.4'],
+  ['data.size=1GB,2GB', '--data 5GB'],
+  ['data={size:1GB},{size:2GB}', '--data 5GB'],
+  ['data.znodes=10,20', '--data 5GB --znodes 30'],
+])('`downtime --vary %s` is refused with %s, and the error names both', async (vary, flags) => {
+  const words = [...`downtime zoo.cfg ${flags} --seeds 1..1 --jobs 1 --sessions 2s`.split(' '), '--vary'];
+  const { status, stderr } = await zabsim([...words, vary.replaceAll(':', ': ')], { disk: ONE_SERVER });
+  expect([status, stderr]).toEqual([2, expect.stringContaining('this would cancel')]);
+  expect(stderr).toContain(`--vary ${vary.replace(/=.*/, '')}=`);
+  expect(stderr).toContain(flags.split(' ').slice(-2).join(' '));
 });
