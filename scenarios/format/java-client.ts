@@ -3,8 +3,10 @@ import { z } from 'zod';
 import { pairsIn } from '../../protocol/other-lines.ts';
 import { definitionOf, type TextValue } from '../../protocol/settings.ts';
 import type { ClientPlan, JavaMain, Texts, Security } from '../../sim/model/plan/client-plan.ts';
+import { withJavaTexts, withPasswordsIn } from './java-passwords.ts';
 import { block, type Lines, pairs } from './lines.ts';
 import type { SourceLocation } from './source-location.ts';
+import { publicPassword } from './stand-ins.ts';
 
 const JAVA_CLASS = { error: 'the name of a class, such as com.acme.Worker' };
 const text = z.union([z.string(), z.int(), z.boolean()], {
@@ -126,7 +128,22 @@ export function readJava(
   }
   java = { ...java, ...readSecurity(written, client) };
   checkFolders(new Set(Object.keys(java.files ?? {})), client.at('files'));
+  warnOfStandIns(java, client.at('java'));
   return { java, external: true, code: [] };
+}
+
+/** A stand-in can't open a key store, for example, so the user has to know which values the program doesn't get. */
+function warnOfStandIns(java: JavaMain, location: SourceLocation): void {
+  const names = new Set<string>();
+  withJavaTexts(java, (name, text) => {
+    if (withPasswordsIn(name, text, publicPassword) !== text) names.add(`\`${name || 'args'}\``);
+    return text;
+  });
+  if (names.size > 0)
+    location.warning(
+      `the program gets stand-ins for the passwords in ${[...names].join(', ')}`,
+      '`{ZABSIM_SECRET_NAME}` where it needs the real one, which Zabsim then reads from that environment variable',
+    );
 }
 
 function readSecurity({ tls, sasl, credentials }: Written, client: SourceLocation): Security {

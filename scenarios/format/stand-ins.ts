@@ -4,10 +4,16 @@
  * replaced again, so a saved plan loads unchanged and keeps its fingerprint.
  */
 import { pick } from 'es-toolkit/object';
-import { generateDigest, standInFor } from '../../protocol/auth/digest-authentication-provider.ts';
+import {
+  generateDigest,
+  isSameUser,
+  standInFor,
+} from '../../protocol/auth/digest-authentication-provider.ts';
 import type { Activity, ClientPlan } from '../../sim/model/plan/client-plan.ts';
+import { hasJava, withOwnName } from '../../sim/model/plan/java-clients.ts';
 import { valuesOf } from '../../sim/model/plan/plan-settings.ts';
 import type { RunPlan } from '../../sim/model/plan/plan.ts';
+import { type Replace, withJavaTexts, withPasswordsIn } from './java-passwords.ts';
 import { withoutSecrets } from './zoo-cfg/secrets.ts';
 
 /** The credentials in the fuzzer's plans and in the built-in scenarios. They're public, so they stay as they are. */
@@ -21,19 +27,20 @@ const UNREAD = 'stand-in-0';
 /** The hash in a digest: SHA-1 in Base64. */
 const HASH = /[A-Za-z\d+/]{27}=/g;
 
+const DIGEST = new RegExp(`(?<![\\w.@-])[\\w.@-]+:${HASH.source}`, 'g');
+
 /** With `{n}` in the credentials, this many repetitions still match the digests that a scenario spells out. */
 const MATCHED_REPETITIONS = 100;
 
 /** The parts of a plan before its passwords were replaced. They're kept outside the plan so that nothing saves them. */
 const AS_WRITTEN = new WeakMap<RunPlan['clients'], Partial<RunPlan>>();
 
-/** Replaces the credentials of each `auth`, and their digests in ACLs and in `superDigest`. */
+/** Replaces the passwords of each `auth` and of Java clients, and their digests in ACLs and in `superDigest`. */
 export function withStandIns(written: RunPlan): RunPlan {
   const plan = withSuperUser(written);
-  // A Java client may log in with the same password, and real servers accept only the super user's for its stand-in.
-  if (plan.clients.some(({ java }) => java !== undefined)) return plan;
   const standIns = new StandIns();
-  const clients = plan.clients.map((client) => standIns.inClient(client));
+  const withJava = hasJava(plan) ? withJavaStandIns(plan.clients, written, standIns) : plan.clients;
+  const clients = withJava.map((client) => standIns.inClient(client));
   if (standIns.isEmpty) return plan;
   const hidden = withTexts({ ...plan, clients }, (text) => standIns.inValue(text));
   AS_WRITTEN.set(hidden.clients, pick(plan, ['clients', 'ensemble', 'znodes', 'expectations']));
@@ -54,6 +61,14 @@ export function publicCredentials(credentials: string): string {
   if (credentials === '' || STAND_IN.test(credentials) || EXAMPLES.has(credentials)) return credentials;
   return plainStandIn(credentials);
 }
+
+/** Whether a password, without its user, needs no stand-in. */
+const isPublic = (password: string): boolean =>
+  STAND_IN.test(password) || [...EXAMPLES].some((example) => example.endsWith(`:${password}`));
+
+/** Like `publicCredentials`, for a password that a Java client gets. */
+export const publicPassword: Replace = (password, user) =>
+  isPublic(password) ? password : passwordOf(plainStandIn(user ? `${user}:${password}` : password));
 
 /** Keeps the user name. Without a colon, the whole text may be a password. */
 function plainStandIn(credentials: string): string {
@@ -80,6 +95,60 @@ function withSuperUser(plan: RunPlan): RunPlan {
   });
 }
 
+/** A password that can't be mistaken for a word such as `admin`, so it's replaced wherever a Java client gets it. */
+const DISTINCT = /^(?=.*[a-z])(?=.*[\dA-Z]).{7,}$/s;
+
+/**
+ * Gives Java clients stand-ins too. A program may join a user and a password itself, so a password gets one stand-in
+ * for all users. It's made for the user whose login or digest is in the plan, so that it still matches a `superDigest`
+ * from a zoo.cfg, or the real password if other code has that compiled in.
+ */
+function withJavaStandIns(clients: RunPlan['clients'], written: RunPlan, standIns: StandIns): ClientPlan[] {
+  const logins = written.clients.flatMap(({ name, activities }) =>
+    activities.flatMap(({ operation }) =>
+      operation.op === 'auth' ? [operation.credentials.replaceAll('{client}', () => name)] : [],
+    ),
+  );
+  const digests: string[] = [];
+  withTexts(written, (text) => (digests.push(...(text.match(DIGEST) ?? [])), text));
+  const users = new Set([...digests, ...logins].filter((one) => one.includes(':')).map(userOf));
+  const isInPlan = (login: string): boolean =>
+    logins.includes(login) || digests.some((digest) => isSameUser(digest, generateDigest(login)));
+  const passwords = new Set(logins.map(passwordOf).filter((one) => one !== '' && !isPublic(one)));
+
+  const inClients = (change: (name: string, text: string, replace: Replace) => string): ClientPlan[] =>
+    clients.map((client) => {
+      const replace: Replace = (template, stated) => {
+        // A variant's name has the stand-in for the bare password.
+        const given = withOwnName(template, client.name);
+        const password = [...passwords].find((one) => publicPassword(one) === given) ?? given;
+        if (isPublic(password)) return template;
+        const own = stated ? [withOwnName(stated, client.name)] : [];
+        const all = [...own, ...users];
+        passwords.add(password);
+        return standIns.share(password, all.find((user) => isInPlan(`${user}:${password}`)) ?? own[0], all);
+      };
+      const { java } = client;
+      return java
+        ? { ...client, java: withJavaTexts(java, (name, text) => change(name, text, replace)) }
+        : client;
+    });
+
+  // The first pass collects the passwords, so that the second also finds them where no name tells.
+  inClients(withPasswordsIn);
+  return inClients((name, text, replace) => {
+    const login = /^([^:]+):(.+)$/s.exec(text);
+    if (login?.[2] !== undefined && isInPlan(text)) return `${login[1]}:${replace(login[2], login[1])}`;
+    if (name === '' && passwords.has(text) && !users.has(text)) return replace(text);
+    return [...passwords]
+      .filter((password) => DISTINCT.test(password))
+      .sort((a, b) => b.length - a.length)
+      .reduce((all, one) => all.replaceAll(one, () => replace(one)), withPasswordsIn(name, text, replace));
+  });
+}
+
+const userOf = (credentials: string): string => credentials.replace(/:.*/s, '');
+const passwordOf = (credentials: string): string => credentials.replace(/^[^:]*:/, '');
 const hashOf = (credentials: string): string => generateDigest(credentials).replace(/^.*:/s, '');
 const numbered = (template: string, n: number): string => template.replaceAll('{n}', String(n));
 
@@ -92,6 +161,19 @@ class StandIns {
 
   inClient(client: ClientPlan): ClientPlan {
     return { ...client, activities: client.activities.map((one) => this.#inActivity(one, client.name)) };
+  }
+
+  /** The stand-in for a password alone. It's made for `owner`, and all `users` get it too. */
+  share(password: string, owner: string | undefined, users: readonly string[]): string {
+    let standIn = this.#byCredentials.get(password);
+    if (standIn === undefined) {
+      standIn = publicPassword(password, owner);
+      while ([...this.#byCredentials.values()].includes(standIn)) standIn += '+';
+      this.#byCredentials.set(password, standIn);
+    }
+    for (const user of users) this.#taken.add(this.#add(`${user}:${password}`, `${user}:${standIn}`));
+    this.isEmpty = false;
+    return standIn;
   }
 
   /** Replaces a value that equals some `user:password`, and the hashes within any value. */

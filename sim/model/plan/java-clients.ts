@@ -14,6 +14,10 @@ import type { RunResult } from '../trace/result.ts';
 
 export const hasJava = ({ clients }: RunPlan): boolean => clients.some(({ java }) => java !== undefined);
 
+/** Replaces `{name}` and `{n}`. A failure file may list a group's clients one by one, so `n` comes from the name. */
+export const withOwnName = (text: string, name: string): string =>
+  text.replaceAll('{name}', () => name).replaceAll('{n}', /-(\d+)$/.exec(name)?.[1] ?? '1');
+
 /** The main class of the processes that `sim.processes` starts. Setups.java writes their arguments. */
 export const SETUP_MAIN = 'zabsim.SetupMain';
 /** The name of the check that stands for `sim.atEnd`. */

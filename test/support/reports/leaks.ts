@@ -34,13 +34,14 @@ function inflated(packed: string): string {
   }
 }
 
-/** The text, and what its tokens and its packed parts hold. */
-const unpacked = (text: string): string =>
-  [
-    text,
+/** The text, and what its tokens, links and packed parts hold, at any depth: a page may hold a token. */
+function unpacked(text: string): string {
+  const parts = [
     ...(text.match(/[\w./+-]{1,99}:z[\w-]{24,}/g) ?? []).map((token) => JSON.stringify(unpackToken(token))),
     ...(text.match(/[\w-]{40,}/g) ?? []).map(inflated),
-  ].join('\n');
+  ];
+  return [text, ...parts.filter(Boolean).map(unpacked)].join('\n');
+}
 
 /** The viewer's own code, which is large and the same in every page. A page's data are in JSON scripts. */
 const CODE_OF_PAGE = /<script(?! type="application\/json")[^]*?<\/script>/g;

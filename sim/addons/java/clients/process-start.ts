@@ -1,6 +1,7 @@
 import { JavaClientsError } from '../servers/errors.ts';
 import { IS_WINDOWS } from '../jvm/environment.ts';
-import type { JavaMain, Texts } from '../../../model/plan/client-plan.ts';
+import type { JavaMain } from '../../../model/plan/client-plan.ts';
+import { withOwnName } from '../../../model/plan/java-clients.ts';
 
 interface Client extends JavaMain {
   readonly name: string;
@@ -13,11 +14,10 @@ interface Client extends JavaMain {
  */
 export function startWords(client: Client, settings: Readonly<Record<string, unknown>>): readonly string[] {
   const { name, connectString, main, args, properties = {}, env = {}, files = {} } = client;
-  // A failure file may list the clients of a group one by one, so the number comes from the name.
-  const values: Texts = { name, connectString, n: /-(\d+)$/.exec(name)?.[1] ?? '1' };
   const filled = (text: string): string =>
-    text
-      .replaceAll(/\{(connectString|name|n)\}/g, (_, key: string) => values[key] ?? '')
+    withOwnName(text, name)
+      .replaceAll('{connectString}', () => connectString)
+      .replaceAll(/\{(ZABSIM_SECRET_\w+)\}/g, (_, variable: string) => secretIn(variable, name))
       .replaceAll(/\p{Surrogate}/gu, '\uFFFD');
   const own = { ...settings, folder: folderOf(client) };
   const refusal = refusalOf(name, client);
@@ -35,6 +35,15 @@ export function startWords(client: Client, settings: Readonly<Record<string, unk
     main,
     ...args.map(filled),
   ];
+}
+
+/** A real password from Zabsim's environment. The prefix keeps a stranger's token from reading other variables. */
+function secretIn(variable: string, client: string): string {
+  const secret = process.env[variable];
+  if (secret !== undefined) return secret;
+  throw new JavaClientsError(
+    `the Java client ${client} needs a secret: set the environment variable ${variable}`,
+  );
 }
 
 const definitions = (prefix: string, values: Readonly<Record<string, unknown>>): readonly string[] =>

@@ -82,7 +82,7 @@ final class ClientHooks {
       Link.report("listen: channel", "client");
     });
     registerConnections();
-    registerSuperUser();
+    registerStandIns();
     registerThrottling();
     NettyHooks.register();
     try {
@@ -102,20 +102,28 @@ final class ClientHooks {
     });
   }
 
-  /** The superDigest may be a stand-in, which also accepts the real password. See `standInFor` in protocol/auth. */
-  private static void registerSuperUser() {
+  /** A password and its stand-in match each other's digests, as they do in `isSameUser` of protocol/auth. */
+  private static void registerStandIns() {
     Method scheme = method(".data.Id", "String getScheme()");
     Method name = method(".data.Id", "String getId()");
     Hooks.after(method(".server.ServerCnxn", "void addAuthInfo(Id)"), call -> {
       String superDigest = System.getProperty("zookeeper.DigestAuthenticationProvider.superDigest");
       if (superDigest == null || !"digest".equals(invoke(scheme, call.arguments[0]))) return;
-      String digest = invoke(name, call.arguments[0]);
-      String user = digest.substring(0, digest.indexOf(':') + 1);
-      String standIn = user + "stand-in-" + Integer.toHexString(ByteBuffer.wrap(sha1(digest)).getChar());
-      if (superDigest.equals(user + Base64.getEncoder().encodeToString(sha1(standIn)))) {
+      if (standsFor(superDigest, invoke(name, call.arguments[0]))) {
         identities.<Collection<Object>>of(call.self).add(identity.newInstance("super", ""));
       }
     });
+    Hooks.around(method(".server.auth.DigestAuthenticationProvider", "boolean matches(String, String)"), call -> {
+      String id = call.argument(0);
+      String inAcl = call.argument(1);
+      return (Boolean) call.proceed() || standsFor(id, inAcl) || standsFor(inAcl, id);
+    });
+  }
+
+  private static boolean standsFor(String digestOfStandIn, String digest) throws NoSuchAlgorithmException {
+    String user = digest.substring(0, digest.indexOf(':') + 1);
+    String standIn = user + "stand-in-" + Integer.toHexString(ByteBuffer.wrap(sha1(digest)).getChar());
+    return digestOfStandIn.equals(user + Base64.getEncoder().encodeToString(sha1(standIn)));
   }
 
   private static byte[] sha1(String text) throws NoSuchAlgorithmException {
