@@ -1,5 +1,6 @@
 /** The keys for server settings, which occur under `ensemble` and in the `settings` of a restart. */
 import { z } from 'zod';
+import { generateDigest } from '../../protocol/auth/digest-authentication-provider.ts';
 import { otherLinesOf } from '../../protocol/other-lines.ts';
 import {
   definitionOf,
@@ -10,7 +11,7 @@ import {
   type SettingName,
 } from '../../protocol/settings.ts';
 import { fileKey, sizeText, timeText } from '../../sim/kernel/quantities.ts';
-import { SECRET_NAME } from './zoo-cfg/secrets.ts';
+import { isPublicDigest, SECRET_NAME } from './zoo-cfg/secrets.ts';
 import { size, wholeMs, wholeMsOrNone } from './yaml/quantities.ts';
 
 export function settingSchema(name: SettingName): z.ZodType {
@@ -24,6 +25,9 @@ const withoutSecretValues = (lines: string): string =>
     SECRET_NAME.test(key) ? otherLinesOf([[key, value]]) : line,
   );
 
+/** A variant's name has `super:stand-in-3fa1` in place of a `superDigest`. */
+const asDigest = (text: string): string => (isPublicDigest(text) ? generateDigest(text) : text);
+
 function valueSchema(value: SettingDefinition['value']): z.ZodType {
   switch (value.type) {
     case 'flag':
@@ -32,7 +36,11 @@ function valueSchema(value: SettingDefinition['value']): z.ZodType {
         error: '`true` or `false`',
       });
     case 'text':
-      return z.string().overwrite(withoutSecretValues).regex(value.pattern, { error: value.expected });
+      return z
+        .string()
+        .overwrite(withoutSecretValues)
+        .overwrite(asDigest)
+        .regex(value.pattern, { error: value.expected });
     case 'ms':
       return value.min === 0
         ? within(wholeMsOrNone, 0, value, timeText)

@@ -1,9 +1,11 @@
+import { mapValues } from 'es-toolkit/object';
 import { z } from 'zod';
 import { EXPECTABLE_PROMISES } from '../../../sim/judge/checkers/promise-names.ts';
 import { nearestWord } from '../../../sim/kernel/nearest-word.ts';
 import type { Problem } from '../../io/problem.ts';
 import { activity } from '../activities.ts';
 import { expectation } from '../expectations.ts';
+import { publicText } from '../public-value.ts';
 import { sites } from '../sites.ts';
 import { timelineEntry } from '../timeline.ts';
 import { schemasAt } from '../yaml/schema-shape.ts';
@@ -24,8 +26,21 @@ export interface Hint {
 /** The line to paste: an item of a list, or a key with its value. */
 export function lineAt(source: YamlSource, path: Path): string {
   const key = path.at(-1);
-  const text = guessText(source.at(path));
+  const text = guessText(publicData(path.map(String), source.at(path)));
   return typeof key === 'string' ? `${key}: ${text}` : text;
+}
+
+/** The data at these steps without passwords. A mapping under `auth` is wrong, and any of its values may be one. */
+function publicData(steps: readonly string[], data: unknown, before?: unknown): unknown {
+  if (typeof data === 'string' || typeof data === 'number') {
+    const hidden = publicText(steps, String(data), String(before));
+    return hidden === String(data) ? data : hidden;
+  }
+  if (steps.at(-1) === 'auth' && steps.includes('does')) return 'USER:PASSWORD';
+  if (Array.isArray(data)) return data.map((item, at) => publicData([...steps, `${at}`], item, data[at - 1]));
+  return isMapping(data)
+    ? mapValues(mappingOf(data), (item, key) => publicData([...steps, key], item))
+    : data;
 }
 
 /**

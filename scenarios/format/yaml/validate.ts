@@ -177,7 +177,7 @@ class IssueReader {
   #readLikeliest(issue: UnionIssue, schemas: readonly Schema[], path: Path): Problem[] {
     const words = wordsOf(issue);
     if (words.length > 0 && isWord(issue.input)) {
-      const message = invalid(path.at(-1), issue.input);
+      const message = invalid(path, issue.input);
       return [this.#source.problem(path, message, issue.message, nearestWord(issue.input, words))];
     }
     const branches = issue.errors.map((issues) => issues.flatMap(flattenUnion));
@@ -202,7 +202,7 @@ class IssueReader {
     const names = variants.length > 1 ? namesOfVariants(schemas).map(({ name }) => name) : [];
     const known = names.length > 0 ? names : keys;
     return unknown.map((key) => {
-      const message = `unknown key \`${key}\``;
+      const message = `unknown key \`${withoutLogin(key)}\``;
       const expected = known.length === 0 ? 'no key here' : someOf(ownFirst(known, schemas), this.#mostKeys);
       return this.#source.keyProblem(
         [...path, key],
@@ -225,7 +225,7 @@ class IssueReader {
     }
     // Show the value as it was written: a transformation may have changed it before the check.
     const written = this.#source.at(path) ?? issue.input;
-    const message = isCount(issue) ? `${keyed(key)}${countOf(written)}` : invalid(key, written, issue);
+    const message = isCount(issue) ? `${keyed(key)}${countOf(written)}` : invalid(path, written, issue);
     return this.#source.problem(path, message, issue.message, suggestValue(issue, written));
   }
 }
@@ -239,9 +239,18 @@ function countOf(written: unknown): string {
   return count === 0 ? 'the list is empty' : `the list has ${count} ${count === 1 ? 'item' : 'items'}`;
 }
 
-function invalid(key: PropertyKey | undefined, written: unknown, issue?: Issue): string {
+/** The places where a wrong value may be a password. Errors end up in CI logs and reports, so they don't quote it. */
+const SECRET_PLACE = /^clients\.[^.]+\.(args|properties|env|files)\b|\.(auth|superDigest|jvmFlags)$/;
+
+/** Hides the login in a step that YAML reads as one word, such as `auth:app:hunter2`, which lacks a blank. */
+const withoutLogin = (text: string): string => text.replace(/\b((?:add_?)?auth[\s:=]+)[^\s:].*/is, '$1…');
+
+function invalid(path: Path, written: unknown, issue?: Issue): string {
+  const key = path.at(-1);
   if (written === undefined || written === null)
     return typeof key === 'string' ? `\`${key}\` has no value` : 'there is no value here';
+  if (typeof written !== 'object' && SECRET_PLACE.test(path.join('.')))
+    return `${keyed(key)}this ${typeof written === 'string' ? 'text' : typeof written} is not valid here`;
   const wantsNumber = issue?.code === 'invalid_type' && ['number', 'int'].includes(issue.expected);
   if (wantsNumber && typeof written === 'string' && /^-?\d+(\.\d+)?$/.test(written))
     return `${keyed(key)}the quotes make ${show(written)} a text, not a number`;
@@ -252,7 +261,7 @@ const keyed = (key: PropertyKey | undefined): string => (typeof key === 'string'
 
 function show(written: unknown): string {
   if (typeof written === 'string' || typeof written === 'number' || typeof written === 'boolean')
-    return `\`${shortened(String(written), MAX_SHOWN)}\``;
+    return `\`${shortened(withoutLogin(String(written)), MAX_SHOWN)}\``;
   return Array.isArray(written) ? 'a list' : 'a mapping';
 }
 

@@ -1,4 +1,5 @@
 /** Removes secrets from settings before they are read, so that no message can quote one. */
+import { standInFor } from '../../../protocol/auth/digest-authentication-provider.ts';
 import { ZOO_CFG_KEYS } from '../../../protocol/zoo-cfg-keys.ts';
 import { endsInOddBackslashes } from './java-text.ts';
 
@@ -7,6 +8,15 @@ export const SECRET_NAME =
   /passw(?:or)?d?|passphrase|(?:store|key)pass|[_.]pass\b|pwd|secret|token(?!s|Fill)|superDigest|credential|(?:api|access|private)[._-]?key/i;
 
 export const HIDDEN = '(hidden)';
+
+/** Whether a `superDigest` is written as its stand-in's login, `super:stand-in-3fa1`, as in a variant's name. */
+export const isPublicDigest = (digest: string): boolean => /^[^:]+:stand-in-[\da-f]{1,4}$/.test(digest);
+
+/** The stand-in's login for a `superDigest`. A text without a user is invalid, and may be a password. */
+export function publicDigest(digest: string): string {
+  if (digest === '' || isPublicDigest(digest)) return digest;
+  return digest.includes(':') ? standInFor(digest) : '?';
+}
 
 const NAME = `(?:${SECRET_NAME.source})[\\w.-]{0,200}["']?`;
 /** A secret's name and all text after it. `secret-host:2888` does not match, because a port after `:` marks a host. */

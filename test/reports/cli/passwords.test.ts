@@ -102,6 +102,43 @@ describe('the passwords of a scenario', () => {
     expect(stdout).not.toContain('NOAUTH');
   });
 
+  it.each([
+    ['s.yaml@ensemble.superDigest=DIGEST'],
+    ['plain.yaml@ensemble.jvmFlags=-Dzookeeper.DigestAuthenticationProvider.superDigest=DIGEST'],
+  ])("aren't in the name of the variant %s, which still gives the same run", async (variant) => {
+    const disk = {
+      ...DISK,
+      'plain.yaml': `ensemble: { config: plain.cfg }\n${BODY}`,
+      'plain.cfg': DISK['zoo.cfg'].replace(/^Digest.*/m, ''),
+    };
+    const digest = JSON.stringify(
+      variant.replace(/^.*?=/, '').replace('DIGEST', generateDigest('super:pwOfTheSuperUser')),
+    );
+    const first = await run(`run ${variant.replace(/=.*/, '')}=${digest} --seed 1 --no-causes --json`, {
+      disk,
+    });
+    const { scenario, fingerprint } = JSON.parse(first.stdout) as { scenario: string; fingerprint: string };
+    expectNowhere(SECRETS, first, disk);
+    expect((await run(`run ${scenario} --seed 1 --no-causes --json`, { disk })).stdout).toContain(
+      fingerprint,
+    );
+  });
+
+  it.each([
+    '{ does: [{ at: 1s, auth: 20252026 }] }',
+    '{ does: [{ at: 1s, auth:app:pwOfAComment }] }',
+    '{ does: [auth app:pwOfAComment] }',
+    "{ does: { at: 1s, auth: 'app:pwOfAComment' } }",
+    '{ does: { at: 1s, auth: { user: app, password: pwOfAComment } } }',
+    "{ java: App, args: 'app:pwOfAComment' }",
+    '{ java: App, arguments: [--password, pwOfAComment] }',
+  ])("aren't quoted in the error about the client %s", async (client) => {
+    const disk = { 'bad.yaml': `ensemble: { servers: 1 }\nclients: { app: ${client} }\nduration: 2s\n` };
+    const ended = await run('run bad.yaml --json --junit junit.xml', { disk });
+    expect(ended.stdout + ended.stderr).toMatch(/bad\.yaml:2:\d+/);
+    expectNowhere([...SECRETS, '20252026'], ended, disk);
+  });
+
   it("aren't needed to reproduce a failure from a saved file", async () => {
     const { folder, stdout } = await run('run s.yaml --seed 1 --no-causes');
     const saved = await run(`replay ${TOKEN.exec(stdout)?.[0]} --no-causes --save saved.yaml`, { folder });
