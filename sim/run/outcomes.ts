@@ -18,7 +18,6 @@ import {
   held,
   notTested,
   type PartOutcome,
-  UNWATCHED_FAULTS,
   worstOutcome,
 } from '../model/trace/outcome.ts';
 import type { FaultResult, PromiseResult, RunResult } from '../model/trace/result.ts';
@@ -236,7 +235,7 @@ function unwatchedFaultParts(
   if (timeline.some(({ trigger }) => trigger.kind === 'when')) return [];
   if (expectations.some((one) => endOf(one) >= first.atMs)) return [];
   const why = `every expectation ends before the first fault, at ${duration(first.atMs)}`;
-  return [{ kind: 'clients', name: UNWATCHED_FAULTS, ...notTested(why) }];
+  return [{ kind: 'clients', name: 'what the faults do', isUnwatched: true, ...notTested(why) }];
 }
 
 function faultPart(

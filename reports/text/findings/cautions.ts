@@ -3,7 +3,7 @@ import { JUDGED_BY } from '../../../sim/judge/checkers/promise-names.ts';
 import { counted, cutList } from '../../../sim/kernel/numbers.ts';
 import { isHandWritten, type RunPlan } from '../../../sim/model/plan/plan.ts';
 import { whyNoHandshakes } from '../../../sim/model/plan/server-traits.ts';
-import { isDoubt, type PartOutcome, UNWATCHED_FAULTS } from '../../../sim/model/trace/outcome.ts';
+import { isDoubt, type PartOutcome } from '../../../sim/model/trace/outcome.ts';
 import type { RunResult } from '../../../sim/model/trace/result.ts';
 import { partText } from '../run/outcome-text.ts';
 import { type Finding, firstLines, notShown } from './finding.ts';
@@ -17,10 +17,8 @@ const TO_TEST: Readonly<Partial<Record<PartOutcome['kind'], string>>> = {
   clients: 'Give the scenario clients whose steps succeed, or expect their errors.',
 };
 
-const toTest = ({ kind, name }: PartOutcome): string | undefined =>
-  name === UNWATCHED_FAULTS
-    ? 'Expect something of the time after the fault, at least `{ live: true }`.'
-    : TO_TEST[kind];
+const toTest = ({ kind, isUnwatched }: PartOutcome): string | undefined =>
+  isUnwatched ? 'Expect something of the time after the fault, at least `{ live: true }`.' : TO_TEST[kind];
 
 /** Advice for a check that JavaScript code switched on by taking a function from its context, but never called. */
 function toTestUncalled(

@@ -37,9 +37,11 @@ export function rowsOf(
   // Such a step is left out if a checker's finding is at the same event, because the finding already describes it.
   const isRepeated = ({ moment }: Step): boolean =>
     is(moment, 'protocolError', 'exited', 'watchEvent') && findings.some((row) => row.moment === moment);
+  const shown = steps.filter((step) => !isRepeated(step));
+  const ofObservers = firstStepsOfObservers(history.recording, shown);
   return [
     ...(harm === undefined ? [] : faultRows(history, steps, harm)),
-    ...steps.filter((step) => !isRepeated(step)).map((step) => stepRow(history, step)),
+    ...shown.map((step) => stepRow(history, step, ofObservers.includes(step))),
     ...findings,
   ].sort((a, b) => a.moment.index - b.moment.index);
 }
@@ -56,7 +58,19 @@ const tells = (moment: Moment, fault: PastFault): boolean =>
     ? isKill(fault)
     : is(moment, 'dataDamaged') && fault.definition.harm === 'damagesData');
 
-function stepRow(history: RunHistory, { moment, did, also = [], violates }: Step): Row {
+/** The first step that each observer takes alone. Its row names the role, because observers follow other rules. */
+function firstStepsOfObservers(run: Recording, steps: readonly Step[]): readonly Step[] {
+  const inOrder = steps.toSorted((a, b) => a.moment.index - b.moment.index);
+  return run.servers.flatMap(
+    (server) =>
+      inOrder.find(
+        ({ moment, also = [] }) =>
+          moment.party === server && also.length === 0 && run.observes(server, moment),
+      ) ?? [],
+  );
+}
+
+function stepRow(history: RunHistory, { moment, did, also = [], violates }: Step, namesRole: boolean): Row {
   const fault = faultsIn(history).findLast((one) => tells(moment, one));
   const power = fault?.cause.id === 'powerLoss' ? 'lost power and ' : '';
   const who = names(
@@ -65,7 +79,11 @@ function stepRow(history: RunHistory, { moment, did, also = [], violates }: Step
   );
   const since = clockTime((also[0] ?? moment).at);
   const period = since === clockTime(moment.at) ? '' : ` (from ${since} on)`;
-  const link = eventLink(history, moment, `${who} ${power}${did}${period}.`);
+  const link = eventLink(
+    history,
+    moment,
+    `${who}${namesRole ? ', an observer,' : ''} ${power}${did}${period}.`,
+  );
   const index = fault?.cause.fault;
   return { moment, link: { ...link, ...(index !== undefined && { fault: index }) }, violates };
 }
@@ -158,17 +176,4 @@ function sentenceOf([first = '', second, ...more]: readonly string[], { plan, na
     ...plan.clients.map(({ name }) => name),
   ];
   return `${parties.some((name) => text.startsWith(name)) ? text : text.charAt(0).toUpperCase() + text.slice(1)}.`;
-}
-
-/** The rows that first name an observer, with a text that says so. Other rules hold for it than for a voter. */
-export function textsWithObservers(run: Recording, rows: readonly Row[]): ReadonlyMap<Row, string> {
-  const texts = new Map<Row, string>();
-  for (const server of run.servers) {
-    const name = run.nameOf(server);
-    const row = rows.find(
-      ({ moment, link }) => link.text.startsWith(`${name} `) && run.observes(server, moment),
-    );
-    if (row) texts.set(row, `${name}, an observer,${row.link.text.slice(name.length)}`);
-  }
-  return texts;
 }

@@ -28,7 +28,7 @@ import { type Breach, breachOf, type Broken } from './breach.ts';
 import type { Copies, DiskReader } from './copies.ts';
 import { isReconfig } from './members.ts';
 import { is, type Moment, type Recording } from '../recording.ts';
-import { type Row, rowsOf, textsWithObservers } from './rows.ts';
+import { type Row, rowsOf } from './rows.ts';
 import { chosen, type Step } from './steps.ts';
 import { besideTxn, stepsOf } from './subjects.ts';
 import { txnSteps } from './txn.ts';
@@ -54,7 +54,6 @@ export function storyOf(sources: Sources, own: Broken, broken: readonly Broken[]
   const others = breaches.flatMap((breach) => (isOnlyOfTxn(run, breach) ? [] : stepsOf(run, disks, breach)));
   const ofTxn = followTxn(sources, breaches, others);
   const rows = rowsOf(history, chosen([...(ofTxn?.steps ?? []), ...others]), breaches);
-  const texts = textsWithObservers(run, rows);
   const first = rows.find(({ violates }) => violates !== undefined);
   // With forceSync=no, the trace of a real server does not tell when its log reaches the disk.
   const knowsCopies = disks !== undefined || !valuesOf(history.plan, 'forceSync').has(false);
@@ -62,7 +61,6 @@ export function storyOf(sources: Sources, own: Broken, broken: readonly Broken[]
     const copies = knowsCopies ? ofTxn?.copies.get(row.moment)?.keys() : undefined;
     return {
       ...row.link,
-      text: texts.get(row) ?? row.link.text,
       ...(copies && { copies: [...copies].sort((a, b) => a - b).map(run.nameOf) }),
       ...(row === first && { isViolation: true }),
     };

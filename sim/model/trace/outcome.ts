@@ -70,6 +70,8 @@ interface Part extends Judged {
   readonly isCrash?: true;
   /** The name of a client, if this part says that Zabsim doesn't simulate how that client finds its servers. */
   readonly lookupsOf?: string;
+  /** This part says that every expectation ends before the first fault, so nothing watches what the faults do. */
+  readonly isUnwatched?: true;
 }
 
 interface Judged {
@@ -108,9 +110,6 @@ export const untestedIn = (parts: readonly PartOutcome[]): readonly PartOutcome[
 /** The harm that the user has not expected. */
 export const harmIn = (parts: readonly PartOutcome[]): readonly PartOutcome[] =>
   parts.filter(({ kind }) => kind === 'harm');
-
-/** The name of the part that is not tested if a scenario expects nothing of the time after its first fault. */
-export const UNWATCHED_FAULTS = 'what the faults do';
 
 /** Whether the part passes with a doubt: a fault had no effect, or a real client may find other servers. */
 export const isDoubt = ({ lookupsOf, remark, doubt }: PartOutcome): boolean =>

@@ -88,14 +88,14 @@ export function sectionsOf(analysis: Analysis, most: number): readonly Section[]
     const more = { text: `… and ${grouped(items.length - most)} more, which --verbose lists.` };
     return withAdviceOnce(items.length <= most + 1 ? items : [...items.slice(0, most), more]);
   };
-  const { title: headline } = verdictWords(analysis);
+  const { title: headline, symptom } = verdictWords(analysis);
   const about = (subject: string): Section['items'] =>
     findings
       .filter((finding) => finding.subject === subject && finding.symptom === undefined)
       .filter(({ text, advice }) => advice !== undefined || text !== `${headline}.` || !isExcerpt(logs))
       .map(({ at, text, advice }) => ({ text: `${timeIn(analysis, at)} ${text}`, advice }));
   const unread = problemsOf(logs).map((problem) => ({ text: `${problem}.` }));
-  const symptoms = symptomSections(analysis, most === Infinity, headline);
+  const symptoms = symptomSections(analysis, most === Infinity, symptom);
   return [
     { title: 'Clients', items: cut(sessionItems(analysis, most === Infinity)) },
     ...symptoms.map(({ title, items }) => ({ title, items: cut(items) })),

@@ -27,9 +27,10 @@ export const symptomSentence = ({ sid, predicate }: Symptom): string =>
 
 /**
  * The sections Symptoms, Unknown and Harmless. Unless `isVerbose`, effects and harmless entries are listed only if
- * nothing else says as much, because every restart and election leaves several of them.
+ * nothing else says as much, because every restart and election leaves several of them. `inHeadline` is the id of a symptom
+ * that the headline has already described.
  */
-export function symptomSections(analysis: Analysis, isVerbose: boolean, headline: string): Section[] {
+export function symptomSections(analysis: Analysis, isVerbose: boolean, inHeadline?: string): Section[] {
   const { logs, incident } = analysis;
   const names = logs.files.map(({ path }) => basename(path));
   const nameOf = (file: string): string => (new Set(names).size === names.length ? basename(file) : file);
@@ -51,7 +52,7 @@ export function symptomSections(analysis: Analysis, isVerbose: boolean, headline
       (other) => ` Also ${other.sid === undefined ? 'a server' : `server ${other.sid}`} (${place(other)}).`,
     );
     const evidence = `"${shortened(first.error || first.quote, MAX_QUOTE)}" (${place(first)}).`;
-    const said = index === 0 && headline.includes(first.predicate) ? '' : `${symptomSentence(first)} `;
+    const said = index === 0 && first.id === inHeadline ? '' : `${symptomSentence(first)} `;
     return { text: timed(first, said + evidence + also.join('')), advice: first.advice };
   };
   const unknownItem = (error: UnknownError): Item => ({

@@ -19,6 +19,8 @@ import { timeIn, timeText } from './times.ts';
 export interface Headline {
   readonly title: string;
   readonly rest: string;
+  /** The id of the symptom that `title` describes, if any. */
+  readonly symptom?: string | undefined;
 }
 
 const NOT_TOLD = 'These lines do not tell whether the ensemble had an outage.';
@@ -77,7 +79,7 @@ function handshakesText(analysis: Analysis): string | undefined {
 function seenWords(analysis: Analysis): Headline {
   const { logs, incident } = analysis;
   const rest = incident.isStandalone ? '.' : `. ${NOT_TOLD}`;
-  const told = (clause: string): Headline => ({ title: upperFirst(clause), rest });
+  const told = (clause: string, symptom?: string): Headline => ({ title: upperFirst(clause), rest, symptom });
   const stretches = incident.leaderless.toSorted((a, b) => spanMs(b) - spanMs(a));
   const grave = keptOutOf(analysis) ?? stretches.find((one) => one.isExplained || spanMs(one) >= REJOIN_MS);
   if (grave !== undefined) return leaderlessWords(analysis, grave);
@@ -86,10 +88,11 @@ function seenWords(analysis: Analysis): Headline {
     ({ severity, subject, firstAt }) =>
       (severity === 'fatal' || severity === 'trouble') && (subject !== undefined || firstAt === undefined),
   );
-  if (cause !== undefined) return told(`${server(cause.sid)} ${cause.predicate}`);
+  if (cause !== undefined) return told(`${server(cause.sid)} ${cause.predicate}`, cause.id);
   const [[stretch], [symptom], [unknown]] = [stretches, logs.symptoms, logs.unknownErrors];
   const finding = incident.findings.find(({ subject }) => subject === 'servers' || subject === 'disks');
-  if (finding !== undefined && finding.at !== stretch?.from) return told(finding.text.slice(0, -1));
+  if (finding !== undefined && finding.at !== stretch?.from)
+    return told(finding.text.slice(0, -1), finding.symptom);
   if (stretch !== undefined) return leaderlessWords(analysis, stretch);
   // The votes of others show their state, although their logs are missing.
   const looking = logs.facts.flatMap((fact) =>
@@ -109,6 +112,7 @@ function seenWords(analysis: Analysis): Headline {
     };
   return told(
     `${server(symptom.sid)} ${symptom.predicate}${symptom.severity === 'harmless' ? ', which is harmless' : ''}`,
+    symptom.id,
   );
 }
 
@@ -118,7 +122,7 @@ function seenWords(analysis: Analysis): Headline {
  */
 export function verdictWords(analysis: Analysis): Headline {
   const { verdict, symptoms, findings, outages, splitBrains } = analysis.incident;
-  const { title, rest } = plainWords(analysis);
+  const { title, rest, symptom } = plainWords(analysis);
   const issues =
     verdict === 'unknown'
       ? findings.flatMap(({ issue, workaround }) => (workaround === undefined ? (issue ?? []) : []))
@@ -137,7 +141,7 @@ export function verdictWords(analysis: Analysis): Headline {
   // Without anything else to say, the text begins with the only outage and its causes.
   const isOnlyOutage = outages.length === 1 && splitBrains.length === 0 && ![...cautions].some(Boolean);
   const handshakes = isOnlyOutage ? undefined : handshakesText(analysis);
-  return { title, rest: [rest, handshakes, ...cautions].filter(Boolean).join(' ') };
+  return { title, symptom, rest: [rest, handshakes, ...cautions].filter(Boolean).join(' ') };
 }
 
 function plainWords(analysis: Analysis): Headline {

@@ -17,7 +17,7 @@ export const unknownKeys = (value: Value, known: Keys, above = ''): readonly Wor
       const rule = known[Object.hasOwn(known, key) ? key : '*'];
       if (rule === true || child.items.length === 0 || key.startsWith('x-')) return [];
       if (rule && !(rule instanceof RegExp)) return unknownKeys(child, rule, `${above}${key}.`);
-      return rule?.test(child.text) ? [] : [{ text: `\`${above}${key}\``, at: child.at }];
+      return rule?.test(child.text) ? [] : [{ text: `\`${above}${key}\``, at: child.at, key: above + key }];
     });
 
 export const PROJECT = any('version name services networks volumes configs secrets models');

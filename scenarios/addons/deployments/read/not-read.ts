@@ -49,7 +49,7 @@ export function unknownSettings(server: DeployedServer): readonly UnreadPart[] {
 }
 
 /** Compose's `build` makes the image, and with it the start script. */
-const isBuild = ({ text }: Word): boolean => text === '`build`';
+const isBuild = ({ key }: Word): boolean => key === 'build';
 
 /** Whether Zabsim knows the server's whitelist and ports for certain. Their defaults depend on the release. */
 export const hasCertainSettings = (server: DeployedServer): boolean =>

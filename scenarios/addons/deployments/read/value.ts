@@ -13,6 +13,8 @@ export interface Word {
   readonly isBlock?: boolean;
   /** The platform or a script provides it when the container starts. */
   readonly isComputed?: boolean;
+  /** If it names a key that the reader doesn't know: the key's path, such as `deploy.mode`. */
+  readonly key?: string;
 }
 
 /** The first part of a text that the file does not tell. */

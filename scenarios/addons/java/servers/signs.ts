@@ -81,12 +81,13 @@ export class Signs implements InspectionSink {
     if ('txn' in carrier)
       for (const sign of signsOfTxn(carrier.txn, this.#plan)) this.#scopes.add(ms, party, sign);
     for (const sign of this.#signsOfAcks(event) ??
-      this.#signsOfFirstAck(event) ??
       this.#signsOfRefusal(event) ??
       this.#signsOfReply(party) ??
       this.#signsOfMembers(event, server) ??
       signsIn(event, server, this.#plan))
       this.#scopes.add(ms, party, sign);
+    if (event.type === 'protocolError' && this.#hasEarlyAck(server))
+      this.#scopes.add(ms, party, ['ZOOKEEPER-4685', /and not of NEWLEADER/]);
     if (event.type === 'applied' && server.isRepeated(event)) this.#repeatedMs ??= ms;
     for (const sign of signsOfOwnStep(event, server, this.#plan)) this.#scopes.add(ms, party, sign);
     if (event.type === 'proposed')
@@ -141,11 +142,8 @@ export class Signs implements InspectionSink {
   }
 
   /** The SyncThread of a learner has acknowledged a txn of its DIFF, before its ACK of NEWLEADER. */
-  #signsOfFirstAck(event: TraceEvent): readonly Sign[] | undefined {
-    const ack = event.type === 'protocolError' ? /ACK of (\w+) from (\d+), and not/.exec(event.what) : null;
-    if (ack === null) return undefined;
-    const isOfDiff = this.#server(Number(ack[2])).gotBeforeNewLeader(Number(ack[1]));
-    return isOfDiff ? [['ZOOKEEPER-4685', /and not of NEWLEADER/]] : [];
+  #hasEarlyAck({ firstAcks }: TracedServer): boolean {
+    return [...firstAcks].some(([from, zxid]) => this.#server(from).gotBeforeNewLeader(zxid));
   }
 
   /** A server has loaded a log that lacks the txn which created this very session. */

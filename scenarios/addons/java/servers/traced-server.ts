@@ -93,6 +93,8 @@ export class TracedServer {
   idleSince: Micros | undefined;
   /** The learners whose ACKEPOCH it has not answered. */
   readonly awaitingSync = new Set<Party>();
+  /** For each learner, the zxid of its first ACK since its ACKEPOCH. That should be the ACK of NEWLEADER. */
+  readonly firstAcks = new Map<Party, Zxid>();
   readonly #sessions = new Map<SessionId, Session>();
   /** As a learner: the last TRUNC that was to remove outstanding proposals of its leader. */
   cut: EventOf<'syncDecision'> | undefined;
@@ -177,6 +179,7 @@ export class TracedServer {
 
   #followOthers(event: TraceEvent): void {
     if (event.type === 'delivered') this.#onPacket(event);
+    else if (event.type === 'state') this.firstAcks.clear();
     else if (event.type === 'syncDecision') this.awaitingSync.delete(serverParty(event.learner));
     else if (event.type === 'dataDamaged') this.hasDamagedLog ||= event.what === 'flipBit log';
     else if (event.type === 'applied') this.#lastApplied = event;
@@ -205,7 +208,11 @@ export class TracedServer {
     if (packet.type === 'UPTODATE') this.#beforeNewLeader = [];
     if (packet.type === 'COMMIT' && this.gotBeforeNewLeader(packet.zxid))
       this.hasCommitAcrossNewLeader = true;
-    if (packet.type === 'ACKEPOCH') this.awaitingSync.add(from);
+    if (packet.type === 'ACKEPOCH') {
+      this.awaitingSync.add(from);
+      this.firstAcks.delete(from);
+    }
+    if (packet.type === 'ACK' && !this.firstAcks.has(from)) this.firstAcks.set(from, packet.zxid);
     if (packet.type !== 'REQUEST' && packet.type !== 'REVALIDATE') return;
     const session = this.session(packet.sessionId);
     if (packet.type === 'REQUEST') session.requests.set(packet.cxid, { from, move: session.move });

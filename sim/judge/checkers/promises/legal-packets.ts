@@ -9,8 +9,10 @@ import {
   unhandledPacket,
 } from './legal-packets.rules.ts';
 
-/** UNMATCHED_TXN_COMMIT and QUORUM_PACKET_ERROR: the process exits because of a packet from its leader. */
-const PACKET_EXIT_CODES: readonly ExitCode[] = [12, 13];
+const UNMATCHED_TXN_COMMIT: ExitCode = 12;
+const QUORUM_PACKET_ERROR: ExitCode = 13;
+/** The process exits because of a packet from its leader. */
+const PACKET_EXIT_CODES: readonly ExitCode[] = [UNMATCHED_TXN_COMMIT, QUORUM_PACKET_ERROR];
 
 /**
  * Promise: a server can handle every packet that the other servers send; it never gives up its role or exits
@@ -34,9 +36,7 @@ export class LegalPackets extends PromiseChecker {
   readonly handlers: EventHandlers = {
     protocolError: (party, { what }) => this.#onError(unhandledPacket, party, what),
     exited: (party, { code, reason }) => {
-      const isOfDisk =
-        this.#truncationFailed.has(party) ||
-        (this.#damagedLogs.has(party) && /not able to truncate/i.test(reason));
+      const isOfDisk = this.#truncationFailed.has(party) || this.#isOfDamagedLog(party, code);
       if (PACKET_EXIT_CODES.includes(code) && !isOfDisk) this.#onError(exitAfterPacket, party, reason);
     },
     dataDamaged: (party, { what }) => {
@@ -70,6 +70,13 @@ export class LegalPackets extends PromiseChecker {
   /** Servers whose disk failed to truncate the log. */
   readonly #truncationFailed = new Set<Party>();
   readonly #damagedLogs = new Set<Party>();
+
+  /** After a TRUNC, Learner.syncWithLeader exits with QUORUM_PACKET_ERROR only if it can't truncate its log. */
+  #isOfDamagedLog(party: Party, code: ExitCode): boolean {
+    const sync = this.#syncs.get(party);
+    const isTruncation = sync?.learner === party && sync.mode === 'TRUNC';
+    return code === QUORUM_PACKET_ERROR && isTruncation && this.#damagedLogs.has(party);
+  }
 
   #onSuccess(party: Party): void {
     this.#truncationFailed.delete(party);

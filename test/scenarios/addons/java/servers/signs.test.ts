@@ -314,7 +314,12 @@ const sentTwice = (counter: number) => [
   applied(counter),
   applied(counter),
 ];
-const firstAck = (counter: number) => error(`ACK of 0x10000000${counter} from 1, and not of NEWLEADER`);
+const ack = (counter: number): TraceEvent => ({
+  type: 'delivered',
+  from: 1,
+  connection: 1,
+  packet: { type: 'ACK', zxid: z(counter) },
+});
 const ELECTED = [NEW_ROLE, EPOCH_ACKED, syncFrom(9, 'TRUNC')];
 const EARLY_EPOCH = [syncFrom(7), proposal(9), got('NEWLEADER'), wrote('currentEpoch')];
 const STRAY = [proposal(3), proposal(4), STOPPED, at('logFlushed', 4), NEW_ROLE];
@@ -348,7 +353,7 @@ const OLD_CASES: readonly (readonly [release: string, ...Case])[] = [
   ['3.6.4', 'ZOOKEEPER-3863', 'a session that nobody has proposed after the end of a role', 'p/applied-unproposed',
     [STOPPED, applied(5, 'fastForward'), READ_ONLY, OWN_SESSION], [STOPPED, applied(5, 'fastForward'), OWN_SESSION]],
   ['3.6.4', 'ZOOKEEPER-4685', 'the ACK of a txn that was not sent', 'p/r(reason=and not of NEWLEADER)',
-    [...DIFF, firstAck(5)], [...DIFF, firstAck(6)]],
+    [...DIFF, ack(5), error()], [...DIFF, ack(6), ack(5), error()]],
   ['3.6.4', 'ZOOKEEPER-3863', 'a read-only server that creates a znode', 'p/applied-unproposed',
     [READ_ONLY, OWN_SESSION], [READ_ONLY, applied(1)]],
   ['3.6.4', 'ZOOKEEPER-3863', 'a follower that makes up a session', 'p/applied-unproposed',

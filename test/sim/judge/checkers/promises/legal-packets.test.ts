@@ -85,24 +85,28 @@ describe(NAME, () => {
   });
 
   it.each([
-    [['flipBit log'], LEARNER, 'Not able to truncate the log', []],
-    [['flipBit log'], LEARNER, 'unexpected NEWLEADER', [NAME]],
-    [['flipBit log'], LEADER, 'Not able to truncate the log', [NAME]],
-    [['flipBit snapshot'], LEARNER, 'Not able to truncate the log', [NAME]],
-    [['flipBit log', 'wipe'], LEARNER, 'Not able to truncate the log', [NAME]],
-  ])('after %j on server %i, the exit "%s" of the learner breaks %j', (faults, server, reason, expected) => {
-    const trace = synchronizing('TRUNC');
-    const data = {
-      before: NO_TXNS,
-      lastZxid: NO_TXNS,
-      beforeEpoch: 1,
-      epoch: 1,
-      refuses: true,
-      hasHole: false,
-    };
-    for (const what of faults) trace.emit(server, { type: 'dataDamaged', what, ...data });
-    expect(trace.emit(LEARNER, { ...exited(13), reason }).broken).toEqual(expected);
-  });
+    [['flipBit log'], LEARNER, 13, 'TRUNC', []],
+    [['flipBit log'], LEARNER, 13, 'DIFF', [NAME]],
+    [['flipBit log'], LEARNER, 12, 'TRUNC', [NAME]],
+    [['flipBit log'], LEADER, 13, 'TRUNC', [NAME]],
+    [['flipBit snapshot'], LEARNER, 13, 'TRUNC', [NAME]],
+    [['flipBit log', 'wipe'], LEARNER, 13, 'TRUNC', [NAME]],
+  ] as const)(
+    'with %j on server %i, a learner that exits with %i after a %s breaks %j',
+    (faults, server, code, mode, expected) => {
+      const trace = synchronizing(mode);
+      const data = {
+        before: NO_TXNS,
+        lastZxid: NO_TXNS,
+        beforeEpoch: 1,
+        epoch: 1,
+        refuses: true,
+        hasHole: false,
+      };
+      for (const what of faults) trace.emit(server, { type: 'dataDamaged', what, ...data });
+      expect(trace.emit(LEARNER, exited(code)).broken).toEqual(expected);
+    },
+  );
 
   it('is kept when servers ignore a packet or drop a learner', () => {
     const trace = synchronizing()
