@@ -222,7 +222,7 @@ function readInline(written: InlineEnsemble, location: SourceLocation): Ensemble
     ...readGroups(all, servers, location.at('servers')),
     servers,
   };
-  // Failure files of Zabsim 0.8.0 and earlier may have such limits, and must still open.
+  // `pointless` lets a generated file through, because stored failures may have such limits.
   if (config.minSessionTimeout > config.maxSessionTimeout) {
     location
       .at('minSessionTimeout' in written ? 'minSessionTimeout' : 'maxSessionTimeout')

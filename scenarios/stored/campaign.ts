@@ -7,7 +7,8 @@ import type { Sharded } from '../fuzz/campaign/shard.ts';
 import type { Target } from '../fuzz/campaign/stored-fields.ts';
 import { STRATEGIES } from '../fuzz/strategies.ts';
 import { mark, objectOf, optionalText, text, type TypeOf, count, texts } from './fields.ts';
-import { currentRelease, withoutUsualCpu } from './names.ts';
+import { withoutUsualCpu } from './hashed-text.ts';
+import { currentRelease } from './names.ts';
 import { fuzzedScenario, scenarioDraws, type FuzzedScenario } from './tested.ts';
 
 /** `--shard` takes six digits. */

@@ -13,7 +13,3 @@ export const knewOnlyFirst = (version: string): boolean => /^0\.[1-5]\./.test(ve
 
 /** The value of `cpu` with which work takes no time, as in every run up to Zabsim 0.7.0. */
 export const UNLIMITED = 'unlimited';
-
-/** A written scenario without the line for the usual cores. It then has the hash that it had up to Zabsim 0.7.0. */
-export const withoutUsualCpu = (text: string): string =>
-  text.replace(/^cpu: \{ cores: 4, speed: 1 \}\n/m, '');

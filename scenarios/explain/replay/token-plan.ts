@@ -1,9 +1,6 @@
 /** Turns a plan into the inputs of a token, and a token into its plan. */
-import { withoutUsualCpu } from '../../stored/names.ts';
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import type { ClientPlan } from '../../../sim/model/plan/client-plan.ts';
-import { isLimited } from '../../../sim/model/plan/steps.ts';
 import type { RunPlan } from '../../../sim/model/plan/plan.ts';
 import { partyNamesOf } from '../../../sim/model/plan/text/names.ts';
 import { type LoadResult, loadText } from '../../format/loader.ts';
@@ -12,6 +9,7 @@ import { writeScenario } from '../../format/scenario.ts';
 import { timelineEntryText } from '../../format/timeline.ts';
 import { joinPath, NO_FILES } from '../../io/files.ts';
 import { findFiles } from '../../io/find-files.ts';
+import { textToHash } from '../../stored/hashed-text.ts';
 import { recordedRun } from '../../stored/recorded.ts';
 import type { RunInputs, Token } from '../../stored/token.ts';
 
@@ -20,21 +18,9 @@ const HASH_DIGITS = 6;
 
 export const scenarioHash = (plan: RunPlan): string =>
   createHash('sha256')
-    .update(withoutUsualCpu(writeScenario(plan)))
-    .update(plan.clients.some(statesStartTime) ? 'at' : '')
+    .update(textToHash(writeScenario(plan), plan))
     .digest('hex')
     .slice(0, HASH_DIGITS);
-
-/**
- * Whether a user wrote the client's start time as a step's `at` or `from`. `writeScenario` leaves that time out, so
- * without this the file would hash like a 0.8.0 file without `at`, and `withRecordedSteps` would undo the edit that
- * removes it.
- */
-const statesStartTime = ({ startMs, activities }: ClientPlan): boolean =>
-  activities.some(
-    ({ repeat, source, waitsForSession, startMs: atMs }) =>
-      isLimited(repeat) && source !== undefined && atMs === startMs && waitsForSession === undefined,
-  );
 
 /** The inputs for a generated scenario: the whole plan, without the parts that do not influence its run. */
 export const generatedInputs = (plan: RunPlan): RunInputs => ({

@@ -67,7 +67,7 @@ export interface Launch {
   readonly stated?: StatedServers | undefined;
   /** The simulated data size. The deployment reader checks that it fits into the containers' memory. */
   readonly dataBytes?: number | undefined;
-  /** Read a deployment as Zabsim 0.8.0 did, to replay one of its tokens. */
+  /** Read a deployment as if its containers had no CPU limits. `filesOfToken` sets this for old tokens. */
   readonly ignoresCpuLimits?: boolean;
 }
 
