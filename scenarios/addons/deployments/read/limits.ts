@@ -71,12 +71,13 @@ const USUAL_LIMITS = {
   'ulimits.cpu': Infinity,
 };
 
-/** The JVM raises its soft limit on files to the hard one (MaxFDLimit). A negative limit is no limit. */
+/** The JVM raises its soft limit on files to the hard one (MaxFDLimit). A negative limit is no limit, and nor is 0 for pids. */
 const lowLimitsOf = (service: Value): readonly Word[] =>
   Object.entries(USUAL_LIMITS).flatMap(([key, usual]) => {
     const limit = service.get(key);
     const amount = Number((limit.entries.get(key === 'ulimits.nofile' ? 'hard' : 'soft') ?? limit).text);
-    return amount > 0 && amount < usual ? [named(key, limit)] : [];
+    const isLimit = amount > 0 || (amount === 0 && limit.exists && key.startsWith('ulimits.'));
+    return isLimit && amount < usual ? [named(key, limit)] : [];
   });
 
 /** These kernel settings decide how soon a connection to a silent machine breaks. */

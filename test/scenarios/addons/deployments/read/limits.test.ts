@@ -68,6 +68,7 @@ describe.each<Way>(['ensemble.config', '--config'])('a deployment as %s', (way) 
     ['blkio_config.device_write_bps', compose({}, { blkio_config: { device_write_bps: [{ rate: '1mb' }] } })],
     ['ulimits.nofile', compose({}, { ulimits: { nofile: { soft: 20, hard: 40 } } })],
     ['ulimits.fsize', compose({}, { ulimits: { fsize: 1_000_000 } })],
+    ['ulimits.cpu', compose({}, { ulimits: { cpu: 0 } })],
     ['restartPolicy', manifest({ pod: { restartPolicy: 'Never' } })],
     ['pids_limit', compose({}, { pids_limit: 10 })],
     ['net.ipv4.tcp_retries2', compose({}, { sysctls: ['net.ipv4.tcp_retries2=3'] })],
