@@ -85,7 +85,7 @@ function suitesOfAllRuns({ scenario, planned, first, verdict }: SeedsSummary): r
   const { untested, doubted = [], failsStrict } = verdict;
   if (planned <= 1 || first === undefined || !isRed(verdict)) return [];
   // The first run usually shows everything that the runs have left untested.
-  const command = repeatCommand('run', first.result);
+  const command = repeatCommand('run', { ...first.result, failsStrict });
   const cases = (failsStrict ? doubted : untested).map((part): TestCase => {
     const [message = ''] = untestedLines([part], planned);
     return {

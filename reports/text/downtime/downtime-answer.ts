@@ -12,12 +12,15 @@ import { objectionFinding } from '../commands/objection-finding.ts';
 import type { DowntimeTable } from './downtime-table.ts';
 import { failureTitle, seconds, siteName } from './failure-titles.ts';
 
-/** The first line of every report if the command fails. Lost writes replace all other reasons. */
+export const losesWrites = ({ figures, real }: Row): boolean =>
+  figures.runsWithLostWrites + (real?.runsWithLostWrites ?? 0) > 0;
+
+/** The first line of every report if the command fails. Lost writes that aren't accepted replace all other reasons. */
 export function verdictText(table: DowntimeTable): readonly string[] {
   const { file, objection } = table;
   if (objection === undefined) return [];
   const { kind, what } = objectionFinding(file, objection);
-  const [loss] = kind === 'failed' ? lossText(table) : [];
+  const [loss] = lossText(table, (row) => isInVerdict(row, table));
   return [`${KINDS[kind].mark} ${loss === undefined ? what : `${file} fails. ${loss}`}`];
 }
 
@@ -49,8 +52,12 @@ function rowsText(
   return titles.length === 0 ? [] : [`${label}: ${cutList(titles, 3)}.`];
 }
 
-const lossText = (table: DowntimeTable): readonly string[] =>
-  rowsText(table, 'Acknowledged writes are lost', ({ figures }) => figures.runsWithLostWrites > 0);
+const lossText = (table: DowntimeTable, has: (row: Row) => boolean): readonly string[] =>
+  rowsText(table, 'Acknowledged writes are lost', (row) => losesWrites(row) && has(row));
+
+/** Whether the command fails for this row. It doesn't if the user's statement accepts the row's failure. */
+const isInVerdict = ({ failure }: Row, { objection }: DowntimeTable): boolean =>
+  objection?.outcome === 'failed' && objection.names.includes(failure.id);
 
 export function answer(table: DowntimeTable): readonly string[] {
   const { file, setup, rows, realRelease, stoppedOf } = table;
@@ -74,7 +81,7 @@ export function answer(table: DowntimeTable): readonly string[] {
           'The rest holds for servers that run all the same, without their probes.',
         ]
       : []),
-    ...(table.objection?.outcome === 'failed' ? [] : lossText(table)),
+    ...lossText(table, (row) => !isInVerdict(row, table)),
     ...[...sitesText(rows, setup), ...leaderText(rows, setup)].map((text) => `${file}: ${text}`),
     ...rows.flatMap(({ failure, figures: { unfinished } }) =>
       unfinished ? [`The ${failureTitle(failure, setup)} does not end: ${waitText(unfinished)}.`] : [],

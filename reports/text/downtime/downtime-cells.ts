@@ -7,13 +7,14 @@ import { clientNames, faultMs, type Setup } from '../../../scenarios/downtime/pl
 import type { Row, SettingChange } from '../../../scenarios/downtime/table.ts';
 import { duration } from '../../../sim/kernel/numbers.ts';
 import { dataSizeText } from '../../../sim/kernel/quantities.ts';
+import { losesWrites } from './downtime-answer.ts';
 import { seconds } from './failure-titles.ts';
 
 export const FIGURE_TITLES = ['nobody writes', 'slowest client', 'sessions ended'];
 
-export function toneOfRow({ figures }: Row): 'bad' | 'warning' | 'plain' {
-  const { unfinished, runsWithLostWrites, everybodyMs, clients } = figures;
-  if (unfinished !== undefined || runsWithLostWrites > 0 || everybodyMs.worst === Infinity) return 'bad';
+export function toneOfRow(row: Row): 'bad' | 'warning' | 'plain' {
+  const { unfinished, everybodyMs, clients } = row.figures;
+  if (unfinished !== undefined || losesWrites(row) || everybodyMs.worst === Infinity) return 'bad';
   return clients.some(({ ended }) => ended.worst > 0) ? 'warning' : 'plain';
 }
 
