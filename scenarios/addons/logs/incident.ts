@@ -67,6 +67,8 @@ export interface Leaderless extends Span {
   readonly isExplained: boolean;
   /** A clause for people, about the server as "it". Undefined if its lines do not tell why. */
   readonly because: string | undefined;
+  /** The id of the symptom that `because` describes, if any. */
+  readonly symptom?: string | undefined;
   /** What to do, if failures of TLS or SASL kept the server out. */
   readonly advice?: string | undefined;
 }

@@ -53,6 +53,7 @@ function leaderlessWords({ incident }: Analysis, stretch: Leaderless): Headline 
     isOnlyLog && !stretch.hasOnlyRefused ? 'These lines do not show whether the others had one.' : NOT_TOLD;
   return {
     title: upperFirst(`${server(stretch.sid)} ${leaderlessPhrase(stretch)}`),
+    symptom: stretch.symptom,
     rest: ['.', stretch.advice, others.length > 0 && also, open].filter(Boolean).join(' '),
   };
 }

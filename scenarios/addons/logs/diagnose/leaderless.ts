@@ -64,12 +64,18 @@ function signOf(failed: FactOf<'leaderLost' | 'noLeaderPort'>): Occurrence['sign
   return (failed.stage ?? 'broadcast') === 'broadcast' ? 'leaderLost' : 'notFollowed';
 }
 
+const failedFollowing = (signs: readonly FactOf[]): FactOf<'leaderLost' | 'noLeaderPort'> | undefined =>
+  signs.find((fact) => fact.type === 'leaderLost' || fact.type === 'noLeaderPort');
+
+/** The id of the symptom that `reasonOf` describes. Only a lost connection to the leader has one. */
+function symptomOf(signs: readonly FactOf[]): string | undefined {
+  const failed = failedFollowing(signs);
+  return failed && signOf(failed) === 'leaderLost' ? 'leaderLost' : undefined;
+}
+
 /** Why a server had no leader, if no symptom tells. */
 function reasonOf(signs: readonly FactOf[]): string | undefined {
-  const failed = signs.find(
-    (fact): fact is FactOf<'leaderLost' | 'noLeaderPort'> =>
-      fact.type === 'leaderLost' || fact.type === 'noLeaderPort',
-  );
+  const failed = failedFollowing(signs);
   const unreached = signs.filter((fact): fact is FactOf<'noChannel'> => fact.type === 'noChannel');
   const clause = (id: CauseId, sign: Occurrence['sign'], others?: string): string =>
     causeClause({ id, sign, who: ['it'], others: others === undefined ? undefined : [others] });
@@ -167,6 +173,7 @@ function stretchesOf(diagnosis: Diagnosis, sid: Sid, joins: TimeSeries<Join>): L
         (fact) => (fact.type === 'election' || fact.type === 'vote') && fact.zxid === NO_TXNS,
       ),
       because: explanation ?? reasonOf(failures),
+      symptom: handshakes === undefined ? (obstacle?.id ?? symptomOf(failures)) : undefined,
       advice: handshakes?.advice,
       isExplained: explanation !== undefined,
     };

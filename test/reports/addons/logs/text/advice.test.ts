@@ -37,6 +37,21 @@ const standaloneStart = (ms: number) =>
   line(ms + 5, 'binding to port 0.0.0.0/0.0.0.0:2181');
 const NO_SNAPSHOT = 'No snapshot found, but there are log entries. Something is broken!';
 
+it("the list of symptoms doesn't repeat the one that the headline describes", () => {
+  const logs = Object.values(EXAMPLES).flatMap((text) => [
+    line(10, text),
+    line(0, 'LOOKING') + line(10, text) + line(9000, 'Notification time out: 6400'),
+  ]);
+  const repeated = logs.flatMap((log) => {
+    const analysis = analyze(log);
+    const { id = '', predicate = '' } = analysis.incident.symptoms[0] ?? {};
+    const [headline = '', ...rest] = linesOf(analysis);
+    const listed = rest.find((text) => /^(Symptoms|Harmless) /.test(text));
+    return predicate !== '' && headline.includes(predicate) && listed?.includes(`1 ${predicate}.`) ? id : [];
+  });
+  expect(repeated).toEqual([]);
+});
+
 it('a single entry gets the advice on its symptom, which the manual therefore leaves out', () => {
   const unadvised = ROWS.filter(({ id }) => {
     const analysis = analyze(EXAMPLES[id] ?? '');
