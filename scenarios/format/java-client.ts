@@ -136,7 +136,9 @@ export function readJava(
 function warnOfStandIns(java: JavaMain, location: SourceLocation): void {
   const names = new Set<string>();
   withJavaTexts(java, (name, text) => {
-    if (withPasswordsIn(name, text, publicPassword) !== text) names.add(`\`${name || 'args'}\``);
+    // A password from `--vary` is a stand-in already.
+    if (text.includes('stand-in-') || withPasswordsIn(name, text, publicPassword) !== text)
+      names.add(`\`${name || 'args'}\``);
     return text;
   });
   if (names.size > 0)

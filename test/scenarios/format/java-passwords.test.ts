@@ -53,6 +53,14 @@ describe("a Java client's password", () => {
     expect(java?.args[0]).toBe(`-p${java?.env?.DB_PASSWORD}`);
   });
 
+  it("from a variant's name matches the `auth` with that password, and gets the warning", () => {
+    const env = publicValue('clients.app.env', new Document().createNode({ ZK_PASSWORD: 'hunter' }));
+    const text = scenario({ env }, [{ auth: 'ann:hunter' }]);
+    const { operation } = planOf(text).clients[1]?.activities[0] ?? {};
+    expect(operation).toMatchObject({ credentials: `ann:${javaOf(text)?.env?.ZK_PASSWORD}` });
+    expect(loadText('a.yaml', text).warnings?.[0]?.message).toContain('`ZK_PASSWORD`');
+  });
+
   it('replaces only itself', () => {
     const files = (password: string) => ({
       a: `user=admin\npassword=${password}\nurl=db?pwd2=1&secret=${password}&b=2\n`,
