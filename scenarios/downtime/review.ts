@@ -7,6 +7,10 @@ import type { Setup } from './plans.ts';
 import { neverEnds } from './start.ts';
 import type { Row } from './table.ts';
 
+/** Whether a run of this row lost acknowledged writes, on simulated or on real servers. */
+export const losesWrites = ({ figures, real }: Row): boolean =>
+  figures.runsWithLostWrites + (real?.runsWithLostWrites ?? 0) > 0;
+
 /** All servers get the settings of the first file. These keys decide how long an outage lasts. */
 const DECIDING_SETTING = /^(tickTime|initLimit|syncLimit|\w+Timeout|fastleader\.\w+|localSessions\w+)\b/;
 
@@ -37,7 +41,7 @@ export function reviewOfTable(
   exceptions?: Exceptions,
 ): TableReview {
   const losses = rows
-    .filter(({ figures, real }) => figures.runsWithLostWrites + (real?.runsWithLostWrites ?? 0) > 0)
+    .filter(losesWrites)
     .map(({ failure }): Objection => ({ outcome: 'failed', name: failure.id }));
   const start: Objection = { outcome: neverEnds(failedStart) ? 'failed' : 'notTested', name: 'first-start' };
   const unequal = warnings

@@ -1,6 +1,7 @@
 /** The verdict of `zabsim downtime`, and the sentences that sum up its table. */
 import { isStandalone } from '../../../protocol/config.ts';
 import type { Setup } from '../../../scenarios/downtime/plans.ts';
+import { losesWrites } from '../../../scenarios/downtime/review.ts';
 import { agreesWithReal, type Row } from '../../../scenarios/downtime/table.ts';
 import { counted, cutList, duration } from '../../../sim/kernel/numbers.ts';
 import { awaitedText, waitText } from '../../../sim/model/trace/supervision.ts';
@@ -11,9 +12,6 @@ import { KINDS } from '../findings/finding.ts';
 import { objectionFinding } from '../commands/objection-finding.ts';
 import type { DowntimeTable } from './downtime-table.ts';
 import { failureTitle, seconds, siteName } from './failure-titles.ts';
-
-export const losesWrites = ({ figures, real }: Row): boolean =>
-  figures.runsWithLostWrites + (real?.runsWithLostWrites ?? 0) > 0;
 
 /** The first line of every report if the command fails. Lost writes that aren't accepted replace all other reasons. */
 export function verdictText(table: DowntimeTable): readonly string[] {

@@ -7,7 +7,7 @@ import { clientNames, faultMs, type Setup } from '../../../scenarios/downtime/pl
 import type { Row, SettingChange } from '../../../scenarios/downtime/table.ts';
 import { duration } from '../../../sim/kernel/numbers.ts';
 import { dataSizeText } from '../../../sim/kernel/quantities.ts';
-import { losesWrites } from './downtime-answer.ts';
+import { losesWrites } from '../../../scenarios/downtime/review.ts';
 import { seconds } from './failure-titles.ts';
 
 export const FIGURE_TITLES = ['nobody writes', 'slowest client', 'sessions ended'];
