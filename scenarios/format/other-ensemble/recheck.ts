@@ -23,7 +23,8 @@ export function rechecked(
   { name, config }: Paths,
   load: Load,
 ): LoadResult {
-  const [before, after] = [findingsIn(own, load), findingsIn(moved.plan, load)];
+  const before = findingsIn(own, load);
+  const after = findingsIn(moved.plan, load);
   const blamed = ({ text, message, expected }: Finding): Problem =>
     toProblem({ file: config, line: 0, column: 0 }, `${name} has \`${text}\`: ${message}`, expected);
   const errors = onlyIn(after.errors, before.errors).map(blamed);
