@@ -21,6 +21,9 @@ import { defaultSettlingMs } from '../format/phases.ts';
 import { readStatedData, statedData } from '../format/stated-data.ts';
 import { BadInput, UsageError } from '../io/errors.ts';
 import type { Problem } from '../io/problem.ts';
+import { objectionOf } from '../format/zoo-cfg/objections.ts';
+import { localClientsOnly, risksOfMachines } from '../format/zoo-cfg/risks.ts';
+import { unusableTimeouts } from '../format/zoo-cfg/timeouts.ts';
 import { survivalOf } from '../format/zoo-cfg/survival.ts';
 import { type Failure, failuresOf, isAtElection } from './failures.ts';
 import { grantedMs } from '../explain/experiments/other-settings.ts';
@@ -97,7 +100,7 @@ export function loadSetup(path: string, options: DowntimeOptions, inputFiles: In
   if (!('config' in input)) throw new BadInput(input.problems);
   const { hosting, files } = input;
   const defects = defectsShownBy(files).flatMap(({ warning }) => (warning.objection ? [warning] : []));
-  const warnings = [...defects, ...input.warnings];
+  const warnings = [...defects, ...unsimulatedFailures(input, options), ...input.warnings];
   if (input.isRefused) throw new BadInput(input.conflicts);
   const own = setupOf(input, { ...input.config, servers: withShortHosts(input.config.servers) }, options);
   const plan = varied(own.plan, options);
@@ -116,6 +119,23 @@ export function loadSetup(path: string, options: DowntimeOptions, inputFiles: In
   );
   const isUnequal = warnings.some(({ isOfUnequalServers }) => isOfUnequalServers);
   return { setup: isUnequal ? { ...setup, settingsOf: input.files[0].file } : setup, failures, warnings };
+}
+
+/** The warnings with which `check` fails a file, and that no run can show, such as a `dataDir` in /tmp. */
+function unsimulatedFailures(
+  { files, config, hosting }: Input,
+  { choices = [] }: DowntimeOptions,
+): Problem[] {
+  const risks = [
+    // A variant may have other timeouts than the file.
+    ...(choices.length === 0 ? files.flatMap(unusableTimeouts) : []),
+    // In a container, volumes and published ports decide these, and the deployment's own warnings cover them.
+    ...(hosting === undefined ? files.flatMap((file) => localClientsOnly(file, files)) : []),
+    ...risksOfMachines(files, config).filter(
+      ({ cause }) => hosting === undefined || cause !== 'temporaryData',
+    ),
+  ];
+  return risks.filter((risk) => objectionOf(risk) !== undefined);
 }
 
 /** Changes the ensemble and its environment as the same choices would change a scenario. */

@@ -17,6 +17,7 @@ import { versionsText } from '../history/defect-releases.ts';
 import { DISK } from '../io/files.ts';
 import { type Problem, toProblem } from '../io/problem.ts';
 import { defectsShownBy } from '../format/zoo-cfg/known-defects.ts';
+import { unusableTimeouts } from '../format/zoo-cfg/timeouts.ts';
 import { localClientsOnly, risksOfMachines, ownWildcards, WILDCARD_DEFECT } from '../format/zoo-cfg/risks.ts';
 import { type Exceptions, isAccepted, type Review, reviewOf } from '../format/zoo-cfg/objections.ts';
 import type { OwnFiles } from '../format/zoo-cfg/own-file.ts';
@@ -137,6 +138,7 @@ export const risksOfAddresses = (
   config: EnsembleConfig,
   version: string | undefined,
 ): readonly Problem[] => [
+  ...files.flatMap(unusableTimeouts),
   ...risksOfMachines(files, config),
   ...(version === undefined ? wildcardWarnings(files) : []),
 ];

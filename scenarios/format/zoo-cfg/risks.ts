@@ -20,7 +20,6 @@ import {
 } from './own-file.ts';
 import { separateQuorums } from './separate-quorums.ts';
 import { survivalOf } from './survival.ts';
-import { unusableTimeouts } from './timeouts.ts';
 
 export const risk = (cause: CauseId, at: Place, message: string): Problem => ({
   ...toProblem(at, message, ''),
@@ -37,7 +36,6 @@ export const risksOfSettings = (files: OwnFiles, version: string | undefined): r
 
 /** The risks that matter only on real machines. In a simulation, each server has a machine of its own. */
 export const risksOfMachines = (files: OwnFiles, config: EnsembleConfig): readonly Problem[] => [
-  ...files.flatMap(unusableTimeouts),
   ...files.flatMap(temporaryFolders),
   ...files.flatMap((file) => localAddresses(file, files)),
   ...sharedMachine(files[0], config),
