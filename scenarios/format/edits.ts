@@ -218,7 +218,7 @@ function cancellation(later: Edit, earlier: Edit): Problem {
   const message = `this would cancel ${key}${originText(earlier.origin)}`;
   const expected =
     later.kind === 'ensemble'
-      ? '`--vary ensemble.config=FILE` instead of --config, which keeps the settings of the variants'
+      ? "`--vary ensemble.config=FILE` instead of --config, which keeps the variants' settings; FILE is relative to the scenario"
       : 'only one of the two';
   return toProblem(later.origin, message, expected);
 }

@@ -91,8 +91,8 @@ function givenAxes(given: readonly string[], ofFile: Axes): Axes {
       `${key}=${[...new Set(some.flatMap(({ edits }) => [...edits.keys()]))].join()}`;
     const earlier = axes.get(key);
     if (earlier !== undefined) {
-      const both = `--vary ${choice(earlier, axis)}`;
-      throw refusal(choice(axis), `this would cancel ${choice(earlier)}`, 'each key once', both);
+      const expected = `each key once; to compare all values, pass only --vary ${choice(earlier, axis)}, without @${key}=`;
+      throw refusal(choice(axis), `this would cancel ${choice(earlier)}`, expected);
     }
     axes.set(key, axis);
   }
