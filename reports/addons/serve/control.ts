@@ -31,15 +31,15 @@ export async function control(
   return isJudging ? servedStatus(deps, response as readonly ServedVerdict[], flags) : ExitStatus.PASSED;
 }
 
-/** `zabsim hunt` gives its program the address in ZABSIM_CONTROL. Flags take precedence over that variable. */
+/** `zabsim hunt` gives its program the address in ZABSIM_CONTROL. Each flag replaces its own part of that address. */
 function addressOf({ env }: CommandLineDeps, flags: ControlFlags): ControlAddress {
   const { ZABSIM_CONTROL: url = '', ZABSIM_CONTROL_TOKEN: token } = env;
-  if (url === '' || flags.host !== undefined || flags.controlPort !== undefined)
+  if (url === '' || (flags.host !== undefined && flags.controlPort !== undefined))
     return { host: flags.host ?? DEFAULT_HOST, port: flags.controlPort ?? DEFAULT_CONTROL_PORT, token };
   const [, host, port] = /^http:\/\/([^/]+):(\d+)\/?$/.exec(url) ?? [];
   if (host === undefined)
     throw new UsageError('ZABSIM_CONTROL: expected an address such as http://127.0.0.1:2180');
-  return { host, port: Number(port), token };
+  return { host: flags.host ?? host, port: flags.controlPort ?? Number(port), token };
 }
 
 /** The fields of each assertion, in the order of its words. A field in brackets is optional. */
