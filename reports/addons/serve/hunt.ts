@@ -35,7 +35,7 @@ import {
 } from '../../../scenarios/addons/serve/hunt/judge-rounds.ts';
 import { tokenIn } from '../../../scenarios/load/tokens.ts';
 import { needsProgram } from '../../../scenarios/explain/replay/judge-replay.ts';
-import { HUNT_FOLDER } from '../../cli/option-values.ts';
+import { flagOf, HUNT_FOLDER } from '../../cli/option-values.ts';
 
 interface HuntFlags extends EnsembleFlags {
   readonly time?: number;
@@ -77,6 +77,29 @@ export async function hunt(
   return isGreen(report) && !report.failsStrict ? ExitStatus.PASSED : ExitStatus.FAILED;
 }
 
+/** The options of `replay` that report on one simulated run. A program has several rounds in real time instead. */
+const OF_SIMULATED_RUNS = [
+  'save',
+  'timeline',
+  'verbose',
+  'junit',
+  'report',
+  'path',
+  'trace',
+  'trace=json',
+  'traceOnly',
+  'causes',
+];
+
+function refuseOptionsOfRuns(options: object): void {
+  const [name, value] = Object.entries(options).find(([one]) => OF_SIMULATED_RUNS.includes(one)) ?? [];
+  if (name === undefined) return;
+  const flag = value === false ? `--no-${name}` : flagOf(name);
+  throw new UsageError(
+    `${flag} can't be used with a program. Leave it out, or replay the failure's .tape file, which needs no program`,
+  );
+}
+
 /** `zabsim replay TOKEN -- COMMAND`, and the same with the file of a hunt. */
 export async function replayHunt(
   deps: CommandLineDeps,
@@ -84,10 +107,15 @@ export async function replayHunt(
   command: readonly string[],
   options: Pick<HuntFlags, 'seed' | 'config' | 'release' | 'json'>,
 ): Promise<ExitStatus> {
+  refuseOptionsOfRuns(options);
   const token = tokenIn(word);
   const served = await planToServe(deps, word, options);
   const { plan } = served;
   const promise = needsProgram(plan) ? plan.recorded?.promise : undefined;
+  if (promise === undefined && options.config !== undefined)
+    throw new UsageError(
+      "--config can't be used with a program, because a failure of `hunt` has its own servers. To search on others, run `zabsim hunt --config FILE -- COMMAND`",
+    );
   if (promise === undefined)
     throw new UsageError(`only a failure of \`hunt\` takes a program, so leave out ${command.join(' ')}`);
   const isSteady = token?.hunt === 'steady';
