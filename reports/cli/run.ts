@@ -61,6 +61,9 @@ export async function runScenarios(
   return compareVariants(deps, subjects, openReports(options, true), { ...options, command: 'zabsim run' });
 }
 
+const TIMELINE_OF_SEEDS =
+  'note: --timeline needs a single run, so use --seed N. With --seeds, --verbose shows the timelines of failed runs.\n';
+
 /** Callbacks with which `zabsim replay` compares its run with the recorded one. */
 interface RunHooks {
   /** Gets each run that has ended, and may add to it. */
@@ -77,6 +80,7 @@ export async function runSources(
   const seedsOf = seedsFor(sources, options, deps);
   if (options.seeds === undefined)
     deps.stderr.write(campaignSeedNotes(sources, givenSeed(options, deps), options));
+  if (options.timeline === true && (options.seeds?.count ?? 1) > 1) deps.stderr.write(TIMELINE_OF_SEEDS);
   const reports = openReports(options);
   for (const source of sources)
     if (options.save !== undefined) savePlan(deps, source, seedsOf(source).at(0), options.save);
