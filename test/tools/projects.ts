@@ -53,7 +53,11 @@ export const OTHER_PROJECTS = [
       "npm's registry, Wine, Node for Windows, the newest Node, Java 25 and its runtimes for other systems",
     files: ['test/machines/*.test.ts'],
   },
-  { name: 'queue', needs: 'Redis and PostgreSQL', files: ['test/scenarios/fuzz/queue/servers.test.ts'] },
+  {
+    name: 'queue',
+    needs: 'Redis and PostgreSQL',
+    files: ['test/scenarios/fuzz/queue/servers.test.ts', 'test/addons/queue-option-pairs.test.ts'],
+  },
   {
     name: 'compose',
     needs: 'Docker Compose',

@@ -1,179 +1,150 @@
 /**
  * Finds the options and scenario keys that a command ignores. It runs the real command with sets that together contain
- * every pair, and then leaves out one option at a time to see that option's effect.
+ * every pair, and then looks for the effect of each item in each set.
  */
-import { Command } from 'commander';
 import { defined } from '../../../protocol/assert.ts';
-import { COMMAND_GROUPS } from '../../../reports/cli/commands.ts';
 import { ExitStatus } from '../../../reports/cli/exit-status.ts';
-import {
-  commandInFolder,
-  type EndedInFolder,
-  type Printed,
-  type Replacements,
-} from '../reports/real-command-line.ts';
 import { coverPairs } from './cover.ts';
-import { BUNDLES, type Keys, linesOfKey, NAMED_FILES, scenarioText } from './scenario-keys.ts';
-
-/** One part of what a command produces, such as its standard output. */
-export type Output = (ended: EndedInFolder) => unknown;
-
-/** What an option changes, with a sample that shows it. */
-export interface Effect {
-  readonly value?: string;
-  /** The output that's different without the option. */
-  readonly changes?: Output;
-  /** For an option that only changes how the work is done: the output that's the same without it. */
-  readonly keeps?: Output;
-  /** The options without which it's refused. */
-  readonly needs?: readonly string[];
-  /** The options without which it's accepted, but has nothing to act on. */
-  readonly with?: readonly string[];
-  /** The options that include or hide this one's effect, so that it only shows without them. */
-  readonly partOf?: readonly string[];
-  /** The option to compare it with, if the sample's `further` would add it back. */
-  readonly instead?: string;
-  /** The keys that the scenario needs for the effect to show. */
-  readonly on?: Keys;
-  /** The scenario keys that it replaces, as the manual says. */
-  readonly overrides?: readonly string[];
-  /** The further keys that it replaces in a failure file. */
-  readonly overridesIfGenerated?: readonly string[];
-  /** The command then takes no argument. */
-  readonly replacesArgument?: true;
-}
-
-/** An option that this test can't run, such as `--real`. `without` is an option that it must be refused without. */
-export interface Untested {
-  readonly because: string;
-  readonly without?: string;
-  readonly value?: string;
-}
-
-export interface CommandSample {
-  readonly command: string;
-  /** The argument. With `s.yaml`, the options are also paired with the scenario keys. */
-  readonly argument?: string;
-  /** Further words for a set of items, such as the report that `plans` reads, or a default that saves time. */
-  readonly further?: (items: readonly string[]) => string;
-  /** The keys that all its scenarios need. They replace those of the bundles. */
-  readonly keys?: Keys;
-  /** The keys that don't show in its plans, for a reason that the sample gives. */
-  readonly unseenKeys?: readonly string[];
-  /** The test then interrupts the command as soon as it has printed something. */
-  readonly runsUntilInterrupted?: true;
-  readonly disk?: Readonly<Record<string, string>>;
-  /** The texts of the plans that the command used. Without it, `answer` must change with each bundle of keys. */
-  readonly plans?: (ended: EndedInFolder) => string;
-  readonly answer?: Output;
-  /** The options and bundles of keys that this sample's command always refuses. */
-  readonly refuses?: readonly string[];
-  readonly effects: Readonly<Record<string, Effect | Untested>>;
-}
-
-export const COMMANDS = COMMAND_GROUPS.flatMap(({ commands }) => commands);
-
-export function optionsOf(name: string): readonly string[] {
-  const { addOptions } = defined(
-    COMMANDS.find((command) => command.name === name),
-    name,
-  );
-  return addOptions(new Command(name)).options.flatMap(({ long }) => long ?? []);
-}
+import { alwaysGiven, type CommandSample, type Effect, type Ended, needsPair, takesKeys } from './sample.ts';
+import { SampleRunner } from './sample-runner.ts';
+import { BUNDLES, type Keys, linesOfKey, scenarioText } from './scenario-keys.ts';
 
 /** The faults of a command, such as "--verbose is ignored in: --json --verbose". */
 export async function faultsOf(sample: CommandSample): Promise<readonly string[]> {
-  const command = new SampledCommand(sample);
-  const sets = await coverPairs(command.items, (set) => command.accepts(set));
-  const faults = await command.faultsAlone();
-  for (const set of sets) for (const item of set) faults.push(...(await command.faultsOf(item, set)));
+  const command = new SampledCommand(sample, new SampleRunner(sample, await sample.setUp?.()));
+  const sets = await coverPairs(
+    command.items,
+    (set) => command.accepts(set),
+    (a, b) => needsPair(sample, a, b),
+  );
+  // An item that's refused with every other one is in no set yet. If it's refused alone too, its sample is wrong.
+  const alone = command.items.filter((item) => !sets.some((set) => set.includes(item))).map((item) => [item]);
+  const faults = [...(await command.missingRefusals())];
+  for (const set of [...sets, ...alone])
+    for (const item of new Set([...alwaysGiven(sample), ...set]))
+      faults.push(...(await command.faultsOf(item, set)));
   return [...new Set(faults)];
 }
 
+interface RunOptions extends Pick<Effect, 'on' | 'lastWords'> {
+  readonly isInterrupted?: boolean;
+  /** An option that's left out even if the sample always has it. */
+  readonly without?: string;
+}
+
+const isRefused = ({ status }: Ended): boolean => status === ExitStatus.USAGE;
+
 class SampledCommand {
-  /** The options that can run here, and the bundles of keys if the command takes a scenario. */
+  /** The options, and the bundles of keys if the command takes a scenario. */
   readonly items: readonly string[];
   readonly #sample: CommandSample;
-  readonly #results = new Map<string, EndedInFolder>();
+  readonly #runner: SampleRunner;
 
-  constructor(sample: CommandSample) {
+  constructor(sample: CommandSample, runner: SampleRunner) {
     this.#sample = sample;
-    const options = Object.keys(sample.effects).filter((option) => this.#effectOf(option) !== undefined);
-    const bundles = sample.argument === 's.yaml' ? Object.keys(BUNDLES) : [];
-    this.items = [...options, ...bundles].filter((item) => sample.refuses?.includes(item) !== true);
+    this.#runner = runner;
+    const options = new Set([...alwaysGiven(sample), ...Object.keys(sample.effects)]);
+    const bundles = takesKeys(sample) ? Object.keys(BUNDLES) : [];
+    this.items = [...options, ...bundles.filter((bundle) => sample.refuses?.includes(bundle) !== true)];
   }
 
-  /** A command checks its input first, so an early interrupt tells quickly whether it refuses. */
   async accepts(set: readonly string[]): Promise<boolean> {
-    return (await this.#run(set, {}, AbortSignal.abort())).status !== ExitStatus.USAGE;
+    if (set.some((item) => this.#effectOf(item).clashes?.some((other) => set.includes(other)))) return false;
+    return !isRefused(await this.#run(set, { isInterrupted: true }));
   }
 
-  /** A sample that's refused by itself would make all of its pairs pass. */
-  async faultsAlone(): Promise<string[]> {
+  async missingRefusals(): Promise<readonly string[]> {
     const faults: string[] = [];
-    for (const item of this.items) {
-      const { status, stderr } = await this.#run([item], {}, AbortSignal.abort());
-      if (status === ExitStatus.USAGE) faults.push(`the sample of ${item} is refused: ${stderr}`);
-    }
-    for (const item of this.#sample.refuses ?? [])
-      if ((await this.#run([item])).status !== ExitStatus.USAGE) faults.push(`${item} isn't refused`);
-    for (const [option, effect] of Object.entries(this.#sample.effects)) {
-      const partner = 'because' in effect ? effect.without : effect.needs?.[0];
-      if (partner === undefined) continue;
-      const { status } = await this.#execute(
-        [option, effect.value ?? '', this.#sample.further?.([option]) ?? ''],
-        {},
-        true,
-        AbortSignal.abort(),
-      );
-      if (status !== ExitStatus.USAGE) faults.push(`${option} is accepted without ${partner}`);
-    }
+    const effects = Object.entries(this.#sample.effects);
+    const refused = [
+      ...(this.#sample.refuses ?? []).map((item) => [item]),
+      ...effects.flatMap(([option, { clashes = [] }]) => clashes.map((other) => [option, other])),
+    ];
+    for (const set of refused)
+      if (!isRefused(await this.#run(set))) faults.push(`${set.join(' ')} isn't refused`);
+    for (const [option, { needs: [without] = [] }] of effects)
+      if (without !== undefined && !isRefused(await this.#run([option], { without, isInterrupted: true })))
+        faults.push(`${option} is accepted without ${without}`);
     return faults;
   }
 
   async faultsOf(item: string, given: readonly string[]): Promise<readonly string[]> {
-    const set = given.filter((one) => this.#effectOf(item)?.partOf?.includes(one) !== true);
-    // Leaving out an option that another one brings along would change nothing, so that other one goes too.
-    const others = [...set, ...this.#partnersOf(item)].filter(
-      (one) => one !== item && !this.#partnersOf(one).includes(item),
-    );
-    const { changes = this.#sample.answer, keeps, on, instead = [] } = this.#effectOf(item) ?? {};
-    const all = await this.#run(set, on);
-    if (all.status > ExitStatus.NOT_REPRODUCED || all.status === ExitStatus.USAGE)
+    const effect = this.#effectOf(item);
+    const { partOf = [], keeps } = effect;
+    const set = given.filter((one) => !partOf.includes(one));
+    const all = await this.#run(set, effect);
+    const isStopped = this.#sample.readyWhen !== undefined && all.status === ExitStatus.INTERRUPTED;
+    if ((all.status > ExitStatus.NOT_REPRODUCED && !isStopped) || isRefused(all))
       return [`status ${all.status} for ${set.join(' ')}: ${all.stderr}`];
-    if (item in BUNDLES && this.#sample.plans !== undefined) return this.#ignoredKeys(item, set, all);
-    const output = defined(keeps ?? changes, `the output that ${item} changes`);
-    const isSame =
-      JSON.stringify(output(all)) === JSON.stringify(output(await this.#run(others.concat(instead), on)));
-    if (isSame === (keeps !== undefined)) return [];
-    return [`${item} ${isSame ? 'is ignored' : 'changes the result'} in: ${set.join(' ')}`];
+    if (await this.#showsWithout(item)) return [`the evidence of ${item} is there without it`];
+    const fault = keeps === undefined ? 'is ignored' : 'changes the result';
+    const items = await (item in BUNDLES ? this.#ignoredKeys(item, set, all) : this.#ignored(item, set, all));
+    return items.map((one) => `${one} ${fault} in: ${set.join(' ')}`);
   }
 
-  #ignoredKeys(bundle: string, set: readonly string[], ended: EndedInFolder): readonly string[] {
+  /** Evidence that the plain command has too would make every pair pass. */
+  async #showsWithout(item: string): Promise<boolean> {
+    const effect = this.#effectOf(item);
+    if (effect.shows === undefined) return false;
+    const plain = await this.#run([], { ...effect, without: item });
+    return !isRefused(plain) && effect.shows(plain);
+  }
+
+  /** Returns the item if it lacks its effect, and otherwise nothing. */
+  async #ignored(item: string, set: readonly string[], all: Ended): Promise<readonly string[]> {
+    const effect = this.#effectOf(item);
+    const { shows, changes = this.#sample.answer, keeps, instead = [] } = effect;
+    if (shows !== undefined) return shows(all) ? [] : [item];
+    // Leaving out an option that another one brings along would change nothing, so that other one goes too.
+    const others = [...set, ...this.#partnersOf(item)]
+      .filter((one) => one !== item && !this.#partnersOf(one).includes(item))
+      // The options that must keep the result all go at once, so that they share one run.
+      .filter((one) => keeps === undefined || this.#effectOf(one).keeps === undefined);
+    const output = defined(keeps ?? changes, `the output that ${item} changes`);
+    const plain = await this.#run(others.concat(instead), { ...effect, without: item });
+    const isSame = JSON.stringify(output(all)) === JSON.stringify(output(plain));
+    return isSame === (keeps !== undefined) ? [] : [item];
+  }
+
+  async #ignoredKeys(bundle: string, set: readonly string[], ended: Ended): Promise<readonly string[]> {
+    const { plans, onlyValidates, unseenKeys = [] } = this.#sample;
+    if (Object.keys(BUNDLES[bundle] ?? {}).every((key) => unseenKeys.includes(key))) return [];
+    if (plans === undefined && !onlyValidates) return this.#ignored(bundle, set, ended);
     const keys = this.#keysOf(set);
-    const plans = this.#sample.plans?.(ended) ?? '';
     const overridden = set.flatMap((one) => {
-      const { overrides = [], overridesIfGenerated = [] } = this.#effectOf(one) ?? {};
+      const { overrides = [], overridesIfGenerated = [] } = this.#effectOf(one);
       return 'generated' in keys ? [...overrides, ...overridesIfGenerated] : overrides;
     });
-    // Saying that a key wasn't tested counts as handling it.
-    const isHandled = (key: string): boolean =>
-      linesOfKey(key, keys).some((line) => plans.includes(line.trim().replace(/^description: /, ''))) ||
-      ended.stderr.includes(`\`${key}\``);
-    return Object.keys(defined(BUNDLES[bundle], bundle))
-      .filter((key) => keys[key] === BUNDLES[bundle]?.[key] && !overridden.includes(key))
-      .filter((key) => this.#sample.unseenKeys?.includes(key) !== true && !isHandled(key))
-      .map((key) => `the key ${key} is ignored in: ${set.join(' ')}`);
+    const own = Object.keys(defined(BUNDLES[bundle], bundle)).filter(
+      (key) => keys[key] === BUNDLES[bundle]?.[key] && ![...overridden, ...unseenKeys].includes(key),
+    );
+    const ignored = plans ? keysNotIn(plans(ended), own, keys, ended) : await this.#unvalidated(own, set);
+    return ignored.map((key) => `the key ${key}`);
   }
 
-  #effectOf(item: string): Effect | undefined {
-    const effect = this.#sample.effects[item];
-    return effect === undefined || 'because' in effect ? undefined : effect;
+  /** Gives each key a value that no key takes, and returns those that no error names or points to. */
+  async #unvalidated(own: readonly string[], set: readonly string[]): Promise<readonly string[]> {
+    const unvalidated: string[] = [];
+    for (const key of own) {
+      const on = { [key]: '[[[]]]' };
+      const line = scenarioText({ ...this.#keysOf(set), ...on })
+        .split('\n')
+        .findIndex((text) => text.startsWith(`${key}:`));
+      const ended = await this.#run(set, { on });
+      const error = new RegExp(`s\\.yaml(:|","line":)${line + 1}\\b|\`${key}\\b`);
+      const isReported = error.test(ended.stdout + ended.stderr);
+      if (!isRefused(ended) || !isReported) unvalidated.push(key);
+    }
+    return unvalidated;
+  }
+
+  #effectOf(item: string): Effect {
+    return this.#sample.effects[item] ?? {};
   }
 
   #partnersOf(item: string): readonly string[] {
-    const effect = this.#effectOf(item);
-    return effect?.needs ?? effect?.with ?? [];
+    const { needs = [], with: helpers = [] } = this.#effectOf(item);
+    return [...needs, ...helpers];
   }
 
   #keysOf(set: readonly string[]): Keys {
@@ -181,49 +152,27 @@ class SampledCommand {
     return { ...Object.fromEntries(keys), ...this.#sample.keys };
   }
 
-  #run(set: readonly string[], on: Keys = {}, interrupt?: AbortSignal): Promise<EndedInFolder> {
-    const items = [...new Set(set.flatMap((item) => [...this.#partnersOf(item), item]))];
+  #run(set: readonly string[], how: RunOptions = {}): Promise<Ended> {
+    const { on, lastWords = '', without, isInterrupted = false } = how;
+    const given = [...alwaysGiven(this.#sample), ...set].flatMap((item) => [...this.#partnersOf(item), item]);
+    const items = [...new Set(given)].filter((item) => item !== without);
     const options = items.filter((item) => !(item in BUNDLES));
-    const words = options.flatMap((option) => [option, this.#effectOf(option)?.value ?? '']);
-    const hasArgument =
-      items.some((item) => item in BUNDLES) || options.every((one) => !this.#effectOf(one)?.replacesArgument);
-    return this.#execute(
-      [...words, this.#sample.further?.(items) ?? ''],
-      { ...this.#keysOf(set), ...on, ...this.#sample.keys },
-      hasArgument,
-      interrupt,
-    );
-  }
-
-  async #execute(
-    options: readonly string[],
-    keys: Keys,
-    hasArgument: boolean,
-    interrupt?: AbortSignal,
-  ): Promise<EndedInFolder> {
-    const { argument = '' } = this.#sample;
-    const given = [this.#sample.command, hasArgument ? argument : '', ...options];
-    const words = given.flatMap((text) => text.split(' ')).filter(Boolean);
-    const disk = { ...NAMED_FILES, ...this.#sample.disk, 's.yaml': scenarioText(keys) };
-    const id = JSON.stringify([words, disk['s.yaml'], interrupt !== undefined]);
-    const outside = {
-      env: { ZABSIM_SEED: '1', ZABSIM_PROGRESS: '0' },
-      clockStepMs: 0,
-      interruptWhen: ({ stdout }: Printed) => this.#sample.runsUntilInterrupted === true && stdout !== '',
-      ...(interrupt && { interrupt }),
-    };
-    const ended =
-      this.#results.get(id) ?? (await commandInFolder(words, { disk, ...outside, replace: smallPage }));
-    this.#results.set(id, ended);
-    return ended;
+    const words = options.flatMap((option) => [option, this.#effectOf(option).value ?? '']);
+    return this.#runner.run({
+      options: [...words, this.#sample.further?.(items) ?? '', lastWords],
+      keys: { ...this.#keysOf(set), ...on },
+      hasArgument:
+        items.some((item) => item in BUNDLES) ||
+        options.every((one) => !this.#effectOf(one).replacesArgument),
+      isInterrupted,
+    });
   }
 }
 
-/** Only the data in a page matter here, and the built page has megabytes of code. */
-const smallPage: Replacements = ({ pages }) => ({
-  pages: {
-    ...pages,
-    built: () =>
-      ['runs', 'overview'].map((id) => `<script type="application/json" id="${id}">[]</script>`).join(''),
-  },
-});
+/** The keys that left no line in the plans. A warning that a key wasn't tested counts as handling it. */
+const keysNotIn = (plans: string, own: readonly string[], keys: Keys, { stderr }: Ended): readonly string[] =>
+  own.filter(
+    (key) =>
+      !stderr.includes(`\`${key}\``) &&
+      !linesOfKey(key, keys).some((line) => plans.includes(line.trim().replace(/^description: /, ''))),
+  );
