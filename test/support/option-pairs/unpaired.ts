@@ -43,12 +43,6 @@ export const UNPAIRED: readonly Unpaired[] = [
       'the bundles of keys and the causes of an outage need three real servers, which take minutes for all sets',
   },
   {
-    commands: ['run'],
-    options: ['--strict'],
-    with: ['--real', '--zookeeper', '--property', '--rounds'],
-    because: "it's a known bug that a warning about a file doesn't fail `run --real --strict`",
-  },
-  {
     commands: ['downtime'],
     options: ['--site'],
     because:

@@ -212,6 +212,7 @@ async function makeRounds(
   const ended = await runSeries<RunRecord>({
     count,
     isStrict: strict,
+    hasDoubts: source.hasWarnings,
     hasSummary: false,
     signal,
     async make(index) {

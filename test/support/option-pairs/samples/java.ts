@@ -2,7 +2,7 @@
 import { omit } from 'es-toolkit/object';
 import type { CommandSample, Effects, Output } from '../sample.ts';
 import { OF_RUNS, RUN } from './run.ts';
-import { has, printed, shownIn, wrote } from './shared.ts';
+import { fails, has, printed, shownIn, wrote } from './shared.ts';
 import { VIEW, viewedPage } from './view.ts';
 
 /** One server keeps a round at about a second. The misspelled setting gives a warning. */
@@ -49,7 +49,11 @@ export const RUN_REAL: CommandSample = {
   ...ON_REAL_SERVERS,
   further: () => '--report html=plans.html',
   refuses: [OTHER_RELEASE, '--seeds 1..2', '--swarm', '--save saved.yaml', '--jobs 1', '--bail'],
-  effects: { ...OF_REAL_RUNS, '--vary': RUN.effects['--vary'] },
+  effects: {
+    ...OF_REAL_RUNS,
+    '--vary': RUN.effects['--vary'],
+    '--strict': { with: ['--config'], shows: fails, partOf: ['--property'] },
+  },
 };
 
 export const VIEW_REAL: CommandSample = {
