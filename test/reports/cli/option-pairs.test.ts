@@ -1,4 +1,7 @@
-/** Every command applies or refuses each pair of its options and scenario keys. catalogue.ts says where the slow ones run. */
+/**
+ * Every command applies or refuses each pair of its options and scenario keys. catalogue.ts says where the slow ones
+ * run.
+ */
 import { describe, expect, it } from 'vitest';
 import { scenarioSchema } from '../../../scenarios/format/scenario.ts';
 import { COMMAND_GROUPS } from '../../../reports/cli/commands.ts';

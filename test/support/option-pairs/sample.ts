@@ -24,7 +24,9 @@ export type Output<Value = unknown> = (ended: Ended) => Value;
 /** What an option changes, with a value that shows it. By default, it changes the sample's `answer`. */
 export interface Effect {
   readonly value?: string;
-  /** Evidence of the option, which the plain command must lack. That's cheaper than `changes`, which needs a second run. */
+  /**
+   * Evidence of the option, which the plain command must lack. That's cheaper than `changes`, which needs a second run.
+   */
   readonly shows?: Output<boolean>;
   /** The output that's different without the option. */
   readonly changes?: Output;

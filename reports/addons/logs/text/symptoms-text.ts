@@ -27,8 +27,8 @@ export const symptomSentence = ({ sid, predicate }: Symptom): string =>
 
 /**
  * The sections Symptoms, Unknown and Harmless. Unless `isVerbose`, effects and harmless entries are listed only if
- * nothing else says as much, because every restart and election leaves several of them. `inHeadline` is the id of a symptom
- * that the headline has already described.
+ * nothing else says as much, because every restart and election leaves several of them. `inHeadline` is the id of a
+ * symptom that the headline has already described.
  */
 export function symptomSections(analysis: Analysis, isVerbose: boolean, inHeadline?: string): Section[] {
   const { logs, incident } = analysis;

@@ -71,7 +71,10 @@ const USUAL_LIMITS = {
   'ulimits.cpu': Infinity,
 };
 
-/** The JVM raises its soft limit on files to the hard one (MaxFDLimit). A negative limit is no limit, and nor is 0 for pids. */
+/**
+ * The JVM raises its soft limit on files to the hard one (MaxFDLimit). A negative limit is no limit, and nor is 0 for
+ * pids.
+ */
 const lowLimitsOf = (service: Value): readonly Word[] =>
   Object.entries(USUAL_LIMITS).flatMap(([key, usual]) => {
     const limit = service.get(key);

@@ -46,7 +46,8 @@ export const HUNT: CommandSample = {
     // One round without faults comes first, and at least one with faults follows.
     '--time': { value: '1ms', ...hasRounds(2) },
     '--rounds': { value: '3', ...hasRounds(4) },
-    // Only the first round of shrinking can start within that time. More jobs would add rounds that confirm the failure.
+    // Only the first round of shrinking can start within that time. More jobs would add rounds that confirm the
+    // failure.
     '--shrink-time': {
       value: '1ms',
       lastWords: 'failsSecond',
