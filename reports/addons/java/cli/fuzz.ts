@@ -1,9 +1,10 @@
 import { shownProperties } from '../../../../scenarios/addons/java/servers/properties.ts';
 import { readProfile } from '../../../../scenarios/fuzz/campaign/settings.ts';
 import { isInLockstep, type RealServers } from '../../../../scenarios/addons/java/servers/servers.ts';
+import { UsageError } from '../../../../scenarios/io/errors.ts';
 import type { CommandLineDeps } from '../../../cli/deps.ts';
 import type { ExitStatus } from '../../../cli/exit-status.ts';
-import { DEFAULT_LIMITS, flagOf } from '../../../cli/option-values.ts';
+import { DEFAULT_FAILURES, DEFAULT_LIMITS, flagOf } from '../../../cli/option-values.ts';
 import { fillFailureFolders, fillKeptRound } from './kept-round.ts';
 import { realRuns, settingNotes, withServers } from './servers.ts';
 import { checkFlags, type FuzzFlags, fuzzOn } from '../../../cli/fuzz/fuzz.ts';
@@ -36,10 +37,11 @@ const ONLY_IN_LOCKSTEP = [
   'report',
 ] as const;
 
-/** Names a given limit. Rounds in real time aren't shrunk and don't run in workers, so they would ignore it. */
-function limitIn(flags: RealFuzzFlags): string | undefined {
+/** Names a flag that rounds in real time would ignore: they aren't shrunk, use no workers, and save elsewhere. */
+function unusedInRealTime(flags: RealFuzzFlags): string | undefined {
   const limit = (['shrinkTime', 'runTimeout'] as const).find((name) => flags[name] !== undefined);
   if (limit !== undefined) return limit;
+  if (flags.failures !== DEFAULT_FAILURES) return 'failures';
   return flags.runMemory === DEFAULT_LIMITS.runMemory ? undefined : 'runMemory';
 }
 
@@ -62,9 +64,13 @@ export async function fuzzOnRealServers(
     fuzzOn(campaign, deps, { ...(!hasLength && { runs }), ...flags, builds, hasWarnings }, async (report) => {
       if (builds?.baseline !== undefined) await fillFailureFolders(deps, report, builds.host, flags);
     });
-  const needed = ONLY_IN_LOCKSTEP.find((name) => flags[name] !== undefined) ?? limitIn(flags);
+  const needed = ONLY_IN_LOCKSTEP.find((name) => flags[name] !== undefined) ?? unusedInRealTime(flags);
   const neededBy = scenario === undefined ? flagOf(needed ?? 'real') : 'a scenario';
   const hasTour = (flags.profile ?? DEFAULTS.profile) === DEFAULTS.profile;
+  if (flags.realTime === true && needed !== undefined)
+    throw new UsageError(`${flagOf(needed)} can't be used with --real-time; use --real instead`);
+  // This prints the warnings about the files, and reports their mistakes before Java starts.
+  if (scenario !== undefined) await realRuns(deps, [scenario], flags);
   return withServers(deps, flags, (servers) => {
     if ((scenario ?? needed) === undefined && !isInLockstep(servers))
       return fuzz(inRealTime(deps, servers, flags));

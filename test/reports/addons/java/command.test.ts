@@ -22,6 +22,7 @@ describe('a command for real servers', () => {
     ['fuzz --real --allow-known quiet.yaml', 'put the scenario before it'],
     ['fuzz --real --allow-known first', 'put the scenario before it'],
     ['fuzz --real --allow-known ZOOKEPER-4643', 'did you mean ZOOKEEPER-4643?'],
+    ['fuzz --real-time --failures saved', "--failures can't be used with --real-time"],
     ['history --real', '--real needs an issue'],
   ])('rejects %s', async (words, message) => {
     const { status, stdout, stderr } = await zabsim(words);
