@@ -3,6 +3,7 @@ import { type RunRequest, runToEnd } from '../../scenarios/io/run-to-end.ts';
 import { withFoldersOpened } from '../../scenarios/load/folders.ts';
 import { loadPlanSources, type PlanSource, type SourceOptions } from '../../scenarios/load/sources.ts';
 import { cutList } from '../../sim/kernel/numbers.ts';
+import { hasJava } from '../../sim/model/plan/java-clients.ts';
 import { printable } from '../text/layout/display-width.ts';
 import { problemsText } from '../text/commands/problem-text.ts';
 import { comparedText } from '../text/commands/replay-text.ts';
@@ -32,8 +33,16 @@ export async function loadSources(
 ): Promise<readonly PlanSource[]> {
   const words = names.map((name) => scenarioNamed(name, options));
   const { sources, warnings } = loadPlanSources(words, { ...options, files: await inputFiles() });
-  stderr.write(problemsText(warnings, 'warning'));
+  stderr.write(problemsText(warnings, 'warning') + unusedClassesWarning(sources, options));
   return sources;
+}
+
+/** Warns that `--class-path` or `--maven` is unused. It's no error, because a script may pass it to every scenario. */
+export function unusedClassesWarning(sources: readonly PlanSource[], { java }: SourceOptions): string {
+  // Only `--swarm` has a different plan for each seed, and it never generates a Java client.
+  return java === undefined || sources.some((source) => hasJava(source.planOf('').plan))
+    ? ''
+    : "warning: no client has `java:`, so the classes of --class-path and --maven aren't tested\n";
 }
 
 export type OneRunOptions = Pick<SourceOptions, 'release' | 'config' | 'java' | 'variants'> &

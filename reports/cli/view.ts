@@ -14,6 +14,7 @@ import { messageOf } from '../../sim/kernel/errors.ts';
 import { UsageError } from '../../scenarios/io/errors.ts';
 import type { SourceOptions } from '../../scenarios/load/sources.ts';
 import { type LoadedRun, loadRun, warnOfOtherRun } from './load.ts';
+import { flagOf } from './option-values.ts';
 import type { SeedOptions } from './seeds.ts';
 
 interface ViewOptions extends SourceOptions, Pick<SeedOptions, 'seed'> {
@@ -45,9 +46,9 @@ type RunOptions = Omit<ViewOptions, 'open' | 'watch'>;
 
 /** Opens the page without a run. It then shows the playground: three servers to try faults on. */
 function viewPlayground(deps: CommandLineDeps, options: RunOptions, open: boolean): Promise<ExitStatus> {
-  const flag = (['seed', 'release', 'config'] as const).find((name) => options[name] !== undefined);
+  const flag = ['seed', 'release', 'config', 'strict', 'classPath', 'maven'].find((name) => name in options);
   if (flag !== undefined)
-    throw new UsageError(`--${flag} needs a scenario; try \`zabsim view first --${flag} …\``);
+    throw new UsageError(`${flagOf(flag)} needs a scenario; try \`zabsim view first ${flagOf(flag)} …\``);
   return showPage(deps, 'playground', deps.pages.built(), open);
 }
 

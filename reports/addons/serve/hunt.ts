@@ -89,6 +89,8 @@ const OF_SIMULATED_RUNS = [
   'trace=json',
   'traceOnly',
   'causes',
+  'classPath',
+  'maven',
 ];
 
 function refuseOptionsOfRuns(options: object): void {

@@ -77,6 +77,7 @@ describe('zabsim view', () => {
   it.each([
     ['view first --swarm', 'give either a scenario or --swarm; try `zabsim view first`'],
     ['view --release 3.4.13', '--release needs a scenario; try `zabsim view first --release …`'],
+    ['view --strict', '--strict needs a scenario; try `zabsim view first --strict …`'],
   ])('refuses `%s`', async (command, message) => {
     expect(await zabsim(command)).toMatchObject({ status: 2, stderr: `error: ${message}\n` });
   });

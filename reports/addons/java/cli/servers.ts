@@ -26,7 +26,7 @@ import { problemsText } from '../../../text/commands/problem-text.ts';
 import { DEFAULT_REAL_SEED, propertiesText } from '../../../text/run/reproduce.ts';
 import type { CommandLineDeps } from '../../../cli/deps.ts';
 import { ExitStatus } from '../../../cli/exit-status.ts';
-import type { LoadedRun, OneRunOptions } from '../../../cli/load.ts';
+import { type LoadedRun, type OneRunOptions, unusedClassesWarning } from '../../../cli/load.ts';
 import { withProgress } from '../../../cli/progress.ts';
 import { givenSeed } from '../../../cli/seeds.ts';
 import { LockstepSettings } from '../../../../sim/addons/java/plan/real-settings.ts';
@@ -95,6 +95,7 @@ export async function realRuns(
         'warning',
       ),
     );
+  else deps.stderr.write(unusedClassesWarning(sources, options));
   const runs = sources.map((source): RealRun => {
     const seed = options.seed ?? source.recorded?.seed ?? givenSeed(options, deps) ?? DEFAULT_REAL_SEED;
     const { scenario } = source;
