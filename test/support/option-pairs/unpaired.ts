@@ -20,12 +20,52 @@ const COSTS_A_JVM = 'there is no sample yet, and each of its commands would star
 
 export const UNPAIRED: readonly Unpaired[] = [
   {
-    commands: ['run', 'replay', 'view', 'why', 'doctor', 'fuzz', 'merge', 'worker'],
-    options: ['--class-path', '--maven', '--no-controls'],
+    commands: ['why', 'merge', 'worker'],
+    options: ['--class-path', '--maven'],
     because: COSTS_A_JVM,
   },
   {
-    commands: ['replay', 'why', 'doctor', 'fuzz', 'merge', 'worker', 'downtime', 'history', 'notes'],
+    commands: ['run', 'replay', 'view', 'doctor', 'fuzz'],
+    options: ['--class-path', '--maven', '--no-controls'],
+    with: [
+      ...[
+        KEYS,
+        '--causes',
+        '--no-causes',
+        '--bail',
+        '--strict',
+        '--swarm',
+        '--watch',
+        '--profile',
+        '--strategy',
+      ],
+      ...[
+        '--only',
+        '--resume',
+        '--queue',
+        '--queue-timeout',
+        '--real',
+        '--zookeeper',
+        '--property',
+        '--rounds',
+        '--baseline',
+      ],
+    ],
+    because: COSTS_A_JVM,
+  },
+  {
+    commands: ['fuzz'],
+    options: ['--real', '--zookeeper', '--property'],
+    with: [KEYS, '--profile', '--strategy', '--only', '--resume', '--queue', '--queue-timeout'],
+    because: COSTS_A_JVM,
+  },
+  {
+    commands: ['fuzz'],
+    options: ['--rounds', '--baseline'],
+    because: 'they need generated scenarios on real servers, and --baseline a patched build too',
+  },
+  {
+    commands: ['why', 'merge', 'worker', 'downtime', 'history', 'notes'],
     options: ['--real', '--zookeeper', '--property', '--rounds', '--baseline', '--credentials'],
     because: COSTS_A_JVM,
   },
@@ -36,7 +76,7 @@ export const UNPAIRED: readonly Unpaired[] = [
       'each round starts a JVM per server, and no two rounds are the same, so they differ without an option too',
   },
   {
-    commands: ['run', 'view'],
+    commands: ['run', 'replay', 'view', 'doctor'],
     options: ['--real', '--zookeeper', '--property', '--rounds', '--causes', '--no-causes'],
     with: [KEYS, '--real', '--zookeeper', '--property', '--rounds'],
     because:

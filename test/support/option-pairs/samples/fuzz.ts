@@ -19,7 +19,7 @@ import {
 } from './shared.ts';
 
 /** The settings that a campaign ran with, which are the first line of its journal. */
-const settings: Output<string> = ({ files }) => {
+export const settings: Output<string> = ({ files }) => {
   const [, journal = ''] = files.entries().find(([name]) => name.endsWith('.jsonl')) ?? [];
   return (journal.split('\n', 1)[0] ?? '').replaceAll('\\n', '\n');
 };

@@ -1,12 +1,14 @@
 /** The samples that start JVMs: `--real` with the options that belong to it, and `init --java`. */
-import { omit } from 'es-toolkit/object';
+import { omit, pick } from 'es-toolkit/object';
 import type { CommandSample, Effects, Output } from '../sample.ts';
-import { OF_RUNS, RUN } from './run.ts';
+import { DOCTOR } from './explain.ts';
+import { FUZZ, settings } from './fuzz.ts';
+import { OF_RUNS, REPLAY, RUN } from './run.ts';
 import { fails, has, printed, shownIn, wrote } from './shared.ts';
 import { VIEW, viewedPage } from './view.ts';
 
 /** One server keeps a round at about a second. The misspelled setting gives a warning. */
-const ON_REAL_SERVERS = {
+export const ON_REAL_SERVERS = {
   mode: '--real',
   skipsKeys: true,
   keys: { ensemble: '{ servers: 1, tickTime: 200ms }', timeline: '', duration: '2s' },
@@ -14,7 +16,7 @@ const ON_REAL_SERVERS = {
   onlyPairsOf: ['--real', '--zookeeper', '--property', '--rounds'],
 } satisfies Partial<CommandSample>;
 
-const fingerprintsIn =
+export const fingerprintsIn =
   (output: Output<string>): Output =>
   (ended) =>
     output(ended).match(/(?<=fingerprint\W+)[\da-f]{16}/g);
@@ -33,7 +35,7 @@ const realReleaseIn =
   (ended) =>
     /"real":\{"release":"[\d.]+/.exec(page(ended))?.[0] ?? '';
 
-const report: Output<string> = ({ files }) => files.get('plans.html') ?? '';
+export const report: Output<string> = ({ files }) => files.get('plans.html') ?? '';
 
 const OF_REAL_RUNS = {
   ...omit(OF_RUNS, ['--release']),
@@ -54,6 +56,71 @@ export const RUN_REAL: CommandSample = {
     '--vary': RUN.effects['--vary'],
     '--strict': { with: ['--config'], shows: fails, partOf: ['--property'] },
   },
+};
+
+export const REPLAY_REAL: CommandSample = {
+  ...REPLAY,
+  ...ON_REAL_SERVERS,
+  further: () => '--report html=plans.html',
+  refuses: [OTHER_RELEASE, '--save saved.yaml'],
+  effects: OF_REAL_RUNS,
+};
+
+export const DOCTOR_REAL: CommandSample = {
+  ...DOCTOR,
+  ...ON_REAL_SERVERS,
+  answer: fingerprintsIn(printed),
+  refuses: [OTHER_RELEASE, '--node node'],
+  effects: {
+    ...ofServers(
+      (ended) => /new JVM, with ZooKeeper \S+/.exec(ended.stdout)?.[0] ?? '',
+      fingerprintsIn(printed),
+    ),
+    ...pick(DOCTOR.effects, ['--seed', '--config']),
+    '--runs': { value: '3', changes: printed },
+  },
+};
+
+const serversOfCampaign: Output<string> = (ended) =>
+  /"servers":\{"zookeeper".*?\}/.exec(settings(ended))?.[0] ?? '';
+
+export const FUZZ_REAL: CommandSample = {
+  ...FUZZ,
+  ...ON_REAL_SERVERS,
+  keys: { ...ON_REAL_SERVERS.keys, ...FUZZ.keys },
+  refuses: [OTHER_RELEASE, '--no-controls'],
+  effects: {
+    ...omit(FUZZ.effects, ['--release', '--profile', '--strategy']),
+    ...ofServers(serversOfCampaign, serversOfCampaign),
+    // The usual sample's property would fail every run.
+    '--property': { value: 'zookeeper.maxCnxns=77', needs: ['--real'], shows: has(/maxCnxns=77/, settings) },
+    '--strict': { ...FUZZ.effects['--strict'], on: {}, with: ['--config'] },
+  },
+};
+
+const TINY_PROFILE =
+  'participants: { 1: 1 }\nclients: 1\nworkloads: [registers]\nfaults: { pause: 1 }\nactions: 1\n';
+
+/** Runs in real time don't repeat, and most options of a campaign need that. */
+export const FUZZ_REAL_TIME: CommandSample = {
+  command: 'fuzz',
+  mode: '--real-time',
+  refuses: [
+    ...['--bail', '--strict', '--strategy priorities', '--shard 1/2', '--junit junit.xml', '--resume'],
+    ...[
+      '--journal j',
+      '--baseline jars',
+      '--allow-known',
+      '--queue',
+      '--queue-timeout 1m',
+      '--report html=p.html',
+    ],
+    ...['--shrink-time 1s', '--run-timeout 1m', '--run-memory 1024', '--failures saved', '--config zoo.cfg'],
+    ...['--calm 1s', '--one-at-a-time', '--no-controls'],
+  ],
+  disk: { 'tiny.yaml': TINY_PROFILE },
+  further: () => '--profile tiny.yaml --runs 1 --rounds 1 --json',
+  effects: { '--real-time': { always: true, shows: has(/"realTime":/) } },
 };
 
 export const VIEW_REAL: CommandSample = {
