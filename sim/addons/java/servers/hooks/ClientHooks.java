@@ -113,10 +113,27 @@ final class ClientHooks {
         identities.<Collection<Object>>of(call.self).add(identity.newInstance("super", ""));
       }
     });
-    Hooks.around(method(".server.auth.DigestAuthenticationProvider", "boolean matches(String, String)"), call -> {
-      String id = call.argument(0);
-      String inAcl = call.argument(1);
-      return (Boolean) call.proceed() || standsFor(id, inAcl) || standsFor(inAcl, id);
+    // DigestAuthenticationProvider can't be hooked: since 3.9, reflection on it needs the optional servlet API.
+    Method checkAcl = Members.since(6)
+      ? method(".server.ZooKeeperServer", "void checkACL(ServerCnxn, List, int, List, String, List)")
+      : method(".server.PrepRequestProcessor", "void checkACL(ZooKeeperServer, List, int, List)");
+    Method grantee = method(".data.ACL", "Id getId()");
+    Hooks.before(checkAcl, call -> {
+      List<Object> acl = call.argument(1);
+      List<Object> own = call.argument(3);
+      if (acl == null || own == null) return;
+      List<Object> all = new ArrayList<>(own);
+      for (Object entry : acl) {
+        Object granted = invoke(grantee, entry);
+        if (!"digest".equals(invoke(scheme, granted))) continue;
+        String inAcl = invoke(name, granted);
+        for (Object id : own) {
+          if (!"digest".equals(invoke(scheme, id))) continue;
+          String digest = invoke(name, id);
+          if (standsFor(digest, inAcl) || standsFor(inAcl, digest)) all.add(granted);
+        }
+      }
+      call.arguments[3] = all;
     });
   }
 
