@@ -207,7 +207,7 @@ duration: 10s`;
       problems: [
         {
           file: '--config zoo.cfg',
-          message: 'this would cancel --vary ensemble.otherLines=sslQuorum=true',
+          message: 'this would cancel --vary ensemble.otherLines="sslQuorum=true"',
         },
       ],
     });
