@@ -185,8 +185,9 @@ describe('in lockstep', () => {
 describe('a campaign on a patched ZooKeeper', () => {
   // In this run, the release itself meets none of its known defects.
   const FUZZ = `fuzz --real --profile short.yaml --seed ${TUNED.showsPlantedBugs} --only 0 --jobs 1 --shrink-time 3s`;
-  const standings = async (words: string): Promise<readonly unknown[]> => {
-    const { status, stdout } = await inNewFolder().zabsim(`${FUZZ} --json ${words}`);
+  const UNSHRUNK = FUZZ.replace('3s', '1ms');
+  const standings = async (words: string, fuzz = FUZZ): Promise<readonly unknown[]> => {
+    const { status, stdout } = await inNewFolder().zabsim(`${fuzz} --json ${words}`);
     return [
       status,
       ...new Set((JSON.parse(stdout) as RealFuzzJson).failures.map(({ standing }) => standing)),
@@ -222,7 +223,7 @@ describe('a campaign on a patched ZooKeeper', () => {
 
   it('shows the exception of a new failure, also without time for shrinking', async () => {
     const builds = `--zookeeper ${planted('ZKDatabase.getData=fail')} --baseline ${DEBIANS_JAR}`;
-    const { status, stdout } = await inNewFolder().zabsim(`${FUZZ} --shrink-time 1ms ${builds}`);
+    const { status, stdout } = await inNewFolder().zabsim(`${UNSHRUNK} ${builds}`);
     expect(stdout).toMatch(/IllegalStateException: planted\n +at org.apache.zookeeper.Planted.fail/);
     expect(status).toBe(1);
   });
@@ -276,7 +277,7 @@ describe('a campaign on a patched ZooKeeper', () => {
   });
 
   it('does not take a planted bug for a known defect that violates the same rule', async () => {
-    expect(await standings(`--zookeeper ${planted(EMPTY_COMMIT)} --allow-known --shrink-time 1ms`)).toEqual([
+    expect(await standings(`--zookeeper ${planted(EMPTY_COMMIT)} --allow-known`, UNSHRUNK)).toEqual([
       1,
       'unexplained',
     ]);
