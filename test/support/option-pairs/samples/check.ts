@@ -1,6 +1,6 @@
 /** The samples of `check`. */
 import type { CommandSample } from '../sample.ts';
-import { disk, JSON_OUTPUT, OF_PLANS, printed } from './shared.ts';
+import { disk, has, JSON_OUTPUT, OF_PLANS, printed, ZOO_CFG } from './shared.ts';
 
 const COMPOSE = `services:
   zk:
@@ -36,10 +36,12 @@ export const CHECK_KEYS: CommandSample = {
   ...CHECK,
   mode: 'with a scenario',
   argument: 'compose.yaml s.yaml',
+  // `check` prints little about a scenario, so the evidence of --config is a warning about the misspelled setting.
+  disk: { ...CHECK.disk, 'zoo.cfg': `${ZOO_CFG}snapcount=5000\n` },
   onlyValidates: true,
   effects: {
     ...CHECK.effects,
-    '--config': OF_PLANS['--config'],
+    '--config': { ...OF_PLANS['--config'], shows: has(/snapcount/) },
     '--release': { ...OF_PLANS['--release'], ...CHECK.effects['--release'] },
   },
 };

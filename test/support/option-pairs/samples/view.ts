@@ -1,6 +1,9 @@
 /** The samples of `view`. */
 import { readFileSync } from 'node:fs';
 import { omit } from 'es-toolkit/object';
+import { loadText } from '../../../../scenarios/format/loader.ts';
+import { writeScenario } from '../../../../scenarios/format/scenario.ts';
+import { NO_FILES } from '../../../../scenarios/io/files.ts';
 import type { CommandSample, Output } from '../sample.ts';
 import { OF_REAL_ONLY } from './run.ts';
 import { disk, has, OF_PLANS, textsIn } from './shared.ts';
@@ -22,6 +25,12 @@ export const VIEW = {
   },
 } satisfies CommandSample;
 
+/** A page may hold the user's own text, whose lines differ from those of the written plan. */
+function asZabsimWritesIt(text: string): string {
+  const loaded = loadText('s.yaml', text, NO_FILES);
+  return loaded.ok ? writeScenario(loaded.plan) : text;
+}
+
 export const VIEW_WATCH: CommandSample = {
   ...VIEW,
   mode: '--watch',
@@ -29,7 +38,7 @@ export const VIEW_WATCH: CommandSample = {
   readyWhen: /^http:.*\n/,
   // The address is that of the server which this command has just started.
   visit: async ({ stdout }) => (await fetch(stdout.trim())).text(),
-  plans: ({ visited }) => textsIn(visited),
+  plans: ({ visited }) => asZabsimWritesIt(textsIn(visited)),
   // The page names its own address, which is random.
   answer: ({ visited }) => visited.replace(/<meta name="changes".*?>/, ''),
   refuses: ['--swarm', '--real'],
