@@ -127,7 +127,7 @@ function unsimulatedFailures(
   { choices = [] }: DowntimeOptions,
 ): Problem[] {
   const risks = [
-    // A variant may have other timeouts than the file.
+    // With --vary, a variant may replace the zoo.cfg's timeouts, so those aren't a reason to fail.
     ...(choices.length === 0 ? files.flatMap(unusableTimeouts) : []),
     // In a container, volumes and published ports decide these, and the deployment's own warnings cover them.
     ...(hosting === undefined ? files.flatMap((file) => localClientsOnly(file, files)) : []),

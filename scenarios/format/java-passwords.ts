@@ -62,7 +62,7 @@ export function withPasswordsIn(name: string, text: string, replace: Replace): s
   );
 }
 
-/** Changes each text of a Java client. An argument's name is the option before it, as in `--password hunter2`. */
+/** Applies `change` to a Java client's args, properties, env and files. In `--password x`, x's name is the flag. */
 export function withJavaTexts(java: JavaMain, change: (name: string, text: string) => string): JavaMain {
   if (java.main === SETUP_MAIN) return java;
   const { args, properties, env, files } = java;

@@ -119,7 +119,7 @@ function withJavaStandIns(clients: RunPlan['clients'], written: RunPlan, standIn
   const inClients = (change: (name: string, text: string, replace: Replace) => string): ClientPlan[] =>
     clients.map((client) => {
       const replace: Replace = (template, stated) => {
-        // A variant's name has the stand-in for the bare password.
+        // A replayed variant already has a stand-in instead of its password, so map that back to the password.
         const given = withOwnName(template, client.name);
         const password = [...passwords].find((one) => publicPassword(one) === given) ?? given;
         if (isPublic(password)) return template;
@@ -163,7 +163,7 @@ class StandIns {
     return { ...client, activities: client.activities.map((one) => this.#inActivity(one, client.name)) };
   }
 
-  /** The stand-in for a password alone. It's made for `owner`, and all `users` get it too. */
+  /** Returns the stand-in for a password without a user name. It's derived from `owner`, and shared by `users`. */
   share(password: string, owner: string | undefined, users: readonly string[]): string {
     let standIn = this.#byCredentials.get(password);
     if (standIn === undefined) {

@@ -40,7 +40,7 @@ const unequalText = (file: string): string =>
 const stoppedText = ({ rows, stoppedOf }: DowntimeTable): readonly string[] =>
   stoppedOf === undefined ? [] : [`Interrupted after ${rows.length} of ${counted(stoppedOf, 'failure')}.`];
 
-/** `Sessions end: leader paused for 12 s.` Empty if no row qualifies. */
+/** Lists the matching rows after a label, as in "Sessions end: leader paused for 12 s." Empty if none matches. */
 function rowsText(
   { rows, setup }: DowntimeTable,
   label: string,
@@ -53,7 +53,7 @@ function rowsText(
 const lossText = (table: DowntimeTable, has: (row: Row) => boolean): readonly string[] =>
   rowsText(table, 'Acknowledged writes are lost', (row) => losesWrites(row) && has(row));
 
-/** Whether the command fails for this row. It doesn't if the user's statement accepts the row's failure. */
+/** Whether this row makes `downtime` fail. It doesn't if the --statement file accepts the row's failure. */
 const isInVerdict = ({ failure }: Row, { objection }: DowntimeTable): boolean =>
   objection?.outcome === 'failed' && objection.names.includes(failure.id);
 

@@ -84,7 +84,7 @@ function hostedKeys(before: RunPlan, after: RunPlan): readonly Steps[] {
   return changed.map(({ steps }) => steps).filter(({ length }) => length > 0);
 }
 
-/** The key `ensemble.otherLines`, if the zoo.cfg has another value for one of the lines that the scenario adds. */
+/** Returns the key `ensemble.otherLines` if --config would overwrite one of its settings, and otherwise nothing. */
 function overwrittenLines(addedLines: string | undefined, { otherLines }: EnsembleConfig): readonly Steps[] {
   const ofFile = pairsIn(otherLines);
   const differs = [...pairsIn(addedLines ?? '')].some(([key, value]) => (ofFile.get(key) ?? value) !== value);

@@ -13,7 +13,7 @@ type Load = (text: string) => LoadResult;
 /** The scenario and the zoo.cfg, as the user named them. */
 type Paths = Readonly<Record<'name' | 'config', string>>;
 
-/** A problem in the written-out plan, with the line that it points to. */
+/** An error or warning from reloading a plan as YAML. `text` is the YAML line that caused it. */
 type Finding = Problem & { readonly text: string };
 
 /** Adds the errors and warnings that only the new ensemble causes, and drops the warnings about the old one. */

@@ -79,7 +79,7 @@ export class Conflicts {
   }
 }
 
-/** The last part of a path, which a client's chroot doesn't change. */
+/** A znode's name, such as `b` for `/a/b`. Unlike the path, it's the same for clients with different chroots. */
 const nameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
 
 /** One accepted request is enough for a repeated step, so the first repetitions of a path with `{n}` will do. */

@@ -28,7 +28,7 @@ import { REPLAY, RUN, RUN_COMPARISON, RUN_SWARM } from './samples/run.ts';
 import { CONTROL, SERVE } from './samples/serve.ts';
 import { VIEW, VIEW_WATCH } from './samples/view.ts';
 
-/** The gate tests these commands, which make no runs. */
+/** The commands that `.ci/run` pairs. They're quick, because they don't simulate anything. */
 export const QUICK_SAMPLES: readonly CommandSample[] = [VIEW, CHECK];
 
 /** These commands make runs, or start processes or servers. The project `addons` tests them. */

@@ -41,7 +41,7 @@ function pairsIn(sample: CommandSample): readonly string[] {
   ];
 }
 
-/** `samples` are those of this command. */
+/** `samples` must all belong to the given command. */
 export function uncoveredPairs(
   command: CommandDefinition,
   samples: readonly CommandSample[],

@@ -69,7 +69,7 @@ export async function fuzzOnRealServers(
   const hasTour = (flags.profile ?? DEFAULTS.profile) === DEFAULTS.profile;
   if (flags.realTime === true && needed !== undefined)
     throw new UsageError(`${flagOf(needed)} can't be used with --real-time; use --real instead`);
-  // This prints the warnings about the files, and reports their mistakes before Java starts.
+  // Load the scenario now, so that its warnings and errors appear before the JVM starts.
   if (scenario !== undefined) await realRuns(deps, [scenario], flags);
   return withServers(deps, flags, (servers) => {
     if ((scenario ?? needed) === undefined && !isInLockstep(servers))

@@ -113,7 +113,7 @@ function changedPlan(real: RealEnsemble, episode: Episode, text: string): RunPla
   const change = checkedWhatIf(text);
   const planned = planOf(real, episode, change);
   if ('problem' in planned) throw wrongWhatIf(text, planned.problem);
-  // The loader accepts this in a generated scenario, so that old failure files open.
+  // Check the session limits here, because the loader accepts reversed ones in generated scenarios.
   const { minSessionTimeout, maxSessionTimeout } = planned.plan.ensemble;
   if (minSessionTimeout > maxSessionTimeout)
     throw wrongWhatIf(text, 'minSessionTimeout is above maxSessionTimeout');

@@ -14,7 +14,7 @@ it.each(titled(JAVA_SAMPLES))(
   },
 );
 
-it('run --real makes one round of each variant of --vary', async () => {
+it('`run --real --vary` runs each variant once', async () => {
   const disk = { 's.yaml': scenarioText({ ensemble: '{ servers: 1, tickTime: 200ms }', timeline: '' }) };
   const words = 'run s.yaml --real --vary duration=2s,3s --json'.split(' ');
   const { status, stdout, stderr } = await commandInFolder(words, { disk });

@@ -49,7 +49,7 @@ const CAUSES = {
   '--no-causes': { changes: printed, on: FAILING, instead: '--causes', partOf: ['--config'] },
 } satisfies Effects;
 
-/** Testing causes takes a dozen further runs. */
+/** Testing the causes of a failure takes about a dozen extra runs. */
 const withoutCauses = (items: readonly string[]): string =>
   `${PLANS} ${unless(items, ['--causes', '--no-causes'], '--no-causes')}`;
 

@@ -36,7 +36,7 @@ export const VIEW_WATCH: CommandSample = {
   mode: '--watch',
   onlyPairsOf: ['--watch'],
   readyWhen: /^http:.*\n/,
-  // The address is that of the server which this command has just started.
+  // `view --watch` prints the address of the server that it has just started.
   visit: async ({ stdout }) => (await fetch(stdout.trim())).text(),
   plans: ({ visited }) => asZabsimWritesIt(textsIn(visited)),
   // The page names its own address, which is random.
