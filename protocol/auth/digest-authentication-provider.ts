@@ -1,12 +1,11 @@
 /** server/auth/DigestAuthenticationProvider: a user name and the SHA-1 of user name and password. */
 import type { AuthenticationProvider } from './authentication-provider.ts';
-import { toBase64 } from '@exodus/bytes/base64.js';
 import { sha1 } from '@noble/hashes/legacy.js';
 
 /** `alice:secret` → `alice:` and the hash of the whole text in Base64. */
 export function generateDigest(idPassword: string): string {
   const [user = ''] = idPassword.split(':', 1);
-  return `${user}:${toBase64(sha1(new TextEncoder().encode(idPassword)))}`;
+  return `${user}:${sha1(new TextEncoder().encode(idPassword)).toBase64()}`;
 }
 
 /**

@@ -5,7 +5,7 @@ import { type Finding, isFailure, subjectsOf, titleOf } from '../text/findings/f
 import { findingLines } from '../text/findings/findings-text.ts';
 import { UNWRAPPED } from '../text/explanations/znode-history-text.ts';
 import { meaningTexts } from '../text/explanations/harm-text.ts';
-import { finderBy } from '../../sim/kernel/get-or-add.ts';
+import { finderBy } from '../../sim/kernel/groups.ts';
 import type { PromiseResult } from '../../sim/model/trace/result.ts';
 import { isRed } from '../../scenarios/series/green.ts';
 import type { Write } from '../text/run/reporter.ts';

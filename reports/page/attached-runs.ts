@@ -1,5 +1,4 @@
 /** The runs that a command writes into the page. Many seeds of one scenario file share its text. */
-import { getOrAdd } from '../../sim/kernel/get-or-add.ts';
 import type { RunRequest } from './run-request.ts';
 
 /** `textOf` is the index of an earlier run with the same text. */
@@ -9,7 +8,7 @@ export function withSharedTexts(runs: readonly RunRequest[]): readonly AttachedR
   const firsts = new Map<string, number>();
   return runs.map(({ text, ...run }, index) => {
     if (text === undefined) return run;
-    const textOf = getOrAdd(firsts, text, () => index);
+    const textOf = firsts.getOrInsertComputed(text, () => index);
     return textOf < index ? { ...run, textOf } : { ...run, text };
   });
 }

@@ -1,5 +1,4 @@
 /** What a comparison reads from each run. For every measure, less is better. */
-import { getOrAdd } from '../../sim/kernel/get-or-add.ts';
 import { joinNeighbours } from '../../sim/kernel/join-neighbours.ts';
 import { sum } from '../../sim/kernel/numbers.ts';
 import { median } from '../../sim/kernel/quantile.ts';
@@ -139,7 +138,7 @@ const waitsIn = (outages: readonly Outage[]): readonly Wait[] =>
 export function waitsByClient(outages: readonly Outage[]): ReadonlyMap<string, readonly Wait[]> {
   const byClient = new Map<string, Outage[]>();
   for (const outage of outages)
-    for (const client of outage.clients) getOrAdd(byClient, client, () => []).push(outage);
+    for (const client of outage.clients) byClient.getOrInsertComputed(client, () => []).push(outage);
   return new Map([...byClient].map(([client, own]) => [client, waitsIn(own)]));
 }
 

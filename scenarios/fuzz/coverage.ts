@@ -3,7 +3,7 @@
  * of request that waited for its answer while some server was in a phase, such as `multi during the SNAP`.
  */
 import { ISSUES } from '../../protocol/release/release.ts';
-import { getOrAdd, groupBy } from '../../sim/kernel/get-or-add.ts';
+import { groupBy } from '../../sim/kernel/groups.ts';
 import type { Micros } from '../../sim/kernel/time.ts';
 import { FAULT_KINDS } from '../../sim/model/catalogues/fault-kinds.ts';
 import { matchesFields } from '../../sim/model/trace/event-fields.ts';
@@ -71,7 +71,7 @@ export class Coverage implements TraceSink {
   onEvent(_at: Micros, party: Party, event: TraceEvent): void {
     if (event.type === 'invoked') {
       const kinds = REQUEST_KINDS.filter(({ is }) => is(event.body)).map(({ name }) => name);
-      getOrAdd(this.#waiting, party, () => new Map()).set(event.op, kinds);
+      this.#waiting.getOrInsertComputed(party, () => new Map()).set(event.op, kinds);
       for (const moment of this.#serversIn.keys()) this.#add(moment, kinds);
     } else if (event.type === 'answered') this.#waiting.get(party)?.delete(event.op);
     else if (event.type !== 'fault') this.#onStep(party, event);
@@ -92,10 +92,10 @@ export class Coverage implements TraceSink {
     if (!this.#serversIn.has(moment))
       for (const requests of this.#waiting.values())
         for (const kinds of requests.values()) this.#add(moment, kinds);
-    getOrAdd(this.#serversIn, moment, () => new Set()).add(server);
+    this.#serversIn.getOrInsertComputed(moment, () => new Set()).add(server);
   }
 
   #add(moment: Moment, kinds: readonly string[]): void {
-    for (const kind of kinds) getOrAdd(this.#pairs, moment, () => new Set()).add(kind);
+    for (const kind of kinds) this.#pairs.getOrInsertComputed(moment, () => new Set()).add(kind);
   }
 }

@@ -1,6 +1,6 @@
 /** Adds up the outcomes of runs. Sums can be added too, and their order changes no outcome. */
 import { assert } from '../../protocol/assert.ts';
-import { groupBy } from '../../sim/kernel/get-or-add.ts';
+import { groupBy } from '../../sim/kernel/groups.ts';
 import {
   hasFailure,
   isDoubt,

@@ -6,7 +6,7 @@ import { NO_SESSION, type SessionId } from '../../protocol/ids.ts';
 import { isConnected } from '../judge/checkers/state/client-record.ts';
 import type { ClientCall, ZnodeChange, ZnodeHistory } from './code/znode-history.ts';
 import type { Injection } from '../world/faults/fault-runner.ts';
-import { groupBy } from '../kernel/get-or-add.ts';
+import { groupBy } from '../kernel/groups.ts';
 import { type Micros, micros } from '../kernel/time.ts';
 import type { Activity, ClientPlan } from '../model/plan/client-plan.ts';
 import { isOfTracker } from '../model/plan/java-clients.ts';

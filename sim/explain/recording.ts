@@ -11,7 +11,6 @@ import type { Txn } from '../../protocol/database/txn.ts';
 import type { SessionId } from '../../protocol/ids.ts';
 import type { Zxid } from '../../protocol/zxid.ts';
 import type { EventQueue, Scheduled } from '../kernel/event-queue.ts';
-import { getOrAdd } from '../kernel/get-or-add.ts';
 import type { Micros } from '../kernel/time.ts';
 import type { RunPlan } from '../model/plan/plan.ts';
 import type { DetailEvent, DetailSink } from '../model/trace/detail-events.ts';
@@ -104,7 +103,7 @@ export class Recording implements TraceSink, DetailSink {
       isOfHistory || (this.#isForStories && !isNoise(given)) ? eventOfProcess(slot, given) : undefined;
     if (event === undefined) return;
     const recorded = { at, party: processOf(slot), event, entry: this.queue?.current };
-    if (isOfHistory) getOrAdd(this.byType, event.type, () => []).push(recorded);
+    if (isOfHistory) this.byType.getOrInsertComputed(event.type, () => []).push(recorded);
     if (this.#isForStories) this.#addMoment(recorded, index, slot);
   }
 
@@ -118,12 +117,13 @@ export class Recording implements TraceSink, DetailSink {
       ...(event.type === 'snapshotWritten' && { snapshot: this.#trees.snapshot(party, event.zxid) }),
     };
     this.moments.push(moment);
-    getOrAdd(this.#byParty, party, () => []).push(moment);
+    this.#byParty.getOrInsertComputed(party, () => []).push(moment);
     this.#note(moment);
   }
 
   #note(moment: Moment): void {
-    if (is(moment, 'proposed')) getOrAdd(this.#proposals, moment.event.txn.zxid, () => []).push(moment);
+    if (is(moment, 'proposed'))
+      this.#proposals.getOrInsertComputed(moment.event.txn.zxid, () => []).push(moment);
     else if (is(moment, 'keeperState') && !this.#owners.has(moment.event.sessionId))
       this.#owners.set(moment.event.sessionId, moment.party);
     else if (is(moment, 'committed', 'established'))

@@ -10,7 +10,6 @@
  */
 import type { Txn } from '../../protocol/database/txn.ts';
 import { NO_TXNS, type Zxid } from '../../protocol/zxid.ts';
-import { getOrAdd } from '../kernel/get-or-add.ts';
 import type { Party } from '../model/trace/party.ts';
 import type { TraceEvent } from '../model/trace/trace-events.ts';
 
@@ -107,7 +106,7 @@ export class Trees {
   onEvent(party: Party, event: TraceEvent): void {
     const tree = this.of(party);
     const snapshotsIn = (all: Map<Party, Snapshots>): Snapshots =>
-      getOrAdd(all, party, (): Snapshots => new Map());
+      all.getOrInsertComputed(party, (): Snapshots => new Map());
     switch (event.type) {
       case 'applied':
         return this.#onApplied(party, event.txn);

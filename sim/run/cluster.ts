@@ -8,7 +8,6 @@ import { FaultRunner, type InjectionKey } from '../world/faults/fault-runner.ts'
 import { type Client, Processes } from '../world/process/processes.ts';
 import { Timeline } from '../world/faults/timeline.ts';
 import { EventQueue } from '../kernel/event-queue.ts';
-import { getOrAdd } from '../kernel/get-or-add.ts';
 import type { Random } from '../kernel/random.ts';
 import type { MessageSink } from '../world/network/messages.ts';
 import { Network } from '../world/network/network.ts';
@@ -164,7 +163,7 @@ export class Cluster {
       case 'fault':
         return this.#timeline.injectNow(input.fault);
       case 'say': {
-        const index = getOrAdd(this.#reporters, input.client, () => this.#reporters.size);
+        const index = this.#reporters.getOrInsertComputed(input.client, () => this.#reporters.size);
         return this.trace.record(this.queue.now, reporterParty(this.plan, index), input.event);
       }
       case 'heal':

@@ -12,7 +12,7 @@ import { Recording } from '../explain/recording.ts';
 import { storyOf } from '../explain/stories/story.ts';
 import { isPromise, MAJORITY_PROMISE } from '../judge/checkers/promise-names.ts';
 import { historyOfCheck } from '../explain/code/check-history.ts';
-import { groupBy } from '../kernel/get-or-add.ts';
+import { groupBy } from '../kernel/groups.ts';
 import { fromMs } from '../kernel/time.ts';
 import { returnsIn } from '../judge/metrics/returns.ts';
 import type { Expectation, PlannedRun, RunPlan } from '../model/plan/plan.ts';

@@ -1,6 +1,6 @@
 /** Decides for each promise, expectation, fault and client of a run whether it held, failed or was not tested. */
 import { isBuiltIn, isPromise } from '../judge/checkers/promise-names.ts';
-import { getOrAdd, groupBy } from '../kernel/get-or-add.ts';
+import { groupBy } from '../kernel/groups.ts';
 import { counted, cutList, duration } from '../kernel/numbers.ts';
 import { clockTime, fromMs } from '../kernel/time.ts';
 import { leastTested } from '../model/trace/subjects.ts';
@@ -206,7 +206,7 @@ function faultParts(
   { faults: written = [] }: RunFacts,
 ): readonly PartOutcome[] {
   const reasons = new Map<string, IdleReason[]>();
-  for (const { text, why } of idleFaults) getOrAdd(reasons, text, () => []).push(why);
+  for (const { text, why } of idleFaults) reasons.getOrInsertComputed(text, () => []).push(why);
   const injections = groupBy(faults, ({ text }) => text);
   return written
     .toReversed()

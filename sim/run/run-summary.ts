@@ -1,5 +1,4 @@
 import { kindOf } from '../model/catalogues/operations.ts';
-import { getOrAdd } from '../kernel/get-or-add.ts';
 import { errorName } from '../../protocol/errors.ts';
 import { shownState } from '../../protocol/quorum-peer-view.ts';
 import { formatZxid, NO_TXNS } from '../../protocol/zxid.ts';
@@ -97,7 +96,7 @@ export class RunSummary extends SelectiveReader {
   }
 
   #onFault(at: Micros, { text, kind, cause, struck }: FaultEvent): void {
-    getOrAdd(this.#open, keyOf(text, struck), () => []).push(this.faults.length);
+    this.#open.getOrInsertComputed(keyOf(text, struck), () => []).push(this.faults.length);
     const running = kind === 'restart' ? struck.filter((party) => this.#running.has(party)) : [];
     this.faults.push({
       text,

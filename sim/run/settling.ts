@@ -9,7 +9,6 @@ import {
 } from '../judge/checkers/state/final-state.ts';
 import type { Processes } from '../world/process/processes.ts';
 import { fromMs, toMs, type Micros, micros } from '../kernel/time.ts';
-import { getOrAdd } from '../kernel/get-or-add.ts';
 import { PROBE_TIMEOUT_MS } from '../model/plan/probe-plan.ts';
 import type { Server } from '../world/process/server.ts';
 import { ENVIRONMENT, type Party } from '../model/trace/party.ts';
@@ -95,7 +94,7 @@ export class Settling implements TraceSink {
   /** A server's votes should only get better, so a repeated vote counts as a new attempt to elect (ZOOKEEPER-1419). */
   #onVote(party: Party, { round, leader, peerEpoch, zxid }: EventOf<'voteChanged'>): void {
     this.#lastVote = this.#cluster.queue.processed;
-    const votes = getOrAdd(this.#votes, party, () => new Set<string>());
+    const votes = this.#votes.getOrInsertComputed(party, () => new Set<string>());
     const vote = [round, leader, peerEpoch, zxid].join();
     if (votes.has(vote)) this.#deadline?.onAttempt(party);
     votes.add(vote);

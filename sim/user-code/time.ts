@@ -8,7 +8,6 @@ import {
   TIME,
   WHOLE_MICROS,
 } from '../model/plan/text/read-quantity.ts';
-import { getOrAdd } from '../kernel/get-or-add.ts';
 
 /** `200ms`, `1.5s`, or a number of milliseconds. */
 export type Time = string | number;
@@ -21,7 +20,7 @@ const PARSED = new Map<Time, number>();
 /** Throws TypeError if `time` is not a time. The message names `receiver`, the function or option that got it. */
 export function toMilliseconds(time: Time, receiver?: string): number {
   if (typeof time === 'number' && !Number.isNaN(time)) return time;
-  return getOrAdd(PARSED, time, () => parseTime(time, receiver));
+  return PARSED.getOrInsertComputed(time, () => parseTime(time, receiver));
 }
 
 function parseTime(time: Time, receiver: string | undefined): number {

@@ -17,7 +17,7 @@ import { linesToState } from '../../../scenarios/addons/deployments/change/to-st
 import { graveRisk, risksOf } from '../../../scenarios/addons/deployments/change/new-warnings.ts';
 import { furtherStops } from '../../../scenarios/addons/deployments/change/platform/stops.ts';
 import { CAUSES } from '../../../sim/model/catalogues/causes.ts';
-import { groupBy } from '../../../sim/kernel/get-or-add.ts';
+import { groupBy } from '../../../sim/kernel/groups.ts';
 import { neverEnds } from '../../../scenarios/downtime/start.ts';
 import { survivalOf } from '../../../scenarios/format/zoo-cfg/survival.ts';
 import { GIVING_UP_MS, LATE_NAME_MS } from '../../../scenarios/addons/deployments/change/variants.ts';

@@ -1,6 +1,5 @@
 import fc from 'fast-check';
 import type { ScenarioRun } from '../../../scenarios/fuzz/generator/scenarios.ts';
-import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
 import type { Recording } from '../../text/commands/repeated-test-text.ts';
 import type { PropertyRun } from '../matchers/property.ts';
 import { currentDraw, generateFor, type Searches } from './search.ts';
@@ -38,7 +37,7 @@ export class RepeatedFirst extends fc.Arbitrary<ScenarioRun> {
       return given ? new fc.Value(given, undefined) : this.#usual.generate(random, bias);
     }
     const { searches, index } = draw;
-    const { first, repeated } = getOrAdd(this.#properties, searches, () => ({
+    const { first, repeated } = this.#properties.getOrInsertComputed(searches, () => ({
       first: index,
       repeated: this.#repeatedNow(),
     }));

@@ -1,6 +1,5 @@
 /** Sums the drawn runs that Zabsim's plugin does not see: those of `fc.sample`, and of another copy of fast-check. */
 import { Series } from '../../../scenarios/series/series.ts';
-import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
 import type { RunResult } from '../../../sim/model/trace/result.ts';
 import { untestedLines } from '../../text/run/outcome-text.ts';
 import type { Draw } from '../matchers/property.ts';
@@ -18,7 +17,7 @@ const SAMPLES = new Map<string, Sample>();
 
 export function addToSample({ arbitrary }: Draw, result: RunResult, end: TestEnd): void {
   const key = `${arbitrary} ${runningTest().currentTestName}`;
-  const sample = getOrAdd(SAMPLES, key, (): Sample => ({ series: new Series() }));
+  const sample = SAMPLES.getOrInsertComputed(key, (): Sample => ({ series: new Series() }));
   sample.series.add(result);
   sample.withdraw?.();
   const { untested, notShown } = sample.series.verdict;

@@ -13,7 +13,6 @@ import { StepWatcher } from '../../../scenarios/fuzz/added-faults/step-watcher.t
 import type { ObservedSteps } from '../../../scenarios/fuzz/added-faults/steps.ts';
 import { joinStruck, NOTHING_STRUCK, struckIn } from '../../../scenarios/fuzz/added-faults/struck.ts';
 import { Work } from '../../../scenarios/series/work.ts';
-import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
 import { counted } from '../../../sim/kernel/numbers.ts';
 import type { RunPlan } from '../../../sim/model/plan/plan.ts';
 import { notTested } from '../../../sim/model/trace/outcome.ts';
@@ -122,7 +121,7 @@ export function turnOf(
   const { searches, index, served } = drawing;
   const number = served.has(id) ? undefined : PLAIN_RUN + index;
   served.add(id);
-  return { search: getOrAdd(searches, id, () => new Search(setting)), number };
+  return { search: searches.getOrInsertComputed(id, () => new Search(setting)), number };
 }
 
 /** The indexes of the runs before `index` in which Zabsim observes the steps of the user's code. */

@@ -1,7 +1,6 @@
 /** The overview of `zabsim run` with several seeds or scenarios. */
 import { limitOf, type Measure } from '../../../scenarios/compare/measures.ts';
 import { withShortTokens } from '../../../scenarios/explain/replay/token.ts';
-import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
 import { counted, cutList, grouped, sum } from '../../../sim/kernel/numbers.ts';
 import { VERSION } from '../../../sim/run/version.ts';
 import { BUILD_ID } from '../../../scenarios/io/build-id.ts';
@@ -35,7 +34,7 @@ const BUILD = [buildText({ version: VERSION, build: BUILD_ID })];
 export function overviewReporter(write: (overview: Overview<RunRequest>) => void): Reporter {
   const kept = new Map<SeedsSummary, ScenarioRuns>();
   const runsOf = (summary: SeedsSummary): ScenarioRuns =>
-    getOrAdd(kept, summary, () => new ScenarioRuns(summary));
+    kept.getOrInsertComputed(summary, () => new ScenarioRuns(summary));
   return {
     onRun: (record, summary) => runsOf(summary).add(record),
     onExplained: (record, summary) => runsOf(summary).keep(record),

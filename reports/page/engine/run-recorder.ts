@@ -14,7 +14,6 @@ import type { Caption } from '../../../sim/model/plan/plan.ts';
 import { matchesFields } from '../../../sim/model/trace/event-fields.ts';
 import type { Stop } from '../model/tour.ts';
 import { type AnyPacket, streamPacketText } from '../../../sim/model/trace/packet-kinds.ts';
-import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
 
 /** Collects what the page draws of a run. */
 export class RunRecorder implements TraceSink, MessageSink {
@@ -122,7 +121,7 @@ class MessageRecorder {
   #add(at: Micros, from: Party, to: Party, packet: AnyPacket): void {
     const conversation = conversationOf(from, to, packet);
     if (conversation !== undefined) {
-      getOrAdd(this.#conversations, conversation, () => []).push(this.#sentAt.length);
+      this.#conversations.getOrInsertComputed(conversation, () => []).push(this.#sentAt.length);
     }
     this.#sentAt.push(at);
     this.#endedAt.push(NaN);
@@ -136,7 +135,7 @@ class MessageRecorder {
   }
 
   #indexOfType(type: string): number {
-    return getOrAdd(this.#types, type, () => this.#types.size);
+    return this.#types.getOrInsertComputed(type, () => this.#types.size);
   }
 
   onInvoked(client: Party, { op, body }: EventOf<'invoked'>): void {

@@ -4,7 +4,6 @@ import type { Txn } from '../../../protocol/database/txn.ts';
 import type { DurableState } from '../../../protocol/storage/durable-state.ts';
 import type { Zxid } from '../../../protocol/zxid.ts';
 import { type Moment, Recording } from '../../../sim/explain/recording.ts';
-import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
 import type { PlannedRun } from '../../../sim/model/plan/plan.ts';
 import { type SimulatedServer, simulated } from '../../../sim/world/process/simulated-server.ts';
 import { JudgedRun } from '../../../sim/run/judged-run.ts';
@@ -85,7 +84,7 @@ class ServerWatcher {
     if (FORGETS.has(event.type)) this.#received.delete(party);
     const carrier = event.type === 'delivered' ? event.packet : event.type === 'proposed' ? event : undefined;
     if (carrier !== undefined && 'txn' in carrier)
-      getOrAdd(this.#received, party, () => []).push(carrier.txn);
+      this.#received.getOrInsertComputed(party, () => []).push(carrier.txn);
   }
 
   read(server: SimulatedServer): ServerAtStep {

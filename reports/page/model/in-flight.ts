@@ -1,7 +1,7 @@
 import { MESSAGE_KINDS, type MessageKind } from './message-kinds.ts';
 import type { RecordedRun, MessageColumns } from './recorded-run.ts';
 import type { Party } from '../../../sim/model/trace/party.ts';
-import { groupBy } from '../../../sim/kernel/get-or-add.ts';
+import { groupBy } from '../../../sim/kernel/groups.ts';
 
 /** Messages of one kind on their way between two parties. */
 export interface Flight {

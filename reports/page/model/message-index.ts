@@ -1,5 +1,4 @@
 import { range } from 'es-toolkit/math';
-import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
 import { sum } from '../../../sim/kernel/numbers.ts';
 import { MESSAGE_KINDS } from './message-kinds.ts';
 import type { RecordedRun } from './recorded-run.ts';
@@ -48,7 +47,7 @@ export class MessageIndex {
     );
     if (last - first <= FEW) return [...earlier, ...range(first, last)];
     const level = Math.ceil(Math.log2(this.#scale.length / (unitsPerPixel * GAP)));
-    const kept = getOrAdd(this.#levels, level, () => this.#atLevel(level));
+    const kept = this.#levels.getOrInsertComputed(level, () => this.#atLevel(level));
     return [...earlier, ...kept.subarray(lowerBound(kept, first), lowerBound(kept, last))];
   }
 

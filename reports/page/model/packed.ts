@@ -1,9 +1,8 @@
 /** Packs a text for a URL or for the HTML file of the page: deflate, then Base64 with the alphabet for URLs. */
-import { fromBase64url, toBase64url } from '@exodus/bytes/base64.js';
 
 export async function pack(text: string): Promise<string> {
   const stream = new Blob([text]).stream().pipeThrough(new CompressionStream('deflate-raw'));
-  return toBase64url(new Uint8Array(await new Response(stream).arrayBuffer()));
+  return (await new Response(stream).bytes()).toBase64({ alphabet: 'base64url', omitPadding: true });
 }
 
 /** A short packed text can unpack to a thousand times its size, and a link may come from anybody. */
@@ -28,6 +27,6 @@ export const unpackScript = (packed: string): Promise<Blob> =>
   new Response(inflated(packed), { headers: { 'content-type': 'text/javascript' } }).blob();
 
 const inflated = (packed: string): ReadableStream<Uint8Array> =>
-  new Blob([fromBase64url(packed.trim())])
+  new Blob([Uint8Array.fromBase64(packed, { alphabet: 'base64url' })])
     .stream()
     .pipeThrough<Uint8Array>(new DecompressionStream('deflate-raw'));

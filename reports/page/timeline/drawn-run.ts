@@ -1,4 +1,3 @@
-import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
 import { type FaultSpan, faultSpans } from '../model/faults.ts';
 import { type Lane, lanesOf } from '../model/lanes.ts';
 import { MessageIndex } from '../model/message-index.ts';
@@ -26,7 +25,7 @@ export class DrawnRun {
   }
 
   axis(axis: Axis): { readonly scale: TimeScale; readonly messages: MessageIndex } {
-    return getOrAdd(this.#axes, axis, () => {
+    return this.#axes.getOrInsertComputed(axis, () => {
       const scale = axis === 'compact' ? compactTime(this.run) : clockTime(this.run.end);
       return { scale, messages: new MessageIndex(this.run, scale) };
     });

@@ -6,7 +6,7 @@ import {
   pairPoint,
   pairsIn,
 } from '../../../scenarios/fuzz/coverage-points.ts';
-import { groupBy } from '../../../sim/kernel/get-or-add.ts';
+import { groupBy } from '../../../sim/kernel/groups.ts';
 import { counted, duration, grouped, sum } from '../../../sim/kernel/numbers.ts';
 import { printable } from '../layout/display-width.ts';
 import type { ShownCampaign } from './shown-campaign.ts';

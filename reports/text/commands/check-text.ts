@@ -17,7 +17,7 @@ import {
 } from '../../../scenarios/format/zoo-cfg/own-file.ts';
 import type { Survival } from '../../../scenarios/format/zoo-cfg/survival.ts';
 import type { QuorumPeerConfig } from '../../../scenarios/format/zoo-cfg/verdict.ts';
-import { groupBy } from '../../../sim/kernel/get-or-add.ts';
+import { groupBy } from '../../../sim/kernel/groups.ts';
 import { counted, duration, grouped, listed } from '../../../sim/kernel/numbers.ts';
 import type { RunPlan } from '../../../sim/model/plan/plan.ts';
 import { type CauseId, CAUSES } from '../../../sim/model/catalogues/causes.ts';

@@ -10,7 +10,7 @@ import {
 import { upgradeCandidates } from '../../../scenarios/history/upgrade-candidates.ts';
 import { withFittingWorkaround } from '../../../scenarios/history/workarounds.ts';
 import { isPromise } from '../../../sim/judge/checkers/promise-names.ts';
-import { groupBy } from '../../../sim/kernel/get-or-add.ts';
+import { groupBy } from '../../../sim/kernel/groups.ts';
 import { counted, listed } from '../../../sim/kernel/numbers.ts';
 import type { RunPlan } from '../../../sim/model/plan/plan.ts';
 import type { BrokenBy, TriedUpgrade } from '../../../sim/model/trace/broken-by.ts';

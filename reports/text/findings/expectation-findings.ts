@@ -1,4 +1,4 @@
-import { finderBy, groupBy } from '../../../sim/kernel/get-or-add.ts';
+import { finderBy, groupBy } from '../../../sim/kernel/groups.ts';
 import { cutList, duration, grouped } from '../../../sim/kernel/numbers.ts';
 import { timeText } from '../../../sim/kernel/quantities.ts';
 import { isHandWritten, type Expectation } from '../../../sim/model/plan/plan.ts';

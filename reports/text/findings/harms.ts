@@ -2,7 +2,7 @@
 import { remedyAction } from '../../../sim/model/catalogues/remedies.ts';
 import { MAJORITY_PROMISE } from '../../../sim/judge/checkers/promise-names.ts';
 import { attemptsMs } from '../../../sim/judge/checkers/recovery/majority-serves.ts';
-import { finderBy } from '../../../sim/kernel/get-or-add.ts';
+import { finderBy } from '../../../sim/kernel/groups.ts';
 import { counted, duration, grouped } from '../../../sim/kernel/numbers.ts';
 import type { Expectation, RunPlan } from '../../../sim/model/plan/plan.ts';
 import {

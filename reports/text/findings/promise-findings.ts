@@ -10,7 +10,7 @@ import {
 import { withWaitsInHistory } from '../../../sim/explain/code/check-history.ts';
 import { consequenceOf } from '../../../sim/judge/harm/consequences.ts';
 import { typedLinesOf } from '../../../sim/judge/harm/evidence-lines.ts';
-import { groupBy } from '../../../sim/kernel/get-or-add.ts';
+import { groupBy } from '../../../sim/kernel/groups.ts';
 import { listed } from '../../../sim/kernel/numbers.ts';
 import { partyNames } from '../../../sim/model/plan/party-names.ts';
 import {

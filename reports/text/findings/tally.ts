@@ -1,4 +1,3 @@
-import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
 import { type Finding, isFailure, rankOf, subjectsOf } from './finding.ts';
 
 /** How many of the runs that have a finding are named. */
@@ -32,7 +31,7 @@ export class FindingTally {
       ...subjectsOf(finding).flatMap((subject) => [subject, keyOf({ ...finding, subject, line: undefined })]),
     ]);
     for (const key of new Set(keys)) {
-      const runs = getOrAdd(this.#counts, key, () => ({ count: 0, names: [] }));
+      const runs = this.#counts.getOrInsertComputed(key, () => ({ count: 0, names: [] }));
       if (runs.count++ < MAX_NAMES) runs.names.push(name);
     }
   }

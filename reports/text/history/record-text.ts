@@ -6,7 +6,6 @@ import { type DefectRecord, effectOn, serversFor } from '../../../scenarios/hist
 import { releasesText, versionsText } from '../../../scenarios/history/defect-releases.ts';
 import { haveSameHarm } from '../../../scenarios/history/runs/compare-releases.ts';
 import { releaseHas } from '../../../scenarios/history/runs/load-defects.ts';
-import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
 import { counted, listed } from '../../../sim/kernel/numbers.ts';
 import type { TextStyle } from '../layout/colours.ts';
 import { hanging, joinLines, wrap } from '../layout/display-width.ts';
@@ -128,7 +127,7 @@ function otherHarms(record: DefectRecord): readonly string[] {
   const byHarm = new Map<string, string[]>();
   for (const [release, measurement] of Object.entries(record.measured))
     if (measurement.result === 'shown' && measurement.harm !== effectOn(record, release)?.harm)
-      getOrAdd(byHarm, harmWords(measurement.harm), () => []).push(release);
+      byHarm.getOrInsertComputed(harmWords(measurement.harm), () => []).push(release);
   return [...byHarm].map(([harm, releases]) => `In the run on real ${listed(releases)}: ${harm}.`);
 }
 
@@ -136,7 +135,9 @@ function evidenceTexts({ id, of, versions, shownOn, measured }: DefectRecord): r
   const unshown = new Map<string, string[]>();
   for (const [release, measurement] of Object.entries(measured))
     if (measurement.result !== 'shown' && !shownOn.includes(release))
-      getOrAdd(unshown, unshownText(measurement, versions.includes(release)), () => []).push(release);
+      unshown
+        .getOrInsertComputed(unshownText(measurement, versions.includes(release)), () => [])
+        .push(release);
   const where = of === 'Curator' ? 'with Curator' : 'on real servers of';
   const rest = versions.length > shownOn.length ? ` The other releases were ${readFrom(id)}.` : '';
   return [

@@ -1,5 +1,5 @@
 import { causeClause } from '../../../sim/model/catalogues/cause-clause.ts';
-import { getOrAdd, groupBy } from '../../../sim/kernel/get-or-add.ts';
+import { groupBy } from '../../../sim/kernel/groups.ts';
 import { counted, cutList, duration, grouped, listed, sum } from '../../../sim/kernel/numbers.ts';
 import type { ClientPlan } from '../../../sim/model/plan/client-plan.ts';
 import { definitionOf } from '../../../sim/model/catalogues/operations.ts';
@@ -28,7 +28,7 @@ export interface OutageWithReturns {
 export function withReturns(outages: readonly Outage[]): readonly OutageWithReturns[] {
   const returns = returnsIn(outages);
   const following = new Map<Outage, Outage[]>();
-  for (const [one, outage] of returns) getOrAdd(following, outage, () => []).push(one);
+  for (const [one, outage] of returns) following.getOrInsertComputed(outage, () => []).push(one);
   return outages
     .filter((one) => !returns.has(one))
     .map((outage) => ({ outage, returns: following.get(outage) ?? [] }));
@@ -166,7 +166,7 @@ export function returnsText({ returns }: Pick<OutageWithReturns, 'returns'>): re
 function backText(outages: readonly Outage[]): string {
   const byTime = new Map<string, string[]>();
   for (const one of outages.toSorted((a, b) => endOf(a) - endOf(b)))
-    getOrAdd(byTime, duration(endOf(one)), () => []).push(...one.clients);
+    byTime.getOrInsertComputed(duration(endOf(one)), () => []).push(...one.clients);
   const times = [...byTime.keys()];
   const names = [...byTime.values()].flat();
   if (times.length > MAX_NAMES)

@@ -1,7 +1,6 @@
 /** The line that repeats a failed run of `zabsim run` or of `simulate`. */
 import { failuresOfRun, recordingOf } from '../../../scenarios/explain/replay/recording.ts';
 import { writeToken } from '../../../scenarios/explain/replay/token.ts';
-import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
 import type { RunResult } from '../../../sim/model/trace/result.ts';
 import { type Finding, subjectsOf } from '../findings/finding.ts';
 import { type Repeat, repeatOfToken } from './reproduce.ts';
@@ -22,7 +21,7 @@ function factsOf({ plan, result }: Run) {
 /** The command that repeats a failed run. Its token records the failure of `finding`, or else the run's first. */
 export function repeatOfRun(run: Run, finding?: Finding): Repeat {
   const { plan, result, real, inputs } = run;
-  const { first, bySubject, recorded } = getOrAdd(FACTS, result, () => factsOf(run));
+  const { first, bySubject, recorded } = FACTS.getOrInsertComputed(result, () => factsOf(run));
   const subject = finding && subjectsOf(finding).find((one) => bySubject.has(one));
   const { promise, rule } = bySubject.get(subject ?? '') ?? first ?? {};
   const isExact = real === undefined || real.isInLockstep;

@@ -1,4 +1,3 @@
-import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
 import { rankOf } from '../../../sim/kernel/quantile.ts';
 
 /** A value, and the number of runs that have it. */
@@ -28,7 +27,7 @@ export class Distribution {
     this.runs++;
     if (value > 0) this.aboveZero++;
     if (this.runs === 1 || value > this.worst.value) this.worst = { value, seed };
-    getOrAdd(this.#byText, this.text(value), () => ({ value, runs: 0 })).runs++;
+    this.#byText.getOrInsertComputed(this.text(value), () => ({ value, runs: 0 })).runs++;
   }
 
   /** The lowest value comes first. */

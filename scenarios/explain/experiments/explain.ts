@@ -5,7 +5,7 @@
  * The failures are tested in the order of a report, so that a small budget is spent on what people read first.
  */
 import { defined } from '../../../protocol/assert.ts';
-import { groupBy } from '../../../sim/kernel/get-or-add.ts';
+import { groupBy } from '../../../sim/kernel/groups.ts';
 import { hadSlowWrites } from '../../../sim/judge/metrics/load/slow-writes.ts';
 import type { RunPlan } from '../../../sim/model/plan/plan.ts';
 import { withChainsOfHarm } from '../../../sim/run/explanations.ts';

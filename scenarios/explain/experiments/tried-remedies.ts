@@ -1,5 +1,5 @@
 /** Tries the remedies of a chain, so that a report gives only advice that was seen to help. */
-import { groupBy } from '../../../sim/kernel/get-or-add.ts';
+import { groupBy } from '../../../sim/kernel/groups.ts';
 import { sum } from '../../../sim/kernel/numbers.ts';
 import type { Service } from '../../../sim/run/service-run.ts';
 import type { ChainRemedy, TriedRemedy } from '../../../sim/model/trace/chain.ts';

@@ -1,4 +1,3 @@
-import { fromBase64 } from '@exodus/bytes/base64.js';
 import type { Sid } from '../../../protocol/ids.ts';
 import type { ExternalInput, TapeEntry } from '../../../sim/model/plan/tape.ts';
 import { toMs, micros } from '../../../sim/kernel/time.ts';
@@ -106,10 +105,10 @@ function inputOf(line: TapeLine, faults: TimelineEntry[]): ExternalInput | undef
         kind: line[1],
         connection: line[2],
         sid: line[3] as Sid,
-        frame: fromBase64(line[4]),
+        frame: Uint8Array.fromBase64(line[4]),
       };
     case 'send':
-      return { kind: line[1], connection: line[2], frame: fromBase64(line[3]) };
+      return { kind: line[1], connection: line[2], frame: Uint8Array.fromBase64(line[3]) };
     case 'close':
       return { kind: line[1], connection: line[2] };
     case 'fault': {

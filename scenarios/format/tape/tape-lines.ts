@@ -1,4 +1,3 @@
-import { toBase64 } from '@exodus/bytes/base64.js';
 import { generatedText } from '../../../sim/model/plan/text/faults.ts';
 import type { TapeEntry } from '../../../sim/model/plan/tape.ts';
 import { fromMs } from '../../../sim/kernel/time.ts';
@@ -37,9 +36,9 @@ export function withScenario(tape: string, change: (scenario: string) => string)
 function lineOf({ at, input }: TapeEntry): TapeLine {
   switch (input.kind) {
     case 'connect':
-      return [at, input.kind, input.connection, input.sid, toBase64(input.frame)];
+      return [at, input.kind, input.connection, input.sid, input.frame.toBase64()];
     case 'send':
-      return [at, input.kind, input.connection, toBase64(input.frame)];
+      return [at, input.kind, input.connection, input.frame.toBase64()];
     case 'close':
       return [at, input.kind, input.connection];
     case 'fault':

@@ -1,5 +1,4 @@
 /** Writes and reads what the user's client code did between two waits, as one line: `12 [{"do":"submit", … }]`. */
-import { fromBase64, toBase64 } from '@exodus/bytes/base64.js';
 import { orElse } from '../../../sim/kernel/errors.ts';
 import type { CodeAction, CodeTurn } from '../../../sim/model/plan/client-plan.ts';
 import type { StreamAction } from '../../../sim/model/trace/streams.ts';
@@ -59,7 +58,9 @@ function callOf([call, ...values]: readonly unknown[]): StreamAction | undefined
 }
 
 const replace = (_key: string, value: unknown): unknown =>
-  value instanceof Uint8Array ? { [BYTES]: toBase64(value) } : value;
+  value instanceof Uint8Array ? { [BYTES]: value.toBase64() } : value;
 
 const revive = (_key: string, value: unknown): unknown =>
-  typeof value === 'object' && value !== null && BYTES in value ? fromBase64(String(value[BYTES])) : value;
+  typeof value === 'object' && value !== null && BYTES in value
+    ? Uint8Array.fromBase64(String(value[BYTES]))
+    : value;

@@ -1,7 +1,7 @@
 import type { EnsembleConfig } from '../../../protocol/config.ts';
 import type { Sid } from '../../../protocol/ids.ts';
 import { createVerifier } from '../../../protocol/quorum.ts';
-import { groupBy } from '../../../sim/kernel/get-or-add.ts';
+import { groupBy } from '../../../sim/kernel/groups.ts';
 import { sum } from '../../../sim/kernel/numbers.ts';
 import { machineOf } from './addresses.ts';
 

@@ -1,7 +1,6 @@
 import type { RequestBody } from '../../../protocol/client-packets.ts';
 import { createModeOf } from '../../../protocol/create-mode.ts';
 import { REQUESTS_OF } from '../../../sim/model/catalogues/operations.ts';
-import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
 import type { TraceEvent } from '../../../sim/model/trace/trace-events.ts';
 import type { Selector, StepKind } from './steps.ts';
 
@@ -49,7 +48,7 @@ export class Selectors {
     if (!path.startsWith('/')) return '*';
     let pattern = '';
     for (const name of path.split('/').slice(1)) {
-      const siblings = getOrAdd(this.#children, pattern, () => new Set());
+      const siblings = this.#children.getOrInsertComputed(pattern, () => new Set());
       if (!this.#isComputed(name) && siblings.size < MAX_SIBLINGS) siblings.add(name);
       pattern += siblings.has(name) ? `/${name}` : '/*';
     }

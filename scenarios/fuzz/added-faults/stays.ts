@@ -1,4 +1,3 @@
-import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
 import { matcherOf } from '../../../sim/model/trace/subjects.ts';
 import type { TraceEvent } from '../../../sim/model/trace/trace-events.ts';
 import type { ObservedSteps, Stay } from './steps.ts';
@@ -25,14 +24,14 @@ export class Stays {
   #overlapMs = 0;
 
   onEvent(atMs: number, client: string, event: TraceEvent): void {
-    const visits = getOrAdd(this.#open, client, () => new Map<string, Visit>());
+    const visits = this.#open.getOrInsertComputed(client, () => new Map<string, Visit>());
     if (event.type === 'stated' && ['needsNoRival', 'mayBeShort'].includes(event.word))
       this.#exempt.add(event.names);
     if (event.type === 'stated' && event.word === 'group') this.#groups.add(event.names);
     if (event.type === 'crashed') visits.clear();
     if (event.type === 'entered') {
       const { section, overlapMs } = event;
-      getOrAdd(visits, section, () => ({ fromMs: atMs, overlapMs, depth: 0 })).depth++;
+      visits.getOrInsertComputed(section, () => ({ fromMs: atMs, overlapMs, depth: 0 })).depth++;
       this.#overlapMs = Math.max(this.#overlapMs, overlapMs);
     }
     if (event.type !== 'left') return;

@@ -1,6 +1,6 @@
 import type { OpName } from '../../../protocol/client-packets.ts';
 import { isEphemeral } from '../../../protocol/create-mode.ts';
-import { getOrAdd, groupBy } from '../../../sim/kernel/get-or-add.ts';
+import { groupBy } from '../../../sim/kernel/groups.ts';
 import { type Micros, toMs } from '../../../sim/kernel/time.ts';
 import { isOfTracker } from '../../../sim/model/plan/java-clients.ts';
 import type { RunPlan } from '../../../sim/model/plan/plan.ts';
@@ -80,7 +80,7 @@ export class StepWatcher implements TraceSink {
   }
 
   #note(atMs: number, client: string, event: TraceEvent): void {
-    const state = getOrAdd(this.#states, client, () => new ClientState());
+    const state = this.#states.getOrInsertComputed(client, () => new ClientState());
     this.#follow(state, event);
     const selected = this.#selectors.of(event);
     if (state.last !== undefined) state.last.leadsToEffect ||= isEffect(event, selected);

@@ -2,7 +2,6 @@
  * After a campaign, makes the control runs, which disable locks to verify that the user's test can fail. Each shard
  * makes its own, and the workers of a queue make none.
  */
-import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
 import type { Control, PlannedRun } from '../../../sim/model/plan/plan.ts';
 import { hasFailure, type PartOutcome } from '../../../sim/model/trace/outcome.ts';
 import type { CampaignReport } from '../../stored/report.ts';
@@ -56,5 +55,5 @@ async function abilityToFail(
 /** Caches the results of `make` by what the run breaks on purpose. All calls must be for the same plan and seed. */
 function once(make: MakeControl): MakeControl {
   const made = new Map<Control | undefined, Promise<readonly PartOutcome[]>>();
-  return (run) => getOrAdd(made, run.plan.control, () => make(run));
+  return (run) => made.getOrInsertComputed(run.plan.control, () => make(run));
 }

@@ -1,5 +1,5 @@
 /** Adds up what the runs of a user's scenario have tested. The sum does not depend on the order in which they end. */
-import { groupBy } from '../../../sim/kernel/get-or-add.ts';
+import { groupBy } from '../../../sim/kernel/groups.ts';
 import { distinctCalls, distinctErrors } from '../../../sim/model/trace/java-evidence.ts';
 import type { PartOutcome } from '../../../sim/model/trace/outcome.ts';
 import { distinctAddresses } from '../../../sim/model/trace/unreachable.ts';

@@ -1,7 +1,7 @@
 /** What all campaigns of one folder have tested. Each adds a line at its end, so shards may share the file. */
 import { dirname } from 'node:path';
 import { defined } from '../../../protocol/assert.ts';
-import { groupBy } from '../../../sim/kernel/get-or-add.ts';
+import { groupBy } from '../../../sim/kernel/groups.ts';
 import { sum } from '../../../sim/kernel/numbers.ts';
 import { joinPath, normalPath } from '../../io/files.ts';
 import type { Files } from '../../io/node-files.ts';

@@ -1,6 +1,6 @@
 /** Explains why servers that ran, and that no fault kept apart, did not find each other or did not agree. */
 import { remedyAdvice } from '../../model/catalogues/remedies.ts';
-import { groupBy } from '../../kernel/get-or-add.ts';
+import { groupBy } from '../../kernel/groups.ts';
 import { type Micros, fromMs, micros } from '../../kernel/time.ts';
 import { disagreementOf } from '../../judge/metrics/disagreement.ts';
 import type { Party } from '../../model/trace/party.ts';

@@ -7,7 +7,7 @@ import { isConnected } from '../../judge/checkers/state/client-record.ts';
 import type { ClientCall } from '../code/znode-history.ts';
 import type { ExpectationKind } from '../../model/expectations/catalogue.ts';
 import { isInWindow, type Window } from '../../model/expectations/window.ts';
-import { groupBy } from '../../kernel/get-or-add.ts';
+import { groupBy } from '../../kernel/groups.ts';
 import { fromMs, type Micros, toMs, micros } from '../../kernel/time.ts';
 import type { Expectation } from '../../model/plan/plan.ts';
 import { hasReply, isResult } from '../../model/trace/answers.ts';

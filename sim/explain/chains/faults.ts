@@ -1,5 +1,4 @@
 /** Finds the fault that affected a process or a network link at some moment. A chain names no other fault. */
-import { getOrAdd } from '../../kernel/get-or-add.ts';
 import { causeClause } from '../../model/catalogues/cause-clause.ts';
 import { type Cause, CAUSES } from '../../model/catalogues/causes.ts';
 import type { FaultDefinition } from '../../model/catalogues/fault-definition.ts';
@@ -23,7 +22,7 @@ const FAULTS = new WeakMap<RunHistory, readonly PastFault[]>();
 
 /** The faults that can do harm and have found a target, oldest first. */
 export const faultsIn = (history: RunHistory): readonly PastFault[] =>
-  getOrAdd(FAULTS, history, () => readFaults(history));
+  FAULTS.getOrInsertComputed(history, () => readFaults(history));
 
 function readFaults(history: RunHistory): readonly PastFault[] {
   const { plan, nameOf, run } = history;

@@ -9,7 +9,7 @@
  * The three answers know nothing of each other, and their links are sorted by time.
  */
 import { assert } from '../../../protocol/assert.ts';
-import { groupBy } from '../../kernel/get-or-add.ts';
+import { groupBy } from '../../kernel/groups.ts';
 import { fromMs, toMs, type Micros, micros } from '../../kernel/time.ts';
 import type { Chain, ChainLink } from '../../model/trace/chain.ts';
 import { whyDisconnected, whyStopped } from './connection.ts';

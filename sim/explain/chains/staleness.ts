@@ -1,5 +1,4 @@
 /** Starts the chain of a missed limit on staleness. */
-import { getOrAdd } from '../../kernel/get-or-add.ts';
 import { type Micros, toMs } from '../../kernel/time.ts';
 import { countWhile, readsIn, type View, viewsChangedAt } from '../../model/expectations/committed-writes.ts';
 import { showsZnode, type StalenessLimit } from '../../model/expectations/kinds/staleness.ts';
@@ -36,6 +35,6 @@ function changesByView({ changes }: RunHistory): ReadonlyMap<View, readonly Znod
   const byView = new Map<View, ZnodeChange[]>();
   for (const change of changes)
     for (const view of viewsChangedAt(change.path, change.verb === 'changed'))
-      getOrAdd(byView, view, () => []).push(change);
+      byView.getOrInsertComputed(view, () => []).push(change);
   return byView;
 }

@@ -1,7 +1,7 @@
 /** Explains why servers found no working leader, although enough of them ran to form a quorum. */
 import type { TraceScope } from '../../judge/checkers/checker.ts';
 import { healthyAmong } from '../../world/faults/health.ts';
-import { groupBy } from '../../kernel/get-or-add.ts';
+import { groupBy } from '../../kernel/groups.ts';
 import { counted } from '../../kernel/numbers.ts';
 import { type Micros, micros } from '../../kernel/time.ts';
 import type { Party } from '../../model/trace/party.ts';

@@ -2,7 +2,6 @@ import type { EventType, RequestBody } from '../../../protocol/client-packets.ts
 import type { TraceScope } from '../../judge/checkers/checker.ts';
 import { isSessionOver } from '../../../protocol/client-events.ts';
 import { parentOf } from '../../judge/checkers/state/model/argument-rules.ts';
-import { getOrAdd } from '../../kernel/get-or-add.ts';
 import { clockTime, fromMs, type Micros, toMs } from '../../kernel/time.ts';
 import type { RunPlan } from '../../model/plan/plan.ts';
 import type { Chain, CheckStory } from '../../model/trace/chain.ts';
@@ -169,7 +168,7 @@ function awaitedBy(
 function watchesAfter(facts: readonly HistoryFact[]): readonly ClientCall[] {
   const watches = new Map<string, Map<number, ClientCall>>();
   for (const fact of facts) {
-    const ofPath = getOrAdd(watches, fact.paths[0] ?? '', () => new Map<number, ClientCall>());
+    const ofPath = watches.getOrInsertComputed(fact.paths[0] ?? '', () => new Map<number, ClientCall>());
     if (fact.kind === 'outcome') {
       const { body, answer } = fact.call;
       if (setsWatch(fact.call)) ofPath.set(watcherTypeOf(body), fact.call);

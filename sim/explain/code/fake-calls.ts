@@ -1,5 +1,4 @@
 /** Chooses which calls of shared fakes, such as a fake database, the history of a failure shows. */
-import { getOrAdd } from '../../kernel/get-or-add.ts';
 import type { Party } from '../../model/trace/party.ts';
 import type { FakeEvent } from '../../model/trace/trace-events.ts';
 import type { HistoryFact } from './znode-history.ts';
@@ -52,7 +51,10 @@ function isAbout(call: Call, subject: string): boolean {
 function oddRepetition(calls: readonly Call[]): Call | undefined {
   const methods = new Map<string, { readonly subjects: Set<string>; readonly repeated: Call[] }>();
   for (const call of calls) {
-    const seen = getOrAdd(methods, call.event.method, () => ({ subjects: new Set<string>(), repeated: [] }));
+    const seen = methods.getOrInsertComputed(call.event.method, () => ({
+      subjects: new Set<string>(),
+      repeated: [],
+    }));
     if (seen.subjects.has(subjectOf(call))) seen.repeated.push(call);
     seen.subjects.add(subjectOf(call));
   }

@@ -5,7 +5,6 @@ import type { Zxid } from '../../../protocol/zxid.ts';
 import { isConnected } from '../../judge/checkers/state/client-record.ts';
 import { CommittedLog } from '../../judge/checkers/state/committed-log.ts';
 import { type EventHandlers, TraceReader } from '../../judge/checkers/trace-reader.ts';
-import { getOrAdd } from '../../kernel/get-or-add.ts';
 import type { Micros } from '../../kernel/time.ts';
 import type { RunPlan } from '../../model/plan/plan.ts';
 import { probeParty } from '../../model/plan/probe-plan.ts';
@@ -85,8 +84,8 @@ export class ZnodeHistory extends TraceReader {
       const location = this.#locations.get(`${this.nameOf(party)} ${op}`);
       const call = { party, body, invokedAt, location, session: this.#sessions.get(party) };
       this.calls.push(call);
-      getOrAdd(this.#open, party, () => new Map<number, ClientCall>()).set(op, call);
-      getOrAdd(this.#undelivered, party, () => new Set<ClientCall>()).add(call);
+      this.#open.getOrInsertComputed(party, () => new Map<number, ClientCall>()).set(op, call);
+      this.#undelivered.getOrInsertComputed(party, () => new Set<ClientCall>()).add(call);
     },
     delivered: (_server, { from, packet }) => {
       if (packet.type !== 'request') return;

@@ -1,6 +1,6 @@
 /** The steps of a story about the last reconfiguration: who proposed it, and which servers switched to its members. */
 import { configurationIn } from '../../../protocol/membership.ts';
-import { groupBy } from '../../kernel/get-or-add.ts';
+import { groupBy } from '../../kernel/groups.ts';
 import { clockTime } from '../../kernel/time.ts';
 import { is, type Moment, type Recording } from '../recording.ts';
 import { offered, type Step, withMore } from './steps.ts';

@@ -1,6 +1,6 @@
 /** The steps of a story about one server: its epoch, role, last packets and files, and why it did not serve. */
 import type { Packet } from '../../../protocol/packets.ts';
-import { groupBy } from '../../kernel/get-or-add.ts';
+import { groupBy } from '../../kernel/groups.ts';
 import { kindOfPacket } from '../../model/trace/packet-kinds.ts';
 import { isServer, type Party } from '../../model/trace/party.ts';
 import type { TraceEventType } from '../../model/trace/trace-events.ts';

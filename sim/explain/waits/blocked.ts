@@ -5,7 +5,7 @@
  * Example: a partition separates all voters for 8 s. The path to the next leader has five waits for votes, but shorter
  * timers would only have made more of them. So these 8 s belong to the partition, and only the rest to the timer.
  */
-import { groupBy } from '../../kernel/get-or-add.ts';
+import { groupBy } from '../../kernel/groups.ts';
 import { type Micros, micros } from '../../kernel/time.ts';
 import type { Party } from '../../model/trace/party.ts';
 import type { Missing } from '../../model/trace/wait.ts';

@@ -1,5 +1,5 @@
 /** Finds the cause of each long part of a wait. So if two faults have prolonged a wait, the chain names both. */
-import { groupBy } from '../../kernel/get-or-add.ts';
+import { groupBy } from '../../kernel/groups.ts';
 import { sum } from '../../kernel/numbers.ts';
 import { micros, type Micros } from '../../kernel/time.ts';
 import { isServer, type Party } from '../../model/trace/party.ts';

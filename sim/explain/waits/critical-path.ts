@@ -12,7 +12,6 @@ import { SEND_THREAD } from '../../../protocol/client/wake-timer.ts';
 import { electionAddress } from '../../../protocol/config.ts';
 import { Reason } from '../../../protocol/reasons.ts';
 import type { RungTimer, Scheduled } from '../../kernel/event-queue.ts';
-import { getOrAdd } from '../../kernel/get-or-add.ts';
 import { type Micros, micros } from '../../kernel/time.ts';
 import { isServer, type Party } from '../../model/trace/party.ts';
 import type { WaitPart, WaitReason, WaitSetting } from '../../model/trace/wait.ts';
@@ -96,7 +95,10 @@ function eventIn<Type extends Recorded['event']['type']>(
 ): Recorded<Type> | undefined {
   const byType = EVENTS_BY_ENTRY.get(history) ?? new Map<string, ReadonlyMap<unknown, Recorded>>();
   EVENTS_BY_ENTRY.set(history, byType);
-  const byEntry = getOrAdd(byType, type, () => new Map(history.all(type).map((one) => [one.entry, one])));
+  const byEntry = byType.getOrInsertComputed(
+    type,
+    () => new Map(history.all(type).map((one) => [one.entry, one])),
+  );
   return byEntry.get(entry) as Recorded<Type> | undefined;
 }
 

@@ -6,7 +6,7 @@
 import { isConnected } from '../../judge/checkers/state/client-record.ts';
 import type { ClientCall } from '../code/znode-history.ts';
 import type { Scheduled } from '../../kernel/event-queue.ts';
-import { groupBy } from '../../kernel/get-or-add.ts';
+import { groupBy } from '../../kernel/groups.ts';
 import { sum } from '../../kernel/numbers.ts';
 import { fromMs, type Micros, toMs, micros } from '../../kernel/time.ts';
 import { isServer, type Party, processOf } from '../../model/trace/party.ts';

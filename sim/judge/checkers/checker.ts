@@ -1,6 +1,5 @@
 import type { SessionId } from '../../../protocol/ids.ts';
 import type { Zxid } from '../../../protocol/zxid.ts';
-import { getOrAdd } from '../../kernel/get-or-add.ts';
 import type { Micros } from '../../kernel/time.ts';
 import type { LibraryDefect } from '../../model/trace/java-evidence.ts';
 import type { Lack, SubjectOutcome } from '../../model/trace/outcome.ts';
@@ -123,7 +122,7 @@ export abstract class PromiseChecker extends ContextReader implements Checker {
   protected fail(scope: Scope, violation: Violation, ...notes: readonly Note[]): void {
     if (this.context.plan.ignoredRules?.some((id) => id === violation.rule.id)) return;
     this.checked++;
-    getOrAdd(this.violations, innermostRule(violation), () => []).push(this.now);
+    this.violations.getOrInsertComputed(innermostRule(violation), () => []).push(this.now);
     if (this.contradictions.length < MAX_CONTRADICTIONS)
       this.contradictions.push(this.#contradiction(scope, violation, notes));
     if (violation.isOfStep === undefined) this.breach ??= this.#contradiction(scope, violation, notes);

@@ -53,7 +53,6 @@ import {
 import { Watches } from './promises/watches.ts';
 import type { WaitingClient } from '../../model/trace/result.ts';
 import type { CodeView } from '../../model/plan/client-code.ts';
-import { getOrAdd } from '../../kernel/get-or-add.ts';
 
 type CheckerClass<Name extends PromiseName | CodePromiseName> = new (
   context: CheckerContext,
@@ -106,7 +105,7 @@ class Handlers {
         const own = table[type as TraceEventType] as EventHandler | undefined;
         if (typeof own !== 'function') continue;
         const handler = isOfCode ? perProcess(own) : own;
-        getOrAdd(this.#byEvent, type, noHandlers).push(handler);
+        this.#byEvent.getOrInsertComputed(type, noHandlers).push(handler);
         if (type === 'delivered') this.#ofPackets.push({ table, handler });
       }
   }

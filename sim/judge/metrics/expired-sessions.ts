@@ -1,4 +1,3 @@
-import { getOrAdd } from '../../kernel/get-or-add.ts';
 import { Reason } from '../../../protocol/reasons.ts';
 import type { SessionId } from '../../../protocol/ids.ts';
 import type { Zxid } from '../../../protocol/zxid.ts';
@@ -103,7 +102,7 @@ export class ExpiredSessions extends SelectiveReader {
   #session(id: SessionId): Session {
     const unknown = { client: undefined, server: undefined, end: undefined, closed: undefined };
     const add = (): Session => ({ id, timeoutMs: 0, isGlobal: false, sections: [], ...unknown });
-    return getOrAdd(this.#sessions, id, add);
+    return this.#sessions.getOrInsertComputed(id, add);
   }
 
   /** The session keeps its critical sections, because it still holds the locks. The next process has a new session. */

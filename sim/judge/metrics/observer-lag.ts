@@ -1,6 +1,5 @@
 import { Queue } from '../../../protocol/queue.ts';
 import type { Zxid } from '../../../protocol/zxid.ts';
-import { getOrAdd } from '../../kernel/get-or-add.ts';
 import { type Micros, toMs, micros } from '../../kernel/time.ts';
 import { changesRoles, valuesOf } from '../../model/plan/plan-settings.ts';
 import type { RunPlan } from '../../model/plan/plan.ts';
@@ -23,7 +22,8 @@ export class ObserverLags extends SelectiveReader {
     },
     applied: (party, { txn }, at) => this.#observers.get(party)?.catchUp(at, txn.zxid),
     state: (party, { to }, at) => {
-      if (to === 'OBSERVING') getOrAdd(this.#observers, party, () => new Observer()).state = 'joins';
+      if (to === 'OBSERVING')
+        this.#observers.getOrInsertComputed(party, () => new Observer()).state = 'joins';
       else this.#observers.get(party)?.stop(at);
     },
     serving: (party) => {

@@ -1,5 +1,5 @@
 import type { PacketType } from '../../../protocol/packets.ts';
-import { groupBy } from '../../kernel/get-or-add.ts';
+import { groupBy } from '../../kernel/groups.ts';
 import { sum } from '../../kernel/numbers.ts';
 import { fromMs, type Micros, toMs, micros } from '../../kernel/time.ts';
 import type { RequestKind } from '../../model/plan/plan.ts';

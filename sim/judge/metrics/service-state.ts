@@ -2,7 +2,6 @@ import { isStandalone } from '../../../protocol/config.ts';
 import { formatZxid, type Zxid } from '../../../protocol/zxid.ts';
 import type { Injection } from '../../world/faults/fault-runner.ts';
 import type { Client, Processes } from '../../world/process/processes.ts';
-import { getOrAdd } from '../../kernel/get-or-add.ts';
 import type { Micros } from '../../kernel/time.ts';
 import type { Endpoint } from '../../world/network/machine.ts';
 import type { Network } from '../../world/network/network.ts';
@@ -216,7 +215,7 @@ export class ServiceState {
   }
 
   #known(client: Client): readonly Server[] {
-    return getOrAdd(this.#serversOf, client.servers, () =>
+    return this.#serversOf.getOrInsertComputed(client.servers, () =>
       client.servers.flatMap((one) => this.#serverAt.get(one) ?? []),
     );
   }

@@ -3,7 +3,6 @@ import { isSessionOver, type KeeperState } from '../../../protocol/client-events
 import type { RequestBody } from '../../../protocol/client-packets.ts';
 import { WatchRegistrations } from '../../../protocol/client/watch-registrations.ts';
 import type { SessionId, Sid } from '../../../protocol/ids.ts';
-import { getOrAdd } from '../../kernel/get-or-add.ts';
 import { duration } from '../../kernel/numbers.ts';
 import { FOR_EVER } from '../plan/plan-defaults.ts';
 import { type Decision, held, notTested } from '../trace/outcome.ts';
@@ -105,7 +104,7 @@ export function whileWatching(wanted: WindowAndCount & Partial<WatchEvents>, run
   const time = new TimeInState(wanted, run);
   const watches = new Map<Party, WatchRegistrations>();
   const watchesOf = (party: Party): WatchRegistrations =>
-    getOrAdd(watches, party, () => new WatchRegistrations());
+    watches.getOrInsertComputed(party, () => new WatchRegistrations());
   const update = (party: Party, atMs: number): void =>
     time.set(party, watchesOf(party).awaits(eventType, path), atMs);
   const forget = (party: Party, atMs: number): void => {

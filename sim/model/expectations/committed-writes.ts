@@ -4,7 +4,6 @@ import { parentPath, watchedPath } from '../../../protocol/database/path.ts';
 import { hasFailed, type Txn, type TxnBody } from '../../../protocol/database/txn.ts';
 import type { SessionId } from '../../../protocol/ids.ts';
 import { epochOf, type Zxid } from '../../../protocol/zxid.ts';
-import { getOrAdd } from '../../kernel/get-or-add.ts';
 import { fromMs, type Micros } from '../../kernel/time.ts';
 import type { RunObserver } from './run-observer.ts';
 
@@ -91,7 +90,7 @@ export class CommittedWrites {
     this.#proposed.delete(zxid);
     const isOfClient = this.#sessions.has(txn.sessionId);
     for (const view of new Set(viewsChangedBy(txn.body))) {
-      const writes = getOrAdd(this.#writes, view, () => []);
+      const writes = this.#writes.getOrInsertComputed(view, () => []);
       // Zxids go backwards only after data loss or in a split brain.
       const index = countWhile(writes, (write) => write.zxid < zxid);
       const session = isOfClient ? txn.sessionId : undefined;

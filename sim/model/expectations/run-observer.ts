@@ -1,7 +1,6 @@
 import type { RequestBody } from '../../../protocol/client-packets.ts';
 import type { SessionId, Sid } from '../../../protocol/ids.ts';
 import type { ShownState } from '../../../protocol/quorum-peer-view.ts';
-import { getOrAdd } from '../../kernel/get-or-add.ts';
 import { fromMs, type Micros, toMs, micros } from '../../kernel/time.ts';
 import { kindOf } from '../catalogues/operations.ts';
 import { allProbes, type RunPlan } from '../plan/plan.ts';
@@ -126,8 +125,8 @@ export class RunObserver implements TraceSink {
     party: Party | undefined,
     listener: Listener<EventOf<Type>>,
   ): void {
-    const listeners = getOrAdd(this.#listeners, type, (): ByParty<Listener> => new Map());
-    getOrAdd(listeners, party, () => []).push(listener as Listener);
+    const listeners = this.#listeners.getOrInsertComputed(type, (): ByParty<Listener> => new Map());
+    listeners.getOrInsertComputed(party, () => []).push(listener as Listener);
   }
 
   /** Listens to this client, or else to all clients of the scenario, but never to the client that tests settling. */
@@ -144,7 +143,7 @@ export class RunObserver implements TraceSink {
   /** The listener gets each request of this client, or else of all clients, exactly once. */
   onRequest(client: string | undefined, listener: RequestListener): void {
     if (this.#requestListeners.size === 0) this.#trackRequests();
-    getOrAdd(this.#requestListeners, this.#parties.get(client), () => []).push(listener);
+    this.#requestListeners.getOrInsertComputed(this.#parties.get(client), () => []).push(listener);
   }
 
   /** Passes on the requests that were open when the scenario ended. To be called once, when the run is over. */
@@ -190,7 +189,7 @@ export class RunObserver implements TraceSink {
   }
 
   #openOf(party: Party): Map<number, OpenRequest> {
-    return getOrAdd(this.#open, party, () => new Map<number, OpenRequest>());
+    return this.#open.getOrInsertComputed(party, () => new Map<number, OpenRequest>());
   }
 
   /** Ends the open requests of a client without an answer. */

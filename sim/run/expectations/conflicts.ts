@@ -6,7 +6,6 @@
 import type { RequestBody } from '../../../protocol/client-packets.ts';
 import { parentPath, watchedPath } from '../../../protocol/database/path.ts';
 import { ErrorCode } from '../../../protocol/errors.ts';
-import { getOrAdd } from '../../kernel/get-or-add.ts';
 import { kindOf } from '../../model/catalogues/operations.ts';
 import { hasResult, partsOf, refusedPart } from '../../model/expectations/requests.ts';
 import type { EndedRequest, RunObserver } from '../../model/expectations/run-observer.ts';
@@ -72,10 +71,9 @@ export class Conflicts {
   #addCreations(request: EndedRequest): void {
     const { party, invokedMs } = request;
     for (const path of pathsCreatedBy(request).filter((one) => this.#names.has(nameOf(one))))
-      getOrAdd(this.#creations, path, () => ({ firstMs: invokedMs, lastMsOf: new Map() })).lastMsOf.set(
-        party,
-        invokedMs,
-      );
+      this.#creations
+        .getOrInsertComputed(path, () => ({ firstMs: invokedMs, lastMsOf: new Map() }))
+        .lastMsOf.set(party, invokedMs);
   }
 }
 

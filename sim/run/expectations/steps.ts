@@ -1,7 +1,6 @@
 /** Reports the steps of clients (the activities under `does`) that never took effect, as is done for faults. */
 import type { RequestBody } from '../../../protocol/client-packets.ts';
 import { ErrorCode, errorName } from '../../../protocol/errors.ts';
-import { getOrAdd } from '../../kernel/get-or-add.ts';
 import { counted, duration } from '../../kernel/numbers.ts';
 import type { Activity } from '../../model/plan/client-plan.ts';
 import { definitionOf, kindOf, OPERATION_KINDS } from '../../model/catalogues/operations.ts';
@@ -51,7 +50,7 @@ export function watchSteps(plan: RunPlan, run: RunObserver, stepOf: StepOf): () 
     const steps = new Map(
       single.map((activity): [Activity, Step] => [activity, { client: name, activity, requests: [] }]),
     );
-    for (const [activity, step] of steps) getOrAdd(groups, stepText(activity), () => []).push(step);
+    for (const [activity, step] of steps) groups.getOrInsertComputed(stepText(activity), () => []).push(step);
     return steps;
   });
   plan.clients.forEach(({ name, activities, code }, index) => {
@@ -114,7 +113,7 @@ type ExpectationsOf = (client: string) => readonly Expectation[];
 
 function byClient(expectations: readonly Expectation[]): ExpectationsOf {
   const lists = new Map<string | undefined, Expectation[]>();
-  const listOf = (client: string | undefined): Expectation[] => getOrAdd(lists, client, () => []);
+  const listOf = (client: string | undefined): Expectation[] => lists.getOrInsertComputed(client, () => []);
   for (const one of expectations) listOf('client' in one ? one.client : undefined).push(one);
   return (client) => [...listOf(undefined), ...listOf(client)];
 }

@@ -1,5 +1,4 @@
 import type { EventType, RequestBody } from '../../../protocol/client-packets.ts';
-import { getOrAdd } from '../../kernel/get-or-add.ts';
 import { constants } from './constants.ts';
 
 /** `type` and `state` are constants: `ZOO_DELETED_EVENT`, `ZOO_CONNECTED_STATE`. */
@@ -44,7 +43,7 @@ export class Watchers {
     const isSet = rc === constants.ZOK || (rc === constants.ZNONODE && body.op === 'exists');
     if (!isSet || !('path' in body)) return;
     const kind: WatchKind = body.op.startsWith('getChildren') ? 'children' : 'node';
-    const watchers = getOrAdd(this.#watchers, `${kind} ${body.path}`, () => []);
+    const watchers = this.#watchers.getOrInsertComputed(`${kind} ${body.path}`, () => []);
     if (watcher !== 'event' || !watchers.includes(watcher)) watchers.push(watcher);
   }
 

@@ -1,7 +1,6 @@
 import { createRequire, isBuiltin } from 'node:module';
 import { dirname, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { getOrAdd } from '../../kernel/get-or-add.ts';
 import { findModule, type ModuleFile, moduleFile, type ModuleScope } from './module-files.ts';
 import { VirtualNode } from './virtual-node.ts';
 
@@ -101,7 +100,7 @@ export class ProcessModules {
   }
 
   #fileOf(module: Module): ModuleFile {
-    return getOrAdd(this.#files, module, () => moduleFile(module.filename));
+    return this.#files.getOrInsertComputed(module, () => moduleFile(module.filename));
   }
 
   #isEs(module: Module): boolean {
@@ -194,7 +193,7 @@ export class ProcessModules {
 
 /** Node's modules and native addons exist once. They load outside of the run, so that they keep no virtual timer. */
 const shared = (name: string): object =>
-  getOrAdd(SHARED, name, () => VirtualNode.outside(() => nodeRequire(name) as object));
+  SHARED.getOrInsertComputed(name, () => VirtualNode.outside(() => nodeRequire(name) as object));
 
 const has = <Key extends string>(exports: unknown, key: Key): exports is Record<Key, unknown> =>
   Object.hasOwn(Object(exports) as object, key);

@@ -4,7 +4,6 @@
  */
 import { unescape } from 'node:querystring';
 import type { RequestBody } from '../../../protocol/client-packets.ts';
-import { getOrAdd } from '../../kernel/get-or-add.ts';
 import type { Micros } from '../../kernel/time.ts';
 import type { OperationLocations } from '../../model/plan/plan.ts';
 import type { Party, PartyNames } from '../../model/trace/party.ts';
@@ -82,7 +81,8 @@ export class OperationCalls implements TraceSink {
   onEvent(_at: Micros, party: Party, event: TraceEvent): void {
     if (event.type !== 'invoked') return;
     const call = REQUEST_CALLS.get(event.body);
-    if (call !== undefined) getOrAdd(this.#calls, party, () => new Map<number, Error>()).set(event.op, call);
+    if (call !== undefined)
+      this.#calls.getOrInsertComputed(party, () => new Map<number, Error>()).set(event.op, call);
   }
 
   locations(nameOf: PartyNames): OperationLocations {
@@ -97,7 +97,7 @@ function byLocation(calls: ReadonlyMap<number, Error>): OperationLocations[strin
   for (const [op, call] of calls) {
     if (!known.has(call.stack)) known.set(call.stack, userOrLibraryLocation(call));
     const location = known.get(call.stack);
-    if (location !== undefined) getOrAdd(operations, location, () => []).push(op);
+    if (location !== undefined) operations.getOrInsertComputed(location, () => []).push(op);
   }
   return Object.fromEntries(operations);
 }

@@ -1,4 +1,3 @@
-import { getOrAdd } from '../../kernel/get-or-add.ts';
 import type { TimelineEntry } from '../../model/plan/fault-plan.ts';
 import { type IdleFault, type IdleReason, IN_PLACE } from '../../model/trace/idle-fault.ts';
 import type { FaultRunner } from './fault-runner.ts';
@@ -15,7 +14,7 @@ export function idleFaults(
 ): readonly IdleFault[] {
   const reasons = new Map<TimelineEntry, (IdleReason | undefined)[]>();
   for (const { entry, targets, whyIdle } of injections)
-    getOrAdd(reasons, entry, () => []).push(targets.length === 0 ? 'noTarget' : whyIdle?.());
+    reasons.getOrInsertComputed(entry, () => []).push(targets.length === 0 ? 'noTarget' : whyIdle?.());
   return timeline.flatMap((entry): IdleFault[] => {
     const all = reasons.get(entry) ?? [aimed.has(entry) ? 'noCall' : 'neverDue'];
     const best = all.find((reason) => reason !== undefined && IN_PLACE.includes(reason)) ?? all[0];

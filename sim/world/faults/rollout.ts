@@ -1,6 +1,5 @@
 import { assert } from '../../../protocol/assert.ts';
 import { knownRelease } from '../../model/plan/plan-release.ts';
-import { getOrAdd } from '../../kernel/get-or-add.ts';
 import { fromMs, type Micros, toMs, micros } from '../../kernel/time.ts';
 import type { FaultOf } from '../../model/plan/fault-plan.ts';
 import {
@@ -180,7 +179,7 @@ export class Rollout {
       this.#backSince.delete(server);
       return why;
     }
-    const since = getOrAdd(this.#backSince, server, () => queue.now);
+    const since = this.#backSince.getOrInsertComputed(server, () => queue.now);
     return queue.now < since + fromMs(fault.minReadyMs) ? 'minReady' : undefined;
   }
 }

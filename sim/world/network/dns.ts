@@ -1,6 +1,5 @@
 import type { ResolvedAddress } from '../../../protocol/host.ts';
 import type { EventQueue } from '../../kernel/event-queue.ts';
-import { getOrAdd } from '../../kernel/get-or-add.ts';
 import { fromMs, type Micros, micros } from '../../kernel/time.ts';
 import type { DnsPlan } from '../../model/plan/environment-plan.ts';
 import type { Party } from '../../model/trace/party.ts';
@@ -71,7 +70,7 @@ export class Dns {
     if (needsNoLookup(target.endpoint.host)) return undefined;
     if (this.#isHealed || (target === asker && this.#plan.ownNameInHostsFile)) return target.boots;
     const { now } = this.#queue;
-    const cache = getOrAdd(this.#caches, asker, (): Cache => new Map());
+    const cache = this.#caches.getOrInsertComputed(asker, (): Cache => new Map());
     const cached = cache.get(target);
     if (cached !== undefined && now < cached.until) return cached.ip;
     const record = this.#records.get(target);

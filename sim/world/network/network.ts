@@ -2,7 +2,6 @@ import { assert, AssertionFailure } from '../../../protocol/assert.ts';
 import type { Channel, ResolvedAddress } from '../../../protocol/host.ts';
 import type { ConnectionId } from '../../../protocol/ids.ts';
 import type { EventQueue } from '../../kernel/event-queue.ts';
-import { getOrAdd } from '../../kernel/get-or-add.ts';
 import type { Random } from '../../kernel/random.ts';
 import { fromMs, micros } from '../../kernel/time.ts';
 import type { Port } from '../../model/plan/fault-plan.ts';
@@ -130,7 +129,7 @@ export class Network {
     assert(!this.#machines.has(endpoint.party), `party ${endpoint.party} is attached already`);
     const machine = new Machine(endpoint);
     this.#machines.set(endpoint.party, machine);
-    getOrAdd(this.#slots, processOf(endpoint.party), () => []).push(machine);
+    this.#slots.getOrInsertComputed(processOf(endpoint.party), () => []).push(machine);
     this.#ports.attach(machine, addresses);
   }
 
@@ -328,7 +327,7 @@ export class Network {
 
   #addLink(from: Party, to: Party): Link {
     const link = new Link(from, to, this.#linkContext);
-    getOrAdd(this.#links, from, () => new Map<Party, Link>()).set(to, link);
+    this.#links.getOrInsertComputed(from, () => new Map<Party, Link>()).set(to, link);
     return link;
   }
 

@@ -1,4 +1,3 @@
-import { getOrAdd } from '../../kernel/get-or-add.ts';
 import { fromMs, type Micros, micros } from '../../kernel/time.ts';
 import { CPU_COSTS, type WorkKind } from '../../model/catalogues/cpu-costs.ts';
 
@@ -48,7 +47,7 @@ export class CpuMeter {
 
   /** Counts one piece of work, and returns its cost. */
   count(now: Micros, kind: WorkKind, units = 1): number {
-    const tally = getOrAdd(this.at(now).work, kind, none);
+    const tally = this.at(now).work.getOrInsertComputed(kind, none);
     tally.times++;
     tally.units += units;
     return units * CPU_COSTS[kind];

@@ -7,7 +7,6 @@ import type { DiskChange, Stage } from '../../../protocol/host.ts';
 import { NO_SESSION } from '../../../protocol/ids.ts';
 import { sizeOfTxn } from '../../../protocol/storage/sizes.ts';
 import type { EventQueue, WorkSite } from '../../kernel/event-queue.ts';
-import { getOrAdd } from '../../kernel/get-or-add.ts';
 import { sum } from '../../kernel/numbers.ts';
 import type { WorkKind } from '../../model/catalogues/cpu-costs.ts';
 import type { CpuPlan } from '../../model/plan/environment-plan.ts';
@@ -61,7 +60,7 @@ export class ServerThreads implements SocketThreads {
   }
 
   runStage(stage: Stage, step: () => void): void {
-    this.cores.run(getOrAdd(this.#stages, stage, newThread), FREE, step);
+    this.cores.run(this.#stages.getOrInsertComputed(stage, newThread), FREE, step);
   }
 
   /** Bills the thread that logs for its part in a change of the disk. */
@@ -82,7 +81,7 @@ export class ServerThreads implements SocketThreads {
   }
 
   #bill(stage: Stage, cost: number): void {
-    this.cores.bill(getOrAdd(this.#stages, stage, newThread), cost);
+    this.cores.bill(this.#stages.getOrInsertComputed(stage, newThread), cost);
   }
 
   read(socket: Socket, upcall: Upcall, read: () => void): void {
@@ -101,7 +100,7 @@ export class ServerThreads implements SocketThreads {
   }
 
   #threadsOf(socket: Socket): { readonly reader: Thread; readonly writer: Thread } {
-    return getOrAdd(this.#ofSockets, socket, newPair);
+    return this.#ofSockets.getOrInsertComputed(socket, newPair);
   }
 
   #count(kind: WorkKind, units?: number): number {

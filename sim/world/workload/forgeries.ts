@@ -14,7 +14,6 @@ import { isEphemeral, isSequential } from '../../../protocol/create-mode.ts';
 import { createStat, type Stat } from '../../../protocol/database/stat.ts';
 import { ErrorCode } from '../../../protocol/errors.ts';
 import { NO_TXNS } from '../../../protocol/zxid.ts';
-import { getOrAdd } from '../../kernel/get-or-add.ts';
 import { LOST_MARK, type Sabotage } from '../../model/plan/plan.ts';
 
 export interface Answer {
@@ -125,7 +124,7 @@ export class Forgeries {
     if (this.#sabotage === 'lostUpdates' || isEphemeral(flags)) return false;
     if (this.#sabotage === 'lostParents' || isSequential(flags)) return true;
     const parent = path.slice(0, path.lastIndexOf('/'));
-    return parent !== '' && getOrAdd(this.#firstChildren, parent, () => path) !== path;
+    return parent !== '' && this.#firstChildren.getOrInsertComputed(parent, () => path) !== path;
   }
 
   /** Every third read gets the first answer again, so the code sees a znode go back to an older state. */
@@ -134,7 +133,7 @@ export class Forgeries {
       return undefined;
     const answer = ({ err, body }: Answer): Answer => {
       if (err !== ErrorCode.OK) return { err, body };
-      const reads = getOrAdd(this.#reads, `${request.op} ${request.path}`, () => ({
+      const reads = this.#reads.getOrInsertComputed(`${request.op} ${request.path}`, () => ({
         first: { err, body },
         count: 0,
       }));

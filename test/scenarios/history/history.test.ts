@@ -8,7 +8,6 @@ import { writeScenario } from '../../../scenarios/format/scenario.ts';
 import { type DefectRecord, titleOfDefect } from '../../../scenarios/history/catalogue/record.ts';
 import { versionsText } from '../../../scenarios/history/defect-releases.ts';
 import { loadCatalogue } from '../../../scenarios/history/runs/load-defects.ts';
-import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
 import type { RunPlan } from '../../../sim/model/plan/plan.ts';
 import type { PromiseResult, RunResult } from '../../../sim/model/trace/result.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
@@ -144,7 +143,7 @@ describe('a known defect', () => {
   const known = new Map<string, readonly (PromiseResult | undefined)[]>();
   /** The verdicts of three seeds on the promise that the scenario names. The tests share these runs. */
   const verdictsOf = (issue: string) =>
-    getOrAdd(known, issue, () => {
+    known.getOrInsertComputed(issue, () => {
       const plan = { ...libraryPlan(issue), release: issue };
       return [...SEEDS, 'three'].map((seed) =>
         runSimulation(plan, seed, { slices: false }).promises.find(

@@ -1,7 +1,6 @@
 import { defined } from '../../../protocol/assert.ts';
 import { CheckerSuite } from '../../../sim/judge/checkers/index.ts';
 import type { FinalState } from '../../../sim/judge/checkers/state/final-state.ts';
-import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
 import type { RunPlan } from '../../../sim/model/plan/plan.ts';
 import { JudgedRun } from '../../../sim/run/judged-run.ts';
 import type { TraceSink } from '../../../sim/model/trace/trace-events.ts';
@@ -38,7 +37,7 @@ export function objectionTo({ plan, records, final }: GoodRun): string | undefin
       .next().value;
   for (const { at, party, event } of records) {
     const packet = event.type === 'delivered' ? event.packet.type : undefined;
-    const route = getOrAdd(packet ? ofPackets : ofEvents, packet ?? event.type, () =>
+    const route = (packet ? ofPackets : ofEvents).getOrInsertComputed(packet ?? event.type, () =>
       suite.only(event.type, packet),
     );
     route.onEvent(at, party, event);

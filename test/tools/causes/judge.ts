@@ -4,7 +4,6 @@
  */
 import { defined } from '../../../protocol/assert.ts';
 import { outagesText } from '../../../reports/text/metrics/outages-text.ts';
-import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
 import { returnsIn } from '../../../sim/judge/metrics/returns.ts';
 import { duration, sum } from '../../../sim/kernel/numbers.ts';
 import { toMs } from '../../../sim/kernel/time.ts';
@@ -52,9 +51,9 @@ export function judge(plan: RunPlan, result: RunResult, seen: Seen, seeds = 0): 
     changed: WhatIf,
     named: readonly number[] = [],
   ): void => {
-    getOrAdd(claims, what, () => ({ changed, named, periods: [] })).periods.push(
-      wholePeriodOf(outage, returns.get(outage)),
-    );
+    claims
+      .getOrInsertComputed(what, () => ({ changed, named, periods: [] }))
+      .periods.push(wholePeriodOf(outage, returns.get(outage)));
   };
   for (const outage of result.outages) {
     const { links = [], remedies = [] } = outage.chain ?? {};

@@ -6,7 +6,6 @@ import {
   firstDifference,
   Transcript,
 } from '../../../scenarios/addons/java/servers/transcript.ts';
-import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
 import { fromMs, type Micros } from '../../../sim/kernel/time.ts';
 import type { RunPlan } from '../../../sim/model/plan/plan.ts';
 import { clientIndex, type Party } from '../../../sim/model/trace/party.ts';
@@ -40,7 +39,7 @@ class Sightings implements TraceSink {
     const client = CLIENTS[clientIndex(party)];
     const sighting = client && this.#sightingOf(event);
     const slot = sighting && this.slots[this.#startsMs.findLastIndex((ms) => fromMs(ms) <= at)];
-    if (client && sighting && slot) getOrAdd(slot, client, () => []).push(sighting);
+    if (client && sighting && slot) slot.getOrInsertComputed(client, () => []).push(sighting);
   }
 
   #sightingOf(event: TraceEvent): Sighting | undefined {

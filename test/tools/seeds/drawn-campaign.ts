@@ -5,7 +5,6 @@ import type { Profile } from '../../../scenarios/fuzz/generator/profiles.ts';
 import { loadProfile } from '../../../scenarios/fuzz/profile-file.ts';
 import { shrinkFailure, type ShrunkFailure } from '../../../scenarios/fuzz/shrink/failure.ts';
 import type { DefectExplanation } from '../../../scenarios/stored/failures.ts';
-import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
 import type { PlannedRun } from '../../../sim/model/plan/plan.ts';
 
 /** Work is counted and not timed, so that every machine chooses the same seed. These limits mean a few seconds. */
@@ -28,7 +27,7 @@ export class DrawnCampaign {
   }
 
   outcome(index: number): Outcome {
-    return getOrAdd(this.#outcomes, index, () => makeRun(this.run(index)));
+    return this.#outcomes.getOrInsertComputed(index, () => makeRun(this.run(index)));
   }
 
   keeps(index: number): boolean {

@@ -1,6 +1,6 @@
 /** What reports say of the settings that only real servers run. */
 import type { SettingsOfRun } from '../../../../sim/addons/java/plan/real-settings.ts';
-import { groupBy } from '../../../../sim/kernel/get-or-add.ts';
+import { groupBy } from '../../../../sim/kernel/groups.ts';
 import { cutList, listed } from '../../../../sim/kernel/numbers.ts';
 
 export const withheldTexts = ({ withheld }: Pick<SettingsOfRun, 'withheld'>): string[] =>

@@ -1,5 +1,5 @@
 /** The sentences that answer what happened. The terminal and the page show the same ones. */
-import { groupBy } from '../../../../sim/kernel/get-or-add.ts';
+import { groupBy } from '../../../../sim/kernel/groups.ts';
 import { counted, grouped, listed, sum } from '../../../../sim/kernel/numbers.ts';
 import { INSTANT_MS, lengthText, servers } from '../../../../scenarios/addons/logs/diagnose/words.ts';
 import { type Logs, type Span, spanMs } from '../../../../scenarios/addons/logs/facts.ts';

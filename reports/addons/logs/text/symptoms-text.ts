@@ -1,5 +1,5 @@
 /** The sections about symptoms and unknown errors. */
-import { groupBy } from '../../../../sim/kernel/get-or-add.ts';
+import { groupBy } from '../../../../sim/kernel/groups.ts';
 import { counted, grouped, shortened, sum } from '../../../../sim/kernel/numbers.ts';
 import { sentence, server } from '../../../../scenarios/addons/logs/diagnose/words.ts';
 import type { Analysis } from '../../../../scenarios/addons/logs/incident.ts';

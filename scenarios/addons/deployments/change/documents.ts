@@ -1,5 +1,4 @@
 /** The whole content of a deployment, in the normal spelling. */
-import { getOrAdd } from '../../../../sim/kernel/get-or-add.ts';
 import type { Deployment } from '../read/deployment.ts';
 import { normalWorkload } from '../read/normal-workload.ts';
 import { objectsIn } from '../read/objects.ts';
@@ -16,7 +15,7 @@ const READ = new WeakMap<Deployment, Documents>();
 
 export function documentsOf({ deployment }: Input): Documents {
   if (deployment?.form !== 'manifest') return { objects: [], isValid: true };
-  return getOrAdd(READ, deployment, () => readDocuments(deployment));
+  return READ.getOrInsertComputed(deployment, () => readDocuments(deployment));
 }
 
 function readDocuments({ files = [] }: Deployment): Documents {

@@ -1,6 +1,6 @@
 /** Tells the warnings that a change brings from those that both files have. */
 import { CAUSES } from '../../../../sim/model/catalogues/causes.ts';
-import { groupBy } from '../../../../sim/kernel/get-or-add.ts';
+import { groupBy } from '../../../../sim/kernel/groups.ts';
 import { isRoutine } from '../read/zoo-cfgs.ts';
 import { isAccepted } from '../../../format/zoo-cfg/objections.ts';
 import type { Problem } from '../../../io/problem.ts';

@@ -5,7 +5,7 @@ import type { Sid } from '../../../../protocol/ids.ts';
 import { versionIn } from '../../../../protocol/release/release.ts';
 import { compareVersions, NEWEST } from '../../../../protocol/release/versions.ts';
 import { changesMembers, changeTo, withMembers } from '../../../../sim/model/catalogues/zoo-cfg-change.ts';
-import { groupBy } from '../../../../sim/kernel/get-or-add.ts';
+import { groupBy } from '../../../../sim/kernel/groups.ts';
 import { survivalOf } from '../../../format/zoo-cfg/survival.ts';
 import { BY_HAND, findingMs, type Pace, paceOf } from '../../../downtime/plans.ts';
 import { type Change, deployedAs, keptIn, onlyIn, sidsOf } from './change.ts';

@@ -1,6 +1,6 @@
 /** Repeats the runs of a procedure on real servers. */
 import { pairsIn } from '../../../../protocol/other-lines.ts';
-import { groupBy } from '../../../../sim/kernel/get-or-add.ts';
+import { groupBy } from '../../../../sim/kernel/groups.ts';
 import {
   hasSasl,
   hasTls,

@@ -1,6 +1,5 @@
 /** Recognizes the files with which people deploy ZooKeeper, and reads those that tell its settings. */
 import { cutList, grouped } from '../../../../sim/kernel/numbers.ts';
-import { getOrAdd } from '../../../../sim/kernel/get-or-add.ts';
 import { type Problem, toProblem } from '../../../io/problem.ts';
 import { isLocal } from '../../../format/zoo-cfg/addresses.ts';
 import { failing } from '../../../format/zoo-cfg/objections.ts';
@@ -121,7 +120,7 @@ function companionsOf(form: Form, file: string, together: Launch['together'] = [
   return together
     .filter((one) => one.file !== file)
     .flatMap((one) => {
-      const parsed = getOrAdd(COMPANIONS, one, () => {
+      const parsed = COMPANIONS.getOrInsertComputed(one, () => {
         const its = formOf(one.text);
         return { form: its, values: its ? documentsOf(its, one.file, one.text).values : [] };
       });

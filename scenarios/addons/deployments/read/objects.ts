@@ -1,5 +1,4 @@
 /** The objects of a manifest, and how they find each other by names, namespaces and labels. */
-import { getOrAdd } from '../../../../sim/kernel/get-or-add.ts';
 import { isTrue } from './booleans.ts';
 import { boundedValues, type Value } from './value.ts';
 import type { Pod } from './container.ts';
@@ -46,8 +45,11 @@ function nearestTo(workload: Value, namesakes: readonly Value[] = []): Value | u
 /** `namespace` is that of a kustomization, which replaces those of the objects. */
 export function manifestsOf(objects: readonly Value[], namespace?: string): (workload: Value) => Manifest {
   const kinds = new Map<string, Map<string, Value[]>>();
-  const named = (kind: string) => getOrAdd(kinds, kind, () => new Map<string, Value[]>());
-  for (const one of objects) getOrAdd(named(one.get('kind').text), nameOf(one), () => []).push(one);
+  const named = (kind: string) => kinds.getOrInsertComputed(kind, () => new Map<string, Value[]>());
+  for (const one of objects)
+    named(one.get('kind').text)
+      .getOrInsertComputed(nameOf(one), () => [])
+      .push(one);
   const valueOf = boundedValues();
   return (workload) => ({
     namespace: namespace ?? namespaceOf(workload),

@@ -1,5 +1,4 @@
 /** Works out with which variables and which id the command of a container starts its server. */
-import { getOrAdd } from '../../../../sim/kernel/get-or-add.ts';
 import { type Container, type Helper, isIn, type ContainerProcess, textsOf } from './container.ts';
 import { type Image, imageNamed } from './images.ts';
 import { SETTING_VARIABLE } from './known.ts';
@@ -38,7 +37,7 @@ export const OWN_NAME_REPLACED =
 const STARTS = new WeakMap<Container, Start>();
 
 export const startOf = (container: Container): Start =>
-  getOrAdd(STARTS, container, () => followStart(container));
+  STARTS.getOrInsertComputed(container, () => followStart(container));
 
 /** Returns the variables of the server on the assumption that commands such as `read` change no value. */
 export const keptVariablesOf = (container: Container): Variables => followStart(container, true).variables;

@@ -1,7 +1,7 @@
 /** Reads the zoo.cfg of each server of a deployment, and leads what is found there back to the user's file. */
 import { uniq } from 'es-toolkit/array';
 import { sid } from '../../../../protocol/ids.ts';
-import { groupBy } from '../../../../sim/kernel/get-or-add.ts';
+import { groupBy } from '../../../../sim/kernel/groups.ts';
 import { cutList } from '../../../../sim/kernel/numbers.ts';
 import type { Problem } from '../../../io/problem.ts';
 import { withoutSecrets } from '../../../format/zoo-cfg/secrets.ts';

@@ -4,7 +4,7 @@ import { uniqBy } from 'es-toolkit/array';
 import type { ZnodeView } from '../../../../protocol/database/data-tree.ts';
 import { hasSession } from '../../../../protocol/database/ephemeral-type.ts';
 import { sid } from '../../../../protocol/ids.ts';
-import { groupBy } from '../../../../sim/kernel/get-or-add.ts';
+import { groupBy } from '../../../../sim/kernel/groups.ts';
 import { fromMs } from '../../../../sim/kernel/time.ts';
 import type { OperationPlan } from '../../../../sim/model/plan/client-plan.ts';
 import type { RunPlan } from '../../../../sim/model/plan/plan.ts';

@@ -3,7 +3,6 @@ import { partition } from 'es-toolkit/array';
 import { assert } from '../../../../protocol/assert.ts';
 import { generateDigest } from '../../../../protocol/auth/digest-authentication-provider.ts';
 import { sid } from '../../../../protocol/ids.ts';
-import { getOrAdd } from '../../../../sim/kernel/get-or-add.ts';
 import type { Activity, ClientPlan } from '../../../../sim/model/plan/client-plan.ts';
 import type { RunPlan } from '../../../../sim/model/plan/plan.ts';
 import { loadText } from '../../../format/loader.ts';
@@ -157,7 +156,7 @@ class Schedule {
   }
 
   #ask(name: string, step: StopStep, place: StopPlace, stop?: PlacedStop): void {
-    const { activities } = getOrAdd(this.clients, name, () => ({
+    const { activities } = this.clients.getOrInsertComputed(name, () => ({
       name,
       servers: [sid(ROLES.indexOf(place.role) + 1)],
       address: '10.0.0.1',

@@ -1,7 +1,7 @@
 /** Sorts the calls of the surveys into places, and puts the places into the order in which a campaign strikes them. */
 import { type CallKind, callOf } from '../../../../sim/model/catalogues/call-faults.ts';
 import type { MadeCall } from '../../../../sim/addons/java/servers/lockstep-host.ts';
-import { groupBy } from '../../../../sim/kernel/get-or-add.ts';
+import { groupBy } from '../../../../sim/kernel/groups.ts';
 import { textKey } from '../../../../sim/kernel/keyed-draws.ts';
 
 export interface ListedCall extends Omit<MadeCall, 'wall'> {

@@ -1,6 +1,5 @@
 import { defined } from '../../../../protocol/assert.ts';
 import type { LockstepHost } from '../../../../sim/addons/java/servers/lockstep-host.ts';
-import { getOrAdd } from '../../../../sim/kernel/get-or-add.ts';
 import { toMs } from '../../../../sim/kernel/time.ts';
 import type { PlannedRun, RunPlan } from '../../../../sim/model/plan/plan.ts';
 import { WALL_START_MS } from '../../../../sim/world/process/simulated-process.ts';
@@ -78,7 +77,7 @@ export class Sweeps {
   #listingWith(place: CallPlace, sweep: number): Listing {
     if (sweep === 0) return this.#first;
     if (!this.#later.has(sweep)) this.#later.clear();
-    const listing = getOrAdd(this.#later, sweep, () => this.#list(sweep));
+    const listing = this.#later.getOrInsertComputed(sweep, () => this.#list(sweep));
     const key = keyOf(place);
     return listing.calls.some((call) => keyOf(call) === key) ? listing : this.#first;
   }

@@ -1,7 +1,7 @@
 /** Lets one call fail or hang in a random run, where it meets the other faults of that run. */
 import { callOf } from '../../../../sim/model/catalogues/call-faults.ts';
 import type { ChangedLine } from '../../../../sim/addons/java/jvm/changed-lines.ts';
-import { groupBy } from '../../../../sim/kernel/get-or-add.ts';
+import { groupBy } from '../../../../sim/kernel/groups.ts';
 import type { RunPlan } from '../../../../sim/model/plan/plan.ts';
 import { lasting } from '../../../fuzz/generator/builders.ts';
 import { randomFor, type RandomSource } from '../../../fuzz/generator/random-source.ts';

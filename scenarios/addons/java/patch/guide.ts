@@ -2,7 +2,6 @@
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { defined } from '../../../../protocol/assert.ts';
-import { getOrAdd } from '../../../../sim/kernel/get-or-add.ts';
 import { sum } from '../../../../sim/kernel/numbers.ts';
 import { Random } from '../../../../sim/kernel/random.ts';
 import { type ChangedLine, lineOfProbe } from '../../../../sim/addons/java/jvm/changed-lines.ts';
@@ -191,8 +190,11 @@ export class PatchGuide implements Guide {
     const own = new Set<Reached>();
     for (const { probes, phase, moment } of lesson.visits)
       for (const probe of probes) {
-        const reached = getOrAdd(this.#reached, probe, (): Reached => ({ runs: 0, phases: new Map() }));
-        getOrAdd(reached.phases, phase, () => []).push({ lesson, moment });
+        const reached = this.#reached.getOrInsertComputed(probe, (): Reached => ({
+          runs: 0,
+          phases: new Map(),
+        }));
+        reached.phases.getOrInsertComputed(phase, () => []).push({ lesson, moment });
         own.add(reached);
       }
     for (const reached of own) reached.runs++;

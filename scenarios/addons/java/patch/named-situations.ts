@@ -1,7 +1,7 @@
 /** Situations of the protocol that one event shows. The runs of two builds are compared by how often they have each. */
 import { Reason } from '../../../../protocol/reasons.ts';
 import { counterOf, isEpochStart } from '../../../../protocol/zxid.ts';
-import { groupBy } from '../../../../sim/kernel/get-or-add.ts';
+import { groupBy } from '../../../../sim/kernel/groups.ts';
 import { isResult, outcomeOfAnswer } from '../../../../sim/model/trace/answers.ts';
 import type { EventOf, TraceEvent, TraceEventType } from '../../../../sim/model/trace/trace-events.ts';
 

@@ -1,6 +1,5 @@
 /** Notes where a run reaches changed code, in terms that also mean something on the baseline. */
 import { Random, type RandomStream } from '../../../../sim/kernel/random.ts';
-import { getOrAdd } from '../../../../sim/kernel/get-or-add.ts';
 import { type Micros, toMs, micros } from '../../../../sim/kernel/time.ts';
 import { isServer, type Party } from '../../../../sim/model/trace/party.ts';
 import type { TraceEvent, TraceEventType, TraceSink } from '../../../../sim/model/trace/trace-events.ts';
@@ -68,14 +67,14 @@ export class Visits implements TraceSink {
   readonly onReached = (server: Party, probes: readonly number[], now: Micros): void => {
     const [phase, moment] = [this.#phases.get(server) ?? '', this.#momentOf(server, now)];
     const visit = moment === undefined ? { phase, rank: 1 } : { phase, moment, rank: this.#random.unit() };
-    const kept = getOrAdd(this.#kept, phase, () => new Map<number, Ranked>());
+    const kept = this.#kept.getOrInsertComputed(phase, () => new Map<number, Ranked>());
     for (const probe of probes) if (visit.rank < (kept.get(probe)?.rank ?? Infinity)) kept.set(probe, visit);
   };
 
   get all(): readonly Visit[] {
     const probesOf = new Map<Ranked, number[]>();
     for (const kept of this.#kept.values())
-      for (const [probe, visit] of kept) getOrAdd(probesOf, visit, () => []).push(probe);
+      for (const [probe, visit] of kept) probesOf.getOrInsertComputed(visit, () => []).push(probe);
     return [...probesOf].map(([{ phase, moment }, probes]) => ({ phase, probes, ...(moment && { moment }) }));
   }
 

@@ -2,7 +2,7 @@
  * Compares a real round with simulated runs of the same plan. A round is one draw, and so is a seed. So only what no
  * simulated run shows is a difference.
  */
-import { groupBy } from '../../../../sim/kernel/get-or-add.ts';
+import { groupBy } from '../../../../sim/kernel/groups.ts';
 import { sum } from '../../../../sim/kernel/numbers.ts';
 import type { RunPlan } from '../../../../sim/model/plan/plan.ts';
 import { stateOfPromise, type RunResult } from '../../../../sim/model/trace/result.ts';

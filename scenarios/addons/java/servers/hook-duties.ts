@@ -6,7 +6,6 @@ import type { Report } from '../../../../sim/addons/java/proxy/jvm.ts';
 import { Proposals } from '../../../../sim/addons/java/proxy/proposals.ts';
 import { LOG_HEADER } from '../../../../sim/addons/java/proxy/real-disk.ts';
 import type { TraceEvent, TraceSink } from '../../../../sim/model/trace/trace-events.ts';
-import { getOrAdd } from '../../../../sim/kernel/get-or-add.ts';
 
 /** A server with all facts of `shown` must have the fact `reported`. The first of `shown` is for the message. */
 type Duty = readonly [method: string, reported: string, ...shown: readonly string[]];
@@ -64,7 +63,7 @@ export class HookDuties implements TraceSink {
   }
 
   #factsOf(party: number): Set<string> {
-    return getOrAdd(this.#facts, party, () => new Set());
+    return this.#facts.getOrInsertComputed(party, () => new Set());
   }
 }
 

@@ -1,6 +1,5 @@
 /** The sign of ZABSIM-55: the PrepRequestProcessor of an ended role proposes its last request in a later role. */
 import { epochOf, makeZxid, nextZxid, type Zxid } from '../../../../protocol/zxid.ts';
-import { getOrAdd } from '../../../../sim/kernel/get-or-add.ts';
 import type { Party } from '../../../../sim/model/trace/party.ts';
 import type { TraceEvent } from '../../../../sim/model/trace/trace-events.ts';
 import { HOLE, type Sign, WRONG_TREE } from './sign-scopes.ts';
@@ -60,7 +59,7 @@ export class LateProposalSigns {
   }
 
   #of(party: Party): Leading {
-    return getOrAdd(this.#processes, party, () => ({ next: undefined, ended: new Map() }));
+    return this.#processes.getOrInsertComputed(party, () => ({ next: undefined, ended: new Map() }));
   }
 }
 

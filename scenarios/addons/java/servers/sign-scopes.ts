@@ -1,7 +1,6 @@
 /** For whom a sign holds, and until when. Without these limits, one known defect would excuse every later bug. */
 import type { SessionId } from '../../../../protocol/ids.ts';
 import type { Zxid } from '../../../../protocol/zxid.ts';
-import { getOrAdd } from '../../../../sim/kernel/get-or-add.ts';
 import { isServer, type Party, serverParty } from '../../../../sim/model/trace/party.ts';
 import type { PromiseResult } from '../../../../sim/model/trace/result.ts';
 import type { TraceEvent } from '../../../../sim/model/trace/trace-events.ts';
@@ -82,7 +81,7 @@ export class SignScopes {
     if (end !== undefined) this.#close(ms, party, end);
     if (event.type === 'proposed') this.#proposers.set(event.txn.zxid, { holder: party, ms });
     else if (event.type === 'delivered' && event.packet.type === 'connectRequest')
-      getOrAdd(this.#connections, event.from, () => []).push({ holder: party, ms });
+      this.#connections.getOrInsertComputed(event.from, () => []).push({ holder: party, ms });
     else if (event.type === 'syncDecision') {
       const damage = this.#openOf(party).filter((scope) => scope.end === 'untilSnap');
       this.#offered.set(serverParty(event.learner), damage);

@@ -4,7 +4,6 @@ import type { Sid } from '../../../../protocol/ids.ts';
 import { createVerifier } from '../../../../protocol/quorum.ts';
 import { sizeOfTxn } from '../../../../protocol/storage/sizes.ts';
 import type { Inspection } from '../../../../sim/judge/checkers/state/inspection.ts';
-import { getOrAdd } from '../../../../sim/kernel/get-or-add.ts';
 import { type Micros, toMs } from '../../../../sim/kernel/time.ts';
 import type { RunPlan } from '../../../../sim/model/plan/plan.ts';
 import type { InspectionSink } from '../../../../sim/addons/java/proxy/real-inspector.ts';
@@ -121,7 +120,7 @@ export class Signs implements InspectionSink {
   }
 
   #server(party: Party): TracedServer {
-    return getOrAdd(this.#servers, party, () => new TracedServer());
+    return this.#servers.getOrInsertComputed(party, () => new TracedServer());
   }
 
   *#signsOfRequest(txn: Txn, leader: TracedServer): Iterable<Sign> {

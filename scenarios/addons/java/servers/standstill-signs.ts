@@ -6,7 +6,6 @@ import { callOf } from '../../../../sim/model/catalogues/call-faults.ts';
 import { definitionOf } from '../../../../sim/model/catalogues/fault-kinds.ts';
 import { MAJORITY_PROMISE } from '../../../../sim/judge/checkers/promise-names.ts';
 import { attemptsFor, attemptsMs } from '../../../../sim/judge/checkers/recovery/majority-serves.ts';
-import { getOrAdd } from '../../../../sim/kernel/get-or-add.ts';
 import { isOfCall } from '../../../../sim/model/plan/fault-plan.ts';
 import type { RunPlan } from '../../../../sim/model/plan/plan.ts';
 import { isServer, type Party, partySid, serverParty } from '../../../../sim/model/trace/party.ts';
@@ -211,7 +210,7 @@ class Ensemble {
   }
 
   #candidate(server: Party): Candidate {
-    return getOrAdd(this.#candidates, server, () => ({
+    return this.#candidates.getOrInsertComputed(server, () => ({
       candidacies: 0,
       lastStoodMs: -Infinity,
       wins: new Map(),

@@ -4,7 +4,7 @@ import {
   changeCoverage,
   type ChangedLine,
 } from '../../../../sim/addons/java/jvm/changed-lines.ts';
-import { groupBy } from '../../../../sim/kernel/get-or-add.ts';
+import { groupBy } from '../../../../sim/kernel/groups.ts';
 import { sum } from '../../../../sim/kernel/numbers.ts';
 import type { Target } from '../../../fuzz/campaign/stored-fields.ts';
 import type { CampaignReport } from '../../../stored/report.ts';

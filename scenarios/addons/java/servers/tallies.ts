@@ -2,7 +2,7 @@
  * Tells whether a patch makes a situation more or less frequent. If it only shifts the timing, each run in which the
  * builds differ is the toss of a fair coin. So this is a sign test, in a form that holds however the runs are chosen.
  */
-import { groupBy } from '../../../../sim/kernel/get-or-add.ts';
+import { groupBy } from '../../../../sim/kernel/groups.ts';
 import type { SituationTally } from './stored-summary.ts';
 
 /** Chance gives a patch a shift in fewer than one of so many campaigns (Ville's inequality). */

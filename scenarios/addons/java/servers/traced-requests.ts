@@ -3,7 +3,6 @@ import { parentPath, watchedPath } from '../../../../protocol/database/path.ts';
 import type { Txn } from '../../../../protocol/database/txn.ts';
 import type { SessionId } from '../../../../protocol/ids.ts';
 import { NO_TXNS, type Zxid } from '../../../../protocol/zxid.ts';
-import { getOrAdd } from '../../../../sim/kernel/get-or-add.ts';
 import type { Party } from '../../../../sim/model/trace/party.ts';
 import type { EventOf, TraceEvent } from '../../../../sim/model/trace/trace-events.ts';
 import type { TracedServer } from './traced-server.ts';
@@ -68,7 +67,7 @@ export class TracedRequests {
       const creation = this.#creations.get(packet.sessionId) ?? NO_TXNS;
       this.#connections.set(from, { creation, requests: new Map(), isEarly: false, server: to, roles });
     } else if (packet.type === 'connectResponse' && connection !== undefined) {
-      getOrAdd(this.#sessions, packet.sessionId, () => []).push(connection);
+      this.#sessions.getOrInsertComputed(packet.sessionId, () => []).push(connection);
     } else if (packet.type === 'request' && connection !== undefined) {
       connection.requests.set(packet.xid, packet.body);
       connection.isEarly ||= role !== 'LEADING' && tree < connection.creation;

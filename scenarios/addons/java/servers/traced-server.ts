@@ -3,7 +3,6 @@ import type { Txn } from '../../../../protocol/database/txn.ts';
 import type { SessionId } from '../../../../protocol/ids.ts';
 import type { ConfigurationFiles } from '../../../../protocol/membership.ts';
 import { NO_TXNS, type Zxid } from '../../../../protocol/zxid.ts';
-import { getOrAdd } from '../../../../sim/kernel/get-or-add.ts';
 import type { Micros } from '../../../../sim/kernel/time.ts';
 import { type Party, serverParty } from '../../../../sim/model/trace/party.ts';
 import type { EventOf, TraceEvent } from '../../../../sim/model/trace/trace-events.ts';
@@ -114,7 +113,7 @@ export class TracedServer {
   #lastApplied: EventOf<'applied'> | undefined;
 
   session(id: SessionId): Session {
-    return getOrAdd(this.#sessions, id, () => ({ lastXid: 0, requests: new Map() }));
+    return this.#sessions.getOrInsertComputed(id, () => ({ lastXid: 0, requests: new Map() }));
   }
 
   mayBeUnsynced(zxid: number): boolean {

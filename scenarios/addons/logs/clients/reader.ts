@@ -1,5 +1,4 @@
 /** Finds the lines of clients among those of all files, and keeps their sessions in bounded memory. */
-import { getOrAdd } from '../../../../sim/kernel/get-or-add.ts';
 import { detached } from '../read/lines.ts';
 import { completed, indexOfStamp, type Stamp, stampAt } from '../read/stamps.ts';
 import { Client, type ClientLine, quoteOf, WRAPPERS } from './client.ts';
@@ -127,7 +126,7 @@ export class ClientsReader {
       quote: quoteOf(words),
       count: 0,
     });
-    getOrAdd(this.#symptoms, id, first).count++;
+    this.#symptoms.getOrInsertComputed(id, first).count++;
   }
 
   #noteStall({ file, origin, line, at, ms = 0, lateMs = 0 }: ClientLine): void {

@@ -8,7 +8,7 @@ import {
   previousZxid,
   type Zxid,
 } from '../../../../protocol/zxid.ts';
-import { groupBy } from '../../../../sim/kernel/get-or-add.ts';
+import { groupBy } from '../../../../sim/kernel/groups.ts';
 import { areSame, type Merged } from './txn-log.ts';
 
 /** The data of one server. */

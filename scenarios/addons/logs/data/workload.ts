@@ -4,7 +4,7 @@ import { JuteReader } from '../../../../protocol/wire/jute-reader.ts';
 import { OpCode } from '../../../../protocol/wire/op-codes.ts';
 import { txn as txnCodec } from '../../../../protocol/wire/txn-codec.ts';
 import { WireError } from '../../../../protocol/wire/wire-error.ts';
-import { groupBy } from '../../../../sim/kernel/get-or-add.ts';
+import { groupBy } from '../../../../sim/kernel/groups.ts';
 import type { SnapshotSummary } from './snapshot.ts';
 import { HEADER_BYTES, intAt, type LoggedTxn } from './txn-log.ts';
 import { sum } from '../../../../sim/kernel/numbers.ts';

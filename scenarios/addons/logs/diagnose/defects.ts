@@ -2,7 +2,7 @@
 import type { Sid } from '../../../../protocol/ids.ts';
 import { behavioursWith, versionsWith } from '../../../../protocol/release/release.ts';
 import { knownVersion } from '../../../../protocol/release/versions.ts';
-import { groupBy } from '../../../../sim/kernel/get-or-add.ts';
+import { groupBy } from '../../../../sim/kernel/groups.ts';
 import { counted } from '../../../../sim/kernel/numbers.ts';
 import { releasesText } from '../../../history/defect-releases.ts';
 import type { LogFinding, LoggedOutage } from '../incident.ts';

@@ -2,7 +2,6 @@
 import type { EnsembleConfig } from '../../../../protocol/config.ts';
 import { sid, type Sid } from '../../../../protocol/ids.ts';
 import { createVerifier } from '../../../../protocol/quorum.ts';
-import { getOrAdd } from '../../../../sim/kernel/get-or-add.ts';
 import { USUAL_SIZE } from '../facts.ts';
 import type { Incident } from '../incident.ts';
 import { distinct, type FactIndex, peersIn, UNNAMED } from './fact-index.ts';
@@ -119,7 +118,9 @@ function membersOfProcesses(facts: FactIndex): Ensemble['membersOf'] {
     const changes = facts.of(['started', 'reconfig'], leader);
     const since = changes.last(-Infinity, at)?.at;
     const key = [leader, since].join();
-    const peers = getOrAdd(known, key, () => peersOf(facts, leader, since, changes.first(at + 1)?.at));
+    const peers = known.getOrInsertComputed(key, () =>
+      peersOf(facts, leader, since, changes.first(at + 1)?.at),
+    );
     const voters = filledUp(
       distinct([leader, ...supporters, ...peers]),
       supporters.length > 1 ? USUAL_SIZE : 1,

@@ -1,6 +1,6 @@
 /** Indexes the facts by type, server and time, so that no question about them needs a pass over all of them. */
 import { sid, type Sid } from '../../../../protocol/ids.ts';
-import { getOrAdd, groupBy } from '../../../../sim/kernel/get-or-add.ts';
+import { groupBy } from '../../../../sim/kernel/groups.ts';
 import { lowerBound } from '../../../../sim/kernel/lower-bound.ts';
 import { type Fact, lastTimeOf, type Logs, type Span } from '../facts.ts';
 import { LONGEST_SILENCE_MS, SAME_EVENT_MS } from './thresholds.ts';
@@ -118,7 +118,7 @@ export class FactIndex {
 
   /** The facts of these types, from one server or from all. */
   of<T extends FactType>(types: T | readonly T[], id?: Sid): TimeSeries<FactOf<T>> {
-    return getOrAdd(this.#series, `${String(types)} ${String(id)}`, () => {
+    return this.#series.getOrInsertComputed(`${String(types)} ${String(id)}`, () => {
       const wanted = new Set<FactType>(typeof types === 'string' ? [types] : types);
       const facts = id === undefined ? this.#facts : this.own(id);
       return new TimeSeries(facts.filter(({ type }) => wanted.has(type)));

@@ -6,7 +6,7 @@
  * 3. learners that lost a working leader.
  */
 import type { Sid } from '../../../../protocol/ids.ts';
-import { groupBy } from '../../../../sim/kernel/get-or-add.ts';
+import { groupBy } from '../../../../sim/kernel/groups.ts';
 import { joinNeighbours } from '../../../../sim/kernel/join-neighbours.ts';
 import type { LoggedFault } from '../incident.ts';
 import type { Crash, Drop } from './crashes.ts';

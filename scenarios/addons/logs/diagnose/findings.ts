@@ -3,7 +3,7 @@
  * number of findings does not grow with the logs.
  */
 import { definitionOf } from '../../../../sim/model/catalogues/fault-kinds.ts';
-import { groupBy } from '../../../../sim/kernel/get-or-add.ts';
+import { groupBy } from '../../../../sim/kernel/groups.ts';
 import { counted, cutList, duration } from '../../../../sim/kernel/numbers.ts';
 import { countOf, spanMs } from '../facts.ts';
 import type { Leaderless, LogFinding, LoggedFault, LoggedOutage } from '../incident.ts';

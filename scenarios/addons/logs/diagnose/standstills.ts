@@ -3,7 +3,7 @@
  * the log of a server that is kept out, because only its votes show whom it followed, and who else was there.
  */
 import type { Sid } from '../../../../protocol/ids.ts';
-import { groupBy } from '../../../../sim/kernel/get-or-add.ts';
+import { groupBy } from '../../../../sim/kernel/groups.ts';
 import { joinNeighbours } from '../../../../sim/kernel/join-neighbours.ts';
 import { counted } from '../../../../sim/kernel/numbers.ts';
 import { lastTimeOf, type Span } from '../facts.ts';

@@ -1,7 +1,7 @@
 /** Puts findings into words, and gives names and lengths to the clauses of causes. No code reads these words back. */
 import { upperFirst } from 'es-toolkit/string';
 import type { Sid } from '../../../../protocol/ids.ts';
-import { groupBy } from '../../../../sim/kernel/get-or-add.ts';
+import { groupBy } from '../../../../sim/kernel/groups.ts';
 import { counted, cutList, duration, grouped } from '../../../../sim/kernel/numbers.ts';
 import { causeClause, type Occurrence } from '../../../../sim/model/catalogues/cause-clause.ts';
 import { countOf, type Fact, type LoggedError, spanMs } from '../facts.ts';

@@ -1,7 +1,6 @@
 /** Writes anonymized copies of logs, which can be attached to a public bug report (`zabsim logs --neutral`). */
 import { existsSync, lstatSync, rmSync, utimesSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { getOrAdd } from '../../../../sim/kernel/get-or-add.ts';
 import { bareLineOf } from '../clients/reader.ts';
 import type { Analysis } from '../incident.ts';
 import { dateInName, FileReader } from '../read/file-reader.ts';
@@ -90,7 +89,7 @@ function anonymizedNames(paths: readonly string[]): [path: string, name: string]
   };
   return paths.map((path) => {
     const family = nameOf({ path, name: '' });
-    const stem = getOrAdd(stems, family, () =>
+    const stem = stems.getOrInsertComputed(family, () =>
       unique(`zk${numberInName(family) ?? ''}`, (count) => `_${letters(count + 1)}`),
     );
     const date = dateInName(path);

@@ -3,7 +3,7 @@
  * source.
  */
 import { NEWEST, type VersionRange } from '../../../../protocol/release/versions.ts';
-import { groupBy } from '../../../../sim/kernel/get-or-add.ts';
+import { groupBy } from '../../../../sim/kernel/groups.ts';
 import { beginningOf, EARLY_ACK, NO_CHANNEL, THREAD_DIED } from '../../../history/defect-messages.ts';
 import type { LogEntry, Meaning } from '../facts.ts';
 import { MAX_TEXT } from './exceptions.ts';

@@ -1,6 +1,5 @@
 /** Turns the text of log files into `Logs`: the facts of all servers on one clock. */
 import type { Sid } from '../../../../protocol/ids.ts';
-import { getOrAdd } from '../../../../sim/kernel/get-or-add.ts';
 import type { Fact, LogFile, Logs, Span } from '../facts.ts';
 import type { Writer } from '../symptoms/tally.ts';
 import { clockOffsets } from './clocks.ts';
@@ -151,7 +150,7 @@ function alignDates(streams: readonly Stream[]): void {
     const { lacks, lastAt, sid } = stream;
     if (lacks === undefined) continue;
     const shiftOfKind = (): number => completed({ local: lastAt, lacks }, near) - lastAt;
-    stream.shift(getOrAdd(shifts, [sid, lacks].join(), shiftOfKind));
+    stream.shift(shifts.getOrInsertComputed([sid, lacks].join(), shiftOfKind));
   }
 }
 
@@ -182,7 +181,8 @@ function dropCopies(streams: readonly Stream[]): void {
       most.set(key, count);
       return floods.get(kind)?.every((flood) => keepOutside(fact, flood)) ?? true;
     });
-    for (const fact of stream.facts) if (fact.count > 1) getOrAdd(floods, kindOf(fact), () => []).push(fact);
+    for (const fact of stream.facts)
+      if (fact.count > 1) floods.getOrInsertComputed(kindOf(fact), () => []).push(fact);
   }
 }
 

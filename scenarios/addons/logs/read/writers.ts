@@ -1,6 +1,6 @@
 /** Finds which program and which server wrote an entry. */
 import { type Sid, sid as sidFrom } from '../../../../protocol/ids.ts';
-import { groupBy } from '../../../../sim/kernel/get-or-add.ts';
+import { groupBy } from '../../../../sim/kernel/groups.ts';
 import { type Meaning, USUAL_SIZE } from '../facts.ts';
 import type { Head } from './layout.ts';
 import type { Origin, PendingFact, Stream } from './stream.ts';

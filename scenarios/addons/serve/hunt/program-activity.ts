@@ -1,5 +1,4 @@
 import { isEphemeral } from '../../../../protocol/create-mode.ts';
-import { getOrAdd } from '../../../../sim/kernel/get-or-add.ts';
 import { type Micros, toMs } from '../../../../sim/kernel/time.ts';
 import type { Target } from '../../../../sim/model/catalogues/targets.ts';
 import type { When } from '../../../../sim/model/plan/fault-plan.ts';
@@ -58,7 +57,7 @@ export class ProgramActivity implements TraceSink {
       this.hasEphemerals ||= 'flags' in event.body && isEphemeral(event.body.flags);
       const when = this.#next({ event: event.type, fields: { body: op }, on: client });
       const shape = 'path' in event.body ? event.body.path.replace(NAME_WITH_DIGIT, '/*') : '';
-      getOrAdd(this.requests, `${op} ${shape}`, () => []).push({ when, client, op });
+      this.requests.getOrInsertComputed(`${op} ${shape}`, () => []).push({ when, client, op });
     } else if (event.type === 'entered')
       this.entries.push(this.#next({ event: event.type, fields: {}, on: undefined }));
   }

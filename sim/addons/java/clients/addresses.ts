@@ -1,6 +1,5 @@
 import { clientAddress, hostIn } from '../../../../protocol/config.ts';
 import type { Sid } from '../../../../protocol/ids.ts';
-import { getOrAdd } from '../../../kernel/get-or-add.ts';
 import { nearestWord } from '../../../kernel/nearest-word.ts';
 import type { RunPlan } from '../../../model/plan/plan.ts';
 import type { Security } from '../../../model/plan/client-plan.ts';
@@ -83,7 +82,7 @@ export class Addresses {
   }
 
   onListening(client: string, port: number): void {
-    getOrAdd(this.#ports, client, () => new Set()).add(port);
+    this.#ports.getOrInsertComputed(client, () => new Set()).add(port);
   }
 
   onListeningLocally(client: string, port: number): void {
@@ -92,7 +91,7 @@ export class Addresses {
 
   onAttempt(client: string, attempt: ConnectAttempt): void {
     if (attempt.why === 'otherHost' && portIn(attempt.address) === ECHO_PORT) return;
-    getOrAdd(this.#attempts, `${client} ${attempt.address}`, () => ({ ...attempt, client }));
+    this.#attempts.getOrInsertComputed(`${client} ${attempt.address}`, () => ({ ...attempt, client }));
   }
 
   /** A port that was open at some time is left out, because its process was only down or still starting. */

@@ -2,7 +2,6 @@ import { assert } from '../../../../protocol/assert.ts';
 import type { RequestBody } from '../../../../protocol/client-packets.ts';
 import { JUDGED_BY } from '../../../judge/checkers/promise-names.ts';
 import type { SealedJvm } from '../jvm/sealed-jvm.ts';
-import { getOrAdd } from '../../../kernel/get-or-add.ts';
 import { fromMs, type Micros, toMs, micros } from '../../../kernel/time.ts';
 import type { CodeView } from '../../../model/plan/client-code.ts';
 import {
@@ -220,7 +219,7 @@ export class RunningClients implements JavaRun {
     const byPlace = ({ origins }: JavaCode): OperationLocations[string] => {
       const operations = new Map<string, number[]>();
       for (const [op, { place }] of origins)
-        if (place !== undefined) getOrAdd(operations, place, () => []).push(op);
+        if (place !== undefined) operations.getOrInsertComputed(place, () => []).push(op);
       return Object.fromEntries(operations);
     };
     return Object.fromEntries([...this.code].map(([name, code]) => [name, byPlace(code)]));
@@ -264,7 +263,10 @@ export class RunningClients implements JavaRun {
   #onFinding(party: Party, finding: ProcessReport, client = this.#nameOf(party)): void {
     if (finding.type === 'uncaught' || finding.type === 'deadlock') {
       const isAssertion = finding.type === 'uncaught' && finding.isAssertion;
-      getOrAdd(this.#endedByAssertion, client === AT_END ? AT_END : 'code-survives', () => isAssertion);
+      this.#endedByAssertion.getOrInsertComputed(
+        client === AT_END ? AT_END : 'code-survives',
+        () => isAssertion,
+      );
     }
     switch (finding.type) {
       case 'log': {
@@ -287,7 +289,7 @@ export class RunningClients implements JavaRun {
         return void this.awaitedAssertions.set(finding.place, times + Number(finding.hasHeld));
       }
       case 'ownCopy':
-        return void getOrAdd(this.#ownCopies, finding.what, () => new Set()).add(client);
+        return void this.#ownCopies.getOrInsertComputed(finding.what, () => new Set()).add(client);
       case 'uses':
         if (finding.method === 'ZooKeeper') this.#work.get(client)?.onHandle();
         for (const [method, promise] of Object.entries(JUDGED_BY))

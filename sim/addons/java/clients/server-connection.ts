@@ -27,8 +27,6 @@ interface ServerConnectionInit {
   readonly onFourLetterWord: (word: string) => never;
 }
 
-const base64Of = (bytes: Uint8Array): string => Buffer.from(bytes).toString('base64');
-
 /** A connection of a Java process to ZooKeeper. Its bytes become frames, also if they are encrypted. */
 export class ServerConnection {
   /** The session for which the library has opened a connection with TLS. */
@@ -90,7 +88,7 @@ export class ServerConnection {
     const { connection, act } = this.#init;
     if (this.#isOfSasl(frame)) return this.#shakeHands('sasl', records ?? framed(frame));
     this.#hasLoggedIn = true;
-    act({ do: 'send', connection, frame, ...(records && { records: base64Of(records) }) });
+    act({ do: 'send', connection, frame, ...(records && { records: records.toBase64() }) });
   }
 
   /** Without `sasl`, the servers know no user, and the request is refused as an unknown one. */
@@ -106,7 +104,7 @@ export class ServerConnection {
       do: 'handshake',
       connection,
       protocol,
-      bytes: base64Of(bytes),
+      bytes: bytes.toBase64(),
       securePort,
       sessionId: this.sessionId,
     });

@@ -1,5 +1,4 @@
 /** Reads the database of a real server, as DatabaseBytes.java has written it. */
-import { fromBase64 } from '@exodus/bytes/base64.js';
 import { DataNode } from '../../../../protocol/database/data-node.ts';
 import { session, ustring, vector, zxid } from '../../../../protocol/wire/codec.ts';
 import { JuteReader } from '../../../../protocol/wire/jute-reader.ts';
@@ -11,7 +10,7 @@ import type { Base64 } from '../../../kernel/base64.ts';
 const strings = vector(ustring);
 
 export function readDatabase(bytes: Base64): Database {
-  const from = new JuteReader(fromBase64(bytes));
+  const from = new JuteReader(Uint8Array.fromBase64(bytes));
   return {
     lastProcessedZxid: zxid.read(from),
     entersSessionsEarly: from.boolean(),

@@ -1,9 +1,7 @@
-import { fromBase64 } from '@exodus/bytes/base64.js';
 import { hasFailed, type Txn, type TxnBody } from '../../../../protocol/database/txn.ts';
 import { JuteReader } from '../../../../protocol/wire/jute-reader.ts';
 import { txn as txnCodec } from '../../../../protocol/wire/txn-codec.ts';
 import type { Zxid } from '../../../../protocol/zxid.ts';
-import { getOrAdd } from '../../../kernel/get-or-add.ts';
 import type { Base64 } from '../../../kernel/base64.ts';
 
 /** Servers are seldom further apart than this many txns, and a long run must not keep the bytes of all. */
@@ -37,7 +35,7 @@ export class Proposals {
 
   read(bytes: Base64): Txn {
     if (this.#decoded.size >= MAX_DECODED) this.#decoded.clear();
-    return this.complete(getOrAdd(this.#decoded, bytes, () => decode(bytes)));
+    return this.complete(this.#decoded.getOrInsertComputed(bytes, () => decode(bytes)));
   }
 
   complete(txn: Txn): Txn {
@@ -49,7 +47,7 @@ export class Proposals {
   }
 }
 
-const decode = (bytes: Base64): Txn => txnCodec.read(new JuteReader(fromBase64(bytes)));
+const decode = (bytes: Base64): Txn => txnCodec.read(new JuteReader(Uint8Array.fromBase64(bytes)));
 
 function hasLostParts(body: TxnBody, proposed: TxnBody): boolean {
   if (body.type !== proposed.type) return false;

@@ -1,4 +1,3 @@
-import { fromBase64 } from '@exodus/bytes/base64.js';
 import { unreachable } from '../../../../protocol/assert.ts';
 import { clientAddress, type EnsembleConfig, hostIn, type ServerSpec } from '../../../../protocol/config.ts';
 import type { Channel, ClientProcess } from '../../../../protocol/host.ts';
@@ -69,9 +68,9 @@ export class Sockets implements ClientProcess {
         this.#connections.set(report.id, { stream: this.#serverStream(report.channel, true) });
         return host.connect(report.id, report.address, report.channel, report.timeoutMs);
       case 'send':
-        return this.#send(report.id, fromBase64(report.bytes));
+        return this.#send(report.id, Uint8Array.fromBase64(report.bytes));
       case 'plain':
-        return this.#connections.get(report.id)?.stream.onPlain?.(fromBase64(report.bytes));
+        return this.#connections.get(report.id)?.stream.onPlain?.(Uint8Array.fromBase64(report.bytes));
       case 'sealed':
         return this.#sealed.add(report);
       case 'listenSecurely':

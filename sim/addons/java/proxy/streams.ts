@@ -25,7 +25,6 @@ import { JuteWriter } from '../../../../protocol/wire/jute-writer.ts';
 import type { QuorumStream } from '../../../../protocol/wire/quorum-stream.ts';
 import type { Zxid } from '../../../../protocol/zxid.ts';
 import type { RefusalReason } from '../../../model/catalogues/refusals.ts';
-import { getOrAdd } from '../../../kernel/get-or-add.ts';
 import { BYTES_OF, handshakeOf, withBytes } from '../../../world/process/packet-bytes.ts';
 import { framed, NO_BYTES, type Sealed, TlsRecords } from './tls-records.ts';
 import type { Proposals } from './proposals.ts';
@@ -158,7 +157,7 @@ export class ClientStream implements Stream {
         return to.take();
       case 'request': {
         const { xid, body } = packet;
-        getOrAdd(this.#pending, xid, () => []).push(body.op);
+        this.#pending.getOrInsertComputed(xid, () => []).push(body.op);
         const known = this.#init.statOfCreated === undefined ? body : withoutCreate2(body);
         to.withLength(() => requestPacket.write(to, { ...packet, body: known }));
         return to.take();

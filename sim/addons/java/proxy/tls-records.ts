@@ -1,5 +1,4 @@
 /** Lets the checkers see what a Java client and a real server say to each other in TLS. */
-import { fromBase64 } from '@exodus/bytes/base64.js';
 import { ByteQueue } from '../../../../protocol/wire/byte-queue.ts';
 import { JuteWriter } from '../../../../protocol/wire/jute-writer.ts';
 
@@ -27,7 +26,7 @@ export class Sealed {
   readonly #plainOf = new Map<string, Uint8Array>();
 
   add({ tag, plain }: { readonly tag: string; readonly plain: string }): void {
-    this.#plainOf.set(keyOf(fromBase64(tag)), fromBase64(plain));
+    this.#plainOf.set(keyOf(Uint8Array.fromBase64(tag)), Uint8Array.fromBase64(plain));
   }
 
   /** Undefined for a record of TLS itself. */

@@ -1,4 +1,3 @@
-import { fromBase64 } from '@exodus/bytes/base64.js';
 import { DataNode } from '../../../../protocol/database/data-node.ts';
 import type { ZnodeView } from '../../../../protocol/database/data-tree.ts';
 import { addDigest, removeDigest } from '../../../../protocol/database/digest.ts';
@@ -19,7 +18,7 @@ export class TreeCopy {
 
   update(znodes: Base64, lastZxid: Zxid): void {
     this.lastZxid = lastZxid;
-    const from = new JuteReader(fromBase64(znodes));
+    const from = new JuteReader(Uint8Array.fromBase64(znodes));
     while (!from.isAtEnd) {
       const path = from.string() ?? ROOT;
       this.digest = removeDigest(this.digest, this.#nodes.get(path)?.digest ?? 0);

@@ -145,7 +145,7 @@ export class ServerFiles {
 }
 
 export const commandLine = (command: Command): string =>
-  command.map((word) => (word instanceof Uint8Array ? Buffer.from(word).toString('base64') : word)).join(' ');
+  command.map((word) => (word instanceof Uint8Array ? word.toBase64() : word)).join(' ');
 
 /** Nobody reads the metrics, and their counters would take most of the preemptions of a thread in lockstep. */
 const NO_METRICS = 'metricsProvider.className=org.apache.zookeeper.metrics.impl.NullMetricsProvider';

@@ -1,7 +1,6 @@
 import { defined } from '../../../../protocol/assert.ts';
 import type { Sid } from '../../../../protocol/ids.ts';
 import { ServerStats } from '../../../world/process/external/server-stats.ts';
-import { getOrAdd } from '../../../kernel/get-or-add.ts';
 import type { Micros } from '../../../kernel/time.ts';
 import type { RunPlan } from '../../../model/plan/plan.ts';
 import type { SimulatedServer } from '../../../world/process/simulated-server.ts';
@@ -34,7 +33,7 @@ export class Monitoring implements TraceSink {
   }
 
   #processOf(sid: Sid): ProcessMetrics {
-    return getOrAdd(this.#processes, sid, () => new ProcessMetrics());
+    return this.#processes.getOrInsertComputed(sid, () => new ProcessMetrics());
   }
 
   statsOf(sid: Sid): ServerStats {

@@ -1,5 +1,4 @@
 import type { SessionId } from '../../../../protocol/ids.ts';
-import { getOrAdd } from '../../../kernel/get-or-add.ts';
 import type { Micros } from '../../../kernel/time.ts';
 import type { DetailEvent, DetailOf, DetailSink } from '../../../model/trace/detail-events.ts';
 import { clientIndex, isClient, isServer, type Party, serverParty } from '../../../model/trace/party.ts';
@@ -112,7 +111,7 @@ export class Steps extends ContextReader implements DetailSink {
   #clientOf(party: Party): ClientProcess | undefined {
     const plan = isClient(party) ? this.context.plan.clients[clientIndex(party)] : undefined;
     if (plan === undefined || !isJavaClient(plan)) return undefined;
-    return getOrAdd(this.#clients, party, () => new ClientProcess(this.#init(party), plan));
+    return this.#clients.getOrInsertComputed(party, () => new ClientProcess(this.#init(party), plan));
   }
 
   #init(party: Party): ProcessInit {

@@ -1,5 +1,4 @@
 import { NO_SESSION, type SessionId } from '../../../../protocol/ids.ts';
-import { getOrAdd } from '../../../kernel/get-or-add.ts';
 import { fromMs, type Micros, micros } from '../../../kernel/time.ts';
 import { libraryOf } from '../../../model/plan/client-plan.ts';
 import { clientIndex, isClient, type Party } from '../../../model/trace/party.ts';
@@ -130,7 +129,7 @@ export class ClientTimeouts extends CheckerPart {
   }
 
   #client(party: Party): Client {
-    return getOrAdd(this.#clients, party, newClient);
+    return this.#clients.getOrInsertComputed(party, newClient);
   }
 }
 

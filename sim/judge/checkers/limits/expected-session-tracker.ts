@@ -1,7 +1,6 @@
 import type { SessionId } from '../../../../protocol/ids.ts';
 import { type Micros, micros } from '../../../kernel/time.ts';
 import type { ProcessClock } from './process-clocks.ts';
-import { getOrAdd } from '../../../kernel/get-or-add.ts';
 
 /**
  * Works out when one leader's SessionTracker must last have heard of each session. The leader is judged by its own
@@ -99,7 +98,11 @@ export class ExpectedSessionTracker {
 
   #signsOf(session: SessionId): SignsOfLife {
     const start = this.#start;
-    return getOrAdd(this.#signs, session, () => ({ latest: start, touched: start, touchedBefore: start }));
+    return this.#signs.getOrInsertComputed(session, () => ({
+      latest: start,
+      touched: start,
+      touchedBefore: start,
+    }));
   }
 }
 

@@ -3,7 +3,6 @@ import type { SessionId } from '../../../../protocol/ids.ts';
 import { addTo, type Multimap, removeFrom } from '../../../../protocol/multimap.ts';
 import type { Packet } from '../../../../protocol/packets.ts';
 import { frameLength } from '../../../../protocol/wire/frame-length.ts';
-import { getOrAdd } from '../../../kernel/get-or-add.ts';
 import { fromMs } from '../../../kernel/time.ts';
 import { isServer, type Party } from '../../../model/trace/party.ts';
 import type { EventOf } from '../../../model/trace/trace-events.ts';
@@ -330,7 +329,7 @@ export class Expiries extends CheckerPart {
   }
 
   #reportsOf(learner: Party): LearnerReports {
-    return getOrAdd(this.#reports, learner, newReports);
+    return this.#reports.getOrInsertComputed(learner, newReports);
   }
 }
 

@@ -1,4 +1,3 @@
-import { getOrAdd } from '../../../kernel/get-or-add.ts';
 import { fromMs, type Micros, micros } from '../../../kernel/time.ts';
 import type { Party } from '../../../model/trace/party.ts';
 import type { EventOf } from '../../../model/trace/trace-events.ts';
@@ -84,7 +83,7 @@ export class ProcessClocks extends TraceReader {
   }
 
   of(party: Party): ProcessClock {
-    return getOrAdd(this.#clocks, party, newClock);
+    return this.#clocks.getOrInsertComputed(party, newClock);
   }
 }
 

@@ -11,7 +11,6 @@ import type { Party } from '../../../model/trace/party.ts';
 import type { EventOf } from '../../../model/trace/trace-events.ts';
 import { type EventHandlers, PromiseChecker, type Scope } from '../checker.ts';
 import { isLaterXid, type Operation } from '../state/client-record.ts';
-import { getOrAdd } from '../../../kernel/get-or-add.ts';
 import { ttlMsOf } from '../state/model/argument-rules.ts';
 import { errorDiffers, replyDiffers, txnDiffers } from '../state/model/compare.ts';
 import { isPerServer } from '../state/model/config-node.ts';
@@ -328,7 +327,7 @@ class RequestIndex {
   }
 
   #requests(session: SessionId): SessionRequests {
-    return getOrAdd(this.#sessions, session, noRequests);
+    return this.#sessions.getOrInsertComputed(session, noRequests);
   }
 }
 

@@ -9,7 +9,6 @@ import type { Note } from '../rule.ts';
 import { Tail } from '../state/forgetting.ts';
 import type { Inspection, TestSync } from '../state/inspection.ts';
 import { sameTxn } from '../state/model/compare.ts';
-import { getOrAdd } from '../../../kernel/get-or-add.ts';
 import * as rules from './committed-logs-agree.rules.ts';
 
 /**
@@ -225,7 +224,11 @@ export class CommittedLogsAgree extends PromiseChecker {
   }
 
   #server(party: Party): Server {
-    return getOrAdd(this.#servers, party, () => ({ isServing: false, position: 0, delivered: NO_TXNS }));
+    return this.#servers.getOrInsertComputed(party, () => ({
+      isServing: false,
+      position: 0,
+      delivered: NO_TXNS,
+    }));
   }
 }
 

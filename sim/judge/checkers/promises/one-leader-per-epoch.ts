@@ -3,7 +3,6 @@ import type { Micros } from '../../../kernel/time.ts';
 import { type Party, serverParty } from '../../../model/trace/party.ts';
 import type { EventOf } from '../../../model/trace/trace-events.ts';
 import { PromiseChecker, type EventHandlers } from '../checker.ts';
-import { getOrAdd } from '../../../kernel/get-or-add.ts';
 import * as rules from './one-leader-per-epoch.rules.ts';
 
 /**
@@ -54,7 +53,7 @@ export class OneLeaderPerEpoch extends PromiseChecker {
     delivered: (party, { from, packet }) => {
       if (packet.type === 'LEADERINFO') this.#toldBy.set(party, from);
       else if (packet.type === 'notification' && packet.state === 'LEADING')
-        getOrAdd(this.#heardLeading, party, () => new Set()).add(from);
+        this.#heardLeading.getOrInsertComputed(party, () => new Set()).add(from);
     },
     started: (party) => {
       this.#heardLeading.delete(party);
@@ -67,7 +66,9 @@ export class OneLeaderPerEpoch extends PromiseChecker {
       // A real server that knows that it has lost its data begins with the epoch −1 (db.autocreate=false).
       if (epoch < 0) return;
       if (file === 'acceptedEpoch' && epoch > (this.#accepted.get(party) ?? 0))
-        getOrAdd(this.#acceptances, epoch, () => []).push({ server: party, from: this.#toldBy.get(party) });
+        this.#acceptances
+          .getOrInsertComputed(epoch, () => [])
+          .push({ server: party, from: this.#toldBy.get(party) });
       const epochs = file === 'acceptedEpoch' ? this.#accepted : this.#current;
       this.#checkNeverFalls(epochs, party, epoch, file);
       const accepted = this.#accepted.get(party);
@@ -189,7 +190,7 @@ export class OneLeaderPerEpoch extends PromiseChecker {
 
   #checkOnlyLeader(leaders: Map<number, Leader>, party: Party, epoch: number, step: rules.LeaderStep): void {
     const leader = { at: this.now, party };
-    const first = getOrAdd(leaders, epoch, () => leader);
+    const first = leaders.getOrInsertComputed(epoch, () => leader);
     this.expect(first === leader, () => [
       { epochs: [epoch], parties: [party, first.party] },
       rules.twoLeaders.with({ server: party, epoch, step, first }),

@@ -1,6 +1,5 @@
 import { defined } from '../../../../protocol/assert.ts';
 import { epochOf, NO_TXNS, type Zxid } from '../../../../protocol/zxid.ts';
-import { getOrAdd } from '../../../kernel/get-or-add.ts';
 import type { Party } from '../../../model/trace/party.ts';
 import type { EventOf } from '../../../model/trace/trace-events.ts';
 import { CheckerPart, type EventHandlers, type Scope } from '../checker.ts';
@@ -17,7 +16,7 @@ type Recovered = EventOf<'recovered'>;
 export class TestRecoveries extends CheckerPart {
   readonly handlers: EventHandlers = {
     epochWritten: (party, { file, epoch }) => {
-      getOrAdd(this.#epochs, party, () => ({ acceptedEpoch: 0, currentEpoch: 0 }))[file] = epoch;
+      this.#epochs.getOrInsertComputed(party, () => ({ acceptedEpoch: 0, currentEpoch: 0 }))[file] = epoch;
     },
     dataDamaged: () => {
       this.#hasDamage = true;

@@ -1,5 +1,4 @@
 import type { EventQueue, Work, WorkWatcher } from '../../../kernel/event-queue.ts';
-import { getOrAdd } from '../../../kernel/get-or-add.ts';
 import { fromMs, type Micros, micros } from '../../../kernel/time.ts';
 import { valuesOf } from '../../../model/plan/plan-settings.ts';
 import type { RunPlan } from '../../../model/plan/plan.ts';
@@ -121,7 +120,7 @@ export class Deadline implements WorkWatcher {
 
   #change(work: Work, by: 1 | -1): Account {
     this.#count();
-    const account = getOrAdd(this.#accounts, work, newAccount);
+    const account = this.#accounts.getOrInsertComputed(work, newAccount);
     account.owed += by;
     this.#owed += by;
     return account;

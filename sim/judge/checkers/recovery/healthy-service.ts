@@ -1,6 +1,5 @@
 import type { ServerState } from '../../../../protocol/packets.ts';
 import { epochOf, type Zxid } from '../../../../protocol/zxid.ts';
-import { getOrAdd } from '../../../kernel/get-or-add.ts';
 import { type Micros, micros } from '../../../kernel/time.ts';
 import { type Party, partySid } from '../../../model/trace/party.ts';
 import { ContextReader } from '../checker.ts';
@@ -16,7 +15,8 @@ export class HealthyService extends ContextReader {
     serving: (party) => void this.#owed.delete(party),
     proposed: (_party, { txn: { zxid } }, since) => {
       for (const [server, { epoch }] of this.context.servers.serving)
-        if (epoch === epochOf(zxid)) getOrAdd(this.#owed, server, () => ({ zxid, since })).zxid = zxid;
+        if (epoch === epochOf(zxid))
+          this.#owed.getOrInsertComputed(server, () => ({ zxid, since })).zxid = zxid;
     },
     applied: (party, { txn }, at) => {
       const owed = this.#owed.get(party);
@@ -26,7 +26,8 @@ export class HealthyService extends ContextReader {
       else owed.since = at;
     },
     packets: ['PING', 'PROPOSAL', 'ACK'],
-    delivered: (party, { from }, at) => void getOrAdd(this.#heardAt, party, () => new Map()).set(from, at),
+    delivered: (party, { from }, at) =>
+      void this.#heardAt.getOrInsertComputed(party, () => new Map()).set(from, at),
   };
   /** syncLimit ticks. */
   readonly #patience: Micros;

@@ -3,7 +3,6 @@ import { isSequential } from '../../../../protocol/database/path.ts';
 import { ErrorCode } from '../../../../protocol/errors.ts';
 import type { SessionId } from '../../../../protocol/ids.ts';
 import { NO_TXNS, type Zxid } from '../../../../protocol/zxid.ts';
-import { getOrAdd } from '../../../kernel/get-or-add.ts';
 import { type Micros, micros } from '../../../kernel/time.ts';
 import type { Party } from '../../../model/trace/party.ts';
 import type { EventOf, WaitState } from '../../../model/trace/trace-events.ts';
@@ -103,7 +102,7 @@ export class Application {
   }
 
   use(path: string): PathUse {
-    return getOrAdd(this.#uses, path, () => new PathUse());
+    return this.#uses.getOrInsertComputed(path, () => new PathUse());
   }
 
   mayWaitFor(path: string): boolean {

@@ -1,5 +1,4 @@
 import type { Zxid } from '../../../../protocol/zxid.ts';
-import { getOrAdd } from '../../../kernel/get-or-add.ts';
 import { type Micros, micros } from '../../../kernel/time.ts';
 import { isOfTracker } from '../../../model/plan/java-clients.ts';
 import { clientIndex, clientParty, type Party } from '../../../model/trace/party.ts';
@@ -107,7 +106,7 @@ export class Applications extends TraceReader {
       const index = clientIndex(party);
       if (this.#sources.plan.clients[index]?.code === undefined) return;
       const client = clientParty(index);
-      const application = getOrAdd(this.#all, client, () => new Application(client, at));
+      const application = this.#all.getOrInsertComputed(client, () => new Application(client, at));
       application.activeAt = at;
       handle(application, event, at);
     };

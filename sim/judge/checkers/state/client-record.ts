@@ -9,7 +9,6 @@ import type { Micros } from '../../../kernel/time.ts';
 import { hostOf } from '../../../model/plan/client-plan.ts';
 import type { RunPlan } from '../../../model/plan/plan.ts';
 import { clientIndex, isClient, type Party } from '../../../model/trace/party.ts';
-import { getOrAdd } from '../../../kernel/get-or-add.ts';
 import { valuesOf } from '../../../model/plan/plan-settings.ts';
 import { traitsOf } from '../../../model/plan/server-traits.ts';
 import { withIdentity } from './model/acl-rules.ts';
@@ -35,7 +34,7 @@ export class ClientRecord extends TraceReader {
   readonly handlers: EventHandlers = {
     invoked: (client, { op, body }, at) => {
       this.turn++;
-      const open = getOrAdd(this.#open, client, () => new Map<number, Operation>());
+      const open = this.#open.getOrInsertComputed(client, () => new Map<number, Operation>());
       if (body.op === 'auth') this.#onAuth(client, open);
       const authInfo = this.identities.of(client);
       open.set(op, { client, op, body, invokedAt: at, turn: this.turn, ackedBefore: this.acked, authInfo });
@@ -219,7 +218,7 @@ export class ClientIdentities {
   }
 
   #identities(client: Party): Identities {
-    return getOrAdd(this.#clients, client, () => ({
+    return this.#clients.getOrInsertComputed(client, () => ({
       ids: [{ scheme: 'ip', id: this.#hostOf(client) }],
       pending: 0,
     }));

@@ -8,7 +8,6 @@ import {
   NO_TXNS,
   type Zxid,
 } from '../../../../protocol/zxid.ts';
-import { getOrAdd } from '../../../kernel/get-or-add.ts';
 import type { Party } from '../../../model/trace/party.ts';
 import type { EventOf } from '../../../model/trace/trace-events.ts';
 import { ForgottenHistory, Tail } from './forgetting.ts';
@@ -221,7 +220,7 @@ export class CommittedLog extends TraceReader {
     if (isEpochStart(lastZxid) && !this.#offsets.has(epoch)) this.#begunStandalone.add(epoch);
     for (const [zxid, txn] of this.#proposals) {
       if (epochOf(zxid) !== epoch || zxid <= lastZxid) continue;
-      getOrAdd(this.#abandoned, zxid, () => []).push(txn);
+      this.#abandoned.getOrInsertComputed(zxid, () => []).push(txn);
       this.#proposals.delete(zxid);
     }
     return this.#commitHistory(lastZxid);

@@ -1,7 +1,6 @@
 import { epochOf, NO_TXNS, type Zxid } from '../../../../protocol/zxid.ts';
 import type { Party } from '../../../model/trace/party.ts';
 import { TraceReader, type EventHandlers } from '../trace-reader.ts';
-import { getOrAdd } from '../../../kernel/get-or-add.ts';
 
 /**
  * Where each server's history would end if it lost power now: at the end of its flushed log or at its newest
@@ -74,7 +73,7 @@ export class DurablePositions extends TraceReader {
 
   /** Returns the disk of the current event's server, and saves its position in `previous`. */
   #open(party: Party): Disk {
-    const disk = getOrAdd(this.#disks, party, emptyDisk);
+    const disk = this.#disks.getOrInsertComputed(party, emptyDisk);
     this.previous = positionOn(disk);
     return disk;
   }

@@ -1,4 +1,3 @@
-import { getOrAdd } from '../../../kernel/get-or-add.ts';
 import { counted } from '../../../kernel/numbers.ts';
 import { toMs, micros } from '../../../kernel/time.ts';
 import { hasAtEnd } from '../../../model/plan/java-clients.ts';
@@ -67,7 +66,7 @@ export class RisingTokens extends CodeChecker {
   }
 
   #use(name: string, use: TokenUse): void {
-    const resource = getOrAdd(this.#resources, name, (): Resource => ({ name, handovers: 0 }));
+    const resource = this.#resources.getOrInsertComputed(name, (): Resource => ({ name, handovers: 0 }));
     const { last } = resource;
     if (last !== undefined && !mayFollow(use, last)) {
       resource.isBroken = true;

@@ -1,4 +1,3 @@
-import { getOrAdd } from '../../../kernel/get-or-add.ts';
 import { clockTime, fromMs, type Micros, micros } from '../../../kernel/time.ts';
 import type { SubjectOutcome } from '../../../model/trace/outcome.ts';
 import type { Party } from '../../../model/trace/party.ts';
@@ -98,7 +97,7 @@ export class DeadlinesMet extends CodeChecker {
   }
 
   #recordOf({ name }: Deadline): DeadlineRecord {
-    return getOrAdd(this.#records, name, () => ({ name, timesMet: 0 }));
+    return this.#records.getOrInsertComputed(name, () => ({ name, timesMet: 0 }));
   }
 
   #textOf({ party, name, isShared }: Deadline): string {
@@ -106,7 +105,7 @@ export class DeadlinesMet extends CodeChecker {
   }
 
   #rolesOf(name: string): Roles {
-    return getOrAdd(this.#roles, name, () => new Roles());
+    return this.#roles.getOrInsertComputed(name, () => new Roles());
   }
 
   #set(deadline: Deadline): void {

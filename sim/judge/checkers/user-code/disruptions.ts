@@ -3,7 +3,6 @@ import { isSequential } from '../../../../protocol/database/path.ts';
 import type { Txn } from '../../../../protocol/database/txn.ts';
 import type { SessionId } from '../../../../protocol/ids.ts';
 import type { Zxid } from '../../../../protocol/zxid.ts';
-import { getOrAdd } from '../../../kernel/get-or-add.ts';
 import { type Micros, micros } from '../../../kernel/time.ts';
 import { isClient, type Party } from '../../../model/trace/party.ts';
 import type { EventOf } from '../../../model/trace/trace-events.ts';
@@ -167,7 +166,7 @@ export class Disruptions extends ContextReader {
   }
 
   #of(party: Party): Process {
-    return getOrAdd(this.#processes, party, () => new Process());
+    return this.#processes.getOrInsertComputed(party, () => new Process());
   }
 
   #onAbsent(parties: readonly Party[], subject: string, what: string): void {

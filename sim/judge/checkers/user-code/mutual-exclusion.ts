@@ -1,4 +1,3 @@
-import { getOrAdd } from '../../../kernel/get-or-add.ts';
 import { clockTime, fromMs, type Micros, micros } from '../../../kernel/time.ts';
 import type { Lack, SubjectOutcome } from '../../../model/trace/outcome.ts';
 import { type Party, processOf } from '../../../model/trace/party.ts';
@@ -147,7 +146,7 @@ export class MutualExclusion extends CodeChecker {
   }
 
   #section(name: string): Section {
-    return getOrAdd(this.#sections, name, () => new Section(name));
+    return this.#sections.getOrInsertComputed(name, () => new Section(name));
   }
 
   #enter(party: Party, { section: name, overlapMs, isOtherThread }: EventOf<'entered'>): void {

@@ -1,4 +1,3 @@
-import { getOrAdd } from '../../../kernel/get-or-add.ts';
 import { counted } from '../../../kernel/numbers.ts';
 import type { Lack } from '../../../model/trace/outcome.ts';
 import type { EventHandlers } from '../checker.ts';
@@ -47,8 +46,8 @@ export class OnlyOnce extends CodeChecker {
   }
 
   #use(name: string, value: string, second: ValueUse): void {
-    const uses = getOrAdd(this.#uses, name, () => new Map<string, ValueUse>());
-    const first = getOrAdd(uses, value, () => second);
+    const uses = this.#uses.getOrInsertComputed(name, () => new Map<string, ValueUse>());
+    const first = uses.getOrInsertComputed(value, () => second);
     if (first === second) return this.pass();
     this.fail(
       { from: first.at, parties: [...new Set([second.party, first.party])] },

@@ -1,5 +1,4 @@
 import { CONFIG_NODE } from '../../../../protocol/database/path.ts';
-import { getOrAdd } from '../../../kernel/get-or-add.ts';
 import type { Micros } from '../../../kernel/time.ts';
 import type { Party } from '../../../model/trace/party.ts';
 import { ContextReader } from '../checker.ts';
@@ -124,6 +123,6 @@ export class Rivals extends ContextReader {
   }
 
   #of(party: Party): Client {
-    return getOrAdd(this.#clients, party, () => new Client());
+    return this.#clients.getOrInsertComputed(party, () => new Client());
   }
 }

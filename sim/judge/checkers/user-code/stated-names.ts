@@ -1,4 +1,4 @@
-import { groupBy } from '../../../kernel/get-or-add.ts';
+import { groupBy } from '../../../kernel/groups.ts';
 import {
   type Decision,
   type Intent,

@@ -1,7 +1,6 @@
 import { isSequential } from '../../../../protocol/database/path.ts';
 import { ErrorCode } from '../../../../protocol/errors.ts';
 import { NO_TXNS, type Zxid } from '../../../../protocol/zxid.ts';
-import { getOrAdd } from '../../../kernel/get-or-add.ts';
 import type { Micros } from '../../../kernel/time.ts';
 import type { CheckerContext } from '../state/context.ts';
 import type { Violation } from '../rule.ts';
@@ -53,7 +52,7 @@ export class Suspicions {
       const node = model.tree.at(path, log.last);
       if (node === undefined || !isSession(node.ephemeralOwner)) continue;
       const ephemeral = { path, czxid: node.czxid, owner: owners.get(node.ephemeralOwner) };
-      getOrAdd(this.#queues, lockPathOf(path), () => []).push(ephemeral);
+      this.#queues.getOrInsertComputed(lockPathOf(path), () => []).push(ephemeral);
     }
     for (const queue of this.#queues.values()) queue.sort((a, b) => a.czxid - b.czxid);
   }

@@ -1,5 +1,4 @@
 /** Finds the times in which a server had more work than its cores could do. */
-import { getOrAdd } from '../../../kernel/get-or-add.ts';
 import { joinNeighbours } from '../../../kernel/join-neighbours.ts';
 import { sum } from '../../../kernel/numbers.ts';
 import { fromMs, type Micros, micros, toMs } from '../../../kernel/time.ts';
@@ -55,7 +54,7 @@ const largest = (periods: readonly CpuPeriod[], valueOf: (period: CpuPeriod) => 
 export function workIn(periods: readonly CpuPeriod[]): readonly ServerWork[] {
   const all = new Map<WorkKind, { kind: WorkKind; times: number; units: number }>();
   for (const [kind, { times, units }] of periods.flatMap(({ work }) => [...work])) {
-    const tally = getOrAdd(all, kind, () => ({ kind, times: 0, units: 0 }));
+    const tally = all.getOrInsertComputed(kind, () => ({ kind, times: 0, units: 0 }));
     tally.times += times;
     tally.units += units;
   }

@@ -1,5 +1,5 @@
 import type { SessionId, Sid } from '../../../../protocol/ids.ts';
-import { groupBy } from '../../../kernel/get-or-add.ts';
+import { groupBy } from '../../../kernel/groups.ts';
 import { counted, listed } from '../../../kernel/numbers.ts';
 import type { NameOf } from '../../plan/text/names.ts';
 import { type Decision, failed, held, notTested } from '../../trace/outcome.ts';

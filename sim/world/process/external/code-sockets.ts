@@ -1,4 +1,3 @@
-import { fromBase64 } from '@exodus/bytes/base64.js';
 import { defined } from '../../../../protocol/assert.ts';
 import type { ServerPacket } from '../../../../protocol/client-packets.ts';
 import type { ClientHost } from '../../../../protocol/host.ts';
@@ -106,7 +105,7 @@ export class CodeSockets {
     if (slot?.socket === undefined) return;
     if (action.do === 'disconnect') return this.#disconnect(slot);
     if (action.do === 'handshake') return this.#shakeHands(slot, slot.socket, action);
-    const records = action.records === undefined ? undefined : fromBase64(action.records);
+    const records = action.records === undefined ? undefined : Uint8Array.fromBase64(action.records);
     if (slot.socket.hasLoggedIn === true) this.#send(slot, action.frame, records);
     else this.#login(slot, slot.socket, action.frame, records);
   }
@@ -116,7 +115,7 @@ export class CodeSockets {
     const { protocol, bytes, securePort, sessionId = NO_SESSION } = action;
     const { number, proxy } = this.#moveToSessionSlot(slot, socket, sessionId);
     this.#init.runOnSlot(number, () =>
-      proxy.sendHandshake(handshakeOf(protocol, fromBase64(bytes), securePort)),
+      proxy.sendHandshake(handshakeOf(protocol, Uint8Array.fromBase64(bytes), securePort)),
     );
   }
 

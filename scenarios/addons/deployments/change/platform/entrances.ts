@@ -6,7 +6,7 @@ import { type Problem, toProblem } from '../../../../io/problem.ts';
 import { placeOf } from '../../../../format/zoo-cfg/own-file.ts';
 import { type Change, serversOf, type Version } from '../change.ts';
 import { documentsOf } from '../documents.ts';
-import { groupBy } from '../../../../../sim/kernel/get-or-add.ts';
+import { groupBy } from '../../../../../sim/kernel/groups.ts';
 
 const PUBLISHED = /^(?:(?:127\.0\.0\.1|0\.0\.0\.0):)?(?:(\d{0,5}):)?(\d{1,5})$/;
 

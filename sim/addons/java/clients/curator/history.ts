@@ -2,7 +2,6 @@
 import type { RequestBody } from '../../../../../protocol/client-packets.ts';
 import { hasFailed, type Txn } from '../../../../../protocol/database/txn.ts';
 import { ErrorCode } from '../../../../../protocol/errors.ts';
-import { getOrAdd } from '../../../../kernel/get-or-add.ts';
 import { type Micros, micros } from '../../../../kernel/time.ts';
 import type { CommittedState } from '../../../../model/plan/client-code.ts';
 import type { JavaLogEntry, SwallowedError } from '../../../../model/trace/java-evidence.ts';
@@ -79,7 +78,7 @@ export class CuratorHistory {
   }
 
   of(party: Party): CuratorProcess {
-    return getOrAdd(this.#processes, processOf(party), () => ({
+    return this.#processes.getOrInsertComputed(processOf(party), () => ({
       party: processOf(party),
       requests: new Map(),
       statements: [],

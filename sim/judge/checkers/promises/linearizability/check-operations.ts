@@ -2,7 +2,7 @@ import { isRead } from '../../../../../protocol/client-packets.ts';
 import type { SessionId } from '../../../../../protocol/ids.ts';
 import { addTo, type Multimap } from '../../../../../protocol/multimap.ts';
 import { NO_TXNS } from '../../../../../protocol/zxid.ts';
-import { groupBy } from '../../../../kernel/get-or-add.ts';
+import { groupBy } from '../../../../kernel/groups.ts';
 import { isEphemeral, isSequential, parentOf } from '../../state/model/argument-rules.ts';
 import { isCreate } from '../../state/model/expected-outcome.ts';
 import { operationsOf, type TreeOperation } from './client-operations.ts';

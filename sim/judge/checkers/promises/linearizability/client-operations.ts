@@ -18,7 +18,6 @@ import type { Party } from '../../../../model/trace/party.ts';
 import type { EventOf } from '../../../../model/trace/trace-events.ts';
 import type { ClientRecord, Operation, UnansweredOperation } from '../../state/client-record.ts';
 import type { CommittedLog } from '../../state/committed-log.ts';
-import { getOrAdd } from '../../../../kernel/get-or-add.ts';
 import { isEphemeral } from '../../state/model/argument-rules.ts';
 import { isPerServer } from '../../state/model/config-node.ts';
 import { isCreate } from '../../state/model/expected-outcome.ts';
@@ -211,7 +210,7 @@ function txnsOf(
   const explained = new Set(answered.flatMap(({ request, zxid }) => (isRead(request) ? [] : [zxid])));
   const others = new Map<SessionId, Txn[]>();
   for (const txn of committed)
-    if (!explained.has(txn.zxid)) getOrAdd(others, txn.sessionId, () => []).push(txn);
+    if (!explained.has(txn.zxid)) others.getOrInsertComputed(txn.sessionId, () => []).push(txn);
   for (const operation of unanswered) {
     const txns = others.get(operation.session) ?? [];
     const index = txns.findIndex((txn) => mayBelongTo(txn, operation));

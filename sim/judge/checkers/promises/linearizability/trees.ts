@@ -11,7 +11,6 @@ import { expectedOutcome, type ExpectedOutcome } from '../../state/model/expecte
 import { NO_LOG, type NodeState } from '../../state/model/node-history.ts';
 import { SYSTEM_NODES } from '../../state/model/reference-tree.ts';
 import type { ClientAnswer, TreeOperation, TreeWrite } from './client-operations.ts';
-import { getOrAdd } from '../../../../kernel/get-or-add.ts';
 
 /** A tree that follows only from the operations that are applied to it. It has no log, no zxids and no times. */
 export interface Tree extends TreeBefore {
@@ -211,7 +210,7 @@ class Numbering<Thing> {
   readonly #numbers = new Map<Thing, number>();
 
   of(thing: Thing): number {
-    return getOrAdd(this.#numbers, thing, () => this.#numbers.size + 1);
+    return this.#numbers.getOrInsertComputed(thing, () => this.#numbers.size + 1);
   }
 }
 

@@ -1,7 +1,6 @@
 import { isSessionOver, type KeeperState } from '../../../../../protocol/client-events.ts';
 import type { SessionId } from '../../../../../protocol/ids.ts';
 import { NO_TXNS, type Zxid } from '../../../../../protocol/zxid.ts';
-import { getOrAdd } from '../../../../kernel/get-or-add.ts';
 import { isClient, type Party } from '../../../../model/trace/party.ts';
 import { type EventHandlers, type Expect, CheckerPart } from '../../checker.ts';
 import { isConnected } from '../../state/client-record.ts';
@@ -87,7 +86,7 @@ export class ClientStates extends CheckerPart {
   }
 
   #client(party: Party): Client {
-    return getOrAdd(this.#clients, party, newClient);
+    return this.#clients.getOrInsertComputed(party, newClient);
   }
 }
 

@@ -9,7 +9,6 @@ import type { SessionId } from '../../../../../protocol/ids.ts';
 import type { Zxid } from '../../../../../protocol/zxid.ts';
 import { isLaterXid } from '../../state/client-record.ts';
 import { ownerByTxn, parentOf } from '../../state/model/argument-rules.ts';
-import { getOrAdd } from '../../../../kernel/get-or-add.ts';
 import * as rules from '../sessions-and-ephemerals.rules.ts';
 import type { Violation } from '../../rule.ts';
 
@@ -123,7 +122,7 @@ export class CommittedSessions {
 
   #localSession(id: SessionId): OpenSession | undefined {
     if (!this.#allowsLocal || this.closed.has(id)) return undefined;
-    return getOrAdd(this.#local, id, () => ({ timeOut: 0, ephemerals: new Set(), lastXid: 0 }));
+    return this.#local.getOrInsertComputed(id, () => ({ timeOut: 0, ephemerals: new Set(), lastXid: 0 }));
   }
 
   #delete(path: string): void {

@@ -4,7 +4,6 @@ import { NO_SESSION, type SessionId } from '../../../../../protocol/ids.ts';
 import type { Packet } from '../../../../../protocol/packets.ts';
 import type { ServerSettings } from '../../../../../protocol/settings.ts';
 import { makeZxid, type Zxid } from '../../../../../protocol/zxid.ts';
-import { getOrAdd } from '../../../../kernel/get-or-add.ts';
 import type { Micros } from '../../../../kernel/time.ts';
 import { isClient, type Party } from '../../../../model/trace/party.ts';
 import { type EventHandlers, CheckerPart } from '../../checker.ts';
@@ -111,7 +110,7 @@ export class Handshakes extends CheckerPart {
   }
 
   #onRequest(server: Party, client: Party, connection: number, request: SentConnectRequest): void {
-    const requests = getOrAdd(this.#requests, client, () => new Map<number, SentConnectRequest>());
+    const requests = this.#requests.getOrInsertComputed(client, () => new Map<number, SentConnectRequest>());
     // A client reads only from its newest connection. A flood or a hijacker has many connections at once.
     if (isClient(client)) for (const older of requests.keys()) if (older < connection) requests.delete(older);
     requests.set(connection, request);
@@ -184,7 +183,7 @@ export class Handshakes extends CheckerPart {
   }
 
   #session(id: SessionId, timeOut: number): KnownSession {
-    return getOrAdd(this.#sessions, id, () => ({
+    return this.#sessions.getOrInsertComputed(id, () => ({
       password: undefined,
       shortest: timeOut,
       longest: timeOut,

@@ -4,7 +4,6 @@ import type {
   WatchesRequest,
 } from '../../../../../protocol/client-packets.ts';
 import { NO_TXNS, type Zxid } from '../../../../../protocol/zxid.ts';
-import { getOrAdd } from '../../../../kernel/get-or-add.ts';
 import type { Party } from '../../../../model/trace/party.ts';
 import type { CommittedLog } from '../../state/committed-log.ts';
 import { eventsOf, type WatchEvent } from './watch-table.ts';
@@ -55,7 +54,7 @@ export class PersistentWatches {
 
   /** Adds a watcher. `isNew` is false for a watch from setWatches, which is assumed to have one watcher. */
   add(client: Party, { path, mode }: Pick<AddWatchRequest, 'path' | 'mode'>, zxid: Zxid, isNew = true): void {
-    const watches = getOrAdd(this.#clients, client, () => new ClientWatches());
+    const watches = this.#clients.getOrInsertComputed(client, () => new ClientWatches());
     const paths = watches.paths[mode === 0 ? 'persistent' : 'recursive'];
     paths.set(path, isNew ? (paths.get(path) ?? 0) + 1 : 1);
     if (zxid > NO_TXNS) watches.seen = zxid;

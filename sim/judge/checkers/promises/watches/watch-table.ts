@@ -10,7 +10,6 @@ import { addTo, type Multimap, removeFrom } from '../../../../../protocol/multim
 import { NO_TXNS, type Zxid } from '../../../../../protocol/zxid.ts';
 import type { Party } from '../../../../model/trace/party.ts';
 import type { EventOf } from '../../../../model/trace/trace-events.ts';
-import { getOrAdd } from '../../../../kernel/get-or-add.ts';
 import { parentOf } from '../../state/model/argument-rules.ts';
 import { Change, CHILD_WATCH_CHANGES, DATA_WATCH_CHANGES } from '../../state/model/node-history.ts';
 import type { ReferenceTree } from '../../state/model/reference-tree.ts';
@@ -226,7 +225,7 @@ export class WatchTable {
       watchers: 0,
       isLeftBehind: false,
     };
-    getOrAdd(this.#byPath, path, () => []).push(watch);
+    this.#byPath.getOrInsertComputed(path, () => []).push(watch);
     addTo(this.#byClient, client, watch);
     return watch;
   }

@@ -2,7 +2,6 @@ import { electionAddress, type ServerSpec } from '../../../../../protocol/config
 import type { Sid } from '../../../../../protocol/ids.ts';
 import type { Notification, Packet } from '../../../../../protocol/packets.ts';
 import { epochOf, isEpochStart, NO_TXNS, type Zxid } from '../../../../../protocol/zxid.ts';
-import { getOrAdd } from '../../../../kernel/get-or-add.ts';
 import { type Micros, micros } from '../../../../kernel/time.ts';
 import { isServer, type Party, serverParty } from '../../../../model/trace/party.ts';
 import { type EventHandlers, TraceReader } from '../../trace-reader.ts';
@@ -66,7 +65,7 @@ export class ServerRecord {
   readonly #arrivals = new Map<Party, Arrivals>();
 
   from(sender: Party): Arrivals {
-    return getOrAdd(this.#arrivals, sender, newArrivals);
+    return this.#arrivals.getOrInsertComputed(sender, newArrivals);
   }
 }
 
@@ -133,7 +132,7 @@ export class ServerSteps extends TraceReader {
   }
 
   of(server: Party): ServerRecord {
-    return getOrAdd(this.#servers, server, newRecord);
+    return this.#servers.getOrInsertComputed(server, newRecord);
   }
 
   #onPacket(server: Party, sender: Party, packet: Packet, at: Micros): void {

@@ -2,7 +2,7 @@ import { voteValues } from '../../../../model/trace/packet-kinds.ts';
 import type { EventOf } from '../../../../model/trace/trace-events.ts';
 import { defined } from '../../../../../protocol/assert.ts';
 import { formatZxid, nextZxid, NO_TXNS, type Zxid } from '../../../../../protocol/zxid.ts';
-import { groupBy } from '../../../../kernel/get-or-add.ts';
+import { groupBy } from '../../../../kernel/groups.ts';
 import { clockTime, type Micros, micros } from '../../../../kernel/time.ts';
 import { type Party, type PartyNames, partySid, serverParty } from '../../../../model/trace/party.ts';
 import { shortestWait } from '../deadline.ts';

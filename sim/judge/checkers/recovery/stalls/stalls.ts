@@ -1,4 +1,3 @@
-import { getOrAdd } from '../../../../kernel/get-or-add.ts';
 import { fromMs, type Micros } from '../../../../kernel/time.ts';
 import { type Party, serverParty } from '../../../../model/trace/party.ts';
 import { ContextReader } from '../../checker.ts';
@@ -116,7 +115,7 @@ export class Stalls extends ContextReader {
     if (this.#setbacks === undefined) return;
     const wait = this.#waits.of(party);
     const step = wait?.step;
-    const setbacks = getOrAdd(this.#setbacks, party, (): Setbacks => new Map());
+    const setbacks = this.#setbacks.getOrInsertComputed(party, (): Setbacks => new Map());
     setbacks.set(step, { times: (setbacks.get(step)?.times ?? 0) + 1, at, reason, wait });
   }
 

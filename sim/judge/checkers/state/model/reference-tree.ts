@@ -14,7 +14,6 @@ import { NO_SESSION, type SessionId } from '../../../../../protocol/ids.ts';
 import { NO_TXNS, type Zxid } from '../../../../../protocol/zxid.ts';
 import type { CommittedLog } from '../committed-log.ts';
 import { ForgottenHistory } from '../forgetting.ts';
-import { getOrAdd } from '../../../../kernel/get-or-add.ts';
 import { type EventHandlers, TraceReader } from '../../trace-reader.ts';
 import { isContainerOrTtl, ownerByTxn, parentOf } from './argument-rules.ts';
 import type { RunPlan } from '../../../../model/plan/plan.ts';
@@ -107,7 +106,7 @@ export class ReferenceTree {
   }
 
   record(path: string, zxid: Zxid, state: NodeState | undefined, changes: number): void {
-    getOrAdd(this.#nodes, path, newHistory).record(zxid, state, changes);
+    this.#nodes.getOrInsertComputed(path, newHistory).record(zxid, state, changes);
     this.#changed?.add(path);
   }
 

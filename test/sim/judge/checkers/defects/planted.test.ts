@@ -1,6 +1,5 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { EXPECTABLE_PROMISES } from '../../../../../sim/judge/checkers/promise-names.ts';
-import { getOrAdd } from '../../../../../sim/kernel/get-or-add.ts';
 import { runSimulation } from '../../../../../sim/run/simulation.ts';
 import { isBroken, type PromiseResult } from '../../../../../sim/model/trace/result.ts';
 import { PLANTED } from '../../../../support/sim/planted/index.ts';
@@ -18,7 +17,8 @@ const PLANS = [...new Set(PLANTED.map(({ plan }) => plan))];
 
 /** The tests share the run of each defect. */
 const runs = new Map<PlantedDefect, readonly PromiseResult[]>();
-const verdictsOf = (defect: PlantedDefect) => getOrAdd(runs, defect, () => runPlanted(defect, SEEDS.other));
+const verdictsOf = (defect: PlantedDefect) =>
+  runs.getOrInsertComputed(defect, () => runPlanted(defect, SEEDS.other));
 
 describe('the planted defect', () => {
   it.each(PLANTED)("'$name' breaks $breaks", (defect) => {

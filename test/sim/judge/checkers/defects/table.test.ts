@@ -2,7 +2,6 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { defined } from '../../../../../protocol/assert.ts';
-import { getOrAdd } from '../../../../../sim/kernel/get-or-add.ts';
 import {
   CODE_PROMISES,
   HEALTHY_PROMISE,
@@ -132,7 +131,7 @@ const ROWS: readonly Row[] = [
 
 /** The tests share the run of each defect. */
 const verdicts = new Map<Row, readonly PromiseResult[]>();
-const verdictsOf = (row: Row): readonly PromiseResult[] => getOrAdd(verdicts, row, row.run);
+const verdictsOf = (row: Row): readonly PromiseResult[] => verdicts.getOrInsertComputed(row, row.run);
 const breaks = (row: Row, promise: string): boolean => brokenOnes(verdictsOf(row)).includes(promise);
 
 const defectTable = (): readonly string[] => [

@@ -1,0 +1,16 @@
+/** Returns a function that finds items by key. It indexes each list at its first use, so lists must not change. */
+export function finderBy<T, K>(
+  keysOf: (item: T) => readonly K[],
+): (items: readonly T[], key: K) => readonly T[] {
+  const indexes = new WeakMap<readonly T[], Map<K, T[]>>();
+  const indexOf = (items: readonly T[]): Map<K, T[]> => {
+    const index = new Map<K, T[]>();
+    for (const item of items) for (const key of keysOf(item)) index.getOrInsert(key, []).push(item);
+    return index;
+  };
+  return (items, wanted) => indexes.getOrInsertComputed(items, indexOf).get(wanted) ?? [];
+}
+
+/** `Map.groupBy`, with a type that says that no group is empty. */
+export const groupBy = <T, K>(items: readonly T[], keyOf: (item: T) => K): Map<K, [T, ...T[]]> =>
+  Map.groupBy(items, (item) => keyOf(item)) as Map<K, [T, ...T[]]>;
