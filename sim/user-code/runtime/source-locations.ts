@@ -109,10 +109,13 @@ function byLocation(calls: ReadonlyMap<number, Error>): OperationLocations[strin
 const FRAME =
   /^\s*at (?!.*\(eval at )(?:async )?(?:.*? \()??((?:file:\/\/|\/|\\\\|[a-z]:[/\\]).*:\d+:\d+)\)?$/i;
 
+/** Test runners add a query to a module's URL to load it again, as in `a.test.ts?vitest=17:3:9`. */
+const QUERY = /\?.*?(?=(?::\d+:\d+)?$)/;
+
 /** Normalizes a path to `/` and a capital drive letter, so that it is the same from Node and from a test runner. */
 function pathOf(written: string): string {
   const isUrl = written.startsWith('file://');
-  const path = isUrl ? unescape(written.replace(/^file:(?:\/\/(?=\/))?/, '')) : written;
+  const path = isUrl ? unescape(written.replace(/^file:(?:\/\/(?=\/))?/, '').replace(QUERY, '')) : written;
   const withSlashes = path.startsWith('/') ? path : path.replaceAll('\\', '/');
   return withSlashes.replace(/^\/?([a-z]:\/)/i, (_, drive: string) => drive.toUpperCase());
 }

@@ -8,6 +8,7 @@ it.each([
   ['new Lock (c:\\Program Files (x86)\\a.js:1:2)', ['C:/Program Files (x86)/a.js:1:2']],
   ['async lock (file:///C:/app/a.js:1:2)', ['C:/app/a.js:1:2']],
   ['\\\\host\\share\\a.js:1:2', ['//host/share/a.js:1:2']],
+  ['file:///why%3F/a.test.ts?vitest=17:1:2', ['/why?/a.test.ts:1:2']],
   ['file://host/share/a.js:1:2', ['//host/share/a.js:1:2']],
   ['run (node:internal/main:1:2)', []],
   ['eval (eval at lock (/a.js:1:2), <anonymous>:3:4)', []],
