@@ -1,34 +1,43 @@
 /**
- * Builds `dist/`. Each step runs only if its inputs have changed.
+ * Builds `dist/` from the sources. Each step runs only if its inputs have changed.
  *
- *     sources ─▶ modules ─┬─▶ bundle      the command line, its workers and the API
- *                         ├─▶ page        with `--all`; `--page` builds only the page, from the last modules
- *                         └─▶ JSON Schema with `--all`
- *
- * `--types` is `--all` with the declarations, and `--source-maps` lets a debugger show the sources of the modules.
+ *     sources ─┬─▶ bundle        the command line, its workers and the API
+ *              ├─▶ page          with `--all`; `--page` builds nothing else
+ *              ├─▶ JSON Schema   with `--all`
+ *              └─▶ declarations  with `--types`, which includes `--all`
  */
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  globSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs';
 import { basename, dirname, join, posix, relative, resolve, sep } from 'node:path';
-import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
 import { deflateRawSync } from 'node:zlib';
 import { build } from 'rolldown';
 import { transformSync } from 'rolldown/utils';
+import { BUILD_ID } from './scenarios/io/build-id.ts';
+import { changedSources } from './scenarios/io/probes.ts';
+import { OLDEST_NODE, VERSION } from './sim/run/version.ts';
 
 const PRODUCT = ['protocol', 'sim', 'scenarios', 'reports'];
 const SETTINGS = ['build.mjs', 'package.json', 'package-lock.json', 'tsconfig.json', 'tsconfig.build.json'];
 const JSON_SCHEMA = 'scenarios/scenario.schema.json';
-const NO_INPUT = /^test\/(testdata|golden)$|^reports\/site\/(node_modules|dist)$|\.(test\.ts|md|png)$|\/\./;
-const COMPILED = /(?<!\.d)\.tsx?$/;
+const NO_INPUT = /^reports\/site$|\.(md|png)$|\/\./;
 /** Java is compiled on the machine that runs it, so that the build needs no JDK. */
-const COPIED = /^sim\/.*(\.java|(jdk|junit)-\w+\.txt)$|^reports\/page\/.*\.(css|html)$/;
+const JAVA_SOURCES = 'sim/**/{*.java,{jdk,junit}-*.txt}';
 const ONLY_IN_PAGE = /^reports\/page\/(app|editor|engine|overview|timeline)\/|\.(css|html)$/;
 /** Each finished step leaves a file here, with the hashes of its inputs. */
 const STAMPS = 'dist/.stamps';
 const BUNDLE = 'dist/bundle';
-const PAGE = 'dist/reports/page';
+const PAGE = 'reports/page';
 const BUILT_PAGE = 'dist/page.html';
 const LIBRARY_MODULE = 'virtual:library';
 const LATE = 'virtual:late-';
@@ -38,25 +47,29 @@ const RELATIVE_IMPORT = /(?<=(?:from |import |import\()['"])\.[^'"]+(?=\.[jt]s['
 
 /** Each program becomes `dist/bin/NAME.cjs`. That of an add-on is left out if the add-on has been deleted. */
 const PROGRAMS = {
-  zabsim: 'dist/reports/cli/main.js',
-  'drawn-runs-worker': 'dist/scenarios/fuzz/campaign/worker-process.js',
-  'scenario-worker': 'dist/reports/cli/fuzz/campaign-process.js',
-  'print-events': 'dist/reports/cli/print-events.js',
-  junit: 'dist/reports/addons/java/junit/main.js',
+  zabsim: 'reports/cli/main.ts',
+  'drawn-runs-worker': 'scenarios/fuzz/campaign/worker-process.ts',
+  'scenario-worker': 'reports/cli/fuzz/campaign-process.ts',
+  'print-events': 'reports/cli/print-events.ts',
+  junit: 'reports/addons/java/junit/main.ts',
 };
 
 /** The other entries of the bundle: the exports of the package, and the module that loads a program. */
 const LIBRARIES = {
-  api: 'dist/reports/api/index.js',
-  'api-fast-check': 'dist/reports/api/fast-check.js',
-  launcher: 'dist/reports/cli/start/launcher.js',
+  api: 'reports/api/index.ts',
+  'api-fast-check': 'reports/api/fast-check.ts',
+  launcher: 'reports/cli/start/launcher.ts',
 };
 
-/** @param {string} path A compiled module, from `dist/`. */
-const compiled = (path) => import(pathToFileURL(resolve('dist', path)).href);
+/** How rolldown reads our sources. It removes their types without checking them, which `npm test` does. */
+const FROM_SOURCES = /** @type {const} */ ({
+  tsconfig: false,
+  transform: { typescript: { onlyRemoveTypeImports: true }, jsx: { importSource: 'preact' } },
+  logLevel: 'warn',
+});
 
 /** @param {string} path */
-const read = (path) => probed.get(path) ?? readFileSync(path, 'utf8');
+const read = (path) => readFileSync(path, 'utf8');
 
 /**
  * @param {string} path
@@ -82,14 +95,9 @@ const inputsIn = (folder) =>
     return entry.isDirectory() ? inputsIn(path) : [path];
   });
 
-/** @typedef {Readonly<Record<string, string>>} Hashes The hash of each file, by its path. */
-
-/**
- * @param {readonly string[]} paths
- * @returns {Hashes}
- */
-const hashesOf = (paths) =>
-  Object.fromEntries(paths.map((path) => [path, hashOf(probed.get(path) ?? readFileSync(path))]));
+/** @param {readonly string[]} paths */
+const hashOfFiles = (paths) =>
+  hashOf(paths.map((path) => path + hashOf(replaced.get(path) ?? readFileSync(path))).join());
 
 /** @param {string} step */
 const stampOf = (step) => (existsSync(join(STAMPS, step)) ? read(join(STAMPS, step)) : undefined);
@@ -108,56 +116,20 @@ async function once(name, { stamp, output }, step) {
 }
 
 /**
- * Removes the types of a module without checking them, which `npm test` does.
- * @param {string} path
- * @param {boolean} sourcemap
+ * Loads the texts of `replaced` instead of their files.
+ * @type {import('rolldown').Plugin}
  */
-function compile(path, sourcemap) {
-  const typescript = { onlyRemoveTypeImports: true, rewriteImportExtensions: true };
-  const options = { tsconfig: false, typescript, jsx: { importSource: 'preact' }, sourcemap };
-  const { code, map, errors } = transformSync(path, read(path), options);
-  if (errors.length > 0) {
-    console.error(errors.map(({ message }) => message).join('\n'));
-    process.exit(1);
-  }
-  if (!sourcemap) return code;
-  const json = JSON.stringify({ ...map, sources: [pathToFileURL(path).href] });
-  return `${code}//# sourceMappingURL=data:application/json;base64,${Buffer.from(json).toString('base64')}\n`;
-}
-
-/** @param {string} source */
-const outputOf = (source) => join('dist', source.replace(COMPILED, '.js'));
+const withReplacedSources = {
+  name: 'with-replaced-sources',
+  load: {
+    filter: { id: /\.ts$/ },
+    handler: (id) => replaced.get(relative('.', id).replaceAll(sep, '/')),
+  },
+};
 
 /**
- * Compiles or copies each changed file, and deletes the outputs of deleted files. Other settings empty `dist/`. It
- * writes only when all modules are compiled, so that a syntax error leaves the last build in place.
- * @param {Hashes} inputs
- * @param {string} settings
- * @param {boolean} hasSourceMaps
- */
-function writeModules(inputs, settings, hasSourceMaps) {
-  const last = stampOf('settings') === settings ? stampOf('modules') : undefined;
-  /** @type {Hashes} */
-  const before = JSON.parse(last ?? '{}');
-  const outputs = Object.keys(inputs)
-    .filter((path) => inputs[path] !== before[path] && (COMPILED.test(path) || COPIED.test(path)))
-    .map((path) => ({ path, text: COMPILED.test(path) ? compile(path, hasSourceMaps) : read(path) }));
-  // A build that is interrupted from here on leaves no stamp, so the next one starts anew.
-  rmSync(last === undefined ? 'dist' : join(STAMPS, 'modules'), { recursive: true, force: true });
-  for (const path of Object.keys(before)) if (!(path in inputs)) rmSync(outputOf(path), { force: true });
-  for (const { path, text } of outputs) write(outputOf(path), text);
-  write(join(STAMPS, 'settings'), settings);
-  write(join(STAMPS, 'modules'), JSON.stringify(inputs));
-}
-
-/** Replaces the module that computes the id of the build by its value, because the package has no sources. */
-async function writeBuildId() {
-  const { hashOfSources } = await compiled('scenarios/io/hash-of-sources.js');
-  write('dist/scenarios/io/build-id.js', `export const BUILD_ID = '${hashOfSources('.')}';\n`);
-}
-
-/**
- * In the bundle, each module keeps its address in `dist/`, from which it finds the Java sources and the library.
+ * Gives each bundled module the URL that it would have as a file in `dist/`. So `new URL('Sim.java', import.meta.url)`
+ * finds the copy of that file, wherever the package is installed.
  * @type {import('rolldown').Plugin}
  */
 const withModuleUrls = {
@@ -165,7 +137,7 @@ const withModuleUrls = {
   transform: {
     filter: { code: 'import.meta.url' },
     handler(code, id) {
-      const path = JSON.stringify(relative(BUNDLE, id).replaceAll(sep, '/'));
+      const path = JSON.stringify(`../${relative('.', id).replaceAll(sep, '/').replace(/\.ts$/, '.js')}`);
       return code.replaceAll('import.meta.url', `new URL(${path}, import.meta.url).href`);
     },
   },
@@ -189,7 +161,7 @@ const withLateTextPackages = {
     filter: { id: new RegExp(`^(${LATE}|${OUR_WIDTH})`) },
     handler: (id) =>
       id === OUR_WIDTH
-        ? `export { displayWidth as default } from ${JSON.stringify(resolve('dist/reports/text/layout/display-width.js'))};`
+        ? `export { displayWidth as default } from ${JSON.stringify(resolve('reports/text/layout/display-width.ts'))};`
         : `export default (...given) => require('${id.slice(LATE.length)}').default(...given);`,
   },
 };
@@ -227,6 +199,17 @@ const withPlainExports = {
 };
 
 /**
+ * Code that stops on a Node that's too old. npm only warns about `engines`, and without this check the user would see
+ * an error such as "getOrInsert is not a function". It has to run before any chunk of the bundle.
+ * @param {string} stop What to do with the `message`.
+ */
+const nodeCheck = (stop) => `if (parseInt(process.versions.node) < ${OLDEST_NODE}) {
+  const message = 'Zabsim needs Node ${OLDEST_NODE} or later, but ' + process.execPath + ' is Node ' + process.versions.node;
+  ${stop};
+}
+`;
+
+/**
  * Bundles all that runs in Node, with its packages. The bundle is CommonJS, because Jest can `require` nothing else,
  * and `import` takes it too. It is split into chunks, so that each command loads only what it uses. It is not
  * minified, so that stack traces lead to code that people can read.
@@ -237,11 +220,11 @@ const withPlainExports = {
 async function writeBundle() {
   const programs = Object.entries(PROGRAMS).filter(([, path]) => existsSync(path));
   const { output } = await build({
+    ...FROM_SOURCES,
     input: { ...Object.fromEntries(programs), ...LIBRARIES },
     platform: 'node',
-    tsconfig: false,
     external: 'fast-check',
-    plugins: [withModuleUrls, withLateTextPackages, withGlobalProcess, withPlainExports],
+    plugins: [withReplacedSources, withModuleUrls, withLateTextPackages, withGlobalProcess, withPlainExports],
     // The command line loads some modules late, which the API needs at once.
     checks: { ineffectiveDynamicImport: false },
     output: {
@@ -249,6 +232,8 @@ async function writeBundle() {
       cleanDir: true,
       format: 'cjs',
       strict: true,
+      intro: ({ name, isEntry }) =>
+        isEntry && name.startsWith('api') ? nodeCheck('throw new Error(message)') : '',
       comments: false,
       minify: false,
       dynamicImportInCjs: false,
@@ -258,22 +243,28 @@ async function writeBundle() {
       // Node decodes ASCII several times as fast as other UTF-8, and V8 keeps it in half the memory.
       charset: 'ascii',
     },
-    logLevel: 'warn',
   });
   write(
     `${BUNDLE}/licences.txt`,
     licencesOf(output.flatMap((one) => ('moduleIds' in one ? one.moduleIds : []))),
   );
   // Vitest cannot be required, so its entry stays an ES module.
-  write(`${BUNDLE}/api-vitest.mjs`, read('dist/reports/api/vitest.js').replace('./index.js', './api.cjs'));
+  const { code } = transformSync('vitest.ts', read('reports/api/vitest.ts'));
+  write(`${BUNDLE}/api-vitest.mjs`, code.replace('./index.ts', './api.cjs'));
   write(
     `${BUNDLE}/fast-check-module.mjs`,
     "export * from 'fast-check';\nexport { default } from 'fast-check';\n",
   );
   for (const [name] of programs) {
-    const script = `#!/usr/bin/env node\nrequire('../bundle/launcher.cjs').launch('./${name}.cjs');\n`;
+    const check = nodeCheck("console.error('error: ' + message); process.exit(2)");
+    const script = `#!/usr/bin/env node\n${check}require('../bundle/launcher.cjs').launch('./${name}.cjs');\n`;
     write(`dist/bin/${name}.cjs`, script, 0o755);
   }
+}
+
+function copyJavaSources() {
+  for (const path of globSync(`dist/${JAVA_SOURCES}`)) rmSync(path);
+  for (const path of globSync(JAVA_SOURCES)) write(join('dist', path), read(path));
 }
 
 /** The scenario files of the library, with their `zoo.cfg` and `myid` files. */
@@ -293,8 +284,8 @@ function libraryTexts() {
 /** The page reads no files, so the imports with these endings are replaced. */
 const IN_PAGE = {
   [LIBRARY_MODULE]: LIBRARY_MODULE,
-  '/io/files.js': resolve(PAGE, 'engine/library-files.js'),
-  '/io/run-to-end.js': resolve(PAGE, 'engine/run-in-worker.js'),
+  '/io/files.ts': resolve(PAGE, 'engine/library-files.ts'),
+  '/io/run-to-end.ts': resolve(PAGE, 'engine/run-in-worker.ts'),
 };
 
 /** @type {import('rolldown').Plugin} */
@@ -317,13 +308,12 @@ const withoutFiles = {
  */
 async function pageScript(entry, name) {
   const { output } = await build({
+    ...FROM_SOURCES,
     input: join(PAGE, entry),
     platform: 'browser',
-    tsconfig: false,
-    plugins: [withoutFiles],
+    plugins: [withReplacedSources, withoutFiles],
     output: { format: 'iife', minify: true, comments: false, ...(name !== undefined && { name }) },
     write: false,
-    logLevel: 'warn',
   });
   return output[0];
 }
@@ -359,11 +349,9 @@ const stylesOfParts = () =>
 
 /** Writes the page: one file that contains the simulator and the library, and makes no network request. */
 async function writePage() {
-  const { BUILD_ID } = await compiled('scenarios/io/build-id.js');
-  const { VERSION } = await compiled('sim/run/version.js');
-  const engine = await pageScript('engine/worker.js');
-  const editor = await pageScript('editor/editor.js', 'zabsimEditor');
-  const main = await pageScript('app/main.js');
+  const engine = await pageScript('engine/worker.ts');
+  const editor = await pageScript('editor/editor.ts', 'zabsimEditor');
+  const main = await pageScript('app/main.tsx');
   // These two texts change where a browser ends a script element.
   if (/<\/script|<!--/i.test(main.code))
     throw new Error('the script of the page contains "</script" or "<!--"');
@@ -385,7 +373,7 @@ async function writePage() {
 
 /** Editors complete and check scenario files with this schema. */
 async function writeJsonSchema() {
-  const { editorJsonSchema } = await compiled('scenarios/format/editor-schema.js');
+  const { editorJsonSchema } = await import('./scenarios/format/editor-schema.ts');
   writeFileSync(JSON_SCHEMA, editorJsonSchema());
 }
 
@@ -409,41 +397,45 @@ function writeDeclarations() {
   rmSync(all, { recursive: true });
 }
 
-/**
- * Builds the modules and the bundle, and returns the stamp of the product's inputs.
- * @param {{ hasTools: boolean, hasSourceMaps: boolean }} options The folder `test` has the tools that measure Zabsim.
- */
-async function writeCode({ hasTools, hasSourceMaps }) {
+/** Builds the bundle, and returns the stamp of the product's inputs. */
+async function writeCode() {
   const startedAt = new Date();
-  const product = hashesOf(PRODUCT.flatMap(inputsIn));
-  const tools = hasTools ? hashesOf(inputsIn('test')) : {};
-  const settings = JSON.stringify([hashesOf(SETTINGS.filter(existsSync)), hasSourceMaps]);
-  writeModules({ ...product, ...tools }, settings, hasSourceMaps);
-  const stamp = hashOf(JSON.stringify(product));
+  const inputs = PRODUCT.flatMap(inputsIn);
+  const settings = hashOfFiles(SETTINGS.filter(existsSync));
+  await once('settings', { stamp: settings, output: 'dist' }, () =>
+    rmSync('dist', { recursive: true, force: true }),
+  );
+  const bundled = hashOfFiles(inputs.filter((path) => !ONLY_IN_PAGE.test(path)));
+  await once('bundle', { stamp: bundled, output: BUNDLE }, async () => {
+    await writeBundle();
+    copyJavaSources();
+  });
+  const stamp = bundled + hashOfFiles(inputs.filter((path) => ONLY_IN_PAGE.test(path)));
   // Nobody may see an old page. `zabsim view` builds a missing one.
   await once('product', { stamp, output: 'dist' }, () => rmSync(BUILT_PAGE, { force: true }));
-  const bundled = Object.entries(product).filter(([path]) => !ONLY_IN_PAGE.test(path));
-  await once('bundle', { stamp: hashOf(bundled.join()), output: BUNDLE }, async () => {
-    await writeBuildId();
-    await writeBundle();
-  });
   // A clone warns if a source is newer than the bundle.
   utimesSync(BUNDLE, startedAt, startedAt);
   return stamp;
 }
 
 const FLAG = /** @type {const} */ ({ type: 'boolean', default: false });
-const { values } = parseArgs({ options: { all: FLAG, page: FLAG, types: FLAG, 'source-maps': FLAG } });
+const { values } = parseArgs({ options: { all: FLAG, page: FLAG, types: FLAG } });
 // npm packs a git dependency without `prepack`, after an install with this variable (`GitFetcher` in pacote).
 const isGitDependency = '_PACOTE_NO_PREPARE_' in process.env;
 const hasTypes = values.types || isGitDependency;
-/** @type {ReadonlyMap<string, string>} The texts that take the place of some sources, if `protocol/` is changed. */
-const probed = isGitDependency ? new Map() : (await import('./scenarios/io/probes.ts')).changedSources();
+/**
+ * The texts that the build uses instead of some sources, by path. The build's id becomes a constant, because the package
+ * has no sources to hash. Changed lines of `protocol/` get probes, so that a campaign can say which ones never ran.
+ * @type {ReadonlyMap<string, string>}
+ */
+const replaced = new Map([
+  ['scenarios/io/build-id.ts', `export const BUILD_ID = '${BUILD_ID}';`],
+  ...(isGitDependency ? [] : changedSources()),
+]);
 
 if (values.page) await writePage();
 else {
-  const hasTools = existsSync('test') && !isGitDependency;
-  const stamp = await writeCode({ hasTools, hasSourceMaps: values['source-maps'] });
+  const stamp = await writeCode();
   if (values.all || hasTypes) {
     if (!existsSync(BUILT_PAGE)) await writePage();
     await once('schema', { stamp, output: JSON_SCHEMA }, writeJsonSchema);

@@ -1,29 +1,10 @@
-import { dirname, join, relative, resolve } from 'node:path';
-import { defineConfig, type Plugin, type UserWorkspaceConfig } from 'vitest/config';
+import { defineConfig, type UserWorkspaceConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { supportedFlags } from './scenarios/fuzz/campaign/process-worker.ts';
 import { OTHER_PROJECTS } from './test/tools/projects.ts';
 
-const ROOT = import.meta.dirname;
-
 /** A worker holds the modules of all tests, so it starts with a large heap. */
 const HEAP_FLAGS = ['--min-semi-space-size=32', '--initial-old-space-size=1024'];
-
-/**
- * Vitest turns each use of an imported name into a call, which slows simulations down. `npm test` has just built the
- * sources, so there Node itself loads the simulator from `dist`.
- */
-const builtSimulator: Plugin = {
-  name: 'built-simulator',
-  enforce: 'pre',
-  resolveId(id, importer) {
-    if (importer === undefined || !id.startsWith('.')) return null;
-    const path = relative(ROOT, resolve(dirname(importer), id));
-    return /^(protocol|sim|scenarios)[/\\].*\.ts$/.test(path)
-      ? join(ROOT, 'dist', path.replace(/ts$/, 'js'))
-      : null;
-  },
-};
 
 /** These files are the longest of their tiers. If one began late, the other workers would be idle. */
 const LONGEST =
@@ -40,13 +21,9 @@ class LongestFirst extends BaseSequencer {
 /** Time limits only end what hangs. They are so long that no test reaches them on a busy machine. */
 const HANGS_MS = 20 * 60_000;
 
-/**
- * No mode changes which tests run. `--mode built` loads the simulator from `dist`, and `--mode fresh` gives the
- * property tests new values.
- */
+/** `--mode fresh` gives the property tests new values. It doesn't change which tests run. */
 export default defineConfig(({ mode }) => {
   const project = (name: string, files: readonly string[], exclude: string[]): UserWorkspaceConfig => ({
-    plugins: mode === 'built' ? [builtSimulator] : [],
     test: {
       name,
       include: [...files],
@@ -57,8 +34,14 @@ export default defineConfig(({ mode }) => {
       },
       // Tests share their folder and their names with earlier runs, whose failures they must not replay.
       env: { ZABSIM_REGRESSIONS: '0' },
-      setupFiles: ['test/support/property-seed.ts', 'test/support/end-with-parent.ts'],
-      server: { deps: { external: [/\/dist\/(protocol|sim|scenarios)\//] } },
+      setupFiles: [
+        'test/support/compile-cache.ts',
+        'test/support/property-seed.ts',
+        'test/support/end-with-parent.ts',
+      ],
+      // Node runs the `.ts` files itself. Vite's runner would turn each use of an import into a call, which slows
+      // simulations down. The loader is only for `vi.mock`, and we don't mock our own modules.
+      experimental: { viteModuleRunner: false, nodeLoader: false },
       testTimeout: HANGS_MS,
       hookTimeout: HANGS_MS,
       expect: { poll: { timeout: HANGS_MS / 4 } },

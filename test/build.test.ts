@@ -1,4 +1,4 @@
-import { cpSync, existsSync, readFileSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { BUILD_ID } from '../scenarios/io/build-id.ts';
@@ -20,19 +20,15 @@ describe('a built clone that is built again with the mistake of change-the-proto
   const has = (path: string): boolean => existsSync(join(clone, path));
   const write = (path: string, text: string): void => writeFileSync(join(clone, path), text);
   const build = (): unknown => expect(nodeIn(clone, 'build.mjs')).toEqual({ status: 0, output: '' });
-  const writtenAt = (): readonly number[] =>
-    ['dist/protocol/quorum.js', 'dist/protocol/zxid.js'].map((path) => statSync(join(clone, path)).mtimeMs);
-  let writtenBefore: readonly number[] = [];
 
   beforeAll(() => {
     const filter = (path: string): boolean =>
       !/^(\.git|\.zabsim|node_modules|test.testdata)$/.test(path) && !MADE_FOR_THE_SITE.test(path);
     cpSync('.', clone, { recursive: true, filter });
     symlinkSync(resolve('node_modules'), join(clone, 'node_modules'), 'junction');
-    write('sim/deleted.ts', 'export {};');
+    write('sim/Deleted.java', 'class Deleted {}');
     build();
-    rmSync(join(clone, 'sim/deleted.ts'));
-    writtenBefore = writtenAt();
+    rmSync(join(clone, 'sim/Deleted.java'));
     write(SOURCE, changed);
     build();
   });
@@ -45,12 +41,11 @@ describe('a built clone that is built again with the mistake of change-the-proto
     await expect(updated).toMatchFileSnapshot(resolve(PAGE));
   });
 
-  it('has compiled only the changed module', () => {
-    expect(writtenAt().map((time, index) => time > Number(writtenBefore[index]))).toEqual([true, false]);
-  });
-
-  it('has the Java sources, but no module without a source', () => {
-    expect(['dist/sim/addons/java/clients/Sim.java', 'dist/sim/deleted.js'].map(has)).toEqual([true, false]);
+  it('has the Java sources, but no copy of a deleted one', () => {
+    expect(['dist/sim/addons/java/clients/Sim.java', 'dist/sim/Deleted.java'].map(has)).toEqual([
+      true,
+      false,
+    ]);
   });
 
   it('builds its page when somebody looks at a run, with the changed simulator', () => {
@@ -71,9 +66,9 @@ describe('a built clone that is built again with the mistake of change-the-proto
   });
 
   it('names the place of a syntax error, and keeps its last build', () => {
-    write('protocol/broken.ts', '\nconst = 1;');
-    onTestFinished(() => rmSync(join(clone, 'protocol/broken.ts')));
+    write(SOURCE, `\nconst = 1;\n${changed}`);
+    onTestFinished(() => write(SOURCE, changed));
     const { status, output } = nodeIn(clone, 'build.mjs');
-    expect([status, output, has(MAIN)]).toEqual([1, expect.stringContaining('protocol/broken.ts:2'), true]);
+    expect([status, output, has(MAIN)]).toEqual([1, expect.stringContaining(`${SOURCE}:2`), true]);
   });
 });

@@ -60,7 +60,7 @@ describe('the core without its add-ons', () => {
   });
 
   it('passes its quick tests', () => {
-    const words = ['run', '--mode', 'built', '--project', 'node', '--maxWorkers', '1', ...CORE_TESTS];
+    const words = ['run', '--project', 'node', '--maxWorkers', '1', ...CORE_TESTS];
     const { status, output } = nodeIn(copy, 'node_modules/vitest/vitest.mjs', ...words);
     expect(status, output).toBe(0);
   });

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { VERSION } from '../sim/run/version.ts';
+import { OLDEST_NODE, VERSION } from '../sim/run/version.ts';
 import { DOCUMENTS } from './support/manual/examples.ts';
 import { type Link, linksOf } from './support/manual/links.ts';
 import { repositoryFiles } from './support/repository-files.ts';
@@ -22,6 +22,13 @@ describe('the version in the sources', () => {
   it('is the version in package.json', () => {
     const { version } = JSON.parse(readFileSync('package.json', 'utf8')) as { version: string };
     expect(VERSION).toBe(version);
+  });
+
+  it('of the oldest supported Node is the one that package.json requires', () => {
+    expect(JSON.parse(readFileSync('package.json', 'utf8'))).toHaveProperty(
+      'engines.node',
+      `>=${OLDEST_NODE}`,
+    );
   });
 });
 

@@ -41,7 +41,6 @@ jobs:
         with:
           node-version: 26
       - run: npm ci
-      - run: npm run --silent tool -- nodes
       - run: npm run --silent tool -- fingerprints > node-26.txt
       - uses: actions/upload-artifact@v7
         with:

@@ -205,7 +205,7 @@ export const doctor = (command: Command): Command =>
     .option(...CONFIG)
     .option(
       '--node <command>',
-      'also compare with this Node; can be repeated; by default node20, node22 and so on, if they are in PATH',
+      'also compare with this Node; can be repeated; by default node26, node28 and so on, if they are in PATH',
       repeatable,
     );
 

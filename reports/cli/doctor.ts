@@ -4,6 +4,7 @@ import type { RunRequest } from '../../scenarios/io/run-to-end.ts';
 import type { JavaClients } from '../../sim/model/plan/java-clients.ts';
 import type { RunPlan } from '../../sim/model/plan/plan.ts';
 import type { RunResult } from '../../sim/model/trace/result.ts';
+import { OLDEST_NODE } from '../../sim/run/version.ts';
 import { joinLines } from '../text/layout/display-width.ts';
 import { unrepeatableText } from '../text/explanations/java-evidence-text.ts';
 import { uncontrolledCautions } from '../text/findings/cautions.ts';
@@ -69,6 +70,9 @@ async function checkNode(deps: CommandLineDeps, run: RunRequest, command: string
       return ExitStatus.INTERRUPTED;
     case 'notNode':
       deps.stderr.write(`${command} is not a Node that can be run\n`);
+      return ExitStatus.USAGE;
+    case 'tooOld':
+      deps.stderr.write(`${command} is Node ${outcome.version}, but Zabsim needs ${OLDEST_NODE} or later\n`);
       return ExitStatus.USAGE;
     case 'different':
       deps.stdout.write(differentOnNodeText([process.versions.node, outcome.version], outcome.difference));

@@ -6,6 +6,6 @@ import { hashOfSources } from './hash-of-sources.ts';
  * name it, because the version of the package may stay the same while runs change.
  *
  * It is a hash of the sources, so nobody has to raise it. This module computes it if Zabsim runs from its sources.
- * `npm run build` writes the value into dist/ in its place, and into the page, because they have no sources.
+ * In the bundle and the page, which have no sources, the build replaces this module with the value.
  */
 export const BUILD_ID: string = hashOfSources(fileURLToPath(new URL('../..', import.meta.url)));

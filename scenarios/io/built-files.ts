@@ -1,4 +1,4 @@
-/** Finds what the build has written. Node cannot start the sources, so they too use the files of the last build. */
+/** Finds what the build has written. Even when Zabsim runs from its sources, its workers and page come from there. */
 import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';

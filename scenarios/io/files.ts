@@ -164,8 +164,8 @@ export function displayPath(path: string): string {
 }
 
 /**
- * The folder of the library's YAML files. This module is below that folder, or below its compiled copy in dist/, which
- * has no YAML files.
+ * The folder of the library's YAML files. This module is below that folder, except in the bundle, where its URL is in
+ * dist/.
  */
 export function libraryFolder(files: FileReader): string {
   const here = join(dirname(fileURLToPath(import.meta.url)), '..');

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { expect, it } from 'vitest';
 
 const fingerprintsOn = (node: string): string =>
-  execFileSync(node, ['dist/test/tools/fingerprints.js', 'few'], { encoding: 'utf8', stdio: 'pipe' });
+  execFileSync(node, ['test/tools/fingerprints.ts', 'few'], { encoding: 'utf8', stdio: 'pipe' });
 
 it('the newest Node makes the same runs as this one, also with JavaScript clients', () => {
   const { NEWEST_NODE } = process.env;

@@ -1,7 +1,7 @@
-const built = (path) => import(new URL(`../../dist/${path}`, import.meta.url));
+const source = (path) => import(new URL(`../../${path}`, import.meta.url));
 
 /**
- * The worker process of the build with real runs, three of which fail when their leader sends the first UPTODATE: run
+ * A worker process with real runs, three of which fail when their leader sends the first UPTODATE: run
  * 1 never ends, run 2 fills the memory, run 3 throws.
  */
 let run = -1;
@@ -12,7 +12,7 @@ function misbehave() {
   if (run === 3) throw new Error('planted');
 }
 
-const { LearnerHandler } = await built('protocol/leader/learner-handler.js');
+const { LearnerHandler } = await source('protocol/leader/learner-handler.ts');
 let batch = [];
 process.on('message', (job) => {
   [run = -1, ...batch] = job.indexes ?? [];
@@ -29,4 +29,4 @@ LearnerHandler.prototype.queuePacket = function (packet) {
 };
 
 // Its listener for the same messages is called after the one above.
-await built('scenarios/fuzz/campaign/worker-process.js');
+await source('scenarios/fuzz/campaign/worker-process.ts');

@@ -14,7 +14,7 @@ const node =
 
 /** A script of `test/`. The comment at its top lists its options. */
 const script = (path: string, ...first: readonly string[]): Tool['command'] =>
-  node(`dist/test/${path}.js`, ...first);
+  node(`test/${path}.ts`, ...first);
 
 const vitest = (...first: readonly string[]): Tool['command'] =>
   node(
@@ -105,11 +105,6 @@ export const TOOLS: Readonly<Record<string, Tool>> = {
     does: 'compares the fingerprints of random runs in two processes and in two orders',
     usage: '[A..B]',
     command: script('tools/fingerprints', 'twice'),
-  },
-  nodes: {
-    does: 'compares the fingerprints on Node 20, 22, 24 and 26',
-    usage: '[VERSION…]',
-    command: script('tools/fingerprints', 'nodes'),
   },
   bench: {
     does: 'measures CPU time beside the last release',

@@ -4,7 +4,6 @@
  * - `print`: the fingerprints of the library, of random runs and of runs with user code, one a line.
  * - `few`: a few random runs and runs with user code, for a test.
  * - `twice [FIRST..LAST]`: compares random runs in two processes, one of which takes the seeds in reverse order.
- * - `nodes [VERSION…]`: compares that list on Node 20, 22, 24 and 26, which it fetches as the npm package `node`.
  */
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
@@ -77,18 +76,8 @@ function twice(range: string): void {
   compare(`${range}, backwards`, runs('forwards'), runs('backwards').toReversed());
 }
 
-function nodes([first = '20', ...others]: readonly string[]): void {
-  const runsOn = (version: string): readonly string[] =>
-    outputOf('npx', '--yes', `--package=node@${version}`, '--', 'node', SCRIPT, 'print');
-  const expected = runsOn(first);
-  for (const version of others) compare(`Node ${version} and ${first}`, expected, runsOn(version));
-}
-
-const [job, ...words] = process.argv.slice(2);
-const [range = RANDOM_SEEDS] = words;
+const [job, range = RANDOM_SEEDS] = process.argv.slice(2);
 if (job === 'twice') twice(range);
-else if (job === 'nodes')
-  nodes(words.length > 1 ? words : ['20', ...(words.length > 0 ? words : ['22', '24', '26'])]);
 else if (job === 'forwards') printRandomRuns(seedsIn(range));
 else if (job === 'backwards') printRandomRuns(seedsIn(range).toReversed());
 else if (job === 'few') await printFew();

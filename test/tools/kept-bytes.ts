@@ -1,6 +1,6 @@
 /**
  * Prints how many bytes a run keeps for each txn, with checkers, disks and everything else:
- * `node --expose-gc dist/test/tools/kept-bytes.js FILE FROM UNTIL`, with two virtual times in seconds.
+ * `node --expose-gc test/tools/kept-bytes.ts FILE FROM UNTIL`, with two virtual times in seconds.
  */
 import { getHeapSpaceStatistics } from 'node:v8';
 import { defined } from '../../protocol/assert.ts';

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { TOOLS } from './catalogue.ts';
 
 const tool = (...words: readonly string[]) =>
-  spawnSync(process.execPath, ['dist/test/tools/main.js', ...words], { encoding: 'utf8' });
+  spawnSync(process.execPath, ['test/tools/main.ts', ...words], { encoding: 'utf8' });
 
 describe('npm run tool', () => {
   it.each(Object.entries(TOOLS))('finds the program of %s', (_, { command }) => {

@@ -29,7 +29,7 @@ export async function sendControlRequest(address: ControlAddress, command: Contr
   return response;
 }
 
-/** This does not use `fetch`, which on Node 20 may never settle if the server closes the connection at once. */
+/** Uses `node:http`, because `fetch` refuses some ports that a user may choose, such as 6000. */
 const exchange = (
   { host, port, token }: ControlAddress,
   { method, path, body }: ControlRequest,

@@ -1,4 +1,5 @@
 /** Checks that a run is the same every time: in this process, in other processes, and on other versions of Node. */
+import { OLDEST_NODE } from '../../../sim/run/version.ts';
 import { RunComparison, type RunDifference } from '../../../sim/run/run-comparison.ts';
 import type { RunResult } from '../../../sim/model/trace/result.ts';
 import { defined } from '../../../protocol/assert.ts';
@@ -47,6 +48,7 @@ type NodeOutcome =
   | { readonly kind: 'same'; readonly version: string }
   | { readonly kind: 'different'; readonly version: string; readonly difference: LineDifference }
   | { readonly kind: 'notNode' }
+  | { readonly kind: 'tooOld'; readonly version: string }
   | { readonly kind: 'interrupted' };
 
 /** Compares the events of a run in a process of `command` with those in a new process of the running Node. */
@@ -57,6 +59,7 @@ export async function compareWithNode(
 ): Promise<NodeOutcome> {
   const version = nodeVersion(command);
   if (version === undefined) return { kind: 'notNode' };
+  if (Number.parseInt(version, 10) < OLDEST_NODE) return { kind: 'tooOld', version };
   try {
     const difference = await firstDifference(
       eventsOnNode(process.execPath, run, signal),

@@ -2,18 +2,19 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { delimiter, join } from 'node:path';
 import { createInterface } from 'node:readline';
+import { OLDEST_NODE } from '../../../sim/run/version.ts';
 import { builtProgram } from '../../io/built-files.ts';
 import { DISK } from '../../io/files.ts';
 import type { RunRequest } from '../../io/run-to-end.ts';
 
-/** `node20` or `node-22`, as package managers name several versions side by side. */
-const NODE = /^node-?\d+$/;
+/** `node26` or `node-28`, as package managers name several versions side by side. */
+const NODE = /^node-?(\d+)$/;
 
-/** The commands of all such versions in the folders of a PATH. */
+/** The commands in the folders of a PATH that name a version of Node on which Zabsim runs. */
 export const nodesInPath = (path = ''): readonly string[] =>
   path.split(delimiter).flatMap((folder) =>
     DISK.list(folder)
-      .filter((name) => NODE.test(name))
+      .filter((name) => Number(NODE.exec(name)?.[1]) >= OLDEST_NODE)
       .map((name) => join(folder, name)),
   );
 

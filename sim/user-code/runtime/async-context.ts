@@ -5,7 +5,7 @@ export const CONTEXT_RESOURCE = 'ZABSIM';
 
 /**
  * Returns a function that calls `run` with the stores that each `AsyncLocalStorage` has now. A store that `run` enters
- * does not outlive the call. `AsyncResource.bind` does the same, but is many times slower in Node 20.
+ * does not outlive the call. `AsyncResource.bind` does the same, but takes about five times as long.
  */
 export function inThisContext<Args extends unknown[]>(run: (...args: Args) => void): (...args: Args) => void {
   const resource = new AsyncResource(CONTEXT_RESOURCE, { requireManualDestroy: true });

@@ -12,7 +12,7 @@ interface Failure {
   readonly isDom: boolean;
 }
 
-/** The program is a text, because Node 20 cannot load a TypeScript file into a thread. */
+/** The thread's program. It's passed as text, so the bundle needs no separate file for it. */
 const PROGRAM = `
 const { port, answered } = require('node:worker_threads').workerData;
 const { subtle } = require('node:crypto');

@@ -69,8 +69,8 @@ export function turnEnds(): void {
 function startThread(): WatchdogData {
   const shared = (): Int32Array => new Int32Array(new SharedArrayBuffer(4));
   const workerData: WatchdogData = { turn: shared(), limitMs: shared(), threadId, onBusy: ON_BUSY };
-  // The program is passed as text, because Node 20 cannot load a TypeScript file into a thread. The thread inherits no
-  // flags and no variables, because these could preload the user's modules.
+  // The program is passed as text, so the bundle needs no separate file for it. The thread inherits no flags
+  // and no variables, because these could preload the user's modules.
   const program = `(${watchdogThread.toString()})(require)`;
   new Worker(program, { eval: true, workerData, execArgv: [], env: {} }).unref();
   return workerData;

@@ -336,7 +336,7 @@ it('the explanation of a kept run saves nothing', async () => {
 it('node:test gets the reason of the verdict `failed`, the file and its own command', () => {
   const folder = newFolder();
   const test = `import { test } from 'node:test';
-    import { explain, simulate } from ${JSON.stringify(resolve('dist/reports/api/index.js'))};
+    import { explain, simulate } from ${JSON.stringify(resolve('dist/bundle/api.cjs'))};
     test('a', async () => { throw new Error(explain(await simulate('first', { seed: 4, clients: { alice() {} } }))); });`;
   writeFileSync(join(folder, 'a.mjs'), test);
   const { stdout } = node(folder, '--test', 'a.mjs');

@@ -132,6 +132,15 @@ describe('zabsim doctor with several versions of Node', () => {
     expect(run).toMatchObject({ status: 2, stderr: 'true is not a Node that can be run\n' });
   });
 
+  it('skips a Node in PATH that is too old for Zabsim, and refuses one that the user names', async () => {
+    const folder = nodeFolder(22, OTHER_EVENTS);
+    expect((await doctor([], { env: { PATH: folder } })).status).toBe(0);
+    expect(await doctor(['--node', join(folder, 'node22')])).toMatchObject({
+      status: 2,
+      stderr: `${join(folder, 'node22')} is Node 22.0.0, but Zabsim needs 26 or later\n`,
+    });
+  });
+
   it('finds a difference if one process has fewer events', async () => {
     const command = join(nodeFolder(99, 'true'), 'node99');
     expect(await compareWithNode(RUN, command, NEVER)).toEqual({

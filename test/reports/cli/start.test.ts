@@ -17,7 +17,7 @@ function node(words: readonly string[], env: NodeJS.ProcessEnv = {}) {
 
 describe('the code cache', () => {
   const PROGRAM = `
-    import { cachedScript } from '${pathToFileURL('dist/reports/cli/start/code-cache.js').href}';
+    import { cachedScript } from '${pathToFileURL('reports/cli/start/code-cache.ts').href}';
     const script = cachedScript(process.argv[1], []);
     console.log(script.runInThisContext()(), script.cachedDataRejected === false ? 'from the cache' : 'compiled');`;
 
@@ -90,6 +90,20 @@ describe('the bundle of the command line', () => {
   it('has no `import()`, which a script from the cache cannot run', () => {
     const code = fs.readdirSync(BUNDLE).map((name) => fs.readFileSync(join(BUNDLE, name), 'utf8'));
     expect(code.join('\n').match(/\b(await|=>) import\(.*/g)).toBeNull();
+  });
+
+  it.each([
+    ['the command line', [MAIN, '--version'], 2],
+    ['the API', [`${BUNDLE}/api.cjs`], 1],
+    ['zabsim/fast-check', [`${BUNDLE}/api-fast-check.cjs`], 1],
+  ])('says that %s needs Node 26 when an older Node loads it', (_, words, status) => {
+    const older = 'data:text/javascript,Object.defineProperty(process.versions, "node", { value: "24.1.0" })';
+    expect(node(['--import', older, ...words])).toMatchObject({
+      status,
+      stderr: expect.stringContaining(
+        `needs Node 26 or later, but ${process.execPath} is Node 24.1.0`,
+      ) as string,
+    });
   });
 
   it('segments text only for a report with unusual characters', () => {

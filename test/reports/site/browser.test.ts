@@ -73,7 +73,7 @@ describe('the site', () => {
       env: { ...process.env, ...registryVariables() },
     });
     expect(installed.status, String(installed.stderr)).toBe(0);
-    server = spawn(process.execPath, ['dist/reports/site/main.js', '--port', '0'], {
+    server = spawn(process.execPath, ['reports/site/main.ts', '--port', '0'], {
       stdio: ['ignore', 'pipe', 'inherit'],
     });
     home = await addressOf(server);

@@ -49,10 +49,7 @@ describe('the id of the build', () => {
 
   it('is the same from the sources, from the build and in the page', async () => {
     expect(existsSync('dist/page.html'), 'run "npm run build -- --all" first').toBe(true);
-    const built = (await import(
-      new URL('../../../dist/scenarios/io/build-id.js', import.meta.url).href
-    )) as object;
-    expect(built).toMatchObject({ BUILD_ID });
+    expect(readFileSync('dist/bundle/build-id.cjs', 'utf8')).toContain(BUILD_ID);
     const page = readFileSync('dist/page.html', 'utf8');
     expect(page).toContain(`build ${BUILD_ID}`);
     const [, simulator = ''] = /id="engine">([^]*?)<\/script>/.exec(page) ?? [];

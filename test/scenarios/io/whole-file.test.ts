@@ -14,11 +14,11 @@ const at = (name: string): string => join(folder, name);
 const read = (name: string): string => fs.readFileSync(at(name), 'utf8');
 const names = (): readonly string[] => fs.readdirSync(folder).sort();
 
-const BUILT = pathToFileURL(resolve('dist/scenarios/io/whole-file.js')).href;
+const MODULE = pathToFileURL(resolve('scenarios/io/whole-file.ts')).href;
 
 /** Runs code that uses the writer in a process of its own, and returns the message of its error. */
 function errorOf(code: string, shell = 'exec "$@"'): string {
-  const script = `import { OutputFile, writeWhole } from '${BUILT}';
+  const script = `import { OutputFile, writeWhole } from '${MODULE}';
     try { ${code} } catch (error) { console.error(error.message); }`;
   const words = ['-c', shell, 'sh', process.execPath, '--input-type=module', '-e', script];
   return spawnSync('sh', words, { cwd: folder, encoding: 'utf8' }).stderr;

@@ -55,14 +55,7 @@ describe('a long run', () => {
 
   // It takes ten seconds. Packed logs and checksums take about 40 bytes, and an entry in a map about as much again.
   it('keeps less than 70 bytes for each txn', () => {
-    const command = [
-      '--expose-gc',
-      '--no-flush-bytecode',
-      'dist/test/tools/kept-bytes.js',
-      SCENARIO,
-      '15',
-      '45',
-    ];
+    const command = ['--expose-gc', '--no-flush-bytecode', 'test/tools/kept-bytes.ts', SCENARIO, '15', '45'];
     const output = String(execFileSync(process.execPath, command));
     const { txns, bytesPerTxn } = JSON.parse(output) as { txns: number; bytesPerTxn: number };
     expect(txns).toBeGreaterThan(30_000);

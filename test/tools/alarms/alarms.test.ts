@@ -5,7 +5,7 @@ import { allFaults } from '../../../sim/model/plan/plan.ts';
 import { SOURCES } from './draw.ts';
 
 const tool = (...words: readonly string[]) =>
-  spawnSync(process.execPath, ['dist/test/tools/main.js', ...words], { encoding: 'utf8' });
+  spawnSync(process.execPath, ['test/tools/main.ts', ...words], { encoding: 'utf8' });
 
 describe('drawn scenario files', () => {
   const plans = Array.from({ length: 150 }, (_, seed) => SOURCES.files(seed).plan);

@@ -8,7 +8,6 @@ import { ExitStatus } from '../../../reports/cli/exit-status.ts';
 import { repeatCommand } from '../../../reports/text/run/reproduce.ts';
 import { JobProcess } from '../../../scenarios/fuzz/campaign/job-process.ts';
 import { supportedFlags } from '../../../scenarios/fuzz/campaign/process-worker.ts';
-import { builtFile } from '../../../scenarios/io/built-files.ts';
 import { counted, grouped } from '../../../sim/kernel/numbers.ts';
 import { print } from '../print.ts';
 import { type Source, SOURCES } from './draw.ts';
@@ -52,7 +51,7 @@ function count(job: Job, { broken: [broken], error, notJudged, events }: Answer)
 
 async function work(): Promise<void> {
   const start = (): JobProcess<Job> =>
-    new JobProcess(builtFile('test/tools/alarms/judging-process.js'), supportedFlags(), HEAP_MB);
+    new JobProcess(`${import.meta.dirname}/judging-process.ts`, supportedFlags(), HEAP_MB);
   let child = start();
   while (next <= last) {
     const job = { source: source as Source, seed: next++ };

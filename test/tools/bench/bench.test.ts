@@ -27,7 +27,7 @@ describe('a comparison with the baseline', () => {
 
 describe('a measuring process', () => {
   it('starts the worker of a campaign, reports the time, and ends', () => {
-    const words = ['dist/test/tools/bench/measuring-process.js', 'start', '.'];
+    const words = ['test/tools/bench/measuring-process.ts', 'start', '.'];
     const { status, stdout } = spawnSync(process.execPath, words, { encoding: 'utf8' });
     expect(status).toBe(0);
     expect(JSON.parse(stdout)).toEqual([

@@ -3,7 +3,6 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { builtIn } from './baseline.ts';
 import type { Measurement } from './figures.ts';
 import { lockTest, manyZnodes, monitoringLog, realClient, scenario, zooCfg } from './inputs.ts';
 
@@ -34,7 +33,12 @@ export function projectWith(root: string, files: Files = {}): string {
 export const shell = (root: string, folder: string, script: string): string =>
   execFileSync('sh', ['-c', `${PRELUDE}\n${script}`], {
     cwd: folder,
-    env: { ...process.env, ZABSIM: builtIn(root, 'bin/zabsim.cjs'), XDG_CACHE_HOME: folder, LC_ALL: 'C' },
+    env: {
+      ...process.env,
+      ZABSIM: resolve(root, 'dist/bin/zabsim.cjs'),
+      XDG_CACHE_HOME: folder,
+      LC_ALL: 'C',
+    },
     encoding: 'utf8',
     stdio: 'pipe',
   });

@@ -16,7 +16,7 @@ import { type MeasurementName, MEASUREMENTS } from './measurements.ts';
 import { loadedPlan } from './plans.ts';
 
 const NAMES = Object.keys(MEASUREMENTS) as readonly MeasurementName[];
-const PROCESS = fileURLToPath(new URL('./measuring-process.js', import.meta.url));
+const PROCESS = fileURLToPath(new URL('./measuring-process.ts', import.meta.url));
 /** These run in the workers of a campaign, which have flags of their own. */
 const IN_WORKERS: readonly MeasurementName[] = ['runs', 'start'];
 
@@ -28,7 +28,7 @@ interface Checkout {
 const print = rowPrinter(-40, 13);
 
 async function checkoutAt(root: string): Promise<Checkout> {
-  const { supportedFlags } = await load<typeof Workers>(root, 'scenarios/fuzz/campaign/process-worker.js');
+  const { supportedFlags } = await load<typeof Workers>(root, 'scenarios/fuzz/campaign/process-worker.ts');
   return { root, workerFlags: supportedFlags() };
 }
 
@@ -81,7 +81,7 @@ function countOf(text: string): number {
 const program = new Command('npm run tool -- bench')
   .addArgument(new Argument('[measurement...]', 'by default all').choices(NAMES))
   .option('--processes <count>', 'new processes for each figure and each commit', countOf, 5)
-  .addOption(new Option('--baseline <commit>', 'the commit to compare with, from 0.7.0 on').default(BASELINE))
+  .addOption(new Option('--baseline <commit>', 'the commit to compare with, from 0.8.0 on').default(BASELINE))
   .option('--long', 'adds the cost per event from 10⁵ to 10⁷ events, which takes minutes')
   .exitOverride(({ exitCode }) => process.exit(exitCode === 0 ? 0 : 2))
   .parse();

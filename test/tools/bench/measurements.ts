@@ -17,7 +17,7 @@ const MEASURED = 100_000;
 const RUNS = 300;
 
 const kernel: Measurement = async (root) => {
-  const { bareKernel } = await load<typeof Kernel>(root, 'test/tools/bench/bare-kernel.js');
+  const { bareKernel } = await load<typeof Kernel>(root, 'test/tools/bench/bare-kernel.ts');
   bareKernel(1e6, cpuMs);
   return [{ title: 'bare event queue, events/s', value: bareKernel(2e6, cpuMs), better: 'more' }];
 };
@@ -25,8 +25,8 @@ const kernel: Measurement = async (root) => {
 const writes =
   (servers: number, checkers: boolean): Measurement =>
   async (root) => {
-    const { Measured } = await load<typeof Measure>(root, 'test/tools/bench/measure.js');
-    const { loadedPlan } = await load<typeof Plans>(root, 'test/tools/bench/plans.js');
+    const { Measured } = await load<typeof Measure>(root, 'test/tools/bench/measure.ts');
+    const { loadedPlan } = await load<typeof Plans>(root, 'test/tools/bench/plans.ts');
     const run = new Measured(loadedPlan(servers), cpuMs, { checkers });
     run.over(WARM_UP);
     const title = `${servers} servers${checkers ? '' : ' without checkers'}, writes/s`;
@@ -34,18 +34,18 @@ const writes =
   };
 
 const idle: Measurement = async (root) => {
-  const { Measured } = await load<typeof Measure>(root, 'test/tools/bench/measure.js');
-  const { idlePlan } = await load<typeof Plans>(root, 'test/tools/bench/plans.js');
+  const { Measured } = await load<typeof Measure>(root, 'test/tools/bench/measure.ts');
+  const { idlePlan } = await load<typeof Plans>(root, 'test/tools/bench/plans.ts');
   const seconds = new Measured(idlePlan(3), cpuMs, { checkers: true }).virtualTime(HOUR_MS);
   return [{ title: '3 servers, ms for an idle hour', value: seconds * 1000, better: 'less' }];
 };
 
 /** Each checkout draws its own runs, so their size is a figure too. */
 const runs: Measurement = async (root) => {
-  const { drawDraft } = await load<typeof Drafts>(root, 'scenarios/fuzz/generator/draft.js');
-  const { planOf } = await load<typeof DrawnPlans>(root, 'scenarios/fuzz/generator/plan.js');
-  const { PROFILE } = await load<typeof Profiles>(root, 'scenarios/fuzz/generator/profiles.js');
-  const { runOne } = await load<typeof RunOne>(root, 'scenarios/fuzz/run-one.js');
+  const { drawDraft } = await load<typeof Drafts>(root, 'scenarios/fuzz/generator/draft.ts');
+  const { planOf } = await load<typeof DrawnPlans>(root, 'scenarios/fuzz/generator/plan.ts');
+  const { PROFILE } = await load<typeof Profiles>(root, 'scenarios/fuzz/generator/profiles.ts');
+  const { runOne } = await load<typeof RunOne>(root, 'scenarios/fuzz/run-one.ts');
   let events = 0;
   const ratesFrom = (first: number): readonly Figure[] => {
     const [startMs, eventsBefore] = [cpuMs(), events];
@@ -66,14 +66,15 @@ const runs: Measurement = async (root) => {
   return [...rates, { title: 'events in a random run', value: events / (2 * RUNS) }];
 };
 
-/** From the start of Node until the worker of a campaign sends its first message. */
+/** How long a campaign's worker takes to load and send its first message, not counting Node's own start. */
 const start: Measurement = (root) =>
   new Promise((resolve, reject) => {
+    const startMs = cpuMs();
     process.send = () => {
-      resolve([{ title: 'start of a worker, ms', value: cpuMs(), better: 'less' }]);
+      resolve([{ title: 'start of a worker, ms', value: cpuMs() - startMs, better: 'less' }]);
       return true;
     };
-    load(root, 'bin/drawn-runs-worker.cjs').catch(reject);
+    load(root, 'dist/bin/drawn-runs-worker.cjs').catch(reject);
   });
 
 /** Each needs a process of its own. */

@@ -1,4 +1,4 @@
-/** `node measuring-process.js NAME ROOT`: makes one measurement of this checkout, and prints its figures as JSON. */
+/** `node measuring-process.ts NAME ROOT`: makes one measurement of this checkout, and prints its figures as JSON. */
 import { writeSync } from 'node:fs';
 import { type MeasurementName, MEASUREMENTS } from './measurements.ts';
 

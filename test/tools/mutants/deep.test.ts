@@ -3,9 +3,9 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import type * as Simulation from '../../../sim/run/simulation.ts';
 import { planOf } from '../../support/scenarios/scenario-text.ts';
-import { mutatedBuildOf } from './in-process.ts';
+import { mutatedCopyOf } from './in-process.ts';
 
-const { folder, load, withMutant } = mutatedBuildOf('deep');
+const { folder, load, withMutant } = mutatedCopyOf('deep');
 const { runSimulation } = load('sim/run/simulation') as typeof Simulation;
 
 it.each([

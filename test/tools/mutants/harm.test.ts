@@ -1,12 +1,12 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import type * as Api from '../../../reports/api/simulate.ts';
-import { mutatedBuildOf } from './in-process.ts';
+import { mutatedCopyOf } from './in-process.ts';
 
 it.each(['held-out', 'subtle'])(
   'each %s mutant misses an expectation that is met without it',
   (catalogue) => {
-    const { folder, mutants, load, withMutant } = mutatedBuildOf(catalogue);
+    const { folder, mutants, load, withMutant } = mutatedCopyOf(catalogue);
     const { simulate } = load('reports/api/simulate') as typeof Api;
     const run = (name: string, active: string | undefined) =>
       withMutant(active, () =>

@@ -7,7 +7,7 @@ import ts from 'typescript';
 import { UsageError } from '../../../scenarios/io/errors.ts';
 import { changesOf, locate, type Mutant, type Range } from './catalogue.ts';
 
-export const SWITCH_FILE = 'test/tools/mutants/switch.ts';
+const SWITCH_FILE = 'test/tools/mutants/switch.ts';
 
 const REACHED = 'mutation.isReached = true';
 

@@ -16,7 +16,7 @@ import { PROFILES } from '../../../scenarios/fuzz/generator/profiles.ts';
 import { counted } from '../../../sim/kernel/numbers.ts';
 import { catalogueNamed, CATALOGUES, readCatalogue, select, type Mutant } from './catalogue.ts';
 import { type Find, findsLine, findsOf, kindsOf, needLines } from './kinds.ts';
-import { writeMutatedBuild } from './mutated-build.ts';
+import { writeMutatedCopy } from './mutated-copy.ts';
 import {
   evidenceLines,
   listLines,
@@ -30,10 +30,9 @@ import { withRunner, type MutantCampaign, type MutantRunner } from './runner.ts'
 import { NO_MUTANT } from './switch.ts';
 import { firstDifference, tryMutant } from './trial.ts';
 
-/** The repository, from the built file. */
-const ROOT = fileURLToPath(new URL('../../../..', import.meta.url));
+const ROOT = fileURLToPath(new URL('../../..', import.meta.url));
 
-/** The copy is compared with the normal build in this many runs. A broken copy differs in almost every run. */
+/** The copy is compared with the unchanged sources in this many runs. A broken copy differs in almost every run. */
 const VERIFIED_RUNS = 20;
 
 interface Options extends MutantCampaign {
@@ -78,7 +77,7 @@ function build(mutants: readonly Mutant[]): string {
   const copy = mkdtempSync(join(tmpdir(), 'zabsim-mutants-'));
   process.on('exit', () => rmSync(copy, { recursive: true, force: true }));
   for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => process.exit(ExitStatus.INTERRUPTED));
-  writeMutatedBuild(ROOT, copy, mutants);
+  writeMutatedCopy(ROOT, copy, mutants);
   return copy;
 }
 
@@ -87,10 +86,10 @@ async function verify(copy: string): Promise<void> {
     inBuild(copy, (run) => firstDifference(normal, run, VERIFIED_RUNS)),
   );
   if (index !== undefined)
-    throw new Error(`with the switch off, run ${index} differs from the normal build's`);
+    throw new Error(`with the switch off, run ${index} differs from the unchanged sources's`);
   print(
     style.palette.faint(
-      `With the switch off, ${VERIFIED_RUNS} runs have the fingerprints of the normal build.`,
+      `With the switch off, ${VERIFIED_RUNS} runs have the fingerprints of the unchanged sources.`,
     ),
     '',
   );

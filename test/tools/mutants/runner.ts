@@ -40,14 +40,14 @@ export interface RunnerAnswer {
 export type MutantRunner = (job: RunnerJob) => Promise<RunnerAnswer>;
 
 /**
- * Gives `use` a new process that makes runs with the build in `root`. If a run ends the process, the next run gets
+ * Gives `use` a new process that makes runs with the sources in `root`. If a run ends the process, the next run gets
  * another one.
  */
 export async function withRunner<Result>(
   { root, campaign, flags }: { root: string; campaign: MutantCampaign; flags: readonly string[] },
   use: (run: MutantRunner) => Promise<Result>,
 ): Promise<Result> {
-  const entry = join(root, 'dist/test/tools/mutants/runner-process.js');
+  const entry = join(root, 'test/tools/mutants/runner-process.ts');
   const { profile, seed, steps, runSeconds } = campaign;
   let child: JobProcess<RunnerMessage> | undefined;
   // A process whose run hangs would not notice that the tool has ended.

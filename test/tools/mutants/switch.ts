@@ -1,6 +1,6 @@
 export const NO_MUTANT = -1;
 
-/** The instrumented copy of protocol/ reads and writes this. The normal build does not know it. */
+/** The instrumented copy of protocol/ reads and writes this. The real protocol/ never imports it. */
 export const mutation = {
   /** The position in the catalogue of the mutant that is switched on. */
   active: NO_MUTANT,

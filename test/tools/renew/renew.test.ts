@@ -12,7 +12,7 @@ const newFolder = (): string => mkdtempSync(join(tmpdir(), 'zabsim-renew-'));
 
 /** Each step fails in an empty folder, so nothing is written. */
 const renewElsewhere = (...words: readonly string[]) =>
-  spawnSync(process.execPath, [resolve('dist/test/tools/renew/main.js'), ...words], {
+  spawnSync(process.execPath, [resolve('test/tools/renew/main.ts'), ...words], {
     cwd: newFolder(),
     encoding: 'utf8',
   });

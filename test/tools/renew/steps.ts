@@ -10,7 +10,7 @@ export interface Step {
 
 const tool =
   (...words: readonly string[]): Step['command'] =>
-  () => ['dist/test/tools/main.js', ...words];
+  () => ['test/tools/main.ts', ...words];
 
 /** The files run one after the other, because two tests that write to the same page would undo each other's work. */
 const testsOf =
@@ -19,7 +19,7 @@ const testsOf =
     'node_modules/vitest/vitest.mjs',
     'run',
     ...recordingFiles().flatMap(({ path, kind }) => (kind === wanted ? [path] : [])),
-    ...['--mode=built', '--maxWorkers=1', '--update'],
+    ...['--maxWorkers=1', '--update'],
   ];
 
 /** The steps run in this order. Seeds come first, because tests and examples use them. */

@@ -6,7 +6,7 @@ import { OTHER_SEEDS } from '../../../scenarios/explain/replay/other-seeds.ts';
 import { makeRun } from '../../../scenarios/fuzz/campaign/worker-tasks.ts';
 import { PROFILE } from '../../../scenarios/fuzz/generator/profiles.ts';
 import type { RunPlan } from '../../../sim/model/plan/plan.ts';
-import { GUIDE, withMistakeOfGuide } from './changed-build.ts';
+import { GUIDE, withMistakeOfGuide } from './changed-copy.ts';
 import { DrawnCampaign, profileIn } from './drawn-campaign.ts';
 import { shrunkByFastCheck } from './fast-check-shrinks.ts';
 import { realCampaign } from './real-campaign.ts';

@@ -23,7 +23,7 @@ async function exchange(socket: Socket, trial: Trial): Promise<Result> {
 function start(codes: Codes) {
   const path = join(tmpdir(), 'trials');
   const server = createServer((socket) => socket.on('error', () => undefined)).listen(path);
-  const child = fork(new URL('vitest-process.js', import.meta.url), {
+  const child = fork(new URL('vitest-process.ts', import.meta.url), {
     detached: true,
     stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
     env: { ...process.env, SOCKET_OF_TRIALS: path },

@@ -12,7 +12,7 @@ it('the simulator agrees with 3.9.4 on bad disks and on drawn files, but not on 
   const files = [...agreeing, '1..2', resolve('scenarios/history/real/ZABSIM-42.yaml')];
   const { status, stdout } = spawnSync(
     process.execPath,
-    [resolve('dist/test/tools/operators/main.js'), ...files, '--zookeeper', '3.9.4', '--most', '0'],
+    [resolve('test/tools/operators/main.ts'), ...files, '--zookeeper', '3.9.4', '--most', '0'],
     { cwd: newFolder({}), env: { ...process.env, JAVA_HOME: JAVA_25 }, encoding: 'utf8' },
   );
   expect(stdout).toMatch(/ZABSIM-42.yaml .*promise committed-logs-agree: real broken, simulated kept/);

@@ -23,7 +23,7 @@ CLASSPATH = os.environ.get("ZK_CLASSPATH") or f"{JARS}/slf4j-simple.jar:{JARS}/z
 WORK = os.environ.get("WORK") or tempfile.mkdtemp(prefix="zabsim-real-")
 PORTS = ("quorum", "election")
 # Programs of Zabsim.
-ZABSIM = f"{HERE}/../../../../dist/test/addons/java/zabsim"
+ZABSIM = f"{HERE}/../../../../test/addons/java/zabsim"
 
 if "WORK" not in os.environ:
     atexit.register(shutil.rmtree, WORK, ignore_errors=True)
@@ -61,7 +61,7 @@ def run_java(source, *arguments):
 
 def run_zabsim(program, *arguments):
     """Runs one of Zabsim's programs, and returns the lines that it prints."""
-    command = ["node", f"{ZABSIM}/{program}.js", *map(str, arguments)]
+    command = ["node", f"{ZABSIM}/{program}.ts", *map(str, arguments)]
     return subprocess.run(command, check=True, capture_output=True, text=True).stdout.splitlines()
 
 
@@ -164,7 +164,7 @@ class Ensemble:
 
     def _start(self, sid):
         home = self.home(sid)
-        program = ["node", f"{ZABSIM}/main.js"] if sid == self.zabsim else self._java
+        program = ["node", f"{ZABSIM}/main.ts"] if sid == self.zabsim else self._java
         with open(f"{home}/log", "a") as log:
             self.processes[sid] = subprocess.Popen(
                 until_parent_dies([*program, f"{home}/zoo.cfg"]),

@@ -1,5 +1,5 @@
 /**
- * `node dist/test/addons/java/zabsim/main.js ZOO_CFG [RELEASE]`: runs one server of Zabsim in place of ZooKeeper's
+ * `node test/addons/java/zabsim/main.ts ZOO_CFG [RELEASE]`: runs one server of Zabsim in place of ZooKeeper's
  * QuorumPeerMain, with the same settings and the same data folder.
  */
 import { mkdirSync, readFileSync } from 'node:fs';

@@ -1,5 +1,5 @@
 /**
- * `node dist/test/addons/java/zabsim/print-log.js FOLDER`: prints the txns in the log of a server, one a line, without
+ * `node test/addons/java/zabsim/print-log.ts FOLDER`: prints the txns in the log of a server, one a line, without
  * their times and sessions.
  */
 import { readDataFolder } from './data-folder.ts';

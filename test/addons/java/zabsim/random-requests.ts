@@ -1,5 +1,5 @@
 /**
- * `node dist/test/addons/java/zabsim/random-requests.js COUNT SEED`: prints random writes, one a line, as hexadecimal
+ * `node test/addons/java/zabsim/random-requests.ts COUNT SEED`: prints random writes, one a line, as hexadecimal
  * digits of what follows the xid. Many fail.
  */
 import fc, { type Arbitrary } from 'fast-check';

@@ -17,8 +17,8 @@ const chunkWith = (module: string): string =>
 
 describe('the start of a campaign', () => {
   it('loads neither the simulator, the generator nor the format of scenarios in its own process', () => {
-    const loaded = loadedBy('zabsim.cjs', chunkWith('dist/reports/cli/fuzz/fuzz.js'));
-    expect(loaded).toContain('dist/scenarios/fuzz/campaign/process-worker.js');
+    const loaded = loadedBy('zabsim.cjs', chunkWith('reports/cli/fuzz/fuzz.ts'));
+    expect(loaded).toContain('scenarios/fuzz/campaign/process-worker.ts');
     expect(loaded).toContain('node_modules/commander/lib/command.js');
     expect(
       loaded.filter((name) => /\/yaml\/.*\.js|fast-check|quorum-peer|judged-run|format\/scenario/.test(name)),
@@ -27,7 +27,7 @@ describe('the start of a campaign', () => {
 
   it('loads neither the command line nor the format of scenarios in a worker for drawn runs', () => {
     const loaded = loadedBy('drawn-runs-worker.cjs');
-    expect(loaded).toContain('dist/sim/run/judged-run.js');
+    expect(loaded).toContain('sim/run/judged-run.ts');
     expect(loaded.filter((name) => /reports\/cli|commander|format\/loader/.test(name))).toEqual([]);
   });
 });

@@ -11,7 +11,7 @@ import { runSimulation } from '../../../../sim/run/simulation.ts';
 import { campaign } from '../../../support/scenarios/campaigns.ts';
 import { campaignVerdict } from '../../../../scenarios/fuzz/kinds/verdict.ts';
 
-/** Worker processes of the built program, in which the leader of runs 1, 2 and 3 has a defect. */
+/** Worker processes in which the leader of runs 1, 2 and 3 has a defect. */
 const PLANTED = resolve('test/testdata/planted-runs.mjs');
 const RUNS = 6;
 

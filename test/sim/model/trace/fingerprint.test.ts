@@ -169,7 +169,7 @@ describe('the fingerprint', () => {
     const script = `
       import { readFileSync } from 'node:fs';
       import { deserialize } from 'node:v8';
-      import { Trace } from './dist/sim/model/trace/trace.js';
+      import { Trace } from './sim/model/trace/trace.ts';
       const trace = new Trace();
       for (const event of deserialize(readFileSync(0))) trace.record(7, 1, event);
       process.stdout.write(trace.fingerprint());`;

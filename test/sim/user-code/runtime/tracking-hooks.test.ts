@@ -39,7 +39,7 @@ it('a date or a formatter has the global class as its constructor, in a run and 
 });
 
 it('writing to the console is neither outside work nor a listener', () => {
-  const library = new URL('../../../../dist/reports/api/index.js', import.meta.url).href;
+  const library = new URL('../../../../dist/bundle/api.cjs', import.meta.url).href;
   // The first write of a process creates its stream. A watch on a deleted predecessor is a hang only without
   // listeners.
   const program = `

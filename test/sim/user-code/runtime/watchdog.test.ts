@@ -6,7 +6,7 @@ import { type ClientFunction, planAt, simulate } from '../../../../reports/api/i
 import { errorOf } from '../plans.ts';
 
 const PLAN = planAt(new URL('../../../reports/api/recipes/ensemble.yaml', import.meta.url).pathname);
-const LIBRARY = new URL('../../../../dist/reports/api/index.js', import.meta.url).href;
+const LIBRARY = new URL('../../../../dist/bundle/api.cjs', import.meta.url).href;
 
 describe('code that computes without end', () => {
   const loops: Readonly<Record<string, () => unknown>> = {

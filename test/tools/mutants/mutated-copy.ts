@@ -1,36 +1,29 @@
 import { spawnSync } from 'node:child_process';
-import { cpSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { UsageError } from '../../../scenarios/io/errors.ts';
+import { copySources } from '../../support/copy-sources.ts';
 import { changesOf, type Mutant } from './catalogue.ts';
-import { instrument, lastMutantIn, SWITCH_FILE } from './instrument.ts';
+import { instrument, lastMutantIn } from './instrument.ts';
 
 const TSCONFIG = {
   extends: './base.json',
   // A forgotten statement may have been the only use of a name.
-  compilerOptions: {
-    noEmit: false,
-    rootDir: '.',
-    outDir: 'dist',
-    noUnusedLocals: false,
-    noUnusedParameters: false,
-  },
+  compilerOptions: { noUnusedLocals: false, noUnusedParameters: false },
   include: ['protocol'],
 };
 
 /**
- * Writes a copy of the build of the repository `root` into the empty folder `copy`, with all mutants in its protocol/.
+ * Copies the sources of the repository `root` into the empty folder `copy`, with all mutants in its protocol/.
  * The compiler checks their types, so no mutant is found because it is invalid code.
  */
-export function writeMutatedBuild(root: string, copy: string, catalogue: readonly Mutant[]): void {
-  for (const path of ['dist', 'protocol', 'package.json', SWITCH_FILE])
-    cpSync(join(root, path), join(copy, path), { recursive: true });
-  symlinkSync(join(root, 'node_modules'), join(copy, 'node_modules'), 'junction');
+export function writeMutatedCopy(root: string, copy: string, catalogue: readonly Mutant[]): void {
+  copySources(root, copy);
   cpSync(join(root, 'tsconfig.json'), join(copy, 'base.json'));
   writeFileSync(join(copy, 'tsconfig.json'), JSON.stringify(TSCONFIG));
   for (const file of new Set(catalogue.flatMap(changesOf).map((change) => change.file)))
     writeFileSync(join(copy, file), instrument(file, sourceOf(root, file), catalogue));
-  compile(copy);
+  checkTypes(copy);
 }
 
 function sourceOf(root: string, file: string): string {
@@ -41,7 +34,7 @@ function sourceOf(root: string, file: string): string {
   }
 }
 
-function compile(copy: string): void {
+function checkTypes(copy: string): void {
   const tsc = ['node_modules/typescript7/bin/tsc', '--pretty', 'false'];
   const { status, stdout, stderr } = spawnSync(process.execPath, tsc, { cwd: copy, encoding: 'utf8' });
   if (status === 0) return;
