@@ -9,6 +9,9 @@ import type { OperationLocations } from '../../model/plan/plan.ts';
 import type { Party, PartyNames } from '../../model/trace/party.ts';
 import type { TraceEvent, TraceSink } from '../../model/trace/trace-events.ts';
 
+/** Test runners add a query to a module's URL to load it again, as in `a.test.ts?vitest=17:3:9`. */
+const QUERY = /\?.*?(?=(?::\d+:\d+)?$)/;
+
 /** The root of the package, whether this module runs from the sources or from `dist`. */
 const ROOT = pathOf(new URL('../../..', import.meta.url).href).replace(/(?<=\/)dist\/$/, '');
 const ZABSIM_FOLDERS = ['protocol', 'sim', 'scenarios', 'reports', 'dist'].map(
@@ -108,9 +111,6 @@ function byLocation(calls: ReadonlyMap<number, Error>): OperationLocations[strin
  */
 const FRAME =
   /^\s*at (?!.*\(eval at )(?:async )?(?:.*? \()??((?:file:\/\/|\/|\\\\|[a-z]:[/\\]).*:\d+:\d+)\)?$/i;
-
-/** Test runners add a query to a module's URL to load it again, as in `a.test.ts?vitest=17:3:9`. */
-const QUERY = /\?.*?(?=(?::\d+:\d+)?$)/;
 
 /** Normalizes a path to `/` and a capital drive letter, so that it is the same from Node and from a test runner. */
 function pathOf(written: string): string {
