@@ -59,6 +59,5 @@ export function passwordOf(id: SessionId): string {
 
 /** Random.nextBytes starts with the least significant byte of each int. */
 function littleEndian(int: number): string {
-  const bytes = [int, int >>> 8, int >>> 16, int >>> 24];
-  return bytes.map((byte) => (byte & 0xff).toString(16).padStart(2, '0')).join('');
+  return Uint8Array.of(int, int >>> 8, int >>> 16, int >>> 24).toHex();
 }

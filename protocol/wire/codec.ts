@@ -65,11 +65,8 @@ function notNull<T>(value: T | null): T {
 
 /** A buffer as hexadecimal digits. */
 export const hex: Codec<string> = {
-  read: (from) => {
-    let digits = '';
-    for (const byte of from.buffer() ?? []) digits += byte.toString(16).padStart(2, '0');
-    return digits;
-  },
+  read: (from) => from.buffer()?.toHex() ?? '',
+  // `Uint8Array.fromHex` would throw for a session password that client code has made up.
   write: (to, digits) =>
     to.buffer(Uint8Array.from(digits.match(/../g) ?? [], (byte) => Number.parseInt(byte, 16))),
   length: (digits) => LENGTH + digits.length / 2,

@@ -1,6 +1,6 @@
 /**
  * Caches the V8 bytecode of scripts in the user's cache folder. A broken cache only makes the start slower.
- * Node 20 has no `module.enableCompileCache`, and without a cache the first scenario takes a sixth longer.
+ * With `module.enableCompileCache` instead, a short `run` takes about a tenth more CPU time (Node 26).
  */
 import * as fs from 'node:fs';
 import { basename, dirname, join } from 'node:path';

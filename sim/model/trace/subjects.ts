@@ -2,8 +2,10 @@
 import { type PartOutcome, rankOf, type SubjectOutcome } from './outcome.ts';
 
 /** In a pattern, `*` stands for any text, and every other character for itself. */
-export const matcherOf = (pattern: string): RegExp =>
-  new RegExp(`^${pattern.replaceAll(/[$()+.?[\\\]^{|}]/g, '\\$&').replaceAll(/\*+/g, '.*')}$`, 's');
+export function matcherOf(pattern: string): RegExp {
+  const parts = pattern.split(/\*+/).map((part) => RegExp.escape(part));
+  return new RegExp(`^${parts.join('.*')}$`, 's');
+}
 
 export const needsNoRival = ({ stated = [] }: SubjectOutcome): boolean => stated.includes('needsNoRival');
 

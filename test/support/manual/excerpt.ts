@@ -10,7 +10,7 @@ const linesOf = (text: string): readonly string[] => (text === '' ? [] : text.re
 function fits(shown: string, printed: string): boolean {
   const parts = withoutVarying(shown.trimEnd())
     .split(GAP)
-    .map((part) => part.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&'));
+    .map((part) => RegExp.escape(part));
   const pattern = new RegExp(`^${parts.join('.*')}$`);
   return pattern.test(withoutVarying(printed.trimEnd())) || pattern.test(printed.trimEnd());
 }

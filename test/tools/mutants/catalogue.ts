@@ -128,7 +128,7 @@ export interface Range {
 
 /** Where the text of a change is in its file. The indentation of its lines does not matter. */
 export function locate(name: string, { file, from }: Change, source: string): Range {
-  const lines = from.split('\n').map((line) => line.trim().replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&'));
+  const lines = from.split('\n').map((line) => RegExp.escape(line.trim()));
   const matches = [...source.matchAll(new RegExp(lines.join('\\r?\\n *'), 'g'))];
   const [match] = matches;
   if (match === undefined || matches.length > 1)

@@ -27,7 +27,7 @@ export async function renewedSeed(
 
 /** Replaces each old phrase by the new one at its index. The phrase `1/3` is not found in `21/30`. */
 export function withPhrases(text: string, old: readonly string[], renewed: readonly string[]): string {
-  const escaped = old.map((phrase) => phrase.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&'));
+  const escaped = old.map((phrase) => RegExp.escape(phrase));
   const pattern = new RegExp(`(?<!\\d)(?:${escaped.join('|')})(?!\\d)`, 'g');
   return text.replaceAll(pattern, (phrase) => renewed[old.indexOf(phrase)] ?? phrase);
 }

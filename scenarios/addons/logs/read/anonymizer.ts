@@ -32,7 +32,7 @@ class Numbering {
 export const letters = (number: number): string =>
   number === 0 ? '' : letters(Math.floor((number - 1) / 26)) + String.fromCharCode(97 + ((number - 1) % 26));
 
-const HAS_PHRASE = new RegExp(PHRASES.map((phrase) => phrase.replace(/[^\p{L}\d ]/gu, '\\$&')).join('|'));
+const HAS_PHRASE = new RegExp(PHRASES.map((phrase) => RegExp.escape(phrase)).join('|'));
 
 /** `==>` begins the title that `head` and `tail` write above each file. */
 const isUnderstood = (message: string): boolean =>
