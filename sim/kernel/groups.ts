@@ -14,3 +14,16 @@ export function finderBy<T, K>(
 /** `Map.groupBy`, with a type that says that no group is empty. */
 export const groupBy = <T, K>(items: readonly T[], keyOf: (item: T) => K): Map<K, [T, ...T[]]> =>
   Map.groupBy(items, (item) => keyOf(item)) as Map<K, [T, ...T[]]>;
+
+/** Up to this length, searching a list is faster than finding its index. */
+const SHORT_LIST = 32;
+const sets = new WeakMap<readonly unknown[], ReadonlySet<unknown>>();
+
+/**
+ * `list.includes(item)` in constant time, for lists that may have an entry for each client. It indexes a long list at
+ * its first use, so the list must not change.
+ */
+export const isIn = <T>(list: readonly T[], item: T): boolean =>
+  list.length <= SHORT_LIST ? list.includes(item) : sets.getOrInsertComputed(list, newSet).has(item);
+
+const newSet = (list: readonly unknown[]): ReadonlySet<unknown> => new Set(list);
