@@ -9,6 +9,7 @@ import { FLOOD, processOf, SESSION_HIJACKER } from '../../model/trace/party.ts';
 import { type FaultContext, type FaultHandlers, idleIf, once } from './prepared-fault.ts';
 import { sessionSlotsOf } from '../process/processes.ts';
 import { SimulatedClient } from '../process/simulated-client.ts';
+import { isIn } from '../../kernel/groups.ts';
 
 /**
  * Faults in which extra machines flood servers or close the sessions of clients. Each such machine is created by the
@@ -36,7 +37,7 @@ export function clientFaults({ processes, network }: FaultContext): FaultHandler
     expire: ({ target, password }, { resolve, draw }) => {
       const parties = resolve(target);
       const victims = processes.clients
-        .filter(({ party }) => parties.includes(party))
+        .filter(({ party }) => isIn(parties, party))
         .flatMap(sessionSlotsOf)
         .flatMap(({ party, session: known, servers, sessionTimeoutMs: timeOut }) => {
           if (known === undefined) return [];
@@ -62,7 +63,7 @@ export function clientFaults({ processes, network }: FaultContext): FaultHandler
       const addresses = servers.flatMap((sid) => processes.server(sid)?.addressOf('client') ?? []);
       const clients = processes.clients
         .filter((one) => one instanceof SimulatedClient)
-        .filter(({ party, recordedCode }) => parties.includes(party) && recordedCode === undefined);
+        .filter(({ party, recordedCode }) => isIn(parties, party) && recordedCode === undefined);
       return once(addresses.length === 0 ? [] : clients, (one) => {
         one.servers = addresses;
         if (one.isUp) one.run(() => one.client.updateServerList(addresses));

@@ -23,6 +23,7 @@ import { networkFaults } from './network-faults.ts';
 import { processFaults } from './process-faults.ts';
 import { Rollout } from './rollout.ts';
 import { resolveTargets, type Draw } from './targets.ts';
+import { isIn } from '../../kernel/groups.ts';
 
 /** A fault that has been injected and has not ended yet. */
 export interface ActiveFault {
@@ -299,4 +300,4 @@ const isLeftOut = (injection: Injection, spared: readonly Party[]): boolean =>
 
 /** Whether this is a pause whose targets have all been resumed. */
 const isPauseOf = ({ entry, prepared }: ActiveFault, resumed: readonly Party[]): boolean =>
-  entry.fault.kind === 'pause' && prepared.targets.every((party) => resumed.includes(party));
+  entry.fault.kind === 'pause' && prepared.targets.every((party) => isIn(resumed, party));

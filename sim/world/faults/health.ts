@@ -2,11 +2,12 @@
 import { definitionOf } from '../../model/catalogues/fault-kinds.ts';
 import { isServer, type Party } from '../../model/trace/party.ts';
 import type { Injection } from './fault-runner.ts';
+import { isIn } from '../../kernel/groups.ts';
 
 /** Whether the fault affects the server itself, or all its links. A fault between two groups does not count. */
 function strikes({ entry, targets, sides }: Injection, server: Party): boolean {
   const { effect } = definitionOf(entry.fault.kind);
-  return effect !== 'repairs' && sides === undefined && targets.includes(server);
+  return effect !== 'repairs' && sides === undefined && isIn(targets, server);
 }
 
 /** Whether the fault disturbs the links between two groups, and these parties are in different ones. */
@@ -17,8 +18,8 @@ function isAcross(fault: Injection, one: Party, other: Party): boolean {
 
 /** Whether the fault affects the links between `a` and `b`. Without `sides`, it affects all links of its targets. */
 export function separates({ targets, sides }: Injection, a: Party, b: Party): boolean {
-  if (sides === undefined) return targets.includes(a) || targets.includes(b);
-  return sides.some((side) => side.includes(a) && sides.some((other) => other !== side && other.includes(b)));
+  if (sides === undefined) return isIn(targets, a) || isIn(targets, b);
+  return sides.some((side) => isIn(side, a) && sides.some((other) => other !== side && isIn(other, b)));
 }
 
 /** Whether the fault disturbs one of these servers, a link between two of them, or their links to a client. */

@@ -1,12 +1,15 @@
 import type { EventQueue, Scheduled } from '../../kernel/event-queue.ts';
 import { sum } from '../../kernel/numbers.ts';
 import { fromMs, type Micros, micros } from '../../kernel/time.ts';
+import type { Link } from '../network/link.ts';
+import type { LinkEffect, LinkSet } from '../network/links.ts';
 import type { Network } from '../network/network.ts';
 import type { DialBlock } from '../network/ports.ts';
 import type { NetworkFaultKind } from '../../model/catalogues/fault-kinds.ts';
 import { ALL_SERVERS } from '../../model/catalogues/fault-choices.ts';
 import { hasRest, type Target } from '../../model/catalogues/targets.ts';
 import { isServer, type Party } from '../../model/trace/party.ts';
+import { Border, hasLinks, linksAcross, linksBetween, linksOffRing, type Sides } from './link-sets.ts';
 import {
   type FaultContext,
   type FaultHandlers,
@@ -38,26 +41,25 @@ function cutLinks({
   queue,
 }: FaultContext): FaultHandlers<'partition' | 'bridge' | 'ring' | 'isolate' | 'flap'> {
   const servers = processes.servers.map(({ party }) => party);
-  const cut = (pairs: readonly Pair[]): Undo => {
-    const links = pairs.map((pair) => network.link(...pair));
-    for (const link of links) link.cut();
-    return undoAll(links.map((link) => () => link.mend()));
-  };
+  const cut = (links: readonly LinkSet[]): Undo => affecting(network, links, cutLink);
   /** Prepares a cut. Cutting an open connection counts as an effect even without traffic: the link was not needed. */
   const cutting = (
-    pairs: readonly Pair[],
+    links: readonly LinkSet[],
     aim: Omit<PreparedFault, 'inject'>,
-    inject = () => cut(pairs),
-  ): PreparedFault =>
-    pairs.some((pair) => network.areConnected(...pair))
-      ? { ...aim, inject }
-      : onLinks(network, pairs, { ...aim, inject });
+    begin = cut,
+  ): PreparedFault => {
+    const fault = { ...aim, inject: () => begin(links) };
+    const isConnected = network.links
+      .existingIn(links)
+      .some(({ from, to }) => network.areConnected(from, to));
+    return isConnected ? fault : onLinks(network, links, fault);
+  };
   return {
     /** Clients in no group reach every server. */
     partition: ({ groups, oneWay }, targets) => {
       const members = membersOf(groups, targets);
-      const pairs = pairsAcross(members, oneWay);
-      return cutting(pairs, { targets: members.flat(), foremost: members[0] ?? [], sides: members });
+      const links = linksAcross(members, oneWay);
+      return cutting(links, { targets: members.flat(), foremost: members[0] ?? [], sides: members });
     },
     /** Splits the other servers into halves. Those that are up are dealt out first, so that they are spread evenly. */
     bridge: ({ target }, { resolve, draw }) => {
@@ -71,25 +73,41 @@ function cutLinks({
       const upFirst = [...others.filter(isUp), ...others.filter((party) => !isUp(party))];
       const halves: Sides = [upFirst.filter((_, i) => i % 2 === 0), upFirst.filter((_, i) => i % 2 === 1)];
       const parties = [...targets, ...halves.flat()];
-      return cutting(pairsBetween(halves), { targets: parties, foremost: targets, sides: halves });
+      return cutting(linksBetween(halves), { targets: parties, foremost: targets, sides: halves });
     },
     ring: ({ target }, { resolve }) => {
       const ring = resolve(target)
         .filter(isServer)
         .toSorted((a, b) => a - b);
-      return cutting(pairsOffRing(ring, servers), { targets: ring });
+      return cutting(linksOffRing(ring, servers), { targets: ring });
     },
     isolate: ({ target }, { resolve }) => {
       const targets = resolve(target);
-      return cutting(pairsBetween([targets, processes.parties]), { targets });
+      return cutting(linksBetween([targets, processes.parties]), { targets });
     },
     flap: ({ between, downMs, upMs }, targets) => {
       const sides = sidesOf(between, targets);
-      const pairs = pairsBetween(sides);
-      const inject = (): Undo => flap(queue, () => cut(pairs), fromMs(downMs), fromMs(upMs));
-      return cutting(pairs, { targets: bothOf(sides), sides }, inject);
+      return cutting(linksBetween(sides), { targets: bothOf(sides), sides }, (links) =>
+        flap(queue, () => cut(links), fromMs(downMs), fromMs(upMs)),
+      );
     },
   };
+}
+
+/** Applies `begin` to these links until the returned function is called. */
+function affecting(network: Network, links: readonly LinkSet[], begin: (link: Link) => Undo): Undo {
+  const effect = network.links.affect(links, begin);
+  return () => effect.end();
+}
+
+function cutLink(link: Link): Undo {
+  link.cut();
+  return () => link.mend();
+}
+
+function holdLink(link: Link): Undo {
+  link.hold();
+  return () => link.release();
 }
 
 /** Cuts links and restores them in turn, until it is undone. */
@@ -118,56 +136,53 @@ function flap(queue: EventQueue, cut: () => Undo, down: Micros, up: Micros): Und
   };
 }
 
+/** A `hold` fault that is in force. A `release` may free some of its links before the fault ends. */
+interface Hold {
+  /** The links that are still held. */
+  links: readonly LinkSet[];
+  readonly effect: LinkEffect;
+}
+
 function heldLinks({
   network,
   processes,
   queue,
 }: FaultContext): FaultHandlers<'hold' | 'release' | 'clog' | 'swizzle'> {
-  /** The links that each `hold` fault still holds. A `release` may free some of them before the fault ends. */
-  const holds = new Set<{ pairs: readonly Pair[] }>();
-  const hold = (pairs: readonly Pair[]): void => {
-    for (const pair of pairs) network.link(...pair).hold();
-  };
-  const release = (pairs: readonly Pair[]): void => {
-    for (const pair of pairs) network.link(...pair).release();
-  };
+  const holds = new Set<Hold>();
+  const everybody = processes.parties;
   /** Holds back all traffic to and from a party. Unlike a `hold`, this is not ended by a `release`. */
-  const clog = (party: Party): Undo => {
-    const pairs = pairsBetween([[party], processes.parties]);
-    hold(pairs);
-    return () => release(pairs);
-  };
+  const clog = (party: Party): Undo => affecting(network, linksBetween([[party], everybody]), holdLink);
   return {
     hold: ({ between, oneWay }, targets) => {
       const sides = sidesOf(between, targets);
-      const held = { pairs: pairsBetween(sides, oneWay) };
-      return onLinks(network, held.pairs, {
+      const links = linksBetween(sides, oneWay);
+      let held: Hold;
+      return onLinks(network, links, {
         targets: bothOf(sides),
         sides,
         inject: () => {
+          held = { links, effect: network.links.affect(links, holdLink) };
           holds.add(held);
-          hold(held.pairs);
           return () => {
-            release(held.pairs);
-            held.pairs = [];
+            held.effect.end();
+            holds.delete(held);
           };
         },
-        isUndone: () => held.pairs.length === 0,
+        isUndone: () => !held.links.some(hasLinks),
       });
     },
     /** Frees these links from every `hold`; other links of the same `hold` stay held. */
     release: ({ between }, targets) => {
       const sides = sidesOf(between, targets);
-      const isFreed = ([from, to]: Pair): boolean =>
-        pairsBetween(sides).some(([a, b]) => a === from && b === to);
+      const freed = new Border(sides);
+      const affected = [...holds].filter(({ links }) => links.some((set) => freed.overlaps(set)));
       return {
         targets: bothOf(sides),
-        ...idleIf('notHeld', ![...holds].some(({ pairs }) => pairs.some(isFreed))),
+        ...idleIf('notHeld', affected.length === 0),
         inject: () => {
-          for (const held of holds) {
-            release(held.pairs.filter(isFreed));
-            held.pairs = held.pairs.filter((pair) => !isFreed(pair));
-            if (held.pairs.length === 0) holds.delete(held);
+          for (const held of affected) {
+            held.effect.endOn((link) => freed.has(link));
+            held.links = freed.removeFrom(held.links);
           }
           return undefined;
         },
@@ -175,7 +190,7 @@ function heldLinks({
     },
     clog: ({ target }, { resolve }) => {
       const parties = resolve(target);
-      return onLinks(network, pairsBetween([parties, processes.parties]), lasting(parties, clog));
+      return onLinks(network, linksBetween([parties, everybody]), lasting(parties, clog));
     },
     swizzle: ({ target, withinMs }, { resolve, draw }) => {
       const parties = resolve(target);
@@ -262,14 +277,14 @@ function connections({
   return {
     link: ({ between, oneWay, ...change }, targets) => {
       const sides = sidesOf(between, targets);
-      const pairs = pairsBetween(sides, oneWay);
-      const inject = (): Undo => undoAll(pairs.map((pair) => network.link(...pair).change(change)));
-      return onLinks(network, pairs, { targets: bothOf(sides), sides, inject });
+      const links = linksBetween(sides, oneWay);
+      const inject = (): Undo => affecting(network, links, (link) => link.change(change));
+      return onLinks(network, links, { targets: bothOf(sides), sides, inject });
     },
     /** If no side gets a reset, the connections are half open until the fault ends. Then both sides get one. */
     disconnect: ({ between, told }, targets) => {
       const sides = sidesOf(between, targets);
-      const pairs = pairsFrom(...sides);
+      const pairs = network.links.existingIn([sides]).map(({ from, to }) => [from, to] as const);
       const open = new Set(pairs.filter((pair) => network.areConnected(...pair)).flat());
       return {
         targets: bothOf(sides),
@@ -309,37 +324,14 @@ function sidesOf(between: readonly (readonly Target[])[], targets: TargetResolve
 const bothOf = ([left, right]: Sides): readonly Party[] =>
   left.length === 0 || right.length === 0 ? [] : [...new Set([...left, ...right])];
 
-/** The two ends of a directed link. */
-type Pair = readonly [from: Party, to: Party];
-
-type Sides = readonly [left: readonly Party[], right: readonly Party[]];
-
 /** Marks a fault as having no effect if its links carry no traffic. Among clients, only Java ones have links. */
-function onLinks(network: Network, pairs: readonly Pair[], fault: PreparedFault): PreparedFault {
-  const isLink = (pair: Pair): boolean => pair.some(isServer) || pair.every((end) => network.hasStreams(end));
-  if (!pairs.some(isLink)) return { ...fault, whyIdle: () => 'noLink' };
-  return idleIfUnused('noTraffic', () => sum(pairs, (pair) => network.link(...pair).uses), fault);
-}
-
-const pairsFrom = (senders: readonly Party[], receivers: readonly Party[]): readonly Pair[] =>
-  senders.flatMap((from) => receivers.filter((to) => to !== from).map((to) => [from, to] as const));
-
-const pairsBetween = ([left, right]: Sides, oneWay = false): readonly Pair[] =>
-  oneWay ? pairsFrom(left, right) : [...pairsFrom(left, right), ...pairsFrom(right, left)];
-
-/** Every link between members of different groups. `oneWay`: only those from the first group. */
-const pairsAcross = (groups: readonly (readonly Party[])[], oneWay = false): readonly Pair[] =>
-  groups.flatMap((from, i) =>
-    oneWay && i > 0 ? [] : groups.flatMap((to, j) => (i === j ? [] : pairsFrom(from, to))),
-  );
-
-/** The links to each member of the ring from servers that are not next to it. */
-function pairsOffRing(ring: readonly Party[], servers: readonly Party[]): readonly Pair[] {
-  return ring.flatMap((to, i) => {
-    const neighbours = [ring.at(i - 1), ring[(i + 1) % ring.length]];
-    return pairsFrom(
-      servers.filter((from) => !neighbours.includes(from)),
-      [to],
-    );
-  });
+function onLinks(network: Network, links: readonly LinkSet[], fault: PreparedFault): PreparedFault {
+  const hasStreams = (party: Party): boolean => network.hasStreams(party);
+  const usable = links.flatMap(([from, to]): LinkSet[] => [
+    [from.filter(isServer), to],
+    [from, to.filter(isServer)],
+    [from.filter(hasStreams), to.filter(hasStreams)],
+  ]);
+  if (!usable.some(hasLinks)) return { ...fault, whyIdle: () => 'noLink' };
+  return idleIfUnused('noTraffic', () => sum(network.links.existingIn(links), ({ uses }) => uses), fault);
 }

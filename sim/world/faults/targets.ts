@@ -34,8 +34,7 @@ export function resolveTargets(
 
 function resolveTarget(target: Target, processes: Processes, context: TargetContext): readonly Party[] {
   if (target.kind === 'server') return processes.servers.filter(({ sid }) => sid === target.sid).map(partyOf);
-  if (target.kind === 'client')
-    return processes.clients.filter(({ name }) => name === target.name).map(partyOf);
+  if (target.kind === 'client') return listOf(processes.clientNamed(target.name)).map(partyOf);
   if (target.kind === 'site') return processes.sites.partiesIn(target.name);
   if (target.kind === 'siteOfLeader')
     return leaderOf(processes).flatMap(({ party }) => processes.sites.partiesWith(party));
@@ -96,10 +95,9 @@ const WHO_IS: Readonly<
   rest: () => [],
 };
 
-function leaderOf(processes: Processes): readonly Server[] {
-  const leader = processes.leader();
-  return leader === undefined ? [] : [leader];
-}
+const listOf = <T>(item: T | undefined): readonly T[] => (item === undefined ? [] : [item]);
+
+const leaderOf = (processes: Processes): readonly Server[] => listOf(processes.leader());
 
 /**
  * The clients that hold a lock or have won an election. In the recipes, that is the owner of the lowest sequential

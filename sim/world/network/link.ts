@@ -8,6 +8,7 @@ import type { Sites } from '../../model/plan/sites.ts';
 import type { Party } from '../../model/trace/party.ts';
 import { Bottleneck } from './bottleneck.ts';
 import { KIND_CODES, type SegmentKind, type SnapCosts } from './segments.ts';
+import type { Socket } from './socket.ts';
 
 /**
  * Salts that distinguish the random draws for one key. Drawing a length of time uses its salt and the next number. For
@@ -29,6 +30,8 @@ export interface LinkContext {
   readonly distances: KeyedDraws;
   readonly sites: Pick<Sites, 'latencyMs'> | undefined;
   readonly snapCosts: SnapCosts | undefined;
+  /** Counts how often any link has been cut, mended, held or released. */
+  readonly obstructions: { changes: number };
 }
 
 /** A segment that waits at the end of a held link. */
@@ -50,10 +53,13 @@ export class Link {
   readonly snapCosts: SnapCosts | undefined;
   /** The number of segments on their way. */
   inFlight = 0;
+  /** The sockets that send over this link, until their process releases them. */
+  readonly sockets = new Set<Socket>();
 
   readonly #queue: EventQueue;
   readonly #plan: NetworkPlan;
   readonly #draws: KeyedDraws;
+  readonly #obstructions: LinkContext['obstructions'];
   readonly #nth = new SameInstantCounter();
   /** The quality that the plan gives the link, with the changes of active faults. */
   #quality: LinkQuality;
@@ -65,7 +71,9 @@ export class Link {
   /** Grows whenever a segment leaves, arrives or is held. It shows whether a fault has met any traffic. */
   uses = 0;
 
-  constructor(from: Party, to: Party, { queue, plan, draws, distances, sites, snapCosts }: LinkContext) {
+  constructor(from: Party, to: Party, context: LinkContext) {
+    const { queue, plan, draws, distances, sites, snapCosts } = context;
+    this.#obstructions = context.obstructions;
     this.snapCosts = snapCosts;
     this.from = from;
     this.to = to;
@@ -93,11 +101,13 @@ export class Link {
   /** Cuts the link until `mend` is called. Cuts are counted, so that partitions may overlap. */
   cut(): void {
     this.#cuts++;
+    this.#obstructions.changes++;
   }
 
   mend(): void {
     assert(this.#cuts > 0, `link ${this.from}→${this.to} is not cut`);
     this.#cuts--;
+    this.#obstructions.changes++;
   }
 
   /**
@@ -111,11 +121,13 @@ export class Link {
   /** Holds are counted, like cuts. */
   hold(): void {
     this.#holds++;
+    this.#obstructions.changes++;
   }
 
   /** When the last hold ends, all waiting segments go on in the order in which they arrived. */
   release(): void {
     assert(this.isHeld, `link ${this.from}→${this.to} is not held`);
+    this.#obstructions.changes++;
     if (--this.#holds > 0) return;
     const held = [...this.#held];
     this.#held.clear();

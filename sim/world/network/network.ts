@@ -10,7 +10,8 @@ import { type Party, processOf } from '../../model/trace/party.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { Dns, type Ip } from './dns.ts';
 import { type AnyChannel, type Endpoint, Machine, type Output, type SocketThreads } from './machine.ts';
-import { Link, type LinkContext } from './link.ts';
+import type { Link, LinkContext } from './link.ts';
+import { Links } from './links.ts';
 import { type Message, MessageReporter, type MessageSink } from './messages.ts';
 import { type DialBlock, Ports } from './ports.ts';
 import { SegmentQueue } from './segment-queue.ts';
@@ -31,9 +32,8 @@ const POD_TEARDOWN = fromMs(1000);
  */
 export class Network {
   readonly dns: Dns | undefined;
+  readonly links: Links;
   readonly #queue: EventQueue;
-  /** The links by sender and receiver. Each is created when it is first needed. */
-  readonly #links = new Map<Party, Map<Party, Link>>();
   readonly #linkContext: LinkContext;
   readonly #ports = new Ports();
   readonly #messages: MessageReporter;
@@ -64,7 +64,9 @@ export class Network {
       distances: random.fixedKey('network'),
       sites,
       snapCosts,
+      obstructions: { changes: 0 },
     };
+    this.links = new Links(this.#linkContext);
     this.#messages = new MessageReporter(queue, init.messages);
     this.#transport = new Transport({ queue, trace, ports: this.#ports, messages: this.#messages });
   }
@@ -322,13 +324,12 @@ export class Network {
 
   /** One direction between two machines, which faults cut, hold and change. */
   link(from: Party, to: Party): Link {
-    return this.#links.get(from)?.get(to) ?? this.#addLink(from, to);
+    return this.links.get(from, to);
   }
 
-  #addLink(from: Party, to: Party): Link {
-    const link = new Link(from, to, this.#linkContext);
-    this.#links.getOrInsertComputed(from, () => new Map<Party, Link>()).set(to, link);
-    return link;
+  /** Grows whenever `isOpenBetween` may have changed for any two machines. */
+  get linkChanges(): number {
+    return this.#linkContext.obstructions.changes;
   }
 
   /** Whether faults let packets pass in both directions. */
@@ -376,14 +377,14 @@ export class Network {
 
   /** The sockets of `a` that lead to `b`, including those that `a` has closed without `b` knowing it yet. */
   #socketsBetween(a: Party, b: Party): readonly Socket[] {
-    const isTo = (party: Party, socket: Socket): boolean => processOf(socket.peer.machine.party) === party;
-    const known = this.#socketsOf(a).filter((socket) => isTo(b, socket));
-    const closed = this.#socketsOf(b).filter((socket) => isTo(a, socket) && socket.peer.isReleased);
-    return [...known, ...closed.map((socket) => socket.peer)];
+    const closed = this.#socketsOn(b, a).filter((socket) => socket.peer.isReleased);
+    return [...this.#socketsOn(a, b), ...closed.map((socket) => socket.peer)];
   }
 
-  #socketsOf(process: Party): readonly Socket[] {
-    return (this.#slots.get(process) ?? []).flatMap(({ sockets }) => [...sockets.values()]);
+  /** The sockets that send over a link, by session slot and then oldest first. */
+  #socketsOn(from: Party, to: Party): readonly Socket[] {
+    const sockets = [...this.link(from, to).sockets];
+    return (this.#slots.get(from) ?? []).flatMap((slot) => sockets.filter(({ machine }) => machine === slot));
   }
 
   #shutDown(machine: Machine): void {

@@ -113,11 +113,13 @@ export class Socket {
     this.#id = id;
     this.#boot = this.machine.boots;
     this.machine.sockets.set(id, this);
+    this.outgoing.link.sockets.add(this);
   }
 
   /** From now on the process gets no callbacks for this socket. */
   release(): void {
     this.isReleased = true;
     this.machine.sockets.delete(this.id);
+    this.outgoing.link.sockets.delete(this);
   }
 }

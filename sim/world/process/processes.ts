@@ -9,12 +9,15 @@ import { clientIndex, isClient, partySid, type Party } from '../../model/trace/p
 import type { RunPlan } from '../../model/plan/plan.ts';
 import { Sites } from '../../model/plan/sites.ts';
 import type { ServerTraits } from '../../model/plan/server-traits.ts';
+import { finderBy } from '../../kernel/groups.ts';
 
 export type Client = SimulatedClient | ExternalClient;
 
 /** Returns one entry for each session of the client, because user code may have several sessions at once. */
 export const sessionSlotsOf = (client: Client): readonly SessionUser[] =>
   'sessionSlots' in client ? client.sessionSlots : [client];
+
+const clientsByName = finderBy(({ name }: Client) => [name]);
 
 /** The servers and clients of a run, and their roles at this moment. */
 export class Processes {
@@ -68,7 +71,7 @@ export class Processes {
   }
 
   clientNamed(name: string): Client | undefined {
-    return this.clients.find((client) => client.name === name);
+    return clientsByName(this.clients, name)[0];
   }
 
   /**
