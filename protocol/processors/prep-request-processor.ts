@@ -158,7 +158,7 @@ export class PrepRequestProcessor {
    * then (ZABSIM-34).
    */
   #prepareCloseSession(sessionId: SessionId, zxid: Zxid): CloseSessionTxn {
-    const paths = this.#ephemeralsOf(sessionId);
+    const paths = ephemeralsOrder(this.#changes.ephemeralsOf(sessionId), this.#context.host.orderSeed);
     for (const path of paths) {
       const parent = this.#changes.recordFor(parentPath(path));
       if (parent !== undefined) addDelete({ changes: this.#changes, zxid }, parent, path);
@@ -178,15 +178,6 @@ export class PrepRequestProcessor {
   #isTooLong(paths: readonly string[]): boolean {
     const { config, release } = this.#context;
     return release.longTxnsAreUnreadable && lengthOf(PATHS, paths) > 2 * config.juteMaxBuffer;
-  }
-
-  #ephemeralsOf(sessionId: SessionId): readonly string[] {
-    const paths = new Set(this.#context.database.tree.getEphemerals(sessionId));
-    for (const record of this.#changes.records) {
-      if (record.isDeleted) paths.delete(record.path);
-      else if (record.ephemeralOwner === sessionId) paths.add(record.path);
-    }
-    return ephemeralsOrder(paths, this.#context.host.orderSeed);
   }
 
   #prepareMulti(body: MultiRequest, context: OpContext): MultiTxn | ErrorTxn {

@@ -34,6 +34,7 @@ export interface ServerCnxn {
   readonly remoteHost: string;
   /** The identities of the client. The list is replaced when one is added, because requests refer to it. */
   authInfo: readonly Id[];
+  /** Change it with `ServerCnxnFactory.setSessionId`, which keeps an index. */
   sessionId: SessionId;
   /** The negotiated session timeout, ms. 0 before the connect request. */
   timeOut: number;
@@ -60,6 +61,7 @@ export class ServerCnxnFactory implements WatchSink {
   readonly #cnxns = new Map<ConnectionId, ServerCnxn>();
   /** NIOServerCnxnFactory.ipMap. */
   readonly #byHost: Multimap<string, ServerCnxn> = new Map();
+  readonly #bySession: Multimap<SessionId, ServerCnxn> = new Map();
   #zks: ZooKeeperServer | undefined;
 
   constructor(context: Context) {
@@ -175,7 +177,14 @@ export class ServerCnxnFactory implements WatchSink {
 
   /** ServerCnxnFactory.closeSession: closes every connection that uses the session. */
   closeSession(sessionId: SessionId): void {
-    for (const cnxn of this.#cnxns.values()) if (cnxn.sessionId === sessionId) this.#close(cnxn);
+    for (const cnxn of this.#bySession.get(sessionId) ?? []) this.#close(cnxn);
+  }
+
+  /** NIOServerCnxn.setSessionId. */
+  setSessionId(cnxn: ServerCnxn, sessionId: SessionId): void {
+    removeFrom(this.#bySession, cnxn.sessionId, cnxn);
+    cnxn.sessionId = sessionId;
+    if (this.#cnxns.has(cnxn.connection)) addTo(this.#bySession, sessionId, cnxn);
   }
 
   get(connection: ConnectionId): ServerCnxn | undefined {
@@ -278,7 +287,7 @@ export class ServerCnxnFactory implements WatchSink {
     if (request.sessionId === NO_SESSION) return zks.createSession(cnxn);
     // The old connection is closed before the password is checked, as in ZooKeeper.
     this.closeSession(request.sessionId);
-    cnxn.sessionId = request.sessionId;
+    this.setSessionId(cnxn, request.sessionId);
     if (request.passwd !== passwordOf(request.sessionId)) this.#refusePassword(cnxn);
     else zks.revalidateSession(cnxn);
   }
@@ -297,6 +306,7 @@ export class ServerCnxnFactory implements WatchSink {
     cnxn.isReading = false;
     this.#cnxns.delete(cnxn.connection);
     removeFrom(this.#byHost, cnxn.remoteHost, cnxn);
+    removeFrom(this.#bySession, cnxn.sessionId, cnxn);
     this.#context.database.tree.watches.removeConnection(cnxn.connection);
   }
 

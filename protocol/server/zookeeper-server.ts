@@ -88,7 +88,7 @@ export abstract class ZooKeeperServer {
   }
 
   createSession(cnxn: ServerCnxn): void {
-    cnxn.sessionId = this.#nextSessionId();
+    this.context.cnxns.setSessionId(cnxn, this.#nextSessionId());
     this.noteStep(cnxn.sessionId, this.localSessions === undefined ? 'created' : 'createdLocally');
     if (this.localSessions === undefined) this.onSessionCreated(cnxn.sessionId, cnxn.timeOut);
     else this.localSessions.trackSession(cnxn.sessionId, cnxn.timeOut);

@@ -19,7 +19,8 @@ import { addDigest, nodeDigest, removeDigest } from '../../database/digest.ts';
 import { parentPath, ROOT } from '../../database/path.ts';
 import type { StatPersisted } from '../../database/stat.ts';
 import type { Acl } from '../../database/txn.ts';
-import type { SessionId } from '../../ids.ts';
+import { NO_SESSION, type SessionId } from '../../ids.ts';
+import { addTo, type Multimap, removeFrom } from '../../multimap.ts';
 import { NO_TXNS, type Zxid } from '../../zxid.ts';
 import { DEFAULT_RELEASE, type Release } from '../../release/release.ts';
 
@@ -56,6 +57,8 @@ export class ChangeRecord implements StatPersisted, NodeContent {
   pzxid: Zxid;
   /** The node's share in the digest of the tree. */
   digest = 0;
+  /** Its position among the outstanding changes. A later record has a higher one. */
+  position = 0;
 
   constructor(zxid: Zxid, path: string, stat: StatPersisted, content: NodeContent, childCount = 0) {
     this.zxid = zxid;
@@ -85,6 +88,10 @@ export class OutstandingChanges {
   readonly #release: Release;
   /** Oldest first. */
   readonly #records = new Set<ChangeRecord>();
+  /** Indexes of `#records` for `ephemeralsOf`, so that closing many sessions at once doesn't take quadratic time. */
+  readonly #deletesByPath: Multimap<string, ChangeRecord> = new Map();
+  readonly #ephemeralsByOwner: Multimap<SessionId, ChangeRecord> = new Map();
+  #added = 0;
   readonly #newest = new Map<string, ChangeRecord>();
   /** The digest of the tree after the newest record. */
   #digest = 0;
@@ -108,9 +115,17 @@ export class OutstandingChanges {
     return this.#records.size;
   }
 
-  /** Oldest first. */
-  get records(): Iterable<ChangeRecord> {
-    return this.#records;
+  /** The paths of the ephemerals that the session will have, in the order in which it gets them. */
+  ephemeralsOf(sessionId: SessionId): ReadonlySet<string> {
+    const paths = new Set(this.#tree().getEphemerals(sessionId));
+    const owned = [...(this.#ephemeralsByOwner.get(sessionId) ?? [])];
+    const candidates = new Set([...paths, ...owned.map(({ path }) => path)]);
+    const deletes = [...candidates].flatMap((path) => [...(this.#deletesByPath.get(path) ?? [])]);
+    for (const record of [...owned, ...deletes].sort((a, b) => a.position - b.position)) {
+      if (record.isDeleted) paths.delete(record.path);
+      else paths.add(record.path);
+    }
+    return paths;
   }
 
   /** PrepRequestProcessor.getCurrentTreeDigest: the digest that the tree will have. */
@@ -137,8 +152,21 @@ export class OutstandingChanges {
       this.#multi.added.push(record);
       if (!this.#multi.before.has(path)) this.#multi.before.set(path, before);
     }
+    record.position = this.#added++;
     this.#records.add(record);
     this.#newest.set(path, record);
+    this.#index(record, addTo);
+  }
+
+  #remove(record: ChangeRecord): void {
+    this.#records.delete(record);
+    this.#index(record, removeFrom);
+  }
+
+  #index(record: ChangeRecord, update: typeof addTo): void {
+    if (record.isDeleted) update(this.#deletesByPath, record.path, record);
+    else if (record.ephemeralOwner !== NO_SESSION)
+      update(this.#ephemeralsByOwner, record.ephemeralOwner, record);
   }
 
   /** Starts a group of changes that are kept or rolled back together. */
@@ -164,7 +192,7 @@ export class OutstandingChanges {
   rollbackMulti(ops: readonly MultiOp[]): void {
     const multi = this.#multi;
     assert(multi !== undefined, 'there is no multi to roll back');
-    for (const record of multi.added) this.#records.delete(record);
+    for (const record of multi.added) this.#remove(record);
     for (const [path, record] of multi.before) {
       const isForgotten =
         record?.isDeleted === true && !names(ops, path) && this.#release.failedMultiForgetsDelete;
@@ -179,7 +207,7 @@ export class OutstandingChanges {
   discardThrough(zxid: Zxid): void {
     for (const record of this.#records) {
       if (record.zxid > zxid) break;
-      this.#records.delete(record);
+      this.#remove(record);
       const path = this.#keyOf(record.path);
       if (this.#newest.get(path) === record) this.#newest.delete(path);
     }
