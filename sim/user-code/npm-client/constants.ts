@@ -122,10 +122,22 @@ export class ZooKeeperError extends Error {
   /** The error code, such as `constants.ZNONODE`. The npm package has the code only in the message. */
   readonly code: number;
 
-  /** `stack` is the stack of the call that has sent the request, so that the error points to user code. */
-  constructor(code: number, stack?: string, message = `${code} ${zerror(code)}`) {
+  /** The error takes its stack from `call`, which was captured when user code sent the request. */
+  constructor(code: number, call?: Error, message = `${code} ${zerror(code)}`) {
+    const depth = Error.stackTraceLimit;
+    if (call !== undefined) Error.stackTraceLimit = 0;
     super(message);
+    Error.stackTraceLimit = depth;
     this.code = code;
-    if (stack !== undefined) this.stack = stack.replace(/^Error/, `${this.name}: ${this.message}`);
+    if (call === undefined) return;
+    // PERF: V8 formats a stack when it's first read. Most of these errors, such as `no node`, are caught unread.
+    const heading = `${this.name}: ${message}`;
+    Object.defineProperty(this, 'stack', {
+      configurable: true,
+      get: () => call.stack?.replace(/^Error/, () => heading),
+      set: (value: unknown) => {
+        Object.defineProperty(this, 'stack', { value, configurable: true, writable: true });
+      },
+    });
   }
 }

@@ -119,14 +119,12 @@ export class SimulatedZooKeeper extends CallbackZooKeeper implements ZooKeeper {
     return new Promise((resolve, reject) => {
       const done: Done = (rc, _error, ...results) => {
         if (rc === constants.ZOK) resolve((results.length === 1 ? results[0] : results) as T);
-        else reject(new ZooKeeperError(rc, call.stack));
+        else reject(new ZooKeeperError(rc, call));
       };
       const rc = Reflect.apply(this[method], this, [...args, done]) as number;
       if (rc === constants.ZOK) return;
       const name = rc === constants.ZBADARGUMENTS ? 'ZBADARGUMENTS' : 'ZINVALIDSTATE';
-      reject(
-        new ZooKeeperError(rc, call.stack, `fn: "${method}" args: "${args.join()}" result: "${name} ${rc}"`),
-      );
+      reject(new ZooKeeperError(rc, call, `fn: "${method}" args: "${args.join()}" result: "${name} ${rc}"`));
     });
   }
 }
