@@ -29,8 +29,9 @@ let slices = 0;
 /** Sets V8's flags. Only commands call this, so the flags never change the process of a user's tests. */
 function tuneForNextSlice(): void {
   slices++;
-  // V8 would let the heap of a long command grow to four times what is alive.
-  if (slices === SLICES_OF_SHORT_COMMAND) setFlagsFromString('--heap-growing-percent=20');
+  // V8 would let the heap of a long command grow to four times what is alive. This allows 2.5 times. A much lower limit
+  // saves little memory, and costs a tenth of the time in collections.
+  if (slices === SLICES_OF_SHORT_COMMAND) setFlagsFromString('--heap-growing-percent=150');
 }
 
 export interface RunRequest {
