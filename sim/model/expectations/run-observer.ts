@@ -170,8 +170,7 @@ export class RunObserver implements TraceSink {
       const request = this.#openOf(party).get(answer.op);
       if (request === undefined) return;
       this.#openOf(party).delete(answer.op);
-      // PERF: with a spread in front, Node 20 would make new hidden classes for each request.
-      const ended = { party, body: request.body, invokedMs: request.invokedMs, atMs, answer };
+      const ended = { ...request, atMs, answer };
       if (this.hasEnded) this.#late.push(ended);
       else this.#tell(ended);
     });

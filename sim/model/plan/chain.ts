@@ -11,7 +11,6 @@ export const asTimeline = (
   entries: readonly Omit<TimelineEntry, 'text'>[],
   nameOf: NameOf,
 ): readonly TimelineEntry[] =>
-  // PERF: on Node 20, `{ ...entry, text }` gives each entry its own hidden class, which slows all code that reads it.
   entries.map(({ trigger, fault, ending, source }, index) => ({
     trigger: index === 0 ? unchained(trigger) : trigger,
     fault,
