@@ -235,11 +235,10 @@ function checkRestart(restart: FaultOf<'restart'>, names: Names, location: Sourc
  * in a generated file, where the shrinker may have put one server in the place of another.
  */
 function checkGroups(groups: readonly (readonly Target[])[], names: Names, location: SourceLocation): void {
+  const tests = groups.map(overlapsWith);
   for (const [index, group] of groups.entries()) {
     for (const target of group) {
-      const other = groups.findIndex(
-        (one, at) => at < index && one.some((member) => overlap(member, target)),
-      );
+      const other = tests.findIndex((overlaps, at) => at < index && overlaps(target));
       if (other >= 0)
         location
           .at(index)
@@ -249,6 +248,16 @@ function checkGroups(groups: readonly (readonly Target[])[], names: Names, locat
           );
     }
   }
+}
+
+/** Returns a test of whether a target overlaps a member of the group. It's fast even for thousands of clients. */
+function overlapsWith(group: readonly Target[]): (target: Target) => boolean {
+  const clients = group.filter((member) => member.kind === 'client');
+  const names = new Set(clients.map(({ name }) => name));
+  // A role that overlaps one named client overlaps them all.
+  const members = [...group.filter(({ kind }) => kind !== 'client'), ...clients.slice(0, 1)];
+  return (target) =>
+    ('name' in target && names.has(target.name)) || members.some((member) => overlap(member, target));
 }
 
 const OVERLAPPING = new Set([

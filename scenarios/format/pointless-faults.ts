@@ -151,7 +151,7 @@ interface Injection {
   readonly fault: Fault;
   readonly index: number;
   readonly atMs: number;
-  readonly targets: readonly string[];
+  readonly targets: ReadonlySet<string>;
 }
 
 /**
@@ -169,24 +169,23 @@ function checkProcessStates(
   const injections = timeline
     .flatMap(({ trigger, fault }, index): readonly Injection[] => {
       if (trigger.kind !== 'at' || !('target' in fault)) return [];
-      const targets = fault.target.map((target) => targetWord(target, names.nameOf));
+      const targets = new Set(fault.target.map((target) => targetWord(target, names.nameOf)));
       return [{ fault, index, atMs: trigger.atMs, targets }];
     })
     .toSorted((a, b) => a.atMs - b.atMs || a.index - b.index);
-  const processes = [...names.serverNames(), ...names.clients];
+  const processes = new Set([...names.serverNames(), ...names.clients]);
+  const onRoles = new Set(
+    injections.filter(({ fault, targets }) => changesState(fault) && !targets.isSubsetOf(processes)),
+  );
   for (const name of processes) {
     let state: State = startLater.includes(name) ? 'open' : 'up';
     for (const injection of injections) {
-      const isNamed = injection.targets.includes(name);
+      const isNamed = injection.targets.has(name);
       const problem = isNamed ? problemOf(name, state, injection) : undefined;
       if (problem !== undefined) location.at(injection.index, injection.fault.kind).pointlessKey(...problem);
       if (isNamed) state = stateAfter(injection, state);
-      else if (
-        changesState(injection.fault) &&
-        !injection.targets.every((target) => processes.includes(target))
-      )
-        // The fault is aimed at a role, which this process may have.
-        state = 'open';
+      // This process may have the role.
+      else if (onRoles.has(injection)) state = 'open';
     }
   }
 }

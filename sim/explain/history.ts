@@ -6,7 +6,7 @@ import { NO_SESSION, type SessionId } from '../../protocol/ids.ts';
 import { isConnected } from '../judge/checkers/state/client-record.ts';
 import type { ClientCall, ZnodeChange, ZnodeHistory } from './code/znode-history.ts';
 import type { Injection } from '../world/faults/fault-runner.ts';
-import { groupBy } from '../kernel/groups.ts';
+import { finderBy, groupBy } from '../kernel/groups.ts';
 import { type Micros, micros } from '../kernel/time.ts';
 import type { Activity, ClientPlan } from '../model/plan/client-plan.ts';
 import { isOfTracker } from '../model/plan/java-clients.ts';
@@ -40,6 +40,10 @@ interface Filter<Type extends TraceEventType> {
 /** After each of these events, a server no longer serves in its role. */
 export const ROLE_ENDS = ['stoppedServing', 'crashed', 'exited'] as const;
 
+const recordsOfParty = finderBy(({ party }: Recorded) => [party]);
+const statesOfSession = finderBy(({ event }: Recorded<'keeperState'>) => [event.sessionId]);
+const callsOfProcess = finderBy(({ party }: ClientCall) => [processOf(party)]);
+
 export class RunHistory {
   readonly plan: RunPlan;
   readonly nameOf: PartyNames;
@@ -51,6 +55,7 @@ export class RunHistory {
   /** The calls of the scenario's clients, in the order of their invocation. */
   readonly calls: readonly ClientCall[];
   readonly #changesByPath: ReadonlyMap<string, readonly ZnodeChange[]>;
+  #clientsByName: ReadonlyMap<string, readonly Party[]> | undefined;
 
   constructor(recording: Recording, run: RunFacts) {
     const { znodes } = recording;
@@ -71,15 +76,15 @@ export class RunHistory {
   }
 
   all<Type extends TraceEventType>(type: Type, filter: Filter<Type> = {}): readonly Recorded<Type>[] {
-    return this.#ofType(type).filter((record) => fits(record, filter));
+    return this.#candidates(type, filter).filter((record) => fits(record, filter));
   }
 
   first<Type extends TraceEventType>(type: Type, filter: Filter<Type> = {}): Recorded<Type> | undefined {
-    return this.#ofType(type).find((record) => fits(record, filter));
+    return this.#candidates(type, filter).find((record) => fits(record, filter));
   }
 
   last<Type extends TraceEventType>(type: Type, filter: Filter<Type> = {}): Recorded<Type> | undefined {
-    return this.#ofType(type).findLast((record) => fits(record, filter));
+    return this.#candidates(type, filter).findLast((record) => fits(record, filter));
   }
 
   /** The first event of one of these types. If several have the same time, the type that is listed first wins. */
@@ -99,8 +104,9 @@ export class RunHistory {
     return found.toSorted((a, b) => a.at - b.at).at(-1);
   }
 
-  #ofType<Type extends TraceEventType>(type: Type): readonly Recorded<Type>[] {
-    return (this.recording.byType.get(type) ?? []) as Recorded<Type>[];
+  #candidates<Type extends TraceEventType>(type: Type, { of }: Filter<Type>): readonly Recorded<Type>[] {
+    const all = this.recording.byType.get(type) ?? [];
+    return (of === undefined ? all : recordsOfParty(all, of)) as readonly Recorded<Type>[];
   }
 
   changesOf(path: string): readonly ZnodeChange[] {
@@ -108,7 +114,7 @@ export class RunHistory {
   }
 
   callsOf(client: Party): readonly ClientCall[] {
-    return this.calls.filter(({ party }) => processOf(party) === client);
+    return callsOfProcess(this.calls, client);
   }
 
   // ------------------------------------------------------------------------------------------------ clients
@@ -119,9 +125,10 @@ export class RunHistory {
 
   /** The client with this name. Without a name, all clients. */
   clientsNamed(name: string | undefined): readonly Party[] {
-    return this.plan.clients.flatMap((one, index) =>
-      one.name === (name ?? one.name) ? clientParty(index) : [],
-    );
+    const { clients } = this.plan;
+    if (name === undefined) return clients.map((_, index) => clientParty(index));
+    this.#clientsByName ??= new Map(clients.map((one, index) => [one.name, [clientParty(index)]]));
+    return this.#clientsByName.get(name) ?? [];
   }
 
   /** Whether the client's requests come from a program, and not from the steps of the scenario. */
@@ -152,9 +159,9 @@ export class RunHistory {
 
   /** The event that first told a client that it was connected with this session. */
   openingOf(session: SessionId): Recorded<'keeperState'> | undefined {
-    return this.first('keeperState', {
-      where: ({ state, sessionId }) => sessionId === session && isConnected(state),
-    });
+    return statesOfSession(this.#candidates('keeperState', {}), session).find(({ event }) =>
+      isConnected(event.state),
+    );
   }
 
   /** The last time that a server accepted the session. */
@@ -226,8 +233,8 @@ export class RunHistory {
 }
 
 function fits<Type extends TraceEventType>(
-  { at, party, event }: Recorded<Type>,
-  { of = party, from = micros(0), until = micros(Infinity), where }: Filter<Type>,
+  { at, event }: Recorded<Type>,
+  { from = micros(0), until = micros(Infinity), where }: Filter<Type>,
 ): boolean {
-  return party === of && from <= at && at <= until && (where?.(event) ?? true);
+  return from <= at && at <= until && (where?.(event) ?? true);
 }

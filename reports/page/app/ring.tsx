@@ -6,6 +6,7 @@ import { type Lane, segmentAt } from '../model/lanes.ts';
 import { messageName, shortMessageName } from '../timeline/draw-messages.ts';
 import { intersect } from '../timeline/pen.ts';
 import type { RunProps } from './page.ts';
+import { isIn } from '../../../sim/kernel/groups.ts';
 
 const WIDTH = 364;
 const HEIGHT = 246;
@@ -35,7 +36,7 @@ export function Ring({ page, run }: RunProps): JSX.Element {
     lane,
     moment,
     circle: circles.get(lane.party) ?? { ...CENTRE, radius: 0 },
-    isTarget: active.some(({ targets }) => targets.includes(lane.party)),
+    isTarget: active.some(({ targets }) => isIn(targets, lane.party)),
     hasName: length <= MAX_NAMES,
   });
   const svg = useRef<SVGSVGElement>(null);

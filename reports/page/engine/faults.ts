@@ -3,6 +3,7 @@ import { eventText } from '../../../sim/model/trace/event-kinds.ts';
 import { ENVIRONMENT, isServer, type Party, type PartyNames } from '../../../sim/model/trace/party.ts';
 import { faultWords } from '../../text/run/fault-sentences.ts';
 import type { RecordedRun } from '../model/recorded-run.ts';
+import { isIn } from '../../../sim/kernel/groups.ts';
 
 type Faults = Pick<RecordedRun, 'faults' | 'rewordings'>;
 
@@ -33,7 +34,7 @@ function sentenceOf(injection: Injection, nameOf: PartyNames): string {
   const { entry, targets, sides = [targets] } = injection;
   if (isIdle(injection)) return `(no effect) ${faultWords(entry, nameOf)}`;
   const [first = [], ...rest] = sides.filter((side) => side.length > 0).map((side) => side.map(nameOf));
-  const others = rest.flat().filter((name) => !first.includes(name));
+  const others = rest.flat().filter((name) => !isIn(first, name));
   return faultWords(entry, nameOf, others.length > 0 ? [first, others] : [first, ...rest]);
 }
 

@@ -7,6 +7,7 @@ import { overlapsOf, type SectionVisit } from '../model/sections.ts';
 import { lowerBound } from '../../../sim/kernel/lower-bound.ts';
 import type { DrawnRun } from './drawn-run.ts';
 import { secondGroupOf, type Scene } from './scene.ts';
+import { isIn } from '../../../sim/kernel/groups.ts';
 
 /** Draws what clients experience: their answers, how long these took, the outages, and their critical sections. */
 
@@ -59,7 +60,7 @@ export function drawOutages({ pen, theme, view, run, lanes }: Scene): void {
     const left = Math.max(view.left, view.xOf(fromMs * 1000));
     const right = Math.min(view.right, view.xOf((fromMs + ms) * 1000));
     if (right <= left) continue;
-    const affected = lanes.filter(({ kind, name }) => kind === 'client' && clients.includes(name));
+    const affected = lanes.filter(({ kind, name }) => kind === 'client' && isIn(clients, name));
     for (const { y } of affected) pen.box(theme.fault, [left, y - 1.5, right - left, 3]);
     const style = { size: 10.5, colour: theme.fault, fill: theme.background, room: right - left };
     const places = affected.map(({ y }) => [left + 1, y - 12] as const);

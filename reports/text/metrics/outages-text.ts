@@ -42,8 +42,9 @@ export function outagesText(plan: RunPlan, result: RunResult): string[] {
   const all = withReturns(outages);
   const ofEnsemble = all.filter(({ outage }) => outage.ensemble);
   // The result counts every client that cannot write at the end, so report even a reader, unless a read outage does.
+  const cannotRead = new Set(clientsOf(readOutages.filter(({ toMs }) => toMs === undefined)));
   const isOnlyOpen = ({ toMs, clients: [name = ''] }: Outage): boolean =>
-    toMs === undefined && !readOutages.some((one) => one.toMs === undefined && one.clients.includes(name));
+    toMs === undefined && !cannotRead.has(name);
   const ofWriters = all
     .map(({ outage }) => outage)
     .filter((one) => !one.ensemble && (!isOfReader(one) || isOnlyOpen(one)));

@@ -240,16 +240,15 @@ function seriesOf(event: TraceEvent | LogNote): NoteSeries | undefined {
 /** Adds the targets to the text of a fault, unless its entry names them itself: `crash: leader → slave02 (3)`. */
 function faultTexts(plan: RunPlan): (event: EventOf<'fault'>) => string {
   const nameOf = partyNamesWithSids(plan);
-  const isParty = (target: Target, party: Party): boolean =>
-    target.kind === 'client'
-      ? party === clientParty(plan.clients.findIndex(({ name }) => name === target.name))
-      : target.kind === 'server' && party === target.sid;
+  const clients = new Map(plan.clients.map(({ name }, index) => [name, clientParty(index)]));
+  const partyOf = (target: Target): Party | undefined =>
+    target.kind === 'client' ? clients.get(target.name) : target.kind === 'server' ? target.sid : undefined;
   return ({ kind, text, struck }) => {
     if (kind === 'heal') return text;
     if (struck.length === 0) return `${text} → no target`;
     const entry = plan.timeline.find((each) => each.text === text);
-    const written = entry === undefined ? [] : sidesOf(entry.fault).flat();
-    const areNamed = struck.every((party) => written.some((target) => isParty(target, party)));
+    const written = new Set(entry && sidesOf(entry.fault).flat().map(partyOf));
+    const areNamed = struck.every((party) => written.has(party));
     return areNamed ? text : `${text} → ${cutList(struck.map(nameOf), MAX_NAMES)}`;
   };
 }

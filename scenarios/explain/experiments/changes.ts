@@ -16,6 +16,7 @@ import { withoutFaults } from './delays.ts';
 import { grantedMs, OTHER_SETTINGS } from './other-settings.ts';
 import type { HealthProbes } from '../../../sim/model/catalogues/health-probes.ts';
 import { isServerTarget, RESTART_MS, changesRelease, withSupervisor } from './edits.ts';
+import { isIn } from '../../../sim/kernel/groups.ts';
 
 /** A remedy, and the plan to which it has been applied. */
 export interface Candidate {
@@ -162,7 +163,7 @@ const roomFor = ({ limit }: Outage): readonly number[] =>
 
 const withClient = (plan: RunPlan, { clients }: Outage, change: Partial<ClientPlan>): RunPlan => ({
   ...plan,
-  clients: plan.clients.map((client) => (clients.includes(client.name) ? { ...client, ...change } : client)),
+  clients: plan.clients.map((client) => (isIn(clients, client.name) ? { ...client, ...change } : client)),
 });
 
 /** Both caches are lowered only if neither helps alone. */

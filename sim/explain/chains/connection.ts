@@ -26,6 +26,7 @@ import { lacksQuorum } from './quorum.ts';
 import type { Recorded } from '../recording.ts';
 import { rule } from '../rules.ts';
 import { whyNoServer } from '../waits/causes.ts';
+import { isIn } from '../../kernel/groups.ts';
 
 const EXIT_IS_FINAL: Rule = {
   id: 'exitIsFinal',
@@ -145,7 +146,7 @@ export function whyDisconnected(history: RunHistory, { client, at }: Questions['
 export const outageAt = ({ run, nameOf }: RunHistory, client: Party, at: Micros): Outage | undefined =>
   run.outages.findLast(
     ({ clients, fromMs: from, toMs: to = Infinity }) =>
-      clients.includes(nameOf(client)) && from <= toMs(at) && toMs(at) <= to,
+      isIn(clients, nameOf(client)) && from <= toMs(at) && toMs(at) <= to,
   );
 
 /** Explains a connection that a limit such as jute.maxbuffer has ended or refused. Faults do not matter then. */

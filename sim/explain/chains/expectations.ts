@@ -7,7 +7,7 @@ import { isConnected } from '../../judge/checkers/state/client-record.ts';
 import type { ClientCall } from '../code/znode-history.ts';
 import type { ExpectationKind } from '../../model/expectations/catalogue.ts';
 import { isInWindow, type Window } from '../../model/expectations/window.ts';
-import { groupBy } from '../../kernel/groups.ts';
+import { groupBy, isIn } from '../../kernel/groups.ts';
 import { fromMs, type Micros, toMs, micros } from '../../kernel/time.ts';
 import type { Expectation } from '../../model/plan/plan.ts';
 import { hasReply, isResult } from '../../model/trace/answers.ts';
@@ -169,7 +169,7 @@ function watch(history: RunHistory, wanted: Wanted<'watch'>): Start {
   const clients = history.clientsNamed(wanted.client);
   const told = within(wanted, history.all('watchEvent')).filter(
     ({ party, event: { eventType, path, watches } }) =>
-      clients.includes(party) &&
+      isIn(clients, party) &&
       watches > 0 &&
       eventType === (wanted.eventType ?? eventType) &&
       path === (wanted.path ?? path),
@@ -183,12 +183,12 @@ function watch(history: RunHistory, wanted: Wanted<'watch'>): Start {
 function session(history: RunHistory, wanted: Wanted<'session'>): Start {
   const clients = history.clientsNamed(wanted.client);
   const states = within(wanted, history.all('keeperState')).filter(
-    ({ party, event }) => clients.includes(party) && event.state === wanted.state,
+    ({ party, event }) => isIn(clients, party) && event.state === wanted.state,
   );
   const unheard = within(
     wanted,
     wanted.state === 'Expired' && !wanted.heard ? history.all('sessionExpired') : [],
-  ).filter(({ event }) => clients.includes(history.openingOf(event.sessionId)?.party ?? ENVIRONMENT));
+  ).filter(({ event }) => isIn(clients, history.openingOf(event.sessionId)?.party ?? ENVIRONMENT));
   const ended = [
     ...unheard,
     ...states.filter(({ event }) => !unheard.some((one) => one.event.sessionId === event.sessionId)),
@@ -326,7 +326,7 @@ function latency(history: RunHistory, wanted: Wanted<'latency'>): Start {
 
 function outage(history: RunHistory, { requests, client }: Wanted<'outage'>): Start {
   const [longest] = history.run[requests === 'reads' ? 'readOutages' : 'outages']
-    .filter(({ ensemble, clients }) => (client === undefined ? ensemble : clients.includes(client)))
+    .filter(({ ensemble, clients }) => (client === undefined ? ensemble : isIn(clients, client)))
     .toSorted((a, b) => b.ms - a.ms);
   if (longest === undefined) return [endOf(history), undefined];
   const readers = requests === 'reads' ? history.clientsNamed(client ?? longest.clients[0]) : [];

@@ -11,6 +11,7 @@ import { isOfCall, callWords } from '../../model/plan/fault-plan.ts';
 import type { ChainLink } from '../../model/trace/chain.ts';
 import { isServer, type Party, type PartyNames } from '../../model/trace/party.ts';
 import type { RunHistory } from '../history.ts';
+import { isIn } from '../../kernel/groups.ts';
 
 export interface PastFault extends Injection {
   readonly at: Micros;
@@ -57,7 +58,7 @@ function causeOfFault(
   // The ports of a Java client play no part in its connections to ZooKeeper.
   if (id === 'closedPort' && !targets.some(isServer)) return undefined;
   const [first = targets, ...rest] = sides?.filter((side) => side.length > 0) ?? [];
-  const others = rest.flat().filter((party) => !first.includes(party));
+  const others = rest.flat().filter((party) => !isIn(first, party));
   return {
     id,
     atMs: toMs(at),
@@ -160,7 +161,7 @@ export function isBetween(fault: PastFault, one: Party, other: Party): boolean {
   if (entry.fault.kind !== 'ring') return separates(fault, one, other);
   const distance = Math.abs(targets.indexOf(one) - targets.indexOf(other));
   const areNeighbours =
-    targets.includes(one) && targets.includes(other) && [1, targets.length - 1].includes(distance);
+    isIn(targets, one) && isIn(targets, other) && [1, targets.length - 1].includes(distance);
   return isServer(one) && isServer(other) && !areNeighbours && separates(fault, one, other);
 }
 
@@ -170,7 +171,7 @@ export function closesPort(
   from: Party,
   server: Party,
 ): boolean {
-  if (cause.id !== 'closedPort' || !targets.includes(server) || !('port' in fault)) return false;
+  if (cause.id !== 'closedPort' || !isIn(targets, server) || !('port' in fault)) return false;
   return fault.port === 'all' || (fault.port === 'client') !== isServer(from);
 }
 
@@ -181,7 +182,7 @@ const isOf = (
 ): boolean =>
   definition.actsOn === part &&
   definition.lasts === 'always' &&
-  parties.some((party) => targets.includes(party));
+  parties.some((party) => isIn(targets, party));
 
 /** Whether the fault pauses or slows one of these processes. */
 export const isOfProcess = (fault: PastFault, ...parties: readonly Party[]): boolean =>
@@ -230,5 +231,5 @@ export const damageOf = (history: RunHistory, servers: readonly Party[], at: Mic
     history,
     { at, since: micros(0) },
     ({ definition, targets }) =>
-      definition.harm === 'damagesData' && servers.some((one) => targets.includes(one)),
+      definition.harm === 'damagesData' && servers.some((one) => isIn(targets, one)),
   );

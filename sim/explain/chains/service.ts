@@ -19,6 +19,7 @@ import { whyNoLeaderCame } from './standstill.ts';
 import { whyWaited } from '../waits/causes.ts';
 import type { Span } from '../waits/critical-path.ts';
 import { type MeasuredWait, spanOf, waitForAnswer, waitForService, waitOfEnsemble } from '../waits/waits.ts';
+import { isIn } from '../../kernel/groups.ts';
 
 export function whyOutage(history: RunHistory, { outage, client: asked }: Questions['outage']): Answer {
   const client = asked ?? (outage.ensemble ? undefined : history.clientsNamed(outage.clients[0])[0]);
@@ -73,7 +74,7 @@ const isMostlyElection = (wait: MeasuredWait): boolean =>
 /** Extends the outage by the client's adjoining outages, such as the time that it then needs to find a server. */
 function wholeSpan({ run, nameOf }: RunHistory, outage: Outage, client: Party): Span {
   const all = run.readOutages.includes(outage) ? run.readOutages : run.outages;
-  const own = all.filter(({ clients }) => clients.includes(nameOf(client))).map(spanOf);
+  const own = all.filter(({ clients }) => isIn(clients, nameOf(client))).map(spanOf);
   let { from, to } = spanOf(outage);
   for (const later of own) if (later.from === to) to = later.to;
   for (const earlier of own.toReversed()) if (earlier.to === from) from = earlier.from;

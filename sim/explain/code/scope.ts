@@ -6,6 +6,7 @@ import type { TraceScope } from '../../judge/checkers/checker.ts';
 import { isMessageEvent, isStatusEvent } from '../../model/trace/event-kinds.ts';
 import { type Party, processOf } from '../../model/trace/party.ts';
 import type { TraceEvent } from '../../model/trace/trace-events.ts';
+import { isIn } from '../../kernel/groups.ts';
 
 /** Whether the event concerns a party, zxid, epoch, session, operation or path that the scope names. */
 export function isRelevant(scope: TraceScope, party: Party, event: TraceEvent): boolean {
@@ -15,7 +16,7 @@ export function isRelevant(scope: TraceScope, party: Party, event: TraceEvent): 
   const session = sessionOf(event);
   return (
     (isStatusEvent(event.type) && parties.some((one) => processOf(one) === party)) ||
-    ('struck' in event && event.struck.some((target) => parties.includes(target))) ||
+    ('struck' in event && event.struck.some((target) => isIn(parties, target))) ||
     (zxid !== undefined && zxids.includes(zxid)) ||
     ('epoch' in event && epochs.includes(event.epoch)) ||
     (session !== undefined && sessions.includes(session)) ||

@@ -14,6 +14,7 @@ import { is, type Moment, type Recording } from '../recording.ts';
 import { whatHappened } from './sentences.ts';
 import type { Step } from './steps.ts';
 import { names } from './words.ts';
+import { isIn } from '../../kernel/groups.ts';
 
 export interface Row {
   readonly moment: Moment;
@@ -53,7 +54,7 @@ const isKill = ({ definition }: PastFault): boolean => definition.effect === 'ki
 /** Whether the step for this event, a crash or damaged data, also stands for the fault, which then needs no row. */
 const tells = (moment: Moment, fault: PastFault): boolean =>
   fault.at <= moment.at &&
-  fault.targets.includes(moment.party) &&
+  isIn(fault.targets, moment.party) &&
   (is(moment, 'crashed')
     ? isKill(fault)
     : is(moment, 'dataDamaged') && fault.definition.harm === 'damagesData');

@@ -8,6 +8,7 @@ import type { Party, PartyNames } from '../../model/trace/party.ts';
 import type { EventOf, TraceEvent } from '../../model/trace/trace-events.ts';
 import type { ExpiredSession } from '../../model/trace/result.ts';
 import { type EventHandlers, SelectiveReader } from '../checkers/trace-reader.ts';
+import { addTo, type Multimap, removeFrom } from '../../../protocol/multimap.ts';
 
 type EndReason = ExpiredSession['why'] | 'closed';
 
@@ -28,6 +29,17 @@ interface Session {
   /** The effects of the session's closeSession txn. */
   closed: Required<Pick<ExpiredSession, 'closedAtMs' | 'ephemerals'>> | undefined;
 }
+
+const newSession = (id: SessionId): Session => ({
+  id,
+  timeoutMs: 0,
+  isGlobal: false,
+  sections: [],
+  client: undefined,
+  server: undefined,
+  end: undefined,
+  closed: undefined,
+});
 
 interface CloseSession {
   readonly leader: Party;
@@ -69,13 +81,15 @@ export class ExpiredSessions extends SelectiveReader {
   readonly #sessions = new Map<SessionId, Session>();
   /** The sessions that have ended, oldest first. */
   readonly #ended: Session[] = [];
-  readonly #connected = new Set<Session>();
+  /** The sessions that each client is connected with. */
+  readonly #connected: Multimap<Party, Session> = new Map();
   /** The last session of each client. */
   readonly #lastOf = new Map<Party, Session>();
   /** The sessions that a leader has decided to expire because their clients were silent, with that leader. */
   readonly #silent = new Map<SessionId, Party>();
   /** The closeSession txns that leaders have proposed and not committed. */
   readonly #proposed = new Set<CloseSession>();
+  readonly #proposedByZxid: Multimap<Zxid, CloseSession> = new Map();
   #epoch = 0;
   #isOver = false;
 
@@ -100,19 +114,15 @@ export class ExpiredSessions extends SelectiveReader {
   }
 
   #session(id: SessionId): Session {
-    const unknown = { client: undefined, server: undefined, end: undefined, closed: undefined };
-    const add = (): Session => ({ id, timeoutMs: 0, isGlobal: false, sections: [], ...unknown });
-    return this.#sessions.getOrInsertComputed(id, add);
+    return this.#sessions.getOrInsertComputed(id, newSession);
   }
 
   /** The session keeps its critical sections, because it still holds the locks. The next process has a new session. */
   #onCrashed(client: Party, { isExit, hasLostPower }: EventOf<'crashed'>): void {
     this.#lastOf.delete(client);
-    for (const session of this.#connected) {
-      if (session.client !== client) continue;
+    for (const session of this.#connected.get(client) ?? [])
       if ((isExit ?? hasLostPower) === true && session.end === undefined) session.isAbandoned = true;
-      this.#connected.delete(session);
-    }
+    this.#connected.delete(client);
   }
 
   #setSections(client: Party, change: (sections: readonly string[]) => readonly string[]): void {
@@ -139,11 +149,18 @@ export class ExpiredSessions extends SelectiveReader {
     const imposed = this.#silent.get(sessionId) === leader ? 'silent' : 'takenOver';
     const why = cxid === 0 ? imposed : 'closed';
     const txn = { leader, zxid, session: this.#session(sessionId), why, ephemerals: body.paths } as const;
-    this.#proposed.add({ ...txn, isOfNewestLeader: epoch >= this.#epoch });
+    const proposal = { ...txn, isOfNewestLeader: epoch >= this.#epoch };
+    this.#proposed.add(proposal);
+    addTo(this.#proposedByZxid, zxid, proposal);
+  }
+
+  #forget(txn: CloseSession): void {
+    this.#proposed.delete(txn);
+    removeFrom(this.#proposedByZxid, txn.zxid, txn);
   }
 
   #onCommitted(at: Micros, leader: Party, zxid: Zxid): void {
-    for (const txn of this.#proposed) if (txn.leader === leader && txn.zxid === zxid) this.#close(at, txn);
+    for (const txn of this.#proposedByZxid.get(zxid) ?? []) if (txn.leader === leader) this.#close(at, txn);
   }
 
   /**
@@ -157,7 +174,7 @@ export class ExpiredSessions extends SelectiveReader {
       if (this.#areApart(leader, txn.leader)) continue;
       if (txn.isOfNewestLeader && txn.zxid <= lastZxid) this.#close(at, txn);
       txn.isOfNewestLeader = false;
-      if (txn.leader === leader) this.#proposed.delete(txn);
+      if (txn.leader === leader) this.#forget(txn);
     }
     this.#silent.clear();
   }
@@ -165,7 +182,7 @@ export class ExpiredSessions extends SelectiveReader {
   /** Ends the session. If it expires while its client closes it, there are two txns, and the second is ignored. */
   #close(at: Micros, txn: CloseSession): void {
     const { session, why, ephemerals } = txn;
-    this.#proposed.delete(txn);
+    this.#forget(txn);
     if (session.closed !== undefined) return;
     session.closed = { closedAtMs: toMs(at), ephemerals };
     if (session.end?.why === 'refused') session.end.why = why;
@@ -176,10 +193,10 @@ export class ExpiredSessions extends SelectiveReader {
 
   #onKeeperState(at: Micros, client: Party, { state, sessionId, reason }: EventOf<'keeperState'>): void {
     const session = this.#session(sessionId);
-    this.#connected.delete(session);
+    if (session.client !== undefined) removeFrom(this.#connected, session.client, session);
     if (state === 'SyncConnected' || state === 'ConnectedReadOnly') {
       session.client = client;
-      this.#connected.add(session);
+      addTo(this.#connected, client, session);
       this.#lastOf.set(client, session);
     } else if (state === 'Expired') {
       const refused = this.#silent.has(sessionId) ? 'silent' : 'refused';

@@ -71,6 +71,8 @@ export class Outages implements TraceSink {
   readonly #clients: readonly { readonly writes: Obstacles; readonly reads: Obstacles }[];
   /** The last sample of each client. */
   readonly #services: (ClientService | undefined)[] = [];
+  /** How many of these samples have service, and how many only lack a connection. */
+  readonly #counts = { writes: { served: 0, connecting: 0 }, reads: { served: 0, connecting: 0 } };
   /** The indexes of the clients that need a new sample of their own, for example after an event (see `CROWD`). */
   readonly #changed = new Set<number>();
   /** Each entry says how long an fsync took on the disks of a quorum, from its time until the next entry. */
@@ -171,14 +173,13 @@ export class Outages implements TraceSink {
   }
 
   #obstacleOfEnsemble(kind: RequestKind): Obstacle | undefined {
-    const hasClient = (why?: Obstacle): boolean =>
-      this.#services.some((one) => one !== undefined && one[kind] === why);
+    const { served, connecting } = this.#counts[kind];
     // The clients are asked first, because a read-only server serves only those that accept read-only mode.
-    if (hasClient(undefined)) return undefined;
+    if (served > 0) return undefined;
     const why = this.#state[kind] ?? this.#state.whyOutOfReach(kind);
     if (why !== undefined) return why;
     // An outage lasts until its first client has found a server, because nobody is served before.
-    return this.#ensemble[kind].isInterrupted && hasClient('connection') ? 'connection' : undefined;
+    return this.#ensemble[kind].isInterrupted && connecting > 0 ? 'connection' : undefined;
   }
 
   #sampleClient(now: Micros, index: number): void {
@@ -187,7 +188,12 @@ export class Outages implements TraceSink {
     const record = this.#clients[index];
     // Zabsim's own client, and outside programs that only report, have a process but are no clients of the plan.
     if (client === undefined || limits === undefined || record === undefined) return;
-    const service = (this.#services[index] = this.#state.of(client, limits));
+    const service = this.#state.of(client, limits);
+    if (service !== this.#services[index]) {
+      this.#count(this.#services[index], -1);
+      this.#count(service, 1);
+      this.#services[index] = service;
+    }
     for (const kind of KINDS) {
       const obstacles = record[kind];
       const why = service?.[kind];
@@ -202,6 +208,14 @@ export class Outages implements TraceSink {
         () => this.#troubles.hinderClient(client.party, servers),
         service?.limit ?? limits.exceeded ?? gaveUp,
       );
+    }
+  }
+
+  #count(service: ClientService | undefined, by: 1 | -1): void {
+    if (service === undefined) return;
+    for (const kind of KINDS) {
+      if (service[kind] === undefined) this.#counts[kind].served += by;
+      if (service[kind] === 'connection') this.#counts[kind].connecting += by;
     }
   }
 

@@ -7,8 +7,8 @@ import type { Endpoint } from '../../world/network/machine.ts';
 import type { Network } from '../../world/network/network.ts';
 import type { RequestKind, RunPlan } from '../../model/plan/plan.ts';
 import type { ObservedPeer, Server } from '../../world/process/server.ts';
-import type { Party } from '../../model/trace/party.ts';
 import type { Obstacle, Limit } from '../../model/trace/result.ts';
+import { Reach } from './reach.ts';
 
 /** The parts of a running cluster that metrics read. They change none of them. */
 export interface ObservedCluster {
@@ -60,10 +60,7 @@ const SERVED: ClientService = { writes: undefined, reads: undefined };
 export class ServiceState {
   readonly #processes: Processes;
   readonly #network: Network;
-  readonly #injections: readonly Injection[];
-  /** The `isolate` faults that may still last, among the first `#seenInjections` faults of the run. */
-  #isolations: readonly Injection[] = [];
-  #seenInjections = 0;
+  readonly #reach: Reach;
   /** Whether the plan has only a standalone server. */
   readonly #isAlone: boolean;
   readonly #serverAt: ReadonlyMap<string, Server>;
@@ -75,7 +72,11 @@ export class ServiceState {
   reads: Obstacle | undefined;
 
   constructor({ plan, processes, network, faults }: ObservedCluster) {
-    this.#injections = faults.injections;
+    this.#reach = new Reach(
+      network,
+      processes.clients.map(({ party }) => party),
+      faults.injections,
+    );
     this.#isAlone = isStandalone(plan.ensemble);
     this.#processes = processes;
     this.#network = network;
@@ -123,28 +124,14 @@ export class ServiceState {
 
   // ------------------------------------------------------------------------------------- the ensemble
 
-  /**
-   * Tells why no client can reach the servers that serve, whatever its connect string is. Undefined if one can. A
-   * client that is cut off from everybody is ignored, as if it had crashed, because it says nothing about the ensemble.
-   */
+  /** Tells why no client can reach the servers that serve, whatever its connect string is. Undefined if one can. */
   whyOutOfReach(kind: RequestKind): 'network' | 'refused' | undefined {
-    const isolated = this.#isolated();
-    const clients = this.#processes.clients.filter(({ party }) => !isolated.has(party));
     const inReach = this.#processes.servers
       .filter(isRunning)
       .filter((server) => (kind === 'writes' ? this.#isLinkedToLeader(server) : server.peer.isServing))
-      .filter(({ party }) => !isolated.has(party))
-      .filter((server) => clients.length === 0 || clients.some((client) => this.#reaches(client, server)));
+      .filter(({ party }) => this.#reach.isInReach(party));
     if (inReach.length === 0) return 'network';
     return inReach.every(({ party }) => this.#network.isBlocked(party, 'client')) ? 'refused' : undefined;
-  }
-
-  #isolated(): ReadonlySet<Party> {
-    this.#isolations = [...this.#isolations, ...this.#injections.slice(this.#seenInjections)].filter(
-      ({ entry, endedAt }) => entry.fault.kind === 'isolate' && endedAt === Infinity,
-    );
-    this.#seenInjections = this.#injections.length;
-    return new Set(this.#isolations.flatMap(({ targets }) => targets));
   }
 
   #sideOf(leader: Running, running: readonly Running[]): Side {

@@ -6,6 +6,7 @@ import { separates } from '../../world/faults/health.ts';
 import { isServer, type Party } from '../../model/trace/party.ts';
 import type { TraceEvent } from '../../model/trace/trace-events.ts';
 import type { ObservedCluster } from './service-state.ts';
+import { isIn } from '../../kernel/groups.ts';
 
 /** After one of these events, a process is in trouble until it next serves or connects. */
 export const TROUBLE_EVENTS = ['crashed', 'exited', 'heldBack', 'handshakeRefused'] as const;
@@ -55,7 +56,7 @@ export class Troubles {
     const strikes = (fault: Injection): boolean => {
       const { actsOn, cause } = definitionOf(fault.entry.fault.kind);
       if (cause === undefined || fault.endedAt < this.#cluster.queue.now) return false;
-      if (actsOn !== 'network') return parties.some((party) => fault.targets.includes(party));
+      if (actsOn !== 'network') return parties.some((party) => isIn(fault.targets, party));
       const others = parties.every(isServer)
         ? parties
         : this.#cluster.processes.servers.map(({ party }) => party);

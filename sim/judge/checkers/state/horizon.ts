@@ -54,6 +54,8 @@ export class Horizon extends TraceReader {
   /** The zxid of the oldest tree of any server, sampled at earlier values of `ClientRecord.turn`. Oldest first. */
   #marks: { readonly turn: number; readonly zxid: Zxid }[] = [];
   #steps = 0;
+  /** A move looks at every client, so with many clients there are fewer moves. */
+  readonly #betweenMoves: number;
   readonly #hasCode: boolean;
   /** The horizon: this txn and all later ones are still kept. */
   zxid: Zxid = NO_TXNS;
@@ -61,6 +63,7 @@ export class Horizon extends TraceReader {
   constructor(sources: Sources) {
     super();
     this.#sources = sources;
+    this.#betweenMoves = Math.max(BETWEEN_MOVES, sources.plan.clients.length);
     this.#hasCode = sources.plan.clients.some(({ code }) => code !== undefined);
   }
 
@@ -76,7 +79,7 @@ export class Horizon extends TraceReader {
 
   /** Whether the horizon moves after this number of commits and answers. */
   isDue(steps: number): boolean {
-    return steps >= FIRST_MOVE && steps % BETWEEN_MOVES === 0;
+    return steps >= FIRST_MOVE && steps % this.#betweenMoves === 0;
   }
 
   #count(): void {

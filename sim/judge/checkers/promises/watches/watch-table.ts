@@ -90,7 +90,8 @@ export const showsEmptyTree = ({ err }: EventOf<'answered'>, body: RequestBody |
 
 /** All watches of all clients. Each triggers once. */
 export class WatchTable {
-  readonly #byPath = new Map<string, Watch[]>();
+  /** By path, and then by client, because thousands of clients may watch one path. */
+  readonly #byPath = new Map<string, Map<Party, readonly Watch[]>>();
   readonly #byClient: Multimap<Party, Watch> = new Map();
   /** For each client, the watches that a change should have triggered. */
   readonly #due: Multimap<Party, Watch> = new Map();
@@ -125,7 +126,7 @@ export class WatchTable {
     const watches = this.#byPath.get(path);
     if (watches === undefined) return;
     const changes = this.#tree.historyOf(path)?.changesBy(zxid) ?? 0;
-    for (const watch of watches) {
+    for (const watch of watches.values().flatMap((ofClient) => ofClient)) {
       // A read-only server shows txns that are committed only later.
       if (zxid <= watch.since) continue;
       watch.changes |= changes;
@@ -182,9 +183,12 @@ export class WatchTable {
   remove(watch: Watch): void {
     removeFrom(this.#due, watch.client, watch);
     removeFrom(this.#byClient, watch.client, watch);
-    const others = (this.#byPath.get(watch.path) ?? []).filter((other) => other !== watch);
-    if (others.length > 0) this.#byPath.set(watch.path, others);
-    else this.#byPath.delete(watch.path);
+    const byClient = this.#byPath.get(watch.path);
+    if (byClient === undefined) return;
+    const others = (byClient.get(watch.client) ?? []).filter((other) => other !== watch);
+    if (others.length > 0) byClient.set(watch.client, others);
+    else byClient.delete(watch.client);
+    if (byClient.size === 0) this.#byPath.delete(watch.path);
   }
 
   /** The client's watches may still trigger, but need not. */
@@ -209,8 +213,8 @@ export class WatchTable {
   }
 
   #find(client: Party, path: string, kinds: readonly WatchKind[]): readonly Watch[] {
-    const watches = this.#byPath.get(path) ?? [];
-    return watches.filter((watch) => watch.client === client && kinds.includes(watch.kind));
+    const watches = this.#byPath.get(path)?.get(client) ?? [];
+    return watches.filter((watch) => kinds.includes(watch.kind));
   }
 
   #add(client: Party, path: string, kind: WatchKind): Watch {
@@ -225,7 +229,8 @@ export class WatchTable {
       watchers: 0,
       isLeftBehind: false,
     };
-    this.#byPath.getOrInsertComputed(path, () => []).push(watch);
+    const byClient = this.#byPath.getOrInsertComputed(path, () => new Map());
+    byClient.set(client, [...(byClient.get(client) ?? []), watch]);
     addTo(this.#byClient, client, watch);
     return watch;
   }
