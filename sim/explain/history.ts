@@ -21,6 +21,8 @@ import type { Recorded, Recording } from './recording.ts';
 export interface RunFacts extends Pick<RunResult, 'outages' | 'readOutages'> {
   readonly injections: readonly Injection[];
   readonly endedAt: Micros;
+  /** The recording stops at `endedAt`, although the run went on. */
+  readonly isPartial?: boolean;
   /** What the cores of a server have done between two times. Empty if they are unlimited. */
   readonly cpuOf?: (server: Party, from: Micros, to: Micros) => readonly CpuPeriod[];
   /** The segments that TCP has sent again, oldest first. Undefined unless the repeated run measures waits. */
@@ -56,6 +58,9 @@ export class RunHistory {
   readonly calls: readonly ClientCall[];
   readonly #changesByPath: ReadonlyMap<string, readonly ZnodeChange[]>;
   #clientsByName: ReadonlyMap<string, readonly Party[]> | undefined;
+  readonly #byType: ReadonlyMap<string, readonly Recorded[]>;
+  /** Whether a lookup in a partial history might have had another answer in the whole one. */
+  hasLookedAhead = false;
 
   constructor(recording: Recording, run: RunFacts) {
     const { znodes } = recording;
@@ -64,6 +69,9 @@ export class RunHistory {
     this.znodes = znodes;
     this.run = run;
     this.recording = recording;
+    // `finderBy` indexes each list only once, so the lists of a recording that may still grow are copied.
+    const copies = (): [string, Recorded[]][] => [...recording.byType].map(([type, all]) => [type, [...all]]);
+    this.#byType = run.isPartial === true ? new Map(copies()) : recording.byType;
     this.changes = znodes.facts
       .filter((fact) => fact.kind === 'change')
       .filter(({ party, path }) => !isOfTracker(this.plan, party, path));
@@ -76,15 +84,17 @@ export class RunHistory {
   }
 
   all<Type extends TraceEventType>(type: Type, filter: Filter<Type> = {}): readonly Recorded<Type>[] {
-    return this.#candidates(type, filter).filter((record) => fits(record, filter));
+    this.needs(filter);
+    return this.recorded(type, filter).filter((record) => fits(record, filter));
   }
 
   first<Type extends TraceEventType>(type: Type, filter: Filter<Type> = {}): Recorded<Type> | undefined {
-    return this.#candidates(type, filter).find((record) => fits(record, filter));
+    return this.firstOf([type], filter);
   }
 
   last<Type extends TraceEventType>(type: Type, filter: Filter<Type> = {}): Recorded<Type> | undefined {
-    return this.#candidates(type, filter).findLast((record) => fits(record, filter));
+    this.needs(filter);
+    return this.recorded(type, filter).findLast((record) => fits(record, filter));
   }
 
   /** The first event of one of these types. If several have the same time, the type that is listed first wins. */
@@ -92,7 +102,12 @@ export class RunHistory {
     types: readonly Type[],
     filter: Filter<Type>,
   ): Recorded<Type> | undefined {
-    return types.flatMap((type) => this.first(type, filter) ?? []).toSorted((a, b) => a.at - b.at)[0];
+    const found = types.flatMap(
+      (type) => this.recorded(type, filter).find((record) => fits(record, filter)) ?? [],
+    );
+    const [first] = found.toSorted((a, b) => a.at - b.at);
+    this.needs({ until: first?.at ?? filter.until });
+    return first;
   }
 
   /** The last event of one of these types. If several have the same time, the type that is listed last wins. */
@@ -104,8 +119,14 @@ export class RunHistory {
     return found.toSorted((a, b) => a.at - b.at).at(-1);
   }
 
-  #candidates<Type extends TraceEventType>(type: Type, { of }: Filter<Type>): readonly Recorded<Type>[] {
-    const all = this.recording.byType.get(type) ?? [];
+  /** Notes that an answer depends on the events up to `until`, by default on all. */
+  needs({ until = micros(Infinity) }: { readonly until?: Micros | undefined }): void {
+    if (this.run.isPartial === true && until >= this.run.endedAt) this.hasLookedAhead = true;
+  }
+
+  /** All events of a type, or those of one party. It's for a caller that only looks back, or calls `needs` itself. */
+  recorded<Type extends TraceEventType>(type: Type, { of }: Filter<Type> = {}): readonly Recorded<Type>[] {
+    const all = this.#byType.get(type) ?? [];
     return (of === undefined ? all : recordsOfParty(all, of)) as readonly Recorded<Type>[];
   }
 
@@ -159,9 +180,10 @@ export class RunHistory {
 
   /** The event that first told a client that it was connected with this session. */
   openingOf(session: SessionId): Recorded<'keeperState'> | undefined {
-    return statesOfSession(this.#candidates('keeperState', {}), session).find(({ event }) =>
-      isConnected(event.state),
-    );
+    const states = statesOfSession(this.recorded('keeperState'), session);
+    const opening = states.find(({ event }) => isConnected(event.state));
+    this.needs({ until: opening?.at });
+    return opening;
   }
 
   /** The last time that a server accepted the session. */

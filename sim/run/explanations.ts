@@ -3,12 +3,11 @@ import type { SessionId } from '../../protocol/ids.ts';
 import { chainOfCheck } from '../explain/code/code.ts';
 import { chainOfExpectation } from '../explain/chains/expectations.ts';
 import { follow } from '../explain/chains/follow.ts';
-import { RunHistory } from '../explain/history.ts';
+import type { RunHistory } from '../explain/history.ts';
 import type { Question } from '../explain/question.ts';
 import { whyStandstill } from '../explain/chains/standstill.ts';
 import type { Broken } from '../explain/stories/breach.ts';
 import type { DiskReader } from '../explain/stories/copies.ts';
-import { Recording } from '../explain/recording.ts';
 import { storyOf } from '../explain/stories/story.ts';
 import { isPromise, MAJORITY_PROMISE } from '../judge/checkers/promise-names.ts';
 import { historyOfCheck } from '../explain/code/check-history.ts';
@@ -20,10 +19,8 @@ import { traitsOf } from '../model/plan/server-traits.ts';
 import { simulated } from '../world/process/simulated-server.ts';
 import { type Chain, MAX_EXPLAINED_EVENTS } from '../model/trace/chain.ts';
 import { LONG_OUTAGE_MS, type RunResult, type OutageKind, type Outage } from '../model/trace/result.ts';
-import { Trace } from '../model/trace/trace.ts';
-import { stepsIn } from './expectations/steps.ts';
 import { type Excerpt, JudgedRun } from './judged-run.ts';
-import type { Scheduled } from '../kernel/event-queue.ts';
+import { Repetition } from './repetition.ts';
 
 /** What is known of a run that has ended. */
 interface EndedRun extends Pick<RunResult, 'outages' | 'readOutages' | 'events'> {
@@ -36,7 +33,7 @@ export class Explanations {
   readonly #run: PlannedRun;
   readonly #ended: EndedRun;
   readonly #isForStories: boolean;
-  #repetition: { readonly history: RunHistory; readonly isSame: boolean } | undefined;
+  #repetition: Repetition | undefined;
 
   constructor(run: PlannedRun, ended: EndedRun) {
     this.#run = run;
@@ -56,7 +53,7 @@ export class Explanations {
       contradiction: { scope },
     } = own;
     if (isPromise(promise) && promise !== MAJORITY_PROMISE && !this.#isForStories) return {};
-    const { history, isSame } = this.#repeated();
+    const history = this.#repeated().whole();
     if (!isPromise(promise)) {
       const chain = chainOfCheck(history, promise, scope);
       return { story: historyOfCheck(history.znodes, scope, chain), chain };
@@ -65,6 +62,7 @@ export class Explanations {
     const known =
       promise === MAJORITY_PROMISE ? follow(history, scope.until, whyStandstill(history, scope)) : undefined;
     // A repetition that takes another course, as it may with Java code, would explain another run.
+    const isSame = this.#isForStories && this.#repeated().fingerprint() === this.#ended.fingerprint;
     if (known?.links.length || !isSame) return { chain: known };
     const disks = traitsOf(this.#run.plan).showsInternals ? diskReaderOf(this.#run) : undefined;
     return { chain: storyOf({ history, disks }, own, this.#ended.broken ?? []) ?? known };
@@ -72,63 +70,21 @@ export class Explanations {
 
   ofExpectation(missed: Expectation): Chain | undefined {
     if (missed.kind === 'promise' || this.#ended.events > MAX_EXPLAINED_EVENTS) return undefined;
-    return chainOfExpectation(this.#repeated().history, missed);
+    return chainOfExpectation(this.#repeated().whole(), missed);
   }
 
   /** Gives the first lost sessions and the `told` outages their chains. An outage has one chain, whoever asks. */
   ofHarm<Result extends Harm>(result: Result, told = toldOutages(result)): Result {
-    const { history } = this.#repeated();
-    const ask = (question: Question, atMs: number): Chain =>
-      follow(history, fromMs(atMs), { asks: [question] });
-    const chainOf = (outage: Outage): Chain | undefined =>
-      result.expectations.find(({ chain }) => isChainOf(chain, outage, result))?.chain ??
-      (told.includes(outage) ? ask({ about: 'outage', outage }, outage.fromMs) : undefined);
-    const withChain = (outage: Outage): Outage => {
-      const chain = chainOf(outage);
-      return chain === undefined ? outage : { ...outage, chain };
-    };
-    const lost = lostSessionsIn(result);
-    const at = fromMs(result.virtualMs);
-    const expiredSessions = result.expiredSessions.map((one) =>
-      lost.includes(one)
-        ? { ...one, chain: ask({ about: 'expiry', session: one.sessionId as SessionId, at }, one.atMs) }
-        : one,
-    );
-    const outages = result.outages.map(withChain);
-    return { ...result, outages, readOutages: result.readOutages.map(withChain), expiredSessions };
+    const repetition = this.#repeated();
+    // The chain of a lost session nearly always asks what became of its client, so it needs the whole run.
+    const ends = lostSessionsIn(result).length > 0 ? [Infinity] : told.map(({ toMs = Infinity }) => toMs);
+    const history = repetition.past(fromMs(Math.max(0, ...ends)));
+    const explained = withChains(history, result, told);
+    return history.hasLookedAhead ? withChains(repetition.whole(), result, told) : explained;
   }
 
-  #repeated(): { readonly history: RunHistory; readonly isSame: boolean } {
-    if (this.#repetition !== undefined) return this.#repetition;
-    const { plan, seed } = this.#run;
-    const { outages, readOutages, fingerprint } = this.#ended;
-    const recording = new Recording(plan, this.#isForStories);
-    const trace = new Trace({ hashes: this.#isForStories });
-    const details = this.#isForStories ? recording : undefined;
-    const run = new JudgedRun(plan, seed, { sinks: [recording], checkers: false, details }, trace);
-    const { faults, queue, processes } = run.cluster;
-    // Waits are not measured with Java clients, because the timers of a JVM have no names.
-    queue.remembersParents = plan.java === undefined && traitsOf(plan).showsInternals;
-    recording.queue = queue;
-    const resent: Scheduled[] = [];
-    run.runToEnd(() => {
-      if (queue.current?.purpose === 'retransmission') resent.push(queue.current);
-    });
-    const history = new RunHistory(recording, {
-      ...{
-        outages,
-        readOutages,
-        injections: faults.injections,
-        endedAt: queue.now,
-        stepOf: stepsIn(processes),
-      },
-      cpuOf: (server, from, to) => processes.serverOf(server)?.cpu?.periodsIn(from, to) ?? [],
-      retransmissions: queue.remembersParents ? resent : undefined,
-    });
-    return (this.#repetition = {
-      history,
-      isSame: this.#isForStories && trace.fingerprint() === fingerprint,
-    });
+  #repeated(): Repetition {
+    return (this.#repetition ??= new Repetition(this.#run, this.#ended, this.#isForStories));
   }
 }
 
@@ -153,6 +109,31 @@ export const diskReaderOf =
   };
 
 type Harm = Pick<RunResult, OutageKind | 'expiredSessions' | 'expectations' | 'virtualMs'>;
+
+function withChains<Result extends Harm>(
+  history: RunHistory,
+  result: Result,
+  told: readonly Outage[],
+): Result {
+  const ask = (question: Question, atMs: number): Chain =>
+    follow(history, fromMs(atMs), { asks: [question] });
+  const chainOf = (outage: Outage): Chain | undefined =>
+    result.expectations.find(({ chain }) => isChainOf(chain, outage, result))?.chain ??
+    (told.includes(outage) ? ask({ about: 'outage', outage }, outage.fromMs) : undefined);
+  const withChain = (outage: Outage): Outage => {
+    const chain = chainOf(outage);
+    return chain === undefined ? outage : { ...outage, chain };
+  };
+  const lost = lostSessionsIn(result);
+  const at = fromMs(result.virtualMs);
+  const expiredSessions = result.expiredSessions.map((one) =>
+    lost.includes(one)
+      ? { ...one, chain: ask({ about: 'expiry', session: one.sessionId as SessionId, at }, one.atMs) }
+      : one,
+  );
+  const outages = result.outages.map(withChain);
+  return { ...result, outages, readOutages: result.readOutages.map(withChain), expiredSessions };
+}
 
 /** Whether the chain of a missed expectation is about nothing but this outage. */
 const isChainOf = (chain: Chain | undefined, outage: Outage, result: Harm): boolean =>

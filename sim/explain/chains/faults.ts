@@ -27,7 +27,7 @@ export const faultsIn = (history: RunHistory): readonly PastFault[] =>
 
 function readFaults(history: RunHistory): readonly PastFault[] {
   const { plan, nameOf, run } = history;
-  return history.all('fault').flatMap(({ at }, index) => {
+  return history.recorded('fault').flatMap(({ at }, index) => {
     const injection = run.injections[index];
     const struck = injection?.connected ? { ...injection, sides: injection.connected } : injection;
     const cause = struck && causeOfFault(struck, { at, index, leader: leaderBefore(history, at) }, nameOf);

@@ -97,7 +97,7 @@ function eventIn<Type extends Recorded['event']['type']>(
   EVENTS_BY_ENTRY.set(history, byType);
   const byEntry = byType.getOrInsertComputed(
     type,
-    () => new Map(history.all(type).map((one) => [one.entry, one])),
+    () => new Map(history.recorded(type).map((one) => [one.entry, one])),
   );
   return byEntry.get(entry) as Recorded<Type> | undefined;
 }

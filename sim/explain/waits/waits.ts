@@ -139,9 +139,12 @@ function untilJoined(history: RunHistory, client: Party, span: Span): Stretch[] 
     const usable = servers.filter((server) => whyUnusable(history, server, client, at) === undefined);
     if (usable.some((server) => accepts(history, server, client, at))) return [];
     const [first] = usable
-      .flatMap((of) => SERVING.flatMap((type) => history.first(type, { of, from: at }) ?? []))
+      .flatMap((of) =>
+        SERVING.flatMap((type) => history.recorded(type, { of }).find((one) => one.at >= at) ?? []),
+      )
       .filter((one) => accepts(history, one.party, client, one.at))
       .toSorted((a, b) => a.at - b.at);
+    if (usable.length > 0) history.needs({ until: first?.at });
     return criticalPath(history, first?.entry, piece);
   });
 }
