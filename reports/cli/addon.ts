@@ -47,6 +47,8 @@ export interface Addon {
   readonly groups?: readonly CommandGroup[];
   /** Loads a reader for files that replace a zoo.cfg, such as Compose files. See `deps.inputFiles`. */
   ensembleReader?(): Promise<EnsembleReader>;
+  /** Whether a file with this text may be one for `ensembleReader`, which is then worth loading. */
+  needsReader?(text: string): boolean;
   /**
    * Returns the code that replaces a built-in command, as for `run --real`, or undefined to keep the built-in code. If
    * several add-ons return code, that of the first in `ADDONS` runs.

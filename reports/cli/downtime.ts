@@ -89,7 +89,8 @@ export async function loadStarted(
 ): Promise<LoadedSetup> {
   if (options.toRelease !== undefined)
     throw new UsageError('--to-release needs --to, which may name the same file');
-  return started(deps, loadSetup(file, options, await deps.inputFiles()), options.seeds.at(0));
+  const loaded = await deps.withInputFiles((files) => loadSetup(file, options, files));
+  return started(deps, loaded, options.seeds.at(0));
 }
 
 /** Adds how the first start of the pods goes. After an interrupt, returns the setup as it is. */

@@ -27,12 +27,14 @@ export function scenariosIn(
 
 /** Loads the scenarios that a command names, and prints their warnings. Throws BadInput if one cannot be read. */
 export async function loadSources(
-  { stderr, inputFiles }: CommandLineDeps,
+  { stderr, withInputFiles }: CommandLineDeps,
   names: readonly string[],
   options: SourceOptions,
 ): Promise<readonly PlanSource[]> {
   const words = names.map((name) => scenarioNamed(name, options));
-  const { sources, warnings } = loadPlanSources(words, { ...options, files: await inputFiles() });
+  const { sources, warnings } = await withInputFiles((files) =>
+    loadPlanSources(words, { ...options, files }),
+  );
   stderr.write(problemsText(warnings, 'warning') + unusedClassesWarning(sources, options));
   return sources;
 }

@@ -19,7 +19,7 @@ import { refuseCancelledOptions } from './repeated-options.ts';
 import { HELP } from './shared-options.ts';
 import { shortHelp } from './short-help.ts';
 import { withSourceNames } from './start/stack-places.ts';
-import { loadInputFiles } from './input-files.ts';
+import { commandLineDeps } from './input-files.ts';
 
 export const PROGRAM = `zabsim ${VERSION}, build ${BUILD_ID}, node ${process.version}`;
 
@@ -66,7 +66,7 @@ async function runCommand(
   invocation: Invocation,
 ): Promise<ExitStatus> {
   const code = await (codeOfAddon(invocation) ?? load());
-  const deps = { ...processDeps, inputFiles: loadInputFiles };
+  const deps = commandLineDeps(processDeps);
   await noteNewerReleases(deps, invocation.options);
   // Each add-on calls the next one, and the last one calls the command.
   const runInside = async ([addon, ...inner]: readonly Addon[], options: object): Promise<ExitStatus> => {

@@ -1,10 +1,13 @@
 /** Compose files and manifests as ensembles, and the rehearsal of a change: `downtime --to`. */
+import { formOf } from '../../../scenarios/addons/deployments/read/forms.ts';
 import type { Addon } from '../../cli/addon.ts';
 import { refuseOptionsOfReal } from '../java/addon.ts';
 
 export const deployments: Addon = {
   ensembleReader: async () =>
     (await import('../../../scenarios/addons/deployments/deployment-files.ts')).deploymentReader,
+
+  needsReader: (text) => formOf(text) !== undefined,
 
   codeFor({ name, options }) {
     if (name === 'check')

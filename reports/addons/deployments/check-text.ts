@@ -1,7 +1,8 @@
 /** What `zabsim check` prints for a Compose file or a manifest. */
 import { newerReleaseText } from '../../../protocol/release/release.ts';
 import { NEWEST } from '../../../protocol/release/versions.ts';
-import { type Deployment, FORMS } from '../../../scenarios/addons/deployments/read/deployment.ts';
+import type { Deployment } from '../../../scenarios/addons/deployments/read/deployment.ts';
+import { FORMS } from '../../../scenarios/addons/deployments/read/forms.ts';
 import { knownId, mebibytes } from '../../../scenarios/addons/deployments/read/findings.ts';
 import {
   blocksStart,

@@ -1,5 +1,6 @@
 /** Reads a Compose file or a manifest as the files of its servers. */
-import { type Deployment, formOf, FORMS, readDeployment } from './read/deployment.ts';
+import { type Deployment, readDeployment } from './read/deployment.ts';
+import { formOf, FORMS } from './read/forms.ts';
 import { healthChecksOf } from './read/health-checks.ts';
 import { healthRisks } from './read/health-risks.ts';
 import { notRead } from './read/not-read.ts';

@@ -106,6 +106,22 @@ describe('the bundle of the command line', () => {
     });
   });
 
+  it('loads the readers of deployments only for a Compose file or a manifest', () => {
+    const folder = newFolder();
+    fs.writeFileSync(join(folder, 'zoo.cfg'), 'tickTime=500\ndataDir=/data\nclientPort=2181\n');
+    fs.writeFileSync(join(folder, 'compose.yaml'), 'services: { zk: { image: "zookeeper:3.9.3" } }\n');
+    // V8's coverage lists the top-level functions of each script that has run.
+    const loadsReaders = (config: string): boolean => {
+      const [scenario, coverage] = [join(folder, 'a.yaml'), newFolder()];
+      fs.writeFileSync(scenario, `ensemble: { config: ${config} }\nduration: 2s\n`);
+      expect(node([MAIN, 'run', scenario], { NODE_V8_COVERAGE: coverage }).stdout).toContain('a.yaml');
+      return fs
+        .readFileSync(join(coverage, ...fs.readdirSync(coverage)), 'utf8')
+        .includes('reviewDeployment');
+    };
+    expect([loadsReaders('zoo.cfg'), loadsReaders('compose.yaml')]).toEqual([false, true]);
+  });
+
   it('segments text only for a report with unusual characters', () => {
     const broken =
       'data:text/javascript,Intl.Segmenter.prototype.segment = () => { throw new Error("loaded") }';

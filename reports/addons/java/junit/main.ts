@@ -1,6 +1,6 @@
 /** The jar `zabsim-junit` starts this process for each check. */
 import { endWith, ExitStatus } from '../../../cli/exit-status.ts';
-import { loadInputFiles } from '../../../cli/input-files.ts';
+import { commandLineDeps } from '../../../cli/input-files.ts';
 import { connectToMainThread } from '../../../cli/thread/command-thread.ts';
 import { runInThread } from '../../../cli/thread/main-thread.ts';
 import { THREAD, type ThreadData } from '../../../cli/thread/messages.ts';
@@ -15,7 +15,7 @@ async function inMainThread(): Promise<number> {
 
 async function inCommandThread(thread: ThreadData): Promise<number> {
   const [folder = '', ...words] = process.argv.slice(2);
-  const deps = { ...connectToMainThread(thread), inputFiles: loadInputFiles };
+  const deps = commandLineDeps(connectToMainThread(thread));
   await (await import('./engine.ts')).serveJar(deps, folder, words);
   return ExitStatus.PASSED;
 }

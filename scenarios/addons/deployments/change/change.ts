@@ -6,7 +6,7 @@ import type { Sid } from '../../../../protocol/ids.ts';
 import { SETTING_NAMES } from '../../../../protocol/settings.ts';
 import type { RunPlan } from '../../../../sim/model/plan/plan.ts';
 import { USUAL_CPU } from '../../../../sim/model/plan/plan-defaults.ts';
-import { FORMS } from '../read/deployment.ts';
+import { FORMS } from '../read/forms.ts';
 import { idOf } from '../read/findings.ts';
 import type { DeployedServer } from '../read/server.ts';
 import { withShortHosts } from '../../../format/names.ts';

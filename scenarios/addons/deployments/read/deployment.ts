@@ -23,23 +23,12 @@ import {
 } from './findings.ts';
 import { READ_KINDS, readManifest } from './kubernetes.ts';
 import { mayHoldData } from './known.ts';
-import { KUSTOMIZATION_TEXT } from './kustomization.ts';
+import { type Form, formOf, FORMS } from './forms.ts';
 import type { PlatformRules } from './operation.ts';
 import { notRead, notReadOf, unknownSettings } from './not-read.ts';
 import { type DeployedServer, serverIn, WHOLE_FILE } from './server.ts';
 import { withAnyZooCfg, withStatedIds } from './stated.ts';
 import { HAS_CONTENT, Value } from './value.ts';
-
-export const FORMS = {
-  compose: 'a Compose file',
-  manifest: 'a Kubernetes manifest',
-  template: 'a template of a Helm chart',
-  values: 'a file of Helm values',
-  resource: 'a resource of an operator',
-  script: 'a start script',
-} as const;
-
-type Form = keyof typeof FORMS;
 
 const MAX_LINES = 2000;
 
@@ -64,20 +53,6 @@ const INSTEAD: Readonly<Record<Form, string>> = {
   resource: EXPORT,
   script: 'the zoo.cfg that it writes, from a running server: `cat PATH/zoo.cfg | zabsim check -`',
 };
-
-/** Undefined for a zoo.cfg, a scenario and everything else. */
-export function formOf(text: string): Form | undefined {
-  if (/^(ensemble|timeline|clients|duration|expect):/m.test(text)) return undefined;
-  if (/^#! ?\S*(sh|env \w*sh)\b/.test(text)) return 'script';
-  if (/^(- | {2}|[ {]*")?apiVersion"?:/m.test(text)) return 'manifest';
-  if (/^(([ {]*")?services"?:|include:\s+- )/m.test(text)) return 'compose';
-  if (/^ *(replicaCount|resourcesPreset|fullnameOverride|persistence|imageTag|enabled):/m.test(text))
-    return 'values';
-  if (KUSTOMIZATION_TEXT.test(text)) return 'manifest';
-  // The first version of Compose has its services at the top level.
-  if (/^ {1,4}image: *\S*zookeeper/m.test(text)) return 'compose';
-  return /^ *((cp-)?zookeeper|image):/m.test(text) ? 'values' : undefined;
-}
 
 export interface Deployment {
   readonly form: Form;

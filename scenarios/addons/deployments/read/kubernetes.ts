@@ -13,7 +13,8 @@ import {
   startsZooKeeper,
 } from './container.ts';
 import { mayHoldData, POD, POD_CONTAINER, POD_VOLUME, unknownKeys, WORKLOAD } from './known.ts';
-import { KUSTOMIZATION_TEXT, readKustomizations } from './kustomization.ts';
+import { KUSTOMIZATION_TEXT } from './forms.ts';
+import { readKustomizations } from './kustomization.ts';
 import { limitsOfPod } from './limits.ts';
 import {
   containersIn,

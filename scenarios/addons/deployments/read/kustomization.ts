@@ -4,10 +4,6 @@ import { KEEPS_PODS, KUSTOMIZATION, unknownKeys } from './known.ts';
 import { isKind } from './objects.ts';
 import type { Value } from './value.ts';
 
-/** A kustomization needs neither `apiVersion` nor `kind`. In Helm values, `resources` is a mapping, and no list. */
-export const KUSTOMIZATION_TEXT =
-  /^kind: *["']?(Kustomization|Component)\b|^(resources|bases|components|patches\w*):( *(#.*)?\r?\n){0,50} *(- |\[(?!\]))/m;
-
 export function readKustomizations(
   objects: readonly Value[],
 ): Pick<Platform, 'merged' | 'keepsPods'> & { readonly namespace: string | undefined } {

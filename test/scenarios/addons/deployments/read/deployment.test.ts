@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { formOf } from '../../../../../scenarios/addons/deployments/read/deployment.ts';
+import { formOf } from '../../../../../scenarios/addons/deployments/read/forms.ts';
 import { zooCfgText } from '../../../../../scenarios/addons/deployments/read/zoo-cfgs.ts';
 import { HAS_SHARED, SHARED } from '../../../../tools/projects.ts';
 import { compose, findingsIn, manifest, read } from './files.ts';
