@@ -1,6 +1,6 @@
 import type { Failure } from '../../scenarios/downtime/failures.ts';
 import { type DowntimeOptions, type LoadedSetup, loadSetup } from '../../scenarios/downtime/setup.ts';
-import { type Row, simulateRow } from '../../scenarios/downtime/table.ts';
+import { type MeasuredRow, measureRow, type Row } from '../../scenarios/downtime/table.ts';
 import { writeScenario } from '../../scenarios/format/scenario.ts';
 import { type Exceptions, reviewOf } from '../../scenarios/format/zoo-cfg/objections.ts';
 import { UsageError } from '../../scenarios/io/errors.ts';
@@ -10,7 +10,7 @@ import { reviewJson } from '../formats/command-json.ts';
 import { reviewText } from '../text/commands/check-text.ts';
 import { printable } from '../text/layout/display-width.ts';
 import type { DowntimeTable } from '../text/downtime/downtime-table.ts';
-import { downtimeText } from '../text/downtime/downtime-text.ts';
+import { DowntimePrinter } from '../text/downtime/downtime-text.ts';
 import { describedPlan, failureTitle } from '../text/downtime/failure-titles.ts';
 import { problemsText } from '../text/commands/problem-text.ts';
 import { downtimeJob, downtimeResult } from '../text/downtime/downtime-verdict.ts';
@@ -56,9 +56,21 @@ export async function showDowntime(
       started(deps, loaded, '1'),
     );
   const loaded = await loadStarted(deps, file, options);
-  const rows = await simulateRows(deps, loaded, options);
-  return reportTable(deps, { file, ...loaded, seeds: options.seeds, rows }, options);
+  const tableOf = (rows: readonly Row[]) => ({ file, ...loaded, seeds: options.seeds, rows });
+  const printer = openPrinter(deps, options);
+  const rows = await simulateRows(deps, loaded, options, (measured) => {
+    const table = tableOf(measured);
+    // Other settings never change the verdict, so it doesn't wait for them.
+    if (measured.length === loaded.failures.length)
+      printer?.answer({ ...table, ...downtimeResult(table, options, false) });
+    else printer?.figures(table);
+  });
+  return reportTable(deps, tableOf(rows), options, printer);
 }
+
+/** Undefined with `--json`, which is one document, and so is written at the end. */
+export const openPrinter = (deps: CommandLineDeps, { json }: DowntimeFlags): DowntimePrinter | undefined =>
+  json === true ? undefined : new DowntimePrinter((text) => deps.stdout.write(text), tableStyle(deps));
 
 /** The runs of `downtime` reject when the user interrupts them. This turns that rejection into undefined. */
 export async function unlessStopped<Result>(
@@ -101,23 +113,36 @@ async function started(deps: CommandLineDeps, loaded: LoadedSetup, seed: string)
   return { ...loaded, setup: setup ?? loaded.setup };
 }
 
-/** After an interrupt, returns the rows that are complete. */
+/**
+ * Measures all failures, and then tries other settings. `onFigures` gets the rows so far each time one is measured.
+ * After an interrupt, returns the rows that have figures.
+ */
 export async function simulateRows(
   deps: CommandLineDeps,
   loaded: LoadedSetup,
   { seeds, exceptions }: DowntimeFlags,
+  onFigures?: (rows: readonly Row[]) => void,
 ): Promise<readonly Row[]> {
   const { reasons } = reviewOf(loaded.warnings, exceptions);
   deps.stderr.write(problemsText(loaded.warnings, 'warning', reasons));
   // If the servers never serve, each run lasts to its limit and measures nothing.
   if (reasons?.some(({ cause }) => cause === 'defect')) return [];
   return withProgress(deps, 'downtime', async (progress) => {
-    const onRun = (failure: Failure): void => progress.update(() => positionText(loaded, failure));
+    let step = '';
+    const onRun = (failure: Failure): void => progress.update(() => step + positionText(loaded, failure));
     const control = { signal: deps.interruptSignal(), onRun };
+    const measured: MeasuredRow[] = [];
     const rows: Row[] = [];
     await unlessStopped(deps, async () => {
-      for (const failure of loaded.failures)
-        rows.push(await simulateRow(loaded.setup, failure, seeds, control));
+      for (const failure of loaded.failures) {
+        const one = await measureRow(loaded.setup, failure, seeds, control);
+        measured.push(one);
+        rows.push(one.row);
+        progress.clear();
+        onFigures?.(rows);
+      }
+      step = 'trying other settings, ';
+      for (const [index, { trySettings }] of measured.entries()) rows[index] = await trySettings();
     });
     return rows;
   });
@@ -131,6 +156,7 @@ export async function reportTable(
   deps: CommandLineDeps,
   table: DowntimeTable & LoadedSetup,
   options: DowntimeFlags,
+  printer: DowntimePrinter | undefined,
 ): Promise<ExitStatus> {
   const { json = false, save, strict, report: path } = options;
   // The page needs further runs. They come first, so that an interrupt among them is part of the result.
@@ -146,9 +172,9 @@ export async function reportTable(
   };
   despiteErrors([
     () =>
-      deps.stdout.write(
-        json ? downtimeJson(result, reviewJson(review, strict)) : downtimeText(result, tableStyle(deps)),
-      ),
+      printer
+        ? printer.end({ ...table, ...result })
+        : deps.stdout.write(downtimeJson(result, reviewJson(review, strict))),
     () => deps.stderr.write(json ? '' : reviewText(table.file, review, options)),
     () => save !== undefined && saveScenarios(deps, table, save),
     writePage,

@@ -3,7 +3,7 @@ import { printable } from '../text/layout/display-width.ts';
 import type { Terminal } from './deps.ts';
 import { withShortTokens } from '../../scenarios/explain/replay/token.ts';
 
-const CLEAR_LINE = '\r\u001b[2K';
+export const CLEAR_LINE = '\r\u001b[2K';
 /** Progress is shown only after this time, so short work prints none. */
 const QUIET_MS = 2_000;
 const INTERVAL_MS = 100;
@@ -56,7 +56,7 @@ export function showProgress(terminal: Terminal): Progress {
 export async function withProgress<Result>(
   terminal: Terminal,
   title: string,
-  work: (progress: Pick<Progress, 'update'> & { readonly end: () => void }) => Promise<Result>,
+  work: (progress: Pick<Progress, 'update' | 'clear'> & { readonly end: () => void }) => Promise<Result>,
 ): Promise<Result> {
   const progress = showProgress(terminal);
   let last = (): string => title;
@@ -66,7 +66,11 @@ export async function withProgress<Result>(
     progress.clear();
   };
   try {
-    return await work({ update: (text) => progress.update((last = text)), end });
+    return await work({
+      update: (text) => progress.update((last = text)),
+      clear: () => progress.clear(),
+      end,
+    });
   } finally {
     end();
   }

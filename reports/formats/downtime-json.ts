@@ -27,6 +27,7 @@ export function downtimeJson(
     leavesQuorum: row.failure.leavesQuorum,
     faultMs: faultMs(row.failure, ensemble),
     ...figuresJson(row.figures),
+    isUntried: row.isUntried,
     decidedBy: row.decidedBy.map(whatIfJson),
     keepsSessions: row.keepsSessions && whatIfJson(row.keepsSessions),
     defect: row.standstill?.defect,

@@ -36,6 +36,8 @@ export interface Row {
   /** For each seed, the longest time in which nobody could write, with the time of the fault. */
   readonly waitsMs: readonly number[];
   readonly worstSeed: string;
+  /** No other settings have been tried yet, so `decidedBy`, `keepsSessions` and `standstill` say nothing. */
+  readonly isUntried?: true;
   /** The settings for which another value made clients wait less. */
   readonly decidedBy: readonly SettingChange[];
   /** A session timeout with which fewer sessions ended. */
@@ -54,6 +56,13 @@ export interface SettingChange {
   readonly figures: Figures;
 }
 
+/** The figures of a failure. They're final, whatever the runs with other settings show. */
+export interface MeasuredRow {
+  readonly row: Row;
+  /** Tries other settings, and returns the complete row. If aborted, rejects with the signal's reason. */
+  readonly trySettings: () => Promise<Row>;
+}
+
 export interface TableControl {
   readonly signal: AbortSignal;
   readonly onRun?: (failure: Failure) => void;
@@ -64,13 +73,13 @@ const MAX_PATIENCE = 4;
 /** A run with a changed setting goes on this long after the last wait of the unchanged run, as it may wait longer. */
 const VARIATION_MARGIN_MS = 10_000;
 
-/** Simulates one failure. If aborted, rejects with the signal's reason. */
-export async function simulateRow(
+/** Simulates one failure with the ensemble's own settings. If aborted, rejects with the signal's reason. */
+export async function measureRow(
   setup: Setup,
   failure: Failure,
   seeds: Seeds,
   control: TableControl,
-): Promise<Row> {
+): Promise<MeasuredRow> {
   const runOnce = async (
     plan: RunPlan,
     index: number,
@@ -96,22 +105,46 @@ export async function simulateRow(
     return sampleOf(setup, failure, plan, await runOnce(plan, index, checkers, false));
   };
   const patience = isOfDisk(failure) ? MAX_PATIENCE : 1;
-  const { plan, samples } = await usualRuns(setup, failure, seeds.count, run, patience);
-  const shown = samples.slice(0, seeds.count);
+  const shown = await usualRuns(setup, failure, seeds.count, run, { patience, samples: [] });
+  const { plan, samples } = shown;
   const measured = {
     failure,
-    figures: figuresOf(shown),
-    waitsMs: shown.map(
+    figures: figuresOf(samples),
+    waitsMs: samples.map(
       ({ everybodyMs }) => everybodyMs + (failure.leavesQuorum ? 0 : (faultMs(failure, plan.ensemble) ?? 0)),
     ),
-    worstSeed: seeds.at(indexOfWorst(shown)),
+    worstSeed: seeds.at(indexOfWorst(samples)),
   };
+  return {
+    row: { ...measured, plan: shortened(failure, shown), decidedBy: [], isUntried: true },
+    async trySettings() {
+      // A comparison needs a few seeds, even if the figures have only one.
+      const usual = await usualRuns(setup, failure, SEEDS.few, run, shown);
+      const found = await withOtherSettings(failure, usual, run, !samples.every(hasReturned));
+      return { ...measured, plan: shortened(failure, { plan, samples: usual.samples }), ...found };
+    },
+  };
+}
+
+/** `--save` and `--real` cannot end a run early, so they get a plan that is only as long as it has to be. */
+function shortened(failure: Failure, { plan, samples }: Omit<UsualRuns, 'patience'>): RunPlan {
+  if (!isOfDisk(failure) || !samples.every(hasReturned)) return plan;
+  const neededMs = Math.ceil(Math.max(...samples.map(({ overAtMs }) => overAtMs))) + VARIATION_MARGIN_MS;
+  return { ...plan, durationMs: Math.min(plan.durationMs, neededMs) };
+}
+
+/** `showsStandstill` says that the service doesn't return in the row's figures. Adds further seeds to `samples`. */
+async function withOtherSettings(
+  failure: Failure,
+  { plan, samples }: UsualRuns,
+  run: Run,
+  showsStandstill: boolean,
+): Promise<Pick<Row, 'decidedBy' | 'keepsSessions' | 'standstill'>> {
   const usual = async (index: number): Promise<Sample> => (samples[index] ??= await run(plan, index));
   // No settings are tried if the service stays down: such runs are long, and may recover by mere chance.
   if (isOfDisk(failure) && !samples.every(hasReturned)) {
-    const isShown = !shown.every(hasReturned);
-    const standstill = isShown ? await explainStandstill(plan, failure, usual, run) : undefined;
-    return { ...measured, plan, decidedBy: [], standstill };
+    const standstill = showsStandstill ? await explainStandstill(plan, failure, usual, run) : undefined;
+    return { decidedBy: [], standstill };
   }
   const baseline = { run, plan, usual };
   const decidedBy: SettingChange[] = [];
@@ -122,10 +155,7 @@ export async function simulateRow(
   const keepsSessions = samples.some((sample) => endedIn(sample) > 0)
     ? await sessionKeeper(baseline, faultMs(failure, plan.ensemble) ?? 0)
     : undefined;
-  // `--save` and `--real` cannot end a run early, so they get a plan that is as long as it has to be.
-  const neededMs = Math.ceil(Math.max(...samples.map(({ overAtMs }) => overAtMs))) + VARIATION_MARGIN_MS;
-  const durationMs = isOfDisk(failure) ? Math.min(plan.durationMs, neededMs) : plan.durationMs;
-  return { ...measured, plan: { ...plan, durationMs }, decidedBy, keepsSessions };
+  return { decidedBy, keepsSessions };
 }
 
 /** The runs with the ensemble's own settings. Runs with a changed setting are compared with them. */
@@ -135,23 +165,33 @@ interface Baseline {
   readonly usual: (index: number) => Promise<Sample>;
 }
 
-/** Makes the runs with unchanged settings. If the service stays down in one, all are repeated with `MAX_PATIENCE`. */
+interface UsualRuns {
+  readonly plan: RunPlan;
+  readonly patience: number;
+  readonly samples: Sample[];
+}
+
+/**
+ * Adds runs with unchanged settings to the `earlier` ones, until there are `count`. If the service stays down in one,
+ * all are repeated with `MAX_PATIENCE`.
+ */
 async function usualRuns(
   setup: Setup,
   failure: Failure,
   count: number,
   run: Run,
-  patience: number,
-): Promise<{ plan: RunPlan; samples: Sample[] }> {
+  earlier: Omit<UsualRuns, 'plan'>,
+): Promise<UsualRuns> {
+  const { patience } = earlier;
   const plan = planOf(setup, failure, patience);
-  const samples: Sample[] = [];
-  for (let index = 0; index < Math.max(count, SEEDS.few); index++) {
-    const sample = await run(plan, index, true);
+  const samples = [...earlier.samples];
+  while (samples.length < count) {
+    const sample = await run(plan, samples.length, true);
     if (!hasReturned(sample) && patience < MAX_PATIENCE)
-      return usualRuns(setup, failure, count, run, MAX_PATIENCE);
+      return usualRuns(setup, failure, count, run, { patience: MAX_PATIENCE, samples: [] });
     samples.push(sample);
   }
-  return { plan, samples };
+  return { plan, patience, samples };
 }
 
 /** A figure of a run, and the least gain in it that is worth a change. */

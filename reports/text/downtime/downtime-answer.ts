@@ -13,7 +13,7 @@ import { objectionFinding } from '../commands/objection-finding.ts';
 import type { DowntimeTable } from './downtime-table.ts';
 import { failureTitle, seconds, siteName } from './failure-titles.ts';
 
-/** The first line of every report if the command fails. Lost writes that aren't accepted replace all other reasons. */
+/** The headline if the command fails. Lost writes that aren't accepted replace all other reasons. */
 export function verdictText(table: DowntimeTable): readonly string[] {
   const { file, objection } = table;
   if (objection === undefined) return [];
@@ -22,23 +22,43 @@ export function verdictText(table: DowntimeTable): readonly string[] {
   return [`${KINDS[kind].mark} ${loss === undefined ? what : `${file} fails. ${loss}`}`];
 }
 
-/** The sentences between the verdict and the tables. */
+/** The sentences below the headline, in a report that's written when all runs have ended. */
 export const openingTexts = (table: DowntimeTable): readonly string[] => [
   ...cautions(table),
+  ...stoppedText(table),
+  ...failedStartTexts(table),
   ...answer(table),
+  ...standstillTexts(table),
 ];
 
-/** Warnings that the simulation may differ from the user's servers. They are printed before the answer. */
+/** Warnings that the simulation may differ from the user's servers. They come first. */
 export const cautions = ({ setup: { assumed = [], settingsOf } }: DowntimeTable): readonly string[] => [
   ...assumed.slice(0, 1).map((text) => `${text}: see the warnings.`),
   ...(settingsOf === undefined ? [] : [unequalText(settingsOf)]),
 ];
 
+/** Says that the pods never start. It precedes the figures, which assume that they do. */
+export function failedStartTexts({ file, setup: { failedStart }, rows }: DowntimeTable): readonly string[] {
+  if (failedStart === undefined || rows.length === 0) return [];
+  return [
+    ...(failedStart.isCutOff
+      ? [`${file}: it is unknown whether the first start ends, because its run had too many events.`]
+      : [`${file}: the first start of the ensemble never ends.`, ...awayText(failedStart)]),
+    'The rest holds for servers that run all the same, without their probes.',
+  ];
+}
+
 const unequalText = (file: string): string =>
   `The servers have different settings, but all of them were simulated with those of ${printable(file)}: see the warnings. Name another file first to see the times with its settings.`;
 
-const stoppedText = ({ rows, stoppedOf }: DowntimeTable): readonly string[] =>
-  stoppedOf === undefined ? [] : [`Interrupted after ${rows.length} of ${counted(stoppedOf, 'failure')}.`];
+export function stoppedText({ rows, stoppedOf }: DowntimeTable): readonly string[] {
+  if (stoppedOf === undefined) return [];
+  const all = counted(stoppedOf, 'failure');
+  const tried = rows.filter(({ isUntried }) => !isUntried).length;
+  return rows.length === stoppedOf && tried < stoppedOf
+    ? [`Interrupted: the figures are complete, but other settings were tried for only ${tried} of ${all}.`]
+    : [`Interrupted after ${rows.length} of ${all}.`];
+}
 
 /** Lists the matching rows after a label, as in "Sessions end: leader paused for 12 s." Empty if none matches. */
 function rowsText(
@@ -57,9 +77,10 @@ const lossText = (table: DowntimeTable, has: (row: Row) => boolean): readonly st
 const isInVerdict = ({ failure }: Row, { objection }: DowntimeTable): boolean =>
   objection?.outcome === 'failed' && objection.names.includes(failure.id);
 
+/** Sums up the figures. It needs none of the runs with other settings. */
 export function answer(table: DowntimeTable): readonly string[] {
   const { file, setup, rows, realRelease, stoppedOf } = table;
-  if (rows.length === 0 && stoppedOf !== undefined) return stoppedText(table);
+  if (rows.length === 0 && stoppedOf !== undefined) return [];
   if (rows.length === 0)
     return [`${file}: nothing was run, because a known defect keeps a server from serving.`];
   const line = (label: string, has: (row: Row) => boolean): readonly string[] => rowsText(table, label, has);
@@ -70,26 +91,19 @@ export function answer(table: DowntimeTable): readonly string[] {
   const skipped = line('Not repeated on real servers', ({ real }) => real === undefined);
   const agreement = `ZooKeeper ${realRelease} agrees with every ${skipped.length > 0 ? 'other ' : ''}wait, within 25 % or half a second.`;
   return [
-    ...stoppedText(table),
-    ...(setup.failedStart
-      ? [
-          ...(setup.failedStart.isCutOff
-            ? [`${file}: it is unknown whether the first start ends, because its run had too many events.`]
-            : [`${file}: the first start of the ensemble never ends.`, ...awayText(setup.failedStart)]),
-          'The rest holds for servers that run all the same, without their probes.',
-        ]
-      : []),
     ...lossText(table, (row) => !isInVerdict(row, table)),
     ...[...sitesText(rows, setup), ...leaderText(rows, setup)].map((text) => `${file}: ${text}`),
     ...rows.flatMap(({ failure, figures: { unfinished } }) =>
       unfinished ? [`The ${failureTitle(failure, setup)} does not end: ${waitText(unfinished)}.`] : [],
     ),
     ...line('The service does not return', ({ figures }) => figures.everybodyMs.worst === Infinity),
-    ...rows.flatMap((row) => standstillText(row, setup)),
     ...line('Sessions end', ({ figures }) => figures.clients.some(({ ended }) => ended.worst > 0)),
     ...(realRelease === undefined ? [] : [...skipped, ...(differing.length > 0 ? differing : [agreement])]),
   ];
 }
+
+export const standstillTexts = ({ rows, setup }: DowntimeTable): readonly string[] =>
+  rows.flatMap((row) => standstillText(row, setup));
 
 function standstillText({ failure, standstill }: Row, setup: Setup): readonly string[] {
   if (standstill === undefined) return [];

@@ -59,7 +59,9 @@ const NO_TIMEOUT = 'no timeout';
 /** A start, an election and a few attempts to connect explain a wait up to this length. */
 const USUAL_WAIT_MS = 4000;
 
-export function decidersText({ decidedBy, figures, standstill }: Row, setup: Setup, between = ', '): string {
+export function decidersText(row: Row, setup: Setup, between = ', '): string {
+  const { decidedBy, figures, standstill, isUntried } = row;
+  if (isUntried) return 'not tried';
   if (standstill?.defect !== undefined) return `the defect ${standstill.defect}`;
   if (decidedBy.length > 0)
     return decidedBy.map(({ setting, from }: SettingChange) => valueText(setting, from, setup)).join(between);

@@ -55,7 +55,7 @@ export function notes({ setup, seeds, rows }: DowntimeTable): readonly string[] 
       ? `One run each, with the seed ${seeds.at(0)}.`
       : `Medians of ${counted(seeds.count, 'seed')}; a worst run that stands out is in brackets.`,
     ...(hasRepair ? ['+: nobody can write while the fault lasts, and this time comes after its end.'] : []),
-    ...(rows.some((row) => row.decidedBy.length === 0)
+    ...(rows.some((row) => !row.isUntried && row.decidedBy.length === 0)
       ? ['A setting is named only if runs with another value were faster, by a paired test.']
       : []),
     ...(rows.some(({ failure }) => isAtElection(failure))

@@ -40,6 +40,17 @@ export function painted(lines: readonly PaintedRow[], { columns }: TableStyle): 
   return lines.flatMap(([paint], index) => (rows[index] ?? []).map((line) => paint(line)));
 }
 
+/**
+ * Lays out a table whose rows are printed one at a time. The `samples` decide the widths of the columns. A longer cell
+ * pushes the rest of its row to the right, as far as the terminal has room.
+ */
+export function rowPainter(
+  samples: readonly (readonly string[])[],
+  { columns = Infinity }: TableStyle,
+): (row: PaintedRow) => readonly string[] {
+  return ([paint, cells]) => rowLines(cells, columnWidths([...samples, cells], columns)).map(paint);
+}
+
 interface RowGroup {
   readonly title: string;
   readonly rows: readonly (readonly string[])[];

@@ -190,12 +190,12 @@ describe('`zabsim downtime`', () => {
     expect(stdout).toMatch(/^power failure for 30 s +lost writes/m);
   });
 
-  it('says first that the loss of a site without a quorum stops the service', async () => {
+  it('starts its answer with the loss of a site, if that leaves no quorum', async () => {
     const servers = [1, 2].map((sid) => `server.${sid}=zk${sid}:2888:3888\n`).join('');
     const { stdout } = await zabsim('downtime zoo.cfg --site zk1 --seeds 1..1 --sessions 200s', {
       disk: { 'zoo.cfg': ONE_SERVER['zoo.cfg'].replace('=200', '=10000') + servers },
     });
-    expect(stdout).toMatch(/^zoo\.cfg: losing the site of zk1 stops the service until that site is back/);
+    expect(stdout).toMatch(/\n\nzoo\.cfg: losing the site of zk1 stops the service until that site is back/);
   });
 
   it('saves short scenarios without a mistake, which have one entry for equal clients', async () => {

@@ -1,8 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { defined } from '../../../protocol/assert.ts';
-import { downtimeText } from '../../../reports/text/downtime/downtime-text.ts';
+import { downtimeText } from '../../support/reports/downtime-text.ts';
 import { downtimeResult } from '../../../reports/text/downtime/downtime-verdict.ts';
-import { PLAIN } from '../../../reports/text/layout/colours.ts';
 import type { Figures } from '../../../scenarios/downtime/measure.ts';
 import { loadSetup } from '../../../scenarios/downtime/setup.ts';
 import type { Row } from '../../../scenarios/downtime/table.ts';
@@ -59,18 +58,18 @@ describe('the report of `zabsim downtime`', () => {
       }));
     const table = { ...loaded, file: 'zoo.cfg', seeds: SEEDS, rows };
     const result = downtimeResult(table, { exceptions: { accepts } }, false);
-    return downtimeText(result, { columns: undefined, palette: PLAIN });
+    return downtimeText(result);
   }
 
-  it("starts with the reason for the failure, and not with a loss that the user's statement accepts", () => {
+  it("gives the reason for the failure as its verdict, and not a loss that the user's statement accepts", () => {
     expect(reportOf('forceSync=no', { figures: figures(1) }, ['power-failure'])).toMatch(
-      /^✘ zoo\.cfg fails: noFsync\.\n\nAcknowledged writes are lost: power failure/,
+      /^✘ zoo\.cfg fails: noFsync\.\n\nAcknowledged writes are lost: power failure/m,
     );
   });
 
   it('says that writes are lost if only the real servers lost them', () => {
     expect(reportOf('', { figures: figures(0), real: figures(1) })).toMatch(
-      /^✘ zoo\.cfg fails\. Acknowledged writes are lost: power failure/,
+      /^✘ zoo\.cfg fails\. Acknowledged writes are lost: power failure/m,
     );
   });
 });

@@ -3,20 +3,19 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { defined } from '../../../protocol/assert.ts';
 import { downtimeJson } from '../../../reports/formats/downtime-json.ts';
-import { downtimeText } from '../../../reports/text/downtime/downtime-text.ts';
+import { downtimeText } from '../../support/reports/downtime-text.ts';
 import { failureTitle } from '../../../reports/text/downtime/failure-titles.ts';
-import { PLAIN } from '../../../reports/text/layout/colours.ts';
 import type { FailureId } from '../../../scenarios/downtime/failures.ts';
 import { type Sample, sampleOf } from '../../../scenarios/downtime/measure.ts';
 import { crash, entry, planOf } from '../../../scenarios/downtime/plans.ts';
 import { type DowntimeOptions, type LoadedSetup, loadSetup } from '../../../scenarios/downtime/setup.ts';
 import { explainStandstill } from '../../../scenarios/downtime/sick-disks.ts';
-import { agreesWithReal, type Row, simulateRow } from '../../../scenarios/downtime/table.ts';
+import { agreesWithReal, measureRow, type Row } from '../../../scenarios/downtime/table.ts';
 import { named } from '../../../scenarios/fuzz/generator/builders.ts';
 import { parseSeedRange } from '../../../scenarios/io/seeds.ts';
 import { withTimeline } from '../../../sim/model/plan/edit-plan.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
-import { newFolder, realCommandLine } from '../../support/reports/real-command-line.ts';
+import { newFolder, type Printed, realCommandLine } from '../../support/reports/real-command-line.ts';
 import { DISK } from '../../../scenarios/io/files.ts';
 
 const SEEDS = defined(parseSeedRange('1..3'), 'seeds');
@@ -52,8 +51,10 @@ const failureOf = ({ failures }: LoadedSetup, id: FailureId): LoadedSetup['failu
     id,
   );
 
-const rowOf = (loaded: LoadedSetup, id: FailureId): Promise<Row> =>
-  simulateRow(loaded.setup, failureOf(loaded, id), SEEDS, { signal: new AbortController().signal });
+const rowOf = async (loaded: LoadedSetup, id: FailureId): Promise<Row> =>
+  (
+    await measureRow(loaded.setup, failureOf(loaded, id), SEEDS, { signal: new AbortController().signal })
+  ).trySettings();
 
 /** One run with a seed that no table has used. */
 function runOnce(loaded: LoadedSetup, id: FailureId): Sample {
@@ -150,7 +151,7 @@ describe('a row of `zabsim downtime`', () => {
     };
     expect(agreesWithReal(row)).toBe(agrees);
     const table = { file: 'zoo.cfg', setup: loaded.setup, seeds: SEEDS, rows: [row], realRelease: '3.8.0' };
-    expect(downtimeText(table, { columns: undefined, palette: PLAIN })).toContain(mark);
+    expect(downtimeText(table)).toContain(mark);
     expect(JSON.parse(downtimeJson(table))).toMatchObject({
       sessions: [{ askedMs: 60_000, grantedMs: 40_000, clients: 13 }],
       failures: [{ id: 'leader-killed', struck: ['zk3'], everybodyMs: { median: 1000 }, real: { agrees } }],
@@ -173,7 +174,7 @@ describe('a row of `zabsim downtime`', () => {
       { ...row, failure: failureOf(loaded, 'rolling-restart') },
     ];
     const table = { file: 'zoo.cfg', setup: loaded.setup, seeds: SEEDS, rows, realRelease: '3.8.0' };
-    expect(downtimeText(table, { columns: undefined, palette: PLAIN })).toContain(
+    expect(downtimeText(table)).toContain(
       'Not repeated on real servers: rolling restart.\nZooKeeper 3.8.0 agrees with every other wait',
     );
   });
@@ -181,10 +182,7 @@ describe('a row of `zabsim downtime`', () => {
 
 describe('a sick disk in `zabsim downtime`', () => {
   const textOf = ({ setup }: LoadedSetup, row: Row): string =>
-    downtimeText(
-      { file: 'zoo.cfg', setup, seeds: SEEDS, rows: [row] },
-      { columns: undefined, palette: PLAIN },
-    ).replace(/\s+/g, ' ');
+    downtimeText({ file: 'zoo.cfg', setup, seeds: SEEDS, rows: [row] }).replace(/\s+/g, ' ');
 
   it('ends the service of the newest release at an election, and the report names the defect and the way out, but no setting', async () => {
     const loaded = three(['initLimit=3', 'syncLimit=2']);
@@ -290,7 +288,7 @@ describe('the failures of an ensemble', () => {
 });
 
 describe('`zabsim downtime`', () => {
-  it('says first how long a standalone server is down and that it loses writes, and saves runs that show it', async () => {
+  it('says how long a standalone server is down and that it loses writes, and saves runs that show it', async () => {
     const folder = join(newFolder(), 'rows');
     const flags = ['--jvm-flags', '-Dzookeeper.forceSync=no'];
     const { status, stdout } = await realCommandLine([
@@ -304,11 +302,34 @@ describe('`zabsim downtime`', () => {
     ]);
     expect(status).toBe(1);
     expect(stdout.replace(/\s+/g, ' ')).toMatch(
-      /^✘ \S+ fails\. Acknowledged writes are lost: power failure for 30 s\. \S+ if the server is killed, nobody can write until it is started again, and then for [01]\.\d s\./,
+      / ✘ \S+ fails\. Acknowledged writes are lost: power failure for 30 s\. \S+ if the server is killed, nobody can write until it is started again, and then for [01]\.\d s\./,
     );
     expect(
       (await realCommandLine(['run', join(folder, '5-power-failure.yaml'), '--seeds', '1..3'])).status,
     ).toBe(1);
+  });
+
+  describe('with a standalone server', () => {
+    const words = ['downtime', zooCfg(0), '--sessions', '40s', '--seeds', '1..1'];
+    const hasFigures = ({ stdout }: Printed): boolean => stdout.includes('killed for 30 s');
+    const hasAnswer = ({ stdout }: Printed): boolean => stdout.includes('if the server is killed');
+
+    it('prints each row as soon as it is measured', async () => {
+      const { status, stdout } = await realCommandLine(words, { interruptWhen: hasFigures });
+      expect(stdout).toMatch(
+        /^Failure .*\n.*killed for 30 s +\+\d.*\n\n[^]*Interrupted after 1 of \d+ failures/,
+      );
+      expect(status).toBe(130);
+    });
+
+    it('answers before it tries settings, and an interrupt then keeps the figures and names no setting', async () => {
+      const whole = await realCommandLine(words);
+      const { status, stdout } = await realCommandLine(words, { interruptWhen: hasAnswer });
+      const [figures = '', rest] = stdout.split('\nInterrupted: the figures are complete');
+      expect(whole.stdout).toContain(`${figures}\nAfter `);
+      expect(rest).toMatch(/^, but other settings were tried for only 0 of/);
+      expect([status, stdout.includes('decided by')]).toEqual([130, false]);
+    });
   });
 
   it.each([
@@ -334,8 +355,6 @@ it('a table says whose settings it has simulated, if the servers have different 
   const loaded = loadSetup([first, same, other].join(), {}, DISK);
   const rows = [await rowOf(loaded, 'follower-killed')];
   const table = { file: 'zoo.cfg', setup: loaded.setup, seeds: SEEDS, rows };
-  expect(downtimeText(table, { columns: undefined, palette: PLAIN })).toMatch(
-    /^The servers have different settings/,
-  );
+  expect(downtimeText(table)).toMatch(/^The servers have different settings/);
   expect(loadSetup([first, same, same].join(), {}, DISK).setup.settingsOf).toBeUndefined();
 });

@@ -118,6 +118,8 @@ export interface DowntimeFailureJson extends CheckedWaits {
   readonly leavesQuorum: boolean;
   /** If no quorum survives: how long the fault lasts. The waits then count from its end. */
   readonly faultMs?: number;
+  /** An interrupt came before other settings were tried, so the next four fields say nothing. */
+  readonly isUntried?: true;
   /** The changes of settings that have shortened the wait. */
   readonly decidedBy: readonly SettingChangeJson[];
   /** A session timeout with which fewer sessions have expired. */

@@ -11,6 +11,7 @@ import {
   loadStarted,
   positionText,
   refuseCredentials,
+  openPrinter,
   reportTable,
   simulateRows,
   unlessStopped,
@@ -54,6 +55,8 @@ export async function showRealDowntime(
     checkRealPlan(setup.plan, servers);
     const progress = showProgress(deps);
     const rows: Row[] = [];
+    const table = { file, ...loaded, seeds, rows, realRelease: servers.release };
+    const printer = openPrinter(deps, options);
     try {
       for (const row of await simulateRows(deps, loaded, options)) {
         const onProgress = (round: number, atMs: number): void =>
@@ -65,10 +68,12 @@ export async function showRealDowntime(
         const measured = await unlessStopped(deps, measure);
         if (measured === undefined) break;
         rows.push(measured);
+        progress.clear();
+        printer?.figures(table);
       }
     } finally {
       progress.clear();
     }
-    return reportTable(deps, { file, ...loaded, seeds, rows, realRelease: servers.release }, options);
+    return reportTable(deps, table, options, printer);
   });
 }

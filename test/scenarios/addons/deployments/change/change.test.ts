@@ -309,7 +309,7 @@ describe('`zabsim downtime`', () => {
     expect([status, stdout]).toEqual([
       1,
       expect.stringMatching(
-        /^✘ zk fails: .*first-start.\n\nzk: the first start .* never ends.\n.*OrderedReady/,
+        /^zk: the first start .* never ends.\n.*OrderedReady[^]*\n✘ zk fails: .*first-start/,
       ),
     ]);
   });
