@@ -1,12 +1,36 @@
 /** What a command is, and what an add-on can give to the command line. */
 import type { Command } from 'commander';
 import type { KindOf } from '../../scenarios/fuzz/kinds/serve.ts';
-import type { CommandLineDeps } from './deps.ts';
+import type { CommandLineDeps, Output } from './deps.ts';
 import type { ExitStatus } from './exit-status.ts';
 import type { EnsembleReader } from '../../scenarios/format/ensemble-reader.ts';
 
 /** The code of a command. Commander passes the arguments, and then the options. */
 export type CommandCode = (deps: CommandLineDeps, ...given: never[]) => ExitStatus | Promise<ExitStatus>;
+
+/** The code for `--watch`, which runs a command again and again. */
+export type WatchCode = (deps: CommandLineDeps, command: WatchedCommand) => Promise<ExitStatus>;
+
+export interface WatchedCommand {
+  /** The arguments as they were typed, because a wildcard may match other files later. */
+  readonly patterns: readonly string[];
+  readonly options: object;
+  readonly inputs: readonly OptionInput[];
+  /** Calls `code` inside each add-on's `around`. With `--class-path`, each call starts a JVM with fresh classes. */
+  readonly inAddons: (
+    deps: CommandLineDeps,
+    code: (options: object) => Promise<ExitStatus>,
+  ) => Promise<ExitStatus>;
+  /** Prints an error as if it had ended the command, and returns its status. */
+  readonly reportError: (error: unknown, stderr: Output) => ExitStatus;
+}
+
+/** The files that an option of an add-on names, such as those on the class path. */
+export interface OptionInput {
+  readonly name: string;
+  /** Returns a text for each file, which has its absolute path and changes whenever the file does. */
+  readonly stamps: () => readonly string[];
+}
 
 export interface CommandDefinition {
   readonly name: string;
@@ -21,6 +45,8 @@ export interface CommandDefinition {
   readonly addOptions: (command: Command) => Command;
   /** The code is loaded only when the command runs, so that `--help` loads neither the simulator nor YAML. */
   readonly load: () => Promise<CommandCode>;
+  /** Loads the code that replaces that of `load` if `--watch` is given. */
+  readonly loadWatch?: () => Promise<WatchCode>;
 }
 
 export interface CommandGroup {
@@ -60,6 +86,8 @@ export interface Addon {
     invocation: Invocation,
     command: (options: object) => Promise<ExitStatus>,
   ): Promise<ExitStatus>;
+  /** What `run --watch` has to follow for the add-on's options, beside the files that the scenarios read. */
+  optionInput?(options: object): Promise<OptionInput> | undefined;
   /** Loads the kinds of fuzzing campaign that the add-on provides. Each worker process of a campaign calls this. */
   campaignKinds?(): Promise<KindOf>;
 }

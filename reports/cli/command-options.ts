@@ -65,6 +65,12 @@ export const run = (command: Command): Command =>
       .option(...CONFIG)
       .option(...TIMELINE)
       .option(...VERBOSE)
+      .addOption(
+        new Option(
+          '--watch',
+          'run a scenario again whenever one of its files changes, until Ctrl-C',
+        ).conflicts('swarm'),
+      )
       .optionsGroup('Many runs and random scenarios:')
       .addOption(varyOption().conflicts('swarm'))
       .option(
@@ -80,7 +86,7 @@ export const run = (command: Command): Command =>
       .option('--save <file>', 'with --swarm: also write the generated run as a scenario file')
       .optionsGroup(REPORT_OPTIONS)
       .option(...STRICT),
-    ['seeds', 'swarm', 'save', 'jobs', 'bail'],
+    ['seeds', 'swarm', 'save', 'jobs', 'bail', 'watch'],
   );
 
 export const replay = (command: Command): Command =>

@@ -17,6 +17,7 @@ const CORE_GROUPS: readonly CommandGroup[] = [
         page: 'getting-started.md',
         addOptions: options.run,
         load: async () => (await import('./run.ts')).runScenarios,
+        loadWatch: async () => (await import('./watch/run-watch.ts')).watchScenarios,
       },
       {
         name: 'fuzz',

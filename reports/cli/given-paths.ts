@@ -33,7 +33,7 @@ function onePath(word: string): string {
 const WILDCARD = /[*?]/;
 
 /** Expands the wildcards in a word. As in sh, the matches are sorted, and a pattern without a match is kept. */
-function pathsOf(word: string): readonly string[] {
+export function pathsOf(word: string): readonly string[] {
   const path = localPath(word);
   if (existsSync(path)) return [path];
   if (!WILDCARD.test(word)) return [word];

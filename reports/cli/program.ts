@@ -12,7 +12,7 @@ import { typedWords } from '../text/layout/shell-words.ts';
 import type { Addon, CommandCode, CommandDefinition, Invocation } from './addon.ts';
 import { ADDONS } from './addons.ts';
 import { COMMAND_GROUPS } from './commands.ts';
-import type { ProcessDeps } from './deps.ts';
+import type { CommandLineDeps, ProcessDeps } from './deps.ts';
 import { EXIT_STATUS_MEANINGS, ExitStatus } from './exit-status.ts';
 import { argumentsOf, optionsOf } from './given-paths.ts';
 import { refuseCancelledOptions } from './repeated-options.ts';
@@ -28,7 +28,7 @@ export async function runCommandLine(deps: ProcessDeps, words: readonly string[]
   let status: ExitStatus = ExitStatus.PASSED;
   const program = createProgram(deps);
   for (const { job, commands } of COMMAND_GROUPS)
-    for (const { name, summary, description, examples = [], page, addOptions, load } of commands)
+    for (const { name, summary, description, examples = [], page, addOptions, ...code } of commands)
       refuseCancelledOptions(addOptions(program.command(name)))
         .helpGroup(`${job}:`)
         .summary(summary)
@@ -38,11 +38,7 @@ export async function runCommandLine(deps: ProcessDeps, words: readonly string[]
         // Commander passes the arguments, the options, and the command itself.
         .action(async (...given: unknown[]) => {
           const command = given.at(-1) as Command;
-          status = await runCommand(deps, load, {
-            name,
-            words: argumentsOf(command),
-            options: optionsOf(command),
-          });
+          status = await runCommand(commandLineDeps(deps), code, command);
         });
   try {
     const help = shortHelp(program, words);
@@ -61,16 +57,34 @@ const withExamples = (description: string, examples: readonly string[]): string 
     : [description, '', 'Examples:', ...examples.map((words) => `  zabsim ${words}`)].join('\n');
 
 async function runCommand(
-  processDeps: ProcessDeps,
-  load: CommandDefinition['load'],
-  invocation: Invocation,
+  deps: CommandLineDeps,
+  { load, loadWatch }: Pick<CommandDefinition, 'load' | 'loadWatch'>,
+  command: Command,
 ): Promise<ExitStatus> {
+  const invocation = { name: command.name(), words: argumentsOf(command), options: optionsOf(command) };
+  const { words, options } = invocation;
   const code = await (codeOfAddon(invocation) ?? load());
-  const deps = commandLineDeps(processDeps);
-  await noteNewerReleases(deps, invocation.options);
-  // Each add-on calls the next one, and the last one calls the command.
+  await noteNewerReleases(deps, options);
+  if (loadWatch === undefined || !('watch' in options))
+    return inAddons(deps, invocation, async (all) => code(deps, ...([...words, all] as never[])));
+  return (await loadWatch())(deps, {
+    patterns: command.processedArgs.flat() as string[],
+    options,
+    inputs: await Promise.all(ADDONS.flatMap((addon) => addon.optionInput?.(options) ?? [])),
+    // The add-ons get no scenarios to check early, because a mistake in one must not stop the others.
+    inAddons: (own, round) => inAddons(own, { ...invocation, words: [] }, round),
+    reportError,
+  });
+}
+
+/** Each add-on calls the next one, and the last one calls the command. */
+function inAddons(
+  deps: CommandLineDeps,
+  invocation: Invocation,
+  command: (options: object) => Promise<ExitStatus>,
+): Promise<ExitStatus> {
   const runInside = async ([addon, ...inner]: readonly Addon[], options: object): Promise<ExitStatus> => {
-    if (addon === undefined) return code(deps, ...([...invocation.words, options] as never[]));
+    if (addon === undefined) return command(options);
     const next = (all: object): Promise<ExitStatus> => runInside(inner, all);
     return addon.around?.(deps, { ...invocation, options }, next) ?? next(options);
   };

@@ -24,22 +24,27 @@ export interface RunOptions extends SeedOptions, OutputOptions, SourceOptions, T
   readonly java?: (JavaClients & { readonly forWorkers: ScenarioCampaignSetup['clients'] }) | undefined;
   /** False after `--no-causes`. */
   readonly causes?: boolean;
+  /** With `--watch`, this aborts when a newer edit cancels the runs. Their report files are then not written. */
+  readonly outdated?: AbortSignal;
 }
 
+export const reportsOf = ({ report = [], junit }: RunOptions): readonly ReportFile[] =>
+  junit === undefined ? report : [...report, { format: 'junit', file: junit }];
+
 /** Opens the report files. Call it before the runs, so that an unwritable path is reported at once. */
-export function openReports(
-  { report = [], junit, save }: RunOptions,
-  isComparison = false,
-): readonly OpenReport[] {
-  if (!isComparison && report.some(({ format }) => format === 'csv'))
+export function openReports(options: RunOptions, isComparison = false): readonly OpenReport[] {
+  const { save, outdated } = options;
+  const reports = reportsOf(options);
+  if (!isComparison && reports.some(({ format }) => format === 'csv'))
     throw new UsageError('--report csv is for a comparison of variants; add --vary, and leave out --seed');
-  const reports = junit === undefined ? report : [...report, { format: 'junit' as const, file: junit }];
   const created = reports.map(({ format, file }): CreatedFile => ({ kind: format, path: file }));
   checkDistinct(save === undefined ? created : [...created, { kind: 'scenario', path: save }]);
-  return reports.map(({ format, file }) => ({
-    format,
-    file: createFile({ kind: format, path: file }),
-  }));
+  return reports.map(({ format, file: path }) => {
+    const file = createFile({ kind: format, path });
+    if (outdated?.aborted === true) file.discard();
+    outdated?.addEventListener('abort', file.discard);
+    return { format, file };
+  });
 }
 
 export function checkOptions(

@@ -52,20 +52,34 @@ export async function runScenarios(
   checkOptions(names, options);
   const scenarios = scenariosIn(deps, names);
   const sources = await loadSources(deps, scenarios, { ...options, variants: 'all' });
-  if (sources.length <= Math.max(1, scenarios.length)) return runSources(deps, sources, options);
+  const compare = await comparisonOf(deps, sources, scenarios.length, options);
+  return compare?.() ?? runSources(deps, sources, options);
+}
+
+/** Returns a function that compares the variants of so many `scenarios`, or undefined if they run one by one. */
+export async function comparisonOf(
+  deps: CommandLineDeps,
+  sources: readonly PlanSource[],
+  scenarios: number,
+  options: RunOptions,
+): Promise<(() => Promise<ExitStatus>) | undefined> {
+  if (sources.length <= Math.max(1, scenarios)) return undefined;
   const { compareVariants, subjectsOf } = await import('./compare.ts');
   // ZABSIM_SEED asks for single runs, as --seed does.
   const isOfOneSeed = options.seeds === undefined && givenSeed(options, deps) !== undefined;
   const subjects = isOfOneSeed ? undefined : subjectsOf(sources, options);
-  if (subjects === undefined) return runSources(deps, sources, options);
-  return compareVariants(deps, subjects, openReports(options, true), { ...options, command: 'zabsim run' });
+  if (subjects === undefined) return undefined;
+  return () =>
+    compareVariants(deps, subjects, openReports(options, true), { ...options, command: 'zabsim run' });
 }
 
 const TIMELINE_OF_SEEDS =
   'note: --timeline needs a single run, so use --seed N. With --seeds, --verbose shows the timelines of failed runs.\n';
 
-/** Callbacks with which `zabsim replay` compares its run with the recorded one. */
+/** Callbacks for `zabsim replay`, which compares its run with the recorded one, and for `--watch`. */
 interface RunHooks {
+  /** Called after the last seed of each scenario. */
+  readonly onEnd?: (source: PlanSource, end: SeriesEnd) => void;
   /** Gets each run that has ended, and may add to it. */
   readonly beforeReport?: (run: RunRecord) => Promise<RunRecord>;
   readonly afterReport?: (run: RunRecord) => void;
@@ -113,6 +127,7 @@ export async function runSources(
         source,
         seedsOf(source),
       );
+      hooks.onEnd?.(source, ended);
       if (ended === 'interrupted' || (ended === 'failed' && bail)) break;
     }
   } catch (error) {

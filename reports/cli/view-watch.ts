@@ -3,30 +3,19 @@ import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { setTimeout as sleep } from 'node:timers/promises';
-import { loadPlanSources } from '../../scenarios/load/sources.ts';
-import { orElse } from '../../sim/kernel/errors.ts';
 import { BadInput, UsageError } from '../../scenarios/io/errors.ts';
-import { statOf } from '../../scenarios/io/files.ts';
 import { pageWith } from '../formats/page-file.ts';
 import type { FileChange, RunRequest } from '../page/run-request.ts';
 import { printable } from '../text/layout/display-width.ts';
 import { problemsText } from '../text/commands/problem-text.ts';
 import type { CommandLineDeps } from './deps.ts';
-import type { InputFiles } from '../../scenarios/format/ensemble-reader.ts';
+import { WatchedInputs } from './watch/watched-inputs.ts';
 
 export interface WatchedFile {
   readonly scenario: string;
-  readonly config: string | undefined;
   /** Reads the files. Rejects with BadInput or UsageError if they have a mistake. */
-  load(): Promise<RunRequest>;
+  load(deps: CommandLineDeps): Promise<RunRequest>;
 }
-
-/**
- * The files are polled this often. Events of the file system get lost when an editor saves by renaming, and on the
- * mounts of containers.
- */
-const POLL_MS = 200;
 
 /** Returns when the user interrupts. `onStart` gets the address of the page. */
 export async function watchFile(
@@ -35,17 +24,20 @@ export async function watchFile(
   onStart: (address: string) => Promise<void>,
 ): Promise<void> {
   const signal = deps.interruptSignal();
-  const inputFiles = await deps.inputFiles();
-  let stamps = stampsOfInputs(file, inputFiles);
-  const server = new PageServer(deps.pages.built(), await file.load());
+  let inputs = new WatchedInputs();
+  const load = (): Promise<RunRequest> =>
+    file.load({
+      ...deps,
+      withInputFiles: (loadFrom) => deps.withInputFiles((files) => loadFrom(inputs.following(files))),
+    });
+  const server = new PageServer(deps.pages.built(), await load());
   try {
     const address = await server.start();
     deps.stderr.write(`The page follows ${printable(file.scenario)}. Ctrl-C ends this.\n`);
     await onStart(address);
-    while (await sleep(POLL_MS, true, { signal }).catch(() => false)) {
-      if ([...stamps].every(([path, stamp]) => stampOf(path) === stamp)) continue;
-      stamps = stampsOfInputs(file, inputFiles);
-      const change = await changeOf(file);
+    while ((await inputs.nextChange(signal)).length > 0) {
+      inputs = new WatchedInputs();
+      const change = await changeOf(load);
       if ('problems' in change) deps.stderr.write(`${change.problems}\n`);
       server.tell(change);
     }
@@ -54,38 +46,14 @@ export async function watchFile(
   }
 }
 
-async function changeOf(file: WatchedFile): Promise<FileChange> {
+async function changeOf(load: () => Promise<RunRequest>): Promise<FileChange> {
   try {
-    return { request: await file.load() };
+    return { request: await load() };
   } catch (error) {
     if (error instanceof BadInput) return { problems: problemsText(error.problems).trimEnd() };
     if (error instanceof UsageError) return { problems: `error: ${printable(error.message)}` };
     throw error;
   }
-}
-
-/** The stamps of the scenario and the files that it names. Each is taken before the read, so no change is missed. */
-function stampsOfInputs(
-  { scenario, config }: WatchedFile,
-  inputFiles: InputFiles,
-): ReadonlyMap<string, string> {
-  const stamps = new Map<string, string>();
-  const files: InputFiles = {
-    ...inputFiles,
-    read(path, mayBeLarge) {
-      if (!stamps.has(path)) stamps.set(path, stampOf(path));
-      return inputFiles.read(path, mayBeLarge);
-    },
-  };
-  // Only the reads matter here. `load` reports the mistakes.
-  orElse(undefined, () => loadPlanSources([scenario], { config, files, variants: 'warn' }));
-  return stamps;
-}
-
-/** A stamp is a text of a file's inode, size and times, which changes whenever the file does. */
-function stampOf(path: string): string {
-  const { ino, size, ctimeMs, mtimeMs } = statOf(path) ?? {};
-  return [ino, size, ctimeMs, mtimeMs].join();
 }
 
 /**

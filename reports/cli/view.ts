@@ -64,10 +64,10 @@ async function watchScenario(
     throw new UsageError(
       '--watch needs a scenario file of your own; try `zabsim view my-scenario.yaml --watch`',
     );
-  const load = async (): Promise<RunRequest> =>
-    requestOf(await loadRun(deps, scenario, { ...options, variants: 'warn' }, DEFAULT_SEED), options);
+  const load = async (watching: CommandLineDeps): Promise<RunRequest> =>
+    requestOf(await loadRun(watching, scenario, { ...options, variants: 'warn' }, DEFAULT_SEED), options);
   const { watchFile } = await import('./view-watch.ts');
-  await watchFile(deps, { scenario, config: options.config, load }, async (address) => {
+  await watchFile(deps, { scenario, load }, async (address) => {
     deps.stdout.write(`${address}\n`);
     if (open) await openPage(deps, address);
   });

@@ -26,7 +26,7 @@ export function withFoldersOpened(
 ): NamedScenarios {
   const skipped: string[] = [];
   const all = names.flatMap((name) => {
-    if (namedPath(name) !== undefined || statOf(name)?.isDirectory() !== true) return name;
+    if (!isFolder(name)) return name;
     const found: string[] = [];
     const files = yamlFilesIn(name);
     const counts = files.every(isOtherYaml) ? countsToo : (file: string) => !isOtherYaml(file);
@@ -38,6 +38,14 @@ export function withFoldersOpened(
   const bases = mereBasesAmong(all, names);
   return { scenarios: all.filter((file) => !bases.includes(file)), skipped, bases };
 }
+
+/** The files from which `withFoldersOpened` chooses. It reads none of them. */
+export const filesAmong = (names: readonly string[]): readonly string[] =>
+  names.flatMap((name) => (isFolder(name) ? yamlFilesIn(name) : name));
+
+/** A scenario of the library wins over a folder with its name. */
+const isFolder = (name: string): boolean =>
+  statOf(name)?.isDirectory() === true && namedPath(name) === undefined;
 
 /**
  * The files that another one extends, and that aren't scenarios themselves. One without faults counts as one only if

@@ -55,5 +55,10 @@ export const java: Addon = {
     return withClassPath(deps, options, (host) => command({ ...options, java: host }));
   },
 
+  optionInput: ({ classPath }: ClassOptions) =>
+    classPath === undefined
+      ? undefined
+      : import('./cli/class-path.ts').then(({ classPathInput }) => classPathInput(classPath)),
+
   campaignKinds: async () => (await import('../../../scenarios/addons/java/campaigns/kinds.ts')).kindWithJava,
 };

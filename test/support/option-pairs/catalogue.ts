@@ -24,7 +24,7 @@ import {
 } from './samples/java-clients.ts';
 import { FUZZ_QUEUE, FUZZ_QUEUE_RESUME, WORKER } from './samples/queue.ts';
 import { HISTORY, LOGS, NOTES } from './samples/real-world.ts';
-import { REPLAY, RUN, RUN_COMPARISON, RUN_SWARM } from './samples/run.ts';
+import { REPLAY, RUN, RUN_COMPARISON, RUN_SWARM, RUN_WATCH } from './samples/run.ts';
 import { CONTROL, SERVE } from './samples/serve.ts';
 import { VIEW, VIEW_WATCH } from './samples/view.ts';
 
@@ -33,7 +33,7 @@ export const QUICK_SAMPLES: readonly CommandSample[] = [VIEW, CHECK];
 
 /** These commands make runs, or start processes or servers. The project `addons` tests them. */
 export const SLOW_SAMPLES: readonly CommandSample[] = [
-  ...[VIEW_WATCH, CHECK_KEYS, SERVE, REPLAY, RUN, RUN_COMPARISON, RUN_SWARM],
+  ...[VIEW_WATCH, CHECK_KEYS, SERVE, REPLAY, RUN, RUN_COMPARISON, RUN_SWARM, RUN_WATCH],
   ...[WHY, DOCTOR, HISTORY, NOTES, LOGS, DOWNTIME],
   ...[FUZZ, FUZZ_ONLY, FUZZ_RESUME, FUZZ_RESUME_STRICT, MERGE],
   ...[CONTROL, HUNT, REPLAY_PROGRAM],

@@ -1,6 +1,10 @@
 import type { ClassOptions } from '../../../../sim/model/plan/java-clients.ts';
 import { withJavaClients } from '../../../../scenarios/addons/java/clients/with-java-clients.ts';
 import type { ClientHost } from '../../../../sim/addons/java/clients/client-host.ts';
+import { entriesOf } from '../../../../sim/addons/java/clients/client-classes.ts';
+import { stampsOf } from '../../../../sim/addons/java/jvm/cache.ts';
+import { orElse } from '../../../../sim/kernel/errors.ts';
+import type { OptionInput } from '../../../cli/addon.ts';
 import type { CommandLineDeps } from '../../../cli/deps.ts';
 import { ExitStatus } from '../../../cli/exit-status.ts';
 import { withProgress } from '../../../cli/progress.ts';
@@ -20,3 +24,9 @@ export const withClassPath = async (
         return command(host);
       }),
   )) ?? ExitStatus.INTERRUPTED;
+
+/** The classes, jars and sources that `run --watch` follows. There are none while an entry is missing. */
+export const classPathInput = (classPath: string): OptionInput => ({
+  name: 'the class path',
+  stamps: () => orElse([], () => entriesOf(classPath).flatMap(stampsOf)),
+});

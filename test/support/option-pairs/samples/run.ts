@@ -94,6 +94,16 @@ export const RUN_COMPARISON: CommandSample = {
   },
 };
 
+/** Only the first round: the test interrupts the command once it waits. */
+export const RUN_WATCH: CommandSample = {
+  ...RUN,
+  mode: '--watch',
+  onlyPairsOf: ['--watch'],
+  readyWhen: /Waiting for changes/,
+  refuses: [...RUN.refuses, '--real', '--real-time'],
+  effects: { ...RUN.effects, '--watch': { always: true, shows: has(/Waiting for changes/) } },
+};
+
 /** A generated scenario takes much longer than the sample, and `--swarm` is refused with any scenario. */
 export const RUN_SWARM: CommandSample = {
   command: 'run',
