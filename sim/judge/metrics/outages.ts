@@ -194,29 +194,36 @@ export class Outages implements TraceSink {
       this.#count(service, 1);
       this.#services[index] = service;
     }
-    for (const kind of KINDS) {
-      const obstacles = record[kind];
-      const why = service?.[kind];
-      if (service === undefined) obstacles.pause(now, mayTryAgain(client));
-      else obstacles.set(now, why);
-      // While the whole ensemble has no service, the client has no outage of its own.
-      if (why === undefined || this.#state[kind] !== undefined) continue;
-      const gaveUp: Limit | undefined =
-        why === 'gaveUp' ? { id: 'noNewSession', who: [client.name] } : undefined;
-      const { servers = [] } = this.#cluster.plan.clients[index] ?? {};
-      obstacles.note(
-        () => this.#troubles.hinderClient(client.party, servers),
-        service?.limit ?? limits.exceeded ?? gaveUp,
-      );
+    if (service === undefined) {
+      record.writes.pause(now, mayTryAgain(client));
+      record.reads.pause(now, mayTryAgain(client));
+      return;
     }
+    // PERF: this runs for each client in each sample, and a loop over `KINDS` would look up every field by name.
+    record.writes.set(now, service.writes);
+    record.reads.set(now, service.reads);
+    // While the whole ensemble has no service, the client has no outage of its own.
+    if (service.writes !== undefined && this.#state.writes === undefined)
+      this.#noteOwnOutage(client, record.writes, service.writes, service.limit ?? limits.exceeded);
+    if (service.reads !== undefined && this.#state.reads === undefined)
+      this.#noteOwnOutage(client, record.reads, service.reads, service.limit ?? limits.exceeded);
+  }
+
+  #noteOwnOutage(
+    { name, party }: Client,
+    obstacles: Obstacles,
+    why: Obstacle,
+    limit: Limit | undefined,
+  ): void {
+    const gaveUp: Limit | undefined = why === 'gaveUp' ? { id: 'noNewSession', who: [name] } : undefined;
+    const { servers = [] } = this.#cluster.plan.clients[clientIndex(party)] ?? {};
+    obstacles.note(() => this.#troubles.hinderClient(party, servers), limit ?? gaveUp);
   }
 
   #count(service: ClientService | undefined, by: 1 | -1): void {
     if (service === undefined) return;
-    for (const kind of KINDS) {
-      if (service[kind] === undefined) this.#counts[kind].served += by;
-      if (service[kind] === 'connection') this.#counts[kind].connecting += by;
-    }
+    tally(this.#counts.writes, service.writes, by);
+    tally(this.#counts.reads, service.reads, by);
   }
 
   /** The longest typical time of an fsync on the disks of a quorum in this period. */
@@ -320,6 +327,11 @@ const mayTryAgain = (client: Client): boolean =>
   'hasOwnLibrary' in client && client.hasOwnLibrary && client.isUp && !client.isPaused;
 
 const isLong = ({ from, to }: Interruption): boolean => to - from >= MIN_OUTAGE;
+
+function tally(counts: { served: number; connecting: number }, why: Obstacle | undefined, by: 1 | -1): void {
+  if (why === undefined) counts.served += by;
+  else if (why === 'connection') counts.connecting += by;
+}
 
 /** Whether a packet was too long. That ends each new connection too, so even a short interruption is an outage. */
 const hasOversizedPacket = ({ parts }: Interruption): boolean =>

@@ -109,6 +109,8 @@ export class ServiceState {
     const { connection } = client;
     const server = connection && this.#reached('endpoint' in client ? client.endpoint : client, connection);
     if (server === undefined) {
+      // PERF: while no server serves, it doesn't matter why a client has no connection.
+      if (this.reads !== undefined) return { writes: this.writes, reads: this.reads };
       const why = this.#whyNotConnected(client, zxidSeen);
       const limit = why === 'refused' ? this.#refusingLimit(client, zxidSeen) : undefined;
       return { writes: this.writes ?? why, reads: this.reads ?? why, limit };
@@ -202,10 +204,11 @@ export class ServiceState {
   }
 
   #known(client: Client): readonly Server[] {
-    return this.#serversOf.getOrInsertComputed(client.servers, () =>
-      client.servers.flatMap((one) => this.#serverAt.get(one) ?? []),
-    );
+    return this.#serversOf.getOrInsertComputed(client.servers, this.#serversAt);
   }
+
+  readonly #serversAt = (addresses: Client['servers']): readonly Server[] =>
+    addresses.flatMap((address) => this.#serverAt.get(address) ?? []);
 
   #reaches({ party }: Client, server: Server): boolean {
     return this.#network.isOpenBetween(party, server.party);
