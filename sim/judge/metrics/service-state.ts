@@ -113,7 +113,7 @@ export class ServiceState {
       if (this.reads !== undefined) return { writes: this.writes, reads: this.reads };
       const why = this.#whyNotConnected(client, zxidSeen);
       const limit = why === 'refused' ? this.#refusingLimit(client, zxidSeen) : undefined;
-      return { writes: this.writes ?? why, reads: this.reads ?? why, limit };
+      return { writes: this.writes ?? why, reads: why, limit };
     }
     if (isBlocked(server)) return BLOCKED;
     if (server.peer.isServing) return this.#isLinkedToLeader(server) ? SERVED : this.#onlyReads('detection');
