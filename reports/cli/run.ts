@@ -24,8 +24,7 @@ import { writeScenario } from '../../scenarios/format/scenario.ts';
 import { DefectFinder } from '../../scenarios/history/runs/defect-finder.ts';
 import { driveAsync } from '../../scenarios/io/drive-search.ts';
 import { explain } from '../../scenarios/explain/experiments/explain.ts';
-import { withChainsOfHarm } from '../../sim/run/explanations.ts';
-import { type RunRequest, runToEnd, runWhatIf } from '../../scenarios/io/run-to-end.ts';
+import { explainHarm, type RunRequest, runToEnd, runWhatIf } from '../../scenarios/io/run-to-end.ts';
 import type { Seeds } from '../../scenarios/io/seeds.ts';
 import type { RunsAhead } from '../../scenarios/fuzz/kinds/runs-ahead.ts';
 import type { PlanSource } from '../../scenarios/load/sources.ts';
@@ -241,7 +240,7 @@ function runSeeds(context: RunContext, source: PlanSource, seeds: Seeds): Promis
       for (const record of worst?.records ?? []) {
         const result =
           context.causes === false
-            ? withChainsOfHarm(record.plan, record.result)
+            ? await explainHarm(record, 'harm', context.deps.interruptSignal())
             : await withTestedCauses(context, scenario, record);
         if (result !== undefined) outputs.onExplained({ ...record, result });
       }
@@ -309,7 +308,7 @@ function examiner(context: RunContext, seeds: Seeds): (run: RunRecord) => Promis
   return async (given) => {
     const run =
       harmful < MAX_REPORTS && !testsCauses
-        ? { ...given, result: withChainsOfHarm(given.plan, given.result) }
+        ? { ...given, result: await explainHarm(given, 'harm', context.deps.interruptSignal()) }
         : given;
     if (run.result !== given.result) harmful++;
     const { scenario, seed, promises, verdict, uncontrolled, events } = run.result;
@@ -361,7 +360,10 @@ export async function withTestedCauses(
   const text = (): string => `${scenario}  ${verdict}testing causes and remedies, run ${grouped(runs)}`;
   const onSlice = (): void => progress.update(text);
   if (hasFailed) progress.announce(text);
-  const tested = await driveAsync(explain(plan, result, budget), (whatIf) => {
+  // `explain` would add these chains too, but without a pause in which Ctrl-C is noticed.
+  const withChains = await explainHarm({ plan, result }, 'all', deps.interruptSignal());
+  if (deps.interruptSignal().aborted) return undefined;
+  const tested = await driveAsync(explain(plan, withChains, budget), (whatIf) => {
     runs++;
     return runWhatIf({ scenario, plan, seed: result.seed, onSlice }, whatIf, deps.interruptSignal());
   });

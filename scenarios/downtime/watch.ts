@@ -11,6 +11,7 @@ import type { Simulation } from '../../sim/run/simulation.ts';
 import type { RunResult } from '../../sim/model/trace/result.ts';
 import type { AwaitedServer } from '../../sim/model/trace/supervision.ts';
 import { runToEnd } from '../io/run-to-end.ts';
+import { EVENTS_PER_SLICE } from '../../sim/kernel/sliced.ts';
 
 export interface RunControl {
   readonly signal: AbortSignal;
@@ -44,7 +45,6 @@ export interface Watched {
 export const LOOK_MS = 100;
 /** A `durationMs` that is never reached, for plans that `watchRun` ends. */
 export const OPEN_END_MS = 7 * 24 * 3_600_000;
-const EVENTS_PER_SLICE = 5000;
 /** The most events between two faults of the timeline. Only a storm of votes or a very short tick exceeds it. */
 const MAX_EVENTS = 1_000_000;
 

@@ -6,6 +6,7 @@ import { setImmediate } from 'node:timers/promises';
 import { setFlagsFromString } from 'node:v8';
 import { messageOf } from '../../sim/kernel/errors.ts';
 import type { RunPlan } from '../../sim/model/plan/plan.ts';
+import type { HarmCases } from '../../sim/run/explanations.ts';
 import type { Service, WhatIf } from '../../sim/run/service-run.ts';
 import type { Simulation, SimulationOptions } from '../../sim/run/simulation.ts';
 import type { Rerun } from '../../sim/run/what-if.ts';
@@ -13,10 +14,9 @@ import type { RunResult } from '../../sim/model/trace/result.ts';
 import { BUILD_ID } from './build-id.ts';
 import { UsageError } from './errors.ts';
 import { CannotWrite } from './whole-file.ts';
-import { isCausedByStop } from '../../sim/io/stopping.ts';
+import { isCausedByStop, unlessStopped } from '../../sim/io/stopping.ts';
+import { EVENTS_PER_SLICE } from '../../sim/kernel/sliced.ts';
 
-/** A slice takes at most about a tenth of a second, which is how long Ctrl-C may go unnoticed. */
-const EVENTS_PER_SLICE = 5_000;
 /** An event that gives a JVM a turn takes much longer, above all while processes start. */
 const JAVA_EVENTS_PER_SLICE = 100;
 
@@ -79,14 +79,14 @@ export async function runSideBySide(
   while (results.size < runs.length) {
     tuneForNextSlice();
     await setImmediate();
-    if (signal.aborted) return undefined;
+    if (signal.aborted) return unlessStopped(() => resultsIfOver(runs, started));
     for (const [index, run] of runs.entries()) {
       if (results.has(index)) continue;
       try {
         started[index] ??= new simulator.Simulation(run.plan, run.seed, run.options ?? {});
         const result = run.advance
           ? run.advance(started[index])
-          : started[index].advance(run.eventsPerSlice ?? eventsPerSliceOf(run.plan));
+          : started[index].advance(run.eventsPerSlice ?? eventsPerSliceOf(run.plan), { mayPause: true });
         if (result !== undefined) results.set(index, { ...result, build: BUILD_ID });
         run.onSlice?.();
       } catch (error) {
@@ -96,6 +96,15 @@ export async function runSideBySide(
     }
   }
   return runs.flatMap((_, index) => results.get(index) ?? []);
+}
+
+/** An interrupt keeps the verdicts of runs that are over, even if they were still being explained. */
+function resultsIfOver(
+  runs: readonly RunRequest[],
+  started: readonly Simulation[],
+): readonly RunResult[] | undefined {
+  const results = started.flatMap((simulation) => simulation.skipExplanations() ?? []);
+  return results.length < runs.length ? undefined : results.map((result) => ({ ...result, build: BUILD_ID }));
 }
 
 /** Makes a run that differs from `run`, and measures its service. Returns undefined if `signal` aborts it. */
@@ -117,6 +126,22 @@ export async function runForPromises(
   const { startPromiseRun } = await import('../../sim/run/what-if.ts');
   const other = { ...run, plan: whatIf.plan, seed: whatIf.seed ?? run.seed };
   return inSlices(other, () => startPromiseRun(whatIf), signal);
+}
+
+/** Adds the chains of a run's outages and lost sessions. If `signal` aborts, it returns the result without them. */
+export async function explainHarm(
+  { plan, result }: { readonly plan: RunPlan; readonly result: RunResult },
+  cases: HarmCases,
+  signal: AbortSignal,
+): Promise<RunResult> {
+  const { addChainsOfHarm } = await import('../../sim/run/explanations.ts');
+  const work = addChainsOfHarm(plan, result, cases);
+  for (;;) {
+    const step = work.next();
+    if (step.done === true) return step.value;
+    await setImmediate();
+    if (signal.aborted) return result;
+  }
 }
 
 async function inSlices<Result>(

@@ -21,6 +21,7 @@ import { type Chain, MAX_EXPLAINED_EVENTS } from '../model/trace/chain.ts';
 import { LONG_OUTAGE_MS, type RunResult, type OutageKind, type Outage } from '../model/trace/result.ts';
 import { type Excerpt, JudgedRun } from './judged-run.ts';
 import { Repetition } from './repetition.ts';
+import { atOnce, type Sliced } from '../kernel/sliced.ts';
 
 /** What is known of a run that has ended. */
 interface EndedRun extends Pick<RunResult, 'outages' | 'readOutages' | 'events'> {
@@ -46,6 +47,16 @@ export class Explanations {
     return this.#repetition !== undefined;
   }
 
+  /** Makes the repetition that `ofPromise`, and `ofExpectation` for the `missed` ones, would make without a pause. */
+  *prepare(missed: readonly Expectation[] = []): Sliced<void> {
+    if (this.#isForStories || missed.some((one) => this.#explains(one)))
+      yield* this.#repeated().runUntil(Infinity);
+  }
+
+  #explains(missed: Expectation): missed is Exclude<Expectation, { kind: 'promise' }> {
+    return missed.kind !== 'promise' && this.#ended.events <= MAX_EXPLAINED_EVENTS;
+  }
+
   /** The chain of a contradiction. A check of user code also gets the history of its znodes. */
   ofPromise(own: Broken): Excerpt {
     const {
@@ -69,18 +80,19 @@ export class Explanations {
   }
 
   ofExpectation(missed: Expectation): Chain | undefined {
-    if (missed.kind === 'promise' || this.#ended.events > MAX_EXPLAINED_EVENTS) return undefined;
-    return chainOfExpectation(this.#repeated().whole(), missed);
+    return this.#explains(missed) ? chainOfExpectation(this.#repeated().whole(), missed) : undefined;
   }
 
   /** Gives the first lost sessions and the `told` outages their chains. An outage has one chain, whoever asks. */
-  ofHarm<Result extends Harm>(result: Result, told = toldOutages(result)): Result {
+  *ofHarm<Result extends Harm>(result: Result, told = toldOutages(result)): Sliced<Result> {
     const repetition = this.#repeated();
     // The chain of a lost session nearly always asks what became of its client, so it needs the whole run.
     const ends = lostSessionsIn(result).length > 0 ? [Infinity] : told.map(({ toMs = Infinity }) => toMs);
-    const history = repetition.past(fromMs(Math.max(0, ...ends)));
+    const history = yield* repetition.past(fromMs(Math.max(0, ...ends)));
     const explained = withChains(history, result, told);
-    return history.hasLookedAhead ? withChains(repetition.whole(), result, told) : explained;
+    if (!history.hasLookedAhead) return explained;
+    yield* repetition.runUntil(Infinity);
+    return withChains(repetition.whole(), result, told);
   }
 
   #repeated(): Repetition {
@@ -173,16 +185,22 @@ function toldOutages({ outages, readOutages }: Harm): readonly Outage[] {
  * Adds chains to the outages and lost sessions of a run: only if a report calls one of them harm, or in `all` cases.
  * Returns the same result if it adds none. A failed run has them already, and Java code would need a JVM again.
  */
-export function withChainsOfHarm(
+export const withChainsOfHarm = (plan: RunPlan, result: RunResult, cases?: HarmCases): RunResult =>
+  atOnce(addChainsOfHarm(plan, result, cases));
+
+export type HarmCases = 'harm' | 'all';
+
+/** `withChainsOfHarm` in slices. */
+export function* addChainsOfHarm(
   plan: RunPlan,
   result: RunResult,
-  cases: 'harm' | 'all' = 'harm',
-): RunResult {
+  cases: HarmCases = 'harm',
+): Sliced<RunResult> {
   const { java, real, control } = plan;
   if ((java ?? control ?? (cases === 'all' ? undefined : real)) !== undefined) return result;
   if (result.events > MAX_EVENTS_OF_HARM) return result;
   const told = toldOutages(result);
   const harm = [...lostSessionsIn(result), ...(cases === 'all' ? told : told.filter(isHarmful))];
   if (harm.every(({ chain }) => chain !== undefined)) return result;
-  return new Explanations({ plan, seed: result.seed }, result).ofHarm(result, told);
+  return yield* new Explanations({ plan, seed: result.seed }, result).ofHarm(result, told);
 }

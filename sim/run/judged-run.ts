@@ -248,13 +248,22 @@ export class JudgedRun {
   }
 
   /** Returns the result of each promise. To be called once, when the run is over. */
-  judge(excerptOf?: (broken: Broken) => Excerpt): readonly PromiseResult[] {
+  judge(): readonly PromiseResult[] {
+    this.finishChecks();
+    return this.promiseResults();
+  }
+
+  /** The first half of `judge`. After it, `broken` is complete. */
+  finishChecks(): void {
     this.#recordEndChecks();
-    const suite = this.checkers;
-    if (suite === undefined) return [];
+    if (this.checkers === undefined) return;
     this.#inspector?.finish();
-    if (this.whyCutOff === undefined) suite.finish(this.settling.finalState);
-    return suite.checkers.map((checker) => this.#promiseResult(checker, excerptOf));
+    if (this.whyCutOff === undefined) this.checkers.finish(this.settling.finalState);
+  }
+
+  /** The second half of `judge`. `excerptOf` explains a broken promise. */
+  promiseResults(excerptOf?: (broken: Broken) => Excerpt): readonly PromiseResult[] {
+    return this.checkers?.checkers.map((checker) => this.#promiseResult(checker, excerptOf)) ?? [];
   }
 
   /**

@@ -8,6 +8,7 @@ import { traitsOf } from '../model/plan/server-traits.ts';
 import { Trace } from '../model/trace/trace.ts';
 import { stepsIn } from './expectations/steps.ts';
 import { JudgedRun } from './judged-run.ts';
+import { EVENTS_PER_SLICE, type Sliced } from '../kernel/sliced.ts';
 
 type Outages = Pick<RunFacts, 'outages' | 'readOutages'>;
 
@@ -47,18 +48,30 @@ export class Repetition {
    * The history until a little after `at`. A chain says how long a fault or a request took, so this also waits for
    * those that had begun by then. Discard what you've built from it if it then says `hasLookedAhead`.
    */
-  past(at: Micros): RunHistory {
+  *past(at: Micros): Sliced<RunHistory> {
     const { queue } = this.#run.cluster;
     for (let until = at + STEP; this.#whole === undefined; until += STEP) {
-      this.#run.runWhile(() => {
-        if (queue.now >= until) return false;
-        this.#noteResent();
-        return true;
-      });
+      yield* this.runUntil(until);
       if (queue.now < until || this.#run.settling.hasBegun) break;
       if (!this.#hasOpenWork(at)) return this.#history(true);
     }
+    yield* this.runUntil(Infinity);
     return this.whole();
+  }
+
+  /** Goes on until this time, or until the run is over. After `runUntil(Infinity)`, `whole` has little left to do. */
+  *runUntil(until: number): Sliced<void> {
+    const { queue } = this.#run.cluster;
+    for (;;) {
+      const pauseAt = (Math.floor(queue.processed / EVENTS_PER_SLICE) + 1) * EVENTS_PER_SLICE;
+      this.#run.runWhile(() => {
+        if (queue.now >= until || queue.processed >= pauseAt) return false;
+        this.#noteResent();
+        return true;
+      });
+      if (queue.processed < pauseAt) return;
+      yield;
+    }
   }
 
   /** Only for stories, and after `whole`. */

@@ -3,7 +3,7 @@ import { idleFaults } from '../world/faults/idle-faults.ts';
 import { defined } from '../../protocol/assert.ts';
 import { fromMs, toMs, type Micros, micros } from '../kernel/time.ts';
 import type { ClientPlan, CodeAction } from '../model/plan/client-plan.ts';
-import type { RunPlan } from '../model/plan/plan.ts';
+import type { Expectation, RunPlan } from '../model/plan/plan.ts';
 import { SimulatedClient } from '../world/process/simulated-client.ts';
 import { Trace } from '../model/trace/trace.ts';
 import { unmodelledNames } from './unmodelled-names.ts';
@@ -35,6 +35,7 @@ import { outcomesOf } from './outcomes.ts';
 import { VERSION } from './version.ts';
 import { LoneLeader } from '../judge/harm/lone-leader.ts';
 import { Refusals } from '../judge/harm/refusals.ts';
+import { atOnce, type Sliced } from '../kernel/sliced.ts';
 
 export { type Redraw, SimulationFailure } from './judged-run.ts';
 
@@ -78,7 +79,10 @@ export class Simulation {
   /** Only for a written scenario on simulated servers. A drawn one claims nothing about a release. */
   readonly #risks: UnsimulatedRisks | undefined;
   #result: RunResult | undefined = undefined;
+  /** Judges and explains the run once it's over. */
+  readonly #finishing = this.#finish();
   #explained: Explanations | undefined;
+  #skipsExplanations = false;
 
   constructor(
     plan: RunPlan,
@@ -123,17 +127,40 @@ export class Simulation {
 
   readonly #stepOf: StepOf = (party, body) => stepsIn(this.cluster.processes)(party, body);
 
-  /** Runs up to `events` more events. Returns the result when the run is over, and undefined before. */
-  advance(events: number): RunResult | undefined {
+  /**
+   * Runs up to `events` more events. Returns the result when the run is over, and undefined before. With `mayPause`,
+   * repeating a failed run for its explanation takes further calls, so that every call is short.
+   */
+  advance(events: number, { mayPause = false } = {}): RunResult | undefined {
     const { queue } = this.cluster;
     const until = queue.processed + events;
-    return this.#runWhile(() => queue.processed < until);
+    const isOver = this.#runWhile(() => queue.processed < until);
+    if (!mayPause || !isOver || this.#result !== undefined) return this.#resultIf(isOver);
+    const step = this.#run.guarded(() => this.#finishing.next());
+    if (step.done === true) this.#result = step.value;
+    return this.#result;
+  }
+
+  /** For an interrupt. Returns the result without further explanations, or undefined if the run isn't over. */
+  skipExplanations(): RunResult | undefined {
+    if (!this.#run.settling.isOver) return undefined;
+    this.#skipsExplanations = true;
+    return this.#resultIf(true);
+  }
+
+  *#prepare(explanations: Explanations | undefined, missed?: readonly Expectation[]): Sliced<void> {
+    for (const pause of explanations?.prepare(missed) ?? []) {
+      yield pause;
+      if (!this.#skipsExplanations) continue;
+      this.#explained = undefined;
+      return;
+    }
   }
 
   /** Runs everything that happens up to and including the virtual time `at`. Returns the same as `advance`. */
   advanceTo(at: Micros): RunResult | undefined {
     const { queue } = this.cluster;
-    return this.#runWhile(() => (queue.nextAt ?? Infinity) <= at);
+    return this.#resultIf(this.#runWhile(() => (queue.nextAt ?? Infinity) <= at));
   }
 
   /**
@@ -156,16 +183,20 @@ export class Simulation {
     return { ...latency, writes: { ...latency.writes, fsyncMs } };
   }
 
-  #runWhile(isBefore: () => boolean): RunResult | undefined {
+  /** Returns whether the run is over. */
+  #runWhile(isBefore: () => boolean): boolean {
     const { queue } = this.cluster;
-    const isOver = this.#run.runWhile(() => {
+    return this.#run.runWhile(() => {
       if (!isBefore()) return false;
       const next = queue.nextAt ?? micros(Infinity);
       this.#outages.beforeTimePasses(next);
       this.#watched.beforeTimePasses(next);
       return true;
     });
-    if (isOver) this.#result ??= this.#run.guarded(() => this.#finish());
+  }
+
+  #resultIf(isOver: boolean): RunResult | undefined {
+    if (isOver) this.#result ??= this.#run.guarded(() => atOnce(this.#finishing));
     return this.#result;
   }
 
@@ -204,10 +235,17 @@ export class Simulation {
     if (!slices || this.#plan.control !== undefined) return () => undefined;
     const { queue, trace } = this.cluster;
     return () =>
-      (this.#explained ??= new Explanations(
-        { plan: { ...this.recordedPlan, places: places() }, seed: this.#seed },
-        { ...outages, events: queue.processed, broken: this.#run.broken, fingerprint: trace.fingerprint() },
-      ));
+      this.#skipsExplanations
+        ? undefined
+        : (this.#explained ??= new Explanations(
+            { plan: { ...this.recordedPlan, places: places() }, seed: this.#seed },
+            {
+              ...outages,
+              events: queue.processed,
+              broken: this.#run.broken,
+              fingerprint: trace.fingerprint(),
+            },
+          ));
   }
 
   /** The faults that a person has written, which are reported if they have no effect. Generated faults are left out. */
@@ -216,9 +254,9 @@ export class Simulation {
     return idleFaults === undefined ? [] : timeline.filter(({ source }) => source !== 'fuzz');
   }
 
-  #finish(): RunResult {
-    const { expected, ...measured } = this.#measure();
-    const result = this.#explained?.hasRepeated === true ? this.#explained.ofHarm(measured) : measured;
+  *#finish(): Sliced<RunResult> {
+    const { expected, ...measured } = yield* this.#measure();
+    const result = this.#explained?.hasRepeated === true ? yield* this.#explained.ofHarm(measured) : measured;
     const { java } = this.#run;
     const { code = java?.code, usedPromises = () => [...(java?.usedPromises ?? [])] } = this.#options;
     const facts = {
@@ -237,7 +275,9 @@ export class Simulation {
     return { ...judged, ...java?.evidenceFor(judged) };
   }
 
-  #measure(): Omit<RunResult, 'outcome' | 'outcomes'> & { readonly expected: readonly PartOutcome[] } {
+  *#measure(): Sliced<
+    Omit<RunResult, 'outcome' | 'outcomes'> & { readonly expected: readonly PartOutcome[] }
+  > {
     const { queue, trace, network, processes } = this.cluster;
     const evidence = this.cluster.serverKind.evidenceOf?.(
       this.cluster,
@@ -247,8 +287,10 @@ export class Simulation {
     const outages = this.#outages.of('writes');
     const readOutages = this.#outages.of('reads');
     const explanations = this.#explanations({ outages, readOutages });
+    this.#run.finishChecks();
+    if (this.#run.broken.length > 0) yield* this.#prepare(explanations());
     const judged = this.#run
-      .judge((broken) => explanations()?.ofPromise(broken) ?? {})
+      .promiseResults((broken) => explanations()?.ofPromise(broken) ?? {})
       .map((promise) => this.#refusals.blamed(this.#loneLeader.blamed(promise)))
       .map((promise) => this.#run.memberChanges.blamed(this.#unsynced.blamed(promise)));
     const { liveness } = this.#run.settling;
@@ -279,6 +321,8 @@ export class Simulation {
         events: queue.processed,
       }),
     });
+    const unmet = this.#plan.expectations.filter((_, index) => decided[index]?.result.met === false);
+    if (unmet.length > 0) yield* this.#prepare(explanations(), unmet);
     const expectations = decided.map(({ result }, index) => {
       const missed = result.met ? undefined : this.#plan.expectations[index];
       const chain = missed && explanations()?.ofExpectation(missed);
