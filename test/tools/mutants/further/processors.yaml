@@ -8,9 +8,9 @@
 
 - name: close-misses-new-ephemerals
   mistake: A closeSession is prepared without the ephemeral nodes whose create is still outstanding.
-  file: protocol/processors/prep-request-processor.ts
+  file: protocol/processors/prep/outstanding-changes.ts
   from: |-
-    else if (record.ephemeralOwner === sessionId) paths.add(record.path);
+    else paths.add(record.path);
   to: ''
 
 - name: delete-checks-parent-version

@@ -7,11 +7,11 @@
     if (waiting !== undefined && isSync(first))
 - name: close-deletes-replaced-ephemeral
   mistake: A closeSession checks only that each of its ephemerals will still exist, not that it is still the session's own.
-  file: protocol/processors/prep-request-processor.ts
+  file: protocol/processors/prep/outstanding-changes.ts
   from: |-
     if (record.isDeleted) paths.delete(record.path);
   to: |-
-    if (this.#changes.recordFor(record.path) === undefined) paths.delete(record.path);
+    if (this.recordFor(record.path) === undefined) paths.delete(record.path);
 - name: container-check-deletes-ephemeral
   mistake: The delete of a container spares a persistent znode that has taken its path, but not an ephemeral one.
   file: protocol/processors/prep/prepare-op.ts
@@ -50,9 +50,9 @@
   mistake: The server closes only those connections of a session from which it reads, so a throttled old connection later delivers its requests behind newer ones.
   file: protocol/server/server-cnxn-factory.ts
   from: |-
-    if (cnxn.sessionId === sessionId) this.#close(cnxn);
+    this.#bySession.get(sessionId) ?? []) this.#close(cnxn);
   to: |-
-    if (cnxn.isReading && cnxn.sessionId === sessionId) this.#close(cnxn);
+    this.#bySession.get(sessionId) ?? []) if (cnxn.isReading) this.#close(cnxn);
 - name: watches-restored-before-identities
   mistake: On a new connection the client sends its watches before its identities, so the server drops the event of a protected znode that has changed meanwhile.
   file: protocol/client/zookeeper-client.ts

@@ -2,12 +2,12 @@
   mistake: >-
     A closeSession also lists ephemeral znodes whose delete is outstanding, and so deletes a new znode with
     that path.
-  file: protocol/processors/prep-request-processor.ts
+  file: protocol/processors/prep/outstanding-changes.ts
   from: |-
     if (record.isDeleted) paths.delete(record.path);
-    else if (record.ephemeralOwner === sessionId) paths.add(record.path);
+    else paths.add(record.path);
   to: |-
-    if (!record.isDeleted && record.ephemeralOwner === sessionId) paths.add(record.path);
+    if (!record.isDeleted) paths.add(record.path);
 
 - name: refilled-container-deleted
   mistake: The leader does not check again that a container is empty when it prepares its deletion.
