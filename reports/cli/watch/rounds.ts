@@ -21,6 +21,8 @@ interface RoundEnd {
 type Command = Pick<WatchedCommand, 'inAddons' | 'reportError'>;
 
 export class Rounds {
+  /** A scenario of the last round that can run again afterwards. One with Java clients can't, as its JVM has ended. */
+  sample: PlanSource | undefined;
   readonly #suite: Suite;
   readonly #reports: WatchedReports;
   readonly #command: Command;
@@ -69,6 +71,7 @@ export class Rounds {
         : undefined;
     if (!hasReports && scenarios.length > 1 && (await comparisonIn(loaded)))
       loaded = await this.#suite.load(scenarios, options);
+    this.sample = options.java === undefined ? [...loaded.sources.values()][0]?.[0] : undefined;
     this.#printMistakes(deps, loaded, options);
     const isBroken = scenarios.some(({ state }) => state === 'broken');
     if (loaded.sources.size > 0 && !(hasReports && isBroken)) {

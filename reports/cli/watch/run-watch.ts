@@ -12,6 +12,7 @@ import { checkOptions, type RunOptions } from '../run-options.ts';
 import { stderrStyle } from '../terminal-output.ts';
 import { Rounds } from './rounds.ts';
 import { type Edit, Suite } from './suite.ts';
+import { warmUp } from './warm-up.ts';
 import { WatchedReports } from './watched-reports.ts';
 
 /** Returns the status of the latest results, or `INTERRUPTED` if valid scenarios were still running. */
@@ -34,6 +35,7 @@ export const watchScenarios: WatchCode = async (given, { patterns, inputs, ...co
     const isCancelled = outdated.signal.aborted;
     const isStopped = round.interruptSignal().aborted;
     if (!isStopped) deps.stderr.write(waitingText(end.text, end.status === ExitStatus.PASSED, palette));
+    if (edit === undefined && rounds.sample !== undefined) await warmUp(round, rounds.sample);
     edit = await next;
     if (edit === undefined)
       return isStopped && end.status !== ExitStatus.USAGE ? ExitStatus.INTERRUPTED : end.status;
