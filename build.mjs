@@ -164,6 +164,15 @@ const withLateTextPackages = {
         ? `export { displayWidth as default } from ${JSON.stringify(resolve('reports/text/layout/display-width.ts'))};`
         : `export default (...given) => require('${id.slice(LATE.length)}').default(...given);`,
   },
+  // Creating a segmenter loads its Unicode data, and wrap-ansi only uses it for text that isn't ASCII.
+  transform: {
+    filter: { id: /wrap-ansi.index\.js$/ },
+    handler: (code) =>
+      code.replace(
+        'new Intl.Segmenter();',
+        '{ segment(text) { return (this.own ??= new Intl.Segmenter()).segment(text); } };',
+      ),
+  },
 };
 
 /**

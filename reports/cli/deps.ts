@@ -10,7 +10,7 @@ export interface CommandLineDeps extends ProcessDeps {
    * Calls `load` with the same file access, but only loads the readers if it opens a file that needs one. It then calls
    * `load` a second time, so `load` must have no side effects.
    */
-  readonly withInputFiles: <Loaded>(load: (files: InputFiles) => Loaded) => Promise<Loaded>;
+  readonly withInputFiles: <Loaded>(load: (files: InputFiles) => Loaded | Promise<Loaded>) => Promise<Loaded>;
 }
 
 /** What a command uses of its environment, which tests replace: terminal, browser, random seeds and Ctrl-C. */

@@ -15,7 +15,9 @@ export async function loadInputFiles(): Promise<InputFiles> {
   return { ...DISK, readers: await Promise.all(ADDONS.flatMap((addon) => addon.ensembleReader?.() ?? [])) };
 }
 
-async function withInputFiles<Loaded>(load: (files: InputFiles) => Loaded): Promise<Loaded> {
+async function withInputFiles<Loaded>(
+  load: (files: InputFiles) => Loaded | Promise<Loaded>,
+): Promise<Loaded> {
   const deployments: string[] = [];
   const read: InputFiles['read'] = (path, mayBeLarge) => {
     const file = DISK.read(path, mayBeLarge);
@@ -23,7 +25,7 @@ async function withInputFiles<Loaded>(load: (files: InputFiles) => Loaded): Prom
     return file;
   };
   try {
-    const loaded = load({ ...DISK, read });
+    const loaded = await load({ ...DISK, read });
     if (deployments.length === 0) return loaded;
   } catch (error) {
     // Without its reader, a Compose file looks like a broken zoo.cfg.

@@ -49,8 +49,8 @@ export async function showNotes(
     for (const statement of all) {
       const scenario = scenarioOf(statement);
       // The loader's warnings are not printed, because one of these scenarios exceeds a limit on purpose.
-      const [source] = loadPlanSources([scenario], { release, files: await deps.inputFiles() }).sources;
-      const run = { scenario, seed, plan: defined(source, scenario).planOf(seed).plan };
+      const { sources } = await loadPlanSources([scenario], { release, files: await deps.inputFiles() });
+      const run = { scenario, seed, plan: defined(sources[0], scenario).planOf(seed).plan };
       const result = await runToEnd(run, deps.interruptSignal());
       if (result === undefined) return undefined;
       const real = servers && shownBy(statement, await servers.run(run));

@@ -18,7 +18,7 @@ const EVENTS_PER_SLICE = 2_000;
 async function printEvents([scenario = '', seed = '', release = '', config = '']: string[]): Promise<void> {
   const files = await loadInputFiles();
   const overrides = { ...(release !== '' && { release }), ...(config !== '' && { config }) };
-  const { sources } = loadPlanSources([scenario], { ...overrides, files, variants: 'warn' });
+  const { sources } = await loadPlanSources([scenario], { ...overrides, files, variants: 'warn' });
   const { plan } = defined(sources[0], 'the source of the plan').planOf(seed);
 
   const fingerprint = new Fingerprint();

@@ -16,7 +16,6 @@ import { isOwnScenario, type LoadResult } from '../format/loader.ts';
 import { stretchFactor } from '../format/other-ensemble/replace-ensemble.ts';
 import { parseVariantName, type VariantName, variantNameText } from '../format/variant-name.ts';
 import { variantsOf } from '../format/variants.ts';
-import { drawSwarm } from '../fuzz/swarm.ts';
 import { BadInput, UsageError } from '../io/errors.ts';
 import { withSlashes } from '../io/files.ts';
 import { type Problem, toProblem } from '../io/problem.ts';
@@ -89,8 +88,11 @@ interface Named extends LoadOptions {
   readonly untested?: Problem | undefined;
 }
 
-/** Throws BadInput with the problems of all files, so that nothing runs unless all of them can be read. */
-export function loadPlanSources(words: readonly string[], options: LoadOptions): LoadedSources {
+/** Rejects with BadInput and the problems of all files, so that nothing runs unless all of them can be read. */
+export async function loadPlanSources(
+  words: readonly string[],
+  options: LoadOptions,
+): Promise<LoadedSources> {
   if (options.release !== undefined) existingRelease(options.release);
   const all =
     options.swarm === true ? [{ ...options, word: SWARM }] : words.flatMap((word) => named(word, options));
@@ -105,9 +107,9 @@ export function loadPlanSources(words: readonly string[], options: LoadOptions):
       [...problems, ...(wrong.length < all.length ? firstWrongVariant(wrong) : [])],
       warnings,
     );
-  const sources = loaded.map(({ result, ...one }) =>
-    result?.ok ? scenarioSource(one, result) : swarmSource(one),
-  );
+  const sources: PlanSource[] = [];
+  for (const { result, ...one } of loaded)
+    sources.push(result?.ok ? scenarioSource(one, result) : await swarmSource(one));
   return { sources, warnings };
 }
 
@@ -171,18 +173,22 @@ function edited(plan: RunPlan, edits: readonly Edit[]): RunPlan {
 /** The flag stands in for the name of a scenario in the command that reproduces a run. */
 const SWARM = '--swarm';
 
-const swarmSource = ({ word, token, release }: Named): PlanSource => ({
-  scenario: SWARM,
-  word,
-  planOf(seed) {
-    const { plan, options } = drawSwarm(seed);
-    return { plan: edited(plan, overrideEdits({ release })), drawn: options };
-  },
-  inputs: () => ({ swarm: true, release }),
-  token,
-  recorded: token?.recorded,
-  recordedRelease: token?.release ?? REPAIRED,
-});
+async function swarmSource({ word, token, release }: Named): Promise<PlanSource> {
+  // The generator and fast-check are loaded on demand, because a scenario file needs neither.
+  const { drawSwarm } = await import('../fuzz/swarm.ts');
+  return {
+    scenario: SWARM,
+    word,
+    planOf(seed) {
+      const { plan, options } = drawSwarm(seed);
+      return { plan: edited(plan, overrideEdits({ release })), drawn: options };
+    },
+    inputs: () => ({ swarm: true, release }),
+    token,
+    recorded: token?.recorded,
+    recordedRelease: token?.release ?? REPAIRED,
+  };
+}
 
 function scenarioSource(given: Named, loaded: LoadedScenario): PlanSource {
   const { word, token, variant, release, java, areServersReal } = given;

@@ -47,10 +47,10 @@ describe('zabsim notes', () => {
 
   it.each(exceptionsTo({ name: 'majority', says: '' }, NOTES_RELEASE).filter(({ defect }) => defect))(
     'blames $defect for $name, which happens with only that defect, and not without it',
-    (exception) => {
-      const outcomes = [exception.defect, 'repaired'].map((release) => {
-        const [source] = loadPlanSources([scenarioOf(exception)], { release, files: DISK }).sources;
-        return runSimulation(defined(source, 'the scenario').planOf('1').plan, '1', { slices: false })
+    async (exception) => {
+      const outcomes = await Array.fromAsync([exception.defect, 'repaired'], async (release) => {
+        const { sources } = await loadPlanSources([scenarioOf(exception)], { release, files: DISK });
+        return runSimulation(defined(sources[0], 'the scenario').planOf('1').plan, '1', { slices: false })
           .outcome;
       });
       expect(outcomes).toEqual(['held', 'failed']);

@@ -122,9 +122,19 @@ describe('the bundle of the command line', () => {
     expect([loadsReaders('zoo.cfg'), loadsReaders('compose.yaml')]).toEqual([false, true]);
   });
 
+  it('loads fast-check only for a generated scenario', () => {
+    const loadsFastCheck = (word: string): boolean => {
+      const coverage = newFolder();
+      node([MAIN, 'run', word, '--seed', '1', '--no-causes'], { NODE_V8_COVERAGE: coverage });
+      return fs
+        .readFileSync(join(coverage, ...fs.readdirSync(coverage)), 'utf8')
+        .includes('node_modules/fast-check/');
+    };
+    expect([loadsFastCheck('first'), loadsFastCheck('--swarm')]).toEqual([false, true]);
+  });
+
   it('segments text only for a report with unusual characters', () => {
-    const broken =
-      'data:text/javascript,Intl.Segmenter.prototype.segment = () => { throw new Error("loaded") }';
+    const broken = 'data:text/javascript,Intl.Segmenter = function () { throw new Error("loaded") }';
     const file = join(newFolder(), 'wide.yaml');
     fs.writeFileSync(file, 'description: 集群的领导者 नेता\nensemble: { servers: [a, b, c] }\nduration: 2s\n');
     const words = [MAIN, 'run', file, '--seed', '1', '--verbose'];

@@ -47,7 +47,7 @@ export async function runOnRealServers(
 ): Promise<ExitStatus> {
   if (names.length === 0) throw new UsageError('no scenario is given; try `zabsim run first --real`');
   // Name each variant first, so that `runAll` notices if real servers refuse one of them.
-  const { sources } = loadPlanSources(scenariosIn(deps, names), {
+  const { sources } = await loadPlanSources(scenariosIn(deps, names), {
     ...pick(options, ['config', 'java', 'vary']),
     variants: 'all',
     areServersReal: true,

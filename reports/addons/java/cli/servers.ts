@@ -82,7 +82,7 @@ export async function realRuns(
   options: OneRunOptions & RealOptions,
   servers?: RealServers,
 ): Promise<readonly [RealRun, ...RealRun[]]> {
-  const { sources, warnings } = loadPlanSources(names, {
+  const { sources, warnings } = await loadPlanSources(names, {
     ...pick(options, ['config', 'java', 'variants']),
     release: servers?.simulatedRelease,
     areServersReal: true,

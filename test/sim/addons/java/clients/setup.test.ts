@@ -39,10 +39,10 @@ describe('a scenario with Java clients', () => {
     expect(JSON.stringify(!loaded.ok && loaded.problems)).toContain(words);
   });
 
-  it('runs no code by itself, and gets no ✔', () => {
+  it('runs no code by itself, and gets no ✔', async () => {
     const text = scenario('java: Worker');
     const file = join(newFolder({ 's.yaml': text }), 's.yaml');
-    expect(() => loadPlanSources([file], { files: DISK })).toThrow('--class-path');
+    await expect(loadPlanSources([file], { files: DISK })).rejects.toThrow('--class-path');
     expect(runSimulation(planOf(text), '1').outcome).toBe('notTested');
   });
 });
