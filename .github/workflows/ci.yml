@@ -26,7 +26,7 @@ jobs:
       - uses: actions/checkout@v7
       # The runner's user owns the clone, and the container runs as root.
       - run: git config --global --add safe.directory '*'
-      # .ci/run installs Java 25 with micromamba, and with --all Gradle, Docker Compose, actionlint and two Nodes.
+      # .ci/run installs Java 25 with micromamba, and with --all Gradle, Docker Compose, actionlint and the newest Node.
       - uses: mamba-org/setup-micromamba@v3
       - run: .ci/run ${{ inputs.all && '--all' || '' }}
         env:

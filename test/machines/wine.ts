@@ -39,15 +39,29 @@ const withoutTestRunner = (): Variables => ({
   npm_config_update_notifier: 'false',
 });
 
+/**
+ * Returns Node for Windows with one byte changed, so that Wine 8 can start it. V8 looks up `VirtualAlloc2` by name, and
+ * then expects placeholder reservations to work (`OS::CanReserveAddressSpace`). Wine 8 has the function but not the
+ * placeholders, so Node dies with "Fatal process out of memory". With the name misspelled, V8 takes the path that it
+ * has for older versions of Windows.
+ */
+function nodeForWine(): Buffer {
+  const file = join(process.env.WINDOWS_NODE_HOME ?? '', 'node.exe');
+  if (!existsSync(file)) throw new Error('Set WINDOWS_NODE_HOME to a folder with node.exe, as .ci/run does.');
+  const program = readFileSync(file);
+  program.write('_', program.indexOf('VirtualAlloc2\0'));
+  return program;
+}
+
 export class WineProject {
   readonly #parent = newFolder();
-  readonly #node = process.env.WINDOWS_NODE_HOME ?? '';
+  readonly #node = join(this.#parent, 'node');
   readonly folder = join(this.#parent, 'my app (copy)');
 
   /** Creates a Windows of its own, and a project with the package and these files. */
   install(files: Readonly<Record<string, string>>): void {
-    if (!existsSync(join(this.#node, 'node.exe')))
-      throw new Error('Set WINDOWS_NODE_HOME to a folder with node.exe, as .ci/run does.');
+    mkdirSync(this.#node);
+    writeFileSync(join(this.#node, 'node.exe'), nodeForWine());
     renameSync(newFolder({ 'package.json': '{}', ...files }), this.folder);
     mkdirSync(join(this.#parent, 'wine'));
     // Node refuses Windows 7, which Wine 8 imitates by default.

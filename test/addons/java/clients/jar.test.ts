@@ -235,7 +235,7 @@ describe('a check', () => {
   ])('passes over an old Node in PATH, finds that in %s, and tells it the JDK of the test', (folder) => {
     const [old, managed] = ['node', `${folder}/bin/node`];
     const home = newFolder({
-      [old]: '#!/bin/sh\necho v20.18.3',
+      [old]: '#!/bin/sh\necho v24.11.0',
       [managed]: '#!/bin/sh\necho v26.1.0; test -x "${ZABSIM_TEST_JDK:?}/bin/java" && exit 24',
     });
     for (const node of [old, managed]) fs.chmodSync(join(home, node), 0o755);

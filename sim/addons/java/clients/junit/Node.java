@@ -54,7 +54,8 @@ final class Node {
     "/usr/local"
   );
 
-  private static final Pattern VERSION = Pattern.compile("(?m)^v(\\d{1,4})\\.(\\d{1,4})\\.\\d+");
+  private static final Pattern VERSION = Pattern.compile("(?m)^v(\\d{1,4})\\.\\d+\\.\\d+");
+  private static final int OLDEST = 26;
 
   private Node() {}
 
@@ -64,11 +65,13 @@ final class Node {
     for (String node : named.map(List::of).orElseGet(Node::candidates)) {
       Matcher version = VERSION.matcher(versionOf(node));
       if (!version.find()) continue;
-      if (isSupported(Integer.parseInt(version.group(1)), Integer.parseInt(version.group(2)))) return node;
+      if (Integer.parseInt(version.group(1)) >= OLDEST) return node;
       found = node + " is " + version.group();
     }
     String remedy = "install it from https://nodejs.org, and add it to PATH or set ZABSIM_NODE to the file ";
-    throw new IllegalStateException("Zabsim needs Node 26 or later, and " + found + "; " + remedy + PROGRAM + ".");
+    throw new IllegalStateException(
+      "Zabsim needs Node " + OLDEST + " or later, and " + found + "; " + remedy + PROGRAM + "."
+    );
   }
 
   /** The options that a build sets for its own JavaScript must not reach the engine. */
@@ -76,11 +79,6 @@ final class Node {
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
     builder.environment().keySet().removeAll(List.of("NODE_OPTIONS", "FORCE_COLOR"));
     return builder;
-  }
-
-  /** The engine also runs on Node 22.12. The tests for Windows need that, because Wine 8 cannot start Node 26. */
-  private static boolean isSupported(int major, int minor) {
-    return (major == 22 && minor >= 12) || major > 22;
   }
 
   /** An IDE often lacks the PATH of the shell, so the usual places follow. */
