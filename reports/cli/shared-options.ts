@@ -100,10 +100,7 @@ export const realOptions = (
 ): Command =>
   serverOptions(command, does, excludes)
     .addOption(
-      new Option(
-        '--real-time',
-        'like --real, but in real time, with a JVM for each server, as before Java 25',
-      )
+      new Option('--real-time', 'like --real, but in real time, with a JVM for each server')
         .implies({ real: true })
         .conflicts(excludes),
     )

@@ -12,7 +12,6 @@ import { foreignRuntime } from './foreign-jdks.ts';
 /** Returns the folder with the rewritten classes of macOS. */
 async function rewrite(rules: readonly string[]): Promise<string> {
   const [jdk, to] = [await prepareJdk(new Cache(newFolder())), newFolder()];
-  if (typeof jdk === 'string') throw new Error(jdk);
   const options = [...patchedBy(jdk.folder), `-Dzabsim.image=${foreignRuntime('macosx_11_0_arm64')}`];
   await runJava([...options, '-cp', join(jdk.folder, 'classes'), 'zabsim.host.JdkRewriter', to, ...rules]);
   return to;

@@ -2,9 +2,8 @@
  * Compares the model with real servers on the API comparison. It needs Java 25 and Maven. The arguments are values of
  * `--zookeeper`, by default the newest release of each line. The status is 1 if anything differs.
  */
-import { assert } from '../../protocol/assert.ts';
 import { apiDifferenceText } from '../../reports/addons/java/text/behaviour-text.ts';
-import { isInLockstep, withRealServers } from '../../scenarios/addons/java/servers/servers.ts';
+import { hostOf, withRealServers } from '../../scenarios/addons/java/servers/servers.ts';
 import { compareApi } from '../../scenarios/addons/java/api-comparison/compare.ts';
 import { counted } from '../../sim/kernel/numbers.ts';
 import { print } from './print.ts';
@@ -14,9 +13,8 @@ const { signal } = new AbortController();
 
 for (const build of process.argv.length > 2 ? process.argv.slice(2) : LINES)
   await withRealServers({ zookeeper: [build] }, signal, async (servers) => {
-    assert(isInLockstep(servers), servers.noLockstep ?? 'no lockstep');
     const { requests, differences, incomplete } = await compareApi({
-      own: (plan) => servers.runner.attach(plan),
+      own: (plan) => hostOf(servers).attach(plan),
       other: (plan) => plan,
       releases: [servers.simulatedRelease],
       signal,

@@ -11,10 +11,10 @@
 import { spawnSync } from 'node:child_process';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { assert, defined } from '../../protocol/assert.ts';
+import { defined } from '../../protocol/assert.ts';
 import type { RealFuzzJson } from '../../reports/addons/java/campaign-parts.ts';
 import { readProfile } from '../../scenarios/fuzz/campaign/settings.ts';
-import { isInLockstep, withRealServers } from '../../scenarios/addons/java/servers/servers.ts';
+import { hostOf, withRealServers } from '../../scenarios/addons/java/servers/servers.ts';
 import { messageOf } from '../../sim/kernel/errors.ts';
 import type { LockstepHost } from '../../sim/addons/java/servers/lockstep-host.ts';
 import { runSimulation } from '../../sim/run/simulation.ts';
@@ -42,8 +42,7 @@ const indexes = Array.from({ length: Number(values.runs) }, (_, index) => index)
 
 const withHost = (work: (host: LockstepHost, releases: readonly string[]) => unknown): Promise<unknown> =>
   withRealServers(values, new AbortController().signal, async (servers) => {
-    assert(isInLockstep(servers), servers.noLockstep ?? 'no lockstep');
-    return await work(servers.runner, servers.simulatedReleases);
+    return await work(hostOf(servers), servers.simulatedReleases);
   });
 
 /** The JDK does some work only in the first run of a JVM, so many runs must be such a first one. */

@@ -43,14 +43,14 @@ export async function showChange(deps: CommandLineDeps, file: string, options: O
 /** The same with `--real`. The first jars are the old release, and an upgrade needs those of the new one too. */
 export function showRealChange(deps: CommandLineDeps, file: string, options: Options): Promise<ExitStatus> {
   refusePage(options);
+  if (options.realTime === true && options.credentials !== undefined)
+    throw new UsageError("--credentials can't be used with --real-time; use --real instead");
   const { to, seeds, rounds = 1 } = options;
   // A mistake in the input is reported before Java is looked for.
   const { before, after } = loadChange(file, to, options);
   return withServers(deps, options, async (servers) => {
     const release = servers.simulatedRelease;
     const toRelease = before.release === after.release ? release : after.release;
-    if (options.credentials !== undefined && !isInLockstep(servers))
-      throw new UsageError('--credentials needs servers in lockstep, and so Java 25');
     const lockstep = isInLockstep(servers) ? { credentials: options.credentials ?? '' } : undefined;
     const change = { ...loadChange(file, to, { ...options, release, toRelease }), lockstep };
     const rehearsal = await simulate(deps, change, options);

@@ -6,7 +6,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { assert } from '../../../protocol/assert.ts';
-import { isInLockstep, withRealServers } from '../../../scenarios/addons/java/servers/servers.ts';
+import { hostOf, withRealServers } from '../../../scenarios/addons/java/servers/servers.ts';
 import { writeScenario } from '../../../scenarios/format/scenario.ts';
 import { counted } from '../../../sim/kernel/numbers.ts';
 import { print } from '../print.ts';
@@ -57,7 +57,6 @@ function campaign(sides: Sides): void {
 
 for (const build of builds.length > 0 ? builds : RELEASES)
   await withRealServers({ zookeeper: [build] }, new AbortController().signal, (servers) => {
-    assert(isInLockstep(servers), servers.noLockstep ?? 'no lockstep');
-    campaign({ release: servers.simulatedRelease, own: (plan) => servers.runner.attach(plan) });
+    campaign({ release: servers.simulatedRelease, own: (plan) => hostOf(servers).attach(plan) });
     return Promise.resolve();
   });

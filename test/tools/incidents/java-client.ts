@@ -1,13 +1,12 @@
 /** The real Java client beside a round. It reads the clock of the round, and reaches each server through a relay. */
-import { type ChildProcess, execFile, spawn } from 'node:child_process';
+import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { closeSync, existsSync, openSync, readFileSync, writeFileSync } from 'node:fs';
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
 import { delimiter, join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { promisify } from 'node:util';
 import { jdkProgram } from '../../../sim/addons/java/jvm/find-jdk.ts';
-import { JVM_ENVIRONMENT, JVM_OPTIONS } from '../../../sim/addons/java/jvm/jdk.ts';
+import { compile, JVM_ENVIRONMENT, JVM_OPTIONS } from '../../../sim/addons/java/jvm/jdk.ts';
 import type { Launcher } from '../../../sim/addons/java/servers/launcher.ts';
 import { hostsFile } from '../../../sim/addons/java/servers/server-files.ts';
 import type { ClientDraw } from './draw.ts';
@@ -29,13 +28,7 @@ export interface ClientState {
 
 /** Compiles the client into the folder, and returns its class path. */
 export async function compileClient({ hooked: [release] }: Launcher, folder: string): Promise<string> {
-  const options = [...JVM_OPTIONS.map((option) => `-J${option}`), '-nowarn', '-proc:none', '-d', folder];
-  await promisify(execFile)(jdkProgram('javac', 'own') ?? 'javac', [
-    ...options,
-    '-cp',
-    release.classPath,
-    SOURCE,
-  ]);
+  await compile(['-d', folder, '-cp', release.classPath, SOURCE]);
   return [release.classPath, folder].join(delimiter);
 }
 
@@ -136,15 +129,11 @@ export class JavaClient {
     const servers = this.#relays.map(({ port }, index) => `${hosts[index]}:${port}`).join();
     const words = ['-Djdk.net.hosts.file=hosts', '-cp', classPath, 'zabsim.JavaClient', servers];
     const log = openSync(join(folder, 'client.log'), 'w');
-    const jvm = spawn(
-      jdkProgram('java', 'own') ?? 'java',
-      [...JVM_OPTIONS, ...words, String(draw.sessionMs)],
-      {
-        cwd: folder,
-        env: { ...JVM_ENVIRONMENT, TZ: 'UTC' },
-        stdio: ['pipe', 'pipe', log],
-      },
-    );
+    const jvm = spawn(jdkProgram('java'), [...JVM_OPTIONS, ...words, String(draw.sessionMs)], {
+      cwd: folder,
+      env: { ...JVM_ENVIRONMENT, TZ: 'UTC' },
+      stdio: ['pipe', 'pipe', log],
+    });
     closeSync(log);
     this.#jvm = jvm;
     jvm.stdin?.on('error', () => undefined);

@@ -13,11 +13,7 @@ import { FaultFreeTranscript } from '../../../scenarios/addons/java/servers/faul
 import { type FactDifference, isDisagreement } from '../../../scenarios/addons/java/servers/comparison.ts';
 import { type Observation, observeAtOnce } from '../../../scenarios/addons/java/servers/observation.ts';
 import { Rounds } from '../../../scenarios/addons/java/servers/rounds.ts';
-import {
-  isInLockstep,
-  type RealServers,
-  withRealServers,
-} from '../../../scenarios/addons/java/servers/servers.ts';
+import { hostOf, type RealServers, withRealServers } from '../../../scenarios/addons/java/servers/servers.ts';
 import { loadText } from '../../../scenarios/format/loader.ts';
 import { messageOf } from '../../../sim/kernel/errors.ts';
 import { print } from '../print.ts';
@@ -49,13 +45,12 @@ async function differencesOf(file: string, servers: RealServers): Promise<readon
   const text = readFileSync(file, 'utf8');
   const loaded = loadText(file, text);
   if (!loaded.ok) throw new Error(loaded.problems.map(({ message }) => message).join('; '));
-  if (!isInLockstep(servers)) throw new Error(servers.noLockstep);
   const plan = { ...loaded.plan, release: servers.simulatedRelease };
   const kept = join(FOLDER, `${servers.release}-${createHash('sha1').update(text).digest('hex')}.json`);
   if (!values.again || !existsSync(kept))
     writeFileSync(
       kept,
-      JSON.stringify({ ...observeAtOnce(servers.runner.attach(plan), SEED), transcript: undefined }),
+      JSON.stringify({ ...observeAtOnce(hostOf(servers).attach(plan), SEED), transcript: undefined }),
     );
   // The transcript is empty, because single answers are the subject of the tool `tour`.
   const real = {

@@ -10,7 +10,7 @@
  */
 import { parseArgs } from 'node:util';
 import { assert, defined } from '../../../protocol/assert.ts';
-import { isInLockstep, withRealServers } from '../../../scenarios/addons/java/servers/servers.ts';
+import { hostOf, withRealServers } from '../../../scenarios/addons/java/servers/servers.ts';
 import { type Measurement, measuredFile } from '../../../scenarios/history/catalogue/measured.ts';
 import { type DefectRecord, serversFor } from '../../../scenarios/history/catalogue/record.ts';
 import { findDefect, loadCatalogue } from '../../../scenarios/history/runs/load-defects.ts';
@@ -97,10 +97,9 @@ interface OpenClaim {
 async function measureInOneJvm(release: string, claims: readonly OpenClaim[]): Promise<void> {
   const options = serversFor(defined(claims[0], 'a claim').record, release);
   await withRealServers(options, new AbortController().signal, (servers) => {
-    assert(isInLockstep(servers), 'this tool needs Java 25');
     for (const { record, seeds } of claims)
       try {
-        save(record, release, measure(record, { host: servers.runner, release }, seeds));
+        save(record, release, measure(record, { host: hostOf(servers), release }, seeds));
       } catch (error) {
         complain(`${release} ${record.id}`, error);
       }

@@ -7,7 +7,7 @@ import { PatchGuide } from '../../../../scenarios/addons/java/patch/guide.ts';
 import { compareApiOfPatch } from '../../../../scenarios/addons/java/patch/api-comparison.ts';
 import { preparePatch } from '../../../../scenarios/addons/java/patch/prepare.ts';
 import type { RealSettings } from '../../../../scenarios/addons/java/servers/summary.ts';
-import { type RealServers, serversOf } from '../../../../scenarios/addons/java/servers/servers.ts';
+import { hostOf, type RealServers, serversOf } from '../../../../scenarios/addons/java/servers/servers.ts';
 import type { CampaignOptions } from '../../../../scenarios/fuzz/campaign/options.ts';
 import type { KnownAllowed } from '../../../../scenarios/fuzz/campaign/stored-fields.ts';
 import { UsageError } from '../../../../scenarios/io/errors.ts';
@@ -15,7 +15,7 @@ import type { LockstepHost } from '../../../../sim/addons/java/servers/lockstep-
 import type { CommandLineDeps } from '../../../cli/deps.ts';
 import type { ExitStatus } from '../../../cli/exit-status.ts';
 import { withProgress } from '../../../cli/progress.ts';
-import { hostOf, type RealOptions, withServers } from './servers.ts';
+import { type RealOptions, withServers } from './servers.ts';
 import { makeRound } from '../../../../scenarios/addons/java/servers/rounds.ts';
 import { explained } from '../../../../sim/addons/java/servers/errors.ts';
 import type { CampaignServers } from '../../../cli/fuzz/campaign-addon.ts';
@@ -33,26 +33,25 @@ export interface Builds extends CampaignServers {
 
 interface BuildsRequest {
   readonly servers: RealServers;
-  readonly neededBy: string;
   /** Whether a patch and its baseline first make the API comparison. */
   readonly hasTour?: boolean;
 }
 
 const DEFAULT_ROUNDS = 2;
 
-/** Opens the baseline beside `servers`, if there is one. Throws UsageError in real time, and names `neededBy`. */
+/** Opens the baseline beside `servers`, if there is one. */
 export function withBuilds(
   deps: CommandLineDeps,
-  { servers, neededBy, hasTour = false }: BuildsRequest,
+  { servers, hasTour = false }: BuildsRequest,
   flags: BuildFlags,
   work: (builds: Builds) => Promise<ExitStatus>,
 ): Promise<ExitStatus> {
-  const host = hostOf(servers, neededBy);
+  const host = hostOf(servers);
   if (flags.baseline === undefined) return work(buildsOf(inLockstep(servers, flags, host), host));
   // The releases of restarts are the same for both builds.
   const paths = [flags.baseline, ...(flags.zookeeper ?? []).slice(1)];
   return withServers(deps, { zookeeper: paths, property: flags.property }, async (other) => {
-    const baseline = hostOf(other, '--baseline');
+    const baseline = hostOf(other);
     if (baseline.recorded.jars === host.recorded.jars)
       throw new UsageError(
         `--baseline: ${flags.baseline} has the same classes as the patched build; in a class path, the patched classes must come first`,

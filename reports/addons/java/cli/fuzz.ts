@@ -65,16 +65,14 @@ export async function fuzzOnRealServers(
       if (builds?.baseline !== undefined) await fillFailureFolders(deps, report, builds.host, flags);
     });
   const needed = ONLY_IN_LOCKSTEP.find((name) => flags[name] !== undefined) ?? unusedInRealTime(flags);
-  const neededBy = scenario === undefined ? flagOf(needed ?? 'real') : 'a scenario';
   const hasTour = (flags.profile ?? DEFAULTS.profile) === DEFAULTS.profile;
   if (flags.realTime === true && needed !== undefined)
     throw new UsageError(`${flagOf(needed)} can't be used with --real-time; use --real instead`);
   // Load the scenario now, so that its warnings and errors appear before the JVM starts.
   if (scenario !== undefined) await realRuns(deps, [scenario], flags);
   return withServers(deps, flags, (servers) => {
-    if ((scenario ?? needed) === undefined && !isInLockstep(servers))
-      return fuzz(inRealTime(deps, servers, flags));
-    return withBuilds(deps, { servers, neededBy, hasTour }, flags, async (builds) => {
+    if (!isInLockstep(servers)) return fuzz(inRealTime(deps, servers, flags));
+    return withBuilds(deps, { servers, hasTour }, flags, async (builds) => {
       if (scenario === undefined) return fuzz(builds.campaign, builds);
       const [run] = await realRuns(deps, [scenario], flags, servers);
       deps.stderr.write(settingNotes(run, servers));
@@ -90,7 +88,7 @@ export const workOnRealServers = (
   flags: WorkerFlags & BuildFlags,
 ): Promise<ExitStatus> =>
   withServers(deps, flags, (servers) =>
-    withBuilds(deps, { servers, neededBy: 'a worker' }, flags, (builds) => work(deps, { ...flags, builds })),
+    withBuilds(deps, { servers }, flags, (builds) => work(deps, { ...flags, builds })),
   );
 
 export function mergeOnRealServers(
@@ -100,9 +98,7 @@ export function mergeOnRealServers(
 ): Promise<ExitStatus> {
   checkMergeFlags(flags);
   return withServers(deps, flags, (servers) =>
-    withBuilds(deps, { servers, neededBy: 'merge' }, flags, (builds) =>
-      mergeReports(deps, paths, { ...flags, builds }),
-    ),
+    withBuilds(deps, { servers }, flags, (builds) => mergeReports(deps, paths, { ...flags, builds })),
   );
 }
 

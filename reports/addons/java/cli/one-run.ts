@@ -3,7 +3,7 @@ import { RunComparison } from '../../../../sim/run/run-comparison.ts';
 import { type RunRequest, runToEnd } from '../../../../scenarios/io/run-to-end.ts';
 import { inRoundFolder } from '../../../../scenarios/addons/java/servers/round-folder.ts';
 import { makeRound } from '../../../../scenarios/addons/java/servers/rounds.ts';
-import type { RealServers } from '../../../../scenarios/addons/java/servers/servers.ts';
+import { hostOf, type RealServers } from '../../../../scenarios/addons/java/servers/servers.ts';
 import { UsageError } from '../../../../scenarios/io/errors.ts';
 import { pageWith } from '../../../formats/page-file.ts';
 import { pageName, runRequest } from '../../../formats/page-request.ts';
@@ -16,7 +16,7 @@ import { withProgress } from '../../../cli/progress.ts';
 import { textStyle } from '../../../cli/terminal-output.ts';
 import { showPage } from '../../../cli/view.ts';
 import { explainAndPrint, type WhyOptions } from '../../../cli/why.ts';
-import { hostOf, type RealOptions, realRuns, settingNotes, withServers } from './servers.ts';
+import { type RealOptions, realRuns, settingNotes, withServers } from './servers.ts';
 import { NOTES_RELEASE } from '../../../../scenarios/notes/statements.ts';
 import { type NotesOptions, showNotes } from '../../../cli/notes.ts';
 
@@ -78,7 +78,7 @@ export const whyOnRealServers = (
   options: WhyOptions & RealOptions,
 ): Promise<ExitStatus> =>
   withRealRun(deps, scenario, options, (run, servers) =>
-    explainAndPrint(deps, { ...run, plan: hostOf(servers, 'why').attach(run.plan) }, options),
+    explainAndPrint(deps, { ...run, plan: hostOf(servers).attach(run.plan) }, options),
   );
 
 /** Repeats the run in the same JVM, with other runs in between, and at last in a new one. */
@@ -88,7 +88,7 @@ export const doctorOnRealServers = (
   options: Options & { readonly runs: number },
 ): Promise<ExitStatus> =>
   withRealRun(deps, scenario, options, async (run, servers) => {
-    const host = hostOf(servers, 'doctor');
+    const host = hostOf(servers);
     const first = await roundWithProgress(deps, run, servers);
     for (let number = 1; number <= options.runs; number++) {
       if (number === options.runs) for (const jvm of [host, run.plan.java]) jvm?.close();

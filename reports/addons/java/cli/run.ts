@@ -6,7 +6,7 @@ import { findDefect, loadCatalogue } from '../../../../scenarios/history/runs/lo
 import { UsageError } from '../../../../scenarios/io/errors.ts';
 import type { RunRequest } from '../../../../scenarios/io/run-to-end.ts';
 import { type Round, type RoundProgress, Rounds } from '../../../../scenarios/addons/java/servers/rounds.ts';
-import { isInLockstep, type RealServers } from '../../../../scenarios/addons/java/servers/servers.ts';
+import { hostOf, isInLockstep, type RealServers } from '../../../../scenarios/addons/java/servers/servers.ts';
 import { isRepeatable } from '../../../../sim/run/repeat.ts';
 import type { RunResult } from '../../../../sim/model/trace/result.ts';
 import { runSeries } from '../../../../scenarios/series/run-series.ts';
@@ -27,7 +27,7 @@ import { judgeAndPrint, refuseRunOfCampaign, replayOf } from '../../../cli/repla
 import { type RunContext, runOnce, withTestedCauses } from '../../../cli/run.ts';
 import { openTraces } from '../../../cli/traces.ts';
 import { fillKeptRound } from './kept-round.ts';
-import { hostOf, type RealOptions, type RealRun, realRuns, releaseNote, withServers } from './servers.ts';
+import { type RealOptions, type RealRun, realRuns, releaseNote, withServers } from './servers.ts';
 import { TimelineRecorder } from '../../../text/timeline/timeline-recorder.ts';
 import type { RunRecord } from '../../../text/run/run-record.ts';
 import { inNewJvm } from '../../../../scenarios/addons/java/servers/repeat.ts';
@@ -107,6 +107,8 @@ async function runAll(
   options: RealRunOptions,
   text: TextReporter = roundsReporter,
 ): Promise<ExitStatus> {
+  if (options.realTime === true && options.causes === true)
+    throw new UsageError("--causes can't be used with --real-time; use --real instead");
   const possible = await realRuns(deps, names, options);
   if (options.traceOnly !== undefined)
     for (const { plan } of possible) parseTraceFilter(options.traceOnly, plan);
@@ -132,7 +134,6 @@ async function runOn(
   { reports, text }: { readonly reports: readonly OpenReport[]; readonly text: TextReporter },
 ): Promise<ExitStatus> {
   const runs = await realRuns(deps, names, options, servers);
-  if (options.causes === true) hostOf(servers, '--causes');
   const progress = showProgress(deps);
   const write: Write = (piece) => {
     progress.clear();
@@ -205,7 +206,7 @@ async function makeRounds(
   const command = repeatCommand('run', named, option('--rounds', options.rounds?.toString()));
   const origin = {
     command,
-    options: { ...classOptionsOf(plan.java), real: { ...options, realTime: !isInLockstep(servers) } },
+    options: { ...classOptionsOf(plan.java), real: options },
     code: { java: plan.java?.recorded, real: isInLockstep(servers) ? servers.runner.recorded : undefined },
   };
   const results: RunResult[] = [];
@@ -218,8 +219,7 @@ async function makeRounds(
     async make(index) {
       const title = `round ${index + 1} of ${count} on ZooKeeper ${servers.release}`;
       const { round, record } = await nextRound(context, rounds, run, { ...options, title });
-      const live =
-        options.causes === true && hostOf(servers, '--causes').attach(plan, { round: round.number });
+      const live = options.causes === true && hostOf(servers).attach(plan, { round: round.number });
       const tested = live
         ? await withTestedCauses(context, scenario, { ...record, plan: live })
         : record.result;

@@ -16,11 +16,9 @@ import {
 } from '../../../../scenarios/addons/java/servers/servers.ts';
 import { isNamedBy } from '../../../../sim/model/catalogues/call-faults.ts';
 import { methodsIn } from '../../../../sim/addons/java/servers/lockstep-classes.ts';
-import { GET_NEW_JDK } from '../../../../sim/addons/java/jvm/find-jdk.ts';
 import { nearestWord } from '../../../../sim/kernel/nearest-word.ts';
 import { isOfCall } from '../../../../sim/model/plan/fault-plan.ts';
 import { jarFor } from '../../../../sim/addons/java/plan/real-refusals.ts';
-import type { LockstepHost } from '../../../../sim/addons/java/servers/lockstep-host.ts';
 import { printable } from '../../../text/layout/display-width.ts';
 import { problemsText } from '../../../text/commands/problem-text.ts';
 import { DEFAULT_REAL_SEED, propertiesText } from '../../../text/run/reproduce.ts';
@@ -50,23 +48,11 @@ export async function withServers(
     ({ end }) =>
       withRealServers(options, deps.interruptSignal(), (servers) => {
         end();
-        if (servers.noLockstep !== undefined)
-          deps.stderr.write(
-            `note: rounds take real time and none repeats, because ${printable(servers.noLockstep)}. With a JDK 25 in JAVA_25_HOME, a seed repeats a round, and failures are shrunk.\n`,
-          );
         return work(servers);
       }),
   );
   if (status === undefined) deps.stderr.write('Interrupted: a round that had not ended proves nothing.\n');
   return status ?? ExitStatus.INTERRUPTED;
-}
-
-/** Throws UsageError in real time. */
-export function hostOf(servers: RealServers, what: string): LockstepHost {
-  if (isInLockstep(servers)) return servers.runner;
-  throw new UsageError(
-    `with --real, ${what} needs servers in lockstep, which need Java 25 or later; ${GET_NEW_JDK}`,
-  );
 }
 
 /** `word` is the scenario or the token as the command has it. */

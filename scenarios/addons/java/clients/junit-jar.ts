@@ -8,7 +8,7 @@ import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { junitApi } from '../../../../sim/addons/java/clients/seeded-tests/test-classes.ts';
 import { Cache } from '../../../../sim/addons/java/jvm/cache.ts';
-import { findJdk, GET_NEW_JDK, jdkProgram } from '../../../../sim/addons/java/jvm/find-jdk.ts';
+import { jdkProgram, ownProgram, whyNoJdk } from '../../../../sim/addons/java/jvm/find-jdk.ts';
 import { javaFiles, JVM_ENVIRONMENT, JVM_OPTIONS } from '../../../../sim/addons/java/jvm/jdk.ts';
 import { messageOf } from '../../../../sim/kernel/errors.ts';
 import { VERSION } from '../../../../sim/run/version.ts';
@@ -128,18 +128,18 @@ async function buildJars(tools: JdkTools, work: string, prefix: string, junit: s
 /** The programs of the JDK 25, or else those of the project's JDK. */
 class JdkTools {
   readonly folder: string;
-  readonly #isNew = findJdk(process.env) !== undefined;
+  readonly #noJdk = whyNoJdk(process.env);
   readonly #signal: AbortSignal | undefined;
 
   constructor(signal: AbortSignal | undefined) {
-    const javac = jdkProgram('javac');
-    if (javac === undefined) throw new UsageError(`no JDK was found to build the jar; ${GET_NEW_JDK}`);
+    const javac = this.#noJdk === undefined ? jdkProgram('javac') : ownProgram('javac');
+    if (javac === undefined) throw new UsageError(`building the jar needs ${this.#noJdk}`);
     this.folder = dirname(javac);
     this.#signal = signal;
   }
 
   ifNew(option: string): readonly string[] {
-    return this.#isNew ? [option] : [];
+    return this.#noJdk === undefined ? [option] : [];
   }
 
   async run(cwd: string, name: string, words: readonly string[]): Promise<void> {
@@ -150,7 +150,7 @@ class JdkTools {
     } catch (error) {
       this.#signal?.throwIfAborted();
       const { stderr = '' } = error as { readonly stderr?: string };
-      const remedy = this.#isNew ? '' : `; ${GET_NEW_JDK}`;
+      const remedy = this.#noJdk === undefined ? '' : `. Zabsim needs ${this.#noJdk}`;
       throw new UsageError(
         `${program} could not build the jar${remedy}\n${stderr.trim() || messageOf(error)}`,
       );

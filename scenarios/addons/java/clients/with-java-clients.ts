@@ -1,5 +1,5 @@
 import type { ClassOptions } from '../../../../sim/model/plan/java-clients.ts';
-import { findJdk } from '../../../../sim/addons/java/jvm/find-jdk.ts';
+import { whyNoJdk } from '../../../../sim/addons/java/jvm/find-jdk.ts';
 import { Cache } from '../../../../sim/addons/java/jvm/cache.ts';
 import { MavenError, mavenJars } from '../../../../sim/addons/java/jvm/maven.ts';
 import { clientClasses } from '../../../../sim/addons/java/clients/client-classes.ts';
@@ -34,18 +34,11 @@ export async function withJavaFolder<Result>(
   signal: AbortSignal,
   work: (folder: string) => Promise<Result>,
 ): Promise<Result | undefined> {
-  assertNewJdk();
+  const noJdk = whyNoJdk(process.env);
+  if (noJdk !== undefined) throw new UsageError(`Java clients need ${noJdk}`);
   return inJavaFolder('clients', signal, work);
 }
 
 function blameMaven(error: unknown): never {
   throw error instanceof MavenError ? new UsageError(`--maven: ${error.message}`) : error;
-}
-
-function assertNewJdk(): void {
-  if (findJdk(process.env) !== undefined) return;
-  const { JAVA_25_HOME: named = '' } = process.env;
-  throw new UsageError(
-    `Java clients need a JDK 25, and ${named === '' ? 'none was found' : `${named} is none`}; install one beside the JDK of your project, and set JAVA_25_HOME to its folder`,
-  );
 }

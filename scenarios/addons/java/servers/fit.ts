@@ -49,7 +49,7 @@ export async function checkFit(
   temporary: string,
   signal: AbortSignal,
 ): Promise<void> {
-  const hooks = javaSources('hooks').map((file) => readFileSync(file, 'utf8'));
+  const hooks = javaSources('hooks', 'weaver').map((file) => readFileSync(file, 'utf8'));
   const key = [...hooks, ...DUTIES.flat(), ...SCENARIOS, ...jars.entries.flatMap(stampsOf)];
   // A property can switch on code that passes the hooks by.
   const build = [jars.path, ...shownProperties(runner.properties)].join(' with ');

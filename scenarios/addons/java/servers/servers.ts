@@ -1,5 +1,5 @@
 /** Finds the real ZooKeeper of a command, and decides which scenarios it can carry out. */
-import { defined } from '../../../../protocol/assert.ts';
+import { assert, defined } from '../../../../protocol/assert.ts';
 import { exactName } from '../../../../protocol/release/release.ts';
 import { nearestVersion, NEWEST, versionNamed } from '../../../../protocol/release/versions.ts';
 import { Cache } from '../../../../sim/addons/java/jvm/cache.ts';
@@ -26,15 +26,13 @@ export interface ServerOptions {
   readonly property?: readonly string[] | undefined;
   /** The release that the caller expects to find. */
   readonly release?: string | undefined;
-  /** True for real time, even if the JDK can run in lockstep. */
+  /** True for real time instead of lockstep. */
   readonly realTime?: boolean | undefined;
 }
 
 export interface RealServers {
   /** A LockstepHost runs them in virtual time, and a Launcher in real time. */
   readonly runner: LockstepHost | Launcher;
-  /** Why the JDK cannot run in lockstep, if the caller has not asked for real time. */
-  readonly noLockstep?: string | undefined;
   /** The release of the ensemble, as its jar names it. */
   readonly release: string;
   /** The release that plans name: the same one, or the last before it that the simulator knows. */
@@ -56,11 +54,16 @@ export async function withRealServers<Result>(
   const properties = checkedProperties(options.property);
   return inJavaFolder('lockstep', signal, async (folder) => {
     const jars = await findJars(zookeeper, new Cache(folder), signal);
-    const classes = realTime ? undefined : await lockstepClasses(jars, folder, signal);
-    const runner =
-      typeof classes === 'object'
-        ? new LockstepHost({ ...classes, properties, shownProperties: shownProperties(properties) }, folder)
-        : await Launcher.open(zookeeper, signal, properties);
+    const runner = realTime
+      ? await Launcher.open(zookeeper, signal, properties)
+      : new LockstepHost(
+          {
+            ...(await lockstepClasses(jars, folder, signal)),
+            properties,
+            shownProperties: shownProperties(properties),
+          },
+          folder,
+        );
     try {
       const servers = serversOf(runner, options);
       // Of several builds of one release, only the first ever runs.
@@ -69,7 +72,7 @@ export async function withRealServers<Result>(
         const release = versionNamed(number) ?? nearestVersion(number) ?? NEWEST;
         await checkFit(runner, { jars: first, release }, folder, signal);
       }
-      return await work({ ...servers, noLockstep: typeof classes === 'string' ? classes : undefined });
+      return await work(servers);
     } finally {
       await runner.close();
     }
@@ -79,6 +82,12 @@ export async function withRealServers<Result>(
 export const isInLockstep = (
   servers: RealServers,
 ): servers is RealServers & { readonly runner: LockstepHost } => servers.runner instanceof LockstepHost;
+
+/** For callers that haven't asked for real time. */
+export function hostOf(servers: RealServers): LockstepHost {
+  assert(isInLockstep(servers), 'the servers run in lockstep');
+  return servers.runner;
+}
 
 export function serversOf(runner: RealServers['runner'], options: ServerOptions = {}): RealServers {
   const release = defined(runner.releases[0], 'the release of the ensemble');

@@ -63,10 +63,6 @@ export async function clientClasses(
   const given = [...(classPath === undefined ? [] : entriesOf(classPath)), ...libraries];
   const { properties, access } = buildOptionsIn(buildOptionsText(process.env));
   const jdk = await prepareJdk(new Cache(temporary), signal);
-  if (typeof jdk === 'string')
-    throw new JavaClientsError(
-      `Java clients need a JDK 25, but ${jdk}; install Temurin 25, and set JAVA_25_HOME to its folder`,
-    );
   const own = await compileOwn(jdk);
   const entries = await withSourcesCompiled(jdk, own, given, signal).catch(blameClassPath);
   const { hash } = await prepareProgram(jdk, entries, signal).catch(blameClassPath);

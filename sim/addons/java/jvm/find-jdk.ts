@@ -6,39 +6,49 @@ import { orElse } from '../../../kernel/errors.ts';
 import { type Environment, IS_WINDOWS, pathFolders, variable } from './environment.ts';
 import { foldersIn, installedJdks, textOf } from './installed-jdks.ts';
 
-/**
- * The sealed JVM needs a `new` JDK. What runs on any JDK takes the user's `own`, from JAVA_HOME or else from the PATH,
- * because it then behaves as the user's other programs do.
- */
-export type JdkKind = 'new' | 'own';
-
-/** The first one with java.lang.classfile that gets long support. */
+/** The first long-term release with java.lang.classfile. */
 export const OLDEST_JAVA = 25;
 
-export const GET_NEW_JDK = 'install a JDK 25, and set JAVA_25_HOME to its folder';
+const GET_JDK = 'install one, and set JAVA_25_HOME to its folder';
 
 const EXE = IS_WINDOWS ? '.exe' : '';
 
 /** On macOS and in Homebrew, the JDK is inside of a bundle. */
 const BUNDLES = ['', 'Contents/Home', 'libexec/openjdk.jdk/Contents/Home'];
 
-/** The path of a program of the JDK of that kind. If there is none, the other kind stands in. */
-export function jdkProgram(
-  name: 'java' | 'javac',
-  kind: JdkKind = 'new',
-  env: Environment = process.env,
-): string | undefined {
-  const hasOwn = ownProgram('java', env) !== undefined && ownProgram('javac', env) !== undefined;
-  const jdk = kind === 'own' && hasOwn ? undefined : findJdk(env);
-  if (jdk !== undefined) return resolve(jdk, 'bin', name + EXE);
-  return hasOwn ? ownProgram(name, env) : undefined;
+/** The path of a program in the JDK that `findJdk` returns. Call `whyNoJdk` first to give the user a better error. */
+export function jdkProgram(name: 'java' | 'javac', env: Environment = process.env): string {
+  const jdk = findJdk(env);
+  if (jdk === undefined) throw new Error(`Zabsim needs ${whyNoJdk(env)}`);
+  return resolve(jdk, 'bin', name + EXE);
+}
+
+/**
+ * Returns undefined if there is a usable JDK. Otherwise returns text to follow the word "need", such as
+ * "a JDK 25, but JAVA_25_HOME is /opt/jdk, which has Java 17.0.2; install one, and set JAVA_25_HOME to its folder".
+ */
+export function whyNoJdk(env: Environment): string | undefined {
+  return findJdk(env) === undefined
+    ? `a JDK ${OLDEST_JAVA}, but ${whatWasFound(env)}; ${GET_JDK}`
+    : undefined;
+}
+
+function whatWasFound(env: Environment): string {
+  const named = variable(env, 'JAVA_25_HOME');
+  const [newest] = searchedFolders(env)
+    .filter((folder) => versionOf(folder) > 0)
+    .sort((a, b) => versionOf(b) - versionOf(a));
+  const java = newest && `Java ${releaseOf(newest)}${hasCompiler(newest) ? '' : ' without javac'}`;
+  if (named !== undefined) return `JAVA_25_HOME is ${named}, which has ${java ?? 'no JDK'}`;
+  return java === undefined ? 'none was found' : `the newest found is ${java} in ${newest}`;
 }
 
 /** The variables for a tool that looks for Java by itself. They stay as they are if it will find one. */
 export const withJava = (env: Environment): Environment =>
   ownProgram('java', env) === undefined ? { ...env, JAVA_HOME: findJdk(env) ?? env.JAVA_HOME } : env;
 
-function ownProgram(name: string, env: Environment): string | undefined {
+/** The path of a program of the user's default Java, of any version: the one in JAVA_HOME, or else on the PATH. */
+export function ownProgram(name: 'java' | 'javac', env: Environment = process.env): string | undefined {
   const home = variable(env, 'JAVA_HOME');
   const folders = home === undefined ? pathFolders(env) : [join(home, 'bin')];
   const program = folders.map((folder) => resolve(folder, name + EXE)).find((file) => fs.existsSync(file));
@@ -55,15 +65,20 @@ function behindStub(program: string, name: string, env: Environment): string | u
 }
 
 /**
- * Returns the folder of a new JDK. JAVA_25_HOME decides if it is set. Otherwise the oldest usable version wins, because
- * Zabsim was tested with that one.
+ * Returns the folder of a JDK of version 25 or later. JAVA_25_HOME decides if it is set. Otherwise the oldest usable
+ * version wins, because Zabsim was tested with that one.
  */
 export function findJdk(env: Environment): string | undefined {
-  const named = variable(env, 'JAVA_25_HOME');
-  return (named === undefined ? candidates(env) : [named])
-    .flatMap((folder) => BUNDLES.map((inner) => join(folder, inner)))
-    .filter((folder) => fs.existsSync(join(folder, 'bin', `javac${EXE}`)) && versionOf(folder) >= OLDEST_JAVA)
+  return searchedFolders(env)
+    .filter((folder) => hasCompiler(folder) && versionOf(folder) >= OLDEST_JAVA)
     .sort((a, b) => versionOf(a) - versionOf(b))[0];
+}
+
+function searchedFolders(env: Environment): readonly string[] {
+  const named = variable(env, 'JAVA_25_HOME');
+  return (named === undefined ? candidates(env) : [named]).flatMap((folder) =>
+    BUNDLES.map((inner) => join(folder, inner)),
+  );
 }
 
 /** Engine.java sets ZABSIM_TEST_JDK. GitHub's setup-java sets variables such as JAVA_HOME_25_X64. */
@@ -81,6 +96,10 @@ function candidates(env: Environment): readonly string[] {
 const jdkOfCommands = (folder: string): readonly string[] =>
   orElse([], () => [dirname(dirname(fs.realpathSync(join(folder, `java${EXE}`))))]);
 
-/** Every JDK since 9 has the file `release`, so none has to be started. */
-const versionOf = (jdk: string): number =>
-  Number(/^JAVA_VERSION="(\d+)/m.exec(textOf(join(jdk, 'release')))?.[1] ?? 0);
+const hasCompiler = (jdk: string): boolean => fs.existsSync(join(jdk, 'bin', `javac${EXE}`));
+
+/** Such as `25.0.2`. Every JDK since 9 has the file `release`, so none has to be started. */
+const releaseOf = (jdk: string): string | undefined =>
+  /^JAVA_VERSION="(\d[\w.+-]*)/m.exec(textOf(join(jdk, 'release')))?.[1];
+
+const versionOf = (jdk: string): number => Number.parseInt(releaseOf(jdk) ?? '0');

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { IS_WINDOWS } from './environment.ts';
-import { type JdkKind, jdkProgram } from './find-jdk.ts';
+import { jdkProgram } from './find-jdk.ts';
 
 /** These variables could give a JVM agents or open ports that belong to the user's own programs. */
 const JVM_VARIABLES = ['JAVA_TOOL_OPTIONS', '_JAVA_OPTIONS', 'JDK_JAVA_OPTIONS', 'CLASSPATH'];
@@ -31,8 +31,8 @@ export const javaFiles = (folder: URL): readonly string[] =>
     .sort()
     .map((name) => join(fileURLToPath(folder), name));
 
-/** The compiler is that of `java`, because a `javac` on the PATH may belong to a newer JDK. */
-export const compile = (words: readonly string[], signal?: AbortSignal, jdk?: JdkKind): Promise<string> =>
+/** Starts the compiler through `java`, so that it gets JVM_OPTIONS too. */
+export const compile = (words: readonly string[], signal?: AbortSignal): Promise<string> =>
   runJava(
     [
       '-m',
@@ -45,7 +45,6 @@ export const compile = (words: readonly string[], signal?: AbortSignal, jdk?: Jd
       ...words,
     ],
     signal,
-    jdk,
   );
 
 /** A program of the JDK has failed. The message has the first lines of its own. */
@@ -71,13 +70,9 @@ function closePipesAfterExit(child: ChildProcess): void {
   child.on('exit', () => setTimeout(close, DRAIN_MS).unref());
 }
 
-export async function runJava(
-  words: readonly string[],
-  signal?: AbortSignal,
-  jdk?: JdkKind,
-): Promise<string> {
+export async function runJava(words: readonly string[], signal?: AbortSignal): Promise<string> {
   try {
-    const java = jdkProgram('java', jdk) ?? 'java';
+    const java = jdkProgram('java');
     const running = promisify(execFile)(java, [...JVM_OPTIONS, ...words], { env: JVM_ENVIRONMENT, signal });
     if (IS_WINDOWS) closePipesAfterExit(running.child);
     return (await running).stdout;

@@ -76,19 +76,17 @@ export const rulesFor = (platform: NodeJS.Platform): readonly string[] =>
     fileURLToPath(new URL(`host/jdk-${name}.txt`, import.meta.url)),
   );
 
-/** Compiles the scheduler, rewrites the JDK for it, and tests the result. Returns the reason if that is impossible. */
-export async function prepareJdk(cache: Cache, signal?: AbortSignal): Promise<SealedJdk | string> {
+/** The JDK lacks something that the scheduler relies on, which can happen with any version after 25. */
+export class JdkMisfit extends Error {}
+
+/** Compiles the scheduler, rewrites the JDK for it, and tests the result. Throws JdkMisfit if any of that fails. */
+export async function prepareJdk(cache: Cache, signal?: AbortSignal): Promise<SealedJdk> {
   const about = await runJava(['--version'], signal);
   const [, version = ''] = about.split(/\s+/);
-  if (!(Number.parseInt(version) >= OLDEST_JAVA)) return `this is Java ${version}`;
   const scheduler = javaFiles(new URL('scheduler', import.meta.url));
   const host = javaFiles(new URL('host', import.meta.url));
   const changes = rulesFor(process.platform);
-  const key = [
-    about,
-    ...stampsOf(jdkProgram('java') ?? ''),
-    ...[...scheduler, ...host, ...changes].map(textOf),
-  ];
+  const key = [about, ...stampsOf(jdkProgram('java')), ...[...scheduler, ...host, ...changes].map(textOf)];
   try {
     const folder = await cache.folder(key, async (to) => {
       const [base, classes, copies] = [join(to, 'base'), join(to, 'classes'), join(to, MODULES)];
@@ -109,7 +107,9 @@ export async function prepareJdk(cache: Cache, signal?: AbortSignal): Promise<Se
     return { version, options: optionsFor(folder), folder, cache };
   } catch (error) {
     if (!(error instanceof JavaFailed)) throw error;
-    return `Zabsim's changes do not fit Java ${version} of ${jdkProgram('java')} (${error.message})`;
+    throw new JdkMisfit(
+      `Zabsim's changes do not fit Java ${version} of ${jdkProgram('java')} (${error.message}); install Temurin ${OLDEST_JAVA}, and set JAVA_25_HOME to its folder`,
+    );
   }
 }
 

@@ -153,7 +153,7 @@ export class SealedJvm {
   #startJvm(): Pipes | Relay {
     this.#requests = this.#programs + this.#requests;
     const command: JvmCommand = {
-      program: jdkProgram('java') ?? 'java',
+      program: jdkProgram('java'),
       words: [...JVM_OPTIONS, `-Dzabsim.owner=${process.pid}`, ...this.#words],
       // Folder.java has to recognize this folder in a canonical path, so it must have no short name of Windows.
       cwd: fs.realpathSync.native(this.#folder),

@@ -88,8 +88,7 @@ export const realRefusals = (
   ),
 ];
 
-const ONE_CLOCK =
-  'In real time, all servers read the same clock. Lockstep, with Java 25, gives each its own.';
+const ONE_CLOCK = 'In real time, all servers read the same clock. With --real, each has its own.';
 
 const refusalsInRealTime = ({
   data,

@@ -1,9 +1,7 @@
 import { WireError } from '../../../../protocol/wire/wire-error.ts';
 import { JavaFailed } from '../jvm/jdk.ts';
+import { JdkMisfit } from '../jvm/prepare.ts';
 import { JvmStopped } from '../../../io/stopping.ts';
-
-export const INSTALL_JDK =
-  'a JDK, version 11 or later (Debian and Ubuntu: apt install default-jdk-headless), or set JAVA_HOME';
 
 /** Real servers cannot be run here. The message says why, and what to install or to change. */
 export class RealServersError extends Error {
@@ -31,12 +29,11 @@ export class ThreadNeverYields extends RealServersError {
 export function explained(error: unknown): unknown {
   for (let cause = error; cause instanceof Error; cause = cause.cause) {
     if (cause instanceof RealServersError) return cause;
-    if (cause instanceof JvmStopped) return new RealServersError(cause.message, { cause });
+    if (cause instanceof JvmStopped || cause instanceof JdkMisfit)
+      return new RealServersError(cause.message, { cause });
     if (cause instanceof JavaFailed && cause.isBadInput) return new RealServersError(cause.message);
     if (cause instanceof JavaFailed)
-      return new RealServersError(
-        `Java could not prepare the hooks: ${cause.message}\nReal servers need ${INSTALL_JDK}.`,
-      );
+      return new RealServersError(`Java could not prepare the hooks: ${cause.message}`);
     if (cause instanceof WireError)
       return new RealServersError(`Zabsim cannot read what a real server has sent: ${cause.message}.`);
   }

@@ -4,10 +4,10 @@ import { homedir } from 'node:os';
 import { delimiter, join, resolve } from 'node:path';
 import { NEWEST } from '../../../../protocol/release/versions.ts';
 import type { Cache } from '../jvm/cache.ts';
-import { type JdkKind, jdkProgram } from '../jvm/find-jdk.ts';
+import { whyNoJdk } from '../jvm/find-jdk.ts';
 import { javaFiles, runJava } from '../jvm/jdk.ts';
 import type { MavenOptions } from '../jvm/maven.ts';
-import { INSTALL_JDK, RealServersError } from './errors.ts';
+import { RealServersError } from './errors.ts';
 import { assertRecentEnough, isReleaseNumber, releasedJars } from './released-jars.ts';
 import { splitClassPath } from '../jvm/class-path.ts';
 
@@ -43,17 +43,12 @@ export async function findJars(
 function assertInstalled(hasZooKeeper: boolean): void {
   if (process.platform === 'win32')
     throw new RealServersError('Real servers need the signals of Linux or macOS; on Windows, use WSL.');
-  const hasJdk = jdkProgram('javac') !== undefined;
-  const { JAVA_HOME: home = '' } = process.env;
-  if (!hasJdk && home !== '')
-    throw new RealServersError(
-      `JAVA_HOME is ${home}, which has no bin/javac. Set it to the folder of a JDK, or unset it to use the PATH.`,
-    );
+  const noJdk = whyNoJdk(process.env);
   const missing = [
-    ...(hasJdk ? [] : [`install ${INSTALL_JDK}`]),
-    ...(hasZooKeeper ? [] : [`give --zookeeper ${RELEASE}`]),
+    ...(noJdk === undefined ? [] : [`Real servers need ${noJdk}.`]),
+    ...(hasZooKeeper ? [] : [`To run real servers, give --zookeeper ${RELEASE}.`]),
   ];
-  if (missing.length > 0) throw new RealServersError(`To run real servers, ${missing.join('; and ')}.`);
+  if (missing.length > 0) throw new RealServersError(missing.join(' '));
 }
 
 export interface Jars {
@@ -98,10 +93,9 @@ export async function weave(
   { path, entries }: Jars,
   { hooks, woven }: { readonly hooks: string; readonly woven: string },
   signal?: AbortSignal,
-  jdk?: JdkKind,
 ): Promise<string> {
   const classes = [hooks, ...entries].join(delimiter);
-  const output = await runJava(['-cp', classes, 'zabsim.Weaver', hooks, woven], signal, jdk);
+  const output = await runJava(['-cp', classes, 'zabsim.Weaver', hooks, woven], signal);
   const said = (word: string): string | undefined => new RegExp(`^${word} (.*)$`, 'm').exec(output)?.[1];
   const [release, missing, misfit] = [said('release'), said('missing'), said('misfit')];
   if (release === undefined)

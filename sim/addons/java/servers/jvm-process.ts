@@ -45,7 +45,7 @@ export class JvmProcess {
     this.#listener = listener;
     const log = openSync(join(folder, LOG_FILE), 'a');
     // A process group of its own keeps Ctrl-C from the JVM, so that Zabsim decides how the round ends.
-    const child = spawn(jdkProgram('java', 'own') ?? 'java', [...JVM_OPTIONS, ...words], {
+    const child = spawn(jdkProgram('java'), [...JVM_OPTIONS, ...words], {
       cwd: folder,
       env: JVM_ENVIRONMENT,
       stdio: ['pipe', 'pipe', log],

@@ -44,7 +44,7 @@ class HookedRelease {
       '-cp',
       this.classPath,
     ];
-    this.#archive = await runJava(words, this.#closed.signal, 'own').then(
+    this.#archive = await runJava(words, this.#closed.signal).then(
       () => [archive],
       () => [],
     );
@@ -53,10 +53,10 @@ class HookedRelease {
 
 /** Returns the folder of the classes. Each JDK has its own, because an older one cannot load those of a newer one. */
 async function compiledHooks(cache: Cache, signal?: AbortSignal): Promise<string> {
-  const sources = javaSources('hooks');
+  const sources = javaSources('hooks', 'weaver');
   const texts = await Promise.all(sources.map((file) => readFile(file, 'utf8')));
-  return cache.folder([await runJava(['--version'], signal, 'own'), ...texts], async (to) => {
-    await compile(['-d', to, ...sources], signal, 'own');
+  return cache.folder([await runJava(['--version'], signal), ...texts], async (to) => {
+    await compile(['-d', to, ...sources], signal);
   });
 }
 
@@ -86,7 +86,7 @@ export class Launcher {
       const hooks = await compiledHooks(cache, signal);
       const withHooks = async (jars: Jars, index: number): Promise<HookedRelease> => {
         const woven = join(folder, `woven-${index}.jar`);
-        return new HookedRelease(await weave(jars, { hooks, woven }, signal, 'own'), woven, jars.entries);
+        return new HookedRelease(await weave(jars, { hooks, woven }, signal), woven, jars.entries);
       };
       const hooked: [HookedRelease, ...HookedRelease[]] = [await withHooks(first, 0)];
       for (const other of others) hooked.push(await withHooks(other, hooked.length));

@@ -21,16 +21,15 @@ export interface LockstepClasses {
   readonly shownProperties?: readonly string[];
 }
 
-/** Returns the reason if this JDK cannot run in lockstep. `temporary` stands in for a cache that cannot be used. */
+/** `temporary` stands in for a cache that cannot be used. */
 export async function lockstepClasses(
   jars: readonly Jars[],
   temporary: string,
   signal?: AbortSignal,
-): Promise<LockstepClasses | string> {
+): Promise<LockstepClasses> {
   const cache = new Cache(temporary);
   const jdk = await prepareJdk(cache, signal);
-  if (typeof jdk === 'string') return jdk;
-  const hooks = await compileFor(jdk, javaSources('hooks', 'lockstep'), signal);
+  const hooks = await compileFor(jdk, javaSources('hooks', 'weaver', 'lockstep'), signal);
   const releases = [];
   for (const one of jars) {
     const program = await prepareProgram(jdk, one.entries, signal);

@@ -7,13 +7,13 @@ import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { parse } from 'yaml';
 import { defined } from '../../../../protocol/assert.ts';
 import { junitJar } from '../../../../scenarios/addons/java/clients/junit-jar.ts';
-import { jdkProgram } from '../../../../sim/addons/java/jvm/find-jdk.ts';
+import { ownProgram } from '../../../../sim/addons/java/jvm/find-jdk.ts';
 import { compile, JVM_OPTIONS } from '../../../../sim/addons/java/jvm/jdk.ts';
 import { newFolder } from '../../../support/reports/real-command-line.ts';
 import { CURATOR, JUNIT, libraryJars } from './class-paths.ts';
 
 const HERE = 'test/addons/java/clients/jar';
-const JAVA = defined(jdkProgram('java', 'own'), 'java');
+const JAVA = defined(ownProgram('java'), 'java');
 const [REPOSITORY, CLASSES] = [newFolder(), newFolder()];
 const LAUNCHER = [
   ...['console', 'engine', 'launcher', 'reporting'].map((name) => `junit-platform-${name}`),

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { defined } from '../../../../protocol/assert.ts';
 import { junitJar } from '../../../../scenarios/addons/java/clients/junit-jar.ts';
-import { jdkProgram } from '../../../../sim/addons/java/jvm/find-jdk.ts';
+import { ownProgram } from '../../../../sim/addons/java/jvm/find-jdk.ts';
 import { compile, javaFiles, JVM_OPTIONS } from '../../../../sim/addons/java/jvm/jdk.ts';
 import { filesIn, newFolder } from '../../../support/reports/real-command-line.ts';
 import { jacocoAgent } from './build-tools.ts';
@@ -31,7 +31,7 @@ function launch(
     ...names.map((name) => `shop.Kinds$${name}`),
   ];
   const env = { ...process.env, LC_ALL: 'C.UTF-8', SHOP_SHELVES: '3', ZABSIM_PROGRESS: '0' };
-  const ended = spawnSync(defined(jdkProgram('java', 'own'), 'java'), words, { cwd, env, encoding: 'utf8' });
+  const ended = spawnSync(defined(ownProgram('java'), 'java'), words, { cwd, env, encoding: 'utf8' });
   return ended.stdout + ended.stderr;
 }
 

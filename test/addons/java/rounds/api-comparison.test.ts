@@ -1,7 +1,6 @@
 /** The comparison of answers, and of what real servers do. */
 import { expect, it } from 'vitest';
-import { assert } from '../../../../protocol/assert.ts';
-import { isInLockstep, withRealServers } from '../../../../scenarios/addons/java/servers/servers.ts';
+import { hostOf, withRealServers } from '../../../../scenarios/addons/java/servers/servers.ts';
 import { stopsFor } from '../../../../scenarios/addons/java/api-comparison/request-list.ts';
 import { compareApi } from '../../../../scenarios/addons/java/api-comparison/compare.ts';
 import type { RunPlan } from '../../../../sim/model/plan/plan.ts';
@@ -16,11 +15,10 @@ import { DEBIANS_JAR, JAVA_25, planted } from './java-25.ts';
 it('the model answers as real servers do at a sample of the stops', async () => {
   const { signal } = new AbortController();
   const comparison = await withRealServers({ zookeeper: ['3.9.4'] }, signal, (servers) => {
-    assert(isInLockstep(servers), 'the servers run in lockstep');
     const releases = [servers.simulatedRelease];
     const stops = stopsFor(releases).filter((_, at) => at % 5 === 0);
     return compareApi({
-      own: (plan) => servers.runner.attach(plan),
+      own: (plan) => hostOf(servers).attach(plan),
       other: (plan) => plan,
       releases,
       stops,
@@ -37,8 +35,7 @@ it.each(['3.9.7', '3.4.13'])(
       { zookeeper: [release] },
       new AbortController().signal,
       (servers) => {
-        assert(isInLockstep(servers), 'the servers run in lockstep');
-        const sides = { release, own: (plan: RunPlan) => servers.runner.attach(plan) };
+        const sides = { release, own: (plan: RunPlan) => hostOf(servers).attach(plan) };
         return Promise.resolve(
           Array.from({ length: 12 }, (_, seed) => compare(drawProgram(seed + 1, release), sides)),
         );

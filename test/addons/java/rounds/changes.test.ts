@@ -1,6 +1,5 @@
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { assert } from '../../../../protocol/assert.ts';
 import { Cache } from '../../../../sim/addons/java/jvm/cache.ts';
 import { changesBetween } from '../../../../sim/addons/java/jvm/changes.ts';
 import { prepareJdk, prepareProgram } from '../../../../sim/addons/java/jvm/prepare.ts';
@@ -50,7 +49,6 @@ describe('the changed lines of a build', () => {
   let [lines, answer] = [[] as readonly ChangedLine[], ''];
   beforeAll(async () => {
     const jdk = await prepareJdk(new Cache(newFolder()));
-    assert(typeof jdk === 'object', 'the JDK cannot be sealed');
     const programOf = (side: 1 | 2) => {
       const folder = newFolder({ 'Main.java': sourceOf(side).join('\n').replaceAll(/[!~]/g, '') });
       runJdk('javac', '--release', side === 1 ? '8' : '25', join(folder, 'Main.java'));

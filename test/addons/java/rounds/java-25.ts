@@ -1,4 +1,4 @@
-/** The JDK for the tests of lockstep. `.ci/run` installs it. */
+/** The JDK for real servers and Java clients. `.ci/run` installs it. */
 import { execFileSync } from 'node:child_process';
 import { cpSync } from 'node:fs';
 import { basename, join } from 'node:path';
@@ -7,6 +7,7 @@ import { JVM_OPTIONS } from '../../../../sim/addons/java/jvm/jdk.ts';
 import { builtOnce } from '../../../support/built-once.ts';
 
 export const JAVA_25 = defined(process.env.JAVA_25_HOME, 'JAVA_25_HOME, the folder of a JDK of version 25');
+export const DEBIANS_JDK = '/usr/lib/jvm/default-java';
 export const DEBIANS_JAR = '/usr/share/java/zookeeper.jar';
 
 function runQuickly(path: string, words: readonly string[]): string {
@@ -17,8 +18,9 @@ function runQuickly(path: string, words: readonly string[]): string {
 export const runJdk = (program: string, ...words: readonly string[]): string =>
   runQuickly(join(JAVA_25, 'bin', program), words);
 
-/** Compiles with the older JDK on the PATH, as most users do. */
-export const runUsersJavac = (...words: readonly string[]): string => runQuickly('javac', words);
+/** Compiles with Debian's older JDK, as most users do. */
+export const runUsersJavac = (...words: readonly string[]): string =>
+  runQuickly(join(DEBIANS_JDK, 'bin/javac'), words);
 
 /** Returns the folder with the classes that javac writes for these arguments. */
 const compiled = (...words: readonly string[]): string =>
@@ -30,7 +32,7 @@ const compiled = (...words: readonly string[]): string =>
  */
 export function planted(...changes: readonly string[]): string {
   const classes = builtOnce(['planted', ...changes], (folder) => {
-    cpSync(compiled('--release', '11', 'test/addons/java/rounds/Planted.java'), folder, { recursive: true });
+    cpSync(compiled('test/addons/java/rounds/Planted.java'), folder, { recursive: true });
     runJdk(
       'java',
       '-cp',

@@ -70,8 +70,3 @@ it('the Java clients compile without a warning', async () => {
   const ofJar = SOURCES.filter((file) => file.startsWith('sim/addons/java/clients/junit/'));
   expect(compile(...options, SIM_SOURCE, json, ...ofJar, ...SOURCES.filter(isClient))).toBe('');
 });
-
-it('the hooks need no more than Java 11', () => {
-  const hooks = SOURCES.filter((file) => file.startsWith('sim/addons/java/servers/hooks'));
-  expect(compile('--release', '11', '-d', newFolder(), ...hooks)).toBe('');
-});

@@ -289,10 +289,9 @@ describe('a campaign on a patched ZooKeeper', () => {
   });
 });
 
-it('rounds take real time, with the reason, on a JDK whose classes cannot be rewritten', async () => {
+it('run --real refuses a JDK whose classes cannot be rewritten, and gives the reason', async () => {
   const folder = newFolder({
-    'one.yaml':
-      'name: one\ndescription: One server.\nensemble: { servers: [zk1] }\nduration: 1s\nexpect: [{ promise: liveness, is: kept }]\n',
+    release: 'JAVA_VERSION="25"',
   });
   const failure = 'case "$*" in *JdkRewriter*) echo "this JDK lacks Thread.alive" >&2; exit 1;; esac';
   mkdirSync(join(folder, 'bin'));
@@ -300,10 +299,10 @@ it('rounds take real time, with the reason, on a JDK whose classes cannot be rew
     writeFileSync(join(folder, 'bin', name), `#!/bin/sh\n${failure}\nexec ${JAVA_25}/bin/${name} "$@"\n`, {
       mode: 0o755,
     });
-  const { status, stderr } = await zabsimIn({ folder, javaHome: folder }, 'run one.yaml --real');
+  const { status, stderr } = await zabsimIn({ folder, javaHome: folder }, 'run first --real');
   expect([status, stderr]).toEqual([
-    0,
-    expect.stringMatching(/note: rounds take real time.*lacks Thread\.alive/),
+    2,
+    expect.stringMatching(/error: Zabsim's changes do not fit .*lacks Thread\.alive.*set JAVA_25_HOME/),
   ]);
 });
 

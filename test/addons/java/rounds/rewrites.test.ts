@@ -37,7 +37,7 @@ let tools = '';
 beforeAll(() => {
   tools = mkdtempSync(join(tmpdir(), 'zabsim-vendor-'));
   runJdk('javac', '-d', tools, 'test/addons/java/rounds/Rewrite.java');
-  runJdk('javac', '--release', '11', '-d', tools, 'test/addons/java/rounds/Vendor.java');
+  runJdk('javac', '-d', tools, 'test/addons/java/rounds/Vendor.java');
   // In a sealed jar, the classes that write files cannot be woven apart from the others.
   writeFileSync(join(tools, 'manifest'), 'Sealed: true\n');
   runJdk('jar', 'cfm', join(tools, 'vendor.jar'), join(tools, 'manifest'), '-C', tools, 'com');
@@ -60,8 +60,10 @@ const brokenBy = (changes: readonly string[], scenario = POWER): Promise<readonl
 
 function run(mode: '--real' | '--real-time', ...changes: readonly string[]): Promise<Ended> {
   const folder = newFolder({ 'power.yaml': POWER });
-  const options = mode === '--real' ? { folder, javaHome: JAVA_25 } : { folder };
-  return zabsimIn(options, `run power.yaml ${mode} --json --zookeeper ${rewritten(...changes)}`);
+  return zabsimIn(
+    { folder, javaHome: JAVA_25 },
+    `run power.yaml ${mode} --json --zookeeper ${rewritten(...changes)}`,
+  );
 }
 
 describe('a harmless rewrite keeps all promises', () => {

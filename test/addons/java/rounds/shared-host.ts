@@ -1,6 +1,5 @@
 import { beforeAll } from 'vitest';
-import { assert } from '../../../../protocol/assert.ts';
-import { isInLockstep, withRealServers } from '../../../../scenarios/addons/java/servers/servers.ts';
+import { hostOf, withRealServers } from '../../../../scenarios/addons/java/servers/servers.ts';
 import type { LockstepHost } from '../../../../sim/addons/java/servers/lockstep-host.ts';
 
 /** Opens these releases in lockstep for `work`. Without any, Zabsim finds Debian's. */
@@ -9,8 +8,7 @@ export function withHost<Result>(
   work: (host: LockstepHost) => Result | Promise<Result>,
 ): Promise<Result | undefined> {
   return withRealServers({ zookeeper }, new AbortController().signal, async (servers) => {
-    assert(isInLockstep(servers), servers.noLockstep ?? 'no lockstep');
-    return work(servers.runner);
+    return work(hostOf(servers));
   });
 }
 

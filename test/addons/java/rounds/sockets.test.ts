@@ -47,7 +47,6 @@ describe('the sockets of a real server in lockstep', () => {
   const lines: string[] = [];
   beforeAll(async () => {
     const jdk = await prepareJdk(new Cache(newFolder()));
-    if (typeof jdk === 'string') throw new Error(jdk);
     const cases = ['test/addons/java/rounds/WireCases.java', 'test/sim/addons/java/jvm/programs/Sealed.java'];
     const classes = await compileFor(jdk, [...javaSources('hooks', 'lockstep'), ...cases]);
     const jvm = new SealedJvm(jdk.options, [await prepareProgram(jdk, [classes])], newFolder());

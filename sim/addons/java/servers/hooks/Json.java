@@ -8,7 +8,10 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The little JSON that the hooks and the jar need. A library could clash with the versions in the user's project. */
+/**
+ * The little JSON that the hooks and the JUnit jar need. A library could clash with the versions in the user's project.
+ * As part of that jar, this file must compile for Java 11.
+ */
 final class Json {
 
   private static final String TEXT = "\"((?:[^\"\\\\]++|\\\\.)*+)\"";

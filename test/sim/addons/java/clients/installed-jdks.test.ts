@@ -2,7 +2,7 @@
 import { chmodSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { findJdk, jdkProgram, withJava } from '../../../../../sim/addons/java/jvm/find-jdk.ts';
+import { findJdk, ownProgram, withJava } from '../../../../../sim/addons/java/jvm/find-jdk.ts';
 import { newFolder } from '../../../../support/reports/real-command-line.ts';
 
 const jdkAt = (path: string, version = 25): Record<string, string> =>
@@ -69,6 +69,6 @@ describe("macOS's /usr/bin/java", () => {
 
   it('stands for the JDK that the system knows', () => {
     const env = macWith('echo "$HOME/old"');
-    expect([withJava(env), jdkProgram('javac', 'own', env)]).toEqual([env, join(env.HOME, 'old/bin/javac')]);
+    expect([withJava(env), ownProgram('javac', env)]).toEqual([env, join(env.HOME, 'old/bin/javac')]);
   });
 });

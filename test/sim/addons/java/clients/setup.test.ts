@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { loadPlanSources } from '../../../../../scenarios/load/sources.ts';
 import { loadText } from '../../../../../scenarios/format/loader.ts';
 import { writeScenario } from '../../../../../scenarios/format/scenario.ts';
-import { findJdk, jdkProgram, withJava } from '../../../../../sim/addons/java/jvm/find-jdk.ts';
+import { findJdk, jdkProgram, whyNoJdk, withJava } from '../../../../../sim/addons/java/jvm/find-jdk.ts';
 import { entriesOf } from '../../../../../sim/addons/java/clients/client-classes.ts';
 import { runSimulation } from '../../../../../sim/run/simulation.ts';
 import { newFolder } from '../../../../support/reports/real-command-line.ts';
@@ -116,19 +116,25 @@ describe('the JDK', () => {
   });
 
   it.each([
-    ['all/old', 'all/new', ['all/new', 'all/old', 'all/old']],
-    ['all/old', 'nowhere', ['all/old', 'all/old', 'all/old']],
-    ['nowhere', 'all/new', ['all/new', 'all/new', 'all/new']],
-  ])(
-    'with JAVA_HOME %s and JAVA_25_HOME %s is %j for lockstep, real time and Maven',
-    (own, named, expected) => {
-      const folder = newFolder(Object.fromEntries(files));
-      const env = { JAVA_HOME: join(folder, own), JAVA_25_HOME: join(folder, named) };
-      expect([
-        jdkProgram('java', 'new', env),
-        jdkProgram('java', 'own', env),
-        `${withJava(env).JAVA_HOME}/bin/java`,
-      ]).toEqual(expected.map((jdk) => join(folder, jdk, 'bin/java')));
-    },
-  );
+    ['all/old', ['all/new', 'all/old']],
+    ['nowhere', ['all/new', 'all/new']],
+  ])('with JAVA_HOME %s is %j for Zabsim and for Maven', (own, expected) => {
+    const folder = newFolder(Object.fromEntries(files));
+    const env = { JAVA_HOME: join(folder, own), JAVA_25_HOME: join(folder, 'all/new') };
+    expect([jdkProgram('java', env), `${withJava(env).JAVA_HOME}/bin/java`]).toEqual(
+      expected.map((jdk) => join(folder, jdk, 'bin/java')),
+    );
+  });
+
+  it.each([
+    ['all/old', 'Java 17.0.2'],
+    ['runtime', 'Java 25.0.1 without javac'],
+    ['nowhere', 'no JDK'],
+  ])('is refused if JAVA_25_HOME is %s, which has %s', (path, found) => {
+    const folder = newFolder({ ...Object.fromEntries(files), 'runtime/release': 'JAVA_VERSION="25.0.1"' });
+    const env = { JAVA_HOME: join(folder, 'all/new'), JAVA_25_HOME: join(folder, path) };
+    const reason = `a JDK 25, but JAVA_25_HOME is ${env.JAVA_25_HOME}, which has ${found}; install one, and set JAVA_25_HOME to its folder`;
+    expect(whyNoJdk(env)).toBe(reason);
+    expect(() => jdkProgram('java', env)).toThrow(reason);
+  });
 });

@@ -37,9 +37,7 @@ function newJvm(of: PreparedProgram): SealedJvm {
 }
 
 beforeAll(async () => {
-  const prepared = await prepareJdk(new Cache(newFolder()));
-  if (typeof prepared === 'string') throw new Error(prepared);
-  jdk = prepared;
+  jdk = await prepareJdk(new Cache(newFolder()));
   classes = await compileFor(jdk, javaFiles(SOURCES));
   program = await prepareProgram(jdk, [classes]);
   jvms = [newJvm(program), newJvm(program)];

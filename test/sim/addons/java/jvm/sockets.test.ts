@@ -39,7 +39,6 @@ function newKeys(): string {
 
 beforeAll(async () => {
   const jdk = await prepareJdk(new Cache(newFolder()));
-  if (typeof jdk === 'string') throw new Error(jdk);
   classes = await compileFor(jdk, SOURCES);
   keys = newKeys();
   jvm = new SealedJvm(jdk.options, [await prepareProgram(jdk, [classes])], newFolder());

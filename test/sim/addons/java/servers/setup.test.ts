@@ -116,17 +116,21 @@ describe('real servers', () => {
 describe('the launcher', () => {
   afterEach(() => void vi.unstubAllEnvs());
 
-  it('says so if JAVA_HOME has no compiler, and there is no other JDK', async () => {
-    vi.stubEnv('JAVA_25_HOME', newFolder());
-    vi.stubEnv('JAVA_HOME', newFolder({ 'bin/java': '' }));
+  const jdk = (version: string): string =>
+    newFolder({ 'bin/java': '', 'bin/javac': '', release: `JAVA_VERSION="${version}"` });
+
+  it('refuses a JDK before 25, and says where it is', async () => {
+    const home = jdk('21.0.4');
+    vi.stubEnv('JAVA_HOME', home);
+    vi.stubEnv('JAVA_25_HOME', home);
     await expect(Launcher.open(['zookeeper.jar'])).rejects.toThrow(
-      /^JAVA_HOME is .*, which has no bin\/javac/,
+      `Real servers need a JDK 25, but JAVA_25_HOME is ${home}, which has Java 21.0.4;`,
     );
   });
 
   it('names a path that does not exist', async () => {
-    const home = newFolder({ 'bin/java': '', 'bin/javac': '' });
-    vi.stubEnv('JAVA_HOME', home);
+    const home = jdk('25');
+    vi.stubEnv('JAVA_25_HOME', home);
     vi.stubEnv('ZOOKEEPER_HOME', join(home, 'zookeeper'));
     await expect(Launcher.open([])).rejects.toThrow(`${join(home, 'zookeeper')} does not exist`);
   });

@@ -3,6 +3,9 @@ package zabsim;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.ClassTransform;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,12 +19,18 @@ import java.util.zip.ZipException;
 final class ClassCopies {
 
   interface Change {
-    void apply(String name, ClassBytes file) throws IOException;
+    /** Returns the transforms to apply in order, or none to leave the class alone. */
+    List<ClassTransform> of(String name, ClassModel type);
   }
 
   private interface Source {
     InputStream open(String file) throws IOException;
   }
+
+  private record Original(byte[] bytes, ClassModel type) {}
+
+  /** Generated methods have no branches, and CallRedirects copies the stack maps of the methods that it rewrites. */
+  private static final ClassFile FILES = ClassFile.of(ClassFile.StackMapsOption.DROP_STACK_MAPS);
 
   private final Change change;
   private final Set<Path> entries = new HashSet<>();
@@ -74,21 +83,29 @@ final class ClassCopies {
       .filter(file -> file.endsWith(".class") && !file.startsWith("zabsim/") && names.add(file))
       .collect(Collectors.groupingBy(file -> file.substring(0, file.lastIndexOf('/') + 1)));
     for (List<String> ofPackage : packages.values()) {
-      Map<String, ClassBytes> classes = read(ofPackage, source);
-      for (String name : classes.keySet()) change.apply(name, classes.get(name));
-      boolean copiesAll = staysWhole && classes.values().stream().anyMatch(ClassBytes::isChanged);
-      for (String name : classes.keySet())
-        if (copiesAll || classes.get(name).isChanged()) copies.put(name, classes.get(name).toBytes());
+      Map<String, Original> classes = read(ofPackage, source);
+      classes.forEach((name, original) -> copyIfChanged(name, original.type()));
+      if (staysWhole && classes.keySet().stream().anyMatch(copies::containsKey)) {
+        classes.forEach((name, original) -> copies.putIfAbsent(name, original.bytes()));
+      }
     }
   }
 
-  private static Map<String, ClassBytes> read(List<String> files, Source source) throws IOException {
-    Map<String, ClassBytes> classes = new HashMap<>();
+  private void copyIfChanged(String name, ClassModel type) {
+    for (ClassTransform transform : change.of(name, type)) {
+      copies.put(name, FILES.transformClass(type, transform));
+      type = FILES.parse(copies.get(name));
+    }
+  }
+
+  private static Map<String, Original> read(List<String> files, Source source) throws IOException {
+    Map<String, Original> classes = new HashMap<>();
     for (String file : files)
-      try (InputStream bytes = source.open(file)) {
-        classes.put(file.substring(0, file.lastIndexOf('.')), new ClassBytes(bytes.readAllBytes()));
-      } catch (ZipException | RuntimeException e) {
-        // No JVM can load a damaged class, so it writes no file.
+      try (InputStream stream = source.open(file)) {
+        byte[] bytes = stream.readAllBytes();
+        classes.put(file.substring(0, file.lastIndexOf('.')), new Original(bytes, FILES.parse(bytes)));
+      } catch (ZipException | RuntimeException _) {
+        // This JVM can't load a class that is damaged or too new, so that class will never write a file.
       }
     return classes;
   }
