@@ -23,8 +23,10 @@ export function rechecked(
   { name, config }: Paths,
   load: Load,
 ): LoadResult {
-  const before = findingsIn(own, load);
   const after = findingsIn(moved.plan, load);
+  // With nothing to add or drop, loading the scenario on its own servers would be wasted.
+  if (after.errors.length + after.warnings.length + moved.warnings.length === 0) return moved;
+  const before = findingsIn(own, load);
   const blamed = ({ text, message, expected }: Finding): Problem =>
     toProblem({ file: config, line: 0, column: 0 }, `${name} has \`${text}\`: ${message}`, expected);
   const errors = onlyIn(after.errors, before.errors).map(blamed);
