@@ -207,6 +207,18 @@ const withPlainExports = {
   },
 };
 
+/** fast-check is only an ES module, which plain Jest can't `require`. There, `#fast-check` leads to this copy. */
+async function writeFastCheckCopy() {
+  const file = `${BUNDLE}/fast-check-copy.cjs`;
+  const { output } = await build({
+    ...FROM_SOURCES,
+    input: 'fast-check',
+    platform: 'node',
+    output: { file, format: 'cjs', strict: true, comments: false, minify: false },
+  });
+  return output;
+}
+
 /**
  * Code that stops on a Node that's too old. npm only warns about `engines`, and without this check the user would see
  * an error such as "getOrInsert is not a function". It has to run before any chunk of the bundle.
@@ -223,8 +235,8 @@ const nodeCheck = (stop) => `if (parseInt(process.versions.node) < ${OLDEST_NODE
  * and `import` takes it too. It is split into chunks, so that each command loads only what it uses. It is not
  * minified, so that stack traces lead to code that people can read.
  *
- * fast-check stays outside, because Zabsim's plugin must be in the copy that a test imports. So `#fast-check` in
- * package.json leads to its ES module wherever `require` can load one.
+ * fast-check stays outside, so that a test's own `import` of it gets the same copy, with the same global settings.
+ * `#fast-check` in package.json leads to the package wherever `require` can load an ES module.
  */
 async function writeBundle() {
   const programs = Object.entries(PROGRAMS).filter(([, path]) => existsSync(path));
@@ -253,17 +265,16 @@ async function writeBundle() {
       charset: 'ascii',
     },
   });
+  const chunks = [...output, ...(await writeFastCheckCopy())];
   write(
     `${BUNDLE}/licences.txt`,
-    licencesOf(output.flatMap((one) => ('moduleIds' in one ? one.moduleIds : []))),
+    licencesOf(chunks.flatMap((one) => ('moduleIds' in one ? one.moduleIds : []))),
   );
   // Vitest cannot be required, so its entry stays an ES module.
   const { code } = transformSync('vitest.ts', read('reports/api/vitest.ts'));
   write(`${BUNDLE}/api-vitest.mjs`, code.replace('./index.ts', './api.cjs'));
-  write(
-    `${BUNDLE}/fast-check-module.mjs`,
-    "export * from 'fast-check';\nexport { default } from 'fast-check';\n",
-  );
+  // If a test imports fast-check too, Jest takes a direct `require` of it for a cycle, and refuses it.
+  write(`${BUNDLE}/fast-check-module.mjs`, "export * from 'fast-check';\n");
   for (const [name] of programs) {
     const check = nodeCheck("console.error('error: ' + message); process.exit(2)");
     const script = `#!/usr/bin/env node\n${check}require('../bundle/launcher.cjs').launch('./${name}.cjs');\n`;

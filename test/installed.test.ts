@@ -1,5 +1,6 @@
 /** Installs the packed package into an empty project, and uses each of its parts once. */
 import { spawnSync } from 'node:child_process';
+import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { chromium } from 'playwright-core';
@@ -8,6 +9,7 @@ import { JAVA_25 } from './addons/java/rounds/java-25.ts';
 import { findBrowser } from './reports/page/browser/find-browser.ts';
 import { compose } from './scenarios/addons/deployments/read/files.ts';
 import { registryVariables } from './support/extra-certificates.ts';
+import { errorsInJson, errorsInTap, headOf, testsWith } from './support/own-fast-check.ts';
 import { packed } from './support/packed-files.ts';
 import { newFolder } from './support/reports/real-command-line.ts';
 
@@ -36,8 +38,14 @@ const FILES = {
     import { createRequire } from 'node:module';
     import { simulate } from 'zabsim';
     import { fc } from 'zabsim/fast-check';
-    import own from 'fast-check';
-    console.log(createRequire(import.meta.url)('zabsim').simulate === simulate, fc.assert === own.assert);`,
+    import * as own from 'fast-check';
+    console.log(createRequire(import.meta.url)('zabsim').simulate === simulate, fc.property === own.property);`,
+  'second/package.json': '{}',
+  'mapped.json': JSON.stringify({ moduleNameMapper: { '^fast-check$': 'zabsim/fast-check.cjs' } }),
+  'old.mjs': `
+    import fc from 'fast-check-4';
+    import { scenarios } from 'zabsim/fast-check';
+    fc.assert(fc.property(scenarios(), () => true));`,
   'serve.mjs': `
     import { createRequire } from 'node:module';
     import { promisify } from 'node:util';
@@ -78,8 +86,9 @@ describe('the installed package', () => {
   });
 
   beforeAll(() => {
-    const install = `npm install --save-dev --prefer-offline --no-audit ${packed().tarball} jest@30.5.2`;
+    const install = `npm install --save-dev --prefer-offline --no-audit ${packed().tarball} jest@30.5.2 fast-check-4@npm:fast-check@4`;
     expect(shell(install)).toEqual(ending(0, 'added'));
+    cpSync('node_modules/fast-check', join(project, 'second/node_modules/fast-check'), { recursive: true });
   });
 
   it.each([
@@ -107,6 +116,72 @@ describe('the installed package', () => {
     expect(shell(`node ${flags} node_modules/jest/bin/jest.js ${file}`)).toEqual(
       ending(0, '2 passed, 2 total'),
     );
+  });
+
+  describe('with fast-check', () => {
+    const JEST = 'node_modules/jest/bin/jest.js --json --outputFile=report';
+    const RUNNERS = {
+      Vitest: `"${resolve('node_modules/vitest/vitest.mjs')}" run --globals --testTimeout=0 --reporter=json --outputFile=report`,
+      Jest: `${JEST} --testTimeout=600000`,
+      'Jest with a mapping': `${JEST} --testTimeout=600000 --config=mapped.json`,
+      'Jest for ES modules': `--experimental-vm-modules ${JEST} --testTimeout=600000`,
+      'node:test': '--test --test-reporter=tap --test-reporter-destination=report',
+    };
+
+    function errorsOf(runner: keyof typeof RUNNERS, file: string): Record<string, string> {
+      rmSync(join(project, 'report'), { force: true });
+      const { output } = shell(`node ${RUNNERS[runner]} ${file}`);
+      expect(existsSync(join(project, 'report')), output).toBe(true);
+      return (runner === 'node:test' ? errorsInTap : errorsInJson)(
+        readFileSync(join(project, 'report'), 'utf8'),
+      );
+    }
+
+    const ADD_AWAIT = expect.stringContaining('Add `await` before `fc.assert(…)`') as string;
+    const COPIES = {
+      "Zabsim's `fc`": { folder: '.', from: 'zabsim/fast-check', arbitrary: 'fc.nat()' },
+      "the project's fast-check": { folder: '.', from: 'fast-check', arbitrary: "scenarios('quick')" },
+      'a second copy of fast-check': {
+        folder: 'second',
+        from: 'fast-check',
+        arbitrary: "scenarios('quick')",
+      },
+    };
+
+    it.each([
+      ['Vitest', "Zabsim's `fc`", 'mjs'],
+      ['Vitest', 'a second copy of fast-check', 'mjs'],
+      ['Jest', "Zabsim's `fc`", 'cjs'],
+      ['Jest with a mapping', "the project's fast-check", 'cjs'],
+      ['Jest for ES modules', "the project's fast-check", 'mjs'],
+      ['node:test', 'a second copy of fast-check', 'cjs'],
+    ] as const)(
+      'runs properties under %s with %s, and fails a test that forgets `await`',
+      (runner, copy, format) => {
+        const { folder, from, arbitrary } = COPIES[copy];
+        const file = `${folder}/${runner.replaceAll(/\W/g, '-')}.test.${format}`;
+        const head = headOf(format, from, runner === 'node:test' ? runner : '');
+        writeFileSync(join(project, file), head + testsWith(arbitrary));
+        expect(errorsOf(runner, file)).toEqual({
+          awaits: '',
+          returns: '',
+          forgets: ADD_AWAIT,
+          'forgets a false one': ADD_AWAIT,
+          concurrent: '',
+          'concurrent and quick': '',
+          samples: '',
+          counts: '',
+          // Only Zabsim's plugin puts the command above fast-check's own report.
+          shrinks: expect.stringMatching(
+            /ZABSIM_REPEAT=.*Property failed.*took over the session of ann/s,
+          ) as string,
+        });
+      },
+    );
+
+    it('refuses a property of version 4, and says how to upgrade', () => {
+      expect(shell('node old.mjs')).toEqual(ending(1, 'npm install --save-dev fast-check@5'));
+    });
   });
 
   it('writes a page that repeats the run in a browser', async () => {

@@ -7,6 +7,7 @@ import { asProcess, type EndCheck, explain, type RunResult, simulate } from '../
 import { planOf } from './sim/user-code/plans.ts';
 import { registryVariables } from './support/extra-certificates.ts';
 import { newFolder } from './support/reports/real-command-line.ts';
+import { detailsOf } from './support/property-details.ts';
 
 const dependencies = {
   'kafka-0.2.28': 'npm:kafka-node@0.2.28',
@@ -57,10 +58,10 @@ describe('kafka-node', () => {
   it('0.2.28 misses a new broker in a run that the search finds, and 0.2.30 passes that run', async () => {
     const clients = clientsOf('0.2.28');
     const runs = faultsAround(planOf(scenario(120)), clients, { calm: '40s' });
-    const property = fc.asyncProperty(runs, async ({ plan, seed }) => {
+    const property = fc.property(runs, async ({ plan, seed }) => {
       expect(brokenNames(await simulate(plan, { seed, clients, endChecks }))).toEqual([]);
     });
-    const { counterexample, errorInstance } = await fc.check(property, {
+    const { counterexample, errorInstance } = await detailsOf(property, {
       seed: 1,
       numRuns: 4,
       endOnFailure: true,

@@ -99,7 +99,7 @@ export async function check(
     const around = supervised(clients, options, longerMs);
     const faults = faultsAround(around, clients, { calm: calm ?? Math.round(around.durationMs / 3) });
     let neededMs: number | undefined;
-    const holds = fc.asyncProperty(faults, async (run) => {
+    const holds = fc.property(faults, async (run) => {
       const { search } = drawOf(run.plan) ?? {};
       if (search !== undefined) search.isBrief = !verbose;
       const result = await simulate(run.plan, { ...ofSimulate, seed: run.seed, clients });

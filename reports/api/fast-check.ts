@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { refuseUnknownOptions } from '../../sim/kernel/nearest-word.ts';
 import { hash } from 'node:crypto';
-import type fc from 'fast-check';
+import type * as fc from 'fast-check';
 import { DRAWN_NAME } from '../../scenarios/fuzz/generator/plan.ts';
 import type { ProfileName } from '../../scenarios/fuzz/generator/profiles.ts';
 import { type ScenarioRun, scenarios as wholeRuns } from '../../scenarios/fuzz/generator/scenarios.ts';
@@ -16,14 +16,14 @@ import { AimedRuns } from './properties/aimed-runs.ts';
 import { PropertyRuns } from './properties/property-runs.ts';
 import { RepeatedFirst, type RepeatedRun } from './properties/repeated-first.ts';
 import { savedFailures } from './properties/saved-failures.ts';
-import { installPlugin } from './properties/plugin.ts';
+import { installPlugins } from './properties/install.ts';
 import { loadedPlan } from './loaded-plan.ts';
 import { givenPlan, planAt } from './plans.ts';
 import { ScenarioError } from '../../scenarios/io/errors.ts';
 import { warnOnce } from './warnings.ts';
 
-/** The copy of fast-check that made the arbitraries. A test that uses another copy may not pass the type checker. */
-export { default as fc } from 'fast-check';
+/** fast-check 5, with an `assert` that fails a test that doesn't await it. */
+export * as fc from './properties/fc.ts';
 export type { ScenarioRun } from '../../scenarios/fuzz/generator/scenarios.ts';
 export { PROFILES, type ProfileName } from '../../scenarios/fuzz/generator/profiles.ts';
 
@@ -72,7 +72,7 @@ const idOf = ({ name, clients }: Subject): string =>
 
 /** Wraps `runs` for use in a property. The run in ZABSIM_REPEAT comes first, or else the saved failures. */
 function drawnRuns(runs: fc.Arbitrary<ScenarioRun>, subject: Subject): fc.Arbitrary<ScenarioRun> {
-  installPlugin();
+  installPlugins();
   const { around, calmFromMs } = subject;
   const arbitrary = idOf(subject);
   const given = repeatedRun(arbitrary, subject);

@@ -19,7 +19,20 @@ export interface TestEnd {
 export function endOfTest(): TestEnd {
   const task = runningTask();
   if (task !== undefined) return endWith(dutiesOfTask(task));
-  return 'JEST_WORKER_ID' in process.env && 'expect' in globalThis ? END_IN_JEST : endWith(dutiesOfProcess());
+  return isInJest() ? END_IN_JEST : endWith(dutiesOfProcess());
+}
+
+/**
+ * The end of the test that runs now, also under `node --test`. Undefined outside of a test runner, and for concurrent
+ * tests of Vitest and Jest, where `endOfTest` may return the end of another test.
+ */
+export function endOfOneTest(): TestEnd | undefined {
+  const task = runningTask();
+  if (task !== undefined)
+    return [task, ...testsIn(task)].some(({ concurrent }) => concurrent) ? undefined : endOfTest();
+  if (isInJest()) return jestState().currentTestIdentity?.()?.concurrent ? undefined : END_IN_JEST;
+  const test = process.getBuiltinModule('node:test').getTestContext();
+  return test && 'after' in test ? endWith(dutiesOf(test, (doAll) => test.after(doAll))) : undefined;
 }
 
 const endWith = (duties: Map<unknown, Duty>): TestEnd => ({
@@ -84,7 +97,7 @@ function failProcess(error: unknown): void {
 /** Jest fails a test with the `suppressedErrors` of its `expect` (jestAdapter of jest-circus), but calls no hook. */
 const END_IN_JEST: TestEnd = {
   failWith(message) {
-    const { suppressedErrors } = (Reflect.get(globalThis, 'expect') as JestExpect).getState();
+    const { suppressedErrors } = jestState();
     // The message is made only if Jest prints it, because that saves a failure file.
     const error = Object.defineProperties(new Error(), {
       message: { get: message },
@@ -98,6 +111,13 @@ const END_IN_JEST: TestEnd = {
   defer: () => undefined,
 };
 
-interface JestExpect {
-  getState(): { readonly suppressedErrors: Error[] };
+const isInJest = (): boolean => 'JEST_WORKER_ID' in process.env && 'expect' in globalThis;
+
+const jestState = (): JestState =>
+  (Reflect.get(globalThis, 'expect') as { getState(): JestState }).getState();
+
+interface JestState {
+  readonly suppressedErrors: Error[];
+  /** Returns jest-circus's record of the running test. */
+  readonly currentTestIdentity?: () => { readonly concurrent?: boolean } | undefined;
 }

@@ -1,5 +1,5 @@
 /** Plants secrets in all inputs that can have one, and looks for them in all that Zabsim prints and writes. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { generateDigest } from '../../protocol/auth/digest-authentication-provider.ts';
 import { repeatCommand } from '../../reports/text/run/reproduce.ts';
@@ -46,7 +46,7 @@ describe.each(Object.entries(CONFIGS))('no secret of %s', (kind, config) => {
     [`run s.yaml --seed 1 --no-causes --trace ${REPORTS} --report json=run.json`, /:z[\w-]{24}/],
     [`fuzz s.yaml --runs 1 --seed 1 --jobs 1 --shrink-time 1ms --json ${REPORTS}`, /superDigest/],
   ])('is in what `%s` prints and writes', async (command, printed) => {
-    const property = fc.asyncProperty(SECRET, async (secret) => {
+    const property = fc.property(SECRET, async (secret) => {
       const disk = { zk: config(secret), 's.yaml': scenario(secret) };
       const ended = await commandInFolder(command.split(' '), { disk });
       expect(ended.stdout, ended.stderr).toMatch(printed);
@@ -89,7 +89,7 @@ describe('a secret of --property', () => {
     (secret: string) => `acme.url=https://bob:${secret}@example.com`,
   );
 
-  it('is neither recorded nor in a printed command, which asks for it', () => {
+  it('is neither recorded nor in a printed command, which asks for it', async () => {
     const property = fc.property(SECRET, PROPERTY, (secret, written) => {
       const given = checkedProperties([written(secret), 'acme.feature=on']);
       const recorded = shownProperties(given);
@@ -100,7 +100,7 @@ describe('a secret of --property', () => {
       }
       expect(() => checkedProperties(recorded)).toThrow('put the secret in place of (hidden)');
     });
-    fc.assert(property, { seed: 1 });
+    await fc.assert(property, { seed: 1 });
   });
 });
 
@@ -129,7 +129,7 @@ describe('data in a log', () => {
     ['of any form is in no anonymized copy, nor in its report', [...DUMPS, String], ['--neutral', 'out']],
   ])('%s', async (_, dumps, words) => {
     const choices = [dumps, PLACES, FORMS].map((one) => fc.constantFrom(...one));
-    const property = fc.asyncProperty(
+    const property = fc.property(
       SECRET,
       fc.tuple(...choices),
       fc.boolean(),

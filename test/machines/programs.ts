@@ -22,7 +22,7 @@ const alice = async (zk) => {
   readFileSync('conf/missing.json');
 };
 const clients = { alice };
-await fc.assert(fc.asyncProperty(faultsAround('one.yaml', clients), async ({ plan, seed }) => {
+await fc.assert(fc.property(faultsAround('one.yaml', clients), async ({ plan, seed }) => {
   throw new Error(explain(await simulate(plan, { seed, clients })));
 }), { endOnFailure: true });`,
 };

@@ -1,13 +1,13 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Queue } from '../../protocol/queue.ts';
 
 describe('Queue', () => {
-  it('behaves like an array in any sequence of operations', () => {
+  it('behaves like an array in any sequence of operations', async () => {
     const steps = fc.array(fc.constantFrom('push', 'push', 'shift', 'drain', 'clear', 'some'), {
       maxLength: 200,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(steps, (script) => {
         const queue = new Queue<number>();
         let model: number[] = [];

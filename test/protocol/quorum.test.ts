@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { sid, type Sid } from '../../protocol/ids.ts';
 import { AckTracker, createVerifier, QuorumHierarchical, QuorumMaj } from '../../protocol/quorum.ts';
@@ -77,8 +77,8 @@ describe('any two quorums', () => {
     [3, sids(7, 8, 9)],
   ]);
 
-  it('have a server in common', () => {
-    fc.assert(
+  it('have a server in common', async () => {
+    await fc.assert(
       fc.property(weights, subset, subset, fc.boolean(), (weighted, a, b, isMajority) => {
         const verifier = isMajority
           ? new QuorumMaj(set(1, 2, 3, 4, 5, 6, 7, 8, 9))

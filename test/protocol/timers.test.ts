@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ReadTimeout, Timers } from '../../protocol/timers.ts';
 import { RecordingHost } from '../support/protocol/recording-host.ts';
@@ -54,9 +54,9 @@ describe('a timer', () => {
 });
 
 describe('a read timeout', () => {
-  it('ends when no packet has arrived for its whole duration', () => {
+  it('ends when no packet has arrived for its whole duration', async () => {
     const gaps = fc.array(fc.integer({ min: 1, max: 99 }), { maxLength: 20 });
-    fc.assert(
+    await fc.assert(
       fc.property(gaps, (list) => {
         const { host, timers, rung } = bench();
         const timeout = new ReadTimeout(host, timers, 'read', () => void rung.push(String(host.elapsedMs)));

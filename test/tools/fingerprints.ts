@@ -51,7 +51,7 @@ async function printFew(): Promise<void> {
 async function printCodeRuns(numRuns: number): Promise<void> {
   const services = { name: 'service', clients: () => ({ alice: service, bob: service }) };
   for (const { name, clients } of [...RECIPES, services])
-    for (const { plan, seed } of fc.sample(faultsAround(ENSEMBLE, clients('wrong')), {
+    for (const { plan, seed } of await fc.sample(faultsAround(ENSEMBLE, clients('wrong')), {
       seed: 1,
       numRuns,
     }))

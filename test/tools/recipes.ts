@@ -25,6 +25,7 @@ import {
 import { RECIPES } from '../reports/api/recipes/recipes.ts';
 import { SERVICES } from '../reports/api/recipes/services.ts';
 import { rowPrinter } from './print.ts';
+import { detailsOf } from '../support/property-details.ts';
 
 const WRONG_RUNS = 500;
 
@@ -61,11 +62,11 @@ function lookedAt(result: RunResult): RunResult {
 
 async function findWrong(recipe: Recipe): Promise<void> {
   const { name, clients, breaks, culprit } = recipe;
-  const isMissed = fc.asyncProperty(runsOf(clients('right')), async (run) => {
+  const isMissed = fc.property(runsOf(clients('right')), async (run) => {
     const result = lookedAt(await play(recipe, 'wrong', run));
     return !brokenIn(result).includes(breaks) || !culprit.test(explain(result, { test: name }));
   });
-  const { counterexample, numRuns } = await fc.check(isMissed, {
+  const { counterexample, numRuns } = await detailsOf(isMissed, {
     numRuns: WRONG_RUNS,
     seed: seedOf(name),
     endOnFailure: true,
@@ -81,7 +82,7 @@ async function findWrong(recipe: Recipe): Promise<void> {
 async function tryRight(name: string, clients: Clients, play: Play): Promise<void> {
   const failures: RunResult[] = [];
   const series = new Series();
-  const property = fc.asyncProperty(runsOf(clients), async (run) => {
+  const property = fc.property(runsOf(clients), async (run) => {
     const result = lookedAt(await play(run));
     series.add(result, { run, plain: { ...run, plan: BASE_PLAN } });
     if (result.verdict !== 'kept') failures.push(result);

@@ -12,6 +12,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import type * as Properties from '../../reports/api/fast-check.ts';
+import { detailsOf } from '../support/property-details.ts';
 import type * as Api from '../../reports/api/index.ts';
 import { struckIn } from '../../scenarios/fuzz/added-faults/struck.ts';
 import type { CampaignReport } from '../../scenarios/stored/report.ts';
@@ -49,7 +50,7 @@ async function inJavaScript(file: string, seed: number): Promise<Trial> {
   const { calm, make } = (load(file) as { default: Program }).default;
   const runs = faultsAround(file.replace(/mjs$/, 'yaml'), make(values.right).clients, { calm });
   let [drawn, faults] = [0, 0];
-  const holds = fc.asyncProperty(runs, async (run) => {
+  const holds = fc.property(runs, async (run) => {
     const result = await simulate(run.plan, { ...make(values.right), seed: run.seed, controls: false });
     const struck = struckIn(run.plan, result.faults);
     drawn += struck.drawn;
@@ -61,9 +62,11 @@ async function inJavaScript(file: string, seed: number): Promise<Trial> {
     return pass;
   });
   // A property that has only left something untested throws, and has not found the bug.
-  const details = await fc
-    .check(holds, { numRuns: Number(values.runs), seed, endOnFailure: true })
-    .catch(() => undefined);
+  const details = await detailsOf(
+    holds,
+    { numRuns: Number(values.runs), seed, endOnFailure: true },
+    fc.assert,
+  ).catch(() => undefined);
   return { failedIn: details?.failed ? details.numRuns : undefined, drawn, faults };
 }
 

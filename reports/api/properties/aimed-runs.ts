@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import {
   addedFaults,
   MAX_CHAINS,
@@ -53,9 +53,9 @@ export class AimedRuns extends fc.Arbitrary<AimedRun> {
     return false;
   }
 
-  shrink(_run: AimedRun, context: unknown): fc.Stream<fc.Value<AimedRun>> {
+  shrink(_run: AimedRun, context: unknown): IteratorObject<fc.Value<AimedRun>> {
     const draft = context as Draft;
-    return fc.stream(smaller(draft.shares)).map((shares) => this.#valueOf({ ...draft, shares }));
+    return smaller(draft.shares).map((shares) => this.#valueOf({ ...draft, shares }));
   }
 
   #valueOf(draft: Draft): fc.Value<AimedRun> {
@@ -94,7 +94,7 @@ export function withLazyPlan<Rest>(planOf: () => RunPlan, rest: Rest): Rest & { 
 }
 
 /** Yields the candidates for shrinking. Most failures need no fault or one, so those candidates come first. */
-function* smaller(shares: Draft['shares']): Generator<Draft['shares']> {
+function* smaller(shares: Draft['shares']): Generator<Draft['shares'], undefined> {
   const entries = [...shares];
   if (shares === ALL_CHAINS) {
     yield new Map();

@@ -1,31 +1,24 @@
 /**
  * A fast-check plugin that affects only properties with a generated run among their arguments. With ZABSIM_REPEAT, it
- * restores the other arguments too. It puts Zabsim's report at the top of the error of `fc.assert`. After a pass, it
- * makes the control runs and sabotages, which show whether the test can fail, and says what no run has tested.
+ * restores the other arguments too. After a pass, it makes the control runs and sabotages, which show whether the test
+ * can fail, and says what no run has tested.
  */
 import { isDeepStrictEqual } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { Series } from '../../../scenarios/series/series.ts';
 import { orElse } from '../../../sim/kernel/errors.ts';
 import { hasFailure, failed, type PartOutcome } from '../../../sim/model/trace/outcome.ts';
 import { untestedLines } from '../../text/run/outcome-text.ts';
-import { explain, unreadText } from '../matchers/explain.ts';
-import {
-  type PropertyRun,
-  type Draw,
-  type PropertyTotals,
-  shrinking,
-  SHRINKING_STOPPED,
-  signalOfTest,
-} from '../matchers/property.ts';
+import { unreadText } from '../matchers/explain.ts';
+import { type PropertyRun, type Draw, type PropertyTotals, signalOfTest } from '../matchers/property.ts';
 import { givenToken, REPEAT, WITHOUT_PROPERTY } from '../matchers/repeat-token.ts';
-import { repetition, runningTest } from '../matchers/reproduction.ts';
+import { runningTest } from '../matchers/reproduction.ts';
 import { FORGOTTEN_AWAIT, originOf } from '../origin.ts';
 import { makeCodeControl } from '../code-controls.ts';
 import { endOfTest } from '../test-end.ts';
 import { applyVerdict, type Repeat, TestOfTest, type TestVerdict } from '../test-of-test.ts';
-import { DRAWS } from './property-runs.ts';
-import { searchPlugin } from './search-plugin.ts';
+import { drawIn, DRAWS } from './property-runs.ts';
+import { hasPassed } from './search-plugin.ts';
 import { noLongerAppliesText } from '../../../scenarios/stored/saved-runs.ts';
 import { counted } from '../../../sim/kernel/numbers.ts';
 import { briefPassText } from '../../text/seeds/sabotage-text.ts';
@@ -35,24 +28,9 @@ import { courseOf, hasStruck } from '../../../scenarios/explain/replay/recording
 import { passedRepeatText } from '../../text/commands/repeated-test-text.ts';
 import type { Repeated } from './repeated-first.ts';
 
-let isInstalled = false;
-
-export function installPlugin(): void {
-  if (isInstalled) return;
-  fc.installGlobalPlugin(searchPlugin);
-  fc.installGlobalPlugin(plugin);
-  isInstalled = true;
-}
-
-const drawIn = (values: unknown): ReturnType<typeof DRAWS.get> =>
-  [values]
-    .flat()
-    .map((value) => DRAWS.get(value as object))
-    .find((draw) => draw !== undefined);
-
 const MORE_TIME = 'Give it a longer time limit, or fewer runs.';
 
-function plugin(): fc.PluginInstance<unknown> {
+export function plugin(): fc.PluginInstance<unknown> {
   const attempts = new WeakMap<object, PropertyRun>();
   const signal = signalOfTest();
   const property: PropertyTotals = {
@@ -77,9 +55,9 @@ function plugin(): fc.PluginInstance<unknown> {
       const values = repeatedValues(drawn.value_);
       return values === undefined ? drawn : new fc.Value(values, undefined);
     },
-    decorateRun: (run) => (values) => {
+    decorateRun: (run) => (values, context) => {
       const draw = drawIn(values);
-      if (draw === undefined) return run(values);
+      if (draw === undefined) return run(values, context);
       // Vitest only stops waiting for a test that has timed out. Further runs would slow the next tests down, and delay
       // the worker's answer to `stop`. If Vitest has ended by then, its worker reports that in an endless loop.
       signal?.throwIfAborted();
@@ -87,7 +65,7 @@ function plugin(): fc.PluginInstance<unknown> {
       if (draw.repeated === undefined) hasDrawn = true;
       else if (draw.repeated.recorded.file === undefined) useRepeat();
       if (draw.search !== undefined) property.searches.add(draw.search);
-      const repeat = repeatOf(draw, () => run(values));
+      const repeat = repeatOf(draw, () => run(values, context));
       draw.attempt = { property, others: othersIn(values as unknown[], draw), red: [], repeat };
       attempts.set(values as object, draw.attempt);
       const { attempt, repeated } = draw;
@@ -103,19 +81,17 @@ function plugin(): fc.PluginInstance<unknown> {
         // fast-check does not count a skipped run, so saved failures take no runs away from the search.
         return repeated.recorded.file === undefined ? null : new fc.PreconditionFailure();
       };
-      const ended = run(values);
+      const ended = run(values, context);
       return ended !== null && 'then' in ended ? ended.then(judged) : judged(ended);
     },
     onAllRunsComplete(details) {
       signal?.removeEventListener('abort', tellProgress);
-      const { counterexample, runConfiguration: configuration } = details;
-      if (hasDrawn && !details.failed) return judgePassed(details, property);
+      const { counterexample } = details;
+      if (hasDrawn && hasPassed(details)) return judgePassed(details, property);
       const draw = drawIn(counterexample);
       if (draw === undefined) return undefined;
       draw.attempt = attempts.get(counterexample as object) ?? draw.attempt;
       if (draw.repeated === undefined) saveFailure(draw, test);
-      // An error from here would also end `fc.check`. Only `fc.assert` calls the reporter, see `reportRunDetails`.
-      if (configuration.asyncReporter === undefined) configuration.reporter ??= () => report(details, draw);
       return undefined;
     },
   };
@@ -131,7 +107,7 @@ const OWN_ASSERTION: PartOutcome = { kind: 'expectation', name: 'the property', 
 
 /** If the property throws although its runs have not failed, an assertion of its own has noticed something. */
 const repeatOf =
-  (draw: Draw, call: () => ReturnType<fc.IRawProperty<unknown>['run']>): Repeat =>
+  (draw: Draw, call: () => ReturnType<fc.Property<unknown>['run']>): Repeat =>
   async (change) => {
     const outcomes: PartOutcome[] = [];
     draw.attempt = { rerun: { change, outcomes } };
@@ -145,7 +121,6 @@ const repeatOf =
 function judgePassed({ numRuns }: fc.RunDetails<unknown>, property: PropertyTotals): Promise<void> | void {
   checkRepeat();
   if (property.running > 0) throw new TypeError(`the property has ended before its runs; ${FORGOTTEN_AWAIT}`);
-  // A synchronous property must not get a Promise. It returns here, since none of its runs with client code has ended.
   if (property.series.canBeControlled) return judgeCode(property, numRuns);
   tellLast(verdictOfRuns(property, numRuns), property, numRuns);
 }
@@ -234,35 +209,3 @@ const jsonOf = (value: unknown): string | null =>
     const json = JSON.stringify(value);
     return isDeepStrictEqual(JSON.parse(json), value) ? json : null;
   });
-
-const INTERRUPTED = "Shrinking stopped at fast-check's time limit; raise it for a smaller counterexample.";
-
-/**
- * Throws the error of a failed property, with Zabsim's report at the top. If the test's own error has that report
- * already, it is not set as `cause`, because Vitest would print it twice. Only its stack is kept, to point at the test.
- */
-function report(details: fc.RunDetails<unknown>, draw: Draw): never {
-  const cause = details.errorInstance;
-  // In Jest, the errors of Node's own modules are no instances of `Error`.
-  const { message: given, stack = '' } = Object(cause) as { message?: unknown; stack?: string };
-  const message = typeof given === 'string' ? given : fc.stringify(cause);
-  const { shownToken } = draw.attempt;
-  const hasEvidence = shownToken !== undefined && message.includes(shownToken);
-  const evidence = hasEvidence ? [message] : [message, ...evidenceOf(draw)];
-  const stopped = shrinking.wasStopped ? [SHRINKING_STOPPED] : details.interrupted ? [INTERRUPTED] : [];
-  shrinking.wasStopped = false;
-  const runConfiguration = { ...details.runConfiguration, includeErrorInReport: false };
-  const text = [...evidence, '', ...stopped, fc.defaultReportMessage({ ...details, runConfiguration })].join(
-    '\n',
-  );
-  const error = new Error(text, hasEvidence ? {} : { cause });
-  if (hasEvidence) error.stack = stack.replace(message, () => text);
-  throw error;
-}
-
-function evidenceOf(draw: Draw): readonly string[] {
-  const { result } = draw.attempt;
-  return result === undefined || result.verdict === 'kept'
-    ? repetition(draw, runningTest())
-    : [explain(result)];
-}

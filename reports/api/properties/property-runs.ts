@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { ScenarioRun } from '../../../scenarios/fuzz/generator/scenarios.ts';
 import { counted } from '../../../sim/kernel/numbers.ts';
 import { partyNamesOf } from '../../../sim/model/plan/text/names.ts';
@@ -22,10 +22,20 @@ type PropertyDraw = Draw & { readonly repeated: Repeated | undefined };
 /** The runs that the arbitraries have given to properties. */
 export const DRAWS = new WeakMap<object, PropertyDraw>();
 
+/** The first generated run among the arguments of a property. */
+export const drawIn = (values: unknown): PropertyDraw | undefined =>
+  [values]
+    .flat()
+    .map((value) => DRAWS.get(value as object))
+    .find((draw) => draw !== undefined);
+
+const OLD_FAST_CHECK =
+  "Zabsim's arbitraries need fast-check 5, but this test uses an older version. Import `fc` from 'zabsim/fast-check', or run `npm install --save-dev fast-check@5`";
+
 /**
  * The runs of a property. Shrinking stops before the test's time limit, because the runner would then show no failure.
- * The text of a counterexample says how to repeat the run, unless an error message has said so already: `fc.check` and
- * another copy of fast-check do not use the report in plugin.ts.
+ * The text of a counterexample says how to repeat the run, unless an error message has said so already: a test with
+ * a reporter of its own doesn't get the report of report-plugin.ts.
  */
 export class PropertyRuns extends fc.Arbitrary<ScenarioRun> {
   readonly #runs: fc.Arbitrary<ScenarioRun>;
@@ -45,6 +55,8 @@ export class PropertyRuns extends fc.Arbitrary<ScenarioRun> {
   }
 
   generate(random: fc.Random, bias: number | undefined): fc.Value<ScenarioRun> {
+    // Version 5 has removed this method. Older versions would search without Zabsim's plugins, and miss bugs.
+    if ('nextDouble' in random) throw new TypeError(OLD_FAST_CHECK);
     shrinking.endsAtMs = Infinity;
     shrinking.wasStopped = false;
     const drawn = this.#runs.generate(random, bias);
@@ -56,14 +68,10 @@ export class PropertyRuns extends fc.Arbitrary<ScenarioRun> {
     return this.#runs.canShrinkWithoutContext(value);
   }
 
-  shrink(value: ScenarioRun, context: unknown): fc.Stream<fc.Value<ScenarioRun>> {
+  shrink(value: ScenarioRun, context: unknown): IteratorObject<fc.Value<ScenarioRun>> {
     this.#last = value;
     if (shrinking.endsAtMs === Infinity) noteTimeLimit(runningTask());
-    const { endsAtMs } = shrinking;
-    return this.#runs.shrink(value, context).takeWhile(() => {
-      shrinking.wasStopped = Date.now() >= endsAtMs;
-      return !shrinking.wasStopped;
-    });
+    return until(shrinking.endsAtMs, this.#runs.shrink(value, context));
   }
 
   #textOf(run: ScenarioRun, draw: Draw): string {
@@ -73,6 +81,18 @@ export class PropertyRuns extends fc.Arbitrary<ScenarioRun> {
       ...(draw.attempt.shownToken === undefined ? repetition(draw, runningTest()) : []),
     ];
     return [sentencesOf(draw), ...notes, ...(notes.length > 0 ? [''] : [])].join('\n');
+  }
+}
+
+/** Yields the candidates for shrinking until the real time `endsAtMs`. */
+function* until<Candidate>(
+  endsAtMs: number,
+  candidates: Iterable<Candidate>,
+): Generator<Candidate, undefined> {
+  for (const candidate of candidates) {
+    shrinking.wasStopped = Date.now() >= endsAtMs;
+    if (shrinking.wasStopped) return;
+    yield candidate;
   }
 }
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { ScenarioRun } from '../../../scenarios/fuzz/generator/scenarios.ts';
 import type { Recording } from '../../text/commands/repeated-test-text.ts';
 import type { PropertyRun } from '../matchers/property.ts';
@@ -52,7 +52,7 @@ export class RepeatedFirst extends fc.Arbitrary<ScenarioRun> {
     return false;
   }
 
-  shrink(run: ScenarioRun, context: unknown): fc.Stream<fc.Value<ScenarioRun>> {
-    return 'repeated' in run ? fc.Stream.nil() : this.#usual.shrink(run, context);
+  shrink(run: ScenarioRun, context: unknown): IteratorObject<fc.Value<ScenarioRun>> {
+    return 'repeated' in run ? [].values() : this.#usual.shrink(run, context);
   }
 }

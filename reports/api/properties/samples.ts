@@ -1,4 +1,4 @@
-/** Sums the drawn runs that Zabsim's plugin does not see: those of `fc.sample`, and of another copy of fast-check. */
+/** Sums the drawn runs that Zabsim's plugin does not see: those of `fc.sample`, and with `noGlobalPlugins`. */
 import { Series } from '../../../scenarios/series/series.ts';
 import type { RunResult } from '../../../sim/model/trace/result.ts';
 import { untestedLines } from '../../text/run/outcome-text.ts';

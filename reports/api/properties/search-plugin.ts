@@ -1,8 +1,12 @@
 /** A fast-check plugin that lets `faultsAround` learn from a property's runs, and prints what the faults have hit. */
-import type fc from 'fast-check';
+import type * as fc from 'fast-check';
 import { runningTest } from '../matchers/reproduction.ts';
 import { print } from './print.ts';
 import { generateFor, observedBefore, type Searches } from './search.ts';
+
+/** fast-check also reports no failure for a property that was interrupted before any run had passed. */
+export const hasPassed = ({ failed, interrupted, numRuns }: fc.RunDetails<unknown>): boolean =>
+  !failed && !(interrupted && numRuns === 0);
 
 export function searchPlugin(): fc.PluginInstance<unknown> {
   const searches: Searches = new Map();
@@ -25,14 +29,16 @@ export function searchPlugin(): fc.PluginInstance<unknown> {
       return drawn;
     },
     decorateRun: (run) =>
-      function afterLeftOut(values): ReturnType<typeof run> {
+      function afterLeftOut(values, context): ReturnType<typeof run> {
         const earlier = leftOut.shift();
-        if (earlier === undefined) return run(values);
-        const result = run(earlier());
-        return result instanceof Promise ? result.then(() => afterLeftOut(values)) : afterLeftOut(values);
+        if (earlier === undefined) return run(values, context);
+        const result = run(earlier(), context);
+        return result instanceof Promise
+          ? result.then(() => afterLeftOut(values, context))
+          : afterLeftOut(values, context);
       },
-    onAllRunsComplete({ failed }) {
-      if (failed) return;
+    onAllRunsComplete(details) {
+      if (!hasPassed(details)) return;
       for (const { summary, isBrief } of searches.values())
         if (summary !== undefined && !isBrief) print(summary, test);
     },

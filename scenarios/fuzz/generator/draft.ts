@@ -1,6 +1,6 @@
 import { pick } from 'es-toolkit/object';
-import fc from 'fast-check';
-import { defined } from '../../../protocol/assert.ts';
+import * as fc from 'fast-check';
+import { xorshift128plus } from 'pure-rand/generator/xorshift128plus';
 import { Random } from '../../../sim/kernel/random.ts';
 import { randomFor, type Weights } from './random-source.ts';
 import type { ActionKind, Profile } from './profiles.ts';
@@ -113,9 +113,14 @@ const MIN_ACTIONS = 0.25;
 export const drawDraft = (profile: Profile, seed: string): RunDraft =>
   drawValue(drafts(profile, Math.floor(MIN_ACTIONS * profile.actions)), seed);
 
+/** One draw in this many prefers small or extreme values, as in the first run of a fast-check property. */
+const BIAS = 2;
+
+/** Returns the first value that `fc.sample` would draw, but synchronously and whatever a test has configured. */
 export function drawValue<T>(arbitrary: fc.Arbitrary<T>, seed: string): T {
-  const word = new Random(seed).stream('fuzz').int(2 ** 32) - 2 ** 31;
-  return defined(fc.sample(arbitrary, { seed: word, numRuns: 1 })[0], 'a value');
+  const generator = xorshift128plus(new Random(seed).stream('fuzz').int(2 ** 32) - 2 ** 31);
+  generator.jump();
+  return arbitrary.generate(new fc.Random(generator), BIAS).value;
 }
 
 /**

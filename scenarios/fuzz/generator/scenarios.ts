@@ -1,4 +1,4 @@
-import type fc from 'fast-check';
+import type * as fc from 'fast-check';
 import type { PlannedRun } from '../../../sim/model/plan/plan.ts';
 import { drafts } from './draft.ts';
 import { planOf } from './plan.ts';

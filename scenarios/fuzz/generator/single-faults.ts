@@ -1,5 +1,5 @@
 /** The faults of `--one-at-a-time`. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { asTimeline } from '../../../sim/model/plan/chain.ts';
 import type { Target } from '../../../sim/model/catalogues/targets.ts';
 import type { TimelineEntry } from '../../../sim/model/plan/fault-plan.ts';

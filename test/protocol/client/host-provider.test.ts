@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { StaticHostProvider } from '../../../protocol/client/host-provider.ts';
 import { Random } from '../../../sim/kernel/random.ts';
@@ -37,8 +37,8 @@ describe('StaticHostProvider', () => {
     ]);
   });
 
-  it('returns each server once per round, in an order that depends only on the seed', () => {
-    fc.assert(
+  it('returns each server once per round, in an order that depends only on the seed', async () => {
+    await fc.assert(
       fc.property(
         fc.string(),
         fc.uniqueArray(fc.string(), { minLength: 1, maxLength: 9 }),

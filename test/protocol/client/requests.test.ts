@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { ReadRequest } from '../../../protocol/client-packets.ts';
 import { DEFAULT_CONFIG } from '../../../protocol/config.ts';
@@ -279,12 +279,12 @@ class Adversary {
 }
 
 describe('an operation', () => {
-  it('is answered exactly once and in order, whatever happens to the connections', () => {
+  it('is answered exactly once and in order, whatever happens to the connections', async () => {
     const move = fc.oneof(
       { arbitrary: fc.constantFrom<Move>(...OFTEN), weight: 12 },
       { arbitrary: fc.constantFrom<Move>(...RARELY), weight: 1 },
     );
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(move, { maxLength: 80, size: 'max' }),
         fc.constantFrom('local', 'synced'),

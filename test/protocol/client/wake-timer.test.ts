@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { WakeTimer } from '../../../protocol/client/wake-timer.ts';
 import { RecordingHost } from '../../support/protocol/recording-host.ts';
@@ -36,11 +36,11 @@ describe('WakeTimer', () => {
     expect(host.timers.size).toBe(0);
   });
 
-  it('wakes the client exactly at the last time that was set', () => {
+  it('wakes the client exactly at the last time that was set', async () => {
     const moves = fc.array(fc.record({ afterMs: fc.nat(50), inMs: fc.integer({ min: 1, max: 200 }) }), {
       minLength: 1,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(moves, (steps) => {
         const { host, timer, woken, process } = timerAtZero();
         const expected: number[] = [];

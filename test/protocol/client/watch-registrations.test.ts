@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { EventType, SetWatchesRequest, WatchableRead } from '../../../protocol/client-packets.ts';
 import { WatchRegistrations } from '../../../protocol/client/watch-registrations.ts';
@@ -99,7 +99,7 @@ describe('setWatchesRequests', () => {
     ]);
   });
 
-  it('contains every path once, and exceeds the limit by less than one path', () => {
+  it('contains every path once, and exceeds the limit by less than one path', async () => {
     const paths = fc
       .uniqueArray(fc.tuple(fc.nat(10_000), fc.constantFrom(10, 1000, LIMIT / 3, LIMIT)), {
         selector: ([name]) => name,
@@ -107,7 +107,7 @@ describe('setWatchesRequests', () => {
       })
       .map((drawn) => drawn.map(([name, length]) => pathOf(String(name), length)));
     const lists = fc.record({ dataWatches: paths, existWatches: paths, childWatches: paths });
-    fc.assert(
+    await fc.assert(
       fc.property(lists, (expected) => {
         const requests = requestsOf(watching(expected));
         for (const kind of ['dataWatches', 'existWatches', 'childWatches'] as const)

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { DataTree } from '../../../protocol/database/data-tree.ts';
 import { FuzzySnapshot } from '../../../protocol/database/fuzzy-snapshot.ts';
@@ -244,9 +244,9 @@ describe('a txn that is replayed over its own effects', () => {
 });
 
 describe('the digest of a tree', () => {
-  it('does not depend on the order of unrelated writes', () => {
+  it('does not depend on the order of unrelated writes', async () => {
     const writes = ['/a', '/b', '/c', '/d'].map((path, at) => txnOf(10 + at, setData(path, path, 1)));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.shuffledSubarray(writes, { minLength: 4 }), (order) => {
         const start = [create('/a', 1), create('/b', 2), create('/c', 3), create('/d', 4)];
         const [one, other] = [treeOf(...start), treeOf(...start)];

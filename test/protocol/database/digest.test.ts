@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { CRC_START, crcBytes, crcString, crcValue } from '../../../protocol/database/crc32.ts';
 import { DataNode } from '../../../protocol/database/data-node.ts';
@@ -60,8 +60,8 @@ describe('CRC-32', () => {
 });
 
 describe('the digest of a node', () => {
-  it('is the CRC-32 of path, data and Stat', () => {
-    fc.assert(
+  it('is the CRC-32 of path, data and Stat', async () => {
+    await fc.assert(
       fc.property(fc.constantFrom('/', '/a', '/é/中', '/zookeeper'), datas, stats, (path, data, stat) => {
         const node = new DataNode(path, data, [], stat);
         expect(node.digest).toBe(slowCrc32(digestedBytes(path, data, stat)));
@@ -69,8 +69,8 @@ describe('the digest of a node', () => {
     );
   });
 
-  it('includes changes of data and Stat after refreshDigest', () => {
-    fc.assert(
+  it('includes changes of data and Stat after refreshDigest', async () => {
+    await fc.assert(
       fc.property(stats, stats, datas, (before, after, data) => {
         const node = new DataNode('/a', null, [], before);
         node.setData(data);
@@ -84,8 +84,8 @@ describe('the digest of a node', () => {
     );
   });
 
-  it('is 0 for nodes below /zookeeper', () => {
-    fc.assert(
+  it('is 0 for nodes below /zookeeper', async () => {
+    await fc.assert(
       fc.property(stats, (stat) => {
         expect(new DataNode('/zookeeper/config', new Uint8Array(3), [], stat).digest).toBe(0);
       }),

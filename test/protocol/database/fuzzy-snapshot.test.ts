@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { FuzzySnapshot } from '../../../protocol/database/fuzzy-snapshot.ts';
 import { ZKDatabase } from '../../../protocol/database/zk-database.ts';
@@ -35,9 +35,9 @@ function restore(snapshot: Snapshot, log: readonly Txn[], release?: Release): ZK
 }
 
 describe('a snapshot that is taken while txns are applied', () => {
-  it('restores the same database if the later txns are replayed', () => {
+  it('restores the same database if the later txns are replayed', async () => {
     const pieces = fc.array(fc.integer({ min: 0, max: 3 }), { minLength: 1, maxLength: 12, size: 'max' });
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(moves, { maxLength: 60, size: 'max' }),
         fc.nat(30),
@@ -62,8 +62,8 @@ describe('a snapshot that is taken while txns are applied', () => {
     );
   });
 
-  it('restores the same database even if earlier txns are replayed too', () => {
-    fc.assert(
+  it('restores the same database even if earlier txns are replayed too', async () => {
+    await fc.assert(
       fc.property(fc.array(moves, { maxLength: 40, size: 'max' }), fc.nat(20), (history, early) => {
         const server = new OneServer();
         for (const { session, body } of requestsOf(history, server))

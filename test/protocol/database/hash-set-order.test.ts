@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ephemeralsOrder } from '../../../protocol/database/hash-set-order.ts';
 
@@ -27,8 +27,8 @@ describe('the order in which the ephemeral nodes of a session are deleted', () =
     expect(ephemeralsOrder(['/BB', '/Aa', '/b'])).toEqual(['/b', '/BB', '/Aa']);
   });
 
-  it('contains every path exactly once', () => {
-    fc.assert(
+  it('contains every path exactly once', async () => {
+    await fc.assert(
       fc.property(fc.uniqueArray(fc.string({ maxLength: 5 }), { maxLength: 30 }), (paths) => {
         expect([...ephemeralsOrder(paths)].sort()).toEqual([...paths].sort());
       }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { beats, sameVote, type Candidate, type Vote } from '../../../protocol/election/vote.ts';
 import { sid } from '../../../protocol/ids.ts';
@@ -62,8 +62,8 @@ describe('the total order of votes', () => {
     .tuple(fc.integer({ min: 1, max: 4 }), fc.nat(3), fc.nat(3), fc.nat(3))
     .map(([leader, peerEpoch, epoch, counter]) => candidate(leader, peerEpoch, makeZxid(epoch, counter)));
 
-  it('lets exactly one of two different votes win', () => {
-    fc.assert(
+  it('lets exactly one of two different votes win', async () => {
+    await fc.assert(
       fc.property(candidates, candidates, (a, b) => {
         const isSame = a.leader === b.leader && a.peerEpoch === b.peerEpoch && a.zxid === b.zxid;
         expect(Number(beats(MAJORITY, a, b)) + Number(beats(MAJORITY, b, a))).toBe(isSame ? 0 : 1);
@@ -71,8 +71,8 @@ describe('the total order of votes', () => {
     );
   });
 
-  it('is transitive', () => {
-    fc.assert(
+  it('is transitive', async () => {
+    await fc.assert(
       fc.property(candidates, candidates, candidates, (a, b, c) => {
         fc.pre(beats(MAJORITY, a, b) && beats(MAJORITY, b, c));
         expect(beats(MAJORITY, a, c)).toBe(true);
@@ -93,8 +93,8 @@ describe('the order of votes in releases with ZOOKEEPER-1419', () => {
     expect([beatsThere(two, three), beatsThere(three, two)]).toEqual([true, true]);
   });
 
-  it('differs only where the histories are equal and the epochs are not', () => {
-    fc.assert(
+  it('differs only where the histories are equal and the epochs are not', async () => {
+    await fc.assert(
       fc.property(votes, votes, (a, b) => {
         fc.pre(a.zxid !== b.zxid || a.peerEpoch === b.peerEpoch);
         expect(beatsThere(a, b)).toBe(beats(MAJORITY, a, b));

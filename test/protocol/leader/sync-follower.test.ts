@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Txn } from '../../../protocol/database/txn.ts';
 import { syncFollower, type LeaderHistory, type SyncPlan } from '../../../protocol/leader/sync-follower.ts';
@@ -246,8 +246,8 @@ const histories = fc
   });
 
 describe('for any two histories', () => {
-  it('DIFF and TRUNC give the learner the log of its leader', () => {
-    fc.assert(
+  it('DIFF and TRUNC give the learner the log of its leader', async () => {
+    await fc.assert(
       fc.property(histories, ({ history, leader, learner }) => {
         const plan = syncFollower(learner.at(-1) ?? NO_TXNS, history);
         fc.pre(plan.mode !== 'SNAP');
@@ -258,8 +258,8 @@ describe('for any two histories', () => {
     );
   });
 
-  it('SNAP is only sent if the learner is too far behind, or its last txn is unknown to the leader', () => {
-    fc.assert(
+  it('SNAP is only sent if the learner is too far behind, or its last txn is unknown to the leader', async () => {
+    await fc.assert(
       fc.property(histories, ({ history, leader, learner }) => {
         const last = learner.at(-1) ?? NO_TXNS;
         const plan = syncFollower(last, history);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { RequestBody } from '../../../protocol/client-packets.ts';
 import { connectionId, sessionId } from '../../../protocol/ids.ts';
@@ -262,8 +262,8 @@ describe('the processor', () => {
     { maxLength: 40 },
   );
 
-  it('keeps the requests of each session in order, and txns in commit order', () => {
-    fc.assert(
+  it('keeps the requests of each session in order, and txns in commit order', async () => {
+    await fc.assert(
       fc.property(steps, (script) => {
         const bench = new Bench();
         const proposed: string[] = [];

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { defined } from '../../../protocol/assert.ts';
 import {
@@ -451,8 +451,8 @@ describe('an outstanding change', () => {
     expect(left).toEqual([3, 2, 0]);
   });
 
-  it('has the same effect on later requests as an applied txn', () => {
-    fc.assert(
+  it('has the same effect on later requests as an applied txn', async () => {
+    await fc.assert(
       fc.property(
         fc.array(moves, { maxLength: 50, size: 'max' }),
         fc.array(fc.nat(4), { minLength: 1, maxLength: 9 }),

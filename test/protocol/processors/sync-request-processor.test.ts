@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { EnsembleConfig } from '../../../protocol/config.ts';
 import { SyncRequestProcessor } from '../../../protocol/processors/sync-request-processor.ts';
@@ -174,9 +174,9 @@ describe('a log file', () => {
     expect(rolledAt(10, () => 4, 20)).toEqual([10, 20]);
   });
 
-  it('always has between snapCount/2 and snapCount txns', () => {
+  it('always has between snapCount/2 and snapCount txns', async () => {
     const draws = fc.array(fc.nat(), { minLength: 1, maxLength: 10 });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer({ min: 2, max: 30 }), draws, (snapCount, list) => {
         let nth = 0;
         const int = (bound: number): number => (list[nth++ % list.length] ?? 0) % bound;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { sessionId, sid } from '../../../protocol/ids.ts';
 import { passwordOf, SessionIds } from '../../../protocol/server/session-id.ts';
@@ -39,16 +39,16 @@ describe('the first session id', () => {
     expect(new SessionIds(sid(0x80), 0).next()).toBe('0x8000000000000001');
   });
 
-  it('is different for different servers, whenever they start', () => {
-    fc.assert(
+  it('is different for different servers, whenever they start', async () => {
+    await fc.assert(
       fc.property(fc.nat(2 ** 31), fc.nat(2 ** 31), (one, two) => {
         expect(new SessionIds(sid(1), one).next()).not.toBe(new SessionIds(sid(2), two).next());
       }),
     );
   });
 
-  it('increases with the time at which the server starts', () => {
-    fc.assert(
+  it('increases with the time at which the server starts', async () => {
+    await fc.assert(
       fc.property(fc.nat(2 ** 31), fc.integer({ min: 1, max: 2 ** 20 }), (atMs, laterMs) => {
         const [earlier, later] = [atMs, atMs + laterMs].map((ms) =>
           BigInt(new SessionIds(sid(1), ms).next()),
@@ -64,8 +64,8 @@ describe('the password of a session', () => {
     expect(passwordOf(sessionId('0x100001b475e0bbc'))).toBe('30665f8d7359d793e985c378dc738f17');
   });
 
-  it('has 16 bytes and is always the same', () => {
-    fc.assert(
+  it('has 16 bytes and is always the same', async () => {
+    await fc.assert(
       fc.property(fc.bigInt({ min: 1n, max: 2n ** 64n - 1n }), (id) => {
         const session = sessionId(`0x${id.toString(16)}`);
         expect(passwordOf(session)).toMatch(/^[0-9a-f]{32}$/);

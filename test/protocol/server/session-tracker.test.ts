@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ErrorCode } from '../../../protocol/errors.ts';
 import { connectionId, sessionId, type SessionId } from '../../../protocol/ids.ts';
@@ -49,13 +49,13 @@ describe('a silent session', () => {
     },
   );
 
-  it('expires at most one tick after its timeout', () => {
+  it('expires at most one tick after its timeout', async () => {
     const moments = {
       startMs: fc.nat(10_000),
       afterMs: fc.nat(10_000),
       timeOut: fc.integer({ min: 1, max: 40_000 }),
     };
-    fc.assert(
+    await fc.assert(
       fc.property(fc.record(moments), ({ startMs, afterMs, timeOut }) => {
         const bench = new Bench(startMs);
         bench.advance(afterMs);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Txn } from '../../../protocol/database/txn.ts';
 import { sessionId } from '../../../protocol/ids.ts';
@@ -28,8 +28,8 @@ const { value } = fc.letrec((tie) => ({
 }));
 
 describe('packed txns', () => {
-  it('are equal to the txns when they are unpacked', () => {
-    fc.assert(
+  it('are equal to the txns when they are unpacked', async () => {
+    await fc.assert(
       fc.property(fc.array(value), (bodies) => {
         const txns = bodies.map((body, n) => ({ ...txnOf(n), body }) as unknown as Txn);
         expect(unpack(pack(txns))).toStrictEqual(txns);

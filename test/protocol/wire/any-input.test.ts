@@ -1,4 +1,4 @@
-import fc, { type Arbitrary } from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ByteQueue } from '../../../protocol/wire/byte-queue.ts';
 import {
@@ -25,8 +25,8 @@ import { sampleReplies, sampleRequests } from '../../support/protocol/wire-sampl
 import { decode, encode, fromHex, VECTORS, written } from '../../support/protocol/wire.ts';
 import { readLogFile } from '../../support/protocol/file-writers.ts';
 
-function expectRoundTrip<T>(codec: Codec<T>, values: Arbitrary<T>): void {
-  fc.assert(
+async function expectRoundTrip<T>(codec: Codec<T>, values: fc.Arbitrary<T>): Promise<void> {
+  await fc.assert(
     fc.property(values, (value) => {
       const bytes = encode(codec, value);
       expect(decode(codec, bytes)).toEqual(value);
@@ -36,13 +36,13 @@ function expectRoundTrip<T>(codec: Codec<T>, values: Arbitrary<T>): void {
 }
 
 describe('what is read is what was written, and has the predicted length:', () => {
-  it.each(Object.entries(sampleRequests))('%s', (_, body) => {
-    expectRoundTrip(requestPacket, similarTo({ type: 'request' as const, xid: 1, body }));
+  it.each(Object.entries(sampleRequests))('%s', async (_, body) => {
+    await expectRoundTrip(requestPacket, similarTo({ type: 'request' as const, xid: 1, body }));
   });
 
-  it.each(Object.entries(sampleReplies))('the reply to %s', (op, body) => {
+  it.each(Object.entries(sampleReplies))('the reply to %s', async (op, body) => {
     const sample: ReplyPacket = { type: 'reply', xid: 1, zxid: makeZxid(1, 1), err: 0, body };
-    fc.assert(
+    await fc.assert(
       fc.property(similarTo(sample), (reply) => {
         const packet = { ...reply, xid: 1, err: 0 };
         const bytes = written((to) => writeReply(to, packet));
@@ -71,7 +71,7 @@ const damaged = fc
 const anyBytes = fc.oneof({ weight: 9, arbitrary: damaged }, { weight: 1, arbitrary: fc.uint8Array() });
 
 describe('whatever a peer sends,', () => {
-  it('reading it ends with a packet or a WireError', () => {
+  it('reading it ends with a packet or a WireError', async () => {
     const operations = Object.keys(sampleReplies) as AnyRequest['op'][];
     const readers: ((from: JuteReader) => unknown)[] = [
       connectRequest.read,
@@ -88,7 +88,7 @@ describe('whatever a peer sends,', () => {
       (bytes) => readSnapshotFile(bytes, makeZxid(1, 1)),
       ...readers.map((read) => (bytes: Uint8Array) => read(new JuteReader(bytes))),
     ];
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(...readersOfBytes), anyBytes, (read, bytes) => {
         try {
           read(bytes);
@@ -100,8 +100,8 @@ describe('whatever a peer sends,', () => {
     );
   });
 
-  it('a request with a header has an answer', () => {
-    fc.assert(
+  it('a request with a header has an answer', async () => {
+    await fc.assert(
       fc.property(anyBytes, (body) => {
         const bytes = Uint8Array.of(0, 0, 0, 1, ...body, 0, 0, 0, 0);
         expect(decode(requestPacket, bytes).xid).toBe(1);

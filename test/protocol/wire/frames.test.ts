@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ByteQueue } from '../../../protocol/wire/byte-queue.ts';
 import { takeFourLetterWord, takeFrame } from '../../../protocol/wire/frames.ts';
@@ -21,10 +21,10 @@ function framesOf(queue: ByteQueue): string[] {
 }
 
 describe('frames', () => {
-  it('are the same in whatever pieces they arrive', () => {
+  it('are the same in whatever pieces they arrive', async () => {
     const frames = fc.array(fc.uint8Array({ maxLength: 40 }), { maxLength: 8 });
     const cuts = fc.array(fc.integer({ min: 1, max: 30 }), { minLength: 1 });
-    fc.assert(
+    await fc.assert(
       fc.property(frames, cuts, (sent, lengths) => {
         const to = new JuteWriter();
         for (const frame of sent) to.withLength(() => to.bytes(frame));

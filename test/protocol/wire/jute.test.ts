@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { sessionId } from '../../../protocol/ids.ts';
 import { JuteReader } from '../../../protocol/wire/jute-reader.ts';
@@ -75,8 +75,8 @@ describe('a long', () => {
     expect(reader('8000000000000001').long()).toBe(Number.MIN_SAFE_INTEGER);
   });
 
-  it('keeps its value', () => {
-    fc.assert(
+  it('keeps its value', async () => {
+    await fc.assert(
       fc.property(fc.maxSafeInteger(), (value) => {
         expect(new JuteReader(written((to) => to.long(value))).long()).toBe(value);
       }),

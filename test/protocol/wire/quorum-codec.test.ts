@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { QuorumPacket } from '../../../protocol/packets.ts';
 import { JuteReader } from '../../../protocol/wire/jute-reader.ts';
@@ -79,9 +79,9 @@ describe('a stream of packets', () => {
     ...Object.values(sampleQuorumPackets),
   ];
 
-  it('is the same in whatever pieces it arrives', () => {
+  it('is the same in whatever pieces it arrives', async () => {
     const stream = bytesOf(...packets);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.integer({ min: 1, max: 400 }), { minLength: 1 }), (lengths) => {
         const received = new QuorumStream();
         const taken: QuorumPacket[] = [];

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { lengthOf } from '../../../protocol/wire/codec.ts';
 import { txn } from '../../../protocol/wire/txn-codec.ts';
@@ -16,8 +16,8 @@ describe('a txn', () => {
 
   it.each(Object.entries(sampleTxns))(
     '%s is read as it was written, and has the predicted length',
-    (_, value) => {
-      fc.assert(
+    async (_, value) => {
+      await fc.assert(
         fc.property(similarTo(value), (similar) => {
           const sent = { ...similar, digest: value.digest };
           const bytes = encode(txn, sent);

@@ -17,6 +17,7 @@ import { warningsOf } from '../../support/reports/warnings.ts';
 import { planOf } from '../../support/scenarios/scenario-text.ts';
 import { BASE_PLAN, type Clients } from './recipes/recipe.ts';
 import { insist } from './recipes/steady.ts';
+import { detailsOf } from '../../support/property-details.ts';
 
 function workers(work: string, stepsDown: boolean): Clients {
   const worker: ClientFunction = async (zk, { sleep, enter, leave }) => {
@@ -35,8 +36,8 @@ function workers(work: string, stepsDown: boolean): Clients {
   return { alice: worker, bob: worker };
 }
 
-const keeps = (clients: Clients, base: RunPlan = BASE_PLAN): fc.IAsyncProperty<[ScenarioRun]> =>
-  fc.asyncProperty(
+const keeps = (clients: Clients, base: RunPlan = BASE_PLAN): fc.Property<[ScenarioRun]> =>
+  fc.property(
     faultsAround(base, clients),
     async ({ plan, seed }) => (await simulate(plan, { seed, clients, controls: false })).verdict === 'kept',
   );
@@ -48,7 +49,7 @@ async function runsOf(
   mayBreak: readonly string[] = [],
 ): Promise<readonly (ScenarioRun & { result: RunResult })[]> {
   const made: (ScenarioRun & { result: RunResult })[] = [];
-  const property = fc.asyncProperty(runs, async ({ plan, seed }) => {
+  const property = fc.property(runs, async ({ plan, seed }) => {
     made.push({ plan, seed, result: await simulate(plan, { seed, clients, controls: false, mayBreak }) });
   });
   await fc.assert(property, { seed: 1, numRuns });
@@ -59,16 +60,16 @@ describe('a holder that does not step down', () => {
   const property = keeps(workers('10s', false));
 
   it.each([1, 2, 3])('is found by the first run with faults, with the seed %i', async (seed) => {
-    expect(await fc.check(property, { seed, endOnFailure: true })).toMatchObject({
+    expect(await detailsOf(property, { seed, endOnFailure: true })).toMatchObject({
       failed: true,
       numRuns: 2,
     });
   });
 
   it("fails in the same way from fast-check's `seed` and `path`", async () => {
-    const first = await fc.check(property, { seed: 1 });
+    const first = await detailsOf(property, { seed: 1 });
     const path = defined(first.counterexamplePath ?? undefined, 'a path');
-    const again = await fc.check(property, { seed: 1, path, endOnFailure: true });
+    const again = await detailsOf(property, { seed: 1, path, endOnFailure: true });
     expect(fc.stringify(first.counterexample)).toContain(
       'entry into a section (work), that process was cut off',
     );
@@ -135,7 +136,7 @@ it('a short section without a lock fails within 20 runs, although the lock befor
     await sleep(20);
     leave('audit');
   };
-  const { counterexample } = await fc.check(
+  const { counterexample } = await detailsOf(
     keeps({ alice: worker, bob: worker }, { ...BASE_PLAN, durationMs: 40_000 }),
     {
       seed: 1,
@@ -160,10 +161,10 @@ it('a step that only the recovery makes gets a second fault', async () => {
 });
 
 describe('a property that cannot see the bug', () => {
-  const remarksOf = (property: fc.IAsyncProperty<[ScenarioRun]>): Promise<string> =>
+  const remarksOf = (property: fc.Property<[ScenarioRun]>): Promise<string> =>
     fc.assert(property, { seed: 1, numRuns: 2 }).then(() => '', String);
-  const fails = async (property: fc.IAsyncProperty<[ScenarioRun]>): Promise<boolean> =>
-    (await fc.check(property, { seed: 1, numRuns: 2, endOnFailure: true })).failed;
+  const fails = async (property: fc.Property<[ScenarioRun]>): Promise<boolean> =>
+    (await detailsOf(property, { seed: 1, numRuns: 2, endOnFailure: true })).failed;
 
   it('because its work is too short is red, and names work with which it fails', async () => {
     const remarks = await remarksOf(keeps(workers('2s', false)));
@@ -197,7 +198,7 @@ duration: 50s`);
     const counter: ClientFunction = async (zk, { name, once }) =>
       once('id', `${name}:${(await zk.exists('/', false)).version}`);
     const clients = { alice: counter, bob: counter };
-    const property = fc.asyncProperty(faultsAround(CALM_PLAN, clients), async ({ plan, seed }) => {
+    const property = fc.property(faultsAround(CALM_PLAN, clients), async ({ plan, seed }) => {
       await simulate({ ...plan, timeline: CALM_PLAN.timeline }, { seed, clients, testsProgress: true });
     });
     const warnings = await warningsOf(() => fc.assert(property, { seed: 1, numRuns: 2 }));

@@ -104,7 +104,7 @@ const withSecondDeadline: ClientFunction = async (_, { within, sleep, report }) 
 /** The drawn faults are dropped, so that the code need not survive them. */
 function property(code: ClientFunction, options: Partial<SimulateCodeOptions> = {}): Promise<void> {
   const clients = { alice: code, bob: code };
-  const holds = fc.asyncProperty(faultsAround(PLAN, clients), async ({ plan, seed }) => {
+  const holds = fc.property(faultsAround(PLAN, clients), async ({ plan, seed }) => {
     const { verdict } = await simulate({ ...plan, timeline: PLAN.timeline }, { seed, clients, ...options });
     expect(verdict).toBe('kept');
   });
@@ -174,7 +174,7 @@ it('a property that does not wait for its runs fails', async () => {
     faultsAround(PLAN, clients),
     ({ plan }) => void runs.push(simulate(plan, { clients })),
   );
-  expect(() => fc.assert(holds, { numRuns: 1 })).toThrow('an `await` is missing');
+  await expect(fc.assert(holds, { numRuns: 1 })).rejects.toThrow('an `await` is missing');
   await Promise.all(runs);
 });
 

@@ -19,6 +19,7 @@ import { writeScenario } from '../../../scenarios/format/scenario.ts';
 import { HEAD, planOf } from '../../support/scenarios/scenario-text.ts';
 import { BASE_PLAN } from './recipes/recipe.ts';
 import { insist } from './recipes/steady.ts';
+import { detailsOf } from '../../support/property-details.ts';
 
 const SHORT = { ...BASE_PLAN, durationMs: 5000 };
 const newFolder = (): string => mkdtempSync(join(tmpdir(), 'zabsim-'));
@@ -49,8 +50,8 @@ describe('servers that lag', () => {
 
   it('are drawn within 100 runs: a read without a sync fails, and the evidence shows it', async () => {
     const runs = faultsAround(SHORT, { alice: searching(false) });
-    const holds = fc.asyncProperty(runs, async (run) => (await play(false, run)).verdict === 'kept');
-    const { counterexample } = await fc.check(holds, { numRuns: 100, seed: 1, endOnFailure: true });
+    const holds = fc.property(runs, async (run) => (await play(false, run)).verdict === 'kept');
+    const { counterexample } = await detailsOf(holds, { numRuns: 100, seed: 1, endOnFailure: true });
     const [run] = defined(counterexample ?? undefined, 'a failing run');
     const evidence = explain(await play(false, run), { folder: newFolder() });
     expect(evidence).toMatch(
@@ -61,10 +62,10 @@ describe('servers that lag', () => {
   });
 });
 
-describe('the drawn faults', () => {
+describe('the drawn faults', async () => {
   const idle: ClientFunction = () => undefined;
   const clients = { alice: idle, bob: idle };
-  const runs = fc.sample(faultsAround(BASE_PLAN, clients, { calm: '10s' }), { seed: 1, numRuns: 150 });
+  const runs = await fc.sample(faultsAround(BASE_PLAN, clients, { calm: '10s' }), { seed: 1, numRuns: 150 });
   /** The runs with lost answers, without their other faults. */
   const losing = runs.flatMap(({ plan, seed }) => {
     const first = plan.timeline.findIndex(({ ending }) => ending?.kind === 'untilNext');
@@ -99,13 +100,13 @@ describe('the drawn faults', () => {
     const endChecks: EndChecks = {
       once: (reports, znodes) => (znodes.size - 4 > reports.length ? 'a job is queued twice' : undefined),
     };
-    const holds = fc.asyncProperty(fc.constantFrom(...losing), async ({ plan, seed }) => {
+    const holds = fc.property(fc.constantFrom(...losing), async ({ plan, seed }) => {
       const options = { seed, clients: { alice: writer, bob: writer }, endChecks };
       // The writers have finished by then, so no create is still on its way.
       const result = await simulate({ ...plan, durationMs: 14_000 }, options);
       if (result.verdict !== 'kept') throw new Error(explain(result, { folder: newFolder() }));
     });
-    const { errorInstance } = await fc.check(holds, { seed: 1, endOnFailure: true });
+    const { errorInstance } = await detailsOf(holds, { seed: 1, endOnFailure: true });
     expect(String(errorInstance)).toMatch(/"once" is broken.*the answer (?:was|is) lost/s);
   });
 
@@ -130,12 +131,12 @@ describe('the drawn faults', () => {
       plan.timeline.some(({ text }) => text.startsWith('hold: [leader')),
     );
     expect(new Set(behind.map(({ plan }) => plan.timeline.length))).toEqual(new Set([1]));
-    const holds = fc.asyncProperty(fc.constantFrom(...behind), fc.nat(), async ({ plan }, seed) => {
+    const holds = fc.property(fc.constantFrom(...behind), fc.nat(), async ({ plan }, seed) => {
       written = 0;
       const result = await simulate({ ...plan, durationMs: 5000 }, { seed, clients: { alice, bob } });
       if (result.verdict !== 'kept') throw new Error(explain(result, { folder: newFolder() }));
     });
-    const { errorInstance } = await fc.check(holds, { seed: 1, endOnFailure: true });
+    const { errorInstance } = await detailsOf(holds, { seed: 1, endOnFailure: true });
     expect(String(errorInstance)).toMatch(/hold back.*alice set \/ .*bob's exists \/ .* from the copy of/s);
   });
 });
@@ -156,12 +157,12 @@ describe('a property that fails', () => {
     options: { seed: number; endOnFailure?: boolean },
   ): Promise<{ message: string; numShrinks: number; text: string }> {
     let message = '';
-    const holds = fc.asyncProperty(faultsAround(SHORT, clients), async (run) => {
+    const holds = fc.property(faultsAround(SHORT, clients), async (run) => {
       const matched = matchers.toKeepEveryPromise.call(test, await play(run));
       if (!matched.pass) message = matched.message();
       return matched.pass;
     });
-    const { numShrinks, counterexample } = await fc.check(holds, options);
+    const { numShrinks, counterexample } = await detailsOf(holds, options);
     return { message, numShrinks, text: fc.stringify(counterexample) };
   }
   const newTest = (): RunningTest => ({
@@ -172,8 +173,8 @@ describe('a property that fails', () => {
   afterEach(() => vi.unstubAllEnvs());
 
   const tokenIn = (text: string): string => defined(/ZABSIM_REPEAT=(\S+) /.exec(text)?.[1], text);
-  const seedsOf = (runs: fc.Arbitrary<ScenarioRun>): number =>
-    new Set(fc.sample(runs, { seed: 1, numRuns: 3 }).map(({ seed }) => seed)).size;
+  const seedsOf = async (runs: fc.Arbitrary<ScenarioRun>): Promise<number> =>
+    new Set((await fc.sample(runs, { seed: 1, numRuns: 3 })).map(({ seed }) => seed)).size;
 
   it.each([
     ['its command', tokenIn],
@@ -188,21 +189,22 @@ describe('a property that fails', () => {
       text,
       numShrinks: 0,
     });
-    expect([seedsOf(faultsAround({ ...SHORT, name: 'other' }, clients)), seedsOf(scenarios())]).toEqual([
-      3, 3,
-    ]);
+    expect([
+      await seedsOf(faultsAround({ ...SHORT, name: 'other' }, clients)),
+      await seedsOf(scenarios()),
+    ]).toEqual([3, 3]);
   });
 
   /** The message of `fc.assert` for a property that does not hold. It makes no simulation. */
-  function errorOf<Values>(property: fc.IProperty<Values>, seed = 1): string {
+  async function errorOf<Values>(property: fc.Property<Values>, seed = 1): Promise<string> {
     try {
-      fc.assert(property, { seed });
+      await fc.assert(property, { seed });
     } catch (error) {
       return String(error);
     }
     return 'it holds';
   }
-  const lacking = (kind: string, plan = SHORT): fc.IProperty<[ScenarioRun]> =>
+  const lacking = (kind: string, plan = SHORT): fc.Property<[ScenarioRun]> =>
     fc.property(faultsAround(plan, clients), (run) =>
       run.plan.timeline.every(({ fault }) => fault.kind !== kind),
     );
@@ -210,9 +212,9 @@ describe('a property that fails', () => {
   it.each([
     ['around code', () => faultsAround(SHORT, clients, { calm: '1s' })],
     ['as whole scenarios', () => scenarios()],
-  ])('has a command that holds any run drawn %s', (_, runs) => {
-    const drawn = (seed: number): readonly [string, string] => {
-      const { counterexample } = fc.check(
+  ])('has a command that holds any run drawn %s', async (_, runs) => {
+    const drawn = async (seed: number): Promise<readonly [string, string]> => {
+      const { counterexample } = await detailsOf(
         fc.property(runs(), (_run) => false),
         { seed, endOnFailure: true },
       );
@@ -221,31 +223,31 @@ describe('a property that fails', () => {
     };
     for (let seed = 1; seed <= 15; seed++) {
       vi.stubEnv('ZABSIM_REPEAT', '');
-      const first = drawn(seed);
+      const first = await drawn(seed);
       vi.stubEnv('ZABSIM_REPEAT', first[1]);
-      expect(drawn(0)).toEqual(first);
+      expect(await drawn(0)).toEqual(first);
     }
   });
 
-  it('gets its other arguments again, and goes on with its search if it holds then', () => {
+  it('gets its other arguments again, and goes on with its search if it holds then', async () => {
     const seen: unknown[] = [];
-    const below = (limit: number): fc.IProperty<[number, ScenarioRun]> =>
+    const below = (limit: number): fc.Property<[number, ScenarioRun]> =>
       fc.property(fc.nat(), faultsAround(SHORT, clients), (n, _run) => seen.push(n) > 0 && n < limit);
-    vi.stubEnv('ZABSIM_REPEAT', tokenIn(errorOf(below(77))));
+    vi.stubEnv('ZABSIM_REPEAT', tokenIn(await errorOf(below(77))));
     seen.length = 0;
-    expect(errorOf(below(77), 2)).toContain('Counterexample: [77,no faults]');
-    expect(errorOf(below(78), 2)).toContain('Counterexample: [78,no faults]');
+    expect(await errorOf(below(77), 2)).toContain('Counterexample: [77,no faults]');
+    expect(await errorOf(below(78), 2)).toContain('Counterexample: [78,no faults]');
     expect(seen.slice(0, 2)).toEqual([77, 77]);
-    expect(errorOf(below(Infinity), 2)).toContain('not tested in any of 100 runs');
+    expect(await errorOf(below(Infinity), 2)).toContain('not tested in any of 100 runs');
   });
 
-  it('says so if its command cannot hold an argument', () => {
+  it('says so if its command cannot hold an argument', async () => {
     const never = fc.property(faultsAround(SHORT, clients), fc.bigInt(), (_run, _n) => false);
-    expect(errorOf(never)).toContain('JSON cannot hold some arguments');
+    expect(await errorOf(never)).toContain('JSON cannot hold some arguments');
   });
 
-  it('refuses a command that was not copied whole', () => {
-    vi.stubEnv('ZABSIM_REPEAT', tokenIn(errorOf(lacking('expire'))).slice(0, -3));
+  it('refuses a command that was not copied whole', async () => {
+    vi.stubEnv('ZABSIM_REPEAT', tokenIn(await errorOf(lacking('expire'))).slice(0, -3));
     expect(() => faultsAround(SHORT, clients)).toThrow('ZABSIM_REPEAT is incomplete');
   });
 
@@ -258,25 +260,29 @@ describe('a property that fails', () => {
     ['expire', 'at 261ms, another process took over the session of alice'],
     ['hold', 'the answer to the 3rd write is lost'],
     ['pause', 'at the first read, that process was paused for 1ms'],
-  ])('over a fault `%s` shrinks to that fault, and names it in a sentence', (kind, sentence) => {
-    expect(errorOf(lacking(kind))).toContain(`\nCounterexample: [${sentence}]\n`);
+  ])('over a fault `%s` shrinks to that fault, and names it in a sentence', async (kind, sentence) => {
+    expect(await errorOf(lacking(kind))).toContain(`\nCounterexample: [${sentence}]\n`);
   });
 
-  it('over whole scenarios prints one sentence for each fault, and not the whole plan', () => {
-    for (const run of fc.sample(scenarios(), { seed: 7, numRuns: 20 })) {
+  it('over whole scenarios prints one sentence for each fault, and not the whole plan', async () => {
+    for (const run of await fc.sample(scenarios(), { seed: 7, numRuns: 20 })) {
       const [text = ''] = fc.stringify(run).split('\n');
       expect(text).toMatch(/^\d+ servers?, \d+ clients?: (?!.*undefined)/);
       expect(text.split('; ')).toHaveLength(Math.max(1, run.plan.timeline.length));
     }
   });
 
-  it('keeps the faults of its scenario when it needs no drawn one', () => {
+  it('keeps the faults of its scenario when it needs no drawn one', async () => {
     const plan = planOf(`${HEAD}timeline: [{ at: 2s, crash: leader }]`);
-    expect(errorOf(lacking('crash', plan))).toContain("[no faults, besides the scenario's own timeline]");
+    expect(await errorOf(lacking('crash', plan))).toContain(
+      "[no faults, besides the scenario's own timeline]",
+    );
   });
 
-  it('leaves the error of a property without runs as it is', () => {
-    expect(() => fc.assert(fc.property(fc.nat(), () => false))).toThrow(/^Property failed after 1 tests/);
+  it('leaves the error of a property without runs as it is', async () => {
+    await expect(fc.assert(fc.property(fc.nat(), () => false))).rejects.toThrow(
+      /^Property failed after 1 tests/,
+    );
   });
 
   it('stops shrinking when its test has used most of its time, says so, and shrinks otherwise', async () => {
@@ -300,7 +306,7 @@ describe('a property whose test times out during a run', () => {
   let ended: Promise<void> | undefined;
 
   it.fails('makes no further run', { timeout: 1 }, ({ signal }) => {
-    const waits = fc.asyncProperty(faultsAround(SHORT, clients), async () => {
+    const waits = fc.property(faultsAround(SHORT, clients), async () => {
       if (++runs === 1) await once(signal, 'abort');
     });
     return (ended = fc.assert(waits));

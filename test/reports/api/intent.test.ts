@@ -58,18 +58,15 @@ function property(
   look = (result: RunResult): unknown => result,
 ) {
   let run = 0;
-  const holds = fc.asyncProperty(
-    faultsAround(PLAN, { alice: nothing, bob: nothing }),
-    async ({ plan, seed }) => {
-      const code = codeOf(run++);
-      look(
-        await simulate(
-          { ...plan, timeline: PLAN.timeline },
-          { seed, clients: { alice: code, bob: code }, ...options },
-        ),
-      );
-    },
-  );
+  const holds = fc.property(faultsAround(PLAN, { alice: nothing, bob: nothing }), async ({ plan, seed }) => {
+    const code = codeOf(run++);
+    look(
+      await simulate(
+        { ...plan, timeline: PLAN.timeline },
+        { seed, clients: { alice: code, bob: code }, ...options },
+      ),
+    );
+  });
   return warningsOf(() => fc.assert(holds, { numRuns: 2, seed: 1, endOnFailure: true }));
 }
 

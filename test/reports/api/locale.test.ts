@@ -32,7 +32,7 @@ describe('the option `locale`', () => {
       await zk.create('/lock', '', 1).then(() => enter('lock'), String);
     };
     const clients = { alice, bob: alice };
-    const property = fc.asyncProperty(faultsAround(CALM_PLAN, clients), async ({ plan, seed }) => {
+    const property = fc.property(faultsAround(CALM_PLAN, clients), async ({ plan, seed }) => {
       await simulate({ ...plan, timeline: CALM_PLAN.timeline }, { seed, clients, locale: 'de-DE' });
     });
     await fc.assert(property, { numRuns: 1 });
@@ -71,7 +71,7 @@ describe('the report of a failure', () => {
   it('names the option if an assertion fails a property', async () => {
     onMachine('de-DE');
     const clients = { alice: () => void half() };
-    const property = fc.asyncProperty(faultsAround(PLAN, clients), ({ plan, seed }) =>
+    const property = fc.property(faultsAround(PLAN, clients), ({ plan, seed }) =>
       simulateOnce(plan, { seed, clients }).then(() => false),
     );
     await expect(fc.assert(property, { endOnFailure: true })).rejects.toThrow("locale: 'de-DE'");

@@ -28,7 +28,7 @@ const testFile = ({ isRepaired = false, path = '/a' }: Code): string => `
   import { faultsAround, fc } from 'zabsim/fast-check';
   import 'zabsim/vitest';
   const clients = { ben: (zk) => zk.create('${path}', '', 0).catch(${isRepaired ? '() => null' : ''}) };
-  const holds = (check) => fc.asyncProperty(faultsAround('short.yaml', clients), async ({ plan, seed }) => {
+  const holds = (check) => fc.property(faultsAround('short.yaml', clients), async ({ plan, seed }) => {
     check(expect(await simulate(plan, { seed, clients, testsProgress: true })));
   });
   describe('a (lock)', { timeout: 0 }, () => {

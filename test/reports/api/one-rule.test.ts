@@ -225,7 +225,7 @@ describe('a lone run that is red', () => {
 it('the runs of `fc.sample` test a check if one of them does', async () => {
   const sampled = (firstWithDeadline: number) =>
     failureAtEndOf(async () => {
-      const runs = fc.sample(faultsAround(planWith(), { one: withoutLock }), { numRuns: 2, seed: 1 });
+      const runs = await fc.sample(faultsAround(planWith(), { one: withoutLock }), { numRuns: 2, seed: 1 });
       for (const [number, { plan, seed }] of runs.entries()) {
         const one: ClientFunction = async (_, { within, sleep, report }) => {
           if (number >= firstWithDeadline) within('1s', 'x');
@@ -280,7 +280,7 @@ describe('a property', () => {
   const property = (code: (run: number) => Record<string, ClientFunction>): Promise<void> => {
     let runs = 0;
     return fc.assert(
-      fc.asyncProperty(faultsAround(planWith(), { one: withoutLock }), async ({ plan, seed }) => {
+      fc.property(faultsAround(planWith(), { one: withoutLock }), async ({ plan, seed }) => {
         expect((await simulate(plan, { seed, clients: code(runs++), controls: false })).verdict).toBe('kept');
       }),
       { numRuns: 4, seed: 1 },
@@ -291,9 +291,9 @@ describe('a property', () => {
     await expect(property(() => ({}))).rejects.toThrow('not tested in any of 4 runs: the code of one');
   });
 
-  it('fails if it ignores a missed expectation', () => {
+  it('fails if it ignores a missed expectation', async () => {
     const ignoring = fc.property(faultsAround(MISSED, {}), ({ plan, seed }) => void simulate(plan, { seed }));
-    expect(() => fc.assert(ignoring, { numRuns: 1, seed: 1 })).toThrow(
+    await expect(fc.assert(ignoring, { numRuns: 1, seed: 1 })).rejects.toThrow(
       /at most 1s.*No assertion has looked/s,
     );
   });
@@ -306,7 +306,7 @@ describe('a property', () => {
     const clients: Record<string, ClientFunction> = {
       one: (zk) => zk.create('/a', '', constants.ZOO_SEQUENCE),
     };
-    const holds = fc.asyncProperty(faultsAround(planWith(), clients), async ({ plan, seed }) => {
+    const holds = fc.property(faultsAround(planWith(), clients), async ({ plan, seed }) => {
       await simulate(change(plan), { seed, clients });
     });
     await expect(fc.assert(holds, { numRuns, seed: 1 })).rejects.toThrow(reason);
@@ -316,7 +316,7 @@ describe('a property', () => {
     const clients = { one: withoutLock, two: withoutLock };
     const looking = (look: (result: RunResult) => unknown): Promise<void> =>
       fc.assert(
-        fc.asyncProperty(
+        fc.property(
           faultsAround(
             planOf(
               '{ ensemble: { servers: 3, tickTime: 200ms }, duration: 30s, timeline: [{ at: 25s, crash: follower }] }',
@@ -363,7 +363,7 @@ describe('a property', () => {
     const script = `import { planAt, simulate } from 'zabsim'; import { faultsAround, fc } from 'zabsim/fast-check';
       const clients = { one: (_, { report }) => report('x') }, plan = { ...planAt('first'), expectations: [], timeline: [] };
       const run = async ({ plan, seed }) => void (await simulate(plan, { seed, clients, controls: false }));
-      await fc.assert(fc.asyncProperty(faultsAround(plan, clients), run), { numRuns: 3, seed: 1 });`;
+      await fc.assert(fc.property(faultsAround(plan, clients), run), { numRuns: 3, seed: 1 });`;
     const token = tokenOfDraw(
       { arbitrary: 'else', plan: planAt('first'), seed: '1', ownFaults: 0, attempt: {} },
       undefined,

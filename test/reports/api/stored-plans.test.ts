@@ -51,7 +51,8 @@ const ENTRIES = Object.entries<(plan: RunPlan) => unknown>({
   'simulate with clients': async (plan) => (await simulate(plan, { clients })).fingerprint,
   runSimulation: (plan) => runSimulation(plan, '1').fingerprint,
   writeScenario: (plan) => writeScenario(plan).replace(/^expect:\n( .*\n)*/m, ''),
-  faultsAround: (plan) => fc.sample(faultsAround(plan, clients), 1)[0]?.plan.ensemble,
+  faultsAround: async (plan) =>
+    (await fc.sample(faultsAround(plan, clients), { numRuns: 1 }))[0]?.plan.ensemble,
 });
 
 describe('a plan that was stored as JSON', () => {
@@ -94,9 +95,9 @@ describe('a plan that was stored as JSON', () => {
     expect(writeScenario(throughJson(sending(Buffer.of(7))))).toBe(writeScenario(sending(Uint8Array.of(7))));
   });
 
-  it('keeps the groups and weights that a property has drawn', () => {
+  it('keeps the groups and weights that a property has drawn', async () => {
     const withGroups = scenarios().filter(({ plan }) => plan.ensemble.groups !== undefined);
-    for (const { plan } of fc.sample(withGroups, { seed: 1, numRuns: 1 }))
+    for (const { plan } of await fc.sample(withGroups, { seed: 1, numRuns: 1 }))
       expect(writeScenario(throughJson(plan))).toBe(writeScenario(plan));
   });
 

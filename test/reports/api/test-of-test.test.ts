@@ -16,7 +16,7 @@ import { FLAWED, SOUND, type UserTest } from './tested-tests.ts';
 /** The drawn faults are dropped, so that the code need not survive them. */
 async function property(test: UserTest, options: Partial<SimulateCodeOptions> = {}) {
   const stderr = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
-  const holds = fc.asyncProperty(faultsAround(PLAN, test().clients), async ({ plan, seed }) => {
+  const holds = fc.property(faultsAround(PLAN, test().clients), async ({ plan, seed }) => {
     const { verdict } = await simulate({ ...plan, timeline: PLAN.timeline }, { seed, ...test(), ...options });
     expect(verdict).toBe('kept');
   });
@@ -38,18 +38,15 @@ describe('a sound test', () => {
 
   it('may assert after `simulate`, on variables of its own', async () => {
     const asserting = (assertion: (seen: readonly string[]) => void): Promise<void> => {
-      const holds = fc.asyncProperty(
-        faultsAround(PLAN, { alice: () => undefined }),
-        async ({ plan, seed }) => {
-          const seen: string[] = [];
-          const alice: ClientFunction = async (zk) => {
-            await zk.create('/a', 'x', 0).catch(() => undefined);
-            seen.push(await zk.get('/a', false).then(([, data]) => String(data), String));
-          };
-          await simulate({ ...plan, timeline: PLAN.timeline }, { seed, clients: { alice } });
-          assertion(seen);
-        },
-      );
+      const holds = fc.property(faultsAround(PLAN, { alice: () => undefined }), async ({ plan, seed }) => {
+        const seen: string[] = [];
+        const alice: ClientFunction = async (zk) => {
+          await zk.create('/a', 'x', 0).catch(() => undefined);
+          seen.push(await zk.get('/a', false).then(([, data]) => String(data), String));
+        };
+        await simulate({ ...plan, timeline: PLAN.timeline }, { seed, clients: { alice } });
+        assertion(seen);
+      });
       return fc.assert(holds, { numRuns: 2, seed: 1 });
     };
     await expect(asserting((seen) => expect(seen).toEqual(['x']))).resolves.toBeUndefined();
@@ -61,7 +58,7 @@ describe('a sound test', () => {
     'of the recipe %s is able to fail',
     async (name) => {
       const { clients, checks } = RECIPES.find((recipe) => recipe.name === name) ?? expect.unreachable();
-      const holds = fc.asyncProperty(runsOf(clients('right')), async ({ plan, seed }) => {
+      const holds = fc.property(runsOf(clients('right')), async ({ plan, seed }) => {
         await simulate(plan, { seed, clients: clients('right'), checks });
       });
       await expect(fc.assert(holds, { numRuns: 2, seed: 1 })).resolves.toBeUndefined();

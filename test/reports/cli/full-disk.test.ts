@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { extname, join, resolve } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, describe, expect, inject, it, vi } from 'vitest';
 import type { ClientContext } from '../../../sim/user-code/context.ts';
 import { toKeepEveryPromise } from '../../../reports/api/matchers/matchers.ts';
@@ -113,7 +113,7 @@ describe.runIf(process.platform === 'linux')('if the disk is full at any byte', 
       expect(whole.status, whole.stderr).not.toBe(2);
       // The length of a file varies a little, so the byte lies safely inside one of them.
       const inside = fc.constantFrom(...whole.sizes).chain((size) => fc.nat(Math.floor(size * 0.95)));
-      const isHonest = fc.asyncProperty(fc.noBias(inside), async (bytes) => {
+      const isHonest = fc.property(fc.noBias(inside), async (bytes) => {
         const { status, stderr, findings, files } = await outcomeOf(words, change, bytes);
         for (const [name, text] of files) {
           const all = whole.files.get(name) ?? `no file ${name}`;
@@ -152,7 +152,7 @@ describe.runIf(process.platform === 'linux')('if the disk is full at any byte', 
       return sleep('500ms');
     };
     const result = await simulate(SCENARIO, { seed: 1, clients: { alice: enters, bob: enters } });
-    const isHonest = fc.asyncProperty(fc.nat(300), async (bytes) => {
+    const isHonest = fc.property(fc.nat(300), async (bytes) => {
       const folder = mkdtempSync(join(tmpdir(), 'zabsim-'));
       const message = await withRoomFor(bytes, () =>
         Promise.resolve(toKeepEveryPromise.call({ folder }, result).message()),

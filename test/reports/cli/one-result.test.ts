@@ -1,5 +1,5 @@
 /** Every output of a command is a view of one result, so all of them agree with the exit status and with each other. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { defined } from '../../../protocol/assert.ts';
 import {
@@ -156,7 +156,7 @@ describe('all outputs agree with the exit status and with each other', () => {
           { outcome, isStrict: index >= 3, isJson: index % 2 === 1, interruptAfter: undefined },
         ]);
       await fc.assert(
-        fc.asyncProperty(cases, (one) => checkAgreement(command, one)),
+        fc.property(cases, (one) => checkAgreement(command, one)),
         { examples, numRuns: examples.length + command.numRuns, endOnFailure: true },
       );
     },

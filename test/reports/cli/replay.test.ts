@@ -1,5 +1,5 @@
 /** hunt.test.ts has the tokens of programs, and test/addons/java those of Java and of real servers. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { defined } from '../../../protocol/assert.ts';
 import { writeToken } from '../../../scenarios/explain/replay/token.ts';
@@ -82,7 +82,7 @@ const CHANGES = [
 
 describe.each(Object.entries(ROUTES))('a failure of `%s`', (_, fail) => {
   it('is repeated from its log alone, and a changed run is never called the same', async () => {
-    const holds = fc.asyncProperty(fc.integer({ min: 1, max: 100_000 }), async (seed) => {
+    const holds = fc.property(fc.integer({ min: 1, max: 100_000 }), async (seed) => {
       const failed = await fail(seed);
       fc.pre(failed.status === 1);
       const { words, fingerprint } = firstRepeatIn(failed.stdout);

@@ -4,7 +4,7 @@ import { existsSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { extname, join, resolve } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, inject, it } from 'vitest';
 import { defined } from '../../../protocol/assert.ts';
 import { STOP_SIGNALS } from '../../../scenarios/io/signals.ts';
@@ -98,7 +98,7 @@ const CASES: readonly Case[] = inject('isFresh')
 
 it.each(CASES)('zabsim %s leaves whole files after %s at any moment', async (name, signal) => {
   const command: Command = COMMANDS[name];
-  const isWhole = fc.asyncProperty(fc.noBias(MOMENTS), async ({ ms, isForGroup }) => {
+  const isWhole = fc.property(fc.noBias(MOMENTS), async ({ ms, isForGroup }) => {
     const { status, stdout, files } = await signalled(command, signal, ms, isForGroup);
     expect({ status, files: [...files.keys()] }).toEqual({ status: command.status, files: command.files });
     expect(stdout).toMatch(command.prints);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fuzzJob, fuzzSuite } from '../../../reports/formats/fuzz-formats.ts';
 import { jobSummary } from '../../../reports/formats/github.ts';
@@ -246,8 +246,8 @@ describe('the distribution of a figure over seeds', () => {
   };
   const lengths = fc.array(fc.double({ min: 0, max: 200_000, noNaN: true }), { minLength: 1 });
 
-  it('has quantiles that read like the exact ones', () => {
-    fc.assert(
+  it('has quantiles that read like the exact ones', async () => {
+    await fc.assert(
       fc.property(lengths, fc.constantFrom(0, 0.5, 0.95, 1), (values, share) => {
         expect(duration(distributionOf(values).quantile(share))).toBe(duration(quantile(values, share)));
       }),
@@ -258,8 +258,8 @@ describe('the distribution of a figure over seeds', () => {
     expect(distributionOf(upTo(100_000).map((index) => 1000 + index / 100)).frequencies).toHaveLength(11);
   });
 
-  it('has each run in one of at most 20 bars', () => {
-    fc.assert(
+  it('has each run in one of at most 20 bars', async () => {
+    await fc.assert(
       fc.property(lengths, (values) => {
         const { bars } = outagePlot('', distributionOf(values));
         expect([sum(bars, ({ value }) => value), bars.length <= 20]).toEqual([values.length, true]);

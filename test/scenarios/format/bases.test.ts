@@ -1,5 +1,5 @@
 import { Ajv } from 'ajv';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { editorJsonSchema } from '../../../scenarios/format/editor-schema.ts';
@@ -163,7 +163,7 @@ describe('an error with `extends` points into the right file', () => {
     );
   });
 
-  it('the loader never throws, whatever a scenario and its base contain', () => {
+  it('the loader never throws, whatever a scenario and its base contain', async () => {
     const key = fc.constantFrom(
       'extends',
       'ensemble',
@@ -187,7 +187,7 @@ describe('an error with `extends` points into the right file', () => {
     const file = fc
       .array(fc.tuple(key, value), { maxLength: 3 })
       .map((all) => all.map((pair) => pair.join(': ')));
-    fc.assert(
+    await fc.assert(
       fc.property(file, file, (base, own) => {
         const texts = { 'base.yaml': base.join('\n'), 's.yaml': ['extends: base.yaml', ...own].join('\n') };
         expect(outcomeOf(texts)).toMatch(/^(s|base)\.yaml:[1-9]/);

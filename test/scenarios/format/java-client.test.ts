@@ -1,5 +1,5 @@
 import { posix } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { writeScenario } from '../../../scenarios/format/scenario.ts';
 import { HEAD, planOf, problemsOf } from '../../support/scenarios/scenario-text.ts';
@@ -29,9 +29,9 @@ describe('the settings of a Java client', () => {
     expect(problemsOf(scenario('files: { a: x, a/b: x, ab/c: x }'))).toHaveLength(1);
   });
 
-  it('accept no path that leaves the working folder', () => {
+  it('accept no path that leaves the working folder', async () => {
     const paths = fc.string({ unit: fc.constantFrom('a', '.', '..', '/'), maxLength: 6 });
-    fc.assert(
+    await fc.assert(
       fc.property(paths, (path) => {
         fc.pre(problemsOf(named('files', path)).length === 0);
         expect(posix.resolve('/work', path)).toBe(`/work/${path}`);
@@ -39,9 +39,9 @@ describe('the settings of a Java client', () => {
     );
   });
 
-  it('are written back as they were read', () => {
+  it('are written back as they were read', async () => {
     const unit = fc.constantFrom('a', '1', ' ', '\n', '#', ': ', '"', "'", '\\', '{n}', 'é', '\t');
-    fc.assert(
+    await fc.assert(
       fc.property(fc.string({ unit }), (text) => {
         const all = JSON.stringify({ 'a.b': text });
         const plan = planOf(scenario(`folder: own, properties: ${all}, env: ${all}, files: ${all}`));

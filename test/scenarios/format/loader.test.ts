@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { loadScenario, loadText } from '../../../scenarios/format/loader.ts';
 import {
@@ -754,8 +754,8 @@ describe('any text', () => {
     ),
   );
 
-  it('gives a plan or problems with a place, but never an exception', () => {
-    fc.assert(
+  it('gives a plan or problems with a place, but never an exception', async () => {
+    await fc.assert(
       fc.property(fc.array(piece), (lines) => {
         const result = loadText(FILE, lines.join('\n'), memoryFiles({}));
         for (const { line, column } of result.ok ? [] : result.problems) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type Overrides, overrideEdits } from '../../../scenarios/format/edits.ts';
 import { parseVariantName, variantNameText } from '../../../scenarios/format/variant-name.ts';
@@ -81,7 +81,7 @@ describe('the variants of a scenario', () => {
     expect(() => namesOf(given, filesWith(SCENARIO))).toThrow('these are 65 variants');
   });
 
-  it('are read or refused, whatever the option says', () => {
+  it('are read or refused, whatever the option says', async () => {
     const key = fc.constantFrom('ensemble', 'clients.*', 'timeline.0.at', 'size', '__proto__.x', 'vary', '');
     const value = fc.string({ unit: fc.constantFrom(...'[]{},:"\'*&@=#! \n1ax'.split('')), maxLength: 8 });
     const isReadOrRefused = (text: string): boolean => {
@@ -92,7 +92,7 @@ describe('the variants of a scenario', () => {
         return error instanceof BadInput || error instanceof UsageError;
       }
     };
-    fc.assert(fc.property(key, value, (one, other) => isReadOrRefused(`${one}=${other}`)));
+    await fc.assert(fc.property(key, value, (one, other) => isReadOrRefused(`${one}=${other}`)));
   });
 });
 
@@ -129,10 +129,10 @@ describe('a variant', () => {
 });
 
 describe("a variant's name", () => {
-  it('gives back the same choices, whatever their values contain', () => {
+  it('gives back the same choices, whatever their values contain', async () => {
     const files = filesWith(SCENARIO);
     const value = fc.string({ unit: fc.constantFrom(...'@=k"\'\\, '.split('')), maxLength: 8 });
-    fc.assert(
+    await fc.assert(
       fc.property(value, value, (one, other) => {
         const given = [`description=${JSON.stringify(one)}`, `name=${JSON.stringify(other)}`];
         for (const variant of variantsOf({ scenario: 's.yaml', choices: [] }, given, files))

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { parse } from 'yaml';
 import { describe, expect, it } from 'vitest';
 import { definitionOf, SETTING_NAMES, zooCfgKey } from '../../../protocol/settings.ts';
@@ -32,8 +32,8 @@ function reload(plan: RunPlan): RunPlan {
 }
 
 describe('a plan that is written as a scenario file', () => {
-  it('is the same after the file is loaded', () => {
-    fc.assert(
+  it('is the same after the file is loaded', async () => {
+    await fc.assert(
       fc.property(arbitraryPlan, (plan) => {
         const { release = 'repaired' } = plan;
         expect(reload(plan)).toEqual(anywhere({ ...plan, release, ownRelease: release }));
@@ -65,8 +65,8 @@ describe('the ensemble of a zoo.cfg', () => {
 });
 
 describe('data in a line of YAML', () => {
-  it('is read as the same text', () => {
-    fc.assert(
+  it('is read as the same text', async () => {
+    await fc.assert(
       fc.property(
         fc.oneof(fc.string({ unit: 'binary' }), fc.string(), fc.stringMatching(/^[-+0-9.exab: ]*$/)),
         (text) => {

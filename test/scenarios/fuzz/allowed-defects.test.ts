@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { withAllowedDefects } from '../../../scenarios/fuzz/allowed-defects.ts';
 import type { KnownAllowed } from '../../../scenarios/fuzz/campaign/stored-fields.ts';
@@ -29,7 +29,7 @@ it('--allow-known counts a run under both ids together if either defect is enoug
   ]);
 });
 
-it('--allow-known counts a run only under ids that excuse it when they are passed', () => {
+it('--allow-known counts a run only under ids that excuse it when they are passed', async () => {
   const causes = fc.array(fc.subarray(IDS, { minLength: 1 }), { minLength: 1, maxLength: 3 });
   const isExcusedByItsIds = fc.property(causes, (some) => {
     const points = pointsOf(some, true);
@@ -39,5 +39,5 @@ it('--allow-known counts a run only under ids that excuse it when they are passe
       expect(pointsOf(some, defectsOfPoint(point) ?? [])).toEqual([point]);
     }
   });
-  fc.assert(isExcusedByItsIds, { numRuns: 30 });
+  await fc.assert(isExcusedByItsIds, { numRuns: 30 });
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { decodeText, pieceDecoder } from '../../../scenarios/io/decode-text.ts';
 import { invalidByteIn } from '../../../scenarios/io/text-file.ts';
@@ -21,8 +21,8 @@ function inPieces(bytes: Uint8Array, size: number): string {
 }
 
 describe('the bytes of a file', () => {
-  it.each(ENCODERS)('in %s give its text, whole and in pieces', (_, encode) => {
-    fc.assert(
+  it.each(ENCODERS)('in %s give its text, whole and in pieces', async (_, encode) => {
+    await fc.assert(
       fc.property(texts, fc.integer({ min: 1, max: 9 }), (text, size) => {
         expect([decodeText(encode(text)), inPieces(encode(text), size)]).toEqual([text, text]);
       }),
@@ -40,8 +40,8 @@ describe('the bytes of a file', () => {
     },
   );
 
-  it('give some text, whatever they are', () => {
-    fc.assert(
+  it('give some text, whatever they are', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array(), (bytes) => {
         expect(decodeText(bytes).length).toBeLessThanOrEqual(bytes.length);
         expect(inPieces(bytes, 3).length).toBeLessThanOrEqual(bytes.length);

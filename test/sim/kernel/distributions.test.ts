@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { sample, typicalMs } from '../../../sim/kernel/distributions.ts';
 import type { Distribution } from '../../../sim/kernel/distributions.ts';
@@ -83,7 +83,7 @@ describe('a drawn time', () => {
     expect(sample(distribution, 0.999999999, 0)).toBe(0);
   });
 
-  it('is always a safe integer of µs and never negative', () => {
+  it('is always a safe integer of µs and never negative', async () => {
     const unit = fc.double({ min: 0, max: 1, maxExcluded: true, noNaN: true });
     const ms = fc.double({ min: -1000, max: 1e12, noNaN: true });
     const distribution = fc.oneof(
@@ -96,7 +96,7 @@ describe('a drawn time', () => {
         sigma: fc.double({ min: 0, max: 100, noNaN: true }),
       }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(distribution, unit, unit, (one, u1, u2) => {
         const value = sample(one, u1, u2);
         expect(Number.isSafeInteger(value)).toBe(true);

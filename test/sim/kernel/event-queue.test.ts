@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { AssertionFailure } from '../../../protocol/assert.ts';
 import { EventQueue, type Scheduled } from '../../../sim/kernel/event-queue.ts';
@@ -17,11 +17,11 @@ describe('the event queue', () => {
     expect(ran.join('')).toBe('abcdef');
   });
 
-  it('knows how long it is until an entry that is neither cancelled nor left aside', () => {
+  it('knows how long it is until an entry that is neither cancelled nor left aside', async () => {
     const entries = fc.array(fc.tuple(fc.nat(50), fc.constantFrom('counts', 'aside', 'cancelled')), {
       size: 'medium',
     });
-    fc.assert(
+    await fc.assert(
       fc.property(entries, (planned) => {
         const queue = new EventQueue();
         const all = planned.map(([at]) => queue.schedule(micros(at), () => undefined));
@@ -101,13 +101,13 @@ describe('the event queue', () => {
     expect(most).toBeLessThan(200);
   });
 
-  it('behaves like a sorted list for any sequence of scheduling, cancelling and running', () => {
+  it('behaves like a sorted list for any sequence of scheduling, cancelling and running', async () => {
     const action = fc.oneof(
       { weight: 5, arbitrary: fc.record({ do: fc.constant('schedule' as const), n: fc.nat(20) }) },
       { weight: 3, arbitrary: fc.record({ do: fc.constant('cancel' as const), n: fc.nat(1000) }) },
       { weight: 2, arbitrary: fc.record({ do: fc.constant('run' as const), n: fc.constant(0) }) },
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(action, { maxLength: 400, size: 'max' }), (actions) => {
         const queue = new EventQueue();
         let model: { at: number; id: number; scheduled: Scheduled }[] = [];

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { cosTurn, exp, log } from '../../../sim/kernel/exact-math.ts';
 
@@ -8,8 +8,8 @@ const near = (actual: number, expected: number): void => {
 const double = (min: number, max: number): fc.Arbitrary<number> => fc.double({ min, max, noNaN: true });
 
 describe('exact arithmetic', () => {
-  it('computes the exponential function', () => {
-    fc.assert(
+  it('computes the exponential function', async () => {
+    await fc.assert(
       fc.property(double(-700, 700), (x) => {
         expect(exp(x) / Math.exp(x)).toBeCloseTo(1, 12);
       }),
@@ -18,8 +18,8 @@ describe('exact arithmetic', () => {
     expect([exp(0), exp(-2000), exp(2000)]).toEqual([1, 0, Infinity]);
   });
 
-  it('computes the natural logarithm', () => {
-    fc.assert(
+  it('computes the natural logarithm', async () => {
+    await fc.assert(
       fc.property(double(Number.MIN_VALUE, 1), double(1, 1e300), (small, large) => {
         near(log(small), Math.log(small));
         near(log(large), Math.log(large));
@@ -29,8 +29,8 @@ describe('exact arithmetic', () => {
     expect([log(1), log(0)]).toEqual([0, -Infinity]);
   });
 
-  it('computes the cosine of a fraction of a turn', () => {
-    fc.assert(
+  it('computes the cosine of a fraction of a turn', async () => {
+    await fc.assert(
       fc.property(double(0, 1), (u) => near(cosTurn(u), Math.cos(2 * Math.PI * u))),
       { numRuns: 2000 },
     );

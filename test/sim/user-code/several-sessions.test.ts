@@ -120,7 +120,7 @@ describe('several sessions of one process through sockets', () => {
     const alice = withOwnLibrary(({ connectString }) => {
       for (const path of ['/a', '/b', '/c']) void member(connectString, path);
     });
-    const holds = fc.asyncProperty(
+    const holds = fc.property(
       faultsAround({ ...BASE_PLAN, durationMs: 20_000 }, { alice }),
       async ({ plan, seed }) => {
         expect(

@@ -2,7 +2,7 @@
  * Random histories of requests. They use few paths and sessions, so that nodes, parents and sessions are often
  * removed and created again.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { AnyCreateRequest, MultiOp, RequestBody } from '../../../protocol/client-packets.ts';
 import { OPEN_ACL_UNSAFE } from '../../../protocol/database/txn.ts';
 import type { SessionId } from '../../../protocol/ids.ts';

@@ -1,4 +1,4 @@
-import fc, { type Arbitrary } from 'fast-check';
+import * as fc from 'fast-check';
 
 /** These words select a record, so they stay as they are. */
 const TAGS = new Set(['op', 'type', 'eventType', 'state']);
@@ -13,11 +13,11 @@ const int64Digits = fc.bigInt({ min: 0n, max: 2n ** 64n - 1n }).map((id) => `0x$
 const data = fc.option(fc.uint8Array({ maxLength: 300 }));
 
 /** Values of the same shape as a sample: other texts, numbers and bytes, and lists of other lengths. */
-export function similarTo<T>(sample: T): Arbitrary<T> {
-  return arbitrary(sample) as Arbitrary<T>;
+export function similarTo<T>(sample: T): fc.Arbitrary<T> {
+  return arbitrary(sample) as fc.Arbitrary<T>;
 }
 
-function arbitrary(sample: unknown): Arbitrary<unknown> {
+function arbitrary(sample: unknown): fc.Arbitrary<unknown> {
   if (typeof sample === 'string') return sample.startsWith('0x') ? int64Digits : text;
   if (typeof sample === 'number') return int;
   if (typeof sample === 'boolean') return fc.boolean();

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { isChained } from '../../../sim/model/plan/chain.ts';
 import type { EnsembleConfig, ServerSpec } from '../../../protocol/config.ts';
 import { sid } from '../../../protocol/ids.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect } from 'vitest';
 import { commandInFolder } from '../reports/real-command-line.ts';
 
@@ -27,7 +27,7 @@ export async function expectNoSecretShown(
     'run zk',
   );
   await fc.assert(
-    fc.asyncProperty(fc.constantFrom(...files), keys, secrets, commands, async (file, key, secret, line) => {
+    fc.property(fc.constantFrom(...files), keys, secrets, commands, async (file, key, secret, line) => {
       const { stdout, stderr } = await commandInFolder(line.split(' '), { disk: { zk: file(key, secret) } });
       expect(stdout + stderr).not.toContain(MARK);
     }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { drawSwarm } from '../../../scenarios/fuzz/swarm.ts';
 import { withExplanation } from '../../../scenarios/explain/experiments/explain.ts';
@@ -17,9 +17,9 @@ function judged(plan: RunPlan, seed: string, change = (outage: Outage): Outage =
   return judge(plan, { ...result, outages: result.outages.map(change) }, seen);
 }
 
-it('what a report says about the outages of a random run agrees with the trace and with further runs', () => {
+it('what a report says about the outages of a random run agrees with the trace and with further runs', async () => {
   let statements = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(), (seed) => {
       const { counts, failures } = judged(drawSwarm(String(seed)).plan, String(seed));
       statements += counts.faults + counts.remedies;

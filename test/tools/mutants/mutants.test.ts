@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { runInNewContext } from 'node:vm';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { catalogueNamed, CATALOGUES, changesOf, locate, readCatalogue, type Mutant } from './catalogue.ts';
 import { instrument, lastMutantIn } from './instrument.ts';
@@ -41,9 +41,9 @@ describe('the catalogue', () => {
     expect(() => readCatalogue(folder)).toThrow(message);
   });
 
-  it('finds a text with any characters, however its lines are indented', () => {
+  it('finds a text with any characters, however its lines are indented', async () => {
     const line = fc.stringMatching(/^[!-~]{1,12}$/);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(line, { minLength: 1, maxLength: 3 }), (lines) => {
         const text = `«${lines.join('\n    ')}»`;
         expect(locate('slip', mutantOf({ from: `«${lines.join('\n')}»` }), `  ${text}\n`)).toEqual({

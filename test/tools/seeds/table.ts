@@ -68,8 +68,8 @@ export const TABLE: Readonly<Record<SeedName, Row>> = {
   },
   shrunkByFastCheck: {
     shows: `${DEFECT} in a property, which fast-check shrinks to one client and at most four faults`,
-    fits: (seed) => {
-      const plan = shrunkByFastCheck(seed);
+    fits: async (seed) => {
+      const plan = await shrunkByFastCheck(seed);
       return plan?.clients.length === 1 && plan.timeline.length <= 4;
     },
   },

@@ -2,7 +2,7 @@
 import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import * as fs from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { parse } from 'yaml';
 import { defined } from '../../../../protocol/assert.ts';
@@ -81,8 +81,8 @@ describe('the jar', () => {
     expect(jars.reduce((bytes, jar) => bytes + fs.statSync(jar).size, 0)).toBeLessThan(10_000_000);
   });
 
-  it('reads any text from JSON, writes it for YAML, and refuses a result that is cut off', () => {
-    const drawn = fc.sample(fc.oneof(fc.string(), fc.string({ unit: 'binary' })), 300);
+  it('reads any text from JSON, writes it for YAML, and refuses a result that is cut off', async () => {
+    const drawn = await fc.sample(fc.oneof(fc.string(), fc.string({ unit: 'binary' })), { numRuns: 300 });
     const texts = ['"] }\n#\\', '\b\f\r\t\u0000\u2028$1\\u0041', '\n"'.repeat(20_000), ...drawn];
     const lines = texts.map((text) => JSON.stringify({ before: text, text }));
     const input = [...lines, ...lines.map((line, index) => line.slice(0, -1 - (index % 20)))].join('\n');

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { clientClasses } from '../../../../sim/addons/java/clients/client-classes.ts';
 import { ClientHost } from '../../../../sim/addons/java/clients/client-host.ts';
@@ -46,9 +46,9 @@ it.each(['bridge', 'jdk', 'log4j1', 'log4j2', 'logback', 'slf4j1.6'])(
   },
 );
 
-it('any pattern gives the text that SLF4J makes of it', () => {
+it('any pattern gives the text that SLF4J makes of it', async () => {
   const pattern = fc.string({ unit: fc.constantFrom('{}', '{', '}', '\\', '.'), minLength: 1 });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(pattern, { minLength: 30, maxLength: 30 }), (patterns) => {
       const log = logOf(...patterns);
       const textsAt = (wanted?: string): string[] =>

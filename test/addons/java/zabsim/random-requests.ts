@@ -2,7 +2,7 @@
  * `node test/addons/java/zabsim/random-requests.ts COUNT SEED`: prints random writes, one a line, as hexadecimal
  * digits of what follows the xid. Many fail.
  */
-import fc, { type Arbitrary } from 'fast-check';
+import * as fc from 'fast-check';
 import type { MultiOp, RequestBody } from '../../../../protocol/client-packets.ts';
 import type { Acl } from '../../../../protocol/database/txn.ts';
 import { JuteWriter } from '../../../../protocol/wire/jute-writer.ts';
@@ -28,7 +28,7 @@ const acl = fc.constantFrom<readonly Acl[]>(
 
 const node = { path, data, acl };
 const create = fc.record({ op: fc.constant('create' as const), ...node, flags: fc.nat(3) });
-const operation: Arbitrary<MultiOp> = fc.oneof(
+const operation: fc.Arbitrary<MultiOp> = fc.oneof(
   create,
   fc.record({ op: fc.constant('createContainer' as const), ...node, flags: fc.constant(4) }),
   fc.record({
@@ -41,7 +41,7 @@ const operation: Arbitrary<MultiOp> = fc.oneof(
   fc.record({ op: fc.constant('setData' as const), path, data, version }),
 );
 const check = fc.record({ op: fc.constant('check' as const), path, version });
-const body: Arbitrary<RequestBody> = fc.oneof(
+const body: fc.Arbitrary<RequestBody> = fc.oneof(
   { weight: 6, arbitrary: operation },
   // 3.8.0 cannot apply a multi with a create2 (ZOOKEEPER-4026).
   { weight: 1, arbitrary: create.map((one) => ({ ...one, op: 'create2' as const })) },
@@ -57,7 +57,7 @@ const body: Arbitrary<RequestBody> = fc.oneof(
 
 const [, , count, seed] = process.argv.map(Number);
 const to = new JuteWriter();
-for (const one of fc.sample(body, { numRuns: count ?? 1, seed: seed ?? 1 })) {
+for (const one of await fc.sample(body, { numRuns: count ?? 1, seed: seed ?? 1 })) {
   request.write(to, one);
   process.stdout.write(`${Buffer.from(to.take()).toString('hex')}\n`);
 }

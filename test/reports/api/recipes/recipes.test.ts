@@ -9,6 +9,7 @@ import { pausedHolder } from './lock-bugs.ts';
 import { brokenIn, play, BASE_PLAN, storedRuns } from './recipe.ts';
 import { RECIPES } from './recipes.ts';
 import { SERVICES } from './services.ts';
+import { detailsOf } from '../../../support/property-details.ts';
 
 const RUNS = storedRuns();
 
@@ -33,10 +34,10 @@ it.each(Object.entries(SERVICES))('%s: no promise is broken', async (_name, clie
 
 it('the faults around wrong code shrink to two at most', async () => {
   const runs = faultsAround({ ...BASE_PLAN, durationMs: 8000 }, pausedHolder.clients('wrong'));
-  const isKept = fc.asyncProperty(
+  const isKept = fc.property(
     runs,
     async (run) => (await play(pausedHolder, 'wrong', run)).verdict === 'kept',
   );
-  const { counterexample } = await fc.check(isKept, { numRuns: 200, seed: 4 });
+  const { counterexample } = await detailsOf(isKept, { numRuns: 200, seed: 4 });
   expect(counterexample?.[0].plan.timeline.length).toBeLessThanOrEqual(2);
 });

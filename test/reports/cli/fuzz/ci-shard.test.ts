@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { UsageError } from '../../../../scenarios/io/errors.ts';
 import { shardOfJob } from '../../../../reports/cli/fuzz/ci-shard.ts';
@@ -61,10 +61,10 @@ describe('--shard in a parallel job', () => {
     expect(run.stderr).toContain(message);
   });
 
-  it('is one of the shards or a clear error, whatever the variables contain', () => {
+  it('is one of the shards or a clear error, whatever the variables contain', async () => {
     const names = fc.constantFrom(...Object.keys({ ...gitlab(''), ...buildkite(''), ...kubernetes('') }));
     const values = fc.oneof(fc.nat({ max: 5 }).map(String), fc.string());
-    fc.assert(
+    await fc.assert(
       fc.property(fc.dictionary(names, values), (env) => {
         try {
           const { part, of } = shardOfJob({ part: 'auto' }, env);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fuzzJson } from '../../../../reports/formats/fuzz-formats.ts';
 import { BUILD_ID } from '../../../../scenarios/io/build-id.ts';
@@ -20,7 +20,7 @@ describe('zabsim merge', () => {
     const report: unknown = JSON.parse(json);
     const names = json.match(/(?<=")[a-z]\w*(?=":)/g) ?? [];
     const folder = newFolder();
-    const isAnswered = fc.asyncProperty(
+    const isAnswered = fc.property(
       fc.constantFrom(...names),
       fc.jsonValue({ maxDepth: 1 }),
       async (name, other) => {

@@ -1,5 +1,5 @@
 /** The outputs of `fuzz` and `merge` are views of one report, so they agree with the exit status in every case. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type FuzzJson, fuzzJson } from '../../../../reports/formats/fuzz-formats.ts';
 import type { Regression } from '../../../../scenarios/fuzz/campaign/report.ts';
@@ -86,7 +86,7 @@ describe('the terminal, JSON, JUnit, annotations and page of a campaign agree wi
 
   it('after any combination of events', () =>
     fc.assert(
-      fc.asyncProperty(fc.subarray(Object.keys(EVENTS), { maxLength: 4 }), fc.boolean(), expectAgreement),
+      fc.property(fc.subarray(Object.keys(EVENTS), { maxLength: 4 }), fc.boolean(), expectAgreement),
       {
         numRuns: 12,
       },

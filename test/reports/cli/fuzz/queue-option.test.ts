@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { queueAddress } from '../../../../reports/cli/fuzz/queue-option.ts';
 import { UsageError } from '../../../../scenarios/io/errors.ts';
@@ -37,7 +37,7 @@ describe('the URL of a queue', () => {
     expect(run.stderr).not.toContain('secret');
   });
 
-  it('is shown without its password or refused without it, whatever characters the password has', () => {
+  it('is shown without its password or refused without it, whatever characters the password has', async () => {
     const around = fc.string({ unit: fc.constantFrom(...'/?#@%:[]&=\\ 1a'.split('')), maxLength: 4 });
     const textOf = (url: string): string => {
       try {
@@ -47,7 +47,7 @@ describe('the URL of a queue', () => {
         throw error;
       }
     };
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom('redis', 'postgres'), around, around, (scheme, before, after) => {
         expect(textOf(`${scheme}://me:${before}secret${after}@queue`)).not.toContain('secret');
       }),

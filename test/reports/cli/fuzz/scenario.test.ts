@@ -1,7 +1,7 @@
 /** test/addons/java/clients/campaign.test.ts has the campaigns with Java clients, and those on real servers. */
 import { readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { assert, defined } from '../../../../protocol/assert.ts';
 import type { FuzzJson } from '../../../../reports/formats/fuzz-formats.ts';
@@ -339,12 +339,12 @@ describe('a campaign around a scenario', () => {
     );
   });
 
-  it('sums up what was tested in the same way, in whatever order the runs end', () => {
+  it('sums up what was tested in the same way, in whatever order the runs end', async () => {
     const runs = fc.uniqueArray(fc.tuple(fc.nat(), fc.constantFrom('held', 'notTested', 'failed')), {
       selector: ([index]) => index,
       minLength: 1,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(runs, (drawn) => {
         const all = drawn.map(([index, outcome]): Tested => ({
           index,

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { differenceBetween } from '../../../../reports/page/engine/run-difference.ts';
 import { entryAt } from '../../../../reports/page/model/compared-runs.ts';
@@ -13,8 +13,8 @@ describe('a run with another fault', () => {
     'link: [any client, all], latency: 50ms, for: 1s',
   ];
 
-  it('is the same until the fault is injected', () => {
-    fc.assert(
+  it('is the same until the fault is injected', async () => {
+    await fc.assert(
       fc.property(
         fc.constantFrom(...scenarios),
         fc.constantFrom(...faults),

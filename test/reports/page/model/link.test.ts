@@ -1,5 +1,5 @@
 import { deflateRawSync } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type PageLink, readLink, writeLink } from '../../../../reports/page/model/link.ts';
 import { messageOf } from '../../../../sim/kernel/errors.ts';
@@ -65,7 +65,7 @@ describe('a link', () => {
   it('with any values is read with finite times, or refused with a reason', async () => {
     const value = fc.oneof(fc.string(), fc.constantFrom('Infinity', '0..Infinity', '1e999', '-1..2'));
     const fields = fc.dictionary(fc.constantFrom('t', 'visible', 'file', 'fault', 'axis'), value);
-    const property = fc.asyncProperty(fields, async (some) => {
+    const property = fc.property(fields, async (some) => {
       const link = await readLink(`#scenario=a&${new URLSearchParams(some).toString()}`).catch(messageOf);
       if (typeof link === 'string') expect(link).toContain('Was the whole link copied?');
       else expect([link?.moment ?? 0, ...(link?.visible ?? [])].every(Number.isFinite)).toBe(true);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { microsText, momentText, roundestBetween } from '../../../../reports/page/model/round-time.ts';
 import { clockTime, compactTime } from '../../../../reports/page/model/time-scale.ts';
@@ -11,16 +11,16 @@ const compact = compactTime(run);
 const time = fc.integer({ min: 0, max: run.end });
 
 describe('compact time', () => {
-  it('keeps the order of events', () => {
-    fc.assert(
+  it('keeps the order of events', async () => {
+    await fc.assert(
       fc.property(time, time, (one, other) => {
         expect(Math.sign(compact.positionOf(one) - compact.positionOf(other))).toBe(Math.sign(one - other));
       }),
     );
   });
 
-  it('leads back from each position to its moment', () => {
-    fc.assert(
+  it('leads back from each position to its moment', async () => {
+    await fc.assert(
       fc.property(time, (at) => {
         expect(compact.timeAt(compact.positionOf(at))).toBeCloseTo(at, 0);
       }),

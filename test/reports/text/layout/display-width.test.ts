@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import stringWidth from 'string-width';
 import { describe, expect, it } from 'vitest';
 import {
@@ -63,8 +63,8 @@ describe('a text in a column', () => {
     size: 'max',
   });
 
-  it('keeps all characters except blanks when it is wrapped, and is not too wide', () => {
-    fc.assert(
+  it('keeps all characters except blanks when it is wrapped, and is not too wide', async () => {
+    await fc.assert(
       fc.property(text, fc.integer({ min: 2, max: 20 }), (words, width) => {
         const lines = wrap(words, width);
         for (const line of lines) expect(displayWidth(line)).toBeLessThanOrEqual(width);
@@ -73,8 +73,8 @@ describe('a text in a column', () => {
     );
   });
 
-  it('is exactly as wide as requested after it was cut and filled', () => {
-    fc.assert(
+  it('is exactly as wide as requested after it was cut and filled', async () => {
+    await fc.assert(
       fc.property(text, fc.integer({ min: 2, max: 20 }), (words, width) => {
         expect(displayWidth(pad(truncate(printable(words), width), width))).toBe(width);
       }),

@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   option,
@@ -25,8 +25,8 @@ describe('a printed command', () => {
     expect(zabsimCommand(['run', ...option('--seed', seed)])).toBe(command);
   });
 
-  it('gives Zabsim the same words again through a real shell', () => {
-    const commands = fc.sample(fc.array(words), 300).map((some) => ['run', ...some]);
+  it('gives Zabsim the same words again through a real shell', async () => {
+    const commands = (await fc.sample(fc.array(words), { numRuns: 300 })).map((some) => ['run', ...some]);
     const script = commands.map((command) => zabsimCommand(command)).join('\n');
     expect(script).not.toMatch(/[$`!%&|<>^#“\u001b]/);
     const input = `npx() { shift; printf '%s\\t' "$@"; echo; }\n${script}\n`;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { TimelineRecorder } from '../../../../reports/text/timeline/timeline-recorder.ts';
 import type { BandRow, CellsRow, TimelineTable } from '../../../../reports/text/timeline/timeline-rows.ts';
@@ -139,7 +139,7 @@ describe('commits and client outcomes', () => {
     expect(texts(cellRows(timeline)[0] ?? fail())[3]).toEqual(['1 connected', '1 dropped']);
   });
 
-  it('add up to the numbers in the trace', () => {
+  it('add up to the numbers in the trace', async () => {
     const server = fc.integer({ min: 1, max: 3 });
     const event = fc.oneof(
       fc.record({ kind: fc.constant('applied' as const), server }),
@@ -148,7 +148,7 @@ describe('commits and client outcomes', () => {
       fc.record({ kind: fc.constant('fault' as const), server }),
     );
     const step = fc.tuple(fc.oneof(fc.nat(5), fc.nat(500), fc.nat(9000)), event);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 120, size: 'max' }), (steps) => {
         let atMs = 0;
         const trace = steps.map(([after, what], index): TracedEvent => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { startEnsemble } from '../../../../reports/addons/serve/start-ensemble.ts';
 import { readAssertion } from '../../../../scenarios/addons/serve/request-bodies.ts';
@@ -48,8 +48,8 @@ describe('an assertion of a real client', () => {
     await zk.stop();
   });
 
-  it('gets onto the tape unchanged, whatever the value is', () => {
-    fc.assert(
+  it('gets onto the tape unchanged, whatever the value is', async () => {
+    await fc.assert(
       fc.property(fc.jsonValue({ maxDepth: 2 }), (value) => {
         const assertion = readAssertion('report', JSON.stringify({ client: 'a', name: 'b', value }));
         const line = tapeEntryText({ at: micros(1), input: { kind: 'say', ...assertion } });

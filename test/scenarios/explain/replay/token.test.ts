@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { isToken, writeToken } from '../../../../scenarios/explain/replay/token.ts';
 import { UsageError } from '../../../../scenarios/io/errors.ts';
@@ -31,24 +31,24 @@ const tokens: fc.Arbitrary<Token> = fc.record(
 );
 
 describe('a token', () => {
-  it('gives back all that was put into it', () => {
-    fc.assert(
+  it('gives back all that was put into it', async () => {
+    await fc.assert(
       fc.property(tokens, (token) => {
         expect(readToken(writeToken(token))).toEqual(token);
       }),
     );
   });
 
-  it('needs no quotes in a shell, whatever its seed is', () => {
-    fc.assert(
+  it('needs no quotes in a shell, whatever its seed is', async () => {
+    await fc.assert(
       fc.property(tokens, (token) => {
         expect(writeToken({ ...token, scenario: undefined })).toMatch(/^\w[\w./+-]*:z[\w-]+$/);
       }),
     );
   });
 
-  it('is refused if its end is missing, or if one of its characters has changed', () => {
-    fc.assert(
+  it('is refused if its end is missing, or if one of its characters has changed', async () => {
+    await fc.assert(
       fc.property(tokens, fc.nat(), (token, place) => {
         const word = writeToken({ ...token, scenario: undefined });
         // The last character may have bits that no byte uses.
@@ -60,12 +60,12 @@ describe('a token', () => {
     );
   });
 
-  it('is refused with a message if it is any other text', () => {
+  it('is refused with a message if it is any other text', async () => {
     const words = fc.oneof(
       text,
       fc.base64String().map((bytes) => `7:z${bytes}`),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(words, (word) => {
         expect(() => readToken(word)).toThrow('copy the whole line');
       }),

@@ -1,6 +1,7 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { completionsAt, linkedSchema } from '../../../../scenarios/format/editing/completion.ts';
+import { detailsOf } from '../../../support/property-details.ts';
 
 const SCHEMA = linkedSchema();
 
@@ -52,7 +53,7 @@ describe('the proposals for a scenario file', () => {
     expect(proposals.find(({ label }) => label === 'pause')?.description).toMatch(/\w+ \w+/);
   });
 
-  it('begin at or before the cursor, whatever the text is', () => {
+  it('begin at or before the cursor, whatever the text is', async () => {
     const pieces = [
       'timeline',
       'crash',
@@ -76,6 +77,6 @@ describe('the proposals for a scenario file', () => {
       text,
       (before, after) => at(`${before}|${after}`).from <= before.length,
     );
-    expect(fc.check(property, { seed: 1, numRuns: 300 }).counterexample).toBeNull();
+    expect((await detailsOf(property, { seed: 1, numRuns: 300 })).counterexample).toBeNull();
   });
 });

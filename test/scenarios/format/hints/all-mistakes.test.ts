@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { FAULTS } from '../../../../scenarios/format/hints/usual-words.ts';
 import { compileRequestedFaults } from '../../../../scenarios/format/requested-faults.ts';
@@ -157,7 +157,7 @@ describe('one message', () => {
     },
   );
 
-  it('comes for usual words with any values', () => {
+  it('comes for usual words with any values', async () => {
     const word = fc.constantFrom(
       ...'kill zones zone servers does drop from to disk action every at for lost leader 5s 1% constructor __proto__'.split(
         ' ',
@@ -177,7 +177,7 @@ describe('one message', () => {
       timeline: list,
       expect: list,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(file, (data) => {
         expect(problemsOf(JSON.stringify(data))).not.toEqual([]);
       }),

@@ -1,7 +1,7 @@
 import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { loadScenario, loadText } from '../../../../scenarios/format/loader.ts';
 import { addFaults } from '../../../../scenarios/format/editing/change-text.ts';
@@ -98,8 +98,8 @@ describe('the line of a turn', () => {
     fc.constantFrom<CodeAction>(LISTEN, { do: 'setAlarm', ms: undefined }),
   );
 
-  it('is read as it was written', () => {
-    fc.assert(
+  it('is read as it was written', async () => {
+    await fc.assert(
       fc.property(fc.nat(), fc.array(action), (turn, actions) => {
         expect(parseTurn(turnText({ turn, actions }))).toEqual({ turn, actions });
       }),

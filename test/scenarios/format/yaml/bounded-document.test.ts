@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parse, stringify } from 'yaml';
 import { YamlSource } from '../../../../scenarios/format/yaml/yaml-source.ts';
@@ -27,9 +27,9 @@ describe('aliases', () => {
     });
   });
 
-  it('give the data that the yaml package gives', () => {
+  it('give the data that the yaml package gives', async () => {
     const shared = fc.dictionary(fc.stringMatching(/^[a-c]{1,3}$/), fc.array(fc.integer()));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(shared), fc.array(fc.nat(5)), (values, uses) => {
         const text = stringify({ values, again: uses.map((use) => [values[use] ?? null]) });
         expect(dataOf(text)).toEqual(parse(text));
@@ -71,7 +71,7 @@ describe('a file with mistakes', () => {
     expect(problemsOf(text)).toMatchObject([{ message }]);
   });
 
-  it('never makes the parser throw', () => {
+  it('never makes the parser throw', async () => {
     const parts = [
       'a',
       ': ',
@@ -92,7 +92,7 @@ describe('a file with mistakes', () => {
       '---',
     ];
     const tags = ['!!set ', '!!omap ', '!!pairs ', '!!binary ', '!!str '];
-    fc.assert(
+    await fc.assert(
       fc.property(fc.string({ unit: fc.constantFrom(...parts, ...tags), maxLength: 20 }), (text) => {
         expect(problemsOf(text)).not.toEqual([]);
       }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { systemProperties } from '../../../../scenarios/format/zoo-cfg/jvm-flags.ts';
 import { parseZooCfg } from '../../../../scenarios/format/zoo-cfg/zoo-cfg.ts';
@@ -15,8 +15,8 @@ describe('the options of a JVM', () => {
     expect(Object.fromEntries(systemProperties(flags))).toEqual(properties);
   });
 
-  it('are read whatever the text is', () => {
-    fc.assert(fc.property(fc.string(), (text) => systemProperties(text).size >= 0));
+  it('are read whatever the text is', async () => {
+    await fc.assert(fc.property(fc.string(), (text) => systemProperties(text).size >= 0));
   });
 });
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { generateDigest, standInFor } from '../../../../protocol/auth/digest-authentication-provider.ts';
 import { describe, expect, it } from 'vitest';
 import { DEFAULT_CONFIG } from '../../../../protocol/config.ts';
@@ -397,7 +397,7 @@ describe('a myid file', () => {
 });
 
 describe('any text', () => {
-  it('gives a configuration or problems with a place, but never an exception', () => {
+  it('gives a configuration or problems with a place, but never an exception', async () => {
     const line = fc.oneof(
       fc.string(),
       fc.constantFrom(
@@ -409,7 +409,7 @@ describe('any text', () => {
         'x=\\u12',
       ),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(line), fc.constantFrom('\n', '\r\n', '\\\n'), (lines, end) => {
         const result = parseZooCfg(lines.join(end));
         for (const { line: row, column } of result.ok ? result.warnings : result.problems) {

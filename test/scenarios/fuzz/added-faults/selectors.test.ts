@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { defined } from '../../../../protocol/assert.ts';
 import { Selectors } from '../../../../scenarios/fuzz/added-faults/selectors.ts';
@@ -30,11 +30,11 @@ it('many names below one znode give few steps', () => {
   expect(new Set(paths).size).toBe(6);
 });
 
-it('a selector finds the request that it was made from, whatever its path is', () => {
+it('a selector finds the request that it was made from, whatever its path is', async () => {
   const paths = fc.string({ unit: fc.constantFrom('/', 'a', '1', '*', '-', 'ä') });
   const finds = fc.property(paths, fc.nat(3), (path, flags) => {
     const event = create(path, flags);
     return matchesFields(event, defined(new Selectors(['a']).of(event), 'a step').fields);
   });
-  fc.assert(finds, { seed: 1, numRuns: 500 });
+  await fc.assert(finds, { seed: 1, numRuns: 500 });
 });

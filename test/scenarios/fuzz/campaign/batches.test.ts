@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { EndedRuns, Batches } from '../../../../scenarios/fuzz/campaign/batches.ts';
 import { indexesOf } from '../../../../scenarios/fuzz/campaign/shard.ts';
@@ -39,10 +39,10 @@ function work(batches: Batches, earlier: readonly number[], draws: Iterator<numb
 
 describe('the batches of a campaign', () => {
   const earlierRuns = fc.uniqueArray(fc.nat({ max: 99 }), { maxLength: 90, size: 'max' });
-  const draws = fc.infiniteStream(fc.nat());
+  const draws = fc.iterator(fc.nat(), { minLength: Infinity });
 
-  it('contain each run once that has not ended before', () => {
-    fc.assert(
+  it('contain each run once that has not ended before', async () => {
+    await fc.assert(
       fc.property(earlierRuns, draws, (earlier, drawn) => {
         expect(work(batchesOf(150, earlier), earlier, drawn)).toEqual(upTo(150));
       }),
@@ -50,8 +50,8 @@ describe('the batches of a campaign', () => {
     );
   });
 
-  it('leave no gaps when the time is over', () => {
-    fc.assert(
+  it('leave no gaps when the time is over', async () => {
+    await fc.assert(
       fc.property(earlierRuns, draws, fc.nat({ max: 60 }), (earlier, drawn, dispatches) => {
         let left = dispatches;
         const made = work(

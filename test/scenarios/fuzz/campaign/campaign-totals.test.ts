@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { CampaignTotals } from '../../../../scenarios/fuzz/campaign/campaign-totals.ts';
 import type { FuzzOutcome } from '../../../../scenarios/stored/failures.ts';
@@ -29,9 +29,9 @@ describe('The totals of a campaign', () => {
     outcomeOf(6, { coverage: { 'create during the TRUNC': 1, 'create during the SNAP': 1 } }),
   ];
 
-  it('do not depend on the order in which runs end', () => {
+  it('do not depend on the order in which runs end', async () => {
     const usual = totalsOf(outcomes);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.shuffledSubarray(outcomes, { minLength: outcomes.length }), (shuffled) => {
         expect(totalsOf(shuffled)).toEqual(usual);
       }),

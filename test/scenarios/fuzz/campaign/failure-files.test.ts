@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { basename } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { loadText } from '../../../../scenarios/format/loader.ts';
 import { settlingOf } from '../../../../scenarios/format/phases.ts';
@@ -70,7 +70,7 @@ describe('a saved failure', () => {
       return [...filesIn(folder.path).values()];
     };
     await fc.assert(
-      fc.asyncProperty(fc.nat(whole.length), async (end) => {
+      fc.property(fc.nat(whole.length), async (end) => {
         expect(await savedOver(whole.slice(0, end))).toEqual([whole]);
       }),
       { numRuns: 50 },

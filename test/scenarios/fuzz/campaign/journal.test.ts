@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { JUDGE } from '../../../../scenarios/fuzz/kinds/judge.ts';
 import { BUILD_ID } from '../../../../scenarios/io/build-id.ts';
@@ -130,7 +130,7 @@ describe('a journal', () => {
     expect(() => readJournal(FIRST_LINE.slice(0, 40))).toThrow(`the first line of ${PATH} is cut off`);
   });
 
-  it('is read or refused, whatever takes the place of one of its values', () => {
+  it('is read or refused, whatever takes the place of one of its values', async () => {
     const lines = TEXT.trimEnd().split('\n');
     const keys = [
       'settings',
@@ -143,7 +143,7 @@ describe('a journal', () => {
       'coverage',
       'index',
     ];
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(...keys), fc.jsonValue({ maxDepth: 2 }), (key, other) => {
         const changed = lines.map((line) =>
           JSON.stringify(JSON.parse(line), (name, value: unknown) => (name === key ? other : value)),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { indexesOf, runsOfShard, type Sharded } from '../../../../scenarios/fuzz/campaign/shard.ts';
 
@@ -8,9 +8,9 @@ const runsOf = (all: readonly Sharded[], runs: number): number[][] =>
   all.map((shard) => [...indexesOf(shard, runs)]);
 
 describe('The shards of a campaign', () => {
-  it('contain every run exactly once, and know how many runs they have', () => {
+  it('contain every run exactly once, and know how many runs they have', async () => {
     const turns = fc.constantFrom(true as const, undefined);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 8 }), turns, fc.nat({ max: 100 }), (of, takeTurns, runs) => {
         const all = shards(of, takeTurns);
         const taken = runsOf(all, runs);

@@ -1,5 +1,5 @@
 import { join, resolve } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { indexesOf, type Shard } from '../../../../scenarios/fuzz/campaign/shard.ts';
 import { addToTotals } from '../../../../scenarios/fuzz/campaign/totals-file.ts';
@@ -14,7 +14,7 @@ function totalsAfter(reports: readonly Partial<CampaignReport>[], disk = {}): To
 }
 
 describe('the totals of a folder', () => {
-  it('count each run of a seed once, however campaigns divide it into shards', () => {
+  it('count each run of a seed once, however campaigns divide it into shards', async () => {
     const shard = fc
       .integer({ min: 1, max: 4 })
       .chain((of) => fc.record<Shard>({ part: fc.integer({ min: 1, max: of }), of: fc.constant(of) }));
@@ -34,7 +34,7 @@ describe('the totals of a folder', () => {
       const totals = totalsAfter(made.map(({ report }) => report));
       expect(totals).toMatchObject({ runs, virtualMs: expect.closeTo(1000 * runs) as number });
     });
-    fc.assert(countsOnce, { numRuns: 50 });
+    await fc.assert(countsOnce, { numRuns: 50 });
   });
 
   it.each([

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { assert } from '../../../../protocol/assert.ts';
 import { drawDraft } from '../../../../scenarios/fuzz/generator/draft.ts';
@@ -31,8 +31,10 @@ describe('addresses that change', () => {
     expect(files.map((text) => profileIn(text).dns)).toEqual([0, 0, 50, 50]);
   });
 
-  it('are in none of the runs that a test gets from fast-check', () => {
-    expect(fc.sample(scenarios(), { seed: 1, numRuns: 60 }).filter(({ plan }) => plan.dns)).toEqual([]);
+  it('are in none of the runs that a test gets from fast-check', async () => {
+    expect((await fc.sample(scenarios(), { seed: 1, numRuns: 60 })).filter(({ plan }) => plan.dns)).toEqual(
+      [],
+    );
   });
 
   it('leave the other runs of a seed as they are', () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { DRAWN_KINDS } from '../../../../scenarios/fuzz/generator/faults.ts';
 import { createVerifier } from '../../../../protocol/quorum.ts';
@@ -15,11 +15,14 @@ import { seedCount } from '../../../support/nightly.ts';
 import { TUNED } from '../../../tools/seeds/tuned.ts';
 import { shrunkByFastCheck } from '../../../tools/seeds/fast-check-shrinks.ts';
 
-const plansOf = (profile: (typeof PROFILES)[number], count: number): readonly RunPlan[] =>
-  fc.sample(scenarios(profile), { seed: 7, numRuns: count }).map(({ plan }) => plan);
+const plansOf = async (profile: (typeof PROFILES)[number], count: number): Promise<readonly RunPlan[]> =>
+  (await fc.sample(scenarios(profile), { seed: 7, numRuns: count })).map(({ plan }) => plan);
 
-const ALL_SERVERS = PROFILES.flatMap((profile) => plansOf(profile, 150));
-const DEFAULT = plansOf('default', 600);
+const plansOfAll = async (profiles: readonly (typeof PROFILES)[number][]): Promise<readonly RunPlan[]> =>
+  (await Promise.all(profiles.map((profile) => plansOf(profile, 150)))).flat();
+
+const ALL_SERVERS = await plansOfAll(PROFILES);
+const DEFAULT = await plansOf('default', 600);
 
 /** Faults that may cost a server data that it had flushed. */
 const COSTLY = new Set(DRAWN_KINDS.filter((kind) => definitionOf(kind).actsOn === 'data'));
@@ -66,8 +69,8 @@ describe('Drawn runs', () => {
     expect(hits.filter(isMostlyOne).length / hits.length).toBeGreaterThan(0.6);
   });
 
-  it('take the leader away until the other servers have a new one', () => {
-    const overthrown = plansOf('recovery', 150).filter(({ timeline }) =>
+  it('take the leader away until the other servers have a new one', async () => {
+    const overthrown = (await plansOf('recovery', 150)).filter(({ timeline }) =>
       timeline.some(
         ({ fault, ending }) =>
           fault.kind === 'partition' &&
@@ -79,8 +82,8 @@ describe('Drawn runs', () => {
     expect(overthrown.length).toBeGreaterThan(15);
   });
 
-  it('expire sessions while the disks of a quorum are stalled', () => {
-    const still = plansOf('sessions', 150).filter(({ timeline }) =>
+  it('expire sessions while the disks of a quorum are stalled', async () => {
+    const still = (await plansOf('sessions', 150)).filter(({ timeline }) =>
       timeline.some(
         ({ fault }, i) =>
           fault.kind === 'stallDisk' &&
@@ -91,8 +94,8 @@ describe('Drawn runs', () => {
     expect(still.length).toBeGreaterThan(15);
   });
 
-  it('hold back a follower until a client has moved to another server', () => {
-    const moved = plansOf('sessions', 150).filter(({ timeline }) =>
+  it('hold back a follower until a client has moved to another server', async () => {
+    const moved = (await plansOf('sessions', 150)).filter(({ timeline }) =>
       timeline.some(
         ({ fault, ending }, i) =>
           fault.kind === 'hold' &&
@@ -112,8 +115,8 @@ describe('Drawn runs', () => {
     for (const { ending } of repeated) expect(['for', undefined]).toContain(ending?.kind);
   });
 
-  it('mostly have sessions that live long enough to be opened over the slowest network', () => {
-    const far = plansOf('sessions', 600).filter(
+  it('mostly have sessions that live long enough to be opened over the slowest network', async () => {
+    const far = (await plansOf('sessions', 600)).filter(
       ({ network: { latency } }) => latency.kind === 'logNormal' && latency.medianMs === 40,
     );
     expect(far.length).toBeGreaterThan(10);
@@ -122,9 +125,9 @@ describe('Drawn runs', () => {
     expect(tight.length).toBeLessThan(far.length / 10);
   });
 
-  it('restart all servers two seconds after all faults have ended, as often as their profile says', () => {
-    const restarted = (profile: (typeof PROFILES)[number]): number =>
-      plansOf(profile, 150).filter(({ timeline, durationMs }) => {
+  it('restart all servers two seconds after all faults have ended, as often as their profile says', async () => {
+    const restarted = async (profile: (typeof PROFILES)[number]): Promise<number> =>
+      (await plansOf(profile, 150)).filter(({ timeline, durationMs }) => {
         const [heal, restart, crash] = timeline.slice(-3);
         const times = [heal, restart, crash].map(
           (entry) => entry?.trigger.kind === 'at' && entry.trigger.atMs,
@@ -137,8 +140,8 @@ describe('Drawn runs', () => {
           JSON.stringify(times) === JSON.stringify([durationMs - 2001, durationMs - 2001, durationMs - 1])
         );
       }).length / 150;
-    expect(Math.abs(restarted('recovery') - PROFILE.recovery.lastRestarts / 100)).toBeLessThan(0.1);
-    expect(restarted('elections')).toBe(0);
+    expect(Math.abs((await restarted('recovery')) - PROFILE.recovery.lastRestarts / 100)).toBeLessThan(0.1);
+    expect(await restarted('elections')).toBe(0);
   });
 
   it('cost only observers data that was flushed', () => {
@@ -150,10 +153,10 @@ describe('Drawn runs', () => {
     }
   });
 
-  it('leave a quorum without permanent damage, unless their profile says otherwise', () => {
+  it('leave a quorum without permanent damage, unless their profile says otherwise', async () => {
     const profiles = PROFILES.filter((profile) => PROFILE[profile].quorumLosses === 0);
     expect(profiles).toEqual(PROFILES.filter((profile) => profile !== 'swarm'));
-    const plans = profiles.flatMap((profile) => plansOf(profile, 150));
+    const plans = await plansOfAll(profiles);
     // See reconfigs.test.ts for those whose members change.
     for (const { timeline, ensemble } of plans.filter((plan) => !plan.ensemble.reconfigEnabled)) {
       const lost = timeline.flatMap(({ fault }) =>
@@ -177,16 +180,19 @@ describe('Drawn runs', () => {
     }
   });
 
-  it.each(PROFILES)('keep every promise with the profile %s', (profile) => {
-    const runs = fc.sample(scenarios(profile), { seed: 11, numRuns: seedCount({ always: 3, nightly: 12 }) });
+  it.each(PROFILES)('keep every promise with the profile %s', async (profile) => {
+    const runs = await fc.sample(scenarios(profile), {
+      seed: 11,
+      numRuns: seedCount({ always: 3, nightly: 12 }),
+    });
     const red = runs.filter(({ plan, seed }) => runSimulation(plan, seed).verdict !== 'kept');
     expect(red.map(({ seed }) => seed)).toEqual([]);
   });
 });
 
 describe('A failing run', () => {
-  it('shrinks to a few faults and one client', () => {
-    const plan = shrunkByFastCheck(TUNED.shrunkByFastCheck);
+  it('shrinks to a few faults and one client', async () => {
+    const plan = await shrunkByFastCheck(TUNED.shrunkByFastCheck);
     expect(plan?.timeline.length).toBeLessThanOrEqual(4);
     expect(plan?.clients).toHaveLength(1);
   });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { JUDGE } from '../../../../scenarios/fuzz/kinds/judge.ts';
 import { PROFILE } from '../../../../scenarios/fuzz/generator/profiles.ts';
@@ -33,8 +33,8 @@ describe('a job', () => {
     expect(JSON.stringify(batchIn(id, data))).toBe(JSON.stringify(BATCH));
   });
 
-  it('is refused if any character of it has changed', () => {
-    fc.assert(
+  it('is refused if any character of it has changed', async () => {
+    await fc.assert(
       fc.property(fc.nat({ max: data.length - 1 }), fc.string({ maxLength: 2 }), (at, other) => {
         fc.pre(other !== data[at]);
         return batchIn(id, data.slice(0, at) + other + data.slice(at + 1)) === undefined;
@@ -89,8 +89,8 @@ describe('a result', () => {
     expect(outcomesIn(JSON.stringify(outcomes), BATCH, JUDGE)).toBeUndefined();
   });
 
-  it('is refused if it is anything else', () => {
-    fc.assert(
+  it('is refused if it is anything else', async () => {
+    await fc.assert(
       fc.property(
         fc.oneof(fc.json(), fc.jsonValue()),
         (other) => outcomesIn(other, BATCH, JUDGE) === undefined,

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   minimizeList,
@@ -8,8 +8,8 @@ import {
 } from '../../../../scenarios/fuzz/shrink/minimize.ts';
 
 describe('minimizeList', () => {
-  it('finds the items that matter, in their order', () => {
-    fc.assert(
+  it('finds the items that matter, in their order', async () => {
+    await fc.assert(
       fc.property(fc.uniqueArray(fc.nat(200), { maxLength: 60 }), fc.nat(4), (items, count) => {
         const needed = items.slice(0, count * 3).filter((_, index) => index % 3 === 0);
         const left = minimizeList(items, (some) => needed.every((item) => some.includes(item)));
@@ -34,8 +34,8 @@ describe('minimizeList', () => {
 });
 
 describe('minimizeNumber', () => {
-  it('finds the smallest failing value if all larger ones fail', () => {
-    fc.assert(
+  it('finds the smallest failing value if all larger ones fail', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: 100_000 }), fc.nat(50_000), (edge, more) => {
         expect(minimizeNumber(edge + more, 0, (value) => value >= edge)).toBe(edge);
       }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { loadText } from '../../../../scenarios/format/loader.ts';
 import { writeScenario } from '../../../../scenarios/format/scenario.ts';
@@ -117,9 +117,9 @@ timeline: [{ at: 3120ms, crash: zk1, restartAfter: 1013ms }]`;
     expect(tidied(text, [/pause/, /crash/])).toMatch(/crash[^]*pause/);
   });
 
-  it('can be loaded, whichever attempts fail', () => {
-    fc.assert(
-      fc.property(fc.nat(), fc.infiniteStream(fc.nat(3)), (seed, answers) => {
+  it('can be loaded, whichever attempts fail', async () => {
+    await fc.assert(
+      fc.property(fc.nat(), fc.iterator(fc.nat(3), { minLength: Infinity }), (seed, answers) => {
         const fails = ({ timeline, clients }: RunPlan): boolean =>
           timeline.length === plan.timeline.length && clients.length > 0 && answers.next().value === 0;
         const { plan } = drawSwarm(String(seed));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { loadText } from '../../../../scenarios/format/loader.ts';
 import { writeScenario } from '../../../../scenarios/format/scenario.ts';
@@ -49,8 +49,8 @@ describe('A failing plan is shrunk', () => {
     expect(second?.attempts).toBe(first?.attempts);
   });
 
-  it('without a longer fault phase, a client that has lost all its operations, or a plan that is tried twice', () => {
-    fc.assert(
+  it('without a longer fault phase, a client that has lost all its operations, or a plan that is tried twice', async () => {
+    await fc.assert(
       fc.property(fc.nat(), fc.array(fc.boolean(), { maxLength: 60, size: 'max' }), (seed, answers) => {
         const { plan } = drawSwarm(String(seed));
         const busy = plan.clients.filter(({ activities }) => activities.length > 0).map(({ name }) => name);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Reason } from '../../../../protocol/reasons.ts';
 import type { Txn } from '../../../../protocol/database/txn.ts';
@@ -138,7 +138,7 @@ describe('the expired sessions of a run', () => {
     expect(sessionsExpired).toBe(1);
   });
 
-  it('agree with the txns in the trace of random runs', () => {
+  it('agree with the txns in the trace of random runs', async () => {
     const seeds = fc.integer({ min: 1, max: 1_000_000 }).map(String);
     const agrees = fc.property(seeds, (seed) => {
       const trace = new TraceRecorder();
@@ -157,7 +157,7 @@ describe('the expired sessions of a run', () => {
       expect(closedByServers(applied)).toEqual(expect.arrayContaining(listed));
       expect(new Set(expiredSessions.map(({ sessionId }) => sessionId)).size).toBe(expiredSessions.length);
     });
-    fc.assert(agrees, { numRuns: 15 });
+    await fc.assert(agrees, { numRuns: 15 });
   });
 });
 

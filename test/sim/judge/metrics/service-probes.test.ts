@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, inject, it } from 'vitest';
 import { drawSwarm } from '../../../../scenarios/fuzz/swarm.ts';
 import { PROFILE } from '../../../../scenarios/fuzz/generator/profiles.ts';
@@ -40,8 +40,8 @@ function planOf(seed: string, isQuiet: boolean): RunPlan {
 describe('the reported outages', () => {
   it(
     'are the times in which clients that try to write and to read all the time get no answer, whatever others do',
-    () => {
-      fc.assert(
+    async () => {
+      await fc.assert(
         fc.property(fc.nat().map(String), fc.boolean(), (seed, isQuiet) => {
           const { writes, reads } = runWithProbes(planOf(seed, isQuiet), seed, TOLERANCE_MS);
           expect(differences(writes.seen, writes.reported, TOLERANCE_MS)).toEqual([]);

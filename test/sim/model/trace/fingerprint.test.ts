@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { serialize } from 'node:v8';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it, test } from 'vitest';
 import { micros } from '../../../../sim/kernel/time.ts';
 import { Trace } from '../../../../sim/model/trace/trace.ts';
@@ -144,8 +144,8 @@ describe('the fingerprint', () => {
     expect(hashes.size).toBe(90_000);
   });
 
-  it('differs for any two whole numbers', () => {
-    fc.assert(
+  it('differs for any two whole numbers', async () => {
+    await fc.assert(
       fc.property(fc.maxSafeInteger(), fc.maxSafeInteger(), (a, b) => {
         const hash = (value: number): string => {
           const fingerprint = new Fingerprint();

@@ -23,7 +23,7 @@ async function firstWarningOf(alice: ClientFunction): Promise<unknown> {
 
 async function runOfProperty(alice: ClientFunction): Promise<RunResult | undefined> {
   let result: RunResult | undefined;
-  const property = fc.asyncProperty(faultsAround(PLAN, { alice }), async ({ plan, seed }) => {
+  const property = fc.property(faultsAround(PLAN, { alice }), async ({ plan, seed }) => {
     const made = await simulate(plan, { seed, clients: { alice }, testsProgress: true });
     result ??= made;
   });

@@ -8,7 +8,7 @@ import { AsyncLocalStorage } from 'node:async_hooks';
 import { createRequire } from 'node:module';
 import type * as TimerPromises from 'node:timers/promises';
 import { promisify } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 /** These copies are made when the module is loaded, as CommonJS code makes them. */
 const kept = { setTimeout, clearTimeout, setImmediate, sleep: promisify(setTimeout) };

@@ -2,7 +2,7 @@ import { AsyncLocalStorage } from 'node:async_hooks';
 import { once } from 'node:events';
 import { connect } from 'node:net';
 import timerPromises from 'node:timers/promises';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { withOwnLibrary } from '../../../../reports/api/index.ts';
 import { errorOf } from '../plans.ts';
@@ -22,7 +22,7 @@ const timeOf = (wait: () => Promise<unknown>): Promise<number> =>
 
 describe('a program of timers, signals and Promises', () => {
   it('has its callbacks in the order of real Node, with the same stores', async () => {
-    const property = fc.asyncProperty(programs, async (program) => {
+    const property = fc.property(programs, async (program) => {
       expect(await inClient(() => runProgram(program))).toEqual(await runProgram(program));
     });
     await fc.assert(property, { numRuns: 100, seed: 1 });

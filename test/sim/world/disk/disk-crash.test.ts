@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { EMPTY_DISK } from '../../../../protocol/storage/durable-state.ts';
 import { readHistory } from '../../../../protocol/storage/history.ts';
@@ -184,9 +184,9 @@ describe('a crash', () => {
     expect(world.snapshots).toEqual([3, 9]);
   });
 
-  it('never loses a flushed record that a restart would recover', () => {
+  it('never loses a flushed record that a restart would recover', async () => {
     const action = fc.constantFrom('append', 'append', 'append', 'flush', 'roll', 'run', 'truncate');
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(action, { maxLength: 60, size: 'max' }),
         fc.constantFrom<Loss>('none', 'some', 'torn', 'all'),

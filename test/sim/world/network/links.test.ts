@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { AssertionFailure } from '../../../../protocol/assert.ts';
 import { connectionId } from '../../../../protocol/ids.ts';
@@ -205,14 +205,14 @@ describe('the latency and loss of a packet', () => {
     expect(run('a')).not.toBe(run('b'));
   });
 
-  it('does not change if a packet on another connection is not sent', () => {
+  it('does not change if a packet on another connection is not sent', async () => {
     // Each packet has its own connection and time, so none has to wait for another.
     const send = fc.record({
       from: fc.constantFrom(1, 2, 3),
       hop: fc.constantFrom(1, 2),
       kind: fc.boolean(),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(send, { minLength: 2, maxLength: 12 }), fc.nat(), (list, victim) => {
         const sends = list.map(({ from, hop, kind }) => ({ from, to: ((from + hop - 1) % 3) + 1, kind }));
         const without = victim % sends.length;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { bytesOf } from '../../../../sim/world/network/segments.ts';
 import type { LinkQuality } from '../../../../sim/model/plan/environment-plan.ts';
@@ -158,7 +158,7 @@ describe('a change of a link', () => {
 });
 
 describe('a connection', () => {
-  it('never duplicates, loses or reorders packets, whatever the quality of its link', () => {
+  it('never duplicates, loses or reorders packets, whatever the quality of its link', async () => {
     const quality = fc.record({
       latency: fc.constant(uniform(0, 50)),
       jitter: fc.constantFrom(uniform(0, 0), uniform(0, 200)),
@@ -166,7 +166,7 @@ describe('a connection', () => {
       bursts: fc.constantFrom(undefined, { everyMs: 1000, forMs: 300, loss: 0.9 }),
       bandwidth: fc.constantFrom(undefined, 5000),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(quality, fc.array(fc.nat(60), { maxLength: 40 }), fc.nat(), (plan, gaps, seed) => {
         // The connection is opened first, because opening it over such a link could fail.
         const world = new NetworkWorld(2, QUIET_NETWORK, `${seed}`);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { EventQueue } from '../../../../sim/kernel/event-queue.ts';
 import { sum } from '../../../../sim/kernel/numbers.ts';
@@ -79,12 +79,12 @@ describe('the cores of a server', () => {
     expect(drain().at(-1)).toEqual({ name: 'new', ms: 3 });
   });
 
-  it('do each job once, keep the order of a thread, and never do more than they can', () => {
+  it('do each job once, keep the order of a thread, and never do more than they can', async () => {
     const jobs = fc.array(fc.record({ thread: fc.nat(5), cost: fc.nat(5000) }), {
       minLength: 1,
       size: 'medium',
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(0.1, 1, 2, 4), jobs, (count, given) => {
         const { give, drain } = machine(count);
         const threads = Array.from({ length: 6 }, () => new Thread());

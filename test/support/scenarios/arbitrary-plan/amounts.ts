@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { LossBursts } from '../../../../sim/model/catalogues/parameters.ts';
 import type { Distribution } from '../../../../sim/kernel/distributions.ts';
 

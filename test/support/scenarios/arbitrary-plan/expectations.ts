@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { ExpectationPlan } from '../../../../sim/model/expectations/catalogue.ts';
 import { PROMISES } from '../../../../sim/judge/checkers/promise-names.ts';
 import { REQUESTS_OF } from '../../../../sim/model/catalogues/operations.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Parameter, ParameterValues, DataPlan } from '../../../../sim/model/catalogues/parameters.ts';
 import { bursts, bytes, distribution, share, time, timeAbove } from './amounts.ts';
 

@@ -1,5 +1,5 @@
 import { asEmitters } from '../../../../scenarios/format/emitters.ts';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Caption } from '../../../../sim/model/plan/plan.ts';
 import type { ServerSpec } from '../../../../protocol/config.ts';
 import type { FaultDefinition } from '../../../../sim/model/catalogues/fault-definition.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { FOR_EVER } from '../../../../sim/model/plan/plan-defaults.ts';
 import type { Activity, OperationPlan, Repeat } from '../../../../sim/model/plan/client-plan.ts';
 import {

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parse, stringify } from 'yaml';
 import { ZOO_CFG_KEYS } from '../../../../../protocol/zoo-cfg-keys.ts';
@@ -51,14 +51,14 @@ const textOf = (documents: unknown): string =>
     .join('---\n');
 
 describe('the change of any one field of any one server is run, known to be harmless, or named', () => {
-  it('in a zoo.cfg', () => {
+  it('in a zoo.cfg', async () => {
     const harmless =
       /^(peerType|version|fsync\.warn|jvm\.pause|leader\.(ackLogging|maxConcurrent)|\w+KeepAlive|4lw|\w+CacheSize|clientPortListenBacklog)/;
     const keys = [...ZOO_CFG_KEYS.keys(), 'madeUp']
       .map((key) => key.replace('*', '3'))
       .filter((key) => !harmless.test(key));
     expect(isNoticed(cfgs(), cfgs())).toBe(false);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(...keys), fc.nat(2), (key, server) => {
         const isNoticedWith = (value: string) => isNoticed(cfgs(), cfgs(`${key}=${value}`, server));
         // A flag reads a number as its default, so it needs one of its own words.
@@ -88,10 +88,10 @@ describe('the change of any one field of any one server is run, known to be harm
   it.each([
     ['Compose file', [parse(compose({}, { user: 'zk', mem_limit: '4g', ports: ['2181'] }))], /^$/],
     ['manifest', objectsOf({ container, set }), /^2\.|labels\.madeUp$/],
-  ])('in a %s', (_, documents: readonly unknown[], harmless) => {
+  ])('in a %s', async (_, documents: readonly unknown[], harmless) => {
     const paths = pathsIn(documents).filter((path) => !harmless.test(path.join('.')));
     expect(isNoticed(textOf(documents), textOf(documents))).toBe(false);
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.constantFrom(...paths),
         fc.constantFrom<unknown>(7, 'other'),

@@ -1,5 +1,5 @@
 /** What `downtime --to` concludes from the files and the statement, without a run. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { parse, stringify } from 'yaml';
@@ -401,7 +401,7 @@ describe('a statement', () => {
     expect(problemOf(text)).toMatch(problem);
   });
 
-  it('is read or refused, whatever its text is', () => {
+  it('is read or refused, whatever its text is', async () => {
     const key = fc.constantFrom(
       'restarts',
       'pause',
@@ -416,6 +416,6 @@ describe('a statement', () => {
       fc.string(),
       fc.dictionary(key, fc.jsonValue({ maxDepth: 2 })).map((data) => stringify(data)),
     );
-    fc.assert(fc.property(texts, (text) => problemOf(text) !== ''));
+    await fc.assert(fc.property(texts, (text) => problemOf(text) !== ''));
   });
 });

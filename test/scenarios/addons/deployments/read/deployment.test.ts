@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { formOf } from '../../../../../scenarios/addons/deployments/read/forms.ts';
 import { zooCfgText } from '../../../../../scenarios/addons/deployments/read/zoo-cfgs.ts';
@@ -59,7 +59,7 @@ it('variables that multiply each other become unknown', () => {
   expect(findingsIn(text)[0]?.message).toContain('are unknown');
 });
 
-it('a damaged file gives an ensemble or a problem, and each finding has one of its lines', () => {
+it('a damaged file gives an ensemble or a problem, and each finding has one of its lines', async () => {
   const pieces = [
     '',
     ' []',
@@ -78,7 +78,7 @@ it('a damaged file gives an ensemble or a problem, and each finding has one of i
     minLength: 1,
     maxLength: 3,
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(compose(), manifest()), edits, (whole, some) => {
       const lines = whole.split('\n');
       for (const [place, piece] of some) {

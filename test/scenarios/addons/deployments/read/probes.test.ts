@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { defined } from '../../../../../protocol/assert.ts';
 import { tryCommand } from '../../../../../scenarios/addons/deployments/read/probe-programs.ts';
@@ -167,7 +167,7 @@ describe('a probe of a manifest', () => {
     expect(told(manifest(changes))).toEqual([]);
   });
 
-  it('ends or is not understood, whatever its script is', () => {
+  it('ends or is not understood, whatever its script is', async () => {
     const { container } = defined(read(manifest())?.deployment?.servers[0], 'a server');
     const pieces = `if then elif else fi ! | && || ; " ' \` $( ) \${A:-1} A=$A$A [ ] [[ ]] =~ = grep -E '(' 'a**' '^*' '(a|' echo exit sh -c <<< while do done for in case esac ;; f() f { } ( (( )) <<E &`;
     const scripts = fc.array(fc.constantFrom(...pieces.split(' '), 'nc localhost 2181'), { maxLength: 8 });
@@ -184,7 +184,7 @@ describe('a probe of a manifest', () => {
         return error instanceof NotUnderstood || error;
       }
     };
-    fc.assert(
+    await fc.assert(
       fc.property(scripts, (words) => {
         expect(endOf(words.join(' '))).toBeTypeOf('boolean');
       }),

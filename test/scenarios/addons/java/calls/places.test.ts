@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { sid } from '../../../../../protocol/ids.ts';
 import { aimsAt, callerOf } from '../../../../../scenarios/addons/java/calls/aim.ts';
@@ -45,8 +45,8 @@ describe('a sweep', () => {
   const seeds = fc.string();
   const SEEDED = { seed: 106, numRuns: 30 };
 
-  it('lets each place fail, and hang if its call can', () => {
-    fc.assert(
+  it('lets each place fail, and hang if its call can', async () => {
+    await fc.assert(
       fc.property(seeds, (seed) => {
         const struck = sweepOf(PLACES, seed).map(({ place: index, hangs }) => `${index}${hangs ? 'h' : 'f'}`);
         expect(struck.toSorted().join(' ')).toBe('0f 0h 1f 1h 2f 2h 3f 3h 4f 4f 4f');
@@ -55,8 +55,8 @@ describe('a sweep', () => {
     );
   });
 
-  it('gives each method its first turn before any has its second', () => {
-    fc.assert(
+  it('gives each method its first turn before any has its second', async () => {
+    await fc.assert(
       fc.property(seeds, (seed) => {
         expect(sweepOf(PLACES, seed).findIndex((turn) => turn.place === 4)).toBeLessThan(3);
       }),
@@ -64,8 +64,8 @@ describe('a sweep', () => {
     );
   });
 
-  it('begins with the places below a changed method', () => {
-    fc.assert(
+  it('begins with the places below a changed method', async () => {
+    await fc.assert(
       fc.property(seeds, (seed) => {
         const first = sweepOf(PLACES, seed, ['D.d']).slice(0, 4);
         expect(first.map((turn) => turn.place)).toEqual([2, 2, 2, 2]);

@@ -1,6 +1,6 @@
 import { realpathSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { defined } from '../../../../../protocol/assert.ts';
 import { gradleBuild } from '../../../../../scenarios/addons/java/clients/init/gradle.ts';
@@ -86,7 +86,7 @@ describe('a pom.xml', () => {
     expect(setupOf(folder).bytes).toEqual(saved(CHANGES.replace(/^\+/gm, '')));
   });
 
-  it('gets each entry once, in the lists of the project itself, whatever else it has', () => {
+  it('gets each entry once, in the lists of the project itself, whatever else it has', async () => {
     const others = fc.shuffledSubarray([
       `<!-- 😀 ${uses('zabsim-junit')} </project> -->`,
       xml('description', '<![CDATA[</dependencies>]]>'),
@@ -99,7 +99,7 @@ describe('a pom.xml', () => {
       fc.constantFrom('', '<repositories />', xml('repositories/repository/id', 'ours')),
     );
     const gaps = fc.constantFrom('', '\n', '\r\n\t', '\r  ');
-    fc.assert(
+    await fc.assert(
       fc.property(others, lists, gaps, fc.boolean(), (kept, own, gap, isReversed) => {
         const parts = isReversed ? [...kept, ...own].reverse() : [...kept, ...own];
         const { edited } = setupOf({ 'pom.xml': pom(parts.join(gap)) });
@@ -128,8 +128,8 @@ describe('a pom.xml', () => {
     expect(text?.match(/(?<=<name>)[^<]+/g)).toEqual(['zabsim.seeds', 'env.ZABSIM_SEEDS']);
   });
 
-  it('is refused by name if it is cut off anywhere', () => {
-    fc.assert(
+  it('is refused by name if it is cut off anywhere', async () => {
+    await fc.assert(
       fc.property(fc.nat(READY['pom.xml'].length - 1), (end) => {
         expect(() => setupOf({ 'pom.xml': READY['pom.xml'].slice(0, end) })).toThrow(
           /pom.xml is not valid XML.*line 1/,
@@ -168,7 +168,7 @@ describe('a pom.xml', () => {
 });
 
 describe('a script of Gradle', () => {
-  it('gets one block at its end, whatever its comments and strings have', () => {
+  it('gets one block at its end, whatever its comments and strings have', async () => {
     const lines = fc.shuffledSubarray([
       'buildscript { dependencies { classpath("a:b:1") } }',
       "// don't use zabsim-junit",
@@ -177,7 +177,7 @@ describe('a script of Gradle', () => {
       "exclude '/*'",
       'description = """ " /* """',
     ]);
-    fc.assert(
+    await fc.assert(
       fc.property(lines, fc.constantFrom('\n', '\r\n'), (some, end) => {
         const text = [JAVA.trim(), '', ...some].join(end);
         const { edited } = setupOf({ 'build.gradle': text });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { assert, defined } from '../../../../../protocol/assert.ts';
 import { withAddedStrike } from '../../../../../scenarios/addons/java/patch/added-strike.ts';
@@ -19,6 +19,7 @@ import { toMs } from '../../../../../sim/kernel/time.ts';
 import { runSimulation } from '../../../../../sim/run/simulation.ts';
 import type { TraceSink } from '../../../../../sim/model/trace/trace-events.ts';
 import { upTo } from '../../../../support/scenarios/campaigns.ts';
+import { detailsOf } from '../../../../support/property-details.ts';
 
 const changes = [
   { file: 'a/Leader.java', line: 5, branches: 0, method: 'Leader.lead' },
@@ -290,9 +291,11 @@ describe('the exception before a failure', () => {
     expect(chosenOf(...texts)).toBe(expected);
   });
 
-  it('is found after any other text in the log', () => {
+  it('is found after any other text in the log', async () => {
     const finds = (text: string): boolean =>
       chosenOf(`${text}\n${entry(1, 'ERROR', 'Leader.lead')}`) === 'java.io.E1';
-    expect(fc.check(fc.property(fc.string({ unit: 'binary' }), finds), { seed: 1 }).failed).toBe(false);
+    expect((await detailsOf(fc.property(fc.string({ unit: 'binary' }), finds), { seed: 1 })).failed).toBe(
+      false,
+    );
   });
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { failsCampaign, standingOf } from '../../../../../scenarios/addons/java/servers/standing.ts';
 import {
@@ -88,7 +88,10 @@ describe('the trial of a failure that one build has had', () => {
   it.each([0.05, 0.1, 0.2, 0.5])(
     'blames the patch in at most 1 of 100 trials if both builds fail at the rate %d',
     async (rate) => {
-      const draws = fc.sample(fc.noBias(fc.integer({ min: 0, max: 999 })), { seed: 1, numRuns: 200_000 });
+      const draws = await fc.sample(fc.noBias(fc.integer({ min: 0, max: 999 })), {
+        seed: 1,
+        numRuns: 200_000,
+      });
       let next = 0;
       const byChance: Fails = (seed) => seed > 0 && (draws[next++ % draws.length] ?? 0) < 1000 * rate;
       let blamed = 0;

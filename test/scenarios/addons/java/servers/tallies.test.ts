@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { SituationTally } from '../../../../../scenarios/addons/java/servers/stored-summary.ts';
 import { joinTallies, oddsOf, shiftsAmong } from '../../../../../scenarios/addons/java/servers/tallies.ts';
@@ -49,7 +49,7 @@ describe('a shift', () => {
   });
 });
 
-it('tallies give the same sum in any order, and in shards', () => {
+it('tallies give the same sum in any order, and in shards', async () => {
   const runs = fc.array(fc.tuple(fc.constantFrom('DIFF', 'SNAP'), fc.boolean()));
   const property = fc.property(runs, fc.nat(10), (drawn, cut) => {
     const all = drawn.map(([situation, isMore], index) =>
@@ -59,5 +59,5 @@ it('tallies give the same sum in any order, and in shards', () => {
     expect(joinTallies(shards)).toEqual(joinTallies(all));
     expect(joinTallies(all).flatMap(({ more, fewer }) => [...more, ...fewer])).toHaveLength(all.length);
   });
-  fc.assert(property, { seed: 1 });
+  await fc.assert(property, { seed: 1 });
 });

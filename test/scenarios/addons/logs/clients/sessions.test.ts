@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { FAILURE_IDS } from '../../../../../scenarios/addons/logs/clients/failures.ts';
 import { MAX_SESSIONS } from '../../../../../scenarios/addons/logs/clients/reader.ts';
@@ -86,10 +86,12 @@ describe('the log of a real client', () => {
     '2024-03-05 12:00:00,100 INFO [main] com.acme.Shop: Starting server',
   ];
 
-  it('keeps its fate in any layout, and between the lines of an application', () => {
+  it('keeps its fate in any layout, and between the lines of an application', async () => {
     const names = RECORDED.filter(([name]) => /java|curator|kazoo/.test(name));
-    const noise = fc.infiniteStream(fc.option(fc.constantFrom(...OF_APPLICATIONS), { freq: 2 }));
-    fc.assert(
+    const noise = fc.iterator(fc.option(fc.constantFrom(...OF_APPLICATIONS), { freq: 2 }), {
+      minLength: Infinity,
+    });
+    await fc.assert(
       fc.property(
         fc.constantFrom(...names),
         fc.constantFrom(...LAYOUTS),
@@ -108,12 +110,12 @@ describe('the log of a real client', () => {
     );
   });
 
-  it('can be cut, shuffled and damaged without an error or a time that is no number', () => {
+  it('can be cut, shuffled and damaged without an error or a time that is no number', async () => {
     const lines = RECORDED.flatMap(([name]) => recorded(name).split('\n').slice(0, 25));
     const damaged = fc
       .tuple(fc.constantFrom(...lines), fc.nat(400), fc.constantFrom('', '9'.repeat(30), '-', '\u001b[1m'))
       .map(([line, at, more]) => line.slice(0, at) + more + (more === '' ? '' : line.slice(at)));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(damaged, { maxLength: 30 }), (some) => {
         for (const { loss, grantedMs = 1, losses, fate } of sessionsIn(some.join('\n'))) {
           expect([loss?.at ?? 0, loss?.until ?? 0, grantedMs].every(Number.isFinite)).toBe(true);

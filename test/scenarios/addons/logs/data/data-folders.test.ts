@@ -1,7 +1,7 @@
 import { cpSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { defined } from '../../../../../protocol/assert.ts';
 import type { Txn } from '../../../../../protocol/database/txn.ts';
@@ -203,7 +203,7 @@ describe.each<[string, (pieces: Uint8Array[]) => Promise<unknown>]>([
 
   it('gives the same result wherever the pieces end', async () => {
     const whole = await parse([file]);
-    const property = fc.asyncProperty(fc.array(offset), async (cuts) => {
+    const property = fc.property(fc.array(offset), async (cuts) => {
       const starts = [0, ...cuts.toSorted((a, b) => a - b)];
       expect(await parse(starts.map((start, index) => file.subarray(start, starts[index + 1])))).toEqual(
         whole,
@@ -213,7 +213,7 @@ describe.each<[string, (pieces: Uint8Array[]) => Promise<unknown>]>([
   });
 
   it('throws nothing but WireError if a byte is wrong', async () => {
-    const property = fc.asyncProperty(offset, fc.nat(255), async (at, byte) => {
+    const property = fc.property(offset, fc.nat(255), async (at, byte) => {
       const outcome = await parse([file.with(at, byte)]).catch((error: unknown) => error);
       expect(outcome instanceof Error && !(outcome instanceof WireError)).toBe(false);
     });

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, inject, it } from 'vitest';
 import { type Logs, type Span, spanMs } from '../../../../../scenarios/addons/logs/facts.ts';
 import { logsOf } from '../logs-of.ts';
@@ -120,9 +120,9 @@ describe('a recorded incident', () => {
     },
   );
 
-  it('that had no outage gets none from any excerpt of any servers', () => {
+  it('that had no outage gets none from any excerpt of any servers', async () => {
     const withoutOutage = NAMES.filter((name) => truthOf(name).noWriteOfAnyClient.length === 0);
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.constantFrom(...withoutOutage),
         fc.nat(50_000),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Meaning } from '../../../../../scenarios/addons/logs/facts.ts';
 import { meaningOf, MESSAGES } from '../../../../../scenarios/addons/logs/messages/messages.ts';
@@ -43,7 +43,7 @@ describe('a message', () => {
     expect(meaning(text)).toBeUndefined();
   });
 
-  it('has only whole numbers and short texts, whatever follows its words', () => {
+  it('has only whole numbers and short texts, whatever follows its words', async () => {
     const parts = fc.oneof(
       fc.string(),
       fc.constantFrom(
@@ -57,7 +57,7 @@ describe('a message', () => {
         '\njava.io.IOException: ',
       ),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(...MESSAGES), fc.array(parts), ({ words }, rest) =>
         Object.values(meaning(words + rest.join('')) ?? {}).every((value) =>
           typeof value === 'number' ? Number.isSafeInteger(value) : String(value).length < 1000,

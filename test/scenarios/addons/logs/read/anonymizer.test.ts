@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Anonymizer } from '../../../../../scenarios/addons/logs/read/anonymizer.ts';
 
@@ -68,11 +68,11 @@ describe('an anonymized line', () => {
     'binding to port zookeeper/127.0.0.1:2181 and /0:0:0:0:0:0:0:0:2181',
   ])('keeps %s', (text) => expect(anonymized(text)).toBe(text));
 
-  it('has no address, whichever it was', () => {
+  it('has no address, whichever it was', async () => {
     const addresses = fc
       .oneof(fc.ipV4(), fc.ipV6())
       .filter((address) => !/^(?:127\.|[0:.]*1?$)/.test(address) && !/:.*\./.test(address));
-    fc.assert(
+    await fc.assert(
       fc.property(addresses, (address) => {
         expect(anonymized(`from /[${address}]:1`)).toMatch(
           /^from \/\[(?:240\.0\.0\.1|2001:db8:0:0:0:0:0:1)\]:1$/,

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { incidentOf } from '../../../../../scenarios/addons/logs/diagnose/diagnose.ts';
 import type { Logs } from '../../../../../scenarios/addons/logs/facts.ts';
@@ -324,7 +324,7 @@ it.each([
   expect(logsOf({ log }).files[0]?.problem).toContain(problem);
 });
 
-it('any messages come out of CSV and JSON as they went in, however the file is cut into pieces', () => {
+it('any messages come out of CSV and JSON as they went in, however the file is cut into pieces', async () => {
   const message = fc
     .string({ unit: fc.constantFrom(...'a"\\,;\n{}[] ä'.split('')) })
     .map((text) => `a${text}a`);
@@ -333,7 +333,7 @@ it('any messages come out of CSV and JSON as they went in, however the file is c
     (all: string[]) => `pod,message\n${all.map((text) => `-,${quoted(text)}\n`).join('')}`,
     (all: string[]) => JSON.stringify({ events: all.map((text) => ({ message: text })) }),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(message), writers, fc.integer({ min: 1, max: 9 }), (some, write, size) => {
       const [text, found] = [write(['a', filler, ...some]), [] as unknown[]];
       const reader = new FormReader((one) => found.push(JSON.parse(one.text)));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { FormReader } from '../../../../../scenarios/addons/logs/read/form.ts';
 import { MAX_LINE_LENGTH } from '../../../../../scenarios/addons/logs/read/lines.ts';
@@ -146,8 +146,10 @@ describe('times', () => {
     ]);
   });
 
-  it('any time is read as it was written', () => {
-    fc.assert(fc.property(fc.integer({ min: 1e12, max: 4e12 }), (at) => timesOf([timeText(at)])[0] === at));
+  it('any time is read as it was written', async () => {
+    await fc.assert(
+      fc.property(fc.integer({ min: 1e12, max: 4e12 }), (at) => timesOf([timeText(at)])[0] === at),
+    );
   });
 });
 
@@ -160,9 +162,9 @@ describe('any text', () => {
     return lines;
   }
 
-  it('has the same lines however it is cut into pieces', () => {
+  it('has the same lines however it is cut into pieces', async () => {
     const pieces = fc.array(fc.string({ unit: fc.constantFrom('a', '\r', '\n', '\0') }));
-    fc.assert(
+    await fc.assert(
       fc.property(pieces, (some) => {
         expect(linesOf(some)).toEqual(linesOf([some.join('')]));
       }),
@@ -176,7 +178,7 @@ describe('any text', () => {
     ]);
   });
 
-  it('between two entries leaves them as they are, also in an anonymized copy', () => {
+  it('between two entries leaves them as they are, also in an anonymized copy', async () => {
     const parts = fc.constantFrom(
       '[',
       ']',
@@ -195,7 +197,7 @@ describe('any text', () => {
       '/',
       '0x',
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.oneof(parts, fc.string()), { maxLength: 30 }), (some) => {
         for (const noise of [some.join(''), new Anonymizer().anonymize(some.join(''))]) {
           const { facts } = logsOf({ log: `${line(0, 'LOOKING')}${noise}\n${line(5, 'LEADING')}` });

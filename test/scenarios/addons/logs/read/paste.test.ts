@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { logsOf } from '../logs-of.ts';
 import { repaired } from '../../../../../scenarios/addons/logs/read/paste.ts';
@@ -52,9 +52,9 @@ describe('a paste shows the same as its log', () => {
     ['with the prefix of lnav', eachLine((text) => `[host1]/zookeeper.log│${text}`)],
   ])('%s', (_, change) => expectSame(change(LOG)));
 
-  it('however narrow the terminal or the mail was', () => {
+  it('however narrow the terminal or the mail was', async () => {
     const widths = fc.integer({ min: 64, max: 110 });
-    fc.assert(
+    await fc.assert(
       fc.property(widths, fc.constantFrom(cutAt, wrapAt), (width, at) => {
         expectSame(at(width)(LOG));
       }),
@@ -76,7 +76,7 @@ it('a symptom has the number of the line in the paste', () => {
   ]);
 });
 
-it('the repair of any text keeps its lines in order', () => {
+it('the repair of any text keeps its lines in order', async () => {
   const parts = fc.constantFrom(
     '> ',
     '```',
@@ -91,7 +91,7 @@ it('the repair of any text keeps its lines in order', () => {
     LOG.slice(0, 50),
   );
   const texts = fc.array(fc.array(fc.oneof(parts, fc.string())).map((some) => some.join('')));
-  fc.assert(
+  await fc.assert(
     fc.property(texts, (lines) =>
       repaired(lines).every(
         ({ number }, at, all) => number >= (all[at - 1]?.number ?? 1) && number <= lines.length,

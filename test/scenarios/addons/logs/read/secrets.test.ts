@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { logsOf } from '../logs-of.ts';
 import { commandInFolder } from '../../../../support/reports/real-command-line.ts';
@@ -45,7 +45,7 @@ async function copyOf(config: string): Promise<string | undefined> {
 }
 
 it('no report, JSON, page or anonymized copy has a part of a secret', async () => {
-  const property = fc.asyncProperty(
+  const property = fc.property(
     SECRET,
     fc.constantFrom(...PLACES),
     fc.constantFrom(...FORMS),
@@ -71,7 +71,7 @@ it('the copy of a zoo.cfg has no part of a secret, and keeps the next setting', 
     (secret: string) => `sslQuorum=true \\\n ssl.keyStore.password=${secret}`,
   );
   await fc.assert(
-    fc.asyncProperty(SECRET, settings, async (secret, setting) => {
+    fc.property(SECRET, settings, async (secret, setting) => {
       const copy = await copyOf(`dataDir=/data\n${setting(secret)}\ntickTime=500\n`);
       expect(copy).not.toContain(MARK);
       expect(copy).toContain('\ntickTime=500');

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { defined } from '../../../../../protocol/assert.ts';
 import { DEFAULT_CONFIG } from '../../../../../protocol/config.ts';
@@ -119,7 +119,7 @@ describe('the scenario of an incident', () => {
     expect(text).not.toContain('secret');
   });
 
-  it('loads again, whatever the faults and the ids are', () => {
+  it('loads again, whatever the faults and the ids are', async () => {
     const server = fc.constantFrom(0, 1, 2, 3, 1001);
     const kind = fc.constantFrom(
       'crash',
@@ -146,7 +146,7 @@ describe('the scenario of an incident', () => {
         expect(loadText('outage.yaml', writeScenario(plan))).toMatchObject({ plan: { timeline } });
       },
     );
-    fc.assert(property, { numRuns: 15 });
+    await fc.assert(property, { numRuns: 15 });
   });
 });
 
@@ -214,12 +214,12 @@ describe('--what-if', () => {
     }
   });
 
-  it('answers any value with a setting or a problem', () => {
+  it('answers any value with a setting or a problem', async () => {
     const property = fc.property(fc.constantFrom(...SETTING_NAMES), fc.string(), (name, text) => {
       const change = parseWhatIf(`${fileKey(name)}=${text}`);
       expect('problem' in change || name in change.settings).toBe(true);
     });
-    fc.assert(property);
+    await fc.assert(property);
   });
 
   it.each([

@@ -1,11 +1,11 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { fewerFaults, TRIES } from '../../../../../scenarios/addons/serve/hunt/fewer-faults.ts';
 
 const FAULTS = ['a', 'b', 'c', 'd'];
 
-it('only the needed faults are left, even if the program fails only at its last try with a list', () => {
-  fc.assert(
+it('only the needed faults are left, even if the program fails only at its last try with a list', async () => {
+  await fc.assert(
     fc.property(fc.subarray(FAULTS, { minLength: 1 }), fc.integer({ min: 1, max: TRIES }), (needed, nth) => {
       const tried: string[] = [];
       const fails = (list: readonly string[]): boolean => {

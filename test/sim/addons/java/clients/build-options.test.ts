@@ -1,10 +1,10 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { buildOptionsIn } from '../../../../../sim/addons/java/clients/build-options.ts';
 
 describe('the options of a build', () => {
-  it('keep any value of a property', () => {
-    fc.assert(
+  it('keep any value of a property', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.string({ unit: fc.constantFrom('a', ' ', '+', '%', '=', '\n', '€', '𝄞') })),
         (values) => {

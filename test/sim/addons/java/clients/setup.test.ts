@@ -1,6 +1,6 @@
 /** What Java clients need before a JVM starts. test/addons/java/clients runs them. */
 import { join, relative } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { loadPlanSources } from '../../../../../scenarios/load/sources.ts';
 import { loadText } from '../../../../../scenarios/format/loader.ts';
@@ -16,8 +16,8 @@ const scenario = (client: string): string =>
   `ensemble: { servers: [zk1] }\nclients: { worker: { ${client} } }\nduration: 2s\n`;
 
 describe('a scenario with Java clients', () => {
-  it('is written as it was read, whatever the arguments are', () => {
-    fc.assert(
+  it('is written as it was read, whatever the arguments are', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.string({ unit: 'grapheme' })), (args) => {
         const { clients, ...plan } = planOf(scenario(`count: 2, java: a.B$C, args: ${JSON.stringify(args)}`));
         expect(clients[1]?.java).toEqual({ main: 'a.B$C', args });
@@ -55,7 +55,7 @@ it('a clock fault of another client is not tested', () => {
 });
 
 describe('a class path', () => {
-  it('has the entries of its parts, in their order', () => {
+  it('has the entries of its parts, in their order', async () => {
     const names = ['lib/b.JAR', 'lib/a.jar', 'lib/._a.jar', 'lib/a.pom', 'my classes/A.class'];
     const folder = newFolder(Object.fromEntries(names.map((name) => [name, ''])));
     const saved = newFolder({ path: `\uFEFF${folder}/lib/a.jar:${folder}/lib\r\n` });
@@ -65,7 +65,7 @@ describe('a class path', () => {
       [`${folder}/my classes/`]: ['my classes'],
       [`@${saved}/path`]: ['lib/a.jar', 'lib'],
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.constantFrom(...parts)), (chosen) => {
         const entries = entriesOf([folder, ...chosen.map(([text]) => text)].join(':'));
         expect(entries.map((one) => relative(folder, one))).toEqual([

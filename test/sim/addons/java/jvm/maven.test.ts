@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import * as fs from 'node:fs';
 import { basename, join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { Cache } from '../../../../../sim/addons/java/jvm/cache.ts';
 import { MavenError, mavenJars, pomOf } from '../../../../../sim/addons/java/jvm/maven.ts';
@@ -111,11 +111,11 @@ describe('coordinates', () => {
     expect(() => pomOf(['a:b:1', 'a:b:2'])).toThrow('both a:b:1 and a:b:2');
   });
 
-  it('are refused wherever they have a character that XML, Maven or a path interprets', () => {
+  it('are refused wherever they have a character that XML, Maven or a path interprets', async () => {
     const right = 'org.a-b:c_2.13:1.0-RC+2';
     expect(pomOf([right])).toContain('<version>1.0-RC+2</version>');
     const special = fc.constantFrom('<', '>', '&', '$', '{', '/', '\\', ' ', ':', '\n');
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(right.length), special, (at, text) => {
         expect(() => pomOf([right.slice(0, at) + text + right.slice(at)])).toThrow(MavenError);
       }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { assert } from '../../../../../protocol/assert.ts';
 import { inLockstep, otherLinesOf, pairsIn } from '../../../../../protocol/other-lines.ts';
@@ -48,14 +48,14 @@ describe('a line of a zoo.cfg', () => {
     expect(read.config.otherLines).toBe('authProvider.1=? fips-mode=false leaderServes=no maxCnxns=5');
   });
 
-  it('stays one line that a scenario can hold, whatever its value is', () => {
+  it('stays one line that a scenario can hold, whatever its value is', async () => {
     const key = 'ssl.quorum.protocol';
     const values = fc.string({ unit: fc.constantFrom('TLSv1.3', 'a', '=', ' ', '\n', '\\', ',', '/') });
     const property = fc.property(values, (value) => {
       const { otherLines } = planWith({ otherLines: otherLinesOf([[key, value]]) }).ensemble;
       expect([...pairsIn(otherLines).keys()]).toEqual([key]);
     });
-    fc.assert(property, { seed: 1, numRuns: 50 });
+    await fc.assert(property, { seed: 1, numRuns: 50 });
   });
 });
 

@@ -1,5 +1,5 @@
 /** The reports of a JVM are written by hand here. test/addons/java/rounds has the same with real JVMs. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { TxnBody } from '../../../../../protocol/database/txn.ts';
 import { sid } from '../../../../../protocol/ids.ts';
@@ -195,10 +195,10 @@ describe('the bytes of a JVM', () => {
   const chunksOf = (bytes: Buffer, ends: readonly number[]): readonly Buffer[] =>
     [0, ...ends].map((start, index) => bytes.subarray(start, ends[index]));
 
-  it('give the same packets however they are divided, and reach the other server unchanged', () => {
+  it('give the same packets however they are divided, and reach the other server unchanged', async () => {
     const packets = [{ type: 'PROPOSAL', txn: txn(1) }, commit(1), { type: 'UPTODATE' }] as QuorumPacket[];
     const bytes = bytesOf((to) => packets.forEach((packet) => writeQuorumPacket(to, packet, '')));
-    fc.assert(
+    await fc.assert(
       fc.property(cuts, (ends) => {
         const stream = new ServerStream(new QuorumStream(), new Proposals());
         const read = chunksOf(bytes, ends).flatMap((chunk) => stream.read(chunk));
@@ -219,13 +219,13 @@ describe('the bytes of a JVM', () => {
   it.each([
     [-2, { op: 'ping' }],
     [-4, { op: 'auth', scheme: 'digest', auth: null }],
-  ] as const)('are the replies to two requests with the xid %i, in any order', (xid, reserved) => {
+  ] as const)('are the replies to two requests with the xid %i, in any order', async (xid, reserved) => {
     const bare = { type: 'reply', xid, zxid: zxid(7), err: 0 } as const;
     const bodies = fc.shuffledSubarray([reserved, { op: 'sync', path: '/a' } as const], { minLength: 2 });
     const answers = fc
       .constantFrom({ ...bare, body: { path: '/a' } }, { ...bare, err: -6 })
       .chain((reply) => fc.shuffledSubarray([bare, reply], { minLength: 2 }));
-    fc.assert(
+    await fc.assert(
       fc.property(bodies, answers, (asked, replies) => {
         const stream = clientStream();
         for (const body of asked) stream.write({ type: 'request', xid, body });
@@ -252,10 +252,10 @@ describe('the bytes of a JVM', () => {
     expect(() => stream.read(frameOf({ type: 'reply', xid: 1, zxid: zxid(7), err: 0 }))).toThrow('too early');
   });
 
-  it('give a watch event the zxid that the hook has reported, however they are divided', () => {
+  it('give a watch event the zxid that the hook has reported, however they are divided', async () => {
     const event = { type: 'watcherEvent', eventType: 'NodeDeleted', path: '/a' } as const;
     const bytes = bytesOf((to) => to.withLength(() => writeReply(to, { ...event, zxid: zxid(-1) })));
-    fc.assert(
+    await fc.assert(
       fc.property(cuts, (ends) => {
         const stream = clientStream();
         stream.watchZxids.push(zxid(7));

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync, statSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { DEFAULT_CONFIG } from '../../../../../protocol/config.ts';
 import { sid } from '../../../../../protocol/ids.ts';
@@ -96,10 +96,10 @@ describe('the files of a real server', () => {
     expect(readdirSync(folder)).not.toContain('snapshot.0');
   });
 
-  it('yield exactly the complete records of a log that ends anywhere', () => {
+  it('yield exactly the complete records of a log that ends anywhere', async () => {
     const whole = logOf(5);
     const ends = [1, 2, 3, 4, 5].map((count) => logOf(count).length);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(whole.length), (length) => {
         const { records } = scanLogFile(whole.subarray(0, length)).file;
         expect(records).toHaveLength(ends.filter((end) => end <= length).length);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Cache } from '../../../../../sim/addons/java/jvm/cache.ts';
 import { pomOf } from '../../../../../sim/addons/java/jvm/maven.ts';
@@ -27,8 +27,8 @@ describe('the number of a release', () => {
     expect(isReleaseNumber(word)).toBe(false);
   });
 
-  it('gives valid coordinates with any suffix that it can have', () => {
-    fc.assert(
+  it('gives valid coordinates with any suffix that it can have', async () => {
+    await fc.assert(
       fc.property(fc.string({ maxLength: 3 }), (suffix) => {
         const number = `3.8.4-${suffix}`;
         fc.pre(isReleaseNumber(number));

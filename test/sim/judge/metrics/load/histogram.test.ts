@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { micros } from '../../../../../sim/kernel/time.ts';
 import { Histogram } from '../../../../../sim/judge/metrics/load/latency.ts';
@@ -21,10 +21,10 @@ describe('a quantile of a histogram', () => {
     expect(filled(values).quantile(share)).toBe(expected);
   });
 
-  it('is never below the exact value, and less than 0.8 % above it', () => {
+  it('is never below the exact value, and less than 0.8 % above it', async () => {
     const value = fc.oneof(fc.nat(), fc.maxSafeNat(), fc.nat(1000));
     const share = fc.double({ min: 0.001, max: 1, noNaN: true });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(value, { minLength: 1 }), share, (values, wanted) => {
         const exact = values.toSorted((a, b) => a - b)[Math.ceil(wanted * values.length) - 1] ?? NaN;
         const seen = filled(values).quantile(wanted);

@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import { chmodSync, existsSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { defined } from '../../../../../../protocol/assert.ts';
 import { answerTo } from '../../../../../../scenarios/addons/deployments/read/probe-answers.ts';
@@ -14,7 +14,7 @@ import { manifest, read } from '../files.ts';
 import { scripts } from './scripts.ts';
 import { seedCount } from '../../../../../support/nightly.ts';
 
-const SCRIPTS = fc.sample(scripts, { seed: 1, numRuns: seedCount({ always: 1000, nightly: 5000 }) });
+const SCRIPTS = await fc.sample(scripts, { seed: 1, numRuns: seedCount({ always: 1000, nightly: 5000 }) });
 const VARIABLES = { A: 'imok', B: ' b  c', N: '1', EMPTY: '' };
 const env = Object.entries(VARIABLES).map(([name, value]) => ({ name, value }));
 const { container } = defined(read(manifest({ env }))?.deployment?.servers[2], 'a server');

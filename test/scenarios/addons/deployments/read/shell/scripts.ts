@@ -1,5 +1,5 @@
 /** Draws scripts from what the reader evaluates, and from just outside of it. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 type Text = fc.Arbitrary<string>;
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { InternedArrays } from '../../../../../../sim/judge/checkers/promises/linearizability/trees.ts';
 
@@ -17,8 +17,8 @@ function write(arrays: InternedArrays, all: readonly (readonly [number, number])
 }
 
 describe('interned arrays', () => {
-  it('contain the last value that was written at each index', () => {
-    fc.assert(
+  it('contain the last value that was written at each index', async () => {
+    await fc.assert(
       fc.property(writes, (all) => {
         const arrays = new InternedArrays(SIZE);
         const { interned, plain } = write(arrays, all);
@@ -27,8 +27,8 @@ describe('interned arrays', () => {
     );
   });
 
-  it('have the same id if and only if they are equal', () => {
-    fc.assert(
+  it('have the same id if and only if they are equal', async () => {
+    await fc.assert(
       fc.property(writes, writes, (some, others) => {
         const arrays = new InternedArrays(SIZE);
         const one = write(arrays, some);

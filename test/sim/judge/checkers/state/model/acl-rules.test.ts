@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { sameAcl } from '../../../../../../sim/judge/checkers/state/model/compare.ts';
 import * as servers from '../../../../../../protocol/auth/acl.ts';
@@ -39,8 +39,8 @@ const acls = fc.array(
 );
 
 describe("the checkers' own rules for ACLs", () => {
-  it('agree with those of the servers', () => {
-    fc.assert(
+  it('agree with those of the servers', async () => {
+    await fc.assert(
       fc.property(auths, acls, fc.constantFrom(1, 2, 17), (requests, acl, perms) => {
         const own = requests.reduce((known, request) => withIdentity(known, request, superDigest), ADDRESS);
         const theirs = requests.reduce(

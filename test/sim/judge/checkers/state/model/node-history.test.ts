@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { OPEN_ACL_UNSAFE } from '../../../../../../protocol/database/txn.ts';
 import { NO_SESSION } from '../../../../../../protocol/ids.ts';
@@ -37,8 +37,8 @@ const records = fc
 const zxids = fc.integer({ min: 0, max: 32 });
 
 describe('NodeHistory', () => {
-  it('gives the same answers as a linear search', () => {
-    fc.assert(
+  it('gives the same answers as a linear search', async () => {
+    await fc.assert(
       fc.property(records, zxids, zxids, (list, at, until) => {
         const history = new NodeHistory();
         for (const { zxid, exists, changes } of list)

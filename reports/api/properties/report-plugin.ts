@@ -1,0 +1,56 @@
+/** A fast-check plugin that puts Zabsim's report at the top of the error of `fc.assert`. */
+import * as fc from 'fast-check';
+import { asError } from '../../../sim/kernel/errors.ts';
+import { explain } from '../matchers/explain.ts';
+import { type Draw, shrinking, SHRINKING_STOPPED } from '../matchers/property.ts';
+import { repetition, runningTest } from '../matchers/reproduction.ts';
+import { drawIn } from './property-runs.ts';
+
+export const reportPlugin = (): fc.PluginInstance<unknown> => ({
+  onAllRunsComplete(details) {
+    const draw = drawIn(details.counterexample);
+    // With `noDefaultPlugins`, the test asks `assert` not to throw.
+    return draw === undefined || details.runConfiguration.noDefaultPlugins
+      ? undefined
+      : report(details, draw);
+  },
+});
+
+const INTERRUPTED = "Shrinking stopped at fast-check's time limit; raise it for a smaller counterexample.";
+
+/**
+ * Throws the error of a failed property, with Zabsim's report at the top. If the test's own error has that report
+ * already, it is not set as `cause`, because Vitest would print it twice. Only its stack is kept, to point at the test.
+ */
+async function report(details: fc.RunDetails<unknown>, draw: Draw): Promise<never> {
+  const cause = details.errorInstance;
+  // In Jest, the errors of Node's own modules are no instances of `Error`.
+  const { message: given, stack = '' } = Object(cause) as { message?: unknown; stack?: string };
+  const message = typeof given === 'string' ? given : fc.stringify(cause);
+  const { shownToken } = draw.attempt;
+  const hasEvidence = shownToken !== undefined && message.includes(shownToken);
+  const evidence = hasEvidence ? [message] : [message, ...evidenceOf(draw)];
+  const stopped = shrinking.wasStopped ? [SHRINKING_STOPPED] : details.interrupted ? [INTERRUPTED] : [];
+  shrinking.wasStopped = false;
+  const text = [...evidence, '', ...stopped, await defaultMessage(details)].join('\n');
+  const error = new Error(text, hasEvidence ? {} : { cause });
+  if (hasEvidence) error.stack = stack.replace(message, () => text);
+  throw error;
+}
+
+function evidenceOf(draw: Draw): readonly string[] {
+  const { result } = draw.attempt;
+  return result === undefined || result.verdict === 'kept'
+    ? repetition(draw, runningTest())
+    : [explain(result)];
+}
+
+/** fast-check's own message for a failure. It has no function for that, only a plugin that throws the message. */
+async function defaultMessage(details: fc.RunDetails<unknown>): Promise<string> {
+  try {
+    await fc.defaultReporter()(0, new Map()).onAllRunsComplete?.(details);
+    return '';
+  } catch (error) {
+    return asError(error).message;
+  }
+}
