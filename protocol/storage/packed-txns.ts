@@ -73,7 +73,8 @@ class Packer {
 
   #writeNumber(value: number, before: unknown): void {
     const above = Number.isSafeInteger(value) && Number.isSafeInteger(before) ? value - Number(before) : 0;
-    if (above > 0 && above <= MAX_ABOVE) return this.#head(Kind.ABOVE, above);
+    // Adding the difference to -1 would give 0 instead of -0.
+    if (above > 0 && above <= MAX_ABOVE && !Object.is(value, -0)) return this.#head(Kind.ABOVE, above);
     this.#head(Kind.NUMBER, 0);
     this.#number.setFloat64(0, value);
     for (let i = 0; i < 8; i++) this.bytes.push(this.#number.getUint8(i));
