@@ -6,13 +6,13 @@ import { commandInFolder, filesIn } from './support/reports/real-command-line.ts
 
 /** The newest released major version of each action. All of them run on Node 24. */
 const CURRENT = new Set([
-  'actions/cache/restore@v5',
-  'actions/cache/save@v5',
+  'actions/cache/restore@v6',
+  'actions/cache/save@v6',
   'actions/checkout@v7',
   'actions/configure-pages@v6',
   'actions/deploy-pages@v5',
   'actions/download-artifact@v8',
-  'actions/setup-java@v5',
+  'actions/setup-java@v6',
   'actions/setup-node@v7',
   'actions/upload-artifact@v7',
   'actions/upload-pages-artifact@v5',

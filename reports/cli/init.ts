@@ -145,9 +145,9 @@ function keepingFailures(step: string, title: string, path: string): readonly st
   const folder = `path: ${JSON.stringify(path === '' ? '.zabsim' : `${path}/.zabsim`)}`;
   const cache = `${folder}, key: "${title}-\${{ github.run_id }}-\${{ github.run_attempt }}"`;
   return [
-    `uses: actions/cache/restore@v5\n        with: { ${cache}, restore-keys: ${title}- }`,
+    `uses: actions/cache/restore@v6\n        with: { ${cache}, restore-keys: ${title}- }`,
     step,
-    `uses: actions/cache/save@v5\n        if: always()\n        with: { ${cache} }`,
+    `uses: actions/cache/save@v6\n        if: always()\n        with: { ${cache} }`,
   ];
 }
 

@@ -50,7 +50,7 @@ const JAVA_OF_JAR = 11;
 function javaWorkflow({ root, command }: Build, { jdks }: Module, read: Read): NewFile {
   const top = topOfCheckout(root);
   const versions = new Set([OLDEST_JAVA, ...jdks.map((version) => Math.max(version, JAVA_OF_JAR))]);
-  const setup = `uses: actions/setup-java@v5
+  const setup = `uses: actions/setup-java@v6
         with:
           distribution: temurin
           # Zabsim needs ${OLDEST_JAVA}. The last version builds your project.
