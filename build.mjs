@@ -22,7 +22,7 @@ import { basename, dirname, join, posix, relative, resolve, sep } from 'node:pat
 import { parseArgs } from 'node:util';
 import { deflateRawSync } from 'node:zlib';
 import { build } from 'rolldown';
-import { transformSync } from 'rolldown/utils';
+import { minifySync, transformSync } from 'rolldown/utils';
 import { BUILD_ID } from './scenarios/io/build-id.ts';
 import { changedSources } from './scenarios/io/probes.ts';
 import { OLDEST_NODE, VERSION } from './sim/run/version.ts';
@@ -207,12 +207,41 @@ const withPlainExports = {
   },
 };
 
+/** Large packages that the bundle needs whole. Minifying drops the annotations by which others are tree-shaken. */
+const WHOLE_PACKAGES = /node_modules.(commander|csv-parse|fast-check|picomatch|unbash|yaml)\b.*\.js$/;
+const CHUNK_VARIABLE = /(?<=^const )require_[\w$]+(?= = require\("\.\/)/gm;
+
+/**
+ * Keeps the package under its size limit without making our own code harder to read. It shortens the local names in
+ * large packages, and the variables that hold chunks: `require_plan.load` becomes `$$plan.load`. Functions and classes
+ * keep their names for stack traces.
+ * @type {import('rolldown').Plugin}
+ */
+const withShorterNames = {
+  name: 'with-shorter-names',
+  transform: {
+    filter: { id: WHOLE_PACKAGES },
+    handler(code, id) {
+      const keepNames = { function: true, class: true };
+      const options = { compress: { keepNames }, mangle: { toplevel: false, keepNames } };
+      return minifySync(id, code, { ...options, codegen: { removeWhitespace: false } }).code;
+    },
+  },
+  renderChunk(code) {
+    const chunks = new Set(code.match(CHUNK_VARIABLE));
+    return code.replace(/(?<![\w$"]|[^.]\.)require_([\w$]+)/g, (variable, name) =>
+      chunks.has(variable) ? `$$${name}` : variable,
+    );
+  },
+};
+
 /** fast-check is only an ES module, which plain Jest can't `require`. There, `#fast-check` leads to this copy. */
 async function writeFastCheckCopy() {
   const file = `${BUNDLE}/fast-check-copy.cjs`;
   const { output } = await build({
     ...FROM_SOURCES,
     input: 'fast-check',
+    plugins: [withShorterNames],
     platform: 'node',
     output: { file, format: 'cjs', strict: true, comments: false, minify: false },
   });
@@ -245,7 +274,14 @@ async function writeBundle() {
     input: { ...Object.fromEntries(programs), ...LIBRARIES },
     platform: 'node',
     external: 'fast-check',
-    plugins: [withReplacedSources, withModuleUrls, withLateTextPackages, withGlobalProcess, withPlainExports],
+    plugins: [
+      withReplacedSources,
+      withModuleUrls,
+      withLateTextPackages,
+      withGlobalProcess,
+      withPlainExports,
+      withShorterNames,
+    ],
     // The command line loads some modules late, which the API needs at once.
     checks: { ineffectiveDynamicImport: false },
     output: {
@@ -399,7 +435,7 @@ async function writeJsonSchema() {
 
 /**
  * Writes the declarations that the exports of the package reach. TypeScript 7 is called by its path, because `tsc` may
- * name TypeScript 6 (see CONTRIBUTING.md).
+ * name TypeScript 6 (see CONTRIBUTING.md). They're indented with tabs to keep the package small.
  */
 function writeDeclarations() {
   const all = 'dist/.declarations';
@@ -411,7 +447,7 @@ function writeDeclarations() {
   const reached = new Set(entries.map((path) => posix.relative('dist', path)));
   for (const path of reached) {
     const text = read(join(all, path));
-    write(join('dist', path), text);
+    write(join('dist', path), text.replace(/(?<=^(?: {4})*) {4}/gm, '\t'));
     for (const [name] of text.matchAll(RELATIVE_IMPORT)) reached.add(posix.join(path, '..', `${name}.d.ts`));
   }
   rmSync(all, { recursive: true });
