@@ -32,7 +32,7 @@ describe('the repetition that explains outages', () => {
   it.each([
     '{ at: 3s, crash: leader, restartAfter: 9s }',
     '{ at: 3s, crash: leader }, { at: 15s, restart: all }',
-    '{ at: 3s, pause: leader, for: 4s }, { at: 16s, clock: zk1, step: 1s }',
+    '{ at: 3s, isolate: leader, for: 14s }, { at: 19s, clock: zk1, step: 1s }',
     '{ at: 3s, crash: all, restartAfter: 2s }',
   ])('gives the chains of a whole repetition after %s', (faults) => {
     const { run, result } = runOf(faults);
