@@ -9,6 +9,7 @@ import { JAVA_25 } from './addons/java/rounds/java-25.ts';
 import { findBrowser } from './reports/page/browser/find-browser.ts';
 import { compose } from './scenarios/addons/deployments/read/files.ts';
 import { registryVariables } from './support/extra-certificates.ts';
+import { blocksOf } from './support/manual/examples.ts';
 import { errorsInJson, errorsInTap, headOf, testsWith } from './support/own-fast-check.ts';
 import { packed } from './support/packed-files.ts';
 import { newFolder } from './support/reports/real-command-line.ts';
@@ -41,7 +42,8 @@ const FILES = {
     import * as own from 'fast-check';
     console.log(createRequire(import.meta.url)('zabsim').simulate === simulate, fc.property === own.property);`,
   'second/package.json': '{}',
-  'mapped.json': JSON.stringify({ moduleNameMapper: { '^fast-check$': 'zabsim/fast-check.cjs' } }),
+  'mapped.json':
+    blocksOf('reports/manual/api.md').find(({ text }) => text.includes('moduleNameMapper'))?.text ?? '',
   'old.mjs': `
     import fc from 'fast-check-4';
     import { scenarios } from 'zabsim/fast-check';

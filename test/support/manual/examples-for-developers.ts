@@ -39,6 +39,7 @@ export const FOR_DEVELOPERS: Expectations = {
     'npx zabsim view ZOOKEEPER-2845': { prints: /zookeeper-2845.html$/m },
   },
   blocks: [
+    ...blocks('api.md', 'test/installed.test.ts', 'moduleNameMapper'),
     ...blocks(
       'api.md',
       API_TEST,
