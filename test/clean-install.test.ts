@@ -173,7 +173,7 @@ describe('the packed package', () => {
     await installQuietly(project, install);
     await succeed(home, `cp -RP ${project} ${app}`);
     await installQuietly(app, `npm install --save-dev ${TOOLS}`);
-    await succeed(PNPM_FOLDER, 'npm install pnpm@10.34.10');
+    await succeed(PNPM_FOLDER, 'npm install pnpm@12.32.0');
   });
 
   /** Gives a folder what npm has installed in `app`, because a copy is much faster than another install. */
@@ -363,7 +363,7 @@ describe('the packed package', () => {
   it("has types that fit the declarations of npm's zookeeper", async () => {
     const folder = await withPackages(newFolder());
     // Without its install script, the package has its declarations but not its addon.
-    await installQuietly(folder, 'npm pkg set type=module && npm install --ignore-scripts zookeeper@7.3.0');
+    await installQuietly(folder, 'npm pkg set type=module && npm install --ignore-scripts zookeeper@7.4.2');
     // The declarations must not need Vitest, which is optional.
     rmSync(join(folder, 'node_modules/vitest'), { recursive: true });
     writeFileSync(join(folder, 'typed.ts'), CODE_FOR_PACKAGE);
