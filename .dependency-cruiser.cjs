@@ -43,7 +43,7 @@ const LAYERS = {
     ['downtime', 'patch'],
     ['campaigns'],
   ],
-  reports: [['text'], ['page'], ['formats'], ['cli', 'api', 'addons'], ['site']],
+  reports: [['text'], ['page'], ['formats'], ['cli', 'api', 'addons'], ['site', 'build']],
 };
 
 /** The same for the checkers. `index.ts` puts their folders together, and its other files are below all of them. */
@@ -242,8 +242,8 @@ module.exports = {
     ),
     forbid(
       'node-modules-at-the-edge',
-      "Node's own modules are for the command line, the library's entries, the site and the folders in .io-folders.json.",
-      { pathNot: `^(${IO_FOLDERS}|reports/(cli|api|addons|site)/|test/)` },
+      "Node's own modules are for the command line, the library's entries, the site, the build and the folders in .io-folders.json.",
+      { pathNot: `^(${IO_FOLDERS}|reports/(cli|api|addons|site|build)/|test/)` },
       { dependencyTypes: ['core'] },
     ),
     forbid(

@@ -8,7 +8,7 @@ const DIST = new URL(import.meta.url.endsWith('.ts') ? '../../dist/' : '../../',
 /** `path` is relative to `dist/`. */
 export const builtFile = (path: string): string => fileURLToPath(new URL(path, DIST));
 
-/** `name` is one of `PROGRAMS` in build.mjs. */
+/** `name` is one of `PROGRAMS` in reports/build/bundle.ts. */
 export const builtProgram = (name: string): string => builtFile(`bin/${name}.cjs`);
 
 /** The text of the page. A clone builds the page only when it is needed, because few changes are looked at there. */

@@ -8,7 +8,7 @@ import { unpack } from '../model/packed.ts';
 import type { PageProps } from './page.ts';
 import { type DraftState, NEW_DRAFT, ScenarioDraft } from './scenario-draft.ts';
 
-/** The name under which the bundle of the editor leaves its exports. See build.mjs. */
+/** The name under which the bundle of the editor leaves its exports. See reports/build/page.ts. */
 declare const zabsimEditor: typeof EditorBundle | undefined;
 
 async function loadEditor(): Promise<typeof EditorBundle> {

@@ -19,9 +19,11 @@ describe('the start of a campaign', () => {
   it('loads neither the simulator, the generator nor the format of scenarios in its own process', () => {
     const loaded = loadedBy('zabsim.cjs', chunkWith('reports/cli/fuzz/fuzz.ts'));
     expect(loaded).toContain('scenarios/fuzz/campaign/process-worker.ts');
-    expect(loaded).toContain('node_modules/commander/lib/command.js');
+    expect(loaded).toContain('node_modules/commander');
     expect(
-      loaded.filter((name) => /\/yaml\/.*\.js|fast-check|quorum-peer|judged-run|format\/scenario/.test(name)),
+      loaded.filter((name) =>
+        /node_modules\/yaml|fast-check|quorum-peer|judged-run|format\/scenario/.test(name),
+      ),
     ).toEqual([]);
   });
 
