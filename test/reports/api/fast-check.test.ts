@@ -317,3 +317,11 @@ describe('a property whose test times out during a run', () => {
     expect(runs).toBe(1);
   });
 });
+
+it.each(['timeout', 'interruptAfterTimeLimit', 'reporter'])(
+  'fc.assert refuses the option `%s` of fast-check 4, which version 5 would ignore',
+  (option) => {
+    const property = fc.property(fc.nat(), () => true);
+    expect(() => fc.assert(property, { [option]: 5 })).toThrow(`fc.assert has no option \`${option}\``);
+  },
+);
