@@ -9,7 +9,7 @@ import { foldersIn, installedJdks, textOf } from './installed-jdks.ts';
 /** The first long-term release with java.lang.classfile. */
 export const OLDEST_JAVA = 25;
 
-const GET_JDK = 'install one, and set JAVA_25_HOME to its folder';
+const GET_JDK = `install JDK ${OLDEST_JAVA} if you don't have it, and set JAVA_25_HOME to its folder`;
 
 const EXE = IS_WINDOWS ? '.exe' : '';
 
@@ -25,7 +25,7 @@ export function jdkProgram(name: 'java' | 'javac', env: Environment = process.en
 
 /**
  * Returns undefined if there is a usable JDK. Otherwise returns text to follow the word "need", such as
- * "a JDK 25, but JAVA_25_HOME is /opt/jdk, which has Java 17.0.2; install one, and set JAVA_25_HOME to its folder".
+ * "a JDK 25, but JAVA_25_HOME is /opt/jdk, which has Java 17.0.2; install JDK 25 if …".
  */
 export function whyNoJdk(env: Environment): string | undefined {
   return findJdk(env) === undefined

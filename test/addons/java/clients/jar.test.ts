@@ -212,7 +212,7 @@ describe('a check', () => {
 
   it.each<[string, Options, RegExp]>([
     ['Node', { env: { ZABSIM_NODE: '/nowhere' } }, /Zabsim needs Node .* \/nowhere is none; install it/],
-    ['a JDK 25', { env: { JAVA_25_HOME: '/nowhere' } }, /Java clients need a JDK 25.*; install one/],
+    ['a JDK 25', { env: { JAVA_25_HOME: '/nowhere' } }, /Java clients need a JDK 25.*; install JDK 25/],
     ['its scenario', { cwd: newFolder() }, /slots\.yaml/],
     [
       'a library',

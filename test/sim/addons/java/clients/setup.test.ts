@@ -133,7 +133,7 @@ describe('the JDK', () => {
   ])('is refused if JAVA_25_HOME is %s, which has %s', (path, found) => {
     const folder = newFolder({ ...Object.fromEntries(files), 'runtime/release': 'JAVA_VERSION="25.0.1"' });
     const env = { JAVA_HOME: join(folder, 'all/new'), JAVA_25_HOME: join(folder, path) };
-    const reason = `a JDK 25, but JAVA_25_HOME is ${env.JAVA_25_HOME}, which has ${found}; install one, and set JAVA_25_HOME to its folder`;
+    const reason = `a JDK 25, but JAVA_25_HOME is ${env.JAVA_25_HOME}, which has ${found}; install JDK 25 if you don't have it, and set JAVA_25_HOME to its folder`;
     expect(whyNoJdk(env)).toBe(reason);
     expect(() => jdkProgram('java', env)).toThrow(reason);
   });
