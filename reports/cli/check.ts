@@ -62,7 +62,9 @@ export async function checkFiles(
   const { release, json, strict } = flags;
   if (release !== undefined) existingRelease(release);
   const inputFiles = await deps.inputFiles();
-  const names = scenariosIn(deps, given, (file) => deploymentsAmong([file], inputFiles).length > 0);
+  const names = scenariosIn(deps, given, {
+    countsToo: (file) => deploymentsAmong([file], inputFiles).length > 0,
+  });
   const reports =
     checkAll?.(names) ?? names.map((name) => fileReport(name, checkFile(name, flags, inputFiles), flags));
   for (const { name, output, problems, warnings, review } of reports) {

@@ -1,6 +1,6 @@
 import { UsageError } from '../../scenarios/io/errors.ts';
 import { type RunRequest, runToEnd } from '../../scenarios/io/run-to-end.ts';
-import { withFoldersOpened } from '../../scenarios/load/folders.ts';
+import { type FolderOptions, withFoldersOpened } from '../../scenarios/load/folders.ts';
 import { loadPlanSources, type PlanSource, type SourceOptions } from '../../scenarios/load/sources.ts';
 import { cutList } from '../../sim/kernel/numbers.ts';
 import { hasJava } from '../../sim/model/plan/java-clients.ts';
@@ -15,9 +15,9 @@ import { givenSeed, type SeedOptions } from './seeds.ts';
 export function scenariosIn(
   { stderr }: Terminal,
   names: readonly string[],
-  countsToo?: (file: string) => boolean,
+  options?: FolderOptions,
 ): readonly string[] {
-  const { scenarios, skipped, bases } = withFoldersOpened(names, countsToo);
+  const { scenarios, skipped, bases } = withFoldersOpened(names, options);
   if (skipped.length > 0)
     stderr.write(`note: skipped files that are not scenarios: ${printable(cutList(skipped, 5))}\n`);
   if (bases.length > 0)

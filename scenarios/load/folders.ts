@@ -1,6 +1,7 @@
 /** Finds the scenarios in the folders that `run` and `check` are given. */
 import { readdirSync } from 'node:fs';
 import { orElse } from '../../sim/kernel/errors.ts';
+import { nearestWord } from '../../sim/kernel/nearest-word.ts';
 import { readDocument, type ScenarioDocument } from '../format/bases.ts';
 import { namedPath } from '../format/library.ts';
 import { PROFILES } from '../fuzz/generator/profiles.ts';
@@ -16,20 +17,26 @@ interface NamedScenarios {
   readonly bases: readonly string[];
 }
 
-/**
- * Replaces each folder by the scenarios in it and below it, or else by the files that `countsToo` accepts. Throws
- * UsageError if a folder has neither.
- */
+/** Which files of a folder count although they don't look like scenarios. */
+export interface FolderOptions {
+  /** Accepts files in a folder that has no scenarios. */
+  readonly countsToo?: (file: string) => boolean;
+  /** The files that were scenarios before an edit. Skipping one would turn its failure into a pass. */
+  readonly known?: ReadonlySet<string>;
+}
+
+/** Replaces each folder by the scenarios in it and below it. Throws UsageError if a folder has no file that counts. */
 export function withFoldersOpened(
   names: readonly string[],
-  countsToo: (file: string) => boolean = () => false,
+  { countsToo = () => false, known }: FolderOptions = {},
 ): NamedScenarios {
+  const isScenario = (file: string): boolean => known?.has(file) === true || !isOtherYaml(file);
   const skipped: string[] = [];
   const all = names.flatMap((name) => {
     if (!isFolder(name)) return name;
     const found: string[] = [];
     const files = yamlFilesIn(name);
-    const counts = files.every(isOtherYaml) ? countsToo : (file: string) => !isOtherYaml(file);
+    const counts = files.some(isScenario) ? isScenario : countsToo;
     for (const file of files) (counts(file) ? found : skipped).push(file);
     if (found.length === 0)
       throw new UsageError(`the folder ${name} has no scenario (.yaml or .yml); name other files one by one`);
@@ -92,6 +99,9 @@ function isOtherYaml(path: string): boolean {
   // A fuzzing profile has `extends` too, but only with the name of a profile.
   const base = /^extends:[ \t]*['"]?([^\s'"]*)/m.exec(text)?.[1];
   if (base !== undefined && !PROFILES.some((profile) => profile === base)) return false;
+  // A scenario may have no other key than `extends`, so a misspelled one has to count too.
+  const pathKeys = text.match(/^\w+(?=:.*\.ya?ml\b)/gm) ?? [];
+  if (pathKeys.some((key) => nearestWord(key, ['extends']) !== undefined)) return false;
   const keys = text.match(/^(?!name:|description:)[\w-]+(?=:)/gm) ?? [];
   return keys.length > 0 && !keys.some((key) => /^(?:ensemble|servers|timeline|expect|duration)$/.test(key));
 }

@@ -1,6 +1,6 @@
 /** The scenarios of `run --watch`: which there are, which files each one reads, and how its last run ended. */
 import { BadInput, UsageError } from '../../../scenarios/io/errors.ts';
-import { displayPath } from '../../../scenarios/io/files.ts';
+import { displayPath, statOf } from '../../../scenarios/io/files.ts';
 import { canonicalPath } from '../../../scenarios/io/whole-file.ts';
 import { filesAmong } from '../../../scenarios/load/folders.ts';
 import {
@@ -53,6 +53,8 @@ export class Suite {
   readonly #reports: readonly string[];
   readonly #ofOptions: readonly string[];
   #notes = '';
+  /** The files among the arguments that existed at the last look, be they scenarios, bases or neither. */
+  #existing: ReadonlySet<string> = new Set();
 
   /** `patterns` are the arguments, with their wildcards. A file of `reports` is never an input, or it would loop. */
   constructor(
@@ -78,6 +80,7 @@ export class Suite {
       const changed = await this.#watched.nextChange(signal);
       if (changed.length === 0) break;
       const { scenarios: before, error } = this;
+      const existed = this.#existing;
       this.#find();
       const now = new Set(this.scenarios);
       const added = now.difference(new Set(before));
@@ -89,9 +92,10 @@ export class Suite {
       for (const scenario of affected) scenario.state = 'due';
       if (affected.length + removed.size > 0 || error?.message !== this.error?.message)
         return {
-          changed: changed.filter((name) => kept.some((one) => reads(one, name))),
-          added: [...added].map(({ name }) => name),
-          removed: [...removed].map(({ name }) => name),
+          // A folder's listing changes along with a file in it, which is the more useful name.
+          changed: changed.filter((name) => !name.endsWith('/') && kept.some((one) => reads(one, name))),
+          added: [...this.#existing.difference(existed)],
+          removed: [...existed.difference(this.#existing)],
           affected,
         };
     }
@@ -128,16 +132,22 @@ export class Suite {
     return { sources, problems: all('problems'), warnings: all('warnings'), errors: [...errors.values()] };
   }
 
+  #isReport(file: string): boolean {
+    return this.#reports.length > 0 && this.#reports.includes(canonicalPath(file));
+  }
+
   #files(): readonly string[] {
     return orElse([], () => filesAmong(this.#patterns.flatMap(pathsOf)));
   }
 
   /** Finds the scenarios again. Any edit may turn a file that was skipped into a scenario, or the other way round. */
   #find(): void {
-    for (const file of this.#files()) this.#watched.addFile(file);
+    const files = this.#files();
+    for (const file of files) this.#watched.addFile(file);
+    this.#existing = new Set(files.filter((file) => statOf(file) !== undefined && !this.#isReport(file)));
     const known = new Map(this.scenarios.map((one) => [one.name, one]));
     this.scenarios = [...new Set(this.#names())]
-      .filter((name) => this.#reports.length === 0 || !this.#reports.includes(canonicalPath(name)))
+      .filter((name) => !this.#isReport(name))
       .map((name) => known.get(name) ?? { name, state: 'due', inputs: new Set([displayPath(name)]) });
   }
 
@@ -150,6 +160,7 @@ export class Suite {
       const names = scenariosIn(
         { ...this.#deps, stderr: { ...stderr, write } },
         this.#patterns.flatMap(pathsOf),
+        { known: new Set(this.scenarios.map(({ name }) => name)) },
       );
       if (notes !== this.#notes) stderr.write(notes);
       this.#notes = notes;

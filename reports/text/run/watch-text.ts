@@ -9,7 +9,7 @@ export type ScenarioState = 'due' | 'broken' | 'failed' | 'passed';
 export interface Changes {
   /** The inputs of scenarios. */
   readonly changed: readonly string[];
-  /** These two list scenarios. */
+  /** These two list files in the watched folders and wildcards. */
   readonly added: readonly string[];
   readonly removed: readonly string[];
 }
@@ -29,7 +29,7 @@ export function changesText(changes: Changes, hasCancelled: boolean, { strong }:
 
 const LABELS = { broken: 'with errors', failed: 'failed', due: 'not run', passed: 'passed' } as const;
 
-/** `3 scenarios: 1 failed (a.yaml), 2 passed` */
+/** `Watching 3 scenarios: 1 failed (a.yaml), 2 passed` */
 export function statesText(
   scenarios: readonly { readonly name: string; readonly state: ScenarioState }[],
 ): string {
@@ -40,7 +40,7 @@ export function statesText(
   });
   return parts.length === 0
     ? 'No scenarios'
-    : `${counted(scenarios.length, 'scenario')}: ${parts.join(', ')}`;
+    : `Watching ${counted(scenarios.length, 'scenario')}: ${parts.join(', ')}`;
 }
 
 export const comparisonStateText = (hasPassed: boolean): string =>

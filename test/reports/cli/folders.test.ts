@@ -47,6 +47,14 @@ describe('zabsim run with a folder', () => {
     );
   });
 
+  it.each(['extend', 'Extends'])(
+    'reports a file with only a misspelled `%s`, instead of skipping it',
+    async (key) => {
+      const { status, stderr } = await zabsim('run all', { ...DISK, 'all/typo.yaml': `${key}: a.yaml\n` });
+      expect([status, stderr]).toEqual([2, expect.stringContaining('all/typo.yaml:1:1: error')]);
+    },
+  );
+
   it.each([
     ['--verbose', 3],
     ['--path /a', 3],

@@ -52,7 +52,10 @@ describe('zabsim run --watch', () => {
     });
     expect(rounds.map(scenariosIn)).toEqual(['quiet.yaml b.yaml', 'b.yaml']);
     expect(rounds[1]?.stderr).toContain('── changed b.yaml\n');
-    expect(states).toEqual(['✔ 2 scenarios: 2 passed.', '✘ 2 scenarios: 1 failed (b.yaml), 1 passed.']);
+    expect(states).toEqual([
+      '✔ Watching 2 scenarios: 2 passed.',
+      '✘ Watching 2 scenarios: 1 failed (b.yaml), 1 passed.',
+    ]);
     expect(status).toBe(1);
     const [first, , rerun] = rounds.flatMap(runsIn);
     const fresh = await zabsim(`run b.yaml --json --no-causes --seed ${first?.seed}`, {
@@ -100,11 +103,36 @@ describe('zabsim run --watch', () => {
     const { rounds, states, status } = await watching('quiet.yaml b.yaml --json', edits, {
       disk: { 'b.yaml': `nam: a\n${QUIET}` },
     });
-    const broken = '✘ 2 scenarios: 1 with errors (b.yaml), 1 passed.';
-    expect(states).toEqual([broken, broken, '✔ 2 scenarios: 2 passed.', broken]);
+    const broken = '✘ Watching 2 scenarios: 1 with errors (b.yaml), 1 passed.';
+    expect(states).toEqual([broken, broken, '✔ Watching 2 scenarios: 2 passed.', broken]);
     expect(rounds.map(scenariosIn)).toEqual(['quiet.yaml', '', 'b.yaml', '']);
     expect(rounds[0]?.stderr).toContain('b.yaml:1:1: error');
     expect(status).toBe(2);
+  });
+
+  it('keeps watching a scenario that an edit has made unrecognizable, instead of passing without it', async () => {
+    const { states, status } = await watching('suite', [save('suite/b.yaml', 'x: [')], {
+      disk: { 'suite/a.yaml': QUIET, 'suite/b.yaml': FAILING },
+    });
+    expect([states[1], status]).toEqual([
+      '✘ Watching 2 scenarios: 1 with errors (suite/b.yaml), 1 passed.',
+      2,
+    ]);
+  });
+
+  it('does not call a base added or removed when only its own base is deleted and restored', async () => {
+    const edits = [() => rmSync('root.yaml'), save('root.yaml', QUIET)];
+    const { rounds } = await watching('suite', edits, {
+      disk: {
+        'root.yaml': QUIET,
+        'suite/base.yaml': 'extends: ../root.yaml\n',
+        'suite/a.yaml': 'extends: base.yaml\n',
+      },
+    });
+    expect(rounds.flatMap(({ stderr }) => stderr.match(/^── .*/m) ?? [])).toEqual([
+      '── changed root.yaml',
+      '── changed root.yaml',
+    ]);
   });
 
   it('cancels a run for a newer edit, and reports nothing of the cancelled run', async () => {
@@ -122,7 +150,7 @@ describe('zabsim run --watch', () => {
     expect(rounds).toMatchObject([
       {
         stderr: expect.stringContaining('── changed a.yaml (the unfinished runs are cancelled)') as string,
-        state: '✔ 1 scenario: 1 passed.',
+        state: '✔ Watching 1 scenario: 1 passed.',
       },
     ]);
     expect(`${rounds[0]?.stdout}${files.get('out.xml')}`).not.toMatch(/interrupted|stopped/i);
@@ -163,8 +191,8 @@ describe('zabsim run --watch', () => {
       disk: { 'a.yaml': FAILING },
     });
     expect(states).toEqual([
-      '✘ 2 scenarios: 1 failed (a.yaml), 1 not run (quiet.yaml).',
-      '✔ 2 scenarios: 2 passed.',
+      '✘ Watching 2 scenarios: 1 failed (a.yaml), 1 not run (quiet.yaml).',
+      '✔ Watching 2 scenarios: 2 passed.',
     ]);
   });
 
