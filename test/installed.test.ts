@@ -41,6 +41,7 @@ const FILES = {
     import { fc } from 'zabsim/fast-check';
     import * as own from 'fast-check';
     console.log(createRequire(import.meta.url)('zabsim').simulate === simulate, fc.property === own.property);`,
+  'ann.yaml': 'ensemble: { servers: 1 }\nclients: { ann: {} }\nduration: 3s',
   'second/package.json': '{}',
   'mapped.json':
     blocksOf('reports/manual/api.md').find(({ text }) => text.includes('moduleNameMapper'))?.text ?? '',
@@ -169,6 +170,8 @@ describe('the installed package', () => {
           returns: '',
           forgets: ADD_AWAIT,
           'forgets a false one': ADD_AWAIT,
+          'forgets one with client code': expect.stringContaining('`await`') as string,
+          'follows that one': '',
           concurrent: '',
           'concurrent and quick': '',
           samples: '',

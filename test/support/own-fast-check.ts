@@ -14,7 +14,7 @@ export function headOf(format: 'cjs' | 'mjs', fcFrom: string, runner = ''): stri
   ].join('\n');
 }
 
-/** The tests. `arbitrary` is the code of the arbitrary in the tests that forget `await`. */
+/** The tests. `arbitrary` is the code of the arbitrary in the tests that forget `await`. They need `ann.yaml`. */
 export const testsWith = (arbitrary: string): string => `
 const holds = fc.property(${arbitrary}, ({ plan, seed }) => !plan || simulate(plan, { seed }).verdict === 'kept');
 const options = { numRuns: 1, seed: 1 };
@@ -27,6 +27,14 @@ test('samples', async () => { await fc.sample(fc.tuple(faultsAround('first', { a
 test('counts', async () => { await fc.statistics(faultsAround('first', { ann() {} }), () => 'any', options); });
 test('shrinks', () => fc.assert(fc.property(faultsAround('first', { ann() {} }), ({ plan }) =>
   plan.timeline.every(({ fault }) => fault.kind !== 'expire')), { seed: 1 }));
+const clients = { ann: (zk) => zk.create('/own', '', 0).catch(() => {}) };
+const withCode = fc.property(faultsAround('ann.yaml', clients), async ({ plan, seed }) => {
+  void (await simulate(plan, { seed, clients })).verdict;
+});
+test('forgets one with client code', () => { fc.assert(withCode, { numRuns: 50, seed: 1 }); });
+test('follows that one', async () => {
+  for (const seed of [1, 2, 3]) void (await simulate('ann.yaml', { seed, clients })).verdict;
+});
 test('forgets a false one', () => { fc.assert(fc.property(${arbitrary}, () => false), { endOnFailure: true }); });
 `;
 

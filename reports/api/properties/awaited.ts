@@ -8,7 +8,7 @@ import { endOfOneTest, endOfTest, type TestEnd } from '../test-end.ts';
 import { drawIn } from './property-runs.ts';
 
 const NOT_AWAITED =
-  'the test has not waited for `fc.assert`, which returns a Promise even for a synchronous property. Add `await` before `fc.assert(…)`, and make the test `async`';
+  "the test has ended without waiting for `fc.assert`, which returns a Promise even for a synchronous property. Add `await` before `fc.assert(…)` if it's missing, and make the test `async`";
 
 /** Captured early, because a test may install fake timers. */
 const { setImmediate } = timers;
@@ -33,19 +33,22 @@ class Complaint {
   }
 }
 
-/** True while `mustBeAwaited` calls `fc.assert`, which then needs no `awaitPlugin`. */
-let isGuarded = false;
+/** Set while `mustBeAwaited` calls `fc.assert`, so that `awaitPlugin` makes no second complaint. */
+let ofAssert: Complaint | undefined;
 
 /** Calls `assert`, and fails the test unless it uses the returned Promise, as `await`, `return` and `catch` do. */
 export function mustBeAwaited(assert: () => Promise<void>): Promise<void> {
+  const complaint = new Complaint(endOfOneTest() ?? endOfTest());
   let asserted: Promise<void>;
-  isGuarded = true;
+  ofAssert = complaint;
   try {
     asserted = assert();
+  } catch (error) {
+    complaint.withdraw();
+    throw error;
   } finally {
-    isGuarded = false;
+    ofAssert = undefined;
   }
-  const complaint = new Complaint(endOfOneTest() ?? endOfTest());
   // An unhandled rejection can crash Jest before it prints its report. So it's only the last resort.
   void asserted.catch(async (cause: unknown) => {
     await setImmediate();
@@ -62,26 +65,33 @@ export function mustBeAwaited(assert: () => Promise<void>): Promise<void> {
 }
 
 /**
- * Guards an `assert` that the test has imported from `fast-check` itself, if its property has a generated run. A plugin
- * never sees the Promise of `assert`. So it keeps that Promise pending until the event loop's next turn, and fails the
- * test if the test ends first.
+ * Stops a property whose test has failed for not awaiting it. Its further runs would count as runs of later tests, and
+ * fail those too.
+ *
+ * It also guards an `assert` that the test has imported from `fast-check` itself, if its property has a generated run.
+ * A plugin never sees the Promise of `assert`. So it keeps that Promise pending until the event loop's next turn, and
+ * fails the test if the test ends first.
  */
 export function awaitPlugin(): fc.PluginInstance<unknown> {
-  if (isGuarded) return {};
-  let complaint: Complaint | undefined;
+  const isGuarded = ofAssert !== undefined;
+  let complaint = ofAssert;
   return {
     decorateRun: (run) => (values, context) => {
+      if (complaint?.isReported) return never();
       const end = complaint === undefined && drawIn(values) && endOfOneTest();
       if (end) complaint = new Complaint(end);
       return run(values, context);
     },
-    afterAll: () => complaint && withdrawInNextTurn(complaint),
+    onAllRunsComplete: () => (complaint?.isReported ? never() : undefined),
+    afterAll: () => (isGuarded ? undefined : complaint && withdrawInNextTurn(complaint)),
   };
 }
 
+/** Leaves an abandoned `assert` pending. If it went on and rejected, Jest could crash before it prints its report. */
+const never = (): Promise<never> => Promise.withResolvers<never>().promise;
+
 async function withdrawInNextTurn(complaint: Complaint): Promise<void> {
   await setImmediate();
-  // Nothing waits for `assert` then. If it went on and rejected, Jest could crash before it prints its report.
-  if (complaint.isReported) await Promise.withResolvers().promise;
+  if (complaint.isReported) await never();
   complaint.withdraw();
 }
