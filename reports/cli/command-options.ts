@@ -54,10 +54,7 @@ const varyOption = (): Option =>
 export const run = (command: Command): Command =>
   runOptions(
     command
-      .argument(
-        '[scenario...]',
-        'a scenario file, a folder with such files, or a name that `zabsim list` shows',
-      )
+      .argument('[scenario...]', 'a file, a folder, or a name from `zabsim list`')
       .optionsGroup(USUAL_OPTIONS)
       .addOption(seedOption('that of a failure file, or else ZABSIM_SEED, or else a random one'))
       .addOption(option('--seeds <first..last>', 'run each of these seeds: 1..100', seedRange, 'seed'))
@@ -65,12 +62,7 @@ export const run = (command: Command): Command =>
       .option(...CONFIG)
       .option(...TIMELINE)
       .option(...VERBOSE)
-      .addOption(
-        new Option(
-          '--watch',
-          'run a scenario again whenever one of its files changes, until Ctrl-C',
-        ).conflicts('swarm'),
-      )
+      .addOption(new Option('--watch', 'rerun each scenario when its files change').conflicts('swarm'))
       .optionsGroup('Many runs and random scenarios:')
       .addOption(varyOption().conflicts('swarm'))
       .option(
