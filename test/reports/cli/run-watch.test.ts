@@ -129,7 +129,7 @@ describe('zabsim run --watch', () => {
         'suite/a.yaml': 'extends: base.yaml\n',
       },
     });
-    expect(rounds.flatMap(({ stderr }) => stderr.match(/^── .*/m) ?? [])).toEqual([
+    expect(rounds.flatMap(({ stderr }) => /^── .*/m.exec(stderr) ?? [])).toEqual([
       '── changed root.yaml',
       '── changed root.yaml',
     ]);
