@@ -102,11 +102,13 @@ export function overviewTests(driver: PageDriver): void {
     let command: EndedInFolder;
     beforeAll(async () => void (command = await open(name)));
 
-    it("begins with the terminal's first line, in red if the command has failed, and names the release", async () => {
+    it("begins with the terminal's answer, in red if the command has failed, and names the release", async () => {
       const shown = (await headline().textContent()) ?? '';
-      const [firstLine = ''] = command.stdout.split('\n');
+      // `downtime` prints its figures while it measures them, and its answer below them.
+      const answer = command.stdout.replace(/^Failure .*?\n\n/s, '');
+      const [firstLine = ''] = answer.split('\n');
       expect(shown.slice(0, firstLine.length)).toBe(firstLine);
-      expect(command.stdout.replace(/\s+/g, ' ').slice(0, shown.length)).toBe(shown);
+      expect(answer.replace(/\s+/g, ' ').slice(0, shown.length)).toBe(shown);
       const isRed = (await headline().getAttribute('data-tone')) === 'bad';
       expect([isRed, command.status]).toEqual(name.includes('fail') ? [true, 1] : [false, 0]);
       expect(await region('What was tested').textContent()).toMatch(
@@ -193,8 +195,13 @@ export function overviewTests(driver: PageDriver): void {
     await headline().waitFor();
     const rows = await region('Failures').locator('tbody tr').all();
     const cells = await Promise.all(rows.map((row) => row.locator('th, td').allTextContents()));
-    const table = stdout.split('\n\n').find((block) => block.startsWith('Failure ')) ?? '';
-    const printed = table.split('\n').map((line) => line.split(/ {2,}/));
+    const rowsOf = (heading: string): string[][] => {
+      const table = stdout.split('\n\n').find((block) => block.startsWith(heading)) ?? '';
+      return table.split('\n').map((line) => line.split(/ {2,}/));
+    };
+    // The terminal has the deciding settings in a second table.
+    const deciders = rowsOf('After ');
+    const printed = rowsOf('Failure ').map((row, index) => [...row, deciders[index]?.[1]]);
     const shown = cells.map((row) => row.slice(0, 5).map((cell) => cell.replaceAll('\n', ', ')));
     // The page has the worst row first.
     expect(new Set(shown)).toEqual(new Set(printed.slice(1)));
