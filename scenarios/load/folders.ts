@@ -1,7 +1,7 @@
 /** Finds the scenarios in the folders that `run` and `check` are given. */
 import { readdirSync } from 'node:fs';
+import leven from 'leven';
 import { orElse } from '../../sim/kernel/errors.ts';
-import { nearestWord } from '../../sim/kernel/nearest-word.ts';
 import { readDocument, type ScenarioDocument } from '../format/bases.ts';
 import { namedPath } from '../format/library.ts';
 import { PROFILES } from '../fuzz/generator/profiles.ts';
@@ -50,7 +50,7 @@ export function withFoldersOpened(
 export const filesAmong = (names: readonly string[]): readonly string[] =>
   names.flatMap((name) => (isFolder(name) ? yamlFilesIn(name) : name));
 
-/** A scenario of the library wins over a folder with its name. */
+/** Whether the argument names a folder. A library scenario with the same name takes precedence. */
 const isFolder = (name: string): boolean =>
   statOf(name)?.isDirectory() === true && namedPath(name) === undefined;
 
@@ -99,9 +99,22 @@ function isOtherYaml(path: string): boolean {
   // A fuzzing profile has `extends` too, but only with the name of a profile.
   const base = /^extends:[ \t]*['"]?([^\s'"]*)/m.exec(text)?.[1];
   if (base !== undefined && !PROFILES.some((profile) => profile === base)) return false;
-  // A scenario may have no other key than `extends`, so a misspelled one has to count too.
-  const pathKeys = text.match(/^\w+(?=:.*\.ya?ml\b)/gm) ?? [];
-  if (pathKeys.some((key) => nearestWord(key, ['extends']) !== undefined)) return false;
   const keys = text.match(/^(?!name:|description:)[\w-]+(?=:)/gm) ?? [];
+  if (keys.some(isMisspelled)) return false;
   return keys.length > 0 && !keys.some((key) => /^(?:ensemble|servers|timeline|expect|duration)$/.test(key));
+}
+
+const TELLING_KEYS = ['extends', 'ensemble', 'timeline', 'duration'];
+
+const lettersOf = (word: string): string => word.split('').sort().join('');
+
+/**
+ * Whether the key is a scenario's key with one wrong letter or with swapped letters, such as `extend` or `ensembel`.
+ * `nearestWord` is too lenient here: it would take another tool's `pipeline` for `timeline`.
+ */
+function isMisspelled(key: string): boolean {
+  const lower = key.toLowerCase();
+  const resembles = (right: string): boolean =>
+    leven(lower, right) <= 1 || lettersOf(lower) === lettersOf(right);
+  return !TELLING_KEYS.includes(key) && TELLING_KEYS.some(resembles);
 }

@@ -47,11 +47,23 @@ describe('zabsim run with a folder', () => {
     );
   });
 
-  it.each(['extend', 'Extends'])(
-    'reports a file with only a misspelled `%s`, instead of skipping it',
+  it.each([
+    'extend: a.yaml',
+    'Extends: a.yaml',
+    'extend: [a]',
+    'extend: paused-leader',
+    'ensembel: {}',
+    'durration: 3s',
+  ])('reports a file with only the misspelled key in `%s`, instead of skipping it', async (text) => {
+    const { status, stderr } = await zabsim('run all', { ...DISK, 'all/typo.yaml': `${text}\n` });
+    expect([status, stderr]).toEqual([2, expect.stringContaining('all/typo.yaml:1:1: error')]);
+  });
+
+  it.each(['pipeline', 'migration', 'extensions'])(
+    "skips another tool's file with the key `%s`",
     async (key) => {
-      const { status, stderr } = await zabsim('run all', { ...DISK, 'all/typo.yaml': `${key}: a.yaml\n` });
-      expect([status, stderr]).toEqual([2, expect.stringContaining('all/typo.yaml:1:1: error')]);
+      const { stderr } = await zabsim('check all', { ...DISK, 'all/other.yaml': `${key}: 1\n` });
+      expect(stderr).toMatch(/skipped files that are not scenarios: .*all\/other\.yaml/);
     },
   );
 
