@@ -72,7 +72,7 @@ export async function writePage(): Promise<void> {
   const engine = await pageScript('engine/worker.ts');
   const editor = await pageScript('editor/editor.ts', 'zabsimEditor');
   const main = await pageScript('app/main.tsx');
-  // These two texts change where a browser ends a script element.
+  // Inside an inline script, `</script` or `<!--` would make the browser end the element in the wrong place.
   if (/<\/script|<!--/i.test(main.code))
     throw new Error('the script of the page contains "</script" or "<!--"');
   write('dist/page.licences.txt', licencesOf([engine, editor, main]));

@@ -8,7 +8,7 @@ import { displayPath, statOf } from '../../../scenarios/io/files.ts';
 
 /** The shortest pause between polls. A warm rerun takes about a tenth of a second, so a longer one would show. */
 const POLL_MS = 20;
-/** With many files, a pause is this many times as long as the last poll, so that waiting takes little CPU. */
+/** The pause between polls is this many times as long as a poll, so that watching many files takes little CPU. */
 const PAUSE_PER_POLL = 30;
 const LONGEST_PAUSE_MS = 2000;
 /** A change counts once the inputs have stayed the same this long. Many editors empty a file before they write it. */

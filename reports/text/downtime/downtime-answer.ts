@@ -31,7 +31,7 @@ export const openingTexts = (table: DowntimeTable): readonly string[] => [
   ...standstillTexts(table),
 ];
 
-/** Warnings that the simulation may differ from the user's servers. They come first. */
+/** Warnings that the simulation may differ from the user's servers. The report prints them above its figures. */
 export const cautions = ({ setup: { assumed = [], settingsOf } }: DowntimeTable): readonly string[] => [
   ...assumed.slice(0, 1).map((text) => `${text}: see the warnings.`),
   ...(settingsOf === undefined ? [] : [unequalText(settingsOf)]),

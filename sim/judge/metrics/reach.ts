@@ -3,7 +3,7 @@ import type { Injection } from '../../world/faults/fault-runner.ts';
 import type { Network } from '../../world/network/network.ts';
 
 /**
- * Tells whether any client can reach a server. A client that is cut off from everybody is ignored, as if it had
+ * Tells whether any client can reach a server. A client that is cut off from everyone is ignored, as if it had
  * crashed, because it says nothing about the ensemble.
  *
  * An answer may take a look at every client, and it's needed after every event of a client. So answers are kept until a
@@ -13,7 +13,7 @@ export class Reach {
   readonly #network: Network;
   readonly #clients: readonly Party[];
   readonly #injections: readonly Injection[];
-  /** The `isolate` faults that may still last, among the first `#seenInjections` faults of the run. */
+  /** The `isolate` faults that were active at the last update. */
   #isolations: readonly Injection[] = [];
   #seenInjections = 0;
   #isolated: ReadonlySet<Party> = new Set();

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { ZooKeeperError } from '../../../../sim/user-code/npm-client/constants.ts';
 
 describe('the stack of a ZooKeeperError', () => {
-  it('is that of the call, and is not formatted before somebody reads it', () => {
+  it('points to the user call, and is only formatted when it is read', () => {
     let reads = 0;
     const get = (): string => `Error\n    at read ${++reads}`;
     const error = new ZooKeeperError(-101, Object.defineProperty(new Error(), 'stack', { get }));
