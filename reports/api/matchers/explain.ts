@@ -21,7 +21,8 @@ import { UNWRAPPED } from '../../text/explanations/znode-history-text.ts';
 import { STRICT_DOUBTS } from '../warnings.ts';
 import { FORGOTTEN_AWAIT, originOf } from '../origin.ts';
 import { drawOf } from './property.ts';
-import { reproduction, runningTest, type RunningTest } from './reproduction.ts';
+import { reproduction } from './reproduction.ts';
+import { runningTest, type RunningTest } from '../runners/running-test.ts';
 
 export interface ExplainOptions {
   /**

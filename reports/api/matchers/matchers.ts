@@ -1,7 +1,8 @@
 import { nearestWord } from '../../../sim/kernel/nearest-word.ts';
 import { isPromise, PROMISES, promiseWords } from '../../../sim/judge/checkers/promise-names.ts';
 import { isBroken, type PromiseResult, type RunResult } from '../../../sim/model/trace/result.ts';
-import { reproduction, type RunningTest } from './reproduction.ts';
+import { reproduction } from './reproduction.ts';
+import { type RunningTest } from '../runners/running-test.ts';
 import { clockTime, fromMs } from '../../../sim/kernel/time.ts';
 import { untestedLines } from '../../text/run/outcome-text.ts';
 import { originOf } from '../origin.ts';

@@ -1,6 +1,4 @@
-import { hash } from 'node:crypto';
-import { mkdirSync } from 'node:fs';
-import { dirname, isAbsolute, relative } from 'node:path';
+import { isAbsolute } from 'node:path';
 import {
   nodeCommand,
   testCommand,
@@ -8,49 +6,18 @@ import {
   repeatLines,
   type Shell,
 } from '../../text/run/reproduce.ts';
-import { writeScenario } from '../../../scenarios/format/scenario.ts';
-import type { RunPlan } from '../../../sim/model/plan/plan.ts';
 import type { RunResult } from '../../../sim/model/trace/result.ts';
 import { chosenZone } from '../../../sim/user-code/runtime/virtual-locale.ts';
-import { CannotWrite, writeWhole, writing } from '../../../scenarios/io/whole-file.ts';
 import { originOf } from '../origin.ts';
+import type { RunningTest } from '../runners/running-test.ts';
+import { failureFilePath, fromHere, NEEDS_FILE, savedLines } from './failure-file.ts';
 import { localeHint } from './locale-hint.ts';
-import { type Draw, drawOf, noteTimeLimit, runningTask, type VitestTask } from './property.ts';
+import { type Draw, drawOf, noteTimeLimit, runningTask } from './property.ts';
 import { givenToken, REPEAT, tokenOfDraw, tokenOfTest, WITHOUT_PROPERTY } from './repeat-token.ts';
-import { UsageError } from '../../../scenarios/io/errors.ts';
-import { joinPath, withSlashes } from '../../../scenarios/io/files.ts';
 import { failuresOfRun, recordingOf } from '../../../scenarios/explain/replay/recording.ts';
 import { scenarioHash } from '../../../scenarios/explain/replay/token-plan.ts';
 import { failedAgainText, type Recording } from '../../text/commands/repeated-test-text.ts';
 import { repeatOfRun } from '../../text/run/run-token.ts';
-
-const FAILURES = '.zabsim/failures';
-
-interface SavedRun {
-  readonly scenario: string;
-  readonly seed: string;
-  readonly fingerprint: string;
-}
-
-/** The test that has failed. Failure files are named after the test. */
-export interface RunningTest {
-  readonly testPath?: string | undefined;
-  readonly currentTestName?: string | undefined;
-  readonly task?: VitestTask | undefined;
-  /** The matcher is negated with `not`. */
-  readonly isNot?: boolean | undefined;
-  /** The parent of the folder `.zabsim`. By default the current folder. */
-  readonly folder?: string;
-}
-
-/** Asks the `expect` of Vitest or Jest, without importing either. Other runners do not say which test runs. */
-export function runningTest(): RunningTest {
-  const globals = globalThis as unknown as Record<
-    string | symbol,
-    { getState?: () => RunningTest } | undefined
-  >;
-  return (globals[Symbol.for('expect-global')] ?? globals.expect)?.getState?.() ?? {};
-}
 
 /**
  * Returns the lines that say how to repeat a run, and saves a run that no scenario file describes. `promise` is the
@@ -117,8 +84,6 @@ function recordingOfTest(seed: string | undefined): Recording | undefined {
 
 const OWN_SHELL: Shell = process.platform === 'win32' ? 'windows' : 'sh';
 
-const NEEDS_FILE = '# needs the saved file';
-
 /** The command that repeats the test, for sh and for Windows: a failure from CI is often repeated on another OS. */
 function commandLines(
   test: RunningTest,
@@ -141,22 +106,6 @@ function commandLines(
       : []),
   ];
 }
-
-/** Saves the failure file, and says where. A write error becomes a line, so that it does not hide the failure. */
-function savedLines(plan: RunPlan, file: SavedRun, test: RunningTest): string {
-  const header = `From the test: ${test.currentTestName ?? plan.name}\nThe same run (fingerprint ${file.fingerprint}): ${repeatCommand('run', file)}`;
-  try {
-    writing(file.scenario, () => mkdirSync(dirname(file.scenario), { recursive: true }));
-    writeWhole(file.scenario, writeScenario(plan, header));
-  } catch (error) {
-    if (!(error instanceof CannotWrite || error instanceof UsageError)) throw error;
-    return `  the run was not saved: ${error.message}`;
-  }
-  const view = repeatCommand('view', plan.recorded?.seed === file.seed ? { scenario: file.scenario } : file);
-  return `  saved  ${file.scenario}\n  view   ${view}  ${NEEDS_FILE}`;
-}
-
-const fromHere = (path: string): string => withSlashes(relative('', path));
 
 /** Makes a path inside the current folder relative, so that a printed command also works in another checkout. */
 function inProject(path: string): string {
@@ -213,15 +162,3 @@ function commandOfTest({ testPath, currentTestName }: RunningTest, shell: Shell)
   );
   return nodeCommand([...options, '--test', file]);
 }
-
-/**
- * Returns one path per test and promise. While fast-check shrinks, each failure overwrites the file, so the smallest
- * one remains. Tests without a name get one file per run, so that they do not overwrite each other's files.
- */
-function failureFilePath(run: string, test: RunningTest, promise = 'test'): string {
-  const id = JSON.stringify([fromHere(test.testPath ?? process.argv[1] ?? ''), test.currentTestName ?? run]);
-  return joinPath(test.folder ?? '', FAILURES, `${hash('sha256', id).slice(0, 8)}-${fileName(promise)}.yaml`);
-}
-
-/** The user's own checks may have any name, so characters that are unsafe in a file name are replaced. */
-const fileName = (promise: string): string => promise.toLowerCase().replace(/[^a-z0-9]+/g, '-');

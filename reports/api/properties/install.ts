@@ -4,7 +4,7 @@ import { resolve } from 'node:path';
 import { getCallSites } from 'node:util';
 import * as fc from 'fast-check';
 import { orElse } from '../../../sim/kernel/errors.ts';
-import { runningTest } from '../matchers/reproduction.ts';
+import { runningTest } from '../runners/running-test.ts';
 import { awaitPlugin } from './awaited.ts';
 import { plugin } from './plugin.ts';
 import { reportPlugin } from './report-plugin.ts';

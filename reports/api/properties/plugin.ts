@@ -8,25 +8,18 @@ import * as fc from 'fast-check';
 import { Series } from '../../../scenarios/series/series.ts';
 import { orElse } from '../../../sim/kernel/errors.ts';
 import { hasFailure, failed, type PartOutcome } from '../../../sim/model/trace/outcome.ts';
-import { untestedLines } from '../../text/run/outcome-text.ts';
 import { unreadText } from '../matchers/explain.ts';
 import { type PropertyRun, type Draw, type PropertyTotals, signalOfTest } from '../matchers/property.ts';
-import { givenToken, REPEAT, WITHOUT_PROPERTY } from '../matchers/repeat-token.ts';
-import { runningTest } from '../matchers/reproduction.ts';
-import { FORGOTTEN_AWAIT, originOf } from '../origin.ts';
-import { makeCodeControl } from '../code-controls.ts';
-import { endOfTest } from '../test-end.ts';
-import { applyVerdict, type Repeat, TestOfTest, type TestVerdict } from '../test-of-test.ts';
+import { runningTest } from '../runners/running-test.ts';
+import { originOf } from '../origin.ts';
+import { type Repeat, TestOfTest } from '../test-of-test.ts';
 import { drawIn, DRAWS } from './property-runs.ts';
 import { hasPassed } from './search-plugin.ts';
-import { noLongerAppliesText } from '../../../scenarios/stored/saved-runs.ts';
 import { counted } from '../../../sim/kernel/numbers.ts';
-import { briefPassText } from '../../text/seeds/sabotage-text.ts';
-import { named, print } from './print.ts';
+import { print } from './print.ts';
 import { saveFailure } from './saved-failures.ts';
-import { courseOf, hasStruck } from '../../../scenarios/explain/replay/recording.ts';
-import { passedRepeatText } from '../../text/commands/repeated-test-text.ts';
-import type { Repeated } from './repeated-first.ts';
+import { judgePassed } from './passed-property.ts';
+import { checkRepeat, tellPassedRepeat, useRepeat } from './repeats.ts';
 
 const MORE_TIME = 'Give it a longer time limit, or fewer runs.';
 
@@ -87,7 +80,10 @@ export function plugin(): fc.PluginInstance<unknown> {
     onAllRunsComplete(details) {
       signal?.removeEventListener('abort', tellProgress);
       const { counterexample } = details;
-      if (hasDrawn && hasPassed(details)) return judgePassed(details, property);
+      if (hasDrawn && hasPassed(details)) {
+        checkRepeat();
+        return judgePassed(details, property);
+      }
       const draw = drawIn(counterexample);
       if (draw === undefined) return undefined;
       draw.attempt = attempts.get(counterexample as object) ?? draw.attempt;
@@ -116,76 +112,6 @@ const repeatOf =
       ? [...outcomes, OWN_ASSERTION]
       : outcomes;
   };
-
-/** Throws if a passed property has left something untested. Not called if it has only repeated a recorded run. */
-function judgePassed({ numRuns }: fc.RunDetails<unknown>, property: PropertyTotals): Promise<void> | void {
-  checkRepeat();
-  if (property.running > 0) throw new TypeError(`the property has ended before its runs; ${FORGOTTEN_AWAIT}`);
-  if (property.series.canBeControlled) return judgeCode(property, numRuns);
-  tellLast(verdictOfRuns(property, numRuns), property, numRuns);
-}
-
-async function judgeCode(property: PropertyTotals, runs: number): Promise<void> {
-  const { series, testOfTest } = property;
-  const controls = await series.control(makeCodeControl);
-  tell(verdictOfRuns(property, runs), property);
-  tellLast(await testOfTest.judge({ parts: series.parts, controls }), property, runs);
-}
-
-function tellLast({ lines = [], ...verdict }: TestVerdict, property: PropertyTotals, runs: number): void {
-  const [search] = property.searches;
-  if (search?.isBrief !== true) return tell({ ...verdict, lines }, property);
-  tell(verdict, property);
-  print(briefPassText(runs, search.faults, lines, verdict.isUnrepeatable === true), runningTest());
-}
-
-function verdictOfRuns({ series, searches }: PropertyTotals, runs: number): TestVerdict {
-  const spots = [...searches].map(({ blindSpots }) => blindSpots);
-  const untested = [...series.verdict.untested, ...spots.flatMap(({ outOfReach }) => outOfReach)];
-  const withoutLock = series.parts
-    .filter(({ needsNoLock }) => needsNoLock)
-    .map(
-      ({ name }) =>
-        `${name} holds even if the clients cannot coordinate; does each client have values of its own?`,
-    );
-  return {
-    ...(untested.length > 0 && { flaw: untestedLines(untested, runs).join('\n') }),
-    doubts: [...spots.flatMap(({ remarks }) => remarks), ...withoutLock],
-  };
-}
-
-function tell(verdict: TestVerdict, { isStrict }: PropertyTotals): void {
-  const test = runningTest();
-  for (const line of verdict.lines ?? []) print(line, test);
-  applyVerdict(verdict, isStrict, (text) => named(text, test));
-}
-
-/** The last value of ZABSIM_REPEAT that a property has repeated. */
-let usedRepeat: string | undefined;
-/** Each of these functions withdraws the failure of a test whose property has not used ZABSIM_REPEAT. */
-const unusedRepeats: (() => void)[] = [];
-
-function useRepeat(): void {
-  usedRepeat = process.env[REPEAT];
-  for (const withdraw of unusedRepeats.splice(0)) withdraw();
-}
-
-/** Prints what the pass of the repeated run means. The property then goes on with new runs. */
-function tellPassedRepeat({ plan, attempt: { result } }: Draw, { recorded }: Repeated): void {
-  const course = result && courseOf(plan, result);
-  if (recorded.file === undefined) print(passedRepeatText(recorded, course));
-  else if (course !== undefined && !hasStruck(course, recorded))
-    print(noLongerAppliesText(recorded.file, 'its faults no longer take effect'), runningTest());
-}
-
-const UNUSED_REPEAT = `no property has used ${REPEAT} so far, so new runs were generated. It is for a property with another scenario or other clients`;
-
-/** Fails if no property has used ZABSIM_REPEAT. A later one may, so that is decided as the test or the process ends. */
-function checkRepeat(): void {
-  const { [REPEAT]: given = '' } = process.env;
-  if (given === '' || given === usedRepeat || givenToken()?.test === WITHOUT_PROPERTY) return;
-  unusedRepeats.push(endOfTest().failWith(() => UNUSED_REPEAT));
-}
 
 /** The property's arguments as ZABSIM_REPEAT records them. Undefined if one is missing or has the wrong type. */
 function repeatedValues(drawn: unknown): readonly unknown[] | undefined {

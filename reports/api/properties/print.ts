@@ -1,5 +1,5 @@
 import { printable } from '../../text/layout/display-width.ts';
-import type { RunningTest } from '../matchers/reproduction.ts';
+import type { RunningTest } from '../runners/running-test.ts';
 
 export const named = (text: string, { currentTestName }: RunningTest = {}): string =>
   currentTestName ? `${printable(currentTestName)}: ${text}` : text;

@@ -11,7 +11,8 @@ import {
   shrinking,
   SHRINKING_STOPPED,
 } from '../matchers/property.ts';
-import { repetition, runningTest } from '../matchers/reproduction.ts';
+import { repetition } from '../matchers/reproduction.ts';
+import { runningTest } from '../runners/running-test.ts';
 import { type AimedRun, withLazyPlan } from './aimed-runs.ts';
 import type { Repeated, RepeatedRun } from './repeated-first.ts';
 

@@ -3,7 +3,8 @@ import * as fc from 'fast-check';
 import { asError } from '../../../sim/kernel/errors.ts';
 import { explain } from '../matchers/explain.ts';
 import { type Draw, shrinking, SHRINKING_STOPPED } from '../matchers/property.ts';
-import { repetition, runningTest } from '../matchers/reproduction.ts';
+import { repetition } from '../matchers/reproduction.ts';
+import { runningTest } from '../runners/running-test.ts';
 import { drawIn } from './property-runs.ts';
 
 export const reportPlugin = (): fc.PluginInstance<unknown> => ({

@@ -3,7 +3,7 @@ import { Series } from '../../../scenarios/series/series.ts';
 import type { RunResult } from '../../../sim/model/trace/result.ts';
 import { untestedLines } from '../../text/run/outcome-text.ts';
 import type { Draw } from '../matchers/property.ts';
-import { runningTest } from '../matchers/reproduction.ts';
+import { runningTest } from '../runners/running-test.ts';
 import type { TestEnd } from '../test-end.ts';
 
 interface Sample {

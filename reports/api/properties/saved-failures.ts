@@ -11,7 +11,7 @@ import { readToken } from '../../../scenarios/stored/token.ts';
 import type { RunPlan } from '../../../sim/model/plan/plan.ts';
 import type { Draw } from '../matchers/property.ts';
 import { repeatedPlan, tokenOfDraw } from '../matchers/repeat-token.ts';
-import { type RunningTest, runningTest } from '../matchers/reproduction.ts';
+import { type RunningTest, runningTest } from '../runners/running-test.ts';
 import { print } from './print.ts';
 import type { RepeatedRun } from './repeated-first.ts';
 

@@ -1,6 +1,6 @@
 /** A fast-check plugin that lets `faultsAround` learn from a property's runs, and prints what the faults have hit. */
 import type * as fc from 'fast-check';
-import { runningTest } from '../matchers/reproduction.ts';
+import { runningTest } from '../runners/running-test.ts';
 import { print } from './print.ts';
 import { generateFor, observedBefore, type Searches } from './search.ts';
 

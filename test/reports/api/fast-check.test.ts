@@ -14,7 +14,7 @@ import {
   type RunResult,
   simulate,
 } from '../../../reports/api/index.ts';
-import type { RunningTest } from '../../../reports/api/matchers/reproduction.ts';
+import type { RunningTest } from '../../../reports/api/runners/running-test.ts';
 import { writeScenario } from '../../../scenarios/format/scenario.ts';
 import { HEAD, planOf } from '../../support/scenarios/scenario-text.ts';
 import { BASE_PLAN } from './recipes/recipe.ts';
