@@ -14,6 +14,8 @@ declare module 'node-zookeeper-client' {
       close(): void;
       once(event: 'connected' | 'expired', listener: () => void): void;
       on(event: 'state', listener: (state: { readonly name: string }) => void): void;
+      on(event: 'disconnected' | 'expired', listener: () => void): Client;
+      addAuthInfo(scheme: string, auth: Buffer): void;
       create(path: string, mode: number, callback: Callback<string>): void;
       getChildren(path: string, callback: Callback<string[]>): void;
       getData(
@@ -27,6 +29,8 @@ declare module 'node-zookeeper-client' {
   }
   const library: {
     createClient(connectString: string, options?: { readonly sessionTimeout: number }): library.Client;
+    readonly ACL: new (permissions: number, id: object) => object;
+    readonly Id: new (scheme: string, id: string) => object;
     readonly CreateMode: {
       readonly PERSISTENT: number;
       readonly EPHEMERAL: number;

@@ -1,5 +1,6 @@
 import type { OpName } from '../../../protocol/client-packets.ts';
 import { isEphemeral } from '../../../protocol/create-mode.ts';
+import type { SessionId } from '../../../protocol/ids.ts';
 import { groupBy } from '../../../sim/kernel/groups.ts';
 import { type Micros, toMs } from '../../../sim/kernel/time.ts';
 import { isOfTracker } from '../../../sim/model/plan/java-clients.ts';
@@ -38,7 +39,8 @@ interface Seen {
 class ClientState {
   last: Seen | undefined;
   connections = 0;
-  isConnected = false;
+  /** A process may have several sessions at once. */
+  readonly connected = new Set<SessionId>();
   stepsSinceConnection = 0;
 }
 
@@ -88,7 +90,7 @@ export class StepWatcher implements TraceSink {
     if (state.last !== undefined) state.last.idleMs = atMs - state.last.atMs;
     state.last = undefined;
     // A request without a connection is not sent, so no fault can lose it.
-    if (selected === undefined || (event.type === 'invoked' && !state.isConnected)) return;
+    if (selected === undefined || (event.type === 'invoked' && state.connected.size === 0)) return;
     const isRecovery = state.connections > 1 && state.stepsSinceConnection++ <= STEPS_OF_RECOVERY;
     const idleMs = this.#plan.durationMs - atMs;
     const isInSection = this.#stays.isInSection(client);
@@ -97,10 +99,11 @@ export class StepWatcher implements TraceSink {
   }
 
   #follow(state: ClientState, event: TraceEvent): void {
+    if (event.type === 'crashed') state.connected.clear();
     if (event.type !== 'keeperState') return;
-    if (event.state === 'Disconnected') state.isConnected = false;
+    state.connected.delete(event.sessionId);
     if (event.state !== 'SyncConnected' && event.state !== 'ConnectedReadOnly') return;
-    state.isConnected = true;
+    state.connected.add(event.sessionId);
     state.connections++;
     state.stepsSinceConnection = 0;
     this.#sessionMs = Math.max(this.#sessionMs, this.#granted.get(event.sessionId) ?? 0);

@@ -147,7 +147,7 @@ const perProcess =
   (handler: EventHandler): EventHandler =>
   (party, event, at) => {
     const ofProcess = eventOfProcess(party, event);
-    if (ofProcess !== undefined) handler(processOf(party), ofProcess, at);
+    if (ofProcess !== undefined) handler(processOf(party), ofProcess, at, party);
   };
 
 function limitsOf(

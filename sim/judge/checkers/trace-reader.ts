@@ -3,9 +3,12 @@ import type { Micros } from '../../kernel/time.ts';
 import type { Party } from '../../model/trace/party.ts';
 import type { EventOf, TraceEvent, TraceEventType, TraceSink } from '../../model/trace/trace-events.ts';
 
-/** One function for each type of event that a reader needs. */
+/**
+ * One function for each type of event that a reader needs. For the checkers of user code, `party` is the whole client
+ * process, and `slot` tells its sessions apart (see `slotParty`).
+ */
 export type EventHandlers = {
-  readonly [T in TraceEventType]?: (party: Party, event: EventOf<T>, at: Micros) => void;
+  readonly [T in TraceEventType]?: (party: Party, event: EventOf<T>, at: Micros, slot?: Party) => void;
 } & {
   /** `delivered` gets only these packets; by default it gets all. PERF: half of all events are packets. */
   readonly packets?: readonly PacketType[];
@@ -14,7 +17,7 @@ export type EventHandlers = {
 };
 
 /** The handler of one type, once the type of its event is known to match. */
-export type EventHandler = (party: Party, event: TraceEvent, at: Micros) => void;
+export type EventHandler = (party: Party, event: TraceEvent, at: Micros, slot?: Party) => void;
 
 /** Reads some types of trace events. The others cost it nothing: CheckerSuite calls the handlers directly. */
 export abstract class TraceReader implements TraceSink {

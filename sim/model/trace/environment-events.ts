@@ -113,6 +113,13 @@ export const ENVIRONMENT_EVENTS: Definitions<EnvironmentEvent> = {
     isFrequent: true,
     sentence: (event, nameOf) => `receives from ${nameOf(event.from)}: ${packetText(event.packet, nameOf)}`,
   },
+  dialling: {
+    fields: { address: text },
+    kind: 'connections',
+    mattersTo: 'nothing',
+    isFrequent: true,
+    sentence: ({ address }) => `tries to connect to ${address}`,
+  },
   connected: {
     fields: { to: party },
     kind: 'connections',

@@ -52,10 +52,10 @@ export const hasherOf: (type: TraceEventType) => Hasher<TraceEvent> = hashersOf(
 
 /**
  * Whether the events of a type are in the fingerprint of a run. `rested` is not: it is Zabsim's interpretation of what
- * user code waits for. Nor are `sessionStep` and `purged`, which only tell what follows from other events.
+ * user code waits for. Nor are `sessionStep`, `purged` and `dialling`, which follow from other events.
  */
 export const isHashed = (type: TraceEventType): boolean =>
-  !['rested', 'sessionStep', 'purged'].includes(type);
+  !['rested', 'sessionStep', 'purged', 'dialling'].includes(type);
 
 /** Adds an event to a fingerprint. A caller that has looked up `hash` already passes it. */
 export function hashEvent(

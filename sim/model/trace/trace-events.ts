@@ -26,6 +26,8 @@ export type EnvironmentEvent =
       readonly connection: number;
       readonly packet: Packet;
     }
+  /** A client process that may have several sessions at once begins to connect to a server. */
+  | { readonly type: 'dialling'; readonly address: string }
   | { readonly type: 'connected'; readonly to: Party }
   | {
       readonly type: 'connectFailed';

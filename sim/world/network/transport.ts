@@ -2,6 +2,7 @@ import { assert, unreachable } from '../../../protocol/assert.ts';
 import type { Channel } from '../../../protocol/host.ts';
 import type { EventQueue } from '../../kernel/event-queue.ts';
 import { type Micros, micros } from '../../kernel/time.ts';
+import { isClient } from '../../model/trace/party.ts';
 import type { EnvironmentEvent } from '../../model/trace/trace-events.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { ConnectFailure, Machine, SocketThreads, Upcall } from './machine.ts';
@@ -385,10 +386,10 @@ export class Transport {
   }
 
   recordDialled(socket: Socket): void {
-    this.#trace.details?.onDetail(this.#queue.now, partyOf(socket), {
-      type: 'dialled',
-      address: socket.address,
-    });
+    const { address, channel } = socket;
+    this.#trace.details?.onDetail(this.#queue.now, partyOf(socket), { type: 'dialled', address });
+    if (channel === 'client' && this.#trace.hasExtraSlots && isClient(partyOf(socket)))
+      this.#record(socket, { type: 'dialling', address });
   }
 
   recordDetail(socket: Socket, type: 'partRead' | 'closed' | 'lost'): void {

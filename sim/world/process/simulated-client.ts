@@ -86,10 +86,9 @@ export class SimulatedClient extends SimulatedProcess implements CodeHost {
       this.#workload = new Workload({ plan, client: this.client, random, host: this, hasGetEphemerals });
       return;
     }
-    const tampering = control && tamperingFor(control, index);
     const workload = new CodeWorkload({
       code,
-      tampering,
+      tampering: control && tamperingFor(control, index),
       client: this.client,
       startMs: plan.startMs,
       host: this,
@@ -111,12 +110,14 @@ export class SimulatedClient extends SimulatedProcess implements CodeHost {
       });
   }
 
-  /** The slot that represents the process in reports: the first one whose handle is open. */
+  /** The slot that represents the process in reports: a connected socket, an open handle, or else the last socket. */
   get endpoint(): SimulatedClient | ExtraSessionSlot {
-    if (this.#extraSlots.length === 0) return this;
-    if (this.#sockets !== undefined) return this.#extraSlots[this.#sockets.mainSlot - 1] ?? this;
-    if (this.client.isOpen) return this;
-    return this.#extraSlots.find(({ isOpen }) => isOpen) ?? this;
+    if (this.#extraSlots.length === 0 || (!this.hasOwnLibrary && this.client.isOpen)) return this;
+    const { connectedSlot, lastUsedSlot = 0 } = this.#sockets ?? {};
+    if (connectedSlot !== undefined) return this.#extraSlots[connectedSlot - 1] ?? this;
+    return (
+      this.#extraSlots.find(({ client }) => client?.isOpen) ?? this.#extraSlots[lastUsedSlot - 1] ?? this
+    );
   }
 
   get #handle(): ZooKeeperClient {
@@ -169,7 +170,7 @@ export class SimulatedClient extends SimulatedProcess implements CodeHost {
 
   /** The session timeout that the client asks for. */
   get sessionTimeoutMs(): number {
-    return this.#sockets?.sessionTimeoutMs ?? this.#handle.sessionTimeoutMs;
+    return (this.#proxy && this.#sockets?.sessionTimeoutMs) ?? this.#handle.sessionTimeoutMs;
   }
 
   /** The workload reads the time here, and uses `schedule` for its steps. */
@@ -245,12 +246,9 @@ export class SimulatedClient extends SimulatedProcess implements CodeHost {
   }
 
   takeSlot(slot: number, settings: HandleSettings): ZooKeeperClient {
-    if (slot > 0) {
-      const further = (this.#extraSlots[slot - 1] ??= this.#newSlot(slot));
-      return further.take((host) => this.#nextHandle(settings, host));
-    }
-    this.client = this.#nextHandle(settings);
-    return this.client;
+    if (slot === 0) return (this.client = this.#nextHandle(settings));
+    const further = (this.#extraSlots[slot - 1] ??= this.#newSlot(slot));
+    return further.take((host) => this.#nextHandle(settings, host));
   }
 
   #newSlot(slot: number): ExtraSessionSlot {

@@ -226,6 +226,11 @@ export const EVENT_MEANINGS: { readonly [Type in TraceEventType]: Meaning<Type> 
     'The process has written to another Java process.',
     { to: 'the other process', length: 'the number of bytes', hash: 'their checksum' },
   ],
+  dialling: [
+    'client',
+    'It begins to connect. Only in runs whose code calls `new ZooKeeper`, or has several connections at once.',
+    { address: 'the host and port' },
+  ],
   connectFailed: [
     'process',
     'An attempt to connect has failed.',

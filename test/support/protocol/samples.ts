@@ -289,6 +289,7 @@ export const sampleEvents: { readonly [T in TraceEventType]: TraceEvent & { read
   delivered: { type: 'delivered', from: 2, connection: 1, packet: samplePackets.notification },
   connected: { type: 'connected', to: 2 },
   lookedUp: { type: 'lookedUp', found: 'zk1:2181,zk2:2181' },
+  dialling: { type: 'dialling', address: 'zk1:2181' },
   connectFailed: { type: 'connectFailed', address: 'zk1:2888', reason: 'refused' },
   disconnected: { type: 'disconnected', from: 2, reset: true },
   streamOpened: { type: 'streamOpened', to: -2, port: 9092 },

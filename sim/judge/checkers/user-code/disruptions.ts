@@ -49,7 +49,14 @@ class Process {
   readonly watched = new Set<string>();
   /** When it last asked about each path. Infinity once it has set a watch there. */
   readonly #lookedAt = new Map<string, Micros>();
-  isClosing = false;
+  /** The last session of each of its session slots. */
+  readonly inSlot = new Map<Party, SessionId>();
+  /** The slots in which it's closing the session itself. */
+  readonly closing = new Set<Party>();
+
+  isClosing(session: SessionId): boolean {
+    return [...this.closing].some((slot) => this.inSlot.get(slot) === session);
+  }
 
   begin(subject: string, disruption: Omit<Disruption, 'until'>): void {
     this.disruptions.set(subject, { ...disruption, until: micros(Infinity) });
@@ -126,13 +133,16 @@ export class Disruptions extends ContextReader {
       if (kind === 'clock') for (const party of struck) this.#processes.get(party)?.end('clock', at);
     },
     crashed: (party) => void this.#processes.delete(party),
-    keeperState: (party, event, at) => this.#onState(this.#of(party), event, at),
-    invoked: (party, { body }) => {
-      if (body.op === 'closeSession') this.#of(party).isClosing = true;
+    keeperState: (party, event, at, slot = party) => {
+      this.#of(party).inSlot.set(slot, event.sessionId);
+      this.#onState(this.#of(party), event, at);
     },
-    answered: (party, { zxid }, at) => {
+    invoked: (party, { body }, _at, slot = party) => {
+      if (body.op === 'closeSession') this.#of(party).closing.add(slot);
+    },
+    answered: (party, { zxid }, at, slot = party) => {
       const body = this.context.clients.answered?.body;
-      if (body?.op === 'closeSession') this.#of(party).isClosing = false;
+      if (body?.op === 'closeSession') this.#of(party).closing.delete(slot);
       for (const request of pathRequestsIn(body)) this.#of(party).onAnswered(request, zxid, at);
     },
     committed: () => this.#onCommitted(),
@@ -203,7 +213,7 @@ export class Disruptions extends ContextReader {
       if (how === 'created') process.created.add(path);
       if (how === 'deleted') process.created.delete(path);
     }
-    if (body.type !== 'closeSession' || process.isClosing) return;
+    if (body.type !== 'closeSession' || process.isClosing(sessionId)) return;
     process.begin(sessionId, { kind: 'loss', what: 'the end of its session' });
     if (process.sessions.get(sessionId) === false) process.end(sessionId, this.context.now);
   }

@@ -3,7 +3,7 @@ import { clientAddress } from '../../../../protocol/config.ts';
 import type { SessionId } from '../../../../protocol/ids.ts';
 import { type Micros, micros } from '../../../kernel/time.ts';
 import { definitionOf } from '../../../model/catalogues/fault-kinds.ts';
-import { clientIndex, isServer, type Party, serverParty } from '../../../model/trace/party.ts';
+import { clientIndex, isServer, type Party, processOf, serverParty } from '../../../model/trace/party.ts';
 import type { EventOf } from '../../../model/trace/trace-events.ts';
 import { ContextReader } from '../checker.ts';
 import type { CheckerContext } from '../state/context.ts';
@@ -20,7 +20,7 @@ interface Session {
 /**
  * Knows since when no fault has hindered a client. A client may wait for any other one, so a fault that hits one client
  * or its server hinders all clients. So does a fault that hits the leader or its quorum. The other servers are spare,
- * and their faults hinder only a client that still has to find a server.
+ * and their faults hinder only a client that still has to find a server for one of its sessions.
  */
 export class FaultFreePeriod extends ContextReader {
   readonly handlers: EventHandlers = {
@@ -34,8 +34,13 @@ export class FaultFreePeriod extends ContextReader {
       if (isServer(party)) return this.#onGone(party);
       this.#onSearch();
       for (const [id, { client }] of this.#sessions) if (client === party) this.#sessions.delete(id);
+      this.#endDials((slot) => processOf(slot) === party);
     },
-    keeperState: (party, event) => this.#onState(party, event),
+    keeperState: (party, event, _at, slot = party) => this.#onState(party, event, slot),
+    dialling: (party, { address }, _at, slot = party) => {
+      this.#onSearch();
+      this.#dials.set(slot, this.#serverAt(address));
+    },
     connectFailed: (party) => {
       if (!isServer(party)) this.#onSearch();
     },
@@ -44,6 +49,8 @@ export class FaultFreePeriod extends ContextReader {
   /** The faults that are still active, and whether each has hindered the clients from its start. */
   readonly #faults = new Map<Fault, boolean>();
   readonly #sessions = new Map<SessionId, Session>();
+  /** For each session slot that has no connection yet, the server that it's trying. */
+  readonly #dials = new Map<Party, Party | undefined>();
   #leader: Party | undefined;
   #restartedAt = micros(0);
   /** The last time at which a fault or a server started or stopped, even one that hindered no connected client. */
@@ -75,7 +82,8 @@ export class FaultFreePeriod extends ContextReader {
     for (const server of impaired) sound.delete(server);
     if (!sound.has(this.#leader)) return true;
     if (!quorums.isQuorum((sid) => sound.has(serverParty(sid)))) return true;
-    return [...this.#sessions.values()].some(({ server }) => !sound.has(server));
+    const needed = [...this.#sessions.values()].map(({ server }) => server);
+    return [...needed, ...this.#dials.values()].some((server) => !sound.has(server));
   }
 
   /** The parties that a fault impairs. A fault of links does not impair the leader, which has other links. */
@@ -101,16 +109,26 @@ export class FaultFreePeriod extends ContextReader {
     this.#faults.delete(fault);
   }
 
-  #onState(client: Party, { state, sessionId, server: address }: EventOf<'keeperState'>): void {
+  #onState(client: Party, { state, sessionId, server: address }: EventOf<'keeperState'>, slot: Party): void {
     this.#onSearch();
+    const server = state === 'SyncConnected' ? this.#serverAt(address) : undefined;
+    // A socket may be opened in one slot, and then move to the slot of its session.
+    this.#endDials((other, tried) => other === slot || (processOf(other) === client && tried === server));
     // While this client had no session, the faults of all servers hindered it. Its new session must not undo that.
     if (!this.#sessions.has(sessionId)) this.#restartedAt = this.#struckAt;
     // A client library may drop a session without reporting its end, and open another one.
     for (const [id, old] of this.#sessions)
       if (old.client === client && old.server === undefined) this.#sessions.delete(id);
-    const spec = this.context.plan.ensemble.servers.find((server) => clientAddress(server) === address);
     if (isSessionOver(state)) this.#sessions.delete(sessionId);
-    else this.#sessions.set(sessionId, { client, server: state === 'SyncConnected' ? spec?.sid : undefined });
+    else this.#sessions.set(sessionId, { client, server });
+  }
+
+  #serverAt(address: string): Party | undefined {
+    return this.context.plan.ensemble.servers.find((server) => clientAddress(server) === address)?.sid;
+  }
+
+  #endDials(isOver: (slot: Party, server: Party | undefined) => boolean): void {
+    for (const [slot, server] of this.#dials) if (isOver(slot, server)) this.#dials.delete(slot);
   }
 
   /** Restarts the fault-free period if any fault is active: a client that looks for a server may try a faulty one. */

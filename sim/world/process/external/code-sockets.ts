@@ -71,13 +71,15 @@ export class CodeSockets {
   }
 
   /**
-   * The slot that represents the process in reports: the first connected one, or else the last one used. An open
-   * session is not enough, because a library may abandon a session without closing it.
+   * The first slot that's connected. An open session isn't enough, because a library may abandon a session without
+   * closing it.
    */
-  get mainSlot(): number {
-    return (
-      (this.#slots.find(({ proxy }) => proxy.connection !== undefined) ?? this.#lastUsedSlot)?.number ?? 0
-    );
+  get connectedSlot(): number | undefined {
+    return this.#slots.find(({ proxy }) => proxy.connection !== undefined)?.number;
+  }
+
+  get lastUsedSlot(): number {
+    return this.#lastUsedSlot?.number ?? 0;
   }
 
   /** Forgets all sessions, because a restarted process knows none of them. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { sessionId } from '../../../../../protocol/ids.ts';
 import { NO_TXNS } from '../../../../../protocol/zxid.ts';
-import { clientParty } from '../../../../../sim/model/trace/party.ts';
+import { clientParty, slotParty } from '../../../../../sim/model/trace/party.ts';
 import {
   ALICE,
   BOB,
@@ -19,6 +19,8 @@ const NAME = 'mutual-exclusion';
 const PLACE = '/q/n-0000000001';
 const CLOSE = { type: 'closeSession', paths: [] } as const;
 const NEW = { session: sessionId('0x99') };
+/** Alice's second session slot. */
+const SECOND = slotParty(ALICE, 1);
 /** Programs that report over HTTP. */
 const [ONE, TWO] = [clientParty(4), clientParty(5)];
 
@@ -114,6 +116,16 @@ describe('an overlap of 100 ms', () => {
     ['an expiry during a request', true, (t) => [t.invoke(ALICE, read('/q')), expires(t)]],
     ['an expiry of a third', false, (t) => t.does(APP, CLOSE)],
     ['its own close', false, (t) => [t.invoke(ALICE, { op: 'closeSession' }), reads(t), expires(t)]],
+    [
+      'an expiry while another of its handles closes',
+      true,
+      (t) => [t.is(SECOND, 'SyncConnected', NEW).invoke(SECOND, { op: 'closeSession' }), expires(t)],
+    ],
+    [
+      'its own close after another of its handles has closed',
+      false,
+      (t) => [t.invoke(ALICE, { op: 'closeSession' }), t.asks(SECOND, { op: 'closeSession' }), expires(t)],
+    ],
     ['an expiry after an earlier close', true, (t) => t.asks(ALICE, { op: 'closeSession' }).with(expires)],
   ])('after %s during the stay is excused: %s', (_, expected, steps) => {
     expect(isExcused(nothing, steps)).toBe(expected);
@@ -284,6 +296,8 @@ describe('an overlap of 100 ms', () => {
 
   describe('after the fault `expire`', () => {
     const strikes: Steps = (t) => t.strike('expire', ALICE);
+    const timesOut: Steps = (t) =>
+      t.emit(1, { type: 'sessionExpired', sessionId: sessionId('0x1'), timeOut: RUN_MS });
     const reacts =
       (ms: number): Steps =>
       (t) =>
@@ -296,6 +310,7 @@ describe('an overlap of 100 ms', () => {
       ['waits for the news of the expiry', true, strikes, (t) => t.with(reacts(100)).is(ALICE, 'Expired')],
       ['keeps a silent connection for longer than its session', true, strikes, (t) => t.wait(RUN_MS)],
       ['had no connection anyway', true, (t) => t.with(strikes).with(disconnects), nothing],
+      ['survived the fault and timed out later', true, (t) => t.with(strikes).with(timesOut), nothing],
       ['was not the target', true, (t) => t.strike('expire', BOB).strike('isolate', ALICE), nothing],
     ])('is used up by a holder that hears nothing for 900 ms, and %s: %s', (_, isBroken, before, after) => {
       const trace = setUp().enter(ALICE, 100).with(before).with(expires).enter(BOB).wait(900);
