@@ -13,19 +13,19 @@ import type { Activity, ClientPlan } from '../../sim/model/plan/client-plan.ts';
 import { hasJava, withOwnName } from '../../sim/model/plan/java-clients.ts';
 import { valuesOf } from '../../sim/model/plan/plan-settings.ts';
 import type { RunPlan } from '../../sim/model/plan/plan.ts';
+import {
+  derivedLogin,
+  EXAMPLES,
+  HASH,
+  passwordOf,
+  STAND_IN,
+  UNREAD,
+  userOf,
+  withoutSecretDigests,
+  withTexts,
+} from '../../sim/model/plan/public-logins.ts';
 import { type Replace, withJavaTexts, withPasswordsIn } from './java-passwords.ts';
 import { withoutSecrets } from './zoo-cfg/secrets.ts';
-
-/** The credentials in the fuzzer's plans and in the built-in scenarios. They're public, so they stay as they are. */
-const EXAMPLES = new Set(['ann:secret', 'ann:guessed', 'ben:secret', 'super:test', 'alice:secret']);
-
-const STAND_IN = /^([^:]*:)?stand-in-[\da-f]{1,4}\+*(-\{n\}|-\d+)?$/;
-
-/** The stand-in for schemes other than `digest`. Servers ignore or refuse their credentials without reading them. */
-const UNREAD = 'stand-in-0';
-
-/** The hash in a digest: SHA-1 in Base64. */
-const HASH = /[A-Za-z\d+/]{27}=/g;
 
 const DIGEST = new RegExp(`(?<![\\w.@-])[\\w.@-]+:${HASH.source}`, 'g');
 
@@ -41,8 +41,12 @@ export function withStandIns(written: RunPlan): RunPlan {
   const standIns = new StandIns();
   const withJava = hasJava(plan) ? withJavaStandIns(plan.clients, written, standIns) : plan.clients;
   const clients = withJava.map((client) => standIns.inClient(client));
-  if (standIns.isEmpty) return plan;
-  const hidden = withTexts({ ...plan, clients }, (text) => standIns.inValue(text));
+  const replaced = standIns.isEmpty
+    ? plan
+    : withTexts({ ...plan, clients }, (text) => standIns.inValue(text));
+  const shown = hasJava(plan) ? withoutSecretDigests(replaced) : replaced;
+  if (shown === plan) return plan;
+  const hidden = { ...shown, clients: [...shown.clients] };
   AS_WRITTEN.set(hidden.clients, pick(plan, ['clients', 'ensemble', 'znodes', 'expectations']));
   return { ...hidden, description: standIns.inProse(hidden.description) };
 }
@@ -71,10 +75,7 @@ export const publicPassword: Replace = (password, user) =>
   isPublic(password) ? password : passwordOf(plainStandIn(user ? `${user}:${password}` : password));
 
 /** Keeps the user name. Without a colon, the whole text may be a password. */
-function plainStandIn(credentials: string): string {
-  const standIn = standInFor(generateDigest(credentials));
-  return credentials.includes(':') ? standIn : standIn.replace(/^.*:/s, '');
-}
+const plainStandIn = (credentials: string): string => derivedLogin(generateDigest(credentials));
 
 /** Whether the text of a scenario may contain a secret, even in a comment or in a variant that the plan doesn't use. */
 export const mayHaveSecrets = (text: string, plan: RunPlan): boolean =>
@@ -147,8 +148,6 @@ function withJavaStandIns(clients: RunPlan['clients'], written: RunPlan, standIn
   });
 }
 
-const userOf = (credentials: string): string => credentials.replace(/:.*/s, '');
-const passwordOf = (credentials: string): string => credentials.replace(/^[^:]*:/, '');
 const hashOf = (credentials: string): string => generateDigest(credentials).replace(/^.*:/s, '');
 const numbered = (template: string, n: number): string => template.replaceAll('{n}', String(n));
 
@@ -218,13 +217,4 @@ class StandIns {
     this.#byHash.set(hashOf(credentials), hashOf(standIn));
     return standIn;
   }
-}
-
-function withTexts<Value>(value: Value, change: (text: string) => string): Value {
-  if (typeof value === 'string') return change(value) as Value;
-  if (Array.isArray(value)) return value.map((item: unknown) => withTexts(item, change)) as Value;
-  if (typeof value !== 'object' || value?.constructor !== Object) return value;
-  return Object.fromEntries(
-    Object.entries(value).map(([key, item]) => [key, withTexts(item, change)]),
-  ) as Value;
 }

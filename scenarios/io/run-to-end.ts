@@ -6,6 +6,7 @@ import { setImmediate } from 'node:timers/promises';
 import { setFlagsFromString } from 'node:v8';
 import { messageOf } from '../../sim/kernel/errors.ts';
 import type { RunPlan } from '../../sim/model/plan/plan.ts';
+import type { ClusterOptions } from '../../sim/run/cluster.ts';
 import type { HarmCases } from '../../sim/run/explanations.ts';
 import type { Service, WhatIf } from '../../sim/run/service-run.ts';
 import type { Simulation, SimulationOptions } from '../../sim/run/simulation.ts';
@@ -39,7 +40,7 @@ export interface RunRequest {
   readonly scenario: string;
   readonly plan: RunPlan;
   readonly seed: string;
-  readonly options?: SimulationOptions;
+  readonly options?: SimulationOptions & Pick<ClusterOptions, 'keepsPasswords'>;
   /** For a caller that needs the event loop more often than usual. */
   readonly eventsPerSlice?: number;
   /** Runs one slice, for a caller that looks at the run or decides when it ends. */

@@ -25,6 +25,7 @@ import { Supervisor } from '../world/process/supervisor/supervisor.ts';
 import { reporterParty } from '../model/plan/party-names.ts';
 import { serverParty } from '../model/trace/party.ts';
 import { Trace } from '../model/trace/trace.ts';
+import { HiddenLogins } from '../world/workload/hidden-logins.ts';
 import { type ClientCode, recordedCode } from '../model/plan/client-code.ts';
 import { AddedServers } from './added-servers.ts';
 import { SettlingProbe } from './settling-probe.ts';
@@ -39,6 +40,8 @@ export interface ClusterOptions {
   readonly asked?: Set<BehaviourName> | undefined;
   /** These faults are not injected. */
   readonly withheld?: readonly InjectionKey[] | undefined;
+  /** Lets the passwords of client code into the run, as in 0.8.0. Never show or save anything of such a run. */
+  readonly keepsPasswords?: boolean | undefined;
 }
 
 /** An ensemble with its clients, its network and its faults. Nothing happens before `start`. */
@@ -52,6 +55,7 @@ export class Cluster {
   readonly supervisor: Supervisor;
   readonly faults: FaultRunner;
   readonly #random: Random;
+  readonly logins: HiddenLogins;
   readonly #context: ProcessContext;
   readonly #timeline: Timeline;
   readonly #external: ExternalClients;
@@ -63,6 +67,7 @@ export class Cluster {
   constructor(plan: RunPlan, random: Random, options: ClusterOptions = {}) {
     const { trace = new Trace(), messages, code: codeOf, asked } = options;
     this.plan = plan;
+    this.logins = new HiddenLogins(plan);
     const kind = serverKindOf(plan);
     this.serverKind = kind;
     const traits = kind.traitsOf(plan);
@@ -92,6 +97,7 @@ export class Cluster {
     const servers = kind.createServers(serverInits({ context, random, statedData }, plan), plan);
     const clients = createClients(context, random, plan, {
       codeOf,
+      logins: options.keepsPasswords === true ? undefined : this.logins,
       isReady: (sid) => this.supervisor.readySince(serverParty(sid)) !== undefined,
       onCodeAwaited: (client) => {
         this.awaited = client;
@@ -196,6 +202,7 @@ export class Cluster {
 }
 
 interface ClientsInit {
+  readonly logins: HiddenLogins | undefined;
   /** Whether a service passes connections to this server. */
   readonly isReady: (sid: Sid) => boolean;
   readonly codeOf: ReadonlyMap<string, ClientCode> | undefined;
@@ -226,7 +233,7 @@ function createClients(
   context: ProcessContext,
   random: Random,
   plan: RunPlan,
-  { codeOf, onCodeAwaited, isReady }: ClientsInit,
+  { codeOf, logins, onCodeAwaited, isReady }: ClientsInit,
 ): readonly Client[] {
   const { juteMaxBuffer } = plan.ensemble;
   const setWatchesLength = plan.ensemble.constants?.setWatchesLength;
@@ -252,6 +259,7 @@ function createClients(
       servers,
       service,
       code,
+      logins: codeOf?.has(client.name) === true ? logins : undefined,
       hasGetEphemerals: hasGetEphemerals(plan, client),
       control: plan.control,
       ...shared,

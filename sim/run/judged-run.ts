@@ -54,7 +54,7 @@ export interface RunOptions {
   readonly checkEnd?: (tree: readonly ZnodeView[]) => readonly EndCheckPlan[];
 }
 
-interface JudgedRunOptions extends RunOptions, Pick<ClusterOptions, 'withheld'> {
+interface JudgedRunOptions extends RunOptions, Pick<ClusterOptions, 'withheld' | 'keepsPasswords'> {
   /**
    * Lets the checkers read the trace in batches, which is faster and gives the same verdicts. The run throws if a
    * checker needs the tree of a server as evidence, so the caller must be ready to repeat it without batches.
@@ -136,6 +136,7 @@ export class JudgedRun {
       code,
       asked,
       withheld: options.withheld,
+      keepsPasswords: options.keepsPasswords,
     });
     if (random instanceof RecordingRandom) random.clock = this.cluster.queue;
     // Scheduled before everything else, so it is the first event at its time.
@@ -272,9 +273,9 @@ export class JudgedRun {
    */
   #recordEndChecks(): void {
     if ((this.endChecks ?? this.java) === undefined || !this.settling.liveness.live) return;
-    const { processes, trace, queue } = this.cluster;
-    this.endChecks =
-      this.#checkEnd?.(processes.leader()?.details?.znodes ?? []) ?? this.java?.checkEnd() ?? this.endChecks;
+    const { processes, trace, queue, logins } = this.cluster;
+    const checked = this.#checkEnd?.(processes.leader()?.details?.znodes ?? []) ?? this.java?.checkEnd();
+    this.endChecks = checked?.map((one) => logins.inEvent(one)) ?? this.endChecks;
     for (const { check, because } of this.endChecks ?? [])
       trace.record(queue.now, ENVIRONMENT, { type: 'endChecked', check, because });
   }

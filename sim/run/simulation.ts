@@ -87,7 +87,7 @@ export class Simulation {
   constructor(
     plan: RunPlan,
     seed: string,
-    options: SimulationOptions & Pick<ClusterOptions, 'withheld'> = {},
+    options: SimulationOptions & Pick<ClusterOptions, 'withheld' | 'keepsPasswords'> = {},
   ) {
     this.#plan = plan;
     this.#seed = seed;
@@ -272,7 +272,7 @@ export class Simulation {
       usedPromises: usedPromises(),
     };
     const judged = { ...result, ...outcomesOf(this.#plan, result, facts) };
-    return { ...judged, ...java?.evidenceFor(judged) };
+    return { ...judged, ...this.cluster.logins.inTexts(java?.evidenceFor(judged)) };
   }
 
   *#measure(): Sliced<

@@ -3,6 +3,7 @@ import { isBuiltIn } from '../judge/checkers/promise-names.ts';
 import type { ClientPlan } from '../model/plan/client-plan.ts';
 import { CLIENT_NAME, isReserved, newClient } from '../model/plan/new-client.ts';
 import type { RunPlan } from '../model/plan/plan.ts';
+import { withoutSecretDigests } from '../model/plan/public-logins.ts';
 import { type ClientFunction, hasOwnLibrary } from './client-function.ts';
 import type { EndChecks } from './end-checks.ts';
 import type { OwnChecks } from './reports.ts';
@@ -17,7 +18,8 @@ export interface UserCode {
 
 /**
  * Returns the plan with these clients marked as running code. A client that the plan already has keeps its settings,
- * and the other clients are added. Throws TypeError if the name of a client or of a check cannot be used.
+ * and the other clients are added. Digests get stand-ins, because the code may log in with their passwords.
+ * Throws TypeError if the name of a client or of a check cannot be used.
  */
 export function withCode(
   plan: RunPlan,
@@ -46,7 +48,7 @@ export function withCode(
       throw new TypeError(`endChecks: \`${name}\` is not a function; expected (reports, znodes) => { … }`);
   }
   const known = new Set(plan.clients.map(({ name }) => name));
-  return {
+  return withoutSecretDigests({
     ...plan,
     clients: [
       ...plan.clients,
@@ -54,7 +56,7 @@ export function withCode(
     ].map((client) => runningCode(client, codes[client.name])),
     ownChecks: Object.keys(checks),
     endChecks: atEnd.length === 0 ? undefined : atEnd.map((check) => ({ check })),
-  };
+  });
 }
 
 function checkClientName(name: string, { ensemble }: RunPlan): void {

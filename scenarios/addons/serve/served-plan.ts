@@ -3,6 +3,7 @@ import { delimitedHost } from '../../../protocol/config.ts';
 import { withoutDefects } from '../../../protocol/release/release.ts';
 import { versionIn } from '../../../sim/addons/serve/commands/version.ts';
 import type { ClientPlan } from '../../../sim/model/plan/client-plan.ts';
+import { withoutSecretDigests } from '../../../sim/model/plan/public-logins.ts';
 import type { RunPlan } from '../../../sim/model/plan/plan.ts';
 import type { ClockPlan } from '../../../sim/model/plan/environment-plan.ts';
 import { WALL_START_MS } from '../../../sim/world/process/simulated-process.ts';
@@ -80,9 +81,9 @@ export function allowedFourLetterWords(
 
 /** The plan with external clients, without an end, and with wall clocks that show the real time `wallMs`. */
 export function servedPlan(plan: RunPlan, wallMs: number): RunPlan {
-  const { ensemble } = plan;
+  const { ensemble, ...others } = withExternalClients(plan);
   return {
-    ...withExternalClients(plan),
+    ...others,
     ensemble: { ...ensemble, purgeInterval: ensemble.purgeInterval || PURGE_INTERVAL_MS },
     release: withoutRaces(plan),
     clocks: clocksFrom(plan, wallMs - WALL_START_MS),
@@ -90,8 +91,12 @@ export function servedPlan(plan: RunPlan, wallMs: number): RunPlan {
   };
 }
 
-/** Adds external clients unless the plan has some. Each session of a real client occupies one of them. */
-export function withExternalClients(plan: RunPlan, sessions = MAX_SESSIONS): RunPlan {
+/**
+ * Adds external clients unless the plan has some. Each session of a real client occupies one of them. Digests get
+ * stand-ins, because real clients may log in with their passwords.
+ */
+export function withExternalClients(written: RunPlan, sessions = MAX_SESSIONS): RunPlan {
+  const plan = withoutSecretDigests(written);
   const hasSome = plan.clients.some(({ external, java }) => external === true && java === undefined);
   return hasSome ? plan : { ...plan, clients: [...plan.clients, ...externalClients(plan, sessions)] };
 }

@@ -111,13 +111,16 @@ export async function judgeReplay(replay: Replay, control: Control): Promise<Rep
 const isRecordedRun = (result: RunResult, recorded: RecordedPlan): boolean =>
   result.fingerprint === recorded.fingerprint && sameFailureIn(result, recorded) !== undefined;
 
-/** Up to 0.8.0, runs had the passwords of `auth` instead of stand-ins, which changes fingerprints and packet sizes. */
+/** Up to 0.8.0, runs had real passwords instead of stand-ins, which changes fingerprints and packet sizes. */
 async function recursWithPasswords(replay: Replay, { signal }: Control): Promise<boolean> {
   const { result, recorded } = replay;
-  const plan = recorded.build === result.build ? undefined : withPasswords(replay.plan);
-  if (plan === undefined || replay.real !== undefined) return false;
+  const plan = withPasswords(replay.plan) ?? (replay.plan.java && replay.plan);
+  if (plan === undefined || recorded.build === result.build || replay.real !== undefined) return false;
   const { scenario, seed } = result;
-  const run = await runToEnd({ scenario, plan, seed, options: { slices: false } }, signal);
+  const run = await runToEnd(
+    { scenario, plan, seed, options: { slices: false, keepsPasswords: true } },
+    signal,
+  );
   return run !== undefined && isRecordedRun(run, recorded);
 }
 

@@ -1,6 +1,7 @@
 import { fromMs, type Micros, micros } from '../../kernel/time.ts';
 import type { Simulation } from '../../run/simulation.ts';
 import type { ExternalPeer } from '../../world/process/external/client-proxy.ts';
+import type { HiddenLogins } from '../../world/workload/hidden-logins.ts';
 import { type ExternalInput, runAtTheEndOf, type TapeEntry } from '../../model/plan/tape.ts';
 
 /**
@@ -55,9 +56,11 @@ export class PacedSimulation {
   }
 
   /** Performs the input now, after all events that are due. `peer` receives the packets of a new connection. */
-  perform(input: ExternalInput, peer?: ExternalPeer): void {
+  perform(given: ExternalInput, client?: ExternalPeer): void {
     this.catchUp();
     const { cluster } = this.#simulation;
+    const input = withoutPasswords(given, cluster.logins);
+    const peer = client && restoring(client, cluster.logins);
     const at = this.now;
     this.#onInput({ at, input });
     runAtTheEndOf(cluster.queue, at, () => cluster.perform(input, peer));
@@ -91,3 +94,14 @@ export class PacedSimulation {
     this.#realMs = this.#clock();
   }
 }
+
+function withoutPasswords(input: ExternalInput, logins: HiddenLogins): ExternalInput {
+  if (input.kind === 'send') return { ...input, frame: logins.inFrame(input.frame) };
+  return input.kind === 'say' ? { ...input, event: logins.inEvent(input.event) } : input;
+}
+
+/** Gives a real client its own digests back, in place of those of stand-ins. */
+const restoring = (peer: ExternalPeer, logins: HiddenLogins): ExternalPeer => ({
+  onPacket: (packet) => peer.onPacket(logins.restoredPacket(packet)),
+  onClosed: () => peer.onClosed(),
+});

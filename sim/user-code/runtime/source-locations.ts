@@ -8,6 +8,7 @@ import type { Micros } from '../../kernel/time.ts';
 import type { OperationLocations } from '../../model/plan/plan.ts';
 import type { Party, PartyNames } from '../../model/trace/party.ts';
 import type { TraceEvent, TraceSink } from '../../model/trace/trace-events.ts';
+import { asSent } from '../../world/workload/hidden-logins.ts';
 
 /** Test runners add a query to a module's URL to load it again, as in `a.test.ts?vitest=17:3:9`. */
 const QUERY = /\?.*?(?=(?::\d+:\d+)?$)/;
@@ -73,7 +74,7 @@ export function recordRequestCall(body: RequestBody, call = captureCall()): Erro
 }
 
 export function requestLocation(body: RequestBody): string | undefined {
-  const call = REQUEST_CALLS.get(body);
+  const call = REQUEST_CALLS.get(asSent(body));
   return call && userLocation(call);
 }
 
@@ -83,7 +84,7 @@ export class OperationCalls implements TraceSink {
 
   onEvent(_at: Micros, party: Party, event: TraceEvent): void {
     if (event.type !== 'invoked') return;
-    const call = REQUEST_CALLS.get(event.body);
+    const call = REQUEST_CALLS.get(asSent(event.body));
     if (call !== undefined)
       this.#calls.getOrInsertComputed(party, () => new Map<number, Error>()).set(event.op, call);
   }

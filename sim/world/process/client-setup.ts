@@ -5,6 +5,7 @@ import type { Endpoint } from '../network/machine.ts';
 import type { ClientCode } from '../../model/plan/client-code.ts';
 import { type ClientPlan, libraryOf } from '../../model/plan/client-plan.ts';
 import type { Control } from '../../model/plan/plan.ts';
+import type { HiddenLogins } from '../workload/hidden-logins.ts';
 import { ClientNames, type Service } from './client-names.ts';
 import type { ProcessContext } from './simulated-process.ts';
 
@@ -25,6 +26,8 @@ export interface ClientSetup {
   readonly hasGetEphemerals: boolean;
   /** Only for a client that runs the user's code. */
   readonly code?: ClientCode | undefined;
+  /** Only if that code really runs, and isn't a recording. */
+  readonly logins?: HiddenLogins | undefined;
   readonly control?: Control | undefined;
 }
 

@@ -22,6 +22,7 @@ import { clientParty, slotParty } from '../../model/trace/party.ts';
 import { isForApplication, type TraceEvent } from '../../model/trace/trace-events.ts';
 import { type CodeHost, CodeWorkload, type HowEnded } from '../workload/code-workload.ts';
 import { tamperingFor } from '../workload/controls.ts';
+import { asSent } from '../workload/hidden-logins.ts';
 import { Workload } from '../workload/workload.ts';
 import { type ClientSetup, namesOf } from './client-setup.ts';
 import { Clock } from './clock.ts';
@@ -89,6 +90,8 @@ export class SimulatedClient extends SimulatedProcess implements CodeHost {
     const workload = new CodeWorkload({
       code,
       tampering: control && tamperingFor(control, index),
+      logins: init.logins,
+      isEncrypted: plan.java?.tls === true,
       client: this.client,
       startMs: plan.startMs,
       host: this,
@@ -100,7 +103,7 @@ export class SimulatedClient extends SimulatedProcess implements CodeHost {
         host: this.recorder,
         addressOf,
         onNews: (news) => workload.onSocketNews(news),
-        onOperation: (op, frame) => code.onOperation?.(op, frame),
+        onOperation: (op, frame) => code.onOperation?.(op, asSent(frame)),
         takeSlot: () => {
           const number = workload.reserveSlot();
           if (number === undefined) return undefined;

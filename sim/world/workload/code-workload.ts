@@ -4,6 +4,7 @@ import { fromMs, type Micros, micros } from '../../kernel/time.ts';
 import type { CodeAction, CodeTurn, HandleSettings, SocketAction } from '../../model/plan/client-plan.ts';
 import { MAX_SESSION_SLOTS } from '../../model/trace/party.ts';
 import type { CodeEvent, EventOf, RefusalEvent } from '../../model/trace/trace-events.ts';
+import type { HiddenLogins } from './hidden-logins.ts';
 import type { Tampering } from './tampering.ts';
 import type { WorkloadHost } from './workload.ts';
 import type { ClientCode, News, ProcessClock, SocketNews } from '../../model/plan/client-code.ts';
@@ -45,6 +46,9 @@ interface CodeWorkloadInit {
   readonly code: ClientCode;
   /** Changes the code's requests and answers. Set only in the extra runs that verify that the user's test can fail. */
   readonly tampering?: Tampering | undefined;
+  /** Undefined if the code is a recording, whose passwords were replaced when it was made. */
+  readonly logins: HiddenLogins | undefined;
+  readonly isEncrypted: boolean;
   readonly host: CodeHost;
   readonly startMs: number;
   readonly client: ZooKeeperClient;
@@ -162,13 +166,16 @@ export class CodeWorkload {
 
   #tell(news: News): void {
     this.#turn++;
-    const actions = this.#init.code.wake(news);
+    const { code, logins, isEncrypted } = this.#init;
+    const actions = code.wake(logins === undefined || isEncrypted ? news : logins.restoredNews(news));
     if (actions === undefined) this.#host.awaitCode();
     else this.perform(actions);
   }
 
   /** Has to be called in a step of the process. */
-  perform(actions: readonly CodeAction[]): void {
+  perform(ofCode: readonly CodeAction[]): void {
+    const { logins, isEncrypted } = this.#init;
+    const actions = logins === undefined ? ofCode : ofCode.map((one) => logins.inAction(one, isEncrypted));
     if (actions.length > 0) this.recorded.push({ turn: this.#turn, actions: actions.map(withoutBytes) });
     for (const action of actions) this.#perform(this.#init.tampering?.outgoing(action) ?? action, actions);
   }

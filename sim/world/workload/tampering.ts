@@ -27,20 +27,25 @@ export class FrameEditor {
     this.#newConnections.add(connection);
   }
 
-  /** A connect request stays as it is, and a frame that is no request is left for the server to refuse. */
-  edited(
-    { connection, frame }: Extract<CodeAction, { do: 'send' }>,
-    edit: (body: ReceivedRequest, xid: number) => ReceivedRequest,
-  ): Uint8Array {
-    if (this.#newConnections.delete(connection)) return frame;
-    try {
-      const packet = requestPacket.read(new JuteReader(frame));
-      const writer = new JuteWriter();
-      requestPacket.write(writer, { ...packet, body: edit(packet.body, packet.xid) });
-      return writer.take();
-    } catch (error) {
-      if (error instanceof WireError) return frame;
-      throw error;
-    }
+  /** A connect request stays as it is. */
+  edited({ connection, frame }: Extract<CodeAction, { do: 'send' }>, edit: Edit): Uint8Array {
+    return this.#newConnections.delete(connection) ? frame : editedFrame(frame, edit);
+  }
+}
+
+type Edit = (body: ReceivedRequest, xid: number) => ReceivedRequest;
+
+/** Returns the same frame if `edit` returns the same body. A frame that isn't a request stays as it is. */
+export function editedFrame(frame: Uint8Array, edit: Edit): Uint8Array {
+  try {
+    const packet = requestPacket.read(new JuteReader(frame));
+    const body = edit(packet.body, packet.xid);
+    if (body === packet.body) return frame;
+    const writer = new JuteWriter();
+    requestPacket.write(writer, { ...packet, body });
+    return writer.take();
+  } catch (error) {
+    if (error instanceof WireError) return frame;
+    throw error;
   }
 }

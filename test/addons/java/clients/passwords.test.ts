@@ -73,6 +73,44 @@ describe('the passwords of Java clients', () => {
     },
   );
 
+  it.each([
+    [`run s.yaml --seed 1 --no-causes --trace --report json=r.json ${REPORTS}`],
+    [`run s.yaml --seed 1 --no-causes --trace --real ${REPORTS}`],
+    [`fuzz s.yaml --runs 3 --seed 1 --jobs 1 --shrink-time 1ms ${REPORTS}`],
+  ])("that are compiled into a Curator program aren't in the output of `%s`", async (command) => {
+    const disk = {
+      's.yaml': `ensemble: { servers: 1 }\nclients: { svc: { java: CuratorLogin, args: ['{connectString}'] } }\nduration: 20s`,
+    };
+    const classPath = `${resolve('test/addons/java/clients/CuratorLogin.java')}:/usr/share/java/curator-recipes.jar`;
+    const ended = await commandInFolder([...command.split(' '), '--class-path', classPath], { disk });
+    expect(ended.stdout, ended.stderr).toContain('svc:stand-in-0-1 reads its ACL back: true');
+    expectNowhere(['pwOfTheClass1', generateDigest('svc:pwOfTheClass1').slice('svc:'.length)], ended, disk);
+    const [, failure] = [...ended.files].find(([name]) => /failures.*\.yaml$/.test(name)) ?? [];
+    const given = failure === undefined ? (/\S+:z[\w-]{24,}/.exec(ended.stdout)?.[0] ?? '') : 'saved.yaml';
+    const replay = ['replay', given, '--no-causes', '--class-path', classPath];
+    const replayed = await commandInFolder([...replay, ...(/--real/.exec(command) ?? [])], {
+      disk: { ...disk, 'saved.yaml': failure ?? '' },
+    });
+    expect(replayed.stdout, replayed.stderr).toContain('bit for bit');
+  });
+
+  it("aren't in the reports as a digest that only an ACL of the scenario has", async () => {
+    onTestFinished(() => void vi.unstubAllEnvs());
+    vi.stubEnv('ZABSIM_SECRET_RIGHT', 'pwOfTheApp1');
+    const text = scenario(
+      login('app', 'app:{ZABSIM_SECRET_RIGHT}', 'OK'),
+      '[{ znode: /missing, exists: true }]',
+    );
+    const disk = { 's.yaml': text['s.yaml'].replace("{ auth: 'app:pwOfTheApp1' }, ", '') };
+    const ended = await zabsim(
+      `run s.yaml --seed 1 --no-causes --trace --report json=r.json ${REPORTS}`,
+      disk,
+    );
+    expect(ended.status, ended.stderr).toBe(1);
+    expect(ended.stdout).not.toContain('the answer is');
+    expectNowhere(SECRETS, ended, disk);
+  });
+
   it('are asked for by name if the environment lacks one', async () => {
     const ended = await zabsim(
       'run s.yaml --seed 1',

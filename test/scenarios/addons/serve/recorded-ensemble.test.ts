@@ -1,7 +1,12 @@
 import { afterEach, describe, expect, it } from 'vitest';
+import { generateDigest } from '../../../../protocol/auth/digest-authentication-provider.ts';
+import { ErrorCode } from '../../../../protocol/errors.ts';
 import { RecordedEnsemble } from '../../../../scenarios/addons/serve/recorded-ensemble.ts';
 import { quickScenario } from '../../../../scenarios/addons/serve/served-plan.ts';
+import { temporaryTape } from '../../../../scenarios/addons/serve/tape.ts';
+import { passwordOf } from '../../../../sim/model/plan/public-logins.ts';
 import { planOf, SERVED_PLAN } from '../../../support/addons/serve/external-bench.ts';
+import { expectNowhere } from '../../../support/reports/leaks.ts';
 import { createEphemeral, createNode, readNode, textOf } from '../../../support/sim/requests.ts';
 import { WireClient } from '../../../support/sim/wire-client.ts';
 
@@ -55,6 +60,29 @@ describe('real clients of a served ensemble', () => {
     recorded.inject({ restart: 'zk1' });
     await client.closed;
     expect((await recorded.promises()).filter(({ kept }) => !kept)).toEqual([]);
+  });
+
+  it('keep their passwords and digests out of the tape, which replays with the same ACL decisions', async () => {
+    const [login, guess] = ['app:Qz7-right-one', 'app:Qz7-wrong-one'];
+    const digest = generateDigest(login);
+    const tape = temporaryTape();
+    const plan = planOf(quickScenario({ servers: 1, superDigest: generateDigest('super:Qz7-super-one') }));
+    recorded = await RecordedEnsemble.start({ plan, seed: '1', tape });
+    const loggedIn = async (credentials: string): Promise<WireClient> => {
+      const client = await WireClient.open(recorded.ensemble.servers[0]?.port ?? 0);
+      await client.request({ op: 'auth', scheme: 'digest', auth: new TextEncoder().encode(credentials) });
+      return client;
+    };
+    const owner = await loggedIn(login);
+    const acl = [{ perms: 31, scheme: 'digest', id: digest }];
+    await owner.request({ ...createNode('/a'), acl });
+    expect((await owner.request({ op: 'getACL', path: '/a' })).body?.acl).toEqual(acl);
+    expect((await (await loggedIn(guess)).request(readNode('/a'))).err).toBe(ErrorCode.NOAUTH);
+    expect((await (await loggedIn('super:Qz7-super-one')).request(readNode('/a'))).err).toBe(ErrorCode.OK);
+    expect((await recorded.promises()).filter(({ kept }) => !kept)).toEqual([]);
+    const secrets = [login, guess, 'super:Qz7-super-one'].flatMap((one) => [one, generateDigest(one)]);
+    const files = new Map([['tape', tape.read()]]);
+    expectNowhere(secrets.map(passwordOf), { status: 0, stdout: '', stderr: '', folder: '', files }, {});
   });
 
   it('break no promise if they do not set their watches again, like kazoo', async () => {
