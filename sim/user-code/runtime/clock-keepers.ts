@@ -20,6 +20,8 @@ const OWNER = String.raw`(?:\w+\.)?`;
 const KEPT_CLOCK = new RegExp(
   [
     String.raw`\b(?:Date\.now|performance\.now|process\.hrtime(?:\.bigint)?)\b(?!\s*\(|\.bigint)`,
+    String.raw`\b(?:Now\.(?:instant|\w+ISO)|(?:os|process)\.uptime)\b(?!\s*\()|\}\s*=\s*(?:\w+\.)*Now\b(?!\.)`,
+    String.raw`\buptime\b[^{}]{0,200}\}\s*(?:=\s*(?:os|process|require)|from)\b`,
     String.raw`(?:[^=!]=|\bextends)\s*${OWNER}Date\b(?!\s*[.(])`,
     String.raw`\b(?:now|hrtime|Date)\b[^{}]{0,200}\}\s*=\s*(?:${OWNER}(?:performance|process|global)|require\(.(?:node:)?process)`,
   ].join('|'),

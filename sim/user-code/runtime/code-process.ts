@@ -65,6 +65,8 @@ export class CodeProcess {
   #sessionSlots = 1;
   #caller: Error | undefined = undefined;
   hasTurn = false;
+  /** The virtual time of the first turn. */
+  startedMs: number | undefined = undefined;
   /** The first call that the code has made although nothing in the simulation had woken it. */
   callOutOfTurn: Error | undefined = undefined;
   /** The first call in which the code has used a client, a socket or the context of a process that has ended. */

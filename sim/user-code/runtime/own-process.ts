@@ -43,8 +43,6 @@ const HOLDERS: readonly object[] = [globalThis, process];
 export class OwnProcess {
   readonly host: Host;
   readonly pid: number;
-  /** The virtual time of the first turn. */
-  startedMs: number | undefined = undefined;
   readonly #globals = HOLDERS.map((holder) => ({
     holder,
     foreign: new Set<string | symbol>(),
@@ -57,8 +55,7 @@ export class OwnProcess {
   }
 
   /** Puts the globals that this process has added back on `globalThis` and `process`. */
-  enter(nowMs: number): void {
-    this.startedMs ??= nowMs;
+  enter(): void {
     for (const globals of this.#globals) {
       globals.foreign = new Set(Reflect.ownKeys(globals.holder));
       Object.defineProperties(globals.holder, globals.own);

@@ -8,12 +8,15 @@
 import crypto from 'node:crypto';
 import type * as Inspector from 'node:inspector';
 import { createRequire } from 'node:module';
+import os from 'node:os';
 import { isInTool, mayKeepClock, mayKeepRandom } from './clock-keepers.ts';
+import { closureVariable } from './closure-variable.ts';
 import { unfaked } from './fake-timers.ts';
-import { realOf } from './kept-functions.ts';
+import { realOf } from './forwarders.ts';
 import { CRYPTO_RANDOMS, WEB_CRYPTO, WEB_RANDOMS } from './seeded-random.ts';
 import { captureCall, isInLibrary, locationsIn } from './source-locations.ts';
 import { VirtualNode } from './virtual-node.ts';
+import { TEMPORAL, TEMPORAL_NOW_METHODS } from './virtual-temporal.ts';
 
 /** State is stored on `process.memoryUsage`, which the inspector's context (Node's main one) shares with Jest's. */
 const KEY = 'zabsim/clocks';
@@ -37,6 +40,10 @@ const CLOCKS: Watched = [
   ['performance.now()', method(unfaked(globalThis, 'performance'), 'now')],
   ['process.hrtime()', realOf(unfaked(process, 'hrtime'))],
   ['process.hrtime.bigint()', method(unfaked(process, 'hrtime'), 'bigint')],
+  ['process.uptime()', method(process, 'uptime')],
+  ...TEMPORAL_NOW_METHODS.filter((name) => name !== 'timeZoneId').map(
+    (name) => [`Temporal.Now.${name}()`, method(TEMPORAL?.Now ?? {}, name)] as const,
+  ),
 ];
 
 const RANDOMS: Watched = [
@@ -59,14 +66,21 @@ export function prepareClockWatch(): void {
   const callers = locationsIn(captureCall()).map((location) => location.replace(/:\d+:\d+$/, ''));
   const files = [...callers, ...process.argv.slice(1, 2)].filter((file) => !searched.has(file));
   for (const file of files) searched.add(file);
-  if (!watched.has(CLOCKS) && mayKeepClock(files)) setBreakpoints(CLOCKS);
+  if (!watched.has(CLOCKS) && mayKeepClock(files)) setBreakpoints(CLOCKS, nativeUptime());
   if (!watched.has(RANDOMS) && mayKeepRandom(files, loadedEarlier.splice(0))) setBreakpoints(RANDOMS);
 }
 
-function setBreakpoints(functions: Watched): void {
+/** `os.uptime` is two wrappers around a native function. A breakpoint on a wrapper would hit much of Node's other code. */
+function nativeUptime(): Watched {
+  const checked = closureVariable(method(os, 'uptime'), 'fn');
+  const native = checked && closureVariable(checked, 'fn');
+  return typeof native === 'function' ? [['os.uptime()', native]] : [];
+}
+
+function setBreakpoints(functions: Watched, more: Watched = []): void {
   watched.add(functions);
   watch ??= (Reflect.get(process.memoryUsage, KEY) as Watch | undefined) ?? connect();
-  for (const [name, real] of functions) setBreakpoint(watch, name, real);
+  for (const [name, real] of [...functions, ...more]) setBreakpoint(watch, name, real);
 }
 
 function connect(): Watch {
@@ -114,10 +128,14 @@ export function watchRealClocks(onRead: (clock: string, location: string) => voi
 const isForTool = (call: Error): boolean =>
   isInTool(locationsIn(call).find((location) => isInTool(location) || !isInLibrary(location)) ?? '');
 
-/** The caller is two frames below the breakpoint's condition. Returns undefined if it is in Node or Zabsim. */
+/**
+ * Below the breakpoint's condition are the frames of the clock and its caller, but a function of Node's C++ code has no
+ * frame. Returns undefined if the caller is in Node or Zabsim.
+ */
 function callerOfClock({ stack = '' }: Error): string | undefined {
-  // These frames are those of `promisify`.
-  const lines = stack.split('\n').filter((line) => !/node:internal\/util:|at new Promise /.test(line));
-  const caller = lines[lines.findIndex((line) => /^\s*at (?:\S+\.)?eval \(/.test(line)) + 2];
-  return locationsIn({ name: '', message: '', stack: caller ?? '' })[0];
+  const lines = stack.split('\n');
+  const below = lines.slice(lines.findIndex((line) => /^\s*at (?:\S+\.)?eval \(/.test(line)) + 1);
+  // These frames are those of `promisify`, and the wrappers of `os.uptime`.
+  const frames = below.filter((line) => !/node:(?:internal\/(?:util|errors)|os):|at new Promise /.test(line));
+  return locationsIn({ name: '', message: '', stack: frames.slice(0, 2).join('\n') })[0];
 }

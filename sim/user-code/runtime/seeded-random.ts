@@ -1,11 +1,16 @@
 /** Makes `Math.random` and the random functions of `node:crypto` and of the global `crypto` follow the seed. */
 import crypto from 'node:crypto';
 import { isAnyArrayBuffer } from 'node:util/types';
+import { realOf } from './forwarders.ts';
+
+/** The deprecated names of `randomBytes`. */
+export const RANDOM_BYTES_ALIASES: readonly string[] = ['pseudoRandomBytes', 'prng', 'rng'];
 
 /** The random functions of `node:crypto`, such as `randomUUID` and `randomFill`. */
-export const CRYPTO_RANDOMS: readonly string[] = Object.keys(crypto).filter((name) =>
-  name.startsWith('random'),
-);
+export const CRYPTO_RANDOMS: readonly string[] = [
+  ...Object.keys(crypto).filter((name) => name.startsWith('random')),
+  'generateKeySync',
+];
 
 export const WEB_CRYPTO = Object.getPrototypeOf(crypto.webcrypto) as object;
 export const WEB_RANDOMS: readonly string[] = ['randomUUID', 'getRandomValues'];
@@ -16,6 +21,7 @@ const INT_RANGE = 2 ** 48;
 /** `cryptoJobs` adds the callback forms. Wrong arguments go to Node's function, so that it throws its own error. */
 export function randomMethods(unit: () => number): readonly (readonly [object, Record<string, unknown>])[] {
   const { randomInt, randomFillSync } = crypto;
+  const realKey = realOf(crypto.generateKeySync);
   const fill = <T extends NodeJS.ArrayBufferView>(array: T, offset?: number, size?: number): T => {
     const bytes = bytesOf(array, offset, size);
     if (bytes === undefined) return randomFillSync(array, offset, size);
@@ -31,14 +37,22 @@ export function randomMethods(unit: () => number): readonly (readonly [object, R
     const isValid = [min, max].every(Number.isSafeInteger) && max > min && max - min < INT_RANGE;
     return isValid ? min + (randomBytes(6).readUIntBE(0, 6) % (max - min)) : randomInt(min, max);
   };
+  const generateKeySync: typeof realKey = (...args) =>
+    crypto.createSecretKey(randomBytes(realKey(...args).symmetricKeySize ?? 0));
   return [
     [Math, { random: unit }],
-    [crypto, { randomUUID, randomBytes, randomInt: seededInt, randomFillSync: fill }],
+    [crypto, { randomUUID, randomBytes, randomInt: seededInt, randomFillSync: fill, generateKeySync }],
     [crypto, 'randomUUIDv7' in crypto ? { randomUUIDv7 } : {}],
     // `getRandomValues` of `node:crypto` needs no replacement, because it calls the global one.
     [crypto.webcrypto, { randomUUID, getRandomValues: (array: Uint8Array) => fill(array) }],
   ];
 }
+
+/** Call this after `randomBytes` has been replaced. */
+export const randomBytesAliases = (): Readonly<Record<string, unknown>> =>
+  Object.fromEntries(
+    RANDOM_BYTES_ALIASES.filter((name) => name in crypto).map((name) => [name, crypto.randomBytes]),
+  );
 
 /** A UUID has the given digits, except for those of its version and its variant. */
 const uuidOf = (version: number, hex: string): string =>

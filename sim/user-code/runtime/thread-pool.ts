@@ -4,10 +4,10 @@
  * different runs, as they do in the pool.
  */
 import crypto from 'node:crypto';
+import type { Method } from './replacements.ts';
 import { callSubtle } from './subtle-thread.ts';
 import type { RunningCode } from './virtual-process.ts';
 
-type Method = (this: unknown, ...args: unknown[]) => unknown;
 type CurrentCode = () => RunningCode | undefined;
 
 /** A job takes up to this long, whatever its size, because computing takes no virtual time elsewhere either. */
@@ -103,6 +103,15 @@ export const SUBTLE_JOBS: readonly string[] = Object.getOwnPropertyNames(SUBTLE)
   (name) => !SUBTLE_WITHOUT_JOB.includes(name),
 );
 
+const isSecretKey = (key: unknown): key is crypto.webcrypto.CryptoKey =>
+  (key as { readonly type?: string }).type === 'secret';
+
+/** The arguments for `importKey` that make the same kind of key from seeded bytes. ChaCha20 keys state no length. */
+function seededLike({ algorithm, extractable, usages }: crypto.webcrypto.CryptoKey): readonly unknown[] {
+  const { length = 256 } = algorithm as { readonly length?: number };
+  return ['raw-secret', crypto.randomBytes(Math.ceil(length / 8)), algorithm, extractable, usages];
+}
+
 /** `exportKey` takes no time, because only some versions of Node use the pool for it, and only for some formats. */
 export function subtleJobs(
   currentCode: CurrentCode,
@@ -113,7 +122,9 @@ export function subtleJobs(
     (...args) =>
       new Promise((resolve, reject) => {
         const code = currentCode();
-        const answer = callSubtle(name, args, outside);
+        let answer = callSubtle(name, args, outside);
+        if (name === 'generateKey' && 'value' in answer && isSecretKey(answer.value))
+          answer = callSubtle('importKey', seededLike(answer.value), outside);
         const settle = (): void => ('error' in answer ? reject(answer.error) : resolve(answer.value));
         if (code === undefined || name === 'exportKey') settle();
         else afterJob(code, settle);

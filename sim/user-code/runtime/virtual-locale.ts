@@ -3,13 +3,11 @@
  * set. The functions are replaced one by one, because Node cannot change its locale, and a worker thread cannot change
  * its time zone.
  */
+import { type Method, type Replacements, type Rewrite, rewritten } from './replacements.ts';
 import { DEFAULT_LOCALE, type RunLocale } from './run-locale.ts';
+import { TEMPORAL } from './virtual-temporal.ts';
 
-type Method = (this: unknown, ...args: unknown[]) => unknown;
-type Replacements = readonly [of: object, by: Readonly<Record<string, unknown>>];
-type Rewrite = (args: unknown[]) => unknown[];
-
-const ZONE = 'UTC';
+export const ZONE = 'UTC';
 
 /** The time zone in `TZ`, unless it is UTC. A run keeps this zone, because tests set the variable on purpose. */
 export function chosenZone(): string | undefined {
@@ -21,18 +19,6 @@ const withZoneOption: Rewrite = ([locales, options]) => {
   const given = (options ?? {}) as Intl.DateTimeFormatOptions;
   return [locales, Object.create(given, { timeZone: { value: given.timeZone ?? ZONE } })];
 };
-
-/** Wraps these functions or classes so that `rewrite` changes their arguments. Names that Node lacks are skipped. */
-function rewritten(of: object, names: readonly string[], rewrite: Rewrite): Replacements {
-  const handler: ProxyHandler<Method> = {
-    apply: (real, self, args: unknown[]) => Reflect.apply(real, self, rewrite(args)),
-    construct: (real, args: unknown[], target) => Reflect.construct(real, rewrite(args), target) as object,
-  };
-  const entries = names
-    .filter((name) => name in of)
-    .map((name) => [name, new Proxy(Reflect.get(of, name) as Method, handler)] as const);
-  return [of, Object.fromEntries(entries)];
-}
 
 const INTL_CLASSES =
   'Collator DisplayNames DurationFormat ListFormat NumberFormat PluralRules RelativeTimeFormat Segmenter';
@@ -47,7 +33,30 @@ export function localeMethods(locale: RunLocale): readonly Replacements[] {
     rewritten(String.prototype, ['localeCompare'], ([other, ...rest]) => [other, ...withLocale(rest)]),
     ...(chosenZone() === undefined ? utcMethods(withLocale) : chosenZoneMethods(withLocale)),
     ...presentTimeMethods(),
+    // These two take no time zone from the machine, and a ZonedDateTime refuses the option.
+    ...temporalFormats(['ZonedDateTime', 'Duration'], withLocale),
+    ...navigatorMethods(locale),
   ];
+}
+
+const temporalFormats = (
+  classes: readonly Exclude<keyof typeof Temporal, 'Now' | symbol>[],
+  rewrite: Rewrite,
+): readonly Replacements[] =>
+  classes.map((name) => rewritten(TEMPORAL?.[name].prototype ?? {}, ['toLocaleString'], rewrite));
+
+/** The flag `--no-experimental-global-navigator` removes `navigator`. */
+function navigatorMethods(locale: RunLocale): readonly Replacements[] {
+  let languages: readonly unknown[] | undefined;
+  const virtual = {
+    get language(): unknown {
+      return locale.addedTo(undefined);
+    },
+    get languages(): readonly unknown[] {
+      return (languages ??= Object.freeze([locale.addedTo(undefined)]));
+    },
+  };
+  return 'navigator' in globalThis ? [[navigator, virtual]] : [];
 }
 
 /** Lets DateTimeFormat use the virtual time if it gets no date. Its `format` is a getter of a bound function. */
@@ -66,6 +75,10 @@ function presentTimeMethods(): readonly Replacements[] {
 const dateFormats = (rewrite: Rewrite): readonly Replacements[] => [
   rewritten(Intl, ['DateTimeFormat'], rewrite),
   rewritten(Date.prototype, ['toLocaleString', 'toLocaleDateString', 'toLocaleTimeString'], rewrite),
+  ...temporalFormats(
+    ['Instant', 'PlainDateTime', 'PlainDate', 'PlainTime', 'PlainYearMonth', 'PlainMonthDay'],
+    rewrite,
+  ),
 ];
 
 const utcMethods = (withLocale: Rewrite): readonly Replacements[] => [
@@ -109,6 +122,13 @@ const DATE_METHODS = {
   ),
   getTimezoneOffset(this: Date): number {
     return Number.isNaN(this.getTime()) ? NaN : 0;
+  },
+  getYear(this: Date): number {
+    return this.getUTCFullYear() - 1900;
+  },
+  setYear(this: Date, year: unknown): number {
+    const whole = Math.trunc(Number(year));
+    return this.setUTCFullYear(whole >= 0 && whole <= 99 ? 1900 + whole : whole);
   },
   toString: writing(`${DAY} ${TIME}`),
   toDateString: writing(DAY),

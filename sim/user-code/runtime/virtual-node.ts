@@ -3,14 +3,20 @@ import { syncBuiltinESMExports } from 'node:module';
 import { Socket } from 'node:net';
 import type { RandomStream } from '../../kernel/random.ts';
 import { unfaked } from './fake-timers.ts';
-import { installForwarders, setForwarding } from './kept-functions.ts';
+import { expiring, realOf, setForwarding } from './forwarders.ts';
+import { installForwarders } from './kept-functions.ts';
 import type { OwnProcess } from './own-process.ts';
+import { realSourceMethods } from './real-sources.ts';
+import type { Replacements } from './replacements.ts';
 import type { RunLocale } from './run-locale.ts';
-import { randomMethods } from './seeded-random.ts';
+import { randomBytesAliases, randomMethods } from './seeded-random.ts';
 import { adoptZlib, cryptoJobs, SUBTLE, subtleJobs } from './thread-pool.ts';
+import { contextMethods, dateClass } from './virtual-contexts.ts';
 import { dnsMethods } from './virtual-dns.ts';
-import { chosenZone, inUtc, localeMethods } from './virtual-locale.ts';
-import { machineMethods } from './virtual-machine.ts';
+import { throttleClock } from './virtual-limiters.ts';
+import { chosenZone, inUtc, localeMethods, ZONE } from './virtual-locale.ts';
+import { gaugeMethods, machineMethods } from './virtual-machine.ts';
+import { performanceMethods } from './virtual-performance.ts';
 import { socketMethods } from './virtual-socket.ts';
 import {
   nodeProcess,
@@ -19,8 +25,11 @@ import {
   reportRejections,
   type RunningCode,
 } from './virtual-process.ts';
+import { EventStamps, stampFiles, zipStamps } from './virtual-stamps.ts';
+import { TEMPORAL, temporalNow } from './virtual-temporal.ts';
 import { VirtualTimers } from './virtual-timers.ts';
 import { turnBegins, turnEnds } from './watchdog.ts';
+import { weakRefMethods } from './weak-refs.ts';
 
 installForwarders();
 
@@ -58,6 +67,8 @@ export class VirtualNode {
   readonly #context: () => TurnContext;
   readonly #restore: (() => void)[] = [];
   readonly #timers = new VirtualTimers();
+  readonly #eventStamps = new EventStamps();
+  readonly #isOver = (): boolean => VirtualNode.#installed !== this;
   /** User code has called `process.nextTick` since `CodeRun` last cleared this flag. */
   hasTicked = false;
 
@@ -68,7 +79,7 @@ export class VirtualNode {
 
   static #setInstalled(node: VirtualNode | undefined): void {
     VirtualNode.#installed = node;
-    setForwarding(node !== undefined);
+    setForwarding(node && (() => node.#context().code?.process));
   }
 
   static get isInstalled(): boolean {
@@ -114,11 +125,14 @@ export class VirtualNode {
     });
   }
 
-  /** Makes the globals of this process visible instead of those of the last one. Is called before each turn. */
+  /** Is called before each turn. Makes the globals of this process visible instead of those of the last one. */
   switchTo(own: OwnProcess | undefined): void {
+    const { code, elapsedMs } = this.#context();
+    if (code !== undefined) code.process.startedMs ??= elapsedMs;
+    this.#eventStamps.onTurn(elapsedMs);
     if (own === this.#shown) return;
     this.#shown?.leave();
-    own?.enter(this.#context().elapsedMs);
+    own?.enter();
     this.#shown = own;
     VirtualNode.undoPatchesOf(process);
     // `import { pid } from 'node:process'` gives a copy of the value, which this call updates.
@@ -142,41 +156,64 @@ export class VirtualNode {
   install(): void {
     VirtualNode.#setInstalled(this);
     this.#hideFakeTimers();
-    for (const [of, methods] of localeMethods(this.#locale)) this.#replace(of, methods);
-    for (const [of, methods] of this.#timers.methods) this.#replace(of, methods);
+    this.#replaceAll([...localeMethods(this.#locale), ...this.#timers.methods, ...weakRefMethods()]);
+    this.#installClocks();
+    this.#installProcess();
+    this.#installRandomness();
+    // Named imports of Node's modules see the replacements only after this call.
+    syncBuiltinESMExports();
+  }
+
+  #installClocks(): void {
+    const wallMs = (): number => this.#context().wallMs;
+    const elapsedMs = (): number => this.#context().elapsedMs;
+    const isUtc = chosenZone() === undefined;
     // Code that has kept the class `Date` finds the virtual `now` there too.
-    this.#replace(Date, { now: () => Math.floor(this.#context().wallMs) });
-    this.#replace(globalThis, { Date: this.#date(), queueMicrotask: this.#queueMicrotask() });
-    const { wallMs, elapsedMs } = this.#context();
-    this.#replace(performance, { now: () => this.#context().elapsedMs, timeOrigin: wallMs - elapsedMs });
-    const hrtime = this.#hrtime();
-    this.#replace(process.hrtime, { bigint: () => hrtime.bigint() });
-    this.#replace(process, { nextTick: this.#nextTick(), hrtime });
+    this.#replace(Date, { now: () => Math.floor(wallMs()) });
+    this.#replaceAll([
+      [globalThis, { Date: dateClass(Date, isUtc ? inUtc : undefined) }],
+      ...(TEMPORAL === undefined ? [] : [temporalNow(TEMPORAL, wallMs, isUtc ? ZONE : undefined)]),
+      [performance, { now: elapsedMs, timeOrigin: wallMs() - elapsedMs() }],
+      ...hrtimeMethods(elapsedMs),
+      ...performanceMethods(),
+      ...throttleClock(elapsedMs),
+      this.#eventStamps.methods,
+      ...zipStamps(),
+      contextMethods(wallMs, (replacements) => this.#replace(...replacements)),
+    ]);
+    this.#restore.push(stampFiles());
+  }
+
+  #installProcess(): void {
     const currentCode = (): RunningCode | undefined => this.#context().code;
-    this.#replace(
-      process,
-      processMethods(
-        () => this.#code(),
-        () => currentCode()?.own !== undefined,
-      ),
-    );
-    for (const [of, methods] of machineMethods(currentCode)) this.#replace(of, methods);
+    const isOwnProcess = (): boolean => currentCode()?.own !== undefined;
+    this.#replaceAll([
+      [globalThis, { queueMicrotask: this.#queueMicrotask() }],
+      [process, { nextTick: this.#nextTick(), ...processMethods(() => this.#code(), isOwnProcess) }],
+      ...machineMethods(currentCode),
+      ...gaugeMethods(currentCode),
+    ]);
     this.#replace(nodeProcess, { emit: rejectionsTo(currentCode) });
     const { exitCode } = process;
     this.#restore.push(() => {
       process.exitCode = exitCode;
     });
-    this.#replace(Socket.prototype, socketMethods(currentCode));
-    for (const [of, methods] of dnsMethods(currentCode)) this.#replace(of, methods);
-    for (const [of, methods] of randomMethods(() => this.#context().random.unit()))
-      this.#replace(of, methods);
-    this.#replace(crypto, cryptoJobs(currentCode));
+    this.#replaceAll([[Socket.prototype, socketMethods(currentCode)], ...dnsMethods(currentCode)]);
+  }
+
+  /** Each step builds on the functions that the steps before it have put in place. */
+  #installRandomness(): void {
+    const currentCode = (): RunningCode | undefined => this.#context().code;
+    this.#replaceAll(randomMethods(() => this.#context().random.unit()));
     this.#replace(
       SUBTLE,
       subtleJobs(currentCode, (work) => VirtualNode.outside(work)),
     );
-    // Named imports of Node's modules see the replacements only after this call.
-    syncBuiltinESMExports();
+    this.#replaceAll(
+      realSourceMethods((name, source) => currentCode()?.machineReads.addSource(name, source)),
+    );
+    this.#replace(crypto, cryptoJobs(currentCode));
+    this.#replace(crypto, randomBytesAliases());
   }
 
   uninstall(): void {
@@ -189,15 +226,27 @@ export class VirtualNode {
 
   /** The replacements of a run build on these, so they have to be Node's own. */
   #hideFakeTimers(): void {
-    for (const name of ['Date', 'Intl', 'performance', 'queueMicrotask'] as const)
-      this.#replace(globalThis, { [name]: unfaked(globalThis, name) });
-    this.#replace(process, { nextTick: unfaked(process, 'nextTick'), hrtime: unfaked(process, 'hrtime') });
+    for (const name of ['Date', 'Intl', 'performance', 'queueMicrotask', 'Temporal'] as const)
+      if (name in globalThis) this.#replace(globalThis, { [name]: unfaked(globalThis, name) });
+    for (const name of ['nextTick', 'hrtime'] as const)
+      if (unfaked(process, name) !== process[name])
+        this.#replace(process, { [name]: unfaked(process, name) });
+  }
+
+  #replaceAll(all: readonly Replacements[]): void {
+    for (const [of, by] of all) this.#replace(of, by);
   }
 
   #replace(of: object, by: Readonly<Record<string, unknown>>): void {
     for (const [name, descriptor] of Object.entries(Object.getOwnPropertyDescriptors(by))) {
       const own = Object.getOwnPropertyDescriptor(of, name);
       const enumerable = own?.enumerable ?? true;
+      if (typeof descriptor.value === 'function')
+        descriptor.value = expiring(
+          descriptor.value,
+          own === undefined ? Reflect.get(of, name) : own.value,
+          this.#isOver,
+        );
       Object.defineProperty(of, name, { ...descriptor, enumerable });
       this.#replaced.push([of, name, own]);
       this.#restore.push(() => define(of, name, own));
@@ -206,16 +255,6 @@ export class VirtualNode {
       if (name !== 'constructor' && prototype !== undefined && prototype.constructor === own?.value)
         this.#replace(prototype, { constructor: by[name] });
     }
-  }
-
-  #date(): DateConstructor {
-    const { now } = Date;
-    const inZone = chosenZone() === undefined ? inUtc : (args: readonly unknown[]) => args;
-    return new Proxy(Date, {
-      construct: (real, args, target) =>
-        Reflect.construct(real, args.length === 0 ? [now()] : inZone(args), target) as Date,
-      apply: (real) => new real(now()).toString(),
-    });
   }
 
   /** A tick of user code is dropped if its process has died in the meantime. */
@@ -240,20 +279,24 @@ export class VirtualNode {
     };
   }
 
-  #hrtime(): NodeJS.HRTime {
-    const nanos = (): number => Math.round(this.#context().elapsedMs * 1e6);
-    const hrtime = (since: readonly [number, number] = [0, 0]): [number, number] => {
-      const passed = nanos() - since[0] * 1e9 - since[1];
-      return [Math.floor(passed / 1e9), passed % 1e9];
-    };
-    return Object.assign(hrtime, { bigint: () => BigInt(nanos()) });
-  }
-
   #code(): RunningCode {
     const { code } = this.#context();
     if (code === undefined) throw new Error('code runs although no client has its turn');
     return code;
   }
+}
+
+function hrtimeMethods(elapsedMs: () => number): readonly Replacements[] {
+  const real = realOf(process.hrtime);
+  const nanos = (): number => Math.round(elapsedMs() * 1e6);
+  const apply = (_real: unknown, _self: unknown, [since = [0, 0]]: [[number, number]?]): number[] => {
+    const passed = nanos() - since[0] * 1e9 - since[1];
+    return [Math.floor(passed / 1e9), passed % 1e9];
+  };
+  return [
+    [real, { bigint: () => BigInt(nanos()) }],
+    [process, { hrtime: new Proxy(real, { apply }) }],
+  ];
 }
 
 /** Lets a warning appear during the run. Node emits it in a tick, which `reportRejections` runs at once. */

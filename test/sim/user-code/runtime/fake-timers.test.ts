@@ -8,7 +8,7 @@ import { ONE_CLIENT } from './in-client.ts';
 /** Jest uses the same library as Vitest, and fakes all this. It also fakes `nextTick`, which Vitest refuses here. */
 function useFakeTimersOfJest(): void {
   const timers = ['Timeout', 'Interval', 'Immediate'].flatMap((kind) => [`set${kind}`, `clear${kind}`]);
-  const toFake = [...timers, 'Date', 'Intl', 'performance', 'hrtime', 'queueMicrotask'];
+  const toFake = [...timers, 'Date', 'Intl', 'performance', 'hrtime', 'queueMicrotask', 'Temporal'];
   vi.useFakeTimers({ toFake } as Parameters<typeof vi.useFakeTimers>[0]);
   onTestFinished(() => void vi.useRealTimers());
 }
@@ -32,7 +32,16 @@ async function seenWith({ simulate }: typeof loadedEarlier): Promise<unknown> {
     await new Promise((resolve) => setTimeout(resolve, 1000));
     await timerPromises.setTimeout(1000);
     const day = new Intl.DateTimeFormat('en', { dateStyle: 'short', timeStyle: 'medium' }).format();
-    seen = [Date.now(), String(new Date()), day, performance.now(), imported.now(), process.hrtime()];
+    seen = [
+      Date.now(),
+      String(new Date()),
+      day,
+      performance.now(),
+      imported.now(),
+      process.hrtime(),
+      String(Temporal.Now.instant()),
+      performance.mark('a').startTime,
+    ];
     report('done');
   };
   await simulate(ONE_CLIENT, { seed: 1, clients: { alice }, controls: false });

@@ -14,6 +14,10 @@ const PROBE = `() => {
     day.toLocaleTimeString('de', { timeZone: 'Asia/Tokyo' }), Intl.DateTimeFormat().format(day),
     [1234.5, 1234n].toLocaleString(), 'I'.toLocaleLowerCase(), 'ça'.localeCompare('cz'),
     new Intl.Collator().compare('ça', 'cz'), new Intl.NumberFormat([]).format(0.5),
+    new Date(2026, 0).getYear(), new Date(1767225600000).getYear(), new Date(day).setYear(99), navigator.language, navigator.languages,
+    Temporal.Now.timeZoneId(), Temporal.Now.zonedDateTimeISO().timeZoneId, day.toTemporalInstant().toLocaleString(),
+    new Temporal.PlainDateTime(2026, 3, 8, 2, 30).toLocaleString(), new Temporal.Duration(1, 2).toLocaleString(),
+    new Temporal.ZonedDateTime(0n, 'Asia/Tokyo').toLocaleString(),
   ]);
 }`;
 
