@@ -9,6 +9,7 @@ import { JAVA_25 } from './addons/java/rounds/java-25.ts';
 import { findBrowser } from './reports/page/browser/find-browser.ts';
 import { compose } from './scenarios/addons/deployments/read/files.ts';
 import { registryVariables } from './support/extra-certificates.ts';
+import { KEPT_CLOCKS } from './support/kept-clocks.ts';
 import { blocksOf } from './support/manual/examples.ts';
 import { errorsInJson, errorsInTap, headOf, testsWith } from './support/own-fast-check.ts';
 import { packed } from './support/packed-files.ts';
@@ -33,8 +34,8 @@ test('fails a wrong lock', async () => {
 const FILES = {
   'package.json': '{}',
   'compose.yaml': compose({ ZOO_TICK_TIME: 700 }),
-  'required.test.cjs': `const { check, matchers, simulate } = require('zabsim');${WRONG_LOCK}`,
-  'imported.test.mjs': `import { check, matchers, simulate } from 'zabsim';${WRONG_LOCK}`,
+  'required.test.cjs': `const { check, matchers, simulate } = require('zabsim'), os = require('os'), util = require('util');${WRONG_LOCK}${KEPT_CLOCKS}`,
+  'imported.test.mjs': `import { check, matchers, simulate } from 'zabsim'; import os from 'os'; import util from 'util';${WRONG_LOCK}${KEPT_CLOCKS}`,
   'one-copy.mjs': `
     import { createRequire } from 'node:module';
     import { simulate } from 'zabsim';
@@ -117,7 +118,7 @@ describe('the installed package', () => {
     ['ES modules', '--experimental-vm-modules', 'imported.test.mjs'],
   ])('works under Jest in %s', (_, flags, file) => {
     expect(shell(`node ${flags} node_modules/jest/bin/jest.js ${file}`)).toEqual(
-      ending(0, '2 passed, 2 total'),
+      ending(0, '3 passed, 3 total'),
     );
   });
 
