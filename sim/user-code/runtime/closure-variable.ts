@@ -8,8 +8,8 @@ const SLOT = `globalThis.process.memoryUsage['${KEY}']`;
 type Remote = Inspector.Runtime.RemoteObject | undefined;
 
 /**
- * Reads an object from a variable of the scope in which `of` was defined. Returns undefined if there's no such variable,
- * or if this process has no inspector. It doesn't enable the debugger, so no code becomes slower.
+ * Reads an object from a variable of the scope in which `of` was defined. Returns undefined if there's no such
+ * variable, or if this process has no inspector. It doesn't enable the debugger, so no code becomes slower.
  */
 export function closureVariable(of: object, name: string): unknown {
   return orElse(undefined, () => {

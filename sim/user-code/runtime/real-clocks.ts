@@ -70,7 +70,7 @@ export function prepareClockWatch(): void {
   if (!watched.has(RANDOMS) && mayKeepRandom(files, loadedEarlier.splice(0))) setBreakpoints(RANDOMS);
 }
 
-/** `os.uptime` is two wrappers around a native function. A breakpoint on a wrapper would hit much of Node's other code. */
+/** `os.uptime` wraps a native function twice. A breakpoint on a wrapper would hit much of Node's other code too. */
 function nativeUptime(): Watched {
   const checked = closureVariable(method(os, 'uptime'), 'fn');
   const native = checked && closureVariable(checked, 'fn');

@@ -1,6 +1,6 @@
 /**
- * The functions whose real clock or randomness lies in native code, where Zabsim can't replace it: in OpenSSL, SQLite or
- * Node itself. They keep working in a run, and the run warns about each call whose result may differ next time.
+ * The functions whose real clock or randomness lies in native code, where Zabsim can't replace it: in OpenSSL, SQLite
+ * or Node itself. They keep working in a run, and the run warns about each call whose result may differ next time.
  */
 import crypto, { type KeyObject } from 'node:crypto';
 import perfHooks from 'node:perf_hooks';

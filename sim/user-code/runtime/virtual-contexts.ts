@@ -7,7 +7,7 @@ import { temporalNow } from './virtual-temporal.ts';
 const GLOBAL = new Script('globalThis');
 const runInContext = GLOBAL.runInContext.bind(GLOBAL);
 
-/** Returns a proxy of a class `Date` that reads its own `now` if it gets no time, and passes other arguments to `adapt`. */
+/** Returns a proxy of `Date` that reads `now` if it gets no arguments, and passes any others through `adapt`. */
 export const dateClass = (
   of: DateConstructor,
   adapt = (args: readonly unknown[]): readonly unknown[] => args,

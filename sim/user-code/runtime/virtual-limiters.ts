@@ -70,7 +70,9 @@ let originMs = -(2 ** 52);
 export function throttleClock(elapsedMs: () => number): readonly Replacements[] {
   if (binding === undefined) binding = findBinding();
   if (binding === null) return [];
-  const [of, real, origin] = [binding, binding.getLibuvNow, (originMs += 2 ** 32)];
+  const of = binding;
+  const real = of.getLibuvNow;
+  const origin = (originMs += 2 ** 32);
   const getLibuvNow = (): number => {
     const caller = util.getCallSites(2, { sourceMap: false })[1]?.scriptName;
     return caller === 'node:internal/util/throttle' ? origin + Math.floor(elapsedMs()) : real.call(of);

@@ -6,7 +6,7 @@ import type { Method, Replacements } from './replacements.ts';
 import { captureCall, isCalledByNode, userOrLibraryLocation } from './source-locations.ts';
 import type { RunningCode } from './virtual-process.ts';
 
-/** Notes where a client has got a real value: from a clock, from a `RealSource`, or one that only `asProcess` replaces. */
+/** Notes where a client has read a real clock, a `RealSource`, or a value that only `asProcess` replaces. */
 export class MachineReads {
   readonly #calls = new Map<string, Error>();
   /** The first location at which the code has read each real clock. */
@@ -99,8 +99,8 @@ export const OS_GAUGES: Readonly<Record<string, Gauge>> = {
 export const OS_IDENTITY = ['hostname', 'networkInterfaces'] as const;
 
 /**
- * Wraps a function in a proxy, which keeps its properties, such as `memoryUsage.rss`. Node's functions of `os` also turn
- * into their value in a template, as in `${os.hostname}`.
+ * Wraps a function in a proxy, which keeps its properties, such as `memoryUsage.rss`. Node's functions of `os` also
+ * turn into their value in a template, as in `${os.hostname}`.
  */
 const reading = (real: Method, read: (args: unknown[]) => unknown): Method =>
   new Proxy(real, {
@@ -132,7 +132,8 @@ export function gaugeMethods(currentCode: () => RunningCode | undefined): readon
 /** Returns the replacements that give a process of `asProcess` its identity. Other clients get the real values. */
 export function machineMethods(currentCode: () => RunningCode | undefined): readonly Replacements[] {
   const { pid } = process;
-  const [hostname, networkInterfaces] = [realOf(os.hostname), realOf(os.networkInterfaces)];
+  const hostname = realOf(os.hostname);
+  const networkInterfaces = realOf(os.networkInterfaces);
   const ownProcess = (name: string): RunningCode['own'] => {
     const code = currentCode();
     if (code?.own === undefined) code?.machineReads.add(name);

@@ -1,8 +1,8 @@
 import { type Method, type Replacements, rewritten } from './replacements.ts';
 
 /**
- * Keeps the target of each `WeakRef` that a run creates or reads alive until the run ends. The garbage collector runs in
- * real time, so it must not decide what `deref` returns.
+ * Keeps the target of each `WeakRef` that a run creates or reads alive until the run ends. The garbage collector
+ * runs in real time, so it must not decide what `deref` returns.
  */
 export function weakRefMethods(): readonly Replacements[] {
   const targets = new Set<unknown>();

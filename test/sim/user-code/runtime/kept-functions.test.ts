@@ -5,8 +5,7 @@ import { inClient } from './in-client.ts';
 
 /** What a module keeps when it's loaded. */
 function keep() {
-  // oxlint-disable-next-line typescript/unbound-method -- keeping them unbound is the point
-  const [{ now }, { instant }, { uptime }] = [Date, Temporal.Now, os];
+  const [now, instant, uptime] = [Date.now.bind(Date), Temporal.Now.instant.bind(null), os.uptime];
   const [bigint, draw] = [process.hrtime.bigint.bind(null), randomInt];
   const clocks = () => [now(), instant().epochMilliseconds, uptime() * 1000, Number(bigint()) / 1e6];
   return { clocks, draw: () => draw(1e9) };

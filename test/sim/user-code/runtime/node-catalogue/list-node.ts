@@ -1,6 +1,6 @@
 /**
- * Prints what this Node offers as a JSON array of paths, such as `Math.random` or `node:os.uptime`. It runs in a process
- * of its own, so that no global of a test runner shows up. Its arguments are the paths whose members it should list.
+ * Prints what this Node offers as a JSON array of paths, such as `Math.random` or `node:os.uptime`. It runs in its
+ * own process, so that no global of a test runner shows up. Its arguments are the paths whose members it should list.
  */
 import { builtinModules } from 'node:module';
 import { orElse } from '../../../../../sim/kernel/errors.ts';

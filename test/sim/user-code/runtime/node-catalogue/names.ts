@@ -1,6 +1,6 @@
 /**
- * The notation of the catalogue. `'Date Math'` names two globals or modules, and `'node:os: arch type'` names two members
- * of `node:os`. A semicolon separates several such lists.
+ * The notation of the catalogue. `'Date Math'` names two globals or modules, and `'node:os: arch type'` names two
+ * members of `node:os`. A semicolon separates several such lists.
  */
 export const pathsIn = (names: string): readonly string[] =>
   names.split(';').flatMap((list) => {

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
 import { withCode } from '../../../../../sim/user-code/code-plan.ts';
 import { runCode } from '../../../../../sim/user-code/code-run.ts';
 import { realSources } from '../../../../../sim/user-code/runtime/real-sources.ts';
@@ -115,6 +115,22 @@ describe('the catalogue of Node', () => {
 });
 
 describe('in client code', () => {
+  // Node keeps the zone that it last saw in the real `process.env`, so this stands for a machine that isn't in UTC.
+  beforeAll(() => {
+    const { env } = process;
+    vi.stubEnv('TZ', 'America/St_Johns');
+    process.env = { ...env, TZ: '' };
+    return () => {
+      process.env = env;
+      vi.unstubAllEnvs();
+    };
+  });
+
+  it("the machine's time zone has no effect", async () => {
+    const offset = (): number => new Date(0).getTimezoneOffset();
+    expect([offset(), (await run(offset)).value]).toEqual([210, 0]);
+  });
+
   it.each(casesOf(CLOCKS))('%s advances with virtual time', async (path, read) => {
     const { value } = await repeatable(async (_zk, { sleep }) => {
       const before = await read(path);

@@ -1,6 +1,6 @@
 /**
- * The parts of Node that can't run in virtual time. Zabsim stops the run where it can't go on. Where programs that follow
- * the manual have always been able to go on, they still can: the run warns, or the manual does.
+ * The parts of Node that can't run in virtual time. Zabsim stops the run where it can't go on. Where stopping would
+ * break programs that follow the manual, the run warns instead (`WARNS`), or only the manual does (`UNNOTICED`).
  */
 import { spawn, spawnSync } from 'node:child_process';
 import crypto from 'node:crypto';
@@ -48,9 +48,11 @@ export const STOPS: Probes<Promise<unknown>> = {
   'node:fs/promises': () => fs.promises.readFile(import.meta.filename),
   'node:zlib: ZipFile': (path) =>
     (call(`${path}.open`, import.meta.filename) as Promise<unknown>).catch(String),
+  // `cluster.fork` starts a child process.
   'node:child_process node:cluster': () => once(spawn(process.execPath, ['--version']), 'exit'),
   // A socket to a server of the ensemble is virtual, as `virtual-socket.test.ts` shows.
   'node:net node:tls node:http node:https node:http2': (path) => serve(call(`${path}.createServer`)),
+  // These are the parts of `node:http` and `node:tls`.
   'node:_http_agent node:_http_client node:_http_common node:_http_incoming node:_http_outgoing node:_http_server':
     () => serve(http.createServer()),
   'node:_tls_common node:_tls_wrap': () => serve(call('node:tls.createServer')),
@@ -76,7 +78,7 @@ export const STOPS: Probes<Promise<unknown>> = {
   'node:vm: measureMemory': () => vm.measureMemory(),
 };
 
-/** These never get an answer. The run stops as in `STOPS`, unless their own connect timeout of 10 s fails them first. */
+/** These get no answer. The run stops as in `STOPS`, unless their own connect timeout of 10 s fails them first. */
 export const UNANSWERED: Probes<Promise<unknown>> = {
   fetch: () => fetch(ownUrl()),
   WebSocket: () => once(new WebSocket(ownUrl()), 'open'),
