@@ -3,6 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { mapValues } from 'es-toolkit/object';
 import { chromium } from 'playwright-core';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { JAVA_25 } from './addons/java/rounds/java-25.ts';
@@ -14,6 +15,8 @@ import { blocksOf } from './support/manual/examples.ts';
 import { errorsInJson, errorsInTap, headOf, testsWith } from './support/own-fast-check.ts';
 import { packed } from './support/packed-files.ts';
 import { newFolder } from './support/reports/real-command-line.ts';
+import { waysUnder } from './support/run-ways.ts';
+import { RUNNERS as RUNNERS_OF_WAYS, WAYS } from './support/ways-of-running.ts';
 
 /** Both clients enter the section, and neither takes a lock. */
 const WRONG_LOCK = `
@@ -188,6 +191,27 @@ describe('the installed package', () => {
     it('refuses a property of version 4, and says how to upgrade', () => {
       expect(shell('node old.mjs')).toEqual(ending(1, 'npm install --save-dev fast-check@5'));
     });
+  });
+
+  describe.each(RUNNERS_OF_WAYS)('under %s', (runner) => {
+    let resultOf: ReturnType<typeof waysUnder>;
+    beforeAll(() => {
+      resultOf = waysUnder(runner, project, shell);
+    });
+
+    it.each(WAYS.filter(({ runners }) => runners.includes(runner)).map((way) => [way.way, way] as const))(
+      'gives each test its own verdict, with %s',
+      (_, way) => {
+        const { errors, fileError, hasFailed } = resultOf(way);
+        const passing = Object.keys(errors).filter((title) => title.startsWith('passes'));
+        expect(passing).not.toEqual([]);
+        expect(errors).toEqual({
+          ...Object.fromEntries(passing.map((title) => [title, ''])),
+          ...mapValues(way.errors, (error): unknown => expect.stringMatching(error)),
+        });
+        expect([hasFailed, fileError]).toEqual([true, expect.stringContaining(way.fileError ?? '')]);
+      },
+    );
   });
 
   it('writes a page that repeats the run in a browser', async () => {

@@ -16,6 +16,7 @@ export async function makeCodeControl(run: CodeRunOptions): Promise<readonly Par
     'busyLimitMs',
     'locale',
     'beforeEach',
+    'abandoned',
     'slowsLoopsFromMs',
   ]);
   try {

@@ -29,5 +29,8 @@ export const ORIGIN = Symbol.for('zabsim/run-origin');
 export const originOf = (result: RunResult & { readonly [ORIGIN]?: RunOrigin }): RunOrigin | undefined =>
   result[ORIGIN];
 
+export const STILL_RUNNING =
+  'the test has ended while Zabsim was still running, so an `await` is missing. Put it before `check(…)`, `simulate(…)` or `fc.assert(…)`';
+
 export const FORGOTTEN_AWAIT =
   'an `await` is missing: with `clients`, the result is a Promise. Put `await` before `check(…)`, `simulate(…)` or `fc.assert(…)`';

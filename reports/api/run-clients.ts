@@ -10,7 +10,7 @@ import { type CodeRunOptions, type CodeRunResult, runCode } from '../../sim/user
 import { makeCodeControl, runAgain } from './code-controls.ts';
 import { type Draw, drawOf, type PropertyRun, type PropertyTotals } from './matchers/property.ts';
 import { runWithSlowLoops } from './slow-loops.ts';
-import type { TestEnd } from './test-end.ts';
+import type { TestEnd } from './runners/test-end.ts';
 import { applyVerdict, TestOfTest } from './test-of-test.ts';
 
 /** The options of `simulate` that decide the further runs. */

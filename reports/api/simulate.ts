@@ -18,12 +18,13 @@ import { checkLocale } from '../../sim/user-code/runtime/run-locale.ts';
 import { judged } from '../../scenarios/series/green.ts';
 import { furtherSeeds } from '../../scenarios/series/further-seeds.ts';
 import { drive } from '../../scenarios/io/drive-search.ts';
-import { FORGOTTEN_AWAIT, ORIGIN, type RunOrigin } from './origin.ts';
+import { FORGOTTEN_AWAIT, ORIGIN, type RunOrigin, STILL_RUNNING } from './origin.ts';
 import { namedPlan, withOverrides } from './loaded-plan.ts';
 import { givenPlan } from './plans.ts';
 import { addToSample } from './properties/samples.ts';
 import { type EndedRun, type LoneRun, rerun, runAlone, runInProperty, sourceOf } from './run-clients.ts';
-import { endOfTest, type TestEnd } from './test-end.ts';
+import { endOfTest, runningTest, type RunningTest } from './runners/running-test.ts';
+import type { TestEnd } from './runners/test-end.ts';
 import { checkMayBreak, warnOnce } from './warnings.ts';
 import { unreadText } from './matchers/explain.ts';
 import { drawOf } from './matchers/property.ts';
@@ -159,7 +160,7 @@ function runWithoutCode(plan: RunPlan, seed: string, options: SimulationOptions 
 }
 
 function codeRunOf(
-  { origin: { plan, doubts }, seed }: RequestedRun,
+  { origin: { plan, doubts }, seed, end }: RequestedRun,
   options: SimulateCodeOptions,
 ): CodeRunOptions {
   const { clients, checks = {}, endChecks = {}, busyLimit = DEFAULT_BUSY_LIMIT, signal, locale } = options;
@@ -178,6 +179,7 @@ function codeRunOf(
     locale,
     beforeEach: options.beforeEach,
     signal,
+    abandoned: end.signal,
     onWarning,
     // The message is printed at once, because the test may reach its time limit before it can report the error.
     onBusy: ({ message }) => process.stderr.write(`${message} (seed ${seed})\n`),
@@ -186,7 +188,7 @@ function codeRunOf(
 
 /** Fails a test that has forgotten to await the run: if it ends first, or if it reads a field of the `Promise`. */
 function awaited(run: Promise<RunResult>, end: TestEnd): Promise<RunResult> {
-  const running = run.finally(end.failWith(() => `the test has ended before its run; ${FORGOTTEN_AWAIT}`));
+  const running = end.unlessAbandoned(run.finally(end.failWith(() => STILL_RUNNING)));
   for (const field of ['verdict', 'outcome', 'promises', 'expectations', 'fingerprint'])
     void Object.defineProperty(running, field, {
       get() {
@@ -215,6 +217,7 @@ interface RequestedRun extends LoneRun {
   readonly seed: string;
   readonly mayBreak: readonly string[];
   readonly startedMs: number;
+  readonly test: RunningTest;
   readonly origin: Omit<RunOrigin, 'result' | 'unread'>;
 }
 
@@ -242,6 +245,7 @@ function requestedRun(
     isStrict: strict,
     mayBreak: [mayBreak].flat(),
     startedMs: performance.now(),
+    test: runningTest(),
     end: endOfTest(),
     origin: { plan, name, isFile, release, ownRelease, hasCode: false, doubts: new Set() },
   };
@@ -276,7 +280,7 @@ function finished(raw: RunResult, request: RequestedRun, source?: EndedRun['sour
     attempt.result = result;
     if (!unread.isEmpty) attempt.red?.push(result);
   } else if (!unread.isEmpty) {
-    unread.onRead = request.end.failWith(unreadText(result));
+    unread.onRead = request.end.failWith(unreadText(result, request.test));
     return Object.defineProperty(unread.watched(result), ORIGIN, origin);
   }
   return result;

@@ -54,6 +54,11 @@ export interface CodeRunOptions {
   readonly sinks?: readonly TraceSink[] | undefined;
   /** Ends the run before its next turn. */
   readonly signal?: AbortSignal | undefined;
+  /**
+   * If this aborts before the run starts, the run never starts and its Promise never settles. So no code of a test
+   * that has timed out runs during the next test.
+   */
+  readonly abandoned?: AbortSignal | undefined;
   /** Called at the moment when busy code is stopped. The run rejects with the same error a little later. */
   readonly onBusy?: (error: ClientCodeError) => void;
   /** Called for each loop of requests, value of the real machine, and use of a process that has ended. */
@@ -77,7 +82,7 @@ export interface CodeRunResult {
  * signal aborts.
  */
 export async function runCode(options: CodeRunOptions): Promise<CodeRunResult> {
-  if (options.beforeEach !== undefined) await options.beforeEach();
+  if (options.beforeEach !== undefined && !options.abandoned?.aborted) await options.beforeEach();
   prepareClockWatch();
   const run = new CodeRun(options);
   const ended = await run.run();
@@ -218,7 +223,9 @@ class CodeRun {
   run(): Promise<RunResult | undefined> {
     return new Promise((resolve, reject) => {
       setImmediate(() => {
-        this.#afterReadyCode(() => this.#begin({ resolve, reject }));
+        this.#afterReadyCode(() => {
+          if (!this.#options.abandoned?.aborted) this.#begin({ resolve, reject });
+        });
       });
     });
   }

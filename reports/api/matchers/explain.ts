@@ -26,8 +26,8 @@ import { runningTest, type RunningTest } from '../runners/running-test.ts';
 
 export interface ExplainOptions {
   /**
-   * The name of the test, which Vitest and Jest supply automatically. If Zabsim knows the name, each new failure of
-   * that test replaces the test's previous failure file for the same promise or check.
+   * The name of the test, which Vitest, Jest and `node:test` supply automatically. If Zabsim knows the name, each
+   * new failure of that test replaces the test's previous failure file for the same promise or check.
    */
   readonly test?: string;
   /** The folder in which Zabsim creates `.zabsim` for failure files. The default is the working directory. */
@@ -48,8 +48,8 @@ export function explain(given: RunResult, { test, folder = '', ...others }: Expl
       ...linesOf(findingsOf(result)),
       ...waitingLines(result),
     ].join('\n');
-  const { testPath, currentTestName } = runningTest();
-  return failureText(result, { testPath, currentTestName: test ?? currentTestName, folder });
+  const running = runningTest();
+  return failureText(result, { ...running, currentTestName: test ?? running.currentTestName, folder });
 }
 
 /** The matchers' message for a failed run. Saves a failure file, named after the promise that broke first. */
@@ -63,11 +63,9 @@ export function failureText(result: RunResult, test: RunningTest): string {
   return [...doubts, ...linesOf(findings), reproduction(result, test, first?.name)].join('\n');
 }
 
-/** Gives the message for a red run at which no assertion has looked. It may be called when another test runs. */
-export function unreadText(result: RunResult): () => string {
-  const { testPath, currentTestName } = runningTest();
-  return () => `${failureText(result, { testPath, currentTestName })}\n${originOf(result)?.unread.advice}`;
-}
+/** Gives the message for a red run that no assertion has looked at. `test` is the one that started the run. */
+export const unreadText = (result: RunResult, test: RunningTest) => (): string =>
+  `${failureText(result, test)}\n${originOf(result)?.unread.advice}`;
 
 const waitingLines = ({ waiting = [] }: RunResult): readonly string[] =>
   waiting.map((client) => printableLines(waitingText(client)).replace(/^/gm, '  '));

@@ -2,7 +2,7 @@ import { nearestWord } from '../../../sim/kernel/nearest-word.ts';
 import { isPromise, PROMISES, promiseWords } from '../../../sim/judge/checkers/promise-names.ts';
 import { isBroken, type PromiseResult, type RunResult } from '../../../sim/model/trace/result.ts';
 import { reproduction } from './reproduction.ts';
-import { type RunningTest } from '../runners/running-test.ts';
+import { runningTest, type RunningTest } from '../runners/running-test.ts';
 import { clockTime, fromMs } from '../../../sim/kernel/time.ts';
 import { untestedLines } from '../../text/run/outcome-text.ts';
 import { originOf } from '../origin.ts';
@@ -16,33 +16,43 @@ export interface MatcherResult {
   readonly message: () => string;
 }
 
-export function toKeepEveryPromise(this: RunningTest, received: unknown): MatcherResult {
+/** The runner's `this` in a matcher. */
+export interface MatcherContext extends Pick<RunningTest, 'folder'> {
+  /** The matcher is negated with `not`. */
+  readonly isNot?: boolean | undefined;
+}
+
+/** The runner's `this` also names a test, but that can be the wrong one if tests run concurrently. */
+const testOf = ({ folder }: MatcherContext): RunningTest => ({ ...runningTest(), folder });
+
+export function toKeepEveryPromise(this: MatcherContext, received: unknown): MatcherResult {
   const result = resultOf(received);
   originOf(result)?.unread.lookAt(everything);
-  if (isUndecided(result)) return failsBothWays(this, () => failureText(result, this));
+  if (isUndecided(result)) return failsBothWays(this, () => failureText(result, testOf(this)));
   const pass = result.verdict === 'kept' && result.promises.every(isKept);
   return {
     pass,
     message: () =>
       pass
-        ? `expected a promise to be broken, but all ${result.promises.length} were kept\n${reproduction(result, this)}`
-        : failureText(result, this),
+        ? `expected a promise to be broken, but all ${result.promises.length} were kept\n${reproduction(result, testOf(this))}`
+        : failureText(result, testOf(this)),
   };
 }
 
-export function toKeepPromise(this: RunningTest, received: unknown, name: string): MatcherResult {
+export function toKeepPromise(this: MatcherContext, received: unknown, name: string): MatcherResult {
   const result = resultOf(received);
   const promise = promiseOf(result, name);
   const pass = isKept(promise);
-  if (pass && isUndecided(result)) return failsBothWays(this, () => failureText(result, this));
+  if (pass && isUndecided(result)) return failsBothWays(this, () => failureText(result, testOf(this)));
   const untested = askFor(result, name);
-  if (untested !== undefined) return failsBothWays(this, () => `${untested}\n${reproduction(result, this)}`);
+  if (untested !== undefined)
+    return failsBothWays(this, () => `${untested}\n${reproduction(result, testOf(this))}`);
   return {
     pass,
     message: () =>
       pass
-        ? `expected ${promiseWords(name)} not to be kept: ${keptText(promise)}\n${reproduction(result, this)}`
-        : `${promiseText(promise, result)}\n${reproduction(result, this, isBroken(promise) ? name : undefined)}`,
+        ? `expected ${promiseWords(name)} not to be kept: ${keptText(promise)}\n${reproduction(result, testOf(this))}`
+        : `${promiseText(promise, result)}\n${reproduction(result, testOf(this), isBroken(promise) ? name : undefined)}`,
   };
 }
 
@@ -50,7 +60,7 @@ export function toKeepPromise(this: RunningTest, received: unknown, name: string
 const isUndecided = ({ notShown, failsStrict }: RunResult): boolean => (notShown ?? failsStrict) === true;
 
 /** A run that has shown nothing fails a matcher and its negation alike. */
-const failsBothWays = ({ isNot = false }: RunningTest, message: () => string): MatcherResult => ({
+const failsBothWays = ({ isNot = false }: MatcherContext, message: () => string): MatcherResult => ({
   pass: isNot,
   message,
 });
@@ -71,7 +81,7 @@ function askFor(result: RunResult, promise: string): string | undefined {
   return undefined;
 }
 
-export function toBreakPromise(this: RunningTest, received: unknown, name: string): MatcherResult {
+export function toBreakPromise(this: MatcherContext, received: unknown, name: string): MatcherResult {
   const result = resultOf(received);
   const promise = promiseOf(result, name);
   const pass = isBroken(promise);
@@ -79,28 +89,28 @@ export function toBreakPromise(this: RunningTest, received: unknown, name: strin
     pass,
     message: () =>
       pass
-        ? `${promiseText(promise, result)}\n${reproduction(result, this, name)}`
-        : `expected ${promiseWords(name)} to be broken: ${keptText(promise)}\n${reproduction(result, this)}`,
+        ? `${promiseText(promise, result)}\n${reproduction(result, testOf(this), name)}`
+        : `expected ${promiseWords(name)} to be broken: ${keptText(promise)}\n${reproduction(result, testOf(this))}`,
   };
 }
 
 /** Fails if there are no expectations, because they have probably been forgotten. */
-export function toMeetEveryExpectation(this: RunningTest, received: unknown): MatcherResult {
+export function toMeetEveryExpectation(this: MatcherContext, received: unknown): MatcherResult {
   const result = resultOf(received);
   const { expectations } = result;
   originOf(result)?.unread.lookAt((reason) => isExpectation(reason) && reason.outcome === 'failed');
   const pass = expectations.length > 0 && expectations.every(({ met }) => met);
-  if (pass && isUndecided(result)) return failsBothWays(this, () => failureText(result, this));
-  return { pass, message: () => `${expectationsText(result)}\n${reproduction(result, this)}` };
+  if (pass && isUndecided(result)) return failsBothWays(this, () => failureText(result, testOf(this)));
+  return { pass, message: () => `${expectationsText(result)}\n${reproduction(result, testOf(this))}` };
 }
 
 /** Fails even if the run is excused from liveness, as when no quorum can start. `toKeepPromise` accepts that. */
-export function toBeLive(this: RunningTest, received: unknown): MatcherResult {
+export function toBeLive(this: MatcherContext, received: unknown): MatcherResult {
   const result = resultOf(received);
   const { live } = result.liveness;
   lookAtFailure(result, 'liveness');
-  if (live && isUndecided(result)) return failsBothWays(this, () => failureText(result, this));
-  return { pass: live, message: () => `${livenessText(result)}\n${reproduction(result, this)}` };
+  if (live && isUndecided(result)) return failsBothWays(this, () => failureText(result, testOf(this)));
+  return { pass: live, message: () => `${livenessText(result)}\n${reproduction(result, testOf(this))}` };
 }
 
 const lookAtFailure = (result: RunResult, name: string): void =>

@@ -24,6 +24,8 @@ export interface Draw {
   attempt: PropertyRun;
   /** What ZABSIM_REPEAT records of the original run, such as its fingerprint. Only if this run repeats it. */
   readonly recorded?: Recording | undefined;
+  /** Shrinking has stopped at this run, because its test was about to time out. */
+  isOutOfTime?: boolean;
   /** `simulate` calls this before it runs the plan or a copy of it. */
   readonly watch?: ((plan: RunPlan) => RunWatch) | undefined;
   /** What the property has learnt about the arbitrary's runs. Only for those of `faultsAround`. */
@@ -73,46 +75,3 @@ export const markedPlan = (draw: Draw): RunPlan => Object.assign(storablePlan(dr
 
 /** Returns how fast-check has generated this plan, or undefined if the plan does not come from an arbitrary. */
 export const drawOf = (plan: RunPlan & { readonly [DRAWN]?: Draw }): Draw | undefined => plan[DRAWN];
-
-/** The test that Vitest passes to a matcher. */
-export interface VitestTask {
-  /** The time limit in ms, or 0 if there is none. */
-  readonly timeout?: number;
-  readonly result?: { readonly startTime?: number; readonly state?: string };
-  readonly concurrent?: boolean;
-  readonly mode?: string;
-  /** Vitest aborts the signal when it gives the test up, for example at its time limit. */
-  readonly context?: {
-    readonly signal?: AbortSignal;
-    readonly onTestFinished?: (hook: () => Promise<void>, timeoutMs: number) => void;
-  };
-  /** The tests of a suite. Between two tests, Vitest's running task is their suite. */
-  readonly tasks?: readonly VitestTask[];
-}
-
-/** The real time at which the property that has just failed has to stop shrinking, and whether it did. */
-export const shrinking = { endsAtMs: Infinity, wasStopped: false };
-
-/** Shrinking stops after this share of the test's time limit. The rest is for the current run and for the report. */
-const PERCENT_OF_TIME_LIMIT = 70;
-
-export const SHRINKING_STOPPED = `Shrinking stopped after ${PERCENT_OF_TIME_LIMIT} % of the test's time limit; raise it for a smaller counterexample.`;
-
-/** The test that Vitest runs now. This global is unofficial, so a matcher uses the task that Vitest passes it. */
-export const runningTask = (): VitestTask | undefined =>
-  (Reflect.get(globalThis, '__vitest_worker__') as { readonly current?: VitestTask } | undefined)?.current;
-
-/**
- * The signal of the running test. Undefined if it may belong to another test that runs at the same time, or if it has
- * ended an earlier attempt: Vitest keeps the signal when it retries a test.
- */
-export function signalOfTest(): AbortSignal | undefined {
-  const { concurrent = false, context } = runningTask() ?? {};
-  return concurrent || context?.signal?.aborted === true ? undefined : context?.signal;
-}
-
-/** Sets the time at which shrinking must stop, from the test's time limit. Call it when a property has failed. */
-export function noteTimeLimit({ timeout = 0, result }: VitestTask = {}): void {
-  const startMs = result?.startTime ?? Infinity;
-  shrinking.endsAtMs = timeout > 0 ? startMs + (PERCENT_OF_TIME_LIMIT * timeout) / 100 : Infinity;
-}

@@ -12,7 +12,7 @@ import { originOf } from '../origin.ts';
 import type { RunningTest } from '../runners/running-test.ts';
 import { failureFilePath, fromHere, NEEDS_FILE, savedLines } from './failure-file.ts';
 import { localeHint } from './locale-hint.ts';
-import { type Draw, drawOf, noteTimeLimit, runningTask } from './property.ts';
+import { type Draw, drawOf } from './property.ts';
 import { givenToken, REPEAT, tokenOfDraw, tokenOfTest, WITHOUT_PROPERTY } from './repeat-token.ts';
 import { failuresOfRun, recordingOf } from '../../../scenarios/explain/replay/recording.ts';
 import { scenarioHash } from '../../../scenarios/explain/replay/token-plan.ts';
@@ -24,7 +24,6 @@ import { repeatOfRun } from '../../text/run/run-token.ts';
  * broken promise, if there is one.
  */
 export function reproduction(result: RunResult, test: RunningTest, promise?: string): string {
-  noteTimeLimit(test.task);
   const origin = originOf(result);
   const { seed, scenario, config, fingerprint } = result;
   if (origin === undefined)
@@ -136,20 +135,23 @@ function withVariables(variables: Readonly<Record<string, string>>, command: str
   return [...entries.map(([name, value]) => `${name}=${quoted(value)}`), command].join(' ');
 }
 
+/** Whether Node has the flag `--experimental-vm-modules`, which Jest needs for ES modules. */
+const hasVmModules = (): boolean => 'SourceTextModule' in process.getBuiltinModule('node:vm');
+
 /** The command that runs the test again, with the runner that runs it now. */
-function commandOfTest({ testPath, currentTestName }: RunningTest, shell: Shell): string | undefined {
+function commandOfTest({ runner, testPath, currentTestName }: RunningTest, shell: Shell): string | undefined {
   const {
     env,
     execArgv,
     argv: [, script, ...words],
   } = process;
-  // In concurrent tests, Vitest's global `expect` may name the wrong test, so the command runs the whole file.
-  const task = runningTask();
-  const name = [task, ...(task?.tasks ?? [])].some((one) => one?.concurrent === true)
-    ? undefined
-    : currentTestName;
-  if (testPath !== undefined)
-    return testCommand(fromHere(testPath), name, 'JEST_WORKER_ID' in env ? 'jest' : 'vitest', shell);
+  if (testPath !== undefined && (runner === 'vitest' || runner === 'jest'))
+    return testCommand(
+      fromHere(testPath),
+      currentTestName,
+      runner === 'jest' && hasVmModules() ? 'jestForModules' : runner,
+      shell,
+    );
   if (script === undefined) return undefined;
   const file = fromHere(script);
   if (!('NODE_TEST_CONTEXT' in env)) return nodeCommand([...execArgv, file, ...words]);

@@ -1,63 +1,51 @@
 /**
- * Fails a test that doesn't await `fc.assert`. Since fast-check 5, even a synchronous property reports its failure
- * through a Promise, so such a test would pass whatever the property finds.
+ * Ties a property to its test. The test fails if it doesn't await `fc.assert`: since fast-check 5, even a synchronous
+ * property reports its failure through a Promise. And the property stops when its test has failed or timed out.
  */
-import timers from 'node:timers/promises';
+import timers from 'node:timers';
 import type * as fc from 'fast-check';
-import { endOfOneTest, endOfTest, type TestEnd } from '../test-end.ts';
+import { unfaked } from '../../../sim/user-code/runtime/fake-timers.ts';
+import { STILL_RUNNING } from '../origin.ts';
+import { endOfTest } from '../runners/running-test.ts';
+import { never } from '../runners/test-end.ts';
 import { drawIn } from './property-runs.ts';
 
 const NOT_AWAITED =
   "the test has ended without waiting for `fc.assert`, which returns a Promise even for a synchronous property. Add `await` before `fc.assert(…)` if it's missing, and make the test `async`";
 
 /** Captured early, because a test may install fake timers. */
-const { setImmediate } = timers;
+const setImmediate = unfaked(timers, 'setImmediate');
 
-/** Fails a test at its end for a missing `await`, unless it's withdrawn first. */
-class Complaint {
-  /** Whether the runner has failed the test with it. */
-  isReported = false;
-  isWithdrawn = false;
-  readonly #withdraw: () => void;
+const nextTurn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
-  constructor(end: TestEnd) {
-    this.#withdraw = end.failWith(() => {
-      this.isReported = true;
-      return NOT_AWAITED;
-    });
-  }
-
-  withdraw(): void {
-    this.isWithdrawn = true;
-    this.#withdraw();
-  }
-}
-
-/** Set while `mustBeAwaited` calls `fc.assert`, so that `awaitPlugin` makes no second complaint. */
-let ofAssert: Complaint | undefined;
+/** True while `mustBeAwaited` calls `fc.assert`, which is when fast-check creates its plugins. */
+let isInOwnAssert = false;
 
 /** Calls `assert`, and fails the test unless it uses the returned Promise, as `await`, `return` and `catch` do. */
 export function mustBeAwaited(assert: () => Promise<void>): Promise<void> {
-  const complaint = new Complaint(endOfOneTest() ?? endOfTest());
+  const end = endOfTest();
+  const withdraw = end.failWith(() => NOT_AWAITED);
+  let isUsed = false;
   let asserted: Promise<void>;
-  ofAssert = complaint;
+  isInOwnAssert = true;
   try {
     asserted = assert();
   } catch (error) {
-    complaint.withdraw();
+    withdraw();
     throw error;
   } finally {
-    ofAssert = undefined;
+    isInOwnAssert = false;
   }
   // An unhandled rejection can crash Jest before it prints its report. So it's only the last resort.
   void asserted.catch(async (cause: unknown) => {
-    await setImmediate();
-    if (!complaint.isWithdrawn && !complaint.isReported) throw new Error(NOT_AWAITED, { cause });
+    await nextTurn();
+    if (!isUsed && !end.hasFailed) throw new Error(NOT_AWAITED, { cause });
   });
   // `await` reads nothing from a native Promise, but it does read `then` from a proxy.
   return new Proxy(asserted, {
     get(target, key): unknown {
-      complaint.withdraw();
+      isUsed = true;
+      withdraw();
       const value: unknown = Reflect.get(target, key);
       return typeof value === 'function' ? value.bind(target) : value;
     },
@@ -65,33 +53,25 @@ export function mustBeAwaited(assert: () => Promise<void>): Promise<void> {
 }
 
 /**
- * Stops a property whose test has failed for not awaiting it. Its further runs would count as runs of later tests, and
- * fail those too.
+ * Fails a test that ends while its property is still running, and stops that property. It only affects properties with
+ * a generated run, because it's installed in the test's own copy of fast-check too.
  *
- * It also guards an `assert` that the test has imported from `fast-check` itself, if its property has a generated run.
- * A plugin never sees the Promise of `assert`. So it keeps that Promise pending until the event loop's next turn, and
- * fails the test if the test ends first.
+ * Each run waits for the event loop's next turn. Synchronous runs would otherwise keep the runner's timeout from
+ * firing, and a short property would be over before its test ends without it.
  */
 export function awaitPlugin(): fc.PluginInstance<unknown> {
-  const isGuarded = ofAssert !== undefined;
-  let complaint = ofAssert;
+  const message = isInOwnAssert ? STILL_RUNNING : NOT_AWAITED;
+  const end = endOfTest();
+  const { signal } = end;
+  let withdraw: (() => void) | undefined;
+  const isAbandoned = (): boolean => withdraw !== undefined && (signal.aborted || end.isOver);
   return {
     decorateRun: (run) => (values, context) => {
-      if (complaint?.isReported) return never();
-      const end = complaint === undefined && drawIn(values) && endOfOneTest();
-      if (end) complaint = new Complaint(end);
-      return run(values, context);
+      if (drawIn(values) === undefined) return run(values, context);
+      withdraw ??= end.failWith(() => message);
+      return end.unlessAbandoned(nextTurn().then(() => (isAbandoned() ? never() : run(values, context))));
     },
-    onAllRunsComplete: () => (complaint?.isReported ? never() : undefined),
-    afterAll: () => (isGuarded ? undefined : complaint && withdrawInNextTurn(complaint)),
+    onAllRunsComplete: () => (isAbandoned() ? never() : undefined),
+    afterAll: () => withdraw?.(),
   };
-}
-
-/** Leaves an abandoned `assert` pending. If it went on and rejected, Jest could crash before it prints its report. */
-const never = (): Promise<never> => Promise.withResolvers<never>().promise;
-
-async function withdrawInNextTurn(complaint: Complaint): Promise<void> {
-  await setImmediate();
-  if (complaint.isReported) await never();
-  complaint.withdraw();
 }

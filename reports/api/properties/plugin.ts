@@ -9,23 +9,20 @@ import { Series } from '../../../scenarios/series/series.ts';
 import { orElse } from '../../../sim/kernel/errors.ts';
 import { hasFailure, failed, type PartOutcome } from '../../../sim/model/trace/outcome.ts';
 import { unreadText } from '../matchers/explain.ts';
-import { type PropertyRun, type Draw, type PropertyTotals, signalOfTest } from '../matchers/property.ts';
+import { type PropertyRun, type Draw, type PropertyTotals } from '../matchers/property.ts';
 import { runningTest } from '../runners/running-test.ts';
+import { never } from '../runners/test-end.ts';
 import { originOf } from '../origin.ts';
 import { type Repeat, TestOfTest } from '../test-of-test.ts';
 import { drawIn, DRAWS } from './property-runs.ts';
 import { hasPassed } from './search-plugin.ts';
-import { counted } from '../../../sim/kernel/numbers.ts';
-import { print } from './print.ts';
+import { Progress } from './progress.ts';
 import { saveFailure } from './saved-failures.ts';
 import { judgePassed } from './passed-property.ts';
 import { checkRepeat, tellPassedRepeat, useRepeat } from './repeats.ts';
 
-const MORE_TIME = 'Give it a longer time limit, or fewer runs.';
-
 export function plugin(): fc.PluginInstance<unknown> {
   const attempts = new WeakMap<object, PropertyRun>();
-  const signal = signalOfTest();
   const property: PropertyTotals = {
     series: new Series(),
     testOfTest: new TestOfTest(),
@@ -35,13 +32,9 @@ export function plugin(): fc.PluginInstance<unknown> {
   };
   let hasDrawn = false;
   let isOver = false;
-  let passed = 0;
   const test = runningTest();
-  const tellProgress = (): void => {
-    if (hasDrawn)
-      print(`The test was ended after ${counted(passed, 'run')} without a failure. ${MORE_TIME}`, test);
-  };
-  signal?.addEventListener('abort', tellProgress);
+  const { signal } = test.end;
+  const progress = new Progress();
   return {
     decorateGenerate: (generate) => (random, runId) => {
       const drawn = generate(random, runId);
@@ -51,21 +44,20 @@ export function plugin(): fc.PluginInstance<unknown> {
     decorateRun: (run) => (values, context) => {
       const draw = drawIn(values);
       if (draw === undefined) return run(values, context);
-      // Vitest only stops waiting for a test that has timed out. Further runs would slow the next tests down, and delay
-      // the worker's answer to `stop`. If Vitest has ended by then, its worker reports that in an endless loop.
-      signal?.throwIfAborted();
       if (isOver) return null;
       if (draw.repeated === undefined) hasDrawn = true;
       else if (draw.repeated.recorded.file === undefined) useRepeat();
       if (draw.search !== undefined) property.searches.add(draw.search);
-      const repeat = repeatOf(draw, () => run(values, context));
+      // What the property throws after its test has ended is no failure of the user's code.
+      const call = () =>
+        Promise.resolve(run(values, context)).then((ended) => (signal.aborted ? never() : ended));
+      const repeat = repeatOf(draw, call);
       draw.attempt = { property, others: othersIn(values as unknown[], draw), red: [], repeat };
       attempts.set(values as object, draw.attempt);
       const { attempt, repeated } = draw;
-      const judged = <Failure>(ofTest: Failure | null) => {
+      const judged = (ofTest: Awaited<ReturnType<typeof run>>) => {
         const failure = ofTest ?? unreadFailure(attempt);
-        if (failure === null) passed++;
-        else signal?.removeEventListener('abort', tellProgress);
+        progress.add(draw, failure);
         if (repeated === undefined) return failure;
         // Skip all further runs if the repeated run has failed, because fast-check would shrink its other arguments.
         isOver = failure !== null;
@@ -74,15 +66,14 @@ export function plugin(): fc.PluginInstance<unknown> {
         // fast-check does not count a skipped run, so saved failures take no runs away from the search.
         return repeated.recorded.file === undefined ? null : new fc.PreconditionFailure();
       };
-      const ended = run(values, context);
-      return ended !== null && 'then' in ended ? ended.then(judged) : judged(ended);
+      return call().then(judged);
     },
     onAllRunsComplete(details) {
-      signal?.removeEventListener('abort', tellProgress);
+      progress.close();
       const { counterexample } = details;
       if (hasDrawn && hasPassed(details)) {
         checkRepeat();
-        return judgePassed(details, property);
+        return test.end.unlessAbandoned(Promise.try(judgePassed, details, property));
       }
       const draw = drawIn(counterexample);
       if (draw === undefined) return undefined;
@@ -96,7 +87,7 @@ export function plugin(): fc.PluginInstance<unknown> {
 /** Fails a property whose test has ignored a red run, as a matcher would have done. */
 function unreadFailure({ red = [] }: PropertyRun): fc.PropertyFailure | null {
   const result = red.find((one) => originOf(one)?.unread.isEmpty === false);
-  return result === undefined ? null : { error: new Error(unreadText(result)()) };
+  return result === undefined ? null : { error: new Error(unreadText(result, runningTest())()) };
 }
 
 const OWN_ASSERTION: PartOutcome = { kind: 'expectation', name: 'the property', ...failed('it has thrown') };

@@ -3,14 +3,8 @@ import type { ScenarioRun } from '../../../scenarios/fuzz/generator/scenarios.ts
 import { counted } from '../../../sim/kernel/numbers.ts';
 import { partyNamesOf } from '../../../sim/model/plan/text/names.ts';
 import { faultSentences } from '../../text/run/fault-sentences.ts';
-import {
-  type Draw,
-  markedPlan,
-  noteTimeLimit,
-  runningTask,
-  shrinking,
-  SHRINKING_STOPPED,
-} from '../matchers/property.ts';
+import { type Draw, markedPlan } from '../matchers/property.ts';
+import { realMs } from '../runners/owner.ts';
 import { repetition } from '../matchers/reproduction.ts';
 import { runningTest } from '../runners/running-test.ts';
 import { type AimedRun, withLazyPlan } from './aimed-runs.ts';
@@ -18,7 +12,7 @@ import type { Repeated, RepeatedRun } from './repeated-first.ts';
 
 type Drawing = Pick<Draw, 'arbitrary' | 'ownFaults' | 'calmFromMs'>;
 
-type PropertyDraw = Draw & { readonly repeated: Repeated | undefined };
+export type PropertyDraw = Draw & { readonly repeated: Repeated | undefined };
 
 /** The runs that the arbitraries have given to properties. */
 export const DRAWS = new WeakMap<object, PropertyDraw>();
@@ -30,6 +24,11 @@ export const drawIn = (values: unknown): PropertyDraw | undefined =>
     .map((value) => DRAWS.get(value as object))
     .find((draw) => draw !== undefined);
 
+/** Shrinking stops after this share of the test's time limit. The rest is for the current run and for the report. */
+const PERCENT_OF_TIME_LIMIT = 70;
+
+export const SHRINKING_STOPPED = `Shrinking stopped after ${PERCENT_OF_TIME_LIMIT} % of the test's time limit; raise it for a smaller counterexample.`;
+
 const OLD_FAST_CHECK =
   "Zabsim's arbitraries need fast-check 5, but this test uses an older version. Import `fc` from 'zabsim/fast-check', or run `npm install --save-dev fast-check@5`";
 
@@ -40,8 +39,8 @@ const OLD_FAST_CHECK =
  */
 export class PropertyRuns extends fc.Arbitrary<ScenarioRun> {
   readonly #runs: fc.Arbitrary<ScenarioRun>;
-  /** The last run that was drawn or had to shrink. If the property fails, this is its counterexample. */
-  #last: ScenarioRun | undefined = undefined;
+  /** For each test: the last run that was generated or had to shrink. If the test fails, that's its counterexample. */
+  readonly #last = new WeakMap<object, ScenarioRun>();
 
   constructor(runs: fc.Arbitrary<AimedRun & Partial<RepeatedRun>>, drawing: Drawing) {
     super();
@@ -58,10 +57,8 @@ export class PropertyRuns extends fc.Arbitrary<ScenarioRun> {
   generate(random: fc.Random, bias: number | undefined): fc.Value<ScenarioRun> {
     // Version 5 has removed this method. Older versions would search without Zabsim's plugins, and miss bugs.
     if ('nextDouble' in random) throw new TypeError(OLD_FAST_CHECK);
-    shrinking.endsAtMs = Infinity;
-    shrinking.wasStopped = false;
     const drawn = this.#runs.generate(random, bias);
-    this.#last = drawn.value;
+    this.#last.set(runningTest(), drawn.value);
     return drawn;
   }
 
@@ -70,29 +67,29 @@ export class PropertyRuns extends fc.Arbitrary<ScenarioRun> {
   }
 
   shrink(value: ScenarioRun, context: unknown): IteratorObject<fc.Value<ScenarioRun>> {
-    this.#last = value;
-    if (shrinking.endsAtMs === Infinity) noteTimeLimit(runningTask());
-    return until(shrinking.endsAtMs, this.#runs.shrink(value, context));
+    this.#last.set(runningTest(), value);
+    return whileInTime(value, this.#runs.shrink(value, context));
   }
 
   #textOf(run: ScenarioRun, draw: Draw): string {
-    if (run !== this.#last) return sentencesOf(draw);
+    if (run !== this.#last.get(runningTest())) return sentencesOf(draw);
     const notes = [
-      ...(shrinking.wasStopped ? [SHRINKING_STOPPED] : []),
+      ...(draw.isOutOfTime ? [SHRINKING_STOPPED] : []),
       ...(draw.attempt.shownToken === undefined ? repetition(draw, runningTest()) : []),
     ];
     return [sentencesOf(draw), ...notes, ...(notes.length > 0 ? [''] : [])].join('\n');
   }
 }
 
-/** Yields the candidates for shrinking until the real time `endsAtMs`. */
-function* until<Candidate>(
-  endsAtMs: number,
+/** Yields the smaller candidates for `run` until its test has used most of its time. */
+function* whileInTime<Candidate>(
+  run: ScenarioRun,
   candidates: Iterable<Candidate>,
 ): Generator<Candidate, undefined> {
+  const { startMs = 0, lengthMs = Infinity } = runningTest().timeLimit ?? {};
+  const endsAtMs = startMs + (PERCENT_OF_TIME_LIMIT * lengthMs) / 100;
   for (const candidate of candidates) {
-    shrinking.wasStopped = Date.now() >= endsAtMs;
-    if (shrinking.wasStopped) return;
+    if (realMs() >= endsAtMs) return void Object.assign(DRAWS.get(run) ?? {}, { isOutOfTime: true });
     yield candidate;
   }
 }

@@ -4,8 +4,7 @@ import { noLongerAppliesText } from '../../../scenarios/stored/saved-runs.ts';
 import { passedRepeatText } from '../../text/commands/repeated-test-text.ts';
 import type { Draw } from '../matchers/property.ts';
 import { givenToken, REPEAT, WITHOUT_PROPERTY } from '../matchers/repeat-token.ts';
-import { runningTest } from '../runners/running-test.ts';
-import { endOfTest } from '../test-end.ts';
+import { endOfFile, runningTest } from '../runners/running-test.ts';
 import { print } from './print.ts';
 import type { Repeated } from './repeated-first.ts';
 
@@ -29,9 +28,9 @@ export function tellPassedRepeat({ plan, attempt: { result } }: Draw, { recorded
 
 const UNUSED_REPEAT = `no property has used ${REPEAT} so far, so new runs were generated. It is for a property with another scenario or other clients`;
 
-/** Fails if no property has used ZABSIM_REPEAT. A later one may, so that is decided as the test or the process ends. */
+/** Fails if no property has used ZABSIM_REPEAT. A later one may, so that is decided when the test file ends. */
 export function checkRepeat(): void {
   const { [REPEAT]: given = '' } = process.env;
   if (given === '' || given === usedRepeat || givenToken()?.test === WITHOUT_PROPERTY) return;
-  unusedRepeats.push(endOfTest().failWith(() => UNUSED_REPEAT));
+  unusedRepeats.push(endOfFile().failWith(() => UNUSED_REPEAT));
 }

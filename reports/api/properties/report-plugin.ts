@@ -2,10 +2,10 @@
 import * as fc from 'fast-check';
 import { asError } from '../../../sim/kernel/errors.ts';
 import { explain } from '../matchers/explain.ts';
-import { type Draw, shrinking, SHRINKING_STOPPED } from '../matchers/property.ts';
+import type { Draw } from '../matchers/property.ts';
 import { repetition } from '../matchers/reproduction.ts';
 import { runningTest } from '../runners/running-test.ts';
-import { drawIn } from './property-runs.ts';
+import { drawIn, SHRINKING_STOPPED } from './property-runs.ts';
 
 export const reportPlugin = (): fc.PluginInstance<unknown> => ({
   onAllRunsComplete(details) {
@@ -25,18 +25,25 @@ const INTERRUPTED = "Shrinking stopped at fast-check's time limit; raise it for 
  */
 async function report(details: fc.RunDetails<unknown>, draw: Draw): Promise<never> {
   const cause = details.errorInstance;
-  // In Jest, the errors of Node's own modules are no instances of `Error`.
-  const { message: given, stack = '' } = Object(cause) as { message?: unknown; stack?: string };
-  const message = typeof given === 'string' ? given : fc.stringify(cause);
-  const { shownToken } = draw.attempt;
-  const hasEvidence = shownToken !== undefined && message.includes(shownToken);
-  const evidence = hasEvidence ? [message] : [message, ...evidenceOf(draw)];
-  const stopped = shrinking.wasStopped ? [SHRINKING_STOPPED] : details.interrupted ? [INTERRUPTED] : [];
-  shrinking.wasStopped = false;
-  const text = [...evidence, '', ...stopped, await defaultMessage(details)].join('\n');
+  const { message, stack, hasEvidence } = partsOf(cause, draw);
+  const stopped = draw.isOutOfTime ? [SHRINKING_STOPPED] : details.interrupted ? [INTERRUPTED] : [];
+  const text = [failureOf(cause, draw), '', ...stopped, await defaultMessage(details)].join('\n');
   const error = new Error(text, hasEvidence ? {} : { cause });
   if (hasEvidence) error.stack = stack.replace(message, () => text);
   throw error;
+}
+
+/** The message of what a property has thrown, followed by Zabsim's report unless the message contains that. */
+export function failureOf(thrown: unknown, draw: Draw): string {
+  const { message, hasEvidence } = partsOf(thrown, draw);
+  return hasEvidence ? message : [message, ...evidenceOf(draw)].join('\n');
+}
+
+function partsOf(thrown: unknown, { attempt: { shownToken } }: Draw) {
+  // In Jest, the errors of Node's own modules are no instances of `Error`.
+  const { message: given, stack = '' } = Object(thrown) as { message?: unknown; stack?: string };
+  const message = typeof given === 'string' ? given : fc.stringify(thrown);
+  return { message, stack, hasEvidence: shownToken !== undefined && message.includes(shownToken) };
 }
 
 function evidenceOf(draw: Draw): readonly string[] {

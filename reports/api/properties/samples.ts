@@ -3,8 +3,7 @@ import { Series } from '../../../scenarios/series/series.ts';
 import type { RunResult } from '../../../sim/model/trace/result.ts';
 import { untestedLines } from '../../text/run/outcome-text.ts';
 import type { Draw } from '../matchers/property.ts';
-import { runningTest } from '../runners/running-test.ts';
-import type { TestEnd } from '../test-end.ts';
+import type { TestEnd } from '../runners/test-end.ts';
 
 interface Sample {
   readonly series: Series;
@@ -13,11 +12,11 @@ interface Sample {
 }
 
 /** The runs of each test and arbitrary. */
-const SAMPLES = new Map<string, Sample>();
+const SAMPLES = new WeakMap<TestEnd, Map<string, Sample>>();
 
 export function addToSample({ arbitrary }: Draw, result: RunResult, end: TestEnd): void {
-  const key = `${arbitrary} ${runningTest().currentTestName}`;
-  const sample = SAMPLES.getOrInsertComputed(key, (): Sample => ({ series: new Series() }));
+  const samples = SAMPLES.getOrInsert(end, new Map());
+  const sample = samples.getOrInsertComputed(arbitrary, (): Sample => ({ series: new Series() }));
   sample.series.add(result);
   sample.withdraw?.();
   const { untested, notShown } = sample.series.verdict;

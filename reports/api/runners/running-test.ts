@@ -1,21 +1,38 @@
-import type { VitestTask } from '../matchers/property.ts';
+/**
+ * Finds the test that the calling code belongs to. That follows the asynchronous context, because a runner's global
+ * "current test" is wrong as soon as tests run concurrently, or one of them times out.
+ */
+import { ownerInJest } from './jest.ts';
+import { ownerInNodeTest } from './node-test.ts';
+import { type Owner, OWNERS } from './owner.ts';
+import { scriptOwner } from './script.ts';
+import type { TestEnd } from './test-end.ts';
+import { ownerInVitest } from './vitest.ts';
 
-/** The test that has failed. Failure files are named after the test. */
-export interface RunningTest {
-  readonly testPath?: string | undefined;
-  readonly currentTestName?: string | undefined;
-  readonly task?: VitestTask | undefined;
-  /** The matcher is negated with `not`. */
-  readonly isNot?: boolean | undefined;
-  /** The parent of the folder `.zabsim`. By default the current folder. */
-  readonly folder?: string;
+export type { RunningTest } from './owner.ts';
+
+export const runningTest = (): Owner =>
+  stillResponsible(OWNERS.getStore()) ??
+  stillResponsible(ownerInVitest() ?? ownerInJest() ?? ownerInNodeTest()) ??
+  scriptOwner();
+
+/** A test that has failed keeps the code that it left running, so that this code can't fail anything else. */
+function stillResponsible(owner: Owner | undefined): Owner | undefined {
+  if (owner?.end.isOver !== true) return owner;
+  const isFailedTest = owner.end.hasFailed && owner.currentTestName !== undefined;
+  return isFailedTest ? owner : stillResponsible(owner.parent);
 }
 
-/** Asks the `expect` of Vitest or Jest, without importing either. Other runners do not say which test runs. */
-export function runningTest(): RunningTest {
-  const globals = globalThis as unknown as Record<
-    string | symbol,
-    { getState?: () => RunningTest } | undefined
-  >;
-  return (globals[Symbol.for('expect-global')] ?? globals.expect)?.getState?.() ?? {};
+/** The end of the test that starts a run or a search now. Throws if that test has ended, as after a timeout. */
+export function endOfTest(): TestEnd {
+  const { end, currentTestName } = runningTest();
+  if (end.isOver) throw new Error(`Zabsim starts no more runs for "${currentTestName}", which has failed`);
+  return end;
+}
+
+/** The end of the whole test file, or of the script. */
+export function endOfFile(): TestEnd {
+  let owner = runningTest();
+  while (owner.parent !== undefined) owner = owner.parent;
+  return owner.end;
 }

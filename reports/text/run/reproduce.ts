@@ -179,7 +179,8 @@ const drawWords = ({ profile, strategy, around }: Draws): readonly string[] => [
 /** Only sh can set a variable in front of a command, so npx sets NODE_OPTIONS for Jest. */
 const RUNNERS = {
   vitest: ['npx', 'vitest', 'run'],
-  jest: ['npx', '--node-options=--experimental-vm-modules', 'jest'],
+  jest: ['npx', 'jest'],
+  jestForModules: ['npx', '--node-options=--experimental-vm-modules', 'jest'],
 };
 
 /** The command of a test has two forms, because sh and the shells of Windows set variables differently. */

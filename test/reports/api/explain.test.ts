@@ -15,6 +15,7 @@ import {
 import type { PromiseResult } from '../../../sim/model/trace/result.ts';
 import { replaceMarked } from '../../support/manual/markdown.ts';
 import { HEAD, planOf } from '../../support/scenarios/scenario-text.ts';
+import { asTest } from '../../support/reports/end-of-test.ts';
 import { tidyWorker } from './tidy-lock.ts';
 
 const planWith = (more = '') =>
@@ -49,8 +50,8 @@ describe('the explanation of a race', () => {
   });
 
   it('is what the matcher prints', () => {
-    const test = { folder, testPath: expect.getState().testPath, currentTestName: 'race' };
-    expect(matchers.toKeepEveryPromise.call(test, result).message()).toBe(text);
+    const test = { testPath: expect.getState().testPath, currentTestName: 'race' };
+    expect(asTest(test, matchers.toKeepEveryPromise.call({ folder }, result).message)).toBe(text);
   });
 
   it('comes again from the failure file, which also shows the znode history with source locations', () => {

@@ -1,8 +1,7 @@
-import { once } from 'node:events';
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, afterEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, describe, expect, it, vi } from 'vitest';
 import { defined } from '../../../protocol/assert.ts';
 import { faultsAround, fc, type ScenarioRun, scenarios } from '../../../reports/api/fast-check.ts';
 import {
@@ -14,12 +13,14 @@ import {
   type RunResult,
   simulate,
 } from '../../../reports/api/index.ts';
-import type { RunningTest } from '../../../reports/api/runners/running-test.ts';
+import { TestEnd } from '../../../reports/api/runners/test-end.ts';
+import { type Owner, realMs } from '../../../reports/api/runners/owner.ts';
 import { writeScenario } from '../../../scenarios/format/scenario.ts';
 import { HEAD, planOf } from '../../support/scenarios/scenario-text.ts';
 import { BASE_PLAN } from './recipes/recipe.ts';
 import { insist } from './recipes/steady.ts';
 import { detailsOf } from '../../support/property-details.ts';
+import { asTest } from '../../support/reports/end-of-test.ts';
 
 const SHORT = { ...BASE_PLAN, durationMs: 5000 };
 const newFolder = (): string => mkdtempSync(join(tmpdir(), 'zabsim-'));
@@ -152,8 +153,8 @@ describe('a property that fails', () => {
   const play = ({ plan, seed }: ScenarioRun): Promise<RunResult> => simulate(plan, { seed, clients });
 
   /** Checks it as Vitest does with `toKeepEveryPromise`. Returns the last message. */
-  async function failure(
-    test: RunningTest,
+  async function shrunkFailure(
+    test: Partial<Owner>,
     options: { seed: number; endOnFailure?: boolean },
   ): Promise<{ message: string; numShrinks: number; text: string }> {
     let message = '';
@@ -165,7 +166,10 @@ describe('a property that fails', () => {
     const { numShrinks, counterexample } = await detailsOf(holds, options);
     return { message, numShrinks, text: fc.stringify(counterexample) };
   }
-  const newTest = (): RunningTest => ({
+  function failure(test: Partial<Owner>, options: Parameters<typeof shrunkFailure>[1]) {
+    return asTest(test, () => shrunkFailure(test, options));
+  }
+  const newTest = (): Partial<Owner> => ({
     testPath: 'a.test.ts',
     currentTestName: 'holds',
     folder: newFolder(),
@@ -286,9 +290,9 @@ describe('a property that fails', () => {
   });
 
   it('stops shrinking when its test has used most of its time, says so, and shrinks otherwise', async () => {
-    const startedAgo = (ms: number): RunningTest => ({
+    const startedAgo = (ms: number): Partial<Owner> => ({
       ...newTest(),
-      task: { timeout: 3_600_000, result: { startTime: Date.now() - ms } },
+      timeLimit: { lengthMs: 3_600_000, startMs: realMs() - ms },
     });
     const late = await failure(startedAgo(3_000_000), { seed: 1 });
     expect(late.message).toContain('the connection is lost');
@@ -300,21 +304,33 @@ describe('a property that fails', () => {
   });
 });
 
-describe('a property whose test times out during a run', () => {
-  const clients = { alice: () => undefined };
-  let runs = 0;
-  let ended: Promise<void> | undefined;
+describe('a property whose test times out', () => {
+  afterEach(() => vi.restoreAllMocks());
 
-  it.fails('makes no further run', { timeout: 1 }, ({ signal }) => {
-    const waits = fc.property(faultsAround(SHORT, clients), async () => {
-      if (++runs === 1) await once(signal, 'abort');
-    });
-    return (ended = fc.assert(waits));
+  /** Returns what Zabsim prints if the runner gives up during the third run. */
+  async function printedFor(holds: boolean): Promise<string> {
+    const write = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+    const end = new TestEnd();
+    let runs = 0;
+    const property = fc.property(
+      faultsAround(SHORT, { alice: () => undefined }),
+      fc.integer({ min: 1000 }),
+      () => {
+        if (++runs === 3) end.abandon();
+        if (!holds) throw new Error(`wrong in run ${runs}`);
+      },
+    );
+    await expect(asTest({ end }, () => fc.assert(property, { seed: 1 }))).rejects.toThrow('timed out');
+    expect(runs).toBe(3);
+    return write.mock.calls.map(([text]) => String(text)).join('');
+  }
+
+  it('stops, and says how many runs have passed', async () => {
+    expect(await printedFor(true)).toContain('The test ended after 2 runs without a failure');
   });
 
-  afterAll(async () => {
-    await expect(ended).rejects.toThrow('Test timed out');
-    expect(runs).toBe(1);
+  it('stops shrinking, and prints the smallest failure so far', async () => {
+    expect(await printedFor(false)).toMatch(/smallest one so far:\nwrong in run 2\n/);
   });
 });
 

@@ -9,6 +9,7 @@ import '../../../reports/api/vitest.ts';
 import { Engine } from '../../../reports/page/engine/engine.ts';
 import type { RunResult } from '../../../sim/model/trace/result.ts';
 import { repeatIn, tokenIn } from '../../support/reports/tokens.ts';
+import { asTest } from '../../support/reports/end-of-test.ts';
 
 /** The message of a failing assertion. */
 function messageOf(assertion: () => void): string {
@@ -114,8 +115,8 @@ describe('a plan that does not come from a file', () => {
   const plan = { ...planAt(ISSUE), name: 'mine' };
   const failIn = (currentTestName: string, seed: number): string => {
     const result = simulate(plan, { release: ISSUE, seed });
-    const test = { testPath: '/project/a.test.ts', currentTestName, folder };
-    return matchers.toKeepEveryPromise.call(test, result).message();
+    const test = { testPath: '/project/a.test.ts', currentTestName };
+    return asTest(test, matchers.toKeepEveryPromise.call({ folder }, result).message);
   };
 
   it('is saved when it fails, and the printed command runs its test, which needs no file', () => {
@@ -148,13 +149,6 @@ describe('a plan that does not come from a file', () => {
     expect(message).toContain(" ZABSIM_SEED='night 7' TZ=Asia/Tokyo npx vitest run ");
   });
 
-  it.concurrent(
-    'has a command for the whole file if tests run concurrently, because their names get mixed up',
-    () => {
-      expect(failIn('stays whole', 5)).toMatch(/npx vitest run \S+a.test.ts$/m);
-    },
-  );
-
   it('is not saved if nothing fails', () => {
     expect(
       matchers.toKeepEveryPromise.call({ folder }, simulate(plan, { seed: 1, release: 'repaired' })).pass,
@@ -175,9 +169,10 @@ describe('a run with the code of a test', () => {
 
   it('is saved with what the code did, for the page too, and the message says how to run the test again', async () => {
     const result = await simulate('watches', { seed: 1, clients: { alice: visit, bob: visit } });
-    const message = matchers.toKeepPromise
-      .call({ ...runningTest, folder }, result, 'mutual-exclusion')
-      .message();
+    const message = asTest(
+      runningTest,
+      matchers.toKeepPromise.call({ folder }, result, 'mutual-exclusion').message,
+    );
     const test = String.raw`npx vitest run test/lock.test.ts -t '^a lock (> )?holds \(once\)$'`;
     expect(message).toContain(`\n  view   npx zabsim view ${folder}`);
     expect(repeatIn(message)).toMatchObject({

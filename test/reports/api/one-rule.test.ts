@@ -214,6 +214,20 @@ describe('a lone run that is red', () => {
     expect(output).toContain('No assertion has looked');
   });
 
+  it.each([
+    ['Vitest 4.0', 'globalThis.__vitest_worker__ = { current: {} }', 'vitest@latest'],
+    [
+      'Jest 29',
+      "process.env.JEST_WORKER_ID = 1; globalThis[Symbol.for('$$jest-matchers-object')] = { state: {} }",
+      'jest@latest',
+    ],
+  ])('is refused under %s, where it would pass unnoticed', (_, globals, advice) => {
+    const script = `${globals}; require('zabsim').simulate('first');`;
+    expect(spawnSync(process.execPath, ['-e', script], { encoding: 'utf8' }).stderr).toContain(
+      `Run \`npm install --save-dev ${advice}\`\n`,
+    );
+  });
+
   it('gives a plain script the status 1', () => {
     const script = `import { planAt, simulate } from 'zabsim';
       simulate({ ...planAt('first'), clients: [], durationMs: 1 }, { seed: 1 });`;
@@ -239,12 +253,13 @@ it('the runs of `fc.sample` test a check if one of them does', async () => {
   expect(await sampled(1)).toBeUndefined();
 });
 
-it('a test that ends before its run lacks an `await`', async () => {
-  let running: Promise<RunResult> | undefined;
-  const one: ClientFunction = (zk) => zk.sync('/');
-  const failure = await failureAtEndOf(() => void (running = simulate(planWith(), { clients: { one } })));
-  await running;
-  expect(failure).toContain('an `await` is missing');
+it('a test that ends before its run lacks an `await`, and that run never starts', async () => {
+  let starts = 0;
+  const one: ClientFunction = (zk) => (starts++, zk.sync('/'));
+  const run = () => simulate(planWith(), { clients: { one }, controls: false });
+  expect(await failureAtEndOf(() => void run())).toContain('an `await` is missing');
+  await run();
+  expect(starts).toBe(1);
 });
 
 it('a lone run without a given seed tries further seeds before it is not tested', async () => {

@@ -1,20 +1,16 @@
-import { vi } from 'vitest';
+import { type Owner, OWNERS } from '../../../reports/api/runners/owner.ts';
+import { TestEnd } from '../../../reports/api/runners/test-end.ts';
+
+/** Runs the body as if it were this other test, which never ends. */
+export const asTest = <Value>(test: Partial<Owner>, body: () => Value): Value =>
+  OWNERS.run({ runner: 'vitest', end: new TestEnd(), ...test }, body);
 
 /** Runs the body as if it were a test of its own. Returns the message with which Zabsim fails that test at its end. */
 export async function failureAtEndOf(body: () => unknown): Promise<string | undefined> {
-  const worker = Reflect.get(globalThis, '__vitest_worker__') as { current: unknown };
-  const onTestFinished = vi.fn<(hook: () => Promise<void>) => void>();
-  const { current } = worker;
-  worker.current = { context: { onTestFinished } };
-  try {
-    await body();
-  } finally {
-    worker.current = current;
-  }
-  try {
-    for (const [hook] of onTestFinished.mock.calls) await hook();
-    return undefined;
-  } catch (error) {
-    return (error as Error).message;
-  }
+  const end = new TestEnd();
+  await asTest({ end }, body);
+  return end.finish(false).then(
+    () => undefined,
+    (error: unknown) => (error as Error).message,
+  );
 }
