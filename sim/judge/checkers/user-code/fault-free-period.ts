@@ -38,7 +38,7 @@ export class FaultFreePeriod extends ContextReader {
     },
     keeperState: (party, event, _at, slot = party) => this.#onState(party, event, slot),
     dialling: (party, { address }, _at, slot = party) => {
-      this.#onSearch();
+      if (this.#hasSession(party)) this.#onSearch();
       this.#dials.set(slot, this.#serverAt(address));
     },
     connectFailed: (party) => {
@@ -67,7 +67,7 @@ export class FaultFreePeriod extends ContextReader {
     const { plan, servers } = this.context;
     const known = plan.clients[clientIndex(client)]?.servers.map(serverParty) ?? [...servers.serving.keys()];
     if (!known.some((server) => servers.isServing(server))) return micros(Infinity);
-    const hasSession = [...this.#sessions.values()].some((session) => session.client === client);
+    const hasSession = this.#hasSession(client);
     if (this.#faults.size === 0) return hasSession ? this.#restartedAt : this.#struckAt;
     if (!hasSession) return micros(Infinity);
     return this.#hinders([]) ? micros(Infinity) : this.#restartedAt;
@@ -82,8 +82,13 @@ export class FaultFreePeriod extends ContextReader {
     for (const server of impaired) sound.delete(server);
     if (!sound.has(this.#leader)) return true;
     if (!quorums.isQuorum((sid) => sound.has(serverParty(sid)))) return true;
-    const needed = [...this.#sessions.values()].map(({ server }) => server);
-    return [...needed, ...this.#dials.values()].some((server) => !sound.has(server));
+    if ([...this.#sessions.values()].some(({ server }) => !sound.has(server))) return true;
+    // `since` covers a process without any session, however it connects.
+    return [...this.#dials].some(([slot, server]) => !sound.has(server) && this.#hasSession(processOf(slot)));
+  }
+
+  #hasSession(client: Party): boolean {
+    return [...this.#sessions.values()].some((session) => session.client === client);
   }
 
   /** The parties that a fault impairs. A fault of links does not impair the leader, which has other links. */

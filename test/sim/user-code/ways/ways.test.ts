@@ -111,6 +111,40 @@ duration: 20s`);
   );
 });
 
+describe('a missed deadline is not excused by a paused spare server', () => {
+  const plan = planOf(`
+ensemble: { servers: 3, tickTime: 500ms }
+clients: { ann: { servers: [zk3] }, ben: { servers: [zk1], start: 4500ms } }
+timeline: [{ at: 4s, pause: zk1, for: 15s }]
+duration: 20s`);
+  const late: ClientFunction = async (_zk, { sleep, within }) => {
+    await sleep('4s');
+    within('1s', 'done');
+    await sleep('1h');
+  };
+  const isMet = async (clients: Record<string, ClientFunction>, scenario = plan) =>
+    (await simulateOnce(scenario, { seed: 1, clients })).promises.find(({ name }) => name === 'deadlines-met')
+      ?.kept;
+
+  it.each(['the given zk', 'new ZooKeeper'] as const)(
+    'that another client tries first, with %s',
+    async (way) => {
+      expect(await isMet({ ann: late, ben: WAYS[way](() => Promise.resolve()) })).toBe(false);
+    },
+  );
+
+  it('that a closed handle of the process has used', async () => {
+    const ann: ClientFunction = async (zk, context) => {
+      (await new ZooKeeper({ connect: 'zk1:2181' }).init({}).on_connected()).close();
+      await late(zk, context);
+    };
+    const own = withOwnLibrary(async (context) =>
+      ann(await new ZooKeeper({ connect: 'zk3:2181' }).init({}).on_connected(), context),
+    );
+    expect(await isMet({ own }, { ...plan, clients: [] })).toBe(false);
+  });
+});
+
 it.each(WAY_NAMES)('the outage of an isolated client is reported with %s', async (way) => {
   const stays = WAYS[way](async (session, { sleep }) => {
     await session.create('/member', constants.ZOO_EPHEMERAL);

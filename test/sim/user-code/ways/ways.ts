@@ -13,7 +13,7 @@ import type { SimulatedContext } from '../../../../sim/user-code/context.ts';
 
 export const SESSION_MS = 4000;
 
-export interface Acl {
+interface Acl {
   readonly scheme: string;
   readonly id: string;
 }
