@@ -67,13 +67,18 @@ function findBinding(): TimersBinding | null {
 let originMs = -(2 ** 52);
 
 /** Gives throttles the virtual time. Node's real timer lists read the same function, and keep getting the real time. */
-export function throttleClock(elapsedMs: () => number): readonly Replacements[] {
+export function throttleClock(
+  elapsedMs: () => number,
+  isStartingTimer: () => boolean,
+): readonly Replacements[] {
   if (binding === undefined) binding = findBinding();
   if (binding === null) return [];
   const of = binding;
   const real = of.getLibuvNow;
   const origin = (originMs += 2 ** 32);
   const getLibuvNow = (): number => {
+    // PERF: reading the caller for each new timer took about 2% of a `check` whose clients poll.
+    if (isStartingTimer()) return real.call(of);
     const caller = util.getCallSites(2, { sourceMap: false })[1]?.scriptName;
     return caller === 'node:internal/util/throttle' ? origin + Math.floor(elapsedMs()) : real.call(of);
   };

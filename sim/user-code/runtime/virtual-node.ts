@@ -176,7 +176,7 @@ export class VirtualNode {
       [performance, { now: elapsedMs, timeOrigin: wallMs() - elapsedMs() }],
       ...hrtimeMethods(elapsedMs),
       ...performanceMethods(),
-      ...throttleClock(elapsedMs),
+      ...throttleClock(elapsedMs, () => this.#timers.isStartingTimer),
       this.#eventStamps.methods,
       ...zipStamps(),
       contextMethods(wallMs, (replacements) => this.#replace(...replacements)),

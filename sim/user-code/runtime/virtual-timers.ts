@@ -18,6 +18,7 @@ interface NodeTimer {
   readonly _onTimeout?: Callback | null;
   readonly _timerArgs?: readonly unknown[];
   readonly _idleTimeout?: number;
+  readonly _idleStart?: number | null;
   readonly _repeat?: number | null;
   readonly _onImmediate?: Callback | null;
   readonly _argv?: readonly unknown[];
@@ -45,6 +46,13 @@ export class VirtualTimers {
   /** For each process: the last turn that an `await setImmediate()` has started, and how many such turns in a row. */
   readonly #yields = new WeakMap<CodeProcess, { readonly turn: number; readonly rounds: number }>();
 
+  #newest: NodeTimer | undefined = undefined;
+
+  /** Whether Node has constructed a `Timeout`, and is about to put it into its list of real timers. */
+  get isStartingTimer(): boolean {
+    return this.#newest?._idleStart === null;
+  }
+
   /**
    * The replacements for a run. Node's own timer functions replace any fake timers of a test runner. And the run keeps
    * each signal of `AbortSignal.timeout`, because Node holds it weakly, and the garbage collector must not decide
@@ -67,7 +75,7 @@ export class VirtualTimers {
 
   /** Is called from Node's constructor of the timer, and again if the code refreshes a timer that has fired. */
   adopt(resource: object, process: CodeProcess): void {
-    const timer = resource as NodeTimer;
+    const timer = (this.#newest = resource as NodeTimer);
     const isPromised = isResolver(timer._onTimeout ?? timer._onImmediate);
     const rounds = isPromised && isImmediate(timer) ? this.#roundsOf(process) + 1 : 0;
     // The wait tracker does not see a `Promise` that Node creates.

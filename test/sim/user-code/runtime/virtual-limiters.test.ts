@@ -35,6 +35,16 @@ describe.skipIf(!('throttle' in util))('a throttled or debounced function', () =
     expect(times).toEqual([0, 0, 1000, 1000, 2000]);
   });
 
+  it('keeps its rate right after the client has refreshed a timer that had fired', async () => {
+    const times = await inClient(async (_zk, { sleep }) => {
+      const timer = setTimeout(now, 1);
+      await sleep(2);
+      timer.refresh();
+      return timesOf(throttle(now, 1, 1000), 2);
+    });
+    expect(times).toEqual([0, 1000]);
+  });
+
   it('drops calls only until the virtual interval is over', async () => {
     const outcomes = await inClient(async (_zk, { sleep }) => {
       const limited = throttle(now, 1, 5000, { overflow: 'drop' });
