@@ -1,28 +1,18 @@
 /** Finds out whether a test with the user's clients could have failed. See scenarios/series/README.md. */
+import { abilityToFail, type Sabotaged, weaknessesOf } from '../../scenarios/series/ability-to-fail.ts';
 import { isGreen } from '../../scenarios/series/green.ts';
 import { LaterRuns } from '../../scenarios/series/later-runs.ts';
-import {
-  mayNoticeNothing,
-  missedLifelike,
-  noticesNothing,
-  type SabotageBasis,
-  type Trial,
-  trialsOfControls,
-  trySabotages,
-  unmovedChecks,
-} from '../../scenarios/series/sabotages.ts';
+import { type SabotageBasis, trialsOfControls } from '../../scenarios/series/sabotages.ts';
 import type { ControlSource } from '../../scenarios/series/series.ts';
 import { Work } from '../../scenarios/series/work.ts';
-import type { Control } from '../../sim/model/plan/plan.ts';
 import { hasFailure, type PartOutcome } from '../../sim/model/trace/outcome.ts';
 import type { CodeRunOptions } from '../../sim/user-code/code-run.ts';
 import {
   abandonedWorkText,
-  missedText,
   NOT_REPEATABLE,
   noticedTexts,
   noticesNothingText,
-  unmovedText,
+  weaknessTexts,
 } from '../text/seeds/sabotage-text.ts';
 import { STRICT_DOUBTS, warnOnce } from './warnings.ts';
 
@@ -98,24 +88,20 @@ export class TestOfTest {
   }
 }
 
-async function sabotage({ repeat }: SeenRun, first: SeenRun, basis: SabotageBasis): Promise<TestVerdict> {
-  const make = (control: Control) => repeat(({ plain }) => ({ ...plain, plan: { ...plain.plan, control } }));
-  const trials = await trySabotages(basis, make, true);
-  if (!noticesNothing(trials, basis))
-    return { lines: noticedTexts(trials, basis.parts), doubts: doubtsOf(trials, basis) };
+async function sabotage(
+  { repeat, plain: { plan } }: SeenRun,
+  first: SeenRun,
+  basis: SabotageBasis,
+): Promise<TestVerdict> {
+  const make: Sabotaged = (changes) =>
+    repeat(({ plain }) => ({ ...plain, plan: { ...plain.plan, ...changes } }));
+  const ability = await abilityToFail(basis, plan, make);
+  const { sabotages: trials = [] } = ability;
+  if (ability.noticesNothing === undefined)
+    return { lines: noticedTexts(trials, basis.parts), doubts: weaknessTexts(weaknessesOf(trials, basis)) };
   // Leftover state, such as a store that refuses old tokens, may hide a sabotage and change only the step count.
   if ((await repeated(first, 'run')).work.amount !== first.amount) return UNREPEATABLE;
   return { flaw: noticesNothingText(trials, basis.parts) };
-}
-
-function doubtsOf(trials: readonly Trial[], { parts, reliance }: SabotageBasis): readonly string[] {
-  if (mayNoticeNothing(reliance)) return [];
-  const unmoved = unmovedChecks(parts, trials);
-  const missed = missedLifelike(trials, reliance);
-  return [
-    ...(unmoved.length > 0 ? [unmovedText(unmoved)] : []),
-    ...(missed.length > 0 ? [missedText(missed)] : []),
-  ];
 }
 
 async function repeated(

@@ -4,7 +4,7 @@ import { type Outcome, untestedIn } from '../../sim/model/trace/outcome.ts';
 import type { RunResult } from '../../sim/model/trace/result.ts';
 import type { RunRequest } from '../io/run-to-end.ts';
 import { isRed, judged } from '../series/green.ts';
-import { withJavaControls } from '../series/run-series.ts';
+import { withJavaControls } from '../series/java-controls.ts';
 import { Series } from '../series/series.ts';
 import type { RunInputs } from '../stored/token.ts';
 import type { Measured } from './differences.ts';

@@ -3,6 +3,7 @@
  * useless, so a good test breaks `mutual-exclusion` or `only-once` there. A subject is one critical section or name
  * that such a check judges. sim/judge/checkers/user-code/README.md has the design.
  */
+import { range } from 'es-toolkit/math';
 import { assert } from '../../protocol/assert.ts';
 import { JUDGED_BY } from '../../sim/judge/checkers/promise-names.ts';
 import type { Control, PlannedRun } from '../../sim/model/plan/plan.ts';
@@ -78,10 +79,25 @@ function openSubjects(part: PartOutcome): readonly SubjectOutcome[] {
   return subjects.filter((subject) => showsCoordination(subject) || isBlind(subject));
 }
 
+/** If a search keeps clients busy in their sections at all, it does so in one of this many first runs. */
+export const EARLY_RUNS = 10;
+
+/** Whether a run keeps the clients busy in their sections, because their work is too short for them to meet there. */
+export const isBusy = ({ plan }: PlannedRun): boolean =>
+  plan.timeline.some(({ fault }) => fault.kind === 'stretch' && fault.busyMs !== undefined);
+
+export const busyRunIn = <OneRun extends PlannedRun>(
+  runAt: ControlBasis<OneRun>['runAt'],
+): OneRun | undefined =>
+  range(EARLY_RUNS)
+    .values()
+    .map((index) => runAt?.(index))
+    .find((run) => run !== undefined && isBusy(run));
+
 /**
  * Returns the next run with locks disabled, given the outcomes of the earlier such runs, or undefined if none is
  * needed. If the clients missed each other by chance, the next run gets the faults and the seed of an ordinary run in
- * which they competed.
+ * which they competed. Very short work gets those of the ordinary run that has stretched it.
  */
 export function nextControl<OneRun extends PlannedRun>(
   { parts, plain, runAt }: ControlBasis<OneRun>,
@@ -96,7 +112,7 @@ export function nextControl<OneRun extends PlannedRun>(
     .filter(({ seen }) => !seen.some(hasFailed));
   if (unproven.length === 0) return undefined;
   const missed = unproven.find(({ seen }) => seen.some(isBlind));
-  const run = (missed && runAt?.(missed.index ?? 0)) ?? plain;
+  const run = busyRunIn(runAt) ?? (missed && runAt?.(missed.index ?? 0)) ?? plain;
   return { ...run, plan: { ...run.plan, control, expectations: [] } };
 }
 

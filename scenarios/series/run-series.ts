@@ -1,8 +1,7 @@
 /** Runs one scenario with many seeds or rounds, and passes each run on as soon as it is judged. */
 import type { RunResult } from '../../sim/model/trace/result.ts';
-import { type RunRequest, runToEnd } from '../io/run-to-end.ts';
-import { inabilityIn, noCheckCanFail } from './assertions.ts';
-import type { MakeControl } from './controls.ts';
+import type { RunRequest } from '../io/run-to-end.ts';
+import { withJavaControls } from './java-controls.ts';
 import { Series, type SeriesVerdict } from './series.ts';
 import { isRed, judged } from './green.ts';
 
@@ -55,35 +54,3 @@ export async function runSeries<Made extends { readonly result: RunResult }>(
     options.onEnd(series.verdict);
   }
 }
-
-/**
- * For a Java test, makes the extra runs with locks disabled, and adds what they show to the result. With the first
- * run, it also checks whether the test's assertions can fail at all.
- */
-export async function withJavaControls(
-  series: Series<RunRequest>,
-  alone: RunResult,
-  run: RunRequest,
-  { index, signal }: { readonly index: number; readonly signal: AbortSignal },
-): Promise<RunResult> {
-  if (run.plan.java === undefined) return alone;
-  const make = inSimulator(signal);
-  const result = await series.complete(alone, run, make);
-  const { outcomes, javaClients } = result;
-  if (index > 0 || javaClients === undefined || !(await noCheckCanFail(outcomes, run, make))) return result;
-  const seen = { ...javaClients, cannotFail: true } as const;
-  return {
-    ...result,
-    javaClients: seen,
-    outcome: 'notTested',
-    outcomes: [...outcomes, ...inabilityIn(seen)],
-  };
-}
-
-/** Makes the runs with locks disabled in the simulator. One that throws has no outcomes: no code has to work there. */
-const inSimulator =
-  (signal: AbortSignal): MakeControl<RunRequest> =>
-  async (run) => {
-    const control = await runToEnd(run, signal).catch(() => run.plan.java?.close());
-    return control?.outcomes ?? [];
-  };

@@ -4,9 +4,10 @@
  * in it. README.md has the rules.
  */
 import { isBuiltIn } from '../../sim/judge/checkers/promise-names.ts';
-import type { Control } from '../../sim/model/plan/plan.ts';
+import { type Control, isIsolation } from '../../sim/model/plan/plan.ts';
 import type { PartOutcome } from '../../sim/model/trace/outcome.ts';
 import { type Parts, testsExclusion } from './control-rules.ts';
+import type { ControlledSum } from './controls.ts';
 import type { Reliance } from './work.ts';
 
 /** The result of one sabotage: a run in which Zabsim broke something on purpose. Campaigns store it as JSON. */
@@ -16,12 +17,8 @@ export interface Trial {
   readonly noticedBy?: readonly string[];
 }
 
-export interface SabotageBasis {
-  /** The summed outcomes of the ordinary runs. */
-  readonly parts: Parts;
+export interface SabotageBasis extends ControlledSum {
   readonly reliance: readonly Reliance[];
-  /** The outcomes of the earlier runs with locks disabled, by the way in which each has disabled them. */
-  readonly controls: ReadonlyMap<Control, Parts>;
 }
 
 /**
@@ -42,6 +39,7 @@ const SABOTAGES: readonly (readonly [Control, readonly Reliance[]])[] = [
   ['phantomZnodes', ['lookups']],
   ['droppedAnswers', ['deadlines']],
   ['unfenced', ['rivals']],
+  ['repeatedNumbers', ['sequences', 'updates', 'uniqueness']],
   ['lostParents', ['creates']],
   ['refusedWrites', ['updates', 'creates', 'ephemerals']],
   // Code that polls survives dropped events and stale reads, and only `emptyReads` hides the test's initial data.
@@ -69,14 +67,16 @@ export const missedLifelike = (trials: readonly Trial[], reliance: readonly Reli
 const UNASKED: readonly string[] = ['code-survives', 'code-progresses'];
 
 /** The names of the checks that the test has asked for. */
-export const statedChecks = (parts: Parts): readonly string[] =>
+const statedChecks = (parts: Parts): readonly string[] =>
   parts.flatMap(({ kind, name, remark }) =>
     kind === 'check' && !remark && !UNASKED.includes(name) ? name : [],
   );
 
 /** Matches an error of ZooKeeper as the client libraries word it, such as `-101 no node` or `NO_NODE[-101]`. */
 const ERROR_OF_ZOOKEEPER = /(?<![\w-])-1[012]\d\b|KeeperException/;
-const MISSING_VALUE = /Cannot read properties of|Cannot destructure|is not iterable|NullPointerException/;
+/** Matches the errors with which JavaScript and Java stumble over a value that isn't there. */
+const MISSING_VALUE =
+  /Cannot read properties of|Cannot destructure|is not iterable|(?:NullPointer|IndexOutOfBounds|NoSuchElement|NumberFormat)Exception/;
 
 /**
  * These sabotages keep znodes from being created, so any check that reads one crashes. Such a crash counts as noticing
@@ -92,13 +92,19 @@ const STOP_ANY_CODE: readonly Control[] = ['refusedWrites', 'emptyReads', 'lasti
  * The user's code then often hangs, or crashes on a missing znode. That does not show that the test checks anything, so
  * it does not count. An error that the code throws on purpose is an assertion, and counts.
  */
-function notices({ kind, name, why = '' }: PartOutcome, sabotage: Control, basis: SabotageBasis): boolean {
+function notices(
+  { kind, name, isCrash, why = '' }: PartOutcome,
+  sabotage: Control,
+  basis: SabotageBasis,
+): boolean {
   if (kind !== 'check') return kind === 'expectation';
   if (!UNASKED.includes(name))
     return (
       !LEAVE_NO_ZNODE.includes(sabotage) || !MISSING_VALUE.test(why) || !basis.reliance.includes('updates')
     );
   if (STOP_ANY_CODE.includes(sabotage)) return false;
+  // Code exits when a request fails. Useless locks fail no request, so an exit there is an assertion.
+  if (isCrash && !isIsolation(sabotage)) return false;
   return name === 'code-survives' && !ERROR_OF_ZOOKEEPER.test(why) && !MISSING_VALUE.test(why);
 }
 
@@ -116,7 +122,7 @@ export const unmovedChecks = (parts: Parts, trials: readonly Trial[]): readonly 
   statedChecks(parts).filter((name) => !noticersIn(trials).includes(name));
 
 /** Whether the test, and each check that it has asked for, has failed in some run with a deliberate defect. */
-export const isProven = (parts: Parts, trials: readonly Trial[]): boolean =>
+const isProven = (parts: Parts, trials: readonly Trial[]): boolean =>
   noticersIn(trials).length > 0 && unmovedChecks(parts, trials).length === 0;
 
 /**
@@ -135,17 +141,16 @@ export const trialsOfControls = (basis: SabotageBasis): readonly Trial[] =>
     .filter((trial) => noticersIn([trial]).length > 0);
 
 /**
- * Makes one run for each deliberate defect (sabotage) that fits the user's code, until `isProven` holds. With
- * `isThorough`, it then still tries the `LIFELIKE` ones. `make` returns no parts for a run that does not end.
+ * Makes one run for each deliberate defect (sabotage) that fits the user's code, until `isProven` holds. It
+ * then still tries the `LIFELIKE` ones. `make` returns no parts for a run that does not end.
  */
 export async function trySabotages(
   basis: SabotageBasis,
   make: (sabotage: Control) => Promise<Parts>,
-  isThorough = false,
 ): Promise<readonly Trial[]> {
   const trials = [...trialsOfControls(basis)];
   for (const [sabotage, needs] of SABOTAGES) {
-    const isOwed = isThorough && lifelikeFor(basis.reliance).includes(sabotage);
+    const isOwed = lifelikeFor(basis.reliance).includes(sabotage);
     if (!isOwed && isProven(basis.parts, trials)) continue;
     const fits = needs.some((need) => basis.reliance.includes(need));
     if (fits && trials.every((trial) => trial.sabotage !== sabotage))

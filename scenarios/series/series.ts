@@ -3,6 +3,8 @@ import { isDoubt, untestedIn, worstOutcome } from '../../sim/model/trace/outcome
 import type { RunResult } from '../../sim/model/trace/result.ts';
 import {
   awaitsControls,
+  EARLY_RUNS,
+  isBusy,
   needsControls,
   type Parts,
   resultWithControls,
@@ -35,7 +37,7 @@ export class Series<Run extends PlannedRun = PlannedRun> {
   #parts: Parts = [];
   #count = 0;
   #plain: Run | undefined;
-  /** The runs whose outcome the sum shows for some critical section or name, by their numbers. */
+  /** The runs whose outcome the sum shows for some section or name, and an early busy one, by their numbers. */
   readonly #runs = new Map<number, Run>();
   /** The outcomes of the last runs with locks disabled that `complete` has made. */
   #controls: readonly Parts[] = [];
@@ -72,16 +74,17 @@ export class Series<Run extends PlannedRun = PlannedRun> {
     this.#parts = this.#sumWith(parts);
     this.#count++;
     const needed = this.#parts.flatMap(({ subjects = [] }) => subjects.map(({ index }) => index));
-    for (const index of this.#runs.keys()) if (!needed.includes(index)) this.#runs.delete(index);
+    for (const [index, run] of this.#runs)
+      if (!needed.includes(index) && !(index < EARLY_RUNS && isBusy(run))) this.#runs.delete(index);
   }
 
-  /** After the last run, makes the runs with locks disabled, and updates the sum. Returns their outcomes. */
-  async control(make: MakeControl<Run>): Promise<ControlledSum['controls']> {
-    if (this.#plain === undefined) return new Map();
+  /** After the last run, makes the runs with locks disabled, and updates the sum. */
+  async control(make: MakeControl<Run>): Promise<ControlledSum> {
+    if (this.#plain === undefined) return { parts: this.#parts, controls: new Map() };
     const basis = { parts: this.#parts, plain: this.#plain, runAt: (index: number) => this.#runs.get(index) };
-    const { parts, controls } = await controlledSum(basis, make);
-    this.#parts = parts;
-    return controls;
+    const sum = await controlledSum(basis, make);
+    this.#parts = sum.parts;
+    return sum;
   }
 
   /**

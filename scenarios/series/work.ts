@@ -13,7 +13,7 @@ import type { TraceEvent, TraceEventType, TraceSink } from '../../sim/model/trac
 /**
  * Something that the user's code was seen to use. `creates` are those of persistent znodes, `updates` are `setData` and
  * `delete`, and `lookups` ask which znodes exist. `rivals` means that several clients send requests, and `timeouts` are
- * the deadlines of `alwaysWithin`. `progress` means that the test says `testsProgress`.
+ * the deadlines of `alwaysWithin`. `uniqueness` stands for `once`, and `progress` for `testsProgress`.
  */
 export type Reliance =
   | 'rivals'
@@ -24,6 +24,7 @@ export type Reliance =
   | 'sequences'
   | 'ephemerals'
   | 'updates'
+  | 'uniqueness'
   | 'deadlines'
   | 'timeouts'
   | 'progress';
@@ -60,6 +61,7 @@ export class Work implements TraceSink {
   onEvent(_at: Micros, party: Party, event: TraceEvent): void {
     const client = isClient(party) ? this.#plan.clients[clientIndex(party)] : undefined;
     if ((client?.code ?? client?.java) === undefined) return;
+    if (event.type === 'reported' && event.isOnce === true) this.#reliance.add('uniqueness');
     if (event.type === 'invoked') this.#onRequest(party, event.body);
     else if (event.type === 'watchEvent') this.#reliance.add('watches');
     else if (event.type === 'expected') this.#reliance.add(event.isFirm ? 'timeouts' : 'deadlines');

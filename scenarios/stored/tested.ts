@@ -61,7 +61,7 @@ export const tested = z.object({
   repeatable: flag,
   swallowed: listOf(objectOf<SwallowedError>({ error: text, place: text })).exactOptional(),
   unshared: texts.exactOptional(),
-  /** The test seems unable to fail: it has passed even in extra runs whose Java processes could not coordinate. */
+  /** Up to Zabsim 0.8.0, this stood for `noticesNothing` in a Java test that had only assertions. */
   cannotFail: flag,
   /** The sabotages that were tried: extra runs that each break one thing on which the Java code relies. */
   sabotages: listOf(objectOf<Trial>({ sabotage: text, noticedBy: texts.optional() })).exactOptional(),

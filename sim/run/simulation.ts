@@ -219,7 +219,7 @@ export class Simulation {
     if (endChecks === undefined && clients.every(({ code }) => code === undefined)) return this.#plan;
     const codeOf = (name: string): ClientPlan['code'] => {
       const client = this.cluster.processes.clientNamed(name);
-      return client instanceof SimulatedClient ? client.recordedCode : undefined;
+      return client instanceof SimulatedClient ? client.codeWorkload?.recorded : undefined;
     };
     return {
       ...this.#plan,

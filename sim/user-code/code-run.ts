@@ -16,6 +16,7 @@ import { ClientCodeError, type CodeProblem } from './client-code-error.ts';
 import type { ClientFunction } from './client-function.ts';
 import { withCodeEvidence } from './code-evidence.ts';
 import { type EndChecks, EndOfRun } from './end-checks.ts';
+import { stretchesWork } from '../model/plan/fault-plan.ts';
 import { FunctionCode } from './function-code.ts';
 import { type OwnChecks, type Report, Reports } from './reports.ts';
 import {
@@ -174,6 +175,7 @@ class CodeRun {
           servers: serversOf(plan, name),
           chroot: plan.clients.find((client) => client.name === name)?.chroot ?? '',
           newHost: () => new Host(name, random, taken),
+          marksWork: stretchesWork(plan.timeline),
         }),
       ]),
     );

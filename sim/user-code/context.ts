@@ -72,7 +72,7 @@ export interface SimulatedContext {
   readonly group: (names: string) => void;
   /** Lets the sections or resources that match a pattern such as `*-cache` pass with only one client. */
   readonly needsNoRival: (names: string) => void;
-  /** Lets the work in the sections that match a pattern such as `job-*` end before a session could expire. */
+  /** Says that the work in sections that match a pattern such as `job-*` is always short, and isn't to be stretched. */
   readonly mayBeShort: (names: string) => void;
   /**
    * Says that this client validates input with assertions, and may catch their errors. This covers the assertions in a
@@ -240,7 +240,7 @@ function sleep(process: CodeProcess, started: Sleep): Promise<void> {
   let isAwaited = false;
   const earlier = waits.lastPromiseCall;
   const promise = new Promise<void>((resolve) => {
-    process.setTimer(started.ms, () => {
+    const onDue = (): void => {
       resolve();
       if (isAwaited || call === undefined) return;
       if (started.leftSection === undefined)
@@ -249,7 +249,8 @@ function sleep(process: CodeProcess, started: Sleep): Promise<void> {
         `it left \`${started.leftSection}\` without waiting for its sleep. Is an \`await\` missing?`,
       );
       throw Object.assign(error, { stack: call.stack });
-    });
+    };
+    process.setTimer(started.ms, onDue, { isSleep: true });
   });
   // Undefined if a library has replaced the global `Promise`. Zabsim then cannot see whether the sleep is awaited.
   const call = waits.lastPromiseCall === earlier ? undefined : waits.lastPromiseCall;

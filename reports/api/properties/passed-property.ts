@@ -21,9 +21,9 @@ export function judgePassed(
 
 async function judgeCode(property: PropertyTotals, runs: number): Promise<void> {
   const { series, testOfTest } = property;
-  const controls = await series.control(makeCodeControl);
+  const sum = await series.control(makeCodeControl);
   tell(verdictOfRuns(property, runs), property);
-  tellLast(await testOfTest.judge({ parts: series.parts, controls }), property, runs);
+  tellLast(await testOfTest.judge(sum), property, runs);
 }
 
 function tellLast({ lines = [], ...verdict }: TestVerdict, property: PropertyTotals, runs: number): void {

@@ -80,7 +80,10 @@ export function addedKindsTexts(report: CampaignReport): readonly string[] {
   const { tested, around } = report;
   const faults = tested?.faults;
   if (faults === undefined) return [];
-  const kinds = Object.entries(ADDED_KINDS).map(([kind, words]) => ({ words, runs: faults[kind] ?? 0 }));
+  // Only short work in a critical section needs a stretch, so other campaigns don't lack one.
+  const kinds = Object.entries(ADDED_KINDS)
+    .filter(([kind]) => kind !== 'stretch' || kind in faults)
+    .map(([kind, words]) => ({ words, runs: faults[kind] ?? 0 }));
   const struck = kinds
     .filter(({ runs }) => runs > 0)
     .map(({ words, runs }) => `${grouped(runs)} with ${words}`);

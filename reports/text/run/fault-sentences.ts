@@ -75,6 +75,7 @@ function detailOf(fault: Fault): string {
     return ` after ${counted(fault.afterWrites, 'more write')}`;
   if (fault.kind === 'crash' && fault.afterEffects)
     return ` after ${counted(fault.afterEffects, 'more effect')}`;
+  if (fault.kind === 'stretch' && fault.busyMs) return ` by ${timeText(fault.busyMs)} at each entry`;
   return restartDetail(fault);
 }
 
@@ -108,6 +109,7 @@ const NOUNS: Readonly<Record<string, string>> = {
   keeperState: 'change of state',
   entered: 'entry into a section',
   left: 'exit from a section',
+  stretched: 'stretched wait',
   bytesSent: 'message to another process',
   all: 'request',
   writes: 'write',

@@ -1,4 +1,5 @@
 /** Says which sabotages a test has noticed, and which it has missed. */
+import type { Weaknesses } from '../../../scenarios/series/ability-to-fail.ts';
 import { type Trial, unmovedChecks } from '../../../scenarios/series/sabotages.ts';
 import { counted, cutList, listed } from '../../../sim/kernel/numbers.ts';
 import type { Control } from '../../../sim/model/plan/plan.ts';
@@ -21,6 +22,7 @@ const NAMES: Readonly<Record<Control, string>> = {
   lastingEphemerals: 'lasting ephemerals',
   doubledWrites: 'doubled writes',
   refusedWrites: 'refused writes',
+  repeatedNumbers: 'repeated numbers',
   staleReads: 'stale reads',
   emptyReads: 'empty reads',
 };
@@ -74,11 +76,17 @@ export function noticesNothingText(trials: readonly Trial[], parts: readonly Par
   return `the test noticed no sabotage, so it may be unable to fail: ${unnoticedReason(trials)}.\n${advice}\n${ONLY_PROGRESS}`;
 }
 
-export const unmovedText = (checks: readonly string[]): string =>
+const unmovedText = (checks: readonly string[]): string =>
   `Zabsim has not seen that ${quoted(checks)} can fail. Plant a bug in your code, and see whether the test turns red`;
 
-export const missedText = (trials: readonly Trial[]): string =>
+const missedText = (trials: readonly Trial[]): string =>
   `no check failed with ${listed(missedIn(trials))}, which faults can cause in production too. If that harms your application, add a check that notices it`;
+
+/** The warnings for a test that can fail, but may be too weak. */
+export const weaknessTexts = ({ unmoved, missed }: Weaknesses): readonly string[] => [
+  ...(unmoved.length > 0 ? [unmovedText(unmoved)] : []),
+  ...(missed.length > 0 ? [missedText(missed)] : []),
+];
 
 export const abandonedWorkText = (steps: readonly string[]): string =>
   `later runs no longer do the work of the first, so their faults test less than it seems. Missing, also when the first run is made again: ${printable(cutList(steps, MAX_NAMES))}. Does a variable outlive its run? Create such state anew for each run`;

@@ -1,4 +1,5 @@
 /** The added faults of the runs that are not among the fixed cases (cases.ts). */
+import { chunk } from 'es-toolkit/array';
 import { defined } from '../../../protocol/assert.ts';
 import type { Target } from '../../../sim/model/catalogues/targets.ts';
 import type { Trigger } from '../../../sim/model/plan/fault-plan.ts';
@@ -27,8 +28,7 @@ import { hasCode, lastMsOf, sessionMsOf, type Setting, stepsOf } from './setting
 import { type Chain, STEP_FAULTS, type StepFault } from './step-faults.ts';
 import type { CodeStep } from './steps.ts';
 import { streamFault } from './stream-faults.ts';
-
-type Draw = (setting: Setting, random: RandomSource) => readonly Chain[];
+import { type Draw, stretchedRuns } from './stretches.ts';
 
 /**
  * The share of `scattered` runs in scenarios about servers, or about Java processes that talk to each other. No other
@@ -41,17 +41,30 @@ const NETWORK_TURN = 4;
 
 /** The kinds of random run take turns, so that a test with few runs has each of them. */
 export function randomFaults(setting: Setting, random: RandomSource, turn?: number): readonly Chain[] {
+  const stretched = stretchedRuns(setting);
+  const turns = stretched.length === 0 ? TURNS : turnsWith(stretched);
+  const planned = turn === undefined ? undefined : defined(turns[turn % turns.length], 'a kind of run');
+  if (planned !== undefined && stretched.includes(planned)) return planned(setting, random);
   const hasStreams = setting.habits?.some(({ partners }) => partners.length > 0) === true;
   if ((hasStreams || !hasCode(setting.plan)) && random.chance(SCATTERED_SHARE))
     return (turn !== undefined && turn % NETWORK_TURN === NETWORK_TURN - 1 ? badNetwork : scattered)(
       setting,
       random,
     );
-  const draw =
-    turn === undefined ? random.oneOf(TURNS) : defined(TURNS[turn % TURNS.length], 'a kind of run');
-  const chains = draw(setting, random);
+  const chains = (planned ?? random.oneOf(turns))(setting, random);
   return chains.length > 0 ? chains : scattered(setting, random);
 }
+
+/** After the first time, one of the runs that stretch work comes after this many others. */
+const TURNS_PER_STRETCH = 5;
+
+const turnsWith = (stretched: readonly Draw[]): readonly Draw[] => [
+  ...stretched,
+  ...chunk(TURNS, TURNS_PER_STRETCH).flatMap((others, index) => [
+    ...others,
+    defined(stretched[index % stretched.length], 'a kind of run'),
+  ]),
+];
 
 const WEIGHTED_FAULTS: Weights<StepFault> = Object.values(STEP_FAULTS).map((fault) => [fault.weight, fault]);
 

@@ -1,7 +1,7 @@
 /**
  * What a run has shown of the user's client code. It is plain data, because campaigns store it and send it to workers.
  */
-import type { When } from '../../../sim/model/plan/fault-plan.ts';
+import type { FaultOf, When } from '../../../sim/model/plan/fault-plan.ts';
 import type { TraceEventType } from '../../../sim/model/trace/trace-events.ts';
 
 /** A `call` goes to a shared fake or to another process. */
@@ -32,11 +32,15 @@ export interface Occurrence {
   readonly isInSection: boolean;
 }
 
-/** The longest stay of a client in a section that allows an overlap. */
+/** The longest stay of a client in a section, or in a group of sections. */
 export interface Stay {
   readonly section: string;
   readonly ms: number;
   readonly overlapMs: number;
+  /** The last thing that the work does. Missing in campaigns that Zabsim 0.8.0 has stored, like the next field. */
+  readonly endsWith?: FaultOf<'stretch'>['endsWith'];
+  /** The times of the first entries. */
+  readonly entriesMs?: readonly number[];
 }
 
 export interface ObservedSteps {
@@ -61,6 +65,7 @@ const NAMES: Partial<Record<TraceEventType, (values: string) => string>> = {
   watchEvent: (type) => `the watch event ${type}`,
   entered: (section) => `entering ${section === '' ? 'a section' : `\`${section}\``}`,
   left: (section) => `leaving ${section === '' ? 'a section' : `\`${section}\``}`,
+  stretched: () => 'stretched work',
   keeperState: () => 'connecting',
   fakeCalling: (method) => `the call of ${method}`,
   fakeCalled: (method) => `the return of ${method}`,

@@ -15,6 +15,7 @@ export const ADDED_KINDS: Readonly<Record<string, string>> = {
   isolateClient: 'isolated clients',
   disconnect: 'broken connections',
   expire: 'expired sessions',
+  stretch: 'stretched work',
   partition: 'partitions',
   bridge: 'bridges',
   loss: 'lossy links',

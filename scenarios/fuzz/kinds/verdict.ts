@@ -3,7 +3,7 @@ import { faultsIn } from '../coverage-points.ts';
 import { JUDGE } from './judge.ts';
 import type { Regression } from '../campaign/report.ts';
 import { harmIn, type Outcome, type PartOutcome, untestedIn } from '../../../sim/model/trace/outcome.ts';
-import { inabilityIn } from '../../series/assertions.ts';
+import { inabilityIn } from '../../series/ability-to-fail.ts';
 import { type Judging, whyRed } from '../../series/green.ts';
 import type { CampaignJudge, Judged } from '../campaign/judge.ts';
 

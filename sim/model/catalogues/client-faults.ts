@@ -51,6 +51,36 @@ export const CLIENT_FAULTS = {
     }),
     example: { fault: 'app', parameters: { password: 'wrong' } },
   }),
+  stretch: defineFault({
+    description:
+      'The work of your code in a critical section takes longer: its next wait lasts until the fault ends.',
+    real: AS_SIMULATED,
+    cause: undefined,
+    clause: (who) => `the work of ${who} was stretched`,
+    targetKind: 'clients',
+    actsOn: 'code',
+    effect: 'slows',
+    lasts: 'always',
+    harm: 'none',
+    stopsServers: false,
+    parameters: {
+      section: withDefault('text', '*', 'The name of the section, or a pattern.'),
+      workMs: withDefault(
+        'time',
+        0,
+        'How long the work usually takes. An earlier wait is only one of its steps.',
+      ),
+      endsWith: withDefault(
+        ['wait', 'report', 'request'],
+        'wait',
+        'The last thing that the work usually does.',
+      ),
+      busyMs: optional('timeAboveZero', 'Instead, the code is blocked for this time whenever it enters.'),
+    },
+    weight: { never: "Only users' code has sections, so only the searches around it add this fault." },
+    draw: ({ client }) => ({ target: client(), section: '*', workMs: 0, endsWith: 'wait' }) as const,
+    example: { fault: 'app' },
+  }),
   updateServerList: defineFault({
     description:
       'The client gets another connect string. It keeps its session, and leaves a server that is not listed.',

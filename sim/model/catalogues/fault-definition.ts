@@ -11,9 +11,10 @@ type Parameters = Readonly<Record<string, Parameter>>;
 export interface FaultTraits {
   /**
    * The part of the system that the fault changes, whatever its targets are. `data` stands for what operators do to
-   * files, and `calls` for single calls of a real server to files and sockets.
+   * files, `calls` for single calls of a real server to files and sockets, and `code` for the user's client code.
    */
-  readonly actsOn: 'process' | 'network' | 'disk' | 'calls' | 'data' | 'clock' | 'clients' | 'everything';
+  readonly actsOn:
+    'process' | 'network' | 'disk' | 'calls' | 'data' | 'clock' | 'clients' | 'code' | 'everything';
   /**
    * What the fault does to that part.
    * - `kills`: the process ends.

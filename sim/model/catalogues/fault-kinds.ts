@@ -73,8 +73,10 @@ export const FAULT_KINDS = Object.keys(CATALOGUE) as readonly FaultKind[];
 
 export const definitionOf = (kind: FaultKind): FaultDefinition => CATALOGUE[kind];
 
-/** The kinds of faults that work on simulated servers. The others need real servers. */
-export const SIMULATED_KINDS = FAULT_KINDS.filter((kind) => definitionOf(kind).actsOn !== 'calls');
+/** The kinds of faults that work in any simulated run. The others need real servers, or the user's client code. */
+export const SIMULATED_KINDS = FAULT_KINDS.filter(
+  (kind) => !['calls', 'code'].includes(definitionOf(kind).actsOn),
+);
 
 /** Whether faults of this kind have the parameter, which is named as in a plan. */
 export const hasParameter = (kind: FaultKind, name: string): boolean =>

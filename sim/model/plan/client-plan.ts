@@ -128,7 +128,13 @@ export type CodeAction =
   | { readonly do: 'setServers'; readonly handle: number; readonly servers: readonly string[] }
   /** Replaces handle 0 after its session has ended. Only stored recordings have it. */
   | { readonly do: 'open' }
-  | { readonly do: 'setTimer'; readonly timer: number; readonly ms: number }
+  | {
+      readonly do: 'setTimer';
+      readonly timer: number;
+      readonly ms: number;
+      /** The user's own code waits for this timer. It's marked only in a run with the fault `stretch`. */
+      readonly isWork?: true;
+    }
   | { readonly do: 'cancelTimer'; readonly timer: number }
   /** Sets or cancels the alarm: the process's only timer that follows the machine's clock, not virtual time. */
   | { readonly do: 'setAlarm'; readonly ms: number | undefined }

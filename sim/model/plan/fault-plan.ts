@@ -116,3 +116,7 @@ export function restartDetail(fault: Fault): string {
   if (changesZooCfg(fault)) return ' with another zoo.cfg';
   return isRestart(fault) && fault.release ? ` with the release ${fault.release}` : '';
 }
+
+/** Whether the timeline stretches the work of the user's code, which then has to mark the timers of that work. */
+export const stretchesWork = (timeline: readonly TimelineEntry[]): boolean =>
+  timeline.some(({ fault }) => fault.kind === 'stretch');

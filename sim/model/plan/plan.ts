@@ -131,6 +131,7 @@ export type Sabotage =
   | 'lastingEphemerals'
   | 'doubledWrites'
   | 'refusedWrites'
+  | 'repeatedNumbers'
   | 'phantomZnodes'
   | 'staleReads'
   | 'emptyReads';

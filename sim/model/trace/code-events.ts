@@ -21,6 +21,18 @@ export const CODE_EVENTS: Definitions<CodeEvent> = {
     isNarrated: true,
     sentence: ({ section }) => `leaves \`${section}\``,
   },
+  stretched: {
+    fields: { section: text, stage: words(['begins', 'ends', 'goesOn']), isExcused: ifTrue },
+    kind: 'clients',
+    mattersTo: 'process',
+    isNarrated: true,
+    sentence: ({ section, stage }) =>
+      ({
+        begins: `has its work in \`${section}\` stretched`,
+        ends: `is no longer held up in \`${section}\``,
+        goesOn: `goes on with the next step in \`${section}\``,
+      })[stage],
+  },
   tokenUsed: {
     fields: { resource: text, token: number },
     kind: 'clients',

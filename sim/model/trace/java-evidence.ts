@@ -43,7 +43,7 @@ export interface ClientEvidence {
   readonly droppedEntries: number;
   /** Whether a rerun in a new JVM had the same fingerprint. Missing if that was not tried. */
   readonly repeatable?: boolean;
-  /** The test seems unable to fail: its checks also held in extra runs in which the processes could not coordinate. */
+  /** The test seems unable to fail: it has noticed none of the sabotages. */
   readonly cannotFail?: true;
 }
 

@@ -39,7 +39,7 @@ export type SubjectOutcome = Subject & Decision;
  * What a test can state about itself.
  * - `group`: these names of sections, resources or deadlines share one outcome.
  * - `needsNoRival`: no second client has to compete for these names.
- * - `mayBeShort`: the work in these sections need not outlast a session.
+ * - `mayBeShort`: the work in these sections is always short, so no search stretches it.
  * - `testsProgress`: the test only shows that the code keeps working, so it need not notice a sabotage.
  */
 export type Intent = 'group' | 'needsNoRival' | 'mayBeShort' | 'testsProgress';
@@ -66,7 +66,7 @@ interface Part extends Judged {
   readonly subjects?: readonly SubjectOutcome[];
   /** The entry of `expect` that would accept this harm. */
   readonly exception?: string;
-  /** Only in a control run of Java code: the check failed because the code crashed, not because an assertion failed. */
+  /** Only in a control run of Java code: the check failed because a process exited, and nothing was thrown. */
   readonly isCrash?: true;
   /** The name of a client, if this part says that Zabsim doesn't simulate how that client finds its servers. */
   readonly lookupsOf?: string;

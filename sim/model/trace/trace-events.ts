@@ -203,6 +203,16 @@ export type CodeEvent =
       readonly isOtherThread?: true | undefined;
     }
   | { readonly type: 'left'; readonly section: string }
+  /**
+   * The fault `stretch` begins or ends to hold up the work in a section. With `isExcused`, the holder may finish its
+   * current step without the lock. `goesOn` withdraws that excuse, because the holder has made a further step.
+   */
+  | {
+      readonly type: 'stretched';
+      readonly section: string;
+      readonly stage: 'begins' | 'ends' | 'goesOn';
+      readonly isExcused?: true | undefined;
+    }
   /** A resource has accepted a request with this fencing token. */
   | { readonly type: 'tokenUsed'; readonly resource: string; readonly token: number }
   /** The code reports a value as JSON. With `isOnce`, no client may report this name and value with `isOnce` again. */

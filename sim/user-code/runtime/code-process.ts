@@ -24,6 +24,8 @@ interface CodeProcessInit {
   readonly servers: readonly string[];
   readonly firstOperation: number;
   readonly statusOf: StatusOf;
+  /** Whether the timer that is being set may be work that the fault `stretch` can lengthen. */
+  readonly isWork?: ((isSleep: boolean) => boolean) | undefined;
   readonly onAbort: (error: Error) => void;
   readonly onAction: (action: CodeAction, turn: number) => void;
 }
@@ -222,9 +224,10 @@ export class CodeProcess {
     answered?.(err, body);
   }
 
-  setTimer(ms: number, run: () => void): number {
+  setTimer(ms: number, run: () => void, { isSleep = false } = {}): number {
     const timer = ++this.#lastTimer;
-    this.do({ do: 'setTimer', timer, ms: Math.max(0, ms) });
+    const isWork = this.#init.isWork?.(isSleep) === true;
+    this.do({ do: 'setTimer', timer, ms: Math.max(0, ms), ...(isWork && { isWork }) });
     this.#timers.set(timer, inThisContext(run));
     return timer;
   }

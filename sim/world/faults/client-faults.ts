@@ -6,7 +6,7 @@ import type { Endpoint } from '../network/machine.ts';
 import type { Network } from '../network/network.ts';
 import type { ClientFaultKind } from '../../model/catalogues/fault-kinds.ts';
 import { FLOOD, processOf, SESSION_HIJACKER } from '../../model/trace/party.ts';
-import { type FaultContext, type FaultHandlers, idleIf, once } from './prepared-fault.ts';
+import { type FaultContext, type FaultHandlers, idleIf, once, undoAll } from './prepared-fault.ts';
 import { sessionSlotsOf } from '../process/processes.ts';
 import { SimulatedClient } from '../process/simulated-client.ts';
 import { isIn } from '../../kernel/groups.ts';
@@ -57,13 +57,25 @@ export function clientFaults({ processes, network }: FaultContext): FaultHandler
         },
       };
     },
+    /** Only clients that run the user's code are targets. */
+    stretch: (fault, { resolve }) => {
+      const parties = resolve(fault.target);
+      const clients = processes.clients
+        .filter((one) => one instanceof SimulatedClient)
+        .filter(({ party, codeWorkload }) => isIn(parties, party) && codeWorkload !== undefined);
+      return {
+        targets: clients.map(({ party }) => party),
+        inject: () =>
+          undoAll(clients.flatMap(({ codeWorkload }) => codeWorkload?.stretcher.begin(fault) ?? [])),
+      };
+    },
     /** User code and real programs have their own connect strings, so this fault skips them. */
     updateServerList: ({ target, servers }, { resolve }) => {
       const parties = resolve(target);
       const addresses = servers.flatMap((sid) => processes.server(sid)?.addressOf('client') ?? []);
       const clients = processes.clients
         .filter((one) => one instanceof SimulatedClient)
-        .filter(({ party, recordedCode }) => isIn(parties, party) && recordedCode === undefined);
+        .filter(({ party, codeWorkload }) => isIn(parties, party) && codeWorkload === undefined);
       return once(addresses.length === 0 ? [] : clients, (one) => {
         one.servers = addresses;
         if (one.isUp) one.run(() => one.client.updateServerList(addresses));

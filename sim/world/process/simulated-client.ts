@@ -11,7 +11,6 @@ import type { Scheduled } from '../../kernel/event-queue.ts';
 import { fromMs, type Micros, micros } from '../../kernel/time.ts';
 import {
   type CodeAction,
-  type CodeTurn,
   hostOf,
   libraryOf,
   type SocketAction,
@@ -301,9 +300,9 @@ export class SimulatedClient extends SimulatedProcess implements CodeHost {
     this.step(() => workload.perform(actions));
   }
 
-  /** The actions of the client's code so far. Undefined if the client has no code. */
-  get recordedCode(): readonly CodeTurn[] | undefined {
-    return this.#workload instanceof CodeWorkload ? this.#workload.recorded : undefined;
+  /** Undefined if the client doesn't run the user's code. */
+  get codeWorkload(): CodeWorkload | undefined {
+    return this.#workload instanceof CodeWorkload ? this.#workload : undefined;
   }
 
   // -------------------------------------------------------------------------------------------- crash and restart

@@ -5,6 +5,7 @@ import type { CodeAction, CodeTurn, HandleSettings, SocketAction } from '../../m
 import { MAX_SESSION_SLOTS } from '../../model/trace/party.ts';
 import type { CodeEvent, EventOf, RefusalEvent } from '../../model/trace/trace-events.ts';
 import type { HiddenLogins } from './hidden-logins.ts';
+import { Stretcher } from './stretcher.ts';
 import type { Tampering } from './tampering.ts';
 import type { WorkloadHost } from './workload.ts';
 import type { ClientCode, News, ProcessClock, SocketNews } from '../../model/plan/client-code.ts';
@@ -79,6 +80,15 @@ export class CodeWorkload {
   #catchesSigterm = false;
   /** Ends a process that has got SIGTERM. */
   #kill: (() => void) | undefined = undefined;
+  readonly stretcher = new Stretcher({
+    now: () => this.#host.now,
+    emit: (event) => this.#host.emit(event),
+    schedule: (at, step) => this.#schedule(at, step),
+  });
+  /** The actions that wait while a stretch blocks the code. Undefined if it isn't blocked. */
+  #blocked: CodeAction[] | undefined = undefined;
+  /** The news that has come while the code was blocked, or before it had caught up afterwards. */
+  readonly #backlog = new Queue<News>();
   isStopped = false;
 
   constructor(init: CodeWorkloadInit) {
@@ -106,6 +116,9 @@ export class CodeWorkload {
     this.#client = client;
     this.#timers.clear();
     this.#socketNews.clear();
+    this.stretcher.restart();
+    this.#blocked = undefined;
+    this.#backlog.clear();
     this.#opensNext = false;
     this.#catchesSigterm = false;
     this.#kill = undefined;
@@ -165,6 +178,21 @@ export class CodeWorkload {
   }
 
   #tell(news: News): void {
+    if (this.#blocked === undefined && this.#backlog.size === 0) this.#giveTurn(news);
+    else this.#backlog.push(news);
+  }
+
+  /** Each piece of news needs a step of its own, because the user's code runs between two steps. */
+  #catchUp(): void {
+    this.#schedule(this.#host.now, () => {
+      const news = this.#blocked === undefined ? this.#backlog.shift() : undefined;
+      if (news === undefined) return;
+      this.#catchUp();
+      this.#giveTurn(news);
+    });
+  }
+
+  #giveTurn(news: News): void {
     this.#turn++;
     const { code, logins, isEncrypted } = this.#init;
     const actions = code.wake(logins === undefined || isEncrypted ? news : logins.restoredNews(news));
@@ -177,7 +205,25 @@ export class CodeWorkload {
     const { logins, isEncrypted } = this.#init;
     const actions = logins === undefined ? ofCode : ofCode.map((one) => logins.inAction(one, isEncrypted));
     if (actions.length > 0) this.recorded.push({ turn: this.#turn, actions: actions.map(withoutBytes) });
-    for (const action of actions) this.#perform(this.#init.tampering?.outgoing(action) ?? action, actions);
+    this.#performAll(actions, actions);
+  }
+
+  #performAll(actions: readonly CodeAction[], ofTurn: readonly CodeAction[]): void {
+    const unblock = (): void => {
+      const blocked = this.#blocked ?? [];
+      this.#blocked = undefined;
+      this.#performAll(blocked, ofTurn);
+      this.#catchUp();
+    };
+    for (const action of actions) {
+      if (this.#blocked !== undefined && !isUrgent(action)) {
+        this.#blocked.push(action);
+        continue;
+      }
+      this.stretcher.onAction(action);
+      this.#perform(this.#init.tampering?.outgoing(action) ?? action, ofTurn);
+      if (this.stretcher.blocksAfter(action, unblock)) this.#blocked = [];
+    }
   }
 
   #perform(action: CodeAction, ofTurn: readonly CodeAction[]): void {
@@ -254,9 +300,12 @@ export class CodeWorkload {
 
   #setTimer(timer: number, ms: number): void {
     this.#timers.add(timer);
+    const fire = (): void => {
+      if (this.#timers.delete(timer)) this.#wake({ type: 'timer', timer });
+    };
     // A timer takes at least 1 µs, because virtual time could otherwise stall.
     this.#schedule(micros(this.#host.now + Math.max(1, fromMs(ms))), () => {
-      if (this.#timers.delete(timer)) this.#wake({ type: 'timer', timer });
+      if (!this.stretcher.keepsTimer(timer, fire)) fire();
     });
   }
 
@@ -270,6 +319,14 @@ export class CodeWorkload {
 /** A recording keeps only the length and the hash of what goes into a stream, so it does not grow with the bytes. */
 const withoutBytes = (action: CodeAction): CodeAction =>
   action.do === 'stream' && action.call === 'send' ? { ...action, base64: undefined } : action;
+
+/**
+ * Whether an action is performed even while a stretch blocks the code. The code has already run, so its reports must
+ * keep their order among those of other clients. The JVM relies on the time of its alarm.
+ */
+const isUrgent = (action: CodeAction): boolean =>
+  action.do === 'setAlarm' ||
+  (action.do === 'emit' && ['reported', 'tokenUsed', 'expected', 'contradicted'].includes(action.event.type));
 
 const isFailure = (action: CodeAction): boolean =>
   action.do === 'emit' && action.event.type === 'codeEnded' && action.event.error !== undefined;

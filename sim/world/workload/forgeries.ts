@@ -15,6 +15,7 @@ import { createStat, type Stat } from '../../../protocol/database/stat.ts';
 import { ErrorCode } from '../../../protocol/errors.ts';
 import { NO_TXNS } from '../../../protocol/zxid.ts';
 import { LOST_MARK, type Sabotage } from '../../model/plan/plan.ts';
+import { SAME_ZXIDS } from './private-znodes.ts';
 
 export interface Answer {
   readonly err: number;
@@ -67,6 +68,8 @@ export class Forgeries {
         return isCreate(body) || isUpdate(body) || body.op === 'multi'
           ? { request: NO_CHANGE, answer: () => ({ err: ErrorCode.NOAUTH }) }
           : undefined;
+      case 'repeatedNumbers':
+        return { request: body, answer: ({ err, body: real }) => ({ err, body: real && renumbered(real) }) };
       case 'staleReads':
         return this.#stale(body);
       case 'emptyReads':
@@ -148,6 +151,17 @@ const EPHEMERAL_FLAG = 1;
 
 const lasting = <Body extends RequestBody>(body: Body): Body =>
   isCreate(body) && isEphemeral(body.flags) ? { ...body, flags: body.flags - EPHEMERAL_FLAG } : body;
+
+/** The counters of ZooKeeper seem to stand still: each new znode has the sequence number 0, and no `stat` changes. */
+function renumbered<Body extends object>(body: Body): Body {
+  const { path, stat, results }: ReplyBody = body;
+  return {
+    ...body,
+    ...(path !== undefined && { path: path.replace(/\d{10}$/, '0000000000') }),
+    ...(stat && { stat: { ...stat, ...SAME_ZXIDS, version: 0, cversion: 0, ctime: 0, mtime: 0 } }),
+    ...(results && { results: results.map(renumbered) }),
+  };
+}
 
 /** Every znode seems to have no data and no children. */
 const emptied = ({ err, body }: Answer): Answer => ({

@@ -1,4 +1,5 @@
 import type { ReplyBody, ServerPacket } from '../../../protocol/client-packets.ts';
+import { isSequential } from '../../../protocol/create-mode.ts';
 import { makeZxid } from '../../../protocol/zxid.ts';
 import type { News } from '../../model/plan/client-code.ts';
 import type { CodeAction } from '../../model/plan/client-plan.ts';
@@ -14,7 +15,7 @@ const FIRST_ZXID = makeZxid(1, 1);
  * With `unfenced`, all znodes show these zxids, so that no fencing token can work. Sequence numbers and versions need
  * no such change, because each client's tree counts them from the start.
  */
-const SAME_ZXIDS = { czxid: FIRST_ZXID, mzxid: FIRST_ZXID, pzxid: FIRST_ZXID };
+export const SAME_ZXIDS = { czxid: FIRST_ZXID, mzxid: FIRST_ZXID, pzxid: FIRST_ZXID };
 
 /**
  * Hides the znodes of one client from the others. That disables locks, so that Zabsim can verify that the user's test
@@ -26,6 +27,10 @@ export class PrivateZnodes implements Tampering {
   readonly #mark: string;
   /** The paths that the code has passed to a create of an ephemeral. */
   readonly #ephemerals = new Set<string>();
+  /** The paths that the code has passed to a sequential create of a child of the root. */
+  readonly #topSequences = new Set<string>();
+  /** All trees share the root and its counter, so its sequential children get new numbers: shown name by real name. */
+  readonly #renumbered = new Map<string, string>();
   readonly #frames = new FrameEditor();
 
   constructor(control: Isolation, client: number) {
@@ -49,6 +54,7 @@ export class PrivateZnodes implements Tampering {
   #request<Body extends object>(body: Body): Body {
     const { path, flags } = body as { readonly path?: string; readonly flags?: number };
     if (path !== undefined && EPHEMERAL_FLAGS.includes(flags)) this.#ephemerals.add(path);
+    if (path?.lastIndexOf('/') === 0 && isSequential(flags ?? 0)) this.#topSequences.add(path.slice(1));
     const fields = Object.entries(body).map(([name, value]) => [name, this.#field(name, value)]);
     return Object.fromEntries(fields) as Body;
   }
@@ -62,7 +68,8 @@ export class PrivateZnodes implements Tampering {
   /** The path that the servers see when the code uses this one. */
   pathOf(path: string): string {
     if (path === '/' || SYSTEM_PATH.test(path)) return path;
-    if (this.#control !== 'ephemerals') return path.replace('/', `/${this.#mark}`);
+    if (this.#control !== 'ephemerals')
+      return path.replace(/[^/]+/, (top) => this.#mark + this.#realName(top));
     const isOwn = this.#ephemerals.has(path) || this.#ephemerals.has(path.replace(SEQUENCE_NUMBER, ''));
     return isOwn ? path.replace(/\/(?=[^/]*$)/, `/${this.#mark}`) : path;
   }
@@ -89,6 +96,16 @@ export class PrivateZnodes implements Tampering {
   }
 
   #plain(path: string): string {
-    return path.replace(this.#mark, '');
+    return path.replace(new RegExp(`${this.#mark}([^/]*)`), (_, name: string) => this.#shownName(name));
+  }
+
+  #shownName(real: string): string {
+    const prefix = real.replace(SEQUENCE_NUMBER, '');
+    if (this.#control === 'ephemerals' || prefix === real || !this.#topSequences.has(prefix)) return real;
+    return this.#renumbered.getOrInsert(real, prefix + String(this.#renumbered.size).padStart(10, '0'));
+  }
+
+  #realName(shown: string): string {
+    return this.#renumbered.entries().find(([, name]) => name === shown)?.[0] ?? shown;
   }
 }

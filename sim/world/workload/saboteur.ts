@@ -1,4 +1,5 @@
 import { OPERATIONS, type RequestBody } from '../../../protocol/client-packets.ts';
+import { sessionId } from '../../../protocol/ids.ts';
 import type { ReceivedRequest } from '../../../protocol/wire/requests.ts';
 import type { News } from '../../model/plan/client-code.ts';
 import type { CodeAction } from '../../model/plan/client-plan.ts';
@@ -17,6 +18,15 @@ function answeredIn(news: News): number | string | undefined {
   return news.type === 'received' && news.packet.type === 'reply'
     ? `${news.connection} ${news.packet.xid}`
     : undefined;
+}
+
+const SAME_SESSION = sessionId('0x100000000000001');
+
+/** Every session seems to have the same id, for the simulated library and for one that the code brings. */
+function withSameSession(news: News): News {
+  if (news.type === 'keeperState') return { ...news, sessionId: SAME_SESSION };
+  if (news.type !== 'received' || news.packet.type !== 'connectResponse') return news;
+  return { ...news, packet: { ...news.packet, sessionId: SAME_SESSION } };
 }
 
 /** Breaks one thing that the code of a client relies on. It replaces requests, and forges or drops what comes back. */
@@ -52,7 +62,8 @@ export class Saboteur implements Tampering {
   incoming(news: News): News | undefined {
     if (this.#drops(news)) return undefined;
     if (news.type === 'answered') return { ...news, ...this.#answer(news.op, news) };
-    if (news.type !== 'received' || news.packet.type !== 'reply') return news;
+    if (news.type !== 'received' || news.packet.type !== 'reply')
+      return this.#sabotage === 'repeatedNumbers' ? withSameSession(news) : news;
     const { xid, zxid } = news.packet;
     const { err, body } = this.#answer(`${news.connection} ${xid}`, news.packet);
     return { ...news, packet: { type: 'reply', xid, zxid, err, ...(body && { body }) } };

@@ -160,31 +160,22 @@ it('a step that only the recovery makes gets a second fault', async () => {
   expect(lost.map(({ result }) => result.verdict)).toContain('broken');
 });
 
+it('a stretch outlasts the delay with which a new leader expires the holder of short work', async () => {
+  const base = planOf(`ensemble: { servers: 3, tickTime: 1s, syncLimit: 5 }
+clients: { alice: { session: 10s }, bob: { session: 10s } }
+timeline: [{ at: 5s, pause: leader, for: 8s }]
+duration: 50s`);
+  const options = { seed: 1, numRuns: 3, endOnFailure: true };
+  expect((await detailsOf(keeps(workers('2s', false), base), options)).errorInstance).toEqual(
+    new Error('Property failed by returning false'),
+  );
+});
+
 describe('a property that cannot see the bug', () => {
   const remarksOf = (property: fc.Property<[ScenarioRun]>): Promise<string> =>
     fc.assert(property, { seed: 1, numRuns: 2 }).then(() => '', String);
   const fails = async (property: fc.Property<[ScenarioRun]>): Promise<boolean> =>
     (await detailsOf(property, { seed: 1, numRuns: 2, endOnFailure: true })).failed;
-
-  it('because its work is too short is red, and names work with which it fails', async () => {
-    const remarks = await remarksOf(keeps(workers('2s', false)));
-    const work = defined(
-      /The work in `work` is too short.* Work of (\d+s) would do/.exec(remarks)?.[1],
-      remarks,
-    );
-    expect(await fails(keeps(workers(work, false)))).toBe(true);
-    expect(await remarksOf(keeps(workers(work, true)))).toBe('');
-  });
-
-  it('because a new leader delays the expiry is red, and names work with which it fails', async () => {
-    const base = planOf(`ensemble: { servers: 3, tickTime: 1s, syncLimit: 5 }
-clients: { alice: { session: 10s }, bob: { session: 10s } }
-timeline: [{ at: 5s, pause: leader, for: 8s }]
-duration: 50s`);
-    const remarks = await remarksOf(keeps(workers('2s', false), base));
-    const work = defined(/Work of (\d+s) would do/.exec(remarks)?.[1], remarks);
-    expect(await fails(keeps(workers(work, false), base))).toBe(true);
-  });
 
   it('because its run is too short is red, and names a duration with which it fails', async () => {
     const remarks = await remarksOf(keeps(workers('1h', false), { ...BASE_PLAN, durationMs: 4000 }));

@@ -99,21 +99,10 @@ describe('check', () => {
     const both = (code: ClientFunction) => ({ alice: code, bob: code });
     const SOME = { runs: 4, seed: 1 };
 
-    it('rejects work that ends before a session can expire', async () => {
-      await expect(check(both(holder('5s')), SOME)).rejects.toThrow(
-        /Work of 10s would do.*mayBeShort\("job"\)/,
-      );
-    });
-
     const saying = (names: string, code: ClientFunction) =>
       both((zk, context) => (context.mayBeShort(names), code(zk, context)));
 
-    it('accepts short work in the section that mayBeShort names, and in no other', async () => {
-      await expect(check(saying('job', holder('5s')), SOME)).resolves.toBeUndefined();
-      await expect(check(saying('other', holder('5s')), SOME)).rejects.toThrow('too short');
-    });
-
-    it('still fails short work without any lock', async () => {
+    it('fails short work without any lock, even with mayBeShort', async () => {
       const unlocked: ClientFunction = async (_, { enter, sleep, leave }) => {
         enter('job', { overlap: '3s' });
         await sleep('1s');

@@ -107,7 +107,10 @@ async function expectList(page: string, name: string, rows: readonly string[]): 
 }
 
 describe('the library', () => {
-  it.each(FAULT_KINDS)('has a scenario with the fault %s', (kind) => {
+  // The library has no client code.
+  const kinds = FAULT_KINDS.filter((kind) => definitionOf(kind).actsOn !== 'code');
+
+  it.each(kinds)('has a scenario with the fault %s', (kind) => {
     expect(shownBy(kind).length).toBeGreaterThan(0);
   });
 });

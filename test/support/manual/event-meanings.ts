@@ -356,6 +356,14 @@ export const EVENT_MEANINGS: { readonly [Type in TraceEventType]: Meaning<Type> 
     'A shared fake has executed a call, which has not returned to the caller yet.',
     { ...FAKE_CALL, result: 'what it returns', error: 'what it throws' },
   ],
+  stretched: [
+    'code',
+    'The fault [`stretch`](faults.md#stretched-work) holds up the work in a section.',
+    {
+      stage: '`goesOn` means that the holder has made a further step afterwards',
+      isExcused: 'the holder may finish this step without the lock',
+    },
+  ],
   stated: [
     'code',
     'The test states its intent for sections, resources and deadlines.',

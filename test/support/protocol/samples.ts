@@ -355,6 +355,7 @@ export const sampleEvents: { readonly [T in TraceEventType]: TraceEvent & { read
   entered: { type: 'entered', section: 'critical section', overlapMs: 0 },
   left: { type: 'left', section: 'critical section' },
   expected: { type: 'expected', name: 'locked', withinMs: 10_000 },
+  stretched: { type: 'stretched', section: 'job', stage: 'begins', isExcused: true },
   stated: { type: 'stated', word: 'group', names: 'job-*' },
   waitAllowed: { type: 'waitAllowed', path: '/ready' },
   rested: { type: 'rested', rest: 'awaits' },

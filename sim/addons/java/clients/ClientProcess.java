@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ExecutionException;
 import java.util.regex.Pattern;
 import zabsim.scheduler.Machine;
 import zabsim.scheduler.Tcp;
@@ -162,6 +163,13 @@ public final class ClientProcess implements Machine.Listener {
   public static void onWait() {
     OwnCopies.compare();
     WAITS.set(WAITS.get() + 1);
+  }
+
+  /** The fault `stretch` lengthens the sleep of a thread in a critical section, by answering late. */
+  public static void onSlept() throws InterruptedException, ExecutionException {
+    if (!Boolean.getBoolean("zabsim.marksWork") || !Sim.isInSection()) return;
+    FakeCalls.readAnswers();
+    Link.question("slept").get();
   }
 
   /** Where a request comes from: the fields of an Origin of curator/history.ts. */

@@ -92,6 +92,13 @@ public final class Sim {
     emit("left: section", section);
   }
 
+  /** Whether this thread has entered a section, and not left it. */
+  static boolean isInSection() {
+    return HOLDERS.values()
+      .stream()
+      .anyMatch(holders -> holders.contains(Thread.currentThread()));
+  }
+
   /** Outside of a simulation, nothing is remembered. */
   private static List<Thread> holdersOf(String section) {
     if (events == null) return new ArrayList<>();
@@ -143,7 +150,7 @@ public final class Sim {
     emit("stated: names, word", notEmpty("needsNoRival", names), "needsNoRival");
   }
 
-  /** The work in the sections that match a pattern such as "job-*" may end before a session could expire. */
+  /** The work in sections that match a pattern such as "job-*" is always short, so Zabsim doesn't stretch it. */
   public static void mayBeShort(String names) {
     emit("stated: names, word", notEmpty("mayBeShort", names), "mayBeShort");
   }

@@ -77,6 +77,11 @@ public final class Transform implements Function<ClassModel, List<ClassTransform
       code.invokestatic(PROCESS, "onWait", MTD_void);
     }
     code.with(element);
+    if (element instanceof InvokeInstruction call && isSleep(call)) code.invokestatic(PROCESS, "onSlept", MTD_void);
+  }
+
+  private static boolean isSleep(InvokeInstruction call) {
+    return call.name().equalsString("sleep") && call.owner().asInternalName().startsWith("java/");
   }
 
   static void reportUse(CodeBuilder code, String method) {

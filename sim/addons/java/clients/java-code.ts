@@ -80,6 +80,7 @@ type Report =
   | { readonly type: 'reported'; readonly name: string; readonly value?: unknown }
   | ({ readonly type: 'origin'; readonly xid: number } & Origin)
   | ({ readonly type: 'escaped'; readonly number: number } & Escape)
+  | { readonly type: 'slept'; readonly question: number }
   | { readonly type: 'received'; readonly number: number }
   | { readonly type: 'sealed'; readonly tag: string; readonly plain: string }
   | { readonly type: 'handshakeFailed'; readonly text: string }
@@ -91,6 +92,8 @@ interface JavaCodeInit extends JavaMain, TurnsInit {
   readonly classPath: readonly string[];
   readonly addresses: Addresses;
   readonly security: Security;
+  /** Whether the run has the fault `stretch`. */
+  readonly marksWork: boolean;
   readonly onFinding: (finding: ProcessReport) => void;
 }
 
@@ -185,6 +188,7 @@ export class JavaCode implements ClientCode {
       hosts: addresses.hosts.join(),
       libraries: LIBRARY_CLASS.source,
       lockstep: true,
+      ...(this.#init.marksWork && { marksWork: true }),
     };
     jvm().start(id, 0, startWords(this.#init, properties));
     this.#starts++;
@@ -288,6 +292,9 @@ export class JavaCode implements ClientCode {
       case 'fakeCalling':
       case 'fakeCalled':
         this.#onWay(report);
+        break;
+      case 'slept':
+        this.#actions.push({ do: 'setTimer', timer: report.question, ms: 0, isWork: true });
         break;
       case 'missing':
         throw this.#error(missingClassText(report.name, this.#init.classPath));

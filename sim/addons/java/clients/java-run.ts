@@ -1,3 +1,4 @@
+import { stretchesWork } from '../../../model/plan/fault-plan.ts';
 import { assert } from '../../../../protocol/assert.ts';
 import type { RequestBody } from '../../../../protocol/client-packets.ts';
 import { JUDGED_BY } from '../../../judge/checkers/promise-names.ts';
@@ -7,7 +8,6 @@ import type { CodeView } from '../../../model/plan/client-code.ts';
 import {
   ABILITY_TO_FAIL,
   AT_END,
-  OF_ASSERTIONS,
   hasAtEnd,
   type JavaRun,
   type JavaRunInit,
@@ -88,8 +88,7 @@ export class RunningClients implements JavaRun {
   readonly #ownCopies = new Map<string, Set<string>>();
   /** About the check that has broken last, the most telling first. */
   #hints: string[] = [];
-  /** For `code-survives` and `atEnd`: whether the first thing to end the code was a failed assertion. */
-  readonly #endedByAssertion = new Map<string, boolean>();
+  #hasThrown = false;
   #testsProgress = false;
   #hasFailed = false;
   #isOver = false;
@@ -122,6 +121,7 @@ export class RunningClients implements JavaRun {
         connectString,
         addresses: this.addresses,
         onFinding,
+        marksWork: stretchesWork(plan.timeline),
       };
       this.#work.set(name, new ClientWork(java));
       this.code.set(
@@ -189,8 +189,10 @@ export class RunningClients implements JavaRun {
   }
 
   #withCrash(part: PartOutcome): PartOutcome {
-    const isOfCode = part.outcome === 'failed' && OF_ASSERTIONS.includes(part.name);
-    return isOfCode && this.#endedByAssertion.get(part.name) !== true ? { ...part, isCrash: true } : part;
+    const hasExited = this.#work.values().some(({ failedExit }) => failedExit !== undefined);
+    const isOfExit =
+      part.name === 'code-survives' && part.outcome === 'failed' && hasExited && !this.#hasThrown;
+    return isOfExit ? { ...part, isCrash: true } : part;
   }
 
   /** Only now is it certain that the code will not look at an exception. An earlier failure may have caused it. */
@@ -261,13 +263,7 @@ export class RunningClients implements JavaRun {
   }
 
   #onFinding(party: Party, finding: ProcessReport, client = this.#nameOf(party)): void {
-    if (finding.type === 'uncaught' || finding.type === 'deadlock') {
-      const isAssertion = finding.type === 'uncaught' && finding.isAssertion;
-      this.#endedByAssertion.getOrInsertComputed(
-        client === AT_END ? AT_END : 'code-survives',
-        () => isAssertion,
-      );
-    }
+    this.#hasThrown ||= finding.type === 'uncaught';
     switch (finding.type) {
       case 'log': {
         const { type: _, ...entry } = finding;

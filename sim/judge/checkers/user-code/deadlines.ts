@@ -22,7 +22,7 @@ const suspicionNote = note<Violation>('clue', violationLines);
  * Cost: one comparison per packet, and a pass over the open deadlines when one of them may be due.
  * Allowed: only a fault-free period counts, so the time starts again after each fault that can hinder the client. The
  * end of the fault phase cancels a deadline, which is then not met. A crash cancels only the client's own ones.
- * Only a pause of its own process stops the clock of `alwaysWithin`, which then goes on where it has stopped.
+ * Only a pause or a stretch of its own process stops the clock of `alwaysWithin`, which then goes on where it stopped.
  * Planted defects: test/sim/judge/checkers/user-code/deadlines.test.ts.
  */
 export class DeadlinesMet extends CodeChecker {
@@ -37,6 +37,10 @@ export class DeadlinesMet extends CodeChecker {
       this.#names.handlers,
       { paused: (party) => this.#onPaused(party), resumed: (party) => this.#onResumed(party) },
     ],
+    stretched: (party, { stage }) => {
+      if (stage === 'begins') this.#onPaused(party);
+      if (stage === 'ends') this.#onResumed(party);
+    },
     expected: (party, { name, withinMs, isShared = false, isFirm = false }) =>
       this.#set({ party, name, isShared, isFirm, since: this.now, limit: fromMs(withinMs) }),
     reported: (party, { name }) => this.#onReached(party, name),

@@ -21,6 +21,10 @@ interface Visit extends Stay {
   excused: Micros;
   /** The length of the visit, once it has ended. */
   length?: Micros;
+  /** When the fault `stretch` began to hold up its work. */
+  stretchedAt?: Micros;
+  /** Set while it may finish a stretched step. These overlaps were too long, and count if it makes another step. */
+  forgiven?: Overlap[] | undefined;
 }
 
 /** An event that may explain why two clients share a section, and the visit (`late`) of the client that it has hit. */
@@ -49,7 +53,8 @@ const allowedOverlap = (first: Visit, second: Visit): Micros =>
  * Cost: a pass over the clients for each txn and each visit.
  * Allowed: a holder with a disruption shares the section for the `overlap` that one of the two has named. The time in
  * which either client is paused does not count, nor that in which the holder cannot tell that the fault `expire` has
- * closed its session. A crash ends a visit. A holder may enter again.
+ * closed its session. A crash ends a visit. A holder may enter again. One whose work has several steps may finish the
+ * step that the fault `stretch` has lengthened, because it may check its lock before each step.
  * Planted defects: the wrong recipes in test/reports/api/recipes.
  */
 export class MutualExclusion extends CodeChecker {
@@ -67,6 +72,7 @@ export class MutualExclusion extends CodeChecker {
     ],
     entered: (party, event) => this.#enter(party, event),
     left: (party, { section }) => this.#leave(party, section),
+    stretched: (party, event) => this.#onStretched(party, event),
     crashed: (party) => {
       for (const visit of this.#allVisits) if (visit.party === party) this.#end(visit);
       this.#pauses.delete(party);
@@ -197,6 +203,15 @@ export class MutualExclusion extends CodeChecker {
     else this.#end(visit);
   }
 
+  #onStretched(party: Party, { section, stage, isExcused }: EventOf<'stretched'>): void {
+    const visit = this.#visits.get(section)?.find((open) => open.party === party);
+    if (visit === undefined || stage === 'ends') return;
+    const { forgiven = [] } = visit;
+    visit.stretchedAt ??= this.now;
+    visit.forgiven = isExcused ? forgiven : undefined;
+    if (!isExcused) for (const overlap of forgiven) this.#judge(overlap);
+  }
+
   /** Handles the start of an overlap. Either client may be the disrupted one: a lock can be lost before entering. */
   #meet(first: Visit, second: Visit): void {
     const allowed = allowedOverlap(first, second);
@@ -240,7 +255,9 @@ export class MutualExclusion extends CodeChecker {
 
   #judge(overlap: Overlap): void {
     const { first, second, late } = overlap;
-    if (late.excused > allowedOverlap(first, second)) this.#accuse(first, second, { wasExcused: true });
+    const isTooLong = late.excused > allowedOverlap(first, second);
+    if (isTooLong && late.forgiven !== undefined) late.forgiven.push(overlap);
+    else if (isTooLong) this.#accuse(first, second, { wasExcused: true });
     else if (this.#isIgnored(overlap)) this.#accuse(first, second);
     else if (late.excused > (this.#longest.get(late.section)?.late.excused ?? 0))
       this.#longest.set(late.section, overlap);
@@ -265,6 +282,7 @@ export class MutualExclusion extends CodeChecker {
         allowed: allowedOverlap(first, second),
         wasExcused,
         until: this.now,
+        stretchedAt: first.stretchedAt,
         pause: pause !== undefined && pause.from >= first.since ? pause : undefined,
         expiredAt: expiredAt !== undefined && expiredAt >= first.since ? expiredAt : undefined,
       }),

@@ -19,15 +19,20 @@ interface SectionOverlap {
   /** The last pause of the first client inside the section. `to` is Infinity if the pause has not ended. */
   readonly pause: { readonly from: Micros; readonly to: Micros } | undefined;
   /** When a session of the first client expired while that client was in the section. */
+  /** When the fault `stretch` began to hold up the work of the first client. */
+  readonly stretchedAt: Micros | undefined;
   readonly expiredAt: Micros | undefined;
 }
 
 const NO_CAUSE =
   '`overlap` does not apply: neither had anything to learn, such as the loss of its session or its connection';
 
+const ifAlwaysShort = (section: string): string =>
+  `if it can never take that long, say mayBeShort("${section}")`;
+
 export const sectionOverlap = rule<SectionOverlap>(
   'section-overlap',
-  ({ section, first, second, allowed, wasExcused, until, pause, expiredAt }, { who, when }) => {
+  ({ section, first, second, allowed, wasExcused, until, pause, expiredAt, stretchedAt }, { who, when }) => {
     const stay = wasExcused
       ? `stayed in it for more than ${clockTime(allowed)}, until ${clockTime(until)}`
       : 'was still in it';
@@ -36,6 +41,11 @@ export const sectionOverlap = rule<SectionOverlap>(
       `${who(second.party)} entered \`${section}\` ${when(second.since)}`,
       `but ${who(first.party)}, which had entered it ${when(first.since)}, ${stay}`,
       ...(allowed > 0 && !wasExcused ? [NO_CAUSE] : []),
+      ...(stretchedAt === undefined || !wasExcused
+        ? []
+        : [
+            `Zabsim stretched the work of ${who(first.party)} ${when(stretchedAt)}; ${ifAlwaysShort(section)}`,
+          ]),
       ...(pause === undefined ? [] : [`${who(first.party)} was paused ${when(pause.from)}${pauseEnd}`]),
       ...(expiredAt === undefined
         ? []

@@ -3,8 +3,6 @@ import * as fs from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { writeScenario } from '../../../../scenarios/format/scenario.ts';
-import { noCheckCanFail } from '../../../../scenarios/series/assertions.ts';
-import type { MakeControl } from '../../../../scenarios/series/controls.ts';
 import { clientClasses } from '../../../../sim/addons/java/clients/client-classes.ts';
 import { ClientHost } from '../../../../sim/addons/java/clients/client-host.ts';
 import { compile, javaFiles, runJava } from '../../../../sim/addons/java/jvm/jdk.ts';
@@ -228,8 +226,8 @@ describe('a campaign around a setup', () => {
     expect(await fuzz('ownCopies', 2)).toMatch(/^1 .*share nothing.*Sim.perProcess\("MistakesTest.total"\)/);
   });
 
-  it('is not shown if no check could fail, unless the test is of progress alone', async () => {
-    expect(await fuzz('fencesWithoutCheck', 2)).toMatch(/^1 .*no check could fail.*Sim.testsProgress/);
+  it('is not shown if no assertion could fail, unless the test is of progress alone', async () => {
+    expect(await fuzz('fencesWithoutCheck', 2)).toMatch(/^1 .*noticed no sabotage.*Sim.testsProgress/);
     expect(await fuzz('progresses', 2)).toMatch(/^0 /);
   });
 });
@@ -241,22 +239,14 @@ describe('a single run', () => {
   });
 
   it.each([
-    ['can fail if only fencing keeps its assertion true without a lock', 'fences', false],
-    ['can fail if each process asserts only what it has written itself', 'eachReadsItsWrite', false],
-    ['cannot fail if it has fencing, but no assertion', 'fencesWithoutCheck', true],
-  ])('%s', async (_title, setup, cannotFail) => {
-    const plain = { plan: planFor(setup), seed: '1' };
-    const make: MakeControl = ({ plan, seed }) => Promise.resolve(runSimulation(plan, seed).outcomes);
-    expect(await noCheckCanFail(await make(plain), plain, make)).toBe(cannotFail);
-  });
-
-  it.each([
-    ['is not shown if no check could fail', 'fencesWithoutCheck', '--seed 1', /^1 .*no check could fail/],
+    ['passes if only fencing keeps its assertion true without a lock', 'fences', '--seed 1', /^0 ✔/],
+    ['passes if each process asserts only what it has written', 'eachReadsItsWrite', '--seed 1', /^0 ✔/],
+    ['is not shown if no check could fail', 'fencesWithoutCheck', '--seed 1', /^1 .*noticed no sabotage/],
     [
       'is not shown either with several seeds',
       'fencesWithoutCheck',
       '--seeds 1..2',
-      /^1 .*no check could fail/,
+      /^1 .*noticed no sabotage/,
     ],
     ['passes as a test of progress', 'progresses', '--seed 1', /^0 ✔/],
     ['fails as a test of progress that makes none', 'stalls', '--seed 1', /^1 ✘ wanted 1, got 0/],

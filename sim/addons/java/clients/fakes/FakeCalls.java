@@ -122,7 +122,7 @@ record FakeCalls(String name, Object fake) implements InvocationHandler {
     }
   }
 
-  private static void readAnswers() {
+  static void readAnswers() {
     if (readsAnswers) return;
     readsAnswers = true;
     Link.daemon("fakes", () -> {

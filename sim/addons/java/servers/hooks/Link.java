@@ -61,12 +61,16 @@ final class Link {
 
   /** Reports what the thread is about to do, and waits for the answer. False means that it fails. */
   static boolean ask(String header, Object... values) {
-    if (isAside) return true;
+    return isAside || question(header, values).join();
+  }
+
+  /** Asks Zabsim without waiting for its answer. */
+  static CompletableFuture<Boolean> question(String header, Object... values) {
     int question = QUESTIONS.incrementAndGet();
     CompletableFuture<Boolean> answer = new CompletableFuture<>();
     ANSWERS.put(question, answer);
     reports.accept(object(header, values).append(",\"question\":").append(question).append("}\n").toString());
-    return answer.join();
+    return answer;
   }
 
   /** Waits until Zabsim has seen all earlier reports, and until the JVM has seen all earlier commands. */
