@@ -46,6 +46,13 @@ const WAITS: readonly (readonly [string, Work])[] = [
   ['a sleep of 1 s', oneSecond],
   ['a setTimeout of 100 ms', () => new Promise((resolve) => setTimeout(resolve, 100))],
   ['a wait of node:timers/promises', () => delay(300)],
+  [
+    'a wait beside a heartbeat',
+    ({ sleep }) => {
+      const beat = (): Promise<void> => sleep(200).then(beat);
+      return Promise.race([beat(), sleep('1s')]);
+    },
+  ],
   ['two steps', ({ sleep }) => sleep(100).then(() => sleep(100))],
   [
     'a read, a wait and a report',
