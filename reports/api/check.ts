@@ -9,11 +9,16 @@ import type { ClientFunction } from '../../sim/user-code/client-function.ts';
 import { withCode } from '../../sim/user-code/code-plan.ts';
 import { type Time, toMilliseconds } from '../../sim/user-code/time.ts';
 import { printable } from '../text/layout/display-width.ts';
-import { faultsAround, fc } from './fast-check.ts';
 import { explain } from './matchers/explain.ts';
 import { drawOf } from './matchers/property.ts';
 import { originOf } from './origin.ts';
 import { givenPlan, planAt } from './plans.ts';
+import { repeatedRun, runsAround } from './properties/drawn-runs.ts';
+import * as fc from './properties/fc.ts';
+import { savedFailuresOf } from './properties/saved-failures.ts';
+import { runningTest } from './runners/running-test.ts';
+import { grownName } from './saved/arbitrary-id.ts';
+import { captureFrames } from './saved/call-site.ts';
 import { simulate, type SimulateCodeOptions } from './simulate.ts';
 import { warnOnce } from './warnings.ts';
 
@@ -92,19 +97,32 @@ export async function check(
   } = options;
   if (!Number.isInteger(runs) || runs < 1)
     throw new RangeError(`runs: expected a whole number from 1 on, and not ${runs}`);
-  const parameters = { numRuns: runs, ...(seed !== undefined && { seed: seedNumber(seed) }) };
+  // fast-check counts each replay of a saved failure as a skip, and by default gives up after 100 skips per run.
+  const parameters = {
+    numRuns: runs,
+    maxSkipsPerRun: Infinity,
+    ...(seed !== undefined && { seed: seedNumber(seed) }),
+  };
   const mayGrow = scenario === undefined && duration === undefined;
-  // Returns a longer duration at once, if the run without faults shows that the default is too short.
-  async function searchWith(longerMs?: number): Promise<number | undefined> {
-    const around = supervised(clients, options, longerMs);
-    const faults = faultsAround(around, clients, { calm: calm ?? Math.round(around.durationMs / 3) });
+  const usual = supervised(clients, options);
+  const saved = savedFailuresOf(runningTest(), captureFrames(), {
+    scenario: usual.name,
+    clients,
+    options: [options.znodes, options.release, options.locale, options.mayBreak],
+  });
+  // With `mayStop`, returns a longer duration at once if the run without faults shows that this one is too short.
+  async function searchWith(longerMs: number | undefined, mayStop: boolean): Promise<number | undefined> {
+    const around = longerMs === undefined ? usual : supervised(clients, options, longerMs);
+    const calmMs = toMilliseconds(calm ?? Math.round(around.durationMs / 3));
+    if (saved !== undefined) saved.grownMs = longerMs;
+    const faults = runsAround(around, clients, calmMs, saved);
     let neededMs: number | undefined;
     const holds = fc.property(faults, async (run) => {
       const { search } = drawOf(run.plan) ?? {};
       if (search !== undefined) search.isBrief = !verbose;
       const result = await simulate(run.plan, { ...ofSimulate, seed: run.seed, clients });
       if (originOf(result)?.unread.isEmpty === false) throw new Error(explain(result));
-      if (mayGrow && longerMs === undefined) neededMs = search?.neededDurationMs;
+      if (mayStop) neededMs = search?.neededDurationMs;
       if (neededMs !== undefined) throw new fc.PreconditionFailure(true);
     });
     await fc.assert(holds, parameters).catch((error: unknown) => {
@@ -112,8 +130,10 @@ export async function check(
     });
     return neededMs;
   }
-  const longerMs = await searchWith();
-  if (longerMs !== undefined) await searchWith(Math.ceil(longerMs / 1000) * 1000);
+  // A failure that was saved after the check had grown needs that duration again.
+  const isRepeat = repeatedRun({ name: usual.name, clients, around: usual }) !== undefined;
+  const longerMs = await searchWith(mayGrow && !isRepeat ? saved?.savedGrownMs : undefined, mayGrow);
+  if (longerMs !== undefined) await searchWith(Math.ceil(longerMs / 1000) * 1000, false);
 }
 
 /** fast-check needs a number. It would make the same runs for every word, such as the hash of a commit. */
@@ -151,8 +171,7 @@ function planOf({ scenario, znodes, duration, calm = 0 }: CheckOptions, longerMs
   const ensemble = { servers: 3, tickTime: '500ms' };
   const usualMs = Math.max(DEFAULT_DURATION_MS, toMilliseconds(calm) + DEFAULT_FAULTS_MS);
   const length = timeText(longerMs ?? toMilliseconds(duration ?? usualMs));
-  // ZABSIM_REPEAT finds its property by the name, so a run of a longer search must not have that of the first.
-  const name = longerMs === undefined ? 'check' : `check-${length}`;
+  const name = longerMs === undefined ? 'check' : grownName(longerMs);
   // The loader checks the values as it does in a file. JSON is YAML too.
   const load = (more: object) =>
     loadText('check', JSON.stringify({ name, ensemble, duration: length, ...more }));

@@ -5,6 +5,7 @@ import { type LoadResult, orRefusal, refuse } from '../../scenarios/format/load-
 import { parseVariantName } from '../../scenarios/format/variant-name.ts';
 import { ScenarioError } from '../../scenarios/io/errors.ts';
 import { DISK } from '../../scenarios/io/files.ts';
+import { canonicalPath } from '../../scenarios/io/whole-file.ts';
 import { loadVariant } from '../../scenarios/load/load-variant.ts';
 import { onlyVariant } from '../../scenarios/load/one-variant.ts';
 import { storablePlan } from '../../scenarios/stored/plan.ts';
@@ -18,8 +19,12 @@ export function loadedPlan(loaded: LoadResult): RunPlan {
   throw new ScenarioError(problemsText(loaded.problems).trimEnd(), loaded.problems);
 }
 
+/** The canonical paths of the files that this process has loaded plans from. A failure file must not replace them. */
+export const LOADED_FILES = new Set<string>();
+
 /** Loads a scenario or one of its variants. A scenario with several variants is refused, since a test runs one plan. */
 export function namedPlan(word: string, overrides: Overrides): RunPlan {
+  LOADED_FILES.add(canonicalPath(word));
   const files = { ...DISK, readers: ENSEMBLE_READERS };
   const loaded = orRefusal(() => {
     const { variant, untested } = onlyVariant(parseVariantName(word, files), files);

@@ -17,7 +17,6 @@ export const flagOf = (name: string): string => `--${name.replace(/[A-Z]/g, '-$&
 
 export const DEFAULT_HOST = '127.0.0.1';
 export const DEFAULT_CONTROL_PORT = 2180;
-export const DEFAULT_FAILURES = '.zabsim/failures';
 export const HUNT_FOLDER = '.zabsim/hunt';
 /**
  * The time and heap (MiB) that one run of a campaign may use. PERF: V8 calls its

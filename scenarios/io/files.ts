@@ -179,6 +179,13 @@ export const manualPath = (page: string): string =>
 
 export const joinPath = (...parts: readonly string[]): string => withSlashes(join(...parts));
 
+/** Where campaigns and tests save failure files, unless the user names another folder. */
+export const DEFAULT_FAILURES = '.zabsim/failures';
+
+/** The folder and all folders above it, innermost first. */
+export const upFrom = (folder: string): readonly string[] =>
+  dirname(folder) === folder ? [folder] : [folder, ...upFrom(dirname(folder))];
+
 /** A reader without any files, for a generated scenario, which must not refer to other files. */
 export const NO_FILES: FileReader = {
   read: () => ({ ok: false, reason: 'a generated scenario has no files' }),

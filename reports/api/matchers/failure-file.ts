@@ -1,16 +1,16 @@
 /** Saves a failed run of a test as a failure file, which `replay` and `view` can open. */
 import { hash } from 'node:crypto';
-import { mkdirSync } from 'node:fs';
-import { dirname, relative } from 'node:path';
+import { existsSync, mkdirSync } from 'node:fs';
+import { basename, dirname, relative } from 'node:path';
 import { writeScenario } from '../../../scenarios/format/scenario.ts';
 import { UsageError } from '../../../scenarios/io/errors.ts';
-import { joinPath, withSlashes } from '../../../scenarios/io/files.ts';
-import { CannotWrite, writeWhole, writing } from '../../../scenarios/io/whole-file.ts';
+import { DEFAULT_FAILURES, joinPath, withSlashes } from '../../../scenarios/io/files.ts';
+import { CannotWrite, canonicalPath, writeWhole, writing } from '../../../scenarios/io/whole-file.ts';
 import type { RunPlan } from '../../../sim/model/plan/plan.ts';
 import { repeatCommand } from '../../text/run/reproduce.ts';
 import type { RunningTest } from '../runners/running-test.ts';
-
-const FAILURES = '.zabsim/failures';
+import { LOADED_FILES } from '../loaded-plan.ts';
+import { REPEAT } from './repeat-token.ts';
 
 interface SavedRun {
   readonly scenario: string;
@@ -39,10 +39,21 @@ export const fromHere = (path: string): string => withSlashes(relative('', path)
 /**
  * Returns one path per test and promise. While fast-check shrinks, each failure overwrites the file, so the smallest
  * one remains. Tests without a name get one file per run, so that they do not overwrite each other's files.
+ * A failure file that the test replays is kept, and the new failure gets another name.
  */
 export function failureFilePath(run: string, test: RunningTest, promise = 'test'): string {
   const id = JSON.stringify([fromHere(test.testPath ?? process.argv[1] ?? ''), test.currentTestName ?? run]);
-  return joinPath(test.folder ?? '', FAILURES, `${hash('sha256', id).slice(0, 8)}-${fileName(promise)}.yaml`);
+  const pathOf = (text: string): string =>
+    joinPath(
+      test.folder ?? '',
+      DEFAULT_FAILURES,
+      `${hash('sha256', text).slice(0, 8)}-${fileName(promise)}.yaml`,
+    );
+  const { [REPEAT]: given = '' } = process.env;
+  const repeated = existsSync(given) ? canonicalPath(given) : '';
+  let path = pathOf(id + basename(repeated));
+  while (LOADED_FILES.has(canonicalPath(path))) path = pathOf(path);
+  return path;
 }
 
 /** The user's own checks may have any name, so characters that are unsafe in a file name are replaced. */

@@ -2,6 +2,7 @@
  * ZABSIM_REPEAT holds a generated run as one word, the token, so that the log of a test is enough to repeat the run.
  * The token contains the faults and not fast-check's seed, so it means the same run after an edit of the test.
  */
+import { withGeneratedFaults } from '../../../scenarios/explain/replay/fitted-faults.ts';
 import { failuresOfRun, recordingOf } from '../../../scenarios/explain/replay/recording.ts';
 import {
   addedEntries,
@@ -60,8 +61,11 @@ export function givenToken(): Token | undefined {
 
 /** The plan of a token. `around` is the scenario of the arbitrary, if the arbitrary draws only faults. */
 export function repeatedPlan(token: Token, around: RunPlan | undefined): LoadResult {
-  if (around !== undefined)
-    return { warnings: [], ...editPlan(onRecordedRelease(around, token), addedFaultEdits(token.added)) };
+  if (around !== undefined) {
+    const edited = editPlan(onRecordedRelease(around, token), addedFaultEdits(token.added));
+    if (!edited.ok) return edited;
+    return { ok: true, warnings: [], plan: withGeneratedFaults(edited.plan, around.timeline.length) };
+  }
   const read = generatedPlan(token);
   // Drop `recorded`, so that the test gets the plan exactly as the arbitrary had generated it.
   return read.ok ? { ...read, plan: { ...read.plan, recorded: undefined } } : read;

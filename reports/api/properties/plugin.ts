@@ -17,7 +17,7 @@ import { type Repeat, TestOfTest } from '../test-of-test.ts';
 import { drawIn, DRAWS } from './property-runs.ts';
 import { hasPassed } from './search-plugin.ts';
 import { Progress } from './progress.ts';
-import { saveFailure } from './saved-failures.ts';
+import { SavedOfProperty } from './saved-of-property.ts';
 import { judgePassed } from './passed-property.ts';
 import { checkRepeat, tellPassedRepeat, useRepeat } from './repeats.ts';
 
@@ -34,10 +34,11 @@ export function plugin(): fc.PluginInstance<unknown> {
   let isOver = false;
   const test = runningTest();
   const { signal } = test.end;
-  const progress = new Progress();
+  const saved = new SavedOfProperty();
+  const progress = new Progress(saved);
   return {
     decorateGenerate: (generate) => (random, runId) => {
-      const drawn = generate(random, runId);
+      const drawn = saved.generating(() => generate(random, runId));
       const values = repeatedValues(drawn.value_);
       return values === undefined ? drawn : new fc.Value(values, undefined);
     },
@@ -61,10 +62,12 @@ export function plugin(): fc.PluginInstance<unknown> {
         if (repeated === undefined) return failure;
         // Skip all further runs if the repeated run has failed, because fast-check would shrink its other arguments.
         isOver = failure !== null;
+        repeated.onEnd?.(draw, isOver);
         if (isOver) return failure;
-        tellPassedRepeat(draw, repeated);
         // fast-check does not count a skipped run, so saved failures take no runs away from the search.
-        return repeated.recorded.file === undefined ? null : new fc.PreconditionFailure();
+        if (repeated.recorded.file !== undefined) return new fc.PreconditionFailure();
+        tellPassedRepeat(draw, repeated);
+        return null;
       };
       return call().then(judged);
     },
@@ -73,12 +76,14 @@ export function plugin(): fc.PluginInstance<unknown> {
       const { counterexample } = details;
       if (hasDrawn && hasPassed(details)) {
         checkRepeat();
+        saved.warn(property.isStrict);
         return test.end.unlessAbandoned(Promise.try(judgePassed, details, property));
       }
       const draw = drawIn(counterexample);
       if (draw === undefined) return undefined;
       draw.attempt = attempts.get(counterexample as object) ?? draw.attempt;
-      if (draw.repeated === undefined) saveFailure(draw, test);
+      if (draw.repeated === undefined) saved.save(draw);
+      saved.warn();
       return undefined;
     },
   };

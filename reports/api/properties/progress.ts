@@ -7,7 +7,7 @@ import { runningTest } from '../runners/running-test.ts';
 import { print } from './print.ts';
 import type { PropertyDraw } from './property-runs.ts';
 import { failureOf } from './report-plugin.ts';
-import { saveFailure } from './saved-failures.ts';
+import type { SavedOfProperty } from './saved-of-property.ts';
 
 interface Failure {
   readonly draw: PropertyDraw;
@@ -22,6 +22,11 @@ export class Progress {
   #passed = 0;
   /** The last failure, which is the smallest one while fast-check shrinks. */
   #failure: Failure | undefined = undefined;
+  readonly #saved: SavedOfProperty;
+
+  constructor(saved: SavedOfProperty) {
+    this.#saved = saved;
+  }
 
   add(draw: PropertyDraw, outcome: fc.PropertyFailure | fc.PreconditionFailure | null): void {
     this.#signal.addEventListener('abort', this.#onAbort);
@@ -44,6 +49,6 @@ export class Progress {
     draw.attempt = attempt;
     print('The test ended while Zabsim was shrinking a failure. This is the smallest one so far:', test);
     process.stderr.write(`${failureOf(error, draw)}\n`);
-    if (draw.repeated === undefined) saveFailure(draw, test);
+    if (draw.repeated === undefined) this.#saved.save(draw);
   }
 }

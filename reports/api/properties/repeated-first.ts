@@ -1,13 +1,15 @@
 import * as fc from 'fast-check';
 import type { ScenarioRun } from '../../../scenarios/fuzz/generator/scenarios.ts';
 import type { Recording } from '../../text/commands/repeated-test-text.ts';
-import type { PropertyRun } from '../matchers/property.ts';
+import type { Draw, PropertyRun } from '../matchers/property.ts';
 import { currentDraw, generateFor, type Searches } from './search.ts';
 
 /** What ZABSIM_REPEAT has besides the plan and the seed. `others` are the other arguments that the property had. */
 export interface Repeated {
   readonly recorded: Recording;
   readonly others?: PropertyRun['others'] | undefined;
+  /** Only for a saved failure: called when the property has made the run. */
+  readonly onEnd?: (draw: Draw, hasFailed: boolean) => void;
 }
 
 export type RepeatedRun = ScenarioRun & { readonly repeated: Repeated };

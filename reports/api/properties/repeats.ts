@@ -1,10 +1,9 @@
-/** Reports what became of the run in ZABSIM_REPEAT and of a property's saved failures. */
-import { courseOf, hasStruck } from '../../../scenarios/explain/replay/recording.ts';
-import { noLongerAppliesText } from '../../../scenarios/stored/saved-runs.ts';
+/** Reports what became of the run in ZABSIM_REPEAT. */
+import { courseOf } from '../../../scenarios/explain/replay/recording.ts';
 import { passedRepeatText } from '../../text/commands/repeated-test-text.ts';
 import type { Draw } from '../matchers/property.ts';
 import { givenToken, REPEAT, WITHOUT_PROPERTY } from '../matchers/repeat-token.ts';
-import { endOfFile, runningTest } from '../runners/running-test.ts';
+import { endOfFile } from '../runners/running-test.ts';
 import { print } from './print.ts';
 import type { Repeated } from './repeated-first.ts';
 
@@ -20,10 +19,7 @@ export function useRepeat(): void {
 
 /** Prints what the pass of the repeated run means. The property then goes on with new runs. */
 export function tellPassedRepeat({ plan, attempt: { result } }: Draw, { recorded }: Repeated): void {
-  const course = result && courseOf(plan, result);
-  if (recorded.file === undefined) print(passedRepeatText(recorded, course));
-  else if (course !== undefined && !hasStruck(course, recorded))
-    print(noLongerAppliesText(recorded.file, 'its faults no longer take effect'), runningTest());
+  print(passedRepeatText(recorded, result && courseOf(plan, result)));
 }
 
 const UNUSED_REPEAT = `no property has used ${REPEAT} so far, so new runs were generated. It is for a property with another scenario or other clients`;

@@ -6,6 +6,7 @@ import { TestEnd } from './test-end.ts';
 interface Entry {
   readonly name: string;
   readonly parent?: Entry;
+  readonly children?: readonly Entry[];
 }
 
 interface Test extends Entry {
@@ -40,6 +41,7 @@ const OLD_JEST =
 
 let circus: CircusState | undefined;
 let file: Owner | undefined;
+let testNames: ReadonlySet<string> | undefined;
 /** The latest attempt at each test. */
 const attempts = new WeakMap<Test, Owner>();
 
@@ -67,7 +69,11 @@ const newAttempt = (test: Test): Owner => ({
   end: new TestEnd(),
   parent: fileOwner(),
   timeLimit: timeLimitOf(test.timeout ?? circus?.testTimeout),
+  testNames: (testNames ??= new Set(testsIn(rootOf(test)).map((one) => namesOf(one).join(' ')))),
 });
+
+const rootOf = (entry: Entry): Entry => (entry.parent === undefined ? entry : rootOf(entry.parent));
+const testsIn = (entry: Entry): readonly Entry[] => entry.children?.flatMap(testsIn) ?? [entry];
 
 /** The names of a test and its groups, without Jest's unnamed root. */
 const namesOf = ({ name, parent }: Entry): string[] =>

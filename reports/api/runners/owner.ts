@@ -20,6 +20,8 @@ export interface Owner extends RunningTest {
   /** Takes over the runs that start after this owner has ended. */
   readonly parent?: Owner | undefined;
   readonly timeLimit?: TimeLimit | undefined;
+  /** The full names of all tests in the file, including skipped ones. Only if the runner has listed them. */
+  readonly testNames?: ReadonlySet<string> | undefined;
 }
 
 export interface TimeLimit {

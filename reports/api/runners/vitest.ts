@@ -60,8 +60,17 @@ function newOwner(task: VitestTask): Owner {
     end,
     parent: task === task.file ? undefined : ownerOf(task.suite ?? task.file),
     timeLimit: timeLimitOf(task.timeout),
+    testNames:
+      task.type === 'test'
+        ? testNames.getOrInsertComputed(task.file, (file) => new Set(namesIn(file)))
+        : undefined,
   };
 }
+
+const testNames = new WeakMap<VitestTask, ReadonlySet<string>>();
+
+const namesIn = ({ tasks, fullTestName = '' }: VitestTask): readonly string[] =>
+  tasks?.flatMap(namesIn) ?? [fullTestName];
 
 /** Vitest doesn't catch an error of `onAfterRunSuite`, so this adds the error to the suite's result. */
 async function finishSuite(suite: VitestTask): Promise<void> {

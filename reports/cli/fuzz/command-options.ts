@@ -1,7 +1,7 @@
 /** The options of the commands for campaigns. Each exported function has the name of its command. */
 import { type Command, Option } from 'commander';
+import { DEFAULT_FAILURES } from '../../../scenarios/io/files.ts';
 import {
-  DEFAULT_FAILURES,
   DEFAULT_LIMITS,
   durationMs,
   jobs,

@@ -17,7 +17,8 @@ import { noticeLine, progressText, runSeedNote, savedRunHeader } from '../../tex
 import { checkFolder, checkReplaceable } from '../created-files.ts';
 import type { CommandLineDeps } from '../deps.ts';
 import type { ExitStatus } from '../exit-status.ts';
-import { DEFAULT_FAILURES, durationMs, flagOf, workerLimits } from '../option-values.ts';
+import { DEFAULT_FAILURES } from '../../../scenarios/io/files.ts';
+import { durationMs, flagOf, workerLimits } from '../option-values.ts';
 import { showProgress, type Progress } from '../progress.ts';
 import { chooseSeeds, givenSeed } from '../seeds.ts';
 import { shardOfJob, type AutoShard } from './ci-shard.ts';

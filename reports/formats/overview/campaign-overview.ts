@@ -211,7 +211,11 @@ function earlierGroups(report: ShownCampaign): readonly Group<CampaignRun>[] {
       next: [],
       ...(old.state !== 'unusable' && {
         run: { file, ...other },
-        repeat: { command: note?.command ?? regressionCommand(report, { file }) },
+        repeat: {
+          command:
+            (old.state === 'repairedByDefault' ? note?.commands?.[0] : undefined) ??
+            regressionCommand(report, { file }),
+        },
       }),
     };
   };

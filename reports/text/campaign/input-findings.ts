@@ -15,12 +15,14 @@ export function inputFindings(report: CampaignReport): readonly Finding[] {
 
 /** One finding for each failure file that neither fails nor is known to be fixed. */
 export const fileFindings = (report: CampaignReport): readonly Finding[] =>
-  regressionNotes(report).flatMap(({ outcome, file: subject = '', text, command }): readonly Finding[] => {
-    const what = `${text}.`;
-    if (outcome === 'damaged')
-      return [{ kind: 'notShown', subject, what, next: ['Restore the file, or delete it.'] }];
-    return outcome === 'open' ? [caution(what, { subject, commands: [command ?? []].flat() })] : [];
-  });
+  regressionNotes(report).flatMap(
+    ({ outcome, file: subject = '', text, commands = [] }): readonly Finding[] => {
+      const what = `${text}.`;
+      if (outcome === 'damaged')
+        return [{ kind: 'notShown', subject, what, next: ['Restore the file, or delete it.'] }];
+      return outcome === 'open' ? [caution(what, { subject, commands })] : [];
+    },
+  );
 
 /** Undefined unless shards of several builds were merged. */
 export const buildsText = ({ builds }: CampaignReport): string | undefined =>

@@ -5,6 +5,7 @@ import type { TextStyle } from '../layout/colours.ts';
 import { wrap } from '../layout/display-width.ts';
 import { KEPT } from '../run/outcome-text.ts';
 import { notStruckText, stillOnNewestText } from '../commands/replay-text.ts';
+import { orphanCommands } from '../commands/saved-failure-text.ts';
 import { repeatCommand, runOfFile } from '../run/reproduce.ts';
 
 /** Notes on earlier failures that don't fail now: fixed ones, undecided ones, and those that weren't replayed. */
@@ -28,13 +29,17 @@ export function regressionNotes(report: CampaignReport): readonly RegressionNote
     if (one.state === 'repairedByDefault') {
       const run = { ...runOfFile(one.file, report, one.seed), release: one.release };
       const text = `${one.file} is not fixed in ZooKeeper. ${stillOnNewestText(one)}`;
-      return [{ outcome: 'open', file: one.file, text, command: repeatCommand('run', run) }];
+      return [{ outcome: 'open', file: one.file, text, commands: [repeatCommand('run', run)] }];
     }
     if (one.state === 'failing' && one.origin === 'known' && report.real === undefined)
       return [
         { outcome: 'leftOut', text: `Allowed: ${one.file} still fails, by ${listed(one.defects ?? [])}` },
       ];
     if (one.state !== 'unusable') return [];
+    if (one.adoptAs !== undefined) {
+      const text = `${one.file} is an orphan: ${one.why}. If this scenario is its successor, adopt the file. Otherwise delete it`;
+      return [{ outcome: 'open', file: one.file, text, commands: orphanCommands(one.file, one.adoptAs) }];
+    }
     const outcome = one.isDamaged ? 'damaged' : one.isForeign ? 'leftOut' : 'open';
     return [{ outcome, file: one.file, text: `${one.file} could not be run again: ${one.why}` }];
   });
@@ -57,7 +62,7 @@ interface RegressionNote {
   readonly outcome: 'fixed' | 'leftOut' | 'open' | 'damaged';
   readonly file?: string;
   readonly text: string;
-  readonly command?: string;
+  readonly commands?: readonly string[];
 }
 
 /** The notes that don't become findings. */

@@ -14,7 +14,7 @@ import type { GivenSettings } from './settings.ts';
 import type { CampaignSubject } from './stored-fields.ts';
 import type { CampaignWorker, Draws, NumberedRun, WorkerLimits } from './worker-jobs.ts';
 import type { CampaignJudge } from './judge.ts';
-import type { RecordedPlan, RunPlan } from '../../../sim/model/plan/plan.ts';
+import type { RunPlan } from '../../../sim/model/plan/plan.ts';
 import { joinPath } from '../../io/files.ts';
 import type { InputFiles } from '../../format/ensemble-reader.ts';
 
@@ -64,7 +64,12 @@ export interface CampaignOptions extends GivenSettings {
 export interface ScenarioEdits {
   /** What a failure file records, so that a campaign knows it as its own after an edit. */
   readonly recorded: RecordedScenario;
-  readonly isOwn: (failed: RecordedPlan) => boolean;
+  /** Other folders in which a campaign around this scenario may have been started. */
+  readonly bases: readonly string[];
+  /** Whose failure it is. `base` is the folder in which its campaign was started. An orphan's scenario is gone. */
+  readonly ownerOf: (failed: RunPlan, base: string) => 'own' | 'foreign' | 'orphan';
+  /** Whether the text of a damaged file names this scenario. */
+  readonly isNamedIn: (text: string, base: string) => boolean;
   /** Today's scenario with the added faults of a failure file, or why they no longer fit. */
   readonly today: (failed: RunPlan) => RunPlan | string;
 }

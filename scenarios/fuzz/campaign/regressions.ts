@@ -1,12 +1,14 @@
 /** A regression is a failure file of an earlier campaign. Each campaign runs the regressions again first. */
+import { basename } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { sum } from '../../../sim/kernel/numbers.ts';
 import { isPromise } from '../../../sim/judge/checkers/promise-names.ts';
 import type { RecordedPlan, RunPlan } from '../../../sim/model/plan/plan.ts';
 import { BUILD_ID } from '../../io/build-id.ts';
-import type { Files } from '../../io/node-files.ts';
+import { FILES, type Files } from '../../io/node-files.ts';
 import { hasOwnRepairs, OTHER_SEEDS } from '../../explain/replay/other-seeds.ts';
 import { CUT_SHORT, isCutShort } from '../../stored/cut-short.ts';
+import { adoptedPath, shortHash } from '../../stored/saved-runs.ts';
 import type { FuzzOutcome } from '../../stored/failures.ts';
 import { runErrorOf } from './campaign-totals.ts';
 import { type EarlierFile, fixedPathOf } from './earlier-files.ts';
@@ -69,26 +71,30 @@ export async function runRegressions(
 
 async function runRegression(
   files: Files,
-  { file, fixedFrom, isOfOtherText, events }: EarlierFile & { readonly events: number },
+  { file, fixedFrom, isOfOtherText, base, events }: EarlierFile & { readonly events: number },
   campaign: Campaign,
   run: PlanRunner,
 ): Promise<Regression | 'foreign' | undefined> {
   const inputFiles = (await campaign.inputFiles?.()) ?? DISK;
   const loaded = (await import('../../format/loader.ts')).loadScenario(file, inputFiles);
+  const { judge, edits } = campaign;
   // A file in the folder of another text may belong to another scenario, so it must not fail this campaign.
+  const isOwn = () => !isOfOtherText || edits?.isNamedIn(FILES.read(file) ?? '', base) === true;
   const damaged = (why: string): Regression => ({
     file,
     state: 'unusable',
     why,
-    ...(!isOfOtherText && { isDamaged: true }),
+    ...(isOwn() && { isDamaged: true }),
   });
   const cutShort = isCutShort(file) ? damaged(CUT_SHORT) : undefined;
   if (!loaded.ok) return cutShort ?? damaged(loaded.problems[0]?.message ?? 'it cannot be read');
   const { recorded } = loaded.plan;
   if (recorded?.promise === undefined) return damaged('it records no run, so it is not a failure file');
   const { promise } = recorded;
-  const { judge, edits } = campaign;
-  if (isOfOtherText && edits?.isOwn(recorded) !== true) return 'foreign';
+  const owner = isOfOtherText ? edits?.ownerOf(loaded.plan, base) : 'own';
+  if (owner === 'orphan' && !isAdopted(file, campaign)) return orphan(file, recorded, campaign);
+  if (owner === 'foreign' || owner === undefined) return 'foreign';
+  if (isOfOtherText && cutShort !== undefined) return cutShort;
   const plan = isOfOtherText && edits ? edits.today(loaded.plan) : loaded.plan;
   if (typeof plan === 'string') return { file, state: 'unusable', why: `it no longer applies: ${plan}` };
   const notRun = judge.whyNotRun(plan, campaign);
@@ -117,9 +123,9 @@ async function runRegression(
     else return { ...failed, ...(seed !== recorded.seed && { seed }) };
   }
   if (allowed !== undefined) return allowed;
-  if (fixedFrom !== undefined) return { file, state: 'stillFixed' };
   // A truncated file does not count as fixed, because its missing part may be what broke the promise.
   if (cutShort !== undefined) return cutShort;
+  if (fixedFrom !== undefined) return { file, state: 'stillFixed' };
   // This build has recorded the failure, so the run cannot have passed because of a fix.
   if (isSameBuild) return damaged(whyChanged(promise));
   if (lacksCode) return needsCode(file, recorded.test ?? promise);
@@ -130,6 +136,19 @@ async function runRegression(
   files.move(file, movedTo);
   return { file, state: 'fixed', promise, movedTo, otherSeeds: passed.length - 1 };
 }
+
+/** The name that gives an orphan to the campaign's scenario. */
+const adoptedName = (file: string, { edits }: Campaign): string =>
+  adoptedPath(file, shortHash(basename(edits?.recorded.around?.scenario ?? '')));
+
+const isAdopted = (file: string, campaign: Campaign): boolean => file === adoptedName(file, campaign);
+
+const orphan = (file: string, { around }: RecordedPlan, campaign: Campaign): Regression => ({
+  file,
+  state: 'unusable',
+  why: `its scenario ${around?.scenario} was renamed, moved or deleted`,
+  adoptAs: adoptedName(file, campaign),
+});
 
 /** A failure file that belongs to this campaign. */
 interface Earlier {

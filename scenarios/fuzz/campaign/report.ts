@@ -60,6 +60,8 @@ export type NotRun =
       readonly why: string;
       /** The file can't be read, is cut off, or no longer gives its recorded run. The campaign then can't pass. */
       readonly isDamaged?: true;
+      /** The file's scenario no longer exists. Renaming the file to this path gives it to the campaign's scenario. */
+      readonly adoptAs?: string;
       /** The file belongs to a test or to another kind of campaign, so this one just leaves it out. */
       readonly isForeign?: true;
     };

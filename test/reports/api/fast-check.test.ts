@@ -188,8 +188,11 @@ describe('a property that fails', () => {
     const { message, text } = await failure(test, { seed: 1, endOnFailure: true });
     vi.stubEnv('ZABSIM_REPEAT', valueIn(message));
     const proof = `This is the same failure, in the same run as recorded: ${/fingerprint \w+/.exec(message)?.[0]}.\n`;
-    expect(await failure(test, { seed: 2 })).toEqual({
-      message: message.replace(/^(?=To repeat)/m, proof),
+    const again = await failure(test, { seed: 2 });
+    // A replayed failure file isn't overwritten, so the new one has another name.
+    const withoutFile = (report: string) => report.replaceAll(/\w+-code-survives\.yaml/g, '');
+    expect({ ...again, message: withoutFile(again.message) }).toEqual({
+      message: withoutFile(message).replace(/^(?=To repeat)/m, proof),
       text,
       numShrinks: 0,
     });

@@ -4,7 +4,8 @@ import { isInLockstep, type RealServers } from '../../../../scenarios/addons/jav
 import { UsageError } from '../../../../scenarios/io/errors.ts';
 import type { CommandLineDeps } from '../../../cli/deps.ts';
 import type { ExitStatus } from '../../../cli/exit-status.ts';
-import { DEFAULT_FAILURES, DEFAULT_LIMITS, flagOf } from '../../../cli/option-values.ts';
+import { DEFAULT_FAILURES } from '../../../../scenarios/io/files.ts';
+import { DEFAULT_LIMITS, flagOf } from '../../../cli/option-values.ts';
 import { fillFailureFolders, fillKeptRound } from './kept-round.ts';
 import { realRuns, settingNotes, withServers } from './servers.ts';
 import { checkFlags, type FuzzFlags, fuzzOn } from '../../../cli/fuzz/fuzz.ts';

@@ -16,7 +16,6 @@ import { BadInput } from '../../../../scenarios/io/errors.ts';
 import { type RunRequest, runToEnd } from '../../../../scenarios/io/run-to-end.ts';
 import { writeWhole } from '../../../../scenarios/io/whole-file.ts';
 import type { CampaignReport } from '../../../../scenarios/stored/report.ts';
-import { noLongerAppliesText, savedRunsOf, saveRun } from '../../../../scenarios/stored/saved-runs.ts';
 import { type Token, onRecordedRelease, readToken } from '../../../../scenarios/stored/token.ts';
 import type { ClientHost } from '../../../../sim/addons/java/clients/client-host.ts';
 import type { ClassOptions } from '../../../../sim/model/plan/java-clients.ts';
@@ -32,6 +31,7 @@ import {
   testWithoutFailure,
   wholeLog,
   withNote,
+  withWarnings,
   worstFailure,
 } from '../text/java-test-text.ts';
 import { withKnownIds } from '../../../cli/fuzz/known-defects.ts';
@@ -50,6 +50,11 @@ import { addedFaultEdits } from '../../../../scenarios/format/edits.ts';
 import { writeScenario } from '../../../../scenarios/format/scenario.ts';
 import type { RunResult } from '../../../../sim/model/trace/result.ts';
 import { passedRepeatText } from '../../../text/commands/repeated-test-text.ts';
+import { TOO_LATE } from '../../../../scenarios/explain/replay/fitted-faults.ts';
+import { inTime } from '../../../../scenarios/explain/replay/saved-failures.ts';
+import type { RunPlan } from '../../../../sim/model/plan/plan.ts';
+import { NOT_FIRED, shownPath } from '../../../text/commands/saved-failure-text.ts';
+import { javaFailures, type OwnerFlags } from './saved-failures.ts';
 
 interface Check {
   readonly deps: CommandLineDeps;
@@ -61,7 +66,7 @@ interface Check {
 }
 
 /** With `stretch`, the test has given no duration, so Zabsim may choose a longer one. */
-type CheckFlags = FuzzFlags & { readonly stretch?: boolean };
+type CheckFlags = FuzzFlags & OwnerFlags & { readonly stretch?: boolean };
 
 /** The words are those of `zabsim fuzz`, with the id of the test, and the token of a run to repeat first. */
 export async function check(
@@ -72,6 +77,7 @@ export async function check(
   const command = withFuzzOptions(new Command())
     .option('--test <id>')
     .option('--repeat <token>')
+    .option('--owner <file>')
     .option('--stretch')
     .parse(words, { from: 'user' });
   refuseEarly(command.args, await deps.inputFiles());
@@ -127,38 +133,35 @@ function usualRuns(context: Check, given: LoadedRun, flags: CheckFlags): Promise
   context.progress.update(() => 'making a run without faults');
   return withRoom(context.deps, given, flags, async (options, run) => {
     const calmFromMs = run.plan.durationMs - (options.around?.draws.calmMs ?? 0);
-    const test = { name: context.test, id: [context.test], calmFromMs };
-    const notes: string[] = [];
-    for (const saved of flags.only === undefined ? savedRunsOf(test) : []) {
-      const { file } = saved;
-      const repeated =
-        'token' in saved ? await repeatRun(context, run, { ...saved.token, test: context.test }, flags) : {};
+    const saved = javaFailures(flags, run.plan, calmFromMs);
+    const damage = flags.only === undefined ? saved?.sort() : undefined;
+    if (damage !== undefined) return damage;
+    const noted = (result: TestResult) => withWarnings(result, saved?.warnings ?? []);
+    for (const replay of saved?.replays ?? []) {
+      const fit = (plan: RunPlan) => inTime(plan, replay.run, calmFromMs);
+      const repeated = await repeatRun(context, run, { ...replay.run, test: context.test }, flags, fit);
       if (repeated === undefined) return undefined;
       if (repeated.failed)
-        return withNote(repeated.failed, `The test replays this failure first, from ${file}.`);
-      if (repeated.hasStruck !== true)
-        notes.push(
-          noLongerAppliesText(file, 'why' in saved ? saved.why : 'its faults no longer take effect'),
+        return noted(
+          withNote(repeated.failed, `The test replays this failure first, from ${shownPath(replay.path)}.`),
         );
+      saved?.passed(replay, repeated.whyIdle);
     }
     const report = await campaign(context, options, flags);
     const failure = worstFailure(report);
-    if (failure?.token !== undefined) {
-      const { added, ownRelease, recorded } = readToken(failure.token);
-      saveRun(test, { added, ownRelease, recorded });
-    }
+    if (failure?.token !== undefined) saved?.save(readToken(failure.token));
     const result = failure
       ? await examined(context, report, failure)
       : testWithoutFailure(judgedCampaign(report), context.test);
-    return result && notes.reduce(withNote, result);
+    return result && noted(result);
   });
 }
 
 interface Repeated {
   readonly failed?: TestResult;
   readonly note?: string;
-  /** Whether the recorded faults took effect in a run that has passed. */
-  readonly hasStruck?: boolean;
+  /** Why a run that hasn't failed shows no fix, if the recorded faults didn't fit or didn't fire. */
+  readonly whyIdle?: string | undefined;
 }
 
 /** Makes the run of a token. If it passes, or no longer fits the test, a note says so. Undefined after an abort. */
@@ -167,14 +170,18 @@ async function repeatRun(
   { plan: own }: LoadedRun,
   token: Token,
   { allowKnown }: FuzzFlags,
+  fit: (plan: RunPlan) => RunPlan | undefined = (plan) => plan,
 ): Promise<Repeated | undefined> {
   context.progress.update(() => 'repeating the recorded run');
   const read = editPlan(
     { ...onRecordedRelease(own, token), idleFaults: undefined, recorded: token.recorded },
     addedFaultEdits(token.added),
   );
-  if (!read.ok) return { note: passedRepeatText(token.recorded, undefined) };
-  const { plan } = read;
+  const plan = read.ok ? fit(read.plan) : undefined;
+  if (plan === undefined) {
+    const whyIdle = read.ok ? TOO_LATE : read.problems[0]?.message;
+    return { note: passedRepeatText(token.recorded, undefined), whyIdle };
+  }
   const run = { scenario: join(context.folder, 'failure.yaml'), seed: token.recorded.seed, plan };
   const made = await runToEnd(run, context.deps.interruptSignal());
   if (made === undefined) return undefined;
@@ -182,8 +189,10 @@ async function repeatRun(
   const failures = failuresIn(result).filter((one) => !isAllowed(one, { allowsKnown: allowKnown }));
   const failure = failures.find(({ name }) => name === token.recorded.promise) ?? failures[0];
   const course = courseOf(plan, result);
-  if (failure === undefined)
-    return { note: passedRepeatText(token.recorded, course), hasStruck: hasStruck(course, token.recorded) };
+  if (failure === undefined) {
+    const whyIdle = hasStruck(course, token.recorded) ? undefined : NOT_FIRED;
+    return { note: passedRepeatText(token.recorded, course), whyIdle };
+  }
   const recorded = {
     ...recordingOf(plan, result, { promise: failure.name, rule: ruleOf(failure) }),
     java: context.java.recorded,

@@ -158,6 +158,13 @@ export function failedRepeat(
 export const withNote = (result: TestResult, note: string): TestResult =>
   result.outcome === 'refused' ? result : { ...result, details: block([note]) + result.details };
 
+/** Puts warnings about saved failures before the details. They have commands, so no line is cut. */
+export function withWarnings(result: TestResult, warnings: readonly string[]): TestResult {
+  if (result.outcome === 'refused') return result;
+  const lines = warnings.flatMap((warning) => `! ${warning}`.split('\n'));
+  return { ...result, details: lines.map((line) => `    ${line}\n`).join('') + result.details };
+}
+
 /** All failures of a run with all their evidence, the threads, and each line that a process has logged. */
 export const wholeLog = (result: RunResult): string =>
   joinLines([

@@ -9,7 +9,7 @@ import { defined } from '../../../../protocol/assert.ts';
 import { junitJar } from '../../../../scenarios/addons/java/clients/junit-jar.ts';
 import { ownProgram } from '../../../../sim/addons/java/jvm/find-jdk.ts';
 import { compile, JVM_OPTIONS } from '../../../../sim/addons/java/jvm/jdk.ts';
-import { newFolder } from '../../../support/reports/real-command-line.ts';
+import { filesIn, newFolder } from '../../../support/reports/real-command-line.ts';
 import { CURATOR, JUNIT, libraryJars } from './class-paths.ts';
 
 const HERE = 'test/addons/java/clients/jar';
@@ -176,6 +176,58 @@ describe('a failure', () => {
     expect(report).toMatch(/send\(27\)[^]*send\(27\)[^]*run\.html[^]*ZABSIM_REPEAT=\w+:1\/0:z\S+ gradle/);
     expect(report.split('\n').length).toBeLessThanOrEqual(30);
     expect(stdout).not.toContain('To repeat');
+  });
+});
+
+describe('a saved failure', () => {
+  const env = { ZABSIM_REGRESSIONS: '' };
+  const method = (name: string, mode = 'impatient'): string =>
+    `@org.junit.jupiter.api.Test void ${name}() { Checks.reader("${mode}").runs(Integer.getInteger("runs")).check(); }`;
+
+  /** Compiles the module's only class, and runs one method from a folder outside of the module. */
+  async function testIn(
+    module: string,
+    type: string,
+    methods: string,
+    name: string,
+    runs = 1,
+  ): Promise<string> {
+    const [source, classes] = [join(newFolder(), `${type}.java`), join(module, 'target/test-classes')];
+    fs.rmSync(classes, { recursive: true, force: true });
+    fs.writeFileSync(source, `package shop; class ${type} { ${methods} }`);
+    await compile(['--release', '11', '-cp', CLASS_PATH, '-d', classes, source]);
+    const options = { env, flags: [`-Druns=${runs}`], classPath: `${classes}:${CLASS_PATH}` };
+    return junit(['-m', `shop.${type}#${name}`], options).stdout;
+  }
+
+  it('is in its module, follows a rename, and is reported if it is damaged or its test is deleted', async () => {
+    const module = newFolder({ 'pom.xml': '' });
+    const saved = () =>
+      [...filesIn(join(module, '.zabsim')).keys()].map((name) => join(module, '.zabsim', name));
+    const other = method('other', 'patient');
+    await testIn(module, 'First', method('reads') + other, 'reads', 50);
+    expect(await testIn(module, 'First', method('reads') + other, 'other')).not.toContain('saved failure');
+
+    const FOLLOWED = /now belongs to this check[^]*replays this failure first/;
+    expect(await testIn(module, 'First', method('polls') + other, 'polls')).toMatch(FOLLOWED);
+    expect(await testIn(module, 'Second', method('polls') + other, 'polls')).toMatch(FOLLOWED);
+
+    const [path = ''] = saved();
+    expect(await testIn(module, 'Second', other, 'other')).toContain(`${path} is an orphan`);
+    fs.truncateSync(path, 20);
+    expect(await testIn(module, 'Second', method('polls', 'patient'), 'polls')).toContain(
+      `AssertionError: The saved failure ${path} can't be replayed`,
+    );
+  });
+
+  it('of 0.8.0 is replayed', () => {
+    const cwd = newFolder();
+    fs.cpSync('test/testdata/version-1/e00b0a00/regressions/from-java', join(cwd, '.zabsim/regressions'), {
+      recursive: true,
+    });
+    const { stdout } = check('failsAfterAFault', { cwd, env });
+    expect(stdout).toContain('The test replays this failure first');
+    expect(check('isTooShort', { cwd, env }).stdout).not.toContain('orphan');
   });
 });
 

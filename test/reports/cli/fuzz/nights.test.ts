@@ -1,3 +1,5 @@
+import { mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { commandInFolder, newFolder } from '../../../support/reports/real-command-line.ts';
 
@@ -50,6 +52,38 @@ describe('the nights of one folder', () => {
     expect((await night('b.yaml --seed 1 --runs 1')).text).not.toContain('.zabsim/failures');
     const edited = await night('a.yaml --seed 1 --runs 1', scenario(16).replace(/expect.*/, ''));
     expect(edited.text).toContain('it no longer applies: the scenario expects nothing');
+  });
+
+  it('follow a shorter, renamed or moved scenario from any folder, and report an orphan', async () => {
+    const root = newFolder();
+    const night = nightsIn(root);
+    await night('a.yaml --seed 1 --runs 60 --bail', scenario(16));
+    const NOT_FIXED = '1 earlier failure not fixed';
+    const shorter = await night('a.yaml --seed 1 --runs 1 --calm 1s', scenario(16).replace('20s', '19.9s'));
+    expect(shorter.text).toContain(NOT_FIXED);
+
+    rmSync(join(root, 'a.yaml'));
+    mkdirSync(join(root, 'below'));
+    writeFileSync(join(root, 'below/b.yaml'), scenario(16));
+    expect((await nightsIn(join(root, 'below'))('b.yaml --seed 1 --runs 1')).text).toContain(NOT_FIXED);
+
+    writeFileSync(join(root, 'below/b.yaml'), scenario(17));
+    const { text } = await night('below/b.yaml --seed 1 --runs 1');
+    const [, from = '', to = ''] = /is an orphan: its scenario a.yaml .* mv (\S+) (\S+)/.exec(text) ?? [];
+    renameSync(join(root, from), join(root, to));
+    expect((await night('below/b.yaml --seed 1 --runs 1')).text).toContain(NOT_FIXED);
+  });
+
+  it('fail over a damaged failure file after an edit of its scenario, and name one that is empty', async () => {
+    const root = newFolder();
+    const night = nightsIn(root);
+    const { paths } = await night('a.yaml --seed 1 --runs 60 --bail', scenario(16));
+    const file = paths.find((path) => path.includes('failures')) ?? '';
+    writeFileSync(join(root, file), `<<<<<<< HEAD\n${readFileSync(join(root, file), 'utf8')}`);
+    const edited = await night('a.yaml --seed 1 --runs 1', scenario(2));
+    expect([edited.status, edited.text]).toEqual([1, expect.stringContaining(`${file} is damaged`)]);
+    writeFileSync(join(root, file), '');
+    expect((await night('a.yaml --seed 1 --runs 1')).text).toContain(`${file} could not be run again`);
   });
 
   it('count the runs of a seed only once', async () => {

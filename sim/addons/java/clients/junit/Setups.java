@@ -1,5 +1,7 @@
 package zabsim;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import java.io.IOException;
 import java.io.ObjectOutputStream;
 import java.io.OutputStream;
@@ -37,6 +39,15 @@ final class Setups {
       clients.add("'" + name + "': { count: " + count + ", java: zabsim.SetupMain, args: ['" + name + "'" + end + "] }")
     );
     return clients.toString();
+  }
+
+  /**
+   * The serialized setup in this folder, if any, which has the values that its lambda captured. The lambda's name is
+   * left out, because it changes when another lambda is inserted above.
+   */
+  static String valuesIn(Path folder) throws IOException {
+    Path file = folder.resolve(Description.RESOURCE);
+    return Files.exists(file) ? Files.readString(file, ISO_8859_1).replaceAll("(?s).lambda\\$[\\w$]+", "") : "";
   }
 
   /** A fake may leave something in this JVM, such as a database. So it is made only if the setup itself uses it. */

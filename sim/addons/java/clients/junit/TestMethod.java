@@ -1,17 +1,22 @@
 package zabsim;
 
+import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toList;
 
 import java.io.IOException;
 import java.lang.StackWalker.StackFrame;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /** The test that has called Zabsim. It is read from the stack, so the jar depends on no test framework. */
@@ -21,6 +26,9 @@ final class TestMethod {
   private static final Set<String> MARKS = Set.of("Test", "Testable");
   /** A user's annotation may have ParameterizedTest, which has TestTemplate, which has Testable. */
   private static final int MARK_DEPTH = 4;
+
+  /** How many checks each test has started, in all and with the same inputs. */
+  private static final Map<String, Integer> TURNS = new ConcurrentHashMap<>();
 
   private final Class<?> type;
   private final String name;
@@ -51,13 +59,36 @@ final class TestMethod {
     return String.format("%08x", (type.getName() + "." + name).hashCode());
   }
 
+  /** Describes a check of this test as JSON. Call it once for each check, because it counts them. */
+  String owner(List<Object> inputs) {
+    String hash = String.format("%08x", inputs.hashCode());
+    return String.format(
+      Locale.ROOT,
+      "{\"type\":%s,\"method\":%s,\"tests\":[%s],\"inputs\":\"%s\",\"turn\":%d,\"copy\":%d}",
+      Json.quoted(type.getName()),
+      Json.quoted(name),
+      tests().stream().map(Json::quoted).collect(joining(",")),
+      hash,
+      TURNS.merge(id(), 1, Integer::sum) - 1,
+      TURNS.merge(id() + hash, 1, Integer::sum) - 1
+    );
+  }
+
   boolean isTest() {
+    return tests().contains(name);
+  }
+
+  /** The names of the test methods that the class declares. */
+  private List<String> tests() {
     try {
-      return Stream.of(type.getDeclaredMethods()).anyMatch(
-        one -> one.getName().equals(name) && isMarked(one, MARK_DEPTH)
-      );
+      return Stream.of(type.getDeclaredMethods())
+        .filter(one -> isMarked(one, MARK_DEPTH))
+        .map(Method::getName)
+        .distinct()
+        .sorted()
+        .collect(toList());
     } catch (LinkageError ofOptionalLibrary) {
-      return false;
+      return List.of();
     }
   }
 

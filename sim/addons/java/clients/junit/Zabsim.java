@@ -1,6 +1,7 @@
 package zabsim;
 
 import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toList;
 
 import java.io.File;
 import java.io.IOException;
@@ -167,14 +168,16 @@ public final class Zabsim {
     if (!result.get("outcome").equals("passed")) throw test.thrown(new IllegalStateException(message));
   }
 
-  /** These are the words of {@code zabsim fuzz}, and three that only the engine takes. */
+  /** These are the words of {@code zabsim fuzz}, and four that only the engine takes. */
   private List<String> words(TestMethod test, Path folder) throws IOException {
     if (!seed.matches("-?\\d+")) throw new IllegalStateException("zabsim.seed must be a whole number: " + seed);
     Path classes = folder.resolve("classes");
-    Path scenario = file != null ? file : Files.writeString(folder.resolve("scenario.yaml"), scenarioText(classes));
+    String ofClients = file != null ? file.getFileName().toString() : clients.apply(classes);
+    Path scenario = file != null ? file : Files.writeString(folder.resolve("scenario.yaml"), scenarioText(ofClients));
     List<String> words = new ArrayList<>(options);
     words.addAll(Repeat.optionsFor(test, List.of("--seed=" + seed, "--runs=" + runs)));
     words.add("--test=" + test.id());
+    words.add("--owner=" + Files.writeString(folder.resolve("owner.json"), owner(test, ofClients, classes)));
     if (file == null && duration == null) words.add("--stretch");
     String classPath = TestJvm.classPath() + (Files.exists(classes) ? File.pathSeparator + classes : "");
     words.add("--class-path=@" + Files.writeString(folder.resolve("class-path.txt"), classPath));
@@ -182,9 +185,18 @@ public final class Zabsim {
     return words;
   }
 
-  private String scenarioText(Path classes) {
+  /** Describes this check for its saved failures. Its side is reports/addons/java/junit/saved-failures.ts. */
+  private String owner(TestMethod test, String ofClients, Path classes) throws IOException {
+    List<String> releases = options
+      .stream()
+      .filter(option -> option.startsWith("--release="))
+      .collect(toList());
+    return test.owner(List.of(ofClients, Setups.valuesIn(classes), properties, releases));
+  }
+
+  private String scenarioText(String ofClients) {
     long millis = Objects.requireNonNullElse(duration, USUAL_DURATION).toMillis();
-    return ENSEMBLE + "\nclients: " + clients.apply(classes) + "\nduration: " + millis + "ms\n";
+    return ENSEMBLE + "\nclients: " + ofClients + "\nduration: " + millis + "ms\n";
   }
 
   /** Completes the engine's report, and keeps it in a file. */
