@@ -5,7 +5,7 @@ import { join, resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { filesIn, newFolder } from '../../support/reports/real-command-line.ts';
 
-const OLD = 'test/testdata/version-1/e00b0a00/regressions';
+const OLD = 'test/testdata/saved-by-0.8.0';
 const VITEST = [resolve('node_modules/vitest/vitest.mjs'), 'run', '--maxWorkers=1'];
 
 /** A workspace with the package `a`. With `withOld`, it has the failures that 0.8.0 saved from both folders. */

@@ -222,7 +222,7 @@ describe('a saved failure', () => {
 
   it('of 0.8.0 is replayed', () => {
     const cwd = newFolder();
-    fs.cpSync('test/testdata/version-1/e00b0a00/regressions/from-java', join(cwd, '.zabsim/regressions'), {
+    fs.cpSync('test/testdata/saved-by-0.8.0/from-java', join(cwd, '.zabsim/regressions'), {
       recursive: true,
     });
     const { stdout } = check('failsAfterAFault', { cwd, env });
