@@ -32,28 +32,45 @@ interface JsonReport {
 const fileOf = (runner: Runner, way: Way): string =>
   `${WAYS.indexOf(way)}.test.${runner === 'Jest' ? 'cjs' : 'mjs'}`;
 
-/** Writes a runner's files into a folder of the project, and returns a function that gives the result of each way. */
+/** The files are in this package of a workspace, and the runners start at the workspace's root. */
+const PACKAGE = 'packages/a';
+
+const WORKSPACE = {
+  'package.json': '{ "jest": { "projects": ["<rootDir>/packages/*"] } }',
+  'vitest.config.mjs': "export default { test: { projects: ['packages/*'] } };",
+  'ways.yaml': SCENARIO_OF_WAYS,
+  [`${PACKAGE}/package.json`]: '{ "name": "a" }',
+  [`${PACKAGE}/vitest.config.mjs`]: 'export default { test: { isolate: false } };',
+  [`${PACKAGE}/ways.yaml`]: SCENARIO_OF_WAYS,
+};
+
+/** Writes a runner's workspace into the project, and returns a function that gives the result of each way. */
 export function waysUnder(runner: Runner, project: string, shell: Shell): (way: Way) => FileResult {
-  const name = runner.replaceAll(/\W/g, '-');
-  const folder = join(project, name);
-  mkdirSync(folder);
-  writeFileSync(join(folder, 'package.json'), '{}');
-  writeFileSync(join(folder, 'ways.yaml'), SCENARIO_OF_WAYS);
-  for (const way of WAYS.filter(({ runners }) => runners.includes(runner)))
-    writeFileSync(join(folder, fileOf(runner, way)), codeOf(runner, way));
-  const node: Shell = (words) => shell(`cd ${name} && node ${words}`);
-  if (runner === 'a plain script') return (way) => asScript(fileOf(runner, way), node);
-  if (runner === 'node:test') return (way) => underNodeTest(fileOf(runner, way), node);
-  const { output } = node(COMMANDS[runner]);
-  const { testResults } = JSON.parse(readFileSync(join(folder, 'report'), 'utf8')) as JsonReport;
+  const root = join(project, runner.replaceAll(/\W/g, '-'));
+  const pathOf = (way: Way): string => `${PACKAGE}/${fileOf(runner, way)}`;
+  const ways = WAYS.filter(({ runners }) => runners.includes(runner));
+  mkdirSync(join(root, PACKAGE), { recursive: true });
+  for (const [name, text] of Object.entries(WORKSPACE)) writeFileSync(join(root, name), text);
+  for (const way of ways) writeFileSync(join(root, pathOf(way)), codeOf(runner, way));
+
+  const command = `ZABSIM_REGRESSIONS= node ${commandsIn(project)[runner]}`;
+  for (const way of ways.filter(({ savesFirst }) => savesFirst))
+    shell(`cd "${join(root, PACKAGE)}" && RUNS=20 ${command} ${fileOf(runner, way)}`);
+  const run: Shell = (words) => shell(`cd "${root}" && ${command} ${words}`);
+  if (runner === 'a plain script') return (way) => asScript(pathOf(way), run);
+  if (runner === 'node:test') return (way) => underNodeTest(pathOf(way), run);
+  const { output } = run('');
+  const { testResults } = JSON.parse(readFileSync(join(root, 'report'), 'utf8')) as JsonReport;
   return (way) => resultIn(testResults, fileOf(runner, way), output);
 }
 
-/** One process runs all files, which saves time, and shows that no file affects the next. */
-const COMMANDS = {
-  Vitest: `"${resolve('node_modules/vitest/vitest.mjs')}" run --no-isolate --maxWorkers=1 --testTimeout=0 --hookTimeout=0 --reporter=default --reporter=json --outputFile=report`,
-  Jest: '../node_modules/jest/bin/jest.js --runInBand --testTimeout=600000 --json --outputFile=report',
-};
+/** Vitest and Jest run all files in one process, which saves time, and shows that no file affects the next. */
+const commandsIn = (project: string): Record<Runner, string> => ({
+  Vitest: `"${resolve('node_modules/vitest/vitest.mjs')}" run --maxWorkers=1 --testTimeout=0 --hookTimeout=0 --reporter=default --reporter=json --outputFile=report`,
+  Jest: `"${project}/node_modules/jest/bin/jest.js" --runInBand --testTimeout=600000 --json --outputFile=report`,
+  'node:test': '--test --test-reporter=tap',
+  'a plain script': '',
+});
 
 function resultIn(results: JsonReport['testResults'], file: string, output: string): FileResult {
   const found = results.find(({ name }) => name.endsWith(`/${file}`));
@@ -63,7 +80,7 @@ function resultIn(results: JsonReport['testResults'], file: string, output: stri
     status === 'passed' ? '' : failureMessages.join() || status,
   ]);
   // Vitest's JSON leaves out the errors of suites.
-  const ofSuite = new RegExp(String.raw`FAIL +${file} > group\n[^⎯]*`).exec(output)?.[0] ?? '';
+  const ofSuite = new RegExp(String.raw`FAIL .* ${file} > group\n[^⎯]*`).exec(output)?.[0] ?? '';
   return {
     errors: Object.fromEntries(errors) as FileResult['errors'],
     fileError: found.message + ofSuite,
@@ -72,7 +89,7 @@ function resultIn(results: JsonReport['testResults'], file: string, output: stri
 }
 
 function underNodeTest(file: string, node: Shell): FileResult {
-  const { status, output } = node(`--test --test-reporter=tap ${file}`);
+  const { status, output } = node(file);
   const tests = output.matchAll(/^ *(not )?ok \d+ - ((?:passes|fails).*)\n( +)---\n((?:\3.*\n)*?)\3\.\.\./gm);
   return {
     errors: Object.fromEntries(

@@ -30,7 +30,7 @@ const DIALECTS: Readonly<Record<Runner, string>> = {
     const limited = (title, body) => test(title, { timeout: 200 }, body);`,
   'a plain script': `
     import { check, simulate } from 'zabsim';
-    const isChosen = (title) => title.startsWith(process.argv[2]);
+    const isChosen = (title) => title.startsWith(process.argv[2] ?? '');
     const test = (title, body) => isChosen(title) && body();
     const together = (tests) => { for (const [title, body] of Object.entries(tests)) test(title, body); };
     const each = (rows, body) => { for (const row of rows) test(row[0], () => body(...row)); };`,
@@ -57,6 +57,8 @@ export interface Way {
   readonly way: string;
   readonly runners: readonly Runner[];
   readonly code: string;
+  /** The file first runs inside its package, with `RUNS=20`, so that it saves its failure. */
+  readonly savesFirst?: boolean;
   /** For each test that must fail, a part of its error. */
   readonly errors: Readonly<Record<string, string | RegExp>>;
   /** A part of an error that belongs to the file, or to its suite `group`. */
@@ -182,6 +184,26 @@ export const WAYS: readonly Way[] = [
       'fails in a loop of runs': TIMEOUT,
       'fails in a synchronous property': TIMEOUT,
     },
+  },
+  {
+    // One run has no faults, so only the saved failure can show the bug.
+    way: 'a failure that was saved in another folder of the workspace',
+    runners: RUNNERS,
+    savesFirst: true,
+    code: `
+      test('fails', () => search(Number(process.env.RUNS ?? 1), crash));
+      test('passes', () => search(3));`,
+    errors: { fails: 'This is the saved failure' },
+  },
+  {
+    way: 'sabotages at the end of a test',
+    runners: RUNNERS,
+    code: `
+      const ann = (zk) => zk.create('/a', '', 0);
+      const checked = (holds) => simulate('ways.yaml', { seed: 1, clients: { ann }, endChecks: { holds } });
+      test('fails', async () => { await checked(() => true); });
+      test('passes', async () => { await checked((reports, znodes) => znodes.has('/a')); });`,
+    errors: { fails: 'noticed no sabotage' },
   },
   {
     way: '`process.exit(0)`',
