@@ -16,7 +16,7 @@ import { tokenOf } from './failure-files.ts';
 import type { CampaignOptions } from './options.ts';
 import type { Regression } from './report.ts';
 import type { GivenSettings } from './settings.ts';
-import { recordedCodeOf } from './stored-fields.ts';
+import { recordedCodeOf, scenarioFileOf } from './stored-fields.ts';
 import { joinTested } from './tested.ts';
 import { untestedIn } from '../../../sim/model/trace/outcome.ts';
 import { UsageError } from '../../io/errors.ts';
@@ -139,14 +139,14 @@ async function runRegression(
 
 /** The name that gives an orphan to the campaign's scenario. */
 const adoptedName = (file: string, { edits }: Campaign): string =>
-  adoptedPath(file, shortHash(basename(edits?.recorded.around?.scenario ?? '')));
+  adoptedPath(file, shortHash(basename(scenarioFileOf(edits?.recorded))));
 
 const isAdopted = (file: string, campaign: Campaign): boolean => file === adoptedName(file, campaign);
 
-const orphan = (file: string, { around }: RecordedPlan, campaign: Campaign): Regression => ({
+const orphan = (file: string, recorded: RecordedPlan, campaign: Campaign): Regression => ({
   file,
   state: 'unusable',
-  why: `its scenario ${around?.scenario} was renamed, moved or deleted`,
+  why: `its scenario ${scenarioFileOf(recorded)} was renamed, moved or deleted`,
   adoptAs: adoptedName(file, campaign),
 });
 

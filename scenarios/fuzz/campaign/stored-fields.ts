@@ -48,6 +48,9 @@ export const recordedCodeOf = ({
 /** What a failure file records of the user's scenario. */
 export type RecordedScenario = Pick<NonNullable<RunPlan['recorded']>, 'around'>;
 
+/** The path of the user's scenario, or an empty string for a generated plan. */
+export const scenarioFileOf = ({ around }: RecordedScenario = {}): string => around?.scenario ?? '';
+
 /**
  * Names what a campaign tests: `lasting` stays the same after an edit of the scenario or the code, `today` does not.
  * `options` are the given flags that change the runs of a seed.
