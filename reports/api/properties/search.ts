@@ -20,8 +20,9 @@ import { struckText } from '../../text/campaign/struck-text.ts';
 import type { RunWatch } from '../matchers/property.ts';
 
 const NEVER_RUN = 'no call of `simulate` got the drawn plan; pass `plan`, and not the name of the scenario';
+const ONE_RUN = 'no run had a fault, because the first run never has one; ask for more runs';
 const NO_FAULT =
-  'no run had a fault; pass the drawn `plan` with its timeline, and make more runs: the first has no faults';
+  'no run had a fault; ask for more runs, and in a property give `simulate` the whole generated `plan`';
 
 /** The runs that one arbitrary has given to one property. */
 export class Search {
@@ -75,7 +76,7 @@ export class Search {
 
   get blindSpots(): BlindSpots {
     if (this.#hadFault) return blindSpotsOf(this.#setting, this.#work.reliance);
-    const why = this.#runs === 0 ? NEVER_RUN : NO_FAULT;
+    const why = this.#runs === 0 ? NEVER_RUN : this.#runs === 1 ? ONE_RUN : NO_FAULT;
     return {
       outOfReach: [{ kind: 'clients', name: 'the behaviour under faults', ...notTested(why) }],
       remarks: [],

@@ -29,6 +29,13 @@ export interface Disruption {
   /** The znode, and the process that has changed it. */
   readonly path?: string;
   readonly by?: Party | undefined;
+  /**
+   * Set if the other process has released a lock that it no longer held, as a retried delete does: it once had a znode
+   * with this path, and deleted the new one without having seen it. The value is the zxid that created the new one.
+   */
+  readonly staleReleaseOf?: Zxid | undefined;
+  /** The process had lost its connection. Unlike a pause, that can't affect a stay that begins after it's back. */
+  readonly isDisconnect?: true;
 }
 
 /** The kinds of disruption, sorted by how well each explains why two clients were in a section at once, best first. */
@@ -36,19 +43,28 @@ export const DISRUPTION_KINDS: readonly Disruption['kind'][] = ['loss', 'change'
 
 type Holder = Pick<Stay, 'party' | 'since'>;
 
+interface Look {
+  readonly at: Micros;
+  readonly zxid: Zxid;
+  readonly watchZxid: Zxid | undefined;
+}
+
 class Process {
   /** The last disruption of the process for each session, connection and path, and for `watch`, `pause`, `clock`. */
   readonly disruptions = new Map<string, Disruption>();
   /** For each session, whether the process believes that it is open. */
   readonly sessions = new Map<SessionId, boolean>();
-  readonly created = new Set<string>();
+  /** Its znodes, each with the zxid that created it. */
+  readonly created = new Map<string, Zxid>();
+  /** The paths of all znodes that it has created, except sequential ones. */
+  readonly onceCreated = new Set<string>();
   readonly used = new Set<string>();
   /** For each znode whose children the process has listed, whether it has set a watch. */
   readonly listed = new Map<string, boolean>();
   /** The paths of its persistent watches. */
   readonly watched = new Set<string>();
-  /** When it last asked about each path. Infinity once it has set a watch there. */
-  readonly #lookedAt = new Map<string, Micros>();
+  /** For each path: its last answer about that path, and the zxid at which it last set a watch there. */
+  readonly #looks = new Map<string, Look>();
   /** The last session of each of its session slots. */
   readonly inSlot = new Map<Party, SessionId>();
   /** The slots in which it's closing the session itself. */
@@ -75,8 +91,9 @@ class Process {
 
   onAnswered(request: PathRequest, zxid: Zxid, at: Micros): void {
     const { op, path } = request;
-    const lookedAt = 'watch' in request && request.watch ? Infinity : at;
-    this.#lookedAt.set(path, micros(Math.max(lookedAt, this.#lookedAt.get(path) ?? 0)));
+    const last = this.#looks.get(path);
+    const watchZxid = 'watch' in request && request.watch ? zxid : last?.watchZxid;
+    this.#looks.set(path, { at, zxid: last !== undefined && last.zxid > zxid ? last.zxid : zxid, watchZxid });
     if (op === 'addWatch') this.watched.add(path);
     else if (op === 'getChildren' || op === 'getChildren2') this.listed.set(path, request.watch);
     else if (!isSequential(path)) this.used.add(path);
@@ -87,7 +104,11 @@ class Process {
    * Records that another process has changed a znode. A new or deleted sequential child, as in the queue of a lock,
    * disrupts this process only if it watches the children of the parent.
    */
-  onChange({ path, how }: ZnodeChange, origin: Pick<Disruption, 'zxid' | 'by'>, at: Micros): void {
+  onChange(
+    { path, how }: ZnodeChange,
+    origin: Pick<Disruption, 'zxid' | 'by' | 'staleReleaseOf'>,
+    at: Micros,
+  ): void {
     const parent = parentOf(path);
     const change = { kind: 'change', what: `a change of ${path}`, path, ...origin } as const;
     if (how === 'deleted' && this.created.delete(path))
@@ -102,9 +123,19 @@ class Process {
     if (this.listed.get(parent) === true || !isSequential(path)) this.#beginChange(parent, change);
   }
 
-  looksAt(path: string, since: Micros): boolean {
-    if (this.#watches(path)) return true;
-    return [path, parentOf(path)].some((asked) => (this.#lookedAt.get(asked) ?? 0) > since);
+  /** Whether it has polled the znode after `since`, or has set a watch on it. `czxid` leaves out earlier watches. */
+  looksAt(path: string, since: Micros, czxid = 0): boolean {
+    return this.#hasLook(path, ({ at, watchZxid = -1 }) => at > since || watchZxid >= czxid);
+  }
+
+  /** Whether deleting the znode that `czxid` has created would be a stale release by this process. */
+  releasesStale(path: string, czxid: Zxid): boolean {
+    return this.onceCreated.has(path) && !this.#hasLook(path, ({ zxid }) => zxid >= czxid);
+  }
+
+  #hasLook(path: string, counts: (look: Look) => boolean): boolean {
+    const looks = [path, parentOf(path)].flatMap((asked) => this.#looks.get(asked) ?? []);
+    return this.#watches(path) || looks.some(counts);
   }
 
   #beginChange(path: string, change: Omit<Disruption, 'until'>): void {
@@ -115,6 +146,16 @@ class Process {
   #watches(path: string): boolean {
     return this.watched.has(path) || (path !== '/' && this.#watches(parentOf(path)));
   }
+}
+
+/** The zxid that created the znode of `owner`, if this change by `writer` is a stale release of that znode. */
+function staleRelease(
+  { path, how }: ZnodeChange,
+  owner: Process,
+  writer: Process | undefined,
+): Zxid | undefined {
+  const czxid = how === 'deleted' ? owner.created.get(path) : undefined;
+  return czxid !== undefined && writer?.releasesStale(path, czxid) ? czxid : undefined;
 }
 
 /**
@@ -159,20 +200,24 @@ export class Disruptions extends ContextReader {
   excusing({ party, since }: Holder, allowed: Micros): readonly Disruption[] {
     const processes = this.context.hasCode(party) ? [this.#of(party)] : [...this.#processes.values()];
     const oldest = { loss: since - allowed, change: since, absence: this.context.now - allowed };
+    // A report over HTTP arrives some time after the entry, so a disconnect may really have ended later than that.
+    const isOverBeforeEntry = ({ isDisconnect, until }: Disruption): boolean =>
+      isDisconnect === true && until <= since && this.context.hasCode(party);
     return processes.flatMap(({ disruptions }) =>
-      [...disruptions.values()].filter(({ kind, until }) => until > oldest[kind]),
+      [...disruptions.values()].filter((one) => one.until > oldest[one.kind] && !isOverBeforeEntry(one)),
     );
   }
 
   /**
    * Whether the other client in the section (`rival`) has bypassed the lock: it changed the znode itself, and the
    * holder neither watches nor polls that znode. False after any fault, because the other client may then have taken
-   * over a lease that the holder could not renew.
+   * over a lease that the holder could not renew. A stale release is no such takeover, whoever has made it.
    */
-  isIgnored({ by, path }: Disruption, holder: Holder, rival: Party): boolean {
-    if (path === undefined || by !== rival) return false;
-    if (this.#hasFault) return false;
-    return !this.#of(holder.party).looksAt(path, holder.since);
+  isIgnored({ by, path, staleReleaseOf }: Disruption, holder: Holder, rival: Party): boolean {
+    const isBypass = staleReleaseOf !== undefined || (by === rival && !this.#hasFault);
+    return (
+      isBypass && path !== undefined && !this.#of(holder.party).looksAt(path, holder.since, staleReleaseOf)
+    );
   }
 
   #of(party: Party): Process {
@@ -187,7 +232,11 @@ export class Disruptions extends ContextReader {
     if (isSessionOver(state)) return process.onSessionOver(sessionId, at);
     if (state !== 'SyncConnected') {
       if (process.sessions.has(sessionId))
-        process.begin(`connection ${sessionId}`, { kind: 'absence', what: 'the loss of its connection' });
+        process.begin(`connection ${sessionId}`, {
+          kind: 'absence',
+          what: 'the loss of its connection',
+          isDisconnect: true,
+        });
       return;
     }
     // A client library may drop a session without reporting its end, and open another one.
@@ -201,16 +250,21 @@ export class Disruptions extends ContextReader {
   #onCommitted(): void {
     for (const txn of this.context.log.added) {
       const changes = changesOf(txn.body);
-      const [by] = [...this.#processes].find(([, { sessions }]) => sessions.has(txn.sessionId)) ?? [];
+      const [by, writer] = [...this.#processes].find(([, { sessions }]) => sessions.has(txn.sessionId)) ?? [];
       for (const process of this.#processes.values())
         if (process.sessions.has(txn.sessionId)) this.#onOwn(process, txn, changes);
-        else for (const change of changes) process.onChange(change, { zxid: txn.zxid, by }, this.context.now);
+        else
+          for (const change of changes) {
+            const staleReleaseOf = staleRelease(change, process, writer);
+            process.onChange(change, { zxid: txn.zxid, by, staleReleaseOf }, this.context.now);
+          }
     }
   }
 
-  #onOwn(process: Process, { body, sessionId }: Txn, changes: readonly ZnodeChange[]): void {
+  #onOwn(process: Process, { body, sessionId, zxid }: Txn, changes: readonly ZnodeChange[]): void {
     for (const { path, how } of changes) {
-      if (how === 'created') process.created.add(path);
+      if (how === 'created') process.created.set(path, zxid);
+      if (how === 'created' && !isSequential(path)) process.onceCreated.add(path);
       if (how === 'deleted') process.created.delete(path);
     }
     if (body.type !== 'closeSession' || process.isClosing(sessionId)) return;
