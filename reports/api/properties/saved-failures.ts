@@ -125,7 +125,9 @@ export class SavedFailures {
 
   /** Records what became of a replay. `why` says why it didn't apply. */
   #note({ path, claim, file }: Replay, why: string | undefined): void {
-    if (claim === 'similarOrphan') return;
+    const isBorrowed =
+      claim === 'shared' && file.owner !== undefined && file.owner.test !== this.#check.owner.test;
+    if (claim === 'similarOrphan' || isBorrowed) return;
     // Zabsim 0.8.0 gave all tests of a `node:test` file one folder, so the faults may be those of another test.
     const isOfOtherTest = file.owner === undefined && this.#check.test.runner === 'node:test';
     if (claim === 'shared') return this.#expect(path, isOfOtherTest && why === NOT_FIRED ? undefined : why);

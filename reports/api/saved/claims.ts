@@ -17,8 +17,21 @@ export function claimOf({ owner, store }: SavedFile, check: RunningCheck): Claim
   const { project } = check;
   if (saved.file === project.testFile && saved.test === check.owner.test) return claimInTest(saved, check);
   const claim = claimInOtherTest(saved, check);
+  if (claim === 'foreign' && mayBeMovedRow(saved, check)) return 'shared';
   // The test may have come from a folder outside of its project, but the other orphans there aren't its concern.
   return claim === 'orphan' && !project.contains(store.base) ? 'foreign' : claim;
+}
+
+/**
+ * Whether the running test may be a row that was taken out of an `each`. The source can't tell if the row is gone,
+ * because the `each` is still there, and the row's name may well be too, for example in an import.
+ */
+function mayBeMovedRow(saved: Saved, check: RunningCheck): boolean {
+  const { owner, project } = check;
+  const { row, titles } = saved.place;
+  const isInSameEach = saved.file === project.testFile && String(titles) === String(owner.place.titles);
+  if (row === undefined || isInSameEach || saved.inputs !== owner.inputs) return false;
+  return hasSameCode(saved, check) || hasWords(owner.test ?? '', row.words);
 }
 
 function claimInOtherTest(saved: Saved, check: RunningCheck): Claim {

@@ -185,6 +185,20 @@ describe('a saved failure follows its check', () => {
     expect(output).not.toMatch(/orphan|no longer/);
   });
 
+  const EACH = 'holds ${name}';
+  /** The name of the row is still in the file, as it would be in an import. */
+  const REST = `const bad = 1;\n${rows(EACH, "'good'")}`;
+
+  it.each([
+    ['a test in the same file', ofA(REST + test('bad holds'))],
+    ['a test in another file', { ...ofA(REST), 'b.mjs': test('bad holds') }],
+    ['an `each` in another file', { ...ofA(rows(EACH, "'good'")), 'b.mjs': rows('${name} holds', "'bad'") }],
+  ])('when its row of an `each` becomes %s', async (_, after) => {
+    await saveWith(ofA(rows(EACH, "'good', 'bad'")));
+    write(after);
+    expect((await run(1, /bad/)).failed).toEqual(['bad holds']);
+  });
+
   it('when its loop gets another first iteration', async () => {
     const loop = (list: string) =>
       ofA(`it('', async () => { for (const ann of [${list}]) await check({ ann }, options); });`);
