@@ -2,7 +2,6 @@
  * The files of the failures that a test in JavaScript or Java replays first. A file has only the seed and the faults,
  * so it fits an edited test too, and is small enough to commit.
  */
-import { hash } from 'node:crypto';
 import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parse, stringify } from 'yaml';
@@ -13,6 +12,7 @@ import { reasonOf } from '../io/files.ts';
 import { codeOf, writeWhole, writing } from '../io/whole-file.ts';
 import { texts, type TypeOf } from './fields.ts';
 import { recordedRun } from './recorded.ts';
+import { ADOPTED, checkIdOf, shortHash } from './saved-names.ts';
 import { type Token, token } from './token.ts';
 
 /** Where a check stood in its JavaScript file. Source text is stored only as hashes, since it may hold a password. */
@@ -94,8 +94,6 @@ export function storeAt(base: string): Store | undefined {
   return { folder: isCustom ? resolve(given) : join(base, '.zabsim', 'regressions'), base, isCustom };
 }
 
-export const shortHash = (value: unknown): string => hash('sha256', JSON.stringify(value)).slice(0, 8);
-
 /** The subfolder of a test. It tells whose file it is if the file is too damaged to say so. */
 export const subfolderOf = ({ file, test }: Pick<SavedOwner, 'file' | 'test'>): string =>
   shortHash([file, test]);
@@ -174,16 +172,6 @@ export function readSavedRun({ content }: SavedFile): SavedRun | Damage {
   const isLater = Number(fields.format) > FORMAT;
   return { damage: isLater ? 'a later Zabsim wrote it' : "it's cut off or damaged" };
 }
-
-const ADOPTED = /\.for-([\da-f]{8})\.yaml$/;
-
-/** Names one check, in a file name. */
-export const checkIdOf = ({ file, test, place: at, inputs, copy }: SavedOwner): string =>
-  shortHash([file, test, at?.call?.text, inputs, copy]);
-
-/** The name that gives an orphaned file to the check or the scenario with this id. */
-export const adoptedPath = (path: string, id: string): string =>
-  `${path.replace(ADOPTED, '.yaml').replace(/\.yaml$/, '')}.for-${id}.yaml`;
 
 /** Returns the path of the file. Throws CannotWrite. */
 export function writeSavedRun(store: Store, owner: SavedOwner, saved: SavedRun): string {

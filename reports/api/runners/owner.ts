@@ -1,4 +1,3 @@
-import { AsyncLocalStorage } from 'node:async_hooks';
 import type { TestEnd } from './test-end.ts';
 import type { VitestTask } from './vitest.ts';
 
@@ -36,6 +35,3 @@ export const realMs = (): number => process.uptime() * 1000;
 /** The limit of a test that starts now. Runners write 0 for no limit. */
 export const timeLimitOf = (lengthMs = 0): TimeLimit | undefined =>
   lengthMs > 0 ? { startMs: realMs(), lengthMs } : undefined;
-
-/** Carries the owner through a test's `await`s and callbacks, under a runner that doesn't do so itself. */
-export const OWNERS = new AsyncLocalStorage<Owner>();

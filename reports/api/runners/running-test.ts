@@ -4,7 +4,8 @@
  */
 import { ownerInJest } from './jest.ts';
 import { ownerInNodeTest } from './node-test.ts';
-import { type Owner, OWNERS } from './owner.ts';
+import { OWNERS } from './context.ts';
+import type { Owner } from './owner.ts';
 import { scriptOwner } from './script.ts';
 import type { TestEnd } from './test-end.ts';
 import { ownerInVitest } from './vitest.ts';

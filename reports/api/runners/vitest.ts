@@ -3,7 +3,8 @@
  * `TestRunner` that Vitest calls before each suite and each attempt at a test.
  */
 import { asError } from '../../../sim/kernel/errors.ts';
-import { type Owner, OWNERS, timeLimitOf } from './owner.ts';
+import { OWNERS } from './context.ts';
+import { type Owner, timeLimitOf } from './owner.ts';
 import { TestEnd } from './test-end.ts';
 
 /** A test, a suite or a file. These are the fields of Vitest's `RunnerTask` that Zabsim uses. */

@@ -2,7 +2,7 @@
  * Lists the calls in a test file, from its text. That shows which tests and checks exist even if only some of them run.
  * It needs only brackets and literals, so it reads JavaScript and TypeScript alike, without the size of a parser.
  */
-import { shortHash } from '../../../scenarios/stored/saved-runs.ts';
+import { shortHash } from '../../../scenarios/stored/saved-names.ts';
 
 export interface Call {
   /** The last word before the parenthesis, such as `assert` in `fc.assert(`. */

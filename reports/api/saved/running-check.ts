@@ -1,5 +1,6 @@
 /** Describes the running check as a saved failure records its owner. */
-import { type Place, type SavedOwner, shortHash, type Store } from '../../../scenarios/stored/saved-runs.ts';
+import { shortHash } from '../../../scenarios/stored/saved-names.ts';
+import type { Place, SavedOwner, Store } from '../../../scenarios/stored/saved-runs.ts';
 import type { ClientFunction } from '../../../sim/user-code/client-function.ts';
 import type { Owner } from '../runners/owner.ts';
 import { callOfCheck, type Frame } from './call-site.ts';

@@ -1,12 +1,8 @@
 /** What a test in JavaScript or Java says about its saved failures. */
 import type { Replay, Sorted } from '../../../scenarios/explain/replay/saved-failures.ts';
 import { normalPath, withSlashes } from '../../../scenarios/io/files.ts';
-import {
-  adoptedPath,
-  checkIdOf,
-  type SavedFile,
-  type SavedOwner,
-} from '../../../scenarios/stored/saved-runs.ts';
+import { adoptedPath, checkIdOf } from '../../../scenarios/stored/saved-names.ts';
+import type { SavedFile, SavedOwner } from '../../../scenarios/stored/saved-runs.ts';
 import { counted } from '../../../sim/kernel/numbers.ts';
 import { printable } from '../layout/display-width.ts';
 import { otherCommand } from '../layout/shell-words.ts';

@@ -1,8 +1,8 @@
 /** Sorts the saved failures for one check, in JavaScript or Java: which it replays, and which it must report. */
 import type { RunPlan } from '../../../sim/model/plan/plan.ts';
 import { CannotWrite } from '../../io/whole-file.ts';
+import { checkIdOf } from '../../stored/saved-names.ts';
 import {
-  checkIdOf,
   type Damage,
   moveSavedRun,
   readSavedRun,

@@ -8,7 +8,7 @@ import { BUILD_ID } from '../../io/build-id.ts';
 import { FILES, type Files } from '../../io/node-files.ts';
 import { hasOwnRepairs, OTHER_SEEDS } from '../../explain/replay/other-seeds.ts';
 import { CUT_SHORT, isCutShort } from '../../stored/cut-short.ts';
-import { adoptedPath, shortHash } from '../../stored/saved-runs.ts';
+import { adoptedPath, shortHash } from '../../stored/saved-names.ts';
 import type { FuzzOutcome } from '../../stored/failures.ts';
 import { runErrorOf } from './campaign-totals.ts';
 import { type EarlierFile, fixedPathOf } from './earlier-files.ts';

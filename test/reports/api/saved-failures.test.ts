@@ -11,7 +11,7 @@ import {
   explain,
   simulate,
 } from '../../../reports/api/index.ts';
-import { OWNERS } from '../../../reports/api/runners/owner.ts';
+import { OWNERS } from '../../../reports/api/runners/context.ts';
 import { runningTest } from '../../../reports/api/runners/running-test.ts';
 import { readSavedRun, savedFilesIn } from '../../../scenarios/stored/saved-runs.ts';
 import { filesIn, newFolder } from '../../support/reports/real-command-line.ts';

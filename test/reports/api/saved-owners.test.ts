@@ -7,7 +7,7 @@ import * as fs from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { OWNERS } from '../../../reports/api/runners/owner.ts';
+import { OWNERS } from '../../../reports/api/runners/context.ts';
 import { TestEnd } from '../../../reports/api/runners/test-end.ts';
 import { filesIn, newFolder } from '../../support/reports/real-command-line.ts';
 

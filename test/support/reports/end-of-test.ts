@@ -1,4 +1,5 @@
-import { type Owner, OWNERS } from '../../../reports/api/runners/owner.ts';
+import { OWNERS } from '../../../reports/api/runners/context.ts';
+import type { Owner } from '../../../reports/api/runners/owner.ts';
 import { TestEnd } from '../../../reports/api/runners/test-end.ts';
 
 /** Runs the body as if it were this other test, which never ends. */

@@ -9,10 +9,10 @@ import {
 } from '../../../../scenarios/explain/replay/saved-failures.ts';
 import { upFrom } from '../../../../scenarios/io/files.ts';
 import { CannotWrite } from '../../../../scenarios/io/whole-file.ts';
+import { shortHash } from '../../../../scenarios/stored/saved-names.ts';
 import {
   type SavedFile,
   type SavedOwner,
-  shortHash,
   type Store,
   storeAt,
   writeSavedRun,

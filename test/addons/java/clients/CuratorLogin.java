@@ -15,13 +15,15 @@ public class CuratorLogin {
 
   public static void main(String[] args) throws Exception {
     CuratorFramework client = CuratorFrameworkFactory.builder()
-        .connectString(args[0])
-        .retryPolicy(new RetryOneTime(100))
-        .authorization("digest", LOGIN.getBytes(StandardCharsets.UTF_8))
-        .build();
+      .connectString(args[0])
+      .retryPolicy(new RetryOneTime(100))
+      .authorization("digest", LOGIN.getBytes(StandardCharsets.UTF_8))
+      .build();
     System.out.println("logging in as " + LOGIN);
     client.start();
-    List<ACL> acl = List.of(new ACL(ZooDefs.Perms.ALL, new Id("digest", DigestAuthenticationProvider.generateDigest(LOGIN))));
+    List<ACL> acl = List.of(
+      new ACL(ZooDefs.Perms.ALL, new Id("digest", DigestAuthenticationProvider.generateDigest(LOGIN)))
+    );
     client.create().withACL(acl).forPath("/own");
     client.setData().forPath("/own");
     throw new AssertionError(LOGIN + " reads its ACL back: " + client.getACL().forPath("/own").equals(acl));
