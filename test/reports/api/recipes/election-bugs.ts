@@ -71,7 +71,8 @@ const latch =
       };
       const look = async (): Promise<void> => {
         const places = await placesIn(zk, '/latch');
-        if (mine === undefined) return;
+        // During a reset, the answer may still list the znode that this client is deleting.
+        if (mine === undefined || (isResetting && flaw === undefined)) return;
         const place = places.indexOf(mine);
         if (place < 0) return reset();
         if (place === 0) {
