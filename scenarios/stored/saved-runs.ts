@@ -19,7 +19,10 @@ import { type Token, token } from './token.ts';
 const place = z.object({
   /** The titles of the enclosing `describe` and `it` calls, as the source has them. */
   titles: texts,
-  /** Only for a generated test name: its words that aren't in the titles, and whether the source has them all. */
+  /**
+   * For a row of an `each`: the words that the row adds to the test name, such as `audit` for `'%s survives'`, and
+   * whether they all appear in the test file.
+   */
   row: z.object({ words: texts, isInSource: z.boolean() }).optional(),
   call: z
     .object({
@@ -86,7 +89,7 @@ export interface Store {
   readonly isCustom: boolean;
 }
 
-/** The store of the package in `base`. Undefined if the user has switched the files off. */
+/** Where the package in the folder `base` keeps its saved failures. Undefined with `ZABSIM_REGRESSIONS=0`. */
 export function storeAt(base: string): Store | undefined {
   const { ZABSIM_REGRESSIONS: given = '' } = process.env;
   if (given === '0') return undefined;
@@ -173,7 +176,7 @@ export function readSavedRun({ content }: SavedFile): SavedRun | Damage {
   return { damage: isLater ? 'a later Zabsim wrote it' : "it's cut off or damaged" };
 }
 
-/** Returns the path of the file. Throws CannotWrite. */
+/** Saves a failure for this owner, and returns the file's path. Throws CannotWrite if the write fails. */
 export function writeSavedRun(store: Store, owner: SavedOwner, saved: SavedRun): string {
   const name = shortHash([checkIdOf(owner), saved.recorded.seed, saved.added, saved.text, saved.others]);
   const path = join(store.folder, subfolderOf(owner), `${name}.yaml`);

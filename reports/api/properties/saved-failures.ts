@@ -33,7 +33,7 @@ import { STRICT_DOUBTS } from '../warnings.ts';
 import { print } from './print.ts';
 import type { RepeatedRun } from './repeated-first.ts';
 
-/** Undefined if the user has switched the files off. Call it once for each check. */
+/** Opens the saved failures of a check. Call it once per check. Returns undefined with `ZABSIM_REGRESSIONS=0`. */
 export function savedFailuresOf(
   test: Owner,
   framesOf: () => readonly Frame[],
@@ -71,7 +71,7 @@ export class SavedFailures {
     this.#old = new OldClaims(check);
   }
 
-  /** Throws if one of the check's files is damaged. */
+  /** Sorts the saved failures into those to replay and those to report. Throws if one to replay is damaged. */
   #sort(): Sorted {
     if (this.#sorted !== undefined) return this.#sorted;
     const check = this.#check;

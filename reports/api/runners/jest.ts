@@ -42,7 +42,7 @@ const OLD_JEST =
 let circus: CircusState | undefined;
 let file: Owner | undefined;
 let testNames: ReadonlySet<string> | undefined;
-/** The latest attempt at each test. */
+/** The owner of each Jest test's runs. A retry replaces it, so nothing carries over from the failed attempt. */
 const attempts = new WeakMap<Test, Owner>();
 
 export function ownerInJest(): Owner | undefined {

@@ -34,7 +34,10 @@ function nextTurn(test: Owner, key: readonly unknown[]): number {
   return turn;
 }
 
-/** Call it once for each check, because it counts them. */
+/**
+ * Identifies the running check by its test file, test name and call site. Call it once per check: it numbers repeated
+ * calls, which is how it tells the iterations of a loop apart.
+ */
 export function runningCheck(
   test: Owner,
   frames: readonly Frame[],

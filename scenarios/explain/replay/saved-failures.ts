@@ -21,7 +21,7 @@ export type Claim =
   | 'own'
   /** The same, and it rewrites the file, because the check was renamed, moved or adopted it. */
   | 'moved'
-  /** It belongs to this check or to one that looks alike. The check replays it, but neither rewrites nor claims it. */
+  /** The saved failure may belong to this check or to a similar one, so the check replays it but doesn't rewrite it. */
   | 'shared'
   /** It belongs to another check of the same test. */
   | 'sibling'

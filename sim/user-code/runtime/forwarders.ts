@@ -63,7 +63,7 @@ export function wrapOnce(holder: object, name: string, wrap: (real: Method) => M
   if (real === undefined || forwarding.reals.has(real)) return;
   const wrapper = wrap(real);
   forwarding.reals.set(wrapper, real);
-  // Node loads some exports with a getter, which has no setter.
+  // Node defines some exports as lazy getters without a setter, so assigning the wrapper fails for those.
   if (!Reflect.set(holder, name, wrapper)) Reflect.defineProperty(holder, name, { value: wrapper });
 }
 

@@ -48,7 +48,7 @@ export class HiddenLogins {
   #ofPlan: PlanLogins | undefined;
   /** The stand-in login for each digest that the code has used. */
   readonly #standIns = new Map<string, string>();
-  /** The code's own text for each id that servers may put into a reply. */
+  /** Maps each stand-in ACL id to the real one, so that a reply such as that of `getACL` shows the client its own. */
   readonly #originals = new Map<string, string>();
   /** The replacement for each secret that a message may quote. */
   readonly #inTexts = new Map<string, string>();

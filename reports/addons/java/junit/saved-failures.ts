@@ -44,7 +44,10 @@ interface Described extends Pick<SavedOwner, 'inputs' | 'turn' | 'copy'> {
   readonly tests: readonly string[];
 }
 
-/** Undefined if the user has switched the files off. The check adds faults to `plan` until `calmFromMs`. */
+/**
+ * Opens the saved failures of a Java check, which adds faults to `plan` until `calmFromMs`. Returns undefined with
+ * `ZABSIM_REGRESSIONS=0`.
+ */
 export function javaFailures(flags: OwnerFlags, plan: RunPlan, calmFromMs: number): JavaFailures | undefined {
   const { type, method, tests, ...turn } = JSON.parse(readFileSync(flags.owner, 'utf8')) as Described;
   const entries = readFileSync(flags.classPath?.replace(/^@/, '') ?? '', 'utf8').split(delimiter);

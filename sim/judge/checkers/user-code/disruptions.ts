@@ -34,7 +34,7 @@ export interface Disruption {
    * with this path, and deleted the new one without having seen it. The value is the zxid that created the new one.
    */
   readonly staleReleaseOf?: Zxid | undefined;
-  /** The process had lost its connection. Unlike a pause, that can't affect a stay that begins after it's back. */
+  /** Marks a lost connection. Unlike a pause, it excuses no overlap if the client reconnected before it entered. */
   readonly isDisconnect?: true;
 }
 

@@ -21,7 +21,7 @@ function membersOf(of: object): readonly string[] {
   return [...new Set([...Object.getOwnPropertyNames(of), ...inherited])];
 }
 
-/** Another name for an object is left out. One for a function isn't, because a run replaces a function by its name. */
+/** Lists the members of a value. It skips aliases of objects, but not of functions, since a run patches by name. */
 function pathsOf(path: string, value: unknown): readonly string[] {
   if (isObject(value) && seen.has(value)) return [];
   seen.add(value);
