@@ -11,8 +11,11 @@ const codeOf = (answer: Promise<unknown>): Promise<number> =>
 const lock = (zk: ZooKeeper) => codeOf(zk.create('/lock', '', constants.ZOO_EPHEMERAL));
 const unlock = (zk: ZooKeeper) => codeOf(zk.delete_('/lock', -1));
 
-/** Runs the clients with a fault in the timeline, and says whether they break `mutual-exclusion`. */
-async function isBroken(clients: Record<string, ClientFunction>, fault: string): Promise<boolean> {
+/** Runs the clients with a fault in the timeline, and returns the evidence if they break `mutual-exclusion`. */
+async function evidenceOf(
+  clients: Record<string, ClientFunction>,
+  fault: string,
+): Promise<string | undefined> {
   const plan = planOf(`
 ensemble: { servers: 3, tickTime: 500ms }
 clients: { ${Object.keys(clients)
@@ -20,8 +23,9 @@ clients: { ${Object.keys(clients)
     .join(', ')} }
 timeline: [{ at: 2500ms, ${fault} }]
 duration: 12s`);
-  const { outcomes } = await simulate(plan, { seed: 1, controls: false, clients });
-  return outcomes.some(({ name, outcome }) => name === 'mutual-exclusion' && outcome === 'failed');
+  const { promises } = await simulate(plan, { seed: 1, controls: false, clients });
+  const broken = promises.find(({ name, kept }) => name === 'mutual-exclusion' && !kept);
+  return broken?.lines?.map(({ text }) => text).join('\n');
 }
 
 /** Takes the lock after `wait`, and works for 2 s. `guard` may return a Promise that ends the work sooner. */
@@ -67,7 +71,9 @@ describe("a third client that deletes the holder's znode after a fault", () => {
     ],
     ['is excused if it has never held the lock', false, deleter({ hasHeld: false }), worker(4000)],
   ])('%s', async (_, expected, ann, ben) => {
-    expect(await isBroken({ ann, ben, cat: worker(5000) }, FAULT)).toBe(expected);
+    expect(await evidenceOf({ ann, ben, cat: worker(5000) }, FAULT)).toEqual(
+      expected ? expect.stringContaining('neither watches nor polls') : undefined,
+    );
   });
 });
 
@@ -83,10 +89,14 @@ describe('a client that enters beside the holder', () => {
     };
 
   it('is not excused by a disconnect that was over before it entered', async () => {
-    expect(await isBroken({ ann: worker(1500), ben: intruder(2800) }, 'disconnect: [ben, all]')).toBe(true);
+    expect(await evidenceOf({ ann: worker(1500), ben: intruder(2800) }, 'disconnect: [ben, all]')).toContain(
+      'neither had anything to learn',
+    );
   });
 
   it('is excused by a pause, which may have come between its check and its entry', async () => {
-    expect(await isBroken({ ann: worker(1500), ben: intruder(2800) }, 'pause: ben, for: 1s')).toBe(false);
+    expect(
+      await evidenceOf({ ann: worker(1500), ben: intruder(2800) }, 'pause: ben, for: 1s'),
+    ).toBeUndefined();
   });
 });

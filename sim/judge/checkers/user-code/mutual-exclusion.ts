@@ -258,7 +258,7 @@ export class MutualExclusion extends CodeChecker {
     const isTooLong = late.excused > allowedOverlap(first, second);
     if (isTooLong && late.forgiven !== undefined) late.forgiven.push(overlap);
     else if (isTooLong) this.#accuse(first, second, { wasExcused: true });
-    else if (this.#isIgnored(overlap)) this.#accuse(first, second);
+    else if (this.#isIgnored(overlap)) this.#accuse(first, second, { wasBypassed: true });
     else if (late.excused > (this.#longest.get(late.section)?.late.excused ?? 0))
       this.#longest.set(late.section, overlap);
   }
@@ -269,7 +269,7 @@ export class MutualExclusion extends CodeChecker {
     );
   }
 
-  #accuse(first: Visit, second: Visit, { wasExcused = false } = {}): void {
+  #accuse(first: Visit, second: Visit, { wasExcused = false, wasBypassed = false } = {}): void {
     this.#section(first.section).isBroken = true;
     const expiredAt = this.#expired.get(first.party);
     const pause = this.#pauses.get(first.party);
@@ -281,6 +281,7 @@ export class MutualExclusion extends CodeChecker {
         second,
         allowed: allowedOverlap(first, second),
         wasExcused,
+        wasBypassed,
         until: this.now,
         stretchedAt: first.stretchedAt,
         pause: pause !== undefined && pause.from >= first.since ? pause : undefined,

@@ -15,24 +15,32 @@ interface SectionOverlap {
   readonly allowed: Micros;
   /** Whether `allowed` applied, because a disruption such as a lost session had hit one of the two clients. */
   readonly wasExcused: boolean;
+  /** Another client changed the holder's znode, and the holder neither watches nor polls it. */
+  readonly wasBypassed: boolean;
   readonly until: Micros;
   /** The last pause of the first client inside the section. `to` is Infinity if the pause has not ended. */
   readonly pause: { readonly from: Micros; readonly to: Micros } | undefined;
-  /** When a session of the first client expired while that client was in the section. */
   /** When the fault `stretch` began to hold up the work of the first client. */
   readonly stretchedAt: Micros | undefined;
+  /** When a session of the first client expired while that client was in the section. */
   readonly expiredAt: Micros | undefined;
 }
 
 const NO_CAUSE =
   '`overlap` does not apply: neither had anything to learn, such as the loss of its session or its connection';
 
+const BYPASSED =
+  "`overlap` does not apply: another client changed the holder's znode, and the holder neither watches nor polls it";
+
 const ifAlwaysShort = (section: string): string =>
   `if it can never take that long, say mayBeShort("${section}")`;
 
 export const sectionOverlap = rule<SectionOverlap>(
   'section-overlap',
-  ({ section, first, second, allowed, wasExcused, until, pause, expiredAt, stretchedAt }, { who, when }) => {
+  (
+    { section, first, second, allowed, wasExcused, wasBypassed, until, pause, expiredAt, stretchedAt },
+    { who, when },
+  ) => {
     const stay = wasExcused
       ? `stayed in it for more than ${clockTime(allowed)}, until ${clockTime(until)}`
       : 'was still in it';
@@ -40,7 +48,7 @@ export const sectionOverlap = rule<SectionOverlap>(
     return [
       `${who(second.party)} entered \`${section}\` ${when(second.since)}`,
       `but ${who(first.party)}, which had entered it ${when(first.since)}, ${stay}`,
-      ...(allowed > 0 && !wasExcused ? [NO_CAUSE] : []),
+      ...(allowed > 0 && !wasExcused ? [wasBypassed ? BYPASSED : NO_CAUSE] : []),
       ...(stretchedAt === undefined || !wasExcused
         ? []
         : [
