@@ -1,5 +1,8 @@
 export const OLDEST = '3.0.0';
-export const NEWEST = '3.9.7';
+/** The newest release that Zabsim knows. A defect that no release has fixed lasts until this one. */
+export const NEWEST = '3.10.0';
+/** The release of a scenario or configuration that names none: the newest of the line that most people run. */
+export const DEFAULT_VERSION = '3.9.7';
 export const NEWEST_3_8 = '3.8.8';
 
 /** The released versions of ZooKeeper that Zabsim knows, oldest first. */
@@ -11,7 +14,8 @@ export const VERSIONS: readonly string[] = [
   ...['3.5.0', '3.5.1', '3.5.2', '3.5.3', '3.5.4', '3.5.5', '3.5.6', '3.5.7', '3.5.8', '3.5.9', '3.5.10'],
   ...['3.6.0', '3.6.1', '3.6.2', '3.6.3', '3.6.4', '3.7.0', '3.7.1', '3.7.2'],
   ...['3.8.0', '3.8.1', '3.8.2', '3.8.3', '3.8.4', '3.8.5', '3.8.6', '3.8.7', NEWEST_3_8],
-  ...['3.9.0', '3.9.1', '3.9.2', '3.9.3', '3.9.4', '3.9.5', '3.9.6', NEWEST],
+  ...['3.9.0', '3.9.1', '3.9.2', '3.9.3', '3.9.4', '3.9.5', '3.9.6', DEFAULT_VERSION],
+  NEWEST,
 ];
 
 /**

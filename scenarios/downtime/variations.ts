@@ -1,6 +1,6 @@
 /** The settings that may decide how long clients wait, and the other value with which each of them is tested. */
 import { versionIn } from '../../protocol/release/release.ts';
-import { compareVersions, NEWEST } from '../../protocol/release/versions.ts';
+import { compareVersions, DEFAULT_VERSION } from '../../protocol/release/versions.ts';
 import { definitionOf } from '../../protocol/settings.ts';
 import type { RunPlan } from '../../sim/model/plan/plan.ts';
 import { OTHER_SETTINGS } from '../explain/experiments/other-settings.ts';
@@ -18,7 +18,7 @@ export interface SettingVariation {
 export function variationsFor(plan: RunPlan, hasReturned: boolean): readonly (readonly SettingVariation[])[] {
   const half = (setting: Setting): SettingVariation => ({ setting, factor: 0.5 });
   const { since } = definitionOf('maxNotificationInterval').inZooKeeper;
-  const hasInterval = compareVersions(versionIn(plan.release) ?? NEWEST, since) >= 0;
+  const hasInterval = compareVersions(versionIn(plan.release) ?? DEFAULT_VERSION, since) >= 0;
   const ofData: readonly SettingVariation[] =
     plan.data === undefined && hasReturned ? [] : [{ setting: 'initLimit', factor: 8 }];
   return [

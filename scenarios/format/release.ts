@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { ISSUES, newerReleaseText, releaseNamed, REPAIRED } from '../../protocol/release/release.ts';
-import { nearestVersion, NEWEST } from '../../protocol/release/versions.ts';
+import { nearestVersion, DEFAULT_VERSION } from '../../protocol/release/versions.ts';
 import { nearestWord } from '../../sim/kernel/nearest-word.ts';
 import { currentRelease } from '../stored/names.ts';
 import type { SourceLocation } from './source-location.ts';
@@ -41,5 +41,5 @@ export const releaseNamedIn = ({ release, ensemble }: Written): string | undefin
 /** The release of a scenario that names none. */
 export function impliedRelease({ history }: Written, deployed: string | undefined): string {
   const defect = history !== undefined && ISSUES.includes(history.issue) ? history.issue : undefined;
-  return deployed ?? defect ?? NEWEST;
+  return deployed ?? defect ?? DEFAULT_VERSION;
 }

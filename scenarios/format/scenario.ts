@@ -6,7 +6,7 @@ import { z } from 'zod';
 import type { EnsembleConfig } from '../../protocol/config.ts';
 import { ISSUES, versionIn, REPAIRED } from '../../protocol/release/release.ts';
 import { UNSIMULATED_DEFECTS } from '../../protocol/release/unsimulated-defects.ts';
-import { NEWEST, VERSIONS } from '../../protocol/release/versions.ts';
+import { DEFAULT_VERSION, VERSIONS } from '../../protocol/release/versions.ts';
 import { EXPECTABLE_PROMISES } from '../../sim/judge/checkers/promise-names.ts';
 import type { ClientPlan } from '../../sim/model/plan/client-plan.ts';
 import { MAX_INSPECTIONS, type RunPlan, UNNAMED } from '../../sim/model/plan/plan.ts';
@@ -68,7 +68,7 @@ export const scenarioSchema = z
     release: release
       .optional()
       .describe(
-        `The version of ZooKeeper that servers and clients run, single defects to simulate, or \`repaired\`. The default is ${NEWEST}.`,
+        `The version of ZooKeeper that servers and clients run, single defects to simulate, or \`repaired\`. The default is ${DEFAULT_VERSION}.`,
       ),
     firstLeader,
     ...environmentKeys,

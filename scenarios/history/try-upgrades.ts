@@ -1,6 +1,6 @@
 /** Runs a failure on later releases, so that a report advises only an upgrade that was seen to help. */
 import { factsOf, settingFor, versionIn, versionsWith } from '../../protocol/release/release.ts';
-import { compareVersions, NEWEST } from '../../protocol/release/versions.ts';
+import { compareVersions, DEFAULT_VERSION, NEWEST } from '../../protocol/release/versions.ts';
 import { orElse } from '../../sim/kernel/errors.ts';
 import { knownRelease } from '../../sim/model/plan/plan-release.ts';
 import type { PlannedRun, RunPlan } from '../../sim/model/plan/plan.ts';
@@ -123,8 +123,8 @@ function candidatesFor(plan: RunPlan, brokenBy: BrokenBy): readonly string[] {
   if (defects.some(harmsUpgrades) && changesRelease(plan)) return [];
   const versions = releasesOf(plan)
     .filter(({ name, owner }) => isAffected(name, owner, defects))
-    .map(({ name }) => versionIn(name) ?? NEWEST);
-  const present = versions.toSorted(compareVersions).at(-1) ?? NEWEST;
+    .map(({ name }) => versionIn(name) ?? DEFAULT_VERSION);
+  const present = versions.toSorted(compareVersions).at(-1) ?? DEFAULT_VERSION;
   const later = upgradeCandidates(brokenBy, present).filter((one) => compareVersions(one, present) > 0);
   // A release may have a defect only because its name adds the issue. Without a version, it is the newest one.
   return later.length === 0 && avoids(NEWEST, brokenBy) ? [NEWEST] : later;

@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import { z } from 'zod';
 import { REPAIRED } from '../../protocol/release/release.ts';
-import { NEWEST } from '../../protocol/release/versions.ts';
+import { DEFAULT_VERSION } from '../../protocol/release/versions.ts';
 import type { Sharded } from '../fuzz/campaign/shard.ts';
 import type { Target } from '../fuzz/campaign/stored-fields.ts';
 import { STRATEGIES } from '../fuzz/strategies.ts';
@@ -95,4 +95,4 @@ export const scenarioHashOf = (text: string): string =>
  * the repaired model.
  */
 export const formerHashOf = ({ release, draws }: FuzzedScenario): string | undefined =>
-  release === NEWEST ? repairedHashOf(draws.text) : undefined;
+  release === DEFAULT_VERSION ? repairedHashOf(draws.text) : undefined;

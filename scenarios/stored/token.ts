@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { REPAIRED } from '../../protocol/release/release.ts';
-import { NEWEST } from '../../protocol/release/versions.ts';
+import { DEFAULT_VERSION } from '../../protocol/release/versions.ts';
 import type { RecordedPlan, RunPlan } from '../../sim/model/plan/plan.ts';
 import { pastedToken } from '../explain/replay/pasted-token.ts';
 import { unpackToken } from '../explain/replay/token.ts';
@@ -62,7 +62,11 @@ export function readToken(word: string): Token {
  * scenario that named no release ran on the repaired model. A plan alone does not tell whether its release is named, so
  * by default the newest one counts as not named.
  */
-export const onRecordedRelease = (plan: RunPlan, token: Token, isNamed = plan.release !== NEWEST): RunPlan =>
+export const onRecordedRelease = (
+  plan: RunPlan,
+  token: Token,
+  isNamed = plan.release !== DEFAULT_VERSION,
+): RunPlan =>
   withRecordedSteps(
     token.ownRelease === undefined
       ? { ...plan, cpu: undefined, ...(!isNamed && { release: REPAIRED }) }

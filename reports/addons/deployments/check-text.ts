@@ -1,6 +1,6 @@
 /** What `zabsim check` prints for a Compose file or a manifest. */
 import { newerReleaseText } from '../../../protocol/release/release.ts';
-import { NEWEST } from '../../../protocol/release/versions.ts';
+import { DEFAULT_VERSION } from '../../../protocol/release/versions.ts';
 import type { Deployment } from '../../../scenarios/addons/deployments/read/deployment.ts';
 import { FORMS } from '../../../scenarios/addons/deployments/read/forms.ts';
 import { knownId, mebibytes } from '../../../scenarios/addons/deployments/read/findings.ts';
@@ -34,7 +34,7 @@ export function deploymentText(name: string, checked: CheckedZooCfg, deployment:
   }
   const isAccepted = !('error' in zookeeper) && files !== undefined && config !== undefined;
   if (isAccepted && conflicts.length > 0) return `${start} whose members cannot all run: see the errors.\n`;
-  const isReleaseUnknown = deployment.servers[0]?.release === undefined && version === NEWEST;
+  const isReleaseUnknown = deployment.servers[0]?.release === undefined && version === DEFAULT_VERSION;
   return checkedFileText(name, checked, {
     isReleaseUnknown,
     expectedLoss: deployment.isForDevelopment ? 'noLastingVolume' : undefined,
@@ -98,7 +98,9 @@ function containerLines(deployment: Deployment, isReleaseUnknown: boolean): read
     ]),
     ...new Set(deployment.servers.flatMap(({ release }) => newerReleaseText(release)?.concat('.') ?? [])),
     ...(isReleaseUnknown
-      ? [`The file does not tell the release, so it was read as ${NEWEST} does. --release names another.`]
+      ? [
+          `The file does not tell the release, so it was read as ${DEFAULT_VERSION} does. --release names another.`,
+        ]
       : []),
   ];
 }

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { REPAIRED } from '../../../protocol/release/release.ts';
-import { NEWEST, VERSIONS } from '../../../protocol/release/versions.ts';
+import { DEFAULT_VERSION, VERSIONS } from '../../../protocol/release/versions.ts';
 import type * as EditorBundle from '../editor/editor.ts';
 import type { Mark } from '../editor/editor.ts';
 import { unpack } from '../model/packed.ts';
@@ -63,7 +63,7 @@ function Releases({
   state: DraftState;
   onChange: (release: string) => void;
 }): JSX.Element {
-  const { release = NEWEST, isRecording } = state;
+  const { release = DEFAULT_VERSION, isRecording } = state;
   const names = new Set([
     ...(VERSIONS.includes(release) ? [] : [release]),
     REPAIRED,

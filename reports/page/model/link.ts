@@ -1,5 +1,5 @@
 import { REPAIRED } from '../../../protocol/release/release.ts';
-import { NEWEST } from '../../../protocol/release/versions.ts';
+import { DEFAULT_VERSION } from '../../../protocol/release/versions.ts';
 import { CRC_START, crcString, crcValue } from '../../../protocol/database/crc32.ts';
 import { linkFieldsIn } from '../../../scenarios/stored/link.ts';
 import type { RunRequest } from '../run-request.ts';
@@ -19,7 +19,7 @@ export async function writeLink({ request, moment, axis, visible }: PageLink): P
   const { scenario, text, seed, release, faults } = request;
   const fields = new URLSearchParams({ scenario, seed });
   if (release !== undefined) fields.set('release', release);
-  else fields.set('default', request.defaultRelease ?? NEWEST);
+  else fields.set('default', request.defaultRelease ?? DEFAULT_VERSION);
   if (request.isStrict) fields.set('strict', '1');
   if (request.isEdited) fields.set('edited', '1');
   for (const fault of faults) fields.append('fault', fault);

@@ -5,7 +5,7 @@ import {
   REPAIRED,
   versionIn,
 } from '../../../protocol/release/release.ts';
-import { NEWEST } from '../../../protocol/release/versions.ts';
+import { DEFAULT_VERSION } from '../../../protocol/release/versions.ts';
 import { listed } from '../../../sim/kernel/numbers.ts';
 import { releasesIn } from '../../../sim/model/plan/plan-release.ts';
 import type { RunPlan } from '../../../sim/model/plan/plan.ts';
@@ -28,7 +28,7 @@ export function releaseText(release = REPAIRED): string {
   const version = parts.find((part) => !part.startsWith('-') && versionIn(part) !== undefined);
   if (version === undefined)
     return added.length === 0
-      ? `the repaired model (ZooKeeper ${NEWEST} without its known defects)`
+      ? `the repaired model (ZooKeeper ${DEFAULT_VERSION} without its known defects)`
       : `the repaired model with ${listed(added)}`;
   return [
     `ZooKeeper ${releaseName(version)} with its known defects`,

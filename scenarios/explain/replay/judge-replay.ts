@@ -1,7 +1,7 @@
 /** Decides what the replay of a token, of a failure file or of a tape has shown. */
 import { isDeepStrictEqual } from 'node:util';
 import type { BehaviourName } from '../../../protocol/release/behaviours.ts';
-import { NEWEST } from '../../../protocol/release/versions.ts';
+import { DEFAULT_VERSION } from '../../../protocol/release/versions.ts';
 import type { RecordedPlan, RecordedServers, RunPlan } from '../../../sim/model/plan/plan.ts';
 import type { WhatIf } from '../../../sim/run/service-run.ts';
 import type { BrokenBy, PromiseResult, RunResult } from '../../../sim/model/trace/result.ts';
@@ -192,7 +192,7 @@ async function judgeNewest(
   control: Control,
 ): Promise<ReplayOutcome | undefined> {
   const { plan, recorded } = replay;
-  const onNewest = { ...replay, plan: { ...plan, release: NEWEST } };
+  const onNewest = { ...replay, plan: { ...plan, release: DEFAULT_VERSION } };
   const runs = await runUntilFailure(onNewest, [recorded.seed, ...OTHER_SEEDS], control);
   if (runs === undefined) return { kind: 'interrupted', promise };
   if (runs.failed === undefined) return undefined;
@@ -216,10 +216,10 @@ export async function defectsOfNewest(
     );
     return result && { promises: asPromises(result, failure), asked };
   };
-  const newest = { ...plan, release: NEWEST };
+  const newest = { ...plan, release: DEFAULT_VERSION };
   const { promises = [] } = (await run({ plan: newest })) ?? {};
   const search = await driveAsync(explainBrokenPromises({ plan: newest, seed, promises }), run);
-  return { release: NEWEST, defects: [], ...search?.found[0]?.brokenBy };
+  return { release: DEFAULT_VERSION, defects: [], ...search?.found[0]?.brokenBy };
 }
 
 /** The search for responsible defects knows only promises, so a missed expectation takes that form. */

@@ -1,4 +1,4 @@
-import { compareVersions, NEWEST } from '../../../protocol/release/versions.ts';
+import { compareVersions, DEFAULT_VERSION } from '../../../protocol/release/versions.ts';
 
 /** The features and checks of QuorumPeerConfig that depend on the release. */
 export interface Rules {
@@ -16,7 +16,7 @@ export interface Rules {
   readonly anyPort: boolean;
 }
 
-export function rulesOf(version = NEWEST): Rules {
+export function rulesOf(version = DEFAULT_VERSION): Rules {
   const since = (first: string): boolean => compareVersions(version, first) >= 0;
   return {
     version,

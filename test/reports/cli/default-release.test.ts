@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { NEWEST } from '../../../protocol/release/versions.ts';
+import { DEFAULT_VERSION } from '../../../protocol/release/versions.ts';
 import { planAt, runSimulation, simulate, writeScenario } from '../../../reports/api/index.ts';
 import { repeatedPlan } from '../../../reports/api/matchers/repeat-token.ts';
 import { requestedPlan } from '../../../reports/page/engine/plan.ts';
@@ -49,8 +49,8 @@ const replayOf = ({ replay }: Record<string, unknown>) => jsonOf(String(replay).
 
 describe('the release of a run', () => {
   it.each([
-    ['quiet.yaml', NEWEST],
-    ['quiet.yaml --config zoo.cfg', NEWEST],
+    ['quiet.yaml', DEFAULT_VERSION],
+    ['quiet.yaml --config zoo.cfg', DEFAULT_VERSION],
     ['quiet.yaml --config compose.yaml', '3.8.4'],
     ['deployed.yaml', '3.8.4'],
     ['named.yaml --config compose.yaml', '3.6.3'],
@@ -63,14 +63,14 @@ describe('the release of a run', () => {
   });
 
   it('is the newest one in the API too', () => {
-    expect(simulate('first').release).toBe(NEWEST);
+    expect(simulate('first').release).toBe(DEFAULT_VERSION);
   });
 
   it.each([
     ['quiet.yaml', ''],
     ['quiet.yaml', ' --release repaired'],
-    ['named.yaml', ` --release ${NEWEST}`],
-    ['quiet.yaml --config compose.yaml', ` --release ${NEWEST}`],
+    ['named.yaml', ` --release ${DEFAULT_VERSION}`],
+    ['quiet.yaml --config compose.yaml', ` --release ${DEFAULT_VERSION}`],
   ])('is in the printed command only if `%s` needs the option%s', async (words, option) => {
     const { stdout } = await run(`run ${words} --seed 1${option}`);
     expect(stdout).toContain(`npx zabsim view ${words} --seed 1${option}  #`);
@@ -78,7 +78,7 @@ describe('the release of a run', () => {
 
   it('is named in each file that Zabsim writes', () => {
     const plan = planOfText(QUIET);
-    expect(writeScenario(plan)).toContain(`\nrelease: ${NEWEST}\n`);
+    expect(writeScenario(plan)).toContain(`\nrelease: ${DEFAULT_VERSION}\n`);
     expect(writeScenario({ ...plan, release: undefined })).toContain('\nrelease: repaired\n');
   });
 });
@@ -122,7 +122,9 @@ describe('what Zabsim 0.7.0 has stored without a release stays on the repaired m
   it('the token of a property', () => {
     const [around, old] = [planOfText(QUIET), readToken(TOKEN)];
     expect(repeatedPlan(old, around)).toMatchObject({ plan: { release: 'repaired' } });
-    expect(repeatedPlan({ ...old, ownRelease: NEWEST }, around)).toMatchObject({ plan: { release: NEWEST } });
+    expect(repeatedPlan({ ...old, ownRelease: DEFAULT_VERSION }, around)).toMatchObject({
+      plan: { release: DEFAULT_VERSION },
+    });
   });
 
   it('a tape', () => {
@@ -145,7 +147,7 @@ describe('what Zabsim 0.7.0 has stored without a release stays on the repaired m
 
   it('the failure of a campaign, which the next one runs again', async () => {
     expect(await jsonOf('fuzz mine.yaml --failures failures --seed 1 --runs 1 --jobs 1')).toMatchObject({
-      around: { release: NEWEST },
+      around: { release: DEFAULT_VERSION },
       remembered: [{ file: FAILURE, state: 'failing' }],
     });
   });
@@ -164,12 +166,15 @@ describe('what Zabsim 0.7.0 has stored without a release stays on the repaired m
 describe('what Zabsim stores today keeps its release:', () => {
   it('a token', async () => {
     const failed = await jsonOf('run mine.yaml --seed 1 --no-causes');
-    expect(await replayOf(failed)).toMatchObject({ release: NEWEST, fingerprint: failed.fingerprint });
+    expect(await replayOf(failed)).toMatchObject({
+      release: DEFAULT_VERSION,
+      fingerprint: failed.fingerprint,
+    });
   });
 
   it('a link', async () => {
     const link = await readLink(await writeLink({ request: { scenario: 'first', seed: '1', faults: [] } }));
-    expect(requestedPlan(defined(link, 'a link').request).release).toBe(NEWEST);
+    expect(requestedPlan(defined(link, 'a link').request).release).toBe(DEFAULT_VERSION);
   });
 
   it('a journal', async () => {

@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { NEWEST } from '../../../protocol/release/versions.ts';
+import { DEFAULT_VERSION } from '../../../protocol/release/versions.ts';
 import { loadText } from '../../../scenarios/format/loader.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
 import { libraryPlan } from '../../support/scenarios/library-plan.ts';
@@ -36,7 +36,9 @@ timeline:
 duration: 35s`,
     );
     if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
-    const { outages, latency } = runSimulation({ ...loaded.plan, release: NEWEST }, '1', { slices: false });
+    const { outages, latency } = runSimulation({ ...loaded.plan, release: DEFAULT_VERSION }, '1', {
+      slices: false,
+    });
     expect(outages).not.toEqual([]);
     expect(runSimulation(loaded.plan, '1')).toMatchObject({ outages, latency });
   });

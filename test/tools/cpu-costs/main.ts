@@ -8,7 +8,7 @@
 import { fsyncSync, mkdtempSync, openSync, rmSync, writeSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { NEWEST } from '../../../protocol/release/versions.ts';
+import { DEFAULT_VERSION } from '../../../protocol/release/versions.ts';
 import { Cache } from '../../../sim/addons/java/jvm/cache.ts';
 import { findJars } from '../../../sim/addons/java/servers/installation.ts';
 import { sum } from '../../../sim/kernel/numbers.ts';
@@ -32,7 +32,7 @@ interface Measured {
   readonly simulated: readonly Units[];
 }
 
-const [mode = 'check', release = NEWEST] = process.argv.slice(2);
+const [mode = 'check', release = DEFAULT_VERSION] = process.argv.slice(2);
 const folder = mkdtempSync(join(tmpdir(), 'zabsim-costs-'));
 
 const totalOf = (servers: readonly ThreadTimes[] = []): number => sum(servers, ({ all }) => all);

@@ -1,5 +1,5 @@
 /** What all commands with `--real` do first: they open the servers, and load the scenarios for them. */
-import { NEWEST } from '../../../../protocol/release/versions.ts';
+import { DEFAULT_VERSION } from '../../../../protocol/release/versions.ts';
 import { exactName, versionIn } from '../../../../protocol/release/release.ts';
 import { BadInput, UsageError } from '../../../../scenarios/io/errors.ts';
 import type { RunRequest } from '../../../../scenarios/io/run-to-end.ts';
@@ -156,7 +156,7 @@ export function releaseNote({ scenario, plan }: RunRequest, servers: RealServers
       : `${printable(`note: ${withShortTokens(scenario)} names the release ${named}, but runs as ${real}, which the real servers have`)}\n`;
   const ofRestarts = otherReleasesIn(plan).map((name) => note(name, releases[jarFor(name, releases)]));
   // A scenario that names no version has the newest one, or else the repaired model.
-  const named = [NEWEST, undefined].includes(versionIn(plan.release)) ? undefined : plan.release;
+  const named = [DEFAULT_VERSION, undefined].includes(versionIn(plan.release)) ? undefined : plan.release;
   return [note(named, servers.release), ...ofRestarts].join('');
 }
 

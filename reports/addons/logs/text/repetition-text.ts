@@ -1,4 +1,4 @@
-import { NEWEST } from '../../../../protocol/release/versions.ts';
+import { DEFAULT_VERSION } from '../../../../protocol/release/versions.ts';
 import { counted, duration, listed } from '../../../../sim/kernel/numbers.ts';
 import { causeLines } from '../../../text/history/broken-by-text.ts';
 import type { TextStyle } from '../../../text/layout/colours.ts';
@@ -97,9 +97,9 @@ function lossText({ asItWas: { broken, atRisk }, release, seeds, matchesLogs }: 
   const runs = counted(seeds, 'run');
   const risks = [...RISKS].flatMap(([name, text]) => (name in broken ? [`in ${broken[name]}, ${text}`] : []));
   if (atRisk > 0)
-    return `Data was at risk in ${atRisk} of ${runs} with ${release ?? NEWEST}: ${risks.join('; ')}. That need not be a loss on all servers, and it does not say that it happened to you.`;
+    return `Data was at risk in ${atRisk} of ${runs} with ${release ?? DEFAULT_VERSION}: ${risks.join('; ')}. That need not be a loss on all servers, and it does not say that it happened to you.`;
   if (release === undefined)
-    return `Unknown, because the logs name no release that Zabsim knows; give yours with --release. With ${NEWEST}, no committed write was lost in ${runs}.`;
+    return `Unknown, because the logs name no release that Zabsim knows; give yours with --release. With ${DEFAULT_VERSION}, no committed write was lost in ${runs}.`;
   return `No committed write was lost in ${runs} with the known defects of ${release}. That is no proof: a rare race needs more seeds.`;
 }
 

@@ -3,7 +3,7 @@ import { difference } from 'es-toolkit/array';
 import { configText, type EnsembleConfig, type ServerSpec } from '../../../../protocol/config.ts';
 import type { Sid } from '../../../../protocol/ids.ts';
 import { versionIn } from '../../../../protocol/release/release.ts';
-import { compareVersions, NEWEST } from '../../../../protocol/release/versions.ts';
+import { compareVersions, DEFAULT_VERSION } from '../../../../protocol/release/versions.ts';
 import { changesMembers, changeTo, withMembers } from '../../../../sim/model/catalogues/zoo-cfg-change.ts';
 import { groupBy } from '../../../../sim/kernel/groups.ts';
 import { survivalOf } from '../../../format/zoo-cfg/survival.ts';
@@ -206,7 +206,7 @@ function inTurn(change: Change, pace: Pace): readonly ProcedureStep[] {
 
 /** Only these releases can be told to start with txn logs and no snapshot, as 3.4 does. */
 export const needsSnapshot = (release: string | undefined): boolean =>
-  compareVersions(versionIn(release) ?? NEWEST, '3.5.6') >= 0;
+  compareVersions(versionIn(release) ?? DEFAULT_VERSION, '3.5.6') >= 0;
 
 /**
  * A server follows no leader that its file lacks. So those that leave are stopped first, or, if the quorum still needs

@@ -2,7 +2,12 @@
 import { isStandalone, type ServerSpec } from '../../../../protocol/config.ts';
 import { createVerifier } from '../../../../protocol/quorum.ts';
 import { versionIn } from '../../../../protocol/release/release.ts';
-import { compareVersions, isNewerThanKnown, lineOf, NEWEST } from '../../../../protocol/release/versions.ts';
+import {
+  compareVersions,
+  isNewerThanKnown,
+  lineOf,
+  DEFAULT_VERSION,
+} from '../../../../protocol/release/versions.ts';
 import { idOf, listedServers, mountOf } from '../read/findings.ts';
 import { isKind } from '../read/objects.ts';
 import { type Problem, toProblem } from '../../../io/problem.ts';
@@ -235,7 +240,7 @@ function foldersOf(version: Version): readonly [snapshots: string, logs: string]
 
 /** FileTxnSnapLog.checkSnapDir exists since 3.4.12 and 3.5.4. */
 function checksFolders({ release }: Version): boolean {
-  const version = versionIn(release) ?? NEWEST;
+  const version = versionIn(release) ?? DEFAULT_VERSION;
   return compareVersions(version, lineOf(version) === '3.5' ? '3.5.4' : '3.4.12') >= 0;
 }
 

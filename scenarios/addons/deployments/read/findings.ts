@@ -1,5 +1,5 @@
 /** Finds what lets the servers of a deployment start, and yet run out of memory, lose their data or lack a quorum. */
-import { NEWEST } from '../../../../protocol/release/versions.ts';
+import { DEFAULT_VERSION } from '../../../../protocol/release/versions.ts';
 import { cutList, grouped, listed } from '../../../../sim/kernel/numbers.ts';
 import { type Problem, toProblem } from '../../../io/problem.ts';
 import { risk } from '../../../format/zoo-cfg/risks.ts';
@@ -86,7 +86,7 @@ function foldersOfNode(server: DeployedServer): readonly Problem[] {
 
 /** The default heap of an image is only a maximum, which a small ensemble may never reach. */
 function heapAboveLimit(server: DeployedServer): readonly Problem[] {
-  const { heap, image, release = NEWEST } = server;
+  const { heap, image, release = DEFAULT_VERSION } = server;
   const { memoryLimit } = server.container;
   if (heap === undefined || memoryLimit === undefined || heap.bytes < memoryLimit.bytes) return [];
   const [wanted, limit] = [heap, memoryLimit].map(({ bytes }) => grouped(mebibytes(bytes)));

@@ -1,6 +1,6 @@
 /** Works out what a probe meets at each port of a server's container. */
 import { hostIn } from '../../../../protocol/config.ts';
-import { compareVersions, NEWEST } from '../../../../protocol/release/versions.ts';
+import { compareVersions, DEFAULT_VERSION } from '../../../../protocol/release/versions.ts';
 import { isLoopback, isWildcard } from '../../../format/zoo-cfg/addresses.ts';
 import { dropsWithoutQuorum } from '../../../format/zoo-cfg/known-defects.ts';
 import { type OwnFile, propertyOf } from '../../../format/zoo-cfg/own-file.ts';
@@ -94,7 +94,8 @@ const adminSetting = (server: DeployedServer, key: AdminKey): string | undefined
 /** Bitnami's newer builds switch the AdminServer off, and bind it to 127.0.0.1. A tag does not tell its build. */
 const isBitnami = (server: DeployedServer): boolean => variableFor(server, 'enableServer').startsWith('ZOO_');
 
-const isTooOld = ({ release = NEWEST }: DeployedServer): boolean => compareVersions(release, '3.5.0') < 0;
+const isTooOld = ({ release = DEFAULT_VERSION }: DeployedServer): boolean =>
+  compareVersions(release, '3.5.0') < 0;
 
 /** Undefined unless the file shows that the AdminServer runs, with its commands at the usual path. */
 export function adminPortOf(server: DeployedServer): string | undefined {

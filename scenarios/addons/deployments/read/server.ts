@@ -1,5 +1,5 @@
 /** Derives the settings with which the server in a container starts. Nothing is executed. */
-import { NEWEST } from '../../../../protocol/release/versions.ts';
+import { DEFAULT_VERSION } from '../../../../protocol/release/versions.ts';
 import { type Problem, toProblem } from '../../../io/problem.ts';
 import type { Place } from '../../../format/zoo-cfg/own-file.ts';
 import { asRead, linesWithoutSecrets, withoutSecrets } from '../../../format/zoo-cfg/secrets.ts';
@@ -100,7 +100,7 @@ export function serverWith(
   const own = container.files.get(mounted ?? '');
   const variables = variablesOf(container);
   const { valueOf, unread, uncertain } = variables;
-  const assumed = version ?? release ?? NEWEST;
+  const assumed = version ?? release ?? DEFAULT_VERSION;
   const given = statedLines ?? (own && linesOf(own));
   const { made, untold, ...members } =
     maker && !given ? madeLines(container, maker, assumed, variables) : NO_LINES;

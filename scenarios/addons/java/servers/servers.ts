@@ -1,7 +1,7 @@
 /** Finds the real ZooKeeper of a command, and decides which scenarios it can carry out. */
 import { assert, defined } from '../../../../protocol/assert.ts';
 import { exactName } from '../../../../protocol/release/release.ts';
-import { nearestVersion, NEWEST, versionNamed } from '../../../../protocol/release/versions.ts';
+import { nearestVersion, DEFAULT_VERSION, versionNamed } from '../../../../protocol/release/versions.ts';
 import { Cache } from '../../../../sim/addons/java/jvm/cache.ts';
 import type { RunPlan } from '../../../../sim/model/plan/plan.ts';
 import { realRefusals } from '../../../../sim/addons/java/plan/real-refusals.ts';
@@ -69,7 +69,7 @@ export async function withRealServers<Result>(
       // Of several builds of one release, only the first ever runs.
       for (const number of new Set(runner.releases)) {
         const first = defined(jars[runner.releases.indexOf(number)], `the jars of ${number}`);
-        const release = versionNamed(number) ?? nearestVersion(number) ?? NEWEST;
+        const release = versionNamed(number) ?? nearestVersion(number) ?? DEFAULT_VERSION;
         await checkFit(runner, { jars: first, release }, folder, signal);
       }
       return await work(servers);
@@ -91,8 +91,8 @@ export function hostOf(servers: RealServers): LockstepHost {
 
 export function serversOf(runner: RealServers['runner'], options: ServerOptions = {}): RealServers {
   const release = defined(runner.releases[0], 'the release of the ensemble');
-  const simulatedReleases = runner.releases.map((one) => nearestVersion(one) ?? NEWEST);
-  const [simulatedRelease = NEWEST] = simulatedReleases;
+  const simulatedReleases = runner.releases.map((one) => nearestVersion(one) ?? DEFAULT_VERSION);
+  const [simulatedRelease = DEFAULT_VERSION] = simulatedReleases;
   if (options.release !== undefined && exactName(options.release) !== exactName(release))
     throw new UsageError(
       `--release ${options.release}: the real servers are ZooKeeper ${release}, and the simulator runs the same release; leave --release out, or give that release with --zookeeper`,
@@ -115,7 +115,7 @@ export const otherReleasesIn = ({ serverReleases = [], timeline }: RunPlan): rea
 export function refusalsOf(scenario: string, plan: RunPlan, servers?: RealServers): readonly Problem[] {
   const releases =
     servers === undefined
-      ? [NEWEST, ...otherReleasesIn(plan).flatMap((name) => versionNamed(name) ?? [])]
+      ? [DEFAULT_VERSION, ...otherReleasesIn(plan).flatMap((name) => versionNamed(name) ?? [])]
       : [...new Set([...servers.simulatedReleases, ...servers.runner.releases])];
   const refusals = realRefusals(
     { ...plan, release: releases[0] },

@@ -1,5 +1,5 @@
 /** The symptoms of clients: what single lines show, whatever the library. */
-import { NEWEST } from '../../../../protocol/release/versions.ts';
+import { DEFAULT_VERSION } from '../../../../protocol/release/versions.ts';
 import type { CauseId } from '../../../../sim/model/catalogues/causes.ts';
 import { fitted } from '../symptoms/advice.ts';
 import { ALLOW_DIGEST } from '../symptoms/rows/security.ts';
@@ -203,7 +203,7 @@ export const adviceOn = (
   { library, release }: Pick<Session, 'library' | 'release'>,
 ): string =>
   ['kazoo', 'c', 'go'].includes(library)
-    ? fitted(FAILURES[id].advice, { release: NEWEST, kinds: [library] })
+    ? fitted(FAILURES[id].advice, { release: DEFAULT_VERSION, kinds: [library] })
     : fitted(FAILURES[id].advice, { release, kinds: ['java'] });
 
 export const failureIn = (error: string): FailureId | undefined =>

@@ -1,5 +1,5 @@
 /** Writes what happened to a session as a scenario, in which the same happens to the first session of any program. */
-import { NEWEST } from '../../../../protocol/release/versions.ts';
+import { DEFAULT_VERSION } from '../../../../protocol/release/versions.ts';
 import { DEFAULT_SESSION_MS } from '../../../../sim/model/plan/new-client.ts';
 import type { RunPlan } from '../../../../sim/model/plan/plan.ts';
 import { timeText } from '../../../../sim/kernel/quantities.ts';
@@ -90,7 +90,7 @@ export async function repeatSession(
     name: 'session',
     description: `The fate of a real session: ${story}.`,
     generated: true,
-    release: NEWEST,
+    release: DEFAULT_VERSION,
     ensemble: {
       servers: Array.from({ length: size }, (_, index) => `zk${index + 1}`),
       ...{ tickTime: timeText(TICK_MS), minSessionTimeout: timeout, maxSessionTimeout: timeout },

@@ -6,7 +6,7 @@
 import { pick } from 'es-toolkit/object';
 import type { EnsembleConfig } from '../../../../protocol/config.ts';
 import { MAX_SERVERS, type Sid, sid as toSid } from '../../../../protocol/ids.ts';
-import { nearestVersion, NEWEST, versionNamed } from '../../../../protocol/release/versions.ts';
+import { nearestVersion, DEFAULT_VERSION, versionNamed } from '../../../../protocol/release/versions.ts';
 import {
   defaultOf,
   definitionOf,
@@ -74,7 +74,7 @@ export function planOf(
     name: 'outage',
     description: descriptionOf(episode),
     generated: true,
-    release: change?.release ?? release ?? NEWEST,
+    release: change?.release ?? release ?? DEFAULT_VERSION,
     ensemble: {
       servers,
       ...Object.fromEntries(changedIn(settings).map((name) => [fileKey(name), settingText(name, settings)])),

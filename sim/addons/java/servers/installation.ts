@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { delimiter, join, resolve } from 'node:path';
-import { NEWEST } from '../../../../protocol/release/versions.ts';
+import { DEFAULT_VERSION } from '../../../../protocol/release/versions.ts';
 import type { Cache } from '../jvm/cache.ts';
 import { whyNoJdk } from '../jvm/find-jdk.ts';
 import { javaFiles, runJava } from '../jvm/jdk.ts';
@@ -13,7 +13,7 @@ import { splitClassPath } from '../jvm/class-path.ts';
 
 const DEBIAN_JAR = '/usr/share/java/zookeeper.jar';
 
-const RELEASE = `the number of a release, such as ${NEWEST}, an unpacked release, a folder with its jars, or a class path`;
+const RELEASE = `the number of a release, such as ${DEFAULT_VERSION}, an unpacked release, a folder with its jars, or a class path`;
 
 // ------------------------------------------------------------------------------------------------ what is installed
 

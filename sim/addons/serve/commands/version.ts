@@ -1,9 +1,9 @@
 import { versionIn as namedVersion } from '../../../../protocol/release/release.ts';
-import { compareVersions, NEWEST } from '../../../../protocol/release/versions.ts';
+import { compareVersions, DEFAULT_VERSION } from '../../../../protocol/release/versions.ts';
 import { VERSION } from '../../../run/version.ts';
 
 /** The version in the name of a release, such as `3.8.0,-ZOOKEEPER-4537`. */
-export const versionIn = (release?: string): string => namedVersion(release) ?? NEWEST;
+export const versionIn = (release?: string): string => namedVersion(release) ?? DEFAULT_VERSION;
 
 export const isSince = (version: string, first: string): boolean => compareVersions(version, first) >= 0;
 

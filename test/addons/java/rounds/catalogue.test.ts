@@ -1,7 +1,7 @@
 /** The catalogue of defects against the newest released jars. */
 import { expect, it } from 'vitest';
 import { defined } from '../../../../protocol/assert.ts';
-import { NEWEST } from '../../../../protocol/release/versions.ts';
+import { DEFAULT_VERSION } from '../../../../protocol/release/versions.ts';
 import { loadCatalogue } from '../../../../scenarios/history/runs/load-defects.ts';
 import type { LockstepHost } from '../../../../sim/addons/java/servers/lockstep-host.ts';
 import { newFolder } from '../../../support/reports/real-command-line.ts';
@@ -11,19 +11,19 @@ import { JAVA_25 } from './java-25.ts';
 import { shareHost } from './shared-host.ts';
 
 let host: LockstepHost;
-shareHost([NEWEST], (opened) => (host = opened));
+shareHost([DEFAULT_VERSION], (opened) => (host = opened));
 
 const zabsim = (words: string) => zabsimIn({ folder: newFolder(), javaHome: JAVA_25 }, words);
 
 // A change of the scheduler or the hooks spoils the seeds of rare races first. The tool real-defects finds new ones.
 const RARE = loadCatalogue().flatMap((record) => {
-  const stored = record.measured[NEWEST];
+  const stored = record.measured[DEFAULT_VERSION];
   return stored?.result === 'shown' && stored.seed !== '1' ? { record, stored } : [];
 });
 
 it.each(RARE)('the stored seed of $record.id still shows it', ({ record, stored }) => {
   const seed = Number(stored.seed);
-  expect(measure(record, { host, release: NEWEST }, { first: seed, last: seed })).toEqual(stored);
+  expect(measure(record, { host, release: DEFAULT_VERSION }, { first: seed, last: seed })).toEqual(stored);
 });
 
 it('the command in the record of a defect that the simulator lacks shows it', async () => {
@@ -44,7 +44,7 @@ it.each(['ZABSIM-6', 'ZOOKEEPER-3056'])(
 
 it('a campaign around a scenario reads the signs of such a defect', async () => {
   const flags = '--allow-known --runs 2 --seed 1 --jobs 1 --calm 0s --json';
-  const { status, stdout } = await zabsim(`fuzz ZABSIM-37 --real --zookeeper ${NEWEST} ${flags}`);
+  const { status, stdout } = await zabsim(`fuzz ZABSIM-37 --real --zookeeper ${DEFAULT_VERSION} ${flags}`);
   expect((JSON.parse(stdout) as { failures: unknown }).failures).toContainEqual(
     expect.objectContaining({ standing: 'known', defects: ['ZABSIM-37'] }),
   );

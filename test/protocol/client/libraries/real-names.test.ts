@@ -5,7 +5,7 @@ import { defined } from '../../../../protocol/assert.ts';
 import { CLIENT_LIBRARIES, type LibraryName } from '../../../../protocol/client/libraries/libraries.ts';
 import type { ResolvedAddress } from '../../../../protocol/host.ts';
 import { releaseOf } from '../../../../protocol/release/release.ts';
-import { NEWEST } from '../../../../protocol/release/versions.ts';
+import { DEFAULT_VERSION } from '../../../../protocol/release/versions.ts';
 import { type ClientStep, ClientWorld, placeOf } from '../../../support/protocol/client-world.ts';
 
 /** What real clients did while the addresses of their servers changed (`test/addons/serve/names/record.py`). */
@@ -59,7 +59,7 @@ function lookUp(name: string, { names }: Addresses): readonly ResolvedAddress[] 
 
 /** `client` is a library, with the release of the Java client: `java-3.4.10`. */
 function simulated(client: string, { start, changes, untilMs, isHeadless }: Situation, seed: number): Steps {
-  const [name, version = NEWEST] = client.split('-');
+  const [name, version = DEFAULT_VERSION] = client.split('-');
   let now = { ...start, atMs: -LEAD_MS };
   const world = new ClientWorld({
     library: CLIENT_LIBRARIES[name as LibraryName],

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { NEWEST } from '../../../../protocol/release/versions.ts';
+import { DEFAULT_VERSION } from '../../../../protocol/release/versions.ts';
 import { runRequest } from '../../../../reports/formats/page-request.ts';
 import { drawSwarm } from '../../../../scenarios/fuzz/swarm.ts';
 import { overrideEdits } from '../../../../scenarios/format/edits.ts';
@@ -37,7 +37,7 @@ const RUNS: readonly ShownRun[] = [
     label: 'first, seed 1',
     scenario: 'first',
     seed: '1',
-    plan: { ...libraryPlan('first'), release: NEWEST },
+    plan: { ...libraryPlan('first'), release: DEFAULT_VERSION },
   },
   { label: 'client-cut-off, seed 2', scenario: 'client-cut-off', seed: '2', plan: onOwnEnsemble.plan },
   { label: 'swarm, seed 7', scenario: '--swarm', seed: '7', plan: drawSwarm('7').plan },
@@ -45,7 +45,7 @@ const RUNS: readonly ShownRun[] = [
     label: 'half-open-connection, seed 1',
     scenario: 'half-open-connection',
     seed: '1',
-    plan: { ...libraryPlan('half-open-connection'), release: NEWEST },
+    plan: { ...libraryPlan('half-open-connection'), release: DEFAULT_VERSION },
   },
   {
     label: SPLIT,

@@ -1,6 +1,6 @@
 /** The differences in the variables, files and image of each server that no run has. */
 import { isDeepStrictEqual } from 'node:util';
-import { NEWEST } from '../../../../../protocol/release/versions.ts';
+import { DEFAULT_VERSION } from '../../../../../protocol/release/versions.ts';
 import { definitionOf, SETTING_NAMES } from '../../../../../protocol/settings.ts';
 import { rowOf } from '../../../../../protocol/zoo-cfg-keys.ts';
 import { PROBE_KINDS } from '../../../../../sim/model/catalogues/health-probes.ts';
@@ -84,7 +84,7 @@ const secretsAmong = (texts: readonly string[]): readonly string[] =>
 
 /** The words of a variable that become neither a line of the zoo.cfg nor a setting or a harmless option of the JVM. */
 function unrunWords(server: DeployedServer): (name: string) => readonly string[] {
-  const { container, image, release = NEWEST, writesConfig, jvmFlags } = server;
+  const { container, image, release = DEFAULT_VERSION, writesConfig, jvmFlags } = server;
   const { env } = container;
   const lines = writesConfig ? image?.lines((name) => env.get(name)?.text, release, [...env.keys()]) : [];
   const written = new Set(lines?.map(([, name]) => name));

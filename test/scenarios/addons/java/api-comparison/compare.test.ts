@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { NEWEST } from '../../../../../protocol/release/versions.ts';
+import { DEFAULT_VERSION } from '../../../../../protocol/release/versions.ts';
 import { requestOf } from '../../../../../scenarios/addons/java/api-comparison/forms.ts';
 import {
   type PlacedStop,
@@ -14,7 +14,7 @@ import type { RunPlan } from '../../../../../sim/model/plan/plan.ts';
 import { runSimulation } from '../../../../../sim/run/simulation.ts';
 import { planOfText } from '../../../../support/reports/small-scenarios.ts';
 
-const releases = [NEWEST];
+const releases = [DEFAULT_VERSION];
 const STOPS = stopsFor(releases);
 const { signal } = new AbortController();
 
@@ -22,7 +22,7 @@ type Side = (plan: RunPlan) => RunPlan;
 const same: Side = (plan) => plan;
 const having =
   (issue: string): Side =>
-  (plan) => ({ ...plan, release: `${NEWEST},${issue}` });
+  (plan) => ({ ...plan, release: `${DEFAULT_VERSION},${issue}` });
 const stopsOf = (op: string): readonly PlacedStop[] => STOPS.filter(({ operation }) => operation.op === op);
 const tourOf = (stops: readonly PlacedStop[], own: Side, other = same) =>
   compareApi({ own, other, releases, signal, stops });
@@ -145,7 +145,7 @@ describe('the API comparison', () => {
   });
 
   it('asks only once for an operation that one of the releases lacks', () => {
-    const steps = stopsFor([NEWEST, '3.5.10']).flatMap((stop) => stop.steps);
+    const steps = stopsFor([DEFAULT_VERSION, '3.5.10']).flatMap((stop) => stop.steps);
     expect(steps.filter(({ operation }) => operation.op === 'addWatch')).toMatchObject([{ by: 'guest' }]);
   });
 });

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { sid } from '../../../../../protocol/ids.ts';
-import { NEWEST } from '../../../../../protocol/release/versions.ts';
+import { DEFAULT_VERSION } from '../../../../../protocol/release/versions.ts';
 import { jarFor, realRefusals } from '../../../../../sim/addons/java/plan/real-refusals.ts';
 import { Launcher } from '../../../../../sim/addons/java/servers/launcher.ts';
 import { hostsFile, systemProperties, zooCfg } from '../../../../../sim/addons/java/servers/server-files.ts';
@@ -88,8 +88,8 @@ describe('real servers', () => {
 
   it.each([
     ['3.19.0', ['3.18.0', '3.19.0'], 1],
-    [NEWEST, ['3.19.0', NEWEST], 1],
-    [NEWEST, ['3.19.0'], 0],
+    [DEFAULT_VERSION, ['3.19.0', DEFAULT_VERSION], 1],
+    [DEFAULT_VERSION, ['3.19.0'], 0],
     ['3.9.5', ['3.8.4', '3.9.6'], -1],
     ['3.9.4', ['3.8.4', '3.9.6'], -1],
   ])('that restart as %s take from %j the jars at %i', (release, jars, index) => {
