@@ -27,6 +27,7 @@ import { hasLostData, type History } from './storage/history.ts';
 import { Loading } from './storage/loading.ts';
 import { loadDataBase } from './storage/recovery.ts';
 import { SnapshotThread } from './storage/snapshot-thread.ts';
+import { DEFAULT_VERSION } from './release/versions.ts';
 import { Storage } from './storage/storage.ts';
 import { Timers } from './timers.ts';
 import { LOST_DATA } from './zxid.ts';
@@ -39,6 +40,8 @@ export interface ServerInit {
   readonly host: ServerHost;
   readonly random: RandomSource;
   readonly release?: Release;
+  /** The ZooKeeper version, for differences between releases that aren't defects, such as defaults. */
+  readonly version?: string;
   /** Data that count as a part of the tree, but are not in it. They only cost time. */
   readonly statedData?: DataAmount;
 }
@@ -63,6 +66,7 @@ export class ServerContext {
   self: ServerSpec;
   readonly random: RandomSource;
   readonly release: Release;
+  readonly version: string;
   readonly membership: Membership;
   /** Whether the server runs without a QuorumPeer. */
   readonly isStandalone: boolean;
@@ -101,6 +105,7 @@ export class ServerContext {
     this.#lacksMarker = !config.dbAutocreate && durable.lacksMarker === true && !this.isStandalone;
     this.random = random;
     this.release = release;
+    this.version = init.version ?? DEFAULT_VERSION;
     this.statedData = init.statedData ?? NO_DATA;
     this.connections = new Connections(host);
     this.timers = new Timers(host);

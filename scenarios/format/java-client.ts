@@ -1,7 +1,8 @@
 /** The keys of a client that is a Java program. */
 import { z } from 'zod';
 import { pairsIn } from '../../protocol/other-lines.ts';
-import { definitionOf, type TextValue } from '../../protocol/settings.ts';
+import type { TextValue } from '../../protocol/setting-definition.ts';
+import { definitionOf } from '../../protocol/settings.ts';
 import type { ClientPlan, JavaMain, Texts, Security } from '../../sim/model/plan/client-plan.ts';
 import { withJavaTexts, withPasswordsIn } from './java-passwords.ts';
 import { block, type Lines, pairs } from './lines.ts';

@@ -2,21 +2,24 @@
 import { z } from 'zod';
 import { generateDigest } from '../../protocol/auth/digest-authentication-provider.ts';
 import { otherLinesOf } from '../../protocol/other-lines.ts';
+import type { NumberValue, SettingDefinition } from '../../protocol/setting-definition.ts';
 import {
   definitionOf,
-  type NumberValue,
   type ServerSettings,
   SETTING_NAMES,
-  type SettingDefinition,
   type SettingName,
 } from '../../protocol/settings.ts';
 import { fileKey, sizeText, timeText } from '../../sim/kernel/quantities.ts';
+import { RELEASE_DEFAULT } from '../../sim/model/plan/text/settings.ts';
 import { isPublicDigest, SECRET_NAME } from './zoo-cfg/secrets.ts';
 import { size, wholeMs, wholeMsOrNone } from './yaml/quantities.ts';
 
 export function settingSchema(name: SettingName): z.ZodType {
   const { value, description } = definitionOf(name);
-  return valueSchema(value).optional().describe(description);
+  const schema = valueSchema(value);
+  const error = `a time such as 5m, or \`${RELEASE_DEFAULT}\``;
+  const all = 'laterDefaults' in value ? z.union([schema, z.literal(RELEASE_DEFAULT)], { error }) : schema;
+  return all.optional().describe(description);
 }
 
 /** No real server gets a secret from `otherLines`, so dropping it changes no run: `ssl.keyStore.password=?`. */
@@ -83,5 +86,9 @@ export const settingKeys = Object.fromEntries(
 export function settingsIn(written: object): Partial<ServerSettings> {
   const values = new Map<string, unknown>(Object.entries(written));
   const set = SETTING_NAMES.map((name) => [name, values.get(fileKey(name))] as const);
-  return Object.fromEntries(set.filter(([, value]) => value !== undefined));
+  return Object.fromEntries(
+    set
+      .filter(([, value]) => value !== undefined)
+      .map(([name, value]) => [name, value === RELEASE_DEFAULT ? undefined : value]),
+  );
 }

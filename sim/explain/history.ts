@@ -10,8 +10,16 @@ import { finderBy, groupBy } from '../kernel/groups.ts';
 import { type Micros, micros } from '../kernel/time.ts';
 import type { Activity, ClientPlan } from '../model/plan/client-plan.ts';
 import { isOfTracker } from '../model/plan/java-clients.ts';
+import { firstVersionOf, versionOf } from '../model/plan/plan-release.ts';
 import type { RunPlan } from '../model/plan/plan.ts';
-import { clientIndex, clientParty, type Party, type PartyNames, processOf } from '../model/trace/party.ts';
+import {
+  clientIndex,
+  clientParty,
+  type Party,
+  type PartyNames,
+  partySid,
+  processOf,
+} from '../model/trace/party.ts';
 import type { RunResult } from '../model/trace/result.ts';
 import type { TraceEventType } from '../model/trace/trace-events.ts';
 import type { Scheduled } from '../kernel/event-queue.ts';
@@ -251,6 +259,13 @@ export class RunHistory {
   configOf(server: Party | undefined, until: Micros): EnsembleConfig {
     const start = this.last('started', { of: server, until, where: ({ zooCfg }) => zooCfg !== undefined });
     return start?.event.zooCfg ?? this.plan.ensemble;
+  }
+
+  /** The ZooKeeper version with which the server has last started. */
+  versionOf(server: Party | undefined, until: Micros): string {
+    if (server === undefined) return versionOf(this.plan.release);
+    const start = this.last('started', { of: server, until });
+    return start?.event.version ?? firstVersionOf(this.plan, partySid(server));
   }
 }
 

@@ -255,6 +255,12 @@ export function unusedRule(id: keyof typeof UNUSED, intervalMs: number, awaitsCh
   return { id, text, remedy: awaitsCheck && intervalMs > SHORT_CHECK_MS ? remedy : undefined };
 }
 
+/** The rule for a container that never had a child, if the leader keeps such a container for `limitMs`. */
+export function neverUsedRule(limitMs: number): Rule {
+  const text = `The leader deletes a container that has never had a child at its first check after ${timeText(limitMs)} (containerMaxNeverUsedIntervalMs).`;
+  return limitMs === 0 ? rule('unusedContainer') : { ...rule('unusedContainer'), text };
+}
+
 export function majorityRule(voters: number, observers: number, remedy: ChainRemedy | undefined): Rule {
   const survived = (count: number): string => counted(Math.floor((count - 1) / 2), 'failure');
   const sentences = [

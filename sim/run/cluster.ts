@@ -11,7 +11,13 @@ import { EventQueue } from '../kernel/event-queue.ts';
 import type { Random } from '../kernel/random.ts';
 import type { MessageSink } from '../world/network/messages.ts';
 import { Network } from '../world/network/network.ts';
-import { hasGetEphemerals, observed, releaseOfClient, releaseOfServer } from '../model/plan/plan-release.ts';
+import {
+  firstVersionOf,
+  hasGetEphemerals,
+  observed,
+  releaseOfClient,
+  releaseOfServer,
+} from '../model/plan/plan-release.ts';
 import { serviceAddress } from '../model/plan/client-plan.ts';
 import { Sites } from '../model/plan/sites.ts';
 import type { RunPlan } from '../model/plan/plan.ts';
@@ -220,6 +226,7 @@ function serverInits(
       spec,
       config,
       release: releaseOfServer(plan, spec.sid),
+      version: firstVersionOf(plan, spec.sid),
       disks,
       processes,
       cpu,

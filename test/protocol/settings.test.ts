@@ -11,7 +11,7 @@ import {
   zooCfgKey,
 } from '../../protocol/settings.ts';
 import { settingText } from '../../sim/model/plan/text/settings.ts';
-import { fileKey, sizeText } from '../../sim/kernel/quantities.ts';
+import { fileKey, sizeText, timeText } from '../../sim/kernel/quantities.ts';
 import { code, table, withTables } from '../support/manual/readme-table.ts';
 
 const PAGE = 'reports/manual/settings.md';
@@ -37,6 +37,12 @@ function rowOf(name: SettingName): readonly string[] {
 }
 
 function defaultText(name: SettingName): string {
+  const { value } = definitionOf(name);
+  const textOf = (ms: unknown): string => code(timeText(Number(ms)));
+  if ('laterDefaults' in value) {
+    const later = (value.laterDefaults ?? []).map((one) => `since ${one.since} ${textOf(one.value)}`);
+    return [textOf(value.default), ...later].join('; ');
+  }
   const text = settingText(name, DEFAULT_CONFIG);
   const { default: inZooCfg } = definitionOf(name).inZooKeeper;
   if (text === '') return 'none';

@@ -2,7 +2,8 @@
  * One kind of stall, again and again, for about as long as one of the servers' own limits. Most end before anybody
  * gives up. All that has waited then happens at once, so events coincide that are usually far apart.
  */
-import { definitionOf, type NumberValue, SETTING_NAMES } from '../../../protocol/settings.ts';
+import type { NumberValue } from '../../../protocol/setting-definition.ts';
+import { definitionOf, SETTING_NAMES } from '../../../protocol/settings.ts';
 import type { Target } from '../../../sim/model/catalogues/targets.ts';
 import type { ClientPlan } from '../../../sim/model/plan/client-plan.ts';
 import type { Fault } from '../../../sim/model/plan/fault-plan.ts';

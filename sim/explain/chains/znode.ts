@@ -1,6 +1,7 @@
 /** Explains why a znode is not as wanted: which write has made it so, or which write did not happen. */
 import { childName, ROOT, sequenceOf } from '../../../protocol/database/path.ts';
 import type { RequestBody } from '../../../protocol/client-packets.ts';
+import { settingOn } from '../../../protocol/settings.ts';
 import { parentOf } from '../../judge/checkers/state/model/argument-rules.ts';
 import { callText, isAnswerLost } from '../code/history-steps.ts';
 import type { ClientCall, ZnodeChange } from '../code/znode-history.ts';
@@ -11,7 +12,7 @@ import { damageOf, faultLink } from './faults.ts';
 import type { RunHistory } from '../history.ts';
 import { absenceLink, changeLink, eventLink } from '../links.ts';
 import { type Answer, joined, type Question, type Questions, UNKNOWN } from '../question.ts';
-import { rule, unusedRule } from '../rules.ts';
+import { neverUsedRule, rule, unusedRule } from '../rules.ts';
 import {
   attempts,
   childNamesOf,
@@ -182,6 +183,16 @@ function whyKept(history: RunHistory, asked: Asked, created: ZnodeChange): Answe
 const checkIntervalAt = (history: RunHistory, at: Micros): number =>
   history.configOf(history.leaderAt(at), at).containerCheckIntervalMs;
 
+/** How long the last leader keeps a container that never had a child. With 0, it keeps it for ever. */
+function neverUsedMsAt(history: RunHistory, at: Micros): number {
+  const leader = history.leaderAt(at);
+  return settingOn(
+    history.versionOf(leader, at),
+    history.configOf(leader, at),
+    'containerMaxNeverUsedIntervalMs',
+  );
+}
+
 /**
  * Explains why the leader had not deleted a container or a TTL znode. It still had a child, or it is a container that
  * never had one, or its TTL or the leader's next check was not due yet.
@@ -199,7 +210,7 @@ function whyNotCleanedUp(history: RunHistory, asked: Asked, { txn }: ZnodeChange
     };
   const links = [uses.at(-1)].map((one) => one && changeLink(history, one));
   if (!('ttl' in txn) && uses.every((one) => one.path === path))
-    return { links, rules: [rule('unusedContainer')] };
+    return { links, rules: [neverUsedRule(neverUsedMsAt(history, at))] };
   const writtenAt = stateOf(history, path, asked).writes.at(-1)?.at ?? 0;
   const dueAt = Math.max(uses.at(-1)?.at ?? 0, 'ttl' in txn ? writtenAt + fromMs(txn.ttl) : 0);
   const intervalMs = checkIntervalAt(history, at);

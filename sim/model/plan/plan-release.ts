@@ -5,7 +5,7 @@ import type { Sid } from '../../../protocol/ids.ts';
 import type { BehaviourName } from '../../../protocol/release/behaviours.ts';
 import { DEFAULT_RELEASE, type Release, releaseNamed, versionIn } from '../../../protocol/release/release.ts';
 import { UNSIMULATED_DEFECTS } from '../../../protocol/release/unsimulated-defects.ts';
-import { isInRange } from '../../../protocol/release/versions.ts';
+import { DEFAULT_VERSION, isInRange } from '../../../protocol/release/versions.ts';
 import { changesMembers } from '../catalogues/zoo-cfg-change.ts';
 import { type ClientPlan, libraryOf } from './client-plan.ts';
 import { allFaults, type RunPlan } from './plan.ts';
@@ -24,6 +24,13 @@ export function releaseOfServer(plan: RunPlan, sid: Sid): Release {
   const getsOtherMembers = allFaults(plan).some(({ fault }) => changesMembers(fault));
   return getsOtherMembers ? { ...release, joiningNeedsAQuorumOfOthers: true } : release;
 }
+
+/** The version whose defaults a release has. `repaired`, and defects without a version, have the default version's. */
+export const versionOf = (release: string | undefined): string => versionIn(release) ?? DEFAULT_VERSION;
+
+/** The version that this server runs until a restart gives it another release. */
+export const firstVersionOf = (plan: RunPlan, sid: Sid): string =>
+  versionOf(plan.serverReleases?.find((server) => server.sid === sid)?.release ?? plan.release);
 
 /** Whether no server of the run ever has /zookeeper/config. If one has it, all do, so that their trees are equal. */
 export const lacksConfigNode = (plan: RunPlan): boolean =>

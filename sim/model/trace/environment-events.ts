@@ -151,7 +151,7 @@ export const ENVIRONMENT_EVENTS: Definitions<EnvironmentEvent> = {
 
   // ------------------------------------------------------------------------------------------------ processes
   started: {
-    fields: { incarnation: number, zooCfg: derived },
+    fields: { incarnation: number, zooCfg: derived, version: derived },
     kind: 'faults',
     mattersTo: 'process',
     isNarrated: true,

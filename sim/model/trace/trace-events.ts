@@ -38,8 +38,13 @@ export type EnvironmentEvent =
   | { readonly type: 'lookedUp'; readonly found: string }
   /** A connection ended at this party. With `reset`, it broke; otherwise the peer closed it. */
   | { readonly type: 'disconnected'; readonly from: Party; readonly reset: boolean }
-  /** A process started. Incarnations count from 1. `zooCfg` is present if a server's zoo.cfg has been replaced. */
-  | { readonly type: 'started'; readonly incarnation: number; readonly zooCfg?: EnsembleConfig }
+  /** A process started. Incarnations count from 1. A server has `zooCfg` and `version` once they've been replaced. */
+  | {
+      readonly type: 'started';
+      readonly incarnation: number;
+      readonly zooCfg?: EnsembleConfig;
+      readonly version?: string;
+    }
   /**
    * A process crashed. `lost` is the number of txns that were written but are gone, because no fsync covered
    * them. `cutAfterZxid` is present if the log was being truncated to that zxid and part of it was removed

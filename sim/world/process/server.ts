@@ -26,7 +26,7 @@ import type { Random } from '../../kernel/random.ts';
 import { fromMs, type Micros, micros } from '../../kernel/time.ts';
 import type { ClockPlan, CpuPlan, DiskPlan, ProcessPlan } from '../../model/plan/environment-plan.ts';
 import type { FaultWith, Loss } from '../../model/plan/fault-plan.ts';
-import { observed } from '../../model/plan/plan-release.ts';
+import { observed, versionOf } from '../../model/plan/plan-release.ts';
 import {
   changesMembers,
   membersAfter,
@@ -52,6 +52,7 @@ export interface ServerInit {
   /** Undefined if its clocks are accurate. */
   readonly clock: ClockPlan | undefined;
   readonly release: Release;
+  readonly version: string;
 }
 
 /** What a server tells its supervisor. */
@@ -202,6 +203,11 @@ export abstract class Server<Code extends ClientProcess = ClientProcess> extends
     this.#release = release;
   }
 
+  /** The ZooKeeper version that the server runs after its next start. */
+  get version(): string {
+    return this.releaseName === undefined ? this.init.version : versionOf(this.releaseName);
+  }
+
   addressOf(port: Channel): string {
     return ADDRESSES[port](this.spec);
   }
@@ -302,7 +308,8 @@ export abstract class Server<Code extends ClientProcess = ClientProcess> extends
     if (this.incarnation === 1) this.recordInitialClock();
     else this.clock.onRestart();
     const replaced = this.#config !== this.init.config && { zooCfg: this.#config };
-    this.record({ type: 'started', incarnation: this.incarnation, ...replaced });
+    const installed = this.releaseName !== undefined && { version: this.version };
+    this.record({ type: 'started', incarnation: this.incarnation, ...replaced, ...installed });
     if (this.hasOtherMembers && this.dynamicMembers === undefined)
       this.record({ type: 'reconfigured', ...membersOf(this.config) });
     this.#loading = undefined;

@@ -105,6 +105,7 @@ export class SimulatedServer extends Server<ServerMain> {
       host: this.recorder,
       random: stream,
       release: this.release,
+      version: this.version,
       statedData: this.init.statedData.planned,
     });
     this.peer = peer;

@@ -8,6 +8,7 @@ import {
   type ServerSettings,
   SETTING_NAMES,
   type SettingName,
+  settingOn,
   withDefaults,
 } from '../../../../protocol/settings.ts';
 import { MAX_FRAME_LENGTH } from '../../../../protocol/wire/jute-reader.ts';
@@ -61,7 +62,10 @@ export function jarFor(release: string | undefined, releases: readonly string[])
 /** The settings that the ensemble changes, and that real servers of this release would silently ignore. */
 export const unknownSettings = (ensemble: ServerSettings, release: string): readonly SettingName[] =>
   SETTING_NAMES.filter(
-    (name) => ensemble[name] !== defaultOf(name, ensemble) && compareVersions(release, sinceOf(name)) < 0,
+    (name) =>
+      compareVersions(release, sinceOf(name)) < 0 &&
+      settingOn(release, ensemble, name) !==
+        settingOn(release, { ...ensemble, [name]: defaultOf(name, ensemble) }, name),
   );
 
 export const dialWildcards = (releases: readonly string[]): boolean =>

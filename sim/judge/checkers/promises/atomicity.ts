@@ -105,7 +105,7 @@ export class Atomicity extends PromiseChecker {
       return this.pass();
     const ttlMs = ttlMsOf(node.ephemeralOwner);
     // A container that has never had a child may have a time to live too.
-    const neverUsedMs = zooCfgs.ofTxn(txn.zxid).containerMaxNeverUsedIntervalMs;
+    const neverUsedMs = zooCfgs.settingOfTxn(txn.zxid, 'containerMaxNeverUsedIntervalMs');
     const limitMs = ttlMs ?? (node.cversion === 0 && neverUsedMs > 0 ? neverUsedMs : undefined);
     if (
       limitMs !== undefined &&

@@ -84,7 +84,7 @@ export class CheckerContext {
     this.plan = withProbe(plan);
     this.traits = traitsOf(plan);
     this.probe = probeParty(plan);
-    this.zooCfgs = new ZooCfgs(plan.ensemble);
+    this.zooCfgs = new ZooCfgs(plan);
     this.quorums = new Quorums(plan.ensemble);
     this.log = new CommittedLog(plan.ensemble.initialCounter);
     this.model = new ReferenceModel(this.log, plan);
