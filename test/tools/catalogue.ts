@@ -188,6 +188,12 @@ export const TOOLS: Readonly<Record<string, Tool>> = {
     usage: 'record|score FOLDER …',
     command: script('tools/incidents/main'),
   },
+  'new-release': {
+    does: 'lists what changed between two ZooKeeper releases, and demands a decision on each defect that may be fixed',
+    usage: 'OLD NEW',
+    // Node's reader of ZIP files is still experimental.
+    command: node('--disable-warning=ExperimentalWarning', 'test/tools/new-release/main.ts'),
+  },
   settings: {
     does: "prints the settings in ZooKeeper's source",
     usage: 'CHECKOUT',

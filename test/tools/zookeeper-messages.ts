@@ -6,6 +6,7 @@ import { FIRST_RELEASE, type Message, MESSAGES } from '../../scenarios/addons/lo
 import { phrasesOf } from '../../scenarios/addons/logs/symptoms/row.ts';
 import { FIRST_PACKET_LINES } from '../../scenarios/addons/logs/symptoms/rows/connections.ts';
 import { ROWS } from '../../scenarios/addons/logs/symptoms/table.ts';
+import { tokensOf, visibleStrings } from './java-source.ts';
 
 /**
  * Checks the table of messages of `zabsim logs` against the source of each release: exactly the releases that the table
@@ -15,9 +16,6 @@ import { ROWS } from '../../scenarios/addons/logs/symptoms/table.ts';
  *     npm run tool -- messages ../zookeeper
  */
 const [clone = '.'] = process.argv.slice(2);
-
-/** Comments and characters are matched too, because a quote in them begins no string. */
-const TOKEN = /\/\/.*|\/\*[^]*?\*\/|'(?:\\.|[^'\\])+'|"(?:\\.|"\s*\+\s*"|[^"\\])*"|LOG\.(?:debug|trace)\b|;/g;
 
 function refuse(reason: string): never {
   process.stderr.write(
@@ -31,18 +29,8 @@ function git(...words: string[]): string {
   return status === 0 ? stdout : refuse(error?.message ?? stderr.trim());
 }
 
-/** The strings of a Java file, with `"a" + "b"` as one, except those that the default level of logging leaves out. */
-function stringsOf(source: string): string[] {
-  const strings: string[] = [];
-  let isDebug = false;
-  for (const [token] of source.matchAll(TOKEN)) {
-    if (token.startsWith('LOG')) isDebug = true;
-    else if (token === ';') isDebug = false;
-    else if (token.startsWith('"') && !isDebug)
-      strings.push(token.slice(1, -1).replaceAll(/"\s*\+\s*"/g, ''));
-  }
-  return strings;
-}
+/** The strings of a Java file, except those that the default log level leaves out. */
+const stringsOf = (source: string): string[] => visibleStrings(tokensOf(source)).map(({ text }) => text);
 
 /** Most files are the same in many releases. */
 const stringsByBlob = new Map<string, string[]>();

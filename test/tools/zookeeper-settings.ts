@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import process from 'node:process';
+import { settingsIn } from './java-source.ts';
 
 /**
  * Prints every setting that ZooKeeper documents or reads, one a line, for test/testdata/zookeeper-settings.txt. Needs
@@ -27,17 +28,13 @@ function documented(): string[] {
   ];
 }
 
-/** QuorumPeerConfig knows some keys. All others become properties `zookeeper.KEY`. Two folders are only for tests. */
+/** The settings that the server's source names. Two of its folders are only for tests. */
 function read(): string[] {
   const files = readdirSync(join(checkout, SOURCES), { recursive: true, encoding: 'utf8' });
   const texts = files
     .filter((name) => name.endsWith('.java') && !/^(controller|embedded)\b/.test(name))
     .map((name) => readFileSync(join(checkout, SOURCES, name), 'utf8'));
-  return texts.flatMap((text) => [
-    ...matches(text, /"zookeeper\.([\w.-]+)"/g),
-    ...matches(text, /key\.equals\("([\w.-]+)"\)/g),
-    ...matches(text, /"((?:jvm\.pause|quorum\.auth)\.[\w.-]+)"/g),
-  ]);
+  return texts.flatMap(settingsIn);
 }
 
 const names = new Set([...documented(), ...read()].map((name) => name.replace(/^zookeeper\./, '')));

@@ -23,7 +23,8 @@ export interface MavenOptions {
 const COORDINATES = /^\w[\w.-]*:\w[\w.-]*:\w[\w.+-]*$/;
 /** These versions mean other jars tomorrow, so a printed command would not repeat its run. */
 const MOVING_VERSION = /:(?:LATEST|RELEASE)$/;
-const GOAL = 'org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath';
+export const DEPENDENCY_PLUGIN = 'org.apache.maven.plugins:maven-dependency-plugin:3.8.1';
+const GOAL = `${DEPENDENCY_PLUGIN}:build-classpath`;
 /** Maven ends before the JVM's second compiler repays its work. The user's own options follow, so they win. */
 const QUICK_START = '-XX:TieredStopAtLevel=1';
 
@@ -79,7 +80,8 @@ export function pomOf(artifacts: readonly string[]): string {
   ].join('\n');
 }
 
-function elementsOf(artifact: string): string {
+/** The XML elements by which a POM names GROUP:ARTIFACT:VERSION. */
+export function elementsOf(artifact: string): string {
   const [group, name, version] = artifact.split(':');
   return `<groupId>${group}</groupId><artifactId>${name}</artifactId><version>${version}</version>`;
 }
@@ -93,7 +95,8 @@ function jarsListedIn(file: string): readonly string[] {
   return jars;
 }
 
-async function runMaven(
+/** Runs the user's Maven with these arguments. Throws MavenError with Maven's reason if that fails. */
+export async function runMaven(
   words: readonly string[],
   { env, signal, folder = process.cwd() }: MavenOptions,
 ): Promise<void> {
