@@ -1,15 +1,7 @@
 import type { Behaviour, DefectFacts } from './behaviour.ts';
 import { BEHAVIOUR_NAMES, behaviourOf, type BehaviourName } from './behaviours.ts';
 import { UNSIMULATED_DEFECTS } from './unsimulated-defects.ts';
-import {
-  compareVersions,
-  isInRange,
-  isNewerThanKnown,
-  knownVersion,
-  lineOf,
-  versionNamed,
-  VERSIONS,
-} from './versions.ts';
+import { compareVersions, isInRange, knownVersion, lineOf, versionNamed, VERSIONS } from './versions.ts';
 
 /** A release of ZooKeeper: whether it has each of the behaviours that differ between releases. */
 export type Release = Readonly<Record<BehaviourName, boolean>>;
@@ -122,12 +114,6 @@ function parseRelease(text: string): Release | UnknownRelease {
 
 /** The same name with the versions that were found: `3.4.13-2ubuntu1` is `3.4.13`, and `3.8` the newest 3.8.x. */
 export const exactName = (text: string): string => namedParts(text).join(',');
-
-/** What reports say of a name whose version is newer than Zabsim knows. Undefined for other names. */
-export function newerReleaseText(text = ''): string | undefined {
-  const version = namedParts(text).find(isNewerThanKnown);
-  return version && `Zabsim does not know ${version} yet, and takes it for ${knownVersion(version)}`;
-}
 
 /** The known version that such a name stands for. Undefined if it has only issues. */
 export const versionIn = (text = ''): string | undefined =>

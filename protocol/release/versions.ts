@@ -40,10 +40,10 @@ export function versionNamed(name: string): string | undefined {
   return known ?? (isNewerThanKnown(number) ? number : undefined);
 }
 
-export const isNewerThanKnown = (version: string): boolean =>
+const isNewerThanKnown = (version: string): boolean =>
   OPEN_LINES.test(lineOf(version)) && /\.[1-9]?\d$/.test(version) && !VERSIONS.includes(version);
 
-/** A version that is newer than Zabsim knows counts as the newest of its line, or else as the newest of all. */
+/** The release that the simulator runs for a version. See unknown-releases.ts for what such a run proves. */
 export const knownVersion = (version: string): string =>
   isNewerThanKnown(version) ? (nearestVersion(version) ?? NEWEST) : version;
 

@@ -1,4 +1,6 @@
 import { refuseUnknownOptions } from '../../sim/kernel/nearest-word.ts';
+import { refuseToGuess } from '../../scenarios/io/release-not-tested.ts';
+import { unknownVersionsOf } from '../../sim/model/plan/plan-release.ts';
 import { withExplanation } from '../../scenarios/explain/experiments/explain.ts';
 import { releaseNamed } from '../../protocol/release/release.ts';
 import { expectedRelease } from '../../scenarios/format/release.ts';
@@ -233,6 +235,7 @@ function requestedRun(
   if (release !== undefined) checkRelease(release);
   const loaded = isFile ? namedPlan(scenario, { config, release }) : givenPlan(scenario);
   const plan = withOverrides(loaded, { release });
+  refuseToGuess(unknownVersionsOf(plan));
   const ownRelease = isFile ? loaded.ownRelease : loaded.release;
   const refusal = refusalOfCalls(plan);
   if (refusal !== undefined) throw new ScenarioError(refusal);

@@ -9,7 +9,13 @@ import {
 } from '../../scenarios/load/check-file.ts';
 import { isGreen } from '../../scenarios/series/green.ts';
 import { checkedFileJson, reviewJson } from '../formats/command-json.ts';
-import { checkedFilesText, checkedFileText, reviewText } from '../text/commands/check-text.ts';
+import {
+  checkedFilesText,
+  checkedFileText,
+  errorsText,
+  reviewText,
+  unknownReleaseText,
+} from '../text/commands/check-text.ts';
 import { problemsText } from '../text/commands/problem-text.ts';
 import type { CommandLineDeps } from './deps.ts';
 import { ExitStatus } from './exit-status.ts';
@@ -68,7 +74,12 @@ export async function checkFiles(
   const reports =
     checkAll?.(names) ?? names.map((name) => fileReport(name, checkFile(name, flags, inputFiles), flags));
   for (const { name, output, problems, warnings, review } of reports) {
-    if (!json) stderr.write(problemsText(problems) + problemsText(warnings, 'warning', review.reasons));
+    const { unknownReleases = [], reasons } = review;
+    if (!json) {
+      // The output of --print is a file, so it gets no headline.
+      ('print' in flags ? stderr : stdout).write(unknownReleaseText(name, unknownReleases));
+      stderr.write(errorsText(problems, unknownReleases) + problemsText(warnings, 'warning', reasons));
+    }
     stdout.write(output);
     if (!json) stderr.write(reviewText(name, review, flags));
   }
@@ -76,7 +87,9 @@ export async function checkFiles(
     stderr.write(
       'note: each file was checked alone. To compare the files of one ensemble, join their names with commas.\n',
     );
-  const wrong = reports.filter(({ problems }) => problems.length > 0).length;
+  const wrong = reports.filter(
+    ({ problems, review }) => problems.length > 0 && !review.unknownReleases,
+  ).length;
   const red = reports.filter(({ review }) => !isGreen(review, strict)).length;
   if (reports.length > 1 && !json) stdout.write(checkedFilesText(reports.length, wrong, red));
   if (wrong > 0) return ExitStatus.USAGE;

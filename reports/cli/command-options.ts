@@ -230,9 +230,13 @@ export const downtime = (command: Command): Command =>
         ]),
       )
       .option(...RELEASE)
-      .option(
-        '--to-release <version>',
-        'with --to: the release after the change; by default that of a new image',
+      .addOption(
+        new Option(
+          '--to-release <version>',
+          'rehearse the upgrade to this release; with --to, the default is the release of a new image',
+        )
+          .conflicts(['site', 'jobs'])
+          .implies({ seeds: seedRange('1..3') }),
       )
       .option(...JVM_FLAGS)
       .option(

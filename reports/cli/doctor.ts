@@ -1,4 +1,6 @@
 import { compareRepeatedRuns, compareWithNode } from '../../scenarios/explain/doctor/compare-runs.ts';
+import { refuseToGuess } from '../../scenarios/io/release-not-tested.ts';
+import { unknownVersionsOf } from '../../sim/model/plan/plan-release.ts';
 import { nodesInPath } from '../../scenarios/explain/doctor/node-versions.ts';
 import type { RunRequest } from '../../scenarios/io/run-to-end.ts';
 import type { JavaClients } from '../../sim/model/plan/java-clients.ts';
@@ -32,6 +34,7 @@ export async function runDoctor(
   options: DoctorOptions,
 ): Promise<ExitStatus> {
   const run = await loadRun(deps, scenario, { ...options, variants: 'warn' });
+  refuseToGuess(unknownVersionsOf(run.plan));
   const outcome = await withProgress(deps, `doctor  repeating ${scenario}`, () =>
     compareRepeatedRuns(run, options.runs, deps.interruptSignal()),
   );

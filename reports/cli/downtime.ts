@@ -36,8 +36,9 @@ export interface DowntimeFlags extends DowntimeOptions {
   /** The path of the team's statement. The add-on `deployments` reads it, and adds `exceptions` and `stated`. */
   readonly statement?: string | undefined;
   readonly exceptions?: Exceptions | undefined;
-  /** This flag and the next belong to `--to`, and are refused without it. */
+  /** The release after a change. The add-on `deployments` rehearses it. */
   readonly toRelease?: string | undefined;
+  /** This flag belongs to `--to`, and is refused without it. */
   readonly credentials?: string;
 }
 
@@ -99,8 +100,6 @@ export async function loadStarted(
   file: string,
   options: DowntimeFlags,
 ): Promise<LoadedSetup> {
-  if (options.toRelease !== undefined)
-    throw new UsageError('--to-release needs --to, which may name the same file');
   const loaded = await deps.withInputFiles((files) => loadSetup(file, options, files));
   return started(deps, loaded, options.seeds.at(0));
 }

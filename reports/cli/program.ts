@@ -64,9 +64,11 @@ async function runCommand(
   const invocation = { name: command.name(), words: argumentsOf(command), options: optionsOf(command) };
   const { words, options } = invocation;
   const code = await (codeOfAddon(invocation) ?? load());
-  await noteNewerReleases(deps, options);
   if (loadWatch === undefined || !('watch' in options))
-    return inAddons(deps, invocation, async (all) => code(deps, ...([...words, all] as never[])));
+    return inAddons(deps, invocation, async (all) => code(deps, ...([...words, all] as never[]))).catch(
+      async (error: unknown) =>
+        (await import('./unknown-release.ts')).reportUnknownRelease(deps, options, error),
+    );
   return (await loadWatch())(deps, {
     patterns: command.processedArgs.flat() as string[],
     options,
@@ -97,15 +99,6 @@ function codeOfAddon(invocation: Invocation): Promise<CommandCode> | undefined {
     if (code !== undefined) return code;
   }
   return undefined;
-}
-
-type ReleaseOptions = Partial<Record<'release' | 'to', string>>;
-
-async function noteNewerReleases({ stderr }: ProcessDeps, { release, to }: ReleaseOptions): Promise<void> {
-  if (release === undefined) return;
-  const { newerReleaseText } = await import('../../protocol/release/release.ts');
-  for (const text of [release, to].flatMap((name) => newerReleaseText(name) ?? []))
-    stderr.write(`note: ${text}\n`);
 }
 
 const createProgram = ({ stdout, stderr }: ProcessDeps): Command =>

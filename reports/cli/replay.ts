@@ -188,6 +188,7 @@ function replayStatus({ result }: Replay, outcome: ReplayOutcome): ExitStatus {
     case 'reproduced':
     case 'stillBroken':
     case 'brokenWithOtherSeed':
+    case 'unknownRelease':
       return ExitStatus.FAILED;
     case 'inRealTime':
       return outcome.isBrokenAgain ? ExitStatus.FAILED : ExitStatus.NOT_REPRODUCED;

@@ -1,4 +1,7 @@
 import { pageWith } from '../formats/page-file.ts';
+import { joinLines } from '../text/layout/display-width.ts';
+import { unknownReleaseLines } from '../text/findings/unknown-release.ts';
+import { unknownVersionsOf } from '../../sim/model/plan/plan-release.ts';
 import { pageName, runRequest } from '../formats/page-request.ts';
 import { tokenIn } from '../../scenarios/load/tokens.ts';
 import { setRelease } from '../../scenarios/format/editing/change-text.ts';
@@ -39,7 +42,10 @@ export async function viewRun(
   const run = await loadRun(deps, scenario, { ...options, variants: 'warn' }, DEFAULT_SEED);
   await warnOfOtherRun(deps, run);
   const page = pageWith(deps.pages.built(), [requestOf(run, options)]);
-  return showPage(deps, pageName(run.plan, run.scenario), page, open);
+  const status = await showPage(deps, pageName(run.plan, run.scenario), page, open);
+  const untested = unknownReleaseLines(unknownVersionsOf(run.plan));
+  deps.stderr.write(joinLines(untested));
+  return untested.length > 0 ? ExitStatus.FAILED : status;
 }
 
 type RunOptions = Omit<ViewOptions, 'open' | 'watch'>;

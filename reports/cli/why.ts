@@ -1,4 +1,6 @@
 import { explainRun } from '../../scenarios/explain/why/explain-run.ts';
+import { refuseToGuess } from '../../scenarios/io/release-not-tested.ts';
+import { unknownVersionsOf } from '../../sim/model/plan/plan-release.ts';
 import { maxRuns } from '../../scenarios/explain/why/explain.ts';
 import { UsageError } from '../../scenarios/io/errors.ts';
 import type { RunRequest } from '../../scenarios/io/run-to-end.ts';
@@ -38,6 +40,7 @@ export async function explainAndPrint(
   run: RunRequest,
   { futures, json = false }: WhyOptions,
 ): Promise<ExitStatus> {
+  refuseToGuess(unknownVersionsOf(run.plan));
   const { scenario } = run;
   const outcome = await withProgress(deps, 'why  running the scenario', (progress) =>
     explainRun({ ...run, futures }, deps.interruptSignal(), {

@@ -19,7 +19,7 @@ export function checkedFileJson(file: string, checked: CheckedFile, additions?: 
 
 /** The answer of `check` or `downtime` about a configuration. */
 export const reviewJson = (review: Review, isStrict?: boolean): object => ({
-  ...fields(review, 'outcome', 'toState'),
+  ...fields(review, 'outcome', 'toState', 'unknownReleases'),
   ...whyRed(review, isStrict),
 });
 

@@ -1,5 +1,7 @@
 /** The runs of one variant of one scenario, and their verdict. */
 import type { RunPlan } from '../../sim/model/plan/plan.ts';
+import { type UnknownVersion } from '../../protocol/release/unknown-releases.ts';
+import { unknownVersionsOf } from '../../sim/model/plan/plan-release.ts';
 import { type Outcome, untestedIn } from '../../sim/model/trace/outcome.ts';
 import type { RunResult } from '../../sim/model/trace/result.ts';
 import type { RunRequest } from '../io/run-to-end.ts';
@@ -82,7 +84,12 @@ export class Cell implements Measured {
     return !hasFailed && !this.#failsTogether && this.subject.objection === undefined;
   }
 
+  get unknownVersions(): readonly UnknownVersion[] {
+    return unknownVersionsOf(this.subject.plan);
+  }
+
   get outcome(): Outcome {
+    if (this.unknownVersions.length > 0) return 'notTested';
     if (this.scores.some(({ outcome }) => outcome === 'failed')) return 'failed';
     return this.rows.length === 0 || this.scores.some(({ outcome }) => outcome !== 'held')
       ? 'notTested'
@@ -92,7 +99,7 @@ export class Cell implements Measured {
   get scores(): readonly Score[] {
     const { objection } = this.subject;
     return (this.#scores ??= [
-      ...this.#goals.map((goal, index) => this.#scoreOf(goal, index)),
+      ...this.#goals.map((goal, index) => this.#withoutGuess(this.#scoreOf(goal, index))),
       { goal: commonGoal('configuration'), outcome: objection?.outcome ?? 'held', runs: [] },
     ]);
   }
@@ -137,6 +144,13 @@ export class Cell implements Measured {
 
   get #failsTogether(): boolean {
     return isRed(this.#series.verdict);
+  }
+
+  /** A variant with an unknown release neither meets an expectation nor misses a goal. */
+  #withoutGuess(score: Score): Score {
+    const isClaim = score.goal.texts.size > 0 || score.outcome === 'failed';
+    if (!isClaim || this.unknownVersions.length === 0) return score;
+    return { ...score, runs: score.runs.map(() => 'notTested'), outcome: 'notTested' };
   }
 
   #scoreOf(goal: Goal, index: number): Score {

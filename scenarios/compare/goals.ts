@@ -9,6 +9,7 @@ const COMMON_GOALS = {
   checks: "the checks of the clients' code hold",
   faults: 'every fault fires',
   rest: 'every step and setting is tested',
+  release: 'Zabsim knows the release',
   strict: 'there is no warning (--strict)',
   writes: 'no acknowledged write is lost',
   configuration: 'the configuration passes',
@@ -25,6 +26,7 @@ const GOAL_OF_PART: Readonly<Record<Exclude<PartOutcome['kind'], 'expectation'>,
   probe: 'rest',
   setting: 'rest',
   defect: 'rest',
+  release: 'release',
 };
 
 export interface Goal {

@@ -1,6 +1,13 @@
 /** Judges a table of `downtime`. It measures, so an outage is no objection, but lost writes and gaps are. */
 import type { Subject } from '../compare/cell.ts';
-import { type Exceptions, objectionOf, type Review, reviewOf } from '../format/zoo-cfg/objections.ts';
+import { unknownVersionsOf } from '../../sim/model/plan/plan-release.ts';
+import {
+  type Exceptions,
+  objectionOf,
+  type Review,
+  reviewOf,
+  withUnknownReleases,
+} from '../format/zoo-cfg/objections.ts';
 import type { Objection, Problem } from '../io/problem.ts';
 import { isGreen } from '../series/green.ts';
 import type { Setup } from './plans.ts';
@@ -22,7 +29,9 @@ export interface TableReview extends Review {
 /** Why the review isn't green, with the names of the settings, causes or failures that decide. Undefined if it is. */
 export function refusalIn(review: TableReview, isStrict = false): Subject['objection'] {
   if (isGreen(review, isStrict)) return undefined;
-  const { outcome, objections } = review;
+  const { outcome, objections, unknownReleases } = review;
+  if (unknownReleases)
+    return { outcome: 'notTested', names: unknownReleases.map(({ version }) => `ZooKeeper ${version}`) };
   if (outcome === 'held') return { outcome: 'failed', names: ['a warning, with --strict'] };
   const names = objections.filter((one) => one.outcome === outcome).map(({ name }) => name);
   return { outcome, names: [...new Set(names)] };
@@ -30,11 +39,11 @@ export function refusalIn(review: TableReview, isStrict = false): Subject['objec
 
 export function reviewOfTable(
   {
-    setup: { failedStart },
+    setup: { failedStart, plan },
     rows,
     warnings,
   }: {
-    readonly setup: Pick<Setup, 'failedStart'>;
+    readonly setup: Partial<Pick<Setup, 'failedStart' | 'plan'>>;
     readonly rows: readonly Row[];
     readonly warnings: readonly Problem[];
   },
@@ -53,5 +62,5 @@ export function reviewOfTable(
     ...(review.reasons ?? []).flatMap((warning) => objectionOf(warning) ?? []),
     ...found.filter(({ name }) => exceptions?.accepts?.includes(name) !== true),
   ];
-  return { ...review, objections };
+  return withUnknownReleases({ ...review, objections }, plan ? unknownVersionsOf(plan) : []);
 }

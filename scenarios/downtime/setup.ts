@@ -1,5 +1,6 @@
 /** Reads the files and options of `zabsim downtime`. */
 import type { RunPlan } from '../../sim/model/plan/plan.ts';
+import { refusedConfig } from '../io/release-not-tested.ts';
 import { writeScenario } from '../format/scenario.ts';
 import { flagEdits, overrideEdits } from '../format/edits.ts';
 import { variantEdits } from '../format/variants.ts';
@@ -97,7 +98,7 @@ export function tryInput(path: string, options: DowntimeOptions, inputFiles: Inp
 /** Throws BadInput or UsageError. */
 export function loadSetup(path: string, options: DowntimeOptions, inputFiles: InputFiles): LoadedSetup {
   const input = tryInput(path, options, inputFiles);
-  if (!('config' in input)) throw new BadInput(input.problems);
+  if (!('config' in input)) throw refusedConfig(input.release, input.problems);
   const { hosting, files } = input;
   const defects = defectsShownBy(files).flatMap(({ warning }) => (warning.objection ? [warning] : []));
   const warnings = [...defects, ...unsimulatedFailures(input, options), ...input.warnings];

@@ -21,7 +21,6 @@ import {
   type Names,
   type Scope,
 } from './names.ts';
-import { warnOfNewerRelease } from './release.ts';
 import type { SourceLocation } from './source-location.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -45,7 +44,6 @@ export function readFault(entry: WrittenEntry, names: Names, location: SourceLoc
   checkChange(fault, location);
   if (fault.kind === 'crash') checkCrash(fault, 'lose' in entry, location);
   if (fault.kind === 'restart') checkRestart(fault, names, location);
-  if (fault.kind === 'rollout') warnOfNewerRelease(fault.release, location.at('release'));
   if ('port' in fault && definitionOf(fault.kind).cause === 'closedPort') checkPorts(fault, names, location);
   if (fault.kind === 'flood' && fault.sessions && fault.port !== 'client')
     location
@@ -212,7 +210,6 @@ const areClients = (targets: readonly Target[]): boolean => targets.length > 0 &
 
 function checkRestart(restart: FaultOf<'restart'>, names: Names, location: SourceLocation): void {
   const { target, release, members = [], onlyIfDown } = restart;
-  warnOfNewerRelease(release, location.at('release'));
   if (release === undefined && !changesZooCfg(restart)) return;
   const at = location.at('restart');
   if (target.some(isOfClients))

@@ -1,9 +1,8 @@
 import { z } from 'zod';
-import { ISSUES, newerReleaseText, releaseNamed, REPAIRED } from '../../protocol/release/release.ts';
+import { ISSUES, releaseNamed, REPAIRED } from '../../protocol/release/release.ts';
 import { nearestVersion, DEFAULT_VERSION } from '../../protocol/release/versions.ts';
 import { nearestWord } from '../../sim/kernel/nearest-word.ts';
 import { currentRelease } from '../stored/names.ts';
-import type { SourceLocation } from './source-location.ts';
 
 /** A version of ZooKeeper, or a list of issues whose defects alone are simulated. */
 export const release = z
@@ -14,12 +13,6 @@ export const release = z
     if ('unknown' in found) context.addIssue({ code: 'custom', message: expectedRelease(found.unknown) });
   })
   .meta({ id: 'release' });
-
-/** Warns of a ZooKeeper release that is newer than Zabsim knows, because an older one is simulated in its place. */
-export function warnOfNewerRelease(name: string | undefined, at: SourceLocation): void {
-  const text = newerReleaseText(name);
-  if (text !== undefined && !at.isGenerated) at.warning(text, '');
-}
 
 /** The "expected" part of the message about an unknown release, with a similar name as a hint. */
 export function expectedRelease(unknown: string): string {

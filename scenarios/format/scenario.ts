@@ -34,7 +34,7 @@ import { block, item, type Lines, pair, pairs } from './lines.ts';
 import { listOf, Names } from './names.ts';
 import type { SourceLocation } from './source-location.ts';
 import { time, wholeMs } from './yaml/quantities.ts';
-import { impliedRelease, release, releaseNamedIn, warnOfNewerRelease } from './release.ts';
+import { impliedRelease, release, releaseNamedIn } from './release.ts';
 import { readZnodes, znodeLines, znodes } from './test-data.ts';
 import { readTimeline, timelineEntry, timelineLines } from './timeline.ts';
 import { readEnvironment, environmentKeys, environmentLines } from './environment.ts';
@@ -231,8 +231,6 @@ export function readScenario(
   const release = releaseNamedIn(written);
   if (release !== (written.ensemble.release ?? release))
     file.at('ensemble', 'release').keyProblem('the top level has another `release`', 'one of them');
-  warnOfNewerRelease(written.release, file.at('release'));
-  warnOfNewerRelease(written.ensemble.release, file.at('ensemble', 'release'));
   const version = versionIn(otherRelease ?? release);
   const dataBytes = written.data?.size;
   const first = readEnsemble(written.ensemble, file.at('ensemble'), named, { version, dataBytes });

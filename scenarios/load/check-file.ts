@@ -1,5 +1,7 @@
 /** Reads a scenario or a zoo.cfg for `zabsim check`, and runs nothing. */
 import { defined } from '../../protocol/assert.ts';
+import { releasesIn } from '../../sim/model/plan/plan-release.ts';
+import { type UnknownVersion, unknownVersionsIn } from '../../protocol/release/unknown-releases.ts';
 import { type Edit, overrideEdits } from '../format/edits.ts';
 import { refuse } from '../format/load-result.ts';
 import { parseVariantName, type VariantName } from '../format/variant-name.ts';
@@ -19,7 +21,13 @@ import { type Problem, toProblem } from '../io/problem.ts';
 import { defectsShownBy } from '../format/zoo-cfg/known-defects.ts';
 import { unusableTimeouts } from '../format/zoo-cfg/timeouts.ts';
 import { localClientsOnly, risksOfMachines, ownWildcards, WILDCARD_DEFECT } from '../format/zoo-cfg/risks.ts';
-import { type Exceptions, isAccepted, type Review, reviewOf } from '../format/zoo-cfg/objections.ts';
+import {
+  type Exceptions,
+  isAccepted,
+  type Review,
+  reviewOf,
+  withUnknownReleases,
+} from '../format/zoo-cfg/objections.ts';
 import type { OwnFiles } from '../format/zoo-cfg/own-file.ts';
 import { type Survival, survivalOf } from '../format/zoo-cfg/survival.ts';
 import type { StatedServers } from '../format/zoo-cfg/zoo-cfg.ts';
@@ -36,6 +44,8 @@ export interface CheckOptions extends Pick<SourceOptions, 'config' | 'release'> 
 }
 
 interface Findings {
+  /** The versions that the flag or the file names, and that Zabsim doesn't know. */
+  readonly unknownReleases: readonly UnknownVersion[];
   readonly problems: readonly Problem[];
   readonly warnings: readonly Problem[];
 }
@@ -71,7 +81,10 @@ export function survivalDespite(warnings: readonly Problem[], config: EnsembleCo
   return isOpen && survival.servers >= 0 ? undefined : survival;
 }
 
-export function reviewOfFile(checked: CheckedFile, exceptions?: Exceptions): Review {
+export const reviewOfFile = (checked: CheckedFile, exceptions?: Exceptions): Review =>
+  withUnknownReleases(reviewOfFindings(checked, exceptions), checked.unknownReleases);
+
+function reviewOfFindings(checked: CheckedFile, exceptions?: Exceptions): Review {
   const { kind, loaded, problems, warnings } = checked;
   if (problems.length > 0) return { outcome: 'failed', hasDoubts: false, toState: [] };
   // A scenario may be about the loss of data, and then its expectations say so.
@@ -97,8 +110,11 @@ export function checkScenario(name: string, options: CheckOptions, files: InputF
   const all = loadAllVariants(parseVariantName(name, files), overrideEdits(options), files);
   const ofAll = (of: (one: LoadResult) => readonly Problem[]): readonly Problem[] =>
     eachOnce(all.flatMap(of));
+  // A mistake in a scenario is one in every release, so it stays an error.
+  const plans = all.every(({ ok }) => ok) ? all.flatMap((one) => (one.ok ? [one.plan] : [])) : [];
   return {
     kind: 'scenario',
+    unknownReleases: unknownVersionsIn(plans.flatMap(releasesIn)),
     loaded: all.find(({ ok }) => !ok) ?? defined(all[0], 'a variant'),
     problems: ofAll((one) => (one.ok ? [] : one.problems)),
     warnings: ofAll(({ warnings = [] }) => warnings),
@@ -121,8 +137,9 @@ function loadAllVariants(
 export function checkZooCfg(name: string, loaded: LoadedZooCfg, { release }: CheckOptions): CheckedZooCfg {
   const { files, config } = loaded;
   const problems = [...loaded.problems, ...loaded.conflicts];
+  const found = { kind: 'zooCfg', loaded, problems, unknownReleases: unknownVersionsIn([release]) } as const;
   if (files === undefined || config === undefined || problems.length > 0)
-    return { kind: 'zooCfg', loaded, problems, warnings: loaded.warnings, survival: undefined };
+    return { ...found, warnings: loaded.warnings, survival: undefined };
   const warnings = [
     ...loaded.warnings,
     ...defectsShownBy(files).map(({ warning }) => warning),
@@ -130,7 +147,7 @@ export function checkZooCfg(name: string, loaded: LoadedZooCfg, { release }: Che
     ...files.flatMap((file) => localClientsOnly(file, files)),
     ...snapshotWarnings(name, loaded),
   ];
-  return { kind: 'zooCfg', loaded, problems, warnings, survival: survivalDespite(warnings, config) };
+  return { ...found, warnings, survival: survivalDespite(warnings, config) };
 }
 
 export const risksOfAddresses = (

@@ -1,6 +1,6 @@
 /** Keeps a lone run with a random seed from being red by luck: what it has left untested, another seed may test. */
 import { judged as judgedExpectation } from '../../sim/run/expectations/expectations.ts';
-import { type PartOutcome, worstOutcome } from '../../sim/model/trace/outcome.ts';
+import { type PartOutcome, worstOutcome, unknownVersionsAmong } from '../../sim/model/trace/outcome.ts';
 import type { RunResult } from '../../sim/model/trace/result.ts';
 
 /** Of a part that one seed in three tests, these seeds and the first leave 3 in 10,000 untested. */
@@ -17,6 +17,8 @@ export function* furtherSeeds<Made extends { readonly result: RunResult }>(
 ): Generator<string, Made, Made> {
   let { result } = first;
   const count = Math.min(MAX_SEEDS, Math.ceil(MAX_EVENTS / Math.max(1, result.events)));
+  // No other seed can test an unknown release.
+  if (unknownVersionsAmong(result.outcomes).length > 0) return first;
   for (let number = 1; number <= count && result.outcome === 'notTested'; number++) {
     const other = yield `${first.result.seed}.${number}`;
     if (other.result.outcome !== 'notTested') return other;

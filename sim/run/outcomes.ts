@@ -1,5 +1,6 @@
 /** Decides for each promise, expectation, fault and client of a run whether it held, failed or was not tested. */
 import { isBuiltIn, isPromise } from '../judge/checkers/promise-names.ts';
+import { unknownVersionsOf } from '../model/plan/plan-release.ts';
 import { groupBy } from '../kernel/groups.ts';
 import { counted, cutList, duration } from '../kernel/numbers.ts';
 import { clockTime, fromMs } from '../kernel/time.ts';
@@ -18,6 +19,7 @@ import {
   held,
   notTested,
   type PartOutcome,
+  releasePart,
   worstOutcome,
 } from '../model/trace/outcome.ts';
 import type { FaultResult, PromiseResult, RunResult } from '../model/trace/result.ts';
@@ -86,6 +88,7 @@ export function outcomesOf(
     ...unreadProbeParts(plan),
     ...settingParts(plan),
     ...(facts.risks ?? []),
+    ...unknownVersionsOf(plan).map(releasePart),
   ].map((part) => (isOnlyMeans(plan, part) ? ({ ...part, remark: true } as const) : part));
   return { outcome: worstOutcome(outcomes), outcomes };
 }

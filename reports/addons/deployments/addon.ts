@@ -12,7 +12,7 @@ export const deployments: Addon = {
   codeFor({ name, options }) {
     if (name === 'check')
       return import('./check.ts').then(({ checkWithDeployments }) => checkWithDeployments);
-    if (name !== 'downtime' || !('to' in options)) return undefined;
+    if (name !== 'downtime' || !('to' in options || 'toRelease' in options)) return undefined;
     if ('real' in options) return import('./change.ts').then(({ showRealChange }) => showRealChange);
     refuseOptionsOfReal(options);
     return import('./change.ts').then(({ showChange }) => showChange);

@@ -1,5 +1,7 @@
 /** The standard output of `zabsim downtime --to`. */
 import type { Answer } from '../../../scenarios/addons/deployments/change/answer.ts';
+import { endsText, unknownReleaseText } from './change-releases.ts';
+import { untestedText } from '../../../protocol/release/unknown-releases.ts';
 import type { Change } from '../../../scenarios/addons/deployments/change/change.ts';
 import {
   byLeader,
@@ -63,11 +65,12 @@ export function changeText(report: ChangeReport, style: TableStyle): string {
           leaderLines(tried, change, style, tried === given && report.losesWrites),
         ];
   const paint = answer.passes ? good : answer.notShown ? warning : bad;
-  const toState = linesToState(report);
+  const toState = answer.unknownReleases ? [] : linesToState(report);
   const blocks = [
     [
       ...prose([headline(report)]).map(paint),
       ...prose([
+        ...unknownReleaseText(change, answer),
         ...credentialsText(report),
         ...caveatText(report),
         ...figuresText(report),
@@ -108,22 +111,11 @@ function runProblemsText(runs: readonly ProcedureRun[]): string {
 const titleOfWords = ({ change: { statement }, offered }: ChangeReport): string =>
   `${offered ? 'If you do it that way' : 'If it is true'}, say so in ${statement.path ?? 'a file for --statement'}`;
 
-function endsText({ before, after }: Change): string {
-  const isUpgrade = before.release !== after.release;
-  return [before, after]
-    .map(({ path, release, deployment }) => {
-      const count = deployment?.files?.length ?? 1;
-      const name =
-        count > 1 && path.includes(',') ? `${count} files such as ${path.replace(/,.*/, '')}` : path;
-      return isUpgrade && release ? `${name} (${release})` : name;
-    })
-    .join(' to ');
-}
-
 function headline(report: ChangeReport): string {
   const { change, given, mistakes, hurdles } = report;
   const files = endsText(change);
-  const { verdict, failsStrict, interrupted } = report.answer;
+  const { verdict, failsStrict, interrupted, unknownReleases } = report.answer;
+  if (unknownReleases) return `? Not tested: the change from ${files}. ${untestedText(unknownReleases)}`;
   if (failsStrict)
     return `✘ The change from ${files} is safe, but it adds warnings, which fail with --strict.`;
   if (interrupted && verdict === 'unknown')

@@ -1,4 +1,5 @@
 import { answerOf } from '../../../scenarios/addons/deployments/change/answer.ts';
+import { versionNamed } from '../../../protocol/release/versions.ts';
 import { type Change, loadChange } from '../../../scenarios/addons/deployments/change/change.ts';
 import { fixedPlan, worstOf } from '../../../scenarios/addons/deployments/change/procedure-run.ts';
 import { newWarnings } from '../../../scenarios/addons/deployments/change/new-warnings.ts';
@@ -29,14 +30,15 @@ import { joinPath } from '../../../scenarios/io/files.ts';
 import { type DowntimeFlags, refuseCredentials } from '../../cli/downtime.ts';
 
 interface Options extends DowntimeFlags, RealOptions {
-  readonly to: string;
+  /** Without it, only the release changes. */
+  readonly to?: string;
 }
 
 /** `zabsim downtime OLD --to NEW`: what the change from one file to the other does to the clients. */
 export async function showChange(deps: CommandLineDeps, file: string, options: Options): Promise<ExitStatus> {
   refuseCredentials(options);
   refusePage(options);
-  const rehearsal = await simulate(deps, loadChange(file, options.to, options), options);
+  const rehearsal = await simulate(deps, loadChange(file, options.to ?? file, options), options);
   return report(deps, { ...rehearsal, seeds: options.seeds }, options);
 }
 
@@ -45,12 +47,13 @@ export function showRealChange(deps: CommandLineDeps, file: string, options: Opt
   refusePage(options);
   if (options.realTime === true && options.credentials !== undefined)
     throw new UsageError("--credentials can't be used with --real-time; use --real instead");
-  const { to, seeds, rounds = 1 } = options;
+  const { to = file, seeds, rounds = 1 } = options;
   // A mistake in the input is reported before Java is looked for.
   const { before, after } = loadChange(file, to, options);
-  return withServers(deps, options, async (servers) => {
-    const release = servers.simulatedRelease;
-    const toRelease = before.release === after.release ? release : after.release;
+  const zookeeper = options.zookeeper ?? jarsOfUpgrade(before.release, options.toRelease);
+  return withServers(deps, { ...options, zookeeper }, async (servers) => {
+    const release = versionNamed(servers.release) ?? servers.simulatedRelease;
+    const toRelease = options.toRelease ?? (before.release === after.release ? release : after.release);
     const lockstep = isInLockstep(servers) ? { credentials: options.credentials ?? '' } : undefined;
     const change = { ...loadChange(file, to, { ...options, release, toRelease }), lockstep };
     const rehearsal = await simulate(deps, change, options);
@@ -72,9 +75,15 @@ export function showRealChange(deps: CommandLineDeps, file: string, options: Opt
     return report(
       deps,
       { ...withRealProcedure(rehearsal, given), ...ended, offered, seeds, realRelease: servers.release },
-      options,
+      { ...options, zookeeper },
     );
   });
+}
+
+/** The releases that Maven fetches for `--to-release` without `--zookeeper`. Undefined if one isn't a version. */
+function jarsOfUpgrade(...releases: readonly (string | undefined)[]): readonly string[] | undefined {
+  const versions = releases.flatMap((name) => versionNamed(name ?? '') ?? []);
+  return versions.length === releases.length ? versions : undefined;
 }
 
 /** A change has no table of failures, and so no overview. */

@@ -1,5 +1,4 @@
 /** What `zabsim check` prints for a Compose file or a manifest. */
-import { newerReleaseText } from '../../../protocol/release/release.ts';
 import { DEFAULT_VERSION } from '../../../protocol/release/versions.ts';
 import type { Deployment } from '../../../scenarios/addons/deployments/read/deployment.ts';
 import { FORMS } from '../../../scenarios/addons/deployments/read/forms.ts';
@@ -96,7 +95,6 @@ function containerLines(deployment: Deployment, isReleaseUnknown: boolean): read
       ['Container', 'id', 'image', 'release', 'heap', 'memory limit', ...(hasCpuLimit ? ['CPU limit'] : [])],
       ...rows,
     ]),
-    ...new Set(deployment.servers.flatMap(({ release }) => newerReleaseText(release)?.concat('.') ?? [])),
     ...(isReleaseUnknown
       ? [
           `The file does not tell the release, so it was read as ${DEFAULT_VERSION} does. --release names another.`,

@@ -5,7 +5,7 @@ import type { Deployment } from '../../../scenarios/addons/deployments/read/depl
 import { knownId, mebibytes } from '../../../scenarios/addons/deployments/read/findings.ts';
 import type { DeployedServer } from '../../../scenarios/addons/deployments/read/server.ts';
 import { mergedByMessage, zooCfgText } from '../../../scenarios/addons/deployments/read/zoo-cfgs.ts';
-import { reviewOf } from '../../../scenarios/format/zoo-cfg/objections.ts';
+import { type Review, reviewOf, withUnknownReleases } from '../../../scenarios/format/zoo-cfg/objections.ts';
 import { BadInput, UsageError } from '../../../scenarios/io/errors.ts';
 import { reviewOfFile } from '../../../scenarios/load/check-file.ts';
 import { checkFiles, type CheckFlags, fileReport, type FileReport } from '../../cli/check.ts';
@@ -61,7 +61,10 @@ function reportOf({ name, checked, deployment, isPart }: CheckedInput, flags: Fl
     return { name, output: flags.json ? `${JSON.stringify(json)}\n` : partText(name), review, ...findings };
   }
   const review = deployment.servers.some(({ declined }) => declined)
-    ? ({ outcome: 'notTested', hasDoubts: false, toState: [ZOO_CFG_WORDS] } as const)
+    ? withUnknownReleases<Review>(
+        { outcome: 'notTested', hasDoubts: false, toState: [ZOO_CFG_WORDS] },
+        checked.unknownReleases,
+      )
     : reviewOfFile(checked, flags.exceptions);
   const json = { ...deploymentJson(deployment), ...reviewJson(review, flags.strict) };
   const text = (): string =>

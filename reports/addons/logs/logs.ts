@@ -1,5 +1,6 @@
 /** `zabsim logs`: tells what happened to a real ensemble. The engine is in scenarios/addons/logs. */
-import { counted, grouped } from '../../../sim/kernel/numbers.ts';
+import { counted, grouped, listed } from '../../../sim/kernel/numbers.ts';
+import { type UnknownVersion, unknownVersionsIn } from '../../../protocol/release/unknown-releases.ts';
 import { type AnalyzedFiles, analyzeLogs } from '../../../scenarios/addons/logs/analysis.ts';
 import {
   canRepeat,
@@ -93,6 +94,7 @@ async function explain(
       break;
     }
     Object.assign(json, part.json);
+    if (part.isUntested) status = ExitStatus.FAILED;
     if (!hasText(options) || part.lines.length === 0) continue;
     (options.json === true ? deps.stderr : deps.stdout).write(gap + joinLines(part.lines));
     gap = '\n';
@@ -107,6 +109,8 @@ const hasText = ({ json = false, verbose = false }: LogsOptions): boolean => !js
 interface Part {
   readonly lines: readonly string[];
   readonly json?: object;
+  /** The user asked for a simulation that Zabsim can't run. */
+  readonly isUntested?: true;
 }
 
 /** Yields each part as soon as it is known, the slow ones last. Yields undefined if the user interrupts. */
@@ -137,7 +141,10 @@ async function* partsOf(
   if (analysis === undefined) return;
   const { incident } = analysis;
   const session = sessionToRepeat(incident);
-  if (session !== undefined && options.save !== undefined)
+  const changes = (options.whatIf ?? []).map(checkedWhatIf);
+  const unknown = unknownVersionsIn([incident.release, ...changes.map(({ release }) => release)]);
+  if (unknown.length > 0) yield unknownReleasePart(unknown, options, style);
+  else if (session !== undefined && options.save !== undefined)
     yield await saveSession(deps, session, options.save, style);
   else if (wantsRepetition(options)) {
     const clock = (at: number): string => timeIn(analysis, at);
@@ -156,6 +163,28 @@ async function* partsOf(
     };
   else if (session !== undefined && canRepeat(session))
     yield { lines: wrap(NEXT_STEP_OF_SESSION, style.columns).map(style.palette.faint) };
+}
+
+/** The facts from the logs hold for any release, but simulated advice about an unknown one would be a guess. */
+function unknownReleasePart(
+  unknownReleases: readonly UnknownVersion[],
+  options: LogsOptions,
+  { columns }: TextStyle,
+): Part {
+  const versions = listed(unknownReleases.map(({ version }) => version));
+  const nearest = listed(unknownReleases.map(({ nearest }) => nearest));
+  const why = `Zabsim doesn't know ZooKeeper ${versions}, so it only reports what the logs say. To simulate the outage, name ${nearest} instead.`;
+  if (!wantsRepetition(options)) return { lines: wrap(printable(why), columns), json: { unknownReleases } };
+  return {
+    lines: wrap(printable(`? Not tested: ${why}`), columns),
+    json: {
+      unknownReleases,
+      outcome: 'notTested',
+      notShown: true,
+      repetition: repetitionJson({ repeated: false, reason: why }, undefined),
+    },
+    isUntested: true,
+  };
 }
 
 const NEXT_STEP =

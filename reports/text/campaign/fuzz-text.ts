@@ -1,5 +1,6 @@
 /** The report of a campaign in words: for the terminal, and in parts for JUnit and GitHub. */
 import type { ReportedFailure } from '../../../scenarios/fuzz/campaign/report.ts';
+import { untestedText } from '../../../protocol/release/unknown-releases.ts';
 import { runsOfShard } from '../../../scenarios/fuzz/campaign/shard.ts';
 import type { Attribution, DefectExplanation } from '../../../scenarios/stored/failures.ts';
 import {
@@ -18,6 +19,7 @@ import {
   damagedFilesIn,
   failedPartsIn,
   neverTestedIn,
+  unknownVersionsOfCampaign,
 } from '../../../scenarios/fuzz/kinds/verdict.ts';
 import { counted, duration, grouped, listed } from '../../../sim/kernel/numbers.ts';
 import { addedKindsTexts, idlePromisesTexts, witnessesOf } from './added-faults-text.ts';
@@ -192,6 +194,8 @@ export function explanationLines(
 
 /** `2 failures, 1 run with an error: quorum-commits (ZOOKEEPER-3911), atomicity.` */
 export function campaignVerdictText(report: ShownCampaign): string {
+  const unknown = unknownVersionsOfCampaign(report);
+  if (unknown.length > 0) return `Not tested: ${untestedText(unknown)}`;
   const brief = briefVerdictText(report);
   const names = [...new Set(failuresOf(countedOf(report)).map(nameText))];
   if (names.length > 0) return `${countsText(report)}: ${names.join(', ')}.`;
@@ -215,6 +219,7 @@ function countsText(report: ShownCampaign): string {
 /** The verdict without names and reasons, so that it fits into a heading. */
 export function briefVerdictText(report: ShownCampaign): string {
   const { remembered: regressions, runs } = countedOf(report);
+  if (unknownVersionsOfCampaign(report).length > 0) return "Not tested: Zabsim doesn't know the release.";
   const counts = countsText(report);
   if (counts !== '') return `${counts}.`;
   if (runs === 0) return 'Nothing is proven.';

@@ -1,4 +1,10 @@
 import type { EnsembleConfig } from '../../../protocol/config.ts';
+import { problemsText } from './problem-text.ts';
+import {
+  standInText,
+  type UnknownVersion,
+  untestedText,
+} from '../../../protocol/release/unknown-releases.ts';
 import { type Sid, sid as toSid } from '../../../protocol/ids.ts';
 import {
   type CheckedFile,
@@ -51,6 +57,25 @@ export function checkedFileText(name: string, checked: CheckedFile, additions: A
   if (loaded.conflicts.length > 0)
     return `${file}: no ${zookeeper.mode === 'standalone' ? 'service' : 'ensemble'}, because a folder or a port is used twice.\n`;
   return zooCfgText(file, { ...loaded, config, zookeeper, files, warnings, survival, ...additions });
+}
+
+/** The headline for a file that was checked for a release that Zabsim doesn't know. Empty for other files. */
+export const unknownReleaseText = (name: string, unknown: readonly UnknownVersion[]): string =>
+  unknown.length === 0
+    ? ''
+    : joinLines([
+        printable(`${UNKNOWN} Not tested: ${name}. ${untestedText(unknown)}`),
+        standInText(unknown),
+      ]);
+
+/** A file's errors. They're only warnings for an unknown release, which may accept what the nearest one refuses. */
+export function errorsText(problems: readonly Problem[], [unknown]: readonly UnknownVersion[]): string {
+  if (unknown === undefined) return problemsText(problems);
+  const doubt = `${unknown.nearest} refuses this; ${unknown.version} may not`;
+  return problemsText(
+    problems.map((one) => ({ ...one, message: `${doubt}: ${one.message}` })),
+    'warning',
+  );
 }
 
 export function checkedFilesText(files: number, wrong: number, red: number): string {

@@ -1,5 +1,11 @@
 /** The headline of a comparison, and the sentences below it. The terminal, the page and GitHub all show these. */
+import { uniqBy } from 'es-toolkit/array';
 import { minBy, sortBy, uniq } from 'es-toolkit/array';
+import {
+  untestedText,
+  standInText,
+  type UnknownVersion,
+} from '../../../protocol/release/unknown-releases.ts';
 import type { Cell } from '../../../scenarios/compare/cell.ts';
 import type { Comparison } from '../../../scenarios/compare/compare.ts';
 import { countOf, missedShare, type Score } from '../../../scenarios/compare/goals.ts';
@@ -42,14 +48,23 @@ export function headlineOf(comparison: Comparison): string {
   if (failing + untested === 0) return `${KINDS.notTested.mark} ${interruptionOf(comparison)}`;
   const fail = `${failing} of ${ranks.size} variants ${failing === 1 ? 'fails' : 'fail'}`;
   const open = `${untested === 1 ? "isn't" : "aren't"} fully tested`;
+  const unknown = unknownIn(comparison);
   const verdict =
     failing === 0
       ? `${MARKS.notTested} ${untested} of ${ranks.size} variants ${open}`
       : `${MARKS.failed} ${fail}${untested === 0 ? '' : `, and ${untested} ${open}`}`;
+  // A variant with an unknown release might be the best or the worst, so none is recommended.
+  if (unknown.length > 0) return `${verdict}. ${untestedText(unknown)}`;
   return end === 'interrupted'
     ? `${verdict} so far. ${interruptionOf(comparison)}`
     : `${verdict}. ${choiceOf(comparison)}`;
 }
+
+const unknownIn = ({ cells }: Comparison): readonly UnknownVersion[] =>
+  uniqBy(
+    cells.flatMap(({ unknownVersions }) => unknownVersions),
+    ({ version }) => version,
+  );
 
 function choiceOf({ passing, contenders }: Comparison): string {
   if (passing.length === 1) return `Only ${passing.join()} passes.`;
@@ -59,6 +74,8 @@ function choiceOf({ passing, contenders }: Comparison): string {
 
 /** First the user's expectations, then what else speaks for each contender, and last what limits the comparison. */
 export function answerOf(comparison: Comparison): readonly string[] {
+  const unknown = unknownIn(comparison);
+  if (unknown.length > 0) return [standInText(unknown)];
   const { cells, contenders, ranks, alike, isClear, end } = comparison;
   const tables = tablesOf(comparison);
   const hasRunAll = cells.every(({ rows }) => rows.length > 0);

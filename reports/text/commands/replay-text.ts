@@ -1,5 +1,6 @@
 /** The answer of `zabsim replay`: the same failure, a failure that is fixed, or another run, and why. */
 import { EXPECTATION } from '../../../scenarios/explain/replay/failures.ts';
+import { untestedText } from '../../../protocol/release/unknown-releases.ts';
 import type {
   RepairedDefects,
   Replay,
@@ -144,6 +145,8 @@ function outcomeLines(replay: Replay, outcome: ReplayOutcome): readonly string[]
       return doubtLines(replay, outcome);
     case 'fixed':
       return fixedLines(replay, outcome);
+    case 'unknownRelease':
+      return [`not tested: ${untestedText(outcome.unknown)}`];
     case 'interrupted':
       return [`interrupted: ${promise} is not broken with the recorded seed, but may be with others`];
     case 'inRealTime':

@@ -1,5 +1,7 @@
 /** The verdict of `zabsim downtime`, and the sentences that sum up its table. */
 import { isStandalone } from '../../../protocol/config.ts';
+import { unknownReleaseLines } from '../findings/unknown-release.ts';
+import { unknownVersionsOf } from '../../../sim/model/plan/plan-release.ts';
 import type { Setup } from '../../../scenarios/downtime/plans.ts';
 import { losesWrites } from '../../../scenarios/downtime/review.ts';
 import { agreesWithReal, type Row } from '../../../scenarios/downtime/table.ts';
@@ -17,6 +19,8 @@ import { failureTitle, seconds, siteName } from './failure-titles.ts';
 export function verdictText(table: DowntimeTable): readonly string[] {
   const { file, objection } = table;
   if (objection === undefined) return [];
+  const untested = unknownReleaseLines(unknownVersionsOf(table.setup.plan));
+  if (untested.length > 0) return untested;
   const { kind, what } = objectionFinding(file, objection);
   const [loss] = lossText(table, (row) => isInVerdict(row, table));
   return [`${KINDS[kind].mark} ${loss === undefined ? what : `${file} fails. ${loss}`}`];

@@ -1,7 +1,7 @@
 /** The notes below the tables of `zabsim downtime`: what was assumed, and how to read the figures. */
 import { isRepaired, REPAIRED } from '../../../protocol/release/release.ts';
 import { CLIENT_LIBRARIES } from '../../../protocol/client/libraries/libraries.ts';
-import { isNewerThanKnown } from '../../../protocol/release/versions.ts';
+import { isUnknownRelease } from '../../../protocol/release/unknown-releases.ts';
 import { releaseName } from '../history/versions-text.ts';
 import { isAtElection } from '../../../scenarios/downtime/failures.ts';
 import { clientsPerTimeout, faultMs, NEW_POD_MS, type Setup } from '../../../scenarios/downtime/plans.ts';
@@ -37,7 +37,7 @@ export function strandedText(stranded: readonly StrandedLibrary[]): readonly str
 
 export function assumedText(setup: Setup): string {
   const { ensemble, data, release = REPAIRED } = setup.plan;
-  const version = isNewerThanKnown(release) ? releaseName(release) : release;
+  const version = isUnknownRelease(release) ? releaseName(release) : release;
   const servers = isRepaired(release) ? 'the repaired model' : `ZooKeeper ${version}`;
   const timeouts = setup.sessionsMs.map((ms) => seconds(grantedMs(ms, ensemble)));
   const clients = `${clientsPerTimeout(ensemble)} Java clients${timeouts.length > 1 ? ' for each of the session timeouts' : ' with sessions of'} ${timeouts.join(' / ')}`;

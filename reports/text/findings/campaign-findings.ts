@@ -1,6 +1,7 @@
 /** Turns the report of a campaign into its ranked findings. */
 import { isAllowed } from '../../../scenarios/fuzz/kinds/judge.ts';
-import { countedOf } from '../../../scenarios/fuzz/kinds/verdict.ts';
+import { unknownReleaseFindings } from './unknown-release.ts';
+import { countedOf, unknownVersionsOfCampaign } from '../../../scenarios/fuzz/kinds/verdict.ts';
 import { expectationIn } from '../../../scenarios/explain/replay/failures.ts';
 import type { RunError } from '../../../scenarios/fuzz/campaign/campaign-totals.ts';
 import {
@@ -329,19 +330,23 @@ const withRunOfReason = (part: UntestedRun, { runs }: ShownCampaign): UntestedRu
     ? { ...part, why: `with the seed ${part.seed}, ${part.why}` }
     : part;
 
-const untestedFindings = (report: ShownCampaign): readonly Finding[] =>
-  untestedRuns(report).map((part) => ({
-    kind: part.outcome === 'failed' ? 'failed' : report.notShown ? 'notShown' : 'notTested',
-    subject: part.name,
-    what: `${partText(withRunOfReason(part, report))}.`,
-    runs:
-      part.outcome === 'failed'
-        ? `in ${counted(part.runs ?? 1, 'run')} of ${grouped(report.runs)}, first with the seed ${part.seed}`
-        : `not tested in any of ${counted(report.runs, 'run')}, for example with the seed ${part.seed}`,
-    next: exceptionTexts([part]),
-    defects: part.kind === 'defect' ? [part.name] : [],
-    commands: [part.reproduce],
-  }));
+const untestedFindings = (report: ShownCampaign): readonly Finding[] => [
+  ...unknownReleaseFindings(unknownVersionsOfCampaign(report)),
+  ...untestedRuns(report)
+    .filter(({ kind }) => kind !== 'release')
+    .map((part): Finding => ({
+      kind: part.outcome === 'failed' ? 'failed' : report.notShown ? 'notShown' : 'notTested',
+      subject: part.name,
+      what: `${partText(withRunOfReason(part, report))}.`,
+      runs:
+        part.outcome === 'failed'
+          ? `in ${counted(part.runs ?? 1, 'run')} of ${grouped(report.runs)}, first with the seed ${part.seed}`
+          : `not tested in any of ${counted(report.runs, 'run')}, for example with the seed ${part.seed}`,
+      next: exceptionTexts([part]),
+      defects: part.kind === 'defect' ? [part.name] : [],
+      commands: [part.reproduce],
+    })),
+];
 
 /** Cautions that runs may not repeat. Calls of Java clients outside the seed's control are listed if one did not. */
 function secondRunCautions(report: ShownCampaign, isVerbose: boolean): readonly Finding[] {

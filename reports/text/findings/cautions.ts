@@ -40,12 +40,13 @@ function toTestLookups({ lookupsOf, remark }: PartOutcome, plan: RunPlan | undef
   return 'Add a client without code that has the same `library` and connect string, and expect an answer for it.';
 }
 
-/** One finding for all untested checks, expectations and the like. */
+/** One finding for all untested checks, expectations and the like. An unknown release has a finding of its own. */
 export function untestedFindings(
-  parts: readonly PartOutcome[],
+  all: readonly PartOutcome[],
   plan: RunPlan | undefined,
   fails = false,
 ): Finding[] {
+  const parts = all.filter(({ kind }) => kind !== 'release');
   const [first] = parts;
   if (first === undefined) return [];
   const written = plan && isHandWritten(plan) ? [...plan.timeline, ...plan.expectations] : undefined;

@@ -6,6 +6,7 @@ import type { Wait } from '../../../sim/model/trace/wait.ts';
 
 /** The kinds of finding, the most important first. Kinds that share a mark have a label. */
 export const KINDS = {
+  unknownRelease: { mark: '?', label: 'Not tested: ', colour: 'bad' },
   failed: { mark: '✘', label: '', colour: 'bad' },
   notJudged: { mark: '?', label: 'Not judged: ', colour: 'bad' },
   notShown: { mark: '?', label: 'Not shown: ', colour: 'bad' },

@@ -1,7 +1,7 @@
 /** Turns the result of a run into its ranked findings. */
 import { ignoredRulesText } from '../run/outcome-text.ts';
+import { unknownReleaseFindings } from './unknown-release.ts';
 import { assert } from '../../../protocol/assert.ts';
-import { newerReleaseText } from '../../../protocol/release/release.ts';
 import { isHandWritten } from '../../../sim/model/plan/plan.ts';
 import {
   PROMISES_ON_CLIENTS,
@@ -11,7 +11,7 @@ import {
 } from '../../../sim/judge/checkers/promise-names.ts';
 import { counted, grouped, listed } from '../../../sim/kernel/numbers.ts';
 import { mayWrite } from '../../../sim/model/plan/steps.ts';
-import { harmIn, hasFailure, untestedIn } from '../../../sim/model/trace/outcome.ts';
+import { harmIn, hasFailure, unknownVersionsAmong, untestedIn } from '../../../sim/model/trace/outcome.ts';
 import type { RunResult } from '../../../sim/model/trace/result.ts';
 import { areCallsTelling, unrepeatableText } from '../explanations/java-evidence-text.ts';
 import { longestPhaseText } from '../explanations/wait-text.ts';
@@ -67,6 +67,7 @@ export function runFindings(run: WholeRun, isOneOfMany = false): Findings {
     result,
   );
   const findings = ranked([
+    ...unknownReleaseFindings(unknownVersionsAmong(result.outcomes)),
     ...withHarms(
       failures,
       harms.filter((harm) => !harm.isExpected),
@@ -102,7 +103,8 @@ export function runFindings(run: WholeRun, isOneOfMany = false): Findings {
 function withRecordedFirst(findings: readonly Finding[], run: Run): readonly Finding[] {
   const subject = reproducedIn(run);
   const isRecorded = (finding: Finding): boolean =>
-    subject !== undefined && isFailure(finding) && subjectsOf(finding).includes(subject);
+    finding.kind === 'unknownRelease' ||
+    (subject !== undefined && isFailure(finding) && subjectsOf(finding).includes(subject));
   return findings.toSorted((a, b) => Number(isRecorded(b)) - Number(isRecorded(a)));
 }
 
@@ -290,12 +292,10 @@ export function balanceText(run: WholeRun, [first]: Findings): string {
   const kept = relevant.filter(({ outcome }) => outcome === 'held').length;
   const missed = new Set(result.promises.flatMap((promise) => (promise.kept ? [] : promise.name)));
   const idle = relevant.filter(({ name, outcome }) => outcome === 'notTested' && !missed.has(name));
-  const newer = newerReleaseText(result.release);
   const other = promises.some(({ name }) => missed.has(name)) ? 'other ' : '';
   return [
     ...(first.kind === 'held' || isFailure(first) ? [] : ['That does not fail the run.']),
     ...(first.kind === 'held' || missed.size > 0 ? [] : [...heldTexts(result), ...intactTexts(run)]),
-    ...(newer === undefined ? [] : [`${newer}.`]),
     ...(kept === 0 ? [] : [`ZooKeeper kept the ${counted(kept, `${other}promise`)} that this run tests.`]),
     ...(idle.length === 0 || isFailure(first)
       ? []

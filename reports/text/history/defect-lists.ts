@@ -14,7 +14,7 @@ import { versionsText } from '../../../scenarios/history/defect-releases.ts';
 import { harmWords } from '../explanations/harm-text.ts';
 import { compareVersions } from '../../../protocol/release/versions.ts';
 import { SEVERITIES } from '../../../sim/model/catalogues/harm.ts';
-import { factsOf, newerReleaseText, versionIn } from '../../../protocol/release/release.ts';
+import { factsOf, versionIn } from '../../../protocol/release/release.ts';
 import { curatorRecords, effectOn, recordOf } from '../../../scenarios/history/catalogue/record.ts';
 import { harmsText } from './record-text.ts';
 import { releaseName } from './versions-text.ts';
@@ -156,14 +156,13 @@ function defectRow(defect: KnownDefect, release: string | undefined): Row {
   const record = recordOf(defect);
   const { harm = 'unknown', promise = '' } = effectOn(record, version) ?? {};
   const isShown = version === undefined ? record.shownOn.length > 0 : record.shownOn.includes(version);
-  const shown = newerReleaseText(release) === undefined ? 'shown' : `shown on ${version}`;
   return {
     issue: id,
     title: withOtherName(title, publishedAs ?? factsOf(id).advisory),
     harm: version === undefined && record.effects.length > 1 ? DIFFERS : harmWords(harm),
     versions: onlyWith === undefined ? versionsText(versions) : `${versionsText(versions)}, not by default`,
     promise,
-    evidence: isShown ? shown : 'read',
+    evidence: isShown ? 'shown' : 'read',
   };
 }
 

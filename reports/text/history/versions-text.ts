@@ -1,10 +1,5 @@
-import {
-  exactName,
-  ISSUES,
-  newerReleaseText,
-  REPAIRED,
-  versionIn,
-} from '../../../protocol/release/release.ts';
+import { exactName, ISSUES, REPAIRED, versionIn } from '../../../protocol/release/release.ts';
+import { unknownVersionsIn } from '../../../protocol/release/unknown-releases.ts';
 import { DEFAULT_VERSION } from '../../../protocol/release/versions.ts';
 import { listed } from '../../../sim/kernel/numbers.ts';
 import { releasesIn } from '../../../sim/model/plan/plan-release.ts';
@@ -13,7 +8,8 @@ import { printable } from '../layout/display-width.ts';
 
 /** A release as the user named it, and the version that this was taken for: `3.7 (3.7.2)`. */
 export function releaseName(name: string): string {
-  const exact = newerReleaseText(name) ?? exactName(name);
+  const [unknown] = unknownVersionsIn([name]);
+  const exact = unknown === undefined ? exactName(name) : `simulated as ${unknown.nearest}`;
   return printable(exact === name ? name : `${name} (${exact})`);
 }
 

@@ -90,7 +90,7 @@ export function scenariosLine(firsts: readonly Finding[], count: number, { palet
   const some = (number: number, words: string): string[] =>
     number > 0 ? [`${grouped(number)} ${words}`] : [];
   const red = firsts.filter(isFailure).length;
-  const notShown = firsts.filter(({ kind }) => kind === 'notShown').length;
+  const notShown = firsts.filter(({ kind }) => kind === 'notShown' || kind === 'unknownRelease').length;
   const open = count - firsts.length;
   const reserved = Object.entries(RESERVATIONS).flatMap(([wanted, words]) =>
     some(firsts.filter(({ kind }) => kind === wanted).length, `with ${words}`),

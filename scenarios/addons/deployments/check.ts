@@ -1,5 +1,6 @@
 /** Reads the files of `zabsim check` together, because Compose files and manifests may complete each other. */
 import { versionIn, versionsWith } from '../../../protocol/release/release.ts';
+import { unknownVersionsIn } from '../../../protocol/release/unknown-releases.ts';
 import { deploymentsAmong, type LoadedZooCfg, loadZooCfg } from '../../format/loader.ts';
 import { defectsShownBy, defectWarning } from '../../format/zoo-cfg/known-defects.ts';
 import { isAccepted } from '../../format/zoo-cfg/objections.ts';
@@ -65,7 +66,8 @@ function checkDeployment(
   const { files, config } = loaded;
   const problems = [...loaded.problems, ...loaded.conflicts];
   const notRead = mergedByMessage(deployment.notRead).filter((one) => !isAccepted(one, exceptions));
-  const found = { kind: 'zooCfg', loaded, problems } as const;
+  const unknownReleases = unknownVersionsIn(deployment.servers.map((server) => release ?? server.release));
+  const found = { kind: 'zooCfg', loaded, problems, unknownReleases } as const;
   if (files === undefined || config === undefined || problems.length > 0)
     return { ...found, warnings: [...notRead, ...loaded.warnings], survival: undefined };
   const risks = [

@@ -1,5 +1,6 @@
 /** Reads a Compose file or a manifest as the files of its servers. */
 import { type Deployment, readDeployment } from './read/deployment.ts';
+import { versionIn } from '../../../protocol/release/release.ts';
 import { formOf, FORMS } from './read/forms.ts';
 import { healthChecksOf } from './read/health-checks.ts';
 import { healthRisks } from './read/health-risks.ts';
@@ -127,7 +128,10 @@ function reviewDeployment(paths: readonly string[], open: OpenFile, launch: Laun
     ...zooCfgOf(server, { ...launch, hasOtherFiles: servers.length > 1 }),
   }));
   // Each container has folders and ports of its own, even if all have one host name.
-  const read = asWhole(all, launch.version ?? servers[0]?.release, () => ({ problems: [], warnings: [] }));
+  const read = asWhole(all, launch.version ?? versionIn(servers[0]?.release), () => ({
+    problems: [],
+    warnings: [],
+  }));
   const whole = withProbes(deployment, read);
   return {
     ...read,

@@ -1,5 +1,6 @@
 /** Tells the core what a deployment says about its servers beside their zoo.cfg files. */
 import type { EnsembleConfig } from '../../../protocol/config.ts';
+import { isUnknownRelease } from '../../../protocol/release/unknown-releases.ts';
 import type { DnsPlan } from '../../../sim/model/plan/environment-plan.ts';
 import type { RunPlan } from '../../../sim/model/plan/plan.ts';
 import type { Hosting, PodRules } from '../../format/ensemble-reader.ts';
@@ -19,7 +20,9 @@ export class Containers implements Hosting {
 
   constructor(deployment: Deployment) {
     this.deployment = deployment;
-    this.release = deployment.servers[0]?.release;
+    // All simulated servers run one release. If an image has an unknown one, the others must not hide that.
+    const releases = deployment.servers.map(({ release }) => release);
+    this.release = releases.find(isUnknownRelease) ?? releases[0];
     this.place = deployment.servers[0]?.container.image.at;
     this.isRefused = deployment.isRefused;
     this.hasPods = deployment.form === 'manifest';

@@ -1,4 +1,6 @@
 import { setImmediate } from 'node:timers/promises';
+import { refuseToGuess } from '../../io/release-not-tested.ts';
+import { unknownVersionsOf } from '../../../sim/model/plan/plan-release.ts';
 import { defined } from '../../../protocol/assert.ts';
 import { freePorts, portsFrom } from '../../../sim/addons/serve/listen.ts';
 import {
@@ -68,6 +70,7 @@ export class RecordedEnsemble {
   static async start(options: RecordedEnsembleOptions): Promise<RecordedEnsemble> {
     const { tape = temporaryTape(), seed, host = LOOPBACK, clientPort = 0, adminPort, checks } = options;
     try {
+      refuseToGuess(unknownVersionsOf(options.plan));
       // A tape does not record what the plan leaves out, so no later answer could name it.
       const [lacking] = settingParts(options.plan);
       if (lacking) throw new UsageError(`the servers would run without ${lacking.name}: ${lacking.why}`);

@@ -1,5 +1,7 @@
 /** Decides what the replay of a token, of a failure file or of a tape has shown. */
 import { isDeepStrictEqual } from 'node:util';
+import { unknownVersionsAmong } from '../../../sim/model/trace/outcome.ts';
+import { type UnknownVersion } from '../../../protocol/release/unknown-releases.ts';
 import type { BehaviourName } from '../../../protocol/release/behaviours.ts';
 import { DEFAULT_VERSION } from '../../../protocol/release/versions.ts';
 import type { RecordedPlan, RecordedServers, RunPlan } from '../../../sim/model/plan/plan.ts';
@@ -67,6 +69,8 @@ type FailureOutcome = { readonly promise: string } & (
   | { readonly kind: 'notStruck'; readonly idle: readonly string[] }
   /** The faults were injected, but none of those runs has tested the promise or expectation. */
   | { readonly kind: 'notTested' }
+  /** The run names a release that Zabsim doesn't know, so it can't tell whether that release has the failure. */
+  | { readonly kind: 'unknownRelease'; readonly unknown: readonly UnknownVersion[] }
   /** No run fails, but all servers got the settings of one server, and the others' real settings may lack the fix. */
   | { readonly kind: 'unequalServers' }
   /** Only the repaired model lacks the failure. The newest release has it with this seed. */
@@ -99,6 +103,8 @@ export async function judgeReplay(replay: Replay, control: Control): Promise<Rep
   const { plan, result, recorded } = replay;
   const { promise } = recorded;
   if (promise === undefined) return { kind: judgeTape(replay) };
+  const unknown = unknownVersionsAmong(result.outcomes);
+  if (unknown.length > 0) return { kind: 'unknownRelease', promise, unknown };
   const isBrokenAgain = sameFailureIn(result, recorded) !== undefined;
   if (isRecordedRun(result, recorded) || (await recursWithPasswords(replay, control)))
     return { kind: 'reproduced', promise };

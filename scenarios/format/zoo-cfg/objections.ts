@@ -1,5 +1,6 @@
 /** Tells the warnings with which a configuration fails from those that are only advice. */
 import type { CauseId } from '../../../sim/model/catalogues/causes.ts';
+import { type UnknownVersion } from '../../../protocol/release/unknown-releases.ts';
 import type { RunPlan } from '../../../sim/model/plan/plan.ts';
 import type { Objection, Problem } from '../../io/problem.ts';
 
@@ -89,7 +90,16 @@ export interface Review {
   readonly toState: readonly string[];
   /** The warnings that are the reasons for these lines. */
   readonly reasons?: readonly Problem[];
+  /** The versions that were asked about, and that Zabsim doesn't know. */
+  readonly unknownReleases?: readonly UnknownVersion[];
 }
+
+/** With an unknown release, a configuration is "not tested" whatever was found, and no statement can accept that. */
+export const withUnknownReleases = <Found extends Review>(
+  review: Found,
+  unknownReleases: readonly UnknownVersion[],
+): Found =>
+  unknownReleases.length === 0 ? review : { ...review, outcome: 'notTested', toState: [], unknownReleases };
 
 /**
  * Decides whether a configuration passes. Its warnings count, and so does `found`, which is the harm that runs have

@@ -1,8 +1,16 @@
 import type { CampaignReport } from '../../stored/report.ts';
+import { type UnknownVersion, unknownVersionsIn } from '../../../protocol/release/unknown-releases.ts';
 import { faultsIn } from '../coverage-points.ts';
 import { JUDGE } from './judge.ts';
 import type { Regression } from '../campaign/report.ts';
-import { harmIn, type Outcome, type PartOutcome, untestedIn } from '../../../sim/model/trace/outcome.ts';
+import {
+  harmIn,
+  type Outcome,
+  type PartOutcome,
+  releasePart,
+  unknownVersionsAmong,
+  untestedIn,
+} from '../../../sim/model/trace/outcome.ts';
 import { inabilityIn } from '../../series/ability-to-fail.ts';
 import { type Judging, whyRed } from '../../series/green.ts';
 import type { CampaignJudge, Judged } from '../campaign/judge.ts';
@@ -33,6 +41,7 @@ export function campaignVerdict(report: JudgedReport): 'interrupted' | 'error' |
 
 /** A campaign has held only if it has made all its runs, and no promise was left "not judged" in any of them. */
 export function campaignOutcome(report: JudgedReport): Outcome {
+  if (unknownVersionsOfCampaign(report).length > 0) return 'notTested';
   if (campaignVerdict({ ...report, interrupted: false }) !== 'kept') return 'failed';
   if (failedPartsIn(report).length > 0) return 'failed';
   if (neverTestedIn(report).length > 0 || damagedFilesIn(report).length > 0) return 'notTested';
@@ -43,6 +52,7 @@ export function campaignOutcome(report: JudgedReport): Outcome {
 export function shownBy(report: JudgedReport): Outcome {
   const outcome = campaignOutcome(report);
   const isPart = (report.shard ?? report.only) !== undefined;
+  if (unknownVersionsOfCampaign(report).length > 0) return outcome;
   const othersMayHelp = isPart && report.notJudged === undefined && damagedFilesIn(report).length === 0;
   return othersMayHelp && outcome === 'notTested' ? 'held' : outcome;
 }
@@ -74,9 +84,21 @@ export const judgedCampaign = <Report extends JudgedReport>(
 ): Report =>
   report.interrupted ? report : { ...report, ...whyRed({ outcome: shownBy(report), hasDoubts }, isStrict) };
 
+/** The unknown versions that the campaign's `--release` or its scenario names. */
+export const unknownVersionsOfCampaign = ({
+  release,
+  real,
+  tested,
+}: CampaignReport): readonly UnknownVersion[] =>
+  unknownVersionsIn([
+    real === undefined ? release : undefined,
+    ...unknownVersionsAmong(tested?.parts ?? []).map(({ version }) => version),
+  ]);
+
 export const neverTestedIn = (report: JudgedReport): readonly PartOutcome[] =>
   untestedIn([
-    ...(report.tested?.parts ?? []),
+    ...unknownVersionsOfCampaign(report).map(releasePart),
+    ...(report.tested?.parts ?? []).filter(({ kind }) => kind !== 'release'),
     ...inabilityIn(report.tested ?? {}),
     ...(report.around?.outOfReach ?? []),
     ...(report.addon?.untestedIn(report) ?? []),

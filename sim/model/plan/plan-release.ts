@@ -1,4 +1,5 @@
 import { assert } from '../../../protocol/assert.ts';
+import { type UnknownVersion, unknownVersionsIn } from '../../../protocol/release/unknown-releases.ts';
 import { longestReply } from '../../../protocol/client/libraries/client-library.ts';
 import { keepsAddresses, type NameRules } from '../../../protocol/client/libraries/name-rules.ts';
 import type { Sid } from '../../../protocol/ids.ts';
@@ -110,6 +111,12 @@ export function releasesIn({
   const ofClients = clients.map(({ library }) => library?.release);
   return [...new Set([release, ...ofServers, ...ofClients, ...restarted])];
 }
+
+/** The unknown versions that the plan would simulate. Real servers run their own code, so only clients count there. */
+export const unknownVersionsOf = (plan: RunPlan): readonly UnknownVersion[] =>
+  unknownVersionsIn(
+    plan.real === undefined ? releasesIn(plan) : plan.clients.map(({ library }) => library?.release),
+  );
 
 /** Returns the issues of defects that the servers' releases have but Zabsim does not simulate. Ignores clients. */
 export function unsimulatedDefectsOf(plan: RunPlan): readonly string[] {

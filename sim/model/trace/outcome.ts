@@ -1,4 +1,9 @@
 import { assert } from '../../../protocol/assert.ts';
+import {
+  type UnknownVersion,
+  unknownVersionsIn,
+  whyUntested,
+} from '../../../protocol/release/unknown-releases.ts';
 
 /** The result of a run, or of one part of it, such as a promise or an expectation. See `sim/run/outcomes.ts`. */
 export type Outcome = 'held' | 'notTested' | 'failed';
@@ -60,9 +65,19 @@ interface Part extends Judged {
    *   not used. It never holds.
    * - `harm`: harm after a fault outside the fault model, or an unfinished rollout or start, which the scenario does
    *   not expect. It always fails.
+   * - `release`: a version of ZooKeeper that Zabsim doesn't know. It's never tested, and neither is the whole run.
    */
   readonly kind:
-    'promise' | 'check' | 'expectation' | 'fault' | 'probe' | 'setting' | 'defect' | 'clients' | 'harm';
+    | 'promise'
+    | 'check'
+    | 'expectation'
+    | 'fault'
+    | 'probe'
+    | 'setting'
+    | 'defect'
+    | 'clients'
+    | 'harm'
+    | 'release';
   readonly subjects?: readonly SubjectOutcome[];
   /** The entry of `expect` that would accept this harm. */
   readonly exception?: string;
@@ -118,8 +133,23 @@ export const isDoubt = ({ lookupsOf, remark, doubt }: PartOutcome): boolean =>
 export const hasFailure = (parts: readonly PartOutcome[]): boolean =>
   parts.some(({ outcome }) => outcome === 'failed');
 
-/** Returns the worst outcome of the parts. An untested part counts only if the user has asked for it. */
+/** The outcome of a version that Zabsim doesn't know. No line in a scenario can accept it. */
+export const releasePart = (unknown: UnknownVersion): PartOutcome => ({
+  kind: 'release',
+  name: unknown.version,
+  ...notTested(whyUntested(unknown)),
+});
+
+/** The unknown versions that these outcomes name. */
+export const unknownVersionsAmong = (parts: readonly PartOutcome[]): readonly UnknownVersion[] =>
+  unknownVersionsIn(parts.filter(({ kind }) => kind === 'release').map(({ name }) => name));
+
+/**
+ * Returns the worst outcome of the parts. An untested part counts only if the user has asked for it. With an unknown
+ * release, even a failure only describes the release that ran in its place.
+ */
 export function worstOutcome(parts: readonly PartOutcome[]): Outcome {
+  if (parts.some(({ kind }) => kind === 'release')) return 'notTested';
   if (hasFailure(parts)) return 'failed';
   return untestedIn(parts).length > 0 ? 'notTested' : 'held';
 }

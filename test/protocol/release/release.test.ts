@@ -63,8 +63,8 @@ describe('a version', () => {
   it.each([
     ['3.8.20', '3.8.20', '3.8.8'],
     ['zookeeper:3.9.20-jre-17', '3.9.20', '3.9.7'],
-    ['3.10', '3.10.0', '3.9.7'],
-    ['4.0.0', '4.0.0', '3.9.7'],
+    ['3.11', '3.11.0', '3.10.0'],
+    ['4.0.0', '4.0.0', '3.10.0'],
   ])(
     'that is newer than the known ones, such as %s, is called %s and behaves as %s',
     (name, number, known) => {

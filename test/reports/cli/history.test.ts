@@ -68,7 +68,6 @@ describe('zabsim history --release', () => {
     );
     expect((await zabsim('history --release 3.9.1')).stdout).toMatch(/^ZOOKEEPER-4643 .* shown$/m);
     expect((await zabsim('history --release 3.8.2')).stdout).toMatch(/^ZOOKEEPER-4643 .* read$/m);
-    expect((await zabsim('history --release 3.9.50')).stdout).toMatch(/^ZABSIM-1 .* shown on 3.9.\d+$/m);
   });
 
   it('adds the defects without a simulated scenario to the JSON with --all', async () => {

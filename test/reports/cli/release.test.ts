@@ -106,33 +106,3 @@ describe('a run with an older release', () => {
     expect(byName?.fingerprint).toBe(today?.fingerprint);
   });
 });
-
-describe('a release that is newer than Zabsim knows', () => {
-  const SAYS = 'Zabsim does not know 3.8.20 yet, and takes it for 3.8.8';
-
-  it('is named in the report, beside the one that ran', async () => {
-    const { status, stdout } = await zabsim('run quiet.yaml --seed 1 --release 3.8.20');
-    expect(status).toBe(0);
-    expect(stdout.replaceAll('\n', ' ')).toContain(SAYS);
-  });
-
-  it.each([
-    ['run mine.yaml --seeds 1..2 --release 3.8.20', QUIET],
-    ['history --release 3.8.4 --to 3.8.20 --json', ''],
-    ['check mine.yaml', `${QUIET}release: 3.8.20`],
-    [
-      'check mine.yaml',
-      '{ ensemble: { servers: 3 }, duration: 5s, timeline: [{ at: 2s, restart: zk1, release: 3.8.20 }] }',
-    ],
-  ])('gets a note, unlike a known one: %s, case %#', async (words, text) => {
-    const outputWith = async (release: string): Promise<string> => {
-      const run = await zabsim(words.replace('3.8.20', release), {
-        disk: { 'mine.yaml': text.replace('3.8.20', release) },
-      });
-      expect(run.status).toBe(0);
-      return run.stdout + run.stderr;
-    };
-    expect(await outputWith('3.8.20')).toContain(SAYS);
-    expect(await outputWith('3.9.6')).not.toMatch(/does not (know|tell)/);
-  });
-});

@@ -1,4 +1,5 @@
 /** What `check` and `downtime` print with `command-json.ts` and `downtime-json.ts` in `reports/formats`. */
+import type { UnknownVersion } from '../../../protocol/release/unknown-releases.ts';
 import type { Figures } from '../../../scenarios/downtime/measure.ts';
 import type { Setup } from '../../../scenarios/downtime/plans.ts';
 import type { SettingChange } from '../../../scenarios/downtime/table.ts';
@@ -12,6 +13,8 @@ export interface Answer {
   readonly outcome: Outcome;
   /** The lines of a statement with which the configuration would pass. */
   readonly toState: readonly string[];
+  /** The releases that Zabsim doesn't know. With one, `outcome` is `notTested`. */
+  readonly unknownReleases?: readonly UnknownVersion[];
   /** Nothing has failed, but the answer is red because something was not tested. */
   readonly notShown?: true;
   /** The answer is red only for a doubt, under `--strict`. */

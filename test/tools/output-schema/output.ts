@@ -1,4 +1,4 @@
-import type { CheckedScenarioJson, CheckedZooCfgJson, DowntimeJson } from './check-types.ts';
+import type { Answer, CheckedScenarioJson, CheckedZooCfgJson, DowntimeJson } from './check-types.ts';
 import type { CampaignJson } from './fuzz-types.ts';
 import type { ChangeJson, CheckedDeploymentJson } from './deployment-types.ts';
 import type { DefectCheckJson, DefectJson, UpgradeJson } from './history-types.ts';
@@ -18,4 +18,11 @@ export type Output =
   | CheckedZooCfgJson
   | CheckedDeploymentJson
   | DowntimeJson
-  | ChangeJson;
+  | ChangeJson
+  | ReleaseNotTestedJson;
+
+/** What a command prints instead of its usual JSON if its whole answer would be about an unknown release. */
+export interface ReleaseNotTestedJson extends Answer {
+  /** The releases that Zabsim doesn't know. */
+  readonly unknownReleases: NonNullable<Answer['unknownReleases']>;
+}

@@ -1,5 +1,7 @@
 /** Reads the two files of `zabsim downtime --to`. */
 import { difference, intersection, uniq, uniqWith } from 'es-toolkit/array';
+import { DEFAULT_VERSION } from '../../../../protocol/release/versions.ts';
+import { type UnknownVersion, unknownVersionsIn } from '../../../../protocol/release/unknown-releases.ts';
 import { defined } from '../../../../protocol/assert.ts';
 import { type EnsembleConfig, isStandalone, quorumAddress } from '../../../../protocol/config.ts';
 import type { Sid } from '../../../../protocol/ids.ts';
@@ -63,6 +65,15 @@ export const serversOf = ({ deployment }: Input): readonly DeployedServer[] => d
 export const allServers = ({ before, after }: Change): readonly DeployedServer[] =>
   [before, after].flatMap(serversOf);
 
+/** The versions before and after the change that Zabsim doesn't know. A flag overrules the image tags. */
+export const unknownVersionsOfChange = ({ before, after }: Change): readonly UnknownVersion[] =>
+  unknownVersionsIn(
+    [before, after].flatMap((side) => [
+      side.release,
+      ...(side.isReleaseGiven ? [] : serversOf(side).map(({ release }) => release)),
+    ]),
+  );
+
 export const serverNamed = (input: Input, name: string | undefined): DeployedServer | undefined =>
   serversOf(input).find(({ container }) => container.name === name);
 
@@ -97,6 +108,13 @@ export function loadChange(path: string, newPath: string, options: ChangeOptions
   const inputs = readInputs(path, { ...options, stated: statement.servers }, (first, given) =>
     readNew(first, newPath, { ...given, toRelease: options.toRelease }),
   );
+  // An upgrade needs a starting point, or the review would skip everything that differs between the releases.
+  if (
+    options.toRelease !== undefined &&
+    inputs.old.release === undefined &&
+    imageOf(inputs.old) === imageOf(inputs.next)
+  )
+    return loadChange(path, newPath, { ...options, release: DEFAULT_VERSION });
   const moved = withMovedMounts(inputs.old, inputs.next);
   const old = ledByChangedServer(inputs.old, moved);
   const next = ledByChangedServer(moved, inputs.old);

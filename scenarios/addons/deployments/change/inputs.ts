@@ -1,5 +1,7 @@
 /** Reads the two files of a change, also if one of them has an error, or does not tell its zoo.cfg. */
 import * as core from '../../../downtime/setup.ts';
+import { refusedConfig } from '../../../io/release-not-tested.ts';
+import { isUnknownRelease } from '../../../../protocol/release/unknown-releases.ts';
 import type { Deployment } from '../read/deployment.ts';
 import { type DeployedServer, keyOf } from '../read/server.ts';
 import { linesOf, type Word } from '../read/value.ts';
@@ -57,8 +59,8 @@ export function readInputs(
   const [errors, repaired] = [isRead(next) ? [] : next.problems, problemsOf(old)];
   const repair = isRead(next) && !next.isRefused && isRepair(old, next) ? next : undefined;
   if (repair) return { old: withSettingsOf(repair, old), next: repair, repaired };
-  if (isPlainFile && repaired.length > 0) throw new BadInput(repaired);
-  if (serversIn(next).length === 0 && errors.length > 0) throw new BadInput(errors);
+  if (isPlainFile && repaired.length > 0) throw refusedConfig(old.release, repaired);
+  if (serversIn(next).length === 0 && errors.length > 0) throw refusedConfig(next.release, errors);
   const unknown = [old, next].flatMap(whatIsUntold);
   if (isRead(old) && repaired.length + unknown.length === 0)
     return isRead(next) ? { old, next } : { old, next: withSettingsOf(old, next), errors };
@@ -87,9 +89,11 @@ function whatIsUntold(attempt: Attempt): readonly Problem[] {
     : [];
 }
 
-const withSettingsOf = (model: Input, { path, deployment }: Attempt): Input => ({
+const withSettingsOf = (model: Input, { path, deployment, release }: Attempt): Input => ({
   ...model,
   path,
+  // An unknown release may accept the file, so the answer has to know about it.
+  ...(isUnknownRelease(release) && { release }),
   ...(deployment &&
     model.deployment && {
       deployment: { ...model.deployment, ...deployment, notRead: model.deployment.notRead },

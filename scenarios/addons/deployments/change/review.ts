@@ -2,12 +2,7 @@
 import { isStandalone, type ServerSpec } from '../../../../protocol/config.ts';
 import { createVerifier } from '../../../../protocol/quorum.ts';
 import { versionIn } from '../../../../protocol/release/release.ts';
-import {
-  compareVersions,
-  isNewerThanKnown,
-  lineOf,
-  DEFAULT_VERSION,
-} from '../../../../protocol/release/versions.ts';
+import { compareVersions, lineOf, DEFAULT_VERSION } from '../../../../protocol/release/versions.ts';
 import { idOf, listedServers, mountOf } from '../read/findings.ts';
 import { isKind } from '../read/objects.ts';
 import { type Problem, toProblem } from '../../../io/problem.ts';
@@ -179,7 +174,9 @@ function reviewOfServers(change: Change, unknownsOfLines: readonly string[]): Of
       ...staleTemplates(change).map(
         ({ host }) => `the start of ${host} from the old template, because of \`partition\``,
       ),
-      ...otherImage(change),
+      ...(hasUnknownImage(change)
+        ? ['the new image, because a tag tells no release; give --release and --to-release']
+        : []),
       ...(moved.isUnknown
         ? ['the move of the data to other folders or volumes; a server without its files starts empty']
         : []),
@@ -362,13 +359,3 @@ const laterNames = ({ before: { setup: old }, after: { setup: next } }: Change):
 
 const hasUnknownImage = ({ before, after }: Change): boolean =>
   imageOf(before) !== imageOf(after) && (before.release === undefined || after.release === undefined);
-
-function otherImage(change: Change): readonly string[] {
-  const { before, after } = change;
-  if (hasUnknownImage(change))
-    return ['the new image, because a tag tells no release; give --release and --to-release'];
-  if (imageOf(before) === imageOf(after) || after.release === undefined) return [];
-  return isNewerThanKnown(after.release) && after.release !== before.release
-    ? [`ZooKeeper ${after.release}, which is newer than the releases that Zabsim knows, or does not exist`]
-    : [];
-}

@@ -1,5 +1,6 @@
 /** Reads the zoo.cfg of each server of a deployment, and leads what is found there back to the user's file. */
 import { uniq } from 'es-toolkit/array';
+import { versionIn } from '../../../../protocol/release/release.ts';
 import { sid } from '../../../../protocol/ids.ts';
 import { groupBy } from '../../../../sim/kernel/groups.ts';
 import { cutList } from '../../../../sim/kernel/numbers.ts';
@@ -30,7 +31,7 @@ export function zooCfgOf(server: DeployedServer, launch: Launch): ZooCfgResult {
   const read = parseZooCfg(lines.map(({ text }) => text).join('\n'), openDynamicFile, name, {
     ...launch,
     hasOwnPorts: !usesHostNetwork,
-    version: launch.version ?? server.release,
+    version: launch.version ?? versionIn(server.release),
     jvmFlags: `${server.flagsForRuns ?? ''} ${launch.jvmFlags ?? ''}`,
   });
   const id = Number(idOf(server));

@@ -5,7 +5,7 @@ import { UsageError } from '../../../io/errors.ts';
 import type { Seeds } from '../../../io/seeds.ts';
 import { inRoundFolder } from '../servers/round-folder.ts';
 import { makeRound } from '../servers/rounds.ts';
-import { isInLockstep, type RealServers } from '../servers/servers.ts';
+import { isInLockstep, type RealServers, releasesAtHand } from '../servers/servers.ts';
 import { isOfDisk } from '../../../downtime/failures.ts';
 import { figuresOf, type Sample, sampleOf } from '../../../downtime/measure.ts';
 import type { Setup } from '../../../downtime/plans.ts';
@@ -18,7 +18,7 @@ export interface RoundsControl {
 }
 
 const refusalOf = (plan: RunPlan, servers: RealServers): RealRefusal | undefined =>
-  realRefusals(plan, servers.simulatedReleases, isInLockstep(servers))[0];
+  realRefusals(plan, releasesAtHand(servers), isInLockstep(servers))[0];
 
 /** Throws UsageError if real servers cannot carry out the plan. */
 export function checkRealPlan(plan: RunPlan, servers: RealServers): void {

@@ -100,6 +100,11 @@ export function serversOf(runner: RealServers['runner'], options: ServerOptions 
   return { runner, release, simulatedRelease, simulatedReleases };
 }
 
+/** The names by which a plan can ask for the given jars. The first is the simulated release of the ensemble. */
+export const releasesAtHand = ({ simulatedReleases, runner }: RealServers): readonly string[] => [
+  ...new Set([...simulatedReleases, ...runner.releases]),
+];
+
 /** The releases that single servers and restarts name. */
 export const otherReleasesIn = ({ serverReleases = [], timeline }: RunPlan): readonly string[] => [
   ...new Set([
@@ -116,7 +121,7 @@ export function refusalsOf(scenario: string, plan: RunPlan, servers?: RealServer
   const releases =
     servers === undefined
       ? [DEFAULT_VERSION, ...otherReleasesIn(plan).flatMap((name) => versionNamed(name) ?? [])]
-      : [...new Set([...servers.simulatedReleases, ...servers.runner.releases])];
+      : releasesAtHand(servers);
   const refusals = realRefusals(
     { ...plan, release: releases[0] },
     releases,

@@ -1,7 +1,7 @@
 /** Recognizes known defects of ZooKeeper, by their stack traces and by what happened. */
 import type { Sid } from '../../../../protocol/ids.ts';
 import { behavioursWith, versionsWith } from '../../../../protocol/release/release.ts';
-import { knownVersion } from '../../../../protocol/release/versions.ts';
+import { isUnknownRelease } from '../../../../protocol/release/unknown-releases.ts';
 import { groupBy } from '../../../../sim/kernel/groups.ts';
 import { counted } from '../../../../sim/kernel/numbers.ts';
 import { releasesText } from '../../../history/defect-releases.ts';
@@ -118,8 +118,10 @@ export function defectsOf(
   );
   return [...groups.values()].flatMap((group): LogFinding[] => {
     const [{ issue, fact, sign, sid = fact.sid, isLasting = false }] = group;
-    const release = releaseAt(fact);
-    if (release !== undefined && !versionsWith(issue).includes(knownVersion(release))) return [];
+    const logged = releaseAt(fact);
+    // The sign is a fact, but Zabsim can't tell whether an unknown release has the defect.
+    const release = isUnknownRelease(logged) ? undefined : logged;
+    if (release !== undefined && !versionsWith(issue).includes(release)) return [];
     const [behaviour] = behavioursWith(issue);
     const does = behaviour?.does ?? '';
     const workaround = isLasting ? behaviour?.workaround : undefined;
@@ -135,7 +137,7 @@ export function defectsOf(
         issue,
         text,
         description: does,
-        advice: release === undefined ? advice + ASK_RELEASE : advice,
+        advice: logged === undefined ? advice + ASK_RELEASE : advice,
         ...(workaround !== undefined && { workaround }),
       },
     ];

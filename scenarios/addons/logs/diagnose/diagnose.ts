@@ -1,5 +1,6 @@
 /** Concludes the incident from the facts in the logs. Each step uses only the results of the steps before it. */
 import type { EnsembleConfig } from '../../../../protocol/config.ts';
+import { isUnknownRelease } from '../../../../protocol/release/unknown-releases.ts';
 import { sessionsOf } from '../clients/explain.ts';
 import { countOf, type Logs } from '../facts.ts';
 import type { Incident, LogFinding } from '../incident.ts';
@@ -106,7 +107,11 @@ const symptomsOf = ({ facts, ensemble, standstills }: Diagnosis, givenRelease?: 
     const advice = fit(
       `${symptom.warning} ${standstill === undefined ? symptom.advice : `This follows from ${standstill.issue}.`}`,
     );
-    return { ...symptom, advice, warning: release === undefined ? '' : fit(symptom.warning) };
+    return {
+      ...symptom,
+      advice,
+      warning: release === undefined || isUnknownRelease(release) ? '' : fit(symptom.warning),
+    };
   });
 
 /** A finding needs a time. What is harmless, or only the effect of something else, is none. */

@@ -6,7 +6,7 @@
 import { pick } from 'es-toolkit/object';
 import type { EnsembleConfig } from '../../../../protocol/config.ts';
 import { MAX_SERVERS, type Sid, sid as toSid } from '../../../../protocol/ids.ts';
-import { nearestVersion, DEFAULT_VERSION, versionNamed } from '../../../../protocol/release/versions.ts';
+import { DEFAULT_VERSION, versionNamed } from '../../../../protocol/release/versions.ts';
 import {
   defaultOf,
   definitionOf,
@@ -69,7 +69,7 @@ export function planOf(
   );
   const clients = clientsOf(workload, faultPhaseMs);
   const servers = serversOf(real, episode);
-  const release = nearestVersion(versionNamed(incident.release ?? '') ?? incident.release ?? '');
+  const release = versionNamed(incident.release ?? '');
   const written = {
     name: 'outage',
     description: descriptionOf(episode),
@@ -93,7 +93,6 @@ export function planOf(
     servers.length > incident.servers.length && `${servers.length} servers (a guess)`,
     guessed.length > 0 &&
       `${guessed.map((name) => `${name}=${settings[name]}`).join(', ')} (a guess; a zoo.cfg would tell)`,
-    release !== versionNamed(incident.release ?? '') && `release ${release} (the nearest that Zabsim knows)`,
     episode.faults.some(({ isGuess }) => isGuess) && 'a guess at what made a server silent',
     !real.workload?.sessions.length &&
       workload.sessions.length > 0 &&

@@ -1,5 +1,6 @@
 /** Fits advice to what is known of a server or a client. */
-import { isInRange, knownVersion, NEWEST, OLDEST } from '../../../../protocol/release/versions.ts';
+import { isInRange, NEWEST, OLDEST } from '../../../../protocol/release/versions.ts';
+import { isUnknownRelease } from '../../../../protocol/release/unknown-releases.ts';
 
 export interface Known {
   readonly release?: string | undefined;
@@ -16,5 +17,5 @@ export const fitted = (text: string, { release, kinds }: Known): string =>
     const [first = '', last] = condition.split('..');
     if (last === undefined) return kinds.includes(condition) ? part : '';
     const range = { first: first || OLDEST, last: last || NEWEST };
-    return release === undefined || isInRange(knownVersion(release), range) ? part : '';
+    return release === undefined || isUnknownRelease(release) || isInRange(release, range) ? part : '';
   });

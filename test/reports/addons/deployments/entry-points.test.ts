@@ -36,18 +36,6 @@ describe('a Compose file is read', () => {
   });
 });
 
-it('an image of a release that is newer than Zabsim knows gets a note, unlike a known one', async () => {
-  const outputWith = async (release: string): Promise<string> => {
-    const run = await zabsim('check mine.yaml', {
-      'mine.yaml': `services:\n  zk:\n    image: zookeeper:${release}\n`,
-    });
-    expect(run.status).toBe(0);
-    return run.stdout + run.stderr;
-  };
-  expect(await outputWith('3.8.20')).toContain('Zabsim does not know 3.8.20 yet, and takes it for 3.8.8');
-  expect(await outputWith('3.9.6')).not.toMatch(/does not (know|tell)/);
-});
-
 it.each([
   ['--report html=p.html', '--report cannot be used with --to; to see the worst run'],
   ['--real --report html=p.html', '--report cannot be used with --to; to see the worst run'],

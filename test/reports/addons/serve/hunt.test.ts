@@ -153,7 +153,7 @@ describe('zabsim hunt', () => {
     [[], 0, /^✔ no round failed/m],
     [['--strict'], 1, /^✘ no round failed, but --strict/m],
   ])('with a warning and the flags %j has the status %i, and says so', async (flags, expected, says) => {
-    const faults = repeating('[{ at: 0s, pause: zk1, for: 100ms }]', 'release: 3.9.99');
+    const faults = repeating('[{ at: 0s, pause: zk1, for: 100ms }]', 'clients: { ann: { session: 1ms } }');
     const { command } = await directedProgram(1, () => ({}));
     const { status, stdout } = await zabsim(...HUNT, ...faults, '--rounds', '1', ...flags, '--', ...command);
     expect([status, stdout]).toEqual([expected, expect.stringMatching(says)]);

@@ -26,7 +26,7 @@ export const DOWNTIME = {
     ...JSON_OUTPUT,
     ...PAGE,
     '--to': { value: 'new.cfg' },
-    '--to-release': { value: '3.9.3', needs: ['--to'] },
+    '--to-release': { value: '3.9.3' },
     '--vary': { value: 'ensemble.tickTime=10s,11s' },
     '--jobs': { value: '1', needs: ['--vary'], keeps: stdout },
     '--release': OF_PLANS['--release'],

@@ -357,12 +357,6 @@ describe('a file with an error', () => {
   });
 });
 
-it('an image that is newer than Zabsim knows is named', () => {
-  expect(gapsOf(stated(manifest(), manifest({ container: { image: 'zookeeper:3.8.44' } })))).toContain(
-    '3.8.44',
-  );
-});
-
 it.each([
   ['1.34.3', false],
   ['1.35', undefined],
