@@ -3,7 +3,12 @@ import { DEFAULT_CONFIG, type EnsembleConfig } from '../../../../protocol/config
 import { withDefaults } from '../../../../protocol/settings.ts';
 import { withTimeline } from '../../../../sim/model/plan/edit-plan.ts';
 import type { RunPlan } from '../../../../sim/model/plan/plan.ts';
-import { HOUR_MS, realRefusals, unknownSettings } from '../../../../sim/addons/java/plan/real-refusals.ts';
+import {
+  HOUR_MS,
+  realRefusals,
+  takesPurgeInterval,
+  unknownSettings,
+} from '../../../../sim/addons/java/plan/real-refusals.ts';
 
 export const MAX_DRAWS = 500;
 
@@ -15,8 +20,7 @@ export function fitPlan(
 ): RunPlan | undefined {
   const ensemble = {
     ...withKnownSettings({ ...drawn.ensemble, snapSizeLimit: snapSizeLimitOf(drawn) }, releases[0]),
-    // Real servers take whole hours, but also purge at each start (DatadirCleanupManager.start).
-    purgeInterval: Math.ceil(drawn.ensemble.purgeInterval / HOUR_MS) * HOUR_MS,
+    purgeInterval: purgeIntervalOf(drawn, releases),
     constants: undefined,
   };
   const whole = {
@@ -45,6 +49,16 @@ export function fitPlan(
  */
 const snapSizeLimitOf = ({ ensemble: { snapSizeLimit }, durationMs }: RunPlan): number =>
   snapSizeLimit === 0 && durationMs % 8 !== 0 ? DEFAULT_CONFIG.snapSizeLimit : snapSizeLimit;
+
+/**
+ * The drawn interval, rounded up to whole hours if a release needs that. Such servers still purge at each start
+ * (DatadirCleanupManager.start).
+ */
+const purgeIntervalOf = (
+  { ensemble: { purgeInterval: ms } }: RunPlan,
+  releases: readonly string[],
+): number =>
+  releases.every((release) => takesPurgeInterval(release, ms)) ? ms : Math.ceil(ms / HOUR_MS) * HOUR_MS;
 
 export function withKnownSettings(ensemble: EnsembleConfig, release = ''): EnsembleConfig {
   const defaults = withDefaults({ tickTime: ensemble.tickTime });

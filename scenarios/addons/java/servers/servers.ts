@@ -1,7 +1,12 @@
 /** Finds the real ZooKeeper of a command, and decides which scenarios it can carry out. */
 import { assert, defined } from '../../../../protocol/assert.ts';
 import { exactName } from '../../../../protocol/release/release.ts';
-import { nearestVersion, DEFAULT_VERSION, versionNamed } from '../../../../protocol/release/versions.ts';
+import {
+  nearestVersion,
+  DEFAULT_VERSION,
+  NEWEST,
+  versionNamed,
+} from '../../../../protocol/release/versions.ts';
 import { Cache } from '../../../../sim/addons/java/jvm/cache.ts';
 import type { RunPlan } from '../../../../sim/model/plan/plan.ts';
 import { realRefusals } from '../../../../sim/addons/java/plan/real-refusals.ts';
@@ -120,7 +125,7 @@ export const otherReleasesIn = ({ serverReleases = [], timeline }: RunPlan): rea
 export function refusalsOf(scenario: string, plan: RunPlan, servers?: RealServers): readonly Problem[] {
   const releases =
     servers === undefined
-      ? [DEFAULT_VERSION, ...otherReleasesIn(plan).flatMap((name) => versionNamed(name) ?? [])]
+      ? [NEWEST, ...otherReleasesIn(plan).flatMap((name) => versionNamed(name) ?? [])]
       : releasesAtHand(servers);
   const refusals = realRefusals(
     { ...plan, release: releases[0] },

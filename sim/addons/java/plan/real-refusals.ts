@@ -68,6 +68,13 @@ export const unknownSettings = (ensemble: ServerSettings, release: string): read
         settingOn(release, { ...ensemble, [name]: defaultOf(name, ensemble) }, name),
   );
 
+/**
+ * Whether real servers of this release can be given this purgeInterval. QuorumPeerConfig.parseProperties reads whole
+ * hours, and since 3.10.0 also milliseconds that fit into an int.
+ */
+export const takesPurgeInterval = (release: string, ms: number): boolean =>
+  ms % HOUR_MS === 0 || (compareVersions(release, '3.10.0') >= 0 && Number.isInteger(ms) && ms < 2 ** 31);
+
 export const dialWildcards = (releases: readonly string[]): boolean =>
   releases.some((one) => versionsWith('ZOOKEEPER-2164').includes(exactName(one)));
 
@@ -132,6 +139,13 @@ function refusalsOfEnsemble(
   const [release = ''] = releases;
   const { servers, constants, purgeInterval } = ensemble;
   const laterLines = timeline.flatMap(({ fault }) => (isRestart(fault) ? (fault.lines ?? []) : []));
+  // A restart keeps the ensemble's purgeInterval unless it sets its own.
+  const keepPurgeInterval = [
+    ...serverReleases,
+    ...timeline.flatMap(({ fault }) =>
+      isRestart(fault) && fault.settings?.purgeInterval === undefined ? [fault] : [],
+    ),
+  ].flatMap((one) => releases[jarFor(one.release, releases)] ?? []);
   const ofServers = [
     servers.length > MAX_SERVERS && `There can be ${MAX_SERVERS} real servers at most.`,
     isEnsembleOfOneVoter(ensemble) &&
@@ -150,10 +164,7 @@ function refusalsOfEnsemble(
       ['ensemble', 'constants'],
       constants !== undefined && 'Real servers have these numbers in their code.',
     ),
-    ...at(
-      ['ensemble', 'purgeInterval'],
-      purgeInterval % HOUR_MS !== 0 && 'Real servers take only whole hours.',
-    ),
+    ...at(['ensemble', 'purgeInterval'], badPurgeInterval(purgeInterval, [release, ...keepPurgeInterval])),
     ...unknownSettings(ensemble, release).flatMap((name) => at(['ensemble', name], lacks(release, name))),
   ];
 }
@@ -198,9 +209,17 @@ function reasonsOfSettings(
   if (changed === undefined || release === undefined) return [];
   const settings = withDefaults(changed);
   return [
-    settings.purgeInterval % HOUR_MS !== 0 && 'Real servers take only whole hours as purgeInterval.',
+    badPurgeInterval(settings.purgeInterval, [release]),
     ...unknownSettings(settings, release).map((name) => lacks(release, name)),
   ];
+}
+
+function badPurgeInterval(ms: number, releases: readonly string[]): Reason {
+  const release = releases.find((one) => !takesPurgeInterval(one, ms));
+  return (
+    release !== undefined &&
+    `ZooKeeper ${release} can't take this purgeInterval. Use whole hours, or since 3.10.0, whole milliseconds up to 596 hours.`
+  );
 }
 
 const lacks = (release: string, name: SettingName): string =>

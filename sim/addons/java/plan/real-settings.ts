@@ -183,15 +183,21 @@ export class LockstepSettings {
     if (OWN_PORTS.includes(key) && new Set(servers.map(({ host }) => host)).size < servers.length)
       return 'several servers on one host would open this port';
     if (isProvider('X509', key, value)) return this.#whyNoClientTls;
-    if (forClients === 'tls') return this.#whyNoSecurePort();
+    if (forClients === 'tls') return this.#whyNoSecurePort(builds);
     if (forClients === 'demand') return this.#whyNoDemand();
     return key.startsWith('quorum.auth.') ? this.#whyNoSasl(builds) : undefined;
   }
 
-  /** NIOServerCnxnFactory.configure refuses TLS. */
-  #whyNoSecurePort(): string | undefined {
+  /**
+   * Why the servers can't offer TLS to clients: NIOServerCnxnFactory.configure refuses it. Since 3.10.0, a secure port
+   * gets Netty unless the file names a factory (ServerCnxnFactory.createFactory), but a unified port doesn't.
+   */
+  #whyNoSecurePort(builds: readonly ServerBuild[]): string | undefined {
     if (this.#plan.control !== undefined) return 'a control run cannot change encrypted requests';
-    const hasNetty = (lines: Lines): boolean => lines.get('serverCnxnFactory')?.includes('.Netty') === true;
+    const choosesNetty = builds.every(({ release }) => compareVersions(release, '3.10.0') >= 0);
+    const hasNetty = (lines: Lines): boolean =>
+      lines.get('serverCnxnFactory')?.includes('.Netty') ??
+      (choosesNetty && !isOn(lines, 'client.portUnification'));
     return this.#files.filter(hasClientTls).every(hasNetty)
       ? undefined
       : 'TLS for clients needs serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory';

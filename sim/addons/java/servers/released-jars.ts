@@ -42,7 +42,8 @@ export function artifactsOf(number: string): readonly string[] {
       `Zabsim knows no release ${number} of ZooKeeper. Give a whole number, such as ${nearestVersion(number)}.`,
     );
   assertRecentEnough(release);
-  return [`org.apache.zookeeper:zookeeper:${version}${SUFFIXES[version] ?? ''}`, ...providedFor(release)];
+  const zookeeper = `org.apache.zookeeper:zookeeper:${version}${SUFFIXES[version] ?? ''}`;
+  return [zookeeper, ...providedFor(release), ...optionalFor(release)];
 }
 
 /**
@@ -54,6 +55,15 @@ function providedFor(release: string): readonly string[] {
   const metrics = compareVersions(release, '3.7.0') < 0 ? '3.2.5' : '4.1.12.1';
   return [`io.dropwizard.metrics:metrics-core:${metrics}`, 'org.xerial.snappy:snappy-java:1.1.10.5'];
 }
+
+/**
+ * Netty, in the version that 3.10.0 ships with. The POM marks it as optional from that release on, so Maven leaves it
+ * out. NettyUtils loads the epoll classes even if it ends up using NIO.
+ */
+const optionalFor = (release: string): readonly string[] =>
+  compareVersions(release, '3.10.0') < 0
+    ? []
+    : ['handler', 'transport-classes-epoll'].map((part) => `io.netty:netty-${part}:4.1.138.Final`);
 
 export async function releasedJars(number: string, options: MavenOptions): Promise<readonly string[]> {
   try {

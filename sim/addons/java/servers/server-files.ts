@@ -208,6 +208,8 @@ function valueOf(config: EnsembleConfig, name: SettingName): string {
   const value = config[name];
   const { unit, on = 'true', off = 'false' } = definitionOf(name).inZooKeeper;
   if (typeof value === 'boolean') return value ? on : off;
+  // Only releases that read a unit get an interval that isn't whole hours (`takesPurgeInterval`).
+  if (unit === 'hours' && Number(value) % UNITS.hours !== 0) return `${value}ms`;
   return String(typeof value === 'number' && unit !== undefined ? Math.ceil(value / UNITS[unit]) : value);
 }
 

@@ -129,6 +129,17 @@ describe('the lines for clients', () => {
     expect([summary.withheld.map(({ key }) => key), [...unmetSettings.keys()]]).toEqual([withheld, unmet]);
   });
 
+  it.each([
+    ['secureClientPort=2281', '3.10.0', true],
+    ['secureClientPort=2281', '3.10.0,3.9.7', false],
+    [`secureClientPort=2281 ${NETTY.replace('Netty', 'NIO')}`, '3.10.0', false],
+    ['client.portUnification=true', '3.10.0', false],
+  ])("`%s` on %s gives a client TLS without naming Netty's factory: %s", (lines, releases, hasTls) => {
+    const builds = releases.split(',').map((release) => ({ release, hasNetty: true }));
+    const { unmetSettings } = new LockstepSettings(withClient(lines, { tls: true }), builds);
+    expect(!unmetSettings.has('tls')).toBe(hasTls);
+  });
+
   it('give no client a login on a release before 3.6', () => {
     const { users, unmetSettings } = new LockstepSettings(withClient('', { sasl: 'alice' }), [
       { release: '3.5.10', hasNetty: true },

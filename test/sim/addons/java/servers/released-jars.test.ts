@@ -9,15 +9,18 @@ import {
 } from '../../../../../sim/addons/java/servers/released-jars.ts';
 import { newFolder } from '../../../../support/reports/real-command-line.ts';
 
+const NETTY = 'netty-handler:4.1.138.Final netty-transport-classes-epoll:4.1.138.Final';
+
 describe('the number of a release', () => {
   it.each([
     ['3.4.13', 'zookeeper:3.4.13'],
     ['3.5.4', 'zookeeper:3.5.4-beta'],
     ['3.5', 'zookeeper:3.5.10'],
     ['3.5.5.7.1.7.0-551', 'zookeeper:3.5.5.7.1.7.0-551'],
+    ['3.10', `zookeeper:3.10.0 metrics-core:4.1.12.1 snappy-java:1.1.10.5 ${NETTY}`],
     ['v3.6.0', 'zookeeper:3.6.0 metrics-core:3.2.5 snappy-java:1.1.10.5'],
     ['3.7.x', 'zookeeper:3.7.2 metrics-core:4.1.12.1 snappy-java:1.1.10.5'],
-    ['3.10.0-SNAPSHOT', 'zookeeper:3.10.0-SNAPSHOT metrics-core:4.1.12.1 snappy-java:1.1.10.5'],
+    ['3.10.0-SNAPSHOT', `zookeeper:3.10.0-SNAPSHOT metrics-core:4.1.12.1 snappy-java:1.1.10.5 ${NETTY}`],
   ])('%s stands for %s', (number, expected) => {
     expect(isReleaseNumber(number)).toBe(true);
     expect(artifactsOf(number).map((one) => one.replace(/.*?:/, ''))).toEqual(expected.split(' '));

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { sid } from '../../../../../protocol/ids.ts';
-import { DEFAULT_VERSION } from '../../../../../protocol/release/versions.ts';
+import { NEWEST } from '../../../../../protocol/release/versions.ts';
 import { jarFor, realRefusals } from '../../../../../sim/addons/java/plan/real-refusals.ts';
 import { Launcher } from '../../../../../sim/addons/java/servers/launcher.ts';
 import { hostsFile, systemProperties, zooCfg } from '../../../../../sim/addons/java/servers/server-files.ts';
@@ -88,12 +88,34 @@ describe('real servers', () => {
 
   it.each([
     ['3.19.0', ['3.18.0', '3.19.0'], 1],
-    [DEFAULT_VERSION, ['3.19.0', DEFAULT_VERSION], 1],
-    [DEFAULT_VERSION, ['3.19.0'], 0],
+    [NEWEST, ['3.19.0', NEWEST], 1],
+    [NEWEST, ['3.19.0'], 0],
     ['3.9.5', ['3.8.4', '3.9.6'], -1],
     ['3.9.4', ['3.8.4', '3.9.6'], -1],
   ])('that restart as %s take from %j the jars at %i', (release, jars, index) => {
     expect(jarFor(release, jars)).toBe(index);
+  });
+
+  it.each([
+    ['30m', '', []],
+    ['720h', '', []],
+    ['43201m', '', [['ensemble', 'purgeInterval']]],
+    ['30m', 'release: 3.9.7', [['ensemble', 'purgeInterval']]],
+    ['30m', 'release: 3.9.7, settings: { purgeInterval: 1h }', []],
+    ['1h', 'settings: { purgeInterval: 5s }', []],
+    ['1h', 'release: 3.9.7, settings: { purgeInterval: 5s }', [['timeline', 0]]],
+  ])('of 3.10.0 with purgeInterval %s and a restart with `%s` refuse %j', (interval, restart, paths) => {
+    const timeline = `timeline: [{ at: 2s, restart: zk1, ${restart} }]`;
+    const plan = planOf(scenario(`${THREE}, purgeInterval: ${interval}`, timeline));
+    expect(realRefusals(plan, ['3.10.0', '3.9.7']).map(({ path }) => path)).toEqual(paths);
+  });
+
+  it.each([
+    ['2h', '2'],
+    ['90m', '5400000ms'],
+  ])('get purgeInterval %s as autopurge.purgeInterval=%s', (interval, value) => {
+    const { ensemble } = planOf(scenario(`${THREE}, purgeInterval: ${interval}`));
+    expect(zooCfg(ensemble, sid(1))).toContain(`autopurge.purgeInterval=${value}\n`);
   });
 
   it('refuse a host that would add a line to their zoo.cfg', () => {
