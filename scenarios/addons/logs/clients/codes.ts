@@ -68,7 +68,7 @@ export const CODES = {
   noWatcher: answer(
     /^no(?:such)?watcher/,
     'a watch that it wanted to remove does not exist (NoWatcher)',
-    'The watch has probably fired already.',
+    'The watch has probably fired already.{java: With a chroot, removeAllWatches of the 3.10.0 client fails like this even if the watch exists.}',
   ),
   noReconfig: answer(
     /^reconfig|^newconfignoquorum/,

@@ -76,6 +76,16 @@ const TABLE = {
         /UnknownHost|UnresolvedAddress|Unresolved address|not resolvable|no such host|Name or service not known/,
     },
   ),
+  noSrvRecords: fatal(
+    'unresolved',
+    'it found no servers in the SRV records of its dns-srv:// connect string',
+    'Look the records up where the client runs, with `dig SRV NAME`. The client needs at least one when it starts.',
+  ),
+  noNetty: fatal(
+    'wrongRuntime',
+    "it can't load Netty, which it needs for TLS",
+    "Add io.netty:netty-handler and netty-transport-classes-epoll to the application's dependencies. Since 3.10.0, ZooKeeper no longer brings them along.",
+  ),
   refused: trouble(
     'notListening',
     'its connections were refused',

@@ -84,8 +84,8 @@ const TABLE: Readonly<Record<Library, readonly Row[]>> = {
       { failure: 'unresolved' },
     ],
   ],
-  // ZooKeeper, ClientCnxn, its sockets, KeeperException, WatchedEvent, StaticHostProvider and ZooKeeperSaslClient of
-  // 3.4.14 to 3.9.4. Release 3.6 has the misprint "sever". The two last rows are those of Hadoop's JvmPauseMonitor and
+  // ZooKeeper, ClientCnxn, its sockets, KeeperException, WatchedEvent, the host providers and ZooKeeperSaslClient of
+  // 3.4.14 to 3.10.0. Release 3.6 has the misprint "sever". The two last rows are those of Hadoop's JvmPauseMonitor and
   // HBase's Sleeper.
   java: [
     [r`Initiating client connection, connectString=(?<hosts>\S*) sessionTimeout=(?<asked>\d+)`, 'asks'],
@@ -114,6 +114,13 @@ const TABLE: Readonly<Record<Library, readonly Row[]>> = {
     [r`Packet [Ll]en ?(?=-?\d+ (?:is )?out of range)`, 'failed'],
     [r`Unable to resolve address: ${SERVER}`, 'cannotConnect', { failure: 'unresolved' }],
     [r`StaticHostProvider\.(?:<init>|init|resolve\w*)\(`, 'cannotConnect', { failure: 'unresolved' }],
+    [r`HostConnectionManager\.resolve\(`, 'cannotConnect', { failure: 'unresolved' }],
+    [
+      r`Failed to initialize DnsSrvHostProvider|No SRV records found for DNS name`,
+      'cannotConnect',
+      { failure: 'noSrvRecords' },
+    ],
+    [r`Couldn't instantiate [\w.]{0,200}ClientCnxnSocketNetty`, 'cannotConnect', { failure: 'noNetty' }],
     [r`Unable to canonicalize address (?=${SERVER} because)`, 'cannotConnect'],
     [r`Client will not use DIGEST-MD5`, 'cannotConnect', { failure: 'digestInFipsMode' }],
     [
@@ -135,6 +142,7 @@ const TABLE: Readonly<Record<Library, readonly Row[]>> = {
     [r`SASL configuration failed`, 'note', { failure: 'noJaas' }],
     [r`Will not attempt to authenticate using SASL`, 'note', { failure: 'noSasl' }],
     [r`Connected to an old server; r-o mode will be unavailable`, 'note', { failure: 'oldServer' }],
+    [r`(?:HostConnectionManager|DnsSrvHostProvider) initialized with|Server list updated: oldSize`, 'note'],
     [r`Connection has already been closed and reconnection is not allowed`, 'note'],
     [r`Client environment:zookeeper\.version=(?<release>\d\.\d\d?\.\d\d?)`, 'note'],
     [

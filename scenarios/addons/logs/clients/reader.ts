@@ -43,8 +43,8 @@ export class ClientsReader {
     let above: ClientLine | undefined;
     for (const whole of [body, ...more]) {
       const text = whole.slice(0, MAX_TEXT);
-      // PERF: of all frames, only those of StaticHostProvider and ZooKeeperSaslClient tell something.
-      if (text.startsWith('at ') && !/HostProvider|SaslClient/.test(text)) continue;
+      // PERF: of all frames, only those that resolve names or log in with SASL tell something.
+      if (text.startsWith('at ') && !/HostProvider|HostConnectionManager|SaslClient/.test(text)) continue;
       const said = saidIn(text) ?? errorBelow(above ?? headOfTrace(more), text);
       if (said === undefined) continue;
       const place = `${file}\n${origin}\n`;

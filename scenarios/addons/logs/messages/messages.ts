@@ -95,6 +95,8 @@ const TABLE: Readonly<Record<string, readonly Row[]>> = {
     ['Unexpected exception in LearnerHandler', read.failure('learnerLost'), '3.6.0..'],
     ['Closing connection to peer due to transaction timeout', { type: 'ackTimeout' }, '3.4.6..'],
     ['Synchronously closing socket to learner', read.peer('learnerClosed'), '3.7.0..'],
+    // This is a warning, so it names the learner even in a log without the level INFO.
+    ['******* GOODBYE sid:', read.peer('learnerClosed'), '3.10.0..'],
   ],
   PrepRequestProcessor: [
     ['Incremental reconfig', { type: 'reconfig' }, '3.5.0..'],

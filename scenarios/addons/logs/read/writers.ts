@@ -30,7 +30,7 @@ const SID_IN_TEXT = idAfter(
 
 /** The exceptions with which a server refuses to start. Its log often has no other line with an id. */
 const SID_IN_EXCEPTION = idAfter(
-  /(?:Caused by: )?(?:[\w.$]{1,120}: )?(?:My id (?=\d+ not in the peer list)|No QuorumServer correspoding to myid |client address for this server \(id = )/,
+  /(?:Caused by: )?(?:[\w.$]{1,120}: )?(?:My id (?=\d+ not in the peer list)|No QuorumServer correspoding to myid |No QuorumServer corresponding to myid |(?:secure )?client address for this server \(id = )/,
 );
 
 /** Anonymized copies must keep the words of these patterns, or they'd lose the id. */

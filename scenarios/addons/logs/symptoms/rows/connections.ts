@@ -1,5 +1,5 @@
 /** Symptoms of connections that a server refuses or cannot open. */
-import { fatal, harmless, trouble } from '../row.ts';
+import { effect, fatal, harmless, trouble } from '../row.ts';
 import { ONE_SIDED_TLS } from './security.ts';
 
 /** A server takes the first four bytes of a connection for a length, and logs them as a number. */
@@ -31,6 +31,12 @@ export const CONNECTIONS = {
     `Len error + ${HTTP}`,
     'closed a connection that spoke HTTP on its client port',
     'A browser, a metrics scraper or an HTTP health check uses the wrong port. The number is its first four letters, so do not raise jute.maxbuffer. HTTP is on the AdminServer (8080).',
+  ),
+  connectionsShed: effect(
+    'brokenConnection',
+    'Shed + out of + connections (',
+    'closed client connections, because somebody sent it the admin command shed_connections',
+    'The clients keep their sessions if they reconnect in time.',
   ),
   healthCheck: harmless(
     'strayConnection',

@@ -188,6 +188,14 @@ export const DISKS = {
     'skipped a snapshot, because it was still writing the one before',
     'The load is too high for this disk and snapCount.',
   ),
+  // An interval that's negative on purpose, such as -1, is logged in hours. One that has overflowed is logged in ms.
+  purgeOverflow: trouble(
+    'badConfig',
+    'autopurge.purgeInterval set to',
+    'never deletes old snapshots and logs, because its autopurge.purgeInterval has overflowed',
+    "ZooKeeper 3.10.0 can't represent more than 596 hours. Set a shorter interval, such as 24, and restart the server before its disk fills up.",
+    { only: /set to -\d+ms/ },
+  ),
   purgeFailed: trouble(
     'failWrites',
     'Error occurred while purging',

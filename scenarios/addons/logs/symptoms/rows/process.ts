@@ -69,7 +69,7 @@ export const START = {
       '~NoSuchMethodError + ~java.nio.ByteBuffer',
     ],
     'was built for a newer Java than it runs on',
-    'Use a newer JVM, or a build for this one. JAVA_HOME decides which JVM zkServer.sh starts.',
+    'Use a newer JVM, or a build for this one. {3.10.0..:Since 3.10.0, ZooKeeper needs Java 17. }JAVA_HOME decides which JVM zkServer.sh starts.',
   ),
   noJava: fatal(
     'wrongRuntime',
@@ -112,6 +112,12 @@ export const START = {
     'Unable to load jetty + not starting JettyAdminServer | ~NoClassDefFoundError',
     'runs without the AdminServer, because Jetty is missing',
     'Set admin.enableServer=false if you do not need it.',
+  ),
+  noNetty: fatal(
+    'wrongRuntime',
+    'SSL/TLS support requires Netty + .NettyServerCnxnFactory',
+    "can't open its TLS port, because it can't load Netty",
+    "Put the Netty jars from the release's lib folder on the class path. Since 3.10.0, a program that embeds the server must depend on Netty itself.",
   ),
   missingClass: fatal(
     'wrongRuntime',

@@ -189,6 +189,9 @@ describe('single lines of clients', () => {
     oldLibrary: "Unable to canonicalize address localhost/<unresolved>:2181 because it's not resolvable",
     unresolved:
       'java.net.UnknownHostException: a\n\tat org.apache.zookeeper.client.StaticHostProvider.<init>(StaticHostProvider.java:61)',
+    noSrvRecords: 'java.lang.IllegalArgumentException: No SRV records found for DNS name: _zk._tcp.example',
+    noNetty:
+      "java.io.IOException: Couldn't instantiate org.apache.zookeeper.ClientCnxnSocketNetty. SSL/TLS support requires Netty\nCaused by: java.lang.NoClassDefFoundError: io/netty/channel/ChannelHandler",
     refused: 'Socket error occurred: a/192.0.2.1:2181: Connection refused',
     unreachable: 'failed to connect to 192.0.2.1:2181: dial tcp 192.0.2.1:2181: i/o timeout',
     noPong: 'Connection dropped: outstanding heartbeat ping not received',
@@ -231,6 +234,12 @@ describe('single lines of clients', () => {
   it.each(FAILURE_IDS)('show the failure %s, and no symptom of a server', (id) => {
     const { clients, symptoms, unknownErrors } = logsOf({ paste: LINES[id] });
     expect([clients.symptoms.map((symptom) => symptom.id), symptoms, unknownErrors]).toEqual([[id], [], []]);
+  });
+
+  it('show an unresolved name in a stack trace of the 3.10.0 client', () => {
+    const paste =
+      'java.net.UnknownHostException: a\n\tat org.apache.zookeeper.client.HostConnectionManager.resolve(HostConnectionManager.java:351)';
+    expect(logsOf({ paste }).clients.symptoms.map(({ id }) => id)).toEqual(['unresolved']);
   });
 
   it.each([

@@ -30,6 +30,11 @@ describe('a message', () => {
       'Unexpected exception, exiting abnormally\njava.lang.RuntimeException: x\nCaused by: java.io.IOException: No space left on device',
       { type: 'exited', how: 'diskFull' },
     ],
+    ['******* GOODBYE sid:2 /10.0.0.2:40112 ********', { type: 'learnerClosed', peer: 2 }],
+    [
+      'Closing connection to /10.0.0.9:5000 because the server is not ready (server state is: unknown)',
+      { why: 'notServing' },
+    ],
   ])('%j is understood', (text, expected) => {
     expect(meaning(text)).toMatchObject(expected);
   });

@@ -42,6 +42,10 @@ describe('servers', () => {
     exception('java.lang.RuntimeException: My id 42 not in the peer list'),
     exception('java.io.IOException: x\nCaused by: java.lang.RuntimeException: My id 42 not in the peer list'),
     exception('java.lang.IllegalArgumentException: No QuorumServer correspoding to myid 42'),
+    exception('java.io.IOException: No QuorumServer corresponding to myid 42'),
+    exception(
+      'org.apache.zookeeper.server.quorum.QuorumPeerConfig$ConfigException: secure client address for this server (id = 42) in static config file is /0.0.0.0:2281',
+    ),
     exception(
       'org.apache.zookeeper.server.quorum.QuorumPeerConfig$ConfigException: client address for this server (id = 42) in static config file is /0.0.0.0:2181',
     ),

@@ -17,6 +17,10 @@ export const EXAMPLES: Readonly<Record<string, string>> = {
   strayArgument: 'Error: Could not find or load main class Xmx1g',
   noJetty:
     'Unable to load jetty, not starting JettyAdminServer\njava.lang.NoClassDefFoundError: org/eclipse/jetty/Server',
+  noNetty:
+    "Unexpected exception, exiting abnormally\njava.io.IOException: Couldn't instantiate org.apache.zookeeper.server.NettyServerCnxnFactory. SSL/TLS support requires Netty; please add netty-handler\nCaused by: java.lang.NoClassDefFoundError: io/netty/channel/ChannelHandler",
+  purgeOverflow: 'autopurge.purgeInterval set to -1702967296ms',
+  connectionsShed: 'Shed 3 out of 10 connections (25%)',
   missingClass:
     'Unexpected exception, exiting abnormally\njava.lang.NoClassDefFoundError: com/codahale/metrics/Reservoir',
   noMyid:

@@ -64,6 +64,10 @@ describe('a symptom', () => {
     ]);
   });
 
+  it.each(['720', '-1', '-1h', '30m', '500ms'])("isn't found in a purge interval of %s", (interval) => {
+    expect(idsIn(line(0, `autopurge.purgeInterval set to ${interval}`))).toEqual([]);
+  });
+
   it('names no server that is only a guess', () => {
     expect(logsOf({ log: error(0, unresolved(2), '') }).symptoms).toMatchObject([{ sid: undefined }]);
   });
