@@ -5,7 +5,16 @@ import { ServerPort } from './server-port.ts';
 interface AdminTarget {
   refuses(): boolean;
   /** Returns undefined while the server is paused. The request is then tried again later. */
-  answerAdminCommand(path: string): AdminAnswer | undefined;
+  answerAdminCommand(request: AdminRequest): AdminAnswer | undefined;
+}
+
+/** An HTTP request to the admin server, with its whole body. */
+export interface AdminRequest {
+  readonly method: string;
+  readonly url: string;
+  readonly authorization: string | undefined;
+  readonly remoteHost: string;
+  readonly body: string;
 }
 
 export interface AdminAnswer {
@@ -15,9 +24,12 @@ export interface AdminAnswer {
 }
 
 interface Exchange {
-  readonly request: IncomingMessage;
+  readonly request: AdminRequest;
   readonly response: ServerResponse;
 }
+
+/** A body is held in memory, and no command needs nearly as much. */
+const MAX_BODY_LENGTH = 2 ** 20;
 
 /** The real HTTP port of a simulated server's AdminServer (JettyAdminServer). */
 export class AdminPort extends ServerPort<AdminTarget> {
@@ -27,7 +39,7 @@ export class AdminPort extends ServerPort<AdminTarget> {
   protected createServer(): Server {
     this.#server = createServer((request, response) => {
       if (hasForeignHost(request, this.host)) response.writeHead(403).end();
-      else this.#answer({ request, response });
+      else this.#read(request, response);
     });
     return this.#server;
   }
@@ -45,9 +57,27 @@ export class AdminPort extends ServerPort<AdminTarget> {
     this.#server?.closeAllConnections();
   }
 
+  #read(request: IncomingMessage, response: ServerResponse): void {
+    const { method = '', url = '', headers, socket } = request;
+    const head = {
+      method,
+      url,
+      authorization: headers.authorization,
+      remoteHost: socket.remoteAddress ?? '',
+    };
+    let body = '';
+    request.setEncoding('utf8').on('data', (text: string) => {
+      if (body.length <= MAX_BODY_LENGTH) body += text;
+    });
+    request.on('end', () => {
+      if (body.length > MAX_BODY_LENGTH) response.writeHead(413).end();
+      else this.#answer({ request: { ...head, body }, response });
+    });
+  }
+
   #answer(exchange: Exchange): void {
     const { request, response } = exchange;
-    const answer = this.target.answerAdminCommand(request.url ?? '');
+    const answer = this.target.answerAdminCommand(request);
     if (answer === undefined) this.#waiting.push(exchange);
     else response.writeHead(answer.status, { 'content-type': answer.type }).end(answer.body);
   }

@@ -42,6 +42,19 @@ export class ClientPort extends ServerPort<PortTarget> {
     for (const socket of this.#connections.keys()) socket.destroy();
   }
 
+  /** ServerCnxnFactory.shedConnections: closes each connection with this probability, and returns their number. */
+  shed(probability: number): number {
+    const chosen = [...this.#connections].filter(
+      ([, { isOpen, isNew }]) => (isOpen || isNew) && Math.random() < probability,
+    );
+    // The tape records each close, so a replay doesn't depend on this choice.
+    for (const [socket, connection] of chosen) {
+      connection.onSocketClosed();
+      socket.end();
+    }
+    return chosen.length;
+  }
+
   #accept(socket: Socket): void {
     const connection = new ExternalConnection(
       this.target.nextConnection(),

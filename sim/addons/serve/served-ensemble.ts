@@ -145,9 +145,14 @@ export class ServedEnsemble {
     this.#ports.push(clientPort);
     const opened = await clientPort.open(port);
     if (adminPort === undefined) return { sid, name, port: opened };
+    const shedding = {
+      shed: (probability: number) => clientPort.shed(probability),
+      standInOf: (login: string) => this.cluster.logins.inLogin(login),
+    };
     const admin = new AdminPort(this.#host, {
       refuses: () => !server.isUp,
-      answerAdminCommand: (url) => (isSilent(server) ? undefined : answerAdminRequest(url, monitored())),
+      answerAdminCommand: (request) =>
+        isSilent(server) ? undefined : answerAdminRequest(request, monitored(), shedding),
     });
     this.#ports.push(admin);
     return { sid, name, port: opened, adminPort: await admin.open(adminPort) };

@@ -131,11 +131,12 @@ export class HiddenLogins {
   #inAuth(scheme: string | undefined, auth: Data | undefined): Data | undefined {
     if (!auth?.length) return auth;
     const login = new TextDecoder().decode(auth);
-    const standIn = scheme === 'digest' ? this.#inLogin(login) : this.#noteSecret(login, UNREAD);
+    const standIn = scheme === 'digest' ? this.inLogin(login) : this.#noteSecret(login, UNREAD);
     return standIn === login ? auth : new TextEncoder().encode(standIn);
   }
 
-  #inLogin(login: string): string {
+  /** The stand-in for a login of the scheme `digest`, such as `user:password`. */
+  inLogin(login: string): string {
     if (EXAMPLES.has(login)) return login;
     return this.#noteSecret(login, this.#standInOf(generateDigest(login)));
   }
@@ -146,7 +147,7 @@ export class HiddenLogins {
     if (isDigest(id) && this.#known.hasDigest(id)) return id;
     if (isDigest(id)) return generateDigest(this.#standInOf(id));
     // An id with a second colon is invalid, and has to stay so.
-    const hidden = this.#inLogin(id) + (/:.*:[^:]/s.test(id) ? ':invalid' : '');
+    const hidden = this.inLogin(id) + (/:.*:[^:]/s.test(id) ? ':invalid' : '');
     this.#originals.set(hidden, id);
     return hidden;
   }

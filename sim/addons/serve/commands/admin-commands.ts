@@ -5,6 +5,7 @@ import type { ConnectionStats } from '../../../world/process/external/connection
 import type { Sizes } from '../../../world/process/external/server-stats.ts';
 import { sum } from '../../../kernel/numbers.ts';
 import { toWholeMs, micros } from '../../../kernel/time.ts';
+import type { AdminRequest } from '../admin-port.ts';
 import {
   dataDirSize,
   ephemerals,
@@ -12,6 +13,7 @@ import {
   modeOf,
   type MonitoredServer,
   nodeCount,
+  resetStatistics,
   serving,
   type ServingServer,
   voters,
@@ -19,7 +21,8 @@ import {
   watchingSessions,
 } from './monitored-server.ts';
 import { monitorValues } from './monitor-values.ts';
-import { fullVersion } from './version.ts';
+import { type CommandResponse, refusalOf, shedConnections, type Shedding } from './shed-connections.ts';
+import { fullVersion, isSince } from './version.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -29,14 +32,31 @@ interface Command {
   run(server: ServingServer, parameters: URLSearchParams): Fields;
 }
 
-/** The response of JettyAdminServer to a path below `/commands`. Its status is always 200. */
-export function adminAnswer(name: string, parameters: URLSearchParams, monitored: MonitoredServer): Fields {
+const SHED_CONNECTIONS = ['shed_connections', 'shed'];
+const canShed = ({ version }: MonitoredServer): boolean => isSince(version, '3.10.0');
+
+/** The response of JettyAdminServer to a path below `/commands` (Commands.runCommand). */
+export function adminAnswer(
+  name: string,
+  request: AdminRequest,
+  monitored: MonitoredServer,
+  shedding: Shedding,
+): CommandResponse {
+  const answer = (command: string | undefined, fields: Fields, status = 200): CommandResponse => ({
+    status,
+    fields: { command, error: null, ...fields },
+  });
   const command = COMMANDS.find(({ names }) => names.includes(name));
-  if (command === undefined) return { command: name, error: `Unknown command: ${name}` };
+  if (command === undefined && !(canShed(monitored) && SHED_CONNECTIONS.includes(name)))
+    return answer(name, { error: `Unknown command: ${name}` });
   const server = serving(monitored);
   if (server === undefined)
-    return { command: name, error: 'This ZooKeeper instance is not currently serving requests' };
-  return { command: command.names[0], error: null, ...command.run(server, parameters) };
+    return answer(name, { error: 'This ZooKeeper instance is not currently serving requests' });
+  if (command !== undefined)
+    return answer(command.names[0], command.run(server, new URLSearchParams(request.url.split('?')[1])));
+  const refusal = refusalOf(request, server, shedding);
+  const { fields, status } = refusal ?? shedConnections(request, shedding);
+  return answer(refusal === undefined ? SHED_CONNECTIONS[0] : name, fields, status);
 }
 
 /** The commands of Commands.java. Differs: those that only describe a JVM or its files are left out. */
@@ -90,8 +110,8 @@ const COMMANDS: readonly Command[] = [
   },
   {
     names: ['stat_reset', 'srst'],
-    run({ stats }) {
-      stats.reset();
+    run(server) {
+      resetStatistics(server);
       return {};
     },
   },
@@ -106,7 +126,11 @@ const COMMANDS: readonly Command[] = [
   { names: ['set_trace_mask', 'stmk'], run: setTraceMask },
 ];
 
-export const ADMIN_COMMANDS: readonly string[] = COMMANDS.map(({ names }) => names[0] ?? '').toSorted();
+/** The names of the commands that the server's release has (Commands.getPrimaryNames). */
+export const adminCommandsOf = (server: MonitoredServer): readonly string[] =>
+  [...COMMANDS.map(({ names }) => names), ...(canShed(server) ? [SHED_CONNECTIONS] : [])]
+    .map(([name = '']) => name)
+    .toSorted();
 
 function serverStats(server: ServingServer): Fields {
   const { stats, version, details, now, process } = server;

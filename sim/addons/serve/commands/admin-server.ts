@@ -1,21 +1,28 @@
-import type { AdminAnswer } from '../admin-port.ts';
-import { ADMIN_COMMANDS, adminAnswer } from './admin-commands.ts';
+import type { AdminAnswer, AdminRequest } from '../admin-port.ts';
+import { adminAnswer, adminCommandsOf } from './admin-commands.ts';
 import type { MonitoredServer } from './monitored-server.ts';
+import type { Shedding } from './shed-connections.ts';
 
 const COMMAND_URL = '/commands';
 
-/** CommandServlet.doGet. */
-export function answerAdminRequest(url: string, monitored: MonitoredServer): AdminAnswer {
-  const [path = '', query] = url.split('?');
+/** CommandServlet.doGet and doPost. Differs: a command that only reads answers a POST too. */
+export function answerAdminRequest(
+  request: AdminRequest,
+  monitored: MonitoredServer,
+  shedding: Shedding,
+): AdminAnswer {
+  const [path = ''] = request.url.split('?');
   const [, name] = /^\/commands(?:\/(.*))?$/.exec(path) ?? [];
   if (!path.startsWith(COMMAND_URL)) return { status: 404, type: 'text/html', body: '404 Not Found\n' };
-  if (name === undefined || name === '') return { status: 200, type: 'text/html', body: links() };
-  const fields = adminAnswer(name, new URLSearchParams(query), monitored);
-  return { status: 200, type: 'application/json', body: jsonText(fields) };
+  if (name === undefined || name === '') return { status: 200, type: 'text/html', body: links(monitored) };
+  const { status, fields } = adminAnswer(name, request, monitored, shedding);
+  return { status, type: 'application/json', body: jsonText(fields) };
 }
 
-const links = (): string =>
-  ADMIN_COMMANDS.map((name) => `<a href="${COMMAND_URL}/${name}">${name}</a>\n<br/>\n`).join('');
+const links = (server: MonitoredServer): string =>
+  adminCommandsOf(server)
+    .map((name) => `<a href="${COMMAND_URL}/${name}">${name}</a>\n<br/>\n`)
+    .join('');
 
 /**
  * Writes JSON as Jackson does, such as `"error" : null`, because some health checks compare text. Session ids are

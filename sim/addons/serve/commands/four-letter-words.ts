@@ -1,3 +1,4 @@
+import { getHeapStatistics } from 'node:v8';
 import { NO_SESSION, type SessionId } from '../../../../protocol/ids.ts';
 import { formatZxid } from '../../../../protocol/zxid.ts';
 import { sum } from '../../../kernel/numbers.ts';
@@ -12,6 +13,7 @@ import {
   modeOf,
   type MonitoredServer,
   nodeCount,
+  resetStatistics,
   serving,
   type ServingServer,
   watchedPaths,
@@ -74,9 +76,9 @@ const COMMANDS: Readonly<Record<string, (server: ServingServer) => string>> = {
   },
   wchc: (server) => `${groups(watchedPaths(server))}\n`,
   wchp: (server) => `${groups(watchingSessions(server))}\n`,
-  srst({ stats, process }) {
-    stats.reset();
-    process.proposals.reset();
+  srst(server) {
+    resetStatistics(server);
+    server.process.proposals.reset();
     return 'Server stats reset.\n';
   },
   crst({ stats }) {
@@ -182,9 +184,24 @@ const membership = (server: ServingServer): string =>
     ? ''
     : `membership: \n${configuration(server).join('\n')}`;
 
-/** Environment.list, without what only a JVM has. */
+/** Environment.list, without Java's system properties. */
 const environment = ({ version, spec }: MonitoredServer): string =>
-  lines(['Environment:', `zookeeper.version=${fullVersion(version)}`, `host.name=${spec.host}`]);
+  lines([
+    'Environment:',
+    `zookeeper.version=${fullVersion(version)}`,
+    `host.name=${spec.host}`,
+    ...memory(version),
+  ]);
+
+/** The heap's size, which 3.10.0 renamed from `os.memory.*`. Differs: it's Node's heap, which all servers share. */
+function memory(version: string): readonly string[] {
+  if (!isSince(version, '3.5.0')) return [];
+  const { total_heap_size: total, used_heap_size: used, heap_size_limit: max } = getHeapStatistics();
+  const prefix = isSince(version, '3.10.0') ? 'jvm' : 'os';
+  return Object.entries({ free: total - used, max, total }).map(
+    ([name, bytes]) => `${prefix}.memory.${name}=${Math.floor(bytes / 2 ** 20)}MB`,
+  );
+}
 
 // ------------------------------------------------------------------------------------- sessions and watches
 

@@ -116,6 +116,7 @@ function newValues(server: ServingServer): Values {
     bytes_received_count: stats.bytesReceived,
     ...(!isAlone && summary('election_time', process.elections)),
     ...NEVER_HAPPENS,
+    ...(isSince(version, '3.10.0') && process.requests.values),
   };
 }
 

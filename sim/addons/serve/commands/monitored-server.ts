@@ -38,6 +38,14 @@ export function serving(monitored: MonitoredServer): ServingServer | undefined {
   return details?.isServing === true || details?.isReadOnly === true ? { ...monitored, details } : undefined;
 }
 
+/** ServerStats.reset, as `srst` calls it. It also resets the metrics of the whole process. */
+export function resetStatistics({ stats, process }: MonitoredServer): void {
+  stats.reset();
+  stats.connectRequests = 0;
+  stats.bytesReceived = 0;
+  process.reset();
+}
+
 /** Whether ZooKeeperServerMain would start it, and not QuorumPeerMain. */
 export const isStandalone = ({ server }: MonitoredServer): boolean => server.peer?.view.isStandalone === true;
 

@@ -20,7 +20,12 @@ export class Monitoring implements TraceSink {
   constructor(plan: RunPlan, fourLetterWords: readonly string[]) {
     this.#plan = plan;
     this.#fourLetterWords = fourLetterWords;
-    this.#stats = new Map(plan.ensemble.servers.map(({ sid }) => [sid, new ServerStats()]));
+    this.#stats = new Map(
+      plan.ensemble.servers.map(({ sid }) => [
+        sid,
+        new ServerStats((op, err) => this.#processOf(sid).requests.onAnswer(op, err)),
+      ]),
+    );
   }
 
   onEvent(at: Micros, party: Party, event: TraceEvent): void {

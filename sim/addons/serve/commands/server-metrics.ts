@@ -3,6 +3,7 @@ import { lengthOf } from '../../../../protocol/wire/codec.ts';
 import { Latencies, Sizes } from '../../../world/process/external/server-stats.ts';
 import { type Micros, toMs, micros } from '../../../kernel/time.ts';
 import type { TraceEvent, TraceEventType } from '../../../model/trace/trace-events.ts';
+import { RequestCounters } from './request-counters.ts';
 
 /** Real servers send the digest of the tree with each txn, which adds this many bytes to a proposal. */
 const DIGEST_BYTES = 12;
@@ -10,10 +11,11 @@ const DIGEST_BYTES = 12;
 /** The counters of a server process about the protocol (ServerMetrics). */
 export class ProcessMetrics {
   /** How many events of each type the process has had. */
-  readonly counts: Partial<Record<TraceEventType, number>> = {};
+  counts: Partial<Record<TraceEventType, number>> = {};
   /** How many of its synchronizations were a SNAP. */
   snaps = 0;
   readonly elections = new Latencies();
+  readonly requests = new RequestCounters();
   electionBegan = micros(0);
   /** The sizes of the proposals in the leader's current term. */
   readonly proposals = new Sizes();
@@ -21,6 +23,14 @@ export class ProcessMetrics {
   servingSince = micros(0);
   /** ZooTrace.DEFAULT_TRACE_MASK. */
   traceMask = 306n;
+
+  /** ServerMetrics.resetAll. */
+  reset(): void {
+    this.counts = {};
+    this.snaps = 0;
+    this.elections.reset();
+    this.requests.reset();
+  }
 
   count(at: Micros, event: TraceEvent): void {
     this.counts[event.type] = (this.counts[event.type] ?? 0) + 1;
@@ -37,6 +47,9 @@ export class ProcessMetrics {
         return;
       case 'proposed':
         this.proposals.add(lengthOf(txnCodec, { ...event.txn, digest: undefined }) + DIGEST_BYTES);
+        return;
+      case 'applied':
+        this.requests.onApplied(event.txn.body);
         return;
       case 'syncDecision':
         if (event.mode === 'SNAP') this.snaps++;

@@ -1,11 +1,11 @@
-import { PING_XID } from '../../../../protocol/client-packets.ts';
+import { type OpName, PING_XID } from '../../../../protocol/client-packets.ts';
 import { NO_SESSION, type SessionId } from '../../../../protocol/ids.ts';
-import { OpCode, type OpCodeName } from '../../../../protocol/wire/op-codes.ts';
+import { OpCode } from '../../../../protocol/wire/op-codes.ts';
 import type { Zxid } from '../../../../protocol/zxid.ts';
 import { Latencies } from './server-stats.ts';
 
 /** The names that FinalRequestProcessor gives to the operations. */
-const NAMES: Readonly<Partial<Record<OpCodeName, string>>> = {
+const NAMES: Readonly<Partial<Record<OpName, string>>> = {
   ping: 'PING',
   createSession: 'SESS',
   multi: 'MULT',
@@ -36,9 +36,15 @@ const NAMES: Readonly<Partial<Record<OpCodeName, string>>> = {
   whoAmI: 'HOMI',
   getEphemerals: 'GETE',
 };
-const NAME_OF_CODE = new Map(
-  Object.entries(NAMES).map(([operation, name]) => [OpCode[operation as OpCodeName], name]),
+const OPERATION_OF_CODE = new Map(
+  Object.entries(NAMES).map(([op, name]) => [OpCode[op as OpName], { op: op as OpName, name }]),
 );
+
+/** A request that has been answered, with its latency in real ms. */
+export interface Answered {
+  readonly op: OpName;
+  readonly latency: number;
+}
 
 interface Unanswered {
   readonly code: number;
@@ -85,21 +91,21 @@ export class ConnectionStats {
     this.#unanswered.push({ code, xid: code === OpCode.ping ? PING_XID : xid, at });
   }
 
-  /** ServerCnxn.updateStatsForResponse. Returns the latency, or undefined for an operation that is not in `NAMES`. */
-  onReply(xid: number, zxid: Zxid | undefined, now: number): number | undefined {
+  /** ServerCnxn.updateStatsForResponse. Returns undefined for an operation that is not in `NAMES`. */
+  onReply(xid: number, zxid: Zxid | undefined, now: number): Answered | undefined {
     // The reply is not always for the oldest request, because replies to auth requests overtake others.
     const index = this.#unanswered.findIndex((request) => request.xid === xid);
     const [request] = index < 0 ? [] : this.#unanswered.splice(index, 1);
-    const name = request && NAME_OF_CODE.get(request.code);
-    if (request === undefined || name === undefined) return undefined;
+    const operation = request && OPERATION_OF_CODE.get(request.code);
+    if (request === undefined || operation === undefined) return undefined;
     const latency = now - request.at;
     if (xid >= 0) this.lastCxid = xid;
     this.lastZxid = zxid;
-    this.lastOperation = name;
+    this.lastOperation = operation.name;
     this.lastResponseAt = now;
     this.lastLatency = Math.round(latency);
     this.latencies.add(latency);
-    return latency;
+    return { op: operation.op, latency };
   }
 
   /** ServerCnxn.resetStats. */

@@ -8,7 +8,7 @@ import { WireError } from '../../../../protocol/wire/wire-error.ts';
 import { ErrorCode } from '../../../../protocol/errors.ts';
 import { NO_SESSION, type Sid } from '../../../../protocol/ids.ts';
 import { OpCode } from '../../../../protocol/wire/op-codes.ts';
-import { ConnectionStats } from './connection-stats.ts';
+import { type Answered, ConnectionStats } from './connection-stats.ts';
 import type { ExternalPeer } from './client-proxy.ts';
 import type { ServerStats } from './server-stats.ts';
 import type { ExternalInput } from '../../../model/plan/tape.ts';
@@ -184,16 +184,18 @@ export class ExternalConnection implements ExternalPeer {
     if (packet.type === 'connectResponse') {
       this.#stats.sessionId = packet.sessionId;
       this.#stats.timeOut = packet.timeOut;
-      this.#countLatency(this.#stats.onReply(0, undefined, clock()));
+      this.#countAnswer(this.#stats.onReply(0, undefined, clock()), ErrorCode.OK);
     } else if (packet.type === 'reply') {
       if (packet.err === ErrorCode.AUTHFAILED) stats.authFailed++;
       stats.responses.add(length);
-      this.#countLatency(this.#stats.onReply(packet.xid, packet.zxid, clock()));
+      this.#countAnswer(this.#stats.onReply(packet.xid, packet.zxid, clock()), packet.err);
     }
   }
 
-  #countLatency(ms: number | undefined): void {
-    if (ms !== undefined) this.#target.stats.latencies.add(ms);
+  #countAnswer(answered: Answered | undefined, err: number): void {
+    if (answered === undefined) return;
+    this.#target.stats.latencies.add(answered.latency);
+    this.#target.stats.onAnswer?.(answered.op, err);
   }
 
   onClosed(): void {

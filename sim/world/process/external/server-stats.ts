@@ -1,3 +1,4 @@
+import type { OpName } from '../../../../protocol/client-packets.ts';
 import { sum } from '../../../kernel/numbers.ts';
 import type { ConnectionStats } from './connection-stats.ts';
 
@@ -69,6 +70,12 @@ export class ServerStats {
   /** The sizes of the replies to clients, in bytes. */
   readonly responses = new Sizes();
   readonly connections = new Set<ConnectionStats>();
+  /** Gets the operation and the error code of each request that the server answers. */
+  readonly onAnswer: ((op: OpName, err: number) => void) | undefined;
+
+  constructor(onAnswer?: ServerStats['onAnswer']) {
+    this.onAnswer = onAnswer;
+  }
 
   get outstanding(): number {
     return sum([...this.connections].map(({ outstanding }) => outstanding));

@@ -26,7 +26,7 @@ const OWN_ZNODES = 5;
 /** Linux gives outgoing connections higher ports, so a server finds its own free after a restart. */
 let nextPort = randomInt(10_000, 30_000);
 
-async function freePort(): Promise<number> {
+export async function freePort(): Promise<number> {
   const port = nextPort++;
   const probe = createServer().listen(port, HOST);
   const isFree = await once(probe, 'listening').then(
@@ -45,11 +45,11 @@ export class PlainServer {
   /** What the last process has logged. */
   log = '';
   readonly address: string;
-  readonly #port: number;
+  readonly port: number;
   #process: ChildProcess | undefined;
 
   private constructor(port: number, address: string) {
-    [this.#port, this.address] = [port, address];
+    [this.port, this.address] = [port, address];
     onTestFinished(() => this.stop());
   }
 
@@ -77,7 +77,7 @@ export class PlainServer {
       'preAllocSize=64',
       'admin.enableServer=false',
       `clientPortAddress=${HOST}`,
-      `clientPort=${this.#port}`,
+      `clientPort=${this.port}`,
       `dataDir=${this.dataDir}`,
       this.dataLogDir === undefined ? '' : `dataLogDir=${this.dataLogDir}`,
       ...this.settings,
@@ -113,7 +113,7 @@ export class PlainServer {
 
   /** A starting server may leave a connection unanswered, so it is given up, and `status` asks again. */
   #srvr(): Promise<string> {
-    const socket = connect({ port: this.#port, host: HOST, signal: AbortSignal.timeout(5000) });
+    const socket = connect({ port: this.port, host: HOST, signal: AbortSignal.timeout(5000) });
     socket.write('srvr');
     return text(socket).catch(() => '');
   }
@@ -131,7 +131,7 @@ export class PlainServer {
   }
 
   async #tryToFill(count: number, bytes: number): Promise<boolean> {
-    const client = zookeeper.createClient(`${HOST}:${this.#port}`, { sessionTimeout: 40_000 });
+    const client = zookeeper.createClient(`${HOST}:${this.port}`, { sessionTimeout: 40_000 });
     client.connect();
     const writes = Array.from({ length: count }, (_, index) => {
       client.create(`/n${index}`, zookeeper.CreateMode.PERSISTENT, () => undefined);

@@ -6,6 +6,7 @@ import { defined } from '../../../../protocol/assert.ts';
 import { quickScenario, servedPlan } from '../../../../scenarios/addons/serve/served-plan.ts';
 import { type ServedServer, ServedEnsemble } from '../../../../sim/addons/serve/served-ensemble.ts';
 import { planOf, requested, STARTED_MS } from '../../../support/addons/serve/external-bench.ts';
+import { monitoringTour, RECORDED_TOUR } from '../../../support/addons/serve/monitoring-tour.ts';
 import { createEphemeral } from '../../../support/sim/requests.ts';
 import { WireClient } from '../../../support/sim/wire-client.ts';
 
@@ -34,8 +35,10 @@ describe('the admin server', () => {
     ensemble?.stop();
   });
 
-  async function start(servers: number): Promise<ServedEnsemble> {
-    const plan = servedPlan({ ...planOf(quickScenario(servers)), release: '3.8.0' }, STARTED_MS);
+  async function start(servers: number, release = '3.8.0'): Promise<ServedEnsemble> {
+    const quick = planOf(quickScenario(servers));
+    const settings = { ...quick.ensemble, extendedTypesEnabled: true };
+    const plan = servedPlan({ ...quick, ensemble: settings, release }, STARTED_MS);
     const adminPorts = plan.ensemble.servers.map(() => 0);
     ensemble = await ServedEnsemble.start({ plan, seed: 'admin', adminPorts });
     return ensemble;
@@ -78,6 +81,26 @@ describe('the admin server', () => {
       if (command !== 'mntr') expect({ command, missing }).toEqual({ command, missing: [] });
     }
     client.disconnect();
+  });
+
+  it('counts requests and sheds connections like a real server of 3.10.0', async () => {
+    const { port, adminPort = 0 } = defined((await start(1, '3.10.0')).servers[0], 'a server');
+    expect(await monitoringTour({ port, adminPort })).toBe(readFileSync(RECORDED_TOUR, 'utf8'));
+  });
+
+  it.each([
+    ['3.9.7', false],
+    ['3.10.0', true],
+  ])('of %s knows and lists shed_connections: %s', async (release, knows) => {
+    const server = defined((await start(1, release)).servers[0], 'a server');
+    expect((await get(server, '')).includes('shed_connections')).toBe(knows);
+    expect((await get(server, 'shed_connections')).includes('Unknown command')).toBe(!knows);
+  });
+
+  it('refuses a request whose body is longer than 1 MiB', async () => {
+    const { adminPort = 0 } = defined((await start(1, '3.10.0')).servers[0], 'a server');
+    const sent = { method: 'POST', body: ' '.repeat(2 ** 20 + 1) };
+    expect((await fetch(`http://127.0.0.1:${adminPort}/commands/shed`, sent)).status).toBe(413);
   });
 
   it('writes JSON as Jackson does, with session ids of 64 bits', async () => {

@@ -14,6 +14,8 @@ const recorded = (mode: string): Answers =>
 /** An answer without what differs between two real servers: versions, addresses, times and numbers. */
 const shapeOf = (answer: string): string =>
   answer
+    // The recordings leave out what `envi` says about the machine.
+    .replace(/^os\.memory.*\n/gm, '')
     .replace(/3\.8\.0-[^,]*/g, 'VERSION')
     .replace(/\b\w{3} \w{3} \d\d \d\d:\d\d:\d\d UTC \d{4}/g, 'DATE')
     .replace(/=(127\.0\.0\.1|zk\d|localhost)/g, '=HOST')
@@ -98,6 +100,18 @@ describe('four-letter words', () => {
     );
     expect(await ask(port, 'mntr')).not.toContain('zk_uptime');
     expect(await ask(port, 'dirs')).toBe('');
+  });
+
+  it.each([
+    ['3.4.14', undefined, false],
+    ['3.9.7', 'os', false],
+    ['3.10.0', 'jvm', true],
+  ])('of %s have the memory under %s, and counters of operations: %s', async (release, prefix, counts) => {
+    const { port } = defined((await start(1, { release })).servers[0], 'zk1');
+    const environment = await ask(port, 'envi');
+    expect(environment).toContain(`zookeeper.version=${release}-`);
+    expect(/^(\w+)\.memory\.max=\d+MB$/m.exec(environment)?.[1]).toBe(prefix);
+    expect((await ask(port, 'mntr')).includes('zk_op_count_total\t0\n')).toBe(counts);
   });
 
   it('say the new version after an upgrade', async () => {
