@@ -8,6 +8,7 @@ export interface ConnectionUser {
   onConnectFailed?(): void;
   onPacket(packet: Packet): void;
   onPartOfPacket?(): void;
+  onFull?(): void;
   onWritable?(): void;
   onClosed(): void;
 }

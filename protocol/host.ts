@@ -65,7 +65,11 @@ export interface ServerHost extends Host {
   /** Takes the time to read this much from the disk, and to build a tree of it. onLoaded follows. */
   load(amount: DataAmount): void;
 
-  /** Records an event for the trace and the checkers. It never influences the protocol. */
+  /**
+   * Records an event for the trace and the checkers. It never influences the protocol.
+   * Differs: it never blocks. ZooKeeper's threads write their log lines themselves, so a log file on a stalled disk or
+   * a full stdout pipe stops each thread that logs. A stalled disk can thus freeze elections and reads that go on here.
+   */
   emit(event: ServerEvent): void;
   /** Like `emit`, but it does not count as an effect, and is not in the fingerprint. So a new note changes no run. */
   note(note: ServerNote): void;
@@ -169,6 +173,8 @@ export interface ServerProcess {
   onPacket(connection: ConnectionId, packet: Packet): void;
   /** Some bytes of a large packet have arrived, but not the last ones. Only read timeouts need to know. */
   onPartOfPacket(connection: ConnectionId): void;
+  /** The socket buffers of a learner's connection to its leader are full. onWritable follows when there is room. */
+  onFull(connection: ConnectionId): void;
   onWritable(connection: ConnectionId): void;
   /** The peer has closed the connection, or it broke. */
   onClosed(connection: ConnectionId): void;

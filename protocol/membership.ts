@@ -112,6 +112,12 @@ export class Membership {
     this.#save();
   }
 
+  /**
+   * Writes the dynamic configuration files.
+   * Differs: nobody waits for the disk. ZooKeeper fsyncs them on a learner's main thread, and on the leader under the
+   * lock that every proposal and commit needs. So if the leader's zoo.cfg is on a stalled disk, a reconfig stops all
+   * writes of a real ensemble, while here the followers' disks are enough to go on.
+   */
   #save(): void {
     this.#verifiers = this.#createVerifiers();
     const isPending = this.#lastSeen.version > this.#current.version;

@@ -13,6 +13,8 @@ export const Reason = {
   VOTER_CHANGED_MIND: 'a voter has changed its mind',
   /** Of a learner whose read timeout has ended. */
   LEADER_SILENT: 'the leader is silent',
+  /** The same, while its thread was blocked in the answer to a ping. A real learner would stay (ZOOKEEPER-4074). */
+  PING_STUCK: 'the leader is silent, and the answer to its last ping is stuck',
   /** Of a learner to which a reconfiguration gives another role or leader. */
   RECONFIG: 'changes proposed in reconfig',
   /** Of a leader that drops a learner, which has not acknowledged a proposal within syncLimit. */
@@ -35,3 +37,6 @@ export const Reason = {
   /** Of a client that gives up its session, although no server has told it that the session has expired. */
   NOT_HEARD: 'not heard from a server for longer than the session lives',
 } as const;
+
+/** Whether a learner has left its leader because nothing arrived within the read timeout. */
+export const isLeaderSilent = (reason: string): boolean => reason.startsWith(Reason.LEADER_SILENT);

@@ -200,6 +200,10 @@ export abstract class ServerMain implements ServerProcess {
     this.context.connections.userOf(connection)?.onPartOfPacket?.();
   }
 
+  onFull(connection: ConnectionId): void {
+    this.context.connections.userOf(connection)?.onFull?.();
+  }
+
   onWritable(connection: ConnectionId): void {
     this.context.connections.userOf(connection)?.onWritable?.();
   }

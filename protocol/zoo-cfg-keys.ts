@@ -146,10 +146,7 @@ const OTHER_KEYS: Readonly<Record<string, ZooCfgKey>> & Partial<Record<OwnKey, n
     'true',
     "the leader's commit processor sees the requests of learners; the release ZABSIM-6 has the difference",
   ),
-  'learner.asyncSending': passed(
-    only('true', 'a learner never waits for its connection to the leader'),
-    SINCE_3_7,
-  ),
+  'learner.asyncSending': passed(SIMULATED, { since: '3.6.3' }),
   'learner.closeSocketAsync': passed(NO_EFFECT, SINCE_3_7), // To close a simulated connection takes no time.
   'leader.closeSocketAsync': passed(NO_EFFECT, SINCE_3_7),
   'leader.ackLoggingFrequency': NO_EFFECT,

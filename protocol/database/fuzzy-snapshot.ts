@@ -10,6 +10,10 @@
  *
  * Example: the snapshot begins at zxid 10, and reads /a. Txn 11 sets /a, txn 12 sets /b, and then the snapshot reads
  * /b. It has 12 without 11. The replay of 11 repairs /a, and that of 12 changes nothing.
+ *
+ * Differs: it holds no lock while its bytes are written. Before 3.6, ZooKeeper holds the lock of the ACL cache while it
+ * writes the ACLs, and before 3.4.7 and 3.5.1 that of each znode (ZOOKEEPER-2201). There, a stalled disk or a learner
+ * that stops reading its SNAP also stops the requests that need this lock, while here they are answered.
  */
 import { assert } from '../assert.ts';
 import type { SessionId } from '../ids.ts';

@@ -114,7 +114,12 @@ export class QuorumCnxManager {
     this.#listener.onAccept(connection);
   }
 
-  /** Opens a connection, unless there is one already or one is being opened. */
+  /**
+   * Opens a connection, unless there is one already or one is being opened.
+   * Differs: name lookups take no time, here, in Learner.findLeader, and where a configuration is parsed. ZooKeeper's
+   * connectOne resolves names on the one thread that sends all votes, and under QV_LOCK. So a DNS server that times out
+   * delays every vote by seconds, and a real election can take far longer than a simulated one, or never end.
+   */
   #connectOne(peer: ElectionPeer, introduced?: string): void {
     const { connections, config, release, self, host } = this.#context;
     if (peer.worker !== undefined) return;

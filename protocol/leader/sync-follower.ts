@@ -40,6 +40,12 @@ export interface SyncPlan {
   readonly maxCommittedLog: Zxid;
 }
 
+/**
+ * Decides how a learner gets the leader's history.
+ * Differs: reading txns from the log files takes no time, even on a stalled disk. LearnerHandler.syncFollower reads
+ * them under the lock of the committed log, which every commit needs. So if those files aren't in the page cache, a
+ * returning learner stops a real leader with a slow disk from applying and answering anything, and not so here.
+ */
 export function syncFollower(
   peerLastZxid: Zxid,
   leader: LeaderHistory,

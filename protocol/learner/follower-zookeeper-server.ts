@@ -46,9 +46,9 @@ export class FollowerZooKeeperServer extends LearnerZooKeeperServer {
     this.sync.processRequest(txn);
   }
 
-  /** SendAckRequestProcessor. */
+  /** SendAckRequestProcessor. It blocks even with asyncSending, as LearnerSender.queuePacket flushes on this thread. */
   protected override onLogged({ zxid }: Txn): void {
-    this.learner.writePacket({ type: 'ACK', zxid });
+    this.learner.writePacket({ type: 'ACK', zxid }, this.sync);
   }
 
   /** The txn is applied even if this server's own log is not flushed yet: a quorum has logged it. */

@@ -8,7 +8,7 @@ import type { Stage } from '../host.ts';
 import type { ConnectionId, SessionId } from '../ids.ts';
 import type { Packet } from '../packets.ts';
 import { CommitProcessor, needsLeader } from '../processors/commit-processor.ts';
-import type { Request, SessionOwner } from '../processors/request.ts';
+import { Request, type SessionOwner } from '../processors/request.ts';
 import { SyncRequestProcessor } from '../processors/sync-request-processor.ts';
 import { Queue } from '../queue.ts';
 import type { RoleOwner } from '../role-owner.ts';
@@ -16,6 +16,7 @@ import type { ServerContext } from '../server-context.ts';
 import type { ServerCnxn } from '../server/server-cnxn-factory.ts';
 import { LearnerSessionTracker } from '../server/learner-session-tracker.ts';
 import { ZooKeeperServer } from '../server/zookeeper-server.ts';
+import type { Writer } from './leader-output.ts';
 import type { PendingTxns } from './learner-sync.ts';
 import type { Learner } from './learner.ts';
 
@@ -30,8 +31,19 @@ export abstract class LearnerZooKeeperServer extends ZooKeeperServer {
   protected readonly commitProcessor: CommitProcessor;
   readonly #stage: Stage;
   readonly #sessionTracker: LearnerSessionTracker;
-  /** The queue of FollowerRequestProcessor or ObserverRequestProcessor. */
-  readonly #submitted = new Queue<Request>();
+  /** The queue of FollowerRequestProcessor or ObserverRequestProcessor, with the revalidations that wait behind it. */
+  readonly #submitted = new Queue<Request | ServerCnxn>();
+  /** That thread is stuck in a send. Reads and pings of all clients pass through it, so they wait too. */
+  #isBlocked = false;
+  /** It has been stuck since its queue was last empty, so the backlog may fill the socket again with any request. */
+  #hasBacklog = false;
+  readonly #forwarder: Writer = {
+    block: (isBlocked) => {
+      this.#isBlocked = isBlocked;
+      this.#hasBacklog = true;
+      if (!isBlocked) this.context.stages.wake(this.#stage);
+    },
+  };
   /** Syncs that were sent to the leader, which answers them in order. */
   readonly #pendingSyncs = new Queue<Request>();
   /** The connections of clients whose sessions the leader is checking. */
@@ -66,8 +78,9 @@ export abstract class LearnerZooKeeperServer extends ZooKeeperServer {
   shutdown(owner: LearnerOwner): void {
     const { release, stages, self } = this.context;
     for (const stage of [this.#stage, 'CommitProcessor'] as const) stages.unregister(stage);
-    const taken = this.#submitted.first;
-    if (taken !== undefined && needsLeader(taken) && release.forwardingOutlivesItsRole)
+    // A blocked thread has taken no further request, and its send fails when the socket is closed.
+    const taken = this.#isBlocked ? undefined : this.#submitted.first;
+    if (taken instanceof Request && needsLeader(taken) && release.forwardingOutlivesItsRole)
       stages.leaveBehind(this.#stage, () => this.#forwardLate(taken, owner.learner));
     this.localSessions?.stop();
     // An observer sends no ACK, so its SyncRequestProcessor does not fail without a connection.
@@ -83,11 +96,7 @@ export abstract class LearnerZooKeeperServer extends ZooKeeperServer {
   processPacket(packet: Packet): void {
     switch (packet.type) {
       case 'PING':
-        this.learner.writePacket({
-          type: 'PING',
-          zxid: packet.zxid,
-          touched: this.#sessionTracker.snapshot(),
-        });
+        this.learner.ping({ type: 'PING', zxid: packet.zxid, touched: this.#sessionTracker.snapshot() });
         return;
       case 'SYNC':
         this.#onSync();
@@ -134,12 +143,23 @@ export abstract class LearnerZooKeeperServer extends ZooKeeperServer {
    * arrives.
    */
   #forwardRequests(): void {
-    for (let request = this.#submitted.shift(); request !== undefined; request = this.#submitted.shift()) {
-      this.commitProcessor.processRequest(request);
-      if (!needsLeader(request)) continue;
-      if (request.body.op === 'sync') this.#pendingSyncs.push(request);
-      this.learner.request(request);
+    while (!this.#isBlocked) {
+      const next = this.#submitted.shift();
+      if (next === undefined) {
+        this.#hasBacklog = false;
+        return;
+      }
+      if (next instanceof Request) this.#forward(next);
+      else this.#validateSession(next);
     }
+  }
+
+  #forward(request: Request): void {
+    this.commitProcessor.processRequest(request);
+    if (!needsLeader(request)) return;
+    if (request.body.op === 'sync') this.#pendingSyncs.push(request);
+    this.learner.request(request, this.#forwarder);
+    if (this.#hasBacklog) this.learner.awaitRoom(this.#forwarder);
   }
 
   /**
@@ -182,7 +202,7 @@ export abstract class LearnerZooKeeperServer extends ZooKeeperServer {
   }
 
   /**
-   * Learner.validateSession.
+   * Asks the leader whether the session of a client that has reconnected is still valid.
    * Differs: first forwards the requests that wait for FollowerRequestProcessor. In ZooKeeper, REVALIDATE overtakes
    * them (ZABSIM-8).
    * 1. A client sends a request to a paused follower, gives up, and sends more requests through another server.
@@ -190,12 +210,24 @@ export abstract class LearnerZooKeeperServer extends ZooKeeperServer {
    * 3. REVALIDATE reaches the leader before the old request, so the session belongs to the follower again, and the
    *    old request takes effect after later ones.
    */
-  override revalidateSession({ sessionId, timeOut, connection }: ServerCnxn): void {
+  override revalidateSession(cnxn: ServerCnxn): void {
+    const { sessionId, timeOut, connection } = cnxn;
     if (this.localSessions?.isLocalSession(sessionId) === true) {
       this.finishRevalidation(connection, this.touchSession(sessionId, timeOut));
       return;
     }
-    if (!this.context.release.revalidationOvertakesRequests) this.#forwardRequests();
+    if (this.context.release.revalidationOvertakesRequests) return this.#validateSession(cnxn);
+    this.#submitted.push(cnxn);
+    this.#forwardRequests();
+  }
+
+  /**
+   * Learner.validateSession.
+   * Differs: a full socket only delays the answer. In ZooKeeper it blocks the I/O worker that has read the connect
+   * request, and once reconnecting clients have taken all workers (two for each core), the server reads from no client.
+   * Even `ruok` hangs then, so a liveness probe that passes here may kill a real server.
+   */
+  #validateSession({ sessionId, timeOut, connection }: ServerCnxn): void {
     this.noteStep(sessionId, 'revalidating');
     this.#pendingRevalidations.set(sessionId, connection);
     this.learner.writePacket({ type: 'REVALIDATE', sessionId, timeOut });

@@ -1,7 +1,7 @@
 /**
  * quorum/Learner with Follower.followLeader and Observer.observeLeader: connects to the leader, accepts its epoch,
- * synchronizes, then serves clients. In Java one thread does all of this; while it waits for the disk, packets stay
- * in the socket's buffer.
+ * synchronizes, then serves clients. In Java one thread does all of this; while it waits for the disk, or for
+ * room to answer a ping, packets stay in the socket's buffer.
  */
 import { defined } from '../assert.ts';
 import { quorumAddress, type ServerSpec } from '../config.ts';
@@ -15,6 +15,7 @@ import type { ServerContext } from '../server-context.ts';
 import { ReadTimeout } from '../timers.ts';
 import { epochOf, formatZxid, makeZxid, NO_TXNS } from '../zxid.ts';
 import { FollowerZooKeeperServer } from './follower-zookeeper-server.ts';
+import { LeaderOutput, sendsAsync, type Writer } from './leader-output.ts';
 import { LearnerSync, type PendingTxns } from './learner-sync.ts';
 import type { LearnerOwner, LearnerZooKeeperServer } from './learner-zookeeper-server.ts';
 import { ObserverZooKeeperServer } from './observer-zookeeper-server.ts';
@@ -34,10 +35,20 @@ export class Learner {
   readonly #owner: LearnerOwner;
   readonly #leader: ServerSpec;
   #connection: ConnectionId | undefined = undefined;
-  #isConnected = false;
+  /** Undefined until the connection is open. */
+  #output: LeaderOutput | undefined = undefined;
+  readonly #sendsAsync: boolean;
   #isEnded = false;
   /** The thread is waiting for the disk. */
   #isBlocked = false;
+  /** The thread is stuck in the answer to a ping, because the socket is full. */
+  #isInPing = false;
+  readonly #pingWriter: Writer = {
+    block: (isBlocked) => {
+      this.#isInPing = isBlocked;
+      if (!isBlocked) this.#readOn();
+    },
+  };
   /** Packets that arrived while the thread was blocked. */
   readonly #unread = new Queue<Packet>();
   /** The connection was lost while the thread was blocked. */
@@ -54,6 +65,7 @@ export class Learner {
     this.#context = context;
     this.#owner = owner;
     this.learnerType = context.self.learnerType;
+    this.#sendsAsync = sendsAsync(context.config, context.version);
     this.#leader = defined(context.specOf(leader), `server ${leader}`);
     this.readTimeout = new ReadTimeout(host, timers, READ_TIMER, () => this.#onSilence());
   }
@@ -80,6 +92,11 @@ export class Learner {
     this.#connectToLeader(1, host.elapsedMs + limitMs);
   }
 
+  /**
+   * Learner.shutdown. Closing the socket ends all blocked writes, and the requests behind them are never forwarded.
+   * Differs: that takes no time. With sslQuorum and without closeSocketAsync, a learner or a leader waits in the close
+   * for a blocked write, and keeps its role meanwhile. So a failover with TLS can take much longer than it does here.
+   */
   shutdown(reason: string): void {
     if (this.#isEnded) return;
     const { host, timers, stages, connections, cnxns } = this.#context;
@@ -117,6 +134,8 @@ export class Learner {
         this.readTimeout.heard();
         this.#sync?.onPartOfPacket();
       },
+      onFull: () => this.#output?.onFull(),
+      onWritable: () => this.#output?.onWritable(),
       onClosed: () => this.#onClosed(),
     });
   }
@@ -130,8 +149,8 @@ export class Learner {
   }
 
   #registerWithLeader(): void {
-    const { self, storage, initLimitMs, config, membership } = this.#context;
-    this.#isConnected = true;
+    const { host, self, storage, initLimitMs, config, membership } = this.#context;
+    this.#output = new LeaderOutput(host, defined(this.#connection, 'the connection to the leader'));
     this.readTimeout.start(initLimitMs);
     this.writePacket({
       type: self.learnerType === 'PARTICIPANT' ? 'FOLLOWERINFO' : 'OBSERVERINFO',
@@ -179,7 +198,11 @@ export class Learner {
 
   // ------------------------------------------------------------------------------------- broadcast
 
-  /** Called at UPTODATE. */
+  /**
+   * Called at UPTODATE.
+   * Differs: a follower starts no ObserverMaster, as observers connect to the leader. With observerMasterPort, their
+   * requests share the follower's thread and socket, so a blocked follower also stalls the clients of its observers.
+   */
   startServing(epoch: number, pending: PendingTxns): void {
     const { host, database, self, cnxns } = this.#context;
     const Server = self.learnerType === 'PARTICIPANT' ? FollowerZooKeeperServer : ObserverZooKeeperServer;
@@ -216,7 +239,7 @@ export class Learner {
 
   #onPacket(packet: Packet): void {
     this.readTimeout.heard();
-    if (this.#isBlocked) this.#unread.push(packet);
+    if (this.#isBlocked || this.#isInPing) this.#unread.push(packet);
     else this.#processPacket(packet);
   }
 
@@ -238,13 +261,17 @@ export class Learner {
     this.shutdown(what);
   }
 
-  /** The read timeout only applies while the thread reads. */
+  /**
+   * The read timeout doesn't apply while the thread waits for the disk.
+   * Differs: it does apply while the thread is stuck in Learner.ping. A real learner keeps its role and its clients for
+   * as long as that write hangs, even after the leader has dropped it (ZOOKEEPER-4074). Such a run is "not tested".
+   */
   #onSilence(): void {
     if (this.#isBlocked) this.readTimeout.start();
-    else this.shutdown(Reason.LEADER_SILENT);
+    else this.shutdown(this.#isInPing ? Reason.PING_STUCK : Reason.LEADER_SILENT);
   }
 
-  /** A blocked thread notices a lost connection later, when it has read the packets that arrived before. */
+  /** A thread that waits for the disk first reads the packets that arrived before. A blocked write fails at once. */
   #onClosed(): void {
     if (this.#isBlocked) this.#hasLostConnection = true;
     else this.shutdown(CLOSED);
@@ -253,8 +280,13 @@ export class Learner {
   /** Blocks the thread until the disk has finished, or lets it continue. */
   block(isBlocked: boolean): void {
     this.#isBlocked = isBlocked;
-    if (!isBlocked) this.readTimeout.heard();
-    while (!this.#isBlocked && !this.#isEnded) {
+    if (isBlocked) return;
+    this.readTimeout.heard();
+    this.#readOn();
+  }
+
+  #readOn(): void {
+    while (!this.#isBlocked && !this.#isInPing && !this.#isEnded) {
       const packet = this.#unread.shift();
       if (packet === undefined) break;
       this.#processPacket(packet);
@@ -262,12 +294,29 @@ export class Learner {
     if (!this.#isBlocked && this.#hasLostConnection) this.shutdown(CLOSED);
   }
 
-  /** Learner.request. */
-  request({ sessionId, cxid, body, authInfo }: Request): void {
-    if (this.#isConnected) this.writePacket({ type: 'REQUEST', sessionId, cxid, body, authInfo });
+  // ------------------------------------------------------------------------------------- sending
+
+  /** Learner.request. `writer` is the thread that forwards requests. */
+  request({ sessionId, cxid, body, authInfo }: Request, writer?: Writer): void {
+    this.writePacket({ type: 'REQUEST', sessionId, cxid, body, authInfo }, this.#unlessAsync(writer));
   }
 
-  writePacket(packet: QuorumPacket): void {
-    if (this.#connection !== undefined && !this.#isEnded) this.#context.host.send(this.#connection, packet);
+  /** Learner.ping. While the answer is stuck, the thread takes no proposals and no commits. */
+  ping(answer: QuorumPacket): void {
+    this.writePacket(answer, this.#unlessAsync(this.#pingWriter));
+  }
+
+  /** Learner.writePacket. A full socket blocks `writer`, if there is one. */
+  writePacket(packet: QuorumPacket, writer?: Writer): void {
+    if (!this.#isEnded) this.#output?.write(packet, writer);
+  }
+
+  /** Blocks `writer` until the socket is known to have room. */
+  awaitRoom(writer: Writer): void {
+    this.#output?.awaitRoom(writer);
+  }
+
+  #unlessAsync(writer: Writer | undefined): Writer | undefined {
+    return this.#sendsAsync ? undefined : writer;
   }
 }

@@ -26,6 +26,8 @@ export class SyncRequestProcessor<Item extends Request | Txn = Txn> {
   /** Txns that are written, but not flushed, and the requests that wait behind them. */
   #toFlush: Item[] = [];
   #isFlushing = false;
+  /** On a follower, the thread is stuck sending an ACK. It logs nothing meanwhile. */
+  #isBlocked = false;
   #lastFlushMs: number;
   /** No more txns arrive. */
   #isStopped = false;
@@ -55,6 +57,12 @@ export class SyncRequestProcessor<Item extends Request | Txn = Txn> {
     if (!this.#isFlushing) this.#context.stages.wake('SyncRequestProcessor');
   }
 
+  /** SendAckRequestProcessor runs on this thread, so a full socket to the leader stops the logging too. */
+  block(isBlocked: boolean): void {
+    this.#isBlocked = isBlocked;
+    if (!isBlocked && this.#queued.size > 0) this.#context.stages.wake('SyncRequestProcessor');
+  }
+
   /** SyncRequestProcessor.shutdown: logs and flushes the queued txns, and passes them on (ZOOKEEPER-4712). */
   shutdown(): void {
     this.#stop();
@@ -78,6 +86,7 @@ export class SyncRequestProcessor<Item extends Request | Txn = Txn> {
    * queue. If it `diesAtAck` (ZOOKEEPER-4541), it only gets as far as the end of one flush.
    */
   keepRunning(diesAtAck = false): void {
+    if (this.#isBlocked) this.block(false);
     this.#hasLostStage = true;
     const goOn = (): void => {
       this.#step();
@@ -96,7 +105,7 @@ export class SyncRequestProcessor<Item extends Request | Txn = Txn> {
 
   /** Differs: a snapSizeLimit of 0 is no limit. SyncRequestProcessor.resetSnapshotStats divides by it (ZABSIM-28). */
   #step(): void {
-    if (this.#isFlushing || this.#isStopped || this.#queued.size === 0) return;
+    if (this.#isFlushing || this.#isBlocked || this.#isStopped || this.#queued.size === 0) return;
     const { config, release } = this.#context;
     if (config.snapSizeLimit === 0 && release.zeroSnapSizeLimitIsFatal) return this.#fail('division by zero');
     while (!this.#shouldFlush()) {

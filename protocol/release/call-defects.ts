@@ -18,7 +18,8 @@ export const CALL_DEFECTS: readonly Behaviour[] = [
     does: 'A learner whose send to the leader hangs does not notice that it was dropped, and keeps its clients.',
     in: [{ first: '3.4.0', last: NEWEST }],
     reach: 'standstill',
-    workaround: 'From 3.7.0 on, set the system property zookeeper.learner.asyncSending=true.',
+    workaround:
+      'From 3.6.3 on, except in 3.7.0, set the system property zookeeper.learner.asyncSending=true.',
   },
   {
     issue: 'ZOOKEEPER-4203',

@@ -121,6 +121,11 @@ export class ServerCnxnFactory implements WatchSink {
     if (packet.type === 'reply' && isCounted(packet.xid)) this.#onReplied(cnxn);
   }
 
+  /**
+   * NIOServerCnxn.sendBuffer. As with NIO and Netty, no thread waits for a client that doesn't read.
+   * Differs: its replies and events cost no memory. A real server queues them on its heap without a limit, so a paused
+   * client with large reads or a busy persistent watch can cause long garbage collections or an OutOfMemoryError.
+   */
   #write(cnxn: ServerCnxn, packet: ServerPacket): void {
     this.#context.host.send(cnxn.connection, packet);
     this.#touch(cnxn);
@@ -220,7 +225,11 @@ export class ServerCnxnFactory implements WatchSink {
     else this.#processPacket(zks, cnxn, packet);
   }
 
-  /** IsroCommand. */
+  /**
+   * IsroCommand.
+   * Differs: no four-letter word blocks. With NIO, an I/O worker writes the answer with a blocking send, and `wchc` and
+   * `wchp` hold the lock of the watches meanwhile. So a stuck monitoring tool can stall only a real server.
+   */
   #answerIsro(cnxn: ServerCnxn): void {
     const mode = this.#zks?.isReadOnly === true ? 'ro' : 'rw';
     const answer = this.#zks === undefined ? 'null' : mode;

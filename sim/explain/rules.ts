@@ -61,6 +61,8 @@ const REQUESTS = {
   linksAddUp:
     'The delays of all links on the way of a request add up. A read goes only to the server of its client, and a write also to the leader and a majority.',
   workQueues: 'A server works for all its clients with the same cores, so each one waits for the others.',
+  sendBlocksAll:
+    'One thread of a follower or observer forwards writes and passes on the reads and pings of all clients. It blocks while the socket to the leader is full.',
   threadsAddUp: 'A request passes several threads of each server, and waits for each of them.',
   inOrder: "A server answers a session's requests in order, so a read waits for the writes before it.",
   proposalIsDropped: 'A proposal that is not yet committed is dropped if the next leader does not have it.',

@@ -83,6 +83,7 @@ export class UnsimulatedRisks extends SelectiveReader {
       this.#noteIf(hasMuchData, mode === 'SNAP' ? 'ZOOKEEPER-1697' : 'ZOOKEEPER-1465');
     },
     learnerDropped: (_leader, { reason }) => this.#noteIf(reason === Reason.ACK_TIMEOUT, 'ZOOKEEPER-87'),
+    stoppedServing: (_learner, { reason }) => this.#noteIf(reason === Reason.PING_STUCK, 'ZOOKEEPER-4074'),
     throttled: () => this.#noteIf(true, 'ZOOKEEPER-3793'),
   };
   readonly #plan: RunPlan;

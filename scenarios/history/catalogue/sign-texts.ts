@@ -160,7 +160,7 @@ export const SIGN_TEXTS: Readonly<Record<string, readonly string[]>> = {
   ],
   'ZOOKEEPER-3911': [EARLY_ACK],
   'ZOOKEEPER-4074': [
-    'A send of a learner to its leader hangs. That explains that it serves without a leader.',
+    'A send of a learner to its leader hangs, or its socket is full. That explains that it serves without a leader.',
   ],
   'ZOOKEEPER-4203': [
     'A call of the thread that accepts learners has failed before the leader serves. That explains a server that is left out, while that leader leads.',

@@ -19,6 +19,7 @@ import {
   type PastFault,
   type Period,
 } from './faults.ts';
+import { whySendBlocked } from './full-socket.ts';
 import { ROLE_ENDS, type RunHistory } from '../history.ts';
 import { absenceLink, eventLink, asCause } from '../links.ts';
 import { type Answer, joined, type Questions, type Rule, UNKNOWN } from '../question.ts';
@@ -226,7 +227,11 @@ function whyLost(history: RunHistory, { client, attached, lost, at }: Loss): Ans
     ({ definition, targets }) => definition.actsOn === 'clients' && targets.includes(client),
   );
   if (own !== undefined) return { links: [faultLink(own), ...links] };
-  return joined({ links }, whyNoLeader(history, server, { at: until, since }) ?? { links: [faultLink(cut)] });
+  const blocked = lost === undefined || isSilence ? whySendBlocked(history, server, until) : undefined;
+  return joined(
+    { links },
+    blocked ?? whyNoLeader(history, server, { at: until, since }) ?? { links: [faultLink(cut)] },
+  );
 }
 
 /** Explains a running server that lacked its leader or a quorum, and so could not forward pings or commit writes. */

@@ -1,5 +1,5 @@
 /** Explains why a server led, followed or looked for a leader, and why it gave up its role. */
-import { Reason } from '../../../protocol/reasons.ts';
+import { isLeaderSilent, Reason } from '../../../protocol/reasons.ts';
 import { fromMs, type Micros, micros } from '../../kernel/time.ts';
 import type { Party } from '../../model/trace/party.ts';
 import { candidatesOf, compareVotes, ELECTION_ENDS, reasonOfElection, whyBetter } from './election.ts';
@@ -270,7 +270,7 @@ export function whyLeft(history: RunHistory, { server, at: until }: Questions['r
     at,
     since: micros(Math.max(elected?.at ?? 0, at - fromMs((config.syncLimit + 1) * config.tickTime))),
   };
-  const hasWaited = event.reason === Reason.LEADER_SILENT || event.reason === Reason.TOO_FEW_FOLLOWERS;
+  const hasWaited = isLeaderSilent(event.reason) || event.reason === Reason.TOO_FEW_FOLLOWERS;
   const why =
     leader === server
       ? whySteppedDown(history, server, period)
@@ -278,7 +278,7 @@ export function whyLeft(history: RunHistory, { server, at: until }: Questions['r
   const asked = why.asks?.[0]?.about;
   // If the leader's own role has ended, the link "the learner left its leader" is shown only after a timeout.
   if (asked === 'roleEnd' && !hasWaited) return why;
-  const hasTimedOut = event.reason === Reason.LEADER_SILENT || (hasWaited && asked === undefined);
+  const hasTimedOut = isLeaderSilent(event.reason) || (hasWaited && asked === undefined);
   return joined({ links, rules: [hasTimedOut ? syncLimitRule(config) : undefined] }, why);
 }
 

@@ -9,6 +9,7 @@ import { fromMs, type Micros, toMs, micros } from '../../kernel/time.ts';
 import { type Party, processOf } from '../../model/trace/party.ts';
 import { outageAt } from './connection.ts';
 import { faultAmong, faultLink, hindersForwarding, hindrance, isOfProcess, makesLag } from './faults.ts';
+import { whySendBlocked } from './full-socket.ts';
 import type { RunHistory } from '../history.ts';
 import { callLink, eventLink, namesOf, requestOf, absenceLink, asCause } from '../links.ts';
 import { type Answer, joined, type Questions, type Rule } from '../question.ts';
@@ -182,7 +183,8 @@ function whyLate(history: RunHistory, call: ClientCall): Answer {
       `${requestOf(history, call)} was answered after ${latencyText(toMs(micros(at - since)))}.`,
     ),
   ];
-  const outage = outageAt(history, client, micros(Math.round((since + at) / 2)));
+  const halfway = micros(Math.round((since + at) / 2));
+  const outage = outageAt(history, client, halfway);
   if (outage !== undefined) return { links, asks: [{ about: 'outage', outage }] };
   const server = history.attachmentOf(session, at)?.party;
   if (server === undefined) return { links };
@@ -204,9 +206,10 @@ function whyLate(history: RunHistory, call: ClientCall): Answer {
     };
   return joined(
     { links },
-    whySlowCommit(history, call, server) ?? {
-      links: [faultLink(hindrance(history, client, server, { at, since }))],
-    },
+    whySendBlocked(history, server, halfway) ??
+      whySlowCommit(history, call, server) ?? {
+        links: [faultLink(hindrance(history, client, server, { at, since }))],
+      },
   );
 }
 

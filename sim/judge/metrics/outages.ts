@@ -27,6 +27,7 @@ import { mayWrite } from '../../model/plan/steps.ts';
 const CHANGES: ReadonlySet<TraceEventType> = new Set<TraceEventType>([
   ...(['state', 'serving', 'servingReadOnly', 'stoppedServing', 'started', 'crashed', 'exited'] as const),
   ...(['paused', 'resumed', 'fault', 'faultEnded', 'keeperState', 'loadingData', 'dataLoaded'] as const),
+  ...(['socketFull', 'socketDrained'] as const),
 ]);
 
 /** The state is also sampled at this interval, because links and connections can change without an event. */

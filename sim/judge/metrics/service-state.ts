@@ -1,4 +1,5 @@
 import { isStandalone } from '../../../protocol/config.ts';
+import { sendsAsync } from '../../../protocol/learner/leader-output.ts';
 import { formatZxid, type Zxid } from '../../../protocol/zxid.ts';
 import type { Injection } from '../../world/faults/fault-runner.ts';
 import type { Client, Processes } from '../../world/process/processes.ts';
@@ -90,7 +91,9 @@ export class ServiceState {
     const all = leaders.map((leader) => this.#sideOf(leader, running));
     this.sides = all.filter(({ leader, logging }) => isQuorumOf(leader, logging));
     this.writes = this.sides.length === 0 ? this.#whyNoWrites(all, running) : undefined;
-    this.reads = running.some((server) => server.peer.isServing && !isBlocked(server))
+    this.reads = running.some(
+      (server) => server.peer.isServing && !isBlocked(server) && !this.#isStuck(server),
+    )
       ? undefined
       : this.writes;
   }
@@ -116,8 +119,20 @@ export class ServiceState {
       return { writes: this.writes ?? why, reads: why, limit };
     }
     if (isBlocked(server)) return BLOCKED;
+    if (this.#isStuck(server)) return { writes: this.writes ?? 'detection', reads: 'unanswered' };
     if (server.peer.isServing) return this.#isLinkedToLeader(server) ? SERVED : this.#onlyReads('detection');
     return server.peer.isReadOnly ? this.#onlyReads('serverLooking') : NOT_NOTICED;
+  }
+
+  /**
+   * Whether a learner answers no reads either, because it has filled its socket to a leader that doesn't read. A full
+   * socket that keeps draining is only latency.
+   */
+  #isStuck(server: Running): boolean {
+    const { leaderConnection } = server.peer;
+    const socket = leaderConnection && this.#network.socketOf(server, leaderConnection);
+    if (!socket || !socket.isBlocked || this.#leaderOf(server) !== undefined) return false;
+    return !sendsAsync(server.config, server.version);
   }
 
   #onlyReads(why: Obstacle): ClientService {

@@ -1,5 +1,5 @@
 import type { Sid } from '../../../protocol/ids.ts';
-import { Reason } from '../../../protocol/reasons.ts';
+import { isLeaderSilent, Reason } from '../../../protocol/reasons.ts';
 import { definitionOf } from '../../model/catalogues/fault-kinds.ts';
 import type { Injection } from '../../world/faults/fault-runner.ts';
 import { separates } from '../../world/faults/health.ts';
@@ -17,7 +17,7 @@ export const TROUBLE_EVENTS = ['crashed', 'exited', 'heldBack', 'handshakeRefuse
  */
 function givesUp(event: TraceEvent): boolean {
   if (event.type === 'keeperState') return event.reason === Reason.SERVER_SILENT || event.state === 'Expired';
-  return event.type === 'state' && (event.from === 'LEADING' || event.reason === Reason.LEADER_SILENT);
+  return event.type === 'state' && (event.from === 'LEADING' || isLeaderSilent(event.reason));
 }
 
 /**

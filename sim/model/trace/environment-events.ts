@@ -148,6 +148,18 @@ export const ENVIRONMENT_EVENTS: Definitions<EnvironmentEvent> = {
         ? `loses its connection to ${nameOf(from)}`
         : `sees that ${nameOf(from)} has closed the connection`,
   },
+  socketFull: {
+    fields: { to: party },
+    kind: 'connections',
+    isFrequent: true,
+    sentence: ({ to }, nameOf) => `has filled its socket to ${nameOf(to)}`,
+  },
+  socketDrained: {
+    fields: { to: party },
+    kind: 'connections',
+    isFrequent: true,
+    sentence: ({ to }, nameOf) => `has room again in its socket to ${nameOf(to)}`,
+  },
 
   // ------------------------------------------------------------------------------------------------ processes
   started: {

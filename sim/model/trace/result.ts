@@ -393,7 +393,7 @@ export type Obstacle =
   | 'oldAddress'
   /** The disks of so many voters are stalled, full or failing that the others are no quorum. */
   | 'disk'
-  /** The servers seem to serve, but writes end without a reply. */
+  /** The servers seem to serve, but requests get no reply. */
   | 'unanswered'
   /** The client has lost its connection. It pauses, then connects to the next server. */
   | 'connection'

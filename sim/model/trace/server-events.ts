@@ -18,6 +18,7 @@ const REASONS: Readonly<Record<string, string>> = {
   '': 'looking',
   'the leader closed the connection': 'lost the leader',
   'the leader is silent': 'leader silent',
+  'the leader is silent, and the answer to its last ping is stuck': 'leader silent',
   'not sufficient followers synced': 'lost its quorum',
 };
 

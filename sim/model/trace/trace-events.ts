@@ -38,6 +38,10 @@ export type EnvironmentEvent =
   | { readonly type: 'lookedUp'; readonly found: string }
   /** A connection ended at this party. With `reset`, it broke; otherwise the peer closed it. */
   | { readonly type: 'disconnected'; readonly from: Party; readonly reset: boolean }
+  /** A learner's socket buffers to its leader are full, so each of its threads that sends has to wait. */
+  | { readonly type: 'socketFull'; readonly to: Party }
+  /** These buffers have room again. */
+  | { readonly type: 'socketDrained'; readonly to: Party }
   /** A process started. Incarnations count from 1. A server has `zooCfg` and `version` once they've been replaced. */
   | {
       readonly type: 'started';

@@ -30,6 +30,8 @@ export interface Endpoint {
   onPacket?(connection: ConnectionId, packet: Packet): void;
   /** The process has read bytes of a large packet, but not the last ones. */
   onPartOfPacket?(connection: ConnectionId): void;
+  /** The socket buffers of a learner's connection to its leader are full. onWritable follows when there is room. */
+  onFull?(connection: ConnectionId): void;
   /** Is called after `Network.flush`, when all that was sent before the flush has left the process. */
   onWritable?(connection: ConnectionId): void;
   /** The peer closed the connection, or it broke. The id is no longer valid. */
@@ -58,7 +60,15 @@ export type ConnectFailure = 'refused' | 'timedOut' | 'unresolved' | 'oldAddress
 
 /** What the network tells a process about one of its connections. */
 export type Upcall =
-  Message | 'partOfPacket' | 'accepted' | 'connected' | ConnectFailure | 'writable' | 'closed' | 'reset';
+  | Message
+  | 'partOfPacket'
+  | 'accepted'
+  | 'connected'
+  | ConnectFailure
+  | 'full'
+  | 'writable'
+  | 'closed'
+  | 'reset';
 
 /**
  * The kernel of the machine that an endpoint runs on. It outlives the process: it answers connection attempts and

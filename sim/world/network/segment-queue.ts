@@ -43,6 +43,10 @@ export class SegmentQueue implements HeldArrival, Sender {
   readonly link: Link;
   /** The number of packets that the receiving process has not read yet, whether or not they have arrived. */
   unread = 0;
+  /** The bytes of these packets in the socket buffers. */
+  unreadBytes = 0;
+  /** The latest segment to arrive has brought only a part of a large packet. */
+  isArrivingInPieces = false;
   /** A device between the machines has lost track of the connection and drops all its segments. */
   isSevered = false;
 
@@ -146,6 +150,7 @@ export class SegmentQueue implements HeldArrival, Sender {
     this.#segments.shift();
     this.link.inFlight--;
     this.retransmissions = 0;
+    this.isArrivingInPieces = first.contents.length === 0;
     const next = this.#segments.first;
     if (next === undefined) this.#arrival = undefined;
     else this.#arriveAt(micros(Math.max(this.#queue.now, next.arrivesAt)));

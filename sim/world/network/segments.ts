@@ -104,7 +104,8 @@ export function bytesOf(payload: Payload, statedBytes = 0): number {
   return data + HEADERS * Math.max(1, Math.ceil(data / MAX_SEGMENT));
 }
 
-function packetBytes(packet: AnyPacket): number {
+/** The size of a packet without the headers of TCP and IP. */
+export function packetBytes(packet: AnyPacket): number {
   switch (packet.type) {
     case 'stream':
       return packet.carries === 'bytes' ? packet.length : 0;

@@ -25,6 +25,8 @@ export class Socket {
   readonly address: string;
   /** `host:port` of this end. */
   readonly localAddress: string;
+  /** This end belongs to a follower or an observer, and leads to its leader. */
+  readonly isOfLearner: boolean;
   state: SocketState;
   /** The process gets no more callbacks for this socket: it has closed it, has heard of its end, or has died. */
   isReleased = false;
@@ -32,6 +34,8 @@ export class Socket {
   wasReset = false;
   /** The process waits for onWritable. */
   isFlushing = false;
+  /** A learner has filled the buffers, and there has been no room since. */
+  isBlocked = false;
   /** An event that will answer the flush is scheduled. */
   isWritableDue = false;
   /** It is being opened to an IP address that no machine has any more. */
@@ -57,6 +61,7 @@ export class Socket {
     this.channel = channel;
     this.address = address;
     this.localAddress = localAddress;
+    this.isOfLearner = channel === 'quorum' && state === 'connecting';
     this.state = state;
   }
 

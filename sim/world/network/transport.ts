@@ -10,12 +10,8 @@ import type { Message, MessageReporter } from './messages.ts';
 import type { SegmentAnswer, Ports } from './ports.ts';
 import { type Content, type Control, isMessage, type Segment, type Signal } from './segments.ts';
 import type { Socket } from './socket.ts';
+import { bufferedBytes, isFull, missesFin, SEND_BUFFER } from './socket-buffers.ts';
 import type { AnyPacket } from '../../model/trace/packet-kinds.ts';
-
-/** A flush waits while more packets than this are unread. Stands for the socket buffers of both ends. */
-const WINDOW = 256;
-/** On a link with a bandwidth, a flush also waits while more bytes than this have not left yet. */
-const SEND_BUFFER = 64 * 1024;
 
 /**
  * TCP between two kernels: the handshake, retransmission, the orderly close and the reset; and the calls from a kernel
@@ -60,7 +56,10 @@ export class Transport {
     assert(socket.state !== 'connecting', 'a packet is sent before its connection is open');
     if (socket.state !== 'open') return;
     socket.outgoing.unread++;
+    socket.outgoing.unreadBytes += bufferedBytes(socket, packet);
     socket.outgoing.push(packet);
+    if (socket.isOfLearner && !socket.isBlocked && isFull(socket))
+      this.#queue.schedule(this.#queue.now, this.#onFull, socket);
   }
 
   /** Data that was sent before still arrives, followed by a FIN. Data that did not fit the send buffer is lost. */
@@ -171,6 +170,7 @@ export class Transport {
         socket.state = 'open';
         return this.#deliver(socket, 'accepted');
       case 'fin':
+        if (missesFin(socket)) return;
         this.#end(socket);
         return this.#deliver(socket, 'closed');
       default:
@@ -238,11 +238,21 @@ export class Transport {
     this.#signal('windowUpdate', reader, () => this.#onRoom(writer));
   }
 
+  /** A learner doesn't flush each packet, so it's told when it has filled the buffers. */
+  readonly #onFull = (writer: Socket): void => {
+    if (writer.state !== 'open' || writer.isReleased || writer.isBlocked || !isFull(writer)) return;
+    writer.isBlocked = writer.isFlushing = true;
+    this.#record(writer, { type: 'socketFull', to: partyOf(writer.peer) });
+    this.#deliver(writer, 'full');
+  };
+
   readonly #onRoom = (writer: Socket): void => {
     writer.isWritableDue = false;
     // If more was sent in the meantime, a later read answers the flush.
     if (writer.state !== 'open' || isFull(writer)) return;
-    writer.isFlushing = false;
+    if (writer.isBlocked && !writer.isReleased)
+      this.#record(writer, { type: 'socketDrained', to: partyOf(writer.peer) });
+    writer.isBlocked = writer.isFlushing = false;
     this.#deliver(writer, 'writable');
   };
 
@@ -318,6 +328,8 @@ export class Transport {
       case 'connected':
         this.#recordOpened(socket, channel);
         return endpoint.onConnected(socket.id);
+      case 'full':
+        return endpoint.onFull?.(socket.id);
       case 'writable':
         return endpoint.onWritable?.(socket.id);
       case 'refused':
@@ -335,6 +347,7 @@ export class Transport {
     const { packet } = message;
     this.delivered++;
     socket.peer.outgoing.unread--;
+    socket.peer.outgoing.unreadBytes -= bufferedBytes(socket, packet);
     this.#onRead(socket);
     this.#messages.report('delivered', message);
     if (packet.type === 'stream') return socket.machine.endpoint.streams?.onPacket(socket, packet);
@@ -401,8 +414,5 @@ export class Transport {
     this.#trace.record(this.#queue.now, partyOf(socket), event);
   }
 }
-
-const isFull = ({ outgoing }: Socket): boolean =>
-  outgoing.unread > WINDOW || outgoing.unsentBytes > SEND_BUFFER;
 
 const partyOf = (socket: Socket): number => socket.machine.party;

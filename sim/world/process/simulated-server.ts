@@ -303,6 +303,10 @@ export class SimulatedServer extends Server<ServerMain> {
     this.step(() => this.peer?.onPartOfPacket(connection));
   }
 
+  onFull(connection: ConnectionId): void {
+    this.step(() => this.peer?.onFull(connection));
+  }
+
   onWritable(connection: ConnectionId): void {
     this.stepWith(onWritable, connection, undefined);
   }

@@ -1,4 +1,6 @@
 /** Small scenarios with a false expectation. Each has the rules and the faults that its chain must name. */
+import { fullSocket } from '../../support/sim/full-socket.ts';
+
 export interface Surprise {
   readonly text: string;
   readonly rules: readonly string[];
@@ -40,6 +42,11 @@ export const SURPRISES: Readonly<Record<string, Surprise>> = {
       'servers: 3, reconfigEnabled: true, skipACL: true',
     ),
     'NEWCONFIGNOQUORUM',
+    0,
+  ),
+  'reads behind a full socket to the leader': row(
+    fullSocket({ expect: '{ answers: ok, to: get, client: reader, from: 3s, until: 5s, atLeast: 1 }' }),
+    'sendBlocksAll',
     0,
   ),
   'a standalone server after a full disk': row(

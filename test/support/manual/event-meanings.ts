@@ -246,6 +246,12 @@ export const EVENT_MEANINGS: { readonly [Type in TraceEventType]: Meaning<Type> 
     'A TCP connection has ended.',
     { from: 'the other end', reset: 'whether it broke; otherwise the other end closed it' },
   ],
+  socketFull: [
+    'server',
+    'A follower or observer has filled the socket buffers to its leader, so its sends block.',
+    { to: 'the leader' },
+  ],
+  socketDrained: ['server', 'These buffers have room again.', { to: 'the leader' }],
   started: ['process', 'The process starts.', { incarnation: '1 for the first start, 2 for the next' }],
   crashed: [
     'process',

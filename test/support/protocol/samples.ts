@@ -292,6 +292,8 @@ export const sampleEvents: { readonly [T in TraceEventType]: TraceEvent & { read
   dialling: { type: 'dialling', address: 'zk1:2181' },
   connectFailed: { type: 'connectFailed', address: 'zk1:2888', reason: 'refused' },
   disconnected: { type: 'disconnected', from: 2, reset: true },
+  socketFull: { type: 'socketFull', to: 2 },
+  socketDrained: { type: 'socketDrained', to: 2 },
   streamOpened: { type: 'streamOpened', to: -2, port: 9092 },
   streamFailed: { type: 'streamFailed', to: -2, port: 9092, reason: 'refused' },
   streamEnded: { type: 'streamEnded', from: -2, port: 9092, reset: true },

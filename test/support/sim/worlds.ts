@@ -144,6 +144,12 @@ export class NetworkWorld extends World {
     return connection;
   }
 
+  /** Like `open`, but returns the accepting end, which is the leader's. */
+  accept(at: Party, from: Party): ConnectionId {
+    this.open(from, at);
+    return connectionId(-1);
+  }
+
   send(from: Party, connection: ConnectionId, ...counters: number[]): void {
     for (const n of counters) this.network.send(this.endpoint(from), connection, commit(n));
   }

@@ -6,15 +6,16 @@ import type { TracedServer } from './traced-server.ts';
 const LEFT_OUT = /\/member-left-out/;
 const LACKS_TXNS = /\/(lost-in-recovery|leader-lacks-txn|lost-in-truncation)/;
 
+/** A thread that is stuck in a send to the leader holds the lock of leaderOs, which Learner.ping needs. */
+export const BLOCKED_SEND: Sign = ['ZOOKEEPER-4074', /\/serves-without-leader/, 'untilNewRole'];
+
 export function* signsOfCall(
   struck: EventOf<'callStruck'>,
   { hasServedInRole }: TracedServer,
 ): Iterable<Sign> {
   const { call, method, callers } = struck;
   if (struck.hangs) {
-    // The thread holds the lock of leaderOs, which Learner.ping needs.
-    if (method.startsWith('Learner.writePacket'))
-      yield ['ZOOKEEPER-4074', /\/serves-without-leader/, 'untilNewRole'];
+    if (method.startsWith('Learner.writePacket')) yield BLOCKED_SEND;
   } else if (method.startsWith('Leader$LearnerCnxAcceptor')) {
     // From 3.5.3 on, the error ends the role, unless ZooKeeperServer.startup overwrites the state ERROR.
     const issues = hasServedInRole ? ['ZOOKEEPER-2029'] : ['ZOOKEEPER-2029', 'ZOOKEEPER-4203'];

@@ -10,7 +10,7 @@ import type { InspectionSink } from '../../../../sim/addons/java/proxy/real-insp
 import { type Party, serverParty } from '../../../../sim/model/trace/party.ts';
 import type { EventOf, TraceEvent } from '../../../../sim/model/trace/trace-events.ts';
 import { defectsOfRealServers } from '../../../history/plan-defects.ts';
-import { signsOfCall } from './call-signs.ts';
+import { BLOCKED_SEND, signsOfCall } from './call-signs.ts';
 import { DataFlow } from './data-flow.ts';
 import {
   changesOf,
@@ -243,6 +243,8 @@ function signsIn(event: TraceEvent, server: TracedServer, plan: RunPlan): Iterab
         ...signsOfQuorum(event.acks, server),
         ...(server.files.hasEpochFailed ? [unacceptedEpoch('ZABSIM-37')] : []),
       ];
+    case 'socketFull':
+      return [BLOCKED_SEND];
     case 'callStruck':
       return signsOfCall(event, server);
     case 'exited':

@@ -180,6 +180,7 @@ export class Steps extends ContextReader implements DetailSink {
         if (to === 'SYNCHRONIZATION') this.#servers.get(party)?.learning?.onEpochAccepted();
       },
       newLeaderAcked: (party) => this.#servers.get(party)?.learning?.onNewLeaderAcked(),
+      socketFull: (party) => this.#servers.get(party)?.learning?.onSocketFull(),
       writeFailed: (party, { write }) => this.#servers.get(party)?.role?.onWriteFailed(write),
       protocolError: (party) => this.#servers.get(party)?.role?.onProtocolError(),
     };

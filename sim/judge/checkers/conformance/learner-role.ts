@@ -49,6 +49,8 @@ export class LearnerRole implements RoleChecker, End {
   #knewLeaderEpoch = false;
   #logFailure: LogFailure | undefined;
   #hasLostConnection = false;
+  /** It has filled its socket, so its thread may be stuck in a write while further packets arrive. */
+  #mayReadLate = false;
 
   constructor(server: CheckedServer, leader: Party, history: HistoryEnd | undefined) {
     this.#server = server;
@@ -93,7 +95,7 @@ export class LearnerRole implements RoleChecker, End {
 
   onRead(packet: Packet): void {
     this.onPartRead();
-    if (this.#logFailure !== undefined) this.#checkReadWithoutLog(this.#logFailure);
+    if (this.#logFailure !== undefined && !this.#mayReadLate) this.#checkReadWithoutLog(this.#logFailure);
     if (this.#wait === 'leader') return;
     if (packet.type === 'LEADERINFO') this.#onLeaderInfo(epochOf(packet.zxid));
     this.#isTruncating ||= packet.type === 'TRUNC';
@@ -170,6 +172,10 @@ export class LearnerRole implements RoleChecker, End {
         roleOutlivesLog.with({ server: server.party, role: 'learner', failedAt: failure.at }),
       );
     failure.isNoticed = server.isOverdue(failure.time, micros(0));
+  }
+
+  onSocketFull(): void {
+    this.#mayReadLate = true;
   }
 
   onProtocolError(): void {

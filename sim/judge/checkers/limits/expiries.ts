@@ -91,7 +91,9 @@ export class Expiries extends CheckerPart {
       this.#learnerMayTouch(party, sessionId);
       this.#trackerOf(party)?.mayTouch(sessionId, at);
     },
+    socketFull: (party) => void this.#withFullSocket.add(party),
     serving: (party, _event, at) => {
+      this.#withFullSocket.delete(party);
       if (this.#hasLocalSessions(party) && !this.#leaders.has(party))
         this.#learners.set(party, this.#newTracker(party));
       this.#trackerOf(party)?.onServing(at);
@@ -114,6 +116,8 @@ export class Expiries extends CheckerPart {
   readonly #connectionsOf: Multimap<SessionId, number> = new Map();
   /** By session: the servers that have throttled its connection, and so do not read from it. */
   readonly #throttled: Multimap<SessionId, Party> = new Map();
+  /** The learners that have filled their socket in this role. They may answer a PING long after it has arrived. */
+  readonly #withFullSocket = new Set<Party>();
   readonly #tolerance = toleranceOf(this.context.traits);
   readonly #hasObserverMasters = this.context.traits.hasObserverMasters;
   readonly #holdsRequests = this.context.traits.throttlesRequests;
@@ -199,7 +203,7 @@ export class Expiries extends CheckerPart {
     if (isCertain) this.#trackerOf(server)?.touch(session, now);
     else this.#mayTouch(server, session);
     if (this.#leaders.has(server) || !this.#known.sessions.open.has(session)) return;
-    if (!isCertain) this.#reportsOf(server).mayTouch(session, now);
+    if (!isCertain || this.#withFullSocket.has(server)) this.#reportsOf(server).mayTouch(session, now);
     else if (!traits.hidesThreads) this.#reportsOf(server).touch(session, now);
     else this.#reportsOf(server).touchIfAnswered(session, packet.xid);
   }

@@ -1,5 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { sendsAsync } from '../../../../protocol/learner/leader-output.ts';
+import { DEFAULT_VERSION } from '../../../../protocol/release/versions.ts';
 import { rowOf, ZOO_CFG_KEYS } from '../../../../protocol/zoo-cfg-keys.ts';
 import { parseZooCfg } from '../../../../scenarios/format/zoo-cfg/zoo-cfg.ts';
 
@@ -41,7 +43,8 @@ describe('the table of settings', () => {
     // The servers are in one of the two files.
     const here = line.startsWith('dynamicConfigFile') ? ZOO_CFG.replace(/server.*\n/g, '') : ZOO_CFG;
     const result = parseZooCfg(`${here}${line}`, () => ({ ok: true, file: '', text: 'server.1=a:1:2' }));
-    return result.ok ? JSON.stringify({ ...result.config, otherLines: '' }) : configOf('');
+    if (!result.ok) return configOf('');
+    return JSON.stringify({ ...result.config, otherLines: sendsAsync(result.config, DEFAULT_VERSION) });
   };
   const hasEffect = (name: string): boolean =>
     VALUES.some((value) => configOf(`${name}=${value}`) !== configOf(''));

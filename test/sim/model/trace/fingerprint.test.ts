@@ -163,7 +163,7 @@ describe('the fingerprint', () => {
     const events = everyEvent.filter(([, { type }]) => type !== 'dialling');
     for (const [, event] of events) hashEvent(fingerprint, micros(123_456), 1, event);
     expect(fingerprint.hex()).toMatch(/^[0-9a-f]{16}$/);
-    expect(fingerprint.hex()).toEqual('1f043d2cf6dc0d0c');
+    expect(fingerprint.hex()).toEqual('b27a808520734ca0');
   });
 
   it('is the same where code may not be made from text', () => {

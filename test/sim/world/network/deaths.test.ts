@@ -179,7 +179,7 @@ describe('a flush', () => {
 
   it('waits while the reader is more than 256 packets behind', () => {
     const world = new NetworkWorld();
-    const connection = world.open(1, 2);
+    const connection = world.accept(1, 2);
     world.network.pause(world.endpoint(2));
     world.send(1, connection, ...numbers(257));
     world.network.flush(world.endpoint(1), connection);
@@ -187,12 +187,12 @@ describe('a flush', () => {
     expect(world.endpoint(1).notes).toEqual([]);
     world.network.resume(world.endpoint(2));
     world.runAll();
-    expect(world.endpoint(1).notes).toEqual(['5001 writable 1']);
+    expect(world.endpoint(1).notes).toEqual(['5001 writable -1']);
   });
 
   it('waits while the link is cut and more than 256 packets are in flight', () => {
     const world = new NetworkWorld();
-    const connection = world.open(1, 2);
+    const connection = world.accept(1, 2);
     world.network.link(1, 2).cut();
     world.send(1, connection, ...numbers(257));
     world.network.flush(world.endpoint(1), connection);
@@ -201,6 +201,24 @@ describe('a flush', () => {
     world.network.link(1, 2).mend();
     world.runAll();
     expect(world.endpoint(1).notes).toHaveLength(1);
+  });
+
+  it.each([
+    ['a leader', 'accept'],
+    ['a learner', 'open'],
+  ] as const)('of %s waits while more than 1 MiB is unread, however few packets that is', (_name, end) => {
+    const world = new NetworkWorld();
+    const connection = world[end](1, 2);
+    world.network.pause(world.endpoint(2));
+    const large = { type: 'handshake', protocol: 'tls', length: 600 * 1024 } as const;
+    for (const atMs of [1000, 2000]) {
+      world.network.send(world.endpoint(1), connection, large);
+      world.network.flush(world.endpoint(1), connection);
+      world.run(atMs);
+    }
+    world.network.resume(world.endpoint(2));
+    world.runAll();
+    expect(world.endpoint(1).notes).toEqual([`100 writable ${connection}`, `2001 writable ${connection}`]);
   });
 
   it('is never answered if the connection breaks', () => {

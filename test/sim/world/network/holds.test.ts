@@ -107,7 +107,7 @@ describe('a held link', () => {
 
   it('holds back the answer to a flush', () => {
     const world = new NetworkWorld();
-    const connection = world.open(1, 2);
+    const connection = world.accept(1, 2);
     world.send(1, connection, ...Array.from({ length: 257 }, (_, i) => i));
     world.network.flush(world.endpoint(1), connection);
     world.network.link(2, 1).hold();
@@ -115,7 +115,7 @@ describe('a held link', () => {
     expect(world.endpoint(1).notes).toEqual([]);
     world.network.link(2, 1).release();
     world.runAll();
-    expect(world.endpoint(1).notes).toEqual(['5000 writable 1']);
+    expect(world.endpoint(1).notes).toEqual(['5000 writable -1']);
   });
 
   it('loses what it holds to a cut only if the cut is still there at the release', () => {
