@@ -25,7 +25,7 @@ export const CONSTANTS = {
   senderPackets:
     'The packets that the leader writes to a learner before other threads may run. Default: `64`.',
   setWatchesLength:
-    'The characters of paths after which a client begins another `setWatches`. Default: `131072`.',
+    'The size at which the Java and Go clients begin another `setWatches`. Default: `131072`.',
 } as const;
 
 export type Constants = { readonly [Name in keyof typeof CONSTANTS]?: number | undefined };

@@ -16,6 +16,7 @@ import type {
 import { ancestorsOf } from '../database/path.ts';
 import { ErrorCode } from '../errors.ts';
 import type { Zxid } from '../zxid.ts';
+import type { WatchBatches } from './libraries/watch-batches.ts';
 
 type WatchKind =
   'dataWatches' | 'existWatches' | 'childWatches' | 'persistentWatches' | 'persistentRecursiveWatches';
@@ -46,9 +47,6 @@ const KINDS_OF_TYPE: ReadonlyMap<number, readonly WatchKind[]> = new Map([
   [4, ['persistentWatches']],
   [5, ['persistentRecursiveWatches']],
 ]);
-
-/** A SetWatches request is full when its paths have this length. So it stays far below the limit of 1 MiB. */
-const SET_WATCHES_MAX_LENGTH = 128 * 1024;
 
 export class WatchRegistrations {
   /** The number of watches on each path. */
@@ -135,20 +133,21 @@ export class WatchRegistrations {
    */
   setWatchesRequests(
     relativeZxid: Zxid,
-    maxLength = SET_WATCHES_MAX_LENGTH,
+    rule: WatchBatches,
   ): readonly (SetWatchesRequest | SetWatches2Request)[] {
     const batches: Record<WatchKind, string[]>[] = [];
     let lists = emptyLists();
-    let length = maxLength;
+    let size = 0;
     for (const kind of KINDS) {
       for (const path of this.#tables[kind].keys()) {
-        if (length >= maxLength) {
+        const next = rule.sizeOf(path);
+        if (batches.length === 0 || rule.isFull(size, next)) {
           lists = emptyLists();
-          length = 0;
+          size = 0;
           batches.push(lists);
         }
         lists[kind].push(path);
-        length += path.length;
+        size += next;
       }
     }
     return batches.map(({ persistentWatches, persistentRecursiveWatches, ...oneShot }) =>

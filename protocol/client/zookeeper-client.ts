@@ -29,6 +29,7 @@ import type { ZooKeeperClientInit } from './client-init.ts';
 import { CONNECTION_STATE_MANAGER, ConnectionStateManager } from './connection-state-manager.ts';
 import { type ClientLibrary, longestReply } from './libraries/client-library.ts';
 import { java } from './libraries/java.ts';
+import type { WatchBatches } from './libraries/watch-batches.ts';
 import { NO_OPERATION, QueuedRequest, RequestQueues } from './request-queues.ts';
 import { SendThread, type SendThreadUser } from './send-thread.ts';
 import type { KeptList } from './server-list.ts';
@@ -64,8 +65,8 @@ export class ZooKeeperClient implements ClientProcess {
   readonly #host: ClientHost;
   readonly sessionTimeoutMs: number;
   readonly #syncsReads: boolean;
-  readonly #autoWatchReset: boolean;
-  readonly #setWatchesLength: number | undefined;
+  /** How the client restores its watches on a new connection. Undefined if it doesn't restore them. */
+  readonly #watchBatches: WatchBatches | undefined;
   readonly #canBeReadOnly: boolean;
   readonly #library: ClientLibrary;
   /** Only in Curator. */
@@ -94,14 +95,14 @@ export class ZooKeeperClient implements ClientProcess {
     this.#host = init.host;
     this.sessionTimeoutMs = init.sessionTimeoutMs;
     this.#syncsReads = init.reads === 'synced';
-    this.#autoWatchReset = init.autoWatchReset ?? true;
     this.#canBeReadOnly = init.canBeReadOnly ?? false;
     const { release = DEFAULT_RELEASE, library = java, juteMaxBuffer = DEFAULT_CONFIG.juteMaxBuffer } = init;
     this.#library = library;
     if (library.givesUp === 'when it is disconnected')
       this.#stateManager = new ConnectionStateManager(init.host);
     this.#grantedTimeoutMs = init.sessionTimeoutMs;
-    this.#setWatchesLength = release.clientsRestoreWatchesAtOnce ? Infinity : init.setWatchesLength;
+    if (init.autoWatchReset !== false)
+      this.#watchBatches = library.watchBatches?.(release, init.setWatchesLength);
     this.#longestFrame = longestReply(library, release, juteMaxBuffer, init.ownJuteMaxBuffer);
     this.#queues = new RequestQueues(init.firstXid ?? 1, release);
     this.#lastOperation = (init.firstOperation ?? 1) - 1;
@@ -267,8 +268,8 @@ export class ZooKeeperClient implements ClientProcess {
     this.#sendThread.established(response.timeOut, readOnly);
     this.#emitState(readOnly ? 'ConnectedReadOnly' : 'SyncConnected', 'session established');
     // Java adds each request to the front of the queue, so they are sent in reverse order.
-    if (this.#autoWatchReset && this.#library.setsWatchesAgain)
-      for (const body of this.#watches.setWatchesRequests(this.#lastZxid, this.#setWatchesLength))
+    if (this.#watchBatches !== undefined)
+      for (const body of this.#watches.setWatchesRequests(this.#lastZxid, this.#watchBatches))
         this.#queues.addFirst(new QueuedRequest(NO_OPERATION, body));
     for (const request of this.#authInfo) this.#queues.addFirst(request);
   }

@@ -4,6 +4,7 @@ import { ConnectionTiming } from '../connection-timing.ts';
 import { type HostProvider, type Lookup, type NextHost, shuffle } from '../host-provider.ts';
 import type { ClientLibrary } from './client-library.ts';
 import { NAME_RULES } from './name-rules.ts';
+import { ONE_BATCH } from './watch-batches.ts';
 
 /** zookeeper.c and addrvec.c, since 3.5. */
 export const cClient: ClientLibrary = {
@@ -19,7 +20,7 @@ export const cClient: ClientLibrary = {
       'whenever it wakes up; **it may leave its server** if there are more addresses than before, and does if that of the server is gone',
     unresolved: 'skips the name; `zookeeper_init` fails if none resolves',
     pings: 'when it has sent nothing for T/3, and no request waits for its answer',
-    watches: 'set again',
+    watches: 'set again, **all in one request**',
     afterExpiry: 'nothing: the application has to open another session',
     requests: 'pending requests fail; new requests fail at the next failed attempt to connect',
   },
@@ -32,7 +33,8 @@ export const cClient: ClientLibrary = {
   repeatsDisconnected: false,
   waitingRequestsFail: 'with each attempt',
   pingsWhileWaiting: false,
-  setsWatchesAgain: true,
+  // send_set_watches never got the Java client's fix for ZOOKEEPER-706.
+  watchBatches: () => ONE_BATCH,
   reopens: false,
   canBeReadOnly: true,
   limitsReplies: false,

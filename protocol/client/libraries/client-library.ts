@@ -3,6 +3,7 @@ import type { RandomSource } from '../../host.ts';
 import type { ConnectionTiming } from '../connection-timing.ts';
 import type { HostProvider } from '../host-provider.ts';
 import type { NameRules } from './name-rules.ts';
+import type { WatchBatches } from './watch-batches.ts';
 
 /** In what client libraries differ: rules that the client obeys, and what the documentation says of them. */
 export interface ClientLibrary {
@@ -26,8 +27,11 @@ export interface ClientLibrary {
   readonly waitingRequestsFail: 'with each attempt' | 'when all servers were tried' | 'with the session';
   /** Whether it also pings while a request waits for its answer. */
   readonly pingsWhileWaiting: boolean;
-  /** Whether it registers its watches again on a new connection. */
-  readonly setsWatchesAgain: boolean;
+  /**
+   * How it splits its watches over requests when it restores them on a new connection. Undefined for a library that
+   * doesn't restore them. `limit` replaces the library's own size limit, if it has one.
+   */
+  readonly watchBatches: ((release: Release, limit: number | undefined) => WatchBatches) | undefined;
   /** Whether it opens a new session when one has expired. Otherwise the application has to. */
   readonly reopens: boolean;
   /** Whether it can connect to a read-only server. */

@@ -2,6 +2,7 @@ import { ConnectionTiming } from '../connection-timing.ts';
 import { StaticHostProvider } from '../host-provider.ts';
 import type { ClientLibrary } from './client-library.ts';
 import { NAME_RULES } from './name-rules.ts';
+import { goBatches } from './watch-batches.ts';
 
 /** conn.go and dnshostprovider.go. */
 export const goZookeeper: ClientLibrary = {
@@ -16,7 +17,7 @@ export const goZookeeper: ClientLibrary = {
     resolves: '**once**, and not even for a new session',
     unresolved: '**`Connect` returns an error**',
     pings: 'every T/3',
-    watches: 'set again',
+    watches: 'set again, in requests of at most 128 KiB',
     afterExpiry: 'opens another session; the channels of the watches are closed',
     requests: 'sent requests fail at once; unsent requests fail when all servers were tried',
   },
@@ -30,7 +31,7 @@ export const goZookeeper: ClientLibrary = {
   repeatsDisconnected: false,
   waitingRequestsFail: 'when all servers were tried',
   pingsWhileWaiting: true,
-  setsWatchesAgain: true,
+  watchBatches: (_release, limit) => goBatches(limit),
   reopens: true,
   canBeReadOnly: false,
   limitsReplies: false,

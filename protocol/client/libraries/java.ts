@@ -2,6 +2,7 @@ import { ConnectionTiming } from '../connection-timing.ts';
 import { StaticHostProvider } from '../host-provider.ts';
 import type { ClientLibrary } from './client-library.ts';
 import { javaNameRules } from './name-rules.ts';
+import { javaBatches, ONE_BATCH } from './watch-batches.ts';
 
 /** ClientCnxn and StaticHostProvider. What releases do otherwise is in `protocol/release`. */
 export const java: ClientLibrary = {
@@ -17,7 +18,7 @@ export const java: ClientLibrary = {
     unresolved:
       'the attempt fails. Releases that resolve once skip the name for good, and throw if none is left; **up to 3.4.10 they throw for any name**',
     pings: 'when it has sent nothing for T/3',
-    watches: 'set again',
+    watches: 'set again, in requests with 128 KiB of paths; **all in one request** up to 3.4.6, and in 3.5.0',
     afterExpiry: 'nothing: the application has to open another session',
     requests: 'pending requests fail; new requests fail at the next failed attempt to connect',
   },
@@ -31,7 +32,7 @@ export const java: ClientLibrary = {
   repeatsDisconnected: true,
   waitingRequestsFail: 'with each attempt',
   pingsWhileWaiting: true,
-  setsWatchesAgain: true,
+  watchBatches: (release, limit) => (release.clientsRestoreWatchesAtOnce ? ONE_BATCH : javaBatches(limit)),
   reopens: false,
   canBeReadOnly: true,
   hasGetEphemerals: true,

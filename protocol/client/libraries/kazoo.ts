@@ -31,7 +31,7 @@ export const kazoo: ClientLibrary = {
   repeatsDisconnected: false,
   waitingRequestsFail: 'with the session',
   pingsWhileWaiting: true,
-  setsWatchesAgain: false,
+  watchBatches: undefined,
   reopens: true,
   canBeReadOnly: true,
   limitsReplies: false,

@@ -102,7 +102,7 @@ export const serviceAddress = (kind: ServiceKind, [first = '']: readonly string[
 
 /** Whether the client registers its watches again on a new connection. */
 export const setsWatchesAgain = (client: ClientPlan): boolean =>
-  client.autoWatchReset !== false && libraryOf(client).setsWatchesAgain;
+  client.autoWatchReset !== false && libraryOf(client).watchBatches !== undefined;
 
 /** What the code of a client did in one turn: from the moment when something woke it until it waited again. */
 export interface CodeTurn {

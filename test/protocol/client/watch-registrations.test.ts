@@ -1,6 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { EventType, SetWatchesRequest, WatchableRead } from '../../../protocol/client-packets.ts';
+import { goBatches, javaBatches } from '../../../protocol/client/libraries/watch-batches.ts';
 import { WatchRegistrations } from '../../../protocol/client/watch-registrations.ts';
 import { ErrorCode } from '../../../protocol/errors.ts';
 import { makeZxid } from '../../../protocol/zxid.ts';
@@ -23,9 +24,9 @@ function watching(lists: Partial<Lists>): WatchRegistrations {
 }
 
 /** The lists of each SetWatches request. */
-const requestsOf = (watches: WatchRegistrations): readonly Lists[] =>
+const requestsOf = (watches: WatchRegistrations, rule = javaBatches()): readonly Lists[] =>
   watches
-    .setWatchesRequests(ZXID)
+    .setWatchesRequests(ZXID, rule)
     .map(({ dataWatches, existWatches, childWatches }) => ({ dataWatches, existWatches, childWatches }));
 
 describe('WatchRegistrations', () => {
@@ -86,7 +87,9 @@ describe('setWatchesRequests', () => {
   it('names each path once per kind, however many watches it has', () => {
     const lists = { dataWatches: ['/a', '/b'], existWatches: ['/c'], childWatches: ['/a'] };
     const watches = watching({ ...lists, dataWatches: ['/a', '/b', '/a'] });
-    expect(watches.setWatchesRequests(ZXID)).toEqual([{ op: 'setWatches', relativeZxid: ZXID, ...lists }]);
+    expect(watches.setWatchesRequests(ZXID, javaBatches())).toEqual([
+      { op: 'setWatches', relativeZxid: ZXID, ...lists },
+    ]);
   });
 
   it('starts another request after the path that reaches 128 KiB', () => {
@@ -97,6 +100,13 @@ describe('setWatchesRequests', () => {
       { ...NONE, existWatches: [c] },
       { ...NONE, childWatches: ['/d'] },
     ]);
+  });
+
+  it("fills go-zookeeper's requests up to exactly 128 KiB, counting the header and each path's bytes", () => {
+    const first = pathOf('a', LIMIT - 28 - 4 - 4 - 2);
+    const countWith = (second: string): number =>
+      requestsOf(watching({ ...NONE, dataWatches: [first, second] }), goBatches()).length;
+    expect(['/b', '/bc', '/é'].map(countWith)).toEqual([1, 2, 2]);
   });
 
   it('contains every path once, and exceeds the limit by less than one path', async () => {
@@ -158,7 +168,7 @@ describe('a persistent watch', () => {
     const watches = watched(1);
     watches.onAnswer({ op: 'addWatch', path: '/b', mode: 0 }, ErrorCode.OK);
     watches.register(read('getData'), ErrorCode.OK);
-    expect(watches.setWatchesRequests(ZXID)).toEqual([
+    expect(watches.setWatchesRequests(ZXID, javaBatches())).toEqual([
       {
         op: 'setWatches2',
         relativeZxid: ZXID,

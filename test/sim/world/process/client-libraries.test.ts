@@ -44,6 +44,32 @@ duration: 120s
   );
 });
 
+describe('a client that reconnects with more watches than fit into jute.maxbuffer', () => {
+  it.each([
+    ['c', '3.9.7', false],
+    ['npm', '3.9.7', false],
+    ['java', '3.9.7', true],
+    ['curator', '3.9.7', true],
+    ['java', '3.4.6', false],
+    ['{ curator: 3.4.6 }', '3.9.7', false],
+    ['go', '3.9.7', true],
+    ['go', '3.4.6', true],
+    ['kazoo', '3.9.7', true],
+  ])('with the library %s, on servers of %s, gets service again: %s', (library, release, isServed) => {
+    const plan = planOf(`ensemble: { servers: 1, juteMaxBuffer: 160KiB, release: ${release} }
+clients:
+  app:
+    library: ${library}
+    does:
+      - { backToBack: 10, from: 2s, times: 100, watch: true, exists: '/${'x'.repeat(2000)}-{n}' }
+      - { every: 1s, from: 5s, exists: / }
+timeline: [{ at: 4s, disconnect: [app, all] }]
+duration: 10s
+expect: [{ answers: ok, to: exists, from: 5s }]`);
+    expect(runSimulation(plan, '1', { slices: false }).expectations[0]?.met).toBe(isServed);
+  });
+});
+
 describe('a random run', () => {
   const seeds = Array.from({ length: 20 }, (_, index) => index + 1);
 

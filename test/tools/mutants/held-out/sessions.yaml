@@ -57,14 +57,14 @@
   mistake: On a new connection the client sends its watches before its identities, so the server drops the event of a protected znode that has changed meanwhile.
   file: protocol/client/zookeeper-client.ts
   from: |-
-    if (this.#autoWatchReset && this.#library.setsWatchesAgain)
-          for (const body of this.#watches.setWatchesRequests(this.#lastZxid, this.#setWatchesLength))
+    if (this.#watchBatches !== undefined)
+          for (const body of this.#watches.setWatchesRequests(this.#lastZxid, this.#watchBatches))
             this.#queues.addFirst(new QueuedRequest(NO_OPERATION, body));
         for (const request of this.#authInfo) this.#queues.addFirst(request);
   to: |-
     for (const request of this.#authInfo) this.#queues.addFirst(request);
-        if (this.#autoWatchReset && this.#library.setsWatchesAgain)
-          for (const body of this.#watches.setWatchesRequests(this.#lastZxid, this.#setWatchesLength))
+        if (this.#watchBatches !== undefined)
+          for (const body of this.#watches.setWatchesRequests(this.#lastZxid, this.#watchBatches))
             this.#queues.addFirst(new QueuedRequest(NO_OPERATION, body));
 - name: shutdown-relies-on-running-flush
   mistake: At the end of a role the queued txns are appended, but not flushed if an earlier flush is still running.

@@ -14,7 +14,7 @@
   fix: '2d94a794d'
   file: protocol/client/watch-registrations.ts
   from: |-
-    if (length >= maxLength) {
+    if (batches.length === 0 || rule.isFull(size, next)) {
   to: |-
     if (batches.length === 0) {
 
