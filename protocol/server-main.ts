@@ -59,6 +59,11 @@ export abstract class ServerMain implements ServerProcess {
     return this.context.cnxns.isFullFor(host);
   }
 
+  /** The client's host for each connection that this server still counts as alive although the client has hung up. */
+  get abandonedHosts(): readonly string[] {
+    return this.context.cnxns.abandonedHosts;
+  }
+
   /** The voters that this server asks when it looks for a leader. */
   get voters(): readonly Sid[] {
     return [...this.context.membership.voters];

@@ -1,8 +1,8 @@
 /**
  * The client connections of a server (NIOServerCnxnFactory, NIOServerCnxn, and the part of ZooKeeperServer that
  * handles connect requests). The port is open while the process runs, but only a server in an established ensemble
- * answers on it. Left out: RequestThrottler, the limit on the total number of connections (maxCnxns), and four-letter
- * words.
+ * answers on it. Left out: RequestThrottler, the limit on the total number of connections (maxCnxns), four-letter
+ * words, and Netty.
  */
 import { authenticate, permits, Perms, union } from '../auth/acl.ts';
 import {
@@ -59,6 +59,8 @@ type Context = Pick<ServerContext, 'host' | 'connections' | 'timers' | 'config' 
 export class ServerCnxnFactory implements WatchSink {
   readonly #context: Context;
   readonly #cnxns = new Map<ConnectionId, ServerCnxn>();
+  /** The connections whose clients have hung up without the server noticing. They stay in the two indexes below. */
+  readonly #abandoned = new Map<ConnectionId, ServerCnxn>();
   /** NIOServerCnxnFactory.ipMap. */
   readonly #byHost: Multimap<string, ServerCnxn> = new Map();
   readonly #bySession: Multimap<SessionId, ServerCnxn> = new Map();
@@ -75,7 +77,7 @@ export class ServerCnxnFactory implements WatchSink {
 
   /** closeAllConnections: the server has left its ensemble. The clients keep their sessions. */
   closeAll(): void {
-    for (const cnxn of this.#cnxns.values()) this.#close(cnxn);
+    for (const cnxn of this.#all) this.#close(cnxn);
     this.#zks = undefined;
   }
 
@@ -85,7 +87,7 @@ export class ServerCnxnFactory implements WatchSink {
       this.#context.host.close(connection);
       return;
     }
-    if (this.#cnxns.size === 0) this.#armExpirer();
+    if (this.#isEmpty) this.#armExpirer();
     const cnxn: ServerCnxn = {
       connection,
       remoteHost,
@@ -102,8 +104,35 @@ export class ServerCnxnFactory implements WatchSink {
     this.#context.connections.adopt(connection, {
       onPacket: (packet) => this.#onPacket(cnxn, packet),
       onPartOfPacket: () => this.#touch(cnxn),
-      onClosed: () => this.#forget(cnxn),
+      onClosed: () => this.#onHungUp(cnxn),
     });
+  }
+
+  /**
+   * The client has closed the connection, or it broke. NIOServerCnxn.doIO finds that out by reading, and it doesn't
+   * read while a connect request waits for its response, or while the connection is throttled. Such a connection still
+   * counts for maxClientCnxns until it's answered, it expires, its session ends or reconnects here, or the role ends.
+   * Differs: a throttled connection goes at its next reply, with its unread requests. In ZooKeeper only the second
+   * write fails, and the server may read a few more requests before that.
+   */
+  #onHungUp(cnxn: ServerCnxn): void {
+    const hasSentConnectRequest = cnxn.timeOut > 0;
+    if (cnxn.isReading || !hasSentConnectRequest) return this.#forget(cnxn);
+    this.#stopServing(cnxn);
+    this.#abandoned.set(cnxn.connection, cnxn);
+  }
+
+  /** The client's host for each connection that the server still counts as alive although the client has hung up. */
+  get abandonedHosts(): readonly string[] {
+    return [...this.#abandoned.values()].map(({ remoteHost }) => remoteHost);
+  }
+
+  get #all(): readonly ServerCnxn[] {
+    return [...this.#cnxns.values(), ...this.#abandoned.values()];
+  }
+
+  get #isEmpty(): boolean {
+    return this.#cnxns.size + this.#abandoned.size === 0;
   }
 
   /**
@@ -116,7 +145,7 @@ export class ServerCnxnFactory implements WatchSink {
 
   send(connection: ConnectionId, packet: ServerPacket): void {
     const cnxn = this.#cnxns.get(connection);
-    if (cnxn === undefined) return;
+    if (cnxn === undefined) return this.close(connection);
     this.#write(cnxn, packet);
     if (packet.type === 'reply' && isCounted(packet.xid)) this.#onReplied(cnxn);
   }
@@ -175,8 +204,9 @@ export class ServerCnxnFactory implements WatchSink {
     this.send(connection, { type: 'watcherEvent', eventType, path, zxid });
   }
 
+  /** Closes the connection. Call it instead of answering an abandoned one, because the answer would reveal its end. */
   close(connection: ConnectionId): void {
-    const cnxn = this.#cnxns.get(connection);
+    const cnxn = this.#cnxns.get(connection) ?? this.#abandoned.get(connection);
     if (cnxn !== undefined) this.#close(cnxn);
   }
 
@@ -192,6 +222,7 @@ export class ServerCnxnFactory implements WatchSink {
     if (this.#cnxns.has(cnxn.connection)) addTo(this.#bySession, sessionId, cnxn);
   }
 
+  /** Returns the connection if a client is still at its other end. */
   get(connection: ConnectionId): ServerCnxn | undefined {
     return this.#cnxns.get(connection);
   }
@@ -202,7 +233,7 @@ export class ServerCnxnFactory implements WatchSink {
    */
   finishSessionInit(connection: ConnectionId, valid: boolean): void {
     const cnxn = this.#cnxns.get(connection);
-    if (cnxn === undefined) return;
+    if (cnxn === undefined) return this.close(connection);
     const { sessionId, timeOut } = cnxn;
     const session = valid
       ? { timeOut, sessionId, passwd: passwordOf(sessionId) }
@@ -312,10 +343,15 @@ export class ServerCnxnFactory implements WatchSink {
   }
 
   #forget(cnxn: ServerCnxn): void {
-    cnxn.isReading = false;
-    this.#cnxns.delete(cnxn.connection);
+    this.#stopServing(cnxn);
+    this.#abandoned.delete(cnxn.connection);
     removeFrom(this.#byHost, cnxn.remoteHost, cnxn);
     removeFrom(this.#bySession, cnxn.sessionId, cnxn);
+  }
+
+  #stopServing(cnxn: ServerCnxn): void {
+    cnxn.isReading = false;
+    this.#cnxns.delete(cnxn.connection);
     this.#context.database.tree.watches.removeConnection(cnxn.connection);
   }
 
@@ -335,11 +371,13 @@ export class ServerCnxnFactory implements WatchSink {
     this.#context.timers.set(EXPIRER_TIMER, untilNextMs, () => this.#expire());
   }
 
-  /** NIOServerCnxnFactory.ConnectionExpirerThread: closes silent connections. This does not end their sessions. */
+  /**
+   * NIOServerCnxnFactory.ConnectionExpirerThread: closes silent connections. This does not end their sessions.
+   * Differs: every release has this thread. 3.4 lacks it, so abandoned connections count for longer there.
+   */
   #expire(): void {
-    for (const cnxn of this.#cnxns.values())
-      if (cnxn.deadlineMs <= this.#context.host.elapsedMs) this.#close(cnxn);
-    if (this.#cnxns.size > 0) this.#armExpirer();
+    for (const cnxn of this.#all) if (cnxn.deadlineMs <= this.#context.host.elapsedMs) this.#close(cnxn);
+    if (!this.#isEmpty) this.#armExpirer();
   }
 }
 

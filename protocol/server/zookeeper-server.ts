@@ -145,7 +145,7 @@ export abstract class ZooKeeperServer {
   protected finishRevalidation(connection: ConnectionId, valid: boolean): void {
     const { host, cnxns } = this.context;
     const cnxn = cnxns.get(connection);
-    if (cnxn === undefined) return;
+    if (cnxn === undefined) return cnxns.close(connection);
     const { sessionId, timeOut } = cnxn;
     if (valid) host.emit({ type: 'sessionAttached', sessionId, timeOut, isNew: false });
     else host.emit({ type: 'sessionRefused', sessionId, reason: 'expired' });
@@ -206,7 +206,7 @@ export abstract class ZooKeeperServer {
       return;
     }
     // A closed connection gets no reply, and no watches (WatchManager.isDeadWatcher).
-    if (cnxns.get(connection) === undefined) return;
+    if (cnxns.get(connection) === undefined) return cnxns.close(connection);
     const reply = this.#final.reply(request, result);
     if (reply.err === ErrorCode.SESSIONMOVED && !release.movedSessionKeepsItsConnection) {
       // A client that got the error as a reply would stay connected to this server (ZOOKEEPER-710).

@@ -261,6 +261,48 @@ describe('a client host', () => {
   });
 });
 
+describe('a connection whose client hangs up', () => {
+  const isFull = (bench: Bench): boolean => bench.context.cnxns.isFullFor('client');
+  const abandonAttempt = (): Bench => {
+    const bench = leading({ maxClientCnxns: 1 });
+    const connection = bench.accepted();
+    bench.sendConnectRequest(connection, { timeOut: 4000 });
+    bench.closed(connection);
+    return bench;
+  };
+
+  it.each<[string, (bench: Bench) => void]>([
+    ['its session is created', (bench) => bench.settle()],
+    ['the expirer closes it', (bench) => bench.advance(EXPIRER_MS)],
+    ['the server leaves its role', (bench) => bench.context.cnxns.closeAll()],
+  ])('before the connect response counts for maxClientCnxns until %s', (_, end) => {
+    const bench = abandonAttempt();
+    expect(isFull(bench)).toBe(true);
+    end(bench);
+    expect(isFull(bench)).toBe(false);
+  });
+
+  it('while it is throttled counts for maxClientCnxns until its next reply', () => {
+    const bench = leading({ maxClientCnxns: 1, globalOutstandingLimit: 0 });
+    const connection = bench.connect();
+    for (const xid of [1, 2])
+      bench.request(connection, xid, { op: 'setData', path: '/', data: null, version: -1 });
+    bench.closed(connection);
+    expect(isFull(bench)).toBe(true);
+    bench.settle();
+    expect(isFull(bench)).toBe(false);
+  });
+
+  it.each(['accepted', 'connect'] as const)(
+    'while the server reads it stops counting at once: %s',
+    (open) => {
+      const bench = leading({ maxClientCnxns: 1 });
+      bench.closed(bench[open]());
+      expect(isFull(bench)).toBe(false);
+    },
+  );
+});
+
 describe('a new client', () => {
   it('gets a session and its password when the createSession is committed', () => {
     const bench = leading();

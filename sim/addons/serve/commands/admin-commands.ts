@@ -7,6 +7,7 @@ import { sum } from '../../../kernel/numbers.ts';
 import { toWholeMs, micros } from '../../../kernel/time.ts';
 import type { AdminRequest } from '../admin-port.ts';
 import {
+  aliveConnections,
   dataDirSize,
   ephemerals,
   isStandalone,
@@ -152,7 +153,7 @@ function serverStats(server: ServingServer): Fields {
       avg_latency: stats.latencies.average,
       max_latency: stats.latencies.max,
       min_latency: stats.latencies.min,
-      num_alive_client_connections: stats.connections.size,
+      num_alive_client_connections: aliveConnections(server),
       uptime: toWholeMs(micros(now - process.servingSince)),
       auth_failed_count: stats.authFailed,
       non_mtlsremote_conn_count: 0,

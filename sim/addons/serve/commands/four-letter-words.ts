@@ -6,6 +6,7 @@ import type { ConnectionStats } from '../../../world/process/external/connection
 import type { Sizes } from '../../../world/process/external/server-stats.ts';
 import { connectionExpiries, sessionExpiries } from './expiries.ts';
 import {
+  aliveConnections,
   configuration,
   dataDirSize,
   ephemerals,
@@ -116,7 +117,7 @@ function statistics(server: ServingServer): string {
     `Latency min/avg/max: ${min}/${usual}/${max}`,
     `Received: ${stats.received}`,
     `Sent: ${stats.sent}`,
-    `Connections: ${stats.connections.size}`,
+    `Connections: ${aliveConnections(server)}`,
     `Outstanding: ${stats.outstanding}`,
     `Zxid: ${formatZxid(details.lastProcessedZxid)}`,
     `Mode: ${mode}`,

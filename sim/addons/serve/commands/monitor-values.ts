@@ -4,6 +4,7 @@ import type { LearnerType } from '../../../../protocol/packets.ts';
 import type { Latencies, Sizes } from '../../../world/process/external/server-stats.ts';
 import { toWholeMs, micros } from '../../../kernel/time.ts';
 import {
+  aliveConnections,
   approximateDataSize,
   isStandalone,
   modeOf,
@@ -34,7 +35,7 @@ function oldValues(server: ServingServer): Values {
     min_latency: stats.latencies.min,
     packets_received: stats.received,
     packets_sent: stats.sent,
-    num_alive_connections: stats.connections.size,
+    num_alive_connections: aliveConnections(server),
     outstanding_requests: stats.outstanding,
     server_state: modeOf(server),
     znode_count: nodeCount(server),
@@ -75,7 +76,7 @@ function newValues(server: ServingServer): Values {
     server_state: modeOf(server),
     ...(!isAlone && { peer_state: `${serverState.toLowerCase()} - ${zabState.toLowerCase()}` }),
     ephemerals_count: ephemeralsCount(server),
-    num_alive_connections: stats.connections.size,
+    num_alive_connections: aliveConnections(server),
     avg_latency: stats.latencies.average,
     min_latency: stats.latencies.min,
     max_latency: stats.latencies.max,

@@ -21,6 +21,8 @@ export interface MonitoredServer {
   /** The real port on which the server's clients connect. */
   readonly port: number;
   readonly stats: ServerStats;
+  /** How many connections external clients have closed without the server noticing. `stats` no longer has them. */
+  readonly abandoned: number;
   readonly process: ProcessMetrics;
   readonly now: Micros;
   /** The real time in ms, on the clock that `stats` uses. */
@@ -45,6 +47,13 @@ export function resetStatistics({ stats, process }: MonitoredServer): void {
   stats.bytesReceived = 0;
   process.reset();
 }
+
+/**
+ * ServerCnxnFactory.getNumAliveConnections, which includes the connections whose clients have hung up unnoticed.
+ * Differs: the lists of connections, as in `cons`, leave those out.
+ */
+export const aliveConnections = ({ stats, abandoned }: MonitoredServer): number =>
+  stats.connections.size + abandoned;
 
 /** Whether ZooKeeperServerMain would start it, and not QuorumPeerMain. */
 export const isStandalone = ({ server }: MonitoredServer): boolean => server.peer?.view.isStandalone === true;

@@ -2,6 +2,7 @@ import { defined } from '../../../../protocol/assert.ts';
 import type { Sid } from '../../../../protocol/ids.ts';
 import { ServerStats } from '../../../world/process/external/server-stats.ts';
 import type { Micros } from '../../../kernel/time.ts';
+import { hostOf } from '../../../model/plan/client-plan.ts';
 import type { RunPlan } from '../../../model/plan/plan.ts';
 import type { SimulatedServer } from '../../../world/process/simulated-server.ts';
 import { isServer, type Party, partySid } from '../../../model/trace/party.ts';
@@ -15,11 +16,13 @@ export class Monitoring implements TraceSink {
   readonly #plan: RunPlan;
   readonly #fourLetterWords: readonly string[];
   readonly #stats: ReadonlyMap<Sid, ServerStats>;
+  readonly #externalHosts: ReadonlySet<string>;
   readonly #processes = new Map<Sid, ProcessMetrics>();
 
   constructor(plan: RunPlan, fourLetterWords: readonly string[]) {
     this.#plan = plan;
     this.#fourLetterWords = fourLetterWords;
+    this.#externalHosts = new Set(plan.clients.filter(({ external }) => external === true).map(hostOf));
     this.#stats = new Map(
       plan.ensemble.servers.map(({ sid }) => [
         sid,
@@ -61,6 +64,7 @@ export class Monitoring implements TraceSink {
       ),
       port,
       stats: this.statsOf(sid),
+      abandoned: server.peer?.abandonedHosts.filter((host) => this.#externalHosts.has(host)).length ?? 0,
       process: this.#processOf(sid),
       now,
       realMs,

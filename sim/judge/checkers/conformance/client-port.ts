@@ -282,7 +282,8 @@ class ClientConnection implements End {
   }
 
   onClosed(isOwn: boolean): void {
-    this.life.onClosed(isOwn);
+    const isInHandshake = !this.#isAccepted && this.#port.connections.has(this);
+    this.life.onClosed(isOwn, isInHandshake || this.#isThrottled);
     this.forgetRequests();
     this.#port.connections.delete(this);
     if (this.#isAccepted) this.#port.onDeserted(this.session, this.life.timeout);

@@ -11,6 +11,8 @@ import * as rules from './sessions-and-ephemerals.rules.ts';
 const PROMISE = 'sessions-and-ephemerals';
 /** zookeeper.nio.sessionlessCnxnTimeout. */
 const SESSIONLESS_TIMEOUT = fromMs(10_000);
+/** The expirer closes connections in buckets of that length, so one may outlive its timeout by this much. */
+const EXPIRY_BUCKET = SESSIONLESS_TIMEOUT;
 /** The server closes the connection after a reply with one of these. */
 const LAST_REPLIES: readonly number[] = [ErrorCode.AUTHFAILED, ErrorCode.UNIMPLEMENTED];
 
@@ -21,6 +23,8 @@ export class ConnectionLives {
   readonly server: CheckedProcess;
   /** The number of open connections from each host. */
   readonly #counts = new Map<string, number>();
+  /** For each host, the connections that ended while the server wasn't reading them, and how long each may count. */
+  readonly #abandoned = new Map<string, { readonly since: Micros; readonly limit: Micros }[]>();
 
   constructor(server: CheckedProcess) {
     this.server = server;
@@ -31,6 +35,21 @@ export class ConnectionLives {
     const before = this.#counts.get(host) ?? 0;
     this.#counts.set(host, before + change);
     return before;
+  }
+
+  /** A client has hung up unnoticed. The server may count the connection until its expirer must have closed it. */
+  onAbandoned(host: string, timeout: Micros): void {
+    const limit = micros(timeout + EXPIRY_BUCKET);
+    this.#abandoned.getOrInsert(host, []).push({ since: this.server.now, limit });
+  }
+
+  /** An upper bound for the abandoned connections of this host that the server still counts. */
+  mostAbandoned(host: string): number {
+    const left = this.#abandoned
+      .get(host)
+      ?.filter(({ since, limit }) => !this.server.isOverdue(since, limit));
+    if (left !== undefined) this.#abandoned.set(host, left);
+    return left?.length ?? 0;
   }
 }
 
@@ -49,8 +68,10 @@ export class ConnectionLife {
     this.#all = all;
     this.#client = client;
     this.#host = host;
-    this.#isOneTooMany = all.count(host, 1) >= config.maxClientCnxns && config.maxClientCnxns > 0;
-    this.#mayBeClosed = this.#isOneTooMany;
+    const limit = config.maxClientCnxns > 0 ? config.maxClientCnxns : Infinity;
+    const open = all.count(host, 1);
+    this.#isOneTooMany = open >= limit;
+    this.#mayBeClosed = open + all.mostAbandoned(host) >= limit;
     this.#used = now;
   }
 
@@ -80,10 +101,12 @@ export class ConnectionLife {
     else if (packet.type === 'connectResponse') this.#mayBeClosed ||= packet.timeOut <= 0;
   }
 
-  onClosed(isOwn: boolean): void {
+  /** `isUnread`: the server had stopped reading the connection, so it can't have seen the client hang up. */
+  onClosed(isOwn: boolean, isUnread: boolean): void {
     const { server, isServing } = this.#all;
     const client = this.#client;
     this.#all.count(this.#host, -1);
+    if (!isOwn && isUnread) this.#all.onAbandoned(this.#host, this.timeout);
     if (!isOwn || !isServing || this.#mayBeClosed) return;
     const idle = micros(server.now - this.#used);
     const violation = () => rules.closedWithoutCause.with({ server: server.party, client, idle });

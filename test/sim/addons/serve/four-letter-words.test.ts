@@ -1,6 +1,13 @@
+import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
+import { connect } from 'node:net';
 import { afterEach, describe, expect, it } from 'vitest';
 import { defined } from '../../../../protocol/assert.ts';
+import { NO_PASSWORD } from '../../../../protocol/client-packets.ts';
+import { NO_SESSION } from '../../../../protocol/ids.ts';
+import { connectRequest } from '../../../../protocol/wire/client-codec.ts';
+import { JuteWriter } from '../../../../protocol/wire/jute-writer.ts';
+import { NO_TXNS } from '../../../../protocol/zxid.ts';
 import { quickScenario, servedPlan } from '../../../../scenarios/addons/serve/served-plan.ts';
 import { parseZooCfg } from '../../../../scenarios/format/zoo-cfg/zoo-cfg.ts';
 import { ServedEnsemble } from '../../../../sim/addons/serve/served-ensemble.ts';
@@ -46,6 +53,28 @@ describe('four-letter words', () => {
       if ((await ask(port, 'srvr')).includes(`Mode: ${mode}\n`)) return port;
     throw new Error(`no server is ${mode}`);
   };
+
+  it('count a connection whose client has hung up while it waited for its session', async () => {
+    const served = await start(1);
+    const { port } = defined(served.servers[0], 'the server');
+    const { network } = served.cluster;
+    const before = network.delivered;
+    const counts = async (): Promise<unknown> => [
+      /^Connections: (\d+)/m.exec(await ask(port, 'srvr'))?.[1],
+      /^zk_num_alive_connections\t(\d+)/m.exec(await ask(port, 'mntr'))?.[1],
+    ];
+    served.perform(requested(served.cluster.plan, 'stallDisk: all'));
+    const bytes = new JuteWriter();
+    const request = { lastZxidSeen: NO_TXNS, timeOut: 30_000, sessionId: NO_SESSION, passwd: NO_PASSWORD };
+    bytes.withLength(() =>
+      connectRequest.write(bytes, { type: 'connectRequest', readOnly: false, ...request }),
+    );
+    const socket = connect(port, '127.0.0.1');
+    socket.write(bytes.take());
+    await expect.poll(() => network.delivered).toBeGreaterThan(before);
+    await once(socket.end(), 'close');
+    await expect.poll(counts).toEqual(['2', '2']);
+  });
 
   describe.each([
     ['standalone', 1],
