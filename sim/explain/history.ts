@@ -50,6 +50,8 @@ interface Filter<Type extends TraceEventType> {
 /** After each of these events, a server no longer serves in its role. */
 export const ROLE_ENDS = ['stoppedServing', 'crashed', 'exited'] as const;
 
+/** `finderBy` builds an index for each list that it gets, so all types without events share this one. */
+const NO_RECORDS: readonly Recorded[] = [];
 const recordsOfParty = finderBy(({ party }: Recorded) => [party]);
 const statesOfSession = finderBy(({ event }: Recorded<'keeperState'>) => [event.sessionId]);
 const callsOfProcess = finderBy(({ party }: ClientCall) => [processOf(party)]);
@@ -134,7 +136,7 @@ export class RunHistory {
 
   /** All events of a type, or those of one party. It's for a caller that only looks back, or calls `needs` itself. */
   recorded<Type extends TraceEventType>(type: Type, { of }: Filter<Type> = {}): readonly Recorded<Type>[] {
-    const all = this.#byType.get(type) ?? [];
+    const all = this.#byType.get(type) ?? NO_RECORDS;
     return (of === undefined ? all : recordsOfParty(all, of)) as readonly Recorded<Type>[];
   }
 

@@ -82,12 +82,13 @@ export function hindered(history: RunHistory, client: Party, span: Span): Stretc
     const fault = faults.find((one) => one !== undefined && isBlocking(one));
     return fault && { why: 'fault', cause: fault.cause };
   });
-  const mayMatter = (party: Party, at: Micros): boolean =>
-    party === client || (isServer(party) && !history.isDown(party, at));
+  const isOnPath = (party: Party): boolean => party === client || isServer(party);
+  const isUp = (party: Party, at: Micros): boolean => party === client || !history.isDown(party, at);
   for (const entry of history.run.retransmissions ?? []) {
     const { at, site, parent } = entry;
-    if (at < span.from || at > span.to || !site || !mayMatter(site.from, at) || !mayMatter(site.to, at))
-      continue;
+    // PERF: most retransmissions belong to other clients, so they're skipped before anything is looked up.
+    if (at < span.from || at > span.to || !site || !isOnPath(site.from) || !isOnPath(site.to)) continue;
+    if (!isUp(site.from, at) || !isUp(site.to, at)) continue;
     const from = micros(Math.max(parent?.at ?? at, stretches.at(-1)?.to ?? span.from));
     stretches.push(...criticalPath(history, entry, { from, to: span.to }));
   }
