@@ -14,7 +14,6 @@
  */
 import { Queue } from '../../../protocol/queue.ts';
 import type { EventQueue, Scheduled, WorkSite } from '../../kernel/event-queue.ts';
-import { sum } from '../../kernel/numbers.ts';
 import { fromMs, type Micros, micros } from '../../kernel/time.ts';
 import type { CpuPlan } from '../../model/plan/environment-plan.ts';
 import { CpuMeter } from './cpu-meter.ts';
@@ -23,7 +22,11 @@ const SLICE = fromMs(1);
 /** Less time than this, in µs, is an error of rounding. */
 const NOTHING = 1e-6;
 
-interface Job {
+/** The cost of a job that only has to wait for its thread. */
+export const FREE = (): number => 0;
+
+/** A piece of work for one thread. It remembers when it came up, so that reports can say how long it has waited. */
+export interface Job {
   /** The CPU time in µs at the speed 1. It is computed when the job begins: a read of a closed socket is free. */
   readonly cost: () => number;
   readonly run: () => void;
@@ -32,9 +35,21 @@ interface Job {
   readonly parent: Scheduled | undefined;
 }
 
-/** A thread of the server, or a pool of `width` threads that share their jobs. */
-export class Thread {
+/** When threads fall asleep. Threads that share one `Sleep` pay for a single wake-up when work passes between them. */
+export class Sleep {
+  /** A job that comes after this time also pays for waking its thread. */
+  from = -1;
+  /** How many of the threads can work at the same time. */
   readonly width: number;
+
+  constructor(width = 1) {
+    this.width = width;
+  }
+}
+
+/** A thread of the server. It never uses more than one core. */
+export class Thread {
+  readonly sleep: Sleep;
   /** The work that it has begun and not finished, in µs at the speed 1. `next` runs when that is done. */
   owed = 0;
   next: Job | undefined = undefined;
@@ -43,13 +58,11 @@ export class Thread {
   /** The last slice in which it has worked, and for how long. */
   slice = -1;
   spent = 0;
-  /** When the thread falls asleep. A job that comes later also pays for waking it. */
-  busyUntil = -1;
   readonly #lanes = new Map<number, Queue<Job>>();
   readonly #turns = new Queue<number>();
 
-  constructor(width = 1) {
-    this.width = width;
+  constructor(sleep = new Sleep()) {
+    this.sleep = sleep;
   }
 
   /** Lanes take turns, as the connections of a selector do. */
@@ -105,7 +118,21 @@ export class Cores {
     this.#wait(thread);
   }
 
-  /** The thread has already done this much work, and pays for it before its next job. */
+  /** Creates a job that has to wait for something else before `start` gives it to a thread. */
+  postpone(cost: () => number, run: () => void): Job {
+    return { cost, run, since: this.#queue.now, parent: this.#queue.current };
+  }
+
+  /** Like `run`, for a job from `postpone`. */
+  start(thread: Thread, job: Job): void {
+    if (thread.isWaiting) return thread.add(0, job);
+    thread.owed = job.cost() + this.#costOfWaking(thread);
+    if (this.#pay(thread, Infinity)) return this.#runLate(job);
+    thread.next = job;
+    this.#wait(thread);
+  }
+
+  /** Charges `thread` for work it has already done. Its next job waits until that CPU time has elapsed. */
   bill(thread: Thread, cost: number): void {
     thread.owed += cost + (thread.isWaiting ? 0 : this.#costOfWaking(thread));
     if (!thread.isWaiting && !this.#pay(thread, Infinity)) this.#wait(thread);
@@ -119,6 +146,10 @@ export class Cores {
     this.#occupiedUntil = micros(Math.max(this.#occupiedUntil, now + fromMs(took)));
     this.meter.onOccupied(now, fromMs(took), share);
     return took;
+  }
+
+  get isPaused(): boolean {
+    return this.#isPaused;
   }
 
   setPaused(isPaused: boolean): void {
@@ -138,9 +169,9 @@ export class Cores {
     }
   }
 
-  #costOfWaking({ busyUntil }: Thread): number {
+  #costOfWaking({ sleep }: Thread): number {
     const { now } = this.#queue;
-    return busyUntil < now ? this.meter.count(now, 'wake') : 0;
+    return sleep.from < now ? this.meter.count(now, 'wake') : 0;
   }
 
   /** Spends up to `most` µs of the present slice on what the thread owes. Returns whether that was enough. */
@@ -148,9 +179,10 @@ export class Cores {
     this.#enterSlice(thread);
     // Once Zabsim speeds an overloaded ensemble up, so that it can recover, work takes no time.
     const needed = this.#queue.isHurried || this.isUnlimited ? 0 : thread.owed / this.speed;
-    const time = Math.min(needed, most, this.#left, thread.width * SLICE - thread.spent);
+    const time = Math.min(needed, most, this.#left, SLICE - thread.spent);
     thread.spent += time;
-    thread.busyUntil = Math.max(thread.busyUntil, this.#queue.now) + time / thread.width;
+    const { sleep } = thread;
+    sleep.from = Math.max(sleep.from, this.#queue.now) + time / sleep.width;
     this.#left -= time;
     this.meter.at(this.#queue.now).used += time;
     thread.owed = needed - time < NOTHING ? 0 : thread.owed - time * this.speed;
@@ -188,11 +220,9 @@ export class Cores {
     let able = [...this.#waiting];
     for (const thread of able) this.#enterSlice(thread);
     while (able.length > 0 && this.#left > NOTHING && !this.#isPaused) {
-      const share = this.#left / sum(able, ({ width }) => width);
-      for (const thread of able) this.#work(thread, share * thread.width);
-      able = this.#waiting.filter(
-        ({ width, spent, slice }) => slice !== this.#slice || width * SLICE - spent > NOTHING,
-      );
+      const share = this.#left / able.length;
+      for (const thread of able) this.#work(thread, share);
+      able = this.#waiting.filter(({ spent, slice }) => slice !== this.#slice || SLICE - spent > NOTHING);
     }
     if (this.#waiting.length > 0) this.#awaitSlice();
   };

@@ -3,6 +3,7 @@
  * next to nothing, and have threads of their own, so they never wait.
  */
 import type { ClientPacket, ServerPacket } from '../../../protocol/client-packets.ts';
+import type { EnsembleConfig } from '../../../protocol/config.ts';
 import type { DiskChange, Stage } from '../../../protocol/host.ts';
 import { NO_SESSION } from '../../../protocol/ids.ts';
 import { sizeOfTxn } from '../../../protocol/storage/sizes.ts';
@@ -15,7 +16,8 @@ import type { TraceEvent } from '../../model/trace/trace-events.ts';
 import type { Output, SocketThreads, Upcall } from '../network/machine.ts';
 import { bytesOf } from '../network/segments.ts';
 import type { Socket } from '../network/socket.ts';
-import { Cores, Thread } from './cores.ts';
+import { type AnsweringThreads, CommitWorkers, SingleThread } from './answering-threads.ts';
+import { Cores, FREE, Thread } from './cores.ts';
 
 /** A learner's thread only waits for these, and a timeout must not come late. */
 const ENDS_OF_ATTEMPTS: ReadonlySet<Upcall> = new Set([
@@ -26,8 +28,14 @@ const ENDS_OF_ATTEMPTS: ReadonlySet<Upcall> = new Set([
   'oldAddress',
 ]);
 
+/** The stages that run on the `AnsweringThreads`. */
+const ANSWERING_STAGES: ReadonlySet<Stage> = new Set([
+  'CommitProcessor',
+  'ReadOnlyRequestProcessor',
+  'Shutdown',
+]);
+
 const newThread = (): Thread => new Thread();
-const FREE = (): number => 0;
 
 export class ServerThreads implements SocketThreads {
   readonly cores: Cores;
@@ -37,30 +45,42 @@ export class ServerThreads implements SocketThreads {
    * Differs: each connection stays with one worker, and there is no selector thread that could become the limit.
    */
   readonly #readers: readonly Thread[];
-  /**
-   * The CommitProcessor with its workers, or the SyncRequestProcessor of a standalone server. Its stage takes further
-   * requests only when the replies to the last ones have left. Meanwhile they count towards globalOutstandingLimit.
-   * Differs: it also writes the replies, which ZooKeeper leaves to the workers of the port.
-   */
-  readonly #answers: Thread;
+  /** The CommitProcessor with its workers, or the SyncRequestProcessor of a standalone server. */
+  readonly #answers: AnsweringThreads;
   readonly #stages = new Map<Stage, Thread>();
   /** Each connection between a leader and a learner has a thread that reads, and one that writes. */
   readonly #ofSockets = new WeakMap<Socket, { readonly reader: Thread; readonly writer: Thread }>();
 
-  constructor(plan: CpuPlan, isStandalone: boolean, queue: EventQueue, site: WorkSite) {
+  constructor(plan: CpuPlan, config: () => EnsembleConfig, queue: EventQueue, site: WorkSite) {
+    const isStandalone = config().servers.length === 1;
     const processors = Math.ceil(plan.cores);
     this.cores = new Cores(plan, queue, site);
     this.#queue = queue;
     this.#readers = Array.from({ length: 2 * processors }, newThread);
-    this.#answers = new Thread(isStandalone ? 1 : processors);
-    // CommitProcessor.shutdown waits for its workers.
-    const stages = ['CommitProcessor', 'ReadOnlyRequestProcessor', 'Shutdown'] as const;
-    for (const stage of stages) this.#stages.set(stage, this.#answers);
-    if (isStandalone) this.#stages.set('SyncRequestProcessor', this.#answers);
+    const answerer = isStandalone
+      ? this.#stages.getOrInsertComputed('SyncRequestProcessor', newThread)
+      : newThread();
+    this.#answers =
+      isStandalone || processors === 1
+        ? new SingleThread(this.cores, answerer)
+        : new CommitWorkers(this.cores, processors, () => config().globalOutstandingLimit);
+  }
+
+  setPaused(isPaused: boolean): void {
+    this.cores.setPaused(isPaused);
+    if (!isPaused) this.#answers.onResumed?.();
+  }
+
+  /** The process has died. Its jobs run for free, so that each can let go of its packet. */
+  clear(): void {
+    const waiting = this.#answers.takeWaiting?.() ?? [];
+    this.cores.clear();
+    for (const job of waiting) job.run();
   }
 
   runStage(stage: Stage, step: () => void): void {
-    this.cores.run(this.#stages.getOrInsertComputed(stage, newThread), FREE, step);
+    if (ANSWERING_STAGES.has(stage)) this.#answers.runStage(stage, step);
+    else this.cores.run(this.#stages.getOrInsertComputed(stage, newThread), FREE, step);
   }
 
   /** Bills the thread that logs for its part in a change of the disk. */
@@ -77,7 +97,7 @@ export class ServerThreads implements SocketThreads {
   onEvent(event: TraceEvent): void {
     if (event.type === 'proposed') this.#bill('PrepRequestProcessor', this.#count('proposal'));
     if (event.type === 'applied' && event.cause === 'commit')
-      this.#bill('CommitProcessor', this.#count('apply'));
+      this.#answers.onApplied(event.txn, this.#count('apply'));
   }
 
   #bill(stage: Stage, cost: number): void {
@@ -95,8 +115,9 @@ export class ServerThreads implements SocketThreads {
 
   write(socket: Socket, output: Output, write: () => void): void {
     if (socket.channel === 'election') return write();
-    const writer = socket.channel === 'client' ? this.#answers : this.#threadsOf(socket).writer;
-    this.cores.run(writer, output === 'flush' ? FREE : () => this.#costOfWrite(socket, output), write);
+    const cost = output === 'flush' ? FREE : (): number => this.#costOfWrite(socket, output);
+    if (socket.channel === 'client') this.#answers.write(socket, output, cost, write);
+    else this.cores.run(this.#threadsOf(socket).writer, cost, write);
   }
 
   #threadsOf(socket: Socket): { readonly reader: Thread; readonly writer: Thread } {

@@ -157,7 +157,7 @@ export class SimulatedServer extends Server<ServerMain> {
   }
 
   #threadsOn(cpu: CpuPlan): ServerThreads {
-    return new ServerThreads(cpu, this.config.servers.length === 1, this.context.queue, this.workSite);
+    return new ServerThreads(cpu, () => this.config, this.context.queue, this.workSite);
   }
 
   /** How long work on a snapshot takes on this machine. */
@@ -167,12 +167,12 @@ export class SimulatedServer extends Server<ServerMain> {
 
   override pause(): void {
     super.pause();
-    this.threads?.cores.setPaused(this.isPaused);
+    this.threads?.setPaused(this.isPaused);
   }
 
   override resume(): void {
     super.resume();
-    this.threads?.cores.setPaused(this.isPaused);
+    this.threads?.setPaused(this.isPaused);
   }
 
   /** After a pause, such as a garbage collection, all threads continue at once. The seed decides which is faster. */
@@ -187,7 +187,7 @@ export class SimulatedServer extends Server<ServerMain> {
     }
     this.peer = undefined;
     this.die(powerLost);
-    this.threads?.cores.clear();
+    this.threads?.clear();
   }
 
   override get configuration(): ConfigurationFiles | undefined {

@@ -93,6 +93,49 @@ timeline: [{ at: 1s, hold: [app, all], for: 2s }]\nduration: 10s`).slice(0, coun
   });
 });
 
+describe('more cores', () => {
+  const JOBS = `fill: { servers: [zk2], does: [{ every: 5ms, from: 2s, times: 100, create: '/jobs/{n}' }] }`;
+  /** A read of 20 lists takes about 45 ms on one of these cores. */
+  const LISTS = `multiRead: [${Array.from({ length: 20 }, () => '{ children: /jobs }').join(', ')}]`;
+  const lister = (count: number): string =>
+    `lister: { count: ${count}, servers: [zk1], does: [{ at: 4s, ${LISTS} }] }`;
+
+  /** How long after 4 s each answer came, in ms. */
+  const delaysOf = (cores: number, ...clients: readonly string[]): readonly number[] =>
+    answersOf(`ensemble: { servers: 3 }\ncpu: { cores: ${cores}, speed: 0.01 }\nznodes: { /jobs: '' }
+clients: { ${[JOBS, ...clients].join(', ')} }\nduration: 5s`)
+      .filter((ms) => ms >= 4000 && ms < 5000)
+      .map((ms) => ms - 4000);
+  const gainOf = (client: string): number =>
+    Math.max(...delaysOf(1, client)) / Math.max(...delaysOf(16, client));
+
+  it("don't speed up one long read", () => {
+    expect(gainOf(lister(1))).toBeCloseTo(1, 1);
+  });
+
+  it("don't speed up the pipelined reads of one session", () => {
+    expect(
+      gainOf(`lister: { servers: [zk1], does: [{ backToBack: 8, from: 4s, times: 8, ${LISTS} }] }`),
+    ).toBeLessThan(1.1);
+  });
+
+  it('speed up the reads of eight sessions almost eightfold', () => {
+    expect(gainOf(lister(8))).toBeGreaterThan(7);
+  });
+
+  it.each([
+    ["let another session's read pass a long read", 'exists: /jobs', false],
+    ["don't let a txn pass a long read", 'set: /jobs', true],
+  ])('%s', (_, step, waits) => {
+    const [first = NaN] = delaysOf(
+      16,
+      lister(1),
+      `other: { servers: [zk1], does: [{ at: 4005ms, ${step} }] }`,
+    );
+    expect(first > 45).toBe(waits);
+  });
+});
+
 describe('an overload', () => {
   const listing = (limit: number): string => `ensemble: { servers: 3, globalOutstandingLimit: ${limit} }
 cpu: { cores: 0.05 }
