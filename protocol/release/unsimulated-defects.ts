@@ -1,6 +1,7 @@
 import { ADVISORIES } from './advisories.ts';
 import type { Behaviour } from './behaviour.ts';
 import { CALL_DEFECTS } from './call-defects.ts';
+import { LOAD_DEFECTS } from './load-defects.ts';
 import { NEWEST, NEWEST_3_8, OLDEST } from './versions.ts';
 import { AFTER_FAILED_WRITE, NEW_DATA, NO_LOCAL_SESSIONS } from './workarounds.ts';
 
@@ -278,18 +279,11 @@ export const UNSIMULATED_DEFECTS: readonly Behaviour[] = [
     '3.5.0',
     '3.5.10',
   ]),
-  defect(3793, 'A server goes on reading requests above globalOutstandingLimit.', ['3.6.0', '3.6.0']),
   defect(
     3988,
     'With Netty, a server without a quorum throws a NullPointerException at each new connection without TLS, so `ruok` probes fail.',
     ['3.6.3', '3.6.3'],
     ['3.7.0', '3.7.0'],
-  ),
-  defect(
-    4843,
-    'With a jute.maxbuffer of 1 GiB or more, the limit overflows, and every length counts as unreasonable.',
-    ['3.5.7', '3.8.4'],
-    ['3.9.0', '3.9.2'],
   ),
   defect(4281, 'The Java client refuses a reply that has exactly the greatest length.', [OLDEST, '3.7.0']),
   defect(
@@ -416,5 +410,6 @@ export const UNSIMULATED_DEFECTS: readonly Behaviour[] = [
     ['3.9.0', '3.9.3'],
   ),
   ...CALL_DEFECTS,
+  ...LOAD_DEFECTS,
   ...ADVISORIES,
 ];

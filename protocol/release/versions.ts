@@ -3,6 +3,8 @@ export const OLDEST = '3.0.0';
 export const NEWEST = '3.10.0';
 /** The release of a scenario or configuration that names none: the newest of the line that most people run. */
 export const DEFAULT_VERSION = '3.9.7';
+/** The oldest release that `--real` can run. */
+export const OLDEST_REAL = '3.4.13';
 export const NEWEST_3_8 = '3.8.8';
 
 /** The released versions of ZooKeeper that Zabsim knows, oldest first. */

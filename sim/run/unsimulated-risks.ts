@@ -11,8 +11,9 @@ import { OPEN_ACL_UNSAFE, type TxnBody } from '../../protocol/database/txn.ts';
 import { READ_ONLY_GRACE_MS } from '../../protocol/quorum-peer.ts';
 import { Reason } from '../../protocol/reasons.ts';
 import { versionIn, versionsWith } from '../../protocol/release/release.ts';
+import { compareVersions, OLDEST_REAL } from '../../protocol/release/versions.ts';
 import type { Zxid } from '../../protocol/zxid.ts';
-import { type EventHandlers, SelectiveReader } from '../judge/checkers/trace-reader.ts';
+import { allOf, type EventHandlers, SelectiveReader } from '../judge/checkers/trace-reader.ts';
 import { fromMs, type Micros } from '../kernel/time.ts';
 import { changesMembers, zooCfgChangeOf } from '../model/catalogues/zoo-cfg-change.ts';
 import { hasBehaviour, releasesIn } from '../model/plan/plan-release.ts';
@@ -20,6 +21,7 @@ import type { RunPlan } from '../model/plan/plan.ts';
 import type { PartOutcome } from '../model/trace/outcome.ts';
 import type { Party } from '../model/trace/party.ts';
 import type { EventOf } from '../model/trace/trace-events.ts';
+import { ConnectionScans } from './connection-scans.ts';
 import { leftOut } from './left-out.ts';
 
 /** A leader that could not write acceptedEpoch writes currentEpoch within this time. */
@@ -34,7 +36,8 @@ const OVERFLOWING_BUFFER = 2 ** 30;
 const MAX_SIGNED_SID = 127;
 
 export class UnsimulatedRisks extends SelectiveReader {
-  readonly handlers: EventHandlers = {
+  readonly handlers: EventHandlers;
+  readonly #conditions: EventHandlers = {
     invoked: (_client, { body }) => {
       for (const op of body.op === 'multi' ? body.ops : [body]) this.#onOperation(op, body.op === 'multi');
     },
@@ -110,15 +113,21 @@ export class UnsimulatedRisks extends SelectiveReader {
     super();
     this.#plan = plan;
     this.#met = new Set(risksOfPlan(plan));
+    const scans = new ConnectionScans(plan.cpu, () => this.#met.add('ZOOKEEPER-1669'));
+    this.handlers = allOf(this.#conditions, scans.handlers);
   }
 
   get outcomes(): readonly PartOutcome[] {
     const versions = releasesIn({ ...this.#plan, clients: [] }).flatMap((name) => versionIn(name) ?? []);
     const releases = versions.map((one) => `--zookeeper ${one}`).join(' ');
     const change = this.#plan.ensemble.constants === undefined ? '' : ', and without `constants`,';
+    const canRunReal = versions.every((one) => compareVersions(one, OLDEST_REAL) >= 0);
+    const advice = canRunReal
+      ? `the same command with \`--real ${releases}\`${change} decides that`
+      : `\`--real\` can't check that, because it needs ${OLDEST_REAL} or later`;
     return [...this.#met].flatMap((name) => {
       const version = versions.find((one) => versionsWith(name).includes(one));
-      const why = `real servers of ${version} may fail here by it, and the same command with \`--real ${releases}\`${change} decides that`;
+      const why = `real servers of ${version} may fail here by it, and ${advice}`;
       return version === undefined ? [] : leftOut(this.#plan, { kind: 'defect', name }, why);
     });
   }

@@ -134,7 +134,7 @@ export const TOOLS: Readonly<Record<string, Tool>> = {
   real: { does: 'runs experiments on real servers', usage: '[NAME…]', command: script('addons/java/main') },
   'cpu-costs': {
     does: "takes the costs of work from the CPU time of real servers' threads, or checks them",
-    usage: 'fit|check|storm [RELEASE]',
+    usage: 'fit|check|storm|renewals [RELEASE]',
     command: script('tools/cpu-costs/main'),
   },
   'real-data': {

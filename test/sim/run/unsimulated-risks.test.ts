@@ -138,6 +138,37 @@ duration: 60s`;
     expect(outcomes.filter(({ kind }) => kind === 'setting').map(({ name }) => name)).toEqual(names);
   });
 
+  it.each([
+    ['3.4.10', 200, 'reconnect', ['ZOOKEEPER-1669']],
+    ['3.4.10', 200, 'expire', ['ZOOKEEPER-1669']],
+    ['3.4.10', 200, 'close', []],
+    ['3.4.10', 100, 'reconnect', []],
+    ['3.4.11', 200, 'reconnect', []],
+  ] as const)(
+    'of %s, where %i sessions of a slow server %s at once, is not tested for: %j',
+    (release, count, end, names) => {
+      const timeline = {
+        reconnect: '{ at: 6s, disconnect: [app, all] }',
+        expire: '{ at: 6s, crash: app }',
+        close: '',
+      }[end];
+      const does = end === 'close' ? '{ at: 6s, close: session }' : '';
+      const text = `release: ${release}
+ensemble: { servers: 1 }
+cpu: { speed: 0.01 }
+clients: { app: { count: ${count}, start: 2s, session: 6s, does: [${does}] } }
+timeline: [${timeline}]
+duration: 15s`;
+      expect(namesIn(text)).toEqual(names);
+    },
+  );
+
+  it("doesn't advise `--real` if the release is too old for real servers", () => {
+    expect(risksIn(textOf('3.4.5', MUCH_DATA))).toContainEqual(
+      expect.objectContaining({ why: expect.stringContaining("`--real` can't check that") as string }),
+    );
+  });
+
   it('names the command that decides it', () => {
     expect(risksIn(textOf('3.4.13', NO_EPOCH))).toMatchObject([
       { outcome: 'notTested', why: expect.stringContaining('`--real --zookeeper 3.4.13`') as string },

@@ -1,9 +1,10 @@
 /**
- * `cpu-costs fit|check|storm [RELEASE]`: measures the CPU time of real servers' threads, on an idle Linux machine.
+ * `cpu-costs MODE [RELEASE]`: measures the CPU time of real servers' threads, on an idle Linux machine.
  *
  * - `fit` prints the table for `sim/model/catalogues/cpu-costs.ts`.
  * - `check` compares that table with the workloads that were put aside. The status is 1 if one is 30 % off.
  * - `storm` holds a follower to one core, and compares how long it takes to serve clients that reconnect at once.
+ * - `renewals` prints what a follower spends on renewing a session, with few and with many open connections.
  */
 import { fsyncSync, mkdtempSync, openSync, rmSync, writeSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -16,7 +17,9 @@ import { CPU_COSTS } from '../../../sim/model/catalogues/cpu-costs.ts';
 import { print } from '../print.ts';
 import { type Costs, equationsOf, fittedCosts, timeOf } from './fit.ts';
 import { measureReal, measureSimulated, type Units } from './measure.ts';
+import type { RawClient } from './real-clients.ts';
 import { type RealServer, startServers, stopServers, type ThreadTimes } from './real-servers.ts';
+import { fillUp, renewalCosts } from './renewals.ts';
 import { realStorms, simulatedStorm } from './storm.ts';
 import { type ByServer, FITTED, PUT_ASIDE, titleOf, type Workload } from './workloads.ts';
 
@@ -75,6 +78,16 @@ function compare(all: readonly Measured[], costs: Costs): number {
   return errors.filter((error) => Math.abs(error) > TOLERANCE).length;
 }
 
+async function printRenewals(follower: RealServer): Promise<void> {
+  const clients: RawClient[] = [];
+  for (const count of [600, 3000, 6000]) {
+    await fillUp(clients, follower, count);
+    const costs = (await renewalCosts(clients, follower)).toSorted((a, b) => a - b).map(Math.round);
+    print(`${count} connections: ${middleOf(costs)} µs per renewal (${costs[0]} to ${costs.at(-1)})`);
+  }
+  for (const client of clients) client.drop();
+}
+
 async function run(servers: ByServer<RealServer>): Promise<void> {
   if (mode === 'storm')
     for (const count of [300, 3000]) {
@@ -82,6 +95,7 @@ async function run(servers: ByServer<RealServer>): Promise<void> {
       const real = `real ${middleOf(times)} ms (${times[0]} to ${times.at(-1)})`;
       print(`${count} clients: ${real}, simulated ${simulatedStorm(count).toFixed(0)} ms`);
     }
+  else if (mode === 'renewals') await printRenewals(servers[1]);
   else if (mode === 'fit') {
     const all = await measure(servers, FITTED);
     const costs = fittedCosts(all.flatMap(({ real, simulated }) => equationsOf(real, simulated)));

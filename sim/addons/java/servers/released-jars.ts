@@ -1,14 +1,13 @@
 /** Gets a release of ZooKeeper by its number, through the user's Maven. */
 import {
   compareVersions,
+  OLDEST_REAL,
   nearestVersion,
   versionNamed,
   VERSIONS,
 } from '../../../../protocol/release/versions.ts';
 import { MavenError, mavenJars, type MavenOptions } from '../jvm/maven.ts';
 import { RealServersError } from './errors.ts';
-
-const OLDEST_RELEASE = '3.4.13';
 
 /** A release, or a build of it such as `3.10.0-SNAPSHOT` and `3.5.5.7.1.7.0-551`. */
 const NUMBER = /^v?((\d+\.\d+\.\d+)(?:(?:-|\.\d)[\w.-]*)?)$/;
@@ -26,10 +25,10 @@ const SUFFIXES: Readonly<Record<string, string>> = {
 export const isReleaseNumber = (word: string): boolean => NUMBER.test(word) || LINE.test(word);
 
 export function assertRecentEnough(release: string, path = release): void {
-  if (compareVersions(release, OLDEST_RELEASE) >= 0) return;
+  if (compareVersions(release, OLDEST_REAL) >= 0) return;
   const what = path === release ? `ZooKeeper ${release} is too old` : `${path} is ZooKeeper ${release}`;
   throw new RealServersError(
-    `${what}. Real servers need ${OLDEST_RELEASE} or a later release. Without --real, --release simulates older ones.`,
+    `${what}. Real servers need ${OLDEST_REAL} or a later release. Without --real, --release simulates older ones.`,
   );
 }
 

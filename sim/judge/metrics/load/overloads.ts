@@ -8,7 +8,7 @@ import { type CpuPeriod, PERIOD } from '../../../world/process/cpu-meter.ts';
 import type { Server } from '../../../world/process/server.ts';
 
 /** A shorter overload is a burst that no timeout notices. */
-const SHORTEST = fromMs(200);
+export const SHORTEST_OVERLOAD = fromMs(200);
 /** An overload goes on across a lull of this length, as between two waves of clients. */
 const LONGEST_GAP = fromMs(300);
 
@@ -30,7 +30,9 @@ function overloadsOfServer({ name, cpu }: Server, end: Micros): Overload[] {
       next.from - last.to > LONGEST_GAP ? undefined : { ...last, to: next.to, count: last.count + 1 },
   );
   // Bursts that only now and then fill a period are no overload, however long they go on.
-  const long = spans.filter(({ from, to, count }) => count * PERIOD >= Math.max(SHORTEST, (to - from) / 2));
+  const long = spans.filter(
+    ({ from, to, count }) => count * PERIOD >= Math.max(SHORTEST_OVERLOAD, (to - from) / 2),
+  );
   return long.map(({ from, to }) => {
     const periods = cpu.periodsIn(from, to);
     const secondHalf = periods.filter((period) => period.from >= (from + to) / 2);
