@@ -155,6 +155,7 @@ function varied(plan: RunPlan, { choices = [], release, data, znodes }: Downtime
 
 export function setupOf(input: Input, ensemble: EnsembleConfig, options: DowntimeOptions): Setup {
   const { release, hosting, assumed } = input;
+  const { statedSettings } = input.files[0];
   const empty = loadText(
     '',
     'name: downtime\ndescription: A failure.\nensemble: { servers: [zk] }\ndns: { publishAfter: 0s }\nduration: 1s',
@@ -166,6 +167,7 @@ export function setupOf(input: Input, ensemble: EnsembleConfig, options: Downtim
       ...environment,
       ensemble,
       release: release ?? environment.release,
+      ...(statedSettings.length > 0 && { statedSettings }),
       settlingMs: defaultSettlingMs(ensemble),
       data: dataOf(options),
       // Only some rows have the probes, so this takes just the CPU limit.

@@ -1,5 +1,6 @@
 /** Completes a scenario with keys that follow from the files which it names. Keys that it has are kept. */
 import { PROBE_KINDS } from '../../sim/model/catalogues/health-probes.ts';
+import { SETTING_NAMES, type SettingName } from '../../protocol/settings.ts';
 import { versionIn } from '../../protocol/release/release.ts';
 import { type NamedFiles, reviewZooCfgs } from './zoo-cfg-files.ts';
 import type { Launch } from './zoo-cfg/zoo-cfg.ts';
@@ -48,6 +49,14 @@ export function fourLetterWordsOf(
   const { config }: WithFile = written;
   const read = config === undefined ? undefined : reviewZooCfgs(config, named, launch);
   return read === undefined || 'reason' in read ? undefined : read.fourLetterWords;
+}
+
+/** The settings that an ensemble or its zoo.cfg sets. */
+export function statedSettingsOf(written: object, named: NamedFiles, launch: Launch): readonly SettingName[] {
+  const { config }: WithFile = written;
+  const read = config === undefined ? undefined : reviewZooCfgs(config, named, launch);
+  const ofFile = read === undefined || 'reason' in read ? [] : (read.files?.[0].statedSettings ?? []);
+  return SETTING_NAMES.filter((name) => launch.settings?.[name] !== undefined || ofFile.includes(name));
 }
 
 /** If the scenario has probes, adds the whitelist of four-letter words from each zoo.cfg that it names. */

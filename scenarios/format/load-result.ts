@@ -1,4 +1,5 @@
 import type { ServerSpec } from '../../protocol/config.ts';
+import type { SettingName } from '../../protocol/settings.ts';
 import type { RunPlan } from '../../sim/model/plan/plan.ts';
 import { BadInput } from '../io/errors.ts';
 import { type Problem, sortProblems } from '../io/problem.ts';
@@ -15,6 +16,8 @@ export interface LoadedScenario {
   readonly namedRelease?: string;
   /** The four-letter words that the zoo.cfg in the scenario's own `ensemble.config` allows. */
   readonly fourLetterWords?: readonly string[];
+  /** The settings that the scenario or its zoo.cfg sets. Its plan doesn't tell a stated default from an open one. */
+  readonly statedSettings?: readonly SettingName[] | undefined;
   /** The top-level keys that the scenario has. Its plan doesn't tell a stated `settling` from the default. */
   readonly keys?: readonly string[];
   /** Only with `firstLeader`: the servers as they were before it swapped two ids. */

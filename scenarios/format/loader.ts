@@ -3,7 +3,7 @@ import { versionIn } from '../../protocol/release/release.ts';
 import { isHandWritten, type RunPlan } from '../../sim/model/plan/plan.ts';
 import type { Mistake } from '../io/text-file.ts';
 import { launchOf } from './ensemble.ts';
-import { fourLetterWordsOf } from './keys-of-files.ts';
+import { fourLetterWordsOf, statedSettingsOf } from './keys-of-files.ts';
 import { warnOfUncountedLosses } from './uncounted-losses.ts';
 import { SourceLocation } from './source-location.ts';
 import { releaseNamedIn } from './release.ts';
@@ -99,6 +99,7 @@ function compile(source: YamlSource, named: NamedFiles, release: string | undefi
   const launch = { ...launchOf(written.ensemble), version: versionIn(release ?? namedRelease) };
   const addedLines = launch.settings?.otherLines;
   const fourLetterWords = fourLetterWordsOf(written.ensemble, named, launch);
+  const statedSettings = statedSettingsOf(written.ensemble, named, launch);
   return {
     ok: true,
     plan: withStandIns({ ...plan, ...leftOutBy(warnings) }),
@@ -106,6 +107,7 @@ function compile(source: YamlSource, named: NamedFiles, release: string | undefi
     ...(addedLines && { addedLines }),
     ...(namedRelease && { namedRelease }),
     ...(fourLetterWords && { fourLetterWords }),
+    ...(statedSettings.length > 0 && { statedSettings }),
     keys: Object.keys(written),
     ...(written.firstLeader !== undefined && {
       unswapped: read({ ...written, firstLeader: undefined }, whole.muted())?.ensemble.servers,

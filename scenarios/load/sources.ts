@@ -199,8 +199,9 @@ function scenarioSource(given: Named, loaded: LoadedScenario): PlanSource {
   const scenario = ((token?.added ?? given.config) === undefined ? token?.scenario : undefined) ?? word;
   // As in a failure file, the plan doesn't tell a token's faults from the scenario's own.
   const recorded = token?.added && { idleFaults: undefined, recorded: token.recorded };
+  const stated = areServersReal === true && { statedSettings: loaded.statedSettings };
   const edits = [...overrideEdits({ release }), ...addedFaultEdits(token?.added)];
-  const plan = withClasses(token?.scenario ?? word, edited({ ...own, ...recorded }, edits), java);
+  const plan = withClasses(token?.scenario ?? word, edited({ ...own, ...recorded, ...stated }, edits), java);
   let inputs: RunInputs | undefined;
   return {
     scenario,

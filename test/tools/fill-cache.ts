@@ -7,7 +7,8 @@ import { clientClasses } from '../../sim/addons/java/clients/client-classes.ts';
 import { artifactsOf } from '../../sim/addons/java/servers/released-jars.ts';
 import { CURATOR, jarsOf } from '../addons/java/clients/class-paths.ts';
 
-for (const release of ['3.4.13', '3.4.14', '3.9.4', DEFAULT_VERSION]) await jarsOf(...artifactsOf(release));
+for (const release of ['3.4.13', '3.4.14', '3.9.4', DEFAULT_VERSION, '3.10.0'])
+  await jarsOf(...artifactsOf(release));
 await withRealServers({ zookeeper: [] }, new AbortController().signal, () => Promise.resolve());
 await clientClasses(CURATOR['5.9.0'], tmpdir());
 await junitJar();

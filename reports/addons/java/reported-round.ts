@@ -35,6 +35,8 @@ const roundJson = (real: Round): object => ({
     'lagMs',
     'repeatable',
     'settings',
+    'knownJars',
+    'changedDefaults',
   ),
   agrees: real.simulated.length === 0 ? undefined : real.agrees,
   round: real.number,

@@ -62,6 +62,7 @@ export function onEnsemble(
       ...(tagged && { release: tagged, ownRelease: tagged }),
       ...leftOutBy(ofFiles),
     }),
+    statedSettings: read.files?.[0].statedSettings,
     warnings: [...ofFiles, ...loaded.warnings, ...notes],
     ...(tagged && { namedRelease: tagged }),
   };

@@ -1,4 +1,5 @@
 import { configText, type EnsembleConfig } from '../../../protocol/config.ts';
+import type { SettingName } from '../../../protocol/settings.ts';
 import type { Sid } from '../../../protocol/ids.ts';
 import type { Problem } from '../../io/problem.ts';
 import { addressOf, isLocal, isWildcard, machineOf } from './addresses.ts';
@@ -23,6 +24,8 @@ export interface OwnFile {
   readonly ignoredKeys: readonly string[];
   /** The system properties `zookeeper.*` among the options of the JVM. */
   readonly flags: ReadonlyMap<string, string>;
+  /** The simulated system properties that a line or an option of the JVM sets, even to their default. */
+  readonly statedSettings: readonly SettingName[];
   /** How long the JVM remembers an address, if one of its options says so. */
   readonly dnsCacheMs?: number | undefined;
   readonly fourLetterWords: readonly string[];

@@ -17,7 +17,7 @@ import { parseProperties, type Property } from './properties.ts';
 import { neededRelease, rulesOf } from './rules.ts';
 import { Secrets } from './secrets.ts';
 import type { ServerLine } from './server-line.ts';
-import { readServerSettings } from './server-settings.ts';
+import { readServerSettings, statedIn } from './server-settings.ts';
 import { Settings } from './settings.ts';
 import { toServers } from './to-servers.ts';
 import { type QuorumPeerConfig, quorumPeerConfig } from './verdict.ts';
@@ -139,6 +139,7 @@ export function parseZooCfg(
     version: rules.version,
     ignoredKeys: parsed.map(({ key }) => key).filter((key) => neededRelease(key, rules)),
     flags: new Map([...settings.flags].filter(([key]) => key.startsWith('zookeeper.'))),
+    statedSettings: statedIn(settings),
     dnsCacheMs: dnsCacheMs(settings.flags),
     fourLetterWords: rest.fourLetterWords,
   };

@@ -1,4 +1,5 @@
 import type { MajorityRule } from '../catalogues/majority-rules.ts';
+import type { SettingName } from '../../../protocol/settings.ts';
 import type { ExpectationPlan } from '../expectations/catalogue.ts';
 import type { EnsembleConfig } from '../../../protocol/config.ts';
 import type { Sid } from '../../../protocol/ids.ts';
@@ -58,6 +59,8 @@ export interface RunPlan {
   readonly mayLeaveOut?: readonly string[] | undefined;
   /** What the files of the ensemble have and no run does, each with the reason. Scenario files do not store it. */
   readonly leftOut?: readonly (readonly [name: string, why: string])[] | undefined;
+  /** The settings that real servers get even if they have the default value. Scenario files do not store the list. */
+  readonly statedSettings?: readonly SettingName[] | undefined;
   /** Undefined: a process that has ended stays down until something starts it. */
   readonly supervisor?: SupervisorPlan | undefined;
   /** Without it, names always resolve and addresses never change. */

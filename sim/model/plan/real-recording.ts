@@ -43,7 +43,7 @@ export interface ServerBuild {
 /** What the JVM needs of a plan. */
 export type ServersPlan = Pick<
   RunPlan,
-  'ensemble' | 'timeline' | 'clients' | 'data' | 'dns' | 'preempt' | 'suspend'
+  'ensemble' | 'timeline' | 'clients' | 'data' | 'dns' | 'preempt' | 'suspend' | 'statedSettings'
 >;
 
 /** Is told which instrumented lines of a patch (`probes`) a server has executed since its last reported event. */

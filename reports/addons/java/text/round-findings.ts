@@ -4,6 +4,7 @@ import {
   factsOf,
   NEVER_FIRED,
 } from '../../../../scenarios/addons/java/servers/comparison.ts';
+import { changedDefaultsTexts, withKnownJars } from './unknown-jars-text.ts';
 import type { MissedCall } from '../../../../scenarios/addons/java/servers/missed-calls.ts';
 import { LOST_WRITES, type Observation } from '../../../../scenarios/addons/java/servers/observation.ts';
 import type { Round } from '../../../../scenarios/addons/java/servers/rounds.ts';
@@ -73,7 +74,8 @@ export function roundFindings(
   const [first = findings[0], ...others] = ranked([
     ...findings
       .filter(({ kind }) => kind !== 'held')
-      .map((finding) => withMissedCalls(withDefects(withStruckCalls(finding, run), round, run.plan), round)),
+      .map((finding) => withMissedCalls(withDefects(withStruckCalls(finding, run), round, run.plan), round))
+      .map((finding) => withKnownJars(finding, round)),
     ...withheldTexts({ withheld }).map((text) => caution(text)),
     ...((round.agrees && !hasOtherAnswer(round)) || hasRefusals(round) ? [] : [disagreement(round)]),
     ...unrepeatableText(`Round ${round.number}`, round).map((text) => caution(text)),
@@ -214,6 +216,7 @@ export const caveatsOf = ({ plan, rounds, last }: ScenarioRounds): readonly stri
   ),
   ...(strikesCalls(plan) ? ['The simulator makes no such calls, so nothing was compared with it.'] : []),
   ...unknownReleaseText(last),
+  ...changedDefaultsTexts(last),
   ...(last.settings
     ? [...passedOnTexts(last.settings), ...unusedTexts(last.settings), ...assumedTexts(last.settings)]
     : []),

@@ -81,10 +81,12 @@ async function realRun(
   { servers, signal, onProgress }: RoundsControl,
 ): Promise<ProcedureRun> {
   const fixed = fixedPlan(simulated);
+  // The new file may state an old default in order to keep it, which is no difference for the simulator.
+  const statedSettings = [change.before, change.after].flatMap(({ files }) => files[0].statedSettings);
   const run = {
     scenario: fixed.name,
     // Real servers run on this machine, without the containers' CPU limit.
-    plan: { ...fixed, cpu: USUAL_CPU, ensemble: { ...fixed.ensemble, credentials } },
+    plan: { ...fixed, statedSettings, cpu: USUAL_CPU, ensemble: { ...fixed.ensemble, credentials } },
     seed: simulated.seed,
   };
   checkRealPlan(run.plan, servers);

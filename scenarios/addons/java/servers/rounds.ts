@@ -1,4 +1,7 @@
 import type { RecordedServers, RunPlan } from '../../../../sim/model/plan/plan.ts';
+import { type KnownJarsRerun, onKnownReleases, rerunOnKnownJars } from './known-jars.ts';
+import type { ServerSettings } from '../../../../protocol/settings.ts';
+import { withDefaultsOfJars } from '../../../../sim/addons/java/plan/jar-defaults.ts';
 import { strikesCalls } from '../../../../sim/model/plan/fault-plan.ts';
 import { LockstepHost } from '../../../../sim/addons/java/servers/lockstep-host.ts';
 import { runRound } from '../../../../sim/addons/java/servers/round.ts';
@@ -36,6 +39,11 @@ export interface Round extends Comparison, Pick<RealServers, 'release' | 'simula
   /** The real time that the clock of the round did not count, because the machine was busy. */
   readonly lagMs: number;
   readonly wallMs: number;
+  /** Only for a failure on jars that Zabsim doesn't know. */
+  readonly knownJars?: KnownJarsRerun | undefined;
+  /** The defaults in which unknown jars differ from the nearest known release. */
+  readonly changedDefaults?:
+    readonly { readonly release: string; readonly settings: Partial<ServerSettings> }[] | undefined;
   /** Only in lockstep: what has to be the same for the same run. */
   readonly lockstep?: RecordedServers | undefined;
   readonly settings?: SettingsOfRun | undefined;
@@ -71,12 +79,17 @@ interface RoundOptions {
   readonly onProgress?: (atMs: number) => void;
 }
 
+const planFor = (plan: RunPlan, { runner: { releases }, defaults }: RealServers): RunPlan =>
+  withDefaultsOfJars(plan, { releases, defaults });
+
 /** Returns the plan with the recording of the round, and what the round has shown. */
 export async function makeRound(
-  run: RunRequest,
-  { runner }: RealServers,
+  given: RunRequest,
+  servers: RealServers,
   { number, ...options }: RoundOptions,
 ): Promise<{ readonly plan: RunPlan; readonly observed: Observation; readonly wallMs: number }> {
+  const { runner } = servers;
+  const run = { ...given, plan: planFor(given.plan, servers) };
   const startedMs = performance.now();
   const wallMs = (): number => Math.round(performance.now() - startedMs);
   if (!(runner instanceof LockstepHost)) {
@@ -90,6 +103,13 @@ export async function makeRound(
   const lockstep = { round: number, builds: runner.builds, answers, longer };
   const real = { kind: REAL_SERVERS, reports: [], lagMs: 0, lockstep };
   return { plan: { ...run.plan, real }, observed, wallMs: wallMs() };
+}
+
+function changedDefaultsOf({ runner: { releases }, defaults }: RealServers): Round['changedDefaults'] {
+  const changed = releases
+    .map((release, index) => ({ release, settings: defaults[index] ?? {} }))
+    .filter(({ settings }) => Object.keys(settings).length > 0);
+  return changed.length > 0 ? changed : undefined;
 }
 
 /** The rounds of one plan on real servers, with the simulated runs that they share. */
@@ -131,7 +151,10 @@ export class Rounds {
       const isKept = observed.result.verdict !== 'kept' || comparison.differences.length > 0;
       const missed = unlessStopped(() => this.#missedCalls(observed, number));
       const repeatable = isKept ? unlessStopped(() => this.#repeat(observed, number, folder)) : undefined;
+      const knownJars = await this.#onKnownJars(observed, number);
       const round = {
+        knownJars,
+        changedDefaults: changedDefaultsOf(this.#servers),
         ...comparison,
         release,
         otherReleases: otherReleasesIn(run.plan).flatMap(
@@ -155,6 +178,16 @@ export class Rounds {
       };
       return { plan, round };
     });
+  }
+
+  #onKnownJars({ result }: Observation, number: number): Promise<KnownJarsRerun | undefined> {
+    const signal = this.#signal;
+    return rerunOnKnownJars({ plan: this.#run.plan, result }, this.#servers, signal, (plan, known) =>
+      inRoundFolder(plan.name, signal, async (folder) => {
+        const { observed } = await makeRound({ ...this.#run, plan }, known, { number, folder, signal });
+        return observed.result;
+      }),
+    );
   }
 
   #missedCalls({ result }: Observation, round: number): Round['missedCalls'] {
@@ -181,7 +214,7 @@ export class Rounds {
     const isEnough = (): boolean => this.#simulated.length > 0 && comparison().differences.length === 0;
     const seeds = [...new Set([this.#run.seed, ...OTHER_SEEDS])].slice(this.#simulated.length, most);
     // What inspections find is not compared, and it would hide what is.
-    const plan = { ...this.#run.plan, inspections: undefined };
+    const plan = { ...onKnownReleases(planFor(this.#run.plan, this.#servers)), inspections: undefined };
     for (const seed of seeds) {
       if (isEnough() || this.#simulated.filter(isEndless).length >= MAX_ENDLESS) break;
       onProgress?.({ seeds: this.#simulated.length + 1 });

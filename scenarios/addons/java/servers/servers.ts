@@ -1,5 +1,7 @@
 /** Finds the real ZooKeeper of a command, and decides which scenarios it can carry out. */
 import { assert, defined } from '../../../../protocol/assert.ts';
+import { changedDefaults } from './read-defaults.ts';
+import type { JarDefaults } from '../../../../sim/addons/java/plan/jar-defaults.ts';
 import { exactName } from '../../../../protocol/release/release.ts';
 import {
   nearestVersion,
@@ -44,6 +46,10 @@ export interface RealServers {
   readonly simulatedRelease: string;
   /** The same for all releases that were given. */
   readonly simulatedReleases: readonly string[];
+  /** For each release, the defaults in which it differs from the nearest one that Zabsim knows. */
+  readonly defaults: JarDefaults['defaults'];
+  /** The options with which the servers were opened. */
+  readonly options: ServerOptions;
 }
 
 /**
@@ -59,18 +65,22 @@ export async function withRealServers<Result>(
   const properties = checkedProperties(options.property);
   return inJavaFolder('lockstep', signal, async (folder) => {
     const jars = await findJars(zookeeper, new Cache(folder), signal);
-    const runner = realTime
-      ? await Launcher.open(zookeeper, signal, properties)
-      : new LockstepHost(
-          {
-            ...(await lockstepClasses(jars, folder, signal)),
-            properties,
-            shownProperties: shownProperties(properties),
-          },
-          folder,
-        );
+    const defaultsOf = (releases: readonly string[]): Promise<JarDefaults['defaults']> =>
+      Array.fromAsync(jars, (one, index) =>
+        changedDefaults(one, releases[index] ?? '', new Cache(folder), signal),
+      );
+    const openHost = async (): Promise<LockstepHost> => {
+      const classes = await lockstepClasses(jars, folder, signal);
+      const defaults = await defaultsOf(classes.releases.map(({ release }) => release));
+      return new LockstepHost(
+        { ...classes, defaults, properties, shownProperties: shownProperties(properties) },
+        folder,
+      );
+    };
+    const runner = realTime ? await Launcher.open(zookeeper, signal, properties) : await openHost();
     try {
-      const servers = serversOf(runner, options);
+      const opened = serversOf(runner, options);
+      const servers = realTime ? { ...opened, defaults: await defaultsOf(runner.releases) } : opened;
       // Of several builds of one release, only the first ever runs.
       for (const number of new Set(runner.releases)) {
         const first = defined(jars[runner.releases.indexOf(number)], `the jars of ${number}`);
@@ -102,7 +112,8 @@ export function serversOf(runner: RealServers['runner'], options: ServerOptions 
     throw new UsageError(
       `--release ${options.release}: the real servers are ZooKeeper ${release}, and the simulator runs the same release; leave --release out, or give that release with --zookeeper`,
     );
-  return { runner, release, simulatedRelease, simulatedReleases };
+  const defaults = (runner instanceof LockstepHost ? runner.classes.defaults : undefined) ?? [];
+  return { runner, release, simulatedRelease, simulatedReleases, defaults, options };
 }
 
 /** The names by which a plan can ask for the given jars. The first is the simulated release of the ensemble. */

@@ -1,5 +1,6 @@
 /** Compiles the hooks for the sealed JVM, and weaves them into each release. The results are cached. */
 import * as fs from 'node:fs';
+import type { JarDefaults } from '../plan/jar-defaults.ts';
 import { delimiter, join } from 'node:path';
 import { Cache } from '../jvm/cache.ts';
 import { runJava } from '../jvm/jdk.ts';
@@ -15,6 +16,8 @@ export interface LockstepClasses {
   readonly options: readonly string[];
   /** The first is that of the ensemble. Each hash leaves out the hooks. */
   readonly releases: readonly (PreparedProgram & ServerBuild)[];
+  /** For each release, the defaults in which it differs from the nearest one that Zabsim knows. */
+  readonly defaults?: JarDefaults['defaults'];
   /** The system properties that the user gives each server. */
   readonly properties?: readonly string[];
   /** The same without secrets. Only these are recorded. */

@@ -1,4 +1,5 @@
 import * as fs from 'node:fs';
+import { withDefaultsOfJars } from '../plan/jar-defaults.ts';
 import { dirname, join } from 'node:path';
 import { assert, defined } from '../../../../protocol/assert.ts';
 import type { Sid } from '../../../../protocol/ids.ts';
@@ -102,7 +103,14 @@ export class LockstepHost {
       open: (opened) => this.#beginRun(opened, { ...options, answers }),
     });
     const lockstep = { ...recordedIn(options.answers), longer: recordedIn(options.longerAnswers) };
-    return { ...plan, real: { kind: REAL_SERVERS, reports: [], lagMs: 0, lockstep } };
+    const {
+      releases,
+      classes: { defaults = [] },
+    } = this;
+    return {
+      ...withDefaultsOfJars(plan, { releases, defaults }),
+      real: { kind: REAL_SERVERS, reports: [], lagMs: 0, lockstep },
+    };
   }
 
   /** The folders of the servers of the last run. */
@@ -116,14 +124,19 @@ export class LockstepHost {
   }
 
   #beginRun(plan: ServersPlan, options: RunOptions): AskServer {
-    const { ensemble, data, dns, preempt, suspend } = plan;
+    const { ensemble, data, dns, preempt, suspend, statedSettings: stated } = plan;
     const settings = new LockstepSettings(plan, this.builds);
     const { answers, onCall, hasLogs = false, hasWildcards = dialWildcards(this.releases) } = options;
     for (const { folder } of this.#servers.values()) fs.rmSync(folder, { recursive: true, force: true });
     const servers = new Map(
       ensemble.servers.map(({ sid }) => [
         sid,
-        new ServerFiles(this.#folder, ensemble, sid, { path: folderName(sid), hasWildcards, settings }),
+        new ServerFiles(this.#folder, ensemble, sid, {
+          path: folderName(sid),
+          hasWildcards,
+          settings,
+          stated,
+        }),
       ]),
     );
     this.#servers = servers;

@@ -32,6 +32,8 @@ interface FolderOptions {
   readonly hasWildcards?: boolean;
   /** Without these, the server gets none of the `otherLines`. */
   readonly settings?: LockstepSettings;
+  /** The plan's `statedSettings`. */
+  readonly stated?: readonly SettingName[] | undefined;
 }
 
 /** The folder of one server, below that of its round. */
@@ -48,18 +50,20 @@ export class ServerFiles {
   readonly #path: string;
   readonly #hasWildcards: boolean;
   readonly #settings: LockstepSettings | undefined;
+  readonly #stated: readonly SettingName[];
 
   constructor(
     round: string,
     ensemble: EnsembleConfig,
     sid: Sid,
-    { path = '.', hasWildcards = false, settings }: FolderOptions = {},
+    { path = '.', hasWildcards = false, settings, stated = [] }: FolderOptions = {},
   ) {
     this.folder = join(round, folderName(sid));
     this.#ensemble = ensemble;
     this.#sid = sid;
     this.#path = path;
     this.#settings = settings;
+    this.#stated = stated;
     this.#hasWildcards = hasWildcards;
     this.#data = new DataFiles((of) => join(round, folderName(of), DATA_DIR, 'version-2'), sid);
     this.dataFolder = join(this.folder, DATA_DIR, 'version-2');
@@ -87,7 +91,7 @@ export class ServerFiles {
     return {
       options: [
         ...own,
-        ...systemProperties(setup.config),
+        ...systemProperties(setup.config, this.#stated),
         ...properties,
         ...this.#prepareOtherLines(setup),
       ].map((property) => `-D${property}`),
@@ -195,11 +199,16 @@ export const FIXED_PROPERTIES = [
   'zookeeper.multiAddress.reachabilityCheckEnabled=false',
 ];
 
-export function systemProperties(config: EnsembleConfig): readonly string[] {
+/** A setting at Zabsim's default is passed only if it's `stated`, so that servers otherwise use their own default. */
+export function systemProperties(
+  config: EnsembleConfig,
+  stated: readonly SettingName[] = [],
+): readonly string[] {
   const changed = SETTING_NAMES.flatMap((name) => {
     const { property } = definitionOf(name).inZooKeeper;
-    const isDefault = config[name] === defaultOf(name, config);
-    return property === undefined || isDefault ? [] : [`${property}=${valueOf(config, name)}`];
+    const isOpen =
+      config[name] === undefined || (config[name] === defaultOf(name, config) && !stated.includes(name));
+    return property === undefined || isOpen ? [] : [`${property}=${valueOf(config, name)}`];
   });
   return [...FIXED_PROPERTIES, ...changed];
 }

@@ -38,7 +38,7 @@ export class ServerFolder implements Jvm {
   constructor(init: ServerFolderInit) {
     const { plan, sid, folder } = init;
     this.#init = init;
-    this.#files = new ServerFiles(folder, plan.ensemble, sid);
+    this.#files = new ServerFiles(folder, plan.ensemble, sid, { stated: plan.statedSettings });
     writeFileSync(
       join(this.#files.folder, 'hosts'),
       hostsFile(plan.ensemble.servers.map(({ host }) => host)),
