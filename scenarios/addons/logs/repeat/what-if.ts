@@ -9,7 +9,7 @@ import {
   zooCfgKey,
 } from '../../../../protocol/settings.ts';
 import { settingText } from '../../../../sim/model/plan/text/settings.ts';
-import { settingSchema } from '../../../format/settings.ts';
+import { settingSchema, settingsIn } from '../../../format/settings.ts';
 import { DEFAULT_CONFIG } from '../../../../protocol/config.ts';
 import { expectedRelease } from '../../../format/release.ts';
 import { nearestWord } from '../../../../sim/kernel/nearest-word.ts';
@@ -84,7 +84,7 @@ function parseSetting(name: SettingName, key: string, text: string): Parsed {
   // This text replaces zod's own words where a schema has no message, as for counts and shares.
   const error = (): string => `a number such as ${JSON.stringify(settingText(name, DEFAULT_CONFIG))}`;
   const parsed = settingSchema(name).safeParse(asInScenario(name, text), { error });
-  if (parsed.success) return { settings: { [name]: parsed.data } };
+  if (parsed.success) return { settings: settingsIn({ [fileKey(name)]: parsed.data }) };
   return { problem: `${key} must be ${parsed.error.issues[0]?.message ?? error()}` };
 }
 
