@@ -2,7 +2,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { hostIn, isStandalone } from '../../../../../protocol/config.ts';
 import type { Sid } from '../../../../../protocol/ids.ts';
-import { inLockstep, pairsIn } from '../../../../../protocol/other-lines.ts';
+import { inLockstep, isOtherKey, pairsIn } from '../../../../../protocol/other-lines.ts';
 import { definitionOf, SETTING_NAMES, zooCfgKey } from '../../../../../protocol/settings.ts';
 import { hasEffect, rowOf } from '../../../../../protocol/zoo-cfg-keys.ts';
 import { listed } from '../../../../../sim/kernel/numbers.ts';
@@ -132,6 +132,7 @@ const isSimulated: LineJudge = (line, change) => {
   return SETTING_NAMES.some((name) => {
     const { inZooKeeper } = definitionOf(name);
     const isRun = old.config[name] === before.ensemble[name] && next.config[name] === after.ensemble[name];
+    if (name === 'otherLines') return isRun && isOtherKey(key) && rowOf(key)?.use === 'simulated';
     return isRun && (zooCfgKey(inZooKeeper) ?? inZooKeeper.property) === key;
   });
 };

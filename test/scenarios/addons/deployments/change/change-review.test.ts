@@ -32,6 +32,7 @@ describe('a difference between two files', () => {
   it.each<Changes>([
     variable('ZOO_TICK_TIME', '3000'),
     variable('JVMFLAGS', '-Djute.maxbuffer=2000000'),
+    variable('ZOO_CFG_EXTRA', 'learner.asyncSending=true'),
     variable('TZ', 'UTC'),
     { container: { image: 'zookeeper:3.9.3' }, set: { minReadySeconds: 9 } },
   ])('is no gap if it is run or harmless: %j', (changes) => {
