@@ -59,6 +59,11 @@ export abstract class ServerMain implements ServerProcess {
     return this.context.cnxns.isFullFor(host);
   }
 
+  /** How many client connections this server counts as alive, including those whose clients have hung up unnoticed. */
+  get aliveConnections(): number {
+    return this.context.cnxns.aliveCount;
+  }
+
   /** The client's host for each connection that this server still counts as alive although the client has hung up. */
   get abandonedHosts(): readonly string[] {
     return this.context.cnxns.abandonedHosts;

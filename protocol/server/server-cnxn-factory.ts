@@ -87,7 +87,7 @@ export class ServerCnxnFactory implements WatchSink {
       this.#context.host.close(connection);
       return;
     }
-    if (this.#isEmpty) this.#armExpirer();
+    if (this.aliveCount === 0) this.#armExpirer();
     const cnxn: ServerCnxn = {
       connection,
       remoteHost,
@@ -131,8 +131,9 @@ export class ServerCnxnFactory implements WatchSink {
     return [...this.#cnxns.values(), ...this.#abandoned.values()];
   }
 
-  get #isEmpty(): boolean {
-    return this.#cnxns.size + this.#abandoned.size === 0;
+  /** ServerCnxnFactory.getNumAliveConnections, which includes the abandoned ones. */
+  get aliveCount(): number {
+    return this.#cnxns.size + this.#abandoned.size;
   }
 
   /**
@@ -377,7 +378,7 @@ export class ServerCnxnFactory implements WatchSink {
    */
   #expire(): void {
     for (const cnxn of this.#all) if (cnxn.deadlineMs <= this.#context.host.elapsedMs) this.#close(cnxn);
-    if (!this.#isEmpty) this.#armExpirer();
+    if (this.aliveCount > 0) this.#armExpirer();
   }
 }
 

@@ -45,7 +45,7 @@ export interface RunFacts {
   readonly idleClients?: ReadonlyMap<string, string> | undefined;
   /** The clients whose name lookups could have changed the run, but were not simulated. */
   readonly unmodelledNames?: readonly PartOutcome[];
-  /** The defects by which real servers may fail in this run, and that are not simulated. */
+  /** The defects and limits by which real servers may fail in this run, and that are not simulated. */
   readonly risks?: readonly PartOutcome[] | undefined;
   /** How often each assertion that Java code waits for has held, by the place of the wait. */
   readonly awaitedAssertions?: ReadonlyMap<string, number> | undefined;

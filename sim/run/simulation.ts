@@ -7,6 +7,7 @@ import type { Expectation, RunPlan } from '../model/plan/plan.ts';
 import { SimulatedClient } from '../world/process/simulated-client.ts';
 import { Trace } from '../model/trace/trace.ts';
 import { unmodelledNames } from './unmodelled-names.ts';
+import { TotalConnections } from './total-connections.ts';
 import { UnsimulatedRisks } from './unsimulated-risks.ts';
 import type { Cluster, ClusterOptions } from './cluster.ts';
 import { untestedExpectations, watchExpectations } from './expectations/expectations.ts';
@@ -78,6 +79,7 @@ export class Simulation {
   readonly #loneLeader: LoneLeader;
   /** Only for a written scenario on simulated servers. A drawn one claims nothing about a release. */
   readonly #risks: UnsimulatedRisks | undefined;
+  readonly #totalConnections: TotalConnections | undefined;
   #result: RunResult | undefined = undefined;
   /** Judges and explains the run once it's over. */
   readonly #finishing = this.#finish();
@@ -123,6 +125,8 @@ export class Simulation {
     this.cluster.trace.addSink(this.#outages);
     this.#absent = new AbsentServers(this.cluster);
     this.cluster.trace.addSink(this.#absent);
+    this.#totalConnections = this.#risks && new TotalConnections(this.cluster);
+    if (this.#totalConnections) this.cluster.trace.addSink(this.#totalConnections);
   }
 
   readonly #stepOf: StepOf = (party, body) => stepsIn(this.cluster.processes)(party, body);
@@ -266,7 +270,7 @@ export class Simulation {
       writes: this.#summary.writes,
       withCode: [...(code?.keys() ?? [])],
       unmodelledNames: unmodelledNames(this.cluster),
-      risks: this.#risks?.outcomes,
+      risks: [this.#risks, this.#totalConnections].flatMap((one) => one?.outcomes ?? []),
       idleClients: java?.idleClients,
       awaitedAssertions: java?.awaitedAssertions,
       usedPromises: usedPromises(),

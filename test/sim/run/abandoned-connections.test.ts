@@ -28,6 +28,23 @@ expect: [{ znode: /lock, exists: false }]`);
   },
 );
 
+it.each([
+  ['two clients', 'maxCnxns=2', '', []],
+  ['two clients', 'maxCnxns=1', '', ['maxCnxns']],
+  ['two clients that retry', 'maxCnxns=2', '{ at: 2s, stallDisk: all, for: 10s }', ['maxCnxns']],
+  ['two clients that retry', 'maxCnxns=0', '{ at: 2s, stallDisk: all, for: 10s }', []],
+])(
+  'a run is not tested if its connections, abandoned ones included, exceed maxCnxns: %s, %s',
+  (_, line, faults, names) => {
+    const plan = planOf(`ensemble: { servers: 1, otherLines: ${line} }
+clients: { app: { count: 2, session: 4s, start: 3s } }
+timeline: [${faults}]
+duration: 14s`);
+    const { outcomes } = runSimulation(plan, '1', { slices: false });
+    expect(outcomes.filter(({ kind }) => kind === 'setting').map(({ name }) => name)).toEqual(names);
+  },
+);
+
 it('a follower counts one abandoned revalidation per session, until its leader answers', () => {
   const plan = planOf(`ensemble: { servers: 3, syncLimit: 12 }
 firstLeader: zk3

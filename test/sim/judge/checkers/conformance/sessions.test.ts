@@ -103,6 +103,15 @@ describe('a server', () => {
     expect(full().close('lost').open(ALICE, 'client').close().broken).toEqual(['closed-without-cause']);
   });
 
+  it('may count an abandoned attempt for maxClientCnxns, but not after it must have expired', () => {
+    const refusedAfter = (ms: number): readonly string[] => {
+      const steps = new StepTrace({ maxClientCnxns: 1 }).serve();
+      return steps.open(ALICE, 'client').read(REQUEST).close('lost').wait(ms).open(ALICE, 'client').close()
+        .broken;
+    };
+    expect([refusedAfter(TIMEOUT), refusedAfter(TIMEOUT + 11_000)]).toEqual([[], ['closed-without-cause']]);
+  });
+
   it.each<[string, readonly string[], (steps: StepTrace) => StepTrace]>([
     ['it was silent for its timeout', [], (steps) => steps.wait(TIMEOUT)],
     ['it was silent for half of that', ['closed-without-cause'], (steps) => steps.wait(TIMEOUT / 2)],
