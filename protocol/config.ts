@@ -30,7 +30,7 @@ export const CONSTANTS = {
 
 export type Constants = { readonly [Name in keyof typeof CONSTANTS]?: number | undefined };
 
-/** A line `server.N=host:quorumPort:electionPort[:role][;clientPort]`. */
+/** A line `server.N=host:quorumPort:electionPort[:role][;clientPort][;secureClientPort]`. */
 export interface ServerSpec {
   readonly sid: Sid;
   readonly host: string;
@@ -44,6 +44,8 @@ export interface ServerSpec {
   readonly wildcard?: true | undefined;
   /** The client address in a dynamic configuration. Undefined if clientPort is a separate setting. */
   readonly clientAddress?: string | undefined;
+  /** The TLS address in its line, since 3.10.0. Simulated clients have no TLS, and always dial `clientPort`. */
+  readonly secureClientAddress?: string | undefined;
 }
 
 export const DEFAULT_CONFIG: ServerSettings = withDefaults({});
@@ -80,11 +82,18 @@ export function configText(
   config: Pick<EnsembleConfig, 'servers' | 'groups' | 'weights'> & { readonly version?: number },
 ): string {
   const servers = inHashOrder(config.servers).map(
-    ({ sid, host, quorumPort, electionPort, learnerType, clientAddress }) =>
-      `server.${sid}=${delimitedHost(host)}:${quorumPort}:${electionPort}:${learnerType.toLowerCase()}${clientAddress === undefined ? '' : `;${clientAddress}`}`,
+    ({ sid, host, quorumPort, electionPort, learnerType, ...client }) =>
+      `server.${sid}=${delimitedHost(host)}:${quorumPort}:${electionPort}:${learnerType.toLowerCase()}${clientPart(client)}`,
   );
   return [...servers, ...hierarchyLines(config), `version=${(config.version ?? 0).toString(16)}`].join('\n');
 }
+
+/** The end of a server line (QuorumServer.toString): nothing, `;PLAIN`, `;PLAIN;TLS` or `;;TLS`. */
+const clientPart = ({
+  clientAddress = '',
+  secureClientAddress = '',
+}: Pick<ServerSpec, 'clientAddress' | 'secureClientAddress'>): string =>
+  `;${clientAddress};${secureClientAddress}`.replace(/;+$/, '');
 
 /** QuorumHierarchical.toString also has the weights that are not set. */
 function hierarchyLines({

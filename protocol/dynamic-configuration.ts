@@ -7,6 +7,8 @@ import { ErrorCode, errorName } from './errors.ts';
 import { sid, type Sid } from './ids.ts';
 import type { Configuration } from './membership.ts';
 import type { LearnerType } from './packets.ts';
+import { hasFeature } from './release/features.ts';
+import { NEWEST } from './release/versions.ts';
 import type { Zxid } from './zxid.ts';
 
 /** Why a text is no configuration: a client that sends it with a reconfig gets this error. */
@@ -23,8 +25,12 @@ export class ConfigException extends Error {
 
 const badArguments = (): ConfigException => new ConfigException(ErrorCode.BADARGUMENTS);
 
-/** Throws a ConfigException. */
-export function parseDynamicConfig(text: string, standaloneEnabled = false): Configuration {
+/**
+ * Parses a configuration as a server of `release` does, or throws a ConfigException.
+ * Differs: only a leader that prepares a reconfig passes its release, so every learner can read a TLS port. A real one
+ * before 3.10.0 drops its leader at that proposal, so such a run is "not tested".
+ */
+export function parseDynamicConfig(text: string, standaloneEnabled = false, release = NEWEST): Configuration {
   const properties = propertiesIn(text);
   const valuesOf = (prefix: string): readonly Entry[] =>
     [...properties]
@@ -34,7 +40,7 @@ export function parseDynamicConfig(text: string, standaloneEnabled = false): Con
     throw badArguments();
   const version = properties.get('version') ?? '0';
   if (!/^[0-9a-f]+$/i.test(version)) throw new ConfigException();
-  const servers = valuesOf('server.').map(([id, address]) => parseServer(sid(id), address));
+  const servers = valuesOf('server.').map(([id, address]) => parseServer(sid(id), address, release));
   const voters = servers
     .filter(({ learnerType }) => learnerType === 'PARTICIPANT')
     .map((server) => server.sid);
@@ -91,12 +97,14 @@ function parseHierarchy(
 
 // ------------------------------------------------------------------------------------------------ one server
 
-/** QuorumServer.initializeWithAddressString: `zk5:2888:3888:observer;2181`. */
-export function parseServer(id: Sid, text: string): ServerSpec {
-  const [server = '', client, ...more] = split(text, ';');
+/** QuorumServer.initializeWithAddressString: `zk5:2888:3888:observer;2181`, and since 3.10.0 also `…;2181;2281`. */
+export function parseServer(id: Sid, text: string, release = NEWEST): ServerSpec {
+  const [server = '', client = '', ...more] = split(text, ';');
   const [host = '', quorumPort, electionPort, role, ...others] = hostAndPort(server);
-  if (more.length > 0 || others.length > 0 || quorumPort === undefined || electionPort === undefined)
-    throw badArguments();
+  if (more.length > 0 && !hasFeature(release, 'tlsPortsInLines')) throw badArguments();
+  // With four parts or more, ZooKeeper silently ignores all after the second.
+  const [secure] = more.length === 1 ? more : [];
+  if (others.length > 0 || quorumPort === undefined || electionPort === undefined) throw badArguments();
   if (server.includes('|') || quorumPort === electionPort) throw badArguments();
   return {
     sid: id,
@@ -104,7 +112,8 @@ export function parseServer(id: Sid, text: string): ServerSpec {
     quorumPort: parsePort(quorumPort),
     electionPort: parsePort(electionPort),
     learnerType: parseRole(role),
-    ...(client === undefined ? { clientPort: 0 } : parseClientAddress(client)),
+    ...(client === '' ? { clientPort: 0 } : parseClientAddress(client)),
+    ...(secure !== undefined && { secureClientAddress: parseClientAddress(secure).clientAddress }),
   };
 }
 

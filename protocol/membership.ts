@@ -166,7 +166,11 @@ export const isStandaloneEnabled = (config: EnsembleConfig, self: Sid): boolean 
 export const hasSameMembers = (a: Configuration, b: Configuration): boolean =>
   configText({ ...a, version: NO_TXNS }) === configText({ ...b, version: NO_TXNS });
 
-/** Undefined if the server has no vote. */
+/**
+ * The address at which a voter would lead, or undefined if the server has no vote.
+ * Differs: a reconfiguration compares these by name, which is what 3.10.0 gets by resolving both sides again
+ * (Leader.getDesignatedLeader, QuorumPeer.processReconfig). Older releases may change the leader over an outdated IP.
+ */
 export function quorumAddressIn({ servers }: Configuration, voter: Sid): string | undefined {
   const spec = servers.find(({ sid, learnerType }) => sid === voter && learnerType === 'PARTICIPANT');
   return spec && quorumAddress(spec);
@@ -175,6 +179,7 @@ export function quorumAddressIn({ servers }: Configuration, voter: Sid): string 
 /**
  * A server with its role and ports in a configuration (QuorumPeer.updateLearnerType and setAddrs). One that is no
  * member keeps its ports, and follows the leader without a vote. Hosts of the simulation cannot get another name.
+ * Differs: a server keeps its client port if its new line has none. 3.10.0 closes it, so such a run is "not tested".
  */
 export function serverIn({ servers }: Configuration, server: ServerSpec): ServerSpec {
   const spec = servers.find(({ sid }) => sid === server.sid);

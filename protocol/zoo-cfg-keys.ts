@@ -230,6 +230,8 @@ const OTHER_KEYS: Readonly<Record<string, ZooCfgKey>> & Partial<Record<OwnKey, n
   // These need TLS or authentication, which other keys turn on.
   'ssl.quorum.keyStore.*': replaced(NO_EFFECT),
   'ssl.quorum.trustStore.*': replaced(NO_EFFECT),
+  'ssl.quorum.client.keyStore.*': replaced(NO_EFFECT),
+  'ssl.quorum.server.trustStore.*': replaced(NO_EFFECT),
   'ssl.quorum.protocol': passed(NO_EFFECT, PROTOCOLS),
   'ssl.quorum.enabledProtocols': passed(NO_EFFECT, PROTOCOLS),
   'ssl.quorum.ciphersuites': passed(NO_EFFECT, CIPHER_SUITES),
@@ -242,6 +244,8 @@ const OTHER_KEYS: Readonly<Record<string, ZooCfgKey>> & Partial<Record<OwnKey, n
   'ssl.quorum.ocsp': passed(NO_EFFECT, ONLY_OFF),
   'ssl.keyStore.*': replaced(NO_EFFECT),
   'ssl.trustStore.*': replaced(NO_EFFECT),
+  'ssl.client.keyStore.*': replaced(NO_EFFECT),
+  'ssl.server.trustStore.*': replaced(NO_EFFECT),
   'ssl.protocol': passed(NO_EFFECT, { ...CLIENT_TLS, ...PROTOCOLS }),
   'ssl.enabledProtocols': passed(NO_EFFECT, { ...CLIENT_TLS, ...PROTOCOLS }),
   'ssl.ciphersuites': passed(NO_EFFECT, { ...CLIENT_TLS, ...CIPHER_SUITES }),

@@ -29,6 +29,8 @@ export interface ZooKeeperClientInit extends SendThreadInit {
   /** Constants.setWatchesLength. */
   readonly setWatchesLength?: number | undefined;
   readonly release?: Release;
+  /** Whether the connect string has a chroot. The paths of requests include it already. */
+  readonly hasChroot?: boolean;
   /** The session that it continues. */
   readonly session?: { readonly sessionId: SessionId; readonly passwd: Password } | undefined;
   /** Default: ZooKeeper's Java client. */

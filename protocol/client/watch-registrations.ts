@@ -15,6 +15,7 @@ import type {
 } from '../client-packets.ts';
 import { ancestorsOf } from '../database/path.ts';
 import { ErrorCode } from '../errors.ts';
+import type { Release } from '../release/release.ts';
 import type { Zxid } from '../zxid.ts';
 import type { WatchBatches } from './libraries/watch-batches.ts';
 
@@ -58,6 +59,13 @@ export class WatchRegistrations {
     persistentRecursiveWatches: new Map(),
   };
 
+  readonly #chrootRelease: Release | undefined;
+
+  /** @param chrootRelease the release of a Java client that has a chroot */
+  constructor(chrootRelease?: Release) {
+    this.#chrootRelease = chrootRelease;
+  }
+
   /**
    * ClientCnxn.finishPacket: registers or removes the watches of a request. Returns the error that the application
    * gets.
@@ -93,6 +101,9 @@ export class WatchRegistrations {
     const tables = (KINDS_OF_TYPE.get(type) ?? []).map((kind) => this.#tables[kind]);
     const watched = tables.filter((table) => table.has(path));
     if (watched.length === 0) return ErrorCode.NOWATCHER;
+    // ZooKeeper.removeWatches wraps the null that stands for all watchers in a ChrootWatcher, which matches none.
+    if (op === 'removeWatches' && this.#chrootRelease?.chrootBreaksRemoveAllWatches)
+      return ErrorCode.NOWATCHER;
     if (err !== ErrorCode.OK && local !== true) return err;
     for (const table of watched) {
       const left = op === 'removeWatches' ? 0 : (table.get(path) ?? 0) - 1;

@@ -2,7 +2,7 @@
  * The ZooKeeper handle and ClientCnxn: one session, with the requests of the application in order. SendThread
  * maintains the connection, and this class sends and receives the packets. The application gets answers, watch events
  * and session states through host.emit. Its paths are those of the servers, with any chroot. Left out: SASL, request
- * timeouts.
+ * timeouts, and the `dns-srv://` connect strings of 3.10.0.
  */
 import { assert } from '../assert.ts';
 import {
@@ -73,7 +73,7 @@ export class ZooKeeperClient implements ClientProcess {
   readonly #stateManager: ConnectionStateManager | undefined;
   readonly #sendThread: SendThread;
   readonly #queues: RequestQueues;
-  readonly #watches = new WatchRegistrations();
+  readonly #watches: WatchRegistrations;
   /** ClientCnxn.authInfo: the auth requests of the application. Each new connection gets them again. */
   readonly #authInfo: QueuedRequest[] = [];
   /** ClientCnxnSocket.packetLen. */
@@ -98,6 +98,7 @@ export class ZooKeeperClient implements ClientProcess {
     this.#canBeReadOnly = init.canBeReadOnly ?? false;
     const { release = DEFAULT_RELEASE, library = java, juteMaxBuffer = DEFAULT_CONFIG.juteMaxBuffer } = init;
     this.#library = library;
+    this.#watches = new WatchRegistrations(init.hasChroot === true && library.isJava ? release : undefined);
     if (library.givesUp === 'when it is disconnected')
       this.#stateManager = new ConnectionStateManager(init.host);
     this.#grantedTimeoutMs = init.sessionTimeoutMs;

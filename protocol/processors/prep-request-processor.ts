@@ -31,7 +31,7 @@ import type { Request } from './request.ts';
 
 const PATHS = vector(ustring);
 
-type Context = Pick<ServerContext, 'database' | 'release' | 'config' | 'host'>;
+type Context = Pick<ServerContext, 'database' | 'release' | 'config' | 'host' | 'version'>;
 /** Undefined for a server that is not in an ensemble. */
 type Ensemble = Pick<ReconfigContext, 'membership' | 'standaloneEnabled' | 'isQuorumSynced'>;
 
@@ -107,7 +107,11 @@ export class PrepRequestProcessor {
       case 'reconfig':
         if (!this.#context.config.reconfigEnabled) return errorTxn(ErrorCode.RECONFIGDISABLED);
         if (this.#ensemble === undefined) return errorTxn(ErrorCode.UNIMPLEMENTED);
-        return prepareReconfig(body, { ...this.#opContext(request, zxid, time), ...this.#ensemble });
+        return prepareReconfig(body, {
+          ...this.#opContext(request, zxid, time),
+          ...this.#ensemble,
+          version: this.#context.version,
+        });
     }
   }
 

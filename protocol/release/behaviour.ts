@@ -2,8 +2,8 @@ import type { Premise } from './premise.ts';
 import type { VersionRange } from './versions.ts';
 
 /**
- * A difference between some releases of ZooKeeper and the repaired model, which is the newest release without its known
- * defects. The protocol checks each behaviour where it makes the difference. A comment there explains it.
+ * A difference between some releases of ZooKeeper and the repaired model, which is the default release without its
+ * known defects. The protocol checks each behaviour where it makes the difference. A comment there explains it.
  */
 export interface Behaviour extends DefectFacts {
   /** The ZooKeeper issue, or else the CVE, or else `ZABSIM-N` for a defect that was found with Zabsim. */

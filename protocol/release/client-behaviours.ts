@@ -1,7 +1,7 @@
 import type { Behaviour } from './behaviour.ts';
-import { OLDEST } from './versions.ts';
+import { NEWEST, OLDEST } from './versions.ts';
 
-/** When the Java client of a release gives up a session, when it resolves names, and how it restores watches. */
+/** When the Java client of a release gives up a session, when it resolves names, and how it handles watches. */
 export const CLIENT_BEHAVIOURS = {
   clientsNeverGiveUp: {
     issue: 'ZOOKEEPER-4508',
@@ -44,5 +44,13 @@ export const CLIENT_BEHAVIOURS = {
     reach: 'answers',
     isOfClients: true,
     workaround: 'Spread the watches over several clients, or raise jute.maxbuffer on the servers.',
+  },
+  chrootBreaksRemoveAllWatches: {
+    issue: 'ZABSIM-61',
+    does: 'With a chroot, removeAllWatches throws NoWatcherException. The server has removed the watches, but the client keeps them, and sets them again when it reconnects.',
+    in: [{ first: '3.10.0', last: NEWEST }],
+    reach: 'answers',
+    isOfClients: true,
+    workaround: 'Remove each watcher with removeWatches, or connect without a chroot.',
   },
 } as const satisfies Readonly<Record<string, Behaviour>>;

@@ -6,7 +6,7 @@ import { compareVersions, isInRange, knownVersion, lineOf, versionNamed, VERSION
 /** A release of ZooKeeper: whether it has each of the behaviours that differ between releases. */
 export type Release = Readonly<Record<BehaviourName, boolean>>;
 
-/** The name of the repaired model: the newest release with its known defects repaired. No such ZooKeeper exists. */
+/** The name of the repaired model: the default release with its known defects repaired. No such ZooKeeper exists. */
 export const REPAIRED = 'repaired';
 
 export const isRepaired = (name = REPAIRED): boolean => name === REPAIRED;

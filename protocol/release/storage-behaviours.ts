@@ -185,4 +185,11 @@ export const STORAGE_BEHAVIOURS = {
     ],
     ...NEW_DATA,
   },
+  purgeIntervalOverflows: {
+    issue: 'ZABSIM-60',
+    does: 'An autopurge.purgeInterval above 596 hours overflows. The server then never purges, or purges at another interval.',
+    in: [{ first: '3.10.0', last: NEWEST }],
+    reach: 'refusal',
+    workaround: 'Set autopurge.purgeInterval to 596 hours or less.',
+  },
 } as const satisfies Readonly<Record<string, Behaviour>>;

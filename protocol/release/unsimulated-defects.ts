@@ -294,7 +294,7 @@ export const UNSIMULATED_DEFECTS: readonly Behaviour[] = [
   defect(
     4743,
     'After 2³² − 1 changes a znode has the version −1, which in a request stands for any version.',
-    [OLDEST, NEWEST],
+    [OLDEST, '3.9.7'],
   ),
   // ---------------------------------------------------------------------------- met in logs and on real servers
   defect(3644, 'With snapshot.trust.empty, a server that has only a log starts without its data.', [

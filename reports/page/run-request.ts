@@ -8,7 +8,7 @@ export interface RunRequest {
   readonly seed: string;
   /** The release that servers and clients run instead of the scenario's. */
   readonly release?: string;
-  /** The release of a scenario that names none, if that is not the newest one. */
+  /** The release of a scenario that names none, if that is not the default one. */
   readonly defaultRelease?: string;
   /** The entries that the user has added to the timeline in the page: `{ at: 8s, crash: leader }`. */
   readonly faults: readonly string[];

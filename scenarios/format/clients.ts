@@ -11,7 +11,8 @@ import type { RunPlan } from '../../sim/model/plan/plan.ts';
 import type { NameOf } from '../../sim/model/plan/text/names.ts';
 import { sizeText, timeText } from '../../sim/kernel/quantities.ts';
 import { activity, activityWords, MAX, readActivity } from './activities.ts';
-import { belowChroot, checkConnectString, CONNECT_STRING } from './connect-string.ts';
+import { releaseOfClient } from '../../sim/model/plan/plan-release.ts';
+import { belowChroot, checkConnectString, CONNECT_STRING, withoutChroot } from './connect-string.ts';
 import { type Fields, keysOf, readFields, writeFields } from './fields.ts';
 import { JAVA_KEYS, javaLines, readJava } from './java-client.ts';
 import { block, item, type Lines, pair, pairs } from './lines.ts';
@@ -308,15 +309,27 @@ function checkSession(asked: number, config: EnsembleConfig, location: SourceLoc
 
 // ---------------------------------------------------------------------------------------------- writing
 
-export const clientLines = (
-  { ensemble, clients, durationMs }: RunPlan,
-  nameOf: NameOf,
-  isByHand = false,
-): Lines => {
+/**
+ * The client as a file has it. The paths of its activities include the chroot, so the key is left out. Only if the
+ * chroot itself changes the run (ZABSIM-61), it stays, and the paths lose it.
+ */
+function asWritten(plan: RunPlan, client: ClientPlan): ClientPlan {
+  const { chroot, activities } = client;
+  if (chroot === undefined || activities.length === 0) return client;
+  if (!releaseOfClient(plan, client).chrootBreaksRemoveAllWatches) return { ...client, chroot: undefined };
+  return {
+    ...client,
+    activities: activities.map((one) => ({ ...one, operation: withoutChroot(one.operation, chroot) })),
+  };
+}
+
+export const clientLines = (plan: RunPlan, nameOf: NameOf, isByHand = false): Lines => {
+  const { ensemble, clients, durationMs } = plan;
   const reachable = ensemble.servers.filter(({ clientPort }) => clientPort > 0).map(({ sid }) => sid);
   return block(
     'clients',
-    groupsOf(clients, isByHand).flatMap(({ client, name, count }) => {
+    groupsOf(clients, isByHand).flatMap(({ client: planned, name, count }) => {
+      const client = asWritten(plan, planned);
       const { servers, activities, java } = client;
       const lines = [
         ...pairs({
@@ -324,8 +337,6 @@ export const clientLines = (
           servers: servers.join() === reachable.join() ? undefined : servers.map(nameOf),
           ...writeFields(OPTIONS, { ...client, count }, nameOf),
           ...(java && { external: undefined }),
-          // The paths of activities have the chroot already.
-          ...(activities.length > 0 && { chroot: undefined }),
         }),
         ...(java ? javaLines(java) : []),
         ...block(

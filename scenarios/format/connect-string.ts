@@ -36,15 +36,26 @@ export function checkConnectString(
 }
 
 /**
- * Prepends the chroot to the paths, as ClientCnxn.prependChroot does. So plans, reports and expectations have the paths
+ * Prepends the chroot to the paths, as ZooKeeper.prependChroot does. So plans, reports and expectations have the paths
  * that servers get. ZooKeeper.getEphemerals is the exception: it sends its prefix unchanged.
  */
-export function belowChroot<Operation extends OperationPlan | { readonly path: string }>(
+export const belowChroot = <Operation extends HasPaths>(
   operation: Operation,
   chroot: string | undefined,
+): Operation =>
+  chroot === undefined ? operation : withPaths(operation, (path) => (path === '/' ? chroot : chroot + path));
+
+/** The opposite of `belowChroot`: the operation as the client's application writes it. */
+export const withoutChroot = (operation: OperationPlan, chroot: string): OperationPlan =>
+  withPaths(operation, (path) => path.slice(chroot.length) || '/');
+
+type HasPaths = OperationPlan | { readonly path: string };
+
+function withPaths<Operation extends HasPaths>(
+  operation: Operation,
+  change: (path: string) => string,
 ): Operation {
-  if (chroot === undefined || ('op' in operation && operation.op === 'getEphemerals')) return operation;
-  if ('ops' in operation) return { ...operation, ops: operation.ops.map((one) => belowChroot(one, chroot)) };
-  if (!('path' in operation)) return operation;
-  return { ...operation, path: operation.path === '/' ? chroot : chroot + operation.path };
+  if ('op' in operation && operation.op === 'getEphemerals') return operation;
+  if ('ops' in operation) return { ...operation, ops: operation.ops.map((one) => withPaths(one, change)) };
+  return 'path' in operation ? { ...operation, path: change(operation.path) } : operation;
 }

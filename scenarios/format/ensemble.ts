@@ -82,6 +82,11 @@ const server = z.union(
         .regex(/:\d+$/, { error: 'a host and a port, such as 0.0.0.0:2181' })
         .optional()
         .describe('The client address in `/zookeeper/config`, such as `0.0.0.0:2181`.'),
+      secureClientAddress: z
+        .string()
+        .regex(/:\d+$/, { error: 'a host and a port, such as 0.0.0.0:2281' })
+        .optional()
+        .describe('The TLS address in `/zookeeper/config`, since 3.10.0. Clients still use `clientPort`.'),
     }),
   ],
   { error: 'a host name, or {name: …, role: observer}' },
@@ -241,7 +246,8 @@ const optionsOf = (server: WrittenServer): ServerOptions =>
 function readServers(written: readonly WrittenServer[], location: SourceLocation): readonly ServerSpec[] {
   const servers: ServerSpec[] = [];
   for (const [index, entry] of written.entries()) {
-    const { name, id, role, joins, wildcard, clientAddress, ...ports } = optionsOf(entry);
+    const { name, id, role, joins, wildcard, clientAddress, secureClientAddress, ...ports } =
+      optionsOf(entry);
     const server: ServerSpec = {
       sid: toSid(id ?? index + 1),
       host: name,
@@ -252,6 +258,7 @@ function readServers(written: readonly WrittenServer[], location: SourceLocation
       ...(joins && { joins }),
       ...(wildcard && { wildcard }),
       ...(clientAddress !== undefined && { clientAddress }),
+      ...(secureClientAddress !== undefined && { secureClientAddress }),
     };
     checkUnique(server, servers, location.at(index));
     servers.push(server);
@@ -338,6 +345,7 @@ function serverWords(
     wildcard: server.wildcard,
     clientPort: unless(DEFAULT_PORTS.clientPort, server.clientPort),
     clientAddress: server.clientAddress,
+    secureClientAddress: server.secureClientAddress,
     release: releases.find((other) => other.sid === sid)?.release,
   };
   const isPlain = Object.values(words).every((value) => value === undefined);

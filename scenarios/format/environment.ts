@@ -9,6 +9,7 @@ import {
   QUIET_NETWORK,
   QUIET_PROCESSES,
   USUAL_CPU,
+  JVM_DNS_CACHE_MS,
 } from '../../sim/model/plan/plan-defaults.ts';
 import { PROBE_TIMEOUT_MS } from '../../sim/model/plan/probe-plan.ts';
 import { optional, required, withDefault } from '../../sim/model/catalogues/parameters.ts';
@@ -120,7 +121,7 @@ const SUPERVISOR: Fields<SupervisorPlan> = {
 
 const DNS: Fields<DnsPlan> = {
   publishAfterMs: required('time', 'From the start of a server in a new pod until its name resolves.'),
-  cacheMs: withDefault('time', 30_000, 'How long a JVM remembers an address; 30s if absent.'),
+  cacheMs: withDefault('time', JVM_DNS_CACHE_MS, 'How long a JVM remembers an address; 30s if absent.'),
   negativeCacheMs: withDefault(
     'time',
     10_000,

@@ -1,6 +1,7 @@
 /** Reads the files of `restart: zk1, config: new.cfg`. */
 import type { EnsembleConfig, ServerSpec } from '../../protocol/config.ts';
 import { versionIn } from '../../protocol/release/release.ts';
+import { compareVersions, DEFAULT_VERSION } from '../../protocol/release/versions.ts';
 import { definitionOf, SETTING_NAMES, zooCfgKey } from '../../protocol/settings.ts';
 import {
   changesZooCfg,
@@ -69,7 +70,8 @@ function readFile(
   for (const key of Object.keys(ZOO_CFG_CHANGE))
     if (key in entry && key !== 'settings')
       location.at(key).needlessKey('the members are those of the file', `\`config\` or \`${key}\``);
-  const read = readZooCfg(entry.config, named, { jvmFlags });
+  const isNewer = version !== undefined && compareVersions(version, DEFAULT_VERSION) > 0;
+  const read = readZooCfg(entry.config, named, { version: isNewer ? version : undefined, jvmFlags });
   if ('reason' in read) {
     const message = `can't read the zoo.cfg \`${read.file}\`: ${read.reason}`;
     location.at('config').problem(message, 'the path of a zoo.cfg, relative to this file');

@@ -38,6 +38,7 @@ import { impliedRelease, release, releaseNamedIn } from './release.ts';
 import { readZnodes, znodeLines, znodes } from './test-data.ts';
 import { readTimeline, timelineEntry, timelineLines } from './timeline.ts';
 import { readEnvironment, environmentKeys, environmentLines } from './environment.ts';
+import { checkDowngrades } from './downgrades.ts';
 import { readRestartFiles } from './restart-files.ts';
 import type { NamedFiles } from './zoo-cfg-files.ts';
 import { codeTapeText, writtenCode } from './tape/code-tape.ts';
@@ -236,6 +237,7 @@ export function readScenario(
   const first = readEnsemble(written.ensemble, file.at('ensemble'), named, { version, dataBytes });
   if (first === undefined || !checkClientCount(clients, file.at('clients'))) return undefined;
   const launch = { ...launchOf(written.ensemble), version };
+  checkDowngrades(written, file.at('timeline'), named, launch);
   const probed = withKeysOfFiles(written, named, launch);
   const { ensemble, timeline: entries } = readRestartFiles(
     probed.timeline ?? [],

@@ -126,8 +126,10 @@ function candidatesFor(plan: RunPlan, brokenBy: BrokenBy): readonly string[] {
     .map(({ name }) => versionIn(name) ?? DEFAULT_VERSION);
   const present = versions.toSorted(compareVersions).at(-1) ?? DEFAULT_VERSION;
   const later = upgradeCandidates(brokenBy, present).filter((one) => compareVersions(one, present) > 0);
-  // A release may have a defect only because its name adds the issue. Without a version, it is the newest one.
-  return later.length === 0 && avoids(NEWEST, brokenBy) ? [NEWEST] : later;
+  if (later.length > 0) return later;
+  // A release may have a defect only because its name adds the issue. Then a plain current release is enough.
+  const plain = [DEFAULT_VERSION, NEWEST].filter((one) => compareVersions(one, present) >= 0);
+  return plain.filter((one) => avoids(one, brokenBy)).slice(0, 1);
 }
 
 /** Replaces only the releases that have one of the defects, so that a mixed ensemble stays mixed. */

@@ -160,7 +160,7 @@ export const risksOfAddresses = (
   ...(version === undefined ? wildcardWarnings(files) : []),
 ];
 
-/** Without `--release`, files are checked for the newest release. This warns once that 0.0.0.0 breaks some others. */
+/** Without `--release`, files are checked for the default release. This warns once that 0.0.0.0 breaks some others. */
 function wildcardWarnings(files: OwnFiles): readonly Problem[] {
   const [first] = ownWildcards(files);
   if (first === undefined) return [];

@@ -91,7 +91,7 @@ export const scenarioHashOf = (text: string): string =>
   RELEASE_LINE.exec(text)?.[1] === REPAIRED ? repairedHashOf(text) : hashOf(text);
 
 /**
- * A further folder with failures of this scenario. Up to Zabsim 0.7.0, a command that now runs the newest release ran
+ * A further folder with failures of this scenario. Up to Zabsim 0.7.0, a command that now runs the default release ran
  * the repaired model.
  */
 export const formerHashOf = ({ release, draws }: FuzzedScenario): string | undefined =>

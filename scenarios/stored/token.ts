@@ -60,7 +60,7 @@ export function readToken(word: string): Token {
 /**
  * The plan of a token's scenario or test. Up to Zabsim 0.7.0, a token had no `ownRelease`, cores were unlimited, and a
  * scenario that named no release ran on the repaired model. A plan alone does not tell whether its release is named, so
- * by default the newest one counts as not named.
+ * unless told otherwise, the default one counts as not named.
  */
 export const onRecordedRelease = (
   plan: RunPlan,

@@ -12,6 +12,7 @@ import type { Random } from '../kernel/random.ts';
 import type { MessageSink } from '../world/network/messages.ts';
 import { Network } from '../world/network/network.ts';
 import {
+  dialsFirstAddress,
   firstVersionOf,
   hasGetEphemerals,
   observed,
@@ -20,6 +21,7 @@ import {
 } from '../model/plan/plan-release.ts';
 import { serviceAddress } from '../model/plan/client-plan.ts';
 import { Sites } from '../model/plan/sites.ts';
+import { JVM_DNS_CACHE_MS } from '../model/plan/plan-defaults.ts';
 import type { RunPlan } from '../model/plan/plan.ts';
 import { hasTestData } from '../model/plan/test-data.ts';
 import type { Sid } from '../../protocol/ids.ts';
@@ -259,6 +261,7 @@ function createClients(
       isReady: (server: string) =>
         client.servers.some((sid) => addressOf.get(sid) === server && isReady(sid)),
       random: random.stream(`service/${client.name}`),
+      keepsOrderMs: dialsFirstAddress(plan, client) ? (plan.dns?.cacheMs ?? JVM_DNS_CACHE_MS) : undefined,
     };
     return new SimulatedClient({
       index,

@@ -6,6 +6,7 @@ import type { ClientPlan, CodeAction } from '../model/plan/client-plan.ts';
 import type { Expectation, RunPlan } from '../model/plan/plan.ts';
 import { SimulatedClient } from '../world/process/simulated-client.ts';
 import { Trace } from '../model/trace/trace.ts';
+import { TlsLines } from './tls-lines.ts';
 import { unmodelledNames } from './unmodelled-names.ts';
 import { TotalConnections } from './total-connections.ts';
 import { UnsimulatedRisks } from './unsimulated-risks.ts';
@@ -78,7 +79,7 @@ export class Simulation {
   readonly #refusals: Refusals;
   readonly #loneLeader: LoneLeader;
   /** Only for a written scenario on simulated servers. A drawn one claims nothing about a release. */
-  readonly #risks: UnsimulatedRisks | undefined;
+  readonly #risks: readonly (UnsimulatedRisks | TlsLines)[];
   readonly #totalConnections: TotalConnections | undefined;
   #result: RunResult | undefined = undefined;
   /** Judges and explains the run once it's over. */
@@ -106,9 +107,11 @@ export class Simulation {
     this.#refusals = new Refusals(plan);
     this.#loneLeader = new LoneLeader(plan);
     this.#risks =
-      plan.idleFaults !== undefined && plan.real === undefined ? new UnsimulatedRisks(plan) : undefined;
+      plan.idleFaults !== undefined && plan.real === undefined
+        ? [new UnsimulatedRisks(plan), new TlsLines(plan)]
+        : [];
     const sinks = [
-      ...(this.#risks ? [this.#risks] : []),
+      ...this.#risks,
       this.#storms,
       this.#refusals,
       this.#loneLeader,
@@ -125,7 +128,7 @@ export class Simulation {
     this.cluster.trace.addSink(this.#outages);
     this.#absent = new AbsentServers(this.cluster);
     this.cluster.trace.addSink(this.#absent);
-    this.#totalConnections = this.#risks && new TotalConnections(this.cluster);
+    this.#totalConnections = this.#risks.length > 0 ? new TotalConnections(this.cluster) : undefined;
     if (this.#totalConnections) this.cluster.trace.addSink(this.#totalConnections);
   }
 
@@ -270,7 +273,7 @@ export class Simulation {
       writes: this.#summary.writes,
       withCode: [...(code?.keys() ?? [])],
       unmodelledNames: unmodelledNames(this.cluster),
-      risks: [this.#risks, this.#totalConnections].flatMap((one) => one?.outcomes ?? []),
+      risks: [...this.#risks, this.#totalConnections].flatMap((one) => one?.outcomes ?? []),
       idleClients: java?.idleClients,
       awaitedAssertions: java?.awaitedAssertions,
       usedPromises: usedPromises(),

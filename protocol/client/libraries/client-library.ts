@@ -38,6 +38,8 @@ export interface ClientLibrary {
   readonly canBeReadOnly: boolean;
   /** Its API has getEphemerals, in the releases that know the request. */
   readonly hasGetEphemerals?: true;
+  /** It's ZooKeeper's Java client, or wraps it, so the client's release decides how it treats chroots and names. */
+  readonly isJava?: true;
   /** Whether it refuses replies that are longer than jute.maxbuffer. */
   readonly limitsReplies: boolean;
 }

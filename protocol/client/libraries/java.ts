@@ -36,6 +36,7 @@ export const java: ClientLibrary = {
   reopens: false,
   canBeReadOnly: true,
   hasGetEphemerals: true,
+  isJava: true,
   limitsReplies: true,
 };
 

@@ -7,7 +7,7 @@ export interface NameRules {
    * - `never again`: when the application creates the client. It keeps these addresses in all later sessions.
    * - `each handle`: when a handle is created. Only a new handle, with a new session, finds a new address.
    * - `each pass`: before each pass through its servers.
-   * - `each attempt`: it looks one name up before each attempt to connect, and takes one of its addresses at random.
+   * - `each attempt`: it looks one name up before each attempt to connect, and takes one of its addresses.
    * - `all the time`: whenever its thread wakes up, also while it is connected.
    */
   readonly looksUp: 'never again' | 'each handle' | 'each pass' | 'each attempt' | 'all the time';

@@ -270,6 +270,6 @@ const matches = (expected: number, version: number): boolean => expected === -1 
 
 /**
  * checkAndIncVersion: wraps around.
- * Differs: skips −1, which a client could not ask for. No release does, but it takes 2³² changes (ZOOKEEPER-4743).
+ * Differs: skips −1, which a client could not ask for. Only 3.10.0 and later do (ZOOKEEPER-4743).
  */
 const nextVersion = (version: number): number => (version === -2 ? 0 : (version + 1) | 0);

@@ -14,6 +14,8 @@ import { errorTxn, type OpContext } from './prepare-op.ts';
 export interface ReconfigContext extends OpContext {
   readonly membership: Membership;
   readonly standaloneEnabled: boolean;
+  /** The leader's ZooKeeper version, which decides whether a line may have a TLS port. */
+  readonly version: string;
   /** Leader.isQuorumSynced: whether enough members of a new configuration already follow this leader. */
   isQuorumSynced(verifier: QuorumVerifier): boolean;
 }
@@ -46,14 +48,14 @@ export function prepareReconfig(op: ReconfigRequest, context: ReconfigContext): 
 function newConfiguration(
   { newMembers, joiningServers, leavingServers }: ReconfigRequest,
   lastSeen: Configuration,
-  { zxid: version, standaloneEnabled }: ReconfigContext,
+  { zxid: version, standaloneEnabled, version: release }: ReconfigContext,
 ): Configuration | ConfigException {
   try {
     if (newMembers !== null)
-      return { ...parseDynamicConfig(newMembers.replaceAll(',', '\n'), standaloneEnabled), version };
+      return { ...parseDynamicConfig(newMembers.replaceAll(',', '\n'), standaloneEnabled, release), version };
     // Groups can only be changed as a whole.
     if (lastSeen.groups !== undefined) return new ConfigException(ErrorCode.BADARGUMENTS);
-    return { version, servers: nextServers(lastSeen, items(joiningServers), items(leavingServers)) };
+    return { version, servers: nextServers(lastSeen, items(joiningServers), items(leavingServers), release) };
   } catch (error) {
     if (error instanceof ConfigException) return error;
     throw error;
@@ -65,15 +67,17 @@ function nextServers(
   { servers }: Configuration,
   joining: readonly string[],
   leaving: readonly string[],
+  release: string,
 ): readonly ServerSpec[] {
   const next = new Map(servers.map((server) => [server.sid, server]));
   for (const id of leaving) next.delete(sid(parseLong(id)));
   for (const line of joining) {
     const [key = '', address, ...more] = items(line, '=');
     if (address === undefined || more.length > 0) throw new ConfigException(ErrorCode.BADARGUMENTS);
-    const joiner = parseServer(sid(parseLong(key.slice(key.lastIndexOf('.') + 1))), address);
+    const joiner = parseServer(sid(parseLong(key.slice(key.lastIndexOf('.') + 1))), address, release);
     next.delete(joiner.sid);
-    if (joiner.clientAddress === undefined || [...next.values()].some((other) => isInConflict(joiner, other)))
+    const hasClientPort = (joiner.clientAddress ?? joiner.secureClientAddress) !== undefined;
+    if (!hasClientPort || [...next.values()].some((other) => isInConflict(joiner, other)))
       throw new ConfigException(ErrorCode.BADARGUMENTS);
     next.set(joiner.sid, joiner);
   }
@@ -97,6 +101,9 @@ function isInConflict(server: ServerSpec, other: ServerSpec): boolean {
 const WILDCARD_OR_LOOPBACK = /^(0\.0\.0\.0|\[?::1?\]?|127\..*|localhost):\d+$/;
 
 const addressesOf = (server: ServerSpec): readonly string[] =>
-  [quorumAddress(server), electionAddress(server), server.clientAddress ?? ''].filter(
-    (address) => address !== '' && !WILDCARD_OR_LOOPBACK.test(address),
-  );
+  [
+    quorumAddress(server),
+    electionAddress(server),
+    server.clientAddress ?? '',
+    server.secureClientAddress ?? '',
+  ].filter((address) => address !== '' && !WILDCARD_OR_LOOPBACK.test(address));

@@ -206,7 +206,10 @@ function serverLines({ zookeeper, config, files }: AcceptedZooCfg): readonly str
     const own = files.find((file) => ownerOf(file) === sid);
     const assumed = isOther(sid) ? 'in its own file' : clientPort;
     const port = (own && clientPortOf(own)) ?? server.clientPort ?? (own === undefined ? assumed : '-');
-    return [id, printable(host ?? '') || '(itself)', quorumPort, electionPort, port, role].map(String);
+    const tls = server.secureClientPort;
+    const plain = port === '-' || port === tls ? [] : [port];
+    const ports = tls === undefined ? port : [...plain, `${tls} (TLS)`].join(', ');
+    return [id, printable(host ?? '') || '(itself)', quorumPort, electionPort, ports, role].map(String);
   });
   return tableLines([['Server', 'host', 'quorum port', 'election port', 'client port', 'role'], ...rows]);
 }

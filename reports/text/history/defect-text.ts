@@ -1,4 +1,4 @@
-import { REPAIRED } from '../../../protocol/release/release.ts';
+import { factsOf, REPAIRED } from '../../../protocol/release/release.ts';
 import { labelledEvents, evidenceLines } from '../explanations/evidence-text.ts';
 import { clockTime, micros } from '../../../sim/kernel/time.ts';
 import { isBroken } from '../../../sim/model/trace/result.ts';
@@ -61,12 +61,16 @@ export function defectText(runs: DefectRuns, divergence: Divergence | undefined,
   ]);
 }
 
-function originLines({ publishedAs, reproduced, notShown, report }: KnownDefect, width: number): string[] {
+function originLines(
+  { id, publishedAs, reproduced, notShown, report }: KnownDefect,
+  width: number,
+): string[] {
+  const real = factsOf(id).isOfClients ? 'Real Java clients' : 'Real servers';
   const texts = [
     ...(publishedAs === undefined ? [] : [`ZooKeeper's developers know it as ${publishedAs}.`]),
     ...(reproduced?.script === undefined
       ? []
-      : [`Real servers of ${listed(reproduced.releases)} have it too: ${reproduced.script} shows it.`]),
+      : [`${real} of ${listed(reproduced.releases)} have it too: ${reproduced.script} shows it.`]),
     ...(notShown === undefined ? [] : [`It was not shown on real servers. ${notShown}`]),
     ...(report === undefined ? [] : [`${report} describes it for ZooKeeper's developers.`]),
   ];

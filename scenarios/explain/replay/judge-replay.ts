@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { unknownVersionsAmong } from '../../../sim/model/trace/outcome.ts';
 import { type UnknownVersion } from '../../../protocol/release/unknown-releases.ts';
 import type { BehaviourName } from '../../../protocol/release/behaviours.ts';
-import { DEFAULT_VERSION } from '../../../protocol/release/versions.ts';
+import { NEWEST } from '../../../protocol/release/versions.ts';
 import type { RecordedPlan, RecordedServers, RunPlan } from '../../../sim/model/plan/plan.ts';
 import type { WhatIf } from '../../../sim/run/service-run.ts';
 import type { BrokenBy, PromiseResult, RunResult } from '../../../sim/model/trace/result.ts';
@@ -198,7 +198,7 @@ async function judgeNewest(
   control: Control,
 ): Promise<ReplayOutcome | undefined> {
   const { plan, recorded } = replay;
-  const onNewest = { ...replay, plan: { ...plan, release: DEFAULT_VERSION } };
+  const onNewest = { ...replay, plan: { ...plan, release: NEWEST } };
   const runs = await runUntilFailure(onNewest, [recorded.seed, ...OTHER_SEEDS], control);
   if (runs === undefined) return { kind: 'interrupted', promise };
   if (runs.failed === undefined) return undefined;
@@ -222,10 +222,10 @@ export async function defectsOfNewest(
     );
     return result && { promises: asPromises(result, failure), asked };
   };
-  const newest = { ...plan, release: DEFAULT_VERSION };
+  const newest = { ...plan, release: NEWEST };
   const { promises = [] } = (await run({ plan: newest })) ?? {};
   const search = await driveAsync(explainBrokenPromises({ plan: newest, seed, promises }), run);
-  return { release: DEFAULT_VERSION, defects: [], ...search?.found[0]?.brokenBy };
+  return { release: NEWEST, defects: [], ...search?.found[0]?.brokenBy };
 }
 
 /** The search for responsible defects knows only promises, so a missed expectation takes that form. */

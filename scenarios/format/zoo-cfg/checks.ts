@@ -1,13 +1,14 @@
 import { MAX_SERVERS } from '../../../protocol/ids.ts';
+import { hasFeature } from '../../../protocol/release/features.ts';
 import { PROCEDURES } from '../../../sim/model/catalogues/procedures.ts';
 import { addressOf, isWildcard } from './addresses.ts';
 import { mistakeInPath, numberError, parsePort } from './java-text.ts';
 import { type ProblemList, FILE_START, type ConfigRefusal } from './problem.ts';
-import type { ServerLine } from './server-line.ts';
+import type { ClientAddress, ServerLine } from './server-line.ts';
 import type { Settings } from './settings.ts';
 
 /** The checks of QuorumPeerConfig.parseProperties that concern several settings, or particular values. */
-export function checkFile(settings: Settings, problemList: ProblemList): void {
+export function checkFile(settings: Settings, problemList: ProblemList, lines: readonly ServerLine[]): void {
   checkWords(settings);
   checkSasl(settings);
   if (!settings.has('dataDir')) {
@@ -17,7 +18,8 @@ export function checkFile(settings: Settings, problemList: ProblemList): void {
   checkFolders(settings, problemList);
   checkPort('clientPort', settings);
   checkPort('secureClientPort', settings);
-  checkSslAuthentication(settings);
+  checkSslAuthentication(settings, lines);
+  checkTlsFactory(settings, problemList, lines);
   checkSessionTimeouts(settings);
 }
 
@@ -77,7 +79,7 @@ function checkSasl(settings: Settings): void {
   }
 }
 
-function checkPort(key: 'clientPort' | 'secureClientPort', settings: Settings): void {
+function checkPort(key: PortKey, settings: Settings): void {
   const { anyPort, dynamicFiles } = settings.rules;
   const port = settings.int(key, 0, 'a port number');
   const isSet = settings.has(key) && (port !== 0 || anyPort);
@@ -128,11 +130,31 @@ function checkSessionTimeouts(settings: Settings): void {
   );
 }
 
+const hasTlsPort = (settings: Settings, lines: readonly ServerLine[]): boolean =>
+  settings.int('secureClientPort', 0) > 0 ||
+  (settings.has('secureClientPort') && settings.rules.anyPort) ||
+  lines.some(({ secure }) => secure !== undefined);
+
+const NETTY = 'serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory';
+
+/** NIOServerCnxnFactory.configure throws for a TLS port. Before 3.10.0, that factory is the default for it too. */
+function checkTlsFactory(settings: Settings, problemList: ProblemList, lines: readonly ServerLine[]): void {
+  const { version } = settings.rules;
+  const factory = settings.property('zookeeper.serverCnxnFactory');
+  const isNio = factory?.endsWith('.NIOServerCnxnFactory') ?? !hasFeature(version, 'choosesNetty');
+  if (!isNio || !hasTlsPort(settings, lines)) return;
+  problemList.obstacle(
+    'serverCnxnFactory',
+    settings.keyPosition(settings.has('serverCnxnFactory') ? 'serverCnxnFactory' : 'secureClientPort'),
+    `a TLS port needs Netty as serverCnxnFactory, or ZooKeeper ${version} exits with "SSL isn't supported in NIOServerCnxn"`,
+    `\`${NETTY}\` here, or -Dzookeeper.${NETTY} as an option of the JVM`,
+  );
+}
+
 /** QuorumPeerConfig.configureSSLAuth. */
-function checkSslAuthentication(settings: Settings): void {
+function checkSslAuthentication(settings: Settings, lines: readonly ServerLine[]): void {
   const scheme = settings.text('ssl.authProvider') ?? 'x509';
-  if (!settings.has('secureClientPort') || scheme === 'x509' || settings.has(`authProvider.${scheme}`))
-    return;
+  if (!hasTlsPort(settings, lines) || scheme === 'x509' || settings.has(`authProvider.${scheme}`)) return;
   const error = `No auth provider configured for the SSL authentication scheme '${scheme}'.`;
   const expected = `\`authProvider.${scheme}=\` and a class`;
   settings.refuseKey('ssl.authProvider', expected, { step: 'secureClientPort', error });
@@ -205,8 +227,8 @@ function checkElectionPorts(participants: readonly ServerLine[], problemList: Pr
 }
 
 /**
- * QuorumPeerConfig.setupClientPort: the file belongs to one server. If that server has a client address in its line
- * too, both must agree.
+ * QuorumPeerConfig.setupClientPort and setupSecureClientPort: the file belongs to one server. If that server has a
+ * client address in its line too, both must agree.
  */
 function checkClientAddresses(
   lines: readonly ServerLine[],
@@ -219,23 +241,27 @@ function checkClientAddresses(
   if (first === undefined) return;
   if (owners.length > 0) {
     // If the owner's line has a client port too, each server usually has its own file, so no warning is needed.
-    if (owners.every(({ clientPort }) => clientPort !== undefined)) return;
-    for (const { sid, position } of lines.filter((line) => !owners.includes(line))) {
-      const message = `server ${sid} does not start with this file: its line has another client address than \`clientPort\` says`;
+    if (owners.every(({ clientPort, secure }) => (clientPort ?? secure) !== undefined)) return;
+    for (const line of lines.filter((one) => !owners.includes(one))) {
+      const { sid, position } = line;
+      const key = contradictedKey(line, settings);
+      const message = `server ${sid} does not start with this file: its line has another client address than \`${key}\` says`;
       const expected = 'the same address in both, or another file for this server';
       if (hasOtherFiles) problemList.warning(position, message, expected);
       else problemList.obstacle(`server.${sid}`, position, message, expected);
     }
     return;
   }
-  const address = settings.text('clientPortAddress');
-  const here = `${address === undefined ? '0.0.0.0/0.0.0.0' : inJava(address)}:${settings.int('clientPort', 0)}`;
-  const there = `${inJava(first.clientHost ?? '0.0.0.0')}:${first.clientPort ?? 0}`;
-  const error = `client address for this server (id = ${first.sid}) in static config file is ${here} is different from client address found in dynamic file: ${there}`;
+  const key = contradictedKey(first, settings) ?? 'clientPort';
+  const address = settings.text(`${key}Address`);
+  const { host = '0.0.0.0', port = 0 } = addressIn(first, key) ?? {};
+  const what = key === 'clientPort' ? 'client address' : 'secure client address';
+  const here = `${address === undefined ? '0.0.0.0/0.0.0.0' : inJava(address)}:${settings.int(key, 0)}`;
+  const error = `${what} for this server (id = ${first.sid}) in static config file is ${here} is different from ${what} found in dynamic file: ${inJava(host)}:${port}`;
   problemList.refuse(
     { step: 'clientAddress', error },
     first.position,
-    `each server line has another client address than \`clientPort\` and \`clientPortAddress\` say`,
+    `each server line has another client address than \`${key}\` and \`${key}Address\` say`,
     'one of the two, or the same address in both',
   );
 }
@@ -243,14 +269,26 @@ function checkClientAddresses(
 /** InetAddress.toString: the name, if there is one, and the address. */
 const inJava = (host: string): string => (/^[\d.]+$/.test(host) ? `/${host}` : `${host}/<unresolved>`);
 
-/** The servers to which this zoo.cfg may belong: those whose lines do not contradict its client port and address. */
-export function ownersOf(lines: readonly ServerLine[], settings: Settings): readonly ServerLine[] {
-  const port = settings.int('clientPort', 0);
-  const host = settings.text('clientPortAddress');
-  const isHere = (other = '0.0.0.0'): boolean =>
-    host === undefined || isWildcard(host) || addressOf(host) === addressOf(other);
-  return lines.filter(
-    ({ clientPort, clientHost }) =>
-      port === 0 || clientPort === undefined || (port === clientPort && isHere(clientHost)),
-  );
+const PORT_KEYS = ['clientPort', 'secureClientPort'] as const;
+type PortKey = (typeof PORT_KEYS)[number];
+
+function addressIn({ clientHost, clientPort, secure }: ServerLine, key: PortKey): ClientAddress | undefined {
+  if (key === 'secureClientPort') return secure;
+  return clientPort === undefined ? undefined : { host: clientHost, port: clientPort };
 }
+
+/** The key of the file whose port or address isn't the one in this server line. */
+const contradictedKey = (line: ServerLine, settings: Settings): PortKey | undefined =>
+  PORT_KEYS.find((key) => {
+    const port = settings.int(key, 0);
+    const host = settings.text(`${key}Address`);
+    const inLine = addressIn(line, key);
+    if (port === 0 || inLine === undefined) return false;
+    const isHere =
+      host === undefined || isWildcard(host) || addressOf(host) === addressOf(inLine.host ?? '0.0.0.0');
+    return port !== inLine.port || !isHere;
+  });
+
+/** The servers to which this zoo.cfg may belong: those whose lines do not contradict its client ports and addresses. */
+export const ownersOf = (lines: readonly ServerLine[], settings: Settings): readonly ServerLine[] =>
+  lines.filter((line) => contradictedKey(line, settings) === undefined);

@@ -86,14 +86,14 @@ export const hasPlaceholder = (value: string): boolean =>
   /\{\{|\}\}|\$\{?[A-Za-z_]|%[A-Za-z_]+%|<[^<]+>|@[A-Za-z_]+@/.test(value);
 
 /** Explains a common mistake in a value, such as a placeholder, a trailing comment, quotes or a unit. */
-export function mistakeIn(value: string): string | undefined {
+export function mistakeIn(value: string, takesUnits = false): string | undefined {
   if (hasPlaceholder(value)) return TEMPLATE;
   if (/[#!;]/.test(value)) return 'a comment needs a line of its own: here it is a part of the value';
   if (/["'`‘’“”„]/.test(value)) return 'the quotes are a part of the value';
   const [odd] = /[^\x20-\x7e]/u.exec(value) ?? [];
   if (odd !== undefined && !/\p{L}/u.test(odd))
     return `the value has an invisible or unusual character, ${codeOf(odd)}`;
-  if (/^\d+ ?[A-Za-z]+$/.test(value)) return 'ZooKeeper takes no units here';
+  if (!takesUnits && /^\d+ ?[A-Za-z]+$/.test(value)) return 'ZooKeeper takes no units here';
   return undefined;
 }
 

@@ -1,10 +1,18 @@
 /** Finds the known defects of a release that the settings of a zoo.cfg can trigger. */
 import type { ServerSpec } from '../../../protocol/config.ts';
-import { behavioursWith, factsOf, fixedIn, versionsWith } from '../../../protocol/release/release.ts';
-import { listed } from '../../../sim/kernel/numbers.ts';
+import {
+  behavioursWith,
+  factsOf,
+  fixedIn,
+  releaseOf,
+  versionsWith,
+} from '../../../protocol/release/release.ts';
+import { MAX_PURGE_INTERVAL_MS, purgeIntervalOn } from '../../../protocol/storage/purge-task.ts';
+import { duration, listed } from '../../../sim/kernel/numbers.ts';
 import { type Problem, toProblem } from '../../io/problem.ts';
 import { failing } from './objections.ts';
 import { type OwnFile, placeOf, propertyOf } from './own-file.ts';
+import { PURGE_KEY } from './purge-interval.ts';
 
 interface Condition {
   readonly issues: readonly string[];
@@ -16,6 +24,8 @@ interface Condition {
   readonly stopsServer?: true;
   /** A standalone server has these defects too. */
   readonly isOfAnyServer?: true;
+  /** A warning that says what the defect does with this very file, in place of the general one. */
+  readonly warningFor?: (file: OwnFile) => Problem;
 }
 
 const isOn = (file: OwnFile, key: string): boolean => propertyOf(file, key)?.toLowerCase() === 'true';
@@ -48,6 +58,18 @@ export const dropsWithoutQuorum = (file: OwnFile): boolean =>
 const MAX_PLAIN_ID = 127;
 const NO_FORWARDING = 'forward_learner_requests_to_commit_processor_disabled';
 
+const PURGE_DEFECT = 'ZABSIM-60';
+
+function overflowWarning(file: OwnFile): Problem {
+  const { version, config, lines } = file;
+  const intervalMs = purgeIntervalOn(releaseOf(version), config.purgeInterval);
+  const does = intervalMs === 0 ? 'never purges' : `purges every ${duration(intervalMs)}`;
+  const setting = lines.has(PURGE_KEY) ? `${PURGE_KEY}=${lines.get(PURGE_KEY)?.value}` : `this ${PURGE_KEY}`;
+  const message = `with ${setting}, ${version} ${does}, because the interval in milliseconds overflows an int (${PURGE_DEFECT})`;
+  const warning = toProblem(placeOf(file, PURGE_KEY), message, 'at most 596 hours, or `24d`');
+  return intervalMs === 0 ? { ...warning, cause: 'noPurge' } : warning;
+}
+
 /** ZOOKEEPER-2164 is in risks.ts, because it needs the files of all servers. */
 const CONDITIONS: readonly Condition[] = [
   {
@@ -67,6 +89,13 @@ const CONDITIONS: readonly Condition[] = [
         file.config.servers.some((other) => !isObserver(other) && other.sid > one.sid),
     ),
     stopsServer: true,
+  },
+  {
+    issues: [PURGE_DEFECT],
+    text: 'a long purge interval',
+    keyIn: withKey(PURGE_KEY, ({ config }) => config.purgeInterval > MAX_PURGE_INTERVAL_MS),
+    isOfAnyServer: true,
+    warningFor: overflowWarning,
   },
   { issues: [NETTY_DEFECT], text: 'Netty', keyIn: withKey('serverCnxnFactory', hasNetty) },
   {
@@ -129,7 +158,7 @@ const CONDITIONS: readonly Condition[] = [
 
 export interface ShownDefects {
   readonly issues: readonly string[];
-  /** The warning has the cause `defect` if the defects keep a server from serving. */
+  /** The warning has a cause if the defects do harm without any fault: `defect` if they keep a server from serving. */
   readonly warning: Problem;
 }
 
@@ -142,7 +171,7 @@ function shownBy(file: OwnFile, condition: Condition): readonly ShownDefects[] {
   if (key === undefined) return [];
   const issues = condition.issues.filter((issue) => versionsWith(issue).includes(file.version));
   if (issues.length === 0) return [];
-  const warning = defectWarning(issues, condition.text, file, key);
+  const warning = condition.warningFor?.(file) ?? defectWarning(issues, condition.text, file, key);
   const stopping = failing(issues.join('+'), { ...warning, cause: 'defect' });
   return [{ issues, warning: condition.stopsServer ? stopping : warning }];
 }

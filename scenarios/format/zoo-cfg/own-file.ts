@@ -1,4 +1,4 @@
-import { configText, type EnsembleConfig } from '../../../protocol/config.ts';
+import { configText, type EnsembleConfig, hostIn, type ServerSpec } from '../../../protocol/config.ts';
 import type { SettingName } from '../../../protocol/settings.ts';
 import type { Sid } from '../../../protocol/ids.ts';
 import type { Problem } from '../../io/problem.ts';
@@ -49,9 +49,25 @@ export const ownerOf = ({ owners }: OwnFile): Sid | undefined =>
 export function clientPortOf(file: OwnFile): number | undefined {
   const line = file.config.servers.find(({ sid }) => sid === ownerOf(file));
   if (line?.clientAddress !== undefined) return line.clientPort;
+  if (line?.secureClientAddress !== undefined && !file.lines.has('clientPort')) return line.clientPort;
   const written = file.lines.get('clientPort') ?? file.lines.get('secureClientPort');
   return written && Number(written.value);
 }
+
+/** The TLS port of a server, from its line or else from the two keys (QuorumPeerConfig.setupSecureClientPort). */
+export function tlsSocketOf(
+  { lines }: OwnFile,
+  server: ServerSpec | undefined,
+): { readonly host: string | undefined; readonly port: number } | undefined {
+  const inLine = server?.secureClientAddress;
+  if (inLine !== undefined) return { host: hostIn(inLine), port: Number(inLine.split(':').at(-1)) };
+  const port = Number(lines.get('secureClientPort')?.value);
+  return port > 0 ? { host: lines.get('secureClientPortAddress')?.value, port } : undefined;
+}
+
+/** Whether the file gives some server a TLS port for clients. */
+export const hasClientTls = (file: OwnFile): boolean =>
+  file.config.servers.some((server) => tlsSocketOf(file, server) !== undefined);
 
 /**
  * Narrows down to which server each file belongs. A file may show that by its client port, or by 0.0.0.0 in one server
@@ -111,7 +127,7 @@ export function membersOf(file: OwnFile, files: OwnFiles): ReadonlyMap<string, s
     const { sid, host } = server;
     const isOwn = isLocal(host) && file.owners.some((owner) => shareMachine(owner, sid, files));
     const name = (isOwn ? hostOf(sid, files) : undefined) ?? host;
-    return { ...server, host: addressOf(name), clientAddress: undefined };
+    return { ...server, host: addressOf(name), clientAddress: undefined, secureClientAddress: undefined };
   });
   const lines = configText({ ...file.config, servers })
     .split('\n')

@@ -1,9 +1,10 @@
 /** Finds a port that one server opens twice. These are warnings, because a simulated server runs with such a file. */
 import type { ServerSpec } from '../../../protocol/config.ts';
+import { hasFeature } from '../../../protocol/release/features.ts';
 import { compareVersions } from '../../../protocol/release/versions.ts';
 import { type Problem, toProblem } from '../../io/problem.ts';
 import { overlap, type Socket } from './conflicts.ts';
-import { type OwnFile, placeOf, propertyOf } from './own-file.ts';
+import { type OwnFile, placeOf, propertyOf, tlsSocketOf } from './own-file.ts';
 
 interface OwnSocket extends Socket {
   /** The key of the zoo.cfg line that sets the port. */
@@ -12,6 +13,7 @@ interface OwnSocket extends Socket {
 
 const ADMIN = 'the port of the AdminServer';
 const IN_LINE = 'the client port in its server line';
+const SECURE = 'secureClientPort';
 const QUORUM = 'its quorum port';
 
 /** If it is unknown to which server the file belongs, ports are reported only if each candidate has a collision. */
@@ -53,7 +55,12 @@ function socketsOf(file: OwnFile, owner: ServerSpec): readonly OwnSocket[] {
     owner.clientAddress === undefined
       ? setting('clientPort', valueOf('clientPortAddress'))
       : { key, name: IN_LINE, port: owner.clientPort, host: owner.clientAddress.replace(/:\d+$/, '') },
-    setting('secureClientPort', valueOf('secureClientPortAddress')),
+    {
+      ...(owner.secureClientAddress === undefined
+        ? { key: SECURE, name: SECURE }
+        : { key, name: 'the TLS port in its server line' }),
+      ...(tlsSocketOf(file, owner) ?? { host: undefined, port: 0 }),
+    },
     {
       key: 'admin.serverPort',
       name: ADMIN,
@@ -64,11 +71,15 @@ function socketsOf(file: OwnFile, owner: ServerSpec): readonly OwnSocket[] {
   ];
 }
 
-/** The port of the AdminServer, or 0 if there is none (AdminServerFactory, JettyAdminServer). */
+/** Whether admin.enableServer starts the AdminServer (AdminServerFactory). Since 3.10.0, it's off by default. */
+export const enablesAdminServer = (version: string, value: string | undefined): boolean =>
+  hasFeature(version, 'adminServerIsOptIn') ? value?.toLowerCase() === 'true' : value !== 'false';
+
+/** The port of the AdminServer, or 0 if there is none (JettyAdminServer). */
 export const adminPort = (file: OwnFile): number =>
-  !hasAdminServer(file) || propertyOf(file, 'admin.enableServer') === 'false'
-    ? 0
-    : Number(propertyOf(file, 'admin.serverPort') ?? 8080);
+  hasAdminServer(file) && enablesAdminServer(file.version, propertyOf(file, 'admin.enableServer'))
+    ? Number(propertyOf(file, 'admin.serverPort') ?? 8080)
+    : 0;
 
 export const hasAdminServer = ({ version }: OwnFile): boolean => compareVersions(version, '3.5.0') >= 0;
 
@@ -80,10 +91,10 @@ function collision(file: OwnFile, first: OwnSocket, later: OwnSocket): Problem {
   if (later.name === ADMIN && file.isDistributed)
     return toProblem(at, `${twice}, so it runs without the AdminServer`, 'another admin.serverPort');
   const fails = `${twice}, and fails with "Address already in use"`;
-  // QuorumPeerConfig.setupClientPort takes the server line's port as one without TLS. Only master has a fix.
-  const problem =
-    first.name === IN_LINE && later.name === 'secureClientPort'
-      ? toProblem(at, fails, 'server lines without the part after `;`, which is always a port without TLS')
-      : toProblem(at, fails, '');
+  // QuorumPeerConfig.setupClientPort takes the first port in a server line as one without TLS.
+  const instead = hasFeature(file.version, 'tlsPortsInLines')
+    ? `\`;;${later.port}\` in the server lines, because the port after the first \`;\` has no TLS`
+    : 'server lines without the part after `;`, which is always a port without TLS';
+  const problem = toProblem(at, fails, first.name === IN_LINE && later.name === SECURE ? instead : '');
   return { ...problem, cause: 'sharedPort' };
 }

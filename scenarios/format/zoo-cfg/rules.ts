@@ -30,7 +30,7 @@ export function rulesOf(version = DEFAULT_VERSION): Rules {
   };
 }
 
-/** The keys that were added to QuorumPeerConfig after 3.4, by the first release that has them. */
+/** The keys that were added after 3.4, by the first release that has them. */
 const NEWER_KEYS: readonly (readonly [string, RegExp])[] = [
   ['3.5.0', /^(dynamicConfigFile|standaloneEnabled|localSessions(Upgrading)?Enabled)$/],
   ['3.5.1', /^secureClientPort(Address)?$/],
@@ -40,6 +40,7 @@ const NEWER_KEYS: readonly (readonly [string, RegExp])[] = [
     /^(clientPortListenBacklog|connectToLearnerMasterLimit|observerMasterPort|multiAddress\..+|metricsProvider\..+)$/,
   ],
   ['3.8.0', /^oraclePath$/],
+  ['3.10.0', /^ssl\.(quorum\.)?(client\.keyStore|server\.trustStore)\./],
 ];
 
 /** The release that this key needs, if it is newer than the one that reads the file. */

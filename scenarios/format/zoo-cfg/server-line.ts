@@ -1,6 +1,7 @@
 import { sid as toSid } from '../../../protocol/ids.ts';
 import type { ServerSpec } from '../../../protocol/config.ts';
 import type { LearnerType } from '../../../protocol/packets.ts';
+import { FEATURES, hasFeature } from '../../../protocol/release/features.ts';
 import { nearestWord } from '../../../sim/kernel/nearest-word.ts';
 import { javaTrim, mistakeIn, numberError, parseJavaInt, parseJavaLong, parsePort } from './java-text.ts';
 import type { ProblemList, Position } from './problem.ts';
@@ -10,7 +11,7 @@ import type { Rules } from './rules.ts';
 /**
  * `server.N=host:quorumPort:electionPort[:role][;[clientHost:]clientPort]` (QuorumPeer.QuorumServer). Nothing is
  * trimmed, so a blank at the end of the line makes the last number invalid. Since 3.6.0 there may be several addresses,
- * joined by `|`.
+ * joined by `|`. Since 3.10.0 a TLS address may follow, as in `;2181;2281` or `;;2281`.
  *
  * Until 3.4 the blank does no harm, there is no client address, and a single server needs no election port
  * (QuorumPeerConfig.parseProperties).
@@ -21,8 +22,15 @@ export interface ServerLine extends Addresses {
   readonly clientPort: number | undefined;
   /** If undefined, the server listens on all addresses of the machine. */
   readonly clientHost: string | undefined;
+  /** The TLS address at the end of the line. Without a host, it's on all addresses of the machine. */
+  readonly secure: ClientAddress | undefined;
   readonly hasSeveralAddresses: boolean;
   readonly position: Position;
+}
+
+export interface ClientAddress {
+  readonly host?: string | undefined;
+  readonly port: number;
 }
 
 interface Addresses extends Pick<ServerSpec, 'quorumPort' | 'electionPort' | 'learnerType'> {
@@ -81,13 +89,16 @@ class ServerLineReader {
     const sid = this.#readId();
     const whole = { text: this.#value, offset: 0 };
     const [server, client, ...more] = dynamicFiles ? pieces(whole, ';') : [whole];
-    const { host: clientHost, port: clientPort } = client === undefined ? {} : this.#readClient(client);
+    // Before 3.10.0, the client address is read only if it's the last part.
+    const isAbsent = client === undefined || (this.#takesTlsPort ? client.text === '' : more.length > 0);
+    const { host: clientHost, port: clientPort } = isAbsent ? {} : this.#readClient(client, 'client');
+    const secure = this.#takesTlsPort ? this.#readSecure(more) : undefined;
     if (server === undefined)
       this.#refuse(0, 'ArrayIndexOutOfBoundsException: Index 0 out of bounds for length 0', this.#unreadable);
     const [address = server, ...others] = severalAddresses ? pieces(server, '|') : [server];
     const [second] = others;
     if (second !== undefined) this.#skipOthers(second, sid, mayHaveSeveral);
-    if (more.length > 0) this.#refuseForm();
+    if (more.length > 0 && !this.#takesTlsPort) this.#refuseForm();
     const first = this.#readAddresses(address);
     for (const other of others) this.#readAddresses(other);
     return {
@@ -96,6 +107,7 @@ class ServerLineReader {
       hasSeveralAddresses: second !== undefined,
       clientPort,
       clientHost,
+      secure,
       position: this.#property.keyAt,
     };
   }
@@ -125,13 +137,28 @@ class ServerLineReader {
     );
   }
 
+  get #takesTlsPort(): boolean {
+    return hasFeature(this.#rules.version, 'tlsPortsInLines');
+  }
+
+  /** Reads what follows the second `;`. If a third one follows, ZooKeeper silently ignores all of it. */
+  #readSecure([secure, extra]: readonly Piece[]): ClientAddress | undefined {
+    if (secure === undefined) return undefined;
+    if (extra === undefined) return this.#readClient(secure, 'TLS');
+    const message = `\`${this.#property.key}\` has more than two \`;\`, so ZooKeeper ignores all after the second`;
+    this.#problemList.warning(positionIn(this.#property, secure.offset), message, '`;2181;2281` or `;;2281`');
+    return undefined;
+  }
+
   /** `[host:]port`. */
-  #readClient(piece: Piece): { readonly host?: string; readonly port: number } {
+  #readClient(piece: Piece, kind: 'client' | 'TLS'): ClientAddress {
     const parts = hostAndPorts(piece);
     const port = parts.at(-1);
     if (parts.length > 2 || port === undefined)
-      this.#refuseForm(piece.offset, `can't read the client address \`${piece.text}\``);
-    const number = this.#readPort(port, 'client port', 'null');
+      this.#refuseForm(piece.offset, `can't read the ${kind} address \`${piece.text}\``);
+    // Before 3.10.0, ZooKeeper's message has a host name that isn't set yet.
+    const named = this.#takesTlsPort ? (parts.at(-2)?.text ?? '0.0.0.0') : 'null';
+    const number = this.#readPort(port, `${kind} port`, named);
     return parts.length === 2 ? { host: parts[0]?.text ?? '', port: number } : { port: number };
   }
 
@@ -205,17 +232,24 @@ class ServerLineReader {
     return value === '' ? `\`${key}\` is empty` : `can't read \`${key}=${value}\``;
   }
 
-  #refuse(offset: number, error: string, message: string, expected = FORM, suggestion?: string): never {
-    const isTooNew = !this.#rules.dynamicFiles && this.#value.includes(';');
-    const cause = isTooNew
+  /** Names the release that the line needs, if this one refuses a part that later ones know. */
+  get #newerSyntax(): string | undefined {
+    if (!this.#takesTlsPort && /^[^;]*;[^;]*;([^;]*:)?\d+$/.test(this.#value))
+      return `a TLS port after a second \`;\` needs ZooKeeper ${FEATURES.tlsPortsInLines}`;
+    return !this.#rules.dynamicFiles && this.#value.includes(';')
       ? 'a client address after `;` needs ZooKeeper 3.5.0'
-      : mistakeIn(this.#value.replaceAll(';', ''));
+      : undefined;
+  }
+
+  #refuse(offset: number, error: string, message: string, expected = FORM, suggestion?: string): never {
+    const tooNew = this.#newerSyntax;
+    const cause = tooNew ?? mistakeIn(this.#value.replaceAll(';', ''));
     const text = cause === undefined ? message : `${message}: ${cause}`;
     const position = positionIn(this.#property, offset);
     const { nth } = this.#property;
     const refusal = { step: this.#step, nth, error };
     const problem = this.#problemList.refuse(refusal, position, text, expected, suggestion);
-    if (!isTooNew) this.#problemList.blame(this.#value, problem);
+    if (tooNew === undefined) this.#problemList.blame(this.#value, problem);
     throw new Refused();
   }
 
@@ -223,7 +257,10 @@ class ServerLineReader {
     const form = this.#rules.severalAddresses
       ? 'where server_config is the pipe separated list of host:port:port or host:port:port:type'
       : 'where server_config is host:port:port or host:port:port:type';
-    const error = `${this.#value} does not have the form server_config or server_config;client_config ${form} and client_config is port or host:port`;
+    const clients = this.#takesTlsPort
+      ? "host:clientPort;host:secureClientPort or clientPort or host:clientPort or ';secureClientPort' or ';host:secureClientPort'"
+      : 'port or host:port';
+    const error = `${this.#value} does not have the form server_config or server_config;client_config ${form} and client_config is ${clients}`;
     return this.#refuse(offset, error, message, FORM, suggestion);
   }
 

@@ -1,3 +1,4 @@
+import { hasFeature } from '../../../protocol/release/features.ts';
 import { nearestWord } from '../../../sim/kernel/nearest-word.ts';
 import { javaTrim, mistakeIn, numberError, parseJavaInt, parseJavaLong, quotedKey } from './java-text.ts';
 import { type ProblemList, FILE_START, type Position, type ConfigRefusal } from './problem.ts';
@@ -149,7 +150,8 @@ export class Settings {
   }
 
   #withCause(key: string, message: string): string {
-    const cause = mistakeIn(this.text(key) ?? '');
+    const takesUnits = key === 'autopurge.purgeInterval' && hasFeature(this.rules.version, 'purgeUnits');
+    const cause = mistakeIn(this.text(key) ?? '', takesUnits);
     return cause === undefined ? message : `${message}: ${cause}`;
   }
 

@@ -2,7 +2,7 @@ import { delimitedHost, type ServerSpec } from '../../../protocol/config.ts';
 import { sid } from '../../../protocol/ids.ts';
 import { addressOf } from './addresses.ts';
 import { type ProblemList, FILE_START } from './problem.ts';
-import type { ServerLine } from './server-line.ts';
+import type { ClientAddress, ServerLine } from './server-line.ts';
 import type { Settings } from './settings.ts';
 
 const SINGLE = { sid: sid(1), host: 'localhost', quorumPort: 2888, electionPort: 3888 } as const;
@@ -24,14 +24,18 @@ export function toServers(
     return [{ ...SINGLE, clientPort, learnerType: 'PARTICIPANT' }];
   }
   const taken = new Map<string, ServerLine>();
-  for (const line of named) checkPorts(hasOwnPorts ? { ...line, clientPort: 0 } : line, taken, problemList);
+  for (const line of named)
+    checkPorts(hasOwnPorts ? { ...line, clientPort: 0, secure: undefined } : line, taken, problemList);
   return named.map((line) => {
     const { host, quorumPort, electionPort, learnerType } = line;
+    // The simulation has no TLS, so a TLS port stands in for a missing plain one.
+    const tlsOnly = settings.has('clientPort') ? undefined : line.secure?.port;
+    const usual = tlsOnly ?? clientPort;
     const isFixed = !hasOwnPorts || line.clientPort === 0;
     const own =
-      (isFixed ? line.clientPort : undefined) ??
-      freePort(line, line.clientPort ?? clientPort, taken, problemList);
-    if (line.clientPort === undefined && own !== clientPort && !hasOtherFiles)
+      (isFixed ? (line.clientPort ?? tlsOnly) : undefined) ??
+      freePort(line, line.clientPort ?? usual, taken, problemList);
+    if (line.clientPort === undefined && own !== usual && !hasOtherFiles)
       problemList.note(
         line.position,
         `server ${line.sid} has its clientPort in its own file; here it is ${own}`,
@@ -43,14 +47,16 @@ export function toServers(
       electionPort,
       clientPort: own,
       learnerType,
-      ...(line.clientPort !== undefined && { clientAddress: clientAddressIn({ ...line, clientPort: own }) }),
+      ...(line.clientPort !== undefined && {
+        clientAddress: addressText({ host: line.clientHost, port: own }),
+      }),
+      ...(line.secure && { secureClientAddress: addressText(line.secure) }),
     };
   });
 }
 
 /** The client address as /zookeeper/config shows it (QuorumServer.toString). */
-const clientAddressIn = ({ clientHost = '0.0.0.0', clientPort = 0 }: ServerLine): string =>
-  `${delimitedHost(clientHost)}:${clientPort}`;
+const addressText = ({ host = '0.0.0.0', port }: ClientAddress): string => `${delimitedHost(host)}:${port}`;
 
 /** Falls back to secureClientPort, which the simulation treats as a plain port, because it has no TLS. */
 const clientPortOf = (settings: Settings): number =>
@@ -59,7 +65,7 @@ const clientPortOf = (settings: Settings): number =>
 /** Two servers cannot listen at the same address. */
 function checkPorts(line: ServerLine, taken: Map<string, ServerLine>, problemList: ProblemList): void {
   const { host, quorumPort, electionPort, clientPort = 0 } = line;
-  for (const port of [quorumPort, electionPort, clientPort]) {
+  for (const port of [quorumPort, electionPort, clientPort, line.secure?.port ?? 0]) {
     const address = `${addressOf(host)}:${port}`;
     const other = port === 0 ? undefined : taken.get(address);
     taken.set(address, line);

@@ -24,6 +24,8 @@ export interface QuorumPeerConfig {
     readonly role: 'participant' | 'observer';
     /** Is set only if the server line has a client port. */
     readonly clientPort?: number;
+    /** Is set only if the server line has a TLS port. */
+    readonly secureClientPort?: number;
   }[];
   /** The `group.` and `weight.` lines of hierarchical quorums, including the default weights. */
   readonly quorums?: readonly string[];
@@ -51,13 +53,14 @@ export function quorumPeerConfig(
     maxSessionTimeout,
     ...Object.fromEntries(ports),
     myid: ownersOf(sorted, settings)[0]?.sid ?? 1,
-    servers: sorted.map(({ sid, host, quorumPort, electionPort, learnerType, clientPort }) => ({
+    servers: sorted.map(({ sid, host, quorumPort, electionPort, learnerType, clientPort, secure }) => ({
       id: sid,
       host,
       quorumPort,
       electionPort,
       role: learnerType === 'OBSERVER' ? ('observer' as const) : ('participant' as const),
       ...(clientPort !== undefined && { clientPort }),
+      ...(secure && { secureClientPort: secure.port }),
     })),
     ...(quorums.length > 0 && { quorums }),
   };

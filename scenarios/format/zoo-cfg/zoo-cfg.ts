@@ -52,7 +52,7 @@ export type ZooCfgResult = {
 
 /** How the servers are started. */
 export interface Launch {
-  /** The version of ZooKeeper; the newest if absent. */
+  /** The version of ZooKeeper; the default one if absent. */
   readonly version?: string | undefined;
   /** Options of the JVM, as `JVMFLAGS` and `SERVER_JVMFLAGS` have them. */
   readonly jvmFlags?: string | undefined;
@@ -100,7 +100,8 @@ export function parseZooCfg(
   const members = readMembers(properties, settings, openDynamicFile, problemList);
   const lines = readServerLines(members, settings);
   checkServers(lines, settings, members.problemList, hasOtherFiles);
-  checkFile(settings, problemList);
+  checkFile(settings, problemList, lines);
+  noteTlsLines(lines, members.problemList);
   const config: EnsembleConfig = {
     ...readServerSettings(settings, isDistributed(lines, settings), given),
     // With an oracle, ZooKeeper counts votes without groups.
@@ -144,6 +145,13 @@ export function parseZooCfg(
     fourLetterWords: rest.fourLetterWords,
   };
   return { ok: true, config, own: ownFile, ...rest };
+}
+
+/** Says once that the TLS ports in the server lines aren't simulated, as `checkKeys` does for secureClientPort. */
+function noteTlsLines(lines: readonly ServerLine[], problemList: ProblemList): void {
+  const first = lines.find(({ secure }) => secure !== undefined);
+  const message = 'the TLS port in a server line has no effect in the simulation: connections have no TLS';
+  if (first !== undefined) problemList.note(first.position, message);
 }
 
 const linesOf = (properties: readonly Property[], file: string) =>

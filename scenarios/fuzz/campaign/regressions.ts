@@ -21,7 +21,7 @@ import { joinTested } from './tested.ts';
 import { untestedIn } from '../../../sim/model/trace/outcome.ts';
 import { UsageError } from '../../io/errors.ts';
 import { DISK } from '../../io/files.ts';
-import { DEFAULT_VERSION } from '../../../protocol/release/versions.ts';
+import { NEWEST } from '../../../protocol/release/versions.ts';
 import { VERSION } from '../../../sim/run/version.ts';
 import { hasStruck, idleInAll, ruleOf } from '../../explain/replay/recording.ts';
 
@@ -192,14 +192,14 @@ async function onNewestRelease(
   // A failure of the repaired model can only have been fixed by another build of Zabsim.
   if (!hasOwnRepairs(plan) || recorded.build === BUILD_ID) return undefined;
   for (const seed of [recorded.seed, ...OTHER_SEEDS].slice(0, seeds)) {
-    const outcome = await run({ ...plan, release: DEFAULT_VERSION }, seed);
+    const outcome = await run({ ...plan, release: NEWEST }, seed);
     if (outcome === undefined) return undefined;
     const broken = outcome.broken.find((one) => one.promise === promise);
     if (broken === undefined || (recorded.rule ?? ruleOf(broken)) !== ruleOf(broken)) continue;
     const { defectsOfNewest } = await import('../../explain/replay/judge-replay.ts');
     const { defects, how } = broken.brokenBy ?? {};
     const repaired = defects
-      ? { release: DEFAULT_VERSION, defects, ...(how && { how }) }
+      ? { release: NEWEST, defects, ...(how && { how }) }
       : await defectsOfNewest({ plan, seed }, recorded, campaign.signal);
     return { file, state: 'repairedByDefault', promise, seed, ...repaired };
   }

@@ -38,3 +38,6 @@ export const USUAL_CPU: CpuPlan = { cores: 4, speed: 1 };
 
 /** Stands for "unlimited" in times and counts. Plans are plain data, which has no Infinity. */
 export const FOR_EVER = Number.MAX_SAFE_INTEGER;
+
+/** How long a JVM remembers the addresses of a name (InetAddressCachePolicy). */
+export const JVM_DNS_CACHE_MS = 30_000;

@@ -4,6 +4,7 @@ import { longestReply } from '../../../protocol/client/libraries/client-library.
 import { keepsAddresses, type NameRules } from '../../../protocol/client/libraries/name-rules.ts';
 import type { Sid } from '../../../protocol/ids.ts';
 import type { BehaviourName } from '../../../protocol/release/behaviours.ts';
+import { hasFeature } from '../../../protocol/release/features.ts';
 import { DEFAULT_RELEASE, type Release, releaseNamed, versionIn } from '../../../protocol/release/release.ts';
 import { UNSIMULATED_DEFECTS } from '../../../protocol/release/unsimulated-defects.ts';
 import { DEFAULT_VERSION, isInRange } from '../../../protocol/release/versions.ts';
@@ -46,6 +47,12 @@ export const releaseOfClient = ({ release }: RunPlan, { library }: ClientPlan): 
 /** When the library of this client resolves host names, and which of the names must resolve. */
 export const nameRulesOf = (plan: RunPlan, client: ClientPlan): NameRules =>
   libraryOf(client).names(releaseOfClient(plan, client));
+
+/** Whether the client is behind a headless service, and keeps dialling the first address that its JVM has cached. */
+export const dialsFirstAddress = (plan: RunPlan, client: ClientPlan): boolean =>
+  client.service === 'headless' &&
+  libraryOf(client).isJava === true &&
+  hasFeature(versionOf(client.library?.release ?? plan.release), 'dialsFirstAddress');
 
 /** Whether the client's library may keep an outdated IP address, or permanently drop a server from its list. */
 export const mayBeStranded = (plan: RunPlan, client: ClientPlan): boolean =>

@@ -1,6 +1,7 @@
 import { isEnough, keepsAddresses, type NameRules } from '../../../protocol/client/libraries/name-rules.ts';
 import type { RandomSource, ResolvedAddress } from '../../../protocol/host.ts';
 import type { ConnectionId } from '../../../protocol/ids.ts';
+import { fromMs, type Micros } from '../../kernel/time.ts';
 import type { Endpoint } from '../network/machine.ts';
 import type { Network } from '../network/network.ts';
 import type { ServiceKind } from '../../model/plan/client-plan.ts';
@@ -15,6 +16,8 @@ export interface Service {
   readonly isReady: (server: string) => boolean;
   /** Chooses among the servers. */
   readonly random: RandomSource;
+  /** For a client that always dials the first address of a name: how long its JVM caches that list, in ms. */
+  readonly keepsOrderMs?: number | undefined;
 }
 
 interface ClientNamesInit {
@@ -23,6 +26,7 @@ interface ClientNamesInit {
   readonly process: Endpoint;
   readonly rules: NameRules;
   readonly service: Service | undefined;
+  readonly now: () => Micros;
 }
 
 /** Where the names in the connect string of one client process lead. */
@@ -30,9 +34,16 @@ export class ClientNames {
   readonly #init: ClientNamesInit;
   /** How an older release of the library would have failed, if a lookup has resolved too few names for that release. */
   olderFailure: string | undefined = undefined;
+  /** The server that comes first in the service's addresses, as long as the JVM has them in its cache. */
+  #first: { readonly address: string; readonly until: number } | undefined = undefined;
 
   constructor(init: ClientNamesInit) {
     this.#init = init;
+  }
+
+  /** A new process has an empty DNS cache. */
+  forget(): void {
+    this.#first = undefined;
   }
 
   /** The connect string for these servers: the service's address if they are all of its servers, or else their own. */
@@ -81,13 +92,29 @@ export class ClientNames {
     return this.#init.service && this.#init.network.socketOf(slot, connection)?.address;
   }
 
-  /** Picks a server: StaticHostProvider.resolve takes any address of a name, and kube-proxy any ready server. */
+  /**
+   * Picks a server: StaticHostProvider.resolve takes any address of a name, and kube-proxy any ready server. Since
+   * 3.10.0, HostConnectionManager.resolve takes the first address. We assume that DNS shuffles each answer, so that
+   * client gets another server only when its JVM's cache has expired.
+   */
   #choose(name: string): { readonly address: string; readonly ip?: ResolvedAddress['ip'] } {
-    const { service } = this.#init;
+    const { service, now } = this.#init;
     const choices =
       name === service?.address && service.kind === 'balanced'
         ? service.servers.filter(service.isReady).map((address) => ({ address }))
         : this.#addressesOf(name);
-    return choices[choices.length > 1 ? (service?.random.int(choices.length) ?? 0) : 0] ?? { address: name };
+    const first = this.#first;
+    const kept =
+      name === service?.address &&
+      first &&
+      now() < first.until &&
+      choices.find(({ address }) => address === first.address);
+    if (kept) return kept;
+    const chosen = choices[choices.length > 1 ? (service?.random.int(choices.length) ?? 0) : 0] ?? {
+      address: name,
+    };
+    if (service?.keepsOrderMs !== undefined && name === service.address && chosen.address !== name)
+      this.#first = { address: chosen.address, until: now() + fromMs(service.keepsOrderMs) };
+    return chosen;
   }
 }

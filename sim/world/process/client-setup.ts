@@ -38,5 +38,11 @@ export function namesOf(
 ): ClientNames | undefined {
   const { network } = context;
   if (plan.external === true || (network.dns ?? service) === undefined) return undefined;
-  return new ClientNames({ network, process, rules: libraryOf(plan).names(release), service });
+  return new ClientNames({
+    network,
+    process,
+    rules: libraryOf(plan).names(release),
+    service,
+    now: () => context.queue.now,
+  });
 }

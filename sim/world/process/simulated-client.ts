@@ -342,6 +342,7 @@ export class SimulatedClient extends SimulatedProcess implements CodeHost {
     this.#booting = undefined;
     this.#incarnation++;
     this.#isRunning = true;
+    this.names?.forget();
     this.context.network.up(this);
     this.record({ type: 'started', incarnation: this.#incarnation });
     this.client = this.#nextHandle();
@@ -386,6 +387,7 @@ export class SimulatedClient extends SimulatedProcess implements CodeHost {
       ownJuteMaxBuffer: plan.juteMaxBuffer,
       setWatchesLength,
       release,
+      hasChroot: plan.chroot !== undefined,
       library: plan.external === true ? npmZookeeper : libraryOf(plan),
     });
   }

@@ -83,7 +83,7 @@ describe('the release of a run', () => {
   });
 });
 
-describe('a defect of the newest release', () => {
+describe('a defect of the default release', () => {
   it.each([
     'run hung.yaml --seed 1 --no-causes',
     'run quiet.yaml --config zoo.cfg --seed 1 --no-causes',

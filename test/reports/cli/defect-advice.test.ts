@@ -96,7 +96,7 @@ describe('the advice to upgrade', () => {
 
   it('is not given if the newest release has the defect', async () => {
     expect(await nextOf('run a.yaml --seed 1 --release 3.6.3', scenarioOf('ZOOKEEPER-1653'))).toMatch(
-      /^Once it has struck.* No upgrade helps: 3.9.7 still has ZOOKEEPER-1653.$/,
+      /^Once it has struck.* No upgrade helps: 3.10.0 still has ZOOKEEPER-1653.$/,
     );
   });
 

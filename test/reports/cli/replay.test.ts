@@ -185,7 +185,7 @@ expect: [{ server: zk1, state: FOLLOWING, at: 9s }]
 `;
   const disk = { 'restart.yaml': RESTART };
   const FUZZ = 'fuzz restart.yaml --runs 1 --seed 1 --jobs 1 --release repaired';
-  const NAMED = /The newest\s+release,\s+3\.9\.\d+,\s+still\s+has\s+this\s+failure\.[^]*ZABSIM-51/;
+  const NAMED = /The newest\s+release,\s+3\.10\.\d+,\s+still\s+has\s+this\s+failure\.[^]*ZABSIM-51/;
 
   it('is not called fixed by `replay`, which names the release and the defect', async () => {
     const { words } = repeatIn((await zabsim('run restart.yaml --seed 1 --release 3.9.7', disk)).stdout);
@@ -206,7 +206,7 @@ expect: [{ server: zk1, state: FOLLOWING, at: 9s }]
       true,
     ]);
     expect(JSON.parse((await zabsim(`${FUZZ} --json`, saved)).stdout)).toMatchObject({
-      remembered: [{ state: 'repairedByDefault', release: '3.9.7', defects: ['ZABSIM-51'] }],
+      remembered: [{ state: 'repairedByDefault', release: '3.10.0', defects: ['ZABSIM-51'] }],
     });
   });
 });

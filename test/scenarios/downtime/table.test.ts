@@ -184,7 +184,7 @@ describe('a sick disk in `zabsim downtime`', () => {
   const textOf = ({ setup }: LoadedSetup, row: Row): string =>
     downtimeText({ file: 'zoo.cfg', setup, seeds: SEEDS, rows: [row] }).replace(/\s+/g, ' ');
 
-  it('ends the service of the newest release at an election, and the report names the defect and the way out, but no setting', async () => {
+  it('ends the service of the default release at an election, and the report names the defect and the way out, but no setting', async () => {
     const loaded = three(['initLimit=3', 'syncLimit=2']);
     const row = await rowOf(loaded, 'election-disk-hung');
     expect(textOf(loaded, row)).toMatch(

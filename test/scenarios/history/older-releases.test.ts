@@ -22,7 +22,7 @@ describe('the repairs of the default', () => {
     'crash: all, restartAfter: 2s',
     'pause: leader, for: 15s',
     'isolate: leader, for: 15s',
-  ])('change no outage and no latency of the newest release, even on slow disks: %s', (fault) => {
+  ])('change no outage and no latency of the default release, even on slow disks: %s', (fault) => {
     const loaded = loadText(
       'slow-disks.yaml',
       `name: slow-disks

@@ -46,7 +46,7 @@ describe('the search for an upgrade', () => {
     ['cannot judge the promise', { promises: [{ ...BROKEN, unknown: 'too much load' }] }],
   ])('trusts no release on which the run %s', (_, run) => {
     const { upgrades } = search('release: 3.8.0', OF_EMPTY_LOG, () => run);
-    expect(upgrades?.map(({ outcome }) => outcome)).toEqual(['undecided', 'undecided']);
+    expect(upgrades?.map(({ outcome }) => outcome)).toEqual(['undecided', 'undecided', 'undecided']);
   });
 
   it('keeps a rolling upgrade, and replaces only the release that has the defect', () => {

@@ -78,7 +78,7 @@ describe('three simulated servers answer like a real ensemble of three', () => {
 
 /**
  * Sends the requests of a recording through the client library, for the checkers. The library sends setWatches on its
- * own. Session k uses server k. The servers have the newest release, since the recorded one breaks promises.
+ * own. Session k uses server k. The servers have the default release, since the recorded one breaks promises.
  */
 function brokenPromises(
   transcript: Transcript,

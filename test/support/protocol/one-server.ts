@@ -21,6 +21,7 @@ import type { Reply } from '../../../protocol/processors/final/reply.ts';
 import { Request, type SessionOwner } from '../../../protocol/processors/request.ts';
 import { DEFAULT_RELEASE, type Release } from '../../../protocol/release/release.ts';
 import { LeaderSessionTracker } from '../../../protocol/server/leader-session-tracker.ts';
+import { DEFAULT_VERSION } from '../../../protocol/release/versions.ts';
 import { Timers } from '../../../protocol/timers.ts';
 import { makeZxid, nextZxid, NO_TXNS, type Zxid } from '../../../protocol/zxid.ts';
 import { ensembleOf } from '../sim/plans.ts';
@@ -53,6 +54,7 @@ export class OneServer {
       timers: new Timers(host),
       config,
       release,
+      version: DEFAULT_VERSION,
       database: this.database,
     };
     this.sessions = new LeaderSessionTracker(context, () => undefined);

@@ -27,7 +27,7 @@ const CLAIMS = CATALOGUE.flatMap((record) =>
 describe('the claims of a defect', () => {
   it('are about both sides of each boundary, and the newest release of each line', () => {
     expect(claimedReleases(named('4925')).join(' ')).toMatch(
-      /^3.4.14 3.5.10 3.6.4 3.7.2 3.8.\d+ 3.9.2 3.9.3 3.9.4 3.9.\d+$/,
+      /^3.4.14 3.5.10 3.6.4 3.7.2 3.8.\d+ 3.9.2 3.9.3 3.9.4 3.9.\d+ 3.10.\d+$/,
     );
     expect(claimedReleases(named('ZABSIM-3'))).toContain('3.9.3');
     expect(claimedReleases(named('1419'))).toEqual([]);

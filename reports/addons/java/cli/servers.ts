@@ -155,7 +155,7 @@ export function releaseNote({ scenario, plan }: RunRequest, servers: RealServers
       ? ''
       : `${printable(`note: ${withShortTokens(scenario)} names the release ${named}, but runs as ${real}, which the real servers have`)}\n`;
   const ofRestarts = otherReleasesIn(plan).map((name) => note(name, releases[jarFor(name, releases)]));
-  // A scenario that names no version has the newest one, or else the repaired model.
+  // A scenario that names no version has the default one, or else the repaired model.
   const named = [DEFAULT_VERSION, undefined].includes(versionIn(plan.release)) ? undefined : plan.release;
   return [note(named, servers.release), ...ofRestarts].join('');
 }

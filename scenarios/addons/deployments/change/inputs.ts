@@ -76,7 +76,7 @@ const NO_RELEASE = 'the tag of this image tells no release';
 
 /**
  * Finds what keeps Zabsim from knowing the settings. Releases read a zoo.cfg differently, so the release must be known
- * if the user has stated the zoo.cfg, or if the newest release refuses it: an older one might accept it.
+ * if the user has stated the zoo.cfg, or if the default release refuses it: another one might accept it.
  */
 function whatIsUntold(attempt: Attempt): readonly Problem[] {
   const { declined = [] } = attempt.deployment ?? {};

@@ -1,131 +1,27 @@
-/** The catalogue of what a change does beside the runs, such as the other defaults and formats of a release. */
-import type { BehaviourName } from '../../../../protocol/release/behaviours.ts';
-import { fixedIn, versionIn, versionsWith, releaseOf } from '../../../../protocol/release/release.ts';
-import { compareVersions, lineOf } from '../../../../protocol/release/versions.ts';
+/** What a change does that its runs don't show, such as refused four-letter words or shorter timeouts. */
+import { hasFeature } from '../../../../protocol/release/features.ts';
+import { fixedIn, versionIn, versionsWith } from '../../../../protocol/release/release.ts';
 import type { EnsembleConfig } from '../../../../protocol/config.ts';
 import { definitionOf, type SettingName, zooCfgKey } from '../../../../protocol/settings.ts';
 import { duration, listed } from '../../../../sim/kernel/numbers.ts';
 import { PROBE_KINDS } from '../../../../sim/model/catalogues/health-probes.ts';
 import type { Pod } from '../read/container.ts';
 import { defectsShownBy } from '../../../format/zoo-cfg/known-defects.ts';
-import { type OwnFile, placeOf, propertyOf } from '../../../format/zoo-cfg/own-file.ts';
-import { adminPort, hasAdminServer } from '../../../format/zoo-cfg/own-ports.ts';
+import { type OwnFile, placeOf } from '../../../format/zoo-cfg/own-file.ts';
+import { adminPort } from '../../../format/zoo-cfg/own-ports.ts';
 import { type Problem, toProblem } from '../../../io/problem.ts';
 import { type Change, filePairs, imageOf, onlyIn, serversOf, type Version } from './change.ts';
 import { leftOutKeys } from './differences/lines.ts';
-import { ADMIN_PORT_QUESTION, inContainers, platformEffects } from './platform/effects.ts';
-
-export interface SideEffect {
-  /** Whole sentences: what changes, and what keeps the old behaviour. */
-  readonly text: string;
-  /** What the files cannot tell, if something stops working. The change is then not called safe. */
-  readonly question?: string | undefined;
-  /** It does not hold for Kafka's distribution of ZooKeeper. */
-  readonly isOfApacheJars?: true;
-}
-
-interface Difference extends SideEffect {
-  /** Whether a release is on the newer side of the difference. */
-  readonly isNewer: (file: OwnFile) => boolean;
-  readonly on: 'upgrade' | 'downgrade';
-  readonly when?: (old: OwnFile, next: OwnFile) => boolean;
-}
-
-const lacks = (file: OwnFile, key: string): boolean => propertyOf(file, key) === undefined;
-
-/** The catalogue of releases has the boundary of what is simulated. Only other differences name a version. */
-const without = (behaviour: BehaviourName) => (file: OwnFile) => !releaseOf(file.version)[behaviour];
-const since = (first: string) => (file: OwnFile) => compareVersions(file.version, first) >= 0;
-
-const DIFFERENCES: readonly Difference[] = [
-  {
-    // ZooKeeperServerMain.runFromConfig and QuorumPeer.start.
-    isNewer: hasAdminServer,
-    on: 'upgrade',
-    when: (_, next) => adminPort(next) > 0 && lacks(next, 'admin.serverPort'),
-    text: 'The AdminServer opens port 8080. If another program has it, a standalone server exits, and a member runs without the AdminServer. admin.enableServer=false keeps it closed, and admin.serverPort moves it.',
-    question: ADMIN_PORT_QUESTION,
-  },
-  {
-    // PrepRequestProcessor.pRequest2Txn.
-    isNewer: since('3.5.3'),
-    on: 'upgrade',
-    when: (old, next) =>
-      lineOf(old.version) === '3.5' && next.isDistributed && !next.lines.has('reconfigEnabled'),
-    text: '`reconfig` is refused. It needs reconfigEnabled=true, and a user who may write /zookeeper/config.',
-    question: 'whether anything calls `reconfig`',
-  },
-  {
-    // EphemeralType.get.
-    isNewer: since('3.5.4'),
-    on: 'upgrade',
-    when: (old, next) => old.version === '3.5.3' && lacks(next, 'emulate353TTLNodes'),
-    text: 'The TTL znodes of 3.5.3 need extendedTypesEnabled=true and emulate353TTLNodes=true.',
-    question: 'whether there are TTL znodes',
-  },
-  {
-    // ZKClientConfig.CLIENT_MAX_PACKET_LENGTH_DEFAULT.
-    isNewer: without('clientsAcceptLongReplies'),
-    on: 'upgrade',
-    text: 'Java clients that are upgraded too, such as zkCli.sh, accept replies of 1 MB instead of 4 MB. -Djute.maxbuffer=4194304 on the client keeps the old limit.',
-  },
-  {
-    isNewer: since('3.8.0'),
-    on: 'upgrade',
-    isOfApacheJars: true,
-    text: "Apache's distribution logs with Logback, and ignores log4j.properties. Move its settings to logback.xml.",
-  },
-  {
-    // FinalRequestProcessor.processRequest.
-    isNewer: without('existsIgnoresAcl'),
-    on: 'upgrade',
-    when: (_, next) => propertyOf(next, 'skipACL') !== 'yes',
-    text: '`exists` fails with NOAUTH unless the ACL of the znode lets the client read it.',
-  },
-  {
-    // X509Util.createTrustManager.
-    isNewer: since('3.9.0'),
-    on: 'upgrade',
-    when: (_, next) =>
-      (next.lines.has('secureClientPort') || propertyOf(next, 'sslQuorum') === 'true') &&
-      lacks(next, 'fips-mode'),
-    text: "FIPS mode is on, so Java's trust manager checks certificates instead of ZooKeeper's. fips-mode=false keeps the old check of host names.",
-    question: 'whether the certificates pass in FIPS mode',
-  },
-  {
-    // ZKDatabase.addCommittedProposal.
-    isNewer: without('replayCrossesHoles'),
-    on: 'upgrade',
-    text: 'A server whose txn log has an old gap exits with "Committed proposal cached out of order". Upgrade the next server only when the last one serves.',
-  },
-  {
-    // SerializeUtils.deserializeTxn.
-    isNewer: without('reconfigIsUnknown'),
-    on: 'downgrade',
-    text: 'A server cannot read the txns of create2, containers, TTL znodes and `reconfig`: with one in the log that it replays, it exits with "Unsupported Txn". No setting helps, so try the old release on a copy of the data.',
-    question: 'whether the logs and the clients have operations of 3.5',
-  },
-  {
-    // SnapStream.
-    isNewer: since('3.6.0'),
-    on: 'downgrade',
-    when: (old) => Boolean(propertyOf(old, 'snapshot.compression.method')),
-    text: 'A server cannot read compressed snapshots. First remove snapshot.compression.method, and wait until each server has written a new snapshot.',
-    question: 'the start from compressed snapshots',
-  },
-  {
-    isNewer: without('addWatchIsUnknown'),
-    on: 'downgrade',
-    text: 'Clients can no longer add persistent watches.',
-  },
-];
+import { inContainers, platformEffects } from './platform/effects.ts';
+import { lacks, releaseDifferences } from './release-differences.ts';
+import type { SideEffect } from './side-effect.ts';
 
 export function sideEffectsOf(change: Change): readonly SideEffect[] {
   const { before, after } = change;
   const areKnown = [before, after].every(({ release }) => versionIn(release) !== undefined);
   const finders = [
     ...(areKnown || before.release === after.release ? [refusedWords, lostAdminServer] : []),
-    ...(areKnown ? [ignoredKeys, differences, trustedLogs] : []),
+    ...(areKnown ? [ignoredKeys, releaseDifferences, trustedLogs] : []),
   ];
   return [
     ...platformEffects(change),
@@ -147,13 +43,6 @@ export function sideEffectsOf(change: Change): readonly SideEffect[] {
   ];
 }
 
-function differences(old: OwnFile, next: OwnFile): readonly SideEffect[] {
-  return DIFFERENCES.filter(({ isNewer, on, when }) => {
-    const [older, newer] = on === 'upgrade' ? [old, next] : [next, old];
-    return !isNewer(older) && isNewer(newer) && (when?.(old, next) ?? true);
-  });
-}
-
 /** Whoever writes a new whitelist has chosen its words, so that leaves no question. */
 function refusedWords(old: OwnFile, next: OwnFile): readonly SideEffect[] {
   const key = '4lw.commands.whitelist';
@@ -171,10 +60,14 @@ function refusedWords(old: OwnFile, next: OwnFile): readonly SideEffect[] {
   ];
 }
 
-const lostAdminServer = (old: OwnFile, next: OwnFile): readonly SideEffect[] =>
-  adminPort(old) > 0 && adminPort(next) === 0
-    ? [{ text: 'There is no AdminServer any more. Monitoring needs the four-letter words instead.' }]
-    : [];
+function lostAdminServer(old: OwnFile, next: OwnFile): readonly SideEffect[] {
+  if (adminPort(old) === 0 || adminPort(next) > 0) return [];
+  const text =
+    hasFeature(next.version, 'adminServerIsOptIn') && lacks(next, 'admin.enableServer')
+      ? `The AdminServer no longer starts by default, so monitoring and probes that use port ${adminPort(old)} stop working. admin.enableServer=true keeps it.`
+      : 'There is no AdminServer any more. Monitoring needs the four-letter words instead.';
+  return [{ text }];
+}
 
 /** With another release, these keys are among what is not rehearsed. */
 function leftOut(change: Change): readonly SideEffect[] {
@@ -273,7 +166,7 @@ const largeSteps = ({ before, after }: Change): readonly SideEffect[] =>
     };
   });
 
-/** The known defects whose conditions only the new file shows. One with a cause keeps a server from serving. */
+/** The known defects whose conditions only the new file shows. One with a cause does harm without any fault. */
 export function newDefects({ before, after }: Change): readonly Problem[] {
   const old = defectsShownBy(before.files).flatMap(({ issues }) => issues);
   return defectsShownBy(after.files)

@@ -56,7 +56,7 @@ function misplacedId(server: DeployedServer): readonly Problem[] {
 /** The loopback interface of a container is its own, so a published port or a Service does not lead there. */
 function ownClientsOnly(server: DeployedServer): readonly Problem[] {
   const line = settingOf(server, `server.${idOf(server) ?? 1}`);
-  const inLine = /;(.+):\d+\s*$/.exec(line?.text ?? '')?.[1];
+  const inLine = /^[^;]*;([^;]+):\d+\s*$/.exec(line?.text ?? '')?.[1];
   const address = line && inLine ? { ...line, text: inLine } : settingOf(server, 'clientPortAddress');
   if (!address?.text || !isLoopback(address.text)) return [];
   if (server.container.usesHostNetwork || settingOf(server, 'secureClientPort')) return [];
@@ -139,7 +139,7 @@ function lostFolders(server: DeployedServer, isDocker: boolean): readonly Proble
 
 function noPurge(server: DeployedServer): readonly Problem[] {
   const interval = settingOf(server, 'autopurge.purgeInterval');
-  if (server.declined || Number(interval?.text) > 0) return [];
+  if (server.declined || Number.parseInt(interval?.text ?? '', 10) > 0) return [];
   const at = (interval ?? server.lines[0] ?? server.container.image).at;
   return [risk('noPurge', at, `autopurge.purgeInterval is ${interval?.text ?? 'not set'}`)];
 }

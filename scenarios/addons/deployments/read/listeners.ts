@@ -1,9 +1,11 @@
 /** Works out what a probe meets at each port of a server's container. */
 import { hostIn } from '../../../../protocol/config.ts';
+import { hasFeature } from '../../../../protocol/release/features.ts';
 import { compareVersions, DEFAULT_VERSION } from '../../../../protocol/release/versions.ts';
 import { isLoopback, isWildcard } from '../../../format/zoo-cfg/addresses.ts';
 import { dropsWithoutQuorum } from '../../../format/zoo-cfg/known-defects.ts';
-import { type OwnFile, propertyOf } from '../../../format/zoo-cfg/own-file.ts';
+import { enablesAdminServer } from '../../../format/zoo-cfg/own-ports.ts';
+import { type OwnFile, propertyOf, tlsSocketOf } from '../../../format/zoo-cfg/own-file.ts';
 import type { Container } from './container.ts';
 import { idOf } from './findings.ts';
 import { templateOf } from './objects.ts';
@@ -58,15 +60,16 @@ export const memberOf = (
 /** QuorumPeerConfig.setupClientPort takes the address of the server line, or else those of the two keys. */
 function clientListeners(server: DeployedServer, file: OwnFile): readonly Listener[] {
   const member = memberOf(server, file);
-  const ofKey = (speaks: Listener['speaks'], key: string): readonly Listener[] => {
-    const port = Number(file.lines.get(key)?.value);
-    return port > 0 ? [{ speaks, port: String(port), address: file.lines.get(`${key}Address`)?.value }] : [];
-  };
+  const port = Number(file.lines.get('clientPort')?.value);
+  const address = file.lines.get('clientPortAddress')?.value;
   const plain: readonly Listener[] =
     member?.clientAddress === undefined
-      ? ofKey('client', 'clientPort')
+      ? port > 0
+        ? [{ speaks: 'client', port: String(port), address }]
+        : []
       : [{ speaks: 'client', port: String(member.clientPort), address: hostIn(member.clientAddress) }];
-  return [...plain, ...ofKey('tls', 'secureClientPort')];
+  const tls = tlsSocketOf(file, member);
+  return tls ? [...plain, { speaks: 'tls', port: String(tls.port), address: tls.host }] : plain;
 }
 
 // ------------------------------------------------------------------------------------------------ the AdminServer
@@ -98,19 +101,21 @@ const isTooOld = ({ release = DEFAULT_VERSION }: DeployedServer): boolean =>
   compareVersions(release, '3.5.0') < 0;
 
 /** Undefined unless the file shows that the AdminServer runs, with its commands at the usual path. */
-export function adminPortOf(server: DeployedServer): string | undefined {
-  const isOn = /^(true|yes)$/.test(adminSetting(server, 'enableServer') ?? String(!isBitnami(server)));
+export function adminPortOf(server: DeployedServer, version: string): string | undefined {
+  const isOnByDefault = !isBitnami(server) && !hasFeature(version, 'adminServerIsOptIn');
+  const isOn = /^(true|yes)$/.test(adminSetting(server, 'enableServer') ?? String(isOnByDefault));
   return isOn && !isTooOld(server) && adminSetting(server, 'commandURL') === undefined
     ? (adminSetting(server, 'serverPort') ?? USUAL_ADMIN_PORT)
     : undefined;
 }
 
-/** AdminServerFactory takes only `false` for off. */
+/** Where the AdminServer listens, or may listen. Bitnami's script turns its variable into admin.enableServer. */
 function adminListeners(server: DeployedServer, file: OwnFile): readonly Listener[] {
   const byScript = isBitnami(server) && server.writesConfig === true;
   const enabled = adminSetting(server, 'enableServer');
-  if (isTooOld(server) || enabled === 'false' || (byScript && enabled === 'no')) return [];
-  const [port, address] = [adminPortOf(server), adminSetting(server, 'serverAddress')];
+  const isOn = byScript && enabled !== 'false' ? enabled !== 'no' : enablesAdminServer(file.version, enabled);
+  if (isTooOld(server) || !isOn) return [];
+  const [port, address] = [adminPortOf(server, file.version), adminSetting(server, 'serverAddress')];
   const isPlain = port !== undefined && propertyOf(file, 'admin.forceHttps')?.toLowerCase() !== 'true';
   const possible = [
     adminSetting(server, 'serverPort') ?? USUAL_ADMIN_PORT,

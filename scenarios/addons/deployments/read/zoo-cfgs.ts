@@ -1,6 +1,7 @@
 /** Reads the zoo.cfg of each server of a deployment, and leads what is found there back to the user's file. */
 import { uniq } from 'es-toolkit/array';
 import { versionIn } from '../../../../protocol/release/release.ts';
+import { hasFeature } from '../../../../protocol/release/features.ts';
 import { sid } from '../../../../protocol/ids.ts';
 import { groupBy } from '../../../../sim/kernel/groups.ts';
 import { cutList } from '../../../../sim/kernel/numbers.ts';
@@ -38,7 +39,14 @@ export function zooCfgOf(server: DeployedServer, launch: Launch): ZooCfgResult {
   if (!read.ok) return read;
   const owners = read.config.servers.some((one) => one.sid === id) ? [sid(id)] : read.own.owners;
   // Some images have variables for the AdminServer, which are in no line.
-  const flags = new Map([['zookeeper.admin.serverPort', adminPortOf(server) ?? '0'], ...read.own.flags]);
+  const adminPort = adminPortOf(server, read.version);
+  const flags = new Map([
+    ['zookeeper.admin.serverPort', adminPort ?? '0'],
+    ...(adminPort !== undefined && hasFeature(read.version, 'adminServerIsOptIn')
+      ? [['zookeeper.admin.enableServer', 'true'] as const]
+      : []),
+    ...read.own.flags,
+  ]);
   return { ...read, own: { ...read.own, owners, flags } };
 }
 

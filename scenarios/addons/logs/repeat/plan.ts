@@ -38,7 +38,7 @@ export interface RealEnsemble {
 
 export interface Planned {
   readonly plan: RunPlan;
-  /** The release of the real servers, if it is known. Otherwise the plan has the newest one. */
+  /** The release of the real servers, if it is known. Otherwise the plan has the default one. */
   readonly release: string | undefined;
   /** What is guessed or differs from reality. Each note follows the words "The scenario has". */
   readonly notes: readonly string[];

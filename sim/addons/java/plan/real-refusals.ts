@@ -155,7 +155,9 @@ function refusalsOfEnsemble(
       dialWildcards(releases) &&
       (!isInLockstep || ensemble.reconfigEnabled) &&
       'In real time or with reconfigEnabled, real servers get their names instead of 0.0.0.0, which would hide ZOOKEEPER-2164.',
-    ...servers.flatMap(({ host, clientAddress = host }) => [...new Set([host, clientAddress])].map(badHost)),
+    ...servers.flatMap(({ host, clientAddress = host, secureClientAddress = host }) =>
+      [...new Set([host, clientAddress, secureClientAddress])].map(badHost),
+    ),
     ...serverReleases.map((own) => missingRelease(own.release, releases)),
   ];
   return [

@@ -1,4 +1,4 @@
-/** The catalogue of defects against the newest released jars. */
+/** The catalogue of defects against the jars of the default release. */
 import { expect, it } from 'vitest';
 import { defined } from '../../../../protocol/assert.ts';
 import { DEFAULT_VERSION } from '../../../../protocol/release/versions.ts';

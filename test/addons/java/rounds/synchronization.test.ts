@@ -1,4 +1,4 @@
-/** The defects of synchronization that the newest release has, on its released jars. */
+/** The defects of synchronization that the default release has, on its released jars. */
 import { expect, it } from 'vitest';
 import { Signs } from '../../../../scenarios/addons/java/servers/signs.ts';
 import { brokenInOrder } from '../../../../scenarios/addons/java/servers/suspects.ts';

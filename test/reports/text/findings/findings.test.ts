@@ -99,7 +99,7 @@ describe('the findings of a run', () => {
       'ZOOKEEPER-3911',
       '3.9.3 repairs ZOOKEEPER-3911; this failure was not run on it. In 3.5.10, the same harm',
     ],
-    ['ZOOKEEPER-1653', 'No upgrade helps: 3.9.7 still has ZOOKEEPER-1653.'],
+    ['ZOOKEEPER-1653', 'No upgrade helps: 3.10.0 still has ZOOKEEPER-1653.'],
   ])('state only what the catalogue knows of %s, if no other release was run', (issue, help) => {
     const promises = [{ ...LOST, brokenBy: { defects: [issue] } }];
     expect(reportOf({ release: '3.5.4', promises })).toContain(`Next   ${help}`);

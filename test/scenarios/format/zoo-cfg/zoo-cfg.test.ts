@@ -276,7 +276,7 @@ describe('a zoo.cfg', () => {
 
   it.each([
     ['maxClientCnxns=many', 'a whole number, such as `maxClientCnxns=60`'],
-    ['autopurge.purgeInterval=daily', 'a number of hours, such as `autopurge.purgeInterval=0`'],
+    ['autopurge.purgeInterval=daily', 'a number of hours, such as `autopurge.purgeInterval=1`'],
     ['cnxTimeout=5s', 'milliseconds, such as `cnxTimeout=5000`'],
     ['reconfigEnabled=yes', '`true` or `false`'],
   ])('is refused for %s, with which a server does not start', (line, expected) => {

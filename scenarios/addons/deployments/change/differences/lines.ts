@@ -10,7 +10,13 @@ import { hasSasl, hasTls, isOn } from '../../../../../sim/addons/java/plan/real-
 import { placed } from '../../read/zoo-cfgs.ts';
 import { toProblem } from '../../../../io/problem.ts';
 import { FOLDERS } from '../../../../format/zoo-cfg/conflicts.ts';
-import { membersOf, type OwnFile, placeOf, propertyOf } from '../../../../format/zoo-cfg/own-file.ts';
+import {
+  membersOf,
+  type OwnFile,
+  placeOf,
+  propertyOf,
+  tlsSocketOf,
+} from '../../../../format/zoo-cfg/own-file.ts';
 import { type Change, fileOf, filePairs, keysOf, onlyIn, sidsOf } from '../change.ts';
 import { HARMLESS_LINES, isChanged, type ChangedKey, type LineJudge, valuesOf } from './harmless-lines.ts';
 import { type Account, judged } from './judgement.ts';
@@ -69,6 +75,14 @@ function clientSideOf(
   ];
 }
 
+function tlsSideOf(file: OwnFile, sid: Sid): string | undefined {
+  const socket = tlsSocketOf(
+    file,
+    file.config.servers.find((server) => server.sid === sid),
+  );
+  return socket && `${socket.host ?? '0.0.0.0'}:${socket.port}`;
+}
+
 /**
  * In the runs, a server keeps its name and its client port, and all clients reach it. A change to the address 0.0.0.0
  * shuts no client out.
@@ -86,7 +100,14 @@ function otherAddresses(change: Change): readonly string[] {
   const ofClients = kept.flatMap((sid) => {
     const [oldHost, oldPort] = clientSideOf(fileOf(before, sid), sid);
     const [host, port] = clientSideOf(fileOf(after, sid), sid);
+    const [oldTls, tls] = [before, after].map((version) => tlsSideOf(fileOf(version, sid), sid));
+    const isInLines = [before, after].some(({ config }) =>
+      config.servers.some((one) => one.secureClientAddress),
+    );
     return [
+      ...(isInLines && oldTls !== tls
+        ? [tls === undefined ? 'the loss of the TLS port' : `the new TLS address ${tls}`]
+        : []),
       ...([oldHost, '0.0.0.0'].includes(host)
         ? []
         : [`whether all clients reach the new client address ${host}`]),

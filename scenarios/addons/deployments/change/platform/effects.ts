@@ -2,7 +2,7 @@
 import type { Sid } from '../../../../../protocol/ids.ts';
 import type { DeployedServer } from '../../read/server.ts';
 import { type Change, deployedAs, serversOf, sidsOf, type Version } from '../change.ts';
-import type { SideEffect } from '../side-effects.ts';
+import type { SideEffect } from '../side-effect.ts';
 import { portsBeside } from './obstacles.ts';
 import { stoppedIn } from './stops.ts';
 

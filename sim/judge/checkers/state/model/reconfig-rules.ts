@@ -40,7 +40,8 @@ export function reconfigDiffers(
 
 /**
  * The members after a reconfig whose arguments are certainly valid. Undefined for any other one: it has groups, a line
- * that is no server with three ports of its own, or fewer than two voters.
+ * that is no server with exactly three ports of its own, or fewer than two voters.
+ * A TLS port is valid only if the leader runs 3.10.0 or later.
  */
 export function plainResultOf(request: ReconfigRequest, base: Configuration): Configuration | undefined {
   const lines = request.newMembers ?? request.joiningServers;
@@ -52,6 +53,7 @@ export function plainResultOf(request: ReconfigRequest, base: Configuration): Co
   const servers = [...staying(base, request, added), ...added];
   const isValid =
     itemsOf(request.leavingServers).every((id) => /^\d+$/.test(id)) &&
+    !/;[^,\n]*;/.test(lines ?? '') &&
     added.every(({ clientAddress }) => clientAddress !== undefined) &&
     added.every((server) => duplicateAddress(server, [...base.servers, ...added]) === undefined) &&
     servers.filter(({ learnerType }) => learnerType === 'PARTICIPANT').length >= 2;
@@ -62,7 +64,12 @@ export function plainResultOf(request: ReconfigRequest, base: Configuration): Co
 const SHARED_ADDRESS = /^(0\.0\.0\.0|\[?::1?\]?|127\..*|localhost):/;
 
 const addressesOf = (server: ServerSpec): readonly string[] =>
-  [quorumAddress(server), electionAddress(server), server.clientAddress ?? []].flat();
+  [
+    quorumAddress(server),
+    electionAddress(server),
+    server.clientAddress ?? [],
+    server.secureClientAddress ?? [],
+  ].flat();
 
 /** Finds an address of this server that another server has too (QuorumServer.checkAddressDuplicate). */
 export function duplicateAddress(server: ServerSpec, all: readonly ServerSpec[]): string | undefined {

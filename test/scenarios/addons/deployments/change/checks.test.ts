@@ -14,6 +14,7 @@ import {
   findingsIn,
   inBash,
   manifest,
+  objectOf,
   RUOK,
   serverLines,
   told,
@@ -174,6 +175,30 @@ describe('a probe of a pod', () => {
     return findingsOf(changeOf(pods(probe), pods(probe, env), { statement }));
   };
   const HTTP = { httpGet: { path: '/commands/ruok', port: 8080 } };
+
+  it('of the AdminServer fails after an upgrade to 3.10.0, unless the file enables that', () => {
+    const upgraded = (JVMFLAGS: string): string => {
+      const [old = '', next = ''] = ['3.9.7', '3.10.0'].map((tag) =>
+        manifest({
+          env: [{ name: 'JVMFLAGS', value: JVMFLAGS }],
+          set: { replicas: 1 },
+          container: {
+            image: `zookeeper:${tag}`,
+            command: undefined,
+            readinessProbe: HTTP,
+            volumeMounts: [{ name: 'conf', mountPath: '/conf/zoo.cfg', subPath: 'zoo.cfg' }],
+          },
+          pod: { volumes: [{ name: 'conf', configMap: { name: 'conf' } }] },
+          others: [
+            objectOf('ConfigMap', 'conf', { data: { 'zoo.cfg': 'dataDir=/data\nclientPort=2181\n' } }),
+          ],
+        }),
+      );
+      return findingsOf(changeOf(old, next));
+    };
+    expect(upgraded('')).toContain('nothing listens at port 8080');
+    expect(upgraded('-Dzookeeper.admin.enableServer=true')).not.toContain('8080');
+  });
 
   it('is judged by its own words, whatever the team states', () => {
     expect(stating(HTTP, NO_ADMIN, 'ruok')).toMatch(

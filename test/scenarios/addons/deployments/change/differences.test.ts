@@ -7,6 +7,7 @@ import { risksOf } from '../../../../../scenarios/addons/deployments/change/new-
 import { otherClusters } from '../../../../../scenarios/addons/deployments/change/platform/kubernetes-releases.ts';
 import { review } from '../../../../../scenarios/addons/deployments/change/review.ts';
 import { givenProcedure } from '../../../../../scenarios/addons/deployments/change/procedures.ts';
+import { neededRelease, rulesOf } from '../../../../../scenarios/format/zoo-cfg/rules.ts';
 import { BadInput, UsageError } from '../../../../../scenarios/io/errors.ts';
 import { compose, manifest, objectsOf, POD_LINES, serverLines } from '../read/files.ts';
 import { cfg, cfgs, changeOf, type Files, gapsOf } from './changes.ts';
@@ -56,7 +57,8 @@ describe('the change of any one field of any one server is run, known to be harm
       /^(peerType|version|fsync\.warn|jvm\.pause|leader\.(ackLogging|maxConcurrent)|\w+KeepAlive|4lw|\w+CacheSize|clientPortListenBacklog)/;
     const keys = [...ZOO_CFG_KEYS.keys(), 'madeUp']
       .map((key) => key.replace('*', '3'))
-      .filter((key) => !harmless.test(key));
+      // The default release ignores the keys of later ones, so they change nothing.
+      .filter((key) => !harmless.test(key) && neededRelease(key, rulesOf()) === undefined);
     expect(isNoticed(cfgs(), cfgs())).toBe(false);
     await fc.assert(
       fc.property(fc.constantFrom(...keys), fc.nat(2), (key, server) => {

@@ -33,6 +33,15 @@ describe('another release', () => {
     ['3.5.2', '3.5.5', '', 'reconfig', 'reconfigEnabled=true'],
     ['3.5.3', '3.5.5', '', 'TTL znodes', 'emulate353TTLNodes=true'],
     ['3.8.4', '3.9.3', 'sslQuorum=true', 'FIPS', 'fips-mode=false'],
+    [
+      '3.9.7',
+      '3.10.0',
+      'sslQuorum=true fips-mode=false',
+      'reverse lookup',
+      'ssl.quorum.allowReverseDnsLookup=true',
+    ],
+    ['3.9.7', '3.10.0', 'ssl.ocsp=true', 'revoked certificates', 'ssl.crl=true'],
+    ['3.10.0', '3.9.7', '', 'port 8080', 'admin.enableServer=false'],
   ])('from %s to %s with "%s" leaves a doubt about %s, which %s ends', (from, to, lines, doubt, line) => {
     const { notRehearsed, sideEffects } = reviewOf(from, to, lines);
     expect(notRehearsed.join()).toContain(doubt);
@@ -53,11 +62,52 @@ describe('another release', () => {
     ['3.5.10', '3.6.0', 'replies of 1 MB'],
     ['3.6.0', '3.5.10', 'persistent watches'],
     ['3.9.3', '3.9.4', 'an old gap'],
+    ['3.9.7', '3.10.0', 'Java 17'],
+    ['3.9.7', '3.10.0', 'maxNeverUsedIntervalMs=0 keeps them'],
+    ['3.9.7', '3.10.0', 'first address of a name'],
+    ['3.10.0', '3.9.7', 'are no longer deleted'],
     ['3.7.2', '3.8.99', 'NOAUTH'],
   ])('from %s to %s mentions %s, and the way back does not', (from, to, words) => {
     expect(reviewOf(from, to, '').sideEffects.join()).toContain(words);
     expect(reviewOf(to, from, '').sideEffects.join()).not.toContain(words);
   });
+
+  it.each([
+    ['', 'admin.enableServer=true keeps it', 'admin.enableServer=true'],
+    ['4lw.commands.whitelist=envi', 'jvm.memory', ''],
+    ['client.portUnification=true', 'netty-handler', ''],
+    ['kerberos.removeHostFromPrincipal=true', 'Kerberos principal', ''],
+    ['audit.enable=true audit.impl.class=my.Audit', 'audit.impl.class exits', 'audit.impl.class=my.Audit'],
+  ])('from 3.9.7 to 3.10.0 with "%s" mentions %s, but not with "%s"', (lines, words, others) => {
+    expect(reviewOf('3.9.7', '3.10.0', lines).sideEffects.join()).toContain(words);
+    expect(reviewOf('3.9.7', '3.10.0', others).sideEffects.join()).not.toContain(words);
+  });
+
+  it('is an obstacle if 3.10.0 would stop purging', () => {
+    const hurdlesWith = (hours: number) =>
+      reviewOf('3.9.7', '3.10.0', `autopurge.purgeInterval=${hours}`).hurdles;
+    expect(
+      hurdlesWith(720)
+        .map(({ message }) => message)
+        .join(),
+    ).toContain('3.10.0 never purges');
+    expect(hurdlesWith(596)).toEqual([]);
+  });
+
+  it.each([
+    ['3.10.0', '', ';2181;2282', 'the new TLS address 0.0.0.0:2282'],
+    ['3.9.7', 'reconfigEnabled=true', ';2181', 'TLS ports in the dynamic configuration'],
+  ])(
+    'from 3.10.0 with TLS ports in its lines to %s with "%s" and %s leaves a doubt about %s',
+    (toRelease, lines, ports, doubt) => {
+      const ending = (end: string): string => cfg(lines).replaceAll(':3888', `:3888${end}`);
+      const { notRehearsed } = reviewFiles(ending(';2181;2281'), ending(ports), {
+        release: '3.10.0',
+        toRelease,
+      });
+      expect(notRehearsed.join()).toContain(doubt);
+    },
+  );
 
   it('has no difference that both lines have got', () => {
     expect(reviewOf('3.8.4', '3.9.2', '').sideEffects).toEqual([]);

@@ -308,3 +308,11 @@ describe('a Compose file', () => {
     ]);
   });
 });
+
+it('a purge interval with a unit counts as purging on 3.10.0', () => {
+  const text = compose({ ZOO_AUTOPURGE_PURGEINTERVAL: '30m' }).replaceAll(
+    /zookeeper:3[\d.]+/g,
+    'zookeeper:3.10.0',
+  );
+  expect(told(text).join()).not.toContain('purgeInterval');
+});
