@@ -1,6 +1,8 @@
 # Whether a release has fixed each known defect that `npm run tool -- new-release OLD NEW` lists, and why.
 # The decisions are model-labelled, from reading the diff of the two sources jars.
 3.9.7 to 3.10.0:
+  fixed:
+    ZOOKEEPER-4743: PrepRequestProcessor.checkAndIncVersion now skips -1, so a version goes from -2 to 0.
   open:
     # Elections. FastLeaderElection only changed how its two threads are named and started.
     ZABSIM-20: FastLeaderElection.lookForLeader still drops a vote that names no valid voter before it looks at the round.
