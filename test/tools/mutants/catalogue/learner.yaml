@@ -50,9 +50,9 @@
   mistake: A learner does not tell the leader which clients it has heard.
   file: protocol/learner/learner-zookeeper-server.ts
   from: |-
-    touched: this.#sessionTracker.snapshot(),
+    touched: this.#sessionTracker.snapshot()
   to: |-
-    touched: [],
+    touched: []
 
 - name: epoch-acked-twice
   mistake: A learner that has accepted an epoch before counts for it again, also with another leader.

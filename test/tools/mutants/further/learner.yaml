@@ -33,6 +33,6 @@
   file: protocol/learner/learner.ts
   from: |-
     this.readTimeout.heard();
-    if (this.#isBlocked) this.#unread.push(packet);
+    if (this.#isBlocked || this.#isInPing) this.#unread.push(packet);
   to: |-
-    if (this.#isBlocked) this.#unread.push(packet);
+    if (this.#isBlocked || this.#isInPing) this.#unread.push(packet);

@@ -47,9 +47,9 @@
   file: protocol/learner/learner.ts
   from: |-
     if (this.#isBlocked) this.readTimeout.start();
-        else this.shutdown(Reason.LEADER_SILENT);
+        else this.shutdown(this.#isInPing ? Reason.PING_STUCK : Reason.LEADER_SILENT);
   to: |-
-    if (!this.#isBlocked) this.shutdown(Reason.LEADER_SILENT);
+    if (!this.#isBlocked) this.shutdown(this.#isInPing ? Reason.PING_STUCK : Reason.LEADER_SILENT);
 - name: listener-stops-after-silent-connection
   mistake: After it has closed a silent connection, the election listener does not go on with the connections that wait behind it.
   file: protocol/election/listener.ts

@@ -4,9 +4,9 @@
   fix: '839ecef3b'
   file: protocol/learner/learner-zookeeper-server.ts
   from: |-
-    if (!needsLeader(request)) continue;
+    if (!needsLeader(request)) return;
   to: |-
-    if (!needsLeader(request) || request.body.op === 'multi') continue;
+    if (!needsLeader(request) || request.body.op === 'multi') return;
 
 - name: 1264-follower-does-not-log-before-uptodate
   mistake: A follower applies the txns that are committed between NEWLEADER and UPTODATE, and never logs them.
@@ -97,10 +97,10 @@
   also:
     - file: protocol/learner/learner.ts
       from: |-
-        if (this.#isBlocked) this.#unread.push(packet);
+        if (this.#isBlocked || this.#isInPing) this.#unread.push(packet);
       to: |-
         if (this.#isEnded) return;
-        if (this.#isBlocked) this.#unread.push(packet);
+        if (this.#isBlocked || this.#isInPing) this.#unread.push(packet);
 
 - name: 3642-unsaved-snapshot-stays-in-memory
   mistake: A learner that loses its leader after SNAP keeps the tree that it has not saved, and may get a DIFF for it.

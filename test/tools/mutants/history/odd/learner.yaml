@@ -4,11 +4,11 @@
   fix: 'b12aad638'
   file: protocol/learner/learner.ts
   from: |-
-    if (this.#connection !== undefined && !this.#isEnded) this.#context.host.send(this.#connection, packet);
+    if (!this.#isEnded) this.#output?.write(packet, writer);
   to: |-
     if (this.#isEnded && this.#zk !== undefined && packet.type === 'ACK')
       this.#context.host.exit(1, 'Severe unrecoverable error');
-    if (this.#connection !== undefined && !this.#isEnded) this.#context.host.send(this.#connection, packet);
+    if (!this.#isEnded) this.#output?.write(packet, writer);
 
 - name: 1367-synchronization-skips-sessions
   mistake: Txns that a learner applies during synchronization do not change its table of sessions.
@@ -39,9 +39,9 @@
   fix: 'bcf09c846'
   file: protocol/learner/learner-zookeeper-server.ts
   from: |-
-    if (!needsLeader(request)) continue;
+    if (!needsLeader(request)) return;
   to: |-
-    if (!needsLeader(request) || request.body.op === 'create2') continue;
+    if (!needsLeader(request) || request.body.op === 'create2') return;
 
 - name: 1865-connecting-ignores-init-limit
   mistake: A learner makes five attempts of syncLimit each to connect to its leader, also when initLimit is over.

@@ -61,9 +61,9 @@
   fix: 'c520e1e82'
   file: protocol/processors/prep/prepare-reconfig.ts
   from: |-
-    if (joiner.clientAddress === undefined || [...next.values()].some((other) => isInConflict(joiner, other)))
+    if (!hasClientPort || [...next.values()].some((other) => isInConflict(joiner, other)))
   to: |-
-    if (joiner.clientAddress === undefined)
+    if (!hasClientPort)
 
 - name: 2213-invalid-path-is-not-refused
   mistake: setData, setACL and check do not validate their path, so the empty path stands for the root.
