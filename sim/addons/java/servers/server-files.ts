@@ -107,7 +107,9 @@ export class ServerFiles {
   #prepareOtherLines(setup: JvmSetup): readonly string[] {
     const lines = this.#otherLinesOf(setup);
     const users = this.#settings?.users ?? [];
-    if (lines.size === 0 && users.length === 0) return [];
+    // A TLS port in a server line starts Netty too.
+    const hasTlsLine = setup.config.servers.some((one) => one.secureClientAddress !== undefined);
+    if (lines.size === 0 && users.length === 0) return hasTlsLine ? NETTY_PROPERTIES : [];
     const host = this.#ensemble.servers.find(({ sid }) => sid === this.#sid)?.host ?? '';
     const files = standIns(host, setup.config.credentials, lines, users);
     for (const { name, text } of files) writeFileSync(join(this.folder, name), text);
