@@ -3,10 +3,13 @@ import { configText } from '../../protocol/config.ts';
 import { ConfigException, parseDynamicConfig } from '../../protocol/dynamic-configuration.ts';
 import { fromHex, VECTORS } from '../support/protocol/wire.ts';
 
+/** The vectors come from a release before 3.10.0, which added a TLS port to the server line. */
+const OLDER_RELEASE = '3.9.7';
+
 /** The text of the configuration, or the error that a client gets. */
 function resultOf(members: string): string {
   try {
-    return configText(parseDynamicConfig(members.replaceAll(',', '\n'), true));
+    return configText(parseDynamicConfig(members.replaceAll(',', '\n'), true, OLDER_RELEASE));
   } catch (error) {
     if (error instanceof ConfigException) return error.message;
     throw error;
