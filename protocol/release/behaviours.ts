@@ -15,7 +15,10 @@ const DIALLING_WILDCARDS = [
   { first: '3.6.0', last: '3.6.0' },
 ] as const;
 
-const BEHAVIOURS = {
+/** Keeps only the names in a table's type. With `as const`, the package's declarations would repeat every record. */
+const byName = <Name extends string>(table: Record<Name, Behaviour>): Record<Name, Behaviour> => table;
+
+const BEHAVIOURS = byName({
   // ------------------------------------------------------------------------------------- election and epochs
   voteOrderIsNotTotal: {
     issue: 'ZOOKEEPER-1419',
@@ -342,7 +345,7 @@ const BEHAVIOURS = {
   ...UNKNOWN_OPERATIONS,
   ...REPLY_BEHAVIOURS,
   ...WATCH_BEHAVIOURS,
-} as const satisfies Readonly<Record<string, Behaviour>>;
+});
 
 export type BehaviourName = keyof typeof BEHAVIOURS;
 

@@ -83,8 +83,26 @@ const withPlainExports: Plugin = {
   },
 };
 
-/** Each of these packages gets a chunk of its own. */
-export const LARGE_PACKAGES = ['commander', 'csv-parse', 'unbash', 'yaml', 'zod'];
+/** The bundler marks calls without side effects for a later bundler, but there's none after it. */
+const withoutPureMarks: Plugin = {
+  name: 'without-pure-marks',
+  renderChunk: (code) => code.replaceAll('/* @__PURE__ */ ', ''),
+};
+
+/** Each of these packages, or scopes of packages, gets a chunk of its own. */
+export const LARGE_PACKAGES = [
+  '@exodus',
+  '@rgrove',
+  'commander',
+  'csv-parse',
+  'csv-stringify',
+  'fast-xml-builder',
+  'fdir',
+  'picomatch',
+  'unbash',
+  'yaml',
+  'zod',
+];
 
 /** Minifies the chunks of large packages. Our own code stays readable, so that stack traces lead somewhere useful. */
 const withMinifiedPackages: Plugin = {
@@ -108,4 +126,5 @@ export const PLUGINS = [
   withGlobalProcess,
   withPlainExports,
   withMinifiedPackages,
+  withoutPureMarks,
 ];
