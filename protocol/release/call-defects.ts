@@ -41,4 +41,11 @@ export const CALL_DEFECTS: readonly Behaviour[] = [
     in: [{ first: OLDEST, last: NEWEST }],
     ...NEW_DATA,
   },
+  {
+    issue: 'ZABSIM-62',
+    does: "A leader writes its configuration files while it holds its lock. If that write hangs, it doesn't notice that its followers have left, and keeps its clients.",
+    in: [{ first: '3.5.0', last: NEWEST }],
+    reach: 'standstill',
+    workaround: 'Stop the server whose disk hangs.',
+  },
 ];

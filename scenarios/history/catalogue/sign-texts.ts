@@ -124,6 +124,9 @@ export const SIGN_TEXTS: Readonly<Record<string, readonly string[]>> = {
   'ZABSIM-57': [
     'A learner forwards a request that it has got in an earlier role. That explains requests out of order.',
   ],
+  'ZABSIM-62': [
+    'A call hangs while a leader proposes or commits a reconfiguration. That explains why it serves without a quorum.',
+  ],
   'ZOOKEEPER-1628': ['A write has such a character in its path. That explains its answer.'],
   'ZOOKEEPER-1653': [
     'A server has not finished its last synchronization. That explains its "older than the last zxid".',

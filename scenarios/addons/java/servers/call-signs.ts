@@ -6,6 +6,9 @@ import type { TracedServer } from './traced-server.ts';
 const LEFT_OUT = /\/member-left-out/;
 const LACKS_TXNS = /\/(lost-in-recovery|leader-lacks-txn|lost-in-truncation)/;
 
+/** These methods write the files of a reconfiguration with the lock that Leader.lead needs to check its quorum. */
+const HOLDS_LEADERS_LOCK = ['Leader.propose', 'Leader.tryToCommit'];
+
 /** A thread that is stuck in a send to the leader holds the lock of leaderOs, which Learner.ping needs. */
 export const BLOCKED_SEND: Sign = ['ZOOKEEPER-4074', /\/serves-without-leader/, 'untilNewRole'];
 
@@ -16,6 +19,8 @@ export function* signsOfCall(
   const { call, method, callers } = struck;
   if (struck.hangs) {
     if (method.startsWith('Learner.writePacket')) yield BLOCKED_SEND;
+    if (callers.some((caller) => HOLDS_LEADERS_LOCK.includes(caller)))
+      yield ['ZABSIM-62', /\/serves-without-quorum/, 'untilNewRole'];
   } else if (method.startsWith('Leader$LearnerCnxAcceptor')) {
     // From 3.5.3 on, the error ends the role, unless ZooKeeperServer.startup overwrites the state ERROR.
     const issues = hasServedInRole ? ['ZOOKEEPER-2029'] : ['ZOOKEEPER-2029', 'ZOOKEEPER-4203'];

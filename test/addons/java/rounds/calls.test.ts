@@ -43,7 +43,7 @@ duration: 4s
 `;
 const withTimeline = (timeline: string): RunPlan => planOf(textWith(timeline));
 
-it.each(['ZOOKEEPER-4074', 'ZOOKEEPER-4203', 'ZABSIM-52', 'ZABSIM-53'])(
+it.each(['ZOOKEEPER-4074', 'ZOOKEEPER-4203', 'ZABSIM-52', 'ZABSIM-53', 'ZABSIM-62'])(
   'the scenario of %s has its sign, and keeps every promise without its struck call',
   (issue) => {
     const plan = libraryPlan(issue);

@@ -24,6 +24,7 @@ const SEND = 'Learner.writePacketNow Learner.request';
 const LIST = 'FileTxnLog$FileTxnIterator.init';
 const SNAPSHOTS = 'FileSnap.findNValidSnapshots';
 const UNLISTED = struck('list', `${LIST} FileTxnSnapLog.restore`);
+const [CONFIG, NO_QUORUM] = ['AtomicFileOutputStream.write', 'p/serves-without-quorum'];
 const STEPS_DOWN = state('LEADING', 'LOOKING');
 const [UP, LOST, TREE] = ['p/not-serving(up)', 'p/lost-in-recovery', 'p/digests-differ'];
 const [ALONE, VOTE] = ['p/serves-without-leader', 'p/vote-with-other-epoch'];
@@ -47,6 +48,10 @@ it.each<readonly [string, string, string, readonly TraceEvent[], string]>([
   ['nothing', 'a failed listing of the snapshots in a purge', '3.4.13', [struck('list', `${SNAPSHOTS} PurgeTxnLog.purge`)], TREE],
   ['ZABSIM-53', 'a failed delete in a TRUNC', '3.9.6', [struck('delete', 'FileTxnLog.truncate')], TREE],
   ['nothing', 'a failed delete in a purge', '3.9.6', [struck('delete', 'PurgeTxnLog.purge')], TREE],
+  ['ZABSIM-62', "a write that hangs in a leader's proposal", '3.10.0', [struck('write', `${CONFIG} Leader.propose`, true)], NO_QUORUM],
+  ['ZABSIM-62', "a write that hangs in a leader's commit", '3.10.0', [struck('write', `${CONFIG} Leader.tryToCommit`, true)], NO_QUORUM],
+  ['nothing', "a write that fails in a leader's proposal", '3.10.0', [struck('write', `${CONFIG} Leader.propose`)], NO_QUORUM],
+  ['nothing', 'a write of a snapshot that hangs', '3.10.0', [struck('write', `${CONFIG} FileSnap.serialize`, true)], NO_QUORUM],
   ['ZOOKEEPER-2307', 'a failed write of an epoch that ends a role', '3.4.13', [FAILED.epoch, STEPS_DOWN], VOTE],
   ['nothing', 'the same in a release with the fix', '3.6.3', [FAILED.epoch, STEPS_DOWN], VOTE],
   ['nothing', 'a wrong vote after such a server has served', '3.4.13', [FAILED.epoch, STEPS_DOWN, SERVES], VOTE],
