@@ -214,7 +214,7 @@ export class FastLeaderElection {
 
   /**
    * A server that looks for a leader learns of a newer configuration. If the members are different, it starts the
-   * election again.
+   * election again. Differs: it does so at once. In ZooKeeper, lookForLeader first waits out its notification interval.
    */
   #adoptConfiguration({ config }: Notification): boolean {
     if (config === undefined || config.version <= this.#context.membership.current.version) return false;

@@ -16,7 +16,7 @@ import { type Program, scheduleOf } from './program.ts';
 import type { Difference } from './sightings.ts';
 
 const FOLDER = '.zabsim/alarms';
-const RELEASES = ['3.9.7', '3.8.8', '3.6.4', '3.4.13'];
+const RELEASES = ['3.10.0', '3.9.7', '3.8.8', '3.6.4', '3.4.13'];
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
