@@ -79,6 +79,9 @@ export const MARKED: Readonly<Record<string, Explains>> = {
     (field === 'acl' || [own, other].includes('INVALIDACL')),
   'data-tree.ts: a reconfig fires the watches on /zookeeper/config twice': ({ of }, { moves }) =>
     of === 'event' && hasOperation(moves.slice(-1), 'reconfig') && hasOperation(moves, 'addWatch'),
+  // After the clock jumps ahead, a real leader deletes a znode and then its emptied parent in the same move.
+  'timers.ts: a check of containers runs once for each turn that it has missed': ({ of, other }, { moves }) =>
+    of === 'event' && other === 'nothing' && (moves.at(-1)?.clock?.stepMs ?? 0) > 0,
   'quotas.ts: unreadable data of a quota stop older servers': ({ own, of }, { moves }, release) =>
     releaseOf(release).rootQuotaIsFatal &&
     (own === 'CONNECTIONLOSS' || [own, of].includes('state')) &&
