@@ -22,5 +22,12 @@ clients:
     servers: [zk2]
     does: [{ at: 3s, reconfig: { add: 'server.1=zk1:2888:3888:observer;2181' } }]
 timeline:
-  - { at: 2s, hangCall: leader, call: write, in: AtomicFileOutputStream.write, calledBy: Leader.propose, for: 10s }
+  - {
+      at: 2s,
+      hangCall: leader,
+      call: write,
+      in: AtomicFileOutputStream.write,
+      calledBy: Leader.propose,
+      for: 10s,
+    }
 duration: 15s

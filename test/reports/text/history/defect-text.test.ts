@@ -120,7 +120,7 @@ describe('a defect that Zabsim has found', () => {
     const shown = { ...found, reproduced: { releases: ['3.8.0'] } };
     const text = defectText({ ...RUNS, defect: shown }, undefined, STYLE).replaceAll(/\s+/g, ' ');
     expect(text).toContain(
-      'Shown on real servers of 3.7.0, 3.7.2, 3.8.0, 3.8.6 and 3.9.7. The other releases were read from the source.',
+      'Shown on real servers of 3.7.0, 3.7.2, 3.8.0, 3.8.6, 3.9.7 and 3.10.0. The other releases were read from the source.',
     );
     expect(JSON.parse(defectsJson([recordOf(shown)]))).toMatchObject([
       { reproduced: { releases: ['3.8.0'], script: 'scenarios/history/ZABSIM-6.yaml' } },
