@@ -29,6 +29,8 @@ export const Reason = {
   BEHIND_THE_CLIENT: 'behind the client',
   /** Of a client that leaves its server. */
   SERVER_SILENT: 'not heard from the server in time',
+  /** Of a client whose connection has broken, or whose server has closed it. */
+  CONNECTION_CLOSED: 'the connection was closed',
   /** Of a C client that leaves its server, because a lookup has given other addresses. */
   OTHER_ADDRESSES: 'its names have other addresses now',
   /** Of an application whose library does not create a client. */

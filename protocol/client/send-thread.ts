@@ -296,7 +296,7 @@ export class SendThread {
     this.#search?.onClosed(connection);
     if (connection !== this.#connection) return;
     this.#connection = undefined;
-    this.loseConnection('the connection was closed');
+    this.loseConnection(Reason.CONNECTION_CLOSED);
   }
 
   /** The catch block in SendThread.run: closes the socket, and calls onDisconnected a little later. */

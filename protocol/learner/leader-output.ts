@@ -6,7 +6,7 @@
 import type { EnsembleConfig } from '../config.ts';
 import type { ServerHost } from '../host.ts';
 import type { ConnectionId } from '../ids.ts';
-import { pairsIn } from '../other-lines.ts';
+import { ASYNC_SENDING, pairsIn } from '../other-lines.ts';
 import type { QuorumPacket } from '../packets.ts';
 import { compareVersions } from '../release/versions.ts';
 
@@ -20,7 +20,7 @@ export interface Writer {
  * exists since 3.6.3. In 3.7.0 its property lacks the prefix `zookeeper.`, so a line in zoo.cfg doesn't reach it.
  */
 export const sendsAsync = ({ otherLines }: EnsembleConfig, version: string): boolean =>
-  pairsIn(otherLines).get('learner.asyncSending')?.toLowerCase() === 'true' &&
+  pairsIn(otherLines).get(ASYNC_SENDING)?.toLowerCase() === 'true' &&
   compareVersions(version, '3.6.3') >= 0 &&
   version !== '3.7.0';
 

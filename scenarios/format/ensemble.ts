@@ -1,3 +1,4 @@
+import { ASYNC_SENDING, pairsIn } from '../../protocol/other-lines.ts';
 import { z } from 'zod';
 import { CONSTANTS, type Constants, type EnsembleConfig, type ServerSpec } from '../../protocol/config.ts';
 import { MAX_SERVERS, type Sid, sid as toSid } from '../../protocol/ids.ts';
@@ -181,9 +182,19 @@ export function readEnsemble(
         'read-only mode needs a further setting: without local sessions, a read-only server opens no session',
         '`localSessionsEnabled: true` in the ensemble; ephemeral znodes then need `localSessionsUpgradingEnabled: true`',
       );
-  if (settingsIn(written).otherLines) location.at('otherLines').onlyForRealServers();
+  warnOfOtherLines(settingsIn(written).otherLines ?? '', location.at('otherLines'));
   const constants: Constants | undefined = written.constants;
   return config && { ...config, ...(constants && { constants }) };
+}
+
+/** Warns of those `otherLines` that only real servers obey. */
+function warnOfOtherLines(lines: string, location: SourceLocation): void {
+  const keys = [...pairsIn(lines).keys()];
+  const ignored = keys.filter((key) => key !== ASYNC_SENDING);
+  if (ignored.length === 0) return;
+  const which =
+    ignored.length === keys.length ? 'these lines have' : `except for ${ASYNC_SENDING}, these lines have`;
+  location.onlyForRealServers(`${which} no effect in the simulation`);
 }
 
 /** Returns the JVM flags and the settings that the scenario itself gives its servers, on top of any zoo.cfg. */

@@ -91,7 +91,7 @@ export class SourceLocation implements Findings {
   }
 
   /** Warns that only `--real` applies this key. */
-  onlyForRealServers(message = 'these lines have no effect in the simulation'): void {
+  onlyForRealServers(message: string): void {
     if (this.isGenerated) return;
     const warning = this.#file.keyProblem(this.#path, message, '--real');
     this.warnings.push({ ...warning, isOfOtherLines: true });

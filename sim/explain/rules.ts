@@ -257,9 +257,14 @@ export function unusedRule(id: keyof typeof UNUSED, intervalMs: number, awaitsCh
   return { id, text, remedy: awaitsCheck && intervalMs > SHORT_CHECK_MS ? remedy : undefined };
 }
 
-/** The rule for a container that never had a child, if the leader keeps such a container for `limitMs`. */
-export function neverUsedRule(limitMs: number): Rule {
-  const text = `The leader deletes a container that has never had a child at its first check after ${timeText(limitMs)} (containerMaxNeverUsedIntervalMs).`;
+/**
+ * The rule for a container that never had a child, if the leader keeps such a container for `limitMs`. `defaultOf` is
+ * the leader's release if the limit is only that release's default.
+ */
+export function neverUsedRule(limitMs: number, defaultOf: string | undefined): Rule {
+  const origin =
+    defaultOf === undefined ? '' : ` That's the default of ZooKeeper ${defaultOf}, which the leader ran.`;
+  const text = `The leader deletes a container that has never had a child at its first check after ${timeText(limitMs)} (containerMaxNeverUsedIntervalMs).${origin} With -Dznode.container.maxNeverUsedIntervalMs=0, it keeps such containers.`;
   return limitMs === 0 ? rule('unusedContainer') : { ...rule('unusedContainer'), text };
 }
 

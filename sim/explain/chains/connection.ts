@@ -162,24 +162,44 @@ function limitOf(history: RunHistory, client: Party, at: Micros): Answer | undef
     ? undefined
     : history.last('keeperState', { of: client, until: at, where: ({ state }) => state === 'Disconnected' });
   const name = history.nameOf(client);
+  const from = connected?.at ?? micros(0);
+  const absence = {
+    event: 'keeperState',
+    of: client,
+    with: { state: 'SyncConnected' },
+    from,
+    until: at,
+  } as const;
+  const refusal = cause.id === 'maxClientCnxns' ? lastRefusal(history, client, from, at) : undefined;
   const link = lost
     ? eventLink(history, lost, `${name} lost its connection: ${clause}.`)
-    : absenceLink(
-        history,
-        {
-          event: 'keeperState',
-          of: client,
-          with: { state: 'SyncConnected' },
-          from: connected?.at ?? micros(0),
-          until: at,
-        },
-        `${name} could not connect: ${clause}.`,
-      );
+    : absenceLink(history, { ...absence, at: refusal?.at ?? at }, `${name} could not connect: ${clause}.`);
   const meaning =
     cause.bytes === undefined ? { id: cause.id, text: CAUSES[cause.id].meaning } : rule('packetLimit');
   const known = history.clientPlan(client)?.servers ?? [];
   const damage = cause.id === 'clientAhead' ? damageOf(history, known, at) : undefined;
   return { links: [faultLink(damage), asCause(cause.id, link)], rules: [meaning], outage };
+}
+
+/**
+ * The client's last attempt to connect that a server closed at once. A server may have room again while the client
+ * still pauses, so a full server is dated by this attempt. During an election, servers close connections anyway.
+ */
+function lastRefusal(
+  history: RunHistory,
+  of: Party,
+  from: Micros,
+  until: Micros,
+): Recorded<'keeperState'> | undefined {
+  const closed = history.last('keeperState', {
+    of,
+    from,
+    until,
+    where: ({ reason }) => reason === Reason.CONNECTION_CLOSED,
+  });
+  if (closed === undefined || history.first('established', { from: closed.at, until })) return undefined;
+  const before = history.last('keeperState', { of, until: micros(closed.at - 1) });
+  return before?.event.state === 'SyncConnected' ? undefined : closed;
 }
 
 interface Loss {

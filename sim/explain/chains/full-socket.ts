@@ -22,7 +22,7 @@ export function whySendBlocked(history: RunHistory, server: Party, at: Micros): 
   const leader = full.event.to;
   const text = `${history.nameOf(server)} had filled its socket to ${history.nameOf(leader)}, so its requests had to wait.`;
   const remedy =
-    'To keep reads and pings flowing, set learner.asyncSending=true (since 3.6.3, except in 3.7.0).';
+    'To keep reads and pings flowing, add learner.asyncSending=true to the zoo.cfg, or to `ensemble.otherLines` in a scenario (since 3.6.3, except in 3.7.0).';
   const isGone = history.isDown(leader, at);
   return {
     links: [

@@ -11,7 +11,7 @@ import { whySessionEnded } from './ended-session.ts';
 import { damageOf, faultLink } from './faults.ts';
 import type { RunHistory } from '../history.ts';
 import { absenceLink, changeLink, eventLink } from '../links.ts';
-import { type Answer, joined, type Question, type Questions, UNKNOWN } from '../question.ts';
+import { type Answer, joined, type Question, type Questions, type Rule, UNKNOWN } from '../question.ts';
 import { neverUsedRule, rule, unusedRule } from '../rules.ts';
 import {
   attempts,
@@ -183,14 +183,13 @@ function whyKept(history: RunHistory, asked: Asked, created: ZnodeChange): Answe
 const checkIntervalAt = (history: RunHistory, at: Micros): number =>
   history.configOf(history.leaderAt(at), at).containerCheckIntervalMs;
 
-/** How long the last leader keeps a container that never had a child. With 0, it keeps it for ever. */
-function neverUsedMsAt(history: RunHistory, at: Micros): number {
+/** What the last leader does with a container that never had a child. That depends on its release and settings. */
+function neverUsedRuleAt(history: RunHistory, at: Micros): Rule {
   const leader = history.leaderAt(at);
-  return settingOn(
-    history.versionOf(leader, at),
-    history.configOf(leader, at),
-    'containerMaxNeverUsedIntervalMs',
-  );
+  const version = history.versionOf(leader, at);
+  const config = history.configOf(leader, at);
+  const name = 'containerMaxNeverUsedIntervalMs';
+  return neverUsedRule(settingOn(version, config, name), config[name] === undefined ? version : undefined);
 }
 
 /**
@@ -210,7 +209,7 @@ function whyNotCleanedUp(history: RunHistory, asked: Asked, { txn }: ZnodeChange
     };
   const links = [uses.at(-1)].map((one) => one && changeLink(history, one));
   if (!('ttl' in txn) && uses.every((one) => one.path === path))
-    return { links, rules: [neverUsedRule(neverUsedMsAt(history, at))] };
+    return { links, rules: [neverUsedRuleAt(history, at)] };
   const writtenAt = stateOf(history, path, asked).writes.at(-1)?.at ?? 0;
   const dueAt = Math.max(uses.at(-1)?.at ?? 0, 'ttl' in txn ? writtenAt + fromMs(txn.ttl) : 0);
   const intervalMs = checkIntervalAt(history, at);
@@ -365,13 +364,18 @@ export function whyChange(history: RunHistory, { change, at }: Questions['change
   if (txn.type === 'deleteContainer') {
     const { created } = stateOf(history, path, change);
     const emptied = history.changes.findLast((one) => isChildOf(one.path, path) && one.zxid < change.zxid);
+    const kind = created?.txn.type === 'createTTL' ? 'ttl' : 'container';
+    // A child of an earlier znode with the same path doesn't count.
+    const hadChild = emptied !== undefined && (created === undefined || emptied.zxid >= created.zxid);
     return {
-      links: [...links, ...[created, emptied].map((one) => one && changeLink(history, one))],
+      links: [
+        ...links,
+        ...[created, hadChild ? emptied : undefined].map((one) => one && changeLink(history, one)),
+      ],
       rules: [
-        unusedRule(
-          created?.txn.type === 'createTTL' ? 'ttl' : 'container',
-          checkIntervalAt(history, change.at),
-        ),
+        kind === 'container' && !hadChild
+          ? neverUsedRuleAt(history, change.at)
+          : unusedRule(kind, checkIntervalAt(history, change.at)),
       ],
     };
   }

@@ -8,7 +8,7 @@ import type { Socket } from './socket.ts';
  * Differs: the size is fixed. Linux starts a send buffer at about 70 KiB and grows it with the traffic up to 4 MiB, so
  * a real server may block with fewer bytes than this, especially if no acknowledgement comes back, or only with more.
  */
-export const SOCKET_BUFFERS = 1024 * 1024;
+const SOCKET_BUFFERS = 1024 * 1024;
 /** On a link with a bandwidth, a writer also waits while more bytes than this have not left yet. */
 export const SEND_BUFFER = 64 * 1024;
 /** A flush also waits while more packets than this are unread, so that runs with small packets fill buffers too. */
