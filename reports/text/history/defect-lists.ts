@@ -112,7 +112,7 @@ export function upgradeText({ from, to, repairs, brings, both }: Upgrade, style:
   };
   const [old, next] = [from, to].map((name) => versionIn(name));
   const isDowngrade = old !== undefined && next !== undefined && compareVersions(next, old) < 0;
-  const answer = `Of the defects and differences that Zabsim knows, a ${isDowngrade ? 'downgrade' : 'change'} from ${releaseName(from)} to ${releaseName(to)} repairs ${repairs.length} and brings ${brings.length}. Both have ${both.length}.`;
+  const answer = `Of the defects and differences listed below, a ${isDowngrade ? 'downgrade' : 'change'} from ${releaseName(from)} to ${releaseName(to)} repairs ${repairs.length} and brings ${brings.length}. Both have ${both.length}.`;
   const parts = [
     part('It repairs:', repairs, to),
     part('It brings:', brings, from),
@@ -124,7 +124,14 @@ export function upgradeText({ from, to, repairs, brings, both }: Upgrade, style:
       ? []
       : wrap(`Of Apache's advisories, it ${verb} ${listed(names)}.`, style.columns ?? 100);
   });
-  return joinLines([...strong(answer), ...advisories, ...parts.flat()]);
+  const seeAlso =
+    old === undefined || next === undefined
+      ? []
+      : [
+          'The list leaves out changed defaults, ports and requirements. To see those for your ensemble:',
+          `npx zabsim downtime zoo.cfg --release ${old} --to-release ${next}`,
+        ];
+  return joinLines([...strong(answer), ...advisories, ...seeAlso, ...parts.flat()]);
 }
 
 const byNumbers = new Intl.Collator('en', { numeric: true }).compare;

@@ -21,6 +21,11 @@ describe('zabsim history --release OLD --to NEW', () => {
     expect(stdout).toMatch(/It repairs:[^]*-3642[^]*It brings:[^]*-4685[^]*Both have:[^]*-4643/);
   });
 
+  it('counts only what it lists, and points to `downtime` for changed defaults', async () => {
+    const { stdout } = await zabsim('history --release 3.9.7 --to 3.10.0');
+    expect(stdout).toMatch(/listed below[^]*downtime zoo.cfg --release 3.9.7 --to-release 3.10.0/);
+  });
+
   it.each([
     ['ZOOKEEPER-3642', '3.5.9', '3.5.10'],
     ['ZOOKEEPER-3642', '3.6.2', '3.6.3'],
@@ -59,7 +64,7 @@ describe('zabsim history --release OLD --to NEW', () => {
   it.each([
     ['--to 3.6', 'use --release OLD --to NEW'],
     ['quota root --release 3.5 --to 3.6', '--to takes the name of one known defect'],
-    ['--release 3.5 --to 3.5.99', '--to: expected a version'],
+    ['--release 3.5 --to latest-ish', '--to: expected a version'],
     ['--release 3.5 --to 3.6 --check', 'cannot be used with'],
   ])('refuses %s', async (words, says) => {
     const { status, stderr } = await zabsim(`history ${words}`);
