@@ -19,6 +19,8 @@ import type { PodRules } from '../format/ensemble-reader.ts';
 
 /** What all runs of one table have in common. Only a deployment has rules for pods. */
 export interface Setup extends PodRules {
+  /** The release in the image of a Compose file or a manifest. A flag may have replaced it in the `plan`. */
+  readonly imageRelease?: string | undefined;
   /** The ensemble and its environment, without clients and faults. */
   readonly plan: RunPlan;
   /** The session timeouts that clients ask for. Each has its own clients. */

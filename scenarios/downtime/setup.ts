@@ -174,6 +174,7 @@ export function setupOf(input: Input, ensemble: EnsembleConfig, options: Downtim
       cpu: (hosting?.inPlan(empty.plan) ?? environment).cpu,
     },
     sessionsMs: sessionsOf(options),
+    imageRelease: hosting?.release,
     assumed: assumed?.map(({ message }) => message),
     ...(dns && hosting?.podRules(input.config, input.files, dns)),
   };

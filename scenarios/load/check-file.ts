@@ -141,14 +141,29 @@ export function checkZooCfg(name: string, loaded: LoadedZooCfg, { release }: Che
   if (files === undefined || config === undefined || problems.length > 0)
     return { ...found, warnings: loaded.warnings, survival: undefined };
   const warnings = [
-    ...loaded.warnings,
-    ...defectsShownBy(files).map(({ warning }) => warning),
-    ...risksOfAddresses(files, config, versionIn(release)),
-    ...files.flatMap((file) => localClientsOnly(file, files)),
+    ...zooCfgWarnings({ files, config, warnings: loaded.warnings }, release),
     ...snapshotWarnings(name, loaded),
   ];
   return { ...found, warnings, survival: survivalDespite(warnings, config) };
 }
+
+/** The files of an ensemble that ZooKeeper accepts, with the warnings from reading them. */
+export interface AcceptedFiles {
+  readonly files: OwnFiles;
+  readonly config: EnsembleConfig;
+  readonly warnings: readonly Problem[];
+}
+
+/** The warnings of `check` about plain zoo.cfg files. `downtime --to` judges the new files by the same list. */
+export const zooCfgWarnings = (
+  { files, config, warnings }: AcceptedFiles,
+  release: string | undefined,
+): readonly Problem[] => [
+  ...warnings,
+  ...defectsShownBy(files).map(({ warning }) => warning),
+  ...risksOfAddresses(files, config, versionIn(release)),
+  ...files.flatMap((file) => localClientsOnly(file, files)),
+];
 
 export const risksOfAddresses = (
   files: OwnFiles,

@@ -8,8 +8,9 @@ import { coresOf } from '../../../scenarios/addons/deployments/simulated-limits.
 import { NEW_POD_MS } from '../../../scenarios/downtime/plans.ts';
 import { counted, cutList, listed } from '../../../sim/kernel/numbers.ts';
 import { namesIn } from './change-procedures.ts';
+import { realReleasesText } from './change-releases.ts';
 import type { ChangeReport } from './change-text.ts';
-import { assumedText } from '../../text/downtime/downtime-notes.ts';
+import { assumedText, releaseOrigin } from '../../text/downtime/downtime-notes.ts';
 import { seconds } from '../../text/downtime/failure-titles.ts';
 
 export const notesOf = (report: ChangeReport): readonly string[] => [
@@ -55,7 +56,9 @@ function notesOfRuns({ change, given, moved, seeds, realRelease }: ChangeReport)
         ]),
     ...(before.release === after.release
       ? []
-      : [`The new release is ${after.release ?? 'unknown'} (--to-release).`]),
+      : [
+          `The new release is ${after.release ?? 'unknown'} (${releaseOrigin(after.setup, '--to-release')}).`,
+        ]),
     ...(after.deployment?.form === 'manifest'
       ? [
           `Each new pod finds a node and its image, starts after ${seconds(NEW_POD_MS)}, and needs no time to get into the DNS.`,
@@ -73,6 +76,8 @@ function notesOfRuns({ change, given, moved, seeds, realRelease }: ChangeReport)
       ? [`Not shown: ${counted(oldWarnings, 'warning')} that both files have; see \`zabsim check\`.`]
       : []),
     ...(held.length > 0 ? [`Because of \`partition\`, the update leaves out ${cutList(held, 5)}.`] : []),
-    ...(realRelease ? [`Real: the worst run of each leader again, on ZooKeeper ${realRelease}.`] : []),
+    ...(realRelease
+      ? [`Real: the worst run of each leader again, on ${realReleasesText(change, realRelease)}.`]
+      : []),
   ];
 }

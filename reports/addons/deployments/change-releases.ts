@@ -20,6 +20,10 @@ export function endsText(change: Change): string {
     .join(' to ');
 }
 
+/** Names the releases that real servers run during the change. `jars` is the release with which they start. */
+export const realReleasesText = ({ before, after }: Change, jars: string): string =>
+  `ZooKeeper ${jars}${before.release === after.release ? '' : ` and then ${after.setup.plan.release}`}`;
+
 /** Says how far the report holds for a release that Zabsim doesn't know. */
 export function unknownReleaseText(change: Change, answer: Answer): readonly string[] {
   if (answer.unknownReleases) return [standInText(answer.unknownReleases)];

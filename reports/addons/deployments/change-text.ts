@@ -17,6 +17,8 @@ import {
 import { credentialsToTry } from '../../../scenarios/addons/deployments/change/real-runs.ts';
 import { linesToState } from '../../../scenarios/addons/deployments/change/to-state.ts';
 import { graveRisk, risksOf } from '../../../scenarios/addons/deployments/change/new-warnings.ts';
+import { serviceBlockers } from '../../../scenarios/addons/deployments/change/no-service.ts';
+import { onlyAfterText } from '../../../scenarios/addons/deployments/change/side-effects.ts';
 import { furtherStops } from '../../../scenarios/addons/deployments/change/platform/stops.ts';
 import { CAUSES } from '../../../sim/model/catalogues/causes.ts';
 import { groupBy } from '../../../sim/kernel/groups.ts';
@@ -130,7 +132,7 @@ function headline(report: ChangeReport): string {
       ? runProblemsText(runs)
       : neverEnds(report.failedStarts.after)
         ? 'a first start of the new pods would never end'
-        : (graveRisk(change)?.message ?? '');
+        : ((graveRisk(change) ?? serviceBlockers(change)[0])?.message ?? '');
   return `✘ The change from ${files} is unsafe: ${[...mistakes, ...hurdles][0]?.message ?? ofRuns}.`;
 }
 
@@ -359,7 +361,7 @@ export function reasonsOf({
         ].join(' '),
       );
   }
-  return [...reasons, ...risksOf(change).map(({ message }) => `Only in the new file: ${message}.`)];
+  return [...reasons, ...risksOf(change).map(({ message }) => onlyAfterText(change, message))];
 }
 
 export function gapsOf({

@@ -16,6 +16,7 @@ import { UsageError } from '../../../scenarios/io/errors.ts';
 import { duration } from '../../../sim/kernel/numbers.ts';
 import { changeJson } from './change-json.ts';
 import { namesIn, PROCEDURE_WORDS } from './change-procedures.ts';
+import { realReleasesText } from './change-releases.ts';
 import { type ChangeReport, changeText } from './change-text.ts';
 import { printable } from '../../text/layout/display-width.ts';
 import { problemsText } from '../../text/commands/problem-text.ts';
@@ -65,7 +66,7 @@ export function showRealChange(deps: CommandLineDeps, file: string, options: Opt
           onProgress: (round, atMs) =>
             progress.update(
               () =>
-                `${PROCEDURE_WORDS[tried.procedure.id]}  round ${round} on ZooKeeper ${servers.release}  ${duration(atMs)}`,
+                `${PROCEDURE_WORDS[tried.procedure.id]}  round ${round} on ${realReleasesText(change, servers.release)}  ${duration(atMs)}`,
             ),
         }),
       );

@@ -35,6 +35,10 @@ export function strandedText(stranded: readonly StrandedLibrary[]): readonly str
   ];
 }
 
+/** Where the simulated release comes from: the image, or else the `flag` that sets it. */
+export const releaseOrigin = ({ plan, imageRelease }: Setup, flag: string): string =>
+  imageRelease !== undefined && imageRelease === plan.release ? 'from the image' : flag;
+
 export function assumedText(setup: Setup): string {
   const { ensemble, data, release = REPAIRED } = setup.plan;
   const version = isUnknownRelease(release) ? releaseName(release) : release;
@@ -42,7 +46,7 @@ export function assumedText(setup: Setup): string {
   const timeouts = setup.sessionsMs.map((ms) => seconds(grantedMs(ms, ensemble)));
   const clients = `${clientsPerTimeout(ensemble)} Java clients${timeouts.length > 1 ? ' for each of the session timeouts' : ' with sessions of'} ${timeouts.join(' / ')}`;
   const stated = data && `${dataSizeText(data.bytes)} of data in ${counted(data.znodes, 'znode')}`;
-  return `Assumed: ${listed([`${servers} (--release)`, `${clients} (--sessions)`, `${stated ?? 'little data'} (--data)`, 'a quiet network'])}.`;
+  return `Assumed: ${listed([`${servers} (${releaseOrigin(setup, '--release')})`, `${clients} (--sessions)`, `${stated ?? 'little data'} (--data)`, 'a quiet network'])}.`;
 }
 
 export function notes({ setup, seeds, rows }: DowntimeTable): readonly string[] {

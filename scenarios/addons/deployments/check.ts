@@ -8,6 +8,7 @@ import type { OwnFiles } from '../../format/zoo-cfg/own-file.ts';
 import type { Launch } from '../../format/zoo-cfg/zoo-cfg.ts';
 import type { Problem } from '../../io/problem.ts';
 import {
+  type AcceptedFiles,
   type CheckedFile,
   type CheckedZooCfg,
   type CheckOptions,
@@ -70,22 +71,31 @@ function checkDeployment(
   const found = { kind: 'zooCfg', loaded, problems, unknownReleases } as const;
   if (files === undefined || config === undefined || problems.length > 0)
     return { ...found, warnings: [...notRead, ...loaded.warnings], survival: undefined };
-  const risks = [
-    ...defectsShownBy(files).map(({ warning }) => warning),
-    ...staleAddresses(deployment, files),
-    ...risksOfAddresses(files, config, versionIn(release) ?? deployment.servers[0]?.release),
-  ];
-  // In a container, the volumes decide whether a folder lasts, and no folder is on this machine.
-  const warnings = byWeight([
-    ...loaded.warnings,
-    ...mergedByMessage(placed(risks, deployment)).filter(({ cause }) => cause !== 'temporaryData'),
-  ]);
+  const warnings = deploymentWarnings(deployment, { files, config, warnings: loaded.warnings }, release);
   const isUnknown = notRead.length > 0 || warnings.some(endsContainer) || warnings.some(blocksStart);
   return {
     ...found,
     warnings: [...notRead, ...warnings],
     survival: isUnknown ? undefined : survivalDespite(warnings, config),
   };
+}
+
+/** The warnings of `check` about a deployment. `downtime --to` judges the new deployment by the same list. */
+export function deploymentWarnings(
+  deployment: Deployment,
+  { files, config, warnings }: AcceptedFiles,
+  release: string | undefined,
+): readonly Problem[] {
+  const risks = [
+    ...defectsShownBy(files).map(({ warning }) => warning),
+    ...staleAddresses(deployment, files),
+    ...risksOfAddresses(files, config, versionIn(release) ?? deployment.servers[0]?.release),
+  ];
+  // In a container, the volumes decide whether a folder lasts, and no folder is on this machine.
+  return byWeight([
+    ...warnings,
+    ...mergedByMessage(placed(risks, deployment)).filter(({ cause }) => cause !== 'temporaryData'),
+  ]);
 }
 
 const LOOKUP_DEFECT = 'ZOOKEEPER-1506';

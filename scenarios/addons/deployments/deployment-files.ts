@@ -85,7 +85,15 @@ function withFailingChecks(deployment: Deployment, pods: Pods): Deployment {
   const checks = healthChecksOf(servers, pods.files).filter(
     ({ kind }) => !(kind && refusedWord(operation?.supervisor[kind], pods.whitelist)),
   );
-  return { ...deployment, warnings: [...healthRisks(checks, pods, project), ...warnings] };
+  // No run can have a probe that always fails, but it has been read, and its finding says all there is to say.
+  const failing = checks.filter(({ result, isCertain }) => result === 'fails' && isCertain);
+  return {
+    ...deployment,
+    notRead: deployment.notRead.filter(
+      ({ unreadKind }) => unreadKind === undefined || failing.every(({ kind }) => kind !== unreadKind),
+    ),
+    warnings: [...healthRisks(checks, pods, project), ...warnings],
+  };
 }
 
 function withOperation(deployment: Deployment, pods: Pods): Deployment {

@@ -203,7 +203,17 @@ export function checkServers(
       'observers with one participant',
       'more participants, or `standaloneEnabled=false`',
     );
-  } else if (participants.length === 2) {
+  }
+  if (isDistributed(lines, settings)) checkElectionPorts(participants, problemList);
+  checkClientAddresses(lines, settings, problemList, hasOtherFiles);
+}
+
+/** Warns of an even number of voters, which survive no more failures than one voter fewer. */
+export function checkVoterCount(lines: readonly ServerLine[], problemList: ProblemList): void {
+  if (lines.length > MAX_SERVERS) return;
+  const participants = lines.filter(isParticipant);
+  const position = lines[0]?.position ?? FILE_START;
+  if (participants.length === 2) {
     problemList.warning(position, 'two servers tolerate no failure', 'three servers or more');
   } else if (participants.length > 2 && participants.length % 2 === 0) {
     const failures = participants.length / 2 - 1;
@@ -213,8 +223,6 @@ export function checkServers(
       'an odd number',
     );
   }
-  if (isDistributed(lines, settings)) checkElectionPorts(participants, problemList);
-  checkClientAddresses(lines, settings, problemList, hasOtherFiles);
 }
 
 /** Up to 3.4, a server line without an election port can be parsed, so a missing port is refused here. */

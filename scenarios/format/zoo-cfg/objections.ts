@@ -1,5 +1,5 @@
 /** Tells the warnings with which a configuration fails from those that are only advice. */
-import type { CauseId } from '../../../sim/model/catalogues/causes.ts';
+import { type CauseId, CAUSES } from '../../../sim/model/catalogues/causes.ts';
 import { type UnknownVersion } from '../../../protocol/release/unknown-releases.ts';
 import type { RunPlan } from '../../../sim/model/plan/plan.ts';
 import type { Objection, Problem } from '../../io/problem.ts';
@@ -42,6 +42,19 @@ export function objectionOf(warning: Problem): Objection | undefined {
   const { objection, cause, unread } = warning;
   if (unread !== undefined) return { outcome: 'notTested', name: unread };
   return objection ?? (cause && FAILING.has(cause) ? { outcome: 'failed', name: cause } : undefined);
+}
+
+/** With these causes, the servers start and serve, although they may go down later. */
+const STILL_SERVING: ReadonlySet<CauseId> = new Set(['heapAboveLimit', 'membersDiffer']);
+
+/**
+ * Whether `check` fails with this warning because servers don't start or can't serve. Its other failures are about
+ * servers that do run, but may lose writes or go down later.
+ */
+export function preventsService(warning: Problem): boolean {
+  const { cause } = warning;
+  const stillRuns = cause !== undefined && (CAUSES[cause].harm === 'dataLost' || STILL_SERVING.has(cause));
+  return objectionOf(warning)?.outcome === 'failed' && !stillRuns;
 }
 
 /**

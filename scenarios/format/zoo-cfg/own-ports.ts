@@ -75,6 +75,10 @@ function socketsOf(file: OwnFile, owner: ServerSpec): readonly OwnSocket[] {
 export const enablesAdminServer = (version: string, value: string | undefined): boolean =>
   hasFeature(version, 'adminServerIsOptIn') ? value?.toLowerCase() === 'true' : value !== 'false';
 
+/** Whether the AdminServer is off only because this release needs an explicit `true`. Older ones would start it. */
+export const lacksAdminOptIn = (version: string, value: string | undefined): boolean =>
+  !enablesAdminServer(version, value) && value?.toLowerCase() !== 'false';
+
 /** The port of the AdminServer, or 0 if there is none (JettyAdminServer). */
 export const adminPort = (file: OwnFile): number =>
   hasAdminServer(file) && enablesAdminServer(file.version, propertyOf(file, 'admin.enableServer'))

@@ -140,7 +140,8 @@ export function localClientsOnly(file: OwnFile, files: OwnFiles): readonly Probl
   const isOneMachine = servers.every(({ sid }) =>
     servers.every((other) => shareMachine(sid, other.sid, files)),
   );
-  if (!value || !at || !isLoopback(value) || isOneMachine || file.lines.has('secureClientPort')) return [];
+  if (!file.isDistributed || isOneMachine || file.lines.has('secureClientPort')) return [];
+  if (!value || !at || !isLoopback(value)) return [];
   const message = `the client port is bound to \`${value}\`, so no client on another machine reaches it`;
   return [failing('clientPortAddress', toProblem(at, message, '0.0.0.0, or the address of the machine'))];
 }

@@ -5,7 +5,7 @@ import type { ServerSettings } from '../../../protocol/settings.ts';
 import { type Problem, sortProblems, toProblem } from '../../io/problem.ts';
 import { TEMPLATE } from '../../io/text-file.ts';
 import { checkFlags, checkKeys, knownTo } from './check-keys.ts';
-import { checkFile, checkServers, isDistributed, ownersOf } from './checks.ts';
+import { checkFile, checkServers, checkVoterCount, isDistributed, ownersOf } from './checks.ts';
 import { parseHierarchy } from './groups.ts';
 import { javaTrim } from './java-text.ts';
 import { checkDnsFlags, dnsCacheMs } from './dns-flags.ts';
@@ -100,6 +100,9 @@ export function parseZooCfg(
   const members = readMembers(properties, settings, openDynamicFile, problemList);
   const lines = readServerLines(members, settings);
   checkServers(lines, settings, members.problemList, hasOtherFiles);
+  // A line that didn't parse is missing from `lines`, so their number would mislead.
+  if (members.properties.filter(({ key }) => key.startsWith('server.')).length === lines.length)
+    checkVoterCount(lines, members.problemList);
   checkFile(settings, problemList, lines);
   noteTlsLines(lines, members.problemList);
   const config: EnsembleConfig = {

@@ -36,6 +36,19 @@ const ending = (status: number, words: string): object => ({
 });
 
 describe('`zabsim check` with a zoo.cfg', () => {
+  it('lets a standalone server listen on loopback, but not an ensemble of several machines', async () => {
+    const statusOf = async (text: string): Promise<number> =>
+      (await check(saved('loopback.cfg', `${text}clientPortAddress=127.0.0.1\n`))).status;
+    expect([await statusOf(SETTINGS), await statusOf(THREE)]).toEqual([0, 1]);
+  });
+
+  it.each([3, 5])("doesn't count the voters if one of %i server lines is invalid", async (count) => {
+    const { status, text } = await check(
+      saved('comment.cfg', SETTINGS + servers(count).replace('\n', ' # one\n')),
+    );
+    expect([status, text]).toEqual([2, expect.not.stringContaining('tolerate')]);
+  });
+
   it.each([
     ['one-address', 0, 'in its own file'],
     ['single-server', 1, 'starts a single server on port 2181'],

@@ -15,6 +15,7 @@ import {
 } from './procedure-run.ts';
 import { isReviewed } from './gaps.ts';
 import { graveRisk, risksOf } from './new-warnings.ts';
+import { serviceBlockers } from './no-service.ts';
 import { changePlan, type Start, startPlan } from './plan.ts';
 import { type OtherCluster, otherClusters } from './platform/kubernetes-releases.ts';
 import { type Review, review } from './review.ts';
@@ -196,6 +197,7 @@ export function verdictOf(rehearsal: Rehearsal): 'safe' | 'unsafe' | 'unknown' {
   const runs = allRuns(given);
   if ([mistakes, hurdles, figuresOf(runs).troubles].some(({ length }) => length > 0)) return 'unsafe';
   if (neverEnds(failedStarts.after) || graveRisk(rehearsal.change)) return 'unsafe';
+  if (!rehearsal.isIdle && serviceBlockers(rehearsal.change).length > 0) return 'unsafe';
   if (rehearsal.isInterrupted) return 'unknown';
   const isJudged = ({ takesMs, result }: ProcedureRun): boolean =>
     takesMs < Infinity && result.promises.every(({ unknown }) => unknown === undefined);

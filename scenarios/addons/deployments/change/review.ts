@@ -9,11 +9,12 @@ import { type Problem, toProblem } from '../../../io/problem.ts';
 import { risk } from '../../../format/zoo-cfg/risks.ts';
 import { separateQuorums } from '../../../format/zoo-cfg/separate-quorums.ts';
 import { placeOf } from '../../../format/zoo-cfg/own-file.ts';
-import { endsContainer, placed } from '../read/zoo-cfgs.ts';
+import { placed } from '../read/zoo-cfgs.ts';
 import { type Change, deployedAs, imageOf, onlyIn, serversOf, sidsOf, type Version } from './change.ts';
 import { accountOf } from './differences/account.ts';
 import { afterStatement, type Fact, type Gaps, wordsFor, wordsForImages, wordsForUntold } from './gaps.ts';
 import { movedData, type MovedData, withoutSnapshots } from './moved-data.ts';
+import { serviceBlockers, showsInRuns } from './no-service.ts';
 import { brokenChecks, doubtsAboutChecks } from './platform/checks.ts';
 import { lostEntrances } from './platform/entrances.ts';
 import { fixedFields, lostPeers, otherOwner } from './platform/hurdles.ts';
@@ -27,7 +28,7 @@ import { unequalServers } from './unequal-servers.ts';
 import { untestedIn } from './untested.ts';
 
 export interface Review {
-  /** Why the new file is not the ensemble that its server lines describe. Nothing is run then. */
+  /** Why the new servers wouldn't run, or not as the ensemble that their lines describe. Nothing is run then. */
   readonly mistakes: readonly Problem[];
   /** What stops the change unless the operator does more than to apply the file. The runs assume that this is done. */
   readonly hurdles: readonly Problem[];
@@ -80,7 +81,7 @@ export function review(change: Change): Review {
       ...fixedFields(change),
       ...ofData,
       ...obstaclesOf(change),
-      ...brokenChecks(change),
+      ...(ofServers.mistakes.some(({ cause }) => cause === 'failingCheck') ? [] : brokenChecks(change)),
       ...ofServers.hurdles,
       ...(losesClients ? lost : []),
     ],
@@ -152,7 +153,7 @@ function reviewOfServers(change: Change, unknownsOfLines: readonly string[]): Of
     hasUnknownImage: hasUnknownImage(change),
     losesWrites: halfLost.length > 0 || (mixed.length > 0 && !checksFolders(after)),
     sideEffects: sideEffects.map(({ text }) => text),
-    mistakes: [...mistakesOf(after), ...unlistedPods(change), ...inFile(droppedLogs(change))],
+    mistakes: [...mistakesOf(change), ...unlistedPods(change), ...inFile(droppedLogs(change))],
     hurdles: [
       ...inFile([
         ...mixed,
@@ -213,12 +214,12 @@ function stuckPod({ repaired = [], after }: Change): readonly Problem[] {
   ];
 }
 
-function mistakesOf({ conflicts, warnings, deployment }: Version): readonly Problem[] {
+function mistakesOf(change: Change): readonly Problem[] {
+  const { conflicts, warnings, deployment } = change.after;
   const found = [
     ...conflicts.filter(({ cause }) => cause),
-    ...warnings.filter(
-      (one) => one.cause === 'twoQuorums' || one.cause === 'sharedPort' || endsContainer(one),
-    ),
+    ...warnings.filter(({ cause }) => cause === 'twoQuorums'),
+    ...serviceBlockers(change).filter((one) => !showsInRuns(one)),
   ];
   const servers = deployment?.servers ?? [];
   const extra = servers.find((one) => idOf(one) === undefined && listedServers(one).length < servers.length);

@@ -1,5 +1,4 @@
 /** What a change does that its runs don't show, such as refused four-letter words or shorter timeouts. */
-import { hasFeature } from '../../../../protocol/release/features.ts';
 import { fixedIn, versionIn, versionsWith } from '../../../../protocol/release/release.ts';
 import type { EnsembleConfig } from '../../../../protocol/config.ts';
 import { definitionOf, type SettingName, zooCfgKey } from '../../../../protocol/settings.ts';
@@ -7,12 +6,13 @@ import { duration, listed } from '../../../../sim/kernel/numbers.ts';
 import { PROBE_KINDS } from '../../../../sim/model/catalogues/health-probes.ts';
 import type { Pod } from '../read/container.ts';
 import { defectsShownBy } from '../../../format/zoo-cfg/known-defects.ts';
-import { type OwnFile, placeOf } from '../../../format/zoo-cfg/own-file.ts';
-import { adminPort } from '../../../format/zoo-cfg/own-ports.ts';
+import { type OwnFile, placeOf, propertyOf } from '../../../format/zoo-cfg/own-file.ts';
+import { adminPort, lacksAdminOptIn } from '../../../format/zoo-cfg/own-ports.ts';
 import { type Problem, toProblem } from '../../../io/problem.ts';
 import { type Change, filePairs, imageOf, onlyIn, serversOf, type Version } from './change.ts';
 import { leftOutKeys } from './differences/lines.ts';
 import { inContainers, platformEffects } from './platform/effects.ts';
+import { hasOneFile } from './platform/stops.ts';
 import { lacks, releaseDifferences } from './release-differences.ts';
 import type { SideEffect } from './side-effect.ts';
 
@@ -38,10 +38,14 @@ export function sideEffectsOf(change: Change): readonly SideEffect[] {
     ...leavingHook(change),
     ...probePrograms(change),
     ...newDefects(change).flatMap(({ cause, message }) =>
-      cause ? [] : { text: `Only in the new file: ${message}.` },
+      cause ? [] : { text: onlyAfterText(change, message) },
     ),
   ];
 }
+
+/** Introduces a finding that the change brings. With one file on both sides, only the release can have brought it. */
+export const onlyAfterText = (change: Change, finding: string): string =>
+  `Only ${hasOneFile(change) ? 'with the new release' : 'in the new file'}: ${finding}.`;
 
 /** Whoever writes a new whitelist has chosen its words, so that leaves no question. */
 function refusedWords(old: OwnFile, next: OwnFile): readonly SideEffect[] {
@@ -62,10 +66,11 @@ function refusedWords(old: OwnFile, next: OwnFile): readonly SideEffect[] {
 
 function lostAdminServer(old: OwnFile, next: OwnFile): readonly SideEffect[] {
   if (adminPort(old) === 0 || adminPort(next) > 0) return [];
-  const text =
-    hasFeature(next.version, 'adminServerIsOptIn') && lacks(next, 'admin.enableServer')
-      ? `The AdminServer no longer starts by default, so monitoring and probes that use port ${adminPort(old)} stop working. admin.enableServer=true keeps it.`
-      : 'There is no AdminServer any more. Monitoring needs the four-letter words instead.';
+  const value = propertyOf(next, 'admin.enableServer');
+  if (!lacksAdminOptIn(next.version, value))
+    return [{ text: 'There is no AdminServer any more. Monitoring needs the four-letter words instead.' }];
+  const when = value === undefined ? 'by default' : `with admin.enableServer=${value}`;
+  const text = `The AdminServer no longer starts ${when}, so monitoring and probes that use port ${adminPort(old)} stop working. admin.enableServer=true keeps it.`;
   return [{ text }];
 }
 

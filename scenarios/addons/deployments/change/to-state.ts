@@ -4,6 +4,7 @@ import { exceptionLines, objectionOf } from '../../../format/zoo-cfg/objections.
 import { type ProcedureRun, figuresOf, isAcceptable } from './procedure-run.ts';
 import { nameOfChange } from './gaps.ts';
 import { graveRisk, risksOf } from './new-warnings.ts';
+import { serviceBlockers } from './no-service.ts';
 import { GATE_WORDS, isParallel, KUBERNETES_WORDS, makesPause } from './platform/kubernetes-releases.ts';
 import { allRuns, type Rehearsal, verdictOf } from './rehearsal.ts';
 import type { Procedure } from './procedures.ts';
@@ -13,6 +14,7 @@ export function linesToState(rehearsal: Rehearsal): readonly string[] {
   const verdict = verdictOf(rehearsal);
   if (rehearsal.isInterrupted) return [];
   if (verdict === 'safe' || rehearsal.mistakes.length + rehearsal.hurdles.length > 0) return [];
+  if (!rehearsal.isIdle && serviceBlockers(change).length > 0) return [];
   const review = `reviewed: ${nameOfChange(change)} # only for these two files: you have checked the rest yourself`;
   const isOpen = change.untold === undefined && (needsReview || risksOf(change).length > 0);
   const isWide = verdict === 'unknown' && risksOf(change).some(({ cause }) => cause === 'wideRollout');

@@ -4,7 +4,7 @@ import { hasFeature } from '../../../../protocol/release/features.ts';
 import { compareVersions, DEFAULT_VERSION } from '../../../../protocol/release/versions.ts';
 import { isLoopback, isWildcard } from '../../../format/zoo-cfg/addresses.ts';
 import { dropsWithoutQuorum } from '../../../format/zoo-cfg/known-defects.ts';
-import { enablesAdminServer } from '../../../format/zoo-cfg/own-ports.ts';
+import { enablesAdminServer, lacksAdminOptIn } from '../../../format/zoo-cfg/own-ports.ts';
 import { type OwnFile, propertyOf, tlsSocketOf } from '../../../format/zoo-cfg/own-file.ts';
 import type { Container } from './container.ts';
 import { idOf } from './findings.ts';
@@ -28,6 +28,8 @@ export interface ProbedServer {
   readonly hasNoOthers?: boolean;
   /** Without a quorum, it closes each connection to its client port without an answer. */
   readonly isMuteWithoutQuorum?: boolean;
+  /** Set if the AdminServer is off only because the release needs it switched on: its port, and how to open that. */
+  readonly adminOptIn?: { readonly port: string; readonly hint: string } | undefined;
 }
 
 /** `file` is the zoo.cfg of the server. */
@@ -47,6 +49,7 @@ export function probedServer(server: DeployedServer, file: OwnFile): ProbedServe
     ],
     hasNoOthers: image !== undefined && !container.usesHostNetwork && !hasSidecar,
     isMuteWithoutQuorum: dropsWithoutQuorum(file),
+    adminOptIn: adminOptInOf(server, file),
   };
 }
 
@@ -107,6 +110,15 @@ export function adminPortOf(server: DeployedServer, version: string): string | u
   return isOn && !isTooOld(server) && adminSetting(server, 'commandURL') === undefined
     ? (adminSetting(server, 'serverPort') ?? USUAL_ADMIN_PORT)
     : undefined;
+}
+
+function adminOptInOf(server: DeployedServer, { version }: OwnFile): ProbedServer['adminOptIn'] {
+  const value = adminSetting(server, 'enableServer');
+  if (isBitnami(server) || !lacksAdminOptIn(version, value)) return undefined;
+  return {
+    port: adminSetting(server, 'serverPort') ?? USUAL_ADMIN_PORT,
+    hint: `the AdminServer of ${version} needs admin.enableServer=true${value === undefined ? '' : ` instead of \`${value}\``}`,
+  };
 }
 
 /** Where the AdminServer listens, or may listen. Bitnami's script turns its variable into admin.enableServer. */

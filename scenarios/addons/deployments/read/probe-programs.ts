@@ -105,10 +105,10 @@ function hindered({ obstacles }: Attempt, why: string, end: Ended): Ended {
   return end;
 }
 
-const closedText = (port: string, { listeners }: Attempt): string =>
+const closedText = (port: string, { listeners, adminOptIn }: Attempt): string =>
   listeners.some((one) => one.port === port)
     ? `port ${port} is bound to another address`
-    : `nothing listens at port ${port}`;
+    : `nothing listens at port ${port}${adminOptIn?.port === port ? ` (${adminOptIn.hint})` : ''}`;
 
 function send(word: string, attempt: Attempt): Ended {
   const { state, asked, whitelist, isMuteWithoutQuorum } = attempt;

@@ -298,7 +298,7 @@ describe('`zabsim downtime`', () => {
   });
 
   it('fails its table if a probe is not read', async () => {
-    const disk = { zk: alone(1).replace('port: 2181', 'port: 7') };
+    const disk = { zk: alone(1).replace('tcpSocket', 'grpc') };
     const { status, stderr } = await commandInFolder(['downtime', 'zk', '--seeds', '1..1'], { disk });
     expect([status, stderr]).toEqual([1, expect.stringContaining('- "the readinessProbe"')]);
   });
