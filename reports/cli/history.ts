@@ -1,6 +1,5 @@
 import { ISSUES } from '../../protocol/release/release.ts';
-import { refuseToGuess } from '../../scenarios/io/release-not-tested.ts';
-import { unknownVersionsIn } from '../../protocol/release/unknown-releases.ts';
+import { refuseToGuessNamed } from '../../scenarios/io/release-not-tested.ts';
 import type { DefectRecord } from '../../scenarios/history/catalogue/record.ts';
 import { existingRelease } from '../../scenarios/format/existing-release.ts';
 import {
@@ -63,7 +62,7 @@ export async function showHistory(
     throw new UsageError(
       '--all needs --json, and no issue; `zabsim history --release VERSION` lists all as text',
     );
-  refuseToGuess(unknownVersionsIn([options.release, options.to]));
+  refuseToGuessNamed(options.release, options.to);
   return words.length === 0
     ? showList(deps, catalogue, options)
     : showNamed(deps, catalogue, words.join(' '), options);

@@ -1,7 +1,6 @@
 /** The options of `zabsim notes`, which tests the statements of introductory notes on ZooKeeper. */
 import { defined } from '../../protocol/assert.ts';
-import { refuseToGuess } from '../../scenarios/io/release-not-tested.ts';
-import { unknownVersionsIn } from '../../protocol/release/unknown-releases.ts';
+import { refuseToGuessNamed } from '../../scenarios/io/release-not-tested.ts';
 import { loadPlanSources } from '../../scenarios/load/sources.ts';
 import {
   exceptionsTo,
@@ -45,7 +44,7 @@ export async function showNotes(
 ): Promise<ExitStatus> {
   const seed = givenSeed(options, deps) ?? DEFAULT_REAL_SEED;
   const release = servers?.simulatedRelease ?? options.release ?? NOTES_RELEASE;
-  refuseToGuess(unknownVersionsIn([release]));
+  refuseToGuessNamed(release);
   /** Returns undefined after an interruption. */
   const tested = async (all: readonly NoteStatement[]): Promise<readonly TestedStatement[] | undefined> => {
     const done: TestedStatement[] = [];

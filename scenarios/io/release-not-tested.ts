@@ -1,3 +1,4 @@
+import { releaseNamed } from '../../protocol/release/release.ts';
 import {
   type UnknownVersion,
   untestedText,
@@ -24,6 +25,12 @@ export class ReleaseNotTested extends Error {
 export function refuseToGuess(unknown: readonly UnknownVersion[]): void {
   if (unknown.length > 0) throw new ReleaseNotTested(unknown);
 }
+
+/** Calls `refuseToGuess` for the values of flags. It skips a typo such as 3.4.99, which gets a usage error later. */
+export const refuseToGuessNamed = (...names: readonly (string | undefined)[]): void =>
+  refuseToGuess(
+    unknownVersionsIn(names.filter((name) => name !== undefined && !('unknown' in releaseNamed(name)))),
+  );
 
 /** The error for a configuration that can't be used. An unknown release may accept the refused lines. */
 export function refusedConfig(release: string | undefined, problems: readonly Problem[]): Error {

@@ -64,7 +64,7 @@ describe('zabsim history --release OLD --to NEW', () => {
   it.each([
     ['--to 3.6', 'use --release OLD --to NEW'],
     ['quota root --release 3.5 --to 3.6', '--to takes the name of one known defect'],
-    ['--release 3.5 --to latest-ish', '--to: expected a version'],
+    ['--release 3.5 --to 3.5.99', '--to: expected a version'],
     ['--release 3.5 --to 3.6 --check', 'cannot be used with'],
   ])('refuses %s', async (words, says) => {
     const { status, stderr } = await zabsim(`history ${words}`);
