@@ -97,7 +97,11 @@ export abstract class Device {
 
   // -------------------------------------------------------------------------------------------- health
 
-  /** Changes the speed of later operations. Undefined restores the planned value. */
+  /**
+   * Changes the speed of later operations. Undefined restores the planned value.
+   * Differs: an operation's time is fixed when it's requested. A first start requests its three writes at once, so they
+   * all stay slow after `slowDisk` has ended. A real server makes them one after another, and so starts sooner.
+   */
   setSpeed(speed: DiskSpeed): void {
     this.speed = {
       fsync: speed.fsync ?? this.#init.plan.fsync,
