@@ -42,6 +42,7 @@
     ZABSIM-41: LearnerSessionTracker and ZooKeeperServer.submitRequestNow are unchanged.
     ZABSIM-55: PrepRequestProcessor.shutdown still doesn't join its thread, and LeaderZooKeeperServer.getLeader is unchanged.
     ZABSIM-58: PrepRequestProcessor.getPendingChanges and PrepRequestProcessor.rollbackPendingChanges are unchanged.
+    ZABSIM-62: Leader only changed how getDesignatedLeader compares addresses, so Leader.tryToCommit still writes under its lock.
     # Storage. DataTree only gained TTL counters and deserializes a multi differently. No class that writes files changed.
     ZOOKEEPER-2832: After a SNAP, Learner.syncWithLeader still keeps the old log, and LearnerHandler.syncFollower is unchanged.
     ZOOKEEPER-2846: LearnerHandler.syncFollower and ZKDatabase.getProposalsFromTxnLog are unchanged.

@@ -232,7 +232,13 @@ describe('the report on a new release', () => {
   });
 
   /** Reads a release from artifacts that have these versions. */
-  function packed(version: string, library: string, major: number, juteMembers: string): ReleaseSource {
+  function packed(
+    version: string,
+    library: string,
+    major: number,
+    juteMembers: string,
+    metricsPort?: string,
+  ): ReleaseSource {
     const folder = newFolder();
     const write = (name: string, content: string | Buffer): void =>
       writeFileSync(join(folder, name), content);
@@ -259,8 +265,22 @@ describe('the report on a new release', () => {
       'jute.txt',
       `Compiled from "Ping.java"\npublic class org.apache.zookeeper.proto.Ping {\n${juteMembers}\n}\n`,
     );
+    if (metricsPort !== undefined) {
+      const code = `class P { void configure() { port = c.getProperty("httpPort", "${metricsPort}"); } }`;
+      write(
+        'zookeeper-prometheus-metrics-sources.jar',
+        jar('org/apache/zookeeper/P.java', Buffer.from(code)),
+      );
+      write('zookeeper-prometheus-metrics.pom', '<project/>');
+    }
     return readRelease(version, folder);
   }
+
+  it('reads the module for Prometheus too', () => {
+    const on = (version: string, port: string): ReleaseSource => packed(version, '1.0', 52, '', port);
+    const { lines } = review(on('3.9.3', '7000'), on('3.9.4', '-1'), NOTHING);
+    expect(lines.join('\n')).toMatch(/httpPort +"7000" → "-1"/);
+  });
 
   it('reads classes, wire records, dependencies and the class-file version from the artifacts', () => {
     const older = packed('3.9.3', '1.0', 52, '  static int access$000(int);');

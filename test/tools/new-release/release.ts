@@ -1,7 +1,8 @@
 /** Gets the sources, jar and POMs of a ZooKeeper release through the user's Maven, and keeps them in Zabsim's cache. */
-import { readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ZipBuffer } from 'node:zlib';
+import { compareVersions } from '../../../protocol/release/versions.ts';
 import { runJava } from '../../../sim/addons/java/jvm/jdk.ts';
 import {
   DEPENDENCY_PLUGIN,
@@ -14,7 +15,7 @@ import { type JavaFile, parseJava } from './java-file.ts';
 export interface ReleaseSource {
   readonly version: string;
   readonly files: readonly JavaFile[];
-  /** The POM of the server, and then its parent. */
+  /** The POMs of the server's modules, and then their parent. */
   readonly poms: readonly string[];
   /** The highest major version of the class files in the server's jar. */
   readonly classFileVersion: number;
@@ -32,9 +33,16 @@ const ARTIFACTS = [
   ['parent', 'pom', ''],
 ] as const;
 
+/** The only other module on a server's class path. It exists since 3.6.0, and a zoo.cfg can make a server load it. */
+const METRICS = 'zookeeper-prometheus-metrics';
+const METRICS_ARTIFACTS = [
+  [METRICS, 'jar', 'sources'],
+  [METRICS, 'pom', ''],
+] as const;
+
 /** A project that copies the artifacts of a release into its own folder, without their dependencies. */
 function copyingPom(version: string): string {
-  const items = ARTIFACTS.map(
+  const items = [...ARTIFACTS, ...(compareVersions(version, '3.6.0') >= 0 ? METRICS_ARTIFACTS : [])].map(
     ([name, type, classifier]) =>
       `<artifactItem>${elementsOf(`org.apache.zookeeper:${name}:${version}`)}<type>${type}</type><classifier>${classifier}</classifier></artifactItem>`,
   );
@@ -75,7 +83,8 @@ const MAJOR_VERSION_AT = 6;
 /** Reads a release from a folder with its artifacts, whose names have no version. */
 export function readRelease(version: string, folder: string): ReleaseSource {
   const read = (name: string): Buffer => readFileSync(join(folder, name));
-  const sources = filesIn(read('zookeeper-sources.jar'), '.java');
+  const modules = ['zookeeper', ...(existsSync(join(folder, `${METRICS}.pom`)) ? [METRICS] : [])];
+  const sources = modules.flatMap((name) => filesIn(read(`${name}-sources.jar`), '.java'));
   const classes = filesIn(read('zookeeper.jar'), '.class');
   return {
     version,
@@ -83,7 +92,7 @@ export function readRelease(version: string, folder: string): ReleaseSource {
       ...sources.map(([name, bytes]) => parseJava(name, bytes.toString())),
       ...declaredFiles(read(JUTE_DECLARATIONS).toString()),
     ],
-    poms: ['zookeeper.pom', 'parent.pom'].map((name) => read(name).toString()),
+    poms: [...modules, 'parent'].map((name) => read(`${name}.pom`).toString()),
     classFileVersion: Math.max(...classes.map(([, bytes]) => bytes.readUInt16BE(MAJOR_VERSION_AT))),
   };
 }
