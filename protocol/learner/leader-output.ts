@@ -20,9 +20,11 @@ export interface Writer {
  * exists since 3.6.3. In 3.7.0 its property lacks the prefix `zookeeper.`, so a line in zoo.cfg doesn't reach it.
  */
 export const sendsAsync = ({ otherLines }: EnsembleConfig, version: string): boolean =>
-  pairsIn(otherLines).get(ASYNC_SENDING)?.toLowerCase() === 'true' &&
-  compareVersions(version, '3.6.3') >= 0 &&
-  version !== '3.7.0';
+  pairsIn(otherLines).get(ASYNC_SENDING)?.toLowerCase() === 'true' && readsAsyncSending(version);
+
+/** Whether a line `learner.asyncSending` in a zoo.cfg has an effect in this release. */
+export const readsAsyncSending = (version: string): boolean =>
+  compareVersions(version, '3.6.3') >= 0 && version !== '3.7.0';
 
 export class LeaderOutput {
   readonly #host: ServerHost;

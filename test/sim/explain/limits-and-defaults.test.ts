@@ -58,6 +58,21 @@ it('says where learner.asyncSending goes when it advises that setting', async ()
 });
 
 it.each([
+  ['3.7.0', 'true', 'upgrade to 3.7.1 or later, because 3.7.0 ignores'],
+  ['3.9.7', 'yes', 'change learner.asyncSending to `true`'],
+])("on %s with learner.asyncSending=%s, doesn't advise adding that line", async (release, value, advice) => {
+  const report = await reportOf(
+    fullSocket({
+      release,
+      ensemble: `servers: 3, otherLines: learner.asyncSending=${value}`,
+      expect: '{ answers: ok, to: get, client: reader, from: 3s, until: 5s, atLeast: 1 }',
+    }),
+  );
+  expect(report).toContain(advice);
+  expect(report).not.toContain('add learner.asyncSending');
+});
+
+it.each([
   ['learner.asyncSending=true', []],
   ['leaderServes=no', ['these lines have no effect in the simulation']],
   [
