@@ -12,6 +12,10 @@ export const FEATURES = {
   adminServerIsOptIn: '3.10.0',
   /** The Java client dials the first address of a name instead of a random one (HostConnectionManager.resolve). */
   dialsFirstAddress: '3.10.0',
+  /** The provider for Prometheus has TLS, other metric names and no default port (PrometheusMetricsProvider). */
+  newPrometheus: '3.10.0',
+  /** The jars are compiled for Java 17. Older ones run on Java 8. */
+  needsJava17: '3.10.0',
 } as const;
 
 export const hasFeature = (version: string, feature: keyof typeof FEATURES): boolean =>

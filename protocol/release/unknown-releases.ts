@@ -25,12 +25,15 @@ export function unknownVersionsIn(names: readonly (string | undefined)[]): reado
 export const isUnknownRelease = (name: string | undefined): boolean => unknownVersionsIn([name]).length > 0;
 
 /** Why nothing about this version was tested, and what to do instead, as a clause. */
-export const whyUntested = ({ version, nearest }: UnknownVersion): string =>
-  `Zabsim doesn't know ZooKeeper ${version}, so it can't simulate it; name ${nearest} instead, or run the jars of ${version} with --real`;
+export const whyUntested = ({ version, nearest }: UnknownVersion, real = '--real'): string =>
+  `Zabsim doesn't know ZooKeeper ${version}, so it can't simulate it; name ${nearest} instead, or run the jars of ${version} with ${real}`;
 
-/** The sentence that follows "Not tested:" in a headline. */
-export const untestedText = (unknown: readonly UnknownVersion[]): string =>
-  unknown.map((one) => `${whyUntested(one)}.`).join(' ');
+/** How to run real servers, for the advice of a command that has no --real itself. */
+export const REAL_ELSEWHERE = '`run --real` or `downtime --real`';
+
+/** The sentence that follows "Not tested:" in a headline. `real` says how to run real servers. */
+export const untestedText = (unknown: readonly UnknownVersion[], real?: string): string =>
+  unknown.map((one) => `${whyUntested(one, real)}.`).join(' ');
 
 /** Warns that the rest of a report describes the nearest known releases. */
 export const standInText = (unknown: readonly UnknownVersion[]): string =>

@@ -1,5 +1,6 @@
 import { releaseNamed } from '../../protocol/release/release.ts';
 import {
+  REAL_ELSEWHERE,
   type UnknownVersion,
   untestedText,
   unknownVersionsIn,
@@ -15,7 +16,7 @@ export class ReleaseNotTested extends Error {
   readonly problems: readonly Problem[];
 
   constructor(unknown: readonly UnknownVersion[], problems: readonly Problem[] = []) {
-    super(`Not tested: ${untestedText(unknown)}`);
+    super(`Not tested: ${untestedText(unknown, REAL_ELSEWHERE)}`);
     this.unknown = unknown;
     this.problems = problems;
   }

@@ -1,7 +1,13 @@
 /** How the report of `zabsim downtime --to` names the files and releases of a change. */
+import { exactName } from '../../../protocol/release/release.ts';
 import { standInText } from '../../../protocol/release/unknown-releases.ts';
 import type { Answer } from '../../../scenarios/addons/deployments/change/answer.ts';
-import { type Change, unknownVersionsOfChange } from '../../../scenarios/addons/deployments/change/change.ts';
+import { overriddenTagTexts } from '../../../scenarios/addons/deployments/read/overridden-tags.ts';
+import {
+  type Change,
+  serversOf,
+  unknownVersionsOfChange,
+} from '../../../scenarios/addons/deployments/change/change.ts';
 import { hasOneFile } from '../../../scenarios/addons/deployments/change/platform/stops.ts';
 
 /** The words after "the change from": `old.cfg to new.cfg`, or `ZooKeeper 3.9.7 to 3.10.0 with zoo.cfg`. */
@@ -18,6 +24,21 @@ export function endsText(change: Change): string {
       return isUpgrade && release ? `${name} (${release})` : name;
     })
     .join(' to ');
+}
+
+/** Vendors append their own version to ZooKeeper's, as in 3.4.6.2.6.5.0-292, but a fourth number may also be a typo. */
+const vendorBuildTexts = (release = ''): readonly string[] =>
+  /^\d+(\.\d+){3}/.test(release)
+    ? [`Zabsim takes ${release} for a vendor's build of ${exactName(release)}.`]
+    : [];
+
+/** The sentences of the headline that say where the answer is about another release than the user's input names. */
+export function substitutesText({ before, after }: Change): readonly string[] {
+  const texts = [before, after].flatMap((side) => [
+    ...overriddenTagTexts(serversOf(side), side.isReleaseGiven ? side.release : undefined),
+    ...vendorBuildTexts(side.release),
+  ]);
+  return [...new Set(texts)];
 }
 
 /** Names the releases that real servers run during the change. `jars` is the release with which they start. */

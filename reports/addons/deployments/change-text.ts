@@ -1,6 +1,6 @@
 /** The standard output of `zabsim downtime --to`. */
 import type { Answer } from '../../../scenarios/addons/deployments/change/answer.ts';
-import { endsText, unknownReleaseText } from './change-releases.ts';
+import { endsText, substitutesText, unknownReleaseText } from './change-releases.ts';
 import { untestedText } from '../../../protocol/release/unknown-releases.ts';
 import type { Change } from '../../../scenarios/addons/deployments/change/change.ts';
 import {
@@ -14,7 +14,7 @@ import {
   type Rehearsal,
   type Tried,
 } from '../../../scenarios/addons/deployments/change/rehearsal.ts';
-import { credentialsToTry } from '../../../scenarios/addons/deployments/change/real-runs.ts';
+import { credentialsToTry, droppedKeys } from '../../../scenarios/addons/deployments/change/real-runs.ts';
 import { linesToState } from '../../../scenarios/addons/deployments/change/to-state.ts';
 import { graveRisk, risksOf } from '../../../scenarios/addons/deployments/change/new-warnings.ts';
 import { serviceBlockers } from '../../../scenarios/addons/deployments/change/no-service.ts';
@@ -38,7 +38,7 @@ import { awayText } from '../../text/downtime/downtime-answer.ts';
 import { seconds } from '../../text/downtime/failure-titles.ts';
 import { problemsText } from '../../text/commands/problem-text.ts';
 import { painted, type PaintedRow, plain, PROSE_WIDTH, type TableStyle } from '../../text/layout/table.ts';
-import { withheldTexts } from '../java/text/settings-text.ts';
+import { unusedTexts, withheldTexts } from '../java/text/settings-text.ts';
 
 export interface ChangeReport extends Rehearsal {
   readonly answer: Answer;
@@ -70,10 +70,11 @@ export function changeText(report: ChangeReport, style: TableStyle): string {
   const toState = answer.unknownReleases ? [] : linesToState(report);
   const blocks = [
     [
-      ...prose([headline(report)]).map(paint),
+      ...prose([[headline(report), ...substitutesText(change)].join(' ')]).map(paint),
       ...prose([
         ...unknownReleaseText(change, answer),
         ...credentialsText(report),
+        ...droppedLinesText(report),
         ...caveatText(report),
         ...figuresText(report),
         ...offerText(report),
@@ -145,7 +146,8 @@ const outageText = (ms: number): string =>
 /** Says for which stand-ins the answer holds. */
 function credentialsText({ change, given: { real } }: ChangeReport): readonly string[] {
   const tried = credentialsToTry(change).filter(Boolean);
-  const withheld = real?.[0] ? withheldTexts(lockstepSettingsOf(real[0].plan).summary) : [];
+  const summary = real?.[0] && lockstepSettingsOf(real[0].plan).summary;
+  const withheld = summary ? [...withheldTexts(summary), ...unusedTexts(summary)] : [];
   const areIgnored = real?.some(
     ({ plan }) => lockstepSettingsOf(plan).whyCredentialsAreIgnored !== undefined,
   );
@@ -156,7 +158,7 @@ function credentialsText({ change, given: { real } }: ChangeReport): readonly st
       figuresOf(runs).troubles.length === 0 ? 'real servers had no problem' : runProblemsText(runs);
     return `With the credentials \`${credentials}\`, ${runs.length === 0 ? 'the old ensemble does not start' : troubles}.`;
   });
-  const { assumed = [] } = real[0] ? lockstepSettingsOf(real[0].plan).summary : {};
+  const { assumed = [] } = summary ?? {};
   const areStated = assumed.length === 0 && tried[0] === change.lockstep?.credentials;
   return [
     ...withheld,
@@ -164,6 +166,14 @@ function credentialsText({ change, given: { real } }: ChangeReport): readonly st
     ...(assumed.length === 0 ? [] : [`The stand-ins also assume ${listed(assumed)}.`]),
     ...(areStated ? [] : ['State yours with --credentials. Kerberos is not run.']),
   ];
+}
+
+/** Names the lines that real servers never get, so that nobody thinks that the real runs have tested them. */
+function droppedLinesText({ change, given: { real = [] } }: ChangeReport): readonly string[] {
+  const keys = real.length === 0 ? [] : droppedKeys(change);
+  return keys.length === 0
+    ? []
+    : [`The real servers run without ${listed(keys)}, which --real never passes on.`];
 }
 
 function caveatText({ change, given, hurdles, notRehearsed }: ChangeReport): readonly string[] {
@@ -210,11 +220,15 @@ function writesText({ troubles }: Figures, report: ChangeReport): string | undef
   return hurdles.length > 0 ? undefined : 'No write is lost.';
 }
 
-function spareText({ exposedMs }: Figures, { after }: Change): string {
+function spareText({ exposedMs, troubles }: Figures, { after, statement }: Change): string {
   if (survivalOf(after.ensemble).servers < 1)
     return 'Even after the change, one failure can stop the ensemble.';
   if (exposedMs === 0) return 'The ensemble would survive one more failure at any time.';
-  return `${exposedMs === Infinity ? 'From then on' : `For up to ${duration(exposedMs)}`}, one more failure would stop the ensemble.`;
+  const when = exposedMs === Infinity ? 'From then on' : `For up to ${duration(exposedMs)}`;
+  // If the statement accepts an outage, a lost quorum isn't among the troubles.
+  return troubles.includes('noQuorum') || statement.outageMs !== undefined
+    ? `${when}, the ensemble has no quorum, or no server to spare.`
+    : `${when}, one more failure would stop the ensemble.`;
 }
 
 function figuresText(report: ChangeReport): readonly string[] {

@@ -1,4 +1,5 @@
 import { ZOO_CFG_WORDS } from '../../../scenarios/addons/deployments/change/gaps.ts';
+import { overriddenTagTexts } from '../../../scenarios/addons/deployments/read/overridden-tags.ts';
 import type { Statement } from '../../../scenarios/addons/deployments/change/statement.ts';
 import { type CheckedInput, checkTogether } from '../../../scenarios/addons/deployments/check.ts';
 import type { Deployment } from '../../../scenarios/addons/deployments/read/deployment.ts';
@@ -67,8 +68,11 @@ function reportOf({ name, checked, deployment, isPart }: CheckedInput, flags: Fl
       )
     : reviewOfFile(checked, flags.exceptions);
   const json = { ...deploymentJson(deployment), ...reviewJson(review, flags.strict) };
+  const overridden = overriddenTagTexts(deployment.servers, flags.release);
   const text = (): string =>
-    flags.print ? derivedFilesText(deployment) : deploymentText(name, checked, deployment);
+    flags.print
+      ? derivedFilesText(deployment)
+      : overridden.map((line) => `${line}\n`).join('') + deploymentText(name, checked, deployment);
   return {
     name,
     output: flags.json ? checkedFileJson(name, checked, json) : text(),

@@ -1,6 +1,7 @@
 import type { EnsembleConfig } from '../../../protocol/config.ts';
 import { problemsText } from './problem-text.ts';
 import {
+  REAL_ELSEWHERE,
   standInText,
   type UnknownVersion,
   untestedText,
@@ -64,7 +65,7 @@ export const unknownReleaseText = (name: string, unknown: readonly UnknownVersio
   unknown.length === 0
     ? ''
     : joinLines([
-        printable(`${UNKNOWN} Not tested: ${name}. ${untestedText(unknown)}`),
+        printable(`${UNKNOWN} Not tested: ${name}. ${untestedText(unknown, REAL_ELSEWHERE)}`),
         standInText(unknown),
       ]);
 

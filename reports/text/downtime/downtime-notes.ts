@@ -36,8 +36,10 @@ export function strandedText(stranded: readonly StrandedLibrary[]): readonly str
 }
 
 /** Where the simulated release comes from: the image, or else the `flag` that sets it. */
-export const releaseOrigin = ({ plan, imageRelease }: Setup, flag: string): string =>
-  imageRelease !== undefined && imageRelease === plan.release ? 'from the image' : flag;
+export function releaseOrigin({ plan, imageRelease }: Setup, flag: string): string {
+  if (imageRelease !== undefined && imageRelease === plan.release) return 'from the image';
+  return isUnknownRelease(imageRelease) ? `${flag}, not the image's ${imageRelease}` : flag;
+}
 
 export function assumedText(setup: Setup): string {
   const { ensemble, data, release = REPAIRED } = setup.plan;

@@ -4,6 +4,7 @@ import { hasFeature } from '../../../protocol/release/features.ts';
 import { compareVersions } from '../../../protocol/release/versions.ts';
 import { type Problem, toProblem } from '../../io/problem.ts';
 import { overlap, type Socket } from './conflicts.ts';
+import { prometheusPortOf, usesPrometheus } from './metrics.ts';
 import { type OwnFile, placeOf, propertyOf, tlsSocketOf } from './own-file.ts';
 
 interface OwnSocket extends Socket {
@@ -44,14 +45,16 @@ function socketsOf(file: OwnFile, owner: ServerSpec): readonly OwnSocket[] {
   });
   const key = `server.${owner.sid}`;
   const host = file.config.quorumListenOnAllIPs ? undefined : owner.host;
-  const hasMetrics = valueOf('metricsProvider.className')?.endsWith('.PrometheusMetricsProvider');
+  const metrics = prometheusPortOf(file);
   const ofVoter = [{ key, host, name: QUORUM, port: owner.quorumPort }, setting('observerMasterPort', host)];
   const ofMember = [
     { key, host, name: 'its election port', port: owner.electionPort },
     ...(owner.learnerType === 'PARTICIPANT' ? ofVoter : []),
   ];
   return [
-    ...(hasMetrics ? [setting('metricsProvider.httpPort', valueOf('metricsProvider.httpHost'), 7000)] : []),
+    ...(usesPrometheus(file)
+      ? [setting(metrics.key, valueOf('metricsProvider.httpHost'), Number(metrics.port ?? 0))]
+      : []),
     owner.clientAddress === undefined
       ? setting('clientPort', valueOf('clientPortAddress'))
       : { key, name: IN_LINE, port: owner.clientPort, host: owner.clientAddress.replace(/:\d+$/, '') },

@@ -1,5 +1,6 @@
 /** Reads `autopurge.purgeInterval`, which takes a unit since 3.10.0 (QuorumPeerConfig.parseProperties). */
 import { FEATURES, hasFeature } from '../../../protocol/release/features.ts';
+import { duration } from '../../../sim/kernel/numbers.ts';
 import { numberError, parseJavaInt } from './java-text.ts';
 import type { Settings } from './settings.ts';
 
@@ -28,8 +29,8 @@ export function readPurgeInterval(file: Settings): number | undefined {
   const hasUnits = hasFeature(file.rules.version, 'purgeUnits');
   if (count !== undefined && (hasUnits || unit === '')) {
     const ms = count * (UNIT_MS[unit.toLowerCase()] ?? 0);
-    // A very negative number wraps around to a positive interval.
-    return ms >= 0 ? ms : hasUnits ? Math.max(0, ms | 0) : 0;
+    if (ms >= 0) return ms;
+    return hasUnits ? wrappedAround(file, text, ms) : 0;
   }
   const hours = count === undefined ? '' : `; a unit needs ZooKeeper ${FEATURES.purgeUnits}`;
   const expected = hasUnits
@@ -38,6 +39,18 @@ export function readPurgeInterval(file: Settings): number | undefined {
   const error = hasUnits ? intervalError(text, digits, unit) : numberError(text);
   file.refuseValue(PURGE_KEY, `${PURGE_KEY} is \`${text}\``, expected, { step: 'entries', error });
   return undefined;
+}
+
+/** A negative interval turns purging off, but a very negative one may overflow to a positive interval. */
+function wrappedAround(file: Settings, text: string, ms: number): number {
+  const wrapped = Math.max(0, ms | 0);
+  if (wrapped > 0)
+    file.warn(
+      PURGE_KEY,
+      `${PURGE_KEY}=${text} overflows, so ${file.rules.version} purges every ${duration(wrapped)} instead of never (ZABSIM-60)`,
+      `\`${PURGE_KEY}=0\` to turn purging off`,
+    );
+  return wrapped;
 }
 
 /** The exception with which 3.10.0 refuses a value. */

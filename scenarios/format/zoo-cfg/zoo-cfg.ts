@@ -9,7 +9,8 @@ import { checkFile, checkServers, checkVoterCount, isDistributed, ownersOf } fro
 import { parseHierarchy } from './groups.ts';
 import { javaTrim } from './java-text.ts';
 import { checkDnsFlags, dnsCacheMs } from './dns-flags.ts';
-import { systemProperties } from './jvm-flags.ts';
+import { checkJavaOptions, systemProperties } from './jvm-flags.ts';
+import { checkMetrics } from './metrics.ts';
 import { missingFlag, noFile, type OpenDynamicFile, readMembers, readServerLines } from './members.ts';
 import type { OwnFile, Place } from './own-file.ts';
 import { ProblemList, FILE_START, firstError } from './problem.ts';
@@ -115,6 +116,8 @@ export function parseZooCfg(
   checkKeys(properties, settings, problemList);
   checkFlags(settings, problemList);
   checkDnsFlags(settings.flags, problemList);
+  checkJavaOptions(jvmFlags, rules.version, problemList);
+  checkMetrics(settings, problemList);
   const found = [...new Set([problemList, members.problemList])];
   const error = firstError(found.flatMap(({ refusals }) => refusals));
   const all = sortProblems(found.flatMap((one) => one.problems));

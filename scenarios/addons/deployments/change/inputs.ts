@@ -1,6 +1,8 @@
 /** Reads the two files of a change, also if one of them has an error, or does not tell its zoo.cfg. */
 import * as core from '../../../downtime/setup.ts';
 import { refusedConfig } from '../../../io/release-not-tested.ts';
+import { versionIn } from '../../../../protocol/release/release.ts';
+import { DEFAULT_VERSION } from '../../../../protocol/release/versions.ts';
 import { isUnknownRelease } from '../../../../protocol/release/unknown-releases.ts';
 import type { Deployment } from '../read/deployment.ts';
 import { type DeployedServer, keyOf } from '../read/server.ts';
@@ -60,7 +62,8 @@ export function readInputs(
   const repair = isRead(next) && !next.isRefused && isRepair(old, next) ? next : undefined;
   if (repair) return { old: withSettingsOf(repair, old), next: repair, repaired };
   if (isPlainFile && repaired.length > 0) throw refusedConfig(old.release, repaired);
-  if (serversIn(next).length === 0 && errors.length > 0) throw refusedConfig(next.release, errors);
+  if (serversIn(next).length === 0 && errors.length > 0)
+    throw refusedConfig(next.release, [...blameOfRelease(old, next, options), ...errors]);
   const unknown = [old, next].flatMap(whatIsUntold);
   if (isRead(old) && repaired.length + unknown.length === 0)
     return isRead(next) ? { old, next } : { old, next: withSettingsOf(old, next), errors };
@@ -70,6 +73,14 @@ export function readInputs(
     next: readInput(next.path, usual),
     untold: unknown.length > 0 ? unknown : [...repaired, ...errors],
   };
+}
+
+/** The first line of the errors if only the new release refuses the new zoo.cfg, as in a rollback. */
+function blameOfRelease(old: Attempt, next: Attempt, options: core.DowntimeOptions): readonly Problem[] {
+  const [from, to] = [old, next].map(({ release }) => versionIn(release) ?? DEFAULT_VERSION);
+  if (from === to || isUnknownRelease(next.release) || !isRead(tryInput(next.path, options))) return [];
+  const message = `the change from ZooKeeper ${from} to ${to} is unsafe: ${to} refuses this file, although ${from} accepts it`;
+  return [toProblem({ file: next.path, line: 0, column: 0 }, message, '')];
 }
 
 const NO_RELEASE = 'the tag of this image tells no release';

@@ -1,5 +1,5 @@
 /** Repeats the runs of a procedure on real servers. */
-import { pairsIn } from '../../../../protocol/other-lines.ts';
+import { inLockstep, isOtherKey, pairsIn } from '../../../../protocol/other-lines.ts';
 import { groupBy } from '../../../../sim/kernel/groups.ts';
 import {
   hasSasl,
@@ -25,6 +25,16 @@ export function credentialsToTry({ before, after, lockstep }: Change): readonly 
   const mechanism = isOpen('mechanism', hasSasl) ? 'mechanism=DIGEST-MD5' : '';
   const names = isOpen('names', hasTls) ? ['names=hosts,addresses', 'names=hosts'] : [''];
   return names.map((name) => [lockstep.credentials, mechanism, name].filter(Boolean).join(' '));
+}
+
+/** The keys of the files that no real server gets. `LockstepSettings` decides on those that some runs pass on. */
+export function droppedKeys({ before, after }: Change): readonly string[] {
+  const keys = [...before.files, ...after.files].flatMap(({ lines, flags, version }) =>
+    [...lines.keys(), ...flags.keys()]
+      .map((name) => name.replace(/^zookeeper\./, ''))
+      .filter((key) => !isOtherKey(key) && inLockstep(key, '', version) === 'withheld'),
+  );
+  return [...new Set(keys)];
 }
 
 /** If the signal aborts, this returns the rounds that have ended. Rejects with UsageError or RealServersError. */

@@ -4,8 +4,10 @@ import { type FEATURES, hasFeature } from '../../../../protocol/release/features
 import { releaseOf } from '../../../../protocol/release/release.ts';
 import { compareVersions, lineOf } from '../../../../protocol/release/versions.ts';
 import { settingOn } from '../../../../protocol/settings.ts';
+import { prometheusPortOf, usesPrometheus } from '../../../format/zoo-cfg/metrics.ts';
 import { hasClientTls, type OwnFile, propertyOf } from '../../../format/zoo-cfg/own-file.ts';
 import { adminPort, hasAdminServer } from '../../../format/zoo-cfg/own-ports.ts';
+import { PURGE_KEY } from '../../../format/zoo-cfg/purge-interval.ts';
 import { ADMIN_PORT_QUESTION } from './platform/effects.ts';
 import type { SideEffect } from './side-effect.ts';
 
@@ -30,6 +32,9 @@ const deletesNewContainers = ({ version, config }: OwnFile): boolean =>
   settingOn(version, config, 'containerMaxNeverUsedIntervalMs') > 0;
 const leavesContainersToRelease = (...files: readonly OwnFile[]): boolean =>
   files.every(({ config }) => config.containerMaxNeverUsedIntervalMs === undefined);
+
+const bothUsePrometheus = (...files: readonly OwnFile[]): boolean => files.every(usesPrometheus);
+const hasHttpsMetrics = (file: OwnFile): boolean => prometheusPortOf(file).key.endsWith('.httpsPort');
 
 const OPENS_ADMIN_PORT = {
   when: (_: OwnFile, next: OwnFile) => adminPort(next) > 0 && lacks(next, 'admin.serverPort'),
@@ -95,7 +100,7 @@ const DIFFERENCES: readonly Difference[] = [
     text: 'A server whose txn log has an old gap exits with "Committed proposal cached out of order". Upgrade the next server only when the last one serves.',
   },
   {
-    isNewer: since('3.10.0'),
+    isNewer: has('needsJava17'),
     on: 'upgrade',
     text: "The servers need Java 17 or later, and so do Java clients that are upgraded too. On an older Java they don't start.",
   },
@@ -163,6 +168,45 @@ const DIFFERENCES: readonly Difference[] = [
     on: 'upgrade',
     when: (_, { lines }) => [...lines.keys()].some((key) => key.startsWith('kerberos.')),
     text: "Java clients that are upgraded too no longer turn an IP address into a name for the server's Kerberos principal, unless they canonicalize host names. -Dzookeeper.sasl.client.allowReverseDnsLookup=true keeps the lookup.",
+  },
+  {
+    // PrometheusMetricsProvider.Context and PrometheusRegistryDumper, with version 1 of Prometheus's Java client.
+    isNewer: has('newPrometheus'),
+    on: 'upgrade',
+    when: bothUsePrometheus,
+    text: 'Metrics for Prometheus get other names, so check your dashboards and alerts. Counters end in _total, the quantile 0.9 becomes 0.95, and some JVM metrics are renamed, such as jvm_memory_bytes_used to jvm_memory_used_bytes. Quantiles are updated only once a minute by default, and `mntr` no longer has the median of basic summaries.',
+  },
+  {
+    // PrometheusMetricsProvider.start.
+    isNewer: has('newPrometheus'),
+    on: 'upgrade',
+    when: (old, next) => bothUsePrometheus(old, next) && hasHttpsMetrics(next),
+    text: 'metricsProvider.httpsPort takes effect. The metrics are no longer served over plain HTTP, unless metricsProvider.httpPort is the same port.',
+    question: 'whether Prometheus reaches the metrics over HTTPS',
+  },
+  {
+    // Time.parseTimeInterval multiplies in an int.
+    isNewer: has('purgeUnits'),
+    on: 'upgrade',
+    when: (old, next) =>
+      old.config.purgeInterval === 0 &&
+      next.config.purgeInterval > 0 &&
+      propertyOf(next, PURGE_KEY)?.startsWith('-') === true,
+    text: `The negative ${PURGE_KEY} overflows to a positive interval (ZABSIM-60), so the servers start to delete old snapshots and txn logs. ${PURGE_KEY}=0 keeps purging off.`,
+    question: 'whether the old snapshots and txn logs may be deleted',
+  },
+  {
+    isNewer: has('newPrometheus'),
+    on: 'downgrade',
+    when: bothUsePrometheus,
+    text: 'Metrics for Prometheus get their old names back, so check your dashboards and alerts. Counters lose the ending _total, the quantile 0.95 becomes 0.9, and some JVM metrics are renamed.',
+  },
+  {
+    isNewer: has('newPrometheus'),
+    on: 'downgrade',
+    when: (old, next) => bothUsePrometheus(old, next) && hasHttpsMetrics(old),
+    text: 'The metrics lose HTTPS. They are served over plain HTTP, without client certificates, on metricsProvider.httpPort or else on port 7000.',
+    question: 'whether the metrics may be served without TLS',
   },
   {
     isNewer: deletesNewContainers,

@@ -50,6 +50,9 @@ const pieces = (env: Env, name: string, separator: RegExp): string[] =>
 
 const isSince = (first: string, release: string): boolean => compareVersions(release, first) >= 0;
 
+/** A tag with only a major version, such as `4`, names that version's first line. `3` could be any known release. */
+const releaseOfTag = (tag: string): string | undefined => versionNamed(tag.replace(/^[4-9](?=$|-)/, '$&.0'));
+
 /** ZooKeeper's own zkEnv.sh and zkServer.sh. The last option of a kind wins. */
 export const scriptFlags = (env: Env, release: string): string =>
   [
@@ -101,7 +104,7 @@ const OFFICIAL: Image = {
   isUncertain: (assignment, release) =>
     CHANGES_START.test(assignment) ||
     LATE_VARIABLES.some(([name, releases]) => name.test(assignment) && releases.test(release)),
-  release: versionNamed,
+  release: releaseOfTag,
   lines(env, release) {
     const words = (name: string): ZooCfgLine[] => pieces(env, name, /\s+/).map((word) => [word, name]);
     const [isModern, servers] = [isSince('3.5.0', release), words('ZOO_SERVERS')];
@@ -150,7 +153,7 @@ const BITNAMI: Image = {
     /^(SERVER_)?JVMFLAGS=.*fips-mode=false|^ZOO_FIPS_MODE=.*\$\{/s.test(assignment) ||
     (assignment.startsWith('ZOO_CFG_') && !isSince('3.8.0', release)),
   // The tag of a line that still gets releases does not tell which of them Bitnami has built last.
-  release: (tag) => (/^3\.[89](?!\.)/.test(tag) ? undefined : versionNamed(tag)),
+  release: (tag) => (/^3\.[89](?!\.)/.test(tag) ? undefined : releaseOfTag(tag)),
   lines(given, _release, names) {
     const env: Env = (name) =>
       name.endsWith('_ENABLED') && !given(name)?.includes('${')

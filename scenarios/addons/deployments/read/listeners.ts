@@ -1,4 +1,5 @@
 /** Works out what a probe meets at each port of a server's container. */
+import { prometheusPortOf } from '../../../format/zoo-cfg/metrics.ts';
 import { hostIn } from '../../../../protocol/config.ts';
 import { hasFeature } from '../../../../protocol/release/features.ts';
 import { compareVersions, DEFAULT_VERSION } from '../../../../protocol/release/versions.ts';
@@ -155,7 +156,7 @@ function otherPorts(server: DeployedServer, file: OwnFile): readonly string[] {
     propertyOf(file, 'metricsProvider.className') !== undefined ||
     /^(yes|true|1|\$.*)$/i.test(env.get('ZOO_ENABLE_PROMETHEUS_METRICS')?.text ?? '');
   const metricsPort =
-    propertyOf(file, 'metricsProvider.httpPort') ?? env.get('ZOO_PROMETHEUS_METRICS_PORT_NUMBER')?.text;
+    file.lines.get(prometheusPortOf(file).key)?.value ?? env.get('ZOO_PROMETHEUS_METRICS_PORT_NUMBER')?.text;
   const options = [...env].flatMap(([name, { text }]) => {
     if (name.includes('JMX')) return text;
     return /FLAGS|OPTS|ARGS/.test(name) ? text.split(/\s+/).filter((word) => /agent|jmx/.test(word)) : [];

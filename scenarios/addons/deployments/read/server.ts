@@ -2,6 +2,7 @@
 import { DEFAULT_VERSION } from '../../../../protocol/release/versions.ts';
 import { type Problem, toProblem } from '../../../io/problem.ts';
 import type { Place } from '../../../format/zoo-cfg/own-file.ts';
+import { IGNORE_OPTION, isRemovedOption } from '../../../format/zoo-cfg/removed-jvm-options.ts';
 import { asRead, linesWithoutSecrets, withoutSecrets } from '../../../format/zoo-cfg/secrets.ts';
 import type { Launch, StatedServers } from '../../../format/zoo-cfg/zoo-cfg.ts';
 import { CONFIG_FILE, type Container, JVM_FILES, memoryLimitOf } from './container.ts';
@@ -136,7 +137,10 @@ export function serverWith(
     myid: myidOf(container, maker, settingOf({ lines }, 'dataDir')?.text ?? '', valueOf),
     heap: hasJvmFile(container) ? undefined : heapOf(flags, container.image.at),
     jvmFlags: flags.filter(isServerFlag).map(withoutSecrets).join(' '),
-    flagsForRuns: ofFiles.filter(isServerFlag).map(asRead).join(' '),
+    flagsForRuns: ofFiles
+      .filter((flag) => isServerFlag(flag) || decidesJavaStart(flag))
+      .map(asRead)
+      .join(' '),
     exits: (container.secretSource ?? container.hidden) ? undefined : maker?.exits?.(valueOf, hasOwnFile),
     writesConfig: maker !== undefined && !hasOwnFile,
     // The team's own script may read any variable.
@@ -158,6 +162,8 @@ export function serverWith(
 }
 
 const isServerFlag = (flag: string): boolean => SERVER_FLAG.test(flag) && !unknownIn(flag);
+
+const decidesJavaStart = (flag: string): boolean => isRemovedOption(flag) || IGNORE_OPTION.test(flag);
 
 const flagsIn = (text: string): readonly string[] => text.match(/(?:(?<==)"[^"]*"|(?<==)'[^']*'|\S)+/g) ?? [];
 

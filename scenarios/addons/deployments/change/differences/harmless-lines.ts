@@ -1,5 +1,6 @@
 /** The lines of a zoo.cfg that no run has, and that are known to be harmless. */
 import { compareVersions } from '../../../../../protocol/release/versions.ts';
+import { prometheusPortOf } from '../../../../format/zoo-cfg/metrics.ts';
 import { type OwnFile, propertyOf, shareMachine } from '../../../../format/zoo-cfg/own-file.ts';
 import { adminPort, portsOpenedTwice } from '../../../../format/zoo-cfg/own-ports.ts';
 import { type Change, serversOf, sidsOf, type Version } from '../change.ts';
@@ -116,12 +117,13 @@ const ofPrometheus: LineJudge = (line, change) => {
     return valueOf('className', old) === PROMETHEUS
       ? 'Prometheus then gets no metrics from the servers.'
       : true;
-  const port = valueOf('httpPort') ?? '7000';
+  const { port } = prometheusPortOf(next);
   const hasJars = serversOf(change.after).every(({ image }) => image?.hasPrometheus);
   return (
     valueOf('className') === PROMETHEUS &&
     compareVersions(next.version, '3.6.0') >= 0 &&
     hasJars &&
+    port !== undefined &&
     (valueOf('httpHost') ?? '0.0.0.0') === '0.0.0.0' &&
     canOpen(port, line, change) &&
     `The runs assume that port ${port} is free for the metrics${change.after.deployment ? '' : ", and that the servers have the jars of Apache's distribution"}. Otherwise a server exits at its start.`

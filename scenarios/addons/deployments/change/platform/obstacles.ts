@@ -1,4 +1,5 @@
 /** Finds what keeps a new container from starting beside the rest of its file. */
+import { prometheusPort } from '../../../../format/zoo-cfg/metrics.ts';
 import { isTrue } from '../../read/booleans.ts';
 import { containersIn, isKind, nameOf, namespaceOf, sidecarsOf, templateOf } from '../../read/objects.ts';
 import { amountOf } from '../../read/quantity.ts';
@@ -118,16 +119,18 @@ export function portsBeside(server: DeployedServer): ReadonlyMap<string, string>
 }
 
 /** QuorumPeerMain.runFromConfig ends with "Cannot boot MetricsProvider". */
-const takenPort: Finder = (server) => {
+const takenPort: Finder = (server, version) => {
   const { env } = server.container;
   const ofImage = isTrue(env.get('ZOO_ENABLE_PROMETHEUS_METRICS'))
     ? env.get('ZOO_ENABLE_PROMETHEUS_METRICS')
     : undefined;
   const provider = settingOf(server, 'metricsProvider.className');
   const cause = provider?.text.endsWith('.PrometheusMetricsProvider') ? provider : ofImage;
-  const port =
-    (settingOf(server, 'metricsProvider.httpPort') ?? env.get('ZOO_PROMETHEUS_METRICS_PORT_NUMBER'))?.text ??
-    '7000';
+  const portOfImage = env.get('ZOO_PROMETHEUS_METRICS_PORT_NUMBER')?.text ?? (ofImage && '7000');
+  const { port = '' } = prometheusPort(
+    version.files[0].version,
+    (key) => settingOf(server, key)?.text ?? (key.endsWith('.httpPort') ? portOfImage : undefined),
+  );
   const owner = cause && portsBeside(server).get(port);
   if (cause === undefined || owner === undefined) return [];
   const message = `the metrics need port ${port}, which this file gives to ${owner}, so the server exits`;

@@ -1,0 +1,98 @@
+/** The options of Java 8 and 11 with which Java 17 doesn't start. */
+
+/**
+ * The `-XX` options that OpenJDK 8 or 11 has and that OpenJDK 17.0.15 refuses. Most come from the output of
+ * `-XX:+PrintFlagsFinal`, and each was tried with `java OPTION -version`.
+ */
+const REMOVED = `
+  AOTLibrary AdaptiveSizePausePolicy AdjustConcurrency AggressiveOpts AllowJNIEnvProxy AllowNonVirtualCalls
+  AssumeMP AutoGCSelectPauseMillis AzCRSArguments AzCRSFailJVMOnError AzCRSMode AzCRSNativeMemoryAreaSize
+  BackEdgeThreshold BindCMSThreadToCPU BindGCTaskThreadsToCPUs BlockOffsetArrayUseUnallocatedBlock
+  BranchOnRegister C1PatchInvokeDynamic CMSAbortSemantics CMSAbortablePrecleanMinWorkPerIteration
+  CMSAbortablePrecleanWaitMillis CMSBitMapYieldQuantum CMSBootstrapOccupancy CMSClassUnloadingEnabled
+  CMSClassUnloadingMaxInterval CMSCleanOnEnter CMSCompactWhenClearAllSoftRefs CMSConcMarkMultiple
+  CMSConcurrentMTEnabled CMSCoordinatorYieldSleepCount CMSDumpAtPromotionFailure CMSEdenChunksRecordAlways
+  CMSExpAvgFactor CMSExtrapolateSweep CMSFullGCsBeforeCompaction CMSIncrementalDutyCycle
+  CMSIncrementalDutyCycleMin CMSIncrementalMode CMSIncrementalOffset CMSIncrementalPacing
+  CMSIncrementalSafetyFactor CMSIndexedFreeListReplenish CMSInitiatingOccupancyFraction
+  CMSIsTooFullPercentage CMSLargeCoalSurplusPercent CMSLargeSplitSurplusPercent CMSLoopWarn
+  CMSMaxAbortablePrecleanLoops CMSMaxAbortablePrecleanTime CMSOldPLABMax CMSOldPLABMin CMSOldPLABNumRefills
+  CMSOldPLABReactivityFactor CMSOldPLABResizeQuicker CMSOldPLABToleranceFactor CMSPLABRecordAlways
+  CMSParPromoteBlocksToClaim CMSParallelInitialMarkEnabled CMSParallelRemarkEnabled
+  CMSParallelSurvivorRemarkEnabled CMSPrecleanDenominator CMSPrecleanIter CMSPrecleanNumerator
+  CMSPrecleanRefLists1 CMSPrecleanRefLists2 CMSPrecleanSurvivors1 CMSPrecleanSurvivors2 CMSPrecleanThreshold
+  CMSPrecleaningEnabled CMSPrintChunksInDump CMSPrintEdenSurvivorChunks CMSPrintObjectsInDump
+  CMSRemarkVerifyVariant CMSReplenishIntermediate CMSRescanMultiple CMSSamplingGrain CMSScavengeBeforeRemark
+  CMSScheduleRemarkEdenPenetration CMSScheduleRemarkEdenSizeThreshold CMSScheduleRemarkSamplingRatio
+  CMSSmallCoalSurplusPercent CMSSmallSplitSurplusPercent CMSSplitIndexedFreeListBlocks CMSTriggerInterval
+  CMSTriggerRatio CMSWaitDuration CMSWorkQueueDrainThreshold CMSYield CMSYieldSleepCount
+  CMSYoungGenPerWorker CMS_FLSPadding CMS_FLSWeight CMS_SweepPadding CMS_SweepTimerThresholdMillis
+  CMS_SweepWeight CPUForCMSThread CalculateClassFingerprint CheckEndorsedAndExtDirs ClearFPUAtPark
+  CodeCacheMinimumFreeSpace CollectGen0First CompactFields CompilationPolicyChoice
+  CompilerThreadHintNoPreempt ConvertSleepToYield ConvertYieldToSleep Debugging DefaultThreadPriority
+  DeferPollingPageLoopCount DeferThrSuspendLoopCount DeoptimizeRandom EmitSync EnableInvokeDynamic
+  EnableThreadSMRExtraValidityChecks EnableTracing ErrorReportServer
+  ExplicitGCInvokesConcurrentAndUnloadsClasses FLSAlwaysCoalesceLarge FLSCoalescePolicy
+  FLSLargestBlockCoalesceProximity FLSVerifyAllHeapReferences FLSVerifyIndexTable FLSVerifyLists
+  FailOverToOldVerifier FastTLABRefill FenceInstruction FieldsAllocationStyle ForceDynamicNumberOfGCThreads
+  ForceNUMA G1LogLevel G1PretouchAuxiliaryMemory G1PrintHeapRegions G1PrintRegionLivenessInfo
+  G1RSetScanBlockSize G1SummarizeConcMark G1SummarizeRSetStats G1TraceConcRefinement
+  G1TraceEagerReclaimHumongousObjects G1TraceStringSymbolTableScrubbing G1UseConcMarkReferenceProcessing
+  GCLockerInvokesConcurrent GCLogFileSize GCTaskTimeStampEntries IgnoreUnverifiableClassesDuringDump
+  InitialBootClassLoaderMetaspaceSize InsertMemBarAfterArraycopy JNIDetachReleasesMonitors LIRFillDelaySlots
+  LazyBootClassLoader LogJFR LoopLimitCheck MallocVerifyInterval MallocVerifyStart MaxPermSize
+  MethodProfileWidth MonitorBound MonitorInUseLists MustCallLoadClassInternal NativeMonitorFlags
+  NativeMonitorSpinLimit NativeMonitorTimeout NeedsDeoptSuspend NmethodSweepCheckInterval
+  NmethodSweepFraction NumberOfGCLogFiles OldPLABWeight OverrideVMProperties ParGCCardsPerStrideChunk
+  ParGCDesiredObjsFromOverflowList ParGCStridesPerThread ParGCTrimOverflow ParGCUseLocalOverflow
+  ParallelGCRetainPLAB ParallelGCVerbose PermSize PreInflateSpin PredictedLoadedClassCount PrintAOT
+  PrintActiveCpus PrintAdaptiveSizePolicy PrintCMSInitiationStatistics PrintCMSStatistics
+  PrintClassHistogramAfterFullGC PrintClassHistogramBeforeFullGC PrintCompressedOopsMode PrintContainerInfo
+  PrintDTraceDOF PrintFLSCensus PrintFLSStatistics PrintGCApplicationConcurrentTime
+  PrintGCApplicationStoppedTime PrintGCCause PrintGCDateStamps PrintGCID PrintGCTaskTimeStamps
+  PrintGCTimeStamps PrintHeapAtGC PrintHeapAtGCExtended PrintJNIGCStalls PrintJNIResolving PrintOldPLAB
+  PrintOopAddress PrintPLAB PrintParallelOldGCPhaseTimes PrintPromotionFailure PrintReferenceGC
+  PrintSafepointStatistics PrintSafepointStatisticsCount PrintSafepointStatisticsTimeout PrintSharedSpaces
+  PrintStringDeduplicationStatistics PrintTLAB PrintTenuringDistribution PrintVMQWaitTime ProfileIntervals
+  ProfileIntervalsTicks ProfileVM ProfilerNumberOfCompiledMethods ProfilerNumberOfInterpretedMethods
+  ProfilerNumberOfRuntimeStubNodes ProfilerNumberOfStubMethods ProfilerPrintByteCodeStatistics
+  ProfilerRecordPC RangeLimitCheck ReadPrefetchInstr ReflectionWrapResolutionErrors ResizeOldPLAB
+  SafepointPollOffset SafepointSpinBeforeYield SharedMiscCodeSize SharedMiscDataSize SharedReadOnlySize
+  SharedReadWriteSize StarvationMonitorInterval StringDeduplicationRehashALot SurvivorAlignmentInBytes
+  SyncFlags SyncKnobs SyncVerbose ThreadLocalHandshakes ThreadSafetyMargin Tier3AOTBackEdgeThreshold
+  Tier3AOTCompileThreshold Tier3AOTInvocationThreshold Tier3AOTMinInvocationThreshold TraceBiasedLocking
+  TraceBiasedLockingDateStamp TraceClassLoading TraceClassLoadingPreorder TraceClassPaths
+  TraceClassResolution TraceClassUnloading TraceDynamicGCThreads TraceExceptions TraceGCTaskThread
+  TraceGen0Time TraceGen1Time TraceJVMTIObjectTagging TraceLoaderConstraints
+  TraceMetadataHumongousAllocation TraceMonitorInflation TraceNMethodInstalls TraceParallelOldGCTasks
+  TraceRedefineClasses TraceSafepointCleanupTime TransmitErrorReport UnlinkSymbolsALot
+  UnlockCommercialFeatures UnrollLimitCheck UnsyncloadClass Use486InstrsOnly UseAOT UseAOTStrictLoading
+  UseAdaptiveGCBoundary UseAltSigs UseAppCDS UseAutoGCSelectPolicy UseBoundThreads
+  UseCGroupMemoryLimitForHeap UseCMSBestFit UseCMSCollectionPassing UseCMSCompactAtFullCollection
+  UseCMSInitiatingOccupancyOnly UseCompilerSafepoints UseCompressedStrings UseConcMarkSweepGC
+  UseCriticalCMSThreadPriority UseFastAccessorMethods UseFastEmptyMethods UseGCLogFileRotation
+  UseGCTaskAffinity UseImplicitStableValues UseLWPSynchronization UseLargePagesInMetaspace
+  UseLegacyJNINameEscaping UseLockedTracing UseMemSetInBOT UseMembar UseOSErrorReporting UseParNewGC
+  UseParallelOldGC UseRDPCForConstantTableBase UseSemaphoreGCThreadsSynchronization UseSplitVerifier
+  UseStringCache UseSystemFloatModulo UseVMInterruptibleIO VMThreadHintNoPreempt VerboseVerification
+  VerifyMergedCPBytecodes VerifySilently WorkAroundNPTLTimedWaitHang ZConcurrentJNIWeakGlobalHandles
+  ZConcurrentStringTable ZConcurrentVMWeakHandles ZMarkStacksMax ZOptimizeLoadBarriers ZPath
+  ZStallOnOutOfMemory ZStatisticsForceTrace ZSymbolTableUnloading ZUnmapBadViews ZWeakRoots`
+  .trim()
+  .split(/\s+/);
+
+const REMOVED_NAMES: ReadonlySet<string> = new Set(REMOVED);
+
+/** Java 17 refuses these as unrecognized too. */
+const REMOVED_OTHERS = /^-(d32|d64|X(incgc|(no)?concgc|oss\w+|sqnopause|optimize|usealtsigs))$/;
+
+/** Java 17 recognizes these and refuses them, so -XX:+IgnoreUnrecognizedVMOptions doesn't help. */
+export const UNSUPPORTED_OPTION = /^-(Xbootclasspath(\/p)?:|Djava\.(ext|endorsed)\.dirs=.)/;
+
+export const IGNORE_OPTION = /^-XX:[+-]IgnoreUnrecognizedVMOptions$/;
+
+/** Whether Java 17 exits with this option, unless it's told to ignore the options that it doesn't recognize. */
+export const isRemovedOption = (option: string): boolean =>
+  REMOVED_NAMES.has(/^-XX:[+-]?(\w+)/.exec(option)?.[1] ?? '') ||
+  REMOVED_OTHERS.test(option) ||
+  UNSUPPORTED_OPTION.test(option);
