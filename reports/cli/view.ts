@@ -44,8 +44,9 @@ export async function viewRun(
   const page = pageWith(deps.pages.built(), [requestOf(run, options)]);
   const status = await showPage(deps, pageName(run.plan, run.scenario), page, open);
   const untested = unknownReleaseLines(unknownVersionsOf(run.plan));
+  if (untested.length === 0) return status;
   deps.stderr.write(joinLines(untested));
-  return untested.length > 0 ? ExitStatus.FAILED : status;
+  return ExitStatus.FAILED;
 }
 
 type RunOptions = Omit<ViewOptions, 'open' | 'watch'>;
