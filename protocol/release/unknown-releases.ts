@@ -9,7 +9,7 @@ import { nearestVersion, VERSIONS } from './versions.ts';
 export interface UnknownVersion {
   /** Its number, such as `3.11.0`. */
   readonly version: string;
-  /** The last known release before it. */
+  /** The newest known release that's older than this version, such as 3.10.0 for 3.11.0. */
   readonly nearest: string;
 }
 

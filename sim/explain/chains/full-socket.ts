@@ -23,7 +23,7 @@ function remedyFor({ otherLines }: EnsembleConfig, version: string): string {
   return value?.toLowerCase() === 'true' ? upgrade : `${upgrade}. Then ${step}`;
 }
 
-/** The chain for a server whose socket to its leader was full at `at`. Undefined if its requests weren't held up. */
+/** Explains why a full socket to the leader held up this server's requests at `at`. Undefined if it didn't. */
 export function whySendBlocked(history: RunHistory, server: Party, at: Micros): Answer | undefined {
   const full = history.last('socketFull', { of: server, until: at });
   if (full === undefined) return undefined;

@@ -25,7 +25,7 @@ export class Socket {
   readonly address: string;
   /** `host:port` of this end. */
   readonly localAddress: string;
-  /** This end belongs to a follower or an observer, and leads to its leader. */
+  /** Whether this is a follower's or an observer's socket to its leader, on which a write can block. */
   readonly isOfLearner: boolean;
   state: SocketState;
   /** The process gets no more callbacks for this socket: it has closed it, has heard of its end, or has died. */

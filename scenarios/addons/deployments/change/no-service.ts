@@ -8,7 +8,7 @@ import { type Change, serversOf } from './change.ts';
 
 /** The findings with which `check` says that the new servers don't start or can't serve, whether new or old. */
 export function serviceBlockers({ before, after, untold, errors }: Change): readonly Problem[] {
-  // In these cases, `after` has placeholders instead of the new settings.
+  // If the new settings are unknown or have errors, `after` only holds placeholders, so there's nothing to judge.
   if (untold !== undefined || errors !== undefined) return [];
   const { deployment, release } = after;
   const warnings = deployment

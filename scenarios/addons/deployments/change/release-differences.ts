@@ -67,7 +67,7 @@ const DIFFERENCES: readonly Difference[] = [
     question: 'whether there are TTL znodes',
   },
   {
-    // ZKClientConfig.CLIENT_MAX_PACKET_LENGTH_DEFAULT.
+    // The client's default limit for a reply is ZKClientConfig.CLIENT_MAX_PACKET_LENGTH_DEFAULT.
     isNewer: without('clientsAcceptLongReplies'),
     on: 'upgrade',
     text: 'Java clients that are upgraded too, such as zkCli.sh, accept replies of 1 MB instead of 4 MB. -Djute.maxbuffer=4194304 on the client keeps the old limit.',
