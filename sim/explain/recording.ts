@@ -23,6 +23,8 @@ import { keyOf, type Tree, Trees, txnsIn } from './trees-of-servers.ts';
 /** An event of the trace. Its party is the process, even if the process has a further party for each session. */
 export interface Recorded<Type extends TraceEventType = TraceEventType> {
   readonly at: Micros;
+  /** The number of events before it. It orders the events that have the same time. */
+  readonly index: number;
   readonly party: Party;
   readonly event: TraceEvent & { readonly type: Type };
   /** The entry of the event queue during which the event happened. Set only if the repeated run measures waits. */
@@ -34,10 +36,8 @@ const FREQUENT: ReadonlySet<TraceEventType> = new Set(['sessionStep', 'logFlushe
 
 export const isKept = (type: TraceEventType): boolean => type !== 'delivered' && !FREQUENT.has(type);
 
-/** An event with its position in the trace, which is needed because many events can have the same time. */
+/** An event with the state of its server, as stories need it. */
 export interface Moment<Type extends TraceEventType = TraceEventType> extends Recorded<Type> {
-  /** The number of events before it. */
-  readonly index: number;
   /** The party as the trace names it. Unlike `party`, it tells the sessions of one process apart. */
   readonly slot: Party;
   /** Only for a server: its tree after the event. */
@@ -102,12 +102,12 @@ export class Recording implements TraceSink, DetailSink {
     const event =
       isOfHistory || (this.#isForStories && !isNoise(given)) ? eventOfProcess(slot, given) : undefined;
     if (event === undefined) return;
-    const recorded = { at, party: processOf(slot), event, entry: this.queue?.current };
+    const recorded = { at, index, party: processOf(slot), event, entry: this.queue?.current };
     if (isOfHistory) this.byType.getOrInsertComputed(event.type, () => []).push(recorded);
-    if (this.#isForStories) this.#addMoment(recorded, index, slot);
+    if (this.#isForStories) this.#addMoment(recorded, slot);
   }
 
-  #addMoment({ at, party, event }: Recorded, index: number, slot: Party): void {
+  #addMoment({ at, index, party, event }: Recorded, slot: Party): void {
     if (isServer(party)) this.#trees.onEvent(party, event);
     const loaded = this.#loaded.get(party);
     this.#loaded.delete(party);

@@ -1,15 +1,15 @@
 /** Repeats a run to explain a failure, or harm such as an outage or a lost session. Other runs pay nothing for this. */
 import type { SessionId } from '../../protocol/ids.ts';
-import { chainOfCheck } from '../explain/code/code.ts';
+import { ofSession } from '../explain/chains/clients.ts';
 import { chainOfExpectation } from '../explain/chains/expectations.ts';
-import { follow } from '../explain/chains/follow.ts';
+import { chainOf } from '../explain/chains/selection.ts';
+import { ofOutage } from '../explain/chains/service.ts';
 import type { RunHistory } from '../explain/history.ts';
-import type { Question } from '../explain/question.ts';
-import { whyStandstill } from '../explain/chains/standstill.ts';
+import { sendersIn } from '../explain/waits/senders.ts';
 import type { Broken } from '../explain/stories/breach.ts';
 import type { DiskReader } from '../explain/stories/copies.ts';
 import { storyOf } from '../explain/stories/story.ts';
-import { isPromise, MAJORITY_PROMISE } from '../judge/checkers/promise-names.ts';
+import { isPromise } from '../judge/checkers/promise-names.ts';
 import { historyOfCheck } from '../explain/code/check-history.ts';
 import { groupBy } from '../kernel/groups.ts';
 import { fromMs } from '../kernel/time.ts';
@@ -18,6 +18,7 @@ import type { Expectation, PlannedRun, RunPlan } from '../model/plan/plan.ts';
 import { traitsOf } from '../model/plan/server-traits.ts';
 import { simulated } from '../world/process/simulated-server.ts';
 import { type Chain, MAX_EXPLAINED_EVENTS } from '../model/trace/chain.ts';
+import type { Overload } from '../model/trace/load.ts';
 import { LONG_OUTAGE_MS, type RunResult, type OutageKind, type Outage } from '../model/trace/result.ts';
 import { type Excerpt, JudgedRun } from './judged-run.ts';
 import { Repetition } from './repetition.ts';
@@ -57,26 +58,19 @@ export class Explanations {
     return missed.kind !== 'promise' && this.#ended.events <= MAX_EXPLAINED_EVENTS;
   }
 
-  /** The chain of a contradiction. A check of user code also gets the history of its znodes. */
+  /** The story of a broken promise, or for a check of user code, the history of its znodes and clients. */
   ofPromise(own: Broken): Excerpt {
     const {
       promise,
       contradiction: { scope },
     } = own;
-    if (isPromise(promise) && promise !== MAJORITY_PROMISE && !this.#isForStories) return {};
+    if (!isPromise(promise)) return { story: historyOfCheck(this.#repeated().whole().znodes, scope) };
+    if (!this.#isForStories) return {};
     const history = this.#repeated().whole();
-    if (!isPromise(promise)) {
-      const chain = chainOfCheck(history, promise, scope);
-      return { story: historyOfCheck(history.znodes, scope, chain), chain };
-    }
-    // For `majority-serves`, the chain from `whyStandstill` also has remedies, so the general story is a fallback.
-    const known =
-      promise === MAJORITY_PROMISE ? follow(history, scope.until, whyStandstill(history, scope)) : undefined;
     // A repetition that takes another course, as it may with Java code, would explain another run.
-    const isSame = this.#isForStories && this.#repeated().fingerprint() === this.#ended.fingerprint;
-    if (known?.links.length || !isSame) return { chain: known };
+    if (this.#repeated().fingerprint() !== this.#ended.fingerprint) return {};
     const disks = traitsOf(this.#run.plan).showsInternals ? diskReaderOf(this.#run) : undefined;
-    return { chain: storyOf({ history, disks }, own, this.#ended.broken ?? []) ?? known };
+    return { chain: storyOf({ history, disks }, own, this.#ended.broken ?? []) };
   }
 
   ofExpectation(missed: Expectation): Chain | undefined {
@@ -87,7 +81,10 @@ export class Explanations {
   *ofHarm<Result extends Harm>(result: Result, told = toldOutages(result)): Sliced<Result> {
     const repetition = this.#repeated();
     // The chain of a lost session nearly always asks what became of its client, so it needs the whole run.
-    const ends = lostSessionsIn(result).length > 0 ? [Infinity] : told.map(({ toMs = Infinity }) => toMs);
+    const ends =
+      lostSessionsIn(result).length > 0
+        ? [Infinity]
+        : [...told, ...worstOverload(result)].map(({ toMs = Infinity }) => toMs);
     const history = yield* repetition.past(fromMs(Math.max(0, ...ends)));
     const explained = withChains(history, result, told);
     if (!history.hasLookedAhead) return explained;
@@ -120,31 +117,50 @@ export const diskReaderOf =
     run.runWhile(() => next < moments.length);
   };
 
-type Harm = Pick<RunResult, OutageKind | 'expiredSessions' | 'expectations' | 'virtualMs'>;
+type Harm = Pick<RunResult, OutageKind | 'expiredSessions' | 'overloads' | 'expectations' | 'virtualMs'>;
 
 function withChains<Result extends Harm>(
   history: RunHistory,
   result: Result,
   told: readonly Outage[],
 ): Result {
-  const ask = (question: Question, atMs: number): Chain =>
-    follow(history, fromMs(atMs), { asks: [question] });
-  const chainOf = (outage: Outage): Chain | undefined =>
+  const chainOfOutage = (outage: Outage): Chain | undefined =>
     result.expectations.find(({ chain }) => isChainOf(chain, outage, result))?.chain ??
-    (told.includes(outage) ? ask({ about: 'outage', outage }, outage.fromMs) : undefined);
+    (told.includes(outage) ? chainOf(history, fromMs(outage.fromMs), ofOutage(history, outage)) : undefined);
   const withChain = (outage: Outage): Outage => {
-    const chain = chainOf(outage);
+    const chain = chainOfOutage(outage);
     return chain === undefined ? outage : { ...outage, chain };
   };
   const lost = lostSessionsIn(result);
   const at = fromMs(result.virtualMs);
   const expiredSessions = result.expiredSessions.map((one) =>
     lost.includes(one)
-      ? { ...one, chain: ask({ about: 'expiry', session: one.sessionId as SessionId, at }, one.atMs) }
+      ? {
+          ...one,
+          chain: chainOf(history, fromMs(one.atMs), ofSession(history, one.sessionId as SessionId, at)),
+        }
       : one,
   );
   const outages = result.outages.map(withChain);
-  return { ...result, outages, readOutages: result.readOutages.map(withChain), expiredSessions };
+  const overloads = result.overloads?.map((one, index) => (index === 0 ? withSenders(history, one) : one));
+  return {
+    ...result,
+    outages,
+    readOutages: result.readOutages.map(withChain),
+    expiredSessions,
+    ...(overloads && { overloads }),
+  };
+}
+
+/** Reports describe only the worst overload, which comes first. */
+const worstOverload = ({ overloads = [] }: Harm): readonly Overload[] => overloads.slice(0, 1);
+
+function withSenders(history: RunHistory, overload: Overload): Overload {
+  const server = history
+    .recorded('started')
+    .find(({ party }) => history.nameOf(party) === overload.server)?.party;
+  const span = { from: fromMs(overload.fromMs), to: fromMs(overload.fromMs + overload.ms) };
+  return server === undefined ? overload : { ...overload, senders: sendersIn(history, server, span) };
 }
 
 /** Whether the chain of a missed expectation is about nothing but this outage. */
@@ -201,6 +217,7 @@ export function* addChainsOfHarm(
   if (result.events > MAX_EVENTS_OF_HARM) return result;
   const told = toldOutages(result);
   const harm = [...lostSessionsIn(result), ...(cases === 'all' ? told : told.filter(isHarmful))];
-  if (harm.every(({ chain }) => chain !== undefined)) return result;
+  const lacksSenders = cases === 'all' && worstOverload(result).some(({ senders }) => senders === undefined);
+  if (!lacksSenders && harm.every(({ chain }) => chain !== undefined)) return result;
   return yield* new Explanations({ plan, seed: result.seed }, result).ofHarm(result, told);
 }

@@ -1,6 +1,7 @@
 import { clockTime, fromMs } from '../../../sim/kernel/time.ts';
 import type { CheckStory, StoryStep } from '../../../sim/model/trace/chain.ts';
-import { few, stepOrigins, stepText } from '../../../sim/explain/code/history-steps.ts';
+import { stepOrigins, stepText } from '../../../sim/explain/code/history-steps.ts';
+import { few } from '../../../sim/explain/facts/fact-text.ts';
 import { PLAIN, type TextStyle } from '../layout/colours.ts';
 import { displayWidth, hanging, pad, padStart, printable, truncate } from '../layout/display-width.ts';
 

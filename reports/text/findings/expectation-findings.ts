@@ -103,9 +103,7 @@ function sessionsBehind(planned: Expectation | undefined, { result }: Run): read
 /** The subjects of the harms that this miss already explains, so that they get no finding of their own. */
 function coveredHarms({ outage, sessions, chain }: Miss, { result }: Run): readonly string[] {
   if (sessions.length > 0) return sessions.length === result.sessionsExpired ? ['a lost session'] : [];
-  const expiries = chain?.links.filter(
-    ({ proof }) => proof.event === 'sessionExpired' && proof.absentUntilMs === undefined,
-  );
+  const expiries = chain?.links.filter(({ proof }) => proof.event === 'sessionExpired');
   if (result.sessionsExpired === 1 && expiries?.length === 1) return ['a lost session'];
   if (outage?.limit?.limit !== undefined) return ['a limit'];
   if (outage === undefined || outage !== longestOf(result.outages)) return [];

@@ -10,16 +10,14 @@
  */
 import { defined } from '../../../protocol/assert.ts';
 import type { TimelineEntry } from '../../../sim/model/plan/fault-plan.ts';
-import type { Cause } from '../../../sim/model/catalogues/causes.ts';
-import { linkOfCause } from '../../../sim/explain/chains/faults.ts';
-import { inOrder } from '../../../sim/explain/chains/follow.ts';
+import { inTraceOrder } from '../../../sim/explain/facts/links.ts';
 import { withAddresses } from '../../../sim/world/faults/timeline.ts';
 import type { Chain, ChainLink } from '../../../sim/model/trace/chain.ts';
 import { LEFT, SEEDS, type Change } from '../../series/experiment.ts';
 import type { Failure, Measure, Subject, Test } from './failures.ts';
 import { faultsBehind } from './fault-sets.ts';
 
-type Tested = ReadonlyMap<Cause, NonNullable<ChainLink['tested']>>;
+type Tested = ReadonlyMap<ChainLink, NonNullable<ChainLink['tested']>>;
 
 /** The links of the failure's chain, with the faults that runs have confirmed in place of those of the trace. */
 export function* withNeededFaults(failure: Failure, subject: Subject): Test<Chain['links']> {
@@ -28,10 +26,10 @@ export function* withNeededFaults(failure: Failure, subject: Subject): Test<Chai
   // The faults of the trace stay, unless the runs have found what the failure needs.
   const isComplete = [...tested.values()].some((how) => how !== 'prolongs');
   const isTested = (link: ChainLink): boolean => [...tested.keys()].some(({ fault }) => fault === link.fault);
-  return inOrder([
+  return inTraceOrder([
     ...links.filter((link) => link.fault === undefined || !(isComplete || isTested(link))),
     ...[...tested].map(([cause, how]) => ({
-      ...linkOfCause(cause, entryOf(cause, subject)?.source),
+      ...cause,
       tested: how,
     })),
   ]);
@@ -39,18 +37,18 @@ export function* withNeededFaults(failure: Failure, subject: Subject): Test<Chai
 
 function* testedFaults(failure: Failure, subject: Subject): Test<Tested> {
   const { chain, length } = failure;
-  const tested = new Map<Cause, NonNullable<ChainLink['tested']>>();
-  const isLinked = ({ fault }: Cause): boolean => chain.links.some((link) => link.fault === fault);
+  const tested = new Map<ChainLink, NonNullable<ChainLink['tested']>>();
+  const isLinked = ({ fault }: ChainLink): boolean => chain.links.some((link) => link.fault === fault);
   // Without one step of a rollout, the next comes sooner. The failure would only move, and seem to be gone.
   const suspects = (chain.suspects ?? []).filter(
     (one) => isLinked(one) || entryOf(one, subject)?.fault.kind !== 'rollout',
   );
-  const without = function* (faults: readonly Cause[], { amount, amountIn }: Measure, left: number) {
+  const without = function* (faults: readonly ChainLink[], { amount, amountIn }: Measure, left: number) {
     // A fault that is no link may only have shifted the timing, so further seeds have to agree.
     const claim = { amount, amountIn, left, seeds: faults.some(isLinked) ? SEEDS.own : SEEDS.some };
     return yield* subject.experiment.test({ ...claim, change: changeWithout(faults, subject) });
   };
-  const rest: Cause[] = [];
+  const rest: ChainLink[] = [];
   for (const fault of suspects) {
     const { is, pairs } = yield* without([fault], failure, LEFT.gone);
     if (pairs.length === 0) return new Map();
@@ -67,11 +65,11 @@ function* testedFaults(failure: Failure, subject: Subject): Test<Tested> {
   return tested;
 }
 
-function changeWithout(faults: readonly Cause[], { plan, result }: Subject): Change {
+function changeWithout(faults: readonly ChainLink[], { plan, result }: Subject): Change {
   const indexes = faults.flatMap(({ fault }) => fault ?? []).toSorted((a, b) => a - b);
   const withheld = indexes.map((index) => defined(result.faults[index]?.key, 'the key of a fault'));
   return { key: `without ${indexes.join()}`, plan, withheld };
 }
 
-const entryOf = ({ fault = -1 }: Cause, { plan, result }: Subject): TimelineEntry | undefined =>
+const entryOf = ({ fault = -1 }: ChainLink, { plan, result }: Subject): TimelineEntry | undefined =>
   withAddresses(plan.timeline).find(({ address }) => address === result.faults[fault]?.key?.address)?.entry;

@@ -1,46 +1,42 @@
-/** Turns a missed expectation into the first question of its chain of causes. Only the kinds in `STARTS` have one. */
+/** Finds what a missed expectation is about, such as a call or a session, and selects the facts for that subject. */
 import type { KeeperState } from '../../../protocol/client-events.ts';
 import { isRead } from '../../../protocol/client-packets.ts';
 import { ErrorCode } from '../../../protocol/errors.ts';
-import { kindOf } from '../../model/catalogues/operations.ts';
+import type { Zxid } from '../../../protocol/zxid.ts';
 import { isConnected } from '../../judge/checkers/state/client-record.ts';
-import type { ClientCall } from '../code/znode-history.ts';
-import type { ExpectationKind } from '../../model/expectations/catalogue.ts';
-import { isInWindow, type Window } from '../../model/expectations/window.ts';
 import { groupBy, isIn } from '../../kernel/groups.ts';
-import { fromMs, type Micros, toMs, micros } from '../../kernel/time.ts';
+import { fromMs, type Micros, micros, toMs } from '../../kernel/time.ts';
+import { kindOf } from '../../model/catalogues/operations.ts';
+import type { ExpectationKind } from '../../model/expectations/catalogue.ts';
+import { countWhile, readsIn, viewsChangedAt } from '../../model/expectations/committed-writes.ts';
+import { showsZnode } from '../../model/expectations/kinds/staleness.ts';
+import { isInWindow, type Window } from '../../model/expectations/window.ts';
 import type { Expectation } from '../../model/plan/plan.ts';
 import { hasReply, isResult } from '../../model/trace/answers.ts';
 import type { Chain } from '../../model/trace/chain.ts';
 import { matchesFields } from '../../model/trace/event-fields.ts';
-import { eventText } from '../../model/trace/event-kinds.ts';
-import { ENVIRONMENT, type Party, processOf } from '../../model/trace/party.ts';
-import { lastZxidOf, missedChange, staleRead } from './copy.ts';
-import { follow } from './follow.ts';
+import { ENVIRONMENT, isServer, type Party, processOf } from '../../model/trace/party.ts';
+import type { ClientCall, ZnodeChange } from '../code/znode-history.ts';
+import { callFact, eventFact } from '../facts/fact.ts';
 import type { RunHistory } from '../history.ts';
-import { eventLink, resultLink } from '../links.ts';
-import { type Answer, firstAnswer, joined, UNKNOWN } from '../question.ts';
-import { lacksQuorum } from './quorum.ts';
-import { whyNotReadOnly } from './read-only.ts';
 import { isKept, type Recorded } from '../recording.ts';
-import { errorOf, momentOf } from './request.ts';
-import { whyElected, whyNewLeader, whyStays } from './role.ts';
-import { rule } from '../rules.ts';
-import { whyStale } from './staleness.ts';
-import { differenceOf, partsOf } from './tree.ts';
-import { whyTold } from './watch.ts';
-import { whyTooFewEvents } from './watch-events.ts';
-import { whyWaited } from '../waits/causes.ts';
 import { waitForService } from '../waits/waits.ts';
+import { ofConnection, ofSession } from './clients.ts';
+import { chainOf, joined, type Selection } from './selection.ts';
+import { ofNewLeader, ofProcess, ofQuorum, ofRole, ofRoleEnd, setbacks } from './servers.ts';
+import { ofOutage, ofSlowCall } from './service.ts';
+import { differenceOf, missedChange } from './tree.ts';
+import { ofWait } from './waiting.ts';
+import { errorOf, ofCall, ofLag, ofStaleRead, ofWatches, ofZnode } from './znodes.ts';
 
-/** The moment of the failure, and the first links and questions of its chain. */
-type Start = readonly [at: Micros, answer: Answer | undefined];
+/** The moment of the failure, and what its chain shows. */
+type Start = readonly [at: Micros, selection: Selection | undefined];
 type Wanted<Kind extends ExpectationKind> = Extract<Expectation, { readonly kind: Kind }>;
 
 export function chainOfExpectation(history: RunHistory, wanted: Expectation): Chain | undefined {
   const start = STARTS[wanted.kind] as ((history: RunHistory, wanted: Expectation) => Start) | undefined;
-  const [at, answer = UNKNOWN] = start?.(history, wanted) ?? [];
-  return at === undefined ? undefined : follow(history, at, answer);
+  const [at, selection = {}] = start?.(history, wanted) ?? [];
+  return at === undefined ? undefined : chainOf(history, at, selection);
 }
 
 /** The last moment of the expectation's time window, but at most the last moment of the fault phase. */
@@ -60,52 +56,55 @@ const callsOf = (history: RunHistory, client: string | undefined): readonly Clie
     ({ party }) => history.nameOf(processOf(party)) === (client ?? history.nameOf(processOf(party))),
   );
 
+/** The zxid of the last txn in the server's tree at that time. */
+function lastZxidOf(history: RunHistory, server: Party, until: Micros): Zxid | undefined {
+  const event = history.lastOf(['applied', 'recovered', 'serving'], { of: server, until })?.event;
+  return event?.type === 'applied' ? event.txn.zxid : event?.lastZxid;
+}
+
 function znode(history: RunHistory, { path, server, atMs, ...wanted }: Wanted<'znode'>): Start {
   const at = timeOrEnd(history, atMs);
   if (server !== undefined && history.isDown(server, at))
-    return [at, { asks: [{ about: 'process', party: server, at }] }];
-  const servers = server === undefined ? history.plan.ensemble.servers.map(({ sid }) => sid) : [server];
-  const ofCopy = firstAnswer(servers, (one) => {
-    const zxid =
-      history.isServing(one, at) || server !== undefined ? lastZxidOf(history, one, at) : undefined;
+    return [at, { facts: ofProcess(history, server, at) }];
+  const serving = history.plan.ensemble.servers
+    .map(({ sid }) => sid)
+    .filter((one) => history.isServing(one, at));
+  for (const one of server === undefined ? serving : [server]) {
+    const zxid = lastZxidOf(history, one, at);
     const change = zxid === undefined ? undefined : missedChange(history, path, wanted, { at, zxid });
-    return (
-      change && { rules: [rule('majorityIsEnough')], asks: [{ about: 'copy', server: one, change, at }] }
-    );
-  });
-  return [at, ofCopy ?? { asks: [{ about: 'znode', path, wanted, at }] }];
+    if (change !== undefined) return [at, { facts: ofLag(history, one, change, at) }];
+  }
+  return [at, ofZnode(history, path, at, wanted.children !== undefined || !wanted.exists)];
 }
 
 function read(history: RunHistory, expectation: Wanted<'read'>): Start {
   const { path, data, children, client, atMs = 0 } = expectation;
   const wanted = { exists: true, data, children };
   const isWantedRead = ({ body }: ClientCall): boolean =>
-    partsOf(body).some(
+    (body.op === 'multiRead' ? body.ops : [body]).some(
       (part) =>
         part.op.startsWith(data === undefined ? 'getChildren' : 'getData') &&
         'path' in part &&
         part.path === path,
     );
+  const isWrong = (call: ClientCall): boolean =>
+    errorOf(call) !== ErrorCode.OK ||
+    differenceOf(history, path, wanted, { at: call.endedAt ?? call.invokedAt, zxid: call.answer?.zxid }) !==
+      undefined;
   const call = callsOf(history, client)
     .filter(
       (one) =>
         isWantedRead(one) && toMs(one.invokedAt) >= atMs && isInWindow(expectation, toMs(one.invokedAt)),
     )
-    .filter(({ answer }) => answer !== undefined && hasReply(answer))
-    .find(
-      (one) =>
-        errorOf(one) !== ErrorCode.OK || differenceOf(history, path, wanted, momentOf(one)) !== undefined,
-    );
-  const end = endOf(history, expectation);
-  if (call === undefined) return [end, { asks: [{ about: 'znode', path, wanted, at: end }] }];
-  const moment = momentOf(call);
-  if (errorOf(call) !== ErrorCode.OK)
-    return [moment.at, { asks: [{ about: 'request', call, at: moment.at }] }];
-  const ofZnode: Answer = {
-    links: [resultLink(history, call)],
-    asks: [{ about: 'znode', path, wanted, ...moment }],
-  };
-  return [moment.at, staleRead(history, call, path, wanted) ?? ofZnode];
+    .find((one) => one.answer !== undefined && hasReply(one.answer) && isWrong(one));
+  const { endedAt: at = endOf(history, expectation), answer } = call ?? {};
+  const change = answer && missedChange(history, path, wanted, { at, zxid: answer.zxid });
+  if (call !== undefined && change !== undefined) return [at, ofStaleRead(history, call, change)];
+  const own = call ? ofCall(history, call, at) : unserved(history, history.clientsNamed(client)[0], at);
+  return [
+    at,
+    joined({ facts: [call && callFact(call)] }, ofZnode(history, path, at, children !== undefined), own),
+  ];
 }
 
 function answers(history: RunHistory, wanted: Wanted<'answers'>): Start {
@@ -131,23 +130,21 @@ function answers(history: RunHistory, wanted: Wanted<'answers'>): Start {
   if (call === undefined)
     return [end, client === undefined ? undefined : unserved(history, history.clientsNamed(client)[0], end)];
   const at = timeOf(call);
-  const ofRequest: Answer = { asks: [{ about: 'request', call, at }] };
-  if (at !== call.endedAt)
-    return [at, joined(ofRequest, unserved(history, processOf(call.party), at, isRead(call.body)))];
-  if (errorOf(call) !== ErrorCode.OK) return [at, ofRequest];
-  return [at, { asks: [{ about: 'success', call, wanted: result === 'ok' ? 'failed' : result }] }];
+  const ofClient =
+    at === call.endedAt ? undefined : unserved(history, processOf(call.party), at, isRead(call.body));
+  return [at, joined(ofCall(history, call, at), ofClient)];
 }
 
-/** Explains why the client had no usable session at that time. Undefined if it was connected. */
+/** Why the client had no usable session at that time. Undefined if it was connected. */
 function unserved(
   history: RunHistory,
   client: Party | undefined,
   at: Micros,
   onlyReads = false,
-): Answer | undefined {
+): Selection | undefined {
   if (client === undefined) return undefined;
   const state = history.last('keeperState', { of: client, until: at })?.event;
-  if (state?.state === 'Expired') return { asks: [{ about: 'expiry', session: state.sessionId, at }] };
+  if (state?.state === 'Expired') return ofSession(history, state.sessionId, at);
   const isAway =
     state === undefined ||
     !isConnected(state.state) ||
@@ -155,7 +152,7 @@ function unserved(
     history.isPaused(client, at);
   if (!isAway) return undefined;
   const wait = waitForService(history, client, { from: awaySince(history, client, at), to: at }, onlyReads);
-  return joined(whyWaited(history, wait), { asks: [{ about: 'connection', client, at }] });
+  return joined(ofWait(history, wait), ofConnection(history, client, at));
 }
 
 /** When the client lost its last connection, or else when it started. */
@@ -175,9 +172,14 @@ function watch(history: RunHistory, wanted: Wanted<'watch'>): Start {
       path === (wanted.path ?? path),
   );
   const surplus = told[wanted.max];
-  if (surplus !== undefined) return [surplus.at, whyTold(history, surplus)];
-  const at = endOf(history, wanted);
-  return [at, whyTooFewEvents(history, { ...wanted, clients, from: fromMs(wanted.fromMs), at, told })];
+  const at = surplus?.at ?? endOf(history, wanted);
+  const watches = ofWatches(
+    history,
+    surplus ? [surplus.party] : clients,
+    at,
+    surplus?.event.path ?? wanted.path,
+  );
+  return [at, joined({ facts: [eventFact(surplus)] }, watches)];
 }
 
 function session(history: RunHistory, wanted: Wanted<'session'>): Start {
@@ -196,92 +198,59 @@ function session(history: RunHistory, wanted: Wanted<'session'>): Start {
   const byTime = ended.toSorted((a, b) => a.at - b.at);
   const before = byTime[wanted.max - 1];
   const surplus = byTime[wanted.max];
-  // There is one event too many. The chain explains the one before it too, since either may be the unexpected one.
+  // There's one event too many. The one before it is shown too, since either may be the unexpected one.
   if (surplus !== undefined)
-    return [surplus.at, joined(whyState(history, surplus), before && whyState(history, before))];
+    return [surplus.at, joined(ofEvent(history, surplus), before && ofEvent(history, before))];
   const at = endOf(history, wanted);
-  return [at, firstAnswer(clients, (client) => whyNotState(history, client, wanted.state, at))];
+  return [at, clients[0] === undefined ? undefined : ofMissingState(history, clients[0], wanted.state, at)];
 }
 
-function whyState(history: RunHistory, record: Recorded<'keeperState' | 'sessionExpired'>): Answer {
-  const { party: client, at, event } = record;
-  if (event.type === 'sessionExpired' || event.state === 'Expired')
-    return { asks: [{ about: 'expiry', session: event.sessionId, at }] };
-  if (event.state === 'Disconnected') return { asks: [{ about: 'connection', client, at }] };
-  const before = history.last('keeperState', { of: client, until: micros(at - 1) });
-  return joined({ links: [narrated(history, record)] }, before && whyState(history, before));
-}
-
-function whyNotState(history: RunHistory, client: Party, state: KeeperState, at: Micros): Answer | undefined {
-  const refused = state === 'ConnectedReadOnly' ? whyNotReadOnly(history, client, at) : undefined;
-  if (refused !== undefined) return joined(refused, unserved(history, client, at));
-  if (isConnected(state)) return unserved(history, client, at, state === 'ConnectedReadOnly');
+function ofMissingState(
+  history: RunHistory,
+  client: Party,
+  state: KeeperState,
+  at: Micros,
+): Selection | undefined {
   const id = history.connectionOf(client, at)?.event.sessionId;
-  if (id === undefined) return unserved(history, client, at);
-  if (history.endOf(id) <= at)
-    return { rules: [rule('toldOnReturn')], asks: [{ about: 'expiry', session: id, at }] };
-  if (state === 'Expired') return { asks: [{ about: 'survival', session: id, at }] };
-  if (state !== 'Disconnected') return undefined;
-  const server = history.attachmentOf(id, at)?.party;
-  return joined(
-    { asks: [{ about: 'connection', client, at }] },
-    server === undefined ? undefined : whyStays(history, server, at),
-    { rules: [rule('silentServer')] },
-  );
+  if (isConnected(state) || id === undefined)
+    return unserved(history, client, at, state === 'ConnectedReadOnly');
+  return ofSession(history, id, at);
 }
 
 function leader(history: RunHistory, wanted: Wanted<'leader'>): Start {
   const { server } = wanted;
   const surplus = within(wanted, history.all('established', { of: server }))[wanted.max];
-  if (surplus !== undefined) {
-    const elected =
-      server === undefined ? undefined : history.last('elected', { of: server, until: surplus.at });
-    return [surplus.at, joined(elected && whyElected(history, elected), whyNewLeader(history, surplus))];
-  }
+  if (surplus !== undefined) return [surplus.at, ofEvent(history, surplus)];
   const at = endOf(history, wanted);
-  if (lacksQuorum(history, at)) return [at, { asks: [{ about: 'quorum', at }] }];
-  if (server !== undefined && history.leaderAt(at) !== server)
-    return [at, { asks: [{ about: 'role', server, at, wanted: 'LEADING' }] }];
   const open = history.run.outages.find(({ ensemble, toMs: to }) => ensemble && to === undefined);
-  const present = history.leaderAt(at);
-  if (open !== undefined && !history.isServing(present ?? 0, at))
-    return [at, { asks: [{ about: 'outage', outage: open }] }];
-  return [at, present === undefined ? undefined : whyStays(history, present, at)];
+  const subject = server ?? history.leaderAt(at);
+  return [
+    at,
+    joined(open && ofOutage(history, open), {
+      facts: subject === undefined ? [] : ofRole(history, subject, at),
+    }),
+  ];
 }
 
 function state(history: RunHistory, wanted: Wanted<'state'>): Start {
   const at = timeOrEnd(history, wanted.atMs);
-  return [at, { asks: [{ about: 'role', server: wanted.server, at, wanted: wanted.state }] }];
+  return [at, { facts: ofRole(history, wanted.server, at) }];
 }
 
-const narrated = (history: RunHistory, record: Recorded) =>
-  eventLink(
-    history,
-    record,
-    `${record.party === ENVIRONMENT ? '' : `${history.nameOf(record.party)} `}${eventText(record.event, record.party, history.nameOf)}.`,
-  );
-
-/** Explains an event. For some types the chain goes on to the event's cause, and the others are only shown. */
-function whyEvent(history: RunHistory, record: Recorded): Answer {
+/** The event, with the facts about the session, watch, process or role that it belongs to. */
+function ofEvent(history: RunHistory, record: Recorded): Selection {
   const { party, at, event } = record;
-  if (event.type === 'sessionExpired' || event.type === 'keeperState')
-    return whyState(history, { party, at, event });
-  if (event.type === 'watchEvent') return whyTold(history, { party, at, event });
-  if (event.type === 'established') return whyNewLeader(history, { party, at, event });
+  const own = { facts: [eventFact(record)] };
+  if (event.type === 'sessionExpired' || (event.type === 'keeperState' && event.state === 'Expired'))
+    return ofSession(history, event.sessionId, at);
+  if (event.type === 'keeperState')
+    return joined(own, ofConnection(history, party, isConnected(event.state) ? micros(at - 1) : at));
+  if (event.type === 'watchEvent') return joined(own, ofWatches(history, [party], at, event.path));
+  if (event.type === 'established') return { facts: ofNewLeader(history, { ...record, event }) };
   if (['crashed', 'exited', 'killed', 'paused'].includes(event.type))
-    return { asks: [{ about: 'process', party, at }] };
-  const links = [narrated(history, record)];
-  if (event.type === 'syncDecision')
-    return { links, rules: [rule('syncMode')], asks: [{ about: 'roleEnd', server: event.learner, at }] };
-  const isOfRole = [
-    'elected',
-    'state',
-    'stoppedServing',
-    'roundStarted',
-    'truncated',
-    'snapshotInstalled',
-  ].includes(event.type);
-  return { links, asks: [isOfRole ? { about: 'roleEnd', server: party, at } : undefined] };
+    return { facts: ofProcess(history, party, at) };
+  const server = event.type === 'syncDecision' ? event.learner : party;
+  return joined(own, isServer(server) ? { facts: ofRoleEnd(history, server, at) } : undefined);
 }
 
 function event(history: RunHistory, wanted: Wanted<'event'>): Start {
@@ -289,19 +258,15 @@ function event(history: RunHistory, wanted: Wanted<'event'>): Start {
   if (!isKept(wanted.event)) return [end, undefined];
   const all = within(wanted, history.all(wanted.event, { of: wanted.server }));
   const surplus = all.filter((one) => matchesFields(one.event, wanted.fields))[wanted.max];
-  if (surplus !== undefined) return [surplus.at, whyEvent(history, surplus)];
-  if (wanted.event === 'sessionExpired')
-    return [
-      end,
-      firstAnswer(history.clientsNamed(undefined).slice(0, 1), (client) =>
-        history.plan.clients.length === 1 ? whyNotState(history, client, 'Expired', end) : undefined,
-      ),
-    ];
+  if (surplus !== undefined) return [surplus.at, ofEvent(history, surplus)];
+  const [client, other] = history.clientsNamed(undefined);
+  if (wanted.event === 'sessionExpired' && client !== undefined && other === undefined)
+    return [end, ofMissingState(history, client, 'Expired', end)];
   if (wanted.event === 'established' || wanted.event === 'elected')
     return leader(history, { ...wanted, kind: 'leader', server: undefined, max: Infinity });
-  // The last event of the wanted type, but with other fields, shows what has happened instead.
-  const other = all.findLast((one) => !matchesFields(one.event, wanted.fields));
-  return [end, other && wanted.event === 'syncDecision' ? whyEvent(history, other) : undefined];
+  // The last event of the wanted type, but with other fields, shows what happened instead.
+  const instead = all.findLast((one) => !matchesFields(one.event, wanted.fields));
+  return [end, instead && ofEvent(history, instead)];
 }
 
 function latency(history: RunHistory, wanted: Wanted<'latency'>): Start {
@@ -317,11 +282,10 @@ function latency(history: RunHistory, wanted: Wanted<'latency'>): Start {
   const call = late.toSorted((a, b) => lengthOf(b) - lengthOf(a))[
     wanted.share === 1 ? 0 : Math.floor(late.length / 2)
   ];
-  if (call !== undefined)
-    return [micros(call.invokedAt + lengthOf(call)), { asks: [{ about: 'delay', call }] }];
+  if (call !== undefined) return [micros(call.invokedAt + lengthOf(call)), ofSlowCall(history, call)];
   const at = endOf(history, wanted);
   const lost = calls.at(-1);
-  return [at, lost && { asks: [{ about: 'request', call: lost, at }] }];
+  return [at, lost && ofCall(history, lost, at)];
 }
 
 function outage(history: RunHistory, { requests, client }: Wanted<'outage'>): Start {
@@ -329,23 +293,40 @@ function outage(history: RunHistory, { requests, client }: Wanted<'outage'>): St
     .filter(({ ensemble, clients }) => (client === undefined ? ensemble : isIn(clients, client)))
     .toSorted((a, b) => b.ms - a.ms);
   if (longest === undefined) return [endOf(history), undefined];
-  const readers = requests === 'reads' ? history.clientsNamed(client ?? longest.clients[0]) : [];
-  const middle = fromMs(Math.round(longest.fromMs + longest.ms / 2));
   const [own] = client === undefined ? [] : history.clientsNamed(client);
-  const refused = firstAnswer(readers, (reader) => whyNotReadOnly(history, reader, middle));
-  return [
-    fromMs(longest.fromMs),
-    joined(refused, { asks: [{ about: 'outage', outage: longest, client: own }] }),
-  ];
+  return [fromMs(longest.fromMs), ofOutage(history, longest, own)];
 }
 
-const staleness = (history: RunHistory, wanted: Wanted<'staleness'>): Start =>
-  whyStale(history, wanted, callsOf(history, wanted.client)) ?? [endOf(history, wanted), undefined];
+/** Selects the stalest read, and the oldest write that it missed. */
+function staleness(history: RunHistory, limit: Wanted<'staleness'>): Start {
+  const views = history.changes.flatMap((change) =>
+    viewsChangedAt(change.path, change.verb === 'changed').map((view) => ({ view, change })),
+  );
+  const changesOf = groupBy(views, ({ view }) => view);
+  let stalest: { call: ClientCall; change: ZnodeChange; age: number } | undefined;
+  for (const call of callsOf(history, limit.client)) {
+    const { answer, body, invokedAt } = call;
+    if (answer === undefined || !showsZnode(answer.err) || !isInWindow(limit, toMs(invokedAt))) continue;
+    for (const { view } of readsIn(body, limit.path)) {
+      const changes = changesOf.get(view) ?? [];
+      const change = changes[countWhile(changes, (one) => one.change.zxid <= answer.zxid)]?.change;
+      if (change !== undefined && invokedAt - change.at > (stalest?.age ?? 0))
+        stalest = { call, change, age: invokedAt - change.at };
+    }
+  }
+  if (stalest === undefined) return [endOf(history, limit), undefined];
+  const { call, change } = stalest;
+  return [call.endedAt ?? call.invokedAt, ofStaleRead(history, call, change)];
+}
 
-const live = ({ run: { endedAt: at } }: RunHistory, wanted: Wanted<'live'>): Start => [
-  at,
-  wanted.live ? { asks: [{ about: 'quorum', at }] } : undefined,
-];
+function live(history: RunHistory, wanted: Wanted<'live'>): Start {
+  const { endedAt: at } = history.run;
+  const since = history.last('established', { until: at })?.at;
+  return [
+    at,
+    wanted.live ? { facts: [...ofQuorum(history, at), ...setbacks(history, { since, at })] } : undefined,
+  ];
+}
 
 const STARTS: { readonly [Kind in ExpectationKind]?: (history: RunHistory, wanted: Wanted<Kind>) => Start } =
   {

@@ -1,10 +1,8 @@
 /** Finds the fault that affected a process or a network link at some moment. A chain names no other fault. */
-import { causeClause } from '../../model/catalogues/cause-clause.ts';
 import { type Cause, CAUSES } from '../../model/catalogues/causes.ts';
 import type { FaultDefinition } from '../../model/catalogues/fault-definition.ts';
 import { definitionOf } from '../../model/catalogues/fault-kinds.ts';
 import type { Injection } from '../../world/faults/fault-runner.ts';
-import { duration, latencyText } from '../../kernel/numbers.ts';
 import { fromMs, type Micros, toMs, micros } from '../../kernel/time.ts';
 import { separates } from '../../world/faults/health.ts';
 import { isOfCall, callWords } from '../../model/plan/fault-plan.ts';
@@ -15,6 +13,8 @@ import { isIn } from '../../kernel/groups.ts';
 
 export interface PastFault extends Injection {
   readonly at: Micros;
+  /** The position of its `fault` event in the trace. */
+  readonly index: number;
   readonly cause: Cause;
   readonly definition: FaultDefinition;
 }
@@ -27,7 +27,7 @@ export const faultsIn = (history: RunHistory): readonly PastFault[] =>
 
 function readFaults(history: RunHistory): readonly PastFault[] {
   const { plan, nameOf, run } = history;
-  return history.recorded('fault').flatMap(({ at }, index) => {
+  return history.recorded('fault').flatMap(({ at, index: position }, index) => {
     const injection = run.injections[index];
     const struck = injection?.connected ? { ...injection, sides: injection.connected } : injection;
     const cause = struck && causeOfFault(struck, { at, index, leader: leaderBefore(history, at) }, nameOf);
@@ -38,6 +38,7 @@ function readFaults(history: RunHistory): readonly PastFault[] {
     return {
       ...injection,
       at,
+      index: position,
       endedAt,
       definition,
       cause: { ...cause, ...(hasEnded && { forMs: (endedAt - at) / 1000 }) },
@@ -88,28 +89,6 @@ function endOf(history: RunHistory, { entry, targets, endedAt }: Injection, from
   return micros(Math.max(from, ...crashes));
 }
 
-/** Makes the link for a fault. `source` is the file and line of the fault, if a person has written it. */
-export function linkOfCause(cause: Cause, source: string | undefined): ChainLink {
-  const { atMs, forMs, fault } = cause;
-  const clause = causeClause(cause).replace(
-    /^(?:the|another) /,
-    (word) => word.charAt(0).toUpperCase() + word.slice(1),
-  );
-  const length = forMs === undefined ? '' : ` for ${(forMs < 10 ? latencyText : duration)(forMs)}`;
-  return {
-    atMs,
-    text: `${clause}${length}.`,
-    // A random fault, or one that was read from a variable, has no line that the user could open.
-    ...(source !== undefined && /\.\w+:\d+:\d+$/.test(source) && { place: source }),
-    ...(fault !== undefined && { fault }),
-    cause: cause.id,
-    proof: { event: 'fault', atMs },
-  };
-}
-
-export const faultLink = (fault: PastFault | undefined): ChainLink | undefined =>
-  fault && linkOfCause(fault.cause, fault.entry.source);
-
 /** At most this many faults are tested as causes, unless the links name more. Each costs at least one further run. */
 const MAX_SUSPECTS = 8;
 
@@ -121,7 +100,7 @@ export function suspectsOf(
   history: RunHistory,
   links: readonly ChainLink[],
   until: Micros,
-): readonly Cause[] {
+): readonly PastFault[] {
   const isLinked = ({ cause }: PastFault): boolean => links.some(({ fault }) => fault === cause.fault);
   const onlyStarts = ({ entry, targets, at }: PastFault): boolean =>
     entry.fault.kind === 'restart' && targets.every((one) => history.isDown(one, micros(at - 1)));
@@ -129,13 +108,13 @@ export function suspectsOf(
   const room = Math.max(0, MAX_SUSPECTS - all.filter(isLinked).length);
   const others = all.filter((one) => one.at <= until && !isLinked(one) && !onlyStarts(one));
   const latest = new Set(others.slice(Math.max(0, others.length - room)));
-  return all.filter((one) => isLinked(one) || latest.has(one)).map(({ cause }) => cause);
+  return all.filter((one) => isLinked(one) || latest.has(one));
 }
 
 /** The time in which a fault must have been active. Without `since`, that is the moment `at`. */
 export interface Period {
   readonly at: Micros;
-  readonly since?: Micros;
+  readonly since?: Micros | undefined;
 }
 
 /**

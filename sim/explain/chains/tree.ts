@@ -1,53 +1,51 @@
-/** Tells what a znode looked like at some moment, from the committed changes, and who has tried to change it. */
-import type { MultiOp, RequestBody } from '../../../protocol/client-packets.ts';
-import { createModeOf } from '../../../protocol/create-mode.ts';
+/** Tells what a znode looked like at some moment, from the committed changes. */
 import { childName, isSpecialPath, PROC_NODE, ROOT } from '../../../protocol/database/path.ts';
+import type { Zxid } from '../../../protocol/zxid.ts';
 import { parentOf } from '../../judge/checkers/state/model/argument-rules.ts';
-import type { ClientCall, ZnodeChange } from '../code/znode-history.ts';
-import { differenceOfChildren, textOfData } from '../../model/expectations/contents.ts';
+import type { Micros } from '../../kernel/time.ts';
+import { type Children, differenceOfChildren, textOfData } from '../../model/expectations/contents.ts';
+import type { ZnodeChange } from '../code/znode-history.ts';
 import type { RunHistory } from '../history.ts';
-import type { TreeMoment, WantedZnode } from '../question.ts';
 
-/** An operation that a server has answered. `moment` selects the state of the tree on which the server decided. */
-export interface AnsweredOperation {
-  readonly history: RunHistory;
-  readonly call: ClientCall;
-  /** The request, or the operation of a multi that has failed. */
-  readonly part: RequestBody;
-  readonly path: string;
-  readonly moment: TreeMoment;
+/** A moment in the history of the tree. A server that lags has only the changes up to `zxid`. */
+interface TreeMoment {
+  readonly at: Micros;
+  readonly zxid?: Zxid | undefined;
 }
 
-export const isEphemeral = ({ txn }: ZnodeChange): boolean => 'ephemeral' in txn && txn.ephemeral;
-export const dataOf = (change: ZnodeChange | undefined): string =>
+/** The state in which a znode was expected to be. A field that is undefined may have any value. */
+interface WantedZnode {
+  readonly exists: boolean;
+  readonly data?: string | undefined;
+  readonly children?: Children | undefined;
+  /** The name of the client that should own the ephemeral znode. */
+  readonly owner?: string | undefined;
+}
+
+const isEphemeral = ({ txn }: ZnodeChange): boolean => 'ephemeral' in txn && txn.ephemeral;
+const dataOf = (change: ZnodeChange | undefined): string =>
   textOfData(change !== undefined && 'data' in change.txn ? change.txn.data : undefined);
 
 /** Whether the change had been committed by `at`, and has at most the moment's `zxid`. */
-export const isBy = (change: ZnodeChange, { at, zxid = change.zxid }: TreeMoment): boolean =>
+const isBy = (change: ZnodeChange, { at, zxid = change.zxid }: TreeMoment): boolean =>
   change.at <= at && change.zxid <= zxid;
 
-export interface ZnodeState {
+interface ZnodeState {
   readonly exists: boolean;
   /** The last create, even if the znode was deleted since. Undefined for a znode that the run began with. */
   readonly created: ZnodeChange | undefined;
-  /** The last deletion, also if the znode has been created again. */
-  readonly deleted: ZnodeChange | undefined;
   /** The create of the present znode and each later set, oldest first. Empty if the znode does not exist. */
   readonly writes: readonly ZnodeChange[];
-  /** The create or setACL that gave the present znode its ACL. */
-  readonly acl: ZnodeChange | undefined;
 }
 
-export function stateOf(history: RunHistory, path: string, moment: TreeMoment): ZnodeState {
+function stateOf(history: RunHistory, path: string, moment: TreeMoment): ZnodeState {
   const changes = history.changesOf(path).filter((change) => isBy(change, moment));
   const deletion = changes.findLastIndex(({ verb }) => verb === 'deleted');
   const present = changes.slice(deletion + 1);
   return {
     exists: present.length > 0 || isSpecialPath(path),
     created: changes.findLast(({ verb }) => verb === 'created'),
-    deleted: changes[deletion],
     writes: present.filter(({ txn }) => 'data' in txn),
-    acl: present.findLast(({ txn }) => 'acl' in txn),
   };
 }
 
@@ -55,7 +53,7 @@ export const isChildOf = (path: string, parent: string): boolean =>
   path !== ROOT && parentOf(path) === parent;
 
 /** The creates of the children that exist, oldest first. */
-export function childrenOf(history: RunHistory, path: string, moment: TreeMoment): readonly ZnodeChange[] {
+function childrenOf(history: RunHistory, path: string, moment: TreeMoment): readonly ZnodeChange[] {
   const alive = new Map<string, ZnodeChange>();
   for (const change of history.changes) {
     if (!isChildOf(change.path, path) || !isBy(change, moment)) continue;
@@ -66,7 +64,7 @@ export function childrenOf(history: RunHistory, path: string, moment: TreeMoment
 }
 
 /** The names that getChildren would return. The root has the child `zookeeper`, which no change has created. */
-export const childNamesOf = (history: RunHistory, path: string, moment: TreeMoment): readonly string[] =>
+const childNamesOf = (history: RunHistory, path: string, moment: TreeMoment): readonly string[] =>
   [...(path === ROOT ? [PROC_NODE] : []), ...childrenOf(history, path, moment).map((one) => one.path)].map(
     childName,
   );
@@ -91,24 +89,22 @@ export function differenceOf(
   return wanted.owner === undefined || wanted.owner === owner ? undefined : 'owner';
 }
 
-/** The operations of a multi or multiRead. Any other request is its own single operation. */
-export const partsOf = (body: RequestBody): readonly (RequestBody | MultiOp)[] =>
-  body.op === 'multi' ? body.ops : body.op === 'multiRead' ? body.ops : [body];
-
-export const isSequentialCreate = (part: RequestBody): boolean =>
-  'flags' in part && createModeOf(part.flags)?.isSequential === true;
-
 /**
- * Finds the calls that had begun by the moment, have an operation that `fits`, and had changed nothing by then. Such a
- * call has failed, or was still on its way.
+ * The last change of the znode or its children that a lagging server lacks, if the lag is to blame: the znode isn't as
+ * wanted with the txns up to `zxid`, but is with all committed ones.
  */
-export function attempts(
+export function missedChange(
   history: RunHistory,
-  moment: TreeMoment,
-  fits: (part: RequestBody) => boolean,
-): readonly ClientCall[] {
-  const effective = new Set(history.changes.filter(({ at }) => at <= moment.at).map(({ call }) => call));
-  return history.calls.filter(
-    (call) => call.invokedAt <= moment.at && !effective.has(call) && partsOf(call.body).some(fits),
+  path: string,
+  wanted: WantedZnode,
+  { at, zxid }: { readonly at: Micros; readonly zxid: Zxid },
+): ZnodeChange | undefined {
+  const difference = differenceOf(history, path, wanted, { at, zxid });
+  if (difference === undefined || differenceOf(history, path, wanted, { at }) !== undefined) return undefined;
+  return history.changes.findLast(
+    (change) =>
+      change.at <= at &&
+      change.zxid > zxid &&
+      (difference === 'children' ? isChildOf(change.path, path) : change.path === path),
   );
 }

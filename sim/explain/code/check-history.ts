@@ -2,16 +2,17 @@ import type { EventType, RequestBody } from '../../../protocol/client-packets.ts
 import type { TraceScope } from '../../judge/checkers/checker.ts';
 import { isSessionOver } from '../../../protocol/client-events.ts';
 import { parentOf } from '../../judge/checkers/state/model/argument-rules.ts';
-import { clockTime, fromMs, type Micros, toMs } from '../../kernel/time.ts';
+import { clockTime, fromMs, type Micros } from '../../kernel/time.ts';
 import type { RunPlan } from '../../model/plan/plan.ts';
-import type { Chain, CheckStory } from '../../model/trace/chain.ts';
+import type { CheckStory } from '../../model/trace/chain.ts';
 import { hasJava, isOfTracker } from '../../model/plan/java-clients.ts';
 import { clientIndex, type Party, type PartyNames } from '../../model/trace/party.ts';
 import type { PromiseResult } from '../../model/trace/result.ts';
 import { typedLinesOf, withEvidence } from '../../judge/harm/evidence-lines.ts';
 import { isOfFake, tellingCalls } from './fake-calls.ts';
 import type { ClientCall, HistoryFact, ZnodeHistory } from './znode-history.ts';
-import { callText, concerns, few, repetitionsIn, setsWatch, stepsOf } from './history-steps.ts';
+import { callText, few, setsWatch } from '../facts/fact-text.ts';
+import { concerns, repetitionsIn, stepsOf } from './history-steps.ts';
 
 // The history of a check should fit on one screen, so it shows only the last few facts of each kind.
 const LAST_STEPS = 8;
@@ -36,8 +37,8 @@ interface Past {
   readonly nameOf: PartyNames;
 }
 
-/** The znode history of a broken check: the steps that its chain cites, and the last ones before the failure. */
-export function historyOfCheck(history: ZnodeHistory, scope: TraceScope, chain: Chain): CheckStory {
+/** The znode history of a broken check: the last steps before the failure. */
+export function historyOfCheck(history: ZnodeHistory, scope: TraceScope): CheckStory {
   const { until, parties = [] } = scope;
   const { nameOf, plan } = history;
   const all = history.facts.filter(
@@ -55,18 +56,11 @@ export function historyOfCheck(history: ZnodeHistory, scope: TraceScope, chain: 
   const context = { facts, until, suspects, nameOf };
   // A Java process that has sent no request has failed because of other processes' messages, which no znode shows.
   const isBeyondZnodes = named.length === 0 && parties.length > 0 && hasJava(plan);
-  const times = new Set(chain.links.map(({ atMs }) => atMs));
-  const cited = operations.filter(({ at }) => times.has(toMs(at)));
   const znodes = knownPaths(scope.paths ?? [], facts);
-  const folders = [...new Set([...znodes, ...foldersOf(isBeyondZnodes ? [] : [...cited, ...last])])];
+  const folders = [...new Set([...znodes, ...foldersOf(isBeyondZnodes ? [] : last)])];
   const paths = folders.filter((path) => !folders.some((other) => path.startsWith(`${other}/`)));
   const ofZnodes = znodes.flatMap((path) => factsOfZnode(path, facts));
-  const shown = new Set([
-    ...cited,
-    ...ofZnodes,
-    ...tellingCalls(all, parties),
-    ...lastFacts(context, paths, parties),
-  ]);
+  const shown = new Set([...ofZnodes, ...tellingCalls(all, parties), ...lastFacts(context, paths, parties)]);
   return {
     paths,
     steps: stepsOf(

@@ -21,12 +21,16 @@ export interface ClientCall {
   readonly party: Party;
   readonly body: RequestBody;
   readonly invokedAt: Micros;
+  /** The position of its `invoked` event in the trace. */
+  readonly index: number;
   /** The source location, if the plan records it. */
   readonly location: string | undefined;
   session: SessionId | undefined;
   answer?: EventOf<'answered'>;
   /** When the call was answered, or when its client crashed. */
   endedAt?: Micros;
+  /** The position in the trace of the event that ended it. */
+  endIndex?: number;
   /** The txn of this call that was proposed, and has not been committed. */
   uncommitted?: Zxid | undefined;
   /** A committed txn of this call has changed a znode. */
@@ -37,6 +41,8 @@ export interface ClientCall {
 
 interface FactBase {
   readonly at: Micros;
+  /** The position of its event in the trace. It orders the facts that have the same time. */
+  readonly index: number;
   readonly party: Party;
   readonly paths: readonly string[];
   readonly session: SessionId | undefined;
@@ -51,6 +57,8 @@ export interface ZnodeChange extends FactBase {
   readonly zxid: Zxid;
   readonly txn: TxnBody;
   readonly isExpiry: boolean;
+  /** The leader's event that committed the txn. A new leader commits the txns it inherited by becoming established. */
+  readonly commit: { readonly event: 'committed' | 'established'; readonly party: Party };
 }
 
 /**
@@ -58,6 +66,12 @@ export interface ZnodeChange extends FactBase {
  */
 interface CallOutcome extends FactBase {
   readonly kind: 'outcome';
+  readonly call: ClientCall;
+}
+
+/** The start of a call. */
+interface CallStart extends FactBase {
+  readonly kind: 'request';
   readonly call: ClientCall;
 }
 
@@ -72,7 +86,7 @@ interface Rollback extends FactBase {
   readonly kind: 'rollback';
 }
 
-export type HistoryFact = ZnodeChange | CallOutcome | ClientEventFact | Rollback;
+export type HistoryFact = ZnodeChange | CallStart | CallOutcome | ClientEventFact | Rollback;
 
 /**
  * Collects the znode history of a run: what clients did to znodes. Changes come from committed txns and not from
@@ -82,7 +96,14 @@ export class ZnodeHistory extends TraceReader {
   readonly handlers: EventHandlers = {
     invoked: (party, { op, body }, invokedAt) => {
       const location = this.#locations.get(`${this.nameOf(party)} ${op}`);
-      const call = { party, body, invokedAt, location, session: this.#sessions.get(party) };
+      const call = {
+        party,
+        body,
+        invokedAt,
+        index: this.#index,
+        location,
+        session: this.#sessions.get(party),
+      };
       this.calls.push(call);
       this.#open.getOrInsertComputed(party, () => new Map<number, ClientCall>()).set(op, call);
       this.#undelivered.getOrInsertComputed(party, () => new Set<ClientCall>()).add(call);
@@ -122,11 +143,11 @@ export class ZnodeHistory extends TraceReader {
       this.#proposals.set(txn.zxid, { txn, call });
       if (call !== undefined) call.uncommitted = txn.zxid;
     },
-    committed: (leader, { zxid }, at) => this.#commit(zxid, leader, at),
+    committed: (leader, { zxid }, at) => this.#commit(zxid, { event: 'committed', party: leader }, at),
     established: (party, _event, at) => {
-      for (const { zxid } of this.#log.added) this.#commit(zxid, party, at);
+      for (const { zxid } of this.#log.added) this.#commit(zxid, { event: 'established', party }, at);
       if (this.#log.change === 'txnMissing')
-        this.#facts.push({ kind: 'rollback', at, party, paths: [], session: undefined });
+        this.#facts.push({ kind: 'rollback', at, index: this.#index, party, paths: [], session: undefined });
     },
   };
   readonly knowsSeats = true;
@@ -148,6 +169,8 @@ export class ZnodeHistory extends TraceReader {
   readonly #withSlots = new Set<Party>();
   readonly #owners = new Map<SessionId, Party>();
   readonly #expired = new Set<SessionId>();
+  /** The position in the trace of the event that's being read. */
+  #index = -1;
 
   constructor(plan: RunPlan) {
     super();
@@ -172,6 +195,7 @@ export class ZnodeHistory extends TraceReader {
   }
 
   override onEvent(at: Micros, party: Party, event: TraceEvent): void {
+    this.#index++;
     this.#log.onEvent(at, party, event);
     super.onEvent(at, party, event);
     if (eventOfProcess(party, event) === undefined) return;
@@ -182,7 +206,7 @@ export class ZnodeHistory extends TraceReader {
     // What code does, such as entering a section, belongs to no one session once its process has had several.
     const isOfSlot = isWatch || event.type === 'keeperState' || !this.#withSlots.has(party);
     const session = isOfSlot ? this.#sessions.get(party) : undefined;
-    this.#facts.push({ kind: 'event', at, party, paths, session, event });
+    this.#facts.push({ kind: 'event', at, index: this.#index, party, paths, session, event });
   }
 
   #onSent(call: ClientCall, xid: number): void {
@@ -192,6 +216,7 @@ export class ZnodeHistory extends TraceReader {
 
   #end(call: ClientCall, at: Micros): void {
     call.endedAt = at;
+    call.endIndex = this.#index;
     this.#addOutcome(call, at);
   }
 
@@ -200,10 +225,11 @@ export class ZnodeHistory extends TraceReader {
     call.hasOutcome = true;
     const { party, session, body } = call;
     const paths = body.op === 'multiRead' ? body.ops.map(({ path }) => path) : pathsIn(body);
-    if (paths.length > 0) this.#facts.push({ kind: 'outcome', at, party, paths, session, call });
+    if (paths.length > 0)
+      this.#facts.push({ kind: 'outcome', at, index: this.#index, party, paths, session, call });
   }
 
-  #commit(zxid: Zxid, leader: Party, at: Micros): void {
+  #commit(zxid: Zxid, commit: ZnodeChange['commit'], at: Micros): void {
     const proposal = this.#proposals.get(zxid);
     this.#proposals.delete(zxid);
     if (proposal === undefined) return;
@@ -216,7 +242,14 @@ export class ZnodeHistory extends TraceReader {
     const isExpiry = body.type === 'closeSession' && this.#expired.has(sessionId);
     const call = isExpiry ? undefined : proposal.call;
     const client = call?.party ?? this.#owners.get(sessionId);
-    const by = { at, party: client ?? leader, session: client === undefined ? undefined : sessionId, call };
+    const by = {
+      at,
+      index: this.#index,
+      commit,
+      party: client ?? commit.party,
+      session: client === undefined ? undefined : sessionId,
+      call,
+    };
     for (const txn of body.type === 'multi' ? body.txns : [body])
       for (const path of txn.type === 'check' ? [] : pathsIn(txn)) {
         if (call !== undefined) call.hasChanged = true;

@@ -5,10 +5,10 @@ import { wordsFor } from '../../judge/checkers/words.ts';
 import { clockTime, toMs } from '../../kernel/time.ts';
 import { isRestart, restartDetail } from '../../model/plan/fault-plan.ts';
 import type { ChainLink } from '../../model/trace/chain.ts';
-import { isServer } from '../../model/trace/party.ts';
-import { faultLink, faultsIn, type PastFault } from '../chains/faults.ts';
+import { ENVIRONMENT, isServer } from '../../model/trace/party.ts';
+import { linkOf } from '../facts/links.ts';
+import { faultsIn, type PastFault } from '../chains/faults.ts';
 import type { RunHistory } from '../history.ts';
-import { eventLink } from '../links.ts';
 import type { Breach } from './breach.ts';
 import { is, type Moment, type Recording } from '../recording.ts';
 import { whatHappened } from './sentences.ts';
@@ -20,6 +20,11 @@ export interface Row {
   readonly moment: Moment;
   readonly link: ChainLink;
   readonly violates?: Step['violates'];
+}
+
+function eventLink({ nameOf }: RunHistory, { at, party, event, index }: Moment, text: string): ChainLink {
+  const who = party === ENVIRONMENT ? {} : { who: nameOf(party) };
+  return { atMs: toMs(at), text, proof: { event: event.type, ...who, atMs: toMs(at), index } };
 }
 
 /** A story names at most this many faults, and says for at most this many servers what they wait for. */
@@ -106,9 +111,9 @@ function faultRows(history: RunHistory, steps: readonly Step[], harm: Breach): r
     .filter((fault) => concerns(fault) && !isTold(fault) && fault.whyIdle?.() === undefined)
     .flatMap((fault) => {
       const moment = moments[fault.cause.fault ?? -1];
-      const link = faultLink(fault);
+      const link = linkOf(history, { kind: 'fault', index: fault.index, fault });
       const change = restartDetail(fault.entry.fault);
-      if (moment === undefined || link === undefined || moment.index > harm.moment.index) return [];
+      if (moment === undefined || moment.index > harm.moment.index) return [];
       return [{ fault, moment, link: { ...link, text: `${link.text.slice(0, -1)}${change}.` } }];
     });
   const violation = steps.find(({ violates }) => violates !== undefined)?.moment ?? harm.moment;

@@ -2,7 +2,7 @@
 import { ErrorCode, errorName } from '../../../protocol/errors.ts';
 import { formatZxid, NO_TXNS, type Zxid } from '../../../protocol/zxid.ts';
 import type { SessionStepName } from '../../../protocol/events.ts';
-import { replyText } from '../code/history-steps.ts';
+import { replyText } from '../facts/fact-text.ts';
 import { counted } from '../../kernel/numbers.ts';
 import { timeText } from '../../kernel/quantities.ts';
 import { errorOfAnswer } from '../../model/trace/answers.ts';

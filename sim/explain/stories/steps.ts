@@ -1,6 +1,6 @@
 /** A step is one sentence of a story. Other modules offer steps, and this one chooses those that the story keeps. */
 import { joinNeighbours } from '../../kernel/join-neighbours.ts';
-import type { RuleId } from '../rules.ts';
+import type { RuleId } from './rules.ts';
 import type { Moment, Recording } from '../recording.ts';
 import { whatHappened } from './sentences.ts';
 

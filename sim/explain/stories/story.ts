@@ -23,11 +23,11 @@ import { toMs } from '../../kernel/time.ts';
 import { valuesOf } from '../../model/plan/plan-settings.ts';
 import type { Chain, ChainLink } from '../../model/trace/chain.ts';
 import type { RunHistory } from '../history.ts';
-import { rule } from '../rules.ts';
 import { type Breach, breachOf, type Broken } from './breach.ts';
 import type { Copies, DiskReader } from './copies.ts';
 import { isReconfig } from './members.ts';
 import { is, type Moment, type Recording } from '../recording.ts';
+import { RULES } from './rules.ts';
 import { type Row, rowsOf } from './rows.ts';
 import { chosen, type Step } from './steps.ts';
 import { besideTxn, stepsOf } from './subjects.ts';
@@ -69,8 +69,7 @@ export function storyOf(sources: Sources, own: Broken, broken: readonly Broken[]
   return {
     atMs: toMs(harm.at),
     links: rows.map(linkOf),
-    rules:
-      typeof first?.violates === 'string' ? [{ id: first.violates, text: rule(first.violates).text }] : [],
+    rules: typeof first?.violates === 'string' ? [{ id: first.violates, text: RULES[first.violates] }] : [],
     remedies: [],
     ...(ofTxn && { txn: ofTxn.txn }),
     origin: { promise, rule: violation.rule.id, shape: failureShape(promise, violation) },

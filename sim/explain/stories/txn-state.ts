@@ -1,7 +1,7 @@
 /** Tracks what each server has of a story's txn as the events pass, and has helpers that make the steps. */
 import type { Zxid } from '../../../protocol/zxid.ts';
 import type { Party } from '../../model/trace/party.ts';
-import type { RuleId } from '../rules.ts';
+import type { RuleId } from './rules.ts';
 import { type Copies, isReceipt } from './copies.ts';
 import { is, type Moment, type Recording } from '../recording.ts';
 import { whatHappened } from './sentences.ts';

@@ -13,12 +13,12 @@ import { type Configuration, configurationIn } from '../../../protocol/membershi
 import type { Notification } from '../../../protocol/packets.ts';
 import { epochOf, formatZxid, isEpochStart, type Zxid } from '../../../protocol/zxid.ts';
 import { membersOf } from '../chains/quorum.ts';
-import { callText, dataText, few } from '../code/history-steps.ts';
+import { callText, dataText, few } from '../facts/fact-text.ts';
 import { counted, listed } from '../../kernel/numbers.ts';
 import { timeText } from '../../kernel/quantities.ts';
 import { errorOfAnswer } from '../../model/trace/answers.ts';
 import type { Party } from '../../model/trace/party.ts';
-import { aclText } from '../chains/acl.ts';
+import { aclText } from '../facts/fact-text.ts';
 import type { Moment, Recording } from '../recording.ts';
 
 export const names = ({ nameOf }: Recording, parties: readonly Party[]): string =>

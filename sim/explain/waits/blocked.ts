@@ -11,7 +11,7 @@ import type { Party } from '../../model/trace/party.ts';
 import type { Missing } from '../../model/trace/wait.ts';
 import { closesPort, faultAmong, isBetween, isBlocking, type PastFault } from '../chains/faults.ts';
 import type { RunHistory } from '../history.ts';
-import { lacksQuorum, missingVoters, stuckDisk } from '../chains/quorum.ts';
+import { lacksQuorum, membersAt, missingVoters, stuckDisk } from '../chains/quorum.ts';
 import type { Purpose, Span, Stretch } from './critical-path.ts';
 
 /** Only these events change who is up, who reaches whom, and who serves. */
@@ -75,7 +75,12 @@ export function noQuorumAt(history: RunHistory, at: Micros, server?: Party): Pur
     const ofRunning = stuckDisk(history, voter, at) ? 'diskStuck' : isCut ? 'cutOff' : 'portClosed';
     return [voter, whyStopped(history, voter, at) ?? ofRunning];
   });
-  return { why: 'noQuorum', who: server, missing: missingOf(history, absences) };
+  return {
+    why: 'noQuorum',
+    who: server,
+    voters: membersAt(history, at, server).voters.length,
+    missing: missingOf(history, absences),
+  };
 }
 
 /** The fault that keeps the client from this server. */

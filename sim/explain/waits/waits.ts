@@ -6,12 +6,13 @@
 import { isConnected } from '../../judge/checkers/state/client-record.ts';
 import type { ClientCall } from '../code/znode-history.ts';
 import type { Scheduled } from '../../kernel/event-queue.ts';
-import { groupBy } from '../../kernel/groups.ts';
+import { groupBy, isIn } from '../../kernel/groups.ts';
 import { sum } from '../../kernel/numbers.ts';
 import { fromMs, type Micros, toMs, micros } from '../../kernel/time.ts';
 import { isServer, type Party, processOf } from '../../model/trace/party.ts';
 import type { Outage } from '../../model/trace/result.ts';
 import type { Wait, WaitPart } from '../../model/trace/wait.ts';
+import { faultAmong, isBlocking } from '../chains/faults.ts';
 import type { RunHistory } from '../history.ts';
 import type { Recorded } from '../recording.ts';
 import {
@@ -27,6 +28,7 @@ import {
 import { atBusyServer, workDuring } from './busy-servers.ts';
 import { ATTEMPTS, criticalPath, lengthOf, type Span, type Stretch, within } from './critical-path.ts';
 import { isRead } from '../../../protocol/client-packets.ts';
+import { sendersIn } from './senders.ts';
 import { hindered, wastedStretches } from './staying.ts';
 import { lowerBound } from '../../kernel/lower-bound.ts';
 import { hasReply } from '../../model/trace/answers.ts';
@@ -34,6 +36,7 @@ import { hasReply } from '../../model/trace/answers.ts';
 export interface MeasuredWait extends Span {
   readonly for: Wait['for'];
   readonly client?: Party | undefined;
+  readonly isCutShort?: boolean;
   /** Oldest first, without gaps. */
   readonly stretches: readonly Stretch[];
 }
@@ -216,7 +219,7 @@ export function waitOfEnsemble(history: RunHistory, outage: Outage): MeasuredWai
           { client, end: end?.entry ?? nextAttempt(history, client, span.to), onlyReads, isForAll: true },
           span,
         );
-  return { for: 'service', ...span, stretches };
+  return { for: 'service', ...span, stretches, isCutShort: outage.toMs === undefined };
 }
 
 /** Measures a span in which the client had no service. The client may have had none after the span either. */
@@ -227,10 +230,13 @@ export function waitForService(
   onlyReads: boolean,
 ): MeasuredWait {
   const end = endOf(history, span, client)?.entry ?? nextAttempt(history, client, span.to);
+  const goesOn = ({ clients, fromMs: from, toMs: to = Infinity }: Outage): boolean =>
+    isIn(clients, history.nameOf(client)) && from < toMs(span.to) && toMs(micros(span.to + 1)) < to;
   return {
     for: 'service',
     client,
     ...span,
+    isCutShort: history.run[onlyReads ? 'readOutages' : 'outages'].some(goesOn),
     stretches: stretchesOfClient(history, { client, end, onlyReads }, span),
   };
 }
@@ -241,10 +247,27 @@ export function waitForService(
  */
 export function waitOfSession(history: RunHistory, client: Party, span: Span): MeasuredWait {
   const all = stretchesOfClient(history, { client, end: nextAttempt(history, client, span.to) }, span);
-  const stretches = all.map((one, index): Stretch => {
-    const isBeforeFault = index === 0 && one.purpose.why === 'untilFault';
-    return isBeforeFault ? { ...one, purpose: { why: 'sinceLastSign', who: client } } : one;
-  });
+  const fault = faultAmong(
+    history,
+    { since: span.from, at: span.to },
+    (one) => isBlocking(one) && isIn(one.targets, client),
+  );
+  const [first] = all;
+  const isConnectedAtFirst = isConnected(
+    history.last('keeperState', { of: client, until: span.from })?.event.state ?? 'Disconnected',
+  );
+  const faultAt =
+    first?.purpose.why === 'untilFault'
+      ? first.to
+      : isConnectedAtFirst && first?.purpose.why === 'serverSilent'
+        ? fault?.at
+        : undefined;
+  const beforeFault: Stretch = {
+    from: span.from,
+    to: faultAt ?? span.from,
+    purpose: { why: 'sinceLastSign', who: client },
+  };
+  const stretches = layered(span, all, [beforeFault]);
   return { for: 'session', client, ...span, stretches };
 }
 
@@ -269,7 +292,7 @@ const isKnown = (stretches: readonly Stretch[]): boolean =>
 /** Makes the `Wait` for reports, in which all stretches with the same purpose are added up to one part. */
 export function waitOf(
   history: RunHistory,
-  { stretches, client, ...measured }: MeasuredWait,
+  { stretches, client, isCutShort, ...measured }: MeasuredWait,
 ): Wait | undefined {
   const { nameOf, run } = history;
   if (run.retransmissions === undefined || !isKnown(stretches)) return undefined;
@@ -284,9 +307,39 @@ export function waitOf(
       ...(peer !== undefined && { peer: nameOf(peer) }),
       ...(setting && { setting }),
       ...(why === 'cores' && who !== undefined && { work: workDuring(history, who, same) }),
+      ...(who !== undefined && sendersOf(history, who, same)),
+      ...(isCutShort && same.at(-1) === stretches.at(-1) && { isCutShort }),
       ...more,
     };
   });
   const whose = client === undefined ? {} : { client: nameOf(client) };
-  return { for: measured.for, ...whose, fromMs: toMs(measured.from), ms: toMs(lengthOf(measured)), parts };
+  return {
+    for: measured.for,
+    ...whose,
+    fromMs: toMs(measured.from),
+    ms: toMs(lengthOf(measured)),
+    ...(isCutShort && { isCutShort }),
+    parts,
+  };
+}
+
+/** A queue at a server that's shorter than this isn't worth the search for its senders. */
+const MIN_QUEUED = fromMs(5);
+
+/** For time in a server's queue, the clients that filled the queue. A single request is no queue. */
+function sendersOf(
+  history: RunHistory,
+  server: Party,
+  same: readonly [Stretch, ...Stretch[]],
+): Pick<WaitPart, 'senders'> {
+  const [{ from, purpose }] = same;
+  if (
+    !['cores', 'threads', 'disk'].includes(purpose.why) ||
+    !isServer(server) ||
+    sum(same, lengthOf) < MIN_QUEUED
+  )
+    return {};
+  const span = { from, to: same.at(-1)?.to ?? from };
+  const senders = sendersIn(history, server, span, purpose.why === 'disk').filter(({ times }) => times > 1);
+  return senders.length === 0 ? {} : { senders };
 }

@@ -1,6 +1,5 @@
 /** The explanation of a failure, as `--json` prints it. `sim/explain` makes it. */
-import type { CauseId, Cause } from '../catalogues/causes.ts';
-import type { FieldValues } from './event-fields.ts';
+import type { CauseId } from '../catalogues/causes.ts';
 import type { TraceEventType } from './trace-events.ts';
 import type { Wait } from './wait.ts';
 import type { Delay } from './load.ts';
@@ -13,7 +12,7 @@ export interface Chain {
   readonly atMs: number;
   /** The events that led to the failure, oldest first. Empty if the trace does not show its cause. */
   readonly links: readonly ChainLink[];
-  /** The rules of ZooKeeper by which the links follow from each other, the closest to the failure first. */
+  /** For a broken promise, the rule of ZooKeeper that the marked link violates. Otherwise it's empty. */
   readonly rules: readonly ChainRule[];
   /** Changes that may help, in the order of `rules`. Empty if none fits, as when ZooKeeper works as designed. */
   readonly remedies: readonly ChainRemedy[];
@@ -22,7 +21,7 @@ export interface Chain {
   /** Where the time went, if the chain includes an outage, a slow request or a client that the leader did not hear. */
   readonly wait?: Wait;
   /** Possible causes, which reruns test: the faults in `links`, and the last ones before the end of the failure. */
-  readonly suspects?: readonly Cause[];
+  readonly suspects?: readonly ChainLink[];
   /** The known defect without which further runs have lost most of this outage. */
   readonly defect?: string;
   /** The txn that the chain of a broken promise is about. Its links then have `copies`. */
@@ -51,6 +50,9 @@ export interface ChainLink {
   readonly text: string;
   /** The line of the scenario or of the code. */
   readonly place?: string;
+  /** If the same thing happened several times: how often, and the time of the last. */
+  readonly times?: number;
+  readonly untilMs?: number;
   /** The znode of a change, a request or a watch event. A multi request has the znode of its first operation. */
   readonly path?: string;
   /** If the link is a fault: its index in `faults` of the result. */
@@ -71,17 +73,14 @@ export interface ChainLink {
   readonly proof: Proof;
 }
 
-/** The trace event that backs a link. With `absentUntilMs`, no such event occurs from `atMs` until that time. */
+/** The trace event that a link shows. */
 export interface Proof {
   readonly event: TraceEventType;
   /** The server or client of the event. Missing for a fault, and for an event that no process has emitted. */
   readonly who?: string;
-  /** The fields of an absent event, as an expectation writes them. */
-  readonly with?: FieldValues;
   readonly atMs: number;
-  readonly absentUntilMs?: number;
-  /** The position of the event in the trace, since events may share a time. Only in the chain of a broken promise. */
-  readonly index?: number;
+  /** The position of the event in the trace. It orders the events that have the same time. */
+  readonly index: number;
 }
 
 export interface ChainRule {

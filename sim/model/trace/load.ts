@@ -9,6 +9,17 @@ export interface ServerWork {
   readonly units: number;
 }
 
+/** Clients that kept a server busy with one kind of request. */
+export interface Sender {
+  readonly clients: readonly string[];
+  /** The operation, such as `getData`, or `connect` for new connections. */
+  readonly op: string;
+  /** How many of these requests were open at some moment of the period. */
+  readonly times: number;
+  /** The znode data and child names in those requests and their replies. */
+  readonly bytes: number;
+}
+
 /** A time in which a server was saturated: it had more work than its cores, or one of its threads, could do. */
 export interface Overload {
   /** The name of the server. */
@@ -25,6 +36,8 @@ export interface Overload {
   readonly longestWaitMs: number;
   /** `{kind, times, units}`: the work that has cost the most, such as `child` with the lists and their children. */
   readonly work: ServerWork | undefined;
+  /** The clients that sent the most in that time. Missing if the run wasn't repeated to explain it. */
+  readonly senders?: readonly Sender[];
   /** The connections that the server accepted in the second half of that time. */
   readonly lateConnections: number;
   /** The faults were over, clients kept connecting, and a further run without the faults ends without an overload. */

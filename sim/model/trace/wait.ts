@@ -1,7 +1,7 @@
 /** Where the time of a wait went, as `--json` prints it. `sim/explain/waits` measures it, and `reports/` words it. */
 import type { LibraryName } from '../../../protocol/client/libraries/libraries.ts';
 import type { Cause } from '../catalogues/causes.ts';
-import type { ServerWork } from './load.ts';
+import type { Sender, ServerWork } from './load.ts';
 
 export interface Wait {
   /**
@@ -15,6 +15,8 @@ export interface Wait {
   readonly client?: string;
   readonly fromMs: number;
   readonly ms: number;
+  /** The wait hadn't ended when the scenario or the expectation's time window did, so `ms` is only a lower bound. */
+  readonly isCutShort?: true;
   /** The parts do not overlap, and add up to `ms`. They are in the order of their first occurrence. */
   readonly parts: readonly WaitPart[];
 }
@@ -25,6 +27,12 @@ export interface WaitPart {
   /** When it first began. */
   readonly fromMs: number;
   readonly ms: number;
+  /** This part was still going on when the wait was cut short. */
+  readonly isCutShort?: true;
+  /** With `noQuorum`: how many voters the ensemble had. */
+  readonly voters?: number;
+  /** With `cores`, `threads` and `disk`: the clients that sent the server the most in that time. */
+  readonly senders?: readonly Sender[];
   /** The process that waited, or whose disk or threads worked. */
   readonly who?: string;
   /** The other end of the link, or the server for which `who` waited. */

@@ -7,7 +7,7 @@ import { recordedRun, request, toldChain } from '../../../support/reports/record
 function broken(name: string, atMs: number, shape: string, zxid?: string): PromiseResult {
   const chain: Chain = {
     atMs,
-    links: [{ atMs, text: 'It broke.', isViolation: true, proof: { event: 'committed', atMs } }],
+    links: [{ atMs, text: 'It broke.', isViolation: true, proof: { event: 'committed', atMs, index: 0 } }],
     rules: [],
     remedies: [],
     origin: { promise: name, rule: shape, shape },

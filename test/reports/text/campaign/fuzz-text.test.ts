@@ -127,7 +127,11 @@ describe('the text of a campaign', () => {
   });
 
   describe('with a missed expectation', () => {
-    const link = { atMs: 0, text: 'The znode went.', proof: { event: 'committed', atMs: 0 } } as const;
+    const link = {
+      atMs: 0,
+      text: 'The znode went.',
+      proof: { event: 'committed', atMs: 0, index: 0 },
+    } as const;
     const links = [1, 2, 3, 4, 5, 6].map((atMs) => ({ ...link, atMs }));
     const rules = [{ id: 'ends', text: 'An ephemeral ends.' }];
     const chain = { atMs: 6, links, rules, remedies: [{ text: 'Create it again.' }] };

@@ -5,7 +5,7 @@ import type { ChainLink } from '../../../../sim/model/trace/chain.ts';
 import type { RunResult } from '../../../../sim/model/trace/result.ts';
 import { zabsim } from '../../../support/reports/small-scenarios.ts';
 
-const proof = { event: 'committed', atMs: 0 } as const;
+const proof = { event: 'committed', atMs: 0, index: 0 } as const;
 const LINKS: readonly ChainLink[] = [
   { atMs: 900, text: 'The disk of zk3 stalled.', proof },
   { atMs: 4000, text: 'zk3 proposed it.', copies: [], proof },

@@ -13,7 +13,12 @@ it.for([
   ['app.Mailer.send(Unknown Source)', 'app.Mailer.send(Unknown Source)', 'app.Mailer.send(Unknown Source)'],
   ['Lock.java', 'Lock.java:22', 'Lock.java:22'],
 ] as const)('a finding at %s shows a link at %s as "%s"', ([own, place, shown]) => {
-  const link = { atMs: 1000, text: 'It happened.', place, proof: { event: 'invoked', atMs: 1000 } } as const;
+  const link = {
+    atMs: 1000,
+    text: 'It happened.',
+    place,
+    proof: { event: 'invoked', atMs: 1000, index: 0 },
+  } as const;
   const reasons = { place: own, links: [link] };
   expect(reasonLines(reasons, UNWRAPPED).at(-1)?.split('It happened.')[1]?.trim()).toBe(shown);
 });

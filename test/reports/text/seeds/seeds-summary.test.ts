@@ -29,7 +29,7 @@ describe('the summary of many seeds', () => {
         text,
         fault: 0,
         cause: 'crash',
-        proof: { event: 'fault', atMs: 0 },
+        proof: { event: 'fault', atMs: 0, index: 0 },
       } as const;
       const chain = { atMs: 0, links: [link], rules: [], remedies: [] };
       return { fromMs: 0, toMs: ms, ms, ensemble: true, clients: [], obstacles: [], chain };
