@@ -148,7 +148,7 @@ export function setbacks(history: RunHistory, { since: from, at: until }: Period
     const reasonOf = ({ event }: Recorded): unknown => ('reason' in event ? event.reason : '');
     return [...groupBy(all.toReversed(), reasonOf).values()]
       .slice(0, MAX_REASONS)
-      .flatMap((same) => same.filter(({ party }) => party === same[0].party).map(eventFact));
+      .flatMap((same) => same.filter(({ party }) => party === same[0].party).map((one) => eventFact(one)));
   });
 }
 
@@ -159,6 +159,8 @@ function isSetback(history: RunHistory, { event, party, at }: Recorded): boolean
   if (event.type === 'learnerDropped')
     return !history.isServing(event.learner, at) && !history.isDown(event.learner, at);
   if (event.type !== 'state') return true;
-  // A server that was serving has a `stoppedServing` event with the same reason.
-  return event.to === 'LOOKING' && event.from !== 'LOOKING' && !history.isServing(party, micros(at - 1));
+  // A role in which the server served ends with a `stoppedServing` event that has the same reason.
+  const from = history.last('elected', { of: party, until: at })?.at;
+  const hasServed = history.first('serving', { of: party, from, until: at }) !== undefined;
+  return event.to === 'LOOKING' && event.from !== 'LOOKING' && !hasServed;
 }

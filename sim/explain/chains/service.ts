@@ -10,7 +10,7 @@ import type { RunHistory } from '../history.ts';
 import type { Span } from '../waits/critical-path.ts';
 import { spanOf, waitForAnswer, waitForService, waitOfEnsemble } from '../waits/waits.ts';
 import { ofConnection, ofSession, outageAt } from './clients.ts';
-import { faultAmong, hindrance, makesLag } from './faults.ts';
+import { damageOf, faultAmong, hindrance, makesLag } from './faults.ts';
 import { membersAt } from './quorum.ts';
 import { joined, type Selection } from './selection.ts';
 import { ofProcess, ofQuorum, ofTermEnd, setbacks } from './servers.ts';
@@ -48,7 +48,7 @@ function wholeSpan({ run, nameOf }: RunHistory, outage: Outage, client: Party): 
 }
 
 /** What ended the last leader's term, what went wrong with the elections after it, and who led next. */
-export function ofLeaders(history: RunHistory, { from, to: until }: Span): Facts {
+function ofLeaders(history: RunHistory, { from, to: until }: Span): Facts {
   const previous = history.last('established', { until: from });
   const next = history.last('established', { from, until });
   const start = micros(from + 1);
@@ -67,7 +67,19 @@ export function ofLeaders(history: RunHistory, { from, to: until }: Span): Facts
       ? [eventFact(winner), ...ofProcess(history, winner.party, next?.at ?? micros(until - 1))]
       : []),
     ...setbacks(history, { since: from, at: micros(until - 1) }),
+    ...ofSnapshotSync(history, { from, to: until }),
   ];
+}
+
+/** If a learner needed a whole snapshot in that time: the leader's decision, and why the ensemble depended on it. */
+function ofSnapshotSync(history: RunHistory, { from, to: until }: Span): Facts {
+  const snap = history.last('syncDecision', { from, until, where: ({ mode }) => mode === 'SNAP' });
+  if (snap === undefined) return [];
+  const down = membersAt(history, snap.at).voters.filter((voter) => history.isDown(voter, snap.at));
+  const damage = faultFact(damageOf(history, [snap.event.learner], snap.at));
+  return down.length === 0 && damage === undefined
+    ? []
+    : [eventFact(snap), damage, ...down.flatMap((voter) => ofProcess(history, voter, snap.at))];
 }
 
 export function ofSlowCall(history: RunHistory, call: ClientCall): Selection {

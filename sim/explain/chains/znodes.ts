@@ -88,6 +88,9 @@ function otherEffects(history: RunHistory, path: string, write: ClientCall | und
 export function ofCall(history: RunHistory, call: ClientCall, until: Micros): Selection {
   const { answer, session, uncommitted } = call;
   const at = micros(Math.min(call.endedAt ?? until, until));
+  const change = history.changes.find((one) => one.call === call && one.at <= until);
+  if (change !== undefined && errorOf(call) === ErrorCode.OK)
+    return { facts: [change, ...ofState(history, call, at)] };
   const own = { facts: [callFact(call, until)] };
   if (answer !== undefined && hasReply(answer) && at === call.endedAt)
     return joined(own, { facts: ofState(history, call, at) });
@@ -97,10 +100,7 @@ export function ofCall(history: RunHistory, call: ClientCall, until: Micros): Se
     own,
     hasExpired ? ofSession(history, session, at) : ofConnection(history, processOf(call.party), at),
     {
-      facts: [
-        history.changes.find((change) => change.call === call && change.at <= until),
-        eventFact(proposed),
-      ],
+      facts: [change, eventFact(proposed)],
     },
   );
 }
@@ -178,7 +178,11 @@ export function ofWatches(
   const events = history
     .all('watchEvent', { of: client, until: at })
     .filter((one) => isWatched(one.event.path));
-  const facts = [...events.slice(-LAST).map(eventFact), ...own.map((call) => callFact(call, at)), ...changes];
+  const facts = [
+    ...events.slice(-LAST).map((one) => eventFact(one)),
+    ...own.map((call) => callFact(call, at)),
+    ...changes,
+  ];
   const newest = changes.at(-1);
   return joined(
     { facts: facts.toReversed() },
