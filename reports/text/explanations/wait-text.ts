@@ -1,11 +1,11 @@
-/** Says what the time of a wait was spent on. The terminal and the page share these sentences. */
+/** The one printer of spans. It names each part of a wait after the timer or queue that the time went into. */
 import { type LibraryName, CLIENT_LIBRARIES } from '../../../protocol/client/libraries/libraries.ts';
 import { causeClause } from '../../../sim/model/catalogues/cause-clause.ts';
-import { cutList, duration, latencyText, sum } from '../../../sim/kernel/numbers.ts';
+import { counted, cutList, duration, latencyText, sum } from '../../../sim/kernel/numbers.ts';
 import { timeText } from '../../../sim/kernel/quantities.ts';
 import type { Outage } from '../../../sim/model/trace/result.ts';
 import type { Missing, Wait, WaitPart, WaitReason } from '../../../sim/model/trace/wait.ts';
-import { workText } from '../metrics/overload-text.ts';
+import { sendersText, workText } from '../metrics/overload-text.ts';
 
 const MAX_NAMES = 4;
 
@@ -29,44 +29,44 @@ interface Words {
   readonly cause: string;
   readonly timer: string;
   readonly work: string;
+  readonly ofVoters: string;
 }
 
 const SENTENCES: Readonly<Record<WaitReason, (words: Words) => string>> = {
-  noQuorum: ({ missing }) => `There was no quorum: ${missing}`,
+  noQuorum: ({ missing, ofVoters }) => `There was no quorum${ofVoters}: ${missing}`,
   noServer: ({ who, missing }) => `No server in the connect string of ${who} could serve it: ${missing}`,
   stopped: ({ missing }) => missing,
   fault: ({ cause }) => `The fault lasted: ${cause}`,
-  untilFault: ({ cause }) => `Nothing moved on until ${cause}`,
-  probes: ({ who }) => `The probes of ${who} counted its failures`,
+  untilFault: ({ cause }) => `Time passed until the next fault: ${cause}`,
+  probes: ({ who }) => `${who}'s health probes waited for their next check`,
   start: ({ who }) => `${who} was down, or starting`,
   loading: ({ who }) => `${who} loaded its data`,
   snapshot: ({ who }) => `${who} wrote a snapshot of all data`,
-  disk: ({ who }) => `The disk of ${who} was busy`,
-  threads: ({ who }) => `The threads of ${who} were busy`,
-  cores: ({ who, work }) => `The CPU of ${who} was busy${work}`,
-  link: ({ who, peer }) => `Packets were on their way between ${who} and ${peer}`,
-  retransmission: ({ who, peer }) =>
-    `TCP waited to send a packet from ${who} to ${peer} again, twice as long after each loss`,
-  leaderSilent: ({ who, peer }) => `${who} waited for its silent leader ${peer}`,
-  learnerSilent: ({ who, peer }) => `The leader ${who} waited for ${peer}, which was silent`,
-  followersSilent: ({ who }) => `The leader ${who} counted ticks, at which it checks its followers`,
-  learnersJoin: ({ who }) => `The elected ${who} waited for a quorum to join it`,
-  votes: ({ who }) => `${who} waited to repeat its vote, twice as long each time`,
-  betterVote: ({ who }) => `${who} waited for a better vote, which each election does for 200 ms`,
+  disk: ({ who }) => `${who}'s disk was busy`,
+  threads: ({ who }) => `Work waited for ${who}'s threads`,
+  cores: ({ who, work }) => `${who}'s CPU was busy${work}`,
+  link: ({ who, peer }) => `Packets travelled between ${who} and ${peer}`,
+  retransmission: ({ who, peer }) => `TCP waited to retransmit from ${who} to ${peer}`,
+  leaderSilent: ({ who, peer }) => `${who} waited to hear from its leader ${peer}`,
+  learnerSilent: ({ who, peer }) => `The leader ${who} waited to hear from ${peer}`,
+  followersSilent: ({ who }) => `The leader ${who} waited for its next checks of its followers`,
+  learnersJoin: ({ who }) => `The new leader ${who} waited for a quorum to join it`,
+  votes: ({ who }) => `${who} waited to resend its vote`,
+  betterVote: ({ who }) => `${who} waited for a better vote (finalizeWait)`,
   electionHandshake: ({ who }) => `${who} waited for the first message on an election connection`,
   leaderRetry: ({ who }) => `${who} paused between its attempts to reach the leader`,
   readOnlyDelay: ({ who }) => `${who} looked for a leader before it began read-only mode`,
   timer: ({ who, timer }) => `${who} waited for its timer ${timer}`,
-  connect: ({ who, peer }) => `${who} tried to connect to ${peer}, and got no answer`,
-  sinceLastSign: ({ who }) => `${who} was still connected, but the timeout runs from its last packet`,
-  serverSilent: ({ who, peer }) => `${who} stayed with ${peer}, which was silent`,
-  nextPing: ({ who, peer }) => `${who} stayed with ${peer}, and noticed nothing before its next ping`,
+  connect: ({ who, peer }) => `${who} waited for a connection to ${peer}`,
+  sinceLastSign: ({ who }) => `${who} was still connected; the timeout counts from its last packet`,
+  serverSilent: ({ who, peer }) => `${who} waited to hear from ${peer}`,
+  nextPing: ({ who, peer }) => `${who} waited to send its next ping to ${peer}`,
   handshake: ({ who, peer }) => `${who} had reached ${peer}, and waited for its session`,
   refused: ({ who, peer }) => `${who} kept trying ${peer}, which refused it`,
   reconnectPause: ({ who }) => `${who} paused between its attempts to connect`,
   givingUp: ({ who }) => `${who} went on trying until it gave its session up`,
-  sampling: () => 'The service was back, which Zabsim looks for only every 50 ms',
-  other: () => 'The run does not tell',
+  sampling: () => 'Zabsim waited for its next sample of the service',
+  other: () => 'Zabsim has no name for this wait',
 };
 
 /** For each reason to wait, a verb and the column in the table of client libraries that completes the sentence. */
@@ -101,17 +101,29 @@ function settingText({ name, ms }: NonNullable<WaitPart['setting']>): string {
 }
 
 function partText(part: WaitPart): string {
-  const { why, who = '', peer = 'a server', missing = [], cause, timer = '', library, setting } = part;
+  const {
+    why,
+    who = '',
+    peer = 'a server',
+    missing = [],
+    cause,
+    timer = '',
+    library,
+    setting,
+    voters,
+  } = part;
   const words = {
     who,
     peer,
     timer,
+    ofVoters: voters === undefined ? '' : ` of the ${counted(voters, 'voter')}`,
     work: part.work ? `: it ${workText(part.work)} in ${duration(part.work.inMs)}` : '',
     missing: missing.map(missingText).join(', and '),
     cause: cause ? causeClause(cause) : '',
   };
   const limit = library === undefined ? setting && settingText(setting) : libraryText(library, part);
-  return `${SENTENCES[why](words)}${limit === undefined ? '' : ` (${limit})`}.`;
+  const sentence = `${SENTENCES[why](words)}${limit === undefined ? '' : ` (${limit})`}`;
+  return `${sentence}${part.isCutShort ? ', until the measurement ended' : ''}.${sendersText(part.senders)}`;
 }
 
 /** A part with a smaller share gets no row of its own. */
@@ -133,9 +145,7 @@ export function waitRows({ parts, ms }: Wait): WaitRow[] {
     .filter((part) => long.includes(part))
     .map((part) => ({ ms: part.ms, text: partText(part) }));
   const restMs = ms - sum(long, (part) => part.ms);
-  return restMs < MIN_SHARE * ms
-    ? rows
-    : [...rows, { ms: restMs, text: 'Shorter phases, which --json lists.' }];
+  return restMs < MIN_SHARE * ms ? rows : [...rows, { ms: restMs, text: 'Shorter phases (see --json).' }];
 }
 
 export const lengthText = (ms: number, { ms: wholeMs }: Wait): string =>
@@ -146,10 +156,10 @@ export function waitTitle(wait: Wait, lack?: string): string {
   const { client = 'The clients', fromMs, ms } = wait;
   const length = lengthText(ms, wait);
   // The client may have been silent for longer: sessions expire only at a tick, and a new leader resets their timers.
-  if (wait.for === 'session') return `The last ${length} before the session of ${client} ended:`;
+  if (wait.for === 'session') return `The last ${length} before ${client}'s session ended:`;
   const what =
     wait.for === 'answer' ? `${client} waited for that answer` : (lack ?? `${client} waited for service`);
-  return `${what} for ${length}, from ${duration(fromMs)} on:`;
+  return `${what} for ${wait.isCutShort ? 'at least ' : ''}${length}, starting at ${duration(fromMs)}:`;
 }
 
 /** The longest row as a sentence, for a report that has no room for the others. */

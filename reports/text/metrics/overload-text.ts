@@ -1,7 +1,7 @@
 /** Says which server had more work than its cores could do, and what that work was. */
-import { counted, cutList, duration, grouped, latencyText } from '../../../sim/kernel/numbers.ts';
+import { counted, cutList, duration, grouped, latencyText, listed } from '../../../sim/kernel/numbers.ts';
 import type { WorkKind } from '../../../sim/model/catalogues/cpu-costs.ts';
-import type { Overload, ServerWork } from '../../../sim/model/trace/load.ts';
+import type { Overload, Sender, ServerWork } from '../../../sim/model/trace/load.ts';
 import { endOf } from '../../../sim/model/trace/result.ts';
 
 const MAX_NAMES = 3;
@@ -32,6 +32,15 @@ const WORDS: Readonly<Record<WorkKind, (times: number, units: number) => string>
 export const workText = (work: ServerWork | undefined): string =>
   work === undefined ? 'finished earlier work' : WORDS[work.kind](work.times, work.units);
 
+/** Names the clients behind a queue, as a sentence with a leading space. Empty without senders. */
+export function sendersText(senders: readonly Sender[] = []): string {
+  const loads = senders.map(({ clients, op, times, bytes }) => {
+    const what = counted(times, op === 'connect' ? 'connection' : `${op} request`);
+    return `${what}${bytes < 1e6 ? '' : ` (${megabytes(bytes)})`} from ${cutList(clients, 2)}`;
+  });
+  return loads.length === 0 ? '' : ` The most load was ${listed(loads)}.`;
+}
+
 /** The worst overload with its peak, and the other servers that had one. Empty if there was none. */
 export function overloadText(overloads: readonly Overload[] = []): string[] {
   const worst = overloads.find(({ feedsItself }) => feedsItself) ?? overloads[0];
@@ -39,7 +48,7 @@ export function overloadText(overloads: readonly Overload[] = []): string[] {
   const { server, fromMs, toMs, peakCores, longestWaitMs, work } = worst;
   const until = toMs === undefined ? 'until the end' : `to ${duration(toMs)}`;
   const sentences = [
-    `${server} was saturated from ${duration(fromMs)} ${until}, and ${workText(work)}.`,
+    `${server} was saturated from ${duration(fromMs)} ${until}, and ${workText(work)}.${sendersText(worst.senders)}`,
     `At the peak it used ${peakCores} ${peakCores === 1 ? 'core' : 'cores'}, and work waited up to ${latencyText(longestWaitMs)} for one of its threads.`,
     ...othersText(worst, overloads),
   ];

@@ -17,11 +17,12 @@ import type { Chain } from '../../model/trace/chain.ts';
 import { matchesFields } from '../../model/trace/event-fields.ts';
 import { ENVIRONMENT, isServer, type Party, processOf } from '../../model/trace/party.ts';
 import type { ClientCall, ZnodeChange } from '../code/znode-history.ts';
-import { callFact, eventFact } from '../facts/fact.ts';
+import { callFact, eventFact, faultFact } from '../facts/fact.ts';
 import type { RunHistory } from '../history.ts';
 import { isKept, type Recorded } from '../recording.ts';
 import { waitForService } from '../waits/waits.ts';
 import { ofConnection, ofSession } from './clients.ts';
+import { faultsIn } from './faults.ts';
 import { chainOf, joined, type Selection } from './selection.ts';
 import { ofNewLeader, ofProcess, ofQuorum, ofRole, ofRoleEnd, setbacks } from './servers.ts';
 import { ofOutage, ofSlowCall } from './service.ts';
@@ -223,11 +224,12 @@ function leader(history: RunHistory, wanted: Wanted<'leader'>): Start {
   if (surplus !== undefined) return [surplus.at, ofEvent(history, surplus)];
   const at = endOf(history, wanted);
   const open = history.run.outages.find(({ ensemble, toMs: to }) => ensemble && to === undefined);
+  const lastFault = faultsIn(history).findLast((fault) => fault.at <= at);
   const subject = server ?? history.leaderAt(at);
   return [
     at,
     joined(open && ofOutage(history, open), {
-      facts: subject === undefined ? [] : ofRole(history, subject, at),
+      facts: [...(subject === undefined ? [] : ofRole(history, subject, at)), faultFact(lastFault)],
     }),
   ];
 }

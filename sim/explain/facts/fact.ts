@@ -19,16 +19,14 @@ export type Fact = HistoryFact | FaultFact;
 /** The results of lookups, the most important first. A lookup that found nothing stays in the list as undefined. */
 export type Facts = readonly (Fact | undefined)[];
 
-export const eventFact = (recorded: Recorded | undefined): Fact | undefined =>
-  recorded && {
-    kind: 'event',
-    at: recorded.at,
-    index: recorded.index,
-    party: recorded.party,
-    event: recorded.event,
-    paths: recorded.event.type === 'watchEvent' ? [recorded.event.path] : [],
-    session: undefined,
-  };
+export function eventFact(recorded: Recorded): Fact;
+export function eventFact(recorded: Recorded | undefined): Fact | undefined;
+export function eventFact(recorded: Recorded | undefined): Fact | undefined {
+  if (recorded === undefined) return undefined;
+  const { at, index, party, event } = recorded;
+  const paths = event.type === 'watchEvent' ? [event.path] : [];
+  return { kind: 'event', at, index, party, event, paths, session: undefined };
+}
 
 export const faultFact = (fault: PastFault | undefined): Fact | undefined =>
   fault && { kind: 'fault', index: fault.index, fault };

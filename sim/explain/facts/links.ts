@@ -11,21 +11,18 @@ import { isSelected } from '../../model/trace/request-fields.ts';
 import type { TraceEvent } from '../../model/trace/trace-events.ts';
 import type { ClientCall, HistoryFact } from '../code/znode-history.ts';
 import type { RunHistory } from '../history.ts';
-import type { Fact, Facts } from './fact.ts';
+import { eventFact, type Fact, type Facts } from './fact.ts';
 import { factText, faultText } from './fact-text.ts';
 
-/**
- * The links of the first `room` different facts, in trace order. Facts that read the same share one link, which has the
- * time of the first and counts them. So a selector that passes several such facts must pass all that lie between them.
- */
+/** The links of the first `room` different facts, in trace order. Events that read the same share one link. */
 export function linksOf(history: RunHistory, facts: Facts, room = Infinity): ChainLink[] {
   const distinct = new Map(
     facts.filter((fact) => fact !== undefined).map((fact) => [identityOf(fact), fact]),
   );
-  const links = [...distinct.values()].map((fact) => linkOf(history, fact));
-  const keyOf = ({ text, place, fault }: ChainLink): string => [text, place, fault].join();
-  const groups = [...groupBy(links, keyOf).values()].slice(0, room);
-  return inTraceOrder(groups.map((same) => folded(inTraceOrder(same))));
+  const keyOf = (fact: Fact): string =>
+    fact.kind === 'event' ? linkOf(history, fact).text : identityOf(fact);
+  const groups = [...groupBy([...distinct.values()], keyOf).values()].slice(0, room);
+  return inTraceOrder(groups.map((same) => folded(history, same)));
 }
 
 const identityOf = (fact: Fact): string =>
@@ -36,10 +33,17 @@ const identityOf = (fact: Fact): string =>
 export const inTraceOrder = (links: readonly ChainLink[]): ChainLink[] =>
   links.toSorted((a, b) => a.proof.index - b.proof.index);
 
-function folded([link, ...again]: readonly ChainLink[]): ChainLink {
-  const first = defined(link, 'the first link of a group');
+/** The link of the first of these equal facts. It counts all equal events up to the last, selected or not. */
+function folded(history: RunHistory, same: readonly Fact[]): ChainLink {
+  const [first, ...again] = same.toSorted((a, b) => a.index - b.index);
+  const link = linkOf(history, defined(first, 'the first fact of a group'));
   const last = again.at(-1);
-  return last === undefined ? first : { ...first, times: again.length + 1, untilMs: last.atMs };
+  if (first?.kind !== 'event' || last?.kind !== 'event') return link;
+  const { length: times } = history
+    .recorded(first.event.type, { of: first.party })
+    .filter((one) => first.index <= one.index && one.index <= last.index)
+    .filter((one) => linkOf(history, eventFact(one)).text === link.text);
+  return { ...link, times, untilMs: toMs(last.at) };
 }
 
 export function linkOf(history: RunHistory, fact: Fact): ChainLink {
