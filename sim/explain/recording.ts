@@ -8,12 +8,13 @@
 import { defined } from '../../protocol/assert.ts';
 import { PING_XID } from '../../protocol/client-packets.ts';
 import type { Txn } from '../../protocol/database/txn.ts';
-import type { SessionId } from '../../protocol/ids.ts';
-import type { Zxid } from '../../protocol/zxid.ts';
+import { NO_SESSION, type SessionId } from '../../protocol/ids.ts';
+import { isEpochStart, type Zxid } from '../../protocol/zxid.ts';
 import type { EventQueue, Scheduled } from '../kernel/event-queue.ts';
 import type { Micros } from '../kernel/time.ts';
 import type { RunPlan } from '../model/plan/plan.ts';
 import type { DetailEvent, DetailSink } from '../model/trace/detail-events.ts';
+import type { Lookups } from '../model/trace/event-words.ts';
 import { isServer, type Party, type PartyNames, processOf } from '../model/trace/party.ts';
 import type { TraceEvent, TraceEventType, TraceSink } from '../model/trace/trace-events.ts';
 import { eventOfProcess } from '../model/trace/trace.ts';
@@ -76,6 +77,8 @@ export class Recording implements TraceSink, DetailSink {
   readonly #byParty = new Map<Party, Moment[]>();
   readonly #proposals = new Map<Zxid, Moment<'proposed'>[]>();
   readonly #owners = new Map<SessionId, Party>();
+  /** For each client, the first event of each session that it opened. */
+  readonly #openings = new Map<Party, Recorded<'keeperState'>[]>();
   readonly #trees = new Trees();
   readonly #loaded = new Map<Party, NonNullable<Moment['loaded']>>();
   readonly #isForStories: boolean;
@@ -104,7 +107,15 @@ export class Recording implements TraceSink, DetailSink {
     if (event === undefined) return;
     const recorded = { at, index, party: processOf(slot), event, entry: this.queue?.current };
     if (isOfHistory) this.byType.getOrInsertComputed(event.type, () => []).push(recorded);
+    if (event.type === 'keeperState') this.#noteOwner({ ...recorded, event });
     if (this.#isForStories) this.#addMoment(recorded, slot);
+  }
+
+  #noteOwner(state: Recorded<'keeperState'>): void {
+    const { sessionId } = state.event;
+    if (sessionId === NO_SESSION || this.#owners.has(sessionId)) return;
+    this.#owners.set(sessionId, state.party);
+    this.#openings.getOrInsertComputed(state.party, () => []).push(state);
   }
 
   #addMoment({ at, index, party, event }: Recorded, slot: Party): void {
@@ -124,8 +135,6 @@ export class Recording implements TraceSink, DetailSink {
   #note(moment: Moment): void {
     if (is(moment, 'proposed'))
       this.#proposals.getOrInsertComputed(moment.event.txn.zxid, () => []).push(moment);
-    else if (is(moment, 'keeperState') && !this.#owners.has(moment.event.sessionId))
-      this.#owners.set(moment.event.sessionId, moment.party);
     else if (is(moment, 'committed', 'established'))
       for (const txn of this.#committedBy(moment)) this.commits.set(keyOf(txn), { txn, moment });
   }
@@ -232,6 +241,45 @@ export class Recording implements TraceSink, DetailSink {
   /** The first client that has had the session. */
   ownerOf(session: SessionId): Party | undefined {
     return this.#owners.get(session);
+  }
+
+  /** The name lookups for the sentence of an event. Only a `Moment` can name its request or the packet it acks. */
+  lookupsAt(now: Pick<Recorded, 'index' | 'party'> | Moment): Lookups {
+    const { index, party } = now;
+    const latest = <Type extends TraceEventType>(type: Type, fits: (one: Recorded<Type>) => boolean) =>
+      (this.byType.get(type) as Recorded<Type>[] | undefined)?.findLast(
+        (one) => one.index <= index && fits(one),
+      );
+    return {
+      session: (id) => this.#sessionAt(id, index),
+      leader: () => latest('elected', (one) => one.party === party)?.event.leader,
+      txn: (zxid) =>
+        (this.#isForStories
+          ? this.proposalOf(zxid, now)
+          : latest('proposed', ({ event }) => event.txn.zxid === zxid)
+        )?.event.txn,
+      ...('slot' in now && {
+        request: (op) =>
+          this.last(party, now, ['invoked'], ({ slot, event }) => slot === now.slot && event.op === op)?.event
+            .body,
+        ackedPacket: () => (is(now, 'delivered') && this.#hasAckedNewLeader(now) ? 'UPTODATE' : 'NEWLEADER'),
+      }),
+    };
+  }
+
+  #sessionAt(id: SessionId, index: number): ReturnType<NonNullable<Lookups['session']>> {
+    const owner = this.#owners.get(id);
+    if (owner === undefined) return undefined;
+    const openings = this.#openings.get(owner) ?? [];
+    const ordinal = openings.findIndex(({ event }) => event.sessionId === id) + 1;
+    return ordinal > 1 || (openings[1]?.index ?? Infinity) <= index ? { owner, ordinal } : { owner };
+  }
+
+  /** Whether the connection of this packet has already carried the ACK of a new epoch. */
+  #hasAckedNewLeader({ party, index, event: { connection } }: Moment<'delivered'>): boolean {
+    const isAck = ({ event }: Moment<'delivered'>): boolean =>
+      event.connection === connection && event.packet.type === 'ACK' && isEpochStart(event.packet.zxid);
+    return this.last(party, { index: index - 1 }, ['delivered'], isAck) !== undefined;
   }
 }
 

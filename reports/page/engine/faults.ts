@@ -16,7 +16,7 @@ export function recordedFaults(injections: readonly Injection[], nameOf: PartyNa
     const event = { kind: entry.fault.kind, text: entry.text, cause: '', struck };
     for (const [type, title] of [
       ['fault', 'Fault'],
-      ['faultEnded', 'Fault ends'],
+      ['faultEnded', 'Fault ended'],
     ] as const) {
       const traced = eventText({ ...event, type }, ENVIRONMENT, nameOf);
       // Repetitions of a fault have the same text in the trace, so it says "no effect" only if none had an effect.

@@ -1,8 +1,9 @@
 /** Tells which voters could work together at some moment, and whether they were a quorum. */
-import { type Configuration, initialConfiguration } from '../../../protocol/membership.ts';
+import { initialConfiguration } from '../../../protocol/membership.ts';
 import { createVerifier } from '../../../protocol/quorum.ts';
 import type { Micros } from '../../kernel/time.ts';
 import { type Party, partySid } from '../../model/trace/party.ts';
+import { membersOf } from '../../model/trace/event-words.ts';
 import type { RunHistory } from '../history.ts';
 import { closesPort, faultAmong, isBetween, isBlocking, isOfDisk, type PastFault } from './faults.ts';
 
@@ -18,12 +19,6 @@ interface Members {
 export function membersAt(history: RunHistory, until: Micros, server?: Party): Members {
   const reconfigured = history.last('reconfigured', { of: server, until });
   return reconfigured?.event ?? membersOf(initialConfiguration(history.configOf(server, until)));
-}
-
-export function membersOf({ servers }: Pick<Configuration, 'servers'>): Members {
-  const of = (type: string): readonly Party[] =>
-    servers.filter((one) => one.learnerType === type).map(({ sid }) => sid);
-  return { voters: of('PARTICIPANT'), observers: of('OBSERVER') };
 }
 
 const isStopped = (history: RunHistory, server: Party, at: Micros): boolean =>

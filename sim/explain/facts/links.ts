@@ -68,7 +68,10 @@ function eventLink(history: RunHistory, fact: HistoryFact): ChainLink {
   const cause = fact.kind === 'event' ? causeOf(fact.event) : undefined;
   return {
     atMs: toMs(at),
-    text: `${who}${factText(fact, history.nameOf)}`.replace(/(?<!\.)$/, '.'),
+    text: `${who}${factText(fact, history.nameOf, history.recording.lookupsAt(fact))}`.replace(
+      /(?<!\.)$/,
+      '.',
+    ),
     ...(place !== undefined && { place }),
     ...(paths[0] !== undefined && { path: paths[0] }),
     ...(cause && { cause }),

@@ -87,7 +87,7 @@ export class TxnState {
 
   /** The sentence of the event, without a word about the txn. */
   usual(moment: Moment): string {
-    return whatHappened(this.run, moment) ?? '';
+    return whatHappened(this.run, moment);
   }
 
   /** A clause for a server that has no copy, such as `no longer had the txn on its disk`. */

@@ -12,14 +12,14 @@ export const CODE_EVENTS: Definitions<CodeEvent> = {
     kind: 'clients',
     mattersTo: 'process',
     isNarrated: true,
-    sentence: ({ section }) => `enters \`${section}\``,
+    sentence: ({ section }) => `entered \`${section}\``,
   },
   left: {
     fields: { section: text },
     kind: 'clients',
     mattersTo: 'process',
     isNarrated: true,
-    sentence: ({ section }) => `leaves \`${section}\``,
+    sentence: ({ section }) => `left \`${section}\``,
   },
   stretched: {
     fields: { section: text, stage: words(['begins', 'ends', 'goesOn']), isExcused: ifTrue },
@@ -28,22 +28,22 @@ export const CODE_EVENTS: Definitions<CodeEvent> = {
     isNarrated: true,
     sentence: ({ section, stage }) =>
       ({
-        begins: `has its work in \`${section}\` stretched`,
-        ends: `is no longer held up in \`${section}\``,
-        goesOn: `goes on with the next step in \`${section}\``,
+        begins: `was held up in \`${section}\` by the \`stretch\` fault`,
+        ends: `was no longer held up in \`${section}\``,
+        goesOn: `took its next step in \`${section}\``,
       })[stage],
   },
   tokenUsed: {
     fields: { resource: text, token: number },
     kind: 'clients',
     isNarrated: true,
-    sentence: ({ token, resource }) => `uses the token ${token} for \`${resource}\``,
+    sentence: ({ token, resource }) => `used fencing token ${token} for \`${resource}\``,
   },
   reported: {
     fields: { name: text, value: text, isOnce: ifTrue },
     kind: 'clients',
     isNarrated: true,
-    sentence: ({ name, value }) => (value === 'null' ? `reports ${name}` : `reports ${name}: ${value}`),
+    sentence: ({ name, value }) => (value === 'null' ? `reported ${name}` : `reported ${name}: ${value}`),
   },
   expected: {
     fields: { name: text, withinMs: number, isShared: ifTrue, isFirm: ifTrue },
@@ -51,17 +51,17 @@ export const CODE_EVENTS: Definitions<CodeEvent> = {
     mattersTo: 'process',
     isNarrated: true,
     sentence: ({ name, withinMs, isShared, isFirm }) =>
-      `expects \`${name}\`${isShared ? ' of somebody' : ''} within ${timeText(withinMs)}${isFirm ? ', also during faults' : ''}`,
+      `expected \`${name}\`${isShared ? ' from any client' : ''} within ${timeText(withinMs)}${isFirm ? ', even during faults' : ''}`,
   },
   stated: {
     fields: { word: text, names: text },
     kind: 'clients',
-    sentence: ({ word, names }) => `states \`${word}\` for \`${names}\``,
+    sentence: ({ word, names }) => `stated \`${word}\` for \`${names}\``,
   },
   waitAllowed: {
     fields: { path: text },
     kind: 'clients',
-    sentence: ({ path }) => `may wait for ever at ${path}`,
+    sentence: ({ path }) => `was allowed to wait forever at ${path}`,
   },
   rested: {
     fields: { rest: words(['works', 'awaits', 'stuck', 'listens']) },
@@ -70,17 +70,17 @@ export const CODE_EVENTS: Definitions<CodeEvent> = {
     isFrequent: true,
     sentence: ({ rest }) =>
       ({
-        works: 'goes on with its work',
-        awaits: 'awaits a watch or an event',
-        stuck: 'waits, and nothing can wake it',
-        listens: 'only listens',
+        works: 'continued its work',
+        awaits: 'began to wait for a watch or a session event',
+        stuck: 'began to wait without a watch, listener or timer',
+        listens: 'was listening for callbacks',
       })[rest],
   },
   contradicted: {
     fields: { check: text, because: text },
     kind: 'clients',
     isNarrated: true,
-    sentence: ({ check, because }) => `breaks \`${check}\`: ${because}`,
+    sentence: ({ check, because }) => `failed the check \`${check}\`: ${because}`,
   },
   codeEnded: {
     fields: { error: optional(uncaughtError) },
@@ -88,20 +88,20 @@ export const CODE_EVENTS: Definitions<CodeEvent> = {
     mattersTo: 'process',
     isNarrated: true,
     sentence: ({ error }) =>
-      error === undefined ? 'has nothing more to do' : (hangOf(error) ?? `throws ${error}`),
+      error === undefined ? 'reached the end of its main code' : (hangOf(error) ?? `threw ${error}`),
   },
   fakeCalling: {
     fields: FAKE_CALL,
     kind: 'clients',
-    sentence: ({ method, args }) => `begins to call ${method}(${args})`,
+    sentence: ({ method, args }) => `began to call ${method}(${args})`,
   },
   fakeCalled: {
     fields: { ...FAKE_CALL, result: optional(text), error: optional(text) },
     kind: 'clients',
     isNarrated: true,
     sentence: ({ method, args, result, error }) => {
-      const call = `calls ${method}(${args})`;
-      if (error !== undefined) return `${call}, which throws ${error}`;
+      const call = `called ${method}(${args})`;
+      if (error !== undefined) return `${call}, which threw ${error}`;
       return result === undefined ? call : `${call} → ${result}`;
     },
   },

@@ -1,10 +1,11 @@
 import type { ClientEvent } from '../../../protocol/client-events.ts';
-import { errorName } from '../../../protocol/errors.ts';
-import { formatZxid } from '../../../protocol/zxid.ts';
+import { Reason } from '../../../protocol/reasons.ts';
+import { formatZxid, NO_TXNS } from '../../../protocol/zxid.ts';
 import { CALL_KINDS, callOf } from '../catalogues/call-faults.ts';
 import { FAULT_KINDS } from '../catalogues/fault-kinds.ts';
 import { counted, dataSize, grouped } from '../../kernel/numbers.ts';
-import { errorOfAnswer, outcomeOfAnswer } from './answers.ts';
+import { answeredRequest, requestName, resultText } from './call-words.ts';
+import { membersText, type Naming, packetName, sessionName, txnName } from './event-words.ts';
 import {
   config,
   derived,
@@ -18,18 +19,53 @@ import {
   text,
   words,
 } from './field-types.ts';
-import { packet, packetText, requestText } from './packet-kinds.ts';
+import { packet } from './packet-kinds.ts';
+import { withReason } from './reason-words.ts';
 import type { PartyNames } from './party.ts';
 import type { EventOf, EnvironmentEvent } from './trace-events.ts';
 import type { Definitions } from './event-definition.ts';
 import { REFUSAL_REASONS, REFUSALS } from '../catalogues/refusals.ts';
+
+function keeperStateText(
+  { state, sessionId, server, reason }: Omit<EventOf<'keeperState'>, 'type'>,
+  naming: Naming,
+): string {
+  const session = sessionName(naming, sessionId);
+  const host = server.replace(/:\d+$/, '');
+  const withSession = session === 'its session' ? '' : ` with ${session}`;
+  switch (state) {
+    case 'SyncConnected':
+      return `connected to ${host}${withSession}`;
+    case 'ConnectedReadOnly':
+      return `connected read-only to ${host}${withSession}`;
+    case 'Disconnected':
+      return `was disconnected${withReason(reason)}`;
+    case 'Expired':
+      if (reason === Reason.NOT_HEARD)
+        return `gave up ${session} as expired: it hadn't heard from a server in time`;
+      return `was told that ${session} had expired`;
+    case 'Closed':
+      return `closed ${session}`;
+    case 'AuthFailed':
+      return 'got AuthFailed: the server refused its credentials';
+  }
+}
+
+const CONNECT_FAILURES = {
+  refused: 'connection refused',
+  timeout: 'timeout',
+  unresolved: "the name didn't resolve",
+  oldAddress: 'timeout at its old IP address',
+};
 
 export const CLIENT_EVENTS: Definitions<ClientEvent> = {
   invoked: {
     fields: { op: number, body: request },
     kind: 'clients',
     isFrequent: true,
-    sentence: ({ op, body }) => `asks for ${requestText(body)} (operation ${op})`,
+    // The number links the call to its answer, unless the answer can name the request.
+    sentence: ({ op, body }, naming) =>
+      `called ${requestName(body)}${naming.request ? '' : ` as operation ${op}`}`,
   },
   answered: {
     fields: {
@@ -43,10 +79,10 @@ export const CLIENT_EVENTS: Definitions<ClientEvent> = {
     },
     kind: 'clients',
     isFrequent: true,
-    sentence(event) {
-      const answer: EventOf<'answered'> = { type: 'answered', ...event };
-      const zxid = outcomeOfAnswer(answer) === 'ok' ? ` at ${formatZxid(event.zxid)}` : '';
-      return `gets ${errorName(errorOfAnswer(answer))}${zxid} for operation ${event.op}`;
+    sentence(answer, naming) {
+      const request = naming.request?.(answer.op);
+      const from = request === undefined ? `operation ${answer.op}` : answeredRequest(request, answer);
+      return `got ${resultText(answer)} from ${from}${answer.zxid > NO_TXNS ? `, at ${formatZxid(answer.zxid)}` : ''}`;
     },
   },
   watchEvent: {
@@ -58,8 +94,11 @@ export const CLIENT_EVENTS: Definitions<ClientEvent> = {
     },
     kind: 'clients',
     isFrequent: true,
-    sentence: ({ eventType, path, watches }) =>
-      `${watches === 0 ? 'drops an event without a watch' : 'is notified by a watch'}: ${eventType} ${path}`,
+    sentence({ eventType, path, zxid, watches }, naming) {
+      const txn = zxid > NO_TXNS ? naming.txn?.(zxid) : undefined;
+      const event = `the watch event ${eventType} ${path}${txn ? ` for ${txnName(naming, txn)}` : ''}`;
+      return watches === 0 ? `had no watcher for ${event}` : `got ${event}`;
+    },
   },
   keeperState: {
     fields: {
@@ -71,18 +110,7 @@ export const CLIENT_EVENTS: Definitions<ClientEvent> = {
     kind: 'sessions',
     mattersTo: 'process',
     isNarrated: true,
-    sentence(event) {
-      const connected = `is connected to ${event.server.replace(/:\d+$/, '')} with the session ${event.sessionId}`;
-      const sentences = {
-        SyncConnected: connected,
-        ConnectedReadOnly: `${connected}, but only for reads`,
-        Disconnected: `is disconnected: ${event.reason}`,
-        Expired: `learns that its session ${event.sessionId} has expired`,
-        Closed: `closes its session ${event.sessionId}`,
-        AuthFailed: 'stops, because the servers do not accept who it is',
-      };
-      return sentences[event.state];
-    },
+    sentence: keeperStateText,
   },
 };
 
@@ -111,54 +139,51 @@ export const ENVIRONMENT_EVENTS: Definitions<EnvironmentEvent> = {
     kind: 'connections',
     mattersTo: 'nothing',
     isFrequent: true,
-    sentence: (event, nameOf) => `receives from ${nameOf(event.from)}: ${packetText(event.packet, nameOf)}`,
+    sentence: (event, naming) => `got ${packetName(naming, event.packet)} from ${naming.nameOf(event.from)}`,
   },
   dialling: {
     fields: { address: text },
     kind: 'connections',
     mattersTo: 'nothing',
     isFrequent: true,
-    sentence: ({ address }) => `tries to connect to ${address}`,
+    sentence: ({ address }) => `began to connect to ${address}`,
   },
   connected: {
     fields: { to: party },
     kind: 'connections',
     mattersTo: 'nothing',
     isFrequent: true,
-    sentence: ({ to }, nameOf) => `is connected to ${nameOf(to)}`,
+    sentence: ({ to }, { nameOf }) => `opened a connection to ${nameOf(to)}`,
   },
   connectFailed: {
     fields: { address: text, reason: words(['refused', 'timeout', 'unresolved', 'oldAddress']) },
     kind: 'connections',
     isFrequent: true,
-    sentence: ({ address, reason }) =>
-      `cannot connect to ${address}: ${reason === 'oldAddress' ? 'timeout at its old IP address' : reason}`,
+    sentence: ({ address, reason }) => `couldn't connect to ${address}: ${CONNECT_FAILURES[reason]}`,
   },
   lookedUp: {
     fields: { found: text },
     kind: 'connections',
-    sentence: ({ found }) => `has looked up its servers, and keeps the addresses of ${found}`,
+    sentence: ({ found }) => `looked up its servers, and cached the addresses of ${found}`,
   },
   disconnected: {
     fields: { from: party, reset: flag },
     kind: 'connections',
     isFrequent: true,
-    sentence: ({ from, reset }, nameOf) =>
-      reset
-        ? `loses its connection to ${nameOf(from)}`
-        : `sees that ${nameOf(from)} has closed the connection`,
+    sentence: ({ from, reset }, { nameOf }) =>
+      reset ? `lost its connection to ${nameOf(from)}` : `saw that ${nameOf(from)} had closed the connection`,
   },
   socketFull: {
     fields: { to: party },
     kind: 'connections',
     isFrequent: true,
-    sentence: ({ to }, nameOf) => `has filled its socket to ${nameOf(to)}`,
+    sentence: ({ to }, { nameOf }) => `filled its socket to ${nameOf(to)}`,
   },
   socketDrained: {
     fields: { to: party },
     kind: 'connections',
     isFrequent: true,
-    sentence: ({ to }, nameOf) => `has room again in its socket to ${nameOf(to)}`,
+    sentence: ({ to }, { nameOf }) => `had room again in its socket to ${nameOf(to)}`,
   },
 
   // ------------------------------------------------------------------------------------------------ processes
@@ -167,7 +192,7 @@ export const ENVIRONMENT_EVENTS: Definitions<EnvironmentEvent> = {
     kind: 'faults',
     mattersTo: 'process',
     isNarrated: true,
-    sentence: ({ incarnation }) => (incarnation === 1 ? 'starts' : 'restarts'),
+    sentence: ({ incarnation }) => (incarnation === 1 ? 'started' : 'restarted'),
     note: ({ incarnation }) => (incarnation === 1 ? 'starts' : 'restarts'),
   },
   crashed: {
@@ -182,8 +207,10 @@ export const ENVIRONMENT_EVENTS: Definitions<EnvironmentEvent> = {
     kind: 'faults',
     mattersTo: 'process',
     isNarrated: true,
-    sentence: ({ lost, isExit }) =>
-      lost > 0 ? `crashes and loses ${counted(lost, 'unflushed txn')}` : isExit ? 'exits' : 'crashes',
+    sentence({ lost, isExit, isAbnormal, hasLostPower }) {
+      if (isExit) return isAbnormal ? 'exited with an error' : 'exited';
+      return `${hasLostPower ? 'lost power' : 'crashed'}${lost > 0 ? `, and lost ${counted(lost, 'unflushed txn')}` : ''}`;
+    },
     note: ({ lost }) => (lost > 0 ? `CRASHED, ${counted(lost, 'txn')} lost` : 'CRASHED'),
   },
   exited: {
@@ -191,7 +218,7 @@ export const ENVIRONMENT_EVENTS: Definitions<EnvironmentEvent> = {
     kind: 'faults',
     mattersTo: 'process',
     isNarrated: true,
-    sentence: ({ reason }) => `ends its process: ${reason}`,
+    sentence: ({ reason }) => `exited${withReason(reason)}`,
     note: ({ code, reason }) => `EXITED ${code}: ${reason}`,
   },
   paused: {
@@ -199,7 +226,7 @@ export const ENVIRONMENT_EVENTS: Definitions<EnvironmentEvent> = {
     kind: 'faults',
     mattersTo: 'process',
     isNarrated: true,
-    sentence: () => 'is paused',
+    sentence: () => 'was paused',
     note: () => 'paused',
   },
   resumed: {
@@ -207,14 +234,14 @@ export const ENVIRONMENT_EVENTS: Definitions<EnvironmentEvent> = {
     kind: 'faults',
     mattersTo: 'process',
     isNarrated: true,
-    sentence: () => 'continues',
+    sentence: () => 'resumed',
     note: () => 'resumed',
   },
   clockChanged: {
     fields: { elapsedMs: number, wallMs: number, elapsedRate: number, wallRate: number },
     kind: 'faults',
     mattersTo: 'process',
-    sentence: (event) => `gets other clocks: ${clockText(event)}`,
+    sentence: (event) => `had its clocks changed: ${clockText(event)}`,
     note: clockText,
   },
 
@@ -225,7 +252,7 @@ export const ENVIRONMENT_EVENTS: Definitions<EnvironmentEvent> = {
     mattersTo: 'process',
     isNarrated: true,
     sentence: ({ bytes, znodes, txns }) =>
-      `loads ${dataSize(bytes)} from its disk: ${counted(znodes, 'znode')} and ${counted(txns, 'txn')}`,
+      `began to load ${dataSize(bytes)} from disk: ${counted(znodes, 'znode')} and ${counted(txns, 'txn')}`,
     note: ({ bytes }) => `loads ${dataSize(bytes)}`,
   },
   deadlock: {
@@ -233,56 +260,57 @@ export const ENVIRONMENT_EVENTS: Definitions<EnvironmentEvent> = {
     kind: 'faults',
     mattersTo: 'process',
     isNarrated: true,
-    sentence: ({ threads }) => `is in a deadlock: ${threads}`,
+    sentence: ({ threads }) => `deadlocked: ${threads}`,
   },
   handshakeRefused: {
     fields: { reason: words(REFUSAL_REASONS) },
     kind: 'connections',
     mattersTo: 'process',
-    sentence: ({ reason }) => `refuses ${REFUSALS[reason].what}`,
+    sentence: ({ reason }) => `refused ${REFUSALS[reason].what}`,
   },
   dataLoaded: {
     fields: {},
     kind: 'disk',
     mattersTo: 'process',
     isNarrated: true,
-    sentence: () => 'has loaded its data',
+    sentence: () => 'finished loading its data',
     note: () => 'has loaded its data',
   },
   logFlushed: {
     fields: { zxid: number },
     kind: 'disk',
     isFrequent: true,
-    sentence: ({ zxid }) => `has its log on the disk up to ${formatZxid(zxid)}`,
+    sentence: ({ zxid }) => `flushed its log up to ${formatZxid(zxid)}`,
   },
   logTruncated: {
     fields: { zxid: number },
     kind: 'disk',
     mattersTo: 'process',
-    sentence: ({ zxid }) => `has a log that ends at ${formatZxid(zxid)} now`,
+    sentence: ({ zxid }) => `cut its log back to ${formatZxid(zxid)}`,
   },
   logsDeleted: {
     fields: {},
     kind: 'disk',
     mattersTo: 'process',
-    sentence: () => 'deletes its logs',
+    sentence: () => 'deleted its logs',
   },
   epochWritten: {
     fields: { file: words(['acceptedEpoch', 'currentEpoch']), epoch: number },
     kind: 'disk',
     mattersTo: 'process',
-    sentence: ({ file, epoch }) => `writes ${file} ${epoch} to its disk`,
+    sentence: ({ file, epoch }) => `wrote ${file} ${epoch}`,
   },
   snapshotWritten: {
     fields: { zxid: number, durable: flag },
     kind: 'disk',
-    sentence: ({ zxid }) => `writes a snapshot up to ${formatZxid(zxid)} to its disk`,
+    sentence: ({ zxid, durable }) =>
+      `wrote snapshot ${formatZxid(zxid)}${durable ? '' : ' without an fsync'}`,
   },
   configurationWritten: {
     fields: { current: config, next: config },
     kind: 'disk',
-    sentence: ({ next }) =>
-      `writes ${next === undefined ? 'the new' : 'a proposed'} configuration to its disk`,
+    sentence: ({ current, next }, naming) =>
+      `saved ${next === undefined ? 'the' : 'a proposed'} configuration with ${membersText(naming, next ?? current)}`,
   },
   callStruck: {
     fields: { call: words(CALL_KINDS), hangs: flag, method: text, callers: list(text), aim: number },
@@ -291,8 +319,8 @@ export const ENVIRONMENT_EVENTS: Definitions<EnvironmentEvent> = {
     isNarrated: true,
     sentence: ({ call, hangs, method }) =>
       hangs
-        ? `hangs as it tries to ${callOf(call).does}, in ${method}`
-        : `fails to ${callOf(call).does}, in ${method}: ${callOf(call).error}`,
+        ? `hung while trying to ${callOf(call).does}, in ${method}`
+        : `failed to ${callOf(call).does}, in ${method}: ${callOf(call).error}`,
     note: ({ call, hangs }) => `${call} ${hangs ? 'hangs' : 'fails'}`,
   },
   writeFailed: {
@@ -300,7 +328,8 @@ export const ENVIRONMENT_EVENTS: Definitions<EnvironmentEvent> = {
     kind: 'disk',
     mattersTo: 'process',
     isNarrated: true,
-    sentence: ({ write }) => `cannot write its ${write}`,
+    sentence: ({ write }) =>
+      write === 'truncation' ? 'failed to truncate its log' : `failed to write its ${write}`,
     note: ({ write }) => ({ text: `cannot write its ${write}`, shorter: ['cannot write'] }),
   },
   dataDamaged: {
@@ -316,7 +345,7 @@ export const ENVIRONMENT_EVENTS: Definitions<EnvironmentEvent> = {
     kind: 'faults',
     mattersTo: 'process',
     isNarrated: true,
-    sentence: ({ what }) => `has damaged data: ${what}`,
+    sentence: ({ what }) => `had its data damaged: ${what}`,
     note: ({ what, before, lastZxid, refuses }) =>
       refuses
         ? `DATA: ${what}, unreadable`
@@ -331,25 +360,25 @@ export const ENVIRONMENT_EVENTS: Definitions<EnvironmentEvent> = {
     fields: FAULT,
     kind: 'faults',
     isNarrated: true,
-    sentence: (event, nameOf) => `Fault: ${faultWithTargets(event, nameOf)}`,
+    sentence: (event, { nameOf }) => `Fault: ${faultWithTargets(event, nameOf)}`,
   },
   faultEnded: {
     fields: FAULT,
     kind: 'faults',
     isNarrated: true,
-    sentence: (event, nameOf) => `The fault ends: ${faultWithTargets(event, nameOf)}`,
+    sentence: (event, { nameOf }) => `Fault ended: ${faultWithTargets(event, nameOf)}`,
   },
   settlingBegan: {
     fields: {},
     kind: 'faults',
     isNarrated: true,
-    sentence: () => 'The fault phase ends. All faults are healed.',
+    sentence: () => 'The fault phase ended, and Zabsim began to heal the faults.',
   },
   settlingReached: {
     fields: {},
     kind: 'faults',
     isNarrated: true,
-    sentence: () => 'All running servers of the ensemble serve the same tree.',
+    sentence: () => 'The ensemble settled: a write completed, and the serving servers had the same tree.',
   },
   endChecked: {
     fields: { check: text, because: optional(text) },
@@ -357,7 +386,7 @@ export const ENVIRONMENT_EVENTS: Definitions<EnvironmentEvent> = {
     isNarrated: true,
     sentence: ({ check, because }) =>
       because === undefined
-        ? `The end of the run passes \`${check}\`.`
-        : `The end of the run breaks \`${check}\`: ${because}`,
+        ? `The final check \`${check}\` passed.`
+        : `The final check \`${check}\` failed: ${because}`,
   },
 };

@@ -1,8 +1,8 @@
 import type { Member } from '../../../protocol/union-member.ts';
 import type { Sid } from '../../../protocol/ids.ts';
+import type { Naming } from './event-words.ts';
 import type { FieldType, server } from './field-types.ts';
 import type { TraceKind } from './packet-kinds.ts';
-import type { Party, PartyNames } from './party.ts';
 import type { TraceEvent } from './trace-events.ts';
 
 /**
@@ -26,8 +26,11 @@ export interface EventDefinition<Event> {
   readonly isFrequent?: true;
   /** Whether the narration of a run, which people read from its beginning to its end, includes the event. */
   readonly isNarrated?: boolean | ((event: Event) => boolean);
-  /** What the party does, for a sentence that begins with its name: `votes for slave02`. */
-  readonly sentence: (event: Event, nameOf: PartyNames, self: Party) => string;
+  /**
+   * What the party did, in the simple past, for a sentence that begins with its name: `voted for zk2`. It must be true
+   * at every place that emits the event, and may claim only what the event's fields hold.
+   */
+  readonly sentence: (event: Event, naming: Naming) => string;
   /** A short form of `sentence` for a server's column in a table. `leader` is the server that it has elected. */
   readonly note?: (event: Event, leader: Sid | undefined) => Note | string | undefined;
 }

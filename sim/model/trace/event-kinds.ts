@@ -1,6 +1,7 @@
 import type { Party, PartyNames } from './party.ts';
 import type { TraceEvent, TraceEventType } from './trace-events.ts';
 import type { EventDefinition, Definitions } from './event-definition.ts';
+import type { Lookups } from './event-words.ts';
 import { SERVER_EVENTS } from './server-events.ts';
 import { CODE_EVENTS } from './code-events.ts';
 import { CLIENT_EVENTS, ENVIRONMENT_EVENTS } from './environment-events.ts';
@@ -21,9 +22,9 @@ export const EVENT_TYPES = Object.keys(CATALOGUE) as readonly TraceEventType[];
 export const definitionOf = (type: TraceEventType): EventDefinition<TraceEvent> =>
   CATALOGUE[type] as unknown as EventDefinition<TraceEvent>;
 
-/** What the party of an event does, for a sentence that begins with its name. */
-export const eventText = (event: TraceEvent, self: Party, nameOf: PartyNames): string =>
-  definitionOf(event.type).sentence(event, nameOf, self);
+/** What the party of an event did, for a sentence that begins with its name. */
+export const eventText = (event: TraceEvent, self: Party, nameOf: PartyNames, lookups?: Lookups): string =>
+  definitionOf(event.type).sentence(event, { ...lookups, nameOf, self });
 
 /** Whether the narration of a run includes the event. */
 export function isNarrated(event: TraceEvent): boolean {

@@ -1,17 +1,35 @@
 import type { ServerEvent } from '../../../protocol/events.ts';
 import { formatZxid, NO_TXNS } from '../../../protocol/zxid.ts';
-import { counted, grouped, listed } from '../../kernel/numbers.ts';
+import { counted, grouped } from '../../kernel/numbers.ts';
 import { timeText } from '../../kernel/quantities.ts';
 import { derived, flag, ifTrue, list, number, server, text, txn, words } from './field-types.ts';
-import { txnText, voteValues } from './packet-kinds.ts';
+import {
+  counting,
+  leaderName,
+  rolesText,
+  serverNames,
+  sessionName,
+  txnName,
+  voteName,
+  zxidName,
+} from './event-words.ts';
+import { voteValues } from './packet-kinds.ts';
+import { withReason } from './reason-words.ts';
 import { SESSION_STEP_NAMES, sessionStepText } from './session-steps.ts';
 import type { Definitions } from './event-definition.ts';
 
 const serverState = words(['LOOKING', 'FOLLOWING', 'LEADING', 'OBSERVING']);
 const ROLES = {
-  LEADING: 'begins to lead',
-  FOLLOWING: 'becomes a follower',
-  OBSERVING: 'becomes an observer',
+  LEADING: 'entered the LEADING state',
+  FOLLOWING: 'entered the FOLLOWING state',
+  OBSERVING: 'entered the OBSERVING state',
+};
+/** How a server came to apply a txn. */
+const APPLIED = {
+  commit: '',
+  syncCommit: ' while it synchronized',
+  replay: ' from its log',
+  fastForward: ' from its log, at the end of its role',
 };
 /** The frequent reasons for a new election, in few words. */
 const REASONS: Readonly<Record<string, string>> = {
@@ -29,8 +47,12 @@ export const SERVER_EVENTS: Definitions<ServerEvent> = {
     kind: 'election',
     mattersTo: 'process',
     isNarrated: ({ from, to }) => to === 'LOOKING' && from !== 'LOOKING',
-    sentence: ({ to, reason }) =>
-      to === 'LOOKING' ? `looks for a leader${reason && `: ${reason}`}` : ROLES[to],
+    sentence({ from, to, reason }, naming) {
+      if (to !== 'LOOKING') return ROLES[to];
+      if (from === 'LOOKING') return `began to look for a leader${withReason(reason)}`;
+      const whom = from === 'LEADING' ? '' : ` ${leaderName(naming)}`;
+      return `stopped ${from.toLowerCase()}${whom}${withReason(reason)}`;
+    },
     note({ from, to, reason }, leader) {
       if (to === 'LEADING') return { text: 'elected', isPhase: true };
       if (to !== 'LOOKING')
@@ -43,17 +65,15 @@ export const SERVER_EVENTS: Definitions<ServerEvent> = {
   roundStarted: {
     fields: { round: number },
     kind: 'election',
-    sentence: ({ round }) => `starts election round ${round}`,
+    sentence: ({ round }) => `started election round ${round}`,
   },
   voteChanged: {
     fields: { round: number, leader: server, zxid: number, peerEpoch: number },
     kind: 'election',
     // Observers vote for nobody.
     isNarrated: ({ leader }) => leader >= 0,
-    sentence: ({ leader, peerEpoch, zxid, round }, nameOf, self) =>
-      leader < 0
-        ? 'has no vote'
-        : `votes for ${leader === self ? 'itself' : nameOf(leader)} ${voteValues({ peerEpoch, zxid, round })}`,
+    sentence: (vote, naming) =>
+      `voted for ${vote.leader === naming.self ? `itself ${voteValues(vote)}` : voteName(naming, vote)}`,
     note: ({ leader }) => (leader < 0 ? undefined : `votes ${leader}`),
   },
   elected: {
@@ -66,15 +86,20 @@ export const SERVER_EVENTS: Definitions<ServerEvent> = {
     },
     kind: 'election',
     isNarrated: true,
-    sentence: ({ leader, round }, nameOf, self) =>
-      `${leader === self ? 'is elected' : `elects ${nameOf(leader)}`} in round ${round}`,
+    sentence(vote, naming) {
+      const isSelf = vote.leader === naming.self;
+      if (vote.path === 'reconfig')
+        return `took ${isSelf ? 'itself' : naming.nameOf(vote.leader)} as the leader after a reconfig, without an election`;
+      if (isSelf) return `won the election ${voteValues(vote)}`;
+      return `${vote.path === 'looking' ? 'elected' : 'accepted the existing leader'} ${voteName(naming, vote)}`;
+    },
   },
 
   // ------------------------------------------------------------------------------------------------ a new epoch
   zabState: {
     fields: { to: words(['ELECTION', 'DISCOVERY', 'SYNCHRONIZATION', 'BROADCAST']) },
     kind: 'sync',
-    sentence: ({ to }) => `enters the phase ${to}`,
+    sentence: ({ to }) => `entered the ${to} phase`,
     note({ to }) {
       // These phases get no note, because the events `state` (for LOOKING) and `serving` say the same.
       if (to === 'ELECTION' || to === 'BROADCAST') return undefined;
@@ -85,13 +110,14 @@ export const SERVER_EVENTS: Definitions<ServerEvent> = {
     fields: { epoch: number, connecting: list(number) },
     kind: 'sync',
     isNarrated: true,
-    sentence: ({ epoch, connecting }, nameOf) =>
-      `proposes epoch ${epoch} to ${listed(connecting.map(nameOf))}, which are a quorum`,
+    sentence: ({ epoch, connecting }, naming) =>
+      `chose epoch ${epoch}, with ${serverNames(naming, connecting)} connected`,
   },
   epochAcked: {
     fields: { epoch: number, acks: list(number) },
     kind: 'sync',
-    sentence: ({ epoch, acks }, nameOf) => `knows that ${listed(acks.map(nameOf))} accept epoch ${epoch}`,
+    sentence: ({ epoch, acks }, naming) =>
+      `counted ${serverNames(naming, acks)} as a quorum for epoch ${epoch}`,
   },
   syncDecision: {
     fields: {
@@ -105,10 +131,13 @@ export const SERVER_EVENTS: Definitions<ServerEvent> = {
     },
     kind: 'sync',
     isNarrated: true,
-    sentence: ({ learner, mode, queued, peerLastZxid, minCommittedLog, maxCommittedLog }, nameOf) =>
-      `synchronizes ${nameOf(learner)}: ${mode}${queued === 0 ? '' : ` with ${counted(queued, 'txn')}`}, ` +
-      `because it has reported ${formatZxid(peerLastZxid)} ` +
-      `and the committedLog is ${formatZxid(minCommittedLog)}..${formatZxid(maxCommittedLog)}`,
+    sentence: (
+      { learner, mode, queued, peerLastZxid, minCommittedLog, maxCommittedLog, lastProcessedZxid },
+      { nameOf },
+    ) =>
+      `chose ${mode}${queued === 0 ? '' : ` with ${counted(queued, 'txn')}`} for ${nameOf(learner)}, ` +
+      `which had reported ${formatZxid(peerLastZxid)} (own tree at ${formatZxid(lastProcessedZxid)}, ` +
+      `committedLog ${formatZxid(minCommittedLog)}..${formatZxid(maxCommittedLog)})`,
     /** This note appears in the learner's column. A truncation gets its own note from the event `truncated`. */
     note({ mode, queued }) {
       if (queued === 0) return mode === 'SNAP' ? mode : undefined;
@@ -118,23 +147,23 @@ export const SERVER_EVENTS: Definitions<ServerEvent> = {
   newLeaderSent: {
     fields: { learner: server, epoch: number },
     kind: 'sync',
-    sentence: ({ learner }, nameOf) => `has sent its whole history and NEWLEADER to ${nameOf(learner)}`,
+    sentence: ({ learner }, { nameOf }) => `sent NEWLEADER to ${nameOf(learner)}`,
   },
   newLeaderAcked: {
     fields: { epoch: number },
     kind: 'sync',
     isNarrated: true,
-    sentence: ({ epoch }) => `acknowledges the history of the leader of epoch ${epoch}`,
+    sentence: ({ epoch }, naming) => `acknowledged NEWLEADER of epoch ${epoch} from ${leaderName(naming)}`,
   },
   established: {
     fields: { epoch: number, acks: list(number), lastZxid: number, digest: number, standalone: ifTrue },
     kind: 'sync',
     mattersTo: 'process',
     isNarrated: true,
-    sentence: ({ epoch, acks, lastZxid, standalone }, nameOf) =>
+    sentence: ({ epoch, acks, lastZxid, standalone }, naming) =>
       standalone
-        ? `runs standalone, and goes on from ${formatZxid(lastZxid)}`
-        : `leads epoch ${epoch}, because a quorum has acknowledged its history: ${listed(acks.map(nameOf))}`,
+        ? `continued standalone from ${formatZxid(lastZxid)}`
+        : `became the leader of epoch ${epoch}, with the quorum ${serverNames(naming, acks)}`,
     note: ({ epoch, standalone }) =>
       standalone ? undefined : { text: `leads epoch ${epoch}`, shorter: [`epoch ${epoch}`], isPhase: true },
   },
@@ -143,7 +172,8 @@ export const SERVER_EVENTS: Definitions<ServerEvent> = {
     kind: 'sync',
     mattersTo: 'process',
     isNarrated: true,
-    sentence: ({ epoch, standalone }) => (standalone ? 'serves clients' : `serves clients in epoch ${epoch}`),
+    sentence: ({ epoch, lastZxid, standalone }) =>
+      `began to serve clients${standalone ? '' : ` in epoch ${epoch}`}, at ${formatZxid(lastZxid)}`,
     note: () => ({ text: 'serving', isPhase: true }),
   },
   servingReadOnly: {
@@ -151,7 +181,7 @@ export const SERVER_EVENTS: Definitions<ServerEvent> = {
     kind: 'sync',
     mattersTo: 'process',
     isNarrated: true,
-    sentence: () => 'answers reads, because there is no leader',
+    sentence: ({ lastZxid }) => `began to serve read-only clients, at ${formatZxid(lastZxid)}`,
     note: () => ({ text: 'read-only', isPhase: true }),
   },
   reconfigured: {
@@ -159,7 +189,7 @@ export const SERVER_EVENTS: Definitions<ServerEvent> = {
     kind: 'sync',
     mattersTo: 'process',
     isNarrated: true,
-    sentence: ({ voters }, nameOf) => `has a new configuration with the voters ${listed(voters.map(nameOf))}`,
+    sentence: (members, naming) => `switched to a configuration with ${rolesText(naming, members)}`,
     note: ({ voters }) => `voters ${voters.join(',')}`,
   },
   stoppedServing: {
@@ -167,28 +197,29 @@ export const SERVER_EVENTS: Definitions<ServerEvent> = {
     kind: 'sync',
     mattersTo: 'process',
     isNarrated: true,
-    sentence: ({ reason }) => `stops serving clients: ${reason}`,
+    sentence: ({ reason }) => `stopped serving clients${withReason(reason)}`,
   },
   snapshotInstalled: {
     fields: { zxid: number },
     kind: 'sync',
     mattersTo: 'process',
     isNarrated: true,
-    sentence: () => "replaces its tree with the leader's",
+    sentence: ({ zxid }, naming) =>
+      `replaced its tree with a snapshot from ${leaderName(naming)} (SNAP, up to ${formatZxid(zxid)})`,
   },
   truncated: {
     fields: { zxid: number },
     kind: 'sync',
     mattersTo: 'process',
     isNarrated: true,
-    sentence: ({ zxid }) => `removes everything after ${formatZxid(zxid)} from its log`,
+    sentence: ({ zxid }) => `finished the TRUNC to ${formatZxid(zxid)}, and reloaded its tree`,
     note: ({ zxid }) => ({ text: `log cut at ${formatZxid(zxid)}`, shorter: [`cut at ${formatZxid(zxid)}`] }),
   },
   learnerDropped: {
     fields: { learner: server, reason: text },
     kind: 'sync',
     isNarrated: true,
-    sentence: ({ learner, reason }, nameOf) => `closes the connection to ${nameOf(learner)}: ${reason}`,
+    sentence: ({ learner, reason }, { nameOf }) => `dropped ${nameOf(learner)}${withReason(reason)}`,
     note: ({ learner }) => `drops ${learner}`,
   },
   protocolError: {
@@ -196,14 +227,14 @@ export const SERVER_EVENTS: Definitions<ServerEvent> = {
     kind: 'connections',
     mattersTo: 'process',
     isNarrated: true,
-    sentence: ({ what }) => `gets a packet that it did not expect: ${what}`,
+    sentence: ({ what }) => `ran into an error: ${what}`,
   },
   ignored: {
     fields: { what: text, reason: text },
     kind: 'connections',
     mattersTo: 'nothing',
     isFrequent: true,
-    sentence: ({ what, reason }) => `ignores ${what}: ${reason}`,
+    sentence: ({ what, reason }) => `ignored ${what}: ${reason}`,
   },
 
   // ------------------------------------------------------------------------------------------------ writes
@@ -211,26 +242,25 @@ export const SERVER_EVENTS: Definitions<ServerEvent> = {
     fields: { epoch: number, txn },
     kind: 'writes',
     isFrequent: true,
-    sentence: (event) => `proposes ${txnText(event.txn)}`,
+    sentence: (event, naming) => `proposed ${txnName(naming, event.txn, true)}`,
   },
   committed: {
     fields: { epoch: number, zxid: number, acks: list(number) },
     kind: 'writes',
     isFrequent: true,
-    sentence: ({ zxid, acks }, nameOf) =>
-      `commits ${formatZxid(zxid)}, which ${listed(acks.map(nameOf))} have logged`,
+    sentence: ({ zxid, acks }, naming) => `committed ${zxidName(naming, zxid)}, ${counting(naming, acks)}`,
   },
   applied: {
     fields: { txn, digest: number, cause: words(['commit', 'syncCommit', 'replay', 'fastForward']) },
     kind: 'writes',
     isFrequent: true,
-    sentence: (event) => `applies ${txnText(event.txn)}${event.cause === 'replay' ? ' from its log' : ''}`,
+    sentence: (event, naming) => `applied ${txnName(naming, event.txn, true)}${APPLIED[event.cause]}`,
   },
   digestMismatch: {
     fields: { zxid: number },
     kind: 'writes',
     isNarrated: true,
-    sentence: ({ zxid }) => `notices that its tree differs from the leader's after ${formatZxid(zxid)}`,
+    sentence: ({ zxid }) => `found a digest mismatch in its tree at ${formatZxid(zxid)}`,
   },
 
   // ------------------------------------------------------------------------------------------------ disk
@@ -249,9 +279,13 @@ export const SERVER_EVENTS: Definitions<ServerEvent> = {
     kind: 'disk',
     mattersTo: 'process',
     isNarrated: ({ lastZxid }) => lastZxid > NO_TXNS,
-    sentence: ({ lastZxid, acceptedEpoch, currentEpoch, standalone }) =>
-      (lastZxid > NO_TXNS ? `reads its log up to ${formatZxid(lastZxid)}` : 'finds an empty log') +
-      (standalone ? '' : `, with acceptedEpoch ${acceptedEpoch} and currentEpoch ${currentEpoch}`),
+    sentence({ snapshotZxid, replayed, lastZxid, acceptedEpoch, currentEpoch, standalone }) {
+      const snapshot = snapshotZxid === NO_TXNS ? [] : [`snapshot ${formatZxid(snapshotZxid)}`];
+      const log = replayed === 0 ? [] : [`${counted(replayed, 'txn')} from its log`];
+      const loaded = [...snapshot, ...log].join(' and ') || 'its data';
+      const epochs = standalone ? '' : ` (acceptedEpoch ${acceptedEpoch}, currentEpoch ${currentEpoch})`;
+      return `${lastZxid > NO_TXNS ? `loaded ${loaded}, up to ${formatZxid(lastZxid)}` : 'loaded no txns'}${epochs}`;
+    },
     note({ lastZxid, standalone }) {
       const zxid = formatZxid(lastZxid);
       if (standalone)
@@ -263,22 +297,27 @@ export const SERVER_EVENTS: Definitions<ServerEvent> = {
     fields: { lastZxid: number },
     kind: 'disk',
     mattersTo: 'process',
-    sentence: ({ lastZxid }) => `loads its tree from its disk again, up to ${formatZxid(lastZxid)}`,
+    sentence: ({ lastZxid }) => `reloaded its tree from disk, up to ${formatZxid(lastZxid)}`,
   },
   purged: {
     fields: { snapshots: number, keptSnapshot: number, logFrom: number },
     kind: 'disk',
-    sentence: ({ keptSnapshot }) => `purges the files before its snapshot ${formatZxid(keptSnapshot)}`,
+    sentence({ snapshots, keptSnapshot, logFrom }) {
+      const old =
+        snapshots === 0 ? [] : [`${counted(snapshots, 'snapshot')} before ${formatZxid(keptSnapshot)}`];
+      const log = logFrom === NO_TXNS ? [] : [`its log before ${formatZxid(logFrom)}`];
+      return `purged ${[...old, ...log].join(', and ')}`;
+    },
   },
   snapshotStarted: {
     fields: { zxid: number },
     kind: 'disk',
-    sentence: ({ zxid }) => `begins a snapshot at ${formatZxid(zxid)}`,
+    sentence: ({ zxid }) => `began snapshot ${formatZxid(zxid)}`,
   },
   snapshotTaken: {
     fields: { zxid: number, nodes: number },
     kind: 'disk',
-    sentence: ({ zxid }) => `has a snapshot up to ${formatZxid(zxid)} in its memory`,
+    sentence: ({ zxid, nodes }) => `serialized ${counted(nodes, 'znode')} for snapshot ${formatZxid(zxid)}`,
   },
 
   // ------------------------------------------------------------------------------------------------ sessions
@@ -286,28 +325,32 @@ export const SERVER_EVENTS: Definitions<ServerEvent> = {
     fields: { sessionId: text, timeOut: number },
     kind: 'sessions',
     isNarrated: true,
-    sentence: ({ sessionId }) => `expires the session ${sessionId}`,
+    sentence: ({ sessionId, timeOut }, naming) =>
+      `expired ${sessionName(naming, sessionId)} (timeout ${timeText(timeOut)})`,
   },
   sessionMoved: {
     fields: { sessionId: text, to: server },
     kind: 'sessions',
-    sentence: ({ sessionId, to }, nameOf) => `knows that the session ${sessionId} has moved to ${nameOf(to)}`,
+    sentence: ({ sessionId, to }, naming) =>
+      `revalidated ${sessionName(naming, sessionId)} for ${naming.nameOf(to)}`,
   },
   sessionMovedRefused: {
     fields: { sessionId: text },
     kind: 'sessions',
-    sentence: ({ sessionId }) => `refuses a request, because the session ${sessionId} has moved`,
+    sentence: ({ sessionId }, naming) =>
+      `closed a connection of ${sessionName(naming, sessionId)} after a request failed with SESSIONMOVED`,
   },
   sessionAttached: {
     fields: { sessionId: text, timeOut: number, isNew: flag },
     kind: 'sessions',
-    sentence: ({ sessionId, timeOut, isNew }) =>
-      `${isNew ? 'opens' : 'takes over'} the session ${sessionId} with a timeout of ${timeText(timeOut)}`,
+    sentence: ({ sessionId, timeOut, isNew }, naming) =>
+      `${isNew ? 'opened' : 'resumed'} ${sessionName(naming, sessionId)} (timeout ${timeText(timeOut)})`,
   },
   sessionRefused: {
     fields: { sessionId: text, reason: text },
     kind: 'sessions',
-    sentence: ({ sessionId, reason }) => `refuses the session ${sessionId}: ${reason}`,
+    sentence: ({ sessionId, reason }, naming) =>
+      `refused ${sessionName(naming, sessionId)}${withReason(reason)}`,
   },
   sessionStep: {
     fields: { sessionId: text, step: words(SESSION_STEP_NAMES), silentMs: derived },
@@ -318,9 +361,9 @@ export const SERVER_EVENTS: Definitions<ServerEvent> = {
     fields: { sessionId: text, isThrottled: flag },
     kind: 'sessions',
     isNarrated: true,
-    sentence: ({ sessionId, isThrottled }) =>
+    sentence: ({ sessionId, isThrottled }, naming) =>
       isThrottled
-        ? `has too many requests, and stops reading from the session ${sessionId}`
-        : `reads from the session ${sessionId} again`,
+        ? `stopped reading requests of ${sessionName(naming, sessionId)} (globalOutstandingLimit)`
+        : `resumed reading requests of ${sessionName(naming, sessionId)}`,
   },
 };

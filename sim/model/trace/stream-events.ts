@@ -9,25 +9,25 @@ export const STREAM_EVENTS: Definitions<StreamEvent> = {
   streamOpened: {
     ...OF_STREAMS,
     fields: { to: party, port: number },
-    sentence: ({ to, port }, nameOf) => `is connected to ${nameOf(to)}:${port}`,
+    sentence: ({ to, port }, { nameOf }) => `connected to ${nameOf(to)}:${port}`,
   },
   streamFailed: {
     ...OF_STREAMS,
     fields: { to: party, port: number, reason: words(['refused', 'timeout']) },
-    sentence: ({ to, port, reason }, nameOf) => `cannot connect to ${nameOf(to)}:${port}: ${reason}`,
+    sentence: ({ to, port, reason }, { nameOf }) => `couldn't connect to ${nameOf(to)}:${port}: ${reason}`,
   },
   streamEnded: {
     ...OF_STREAMS,
     fields: { from: party, port: number, reset: flag },
-    sentence: ({ from, port, reset }, nameOf) =>
+    sentence: ({ from, port, reset }, { nameOf }) =>
       reset
-        ? `loses its connection to ${nameOf(from)} (port ${port})`
-        : `sees that ${nameOf(from)} has closed the connection (port ${port})`,
+        ? `lost its connection to ${nameOf(from)} (port ${port})`
+        : `saw that ${nameOf(from)} had closed the connection (port ${port})`,
   },
   bytesSent: {
     ...OF_STREAMS,
     fields: { to: party, port: number, length: number, hash: number },
-    sentence: ({ to, port, length }, nameOf) =>
-      `sends ${counted(length, 'byte')} to ${nameOf(to)} (port ${port})`,
+    sentence: ({ to, port, length }, { nameOf }) =>
+      `sent ${counted(length, 'byte')} to ${nameOf(to)} (port ${port})`,
   },
 };
