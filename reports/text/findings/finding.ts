@@ -57,11 +57,21 @@ export interface Reasons {
   readonly waitTitle?: string | undefined;
   /** The rules of the chain, if there is a `wait`. They are then printed after the wait, and not in `why`. */
   readonly rules?: readonly string[] | undefined;
+  /** The edits that were run, with their results. No report cuts them. */
+  readonly trials?: readonly TrialText[] | undefined;
   readonly next?: readonly string[];
   /** The ids of the known defects that are to blame. An overview lists them with their titles. */
   readonly defects?: readonly string[] | undefined;
   /** The reports of tests leave the commands out, so `next` must make sense without them. */
   readonly commands?: readonly string[];
+}
+
+/** A trial as the row `Tried` shows it. */
+interface TrialText {
+  /** What was measured. */
+  readonly result: string;
+  /** The flag, or the lines of the diff. They come below the result and are never wrapped, so they can be pasted. */
+  readonly edit: readonly string[];
 }
 
 export interface Evidence {

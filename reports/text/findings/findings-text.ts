@@ -67,6 +67,7 @@ function laterLines(findings: readonly Finding[], style: TextStyle, room: number
         rule: undefined,
         wait: undefined,
         rules: [],
+        trials: [],
         next: [],
         also: [],
         commands,
@@ -122,6 +123,14 @@ export function findingLines(finding: Finding, style: TextStyle, evidenceRoom = 
     ),
     ...row('Phases', waitLines(finding, style), style),
     ...row('Rules', linesOf('rules'), style),
+    ...row(
+      'Tried',
+      (finding.trials ?? []).flatMap(({ result, edit }) => [
+        ...wrapped(result),
+        ...edit.map(printable).map(style.palette.strong),
+      ]),
+      style,
+    ),
     ...row('Next', [...linesOf('next'), ...commands.map(printable).map(style.palette.strong)], style),
     ...row('Also', linesOf('also'), style),
     ...row('Seen', evidenceRoom === 0 ? [] : fitted(evidence, style, evidenceRoom), style),
