@@ -3,7 +3,7 @@ import { needsTxn } from '../../../protocol/client-packets.ts';
 import { finderBy, groupBy } from '../../kernel/groups.ts';
 import { sum } from '../../kernel/numbers.ts';
 import type { Sender } from '../../model/trace/load.ts';
-import { type Party, processOf } from '../../model/trace/party.ts';
+import { clientIndex, type Party, processOf } from '../../model/trace/party.ts';
 import type { ClientCall } from '../code/znode-history.ts';
 import type { RunHistory } from '../history.ts';
 import type { Recorded } from '../recording.ts';
@@ -50,7 +50,9 @@ export function sendersIn(
   );
   const senders = [...groups.values()]
     .map((same) => ({
-      clients: [...new Set(same.map(({ party }) => party))].toSorted((a, b) => a - b).map(history.nameOf),
+      clients: [...new Set(same.map(({ party }) => party))]
+        .toSorted((a, b) => clientIndex(a) - clientIndex(b))
+        .map(history.nameOf),
       op: same[0].op,
       times: same.length,
       bytes: sum(same, ({ bytes }) => bytes),
