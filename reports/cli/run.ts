@@ -175,7 +175,8 @@ async function openWorkers(
 function reporterFor(sources: readonly PlanSource[], { verbose, timeline, path }: RunOptions): TextReporter {
   if (sources.length === 1) return textReporter;
   const isBrief = verbose !== true && timeline !== true && path === undefined;
-  return (write, style) => scenariosReporter(write, style, isBrief);
+  const hasVariants = sources.some(({ variant }) => variant !== undefined && variant.choices.length > 0);
+  return (write, style) => scenariosReporter(write, style, isBrief, hasVariants);
 }
 
 /** Writes a plan from `--swarm` or a token as a scenario file. With the same seed the file gives the same run. */

@@ -5,8 +5,9 @@ import type {
 } from '../../../scenarios/addons/deployments/change/procedure-run.ts';
 import { counted, duration, listed } from '../../../sim/kernel/numbers.ts';
 import { timeIn } from '../../../sim/model/trace/result.ts';
-import { becauseText } from '../../text/metrics/outages-text.ts';
-import { refusalReasons } from '../../text/findings/setting-findings.ts';
+import { faultsBeforeText } from '../../text/metrics/outages-text.ts';
+import { REFUSALS } from '../../../sim/model/catalogues/refusals.ts';
+import { latestRefusals, refusalTexts } from '../../text/findings/setting-findings.ts';
 import { splitBrainText } from '../../text/metrics/split-brain-text.ts';
 import { waitSentences } from '../../text/explanations/wait-text.ts';
 import { awayText } from '../../text/downtime/downtime-answer.ts';
@@ -63,7 +64,7 @@ function outageText({ outage, troubles }: ProcedureRun): readonly string[] {
   const end = outage.toMs === undefined ? 'on' : `to ${duration(outage.toMs)}`;
   return [
     [
-      `Nobody could write from ${duration(outage.fromMs)} ${end}${becauseText(outage)}`,
+      `Nobody could write from ${duration(outage.fromMs)} ${end}${faultsBeforeText(outage)}`,
       ...(outage.chain?.wait ? waitSentences(outage.chain.wait) : []),
     ].join(' '),
   ];
@@ -90,10 +91,9 @@ export function procedureRunText(run: ProcedureRun): readonly string[] {
   const local = plan.ensemble.localSessionsEnabled
     ? ' A local session ends when its server stops serving.'
     : '';
-  const { why = [], next = [] } = refusalReasons(result) ?? {};
   return [
-    ...why,
-    ...next,
+    ...refusalTexts(result),
+    ...latestRefusals(result).map(({ reason }) => REFUSALS[reason].next),
     ...stepsText(run),
     ...(split ? [`${split.title}. ${split.details}`] : []),
     ...(worst && !split ? [`${worst.name} did not hold. ${worst.meaning ?? ''}`] : []),

@@ -9,7 +9,7 @@ import {
   type OutageWithReturns,
   returnsText,
   withReturns,
-  becauseText,
+  faultsBeforeText,
 } from '../../text/metrics/outages-text.ts';
 import { expiredText } from '../../text/metrics/sessions-text.ts';
 import type { LogsPage, PageOutage } from '../logs-page.ts';
@@ -63,7 +63,7 @@ function OutageSection({ page, one }: PageProps & { readonly one: OutageWithRetu
         from <TimeLink page={page} at={micros(fromMs * 1000)} /> until{' '}
         <TimeLink page={page} at={micros(Math.round((fromMs + ms) * 1000))} />
         {toMs === undefined && ', when the fault phase ended'}
-        {becauseText(one.outage)} {returnsText(one)}
+        {faultsBeforeText(one.outage)} {returnsText(one)}
       </p>
       {chain?.wait && <WaitParts wait={chain.wait} title={waitTitle(chain.wait)} />}
       {chain && <p>{remedyTexts(chain).join(' ')}</p>}

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { micros } from '../../../sim/kernel/time.ts';
-import { becauseText, splitBrainText } from '../../text/metrics/split-brain-text.ts';
+import { afterStepText, splitBrainText } from '../../text/metrics/split-brain-text.ts';
 import { withoutYaml } from '../model/recorded-run.ts';
 import type { Lesson as Teaching } from '../model/tour.ts';
 import { Difference } from './compared-runs.tsx';
@@ -77,7 +77,7 @@ function SplitBrain({ page, run }: RunProps): JSX.Element | null {
   return (
     <p class="split-brain">
       The split began at {link(split.fromMs)}
-      {withoutYaml(run.drawn.run, becauseText(split))}.{' '}
+      {withoutYaml(run.drawn.run, afterStepText(split))}.{' '}
       {split.toMs !== undefined && <>It ended at {link(split.toMs)}. </>}
       {splitBrainText(result)?.details}
     </p>

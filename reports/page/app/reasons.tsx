@@ -19,7 +19,7 @@ interface ReasonsProps extends Pick<RunProps, 'run'> {
 
 /** What the terminal prints below the steps of a finding, in the same order and with the same labels. */
 export function ReasonRows({ run: { drawn }, reasons }: ReasonsProps): JSX.Element {
-  const { why = [], wait, waitTitle, rules = [], trials = [], next = [], commands = [], also = [] } = reasons;
+  const { why = [], wait, waitTitle, trials = [], next = [], commands = [], also = [] } = reasons;
   const { result, isFinal } = drawn.run;
   // The details of a split brain are left out here, because the panel shows them above every tab.
   const told = result && splitBrainText(result)?.details;
@@ -32,7 +32,6 @@ export function ReasonRows({ run: { drawn }, reasons }: ReasonsProps): JSX.Eleme
   const rows = {
     Why: texts(why.filter((text) => text !== told)),
     Phases: wait === undefined ? [] : [<WaitParts wait={wait} title={waitTitle} />],
-    Rules: texts(rules),
     Tried: trials.flatMap(({ result, edit }) => [...texts([result]), <pre>{edit.join('\n')}</pre>]),
     // Until the extra runs have tested the remedies, the advice would be a guess.
     Next: isFinal === true ? [...texts(next), ...commands.map((command) => <code>{command}</code>)] : [],

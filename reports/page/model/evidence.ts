@@ -6,6 +6,7 @@ import { stepOrigins, stepText } from '../../../sim/explain/code/history-steps.t
 import { eventText } from '../../../sim/model/trace/event-kinds.ts';
 import { type Party, ENVIRONMENT } from '../../../sim/model/trace/party.ts';
 import type { TraceRecord } from '../../../sim/model/trace/trace.ts';
+import { linkText } from '../../text/explanations/link-text.ts';
 import { namesOf, type RecordedRun, reworded, withoutYaml } from './recorded-run.ts';
 import type { Story } from './stories.ts';
 
@@ -93,7 +94,7 @@ export const chainSteps = (links: readonly ChainLink[], run: RecordedRun): reado
     at: micros(Math.min(run.end, fromMs(link.atMs))),
     party: partyOfLink(link, run),
     who: undefined,
-    text: withoutYaml(run, link.text),
+    text: withoutYaml(run, linkText(link)),
     origin: placeInCode(link, run),
     ...(link.isViolation && { isViolation: true }),
   }));

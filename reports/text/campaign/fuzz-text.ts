@@ -6,7 +6,6 @@ import type { Attribution, DefectExplanation } from '../../../scenarios/stored/f
 import {
   changedLinesText,
   excusedTexts,
-  missingPairs,
   neverReached,
   reachedText,
   totalsTexts,
@@ -117,24 +116,11 @@ const passOf = (report: ShownCampaign): Finding => ({
   kind: 'held',
   subject: 'all runs',
   what: campaignVerdictText(report),
-  why: [
-    report.around
-      ? addedText(report)
-      : `Each run had a random ensemble and random clients${report.asksForNoFaults ? '' : ' and faults'} (--profile).`,
-  ],
-  next: [`That is no proof. More runs, or another seed, test more cases${exampleText(report)}.`],
+  why:
+    report.around && report.tested?.struck?.faults === 0
+      ? ['But no added fault took effect, so the runs tested only the scenario as it is written.']
+      : [],
 });
-
-/** More runs of a user's scenario bring no other requests, so it gets no example. */
-function exampleText(report: ShownCampaign): string {
-  const [pair] = report.around ? [] : missingPairs(report);
-  return pair === undefined ? '' : `, such as \`${printable(pair)}\``;
-}
-
-const addedText = ({ tested }: ShownCampaign): string =>
-  tested?.struck?.faults === 0
-    ? 'But no added fault took effect, so the runs tested only the scenario as it is written.'
-    : 'Zabsim added faults to the runs of the scenario.';
 
 /** What the runs have tested: the expectations and checks that held, the added faults, and the untested promises. */
 const testedLines = (report: ShownCampaign, { columns, palette }: TextStyle): string[] => [

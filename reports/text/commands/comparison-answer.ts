@@ -42,7 +42,8 @@ export function interruptionOf({ cells, seeds }: Comparison): string {
 
 export function headlineOf(comparison: Comparison): string {
   const { end, ranks } = comparison;
-  if (end === 'passed') return `${MARKS.held} All ${ranks.size} variants pass. ${choiceOf(comparison)}`;
+  if (end === 'passed')
+    return `${MARKS.held} ${ranks.size === 2 ? 'Both' : `All ${ranks.size}`} variants pass. ${choiceOf(comparison)}`;
   const failing = failingIn(comparison);
   const untested = untestedIn(comparison);
   if (failing + untested === 0) return `${KINDS.notTested.mark} ${interruptionOf(comparison)}`;

@@ -47,16 +47,14 @@ export function otherSeedsFinding(replay: Replay, outcome: ReplayOutcome): Findi
         subject,
         what: `Fixed: ${words} is no longer broken, with the recorded seed or ${OTHER_SEEDS.length} others.`,
         why,
-        next: [
-          'That holds for the recorded faults, so run the whole job again. Keep the scenario as a test.',
-        ],
+        next: ['This tested only the recorded faults, so run the whole job again.'],
       };
     case 'brokenWithOtherSeed':
       return {
         kind: 'failed',
         subject,
         what: `Not fixed: ${words} is still broken, now with the seed ${outcome.seed}.`,
-        why: [...why, 'That changes the timing, so the run below, with the recorded seed, passes.'],
+        why: [...why, 'The run below has the recorded seed, and passes.'],
         next: ['Look at the run that fails.'],
         commands: [repeatCommand('run', { ...fileOf(replay), seed: outcome.seed })],
       };

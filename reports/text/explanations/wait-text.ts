@@ -3,7 +3,6 @@ import { type LibraryName, CLIENT_LIBRARIES } from '../../../protocol/client/lib
 import { causeClause } from '../../../sim/model/catalogues/cause-clause.ts';
 import { counted, cutList, duration, latencyText, sum } from '../../../sim/kernel/numbers.ts';
 import { timeText } from '../../../sim/kernel/quantities.ts';
-import type { Outage } from '../../../sim/model/trace/result.ts';
 import type { Missing, Wait, WaitPart, WaitReason } from '../../../sim/model/trace/wait.ts';
 import { sendersText, workText } from '../metrics/overload-text.ts';
 
@@ -160,13 +159,6 @@ export function waitTitle(wait: Wait, lack?: string): string {
   const what =
     wait.for === 'answer' ? `${client} waited for that answer` : (lack ?? `${client} waited for service`);
   return `${what} for ${wait.isCutShort ? 'at least ' : ''}${length}, starting at ${duration(fromMs)}:`;
-}
-
-/** The longest row as a sentence, for a report that has no room for the others. */
-export function longestPhaseText({ chain }: Outage): string[] {
-  const { wait } = chain ?? {};
-  const [longest] = wait === undefined ? [] : waitRows(wait).toSorted((a, b) => b.ms - a.ms);
-  return wait && longest ? [`For ${lengthText(longest.ms, wait)} of that: ${longest.text}`] : [];
 }
 
 /** The rows as running text, for a report that has named the wait already. */

@@ -146,7 +146,7 @@ export function failureFinding(failure: Failure, report: ShownCampaign): Finding
   const { promise: name, brokenBy, evidence, details, suspects = [], unexplained } = failure;
   const broken = { name, unexplained, ...(brokenBy && { brokenBy }), ...meaningOf(failure) };
   const isOfExpectation = expectationIn(failure) !== undefined;
-  const blame = isOfExpectation ? replayAdvice(failure) : blameOf(broken, report.release);
+  const blame: Reasons = isOfExpectation ? {} : blameOf(broken, report.release);
   const { why = [], lines = [] } = report.addon?.evidenceOf(failure) ?? {};
   return {
     kind: 'failed',
@@ -170,12 +170,6 @@ export function failureFinding(failure: Failure, report: ShownCampaign): Finding
     evidence: [...firstLines(details ?? evidence), ...firstLines(lines, -2.5, true)],
   };
 }
-
-/** Advises a replay, which tries remedies for an outage. A chain without an outage has its own advice. */
-const replayAdvice = ({ chain }: Failure): Reasons =>
-  chain && !chain.outage
-    ? {}
-    : { next: ['Repeat the run with the last command, which also tries remedies.'] };
 
 const meaningOf = ({ harm, meaning, message, libraryDefect, givenUpBy }: Failure) => ({
   ...(harm !== undefined && meaning !== undefined && { harm, meaning }),

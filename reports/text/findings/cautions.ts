@@ -146,7 +146,7 @@ export function uncontrolledCautions({ uncontrolled = [] }: Pick<RunResult, 'unc
 /** Warns that a failure file has passed with its own seed. That may be chance, as other builds have other timing. */
 export function absentFailureCautions({ recorded, real }: RunPlan, { seed, verdict }: RunResult): Finding[] {
   if (recorded?.promise === undefined || recorded.seed !== seed || verdict !== 'kept' || real) return [];
-  const next = ['One run proves no repair. `replay` tries other seeds too.'];
+  const next = ["One run doesn't prove a fix. `replay` tries other seeds too."];
   return [
     caution(`This run lacks the failure that the file was written for: ${recorded.promise}.`, { next }),
   ];
@@ -159,6 +159,6 @@ export const gapCautions = ({ promises }: RunResult): Finding[] =>
       : caution('A client saw something that ZooKeeper allows, but that many do not expect.', {
           subject: name,
           why: knownGap,
-          next: ['Do not let your code rely on it. With `gaps: broken`, such a run fails.'],
+          next: ['To make such a run fail, add `gaps: broken` to the scenario.'],
         }),
   );

@@ -5,15 +5,9 @@ import { type Chain, type ChainLink, type ChainRemedy, isStory } from '../../../
 import { periodText, lackText } from '../metrics/outages-text.ts';
 import { expiredText } from '../metrics/sessions-text.ts';
 import { type Finding, firstLines, type Reasons } from './finding.ts';
-import { faultsText, hasRefusals } from './reasons.ts';
-import { refusalReasons } from './setting-findings.ts';
+import { faultsText } from './reasons.ts';
 import { duration, listed } from '../../../sim/kernel/numbers.ts';
 import { waitTitle } from '../explanations/wait-text.ts';
-
-/** How many rules of a chain are shown. The others concern more remote causes, and are only in the JSON. */
-const MAX_RULES = 2;
-
-export const NO_CHAIN = 'The trace does not tell why.';
 
 /** If a remedy shortens an outage to less than this, the outage counts as gone. */
 const GONE_MS = 100;
@@ -66,9 +60,6 @@ function experimentTexts({ links }: Chain): string[] {
   return [`Further runs show that ${clauses.join(', and that ')}.`];
 }
 
-const ruleTexts = (chain: Chain | undefined): string[] =>
-  (chain?.rules ?? []).slice(0, MAX_RULES).map(({ text }) => text);
-
 /** The reasons that a chain gives. `isNamed` says that the headline names the outage, so its period is omitted. */
 export function chainReasons(chain: Chain, result?: RunResult, isNamed = false): Reasons {
   if (isStory(chain)) return { links: chain.links, rule: chain.rules[0]?.text };
@@ -79,7 +70,6 @@ export function chainReasons(chain: Chain, result?: RunResult, isNamed = false):
     ...experimentTexts(chain),
     ...defectTexts(chain),
     ...(hasPeriod ? [] : [`${lack} ${periodText(outage)}.`]),
-    ...(chain.wait === undefined ? ruleTexts(chain) : []),
   ];
   const blamed = chain.defect === undefined ? {} : { defects: [chain.defect] };
   return {
@@ -104,19 +94,16 @@ function waitReasons(chain: Chain, lack: string | undefined, isNamed: boolean): 
   // No title is needed if a link of the chain, or the headline, already gives the length of the wait.
   const title =
     wait.for === 'answer' || (isNamed && isOfAll) ? undefined : waitTitle(wait, isOfAll ? lack : undefined);
-  return { wait, waitTitle: title, rules: ruleTexts(chain) };
+  return { wait, waitTitle: title };
 }
 
 /** An outage without a chain, as with Java clients, gets only the faults before it. */
 export function outageReasons(outage: Outage, result: RunResult, isNamed = false): Reasons {
   const { chain, limit } = outage;
   const period = isNamed ? [] : [`${lackText(outage, result)} ${periodText(outage)}.`];
-  const reasons =
-    chain !== undefined && (chain.links.length > 0 || chain.wait !== undefined)
-      ? chainReasons(chain, result, isNamed)
-      : { why: [...period, limit ? sentenceOf(causeClause(limit)) : faultsText({ result }, endOf(outage))] };
-  const refused = hasRefusals(outage, result) ? refusalReasons(result) : undefined;
-  return { ...reasons, ...(refused?.next && { next: refused.next }) };
+  return chain !== undefined && (chain.links.length > 0 || chain.wait !== undefined)
+    ? chainReasons(chain, result, isNamed)
+    : { why: [...period, limit ? sentenceOf(causeClause(limit)) : faultsText({ result }, endOf(outage))] };
 }
 
 const sentenceOf = (clause: string): string => `${clause.replace(/^the /, 'The ')}.`;

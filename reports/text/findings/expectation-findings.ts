@@ -6,10 +6,11 @@ import { MAX_EXPLAINED_EVENTS } from '../../../sim/model/trace/chain.ts';
 import type { ExpectationResult, ExpiredSession, Outage } from '../../../sim/model/trace/result.ts';
 import { loadText } from '../metrics/load-text.ts';
 import { lackText } from '../metrics/outages-text.ts';
-import { chainReasons, NO_CHAIN } from './chain-reasons.ts';
+import { lengthText, waitTitle } from '../explanations/wait-text.ts';
+import { chainReasons } from './chain-reasons.ts';
 import type { Finding, Reasons } from './finding.ts';
 import { longestOf, reproducedIn, type Run, hasRefusals } from './reasons.ts';
-import { refusalReasons } from './setting-findings.ts';
+import { refusalTexts } from './setting-findings.ts';
 
 interface Miss extends ExpectationResult {
   readonly planned: Expectation | undefined;
@@ -71,10 +72,19 @@ function findingOf(miss: Miss, others: readonly Miss[], run: Run): Finding {
         : undefined,
     covers: [...texts, ...coveredHarms(miss, run)],
     what: sentence ?? `The run missed \`${text}\`${seen === undefined ? '' : `; seen instead: ${seen}`}.`,
-    place: isHandWritten(run.plan) ? planned?.source : undefined,
+    ...placeOfExpectation(planned, run),
     ...reasonsOf(miss, run, limit !== undefined),
     also: texts.length === 0 ? [] : [`It missed ${cutList(quoted, MAX_NAMED)} too.`],
   };
+}
+
+/** Where the user wrote the expectation. The note says so, because a bare location reads like that of the cause. */
+export function placeOfExpectation(
+  planned: Expectation | undefined,
+  { plan }: Run,
+): Pick<Finding, 'place' | 'note'> {
+  const place = isHandWritten(plan) ? planned?.source : undefined;
+  return place === undefined ? {} : { place, note: `expectation at ${place}` };
 }
 
 /** The headline for too long an outage. None for one client's limit, which also counts its time to reconnect. */
@@ -112,28 +122,31 @@ function coveredHarms({ outage, sessions, chain }: Miss, { result }: Run): reado
 
 const TOO_LONG: Reasons = {
   why: [`Zabsim follows causes only in runs of up to ${grouped(MAX_EXPLAINED_EVENTS)} events.`],
-  next: ['Run it with less load or a shorter duration, or add --verbose to see its outages.'],
+  next: ['To get the causes, shorten the run or lower its load. --verbose lists its outages.'],
 };
 
-function reasonsOf({ chain, planned, outage }: Miss, { plan, result }: Run, isNamed: boolean): Reasons {
+function reasonsOf(
+  { chain, planned, outage, seen = '' }: Miss,
+  { plan, result }: Run,
+  isNamed: boolean,
+): Reasons {
   if (chain === undefined) return result.events > MAX_EXPLAINED_EVENTS ? TOO_LONG : {};
-  const { links = [], why = [], next = [], ...ofWait } = chainReasons(chain, result, isNamed);
-  const refused = hasRefusals(outage, result) ? refusalReasons(result) : undefined;
+  const reasons = chainReasons(chain, result, isNamed);
+  const { wait } = chain;
   // The wait's rows blame only disks, links and threads. A defect shows only in reruns, which `loadText` describes.
   const isOfDefect =
     planned?.kind === 'latency' &&
     planned.requests === 'writes' &&
     result.latency.writes?.causes?.[0]?.id === 'defect';
-  const best = chain.remedies.find(({ tried }) => tried?.ms !== undefined)?.tried;
-  const rest =
-    planned?.kind === 'outage'
-      ? 'That is still longer than you expect.'
-      : 'But the expectation is still missed.';
-  const all = [...(refused?.why ?? []), ...why, ...(isOfDefect && plan ? loadText(plan, result) : [])];
+  // For a limit on a share of the replies, the explained reply isn't the slowest, which the headline names.
+  const isOtherReply = wait?.for === 'answer' && !seen.endsWith(` ${lengthText(wait.ms, wait)}`);
   return {
-    links,
-    ...ofWait,
-    why: links.length + all.length === 0 && ofWait.wait === undefined ? [NO_CHAIN] : all,
-    next: refused?.next ?? [...next, ...(best !== undefined && best.failed > 0 ? [rest] : [])],
+    ...reasons,
+    ...(isOtherReply && { waitTitle: waitTitle(wait) }),
+    why: [
+      ...(hasRefusals(outage, result) ? refusalTexts(result) : []),
+      ...(reasons.why ?? []),
+      ...(isOfDefect && plan ? loadText(plan, result) : []),
+    ],
   };
 }

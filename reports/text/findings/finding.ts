@@ -32,6 +32,8 @@ export interface Finding extends Reasons {
   readonly harm?: Meaning['harm'] | undefined;
   /** The file and line in the user's scenario or code. */
   readonly place?: string | undefined;
+  /** Follows the headline, and replaces the bare `place`: `expectation at a.yaml:8:10`, `promise watches`. */
+  readonly note?: string | undefined;
   /** Which of many runs have this finding. */
   readonly runs?: string | undefined;
   /** The finding is about an extra run that the user did not ask for, so every report shows its command. */
@@ -46,7 +48,7 @@ export interface Finding extends Reasons {
 
 /** The cause and the next step. In each list the most important text is first, because a report may cut the list. */
 export interface Reasons {
-  /** The events that led to the failure. They are printed before `why`, which has the rules that connect them. */
+  /** The events that led to the failure. They are printed before `why`. */
   readonly links?: readonly ChainLink[] | undefined;
   /** The rule that the marked step of a story violates. It stands between the links and `why`. */
   readonly rule?: string | undefined;
@@ -55,8 +57,6 @@ export interface Reasons {
   readonly wait?: Wait | undefined;
   /** The line above the parts of the wait. Missing if the headline has given its length. */
   readonly waitTitle?: string | undefined;
-  /** The rules of the chain, if there is a `wait`. They are then printed after the wait, and not in `why`. */
-  readonly rules?: readonly string[] | undefined;
   /** The edits that were run, with their results. No report cuts them. */
   readonly trials?: readonly TrialText[] | undefined;
   readonly next?: readonly string[];

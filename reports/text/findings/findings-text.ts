@@ -1,92 +1,119 @@
 /** Lays findings out: what happened, why, and what to do next, and then as much evidence as there is room for. */
-import { counted, duration, sum } from '../../../sim/kernel/numbers.ts';
-import { clockTime, fromMs } from '../../../sim/kernel/time.ts';
+import { counted, sum } from '../../../sim/kernel/numbers.ts';
 import type { ChainLink } from '../../../sim/model/trace/chain.ts';
 import type { TextStyle } from '../layout/colours.ts';
 import { displayWidth, hanging, pad, padStart, printable, shortened, wrap } from '../layout/display-width.ts';
 import { eventLines } from '../explanations/evidence-text.ts';
+import { linkLines } from '../explanations/link-text.ts';
+import { cutToFit, type Shown } from './cuts.ts';
 import { repeatLines } from '../run/reproduce.ts';
 import { storyLines } from '../explanations/story-text.ts';
 import { type Evidence, type Finding, KINDS, type Reasons, titleOf } from './finding.ts';
 import { lengthText, waitRows } from '../explanations/wait-text.ts';
 
-/** A usual report fits on one screen. */
+/** The report of a failure fits on one screen, with its chart and its commands. */
 export const SCREEN_LINES = 30;
+
+/** The report of a pass has at most this many lines beside its chart. */
+export const PASS_LINES = 10;
 
 const MARGIN = '  ';
 const LABEL_WIDTH = 9;
-/** The most links of a chain that are shown, so that the next step is still on the first screen. */
-const MAX_LINKS = 6;
-const MAX_LINES = { why: 5, rules: 4, next: 3, also: 4 };
+const MAX_LINES = { why: 5, next: 3, also: 4 };
 /** The first finding gets this many lines of evidence before any later finding is shown in full. */
 const MIN_EVIDENCE = 5;
+/** Evidence gets this many lines even if room is short. */
+const LEAST_EVIDENCE = 2;
 const MAX_OF_A_KIND = 5;
-/** How many findings after the first show their whole story, even if there is no room for it. */
+/** Of many runs, this many findings after the first show their whole story, even if there is no room for it. */
 const LATER_STORIES = 2;
 
-/** Lays out findings in about `room` lines, or in full with `--verbose`. At least one of each kind is shown. */
+/** Lays out findings in `room` lines if they can fit, or in full with `--verbose`. One of each kind is always shown. */
 export function findingsLines(findings: readonly Finding[], style: TextStyle, room = Infinity): string[] {
   if (style.verbose === true || room === Infinity)
     return findings.flatMap((finding, index) => [
       ...(index > 0 ? [''] : []),
       ...findingLines(finding, style),
     ]);
+  const [first, ...others] = findings;
+  if (first === undefined) return [];
+  const usual = usualLines(findings, style, room);
+  // Several failures with commands of their own can't share one screen, so cutting the first wouldn't help.
+  const hasSeveral = others.some(({ repeat }) => repeat !== undefined);
+  if (first.kind !== 'held' && (usual.length <= room || hasSeveral)) return usual;
+  const rest = restLines(findings, (later) => later.flatMap((one) => findingLines(headOf(one), style, 0)));
+  const left = room - rest.length;
+  const shown = cutToFit(first, (one) => findingLines(one, style, LEAST_EVIDENCE).length <= left);
+  return [...filledLines(shown, style, left, LEAST_EVIDENCE), ...rest];
+}
+
+/** Whether the findings fit in `room` lines without any of the cuts that are the last resort. */
+export const fitsIn = (findings: readonly Finding[], style: TextStyle, room: number): boolean =>
+  usualLines(findings, style, room).length <= room;
+
+function usualLines(findings: readonly Finding[], style: TextStyle, room: number): string[] {
+  const [first] = findings;
+  if (first === undefined) return [];
+  const spare = room - findingLines(first, style, MIN_EVIDENCE).length;
+  const rest = restLines(findings, (later) => laterLines(later, style, spare));
+  return [
+    ...filledLines(first, style, room - rest.length, hasStory(first) ? MIN_EVIDENCE : LEAST_EVIDENCE),
+    ...rest,
+  ];
+}
+
+/** A finding whose evidence fills what its other rows leave of `room`, but gets at least `least` lines. */
+const filledLines = (finding: Shown, style: TextStyle, room: number, least: number): string[] =>
+  findingLines(finding, style, Math.max(least, room - findingLines(finding, style, 0).length));
+
+/** Lays out the findings after the first with `layOut`. Many of one kind are only counted. */
+function restLines(findings: readonly Finding[], layOut: (later: readonly Finding[]) => string[]): string[] {
   const counts = new Map<string, number>();
-  const [first, ...others] = findings.filter(({ kind, repeat }) => {
+  const [, ...later] = findings.filter(({ kind, repeat }) => {
     const earlier = counts.get(kind) ?? 0;
     counts.set(kind, earlier + 1);
     return earlier < MAX_OF_A_KIND || repeat !== undefined;
   });
-  if (first === undefined) return [];
-  const hidden = findings.length - others.length - 1;
-  const rest = [
-    ...laterLines(others, style, room - findingLines(first, style, MIN_EVIDENCE).length),
-    ...(hidden > 0 ? [`--verbose shows ${counted(hidden, 'more finding')}.`] : []),
-  ];
-  const left = room - rest.length - findingLines(first, style, 0).length;
-  return [...findingLines(first, style, Math.max(hasStory(first) ? MIN_EVIDENCE : 2, left)), ...rest];
+  const hidden = findings.length - later.length - 1;
+  return [...layOut(later), ...(hidden > 0 ? [`--verbose shows ${counted(hidden, 'more finding')}.`] : [])];
 }
 
-/**
- * The findings after the first. One that does not fit keeps its headline, and its first cause or else its runs and a
- * command. The first rule of a chain always stays, because it is the shortest form of the reason.
- */
+/** The least that is shown of a finding: its headline, and for a different run, which one that is. */
+function headOf({
+  kind,
+  subject,
+  what,
+  place,
+  note,
+  runs,
+  repeat,
+  isOfOtherRun,
+  commands = [],
+}: Finding): Finding {
+  const needsCommand = (runs !== undefined || isOfOtherRun === true) && repeat === undefined;
+  // The last command shows the run.
+  return { kind, subject, what, place, note, runs, repeat, commands: needsCommand ? commands.slice(-1) : [] };
+}
+
+/** The findings after the first. One that doesn't fit keeps its head and the shortest form of its cause. */
 function laterLines(findings: readonly Finding[], style: TextStyle, room: number): string[] {
   const briefly = (finding: Finding): string[] => {
-    const needsCommand = finding.runs !== undefined || finding.isOfOtherRun === true;
-    // The last command shows the run.
-    const commands = needsCommand && finding.repeat === undefined ? (finding.commands ?? []).slice(-1) : [];
-    return findingLines(
-      {
-        ...finding,
-        why:
-          finding.wait === undefined && (commands.length === 0 || finding.links?.length)
-            ? finding.why?.slice(0, 1)
-            : [],
-        links: briefLinks(finding),
-        rule: undefined,
-        wait: undefined,
-        rules: [],
-        trials: [],
-        next: [],
-        also: [],
-        commands,
-      },
-      style,
-      0,
-    );
+    const head = headOf(finding);
+    const hasWhy = finding.wait === undefined && (head.commands?.length === 0 || finding.links?.length);
+    const why = hasWhy ? finding.why?.slice(0, 1) : [];
+    return findingLines({ ...head, why, links: briefLinks(finding) }, style, 0);
   };
   let spare = room - sum(findings, (finding) => briefly(finding).length + 1);
-  const stories = findings.filter(hasStory).slice(0, LATER_STORIES);
+  const stories = findings.filter((one) => hasStory(one) && one.runs !== undefined).slice(0, LATER_STORIES);
   return findings.flatMap((finding) => {
     const brief = briefly(finding);
-    const whole = findingLines(finding, style, 2);
+    const whole = findingLines(finding, style, LEAST_EVIDENCE);
     spare -= whole.length - brief.length;
     return ['', ...(spare < 0 && !stories.includes(finding) ? brief : whole)];
   });
 }
 
-/** The links that a shortened finding keeps. With a wait, `why` has no rule to give the reason, so faults do. */
+/** The links that a shortened finding keeps. Of a chain with a wait, these are its first faults. */
 function briefLinks(finding: Finding): readonly ChainLink[] {
   const { links = [], wait, why = [] } = finding;
   if (hasStory(finding)) return violationIn(finding);
@@ -104,9 +131,10 @@ const violationIn = ({ links = [] }: Finding): readonly ChainLink[] =>
   links.filter((link) => link.isViolation === true || link === links.find(({ copies }) => copies));
 
 /** Lays out one finding. If `evidenceRoom` is Infinity, the other rows are not cut either. */
-export function findingLines(finding: Finding, style: TextStyle, evidenceRoom = Infinity): string[] {
-  const { kind, runs, commands = [], evidence = [], repeat } = finding;
-  const wrapped = (text: string): string[] => wrap(shortened(text), style.columns - LABEL_WIDTH);
+export function findingLines(finding: Shown, style: TextStyle, evidenceRoom = Infinity): string[] {
+  const { kind, runs, links = [], commands = [], evidence = [], repeat } = finding;
+  const inRow = { ...style, columns: style.columns - LABEL_WIDTH };
+  const wrapped = (text: string): string[] => wrap(shortened(text), inRow.columns);
   const linesOf = (key: keyof typeof MAX_LINES): string[] =>
     within((finding[key] ?? []).map(wrapped), evidenceRoom === Infinity ? Infinity : MAX_LINES[key]).flat();
   return [
@@ -115,14 +143,13 @@ export function findingLines(finding: Finding, style: TextStyle, evidenceRoom = 
     ...row(
       kind === 'held' ? 'Story' : 'Why',
       [
-        ...linkLines(finding, style, evidenceRoom),
+        ...(hasStory(finding) ? storyLines(links, inRow) : linkLines(links, finding.place, inRow)),
         ...[finding.rule ?? []].flat().flatMap(wrapped),
         ...linesOf('why'),
       ],
       style,
     ),
     ...row('Phases', waitLines(finding, style), style),
-    ...row('Rules', linesOf('rules'), style),
     ...row(
       'Tried',
       (finding.trials ?? []).flatMap(({ result, edit }) => [
@@ -142,46 +169,13 @@ export function findingLines(finding: Finding, style: TextStyle, evidenceRoom = 
 export const reasonLines = (reasons: Reasons, style: TextStyle): string[] =>
   findingLines({ kind: 'failed', subject: '', what: '', ...reasons }, style).slice(1);
 
-/** Matches `lock.ts:31:15`, `Lock.java:31`, and a frame of Java such as `app.Lock.take(Lock.java:31)`. */
-const PLACE = /^(.*?):(\d+)(?::\d+|\))?$/;
-
-/** Shortens a place to its line if it is in the same file as the finding's place, or else drops its folders. */
-function shortPlace(place: string, ofFinding = ''): string {
-  const [, file, line] = PLACE.exec(place) ?? [];
-  const isSameFile = file !== undefined && file === PLACE.exec(ofFinding)?.[1];
-  return isSameFile ? `line ${line}` : place.replace(/^.*[/\\](?=[^/\\]*$)/, '');
-}
-
-/** The links of a chain, with times and places in columns. A long chain keeps its faults and its last links. */
-function linkLines(finding: Finding, { columns, palette }: TextStyle, room: number): string[] {
-  const { links = [], place: own } = finding;
-  if (hasStory(finding)) return storyLines(links, { columns: columns - LABEL_WIDTH, palette });
-  const byWorth = links.toSorted((a, b) => Number(a.fault !== undefined) - Number(b.fault !== undefined));
-  const shown = room === Infinity ? links : links.filter((link) => byWorth.slice(-MAX_LINKS).includes(link));
-  // Steps of client code are milliseconds apart, so show exact times if three links would read the same.
-  const tenths = shown.map(({ atMs }) => duration(atMs));
-  const isDense = tenths.some((time, index) => time === tenths[index + 2]);
-  const times = shown.map(({ atMs }) => (isDense ? clockTime(fromMs(atMs)) : duration(atMs)));
-  const timeWidth = Math.max(0, ...times.map(({ length }) => length));
-  const places = shown.map(({ place = '' }) => printable(shortPlace(place, own)));
-  const width = columns - LABEL_WIDTH;
-  return shown.flatMap(({ text }, index) => {
-    const place = places[index] ?? '';
-    const gap = place === '' ? 0 : Math.min(displayWidth(place) + MARGIN.length, width / 2);
-    const lines = hanging(
-      `${padStart(times[index] ?? '', timeWidth)}  `,
-      shortened(text),
-      Math.floor(width - gap),
-    );
-    const [first = '', ...rest] = lines;
-    const start = width === Infinity ? first + MARGIN : pad(first + MARGIN, width - displayWidth(place));
-    return place === '' ? lines : [start + palette.faint(place), ...rest];
-  });
-}
-
-function waitLines({ wait, waitTitle }: Reasons, { columns }: TextStyle): string[] {
-  if (wait === undefined) return [];
-  const rows = waitRows(wait);
+function waitLines({ wait, waitTitle, maxSpans = Infinity }: Shown, { columns }: TextStyle): string[] {
+  if (wait === undefined || maxSpans === 0) return [];
+  const longest = wait.parts.toSorted((a, b) => b.ms - a.ms).slice(0, maxSpans);
+  const rows = waitRows({ ...wait, parts: wait.parts.filter((part) => longest.includes(part)) }).slice(
+    0,
+    maxSpans,
+  );
   const lengths = rows.map(({ ms }) => lengthText(ms, wait));
   const width = Math.max(...lengths.map(({ length }) => length));
   return [
@@ -197,11 +191,13 @@ function headLines(finding: Finding, style: TextStyle): string[] {
   const { mark, colour } = KINDS[finding.kind];
   const plain = hanging(`${mark} `, shortened(titleOf(finding)), columns);
   const lines = plain.map((line) => palette.strong(palette[colour](line)));
-  if (finding.place === undefined) return lines;
-  const place = printable(finding.place);
-  const gap = columns - displayWidth(`${plain.at(-1)}${place}`);
-  if (gap < MARGIN.length || gap === Infinity) return [...lines, ...row('Where', [place], style)];
-  return lines.with(-1, `${lines.at(-1)}${' '.repeat(gap)}${palette.faint(place)}`);
+  const note = printable(finding.note ?? finding.place ?? '');
+  if (note === '') return lines;
+  const gap = columns - displayWidth(`${plain.at(-1)}${note}`);
+  if (gap >= MARGIN.length && gap !== Infinity)
+    return lines.with(-1, `${lines.at(-1)}${' '.repeat(gap)}${palette.faint(note)}`);
+  if (finding.note === undefined) return [...lines, ...row('Where', [note], style)];
+  return [...lines, MARGIN + palette.faint(`(${note})`)];
 }
 
 const row = (label: string, lines: readonly string[], { palette }: TextStyle): string[] =>

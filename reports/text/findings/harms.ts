@@ -1,12 +1,9 @@
 /** What has happened to clients and servers, although ZooKeeper may have kept every promise. */
-import { remedyAction } from '../../../sim/model/catalogues/remedies.ts';
-import { MAJORITY_PROMISE } from '../../../sim/judge/checkers/promise-names.ts';
-import { attemptsMs } from '../../../sim/judge/checkers/recovery/majority-serves.ts';
 import { finderBy } from '../../../sim/kernel/groups.ts';
 import { counted, duration, grouped } from '../../../sim/kernel/numbers.ts';
 import type { Expectation, RunPlan } from '../../../sim/model/plan/plan.ts';
 import {
-  clientsWithLostSession,
+  type ExpiredSession,
   LONG_OUTAGE_MS,
   type Outage,
   type RunResult,
@@ -18,23 +15,25 @@ import { splitBrainText } from '../metrics/split-brain-text.ts';
 import { rolloutsText, supervisionHarms, supervisorText } from '../metrics/supervision-text.ts';
 import { WITHOUT_SERVICE } from './expectation-findings.ts';
 import type { Finding } from './finding.ts';
-import { outageReasons, sessionReasons, remedyTexts } from './chain-reasons.ts';
+import { outageReasons, sessionReasons } from './chain-reasons.ts';
 import { longestOf, touches, hasRefusals } from './reasons.ts';
 import { concernsClients } from '../../../sim/model/catalogues/refusals.ts';
-import { refusalReasons } from './setting-findings.ts';
+import { refusalTexts } from './setting-findings.ts';
 
 export interface WholeRun {
   readonly plan: RunPlan;
   readonly result: RunResult;
   readonly ofOtherSeeds?: Finding | undefined;
-  /** The command that runs the same scenario with many seeds. */
-  readonly seedsCommand?: string | undefined;
   /** The report lists all faults, outages and operations below its findings, so the finding of a pass omits them. */
   readonly hasDetails?: boolean | undefined;
 }
 
 /** Harm with `isExpected` is mentioned in the report, but not as a warning. */
-export type HarmFinding = Omit<Finding, 'kind'> & { readonly isExpected: boolean };
+export interface HarmFinding extends Omit<Finding, 'kind'> {
+  readonly isExpected: boolean;
+  /** When the harm began, if `what` doesn't say. Beside a failure, this tells a consequence from a possible cause. */
+  readonly began?: readonly [words: 'at' | 'first at' | 'starting at', atMs: number] | undefined;
+}
 
 /** All harms of a run. Each comes before those that it may have caused. */
 export const harmsOf = (run: WholeRun): readonly HarmFinding[] =>
@@ -104,24 +103,26 @@ const clientsOf = (outages: readonly Outage[]): number =>
 function splitBrain(run: WholeRun): HarmFinding | undefined {
   const split = splitBrainText(run.result);
   if (split === undefined || run.result.harm !== undefined) return undefined;
-  const next = [`${remedyAction({ id: 'sameMembers' })}.`];
   const isExpected = expects(run, ({ kind }) => kind === 'splitBrain');
-  return { subject: 'a split brain', what: split.sentence, why: [split.details], next, isExpected };
+  return { subject: 'a split brain', what: split.sentence, why: [split.details], isExpected };
 }
 
 function refusal(run: WholeRun): HarmFinding | undefined {
-  const reasons = refusalReasons(run.result);
-  if (reasons === undefined) return undefined;
+  const { refusals } = run.result;
+  if (refusals === undefined) return undefined;
   const longest = longestOf(run.result.outages.filter((one) => hasRefusals(one, run.result)));
   // A long outage is left out here, because `longOutage` reports it.
   const outage = longest === ofLongOutages(run).outage ? undefined : longest;
   return {
     subject: 'refused handshakes',
-    what: run.result.refusals?.every(({ reason }) => concernsClients(reason))
+    what: refusals.every(({ reason }) => concernsClients(reason))
       ? 'Clients and servers refused each other.'
       : 'Servers refused each other.',
-    why: [...reasons.why, ...(outage ? [`${lackText(outage, run.result)} ${periodText(outage)}.`] : [])],
-    next: reasons.next,
+    why: [
+      ...refusalTexts(run.result),
+      ...(outage ? [`${lackText(outage, run.result)} ${periodText(outage)}.`] : []),
+    ],
+    began: ['first at', Math.min(...refusals.map(({ firstMs }) => firstMs))],
     isExpected: expectsEvent(run, 'handshakeRefused'),
   };
 }
@@ -130,14 +131,14 @@ function supervision(run: WholeRun): HarmFinding | undefined {
   const { result } = run;
   const sentences = supervisionHarms(result);
   if (sentences.length === 0) return undefined;
-  const outage = longestOf(
-    result.outages.filter(({ chain }) => chain !== undefined && remedyTexts(chain).length > 0),
-  );
+  const outage = longestOf(result.outages.filter(({ chain }) => chain !== undefined));
+  const kills = (result.probeKills ?? []).map(({ firstMs }) => firstMs);
   return {
     subject: 'the supervisor',
     what: sentences.join(' '),
     why: [...supervisorText(result), ...rolloutsText(result)],
-    next: (outage ? outageReasons(outage, result) : refusalReasons(result))?.next ?? [],
+    trials: outage && outageReasons(outage, result).trials,
+    began: kills.length === 0 ? undefined : ['first at', Math.min(...kills)],
     isExpected:
       result.outcomes.every(({ kind }) => kind !== 'harm') &&
       (result.probeKills === undefined || expectsEvent(run, 'probeFailed')),
@@ -154,7 +155,7 @@ function noRecovery(run: WholeRun): HarmFinding | undefined {
     subject: 'no recovery',
     what: `The ${servers.length === 1 ? 'server' : 'ensemble'} cannot recover without an operator.`,
     why: [
-      `ZooKeeper promises no recovery, because ${liveness.excuse}.`,
+      `ZooKeeper promises no recovery here: ${liveness.excuse}.`,
       ...why,
       ...absentServersText(run.result),
     ],
@@ -180,7 +181,9 @@ function limit(run: WholeRun): HarmFinding | undefined {
   const outages = run.result.outages.filter((outage) => outage.limit?.limit !== undefined);
   const { outage, isExpected } = ofOutages(outages, run);
   const what = `${shareOf(clientsOf(outages), run)} ran into a limit of ZooKeeper.`;
-  return outage && { subject: 'a limit', what, ...outageReasons(outage, run.result), isExpected };
+  if (outage === undefined) return undefined;
+  const began = ['first at', outages.reduce((ms, { fromMs }) => Math.min(ms, fromMs), Infinity)] as const;
+  return { subject: 'a limit', what, ...outageReasons(outage, run.result), began, isExpected };
 }
 
 function noServiceAtEnd(run: WholeRun): HarmFinding | undefined {
@@ -204,9 +207,15 @@ function noServiceAtEnd(run: WholeRun): HarmFinding | undefined {
   };
 }
 
+/** Whether the fault `expire` closed this session. The timeline then asked for it, so it's no harm. */
+const isExpiredOnPurpose = ({ why, client }: ExpiredSession, { faults }: RunResult): boolean =>
+  why === 'takenOver' && faults.some(({ kind, struck }) => kind === 'expire' && struck.includes(client));
+
 function lostSessions(run: WholeRun): HarmFinding | undefined {
-  const lost = run.result.expiredSessions.filter(({ abandoned }) => !abandoned);
-  if (lost.length === 0) return undefined;
+  const { result } = run;
+  const lost = result.expiredSessions.filter((one) => !one.abandoned && !isExpiredOnPurpose(one, result));
+  const [first] = lost;
+  if (first === undefined) return undefined;
   const met = metIn(run);
   const unexpected = lost.filter(
     ({ client, ephemerals }) =>
@@ -216,11 +225,12 @@ function lostSessions(run: WholeRun): HarmFinding | undefined {
           : expectation.kind === 'znode' && !expectation.exists,
       ),
   );
-  const count = clientsWithLostSession(run.result);
+  const count = new Set(lost.map(({ client }) => client)).size;
   return {
     subject: 'a lost session',
-    what: `${count === 1 && run.plan.clients.length > 1 ? lost[0]?.client : shareOf(count, run)} lost ${count === 1 ? 'its' : 'their'} session.`,
+    what: `${count === 1 && run.plan.clients.length > 1 ? first.client : shareOf(count, run)} lost ${count === 1 ? 'its' : 'their'} session.`,
     ...sessionReasons(unexpected.length > 0 ? unexpected : lost),
+    began: [lost.length === 1 ? 'at' : 'first at', first.atMs],
     isExpected: unexpected.length === 0 || expectsEvent(run, 'sessionExpired'),
   };
 }
@@ -240,17 +250,7 @@ function longOutage(run: WholeRun): HarmFinding | undefined {
     : '';
   const what = `${lackText(outage, run.result)} for ${duration(outage.ms)}${outage.ensemble ? '' : earlier}.`;
   const reasons = outageReasons(outage, run.result, true);
-  return { subject: 'a long outage', what, ...reasons, also: deadlineTexts(run), isExpected };
-}
-
-/** Says how long an outage `majority-serves` allows, since users may take it for a promise of short outages. */
-function deadlineTexts({ plan, result }: WholeRun): string[] {
-  if (!result.promises.some(({ name, kept }) => name === MAJORITY_PROMISE && kept)) return [];
-  const least = attemptsMs(plan, 0);
-  const withOne = attemptsMs(plan, 1);
-  return [
-    `${MAJORITY_PROMISE} allows ${duration(least)} without service, and ${duration(withOne - least)} more for each sick voter. For a limit of your own, expect \`outage\`.`,
-  ];
+  return { subject: 'a long outage', what, ...reasons, began: ['starting at', outage.fromMs], isExpected };
 }
 
 /** Servers that never came back. After a `healOnly` fault, only the servers that it healed must come back. */

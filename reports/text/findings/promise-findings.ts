@@ -31,7 +31,7 @@ import { chainReasons, outageReasons } from './chain-reasons.ts';
 import { againstDefects, blameOf } from './defect-advice.ts';
 import { type Evidence, type Finding, firstLines, lastLines, withFullStop } from './finding.ts';
 import { faultsText, reproducedIn, type Run } from './reasons.ts';
-import { refusalReasons } from './setting-findings.ts';
+import { refusalTexts } from './setting-findings.ts';
 import { isClient } from '../../../sim/model/trace/party.ts';
 
 /** Promises that fail for the same reason are one finding. */
@@ -81,7 +81,7 @@ export function promiseFinding(
   if (stateOfPromise(promise) === 'unknown')
     return { ...base, ...notJudged([promise, ...others], run.result) };
   const split = isPromise(name) ? splitBrainText(run.result) : undefined;
-  const refused = promise.givenUpBy === 'refused handshakes' ? refusalReasons(run.result) : undefined;
+  const refused = promise.givenUpBy === 'refused handshakes' ? { why: refusalTexts(run.result) } : undefined;
   const { why = [], ...steps } =
     refused ?? blameOf(promise, run.result.release, run.result.splitBrains?.map(stepText)[0]);
   // Two waits may form a deadlock, so they are joined into one text, which no report can cut apart.
@@ -105,10 +105,11 @@ export function promiseFinding(
     // The known defect of a library matters less than any other failure.
     harm: promise.libraryDefect ? undefined : (promise.harm ?? 'unknown'),
     place: isPromise(name) ? undefined : placeOf(promise, run),
+    ...(isStory(promise.chain) && { note: brokenText(promise, others) }),
     ...chained,
     why: [why, clues, split?.details ?? [], further].flat().map(withFullStop),
     ...steps,
-    ...(voidedBy !== undefined && { next: againstVoiding(voidedBy, run) }),
+    ...(voidedBy !== undefined && { next: [] }),
     ...(further.length > 0 &&
       !promise.givenUpBy && {
         next: againstDefects([promise, ...others], run.result.release),
@@ -116,19 +117,6 @@ export function promiseFinding(
       }),
     evidence: evidenceOf(promise, others, run),
   };
-}
-
-/** Advice for a run that left the fault model, because a voter lost data or the members were changed. */
-function againstVoiding(voidedBy: string, { result: { faults, servers } }: Run): string[] {
-  if (servers.length === 1) return ['Run three voters, so that two still have the data when one loses them.'];
-  const isChange = faults.some(
-    ({ text, kind }) => voidedBy.startsWith(text) && definitionOf(kind).harm !== 'damagesData',
-  );
-  return [
-    isChange
-      ? 'Add or remove one voter at a time, while all others serve.'
-      : 'Start a voter that has lost data only while all others serve.',
-  ];
 }
 
 /** Lists the faults as evidence, since no rerun has confirmed them as causes. Empty if the story names them all. */
@@ -139,7 +127,9 @@ function faultLines({ name, atMs = Infinity, voidedBy, chain }: PromiseResult, r
     definitionOf(kind).effect === 'repairs' ||
     chain?.links.some(({ fault }) => fault === index) === true;
   if (isStory(chain) && faults.every(isTold)) return [];
-  return isPromise(name) && faults.length > (voidedBy === undefined ? 0 : 1) ? [faultsText(run, atMs)] : [];
+  return isPromise(name) && faults.length > (voidedBy === undefined ? 0 : 1)
+    ? [faultsText(run, atMs, chain?.links)].filter(Boolean)
+    : [];
 }
 
 /** What the checker has found out about a hang or an error. */
@@ -172,9 +162,9 @@ function notJudged(promises: readonly PromiseResult[], result: RunResult): Omit<
     what: `${listed(promises.map(({ name }) => promiseWords(name)))}.`,
     why: [`Zabsim could not decide: ${promises.at(-1)?.unknown}.`, ...why],
     next: [
-      start
-        ? 'If the servers only need more time to start, give the scenario a longer `duration`.'
-        : 'Try the run with less load, or with fewer faults.',
+      ...(start
+        ? ['If the servers only need more time to start, give the scenario a longer `duration`.']
+        : []),
       ...(ofStart.next ?? []),
     ],
   };
@@ -220,7 +210,7 @@ function evidenceOf(given: PromiseResult, others: readonly PromiseResult[], run:
     ? javaLines(result, UNWRAPPED).filter(Boolean)
     : briefThreadLines(result);
   return [
-    ...firstLines(isStory(promise.chain) ? [brokenText(promise, alike)] : factsOf(promise)),
+    ...firstLines(isStory(promise.chain) ? [] : factsOf(promise)),
     ...firstLines(
       [
         ...others.filter((other) => !alike.includes(other)).flatMap((other) => factsOf(other).slice(0, 1)),
@@ -239,12 +229,12 @@ function evidenceOf(given: PromiseResult, others: readonly PromiseResult[], run:
 
 const concernsClient = ({ concerns }: PromiseResult): boolean => concerns?.parties.some(isClient) === true;
 
-/** Only names the broken promises, because their story already gives the facts. */
-function brokenText({ name, voidedBy }: PromiseResult, alike: readonly PromiseResult[]): string {
-  const names = listed([name, ...alike.map((other) => other.name)]);
-  return voidedBy === undefined
-    ? `${names} ${alike.length === 0 ? 'is' : 'are'} broken.`
-    : `${names} did not hold.`;
+/** Names the promises that one story explains. Its headline says what went wrong, but not which promise that breaks. */
+function brokenText(promise: PromiseResult, others: readonly PromiseResult[]): string {
+  const names = [promise, ...others.filter(({ chain }) => isSameFailure(promise.chain, chain))].map(
+    ({ name }) => name,
+  );
+  return `${names.length === 1 ? 'promise' : 'promises'} ${listed(names)}`;
 }
 
 function factsOf(promise: PromiseResult): readonly string[] {

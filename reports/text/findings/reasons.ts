@@ -5,6 +5,7 @@ import { withAddresses } from '../../../sim/world/faults/timeline.ts';
 import { sidesOf, type TimelineEntry } from '../../../sim/model/plan/fault-plan.ts';
 import type { RunPlan } from '../../../sim/model/plan/plan.ts';
 import { partyNamesOf } from '../../../sim/model/plan/text/names.ts';
+import type { ChainLink } from '../../../sim/model/trace/chain.ts';
 import type { FaultResult, Outage, RunResult } from '../../../sim/model/trace/result.ts';
 import { faultWords, nounOf } from '../run/fault-sentences.ts';
 import { sameFailureIn } from '../../../scenarios/explain/replay/recording.ts';
@@ -17,17 +18,26 @@ export interface Run {
 
 const MAX_FAULTS = 3;
 
-/** Names the last faults up to `untilMs`. No rerun has tested them, so the sentence does not call them the cause. */
-export function faultsText({ result, plan }: Run, untilMs = Infinity): string {
-  const faults = result.faults.filter(({ atMs, struck }) => atMs <= untilMs && struck.length > 0);
+/**
+ * Names the last faults up to `untilMs`, apart from those that the links `shown` have. No rerun has tested them, so the
+ * sentence doesn't call them the cause. It's empty if the links have all of them.
+ */
+export function faultsText(
+  { result, plan }: Run,
+  untilMs = Infinity,
+  shown: readonly ChainLink[] = [],
+): string {
+  const all = result.faults.filter(({ atMs, struck }) => atMs <= untilMs && struck.length > 0);
+  const faults = all.filter((one) => !shown.some(({ fault = -1 }) => result.faults[fault] === one));
   const when = untilMs === Infinity ? 'in this run' : 'before it';
-  if (faults.length === 0) return `There was no fault ${when}.`;
+  if (faults.length === 0) return all.length === 0 ? `There was no fault ${when}.` : '';
   // If there are too many faults, first leave out those that only end another fault, as a restart mostly does.
   const harmful = faults.filter(({ kind }) => definitionOf(kind).effect !== 'repairs');
   const clauses = mostTelling(faults.length > MAX_FAULTS && harmful.length > 0 ? harmful : faults).map(
     (fault) => `at ${duration(fault.atMs)}, ${clauseOf(fault, plan)}`,
   );
-  const which = faults.length > MAX_FAULTS ? `Some of the ${faults.length} faults` : 'Faults';
+  const [few, many] = faults.length < all.length ? ['Other faults', 'other faults'] : ['Faults', 'faults'];
+  const which = faults.length > MAX_FAULTS ? `Some of the ${faults.length} ${many}` : few;
   return `${which} ${when}: ${clauses.join('; ')}.`;
 }
 

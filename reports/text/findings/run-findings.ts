@@ -9,13 +9,13 @@ import {
   isPromise,
   promiseWords,
 } from '../../../sim/judge/checkers/promise-names.ts';
-import { counted, grouped, listed } from '../../../sim/kernel/numbers.ts';
+import { counted, duration, grouped } from '../../../sim/kernel/numbers.ts';
 import { mayWrite } from '../../../sim/model/plan/steps.ts';
 import { harmIn, hasFailure, unknownVersionsAmong, untestedIn } from '../../../sim/model/trace/outcome.ts';
 import type { RunResult } from '../../../sim/model/trace/result.ts';
 import { areCallsTelling, unrepeatableText } from '../explanations/java-evidence-text.ts';
-import { longestPhaseText } from '../explanations/wait-text.ts';
-import { outagesText, becauseText, periodText, lackText } from '../metrics/outages-text.ts';
+import { storyOf } from './pass-story.ts';
+import { outagesText } from '../metrics/outages-text.ts';
 import { overloadText } from '../metrics/overload-text.ts';
 import { sideEffectsText } from '../run/summary-text.ts';
 import {
@@ -28,11 +28,11 @@ import {
   uncontrolledCautions,
   untestedFindings,
 } from './cautions.ts';
-import { expectationFindings } from './expectation-findings.ts';
+import { expectationFindings, placeOfExpectation } from './expectation-findings.ts';
 import { withoutExplainedSteps, withoutNamedFaults } from './explained-steps.ts';
 import { type Finding, firstLines, isFailure, ranked, subjectsOf, withFailingDoubt } from './finding.ts';
 import { promiseFindings } from './promise-findings.ts';
-import { faultsText, longestOf, reproducedIn, type Run } from './reasons.ts';
+import { faultsText, reproducedIn, type Run } from './reasons.ts';
 import { expectsLostPromise, type HarmFinding, harmsOf, type WholeRun } from './harms.ts';
 
 export type Findings = readonly [Finding, ...Finding[]];
@@ -88,13 +88,17 @@ export function runFindings(run: WholeRun, isOneOfMany = false): Findings {
   const expected = harms.filter((harm) => harm.isExpected && !failedFor.includes(harm.subject));
   if (first === undefined) return [passOf(run, expected)];
   assert(failures.length === 0 || isFailure(first), 'the report of a failed run begins with a failure');
-  const story =
-    ['notShown', 'notTested', 'caution'].includes(first.kind) && result.faults.length > 0 ? storyOf(run) : [];
+  // A warning about what wasn't tested makes more sense beside the faults, unless a harm's chain shows them anyway.
+  const needsFaults =
+    ['notShown', 'notTested', 'caution'].includes(first.kind) &&
+    result.faults.length > 0 &&
+    !run.hasDetails &&
+    findings.every(({ links = [] }) => links.length === 0);
   const also = [
     ...(first.also ?? []),
     ...overloadText(result.overloads),
     ...expectedTexts(expected),
-    ...story,
+    ...(needsFaults ? [faultsText(run), ...outagesText(plan, result).slice(0, 1)] : []),
   ];
   return [{ ...first, also, expectedHarm: expectedTexts(expected)[0] }, ...others];
 }
@@ -123,13 +127,14 @@ export function violationsOf(run: Run): Finding[] {
     const [expectation] = expectations;
     if (expectation === undefined) return finding;
     const covers = [...(finding.covers ?? []), ...expectations.map(({ text }) => text)];
-    const place = finding.place ?? (isHandWritten(run.plan) ? expectation.source : undefined);
+    const { place, note } = finding.place === undefined ? placeOfExpectation(expectation, run) : {};
+    const notes = [finding.note, note].filter(Boolean).join(', ');
     return {
       ...finding,
       kind: 'failed',
       covers,
-      place,
-      also: [`So the run missed \`${expectation.text}\`.`],
+      ...(place !== undefined && { place, note: notes }),
+      also: [`The run missed \`${expectation.text}\`.`],
     };
   });
   const told = ofPromises.flatMap(subjectsOf);
@@ -155,16 +160,27 @@ function withHarms(
     result.promises.every(({ name, voidedBy }) => voidedBy === undefined || !told.has(name));
   const [main, ...rest] = hasSeriousHarm ? uncovered : [...failures.slice(0, 1), ...uncovered];
   if (main === undefined) return [...failures];
+  const failedAtMs = result.promises.find(({ name }) => name === main.subject)?.atMs;
+  const texts = rest.map((one) =>
+    datedText(harms.find(({ subject }) => subject === one.subject) ?? one, failedAtMs),
+  );
   const joined = {
     ...main,
     covers: [...(main.covers ?? []), ...rest.map(({ subject }) => subject)],
-    also: [...(rest.length === 0 ? [] : [rest.map(({ what }) => what).join(' ')]), ...(main.also ?? [])],
+    also: [...(rest.length === 0 ? [] : [texts.join(' ')]), ...(main.also ?? [])],
   };
   if (!hasSeriousHarm) return [joined, ...failures.slice(1)];
   return [
     ...failures,
     { ...joined, kind: 'failed', next: [...exceptionTexts(serious), ...(main.next ?? [])] },
   ];
+}
+
+/** A harm with its time, so that nobody takes a consequence of the failure for its cause. */
+function datedText({ what, began }: Pick<HarmFinding, 'what' | 'began'>, failedAtMs = Infinity): string {
+  if (began === undefined) return what;
+  const [words, atMs] = began;
+  return `${what.replace(/\.$/, '')} (${words} ${duration(atMs)}${atMs > failedAtMs ? ', after the failure' : ''}).`;
 }
 
 const cautionsOf = ({ plan, result, ofOtherSeeds }: WholeRun): Finding[] => [
@@ -182,6 +198,7 @@ function passOf(run: WholeRun, expected: readonly HarmFinding[]): Finding {
   const { result } = run;
   assert(!hasFailure(result.outcomes), 'each failed promise, check or expectation has a finding');
   const [main] = expected;
+  const { links, why, wait, also = [] } = main ?? storyOf(run);
   return {
     kind: 'held',
     subject: 'the run',
@@ -192,22 +209,16 @@ function passOf(run: WholeRun, expected: readonly HarmFinding[]): Finding {
       ...(main ? expectedTexts(expected) : intactTexts(run)),
     ].join(' '),
     expectedHarm: expectedTexts(expected)[0],
-    links: main?.links,
-    wait: main?.wait,
+    links,
+    why,
+    wait,
     waitTitle: main?.waitTitle,
-    rules: main?.rules,
-    why: main?.why ?? storyOf(run),
-    next: main
-      ? (main.next ?? [])
-      : [
-          `${run.plan.real ? 'Try more --rounds' : 'This was one seed. Try many'}, because each has other timing.`,
-        ],
-    commands: main ? [] : [run.seedsCommand ?? []].flat(),
+    trials: main?.trials,
     also: [
       ...overloadText(result.overloads),
-      ...(main ? intactTexts(run) : []),
       ...(run.hasDetails ? [] : sideEffectsText(run)),
-    ].filter((text) => main?.why?.includes(text) !== true),
+      ...also,
+    ].filter((text) => why?.includes(text) !== true),
     evidence: [...(main?.evidence ?? []), ...firstLines(witnessTexts(run))],
   };
 }
@@ -230,18 +241,6 @@ const witnessTexts = ({ result }: WholeRun): string[] =>
     kind === 'check' && witness ? `${name}: ${witness}` : [],
   );
 
-/** The faults, and the longest outage. If a single fault has caused that outage, it is named only there. */
-function storyOf({ plan, result, hasDetails }: WholeRun): string[] {
-  if (hasDetails) return [];
-  const outage = longestOf(result.outages.filter(({ ensemble }) => ensemble));
-  const isNamed =
-    result.faults.length === 1 && outage?.chain?.links.some(({ fault }) => fault === 0) === true;
-  const effects = outage
-    ? [`${lackText(outage, result)} ${periodText(outage)}${becauseText(outage)}`, ...longestPhaseText(outage)]
-    : outagesText(plan, result);
-  return [...(isNamed ? [] : [faultsText({ plan, result })]), ...effects];
-}
-
 function heldTexts({ outcomes }: RunResult): string[] {
   const countOf = (wanted: string): number =>
     outcomes.filter(({ kind, witness }) => kind === wanted && witness).length;
@@ -249,7 +248,7 @@ function heldTexts({ outcomes }: RunResult): string[] {
   const checks = countOf('check');
   const all = outcomes.filter(({ kind }) => kind === 'expectation').length;
   return [
-    ...(met === 0 ? [] : [`The run met ${grouped(met)} of ${counted(all, 'expectation')}.`]),
+    ...(met === 0 ? [] : [`${grouped(met)} of ${counted(all, 'expectation')} met.`]),
     ...(checks === 0 ? [] : [`The code passed ${counted(checks, 'check')}.`]),
   ];
 }
@@ -280,7 +279,7 @@ function intactTexts(run: WholeRun): string[] {
       hasRightAnswers ? 'No client got a wrong answer.' : 'No promise was broken.',
       ...(hasWriters(run) ? [NOTHING_WRITTEN] : []),
     ];
-  return [`No acknowledged write was lost${hasRightAnswers ? ', and no client got a wrong answer' : ''}.`];
+  return [`No lost writes${hasRightAnswers ? ' or wrong answers' : ''}.`];
 }
 
 /** The closing sentences of a report: which promises and checks have held, unless the findings already say so. */
@@ -293,13 +292,14 @@ export function balanceText(run: WholeRun, [first]: Findings): string {
   const missed = new Set(result.promises.flatMap((promise) => (promise.kept ? [] : promise.name)));
   const idle = relevant.filter(({ name, outcome }) => outcome === 'notTested' && !missed.has(name));
   const other = promises.some(({ name }) => missed.has(name)) ? 'other ' : '';
+  const untested = idle.length === 0 || isFailure(first) ? '' : `, ${idle.length} not tested`;
+  const hasPassed = first.kind !== 'held' && !isFailure(first);
+  // The headline of a plain pass has said it already. That of a pass with expected harm has no room for it.
+  const hasSaidIntact = first.kind === 'held' && first.expectedHarm === undefined;
   return [
-    ...(first.kind === 'held' || isFailure(first) ? [] : ['That does not fail the run.']),
-    ...(first.kind === 'held' || missed.size > 0 ? [] : [...heldTexts(result), ...intactTexts(run)]),
-    ...(kept === 0 ? [] : [`ZooKeeper kept the ${counted(kept, `${other}promise`)} that this run tests.`]),
-    ...(idle.length === 0 || isFailure(first)
-      ? []
-      : [`It does not test ${listed(idle.map(({ name }) => name))}.`]),
+    ...(hasPassed ? ['The run passed.'] : []),
+    ...(hasSaidIntact ? [] : intactTexts(run)),
+    ...(kept === 0 ? [] : [`${counted(kept, `${other}promise`)} kept${untested}.`]),
     ...(run.plan.ignoredRules ? [ignoredRulesText(run.plan.ignoredRules)] : []),
   ].join(' ');
 }

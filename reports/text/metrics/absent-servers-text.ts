@@ -1,4 +1,3 @@
-import { Reason } from '../../../protocol/reasons.ts';
 import { counted, cutList, dataSize, duration } from '../../../sim/kernel/numbers.ts';
 import type { RunResult } from '../../../sim/model/trace/result.ts';
 import type { AbsentServer, LongAbsence } from '../../../sim/model/trace/server-findings.ts';
@@ -6,9 +5,6 @@ import { printable } from '../layout/display-width.ts';
 
 /** How many servers are described. */
 const MAX_SERVERS = 3;
-
-const NOT_LISTED =
-  'A server does not start without its own server line. If `reconfig` has removed it, the dynamic configuration file that it keeps on its disk or volume lacks that line. Start it with a file that has the present members and itself, and then add it again.';
 
 /**
  * The absent servers that did not serve despite a restart, or whose ZooKeeper process exited by itself. The scenario
@@ -37,7 +33,6 @@ export function absentServersText(result: RunResult): string[] {
   return [
     ...servers.slice(0, MAX_SERVERS).map(serverText),
     ...(more.length === 0 ? [] : [`${serverNames(more)} did not serve at the end either.`]),
-    ...(servers.some(({ exit }) => exit?.includes(Reason.NOT_LISTED)) ? [NOT_LISTED] : []),
     ...quorums,
     ...longAbsencesText(result),
   ];

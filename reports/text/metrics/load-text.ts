@@ -3,7 +3,7 @@ import type { RunPlan } from '../../../sim/model/plan/plan.ts';
 import type { Delay, Latency, Peak, Slowness } from '../../../sim/model/trace/load.ts';
 import type { RunResult } from '../../../sim/model/trace/result.ts';
 import { printable } from '../layout/display-width.ts';
-import { duration, grouped, latencyText, listed } from '../../../sim/kernel/numbers.ts';
+import { duration, grouped, latencyText } from '../../../sim/kernel/numbers.ts';
 
 /**
  * More attempts to connect in one second are reported. ZooKeeper's own client makes only a few, because it sleeps for
@@ -34,21 +34,20 @@ const DELAYS: Readonly<Record<Delay, string>> = {
   cpu: 'the CPU',
 };
 
-/** A cause of slow writes as it follows "because of", and as it follows "Without". */
-function wordsOf({ id, detail }: Slowness): readonly [because: string, without: string] {
-  if (id !== 'defect') return [DELAYS[id], `the delays of ${DELAYS[id]}`];
+/** What the reruns went without. */
+function removedText({ id, detail }: Slowness): string {
+  if (id !== 'defect') return `the delays of ${DELAYS[id]}`;
   return detail === undefined
-    ? ['known defects of the release', 'them']
-    : [`the release's defect ${detail} (see \`zabsim history ${detail}\`)`, 'that defect'];
+    ? 'the known defects of the release'
+    : `the defect ${detail} (see \`zabsim history ${detail}\`)`;
 }
 
 function slownessText(plan: RunPlan, writes: Latency): string {
   const { p99Ms, worstMs, worstSecond, causes = [] } = writes;
-  const because = causes.length === 0 ? '' : ` because of ${listed(causes.map((one) => wordsOf(one)[0]))}`;
   const usual = latencyText(usualWriteMs(plan));
   return [
-    `Writes were slow${because}: 99 % took up to ${latencyText(p99Ms)}, the slowest ${latencyText(worstMs)}, instead of about ${usual}.`,
-    ...causes.map((one) => `Without ${wordsOf(one)[1]}, 99 % take up to ${latencyText(one.p99Ms)}.`),
+    `Writes were slow: 99 % took up to ${latencyText(p99Ms)}, the slowest ${latencyText(worstMs)}, instead of about ${usual}.`,
+    ...causes.map((one) => `Without ${removedText(one)}, 99 % take up to ${latencyText(one.p99Ms)}.`),
     `The slowest second was from ${duration(worstSecond.fromMs)} on (${latencyText(worstSecond.averageMs)} on average).`,
   ].join(' ');
 }

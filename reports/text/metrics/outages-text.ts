@@ -54,7 +54,9 @@ export function outagesText(plan: RunPlan, result: RunResult): string[] {
   const ofClients = [...clientStatements(ofWriters, 'write'), ...clientStatements(ofReaders, 'read')];
   return [
     ...(gotNothingDone(result) ? ['No client got anything done.'] : []),
-    ...(ofEnsemble.length + ofClients.length === 0 && operations.ok > 0
+    ...(ofEnsemble.length + ofClients.length === 0 &&
+    operations.ok + operations.failed > 0 &&
+    !gotNothingDone(result)
       ? ['The clients saw no outage.']
       : []),
     ...shortened(alike(ofEnsemble, ({ outage }) => outage).map(ensembleStatement)),
@@ -97,20 +99,25 @@ function alike<Item>(items: readonly Item[], outageOf: (item: Item) => Outage): 
   return [...groupBy(longestFirst, (item) => keyOf(outageOf(item))).values()];
 }
 
-/** The faults and limits in the chain of an outage, as the end of a sentence that says who had no service, and when. */
-export function becauseText({ chain, limit }: Outage): string {
+/**
+ * Ends a sentence about an outage, and lists the faults and similar events in its chain. The list only says when they
+ * happened, because no rerun need have shown that they caused the outage.
+ */
+export function faultsBeforeText({ chain, limit, fromMs }: Outage): string {
   const links = (chain?.links ?? []).filter(({ cause }) => cause !== undefined);
   // One of each kind comes first, so that three restarts do not hide a firewall.
   const firsts = links.filter((link) => link === links.find(({ cause }) => cause === link.cause));
   const named = [...new Set([...firsts, ...links])].slice(0, MAX_NAMES);
+  if (named.length === 0) return limit === undefined ? '.' : `: ${printable(causeClause(limit))}.`;
   const clauses = links
     .filter((link) => named.includes(link))
-    .map(({ atMs, text, fault }) => {
+    .map(({ atMs, text }) => {
       const clause = text.slice(0, -1).replace(/^(?:The|Another) /, (word) => word.toLowerCase());
-      return fault === undefined ? clause : `at ${duration(atMs)}, ${clause}`;
+      return `at ${duration(atMs)}, ${clause}`;
     });
-  if (clauses.length === 0 && limit !== undefined) clauses.push(causeClause(limit));
-  return clauses.length === 0 ? '.' : `: ${printable(clauses.join('; '))}.`;
+  const what = named.every(({ proof }) => proof.event === 'fault') ? 'Faults' : 'Events';
+  const when = named.every(({ atMs }) => atMs <= fromMs) ? 'before' : 'before or during';
+  return `. ${what} ${when} it: ${printable(clauses.join('; '))}.`;
 }
 
 /** `No write was committed`, `alice could not read`. */
@@ -150,7 +157,7 @@ function ensembleStatement(group: Group<OutageWithReturns>): Statement {
     group.length === 1
       ? `${noWriteText(outage)} ${periodText(outage)}`
       : `${noWriteText(outage)} ${repeatedText(all)}. The longest was ${periodText(outage)}`;
-  const sentences = [head + becauseText(outage), ...returnsText(longest)];
+  const sentences = [head + faultsBeforeText(outage), ...returnsText(longest)];
   return { fromMs: firstOf(all), ms: outage.ms, text: sentences.join(' ') };
 }
 
@@ -185,7 +192,7 @@ const clientStatements = (outages: readonly Outage[], verb: string): readonly St
   alike(outages, (outage) => outage).map((group) => ({
     fromMs: firstOf(group),
     ms: group[0].ms,
-    text: clientsHead(group, verb) + becauseText(group[0]),
+    text: clientsHead(group, verb) + faultsBeforeText(group[0]),
   }));
 
 const clientsOf = (group: readonly Outage[]): readonly string[] => [
@@ -237,9 +244,6 @@ export const periodText = ({ fromMs, toMs, ms }: Outage): string =>
 
 // ------------------------------------------------------------------------------------------------ operations
 
-const gotNothingDone = ({ operations: { ok, failed, unknown } }: RunResult): boolean =>
-  ok === 0 && failed + unknown > 0;
-
 /** The errors that mean that no server has served the request. */
 const NO_SERVICE: ReadonlySet<string> = new Set([
   'CONNECTIONLOSS',
@@ -248,10 +252,13 @@ const NO_SERVICE: ReadonlySet<string> = new Set([
   'AUTHFAILED',
 ]);
 
+/** Whether no server served any request. An error such as NONODE is an answer, so it counts as service. */
+const gotNothingDone = ({ operations: { ok, failed, unknown }, errors }: RunResult): boolean =>
+  ok === 0 && failed + unknown > 0 && Object.keys(errors).every((name) => NO_SERVICE.has(name));
+
 /** Whether nobody could write at the end of the run. Kept promises say little about such a run. */
 export const endedWithoutService = (result: RunResult): boolean =>
-  (gotNothingDone(result) && Object.keys(result.errors).every((name) => NO_SERVICE.has(name))) ||
-  result.outages.some(({ ensemble, toMs }) => ensemble && toMs === undefined);
+  gotNothingDone(result) || result.outages.some(({ ensemble, toMs }) => ensemble && toMs === undefined);
 
 /** Counts the outcomes of the operations, and their errors. Only a file that a person wrote gets advice. */
 export function operationsText(result: RunResult, isHandWritten = true): readonly string[] {
@@ -261,8 +268,10 @@ export function operationsText(result: RunResult, isHandWritten = true): readonl
     errors,
     failedBeforeService,
   } = result;
+  const areAnswers =
+    failed === sum(Object.entries(errors), ([name, count]) => (NO_SERVICE.has(name) ? 0 : count));
   const outcomes = [
-    ...(failed === 0 ? [] : [`${grouped(failed)} failed`]),
+    ...(failed === 0 ? [] : [`${grouped(failed)} ${areAnswers ? 'got an error as the answer' : 'failed'}`]),
     ...(unknown === 0 ? [] : [`${grouped(unknown)} had an unknown outcome`]),
   ];
   const unanswered = failed + unknown - sum(Object.values(errors));

@@ -34,7 +34,7 @@ export function splitBrainText({ splitBrains = [], lostWrites = 0 }: RunResult):
   ];
   return {
     title,
-    sentence: `${title} ${periodText(first)}${becauseText(first)}.`,
+    sentence: `${title} ${periodText(first)}${afterStepText(first)}.`,
     details: details.join(' '),
   };
 }
@@ -46,10 +46,10 @@ export const stepText = ({ step }: SplitBrain): string | undefined =>
 const periodText = ({ fromMs: from, toMs }: SplitBrain): string =>
   `from ${duration(from)} ${toMs === undefined ? 'on' : `to ${duration(toMs)}`}`;
 
-const BECAUSE = {
-  members: 'because the operator gave them different members',
+const AFTER = {
+  members: 'after the operator gave them different members',
   data: 'after a server had lost data',
 };
 
-export const becauseText = (split: SplitBrain): string =>
-  split.step === undefined ? '' : `, ${BECAUSE[split.step.changed]} (${printable(stepText(split) ?? '')})`;
+export const afterStepText = (split: SplitBrain): string =>
+  split.step === undefined ? '' : `, ${AFTER[split.step.changed]} (${printable(stepText(split) ?? '')})`;

@@ -59,5 +59,5 @@ function rolloutText({ fromMs, toMs = fromMs, unfinished, steps, isRolledBack }:
 function overlapText({ overlap }: RolloutResult): string {
   if (overlap === undefined) return '';
   const { stopped, atMs, server, why } = overlap;
-  return ` At ${duration(atMs)} it stopped ${stopped}, although ${server} did not serve yet (${WAIT_REASONS[why]}).`;
+  return ` At ${duration(atMs)} it stopped ${stopped}, while ${server} wasn't serving yet (${WAIT_REASONS[why]}).`;
 }

@@ -44,11 +44,17 @@ export function textReporter(write: Write, style: TextStyle): Reporter {
 
 /**
  * Writes the report of each scenario, and one summary at the end. With `isBrief`, a scenario that passes gets one line
- * instead of its report.
+ * instead of its report. With `hasVariants`, these lines come last, so that a ✔ isn't read as the answer for all.
  */
-export function scenariosReporter(write: Write, style: TextStyle, isBrief: boolean): Reporter {
+export function scenariosReporter(
+  write: Write,
+  style: TextStyle,
+  isBrief: boolean,
+  hasVariants = false,
+): Reporter {
   let report = '';
   let isAfterLine = false;
+  const heldBack: string[] = [];
   const newDetails = (): Reporter => textReporter((text) => (report += text), style);
   let details = newDetails();
   return {
@@ -58,17 +64,16 @@ export function scenariosReporter(write: Write, style: TextStyle, isBrief: boole
       details.endScenario?.(verdict, summary);
       const name = printable(summary.scenario);
       const isLine = isBrief && !summary.hasFailed && summary.isComplete;
-      write(
-        isLine
-          ? joinLines([scenarioLine(name, summary.findings[0], style)])
-          : `${isAfterLine ? '\n' : ''}${style.palette.strong(name)}\n${report}\n`,
-      );
-      [isAfterLine, report, details] = [isLine, '', newDetails()];
+      const line = scenarioLine(name, summary.findings[0], style);
+      if (!isLine) write(`${isAfterLine ? '\n' : ''}${style.palette.strong(name)}\n${report}\n`);
+      else if (hasVariants) heldBack.push(line);
+      else write(joinLines([line]));
+      [isAfterLine, report, details] = [isLine && !hasVariants, '', newDetails()];
     },
     end(result) {
       const commands = result.scenarios.flatMap((one) => (one.hasFailed ? one.lastLines(style) : []));
       const line = scenariosLine(firstFindings(result), result.planned, style);
-      write(joinLines([...(isAfterLine ? [''] : []), line, ...commands]));
+      write(joinLines([...heldBack, ...(isAfterLine || heldBack.length > 0 ? [''] : []), line, ...commands]));
     },
   };
 }

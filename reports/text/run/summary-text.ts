@@ -3,7 +3,7 @@ import { isHandWritten, type RunPlan } from '../../../sim/model/plan/plan.ts';
 import type { PartOutcome } from '../../../sim/model/trace/outcome.ts';
 import type { RunResult } from '../../../sim/model/trace/result.ts';
 import { absentServersText } from '../metrics/absent-servers-text.ts';
-import { WAITED_FOR, WHY_SO_LONG } from '../../../sim/model/trace/liveness.ts';
+import { WAITED_FOR } from '../../../sim/model/trace/liveness.ts';
 import type { TextStyle } from '../layout/colours.ts';
 import { hanging, pad, printable, wrap } from '../layout/display-width.ts';
 import { remedyTexts } from '../findings/chain-reasons.ts';
@@ -96,8 +96,9 @@ export const sideEffectsText = ({ plan, result }: WholeRun): readonly string[] =
 function lateRecoveryText({ liveness: { late } }: RunResult): string[] {
   if (late === undefined) return [];
   const { ms, waitedFor } = late;
-  const what = `Writes came back only ${duration(ms)} after the end of the scenario, when all faults had ended: the ensemble waited for ${WAITED_FOR[waitedFor]}.`;
-  return [[what, WHY_SO_LONG[waitedFor] ?? []].flat().join(' ')];
+  return [
+    `Writes came back only ${duration(ms)} after the end of the scenario, when all faults had ended: the ensemble waited for ${WAITED_FOR[waitedFor]}.`,
+  ];
 }
 
 const faultsWithoutTarget = ({ faults }: RunResult): RunResult['faults'] =>

@@ -1,6 +1,6 @@
 import { classOptionsOf } from '../../../sim/model/plan/java-clients.ts';
 import type { EnsembleConfig, ServerSpec } from '../../../protocol/config.ts';
-import { isHandWritten, type RunPlan, UNNAMED } from '../../../sim/model/plan/plan.ts';
+import { type RunPlan, UNNAMED } from '../../../sim/model/plan/plan.ts';
 import { releaseName } from '../history/versions-text.ts';
 import { znodeHistoryLines } from '../explanations/znode-history-text.ts';
 import { summaryText } from './summary-text.ts';
@@ -14,7 +14,7 @@ import { usable } from '../layout/layout.ts';
 import { duration } from '../../../sim/kernel/numbers.ts';
 import { repeatCommand, repeatLines } from './reproduce.ts';
 import { repeatOfRun } from './run-token.ts';
-import { findingsLines, SCREEN_LINES } from '../findings/findings-text.ts';
+import { findingsLines, fitsIn, PASS_LINES, SCREEN_LINES } from '../findings/findings-text.ts';
 import { balanceText, type Findings, runFindings } from '../findings/run-findings.ts';
 import { stripLines } from '../timeline/strip-text.ts';
 import type { RunRecord, UnfinishedRun } from './run-record.ts';
@@ -27,44 +27,28 @@ import { isToken, withShortTokens } from '../../../scenarios/explain/replay/toke
 
 /** The number of lines that `replay` adds below the report. */
 const REPLAY_LINES = 4;
-const SOME_SEEDS = '1..20';
 
-/** The report of a run for people. The last lines are the commands that open it in the browser and that repeat it. */
+/** The report of a run for people. It ends with the command that reproduces the run. */
 export function runText(record: RunRecord, given: TextStyle): string {
   const style = usable(given);
-  const findings = runFindings({
-    ...record,
-    seedsCommand: seedsCommandOf(record),
-    hasDetails: style.verbose,
-  });
-  return joinLines(
-    runLines(record, findings, style, [
-      ...wrap(
-        balanceText(record, findings) + (style.verbose === true ? '' : ' --verbose shows more.'),
-        style.columns,
-      ),
-      commandText(repeatCommand('view', record.result), 'the run in the browser', style),
-      ...lastLines(record, findings, style),
-    ]),
-  );
+  const findings = runFindings({ ...record, hasDetails: style.verbose });
+  const balance = balanceText(record, findings) + (style.verbose === true ? '' : ' See --verbose.');
+  const footer = [...wrap(balance, style.columns), ...commandLines(record, findings, style)];
+  return joinLines(runLines(record, findings, style, footer));
 }
 
-function lastLines(record: RunRecord, [first]: Findings, style: TextStyle): readonly string[] {
+/** A pass gets one command. A failure gets the one that opens the viewer, and the one that replays it. */
+function commandLines(record: RunRecord, [first]: Findings, style: TextStyle): readonly string[] {
   const { result, isReproduced } = record;
-  // The `view` command in the line above already shows the long token.
-  if (result.verdict === 'kept' && isToken(result.scenario)) return [];
-  if (result.verdict === 'kept')
-    return [commandText(repeatCommand('run', result), `fingerprint ${result.fingerprint}`, style)];
-  return isReproduced === true ? [] : repeatLines(repeatOfRun(record, first), style.palette.strong);
+  const view = commandText(repeatCommand('view', result), 'the run in the browser', style);
+  if (result.verdict !== 'kept')
+    return [view, ...(isReproduced ? [] : repeatLines(repeatOfRun(record, first), style.palette.strong))];
+  // Whoever has pasted a token knows how to run it again.
+  if (isToken(result.scenario)) return [view];
+  return [commandText(repeatCommand('run', result), `fingerprint ${result.fingerprint}`, style)];
 }
 
-/** The command that tries more seeds. Only for a hand-written plan, as a recording fits only its own seed. */
-const seedsCommandOf = ({ plan, result }: RunRecord): string | undefined =>
-  isHandWritten(plan) && plan.tape === undefined
-    ? repeatCommand('run', { ...result, seed: undefined }, ['--seeds', SOME_SEEDS])
-    : undefined;
-
-/** The findings, a picture, and the `footer`. The findings get the part of the screen that the others leave. */
+/** The findings, the chart, and the `footer`. The chart is left out if the findings need its part of the screen. */
 export function runLines(
   record: RunRecord,
   findings: Findings,
@@ -75,8 +59,13 @@ export function runLines(
   const history = znode === undefined ? [] : znodeHistoryLines(znode.path, znode.steps, style);
   // If the code of a client has failed, its steps tell more than the states of the servers.
   const strip = result.promises.some(({ story }) => story !== undefined) ? [] : stripLines(record, style);
-  const picture = strip.length === 0 ? [] : [...strip, ''];
-  const room = SCREEN_LINES - picture.length - footer.length - 1 - (plan.recorded ? REPLAY_LINES : 0);
+  // A command isn't wrapped, so a terminal shows a long one in two rows.
+  const wide = footer.filter((line) => displayWidth(line) > style.columns).length;
+  const screen = SCREEN_LINES - footer.length - wide - 1 - (plan.recorded ? REPLAY_LINES : 0);
+  const isPass = findings[0].kind === 'held';
+  const hasChart = strip.length > 0 && (isPass || fitsIn(findings, style, screen - strip.length - 1));
+  const picture = hasChart ? [...strip, ''] : [];
+  const room = isPass ? PASS_LINES - footer.length - 1 : screen - picture.length;
   const timeline =
     style.timeline === true ? setupAndTimeline({ ...record, seed: result.seed }, style) : picture;
   const middle = style.verbose === true ? detailLines(record, findings, style) : timeline;

@@ -6,7 +6,7 @@ import { printable } from '../layout/display-width.ts';
 import { Distribution } from './seeds-distribution.ts';
 import { hasWriters, NOTHING_WRITTEN } from '../findings/run-findings.ts';
 import type { WholeRun } from '../findings/harms.ts';
-import { becauseText } from '../metrics/outages-text.ts';
+import { faultsBeforeText } from '../metrics/outages-text.ts';
 
 /** The 95th percentile is shown only from this many runs on. With fewer, it equals the worst value. */
 const RUNS_FOR_PERCENTILE = 20;
@@ -63,12 +63,12 @@ export class SeedsFigures {
     return this.#worst?.seed;
   }
 
-  /** Names the cause of the longest outage, if it has a chain. */
-  causeText(): string[] {
+  /** Lists the faults in the chain of the longest outage. Empty if it has no chain. */
+  faultsText(): string[] {
     const { outage, seed = '' } = this.#worst ?? {};
     if (outage?.chain?.links.some(({ cause }) => cause !== undefined) !== true) return [];
     return [
-      `The cause of the longest outage of ${outage.ensemble ? 'the ensemble' : 'a client'} (seed ${printable(seed)})${becauseText(outage)}`,
+      `The longest outage of ${outage.ensemble ? 'the ensemble' : 'a client'} was with seed ${printable(seed)}${faultsBeforeText(outage)}`,
     ];
   }
 
@@ -83,7 +83,7 @@ export class SeedsFigures {
     const lack = this.#hasOutageOfWriter ? 'could not write' : 'had no service';
     const who =
       this.#clients === 1
-        ? `The client ${lack} although the servers could commit`
+        ? `The client ${lack} while the servers could commit`
         : `Single clients ${lack} while others ${this.#hasOutageOfWriter ? 'could' : 'had'}`;
     return [
       this.outages.aboveZero === 0

@@ -6,7 +6,6 @@ import { wrap } from '../layout/display-width.ts';
 import { caution, remarkFindings, untestedFindings } from '../findings/cautions.ts';
 import { type Finding, isFailure, ranked, withFailingDoubt } from '../findings/finding.ts';
 import { findingsLines, SCREEN_LINES } from '../findings/findings-text.ts';
-import { faultsText } from '../findings/reasons.ts';
 import { type Counted, FindingTally } from '../findings/tally.ts';
 import { type Repeat, repeatCommand, repeatLines } from '../run/reproduce.ts';
 import { repeatOfRun } from '../run/run-token.ts';
@@ -130,16 +129,12 @@ export class SeedsSummary {
   }
 
   #pass(example: Counted | undefined): Finding {
-    const hasExpectedHarm = example?.finding.covers?.length !== 0;
-    const story = [this.first && faultsText(this.first), hasExpectedHarm && example?.finding.what].filter(
-      Boolean,
-    );
+    const harm = example?.finding.expectedHarm;
     return {
       kind: 'held',
       subject: 'all runs',
       what: `All ${counted(this.runs, 'run')} passed: no promise was broken, and no expectation was missed.`,
-      why: [`With the seed ${example?.toldBy}: ${story.join(' ')}`],
-      next: ['Compare the figures below with what your clients can bear.'],
+      why: harm === undefined ? [] : [`With seed ${example?.toldBy}: ${harm}`],
     };
   }
 
@@ -151,12 +146,12 @@ export class SeedsSummary {
     const notes = this.#notes.counted.filter(
       ({ finding }) => style.verbose === true || finding.subject === 'Faults',
     );
-    // If a finding already explains a failure, the figures name no cause, so that no outage is explained twice.
+    // If a finding already explains a failure, the figures list no faults, so that no outage is explained twice.
     const isExplained = this.findings.some(({ links = [], wait }) => links.length > 0 || wait !== undefined);
     const rest = [
       '',
       ...labelled('Sessions', figures.sessionsText(), style),
-      ...labelled('Outages', [...figures.outagesText(), ...(isExplained ? [] : figures.causeText())], style),
+      ...labelled('Outages', [...figures.outagesText(), ...(isExplained ? [] : figures.faultsText())], style),
       ...labelled('Writes', figures.writesText(), style),
       ...labelled('Reads', figures.readsText(), style),
       ...notes.flatMap(({ finding, count, toldBy }) =>

@@ -25,9 +25,3 @@ export const WAITED_FOR: Readonly<Record<WaitedFor, string>> = {
   start: 'servers to start',
   timers: 'its timeouts, or for votes to be repeated',
 };
-
-/** Why some of these waits are long. */
-export const WHY_SO_LONG: Readonly<Partial<Record<WaitedFor, string>>> = {
-  retransmission: 'TCP doubles its pause after each loss, up to two minutes.',
-  votes: 'A server that finds no leader doubles its pause between votes, up to maxNotificationInterval.',
-};

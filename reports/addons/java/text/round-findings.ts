@@ -160,6 +160,9 @@ function disagreement(round: Round): Finding {
   });
 }
 
+const shareText = (count: number, rounds: number): string =>
+  rounds === 1 ? 'the only round' : `${count} of ${counted(rounds, 'round')}`;
+
 /** Says of each finding how many rounds had it, and of the first one also how many simulated runs had it. */
 export function findingsOfRounds(
   trial: ScenarioRounds,
@@ -171,7 +174,7 @@ export function findingsOfRounds(
   const [first, ...others] = [
     ...found.map(({ finding, count }) => ({
       ...finding,
-      runs: `in ${count} of ${counted(rounds.length, 'round')}`,
+      runs: `in ${shareText(count, rounds.length)}`,
     })),
     ...untested.map((finding) => ({
       ...withMissedCalls(finding, last),
@@ -232,7 +235,7 @@ function askedText({ plan, rounds, last }: ScenarioRounds): readonly string[] {
   const all = counted(rounds.length, 'round');
   const verdict =
     shown > 0
-      ? `${subject} showed in ${shown} of ${all}.`
+      ? `${subject} showed in ${shareText(shown, rounds.length)}.`
       : `${subject} did not show in ${all}, which does not prove that it cannot happen.`;
   if (defect === undefined) return [verdict];
   const { simulatedRelease: release } = last;

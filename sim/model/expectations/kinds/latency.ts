@@ -1,7 +1,7 @@
 import { kindOf } from '../../catalogues/operations.ts';
 import { counted, duration, grouped, latencyText } from '../../../kernel/numbers.ts';
 import { shareText, timeText } from '../../../kernel/quantities.ts';
-import { clockTime, fromMs, toMs, micros } from '../../../kernel/time.ts';
+import { fromMs, toMs, micros } from '../../../kernel/time.ts';
 import type { RequestKind } from '../../plan/plan.ts';
 import { FOR_EVER } from '../../plan/plan-defaults.ts';
 import { hasReply, outcomeOfAnswer } from '../../trace/answers.ts';
@@ -87,7 +87,7 @@ class Latencies {
   }
 
   #late(): string {
-    return `${this.#replies - this.#inTime} of ${this.#replies} took longer, the slowest ${clockTime(fromMs(this.#slowest.ms))}`;
+    return `${this.#replies - this.#inTime} of ${this.#replies} took longer, the slowest ${latencyText(this.#slowest.ms)}`;
   }
 
   #witness(): string {
