@@ -11,6 +11,7 @@ import { type Time, toMilliseconds } from '../../sim/user-code/time.ts';
 import { printable } from '../text/layout/display-width.ts';
 import { explain } from './matchers/explain.ts';
 import { drawOf } from './matchers/property.ts';
+import { REPEAT } from './matchers/repeat-token.ts';
 import { originOf } from './origin.ts';
 import { givenPlan, planAt } from './plans.ts';
 import { repeatedRun, runsAround } from './properties/drawn-runs.ts';
@@ -53,7 +54,7 @@ export interface CheckOptions extends Pick<SimulateCodeOptions, (typeof OF_SIMUL
   readonly runs?: number | undefined;
   /** A string or a number that gives the same runs again. By default each call has a new one. */
   readonly seed?: string | number | undefined;
-  /** With `true`, a pass also says where faults have struck, and which sabotages the test has noticed. */
+  /** With `true`, a failure shows all its steps, and a pass says where faults fired and what the test noticed. */
   readonly verbose?: boolean | undefined;
 }
 
@@ -103,6 +104,8 @@ export async function check(
     maxSkipsPerRun: Infinity,
     ...(seed !== undefined && { seed: seedNumber(seed) }),
   };
+  const call = new Error();
+  Error.captureStackTrace(call, check);
   const mayGrow = scenario === undefined && duration === undefined;
   const usual = supervised(clients, options);
   const saved = savedFailuresOf(runningTest(), captureFrames(), {
@@ -121,12 +124,12 @@ export async function check(
       const { search } = drawOf(run.plan) ?? {};
       if (search !== undefined) search.isBrief = !verbose;
       const result = await simulate(run.plan, { ...ofSimulate, seed: run.seed, clients });
-      if (originOf(result)?.unread.isEmpty === false) throw new Error(explain(result));
+      if (originOf(result)?.unread.isEmpty === false) throw new Error(explain(result, { verbose }));
       if (mayStop) neededMs = search?.neededDurationMs;
       if (neededMs !== undefined) throw new fc.PreconditionFailure(true);
     });
     await fc.assert(holds, parameters).catch((error: unknown) => {
-      if (neededMs === undefined) throw error;
+      if (neededMs === undefined) throw withStackOf(call, error);
     });
     return neededMs;
   }
@@ -134,6 +137,13 @@ export async function check(
   const isRepeat = repeatedRun({ name: usual.name, clients, around: usual }) !== undefined;
   const longerMs = await searchWith(mayGrow && !isRepeat ? saved?.savedGrownMs : undefined, mayGrow);
   if (longerMs !== undefined) await searchWith(Math.ceil(longerMs / 1000) * 1000, false);
+}
+
+/** Gives a failure's report the stack of the test's own call. Its own stack has only frames of Zabsim. */
+function withStackOf(call: Error, error: unknown): unknown {
+  if (!(error instanceof Error) || !error.message.includes(REPEAT)) return error;
+  const frames = call.stack?.replace(/^.*/, '') ?? '';
+  return Object.assign(error, { stack: `Error: ${error.message}${frames}` });
 }
 
 /** fast-check needs a number. It would make the same runs for every word, such as the hash of a commit. */

@@ -1,7 +1,7 @@
 /** The outcome of a run and its failures, as journals, reports and the messages of a queue have them. */
 import { z } from 'zod';
 import { SEVERITIES } from '../../sim/model/catalogues/harm.ts';
-import type { Chain } from '../../sim/model/trace/chain.ts';
+import type { Chain, CheckStory } from '../../sim/model/trace/chain.ts';
 import type { LibraryDefect } from '../../sim/model/trace/java-evidence.ts';
 import type { BrokenBy, PromiseResult } from '../../sim/model/trace/result.ts';
 import type { Course } from '../explain/replay/recording.ts';
@@ -28,6 +28,13 @@ const chain = objectOf<Chain>({
   origin: z.object({ shape: text }).optional(),
   rules: sentences,
   remedies: sentences,
+});
+
+const story = objectOf<CheckStory>({
+  awaits: texts,
+  steps: listOf(z.object({ atMs: duration, text, who: optionalText, place: optionalText })),
+  place: optionalText,
+  total: count,
 });
 
 const upgrade = z.discriminatedUnion('outcome', [
@@ -87,9 +94,11 @@ const explanation = z.object({
   place: optionalText,
   /** The story or the chain of causes of the shrunk run. */
   chain: chain.optional(),
+  /** For a check of your code: what the clients did in the shrunk run before it failed. */
+  story: story.optional(),
   /** If the shrunk run breaks a step rule (a check of a single decision): the promises that the run breaks later. */
   goesOnToBreak: texts.optional(),
-  /** Sentences of the checker on the likely cause, such as why a client hangs. */
+  /** The checker's sentences: its verdict on a check of your code, and what it saw of a client that hangs. */
   clues: texts.optional(),
   /** Lines of evidence. A short report shows those with the lowest ranks. */
   excerpt: listOf(z.object({ text, rank: duration })).optional(),

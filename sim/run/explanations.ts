@@ -60,11 +60,8 @@ export class Explanations {
 
   /** The story of a broken promise, or for a check of user code, the history of its znodes and clients. */
   ofPromise(own: Broken): Excerpt {
-    const {
-      promise,
-      contradiction: { scope },
-    } = own;
-    if (!isPromise(promise)) return { story: historyOfCheck(this.#repeated().whole().znodes, scope) };
+    if (!isPromise(own.promise))
+      return { story: historyOfCheck(this.#repeated().whole(), own.contradiction) };
     if (!this.#isForStories) return {};
     const history = this.#repeated().whole();
     // A repetition that takes another course, as it may with Java code, would explain another run.

@@ -149,7 +149,7 @@ class CodeRun {
   readonly #codes: ReadonlyMap<string, FunctionCode>;
   readonly #reports: Reports;
   readonly #node: VirtualNode;
-  readonly #calls = new OperationCalls();
+  readonly #calls: OperationCalls;
   /** The code that has its turn. Undefined while the simulation runs. */
   #current: FunctionCode | undefined = undefined;
   #failure: { readonly location: string | undefined } | undefined = undefined;
@@ -179,13 +179,15 @@ class CodeRun {
         }),
       ]),
     );
+    const nameOf = partyNames(plan);
+    this.#calls = new OperationCalls((party) => this.#codes.get(nameOf(party))?.lastExit);
     this.#reports = new Reports(checks, { keepsAll: plan.endChecks !== undefined });
     const end = new EndOfRun(plan, endChecks);
     this.#simulation = new Simulation(plan, seed, {
       code: this.#codes,
       sinks: [this.#calls, end, ...(options.sinks ?? [])],
       checkEnd: (tree) => end.judge(this.#reports.all, tree),
-      places: () => this.#calls.locations(partyNames(plan)),
+      places: () => this.#calls.locations(nameOf),
       usedPromises: () => [...this.#codes.values()].flatMap(({ contextUse }) => contextUse.promises),
       codeView: { ...viewOf(this.#codes), readsOnlyReports: (check) => endChecks[check]?.length === 1 },
     });

@@ -2,8 +2,9 @@ import { JUDGED_BY } from '../judge/checkers/promise-names.ts';
 import { refuseUnknownOptions } from '../kernel/nearest-word.ts';
 import { inspect } from 'node:util';
 import type { Intent } from '../model/trace/outcome.ts';
-import type { EventOf } from '../model/trace/trace-events.ts';
+import type { CodeEvent, EventOf } from '../model/trace/trace-events.ts';
 import type { CodeProcess } from './runtime/code-process.ts';
+import { recordCall } from './runtime/source-locations.ts';
 import { type Time, toMilliseconds } from './time.ts';
 
 /**
@@ -135,6 +136,10 @@ export function createContext(
   const entries: { readonly section: string; readonly reentrant: boolean | undefined }[] = [];
   const state = (word: Intent) => (names: string) =>
     process.emit({ type: 'stated', word, names: textOf(word, names, 'job-*') });
+  const emitWithLine = (event: CodeEvent): void => {
+    recordCall(event);
+    process.emit(event);
+  };
   let lastSleep: Sleep | undefined;
   return use.watched({
     name: process.client,
@@ -164,31 +169,31 @@ export function createContext(
       entries.push({ section, reentrant: said });
       lastSleep = undefined;
       const overlapMs = toMilliseconds(overlap, 'overlap');
-      process.emit({ type: 'entered', section, overlapMs, ...(isOtherTask && { isOtherThread: true }) });
+      emitWithLine({ type: 'entered', section, overlapMs, ...(isOtherTask && { isOtherThread: true }) });
     },
     leave: (section) => {
       const index = entries.findLastIndex((entry) => entry.section === section);
       if (index < 0) throw new Error(`${process.client} leaves \`${section}\`, but has not entered it`);
       entries.splice(index, 1);
       if (lastSleep?.turn === process.turn) lastSleep.leftSection = section;
-      process.emit({ type: 'left', section });
+      emitWithLine({ type: 'left', section });
     },
     useToken: (resource, token) => {
       refusePromise('useToken', token);
       if (!Number.isSafeInteger(token))
         throw new TypeError(`a fencing token is a whole number, not ${token}`);
-      process.emit({ type: 'tokenUsed', resource, token });
+      emitWithLine({ type: 'tokenUsed', resource, token });
     },
-    within: (time, name) => process.emit(deadlineOf('within', time, name)),
+    within: (time, name) => emitWithLine(deadlineOf('within', time, name)),
     somebodyWithin: (time, name) =>
-      process.emit({ ...deadlineOf('somebodyWithin', time, name), isShared: true }),
-    alwaysWithin: (time, name) => process.emit({ ...deadlineOf('alwaysWithin', time, name), isFirm: true }),
-    once: (name, value) => process.emit(onceOf(name, value)),
+      emitWithLine({ ...deadlineOf('somebodyWithin', time, name), isShared: true }),
+    alwaysWithin: (time, name) => emitWithLine({ ...deadlineOf('alwaysWithin', time, name), isFirm: true }),
+    once: (name, value) => emitWithLine(onceOf(name, value)),
     report: (name, value = null) => {
       refusePromise('report', value);
       const json = JSON.stringify(value) as string | undefined;
       if (json === undefined) throw new TypeError(`${name}: this value cannot be written as JSON`);
-      process.emit({ type: 'reported', name, value: json });
+      emitWithLine({ type: 'reported', name, value: json });
     },
   });
 }

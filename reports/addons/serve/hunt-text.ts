@@ -19,15 +19,14 @@ import { partyNamesOf } from '../../../sim/model/plan/text/names.ts';
 import { timeText } from '../../../sim/kernel/quantities.ts';
 import { VERSION } from '../../../sim/run/version.ts';
 import { eventText } from '../../../sim/model/trace/event-kinds.ts';
-import type { Chain } from '../../../sim/model/trace/chain.ts';
-import { chainReasons } from '../../text/findings/chain-reasons.ts';
-import { reasonLines } from '../../text/findings/findings-text.ts';
+import type { CheckStory } from '../../../sim/model/trace/chain.ts';
+import { checkHistoryLines } from '../../text/explanations/znode-history-text.ts';
 import { whyRed } from '../../../scenarios/series/green.ts';
 import type { Outcome } from '../../../sim/model/trace/outcome.ts';
 import { partyNames } from '../../../sim/model/plan/party-names.ts';
 import { ENVIRONMENT, type PartyNames } from '../../../sim/model/trace/party.ts';
 import type { TraceRecord } from '../../../sim/model/trace/trace.ts';
-import type { TextStyle } from '../../text/layout/colours.ts';
+import { PLAIN, type TextStyle } from '../../text/layout/colours.ts';
 import { printable, joinLines } from '../../text/layout/display-width.ts';
 import { indented } from '../../text/explanations/evidence-text.ts';
 import { repeatCommand, repeatLines } from '../../text/run/reproduce.ts';
@@ -64,7 +63,7 @@ interface ReportedRound extends Partial<HuntFiles> {
 }
 
 export interface ReportedFailure extends ReportedRound {
-  readonly chain?: Chain;
+  readonly story?: CheckStory;
   readonly events: readonly string[];
   readonly shrunk: boolean;
   readonly tried: number;
@@ -113,11 +112,11 @@ export function huntReport(result: HuntResult, context: HuntContext): HuntReport
 }
 
 function reportedFailure(finding: HuntFinding, context: HuntContext): ReportedFailure {
-  const { round, chain, lastEvents, isShrunk, tried, failed } = finding;
+  const { round, story, lastEvents, isShrunk, tried, failed } = finding;
   const nameOfParty = partyNames(round.replay);
   return {
     ...reportedRound(finding, context),
-    ...(chain && { chain }),
+    ...(story && { story }),
     events: lastEvents.map((record) => eventLine(record, nameOfParty)),
     shrunk: isShrunk,
     tried,
@@ -261,16 +260,18 @@ const section = (title: string, lines: readonly string[], { palette }: TextStyle
 
 function failureLines(failure: ReportedFailure, style: TextStyle): readonly string[] {
   const { palette, columns } = style;
-  const { promise, faults, evidence, events, failed, tried } = failure;
+  const { promise, faults, evidence, events, story, failed, tried } = failure;
+  const history = story && { ...story, verboseHint: '--json' };
+  const steps = history ? checkHistoryLines(history, { columns: columns - 6, palette: PLAIN }) : [];
   const cause = faults.length === 0 ? 'without any fault' : `with ${counted(faults.length, 'fault')}`;
   return [
     palette.bad(
       printable(`${BROKEN} ${promise} is broken ${cause}, in ${failed} of ${counted(tried, 'such round')}`),
     ),
     ...evidence.flatMap((line) => indented(line, columns)),
-    ...(failure.chain ? reasonLines(chainReasons(failure.chain), style) : []),
+    ...section('steps:', steps, style),
     ...section(failure.shrunk || faults.length === 1 ? 'faults:' : 'faults (fewer may do):', faults, style),
-    ...section('the last faults, sessions, writes and assertions:', events, style),
+    ...section('the last faults, sessions, writes and assertions:', story ? [] : events, style),
     ...closingLines(failure, style),
   ];
 }

@@ -1,4 +1,6 @@
+import { readFileSync } from 'node:fs';
 import { responsibleFor } from '../../../scenarios/history/responsible-defects.ts';
+import { orElse } from '../../../sim/kernel/errors.ts';
 import { refuseUnknownOptions } from '../../../sim/kernel/nearest-word.ts';
 import { isPromise } from '../../../sim/judge/checkers/promise-names.ts';
 import { waitingText } from '../../../sim/judge/checkers/user-code/waits.ts';
@@ -32,14 +34,19 @@ export interface ExplainOptions {
   readonly test?: string;
   /** The folder in which Zabsim creates `.zabsim` for failure files. The default is the working directory. */
   readonly folder?: string;
+  /** With `true`, the text isn't cut to one screen, and shows all steps before a failed check. */
+  readonly verbose?: boolean;
 }
 
 /**
  * Explains the verdict of a run as the matchers do. Unless the verdict is `kept`, the text ends with the command that
  * repeats the run, and a failure file is saved.
  */
-export function explain(given: RunResult, { test, folder = '', ...others }: ExplainOptions = {}): string {
-  refuseUnknownOptions('explain', others, ['test', 'folder']);
+export function explain(
+  given: RunResult,
+  { test, folder = '', verbose = false, ...others }: ExplainOptions = {},
+): string {
+  refuseUnknownOptions('explain', others, ['test', 'folder', 'verbose']);
   const result = resultOf(given);
   const { verdict } = result;
   if (verdict === 'kept')
@@ -49,18 +56,22 @@ export function explain(given: RunResult, { test, folder = '', ...others }: Expl
       ...waitingLines(result),
     ].join('\n');
   const running = runningTest();
-  return failureText(result, { ...running, currentTestName: test ?? running.currentTestName, folder });
+  return failureText(
+    result,
+    { ...running, currentTestName: test ?? running.currentTestName, folder },
+    verbose,
+  );
 }
 
 /** The matchers' message for a failed run. Saves a failure file, named after the promise that broke first. */
-export function failureText(result: RunResult, test: RunningTest): string {
+export function failureText(result: RunResult, test: RunningTest, verbose = false): string {
   const { promises, virtualMs } = result;
   const [first] = promises.filter(isBroken).toSorted((a, b) => (a.atMs ?? virtualMs) - (b.atMs ?? virtualMs));
   const doubts = result.failsStrict
     ? [STRICT_DOUBTS, ...(originOf(result)?.doubts ?? []), ...waitingLines(result)]
     : [];
   const findings = findingsOf(withKnownDefect(result), runOf(result).plan);
-  return [...doubts, ...linesOf(findings), reproduction(result, test, first?.name)].join('\n');
+  return [...doubts, ...linesOf(findings, verbose), reproduction(result, test, first?.name)].join('\n');
 }
 
 /** Gives the message for a red run that no assertion has looked at. `test` is the one that started the run. */
@@ -127,5 +138,23 @@ const STACK_FRAME = /(?<=^\s*)at (?=.*:\d+:\d+)/;
 const MAX_LINES = 26;
 
 /** Jest takes a line that begins with `at` for the start of the stack, and rearranges everything after it. */
-const linesOf = (findings: readonly Finding[]): readonly string[] =>
-  findingsLines(findings, UNWRAPPED, MAX_LINES).map((line) => line.replace(STACK_FRAME, '↳ at '));
+const linesOf = (findings: readonly Finding[], verbose = false): readonly string[] =>
+  findingsLines(findings.map(forTest), { ...UNWRAPPED, verbose }, MAX_LINES).map((line) =>
+    line.replace(STACK_FRAME, '↳ at '),
+  );
+
+/** A test has no `--verbose`, but its failure file has. And the code has just run, so its source can be quoted. */
+const forTest = ({ history, place, ...finding }: Finding): Finding => ({
+  ...finding,
+  history: history && { ...history, verboseHint: '`zabsim replay FILE --verbose`' },
+  place: history && place ? [place, ...sourceAt(place)].join('  ') : place,
+});
+
+/** A longer source line isn't quoted, because it wouldn't fit beside its place. */
+const MAX_QUOTED = 100;
+
+function sourceAt(place: string): readonly string[] {
+  const [, file = '', line = ''] = /^(.*):(\d+):\d+$/.exec(place) ?? [];
+  const text = orElse('', () => readFileSync(file, 'utf8').split('\n')[Number(line) - 1]?.trim() ?? '');
+  return text === '' || text.length > MAX_QUOTED ? [] : [text];
+}

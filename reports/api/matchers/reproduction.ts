@@ -42,7 +42,7 @@ export function reproduction(result: RunResult, test: RunningTest, promise?: str
   const file = { scenario: failureFilePath(fingerprint, test, promise), seed, fingerprint };
   const draw = drawOf(plan);
   const token = draw === undefined ? tokenOfTest(plan, result) : shownToken(draw, result);
-  const command = commandWithToken(test, token, OWN_SHELL);
+  const command = commandWithToken(test, token);
   const failure = failuresOfRun(result).find((one) => one.promise === promise);
   const recorded = failure && {
     ...recordingOf(plan, result, failure),
@@ -81,23 +81,20 @@ function recordingOfTest(seed: string | undefined): Recording | undefined {
   return token?.test === WITHOUT_PROPERTY && token.recorded.seed === seed ? token.recorded : undefined;
 }
 
-const OWN_SHELL: Shell = process.platform === 'win32' ? 'windows' : 'sh';
+const ownShell = (): Shell => (process.platform === 'win32' ? 'windows' : 'sh');
 
-/** The command that repeats the test, for sh and for Windows: a failure from CI is often repeated on another OS. */
+/** The command that reproduces the failure, for the shell of this machine. */
 function commandLines(
   test: RunningTest,
   token: string,
   result: RunResult | undefined,
   draw: Draw | undefined,
 ): readonly string[] {
-  const command = commandWithToken(test, token, OWN_SHELL);
-  const other = commandWithToken(test, token, OWN_SHELL === 'sh' ? 'windows' : 'sh');
-  if (command === undefined || other === undefined) return [];
+  const command = commandWithToken(test, token);
+  if (command === undefined) return [];
   const lacksArguments = Object.values(draw?.attempt.others ?? {}).includes(null);
   return [
     ...repeatLines({ command, fingerprint: result?.fingerprint }),
-    `Or on ${OWN_SHELL === 'sh' ? 'Windows' : 'Linux and macOS'}:`,
-    other,
     ...(lacksArguments
       ? [
           "JSON cannot hold some arguments of the property: to repeat those, use fast-check's `seed` and `path`",
@@ -113,8 +110,8 @@ function inProject(path: string): string {
 }
 
 /** The command that runs the test again, with the variables that make it the same run. */
-function commandWithToken(test: RunningTest, token: string, shell: Shell): string | undefined {
-  const command = commandOfTest(test, shell);
+function commandWithToken(test: RunningTest, token: string): string | undefined {
+  const command = commandOfTest(test);
   const { ZABSIM_SEED = '' } = process.env;
   const TZ = chosenZone();
   const variables = {
@@ -122,13 +119,13 @@ function commandWithToken(test: RunningTest, token: string, shell: Shell): strin
     ...(ZABSIM_SEED !== '' && { ZABSIM_SEED }),
     ...(TZ !== undefined && { TZ }),
   };
-  return command && withVariables(variables, command, shell);
+  return command && withVariables(variables, command);
 }
 
 /** The command with these environment variables. The form for Windows is the same in PowerShell and in cmd.exe. */
-function withVariables(variables: Readonly<Record<string, string>>, command: string, shell: Shell): string {
+function withVariables(variables: Readonly<Record<string, string>>, command: string): string {
   const entries = Object.entries(variables);
-  if (shell === 'windows')
+  if (ownShell() === 'windows')
     return `cmd /c "${entries.map(([name, value]) => `set ${name}=${value}&& `).join('')}${command}"`;
   const quoted = (value: string): string =>
     /^[\w./:+-]+$/.test(value) ? value : `'${value.replaceAll("'", `'\\''`)}'`;
@@ -139,7 +136,7 @@ function withVariables(variables: Readonly<Record<string, string>>, command: str
 const hasVmModules = (): boolean => 'SourceTextModule' in process.getBuiltinModule('node:vm');
 
 /** The command that runs the test again, with the runner that runs it now. */
-function commandOfTest({ runner, testPath, currentTestName }: RunningTest, shell: Shell): string | undefined {
+function commandOfTest({ runner, testPath, currentTestName }: RunningTest): string | undefined {
   const {
     env,
     execArgv,
@@ -150,7 +147,7 @@ function commandOfTest({ runner, testPath, currentTestName }: RunningTest, shell
       fromHere(testPath),
       currentTestName,
       runner === 'jest' && hasVmModules() ? 'jestForModules' : runner,
-      shell,
+      ownShell(),
     );
   if (script === undefined) return undefined;
   const file = fromHere(script);

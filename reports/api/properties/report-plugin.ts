@@ -17,6 +17,9 @@ export const reportPlugin = (): fc.PluginInstance<unknown> => ({
   },
 });
 
+/** The stack frames of fast-check, which only calls the property. */
+const FAST_CHECK_FRAME = /\n\s+at .*[/\\]fast-check(?:-copy\.cjs|-module\.mjs|[/\\]).*/g;
+
 const INTERRUPTED = "Shrinking stopped at fast-check's time limit; raise it for a smaller counterexample.";
 
 /**
@@ -27,9 +30,14 @@ async function report(details: fc.RunDetails<unknown>, draw: Draw): Promise<neve
   const cause = details.errorInstance;
   const { message, stack, hasEvidence } = partsOf(cause, draw);
   const stopped = draw.isOutOfTime ? [SHRINKING_STOPPED] : details.interrupted ? [INTERRUPTED] : [];
-  const text = [failureOf(cause, draw), '', ...stopped, await defaultMessage(details)].join('\n');
+  const failure = failureOf(cause, draw);
+  // The token reproduces the run. fast-check's own report adds something only if the property has other arguments.
+  const isTokenEnough = draw.attempt.shownToken !== undefined && [details.counterexample].flat().length === 1;
+  const isAsked = details.verbose !== fc.VerbosityLevel.None;
+  const footer = [...stopped, ...(isTokenEnough && !isAsked ? [] : [await defaultMessage(details)])];
+  const text = [failure, ...(footer.length > 0 ? ['', ...footer] : [])].join('\n');
   const error = new Error(text, hasEvidence ? {} : { cause });
-  if (hasEvidence) error.stack = stack.replace(message, () => text);
+  if (hasEvidence) error.stack = stack.replace(message, () => text).replace(FAST_CHECK_FRAME, '');
   throw error;
 }
 

@@ -4,6 +4,7 @@ import { type Explanation, shapeOf } from '../../../scenarios/explain/why/explai
 import { isClose } from '../../../scenarios/explain/why/jump-search.ts';
 import { listed } from '../../../sim/kernel/numbers.ts';
 import { micros } from '../../../sim/kernel/time.ts';
+import { SHOWN_STEPS } from '../../../sim/explain/code/history-steps.ts';
 import type { CheckStory } from '../../../sim/model/trace/chain.ts';
 import { isBroken, type PromiseResult } from '../../../sim/model/trace/result.ts';
 import { meaningTexts } from '../../text/explanations/harm-text.ts';
@@ -228,9 +229,7 @@ function Failure({ page, run, evidence, index, finding }: FailureProps): JSX.Ele
       {isChosen && <Steps page={page} steps={steps} />}
       {isChosen && !hasLinks(chain) && links.length > 0 && <Links page={page} run={run} links={links} />}
       {isChosen && <ReasonRows run={run} reasons={reasons} />}
-      {promise?.story !== undefined && (
-        <History page={page} run={run} story={promise.story} hasChain={hasLinks(chain)} />
-      )}
+      {promise?.story !== undefined && <History page={page} run={run} story={promise.story} />}
     </section>
   );
 }
@@ -255,20 +254,21 @@ function Broken({ page, run, promise }: RunProps & { readonly promise: PromiseRe
 const Meaning = ({ promise: { meaning } }: { readonly promise: PromiseResult }): JSX.Element | null =>
   meaning === undefined ? null : <b>{meaning}</b>;
 
-/** The history of a failed check of user code. If the failure also has a chain, the history's steps are folded. */
+/** What follows the most relevant steps of a failed check: the waits, and the other steps, which are folded. */
 const History = ({
   page,
   run,
-  story: { awaits, paths, steps },
-  hasChain,
-}: RunProps & { readonly story: CheckStory; readonly hasChain: boolean }): JSX.Element => (
+  story: { awaits, paths, steps, total },
+}: RunProps & { readonly story: CheckStory }): JSX.Element => (
   <>
     {awaits.map((line) => (
       <p>{line}</p>
     ))}
-    {hasChain && steps.length > 0 && (
+    {steps.length > SHOWN_STEPS && (
       <details class="story">
-        <summary>What the clients did</summary>
+        <summary>
+          {steps.length === total ? `All ${total} steps` : `${steps.length} of ${total} steps`}
+        </summary>
         <Steps page={page} steps={historySteps(steps, run.drawn.run)} />
       </details>
     )}

@@ -2,7 +2,7 @@ import { fromMs, type Micros, micros } from '../../../sim/kernel/time.ts';
 import type { Chain, ChainLink, StoryStep } from '../../../sim/model/trace/chain.ts';
 import { type ExpectationResult, isBroken, type PromiseResult } from '../../../sim/model/trace/result.ts';
 import { withWaitsInHistory } from '../../../sim/explain/code/check-history.ts';
-import { stepOrigins, stepText } from '../../../sim/explain/code/history-steps.ts';
+import { bestSteps, SHOWN_STEPS, stepOrigins, stepText } from '../../../sim/explain/code/history-steps.ts';
 import { eventText } from '../../../sim/model/trace/event-kinds.ts';
 import { type Party, ENVIRONMENT } from '../../../sim/model/trace/party.ts';
 import type { TraceRecord } from '../../../sim/model/trace/trace.ts';
@@ -73,7 +73,7 @@ function promiseEvidence(promise: PromiseResult, run: RecordedRun): FailureEvide
   const known = { promise, chain, at: atMs === undefined ? undefined : fromMs(chain?.atMs ?? atMs) };
   const told = run.stories?.find((one) => one.promise === promise.name);
   if (hasLinks(chain)) return { ...known, steps: chainSteps(chain.links, run), ...(told && { story: told }) };
-  return { ...known, steps: historySteps(story?.steps ?? [], run) };
+  return { ...known, steps: historySteps(bestSteps(story?.steps ?? [], SHOWN_STEPS), run) };
 }
 
 export const hasLinks = (chain: Chain | undefined): chain is Chain => (chain?.links.length ?? 0) > 0;

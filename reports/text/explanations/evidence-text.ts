@@ -18,20 +18,19 @@ export function evidenceLines(given: PromiseResult, style: TextStyle, raw = fals
   const { chain, story, knownGap = [] } = promise;
   const facts = raw ? (promise.evidence ?? []) : plainEvidence(promise);
   const texts = (lines: readonly string[]): string[] => lines.flatMap((line) => indented(line, width));
+  const inner = { ...style, columns: width - INDENT };
   const told =
     raw || chain === undefined
       ? []
       : [
-          ...storyLines(chain.links, { ...style, columns: width - INDENT }).map(
-            (line) => ' '.repeat(INDENT) + line,
-          ),
+          ...storyLines(chain.links, inner).map((line) => ' '.repeat(INDENT) + line),
           ...texts(chain.rules.slice(0, 1).map(({ text }) => text)),
         ];
   if (!raw && isStory(chain)) return told;
   return [
     ...texts([...libraryDefectTexts(promise), ...facts, ...knownGap]),
     ...told,
-    ...(story === undefined ? [] : checkHistoryLines(story, INDENT, style)),
+    ...(story === undefined ? [] : checkHistoryLines(story, inner).map((line) => ' '.repeat(INDENT) + line)),
   ];
 }
 

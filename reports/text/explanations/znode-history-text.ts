@@ -1,18 +1,26 @@
+import { counted, grouped, shortened } from '../../../sim/kernel/numbers.ts';
 import { clockTime, fromMs } from '../../../sim/kernel/time.ts';
 import type { CheckStory, StoryStep } from '../../../sim/model/trace/chain.ts';
-import { stepOrigins, stepText } from '../../../sim/explain/code/history-steps.ts';
-import { few } from '../../../sim/explain/facts/fact-text.ts';
+import { bestSteps, SHOWN_STEPS, stepOrigins, stepText } from '../../../sim/explain/code/history-steps.ts';
 import { PLAIN, type TextStyle } from '../layout/colours.ts';
 import { displayWidth, hanging, pad, padStart, printable, truncate } from '../layout/display-width.ts';
 
 const MAX_NAME = 20;
+/** A step may quote a long report or error of the user's. It's cut to this length, so that a step stays one line. */
+const MAX_STEP = 160;
+/** A short history says what at most this many clients were waiting for. */
+const MAX_WAITS = 3;
+/** Curator's prefix of a protected znode. It can be cut, because the sequence number identifies the znode too. */
+const CURATOR_ID = /_c_[\da-f-]{36}/g;
 
 /** The style for test messages and files. It does not wrap lines, because the programs that show them do. */
 export const UNWRAPPED: TextStyle = { columns: Infinity, palette: PLAIN };
 
 /** The history of a znode, as `--path` prints it. */
 export function znodeHistoryLines(path: string, steps: readonly StoryStep[], style: TextStyle): string[] {
-  const lines = stepLines(steps, 2, style);
+  const lines = stepLines(steps, stepOrigins(steps), { ...style, columns: style.columns - 2 }).map(
+    (line) => `  ${line}`,
+  );
   return [
     style.palette.strong(`History of ${printable(path)}`),
     ...(lines.length > 0
@@ -22,33 +30,89 @@ export function znodeHistoryLines(path: string, steps: readonly StoryStep[], sty
   ];
 }
 
-/** The pending awaits and the znode history that follow the evidence of a broken check of user code. */
-export function checkHistoryLines(
-  { awaits, paths, steps }: CheckStory,
-  indent: number,
-  style: TextStyle,
-): string[] {
+/** The history of a failed check, with the words that tell readers of this report how to see all its steps. */
+export interface CheckHistory extends CheckStory {
+  readonly verboseHint?: string;
+}
+
+/** The most relevant steps before a failed check, and what the clients were then waiting for, in `room` lines. */
+export function checkHistoryLines(history: CheckHistory, style: TextStyle, room = Infinity): string[] {
+  if (style.verbose === true) return linesWith(history, Infinity, style);
+  const brief = { ...history, awaits: history.awaits.slice(0, MAX_WAITS) };
+  // A step takes several lines in a narrow terminal, so the number of steps that fit has to be tried out.
+  for (let count = SHOWN_STEPS; ; count--) {
+    const lines = linesWith(brief, count, style);
+    if (lines.length <= room || count === 1) return lines;
+  }
+}
+
+function linesWith(history: CheckHistory, count: number, style: TextStyle): string[] {
   const { columns, palette } = style;
-  const margin = ' '.repeat(indent);
-  const about = paths.length === 0 ? '' : ` the last operations on ${few(paths)}`;
+  const steps = bestSteps(history.steps, count);
+  const places = steps.map(({ place }) => (place === undefined ? [] : [briefPlace(place, history.place)]));
+  const cut = (text: string): string => {
+    const short = text.replace(CURATOR_ID, '…');
+    return count === Infinity ? text : shortened(short, MAX_STEP);
+  };
   return [
-    ...awaits.flatMap((line) => hanging(margin, line, columns)),
-    ...(steps.length === 0 ? [] : hanging(margin, `before that:${about}`, columns)).map(palette.faint),
-    ...stepLines(steps, indent + 2, style),
+    ...titleOf(history, steps).flatMap((title) => hanging('', title, columns).map(palette.faint)),
+    ...stepLines(
+      steps.map((step) => ({ ...step, text: cut(step.text) })),
+      places,
+      style,
+    ),
+    ...history.awaits.flatMap((line) => hanging('', withBriefPlaces(cut(line), history.place), columns)),
   ];
 }
 
-/** Steps that change no znode are faint. */
-function stepLines(steps: readonly StoryStep[], indent: number, { columns, palette }: TextStyle): string[] {
-  const nameOf = ({ who = '' }: StoryStep): string => truncate(printable(who), MAX_NAME);
-  const nameWidth = steps.reduce((most, step) => Math.max(most, displayWidth(nameOf(step))), 0);
-  const timeWidth = indent + clockTime(fromMs(steps.at(-1)?.atMs ?? 0)).length;
-  const origins = stepOrigins(steps);
+/** Explains the marks in the steps. A whole history without marks needs no title. */
+function titleOf(history: CheckHistory, shown: readonly StoryStep[]): string[] {
+  const { total, steps, verboseHint = '--verbose' } = history;
+  const more = `${verboseHint} shows ${steps.length === total ? 'all' : grouped(steps.length)}`;
+  const numbered = shown.find(({ sessionNumber }) => sessionNumber !== undefined);
+  const sentences = [
+    ...(shown.length < total
+      ? [`${shown.length} of ${counted(total, 'step')}${shown.length < steps.length ? ` (${more})` : ''}.`]
+      : []),
+    ...(shown.some(({ leftOut }) => leftOut !== undefined) ? ['+N: steps left out.'] : []),
+    ...(numbered === undefined ? [] : ["#N: the client's Nth session."]),
+  ];
+  return sentences.length === 0 ? [] : [sentences.join(' ')];
+}
+
+const fileOf = (place: string): string => place.replace(/(?::\d+){1,2}$/, '');
+
+/** `line 31` for a place in the file of `Where`, and otherwise `lock.ts:31`. */
+function briefPlace(place: string, where = ''): string {
+  const file = fileOf(place);
+  const [, line] = place.slice(file.length).split(':');
+  if (line === undefined) return place;
+  return `/${fileOf(where)}`.endsWith(`/${file}`) ? `line ${line}` : `${file}:${line}`;
+}
+
+const withBriefPlaces = (text: string, where: string | undefined): string =>
+  where === undefined
+    ? text
+    : text.replace(new RegExp(`(?<= )${RegExp.escape(fileOf(where))}:(\\d+)(?::\\d+)?`, 'g'), 'line $1');
+
+/** Steps that change no znode are faint. `origins` are the place and the session to print after each step. */
+function stepLines(
+  steps: readonly StoryStep[],
+  origins: readonly (readonly string[])[],
+  { columns, palette }: TextStyle,
+): string[] {
+  const cells = steps.map(({ atMs, who = '', sessionNumber, leftOut }) => ({
+    gap: leftOut === undefined ? '' : `+${leftOut} `,
+    time: clockTime(fromMs(atMs)),
+    name: truncate(printable(who), MAX_NAME) + (sessionNumber === undefined ? '' : `#${sessionNumber}`),
+  }));
+  const widthOf = (column: keyof (typeof cells)[number]): number =>
+    cells.reduce((most, cell) => Math.max(most, displayWidth(cell[column])), 0);
+  const [gapWidth, timeWidth, nameWidth] = [widthOf('gap'), widthOf('time'), widthOf('name')];
   return steps.flatMap((step, index) => {
-    const { atMs, change } = step;
-    const parts = [stepText(step), ...(origins[index] ?? [])];
-    const label = `${padStart(clockTime(fromMs(atMs)), timeWidth)}  ${pad(nameOf(step), nameWidth)}  `;
-    const lines = hanging(label, parts.join(' · '), columns);
-    return change === undefined ? lines.map(palette.faint) : lines;
+    const { gap = '', time = '', name = '' } = cells[index] ?? {};
+    const label = `${pad(gap, gapWidth)}${padStart(time, timeWidth)}  ${pad(name, nameWidth)}  `;
+    const lines = hanging(label, [stepText(step), ...(origins[index] ?? [])].join(' · '), columns);
+    return step.change === undefined ? lines.map(palette.faint) : lines;
   });
 }

@@ -164,6 +164,7 @@ export function failureFinding(failure: Failure, report: ShownCampaign): Finding
       ...why,
       ...suspectsText(suspects),
     ],
+    history: failure.story,
     commands: [...(blame.commands ?? []), ...viewCommands(failure, report)],
     repeat: repeatOfFailure(report, failure),
     // `details` describe the shrunk run, so they replace `evidence`, which is of the run before shrinking.

@@ -1,6 +1,7 @@
 /** Every report of a run, of many runs and of a campaign shows one ranked list of findings. */
 import { type Meaning, SEVERITIES } from '../../../sim/model/catalogues/harm.ts';
 import type { ChainLink } from '../../../sim/model/trace/chain.ts';
+import type { CheckHistory } from '../explanations/znode-history-text.ts';
 import type { Repeat } from '../run/reproduce.ts';
 import type { Wait } from '../../../sim/model/trace/wait.ts';
 
@@ -43,6 +44,8 @@ export interface Finding extends Reasons {
   readonly also?: readonly string[];
   /** The command that repeats the failure. It ends the finding, and no report leaves it out. */
   readonly repeat?: Repeat | undefined;
+  /** For a failed check of user code: what the clients did before. It's printed right after `why`. */
+  readonly history?: CheckHistory | undefined;
   readonly evidence?: readonly Evidence[];
 }
 

@@ -8,7 +8,8 @@ import { linkLines } from '../explanations/link-text.ts';
 import { cutToFit, type Shown } from './cuts.ts';
 import { repeatLines } from '../run/reproduce.ts';
 import { storyLines } from '../explanations/story-text.ts';
-import { type Evidence, type Finding, KINDS, type Reasons, titleOf } from './finding.ts';
+import { checkHistoryLines } from '../explanations/znode-history-text.ts';
+import { type Evidence, type Finding, KINDS, titleOf } from './finding.ts';
 import { lengthText, waitRows } from '../explanations/wait-text.ts';
 
 /** The report of a failure fits on one screen, with its chart and its commands. */
@@ -24,6 +25,8 @@ const MAX_LINES = { why: 5, next: 3, also: 4 };
 const MIN_EVIDENCE = 5;
 /** Evidence gets this many lines even if room is short. */
 const LEAST_EVIDENCE = 2;
+/** The history of a failed check is its only explanation, so it gets this many lines before any later finding. */
+const MIN_HISTORY = 14;
 const MAX_OF_A_KIND = 5;
 /** Of many runs, this many findings after the first show their whole story, even if there is no room for it. */
 const LATER_STORIES = 2;
@@ -54,7 +57,7 @@ export const fitsIn = (findings: readonly Finding[], style: TextStyle, room: num
 function usualLines(findings: readonly Finding[], style: TextStyle, room: number): string[] {
   const [first] = findings;
   if (first === undefined) return [];
-  const spare = room - findingLines(first, style, MIN_EVIDENCE).length;
+  const spare = room - findingLines(first, style, first.history ? MIN_HISTORY : MIN_EVIDENCE).length;
   const rest = restLines(findings, (later) => laterLines(later, style, spare));
   return [
     ...filledLines(first, style, room - rest.length, hasStory(first) ? MIN_EVIDENCE : LEAST_EVIDENCE),
@@ -64,7 +67,7 @@ function usualLines(findings: readonly Finding[], style: TextStyle, room: number
 
 /** A finding whose evidence fills what its other rows leave of `room`, but gets at least `least` lines. */
 const filledLines = (finding: Shown, style: TextStyle, room: number, least: number): string[] =>
-  findingLines(finding, style, Math.max(least, room - findingLines(finding, style, 0).length));
+  findingLines(finding, style, Math.max(finding.history ? MIN_HISTORY : least, room - findingLines(finding, style, 0).length));
 
 /** Lays out the findings after the first with `layOut`. Many of one kind are only counted. */
 function restLines(findings: readonly Finding[], layOut: (later: readonly Finding[]) => string[]): string[] {
@@ -137,6 +140,7 @@ export function findingLines(finding: Shown, style: TextStyle, evidenceRoom = In
   const wrapped = (text: string): string[] => wrap(shortened(text), inRow.columns);
   const linesOf = (key: keyof typeof MAX_LINES): string[] =>
     within((finding[key] ?? []).map(wrapped), evidenceRoom === Infinity ? Infinity : MAX_LINES[key]).flat();
+  const steps = historyLines(finding, inRow, evidenceRoom - Math.min(evidence.length, MIN_EVIDENCE));
   return [
     ...headLines(finding, style),
     ...row('Runs', runs === undefined ? [] : wrapped(runs), style),
@@ -149,6 +153,7 @@ export function findingLines(finding: Shown, style: TextStyle, evidenceRoom = In
       ],
       style,
     ),
+    ...row('Steps', steps, style),
     ...row('Phases', waitLines(finding, style), style),
     ...row(
       'Tried',
@@ -160,14 +165,14 @@ export function findingLines(finding: Shown, style: TextStyle, evidenceRoom = In
     ),
     ...row('Next', [...linesOf('next'), ...commands.map(printable).map(style.palette.strong)], style),
     ...row('Also', linesOf('also'), style),
-    ...row('Seen', evidenceRoom === 0 ? [] : fitted(evidence, style, evidenceRoom), style),
+    ...row('Seen', evidenceRoom === 0 ? [] : fitted(evidence, style, evidenceRoom - steps.length), style),
     ...(repeat === undefined ? [] : repeatLines(repeat, style.palette.strong)),
   ];
 }
 
-/** The rows of the cause and the next step, for a report that has a headline of its own. */
-export const reasonLines = (reasons: Reasons, style: TextStyle): string[] =>
-  findingLines({ kind: 'failed', subject: '', what: '', ...reasons }, style).slice(1);
+/** The history of a failed check. A few steps would explain nothing, so it's left out if there's no more room. */
+const historyLines = ({ history }: Finding, style: TextStyle, room: number): string[] =>
+  history === undefined || room < MIN_EVIDENCE ? [] : checkHistoryLines(history, style, room);
 
 function waitLines({ wait, waitTitle, maxSpans = Infinity }: Shown, { columns }: TextStyle): string[] {
   if (wait === undefined || maxSpans === 0) return [];

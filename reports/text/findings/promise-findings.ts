@@ -12,7 +12,6 @@ import { consequenceOf } from '../../../sim/judge/harm/consequences.ts';
 import { typedLinesOf } from '../../../sim/judge/harm/evidence-lines.ts';
 import { groupBy } from '../../../sim/kernel/groups.ts';
 import { listed } from '../../../sim/kernel/numbers.ts';
-import { partyNames } from '../../../sim/model/plan/party-names.ts';
 import {
   failsItsRun,
   type FaultResult,
@@ -20,13 +19,13 @@ import {
   stateOfPromise,
   type RunResult,
 } from '../../../sim/model/trace/result.ts';
-import { type CheckStory, isSameFailure, isStory } from '../../../sim/model/trace/chain.ts';
+import { isSameFailure, isStory } from '../../../sim/model/trace/chain.ts';
 import { harmSentence } from '../explanations/harm-text.ts';
 import { causeText } from '../history/broken-by-text.ts';
 import { briefLogLines, briefThreadLines, placeInJava } from '../explanations/java-clients-text.ts';
 import { javaLines } from '../explanations/java-evidence-text.ts';
 import { splitBrainText, stepText } from '../metrics/split-brain-text.ts';
-import { checkHistoryLines, UNWRAPPED } from '../explanations/znode-history-text.ts';
+import { UNWRAPPED } from '../explanations/znode-history-text.ts';
 import { chainReasons, outageReasons } from './chain-reasons.ts';
 import { againstDefects, blameOf } from './defect-advice.ts';
 import { type Evidence, type Finding, firstLines, lastLines, withFullStop } from './finding.ts';
@@ -84,13 +83,8 @@ export function promiseFinding(
   const refused = promise.givenUpBy === 'refused handshakes' ? { why: refusalTexts(run.result) } : undefined;
   const { why = [], ...steps } =
     refused ?? blameOf(promise, run.result.release, run.result.splitBrains?.map(stepText)[0]);
-  // Two waits may form a deadlock, so they are joined into one text, which no report can cut apart.
-  const waits = waitsOf(promise).join('. ').replace(CURATOR_ID, '…');
   const chained = promise.chain ? chainReasons(promise.chain) : {};
-  const clues = [
-    ...(chained.why ?? []),
-    ...(waits !== '' ? [waits] : hasLinks(promise) ? [] : checkerCluesOf(promise)),
-  ];
+  const clues = [...(chained.why ?? []), ...(hasLinks(promise) ? [] : checkerCluesOf(promise))];
   const further = others.flatMap(({ name: other, brokenBy }) =>
     brokenBy?.defects.some((issue) => !promise.brokenBy?.defects.includes(issue))
       ? causeText([other], brokenBy, run.result.release)
@@ -115,6 +109,7 @@ export function promiseFinding(
         next: againstDefects([promise, ...others], run.result.release),
         defects: [promise, ...others].flatMap(({ brokenBy }) => brokenBy?.defects ?? []),
       }),
+    history: withWaitsInHistory(promise).story,
     evidence: evidenceOf(promise, others, run),
   };
 }
@@ -132,24 +127,26 @@ function faultLines({ name, atMs = Infinity, voidedBy, chain }: PromiseResult, r
     : [];
 }
 
-/** What the checker has found out about a hang or an error. */
-export const checkerCluesOf = (promise: PromiseResult): readonly string[] =>
-  typedLinesOf(promise).flatMap(({ kind, text, brief = text }) => (kind === 'clue' ? brief : []));
+/** The checker's verdict on a check of user code, and what it has found out about a hang or an error. */
+export const checkerCluesOf = (promise: PromiseResult): readonly string[] => [
+  ...(promise.story === undefined ? [] : verdictOf(promise)),
+  ...typedLinesOf(promise).flatMap(({ kind, text, brief = text }) => (kind === 'clue' ? brief : [])),
+];
+
+/** The checker's facts as sentences, without a message of the user's, which the headline or the evidence has. */
+const verdictOf = (promise: PromiseResult): readonly string[] =>
+  factsOf(withWaitsInHistory(promise))
+    .filter((line) => !hasMessage(line, promise))
+    .join('\0')
+    .replaceAll('\0but ', ', but ')
+    .split('\0')
+    .map(withFullStop);
+
+const hasMessage = (line: string, { message }: PromiseResult): boolean =>
+  message !== undefined && line.includes(message.replace(/…$/, '')) && !line.includes(' is broken: ');
 
 /** Whether the failure has a chain of causes. The checker's clues then go into the evidence, not into `why`. */
 const hasLinks = ({ chain }: PromiseResult): boolean => chain !== undefined && chain.links.length > 0;
-
-const MAX_WAITS = 2;
-/** Curator's prefix of a protected znode. It can be cut, because the sequence number identifies the znode too. */
-const CURATOR_ID = /_c_[\da-f-]{36}/g;
-
-/** Without a clue, the best explanation of a hang is what the code waits for. */
-const waitsOf = (promise: PromiseResult): readonly string[] =>
-  ['code-progresses', 'deadlines-met'].includes(promise.name) &&
-  checkerCluesOf(promise).length === 0 &&
-  !hasLinks(promise)
-    ? (withWaitsInHistory(promise).story?.awaits ?? []).slice(0, MAX_WAITS)
-    : [];
 
 /** Gives only the last promise's reason: that of `liveness` covers that of `servers-equal`, which precedes it. */
 function notJudged(promises: readonly PromiseResult[], result: RunResult): Omit<Finding, 'subject'> {
@@ -184,25 +181,23 @@ export function whatBroke({ name, rule = '', harm, meaning, message, unknown }: 
   return harm === 'none' || harm === 'unknown' ? meaning : `${harmSentence(harm)} ${meaning}`;
 }
 
-/** The line that has thrown, or else the last known line of a client that the failure is about. */
+/** The call that the check judged, or the line that threw. An end check has none. */
 function placeOf(promise: PromiseResult, run: Run): string | undefined {
+  if (promise.name !== 'code-survives') return promise.story?.place;
   const thrown = typedLinesOf(promise).find(({ place }) => place !== undefined)?.place;
-  if (promise.name === 'code-survives') return thrown ?? placeInJava(run.result);
-  const clients = concernedIn(promise, run);
-  return promise.story?.steps.findLast(({ place, who = '' }) => place && clients.includes(who))?.place;
+  return thrown ?? promise.story?.place ?? placeInJava(run.result);
 }
 
-const concernedIn = ({ concerns }: PromiseResult, { plan }: Run): readonly string[] =>
-  plan === undefined ? [] : (concerns?.parties ?? []).map(partyNames(plan));
+/** The user's message, if it's longer than what the headline shows of it. */
+const longMessageOf = (promise: PromiseResult): readonly string[] =>
+  factsOf(promise).filter((line) => hasMessage(line, promise) && !line.endsWith(promise.message ?? ''));
 
 /** The ranks of the kinds of evidence. Lower ones are kept first, and the checker's own facts begin at 0. */
-const RANKS = { faults: 1.75, others: 1.5, threads: 1.25, steps: 2.5, awaits: 6.5, log: 6.75 };
+const RANKS = { faults: 1.75, others: 1.5, threads: 1.25, log: 6.75 };
 
-function evidenceOf(given: PromiseResult, others: readonly PromiseResult[], run: Run): Evidence[] {
+function evidenceOf(promise: PromiseResult, others: readonly PromiseResult[], run: Run): Evidence[] {
   const { result } = run;
-  const promise = withWaitsInHistory(given);
-  const { story } = promise;
-  const hasClue = typedLinesOf(given).some(({ kind }) => kind === 'clue');
+  const ownFacts = promise.story === undefined ? factsOf : longMessageOf;
   const alike = others.filter((other) => isSameFailure(promise.chain, other.chain));
   // If the story involves only servers, add what a client saw, from another promise that the same failure broke.
   const seenByClient = concernsClient(promise) ? undefined : alike.find(concernsClient);
@@ -210,7 +205,7 @@ function evidenceOf(given: PromiseResult, others: readonly PromiseResult[], run:
     ? javaLines(result, UNWRAPPED).filter(Boolean)
     : briefThreadLines(result);
   return [
-    ...firstLines(isStory(promise.chain) ? [] : factsOf(promise)),
+    ...firstLines(isStory(promise.chain) ? [] : ownFacts(promise)),
     ...firstLines(
       [
         ...others.filter((other) => !alike.includes(other)).flatMap((other) => factsOf(other).slice(0, 1)),
@@ -220,9 +215,6 @@ function evidenceOf(given: PromiseResult, others: readonly PromiseResult[], run:
     ),
     ...firstLines(faultLines(promise, run), RANKS.faults),
     ...firstLines(threads, RANKS.threads, true),
-    // A clue says who waits for whom. The waits add the places in the code, so beside a clue they rank earlier.
-    ...firstLines(story?.awaits.slice(waitsOf(given).length) ?? [], hasClue ? RANKS.others : RANKS.awaits),
-    ...(story === undefined ? [] : stepsOf(story, concernedIn(promise, run))),
     ...lastLines(briefLogLines(result), RANKS.log),
   ];
 }
@@ -244,18 +236,4 @@ function factsOf(promise: PromiseResult): readonly string[] {
   const [first, ...more] = lines.map(({ text, brief = text }) => brief);
   const state = promise.voidedBy === undefined ? 'is broken' : 'did not hold';
   return first === undefined ? [] : [`${promiseWords(promise.name)} ${state}: ${first}`, ...more];
-}
-
-/**
- * The steps before a failed check, as evidence. If room is short, calls of fakes are kept first, as they were selected
- * for this failure. Then come writes, faults and the steps of the clients concerned, and last the reads of others.
- */
-function stepsOf(story: CheckStory, concerned: readonly string[]): Evidence[] {
-  const lines = checkHistoryLines({ ...story, awaits: [] }, 0, UNWRAPPED);
-  return lastLines(lines, 0).map(({ text, rank }, index) => {
-    const { isOfFake, change, who } = story.steps[index - 1] ?? {};
-    const isTelling = change !== undefined || who === undefined || concerned.includes(who);
-    const weight = isOfFake ? 0.01 : isTelling ? 0.3 : 1;
-    return { text, rank: RANKS.steps + weight * rank };
-  });
 }

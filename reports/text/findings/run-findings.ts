@@ -46,6 +46,8 @@ export function runFindings(run: WholeRun, isOneOfMany = false): Findings {
   // meant to hurt, and shrinking cuts a run off in the middle.
   const isBeside =
     (failures.length > 0 || absentFailureCautions(plan, result).length > 0) && !isHandWritten(plan);
+  // The history of a failed check has the faults and lost sessions before it, and what came later explains nothing.
+  const hasHistory = failures[0]?.history !== undefined && harmIn(result.outcomes).length === 0;
   const expectsAll = expectsLostPromise(run) && harmIn(result.outcomes).length === 0;
   const voided = violations
     .filter((finding) => !isFailure(finding))
@@ -55,7 +57,7 @@ export function runFindings(run: WholeRun, isOneOfMany = false): Findings {
     }));
   // If the scenario expects a promise not to hold, the harm that follows counts as expected too. So does the harm of
   // the faults with which the scenario of a known defect provokes it.
-  const following = (isBeside ? [] : harmsOf(run)).map((harm) =>
+  const following = (isBeside || hasHistory ? [] : harmsOf(run)).map((harm) =>
     expectsAll || isSpared(run) ? { ...harm, isExpected: true } : harm,
   );
   const harms = [...voided, ...following];

@@ -37,7 +37,10 @@ export interface ScenarioCampaignSetup {
 /** Puts a failed run into words. The first `ownFaults` entries of the timeline are the scenario's own. */
 export type Describe = (
   run: Omit<FailedRun, 'seed'> & { readonly ownFaults: number },
-) => Pick<DefectExplanation, 'headline' | 'faults' | 'details' | 'place' | 'chain' | 'clues' | 'excerpt'>;
+) => Pick<
+  DefectExplanation,
+  'headline' | 'faults' | 'details' | 'place' | 'chain' | 'story' | 'clues' | 'excerpt'
+>;
 
 /** `fuzz SCENARIO`: the runs add faults to a user's scenario. An add-on may give hosts for its clients and servers. */
 export class ScenarioCampaign implements CampaignKind {

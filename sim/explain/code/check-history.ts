@@ -1,116 +1,139 @@
 import type { EventType, RequestBody } from '../../../protocol/client-packets.ts';
-import type { TraceScope } from '../../judge/checkers/checker.ts';
 import { isSessionOver } from '../../../protocol/client-events.ts';
+import type { Contradiction } from '../../judge/checkers/checker.ts';
 import { parentOf } from '../../judge/checkers/state/model/argument-rules.ts';
+import { userMessage } from '../../judge/checkers/user-code/messages.ts';
+import { wordsFor } from '../../judge/checkers/words.ts';
+import { typedLinesOf, withEvidence } from '../../judge/harm/evidence-lines.ts';
 import { clockTime, fromMs, type Micros } from '../../kernel/time.ts';
+import { definitionOf } from '../../model/catalogues/fault-kinds.ts';
+import { isOfTracker, SETUP_MAIN } from '../../model/plan/java-clients.ts';
 import type { RunPlan } from '../../model/plan/plan.ts';
 import type { CheckStory } from '../../model/trace/chain.ts';
-import { hasJava, isOfTracker } from '../../model/plan/java-clients.ts';
-import { clientIndex, type Party, type PartyNames } from '../../model/trace/party.ts';
+import { clientIndex, ENVIRONMENT, type Party, type PartyNames } from '../../model/trace/party.ts';
 import type { PromiseResult } from '../../model/trace/result.ts';
-import { typedLinesOf, withEvidence } from '../../judge/harm/evidence-lines.ts';
-import { isOfFake, tellingCalls } from './fake-calls.ts';
-import type { ClientCall, HistoryFact, ZnodeHistory } from './znode-history.ts';
+import { faultsIn } from '../chains/faults.ts';
 import { callText, few, setsWatch } from '../facts/fact-text.ts';
-import { concerns, repetitionsIn, stepsOf } from './history-steps.ts';
+import type { RunHistory } from '../history.ts';
+import { isOfFake, tellingCalls } from './fake-calls.ts';
+import { bestSteps, placeOf, repetitionsIn, sessionNumbersIn, SHOWN_STEPS, stepOf } from './history-steps.ts';
+import { judgedCalls } from './judged-calls.ts';
+import { byRelevance, wordsIn } from './relevance.ts';
+import type { ClientCall, HistoryFact } from './znode-history.ts';
 
-// The history of a check should fit on one screen, so it shows only the last few facts of each kind.
-const LAST_STEPS = 8;
-const LAST_EVENTS = 5;
-const LAST_FAULTS = 2;
-const LAST_OF_ZNODE = 4;
-/** The history covers at most this many of the znodes that a check names. The first few show what went wrong. */
-const MAX_NAMED = 5;
-/** The history covers the paths of this many of a client's last operations: one attempt of a lock recipe. */
-const LAST_CALLS = 3;
-/** The history covers at most this many paths of one operation. A `multi` or a session's end may have hundreds. */
-const MAX_PATHS = 3;
-/** The history is about at most this many clients, because it is read once for each of them. */
-const MAX_SUSPECTS = 8;
+/** A result keeps at most this many steps for `--verbose`, because campaigns store it for each failure. */
+const KEPT_STEPS = 300;
+/** The viewer offers the whole history of at most this many znodes. */
+const MAX_PATHS = 5;
+/** The history says what at most this many clients were waiting for, because it's read once for each of them. */
+const MAX_WAITING = 8;
 
-/** The history of a run up to the moment at which a check was broken. */
+/** The history of a run up to the moment at which a check failed. */
 interface Past {
   readonly facts: readonly HistoryFact[];
   readonly until: Micros;
-  /** The clients that the check is about. */
-  readonly suspects: readonly Party[];
   readonly nameOf: PartyNames;
 }
 
-/** The znode history of a broken check: the last steps before the failure. */
-export function historyOfCheck(history: ZnodeHistory, scope: TraceScope): CheckStory {
-  const { until, parties = [] } = scope;
-  const { nameOf, plan } = history;
-  const all = history.facts.filter(
+/** What the clients did before a check failed, with each step ranked by its relevance to that check. */
+export function historyOfCheck(history: RunHistory, { scope, violation, naming }: Contradiction): CheckStory {
+  const { until, parties = [], paths = [] } = scope;
+  const { nameOf, plan, znodes } = history;
+  const all = znodes.facts.filter(
     (fact) => fact.at <= until && !isOfTracker(plan, fact.party, fact.paths[0]) && !isEndOfCode(fact, plan),
   );
-  const facts = all.filter((fact): boolean => !isOfFake(fact));
-  const operations = facts.filter(({ call }) => call !== undefined);
-  const active = [...new Set(operations.map(({ party }) => party).reverse())];
-  const named = parties.filter((party) => active.includes(party));
-  // If the check names no client that has sent requests, the history is about the clients that were active last.
-  const suspects = (named.length > 0 ? named : active).slice(0, MAX_SUSPECTS);
-  const lastOf = (one: Party): readonly HistoryFact[] =>
-    operations.filter(({ party }) => party === one).slice(-LAST_CALLS);
-  const last = suspects.flatMap(lastOf);
-  const context = { facts, until, suspects, nameOf };
-  // A Java process that has sent no request has failed because of other processes' messages, which no znode shows.
-  const isBeyondZnodes = named.length === 0 && parties.length > 0 && hasJava(plan);
-  const znodes = knownPaths(scope.paths ?? [], facts);
-  const folders = [...new Set([...znodes, ...foldersOf(isBeyondZnodes ? [] : last)])];
-  const paths = folders.filter((path) => !folders.some((other) => path.startsWith(`${other}/`)));
-  const ofZnodes = znodes.flatMap((path) => factsOfZnode(path, facts));
-  const shown = new Set([...ofZnodes, ...tellingCalls(all, parties), ...lastFacts(context, paths, parties)]);
+  const judged = judgedCalls(violation, all);
+  const failing = judged.at(-1);
+  const past = failing?.at === until ? all.slice(0, all.indexOf(failing) + 1) : all;
+  const fakeCalls = tellingCalls(past, parties);
+  const facts = past.filter((fact, index) =>
+    isOfFake(fact) ? fakeCalls.includes(fact) : isStep(past, index),
+  );
+
+  const words = new Set(wordsIn(userMessage(violation, wordsFor(naming)) ?? ''));
+  const active = [...new Set(facts.map(({ party }) => party))].filter((party) => party !== ENVIRONMENT);
+  // The programs that report to `zabsim serve` aren't linked to their sessions, so any client may be theirs.
+  const isUnlinked = parties.some((party) => plan.clients[clientIndex(party)] === undefined);
+  const clients = active.filter((one) => isUnlinked || parties.includes(one) || words.has(nameOf(one)));
+  const groups = repetitionsIn(facts, nameOf);
+  const order = byRelevance(
+    groups.map(([first]) => first),
+    {
+      judged: groups.flatMap((same) =>
+        same.some((one) => judged.includes(one) || isOfFake(one)) ? same[0] : [],
+      ),
+      clients,
+      paths,
+      words,
+    },
+  );
+
+  const ranks = new Map(order.map((position, rank) => [position, rank]));
+  const faults = new Map(faultsIn(history).map(({ index, cause }) => [index, cause]));
+  const context = { nameOf, faults, until, sessionNumbers: sessionNumbersIn(past) };
+  const steps = groups.map((same, position) => ({
+    ...stepOf(same, context),
+    rank: ranks.get(position) ?? 0,
+  }));
+  const place = failing && placeOf(failing);
+  const waiting = [...new Set([...clients, ...active])].slice(0, MAX_WAITING);
   return {
-    paths,
-    steps: stepsOf(
-      all.filter((fact) => shown.has(fact)),
-      nameOf,
-    ),
-    awaits: active
-      .filter((party) => plan.clients[clientIndex(party)]?.code === undefined)
-      .slice(0, MAX_SUSPECTS)
-      .flatMap((party) => awaitedBy(party, history.calls, context)),
+    ...(place !== undefined && { place: znodes.folder + place }),
+    paths: foldersOf(order.slice(0, SHOWN_STEPS).flatMap((position) => groups[position]?.[0].paths ?? [])),
+    steps: bestSteps(steps, KEPT_STEPS),
+    total: steps.length,
+    awaits: waiting.flatMap((party) => {
+      const { code } = plan.clients[clientIndex(party)] ?? {};
+      const ofParty = { facts: past, until, nameOf };
+      return code === undefined
+        ? awaitedBy(party, znodes.calls, ofParty)
+        : missingRestart(party, plan, ofParty);
+    }),
   };
 }
 
-/** The first few of these paths that a client has used as znodes. The others may be files, or no paths at all. */
-function knownPaths(paths: readonly string[], facts: readonly HistoryFact[]): readonly string[] {
-  const used = new Set(facts.flatMap((fact) => fact.paths));
-  return paths.filter((path) => used.has(path)).slice(0, MAX_NAMED);
+/** Whether the fact at `index` tells something that its neighbours don't, and isn't just the start of the run. */
+function isStep(facts: readonly HistoryFact[], index: number): boolean {
+  const fact = facts[index];
+  if (fact?.kind !== 'event') return true;
+  const { event, at, party } = fact;
+  const typeBeside = (offset: number): string | undefined => {
+    const other = facts[index + offset];
+    return other?.kind === 'event' && other.at === at ? other.event.type : undefined;
+  };
+  switch (event.type) {
+    case 'fault':
+      return (
+        event.struck.length > 0 && event.kind !== 'stretch' && definitionOf(event.kind).effect !== 'repairs'
+      );
+    case 'started':
+      return event.incarnation > 1;
+    case 'keeperState': {
+      // A new session shows in the number that its steps have. A connection matters if it continues a session.
+      const isEarlier = (other: HistoryFact): boolean =>
+        other.party === party && other.session === fact.session;
+      return event.state !== 'SyncConnected' || facts.find(isEarlier) !== fact;
+    }
+    case 'crashed':
+    case 'paused':
+      return typeBeside(-1) !== 'fault';
+    case 'codeEnded':
+      return event.error !== undefined || typeBeside(1) !== 'crashed';
+    default:
+      return event.type !== 'contradicted';
+  }
 }
 
-/** The last creation and the last changes of a znode, however long ago, and the last steps on it or below it. */
-function factsOfZnode(path: string, facts: readonly HistoryFact[]): readonly HistoryFact[] {
-  const related = facts.filter((fact) => concerns(fact, path));
-  const changes = related.filter((fact) => fact.kind === 'change');
-  const own = changes.filter((change) => change.path === path);
-  const creation = own.filter(({ verb }) => verb === 'created').slice(-1);
-  return [creation, own, changes, related].flatMap((some): HistoryFact[] => some.slice(-LAST_OF_ZNODE));
-}
-
-/**
- * Returns the last faults, the last steps on `paths`, and the last events of the `named` clients and of `suspects`.
- * Those are the clients that the failed check names, or else the clients that were active last.
- */
-function lastFacts(
-  { facts, suspects, nameOf }: Past,
-  paths: readonly string[],
-  named: readonly Party[],
-): readonly HistoryFact[] {
-  const related = facts.filter((fact) => paths.some((path) => concerns(fact, path)));
-  const events = facts.filter(
+/** Says so if the client's code exited with an error, and the scenario has no supervisor that would restart it. */
+function missingRestart(party: Party, plan: RunPlan, { facts, nameOf }: Past): readonly string[] {
+  const { restartAfterExitMs, java } = plan.clients[clientIndex(party)] ?? {};
+  if (restartAfterExitMs !== undefined || java?.main === SETUP_MAIN) return [];
+  const last = facts.findLast(
     (fact) =>
-      fact.paths.length === 0 &&
-      fact.at >= (related[0]?.at ?? 0) &&
-      (suspects.includes(fact.party) || (named.includes(fact.party) && !isReport(fact))),
+      fact.party === party && fact.kind === 'event' && ['crashed', 'started'].includes(fact.event.type),
   );
-  const faults = facts.filter((fact) => fact.kind === 'event' && fact.event.type === 'fault');
-  return [
-    ...faults.slice(-LAST_FAULTS),
-    ...events.slice(-LAST_EVENTS),
-    ...repetitionsIn(related, nameOf).slice(-LAST_STEPS).flat(),
-  ];
+  if (last?.kind !== 'event' || last.event.type !== 'crashed' || last.event.isAbnormal !== true) return [];
+  return [`${nameOf(party)} had been down since ${clockTime(last.at)}, and has no \`restartAfterExit\``];
 }
 
 /** Moves the lines on what clients wait for from the evidence to the history. */
@@ -123,10 +146,11 @@ export function withWaitsInHistory(promise: PromiseResult): PromiseResult {
   return { ...withEvidence(promise, others), story: { ...story, awaits: [...waits, ...story.awaits] } };
 }
 
-/** The `folderOf` each path in these facts. Empty paths are skipped: a library may send a request without one. */
-const foldersOf = (facts: readonly HistoryFact[]): readonly string[] => [
-  ...new Set(facts.flatMap((fact) => fact.paths.slice(0, MAX_PATHS).filter(Boolean)).map(folderOf)),
-];
+/** The first few `folderOf` these paths, without nested ones. A library may send a request with an empty path. */
+function foldersOf(paths: readonly string[]): readonly string[] {
+  const folders = [...new Set(paths.filter(Boolean).map(folderOf))];
+  return folders.filter((path) => !folders.some((other) => path.startsWith(`${other}/`))).slice(0, MAX_PATHS);
+}
 
 /** Whether the fact is only the Disconnected that user code gets when Zabsim closes its sockets after `duration`. */
 const isEndOfCode = (fact: HistoryFact, { durationMs }: RunPlan): boolean =>
@@ -134,8 +158,6 @@ const isEndOfCode = (fact: HistoryFact, { durationMs }: RunPlan): boolean =>
   fact.event.type === 'keeperState' &&
   fact.event.state === 'Disconnected' &&
   fact.at === fromMs(durationMs);
-
-const isReport = (fact: HistoryFact): boolean => fact.kind === 'event' && fact.event.type === 'reported';
 
 /** The parent of the znode, because a recipe uses siblings too. For a child of the root, the znode itself. */
 const folderOf = (path: string): string => (parentOf(path) === '/' ? path : parentOf(path));

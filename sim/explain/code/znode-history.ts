@@ -11,6 +11,7 @@ import { probeParty } from '../../model/plan/probe-plan.ts';
 import { isNarrated } from '../../model/trace/event-kinds.ts';
 import { partyNames } from '../../model/plan/party-names.ts';
 import { isClient, isExtraSlot, type Party, processOf, type PartyNames } from '../../model/trace/party.ts';
+import { StatementNumbers } from '../../model/trace/statements.ts';
 import type { EventOf, TraceEvent } from '../../model/trace/trace-events.ts';
 import { eventOfProcess } from '../../model/trace/trace.ts';
 import { pathsIn } from './scope.ts';
@@ -79,6 +80,8 @@ interface CallStart extends FactBase {
 interface ClientEventFact extends FactBase {
   readonly kind: 'event';
   readonly event: TraceEvent;
+  /** The source location of a statement such as `enter`, if the plan records it. */
+  readonly location?: string | undefined;
 }
 
 /** A new leader lacks committed txns. */
@@ -153,10 +156,13 @@ export class ZnodeHistory extends TraceReader {
   readonly knowsSeats = true;
   readonly plan: RunPlan;
   readonly nameOf: PartyNames;
+  /** The folder that all source locations share, and that they therefore leave out. */
+  readonly folder: string;
   /** All calls, in the order of their invocation. */
   readonly calls: ClientCall[] = [];
-  /** Source locations, by the name of the client and the number of its operation. */
+  /** Source locations, by the name of the client and the number of its operation or statement. */
   readonly #locations = new Map<string, string>();
+  readonly #statements = new StatementNumbers();
   readonly #probe: Party;
   readonly #log: CommittedLog;
   readonly #facts: HistoryFact[] = [];
@@ -179,10 +185,10 @@ export class ZnodeHistory extends TraceReader {
     this.#probe = probeParty(plan);
     this.#log = new CommittedLog(plan.ensemble.initialCounter);
     const byClient = Object.entries(plan.places ?? {});
-    const folder = commonFolder(byClient.flatMap(([, operations]) => Object.keys(operations)));
+    this.folder = commonFolder(byClient.flatMap(([, operations]) => Object.keys(operations)));
     for (const [client, operations] of byClient)
       for (const [location, ops] of Object.entries(operations))
-        for (const op of ops) this.#locations.set(`${client} ${op}`, location.slice(folder.length));
+        for (const op of ops) this.#locations.set(`${client} ${op}`, location.slice(this.folder.length));
   }
 
   /** All facts except those of Zabsim's own client, oldest first. A call that changed a znode is only that change. */
@@ -199,6 +205,7 @@ export class ZnodeHistory extends TraceReader {
     this.#log.onEvent(at, party, event);
     super.onEvent(at, party, event);
     if (eventOfProcess(party, event) === undefined) return;
+    const statement = this.#statements.next(party, event);
     const isWatch = event.type === 'watchEvent';
     const isAlwaysKept = isWatch || event.type === 'fault' || event.type === 'fakeCalling';
     if (!isAlwaysKept && !(isClient(party) && isNarrated(event))) return;
@@ -206,7 +213,11 @@ export class ZnodeHistory extends TraceReader {
     // What code does, such as entering a section, belongs to no one session once its process has had several.
     const isOfSlot = isWatch || event.type === 'keeperState' || !this.#withSlots.has(party);
     const session = isOfSlot ? this.#sessions.get(party) : undefined;
-    this.#facts.push({ kind: 'event', at, index: this.#index, party, paths, session, event });
+    const location =
+      statement === undefined
+        ? undefined
+        : this.#locations.get(`${this.nameOf(processOf(party))} ${statement}`);
+    this.#facts.push({ kind: 'event', at, index: this.#index, party, paths, session, event, location });
   }
 
   #onSent(call: ClientCall, xid: number): void {

@@ -164,7 +164,7 @@ export interface HealthyPlan {
   readonly answersWithinMs?: number | undefined;
 }
 
-/** Client → line of code (`/project/lock.ts:31:15`) → the numbers of the operations that it asked for there. */
+/** Client → line of code (`src/lock.ts:31:15`) → the numbers of its operations there, and its `StatementNumbers`. */
 export type OperationLocations = Readonly<Record<string, Readonly<Record<string, readonly number[]>>>>;
 
 /** A server that starts with another release than the ensemble's. */

@@ -142,14 +142,21 @@ export type Switch =
   | 'localSessionsUpgradingEnabled'
   | 'readOnlyModeEnabled';
 
-/** What happened to the znodes before a check of user code failed. This type and StoryStep are public API. */
+/** What the clients did before a check of user code failed. This type and StoryStep are public API. */
 export interface CheckStory {
-  /** The answers and watch events that clients without user code waited for. For the other clients, see `evidence`. */
+  /** The source location of the call that the check judged. Missing for an end check, and if the line is unknown. */
+  readonly place?: string;
+  /**
+   * What clients without user code were waiting for, and which clients had exited for good. For the waits of user code,
+   * see `evidence`.
+   */
   readonly awaits: readonly string[];
   /** The znodes involved, with those below them. */
   readonly paths: readonly string[];
-  /** The steps of the chain, the last faults, and the last operations of all clients on these paths. */
+  /** The operations, calls, faults and session changes, oldest first. A long run keeps the 300 most relevant. */
   readonly steps: readonly StoryStep[];
+  /** How many steps there were, including those that `steps` leaves out. */
+  readonly total: number;
 }
 
 export interface StoryStep {
@@ -161,12 +168,22 @@ export interface StoryStep {
   /** Only for a write. */
   readonly change?: 'created' | 'changed' | 'deleted';
   readonly session?: string;
+  /** If the client had several sessions: which one this is, from 1. */
+  readonly sessionNumber?: number;
   /** The text already contains the id of the session, so reports do not repeat it. */
   readonly namesSession?: true;
   /** The source location, without the folder that all locations of the run share: `lock.ts:31:15`. */
   readonly place?: string;
   /** The step is a call of a shared fake: a test's object that all simulated Java processes call. */
   readonly isOfFake?: true;
+  /** When the client made the request, if that was long before `atMs`. */
+  readonly sentMs?: number;
+  /** When the client got the result of a write, if that was long after its commit. */
+  readonly answeredMs?: number;
+  /** How relevant the step is to the failed check, from 0 for the most relevant. Reports show the first ranks. */
+  readonly rank?: number;
+  /** How many steps are left out just before this one. */
+  readonly leftOut?: number;
   /** If the client repeated the operation and got the same answer: how often, and until when. */
   readonly times?: number;
   readonly untilMs?: number;

@@ -1,5 +1,5 @@
 /**
- * Finds the source location (`/project/lock.ts:31:15`) of a call in user code. A call is kept as an `Error`, because V8
+ * Finds the source location (`src/lock.ts:31:15`) of a call in user code. A call is kept as an `Error`, because V8
  * formats a stack only when it is read, and most stacks are never read.
  */
 import { unescape } from 'node:querystring';
@@ -7,6 +7,7 @@ import type { RequestBody } from '../../../protocol/client-packets.ts';
 import type { Micros } from '../../kernel/time.ts';
 import type { OperationLocations } from '../../model/plan/plan.ts';
 import type { Party, PartyNames } from '../../model/trace/party.ts';
+import { StatementNumbers } from '../../model/trace/statements.ts';
 import type { TraceEvent, TraceSink } from '../../model/trace/trace-events.ts';
 import { asSent } from '../../world/workload/hidden-logins.ts';
 
@@ -33,11 +34,17 @@ export function deepenStacks(): () => void {
 
 /** The location of the innermost frame in the user's own code. */
 export const userLocation = (call: Error): string | undefined =>
-  locationsIn(call).find((location) => !isInLibrary(location));
+  fromProject(locationsIn(call).find((location) => !isInLibrary(location)));
 
 /** Like `userLocation`, but falls back to the innermost frame in a library. */
 export const userOrLibraryLocation = (call: Error): string | undefined =>
-  userLocation(call) ?? locationsIn(call)[0];
+  userLocation(call) ?? fromProject(locationsIn(call)[0]);
+
+/** Makes a location inside the working directory relative, so that it's short and the same in every checkout. */
+function fromProject(location: string | undefined): string | undefined {
+  const folder = pathOf(process.cwd()).replace(/\/?$/, '/');
+  return location?.startsWith(folder) ? location.slice(folder.length) : location;
+}
 
 export const isInLibrary = (location: string): boolean => location.includes('/node_modules/');
 
@@ -65,28 +72,37 @@ export function captureCall(): Error {
   return error;
 }
 
-const REQUEST_CALLS = new WeakMap<RequestBody, Error>();
+const CALLS = new WeakMap<RequestBody | TraceEvent, Error>();
 
-/** Remembers which call has submitted a request. By default that is the current call. */
-export function recordRequestCall(body: RequestBody, call = captureCall()): Error {
-  REQUEST_CALLS.set(body, call);
+/** Remembers which call has submitted a request or made a statement. By default that is the current call. */
+export function recordCall(made: RequestBody | TraceEvent, call = captureCall()): Error {
+  CALLS.set(made, call);
   return call;
 }
 
 export function requestLocation(body: RequestBody): string | undefined {
-  const call = REQUEST_CALLS.get(asSent(body));
+  const call = CALLS.get(asSent(body));
   return call && userLocation(call);
 }
 
-/** Records the call behind each operation, so that a replay without the code can still show source locations. */
+/** Records the call behind each operation and statement, so that a replay without the code can show source lines. */
 export class OperationCalls implements TraceSink {
   readonly #calls = new Map<Party, Map<number, Error>>();
+  readonly #statements = new StatementNumbers();
+  readonly #lastExitOf: (party: Party) => Error | undefined;
+
+  /** `lastExitOf` gives a client's last call of `process.exit`, whose event the simulation makes a step later. */
+  constructor(lastExitOf: (party: Party) => Error | undefined) {
+    this.#lastExitOf = lastExitOf;
+  }
 
   onEvent(_at: Micros, party: Party, event: TraceEvent): void {
-    if (event.type !== 'invoked') return;
-    const call = REQUEST_CALLS.get(asSent(event.body));
+    const number = event.type === 'invoked' ? event.op : this.#statements.next(party, event);
+    if (number === undefined) return;
+    const made = event.type === 'invoked' ? event.body : event;
+    const call = event.type === 'crashed' ? this.#lastExitOf(party) : CALLS.get(asSent(made));
     if (call !== undefined)
-      this.#calls.getOrInsertComputed(party, () => new Map<number, Error>()).set(event.op, call);
+      this.#calls.getOrInsertComputed(party, () => new Map<number, Error>()).set(number, call);
   }
 
   locations(nameOf: PartyNames): OperationLocations {

@@ -2,7 +2,7 @@ import { fromMs, type Micros, micros } from '../../kernel/time.ts';
 import type { CodeAction } from '../../model/plan/client-plan.ts';
 import type { WaitState } from '../../model/trace/trace-events.ts';
 import type { Awaited } from '../../model/plan/client-code.ts';
-import { captureCall, recordRequestCall, userLocation } from './source-locations.ts';
+import { captureCall, recordCall, userLocation } from './source-locations.ts';
 
 type Settle = (value: unknown) => void;
 export type Executor = (resolve: Settle, reject: Settle) => void;
@@ -141,7 +141,7 @@ export class WaitTracker {
     const path: unknown = 'path' in body ? body.path : undefined;
     if (String(path).includes('[object Promise]'))
       throw new TypeError(`the path ${String(path)} is made of a promise. Is an \`await\` missing?`);
-    this.#lastRequest = { call: recordRequestCall(body, call), turn: this.#turn, op: body.op };
+    this.#lastRequest = { call: recordCall(body, call), turn: this.#turn, op: body.op };
     const innermost = this.#executing.at(-1);
     if (innermost !== undefined) innermost.isRequest = true;
     if (!('watch' in body) || !body.watch) return;

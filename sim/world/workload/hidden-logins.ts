@@ -27,7 +27,7 @@ const JSON_STRING = /"(?:[^"\\]|\\.)*"/g;
 
 const AS_SENT = new WeakMap<object, object>();
 
-/** The request or frame as the code sent it. Source locations are looked up by that object. */
+/** The request, frame or event as the code sent it. Source locations are looked up by that object. */
 export const asSent = <Sent extends object>(hidden: Sent): Sent => (AS_SENT.get(hidden) ?? hidden) as Sent;
 
 function noted<Sent extends object>(hidden: Sent, sent: Sent): Sent {
@@ -62,7 +62,8 @@ export class HiddenLogins {
     if (action.do === 'submit')
       return withField(action, 'body', noted(this.#inRequest(action.body), action.body));
     if (action.do === 'send') return withField(action, 'frame', this.inFrame(action.frame, isEncrypted));
-    return action.do === 'emit' ? withField(action, 'event', this.inEvent(action.event)) : action;
+    if (action.do !== 'emit') return action;
+    return withField(action, 'event', noted(this.inEvent(action.event), action.event));
   }
 
   inFrame(frame: Uint8Array, isEncrypted = false): Uint8Array {

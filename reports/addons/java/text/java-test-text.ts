@@ -54,7 +54,12 @@ export const cut = (line: string): string => truncate(printable(line), MAX.colum
 const block = (lines: readonly string[]): string => lines.map((line) => `    ${cut(line)}\n`).join('');
 const linesOf = (findings: readonly Finding[], room?: number): readonly string[] =>
   findingsLines(
-    findings.map((finding) => ({ ...finding, commands: [], repeat: undefined })),
+    findings.map((finding) => ({
+      ...finding,
+      history: finding.history && { ...finding.history, verboseHint: 'the log' },
+      commands: [],
+      repeat: undefined,
+    })),
     UNWRAPPED,
     room,
   ).filter(Boolean);
@@ -118,14 +123,18 @@ export function failedTest(
 ): TestResult {
   const broken = failureNamed(run.result, failure.promise);
   const found = failureFinding(failure, report);
-  const { place, evidence = [] } = broken === undefined ? found : promiseFinding(broken, run);
+  const { place, history, evidence = [] } = broken === undefined ? found : promiseFinding(broken, run);
   const runs =
     report.only === undefined
       ? `${found.subject} fails in the run ${failure.seed}.`
       : `${found.subject} fails in the repeated run ${failure.seed}. Zabsim ${cannotTellText('this value')}.`;
   const explained = withChain(found, broken?.chain, broken && checkerCluesOf(broken));
   const cautions = nonFailures(report).filter(({ kind }) => kind === 'caution');
-  const shown = shownFailure(found.what, [{ ...explained, runs, place, evidence }, ...cautions], files);
+  const shown = shownFailure(
+    found.what,
+    [{ ...explained, runs, place, history, evidence }, ...cautions],
+    files,
+  );
   return { ...shown, seed: report.seed, ...repeatOfRun(failure, test) };
 }
 
@@ -170,7 +179,7 @@ export const wholeLog = (result: RunResult): string =>
   joinLines([
     ...failuresIn(result).flatMap((one) => [
       `${BROKEN} ${printable(one.name)}`,
-      ...evidenceLines(one, UNWRAPPED),
+      ...evidenceLines(one, { ...UNWRAPPED, verbose: true }),
       '',
     ]),
     ...clientLines(result, UNWRAPPED),

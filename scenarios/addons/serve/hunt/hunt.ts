@@ -2,8 +2,8 @@ import type { TimelineEntry } from '../../../../sim/model/plan/fault-plan.ts';
 import type { TraceRecord } from '../../../../sim/model/trace/trace.ts';
 import { type ServedVerdict, verdictsOf } from '../verdicts.ts';
 import { fewerFaults, TRIES } from './fewer-faults.ts';
-import type { Chain } from '../../../../sim/model/trace/chain.ts';
-import { chainOf, lastEvents } from './last-events.ts';
+import type { CheckStory } from '../../../../sim/model/trace/chain.ts';
+import { lastEvents, storyOf } from './last-events.ts';
 import { drawFaults, huntedPlan, totalFaultMs } from './round-faults.ts';
 import { playRound, type Round, type RoundFailure, type RoundOptions } from './round.ts';
 import { type SharedResource, sharedResource } from './shared-resource.ts';
@@ -98,8 +98,8 @@ export interface Unconfirmed extends FailedRound {
 export interface HuntFinding extends FailedRound {
   /** What happened to the program, and what it did, just before the failure. */
   readonly lastEvents: readonly TraceRecord[];
-  /** Why a check was broken. An exit status and a timeout have no chain. */
-  readonly chain?: Chain | undefined;
+  /** The history of a broken check. An exit status and a timeout have none. */
+  readonly story?: CheckStory | undefined;
   /** Whether all shorter lists of faults were tried. */
   readonly isShrunk: boolean;
   /** How many rounds had exactly these faults, and how many of those broke the same promise. */
@@ -312,7 +312,7 @@ class Rounds {
       round,
       failure,
       lastEvents: lastEvents(round.replay, round.seed, failure.atMs),
-      chain: failure.kind === 'broken' ? chainOf(round, failure.promise) : undefined,
+      story: failure.kind === 'broken' ? storyOf(round, failure.promise) : undefined,
       isShrunk: this.#isShrunk,
       tried: alike.length,
       failed: alike.filter(({ broken }) => broken.includes(failure.promise)).length,

@@ -2,7 +2,7 @@ import { needsTxn } from '../../../../protocol/client-packets.ts';
 import { fromMs, type Micros } from '../../../../sim/kernel/time.ts';
 import type { RunPlan } from '../../../../sim/model/plan/plan.ts';
 import { runSimulation } from '../../../../sim/run/simulation.ts';
-import type { Chain } from '../../../../sim/model/trace/chain.ts';
+import type { CheckStory } from '../../../../sim/model/trace/chain.ts';
 import type { Round } from './round.ts';
 import type { Party } from '../../../../sim/model/trace/party.ts';
 import type { TraceEvent, TraceEventType } from '../../../../sim/model/trace/trace-events.ts';
@@ -18,9 +18,9 @@ const GROUPS: readonly (readonly TraceEventType[])[] = [
   ['entered', 'left', 'tokenUsed', 'reported', 'expected'],
 ];
 
-/** Replays a round, and explains one of its broken checks. */
-export const chainOf = ({ replay, seed }: Round, check: string): Chain | undefined =>
-  runSimulation(replay, seed).promises.find(({ name }) => name === check)?.chain;
+/** Replays a round, and returns the history of one of its broken checks. */
+export const storyOf = ({ replay, seed }: Round, check: string): CheckStory | undefined =>
+  runSimulation(replay, seed).promises.find(({ name }) => name === check)?.story;
 
 /** Replays a round, and returns the last faults, session events, writes and assertions before `untilMs`. */
 export function lastEvents(plan: RunPlan, seed: string, untilMs: number): readonly TraceRecord[] {

@@ -75,12 +75,14 @@ public final class ClientProcess implements Machine.Listener {
     return null;
   }
 
-  /** The trace has no threads, so the thread of a deadline or section gets a report of its own. */
+  /** The trace has no threads or source lines, so a report of its own has those of a deadline or section. */
   private static void onStatement(String header, Object[] values) {
     String event = header.substring(0, header.indexOf(':'));
     // A process that only states the intent of its test has come to no check.
     if (!event.equals("stated")) {
-      Link.report("statement: event, name, thread", event, values[0], Thread.currentThread().getName());
+      String thread = Thread.currentThread().getName();
+      String place = placeIn(new Throwable().getStackTrace());
+      Link.report("statement: event, name, thread, place", event, values[0], thread, place);
     }
     Link.report(header, values);
   }

@@ -10,7 +10,7 @@ import {
   type SwallowedError,
   type UncontrolledCall,
 } from '../../../model/trace/java-evidence.ts';
-import type { CodeEvent, FakeEvent } from '../../../model/trace/trace-events.ts';
+import type { CodeEvent, FakeEvent, TraceEvent } from '../../../model/trace/trace-events.ts';
 import { JavaClientsError, stackText } from '../servers/errors.ts';
 import type { Origin, SimCall, Uncaught } from './curator/history.ts';
 import { isSocketReport, JavaSockets, type SocketReport } from './java-sockets.ts';
@@ -38,7 +38,7 @@ export type ProcessReport =
   | { readonly type: 'caught'; readonly file: string }
   | { readonly type: 'awaited'; readonly place: string; readonly hasHeld: boolean }
   | { readonly type: 'uses'; readonly method: string }
-  | ({ readonly type: 'statement' } & Omit<SimCall, 'at'>)
+  | ({ readonly type: 'statement'; readonly place?: string | null } & Omit<SimCall, 'at'>)
   | { readonly type: 'ownCopy'; readonly what: string }
   | Ending;
 
@@ -101,6 +101,8 @@ interface JavaCodeInit extends JavaMain, TurnsInit {
 export class JavaCode implements ClientCode {
   /** The origin of each operation, by its number. */
   readonly origins = new Map<number, Origin>();
+  /** The source line of each call of `Sim`, by its event. */
+  readonly statementPlaces = new WeakMap<TraceEvent, string>();
   /** The exceptions that have escaped into a library, by the numbers of their process and their escape. */
   readonly escaped = new Map<string, Escape>();
   readonly sockets: JavaSockets;
@@ -108,6 +110,8 @@ export class JavaCode implements ClientCode {
   /** Undefined while no process runs. */
   #turns: Turns | undefined = undefined;
   #actions: CodeAction[] = [];
+  /** The source line of the statement that the process reports next. */
+  #nextPlace: string | undefined = undefined;
   #starts = 0;
   #poll = { answer: '', times: 0 };
   #isTerminated = false;
@@ -263,8 +267,11 @@ export class JavaCode implements ClientCode {
       case 'sealed':
         this.sockets.sealed.add(report);
         break;
-      case 'uncontrolled':
       case 'statement':
+        this.#nextPlace = report.place ?? undefined;
+        this.#init.onFinding(report);
+        break;
+      case 'uncontrolled':
       case 'linkage':
       case 'caught':
       case 'awaited':
@@ -327,6 +334,8 @@ export class JavaCode implements ClientCode {
   }
 
   #emit(event: CodeEvent): void {
+    if (this.#nextPlace !== undefined) this.statementPlaces.set(event, this.#nextPlace);
+    this.#nextPlace = undefined;
     this.#actions.push({ do: 'emit', event });
   }
 

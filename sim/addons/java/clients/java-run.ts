@@ -15,6 +15,8 @@ import {
   classOptionsOf,
 } from '../../../model/plan/java-clients.ts';
 import type { EndCheckPlan, OperationLocations, RunPlan } from '../../../model/plan/plan.ts';
+import { STATEMENT_TYPES, StatementNumbers } from '../../../model/trace/statements.ts';
+import { asSent } from '../../../world/workload/hidden-logins.ts';
 import { lockstepSettingsOf } from '../plan/real-settings.ts';
 import { WALL_START_MS } from '../../../world/process/simulated-process.ts';
 import {
@@ -44,6 +46,7 @@ const MAX_DUMPS = 8;
 const READ: ReadonlySet<TraceEventType> = new Set<TraceEventType>([
   ...(['invoked', 'answered', 'proposed', 'keeperState', 'watchEvent', 'resumed'] as const),
   ...(['started', 'crashed', 'codeEnded', 'fault', 'streamOpened', 'fakeCalling', 'stated'] as const),
+  ...STATEMENT_TYPES,
 ]);
 
 /** The Java clients of one run, and the evidence that only their running code gives. */
@@ -55,6 +58,8 @@ export class RunningClients implements JavaRun {
   readonly threads: ClientThreads[] = [];
   readonly log: JavaLogEntry[] = [];
   droppedEntries = 0;
+  readonly #places = new Map<string, Map<string, number[]>>();
+  readonly #statements = new StatementNumbers();
   readonly view: CodeView = {
     awaitedBy: () => undefined,
     hints: () => this.#hints,
@@ -218,13 +223,13 @@ export class RunningClients implements JavaRun {
   }
 
   get places(): OperationLocations {
-    const byPlace = ({ origins }: JavaCode): OperationLocations[string] => {
-      const operations = new Map<string, number[]>();
-      for (const [op, { place }] of origins)
-        if (place !== undefined) operations.getOrInsertComputed(place, () => []).push(op);
-      return Object.fromEntries(operations);
-    };
-    return Object.fromEntries([...this.code].map(([name, code]) => [name, byPlace(code)]));
+    return Object.fromEntries([...this.#places].map(([name, places]) => [name, Object.fromEntries(places)]));
+  }
+
+  #notePlace(client: string, place: string | undefined, number: number | undefined): void {
+    if (place === undefined || number === undefined) return;
+    const places = this.#places.getOrInsertComputed(client, () => new Map<string, number[]>());
+    places.getOrInsertComputed(place, () => []).push(number);
   }
 
   dumpThreads(first: readonly string[] = []): void {
@@ -251,10 +256,13 @@ export class RunningClients implements JavaRun {
       for (const work of this.#work.values()) work.onFault();
     if (event.type === 'streamOpened')
       for (const end of [party, event.to]) this.#work.get(this.#nameOf(end))?.onPeer();
+    const statement = this.#statements.next(party, event);
+    this.#notePlace(name, this.code.get(name)?.statementPlaces.get(asSent(event)), statement);
     if (event.type !== 'invoked') return;
     const origin = this.code.get(name)?.origins.get(event.op);
     this.#work.get(name)?.onRequest(event.body, origin?.methods ?? '');
     if (origin !== undefined) this.#history.onInvoked(at, party, event, origin);
+    this.#notePlace(name, origin?.place, event.op);
     if (origin?.place !== undefined) this.#placeOfBody.set(event.body, origin.place);
   }
 

@@ -1,0 +1,159 @@
+/**
+ * Ranks the steps of a history by their distance from a failed check. It knows no kinds of bugs. Some steps are
+ * starting points: the judged calls, the faults, whatever went wrong for a client, and whatever the check's message
+ * names. From there the distance grows along each client's own steps, and along the writes to the znodes that they use.
+ */
+import { ErrorCode } from '../../../protocol/errors.ts';
+import { parentOf } from '../../judge/checkers/state/model/argument-rules.ts';
+import { groupBy } from '../../kernel/groups.ts';
+import { errorOfAnswer, hasReply } from '../../model/trace/answers.ts';
+import { isClient, type Party, processOf } from '../../model/trace/party.ts';
+import type { TraceEvent } from '../../model/trace/trace-events.ts';
+import { isOfMkdirp } from '../facts/fact-text.ts';
+import { concerns, isSlow } from './history-steps.ts';
+import type { HistoryFact } from './znode-history.ts';
+
+/** What a failed check is about. */
+export interface Focus {
+  readonly judged: readonly HistoryFact[];
+  /** The clients that the check or its message names. If there are none, all clients count, but less. */
+  readonly clients: readonly Party[];
+  readonly paths: readonly string[];
+  /** The words of the check's message, which may be the names of znodes, or values. */
+  readonly words: ReadonlySet<string>;
+}
+
+/** The distances of the starting points. One step of a client, or one write, is at most 1 further away. */
+const START = { judged: 0, fault: 0, trouble: 1, lastStep: 1, namedWrite: 1, namedRead: 2.5 };
+/** Added to a starting point if its client isn't one that the check names. */
+const OF_OTHER_CLIENT = 1.5;
+/** Added for each nearer step of the same kind, so that a loop can't fill the history. */
+const REPETITION = 1;
+/** Added to steps that seldom tell anything, such as `mkdirp`. */
+const ROUTINE = 2;
+/** The steps of a loop are closer to each other than others, so that what came before a heartbeat stays in reach. */
+const SHORTEST_STEP = 0.3;
+
+/** Returns the positions of `steps`, the most relevant first. */
+export function byRelevance(steps: readonly HistoryFact[], focus: Focus): readonly number[] {
+  const lastSteps = new Set(new Map(steps.map((step) => [step.party, step])).values());
+  const nodes = steps.map((step, position): Node => {
+    const distance = startOf(step, focus, lastSteps.has(step));
+    return { step, position, distance, length: 1, earlier: [], later: [] };
+  });
+  const kinds = [...groupBy(nodes, ({ step }) => kindOf(step)).values()];
+  for (const same of kinds)
+    for (const node of same) node.length = Math.max(SHORTEST_STEP, 1 / Math.sqrt(same.length));
+  link(nodes);
+  spread(nodes.toReversed(), 'earlier');
+  spread(nodes, 'later');
+  spread(nodes.toReversed(), 'earlier');
+  for (const same of kinds)
+    for (const [nearer, node] of same.toSorted(nearestFirst).entries())
+      node.distance += nearer * REPETITION + (isRoutine(node.step) ? ROUTINE : 0);
+  for (const node of nodes) if (focus.judged.includes(node.step)) node.distance = -1;
+  return nodes.toSorted(nearestFirst).map(({ position }) => position);
+}
+
+interface Node {
+  readonly step: HistoryFact;
+  readonly position: number;
+  distance: number;
+  /** How much further away the step is than a neighbour. */
+  length: number;
+  readonly earlier: Node[];
+  readonly later: Node[];
+}
+
+const nearestFirst = (a: Node, b: Node): number => a.distance - b.distance || b.position - a.position;
+
+function startOf(step: HistoryFact, { judged, clients, paths, words }: Focus, isLast: boolean): number {
+  if (judged.includes(step)) return START.judged;
+  if (step.kind === 'rollback' || eventOf(step)?.type === 'fault') return START.fault;
+  const extra = clients.includes(step.party) ? 0 : OF_OTHER_CLIENT;
+  const isNamed = paths.some((path) => concerns(step, path)) || wordsOf(step).some((one) => words.has(one));
+  return Math.min(
+    isTrouble(step) ? START.trouble + extra : Infinity,
+    isLast && (extra === 0 || clients.length === 0) ? START.lastStep + extra : Infinity,
+    isNamed ? (step.kind === 'outcome' ? START.namedRead : START.namedWrite) : Infinity,
+  );
+}
+
+const eventOf = (step: HistoryFact): TraceEvent | undefined =>
+  step.kind === 'event' ? step.event : undefined;
+
+/** Whether the step is one that no client sees on a good day: a lost or late answer, a lost connection, a crash. */
+function isTrouble(step: HistoryFact): boolean {
+  const { call } = step;
+  if (call !== undefined)
+    return isSlow(call) || (call.endedAt !== undefined && !(call.answer && hasReply(call.answer)));
+  if (step.kind === 'change') return step.isExpiry;
+  const event = eventOf(step);
+  if (event?.type === 'keeperState') return event.state !== 'SyncConnected' && event.state !== 'Closed';
+  return event?.type === 'crashed' || event?.type === 'stretched' || event?.type === 'resumed';
+}
+
+function isRoutine(step: HistoryFact): boolean {
+  const body = step.call?.body;
+  return (
+    (body !== undefined && 'flags' in body && isOfMkdirp(body.data)) || eventOf(step)?.type === 'started'
+  );
+}
+
+export const wordsIn = (text: string): readonly string[] => text.match(/\w+(?:[-.]\w+)*/g) ?? [];
+
+/** The names and values in a step that a check's message may quote. */
+function wordsOf(step: HistoryFact): readonly string[] {
+  const event = eventOf(step);
+  if (event?.type === 'reported') return event.value === 'null' ? [] : wordsIn(event.value);
+  return step.paths.map((path) => path.slice(path.lastIndexOf('/') + 1));
+}
+
+/** Steps are of one kind if the same line of one client has done the same, whatever the values are. */
+function kindOf(step: HistoryFact): string {
+  const { party, call, kind } = step;
+  const answer = call?.answer === undefined ? ErrorCode.OK : errorOfAnswer(call.answer);
+  const folder = step.paths[0]?.split('/', 2)[1];
+  if (kind !== 'event') return [party, kind, call?.location, call?.body.op, answer, folder].join();
+  const { event, location } = step;
+  if (event.type === 'fault') return String(step.index);
+  const detail = 'state' in event ? event.state : 'name' in event ? event.name : folder;
+  return [party, event.type, location, detail].join();
+}
+
+/** Links each step to the neighbouring steps of its client, and to the last write to each znode that it uses. */
+function link(nodes: readonly Node[]): void {
+  const lastOfClient = new Map<Party, Node>();
+  const lastWrite = new Map<string, Node>();
+  const lastOfChild = new Map<string, Node>();
+  for (const node of nodes) {
+    const { step } = node;
+    const event = eventOf(step);
+    const clients = event?.type === 'fault' ? event.struck.filter(isClient).map(processOf) : [step.party];
+    for (const client of clients) {
+      const previous = lastOfClient.get(client);
+      previous?.later.push(node);
+      if (previous !== undefined) node.earlier.push(previous);
+      lastOfClient.set(client, node);
+    }
+    for (const path of step.paths) {
+      const write = (isAboutChildren(step) ? lastOfChild : lastWrite).get(path);
+      if (write !== undefined) node.earlier.push(write);
+      if (step.kind !== 'change') continue;
+      write?.later.push(node);
+      lastWrite.set(path, node);
+      if (step.verb !== 'changed') lastOfChild.set(parentOf(path), node);
+    }
+  }
+}
+
+function isAboutChildren(step: HistoryFact): boolean {
+  const event = eventOf(step);
+  if (event?.type === 'watchEvent') return event.eventType === 'NodeChildrenChanged';
+  return step.call?.body.op.startsWith('getChildren') === true;
+}
+
+function spread(nodes: readonly Node[], direction: 'earlier' | 'later'): void {
+  for (const node of nodes)
+    for (const next of node[direction]) next.distance = Math.min(next.distance, node.distance + next.length);
+}
