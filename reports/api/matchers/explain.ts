@@ -15,7 +15,7 @@ import { printableLines } from '../../text/layout/display-width.ts';
 import { gapCautions, untestedFindings } from '../../text/findings/cautions.ts';
 import { expectationFindings } from '../../text/findings/expectation-findings.ts';
 import type { Finding } from '../../text/findings/finding.ts';
-import { findingsLines } from '../../text/findings/findings-text.ts';
+import { findingsLines, PASS_LINES, SCREEN_LINES } from '../../text/findings/findings-text.ts';
 import { promiseFinding } from '../../text/findings/promise-findings.ts';
 import type { Run } from '../../text/findings/reasons.ts';
 import { runFindings, violationsOf } from '../../text/findings/run-findings.ts';
@@ -52,7 +52,7 @@ export function explain(
   if (verdict === 'kept')
     return [
       'kept: no promise was broken, and no expectation was missed',
-      ...linesOf(findingsOf(result)),
+      ...linesOf(findingsOf(result), verbose, PASS_LINES - 1),
       ...waitingLines(result),
     ].join('\n');
   const running = runningTest();
@@ -71,7 +71,9 @@ export function failureText(result: RunResult, test: RunningTest, verbose = fals
     ? [STRICT_DOUBTS, ...(originOf(result)?.doubts ?? []), ...waitingLines(result)]
     : [];
   const findings = findingsOf(withKnownDefect(result), runOf(result).plan);
-  return [...doubts, ...linesOf(findings, verbose), reproduction(result, test, first?.name)].join('\n');
+  const shown = originOf(result)?.hasCode === true ? findings.map(withSource) : findings;
+  const footer = reproduction(result, test, first?.name).split('\n');
+  return [...doubts, ...linesOf(shown, verbose, SCREEN_LINES - footer.length), ...footer].join('\n');
 }
 
 /** Gives the message for a red run that no assertion has looked at. `test` is the one that started the run. */
@@ -134,20 +136,22 @@ export function expectationsText(result: RunResult): string {
 /** A stack frame in a line of a user's text, such as the message of a check or of an error. */
 const STACK_FRAME = /(?<=^\s*)at (?=.*:\d+:\d+)/;
 
-/** The limit for the findings, so that they fit on one screen with the lines that say how to repeat the run. */
-const MAX_LINES = 26;
-
 /** Jest takes a line that begins with `at` for the start of the stack, and rearranges everything after it. */
-const linesOf = (findings: readonly Finding[], verbose = false): readonly string[] =>
-  findingsLines(findings.map(forTest), { ...UNWRAPPED, verbose }, MAX_LINES).map((line) =>
+const linesOf = (findings: readonly Finding[], verbose = false, room = SCREEN_LINES): readonly string[] =>
+  findingsLines(findings.map(withHint), { ...UNWRAPPED, verbose }, room).map((line) =>
     line.replace(STACK_FRAME, '↳ at '),
   );
 
-/** A test has no `--verbose`, but its failure file has. And the code has just run, so its source can be quoted. */
-const forTest = ({ history, place, ...finding }: Finding): Finding => ({
+/** A test has no `--verbose`, but a replay of its failure file has. */
+const withHint = ({ history, ...finding }: Finding): Finding => ({
   ...finding,
-  history: history && { ...history, verboseHint: '`zabsim replay FILE --verbose`' },
-  place: history && place ? [place, ...sourceAt(place)].join('  ') : place,
+  history: history && { ...history, verboseHint: '`replay --verbose`' },
+});
+
+/** Quotes the line of `Where`. That's only right for code that has just run: a recording may be older than the file. */
+const withSource = ({ place, ...finding }: Finding): Finding => ({
+  ...finding,
+  place: finding.history && place ? [place, ...sourceAt(place)].join('  ') : place,
 });
 
 /** A longer source line isn't quoted, because it wouldn't fit beside its place. */

@@ -54,7 +54,7 @@ export function fuzzText(report: ShownCampaign, given: TextStyle): string {
   const style = usable(given);
   const { columns: width, palette, verbose = false } = style;
   const [mark, colour] = markOf(report, style);
-  const cost = `${costText(report)}${verbose || neverReached(report).length === 0 ? '' : ' (--verbose lists the others)'}.`;
+  const cost = `${costText(report, verbose)}.`;
   const {
     answer = [],
     behaviour = [],
@@ -161,9 +161,10 @@ function coverageLines(report: ShownCampaign, { columns, palette }: TextStyle): 
   return lines.length === 0 ? [] : [palette.strong('No run has reached'), ...lines];
 }
 
-export function costText(report: ShownCampaign): string {
+/** How much has run. Few readers know what the coverage figure means, so it needs `withCoverage`. */
+export function costText(report: ShownCampaign, withCoverage = true): string {
   const { seconds, runsPerSecond, virtualMs } = report;
-  const done = [virtualText(virtualMs), reachedText(report) ?? []].flat().join(', ');
+  const done = [virtualText(virtualMs), (withCoverage ? reachedText(report) : undefined) ?? []].flat().join(', ');
   return `${amountText(report)} in ${duration(seconds * 1000)} (${runsPerSecond} runs/s): ${done}`;
 }
 

@@ -12,6 +12,8 @@ const MAX_STEP = 160;
 const MAX_WAITS = 3;
 /** Curator's prefix of a protected znode. It can be cut, because the sequence number identifies the znode too. */
 const CURATOR_ID = /_c_[\da-f-]{36}/g;
+/** The first group of a UUID is enough to tell it from the others in a run. */
+const UUID = /\b([\da-f]{8})(?:-[\da-f]{4}){3}-[\da-f]{12}\b/g;
 
 /** The style for test messages and files. It does not wrap lines, because the programs that show them do. */
 export const UNWRAPPED: TextStyle = { columns: Infinity, palette: PLAIN };
@@ -49,13 +51,16 @@ export function checkHistoryLines(history: CheckHistory, style: TextStyle, room 
 function linesWith(history: CheckHistory, count: number, style: TextStyle): string[] {
   const { columns, palette } = style;
   const steps = bestSteps(history.steps, count);
-  const places = steps.map(({ place }) => (place === undefined ? [] : [briefPlace(place, history.place)]));
+  const files = new Set(steps.flatMap(({ place }) => (place === undefined ? [] : fileOf(place))));
+  const onlyFile = history.place === undefined && files.size === 1 ? [...files].join() : undefined;
+  const where = history.place ?? onlyFile;
+  const places = steps.map(({ place }) => (place === undefined ? [] : [briefPlace(place, where)]));
   const cut = (text: string): string => {
-    const short = text.replace(CURATOR_ID, '…');
+    const short = text.replace(CURATOR_ID, '…').replace(UUID, '$1…');
     return count === Infinity ? text : shortened(short, MAX_STEP);
   };
   return [
-    ...titleOf(history, steps).flatMap((title) => hanging('', title, columns).map(palette.faint)),
+    ...titleOf(history, steps, onlyFile).flatMap((title) => hanging('', title, columns).map(palette.faint)),
     ...stepLines(
       steps.map((step) => ({ ...step, text: cut(step.text) })),
       places,
@@ -66,7 +71,7 @@ function linesWith(history: CheckHistory, count: number, style: TextStyle): stri
 }
 
 /** Explains the marks in the steps. A whole history without marks needs no title. */
-function titleOf(history: CheckHistory, shown: readonly StoryStep[]): string[] {
+function titleOf(history: CheckHistory, shown: readonly StoryStep[], file: string | undefined): string[] {
   const { total, steps, verboseHint = '--verbose' } = history;
   const more = `${verboseHint} shows ${steps.length === total ? 'all' : grouped(steps.length)}`;
   const numbered = shown.find(({ sessionNumber }) => sessionNumber !== undefined);
@@ -76,6 +81,7 @@ function titleOf(history: CheckHistory, shown: readonly StoryStep[]): string[] {
       : []),
     ...(shown.some(({ leftOut }) => leftOut !== undefined) ? ['+N: steps left out.'] : []),
     ...(numbered === undefined ? [] : ["#N: the client's Nth session."]),
+    ...(file === undefined ? [] : [`Lines are in ${file}.`]),
   ];
   return sentences.length === 0 ? [] : [sentences.join(' ')];
 }

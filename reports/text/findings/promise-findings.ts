@@ -1,4 +1,5 @@
 /** The findings on promises of ZooKeeper and on checks of the user's code that have not held. */
+import { upperFirst } from 'es-toolkit/string';
 import { definitionOf } from '../../../sim/model/catalogues/fault-kinds.ts';
 import { worstOf } from '../../../sim/model/catalogues/harm.ts';
 import {
@@ -140,7 +141,7 @@ const verdictOf = (promise: PromiseResult): readonly string[] =>
     .join('\0')
     .replaceAll('\0but ', ', but ')
     .split('\0')
-    .map(withFullStop);
+    .map((line) => withFullStop(line.replace(/^(?:the|client|a) /, (word) => upperFirst(word))));
 
 const hasMessage = (line: string, { message }: PromiseResult): boolean =>
   message !== undefined && line.includes(message.replace(/…$/, '')) && !line.includes(' is broken: ');

@@ -79,8 +79,16 @@ export function noticesNothingText(trials: readonly Trial[], parts: readonly Par
 const unmovedText = (checks: readonly string[]): string =>
   `Zabsim has not seen that ${quoted(checks)} can fail. Plant a bug in your code, and see whether the test turns red`;
 
+/** For each sabotage that real faults can cause too: the fault that does, and the check that would notice it. */
+const CHECKS_TO_ADD: Partial<Record<Control, string>> = {
+  lostEphemerals:
+    "An expired session deletes ephemerals too. If your application needs them, add an end check that they exist, such as endChecks: { listed: (reports, znodes) => znodes.has('/members/ann') }",
+  doubledWrites:
+    "A retry after a lost answer doubles a write too. If that harms your application, add an end check that counts the znodes, such as endChecks: { single: (reports, znodes) => znodes.get('/queue').children.length <= 1 }",
+};
+
 const missedText = (trials: readonly Trial[]): string =>
-  `no check failed with ${listed(missedIn(trials))}, which faults can cause in production too. If that harms your application, add a check that notices it`;
+  [`no check failed with ${listed(missedIn(trials))}`, ...trials.flatMap(({ sabotage }) => CHECKS_TO_ADD[sabotage] ?? [])].join('. ');
 
 /** The warnings for a test that can fail, but may be too weak. */
 export const weaknessTexts = ({ unmoved, missed }: Weaknesses): readonly string[] => [

@@ -1,5 +1,6 @@
 import type { EventType, RequestBody } from '../../../protocol/client-packets.ts';
 import { isSessionOver } from '../../../protocol/client-events.ts';
+import { ErrorCode } from '../../../protocol/errors.ts';
 import type { Contradiction } from '../../judge/checkers/checker.ts';
 import { parentOf } from '../../judge/checkers/state/model/argument-rules.ts';
 import { userMessage } from '../../judge/checkers/user-code/messages.ts';
@@ -9,6 +10,7 @@ import { clockTime, fromMs, type Micros } from '../../kernel/time.ts';
 import { definitionOf } from '../../model/catalogues/fault-kinds.ts';
 import { isOfTracker, SETUP_MAIN } from '../../model/plan/java-clients.ts';
 import type { RunPlan } from '../../model/plan/plan.ts';
+import { WRITER_NAME } from '../../model/plan/test-data.ts';
 import type { CheckStory } from '../../model/trace/chain.ts';
 import { clientIndex, ENVIRONMENT, type Party, type PartyNames } from '../../model/trace/party.ts';
 import type { PromiseResult } from '../../model/trace/result.ts';
@@ -40,7 +42,7 @@ export function historyOfCheck(history: RunHistory, { scope, violation, naming }
   const { until, parties = [], paths = [] } = scope;
   const { nameOf, plan, znodes } = history;
   const all = znodes.facts.filter(
-    (fact) => fact.at <= until && !isOfTracker(plan, fact.party, fact.paths[0]) && !isEndOfCode(fact, plan),
+    (fact) => fact.at <= until && !isOfTracker(plan, fact.party, fact.paths[0]) && !isOfZabsim(fact, history),
   );
   const judged = judgedCalls(violation, all);
   const failing = judged.at(-1);
@@ -79,6 +81,7 @@ export function historyOfCheck(history: RunHistory, { scope, violation, naming }
   const waiting = [...new Set([...clients, ...active])].slice(0, MAX_WAITING);
   return {
     ...(place !== undefined && { place: znodes.folder + place }),
+    clients: clients.map(nameOf),
     paths: foldersOf(order.slice(0, SHOWN_STEPS).flatMap((position) => groups[position]?.[0].paths ?? [])),
     steps: bestSteps(steps, KEPT_STEPS),
     total: steps.length,
@@ -136,14 +139,20 @@ function missingRestart(party: Party, plan: RunPlan, { facts, nameOf }: Past): r
   return [`${nameOf(party)} had been down since ${clockTime(last.at)}, and has no \`restartAfterExit\``];
 }
 
-/** Moves the lines on what clients wait for from the evidence to the history. */
+/** The checks that fail if a client waits too long. For these, it also matters what the other clients wait for. */
+const CHECKS_OF_PROGRESS = ['code-progresses', 'deadlines-met'];
+
+/** Moves the lines on what clients wait for from the evidence to the history, and drops those of bystanders. */
 export function withWaitsInHistory(promise: PromiseResult): PromiseResult {
   const { story } = promise;
   const lines = typedLinesOf(promise);
   const waits = lines.filter(({ kind }) => kind === 'wait').map(({ text }) => text);
   if (story === undefined || waits.length === 0) return promise;
+  const isRelevant = (wait: string): boolean =>
+    CHECKS_OF_PROGRESS.includes(promise.name) || story.clients.some((name) => wait.startsWith(`${name} `));
   const others = lines.filter(({ kind }) => kind !== 'wait');
-  return { ...withEvidence(promise, others), story: { ...story, awaits: [...waits, ...story.awaits] } };
+  const awaits = [...story.awaits, ...waits.filter(isRelevant)];
+  return { ...withEvidence(promise, others), story: { ...story, awaits } };
 }
 
 /** The first few `folderOf` these paths, without nested ones. A library may send a request with an empty path. */
@@ -152,12 +161,13 @@ function foldersOf(paths: readonly string[]): readonly string[] {
   return folders.filter((path) => !folders.some((other) => path.startsWith(`${other}/`))).slice(0, MAX_PATHS);
 }
 
-/** Whether the fact is only the Disconnected that user code gets when Zabsim closes its sockets after `duration`. */
-const isEndOfCode = (fact: HistoryFact, { durationMs }: RunPlan): boolean =>
-  fact.kind === 'event' &&
-  fact.event.type === 'keeperState' &&
-  fact.event.state === 'Disconnected' &&
-  fact.at === fromMs(durationMs);
+/** Whether Zabsim itself caused the fact: by creating the test data, or by closing the sockets after `duration`. */
+function isOfZabsim(fact: HistoryFact, { plan, nameOf }: RunHistory): boolean {
+  if (nameOf(fact.party) === WRITER_NAME) return true;
+  if (fact.at !== fromMs(plan.durationMs)) return false;
+  if (fact.kind === 'outcome') return fact.call.answer?.err === ErrorCode.CONNECTIONLOSS;
+  return fact.kind === 'event' && fact.event.type === 'keeperState' && fact.event.state === 'Disconnected';
+}
 
 /** The parent of the znode, because a recipe uses siblings too. For a child of the root, the znode itself. */
 const folderOf = (path: string): string => (parentOf(path) === '/' ? path : parentOf(path));

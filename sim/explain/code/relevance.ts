@@ -10,13 +10,13 @@ import { errorOfAnswer, hasReply } from '../../model/trace/answers.ts';
 import { isClient, type Party, processOf } from '../../model/trace/party.ts';
 import type { TraceEvent } from '../../model/trace/trace-events.ts';
 import { isOfMkdirp } from '../facts/fact-text.ts';
-import { concerns, isSlow } from './history-steps.ts';
+import { concerns, isSlow, placeOf } from './history-steps.ts';
 import type { HistoryFact } from './znode-history.ts';
 
 /** What a failed check is about. */
 export interface Focus {
   readonly judged: readonly HistoryFact[];
-  /** The clients that the check or its message names. If there are none, all clients count, but less. */
+  /** The clients that the check or its message names. If there are none, all clients count. */
   readonly clients: readonly Party[];
   readonly paths: readonly string[];
   /** The words of the check's message, which may be the names of znodes, or values. */
@@ -24,12 +24,14 @@ export interface Focus {
 }
 
 /** The distances of the starting points. One step of a client, or one write, is at most 1 further away. */
-const START = { judged: 0, fault: 0, trouble: 1, lastStep: 1, namedWrite: 1, namedRead: 2.5 };
+const START = { judged: 0, fault: 0, trouble: 1, lastStep: 1, namedWrite: 1, namedRead: 2, error: 2 };
+/** This many steps of a client after a lost answer show how it coped, so they're as near as the loss itself. */
+const REACTIONS = 3;
 /** Added to a starting point if its client isn't one that the check names. */
 const OF_OTHER_CLIENT = 1.5;
 /** Added for each nearer step of the same kind, so that a loop can't fill the history. */
 const REPETITION = 1;
-/** Added to steps that seldom tell anything, such as `mkdirp`. */
+/** Added to steps that seldom tell anything, such as `mkdirp` or a restart. */
 const ROUTINE = 2;
 /** The steps of a loop are closer to each other than others, so that what came before a heartbeat stays in reach. */
 const SHORTEST_STEP = 0.3;
@@ -37,11 +39,12 @@ const SHORTEST_STEP = 0.3;
 /** Returns the positions of `steps`, the most relevant first. */
 export function byRelevance(steps: readonly HistoryFact[], focus: Focus): readonly number[] {
   const lastSteps = new Set(new Map(steps.map((step) => [step.party, step])).values());
+  const reactions = reactionsIn(steps);
   const nodes = steps.map((step, position): Node => {
-    const distance = startOf(step, focus, lastSteps.has(step));
+    const distance = startOf(step, focus, { isLast: lastSteps.has(step), isReaction: reactions.has(step) });
     return { step, position, distance, length: 1, earlier: [], later: [] };
   });
-  const kinds = [...groupBy(nodes, ({ step }) => kindOf(step)).values()];
+  const kinds = [...groupBy(nodes, ({ step }) => `${kindOf(step)} ${reactions.has(step)}`).values()];
   for (const same of kinds)
     for (const node of same) node.length = Math.max(SHORTEST_STEP, 1 / Math.sqrt(same.length));
   link(nodes);
@@ -67,37 +70,61 @@ interface Node {
 
 const nearestFirst = (a: Node, b: Node): number => a.distance - b.distance || b.position - a.position;
 
-function startOf(step: HistoryFact, { judged, clients, paths, words }: Focus, isLast: boolean): number {
+function startOf(
+  step: HistoryFact,
+  { judged, clients, paths, words }: Focus,
+  { isLast, isReaction }: { readonly isLast: boolean; readonly isReaction: boolean },
+): number {
   if (judged.includes(step)) return START.judged;
   if (step.kind === 'rollback' || eventOf(step)?.type === 'fault') return START.fault;
-  const extra = clients.includes(step.party) ? 0 : OF_OTHER_CLIENT;
+  const extra = clients.length === 0 || clients.includes(step.party) ? 0 : OF_OTHER_CLIENT;
   const isNamed = paths.some((path) => concerns(step, path)) || wordsOf(step).some((one) => words.has(one));
   return Math.min(
-    isTrouble(step) ? START.trouble + extra : Infinity,
-    isLast && (extra === 0 || clients.length === 0) ? START.lastStep + extra : Infinity,
+    isTrouble(step) || isReaction ? START.trouble + extra : Infinity,
+    errorOf(step) === ErrorCode.OK ? Infinity : START.error + extra,
+    isLast ? START.lastStep + (clients.includes(step.party) ? 0 : OF_OTHER_CLIENT) : Infinity,
     isNamed ? (step.kind === 'outcome' ? START.namedRead : START.namedWrite) : Infinity,
   );
 }
+
+/** The first few requests and statements of each client after an answer that it didn't get. */
+function reactionsIn(steps: readonly HistoryFact[]): ReadonlySet<HistoryFact> {
+  const left = new Map<Party, number>();
+  return new Set(
+    steps.filter((step) => {
+      const count = left.get(step.party) ?? 0;
+      if (step.call === undefined && placeOf(step) === undefined) return false;
+      left.set(step.party, isUnanswered(step) ? REACTIONS : count - 1);
+      return count > 0 && !isUnanswered(step);
+    }),
+  );
+}
+
+const isUnanswered = ({ call }: HistoryFact): boolean =>
+  call?.endedAt !== undefined && !(call.answer && hasReply(call.answer));
+
+const errorOf = ({ call }: HistoryFact): number => (call?.answer ? errorOfAnswer(call.answer) : ErrorCode.OK);
 
 const eventOf = (step: HistoryFact): TraceEvent | undefined =>
   step.kind === 'event' ? step.event : undefined;
 
 /** Whether the step is one that no client sees on a good day: a lost or late answer, a lost connection, a crash. */
 function isTrouble(step: HistoryFact): boolean {
-  const { call } = step;
-  if (call !== undefined)
-    return isSlow(call) || (call.endedAt !== undefined && !(call.answer && hasReply(call.answer)));
+  if (step.call !== undefined) return isSlow(step.call) || isUnanswered(step);
   if (step.kind === 'change') return step.isExpiry;
   const event = eventOf(step);
   if (event?.type === 'keeperState') return event.state !== 'SyncConnected' && event.state !== 'Closed';
-  return event?.type === 'crashed' || event?.type === 'stretched' || event?.type === 'resumed';
+  if (event?.type === 'stretched') return event.stage === 'begins';
+  return event?.type === 'crashed' || event?.type === 'resumed';
 }
 
 function isRoutine(step: HistoryFact): boolean {
   const body = step.call?.body;
-  return (
-    (body !== undefined && 'flags' in body && isOfMkdirp(body.data)) || eventOf(step)?.type === 'started'
-  );
+  if (body !== undefined) return 'flags' in body && isOfMkdirp(body.data);
+  const event = eventOf(step);
+  if (event?.type === 'keeperState') return event.state === 'SyncConnected';
+  if (event?.type === 'stretched') return event.stage !== 'begins';
+  return event?.type === 'started' || (event?.type === 'codeEnded' && event.error === undefined);
 }
 
 export const wordsIn = (text: string): readonly string[] => text.match(/\w+(?:[-.]\w+)*/g) ?? [];
@@ -112,11 +139,10 @@ function wordsOf(step: HistoryFact): readonly string[] {
 /** Steps are of one kind if the same line of one client has done the same, whatever the values are. */
 function kindOf(step: HistoryFact): string {
   const { party, call, kind } = step;
-  const answer = call?.answer === undefined ? ErrorCode.OK : errorOfAnswer(call.answer);
   const folder = step.paths[0]?.split('/', 2)[1];
-  if (kind !== 'event') return [party, kind, call?.location, call?.body.op, answer, folder].join();
+  if (kind !== 'event') return [party, kind, call?.location, call?.body.op, errorOf(step), folder].join();
   const { event, location } = step;
-  if (event.type === 'fault') return String(step.index);
+  if (event.type === 'fault') return event.kind;
   const detail = 'state' in event ? event.state : 'name' in event ? event.name : folder;
   return [party, event.type, location, detail].join();
 }

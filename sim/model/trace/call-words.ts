@@ -12,7 +12,7 @@ import type { EventOf } from './trace-events.ts';
 /** A list names this many items and counts the others, so that a step fits on one line. */
 const MAX_LISTED = 3;
 /** Longer data is shown only by its size, so that a step fits on one line. */
-const MAX_DATA_BYTES = 24;
+const MAX_DATA_BYTES = 64;
 
 /**
  * Describes a request: `create /lock`. The 2 of `create2` is left out, because it only means that the reply has a stat.

@@ -151,6 +151,8 @@ export interface CheckStory {
    * see `evidence`.
    */
   readonly awaits: readonly string[];
+  /** The clients that the check or its message names. */
+  readonly clients: readonly string[];
   /** The znodes involved, with those below them. */
   readonly paths: readonly string[];
   /** The operations, calls, faults and session changes, oldest first. A long run keeps the 300 most relevant. */

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { reasonLines } from '../../../../reports/text/findings/findings-text.ts';
+import { findingLines } from '../../../../reports/text/findings/findings-text.ts';
 import { UNWRAPPED } from '../../../../reports/text/explanations/znode-history-text.ts';
 
 const FRAME = 'app.Mailer.send(Mailer.java:27)';
@@ -19,6 +19,6 @@ it.for([
     place,
     proof: { event: 'invoked', atMs: 1000, index: 0 },
   } as const;
-  const reasons = { place: own, links: [link] };
-  expect(reasonLines(reasons, UNWRAPPED).at(-1)?.split('It happened.')[1]?.trim()).toBe(shown);
+  const finding = { kind: 'failed', subject: '', what: '', place: own, links: [link] } as const;
+  expect(findingLines(finding, UNWRAPPED).at(-1)?.split('It happened.')[1]?.trim()).toBe(shown);
 });
