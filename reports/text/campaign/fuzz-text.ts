@@ -164,7 +164,9 @@ function coverageLines(report: ShownCampaign, { columns, palette }: TextStyle): 
 /** How much has run. Few readers know what the coverage figure means, so it needs `withCoverage`. */
 export function costText(report: ShownCampaign, withCoverage = true): string {
   const { seconds, runsPerSecond, virtualMs } = report;
-  const done = [virtualText(virtualMs), (withCoverage ? reachedText(report) : undefined) ?? []].flat().join(', ');
+  const done = [virtualText(virtualMs), (withCoverage ? reachedText(report) : undefined) ?? []]
+    .flat()
+    .join(', ');
   return `${amountText(report)} in ${duration(seconds * 1000)} (${runsPerSecond} runs/s): ${done}`;
 }
 

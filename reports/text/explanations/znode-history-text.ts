@@ -114,7 +114,9 @@ function stepLines(
   }));
   const widthOf = (column: keyof (typeof cells)[number]): number =>
     cells.reduce((most, cell) => Math.max(most, displayWidth(cell[column])), 0);
-  const [gapWidth, timeWidth, nameWidth] = [widthOf('gap'), widthOf('time'), widthOf('name')];
+  const gapWidth = widthOf('gap');
+  const timeWidth = widthOf('time');
+  const nameWidth = widthOf('name');
   return steps.flatMap((step, index) => {
     const { gap = '', time = '', name = '' } = cells[index] ?? {};
     const label = `${pad(gap, gapWidth)}${padStart(time, timeWidth)}  ${pad(name, nameWidth)}  `;

@@ -67,7 +67,11 @@ function usualLines(findings: readonly Finding[], style: TextStyle, room: number
 
 /** A finding whose evidence fills what its other rows leave of `room`, but gets at least `least` lines. */
 const filledLines = (finding: Shown, style: TextStyle, room: number, least: number): string[] =>
-  findingLines(finding, style, Math.max(finding.history ? MIN_HISTORY : least, room - findingLines(finding, style, 0).length));
+  findingLines(
+    finding,
+    style,
+    Math.max(finding.history ? MIN_HISTORY : least, room - findingLines(finding, style, 0).length),
+  );
 
 /** Lays out the findings after the first with `layOut`. Many of one kind are only counted. */
 function restLines(findings: readonly Finding[], layOut: (later: readonly Finding[]) => string[]): string[] {

@@ -88,7 +88,10 @@ const CHECKS_TO_ADD: Partial<Record<Control, string>> = {
 };
 
 const missedText = (trials: readonly Trial[]): string =>
-  [`no check failed with ${listed(missedIn(trials))}`, ...trials.flatMap(({ sabotage }) => CHECKS_TO_ADD[sabotage] ?? [])].join('. ');
+  [
+    `no check failed with ${listed(missedIn(trials))}`,
+    ...trials.flatMap(({ sabotage }) => CHECKS_TO_ADD[sabotage] ?? []),
+  ].join('. ');
 
 /** The warnings for a test that can fail, but may be too weak. */
 export const weaknessTexts = ({ unmoved, missed }: Weaknesses): readonly string[] => [
