@@ -257,7 +257,7 @@ describe('the packed package', () => {
 
     itWith('npm', 'shows a lost write on real servers', async () => {
       const { output } = await shell(folder, `${exec} zabsim history ZABSIM-1 --real --seed 1`);
-      expect(output).toMatch(/^✘ Data lost\..* in 1 of 1 round.* The write to \/order was lost/ms);
+      expect(output).toMatch(/^✘ Data lost\..* in the only round.* The write to \/order was lost/ms);
     });
 
     itWith('pnpm', 'runs the Java client of `init --java`', async () => {

@@ -220,7 +220,7 @@ describe('the installed package', () => {
     onTestFinished(() => browser.close());
     const page = await browser.newPage();
     await page.goto(pathToFileURL(path).href);
-    const verdict = page.getByText('The run met 16 of 16 expectations.');
+    const verdict = page.getByText('16 of 16 expectations met.');
     await expect.poll(() => verdict.count()).toBe(1);
   });
 });

@@ -34,9 +34,15 @@ const OF_FAILURE: readonly Cut[] = [
 /** How many facts a pass shows at most. */
 export const FACTS_OF_PASS = 3;
 
-/** A pass needs no remedy and no full chain, so it starts without them even if there's room. */
+/** A pass needs no remedy and no full chain. It shows no part of a story, whose steps make sense only together. */
 const briefPass: Cut = (finding) =>
-  facts(FACTS_OF_PASS)({ ...finding, maxSpans: 1, trials: [], next: [], commands: [] });
+  facts(finding.links?.some(({ copies, isViolation }) => copies ?? isViolation) ? 0 : FACTS_OF_PASS)({
+    ...finding,
+    maxSpans: 1,
+    trials: [],
+    next: [],
+    commands: [],
+  });
 
 const OF_PASS: readonly Cut[] = [
   first('evidence', 0),

@@ -46,7 +46,7 @@ export function findingsLines(findings: readonly Finding[], style: TextStyle, ro
   if (first.kind !== 'held' && (usual.length <= room || hasSeveral)) return usual;
   const rest = restLines(findings, (later) => later.flatMap((one) => findingLines(headOf(one), style, 0)));
   const left = room - rest.length;
-  const shown = cutToFit(first, (one) => findingLines(one, style, LEAST_EVIDENCE).length <= left);
+  const shown = cutToFit(first, (one) => filledLines(one, style, left, LEAST_EVIDENCE).length <= left);
   return [...filledLines(shown, style, left, LEAST_EVIDENCE), ...rest];
 }
 

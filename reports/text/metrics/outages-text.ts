@@ -108,7 +108,8 @@ export function faultsBeforeText({ chain, limit, fromMs }: Outage): string {
   // One of each kind comes first, so that three restarts do not hide a firewall.
   const firsts = links.filter((link) => link === links.find(({ cause }) => cause === link.cause));
   const named = [...new Set([...firsts, ...links])].slice(0, MAX_NAMES);
-  if (named.length === 0) return limit === undefined ? '.' : `: ${printable(causeClause(limit))}.`;
+  const end = limit === undefined ? '.' : `: ${printable(causeClause(limit))}.`;
+  if (named.length === 0) return end;
   const clauses = links
     .filter((link) => named.includes(link))
     .map(({ atMs, text }) => {
@@ -117,7 +118,7 @@ export function faultsBeforeText({ chain, limit, fromMs }: Outage): string {
     });
   const what = named.every(({ proof }) => proof.event === 'fault') ? 'Faults' : 'Events';
   const when = named.every(({ atMs }) => atMs <= fromMs) ? 'before' : 'before or during';
-  return `. ${what} ${when} it: ${printable(clauses.join('; '))}.`;
+  return `${end} ${what} ${when} it: ${printable(clauses.join('; '))}.`;
 }
 
 /** `No write was committed`, `alice could not read`. */
@@ -271,7 +272,7 @@ export function operationsText(result: RunResult, isHandWritten = true): readonl
   const areAnswers =
     failed === sum(Object.entries(errors), ([name, count]) => (NO_SERVICE.has(name) ? 0 : count));
   const outcomes = [
-    ...(failed === 0 ? [] : [`${grouped(failed)} ${areAnswers ? 'got an error as the answer' : 'failed'}`]),
+    ...(failed === 0 ? [] : [`${grouped(failed)} ${areAnswers ? 'returned an error' : 'failed'}`]),
     ...(unknown === 0 ? [] : [`${grouped(unknown)} had an unknown outcome`]),
   ];
   const unanswered = failed + unknown - sum(Object.values(errors));

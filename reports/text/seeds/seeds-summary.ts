@@ -148,8 +148,9 @@ export class SeedsSummary {
     );
     // If a finding already explains a failure, the figures list no faults, so that no outage is explained twice.
     const isExplained = this.findings.some(({ links = [], wait }) => links.length > 0 || wait !== undefined);
+    const gap = this.findings[0].kind === 'held' ? [] : [''];
     const rest = [
-      '',
+      ...gap,
       ...labelled('Sessions', figures.sessionsText(), style),
       ...labelled('Outages', [...figures.outagesText(), ...(isExplained ? [] : figures.faultsText())], style),
       ...labelled('Writes', figures.writesText(), style),
@@ -162,7 +163,7 @@ export class SeedsSummary {
         ),
       ),
       ...labelled('Simulated', style.verbose === true ? [cost] : [], style),
-      '',
+      ...gap,
       ...wrap(this.countText, style.columns).map(style.palette.strong),
     ];
     // The reporter prints `lastLines` at the end, where scripts and readers of a log look for them.

@@ -33,14 +33,14 @@ const run = (words: string) => zabsim(`run ${words} --jobs 1`, { disk });
 describe('a comparison of variants', () => {
   it('names the best one first, and leaves out the columns in which nothing differs', async () => {
     const { stdout, status } = await run('p.yaml --vary ensemble.syncLimit=15,3 --seeds 1..12');
-    expect([status, stdout.split('\n')[0]]).toEqual([0, '✔ All 2 variants pass. Best: syncLimit=3.']);
+    expect([status, stdout.split('\n')[0]]).toEqual([0, '✔ Both variants pass. Best: syncLimit=3.']);
     expect(stdout).toMatch(/^p\.yaml +no writes .*slowest client/m);
   });
 
   it('stops adding seeds, and names no winner, if the variants have the same runs', async () => {
     const { stdout } = await run('p.yaml --vary description=one,other');
     expect(stdout).toMatch(
-      /^✔ All 2 variants pass\. None is best\.\n16 seeds can't tell these apart: description=one and/,
+      /^✔ Both variants pass\. None is best\.\n16 seeds can't tell these apart: description=one and/,
     );
   });
 

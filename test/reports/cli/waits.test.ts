@@ -103,7 +103,7 @@ it('of the clients that miss one line, that with the longest wait is told', asyn
 it('the story of a summary that has passed is that of the seed which it names', async () => {
   const text = story('session: 4s', '{ at: 5s, crash: any follower }');
   expect(await stdoutOf(text, '--seeds 1..8')).toMatch(
-    /With the seed 1: .* The cause of the longest outage of a client \(seed [2-8]\)/,
+    /With seed 1: .* The longest outage of a client was with seed [2-8]\. Faults before/,
   );
 });
 

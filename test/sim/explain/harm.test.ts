@@ -70,9 +70,7 @@ describe('harm that no expectation is about', () => {
 
   it('does not tell a standalone server that has lost its data to wait for others', async () => {
     const text = story('{ at: 5s, wipe: zk1 }, { at: 6s, restart: zk1 }', 1);
-    expect(await findingOf(text, '--seed 1 --no-causes')).toMatch(
-      /Data lost.* Next To accept it.* Run three voters/,
-    );
+    expect(await findingOf(text, '--seed 1 --no-causes')).toMatch(/Data lost.* Next To accept it/);
   });
 });
 

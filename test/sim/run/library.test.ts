@@ -1,5 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { planAt } from '../../../reports/api/plans.ts';
+import { PLAIN } from '../../../reports/text/layout/colours.ts';
+import { runText } from '../../../reports/text/run/terminal.ts';
+import { TimelineRecorder } from '../../../reports/text/timeline/timeline-recorder.ts';
+import { withChainsOfHarm } from '../../../sim/run/explanations.ts';
+import { expectToFitScreen } from '../../support/reports/screen.ts';
 import { ErrorCode } from '../../../protocol/errors.ts';
 import { libraryNames } from '../../../scenarios/format/library.ts';
 import { EXPECTABLE_PROMISES, PROMISES } from '../../../sim/judge/checkers/promise-names.ts';
@@ -44,8 +49,14 @@ describe('each scenario of the library', () => {
     },
   );
 
-  it.each(NAMES)('passes on the release that users get, too: %s', (name) => {
-    expect(runSimulation(planAt(name), '1', { slices: false }).verdict).toBe('kept');
+  it.each(NAMES)('passes on the release that users get, with a report that fits the screen: %s', (name) => {
+    const plan = planAt(name);
+    const recorder = new TimelineRecorder(plan);
+    const result = withChainsOfHarm(plan, runSimulation(plan, '1', { slices: false, sinks: [recorder] }));
+    expect(result.verdict).toBe('kept');
+    expectToFitScreen(
+      runText({ plan, result, timeline: recorder.timeline() }, { columns: 100, palette: PLAIN }),
+    );
   });
 
   it.each(NAMES)('is another run with another seed: %s', (name) => {

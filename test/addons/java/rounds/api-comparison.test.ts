@@ -58,7 +58,7 @@ it('a campaign begins with the answer that a patch changes, and its command show
   const [, command = ''] = /^npx zabsim (run .*)/m.exec(stdout) ?? [];
   const round = (await zabsimIn(place, command)).stdout.replaceAll(/\s+/g, ' ');
   expect(round).toContain('MARSHALLINGERROR on real servers, but OK in the simulator');
-  expect(round).not.toContain('no client got a wrong answer');
+  expect(round).not.toContain('wrong answer');
 });
 
 it('a difference in the API comparison that breaks a promise is a new failure of the first run, also with --only', async () => {

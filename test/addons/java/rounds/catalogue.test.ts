@@ -30,7 +30,7 @@ it('the command in the record of a defect that the simulator lacks shows it', as
   const words = /npx zabsim (.*?) +#/.exec((await zabsim('history ZABSIM-42')).stdout)?.[1];
   const { status, stdout } = await zabsim(defined(words, 'a command'));
   expect(status).toBe(1);
-  expect(stdout.replace(/\s+/g, ' ')).toContain('ZABSIM-42 (committed-logs-agree) showed in 1 of 1 round');
+  expect(stdout.replace(/\s+/g, ' ')).toContain('ZABSIM-42 (committed-logs-agree) showed in the only round');
 });
 
 it.each(['ZABSIM-6', 'ZOOKEEPER-3056'])(
@@ -38,7 +38,7 @@ it.each(['ZABSIM-6', 'ZOOKEEPER-3056'])(
   async (id) => {
     const words = /npx zabsim (history .*?) +# on real/.exec((await zabsim(`history ${id}`)).stdout)?.[1];
     const { stdout, stderr } = await zabsim(defined(words, 'a command'));
-    expect(stdout.replace(/\s+/g, ' '), stderr).toContain('showed in 1 of 1 round');
+    expect(stdout.replace(/\s+/g, ' '), stderr).toContain('showed in the only round');
   },
 );
 

@@ -44,7 +44,7 @@ describe('on real servers in real time', () => {
     const { status, stdout, stderr, folder } = await zabsim(
       'run first --real-time --report html=page.html --report json=run.json',
     );
-    expect(stdout).toMatch(/^ +Runs +Real servers, ZooKeeper 3.8.0: in 1 of 1 round/m);
+    expect(stdout).toMatch(/^ +Runs +Real servers, ZooKeeper 3.8.0: in the only round/m);
     expect(stdout).not.toContain('--seed');
     expect(stderr).toContain('round 1 of 1 on ZooKeeper 3.8.0');
     const json = JSON.parse(readFileSync(join(folder, 'run.json'), 'utf8')) as {

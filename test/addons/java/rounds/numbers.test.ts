@@ -39,8 +39,8 @@ describe('the number of a release', () => {
     const [, more = ''] = /Add (--zookeeper 3\.9\.4)/.exec(refused.stderr) ?? [];
     expect(refused.status).toBe(2);
     const { stdout } = await zabsim(`run upgrade.yaml --real --zookeeper ${DEBIANS_JAR} ${more}`);
-    expect(unwrapped(stdout)).toMatch(/^[✔!] .* Real servers, ZooKeeper 3.8.0 and 3.9.4: in 1 of 1 round/);
-    expect(unwrapped(stdout)).toContain('No acknowledged write was lost');
+    expect(unwrapped(stdout)).toMatch(/^[✔!] .* Real servers, ZooKeeper 3.8.0 and 3.9.4: in the only round/);
+    expect(unwrapped(stdout)).toContain('No lost writes');
   });
 
   it('is the same build as its jars when it is the baseline', async () => {

@@ -70,7 +70,7 @@ describe('the report about rounds on real servers', () => {
     const wiped = observationOf({ promises: [{ ...LOSS, voidedBy: 'wipe: zk1' }] });
     expect(reported(roundsOf([wiped], [QUIET])).split('\n', 3)).toEqual([
       '✘ Data lost. A leader lacked a write.',
-      '  Runs   Real servers, ZooKeeper 3.8.0: in 1 of 1 round, but in the simulator with 0 of 1 seed.',
+      '  Runs   Real servers, ZooKeeper 3.8.0: in the only round, but in the simulator with 0 of 1 seed.',
       '  Why    ZooKeeper does not promise to survive this fault: wipe: zk1.',
     ]);
   });
@@ -119,7 +119,7 @@ describe('the report about rounds on real servers', () => {
     );
     expect(text).toMatch(/^\? Not judged: nothing-committed-lost\./);
     expect(text).toMatch(/promise nothing-committed-lost +not judged +kept/);
-    expect(text).not.toMatch(/ZooKeeper kept|No acknowledged write was lost/);
+    expect(text).not.toMatch(/promises? kept|No lost writes/);
   });
 
   it('calls a promise not promised after a fault outside the model', () => {

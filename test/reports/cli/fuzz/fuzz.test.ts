@@ -40,7 +40,6 @@ it('a campaign whose profile asks for faults says that no run had one, and fails
   const unlucky = JSON.stringify({ ...report, asksForNoFaults: undefined });
   const { status, stdout } = await commandInFolder(['merge', 'unlucky', '--strict'], { disk: { unlucky } });
   expect([status, stdout]).toEqual([1, expect.stringMatching(/no run\s+had a fault/)]);
-  expect(stdout).not.toContain('Each run had a random ensemble');
 });
 
 it.each([

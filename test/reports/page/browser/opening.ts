@@ -36,7 +36,7 @@ const CASES: readonly Case[] = [
     run: () => request('first'),
     at: 8,
     hidden: 0.9,
-    heading: /^✔ The run met (\d+) of \1 expectations\./,
+    heading: /^✔ (\d+) of \1 expectations met\./,
     topLane: 'master01',
     fault: 'slave02 crashed, and restarted 6s later',
   },

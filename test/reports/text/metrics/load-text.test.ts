@@ -19,17 +19,17 @@ describe('the report says that writes were slow', () => {
     ]);
   });
 
-  it('because of what several seeds have confirmed, and is silent about everything else', () => {
+  it('with the reruns that several seeds have confirmed, and no others', () => {
     const p99MsWithout = { disks: 8, network: 170, cpu: 171 };
     expect(textFor({ ...SLOW, p99MsWithout, causes: [{ id: 'disks', p99Ms: 9 }] })[0]).toMatch(
-      /^Writes were slow because of the disks: .* Without the delays of the disks, 99 % take up to 9.0 ms\. The slowest/,
+      /^Writes were slow: .* Without the delays of the disks, 99 % take up to 9.0 ms\. The slowest/,
     );
     expect(textFor({ ...SLOW, p99MsWithout, causes: [] })).toEqual(textFor(SLOW));
   });
 
-  it('because of the defects of the release, if no single one explains it', () => {
+  it('with a rerun without all known defects, if no single one explains it', () => {
     expect(textFor({ ...SLOW, causes: [{ id: 'defect', p99Ms: 9 }] })[0]).toMatch(
-      /^Writes were slow because of known defects of the release: .* Without them, 99 % take up to 9.0 ms\./,
+      /^Writes were slow: .* Without the known defects of the release, 99 % take up to 9.0 ms\./,
     );
   });
 

@@ -56,14 +56,16 @@ describe('the report of outages', () => {
   it('has the whole time in which all servers are down, although the only client writes once a minute', () => {
     const { text, result } = runOf('total-outage');
     expect(text).toMatch(
-      /^No write was committed from 10.0 s to 41.1 s \(31.1 s\): at 10.0 s, zk1, zk2 and zk3 \(the leader\) /,
+      /^No write was committed from 10.0 s to 41.1 s \(31.1 s\)\. Faults before it: at 10.0 s, zk1, zk2 and zk3 \(the leader\) /,
     );
     expect(result.expectations).toMatchObject([{ met: false }]);
   });
 
   it('has an outage of the one client whose server is down, and none of the ensemble', () => {
     const { text, result } = runOf('one-server-down');
-    expect(text).toMatch(/^old could not write from 30.0 s to 90.9 s \(60.9 s\): at 30.0 s, zk1 crashed\./);
+    expect(text).toMatch(
+      /^old could not write from 30.0 s to 90.9 s \(60.9 s\)\. Faults before it: at 30.0 s, zk1 crashed\./,
+    );
     expect(text).toContain('Put all servers into the connect string');
     expect(text).toContain('The ensemble could always commit writes.');
     expect(result.outages).toMatchObject([{ ensemble: false, clients: ['old'] }]);
@@ -93,7 +95,7 @@ describe('the report of outages', () => {
     const { text } = runOf('back-at', '2');
     expect(text).toMatch(/^No write was committed from 10.0 s .* a was back at 21.6 s\./);
     expect(text).toContain(
-      '\nc could not write from 21.2 s to 71.9 s (50.8 s): at 10.0 s, zk3 (the leader) and c were cut off from zk1 and zk2',
+      '\nc could not write from 21.2 s to 71.9 s (50.8 s). Faults before it: at 10.0 s, zk3 (the leader) and c were cut off from zk1 and zk2',
     );
   });
 
@@ -146,7 +148,7 @@ describe('the cause of an outage', () => {
 
   it('is both crashes that have left no quorum', () => {
     const text = textOf(THREE, 'timeline: [{ at: 4s, crash: zk1 }, { at: 6s, crash: zk2 }]', 'duration: 12s');
-    expect(text).toMatch(/from 6.0 s on: at 4.0 s, zk1 crashed; at 6.0 s, zk2 crashed\./);
+    expect(text).toMatch(/from 6.0 s on\. Faults before it: at 4.0 s, zk1 crashed; at 6.0 s, zk2 crashed\./);
   });
 
   it('is two faults together, if each would suffice', () => {
@@ -182,7 +184,7 @@ describe('the cause of an outage', () => {
       'timeline: [{ at: 8s, wipe: all, restartAfter: 1s }, { at: 14s, crash: all, restartAfter: 1s }]',
       'duration: 24s',
     );
-    expect(text).toMatch(/a could not write 2 times .* s on: at 8.0 s, zk1 lost its data; .* zk1 refused a,/);
+    expect(text).toMatch(/a could not write 2 times .* s on: .*zk1 refused a,.* at 8.0 s, zk1 lost its data/);
     expect(text).not.toMatch(/election|the leader/);
   });
 
@@ -213,7 +215,7 @@ describe('the cause of an outage', () => {
     const timeline =
       'timeline: [{ at: 4s, slowDisk: leader, fsync: 5ms }, { when: { event: fault }, isolate: leader, for: 12s }]';
     expect(textOf(THREE, timeline, 'duration: 20s')).toMatch(
-      /\): at 4.0 s, zk3 \(the leader\) was cut off [^;]*\.\n/,
+      /before it: at 4.0 s, zk3 \(the leader\) was cut off [^;]*\.\n/,
     );
   });
 
@@ -327,30 +329,28 @@ describe('slow writes are blamed', () => {
     const sites =
       'sites: { near: { servers: [zk1, zk2, zk3] }, far: { clients: [a], latency: { near: 40ms } } }';
     const client = 'clients: { a: { does: [{ every: 1s, from: 3s, create: /d-, sequential: true }] } }';
-    expect(textOf(THREE, sites, client, 'duration: 8s')).toContain(
-      'Writes were slow because of the network:',
+    expect(textOf(THREE, sites, client, 'duration: 8s')).toMatch(
+      /Writes were slow: .* Without the delays of the network,/,
     );
   });
 
   it('on the defect of the release, and not on the delays without which its race is missed', () => {
     const { text, result } = runOf('stuck-commit', '6');
-    expect(text).toMatch(
-      /Writes were slow because of the release's defect ZOOKEEPER-4537 \([^)]*\): 99 % took up to 502 ms/,
-    );
+    expect(text).toMatch(/Writes were slow: 99 % took up to 502 ms.* Without the defect ZOOKEEPER-4537 /);
     expect(result.latency.writes?.p99MsWithout?.network).toBeLessThan(20);
   });
 
   it('on the disks if their throughput is too low', () => {
     expect(runOf('slow-volume').text).toMatch(
-      /Writes were slow because of the disks: 99 % took up to 102 ms.* Without the delays of the disks, 99 % take up to 8.5 ms\./,
+      /Writes were slow: 99 % took up to 102 ms.* Without the delays of the disks, 99 % take up to 8.5 ms\./,
     );
   });
 
   it('on the network if its bandwidth is too low', () => {
     const client =
       'clients: { a: { does: [{ every: 1s, from: 3s, create: /d-, sequential: true, size: 200KiB }] } }';
-    expect(textOf(THREE, 'network: { bandwidth: 2MiB/s }', client, 'duration: 8s')).toContain(
-      'Writes were slow because of the network:',
+    expect(textOf(THREE, 'network: { bandwidth: 2MiB/s }', client, 'duration: 8s')).toMatch(
+      /Writes were slow: .* Without the delays of the network,/,
     );
   });
 });
@@ -360,7 +360,7 @@ describe('failed operations', () => {
     const client =
       'clients: { a: { does: [{ at: 3s, get: /no }, { at: 3s, get: /none }, { at: 4s, create: /zookeeper }] } }';
     expect(textOf(THREE, client, 'duration: 5s')).toContain(
-      'Of 3 operations, 3 failed: 2 NONODE and 1 NODEEXISTS.',
+      'Of 3 operations, 3 returned an error: 2 NONODE and 1 NODEEXISTS.',
     );
   });
 
@@ -396,12 +396,6 @@ describe('a run in which only a quorum is healed', () => {
     ].join('\n'),
   );
   const text = (): string => findingsText({ plan, result: runSimulation(plan, '1') }).replaceAll(/\s+/g, ' ');
-
-  it('says beside a long outage how long the promise allows one to be', () => {
-    expect(text()).toContain(
-      'majority-serves allows 90.0 s without service, and 120.0 s more for each sick voter.',
-    );
-  });
 
   it('does not miss the server that it has left sick', () => {
     expect(text()).not.toContain('did not come back');

@@ -17,17 +17,15 @@ it.each([
   ['no client', NO_CLIENT, 'No promise was broken.'],
   ['a reader', doing('get: /'), 'No client got a wrong answer.'],
   ['a write that fails', FAILING_WRITE, `No promise was broken. ${UNTESTED}`],
-  ['a write', doing('create: /a'), 'No acknowledged write was lost, and no client got a wrong answer.'],
+  ['a write', doing('create: /a'), 'No lost writes or wrong answers.'],
 ])('a run with %s claims only what it has tested', async (_title, clients, claim) => {
-  expect(await reportOf(clients, '--seed 1')).toMatch(
-    new RegExp(`(✔|expectations?\\.) ${claim} (Story|ZooKeeper kept)`),
-  );
+  expect(await reportOf(clients, '--seed 1')).toMatch(new RegExp(`(✔|met\\.) ${claim} Story`));
 });
 
 it.each([
-  ['no client', NO_CLIENT, 'kept the 6 promises that this run tests. It does not test crash-recovery.'],
-  ['a reader', doing('get: /'), 'kept the 9 promises that this run tests. It does not test synced-reads,'],
-  ['a write', doing('create: /a'), 'kept the 12 promises that this run tests.'],
+  ['no client', NO_CLIENT, ' 6 promises kept, 1 not tested.'],
+  ['a reader', doing('get: /'), ' 9 promises kept, 3 not tested.'],
+  ['a write', doing('create: /a'), ' 12 promises kept, 3 not tested.'],
 ])(
   'a run with %s counts no promise about clients or writes that it lacks',
   async (_title, clients, count) => {

@@ -161,7 +161,7 @@ describe('the report of a run on the terminal', () => {
     const text = runText(record, { columns: 120, palette: PLAIN });
     expect(text).toMatch(/^! Caution: A client saw something that ZooKeeper allows/);
     expect(text).toMatch(/alice read \/a as of 0x1\n +bob had been told of 0x2\n/);
-    expect(text).toContain('That does not fail the run.');
+    expect(text).toContain('The run passed.');
     const coloured = runText(record, { columns: 120, palette: createPalette(1), verbose: true });
     expect(coloured).toContain(
       '\u001b[33m  ✔ synced-reads  checked 3 times; missed what ZooKeeper does not promise',

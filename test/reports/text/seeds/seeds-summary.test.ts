@@ -22,7 +22,7 @@ describe('the summary of many seeds', () => {
     );
   });
 
-  it('names the cause of the longest outage of all', () => {
+  it('lists the faults before the longest outage of all', () => {
     const outage = (ms: number, text: string): Outage => {
       const link = {
         atMs: 0,
@@ -45,7 +45,7 @@ describe('the summary of many seeds', () => {
         .replaceAll(/\s+/g, ' ');
     };
     expect(text()).toContain(
-      'The cause of the longest outage of the ensemble (seed 2): at 0.00 s, zk2 (the leader) crashed.',
+      'The longest outage of the ensemble was with seed 2. Faults before it: at 0.00 s, zk2 (the leader) crashed.',
     );
   });
 

@@ -36,7 +36,7 @@ ${more}`);
 describe('two halves with different members', () => {
   const { plan, result, report } = run(SPLIT);
   const sentence =
-    /Split brain: zk2 and zk5 both led from 4\.\d s on, because the operator gave them different members \(restart: \[zk1, zk2\], members: \[zk1, zk2\] at 4\.000 s\)\./;
+    /Split brain: zk2 and zk5 both led from 4\.\d s on, after the operator gave them different members \(restart: \[zk1, zk2\], members: \[zk1, zk2\] at 4\.000 s\)\./;
 
   it('are a split brain, for which the operator is to blame', () => {
     expect(result.splitBrains).toMatchObject([

@@ -168,12 +168,12 @@ describe('an expectation about latency', () => {
 
   it.each([
     ['latency: writes, atMost: 400ms', undefined],
-    ['latency: writes, atMost: 5ms', '1 of 4 took longer, the slowest 0.400 s'],
+    ['latency: writes, atMost: 5ms', '1 of 4 took longer, the slowest 400 ms'],
     ['latency: writes, share: 75%, atMost: 5ms', undefined],
-    ['latency: writes, share: 76%, atMost: 5ms', '1 of 4 took longer, the slowest 0.400 s'],
+    ['latency: writes, share: 76%, atMost: 5ms', '1 of 4 took longer, the slowest 400 ms'],
     ['latency: writes, atMost: 5ms, client: alice', undefined],
     ['latency: writes, atMost: 5ms, until: 3s', undefined],
-    ['latency: writes, atMost: 5ms, from: 3s, until: 4s', '1 of 2 took longer, the slowest 0.400 s'],
+    ['latency: writes, atMost: 5ms, from: 3s, until: 4s', '1 of 2 took longer, the slowest 400 ms'],
     ['latency: reads, atMost: 1ms', undefined],
     ['latency: reads, atMost: 1ms, client: alice', 'no such request ended in that time'],
   ])('%s: %s', (entry, seen) => {

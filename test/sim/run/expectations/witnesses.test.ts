@@ -315,11 +315,11 @@ describe('each request has one result', () => {
     [FAST, [...ok, ...request(9900), END], SLOWEST],
     [FAST, [...ok, ...request(9900), END], UNDECIDED, CUT_OFF],
     [FAST, [...ok, ...request(9900, 10_010), ...HEALED], UNDECIDED, CUT_OFF],
-    [FAST, [...ok, ...late], '✘ 1 of 2 took longer, the slowest 4.020 s', CUT_OFF],
+    [FAST, [...ok, ...late], '✘ 1 of 2 took longer, the slowest 4.0 s', CUT_OFF],
     [
       `${FAST}, share: 50%`,
       [...ok, ...late, ...lost],
-      '✔ 1 of 2 took longer, the slowest 4.020 s; 1 request got no reply',
+      '✔ 1 of 2 took longer, the slowest 4.0 s; 1 request got no reply',
     ],
     [`${FAST}, share: 50%`, [...late, ...request(9900, 10_010)], UNDECIDED, CUT_OFF],
     [`${FAST}, until: 1m`, ok, '! the scenario ends before its time does, at 10.0 s'],

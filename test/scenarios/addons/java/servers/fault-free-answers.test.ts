@@ -45,7 +45,7 @@ describe('the answers of a round', () => {
       });
     reporter.endScenario({ untested: [] });
     expect(text).toMatch(/^! Caution: Real servers and the simulator differ in an answer/);
-    expect(text).not.toContain('no client got a wrong answer');
+    expect(text).not.toContain('wrong answer');
   });
 
   it('differ if a watch event is missing', () => {
