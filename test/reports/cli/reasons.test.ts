@@ -1,11 +1,14 @@
 /** Reports that are easy to get wrong. Each scenario says in its first lines what is right. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import { expectToFitScreen } from '../../support/reports/screen.ts';
 import { zabsim } from '../../support/reports/small-scenarios.ts';
 
 async function reportOf(name: string, words: string): Promise<string> {
   const disk = { 'a.yaml': readFileSync(`test/testdata/cases/reasons/${name}.yaml`, 'utf8') };
-  return (await zabsim(words, { disk })).stdout.replaceAll(/\s+/g, ' ');
+  const { stdout } = await zabsim(words, { disk });
+  if (!words.includes('--seeds')) expectToFitScreen(stdout);
+  return stdout.replaceAll(/\s+/g, ' ');
 }
 
 const RUN = 'run a.yaml --seed 1';

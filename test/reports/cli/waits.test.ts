@@ -1,10 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { expectToFitScreen } from '../../support/reports/screen.ts';
 import { zabsim } from '../../support/reports/small-scenarios.ts';
 
 async function reportOf(name: string, flags: string): Promise<string> {
   const disk = { 'a.yaml': readFileSync(`test/testdata/cases/waits/${name}.yaml`, 'utf8') };
-  return (await zabsim(`run a.yaml ${flags}`, { disk })).stdout.replaceAll(/\s+/g, ' ');
+  const { stdout } = await zabsim(`run a.yaml ${flags}`, { disk });
+  if (!/--seeds|--verbose/.test(flags)) expectToFitScreen(stdout);
+  return stdout.replaceAll(/\s+/g, ' ');
 }
 
 describe('the report of a wait', () => {

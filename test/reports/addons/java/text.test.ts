@@ -288,8 +288,7 @@ describe('the report of a campaign in real time', () => {
       The logs, data, trace and page of run 3 are in fuzz-3
       Commands make new rounds, and none repeats. Their seed only draws the same network and targets of faults.
 
-      9 runs from the seed 1 in 2.0 s (4 runs/s): 8.0 s of virtual time, 50 % of 2 pairs of a request and a moment reached
-      (--verbose lists the others).
+      9 runs from the seed 1 in 2.0 s (4 runs/s): 8.0 s of virtual time.
       ✘ 1 failure, 1 run with an error: liveness.
       "
     `);

@@ -35,7 +35,8 @@ describe('the text of a campaign', () => {
   });
 
   it('says how much ran, lists the coverage only if it is verbose, and begins with a pass', () => {
-    expect(text({})).toMatch(
+    expect(text({})).toMatch(/^8 runs from the seed 7 in .* of virtual time\.$/m);
+    expect(text({}, true)).toMatch(
       /^8 runs from the seed 7 in .*: 8\.0+ s of virtual time, 50 % of 2 pairs of a request and a moment reached/m,
     );
     expect(text({})).not.toContain('No run has reached');
