@@ -65,7 +65,8 @@ export async function runInProperty(
   const ended = await running.finally(() => property.running--);
   if (!controls || repeat === undefined) return ended;
   const source = sourceOf(run, draw);
-  property.testOfTest.add(source, work, repeat);
+  // A replayed failure comes first and has faults, so it can't show what the code does in an undisturbed run.
+  if (draw.recorded === undefined) property.testOfTest.add(source, work, repeat);
   return { ...ended, source };
 }
 

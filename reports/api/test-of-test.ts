@@ -71,7 +71,8 @@ export class TestOfTest {
     const reliance = [...work.reliance, ...(this.testsProgress ? (['progress'] as const) : [])];
     if (this.#isAsBefore(work, outcomes)) return sabotage(this.#chosen, this.#first, { ...known, reliance });
     const trials = trialsOfControls({ ...known, reliance });
-    return trials.length > 0 ? { lines: noticedTexts(trials, known.parts) } : UNREPEATABLE;
+    // Only control runs were made, and they lack the user's own checks. So no check is listed as unable to fail.
+    return trials.length > 0 ? { lines: noticedTexts(trials, []) } : UNREPEATABLE;
   }
 
   async #abandonedSteps(first: SeenRun): Promise<readonly string[]> {

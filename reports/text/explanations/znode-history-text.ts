@@ -1,3 +1,4 @@
+import { groupBy } from '../../../sim/kernel/groups.ts';
 import { counted, grouped, shortened } from '../../../sim/kernel/numbers.ts';
 import { clockTime, fromMs } from '../../../sim/kernel/time.ts';
 import type { CheckStory, StoryStep } from '../../../sim/model/trace/chain.ts';
@@ -51,16 +52,15 @@ export function checkHistoryLines(history: CheckHistory, style: TextStyle, room 
 function linesWith(history: CheckHistory, count: number, style: TextStyle): string[] {
   const { columns, palette } = style;
   const steps = bestSteps(history.steps, count);
-  const files = new Set(steps.flatMap(({ place }) => (place === undefined ? [] : fileOf(place))));
-  const onlyFile = history.place === undefined && files.size === 1 ? [...files].join() : undefined;
-  const where = history.place ?? onlyFile;
+  const mainFile = history.place === undefined ? mostUsedFile(steps) : undefined;
+  const where = history.place ?? mainFile;
   const places = steps.map(({ place }) => (place === undefined ? [] : [briefPlace(place, where)]));
   const cut = (text: string): string => {
     const short = text.replace(CURATOR_ID, '…').replace(UUID, '$1…');
     return count === Infinity ? text : shortened(short, MAX_STEP);
   };
   return [
-    ...titleOf(history, steps, onlyFile).flatMap((title) => hanging('', title, columns).map(palette.faint)),
+    ...titleOf(history, steps, mainFile).flatMap((title) => hanging('', title, columns).map(palette.faint)),
     ...stepLines(
       steps.map((step) => ({ ...step, text: cut(step.text) })),
       places,
@@ -81,12 +81,17 @@ function titleOf(history: CheckHistory, shown: readonly StoryStep[], file: strin
       : []),
     ...(shown.some(({ leftOut }) => leftOut !== undefined) ? ['+N: steps left out.'] : []),
     ...(numbered === undefined ? [] : ["#N: the client's Nth session."]),
-    ...(file === undefined ? [] : [`Lines are in ${file}.`]),
+    ...(file === undefined ? [] : [`"line N" is in ${file}.`]),
   ];
   return sentences.length === 0 ? [] : [sentences.join(' ')];
 }
 
 const fileOf = (place: string): string => place.replace(/(?::\d+){1,2}$/, '');
+
+function mostUsedFile(steps: readonly StoryStep[]): string | undefined {
+  const places = steps.flatMap(({ place }) => (place === undefined || fileOf(place) === place ? [] : place));
+  return [...groupBy(places, fileOf)].toSorted(([, a], [, b]) => b.length - a.length)[0]?.[0];
+}
 
 /** `line 31` for a place in the file of `Where`, and otherwise `lock.ts:31`. */
 function briefPlace(place: string, where = ''): string {

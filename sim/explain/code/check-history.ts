@@ -66,7 +66,7 @@ export function historyOfCheck(history: RunHistory, { scope, violation, naming }
       ),
       clients,
       paths,
-      words,
+      words: words.difference(new Set(active.map(nameOf))),
     },
   );
 

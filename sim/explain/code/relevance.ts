@@ -24,11 +24,11 @@ export interface Focus {
 }
 
 /** The distances of the starting points. One step of a client, or one write, is at most 1 further away. */
-const START = { judged: 0, fault: 0, trouble: 1, lastStep: 1, namedWrite: 1, namedRead: 2, error: 2 };
+const START = { judged: 0, fault: 0, named: 0.5, trouble: 1, lastStep: 1, error: 1.5 };
 /** This many steps of a client after a lost answer show how it coped, so they're as near as the loss itself. */
 const REACTIONS = 3;
 /** Added to a starting point if its client isn't one that the check names. */
-const OF_OTHER_CLIENT = 1.5;
+const OF_OTHER_CLIENT = 2;
 /** Added for each nearer step of the same kind, so that a loop can't fill the history. */
 const REPETITION = 1;
 /** Added to steps that seldom tell anything, such as `mkdirp` or a restart. */
@@ -44,7 +44,8 @@ export function byRelevance(steps: readonly HistoryFact[], focus: Focus): readon
     const distance = startOf(step, focus, { isLast: lastSteps.has(step), isReaction: reactions.has(step) });
     return { step, position, distance, length: 1, earlier: [], later: [] };
   });
-  const kinds = [...groupBy(nodes, ({ step }) => `${kindOf(step)} ${reactions.has(step)}`).values()];
+  const keyOf = ({ step }: Node): string => [kindOf(step), reactions.has(step), isNamed(step, focus)].join();
+  const kinds = [...groupBy(nodes, keyOf).values()];
   for (const same of kinds)
     for (const node of same) node.length = Math.max(SHORTEST_STEP, 1 / Math.sqrt(same.length));
   link(nodes);
@@ -72,19 +73,30 @@ const nearestFirst = (a: Node, b: Node): number => a.distance - b.distance || b.
 
 function startOf(
   step: HistoryFact,
-  { judged, clients, paths, words }: Focus,
+  focus: Focus,
   { isLast, isReaction }: { readonly isLast: boolean; readonly isReaction: boolean },
 ): number {
+  const { judged, clients } = focus;
   if (judged.includes(step)) return START.judged;
-  if (step.kind === 'rollback' || eventOf(step)?.type === 'fault') return START.fault;
-  const extra = clients.length === 0 || clients.includes(step.party) ? 0 : OF_OTHER_CLIENT;
-  const isNamed = paths.some((path) => concerns(step, path)) || wordsOf(step).some((one) => words.has(one));
+  const own = clientsOf(step);
+  const isOfOthers = clients.length > 0 && own.length > 0 && !own.some((one) => clients.includes(one));
+  const extra = isOfOthers ? OF_OTHER_CLIENT : 0;
+  if (step.kind === 'rollback' || eventOf(step)?.type === 'fault') return START.fault + extra;
   return Math.min(
+    isNamed(step, focus) ? START.named + (step.kind === 'change' ? 0 : extra) : Infinity,
     isTrouble(step) || isReaction ? START.trouble + extra : Infinity,
     errorOf(step) === ErrorCode.OK ? Infinity : START.error + extra,
     isLast ? START.lastStep + (clients.includes(step.party) ? 0 : OF_OTHER_CLIENT) : Infinity,
-    isNamed ? (step.kind === 'outcome' ? START.namedRead : START.namedWrite) : Infinity,
   );
+}
+
+const isNamed = (step: HistoryFact, { paths, words }: Focus): boolean =>
+  paths.some((path) => concerns(step, path)) || wordsOf(step).some((word) => words.has(word));
+
+/** The client whose step this is, or the clients that a fault hit. */
+function clientsOf(step: HistoryFact): readonly Party[] {
+  const event = eventOf(step);
+  return event?.type === 'fault' ? event.struck.filter(isClient).map(processOf) : [step.party];
 }
 
 /** The first few requests and statements of each client after an answer that it didn't get. */
@@ -154,9 +166,7 @@ function link(nodes: readonly Node[]): void {
   const lastOfChild = new Map<string, Node>();
   for (const node of nodes) {
     const { step } = node;
-    const event = eventOf(step);
-    const clients = event?.type === 'fault' ? event.struck.filter(isClient).map(processOf) : [step.party];
-    for (const client of clients) {
+    for (const client of clientsOf(step)) {
       const previous = lastOfClient.get(client);
       previous?.later.push(node);
       if (previous !== undefined) node.earlier.push(previous);
