@@ -21,7 +21,7 @@ import { judged } from '../../scenarios/series/green.ts';
 import { furtherSeeds } from '../../scenarios/series/further-seeds.ts';
 import { drive } from '../../scenarios/io/drive-search.ts';
 import { FORGOTTEN_AWAIT, ORIGIN, type RunOrigin, STILL_RUNNING } from './origin.ts';
-import { namedPlan, withOverrides } from './loaded-plan.ts';
+import { namedPlan, trialInputOf, withOverrides } from './loaded-plan.ts';
 import { givenPlan } from './plans.ts';
 import { addToSample } from './properties/samples.ts';
 import { type EndedRun, type LoneRun, rerun, runAlone, runInProperty, sourceOf } from './run-clients.ts';
@@ -50,7 +50,7 @@ export interface SimulateOptions {
    * run. A real timer can abort only between two runs.
    */
   readonly signal?: AbortSignal | undefined;
-  /** With `true`, extra runs test the causes of outages and try remedies. It cannot be combined with `clients`. */
+  /** With `true`, failures get their chains, and trials if the scenario is a file. It can't be used with `clients`. */
   readonly explain?: boolean;
   /** With `true`, doubts and advice fail the test too. Otherwise they are warnings. */
   readonly strict?: boolean | undefined;
@@ -135,8 +135,9 @@ export function simulate(
   const make = (seed: string) => ({ result: runWithoutCode(plan, seed) });
   const first = make(request.seed);
   const { result } = request.mayTrySeeds ? drive(furtherSeeds(first), make) : first;
+  const inputOf = () => (typeof scenario === 'string' ? trialInputOf({ ...result, scenario }) : undefined);
   return finished(
-    stamped(options.explain === true ? withExplanation(plan, result) : result, request),
+    stamped(options.explain === true ? withExplanation(plan, result, inputOf) : result, request),
     request,
   );
 }

@@ -8,6 +8,7 @@ import { overviewPage, pageReporter } from '../formats/page-file.ts';
 import { VERSION } from '../../sim/run/version.ts';
 import type { OutputFile } from '../../scenarios/io/whole-file.ts';
 import { despiteErrors } from './created-files.ts';
+import { earlyVerdict } from './early-verdict.ts';
 import type { CommandLineDeps } from './deps.ts';
 import type { ReportFile } from './option-values.ts';
 import { stderrStyle, textStyle, writeForGithub } from './terminal-output.ts';
@@ -23,6 +24,7 @@ export interface OutputOptions {
   /** The text report lists everything that was checked. */
   readonly verbose?: boolean;
   readonly timeline?: boolean;
+  readonly strict?: boolean;
   /** The command makes several simulated runs, so its page is an overview. */
   readonly isOverview?: boolean | undefined;
   /** How many scenarios the command will run. */
@@ -37,12 +39,16 @@ export interface OpenReport {
 export type TextReporter = (write: Write, style: TextStyle) => Reporter;
 
 /** Takes the runs of a command. `end` completes the reports, and returns the result that they show. */
-export type Outputs = Omit<RunsTally, 'end'> & { end(): RunsResult };
+export type Outputs = Omit<RunsTally, 'end'> & {
+  /** Announces the verdict of a run before the reruns that explain it, which may take long. */
+  onVerdict(record: RunRecord): void;
+  end(): RunsResult;
+};
 
 /** Passes each run to standard output, as text or JSON, and to every file of `--report`. */
 export function openOutputs(
   deps: CommandLineDeps,
-  { json = false, verbose = false, timeline = false, isOverview, scenarios }: OutputOptions,
+  { json = false, verbose = false, timeline = false, strict = false, isOverview, scenarios }: OutputOptions,
   reports: readonly OpenReport[],
   write: Write,
   forPeople: TextReporter = textReporter,
@@ -56,8 +62,9 @@ export function openOutputs(
   };
   const style = { ...textStyle(deps), verbose, timeline };
   const hasUnshownDetails = json && (verbose || timeline) && !reports.some(({ format }) => format === 'text');
+  const early = earlyVerdict(deps, write, json || isOverview === true || strict ? undefined : style);
   const reporters = [
-    json ? jsonReporter(write) : forPeople(write, style),
+    json ? jsonReporter(write) : forPeople(early.write, style),
     ...(hasUnshownDetails
       ? [forPeople((text) => deps.stderr.write(text), { ...style, ...stderrStyle(deps) })]
       : []),
@@ -67,6 +74,7 @@ export function openOutputs(
   const tally = new RunsTally((how) => despiteErrors(reporters.map((reporter) => () => how(reporter))));
   return {
     beginScenario: (...scenario) => tally.beginScenario(...scenario),
+    onVerdict: early.announce,
     onRun: (record) => tally.onRun(record),
     onExplained: (record) => tally.onExplained(record),
     onInterrupted: (run) => tally.onInterrupted(run),

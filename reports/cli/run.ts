@@ -1,6 +1,6 @@
 import { judged } from '../../scenarios/series/green.ts';
 import { removableDefectsOf } from '../../scenarios/history/plan-defects.ts';
-import { budgetFor, type Budget } from '../../scenarios/series/experiment.ts';
+import { budgetFor } from '../../scenarios/series/experiment.ts';
 import { isPromise } from '../../sim/judge/checkers/promise-names.ts';
 import { toMs, type Micros, micros } from '../../sim/kernel/time.ts';
 import type { RunPlan } from '../../sim/model/plan/plan.ts';
@@ -23,8 +23,7 @@ import { CannotWrite } from '../../scenarios/io/whole-file.ts';
 import { writeScenario } from '../../scenarios/format/scenario.ts';
 import { DefectFinder } from '../../scenarios/history/runs/defect-finder.ts';
 import { driveAsync } from '../../scenarios/io/drive-search.ts';
-import { explain } from '../../scenarios/explain/experiments/explain.ts';
-import { explainHarm, type RunRequest, runToEnd, runWhatIf } from '../../scenarios/io/run-to-end.ts';
+import { explainHarm, type RunRequest, runToEnd } from '../../scenarios/io/run-to-end.ts';
 import type { Seeds } from '../../scenarios/io/seeds.ts';
 import type { RunsAhead } from '../../scenarios/fuzz/kinds/runs-ahead.ts';
 import type { PlanSource } from '../../scenarios/load/sources.ts';
@@ -38,7 +37,7 @@ import { showProgress, type Progress } from './progress.ts';
 import { givenSeed, isSeedDrawn, seedsFor } from './seeds.ts';
 import { openTraces, type Traces } from './traces.ts';
 import { unlessStopped } from '../../sim/io/stopping.ts';
-import { BROKEN } from '../text/run/outcome-text.ts';
+import { withTrialsOf } from './trials.ts';
 import { WorstRuns } from '../text/seeds/worst-runs.ts';
 import { checkOptions, openReports, type RunOptions } from './run-options.ts';
 
@@ -228,8 +227,9 @@ function runSeeds(context: RunContext, source: PlanSource, seeds: Seeds): Promis
         return undefined;
       }
       const run = context.triesFurtherSeeds === true ? await bestOfSeeds(context, first) : first;
-      const record = { ...run, result: await examine(run), inputs: source.inputs };
-      return context.beforeReport?.(record) ?? record;
+      const record = { ...run, inputs: source.inputs };
+      const compared = (await context.beforeReport?.(record)) ?? record;
+      return { ...compared, result: await examine(compared) };
     },
     simulated: ({ plan, result }) => ({ scenario, plan, seed: result.seed }),
     onRun(record) {
@@ -242,8 +242,8 @@ function runSeeds(context: RunContext, source: PlanSource, seeds: Seeds): Promis
         const result =
           context.causes === false
             ? await explainHarm(record, 'harm', context.deps.interruptSignal())
-            : await withTestedCauses(context, scenario, record);
-        if (result !== undefined) outputs.onExplained({ ...record, result });
+            : await withTrialsOf(context, record);
+        outputs.onExplained({ ...record, result });
       }
     },
     onEnd(verdict) {
@@ -318,12 +318,13 @@ function examiner(context: RunContext, seeds: Seeds): (run: RunRecord) => Promis
       context.progress.update(
         () => `${scenario}  seed ${seed} broke a promise; runs without known defects: ${grouped(reruns)}`,
       );
+    if (testsCauses && promises.some(isBroken)) context.outputs.onVerdict(run);
     const explained =
       context.causes === false
         ? withoutSearch(run, '--no-causes turns the search off')
         : ((await defects.explain({ scenario, seed, plan: run.plan, promises, budget }, onRerun)) ??
           withoutSearch(run, 'the search was interrupted'));
-    const tested = testsCauses ? await withTestedCauses(context, scenario, run, budget) : run.result;
+    const tested = testsCauses ? await withTrialsOf(context, run, { budget }) : run.result;
     // A new JVM takes seconds, so repeat only the first failure and the first run with nondeterministic Java calls.
     const hasFailed = verdict !== 'kept';
     const hasCalls = uncontrolled !== undefined;
@@ -331,7 +332,7 @@ function examiner(context: RunContext, seeds: Seeds): (run: RunRecord) => Promis
       (hasFailed && !hadFailure) || (hasCalls && !hadCalls) ? unlessStopped(() => inNewJvm(run)) : {};
     hadFailure ||= hasFailed;
     hadCalls ||= hasCalls;
-    return { ...(tested ?? run.result), ...repeated, promises: explained };
+    return { ...tested, ...repeated, promises: explained };
   };
 }
 
@@ -346,29 +347,6 @@ const withoutSearch = ({ plan, result }: RunRecord, unexplained: string): RunRes
 function inNewJvm({ plan, result }: RunRecord): Pick<RunResult, 'javaClients'> {
   if (plan.java === undefined || result.javaClients === undefined) return {};
   return { javaClients: { ...result.javaClients, repeatable: plan.java.isRepeatable(plan, result) } };
-}
-
-/** Adds the causes of outages and remedies, which further runs test. Undefined if the user interrupts these runs. */
-export async function withTestedCauses(
-  { deps, progress }: Pick<RunContext, 'deps' | 'progress'>,
-  scenario: string,
-  { plan, result }: RunRecord,
-  budget?: Budget,
-): Promise<RunResult | undefined> {
-  let runs = 0;
-  const hasFailed = result.verdict !== 'kept';
-  const verdict = hasFailed ? `${BROKEN} ${result.verdict} with seed ${result.seed}; ` : '';
-  const text = (): string => `${scenario}  ${verdict}testing causes and remedies, run ${grouped(runs)}`;
-  const onSlice = (): void => progress.update(text);
-  if (hasFailed) progress.announce(text);
-  // `explain` would add these chains too, but without a pause in which Ctrl-C is noticed.
-  const withChains = await explainHarm({ plan, result }, 'all', deps.interruptSignal());
-  if (deps.interruptSignal().aborted) return undefined;
-  const tested = await driveAsync(explain(plan, withChains, budget), (whatIf) => {
-    runs++;
-    return runWhatIf({ scenario, plan, seed: result.seed, onSlice }, whatIf, deps.interruptSignal());
-  });
-  return tested?.found;
 }
 
 /** Makes one run with its traces and timeline. `position` returns the progress text for a virtual time. */

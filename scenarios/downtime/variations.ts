@@ -5,7 +5,7 @@ import { definitionOf } from '../../protocol/settings.ts';
 import type { RunPlan } from '../../sim/model/plan/plan.ts';
 import { OTHER_SETTINGS } from '../explain/experiments/other-settings.ts';
 
-export type Setting = Exclude<keyof typeof OTHER_SETTINGS, 'juteMaxBuffer' | 'maxClientCnxns'>;
+export type Setting = keyof typeof OTHER_SETTINGS;
 
 /** Another value for one setting. The failure, and the moment at which it begins and ends, stay the same. */
 export interface SettingVariation {

@@ -7,6 +7,7 @@ import type { JavaClients } from '../../sim/model/plan/java-clients.ts';
 import type { RecordedPlan, RunPlan } from '../../sim/model/plan/plan.ts';
 import { repeatsCode } from '../explain/replay/other-seeds.ts';
 import { generatedInputs, scenarioHash } from '../explain/replay/token-plan.ts';
+import { writeToken } from '../explain/replay/token.ts';
 import { editPlan } from '../format/edit-plan.ts';
 import { addedFaultEdits, type Edit, flagOrigin, type Overrides, overrideEdits } from '../format/edits.ts';
 import type { InputFiles } from '../format/ensemble-reader.ts';
@@ -22,7 +23,7 @@ import { type Problem, toProblem } from '../io/problem.ts';
 import { onRecordedRelease, type RunInputs, type Token } from '../stored/token.ts';
 import { loadVariant } from './load-variant.ts';
 import { onlyVariant } from './one-variant.ts';
-import { loadOfToken, stretchOf, tokenIn } from './tokens.ts';
+import { loadOfToken, stretchOf, tokenIn, variedToken } from './tokens.ts';
 
 /** A scenario or the token of a failed run, each of which has one plan, or `--swarm`, which draws a plan per seed. */
 export interface PlanSource {
@@ -113,6 +114,16 @@ export async function loadPlanSources(
   return { sources, warnings };
 }
 
+/** Loads the scenario, variant or token that a `zabsim run` command names. Undefined unless that's exactly one plan. */
+export function loadOneSource(
+  word: string,
+  options: Omit<LoadOptions, 'variants' | 'swarm'>,
+): PlanSource | undefined {
+  const [one, other] = named(word, { ...options, variants: 'all' });
+  const result = one === undefined || other !== undefined || one.swarm === true ? undefined : load(one);
+  return one && result?.ok === true ? scenarioSource(one, result) : undefined;
+}
+
 /** A value may be wrong only in some combinations, so the place of the mistake does not tell which. */
 const firstWrongVariant = (wrong: readonly Named[]): readonly Problem[] =>
   wrong
@@ -141,10 +152,10 @@ function named(word: string, options: LoadOptions): readonly Named[] {
 
 function namedByToken(word: string, token: Token, options: LoadOptions): Named {
   const { release = token.release, config = token.config, vary = [], files } = options;
-  if (vary.length > 0)
-    throw new UsageError(
-      "--vary can't change a token; save its run first, with `zabsim replay TOKEN --save FILE`",
-    );
+  if (vary.length > 0) {
+    const varied = variedToken(token, vary, files);
+    return namedByToken(writeToken(varied), varied, { ...options, vary: [] });
+  }
   if (release !== undefined) existingRelease(release);
   const variant = token.scenario === undefined ? undefined : parseVariantName(token.scenario, files);
   return { ...options, word, token, variant, release, config, swarm: token.swarm === true };

@@ -1,15 +1,16 @@
 /** Loads the plan of a token (the word with which a log names a failed run) that was given in place of a scenario. */
 import { existsSync } from 'node:fs';
 import { resemblesToken } from '../explain/replay/pasted-token.ts';
-import { generatedPlan, savedRunOf } from '../explain/replay/token-plan.ts';
+import { generatedInputs, generatedPlan, savedRunOf } from '../explain/replay/token-plan.ts';
 import { isToken } from '../explain/replay/token.ts';
 import { type Edit, IN_TOKEN, type Overrides, overrideEdits, TOKEN_ORIGIN } from '../format/edits.ts';
 import type { InputFiles } from '../format/ensemble-reader.ts';
 import { namedPath } from '../format/library.ts';
 import { type LoadResult, loadScenario, withPlanEdits } from '../format/loader.ts';
-import type { VariantName } from '../format/variant-name.ts';
-import { variantEdits } from '../format/variants.ts';
-import { UsageError } from '../io/errors.ts';
+import { parseVariantName, type VariantName, variantNameText } from '../format/variant-name.ts';
+import { variantEdits, variantsOf } from '../format/variants.ts';
+import { BadInput, UsageError } from '../io/errors.ts';
+import { NO_FILES } from '../io/files.ts';
 import { filesOfToken, readToken, type Token } from '../stored/token.ts';
 
 /** Reads a word as a token. Undefined if it is no token, or if a file has that name. */
@@ -27,6 +28,23 @@ function withoutCode(token: Token): Token {
   throw new UsageError(
     "the token is of a test, and only the test can run its code; run the test's command from the log in this folder first, which saves the run",
   );
+}
+
+/** The token whose scenario has the edits of `--vary`. Reports of the edited run print it instead of the flags. */
+export function variedToken(token: Token, vary: readonly string[], files: InputFiles): Token {
+  const name =
+    token.scenario === undefined
+      ? { scenario: IN_TOKEN, choices: [] }
+      : parseVariantName(token.scenario, files);
+  const [variant, other] = variantsOf(name, vary, token.scenario === undefined ? NO_FILES : files);
+  if (variant === undefined || other !== undefined || token.swarm === true)
+    throw new UsageError(
+      "--vary can't compare variants of a token; save its run first, with `zabsim replay TOKEN --save FILE`",
+    );
+  if (token.scenario !== undefined) return { ...token, scenario: variantNameText(variant) };
+  const loaded = generatedPlan(token, variantEdits(variant, NO_FILES));
+  if (!loaded.ok) throw new BadInput(loaded.problems);
+  return { ...token, ...generatedInputs(loaded.plan) };
 }
 
 /** Loads the scenario that a token names (`variant`) or contains, without the faults that the token adds. */

@@ -2,7 +2,8 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { duration, listed } from '../../../sim/kernel/numbers.ts';
 import { micros } from '../../../sim/kernel/time.ts';
-import { remedyTexts } from '../../text/findings/chain-reasons.ts';
+import { trialParagraphs } from '../../text/explanations/trial-text.ts';
+import { TrialText } from './trial-text.tsx';
 import { rolloutsText, supervisorText } from '../../text/metrics/supervision-text.ts';
 import { absentServersText } from '../../text/metrics/absent-servers-text.ts';
 import {
@@ -66,7 +67,7 @@ function OutageSection({ page, one }: PageProps & { readonly one: OutageWithRetu
         {faultsBeforeText(one.outage)} {returnsText(one)}
       </p>
       {chain?.wait && <WaitParts wait={chain.wait} title={waitTitle(chain.wait)} />}
-      {chain && <p>{remedyTexts(chain).join(' ')}</p>}
+      {chain && trialParagraphs(chain).map((paragraph) => <TrialText {...paragraph} />)}
     </section>
   );
 }

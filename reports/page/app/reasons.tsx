@@ -7,6 +7,7 @@ import { withoutYaml } from '../model/recorded-run.ts';
 import { Steps } from './links.tsx';
 import { WaitParts } from './outages.tsx';
 import type { RunProps } from './page.ts';
+import { TrialText } from './trial-text.tsx';
 
 /** Renders a text, with the parts between backticks as code. */
 export const Sentence = ({ text }: { readonly text: string }): JSX.Element => (
@@ -32,7 +33,7 @@ export function ReasonRows({ run: { drawn }, reasons }: ReasonsProps): JSX.Eleme
   const rows = {
     Why: texts(why.filter((text) => text !== told)),
     Phases: wait === undefined ? [] : [<WaitParts wait={wait} title={waitTitle} />],
-    Tried: trials.flatMap(({ result, edit }) => [...texts([result]), <pre>{edit.join('\n')}</pre>]),
+    Tried: trials.map((paragraph) => <TrialText {...paragraph} />),
     // Until the extra runs have tested the remedies, the advice would be a guess.
     Next: isFinal === true ? [...texts(next), ...commands.map((command) => <code>{command}</code>)] : [],
     Also: texts(also),

@@ -4,7 +4,6 @@ import { timeText } from '../../../sim/kernel/quantities.ts';
 import { isHandWritten, type Expectation } from '../../../sim/model/plan/plan.ts';
 import { MAX_EXPLAINED_EVENTS } from '../../../sim/model/trace/chain.ts';
 import type { ExpectationResult, ExpiredSession, Outage } from '../../../sim/model/trace/result.ts';
-import { loadText } from '../metrics/load-text.ts';
 import { lackText } from '../metrics/outages-text.ts';
 import { lengthText, waitTitle } from '../explanations/wait-text.ts';
 import { chainReasons } from './chain-reasons.ts';
@@ -125,28 +124,15 @@ const TOO_LONG: Reasons = {
   next: ['To get the causes, shorten the run or lower its load. --verbose lists its outages.'],
 };
 
-function reasonsOf(
-  { chain, planned, outage, seen = '' }: Miss,
-  { plan, result }: Run,
-  isNamed: boolean,
-): Reasons {
+function reasonsOf({ chain, outage, seen = '' }: Miss, { result }: Run, isNamed: boolean): Reasons {
   if (chain === undefined) return result.events > MAX_EXPLAINED_EVENTS ? TOO_LONG : {};
   const reasons = chainReasons(chain, result, isNamed);
   const { wait } = chain;
-  // The wait's rows blame only disks, links and threads. A defect shows only in reruns, which `loadText` describes.
-  const isOfDefect =
-    planned?.kind === 'latency' &&
-    planned.requests === 'writes' &&
-    result.latency.writes?.causes?.[0]?.id === 'defect';
   // For a limit on a share of the replies, the explained reply isn't the slowest, which the headline names.
   const isOtherReply = wait?.for === 'answer' && !seen.endsWith(` ${lengthText(wait.ms, wait)}`);
   return {
     ...reasons,
     ...(isOtherReply && { waitTitle: waitTitle(wait) }),
-    why: [
-      ...(hasRefusals(outage, result) ? refusalTexts(result) : []),
-      ...(reasons.why ?? []),
-      ...(isOfDefect && plan ? loadText(plan, result) : []),
-    ],
+    why: [...(hasRefusals(outage, result) ? refusalTexts(result) : []), ...(reasons.why ?? [])],
   };
 }

@@ -1,6 +1,7 @@
 /** Every report of a run, of many runs and of a campaign shows one ranked list of findings. */
 import { type Meaning, SEVERITIES } from '../../../sim/model/catalogues/harm.ts';
 import type { ChainLink } from '../../../sim/model/trace/chain.ts';
+import type { TrialParagraph } from '../explanations/trial-text.ts';
 import type { CheckHistory } from '../explanations/znode-history-text.ts';
 import type { Repeat } from '../run/reproduce.ts';
 import type { Wait } from '../../../sim/model/trace/wait.ts';
@@ -61,20 +62,12 @@ export interface Reasons {
   /** The line above the parts of the wait. Missing if the headline has given its length. */
   readonly waitTitle?: string | undefined;
   /** The edits that were run, with their results. No report cuts them. */
-  readonly trials?: readonly TrialText[] | undefined;
+  readonly trials?: readonly TrialParagraph[] | undefined;
   readonly next?: readonly string[];
   /** The ids of the known defects that are to blame. An overview lists them with their titles. */
   readonly defects?: readonly string[] | undefined;
   /** The reports of tests leave the commands out, so `next` must make sense without them. */
   readonly commands?: readonly string[];
-}
-
-/** A trial as the row `Tried` shows it. */
-interface TrialText {
-  /** What was measured. */
-  readonly result: string;
-  /** The flag, or the lines of the diff. They come below the result and are never wrapped, so they can be pasted. */
-  readonly edit: readonly string[];
 }
 
 export interface Evidence {

@@ -7,6 +7,7 @@ import { eventLines } from '../explanations/evidence-text.ts';
 import { linkLines } from '../explanations/link-text.ts';
 import { cutToFit, type Shown } from './cuts.ts';
 import { repeatLines } from '../run/reproduce.ts';
+import { trialLines } from '../explanations/trial-text.ts';
 import { storyLines } from '../explanations/story-text.ts';
 import { checkHistoryLines } from '../explanations/znode-history-text.ts';
 import { type Evidence, type Finding, KINDS, titleOf } from './finding.ts';
@@ -161,10 +162,7 @@ export function findingLines(finding: Shown, style: TextStyle, evidenceRoom = In
     ...row('Phases', waitLines(finding, style), style),
     ...row(
       'Tried',
-      (finding.trials ?? []).flatMap(({ result, edit }) => [
-        ...wrapped(result),
-        ...edit.map(printable).map(style.palette.strong),
-      ]),
+      trialLines(finding.trials ?? [], { ...style, columns: style.columns - LABEL_WIDTH }),
       style,
     ),
     ...row('Next', [...linesOf('next'), ...commands.map(printable).map(style.palette.strong)], style),
@@ -195,7 +193,7 @@ function waitLines({ wait, waitTitle, maxSpans = Infinity }: Shown, { columns }:
   ];
 }
 
-function headLines(finding: Finding, style: TextStyle): string[] {
+export function headLines(finding: Finding, style: TextStyle): string[] {
   const { columns, palette } = style;
   const { mark, colour } = KINDS[finding.kind];
   const plain = hanging(`${mark} `, shortened(titleOf(finding)), columns);

@@ -33,6 +33,10 @@ export function zabsimCommand(words: readonly string[]): string {
   return ['npx zabsim', ...written.map(quoted)].join(' ');
 }
 
+/** Words to append to a Zabsim command. Undefined if they need `--escaped`, which must be its first word. */
+export const addedFlags = (words: readonly string[]): string | undefined =>
+  words.some((word) => UNPROTECTED.test(word)) ? undefined : words.map(quoted).join(' ');
+
 /** A value that begins with a dash must be joined to its option. So must an empty one, which PowerShell 5 drops. */
 export const option = (name: string, value: string | undefined): readonly string[] => {
   if (value === undefined) return [];

@@ -1,6 +1,6 @@
 import { hadSlowWrites, usualWriteMs } from '../../../sim/judge/metrics/load/slow-writes.ts';
 import type { RunPlan } from '../../../sim/model/plan/plan.ts';
-import type { Delay, Latency, Peak, Slowness } from '../../../sim/model/trace/load.ts';
+import type { Latency, Peak } from '../../../sim/model/trace/load.ts';
 import type { RunResult } from '../../../sim/model/trace/result.ts';
 import { printable } from '../layout/display-width.ts';
 import { duration, grouped, latencyText } from '../../../sim/kernel/numbers.ts';
@@ -28,26 +28,10 @@ export function loadText(plan: RunPlan, result: RunResult): string[] {
   ];
 }
 
-const DELAYS: Readonly<Record<Delay, string>> = {
-  disks: 'the disks',
-  network: 'the network',
-  cpu: 'the CPU',
-};
-
-/** What the reruns went without. */
-function removedText({ id, detail }: Slowness): string {
-  if (id !== 'defect') return `the delays of ${DELAYS[id]}`;
-  return detail === undefined
-    ? 'the known defects of the release'
-    : `the defect ${detail} (see \`zabsim history ${detail}\`)`;
-}
-
-function slownessText(plan: RunPlan, writes: Latency): string {
-  const { p99Ms, worstMs, worstSecond, causes = [] } = writes;
+function slownessText(plan: RunPlan, { p99Ms, worstMs, worstSecond }: Latency): string {
   const usual = latencyText(usualWriteMs(plan));
   return [
     `Writes were slow: 99 % took up to ${latencyText(p99Ms)}, the slowest ${latencyText(worstMs)}, instead of about ${usual}.`,
-    ...causes.map((one) => `Without ${removedText(one)}, 99 % take up to ${latencyText(one.p99Ms)}.`),
     `The slowest second was from ${duration(worstSecond.fromMs)} on (${latencyText(worstSecond.averageMs)} on average).`,
   ].join(' ');
 }

@@ -3,6 +3,7 @@ import { counted, cutList, duration, grouped, latencyText, listed } from '../../
 import type { WorkKind } from '../../../sim/model/catalogues/cpu-costs.ts';
 import type { Overload, Sender, ServerWork } from '../../../sim/model/trace/load.ts';
 import { endOf } from '../../../sim/model/trace/result.ts';
+import { editWords, WITHOUT_FAULTS } from '../../../sim/model/trace/trial.ts';
 
 const MAX_NAMES = 3;
 
@@ -67,4 +68,4 @@ function othersText(worst: Overload, overloads: readonly Overload[]): string[] {
 
 /** The evidence that a storm feeds itself. */
 const stormText = ({ server, lateConnections }: Overload): string =>
-  `The storm feeds itself. The faults were over, but clients still gave up and connected to ${server} ${counted(lateConnections, 'time')}. Without the faults, the run ends with no server saturated.`;
+  `The storm feeds itself. The faults were over, but clients still gave up and connected to ${server} ${counted(lateConnections, 'time')}. With \`${editWords(WITHOUT_FAULTS).join(' ')}\`, the same seed ends with no server saturated.`;

@@ -6,7 +6,7 @@ import { absentServersText } from '../metrics/absent-servers-text.ts';
 import { WAITED_FOR } from '../../../sim/model/trace/liveness.ts';
 import type { TextStyle } from '../layout/colours.ts';
 import { hanging, pad, printable, wrap } from '../layout/display-width.ts';
-import { remedyTexts } from '../findings/chain-reasons.ts';
+import { trialLines, trialParagraphs } from '../explanations/trial-text.ts';
 import type { Finding } from '../findings/finding.ts';
 import type { WholeRun } from '../findings/harms.ts';
 import { loadText } from '../metrics/load-text.ts';
@@ -43,20 +43,18 @@ export function summaryText(run: WholeRun, findings: readonly Finding[], style: 
     ...operationsText(result, isHandWritten(plan)),
     ...loadText(plan, result),
   ];
-  const told = findings.flatMap(({ next = [] }) => next);
-  const remedies = result.outages.flatMap(({ chain }) =>
-    chain?.remedies.some(({ tried }) => tried) ? remedyTexts(chain) : [],
-  );
-  const rows = {
-    Clients: clients,
-    Remedies: remedies.filter((text) => !told.includes(text)),
-    ...notesOn(run),
-  };
+  const told = new Set(findings.flatMap(({ trials = [] }) => trials.map(({ text }) => text)));
+  const trials = [...result.outages.map(({ chain }) => chain), result.latency.writes]
+    .map((of) => trialParagraphs({ remedies: of?.remedies ?? [] }))
+    .filter(([first]) => first !== undefined && !told.has(first.text));
+  const inner = { ...style, columns: style.columns - LABEL_WIDTH };
   const expectations = result.outcomes
     .filter(({ kind }) => kind === 'expectation')
-    .flatMap((part) => expectationLines(part, { ...style, columns: style.columns - LABEL_WIDTH }));
+    .flatMap((part) => expectationLines(part, inner));
   return [
-    ...Object.entries(rows).flatMap(([label, texts]) => labelled(label, texts, style)),
+    ...labelled('Clients', clients, style),
+    ...withLabel('Tried', trialLines(trials.flat(), inner), style),
+    ...Object.entries(notesOn(run)).flatMap(([label, texts]) => labelled(label, texts, style)),
     ...withLabel('Expectations', expectations, style),
   ];
 }

@@ -1,31 +1,37 @@
-/** Finds the known defect of a release that explains an outage or slow writes. */
-import type { Service } from '../../../sim/run/service-run.ts';
-import { removableDefectsOf, repairOf } from '../../history/plan-defects.ts';
-import { type Claim, SEEDS, type Trial } from '../../series/experiment.ts';
-import type { Subject, Test } from './failures.ts';
+/** Finds the known defect of a release that explains an outage or slow writes, with trials of `--release`. */
+import { withoutDefects } from '../../../protocol/release/release.ts';
+import type { Trial, TrialEdit } from '../../../sim/model/trace/trial.ts';
+import { removableDefectsOf } from '../../history/plan-defects.ts';
+import { type Clues, WORK } from './clues.ts';
+import type { Test } from './reruns.ts';
+import { type FailureTrials, helps } from './trials.ts';
 
-/** The trial of a release without `defect`. If that is missing, only all known defects together were confirmed. */
-type Blame = Trial<Service> & { readonly defect?: string | undefined };
+/** A shorter outage is a usual election. */
+const MIN_OUTAGE_MS = 3000;
 
-/** Halves the known defects until one is left, and keeps each time the half without which the failure shrinks. */
-export function* blameDefects(
-  { plan, experiment }: Subject,
-  claim: Pick<Claim<Service>, 'amount' | 'amountIn' | 'left'>,
-): Test<Blame> {
-  const known = removableDefectsOf(plan);
-  const test = (defects: readonly string[], seeds: number): Test<Blame> =>
-    experiment.test({ ...claim, seeds, change: repairOf(plan, defects) });
-  const ofAll: Blame = known.length === 0 ? { is: 'refuted', pairs: [] } : yield* test(known, SEEDS.few);
-  if (ofAll.is !== 'confirmed') return ofAll;
-  // A search with one seed is quick, but is misled if removing a defect only shifts timing. Then use several seeds.
-  for (const seeds of [SEEDS.own, SEEDS.few]) {
-    let defects = known;
-    while (defects.length > 1) {
-      const half = defects.slice(0, defects.length >> 1);
-      defects = (yield* test(half, seeds)).is === 'confirmed' ? half : defects.slice(half.length);
-    }
-    const trial = yield* test(defects, SEEDS.few);
-    if (trial.is === 'confirmed') return { ...trial, defect: defects[0] };
+/** Whether a defect may be behind the failure: writes were slow, or servers worked for long or couldn't start. */
+export function mayBeDefect(clues: Clues): boolean {
+  const { outage, of, wanted } = clues.failure;
+  if (outage === undefined)
+    return of === 'slowWrites' || (wanted?.kind === 'latency' && wanted.requests === 'writes');
+  return outage.ms >= MIN_OUTAGE_MS && (clues.stoodIn(...WORK) || clues.hasCause('cannotStart'));
+}
+
+/** Halves the known defects until one is left, and each time keeps the half without which the failure shrinks. */
+export function* defectTrial(trials: FailureTrials): Test<{ defect: string; trial: Trial } | undefined> {
+  const { plan } = trials.reruns.subject;
+  const without = (defects: readonly string[]): TrialEdit => ({
+    vary: [],
+    release: withoutDefects(plan.release ?? '', defects),
+  });
+  let defects = removableDefectsOf(plan);
+  if (defects.length === 0 || !helps(yield* trials.screen(without(defects)))) return undefined;
+  // Removing a defect shifts the timing, which may help one seed by chance. The search isn't worth its runs then.
+  if ((yield* trials.run(without(defects))).trial === undefined) return undefined;
+  while (defects.length > 1) {
+    const half = defects.slice(0, defects.length >> 1);
+    defects = (yield* trials.run(without(half))).trial ? half : defects.slice(half.length);
   }
-  return ofAll;
+  const { trial } = yield* trials.run(without(defects));
+  return trial && { defect: defects.join(), trial };
 }

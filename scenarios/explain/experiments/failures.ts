@@ -1,119 +1,116 @@
-/** Recognizes a failure in another run. A verdict is not enough for that, because a run can fail in several ways. */
+/** Recognizes a failure in another run. A verdict isn't enough for that, because a run can fail in several ways. */
 import { defined } from '../../../protocol/assert.ts';
-import { sum } from '../../../sim/kernel/numbers.ts';
 import type { Expectation, RunPlan } from '../../../sim/model/plan/plan.ts';
 import type { Service } from '../../../sim/run/service-run.ts';
 import type { Chain } from '../../../sim/model/trace/chain.ts';
 import { endOf, type Outage, type OutageKind, type RunResult } from '../../../sim/model/trace/result.ts';
-import type { Experiment, Search } from '../../series/experiment.ts';
+import type { TrialResult } from '../../../sim/model/trace/trial.ts';
 
-export type Test<Found> = Search<Service, Found>;
+/** The part of a run that trials look at. Both the explained run and a rerun have it. */
+export type Observed = Pick<Service, OutageKind | 'expiredSessions' | 'latency' | 'expectations'> &
+  Partial<Pick<Service, 'starts'>>;
 
-/** The run that is to be explained, and the experiment that its failures share. */
-export interface Subject {
-  readonly plan: RunPlan;
-  readonly result: RunResult;
-  readonly experiment: Experiment<Service>;
-}
-
-/** How much of something the explained run has, and how to find the amount in another run. */
-export interface Measure {
-  readonly amount: number;
-  readonly amountIn: (run: Service) => number;
-}
-
-/** One failure of the run. Its measure finds this very failure: without a fault, a run may fail for another reason. */
-export interface Failure extends Measure {
-  readonly chain: Chain;
-  /** Whether a run misses the same expectation or loses the same client's session, for any reason. */
-  readonly fails: (run: Service) => boolean;
-  /** The length of the wait behind the failure. Missing if that cannot be measured. */
-  readonly length?: Measure | undefined;
+export interface Failure {
+  readonly of: TrialResult['of'];
+  readonly chain?: Chain | undefined;
+  /** The missed expectation. */
+  readonly wanted?: Expectation | undefined;
   /** The outage that the chain leads through. */
   readonly outage?: Outage | undefined;
+  /** The clients that suffered. No trial deletes them, since that would only remove the question. */
+  readonly victims: readonly string[];
+  /** Whether a run has the failure. Undefined if the run didn't test the expectation. */
+  readonly isIn: (run: Observed) => boolean | undefined;
+  readonly figure?: Figure | undefined;
 }
 
-export const counting = (occursIn: (run: Service) => boolean): Measure => ({
-  amount: 1,
-  amountIn: (run) => Number(occursIn(run)),
-});
+/** A time by which an edit can help without removing the failure. */
+interface Figure {
+  readonly name: NonNullable<TrialResult['figure']>;
+  /** The time in the explained run. */
+  readonly ms: number;
+  /** Infinity if the run didn't measure the time to its end. */
+  readonly msIn: (run: Observed) => number;
+}
 
 export const lostSession = (chain: Chain, name: string): Failure => ({
+  of: 'session',
   chain,
-  fails: (run) => run.expiredSessions.some(({ client }) => client === name),
-  ...counting((run) => expiresAgain(run, name, chain)),
+  victims: [name],
+  isIn: (run) => run.expiredSessions.some(({ client }) => client === name),
 });
 
 export function longOutage(chain: Chain, outage: Outage, kind: OutageKind): Failure {
-  const length = lengthOfOutage(outage, kind, outage.ensemble ? undefined : outage.clients[0]);
-  return { chain, outage, length, ...length, fails: (run) => length.amountIn(run) > 0 };
-}
-
-export function missedExpectation(
-  chain: Chain,
-  index: number,
-  { plan, result }: Omit<Subject, 'experiment'>,
-): Failure {
-  const wanted = defined(plan.expectations[index], 'the expectation of a result');
-  const outage = chain.outage && result[chain.outage.of][chain.outage.index];
-  const length = lengthOfWait(chain, wanted, outage);
-  const fails = (run: Service): boolean => run.expectations?.[index]?.met !== true;
-  const isTooLong = (run: Service): boolean =>
-    wanted.kind !== 'outage' || (length?.amountIn(run) ?? Infinity) > wanted.maxMs;
-  const occursIn = (run: Service): boolean =>
-    fails(run) && isTooLong(run) && hasSameSession(run, chain, wanted);
-  return { chain, fails, length, outage, ...counting(occursIn) };
-}
-
-function lengthOfWait(
-  { wait, outage: link }: Chain,
-  wanted: Expectation,
-  outage?: Outage,
-): Measure | undefined {
-  if (wait?.for === 'answer' && wanted.kind === 'latency')
-    return { amount: wait.ms, amountIn: ({ latency }) => latency[wanted.requests]?.worstMs ?? Infinity };
-  if (link === undefined || outage === undefined) return undefined;
-  if (wait?.for === 'service') return lengthOfOutage(wait, link.of, wait.client);
-  return lengthOfOutage(outage, link.of, outage.ensemble ? undefined : outage.clients[0]);
-}
-
-/**
- * Adds up the outages of the client, or else of the ensemble, that overlap the period. Each counts up to its own end,
- * because a change may only have postponed it. A first start that lasts into the period is no service either.
- */
-function lengthOfOutage(period: Pick<Outage, 'fromMs' | 'ms'>, kind: OutageKind, client?: string): Measure {
-  const isSame = (one: Outage): boolean =>
-    (client === undefined ? one.ensemble : one.clients.includes(client)) &&
-    one.fromMs < endOf(period) &&
-    period.fromMs < endOf(one);
-  const lengthOf = (one: Outage): number =>
-    one.toMs === undefined ? Infinity : endOf(one) - Math.max(one.fromMs, period.fromMs);
+  const figure = lengthOf(outage, kind);
   return {
-    amount: period.ms,
-    amountIn: (run) => sum([...run[kind], ...run.starts[kind]].filter(isSame), lengthOf),
+    of: 'outage',
+    chain,
+    outage,
+    victims: victimsOf(outage),
+    figure,
+    isIn: (run) => figure.msIn(run) > 0,
   };
 }
 
-/** For an expectation about a session, whether `run` misses it because of the same wait as in `chain`. */
-function hasSameSession(run: Service, chain: Chain, wanted: Expectation): boolean {
-  const { wait } = chain;
-  if (wait === undefined || wanted.kind !== 'session') return true;
-  if (wait.for === 'session') return expiresAgain(run, wait.client, chain);
-  // A client that should become ConnectedReadOnly also misses that in a healthy ensemble, but then has no outage.
-  const outages = [...run.readOutages, ...run.starts.readOutages];
-  return wanted.state !== 'ConnectedReadOnly' || outages.some((one) => strikes(one, wait.client, chain.atMs));
+/** Writes count as slow in another run if their 99th percentile is at least this share of the explained run's. */
+const STILL_SLOW = 0.6;
+
+export function slowWrites(p99Ms: number): Failure {
+  const msIn = ({ latency }: Observed): number => latency.writes?.p99Ms ?? Infinity;
+  return {
+    of: 'slowWrites',
+    victims: [],
+    figure: { name: 'p99', ms: p99Ms, msIn },
+    isIn: (run) => msIn(run) >= STILL_SLOW * p99Ms,
+  };
 }
 
-const strikes = (outage: Outage, client = '', atMs: number): boolean =>
-  outage.clients.includes(client) && outage.fromMs <= atMs && atMs <= endOf(outage);
+/** One line of `expect` may stand for many clients. An edit has to meet it for all of them. */
+export function missedExpectation(index: number, plan: RunPlan, result: RunResult): Failure {
+  const wanted = defined(plan.expectations[index], 'the expectation of a result');
+  const chain = result.expectations[index]?.chain;
+  const outage = chain?.outage && result[chain.outage.of][chain.outage.index];
+  const line = plan.expectations.filter(({ source }) => source === wanted.source);
+  const texts = new Set(line.map(({ text }) => text));
+  const isIn = ({ expectations = [] }: Observed): boolean | undefined => {
+    const own = expectations.filter(({ text }) => texts.has(text));
+    if (new Set(own.map(({ text }) => text)).size < texts.size) return undefined;
+    if (own.some(({ met }) => !met)) return true;
+    return own.some(({ notTested }) => notTested !== undefined) ? undefined : false;
+  };
+  const named = [wanted, ...line].map((one) => ('client' in one ? one.client : undefined));
+  const clients = [chain?.wait?.client, ...named, ...(outage ? victimsOf(outage) : [])];
+  const victims = [...new Set(clients.filter((name) => name !== undefined))];
+  const figure = outage ? lengthOf(outage, chain.outage.of) : slowestReply(wanted, result, chain);
+  return { of: 'expectation', chain, wanted, outage, victims, isIn, figure };
+}
 
-/** Whether the client's session expires in another run too, within one session timeout of the original expiry. */
-const expiresAgain = (
-  { expiredSessions }: Service,
-  name: string | undefined,
-  { atMs: ownMs, wait }: Chain,
-): boolean =>
-  expiredSessions.some(
-    ({ client, atMs, timeoutMs }) =>
-      client === name && Math.abs(atMs - (wait ? endOf(wait) : ownMs)) < timeoutMs,
-  );
+const victimsOf = ({ ensemble, clients }: Outage): readonly string[] => (ensemble ? [] : clients.slice(0, 1));
+
+/** A result has only the slowest reply of all clients. That's the figure if it's the reply that the chain explains. */
+function slowestReply(wanted: Expectation, result: RunResult, chain: Chain | undefined): Figure | undefined {
+  if (wanted.kind !== 'latency' || chain?.wait?.for !== 'answer') return undefined;
+  const msIn = ({ latency }: Observed): number => latency[wanted.requests]?.worstMs ?? Infinity;
+  const name = wanted.requests === 'reads' ? 'slowestRead' : 'slowestWrite';
+  return Math.abs(msIn(result) - chain.wait.ms) < 1 ? { name, ms: msIn(result), msIn } : undefined;
+}
+
+/**
+ * The longest outage of the same client, or of the ensemble, that overlaps `outage`. If the first start lasts into
+ * that time, the edit has only traded the outage for a late start, so it counts as endless.
+ */
+function lengthOf(outage: Outage, kind: OutageKind): Figure {
+  const [client] = victimsOf(outage);
+  const overlaps = (one: Outage): boolean =>
+    (client === undefined ? one.ensemble : one.clients.includes(client)) &&
+    one.fromMs < endOf(outage) &&
+    outage.fromMs < endOf(one);
+  const msIn = (run: Observed): number =>
+    run.starts?.[kind].some(overlaps) === true
+      ? Infinity
+      : Math.max(
+          0,
+          ...run[kind].filter(overlaps).map(({ ms, toMs }) => (toMs === undefined ? Infinity : ms)),
+        );
+  return { name: 'outage', ms: outage.ms, msIn };
+}

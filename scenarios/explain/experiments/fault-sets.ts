@@ -1,9 +1,9 @@
 /** Finds faults that mask each other: when one of them is removed, another still causes the failure. */
-import type { Trial } from '../../series/experiment.ts';
-import type { Test } from './failures.ts';
+import type { Test } from './reruns.ts';
+import type { Effect } from './trials.ts';
 
-/** Makes runs without these faults, to test the claim that the failure is then gone. */
-export type IsGoneWithout<Fault> = (faults: readonly Fault[]) => Test<Trial<unknown>['is']>;
+/** Measures what deleting these faults does to the failure. */
+type EffectWithout<Fault> = (faults: readonly Fault[]) => Test<Effect>;
 
 /**
  * Returns the candidates that must be removed to end the failure, or none if the runs cannot decide. The caller has
@@ -14,23 +14,23 @@ export type IsGoneWithout<Fault> = (faults: readonly Fault[]) => Test<Trial<unkn
  */
 export function* faultsBehind<Fault>(
   candidates: readonly Fault[],
-  isGoneWithout: IsGoneWithout<Fault>,
+  effectWithout: EffectWithout<Fault>,
 ): Test<readonly Fault[]> {
-  if (candidates.length < 2 || (yield* isGoneWithout(candidates)) !== 'confirmed') return [];
+  if (candidates.length < 2 || (yield* effectWithout(candidates)) !== 'removes') return [];
   let fewest = candidates;
   for (const fault of candidates.toReversed()) {
     const fewer = fewest.filter((other) => other !== fault);
-    const status = fewer.length < 2 ? 'refuted' : yield* isGoneWithout(fewer);
-    if (status === 'confirmed') fewest = fewer;
+    const status = fewer.length < 2 ? 'none' : yield* effectWithout(fewer);
+    if (status === 'removes') fewest = fewer;
     // Give up if the runs cannot decide, because a harmless fault might otherwise stay in the set.
-    else if (status !== 'refuted') return [];
+    else if (status === 'unknown') return [];
   }
   const found = new Set(fewest);
   for (const other of candidates)
     for (const member of fewest)
       if (
         !found.has(other) &&
-        (yield* isGoneWithout(fewest.with(fewest.indexOf(member), other))) === 'confirmed'
+        (yield* effectWithout(fewest.with(fewest.indexOf(member), other))) === 'removes'
       )
         found.add(other);
   return candidates.filter((fault) => found.has(fault));

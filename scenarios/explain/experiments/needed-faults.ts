@@ -1,75 +1,98 @@
 /**
- * Finds the faults that a failure needs, by runs without them, and puts them into its chain.
+ * Finds the entries of the timeline that a failure needs, by deleting them.
  *
- * The candidates are the faults that the trace shows on the way to the failure, and the last other ones. Each is
- * removed alone. Those that seem innocent are then removed together, because they may mask each other.
+ * The suspects are the faults that the trace shows on the way to the failure, and the last other ones. Each is deleted
+ * alone. If none is needed, they're deleted together, because they may mask each other.
  *
  * Example: a crash takes a voter away, a partition then cuts off another, and a pause delays the election afterwards.
- * The outage is gone without the crash or without the partition, so both are `needed`. Without the pause it is only
+ * The outage is gone without the crash or without the partition, so both are `needed`. Without the pause it's only
  * shorter, so the pause `prolongs` it.
  */
-import { defined } from '../../../protocol/assert.ts';
-import type { TimelineEntry } from '../../../sim/model/plan/fault-plan.ts';
 import { inTraceOrder } from '../../../sim/explain/facts/links.ts';
+import { groupBy } from '../../../sim/kernel/groups.ts';
+import type { ChainLink } from '../../../sim/model/trace/chain.ts';
+import type { Trial, TrialEdit } from '../../../sim/model/trace/trial.ts';
 import { withAddresses } from '../../../sim/world/faults/timeline.ts';
-import type { Chain, ChainLink } from '../../../sim/model/trace/chain.ts';
-import { LEFT, SEEDS, type Change } from '../../series/experiment.ts';
-import type { Failure, Measure, Subject, Test } from './failures.ts';
+import type { Failure } from './failures.ts';
 import { faultsBehind } from './fault-sets.ts';
+import type { Subject, Test } from './reruns.ts';
+import type { Effect, FailureTrials } from './trials.ts';
 
-type Tested = ReadonlyMap<ChainLink, NonNullable<ChainLink['tested']>>;
+/** An entry of the document's timeline, with the faults that it injected before the failure ended. */
+export interface Suspect {
+  readonly index: number;
+  readonly faults: readonly ChainLink[];
+  readonly isLinked: boolean;
+}
 
-/** The links of the failure's chain, with the faults that runs have confirmed in place of those of the trace. */
-export function* withNeededFaults(failure: Failure, subject: Subject): Test<Chain['links']> {
-  const { links } = failure.chain;
-  const tested = yield* testedFaults(failure, subject);
-  // The faults of the trace stay, unless the runs have found what the failure needs.
-  const isComplete = [...tested.values()].some((how) => how !== 'prolongs');
-  const isTested = (link: ChainLink): boolean => [...tested.keys()].some(({ fault }) => fault === link.fault);
+/** What deleting each entry showed. With `none`, the failure stayed as it was. */
+export type Tested = ReadonlyMap<Suspect, NonNullable<ChainLink['tested']> | 'none'>;
+
+export interface FaultTrials {
+  readonly tested: Tested;
+  readonly trials: readonly Trial[];
+}
+
+/** The faults that a token adds have no entry in the document, so they aren't suspects. */
+export function suspectsOf({ chain }: Failure, { plan, result, input }: Subject): readonly Suspect[] {
+  const { links = [], suspects = [] } = chain ?? {};
+  const indexes = new Map(withAddresses(plan.timeline).map(({ address, index }) => [address, index]));
+  const indexOf = ({ fault = -1 }: ChainLink): number =>
+    indexes.get(result.faults[fault]?.key?.address ?? -1) ?? -1;
+  return [
+    ...groupBy(
+      suspects.map(({ link }) => link),
+      indexOf,
+    ),
+  ]
+    .filter(([index]) => input.document.at(['timeline', index]) !== undefined)
+    .map(([index, all]) => {
+      const linked = links.filter((link) => link.fault !== undefined && indexOf(link) === index);
+      return { index, faults: linked.length > 0 ? linked : all.slice(-1), isLinked: linked.length > 0 };
+    })
+    .toSorted((a, b) => Number(b.isLinked) - Number(a.isLinked));
+}
+
+/** Later entries are deleted first, so that the indexes of the others stay valid. */
+export const without = (suspects: readonly Suspect[]): TrialEdit => ({
+  vary: suspects.toSorted((a, b) => b.index - a.index).map(({ index }) => `timeline.${index}=null`),
+});
+
+export const TESTED = { removes: 'needed', eases: 'prolongs', none: 'none' } as const;
+
+export function* testFaults(suspects: readonly Suspect[], trials: FailureTrials): Test<FaultTrials> {
+  const tested = new Map<Suspect, NonNullable<ChainLink['tested']> | 'none'>();
+  const found: Trial[] = [];
+  for (const suspect of suspects) {
+    const { effect, trial } = yield* trials.run(without([suspect]), suspect.isLinked);
+    if (effect !== 'unknown') tested.set(suspect, trial?.tried.ms === 0 ? 'needed' : TESTED[effect]);
+    if (trial !== undefined) found.push(trial);
+  }
+  if ([...tested.values()].includes('needed')) return { tested, trials: found };
+  const masked = yield* faultsBehind([...tested.keys()], (some): Test<Effect> =>
+    trials.screen(without(some)),
+  );
+  const { trial } = masked.length === 0 ? { trial: undefined } : yield* trials.run(without(masked), true);
+  if (trial === undefined) return { tested, trials: found };
+  for (const suspect of masked) tested.set(suspect, 'oneOf');
+  return { tested, trials: [trial, ...found] };
+}
+
+/**
+ * Adds the faults that the failure needs to the links. A fault whose deletion changed nothing leaves them only if
+ * `hasOtherCause`, because a run can also miss an expectation both with a fault and without it.
+ */
+export function withTestedFaults(
+  links: readonly ChainLink[],
+  tested: Tested,
+  hasOtherCause: boolean,
+): ChainLink[] {
+  const known = [...tested].filter(([, how]) => how !== 'none' || hasOtherCause);
+  const replaced = new Set(known.flatMap(([{ faults }]) => faults));
   return inTraceOrder([
-    ...links.filter((link) => link.fault === undefined || !(isComplete || isTested(link))),
-    ...[...tested].map(([cause, how]) => ({
-      ...cause,
-      tested: how,
-    })),
+    ...links.filter((link) => !replaced.has(link)),
+    ...known.flatMap(([{ faults }, how]) =>
+      how === 'none' ? [] : faults.map((link) => ({ ...link, tested: how })),
+    ),
   ]);
 }
-
-function* testedFaults(failure: Failure, subject: Subject): Test<Tested> {
-  const { chain, length } = failure;
-  const tested = new Map<ChainLink, NonNullable<ChainLink['tested']>>();
-  const isLinked = ({ fault }: ChainLink): boolean => chain.links.some((link) => link.fault === fault);
-  // Without one step of a rollout, the next comes sooner. The failure would only move, and seem to be gone.
-  const suspects = (chain.suspects ?? []).filter(
-    (one) => isLinked(one) || entryOf(one, subject)?.fault.kind !== 'rollout',
-  );
-  const without = function* (faults: readonly ChainLink[], { amount, amountIn }: Measure, left: number) {
-    // A fault that is no link may only have shifted the timing, so further seeds have to agree.
-    const claim = { amount, amountIn, left, seeds: faults.some(isLinked) ? SEEDS.own : SEEDS.some };
-    return yield* subject.experiment.test({ ...claim, change: changeWithout(faults, subject) });
-  };
-  const rest: ChainLink[] = [];
-  for (const fault of suspects) {
-    const { is, pairs } = yield* without([fault], failure, LEFT.gone);
-    if (pairs.length === 0) return new Map();
-    if (is === 'confirmed') tested.set(fault, 'needed');
-    else if (is === 'refuted' && pairs.length === 1) rest.push(fault);
-  }
-  const masked = yield* faultsBehind(rest, function* (faults) {
-    return (yield* without(faults, failure, LEFT.gone)).is;
-  });
-  for (const fault of rest)
-    if (masked.includes(fault)) tested.set(fault, 'oneOf');
-    else if (length && (yield* without([fault], length, LEFT.shorter)).is === 'confirmed')
-      tested.set(fault, 'prolongs');
-  return tested;
-}
-
-function changeWithout(faults: readonly ChainLink[], { plan, result }: Subject): Change {
-  const indexes = faults.flatMap(({ fault }) => fault ?? []).toSorted((a, b) => a - b);
-  const withheld = indexes.map((index) => defined(result.faults[index]?.key, 'the key of a fault'));
-  return { key: `without ${indexes.join()}`, plan, withheld };
-}
-
-const entryOf = ({ fault = -1 }: ChainLink, { plan, result }: Subject): TimelineEntry | undefined =>
-  withAddresses(plan.timeline).find(({ address }) => address === result.faults[fault]?.key?.address)?.entry;

@@ -1,4 +1,4 @@
-/** How a run tries another value of a setting. Remedies, `downtime` and `logs --what-if` all use this table. */
+/** How a run tries another value of a setting. `downtime` and `logs --what-if` use this table. */
 import type { EnsembleConfig } from '../../../protocol/config.ts';
 import type { RunPlan } from '../../../sim/model/plan/plan.ts';
 
@@ -15,9 +15,7 @@ export const grantedMs = (askedMs: number, config: EnsembleConfig): number =>
 
 const whole = (value: number): number => Math.max(1, Math.floor(value));
 
-const ofServers = (
-  name: 'cnxTimeout' | 'maxNotificationInterval' | 'juteMaxBuffer' | 'maxClientCnxns',
-): SettingInPlan => ({
+const ofServers = (name: 'cnxTimeout' | 'maxNotificationInterval'): SettingInPlan => ({
   valuesIn: ({ ensemble }) => [ensemble[name]],
   changed: (plan, to) => ({
     ...plan,
@@ -45,8 +43,6 @@ export const OTHER_SETTINGS = {
   initLimit: inTicks('initLimit'),
   cnxTimeout: ofServers('cnxTimeout'),
   maxNotificationInterval: ofServers('maxNotificationInterval'),
-  juteMaxBuffer: ofServers('juteMaxBuffer'),
-  maxClientCnxns: ofServers('maxClientCnxns'),
   dnsCache: {
     valuesIn: ({ dns }) => [dns?.cacheMs ?? 0],
     changed: ({ dns, ...plan }, to) => ({

@@ -8,20 +8,17 @@
  */
 import { finalOverload, type Overload } from '../../../sim/model/trace/load.ts';
 import { endOf, type RunResult } from '../../../sim/model/trace/result.ts';
-import { LEFT, SEEDS } from '../../series/experiment.ts';
-import { counting, type Subject, type Test } from './failures.ts';
+import { WITHOUT_FAULTS } from '../../../sim/model/trace/trial.ts';
+import type { Reruns, Test } from './reruns.ts';
 
-/** The overloads of the run, with `feedsItself` where a further run shows that. */
-export function* withStormTested({ plan, result, experiment }: Subject): Test<Pick<RunResult, 'overloads'>> {
+/** The run's overloads, with `feedsItself` if the same seed ends without one once the timeline is deleted. */
+export function* withStormTested(reruns: Reruns): Test<Pick<RunResult, 'overloads'>> {
+  const { result } = reruns.subject;
   const storm = suspectedStorm(result);
   if (storm === undefined) return {};
-  const { is } = yield* experiment.test({
-    change: { key: 'no faults', plan: { ...plan, timeline: [] } },
-    ...counting(({ overloads }) => finalOverload(overloads) !== undefined),
-    left: LEFT.gone,
-    seeds: SEEDS.own,
-  });
-  if (is !== 'confirmed') return {};
+  reruns.allow(1, 0);
+  const run = yield* reruns.run(WITHOUT_FAULTS, result.seed);
+  if (run === undefined || finalOverload(run.overloads) !== undefined) return {};
   return { overloads: result.overloads?.map((one) => (one === storm ? { ...one, feedsItself: true } : one)) };
 }
 

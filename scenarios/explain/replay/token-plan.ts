@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import type { RunPlan } from '../../../sim/model/plan/plan.ts';
 import { partyNamesOf } from '../../../sim/model/plan/text/names.ts';
 import { type LoadResult, loadText } from '../../format/loader.ts';
-import { IN_TOKEN } from '../../format/edits.ts';
+import { type Edit, IN_TOKEN } from '../../format/edits.ts';
 import { writeScenario } from '../../format/scenario.ts';
 import { timelineEntryText } from '../../format/timeline.ts';
 import { joinPath, NO_FILES } from '../../io/files.ts';
@@ -34,13 +34,14 @@ export const addedEntries = (plan: RunPlan, ownFaults: number): readonly string[
     .map((entry) => timelineEntryText(entry, plan.durationMs, partyNamesOf(plan)));
 
 /** Loads the scenario in a token. A token may come from anybody, so that scenario may read no file. */
-export function generatedPlan({ text = '', recorded }: Token): LoadResult {
+export function generatedPlan({ text = '', recorded }: Token, edits: readonly Edit[] = []): LoadResult {
   // With `recorded`, the text is migrated like a failure file.
   const isWhole = recordedRun.safeParse(recorded).success;
   const loaded = loadText(
     IN_TOKEN,
     isWhole ? `${text}recorded: ${JSON.stringify(recorded)}\n` : text,
     NO_FILES,
+    edits,
   );
   return loaded.ok ? { ...loaded, plan: { ...loaded.plan, recorded } } : loaded;
 }

@@ -40,9 +40,10 @@ export function chainOf(history: RunHistory, at: Micros, { facts = [], outage, w
   const index = history.run[of].findIndex((one) => one === outage);
   assert(outage === undefined || index >= 0, "the outage of a chain is one of the run's");
   const until = micros(Math.max(at, wait ? fromMs(wait.fromMs + wait.ms) : 0));
-  const suspects = suspectsOf(history, links, until).map((fault) =>
-    linkOf(history, { kind: 'fault', index: fault.index, fault }),
-  );
+  const suspects = suspectsOf(history, links, until).map((fault) => ({
+    ...fault.cause,
+    link: linkOf(history, { kind: 'fault', index: fault.index, fault }),
+  }));
   return {
     atMs: toMs(at),
     links,

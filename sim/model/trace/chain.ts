@@ -1,28 +1,26 @@
 /** The explanation of a failure, as `--json` prints it. `sim/explain` makes it. */
-import type { CauseId } from '../catalogues/causes.ts';
+import type { Cause, CauseId } from '../catalogues/causes.ts';
 import type { TraceEventType } from './trace-events.ts';
 import type { Wait } from './wait.ts';
-import type { Delay } from './load.ts';
+import type { Trials } from './trial.ts';
 
 /** Longer runs are not explained: that needs about 300 bytes for each event, and could use up the heap. */
 export const MAX_EXPLAINED_EVENTS = 3_000_000;
 
-export interface Chain {
+export interface Chain extends Trials {
   /** The time of the failure that the chain explains. */
   readonly atMs: number;
   /** The events that led to the failure, oldest first. Empty if the trace does not show its cause. */
   readonly links: readonly ChainLink[];
   /** For a broken promise, the rule of ZooKeeper that the marked link violates. Otherwise it's empty. */
   readonly rules: readonly ChainRule[];
-  /** Changes that may help, in the order of `rules`. Empty if none fits, as when ZooKeeper works as designed. */
-  readonly remedies: readonly ChainRemedy[];
   /** The outage that is part of the chain, as an index into the result's `outages` or `readOutages`. */
   readonly outage?: { readonly of: 'outages' | 'readOutages'; readonly index: number };
   /** Where the time went, if the chain includes an outage, a slow request or a client that the leader did not hear. */
   readonly wait?: Wait;
-  /** Possible causes, which reruns test: the faults in `links`, and the last ones before the end of the failure. */
-  readonly suspects?: readonly ChainLink[];
-  /** The known defect without which further runs have lost most of this outage. */
+  /** The faults that trials delete: those in `links`, and the last ones before the end of the failure. */
+  readonly suspects?: readonly (Cause & { readonly link: ChainLink })[];
+  /** The known defect that a trial in `remedies` removes from the release. */
   readonly defect?: string;
   /** The txn that the chain of a broken promise is about. Its links then have `copies`. */
   readonly txn?: { readonly zxid: string; readonly text: string };
@@ -60,8 +58,8 @@ export interface ChainLink {
   /** If the link is a fault, a limit or another entry of the catalogue of causes: its id there. */
   readonly cause?: CauseId;
   /**
-   * What reruns without this fault have shown. `needed`: the failure is gone. `oneOf`: it disappears only if other
-   * `oneOf` faults are removed too. `prolongs`: the outage is shorter. Missing if only the trace points to the fault.
+   * What deleting this fault's entry from the timeline did. `needed`: the failure is gone. `oneOf`: it's gone only if
+   * the other `oneOf` faults are deleted too. `prolongs`: the wait is shorter. Missing if no trial showed an effect.
    */
   readonly tested?: 'needed' | 'oneOf' | 'prolongs';
   /** The servers that have the chain's `txn` on their disks after this link, in the log or in a snapshot. */
@@ -87,60 +85,6 @@ export interface ChainRule {
   readonly id: string;
   readonly text: string;
 }
-
-export interface ChainRemedy {
-  /** Whole sentences in the imperative. */
-  readonly text: string;
-  /** The drawback of the change, or how to write it in a scenario. */
-  readonly note?: string;
-  /** The same change to the plan, if a scenario can express it. */
-  readonly edit?: PlanEdit;
-  /** The remedy's value is tailored to the length of one particular fault, so it is tried after all others. */
-  readonly fitsFault?: true;
-  /** The run has user code, so no rerun can try the edit. The remedy is only advice on how to change that code. */
-  readonly isForCode?: true;
-  /** What runs with the change have shown. A remedy that did not help in them is removed from the chain. */
-  readonly tried?: TriedRemedy;
-}
-
-export interface TriedRemedy {
-  readonly seeds: number;
-  /** How many of these seeds have the failure with the change, and without it. */
-  readonly failed: number;
-  readonly failedBefore: number;
-  /** If the chain leads through an outage: the longest that it lasts with the change. */
-  readonly ms?: number;
-}
-
-/** The edit `moreCores` multiplies the cores by this factor. */
-export const MORE_CORES = 4;
-
-/** The edit `raiseInitLimit` multiplies the limit by this factor. */
-export const RAISED = 8;
-
-/** A change to a plan that tries out a remedy. `scenarios/explain/experiments/edits.ts` applies it. */
-export type PlanEdit =
-  | { readonly do: 'syncReads' | 'allServers' | 'resetWatches' | 'acceptReadOnly'; readonly client: string }
-  | { readonly do: 'resolveAgain' | 'balancedService'; readonly client: string }
-  | {
-      readonly do: 'addWatch' | 'everySession' | 'ephemeral' | 'persistent';
-      readonly client: string;
-      readonly path: string;
-    }
-  | { readonly do: 'session'; readonly client: string; readonly ms: number }
-  | { readonly do: 'moreVoters' | 'moreCores' | 'sameWeights' | 'raiseInitLimit' | 'supervisor' }
-  | { readonly do: 'noDelay'; readonly of: Delay }
-  | { readonly do: 'observersVote'; readonly sids: readonly number[] }
-  | { readonly do: 'checkContainers'; readonly ms: number }
-  | { readonly do: 'enable'; readonly setting: Switch };
-
-/** The settings that ZooKeeper has off by default, and without which it refuses a request or ignores a limit. */
-export type Switch =
-  | 'extendedTypesEnabled'
-  | 'reconfigEnabled'
-  | 'enforceQuota'
-  | 'localSessionsUpgradingEnabled'
-  | 'readOnlyModeEnabled';
 
 /** What the clients did before a check of user code failed. This type and StoryStep are public API. */
 export interface CheckStory {

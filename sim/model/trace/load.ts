@@ -1,6 +1,7 @@
 /** The parts of a result that say how long clients and observers waited, and how much clients asked for. */
 import type { Sid } from '../../../protocol/ids.ts';
 import type { WorkKind } from '../catalogues/cpu-costs.ts';
+import type { Trial } from './trial.ts';
 
 /** One kind of work that a server has done. `units` counts what its cost is per, such as the children of all lists. */
 export interface ServerWork {
@@ -40,24 +41,13 @@ export interface Overload {
   readonly senders?: readonly Sender[];
   /** The connections that the server accepted in the second half of that time. */
   readonly lateConnections: number;
-  /** The faults were over, clients kept connecting, and a further run without the faults ends without an overload. */
+  /** Clients kept connecting after the faults, and with `--vary timeline=null` the run ends without an overload. */
   readonly feedsItself?: true;
 }
 
 /** The worst of the overloads that have lasted until the end. */
 export const finalOverload = (overloads: readonly Overload[] = []): Overload | undefined =>
   overloads.find(({ toMs }) => toMs === undefined);
-
-/** What can make writes slow. */
-export type Delay = 'disks' | 'network' | 'cpu';
-
-export interface Slowness {
-  readonly id: Delay | 'defect';
-  /** The issue id of the defect. Missing if several defects contribute to the slowness. */
-  readonly detail?: string | undefined;
-  /** The highest `p99Ms` among the reruns in which this cause was removed. */
-  readonly p99Ms: number;
-}
 
 /**
  * The time from a request to its reply, which may be an error. Operations without a reply are left out, and so are
@@ -76,16 +66,8 @@ export interface Latency {
   readonly worstAtMs: number;
   /** `{fromMs, averageMs}`: the second with the highest average latency. */
   readonly worstSecond: { readonly fromMs: number; readonly averageMs: number };
-  /**
-   * For slow writes, if Zabsim has made further runs: `{disks, network, cpu}`, the 99th percentile of the same run
-   * without the delays of the disks, of the network or of the CPU.
-   */
-  readonly p99MsWithout?: Readonly<Record<Delay, number>>;
-  /**
-   * `[{id, detail?, p99Ms}]`: each delay or defect that runs with several seeds have confirmed as a cause of slow
-   * writes. `p99Ms` is the highest 99th percentile of the runs without that cause.
-   */
-  readonly causes?: readonly Slowness[];
+  /** Only for slow writes: the edits that made them faster. They have the form of a chain's `remedies`. */
+  readonly remedies?: readonly Trial[];
   /** Only for writes: how long an fsync typically took on the disks of a quorum, while the slowest write waited. */
   readonly fsyncMs?: number;
 }

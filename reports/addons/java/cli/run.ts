@@ -24,7 +24,11 @@ import { scenariosIn } from '../../../cli/load.ts';
 import { type OpenReport, openOutputs, type TextReporter } from '../../../cli/outputs.ts';
 import { showProgress } from '../../../cli/progress.ts';
 import { judgeAndPrint, refuseRunOfCampaign, replayOf } from '../../../cli/replay.ts';
-import { type RunContext, runOnce, withTestedCauses } from '../../../cli/run.ts';
+import { type RunContext, runOnce } from '../../../cli/run.ts';
+import { withoutSecrets } from '../../../../scenarios/format/zoo-cfg/secrets.ts';
+import type { RunPlan } from '../../../../sim/model/plan/plan.ts';
+import { withTrialsOf } from '../../../cli/trials.ts';
+import type { TrialInput } from '../../../../scenarios/explain/experiments/input.ts';
 import { openTraces } from '../../../cli/traces.ts';
 import { fillKeptRound } from './kept-round.ts';
 import { type RealOptions, type RealRun, realRuns, releaseNote, withServers } from './servers.ts';
@@ -219,13 +223,15 @@ async function makeRounds(
     async make(index) {
       const title = `round ${index + 1} of ${count} on ZooKeeper ${servers.release}`;
       const { round, record } = await nextRound(context, rounds, run, { ...options, title });
-      const live = options.causes === true && hostOf(servers).attach(plan, { round: round.number });
-      const tested = live
-        ? await withTestedCauses(context, scenario, { ...record, plan: live })
-        : record.result;
-      if (tested === undefined) return undefined;
+      const attach = (one: RunPlan): RunPlan => hostOf(servers).attach(one, { round: round.number });
+      const real = reportedRound(round, origin);
+      const adapt = (input?: TrialInput) => input && onRealServers(input, attach, options, round.number);
+      const tested =
+        options.causes === true
+          ? await withTrialsOf(context, { ...record, plan: attach(plan), real }, { adapt })
+          : record.result;
       const result = { ...tested, wallMs: round.wallMs };
-      return { ...record, result, inputs: source.inputs, real: reportedRound(round, origin) };
+      return { ...record, result, inputs: source.inputs, real };
     },
     simulated: () => run,
     onRun(record) {
@@ -239,6 +245,24 @@ async function makeRounds(
   });
   if (ended === 'interrupted') throw signal.reason;
   return results;
+}
+
+/** The input whose edits run on the servers of this round. */
+function onRealServers(
+  input: TrialInput,
+  attach: (plan: RunPlan) => RunPlan,
+  { zookeeper, property }: RealRunOptions,
+  round: number,
+): TrialInput {
+  const real = { zookeeper, property: property?.map(withoutSecrets) };
+  return {
+    document: input.document,
+    base: { ...input.base, real, round: round === 1 ? undefined : round },
+    load(edit) {
+      const plan = input.load(edit);
+      return plan && attach(plan);
+    },
+  };
 }
 
 async function nextRound(

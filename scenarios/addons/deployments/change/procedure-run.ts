@@ -22,7 +22,7 @@ import { type ChangePlan, endingAt, isApplication } from './plan.ts';
 import { heldBackIn } from './platform/stops.ts';
 import { votersOf } from './procedures.ts';
 import { runSimulation } from '../../../../sim/run/simulation.ts';
-import { withExplanation } from '../../../explain/experiments/explain.ts';
+import { withChainsOfHarm } from '../../../../sim/run/explanations.ts';
 
 /** These outlast the change. */
 const LASTING = ['lostWrites', 'splitBrain', 'brokenPromise', 'noEnd', 'oldMembers'] as const;
@@ -203,18 +203,15 @@ export const worstOf = (runs: readonly ProcedureRun[]): ProcedureRun | undefined
 export const fixedPlan = ({ plan, endMs, takesMs }: ProcedureRun): ProcedureRun['plan'] =>
   endingAt(plan, Math.ceil((endMs + (takesMs === Infinity ? 0 : takesMs)) / 1000) * 1000);
 
-/** A longer run is not made again, because each further run would take seconds. */
+/** A longer run is not made again, because that would take seconds. */
 const MAX_EXPLAINED_EVENTS = 200_000;
-const EXPLAINING_EVENTS = 500_000;
 
-/** The same run, whose outage has the explanation that `zabsim run` would give. */
+/** The same run, whose outage has its chain. A procedure has no scenario file to edit, so it gets no trials. */
 export function withExplainedOutage(run: ProcedureRun): ProcedureRun {
   const { outage, troubles, result, seed } = run;
   if (outage === undefined || troubles.length === 0 || result.events > MAX_EXPLAINED_EVENTS) return run;
   const plan = endingAt(run.plan, run.endMs);
-  const again = withExplanation(plan, runSimulation(plan, seed, { checkers: false }), {
-    left: EXPLAINING_EVENTS,
-  });
+  const again = withChainsOfHarm(plan, runSimulation(plan, seed, { checkers: false }), 'all');
   return {
     ...run,
     outage: again.outages.find((one) => one.ensemble && one.fromMs === outage.fromMs) ?? outage,

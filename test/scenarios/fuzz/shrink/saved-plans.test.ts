@@ -1,7 +1,6 @@
 /** Every plan that Zabsim makes can end up in a file, so each must load again and give the same run. */
 import { describe, expect, it } from 'vitest';
 import { defined } from '../../../../protocol/assert.ts';
-import { planWithEdit } from '../../../../scenarios/explain/experiments/edits.ts';
 import { libraryNames } from '../../../../scenarios/format/library.ts';
 import { loadText } from '../../../../scenarios/format/loader.ts';
 import { writeScenario } from '../../../../scenarios/format/scenario.ts';
@@ -127,11 +126,4 @@ it('the shrinker never tries session timeout limits with which ZooKeeper refuses
   shrinkPlan({ plan, fails: ({ ensemble }) => tried.push(ensemble) < 0, hasBudget: () => true });
   expect(tried.length).toBeGreaterThan(0);
   expect(tried.filter((one) => one.minSessionTimeout > one.maxSessionTimeout)).toEqual([]);
-});
-
-it.each([
-  ['observersVote', '{ name: a, group: 1 }, { name: b, role: observer }', { do: 'observersVote', sids: [2] }],
-  ['moreVoters', '{ name: a, id: 254 }', { do: 'moreVoters' }],
-] as const)("the remedy %s isn't tried if it gives an invalid ensemble", (_name, servers, edit) => {
-  expect(planWithEdit(planOf(`ensemble: { servers: [${servers}] }\nduration: 5s`), edit)).toBeUndefined();
 });

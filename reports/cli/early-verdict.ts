@@ -1,0 +1,46 @@
+/** Prints the verdict of a run before its trials begin, so that nobody waits for them to learn that it failed. */
+import { headLines } from '../text/findings/findings-text.ts';
+import type { TextStyle } from '../text/layout/colours.ts';
+import { joinLines, printable } from '../text/layout/display-width.ts';
+import { usable } from '../text/layout/layout.ts';
+import { BROKEN } from '../text/run/outcome-text.ts';
+import type { Write } from '../text/run/reporter.ts';
+import { findingsOfRecord, type RunRecord } from '../text/run/run-record.ts';
+import { withShortTokens } from '../../scenarios/explain/replay/token.ts';
+import type { Terminal } from './deps.ts';
+
+interface EarlyVerdict {
+  readonly announce: (record: RunRecord) => void;
+  /** Writes the report, without the lines that `announce` has printed already. */
+  readonly write: Write;
+}
+
+/**
+ * `style` is given if standard output gets the report of a single run. Its headline is then printed early, and the rest
+ * follows after the trials. JSON and summaries can't be split like that, so a failure gets a line on standard error.
+ */
+export function earlyVerdict({ stderr }: Terminal, write: Write, style: TextStyle | undefined): EarlyVerdict {
+  let printed = '';
+  let announced: string | undefined;
+  return {
+    announce(record) {
+      const { scenario, seed, verdict, outcome } = record.result;
+      if (announced === scenario) return;
+      announced = scenario;
+      // Whether an untested part fails the run, and so heads the report, is decided later.
+      const [first] =
+        style && record.real === undefined && outcome !== 'notTested' ? findingsOfRecord(record) : [];
+      if (style && first && first.kind !== 'held') printed = joinLines(headLines(first, usable(style)));
+      // Even an empty text clears the progress line.
+      write(printed);
+      if (printed === '' && verdict !== 'kept')
+        stderr.write(
+          `${BROKEN} ${printable(`${withShortTokens(scenario)} failed with seed ${seed}`)}; looking for the cause\n`,
+        );
+    },
+    write(text) {
+      write(text.startsWith(printed) ? text.slice(printed.length) : text);
+      printed = '';
+    },
+  };
+}
